@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-// baseInfo is a base's manifest.
-type baseInfo struct {
+// baseManifest is a base's manifest.
+type baseManifest struct {
 	Format int `json:"format"`
 	Line
 	Of      string                  `json:"of,omitempty"`   // see Config
@@ -28,7 +28,7 @@ type baseInfo struct {
 type base struct {
 	folder string
 	number uint64 // see baseRef
-	info   baseInfo
+	info   baseManifest
 	open   []*raftstore.OpenedSnapshot
 	done   chan error // receives the upload's result
 }
@@ -58,7 +58,7 @@ func (k *Keeper) begin(ctx context.Context) error {
 // openBase snapshots every group. The snapshots cover all segments written so far, so replay starts
 // at the next one.
 func (k *Keeper) openBase(ctx context.Context) (*base, error) {
-	b := &base{done: make(chan error, 1), info: baseInfo{Format: format, Line: k.line, Of: k.cfg.Of(), Secret: k.cfg.Secret}}
+	b := &base{done: make(chan error, 1), info: baseManifest{Format: format, Line: k.line, Of: k.cfg.Of(), Secret: k.cfg.Secret}}
 	for _, g := range k.cfg.Groups {
 		s, err := k.cfg.Host.OpenSnapshot(ctx, g.ID)
 		if err != nil {
@@ -79,7 +79,7 @@ func (k *Keeper) writeBase(ctx context.Context, b *base) {
 		var err error
 		for i, s := range b.open {
 			name := fmt.Sprintf("group-%08x", s.ID)
-			err = putPacked(ctx, k.cfg.Store, b.folder+name+suffix, func(w io.Writer) error {
+			err = putCompressed(ctx, k.cfg.Store, b.folder+name+suffix, func(w io.Writer) error {
 				n, err := s.WriteTo(w)
 				b.info.Groups[i].File, b.info.Groups[i].Bytes = name, n
 				return err
@@ -102,7 +102,7 @@ func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 	case err := <-b.done:
 		k.writing = nil
 		if err = errors.Join(err, b.close()); err != nil {
-			return k.owe(fmt.Errorf("write the snapshots: %w", err))
+			return k.failBase(fmt.Errorf("write the snapshots: %w", err))
 		}
 	default:
 		return nil // log uploads continue meanwhile
@@ -110,9 +110,9 @@ func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 	// The snapshots predate this round, so the uploaded log already covers them.
 	b.info.Folders, b.info.Until, b.info.Next = folders, k.until, k.next
 	if err := k.finishBase(ctx, b); err != nil {
-		return k.owe(err)
+		return k.failBase(err)
 	}
-	k.owed, k.mends = nil, false
+	k.baseErr, k.repairing = nil, false
 	k.bases = append(k.bases, baseRef{folder: b.folder, number: b.number, at: b.info.At})
 	k.mu.Lock()
 	k.from = b.info.At
@@ -120,9 +120,9 @@ func (k *Keeper) settleBase(ctx context.Context, folders []Folder) error {
 	return k.prune(ctx)
 }
 
-// owe records a failed base and delays the next attempt.
-func (k *Keeper) owe(err error) error {
-	k.pause, k.owed = k.cfg.Clock()+basePause.Milliseconds(), err
+// failBase records a failed base and delays the next attempt.
+func (k *Keeper) failBase(err error) error {
+	k.retryAt, k.baseErr = k.cfg.Clock()+baseRetryDelay.Milliseconds(), err
 	return err
 }
 
@@ -140,14 +140,14 @@ func (k *Keeper) finishBase(ctx context.Context, b *base) error {
 	if err != nil {
 		return err
 	}
-	return putPacked(ctx, k.cfg.Store, b.folder+baseName, func(w io.Writer) error {
+	return putCompressed(ctx, k.cfg.Store, b.folder+baseName, func(w io.Writer) error {
 		_, err := w.Write(raw)
 		return err
 	})
 }
 
 func (k *Keeper) beginDue(ctx context.Context) error {
-	if !k.mends && k.until-k.from < BaseEvery.Milliseconds() && k.logged < baseLogBytes || k.cfg.Clock() < k.pause {
+	if !k.repairing && k.until-k.from < BaseEvery.Milliseconds() && k.logged < baseLogBytes || k.cfg.Clock() < k.retryAt {
 		return nil
 	}
 	b, err := k.openBase(ctx)

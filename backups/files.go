@@ -24,19 +24,19 @@ func (f *Folder) sum() string {
 }
 
 // putFiles uploads new files and returns the stored listings.
-func (k *Keeper) putFiles(ctx context.Context, folders []Folder) (there []Folder, err error) {
+func (k *Keeper) putFiles(ctx context.Context, folders []Folder) (stored []Folder, err error) {
 	for _, f := range folders {
 		if f, err = k.putFolder(ctx, f); err != nil {
 			return nil, err
 		}
-		there = append(there, f)
+		stored = append(stored, f)
 	}
-	return there, nil
+	return stored, nil
 }
 
 // changed returns the folders that the next segment must list.
-func (k *Keeper) changed(there []Folder) (changed []Folder) {
-	for _, f := range there {
+func (k *Keeper) changed(stored []Folder) (changed []Folder) {
+	for _, f := range stored {
 		if was, known := k.listed[f.Name]; !known || was != f.sum() {
 			changed = append(changed, f)
 		}
@@ -46,7 +46,7 @@ func (k *Keeper) changed(there []Folder) (changed []Folder) {
 
 // putFolder uploads a folder's new files, skipping those that a finished job has deleted.
 func (k *Keeper) putFolder(ctx context.Context, f Folder) (Folder, error) {
-	there := Folder{Name: f.Name}
+	stored := Folder{Name: f.Name}
 	for _, file := range f.Files {
 		name := filesFolder + file.Object + suffix
 		if !k.objects[name] {
@@ -55,13 +55,13 @@ func (k *Keeper) putFolder(ctx context.Context, f Folder) (Folder, error) {
 				continue
 			}
 			if err != nil {
-				return there, err
+				return stored, err
 			}
 			k.objects[name] = true
 		}
-		there.Files = append(there.Files, file)
+		stored.Files = append(stored.Files, file)
 	}
-	return there, nil
+	return stored, nil
 }
 
 func (k *Keeper) putFile(ctx context.Context, name string, file *File) error {
@@ -69,7 +69,7 @@ func (k *Keeper) putFile(ctx context.Context, name string, file *File) error {
 	if err != nil {
 		return err
 	}
-	err = putPacked(ctx, k.cfg.Store, name, func(w io.Writer) error {
+	err = putCompressed(ctx, k.cfg.Store, name, func(w io.Writer) error {
 		_, err := io.Copy(w, struct{ io.Reader }{f})
 		return err
 	})

@@ -26,7 +26,7 @@ type Config struct {
 	Groups []Group
 	// Folders lists the auxiliary files and pins them until the returned function is called. Each
 	// round calls it before reading the log position.
-	Folders func() (all []Folder, letGo func() error, err error)
+	Folders func() (all []Folder, release func() error, err error)
 	// Erasures returns the erasure list, or nil if it is unchanged.
 	Erasures func() ([]byte, error)
 	// Place and Until are the previous Keeper's destination ID and progress, or zero if unknown.
@@ -68,10 +68,10 @@ const (
 	BaseEvery = 6 * time.Hour
 	// baseLogBytes is the compressed log size that triggers an early base.
 	baseLogBytes = 4 << 30
-	// basePause is the delay after a failed base, since each attempt takes new snapshots.
-	basePause = time.Minute
-	// quietEvery is how often an idle server writes an empty segment.
-	quietEvery = time.Minute
+	// baseRetryDelay is the delay after a failed base, since each attempt takes new snapshots.
+	baseRetryDelay = time.Minute
+	// idleSegmentInterval is how often an idle server writes an empty segment.
+	idleSegmentInterval = time.Minute
 )
 
 var (
@@ -85,34 +85,34 @@ var (
 // Keeper writes one chain. Until and Begins are safe for concurrent use; call the other methods
 // from the goroutine that calls Round.
 type Keeper struct {
-	cfg     Config
-	line    Line
-	writer  string // unique ID used in segment names
-	zstd    *zstd.Encoder
-	objects map[string]bool // files already uploaded
-	found   Found
-	behind  string // must still exist before the next is written
+	cfg         Config
+	line        Line
+	writer      string // unique ID used in segment names
+	zstd        *zstd.Encoder
+	objects     map[string]bool // files already uploaded
+	found       Found
+	lastSegment string // must still exist before the next is written
 
 	bases    []baseRef // the chain's restorable bases, in order
 	listedAt int64     // last check for missing objects
 
-	chain  string
-	next   uint64 // number of the next segment
-	ends   map[uint32]Position
-	stamps map[uint32]int64
-	last   int64             // when the newest segment was written
-	listed map[string]string // last uploaded listing of each folder
-	quiet  int64             // idle ms allowed without a segment
-	logged int64             // bytes of log since the newest base
+	chain      string
+	next       uint64 // number of the next segment
+	ends       map[uint32]Position
+	stamps     map[uint32]int64
+	last       int64             // when the newest segment was written
+	listed     map[string]string // last uploaded listing of each folder
+	idleMillis int64             // idle ms allowed without a segment
+	logged     int64             // bytes of log since the newest base
 
 	// pendingErasures holds the list until it is uploaded: Config.Erasures returns each version once.
 	pendingErasures []byte
 
-	writing *base // being uploaded, or nil
-	pause   int64 // earliest time for the next base
-	mends   bool  // a repair base is due or in progress
-	owed    error
-	work    sync.WaitGroup
+	writing   *base // being uploaded, or nil
+	retryAt   int64 // earliest time for the next base
+	repairing bool  // a repair base is due or in progress
+	baseErr   error
+	work      sync.WaitGroup
 
 	mu    sync.Mutex // guards what follows
 	until int64
@@ -126,10 +126,10 @@ func (k *Keeper) Begins() bool {
 }
 
 // Owes returns the error of the last base upload, if it failed. Log uploads continue regardless.
-func (k *Keeper) Owes() error { return k.owed }
+func (k *Keeper) Owes() error { return k.baseErr }
 
 // Mends reports whether a base is still needed to repair damage.
-func (k *Keeper) Mends() bool { return k.mends }
+func (k *Keeper) Mends() bool { return k.repairing }
 
 // Writes reports whether a base is being uploaded.
 func (k *Keeper) Writes() bool { return k.writing != nil }
@@ -171,26 +171,26 @@ func (k *Keeper) Round(ctx context.Context) error { return k.round(ctx, k.settle
 // Flush is a final Round that starts no background work and records the end time even when idle. It
 // returns nil only if no object is missing.
 func (k *Keeper) Flush(ctx context.Context) error {
-	k.quiet = 1
-	return k.round(ctx, func(ctx context.Context, _ []Folder) error { return k.missing(ctx) })
+	k.idleMillis = 1
+	return k.round(ctx, func(ctx context.Context, _ []Folder) error { return k.checkMissing(ctx) })
 }
 
 func (k *Keeper) round(ctx context.Context, settle func(context.Context, []Folder) error) (err error) {
 	until := k.cfg.Clock()
-	folders, letGo, err := k.cfg.Folders()
+	folders, release, err := k.cfg.Folders()
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, letGo()) }()
-	until, reach, err := k.reach(ctx, until)
+	defer func() { err = errors.Join(err, release()) }()
+	until, reach, err := k.readPositions(ctx, until)
 	if err != nil {
 		return err
 	}
-	if err := k.look(ctx); err != nil {
+	if err := k.checkOwnership(ctx); err != nil {
 		return err
 	}
 	if k.cfg.Clock()-k.listedAt >= k.cfg.ListEvery.Milliseconds() {
-		if err := k.missing(ctx); err != nil {
+		if err := k.checkMissing(ctx); err != nil {
 			return err
 		}
 	}
@@ -216,7 +216,7 @@ func (k *Keeper) putLog(ctx context.Context, until int64, reach map[uint32]uint6
 		if whole {
 			s.Until = until
 		}
-		if s.Entries == 0 && len(folders) == 0 && until-k.last < k.quiet {
+		if s.Entries == 0 && len(folders) == 0 && until-k.last < k.idleMillis {
 			break // nothing has happened
 		}
 		if err := k.putSegment(ctx, s); err != nil {
@@ -230,9 +230,9 @@ func (k *Keeper) putLog(ctx context.Context, until int64, reach map[uint32]uint6
 	return nil
 }
 
-// reach returns each group's read index, and the replicated time they cover. It reads the first
+// readPositions returns each group's read index, and the replicated time they cover. It reads the first
 // group first; a restore drops entries that depend on later ones of it.
-func (k *Keeper) reach(ctx context.Context, now int64) (until int64, reach map[uint32]uint64, err error) {
+func (k *Keeper) readPositions(ctx context.Context, now int64) (until int64, reach map[uint32]uint64, err error) {
 	until, reach = now, map[uint32]uint64{}
 	for _, g := range k.cfg.Groups {
 		if reach[g.ID], err = g.ReadIndex(ctx); err != nil {
@@ -275,7 +275,7 @@ func (k *Keeper) gather(s *segment, reach map[uint32]uint64) (whole bool, err er
 
 func (k *Keeper) putSegment(ctx context.Context, s *segment) error {
 	// The disk may be unmounted between a round's segments.
-	if err := k.look(ctx); err != nil {
+	if err := k.checkOwnership(ctx); err != nil {
 		return err
 	}
 	b, err := s.encode(k.zstd)
@@ -286,7 +286,7 @@ func (k *Keeper) putSegment(ctx context.Context, s *segment) error {
 	if err := putBytes(ctx, k.cfg.Store, name, b); err != nil {
 		return err
 	}
-	k.behind = name
+	k.lastSegment = name
 	for _, end := range s.Ends {
 		k.ends[end.Group] = end
 	}

@@ -11,9 +11,9 @@ import (
 
 // Uploads succeed even if earlier objects were deleted, so the Keeper lists them periodically.
 
-// missing returns ErrLost with a BrokenError if any of the chain's bases, the log after the newest
+// checkMissing returns ErrLost with a BrokenError if any of the chain's bases, the log after the newest
 // one, or an auxiliary file is missing.
-func (k *Keeper) missing(ctx context.Context) error {
+func (k *Keeper) checkMissing(ctx context.Context) error {
 	k.listedAt = k.cfg.Clock()
 	if len(k.bases) == 0 {
 		return nil // finishBase checks the first base
@@ -24,31 +24,31 @@ func (k *Keeper) missing(ctx context.Context) error {
 	}
 	c := chainFrom(k.chain, bases)
 	for _, b := range k.bases {
-		if !slices.ContainsFunc(c.bases, func(there baseRef) bool { return there.folder == b.folder && k.isComplete(&there) }) {
-			return k.lacks(b.folder)
+		if !slices.ContainsFunc(c.bases, func(stored baseRef) bool { return stored.folder == b.folder && k.isComplete(&stored) }) {
+			return k.lostError(b.folder)
 		}
 	}
-	if err := k.missingLog(ctx, k.bases[len(k.bases)-1].number); err != nil {
+	if err := k.checkSegments(ctx, k.bases[len(k.bases)-1].number); err != nil {
 		return err
 	}
 	files, err := k.cfg.Store.List(ctx, filesFolder)
 	if err != nil {
 		return err
 	}
-	there := make(map[string]bool, len(files))
+	stored := make(map[string]bool, len(files))
 	for _, f := range files {
-		there[f.Name] = true
+		stored[f.Name] = true
 	}
 	for name := range k.objects {
-		if !there[name] {
-			return k.lacks(name)
+		if !stored[name] {
+			return k.lostError(name)
 		}
 	}
 	return nil
 }
 
-// missingLog checks the segments numbered from onward, listing only their common prefix.
-func (k *Keeper) missingLog(ctx context.Context, from uint64) error {
+// checkSegments checks the segments numbered from onward, listing only their common prefix.
+func (k *Keeper) checkSegments(ctx context.Context, from uint64) error {
 	if from >= k.next {
 		return nil // nothing has happened since
 	}
@@ -67,7 +67,7 @@ func (k *Keeper) missingLog(ctx context.Context, from uint64) error {
 		}
 	}
 	if from < k.next {
-		return k.lacks(segmentPrefix(k.chain, from))
+		return k.lostError(segmentPrefix(k.chain, from))
 	}
 	return nil
 }
@@ -81,8 +81,8 @@ func chainFrom(name string, all []objects.Object) *chain {
 }
 
 // isComplete reports whether a base of this chain has all its parts.
-func (k *Keeper) isComplete(b *baseRef) bool { return b.whole && len(b.parts) > len(k.cfg.Groups) }
+func (k *Keeper) isComplete(b *baseRef) bool { return b.complete && len(b.parts) > len(k.cfg.Groups) }
 
-func (k *Keeper) lacks(name string) error {
+func (k *Keeper) lostError(name string) error {
 	return fmt.Errorf("%w: %w", ErrLost, &BrokenError{Name: name, Err: fmt.Errorf("%s does not contain %s: %w", k.cfg.Store, name, fs.ErrNotExist)})
 }

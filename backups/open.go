@@ -37,7 +37,7 @@ func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 	if err != nil {
 		return nil, err
 	}
-	k := &Keeper{cfg: cfg, line: lineOf(&cfg), writer: draw(), zstd: z, quiet: quietEvery.Milliseconds(), mends: len(cfg.Broken) > 0,
+	k := &Keeper{cfg: cfg, line: lineOf(&cfg), writer: randomID(), zstd: z, idleMillis: idleSegmentInterval.Milliseconds(), repairing: len(cfg.Broken) > 0,
 		objects: map[string]bool{}, listed: map[string]string{}, listedAt: cfg.Clock()}
 	k.found.Lost = slices.ContainsFunc(cfg.Broken, func(b BrokenError) bool { return errors.Is(b.Err, fs.ErrNotExist) })
 	files, err := cfg.Store.List(ctx, filesFolder)
@@ -54,30 +54,30 @@ func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := k.mayWrite(ctx, chains); err != nil {
+	if err := k.checkWritable(ctx, chains); err != nil {
 		return nil, err
 	}
-	goesOn, number := false, uint64(1)
+	resumed, number := false, uint64(1)
 	if n := len(chains); n > 0 {
 		number = chains[n-1].number + 1
-		if goesOn, err = k.goOn(ctx, &chains[n-1]); err != nil {
+		if resumed, err = k.resume(ctx, &chains[n-1]); err != nil {
 			return nil, err
 		}
 	}
-	if cfg.Stops && !goesOn {
+	if cfg.Stops && !resumed {
 		return nil, ErrGap
 	}
-	if err := errors.Join(k.putMark(ctx, goesOn), k.claim(ctx)); err != nil {
+	if err := errors.Join(k.putMark(ctx, resumed), k.claim(ctx)); err != nil {
 		return nil, err
 	}
-	if goesOn {
+	if resumed {
 		k.found.Until = k.until
 	} else if k.found.Until, err = k.restorableUntil(ctx, chains); err != nil {
 		return nil, err
 	}
 	// Allow for the interval between idle segments.
-	k.found.Lost = k.found.Lost || !k.found.Other && k.found.Until+2*quietEvery.Milliseconds() < cfg.Until
-	if goesOn {
+	k.found.Lost = k.found.Lost || !k.found.Other && k.found.Until+2*idleSegmentInterval.Milliseconds() < cfg.Until
+	if resumed {
 		return k, nil
 	}
 	k.found.Begins = true
@@ -88,7 +88,7 @@ func Open(ctx context.Context, cfg Config) (*Keeper, error) {
 // Found returns the destination's state at Open.
 func (k *Keeper) Found() Found { return k.found }
 
-func draw() string {
+func randomID() string {
 	var b [4]byte
 	rand.Read(b[:]) // never fails
 	return hex.EncodeToString(b[:])
@@ -102,19 +102,19 @@ func (k *Keeper) restorableUntil(ctx context.Context, chains []chain) (int64, er
 	return all[len(all)-1].Until, nil
 }
 
-// goOn tries to resume c from its end or its first missing segment.
-func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
+// resume tries to resume c from its end or its first missing segment.
+func (k *Keeper) resume(ctx context.Context, c *chain) (bool, error) {
 	all := c.stretches()
 	if len(all) == 0 || len(c.segments) == 0 {
 		return false, nil
 	}
 	part := all[len(all)-1]
-	there := slices.DeleteFunc(slices.Clone(c.segments), func(s segmentRef) bool { return s.number > part.last })
-	k.found.Lost = k.found.Lost || len(there) < len(c.segments)
-	if len(there) == 0 {
+	stored := slices.DeleteFunc(slices.Clone(c.segments), func(s segmentRef) bool { return s.number > part.last })
+	k.found.Lost = k.found.Lost || len(stored) < len(c.segments)
+	if len(stored) == 0 {
 		return false, nil
 	}
-	ref := newest(there)
+	ref := newest(stored)
 	s, err := readSegment(ctx, k.cfg.Store, ref.name)
 	if isBroken(err) {
 		k.found.Lost = true
@@ -143,7 +143,7 @@ func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
 		return false, nil
 	}
 	k.chain, k.next, k.ends, k.stamps, k.last = c.name, part.last+1, ends, stamps, s.Until
-	k.until, k.from, k.behind = s.Until, part.bases[len(part.bases)-1].at, ref.name
+	k.until, k.from, k.lastSegment = s.Until, part.bases[len(part.bases)-1].at, ref.name
 	k.bases = slices.DeleteFunc(slices.Clone(part.bases), func(b baseRef) bool { return !k.isComplete(&b) })
 	if slices.ContainsFunc(k.cfg.Broken, func(b BrokenError) bool {
 		return strings.HasPrefix(b.Name, c.name+"/"+baseFolder+"/") && b.Name < part.bases[0].folder
@@ -151,7 +151,7 @@ func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
 		k.found.From = part.bases[0].at
 	}
 	if !k.isComplete(&part.bases[len(part.bases)-1]) {
-		k.found.Lost, k.mends = true, true
+		k.found.Lost, k.repairing = true, true
 	}
 	return true, nil
 }
@@ -159,7 +159,7 @@ func (k *Keeper) goOn(ctx context.Context, c *chain) (bool, error) {
 // follows reports whether a group's log continues from end. A matching snapshot is not enough,
 // since later entries may be truncated.
 func (k *Keeper) follows(ctx context.Context, g *Group, end *Position) (bool, error) {
-	if had, err := k.hadOne(ctx, g, end); err != nil || !had {
+	if matches, err := k.matchesGroupLog(ctx, g, end); err != nil || !matches {
 		return false, err // written by the previous owner
 	}
 	term, err := k.cfg.Host.TermAt(g.ID, end.Index)
@@ -179,21 +179,21 @@ func (k *Keeper) follows(ctx context.Context, g *Group, end *Position) (bool, er
 
 // putMark writes a destination ID if there is none. A resumable backup that lost only its ID gets
 // the old one back.
-func (k *Keeper) putMark(ctx context.Context, goesOn bool) error {
+func (k *Keeper) putMark(ctx context.Context, resumed bool) error {
 	marks, err := k.cfg.Store.List(ctx, markFolder)
 	if err != nil {
 		return err
 	}
 	mark := markFolder + k.cfg.Place
 	known := slices.ContainsFunc(marks, func(o objects.Object) bool { return o.Name == mark })
-	k.found.Other = k.cfg.Place != "" && !known && (len(marks) > 0 || !goesOn)
+	k.found.Other = k.cfg.Place != "" && !known && (len(marks) > 0 || !resumed)
 	switch {
 	case known:
 	case len(marks) > 0:
 		mark = marks[0].Name
 	default:
 		if k.found.Other || k.cfg.Place == "" {
-			mark = markFolder + draw() + draw()
+			mark = markFolder + randomID() + randomID()
 		}
 		err = putBytes(ctx, k.cfg.Store, mark, []byte("Scrip knows this place by the name of this file.\n"))
 	}

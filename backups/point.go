@@ -34,13 +34,13 @@ type Point struct {
 	Groups []raftstore.BackupGroup // the snapshots
 	Bytes  int64                   // their total size
 
-	store   objects.Store
-	asked   bool // At was requested, rather than Latest
-	of      stretch
-	base    baseRef
-	log     []segmentRef
-	folders map[string][]File
-	order   []string // of folders
+	store    objects.Store
+	explicit bool // At was requested, rather than Latest
+	of       stretch
+	base     baseRef
+	log      []segmentRef
+	folders  map[string][]File
+	order    []string // of folders
 }
 
 // Latest selects the newest restore point.
@@ -71,10 +71,10 @@ type spanAt struct {
 	lost bool // later segments are missing
 }
 
-// stillAt clamps at to the span's end if it is within the idle interval, during which a server
+// clampIdle clamps at to the span's end if it is within the idle interval, during which a server
 // reports progress without writing.
-func (s *spanAt) stillAt(at int64) int64 {
-	if at > s.Until && at-s.Until <= quietEvery.Milliseconds() && !s.lost {
+func (s *spanAt) clampIdle(at int64) int64 {
+	if at > s.Until && at-s.Until <= idleSegmentInterval.Milliseconds() && !s.lost {
 		return s.Until
 	}
 	return at
@@ -105,15 +105,15 @@ func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error)
 	for _, s := range all {
 		until[s.ClusterID] = max(until[s.ClusterID], s.Until)
 	}
-	var there []string
+	var stored []string
 	for _, id := range slices.Sorted(maps.Keys(until)) {
-		there = append(there, id+" up to "+coupon.FormatInstant(until[id]))
+		stored = append(stored, id+" up to "+coupon.FormatInstant(until[id]))
 	}
-	if cluster == "" && len(there) > 1 {
-		return nil, fmt.Errorf("%s: %w; choose one: %s", store, ErrSeveral, strings.Join(there, ", "))
+	if cluster == "" && len(stored) > 1 {
+		return nil, fmt.Errorf("%s: %w; choose one: %s", store, ErrSeveral, strings.Join(stored, ", "))
 	}
 	if _, ok := until[cluster]; cluster != "" && !ok {
-		return nil, fmt.Errorf("%w: %s has no backup of cluster %s; it contains %s", ErrNone, store, cluster, cmp.Or(strings.Join(there, ", "), "no complete backup"))
+		return nil, fmt.Errorf("%w: %s has no backup of cluster %s; it contains %s", ErrNone, store, cluster, cmp.Or(strings.Join(stored, ", "), "no complete backup"))
 	}
 	return slices.DeleteFunc(all, func(s spanAt) bool { return cluster != "" && s.ClusterID != cluster }), nil
 }
@@ -138,20 +138,20 @@ func Find(ctx context.Context, store objects.Store, at int64, cluster string) (*
 			next = s.From
 			continue
 		}
-		beyond, asked := int64(0), at != Latest
-		if !asked {
+		beyond, explicit := int64(0), at != Latest
+		if !explicit {
 			at = s.Until
 			if reach := reachOf(chains, all, cluster); reach > at {
 				beyond = reach
 			}
 		}
 		if next == 0 {
-			at = s.stillAt(at)
+			at = s.clampIdle(at)
 		}
 		if at > s.Until {
-			return nil, outside(store, at, s.Until, next)
+			return nil, outOfRangeError(store, at, s.Until, next)
 		}
-		p := &Point{At: at, Until: s.Until, Beyond: beyond, store: store, asked: asked, of: s.stretch}
+		p := &Point{At: at, Until: s.Until, Beyond: beyond, store: store, explicit: explicit, of: s.stretch}
 		return p, p.open(ctx)
 	}
 	if next != 0 {
@@ -170,7 +170,7 @@ func reachOf(chains []chain, all []spanAt, cluster string) (reach int64) {
 	return reach
 }
 
-func outside(store objects.Store, at, end, next int64) error {
+func outOfRangeError(store objects.Store, at, end, next int64) error {
 	text := fmt.Sprintf("%s ends at %s, before %s", store, coupon.FormatInstant(end), coupon.FormatInstant(at))
 	if next != 0 {
 		text = fmt.Sprintf("%s has nothing between %s and %s", store, coupon.FormatInstant(end), coupon.FormatInstant(next))
@@ -226,14 +226,14 @@ func (e *BrokenError) Unwrap() error { return e.Err }
 // or the last time before the damage. It never changes an explicitly requested time. It returns nil
 // if there is no such point.
 func (p *Point) Without(ctx context.Context, broken *BrokenError) (*Point, error) {
-	next := &Point{At: p.At, Until: p.Until, Beyond: p.Beyond, store: p.store, asked: p.asked, of: p.of}
+	next := &Point{At: p.At, Until: p.Until, Beyond: p.Beyond, store: p.store, explicit: p.explicit, of: p.of}
 	switch {
 	case broken.Whole == 0:
 		i := slices.IndexFunc(p.of.bases, func(b baseRef) bool { return b.folder == p.base.folder })
 		if next.of.bases = p.of.bases[:i]; i == 0 {
 			return nil, nil
 		}
-	case p.asked || broken.Whole < p.of.bases[0].at:
+	case p.explicit || broken.Whole < p.of.bases[0].at:
 		return nil, nil
 	default:
 		next.At, next.Until, next.Beyond = broken.Whole, broken.Whole, max(p.Until, p.Beyond)
@@ -256,7 +256,7 @@ func (p *Point) list(folders []Folder) {
 func (p *Point) Restore(ctx context.Context, into *raftstore.Restoring, cut raftstore.Cut) error {
 	for _, g := range p.Groups {
 		name := p.base.folder + g.File + suffix
-		f, err := getPacked(ctx, p.store, name)
+		f, err := getCompressed(ctx, p.store, name)
 		if err == nil {
 			err = errors.Join(into.AddSnapshot(f), f.Close())
 		}
@@ -308,7 +308,7 @@ func (p *Point) Files(ctx context.Context, oldest int64, visit func(folder, name
 			if file.Stamp != 0 && file.Stamp > oldest {
 				continue
 			}
-			f, err := getPacked(ctx, p.store, filesFolder+file.Object+suffix)
+			f, err := getCompressed(ctx, p.store, filesFolder+file.Object+suffix)
 			if err != nil {
 				return err
 			}

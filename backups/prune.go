@@ -26,7 +26,7 @@ func (k *Keeper) prune(ctx context.Context) error {
 	oldest := k.until - k.cfg.Keep.Milliseconds()
 	first, base := -1, baseRef{}
 	for i := range chains {
-		for _, b := range chains[i].whole() {
+		for _, b := range chains[i].completeBases() {
 			if b.at <= oldest {
 				first, base = i, b
 			}
@@ -62,7 +62,7 @@ func (k *Keeper) prune(ctx context.Context) error {
 func (k *Keeper) pruneFiles(ctx context.Context, chains []chain, oldest baseRef) error {
 	named := map[string]bool{}
 	for _, c := range chains {
-		for _, b := range c.whole() {
+		for _, b := range c.completeBases() {
 			if b.at < oldest.at {
 				continue
 			}
@@ -94,12 +94,12 @@ func (k *Keeper) pruneFiles(ctx context.Context, chains []chain, oldest baseRef)
 	return nil
 }
 
-func readBase(ctx context.Context, store objects.Store, folder string) (*baseInfo, error) {
+func readBase(ctx context.Context, store objects.Store, folder string) (*baseManifest, error) {
 	raw, err := readObject(ctx, store, folder+baseName)
 	if err != nil {
 		return nil, err
 	}
-	info := &baseInfo{}
+	info := &baseManifest{}
 	if err := json.Unmarshal(raw, info); err != nil {
 		return nil, fmt.Errorf("%w: %s: %w", ErrDamaged, folder+baseName, err)
 	}

@@ -77,9 +77,9 @@ const (
 	entryHeaderBytes = 4 + 8 + 8 + 4
 	// segmentBytesMax limits a segment's entries, though the last may exceed it.
 	segmentBytesMax = 8 << 20
-	// unpackedBytesMax fits a full segment, one more entry and a long header.
-	unpackedBytesMax = 256 << 20
-	windowBytes      = 1 << 20
+	// decompressedBytesMax fits a full segment, one more entry and a long header.
+	decompressedBytesMax = 256 << 20
+	windowBytes          = 1 << 20
 )
 
 func (s *segment) add(group uint32, e *raftstore.LogEntry) {
@@ -133,22 +133,22 @@ func eachSegment(ctx context.Context, store objects.Store, refs []segmentRef, vi
 	var reads sync.WaitGroup
 	defer reads.Wait()
 	defer cancel()
-	answers := make([]chan answer, len(refs))
+	results := make([]chan answer, len(refs))
 	for i := range min(len(refs), readAhead) {
-		answers[i] = make(chan answer, 1)
+		results[i] = make(chan answer, 1)
 	}
 	read := func(i int) {
 		s, err := readSegment(ctx, store, refs[i].name)
-		answers[i] <- answer{s, err}
+		results[i] <- answer{s, err}
 	}
 	for i := range min(len(refs), readAhead) {
 		reads.Go(func() { read(i) })
 	}
 	for i, ref := range refs {
-		a := <-answers[i]
-		answers[i] = nil
+		a := <-results[i]
+		results[i] = nil
 		if next := i + readAhead; next < len(refs) {
-			answers[next] = make(chan answer, 1)
+			results[next] = make(chan answer, 1)
 			reads.Go(func() { read(next) })
 		}
 		err := a.err

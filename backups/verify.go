@@ -65,14 +65,14 @@ type verifier struct {
 }
 
 // Verify checks a backup. Problems appear in the report; an error means that it could not be read.
-func Verify(ctx context.Context, store objects.Store, how Verifying) (*Report, error) {
+func Verify(ctx context.Context, store objects.Store, opts Verifying) (*Report, error) {
 	z, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true), zstd.WithDecoderMaxWindow(8*windowBytes))
 	if err != nil {
 		return nil, err
 	}
 	defer z.Close()
-	v := &verifier{Verifying: how, ctx: ctx, store: store, zstd: z, files: map[uint64]bool{}}
-	if how.Newest {
+	v := &verifier{Verifying: opts, ctx: ctx, store: store, zstd: z, files: map[uint64]bool{}}
+	if opts.Newest {
 		if err := v.findNewest(); err != nil {
 			return nil, err
 		}
@@ -92,23 +92,23 @@ func Verify(ctx context.Context, store objects.Store, how Verifying) (*Report, e
 
 // findNewest finds the newest complete base, and any earlier gap, from object names alone.
 func (v *verifier) findNewest() error {
-	var log numbers
-	var gap *gapAt
+	var log gapDetector
+	var gap *logGap
 	err := v.store.Each(v.ctx, "", func(o objects.Object) error {
 		name, _, rest, ok := chainOf(o.Name)
 		if !ok {
 			return nil
 		}
 		if log.chain != name {
-			log = numbers{chain: name}
+			log = gapDetector{chain: name}
 		}
 		c := chain{name: name}
 		switch c.add(o.Name, rest); {
-		case len(c.bases) == 1 && c.bases[0].whole:
+		case len(c.bases) == 1 && c.bases[0].complete:
 			v.from, v.in = c.bases[0], name
 			log.base(o.Name, c.bases[0].number)
 		case len(c.segments) == 1:
-			if g := log.piece(o.Name, c.segments[0].number); g != nil {
+			if g := log.segment(o.Name, c.segments[0].number); g != nil {
 				gap = g
 			}
 		}
@@ -117,8 +117,8 @@ func (v *verifier) findNewest() error {
 	if err != nil || gap == nil || gap.chain == v.in && gap.missing >= v.from.number || v.isGone(gap.before) {
 		return err // any gap is found by reading, or was caused by pruning
 	}
-	if v.out.Gap = gap.behind; gap.behind != v.Gap {
-		v.note(gap.behind, fmt.Errorf("%w: earlier files are missing, so that period cannot be restored", ErrDamaged))
+	if v.out.Gap = gap.after; gap.after != v.Gap {
+		v.record(gap.after, fmt.Errorf("%w: earlier files are missing, so that period cannot be restored", ErrDamaged))
 	}
 	return nil
 }
@@ -133,11 +133,11 @@ func (v *verifier) broken(name string, err error) error {
 	if err == nil || !isBroken(err) {
 		return err
 	}
-	v.note(name, err)
+	v.record(name, err)
 	return nil
 }
 
-func (v *verifier) note(name string, err error) {
+func (v *verifier) record(name string, err error) {
 	if len(v.out.Broken) == brokenMax {
 		v.out.More++
 		return
@@ -195,7 +195,7 @@ func (v *verifier) read(o *objects.Object, visit func(io.Reader) error) error {
 	if err != nil {
 		return err
 	}
-	from := &source{Reader: f, rest: v.Rest}
+	from := &source{Reader: f, throttle: v.Rest}
 	if err = v.zstd.Reset(from); err == nil {
 		err = errors.Join(visit(v.zstd), drain(v.zstd))
 	}

@@ -38,32 +38,32 @@ type verifiedChain struct {
 	newest *verifiedBase     // the span's latest base
 }
 
-// numbers detects gaps from segment names, which sort after the chain's bases.
-type numbers struct {
+// gapDetector detects gaps from segment names, which sort after the chain's bases.
+type gapDetector struct {
 	chain string
 	next  uint64 // 0: nothing can be restored yet
 	last  string
 }
 
-type gapAt struct {
-	chain          string
-	missing        uint64 // first missing segment number
-	before, behind string
+type logGap struct {
+	chain         string
+	missing       uint64 // first missing segment number
+	before, after string
 }
 
 // base records a complete base. The log must be contiguous after the first.
-func (n *numbers) base(name string, number uint64) {
+func (n *gapDetector) base(name string, number uint64) {
 	if n.next == 0 {
 		n.next, n.last = number, name
 	}
 }
 
-func (n *numbers) piece(name string, number uint64) (gap *gapAt) {
+func (n *gapDetector) segment(name string, number uint64) (gap *logGap) {
 	if n.next == 0 || number < n.next {
 		return nil
 	}
 	if number > n.next {
-		gap = &gapAt{n.chain, n.next, n.last, name}
+		gap = &logGap{n.chain, n.next, n.last, name}
 	}
 	n.next, n.last = number+1, name
 	return gap
@@ -117,7 +117,7 @@ func (v *verifier) checkFiles(folders []Folder) error {
 	for _, f := range folders {
 		for _, file := range f.Files {
 			name := filesFolder + file.Object + suffix
-			sound, read := v.files[hashOf(name)]
+			valid, read := v.files[hashOf(name)]
 			if !read { // possibly uploaded after the listing
 				o, err := v.store.Stat(v.ctx, name)
 				if err == nil {
@@ -126,9 +126,9 @@ func (v *verifier) checkFiles(folders []Folder) error {
 				if err != nil && !errors.Is(err, fs.ErrNotExist) {
 					return err
 				}
-				sound = v.files[hashOf(name)]
+				valid = v.files[hashOf(name)]
 			}
-			if !sound {
+			if !valid {
 				return fmt.Errorf("%w: it needs %s, which is missing or damaged", ErrDamaged, name)
 			}
 		}
@@ -150,7 +150,7 @@ func (v *verifier) fill(o *objects.Object, number uint64) error {
 			}
 		}
 		if c.open && c.last == last {
-			v.note(o.Name, fmt.Errorf("%w: the %d preceding files are missing", ErrDamaged, number-last-1))
+			v.record(o.Name, fmt.Errorf("%w: the %d preceding files are missing", ErrDamaged, number-last-1))
 			v.close()
 		}
 	}
@@ -210,7 +210,7 @@ func (v *verifier) reach(number uint64) {
 		c.bases = c.bases[1:]
 		if len(b.groups) > 0 {
 			missing := slices.Min(slices.Collect(maps.Keys(b.groups)))
-			v.note(b.folder+baseName, fmt.Errorf("%w: the snapshot of %s is missing or damaged", ErrDamaged, b.groups[missing].Name))
+			v.record(b.folder+baseName, fmt.Errorf("%w: the snapshot of %s is missing or damaged", ErrDamaged, b.groups[missing].Name))
 			continue
 		}
 		if c.open && b.number > c.last+1 { // a gap precedes this base

@@ -66,7 +66,7 @@ func (e *endless) Get(_ context.Context, name string) (io.ReadCloser, error) {
 		all = append(all, make([]byte, entryHeaderBytes-4)...)
 		return e.large(binary.LittleEndian.AppendUint32(all, uint32(e.size))), err
 	case strings.HasSuffix(name, baseName):
-		if b, err = json.Marshal(&baseInfo{Format: format}); err == nil {
+		if b, err = json.Marshal(&baseManifest{Format: format}); err == nil {
 			b = e.packer.EncodeAll(b, nil)
 		}
 	default:
@@ -106,7 +106,7 @@ func (e *endless) look() {
 
 // Without it: whoever verifies a backup on a small machine, or on the one that serves, runs out of memory when the
 // backup has grown.
-func TestVerifyHoldsLittle(t *testing.T) {
+func TestVerifyUsesBoundedMemory(t *testing.T) {
 	z, err := newEncoder(nil)
 	if err != nil {
 		t.Fatal(err)

@@ -19,7 +19,7 @@ import (
 // writerName is the object that identifies the current writer.
 const writerName = "writer.json"
 
-type writing struct {
+type writerClaim struct {
 	Writer string `json:"writer"` // see Keeper
 	Line
 }
@@ -60,7 +60,7 @@ func (e *OtherError) Error() string {
 
 // claim records this Keeper as the writer.
 func (k *Keeper) claim(ctx context.Context) error {
-	b, err := json.Marshal(&writing{k.writer, k.line})
+	b, err := json.Marshal(&writerClaim{k.writer, k.line})
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (k *Keeper) claim(ctx context.Context) error {
 }
 
 // writerOf returns the recorded writer, or nil if there is none, as with v1.1.0.
-func writerOf(ctx context.Context, store objects.Store) (*writing, error) {
+func writerOf(ctx context.Context, store objects.Store) (*writerClaim, error) {
 	f, err := store.Get(ctx, writerName)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -76,22 +76,22 @@ func writerOf(ctx context.Context, store objects.Store) (*writing, error) {
 	if err != nil {
 		return nil, err
 	}
-	b, err := io.ReadAll(io.LimitReader(f, writingBytesMax))
+	b, err := io.ReadAll(io.LimitReader(f, claimBytesMax))
 	if err = errors.Join(err, f.Close()); err != nil {
 		return nil, err
 	}
-	w := &writing{}
+	w := &writerClaim{}
 	if json.Unmarshal(b, w) != nil {
 		return nil, nil // corrupt; the next claim rewrites it
 	}
 	return w, nil
 }
 
-const writingBytesMax = 4 << 10
+const claimBytesMax = 4 << 10
 
-// look checks that this Keeper still owns the destination and that its last segment exists. An
+// checkOwnership checks that this Keeper still owns the destination and that its last segment exists. An
 // unmounted disk leaves a writable but empty directory.
-func (k *Keeper) look(ctx context.Context) error {
+func (k *Keeper) checkOwnership(ctx context.Context) error {
 	w, err := writerOf(ctx, k.cfg.Store)
 	if err != nil {
 		return err
@@ -102,27 +102,27 @@ func (k *Keeper) look(ctx context.Context) error {
 	if w.Writer != k.writer {
 		return fmt.Errorf("%w: %s", ErrTaken, k.cfg.Store)
 	}
-	if k.behind == "" {
+	if k.lastSegment == "" {
 		return nil // nothing was written yet
 	}
-	_, err = k.cfg.Store.Stat(ctx, k.behind)
+	_, err = k.cfg.Store.Stat(ctx, k.lastSegment)
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w: %s does not contain %s", ErrLost, k.cfg.Store, k.behind)
+		return fmt.Errorf("%w: %s does not contain %s", ErrLost, k.cfg.Store, k.lastSegment)
 	}
 	return err
 }
 
-// mayWrite returns an OtherError if another cluster owns the destination.
-func (k *Keeper) mayWrite(ctx context.Context, chains []chain) error {
+// checkWritable returns an OtherError if another cluster owns the destination.
+func (k *Keeper) checkWritable(ctx context.Context, chains []chain) error {
 	w, err := writerOf(ctx, k.cfg.Store)
 	if err != nil {
 		return err
 	}
-	piece, line, ends, err := lastOf(ctx, k.cfg.Store, chains)
+	object, line, ends, err := lastOf(ctx, k.cfg.Store, chains)
 	if err != nil {
 		return err
 	}
-	out := &OtherError{Place: k.cfg.Store.String(), Last: piece}
+	out := &OtherError{Place: k.cfg.Store.String(), Last: object}
 	if w != nil {
 		out.Last += " " + w.Writer
 	}
@@ -138,12 +138,12 @@ func (k *Keeper) mayWrite(ctx context.Context, chains []chain) error {
 	case *owner != k.line:
 		out.ClusterID, out.Kin = owner.ClusterID, owner.Owner == k.line.Owner
 		out.named = w != nil
-		out.Emptied = out.named && (piece == "" || line != nil && *line == k.line)
+		out.Emptied = out.named && (object == "" || line != nil && *line == k.line)
 	case line == nil || *line != k.line:
 		return nil // the objects are the previous owner's
 	default:
-		had, err := k.had(ctx, ends)
-		if err != nil || had {
+		matches, err := k.matchesLog(ctx, ends)
+		if err != nil || matches {
 			return err
 		}
 		out.ClusterID, out.Kin, out.copied = owner.ClusterID, true, true
@@ -163,7 +163,7 @@ func lastOf(ctx context.Context, store objects.Store, chains []chain) (name stri
 		if s := newest(c.segments); s.until > log.until {
 			log = s
 		}
-		for _, b := range c.whole() {
+		for _, b := range c.completeBases() {
 			if b.at > base.at {
 				base = b
 			}
@@ -195,14 +195,14 @@ func unlessBroken(err error) error {
 	return err
 }
 
-// had reports whether the local logs match the positions, as far as they are retained.
-func (k *Keeper) had(ctx context.Context, ends []Position) (bool, error) {
+// matchesLog reports whether the local logs match the positions, as far as they are retained.
+func (k *Keeper) matchesLog(ctx context.Context, ends []Position) (bool, error) {
 	for _, g := range k.cfg.Groups {
 		for _, end := range ends {
 			if end.Group != g.ID {
 				continue
 			}
-			if had, err := k.hadOne(ctx, &g, &end); err != nil || !had {
+			if matches, err := k.matchesGroupLog(ctx, &g, &end); err != nil || !matches {
 				return false, err
 			}
 		}
@@ -210,7 +210,7 @@ func (k *Keeper) had(ctx context.Context, ends []Position) (bool, error) {
 	return true, nil
 }
 
-func (k *Keeper) hadOne(ctx context.Context, g *Group, end *Position) (bool, error) {
+func (k *Keeper) matchesGroupLog(ctx context.Context, g *Group, end *Position) (bool, error) {
 	reach, err := g.ReadIndex(ctx)
 	if err != nil || end.Index > reach {
 		return false, err
@@ -219,17 +219,17 @@ func (k *Keeper) hadOne(ctx context.Context, g *Group, end *Position) (bool, err
 	if err != nil || term == 0 {
 		return err == nil, err // already truncated
 	}
-	had := term == end.Term
-	if had && end.Sum != 0 {
+	matches := term == end.Term
+	if matches && end.Sum != 0 {
 		err = k.cfg.Host.ReadLog(g.ID, end.Index-1, end.Index, func(e *raftstore.LogEntry) error {
-			had = sumOf(e) == end.Sum
+			matches = sumOf(e) == end.Sum
 			return nil
 		})
 		if errors.Is(err, raftstore.ErrLogGap) {
 			err = nil
 		}
 	}
-	return had, err
+	return matches, err
 }
 
 // sumOf distinguishes entries of different clusters with the same index and term. It is never 0.

@@ -37,14 +37,14 @@ func (a *engineAdmin) wait(ctx context.Context, job *wire.Accepted, err error) (
 	return awaitJob(ctx, func() (*wire.AsyncAction, error) { return a.e.AsyncAction(ctx, a.e.Default(), job.AsyncActionID) })
 }
 
-// jobLooks is 1% of the shortest measured job.
-const jobLooks = 5 * time.Millisecond
+// jobPollInterval is 1% of the shortest measured job.
+const jobPollInterval = 5 * time.Millisecond
 
-func awaitJob(ctx context.Context, look func() (*wire.AsyncAction, error)) (*wire.AsyncResult, error) {
-	looks := time.NewTicker(jobLooks)
-	defer looks.Stop()
+func awaitJob(ctx context.Context, poll func() (*wire.AsyncAction, error)) (*wire.AsyncResult, error) {
+	ticker := time.NewTicker(jobPollInterval)
+	defer ticker.Stop()
 	for {
-		action, err := look()
+		action, err := poll()
 		switch {
 		case err != nil:
 			return nil, err
@@ -56,7 +56,7 @@ func awaitJob(ctx context.Context, look func() (*wire.AsyncAction, error)) (*wir
 		select {
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
-		case <-looks.C:
+		case <-ticker.C:
 		}
 	}
 }

@@ -110,7 +110,7 @@ func (a *httpAdmin) Uses(ctx context.Context, campaign, cursor string, each func
 	if err != nil {
 		return "", err
 	}
-	body, err := io.ReadAll(io.LimitReader(res.Body, answerBytesMax))
+	body, err := io.ReadAll(io.LimitReader(res.Body, responseBytesMax))
 	if closed := res.Body.Close(); err == nil {
 		err = closed
 	}

@@ -32,14 +32,14 @@ const (
 	sampleMax = 200
 	// settleTimeout bounds waiting for indexing and resolving unknown outcomes. It is three times
 	// the lifetime of a command.
-	settleTimeout = 30 * time.Second
-	settlePause   = 20 * time.Millisecond
+	settleTimeout      = 30 * time.Second
+	settlePollInterval = 20 * time.Millisecond
 )
 
 // Clean reports whether the audit found no violations.
 func (a *Audit) Clean() bool { return len(a.Violations) == 0 }
 
-func (a *Audit) wrong(format string, args ...any) {
+func (a *Audit) addViolation(format string, args ...any) {
 	if len(a.Violations) >= violationsMax {
 		a.More++
 		return
@@ -49,15 +49,15 @@ func (a *Audit) wrong(format string, args ...any) {
 
 type auditor struct {
 	Audit
-	admin  Admin
-	shape  *Shape
-	sets   []*Set
-	told   []use // acknowledged and settled
-	undone []use
-	found  []found
+	admin      Admin
+	shape      *Shape
+	sets       []*Set
+	acked      []use // acknowledged and settled
+	rolledBack []use
+	found      []storedRedemption
 }
 
-type found struct {
+type storedRedemption struct {
 	id     uint64
 	code   uint64
 	amount int64
@@ -66,16 +66,16 @@ type found struct {
 
 // audit returns an error only if the target cannot be queried. Violations are in the result.
 func audit(ctx context.Context, admin Admin, shape *Shape, sets []*Set, ledgers []*Ledger) (*Audit, error) {
-	began := time.Now()
+	start := time.Now()
 	a := &auditor{admin: admin, shape: shape, sets: sets}
 	for _, l := range ledgers {
-		l.uses.each(func(u use) { a.told = append(a.told, u) })
-		l.undone.each(func(u use) { a.undone = append(a.undone, u) })
+		l.uses.each(func(u use) { a.acked = append(a.acked, u) })
+		l.undone.each(func(u use) { a.rolledBack = append(a.rolledBack, u) })
 		if l.Overflow > 0 {
-			a.wrong("%d unknown outcomes exceed the tracking limit of %d and cannot be resolved", l.Overflow, unknownsMax)
+			a.addViolation("%d unknown outcomes exceed the tracking limit of %d and cannot be resolved", l.Overflow, unknownsMax)
 		}
 	}
-	a.Acknowledged = int64(len(a.told))
+	a.Acknowledged = int64(len(a.acked))
 	for _, l := range ledgers {
 		if err := a.settle(ctx, l.Unknowns); err != nil {
 			return nil, err
@@ -85,11 +85,11 @@ func audit(ctx context.Context, admin Admin, shape *Shape, sets []*Set, ledgers 
 		return nil, err
 	}
 	a.compare()
-	a.limits()
-	if err := a.counters(ctx); err != nil {
+	a.checkLimits()
+	if err := a.checkCounters(ctx); err != nil {
 		return nil, err
 	}
-	a.Seconds = time.Since(began).Seconds()
+	a.Seconds = time.Since(start).Seconds()
 	return &a.Audit, nil
 }
 
@@ -101,7 +101,7 @@ func (a *auditor) list(ctx context.Context) error {
 	for _, set := range a.sets {
 		cursor := ""
 		for {
-			next, err := a.admin.Uses(ctx, set.Campaign, cursor, func(l Listed) { a.see(set, &l) })
+			next, err := a.admin.Uses(ctx, set.Campaign, cursor, func(l Listed) { a.addEntry(set, &l) })
 			if err != nil {
 				return fmt.Errorf("audit: %w", err)
 			}
@@ -120,8 +120,8 @@ func (a *auditor) list(ctx context.Context) error {
 func (a *auditor) awaitLists(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
-	looks := time.NewTicker(settlePause)
-	defer looks.Stop()
+	ticker := time.NewTicker(settlePollInterval)
+	defer ticker.Stop()
 	for {
 		have := int64(0)
 		for _, set := range a.sets {
@@ -131,27 +131,27 @@ func (a *auditor) awaitLists(ctx context.Context) error {
 			}
 			have += n
 		}
-		if have >= int64(len(a.told)) {
+		if have >= int64(len(a.acked)) {
 			return nil
 		}
 		select {
 		case <-ctx.Done():
 			return nil // compare reports the missing entries
-		case <-looks.C:
+		case <-ticker.C:
 		}
 	}
 }
 
-func (a *auditor) see(set *Set, l *Listed) {
+func (a *auditor) addEntry(set *Set, l *Listed) {
 	if l.Rollback {
 		return // counted through its redemption's status
 	}
 	code, ok := a.shape.Codes.Index(l.Code)
 	if !ok || code < set.First || code >= set.First+set.Count {
-		a.wrong("redemption %s in %s uses %q, which is not one of its codes", l.ID, set.Campaign, l.Code)
+		a.addViolation("redemption %s in %s uses %q, which is not one of its codes", l.ID, set.Campaign, l.Code)
 		return
 	}
-	f := found{id: hashText(l.ID), code: code, amount: l.Amount, undone: l.Status == "ROLLED_BACK"}
+	f := storedRedemption{id: hashText(l.ID), code: code, amount: l.Amount, undone: l.Status == "ROLLED_BACK"}
 	if f.undone {
 		a.RolledBack++
 	}
@@ -161,29 +161,29 @@ func (a *auditor) see(set *Set, l *Listed) {
 
 // compare detects missing, duplicate and unacknowledged redemptions.
 func (a *auditor) compare() {
-	slices.SortFunc(a.told, func(x, y use) int { return order(x.id, y.id) })
-	slices.SortFunc(a.found, func(x, y found) int { return order(x.id, y.id) })
-	for i := 1; i < len(a.told); i++ {
-		if a.told[i].id == a.told[i-1].id {
-			a.wrong("one redemption was acknowledged to two requests, of code %s", a.shape.Codes.Code(a.told[i].code))
+	slices.SortFunc(a.acked, func(x, y use) int { return order(x.id, y.id) })
+	slices.SortFunc(a.found, func(x, y storedRedemption) int { return order(x.id, y.id) })
+	for i := 1; i < len(a.acked); i++ {
+		if a.acked[i].id == a.acked[i-1].id {
+			a.addViolation("one redemption was acknowledged to two requests, of code %s", a.shape.Codes.Code(a.acked[i].code))
 		}
 	}
 	i, j := 0, 0
-	for i < len(a.told) || j < len(a.found) {
+	for i < len(a.acked) || j < len(a.found) {
 		switch {
-		case j == len(a.found), i < len(a.told) && a.told[i].id < a.found[j].id:
-			a.wrong("a redemption of %s was acknowledged and is not listed", a.shape.Codes.Code(a.told[i].code))
+		case j == len(a.found), i < len(a.acked) && a.acked[i].id < a.found[j].id:
+			a.addViolation("a redemption of %s was acknowledged and is not listed", a.shape.Codes.Code(a.acked[i].code))
 			i++
-		case i == len(a.told), a.found[j].id < a.told[i].id:
+		case i == len(a.acked), a.found[j].id < a.acked[i].id:
 			if j > 0 && a.found[j].id == a.found[j-1].id {
-				a.wrong("a redemption of %s is listed twice", a.shape.Codes.Code(a.found[j].code))
+				a.addViolation("a redemption of %s is listed twice", a.shape.Codes.Code(a.found[j].code))
 			} else {
-				a.wrong("a redemption of %s is listed but was never acknowledged", a.shape.Codes.Code(a.found[j].code))
+				a.addViolation("a redemption of %s is listed but was never acknowledged", a.shape.Codes.Code(a.found[j].code))
 			}
 			j++
 		default:
-			if a.told[i].code != a.found[j].code {
-				a.wrong("a redemption of %s is listed as one of %s", a.shape.Codes.Code(a.told[i].code), a.shape.Codes.Code(a.found[j].code))
+			if a.acked[i].code != a.found[j].code {
+				a.addViolation("a redemption of %s is listed as one of %s", a.shape.Codes.Code(a.acked[i].code), a.shape.Codes.Code(a.found[j].code))
 			}
 			i++
 			j++

@@ -32,7 +32,7 @@ func (a *auditor) settleOne(ctx context.Context, p *Pending) error {
 	if p.Op.Kind == Rollback {
 		err := a.admin.Rollback(ctx, key, p.ID)
 		if err == nil {
-			a.undone = append(a.undone, use{id: hashText(p.ID), code: p.Op.Code, amount: p.Op.Credits})
+			a.rolledBack = append(a.rolledBack, use{id: hashText(p.ID), code: p.Op.Code, amount: p.Op.Credits})
 		}
 		return a.unlessRefused(err)
 	}
@@ -49,13 +49,13 @@ func (a *auditor) settleOne(ctx context.Context, p *Pending) error {
 	if r.Gift != nil {
 		u.amount = r.Gift.Amount
 	}
-	a.told = append(a.told, u)
+	a.acked = append(a.acked, u)
 	return nil
 }
 
 func (a *auditor) unlessRefused(err error) error {
-	var answer *wire.Error
-	if client.IsRefusal(err) || client.IsNotFound(err) || errors.As(err, &answer) && answer.Outcome == wire.NotDone {
+	var response *wire.Error
+	if client.IsRefusal(err) || client.IsNotFound(err) || errors.As(err, &response) && response.Outcome == wire.NotDone {
 		a.Refused++
 		return nil
 	}
@@ -86,19 +86,19 @@ func (s *Shape) request(op *Op) *wire.RedeemRequest {
 	return r
 }
 
-// standing is net of rollbacks.
-type standing struct {
+// codeUsage is net of rollbacks.
+type codeUsage struct {
 	code   uint64
 	uses   int64
 	amount int64
 }
 
-func (a *auditor) standings() []standing {
-	slices.SortFunc(a.found, func(x, y found) int { return order(x.code, y.code) })
-	var out []standing
+func (a *auditor) usageByCode() []codeUsage {
+	slices.SortFunc(a.found, func(x, y storedRedemption) int { return order(x.code, y.code) })
+	var out []codeUsage
 	for _, f := range a.found {
 		if len(out) == 0 || out[len(out)-1].code != f.code {
-			out = append(out, standing{code: f.code})
+			out = append(out, codeUsage{code: f.code})
 		}
 		if last := &out[len(out)-1]; !f.undone {
 			last.uses++
@@ -108,18 +108,18 @@ func (a *auditor) standings() []standing {
 	return out
 }
 
-func (a *auditor) limits() {
-	for _, s := range a.standings() {
+func (a *auditor) checkLimits() {
+	for _, s := range a.usageByCode() {
 		set := a.setOf(s.code)
 		if set.Limit > 0 && s.uses > set.Limit {
-			a.wrong("P2: %s has %d uses, and a limit of %d", a.shape.Codes.Code(s.code), s.uses, set.Limit)
+			a.addViolation("P2: %s has %d uses, and a limit of %d", a.shape.Codes.Code(s.code), s.uses, set.Limit)
 		}
 		if set.Balance > 0 && s.amount > set.Balance {
-			a.wrong("P2: %s gave %d, of a balance of %d", a.shape.Codes.Code(s.code), s.amount, set.Balance)
+			a.addViolation("P2: %s gave %d, of a balance of %d", a.shape.Codes.Code(s.code), s.amount, set.Balance)
 		}
 	}
-	if int64(len(a.undone)) != a.RolledBack {
-		a.wrong("%d rollbacks were acknowledged or settled, and %d redemptions are listed as rolled back", len(a.undone), a.RolledBack)
+	if int64(len(a.rolledBack)) != a.RolledBack {
+		a.addViolation("%d rollbacks were acknowledged or settled, and %d redemptions are listed as rolled back", len(a.rolledBack), a.RolledBack)
 	}
 }
 
@@ -132,24 +132,24 @@ func (a *auditor) setOf(code uint64) *Set {
 	panic(fmt.Sprintf("B4: code %d was accepted but belongs to no set", code))
 }
 
-// counters checks voucher counters against the listed redemptions, for the most used codes and a
+// checkCounters checks voucher counters against the listed redemptions, for the most used codes and a
 // sample of the rest.
-func (a *auditor) counters(ctx context.Context) error {
-	all := a.standings()
-	slices.SortStableFunc(all, func(x, y standing) int { return int(y.uses - x.uses) })
+func (a *auditor) checkCounters(ctx context.Context) error {
+	all := a.usageByCode()
+	slices.SortStableFunc(all, func(x, y codeUsage) int { return int(y.uses - x.uses) })
 	step := max(1, len(all)/sampleMax)
 	for i := 0; i < len(all); i++ {
 		if i >= sampleMax/2 && i%step != 0 {
 			continue
 		}
-		if err := a.counter(ctx, all[i]); err != nil {
+		if err := a.checkCounter(ctx, all[i]); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (a *auditor) counter(ctx context.Context, s standing) error {
+func (a *auditor) checkCounter(ctx context.Context, s codeUsage) error {
 	code := a.shape.Codes.Code(s.code)
 	v, err := a.admin.Voucher(ctx, code)
 	if err != nil {
@@ -157,12 +157,12 @@ func (a *auditor) counter(ctx context.Context, s standing) error {
 	}
 	a.Checked++
 	if v.Redemption == nil || v.Redemption.RedeemedQuantity != s.uses {
-		a.wrong("P2: %s counts %+v, and %d uses are listed", code, v.Redemption, s.uses)
+		a.addViolation("P2: %s counts %+v, and %d uses are listed", code, v.Redemption, s.uses)
 		return nil
 	}
 	set := a.setOf(s.code)
 	if set.Balance > 0 && (v.Gift == nil || v.Gift.Balance.Value != set.Balance-s.amount || v.Gift.Balance.Value < 0) {
-		a.wrong("P2: %s has %+v, and %d of %d were taken", code, v.Gift, s.amount, set.Balance)
+		a.addViolation("P2: %s has %+v, and %d of %d were taken", code, v.Gift, s.amount, set.Balance)
 	}
 	return nil
 }

@@ -152,7 +152,7 @@ func (s *shop) note(op *Op, id string) {
 	if id != "" {
 		v.IDs, v.Items = []uint64{xxhash.Sum64String(id)}, []int{0}
 	}
-	s.ledger.note(op, &v)
+	s.ledger.record(op, &v)
 }
 
 func (s *shop) audit(t *testing.T) *Audit {
@@ -249,7 +249,7 @@ func TestAuditSettlesUnknowns(t *testing.T) {
 	for _, op := range []*Op{&happened, &didNot, &tooLate, &back} {
 		v := Verdict{}
 		v.lost(op.Kind, "closed")
-		s.ledger.note(op, &v)
+		s.ledger.record(op, &v)
 	}
 	a := s.audit(t)
 	if !a.Clean() || a.Settled != 2 || a.Refused != 1 || a.Listed != 12 || a.RolledBack != 2 {

@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	quietMost = 5 * time.Second
-	// refusalsMost consecutive rejected probes abort the benchmark.
-	refusalsMost = 6
-	// lookTimeout cuts the client's retries short.
-	lookTimeout = 3 * time.Second
+	progressInterval = 5 * time.Second
+	// rejectionsMax consecutive rejected probes abort the benchmark.
+	rejectionsMax = 6
+	// writeProbeTimeout cuts the client's retries short.
+	writeProbeTimeout = 3 * time.Second
 )
 
 // awaitCodes runs makeCodes and reports progress. It aborts if the server keeps rejecting writes,
@@ -24,44 +24,44 @@ func (b *bench) awaitCodes(ctx context.Context, s *Set, makeCodes func(context.C
 	defer cancel()
 	done := make(chan error, 1)
 	go func() { done <- makeCodes(ctx) }()
-	looks := time.NewTicker(quietMost)
-	defer looks.Stop()
-	began := time.Now()
+	ticker := time.NewTicker(progressInterval)
+	defer ticker.Stop()
+	start := time.Now()
 	for refusals := 0; ; {
 		select {
 		case err := <-done:
 			return err
-		case <-looks.C:
+		case <-ticker.C:
 		}
-		why := s.refused(ctx, b.Target.Admin)
-		if why == nil {
+		reason := s.probeWritable(ctx, b.Target.Admin)
+		if reason == nil {
 			refusals = 0
-			b.Say("still creating %d codes for %s after %v", s.Count, s.Campaign, time.Since(began).Round(time.Second))
+			b.Say("still creating %d codes for %s after %v", s.Count, s.Campaign, time.Since(start).Round(time.Second))
 			continue
 		}
 		refusals++
-		b.Say("no codes for %s after %v; the server is rejecting writes: %v", s.Campaign, time.Since(began).Round(time.Second), why)
-		if refusals == refusalsMost {
+		b.Say("no codes for %s after %v; the server is rejecting writes: %v", s.Campaign, time.Since(start).Round(time.Second), reason)
+		if refusals == rejectionsMax {
 			cancel()
 			<-done // only reports the cancellation
 			return fmt.Errorf("%s still lacks its %d codes after %v; the server is rejecting writes: %w",
-				s.Campaign, s.Count, time.Since(began).Round(time.Second), why)
+				s.Campaign, s.Count, time.Since(start).Round(time.Second), reason)
 		}
 	}
 }
 
-// refused returns nil if the server accepts writes. It probes by creating a duplicate campaign,
+// probeWritable returns nil if the server accepts writes. It probes by creating a duplicate campaign,
 // which has no effect.
-func (s *Set) refused(ctx context.Context, a Admin) error {
-	ctx, cancel := context.WithTimeout(ctx, lookTimeout)
+func (s *Set) probeWritable(ctx context.Context, a Admin) error {
+	ctx, cancel := context.WithTimeout(ctx, writeProbeTimeout)
 	defer cancel()
 	err := a.CreateCampaign(ctx, s.campaign())
-	var answer *wire.Error
+	var response *wire.Error
 	switch {
-	case !errors.As(err, &answer):
+	case !errors.As(err, &response):
 		return err
-	case answer.Key == wire.KeyDuplicateFound:
+	case response.Key == wire.KeyDuplicateFound:
 		return nil
 	}
-	return answer // without the client's attempts
+	return response // without the client's attempts
 }

@@ -27,8 +27,8 @@ func (w *stuck) CreateCampaign(context.Context, *wire.CampaignCreate) error {
 	key := wire.KeyDuplicateFound
 	if w.created == 1 {
 		return nil
-	} else if why := w.refusal(time.Since(w.began)); why != "" {
-		key = why
+	} else if reason := w.refusal(time.Since(w.began)); reason != "" {
+		key = reason
 	}
 	e := wire.NewError(key, "")
 	return &e
@@ -45,7 +45,7 @@ func (w *stuck) Import(ctx context.Context, _ string, _ io.Reader) (*wire.AsyncR
 }
 
 // Without this bench waits for a full disk without a word, for ever.
-func TestSetUpSaysWhatItWaitsFor(t *testing.T) {
+func TestSetupReportsProgress(t *testing.T) {
 	f := func(w *stuck, wantErr string, wantSaid ...string) {
 		t.Helper()
 		synctest.Test(t, func(t *testing.T) {
@@ -53,8 +53,8 @@ func TestSetUpSaysWhatItWaitsFor(t *testing.T) {
 			var said []string
 			b := newBench(&Config{Runs: 1, Target: Target{Admin: w}, Say: func(format string, args ...any) { said = append(said, fmt.Sprintf(format, args...)) }})
 			err := b.fill(t.Context(), b.newSet("redeem-1", 5))
-			var answer *wire.Error
-			if wantErr == "" && err != nil || wantErr != "" && (!errors.As(err, &answer) || answer.Key != wantErr) {
+			var response *wire.Error
+			if wantErr == "" && err != nil || wantErr != "" && (!errors.As(err, &response) || response.Key != wantErr) {
 				t.Errorf("%v, want %q", err, wantErr)
 			}
 			if len(said) != 1+len(wantSaid) {
@@ -83,7 +83,7 @@ func TestSetUpSaysWhatItWaitsFor(t *testing.T) {
 }
 
 // Without this whoever stops a measurement is told that the server is unavailable.
-func TestWhoStopsIsToldSo(t *testing.T) {
+func TestCancellationIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &stuck{books: newBooks(), refusal: func(time.Duration) string { return "" }}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)

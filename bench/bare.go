@@ -8,8 +8,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// bareAnswer is exactly as long as a minimal redemption response.
-const bareAnswer = `{"redemptions":[{"id":"r_2r8tes82spj14434","object":"redemption","amount":10000,"result":"SUCCESS","status":"SUCCEEDED",` +
+// bareResponse is exactly as long as a minimal redemption response.
+const bareResponse = `{"redemptions":[{"id":"r_2r8tes82spj14434","object":"redemption","amount":10000,"result":"SUCCESS","status":"SUCCEEDED",` +
 	`"order":{"amount":10000,"initial_amount":10000,"discount_amount":1000,"total_discount_amount":1000,"total_amount":9000,` +
 	`"applied_discount_amount":1000,"total_applied_discount_amount":1000,"object":"order"},"related_object_type":"voucher",` +
 	`"related_object_id":"v_2r8ve9n5rxwzvgev","voucher":{"id":"v_2r8ve9n5rxwzvgev","code":"ABCDEFGHJKLM","object":"voucher"},` +
@@ -17,7 +17,7 @@ const bareAnswer = `{"redemptions":[{"id":"r_2r8tes82spj14434","object":"redempt
 
 // ServeBare serves a fixed response until ctx is done, to measure the cost of HTTP alone.
 func ServeBare(ctx context.Context, ln net.Listener) error {
-	body := []byte(bareAnswer)
+	body := []byte(bareResponse)
 	s := &fasthttp.Server{
 		NoDefaultServerHeader: true,
 		CloseOnShutdown:       true,

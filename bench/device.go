@@ -30,8 +30,8 @@ const (
 	probeBytes  = 4 << 10
 )
 
-// probe returns nil if dir is empty.
-func probe(ctx context.Context, dir string) (_ *Fdatasync, err error) {
+// probeDevice returns nil if dir is empty.
+func probeDevice(ctx context.Context, dir string) (_ *Fdatasync, err error) {
 	if dir == "" {
 		return nil, nil
 	}
@@ -42,7 +42,7 @@ func probe(ctx context.Context, dir string) (_ *Fdatasync, err error) {
 	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
 	page := make([]byte, probeBytes)
 	var took []time.Duration
-	for began := time.Now(); len(took) < probeWrites && time.Since(began) < probeTime && ctx.Err() == nil; {
+	for start := time.Now(); len(took) < probeWrites && time.Since(start) < probeTime && ctx.Err() == nil; {
 		if _, err := f.Write(page); err != nil {
 			return nil, fmt.Errorf("measure fdatasync: %w", err)
 		}

@@ -56,11 +56,11 @@ func (j *Job) lanes(n int) []*lane {
 	return out
 }
 
-func together(lanes []*lane, f func(i int, begun time.Time)) *Tally {
-	begun := time.Now()
+func runLanes(lanes []*lane, f func(i int, start time.Time)) *Tally {
+	start := time.Now()
 	done := make(chan struct{}, len(lanes))
 	for i := range lanes {
-		go func() { f(i, begun); done <- struct{}{} }()
+		go func() { f(i, start); done <- struct{}{} }()
 	}
 	for range lanes {
 		<-done

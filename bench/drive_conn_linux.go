@@ -12,8 +12,8 @@ const (
 	shutDown connState = iota
 	connecting
 	idle
-	waitingFor
-	toldToWait // idle until Retry-After elapses
+	awaitingResponse
+	backingOff // idle until Retry-After elapses
 )
 
 // conn is one connection and the request on it.
@@ -44,7 +44,7 @@ func (l *loop) connect(c *conn, now int64) {
 	c.since = now
 	fd, err := unix.Socket(family, unix.SOCK_STREAM|unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
-		l.note("socket: " + err.Error())
+		l.countError("socket: " + err.Error())
 		return
 	}
 	c.fd, c.state = fd, connecting
@@ -57,15 +57,15 @@ func (l *loop) connect(c *conn, now int64) {
 		err = unix.EpollCtl(l.poll, unix.EPOLL_CTL_ADD, fd, &event)
 	}
 	if err != nil {
-		l.note("connect: " + err.Error())
-		l.hangUp(c, now)
+		l.countError("connect: " + err.Error())
+		l.disconnect(c, now)
 	}
 }
 
-// note counts an error unrelated to a request.
-func (l *loop) note(what string) { count(l.tally.Failures, []byte(what), 1) }
+// countError counts an error unrelated to a request.
+func (l *loop) countError(what string) { count(l.tally.Failures, []byte(what), 1) }
 
-func (l *loop) hangUp(c *conn, now int64) {
+func (l *loop) disconnect(c *conn, now int64) {
 	if c.fd >= 0 {
 		_ = unix.Close(c.fd) // does not affect the request's outcome
 		c.fd = -1
@@ -74,9 +74,9 @@ func (l *loop) hangUp(c *conn, now int64) {
 	case idle:
 		l.down++
 		l.unfree(c.slot)
-	case toldToWait:
+	case backingOff:
 		l.down++
-	case waitingFor:
+	case awaitingResponse:
 		l.down++
 		l.busy--
 	}
@@ -101,15 +101,15 @@ func (l *loop) ready(c *conn, events uint32) {
 	switch c.state {
 	case connecting:
 		l.connected(c)
-	case waitingFor:
+	case awaitingResponse:
 		if c.blocked && events&unix.EPOLLOUT != 0 {
 			l.write(c)
 		}
-		if c.state == waitingFor && events&(unix.EPOLLIN|unix.EPOLLHUP|unix.EPOLLERR) != 0 {
+		if c.state == awaitingResponse && events&(unix.EPOLLIN|unix.EPOLLHUP|unix.EPOLLERR) != 0 {
 			l.read(c)
 		}
-	case idle, toldToWait: // the server closed it
-		l.hangUp(c, l.now())
+	case idle, backingOff: // the server closed it
+		l.disconnect(c, l.now())
 	}
 }
 
@@ -121,9 +121,9 @@ func (l *loop) connected(c *conn) {
 	}
 	if err != nil || !l.listen(c, unix.EPOLLIN) {
 		if err != nil {
-			l.note("connect: " + err.Error())
+			l.countError("connect: " + err.Error())
 		}
-		l.hangUp(c, now)
+		l.disconnect(c, now)
 		return
 	}
 	l.down--
@@ -134,7 +134,7 @@ func (l *loop) connected(c *conn) {
 func (l *loop) send(c *conn, due int64) {
 	c.buf = l.protocol.AppendRequest(c.buf[:0], &c.op)
 	c.out, c.in = c.buf, c.in[:0]
-	c.state, c.due, c.sent = waitingFor, due, l.now()
+	c.state, c.due, c.sent = awaitingResponse, due, l.now()
 	l.busy++
 	l.tally.Requested += int64(len(c.out))
 	l.write(c)
@@ -185,20 +185,20 @@ func (l *loop) read(c *conn) {
 	used, err := l.protocol.ParseReply(c.in, &reply)
 	switch {
 	case err != nil || used > 0 && used < len(c.in): // requests are not pipelined
-		l.fail(c, string(nameOfOdd))
+		l.fail(c, string(reasonUnreadable))
 	case used > 0:
-		l.answered(c, &reply)
+		l.handleResponse(c, &reply)
 	}
 }
 
-func (l *loop) answered(c *conn, r *Reply) {
+func (l *loop) handleResponse(c *conn, r *Reply) {
 	now := l.now()
 	again := l.finish(&c.op, r, c.due, now)
 	if r.Close {
 		if again {
-			l.lose(&c.op, "closed between two steps", now, now)
+			l.recordLost(&c.op, "closed between two steps", now, now)
 		}
-		l.hangUp(c, now-int64(reconnectAfter)) // reconnect without backoff
+		l.disconnect(c, now-int64(reconnectAfter)) // reconnect without backoff
 		l.connect(c, now)
 		return
 	}
@@ -208,7 +208,7 @@ func (l *loop) answered(c *conn, r *Reply) {
 		return
 	}
 	if l.verdict.Class == Shed && l.load.RetryAfter > 0 {
-		c.state, c.since = toldToWait, now
+		c.state, c.since = backingOff, now
 		return
 	}
 	if l.pacer != nil {
@@ -222,10 +222,10 @@ func (l *loop) answered(c *conn, r *Reply) {
 	l.free = append(l.free, c.slot)
 }
 
-func (l *loop) fail(c *conn, why string) {
+func (l *loop) fail(c *conn, reason string) {
 	now := l.now()
-	l.lose(&c.op, why, c.due, now)
-	l.hangUp(c, now)
+	l.recordLost(&c.op, reason, c.due, now)
+	l.disconnect(c, now)
 }
 
 // rawIO bypasses the scheduler, whose bookkeeping costs more than a non-blocking call.

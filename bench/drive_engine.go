@@ -29,7 +29,7 @@ type engineCaller struct {
 	text   []byte
 
 	redeem   wire.RedeemRequest
-	answer   wire.RedeemResponse
+	response wire.RedeemResponse
 	validity wire.ValidationResponse
 	batch    wire.BatchRequest
 	results  wire.BatchResponse
@@ -73,7 +73,7 @@ func (c *engineCaller) callRedeem(ctx context.Context, call engine.Call, op *Op)
 			return err
 		}
 	}
-	return c.engine.Redeem(ctx, call, &c.redeem, &c.answer)
+	return c.engine.Redeem(ctx, call, &c.redeem, &c.response)
 }
 
 func refusalOf(r *wire.ValidationResponse) string {
@@ -110,12 +110,12 @@ func (c *engineCaller) fill(r *wire.RedeemRequest, op *Op, item uint64) {
 }
 
 func (c *engineCaller) judge(op *Op, v *Verdict, err error, item int) {
-	if err != nil || len(c.answer.Redemptions) != 1 {
+	if err != nil || len(c.response.Redemptions) != 1 {
 		c.judgeError(op, v, err)
 		return
 	}
-	c.take(v, &c.answer.Redemptions[0], item)
-	v.ID = []byte(c.answer.Redemptions[0].ID)
+	c.take(v, &c.response.Redemptions[0], item)
+	v.ID = []byte(c.response.Redemptions[0].ID)
 }
 
 func (c *engineCaller) take(v *Verdict, r *wire.Redemption, item int) {

@@ -19,13 +19,13 @@ func driveLoops(ctx context.Context, j *Job, addr *net.TCPAddr) (*Tally, error) 
 		l, err := newLoop(ctx, a, addr)
 		if err != nil {
 			for _, open := range loops[:i] {
-				open.shut()
+				open.closeAll()
 			}
 			return nil, err
 		}
 		loops[i] = l
 	}
-	return together(lanes, func(i int, begun time.Time) { loops[i].run(ctx, begun) }), nil
+	return runLanes(lanes, func(i int, start time.Time) { loops[i].run(ctx, start) }), nil
 }
 
 // loop drives a lane's non-blocking sockets with epoll, one request in flight on each. A goroutine
@@ -59,10 +59,10 @@ func newLoop(ctx context.Context, a *lane, addr *net.TCPAddr) (_ *loop, err erro
 	}
 	for l.down > 0 {
 		if now := l.now(); now > int64(connectTimeout) || ctx.Err() != nil {
-			l.shut()
+			l.closeAll()
 			return nil, errors.Join(fmt.Errorf("%d of %d connections to %s could not be made", l.down, len(l.conns), addr), ctx.Err())
 		}
-		l.turn(sweepEvery)
+		l.pollOnce(sweepEvery)
 		l.sweep(l.now())
 	}
 	return l, nil
@@ -79,18 +79,18 @@ func sockaddr(a *net.TCPAddr) unix.Sockaddr {
 func (l *loop) now() int64 { return int64(time.Since(l.begun)) }
 
 // run drives the load until it ends or ctx is done.
-func (l *loop) run(ctx context.Context, begun time.Time) {
+func (l *loop) run(ctx context.Context, start time.Time) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	if err := unix.Prctl(unix.PR_SET_TIMERSLACK, 1, 0, 0, 0); err != nil {
-		l.note("timer slack: " + err.Error()) // sleeps last up to 50 µs longer
+		l.countError("timer slack: " + err.Error()) // sleeps last up to 50 µs longer
 	}
 	defer func() { _ = unix.Prctl(unix.PR_SET_TIMERSLACK, 0, 0, 0, 0) }() // 0: the thread's default again
-	l.begun, l.swept = begun, 0
+	l.begun, l.swept = start, 0
 	for {
 		now := l.now()
 		l.feed(now)
-		if l.busy == 0 && l.over(now) || l.hopeless(now) {
+		if l.busy == 0 && l.done(now) || l.graceExpired(now) {
 			break
 		}
 		if now-l.swept >= int64(sweepEvery) {
@@ -99,10 +99,10 @@ func (l *loop) run(ctx context.Context, begun time.Time) {
 				break
 			}
 		}
-		l.turn(l.pause(now))
+		l.pollOnce(l.pollTimeout(now))
 	}
-	l.giveUp()
-	l.shut()
+	l.failInFlight()
+	l.closeAll()
 }
 
 // feed sends due requests on free connections.
@@ -121,7 +121,7 @@ func (l *loop) feed(now int64) {
 	}
 }
 
-func (l *loop) pause(now int64) time.Duration {
+func (l *loop) pollTimeout(now int64) time.Duration {
 	wait := int64(sweepEvery)
 	if l.pacer != nil && !l.pacer.over() {
 		wait = min(wait, max(0, l.pacer.next()-now))
@@ -129,7 +129,7 @@ func (l *loop) pause(now int64) time.Duration {
 	return time.Duration(wait)
 }
 
-func (l *loop) turn(wait time.Duration) {
+func (l *loop) pollOnce(wait time.Duration) {
 	n, errno := epollWait(l.poll, l.event, wait)
 	if errno != 0 && errno != unix.EINTR {
 		panic("epoll of our own descriptor failed: " + errno.Error())
@@ -164,32 +164,32 @@ func (l *loop) sweep(now int64) {
 	for i := range l.conns {
 		c := &l.conns[i]
 		switch {
-		case c.state == waitingFor && now-c.sent > int64(l.load.Timeout):
+		case c.state == awaitingResponse && now-c.sent > int64(l.load.Timeout):
 			l.fail(c, "timeout")
-		case c.state == toldToWait && now-c.since >= int64(l.load.RetryAfter):
+		case c.state == backingOff && now-c.since >= int64(l.load.RetryAfter):
 			c.state, c.since = idle, now
 			l.free = append(l.free, c.slot)
 		case c.state == shutDown && now-c.since >= int64(reconnectAfter),
 			c.state == connecting && now-c.since >= int64(l.load.Timeout):
-			l.hangUp(c, now)
+			l.disconnect(c, now)
 			l.connect(c, now)
 		}
 	}
 	l.publish(now, l.busy)
 }
 
-func (l *loop) giveUp() {
+func (l *loop) failInFlight() {
 	for i := range l.conns {
-		if c := &l.conns[i]; c.state == waitingFor {
+		if c := &l.conns[i]; c.state == awaitingResponse {
 			l.fail(c, "unfinished")
 		}
 	}
 	l.close(l.now())
 }
 
-func (l *loop) shut() {
+func (l *loop) closeAll() {
 	for i := range l.conns {
-		l.hangUp(&l.conns[i], 0)
+		l.disconnect(&l.conns[i], 0)
 	}
 	_ = unix.Close(l.poll) // nothing was written to it
 }

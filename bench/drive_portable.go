@@ -22,7 +22,7 @@ type caller interface {
 	close()
 }
 
-type shared struct {
+type sharedLane struct {
 	mu sync.Mutex
 	*lane
 	wake chan struct{} // an arrival is due
@@ -52,30 +52,30 @@ func driveCallers(ctx context.Context, j *Job, open func() (caller, error)) (*Ta
 		own[i] = callers[next : next+a.load.Connections]
 		next += a.load.Connections
 	}
-	return together(lanes, func(i int, begun time.Time) {
-		s := &shared{lane: lanes[i], wake: make(chan struct{}, len(own[i]))}
-		s.run(ctx, begun, own[i])
+	return runLanes(lanes, func(i int, start time.Time) {
+		s := &sharedLane{lane: lanes[i], wake: make(chan struct{}, len(own[i]))}
+		s.run(ctx, start, own[i])
 	}), nil
 }
 
 // run serves a lane with its callers until its end.
-func (s *shared) run(ctx context.Context, begun time.Time, callers []caller) {
-	ctx, cancel := context.WithDeadline(ctx, begun.Add(s.load.WarmUp+s.load.Duration+s.load.Grace))
+func (s *sharedLane) run(ctx context.Context, start time.Time, callers []caller) {
+	ctx, cancel := context.WithDeadline(ctx, start.Add(s.load.WarmUp+s.load.Duration+s.load.Grace))
 	defer cancel()
 	stopped := make(chan struct{})
-	go s.pace(ctx, begun, stopped)
+	go s.pace(ctx, start, stopped)
 	var all sync.WaitGroup
 	for _, c := range callers {
-		all.Go(func() { s.serve(ctx, begun, c) })
+		all.Go(func() { s.serve(ctx, start, c) })
 	}
 	all.Wait()
 	cancel()
 	<-stopped
-	s.close(int64(time.Since(begun)))
+	s.close(int64(time.Since(start)))
 }
 
 // pace enqueues due arrivals and publishes counters.
-func (s *shared) pace(ctx context.Context, begun time.Time, stopped chan struct{}) {
+func (s *sharedLane) pace(ctx context.Context, start time.Time, stopped chan struct{}) {
 	defer close(stopped)
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -87,7 +87,7 @@ func (s *shared) pace(ctx context.Context, begun time.Time, stopped chan struct{
 		case <-timer.C:
 		}
 		s.mu.Lock()
-		now := int64(time.Since(begun))
+		now := int64(time.Since(start))
 		wait := int64(sweepEvery)
 		if s.pacer != nil {
 			s.arrive(now)
@@ -102,7 +102,7 @@ func (s *shared) pace(ctx context.Context, begun time.Time, stopped chan struct{
 			}
 		}
 		s.publish(now, s.busy)
-		over := s.over(now)
+		over := s.done(now)
 		s.mu.Unlock()
 		if over {
 			close(s.wake)
@@ -112,15 +112,15 @@ func (s *shared) pace(ctx context.Context, begun time.Time, stopped chan struct{
 	}
 }
 
-func (s *shared) serve(ctx context.Context, begun time.Time, c caller) {
+func (s *sharedLane) serve(ctx context.Context, start time.Time, c caller) {
 	defer c.close()
 	var op Op
 	var v Verdict
 	for ctx.Err() == nil {
 		s.mu.Lock()
-		now := int64(time.Since(begun))
+		now := int64(time.Since(start))
 		due, ok := s.begin(&op, now)
-		over := s.over(now)
+		over := s.done(now)
 		if ok {
 			s.busy++
 		}
@@ -134,12 +134,12 @@ func (s *shared) serve(ctx context.Context, begun time.Time, c caller) {
 			}
 			continue
 		}
-		for again := true; again; due = int64(time.Since(begun)) {
+		for again := true; again; due = int64(time.Since(start)) {
 			v.reset()
 			c.call(ctx, &op, &v)
 			s.mu.Lock()
 			s.verdict, v = v, s.verdict
-			again = s.settle(&op, due, int64(time.Since(begun)))
+			again = s.settle(&op, due, int64(time.Since(start)))
 			s.verdict, v = v, s.verdict
 			s.mu.Unlock()
 		}
@@ -183,9 +183,9 @@ func (c *netCaller) call(_ context.Context, op *Op, v *Verdict) {
 		}
 	}
 	var r Reply
-	if why := c.exchange(op, &r); why != "" {
+	if reason := c.exchange(op, &r); reason != "" {
 		c.close()
-		v.lost(op.Kind, why)
+		v.lost(op.Kind, reason)
 		return
 	}
 	c.protocol.Judge(op, &r, v)
@@ -213,7 +213,7 @@ func (c *netCaller) exchange(op *Op, r *Reply) string {
 			used, bad := c.protocol.ParseReply(c.in, r)
 			switch {
 			case bad != nil || used > 0 && used < len(c.in):
-				return string(nameOfOdd)
+				return string(reasonUnreadable)
 			case used > 0:
 				return ""
 			}

@@ -100,7 +100,7 @@ func drive(t *testing.T, s *scripted, portable bool, l Load) (*Tally, *Ledger) {
 		Load: l, Address: s.ln.Addr().String(), Portable: portable, Live: new(Live),
 		Script: func(int) Script {
 			ledgers = append(ledgers, new(Ledger))
-			return &uses{ledger: ledgers[len(ledgers)-1], codes: Picker{count: 1 << 20, unique: &codes}, keys: &keys}
+			return &redeemScript{ledger: ledgers[len(ledgers)-1], codes: Picker{count: 1 << 20, unique: &codes}, keys: &keys}
 		},
 		Protocol: func() Protocol { return NewHTTP("host:1", Credentials{"a", "b"}, shape) },
 	})
@@ -122,7 +122,7 @@ func (s *scripted) requests() int {
 }
 
 // Without this a request is sent twice, or one is counted that nobody got.
-func TestDriversAskOnce(t *testing.T) {
+func TestDriversSendOnce(t *testing.T) {
 	eachDriver(t, func(t *testing.T, portable bool) {
 		s := serve(t, func(c net.Conn, _ int) bool { _, err := c.Write(answer(200, yes)); return err == nil })
 		for _, rate := range []float64{0, 20_000} {
@@ -142,7 +142,7 @@ func TestDriversAskOnce(t *testing.T) {
 
 // Without this an answer in many pieces, or one larger than the buffer, stops a
 // connection for ever.
-func TestDriversTakeAnswersInPieces(t *testing.T) {
+func TestDriversReadFragmentedResponses(t *testing.T) {
 	large := `{"redemptions":[{"id":"r_1","result":"SUCCESS","metadata":{"x":"` + string(make([]byte, 100_000)) + `"}}]}`
 	eachDriver(t, func(t *testing.T, portable bool) {
 		s := serve(t, func(c net.Conn, n int) bool {
@@ -185,7 +185,7 @@ func TestDriversConnectAgain(t *testing.T) {
 
 // Without this a change whose answer was lost is called a failure, or is
 // forgotten, and the audit cannot settle it (B3, B4).
-func TestDriversKnowWhatIsUnknown(t *testing.T) {
+func TestDriversTrackUnknownOutcomes(t *testing.T) {
 	for name, last := range map[string]func(c net.Conn){
 		"closed":            func(net.Conn) {},
 		"half an answer":    func(c net.Conn) { _, _ = c.Write(answer(200, yes)[:40]) },
@@ -272,7 +272,7 @@ func TestDriversStop(t *testing.T) {
 		tally, err := Drive(ctx, &Job{
 			Load: Load{Connections: 1, Threads: 1, Duration: time.Hour, Timeout: time.Second, Grace: time.Hour}, Address: s.ln.Addr().String(), Portable: portable,
 			Script: func(int) Script {
-				return &uses{ledger: &ledger, codes: Picker{count: 1 << 40, unique: &codes}, keys: &keys}
+				return &redeemScript{ledger: &ledger, codes: Picker{count: 1 << 40, unique: &codes}, keys: &keys}
 			},
 			Protocol: func() Protocol { return NewHTTP("host:1", Credentials{}, testShape(1)) },
 		})
@@ -284,7 +284,7 @@ func TestDriversStop(t *testing.T) {
 
 // Without this a connection that was told to wait asks again at once, and what is
 // measured is how a server bears rudeness; or it never asks again.
-func TestDriversWaitWhenTold(t *testing.T) {
+func TestDriversHonorRetryAfter(t *testing.T) {
 	eachDriver(t, func(t *testing.T, portable bool) {
 		s := serve(t, func(c net.Conn, n int) bool {
 			reply := answer(200, yes)

@@ -11,15 +11,15 @@ import (
 // Each lane has its own.
 type HTTP struct {
 	shape     *Shape
-	redeem    stencil
-	validate  stencil
-	qualify   stencil
+	redeem    requestTemplate
+	validate  requestTemplate
+	qualify   requestTemplate
 	lists     [2][]byte
-	batchHead []byte  // up to Content-Length
-	orderHead stencil // up to Content-Length
-	body      []byte  // scratch buffer
+	batchHead []byte          // up to Content-Length
+	orderHead requestTemplate // up to Content-Length
+	body      []byte          // scratch buffer
 	rollback  [2][]byte
-	item      stencil
+	item      requestTemplate
 	errors    map[string]Class // by key
 }
 
@@ -35,16 +35,16 @@ func NewHTTP(host string, key Credentials, s *Shape) *HTTP {
 	}
 	keyed := "Idempotency-Key: " + holeKey(s) + "\r\n"
 	body := requestBody(s, "")
-	post := func(path, keys, body string) stencil {
-		return newStencil(s, fmt.Sprintf("POST %s HTTP/1.1\r\n%s%s%sContent-Length: %d\r\n\r\n%s", path, common, json, keys, len(body), body))
+	post := func(path, keys, body string) requestTemplate {
+		return newRequestTemplate(s, fmt.Sprintf("POST %s HTTP/1.1\r\n%s%s%sContent-Length: %d\r\n\r\n%s", path, common, json, keys, len(body), body))
 	}
 	h := &HTTP{
 		shape:     s,
 		redeem:    post("/v1/redemptions", keyed, body),
 		validate:  post("/v1/validations", "", body),
 		qualify:   post("/v1/qualifications", "", `{"order":{"amount":`+strconv.FormatInt(s.Amount, 10)+`},"customer":{"source_id":"`+holeCustomer(s)+`"}}`),
-		item:      newStencil(s, requestBody(s, `,"idempotency_key":"`+holeKey(s)+`"`)),
-		orderHead: newStencil(s, "POST /v1/redemptions HTTP/1.1\r\n"+common+json+keyed+"Content-Length: "),
+		item:      newRequestTemplate(s, requestBody(s, `,"idempotency_key":"`+holeKey(s)+`"`)),
+		orderHead: newRequestTemplate(s, "POST /v1/redemptions HTTP/1.1\r\n"+common+json+keyed+"Content-Length: "),
 		batchHead: []byte("POST /v1/redemptions/batch HTTP/1.1\r\n" + common + json +
 			"Content-Length: "),
 		rollback: [2][]byte{
@@ -83,21 +83,21 @@ func requestBody(s *Shape, more string) string {
 	return body + more + "}"
 }
 
-// stencil has fixed-width placeholders, so rendering is a copy and a few stores.
-type stencil struct {
+// requestTemplate has fixed-width placeholders, so rendering is a copy and a few stores.
+type requestTemplate struct {
 	text                         []byte
 	code, key, customer, credits int // offsets; -1 if absent
 }
 
-func newStencil(s *Shape, text string) stencil {
+func newRequestTemplate(s *Shape, text string) requestTemplate {
 	b := []byte(text)
-	return stencil{
+	return requestTemplate{
 		text: b, code: bytes.Index(b, []byte(holeCode)), key: bytes.Index(b, []byte(holeKey(s))),
 		customer: bytes.Index(b, []byte(holeCustomer(s))), credits: bytes.Index(b, []byte(holeCredits)),
 	}
 }
 
-func (t *stencil) render(dst []byte, s *Shape, op *Op, item uint64) []byte {
+func (t *requestTemplate) render(dst []byte, s *Shape, op *Op, item uint64) []byte {
 	at := len(dst)
 	dst = append(dst, t.text...)
 	if t.code >= 0 {

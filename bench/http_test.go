@@ -32,7 +32,7 @@ func split(t *testing.T, request []byte) (head string, body []byte) {
 
 // Without this the audit asks again with another request than the loop sent, and
 // the key is refused as a conflict; or the loop sends what is no request at all.
-func TestRequestsAreWhatTheAPIReads(t *testing.T) {
+func TestRequestsDecode(t *testing.T) {
 	for _, customers := range []bool{false, true} {
 		for _, credits := range []bool{false, true} {
 			_, seed := seeded(t)
@@ -62,7 +62,7 @@ func TestRequestsAreWhatTheAPIReads(t *testing.T) {
 }
 
 // Without this a batch has a wrong length, or items that share a key.
-func TestBatchesAreWhatTheAPIReads(t *testing.T) {
+func TestBatchesDecode(t *testing.T) {
 	s := testShape(1)
 	h := NewHTTP("host:1", Credentials{}, s)
 	op := Op{Kind: Batch, Code: 10, Key: 20, Count: 3}
@@ -99,7 +99,7 @@ func answer(status int, body string) []byte {
 
 // Without this an answer that arrives in pieces is taken for a whole one, or for
 // none (the two reads between which it is cut may be anywhere).
-func TestAnswersInPieces(t *testing.T) {
+func TestFragmentedResponses(t *testing.T) {
 	h := NewHTTP("host:1", Credentials{}, testShape(1))
 	whole := answer(200, `{"result":"SUCCESS"}`)
 	for cut := range len(whole) {
@@ -206,7 +206,7 @@ func TestVerdictsOnBatches(t *testing.T) {
 			t.Fatalf("%s: %+v", body, v)
 		}
 		var l Ledger
-		l.note(&op, &v)
+		l.record(&op, &v)
 		var codes []uint64
 		l.uses.each(func(u use) { codes = append(codes, u.code) })
 		if fmt.Sprint(codes) != "[100 102 104]" || len(l.Unknowns) != 1 || l.Unknowns[0].Op.Code != 103 || l.Unknowns[0].Op.Key != 203 {

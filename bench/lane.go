@@ -4,21 +4,21 @@ import "time"
 
 // lane is the transport-independent state of one driver thread. It is not safe for concurrent use.
 type lane struct {
-	load     *Load
-	script   Script
-	protocol Protocol
-	tally    *Tally
-	show     *Live
-	shown    shownCounters
-	pacer    *pacer // nil in a closed loop
-	waiting  waiting
-	ranOut   bool
-	left     int64 // remaining closed-loop requests; -1 if unlimited
-	verdict  Verdict
+	load        *Load
+	script      Script
+	protocol    Protocol
+	tally       *Tally
+	live        *Live
+	unpublished liveCounters
+	pacer       *pacer // nil in a closed loop
+	waiting     arrivalQueue
+	ranOut      bool
+	left        int64 // remaining closed-loop requests; -1 if unlimited
+	verdict     Verdict
 }
 
 func newLane(l *Load, lanes int, script Script, protocol Protocol, show *Live) *lane {
-	a := &lane{load: l, script: script, protocol: protocol, tally: newTally(l), show: show, left: -1}
+	a := &lane{load: l, script: script, protocol: protocol, tally: newTally(l), live: show, left: -1}
 	if l.Open() {
 		a.pacer = newPacer(l)
 		a.waiting.max = waitingMax / lanes
@@ -95,14 +95,14 @@ func (a *lane) finish(op *Op, r *Reply, due, now int64) bool {
 	return a.settle(op, due, now)
 }
 
-func (a *lane) lose(op *Op, why string, due, now int64) {
-	a.verdict.lost(op.Kind, why)
+func (a *lane) recordLost(op *Op, reason string, due, now int64) {
+	a.verdict.lost(op.Kind, reason)
 	_ = a.settle(op, due, now) // a lost request has no follow-up
 }
 
 func (a *lane) settle(op *Op, due, now int64) bool {
 	a.tally.record(op.Kind, &a.verdict, due, now)
-	a.shown.add(&a.verdict, now-due)
+	a.unpublished.add(&a.verdict, now-due)
 	if !a.script.Done(op, &a.verdict) {
 		return false
 	}
@@ -113,7 +113,7 @@ func (a *lane) settle(op *Op, due, now int64) bool {
 	return true
 }
 
-func (a *lane) over(now int64) bool {
+func (a *lane) done(now int64) bool {
 	switch {
 	case a.ranOut:
 		return true
@@ -123,7 +123,7 @@ func (a *lane) over(now int64) bool {
 	return a.left == 0 || now >= int64(a.load.WarmUp+a.load.Duration)
 }
 
-func (a *lane) hopeless(now int64) bool {
+func (a *lane) graceExpired(now int64) bool {
 	return now >= int64(a.load.WarmUp+a.load.Duration+a.load.Grace)
 }
 
@@ -137,8 +137,8 @@ func (a *lane) close(now int64) {
 }
 
 func (a *lane) publish(now int64, inFlight int) {
-	if a.show != nil {
-		a.show.add(&a.shown, time.Duration(now), a.waiting.count, inFlight)
+	if a.live != nil {
+		a.live.add(&a.unpublished, time.Duration(now), a.waiting.count, inFlight)
 	}
-	a.shown = shownCounters{}
+	a.unpublished = liveCounters{}
 }

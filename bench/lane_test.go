@@ -37,7 +37,7 @@ func TestLatencyIsFromTheIntendedStart(t *testing.T) {
 	// The only connection is held for half a second; then every answer takes 1 µs.
 	now := ms(500)
 	_ = a.finish(&op, &Reply{}, due, now)
-	for !a.over(now) {
+	for !a.done(now) {
 		a.arrive(now)
 		due, ok := a.begin(&op, now)
 		if !ok {
@@ -62,7 +62,7 @@ func TestLatencyIsFromTheIntendedStart(t *testing.T) {
 }
 
 // Without this an arrival ends in two columns, or in none (B2).
-func TestEveryArrivalEndsInOneColumn(t *testing.T) {
+func TestEveryArrivalHasOneOutcome(t *testing.T) {
 	rng, seed := seeded(t)
 	for range 200 {
 		l := &Load{Connections: 1, Threads: 1, Rate: 1000, Arrivals: Arrivals(rng.IntN(3)), BurstSize: 7, Duration: time.Second,
@@ -71,7 +71,7 @@ func TestEveryArrivalEndsInOneColumn(t *testing.T) {
 		a := testLane(l, script)
 		a.waiting.max = 1 + rng.IntN(50)
 		now, answered, served := int64(0), int64(0), rng.IntN(3000)
-		for !a.over(now) && !a.hopeless(now) {
+		for !a.done(now) && !a.graceExpired(now) {
 			now += rng.Int64N(int64(4 * time.Millisecond))
 			a.arrive(now)
 			var op Op
@@ -81,7 +81,7 @@ func TestEveryArrivalEndsInOneColumn(t *testing.T) {
 					break
 				}
 				if served--; served < 0 {
-					a.lose(&op, "closed", due, now)
+					a.recordLost(&op, "closed", due, now)
 				} else {
 					_ = a.finish(&op, &Reply{}, due, now)
 				}

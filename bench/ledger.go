@@ -42,7 +42,7 @@ func (l *Ledger) pending(op Op) {
 	l.Unknowns = append(l.Unknowns, p)
 }
 
-func (l *Ledger) note(op *Op, v *Verdict) {
+func (l *Ledger) record(op *Op, v *Verdict) {
 	switch {
 	case v.Class == Succeeded && op.Kind.redeems():
 		l.acknowledged(op, v)

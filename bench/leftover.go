@@ -59,7 +59,7 @@ func (l *Leftover) findCampaigns(ctx context.Context, c *client.Client) (first w
 		for i := range list.Data {
 			if found := &list.Data[i]; strings.HasPrefix(found.Name, l.Name+"-") {
 				first = found.CreatedAt
-				if err := l.take(ctx, c, found); err != nil {
+				if err := l.addCampaign(ctx, c, found); err != nil {
 					return 0, fmt.Errorf("campaign %s: %w", found.Name, err)
 				}
 			}
@@ -69,7 +69,7 @@ func (l *Leftover) findCampaigns(ctx context.Context, c *client.Client) (first w
 	return first, nil
 }
 
-func (l *Leftover) take(ctx context.Context, c *client.Client, found *wire.Campaign) error {
+func (l *Leftover) addCampaign(ctx context.Context, c *client.Client, found *wire.Campaign) error {
 	l.Campaigns++
 	l.Codes += found.VouchersCount
 	l.campaignIDs = append(l.campaignIDs, found.ID)

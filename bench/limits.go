@@ -18,9 +18,9 @@ const (
 	unknownsMax = 1 << 19
 	// namesMax bounds distinct error names. Others share one counter.
 	namesMax = 64
-	// answerBytesMax fits a list page of full redemptions.
-	answerBytesMax = 4 << 20
-	secondsMax     = 24 * 60 * 60
+	// responseBytesMax fits a list page of full redemptions.
+	responseBytesMax = 4 << 20
+	secondsMax       = 24 * 60 * 60
 )
 
 const (

@@ -29,13 +29,13 @@ type LiveView struct {
 	sum, n int64
 }
 
-type shownCounters struct {
+type liveCounters struct {
 	classes      [classes]int64
 	units        int64
 	sum, n, most int64
 }
 
-func (s *shownCounters) add(v *Verdict, latency int64) {
+func (s *liveCounters) add(v *Verdict, latency int64) {
 	s.classes[v.Class]++
 	s.units += int64(len(v.IDs))
 	s.sum += latency
@@ -52,7 +52,7 @@ func (l *Live) start(label string, total time.Duration) {
 	l.view = LiveView{Label: label, Total: total}
 }
 
-func (l *Live) add(s *shownCounters, elapsed time.Duration, waiting, inFlight int) {
+func (l *Live) add(s *liveCounters, elapsed time.Duration, waiting, inFlight int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for c, n := range s.classes {

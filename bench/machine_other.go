@@ -13,4 +13,4 @@ func kernel() string { return "unknown" }
 
 func datasync(f *os.File) error { return f.Sync() }
 
-func processorTime() time.Duration { return 0 }
+func cpuTime() time.Duration { return 0 }

@@ -15,8 +15,8 @@ func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 	}
 	over, most := make(chan struct{}), make(chan int64)
 	go func() {
-		looks := time.NewTicker(memoryEvery)
-		defer looks.Stop()
+		ticker := time.NewTicker(memoryEvery)
+		defer ticker.Stop()
 		peak := int64(0)
 		for last := false; ; {
 			one, cancel := context.WithTimeout(ctx, memoryEvery)
@@ -29,7 +29,7 @@ func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 				return
 			}
 			select {
-			case <-looks.C:
+			case <-ticker.C:
 			case <-over:
 				last = true
 			}

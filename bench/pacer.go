@@ -49,15 +49,15 @@ func (p *pacer) take() int64 {
 	return due
 }
 
-// waiting is a bounded, growable ring of arrivals waiting for a connection.
-type waiting struct {
+// arrivalQueue is a bounded, growable ring of arrivals waiting for a connection.
+type arrivalQueue struct {
 	ring  []int64
 	head  int
 	count int
 	max   int
 }
 
-func (w *waiting) push(due int64) bool {
+func (w *arrivalQueue) push(due int64) bool {
 	if w.count == len(w.ring) {
 		if w.count >= w.max {
 			return false
@@ -76,7 +76,7 @@ func (w *waiting) push(due int64) bool {
 	return true
 }
 
-func (w *waiting) pop() (int64, bool) {
+func (w *arrivalQueue) pop() (int64, bool) {
 	if w.count == 0 {
 		return 0, false
 	}

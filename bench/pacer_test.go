@@ -69,7 +69,7 @@ func TestRequestsAreSharedOut(t *testing.T) {
 // Without this an arrival is lost or overtaken while the ring grows.
 func TestWaitingIsAQueue(t *testing.T) {
 	rng, _ := seeded(t)
-	w := waiting{max: 5000}
+	w := arrivalQueue{max: 5000}
 	var model []int64
 	for i := range int64(60_000) {
 		if rng.IntN(5) < 3 {

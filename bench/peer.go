@@ -69,16 +69,16 @@ func DrivePeer(ctx context.Context, p *Peer, l *PeerLoad) (*Result, *Told, error
 		return l.script(lane, ledgers[len(ledgers)-1], &used, &keys)
 	}}
 	job.Load.Seed = orElse(l.Keys, l.Seed)
-	before := processorTime()
+	before := cpuTime()
 	tally, err := p.drive(ctx, job, shape)
 	if err != nil {
 		return nil, nil, err
 	}
 	result := newResult(0, &l.Load, tally)
 	if sent := tally.Sent + tally.WarmUp; sent > 0 {
-		result.GeneratorCPU = float64((processorTime() - before).Microseconds()) / float64(sent)
+		result.GeneratorCPU = float64((cpuTime() - before).Microseconds()) / float64(sent)
 	}
-	return result, toldBy(ledgers), nil
+	return result, summarizeLedgers(ledgers), nil
 }
 
 func (l *PeerLoad) script(lane int, ledger *Ledger, used, keys *Counter) Script {
@@ -87,9 +87,9 @@ func (l *PeerLoad) script(lane int, ledger *Ledger, used, keys *Counter) Script 
 	if l.Unique {
 		codes.unique = used
 	}
-	s := uses{ledger: ledger, codes: codes, keys: keys, customers: l.Customers}
+	s := redeemScript{ledger: ledger, codes: codes, keys: keys, customers: l.Customers}
 	if l.Guess {
-		return &guesses{uses: s, flood: 1, rng: rng}
+		return &guesses{redeemScript: s, flood: 1, rng: rng}
 	}
 	return &s
 }
@@ -126,21 +126,21 @@ func (p inProcess) Close()                                       { p.c.close() }
 // CSV returns an import file with n codes, starting at index first.
 func CSV(c Codes, first, n uint64) io.Reader { return c.csv(first, n) }
 
-func toldBy(ledgers []*Ledger) *Told {
-	told := new(Told)
+func summarizeLedgers(ledgers []*Ledger) *Told {
+	acks := new(Told)
 	var ids []uint64
 	for _, l := range ledgers {
 		l.uses.each(func(u use) { ids = append(ids, u.id) })
-		told.Unknown += int64(len(l.Unknowns)) + l.Overflow
+		acks.Unknown += int64(len(l.Unknowns)) + l.Overflow
 	}
-	told.Acknowledged = int64(len(ids))
+	acks.Acknowledged = int64(len(ids))
 	slices.Sort(ids)
-	told.Double = told.Acknowledged - int64(len(slices.Compact(ids)))
-	return told
+	acks.Double = acks.Acknowledged - int64(len(slices.Compact(ids)))
+	return acks
 }
 
 // MeasureDevice measures fdatasync latency in dir.
-func MeasureDevice(ctx context.Context, dir string) (*Fdatasync, error) { return probe(ctx, dir) }
+func MeasureDevice(ctx context.Context, dir string) (*Fdatasync, error) { return probeDevice(ctx, dir) }
 
 // ThisMachine describes the local host.
 func ThisMachine() Machine { return thisMachine() }

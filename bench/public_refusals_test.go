@@ -50,13 +50,13 @@ func BenchmarkPublicRefusals(b *testing.B) {
 			req.Header.Set("X-Client-Application-Id", key.AppID)
 			req.Header.Set("X-Client-Token", key.Secret)
 			req.Header.Set("Origin", origin)
-			began := time.Now()
+			start := time.Now()
 			res, err := http.DefaultClient.Do(req)
 			must(b, err)
 			_, err = io.Copy(io.Discard, res.Body)
 			must(b, err)
 			must(b, res.Body.Close())
-			took[classes[i]] = append(took[classes[i]], time.Since(began))
+			took[classes[i]] = append(took[classes[i]], time.Since(start))
 		}
 	}
 	var medians []time.Duration

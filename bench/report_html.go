@@ -70,7 +70,7 @@ func pageOf(p *Phase) pagePhase {
 		}
 		out.Charts = append(out.Charts, template.HTML(latencyChart(p, kind)))
 	}
-	out.Charts = append(out.Charts, template.HTML(courseChart(p)))
+	out.Charts = append(out.Charts, template.HTML(throughputChart(p)))
 	out.counts(p)
 	return out
 }

@@ -128,7 +128,7 @@ func nines(percentile float64) float64 {
 	return -math.Log10(beyond)
 }
 
-func courseChart(p *Phase) string {
+func throughputChart(p *Phase) string {
 	seconds, high := 0.0, 0.0
 	each := slotWidth.Seconds()
 	for _, r := range p.Runs {

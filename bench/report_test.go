@@ -53,7 +53,7 @@ func TestReports(t *testing.T) {
 
 // Without this the page needs a network, runs what a server's words say, or has a
 // chart that no browser draws.
-func TestPageStandsAlone(t *testing.T) {
+func TestHTMLReportIsSelfContained(t *testing.T) {
 	r := sample()
 	r.Failures = []string{`<script>alert(1)</script>`}
 	var page strings.Builder

@@ -67,7 +67,7 @@ func newBench(c *Config) *bench {
 func Name(seed uint64) string { return fmt.Sprintf("b%08x", uint32(mix(seed))) }
 
 func (b *bench) measure(ctx context.Context, s scenario) (err error) {
-	if b.report.Device.Before, err = probe(ctx, b.Target.Dir); err != nil {
+	if b.report.Device.Before, err = probeDevice(ctx, b.Target.Dir); err != nil {
 		return err
 	}
 	if err := s.prepare(ctx, b); err != nil {
@@ -82,7 +82,7 @@ func (b *bench) measure(ctx context.Context, s scenario) (err error) {
 		}
 	}
 	s.conclude(b)
-	b.report.Device.After, err = probe(ctx, b.Target.Dir)
+	b.report.Device.After, err = probeDevice(ctx, b.Target.Dir)
 	return err
 }
 
@@ -121,24 +121,24 @@ func (b *bench) fill(ctx context.Context, sets ...*Set) error {
 	return nil
 }
 
-// carry runs, audits and reports one phase.
-func (b *bench) carry(ctx context.Context, p *phase, run int) (*Result, error) {
-	done, err := b.load(ctx, p, run)
+// runPhase runs, audits and reports one phase.
+func (b *bench) runPhase(ctx context.Context, p *phase, run int) (*Result, error) {
+	done, err := b.drivePhase(ctx, p, run)
 	if err != nil {
 		return nil, err
 	}
-	return done.result, b.close(ctx, done)
+	return done.result, b.auditPhase(ctx, done)
 }
 
-type carried struct {
+type phaseRun struct {
 	*phase
 	run     int
 	result  *Result
 	ledgers []*Ledger
 }
 
-// load runs one phase. The caller must pass the result to bench.close.
-func (b *bench) load(ctx context.Context, p *phase, run int) (*carried, error) {
+// drivePhase runs one phase. The caller must pass the result to bench.close.
+func (b *bench) drivePhase(ctx context.Context, p *phase, run int) (*phaseRun, error) {
 	b.Say("run %d of %d: %s", run+1, b.Runs, p.label)
 	runtime.GC() // collect setup garbage before measuring
 	ledgers := make([]*Ledger, 0, ThreadsMax)
@@ -153,7 +153,7 @@ func (b *bench) load(ctx context.Context, p *phase, run int) (*carried, error) {
 	}
 	job.Load.Seed = mix(b.Seed + uint64(run))
 	memory := b.watchMemory(ctx)
-	before := processorTime()
+	before := cpuTime()
 	tally, err := b.drive(ctx, job, p)
 	peak := memory()
 	if err != nil {
@@ -162,12 +162,12 @@ func (b *bench) load(ctx context.Context, p *phase, run int) (*carried, error) {
 	result := newResult(run, &p.load, tally)
 	result.Memory = peak
 	if sent := tally.Sent + tally.WarmUp; sent > 0 && b.Target.Address != "" {
-		result.GeneratorCPU = float64((processorTime() - before).Microseconds()) / float64(sent)
+		result.GeneratorCPU = float64((cpuTime() - before).Microseconds()) / float64(sent)
 	}
-	return &carried{phase: p, run: run, result: result, ledgers: ledgers}, nil
+	return &phaseRun{phase: p, run: run, result: result, ledgers: ledgers}, nil
 }
 
-func (b *bench) close(ctx context.Context, c *carried) (err error) {
+func (b *bench) auditPhase(ctx context.Context, c *phaseRun) (err error) {
 	if b.Target.Admin != nil && len(c.sets) > 0 {
 		b.Say("run %d of %d: audit", c.run+1, b.Runs)
 		if c.result.Audit, err = audit(ctx, b.Target.Admin, &c.shape, c.sets, c.ledgers); err != nil {

@@ -55,11 +55,11 @@ func (s *bulk) run(ctx context.Context, b *bench, run int) error {
 		return err
 	}
 	b.Say("run %d of %d: %s of %d codes", run+1, b.Runs, s.label, set.Count)
-	began := time.Now()
+	start := time.Now()
 	if err := b.awaitCodes(ctx, set, func(ctx context.Context) error { return s.make(ctx, b, set) }); err != nil {
 		return err
 	}
-	seconds := time.Since(began).Seconds()
+	seconds := time.Since(start).Seconds()
 	result := &Result{Run: run + 1, Seconds: seconds, CodesMade: int64(set.Count), CodeRate: float64(set.Count) / seconds}
 	b.report.add(&phase{label: s.label}, result)
 	return s.redeemOne(ctx, b, set, run)
@@ -109,10 +109,10 @@ func (s *lists) prepare(ctx context.Context, b *bench) error {
 	if err := b.fill(ctx, s.set); err != nil {
 		return err
 	}
-	return b.awaitListed(ctx, s.set)
+	return b.awaitIndexed(ctx, s.set)
 }
 
-func (b *bench) awaitListed(ctx context.Context, sets ...*Set) error {
+func (b *bench) awaitIndexed(ctx context.Context, sets ...*Set) error {
 	if b.Target.Admin == nil {
 		return nil
 	}
@@ -130,7 +130,7 @@ func (s *lists) run(ctx context.Context, b *bench, run int) error {
 	load.Connections, load.Threads = 1, 1
 	shape := b.shape()
 	shape.Lists = [2]string{codeList(s.set.Campaign, 1), codeList(s.set.Campaign, s.deep())}
-	_, err := b.carry(ctx, &phase{label: "lists", load: load, shape: shape,
+	_, err := b.runPhase(ctx, &phase{label: "lists", load: load, shape: shape,
 		script: func(int, *Ledger) Script { return new(pages) }}, run)
 	return err
 }
@@ -160,8 +160,8 @@ func (s *pages) Done(*Op, *Verdict) bool { return false }
 func awaitCount(ctx context.Context, want int64, have func() (int64, error)) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, settleTimeout, fmt.Errorf("the lists do not reach %d elements", want))
 	defer cancel()
-	looks := time.NewTicker(settlePause)
-	defer looks.Stop()
+	ticker := time.NewTicker(settlePollInterval)
+	defer ticker.Stop()
 	for {
 		n, err := have()
 		if err != nil || n >= want {
@@ -170,7 +170,7 @@ func awaitCount(ctx context.Context, want int64, have func() (int64, error)) err
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
-		case <-looks.C:
+		case <-ticker.C:
 		}
 	}
 }

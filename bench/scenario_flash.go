@@ -20,8 +20,8 @@ type flashSale struct {
 
 const (
 	flashTime = 3 * time.Second
-	// patienceOfShoppers is the highest acceptable p99 latency.
-	patienceOfShoppers = 250 // milliseconds
+	// flashP99Max is the highest acceptable p99 latency.
+	flashP99Max = 250 // milliseconds
 )
 
 func newFlashSale(c *Config) *flashSale {
@@ -67,12 +67,12 @@ func (s *flashSale) run(ctx context.Context, b *bench, run int) error {
 	shape := b.shape()
 	shape.Customers = true
 	var comers, codes Counter
-	result, err := b.carry(ctx, &phase{
+	result, err := b.runPhase(ctx, &phase{
 		label: "flash-sale", load: load, shape: shape, sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
 			p := b.picker(set, true, &codes, lane)
 			p.again = true
-			return &crowd{uses{ledger: l, codes: p, keys: &b.keys}, &comers}
+			return &crowd{redeemScript{ledger: l, codes: p, keys: &b.keys}, &comers}
 		},
 	}, run)
 	if err != nil {
@@ -93,12 +93,12 @@ func (s *flashSale) conclude(b *bench) {
 	b.report.Figures = append(b.report.Figures,
 		Figure{Name: "winners a run", Value: float64(min(s.uses, s.people))}, Figure{Name: "customers a run", Value: float64(s.people)})
 	if p := b.report.phase("flash-sale"); p != nil {
-		b.report.Answer = s.answer(p)
+		b.report.Answer = s.summary(p)
 	}
 }
 
-// answer assesses the machine by its worst run.
-func (s *flashSale) answer(p *Phase) string {
+// summary assesses the machine by its worst run.
+func (s *flashSale) summary(p *Phase) string {
 	slowest, lost := 0.0, int64(0)
 	for _, r := range p.Runs {
 		none := r.Dropped + r.Unfinished
@@ -110,11 +110,11 @@ func (s *flashSale) answer(p *Phase) string {
 	}
 	won := min(s.uses, s.people)
 	text := fmt.Sprintf("%s customers arrived within %v for %s uses: %s succeeded, %s were declined, and p99 latency was %s ms.",
-		grouped(s.people), Spoken(s.within), grouped(s.uses), grouped(won), grouped(max(0, s.people-won-lost)), number(slowest))
+		formatThousands(s.people), Spoken(s.within), formatThousands(s.uses), formatThousands(won), formatThousands(max(0, s.people-won-lost)), number(slowest))
 	switch {
 	case lost > 0:
-		return text + " " + grouped(lost) + " got no response. This machine is too slow."
-	case slowest > patienceOfShoppers:
+		return text + " " + formatThousands(lost) + " got no response. This machine is too slow."
+	case slowest > flashP99Max:
 		return text + " Latency is high: this machine is too slow."
 	}
 	return text + " This machine is fast enough."
@@ -131,7 +131,7 @@ func Spoken(d time.Duration) string {
 	return text
 }
 
-func grouped(n int64) string {
+func formatThousands(n int64) string {
 	text := strconv.FormatInt(n, 10)
 	for i := len(text) - 3; i > 0; i -= 3 {
 		text = text[:i] + "," + text[i:]
@@ -140,13 +140,13 @@ func grouped(n int64) string {
 }
 
 type crowd struct {
-	uses
+	redeemScript
 	comers *Counter
 }
 
 // Next redeems as a new customer.
 func (s *crowd) Next(op *Op) bool {
-	if !s.uses.Next(op) {
+	if !s.redeemScript.Next(op) {
 		return false
 	}
 	op.Customer = 1 + s.comers.take(1)
@@ -181,11 +181,11 @@ func (s *giftCards) run(ctx context.Context, b *bench, run int) error {
 	set := s.sets[run]
 	shape := b.shape()
 	shape.Credits = true
-	_, err := b.carry(ctx, &phase{
+	_, err := b.runPhase(ctx, &phase{
 		label: "gift-cards", load: b.Load, shape: shape, sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
 			p := b.picker(set, false, nil, lane)
-			return &uses{ledger: l, codes: p, keys: &b.keys, customers: b.Customers,
+			return &redeemScript{ledger: l, codes: p, keys: &b.keys, customers: b.Customers,
 				credits: func() int64 { return creditsMin + p.rng.Int64N(creditsMax-creditsMin+1) }}
 		},
 	}, run)

@@ -27,10 +27,10 @@ func (s *checkout) prepare(ctx context.Context, b *bench) error {
 func (s *checkout) run(ctx context.Context, b *bench, run int) error {
 	set := s.sets[run]
 	var used Counter
-	_, err := b.carry(ctx, &phase{
+	_, err := b.runPhase(ctx, &phase{
 		label: "checkout", load: b.Load, shape: b.shape(), sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
-			return &purchases{uses{ledger: l, codes: b.picker(set, true, &used, lane), keys: &b.keys, customers: b.Customers}}
+			return &purchases{redeemScript{ledger: l, codes: b.picker(set, true, &used, lane), keys: &b.keys, customers: b.Customers}}
 		},
 	}, run)
 	return err
@@ -38,11 +38,11 @@ func (s *checkout) run(ctx context.Context, b *bench, run int) error {
 
 func (s *checkout) conclude(*bench) {}
 
-type purchases struct{ uses }
+type purchases struct{ redeemScript }
 
 // Next begins a purchase by validating.
 func (s *purchases) Next(op *Op) bool {
-	if !s.uses.Next(op) {
+	if !s.redeemScript.Next(op) {
 		return false
 	}
 	op.Kind = Validate
@@ -51,7 +51,7 @@ func (s *purchases) Next(op *Op) bool {
 
 // Done advances from validation to redemption and, occasionally, rollback.
 func (s *purchases) Done(op *Op, v *Verdict) bool {
-	s.ledger.note(op, v)
+	s.ledger.record(op, v)
 	if v.Class != Succeeded {
 		return false
 	}
@@ -97,17 +97,17 @@ func (s *mixed) prepare(ctx context.Context, b *bench) error {
 	if err := b.fill(ctx, s.sets...); err != nil || s.shares[ListFirst] == 0 {
 		return err
 	}
-	return b.awaitListed(ctx, s.sets...)
+	return b.awaitIndexed(ctx, s.sets...)
 }
 
 func (s *mixed) run(ctx context.Context, b *bench, run int) error {
 	set := s.sets[run]
 	shape := b.shape()
 	shape.Lists[0] = codeList(set.Campaign, 1)
-	_, err := b.carry(ctx, &phase{
+	_, err := b.runPhase(ctx, &phase{
 		label: "mixed", load: b.Load, shape: shape, sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
-			return newMixture(s.shares, uses{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers},
+			return newMixture(s.shares, redeemScript{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers},
 				b.Seed+uint64(lane))
 		},
 	}, run)
@@ -117,14 +117,14 @@ func (s *mixed) run(ctx context.Context, b *bench, run int) error {
 func (s *mixed) conclude(*bench) {}
 
 type mixture struct {
-	uses
+	redeemScript
 	shares [kinds]float64
 	total  float64
 	rng    *rand.Rand
 }
 
-func newMixture(shares [kinds]float64, u uses, seed uint64) *mixture {
-	m := &mixture{uses: u, shares: shares, rng: rand.New(rand.NewPCG(seed, 2))}
+func newMixture(shares [kinds]float64, u redeemScript, seed uint64) *mixture {
+	m := &mixture{redeemScript: u, shares: shares, rng: rand.New(rand.NewPCG(seed, 2))}
 	for _, share := range shares {
 		m.total += share
 	}
@@ -136,7 +136,7 @@ const undoNext = 1
 
 // Next picks a request kind by weight.
 func (s *mixture) Next(op *Op) bool {
-	if !s.uses.Next(op) {
+	if !s.redeemScript.Next(op) {
 		return false
 	}
 	at := s.rng.Float64() * s.total
@@ -157,7 +157,7 @@ func (s *mixture) Next(op *Op) bool {
 
 // Done goes on to the rollback.
 func (s *mixture) Done(op *Op, v *Verdict) bool {
-	s.ledger.note(op, v)
+	s.ledger.record(op, v)
 	return op.Kind == Redeem && op.Step == undoNext && v.Class == Succeeded && undo(op, v, s.keys)
 }
 

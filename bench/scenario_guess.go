@@ -43,11 +43,11 @@ func (s *guessing) run(ctx context.Context, b *bench, run int) error {
 	}
 	load := b.Load
 	load.Rate = s.ceiling / (1 + floodTimes)
-	if _, err := s.carry(ctx, b, phaseAlone, load, s.sets[1+2*run], 0, run); err != nil {
+	if _, err := s.runPhase(ctx, b, phaseAlone, load, s.sets[1+2*run], 0, run); err != nil {
 		return err
 	}
 	load.Rate = s.ceiling
-	result, err := s.carry(ctx, b, phaseFlood, load, s.sets[2+2*run], floodTimes, run)
+	result, err := s.runPhase(ctx, b, phaseFlood, load, s.sets[2+2*run], floodTimes, run)
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (s *guessing) measureCeiling(ctx context.Context, b *bench) error {
 	if s.ceiling = b.Load.Rate; s.ceiling > 0 {
 		return nil
 	}
-	result, err := s.carry(ctx, b, phaseCeiling, b.Load, s.sets[0], floodTimes, 0)
+	result, err := s.runPhase(ctx, b, phaseCeiling, b.Load, s.sets[0], floodTimes, 0)
 	if err != nil {
 		return err
 	}
@@ -73,13 +73,13 @@ func (s *guessing) measureCeiling(ctx context.Context, b *bench) error {
 	return nil
 }
 
-func (s *guessing) carry(ctx context.Context, b *bench, label string, load Load, set *Set, flood float64, run int) (*Result, error) {
-	return b.carry(ctx, &phase{
+func (s *guessing) runPhase(ctx context.Context, b *bench, label string, load Load, set *Set, flood float64, run int) (*Result, error) {
+	return b.runPhase(ctx, &phase{
 		label: label, load: load, shape: b.shape(), sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
 			return &guesses{
-				uses:  uses{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers},
-				flood: flood / (1 + flood), rng: rand.New(rand.NewPCG(b.Seed, uint64(lane)+3)),
+				redeemScript: redeemScript{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers},
+				flood:        flood / (1 + flood), rng: rand.New(rand.NewPCG(b.Seed, uint64(lane)+3)),
 			}
 		},
 	}, run)
@@ -102,14 +102,14 @@ func (s *guessing) conclude(b *bench) {
 
 // guesses is a script of valid redemptions among guesses.
 type guesses struct {
-	uses
+	redeemScript
 	flood float64 // share of guesses
 	rng   *rand.Rand
 }
 
 // Next picks a valid code or a guess.
 func (s *guesses) Next(op *Op) bool {
-	if !s.uses.Next(op) {
+	if !s.redeemScript.Next(op) {
 		return false
 	}
 	if s.flood > 0 && s.rng.Float64() < s.flood {

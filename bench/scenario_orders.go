@@ -45,10 +45,10 @@ func (s *orders) prepare(ctx context.Context, b *bench) error {
 func (s *orders) run(ctx context.Context, b *bench, run int) error {
 	set, shape := s.sets[run], b.shape()
 	shape.Full, shape.orders = true, s
-	_, err := b.carry(ctx, &phase{
+	_, err := b.runPhase(ctx, &phase{
 		label: scenarioOrders, load: b.Load, shape: shape, sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
-			return &uses{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys}
+			return &redeemScript{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys}
 		},
 	}, run)
 	return err

@@ -26,8 +26,8 @@ const (
 )
 
 const (
-	// briefly limits the phases other than overload.
-	briefly = 10 * time.Second
+	// baselineDurationMax limits the phases other than overload.
+	baselineDurationMax = 10 * time.Second
 	// Overload multiplies the connections by ~, up to crowdMax.
 	crowdTimes = 32
 	crowdMax   = ConnectionsMax / 2
@@ -62,13 +62,13 @@ func (s *overload) prepare(ctx context.Context, b *bench) error {
 
 // run defers audits until all phases finish, since a pause would hide recovery time.
 func (s *overload) run(ctx context.Context, b *bench, run int) error {
-	var all []*carried
+	var all []*phaseRun
 	load := func(label string, l Load) (*Result, error) {
 		set := s.sets[overPhases*run+len(all)]
-		done, err := b.load(ctx, &phase{
+		done, err := b.drivePhase(ctx, &phase{
 			label: label, load: l, shape: b.shape(), sets: []*Set{set},
 			script: func(lane int, l *Ledger) Script {
-				return &uses{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers, batch: s.batch}
+				return &redeemScript{ledger: l, codes: b.picker(set, false, nil, lane), keys: &b.keys, customers: b.Customers, batch: s.batch}
 			},
 		}, run)
 		if err != nil {
@@ -81,7 +81,7 @@ func (s *overload) run(ctx context.Context, b *bench, run int) error {
 		return err
 	}
 	for _, done := range all {
-		if err := b.close(ctx, done); err != nil {
+		if err := b.auditPhase(ctx, done); err != nil {
 			return err
 		}
 	}
@@ -91,7 +91,7 @@ func (s *overload) run(ctx context.Context, b *bench, run int) error {
 func (s *overload) phases(b *bench, load func(label string, l Load) (*Result, error)) error {
 	calm := b.Load
 	if calm.Requests == 0 { // else their number ends it
-		calm.Duration = min(calm.Duration, briefly)
+		calm.Duration = min(calm.Duration, baselineDurationMax)
 	}
 	highest, err := load(phaseHighest, calm)
 	if err != nil {

@@ -36,7 +36,7 @@ func (s *qualify) prepare(ctx context.Context, b *bench) error {
 func (s *qualify) run(ctx context.Context, b *bench, run int) error {
 	shape := b.shape()
 	shape.Customers = true
-	_, err := b.carry(ctx, &phase{label: "qualify", load: b.Load, shape: shape,
+	_, err := b.runPhase(ctx, &phase{label: "qualify", load: b.Load, shape: shape,
 		script: func(int, *Ledger) Script { return &carts{keys: &b.keys} }}, run)
 	return err
 }

@@ -21,7 +21,7 @@ func About(name string) string {
 	return ""
 }
 
-type plain struct {
+type redeemScenario struct {
 	label  string
 	unique bool
 	// Default for --codes.
@@ -30,7 +30,7 @@ type plain struct {
 	sets  []*Set
 }
 
-func (s *plain) prepare(ctx context.Context, b *bench) error {
+func (s *redeemScenario) prepare(ctx context.Context, b *bench) error {
 	total := b.Codes
 	if total == 0 {
 		total = s.codes
@@ -52,20 +52,20 @@ func (s *plain) prepare(ctx context.Context, b *bench) error {
 	return b.fill(ctx, s.sets...)
 }
 
-func (s *plain) run(ctx context.Context, b *bench, run int) error {
+func (s *redeemScenario) run(ctx context.Context, b *bench, run int) error {
 	set := s.sets[run]
 	var used Counter
-	_, err := b.carry(ctx, &phase{
+	_, err := b.runPhase(ctx, &phase{
 		label: s.label, load: b.Load, shape: b.shape(), sets: []*Set{set},
 		script: func(lane int, l *Ledger) Script {
-			return &uses{ledger: l, codes: b.picker(set, s.unique, &used, lane), keys: &b.keys,
+			return &redeemScript{ledger: l, codes: b.picker(set, s.unique, &used, lane), keys: &b.keys,
 				customers: b.Customers, batch: s.batch}
 		},
 	}, run)
 	return err
 }
 
-func (s *plain) conclude(*bench) {}
+func (s *redeemScenario) conclude(*bench) {}
 
 // picker chooses codes of a set for a lane.
 func (b *bench) picker(set *Set, unique bool, used *Counter, lane int) Picker {

@@ -221,15 +221,15 @@ func TestCardsRunDry(t *testing.T) {
 // Without this a report claims another disk's times, or leaves a file behind.
 func TestDeviceIsMeasured(t *testing.T) {
 	dir := t.TempDir()
-	d, err := probe(t.Context(), dir)
+	d, err := probeDevice(t.Context(), dir)
 	left, readErr := os.ReadDir(dir)
 	if err != nil || readErr != nil || len(left) > 0 || d.Count == 0 || d.P50 <= 0 || d.P99 < d.P50 {
 		t.Errorf("%+v, %v, %v, left %v", d, err, readErr, left)
 	}
-	if d, err := probe(t.Context(), ""); d != nil || err != nil {
+	if d, err := probeDevice(t.Context(), ""); d != nil || err != nil {
 		t.Errorf("no directory: %+v, %v", d, err)
 	}
-	if _, err := probe(t.Context(), filepath.Join(dir, "nowhere")); err == nil {
+	if _, err := probeDevice(t.Context(), filepath.Join(dir, "nowhere")); err == nil {
 		t.Error("a directory that is not there: no error")
 	}
 }
@@ -314,12 +314,12 @@ func TestSaleOfSingleUseCodes(t *testing.T) {
 }
 
 // Without this a machine that keeps customers waiting is said to do.
-func TestAnswerOfASale(t *testing.T) {
+func TestFlashSaleSummary(t *testing.T) {
 	s := &flashSale{uses: 10_000, codes: 1, people: 200_000, within: 5 * time.Minute}
 	f := func(p99 float64, failed int64, want string) {
 		t.Helper()
 		run := &Result{Kinds: []KindResult{{Kind: "redeem", Failed: failed, At: map[string]float64{"p99": p99}}}}
-		if got := s.answer(&Phase{Runs: []*Result{run}}); got != want {
+		if got := s.summary(&Phase{Runs: []*Result{run}}); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}

@@ -9,13 +9,13 @@ const (
 var scenarioTable = []scenarioEntry{
 	{scenarioOrders, "redeem one code with a customer, line items and the full response; --orders replays a file", func(*Config) scenario { return new(orders) }},
 	{"redeem", "redeem unique codes, one per request", func(*Config) scenario {
-		return &plain{label: "redeem", unique: true, codes: uniqueCodes}
+		return &redeemScenario{label: "redeem", unique: true, codes: uniqueCodes}
 	}},
 	{"hot", "repeatedly redeem one unlimited code, or several with --codes", func(*Config) scenario {
-		return &plain{label: "hot", codes: 1}
+		return &redeemScenario{label: "hot", codes: 1}
 	}},
 	{"batch", "redeem unique codes in batches", func(c *Config) scenario {
-		return &plain{label: "batch", unique: true, codes: batchCodes, batch: c.BatchSize}
+		return &redeemScenario{label: "batch", unique: true, codes: batchCodes, batch: c.BatchSize}
 	}},
 	{"checkout", "validate and redeem unique codes, and roll back one in fifty", func(*Config) scenario { return new(checkout) }},
 	{"flash-sale", "customers compete for one limited code, or for --codes single-use codes; the number of winners must be exact", func(c *Config) scenario {

@@ -37,8 +37,8 @@ func (p *Picker) pick(n uint64) (uint64, bool) {
 	return p.first + p.rng.Uint64N(p.count-n+1), true // all n are of the set
 }
 
-// uses is a script of redemptions, alone or in batches.
-type uses struct {
+// redeemScript is a script of redemptions, alone or in batches.
+type redeemScript struct {
 	ledger    *Ledger
 	codes     Picker
 	keys      *Counter
@@ -48,7 +48,7 @@ type uses struct {
 }
 
 // Next generates a redemption.
-func (s *uses) Next(op *Op) bool {
+func (s *redeemScript) Next(op *Op) bool {
 	n := max(1, s.batch)
 	code, ok := s.codes.pick(n)
 	if !ok {
@@ -68,7 +68,7 @@ func (s *uses) Next(op *Op) bool {
 }
 
 // Done records the outcome.
-func (s *uses) Done(op *Op, v *Verdict) bool {
-	s.ledger.note(op, v)
+func (s *redeemScript) Done(op *Op, v *Verdict) bool {
+	s.ledger.record(op, v)
 	return false
 }

@@ -77,7 +77,7 @@ func parseCondition(text string) (Condition, error) {
 	return c, err
 }
 
-func (c *Condition) holds(v float64) bool {
+func (c *Condition) matches(v float64) bool {
 	switch c.op {
 	case ">":
 		return v > c.value
@@ -108,7 +108,7 @@ func (r *Report) judgePhases(c *Condition) (met bool) {
 	for _, p := range r.Phases {
 		v, known := c.of(p)
 		met = met || known
-		if known && c.holds(v) {
+		if known && c.matches(v) {
 			r.Failures = append(r.Failures, fmt.Sprintf("%s: %s is %s", c.text, p.Label, number(v)))
 		}
 	}
@@ -122,7 +122,7 @@ func (r *Report) judgeFigures(c *Condition) (met bool) {
 			continue
 		}
 		met = true
-		if c.holds(f.Value) {
+		if c.matches(f.Value) {
 			r.Failures = append(r.Failures, fmt.Sprintf("%s: it is %s", c.text, number(f.Value)))
 		}
 	}

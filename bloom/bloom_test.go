@@ -38,7 +38,7 @@ func bytesOf(key uint64) []byte { return binary.LittleEndian.AppendUint64(nil, k
 
 // Without this our positions drift from the library's, and its estimates and its
 // stored form say nothing about this filter.
-func TestProbesAreTheLibrarys(t *testing.T) {
+func TestProbesMatchLibrary(t *testing.T) {
 	r := random(t)
 	keys := []uint64{0, 1, math.MaxUint64, 1<<40 - 1}
 	for range 1000 {
@@ -116,9 +116,9 @@ func TestFalsePositiveRate(t *testing.T) {
 		}
 		// Six standard deviations of a count with this mean, and a tenth for the
 		// library's rounding of bits and positions.
-		most := rate*rounds*1.1 + 6*math.Sqrt(rate*rounds)
-		if float64(hits) > most {
-			t.Errorf("rate %v: %d of %d foreign keys passed, want at most %.0f", rate, hits, rounds, most)
+		maxBits := rate*rounds*1.1 + 6*math.Sqrt(rate*rounds)
+		if float64(hits) > maxBits {
+			t.Errorf("rate %v: %d of %d foreign keys passed, want at most %.0f", rate, hits, rounds, maxBits)
 		}
 		if got := f.Stats().EstimatedFalsePositive; got > rate*1.2 || got < rate*0.5 {
 			t.Errorf("rate %v: the estimate is %v", rate, got)
@@ -219,7 +219,7 @@ func TestFailedRebuildChangesNothing(t *testing.T) {
 
 // Without this a filter that outgrew its size, or whose keys were deleted, would
 // pass everything for ever.
-func TestRebuildGrowsAndForgets(t *testing.T) {
+func TestRebuildGrowsAndDropsKeys(t *testing.T) {
 	f := newFilter(t, Config{Keys: 1000, FalsePositive: 0.01})
 	for i := range uint64(5000) {
 		f.Add(i)

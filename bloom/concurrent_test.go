@@ -44,7 +44,7 @@ func (b *table) walk(yield func(uint64) bool) error {
 
 // Without this a bit lost between two adds, or an add that falls between two
 // generations, would deny a code that was just sold (L1). Run with -race.
-func TestNoFalseNegativeBesideAddsAndRebuilds(t *testing.T) {
+func TestNoFalseNegativeDuringAddsAndRebuilds(t *testing.T) {
 	const adders, keysEach = 4, 4000
 	b := &table{f: newFilter(t, Config{Keys: 500, FalsePositive: 0.01})}
 	var running atomic.Int32

@@ -23,32 +23,32 @@ type generation struct {
 func newGeneration(number, keys uint64, rate float64, bytesMax uint64) *generation {
 	m, k := bloom.EstimateParameters(uint(keys), rate)
 	g := &generation{number: number, bits: uint64(m), hashes: uint64(k), capacity: keys}
-	if most := bytesMax * 8; g.bits > most {
-		g.capacity = uint64(float64(keys) * float64(most) / float64(g.bits))
-		g.bits = most
+	if maxBits := bytesMax * 8; g.bits > maxBits {
+		g.capacity = uint64(float64(keys) * float64(maxBits) / float64(g.bits))
+		g.bits = maxBits
 	}
 	g.words = make([]uint64, (g.bits+63)/64)
 	return g
 }
 
-// placesMax is the number of positions prefetched per batch: two dozen keys at the default rate,
+// positionsMax is the number of positions prefetched per batch: two dozen keys at the default rate,
 // and at least one at any rate.
-const placesMax = 256
+const positionsMax = 256
 
 // add loads all words before setting any, because loads overlap their cache misses and atomic
 // writes do not.
 func (g *generation) add(keys []uint64) {
-	var places [placesMax]uint64
+	var positions [positionsMax]uint64
 	var ones, fresh uint64
 	for len(keys) > 0 {
-		n := min(len(keys), placesMax/int(g.hashes))
-		at := places[:0]
+		n := min(len(keys), positionsMax/int(g.hashes))
+		at := positions[:0]
 		for _, key := range keys[:n] {
 			p := probesOf(key)
 			for i := range g.hashes {
-				place := p.at(i) % g.bits
-				atomic.LoadUint64(&g.words[place/64])
-				at = append(at, place)
+				pos := p.at(i) % g.bits
+				atomic.LoadUint64(&g.words[pos/64])
+				at = append(at, pos)
 			}
 		}
 		keys = keys[n:]
@@ -66,9 +66,9 @@ func (g *generation) add(keys []uint64) {
 }
 
 // set sets bits and returns how many were clear.
-func (g *generation) set(places []uint64) (ones uint64) {
-	for _, place := range places {
-		word, bit := &g.words[place/64], uint64(1)<<(place%64)
+func (g *generation) set(positions []uint64) (ones uint64) {
+	for _, pos := range positions {
+		word, bit := &g.words[pos/64], uint64(1)<<(pos%64)
 		if atomic.LoadUint64(word)&bit == 0 && atomic.OrUint64(word, bit)&bit == 0 {
 			ones++
 		}

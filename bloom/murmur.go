@@ -7,7 +7,7 @@ type probes [4]uint64
 
 // probesOf hashes the eight little-endian bytes of key with MurmurHash3 128 (x64, seed 0), then
 // again with 0x01 appended, as bits-and-blooms/bloom/v3 does. It is specialized to avoid
-// allocation; TestProbesAreTheLibrarys checks equivalence.
+// allocation; TestProbesMatchLibrary checks equivalence.
 func probesOf(key uint64) probes {
 	k1 := bits.RotateLeft64(key*murmurC1, 31) * murmurC2
 	k2 := bits.RotateLeft64(murmurC2, 33) * murmurC1 // of the ninth byte, 0x01

@@ -41,8 +41,8 @@ const (
 // formerField holds a webhook's previous secrets or a campaign's previous terms.
 const formerField = "former"
 
-// hiddenFields are bookkeeping fields and secrets, which are never audited.
-var hiddenFields = [...]string{"id", "ordinal", "project", "kind", "created", "updated", "version",
+// redactedFields are bookkeeping fields and secrets, which are never audited.
+var redactedFields = [...]string{"id", "ordinal", "project", "kind", "created", "updated", "version",
 	"token", "previous", "previous_until", "ended", "password", "link", "factor", "step", "backup", "digest", "secret", "from",
 	"maker", "asker", "person", "decider"}
 
@@ -71,17 +71,17 @@ func (b *Note) check() error {
 	c.word("event", b.Event)
 	c.text("object", b.Object, 1, RefBytesMax)
 	c.text("of", b.Of, 0, RefBytesMax)
-	c.that(len(b.Changes) <= ChangesMax, "changes", "too many")
+	c.require(len(b.Changes) <= ChangesMax, "changes", "too many")
 	for i := range b.Changes {
 		c.text("changes.field", b.Changes[i].Field, 1, RefBytesMax)
-		c.that(len(b.Changes[i].Before) <= changeBytesMax && len(b.Changes[i].After) <= changeBytesMax, "changes", "too long")
+		c.require(len(b.Changes[i].Before) <= changeBytesMax && len(b.Changes[i].After) <= changeBytesMax, "changes", "too long")
 	}
 	return c.err
 }
 
 func (b *Note) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	x.record(b.Event, b.Project, b.Object, summary{Of: b.Of})
 	x.recorded(x.next.lastSeq).Changes = b.Changes
@@ -110,7 +110,7 @@ func (x *txn) seal(before *root) {
 			r.Changes = changesBetween(old, now, x.version >= membersVersion)
 		}
 		last, _ := x.next.journal.at(key64(seq - 1))
-		r.Chain = r.chained(last)
+		r.Chain = r.chainHash(last)
 	}
 }
 
@@ -159,7 +159,7 @@ func (r *root) fieldsOf(id string) map[string]json.RawMessage {
 		delete(fields, "campaign")
 		maps.Copy(fields, fieldsIn(body))
 	}
-	for _, hidden := range hiddenFields {
+	for _, hidden := range redactedFields {
 		delete(fields, hidden)
 	}
 	if !recorded {
@@ -189,17 +189,17 @@ func changesBetween(before, after map[string]json.RawMessage, byMembers bool) (c
 	maps.Copy(all, before)
 	maps.Copy(all, after)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		was, is := before[name], after[name]
+		prev, is := before[name], after[name]
 		switch {
-		case string(was) == string(is) || len(changes) == ChangesMax:
-		case byMembers && max(len(was), len(is)) > changeBytesMax && isObject(was) && isObject(is):
-			for _, c := range changesBetween(fieldsIn(was), fieldsIn(is), true) {
+		case string(prev) == string(is) || len(changes) == ChangesMax:
+		case byMembers && max(len(prev), len(is)) > changeBytesMax && isObject(prev) && isObject(is):
+			for _, c := range changesBetween(fieldsIn(prev), fieldsIn(is), true) {
 				if c.Field = name + "." + c.Field; len(changes) < ChangesMax {
 					changes = append(changes, c)
 				}
 			}
 		default:
-			changes = append(changes, Change{name, recordedValue(was), recordedValue(is)})
+			changes = append(changes, Change{name, recordedValue(prev), recordedValue(is)})
 		}
 	}
 	return changes
@@ -223,8 +223,8 @@ func recordedValue(value json.RawMessage) json.RawMessage {
 	return value
 }
 
-// chained returns the SHA-256 of the previous chain hash and r.
-func (r *Record) chained(before *Record) Digest256 {
+// chainHash returns the SHA-256 of the previous chain hash and r.
+func (r *Record) chainHash(before *Record) Digest256 {
 	h := sha256.New()
 	if before != nil {
 		link := before.Chain
@@ -249,7 +249,7 @@ func (r *Record) VerifyChain(before *Record) error {
 		return fmt.Errorf("entry %d follows entry %d: some are missing", r.Seq, before.Seq)
 	case r.Chain == (Digest256{}) && before.Chain != (Digest256{}):
 		return fmt.Errorf("entry %d is not chained", r.Seq)
-	case r.Chain != (Digest256{}) && r.Chain != r.chained(before):
+	case r.Chain != (Digest256{}) && r.Chain != r.chainHash(before):
 		return fmt.Errorf("entry %d, or the one before it, was changed", r.Seq)
 	}
 	return nil
@@ -272,5 +272,5 @@ func (v View) JournalBefore(before uint64, visit func(*Record) bool) {
 	if before == 0 || before > v.r.lastSeq {
 		before = v.r.lastSeq + 1
 	}
-	v.r.journal.down(key64(before-1), func(_ []byte, r *Record) bool { return visit(r) })
+	v.r.journal.descend(key64(before-1), func(_ []byte, r *Record) bool { return visit(r) })
 }

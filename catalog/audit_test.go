@@ -42,7 +42,7 @@ func (m *machine) last() *Record {
 }
 
 // Without it nobody learns who has halved a price, or the log tells a password.
-func TestRecordsSayWhoAndWhat(t *testing.T) {
+func TestAuditRecordsActorAndChanges(t *testing.T) {
 	m, mia := audited(t)
 	f := func(b Body, kind string, want ...string) {
 		t.Helper()

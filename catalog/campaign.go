@@ -72,7 +72,7 @@ func (b *DeleteCampaign) scope() (uint32, string) { return b.Project, "" }
 
 // scope gives enabling and disabling separate key scopes.
 func (b *SetCampaignEnabled) scope() (uint32, string) {
-	return b.Project, switched("campaign", b.Enabled)
+	return b.Project, toggleEvent("campaign", b.Enabled)
 }
 
 func (b *CreateCampaign) check() error {
@@ -99,17 +99,17 @@ func (b *CreateCampaign) check() error {
 	c.raw("display_names", b.DisplayNames, RawBytesMax)
 	c.raw("referral", b.Referral, RawBytesMax)
 	c.raw("tiers", b.Tiers, RawBytesMax)
-	c.that(len(b.MoreRules) < CampaignRulesMax, "more_rules", "too many")
+	c.require(len(b.MoreRules) < CampaignRulesMax, "more_rules", "too many")
 	return c.err
 }
 
 func (s *VoucherSpec) check(c *checker) {
 	c.word("voucher.type", s.Type)
-	c.that(len(s.Discount) <= RawBytesMax, "voucher.discount", "too long")
+	c.require(len(s.Discount) <= RawBytesMax, "voucher.discount", "too long")
 	c.atLeast("voucher.gift_amount", s.GiftAmount, 0)
 	c.wordOrNone("voucher.gift_effect", s.GiftEffect)
 	c.wordOrNone("voucher.currency", s.Currency)
-	c.that(s.Quantity == Unlimited || s.Quantity >= 1, "voucher.quantity", "neither positive nor unlimited")
+	c.require(s.Quantity == Unlimited || s.Quantity >= 1, "voucher.quantity", "neither positive nor unlimited")
 	c.atLeast("voucher.per_customer", s.PerCustomer, 0)
 	c.raw("voucher.code_config", s.CodeConfig, RawBytesMax)
 	c.raw("voucher.points_end", s.PointsEnd, RawBytesMax)
@@ -131,14 +131,14 @@ func (b *DeleteCampaign) check() error {
 }
 
 func (b *CreateCampaign) apply(x *txn) Reply {
-	m, refusal := x.addCampaign(b, func(prefix string, _ uint32) string { return x.mint(prefix) })
-	if refusal != coupon.OK {
-		return refuse(refusal)
+	m, outcome := x.addCampaign(b, func(prefix string, _ uint32) string { return x.mint(prefix) })
+	if outcome != coupon.OK {
+		return reject(outcome)
 	}
 	if !x.addJob(b.Project, m.Ordinal, b.Job) {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
-	return x.doneIfRoom(m.ID, m.Ordinal)
+	return x.doneIfFits(m.ID, m.Ordinal)
 }
 
 // addCampaign creates a campaign. mint makes its id and that of its assignment.
@@ -191,12 +191,12 @@ func (x *txn) mintFor(prefix string, campaign uint32) string {
 func (b *SetCampaignEnabled) apply(x *txn) Reply {
 	old := x.campaign(b.Project, b.Campaign)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if b.Basis != 0 && b.Basis != old.Version {
-		return refuse(coupon.Reevaluate)
+		return reject(coupon.Reevaluate)
 	}
-	x.raise(CampaignFence, old.Ordinal)
+	x.raiseFence(CampaignFence, old.Ordinal)
 	if old.Active == b.Enabled {
 		return x.done(old.ID, old.Ordinal)
 	}
@@ -204,14 +204,14 @@ func (b *SetCampaignEnabled) apply(x *txn) Reply {
 	m.Active, m.Updated, m.Version = b.Enabled, x.next.now, x.next.index
 	m.Draft = false
 	x.next.putCampaign(old, &m)
-	x.record(switched("campaign", b.Enabled), m.Project, m.ID, summary{Name: m.Name})
+	x.record(toggleEvent("campaign", b.Enabled), m.Project, m.ID, summary{Name: m.Name})
 	return x.done(m.ID, m.Ordinal)
 }
 
 func (b *DeleteCampaign) apply(x *txn) Reply {
 	old := x.campaign(b.Project, b.Campaign)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	m := *old
 	m.Description, m.Metadata, m.Limits, m.Rules, m.Active = "", nil, nil, nil, false
@@ -220,10 +220,10 @@ func (b *DeleteCampaign) apply(x *txn) Reply {
 	for _, d := range childrenOf(x.next.documentChildren, m.Ordinal|campaignBit) {
 		x.next.dropDocument(d)
 	}
-	x.raise(CampaignFence, m.Ordinal)
+	x.raiseFence(CampaignFence, m.Ordinal)
 	x.record("campaign.deleted", m.Project, m.ID, summary{Name: m.Name})
 	if !x.addJob(b.Project, m.Ordinal, b.Job) {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	return x.done(m.ID, m.Ordinal)
 }

@@ -26,7 +26,7 @@ func (l *Limit) AppendIdentity(dst []byte) []byte {
 }
 
 func (c *checker) limits(field string, limits []Limit) {
-	c.that(len(limits) <= LimitsMax, field, "too many")
+	c.require(len(limits) <= LimitsMax, field, "too many")
 	var seen []string
 	for i := range limits {
 		l := &limits[i]
@@ -35,9 +35,9 @@ func (c *checker) limits(field string, limits []Limit) {
 		c.wordOrNone(field+".period", l.Period)
 		c.word(field+".measure", l.Measure)
 		c.atLeast(field+".most", l.Most, 1)
-		c.that(l.Most <= coupon.AmountMax, field+".most", "too large")
+		c.require(l.Most <= coupon.AmountMax, field+".most", "too large")
 		identity := string(l.AppendIdentity(nil))
-		c.that(!slices.Contains(seen, identity), field, "two limits have the same scope, identifier, period and measure")
+		c.require(!slices.Contains(seen, identity), field, "two limits have the same scope, identifier, period and measure")
 		seen = append(seen, identity)
 	}
 }

@@ -41,10 +41,10 @@ func (m *Campaign) TermsAt(index uint64) (t CampaignTerms, changed bool) {
 	return t, changed
 }
 
-// since timestamps an update that affects redemptions, so stale copies can be detected, and saves
+// recordTermsChange timestamps an update that affects redemptions, so stale copies can be detected, and saves
 // the old terms.
-func (m *Campaign) since(old *Campaign, now int64, index uint64) {
-	if !m.decides(old) {
+func (m *Campaign) recordTermsChange(old *Campaign, now int64, index uint64) {
+	if !m.affectsRedemptions(old) {
 		return
 	}
 	m.Updated = max(now, old.Updated+1) // unique per change
@@ -56,16 +56,16 @@ func (m *Campaign) since(old *Campaign, now int64, index uint64) {
 }
 
 // Decides reports whether the update affects redemptions rather than only descriptive fields.
-func (b *UpdateCampaign) Decides(m *Campaign) bool { return b.On(m).decides(m) }
+func (b *UpdateCampaign) Decides(m *Campaign) bool { return b.On(m).affectsRedemptions(m) }
 
 // On returns a copy of m with the update applied.
 func (b *UpdateCampaign) On(m *Campaign) *Campaign {
 	changed := *m
-	b.onto(&changed)
+	b.applyTo(&changed)
 	return &changed
 }
 
-func (m *Campaign) decides(old *Campaign) bool {
+func (m *Campaign) affectsRedemptions(old *Campaign) bool {
 	same := func(a, b any) bool { return reflect.DeepEqual(a, b) }
 	return !same(m.Voucher, old.Voucher) || m.Start != old.Start || m.End != old.End || !same(m.Limits, old.Limits) ||
 		!bytes.Equal(m.Schedule, old.Schedule) || m.TimeZone != old.TimeZone || m.SessionSeconds != old.SessionSeconds ||

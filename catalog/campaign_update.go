@@ -78,8 +78,8 @@ func (b *UpdateCampaign) check() error {
 	if campaignType, ok := b.Type.Get(); ok {
 		c.word("type", campaignType)
 	}
-	c.that(!b.Name.IsClear(), "name", "cannot be cleared")
-	c.that(!b.Type.IsClear(), "type", "cannot be cleared")
+	c.require(!b.Name.IsClear(), "name", "cannot be cleared")
+	c.require(!b.Type.IsClear(), "type", "cannot be cleared")
 	c.text("description", b.Description.value, 0, DescriptionBytesMax)
 	c.text("category", b.Category.value, 0, RefBytesMax)
 	c.text("category_id", b.CategoryID.value, 0, RefBytesMax)
@@ -95,17 +95,17 @@ func (b *UpdateCampaign) check() error {
 	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
 	c.raw("display_names", b.DisplayNames.value, RawBytesMax)
 	c.raw("tiers", b.Tiers.value, RawBytesMax)
-	c.that(len(b.Rules.value) <= CampaignRulesMax, "rules", "too many")
+	c.require(len(b.Rules.value) <= CampaignRulesMax, "rules", "too many")
 	return c.err
 }
 
 func (p *VoucherPatch) check(c *checker) {
-	c.that(len(p.Discount.value) <= RawBytesMax, "voucher.discount", "too long")
+	c.require(len(p.Discount.value) <= RawBytesMax, "voucher.discount", "too long")
 	c.atLeast("voucher.gift_amount", p.GiftAmount.value, 0)
 	c.wordOrNone("voucher.gift_effect", p.GiftEffect.value)
 	c.wordOrNone("voucher.currency", p.Currency.value)
 	if quantity, ok := p.Quantity.Get(); ok {
-		c.that(quantity == Unlimited || quantity >= 1, "voucher.quantity", "neither positive nor unlimited")
+		c.require(quantity == Unlimited || quantity >= 1, "voucher.quantity", "neither positive nor unlimited")
 	}
 	c.atLeast("voucher.per_customer", p.PerCustomer.value, 0)
 	c.raw("voucher.code_config", p.CodeConfig.value, RawBytesMax)
@@ -115,87 +115,87 @@ func (p *VoucherPatch) check(c *checker) {
 func (b *UpdateCampaign) apply(x *txn) Reply {
 	old := x.campaign(b.Project, b.Campaign)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if b.Basis != 0 && b.Basis != old.Version {
-		return refuse(coupon.Reevaluate)
+		return reject(coupon.Reevaluate)
 	}
 	if name, ok := b.Name.Get(); ok && name != old.Name {
 		if _, taken := x.next.campaignNames.at(keyName(b.Project, name)); taken {
-			return refuse(coupon.DuplicateFound)
+			return reject(coupon.DuplicateFound)
 		}
 	}
 	m := *old
-	changed := b.onto(&m)
+	changed := b.applyTo(&m)
 	if !b.Rules.IsZero() {
-		var refusal coupon.Outcome
-		if m.Rules, refusal = x.replaceRules(old, b.Rules.value); refusal != coupon.OK {
-			return refuse(refusal)
+		var outcome coupon.Outcome
+		if m.Rules, outcome = x.replaceRules(old, b.Rules.value); outcome != coupon.OK {
+			return reject(outcome)
 		}
 		changed = append(changed, "validation_rules")
 	}
 	if len(m.Metadata) > coupon.MetadataBytesMax {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	m.Updated, m.Version = x.next.now, x.next.index
 	if b.Dated {
-		m.since(old, x.next.now, x.next.index)
+		m.recordTermsChange(old, x.next.now, x.next.index)
 	}
 	x.next.putCampaign(old, &m)
-	x.raise(CampaignFence, m.Ordinal)
+	x.raiseFence(CampaignFence, m.Ordinal)
 	x.record("campaign.updated", m.Project, m.ID, summary{Name: m.Name, Changed: changed})
-	return x.doneIfRoom(m.ID, m.Ordinal)
+	return x.doneIfFits(m.ID, m.Ordinal)
 }
 
-// onto writes the patch into m and returns the names of the fields it touched.
-func (b *UpdateCampaign) onto(m *Campaign) []string {
+// applyTo writes the patch into m and returns the names of the fields it touched.
+func (b *UpdateCampaign) applyTo(m *Campaign) []string {
 	var changed []string
-	b.Name.onto(&m.Name, "name", &changed)
-	b.Description.onto(&m.Description, "description", &changed)
-	b.DisplayName.onto(&m.DisplayName, "display_name", &changed)
-	b.DisplayNames.onto(&m.DisplayNames, "display_names", &changed)
-	b.Type.onto(&m.Type, "type", &changed)
-	b.Category.onto(&m.Category, "category", &changed)
-	b.CategoryID.onto(&m.CategoryID, "category_id", &changed)
-	b.Start.onto(&m.Start, "start", &changed)
-	b.End.onto(&m.End, "end", &changed)
-	b.Protected.onto(&m.Protected, "protected", &changed)
+	b.Name.applyTo(&m.Name, "name", &changed)
+	b.Description.applyTo(&m.Description, "description", &changed)
+	b.DisplayName.applyTo(&m.DisplayName, "display_name", &changed)
+	b.DisplayNames.applyTo(&m.DisplayNames, "display_names", &changed)
+	b.Type.applyTo(&m.Type, "type", &changed)
+	b.Category.applyTo(&m.Category, "category", &changed)
+	b.CategoryID.applyTo(&m.CategoryID, "category_id", &changed)
+	b.Start.applyTo(&m.Start, "start", &changed)
+	b.End.applyTo(&m.End, "end", &changed)
+	b.Protected.applyTo(&m.Protected, "protected", &changed)
 	if merge, ok := b.Metadata.Get(); ok {
-		Set(mergeObjects(m.Metadata, merge)).onto(&m.Metadata, "metadata", &changed)
+		Set(mergeObjects(m.Metadata, merge)).applyTo(&m.Metadata, "metadata", &changed)
 	} else {
-		b.Metadata.onto(&m.Metadata, "metadata", &changed)
+		b.Metadata.applyTo(&m.Metadata, "metadata", &changed)
 	}
-	b.Voucher.onto(&m.Voucher, &changed)
-	b.Limits.onto(&m.Limits, "limits", &changed)
-	b.TimeZone.onto(&m.TimeZone, "time_zone", &changed)
-	b.SessionSeconds.onto(&m.SessionSeconds, "session_seconds", &changed)
-	b.Schedule.onto(&m.Schedule, "schedule", &changed)
-	b.PublicCodes.onto(&m.PublicCodes, "public_codes", &changed)
-	b.AskPIN.onto(&m.AskPIN, "ask_pin", &changed)
-	b.Exclusive.onto(&m.Exclusive, "exclusive", &changed)
-	b.Branches.onto(&m.Branches, "branch_ids", &changed)
-	b.JoinOnce.onto(&m.JoinOnce, "join_once", &changed)
-	b.AutoJoin.onto(&m.AutoJoin, "auto_join", &changed)
-	b.Tiers.onto(&m.Tiers, "loyalty_tiers_expiration", &changed)
-	b.Claimable.onto(&m.Claimable, "claimable", &changed)
-	b.PublishedFor.onto(&m.PublishedFor, "activity_duration_after_publishing", &changed)
+	b.Voucher.applyTo(&m.Voucher, &changed)
+	b.Limits.applyTo(&m.Limits, "limits", &changed)
+	b.TimeZone.applyTo(&m.TimeZone, "time_zone", &changed)
+	b.SessionSeconds.applyTo(&m.SessionSeconds, "session_seconds", &changed)
+	b.Schedule.applyTo(&m.Schedule, "schedule", &changed)
+	b.PublicCodes.applyTo(&m.PublicCodes, "public_codes", &changed)
+	b.AskPIN.applyTo(&m.AskPIN, "ask_pin", &changed)
+	b.Exclusive.applyTo(&m.Exclusive, "exclusive", &changed)
+	b.Branches.applyTo(&m.Branches, "branch_ids", &changed)
+	b.JoinOnce.applyTo(&m.JoinOnce, "join_once", &changed)
+	b.AutoJoin.applyTo(&m.AutoJoin, "auto_join", &changed)
+	b.Tiers.applyTo(&m.Tiers, "loyalty_tiers_expiration", &changed)
+	b.Claimable.applyTo(&m.Claimable, "claimable", &changed)
+	b.PublishedFor.applyTo(&m.PublishedFor, "activity_duration_after_publishing", &changed)
 	return changed
 }
 
-func (p *VoucherPatch) onto(s *VoucherSpec, changed *[]string) {
-	p.Discount.onto(&s.Discount, "voucher.discount", changed)
-	p.GiftAmount.onto(&s.GiftAmount, "voucher.gift_amount", changed)
-	p.GiftEffect.onto(&s.GiftEffect, "voucher.gift_effect", changed)
-	p.Currency.onto(&s.Currency, "voucher.currency", changed)
+func (p *VoucherPatch) applyTo(s *VoucherSpec, changed *[]string) {
+	p.Discount.applyTo(&s.Discount, "voucher.discount", changed)
+	p.GiftAmount.applyTo(&s.GiftAmount, "voucher.gift_amount", changed)
+	p.GiftEffect.applyTo(&s.GiftEffect, "voucher.gift_effect", changed)
+	p.Currency.applyTo(&s.Currency, "voucher.currency", changed)
 	quantity := p.Quantity
 	if quantity.IsClear() {
 		quantity = Set[int64](Unlimited)
 	}
-	quantity.onto(&s.Quantity, "voucher.quantity", changed)
-	p.PerCustomer.onto(&s.PerCustomer, "voucher.per_customer", changed)
-	p.HolderOnly.onto(&s.HolderOnly, "voucher.holder_only", changed)
-	p.CodeConfig.onto(&s.CodeConfig, "voucher.code_config", changed)
-	p.PointsEnd.onto(&s.PointsEnd, "voucher.points_end", changed)
+	quantity.applyTo(&s.Quantity, "voucher.quantity", changed)
+	p.PerCustomer.applyTo(&s.PerCustomer, "voucher.per_customer", changed)
+	p.HolderOnly.applyTo(&s.HolderOnly, "voucher.holder_only", changed)
+	p.CodeConfig.applyTo(&s.CodeConfig, "voucher.code_config", changed)
+	p.PointsEnd.applyTo(&s.PointsEnd, "voucher.points_end", changed)
 }
 
 // mergeObjects shallowly merges two validated JSON objects. Keys are sorted, null removes a key,

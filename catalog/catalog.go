@@ -37,7 +37,7 @@ type Reply struct {
 	Fence Fence `json:"fence,omitzero"`
 }
 
-func refuse(why coupon.Outcome) Reply { return Reply{Outcome: why} }
+func reject(outcome coupon.Outcome) Reply { return Reply{Outcome: outcome} }
 
 // Apply executes a committed entry without retaining commands. An entry has at most one command,
 // because new IDs derive from its index. replies must be nil or as long as commands. An error wraps
@@ -99,17 +99,17 @@ func execute(r *root, h Header, body Body, version uint32) Reply {
 		return reply
 	}
 	if r.now > h.NotAfter {
-		return refuse(coupon.TooLate)
+		return reject(coupon.TooLate)
 	}
 	if h.Actor != 0 && !r.hasActor(h.Actor) {
-		return refuse(coupon.Stale)
+		return reject(coupon.Stale)
 	}
 	reply := body.apply(x)
 	if reply.Outcome != coupon.OK {
 		return reply
 	}
-	if !x.remember(body) {
-		return refuse(coupon.CapacityExceeded)
+	if !x.storeReceipt(body) {
+		return reject(coupon.CapacityExceeded)
 	}
 	if version >= auditVersion {
 		x.seal(r)
@@ -135,11 +135,11 @@ func (x *txn) done(id string, ordinal uint32) Reply {
 	return x.reply
 }
 
-// doneIfRoom is txn.done for commands that grow the state. Disabling, revoking, deleting and
+// doneIfFits is txn.done for commands that grow the state. Disabling, revoking, deleting and
 // finishing must work even when it is full.
-func (x *txn) doneIfRoom(id string, ordinal uint32) Reply {
+func (x *txn) doneIfFits(id string, ordinal uint32) Reply {
 	if x.full() {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	return x.done(id, ordinal)
 }

@@ -20,27 +20,27 @@ func (e *InvalidError) Error() string { return fmt.Sprintf("catalog: %s: %s", e.
 // checker collects the first validation error. Checks must not depend on state.
 type checker struct{ err error }
 
-func (c *checker) that(ok bool, field, reason string) {
+func (c *checker) require(ok bool, field, reason string) {
 	if !ok && c.err == nil {
 		c.err = &InvalidError{Field: field, Reason: reason}
 	}
 }
 
-func (c *checker) ordinal(field string, n uint32) { c.that(n != 0, field, "missing") }
+func (c *checker) ordinal(field string, n uint32) { c.require(n != 0, field, "missing") }
 
-func (c *checker) atLeast(field string, n, least int64) {
-	if n < least {
-		c.that(false, field, fmt.Sprintf("%d is less than %d", n, least))
+func (c *checker) atLeast(field string, n, minimum int64) {
+	if n < minimum {
+		c.require(false, field, fmt.Sprintf("%d is less than %d", n, minimum))
 	}
 }
 
-func (c *checker) text(field, s string, least, most int) {
-	c.that(len(s) >= least, field, "missing")
-	if len(s) > most {
-		c.that(false, field, fmt.Sprintf("%d bytes, at most %d", len(s), most))
+func (c *checker) text(field, s string, minimum, limit int) {
+	c.require(len(s) >= minimum, field, "missing")
+	if len(s) > limit {
+		c.require(false, field, fmt.Sprintf("%d bytes, at most %d", len(s), limit))
 	}
 	// Invalid UTF-8 would grow in a JSON round trip.
-	c.that(utf8.ValidString(s), field, "not valid UTF-8")
+	c.require(utf8.ValidString(s), field, "not valid UTF-8")
 }
 
 func (c *checker) word(field, s string) { c.text(field, s, 1, WordBytesMax) }
@@ -48,18 +48,18 @@ func (c *checker) word(field, s string) { c.text(field, s, 1, WordBytesMax) }
 func (c *checker) wordOrNone(field, s string) { c.text(field, s, 0, WordBytesMax) }
 
 // raw accepts absent, or a JSON object that is neither too long nor too deep.
-func (c *checker) raw(field string, raw json.RawMessage, most int) {
+func (c *checker) raw(field string, raw json.RawMessage, limit int) {
 	if len(raw) == 0 || c.err != nil {
 		return
 	}
-	if len(raw) > most {
-		c.that(false, field, fmt.Sprintf("%d bytes, at most %d", len(raw), most))
+	if len(raw) > limit {
+		c.require(false, field, fmt.Sprintf("%d bytes, at most %d", len(raw), limit))
 		return
 	}
-	c.that(utf8.Valid(raw), field, "not valid UTF-8")
-	c.that(depth(raw) <= RawDepthMax, field, "nested too deep")
-	c.that(json.Valid(raw), field, "not valid JSON")
-	c.that(bytes.HasPrefix(bytes.TrimLeft(raw, " \t\r\n"), []byte("{")), field, "not a JSON object")
+	c.require(utf8.Valid(raw), field, "not valid UTF-8")
+	c.require(depth(raw) <= RawDepthMax, field, "nested too deep")
+	c.require(json.Valid(raw), field, "not valid JSON")
+	c.require(bytes.HasPrefix(bytes.TrimLeft(raw, " \t\r\n"), []byte("{")), field, "not a JSON object")
 }
 
 // depth returns the maximum bracket nesting. raw need not be valid JSON.

@@ -182,11 +182,11 @@ func (b *DeleteDocument) scope() (uint32, string) { return b.Project, string(run
 func (b *PutDocument) check() error {
 	var c checker
 	c.ordinal("project", b.Project)
-	c.that(b.Kind.known(), "kind", "unknown")
+	c.require(b.Kind.known(), "kind", "unknown")
 	c.text("key", b.Key, 0, RefBytesMax)
-	c.that(len(b.Body) > 0, "body", "missing")
+	c.require(len(b.Body) > 0, "body", "missing")
 	c.raw("body", b.Body, RawBytesMax)
-	c.that(b.Fence <= CampaignFence, "fence", "unknown scope")
+	c.require(b.Fence <= CampaignFence, "fence", "unknown scope")
 	return c.err
 }
 
@@ -194,18 +194,18 @@ func (b *DeleteDocument) check() error {
 	var c checker
 	c.ordinal("project", b.Project)
 	c.ordinal("document", b.Document)
-	c.that(b.Kind.known(), "kind", "unknown")
-	c.that(b.Fence <= CampaignFence, "fence", "unknown scope")
+	c.require(b.Kind.known(), "kind", "unknown")
+	c.require(b.Fence <= CampaignFence, "fence", "unknown scope")
 	return c.err
 }
 
 func (b *PutDocument) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
-	d, old, refusal := x.fill(b)
-	if refusal != coupon.OK {
-		return refuse(refusal)
+	d, old, outcome := x.prepareDocument(b)
+	if outcome != coupon.OK {
+		return reject(outcome)
 	}
 	x.next.putDocument(old, d)
 	x.raiseForDocument(b.Fence, d)
@@ -214,21 +214,21 @@ func (b *PutDocument) apply(x *txn) Reply {
 		change = ".created"
 	}
 	x.recordDocument(d, change)
-	return x.doneIfRoom(d.ID, d.Ordinal)
+	return x.doneIfFits(d.ID, d.Ordinal)
 }
 
-func (x *txn) fill(b *PutDocument) (d, old *Document, refusal coupon.Outcome) {
+func (x *txn) prepareDocument(b *PutDocument) (d, old *Document, outcome coupon.Outcome) {
 	holder, taken := x.next.documentKeys.at(documentKey(b.Project, b.Kind, b.Key))
 	if taken && b.Key != "" && holder.Ordinal != b.Document {
 		return nil, nil, coupon.DuplicateFound
 	}
-	if d, old, refusal = x.newDocument(b); refusal == coupon.OK {
+	if d, old, outcome = x.newDocument(b); outcome == coupon.OK {
 		d.Key, d.Body, d.Updated, d.Version = b.Key, b.Body, x.next.now, x.next.index
 	}
-	return d, old, refusal
+	return d, old, outcome
 }
 
-func (x *txn) newDocument(b *PutDocument) (d, old *Document, refusal coupon.Outcome) {
+func (x *txn) newDocument(b *PutDocument) (d, old *Document, outcome coupon.Outcome) {
 	if b.Document != 0 {
 		old = x.document(b.Project, b.Kind, b.Document)
 		switch {
@@ -257,16 +257,16 @@ func (x *txn) newDocument(b *PutDocument) (d, old *Document, refusal coupon.Outc
 func (x *txn) raiseForDocument(scope FenceScope, d *Document) {
 	switch {
 	case scope == CampaignFence && d.Campaign != 0:
-		x.raise(CampaignFence, d.Campaign)
+		x.raiseFence(CampaignFence, d.Campaign)
 	case scope != NoFence:
-		x.raise(ProjectFence, d.Project)
+		x.raiseFence(ProjectFence, d.Project)
 	}
 }
 
 func (b *DeleteDocument) apply(x *txn) Reply {
 	d := x.document(b.Project, b.Kind, b.Document)
 	if d == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	x.next.dropDocument(d)
 	x.raiseForDocument(b.Fence, d)

@@ -41,22 +41,22 @@ func (b *PutDocuments) scope() (uint32, string) {
 func (b *PutDocuments) check() error {
 	var c checker
 	c.ordinal("project", b.Project)
-	c.that(len(b.Documents) > 0 && len(b.Documents) <= DocumentEntriesMax, "documents", "none or too many")
-	c.that(b.Fence <= ProjectFence, "fence", "unknown scope")
+	c.require(len(b.Documents) > 0 && len(b.Documents) <= DocumentEntriesMax, "documents", "none or too many")
+	c.require(b.Fence <= ProjectFence, "fence", "unknown scope")
 	for i := range b.Documents {
 		d, at := &b.Documents[i], "documents["+strconv.Itoa(i)+"]"
-		c.that(d.Kind.known(), at+".kind", "unknown")
+		c.require(d.Kind.known(), at+".kind", "unknown")
 		c.text(at+".key", d.Key, 0, RefBytesMax)
-		c.that(len(d.Body) > 0, at+".body", "missing")
+		c.require(len(d.Body) > 0, at+".body", "missing")
 		c.raw(at+".body", d.Body, RawBytesMax)
-		c.that(d.Within >= 0 && d.Within <= i && (d.Within == 0 || d.Parent == 0), at+".within", "no earlier entry")
+		c.require(d.Within >= 0 && d.Within <= i && (d.Within == 0 || d.Parent == 0), at+".within", "no earlier entry")
 	}
 	return c.err
 }
 
 func (b *PutDocuments) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	put := make([]*Document, len(b.Documents))
 	created := int64(0)
@@ -66,9 +66,9 @@ func (b *PutDocuments) apply(x *txn) Reply {
 		if e.Within != 0 {
 			one.Parent = put[e.Within-1].Ordinal
 		}
-		d, old, refusal := x.fill(&one)
-		if refusal != coupon.OK {
-			return refuse(refusal)
+		d, old, outcome := x.prepareDocument(&one)
+		if outcome != coupon.OK {
+			return reject(outcome)
 		}
 		if old == nil {
 			created++
@@ -82,7 +82,7 @@ func (b *PutDocuments) apply(x *txn) Reply {
 	if first.Kind != DocumentDueState { // written with emails, which are not journaled either
 		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
 	}
-	return x.doneIfRoom(first.ID, first.Ordinal)
+	return x.doneIfFits(first.ID, first.Ordinal)
 }
 
 // documentNumbers is the first ID number for bulk creation. Lower numbers are log indexes.

@@ -22,7 +22,7 @@ func (d *Document) parents() (groups []uint32) {
 
 func (r *root) putDocument(old, d *Document) {
 	if old != nil {
-		r.forgetDocument(old)
+		r.unindexDocument(old)
 	}
 	r.bytes += encodedSize(d)
 	group := documentGroup(d.Project, d.Kind)
@@ -38,7 +38,7 @@ func (r *root) putDocument(old, d *Document) {
 	}
 }
 
-func (r *root) forgetDocument(d *Document) {
+func (r *root) unindexDocument(d *Document) {
 	r.bytes -= encodedSize(d)
 	group := documentGroup(d.Project, d.Kind)
 	r.documents = r.documents.drop(key32(d.Ordinal))
@@ -56,14 +56,14 @@ func (r *root) forgetDocument(d *Document) {
 // dropDocument deletes a document recursively. Parents predate their children, so there are no
 // cycles.
 func (r *root) dropDocument(d *Document) {
-	r.forgetDocument(d)
+	r.unindexDocument(d)
 	for _, child := range childrenOf(r.documentChildren, d.Ordinal) {
 		r.dropDocument(child)
 	}
 }
 
 func childrenOf(children tree[Document], parent uint32) (found []*Document) {
-	children.under(key32(parent), func(d *Document) { found = append(found, d) })
+	children.walkPrefix(key32(parent), func(d *Document) { found = append(found, d) })
 	return found
 }
 
@@ -96,7 +96,7 @@ func (v View) ListDocuments(kind DocumentKind, q Query[Document]) Page[Document]
 
 // EachDocument calls visit for the documents of a kind in the order of their creation.
 func (v View) EachDocument(project uint32, kind DocumentKind, visit func(*Document)) {
-	v.r.documentLists.under(key32(documentGroup(project, kind)), visit)
+	v.r.documentLists.walkPrefix(key32(documentGroup(project, kind)), visit)
 }
 
 // CountDocuments counts the documents of a kind.

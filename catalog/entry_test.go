@@ -105,7 +105,7 @@ func TestNotAfter(t *testing.T) {
 }
 
 // Apply keeps nothing of the log's bytes.
-func TestCommandBytesAreNotKept(t *testing.T) {
+func TestCommandBytesAreNotRetained(t *testing.T) {
 	m := newShop(t)
 	b := newCampaign("summer")
 	b.Metadata = []byte(`{"a":1}`)

@@ -11,9 +11,9 @@ func (*FenceDone) scope() (uint32, string) { return 0, "" }
 
 func (b *FenceDone) check() error {
 	var c checker
-	c.that(b.Scope == ProjectFence || b.Scope == CampaignFence, "scope", "unknown scope")
+	c.require(b.Scope == ProjectFence || b.Scope == CampaignFence, "scope", "unknown scope")
 	c.ordinal("ordinal", b.Ordinal)
-	c.that(b.Index != 0, "index", "missing")
+	c.require(b.Index != 0, "index", "missing")
 	return c.err
 }
 
@@ -25,9 +25,9 @@ func (b *FenceDone) apply(x *txn) Reply {
 	return x.done("", b.Ordinal)
 }
 
-// raise adds a pending fence at this command's index. It supersedes any older one for the target,
+// raiseFence adds a pending fence at this command's index. It supersedes any older one for the target,
 // which bounds their number.
-func (x *txn) raise(scope FenceScope, ordinal uint32) {
+func (x *txn) raiseFence(scope FenceScope, ordinal uint32) {
 	f := Fence{Scope: scope, Ordinal: ordinal, Index: x.next.index}
 	x.next.fences = x.next.fences.put(f.target(), &f)
 	x.reply.Fence = f

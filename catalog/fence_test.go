@@ -42,7 +42,7 @@ func TestWhichChangesRaiseAFence(t *testing.T) {
 }
 
 // A switch that changes nothing writes no history, though it owes a fence.
-func TestRepeatedSwitchLeavesNoTrace(t *testing.T) {
+func TestRepeatedToggleWritesNoRecord(t *testing.T) {
 	m := newShop(t)
 	m.ok(newCampaign("summer"))
 	m.ok(&SetCampaignEnabled{Project: 1, Campaign: 1})

@@ -18,13 +18,13 @@ func (*SetGeneration) scope() (uint32, string) { return 0, "" }
 
 func (b *SetGeneration) check() error {
 	var c checker
-	c.that(b.Generation != 0, "generation", "0 is reserved for a cluster that was never restored")
+	c.require(b.Generation != 0, "generation", "0 is reserved for a cluster that was never restored")
 	return c.err
 }
 
 func (b *SetGeneration) apply(x *txn) Reply {
 	if x.next.cluster == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	cluster := *x.next.cluster
 	cluster.Generation = b.Generation

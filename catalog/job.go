@@ -69,18 +69,18 @@ type Failure struct {
 // NewFailure returns a Failure that Encode accepts, replacing invalid UTF-8 and truncating long
 // values.
 func NewFailure(row int64, code, reason string) Failure {
-	return Failure{Row: row, Code: cut(code, FailureCodeBytesMax), Reason: cut(reason, WordBytesMax)}
+	return Failure{Row: row, Code: truncate(code, FailureCodeBytesMax), Reason: truncate(reason, WordBytesMax)}
 }
 
-func cut(s string, most int) string {
+func truncate(s string, limit int) string {
 	s = strings.ToValidUTF8(s, "\uFFFD")
-	if len(s) <= most {
+	if len(s) <= limit {
 		return s
 	}
-	for most > 0 && !utf8.RuneStart(s[most]) {
-		most--
+	for limit > 0 && !utf8.RuneStart(s[limit]) {
+		limit--
 	}
-	return s[:most]
+	return s[:limit]
 }
 
 // PutJob enqueues a job; Campaign 0 is a job of the whole project.
@@ -143,10 +143,10 @@ func (b *CancelJob) scope() (uint32, string)   { return b.Project, string(key32(
 func (b *PutJob) check() error {
 	var c checker
 	c.ordinal("project", b.Project)
-	c.that(len(b.Campaigns) <= JobCampaignsMax, "campaigns", "too many")
+	c.require(len(b.Campaigns) <= JobCampaignsMax, "campaigns", "too many")
 	for i := range b.Campaigns {
 		one := &b.Campaigns[i]
-		c.that(one.Project == b.Project && one.Job == nil, "campaigns["+strconv.Itoa(i)+"]", "belongs to another project or has its own job")
+		c.require(one.Project == b.Project && one.Job == nil, "campaigns["+strconv.Itoa(i)+"]", "belongs to another project or has its own job")
 		c.err = cmp.Or(c.err, one.check())
 	}
 	b.NewJob.check(&c)
@@ -177,12 +177,12 @@ func (b *JobFinish) check() error {
 	var c checker
 	c.ordinal("project", b.Project)
 	c.ordinal("job", b.Job)
-	c.that(b.Status.Finished(), "status", "neither DONE nor FAILED")
+	c.require(b.Status.Finished(), "status", "neither DONE nor FAILED")
 	c.atLeast("total", b.Total, 0)
 	c.atLeast("created", b.Created, 0)
 	c.atLeast("failed", b.Failed, 0)
 	c.text("error", b.Error, 0, RefBytesMax)
-	c.that(len(b.Failures) <= FailuresMax, "failures", "too many")
+	c.require(len(b.Failures) <= FailuresMax, "failures", "too many")
 	for i := range b.Failures {
 		c.atLeast("failures.row", b.Failures[i].Row, 0)
 		c.text("failures.code", b.Failures[i].Code, 0, FailureCodeBytesMax)
@@ -200,30 +200,30 @@ func (b *CancelJob) check() error {
 
 func (b *PutJob) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if b.Campaign != 0 && x.campaign(b.Project, b.Campaign) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	var made []uint32
 	for i := range b.Campaigns {
-		m, refusal := x.addCampaign(&b.Campaigns[i], x.mintFor)
-		if refusal != coupon.OK {
-			return refuse(refusal)
+		m, outcome := x.addCampaign(&b.Campaigns[i], x.mintFor)
+		if outcome != coupon.OK {
+			return reject(outcome)
 		}
 		made = append(made, m.Ordinal)
 	}
 	if !x.addJobWith(b.Project, b.Campaign, &b.NewJob, made) {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	x.freeKeyOf(b)
-	return x.doneIfRoom(x.reply.JobID, x.reply.Job)
+	return x.doneIfFits(x.reply.JobID, x.reply.Job)
 }
 
 func (b *JobProgress) apply(x *txn) Reply {
 	old := x.job(b.Project, b.Job)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if old.Status.Finished() {
 		return x.done(old.ID, old.Ordinal)
@@ -239,7 +239,7 @@ func (b *JobProgress) apply(x *txn) Reply {
 func (b *JobFinish) apply(x *txn) Reply {
 	old := x.job(b.Project, b.Job)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if old.Status.Finished() {
 		return x.done(old.ID, old.Ordinal)
@@ -263,7 +263,7 @@ func (b *JobFinish) apply(x *txn) Reply {
 func (b *CancelJob) apply(x *txn) Reply {
 	old := x.job(b.Project, b.Job)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if old.Status.Finished() || old.Cancelled != 0 {
 		return x.done(old.ID, old.Ordinal)
@@ -300,7 +300,7 @@ func (x *txn) addJobWith(project, campaign uint32, n *NewJob, made []uint32) boo
 		if !ok {
 			return false
 		}
-		x.next.forgetJob(oldest)
+		x.next.dropJob(oldest)
 	}
 	x.next.lastJob++
 	j := &Job{

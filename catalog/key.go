@@ -64,8 +64,8 @@ func (k *Key) Holds(m TokenMark, now int64) bool {
 	return k.Open(now) && (m == k.Token.Mark() || now < k.PreviousUntil && m == k.Previous.Mark())
 }
 
-// lasts reports whether k is an unrestricted, non-expiring server key with the role.
-func (k *Key) lasts(role string) bool {
+// isPermanent reports whether k is an unrestricted, non-expiring server key with the role.
+func (k *Key) isPermanent(role string) bool {
 	return k.Role == role && k.Class == ServerKey && k.Revoked == 0 && k.Expires == 0 && len(k.Scopes) == 0 && len(k.Networks) == 0
 }
 
@@ -120,17 +120,17 @@ func (b *CreateKey) check() error {
 	c.ordinal("project", b.Project)
 	c.text("app_id", b.AppID, 0, RefBytesMax)
 	c.text("name", b.Name, 0, RefBytesMax)
-	c.that(b.Class >= ServerKey && b.Class <= ManagementKey, "class", "unknown class")
+	c.require(b.Class >= ServerKey && b.Class <= ManagementKey, "class", "unknown class")
 	c.word("role", b.Role)
-	c.that(len(b.Scopes) <= ScopesMax, "scopes", "too many")
+	c.require(len(b.Scopes) <= ScopesMax, "scopes", "too many")
 	for _, scope := range b.Scopes {
 		c.word("scopes", scope)
 	}
-	c.that(len(b.Networks) <= ScopesMax, "networks", "too many")
+	c.require(len(b.Networks) <= ScopesMax, "networks", "too many")
 	for _, network := range b.Networks {
 		c.word("networks", network)
 	}
-	c.that(b.Token != Digest256{}, "token", "missing")
+	c.require(b.Token != Digest256{}, "token", "missing")
 	c.atLeast("expires", b.Expires, 0)
 	return c.err
 }
@@ -139,7 +139,7 @@ func (b *RotateKey) check() error {
 	var c checker
 	c.ordinal("project", b.Project)
 	c.ordinal("key", b.Key)
-	c.that(b.Token != Digest256{}, "token", "missing")
+	c.require(b.Token != Digest256{}, "token", "missing")
 	c.atLeast("previous_until", b.PreviousUntil, 0)
 	return c.err
 }
@@ -154,7 +154,7 @@ func (b *RevokeKey) check() error {
 
 func (b *CreateKey) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	id := x.mint(coupon.PrefixKey)
 	appID := b.AppID
@@ -162,10 +162,10 @@ func (b *CreateKey) apply(x *txn) Reply {
 		appID = id
 	}
 	if _, taken := x.next.appIDs.get(appID); taken {
-		return refuse(coupon.DuplicateFound)
+		return reject(coupon.DuplicateFound)
 	}
 	if x.next.keys.size() >= KeysMax {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	k := &Key{
 		ID: id, Ordinal: uint32(x.next.keys.size()) + 1, Project: b.Project, AppID: appID, Name: b.Name,
@@ -174,13 +174,13 @@ func (b *CreateKey) apply(x *txn) Reply {
 	}
 	x.next.putKey(nil, k)
 	x.record("key.created", b.Project, id, summary{Name: k.Name, Role: k.Role})
-	return x.doneIfRoom(id, k.Ordinal)
+	return x.doneIfFits(id, k.Ordinal)
 }
 
 func (b *RotateKey) apply(x *txn) Reply {
 	old := x.key(b.Project, b.Key)
 	if old == nil || old.Revoked != 0 {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	k := *old
 	k.Token, k.Previous, k.PreviousUntil = b.Token, old.Token, b.PreviousUntil
@@ -199,7 +199,7 @@ func (b *RotateKey) apply(x *txn) Reply {
 func (b *RevokeKey) apply(x *txn) Reply {
 	old := x.key(b.Project, b.Key)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	k := *old
 	k.Previous, k.PreviousUntil = Digest256{}, 0
@@ -208,19 +208,19 @@ func (b *RevokeKey) apply(x *txn) Reply {
 	}
 	if old.Revoked != 0 {
 		// Raise the fence again: a retry must not succeed before the shards enforce the revocation.
-		x.raise(ProjectFence, b.Project)
+		x.raiseFence(ProjectFence, b.Project)
 		return x.done(old.ID, old.Ordinal)
 	}
-	if b.LeaveOne != "" && old.Role == b.LeaveOne && old.Open(x.next.now) && !x.anotherLasts(old) {
-		return refuse(coupon.LastKey)
+	if b.LeaveOne != "" && old.Role == b.LeaveOne && old.Open(x.next.now) && !x.hasOtherPermanentKey(old) {
+		return reject(coupon.LastKey)
 	}
 	k.Revoked = x.next.now
 	return x.changeKey(old, &k, "key.revoked")
 }
 
-func (x *txn) anotherLasts(k *Key) (found bool) {
-	x.next.projectKeys.under(keyPair(k.Project, 0)[:4], func(other *Key) {
-		found = found || other.Ordinal != k.Ordinal && other.lasts(k.Role)
+func (x *txn) hasOtherPermanentKey(k *Key) (found bool) {
+	x.next.projectKeys.walkPrefix(keyPair(k.Project, 0)[:4], func(other *Key) {
+		found = found || other.Ordinal != k.Ordinal && other.isPermanent(k.Role)
 	})
 	return found
 }
@@ -229,7 +229,7 @@ func (x *txn) anotherLasts(k *Key) (found bool) {
 func (x *txn) changeKey(old, k *Key, event string) Reply {
 	k.Updated, k.Version = x.next.now, x.next.index
 	x.next.putKey(old, k)
-	x.raise(ProjectFence, k.Project)
+	x.raiseFence(ProjectFence, k.Project)
 	x.record(event, k.Project, k.ID, summary{Name: k.Name, Role: k.Role})
 	return x.done(k.ID, k.Ordinal)
 }

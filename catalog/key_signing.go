@@ -19,14 +19,14 @@ func (*SetSigningKey) scope() (uint32, string) { return 0, "" }
 
 func (b *SetSigningKey) check() error {
 	var c checker
-	c.that(b.Key != Secret{}, "key", "missing")
+	c.require(b.Key != Secret{}, "key", "missing")
 	c.atLeast("secret_until", b.SecretUntil, 0)
 	return c.err
 }
 
 func (b *SetSigningKey) apply(x *txn) Reply {
 	if x.next.cluster == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	cluster := *x.next.cluster
 	cluster.SigningKey, cluster.SecretSignsUntil = b.Key, b.SecretUntil

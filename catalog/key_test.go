@@ -9,7 +9,7 @@ import (
 
 // Two keys that are revoked at one instant, each since the other is there, would leave
 // nobody: the entry itself must decide.
-func TestOneKeyOfARoleStays(t *testing.T) {
+func TestLastKeyOfRoleIsProtected(t *testing.T) {
 	m := newShop(t)
 	add := func(app, role string, class KeyClass, expires int64) *RevokeKey {
 		k := newKey(app)
@@ -32,7 +32,7 @@ func TestOneKeyOfARoleStays(t *testing.T) {
 }
 
 // An expired key opens nothing: to keep it would help nobody.
-func TestAnExpiredKeyMayGo(t *testing.T) {
+func TestExpiredKeyCanBeRevoked(t *testing.T) {
 	m := newShop(t)
 	k := newKey("expired")
 	k.Expires = m.now + 1

@@ -37,7 +37,7 @@ func (v View) ListCampaigns(q Query[Campaign]) Page[Campaign] {
 // Campaigns iterates over a project's undeleted campaigns, oldest first.
 func (v View) Campaigns(project uint32) iter.Seq[*Campaign] {
 	return func(yield func(*Campaign) bool) {
-		v.r.liveCampaigns.up(keyPair(project, 0), func(_ []byte, m *Campaign) bool { return m.Project == project && yield(m) })
+		v.r.liveCampaigns.ascend(keyPair(project, 0), func(_ []byte, m *Campaign) bool { return m.Project == project && yield(m) })
 	}
 }
 
@@ -94,12 +94,12 @@ func (q *Query[T]) walk(objects tree[T], place func(*T) (project, ordinal uint32
 	case !q.Descending && q.Match == nil && q.After == math.MaxUint32:
 		return // nothing can follow
 	case !q.Descending && q.Match == nil && q.After != 0:
-		objects.up(keyPair(q.Project, q.After+1), step)
+		objects.ascend(keyPair(q.Project, q.After+1), step)
 	case !q.Descending:
-		objects.up(keyPair(q.Project, 0), step)
+		objects.ascend(keyPair(q.Project, 0), step)
 	case q.Match == nil && q.After != 0:
-		objects.down(keyPair(q.Project, q.After-1), step)
+		objects.descend(keyPair(q.Project, q.After-1), step)
 	default:
-		objects.down(keyPair(q.Project, math.MaxUint32), step)
+		objects.descend(keyPair(q.Project, math.MaxUint32), step)
 	}
 }

@@ -99,7 +99,7 @@ func (m *model) run(b Body) Reply {
 		return m.deleteCampaign(b)
 	case *PutJob:
 		if int(b.Project) > len(m.projects) || (b.Campaign != 0 && m.campaign(b.Project, b.Campaign) == nil) {
-			return refuse(coupon.ResourceNotFound)
+			return reject(coupon.ResourceNotFound)
 		}
 		j := m.addJob(b.Project, b.Campaign, &b.NewJob)
 		return Reply{ID: j.JobID, Ordinal: j.Job, JobID: j.JobID, Job: j.Job}
@@ -125,7 +125,7 @@ func (m *model) tell(kind string) { m.kinds = append(m.kinds, kind) }
 
 func (m *model) createProject(b *CreateProject) Reply {
 	if slices.ContainsFunc(m.projects, func(p Project) bool { return p.Name == b.Name }) {
-		return refuse(coupon.DuplicateFound)
+		return reject(coupon.DuplicateFound)
 	}
 	m.projects = append(m.projects, Project{
 		ID: m.id("proj_"), Ordinal: uint32(len(m.projects) + 1), Name: b.Name, Currency: b.Currency, CodeVersion: b.CodeVersion,
@@ -137,13 +137,13 @@ func (m *model) createProject(b *CreateProject) Reply {
 
 func (m *model) updateProject(b *UpdateProject) Reply {
 	if int(b.Project) > len(m.projects) {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	p := &m.projects[b.Project-1]
 	if name, ok := b.Name.Get(); ok {
 		for _, other := range m.projects {
 			if other.Name == name && other.Ordinal != p.Ordinal {
-				return refuse(coupon.DuplicateFound)
+				return reject(coupon.DuplicateFound)
 			}
 		}
 		p.Name = name
@@ -165,14 +165,14 @@ func (m *model) updateProject(b *UpdateProject) Reply {
 
 func (m *model) createKey(b *CreateKey) Reply {
 	if int(b.Project) > len(m.projects) {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	appID := b.AppID
 	if appID == "" {
 		appID = m.id("key_")
 	}
 	if slices.ContainsFunc(m.keys, func(k Key) bool { return k.AppID == appID }) {
-		return refuse(coupon.DuplicateFound)
+		return reject(coupon.DuplicateFound)
 	}
 	m.keys = append(m.keys, Key{
 		ID: m.id("key_"), Ordinal: uint32(len(m.keys) + 1), Project: b.Project, AppID: appID, Class: b.Class, Role: b.Role,
@@ -192,7 +192,7 @@ func (m *model) key(project, ordinal uint32) *Key {
 func (m *model) rotateKey(b *RotateKey) Reply {
 	k := m.key(b.Project, b.Key)
 	if k == nil || k.Revoked != 0 {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	k.Previous, k.PreviousUntil, k.Token = k.Token, b.PreviousUntil, b.Token
 	if b.PreviousUntil <= m.now {
@@ -206,7 +206,7 @@ func (m *model) rotateKey(b *RotateKey) Reply {
 func (m *model) revokeKey(b *RevokeKey) Reply {
 	k := m.key(b.Project, b.Key)
 	if k == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	reply := Reply{ID: k.ID, Ordinal: k.Ordinal, Fence: Fence{Scope: ProjectFence, Ordinal: b.Project}}
 	if k.Revoked != 0 && !b.PreviousOnly {
@@ -242,10 +242,10 @@ func (m *model) nameTaken(project uint32, name string, but uint32) bool {
 
 func (m *model) createCampaign(b *CreateCampaign) Reply {
 	if int(b.Project) > len(m.projects) {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if m.nameTaken(b.Project, b.Name, 0) {
-		return refuse(coupon.DuplicateFound)
+		return reject(coupon.DuplicateFound)
 	}
 	m.campaigns = append(m.campaigns, Campaign{
 		ID: m.id("camp_"), Ordinal: uint32(len(m.campaigns) + 1), Project: b.Project, Name: b.Name, Description: b.Description,
@@ -262,13 +262,13 @@ func (m *model) updateCampaign(b *UpdateCampaign) Reply {
 	c := m.campaign(b.Project, b.Campaign)
 	switch {
 	case c == nil:
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	case b.Basis != 0 && b.Basis != c.Version:
-		return refuse(coupon.Reevaluate)
+		return reject(coupon.Reevaluate)
 	}
 	if name, ok := b.Name.Get(); ok {
 		if m.nameTaken(b.Project, name, c.Ordinal) {
-			return refuse(coupon.DuplicateFound)
+			return reject(coupon.DuplicateFound)
 		}
 		c.Name = name
 	}
@@ -320,7 +320,7 @@ func modelMerge(have, merge json.RawMessage) json.RawMessage {
 func (m *model) setEnabled(b *SetCampaignEnabled) Reply {
 	c := m.campaign(b.Project, b.Campaign)
 	if c == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if c.Active != b.Enabled {
 		c.Active, c.Updated, c.Version = b.Enabled, m.now, m.index
@@ -332,7 +332,7 @@ func (m *model) setEnabled(b *SetCampaignEnabled) Reply {
 func (m *model) deleteCampaign(b *DeleteCampaign) Reply {
 	c := m.campaign(b.Project, b.Campaign)
 	if c == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	c.Deleted, c.Updated, c.Version = m.now, m.now, m.index
 	c.Active, c.Description, c.Metadata, c.Limits = false, "", nil, nil
@@ -356,7 +356,7 @@ func (m *model) addJob(project, campaign uint32, n *NewJob) Reply {
 
 func (m *model) changeJob(project, ordinal uint32, status JobStatus, total, created, failed int64) Reply {
 	if int(ordinal) > len(m.jobs) || m.jobs[ordinal-1].Project != project {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	j := &m.jobs[ordinal-1]
 	if j.Status != JobDone && j.Status != JobFailed {

@@ -49,8 +49,8 @@ func (p *Patch[T]) UnmarshalJSON(data []byte) error {
 	return unmarshal(data, &p.value)
 }
 
-// onto applies a nonzero patch and appends name to changed.
-func (p Patch[T]) onto(field *T, name string, changed *[]string) {
+// applyTo applies a nonzero patch and appends name to changed.
+func (p Patch[T]) applyTo(field *T, name string, changed *[]string) {
 	if p.IsZero() {
 		return
 	}

@@ -66,9 +66,9 @@ func (b *UpdateProject) scope() (uint32, string) { return b.Project, "" }
 func (b *Init) check() error {
 	var c checker
 	c.word("id", b.ID)
-	c.that(b.Secret != Secret{}, "secret", "missing")
-	c.that(b.Slots > 0, "slots", "missing")
-	c.that(b.Shards > 0 && b.Shards <= b.Slots, "shards", "not between 1 and the number of slots")
+	c.require(b.Secret != Secret{}, "secret", "missing")
+	c.require(b.Slots > 0, "slots", "missing")
+	c.require(b.Shards > 0 && b.Shards <= b.Slots, "shards", "not between 1 and the number of slots")
 	c.word("currency", b.Currency)
 	return c.err
 }
@@ -77,7 +77,7 @@ func (b *CreateProject) check() error {
 	var c checker
 	c.text("name", b.Name, 1, RefBytesMax)
 	c.word("currency", b.Currency)
-	c.that(b.CodeVersion > 0, "code_version", "missing")
+	c.require(b.CodeVersion > 0, "code_version", "missing")
 	c.word("idempotency_source", b.IdempotencySource)
 	c.atLeast("rollback_window", b.RollbackWindow, 0)
 	c.wordOrNone("redeemables_no_effect_rule", b.NoEffect)
@@ -100,9 +100,9 @@ func (b *UpdateProject) check() error {
 	}
 	window, _ := b.RollbackWindow.Get()
 	c.atLeast("rollback_window", window, 0)
-	c.that(!b.Name.IsClear(), "name", "cannot be cleared")
-	c.that(!b.IdempotencySource.IsClear(), "idempotency_source", "cannot be cleared")
-	c.that(!b.Active.IsClear(), "active", "cannot be cleared")
+	c.require(!b.Name.IsClear(), "name", "cannot be cleared")
+	c.require(!b.IdempotencySource.IsClear(), "idempotency_source", "cannot be cleared")
+	c.require(!b.Active.IsClear(), "active", "cannot be cleared")
 	c.wordOrNone("time_zone", b.TimeZone.value)
 	c.text("display_name", b.DisplayName.value, 0, DescriptionBytesMax)
 	c.wordOrNone("defaults", b.Defaults.value)
@@ -117,7 +117,7 @@ func (b *UpdateProject) check() error {
 
 func (b *Init) apply(x *txn) Reply {
 	if x.next.cluster != nil {
-		return refuse(coupon.DuplicateFound)
+		return reject(coupon.DuplicateFound)
 	}
 	x.next.cluster = &Cluster{
 		ID: b.ID, Secret: b.Secret, Slots: b.Slots, Shards: b.Shards,
@@ -129,13 +129,13 @@ func (b *Init) apply(x *txn) Reply {
 
 func (b *CreateProject) apply(x *txn) Reply {
 	if x.next.cluster == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if _, taken := x.next.projectNames.get(b.Name); taken {
-		return refuse(coupon.DuplicateFound)
+		return reject(coupon.DuplicateFound)
 	}
 	if x.next.projects.size() >= ProjectsMax {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	p := &Project{
 		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.size()) + 1, Name: b.Name,
@@ -147,57 +147,57 @@ func (b *CreateProject) apply(x *txn) Reply {
 	}
 	x.next.putProject(nil, p)
 	x.record("project.created", p.Ordinal, p.ID, summary{Name: p.Name})
-	return x.doneIfRoom(p.ID, p.Ordinal)
+	return x.doneIfFits(p.ID, p.Ordinal)
 }
 
 func (b *UpdateProject) apply(x *txn) Reply {
 	old := x.project(b.Project)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if name, ok := b.Name.Get(); ok && name != old.Name {
 		if _, taken := x.next.projectNames.get(name); taken {
-			return refuse(coupon.DuplicateFound)
+			return reject(coupon.DuplicateFound)
 		}
 	}
 	p := *old
 	var changed []string
-	b.Name.onto(&p.Name, "name", &changed)
-	b.EmailIdentity.onto(&p.EmailIdentity, "email_identity", &changed)
-	b.IdempotencySource.onto(&p.IdempotencySource, "idempotency_source", &changed)
-	b.RollbackWindow.onto(&p.RollbackWindow, "rollback_window", &changed)
-	b.Active.onto(&p.Active, "active", &changed)
-	b.TimeZone.onto(&p.TimeZone, "time_zone", &changed)
-	b.SessionsPerCustomer.onto(&p.SessionsPerCustomer, "sessions_per_customer", &changed)
-	b.CancelRollsBack.onto(&p.CancelRollsBack, "cancel_rolls_back", &changed)
-	b.GoodwillADay.onto(&p.GoodwillADay, "goodwill_a_day", &changed)
-	b.CardSalesADay.onto(&p.CardSalesADay, "card_sales_a_day", &changed)
-	b.QuestionsStop.onto(&p.QuestionsStop, "questions_stop_imports", &changed)
-	b.SessionsTakeOver.onto(&p.SessionsTakeOver, "sessions_take_over", &changed)
-	b.Releases.onto(&p.Releases, "releases", &changed)
-	b.Evaluation.onto(&p.Evaluation, "evaluation", &changed)
-	b.Defaults.onto(&p.Defaults, "defaults", &changed)
-	b.Compatibility.onto(&p.Compatibility, "compatibility", &changed)
+	b.Name.applyTo(&p.Name, "name", &changed)
+	b.EmailIdentity.applyTo(&p.EmailIdentity, "email_identity", &changed)
+	b.IdempotencySource.applyTo(&p.IdempotencySource, "idempotency_source", &changed)
+	b.RollbackWindow.applyTo(&p.RollbackWindow, "rollback_window", &changed)
+	b.Active.applyTo(&p.Active, "active", &changed)
+	b.TimeZone.applyTo(&p.TimeZone, "time_zone", &changed)
+	b.SessionsPerCustomer.applyTo(&p.SessionsPerCustomer, "sessions_per_customer", &changed)
+	b.CancelRollsBack.applyTo(&p.CancelRollsBack, "cancel_rolls_back", &changed)
+	b.GoodwillADay.applyTo(&p.GoodwillADay, "goodwill_a_day", &changed)
+	b.CardSalesADay.applyTo(&p.CardSalesADay, "card_sales_a_day", &changed)
+	b.QuestionsStop.applyTo(&p.QuestionsStop, "questions_stop_imports", &changed)
+	b.SessionsTakeOver.applyTo(&p.SessionsTakeOver, "sessions_take_over", &changed)
+	b.Releases.applyTo(&p.Releases, "releases", &changed)
+	b.Evaluation.applyTo(&p.Evaluation, "evaluation", &changed)
+	b.Defaults.applyTo(&p.Defaults, "defaults", &changed)
+	b.Compatibility.applyTo(&p.Compatibility, "compatibility", &changed)
 	switches := len(changed)
-	b.DisplayName.onto(&p.DisplayName, "display_name", &changed)
-	b.Shipping.onto(&p.Shipping, "not_goods.shipping", &changed)
-	b.Fees.onto(&p.Fees, "not_goods.fees", &changed)
-	b.Stacking.onto(&p.Stacking, &changed)
-	b.PublicKeys.onto(&p.PublicKeys, &changed)
+	b.DisplayName.applyTo(&p.DisplayName, "display_name", &changed)
+	b.Shipping.applyTo(&p.Shipping, "not_goods.shipping", &changed)
+	b.Fees.applyTo(&p.Fees, "not_goods.fees", &changed)
+	b.Stacking.applyTo(&p.Stacking, &changed)
+	b.PublicKeys.applyTo(&p.PublicKeys, &changed)
 	p.Updated, p.Version = x.next.now, x.next.index
 	x.next.putProject(old, &p)
-	x.raise(ProjectFence, p.Ordinal)
+	x.raiseFence(ProjectFence, p.Ordinal)
 	x.record("project.updated", p.Ordinal, p.ID, summary{Name: p.Name, Changed: changed})
 	if p.Active != old.Active {
-		x.record(switched("project", p.Active), p.Ordinal, p.ID, summary{Name: p.Name})
+		x.record(toggleEvent("project", p.Active), p.Ordinal, p.ID, summary{Name: p.Name})
 	}
 	if len(changed) > switches { // these fields can be large
-		return x.doneIfRoom(p.ID, p.Ordinal)
+		return x.doneIfFits(p.ID, p.Ordinal)
 	}
 	return x.done(p.ID, p.Ordinal)
 }
 
-func switched(what string, on bool) string {
+func toggleEvent(what string, on bool) string {
 	if on {
 		return what + ".enabled"
 	}

@@ -20,17 +20,17 @@ type PublicKeysPatch struct {
 }
 
 func (p *PublicKeysPatch) check(c *checker) {
-	c.that(len(p.Origins.value) <= OriginsMax, "public_keys.origins", "too many")
+	c.require(len(p.Origins.value) <= OriginsMax, "public_keys.origins", "too many")
 	for _, origin := range p.Origins.value {
 		c.text("public_keys.origins", origin, 1, RefBytesMax)
 	}
-	c.that(len(p.Allow.value) <= OriginsMax, "public_keys.allow", "too many")
+	c.require(len(p.Allow.value) <= OriginsMax, "public_keys.allow", "too many")
 	for _, word := range p.Allow.value {
 		c.word("public_keys.allow", word)
 	}
 }
 
-func (p *PublicKeysPatch) onto(k *PublicKeys, changed *[]string) {
-	p.Origins.onto(&k.Origins, "public_keys.origins", changed)
-	p.Allow.onto(&k.Allow, "public_keys.allow", changed)
+func (p *PublicKeysPatch) applyTo(k *PublicKeys, changed *[]string) {
+	p.Origins.applyTo(&k.Origins, "public_keys.origins", changed)
+	p.Allow.applyTo(&k.Allow, "public_keys.allow", changed)
 }

@@ -50,24 +50,24 @@ func (p *StackingPatch) check(c *checker) {
 	c.wordOrNone("stacking_rules.gift_cards", p.GiftCards.value)
 }
 
-func (c *checker) names(field string, names []string, most int) {
-	c.that(len(names) <= most, field, "too many")
+func (c *checker) names(field string, names []string, limit int) {
+	c.require(len(names) <= limit, field, "too many")
 	for _, name := range names {
 		c.text(field, name, 1, RefBytesMax)
 	}
 }
 
-func (p *StackingPatch) onto(s *StackingRules, changed *[]string) {
-	p.Redeemables.onto(&s.Redeemables, "stacking_rules.redeemables_limit", changed)
-	p.Applicable.onto(&s.Applicable, "stacking_rules.applicable_redeemables_limit", changed)
-	p.PerCategory.onto(&s.PerCategory, "stacking_rules.applicable_redeemables_per_category_limit", changed)
-	p.Exclusive.onto(&s.Exclusive, "stacking_rules.applicable_exclusive_redeemables_limit", changed)
-	p.ExclusivePerCategory.onto(&s.ExclusivePerCategory, "stacking_rules.applicable_exclusive_redeemables_per_category_limit", changed)
-	p.ExclusiveCategories.onto(&s.ExclusiveCategories, "stacking_rules.exclusive_categories", changed)
-	p.JointCategories.onto(&s.JointCategories, "stacking_rules.joint_categories", changed)
-	p.Mode.onto(&s.Mode, "stacking_rules.redeemables_application_mode", changed)
-	p.Sorting.onto(&s.Sorting, "stacking_rules.redeemables_sorting_rule", changed)
-	p.Hierarchy.onto(&s.Hierarchy, "stacking_rules.category_hierarchy", changed)
-	p.NoEffect.onto(&s.NoEffect, "stacking_rules.redeemables_no_effect_rule", changed)
-	p.GiftCards.onto(&s.GiftCards, "stacking_rules.gift_cards", changed)
+func (p *StackingPatch) applyTo(s *StackingRules, changed *[]string) {
+	p.Redeemables.applyTo(&s.Redeemables, "stacking_rules.redeemables_limit", changed)
+	p.Applicable.applyTo(&s.Applicable, "stacking_rules.applicable_redeemables_limit", changed)
+	p.PerCategory.applyTo(&s.PerCategory, "stacking_rules.applicable_redeemables_per_category_limit", changed)
+	p.Exclusive.applyTo(&s.Exclusive, "stacking_rules.applicable_exclusive_redeemables_limit", changed)
+	p.ExclusivePerCategory.applyTo(&s.ExclusivePerCategory, "stacking_rules.applicable_exclusive_redeemables_per_category_limit", changed)
+	p.ExclusiveCategories.applyTo(&s.ExclusiveCategories, "stacking_rules.exclusive_categories", changed)
+	p.JointCategories.applyTo(&s.JointCategories, "stacking_rules.joint_categories", changed)
+	p.Mode.applyTo(&s.Mode, "stacking_rules.redeemables_application_mode", changed)
+	p.Sorting.applyTo(&s.Sorting, "stacking_rules.redeemables_sorting_rule", changed)
+	p.Hierarchy.applyTo(&s.Hierarchy, "stacking_rules.category_hierarchy", changed)
+	p.NoEffect.applyTo(&s.NoEffect, "stacking_rules.redeemables_no_effect_rule", changed)
+	p.GiftCards.applyTo(&s.GiftCards, "stacking_rules.gift_cards", changed)
 }

@@ -35,8 +35,8 @@ func (r *receipt) key() []byte {
 	return receiptKey(r.Project, r.Kind, r.Anchor, coupon.Hash{Hi: r.KeyHi, Lo: r.KeyLo})
 }
 
-// age orders receipts by expiration, then by their unique log index.
-func (r *receipt) age() []byte {
+// expiryKey orders receipts by expiration, then by their unique log index.
+func (r *receipt) expiryKey() []byte {
 	return binary.BigEndian.AppendUint64(key64(uint64(r.Expires)), r.Reply.Index)
 }
 
@@ -47,14 +47,14 @@ func (r *root) replay(h *Header, b Body) (reply Reply, found bool) {
 		return Reply{}, false
 	}
 	project, anchor := b.scope()
-	kept, ok := r.receipts.at(receiptKey(project, b.kind(), []byte(anchor), h.Key))
-	if !ok || r.now >= kept.Expires {
+	stored, ok := r.receipts.at(receiptKey(project, b.kind(), []byte(anchor), h.Key))
+	if !ok || r.now >= stored.Expires {
 		return Reply{}, false
 	}
-	if kept.FingerprintVersion == h.FingerprintVersion && kept.Fingerprint != h.Fingerprint {
-		return refuse(coupon.KeyConflict), true
+	if stored.FingerprintVersion == h.FingerprintVersion && stored.Fingerprint != h.Fingerprint {
+		return reject(coupon.KeyConflict), true
 	}
-	reply = kept.Reply
+	reply = stored.Reply
 	reply.Replayed = true
 	return reply, true
 }
@@ -71,9 +71,9 @@ func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref
 		return nil, false
 	}
 	var found *Campaign
-	v.r.receipts.under(receiptKey(project, KindPutJob, []byte(jobKind), key), func(kept *receipt) {
-		ordinal := kept.Anchor[len(jobKind):]
-		if len(ordinal) != 4 || v.r.now >= kept.Expires {
+	v.r.receipts.walkPrefix(receiptKey(project, KindPutJob, []byte(jobKind), key), func(stored *receipt) {
+		ordinal := stored.Anchor[len(jobKind):]
+		if len(ordinal) != 4 || v.r.now >= stored.Expires {
 			return // another kind with this prefix, or expired
 		}
 		m := v.Campaign(binary.BigEndian.Uint32(ordinal))
@@ -84,9 +84,9 @@ func (v View) CampaignOfKey(project uint32, jobKind string, key coupon.Hash, ref
 	return found, found != nil
 }
 
-// remember stores the receipt of a success. It returns false at ReceiptsMax, since evicting a live
+// storeReceipt stores the receipt of a success. It returns false at ReceiptsMax, since evicting a live
 // key would violate P3.
-func (x *txn) remember(b Body) bool {
+func (x *txn) storeReceipt(b Body) bool {
 	if x.header.Key.IsZero() {
 		return true
 	}
@@ -101,34 +101,34 @@ func (x *txn) remember(b Body) bool {
 		r.Expires = x.next.now + MintedReceiptMillis
 	}
 	if old, ok := x.next.receipts.at(r.key()); ok {
-		x.next.forget(old) // expired and not swept yet
+		x.next.dropReceipt(old) // expired and not swept yet
 	}
 	switch {
-	case minted && x.next.mintedAges.size() >= MintedReceiptsMax:
-		oldest, _ := x.next.mintedAges.first()
-		x.next.forget(oldest)
-	case !minted && x.next.ages.size() >= ReceiptsMax:
+	case minted && x.next.mintedExpiries.size() >= MintedReceiptsMax:
+		oldest, _ := x.next.mintedExpiries.first()
+		x.next.dropReceipt(oldest)
+	case !minted && x.next.expiries.size() >= ReceiptsMax:
 		return false
 	}
-	x.next.keep(r)
+	x.next.putReceipt(r)
 	return true
 }
 
-func (r *root) keep(kept *receipt) {
-	r.receipts = r.receipts.put(kept.key(), kept)
-	if kept.Minted {
-		r.mintedAges = r.mintedAges.put(kept.age(), kept)
+func (r *root) putReceipt(stored *receipt) {
+	r.receipts = r.receipts.put(stored.key(), stored)
+	if stored.Minted {
+		r.mintedExpiries = r.mintedExpiries.put(stored.expiryKey(), stored)
 	} else {
-		r.ages = r.ages.put(kept.age(), kept)
+		r.expiries = r.expiries.put(stored.expiryKey(), stored)
 	}
 }
 
-func (r *root) forget(gone *receipt) {
-	r.receipts = r.receipts.drop(gone.key())
-	if gone.Minted {
-		r.mintedAges = r.mintedAges.drop(gone.age())
+func (r *root) dropReceipt(stored *receipt) {
+	r.receipts = r.receipts.drop(stored.key())
+	if stored.Minted {
+		r.mintedExpiries = r.mintedExpiries.drop(stored.expiryKey())
 	} else {
-		r.ages = r.ages.drop(gone.age())
+		r.expiries = r.expiries.drop(stored.expiryKey())
 	}
 }
 
@@ -136,23 +136,23 @@ func (r *root) forget(gone *receipt) {
 // limit rejects commands.
 func (r *root) sweepReceipts() {
 	for range receiptsSweptPerCommand {
-		oldest, ok := r.ages.first()
+		oldest, ok := r.expiries.first()
 		if !ok || r.now < oldest.Expires {
-			oldest, ok = r.mintedAges.first()
+			oldest, ok = r.mintedExpiries.first()
 		}
 		if !ok || r.now < oldest.Expires {
 			return
 		}
-		r.forget(oldest)
+		r.dropReceipt(oldest)
 	}
 }
 
 // KeyOfJob returns the idempotency key that created a job, if it is still retained.
 func (v View) KeyOfJob(j *Job) (key coupon.Hash, ok bool) {
 	be := binary.BigEndian
-	v.r.receipts.under(be.AppendUint16(be.AppendUint32(nil, j.Project), uint16(KindPutJob)), func(kept *receipt) {
-		if kept.Reply.Job == j.Ordinal {
-			key, ok = coupon.Hash{Hi: kept.KeyHi, Lo: kept.KeyLo}, true
+	v.r.receipts.walkPrefix(be.AppendUint16(be.AppendUint32(nil, j.Project), uint16(KindPutJob)), func(stored *receipt) {
+		if stored.Reply.Job == j.Ordinal {
+			key, ok = coupon.Hash{Hi: stored.KeyHi, Lo: stored.KeyLo}, true
 		}
 	})
 	return key, ok
@@ -165,8 +165,8 @@ func (x *txn) freeKeyOf(b *PutJob) {
 		return
 	}
 	anchor := undone.Kind + string(key32(undone.Campaign))
-	kept, ok := x.next.receipts.at(receiptKey(b.Project, KindPutJob, []byte(anchor), coupon.Hash{Hi: b.FreesHi, Lo: b.FreesLo}))
-	if ok && kept.Reply.Job == undone.Ordinal {
-		x.next.forget(kept)
+	stored, ok := x.next.receipts.at(receiptKey(b.Project, KindPutJob, []byte(anchor), coupon.Hash{Hi: b.FreesHi, Lo: b.FreesLo}))
+	if ok && stored.Reply.Job == undone.Ordinal {
+		x.next.dropReceipt(stored)
 	}
 }

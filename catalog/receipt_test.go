@@ -84,7 +84,7 @@ func TestKeyScope(t *testing.T) {
 }
 
 // A refusal is decided afresh: its key is free for the same request later.
-func TestRefusalsAreNotRemembered(t *testing.T) {
+func TestRejectionsLeaveNoReceipt(t *testing.T) {
 	m := newShop(t)
 	m.ok(newCampaign("summer"))
 	m.wants(coupon.DuplicateFound, keyed(1, 7), newCampaign("summer"))
@@ -117,7 +117,7 @@ func TestReceiptsExpire(t *testing.T) {
 		}
 		m.now++
 		m.wants(coupon.DuplicateFound, h, newCampaign("summer"))
-		if v := m.c.View(); v.r.receipts.size()+v.r.ages.size()+v.r.mintedAges.size() != 0 {
+		if v := m.c.View(); v.r.receipts.size()+v.r.expiries.size()+v.r.mintedExpiries.size() != 0 {
 			t.Fatal("an expired receipt was not swept")
 		}
 	}
@@ -158,8 +158,8 @@ func TestExpiredReceiptIsReplaced(t *testing.T) {
 		t.Fatalf("got %+v", r)
 	}
 	v := m.c.View()
-	if v.r.receipts.size() != 1 || v.r.ages.size() != 1 {
-		t.Fatalf("%d receipts, %d ages", v.r.receipts.size(), v.r.ages.size())
+	if v.r.receipts.size() != 1 || v.r.expiries.size() != 1 {
+		t.Fatalf("%d receipts, %d ages", v.r.receipts.size(), v.r.expiries.size())
 	}
 	m.wants(coupon.KeyConflict, keyed(5, 7), newCampaign("e"))
 }
@@ -169,7 +169,7 @@ func fillReceipts(m *machine, n int, minted bool, expires int64) {
 	next := *m.c.state.Load()
 	err := next.inBulk(func() error {
 		for i := range n {
-			next.keep(&receipt{
+			next.putReceipt(&receipt{
 				Project: 1, Kind: KindCreateKey, KeyHi: uint64(i), KeyLo: 99, Minted: minted, Expires: expires,
 				Reply: Reply{Index: uint64(1_000_000 + i)},
 			})
@@ -202,7 +202,7 @@ func TestReceiptBounds(t *testing.T) {
 	fillReceipts(m, MintedReceiptsMax-1, true, m.now+2000)
 	minted.Key.Hi++
 	m.wants(coupon.OK, minted, newCampaign("minted too"))
-	if got := m.c.View().r.mintedAges.size(); got != MintedReceiptsMax {
+	if got := m.c.View().r.mintedExpiries.size(); got != MintedReceiptsMax {
 		t.Fatalf("%d minted receipts", got)
 	}
 	m.now += 1000
@@ -211,7 +211,7 @@ func TestReceiptBounds(t *testing.T) {
 
 // A refusal that is found in today's state must not reach a caller whose key was
 // answered before: readers see the memory of keys as Apply does (P3).
-func TestReadersSeeTheMemoryOfKeys(t *testing.T) {
+func TestViewReadsReceipts(t *testing.T) {
 	m := newShop(t)
 	m.ok(newCampaign("summer"))
 	first := m.as(keyed(1, 7), &PutJob{Project: 1, Campaign: 1, NewJob: newJob("GENERATE")})

@@ -26,7 +26,7 @@ func shopForRefusals(t *testing.T) *machine {
 
 // One row per refusal of each command. Without them a command could do the wrong
 // thing to another project's objects, or half of the right thing.
-func TestRefusals(t *testing.T) {
+func TestRejections(t *testing.T) {
 	late, revoked, nobody := header(), header(), header()
 	late.NotAfter = startMillis - 1
 	revoked.Actor, nobody.Actor = 2, 99
@@ -111,7 +111,7 @@ func TestNothingBeforeInit(t *testing.T) {
 
 // What the catalog cannot hold must be refused before the log: inside it the
 // same mistake stops every node.
-func TestEncodeRefuses(t *testing.T) {
+func TestEncodeRejects(t *testing.T) {
 	campaign := func(change func(*CreateCampaign)) Body {
 		b := newCampaign("summer")
 		change(b)

@@ -28,9 +28,9 @@ func (r *ValidationRule) AsOf(at int64) *ValidationRule {
 	if r.Updated <= at {
 		return r
 	}
-	for _, was := range r.Earlier {
-		if was.Updated <= at {
-			return was
+	for _, prev := range r.Earlier {
+		if prev.Updated <= at {
+			return prev
 		}
 	}
 	return nil
@@ -112,7 +112,7 @@ func (b *CreateRule) check() error {
 
 func (c *checker) definition(name string, definition json.RawMessage) {
 	c.text("name", name, 0, RefBytesMax)
-	c.that(len(definition) > 0, "definition", "missing")
+	c.require(len(definition) > 0, "definition", "missing")
 	c.raw("definition", definition, RawBytesMax)
 }
 
@@ -149,10 +149,10 @@ func (b *UnassignRule) check() error {
 
 func (b *CreateRule) apply(x *txn) Reply {
 	if x.project(b.Project) == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if x.next.rules.size() >= RulesMax {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	r := &ValidationRule{
 		ID: x.mint(coupon.PrefixValidationRule), Ordinal: uint32(x.next.rules.size()) + 1, Project: b.Project,
@@ -160,32 +160,32 @@ func (b *CreateRule) apply(x *txn) Reply {
 	}
 	x.next.putRule(nil, r)
 	x.record("validation_rule.created", r.Project, r.ID, summary{Name: r.Name})
-	return x.doneIfRoom(r.ID, r.Ordinal)
+	return x.doneIfFits(r.ID, r.Ordinal)
 }
 
 func (b *UpdateRule) apply(x *txn) Reply {
 	old := x.rule(b.Project, b.Rule)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if b.Basis != old.Version {
-		return refuse(coupon.Reevaluate)
+		return reject(coupon.Reevaluate)
 	}
 	r := *old
 	r.Name, r.Definition, r.Updated, r.Version = b.Name, b.Definition, x.next.now, x.next.index
 	if r.Earlier = nil; b.Keep {
-		was := *old
-		was.Earlier = nil
-		r.Earlier = append([]*ValidationRule{&was}, old.Earlier[:min(len(old.Earlier), RuleVersionsMax-1)]...)
+		prev := *old
+		prev.Earlier = nil
+		r.Earlier = append([]*ValidationRule{&prev}, old.Earlier[:min(len(old.Earlier), RuleVersionsMax-1)]...)
 	}
 	x.next.putRule(old, &r)
 	x.raiseForRule(&r)
 	x.record("validation_rule.updated", r.Project, r.ID, summary{Name: r.Name})
-	return x.doneIfRoom(r.ID, r.Ordinal)
+	return x.doneIfFits(r.ID, r.Ordinal)
 }
 
 // replaceRules returns assignments for exactly these rules, preserving existing IDs.
-func (x *txn) replaceRules(old *Campaign, rules []uint32) (out []RuleAssignment, refusal coupon.Outcome) {
+func (x *txn) replaceRules(old *Campaign, rules []uint32) (out []RuleAssignment, outcome coupon.Outcome) {
 	for _, rule := range rules {
 		if x.rule(old.Project, rule) == nil {
 			return nil, coupon.ResourceNotFound
@@ -204,7 +204,7 @@ func (x *txn) replaceRules(old *Campaign, rules []uint32) (out []RuleAssignment,
 // only one fence.
 func (x *txn) raiseForRule(r *ValidationRule) {
 	var campaigns []uint32
-	x.next.assignments.up(keyPair(r.Ordinal, 0), func(_ []byte, a *RuleAssignment) bool {
+	x.next.assignments.ascend(keyPair(r.Ordinal, 0), func(_ []byte, a *RuleAssignment) bool {
 		if a.Rule == r.Ordinal {
 			campaigns = append(campaigns, a.Campaign)
 		}
@@ -213,22 +213,22 @@ func (x *txn) raiseForRule(r *ValidationRule) {
 	codes, _ := x.next.documentCount.at(key32(documentGroup(r.Project, DocumentTerms)))
 	switch {
 	case codes != nil && *codes > 0: // individual codes may use the rule
-		x.raise(ProjectFence, r.Project)
+		x.raiseFence(ProjectFence, r.Project)
 	case len(campaigns) == 0:
 	case len(campaigns) == 1:
-		x.raise(CampaignFence, campaigns[0])
+		x.raiseFence(CampaignFence, campaigns[0])
 	default:
-		x.raise(ProjectFence, r.Project)
+		x.raiseFence(ProjectFence, r.Project)
 	}
 }
 
 func (b *DeleteRule) apply(x *txn) Reply {
 	old := x.rule(b.Project, b.Rule)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	if x.next.assignmentsOf(old.Ordinal) > 0 {
-		return refuse(coupon.Reevaluate)
+		return reject(coupon.Reevaluate)
 	}
 	r := *old
 	r.Definition, r.Earlier, r.Deleted, r.Updated, r.Version = nil, nil, x.next.now, x.next.now, x.next.index
@@ -240,20 +240,20 @@ func (b *DeleteRule) apply(x *txn) Reply {
 func (b *AssignRule) apply(x *txn) Reply {
 	rule, old := x.rule(b.Project, b.Rule), x.campaign(b.Project, b.Campaign)
 	if rule == nil || old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
-	x.raise(CampaignFence, old.Ordinal) // even if already assigned: that change may be unacknowledged
+	x.raiseFence(CampaignFence, old.Ordinal) // even if already assigned: that change may be unacknowledged
 	for i := range old.Rules {
 		if old.Rules[i].Rule == b.Rule {
 			return x.done(old.Rules[i].ID, old.Ordinal)
 		}
 	}
 	if len(old.Rules) >= CampaignRulesMax {
-		return refuse(coupon.CapacityExceeded)
+		return reject(coupon.CapacityExceeded)
 	}
 	added := x.newAssignment(b.Rule, old.Ordinal)
 	x.changeAssignments(old, append(old.Rules[:len(old.Rules):len(old.Rules)], added))
-	return x.doneIfRoom(added.ID, old.Ordinal)
+	return x.doneIfFits(added.ID, old.Ordinal)
 }
 
 func (x *txn) newAssignment(rule, campaign uint32) RuleAssignment {
@@ -270,7 +270,7 @@ func (x *txn) changeAssignments(old *Campaign, rules []RuleAssignment) {
 func (b *UnassignRule) apply(x *txn) Reply {
 	old := x.campaign(b.Project, b.Campaign)
 	if old == nil {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
 	var left []RuleAssignment
 	for _, a := range old.Rules {
@@ -279,9 +279,9 @@ func (b *UnassignRule) apply(x *txn) Reply {
 		}
 	}
 	if len(left) == len(old.Rules) {
-		return refuse(coupon.ResourceNotFound)
+		return reject(coupon.ResourceNotFound)
 	}
-	x.raise(CampaignFence, old.Ordinal)
+	x.raiseFence(CampaignFence, old.Ordinal)
 	x.changeAssignments(old, left)
 	return x.done(b.Assignment, old.Ordinal)
 }

@@ -64,17 +64,17 @@ func (v View) ListValidationRules(q Query[ValidationRule]) Page[ValidationRule] 
 
 // EachValidationRule visits a project's undeleted rules in creation order.
 func (v View) EachValidationRule(project uint32, visit func(*ValidationRule)) {
-	v.r.liveRules.under(key32(project), visit)
+	v.r.liveRules.walkPrefix(key32(project), visit)
 }
 
 // EachAssignment visits a rule's assignments in campaign order.
 func (v View) EachAssignment(rule uint32, visit func(*RuleAssignment)) {
-	v.r.assignments.under(key32(rule), visit)
+	v.r.assignments.walkPrefix(key32(rule), visit)
 }
 
 // Assignment finds an assignment of a rule by its public id.
 func (v View) Assignment(rule uint32, id string) (found *RuleAssignment, ok bool) {
-	v.r.assignments.up(keyPair(rule, 0), func(_ []byte, a *RuleAssignment) bool {
+	v.r.assignments.ascend(keyPair(rule, 0), func(_ []byte, a *RuleAssignment) bool {
 		if a.Rule == rule && a.ID == id {
 			found = a
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 // Without it: a node that is not upgraded yet would stop at a command that a newer one has committed.
-func TestCommandsSayWhoCanReadThem(t *testing.T) {
+func TestCommandsRequireLogVersion(t *testing.T) {
 	f := func(b Body, want uint32) {
 		t.Helper()
 		if got := Since(b); got != want {
@@ -58,7 +58,7 @@ func TestCommandsSayWhoCanReadThem(t *testing.T) {
 
 // Without it: somebody adds a field, and the first upgrade of a cluster ends its older nodes.
 // testdata/version1.txt has the fields that the first version of the cluster knows, and version2.txt those of the next.
-func TestNewFieldsSaySinceWhen(t *testing.T) {
+func TestNewFieldsHaveSinceTag(t *testing.T) {
 	for version := firstVersion; version < NewestVersion; version++ {
 		fields := map[string]bool{}
 		for kind := KindInit; kind <= newestKinds[version].command; kind++ {

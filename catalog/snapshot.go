@@ -85,7 +85,7 @@ func (f *Snapshot) WriteTo(w io.Writer) (int64, error) {
 }
 
 func writeTable[V any](out *frameWriter, kind byte, t tree[V]) {
-	t.up(nil, func(_ []byte, value *V) bool {
+	t.ascend(nil, func(_ []byte, value *V) bool {
 		out.frame(kind, value)
 		return out.err == nil
 	})
@@ -228,7 +228,7 @@ func (r *root) readObject(kind byte, payload []byte) error {
 	case frameFence:
 		return readInto(payload, func(f *Fence) { r.fences = r.fences.put(f.target(), f) })
 	case frameReceipt:
-		return readInto(payload, r.keep)
+		return readInto(payload, r.putReceipt)
 	case frameRecord:
 		return readInto(payload, func(rec *Record) { r.journal = r.journal.put(key64(rec.Seq), rec) })
 	case frameDocument:

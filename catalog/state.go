@@ -23,9 +23,9 @@ type root struct {
 	fences  tree[Fence]  // pending raises, by scope and ordinal
 	journal tree[Record] // by seq
 
-	receipts   tree[receipt] // by scope and key
-	ages       tree[receipt] // client keys, by expiration
-	mintedAges tree[receipt] // generated keys, by expiration
+	receipts       tree[receipt] // by scope and key
+	expiries       tree[receipt] // client keys, by expiration
+	mintedExpiries tree[receipt] // generated keys, by expiration
 
 	// Indexes, derived from the objects: rebuilt by Restore, absent in the snapshot.
 	projectNames  tree[Project]
@@ -74,7 +74,7 @@ type anyTree interface {
 func (r *root) trees() []anyTree {
 	return []anyTree{
 		&r.projects, &r.keys, &r.campaigns, &r.jobs, &r.fences, &r.journal,
-		&r.receipts, &r.ages, &r.mintedAges,
+		&r.receipts, &r.expiries, &r.mintedExpiries,
 		&r.projectNames, &r.projectIDs, &r.appIDs, &r.keyIDs, &r.projectKeys,
 		&r.campaignNames, &r.campaignIDs, &r.liveCampaigns, &r.campaignCount,
 		&r.jobIDs, &r.projectJobs, &r.jobCount, &r.activeJobs, &r.finishedJobs,
@@ -164,7 +164,7 @@ func (r *root) putJob(old, j *Job) {
 	}
 }
 
-func (r *root) forgetJob(j *Job) {
+func (r *root) dropJob(j *Job) {
 	r.bytes -= encodedSize(j)
 	r.jobCount = tally(r.jobCount, j.Project, -1)
 	r.jobs = r.jobs.drop(key32(j.Ordinal))

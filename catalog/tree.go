@@ -68,9 +68,9 @@ func (t tree[V]) first() (*V, bool) {
 	return found.(*V), true
 }
 
-// up calls visit for every entry with key ≥ from in ascending order, until visit
+// ascend calls visit for every entry with key ≥ from in ascending order, until visit
 // returns false. All keys of a tree that is walked from the middle have one length.
-func (t tree[V]) up(from []byte, visit func(key []byte, value *V) bool) {
+func (t tree[V]) ascend(from []byte, visit func(key []byte, value *V) bool) {
 	it := t.t.Root().Iterator()
 	if len(from) > 0 {
 		it.SeekLowerBound(from)
@@ -82,8 +82,8 @@ func (t tree[V]) up(from []byte, visit func(key []byte, value *V) bool) {
 	}
 }
 
-// under calls visit for every entry whose key begins with prefix, in order.
-func (t tree[V]) under(prefix []byte, visit func(value *V)) {
+// walkPrefix calls visit for every entry whose key begins with prefix, in order.
+func (t tree[V]) walkPrefix(prefix []byte, visit func(value *V)) {
 	it := t.t.Root().Iterator()
 	it.SeekPrefix(prefix)
 	for _, value, ok := it.Next(); ok; _, value, ok = it.Next() {
@@ -91,8 +91,8 @@ func (t tree[V]) under(prefix []byte, visit func(value *V)) {
 	}
 }
 
-// down visits keys ≤ from in descending order.
-func (t tree[V]) down(from []byte, visit func(key []byte, value *V) bool) {
+// descend visits keys ≤ from in descending order.
+func (t tree[V]) descend(from []byte, visit func(key []byte, value *V) bool) {
 	it := t.t.Root().ReverseIterator()
 	it.SeekReverseLowerBound(from)
 	for key, value, ok := it.Previous(); ok; key, value, ok = it.Previous() {

@@ -40,7 +40,7 @@ func (v View) ProjectByRef(ref string) (*Project, bool) {
 // Projects lists projects by ordinal.
 func (v View) Projects() []*Project {
 	out := make([]*Project, 0, v.r.projects.size())
-	v.r.projects.up(nil, func(_ []byte, p *Project) bool {
+	v.r.projects.ascend(nil, func(_ []byte, p *Project) bool {
 		out = append(out, p)
 		return true
 	})
@@ -63,7 +63,7 @@ func (v View) KeyByID(id string) (*Key, bool) { return v.r.keyIDs.get(id) }
 // Keys lists the keys of a project by ordinal, revoked ones too.
 func (v View) Keys(project uint32) []*Key {
 	var out []*Key
-	v.r.projectKeys.up(keyPair(project, 0), func(_ []byte, k *Key) bool {
+	v.r.projectKeys.ascend(keyPair(project, 0), func(_ []byte, k *Key) bool {
 		if k.Project == project {
 			out = append(out, k)
 		}
@@ -109,7 +109,7 @@ func (v View) JobByID(project uint32, id string) (*Job, bool) {
 // ActiveJobs returns the unfinished jobs of all projects, oldest first: at most JobsActiveMax.
 func (v View) ActiveJobs() []*Job {
 	out := make([]*Job, 0, v.r.activeJobs.size())
-	v.r.activeJobs.up(nil, func(_ []byte, j *Job) bool {
+	v.r.activeJobs.ascend(nil, func(_ []byte, j *Job) bool {
 		out = append(out, j)
 		return true
 	})
@@ -117,12 +117,12 @@ func (v View) ActiveJobs() []*Job {
 }
 
 // FinishedJobs lists the newest finished jobs of a kind, of all projects, newest first.
-func (v View) FinishedJobs(kind string, most int) (out []*Job) {
-	v.r.finishedJobs.down(key32(math.MaxUint32), func(_ []byte, j *Job) bool {
+func (v View) FinishedJobs(kind string, limit int) (out []*Job) {
+	v.r.finishedJobs.descend(key32(math.MaxUint32), func(_ []byte, j *Job) bool {
 		if j.Kind == kind {
 			out = append(out, j)
 		}
-		return len(out) < most
+		return len(out) < limit
 	})
 	return out
 }
@@ -131,7 +131,7 @@ func (v View) FinishedJobs(kind string, most int) (out []*Job) {
 // by ordinal.
 func (v View) PendingFences() []Fence {
 	out := make([]Fence, 0, v.r.fences.size())
-	v.r.fences.up(nil, func(_ []byte, f *Fence) bool {
+	v.r.fences.ascend(nil, func(_ []byte, f *Fence) bool {
 		out = append(out, *f)
 		return true
 	})
@@ -152,8 +152,8 @@ func (v View) FenceOwed(scope FenceScope, ordinal uint32) (Fence, bool) {
 
 // FencePending reports whether f has yet to be raised.
 func (v View) FencePending(f Fence) bool {
-	owed, ok := v.FenceOwed(f.Scope, f.Ordinal)
-	return ok && f.Scope != NoFence && owed.Index >= f.Index
+	pending, ok := v.FenceOwed(f.Scope, f.Ordinal)
+	return ok && f.Scope != NoFence && pending.Index >= f.Index
 }
 
 // JournalAfter returns up to limit records (at most PageMax) with a sequence
@@ -168,7 +168,7 @@ func (v View) JournalAfter(after uint64, limit int) (records []*Record, first ui
 	if after >= v.r.lastSeq || limit <= 0 {
 		return nil, oldest.Seq
 	}
-	v.r.journal.up(key64(after+1), func(_ []byte, r *Record) bool {
+	v.r.journal.ascend(key64(after+1), func(_ []byte, r *Record) bool {
 		records = append(records, r)
 		return len(records) < limit
 	})

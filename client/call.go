@@ -28,7 +28,7 @@ type call struct {
 	body     []byte
 	upload   *upload // instead of body
 
-	changes  bool
+	mutates  bool
 	key      string // idempotency key of a mutating POST
 	minimal  bool
 	branch   string
@@ -36,11 +36,11 @@ type call struct {
 	stale    *Stale
 }
 
-// reading builds a GET call. Path parts are escaped and joined under "/v1".
-func reading(parts ...string) *call { return &call{method: http.MethodGet, path: pathOf(parts)} }
+// readCall builds a GET call. Path parts are escaped and joined under "/v1".
+func readCall(parts ...string) *call { return &call{method: http.MethodGet, path: pathOf(parts)} }
 
-func changing(method string, opts []Option, parts ...string) *call {
-	q := &call{method: method, path: pathOf(parts), changes: true}
+func writeCall(method string, opts []Option, parts ...string) *call {
+	q := &call{method: method, path: pathOf(parts), mutates: true}
 	q.apply(opts)
 	return q
 }
@@ -79,7 +79,7 @@ func (q *call) json(v any) error {
 	return nil
 }
 
-func (q *call) ask(values url.Values) *call {
+func (q *call) withQuery(values url.Values) *call {
 	q.query = values
 	return q
 }
@@ -87,7 +87,7 @@ func (q *call) ask(values url.Values) *call {
 // prepare ensures that a mutating POST has an idempotency key. PUT and DELETE are already
 // idempotent.
 func (q *call) prepare() error {
-	if q.method != http.MethodPost || !q.changes {
+	if q.method != http.MethodPost || !q.mutates {
 		q.key = ""
 		return nil
 	}
@@ -137,7 +137,7 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 	if q.branch != "" {
 		r.Header.Set(wire.HeaderBranch, q.branch)
 	}
-	if reason, asks := ctx.Value(askKey{}).(string); asks && q.changes {
+	if reason, asks := ctx.Value(approvalKey{}).(string); asks && q.mutates {
 		// an empty header would be ignored
 		r.Header.Set(wire.HeaderAsk, url.PathEscape(cmp.Or(reason, " ")))
 	}
@@ -149,7 +149,7 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 
 // attempt sends the call once. into is nil, an io.Writer for a download, or a JSON destination.
 func (c *Client) attempt(ctx context.Context, q *call, into any) *Error {
-	ctx, alive, stop := watch(ctx, q.transfer)
+	ctx, alive, stop := watchStall(ctx, q.transfer)
 	defer stop()
 	r, err := c.request(ctx, q)
 	if err != nil {
@@ -171,37 +171,37 @@ func (c *Client) attempt(ctx context.Context, q *call, into any) *Error {
 	resp, err := c.http.Do(r)
 	if err != nil {
 		if connected.Load() {
-			return unanswered(q, stalled(ctx, err))
+			return noResponseError(q, stalled(ctx, err))
 		}
-		return silence(q, stalled(ctx, err))
+		return transportError(q, stalled(ctx, err))
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
-		return failure(q, resp)
+		return responseError(q, resp)
 	}
-	if q.stale != nil && !q.stale.takes(resp.Header) {
+	if q.stale != nil && !q.stale.accepts(resp.Header) {
 		fresh := *q
 		fresh.stale = nil
 		q.stale.age.Store(0)
 		return c.attempt(ctx, &fresh, into)
 	}
-	if err := readAnswer(resp, into, alive); err != nil {
-		return silence(q, stalled(ctx, err))
+	if err := readResponse(resp, into, alive); err != nil {
+		return transportError(q, stalled(ctx, err))
 	}
 	return nil
 }
 
-func readAnswer(resp *http.Response, into any, alive func()) error {
+func readResponse(resp *http.Response, into any, alive func()) error {
 	if w, ok := into.(io.Writer); ok {
-		_, err := io.Copy(w, &progress{in: resp.Body, alive: alive})
+		_, err := io.Copy(w, &progressReader{in: resp.Body, alive: alive})
 		return err
 	}
-	body, err := io.ReadAll(io.LimitReader(resp.Body, answerBytesMax+1))
+	body, err := io.ReadAll(io.LimitReader(resp.Body, responseBytesMax+1))
 	if err != nil {
 		return fmt.Errorf("read the response: %w", err)
 	}
-	if len(body) > answerBytesMax {
-		return fmt.Errorf("the response exceeds %d bytes", answerBytesMax)
+	if len(body) > responseBytesMax {
+		return fmt.Errorf("the response exceeds %d bytes", responseBytesMax)
 	}
 	if into == nil {
 		return nil
@@ -212,14 +212,14 @@ func readAnswer(resp *http.Response, into any, alive func()) error {
 	return nil
 }
 
-// failure decodes an error response. An unrecognized body comes from a proxy, which may have
+// responseError decodes an error response. An unrecognized body comes from a proxy, which may have
 // forwarded the request.
-func failure(q *call, resp *http.Response) *Error {
+func responseError(q *call, resp *http.Response) *Error {
 	body, err := io.ReadAll(io.LimitReader(resp.Body, errorBytesMax))
 	e := &Error{RetryAfter: retryAfter(resp.Header.Get("Retry-After"))}
 	if err == nil && json.Unmarshal(body, &e.Answer) == nil && e.Answer.Key != "" && e.Answer.Outcome != "" {
 		e.Answer.Code = resp.StatusCode
-		if !q.changes {
+		if !q.mutates {
 			e.Answer.Outcome = wire.NotDone // a read has no unknown outcome
 		}
 		return e
@@ -227,8 +227,8 @@ func failure(q *call, resp *http.Response) *Error {
 	e.cause = errors.Join(err, fmt.Errorf("HTTP %d: %q", resp.StatusCode, clip(body)))
 	switch code := resp.StatusCode; {
 	case code < 500 && code != http.StatusTooManyRequests && code != http.StatusRequestTimeout:
-		e.Answer = refusedBetween(code, body)
-	case q.changes:
+		e.Answer = proxyRejection(code, body)
+	case q.mutates:
 		e.Answer = wire.NewError(wire.KeyOutcomeUnknown, "the response is not from a Scrip server")
 	default:
 		e.Answer = wire.NewError(wire.KeyUnavailable, "the response is not from a Scrip server")

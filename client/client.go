@@ -29,13 +29,13 @@ type Config struct {
 // Client calls a Scrip server or cluster. Create one with New.
 type Client struct {
 	bases     []string      // without a trailing slash, without /v1
-	at        atomic.Uint32 // current index into bases, modulo its length
+	current   atomic.Uint32 // current index into bases, modulo its length
 	appID     string
 	appToken  string
 	userAgent string
 	retry     Retry
 	http      *http.Client
-	chance    func(n int64) int64 // in [0, n), for the jitter
+	jitter    func(n int64) int64 // in [0, n), for the jitter
 }
 
 // New returns a Client without connecting.
@@ -54,7 +54,7 @@ func New(cfg Config) (*Client, error) {
 	retry := cfg.Retry.withDefaults()
 	c := &Client{
 		bases: bases, appID: cfg.AppID, appToken: cfg.AppToken, userAgent: cfg.UserAgent,
-		retry: retry, http: cfg.HTTP, chance: chance,
+		retry: retry, http: cfg.HTTP, jitter: jitter,
 	}
 	if c.userAgent == "" {
 		c.userAgent = "scrip-go"
@@ -63,9 +63,9 @@ func New(cfg Config) (*Client, error) {
 		c.http = &http.Client{Transport: newTransport()}
 	}
 	if c.http.CheckRedirect == nil {
-		own := *c.http
-		own.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-		c.http = &own
+		clone := *c.http
+		clone.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+		c.http = &clone
 	}
 	return c, nil
 }
@@ -74,12 +74,12 @@ func New(cfg Config) (*Client, error) {
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
 // URL returns the current node's address, without /v1.
-func (c *Client) URL() string { return c.bases[int(c.at.Load())%len(c.bases)] }
+func (c *Client) URL() string { return c.bases[int(c.current.Load())%len(c.bases)] }
 
-// goOn switches to the next node unless another call already has. It reports whether there is
+// failover switches to the next node unless another call already has. It reports whether there is
 // another node.
-func (c *Client) goOn(from uint32) bool {
-	c.at.CompareAndSwap(from, from+1)
+func (c *Client) failover(from uint32) bool {
+	c.current.CompareAndSwap(from, from+1)
 	return len(c.bases) > 1
 }
 

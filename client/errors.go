@@ -62,7 +62,7 @@ func IsUnknown(err error) bool {
 	if errors.As(err, &e) && e.Unsettled {
 		return true
 	}
-	w, ok := answer(err)
+	w, ok := asWireError(err)
 	return ok && w.Outcome == wire.Unknown
 }
 
@@ -72,13 +72,13 @@ func IsRefusal(err error) bool { return !IsUnknown(err) && family(err) == wire.F
 
 // IsNotFound reports whether the requested resource does not exist.
 func IsNotFound(err error) bool {
-	w, ok := answer(err)
+	w, ok := asWireError(err)
 	return ok && !IsUnknown(err) && w.Code == 404
 }
 
 // IsDenied reports whether the API key is missing, invalid or lacks permission.
 func IsDenied(err error) bool {
-	w, ok := answer(err)
+	w, ok := asWireError(err)
 	return ok && !IsUnknown(err) && (w.Code == 401 || w.Code == 403)
 }
 
@@ -90,7 +90,7 @@ func IsUnavailable(err error) bool {
 
 // Is reports whether err has one of the error keys, such as wire.KeyQuantityExceeded.
 func Is(err error, keys ...string) bool {
-	w, ok := answer(err)
+	w, ok := asWireError(err)
 	if !ok {
 		return false
 	}
@@ -111,8 +111,8 @@ func KeyOf(err error) string {
 	return ""
 }
 
-// answer also accepts a bare *wire.Error, as found in batch and validation results.
-func answer(err error) (*wire.Error, bool) {
+// asWireError also accepts a bare *wire.Error, as found in batch and validation results.
+func asWireError(err error) (*wire.Error, bool) {
 	var w *wire.Error
 	ok := errors.As(err, &w)
 	return w, ok && w != nil
@@ -120,7 +120,7 @@ func answer(err error) (*wire.Error, bool) {
 
 // family classifies err by key, falling back to outcome and status for unknown keys.
 func family(err error) wire.Family {
-	w, ok := answer(err)
+	w, ok := asWireError(err)
 	if !ok {
 		return 0
 	}
@@ -138,20 +138,20 @@ func family(err error) wire.Family {
 	return wire.FamilyRequest
 }
 
-// silence classifies an attempt without a readable response. A write is unknown unless no
+// transportError classifies an attempt without a readable response. A write is unknown unless no
 // connection was made.
-func silence(q *call, err error) *Error {
+func transportError(q *call, err error) *Error {
 	if !neverConnected(err) {
-		return unanswered(q, err)
+		return noResponseError(q, err)
 	}
-	why := unmet(err)
-	return &Error{Answer: wire.NewError(wire.KeyUnavailable, cmp.Or(why, "no response from the server")), cause: err, final: why != ""}
+	reason := configErrorHint(err)
+	return &Error{Answer: wire.NewError(wire.KeyUnavailable, cmp.Or(reason, "no response from the server")), cause: err, final: reason != ""}
 }
 
-// unanswered is the error of an attempt that may have reached the server.
-func unanswered(q *call, err error) *Error {
+// noResponseError is the error of an attempt that may have reached the server.
+func noResponseError(q *call, err error) *Error {
 	key := wire.KeyUnavailable
-	if q.changes {
+	if q.mutates {
 		key = wire.KeyOutcomeUnknown
 	}
 	return &Error{Answer: wire.NewError(key, "no response from the server"), cause: err}

@@ -33,12 +33,12 @@ func (q EventQuery) values() url.Values {
 // SendTestEvent sends a sample event to streams with Tests set, and to the requested webhooks and
 // queues.
 func (c *Client) SendTestEvent(ctx context.Context, req *wire.TestEventSend, opts ...Option) (*wire.TestEventSent, error) {
-	return send[wire.TestEventSent](ctx, c, changing(http.MethodPost, opts, "events", "test"), req)
+	return send[wire.TestEventSent](ctx, c, writeCall(http.MethodPost, opts, "events", "test"), req)
 }
 
 // Events lists events, the oldest first.
 func (c *Client) Events(ctx context.Context, q EventQuery) (*wire.List[wire.Event], error) {
-	return get[wire.List[wire.Event]](ctx, c, reading("events").ask(q.values()))
+	return get[wire.List[wire.Event]](ctx, c, readCall("events").withQuery(q.values()))
 }
 
 // Follow streams events to deliver, starting at q's position or, by default, when the server first
@@ -55,11 +55,11 @@ func (c *Client) Follow(ctx context.Context, q EventQuery, deliver func(wire.Eve
 	for attempt := 1; ; attempt++ {
 		before := cursor
 		err := c.stream(ctx, q, &cursor, deliver)
-		var mine *deliverError
+		var callbackErr *deliverError
 		var failed *Error
 		switch {
-		case errors.As(err, &mine):
-			return mine.err
+		case errors.As(err, &callbackErr):
+			return callbackErr.err
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case err != nil && !IsUnavailable(err):
@@ -85,16 +85,16 @@ func (e *deliverError) Error() string { return e.err.Error() }
 // stream reads one connection and advances cursor. The server closes streams periodically, so
 // reconnect after a nil error too.
 func (c *Client) stream(ctx context.Context, query EventQuery, cursor *string, deliver func(wire.Event) error) error {
-	ctx, alive, stop := watch(ctx, true)
+	ctx, alive, stop := watchStall(ctx, true)
 	defer stop()
-	ask := EventQuery{Cursor: *cursor}.values()
+	params := EventQuery{Cursor: *cursor}.values()
 	if query.Beginning && *cursor == "" {
-		set(ask, "from", "beginning")
+		set(params, "from", "beginning")
 	}
 	if query.Tests {
-		set(ask, "test", "true")
+		set(params, "test", "true")
 	}
-	q := reading("events", "stream").ask(ask)
+	q := readCall("events", "stream").withQuery(params)
 	r, err := c.request(ctx, q)
 	if err != nil {
 		return notSent(err)
@@ -105,13 +105,13 @@ func (c *Client) stream(ctx context.Context, query EventQuery, cursor *string, d
 	}
 	resp, err := c.http.Do(r)
 	if err != nil {
-		return silence(q, stalled(ctx, err))
+		return transportError(q, stalled(ctx, err))
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return failure(q, resp)
+		return responseError(q, resp)
 	}
-	return readEvents(&progress{in: resp.Body, alive: alive}, func(id string, data []byte) error {
+	return readEvents(&progressReader{in: resp.Body, alive: alive}, func(id string, data []byte) error {
 		if len(data) == 0 { // position marker without an event
 			*cursor = cmp.Or(id, *cursor)
 			return nil

@@ -11,24 +11,24 @@ import (
 
 // ImportHistory uploads the orders or redemptions that another system has exported, and a job writes them down as past. Of how it
 // takes Dates, Answers and Map. Options: Key.
-func (c *Client) ImportHistory(ctx context.Context, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
-	return get[wire.Accepted](ctx, c, historyCall(file, how, opts))
+func (c *Client) ImportHistory(ctx context.Context, file io.Reader, hints wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
+	return get[wire.Accepted](ctx, c, historyCall(file, hints, opts))
 }
 
 // TryHistory is a dry run of ImportHistory.
-func (c *Client) TryHistory(ctx context.Context, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
-	q := historyCall(file, how, nil)
+func (c *Client) TryHistory(ctx context.Context, file io.Reader, hints wire.ImportHints) (*wire.ImportReport, error) {
+	q := historyCall(file, hints, nil)
 	q.query.Set("dry", "true")
 	return get[wire.ImportReport](ctx, c, q)
 }
 
-func historyCall(file io.Reader, how wire.ImportHints, opts []Option) *call {
-	q := changing(http.MethodPost, opts, "history", "importCSV")
+func historyCall(file io.Reader, hints wire.ImportHints, opts []Option) *call {
+	q := writeCall(http.MethodPost, opts, "history", "importCSV")
 	q.upload, q.transfer, q.query = newUpload("history.csv", file), true, url.Values{}
-	for _, entry := range how.Map {
+	for _, entry := range hints.Map {
 		q.query.Add("map", entry)
 	}
-	for name, value := range map[string]string{"dates": how.Dates, "answers": how.Answers} {
+	for name, value := range map[string]string{"dates": hints.Dates, "answers": hints.Answers} {
 		if value != "" {
 			q.query.Set(name, value)
 		}

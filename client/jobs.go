@@ -28,31 +28,31 @@ func (e *JobFailedError) Error() string {
 
 // AsyncAction reads a job.
 func (c *Client) AsyncAction(ctx context.Context, id string) (*wire.AsyncAction, error) {
-	return get[wire.AsyncAction](ctx, c, reading("async-actions", id))
+	return get[wire.AsyncAction](ctx, c, readCall("async-actions", id))
 }
 
 // UndoJob starts a job that deletes imported or generated codes. Used codes are kept and reported
 // as failed rows. Options: Key.
 func (c *Client) UndoJob(ctx context.Context, id string, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "async-actions", id, "undo"), nil)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "async-actions", id, "undo"), nil)
 }
 
 // CancelJob stops a job asynchronously; see Wait. Completed work remains, and unprocessed rows
 // become rejects. Options: Key.
 func (c *Client) CancelJob(ctx context.Context, id string, opts ...Option) (*wire.AsyncAction, error) {
-	return send[wire.AsyncAction](ctx, c, changing(http.MethodPost, opts, "async-actions", id, "cancel"), nil)
+	return send[wire.AsyncAction](ctx, c, writeCall(http.MethodPost, opts, "async-actions", id, "cancel"), nil)
 }
 
 // AsyncActions lists jobs.
 func (c *Client) AsyncActions(ctx context.Context, p Page) (*wire.List[wire.AsyncAction], error) {
-	return get[wire.List[wire.AsyncAction]](ctx, c, reading("async-actions").ask(p.values()))
+	return get[wire.List[wire.AsyncAction]](ctx, c, readCall("async-actions").withQuery(p.values()))
 }
 
 // Wait polls until a job finishes or ctx is done, tolerating server restarts. If seen is non-nil,
 // it receives each polled state. A failed job is returned with a *JobFailedError. Rejected rows
 // appear in Result and are not an error.
 func (c *Client) Wait(ctx context.Context, id string, seen func(*wire.AsyncAction)) (*wire.AsyncAction, error) {
-	for pause := jobPollMin; ; pause = longer(pause) {
+	for pause := jobPollMin; ; pause = nextPollInterval(pause) {
 		action, err := c.AsyncAction(ctx, id)
 		if err != nil && (!IsUnavailable(err) || ctx.Err() != nil) {
 			return nil, err
@@ -78,7 +78,7 @@ func (c *Client) Wait(ctx context.Context, id string, seen func(*wire.AsyncActio
 // empty campaign creates standalone vouchers. It retries only if file is an io.Seeker, from its
 // initial offset. The same Key, file and campaign resume the same job. Options: Key.
 func (c *Client) ImportCSV(ctx context.Context, campaign string, file io.Reader, opts ...Option) (*wire.Accepted, error) {
-	q := changing(http.MethodPost, opts, importPath(campaign, "importCSV")...)
+	q := writeCall(http.MethodPost, opts, importPath(campaign, "importCSV")...)
 	q.upload, q.transfer = newUpload("codes.csv", file), true
 	return get[wire.Accepted](ctx, c, q)
 }
@@ -86,55 +86,55 @@ func (c *Client) ImportCSV(ctx context.Context, campaign string, file io.Reader,
 // ImportFile is ImportCSV with hints, for any supported format, including workbooks and JSON. If
 // campaign is empty, codes join the campaigns named in the file, which are created as needed.
 // Options: Key.
-func (c *Client) ImportFile(ctx context.Context, campaign string, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
-	return get[wire.Accepted](ctx, c, importCall(campaign, file, how, opts))
+func (c *Client) ImportFile(ctx context.Context, campaign string, file io.Reader, hints wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
+	return get[wire.Accepted](ctx, c, importCall(campaign, file, hints, opts))
 }
 
 // FileName sets the file name shown in the job list for ImportFile or ImportInto.
 func FileName(name string) Option { return func(q *call) { q.fileName = name } }
 
 // TryImport is a dry run of ImportFile that reports how the server interprets the file.
-func (c *Client) TryImport(ctx context.Context, campaign string, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
-	q := importCall(campaign, file, how, nil)
+func (c *Client) TryImport(ctx context.Context, campaign string, file io.Reader, hints wire.ImportHints) (*wire.ImportReport, error) {
+	q := importCall(campaign, file, hints, nil)
 	q.query.Set("dry", "true")
 	return get[wire.ImportReport](ctx, c, q)
 }
 
 // ImportInto is like ImportFile, but creates the campaign with the first code unless its name
 // exists. Options: Key.
-func (c *Client) ImportInto(ctx context.Context, create *wire.CampaignCreate, file io.Reader, how wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
-	q := importCall("", file, how, opts)
-	if err := q.upload.into(create); err != nil {
+func (c *Client) ImportInto(ctx context.Context, create *wire.CampaignCreate, file io.Reader, hints wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
+	q := importCall("", file, hints, opts)
+	if err := q.upload.setCampaign(create); err != nil {
 		return nil, err
 	}
 	return get[wire.Accepted](ctx, c, q)
 }
 
 // TryImportInto is TryImport for ImportInto.
-func (c *Client) TryImportInto(ctx context.Context, create *wire.CampaignCreate, file io.Reader, how wire.ImportHints) (*wire.ImportReport, error) {
-	q := importCall("", file, how, nil)
-	if err := q.upload.into(create); err != nil {
+func (c *Client) TryImportInto(ctx context.Context, create *wire.CampaignCreate, file io.Reader, hints wire.ImportHints) (*wire.ImportReport, error) {
+	q := importCall("", file, hints, nil)
+	if err := q.upload.setCampaign(create); err != nil {
 		return nil, err
 	}
 	q.query.Set("dry", "true")
 	return get[wire.ImportReport](ctx, c, q)
 }
 
-func (u *upload) into(create *wire.CampaignCreate) (err error) {
-	u.before, err = json.Marshal(create)
+func (u *upload) setCampaign(create *wire.CampaignCreate) (err error) {
+	u.campaignPart, err = json.Marshal(create)
 	return err
 }
 
-func importCall(campaign string, file io.Reader, how wire.ImportHints, opts []Option) *call {
-	q := changing(http.MethodPost, opts, importPath(campaign, "importCSV")...)
+func importCall(campaign string, file io.Reader, hints wire.ImportHints, opts []Option) *call {
+	q := writeCall(http.MethodPost, opts, importPath(campaign, "importCSV")...)
 	q.upload, q.transfer, q.query = newUpload(cmp.Or(q.fileName, "codes.csv"), file), true, url.Values{}
-	for _, entry := range how.Map {
+	for _, entry := range hints.Map {
 		q.query.Add("map", entry)
 	}
-	for _, fix := range how.Fix {
+	for _, fix := range hints.Fix {
 		q.query.Add("fix", fix)
 	}
-	for name, value := range map[string]string{"from": how.From, "answers": how.Answers, "amounts": how.Amounts, "dates": how.Dates, "drop": strings.Join(how.Drop, ","), "skip": strings.Join(how.Skip, ",")} {
+	for name, value := range map[string]string{"from": hints.From, "answers": hints.Answers, "amounts": hints.Amounts, "dates": hints.Dates, "drop": strings.Join(hints.Drop, ","), "skip": strings.Join(hints.Skip, ",")} {
 		if value != "" {
 			q.query.Set(name, value)
 		}
@@ -145,7 +145,7 @@ func importCall(campaign string, file io.Reader, how wire.ImportHints, opts []Op
 // ImportVouchers starts a job that creates the given vouchers. An empty campaign makes them
 // standalone. Options: Key.
 func (c *Client) ImportVouchers(ctx context.Context, campaign string, vouchers []wire.VoucherImport, opts ...Option) (*wire.Accepted, error) {
-	q := changing(http.MethodPost, opts, importPath(campaign, "import")...)
+	q := writeCall(http.MethodPost, opts, importPath(campaign, "import")...)
 	return send[wire.Accepted](ctx, c, q, vouchers)
 }
 
@@ -173,7 +173,7 @@ func (c *Client) RejectsCSV(ctx context.Context, job string, w io.Writer) error 
 }
 
 func (c *Client) download(ctx context.Context, w io.Writer, path ...string) error {
-	return c.receive(ctx, reading(path...), w)
+	return c.receive(ctx, readCall(path...), w)
 }
 
 func (c *Client) receive(ctx context.Context, q *call, w io.Writer) error {

@@ -33,7 +33,7 @@ func (c *Client) OwedCards(ctx context.Context, q OwedCardsQuery) (*wire.OwedCar
 	if set(v, "cursor", q.Cursor); q.Limit != 0 {
 		v.Set("limit", strconv.Itoa(q.Limit))
 	}
-	return get[wire.OwedCards](ctx, c, reading("liability", "cards").ask(v))
+	return get[wire.OwedCards](ctx, c, readCall("liability", "cards").withQuery(v))
 }
 
 // OwedCardsCSV streams all of OwedCards to w. Their total equals the closing balance of Liability.
@@ -43,7 +43,7 @@ func (c *Client) OwedCardsCSV(ctx context.Context, q OwedCardsQuery, w io.Writer
 	if q.ForSpreadsheet {
 		v.Set("for", "spreadsheet")
 	}
-	return c.receive(ctx, reading("liability", "cards.csv").ask(v), w)
+	return c.receive(ctx, readCall("liability", "cards.csv").withQuery(v), w)
 }
 
 // DiscountCosts reports discount costs by campaign. Dates are inclusive, as YYYY-MM-DD, and default
@@ -52,10 +52,10 @@ func (c *Client) DiscountCosts(ctx context.Context, from, to string) (*wire.Disc
 	v := url.Values{}
 	set(v, "from", from)
 	set(v, "to", to)
-	return get[wire.DiscountCosts](ctx, c, reading("discount-costs").ask(v))
+	return get[wire.DiscountCosts](ctx, c, readCall("discount-costs").withQuery(v))
 }
 
 // OrderChanges lists a redeemed order's edits and returns with the amounts due.
 func (c *Client) OrderChanges(ctx context.Context, order string) (*wire.List[wire.OrderChanged], error) {
-	return get[wire.List[wire.OrderChanged]](ctx, c, reading("orders", order, "changes"))
+	return get[wire.List[wire.OrderChanged]](ctx, c, readCall("orders", order, "changes"))
 }

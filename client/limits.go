@@ -4,8 +4,8 @@ import "time"
 
 // Fixed limits (P10). See also Retry.
 const (
-	// answerBytesMax fits the largest valid response: a batch of 1,000 redemptions at 32 KiB each.
-	answerBytesMax = 32 << 20
+	// responseBytesMax fits the largest valid response: a batch of 1,000 redemptions at 32 KiB each.
+	responseBytesMax = 32 << 20
 
 	// errorBytesMax truncates proxy error pages. Scrip's errors are a few hundred bytes.
 	errorBytesMax = 64 << 10
@@ -36,5 +36,5 @@ const (
 	jobPollMax = 2 * time.Second
 )
 
-// longer grows slowly, keeping the added latency small relative to the job.
-func longer(pause time.Duration) time.Duration { return min(pause*9/8, jobPollMax) }
+// nextPollInterval grows slowly, keeping the added latency small relative to the job.
+func nextPollInterval(pause time.Duration) time.Duration { return min(pause*9/8, jobPollMax) }

@@ -10,7 +10,7 @@ import (
 
 // EndPINWait clears a card's PIN lockout and failed attempts.
 func (c *Client) EndPINWait(ctx context.Context, code string, opts ...Option) (*wire.Voucher, error) {
-	return send[wire.Voucher](ctx, c, changing(http.MethodDelete, opts, "vouchers", code, "pin-wait"), nil)
+	return send[wire.Voucher](ctx, c, writeCall(http.MethodDelete, opts, "vouchers", code, "pin-wait"), nil)
 }
 
 // PINsCSV writes the codes and PINs that a job generated to w. They are available for a day after

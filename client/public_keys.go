@@ -13,15 +13,15 @@ func (c *Client) CustomerToken(ctx context.Context, customer string, req *wire.C
 	if req == nil {
 		req = new(wire.CustomerTokenCreate)
 	}
-	return send[wire.CustomerToken](ctx, c, changing(http.MethodPost, nil, "customers", customer, "token"), req)
+	return send[wire.CustomerToken](ctx, c, writeCall(http.MethodPost, nil, "customers", customer, "token"), req)
 }
 
 // Guessers lists clients that tried invalid codes through public keys, most failures first.
 func (c *Client) Guessers(ctx context.Context) (*wire.List[wire.Guesser], error) {
-	return get[wire.List[wire.Guesser]](ctx, c, reading("guessers"))
+	return get[wire.List[wire.Guesser]](ctx, c, readCall("guessers"))
 }
 
 // ForgetGuesser lifts a brute-force block. It requires the ADMIN role.
 func (c *Client) ForgetGuesser(ctx context.Context, id string) error {
-	return c.do(ctx, changing(http.MethodDelete, nil, "guessers", id), nil)
+	return c.do(ctx, writeCall(http.MethodDelete, nil, "guessers", id), nil)
 }

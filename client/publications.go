@@ -10,7 +10,7 @@ import (
 
 // Publish assigns one or more codes to a customer. Options: Key.
 func (c *Client) Publish(ctx context.Context, req *wire.PublicationCreate, opts ...Option) (*wire.Publication, error) {
-	return send[wire.Publication](ctx, c, changing(http.MethodPost, opts, "publications"), req)
+	return send[wire.Publication](ctx, c, writeCall(http.MethodPost, opts, "publications"), req)
 }
 
 // PublicationQuery filters code assignments. Empty fields match everything.
@@ -35,15 +35,15 @@ func (q PublicationQuery) values() url.Values {
 
 // Publications lists publications.
 func (c *Client) Publications(ctx context.Context, q PublicationQuery) (*wire.List[wire.Publication], error) {
-	return get[wire.List[wire.Publication]](ctx, c, reading("publications").ask(q.values()))
+	return get[wire.List[wire.Publication]](ctx, c, readCall("publications").withQuery(q.values()))
 }
 
 // Redeemables lists the codes in the wallet of a customer, an id or a source id.
 func (c *Client) Redeemables(ctx context.Context, customer string, p Page) (*wire.List[wire.HeldRedeemable], error) {
-	return get[wire.List[wire.HeldRedeemable]](ctx, c, reading("customers", customer, "redeemables").ask(p.values()))
+	return get[wire.List[wire.HeldRedeemable]](ctx, c, readCall("customers", customer, "redeemables").withQuery(p.values()))
 }
 
 // Activity lists the activity of a customer, given by ID or source ID.
 func (c *Client) Activity(ctx context.Context, customer string, p Page) (*wire.List[wire.Event], error) {
-	return get[wire.List[wire.Event]](ctx, c, reading("customers", customer, "activity").ask(p.values()))
+	return get[wire.List[wire.Event]](ctx, c, readCall("customers", customer, "activity").withQuery(p.values()))
 }

@@ -8,7 +8,7 @@ import (
 
 // Qualify lists the offers a customer can use on an order, best first.
 func (c *Client) Qualify(ctx context.Context, req *wire.QualificationRequest) (*wire.Qualification, error) {
-	q := asking(nil, "qualifications")
+	q := queryCall(nil, "qualifications")
 	q.body = req.AppendJSON(nil)
 	return get[wire.Qualification](ctx, c, q)
 }

@@ -11,7 +11,7 @@ import (
 // Redeem redeems the request's codes. A nil error means that the redemption is durable. Minimal
 // leaves most response fields empty. Options: Key, Minimal.
 func (c *Client) Redeem(ctx context.Context, req *wire.RedeemRequest, opts ...Option) (*wire.RedeemResponse, error) {
-	q := changing(http.MethodPost, opts, "redemptions")
+	q := writeCall(http.MethodPost, opts, "redemptions")
 	q.body = req.AppendJSON(nil)
 	out := new(wire.RedeemResponse)
 	return result(out, c.do(ctx, q, out))
@@ -19,14 +19,14 @@ func (c *Client) Redeem(ctx context.Context, req *wire.RedeemRequest, opts ...Op
 
 // RedeemCode redeems a single code. customer, a source ID, and order are optional.
 func (c *Client) RedeemCode(ctx context.Context, code, customer string, order *wire.Order, opts ...Option) (*wire.Redemption, error) {
-	answer, err := c.Redeem(ctx, ForCode(code, customer, order), opts...)
+	response, err := c.Redeem(ctx, ForCode(code, customer, order), opts...)
 	if err != nil {
 		return nil, err
 	}
-	if len(answer.Redemptions) != 1 {
+	if len(response.Redemptions) != 1 {
 		return nil, &Error{Answer: wire.NewError(wire.KeyOutcomeUnknown, "the response contains no redemption"), Attempts: 1}
 	}
-	return &answer.Redemptions[0], nil
+	return &response.Redemptions[0], nil
 }
 
 // ForCode builds a request to redeem, validate or explain one code.
@@ -49,7 +49,7 @@ func (c *Client) RedeemBatch(ctx context.Context, req *wire.BatchRequest, opts .
 			item.IdempotencyKey = NewKey()
 		}
 	}
-	q := changing(http.MethodPost, opts, "redemptions", "batch")
+	q := writeCall(http.MethodPost, opts, "redemptions", "batch")
 	q.body = req.AppendJSON(nil)
 	out := new(wire.BatchResponse)
 	return result(out, c.do(ctx, q, out))
@@ -62,7 +62,7 @@ func (c *Client) Validate(ctx context.Context, req *wire.ValidateRequest, opts .
 	if req.Session != nil && req.Session.Key == "" {
 		req.Session.Key = NewKey()
 	}
-	q := asking(opts, "validations")
+	q := queryCall(opts, "validations")
 	q.body = req.AppendJSON(nil)
 	out := new(wire.ValidationResponse)
 	return result(out, c.do(ctx, q, out))
@@ -71,7 +71,7 @@ func (c *Client) Validate(ctx context.Context, req *wire.ValidateRequest, opts .
 // Prospect reports a code's purchase requirements and any decline reason that is independent of the
 // cart. id is a code's ID, or a campaign's for a code it could issue. customer is optional.
 func (c *Client) Prospect(ctx context.Context, id, customer string) (*wire.ExplainedRedeemable, error) {
-	q := reading("prospects", id)
+	q := readCall("prospects", id)
 	if customer != "" {
 		q.query = url.Values{"customer": {customer}}
 	}
@@ -81,7 +81,7 @@ func (c *Client) Prospect(ctx context.Context, id, customer string) (*wire.Expla
 // Explain lists a redemption's checks in order of precedence, with expected and actual values. It
 // writes nothing.
 func (c *Client) Explain(ctx context.Context, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
-	q := asking(nil, "explain")
+	q := queryCall(nil, "explain")
 	q.body = req.AppendJSON(nil)
 	out := new(wire.ExplainResponse)
 	return result(out, c.do(ctx, q, out))
@@ -93,7 +93,7 @@ func (c *Client) Rollback(ctx context.Context, redemptionID string, req *wire.Ro
 	if req == nil {
 		req = new(wire.RollbackRequest)
 	}
-	q := changing(http.MethodPost, opts, "redemptions", redemptionID, "rollback")
+	q := writeCall(http.MethodPost, opts, "redemptions", redemptionID, "rollback")
 	q.body = req.AppendJSON(nil)
 	out := new(wire.Rollback)
 	return result(out, c.do(ctx, q, out))
@@ -104,7 +104,7 @@ func (c *Client) RollbackAll(ctx context.Context, redemptionID string, req *wire
 	if req == nil {
 		req = new(wire.RollbackRequest)
 	}
-	q := changing(http.MethodPost, opts, "redemptions", redemptionID, "rollbacks")
+	q := writeCall(http.MethodPost, opts, "redemptions", redemptionID, "rollbacks")
 	q.body = req.AppendJSON(nil)
 	out := new(wire.RollbacksResponse)
 	return result(out, c.do(ctx, q, out))
@@ -113,36 +113,36 @@ func (c *Client) RollbackAll(ctx context.Context, redemptionID string, req *wire
 // Return records returned items, credits gift cards and budgets, and reports the customer's refund.
 // Options: Key.
 func (c *Client) Return(ctx context.Context, redemptionID string, req *wire.ReturnRequest, opts ...Option) (*wire.Return, error) {
-	return send[wire.Return](ctx, c, changing(http.MethodPost, opts, "redemptions", redemptionID, "returns"), req)
+	return send[wire.Return](ctx, c, writeCall(http.MethodPost, opts, "redemptions", redemptionID, "returns"), req)
 }
 
 // ReleaseSession releases a session's reservation of a code, if any.
 func (c *Client) ReleaseSession(ctx context.Context, code, session string) error {
-	return c.do(ctx, changing(http.MethodDelete, nil, "vouchers", code, "sessions", session), nil)
+	return c.do(ctx, writeCall(http.MethodDelete, nil, "vouchers", code, "sessions", session), nil)
 }
 
 // EndSession releases all of a session's reservations, if any.
 func (c *Client) EndSession(ctx context.Context, session string) error {
-	return c.do(ctx, changing(http.MethodDelete, nil, "sessions", session), nil)
+	return c.do(ctx, writeCall(http.MethodDelete, nil, "sessions", session), nil)
 }
 
 // Redemption reads a redemption, a rollback or a return.
 func (c *Client) Redemption(ctx context.Context, id string) (*wire.RedemptionEntry, error) {
-	return get[wire.RedemptionEntry](ctx, c, reading("redemptions", id))
+	return get[wire.RedemptionEntry](ctx, c, readCall("redemptions", id))
 }
 
 // Redemptions lists redemptions, the newest first. Rollbacks are in the list of their code.
 func (c *Client) Redemptions(ctx context.Context, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
-	return get[wire.List[wire.RedemptionEntry]](ctx, c, reading("redemptions").ask(q.values()))
+	return get[wire.List[wire.RedemptionEntry]](ctx, c, readCall("redemptions").withQuery(q.values()))
 }
 
 // VoucherRedemptions lists a code's redemptions and rollbacks. The result's Uses counts them.
 func (c *Client) VoucherRedemptions(ctx context.Context, code string, p Page) (*wire.List[wire.RedemptionEntry], error) {
-	return get[wire.List[wire.RedemptionEntry]](ctx, c, reading("vouchers", code, "redemption").ask(p.values()))
+	return get[wire.List[wire.RedemptionEntry]](ctx, c, readCall("vouchers", code, "redemption").withQuery(p.values()))
 }
 
-// asking builds a POST that is safe to retry without an idempotency key.
-func asking(opts []Option, parts ...string) *call {
+// queryCall builds a POST that is safe to retry without an idempotency key.
+func queryCall(opts []Option, parts ...string) *call {
 	q := &call{method: http.MethodPost, path: pathOf(parts)}
 	q.apply(opts)
 	return q

@@ -35,7 +35,7 @@ func (q RefusalQuery) values() url.Values {
 // Refusals lists recently declined redemptions, newest first. The result's Kept reports the period
 // covered and the number dropped.
 func (c *Client) Refusals(ctx context.Context, q RefusalQuery) (*wire.List[wire.Refusal], error) {
-	return get[wire.List[wire.Refusal]](ctx, c, reading("refusals").ask(q.values()))
+	return get[wire.List[wire.Refusal]](ctx, c, readCall("refusals").withQuery(q.values()))
 }
 
 // RefusalCountQuery filters decline counts. Empty fields match everything.
@@ -64,5 +64,5 @@ func (q RefusalCountQuery) values() url.Values {
 
 // RefusalCounts counts declines. The result's MayMissSeconds is the time possibly lost to crashes.
 func (c *Client) RefusalCounts(ctx context.Context, q RefusalCountQuery) (*wire.RefusalCounts, error) {
-	return get[wire.RefusalCounts](ctx, c, reading("refusals", "counts").ask(q.values()))
+	return get[wire.RefusalCounts](ctx, c, readCall("refusals", "counts").withQuery(q.values()))
 }

@@ -12,7 +12,7 @@ import (
 // Without it: a server that ends right after it has made a change looks as if it had never heard of
 // it. net/http sends the request again by itself, nobody listens any more, and the client would
 // call "not done" what was done (P5).
-func TestWhatWasSentBeforeARefusedConnectionIsUnknown(t *testing.T) {
+func TestResentRequestStaysUnknown(t *testing.T) {
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

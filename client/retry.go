@@ -64,7 +64,7 @@ func (c *Client) do(ctx context.Context, q *call, into any) error {
 	unsettled := false
 	var last *Error
 	for attempt := 1; ; attempt++ {
-		at := c.at.Load()
+		at := c.current.Load()
 		failed := c.try(ctx, q, into)
 		if failed == nil || (unsettled && q.satisfiedBy(failed)) {
 			return nil
@@ -76,11 +76,11 @@ func (c *Client) do(ctx context.Context, q *call, into any) error {
 		}
 		failed.IdempotencyKey, failed.Attempts, failed.Unsettled = q.key, attempt, unsettled
 		unsettled = unsettled || failed.Answer.Outcome == wire.Unknown
-		if !c.worthRetrying(q, failed) || attempt == c.attemptsMax() {
+		if !c.shouldRetry(q, failed) || attempt == c.attemptsMax() {
 			return failed
 		}
 		atLeast := failed.RetryAfter
-		if failed.ofOneNode() && c.goOn(at) {
+		if failed.nodeSpecific() && c.failover(at) {
 			atLeast = 0 // Retry-After applied to the previous node
 		}
 		if err := c.pause(ctx, attempt, atLeast); err != nil {
@@ -104,16 +104,16 @@ func (c *Client) try(ctx context.Context, q *call, into any) *Error {
 	return c.attempt(ctx, q, into)
 }
 
-// worthRetrying allows retries of transient failures and of unknown outcomes, which the idempotency
+// shouldRetry allows retries of transient failures and of unknown outcomes, which the idempotency
 // key resolves.
-func (c *Client) worthRetrying(q *call, e *Error) bool {
+func (c *Client) shouldRetry(q *call, e *Error) bool {
 	f := family(e)
 	return (f == wire.FamilyRetry || f == wire.FamilyUnknown) && q.repeatable() && (!e.final || len(c.bases) > 1)
 }
 
-// ofOneNode reports whether failover may help: the node is draining, leaderless or unresponsive.
+// nodeSpecific reports whether failover may help: the node is draining, leaderless or unresponsive.
 // Capacity errors affect every node.
-func (e *Error) ofOneNode() bool {
+func (e *Error) nodeSpecific() bool {
 	switch e.Answer.Key {
 	case wire.KeyUnavailable, wire.KeyDraining, wire.KeyOutcomeUnknown:
 		return true
@@ -144,7 +144,7 @@ func (c *Client) backoff(attempt int) time.Duration {
 	if doublings := (attempt - 1) / len(c.bases); doublings < 32 {
 		mean = min(mean, c.retry.WaitMin<<doublings)
 	}
-	return time.Duration(c.chance(int64(2*mean) + 1))
+	return time.Duration(c.jitter(int64(2*mean) + 1))
 }
 
 func sleep(ctx context.Context, d time.Duration) error {
@@ -158,8 +158,8 @@ func sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// chance need not be cryptographically secure.
-func chance(n int64) int64 { return mathrand.Int64N(n) }
+// jitter need not be cryptographically secure.
+func jitter(n int64) int64 { return mathrand.Int64N(n) }
 
 // NewKey returns a random idempotency key of at least 128 bits.
 func NewKey() string { return rand.Text() }

@@ -58,7 +58,7 @@ func TestOutcomeOfOneAttempt(t *testing.T) {
 	const yes, no = true, false
 	f(broken, yes, no, no, no, no)
 	f(answering(200, "{not json"), yes, no, no, no, no)
-	f(answering(200, strings.Repeat(" ", answerBytesMax+1)), yes, no, no, no, no)
+	f(answering(200, strings.Repeat(" ", responseBytesMax+1)), yes, no, no, no, no)
 	f(refusing(wire.KeyOutcomeUnknown, 1), yes, no, no, no, no)
 	f(refusing(wire.KeyInternalError, 0), yes, no, no, no, no)
 	f(answering(502, "<html>bad gateway"), yes, no, no, no, no)
@@ -78,7 +78,7 @@ func TestOutcomeOfOneAttempt(t *testing.T) {
 
 // Without this a read that found the server busy is reported as a change that
 // may have happened.
-func TestReadsLeaveNothingOpen(t *testing.T) {
+func TestReadsAreNeverUnknown(t *testing.T) {
 	for _, s := range []step{broken, unreachable, refusing(wire.KeyOutcomeUnknown, 0), refusing(wire.KeyInternalError, 0), answering(502, "")} {
 		sc := &script{steps: []step{s}}
 		_, err := sc.client(t, Retry{Attempts: 1}).Voucher(t.Context(), "SUMMER")
@@ -109,7 +109,7 @@ func TestUnknownStaysUnknownUntilThereIsASuccess(t *testing.T) {
 
 // Without this a refusal costs the server several requests, and a wrong token
 // looks like an attack.
-func TestAnswersAreNotRetried(t *testing.T) {
+func TestFinalResponsesAreNotRetried(t *testing.T) {
 	for _, info := range wire.Keys() {
 		if info.Family == wire.FamilyRetry || info.Family == wire.FamilyUnknown || info.Key == wire.KeyMultipleRequests {
 			continue
@@ -157,11 +157,11 @@ func TestBackoff(t *testing.T) {
 	c := &Client{retry: DefaultRetry(), bases: make([]string, 1)}
 	f := func(attempt int, want time.Duration) {
 		t.Helper()
-		c.chance = highest
+		c.jitter = highest
 		if got := c.backoff(attempt); got != want {
 			t.Errorf("longest wait after attempt %d: %v, want %v", attempt, got, want)
 		}
-		c.chance = lowest
+		c.jitter = lowest
 		if got := c.backoff(attempt); got != 0 {
 			t.Errorf("shortest wait after attempt %d: %v, want none", attempt, got)
 		}
@@ -205,7 +205,7 @@ func TestCancel(t *testing.T) {
 }
 
 // Without this a delete whose answer was lost is reported as "no such voucher".
-func TestDeleteWhoseAnswerWasLost(t *testing.T) {
+func TestDeleteWhoseResponseWasLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := &script{steps: []step{broken, refusing(wire.KeyNotFound, 0)}}
 		if err := s.client(t, Retry{}).DeleteVoucher(t.Context(), "SUMMER"); err != nil {
@@ -220,7 +220,7 @@ func TestDeleteWhoseAnswerWasLost(t *testing.T) {
 
 // Without this errors.Is finds no cause, and a log line does not say which key
 // to ask again with.
-func TestErrorTellsItsStory(t *testing.T) {
+func TestErrorMessage(t *testing.T) {
 	e := &Error{Answer: wire.NewError(wire.KeyQuantityExceeded, "2 of 2 used"), Attempts: 3, Unsettled: true, cause: io.ErrUnexpectedEOF}
 	for _, part := range []string{"quantity_exceeded", "2 of 2 used", "unexpected EOF", "an earlier attempt got no response", "[attempts: 3]"} {
 		if !strings.Contains(e.Error(), part) {
@@ -245,7 +245,7 @@ func TestInvalidKeyIsNotSent(t *testing.T) {
 
 // Without this a client of a cluster stays with the node that has ended, or asks the next one
 // under another key, and the shop redeems twice.
-func TestTheNextNodeIsAskedWithTheSameKey(t *testing.T) {
+func TestFailoverReusesKey(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var hosts []string
 		on := func(s step) step {

@@ -42,53 +42,53 @@ func (c *Client) TrySKUsCSV(ctx context.Context, file io.Reader) (*wire.ImportRe
 
 // UpdateCustomers changes or creates many customers with one job. Options: Key.
 func (c *Client) UpdateCustomers(ctx context.Context, all []wire.Customer, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "customers", "bulk", "async"), all)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "customers", "bulk", "async"), all)
 }
 
 // UpdateProducts changes or creates many products with one job. Options: Key.
 func (c *Client) UpdateProducts(ctx context.Context, all []wire.ProductPut, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "products", "bulk", "async"), all)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "products", "bulk", "async"), all)
 }
 
 // ImportOrders creates or changes many orders with one job. Options: Key.
 func (c *Client) ImportOrders(ctx context.Context, all []wire.OrderPut, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "orders", "import"), all)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "orders", "import"), all)
 }
 
 // TryOrders is a dry run of ImportOrders.
 func (c *Client) TryOrders(ctx context.Context, all []wire.OrderPut) (*wire.ImportReport, error) {
-	q := changing(http.MethodPost, nil, "orders", "import")
+	q := writeCall(http.MethodPost, nil, "orders", "import")
 	q.query = url.Values{"dry": {"true"}}
 	return send[wire.ImportReport](ctx, c, q, all)
 }
 
 // UpdateVouchers changes many codes with one job. Options: Key.
 func (c *Client) UpdateVouchers(ctx context.Context, all []wire.VoucherUpdate, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "vouchers", "bulk", "async"), all)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "vouchers", "bulk", "async"), all)
 }
 
 // PreviewMatching counts the codes that ChangeMatching would affect.
 func (c *Client) PreviewMatching(ctx context.Context, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
-	return send[wire.MatchingPreview](ctx, c, asking(nil, "vouchers", "bulk", "preview"), req)
+	return send[wire.MatchingPreview](ctx, c, queryCall(nil, "vouchers", "bulk", "preview"), req)
 }
 
 // ChangeMatching starts a job that updates or deletes all matching codes. Given a preview's
 // selection, it affects the codes counted there. Options: Key.
 func (c *Client) ChangeMatching(ctx context.Context, req *wire.MatchingChange, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "vouchers", "bulk", "matching"), req)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "vouchers", "bulk", "matching"), req)
 }
 
 // ChangeCustomersMetadata sets metadata on the listed customers. Options: Key.
 func (c *Client) ChangeCustomersMetadata(ctx context.Context, req *wire.MetadataChange, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "customers", "metadata", "async"), req)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "customers", "metadata", "async"), req)
 }
 
 // ChangeProductsMetadata sets metadata on the listed products. Options: Key.
 func (c *Client) ChangeProductsMetadata(ctx context.Context, req *wire.MetadataChange, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "products", "metadata", "async"), req)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "products", "metadata", "async"), req)
 }
 
 // ChangeVouchersMetadata sets metadata on the listed codes. Options: Key.
 func (c *Client) ChangeVouchersMetadata(ctx context.Context, req *wire.MetadataChange, opts ...Option) (*wire.Accepted, error) {
-	return send[wire.Accepted](ctx, c, changing(http.MethodPost, opts, "vouchers", "metadata", "async"), req)
+	return send[wire.Accepted](ctx, c, writeCall(http.MethodPost, opts, "vouchers", "metadata", "async"), req)
 }

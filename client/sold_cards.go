@@ -10,21 +10,21 @@ import (
 
 // SoldCards lists the gift cards that an order has sold.
 func (c *Client) SoldCards(ctx context.Context, order string) (*wire.List[wire.SoldCard], error) {
-	return get[wire.List[wire.SoldCard]](ctx, c, reading("orders", order, "gift-cards"))
+	return get[wire.List[wire.SoldCard]](ctx, c, readCall("orders", order, "gift-cards"))
 }
 
 // SendCard sends or resends an order's gift card. Options: Key.
 func (c *Client) SendCard(ctx context.Context, order string, number int64, opts ...Option) (*wire.SoldCard, error) {
-	return get[wire.SoldCard](ctx, c, changing(http.MethodPost, opts, "orders", order, "gift-cards", strconv.FormatInt(number, 10), "send"))
+	return get[wire.SoldCard](ctx, c, writeCall(http.MethodPost, opts, "orders", order, "gift-cards", strconv.FormatInt(number, 10), "send"))
 }
 
 // ActivateCard sells a blank gift card and returns once it is funded.
 func (c *Client) ActivateCard(ctx context.Context, code string, req *wire.CardActivation) (*wire.SoldCard, error) {
-	return send[wire.SoldCard](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "activation"), req)
+	return send[wire.SoldCard](ctx, c, writeCall(http.MethodPost, nil, "vouchers", code, "activation"), req)
 }
 
 // ReplaceCard blocks a lost gift card and returns a new card with its balance. Repeated calls
 // return the same card.
 func (c *Client) ReplaceCard(ctx context.Context, code string, req *wire.CardReplacement) (*wire.Voucher, error) {
-	return send[wire.Voucher](ctx, c, changing(http.MethodPost, nil, "vouchers", code, "replacement"), req)
+	return send[wire.Voucher](ctx, c, writeCall(http.MethodPost, nil, "vouchers", code, "replacement"), req)
 }

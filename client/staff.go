@@ -9,7 +9,7 @@ import (
 
 // InviteStaff creates a team member and returns a link for setting their password.
 func (c *Client) InviteStaff(ctx context.Context, req *wire.StaffMemberCreate, opts ...Option) (*wire.StaffLink, error) {
-	q := changing(http.MethodPost, opts)
+	q := writeCall(http.MethodPost, opts)
 	q.path = "/staff/v1/members"
 	return send[wire.StaffLink](ctx, c, q, req)
 }

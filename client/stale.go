@@ -38,8 +38,8 @@ func staleOf(ctx context.Context, q *call) *Stale {
 	return s
 }
 
-// takes reports whether a response is fresh enough, and if so records its age.
-func (s *Stale) takes(h http.Header) bool {
+// accepts reports whether a response is fresh enough, and if so records its age.
+func (s *Stale) accepts(h http.Header) bool {
 	age := time.Duration(0)
 	if millis, err := strconv.ParseInt(h.Get("X-Data-Age"), 10, 64); err == nil {
 		age = time.Duration(millis) * time.Millisecond

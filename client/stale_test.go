@@ -11,7 +11,7 @@ import (
 
 // Without it: a program that can do with an older answer gets one of last week, or waits for a leader
 // that it does not need, or a change is said to be old.
-func TestAnswersMayBeAsOldAsTheCallerSays(t *testing.T) {
+func TestStaleReads(t *testing.T) {
 	s := &script{steps: []step{
 		answering(200, wire.Voucher{Code: "OLD"}, "X-Data-Age", "1500"),
 		answering(200, wire.Voucher{Code: "OLDER"}, "X-Data-Age", "2500"),

@@ -14,9 +14,9 @@ import (
 
 var errStalled = errors.New("the transfer stalled")
 
-// watch cancels the context if alive is not called for stallAfter. It is a no-op for ordinary
+// watchStall cancels the context if alive is not called for stallAfter. It is a no-op for ordinary
 // calls, which have deadlines.
-func watch(ctx context.Context, transfer bool) (_ context.Context, alive, stop func()) {
+func watchStall(ctx context.Context, transfer bool) (_ context.Context, alive, stop func()) {
 	if !transfer {
 		return ctx, func() {}, func() {}
 	}
@@ -33,13 +33,13 @@ func stalled(ctx context.Context, err error) error {
 	return err
 }
 
-// progress calls alive after each non-empty read.
-type progress struct {
+// progressReader calls alive after each non-empty read.
+type progressReader struct {
 	in    io.Reader
 	alive func()
 }
 
-func (p *progress) Read(b []byte) (int, error) {
+func (p *progressReader) Read(b []byte) (int, error) {
 	n, err := p.in.Read(b)
 	if n > 0 {
 		p.alive()
@@ -49,12 +49,12 @@ func (p *progress) Read(b []byte) (int, error) {
 
 // upload streams a file as the last part of a multipart form.
 type upload struct {
-	name   string
-	file   io.Reader
-	seeker io.Seeker // nil if the file cannot be rewound
-	start  int64     // initial offset
-	sent   bool
-	before []byte // the part named campaign; nil for none
+	name         string
+	file         io.Reader
+	seeker       io.Seeker // nil if the file cannot be rewound
+	start        int64     // initial offset
+	sent         bool
+	campaignPart []byte // the part named campaign; nil for none
 }
 
 func newUpload(name string, file io.Reader) *upload {
@@ -78,8 +78,8 @@ func (u *upload) attach(r *http.Request, alive func()) (wait func(), err error) 
 	u.sent = true
 	var frame bytes.Buffer
 	form := multipart.NewWriter(&frame)
-	if u.before != nil {
-		if err := form.WriteField("campaign", string(u.before)); err != nil {
+	if u.campaignPart != nil {
+		if err := form.WriteField("campaign", string(u.campaignPart)); err != nil {
 			return nil, err
 		}
 	}
@@ -91,8 +91,8 @@ func (u *upload) attach(r *http.Request, alive func()) (wait func(), err error) 
 	if err := form.Close(); err != nil {
 		return nil, err
 	}
-	body := &releasing{
-		Reader:   io.MultiReader(bytes.NewReader([]byte(head)), &progress{in: u.file, alive: alive}, &frame),
+	body := &closeNotifier{
+		Reader:   io.MultiReader(bytes.NewReader([]byte(head)), &progressReader{in: u.file, alive: alive}, &frame),
 		released: make(chan struct{}),
 	}
 	r.Body = body
@@ -100,15 +100,15 @@ func (u *upload) attach(r *http.Request, alive func()) (wait func(), err error) 
 	return func() { <-body.released }, nil
 }
 
-// releasing signals when a request body is closed, which net/http always does, but possibly from
+// closeNotifier signals when a request body is closed, which net/http always does, but possibly from
 // another goroutine.
-type releasing struct {
+type closeNotifier struct {
 	io.Reader
 	once     sync.Once
 	released chan struct{}
 }
 
-func (b *releasing) Close() error {
+func (b *closeNotifier) Close() error {
 	b.once.Do(func() { close(b.released) })
 	return nil
 }

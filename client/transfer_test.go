@@ -42,7 +42,7 @@ func refuse(w http.ResponseWriter, key string) {
 
 // Without this a file whose upload broke is sent on from where it stopped, and
 // half of the codes are missing; or a pipe is sent again although it is empty.
-func TestUploadBeginsAgain(t *testing.T) {
+func TestUploadRetryRewinds(t *testing.T) {
 	file := strings.Repeat("code\nSUMMER-1\n", 100_000)
 	f := func(in io.Reader, wantUploads int32, wantDone bool) {
 		t.Helper()
@@ -100,7 +100,7 @@ func mustPart(r *http.Request) (string, error) {
 
 // Without this an early refusal of an upload hangs, or is taken for a broken
 // connection.
-func TestUploadRefusedEarly(t *testing.T) {
+func TestUploadRejectedEarly(t *testing.T) {
 	c := serve(t, func(w http.ResponseWriter, r *http.Request) { refuse(w, wire.KeyUnauthorized) })
 	file := strings.NewReader(strings.Repeat("x", 1<<20))
 	if _, err := c.ImportCSV(t.Context(), "", file); !IsDenied(err) && !IsUnknown(err) {

@@ -101,7 +101,7 @@ func checkASCII[T text](text T) error {
 	if len(text) == 0 {
 		return codeErrors[CodeEmpty]
 	}
-	if len(text) > codePointsTyped {
+	if len(text) > rawCodePointsMax {
 		return codeErrors[CodeTooLong]
 	}
 	for i := range len(text) {

@@ -67,7 +67,7 @@ func TestParseCode(t *testing.T) {
 	f("ＡＢＣ", "ＡＢＣ", "ａｂｃ") // wide letters are letters of their own
 }
 
-func TestParseCodeRefuses(t *testing.T) {
+func TestParseCodeRejects(t *testing.T) {
 	f := func(raw string, want CodeReason) {
 		t.Helper()
 		for _, rules := range []CodeRules{folding, sensitive} {

@@ -8,7 +8,7 @@ import (
 )
 
 // Without it the console takes an amount that nobody can pay.
-func TestTheConsoleKnowsTheCoins(t *testing.T) {
+func TestConsoleCoinsMatch(t *testing.T) {
 	text, err := os.ReadFile("../web/src/formats.ts")
 	if err != nil {
 		t.Fatal(err)

@@ -24,11 +24,11 @@ func EmailName(raw string, mailbox bool) string {
 	if !mailbox {
 		return code.Folded[:at+1+len(domain)]
 	}
-	local, domain = deliveredTo(local, domain)
+	local, domain = canonicalMailbox(local, domain)
 	return local + "@" + domain
 }
 
-func deliveredTo(local, domain string) (string, string) {
+func canonicalMailbox(local, domain string) (string, string) {
 	if plain, _, _ := strings.Cut(local, "+"); plain != "" {
 		local = plain
 	}
@@ -53,9 +53,9 @@ const (
 // repeated digit.
 func PhoneName(raw string) string {
 	raw = strings.TrimSpace(raw)
-	number, abroad := strings.CutPrefix(raw, "+")
-	if !abroad {
-		if number, abroad = strings.CutPrefix(raw, "00"); !abroad {
+	number, international := strings.CutPrefix(raw, "+")
+	if !international {
+		if number, international = strings.CutPrefix(raw, "00"); !international {
 			return ""
 		}
 	}

@@ -116,7 +116,7 @@ func (s *Secret) FormatID(prefix string, id ID) string {
 
 // ParseID parses an ID. It accepts only the exact output of FormatID with this secret and prefix.
 func (s *Secret) ParseID(prefix, text string) (ID, bool) {
-	top, low, ok := readForm(prefix, text)
+	top, low, ok := decodeID(prefix, text)
 	if !ok {
 		return ID{}, false
 	}
@@ -131,11 +131,11 @@ func (s *Secret) ParseID(prefix, text string) (ID, bool) {
 // HasIDForm reports whether text is syntactically an ID with the prefix. It does not verify the
 // check.
 func HasIDForm(prefix, text string) bool {
-	_, _, ok := readForm(prefix, text)
+	_, _, ok := decodeID(prefix, text)
 	return ok
 }
 
-func readForm(prefix, text string) (top uint16, low uint64, ok bool) {
+func decodeID(prefix, text string) (top uint16, low uint64, ok bool) {
 	if len(text) != len(prefix)+idChars || text[:len(prefix)] != prefix {
 		return 0, 0, false
 	}

@@ -39,7 +39,7 @@ func TestIDRoundTrip(t *testing.T) {
 }
 
 // Without this an id of one kind, cluster or spelling would pass for another.
-func TestParseIDRefuses(t *testing.T) {
+func TestParseIDRejects(t *testing.T) {
 	secret := testSecret()
 	good := secret.FormatID(PrefixRedemption, ID{7, 42})
 	f := func(prefix, text string) {

@@ -29,7 +29,7 @@ func TestParseInstant(t *testing.T) {
 	f("9999-12-31T23:59:59.999Z", "9999-12-31T23:59:59.999Z")
 }
 
-func TestParseInstantRefuses(t *testing.T) {
+func TestParseInstantRejects(t *testing.T) {
 	f := func(text string, want error) {
 		t.Helper()
 		if got, err := ParseInstant(text); !errors.Is(err, want) || got != 0 {

@@ -5,9 +5,9 @@ import "sort"
 // nfdExpansionMax is the longest canonical decomposition (U+1F82, for example). A test checks it.
 const nfdExpansionMax = 4
 
-// codePointsTyped bounds the input before composition, to limit work. Longer input cannot compose
+// rawCodePointsMax bounds the input before composition, to limit work. Longer input cannot compose
 // to a valid length.
-const codePointsTyped = CodePointsMax * nfdExpansionMax
+const rawCodePointsMax = CodePointsMax * nfdExpansionMax
 
 // nfc is normalisation form C of Unicode Standard Annex #15: decompose, put
 // combining marks into canonical order, compose. Unlike many implementations it

@@ -61,7 +61,7 @@ type outcomeRow struct {
 	message string // human-readable; the caller adds details
 }
 
-// refusals defines each decline's key, status and message, in order of precedence (P6): creation,
+// declines defines each decline's key, status and message, in order of precedence (P6): creation,
 // then redemption, then rollback.
 //
 // To add a decline:
@@ -75,7 +75,7 @@ type outcomeRow struct {
 //
 // The tests of coupon, shard and wire report missing steps. Finally, run `go test ./coupon
 // -rewrite`.
-var refusals = [...]outcomeRow{
+var declines = [...]outcomeRow{
 	{KeyConflict, "idempotency_key_conflict", "idempotency_key_conflict", 409, "The idempotency key was used for another request."},
 	{NotFound, "not_found", "not_found", 404, "There is no such resource."},
 	{DuplicateFound, "duplicate_found", "duplicate_found", 409, "A resource with this name or code already exists."},
@@ -110,8 +110,8 @@ var refusals = [...]outcomeRow{
 	{CapacityExceeded, "capacity", "capacity", 503, "The server has reached a capacity limit."},
 }
 
-// others holds OK and the internal outcomes, which must never reach a caller.
-var others = [...]outcomeRow{
+// nonDeclines holds OK and the internal outcomes, which must never reach a caller.
+var nonDeclines = [...]outcomeRow{
 	{OK, "ok", "", 200, "Done."},
 	{TooLate, "too_late", "", 500, "The command expired and was not applied."},
 	{Stale, "stale", "", 500, "The command was evaluated before a change of its campaign."},
@@ -122,20 +122,20 @@ var others = [...]outcomeRow{
 
 // Precedence returns a new slice of all declines, highest precedence first (P6).
 func Precedence() []Outcome {
-	order := make([]Outcome, len(refusals))
-	for i := range refusals {
-		order[i] = refusals[i].outcome
+	order := make([]Outcome, len(declines))
+	for i := range declines {
+		order[i] = declines[i].outcome
 	}
 	return order
 }
 
 // Before reports whether o takes precedence over p. OK and internal outcomes precede nothing.
 func (o Outcome) Before(p Outcome) bool {
-	for i := range refusals {
-		if refusals[i].outcome == p {
+	for i := range declines {
+		if declines[i].outcome == p {
 			return false
 		}
-		if refusals[i].outcome == o {
+		if declines[i].outcome == o {
 			return true
 		}
 	}
@@ -144,9 +144,9 @@ func (o Outcome) Before(p Outcome) bool {
 
 // RefusalOf returns the first decline with an error key, if any.
 func RefusalOf(key string) (Outcome, bool) {
-	for i := range refusals {
-		if refusals[i].key == key {
-			return refusals[i].outcome, true
+	for i := range declines {
+		if declines[i].key == key {
+			return declines[i].outcome, true
 		}
 	}
 	return OK, false
@@ -200,16 +200,16 @@ func (o Outcome) Refused() bool { return o != OK && !o.Internal() && o.row() != 
 // row returns nil for an unknown outcome, such as one from a newer version.
 func (o Outcome) row() *outcomeRow {
 	if o == OK || o.Internal() {
-		for i := range others {
-			if others[i].outcome == o {
-				return &others[i]
+		for i := range nonDeclines {
+			if nonDeclines[i].outcome == o {
+				return &nonDeclines[i]
 			}
 		}
 		return nil
 	}
-	for i := range refusals {
-		if refusals[i].outcome == o {
-			return &refusals[i]
+	for i := range declines {
+		if declines[i].outcome == o {
+			return &declines[i]
 		}
 	}
 	return nil

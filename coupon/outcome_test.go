@@ -80,7 +80,7 @@ func TestEveryOutcomeIsDescribed(t *testing.T) {
 }
 
 // P6: without this a refusal could be in no order, or in two.
-func TestPrecedenceHasEveryRefusalOnce(t *testing.T) {
+func TestPrecedenceHasEveryDeclineOnce(t *testing.T) {
 	rank := map[Outcome]int{}
 	for i, o := range Precedence() {
 		if _, twice := rank[o]; twice {

@@ -205,7 +205,7 @@ func (p *CodePattern) SafeCount() uint64 {
 // CheckCount returns a *PatternError if count, existing plus requested codes, exceeds SafeCount.
 func (p *CodePattern) CheckCount(count uint64) error {
 	if safe := p.SafeCount(); count > safe {
-		return crowdedError(count, safe)
+		return unsafeCountError(count, safe)
 	}
 	return nil
 }
@@ -234,7 +234,7 @@ func (e *PatternError) Error() string { return e.Field + " " + e.Reason }
 // ErrRandomSource means that the random source failed or returned implausible output.
 var ErrRandomSource = errors.New("source of random bytes is broken")
 
-func crowdedError(count, safe uint64) error {
+func unsafeCountError(count, safe uint64) error {
 	return &PatternError{fieldCount, "of " + strconv.FormatUint(count, 10) +
 		" is above the safe number for this pattern, " + strconv.FormatUint(safe, 10) +
 		": codes could be guessed; use more random characters"}

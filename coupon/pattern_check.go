@@ -13,13 +13,13 @@ import "strings"
 // checkFactor is the factor of every second character.
 func checkFactor(size int) int {
 	factor := 2
-	for commonDivisor(factor, size) != 1 {
+	for gcd(factor, size) != 1 {
 		factor++
 	}
 	return factor
 }
 
-func commonDivisor(a, b int) int {
+func gcd(a, b int) int {
 	for b != 0 {
 		a, b = b, a%b
 	}

@@ -47,7 +47,7 @@ func TestPatternSpace(t *testing.T) {
 	f(CodeConfig{Length: CodePointsMax}, folding, CodePointsMax, math.MaxUint64, false)
 }
 
-func TestPatternRefuses(t *testing.T) {
+func TestPatternRejects(t *testing.T) {
 	f := func(c CodeConfig, field string) {
 		t.Helper()
 		_, err := c.Compile(folding)

@@ -45,8 +45,8 @@ func CheckPIN(text string) error {
 
 // Domain separation bytes for the PIN key.
 const (
-	pinKept  = 1
-	pinDrawn = 2
+	pinStored    = 1
+	pinGenerated = 2
 )
 
 // NewPIN hashes a PIN that passed CheckPIN with a new salt, which need not be secret.
@@ -54,7 +54,7 @@ func (s *Secret) NewPIN(text string) PIN { return s.TypedPIN(text, rand.Uint32()
 
 // TypedPIN hashes text with salt, for comparison with a stored PIN.
 func (s *Secret) TypedPIN(text string, salt uint32) PIN {
-	b := binary.LittleEndian.AppendUint32([]byte{pinKept}, salt)
+	b := binary.LittleEndian.AppendUint32([]byte{pinStored}, salt)
 	return PIN{Hash: s.pins.sum64(append(b, strings.ToUpper(strings.TrimSpace(text))...)) | 1, Salt: salt}
 }
 
@@ -66,9 +66,9 @@ func (s *Secret) DrawPIN(by Hash) PIN {
 
 // DrawnPIN returns the text of a PIN if this request or job generated it. Retries can thus return a
 // PIN that is never stored.
-func (s *Secret) DrawnPIN(by Hash, kept PIN) (string, bool) {
-	text := s.drawnText(by, kept.Salt)
-	if s.TypedPIN(text, kept.Salt) != kept {
+func (s *Secret) DrawnPIN(by Hash, stored PIN) (string, bool) {
+	text := s.drawnText(by, stored.Salt)
+	if s.TypedPIN(text, stored.Salt) != stored {
 		return "", false
 	}
 	return text, true
@@ -76,6 +76,6 @@ func (s *Secret) DrawnPIN(by Hash, kept PIN) (string, bool) {
 
 func (s *Secret) drawnText(by Hash, salt uint32) string {
 	le := binary.LittleEndian
-	b := le.AppendUint64(le.AppendUint64(le.AppendUint32([]byte{pinDrawn}, salt), by.Hi), by.Lo)
+	b := le.AppendUint64(le.AppendUint64(le.AppendUint32([]byte{pinGenerated}, salt), by.Hi), by.Lo)
 	return strconv.FormatUint(drawnPINFirst+s.pins.sum64(b)%drawnPINs, 10)
 }

@@ -3,7 +3,7 @@ package coupon
 import "testing"
 
 // Without it a PIN that a list has is refused, or one that nobody can type is kept.
-func TestWhatAPINLooksLike(t *testing.T) {
+func TestCheckPIN(t *testing.T) {
 	f := func(text string, ok bool) {
 		t.Helper()
 		if got := CheckPIN(text); (got == nil) != ok {
@@ -21,26 +21,26 @@ func TestWhatAPINLooksLike(t *testing.T) {
 }
 
 // The hashes are in logs and snapshots: if one moves, no card takes its PIN any more.
-func TestPINsAreHashedAsEver(t *testing.T) {
+func TestPINHashIsStable(t *testing.T) {
 	s, other := NewSecret([SecretBytes]byte{31: 1}), NewSecret([SecretBytes]byte{31: 2})
-	kept := s.TypedPIN("0a42", 7)
-	if kept != (PIN{Hash: 0x26e42b2ace170439, Salt: 7}) || s.TypedPIN(" 0A42 ", 7) != kept {
-		t.Errorf("%#x", kept.Hash)
+	stored := s.TypedPIN("0a42", 7)
+	if stored != (PIN{Hash: 0x26e42b2ace170439, Salt: 7}) || s.TypedPIN(" 0A42 ", 7) != stored {
+		t.Errorf("%#x", stored.Hash)
 	}
 	for _, differs := range []PIN{s.TypedPIN("a42", 7), s.TypedPIN("0a42", 8), other.TypedPIN("0a42", 7)} {
-		if differs.Hash == kept.Hash {
+		if differs.Hash == stored.Hash {
 			t.Errorf("%+v is the same", differs)
 		}
 	}
 }
 
 // Without it the printer gets other PINs than the cards take, or another request learns them.
-func TestADrawnPINIsToldToWhoDrewIt(t *testing.T) {
+func TestDrawnPINRequiresSameRequest(t *testing.T) {
 	s, by, seen := NewSecret([SecretBytes]byte{31: 1}), Hash{Hi: 1, Lo: 2}, map[string]bool{}
 	for range 100 {
-		kept := s.DrawPIN(by)
-		text, ok := s.DrawnPIN(by, kept)
-		if seen[text] = true; !ok || len(text) != 6 || text[0] == '0' || s.TypedPIN(text, kept.Salt) != kept {
+		stored := s.DrawPIN(by)
+		text, ok := s.DrawnPIN(by, stored)
+		if seen[text] = true; !ok || len(text) != 6 || text[0] == '0' || s.TypedPIN(text, stored.Salt) != stored {
 			t.Fatalf("%q, %v", text, ok)
 		}
 	}
@@ -48,9 +48,9 @@ func TestADrawnPINIsToldToWhoDrewIt(t *testing.T) {
 		t.Errorf("%d different PINs of 100", len(seen))
 	}
 	text := s.drawnText(by, 7)
-	for _, kept := range []PIN{{}, s.TypedPIN("4711", 7), s.TypedPIN(s.drawnText(Hash{Hi: 1, Lo: 3}, 7), 7)} {
-		if told, ok := s.DrawnPIN(by, kept); ok || told != "" {
-			t.Errorf("%q is told for %+v, and %s was drawn", told, kept, text)
+	for _, stored := range []PIN{{}, s.TypedPIN("4711", 7), s.TypedPIN(s.drawnText(Hash{Hi: 1, Lo: 3}, 7), 7)} {
+		if told, ok := s.DrawnPIN(by, stored); ok || told != "" {
+			t.Errorf("%q is told for %+v, and %s was drawn", told, stored, text)
 		}
 	}
 }

@@ -78,7 +78,7 @@ func (r CodeRules) parseUnicode(raw string) (Code, error) {
 	if raw == "" {
 		return Code{}, codeErrors[CodeEmpty]
 	}
-	if utf8.RuneCountInString(raw) > codePointsTyped {
+	if utf8.RuneCountInString(raw) > rawCodePointsMax {
 		return Code{}, codeErrors[CodeTooLong]
 	}
 	points := []rune(raw)

@@ -16,11 +16,11 @@ import (
 var asksNobody = map[string]bool{"EnterStaff": true, "ResetStaffPassword": true, "SendPortalCode": true, "OwnProject": true, "Zone": true, "Defaults": true}
 
 // Without it a new method forgets to ask who calls, and whoever has any key of the project reads or changes what is not hers.
-func TestEveryMethodAsksWhoCalls(t *testing.T) {
+func TestEveryMethodAuthorizesCaller(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().TenPercent("x", `,"type":"AUTO_UPDATE"`, "")
 	// Requests that are read first, and have to make sense.
-	said := map[string]any{
+	consents := map[string]any{
 		"AssignValidationRule": basetest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
 		"CreateReward":         basetest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
 		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
@@ -45,7 +45,7 @@ func TestEveryMethodAsksWhoCalls(t *testing.T) {
 				case *io.Reader:
 					*into = strings.NewReader("")
 				default:
-					if own := reflect.ValueOf(said[name]); own.IsValid() && own.Type() == arg.Type() {
+					if own := reflect.ValueOf(consents[name]); own.IsValid() && own.Type() == arg.Type() {
 						arg.Set(own)
 					} else if filled {
 						fill(arg)

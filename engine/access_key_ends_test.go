@@ -21,7 +21,7 @@ import (
 
 // A revoked key went on reading: all new gift cards from its stream, and the other
 // 29 MB of a download.
-func TestWhatASecretOpenedEndsWithIt(t *testing.T) {
+func TestRevokedSecretRevokesItsAccess(t *testing.T) {
 	suite.Parallel(t)
 	for name, end := range map[string]func(*world, *wire.APIKey){
 		"revoked": func(w *world, k *wire.APIKey) { w.ok(w.people.RevokeKey(context.Background(), w.c, k.ID)) },
@@ -83,7 +83,7 @@ func (f *firstWrite) Write(b []byte) (int, error) {
 func TestARestoreBringsNoKeyBack(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
-	revoked, rotated, once, kept := w.key(`{"role":"ADMIN"}`), w.key(`{}`), w.key(`{}`), w.key(`{}`)
+	revoked, rotated, once, backup := w.key(`{"role":"ADMIN"}`), w.key(`{}`), w.key(`{}`), w.key(`{}`)
 	half := w.key(`{}`)
 	halfSecond := w.rotate(half)
 	signing := w.core.Catalog.View().Cluster().SigningKey
@@ -109,7 +109,7 @@ func TestARestoreBringsNoKeyBack(t *testing.T) {
 			want   bool
 		}{
 			"revoked": {revoked, revoked.Secret, false}, "rotated twice": {rotated, rotated.Secret, false},
-			"rotated once": {once, once.Secret, true}, "kept": {kept, kept.Secret, true},
+			"rotated once": {once, once.Secret, true}, "kept": {backup, backup.Secret, true},
 			"older of two": {half, half.Secret, false}, "newer of two": {half, halfSecond, true},
 		} {
 			if got := w.opens(c.key, c.secret); got != c.want {
@@ -142,7 +142,7 @@ func TestAnOlderListOfErasuresIsTaken(t *testing.T) {
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock = w.clock })
 	again, torn, err := node.ReadErasures(w.fs, "data/"+erasuresFile, tag)
 	w.ok(err)
-	if torn || len(again) != 2 || w.offers.CustomerID(again[0].ID) != ann.ID || again[1].ID.Slot != node.EndedKeySlot {
+	if torn || len(again) != 2 || w.offers.CustomerID(again[0].ID) != ann.ID || again[1].ID.Slot != node.RevokedKeySlot {
 		t.Errorf("listed %+v, torn %v", again, torn)
 	}
 }

@@ -41,7 +41,7 @@ func (w *world) topUp(ctx context.Context, c Call, again *Repeat) (string, error
 
 // Without it money that was released once is given twice, or never: by two who release at once, by a retry, or by a new
 // leader after the old one has ended before or after it has given it.
-func TestWhatIsReleasedIsDoneOnce(t *testing.T) {
+func TestApprovedRequestRunsOnce(t *testing.T) {
 	c := newCluster(t, 3)
 	a := c.lead(0)
 	olga, ravi, ivo := a.member("olga@shop.example", staff.Owner), a.member("ravi@shop.example", staff.Admin), a.member("ivo@shop.example", staff.Admin)
@@ -99,7 +99,7 @@ func TestWhatIsReleasedIsDoneOnce(t *testing.T) {
 }
 
 // Without it requests wait, and are kept, for ever.
-func TestRequestsEnd(t *testing.T) {
+func TestApprovalRequestsClose(t *testing.T) {
 	w := newWorld(t, 1)
 	olga, ravi := w.member("olga@shop.example", staff.Owner), w.member("ravi@shop.example", staff.Admin)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
@@ -144,7 +144,7 @@ func (w *world) keptFile(req wire.ExportCreate) (string, []string) {
 }
 
 // Without it a code is in the agency's file, and a customer's too.
-func TestKeptCodesAreNotHandedOut(t *testing.T) {
+func TestReservedCodesAreNotAssigned(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().TenPercent("Club", "", `,"redemption":{"quantity":1}`)
 	const codes = 120
@@ -156,10 +156,10 @@ func TestKeptCodesAreNotHandedOut(t *testing.T) {
 	}
 	var given sync.Map
 	var all sync.WaitGroup
-	take := func(who string) error {
-		p, err := w.publishAs(w.c, `{"customer":{"source_id":"`+who+`"},"campaign":{"name":"Club"}}`)
+	take := func(identity string) error {
+		p, err := w.publishAs(w.c, `{"customer":{"source_id":"`+identity+`"},"campaign":{"name":"Club"}}`)
 		if err == nil {
-			given.Store(p.Voucher.Code, who)
+			given.Store(p.Voucher.Code, identity)
 		}
 		return err
 	}
@@ -170,24 +170,24 @@ func TestKeptCodesAreNotHandedOut(t *testing.T) {
 			}
 		})
 	}
-	id, kept := w.keptFile(wire.ExportCreate{KeepCodes: true, Purpose: "Agency"})
+	id, backup := w.keptFile(wire.ExportCreate{KeepCodes: true, Purpose: "Agency"})
 	all.Wait()
 	w.wants(take("late"), wire.KeyNoVoucherSuitableForPublishing)
-	count := len(kept)
+	count := len(backup)
 	for range given.Range {
 		count++
 	}
-	for _, code := range kept {
-		if who, twice := given.Load(code); twice {
-			t.Errorf("%s is in the file, and %s has it", code, who)
+	for _, code := range backup {
+		if identity, twice := given.Load(code); twice {
+			t.Errorf("%s is in the file, and %s has it", code, identity)
 		}
 	}
 	if count != codes {
 		t.Errorf("%d codes are in the file or with customers, of %d", count, codes)
 	}
-	_, err := w.publishAs(w.c, `{"customer":{"source_id":"picks"},"voucher":{"code":"`+kept[0]+`"}}`)
+	_, err := w.publishAs(w.c, `{"customer":{"source_id":"picks"},"voucher":{"code":"`+backup[0]+`"}}`)
 	w.wants(err, wire.KeyNoVoucherSuitableForPublishing)
-	w.shop().Redeem(kept[0], `,"order":{"amount":1000}`)
+	w.shop().Redeem(backup[0], `,"order":{"amount":1000}`)
 
 	w.advance(1)
 	w.shop().Add("Club", "NEW-1", `{}`)
@@ -197,8 +197,8 @@ func TestKeptCodesAreNotHandedOut(t *testing.T) {
 		t.Errorf("the second file has %v", second)
 	}
 	w.reopen()
-	if _, again := w.keptFile(wire.ExportCreate{KeptID: id}); len(again) != len(kept)-1 {
-		t.Errorf("the first file has %d codes now, and had %d", len(again), len(kept))
+	if _, again := w.keptFile(wire.ExportCreate{KeptID: id}); len(again) != len(backup)-1 {
+		t.Errorf("the first file has %d codes now, and had %d", len(again), len(backup))
 	}
 	w.ok(w.FreeKeptCodes(t.Context(), w.c, "Club", id))
 	w.ok(take("after"))
@@ -210,7 +210,7 @@ func TestKeptCodesAreNotHandedOut(t *testing.T) {
 		}
 	}
 	now, err := w.KeptCodes(t.Context(), w.c, "Club")
-	if w.ok(err); now.Free != int64(len(kept)-2) || now.Kept != 1 || len(now.Files) != 1 {
+	if w.ok(err); now.Free != int64(len(backup)-2) || now.Kept != 1 || len(now.Files) != 1 {
 		t.Errorf("after the first file was given up: %+v", now)
 	}
 }

@@ -8,10 +8,10 @@ import (
 )
 
 // Without it nobody of the team hears that a shop's server takes no events any more.
-func TestAdminsAreTold(t *testing.T) {
+func TestAdminsAreNotified(t *testing.T) {
 	w := newWorld(t, 1, func(c *Config) { c.ShowMails = true })
 	owner := w.member("olga@shop.example", staff.Owner)
-	w.events.Tells(t.Context(), mails.WebhookRefused, "/console/webhooks", map[string]string{"address": "https://shop.example", "error": "no"})
+	w.events.NotifyAdmins(t.Context(), mails.WebhookRefused, "/console/webhooks", map[string]string{"address": "https://shop.example", "error": "no"})
 	told, err := w.Mails(t.Context(), w.c)
 	w.ok(err)
 	if len(told.Data) != 1 || told.Data[0].Template != mails.WebhookRefused || told.Data[0].To == "" {

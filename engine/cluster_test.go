@@ -92,7 +92,7 @@ func (c *cluster) leader() *world {
 			}
 		}
 		select {
-		case <-time.After(node.ReadAgain):
+		case <-time.After(node.PollInterval):
 		case <-c.ctx.Done():
 			c.t.Fatal("nobody leads the catalog")
 		}

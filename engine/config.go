@@ -81,7 +81,7 @@ type Config struct {
 	// Starting, if set, cancels an Open that is waiting for peers or for its log.
 	Starting context.Context
 	// Waits, if set, is called repeatedly with the reason Open is waiting.
-	Waits func(why string)
+	Waits func(reason string)
 
 	Logger     *slog.Logger
 	Registerer prometheus.Registerer
@@ -155,10 +155,10 @@ func (c *Config) withDefaults() error {
 		n.Memory = machine.ReadMemory(c.Logger)
 	}
 	if c.MemoryBudgetBytes == 0 {
-		c.MemoryBudgetBytes, n.BudgetFollows = n.Memory.Budget(), true
+		c.MemoryBudgetBytes, n.BudgetDerived = n.Memory.Budget(), true
 	}
 	if c.Cluster != nil {
-		errs = append(errs, node.Check(c.Cluster))
+		errs = append(errs, node.ValidateCluster(c.Cluster))
 	}
 	c.EndRecovery = c.EndRecovery || c.Reconcile
 	n.Dir, n.FS, n.Version, n.Cluster, n.Backup, n.Waits = c.Dir, c.FS, c.Version, c.Cluster, c.Backup, c.Waits
@@ -169,4 +169,4 @@ func (c *Config) withDefaults() error {
 
 // ShopperSentences returns the English decline messages shown to shoppers, for translation in
 // Config.Languages.
-func ShopperSentences() []string { return offers.ShopperSentences() }
+func ShopperSentences() []string { return offers.ShopperMessages() }

@@ -101,7 +101,7 @@ func TestABirthdayBringsOneCodeAYear(t *testing.T) {
 }
 
 // Without it a shop that switches something on writes to everybody for all that ever was.
-func TestAutomationsBeginWithWhatIsDueFromThenOn(t *testing.T) {
+func TestAutomationsAreNotRetroactive(t *testing.T) {
 	w, in := treatShop(t, 1)
 	w.member("olga@shop.example", staff.Owner)
 	w.knows("ann", "1990-01-17", agrees)
@@ -175,7 +175,7 @@ func TestACodeComesAfterALongAbsence(t *testing.T) {
 }
 
 // Without it a customer is reminded of what she cannot use, each day, or not at all.
-func TestWhatEndsSoonIsToldOnce(t *testing.T) {
+func TestExpiryReminderIsSentOnce(t *testing.T) {
 	w, in := treatShop(t, 1)
 	for _, name := range []string{"code", "used", "off", "card", "empty", "points"} {
 		w.knows(name, "", "")
@@ -242,7 +242,7 @@ func TestEventsOfTheDayHaveTheirFields(t *testing.T) {
 }
 
 // Without it nobody hears that a budget runs out, or hears it with each redemption and rollback.
-func TestBudgetsAreToldAtTheirSteps(t *testing.T) {
+func TestBudgetAlertsAtThresholds(t *testing.T) {
 	w, in := treatShop(t, 1)
 	olga := w.member("olga@shop.example", staff.Owner)
 	w.member("mia@shop.example", staff.Marketer)
@@ -280,7 +280,7 @@ func TestBudgetsAreToldAtTheirSteps(t *testing.T) {
 }
 
 // Without it a mistake reaches all customers at once, or who has to wait is forgotten, or a gift card waits with them.
-func TestTheBoundOfAnHourHoldsForAllKinds(t *testing.T) {
+func TestHourlyLimitAppliesToAllAutomations(t *testing.T) {
 	w, in := treatShop(t, 1)
 	w.sellsPresents()
 	for _, name := range []string{"a", "b", "c", "d", "e"} {
@@ -298,7 +298,7 @@ func TestTheBoundOfAnHourHoldsForAllKinds(t *testing.T) {
 }
 
 // Without it the link does nothing, does it when a mail program looks at it, or does it for somebody else.
-func TestOneClickEndsMessages(t *testing.T) {
+func TestOneClickUnsubscribe(t *testing.T) {
 	w, in := treatShop(t, 1)
 	w.knows("ann", "", agrees+`,"size":"M"`)
 	w.automate(`"after_order":{"campaign":"Treats"}`)
@@ -337,7 +337,7 @@ func TestOneClickEndsMessages(t *testing.T) {
 }
 
 // Without it an empty campaign holds up all other messages, or nobody learns why customers get nothing.
-func TestAnAutomationSaysWhyItGaveNoCode(t *testing.T) {
+func TestAnAutomationReportsWhyItGaveNoCode(t *testing.T) {
 	w, in := treatShop(t, 1)
 	w.shop().TenPercent("One", `,"type":"STATIC"`, "")
 	w.shop().Add("One", "ONLY", `{}`)
@@ -353,7 +353,7 @@ func TestAnAutomationSaysWhyItGaveNoCode(t *testing.T) {
 }
 
 // Without it something is switched on that cannot work, or a marketer gives everybody money.
-func TestWhatIsRefusedOfAutomations(t *testing.T) {
+func TestInvalidAutomationsAreRejected(t *testing.T) {
 	w, _ := treatShop(t, 1)
 	f := func(body, field string) {
 		t.Helper()

@@ -68,7 +68,7 @@ func TestALineOfCardsKeepsItsPrice(t *testing.T) {
 }
 
 // Without it Ann's card goes to Cleo's new address, and Cleo's ends.
-func TestAWriteThatDoesNotSayWhichCardEndsIsRefused(t *testing.T) {
+func TestAmbiguousCardRemovalIsRejected(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	ann, cleo, moved := present(1, 5000, forAnn), present(1, 5000, `"email":"cleo@old.example"`), present(1, 5000, `"email":"cleo@new.example"`)
 	w.writeOrder(bobs("17", "PAID", ann, cleo))
@@ -84,7 +84,7 @@ func TestAWriteThatDoesNotSayWhichCardEndsIsRefused(t *testing.T) {
 }
 
 // Without it a shop refunds 50.00 for a card of which 30.00 are spent.
-func TestARefundSaysWhatWasSpentOfItsCards(t *testing.T) {
+func TestARefundReportsWhatWasSpentOfItsCards(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	ann, cleo := present(1, 5000, forAnn), present(1, 5000, `"to":"Cleo"`)
 	red := w.paidWithCode("17", someTea, ann, cleo)
@@ -173,9 +173,9 @@ func TestNoCardPaysOnAnOrderThatSellsCards(t *testing.T) {
 }
 
 // Without it a card pays in the moment after the shop was told to refund all of it.
-func TestACardHasEndedWhenItsRefundIsAnswered(t *testing.T) {
+func TestCardIsVoidedBeforeRefundReturns(t *testing.T) {
 	w, _ := cardShop(t, 1)
-	for how, refund := range map[string]func(red string) (told string){
+	for hints, refund := range map[string]func(red string) (told string){
 		"returned": func(red string) string {
 			out, err := w.Return(t.Context(), w.c, red, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
 			w.ok(err)
@@ -192,13 +192,13 @@ func TestACardHasEndedWhenItsRefundIsAnswered(t *testing.T) {
 			return strings.ReplaceAll(out.Notice, ".", "")
 		},
 	} {
-		red := w.paidWithCode(how, someTea, present(1, 5000, ""))
-		code := w.cardsAre(how, "DELIVERED 5000")[0].Code
+		red := w.paidWithCode(hints, someTea, present(1, 5000, ""))
+		code := w.cardsAre(hints, "DELIVERED 5000")[0].Code
 		w.shop().Redeem(code, `,"order":{"amount":1234}`)
 		if told := refund(red); !strings.Contains(told, "1234") {
-			t.Errorf("%s: the shop is told %q", how, told)
+			t.Errorf("%s: the shop is told %q", hints, told)
 		}
-		same(t, "on the card that is "+how, w.shop().Voucher(code).Gift.Balance.Value, 0)
+		same(t, "on the card that is "+hints, w.shop().Voucher(code).Gift.Balance.Value, 0)
 	}
 	w.settle()
 	for _, d := range w.eventsOf(wire.EventCardEnded) {
@@ -242,7 +242,7 @@ func TestASoldCardHasItsCodeAgainAfterARestore(t *testing.T) {
 }
 
 // Without it a return refunds a card that stays good, since its redemption knew another one, or none.
-func TestAReturnOfCardsThatItDoesNotKnowIsRefused(t *testing.T) {
+func TestAReturnOfCardsThatItDoesNotKnowIsRejected(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	f := func(id, redeemed, back string) {

@@ -69,14 +69,14 @@ func TestALostCardIsReplacedOnce(t *testing.T) {
 }
 
 // Without it a crash between the steps leaves a card that nobody can replace, or a second new one.
-func TestAReplacementGoesOnWhereItStopped(t *testing.T) {
+func TestAReplacementContinuesWhereItStopped(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, code := range []string{"BLOCKED", "MADE"} {
 		w.shop().Create(code, `{"gift":{"amount":5000},"active":false}`)
 	}
 	c := w.c
-	m := w.core.OwnMessage(c.Caller.Project, "successor 0 of "+w.shop().Voucher("MADE").ID)
-	m.By, core.Proof(&c.Caller).Message = shard.KindCreate, m
+	m := w.core.SystemMessage(c.Caller.Project, "successor 0 of "+w.shop().Voucher("MADE").ID)
+	m.By, core.CallerState(&c.Caller).Message = shard.KindCreate, m
 	made, err := w.CreateVoucher(t.Context(), c, "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some[int64](0)}})
 	w.ok(err)
 	w.passDays()
@@ -108,7 +108,7 @@ func TestWhatCannotBeReplacedStaysAsItIs(t *testing.T) {
 
 // Without it the buyer keeps the money of a cancelled order on the card that has replaced hers, and the accountant cannot tell
 // money that was taken from money that was given away.
-func TestSalesGoodwillAndReplacementsStandApart(t *testing.T) {
+func TestSalesGoodwillAndReplacementsAreSeparate(t *testing.T) {
 	same(t, "the event of a sale", shard.DeedCardSold, wire.EventCardSold)
 	w, _ := cardShop(t, 1)
 	w.setProject(`{"goodwill_a_day":2000}`)

@@ -134,7 +134,7 @@ func TestACardIsDeliveredAtItsHour(t *testing.T) {
 
 // Without it a buyer keeps card and money, a holder loses what she has put on the card, or who cancels and pays again has the
 // spent part twice.
-func TestARefundEndsWhatIsUnspent(t *testing.T) {
+func TestRefundVoidsUnspentBalance(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.writeOrder(bobs("17", "PAID", present(1, 5000, forAnn)))
 	code := w.cardsAre("17", "DELIVERED 5000")[0].Code
@@ -179,7 +179,7 @@ func TestCardsFollowTheLinesOfTheirOrder(t *testing.T) {
 
 // Without it a card stays that was refunded by a return or by a change of its order, or a second one ends when the shop writes
 // down what came back.
-func TestACardThatComesBackEnds(t *testing.T) {
+func TestReturnedCardIsVoided(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
 	tea, ann, cleo, dora := `{"source_id":"tea","quantity":1,"price":700}`, present(1, 5000, forAnn), present(1, 5000, `"to":"Cleo"`), present(1, 3000, "")
@@ -210,14 +210,14 @@ func TestEarlierOrdersSellNoCards(t *testing.T) {
 	w.writeOrder(`{"source_id":"past","past":true,"customer":{"source_id":"bob"},"items":[` + present(1, 5000, forAnn) + `]}`)
 	w.writeOrder(bobs("past", "FULFILLED", present(2, 5000, forAnn)))
 	w.cardsAre("past", "")
-	w.wants(w.orderAs(core.OwnCall(w.c.Caller.Project), bobs("imported", "PAID", present(1, 5000, forAnn))), wire.KeyInvalidOrder)
+	w.wants(w.orderAs(core.SystemCall(w.c.Caller.Project), bobs("imported", "PAID", present(1, 5000, forAnn))), wire.KeyInvalidOrder)
 	same(t, "mails", len(in.to("")), 0)
 	w.writeOrder(bobs("before", "FULFILLED", present(2, 5000, forAnn)))
 	w.cardsAre("before", "DELIVERED 5000")
 }
 
 // Without it a card is sold that nobody gets, or for what the shop does not want.
-func TestWhatIsRefusedOfCards(t *testing.T) {
+func TestInvalidCardSalesAreRejected(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Add("Presents", "FULL", `{"gift":{"amount":1}}`)
 	w.shop().Add("Presents", "BLANK", `{}`)
@@ -263,7 +263,7 @@ func TestWhatIsRefusedOfCards(t *testing.T) {
 	refused(product(w.c, `{"campaign":"None","min_amount":1,"max_amount":2}`), "gift_card.campaign")
 	refused(product(w.c, `{"campaign":"Presents","max_amount":2}`), "gift_card.min_amount")
 	refused(product(w.c, `{"campaign":"Presents","min_amount":3,"max_amount":2}`), "gift_card.max_amount")
-	refused(product(core.OwnCall(w.c.Caller.Project), `{"campaign":"Presents","min_amount":1,"max_amount":2}`), "gift_card.campaign")
+	refused(product(core.SystemCall(w.c.Caller.Project), `{"campaign":"Presents","min_amount":1,"max_amount":2}`), "gift_card.campaign")
 	marketer := w.member("mia@shop.example", staff.Marketer)
 	w.wants(product(marketer, `{"campaign":"Presents","min_amount":1000,"max_amount":20001}`), wire.KeyForbidden)
 	w.ok(product(marketer, `null`))
@@ -300,7 +300,7 @@ func TestDiscountsLeaveCardsOut(t *testing.T) {
 }
 
 // Without it a key that only writes orders makes money without end.
-func TestWhoMaySellCards(t *testing.T) {
+func TestCardSalePermissions(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	shop, other := w.keyWith(`["redemptions"]`), w.keyWith(`["redemptions"]`)
 	w.ok(w.orderAs(shop, bobs("17", "CREATED", present(1, 5000, forAnn))))
@@ -382,7 +382,7 @@ func TestAPlasticCardIsActivatedOnce(t *testing.T) {
 }
 
 // Without it the address and the words of an erased customer are sent, printed or told to a sink, or her card loses its money.
-func TestTheWishesOfAnErasedBuyerAreGone(t *testing.T) {
+func TestErasureRemovesDeliveryOptions(t *testing.T) {
 	w, in := cardShop(t, 1)
 	w.writeOrder(bobs("17", "PAID", present(1, 5000, forAnn+`,"message":"<script>secret</script>","deliver_at":"2027-01-16"`), present(1, 1000, `"channel":"event","message":"secret"`)))
 	name := strings.TrimPrefix(w.cardsAre("17", "SCHEDULED 5000, DELIVERED 1000")[0].PageURL, "https://codes.example/gift-cards/")
@@ -422,16 +422,16 @@ func TestTheMailOfAnErasedBuyerIsDropped(t *testing.T) {
 }
 
 // Without it one card that cannot be made holds up all behind it, or nobody hears of it.
-func TestACardThatCannotBeMadeIsTold(t *testing.T) {
+func TestCardCreationFailureIsReported(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	w.shop().Campaign(`{"name":"Few","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":0},"code_config":{"pattern":"ONLY-#","charset":"AB"}}}`)
 	w.shop().Add("Few", "ONLY-A", `{}`)
 	w.shop().Add("Few", "ONLY-B", `{}`)
 	w.shop().Product(`{"source_id":"few","gift_card":{"campaign":"Few","min_amount":1,"max_amount":100}}`)
 	w.writeOrder(bobs("17", "PAID", `{"source_id":"few","price":100}`, present(1, 5000, "")))
-	why := w.cardsAre("17", "FAILED 0, DELIVERED 5000")[0].Error
-	if told := w.eventsOf(wire.EventCardFailed); len(told) != 1 || told[0].Error != why || !strings.Contains(why, "nearly exhausted") {
-		t.Errorf("%q, %+v", why, told)
+	reason := w.cardsAre("17", "FAILED 0, DELIVERED 5000")[0].Error
+	if told := w.eventsOf(wire.EventCardFailed); len(told) != 1 || told[0].Error != reason || !strings.Contains(reason, "nearly exhausted") {
+		t.Errorf("%q, %+v", reason, told)
 	}
 }
 

@@ -28,7 +28,7 @@ type Engine struct {
 	node   *node.Node
 	offers *offers.Offers
 
-	handout *handout.Handout
+	handout *handout.Service
 	loyalty *loyalty.Loyalty
 	bulk    *bulk.Bulk
 	people  *people.People
@@ -73,8 +73,8 @@ func Open(cfg Config) (_ *Engine, err error) {
 	if err := e.bulk.OpenJobs(); err != nil {
 		return nil, err
 	}
-	e.bulk.WarnOfRoom()
-	e.node.AnswerDigests()
+	e.bulk.WarnLowMemory()
+	e.node.RegisterDigestRPCs()
 	if e.node.Recovery == nil && !cfg.Reconcile { // no leader work in recovery mode
 		e.beginLeaderWork()
 	}
@@ -87,12 +87,12 @@ func Open(cfg Config) (_ *Engine, err error) {
 	if err := e.node.Nodes.StartError(nil); err != nil {
 		return nil, err
 	}
-	e.offers.TellRefusals()
-	if !e.core.IsAlone() {
+	e.offers.RegisterRPCs()
+	if !e.core.IsStandalone() {
 		e.core.GoWork(e.node.WatchClocks)
 	}
 	e.people.Begin()
-	e.node.NoteTime()
+	e.node.WarnOfTimeJump()
 	e.collect.begin()
 	return e, nil
 }
@@ -119,7 +119,7 @@ func newEngine(cfg Config) *Engine {
 	e.base = base.New(base.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
 		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge, Languages: cfg.Languages,
-		Answer: func(h *raftstore.Host) { h.Handle(core.AskGossip, e.people.HearGossip) }})
+		Answer: func(h *raftstore.Host) { h.Handle(core.RPCGossip, e.people.HandleGossip) }})
 	c, n, o := e.base.Core, e.base.Node, e.base.Offers
 	h := handout.New(c, n, o)
 	e.core, e.node, e.offers, e.handout = c, n, o, h
@@ -133,14 +133,14 @@ func newEngine(cfg Config) *Engine {
 
 // connect wires up callbacks between components that cannot import each other.
 func (e *Engine) connect() {
-	e.offers.Above = offers.Above{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
+	e.offers.Above = offers.Hooks{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
 		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
-		Deciders: e.people.Deciders, SentAgain: e.people.SentAgain, JobBegun: e.people.JobBegun,
+		Deciders: e.people.Deciders, SentAgain: e.people.MatchApprovedUpload, JobBegun: e.people.JobBegun,
 		SellsCards: e.due.SellsCards, EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards,
 		RefundsCanceledCard: e.due.RefundsCanceledCard, Debts: e.loyalty.Debts}
-	e.due.Post = due.Post{Room: e.people.RoomForLetters, Envelope: e.people.Envelope, Wording: e.people.Wording, Address: e.people.PublicAddress, Admins: e.people.Admins}
+	e.due.Post = due.Post{Capacity: e.people.MailCapacity, Envelope: e.people.Envelope, Wording: e.people.LocalizedTemplate, Address: e.people.PublicAddress, Admins: e.people.Admins}
 	e.people.Track, e.people.Export, e.people.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
-	e.events.Tells, e.events.Referral, e.events.EventCard = e.people.TellAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
+	e.events.NotifyAdmins, e.events.Referral, e.events.EventCard = e.people.NotifyAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
 	e.events.ActsAs = e.people.ActsAs
 	e.due.Post.CardErrors, e.people.CardRecipient = e.people.CardMailErrors, e.due.CardRecipient
 	e.bulk.Earns = e.loyalty.CreateEarningRules

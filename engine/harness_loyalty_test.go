@@ -52,8 +52,8 @@ func (w *world) referral(by string) (code string) {
 // rewards waits until Ann has so many codes for the friends she brought, and a friend these balances.
 func (w *world) rewards(codes int, friend string, credits ...int64) {
 	w.t.Helper()
-	of := func(who, campaign string) (balances []int64) {
-		held, err := w.handout.Redeemables(w.t.Context(), w.c, who, WalletQuery{Campaign: campaign})
+	of := func(identity, campaign string) (balances []int64) {
+		held, err := w.handout.Redeemables(w.t.Context(), w.c, identity, WalletQuery{Campaign: campaign})
 		w.ok(err)
 		for _, r := range held.Data {
 			balance := int64(0)

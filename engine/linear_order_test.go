@@ -49,17 +49,17 @@ func (c *buyer) act(n int) {
 	for _, letter := range c.rng.Perm(4)[:1+c.rng.IntN(3)] {
 		codes += string(rune('a' + letter))
 	}
-	in := linear.OrderInput{Kind: linear.UseAll, Codes: codes, Key: fmt.Sprint(c.id, "-", n), Session: fmt.Sprint("s", c.id)}
+	in := linear.OrderInput{Kind: linear.RedeemAll, Codes: codes, Key: fmt.Sprint(c.id, "-", n), Session: fmt.Sprint("s", c.id)}
 	switch p := c.rng.IntN(100); {
 	case p < 30 && len(c.mine) > 0:
-		in = linear.OrderInput{Kind: linear.ReturnAll, Order: c.mine[c.rng.IntN(len(c.mine))].Order}
+		in = linear.OrderInput{Kind: linear.RollbackAll, Order: c.mine[c.rng.IntN(len(c.mine))].Order}
 	case p < 36 && len(c.mine) > 0:
 		in = c.mine[c.rng.IntN(len(c.mine))]
 		in.Order = ""
 	case p < 50:
-		in.Kind = linear.Hold
+		in.Kind = linear.Reserve
 	case p < 60:
-		in.Kind, in.Codes = linear.LetGo, codes[:1]
+		in.Kind, in.Codes = linear.Release, codes[:1]
 	case p < 72:
 		in.Kind, in.Codes = linear.Count, codes[:1]
 	}
@@ -72,7 +72,7 @@ func (c *buyer) act(n int) {
 	}
 	out.Refusal = refusal
 	op.EndOrder(out)
-	if in.Kind == linear.UseAll && refusal == linear.OK && !out.Replayed {
+	if in.Kind == linear.RedeemAll && refusal == linear.OK && !out.Replayed {
 		in.Order = out.Order
 		c.mine = append(c.mine, in)
 	}
@@ -85,7 +85,7 @@ func (c *buyer) ask(in *linear.OrderInput) (out linear.OrderOutput, err error) {
 		req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: string(code)})
 	}
 	switch in.Kind {
-	case linear.UseAll:
+	case linear.RedeemAll:
 		var r wire.RedeemResponse
 		if err = w.Redeem(ctx, w.shop().Keyed(in.Key), req, &r); err == nil {
 			out.Order, out.Replayed = r.Redemptions[0].ID, r.Redemptions[0].Replayed
@@ -93,17 +93,17 @@ func (c *buyer) ask(in *linear.OrderInput) (out linear.OrderOutput, err error) {
 				out.Order = r.Parent.ID
 			}
 		}
-	case linear.ReturnAll:
+	case linear.RollbackAll:
 		_, err = w.offers.Rollbacks(ctx, w.c, in.Order, &wire.RollbackRequest{})
-	case linear.Hold:
+	case linear.Reserve:
 		var v wire.ValidationResponse
 		err = w.offers.Validate(ctx, w.c, req, &v)
 		for i := range v.Redeemables { // what a redemption would be told
-			if why := v.Redeemables[i].Result.Error; why != nil && (basetest.KeyOf(err) == "" || basetest.KeyOf(err) == wire.KeyLockedBySession) {
-				err = why
+			if reason := v.Redeemables[i].Result.Error; reason != nil && (basetest.KeyOf(err) == "" || basetest.KeyOf(err) == wire.KeyLockedBySession) {
+				err = reason
 			}
 		}
-	case linear.LetGo:
+	case linear.Release:
 		err = w.offers.ReleaseSession(ctx, w.c, in.Codes, in.Session)
 	case linear.Count:
 		var v *wire.Voucher

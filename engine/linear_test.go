@@ -207,7 +207,7 @@ func (c *historian) act() {
 		i := c.rng.IntN(len(c.mine))
 		c.do(linear.Input{Kind: linear.Redeem, Code: c.mine[i].Code, Key: c.mine[i].Key})
 	case p < 80:
-		c.do(linear.Input{Kind: linear.Switch, Code: code, On: c.rng.IntN(3) > 0})
+		c.do(linear.Input{Kind: linear.SetEnabled, Code: code, On: c.rng.IntN(3) > 0})
 	case p < 90:
 		c.do(linear.Input{Kind: linear.Get, Code: code})
 	default:
@@ -290,7 +290,7 @@ func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
 		}
 	case linear.Rollback:
 		_, err = c.e.offers.Rollback(ctx, call, in.Redemption, &wire.RollbackRequest{})
-	case linear.Switch:
+	case linear.SetEnabled:
 		_, err = c.e.offers.SetVoucherEnabled(ctx, call, in.Code, in.On)
 	case linear.Get:
 		var v *wire.Voucher
@@ -307,7 +307,7 @@ func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
 }
 
 // refusalOf reads an error that is an answer.
-func refusalOf(err error) (linear.Refusal, bool) {
+func refusalOf(err error) (linear.Outcome, bool) {
 	switch basetest.KeyOf(err) {
 	case "":
 		return linear.OK, err == nil

@@ -40,10 +40,10 @@ func TestTermsOfCodesAreChanged(t *testing.T) {
 			t.Errorf("redeemed at first, and shown with %s", jsonOf(t, then))
 		}
 		edit(`{"voucher":{"redemption":{"quantity":1}}}`, "Codes that were redeemed once or more can no longer be redeemed.")
-		w.shop().Refused("ONE", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
+		w.shop().Declined("ONE", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
 		edit(`{"voucher":{"redemption":{"quantity":null,"per_customer":1}}}`, "Earlier uses of the codes do not count toward the new per-customer limit.")
 		w.reopen()
-		w.shop().Refused("ONE", `,"order":{"amount":1000}`, wire.KeyMissingCustomer)
+		w.shop().Declined("ONE", `,"order":{"amount":1000}`, wire.KeyMissingCustomer)
 		edit(`{"voucher":{"redemption":{"per_customer":null}}}`, "")
 		w.shop().Redeem("ONE", `,"order":{"amount":1000}`)
 

@@ -21,13 +21,13 @@ func TestCodesFollowTheirOwnRules(t *testing.T) {
 			t.Errorf("%s", v.AppendJSON(nil))
 		}
 		w.shop().Redeem("OWN", order50)
-		w.shop().Refused("own", under50, wire.KeyOrderRulesViolated)
-		w.shop().Refused(v.ID, under50, wire.KeyOrderRulesViolated)
+		w.shop().Declined("own", under50, wire.KeyOrderRulesViolated)
+		w.shop().Declined(v.ID, under50, wire.KeyOrderRulesViolated)
 		w.ruled("Shoes", "SHOES", w.rule(from90).ID)
 		w.shop().Add("Shoes", "SHOES-B", `{"validation_rules":["`+w.rule(`{"1":{"name":"redemption.metadata","property":"till","conditions":{"$is":[7]}}}`).ID+`"]}`)
 		w.shop().Redeem("SHOES", `,"order":{"amount":9000}`)
-		w.shop().Refused("SHOES-B", `,"order":{"amount":9000}`, wire.KeyRedemptionRulesViolated)
-		w.shop().Refused("SHOES-B", `,"metadata":{"till":7}`+order50, wire.KeyOrderRulesViolated)
+		w.shop().Declined("SHOES-B", `,"order":{"amount":9000}`, wire.KeyRedemptionRulesViolated)
+		w.shop().Declined("SHOES-B", `,"metadata":{"till":7}`+order50, wire.KeyOrderRulesViolated)
 		w.shop().Redeem("SHOES-B", `,"order":{"amount":9000},"metadata":{"till":7}`)
 
 		late := w.inFlight("late", "OWN", order50)
@@ -35,7 +35,7 @@ func TestCodesFollowTheirOwnRules(t *testing.T) {
 		if reply := w.land(late); reply.Outcome != coupon.Stale {
 			t.Errorf("redeemed by the old rule: %+v", reply)
 		}
-		w.shop().Refused("OWN", order50, wire.KeyOrderRulesViolated)
+		w.shop().Declined("OWN", order50, wire.KeyOrderRulesViolated)
 
 		w.wants(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
 		_, err := w.offers.UpdateVoucher(t.Context(), w.c, "OWN", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":[]}`))
@@ -64,7 +64,7 @@ func TestRuleAssignmentsOfAllSorts(t *testing.T) {
 		ids = append(ids, v.ID)
 		w.advance(1000)
 	}
-	w.shop().Refused("A", under50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("A", under50, wire.KeyOrderRulesViolated)
 	_, err := w.offers.AssignValidationRule(t.Context(), w.c, other, &wire.ValidationRuleAssign{RelatedObjectID: "A"})
 	w.wants(err, wire.KeyInvalidValidationRules)
 	f := func(q AssignmentQuery, want ...string) *wire.List[wire.RuleAssignment] {
@@ -99,7 +99,7 @@ func TestRuleAssignmentsOfAllSorts(t *testing.T) {
 
 	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":["`+other+`"]}`))
 	w.ok(err)
-	w.shop().Refused("SHOES", order50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("SHOES", order50, wire.KeyOrderRulesViolated)
 	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":null}`))
 	w.ok(err)
 	w.shop().Redeem("SHOES", under50)
@@ -118,7 +118,7 @@ func TestCodesHaveWindowsOfTheirOwn(t *testing.T) {
 	w.shop().Redeem("ALL", order)
 	f := func(opens int64) {
 		t.Helper()
-		if e := w.shop().Refused("LATE", order, wire.KeyVoucherNotActiveNow); e.Details != "It is active again at "+instant(opens) {
+		if e := w.shop().Declined("LATE", order, wire.KeyVoucherNotActiveNow); e.Details != "It is active again at "+instant(opens) {
 			t.Error(e)
 		}
 	}
@@ -144,7 +144,7 @@ func TestDraftsAreForDryRuns(t *testing.T) {
 	if draft.CreationStatus != wire.GenerationDraft || draft.Active {
 		t.Errorf("%+v", draft)
 	}
-	e := w.shop().Refused("SOON", order, wire.KeyVoucherDisabled)
+	e := w.shop().Declined("SOON", order, wire.KeyVoucherDisabled)
 	if !strings.Contains(e.Details, "draft") || w.shop().Validate("SOON", order).Valid {
 		t.Errorf("%+v", e)
 	}
@@ -161,14 +161,14 @@ func TestImportedCodesFollowTheirRules(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(from50).ID
 	w.shop().TenPercent("File", "", "")
-	said := w.imported("File", FormatCSV, "Code,Validation Rules Id\nIMP-1,"+rule+"\nIMP-2,\nIMP-3,val_none\n")
-	if !strings.HasPrefix(said, "2 created") || !strings.Contains(said, "IMP-3") {
-		t.Error(said)
+	consents := w.imported("File", FormatCSV, "Code,Validation Rules Id\nIMP-1,"+rule+"\nIMP-2,\nIMP-3,val_none\n")
+	if !strings.HasPrefix(consents, "2 created") || !strings.Contains(consents, "IMP-3") {
+		t.Error(consents)
 	}
-	w.shop().Refused("IMP-1", under50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("IMP-1", under50, wire.KeyOrderRulesViolated)
 	w.shop().Redeem("IMP-1", order50)
 	w.shop().Redeem("IMP-2", under50)
-	w.shop().Refused("IMP-3", order50, wire.KeyNotFound)
+	w.shop().Declined("IMP-3", order50, wire.KeyNotFound)
 }
 
 // Without this a promotion tier goes to everybody although it was made for some.
@@ -221,7 +221,7 @@ func TestRulesAreAssignedByTheNameOfTheObject(t *testing.T) {
 	f(`{"campaign":"Shoes"}`, wire.ObjectCampaign, campaign.ID)
 	f(`{"promotion_tier":"`+tier.ID+`"}`, wire.ObjectPromotionTier, tier.ID)
 	f(`{"promotion_tier":"`+tier.ID+`","related_object_type":"promotion_tier"}`, wire.ObjectPromotionTier, tier.ID)
-	w.shop().Refused("OWN", under50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("OWN", under50, wire.KeyOrderRulesViolated)
 
 	bad := func(body, field string) {
 		t.Helper()

@@ -10,7 +10,7 @@ import (
 )
 
 // Without this a client that reads once and saves twice is refused for its own first save.
-func TestWhoChangesNothingOutdatesNoCopy(t *testing.T) {
+func TestNoOpUpdateKeepsCopiesCurrent(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TWICE", `{"discount":{"type":"PERCENT","percent_off":12},"category":"x","metadata":{"a":1},"additional_info":"y"}`)
 	_, err := w.update("TWICE", `{"category":"z"}`)
@@ -107,7 +107,7 @@ func TestABalanceIsNotSetByACopy(t *testing.T) {
 }
 
 // Without this who lists the codes that are switched on gets those that are off, too.
-func TestCodesAreListedByTheirSwitch(t *testing.T) {
+func TestCodesAreListedByEnabledState(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ON", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":100},"active":false}`)

@@ -124,7 +124,7 @@ func TestCustomersNamedByTheirKey(t *testing.T) {
 
 // The retry of a redemption whose customer was forgotten since gets what the first
 // attempt got, however it names the customer (P3).
-func TestRetriesOfForgottenCustomers(t *testing.T) {
+func TestRetriesOfErasedCustomers(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		camp := w.shop().TenPercent("F", "", `,"redemption":{"quantity":null}`).ID
 		for _, code := range []string{"BY-ID", "BY-SOURCE", "BY-PROFILE"} {
@@ -138,14 +138,14 @@ func TestRetriesOfForgottenCustomers(t *testing.T) {
 			"BY-PROFILE": `,"customer":{"name":"Somebody"}`,
 		}
 		first := map[string]string{}
-		for code, who := range whos {
-			r, err := w.shop().Try("k", code, who)
+		for code, identity := range whos {
+			r, err := w.shop().Try("k", code, identity)
 			w.ok(err)
 			first[code] = r.ID
 		}
 		w.ok(w.forget("", "ann"))
-		for code, who := range whos {
-			r, err := w.shop().Try("k", code, who)
+		for code, identity := range whos {
+			r, err := w.shop().Try("k", code, identity)
 			w.ok(err)
 			if r.ID != first[code] || !r.Replayed {
 				t.Errorf("%s: %s, first %s", code, r.ID, first[code])
@@ -228,8 +228,8 @@ func TestBatchesKeepTheirOrderWithNewCustomers(t *testing.T) {
 			for _, code := range []string{"A", "B"} {
 				w.shop().Add(camp, fmt.Sprint(code, i), `{}`)
 			}
-			item := func(code, who string) string {
-				return fmt.Sprintf(`{"redeemables":[{"object":"voucher","id":"%s%d"}],"idempotency_key":"%s%d%x","customer":{"source_id":%s}}`, code, i, code, i, who, who)
+			item := func(code, identity string) string {
+				return fmt.Sprintf(`{"redeemables":[{"object":"voucher","id":"%s%d"}],"idempotency_key":"%s%d%x","customer":{"source_id":%s}}`, code, i, code, i, identity, identity)
 			}
 			req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 			w.ok(req.Decode([]byte(`{"redemptions":[` + item("A", fmt.Sprintf(`"new-%d","name":"Ann"`, i)) + `,` +

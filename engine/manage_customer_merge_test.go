@@ -33,23 +33,23 @@ func TestMergedCustomersAreOne(t *testing.T) {
 	w.shop().Create("HERS", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"holder_id":"a.smith","redemption":{"quantity":9}}`)
 	w.shop().Redeem("TWO", customer(`"source_id":"ann"`))
 	old := w.shop().Redeem("TWO", customer(`"source_id":"a.smith"`))
-	w.shop().Refused("HERS", customer(`"source_id":"ann"`), wire.KeyCustomerRulesViolated)
+	w.shop().Declined("HERS", customer(`"source_id":"ann"`), wire.KeyCustomerRulesViolated)
 
 	got, err := w.merge("m1", "ann", other.ID)
 	w.ok(err)
 	if got.ID != ann.ID || got.Name != "Ann" || got.Phone != "+491512345678" || got.SourceID != "ann" || len(got.MergedIDs) != 1 || got.MergedIDs[0] != other.ID {
 		t.Fatalf("%+v", got)
 	}
-	for _, who := range []string{`"source_id":"ann"`, `"source_id":"a.smith"`, `"phone":"+491512345678"`, fmt.Sprintf(`"id":%q`, other.ID)} {
-		w.shop().Refused("TWO", customer(who), wire.KeyQuantityExceeded)
-		if r := w.shop().Redeem("HERS", customer(who)); r.Customer.ID != ann.ID {
-			t.Fatalf("%s is %s, want %s", who, r.Customer.ID, ann.ID)
+	for _, identity := range []string{`"source_id":"ann"`, `"source_id":"a.smith"`, `"phone":"+491512345678"`, fmt.Sprintf(`"id":%q`, other.ID)} {
+		w.shop().Declined("TWO", customer(identity), wire.KeyQuantityExceeded)
+		if r := w.shop().Redeem("HERS", customer(identity)); r.Customer.ID != ann.ID {
+			t.Fatalf("%s is %s, want %s", identity, r.Customer.ID, ann.ID)
 		}
 	}
 	_, err = w.offers.Rollback(ctx, w.c, old.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Redeem("TWO", customer(`"source_id":"ann"`))
-	w.shop().Refused("TWO", customer(`"source_id":"a.smith"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("TWO", customer(`"source_id":"a.smith"`), wire.KeyQuantityExceeded)
 
 	// A retry, a second merge and one with oneself say the same; the list has one of them.
 	for _, key := range []string{"m1", "m2", ""} {
@@ -71,7 +71,7 @@ func TestMergedCustomersAreOne(t *testing.T) {
 	}
 
 	w.reopen()
-	w.shop().Refused("TWO", customer(`"source_id":"a.smith"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("TWO", customer(`"source_id":"a.smith"`), wire.KeyQuantityExceeded)
 	w.named(other.ID, "Ann")
 	w.ok(w.forget("", other.ID))
 	for _, ref := range []string{"ann", "a.smith", ann.ID, other.ID} {
@@ -93,13 +93,13 @@ func TestMergesInAChain(t *testing.T) {
 	w.once(5, "OWN")
 	names := []string{"a", "b", "c", "d"}
 	ids, old := map[string]string{}, map[string]string{}
-	who := func(name string) string { return `,"order":{"amount":1000}` + customer(`"source_id":"`+name+`"`) }
+	identity := func(name string) string { return `,"order":{"amount":1000}` + customer(`"source_id":"`+name+`"`) }
 	for _, name := range names {
 		_, err := w.put("", fmt.Sprintf(`{"source_id":%q,"email":"%s@x.de"}`, name, name))
 		w.ok(err)
-		r := w.shop().Redeem("CHAIN", who(name))
+		r := w.shop().Redeem("CHAIN", identity(name))
 		ids[name], old[name] = r.Customer.ID, r.ID
-		w.shop().Redeem("OWN", who(name))
+		w.shop().Redeem("OWN", identity(name))
 	}
 	for _, m := range [][2]string{{"a", "b"}, {"c", "d"}, {"b", ids["d"]}, {"a", "c"}, {ids["d"], "b"}, {"a", "a"}} {
 		got, err := w.merge("", m[0], m[1])
@@ -109,15 +109,15 @@ func TestMergesInAChain(t *testing.T) {
 		}
 	}
 	for _, code := range []string{"CHAIN", "OWN"} {
-		w.shop().Redeem(code, who("c"))
+		w.shop().Redeem(code, identity("c"))
 		for _, name := range names {
-			w.shop().Refused(code, who(name), wire.KeyQuantityExceeded)
+			w.shop().Declined(code, identity(name), wire.KeyQuantityExceeded)
 		}
 	}
 	_, err := w.offers.Rollback(ctx, w.c, old["d"], &wire.RollbackRequest{})
 	w.ok(err)
-	w.shop().Redeem("CHAIN", who("b"))
-	w.shop().Refused("CHAIN", who("d"), wire.KeyQuantityExceeded)
+	w.shop().Redeem("CHAIN", identity("b"))
+	w.shop().Declined("CHAIN", identity("d"), wire.KeyQuantityExceeded)
 
 	w.ok(w.forget("", ids["c"]))
 	w.reopen()
@@ -140,10 +140,10 @@ func TestMergesInAChain(t *testing.T) {
 // Merges that cross each other, beside redemptions: whoever was told that two are one finds
 // them to be one, and the limit has every use of both.
 func TestMergesThatCross(t *testing.T) {
-	const most = 12
+	const highest = 12
 	rng := basetest.Seeded(t)
 	w := newWorld(t, 1)
-	w.once(most, "CROSS")
+	w.once(highest, "CROSS")
 	for round := range 10 {
 		names := make([]string, 5)
 		for i := range names {
@@ -189,8 +189,8 @@ func TestMergesThatCross(t *testing.T) {
 			}
 			uses.Add(1)
 		}
-		if n := uses.Load(); n != max(most, before) {
-			t.Fatalf("round %d: %d uses, %d of them before all were one; %d are allowed", round, n, before, most)
+		if n := uses.Load(); n != max(highest, before) {
+			t.Fatalf("round %d: %d uses, %d of them before all were one; %d are allowed", round, n, before, highest)
 		}
 	}
 }
@@ -226,7 +226,7 @@ func TestMergeBesideDeletion(t *testing.T) {
 
 // A backup from before the merge has two customers; both are on the list of erasures, and
 // a restore forgets both. One from after it has one.
-func TestMergedCustomersStayForgotten(t *testing.T) {
+func TestMergedCustomersStayErased(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	_, err := w.put("", `{"source_id":"ann","name":"Ann"}`)

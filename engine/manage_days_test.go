@@ -12,7 +12,7 @@ import (
 
 // Without this a code that is valid until a day ends when that day begins, in another time zone
 // than the shop's.
-func TestEndsWithoutATimeAreWholeDays(t *testing.T) {
+func TestDateOnlyExpiryCoversWholeDay(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	f := func(what string, got wire.Time, want string) {

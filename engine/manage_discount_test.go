@@ -84,7 +84,7 @@ func TestOrdersThatADiscountIsNotFor(t *testing.T) {
 		t.Helper()
 		code := fmt.Sprint("RULE-", w.keys.Add(1))
 		w.shop().Create(code, `{"discount":`+discount+`}`)
-		if e := w.shop().Refused(code, more, key); e.Details != details {
+		if e := w.shop().Declined(code, more, key); e.Details != details {
 			t.Errorf("%s: details %q, want %q", discount, e.Details, details)
 		}
 		if used := w.shop().Voucher(code).Redemption.RedeemedQuantity; used != 0 {
@@ -102,7 +102,7 @@ func TestOrdersThatADiscountIsNotFor(t *testing.T) {
 
 // Shops redeem with the lines of a validation's answer. What those say of
 // discounts was a promise, and must not be taken for one that was given.
-func TestLinesOfAnEarlierAnswer(t *testing.T) {
+func TestLinesOfAnEarlierResponse(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	r := w.shop().Redeem("TEN", `,"order":{"items":[{"product_id":"shirt","quantity":2,"initial_quantity":1,"discount_quantity":1,

@@ -43,5 +43,5 @@ func TestPointsForEvents(t *testing.T) {
 	bad(`{"loyalty":{"type":"PROPORTIONAL","calculation_type":"CUSTOM_EVENT_METADATA","custom_event":{"metadata":{"property":"km","every":2,"points":3}}}}`, wire.KeyInvalidPayload)
 
 	w.ruled("Videos", "VIDEOS", video) // a redemption is no event
-	w.shop().Refused("VIDEOS", `,"metadata":{"type":"video"},"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
+	w.shop().Declined("VIDEOS", `,"metadata":{"type":"video"},"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
 }

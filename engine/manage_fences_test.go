@@ -19,7 +19,7 @@ import (
 // P7: when a switch was acknowledged, no later redemption passes it, and when it
 // was switched back, no later answer says that it is off. Three clients redeem
 // meanwhile; each notes what it saw before it asked.
-func TestSwitchesHoldWhenAcknowledged(t *testing.T) {
+func TestEnableAndDisableApplyWhenAcknowledged(t *testing.T) {
 	for _, what := range []string{"campaign", "code"} {
 		eachShards(t, func(t *testing.T, w *world) {
 			ctx := context.Background()
@@ -94,7 +94,7 @@ func TestSwitchesHoldWhenAcknowledged(t *testing.T) {
 
 // What was evaluated before a switch must not be decided after it: the shard sends
 // it back, and it waits for the catalog instead of trying at once again.
-func TestEvaluatedBeforeTheSwitch(t *testing.T) {
+func TestEvaluatedBeforeDisable(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		camp := w.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`).ID
@@ -120,7 +120,7 @@ func TestEvaluatedBeforeTheSwitch(t *testing.T) {
 
 // A look-up below the code's fence looks again instead of refusing: a refusal must
 // not be older than an enable (P7).
-func TestRefusalIsNotOlderThanTheFence(t *testing.T) {
+func TestDeclineIsNotOlderThanTheFence(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx, cancel := context.WithCancel(context.Background())
 	camp := w.shop().TenPercent("F", "", "")
@@ -288,7 +288,7 @@ func TestDeletedCampaigns(t *testing.T) {
 		}
 		for i := range 16 {
 			code := fmt.Sprint("G-", i)
-			w.shop().Refused(code, "", wire.KeyNotFound)
+			w.shop().Declined(code, "", wire.KeyNotFound)
 			_, err := w.offers.Voucher(ctx, w.c, code)
 			w.wants(err, wire.KeyNotFound)
 			id, ok := redeemed.Load(i)
@@ -331,7 +331,7 @@ func TestOwedFencesAreDriven(t *testing.T) {
 			t.Errorf("%s: acknowledged at fence %d, needs %d", g.Name(), f, reply.Fence.Index)
 		}
 	}
-	w.shop().Refused("OWED", "", wire.KeyVoucherDisabled)
+	w.shop().Declined("OWED", "", wire.KeyVoucherDisabled)
 	var unknown *wire.Error
 	if err := w.people.RevokeKey(ctx, w.c, "key_none"); !errors.As(err, &unknown) || unknown.Key != wire.KeyNotFound {
 		t.Errorf("%v", err)

@@ -188,10 +188,10 @@ func TestAMadeCampaignHasWhatAllItsCodesHaveInCommon(t *testing.T) {
 	w.importJob(w.c, &ImportRequest{Format: FormatCSV}, "Code,Discount Type,Value,Redemption Quantity,Minimum Order Amount,Category,Campaign\n"+
 		"A-1,AMOUNT,500,1,5000,c,Spring\nA-2,AMOUNT,500,1,5000,c,Spring\nB-1,AMOUNT,500,1,5000,c,Mixed\nB-2,AMOUNT,500,1,,d,Mixed\n")
 	for _, code := range []string{"A-1", "B-1"} {
-		w.shop().Refused(code, under50, wire.KeyOrderRulesViolated)
+		w.shop().Declined(code, under50, wire.KeyOrderRulesViolated)
 	}
 	w.shop().Add("Spring", "A-3", `{}`)
-	w.shop().Refused("A-3", under50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("A-3", under50, wire.KeyOrderRulesViolated)
 	w.shop().Redeem("A-3", order50)
 	w.shop().Redeem("B-2", under50)
 	w.shop().Add("Mixed", "B-3", `{}`)

@@ -8,7 +8,7 @@ import (
 )
 
 // Without it a customer's card stays charged for an order that the shop has cancelled, and nobody is told.
-func TestACancelledOrderSaysThatACardStaysCharged(t *testing.T) {
+func TestACancelledOrderReportsThatACardStaysCharged(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -36,7 +36,7 @@ func TestACancelledOrderSaysThatACardStaysCharged(t *testing.T) {
 }
 
 // Without it a shop writes another code into an order, gets 200, and believes that the order has it.
-func TestAnOrderSaysThatItsCodesAreNotWrittenDown(t *testing.T) {
+func TestAnOrderReportsThatItsCodesAreNotRecorded(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	w.shop().Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50}}`)

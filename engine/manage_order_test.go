@@ -38,10 +38,10 @@ func (w *world) order(ref string) *wire.OrderCalculated {
 }
 
 // ordersOf is how many orders of which sum a customer has.
-func (w *world) ordersOf(who string) (count, amount int64) {
+func (w *world) ordersOf(identity string) (count, amount int64) {
 	w.t.Helper()
 	w.ok(w.offers.AwaitViews(w.t.Context()))
-	c, err := w.offers.Customer(w.t.Context(), w.c, who)
+	c, err := w.offers.Customer(w.t.Context(), w.c, identity)
 	w.ok(err)
 	return c.Summary.Orders.TotalCount, c.Summary.Orders.TotalAmount
 }
@@ -50,7 +50,7 @@ const twoLines = `"items":[{"product_id":"tea","quantity":2,"price":300},{"sourc
 
 // Without it an order that the shop wrote down and redeemed on is two, its amount is the
 // client's to compute, or a receipt has nothing to print.
-func TestAnOrderIsWhatTheShopSaysAndWhatWasRedeemedOnIt(t *testing.T) {
+func TestOrderCombinesShopInputAndRedemptions(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null}}`)
 		made, err := w.putOrder(`{"source_id":"o-1","customer":{"source_id":"ann"},` + twoLines + `,"metadata":{"a":1,"b":2}}`)
@@ -235,7 +235,7 @@ func TestOrdersAreWrittenOnce(t *testing.T) {
 
 // Without it a cancelled order keeps its codes used, gives them back twice, or only when the
 // process lives long enough.
-func TestACancelledOrderGivesBackOnce(t *testing.T) { testRefundAfterCrash(t, (*world).reopen) }
+func TestACancelledOrderRollsBackOnce(t *testing.T) { testRefundAfterCrash(t, (*world).reopen) }
 
 func TestEarlyArchiveKeepsPendingRefunds(t *testing.T) {
 	testRefundAfterCrash(t, func(w *world) {
@@ -276,7 +276,7 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	w.shop().Redeem("A", `,"order":{"source_id":"o-2","amount":1000}`)
 	req := new(wire.OrderPut)
 	w.ok(req.Decode([]byte(`{"status":"CANCELED"}`)))
-	ch := &offers.OrderChange{Ref: "o-2", Req: req, ID: core.Identity{Key: core.Mint()}}
+	ch := &offers.OrderWrite{Ref: "o-2", Req: req, ID: core.Identity{Key: core.GenerateKey()}}
 	p := offers.ProjectOf(&w.c, w.core.Catalog.View())
 	was, g, seen, err := w.offers.OrderToChange(ctx, &w.c, p, ch)
 	w.ok(err)
@@ -289,7 +289,7 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	}
 	uses(1)
 	restart(w)
-	w.offers.FindGiveBacks(ctx, 0, 0, w.core.Shards[0].State.LastSeq())
+	w.offers.FindPendingRollbacks(ctx, 0, 0, w.core.Shards[0].State.LastSeq())
 	if len(w.offers.GiveBacks.List()) == 0 && w.used("A") != 0 {
 		t.Fatal("the next start does not find the order")
 	}
@@ -305,7 +305,7 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 
 // Without it whoever moves here with a thousand customers gives all of them the discount of a first
 // order.
-func TestEarlierOrdersAreAPast(t *testing.T) {
+func TestEarlierOrdersCountAsHistory(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.putOrder(`{"source_id":"o-1","amount":500,"status":"PAID","customer":{"source_id":"ann"}}`)
 	w.ok(err)
@@ -353,7 +353,7 @@ func TestAnOrderHasThePricesOfKnownProducts(t *testing.T) {
 }
 
 // Without it an order in kronor of products with prices in euros costs nothing, and counts as such.
-func TestAnOrderWithoutPricesInItsCurrencyIsRefused(t *testing.T) {
+func TestAnOrderWithoutPricesInItsCurrencyIsRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Product(`{"source_id":"mug","price":800}`)
 	f := func(body, field string, want int64) {
@@ -413,7 +413,7 @@ func TestALineHasNoDiscountAfterARollback(t *testing.T) {
 }
 
 // Without it an invoice by line, and its taxes, are wrong as soon as the shop says that the order is paid.
-func TestAPaidOrderSaysWhatEachLineCost(t *testing.T) {
+func TestAPaidOrderReportsWhatEachLineCost(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS"}}`)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
@@ -421,11 +421,11 @@ func TestAPaidOrderSaysWhatEachLineCost(t *testing.T) {
 		_, err := w.together(code, `,"order":{"source_id":"`+code+`","items":[`+goodsLine("shirt", 2, 2000)+`,`+goodsLine("clog", 1, 3000)+`]}`, code)
 		w.ok(err)
 		look := func(o *wire.OrderCalculated) string {
-			said := ""
+			consents := ""
 			for i := range o.Items {
-				said += fmt.Sprint(o.Items[i].SubtotalAmount.Value, " ", o.Items[i].TotalAppliedDiscountAmount.Value, " ")
+				consents += fmt.Sprint(o.Items[i].SubtotalAmount.Value, " ", o.Items[i].TotalAppliedDiscountAmount.Value, " ")
 			}
-			return said + fmt.Sprint(o.TotalAmount)
+			return consents + fmt.Sprint(o.TotalAmount)
 		}
 		first := w.order(code)
 		for _, body := range []string{`"status":"PAID"`, `"metadata":{"parcel":"17"}`} {
@@ -454,7 +454,7 @@ func TestACancelledOrderRedeemsNothing(t *testing.T) {
 		w.ok(err)
 		f := func(order, field string) {
 			t.Helper()
-			if e := w.shop().Refused("TEN", `,"order":{`+order+`,"amount":1000}`, wire.KeyOrderRulesViolated); e.Field != field {
+			if e := w.shop().Declined("TEN", `,"order":{`+order+`,"amount":1000}`, wire.KeyOrderRulesViolated); e.Field != field {
 				t.Errorf("%s: %+v", order, e)
 			}
 		}
@@ -517,7 +517,7 @@ func TestAnOlderCopyOfAnOrderUndoesNothing(t *testing.T) {
 
 // Without it an order that is somebody else's makes whoever redeems on it new again, and a discount
 // for the first order is given each time.
-func TestAnOrderOfSomebodyElseIsNoFirstOrder(t *testing.T) {
+func TestAnotherCustomersOrderIsNotAFirstOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null}}`)
 	put := func(number, status string) {

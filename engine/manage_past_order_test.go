@@ -10,7 +10,7 @@ import (
 )
 
 // Without this all customers whom a shop brings along have ordered today, and nobody of them is one who stayed away.
-func TestAnOrderOfThePastHasItsOwnDate(t *testing.T) {
+func TestHistoricalOrderKeepsItsDate(t *testing.T) {
 	w := newWorld(t, 1)
 	at := func(days int64) wire.Time { return wire.Time(w.clock.UnixMilli() - days*day) }
 	put := func(number string, days, amount int64, more string) (*wire.OrderCalculated, error) {
@@ -52,7 +52,7 @@ func TestAnOrderOfThePastHasItsOwnDate(t *testing.T) {
 }
 
 // Without it a card gets its money once more for an order that was cancelled, and paid back, before the shop moved.
-func TestWhatWasCancelledBeforeTheMoveGivesNothingBack(t *testing.T) {
+func TestOrderCancelledBeforeMigrationRefundsNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"cancel_rolls_back":true}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000},"redemption":{"quantity":null}}`)

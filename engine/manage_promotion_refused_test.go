@@ -11,7 +11,7 @@ import (
 
 // Without this a campaign or a tier that is refused is there in part, and one more for each
 // retry.
-func TestARefusedPromotionLeavesNothing(t *testing.T) {
+func TestARejectedPromotionLeavesNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	unknown := off(200, `,"validation_rules":["val_nope"]`)
 	two := off(200, `,"validation_rules":["a","b"]`)
@@ -68,7 +68,7 @@ func TestATierIsFoundAgainWithoutItsRule(t *testing.T) {
 }
 
 // Without this a refused code leaves the customer who was to hold it.
-func TestARefusedCodeMakesNoHolder(t *testing.T) {
+func TestARejectedCodeMakesNoHolder(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.offers.CreateVoucher(t.Context(), w.c, "X", basetest.Decode[wire.VoucherCreate](t,
 		`{"discount":{"type":"AMOUNT","amount_off":100},"holder_id":"ann","validation_rules":["val_nope"]}`))
@@ -101,14 +101,14 @@ func TestATierWhoseRuleGoesWhileItIsMadeIsNotMade(t *testing.T) {
 	if !ok {
 		t.Fatal("no tier")
 	}
-	_, err := w.offers.RuleOfTier(t.Context(), &w.c, d, "val_gone", true)
+	_, err := w.offers.AssignTierRule(t.Context(), &w.c, d, "val_gone", true)
 	w.wants(err, wire.KeyResourceNotFound)
 	_, err = w.offers.PromotionTier(t.Context(), w.c, id)
 	w.wants(err, wire.KeyNotFound)
 }
 
 // Without this a change of a code that is refused leaves a customer behind.
-func TestARefusedHolderIsNotCreated(t *testing.T) {
+func TestARejectedHolderIsNotCreated(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("MINE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	_, err := w.offers.UpdateVoucher(t.Context(), w.c, "MINE", basetest.Decode[wire.VoucherUpdate](t, `{"additional_info":"changed"}`))

@@ -12,8 +12,8 @@ import (
 func TestReferralsByEvent(t *testing.T) {
 	w := newWorld(t, 1)
 	code := w.referral(`"conversion_event_type":"custom_event","custom_event":{"name":"signed_up"},`)
-	track := func(event, who, referral string) error {
-		_, err := w.events.TrackEvent(t.Context(), w.c, basetest.Decode[wire.CustomEvent](t, `{"event":"`+event+`","customer":{"source_id":"`+who+`"},"referral":`+referral+`}`))
+	track := func(event, identity, referral string) error {
+		_, err := w.events.TrackEvent(t.Context(), w.c, basetest.Decode[wire.CustomEvent](t, `{"event":"`+event+`","customer":{"source_id":"`+identity+`"},"referral":`+referral+`}`))
 		return err
 	}
 	by := `{"code":"` + code + `"}`

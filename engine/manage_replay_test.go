@@ -18,7 +18,7 @@ import (
 // A shop whose connection broke asks again and is told that its codes cannot be
 // made, though they were: what the first attempt did stands in its own way. Each of
 // these asks with one key before and after what would refuse it now (P3).
-func TestRetriesAreAnsweredWhateverChanged(t *testing.T) {
+func TestRetriesReplayDespiteChanges(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		const name, csv = "Retried", "Code\nI-1\nI-2\n"
@@ -72,7 +72,7 @@ func TestRetriesAreAnsweredWhateverChanged(t *testing.T) {
 		}
 		check := func(when string) {
 			t.Helper()
-			codes := w.offers.CodesOf(w.core.Catalog.View().Campaign(1))
+			codes := w.offers.CountCodes(w.core.Catalog.View().Campaign(1))
 			for _, s := range steps {
 				if out, err := s.ask(w.shop().Keyed("k")); err != nil || out != first[s.what] {
 					t.Errorf("%s: %s again: %q %v, first %q", when, s.what, out, err, first[s.what])
@@ -83,7 +83,7 @@ func TestRetriesAreAnsweredWhateverChanged(t *testing.T) {
 					}
 				}
 			}
-			if now := w.offers.CodesOf(w.core.Catalog.View().Campaign(1)); now != codes {
+			if now := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); now != codes {
 				t.Errorf("%s: %d codes, then %d", when, codes, now)
 			}
 		}
@@ -145,8 +145,8 @@ func (w *world) issued(c Call, campaign, code, body string) (string, error) {
 	return v.Code, nil
 }
 
-func (w *world) held(c Call, code, who string) (string, error) {
-	v, err := w.offers.UpdateVoucher(context.Background(), c, code, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"`+who+`"}`))
+func (w *world) held(c Call, code, identity string) (string, error) {
+	v, err := w.offers.UpdateVoucher(context.Background(), c, code, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"`+identity+`"}`))
 	if err != nil {
 		return "", err
 	}
@@ -219,14 +219,14 @@ func TestConcurrentDrawsOfAKey(t *testing.T) {
 				t.Errorf("%s drew %v", key, made)
 			}
 		}
-		if n := w.offers.CodesOf(w.core.Catalog.View().Campaign(1)); n != 6 {
+		if n := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); n != 6 {
 			t.Errorf("%d codes of 6 keys", n)
 		}
 	})
 }
 
 // A retry that finds no receipt is refused as everybody is.
-func TestARefusalStaysOneWithoutAReceipt(t *testing.T) {
+func TestADeclineStaysOneWithoutAReceipt(t *testing.T) {
 	w := newWorld(t, 1)
 	camp := w.shop().TenPercent("Full", "", "").ID
 	_, err := w.generateFull(w.shop().Keyed("a"), camp, 0)
@@ -234,6 +234,6 @@ func TestARefusalStaysOneWithoutAReceipt(t *testing.T) {
 	w.awaitJobs()
 	_, err = w.generateFull(w.shop().Keyed("b"), camp, 0)
 	w.wants(err, wire.KeyInvalidCodeConfig)
-	_, err = w.core.InsteadOf(context.Background(), err, &w.c, core.OpJob, nil, &catalog.PutJob{})
+	_, err = w.core.ReplayOrReject(context.Background(), err, &w.c, core.OpJob, nil, &catalog.PutJob{})
 	w.wants(err, wire.KeyInvalidCodeConfig)
 }

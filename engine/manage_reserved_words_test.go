@@ -41,7 +41,7 @@ func TestNoActionBecomesACode(t *testing.T) {
 		_, err = w.issued(w.c, camp, "", `{"code_config":{"pattern":"publis#","charset":"hx"}}`)
 		w.ok(err)
 		w.awaitJobs()
-		if n := w.offers.CodesOf(w.core.Catalog.View().Campaign(1)); n != 3 {
+		if n := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); n != 3 {
 			t.Errorf("%d codes, want GOOD, GOOD-2 and publisx", n)
 		}
 		if found := w.Status().ReservedCodes; len(found) != 0 {

@@ -14,7 +14,7 @@ import (
 // switched off.
 //
 //test:norace
-func TestRedemptionsHaveTheirRoom(t *testing.T) {
+func TestRedemptionsHaveReservedCapacity(t *testing.T) {
 	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 16 << 20 })
 	w.shop().Create("SALE", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	spring := w.shop().TenPercent("spring", "", "").ID
@@ -62,10 +62,10 @@ func TestRedemptionsHaveTheirRoom(t *testing.T) {
 	})
 	_, err = w.shop().Try("full", "SALE", "")
 	w.wants(err, wire.KeyCapacity)
-	if said := w.Status().Refuses; !strings.Contains(said, "--memory-budget") {
-		t.Errorf("the status of a server that refuses redemptions says %q", said)
+	if consents := w.Status().Refuses; !strings.Contains(consents, "--memory-budget") {
+		t.Errorf("the status of a server that refuses redemptions says %q", consents)
 	}
-	if key, _ := w.node.Refuses(); key != wire.KeyCapacity {
+	if key, _ := w.node.WriteRejection(); key != wire.KeyCapacity {
 		t.Errorf("its metric says %q", key)
 	}
 	_, err = w.Rollback(t.Context(), w.c, sold.ID, new(wire.RollbackRequest))
@@ -78,12 +78,12 @@ func TestRedemptionsHaveTheirRoom(t *testing.T) {
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.MemoryBudgetBytes = w.clock, 64<<20 })
 	w.c = w.offers.Default()
 	w.awaitJobs()
-	if said := w.Status().Refuses; said != "" {
-		t.Errorf("the status of a server with room says %q", said)
+	if consents := w.Status().Refuses; consents != "" {
+		t.Errorf("the status of a server with room says %q", consents)
 	}
 	job, err := w.bulk.AsyncAction(t.Context(), w.c, undo.AsyncActionID)
 	w.ok(err)
-	if job.Status != wire.AsyncDone || w.offers.CodesOf(w.core.Catalog.View().Campaign(1)) != 0 {
+	if job.Status != wire.AsyncDone || w.offers.CountCodes(w.core.Catalog.View().Campaign(1)) != 0 {
 		t.Errorf("the undoing did not go on: %+v", job)
 	}
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // Without this a draft that was tried refuses other orders once it is in force, or a try counts.
-func TestRulesAreTriedBeforeTheyHold(t *testing.T) {
+func TestRuleDryRun(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(from50)
 	w.ruled("Shoes", "SHOES", rule.ID)
@@ -44,17 +44,17 @@ func TestRulesAreTriedBeforeTheyHold(t *testing.T) {
 	f(`{"samples":[{"order":{"items":[{"product_id":"a","quantity":2}]},"customer":{"source_id":"new"},"metadata":{"till":7}}],`+draft+`}}`, 1, "  ")
 	_, err := w.offers.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, `{}`))
 	w.wants(err, wire.KeyInvalidPayload)
-	w.shop().Refused("SHOES", under50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 }
 
 // Without this who is refused, or support, cannot say by which rule, or reads it in a foreign
 // language.
-func TestRefusalsNameTheRule(t *testing.T) {
+func TestDeclinesNameTheRule(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than":[1]}},"two":{"name":"order.amount","conditions":{"$more_than_equal":[5000]},
 		"error":{"message":"From 50 euros on","messages":{"de":"Ab 50 Euro"}}}}`).ID
 	w.ruled("Shoes", "SHOES", rule)
-	e := w.shop().Refused("SHOES", under50, wire.KeyOrderRulesViolated)
+	e := w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 	if e.ValidationRuleID != rule || e.RuleKey != "two" || e.Details != "From 50 euros on" {
 		t.Errorf("%+v", e)
 	}

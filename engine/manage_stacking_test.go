@@ -45,7 +45,7 @@ func TestSettingsOfProjects(t *testing.T) {
 	set(`{"stacking_rules":null,"time_zone":null,"sessions_per_customer":null}`)
 }
 
-func TestSettingsThatMeanNothingAreRefused(t *testing.T) {
+func TestSettingsThatMeanNothingAreRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"exclusive_categories":["sale"]}}`))
 	w.ok(err)
@@ -68,12 +68,12 @@ func TestSettingsThatMeanNothingAreRefused(t *testing.T) {
 
 // A limit above the one that it is a part of would promise what the other takes back.
 func TestStackingLimitsStayWithinEachOther(t *testing.T) {
-	f := func(said catalog.StackingRules, want [5]int64) {
+	f := func(consents catalog.StackingRules, want [5]int64) {
 		t.Helper()
-		r := offers.StackingRules(&catalog.Project{Stacking: said})
+		r := offers.StackingRules(&catalog.Project{Stacking: consents})
 		got := [5]int64{r.RedeemablesLimit, r.ApplicableLimit, r.ApplicablePerCategory, r.ApplicableExclusive, r.ApplicableExclusivePerCategory}
 		if got != want {
-			t.Errorf("%+v: %v, want %v", said, got, want)
+			t.Errorf("%+v: %v, want %v", consents, got, want)
 		}
 	}
 	f(catalog.StackingRules{}, [5]int64{30, 30, 30, 1, 1})

@@ -21,7 +21,7 @@ func TestDaysAreThoseOfTheTimeZoneOfANewDirectory(t *testing.T) {
 		t.Fatalf("the project is in %s", project.TimeZone)
 	}
 	w.shop().Create("EARLY", `{"discount":{"type":"PERCENT","percent_off":10},"start_date":"2027-02-01"}`)
-	w.shop().Refused("EARLY", "", "voucher_not_active")
+	w.shop().Declined("EARLY", "", "voucher_not_active")
 	w.shop().Redeem("EARLY", `,"dry":true,"now":"2027-02-01"`)
 	if rows := w.refusalCounts(RefusalCountQuery{Step: "day", Operation: wire.OperationRedemption}).Data; len(rows) != 1 || rows[0].Time.String() != begins {
 		t.Errorf("refusals by day: %+v", rows)

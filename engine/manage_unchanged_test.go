@@ -130,7 +130,7 @@ func TestVouchersAreSentBack(t *testing.T) {
 }
 
 // Without this a code whose holder was forgotten can be read and not sent back.
-func TestVouchersOfTheForgottenAreSentBack(t *testing.T) {
+func TestVouchersOfTheErasedAreSentBack(t *testing.T) {
 	w := newWorld(t, 1)
 	ann, err := w.put("made", `{"source_id":"ann","name":"Ann"}`)
 	w.ok(err)

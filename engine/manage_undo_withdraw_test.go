@@ -55,7 +55,7 @@ func TestUndoneCodesDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 	w, undo := undoWhileFull(t)
 	for range 2 {
 		for _, code := range []string{"CODE-9000", "CODE-15000", "CODE-19999"} { // the first ones may be gone
-			w.shop().Refused(code, anOrder, wire.KeyVoucherDisabled)
+			w.shop().Declined(code, anOrder, wire.KeyVoucherDisabled)
 		}
 		await.Until(t, "the undoing waits for room", func() bool {
 			job, err := w.bulk.AsyncAction(t.Context(), w.c, undo)
@@ -72,23 +72,23 @@ func TestUndoneCodesDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 	if w.ok(err); job.Result.DoneCount != 19_999 || job.Result.FailedCount != 1 {
 		t.Errorf("%s", jsonOf(t, job))
 	}
-	w.shop().Refused("CODE-1", anOrder, wire.KeyNotFound)
+	w.shop().Declined("CODE-1", anOrder, wire.KeyNotFound)
 }
 
 // Without it somebody whose request to undo an import got no answer in time waits for the last of its codes to be deleted,
 // which go on taking money off orders until then.
-func TestAnUndoingThatNobodyWaitsForWithdrawsAllCodesFirst(t *testing.T) {
+func TestAbandonedUndoWithdrawsAllCodesFirst(t *testing.T) {
 	w := newWorld(t, 1)
 	id, _ := w.importMany()
 	made, _ := w.core.Catalog.View().JobByID(w.c.Caller.Project, id)
-	how, err := (&jobs.ImportParams{Undoes: &jobs.Maker{Job: made.Ordinal, Campaign: made.Campaign, Until: made.FinishedAt}}).Encode()
+	hints, err := (&jobs.ImportParams{Undoes: &jobs.Maker{Job: made.Ordinal, Campaign: made.Campaign, Until: made.FinishedAt}}).Encode()
 	w.ok(err)
-	undo := &catalog.Job{Project: made.Project, Ordinal: made.Ordinal + 1, ID: "aa_undo", NewJob: catalog.NewJob{Kind: wire.AsyncVouchersUndo, Params: how}}
+	undo := &catalog.Job{Project: made.Project, Ordinal: made.Ordinal + 1, ID: "aa_undo", NewJob: catalog.NewJob{Kind: wire.AsyncVouchersUndo, Params: hints}}
 	_, _, do := w.bulk.Jobs.Row(undo, &jobs.Row{Number: 1, Header: []string{"id", "code"}, Cells: []string{w.shop().Voucher("CODE-1").ID, "CODE-1"}})
 	w.ok(do(t.Context()))
-	w.shop().Refused("CODE-1", anOrder, wire.KeyNotFound)
+	w.shop().Declined("CODE-1", anOrder, wire.KeyNotFound)
 	for _, code := range []string{"CODE-2", "CODE-1500", "CODE-19999"} {
-		w.shop().Refused(code, anOrder, wire.KeyVoucherDisabled)
+		w.shop().Declined(code, anOrder, wire.KeyVoucherDisabled)
 	}
 	w.shop().Redeem("CODE-0", anOrder)
 }
@@ -96,7 +96,7 @@ func TestAnUndoingThatNobodyWaitsForWithdrawsAllCodesFirst(t *testing.T) {
 // Without it who has undone the wrong import, and says so at once, has lost its codes all the same.
 func TestACancelledUndoGivesTheCodesBack(t *testing.T) {
 	w, undo := undoWhileFull(t)
-	w.shop().Refused("CODE-15001", anOrder, wire.KeyVoucherDisabled)
+	w.shop().Declined("CODE-15001", anOrder, wire.KeyVoucherDisabled)
 	_, err := w.bulk.CancelJob(t.Context(), w.c, undo)
 	w.ok(err)
 	w.awaitJobs()
@@ -130,7 +130,7 @@ func TestUndoneCodesRedeemOnNoNode(t *testing.T) {
 		t.Helper()
 		for i, w := range c.nodes {
 			if w != nil {
-				w.shop().Refused(fmt.Sprintf("CODE-%d", 19_990+i), anOrder, wire.KeyVoucherDisabled)
+				w.shop().Declined(fmt.Sprintf("CODE-%d", 19_990+i), anOrder, wire.KeyVoucherDisabled)
 			}
 		}
 	}
@@ -160,7 +160,7 @@ func TestCodesToDeleteDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 	codes := []string{"CODE-0", "CODE-9000", "CODE-15000"} // the first was redeemed
 	for range 2 {
 		for _, code := range codes {
-			w.shop().Refused(code, anOrder, wire.KeyVoucherDisabled)
+			w.shop().Declined(code, anOrder, wire.KeyVoucherDisabled)
 		}
 		await.Until(t, "the deletion waits for room", func() bool {
 			job, err := w.bulk.AsyncAction(t.Context(), w.c, accepted.AsyncActionID)

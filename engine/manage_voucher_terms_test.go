@@ -123,7 +123,7 @@ func TestACodeThatIsMadeAgainHasItsConditions(t *testing.T) {
 	file := "Code,Discount,Min Order\nMINIMUM,15%,$41\n"
 	for range 2 {
 		job := w.importJob(w.c, &ImportRequest{Format: FormatCSV}, file)
-		w.shop().Refused("MINIMUM", `,"order":{"amount":1000}`, wire.KeyOrderRulesViolated)
+		w.shop().Declined("MINIMUM", `,"order":{"amount":1000}`, wire.KeyOrderRulesViolated)
 		rule := w.shop().Voucher("MINIMUM").ValidationAssignment
 		if rule.Total != 1 {
 			t.Fatalf("its rules: %+v", rule)

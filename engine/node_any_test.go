@@ -9,7 +9,7 @@ import (
 )
 
 // Without it: what one node has made, another would deny a moment later (P8).
-func TestEveryNodeKnowsWhatAnotherHasMade(t *testing.T) {
+func TestWritesAreVisibleOnEveryNode(t *testing.T) {
 	c := newCluster(t, 3)
 	for i, w := range c.nodes {
 		next := c.nodes[(i+1)%len(c.nodes)]
@@ -28,7 +28,7 @@ func TestEveryNodeKnowsWhatAnotherHasMade(t *testing.T) {
 }
 
 // Without it: a shop that can do with older answers would get none while a majority is down.
-func TestAStaleReadAsksNobody(t *testing.T) {
+func TestStaleReadIsLocal(t *testing.T) {
 	c := newCluster(t, 3)
 	c.leader().shop().Create("OLD", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`)
 	w := c.nodes[2]

@@ -26,7 +26,7 @@ import (
 // and be of use again by itself a day later (P3, P10).
 //
 //test:norace
-func TestAFullJournalRefusesAndRecovers(t *testing.T) {
+func TestAFullJournalRejectsAndRecovers(t *testing.T) {
 	ctx := context.Background()
 	w := newWorld(t, 1, func(c *Config) { c.MemoryBudgetBytes = 1 << 20 }, withoutEarlyArchiving)
 	w.shop().Create("MANY", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
@@ -49,7 +49,7 @@ func TestAFullJournalRefusesAndRecovers(t *testing.T) {
 		if again.ID != first.ID || !again.Replayed {
 			t.Fatalf("%s: the first key answers with %s, want %s", when, again.ID, first.ID)
 		}
-		w.shop().Refused("NONE", "", wire.KeyNotFound)
+		w.shop().Declined("NONE", "", wire.KeyNotFound)
 		if got := w.shop().Voucher("MANY").Redemption.RedeemedQuantity; got != int64(n) {
 			t.Fatalf("%s: %d uses, want %d", when, got, n)
 		}
@@ -81,7 +81,7 @@ func TestAFullJournalRefusesAndRecovers(t *testing.T) {
 
 // An error between the two steps leaves everything as it was, and the next look goes
 // on.
-func TestArchivingIsTriedAgain(t *testing.T) {
+func TestArchivingIsRetried(t *testing.T) {
 	p := newPast(t, 1)
 	p.advance(day)
 	want := p.answers()

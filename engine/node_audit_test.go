@@ -102,7 +102,7 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 // noteAgain looks at the whole journal once more, as another leader does.
 func (w *world) noteAgain() error {
 	for _, g := range w.core.Shards {
-		if _, err := w.offers.NoteMissing(w.t.Context(), g, 0); err != nil {
+		if _, err := w.offers.BackfillAudit(w.t.Context(), g, 0); err != nil {
 			return err
 		}
 	}

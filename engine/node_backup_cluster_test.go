@@ -14,10 +14,10 @@ import (
 )
 
 // Without it: a backup would end with the node that kept it, or begin anew with each leader.
-func TestAnotherNodeGoesOnWithTheBackup(t *testing.T) {
+func TestNewLeaderResumesBackup(t *testing.T) {
 	c := newCluster(t, 3)
 	away := vfs.NewMem()
-	store, err := node.OpenPlace(away, "kept", Bucket{})
+	store, err := node.OpenDestination(away, "kept", Bucket{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +58,7 @@ func (c *cluster) shardLeader() *world {
 			}
 		}
 		select {
-		case <-time.After(node.ReadAgain):
+		case <-time.After(node.PollInterval):
 		case <-c.ctx.Done():
 			c.t.Fatal("nobody leads the shard")
 		}
@@ -122,7 +122,7 @@ func TestABackupOfAClusterIsRestoredAndGrows(t *testing.T) {
 		cfg.node.Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: "", Joins: ""}, time.Second
 	})
 	before := len(recovering.node.Nodes.Listed())
-	if member, err := recovering.node.Nodes.Admit(c.ctx, node.Note{Node: "e", Name: "e"}); member || err != nil || len(recovering.node.Nodes.Listed()) != before {
+	if member, err := recovering.node.Nodes.Admit(c.ctx, node.MemberRecord{Node: "e", Name: "e"}); member || err != nil || len(recovering.node.Nodes.Listed()) != before {
 		t.Errorf("a node came in before the first one had listed itself, and would be taken for one of the backup: %v, %v", member, err)
 	}
 	recovering.ok(recovering.Close())

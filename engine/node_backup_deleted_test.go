@@ -13,13 +13,13 @@ import (
 // deleted removes the pieces whose names have a part, as somebody does who needs room.
 func (w *keptWorld) deleted(part string) {
 	w.t.Helper()
-	all, err := w.node.Kept.Store.List(context.Background(), "")
+	all, err := w.node.BackupState.Store.List(context.Background(), "")
 	w.ok(err)
 	n := 0
 	for _, o := range all {
 		if strings.Contains(o.Name, part) {
 			n++
-			w.ok(w.node.Kept.Store.Remove(context.Background(), o.Name))
+			w.ok(w.node.BackupState.Store.Remove(context.Background(), o.Name))
 		}
 	}
 	if n == 0 {
@@ -29,7 +29,7 @@ func (w *keptWorld) deleted(part string) {
 
 // Without it: somebody deletes old backups while the server runs, status says for hours that everything can be restored,
 // and nothing can.
-func TestDeletedPiecesAreNoticedWithinAMinute(t *testing.T) {
+func TestDeletedBackupFilesAreDetectedWithinAMinute(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
@@ -43,9 +43,9 @@ func TestDeletedPiecesAreNoticedWithinAMinute(t *testing.T) {
 		w.round()
 	}
 	names := func(part string) (all []string) {
-		there, err := w.node.Kept.Store.List(ctx, "")
+		exists, err := w.node.BackupState.Store.List(ctx, "")
 		w.ok(err)
-		for _, o := range there {
+		for _, o := range exists {
 			if strings.Contains(o.Name, part) {
 				all = append(all, o.Name)
 			}
@@ -97,7 +97,7 @@ func TestDeletedPiecesAreNoticedWithinAMinute(t *testing.T) {
 
 // Without it: the last line of a server that moves to another machine says that its backup is complete, and the
 // new machine finds nothing.
-func TestAStopLooksWhetherTheBackupIsThere(t *testing.T) {
+func TestShutdownChecksBackup(t *testing.T) {
 	f := func(gone, want, not string) {
 		t.Helper()
 		var log locked
@@ -113,7 +113,7 @@ func TestAStopLooksWhetherTheBackupIsThere(t *testing.T) {
 		}
 		w.deleted(gone)
 		w.core.Stop() // as Close does first
-		w.k = w.node.BringToEnd(w.k)
+		w.k = w.node.FlushBackup(w.k)
 		if text := log.String(); !strings.Contains(text, want) || strings.Contains(text, not) {
 			t.Errorf("without %s the log says:\n%s", gone, text)
 		}

@@ -21,7 +21,7 @@ type keptWorld struct {
 }
 
 func (w *world) keepIn(store objects.Store) *keptWorld {
-	w.node.Kept.Store = store
+	w.node.BackupState.Store = store
 	out := &keptWorld{world: w}
 	w.t.Cleanup(func() { out.endRounds() })
 	return out
@@ -29,7 +29,7 @@ func (w *world) keepIn(store objects.Store) *keptWorld {
 
 func (w *keptWorld) endRounds() {
 	if w.k != nil {
-		w.node.EndKeeper(w.k)
+		w.node.CloseKeeper(w.k)
 		w.k = nil
 	}
 }
@@ -48,14 +48,14 @@ func (w *keptWorld) round() wire.Time {
 
 func (w *keptWorld) try1() (err error) {
 	w.k, err = w.node.BackupRound(context.Background(), w.k)
-	w.node.TellBackup(w.k, err)
+	w.node.ReportBackup(w.k, err)
 	return err
 }
 
 // place is a directory in the files of the world.
 func (w *world) place(name string) objects.Store {
 	w.t.Helper()
-	store, err := node.OpenPlace(w.fs, name, Bucket{})
+	store, err := node.OpenDestination(w.fs, name, Bucket{})
 	w.ok(err)
 	return store
 }
@@ -97,7 +97,7 @@ func (w *world) usedTimes(want map[string]int64) {
 
 // Without it: a restore to the moment before a mistake would bring the mistake along, or lose what was
 // acknowledged before it.
-func TestEveryMomentCanBeRestored(t *testing.T) {
+func TestPointInTimeRestore(t *testing.T) {
 	eachShards(t, func(t *testing.T, plain *world) {
 		w := plain.keepIn(plain.place("kept"))
 		w.shop().TenPercent("spring", "", "")
@@ -159,7 +159,7 @@ func (f *flaky) Put(ctx context.Context, name string, r io.Reader) error {
 
 // Without it: after an hour in which the place could not be reached a part of the log would be missing,
 // or an operator would be told that everything is safe.
-func TestABackupGoesOnWithoutAGap(t *testing.T) {
+func TestABackupContinuesWithoutAGap(t *testing.T) {
 	plain := newWorld(t, 1)
 	store := &flaky{Store: plain.place("kept")}
 	w := plain.keepIn(store)
@@ -173,13 +173,13 @@ func TestABackupGoesOnWithoutAGap(t *testing.T) {
 	if err := w.try1(); err == nil {
 		t.Fatal("a round that wrote nothing was a success")
 	}
-	if s, _ := w.node.Kept.Look(); s.Until != until || !strings.Contains(s.Error, "no route") {
+	if s, _ := w.node.BackupState.Status(); s.Until != until || !strings.Contains(s.Error, "no route") {
 		t.Errorf("it is said to be %+v, want %s", s, until)
 	}
 	store.fails = false
 	w.shop().Redeem("B", "")
 	w.round()
-	if s, _ := w.node.Kept.Look(); s.Until <= until || s.Error != "" {
+	if s, _ := w.node.BackupState.Status(); s.Until <= until || s.Error != "" {
 		t.Errorf("it is said to be %+v", s)
 	}
 	w.restored("kept", "r1", wire.Time(w.clock.UnixMilli())).usedTimes(map[string]int64{"A": 1, "B": 1})
@@ -205,7 +205,7 @@ func TestABackupGoesOnWithoutAGap(t *testing.T) {
 }
 
 // Without it: a restore would stand at a moment that nobody has kept, without a word.
-func TestAMomentThatWasNotKept(t *testing.T) {
+func TestUnavailableRestorePoint(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))
@@ -231,7 +231,7 @@ func TestAMomentThatWasNotKept(t *testing.T) {
 }
 
 // Without it: a place fills up, or what is removed from it is needed for a moment that can still be asked for.
-func TestOldMomentsGo(t *testing.T) {
+func TestOldRestorePointsArePruned(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))
@@ -267,9 +267,9 @@ func TestAQuietMomentCanBeRestored(t *testing.T) {
 	w.shop().Add("spring", "A", `{"redemption":{"quantity":9}}`)
 	written := w.round()
 	w.clock.Advance(59 * time.Second)
-	said := w.round()
-	if said-written != 59_000 {
-		t.Fatalf("status says %s, want 59 s after %s", said, written)
+	consents := w.round()
+	if consents-written != 59_000 {
+		t.Fatalf("status says %s, want 59 s after %s", consents, written)
 	}
 	f := func(at wire.Time, ok bool) {
 		t.Helper()
@@ -278,7 +278,7 @@ func TestAQuietMomentCanBeRestored(t *testing.T) {
 			t.Errorf("restore to %s: %v, %+v; the newest state is of %s", at, err, info, written)
 		}
 	}
-	f(said, true)
+	f(consents, true)
 	f(written+60_000, true)
 	f(written+60_001, false)
 }

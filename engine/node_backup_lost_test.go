@@ -53,7 +53,7 @@ func (m *mounted) String() string { return "kept" }
 // warns fails unless the backup is at risk for exactly these reasons.
 func (w *keptWorld) warns(want ...string) {
 	w.t.Helper()
-	all := w.node.Kept.Warnings()
+	all := w.node.BackupState.Warnings()
 	var got []string
 	for _, reason := range node.BackupWarnings {
 		if all[reason] != "" {
@@ -71,7 +71,7 @@ func TestABackupWhoseDiskWasAwayHasNoGap(t *testing.T) {
 	plain := newWorld(t, 1)
 	store := &mounted{disk: plain.place("kept"), below: plain.place("below")}
 	w := plain.keepIn(store)
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.shop().TenPercent("spring", "", "")
 	for _, code := range []string{"A", "B", "C"} {
 		w.shop().Add("spring", code, `{}`)
@@ -87,7 +87,7 @@ func TestABackupWhoseDiskWasAwayHasNoGap(t *testing.T) {
 	if err := w.try1(); !errors.Is(err, backups.ErrLost) {
 		t.Fatalf("the directory below took it: %v", err)
 	}
-	if s, _ := w.node.Kept.Look(); s.Until != until || s.Error == "" {
+	if s, _ := w.node.BackupState.Status(); s.Until != until || s.Error == "" {
 		t.Errorf("while the disk is away it is said to be %+v", s)
 	}
 	if nodes, err := w.offers.Nodes(t.Context(), w.c); err != nil || !nodes.Data[0].BackupFails {
@@ -126,40 +126,40 @@ func TestABackupWhoseDiskWasAwayHasNoGap(t *testing.T) {
 
 // Without it: a server that was restarted before its disk was mounted writes to the wrong one, and is content. Or it
 // warns for ever of what was mended long ago, and calls a moment checked that is gone.
-func TestAPlaceThatIsEmptyAfterARestart(t *testing.T) {
+func TestEmptyDestinationAfterRestart(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.shop().TenPercent("spring", "", "")
 	until := w.round()
 	w.node.CheckBackup(ctx)
-	w.node.NoteKept(ctx)
+	w.node.SaveBackupStatus(ctx)
 	restart := func(store objects.Store) {
 		w.endRounds()
 		w.reopen()
 		w = w.world.keepIn(store)
-		w.node.Kept.Begin(node.NotedBackup(w.core.Catalog.View()).Kept, w.clock.UnixMilli())
+		w.node.BackupState.Begin(node.LoadBackupRecord(w.core.Catalog.View()).Kept, w.clock.UnixMilli())
 	}
 	other := w.place("other")
 	restart(unfinished{other})
 	w.advance(90_000)
-	if s, _ := w.node.Kept.Look(); s.Until != until || s.Checked != until || w.node.Kept.Behind(w.clock.UnixMilli()) < 90_000 {
-		t.Errorf("before the place has answered it is said to be %+v, %d ms behind", s, w.node.Kept.Behind(w.clock.UnixMilli()))
+	if s, _ := w.node.BackupState.Status(); s.Until != until || s.Checked != until || w.node.BackupState.Behind(w.clock.UnixMilli()) < 90_000 {
+		t.Errorf("before the place has answered it is said to be %+v, %d ms behind", s, w.node.BackupState.Behind(w.clock.UnixMilli()))
 	}
 	w.takesNoSnapshot()
-	if s, _ := w.node.Kept.Look(); s.Until != 0 || s.Checked != 0 || s.Gone != until {
+	if s, _ := w.node.BackupState.Status(); s.Until != 0 || s.Checked != 0 || s.Gone != until {
 		t.Errorf("an empty place can be restored, or nobody hears of the old disk, up to %s: %+v", until, s)
 	}
 	w.warns("other_place")
-	w.node.NoteKept(ctx)
+	w.node.SaveBackupStatus(ctx)
 
 	w.advance(3600_000)
 	restart(other) // now it takes the snapshots, too
 	w.warns("other_place")
 	began := w.round()
 	w.warns()
-	w.node.NoteKept(ctx)
+	w.node.SaveBackupStatus(ctx)
 	w.restored("other", "r1", began)
 
 	restart(other)
@@ -181,16 +181,16 @@ func TestAPlaceThatIsEmptyAfterARestart(t *testing.T) {
 		if err := w.try1(); !errors.Is(err, backups.ErrLost) {
 			t.Fatal(err)
 		}
-		w.node.Kept.Store = unfinished{other}
+		w.node.BackupState.Store = unfinished{other}
 		w.takesNoSnapshot()
-		if text := w.node.Kept.Warnings()["other_place"]; !strings.Contains(text, wire.Time(w.clock.UnixMilli()).String()) {
+		if text := w.node.BackupState.Warnings()["other_place"]; !strings.Contains(text, wire.Time(w.clock.UnixMilli()).String()) {
 			t.Errorf("at %s it warns: %s", wire.Time(w.clock.UnixMilli()), text)
 		}
-		if s, _ := w.node.Kept.Look(); s.Checked != 0 {
+		if s, _ := w.node.BackupState.Status(); s.Checked != 0 {
 			t.Errorf("what is gone is checked: %+v", s)
 		}
 		w.endRounds()
-		w.node.Kept.Store = other
+		w.node.BackupState.Store = other
 		w.round()
 		w.warns()
 	}
@@ -198,7 +198,7 @@ func TestAPlaceThatIsEmptyAfterARestart(t *testing.T) {
 
 // Without it: nothing at all could be restored from a place that has lost one piece, and a list would offer
 // moments that are not there.
-func TestWhatIsWholeComesBack(t *testing.T) {
+func TestIntactDataIsRestored(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	store := plain.place("kept")
@@ -254,12 +254,12 @@ func TestWhatIsWholeComesBack(t *testing.T) {
 }
 
 // Without it: a piece that somebody has deleted is noticed by the restore that needs it, or by the next start.
-func TestADeletedPieceIsNoticedByTheCheck(t *testing.T) {
+func TestVerificationDetectsDeletedFile(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	store := plain.place("kept")
 	w := plain.keepIn(store)
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.shop().TenPercent("spring", "", "")
 	w.shop().Add("spring", "A", `{"redemption":{"quantity":99}}`)
 	w.round()
@@ -296,7 +296,7 @@ func TestADeletedPieceIsNoticedByTheCheck(t *testing.T) {
 		if n := bases(); n != before+1 { // though none is due
 			t.Errorf("there are %d snapshots, and were %d", n, before)
 		}
-		if !w.node.Kept.CheckDue(w.clock.UnixMilli()) {
+		if !w.node.BackupState.CheckDue(w.clock.UnixMilli()) {
 			t.Error("nobody finds out whether it is mended")
 		}
 		w.node.CheckBackup(ctx)
@@ -315,12 +315,12 @@ func TestADeletedPieceIsNoticedByTheCheck(t *testing.T) {
 }
 
 // Without it: a piece that rots on the disk of the backup is found out by the restore that needs it.
-func TestADamagedBackupIsMended(t *testing.T) {
+func TestADamagedBackupIsRepaired(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	store := plain.place("kept")
 	w := plain.keepIn(store)
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.shop().TenPercent("spring", "", "")
 	w.shop().Add("spring", "A", `{}`)
 	until := w.round()
@@ -329,11 +329,11 @@ func TestADamagedBackupIsMended(t *testing.T) {
 		w.node.CheckBackup(ctx)
 		w.warns(want...)
 	}
-	if !w.node.Kept.CheckDue(w.clock.UnixMilli()) {
+	if !w.node.BackupState.CheckDue(w.clock.UnixMilli()) {
 		t.Error("nobody reads a new backup")
 	}
 	check()
-	if s, _ := w.node.Kept.Look(); s.Checked != until || w.node.Kept.CheckDue(w.clock.UnixMilli()) {
+	if s, _ := w.node.BackupState.Status(); s.Checked != until || w.node.BackupState.CheckDue(w.clock.UnixMilli()) {
 		t.Errorf("after the check it is said to be %+v, want %s", s, until)
 	}
 	all, err := store.List(ctx, "0")
@@ -347,19 +347,19 @@ func TestADamagedBackupIsMended(t *testing.T) {
 	w.k.Wait()
 	until = w.round()
 	check()
-	if s, _ := w.node.Kept.Look(); s.Checked != until {
+	if s, _ := w.node.BackupState.Status(); s.Checked != until {
 		t.Errorf("after it was mended it is said to be %+v, want %s", s, until)
 	}
 	w.restored("kept", "r1", 0).usedTimes(map[string]int64{"A": 1})
 }
 
 // Without it: an upgrade would begin a backup that has no mark anew, or the place would stay unknown.
-func TestABackupWithoutAMarkGoesOn(t *testing.T) {
+func TestABackupWithoutAMarkContinues(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	store := plain.place("kept")
 	w := plain.keepIn(store)
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.shop().TenPercent("spring", "", "")
 	w.shop().Add("spring", "A", `{}`)
 	w.round()
@@ -369,7 +369,7 @@ func TestABackupWithoutAMarkGoesOn(t *testing.T) {
 	w.ok(store.Remove(ctx, marks[0].Name, "writer.json")) // as v1.1.0 leaves it
 	w.reopen()
 	w = w.world.keepIn(store)
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.advance(1000)
 	w.shop().Redeem("A", "")
 	w.round()
@@ -411,14 +411,14 @@ func TestABackupIsNotCalledCompleteBeforeItIs(t *testing.T) {
 	var log locked
 	plain := newWorld(t, 1, func(c *Config) { c.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
 	w := plain.keepIn(unfinished{plain.place("kept")})
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.takesNoSnapshot()
 	w.ok(w.try1()) // the log of the server is kept all the while
-	if s, _ := w.node.Kept.Look(); s.Until != 0 || !strings.Contains(s.Error, "InternalError") {
+	if s, _ := w.node.BackupState.Status(); s.Until != 0 || !strings.Contains(s.Error, "InternalError") {
 		t.Errorf("it is said to be %+v", s)
 	}
 	w.Engine.core.Stop() // as Close does first
-	w.node.BringToEnd(w.k)
+	w.node.FlushBackup(w.k)
 	text := log.String()
 	if !strings.Contains(text, "stopped without a backup") {
 		t.Errorf("the log does not say what is missing:\n%s", text)
@@ -451,7 +451,7 @@ func (l *locked) String() string {
 // segments is the folder of the newest pieces of the log.
 func (w *keptWorld) segments() string {
 	w.t.Helper()
-	all, err := w.node.Kept.Store.List(context.Background(), "0")
+	all, err := w.node.BackupState.Store.List(context.Background(), "0")
 	w.ok(err)
 	newest := all[len(all)-1].Name
 	return newest[:strings.LastIndexByte(newest, '/')+1]
@@ -459,7 +459,7 @@ func (w *keptWorld) segments() string {
 
 // Without it: somebody empties the place of the backup, the warning is gone seconds later, and nobody knows that the week
 // before cannot be restored any more until it is needed.
-func TestTheLossOfOlderMomentsIsSaid(t *testing.T) {
+func TestLostRestorePointsAreReported(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
@@ -468,9 +468,9 @@ func TestTheLossOfOlderMomentsIsSaid(t *testing.T) {
 	w.node.CheckBackup(ctx)
 	from := func(want wire.Time) {
 		t.Helper()
-		w.node.NoteKept(ctx)
-		s, _ := w.node.Kept.Look()
-		if noted := node.NotedBackup(w.core.Catalog.View()).Kept; s.From != want || noted.From != want {
+		w.node.SaveBackupStatus(ctx)
+		s, _ := w.node.BackupState.Status()
+		if noted := node.LoadBackupRecord(w.core.Catalog.View()).Kept; s.From != want || noted.From != want {
 			t.Errorf("moments from %s on can be restored, noted %s, want %s", s.From, noted.From, want)
 		}
 		if s.Checked != 0 && s.Checked < want {
@@ -483,7 +483,7 @@ func TestTheLossOfOlderMomentsIsSaid(t *testing.T) {
 	if err := w.try1(); !errors.Is(err, backups.ErrLost) {
 		t.Fatal(err)
 	}
-	if s, _ := w.node.Kept.Look(); s.Checked != 0 {
+	if s, _ := w.node.BackupState.Status(); s.Checked != 0 {
 		t.Errorf("what is gone was checked: %+v", s)
 	}
 	w.advance(1000)
@@ -518,12 +518,12 @@ func (f failing) Put(ctx context.Context, name string, r io.Reader) error {
 }
 
 // Without it somebody moves a server by its backup, and nothing has said that the last redemptions are not in it.
-func TestAStopSaysThatTheBackupLacksChanges(t *testing.T) {
+func TestAStopReportsThatTheBackupLacksChanges(t *testing.T) {
 	var log locked
 	var fails atomic.Bool
 	plain := newWorld(t, 1, func(c *Config) { c.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
 	w := plain.keepIn(failing{plain.place("kept"), &fails})
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.ok(w.try1())
 	w.k.Wait()
 	w.round()
@@ -531,7 +531,7 @@ func TestAStopSaysThatTheBackupLacksChanges(t *testing.T) {
 	w.advance(1000)
 	w.shop().TenPercent("spring", "", "")
 	w.Engine.core.Stop() // as Close does first
-	w.node.BringToEnd(w.k)
+	w.node.FlushBackup(w.k)
 	if text := log.String(); !strings.Contains(text, "it lacks the last changes") || strings.Contains(text, "is complete") {
 		t.Errorf("the log says:\n%s", text)
 	}

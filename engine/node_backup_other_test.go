@@ -18,10 +18,10 @@ import (
 func (w *keptWorld) content() string {
 	w.t.Helper()
 	var b strings.Builder
-	all, err := w.node.Kept.Store.List(context.Background(), "")
+	all, err := w.node.BackupState.Store.List(context.Background(), "")
 	w.ok(err)
 	for _, o := range all {
-		f, err := w.node.Kept.Store.Get(context.Background(), o.Name)
+		f, err := w.node.BackupState.Store.Get(context.Background(), o.Name)
 		w.ok(err)
 		b.WriteString(o.Name)
 		_, err = io.Copy(&b, f)
@@ -39,7 +39,7 @@ func (w *keptWorld) refused(text string, warns ...string) {
 			w.t.Errorf("it was written to a place of another server: %v, want %q", err, text)
 		}
 	}
-	if s, _ := w.node.Kept.Look(); !strings.Contains(s.Error, text) {
+	if s, _ := w.node.BackupState.Status(); !strings.Contains(s.Error, text) {
 		w.t.Errorf("the backup is said to be %+v, want %q", s, text)
 	}
 	if w.content() != before {
@@ -51,13 +51,13 @@ func (w *keptWorld) refused(text string, warns ...string) {
 // begin keeps the backup of a world in a place of its files.
 func (w *world) begin(place string) *keptWorld {
 	k := w.keepIn(w.place(place))
-	k.node.Kept.Begin(node.NotedBackup(k.core.Catalog.View()).Kept, k.clock.UnixMilli())
+	k.node.BackupState.Begin(node.LoadBackupRecord(k.core.Catalog.View()).Kept, k.clock.UnixMilli())
 	return k
 }
 
 // Without it: a test server with the settings of the real one spoils its backup, and the restore that needs it brings
 // back test data.
-func TestAPlaceBelongsToOneCluster(t *testing.T) {
+func TestDestinationBelongsToOneCluster(t *testing.T) {
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	w.shop().TenPercent("spring", "", "")
@@ -73,8 +73,8 @@ func TestAPlaceBelongsToOneCluster(t *testing.T) {
 	w.warns()
 	w.restored("kept", "r1", 0).usedTimes(map[string]int64{"A": 1})
 
-	staging.node.Kept.Store = staging.place("own")
-	staging.node.Kept.Begin(nil, staging.clock.UnixMilli())
+	staging.node.BackupState.Store = staging.place("own")
+	staging.node.BackupState.Begin(nil, staging.clock.UnixMilli())
 	staging.round()
 	staging.warns()
 }
@@ -85,8 +85,8 @@ func TestTwoBeginAtOnce(t *testing.T) {
 	w := plain.begin("kept")
 	w.ok(w.try1())
 	writer := "writer.json"
-	w.ok(w.node.Kept.Store.Remove(context.Background(), writer)) // as if the other had looked before
-	w.ok(w.node.Kept.Store.Put(context.Background(), writer, strings.NewReader(`{"writer":"b","owner":"b","cluster_id":"c-b"}`)))
+	w.ok(w.node.BackupState.Store.Remove(context.Background(), writer)) // as if the other had looked before
+	w.ok(w.node.BackupState.Store.Put(context.Background(), writer, strings.NewReader(`{"writer":"b","owner":"b","cluster_id":"c-b"}`)))
 	if err := w.try1(); !errors.Is(err, backups.ErrTaken) {
 		t.Error(err)
 	}
@@ -95,13 +95,13 @@ func TestTwoBeginAtOnce(t *testing.T) {
 
 // Without it: the backup of a shop that was restored ends with the disaster, or the old server, which somebody has
 // forgotten to stop, writes between.
-func TestARestoredServerGoesOnWhereTheLostOneEnded(t *testing.T) {
+func TestARestoredServerContinuesWhereTheLostOneEnded(t *testing.T) {
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	w.shop().TenPercent("spring", "", "")
 	w.shop().Add("spring", "A", `{"redemption":{"quantity":9}}`)
 	until := w.round()
-	w.node.NoteKept(context.Background())
+	w.node.SaveBackupStatus(context.Background())
 
 	r := w.restored("kept", "r1", 0).begin("kept")
 	r.refused("cluster " + w.core.Host.ClusterID())
@@ -150,7 +150,7 @@ func TestARestoredServerGoesOnWhereTheLostOneEnded(t *testing.T) {
 }
 
 // Without it: who tries a restore beside the server that runs ends its backup.
-func TestARestoreThatIsTriedLeavesThePlaceAlone(t *testing.T) {
+func TestTrialRestoreLeavesDestinationUnchanged(t *testing.T) {
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	w.shop().TenPercent("spring", "", "")
@@ -174,17 +174,17 @@ func TestARestoreThatIsTriedLeavesThePlaceAlone(t *testing.T) {
 // emptied is what an operator does to a place that is full or spoiled.
 func (w *keptWorld) emptied() {
 	w.t.Helper()
-	all, err := w.node.Kept.Store.List(context.Background(), "")
+	all, err := w.node.BackupState.Store.List(context.Background(), "")
 	w.ok(err)
 	for _, o := range all {
-		w.ok(w.node.Kept.Store.Remove(context.Background(), o.Name))
+		w.ok(w.node.BackupState.Store.Remove(context.Background(), o.Name))
 	}
 }
 
 // restarted is the next process of a server, with the same settings.
 func (w *keptWorld) restarted(place string) *keptWorld {
 	w.t.Helper()
-	w.node.NoteKept(context.Background())
+	w.node.SaveBackupStatus(context.Background())
 	w.endRounds()
 	w.ok(w.Close())
 	w.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, w.node.Settings.Dir })
@@ -194,12 +194,12 @@ func (w *keptWorld) restarted(place string) *keptWorld {
 
 // Without it: a test server that was restored with the settings of the real one takes the place of its backup as soon as
 // somebody empties it. The real one then writes nothing, and what is restored is test data.
-func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
+func TestEmptiedDestinationKeepsOwner(t *testing.T) {
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	w.shop().TenPercent("spring", "", "")
 	w.round()
-	w.node.NoteKept(context.Background())
+	w.node.SaveBackupStatus(context.Background())
 	w.round()
 	cluster := w.core.Host.ClusterID()
 	test, late := w.restored("kept", "r1", 0).begin("kept"), w.restored("kept", "r2", 0)
@@ -257,8 +257,8 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 	w.endRounds()
 	both := []*keptWorld{test, w}
 	for _, one := range both {
-		one.node.Kept.Store = one.place("new")
-		one.node.Kept.Begin(nil, one.clock.UnixMilli())
+		one.node.BackupState.Store = one.place("new")
+		one.node.BackupState.Begin(nil, one.clock.UnixMilli())
 	}
 	both[0].round()
 	both[1].refused("contains the backup")
@@ -266,7 +266,7 @@ func TestAnEmptiedPlaceIsStillItsOwners(t *testing.T) {
 
 // Without it: an operator stops the wrong server and removes its backup, as the runbook says, and the right one waits for an
 // hour since the place still names the other.
-func TestAPlaceThatWasClearedOfAnotherServerGoesOn(t *testing.T) {
+func TestBackupResumesInClearedDestination(t *testing.T) {
 	f := func(restarts bool) {
 		t.Helper()
 		plain := newWorld(t, 1)
@@ -308,12 +308,12 @@ func TestAPlaceThatWasClearedOfAnotherServerGoesOn(t *testing.T) {
 
 // Without it: status says that every moment since an old one can be restored, though another server had the place for a part
 // of that time.
-func TestAGapIsSaid(t *testing.T) {
+func TestBackupGapIsReported(t *testing.T) {
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	from := func(k *keptWorld, want wire.Time) {
 		t.Helper()
-		if s, _ := k.node.Kept.Look(); s.From != want {
+		if s, _ := k.node.BackupState.Status(); s.From != want {
 			t.Errorf("there is no gap from %s on, want %s", s.From, want)
 		}
 	}
@@ -348,7 +348,7 @@ func TestAGapIsSaid(t *testing.T) {
 	w.round()
 	w.round()
 	newest := strings.SplitAfter(w.segments(), "/")[0]
-	bases, err := w.node.Kept.Store.List(t.Context(), newest+"base/")
+	bases, err := w.node.BackupState.Store.List(t.Context(), newest+"base/")
 	w.ok(err)
 	w.deleted(strings.TrimSuffix(bases[0].Name, "base.zst"))
 	w.advance(60_000)
@@ -363,7 +363,7 @@ func TestAGapIsSaid(t *testing.T) {
 
 // Without it: a copy of the data directory, which has the same ids, writes between the pieces of the real server, and
 // what is restored never was.
-func TestACopyOfTheDataHasNoPlaceThere(t *testing.T) {
+func TestCopiedDirectoryCannotUseDestination(t *testing.T) {
 	plain := newWorld(t, 1)
 	w := plain.begin("kept")
 	w.shop().TenPercent("spring", "", "")
@@ -396,28 +396,28 @@ func TestACopyOfTheDataHasNoPlaceThere(t *testing.T) {
 
 // Without it: the disk of another server's backup is mounted in place of this one's, and status says that everything up to
 // a minute ago can be restored from there.
-func TestAPlaceWithTheBackupOfAStranger(t *testing.T) {
+func TestDestinationWithForeignBackup(t *testing.T) {
 	plain := newWorld(t, 1)
 	store := &mounted{disk: plain.place("kept"), below: plain.place("others")}
 	w := plain.keepIn(store)
-	w.node.Kept.Begin(nil, w.clock.UnixMilli())
+	w.node.BackupState.Begin(nil, w.clock.UnixMilli())
 	w.shop().TenPercent("spring", "", "")
 	began := w.clock.UnixMilli()
 	until := w.round()
 	w.node.CheckBackup(t.Context())
 	newWorldOn(t, w.fs, 1, func(c *Config) { c.Dir = "other" }).begin("others").round()
 
-	said := func(want KeptBackup, behind int64) {
+	consents := func(want KeptBackup, behind int64) {
 		t.Helper()
-		s, _ := w.node.Kept.Look()
+		s, _ := w.node.BackupState.Status()
 		if s.Until != want.Until || s.Gone != want.Gone || s.From != want.From || s.Checked != want.Checked {
 			t.Errorf("it is said to be %+v, want %+v", s, want)
 		}
-		if got := w.node.Kept.Behind(w.clock.UnixMilli()); got != behind {
+		if got := w.node.BackupState.Behind(w.clock.UnixMilli()); got != behind {
 			t.Errorf("%d ms would be lost with the disk, want %d", got, behind)
 		}
 	}
-	said(KeptBackup{Until: until, Checked: until}, 0)
+	consents(KeptBackup{Until: until, Checked: until}, 0)
 	store.away = true
 	w.advance(60_000)
 	if err := w.try1(); !errors.Is(err, backups.ErrTaken) {
@@ -425,13 +425,13 @@ func TestAPlaceWithTheBackupOfAStranger(t *testing.T) {
 	}
 	away := wire.Time(w.clock.UnixMilli())
 	w.refused("contains the backup of another cluster", "other_server")
-	said(KeptBackup{Gone: until, From: away}, w.clock.UnixMilli()-began)
+	consents(KeptBackup{Gone: until, From: away}, w.clock.UnixMilli()-began)
 	w.node.CheckBackup(t.Context()) // which was under way
-	said(KeptBackup{Gone: until, From: away}, w.clock.UnixMilli()-began)
+	consents(KeptBackup{Gone: until, From: away}, w.clock.UnixMilli()-began)
 
 	store.away = false
 	until = w.round()
 	w.warns()
-	said(KeptBackup{Until: until}, 0)
+	consents(KeptBackup{Until: until}, 0)
 	w.restored("kept", "r1", 0)
 }

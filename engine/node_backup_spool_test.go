@@ -58,7 +58,7 @@ func (f *heldFile) Sync() error {
 // An import that was under way when the backup was made would fail after a restore,
 // with half of its codes there; one whose list of failed rows is newer than the
 // shards would count rows twice.
-func TestAnImportGoesOnAfterARestore(t *testing.T) {
+func TestAnImportContinuesAfterARestore(t *testing.T) {
 	suite.Parallel(t)
 	ctx := context.Background()
 	fs := newHeldFS()
@@ -124,7 +124,7 @@ func TestAnImportGoesOnAfterARestore(t *testing.T) {
 	if len(rows) != 3 || rows[1] != wire.KeyDuplicateFound || rows[2501] != wire.KeyDuplicateFound || rows[2502] != wire.KeyDuplicateFound {
 		t.Errorf("failed rows: %v", rows)
 	}
-	if n := w.offers.CodesOf(w.core.Catalog.View().Campaign(1)); n != 2500 {
+	if n := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); n != 2500 {
 		t.Errorf("%d codes", n)
 	}
 	w.shop().Redeem("I-2498", "")
@@ -132,7 +132,7 @@ func TestAnImportGoesOnAfterARestore(t *testing.T) {
 
 // A spooled file that rotted, or a manifest that names what is no spooled file, is
 // found by the restore and not by the job.
-func TestASpoiledSpoolIsRefused(t *testing.T) {
+func TestACorruptSpoolIsRejected(t *testing.T) {
 	ctx := context.Background()
 	w := newWorld(t, 1)
 	c := w.c

@@ -57,8 +57,8 @@ func TestBackupAndRestore(t *testing.T) {
 		t.Fatalf("restore: %v %+v", err, restored)
 	}
 	r := open(t, fs, func(c *Config) { c.Dir = "restored" })
-	if ok, why := r.node.Ready(); ok || len(why) != 1 {
-		t.Fatalf("a restored directory is ready at once: %v", why)
+	if ok, reason := r.node.Ready(); ok || len(reason) != 1 {
+		t.Fatalf("a restored directory is ready at once: %v", reason)
 	}
 	if _, key := redeem(r, "B", "x"); key != wire.KeyUnavailable {
 		t.Fatalf("a restored directory serves at once: %q", key)

@@ -41,25 +41,25 @@ type CapacityAnswer struct {
 }
 
 const (
-	// historyWays is a record's disk overhead: its frame and two index entries. historyTrace is an
+	// historyRecordOverhead is a record's disk overhead: its frame and two index entries. historyLookupBytes is an
 	// index entry plus filter, needed once for the key and once for the order.
-	historyWays, historyTrace = 8 + 2*12, 12 + historyFilter
-	historyFilter             = 2
+	historyRecordOverhead, historyLookupBytes = 8 + 2*12, 12 + historyFilter
+	historyFilter                             = 2
 	// snapshotsOnDisk counts two retained snapshots, the spare, and two snapshot intervals of log.
 	snapshotsOnDisk = 5
-	secondsADay     = 86400
+	secondsPerDay   = 86400
 	// journalBytesMin holds several seconds of checkouts at full load while a segment is written.
 	journalBytesMin = 64 << 20
 	// lineBytes is the size of a typical line item, with IDs, quantity, price, name and metadata.
 	lineBytes = 380
-	// Line items above packedFrom bytes are compressed by a factor of at least packedPart.
-	packedFrom, packedPart = 1 << 10, 4
+	// Line items above compressThreshold bytes are compressed by a factor of at least compressRatio.
+	compressThreshold, compressRatio = 1 << 10, 4
 )
 
 // linesBytes estimates the stored size of an order's line items.
 func linesBytes(lines float64) int {
 	all := int(lines * lineBytes)
-	return min(all, max(packedFrom, all/packedPart))
+	return min(all, max(compressThreshold, all/compressRatio))
 }
 
 // Capacity estimates the memory and disk a workload needs. See docs/operations/capacity.md.
@@ -78,8 +78,8 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.Budget = max((permanent+2*need.Records)/63*64, permanent/3*4)
 	a.MinBudget = min(a.Budget, max(permanent+journalBytesMin, permanent/3*4))
 	a.Shards = 1 + (a.MinBudget-1)/shard.BudgetBytesMax
-	a.HistoryDay = int64(q.Rate * secondsADay * float64(record+historyWays+2*historyTrace))
-	a.HistoryMemoryDay = int64(q.Rate * secondsADay * 2 * historyFilter)
+	a.HistoryDay = int64(q.Rate * secondsPerDay * float64(record+historyRecordOverhead+2*historyLookupBytes))
+	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
 	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), offers.HistoryFiltersMax)
 	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
 	a.Disk = snapshotsOnDisk*need.Total() + int64(float64(a.HistoryDay)*q.Days) + jobs.RejectsBytesMax

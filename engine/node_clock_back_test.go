@@ -34,7 +34,7 @@ func turnBack(t *testing.T, shards int) {
 	if s := w.node.ClockStatus(); s.LeaptSeconds < int64(leap.Seconds())-1 {
 		t.Errorf("after the leap: %+v", s)
 	}
-	w.shop().Refused("ENDS", "", wire.KeyVoucherExpired)
+	w.shop().Declined("ENDS", "", wire.KeyVoucherExpired)
 	first, err := w.shop().Try("future", "MULTI", "")
 	w.ok(err)
 	w.shop().Validate("ONE", `,"session":{"type":"LOCK","key":"ann","ttl":10,"ttl_unit":"SECONDS"}`)
@@ -45,7 +45,7 @@ func turnBack(t *testing.T, shards int) {
 	if s := w.node.ClockStatus(); s.ReplicatedAheadSeconds < int64(leap.Seconds())-70 {
 		t.Errorf("after the correction: %+v", s)
 	}
-	w.shop().Refused("ENDS", "", wire.KeyVoucherExpired)
+	w.shop().Declined("ENDS", "", wire.KeyVoucherExpired)
 
 	s, err := w.node.AcceptClock(wire.Time(right))
 	w.ok(err)
@@ -59,7 +59,7 @@ func turnBack(t *testing.T, shards int) {
 	if again, err := w.shop().Try("future", "MULTI", ""); err != nil || again.ID != first.ID {
 		t.Errorf("the retry of what was redeemed meanwhile: %+v, %v", again, err)
 	}
-	w.shop().Refused("ONE", "", wire.KeyLockedBySession)
+	w.shop().Declined("ONE", "", wire.KeyLockedBySession)
 	w.advance(11_000)
 	w.shop().Redeem("ONE", "") // the reservation kept its ten seconds, and no more
 	if again, err := w.node.AcceptClock(wire.Time(w.clock.UnixMilli())); err != nil || again.Accepted {

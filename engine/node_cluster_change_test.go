@@ -24,7 +24,7 @@ func (w *world) until(ctx context.Context, what string, is func(*ClusterStatus) 
 			return
 		}
 		select {
-		case <-time.After(node.ReadAgain):
+		case <-time.After(node.PollInterval):
 		case <-ctx.Done():
 			w.t.Fatalf("%s: %+v", what, s)
 		}
@@ -68,8 +68,8 @@ func TestAnyNodeChangesTheCluster(t *testing.T) {
 
 	does(ClusterDrain, "a")
 	b.until(ctx, "a is drained", func(s *ClusterStatus) bool { return nodeNamed(s, "a").State == NodeDrained })
-	if ready, why := a.node.Ready(); ready || !strings.Contains(strings.Join(why, " "), "drained") {
-		t.Errorf("a drained node wants requests: %v", why)
+	if ready, reason := a.node.Ready(); ready || !strings.Contains(strings.Join(reason, " "), "drained") {
+		t.Errorf("a drained node wants requests: %v", reason)
 	}
 	b.wants(do(ClusterTransfer, "a", ""), wire.KeyClusterAtRisk)
 	does(ClusterJoin, "a")
@@ -92,7 +92,7 @@ func TestAChangeOfTheClusterWaitsForALeader(t *testing.T) {
 	cluster.stop(0)
 	cluster.stop(1)
 	for c.core.CatLog.Leader() != "" {
-		<-time.After(node.ReadAgain) // the test's time is the bound
+		<-time.After(node.PollInterval) // the test's time is the bound
 	}
 	asked := make(chan error, 1)
 	go func() { asked <- c.node.ChangeCluster(cluster.ctx, ClusterChange{Do: ClusterJoin, Node: "c"}) }()

@@ -24,7 +24,7 @@ func TestTheDiskOfOneOfSeveralNodes(t *testing.T) {
 	a := newWorldOn(t, vfs.NewMem(), 0, clustered("a", at[0]))
 	b := newWorldOn(t, disk, 0, clustered("b", at[1], at[0]))
 	a.until(ctx, "two members", func(s *ClusterStatus) bool {
-		return len(s.Nodes) == 2 && s.Nodes[1].State == NodeMember && len(*b.node.Nodes.Notes.Load()) == 2
+		return len(s.Nodes) == 2 && s.Nodes[1].State == NodeMember && len(*b.node.Nodes.Records.Load()) == 2
 	})
 	for range 60 {
 		a.shop().TenPercent("c"+time.Now().Format("150405.000000000"), "", "")
@@ -73,7 +73,7 @@ func TestARestoredDirectoryBeginsAnotherCluster(t *testing.T) {
 }
 
 // Without it: a shop whose other machines have burned has its data, and cannot use it.
-func TestOneNodeGoesOnWhenTheOthersAreLost(t *testing.T) {
+func TestOneNodeContinuesWhenTheOthersAreLost(t *testing.T) {
 	at := addresses(t, 2)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -82,7 +82,7 @@ func TestOneNodeGoesOnWhenTheOthersAreLost(t *testing.T) {
 	a.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	first := a.shop().Redeem("ONCE", "")
 	a.until(ctx, "two members", func(s *ClusterStatus) bool {
-		return len(s.Nodes) == 2 && s.Nodes[1].State == NodeMember && len(*b.node.Nodes.Notes.Load()) == 2
+		return len(s.Nodes) == 2 && s.Nodes[1].State == NodeMember && len(*b.node.Nodes.Records.Load()) == 2
 	})
 	before := b.core.Host.ClusterID()
 	b.until(ctx, "b has all", func(s *ClusterStatus) bool { return s.Groups[1].Members[1].Behind == 0 })
@@ -96,7 +96,7 @@ func TestOneNodeGoesOnWhenTheOthersAreLost(t *testing.T) {
 	b.Engine = open(t, b.fs, func(c *Config) { c.Clock, c.EndRecovery = b.clock, true })
 	b.c = b.offers.Default()
 	b.keys.Store(100) // a has used the first ones
-	b.shop().Refused("ONCE", "", wire.KeyQuantityExceeded)
+	b.shop().Declined("ONCE", "", wire.KeyQuantityExceeded)
 	if second := b.shop().Create("NEXT", `{"discount":{"type":"AMOUNT","amount_off":1}}`); second.ID == first.ID {
 		t.Error("an id is given out twice")
 	}

@@ -61,7 +61,7 @@ func (l *lostDisk) awaitReplace() {
 	for err := l.replace(); err != nil; err = l.replace() {
 		l.wants(err, wire.KeyNotFound)
 		l.ok(l.ctx.Err())
-		<-time.After(node.ReadAgain)
+		<-time.After(node.PollInterval)
 	}
 }
 
@@ -86,7 +86,7 @@ func (l *lostDisk) comeAndGo() {
 	told := waitsFor{text: "scrip cluster replace c c", heard: make(chan struct{})}
 	shown := waitsFor{text: told.text, heard: make(chan struct{})}
 	cfg := Config{Dir: "data", FS: vfs.NewMem(), Starting: starting, Logger: slog.New(slog.NewTextHandler(&told, nil)),
-		Waits: func(why string) { _, _ = shown.Write([]byte(why)) }}
+		Waits: func(reason string) { _, _ = shown.Write([]byte(reason)) }}
 	clustered("c", l.at[2], l.at[0])(&cfg)
 	ended := make(chan error, 1)
 	go func() {
@@ -118,7 +118,7 @@ func (l *lostDisk) comeBack() {
 
 // Without it: a supervisor that starts a node with one empty directory after the other makes
 // `replace` let in one that is gone, or the very member that has to leave.
-func TestReplaceTakesTheDirectoryThatAnswers(t *testing.T) {
+func TestReplaceUsesRunningDirectory(t *testing.T) {
 	l := newLostDisk(t)
 	for range 2 { // the second time soon after the first
 		l.ok(l.c.Close())
@@ -133,14 +133,14 @@ func TestReplaceTakesTheDirectoryThatAnswers(t *testing.T) {
 // voter for ever, or a list in which nothing about the node can be changed.
 func TestANodeThatWasLostHalfWayIsReplaced(t *testing.T) {
 	l := newLostDisk(t)
-	give := func() (old node.Note) {
+	give := func() (old node.MemberRecord) {
 		l.ok(l.c.Close())
 		old, _ = l.node.Nodes.Named("c")
 		old.Name = old.Node
 		return old
 	}
 	old := give()
-	l.ok(l.node.Nodes.Write(l.ctx, old, node.Note{Node: "c-gone", Name: "c", Address: l.at[2], Replaces: old.Node}))
+	l.ok(l.node.Nodes.Write(l.ctx, old, node.MemberRecord{Node: "c-gone", Name: "c", Address: l.at[2], Replaces: old.Node}))
 	l.comeBack()
 	l.awaitReplace() // asked again, it is done
 
@@ -174,7 +174,7 @@ func TestANodeThatLeavesHearsFromTheCatalogUntilTheEnd(t *testing.T) {
 			break
 		}
 		l.wants(err, wire.KeyClusterAtRisk) // the new leader does not know yet whether the others follow
-		<-time.After(node.ReadAgain)
+		<-time.After(node.PollInterval)
 	}
 	for !l.node.Nodes.IsGone(leaver.Node) {
 		l.ok(l.ctx.Err())

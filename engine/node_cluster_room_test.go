@@ -13,7 +13,7 @@ import (
 
 // The runbooks "Ask any node first" and "Upgrade". Without it: a node is stopped while the disk of another one is full, which
 // ends all sales; and nobody who looks at the cluster then learns that, or where to free space.
-func TestTheClusterSaysWhoHasNoRoom(t *testing.T) {
+func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 	at := addresses(t, 3)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

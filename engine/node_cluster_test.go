@@ -28,7 +28,7 @@ func addresses(t *testing.T, n int) (free []string) {
 
 func clustered(name, listen string, join ...string) func(*Config) {
 	return func(c *Config) {
-		c.HeartbeatTimeout, c.node.LookOut, c.Cluster = time.Second, time.Millisecond, &Cluster{Name: name, Listen: listen, Join: join}
+		c.HeartbeatTimeout, c.node.BootstrapWait, c.Cluster = time.Second, time.Millisecond, &Cluster{Name: name, Listen: listen, Join: join}
 	}
 }
 
@@ -49,7 +49,7 @@ func TestNodesThatStartAtOnceAreOneCluster(t *testing.T) {
 	for _, w := range all {
 		ids[w.core.Host.ClusterID()] = true
 		for !w.node.Nodes.IsMember(w.core.Host.NodeID()) { // the leader makes it one; the test's time is the bound
-			<-time.After(node.ReadAgain)
+			<-time.After(node.PollInterval)
 		}
 	}
 	if len(ids) != 1 {
@@ -88,7 +88,7 @@ func TestAllNodesMayMoveAtOnce(t *testing.T) {
 }
 
 // Without it: who gives a node the directory of another cluster serves two halves of a shop.
-func TestADirectoryOfAnotherClusterIsRefused(t *testing.T) {
+func TestADirectoryOfAnotherClusterIsRejected(t *testing.T) {
 	at := addresses(t, 2)
 	newWorldOn(t, vfs.NewMem(), 1, clustered("a", at[0]))
 	disk := vfs.NewMem()
@@ -141,14 +141,14 @@ func TestAnEmptyDirectoryDoesNotBeginWhereAMemberIsExpected(t *testing.T) {
 	a.ok(a.Close())
 	cfg := Config{Dir: "data", FS: vfs.NewMem(), Logger: slog.New(slog.DiscardHandler)}
 	clustered("a", at[0])(&cfg)
-	cfg.node.LookOut = 0
+	cfg.node.BootstrapWait = 0
 	if _, err := Open(cfg); err == nil || !strings.Contains(err.Error(), "--join "+at[1]) {
 		t.Errorf("%v", err)
 	}
 }
 
 // Without it: two processes with copies of one directory vote twice, and elect two leaders.
-func TestACopyOfADirectoryInUseIsRefused(t *testing.T) {
+func TestACopyOfADirectoryInUseIsRejected(t *testing.T) {
 	at := addresses(t, 3)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -156,11 +156,11 @@ func TestACopyOfADirectoryInUseIsRefused(t *testing.T) {
 	a := newWorldOn(t, vfs.NewMem(), 0, clustered("a", at[0]))
 	b := newWorldOn(t, disk, 0, clustered("b", at[1], at[0]))
 	a.until(ctx, "two members", func(s *ClusterStatus) bool {
-		return len(s.Nodes) == 2 && s.Nodes[1].State == NodeMember && len(*b.node.Nodes.Notes.Load()) == 2
+		return len(s.Nodes) == 2 && s.Nodes[1].State == NodeMember && len(*b.node.Nodes.Records.Load()) == 2
 	})
 	cfg := Config{Dir: "data", FS: disk.CrashClone(vfs.CrashCloneCfg{}), Logger: slog.New(slog.DiscardHandler)}
 	clustered("b", at[2])(&cfg)
-	cfg.node.TwinWait = time.Millisecond
+	cfg.node.DuplicateWait = time.Millisecond
 	if _, err := Open(cfg); err == nil || !strings.Contains(err.Error(), "is running at "+at[1]) {
 		t.Errorf("%v", err)
 	}
@@ -170,7 +170,7 @@ func TestACopyOfADirectoryInUseIsRefused(t *testing.T) {
 func TestSettingsOfANodeAreChecked(t *testing.T) {
 	f := func(c Cluster, want string) {
 		t.Helper()
-		if err := node.Check(&c); err == nil || !strings.Contains(err.Error(), want) {
+		if err := node.ValidateCluster(&c); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: %v, want %q", c, err, want)
 		}
 	}

@@ -22,7 +22,7 @@ func TestAClosedEngineIsCollected(t *testing.T) {
 		w.shop().TenPercent("SALE", "", "")
 		w.shop().Add("SALE", "ONCE", `{"redemption":{"quantity":1}}`)
 		w.shop().Redeem("ONCE", "")
-		w.shop().Refused("ONCE", "", wire.KeyQuantityExceeded)
+		w.shop().Declined("ONCE", "", wire.KeyQuantityExceeded)
 		remember(w.Engine)
 	})
 	t.Run("several nodes", func(t *testing.T) {

@@ -181,8 +181,8 @@ func (s *storm) strike() {
 }
 
 // goOn lets clients get some answers, if they can before the time is over.
-func (s *storm) goOn(answers int64, most time.Duration) {
-	enough, over := s.answers.Load()+answers, time.Now().Add(most)
+func (s *storm) goOn(answers int64, highest time.Duration) {
+	enough, over := s.answers.Load()+answers, time.Now().Add(highest)
 	for s.answers.Load() < enough && time.Now().Before(over) && !s.t.Failed() {
 		time.Sleep(time.Millisecond) // sleep: polls a state
 	}
@@ -197,8 +197,8 @@ const (
 )
 
 // client asks any node, again and again.
-func (s *storm) client(who int, rng *rand.Rand) {
-	c := &historian{t: s.t, h: &s.history, id: who, rng: rng}
+func (s *storm) client(identity int, rng *rand.Rand) {
+	c := &historian{t: s.t, h: &s.history, id: identity, rng: rng}
 	for at := int64(-1); !s.over.Load(); {
 		if now := s.subject.Load(); now != at {
 			at, c.mine = now, nil
@@ -264,7 +264,7 @@ func (c *historian) next(code string) linear.Input {
 	case p < 75 && len(c.mine) > 0:
 		in.Kind, in.Key = linear.Redeem, c.mine[c.rng.IntN(len(c.mine))].Key
 	case p < 82:
-		in.Kind, in.On = linear.Switch, c.rng.IntN(3) > 0
+		in.Kind, in.On = linear.SetEnabled, c.rng.IntN(3) > 0
 	case p < 92:
 		in.Kind = linear.Get
 	default:
@@ -316,9 +316,9 @@ func TestClusterCrashesOfWholeNodes(t *testing.T) {
 	suite.Parallel(t)
 	s := newStorm(t)
 	var clients sync.WaitGroup
-	for who := range stormClients {
-		rng := rand.New(rand.NewPCG(s.rng.Uint64(), uint64(who)))
-		clients.Go(func() { s.client(who, rng) })
+	for identity := range stormClients {
+		rng := rand.New(rand.NewPCG(s.rng.Uint64(), uint64(identity)))
+		clients.Go(func() { s.client(identity, rng) })
 	}
 	s.goOn(50, patience)
 	for range max(suite.CrashPoints(t)/40, 3) {

@@ -12,7 +12,7 @@ import (
 // Without it: a node that is cut off would go on telling what was true before: that a code has a
 // use left, that one does not exist which was made since (P1, P8). And once it is back it would
 // believe a filter of codes that it had before.
-func TestANodeThatIsCutOffSaysNothingOld(t *testing.T) {
+func TestPartitionedNodeServesNoStaleData(t *testing.T) {
 	c := newCluster(t, 3)
 	a, b := c.nodes[0], c.nodes[1]
 	a.shop().TenPercent("spring", "", "")
@@ -78,7 +78,7 @@ func TestAFilterThatIsBehindDeniesNothing(t *testing.T) {
 
 // Without it: who gives an order back at another node than the one that sold it is told that there
 // is no such order, and keeps the money.
-func TestAnOrderCanBeGivenBackWhereItIsNotKnownYet(t *testing.T) {
+func TestAnOrderCanBeRolledBackWhereItIsNotKnownYet(t *testing.T) {
 	c := newCluster(t, 3)
 	a, b := c.nodes[0], c.nodes[1]
 	a.shop().TenPercent("spring", "", "")

@@ -47,7 +47,7 @@ func changeNewestLog(t *testing.T, fs vfs.FS) {
 // Without it: a node whose disk has changed one byte serves without redemptions that it
 // had acknowledged, so that their codes work again; or has no way on without a backup;
 // or gives the ids of what was lost to something else.
-func TestADamagedLogIsRefusedUntilItsLossIsAccepted(t *testing.T) {
+func TestADamagedLogIsRejectedUntilItsLossIsAccepted(t *testing.T) {
 	suite.Parallel(t)
 	disk := vfs.NewCrashableMem()
 	w := newWorldOn(t, disk, 1)

@@ -13,7 +13,7 @@ import (
 
 // The runbook "Replicas differ", with memory that loses a bit. Without it: nobody hears of such a node,
 // or the one that took its place counts as wrong, too.
-func TestANodeThatHoldsSomethingElseIsNamedAndReplaced(t *testing.T) {
+func TestDivergentNodeIsReportedAndReplaced(t *testing.T) {
 	c := newCluster(t, 3)
 	reg := prometheus.NewRegistry()
 	c.stop(0)

@@ -11,7 +11,7 @@ import (
 
 // The runbook "The disk is full or slow". Without it: customers notice that one of three disks is full,
 // or the nodes write their disks full to the last byte, all of them.
-func TestAFullDiskOfOneNodeStopsNobody(t *testing.T) {
+func TestOneFullDiskDoesNotStopCluster(t *testing.T) {
 	var disks []*lowDisk
 	c := newCluster(t, 3, func(cfg *Config) {
 		disk := &lowDisk{FS: vfs.NewMem()}

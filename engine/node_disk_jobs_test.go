@@ -38,7 +38,7 @@ func TestAnImportLeavesSpaceToRedemptions(t *testing.T) {
 		free := func(bytes uint64) {
 			disk.free.Store(bytes)
 			if w.Engine != nil {
-				w.node.Disk.Look()
+				w.node.Disk.Refresh()
 			}
 		}
 		free(1 << 30)

@@ -13,12 +13,12 @@ import (
 // Without it the money on a gift card is lost with its holder's data: nobody can prove any more to be her, and the shop owes it still.
 func TestTheGiftCardOfAnErasedCustomerPays(t *testing.T) {
 	w, ctx := newWorld(t, 4), context.Background()
-	for _, who := range []string{"ann", "bob"} {
-		_, err := w.put("", `{"source_id":"`+who+`"}`)
+	for _, identity := range []string{"ann", "bob"} {
+		_, err := w.put("", `{"source_id":"`+identity+`"}`)
 		w.ok(err)
-		w.shop().Create("CARD-"+who, `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_id":"`+who+`"}`)
-		w.shop().Create("ONLY-"+who, `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_only":true,"holder_id":"`+who+`"}`)
-		w.shop().Create("TEN-"+who, `{"discount":{"type":"PERCENT","percent_off":10},"holder_id":"`+who+`"}`)
+		w.shop().Create("CARD-"+identity, `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_id":"`+identity+`"}`)
+		w.shop().Create("ONLY-"+identity, `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_only":true,"holder_id":"`+identity+`"}`)
+		w.shop().Create("TEN-"+identity, `{"discount":{"type":"PERCENT","percent_off":10},"holder_id":"`+identity+`"}`)
 	}
 	owed := func() int64 {
 		t.Helper()
@@ -61,7 +61,7 @@ func TestErasedHoldersAreLookedAtOnce(t *testing.T) {
 	w.ok(w.forget("", "ann"))
 	await.Until(t, "the card of the erased customer", func() bool { return w.shop().Voucher("CARD").HolderID == "" })
 	looked := func(w *world, want uint32) bool {
-		done, in := w.offers.HoldersDone()
+		done, in := w.offers.ErasureProgress()
 		for _, inLog := range done {
 			want -= inLog
 		}
@@ -80,7 +80,7 @@ func TestErasedHoldersAreLookedAtOnce(t *testing.T) {
 	}
 	r := w.restored("kept", "r1", 0)
 	await.Until(t, "the mark of the restored server", func() bool {
-		_, in := r.offers.HoldersDone()
+		_, in := r.offers.ErasureProgress()
 		return looked(r, 1) && strings.Contains(string(in.Body), r.core.Host.ClusterID())
 	})
 }

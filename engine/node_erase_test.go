@@ -66,8 +66,8 @@ func TestNoFileHasAKeyOfAnErasedCustomer(t *testing.T) {
 		w.clock.Advance(time.Second)
 		w.ok(w.forget("", "ann-7"))
 		w.clock.Advance(time.Second)
-		w.node.PayErasures(ctx)
-		if w.node.OwesAnything() {
+		w.node.PurgeErased(ctx)
+		if w.node.PurgePending() {
 			t.Error("something is still owed")
 		}
 		for _, left := range [][]byte{key, []byte("Unforgettable"), []byte("unforgettable.example"), []byte("ann-7"), []byte("7654321"), []byte("123456"), []byte("Elm Road")} {

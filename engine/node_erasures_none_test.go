@@ -11,7 +11,7 @@ import (
 
 // Without it the command that the manual shows fails in a shop where no customer was ever
 // deleted: the list that it names was not in the backup.
-func TestRestoreWithTheListOfNobody(t *testing.T) {
+func TestRestoreWithEmptyErasureList(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("A", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
@@ -39,7 +39,7 @@ func TestRestoreWithTheListOfNobody(t *testing.T) {
 	w.ok(w.fs.MkdirAll("elsewhere", 0o755))
 	for _, from := range []string{"newer", "elsewhere", "nowhere"} {
 		_, err := Restore(w.fs, "backup", "not-restored", from) // the same name again: a failure leaves none behind
-		if _, there := w.fs.Stat("not-restored"); err == nil || !errors.Is(there, fs.ErrNotExist) {
+		if _, exists := w.fs.Stat("not-restored"); err == nil || !errors.Is(exists, fs.ErrNotExist) {
 			t.Errorf("restored with a list from %s", from)
 		}
 	}

@@ -93,13 +93,13 @@ func TestErasuresAreOwedAcrossARestart(t *testing.T) {
 		created := g.Log.Status().LastIndex
 		w.reopen()
 		g = w.core.Shards[g.Index]
-		if !node.OwesErasure(g) {
+		if !node.NeedsPurge(g) {
 			t.Fatal("nothing is owed after a restart")
 		}
 		w.clock.Advance(time.Second)
-		w.node.PayErasures(context.Background())
+		w.node.PurgeErased(context.Background())
 		for range 2 { // once paid it stays so
-			if node.OwesErasure(w.core.Shards[g.Index]) {
+			if node.NeedsPurge(w.core.Shards[g.Index]) {
 				t.Fatal("still owed")
 			}
 			if n := w.snapshotsWith(key); n != 0 {
@@ -115,7 +115,7 @@ func TestErasuresAreOwedAcrossARestart(t *testing.T) {
 
 // A directory whose one snapshot is newer than every forgetting, and whose log begins
 // behind it, owes nothing: snapshots of a large state are not made for nothing.
-func TestRestoredDirectoriesOweNothing(t *testing.T) {
+func TestRestoredDirectoriesHaveNoPendingPurge(t *testing.T) {
 	w := newWorld(t, 4)
 	for i := range 8 {
 		_, err := w.put("", fmt.Sprintf(`{"source_id":"c%d"}`, i))
@@ -132,7 +132,7 @@ func TestRestoredDirectoriesOweNothing(t *testing.T) {
 	known := uint32(0)
 	for _, g := range w.core.Shards {
 		known += g.State.ForgottenCount()
-		if node.OwesErasure(g) {
+		if node.NeedsPurge(g) {
 			t.Errorf("%s owes snapshots for forgettings that its snapshot is newer than: %+v", g.Name(), g.Log.Status())
 		}
 	}
@@ -144,7 +144,7 @@ func TestRestoredDirectoriesOweNothing(t *testing.T) {
 
 // Who was forgotten without an answer, since the caller had left, is on the list
 // soon as well.
-func TestErasuresWithoutAnAnswerAreListed(t *testing.T) {
+func TestErasuresWithoutAResponseAreListed(t *testing.T) {
 	w := newWorld(t, 1)
 	ann, err := w.put("", `{"source_id":"ann"}`)
 	w.ok(err)
@@ -153,8 +153,8 @@ func TestErasuresWithoutAnAnswerAreListed(t *testing.T) {
 		t.Fatal("no customer")
 	}
 	q := []shard.Forget{{Project: w.c.Caller.Project, ID: v.ID}}
-	w.ok(w.node.ForgetAll(context.Background(), w.core.Shards[0], q))
-	w.node.PayErasures(context.Background())
+	w.ok(w.node.EraseAll(context.Background(), w.core.Shards[0], q))
+	w.node.PurgeErased(context.Background())
 	if got := w.listed("data"); !slices.Equal(got, []string{ann.ID}) {
 		t.Errorf("listed %v", got)
 	}
@@ -164,7 +164,7 @@ func TestErasuresWithoutAnAnswerAreListed(t *testing.T) {
 // restore that shows them again breaks a promise to somebody who asked to be gone.
 //
 //test:norace
-func TestRestoresForgetAgain(t *testing.T) {
+func TestRestoreReappliesErasures(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("E", "", `,"redemption":{"quantity":null}`).ID, "E", `{}`)
@@ -222,7 +222,7 @@ func TestRestoresForgetAgain(t *testing.T) {
 
 // The list is written after the log and before the answer: what a crash tears off
 // or leaves out is found in the journals, and nothing is on it twice.
-func TestTheListOfErasuresIsMended(t *testing.T) {
+func TestTheListOfErasuresIsRepaired(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		var want []string
 		var wg sync.WaitGroup
@@ -270,7 +270,7 @@ func TestTheListOfErasuresIsMended(t *testing.T) {
 }
 
 // A list that is another cluster's must not be taken for this one's: it would forget strangers.
-func TestListsThatAreRefused(t *testing.T) {
+func TestListsThatAreRejected(t *testing.T) {
 	list := []shard.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 4}, Stamp: 5}}
 	whole := node.EncodeErasures(coupon.Hash{Hi: 1, Lo: 2}, list)
 	w := newWorld(t, 1)

@@ -29,9 +29,9 @@ type exits struct {
 
 func newExits() *exits { return &exits{ch: make(chan struct{})} }
 
-func (x *exits) exit(code int, why string) {
+func (x *exits) exit(code int, reason string) {
 	x.once.Do(func() {
-		x.code, x.why = code, why
+		x.code, x.why = code, reason
 		close(x.ch)
 	})
 }
@@ -189,7 +189,7 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 		w := &world{t: t, Engine: e, c: e.offers.Default()}
 		w.shop().Add(w.shop().TenPercent("Dead", "", "").ID, "USED", `{}`)
 		w.shop().Redeem("USED", "")
-		w.shop().Refused("USED", "", wire.KeyQuantityExceeded)
+		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
 		w.shop().Create("LEFT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 		toggle.On()
 		_, err = w.shop().Try("k", "LEFT", "")
@@ -332,7 +332,7 @@ func stallUnder(t *testing.T, dir string, write func(*world) error) {
 }
 
 // Without it a server whose data directory was deleted goes on saying that payments succeeded, of which nothing is left.
-func TestAServerWithoutItsDirectoryRefusesAllChanges(t *testing.T) {
+func TestAServerWithoutItsDirectoryRejectsAllChanges(t *testing.T) {
 	suite.Parallel(t)
 	x, mem := newExits(), vfs.NewMem()
 	e, err := bare(mem, x)
@@ -343,8 +343,8 @@ func TestAServerWithoutItsDirectoryRefusesAllChanges(t *testing.T) {
 		t.Fatal(err)
 	}
 	await.Until(t, "the server to notice it", func() bool {
-		ready, why := e.node.Ready()
-		return !ready && strings.Contains(strings.Join(why, " "), "was deleted") || x.happened()
+		ready, reason := e.node.Ready()
+		return !ready && strings.Contains(strings.Join(reason, " "), "was deleted") || x.happened()
 	})
 	w := &world{t: t, Engine: e, c: e.offers.Default()}
 	if _, err := w.putOrder(`{"source_id":"17","amount":100}`); err == nil {

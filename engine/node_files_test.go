@@ -23,7 +23,7 @@ func (c *cluster) until(what string, look func() bool) {
 	c.t.Helper()
 	for !look() {
 		select {
-		case <-time.After(node.ReadAgain):
+		case <-time.After(node.PollInterval):
 		case <-c.ctx.Done():
 			c.t.Fatalf("it does not come: %s", what)
 		}
@@ -40,7 +40,7 @@ func (w *world) spooledBy() []string {
 
 // Without it an import ends with the node that took the file: its codes are on the posters, and
 // half of them are not there.
-func TestAnImportGoesOnAtAnotherNode(t *testing.T) {
+func TestAnImportContinuesAtAnotherNode(t *testing.T) {
 	n := newTrio(t)
 	const rows = 12_000
 	file := bytes.NewBufferString("Code\nTWICE\nTWICE\n")
@@ -61,7 +61,7 @@ func TestAnImportGoesOnAtAnotherNode(t *testing.T) {
 	if job.Created != rows+1 || job.Failed != 1 {
 		t.Errorf("%+v", job)
 	}
-	n.until("all codes", func() bool { return b.offers.CodesOf(b.core.Catalog.View().Campaign(job.Campaign)) == rows+1 })
+	n.until("all codes", func() bool { return b.offers.CountCodes(b.core.Catalog.View().Campaign(job.Campaign)) == rows+1 })
 	for _, w := range []*world{n.b, n.c} {
 		n.until("no upload is left", func() bool { return len(w.spooledBy()) == 0 })
 		var list bytes.Buffer
@@ -111,14 +111,14 @@ func TestNewNodesHaveTheListsOfRejectedRows(t *testing.T) {
 }
 
 // Without it nodes that were started for a sale, and are gone since, stop every import.
-func TestAnImportNeedsNoNodeWithoutAVote(t *testing.T) {
+func TestAnImportNeedsNoNonVoter(t *testing.T) {
 	budget := int64(64 << 20)
 	c := newCluster(t, 3, func(cfg *Config) { cfg.MemoryBudgetBytes = budget })
 	budget /= 2 // too little for a vote
 	first := c.leader()
 	for i := 3; i < 6; i++ {
 		id := nodeIDs[i : i+1]
-		_, err := first.node.Nodes.Admit(c.ctx, node.Note{Node: id, Name: id})
+		_, err := first.node.Nodes.Admit(c.ctx, node.MemberRecord{Node: id, Name: id})
 		first.ok(err)
 		c.nodes, c.disks = append(c.nodes, nil), append(c.disks, vfs.NewMem())
 		c.open(i, first.core.Host.ClusterID())
@@ -184,7 +184,7 @@ func TestAnExportIsReadFromAnyNode(t *testing.T) {
 
 // Without it the key of a deleted customer's profile stays on the disks of the nodes that did not
 // take the request, and a restore with the list of one of them brings the customer back.
-func TestEveryNodeForgets(t *testing.T) {
+func TestEveryNodeErases(t *testing.T) {
 	n := newTrio(t)
 	ann, err := n.a.put("", `{"source_id":"ann","name":"Ann Unforgettable"}`)
 	n.a.ok(err)
@@ -204,11 +204,11 @@ func TestEveryNodeForgets(t *testing.T) {
 	n.a.advance(1000)
 	for _, w := range n.nodes {
 		n.current(w)
-		if !w.node.OwesAnything() {
+		if !w.node.PurgePending() {
 			t.Errorf("node %s believes that it owes nothing", w.core.Host.NodeID())
 		}
-		w.node.PayErasures(n.ctx)
-		if first := w.core.Shards[0].Log.Status().FirstIndex; w.snapshotsWith(key) != 0 || first <= created || w.node.OwesAnything() {
+		w.node.PurgeErased(n.ctx)
+		if first := w.core.Shards[0].Log.Status().FirstIndex; w.snapshotsWith(key) != 0 || first <= created || w.node.PurgePending() {
 			t.Errorf("node %s: %d snapshots hold the key, and its log goes back to %d", w.core.Host.NodeID(), w.snapshotsWith(key), first)
 		}
 		if files := w.filesWith(key); len(files) > 0 {

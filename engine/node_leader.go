@@ -7,7 +7,7 @@ import (
 // The catalog leader runs cluster-wide background work: pending fences, jobs, exports, archiving,
 // points and rewards. A new leader resumes from the log and may briefly overlap with the old one.
 // This is safe because the commands are idempotent and the old leader's stale commands are
-// rejected; see core/succession.go.
+// rejected; see core/leader_fencing.go.
 
 func (e *Engine) beginLeaderWork() {
 	e.core.LeaderWork(e.core.DriveFences)
@@ -17,13 +17,13 @@ func (e *Engine) beginLeaderWork() {
 			e.core.LeaderWork(work)
 		}
 	}
-	if e.node.Kept.Store != nil {
-		e.core.LeaderWork(e.node.KeepBackup)
+	if e.node.BackupState.Store != nil {
+		e.core.LeaderWork(e.node.RunContinuousBackup)
 		e.core.LeaderWork(e.node.CheckBackups)
 	} else {
-		e.core.LeaderWork(e.node.MissBackup)
+		e.core.LeaderWork(e.node.WarnMissingBackup)
 	}
-	if !e.core.IsAlone() {
+	if !e.core.IsStandalone() {
 		e.core.LeaderWork(e.node.CompareNodes)
 	}
 }

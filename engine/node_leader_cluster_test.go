@@ -87,7 +87,7 @@ func TestAnotherNodeRaisesFencesThatAreOwed(t *testing.T) {
 
 // P1. Without it: one node says that a campaign is off, and another one, which has not heard of that yet,
 // redeems its code a moment later.
-func TestNobodyAnswersByAChangeThatOthersMayOvertake(t *testing.T) {
+func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
 	c := newCluster(t, 3)
 	a, b, late := c.lead(0), c.nodes[1], c.nodes[2]
 	camp := a.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
@@ -134,9 +134,9 @@ func (c *cluster) switchOffUnfenced(a *world, camp string) *catalog.Campaign {
 func TestANodeWithAWrongClockDoesNotStamp(t *testing.T) {
 	c := newCluster(t, 2)
 	const ahead = int64(3_600_000)
-	said, reg := new(lockedText), prometheus.NewRegistry()
+	consents, reg := new(lockedText), prometheus.NewRegistry()
 	c.change = append(c.change, func(cfg *Config) {
-		cfg.Clock, cfg.Registerer, cfg.Logger = clock.NewFakeMilli(epoch+ahead), reg, slog.New(slog.NewTextHandler(said, nil))
+		cfg.Clock, cfg.Registerer, cfg.Logger = clock.NewFakeMilli(epoch+ahead), reg, slog.New(slog.NewTextHandler(consents, nil))
 	})
 	wrong := c.add()
 	a := c.lead(0)
@@ -144,7 +144,7 @@ func TestANodeWithAWrongClockDoesNotStamp(t *testing.T) {
 	a.ok(a.core.CatLog.Transfer(c.ctx, wrong.core.Host.NodeID()))
 	a.ok(a.core.Shards[0].Log.Transfer(c.ctx, wrong.core.Host.NodeID()))
 	c.until("another node leads", func() bool {
-		return !slices.ContainsFunc(wrong.core.Groups(), func(g core.Grouped) bool { return g.Leader() == "" || g.Leader() == wrong.core.Host.NodeID() })
+		return !slices.ContainsFunc(wrong.core.Groups(), func(g core.RaftGroup) bool { return g.Leader() == "" || g.Leader() == wrong.core.Host.NodeID() })
 	})
 	if s := wrong.node.ClockStatus(); !s.Refused || s.AheadSeconds != ahead/1000 {
 		t.Errorf("it thinks of its clock: %+v", s)
@@ -155,7 +155,7 @@ func TestANodeWithAWrongClockDoesNotStamp(t *testing.T) {
 	if n := gathered(t, reg, "scrip_engine_clock_refused_total")[""]; n == 0 {
 		t.Error("no refusal is counted")
 	}
-	if !strings.Contains(said.String(), "this node's clock differs from the others") {
+	if !strings.Contains(consents.String(), "this node's clock differs from the others") {
 		t.Error("the log says nothing")
 	}
 	c.lead(0).shop().Redeem("ENDS", "")
@@ -217,7 +217,7 @@ func TestANodeWithoutMemoryGetsNoVote(t *testing.T) {
 	a := c.lead(0)
 	c.change = append(c.change, func(c *Config) { c.MemoryBudgetBytes = budget / 2 })
 	c.nodes, c.disks = append(c.nodes, nil), append(c.disks, vfs.NewMem())
-	note := node.Note{Node: "c", Name: "c"}
+	note := node.MemberRecord{Node: "c", Name: "c"}
 	noted := make(chan error, 1)
 	go func() {
 		_, err := a.node.Nodes.Admit(c.ctx, note)
@@ -251,8 +251,8 @@ func TestADrainedNodeLeadsNothing(t *testing.T) {
 	a := c.lead(0)
 	a.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	a.node.Drain()
-	if ready, why := a.node.Ready(); ready || !slices.Contains(why, "draining") {
-		t.Errorf("ready: %v, %v", ready, why)
+	if ready, reason := a.node.Ready(); ready || !slices.Contains(reason, "draining") {
+		t.Errorf("ready: %v, %v", ready, reason)
 	}
 	for _, g := range a.core.Groups() {
 		if g.Leader() == a.core.Host.NodeID() {

@@ -114,7 +114,7 @@ func TestCloseUnderLoad(t *testing.T) {
 
 // A second engine on one directory, in this process or another, gets one clear
 // line, and leaves the first alone.
-func TestSecondEngineIsRefused(t *testing.T) {
+func TestSecondEngineIsRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	if _, err := bare(w.fs, newExits()); !errors.Is(err, raftstore.ErrLocked) || strings.Contains(err.Error(), "\n") {
 		t.Errorf("a second engine: %v", err)
@@ -222,9 +222,9 @@ func TestDiskWatermark(t *testing.T) {
 		first, err := w.shop().Try("k", "USED", "")
 		w.ok(err)
 		disk.free.Store(1 << 10)
-		w.node.Disk.Look()
-		w.shop().Refused("USED", "", wire.KeyQuantityExceeded)
-		w.shop().Refused("NONE", "", wire.KeyNotFound)
+		w.node.Disk.Refresh()
+		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
+		w.shop().Declined("NONE", "", wire.KeyNotFound)
 		if r, err := w.shop().Try("k", "USED", ""); err != nil || r.ID != first.ID {
 			t.Errorf("a replay below the watermark: %v", err)
 		}
@@ -262,7 +262,7 @@ func TestDiskWatermark(t *testing.T) {
 			}
 		}
 		disk.free.Store(1 << 30)
-		w.node.Disk.Look()
+		w.node.Disk.Refresh()
 		w.shop().Redeem("LEFT", "")
 	}
 }
@@ -292,7 +292,7 @@ func TestMemoryBudget(t *testing.T) {
 	w.ok(err)
 	_, err = w.offers.SetVoucherEnabled(ctx, w.c, "MANY", false)
 	w.ok(err)
-	w.shop().Refused("MANY", "", wire.KeyVoucherDisabled)
+	w.shop().Declined("MANY", "", wire.KeyVoucherDisabled)
 	if r, err := w.shop().Try("m0", "MANY", ""); err != nil || !r.Replayed {
 		t.Errorf("a replay in a full shard: %v", err)
 	}
@@ -323,7 +323,7 @@ func TestClockJump(t *testing.T) {
 	if r, err := w.shop().Try("k", "JUMP", ""); err != nil || r.ID != first.ID {
 		t.Errorf("a replay: %v", err)
 	}
-	w.shop().Refused("NONE", "", wire.KeyNotFound)
+	w.shop().Declined("NONE", "", wire.KeyNotFound)
 	wall.shift.Store(0)
 	after := w.shop().Redeem("JUMP", "")
 	if after.Date > wire.Time(wall.UnixMilli()) {
@@ -411,7 +411,7 @@ func TestRequestsOutliveClose(t *testing.T) {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	w.ok(w.Close())
-	r.Codes[0].Ref.Look(r.Codes[0].Look)
+	r.Codes[0].Ref.Lookup(r.Codes[0].Look)
 	if !r.Codes[0].Look.View.Found || string(r.Codes[0].Look.View.Metadata) != `{"a":"b"}` {
 		t.Errorf("the shard forgot: %+v", r.Codes[0].Look.View)
 	}
@@ -427,13 +427,13 @@ func TestRequestsOutliveClose(t *testing.T) {
 
 // An engine that has closed cannot know what happened since, so it refuses nothing
 // from memory: a refusal needs a read index that began after the request (P1).
-func TestAClosedEngineRefusesNothing(t *testing.T) {
+func TestAClosedEngineRejectsNothing(t *testing.T) {
 	for _, shards := range basetest.LogCounts() {
 		w := newWorld(t, shards)
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Closed", "", "").ID, "USED", `{}`)
 		w.shop().Redeem("USED", "")
-		w.shop().Refused("USED", "", wire.KeyQuantityExceeded)
+		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
 		w.ok(w.Close())
 		for name, ask := range map[string]func() error{
 			"exhausted": func() error { _, err := w.shop().Try("", "USED", ""); return err },

@@ -12,7 +12,7 @@ import (
 
 // Without it: a second node could not open, would find other codes than the first, or would
 // begin again where the first has ended.
-func TestThreeEnginesHoldTheSame(t *testing.T) {
+func TestThreeEnginesConverge(t *testing.T) {
 	cluster := newCluster(t, 1)
 	ctx, a := cluster.ctx, cluster.nodes[0]
 	a.shop().TenPercent("spring", "", "")

@@ -38,7 +38,7 @@ func TestACrowdedNodeGrowsNoMore(t *testing.T) {
 	if after := g.Log.Applied(); after != before {
 		t.Errorf("%d entries were applied by a crowded node", after-before)
 	}
-	w.shop().Refused("NONE", "", wire.KeyNotFound)
+	w.shop().Declined("NONE", "", wire.KeyNotFound)
 	if w.shop().Voucher("KEPT").Redemption.RedeemedQuantity != 0 {
 		t.Error("a refused redemption took a use")
 	}
@@ -69,6 +69,6 @@ func (w *world) crowd() {
 			}
 		}
 	}
-	w.node.Settings.MemoryBudgetBytes, w.node.Settings.BudgetFollows = 64<<10, false
+	w.node.Settings.MemoryBudgetBytes, w.node.Settings.BudgetDerived = 64<<10, false
 	w.ok(w.node.ProposeSettings(ctx, false))
 }

@@ -13,7 +13,7 @@ type clusterDescs struct {
 	leaders, elections, members, spare, silent, behind, age, clock, connections, certificate *prometheus.Desc
 }
 
-func describeCluster(desc func(room, name, help string, labels ...string) *prometheus.Desc) clusterDescs {
+func describeCluster(desc func(subsystem, name, help string, labels ...string) *prometheus.Desc) clusterDescs {
 	return clusterDescs{
 		leaders: desc("raftstore", "leaders", "Leaders on this node: 1 if it leads the Raft group, otherwise 0.", "cluster", "group"),
 		elections: desc("raftstore", "elections_total",

@@ -26,13 +26,13 @@ type collector struct {
 	diskFree, diskMark, fences, jobs, catalog     *prometheus.Desc
 	clock, timeAhead, timeLeapt                   *prometheus.Desc
 	history                                       historyDescs
-	watch                                         watchDescs
+	health                                        healthDescs
 	cluster                                       clusterDescs
 }
 
 func newCollector(e *Engine) *collector {
-	desc := func(room, name, help string, labels ...string) *prometheus.Desc {
-		return prometheus.NewDesc(prometheus.BuildFQName("scrip", room, name), help, labels, nil)
+	desc := func(subsystem, name, help string, labels ...string) *prometheus.Desc {
+		return prometheus.NewDesc(prometheus.BuildFQName("scrip", subsystem, name), help, labels, nil)
 	}
 	return &collector{
 		e:          e,
@@ -61,7 +61,7 @@ func newCollector(e *Engine) *collector {
 			"Seconds by which replicated time advanced at startup."),
 		catalog: desc("catalog", "state_bytes", "Bytes of catalog state (approximate)."),
 		history: describeHistory(desc),
-		watch:   describeWatch(desc),
+		health:  describeHealth(desc),
 		cluster: describeCluster(desc),
 	}
 }
@@ -86,7 +86,7 @@ func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 		ch <- d
 	}
 	c.history.describe(ch)
-	c.watch.describe(ch)
+	c.health.describe(ch)
 	c.cluster.describe(ch)
 }
 
@@ -97,7 +97,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	gauge := func(d *prometheus.Desc, value float64, labels ...string) {
 		ch <- prometheus.MustNewConstMetric(d, prometheus.GaugeValue, value, labels...)
 	}
-	c.watch.state(gauge, c.e, c.open)
+	c.health.state(gauge, c.e, c.open)
 	if !c.open {
 		return
 	}
@@ -116,7 +116,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	}
 	gauge(c.diskFree, free)
 	gauge(c.diskMark, float64(c.e.node.Disk.Mark))
-	ahead, _ := c.e.node.Stamper.Look()
+	ahead, _ := c.e.node.Stamper.Status()
 	gauge(c.clock, float64(ahead)/1000)
 	_, last, leapt := c.e.node.ReplicatedTime()
 	gauge(c.timeAhead, float64(max(0, last-now))/1000)
@@ -125,7 +125,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	gauge(c.fences, float64(len(v.PendingFences())))
 	gauge(c.jobs, float64(len(v.ActiveJobs())))
 	gauge(c.catalog, float64(v.Bytes()))
-	c.watch.collect(ch, gauge, c.e, v, &host)
+	c.health.collect(ch, gauge, c.e, v, &host)
 }
 
 type gaugeFunc func(d *prometheus.Desc, value float64, labels ...string)

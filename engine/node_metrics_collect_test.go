@@ -20,7 +20,7 @@ func gathered(t *testing.T, reg prometheus.Gatherer, name string) map[string]flo
 
 // Without this an operator sees nothing of memory, filters and stages, or a
 // scrape meets a shard that is being closed.
-func TestWhatIsCollected(t *testing.T) {
+func TestCollectedMetrics(t *testing.T) {
 	reg := prometheus.NewRegistry()
 	w := newWorld(t, 2, func(c *Config) { c.Registerer = reg })
 	w.shop().Create("SINGLE-USE", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":1}}`)

@@ -9,7 +9,7 @@ import (
 // historyDescs are the sizes of a shard's journal in memory and in the history.
 type historyDescs struct{ archived, early, permanent, journal, segments, records, disk, memory *prometheus.Desc }
 
-func describeHistory(desc func(room, name, help string, labels ...string) *prometheus.Desc) historyDescs {
+func describeHistory(desc func(subsystem, name, help string, labels ...string) *prometheus.Desc) historyDescs {
 	return historyDescs{
 		archived:  desc("shard", "sealed_seq", "Sequence number of the newest archived journal record.", "shard"),
 		early:     desc("shard", "early_archived_seq", "Sequence number of the newest journal record archived under memory pressure.", "shard"),

@@ -22,15 +22,15 @@ func withoutVote(name, listen string, join ...string) func(*Config) {
 }
 
 // soonForgotten lets a cluster forget such nodes as soon as they are silent.
-func soonForgotten(c *Config) { c.node.ForgetTime = time.Millisecond }
+func soonForgotten(c *Config) { c.node.NonVoterTimeout = time.Millisecond }
 
 // Without it: a node that came for a sale gets a vote and takes the majority along when it goes, or somebody has to
 // take it out of the list each time.
-func TestANodeWithoutAVoteComesAndGoesByItself(t *testing.T) {
+func TestANonVoterComesAndGoesByItself(t *testing.T) {
 	at := addresses(t, 3)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	a := newWorldOn(t, vfs.NewMem(), 0, clustered("a", at[0]), func(c *Config) { c.node.ForgetTime = time.Hour }) // it has to be told
+	a := newWorldOn(t, vfs.NewMem(), 0, clustered("a", at[0]), func(c *Config) { c.node.NonVoterTimeout = time.Hour }) // it has to be told
 	a.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	is := func(what, name, state string) {
 		t.Helper()
@@ -55,7 +55,7 @@ func TestANodeWithoutAVoteComesAndGoesByItself(t *testing.T) {
 
 	b.ok(b.Close())
 	is("it has stopped, and said so", "b", "")
-	if !a.node.Nodes.IsGone(id) || slices.ContainsFunc(a.node.Nodes.Listed(), func(o node.Note) bool { return o.Node == id }) {
+	if !a.node.Nodes.IsGone(id) || slices.ContainsFunc(a.node.Nodes.Listed(), func(o node.MemberRecord) bool { return o.Node == id }) {
 		t.Error("something of it is left")
 	}
 	b = newWorldOn(t, disk, 0, withoutVote("b", at[1], at[0]))
@@ -70,7 +70,7 @@ func TestANodeWithoutAVoteComesAndGoesByItself(t *testing.T) {
 
 // Without it: a machine that died stays in the list for ever, keeps the next one of its name out, or a voter is forgotten and
 // its vote with it.
-func TestOnlyNodesWithoutAVoteAreForgotten(t *testing.T) {
+func TestOnlyNonVotersAreEvicted(t *testing.T) {
 	at := addresses(t, 4)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
@@ -89,7 +89,7 @@ func TestOnlyNodesWithoutAVoteAreForgotten(t *testing.T) {
 	d.core.Stop() // as a process that is killed: it says nothing
 	d.ok(d.base.Close())
 	a.until(ctx, "the one without a vote is forgotten", func(s *ClusterStatus) bool { return nodeNamed(s, "d").Name == "" })
-	if n := slices.IndexFunc(a.node.Nodes.Listed(), func(o node.Note) bool { return o.Node == voter && o.State == "" }); n < 0 || a.node.Nodes.IsGone(voter) {
+	if n := slices.IndexFunc(a.node.Nodes.Listed(), func(o node.MemberRecord) bool { return o.Node == voter && o.State == "" }); n < 0 || a.node.Nodes.IsGone(voter) {
 		t.Error("a voter that is away has lost its place")
 	}
 	again := newWorldOn(t, vfs.NewMem(), 0, withoutVote("d", at[3], at[0]))
@@ -122,7 +122,7 @@ func TestANodeThatIsNotListedLeavesAndComesAgain(t *testing.T) {
 func TestNoVoteWaitsForTheEndOfAnUpgrade(t *testing.T) {
 	c := newCluster(t, 2, func(c *Config) { c.node.Supports = 2 })
 	a := c.lead(0)
-	_, err := a.node.Nodes.Admit(c.ctx, node.Note{Node: "x", Name: "x", NoVote: true})
+	_, err := a.node.Nodes.Admit(c.ctx, node.MemberRecord{Node: "x", Name: "x", NoVote: true})
 	if err == nil || !strings.Contains(err.Error(), "--no-vote") || len(a.node.Nodes.Listed()) != 2 {
 		t.Errorf("%v, %+v", err, a.node.Nodes.Listed())
 	}

@@ -66,9 +66,9 @@ func (w *twoDays) day(name string, nth int) {
 		w.t.Fatal(got)
 	}
 	for i := range ofEachLog {
-		own, who := fmt.Sprint(name, "-", i), fmt.Sprint(name, "-customer-", i)
-		w.shop().Customer(`{"source_id":"` + who + `","email":"` + who + `@example.com"}`)
-		_, err := w.shop().Try(own, own, `,"customer":{"source_id":"`+who+`"},"order":{"amount":1000}`)
+		own, identity := fmt.Sprint(name, "-", i), fmt.Sprint(name, "-customer-", i)
+		w.shop().Customer(`{"source_id":"` + identity + `","email":"` + identity + `@example.com"}`)
+		_, err := w.shop().Try(own, own, `,"customer":{"source_id":"`+identity+`"},"order":{"amount":1000}`)
 		w.ok(err)
 		w.shop().Create(own+"-CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		w.sold(own+"-paid", own+"-CARD", `,"amount":700`)
@@ -98,9 +98,9 @@ func (w *twoDays) day(name string, nth int) {
 // asksAgain does what is known by a name or a key on a slot of its own log, and returns the ids that it is answered with.
 func (w *twoDays) asksAgain(name string, i int) string {
 	ctx, own := w.t.Context(), fmt.Sprint(name, "-", i)
-	who := fmt.Sprintf(`{"customer":{"source_id":"%s-customer-%d"},"campaign":"News"`, name, i)
-	named := w.publish(who + `,"source_id":"` + own + `"}`)
-	keyed, err := w.publishAs(w.shop().Keyed(own), who+`}`)
+	identity := fmt.Sprintf(`{"customer":{"source_id":"%s-customer-%d"},"campaign":"News"`, name, i)
+	named := w.publish(identity + `,"source_id":"` + own + `"}`)
+	keyed, err := w.publishAs(w.shop().Keyed(own), identity+`}`)
 	w.ok(err)
 	stacked, err := w.together(own, `,"order":{"amount":500}`, w.stacks[i])
 	w.ok(err)
@@ -109,7 +109,7 @@ func (w *twoDays) asksAgain(name string, i int) string {
 	m, rec := w.core.MessageOf(w.c.Caller.Project, own, nil), new(shard.Record)
 	known, err := w.offers.FindMessage(&w.c, m, rec)
 	if w.ok(err); !known {
-		w.ok(w.offers.RememberMessage(ctx, &w.c, m, nil))
+		w.ok(w.offers.RecordMessage(ctx, &w.c, m, nil))
 		_, err = w.offers.FindMessage(&w.c, m, rec)
 		w.ok(err)
 	}
@@ -226,7 +226,7 @@ func TestARestoreMakesOneLogOfSeveral(t *testing.T) {
 		one.tellsAs(want)
 	}
 	w.goesOn()
-	if kept, info := old.opened(RestoreConfig{From: "backup", Dir: "as-it-was", KeepLogs: true}); info.Joined != 0 || len(kept.core.Shards) != 4 {
+	if backup, info := old.opened(RestoreConfig{From: "backup", Dir: "as-it-was", KeepLogs: true}); info.Joined != 0 || len(backup.core.Shards) != 4 {
 		t.Errorf("the logs were to stay: %+v", info)
 	}
 }
@@ -249,7 +249,7 @@ func (w *twoDays) knows(answered []string) {
 	if w.ok(err); len(found.Data) != 1 {
 		w.t.Errorf("%d customers with her address", len(found.Data))
 	}
-	w.shop().Refused("TUE-1-CARD", `,"order":{"amount":5000}`, wire.KeyLockedBySession)
+	w.shop().Declined("TUE-1-CARD", `,"order":{"amount":5000}`, wire.KeyLockedBySession)
 }
 
 // goesOn changes what is from before the restore, and does what several logs refuse.

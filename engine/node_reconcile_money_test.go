@@ -61,14 +61,14 @@ func TestRefundsAndTopUpsComeBackWithTheirIDs(t *testing.T) {
 				continue
 			}
 			k := KnownCredits{ID: entry.ID, Source: string(entry.SourceID), Code: "CARD", Amount: entry.Details.Balance.Amount}
-			if there, err := r.ReconcileCredits(ctx, &k, true); err != nil || there != (i == 0 || run > 0) {
-				t.Errorf("run %d, %+v: %t, %v", run, k, there, err)
+			if exists, err := r.ReconcileCredits(ctx, &k, true); err != nil || exists != (i == 0 || run > 0) {
+				t.Errorf("run %d, %+v: %t, %v", run, k, exists, err)
 			}
 		}
 		for i := range known {
-			there, err := r.Reconcile(ctx, &known[i], false)
-			if err != nil || there != (run > 0) {
-				t.Errorf("run %d, %+v: %t, %v", run, known[i], there, err)
+			exists, err := r.Reconcile(ctx, &known[i], false)
+			if err != nil || exists != (run > 0) {
+				t.Errorf("run %d, %+v: %t, %v", run, known[i], exists, err)
 			}
 			if _, err := r.Reconcile(ctx, &known[i], true); err != nil {
 				t.Errorf("run %d, %+v: %v", run, known[i], err)

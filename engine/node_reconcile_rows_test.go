@@ -10,7 +10,7 @@ import (
 
 // Without it: a shop that asks again after a restore is refused, a second payment for an order is taken for the first one, and
 // an amount of 0 for unknown.
-func TestRowsOfAListAreToldApart(t *testing.T) {
+func TestRowsOfAListAreDistinguished(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))
@@ -30,8 +30,8 @@ func TestRowsOfAListAreToldApart(t *testing.T) {
 	for run := range 2 { // the second finds everything
 		f := func(k KnownRedemption) {
 			t.Helper()
-			if there, err := r.Reconcile(ctx, &k, true); err != nil || there != (run > 0) {
-				t.Errorf("run %d, %+v: %t, %v", run, k, there, err)
+			if exists, err := r.Reconcile(ctx, &k, true); err != nil || exists != (run > 0) {
+				t.Errorf("run %d, %+v: %t, %v", run, k, exists, err)
 			}
 		}
 		f(KnownRedemption{Key: "key-1", Code: "CARD", Order: "o-1", Credits: 300})
@@ -47,15 +47,15 @@ func TestRowsOfAListAreToldApart(t *testing.T) {
 	if _, err := r.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-4", PaidNothing: true}, true); !errors.Is(err, ErrPaidNothing) {
 		t.Error(err)
 	}
-	if there, err := r.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-1", Credits: 299}, true); there || err == nil {
+	if exists, err := r.Reconcile(ctx, &KnownRedemption{Code: "CARD", Order: "o-1", Credits: 299}, true); exists || err == nil {
 		t.Error("another amount counts as the same payment")
 	}
 	top := KnownCredits{Source: "t-1", Code: "CARD", Amount: 50}
-	if there, err := r.ReconcileCredits(ctx, &top, true); there || err != nil {
-		t.Error(there, err)
+	if exists, err := r.ReconcileCredits(ctx, &top, true); exists || err != nil {
+		t.Error(exists, err)
 	}
 	top.Amount = 60
-	if there, err := r.ReconcileCredits(ctx, &top, true); there || err == nil {
+	if exists, err := r.ReconcileCredits(ctx, &top, true); exists || err == nil {
 		t.Error("another amount counts as credited")
 	}
 	w.ok(r.Close())

@@ -11,7 +11,7 @@ import (
 
 // Without it: what was redeemed after the moment of a restore can be spent again, or is spent twice
 // when its list is read a second time.
-func TestWhatWasSpentComesBackSpent(t *testing.T) {
+func TestReconcileRestoresSpending(t *testing.T) {
 	ctx := context.Background()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))
@@ -35,11 +35,11 @@ func TestWhatWasSpentComesBackSpent(t *testing.T) {
 		return out
 	}
 	r := in(func(c *Config) { c.Reconcile = true })
-	f := func(k KnownRedemption, there bool, errKey string) {
+	f := func(k KnownRedemption, exists bool, errKey string) {
 		t.Helper()
 		for _, apply := range []bool{false, true} {
 			got, err := r.Reconcile(ctx, &k, apply)
-			if basetest.KeyOf(err) != errKey || got != there {
+			if basetest.KeyOf(err) != errKey || got != exists {
 				t.Errorf("%+v: %t, %v", k, got, err)
 			}
 		}

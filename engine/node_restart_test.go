@@ -109,11 +109,11 @@ func TestNothingChangesInRecovery(t *testing.T) {
 
 // Without this a reader of events believes that it has all of them, while those behind its
 // cursor were lost with the disk.
-func TestCursorsOfLostEventsAreRefusedInRecovery(t *testing.T) {
+func TestCursorsOfLostEventsAreRejectedInRecovery(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("KEPT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-	kept, err := w.offers.EventsNow(ctx, w.c)
+	backup, err := w.offers.EventsNow(ctx, w.c)
 	w.ok(err)
 	_, err = w.node.Backup(ctx, "/bak")
 	w.ok(err)
@@ -124,7 +124,7 @@ func TestCursorsOfLostEventsAreRefusedInRecovery(t *testing.T) {
 	_, err = Restore(w.fs, "/bak", "/restored")
 	w.ok(err)
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, "/restored" })
-	_, err = w.events.Events(ctx, w.c, kept, 10)
+	_, err = w.events.Events(ctx, w.c, backup, 10)
 	w.ok(err)
 	_, err = w.events.Events(ctx, w.c, lost, 10)
 	w.wants(err, wire.KeyInvalidQueryParams)
@@ -188,7 +188,7 @@ func TestAnIDOfAnotherProjectShowsNothing(t *testing.T) {
 }
 
 // A caller who writes into an answer must not write into the ledger.
-func TestAnswersOwnTheirMemory(t *testing.T) {
+func TestResponsesOwnTheirMemory(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("A", tenPercentManyTimes)
 	const meta = `,"metadata":{"note":"original"}`

@@ -43,17 +43,17 @@ func TestARestoredClusterLeavesTheOldNodesAlone(t *testing.T) {
 	}
 
 	// Its next start calls nobody at the address of the old node, where others may be.
-	await.Until(t, "the file of nodes to have the old ones as removed", func() bool { return len(*w.node.Nodes.Notes.Load()) == 3 })
+	await.Until(t, "the file of nodes to have the old ones as removed", func() bool { return len(*w.node.Nodes.Records.Load()) == 3 })
 	w.ok(w.Close())
 	old.ok(old.Close())
-	there, err := net.Listen("tcp", at[1])
+	exists, err := net.Listen("tcp", at[1])
 	w.ok(err)
-	defer func() { w.ok(there.Close()) }()
+	defer func() { w.ok(exists.Close()) }()
 	w.Engine = open(t, old.fs, clustered("a", at[0]), func(c *Config) { c.Clock, c.Dir = w.clock, "restored" })
 	own, err := net.Dial("tcp", at[1])
 	w.ok(err)
 	defer func() { w.ok(own.Close()) }()
-	caller, err := there.Accept()
+	caller, err := exists.Accept()
 	w.ok(err)
 	if w.ok(caller.Close()); caller.RemoteAddr().String() != own.LocalAddr().String() {
 		t.Error("it called the old node's address")

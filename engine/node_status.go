@@ -17,15 +17,15 @@ func (e *Engine) Status() Status {
 	ready, reasons := e.node.Ready()
 	out := Status{
 		Version: e.cfg.Version, NodeID: host.NodeID, ClusterID: host.ClusterID,
-		Uptime: e.core.Clock.Now().Sub(e.node.Opened), Ready: ready, Reasons: reasons, Draining: e.core.Leaving.Load(),
+		Uptime: e.core.Clock.Now().Sub(e.node.Opened), Ready: ready, Reasons: reasons, Draining: e.core.ShuttingDown.Load(),
 		DiskFreeBytes: e.node.Disk.Free.Load(), DiskLowBytes: e.cfg.DiskLowBytes,
 		CatalogIndex: v.Index(), ActiveJobs: len(v.ActiveJobs()),
 		Campaigns: e.countCampaigns(v), Recovery: e.node.Recovery, ReservedCodes: e.reservedCodes(v),
 	}
 	out.Refuses = e.RefusesChanges()
-	if kept, runs := e.node.Kept.Look(); runs {
-		out.Backup = &kept
-		warnings := e.node.Kept.Warnings()
+	if backup, runs := e.node.BackupState.Status(); runs {
+		out.Backup = &backup
+		warnings := e.node.BackupState.Warnings()
 		var all []string
 		for _, reason := range node.BackupWarnings {
 			if text := warnings[reason]; text != "" {
@@ -33,7 +33,7 @@ func (e *Engine) Status() Status {
 			}
 		}
 		if len(all) > 0 {
-			kept.Warnings = &all
+			backup.Warnings = &all
 		}
 	}
 	for _, g := range host.Groups {
@@ -66,7 +66,7 @@ func (e *Engine) reservedCodes(v catalog.View) (found []string) {
 		for _, word := range coupon.ReservedWords() {
 			r := e.offers.Resolve(p, word, nil)
 			var l shard.Look
-			if r.Look(&l); l.View.Found && !l.View.Deleted {
+			if r.Lookup(&l); l.View.Found && !l.View.Deleted {
 				found = append(found, string(l.View.Code))
 			}
 		}
@@ -132,6 +132,6 @@ type ShardStatus struct {
 // RefusesChanges returns the reason this node is rejecting writes, including redemptions, or "". It
 // does not affect Ready, since reads still work and other nodes may be no better off.
 func (e *Engine) RefusesChanges() string {
-	_, why := e.node.Refuses()
-	return why
+	_, reason := e.node.WriteRejection()
+	return reason
 }

@@ -10,7 +10,7 @@ import (
 
 // Without it: what an upgraded node can do would stop those that are not upgraded yet, and a majority
 // with them.
-func TestWhatIsNewWaitsForAllNodes(t *testing.T) {
+func TestNewFeaturesWaitForAllNodes(t *testing.T) {
 	supports := uint32(1)
 	c := newCluster(t, 3, func(cfg *Config) { cfg.node.Supports = supports })
 	f := func(i int, want error) {
@@ -21,7 +21,7 @@ func TestWhatIsNewWaitsForAllNodes(t *testing.T) {
 		// A kind that nobody knows yet: whoever adds it finds it refused until the upgrade is over.
 		next := shard.AppendHeader(nil, &shard.Header{Kind: shard.KindWithdraw + 1})
 		if want == nil {
-			want = core.ErrUnspeakable
+			want = core.ErrInvalidCommand
 		}
 		if _, err := c.nodes[i].core.Propose(c.ctx, c.nodes[i].core.Shards[0], next); !errors.Is(err, want) {
 			t.Errorf("node %d: a new kind: %v, want %v", i, err, want)
@@ -45,7 +45,7 @@ func TestWhatIsNewWaitsForAllNodes(t *testing.T) {
 }
 
 // Without it: a server that is alone could not use what its new version brings.
-func TestAServerThatIsAloneWaitsForNobody(t *testing.T) {
+func TestStandaloneServerUpgradesImmediately(t *testing.T) {
 	w := newWorld(t, 4, func(cfg *Config) { cfg.node.Supports = 1 })
 	w.reopen()
 	w.ok(w.core.VersionFor(t.Context(), 1))

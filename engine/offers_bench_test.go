@@ -83,8 +83,8 @@ func BenchmarkPublish(b *testing.B) {
 	b.SetParallelism(64)
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
-			who := n.Add(1)
-			req := basetest.Decode[wire.PublicationCreate](b, fmt.Sprintf(`{"customer":{"source_id":"c-%d"},"campaign":{"name":"Personal"},"source_id":"p-%d"}`, who, who))
+			identity := n.Add(1)
+			req := basetest.Decode[wire.PublicationCreate](b, fmt.Sprintf(`{"customer":{"source_id":"c-%d"},"campaign":{"name":"Personal"},"source_id":"p-%d"}`, identity, identity))
 			if _, err := e.handout.Publish(context.Background(), call, req); err != nil {
 				b.Error(err)
 				return

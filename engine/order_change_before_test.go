@@ -29,7 +29,7 @@ const (
 )
 
 // Without this a return or a rollback whose answer was lost is done twice, if the order was changed before the retry.
-func TestRetriesAfterAChangeGetTheFirstAnswer(t *testing.T) {
+func TestRetriesAfterAChangeGetTheFirstResponse(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P20", twentyOff)
 	for i, requests := range [][]string{{"P20 CARD0"}, {"P20", "CARD1"}, {"CARD2"}} {
@@ -120,7 +120,7 @@ func TestAGiftIsTakenOffOnce(t *testing.T) {
 }
 
 // Without this socks that come back refund a coat, or goods are refunded that the shop took out before she paid.
-func TestAReturnRefundsNoMoreThanTheGoodsCost(t *testing.T) {
+func TestAReturnRefundsNoMoreThanTheItemsCost(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CHEAPEST", `{"discount":{"type":"PERCENT","percent_off":100,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"AMOUNT","amount_off":1000}}`)
@@ -199,7 +199,7 @@ func TestAnOrderIsChangedWhoseCodeWasEdited(t *testing.T) {
 }
 
 // Without this a customer pays once more for what she has kept, or for what she has sent back, however the shop says it.
-func TestGoodsThatCameBackAreLeftOutOnce(t *testing.T) {
+func TestReturnedItemsAreLeftOutOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P20", twentyOff)
 	shirts := goodsLine("shirt", 2, 2000)

@@ -118,12 +118,12 @@ func (b *bought) buy(codes []string) {
 	}
 	for len(codes) > 0 {
 		n := 1 + b.rng.IntN(len(codes))
-		said := `"items":[` + b.items() + `]`
+		consents := `"items":[` + b.items() + `]`
 		if len(b.ids) > 0 { // all of these mean the order as it is
-			said = []string{said, `"status":"CREATED"`, fmt.Sprintf(`"amount":%d`, b.paid), fmt.Sprintf(`"amount":%d`, b.costs())}[b.rng.IntN(4)]
+			consents = []string{consents, `"status":"CREATED"`, fmt.Sprintf(`"amount":%d`, b.paid), fmt.Sprintf(`"amount":%d`, b.costs())}[b.rng.IntN(4)]
 		}
-		out, err := b.tryStack("", strings.Join(codes[:n], " "), `,"order":{"source_id":"`+b.number+`","currency":"`+b.currency+`",`+said+`}`)
-		b.says("%v on %s, which costs %d: %v", codes[:n], said, b.costs(), err)
+		out, err := b.tryStack("", strings.Join(codes[:n], " "), `,"order":{"source_id":"`+b.number+`","currency":"`+b.currency+`",`+consents+`}`)
+		b.says("%v on %s, which costs %d: %v", codes[:n], consents, b.costs(), err)
 		codes = codes[n:]
 		if err != nil {
 			continue // nothing is left of the order
@@ -139,7 +139,7 @@ func (b *bought) buy(codes []string) {
 func (b *bought) change(codes []string) {
 	was := append([]boughtLine(nil), b.lines...)
 	b.keepLeft()
-	said := []string{}
+	consents := []string{}
 	if b.rng.IntN(3) > 0 {
 		if i := b.rng.IntN(len(b.lines) + 1); i < len(b.lines) {
 			b.lines[i].units = 1 + b.rng.Int64N(3)
@@ -147,16 +147,16 @@ func (b *bought) change(codes []string) {
 		} else {
 			b.lines = append(b.lines, boughtLine{[]string{"cap", "cup"}[b.rng.IntN(2)], 1, 1, 100 * (1 + b.rng.Int64N(90))})
 		}
-		said = append(said, `"order":{"items":[`+b.items()+`]}`)
+		consents = append(consents, `"order":{"items":[`+b.items()+`]}`)
 	}
 	if b.rng.IntN(4) == 0 {
 		var all []string
 		for _, code := range codes[:b.rng.IntN(len(codes)+1)] {
 			all = append(all, `{"object":"voucher","id":"`+code+`"}`)
 		}
-		said = append(said, `"redeemables":[`+strings.Join(all, ",")+`]`)
+		consents = append(consents, `"redeemables":[`+strings.Join(all, ",")+`]`)
 	}
-	body := `{` + strings.Join(append(said, `"reason":"`+fmt.Sprint(len(b.story))+`"`), ",") + `}`
+	body := `{` + strings.Join(append(consents, `"reason":"`+fmt.Sprint(len(b.story))+`"`), ",") + `}`
 	tried, refusal := b.reorder("", b.number, strings.Replace(body, "{", `{"dry":true,`, 1))
 	out, err := b.reorder("", b.number, body)
 	b.says("%s: %v", body, err)

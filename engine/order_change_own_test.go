@@ -24,7 +24,7 @@ func TestASessionReservesWhatAnOrderTakesMore(t *testing.T) {
 	}
 	reserves("TEN CARD", "5000", 0, 0)
 	reserves("TEN NEW CARD", "8000", 0, 2000)
-	w.shop().Refused("NEW", `,"order":{"amount":5000}`, wire.KeyLockedBySession)
+	w.shop().Declined("NEW", `,"order":{"amount":5000}`, wire.KeyLockedBySession)
 	w.changes("7", `{"session":{"key":"edit"},"order":{"amount":8000},"redeemables":[{"object":"voucher","id":"TEN"},{"object":"voucher","id":"NEW"},{"object":"voucher","id":"CARD"}]}`, "0 2000")
 	w.ledger("CARD", 4000)
 	if locked := w.shop().Voucher("CARD").Gift.LockedBalance.Value; locked != 0 {

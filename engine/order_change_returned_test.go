@@ -48,7 +48,7 @@ func TestAChangeAfterAReturnCostsWhatChanges(t *testing.T) {
 }
 
 // Without this a shop that has taken all codes off an order would have to compute refunds itself, and could give one twice.
-func TestGoodsOfAnOrderWithoutCodesComeBack(t *testing.T) {
+func TestItemsOfAnOrderWithoutCodesComeBack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)

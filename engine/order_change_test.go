@@ -258,7 +258,7 @@ func TestEachOrderCanBeChanged(t *testing.T) {
 }
 
 // Without this somebody could take the code of an order while it changes, and the customer who has it would lose it.
-func TestNobodyTakesWhatAnOrderHasWhileItChanges(t *testing.T) {
+func TestOrderKeepsUsageDuringChange(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("LAST", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":1}}`)
 	_, err := w.tryStack("", "LAST", `,"order":{"source_id":"hers","amount":10000}`)
@@ -295,7 +295,7 @@ func TestNobodyTakesWhatAnOrderHasWhileItChanges(t *testing.T) {
 }
 
 // Without this a shop would write the new amount down, and never learn that the discount is still that of the old one.
-func TestAnOrderThatCostsAnotherAmountSaysHowItsCodesFollow(t *testing.T) {
+func TestAnOrderThatCostsAnotherAmountReportsHowItsCodesFollow(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.shop().Redeem("TEN", `,"order":{"source_id":"1","amount":10000}`)
@@ -314,7 +314,7 @@ func TestAnOrderThatCostsAnotherAmountSaysHowItsCodesFollow(t *testing.T) {
 }
 
 // Without this the customer pays again for goods that she has brought back, when the shop changes what is left.
-func TestGoodsThatCameBackStayOutOfAChangedOrder(t *testing.T) {
+func TestReturnedItemsStayOutOfAChangedOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("TENTH", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -354,7 +354,7 @@ func TestGoodsThatCameBackStayOutOfAChangedOrder(t *testing.T) {
 }
 
 // Without this goods that were added at the full price, after a sale was over, would be refunded below it.
-func TestGoodsAddedAfterASaleCameAtTheFullPrice(t *testing.T) {
+func TestItemsAddedAfterASaleCameAtTheFullPrice(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("JANUARY", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	first := []string{goodsLine("jacket", 1, 10000), goodsLine("jeans", 1, 6000)}

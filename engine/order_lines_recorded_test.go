@@ -9,7 +9,7 @@ import (
 
 // Without this a return after a change takes a coat for the shipping that stood in its place, and refunds too little; and
 // one after a code alone takes the shop's shipping for goods.
-func TestAReturnKnowsWhichLinesAreNoGoods(t *testing.T) {
+func TestAReturnKnowsWhichLinesAreNoItems(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"not_goods":{"shipping":["DHL"]}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -31,7 +31,7 @@ func TestAReturnKnowsWhichLinesAreNoGoods(t *testing.T) {
 }
 
 // Without this what is on sale gets the discount, too, when another line of the same name is not.
-func TestLinesOfOneNameAreToldApart(t *testing.T) {
+func TestLinesOfOneNameAreDistinguished(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.shop().Collection(`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`)
 	w.ok(err)
@@ -92,7 +92,7 @@ func TestAFreeItemIsInNoSumOfOrders(t *testing.T) {
 		order := `,"customer":{"source_id":"ann"},"order":` + items(goodsLine("coat", 1, 5000))
 		sold := w.shop().Redeem("BAG", order)
 		sums("redeemed", counts)
-		w.shop().Refused("BAG", order, wire.KeyBudgetExceeded)
+		w.shop().Declined("BAG", order, wire.KeyBudgetExceeded)
 		w.reopen()
 		sums("after a restart", counts)
 		w.rollBack(sold.ID)

@@ -83,7 +83,7 @@ func TestAnExchangeKeepsItsDiscountInASale(t *testing.T) {
 }
 
 // Without it the server panics where a card has paid.
-func TestAChangeWithoutAPriceIsRefused(t *testing.T) {
+func TestAChangeWithoutAPriceIsRejected(t *testing.T) {
 	w := fashion(t)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)
 	w.shop().Redeem("CARD", `,"order":{"source_id":"17","items":[{"product_id":"clog","quantity":1}]}`)

@@ -19,11 +19,11 @@ type shirtOrder struct {
 
 // orderPaid redeems on an order, by the requests that how names, and has events happen to it: P is PAID, F FULFILLED, C CANCELED;
 // -X rolls back a code, -10 gives 10.00 back to the card; +X redeems one more code; +10 is the card again, with 10.00.
-func (w *world) orderPaid(number, how, events string) *shirtOrder {
+func (w *world) orderPaid(number, hints, events string) *shirtOrder {
 	w.t.Helper()
 	o := &shirtOrder{w, number, "CARD-" + number, map[string]string{}}
 	w.shop().Create(o.card, `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)
-	for codes := range strings.SplitSeq(how, "|") {
+	for codes := range strings.SplitSeq(hints, "|") {
 		o.redeem(codes, 0)
 	}
 	for event := range strings.FieldsSeq(events) {
@@ -109,7 +109,7 @@ func (o *shirtOrder) looks(want string) {
 
 // Without this a customer whose gift card got its money back after she had paid gets the same money once more, in cash, when
 // the goods come back; or a change of her order never asks for it.
-func TestWhatTheCustomerHasPaidIsWhatStoodWhenShePaid(t *testing.T) {
+func TestPaidAmountIsFixedAtPayment(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null}}`)
@@ -165,24 +165,24 @@ func TestWhatTheCustomerHasPaidIsWhatStoodWhenShePaid(t *testing.T) {
 		// The shop says with its requests that the order is paid, or wrote it down before.
 		{[]string{"!FIFTH|!CARD", "!CARD|!FIFTH"}, "-CARD", "2500 2500", "4000 1000", "3000 3000", "4000 4000"},
 	} {
-		for k, how := range c.how {
+		for k, hints := range c.how {
 			run := func(then, policy, want string) {
 				t.Helper()
 				for _, named := range []string{"FIFTH", "CARD"} {
-					o := w.orderPaid(fmt.Sprintf("%d-%d%s%s%s", i, k, then, policy, named), how, c.events)
+					o := w.orderPaid(fmt.Sprintf("%d-%d%s%s%s", i, k, then, policy, named), hints, c.events)
 					o.ids["NAMED"] = o.ids[named]
 					if then != "" {
 						o.looks(c.due)
 					}
 					want := want
-					if how != one && how[0] != '!' && c.events == "-"+named { // its payment failed
+					if hints != one && hints[0] != '!' && c.events == "-"+named { // its payment failed
 						want = gone + " " + gone
 					}
 					if got := o.back(policy) + " " + o.back(policy); got != want {
-						t.Errorf("%s, then %q: %s%s refunds %s by %s, want %s", how, c.events, then, policy, got, named, want)
+						t.Errorf("%s, then %q: %s%s refunds %s by %s, want %s", hints, c.events, then, policy, got, named, want)
 					}
 					if left := w.shop().Voucher(o.card).Gift.Balance.Value; left != 3000 && !strings.Contains(want, gone) {
-						t.Errorf("%s, then %q: the card has %d by %s", how, c.events, left, named)
+						t.Errorf("%s, then %q: the card has %d by %s", hints, c.events, left, named)
 					}
 				}
 			}
@@ -222,7 +222,7 @@ func TestAnOrderWithoutANumberIsPaidOnce(t *testing.T) {
 
 // Without this the second half of an order would be refunded by what stands now, and not by what the customer has paid; or an
 // order that was cancelled and placed again would be taken for the earlier one.
-func TestWhatTheCustomerHasPaidAfterAReturnAndACancellation(t *testing.T) {
+func TestPaidAmountAfterReturnAndCancellation(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null}}`)
@@ -246,12 +246,12 @@ func TestWhatTheCustomerHasPaidAfterAReturnAndACancellation(t *testing.T) {
 		{true, "P C F +FIFTH +CARD -CARD", "", "3000 3000", "", "4000"},
 	} {
 		w.set(fmt.Sprintf(`{"cancel_rolls_back":%v}`, c.rollsBack))
-		for k, how := range []string{"FIFTH CARD", "FIFTH|CARD", "CARD|FIFTH"} {
-			o := w.orderPaid(fmt.Sprintf("%d-%d", i, k), how, c.events)
+		for k, hints := range []string{"FIFTH CARD", "FIFTH|CARD", "CARD|FIFTH"} {
+			o := w.orderPaid(fmt.Sprintf("%d-%d", i, k), hints, c.events)
 			o.ids["NAMED"] = o.ids["FIFTH"]
 			if c.back != "" {
 				if got := o.back(wire.PolicyKeep); got != "2500" {
-					t.Errorf("%s, then %q: %s goes back for the first shirt", how, c.events, got)
+					t.Errorf("%s, then %q: %s goes back for the first shirt", hints, c.events, got)
 				}
 			}
 			for event := range strings.FieldsSeq(c.then) {
@@ -262,14 +262,14 @@ func TestWhatTheCustomerHasPaidAfterAReturnAndACancellation(t *testing.T) {
 			}
 			if c.all != "" {
 				if got := o.back(wire.PolicyKeep); got != c.all {
-					t.Errorf("%s, then %q: %s goes back, want %s", how, c.events, got, c.all)
+					t.Errorf("%s, then %q: %s goes back, want %s", hints, c.events, got, c.all)
 				}
 			}
 			if got, want := o.back(wire.PolicyKeep), c.back+c.all; got != want {
-				t.Errorf("%s, then %q, a shirt, %q and %s: %s goes back, want %s", how, c.events, c.then, c.due, got, want)
+				t.Errorf("%s, then %q, a shirt, %q and %s: %s goes back, want %s", hints, c.events, c.then, c.due, got, want)
 			}
 			if left := w.shop().Voucher(o.card).Gift.Balance.Value; left != 3000 {
-				t.Errorf("%s, then %q and %q: the card has %d", how, c.events, c.then, left)
+				t.Errorf("%s, then %q and %q: the card has %d", hints, c.events, c.then, left)
 			}
 		}
 	}

@@ -19,11 +19,11 @@ func (w *world) told(c Call, code string) (all []string) {
 	list, err := w.offers.Timeline(w.t.Context(), c, code, Page{Limit: 100})
 	w.ok(err)
 	for _, ev := range list.Data {
-		who := "nobody"
+		identity := "nobody"
 		if ev.By != nil {
-			who = strings.TrimSpace(ev.By.Type + " " + ev.By.Name)
+			identity = strings.TrimSpace(ev.By.Type + " " + ev.By.Name)
 		}
-		all = append(all, who+": "+ev.Type)
+		all = append(all, identity+": "+ev.Type)
 	}
 	slices.Reverse(all)
 	return all
@@ -31,7 +31,7 @@ func (w *world) told(c Call, code string) (all []string) {
 
 // Without it a dishonest colleague makes a card with money, or has a code used a thousand times, and nobody finds out
 // who it was, at the latest when she has left the team.
-func TestEachChangeOfACodeNamesWhoMadeIt(t *testing.T) {
+func TestCodeChangesRecordActor(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
 	ida, sam := w.member("ida@shop.example", staff.Admin), w.member("sam@shop.example", staff.Support)
@@ -76,8 +76,8 @@ func TestEachChangeOfACodeNamesWhoMadeIt(t *testing.T) {
 	// Support reads her own name, and a program none.
 	unnamed := func(named string) (all2 []string) {
 		for _, line := range all {
-			if who, what, _ := strings.Cut(line, ": "); who != named {
-				line = strings.Fields(who)[0] + ": " + what
+			if identity, what, _ := strings.Cut(line, ": "); identity != named {
+				line = strings.Fields(identity)[0] + ": " + what
 			}
 			all2 = append(all2, line)
 		}
@@ -102,7 +102,7 @@ func TestEachChangeOfACodeNamesWhoMadeIt(t *testing.T) {
 }
 
 // Without it nobody knows who paused the sale, or who deleted a code.
-func TestChangesOfCampaignsAndDeletionsNameWhoMadeThem(t *testing.T) {
+func TestCampaignChangesAndDeletionsRecordActor(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	owner, ida := w.member("olga@shop.example", staff.Owner), w.member("ida@shop.example", staff.Admin)
@@ -127,7 +127,7 @@ func TestChangesOfCampaignsAndDeletionsNameWhoMadeThem(t *testing.T) {
 
 // Without it a thousand cards of a file, or codes that were switched on by a job, are nobody's doing; and what Scrip or
 // a customer does looks like the work of a colleague.
-func TestJobsKeepWhoBeganThem(t *testing.T) {
+func TestJobsRecordActor(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
 	ida := w.member("ida@shop.example", staff.Admin)
@@ -146,17 +146,17 @@ func TestJobsKeepWhoBeganThem(t *testing.T) {
 			t.Errorf("%s: %q", code, got)
 		}
 	}
-	if own := core.OwnCall(1); w.core.Doer(&own) != core.ActorServer {
+	if own := core.SystemCall(1); w.core.ShardActor(&own) != core.ActorServer {
 		t.Error("Scrip's own work is somebody else's")
 	}
 	c := Call{}
-	if core.Proof(&c.Caller).Shopper = (&core.CheckedShopper{Entered: true}); w.core.Doer(&c) != core.ActorCustomer {
+	if core.CallerState(&c.Caller).Shopper = (&core.CheckedShopper{InPortal: true}); w.core.ShardActor(&c) != core.ActorCustomer {
 		t.Error("what a customer does on her page is somebody else's")
 	}
 }
 
 // Without it somebody takes all codes along, or opens a customer's page, and leaves no trace.
-func TestWholeExportsAndWaysInAreWrittenDown(t *testing.T) {
+func TestFullExportsAndAccessGrantsAreAudited(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
 	ida := w.member("ida@shop.example", staff.Admin)
@@ -185,7 +185,7 @@ func TestWholeExportsAndWaysInAreWrittenDown(t *testing.T) {
 }
 
 // Without it support cannot tell a caller who has given her the goodwill, or a program learns who works in the shop.
-func TestColleaguesReadWhoHasBookedByHand(t *testing.T) {
+func TestTeamMembersSeeActorOfManualAdjustments(t *testing.T) {
 	w := newWorld(t, 1)
 	w.member("olga@shop.example", staff.Owner)
 	in, err := w.EnterStaff(t.Context(), Call{}, Visitor{}, &Identity{Email: "ida@shop.example", Name: "Ida", Role: staff.Admin})

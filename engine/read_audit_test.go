@@ -12,7 +12,7 @@ import (
 )
 
 // Without it nobody finds in the log who gave a card of 50,000, or the cards that programs sell push everything else out.
-func TestWhoGaveCardsIsInTheAuditLog(t *testing.T) {
+func TestCardIssuanceIsAudited(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
 	ann, err := w.offers.PutCustomer(t.Context(), owner, &wire.Customer{SourceID: "ann"})

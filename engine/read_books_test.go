@@ -24,13 +24,13 @@ func TestANewCardNamesTheOrderThatSoldIt(t *testing.T) {
 	}
 	life, err := w.offers.Timeline(t.Context(), fritz, card, Page{Order: "created_at"})
 	w.ok(err)
-	if why := life.Data[0].Why; why == nil || why.Cause != wire.CauseSale || why.OrderSourceID != "bon-105" {
-		t.Errorf("the timeline says %+v", why)
+	if reason := life.Data[0].Why; reason == nil || reason.Cause != wire.CauseSale || reason.OrderSourceID != "bon-105" {
+		t.Errorf("the timeline says %+v", reason)
 	}
 }
 
 // Without it the list behind the cost of a campaign lacks what came back, or gives a discount back one and a half times.
-func TestRedemptionsWithRollbacksSumUpToWhatStands(t *testing.T) {
+func TestRedemptionsAndRollbacksSumToNet(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	fritz := w.member("fritz@shop.example", staff.Finance)

@@ -77,7 +77,7 @@ func TestAnExportHasWhatWasMadeBefore(t *testing.T) {
 
 // Without it support, who has the code from a customer, finds no refusal of a short one, nor
 // of one that was typed in small letters.
-func TestRefusalsAreFoundByAnyCode(t *testing.T) {
+func TestDeclinesAreFoundByAnyCode(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("SPRING", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	id := w.shop().Redeem("SPRING", "").Voucher.ID

@@ -29,16 +29,16 @@ func textsAreGone(t *testing.T, w *world) {
 	const told = `{"deliver_to":"Main St 5","color":"red","sale":true,"floor":3}`
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
-	order := func(who string) string {
+	order := func(identity string) string {
 		return fmt.Sprintf(`"customer":{"source_id":%q},"order":{"source_id":"o-%s","amount":5000,"metadata":%s,"items":[{"product_id":"p","amount":5000,"quantity":1,"metadata":%s}]},"metadata":%s`,
-			who, who, told, told, told)
+			identity, identity, told, told, told)
 	}
 	p := &past{world: w, codes: []string{"MANY"}}
-	for _, who := range []string{"ann", "bob"} {
-		p.redemptions = append(p.redemptions, w.shop().Redeem("MANY", ","+order(who)).ID)
-		_, err = w.putOrder(fmt.Sprintf(`{"source_id":"s-%s","customer":{"source_id":%q},"amount":700,"metadata":%s}`, who, who, told))
+	for _, identity := range []string{"ann", "bob"} {
+		p.redemptions = append(p.redemptions, w.shop().Redeem("MANY", ","+order(identity)).ID)
+		_, err = w.putOrder(fmt.Sprintf(`{"source_id":"s-%s","customer":{"source_id":%q},"amount":700,"metadata":%s}`, identity, identity, told))
 		w.ok(err)
-		_, err = w.events.TrackEvent(ctx, w.c, basetest.Decode[wire.CustomEvent](t, fmt.Sprintf(`{"event":"called","customer":{"source_id":%q},"metadata":%s}`, who, told)))
+		_, err = w.events.TrackEvent(ctx, w.c, basetest.Decode[wire.CustomEvent](t, fmt.Sprintf(`{"event":"called","customer":{"source_id":%q},"metadata":%s}`, identity, told)))
 		w.ok(err)
 	}
 	p.give(p.redemptions[0], `{"metadata":`+told+`}`)
@@ -81,8 +81,8 @@ func TestTextsOutliveAMerge(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	var redemptions []string
-	for _, who := range []string{`"email":"ann@a.example"`, `"phone":"+49 151 7654321"`, `"source_id":"ann"`} {
-		r := w.shop().Redeem("MANY", `,"customer":{`+who+`},"metadata":{"deliver_to":"Main St 5"}`)
+	for _, identity := range []string{`"email":"ann@a.example"`, `"phone":"+49 151 7654321"`, `"source_id":"ann"`} {
+		r := w.shop().Redeem("MANY", `,"customer":{`+identity+`},"metadata":{"deliver_to":"Main St 5"}`)
 		redemptions = append(redemptions, r.ID)
 	}
 	w.shop().Redeem("MANY", `,"customer":{"source_id":"ann","email":"ann@a.example"}`)

@@ -83,9 +83,9 @@ func newPastIn(w *world, shards int) *past {
 	p.give(p.redemptions[7], `{"amount":200}`)
 	p.give(p.redemptions[8], `{}`)
 	if shards == 1 { // more may keep the two apart
-		kept, back := p.stacked("bob"), p.stacked("carol")
-		p.redemptions = append(p.redemptions, kept.Parent.ID, kept.Redemptions[0].ID, kept.Redemptions[1].ID, back.Parent.ID)
-		p.give(kept.Redemptions[1].ID, `{"amount":300}`)
+		backup, back := p.stacked("bob"), p.stacked("carol")
+		p.redemptions = append(p.redemptions, backup.Parent.ID, backup.Redemptions[0].ID, backup.Redemptions[1].ID, back.Parent.ID)
+		p.give(backup.Redemptions[1].ID, `{"amount":300}`)
 		p.give(back.Parent.ID, `{"reason":"cancelled"}`)
 	}
 	p.codes = []string{"CARD", "MANY", "ONE-0", "ONE-1"}
@@ -99,7 +99,7 @@ func (p *past) stacked(customer string) *wire.RedeemResponse {
 }
 
 // Without it an order of last year could not be given back, or in part twice.
-func TestAnArchivedOrderIsGivenBack(t *testing.T) {
+func TestAnArchivedOrderIsRolledBack(t *testing.T) {
 	p := newPast(t, 1)
 	ctx := context.Background()
 	r := p.stacked("dave")
@@ -187,7 +187,7 @@ func (p *past) same(want, when string) {
 // last year sees what the customer saw.
 //
 //test:norace
-func TestAnswersAreTheSameBeforeAndAfterArchiving(t *testing.T) {
+func TestResponsesAreTheSameBeforeAndAfterArchiving(t *testing.T) {
 	suite.Parallel(t)
 	for _, shards := range basetest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {

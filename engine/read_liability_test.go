@@ -124,7 +124,7 @@ func (k *clerk) spend(c *card) {
 	}
 }
 
-// GiveBack returns some of a payment, also to a card that is gone: nobody is owed that.
+// Return returns some of a payment, also to a card that is gone: nobody is owed that.
 func (k *clerk) giveBack(s *payment) {
 	if s.back == s.taken {
 		return
@@ -247,7 +247,7 @@ func (k *clerk) ask(campaign string, from, to int64) {
 // records left memory, and when the views are made anew.
 //
 //test:norace
-func TestLiabilityIsWhatAPlainLedgerSays(t *testing.T) {
+func TestLiabilityMatchesReferenceLedger(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		k := &clerk{world: w, rng: basetest.Seeded(t), asked: map[string]string{}}
 		for _, name := range []string{"First", "Second", "Third"} {

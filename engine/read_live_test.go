@@ -28,7 +28,7 @@ func TestASaleIsShownAsItGoes(t *testing.T) {
 		w.wants(err, wire.KeyQuantityExceeded)
 		ctx, stop := context.WithTimeout(t.Context(), patience)
 		defer stop()
-		for again := time.NewTicker(node.ReadAgain); ; <-again.C { // the engine looks by itself, twice a second
+		for again := time.NewTicker(node.PollInterval); ; <-again.C { // the engine looks by itself, twice a second
 			now, sum := look(), wire.LiveSecond{}
 			for _, s := range now.Seconds {
 				sum.Redeemed, sum.Refused = sum.Redeemed+s.Redeemed, sum.Refused+s.Refused
@@ -55,7 +55,7 @@ func TestASaleCountsEachOrderOnce(t *testing.T) {
 			t.Helper()
 			ctx, stop := context.WithTimeout(t.Context(), patience)
 			defer stop()
-			for again := time.NewTicker(node.ReadAgain); ; <-again.C {
+			for again := time.NewTicker(node.PollInterval); ; <-again.C {
 				now, err := w.offers.CampaignLive(t.Context(), w.c, "Sale")
 				w.ok(err)
 				sum, r := int64(0), now.Summary.Redemptions

@@ -42,7 +42,7 @@ func TestARedemptionShowsOneMoment(t *testing.T) {
 
 // Without it the rollback of a code that is switched on or off later says that it could be
 // redeemed again, or could not, when it was given back.
-func TestARollbackShowsHowItsCodeStood(t *testing.T) {
+func TestRollbackShowsCodeStateAtThatTime(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	for _, code := range []string{"A", "B"} {
@@ -93,7 +93,7 @@ func TestTheRollbackOfAnOrderKnowsTheOrder(t *testing.T) {
 
 // Without it a reservation that is over stays in sight until somebody touches the code, and one
 // of a deleted code cannot be let go and counts among the sessions of its customer.
-func TestReservationsThatAreOverAreNotShown(t *testing.T) {
+func TestExpiredReservationsAreNotShown(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().TenPercent("Gone", "", "")

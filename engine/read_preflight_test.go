@@ -18,7 +18,7 @@ func (w *world) preflight(campaign, body string) *wire.Preflight {
 }
 
 // Without this a budget is gone before anybody saw it: the pre-flight names less than a campaign can cost.
-func TestPreflightSaysTheMostThatACampaignCosts(t *testing.T) {
+func TestPreflightReportsMaximumCost(t *testing.T) {
 	w := newWorld(t, 1)
 	n := 0
 	f := func(campaign, voucher, body, want string) {
@@ -28,8 +28,8 @@ func TestPreflightSaysTheMostThatACampaignCosts(t *testing.T) {
 		w.shop().Campaign(fmt.Sprintf(`{"name":%q,"draft":true%s,"voucher":{"type":"DISCOUNT_VOUCHER",%s}}`, name, campaign, voucher))
 		cost := w.preflight(name, body).Cost
 		got := "no bound"
-		if most, ok := cost.Most.Get(); ok {
-			got = fmt.Sprint(most, " by ", cost.Bound)
+		if highest, ok := cost.Most.Get(); ok {
+			got = fmt.Sprint(highest, " by ", cost.Bound)
 		}
 		if got != want {
 			t.Errorf("%s %s: %s, want %s", campaign, voucher, got, want)
@@ -37,8 +37,8 @@ func TestPreflightSaysTheMostThatACampaignCosts(t *testing.T) {
 	}
 	const five, capped, percent = `"discount":{"type":"AMOUNT","amount_off":500}`, `"discount":{"type":"PERCENT","percent_off":10,"amount_limit":2500}`, `"discount":{"type":"PERCENT","percent_off":10}`
 	const ever = `,"redemption":{"quantity":null}`
-	budget := func(period string, most int) string {
-		return fmt.Sprintf(`,"limits":[{"scope":"per_campaign"%s,"discount_amount":%d}]`, period, most)
+	budget := func(period string, highest int) string {
+		return fmt.Sprintf(`,"limits":[{"scope":"per_campaign"%s,"discount_amount":%d}]`, period, highest)
 	}
 	const day, tenDays = `,"period":"day"`, `,"start_date":"2027-02-01T00:00:00Z","expiration_date":"2027-02-11T00:00:00Z"`
 	f("", five, `{"vouchers_count":300}`, "150000 by uses")
@@ -116,10 +116,10 @@ func TestPreflightTriesNewAndReturningCustomers(t *testing.T) {
 		`{"name":"New","rules":{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}}`))
 	w.ok(err)
 	w.shop().TenPercent("Welcome", `,"draft":true,"validation_rules":["`+rule.ID+`"]`, "")
-	f := func(who string, want int64, key string) {
+	f := func(identity string, want int64, key string) {
 		t.Helper()
-		if got := w.preflight("Welcome", `{"orders":[{"amount":1000}]`+who+`}`).Carts[0]; got.DiscountAmount != want || got.Key != key {
-			t.Errorf("%s: %+v", who, got)
+		if got := w.preflight("Welcome", `{"orders":[{"amount":1000}]`+identity+`}`).Carts[0]; got.DiscountAmount != want || got.Key != key {
+			t.Errorf("%s: %+v", identity, got)
 		}
 	}
 	f("", 100, "")
@@ -172,7 +172,7 @@ func TestPreflightFollowsThePlannedRules(t *testing.T) {
 }
 
 // Without this an owner gives away a file "for 15.00 at most" that has a code of 10,000 uses in it.
-func TestTheMostHoldsForCodesWithTermsOfTheirOwn(t *testing.T) {
+func TestMaximumCostCoversPerCodeTerms(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Campaign(`{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":1}}}`)
 	w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":700}}}`)

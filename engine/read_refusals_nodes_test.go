@@ -27,7 +27,7 @@ func (w *world) refusalList(q RefusalQuery) *wire.List[wire.Refusal] {
 
 // Without it: support asks one node why a customer was refused, and hears nothing of what another
 // one refused; or a follower says that it is not ready.
-func TestRefusalsOfAllNodes(t *testing.T) {
+func TestDeclinesOfAllNodes(t *testing.T) {
 	nodes := newCluster(t, 2)
 	a, b := nodes.nodes[0], nodes.nodes[1]
 	a.shop().TenPercent("spring", "", "")
@@ -72,8 +72,8 @@ func TestRefusalsOfAllNodes(t *testing.T) {
 			}
 			return true
 		})
-		if ready, why := w.node.Ready(); !ready {
-			t.Errorf("a node that leads or follows is not ready: %v", why)
+		if ready, reason := w.node.Ready(); !ready {
+			t.Errorf("a node that leads or follows is not ready: %v", reason)
 		}
 	}
 

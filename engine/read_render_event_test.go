@@ -8,7 +8,7 @@ import (
 )
 
 // Without this a mailing system learns that there is a new customer, and not who.
-func TestEventsOfCustomersSayWho(t *testing.T) {
+func TestCustomerEventsIdentifyCustomer(t *testing.T) {
 	w := newWorld(t, 1)
 	made := w.shop().Customer(`{"source_id":"ann"}`)
 	w.shop().Customer(`{"source_id":"ann","name":"Ann"}`)

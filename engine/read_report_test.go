@@ -33,7 +33,7 @@ func TestAReportIsTheExportByDay(t *testing.T) {
 	}
 	_, err = w.offers.Rollback(t.Context(), w.c, ids[0], &wire.RollbackRequest{})
 	w.ok(err)
-	w.shop().Refused("GIVEN", `,"order":{"amount":500}`, wire.KeyMissingCustomer)
+	w.shop().Declined("GIVEN", `,"order":{"amount":500}`, wire.KeyMissingCustomer)
 
 	got, err := w.offers.CampaignReport(t.Context(), w.c, "Sale", ReportQuery{From: "2027-01-14", To: "2027-01-18"})
 	w.ok(err)

@@ -12,7 +12,7 @@ import (
 
 // Without it clients ask a server with a full disk for a list until their time is up, and are told of a deadline:
 // they go on for 30 s, unless the server says that it takes longer.
-func TestWhoCannotHaveAListForWantOfRoomIsToldSo(t *testing.T) {
+func TestListReportsLackOfSpace(t *testing.T) {
 	e := offers.ViewError(new(Call), fmt.Errorf("a list: %w", views.ErrNoRoom))
 	if e.Key != wire.KeyUnavailable || !strings.Contains(e.Details, "disk") || e.RetryAfter < 30 {
 		t.Errorf("%+v", e)

@@ -90,8 +90,8 @@ func (s *shown) take(i int) {
 		campaign = shownCards
 	}
 	file := fmt.Sprintf(`[{"code":"I%d-A"},{"code":"I%[1]d-B"}]`, i)
-	if said := s.imported(campaign, FormatJSON, file); !strings.HasPrefix(said, "2 created") {
-		s.t.Fatal(said)
+	if consents := s.imported(campaign, FormatJSON, file); !strings.HasPrefix(consents, "2 created") {
+		s.t.Fatal(consents)
 	}
 	s.issued(fmt.Sprintf("I%d-A", i), card)
 	s.issued(fmt.Sprintf("I%d-B", i), card)
@@ -112,8 +112,8 @@ func (s *shown) remove(c *shownCode) {
 
 func (s *shown) pay(key string, c *shownCode) {
 	s.t.Helper()
-	who, amount := []string{"ann", "bob"}[s.rnd.IntN(2)], int64(1+s.rnd.IntN(60))
-	r, err := s.shop().Try(key, c.name, fmt.Sprintf(`,"customer":{"source_id":%q},"order":{"amount":%d}`, who, amount))
+	identity, amount := []string{"ann", "bob"}[s.rnd.IntN(2)], int64(1+s.rnd.IntN(60))
+	r, err := s.shop().Try(key, c.name, fmt.Sprintf(`,"customer":{"source_id":%q},"order":{"amount":%d}`, identity, amount))
 	if c.off || c.card && c.free() == 0 {
 		if err == nil {
 			s.t.Fatalf("%s was redeemed", c.name)
@@ -121,7 +121,7 @@ func (s *shown) pay(key string, c *shownCode) {
 		return
 	}
 	s.ok(err)
-	p := &shownPaid{id: r.ID, code: c, who: who, amount: amount}
+	p := &shownPaid{id: r.ID, code: c, who: identity, amount: amount}
 	if c.card {
 		p.credits = min(amount, c.free())
 		c.balance, c.entries = c.balance-p.credits, c.entries+1
@@ -130,8 +130,8 @@ func (s *shown) pay(key string, c *shownCode) {
 	p.uses, p.balance = c.uses, c.balance
 	s.paid = append(s.paid, p)
 	s.now.made++
-	s.now.last[who] = amount
-	s.now.redeemed[who]++
+	s.now.last[identity] = amount
+	s.now.redeemed[identity]++
 	s.now.count(c.campaign, func(n *shownCampaign) { n.made++; n.sum(p, 1) })
 }
 
@@ -144,7 +144,7 @@ func (n *shownCampaign) sum(p *shownPaid, by int64) {
 	}
 }
 
-// GiveBack rolls one redemption back: the customer's last order is the one before it then.
+// Return rolls one redemption back: the customer's last order is the one before it then.
 func (s *shown) giveBack() {
 	if len(s.paid) == 0 {
 		return

@@ -161,12 +161,12 @@ func (s *shown) check() {
 	codes, err := s.offers.Vouchers(ctx, s.c, VoucherQuery{})
 	s.ok(err)
 	s.same("vouchers", codes.Total, s.then(codes.AsOf).living)
-	for who := range s.now.redeemed { // order: each alone
-		c, err := s.offers.Customer(ctx, s.c, who)
+	for identity := range s.now.redeemed { // order: each alone
+		c, err := s.offers.Customer(ctx, s.c, identity)
 		s.ok(err)
 		then := s.then(c.Summary.AsOf)
-		s.same(who, c.Summary.Redemptions.TotalRedeemed, then.redeemed[who])
-		s.same(who+"'s last order", c.Summary.Orders.LastOrderAmount, then.last[who])
+		s.same(identity, c.Summary.Redemptions.TotalRedeemed, then.redeemed[identity])
+		s.same(identity+"'s last order", c.Summary.Orders.LastOrderAmount, then.last[identity])
 	}
 	for name := range s.now.in { // order: each alone
 		c, err := s.offers.CampaignSummary(ctx, s.c, name)

@@ -91,15 +91,15 @@ func TestBriefOfSeveralIsAPartOfTheWhole(t *testing.T) {
 		`,"order":{"source_id":"o-1","items":[{"price":500,"quantity":3},{"price":7}]},"customer":{"source_id":"x"}`,
 	} {
 		req := stack(t, "TENTH FIXED CARD", more)
-		var said []string
+		var consents []string
 		for _, minimal := range []bool{true, true, false} {
 			call, out := w.shop().Keyed(fmt.Sprint("several-", i)), new(wire.RedeemResponse)
 			call.Minimal = minimal
 			w.ok(w.Redeem(context.Background(), call, req, out))
-			said = append(said, strings.ReplaceAll(string(out.AppendMinimal(nil)), `,"replayed":true`, ""))
+			consents = append(consents, strings.ReplaceAll(string(out.AppendMinimal(nil)), `,"replayed":true`, ""))
 		}
-		if said[0] != said[1] || said[1] != said[2] {
-			t.Errorf("first\n%s\nthen\n%s\nwhole\n%s", said[0], said[1], said[2])
+		if consents[0] != consents[1] || consents[1] != consents[2] {
+			t.Errorf("first\n%s\nthen\n%s\nwhole\n%s", consents[0], consents[1], consents[2])
 		}
 	}
 }

@@ -77,7 +77,7 @@ func TestOnlySuccessesAreLater(t *testing.T) {
 }
 
 // Without it: a panic behind the log would end the process and everybody's request.
-func TestPanicAfterTheLogIsAnAnswer(t *testing.T) {
+func TestPanicAfterTheLogIsAResponse(t *testing.T) {
 	w := newWorld(t, 1)
 	var call Call
 	var out wire.RedeemResponse

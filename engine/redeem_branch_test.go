@@ -162,13 +162,13 @@ func TestEachBranchHasItsBudget(t *testing.T) {
 }
 
 // Without this the code for an opening is taken everywhere, or a cashier cannot say where to go with it.
-func TestCodesHoldInSomeBranches(t *testing.T) {
+func TestCodesAreRestrictedToStores(t *testing.T) {
 	w := twoBranches(t, `,"branch_ids":["n"]`)
 	_, err := w.saleAs(w.till("One", "n"))
 	w.ok(err)
 	_, err = w.saleAs(inBranch(w.c, "s"))
 	w.wants(err, wire.KeyRedemptionRulesViolated)
-	e := w.shop().Refused("SALE", `,"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
+	e := w.shop().Declined("SALE", `,"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
 	same(t, "the refusal", e.Field+": "+e.Details, "branch: This code is only valid at these stores: North")
 	change := func(body string) error {
 		_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", basetest.Decode[wire.CampaignUpdate](t, body))
@@ -280,7 +280,7 @@ func TestToBeNowhereAllocatesNothing(t *testing.T) {
 	w := twoBranches(t, "")
 	v := w.core.Catalog.View()
 	allocs := testing.AllocsPerRun(1000, func() {
-		if at, err := w.core.SpotOf(&w.c, v); err != nil || at.Branch != 0 {
+		if at, err := w.core.LocationOf(&w.c, v); err != nil || at.Branch != 0 {
 			t.Fatal(at, err)
 		}
 	})
@@ -288,7 +288,7 @@ func TestToBeNowhereAllocatesNothing(t *testing.T) {
 }
 
 // Without this a cashier in a shop that has set up no tills has no sums for her cash book, or those of her colleague.
-func TestACashierAtNoTillHasHerOwnDay(t *testing.T) {
+func TestCashierWithoutRegisterHasOwnTotals(t *testing.T) {
 	w := twoBranches(t, "")
 	kim, lee := w.member("kim@shop.example", staff.Till), w.member("lee@shop.example", staff.Till)
 	w.shop().Create("CARD", `{"gift":{"amount":300}}`)

@@ -30,14 +30,14 @@ func TestCodesAsPeoplePasteThem(t *testing.T) {
 			f(text, "TEN OFF")
 		}
 		for _, text := range []string{"Spring26", "Spring--26", "TENOFF", "TEN-OFF", "\u200b"} {
-			w.shop().Refused(text, order100, wire.KeyNotFound)
+			w.shop().Declined(text, order100, wire.KeyNotFound)
 		}
 		w.shop().Create("Spring\u2013"+"26", many) // from now on this is a code of its own
 		f("Spring\u2013"+"26", "Spring\u2013"+"26")
 		f("Spring\u2014"+"26", "Spring-26")
 		w.shop().Create("TENOFF", many)
 		w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "TEN OFF"))
-		w.shop().Refused("TEN OFF", order100, wire.KeyNotFound) // it was deleted, and is no other
+		w.shop().Declined("TEN OFF", order100, wire.KeyNotFound) // it was deleted, and is no other
 		w.wants(w.offers.DeleteVoucher(t.Context(), w.c, "TEN O FF"), wire.KeyNotFound)
 		f("TENO FF", "TENOFF")
 	})

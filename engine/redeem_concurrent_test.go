@@ -105,11 +105,11 @@ func TestTwoLimitsInOneStep(t *testing.T) {
 			for i := range 3 {
 				wg.Go(func() {
 					var out wire.RedeemResponse
-					who := fmt.Sprint("c", c)
-					err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(c, "-", i)), basetest.Request(t, "BOTH", fmt.Sprintf(`,"customer":{"source_id":%q}`, who)), &out)
+					identity := fmt.Sprint("c", c)
+					err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(c, "-", i)), basetest.Request(t, "BOTH", fmt.Sprintf(`,"customer":{"source_id":%q}`, identity)), &out)
 					if err == nil {
 						mu.Lock()
-						uses[who]++
+						uses[identity]++
 						mu.Unlock()
 					} else if basetest.KeyOf(err) != wire.KeyQuantityExceeded {
 						t.Errorf("%v", err)
@@ -119,9 +119,9 @@ func TestTwoLimitsInOneStep(t *testing.T) {
 		}
 		wg.Wait()
 		sum := 0
-		for who, n := range uses {
+		for identity, n := range uses {
 			if sum += n; n > 2 {
-				t.Errorf("%s: %d uses", who, n)
+				t.Errorf("%s: %d uses", identity, n)
 			}
 		}
 		if sum != 10 {
@@ -178,7 +178,7 @@ func TestEventsAreComplete(t *testing.T) {
 
 // Requested = created + failed, each failure with its reason, and the
 // same file again makes nothing.
-func TestImportsTellWhatFailed(t *testing.T) {
+func TestImportsReportFailures(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		camp := w.shop().TenPercent("Imp", "", "").ID

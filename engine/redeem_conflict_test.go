@@ -12,7 +12,7 @@ import (
 
 // Without this a checkout that redeems a changed cart under its old key learns that it may not, and nothing by which its
 // people could find out what was redeemed. And a page in a browser must not learn who has bought something.
-func TestAConflictNamesWhatTheKeyStandsFor(t *testing.T) {
+func TestConflictIdentifiesOriginalRequest(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Campaign(`{"name":"open","public_codes":true,"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}}`)
 	for _, code := range []string{"ONE", "TWO", "OWN"} {
@@ -27,10 +27,10 @@ func TestAConflictNamesWhatTheKeyStandsFor(t *testing.T) {
 	}
 	f := func(what string, err error, redemption, path string) {
 		t.Helper()
-		said := details(err)
+		consents := details(err)
 		for _, part := range []string{redemption + " of the order o-1.", "POST /v1/redemptions/" + redemption + path, "new key"} {
-			if !strings.HasSuffix(said, part) && !strings.Contains(said, part) {
-				t.Errorf("%s: %q lacks %q", what, said, part)
+			if !strings.HasSuffix(consents, part) && !strings.Contains(consents, part) {
+				t.Errorf("%s: %q lacks %q", what, consents, part)
 			}
 		}
 	}
@@ -53,8 +53,8 @@ func TestAConflictNamesWhatTheKeyStandsFor(t *testing.T) {
 	narrow := w.shop().Keyed("k-3")
 	narrow.Caller.Role, narrow.Caller.Limits = RoleCheckout, staff.KeyLimits(staff.Checkout, []string{"redeem"})
 	_, err = w.shop().TryAs(narrow, "ONE", paidOrder("o-1", "PAID", 3500))
-	if said := details(err); said != "" {
-		t.Errorf("a key that may neither read redemptions nor roll them back is told %q", said)
+	if consents := details(err); consents != "" {
+		t.Errorf("a key that may neither read redemptions nor roll them back is told %q", consents)
 	}
 	_, err = w.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"public_keys":{"origins":["https://shop.example"],"allow":["redeem"]}}`))
 	w.ok(err)
@@ -65,7 +65,7 @@ func TestAConflictNamesWhatTheKeyStandsFor(t *testing.T) {
 		return w.PublicRedeem(t.Context(), page, Shopper{}, basetest.Request(t, "OWN", `,"order":{"amount":`+amount+`,"source_id":"o-9"},"customer":{"source_id":"bob"}`), new(wire.RedeemResponse))
 	}
 	w.ok(buys("1000"))
-	if said := details(buys("2000")); said != "" {
-		t.Errorf("a page is told %q", said)
+	if consents := details(buys("2000")); consents != "" {
+		t.Errorf("a page is told %q", consents)
 	}
 }

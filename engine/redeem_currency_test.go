@@ -27,7 +27,7 @@ func TestDiscountsInSeveralCurrencies(t *testing.T) {
 	}
 	mismatch := func(code, order string, named ...string) {
 		t.Helper()
-		e := w.shop().Refused(code, order, wire.KeyCurrencyMismatch)
+		e := w.shop().Declined(code, order, wire.KeyCurrencyMismatch)
 		for _, currency := range named {
 			if !strings.Contains(e.Details, currency) {
 				t.Errorf("%s: %q does not name %s", code, e.Details, currency)
@@ -95,17 +95,17 @@ func TestSumsHaveOneCurrency(t *testing.T) {
 	sums()
 	w.limitTo("Free", 250) // a budget that knows what was before it
 	w.shop().Redeem("FREE", ann)
-	if e := w.shop().Refused("FREE", foreign, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "JPY") || !strings.Contains(e.Details, "USD") {
+	if e := w.shop().Declined("FREE", foreign, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "JPY") || !strings.Contains(e.Details, "USD") {
 		t.Errorf("%+v", e)
 	}
-	w.shop().Refused("FREE", ann, wire.KeyBudgetExceeded)
+	w.shop().Declined("FREE", ann, wire.KeyBudgetExceeded)
 	_, err := w.offers.Rollback(t.Context(), w.c, abroad.ID, &wire.RollbackRequest{})
 	w.ok(err)
-	w.shop().Refused("FREE", ann, wire.KeyBudgetExceeded) // yen make no room for dollars
+	w.shop().Declined("FREE", ann, wire.KeyBudgetExceeded) // yen make no room for dollars
 
 	w.ruled("Rule", "RULE", w.rule(`{"1":{"name":"campaign.orders.amount_discounted","conditions":{"$less_than_equal":[250]}}}`).ID)
 	w.shop().Redeem("RULE", ann)
-	w.shop().Refused("RULE", foreign, wire.KeyCurrencyMismatch)
+	w.shop().Declined("RULE", foreign, wire.KeyCurrencyMismatch)
 }
 
 // limitTo gives a campaign a budget.
@@ -128,7 +128,7 @@ func TestTheBudgetIsNamedThatHasAnotherCurrency(t *testing.T) {
 		"W10":   "The order is in HUF, but a budget of the voucher is in USD",
 		"RULED": "The order is in HUF, but a rule of the voucher is in USD",
 	} {
-		if e := w.shop().Refused(code, `,"order":{"currency":"HUF","amount":2000000}`, wire.KeyCurrencyMismatch); e.Details != want {
+		if e := w.shop().Declined(code, `,"order":{"currency":"HUF","amount":2000000}`, wire.KeyCurrencyMismatch); e.Details != want {
 			t.Errorf("%s: %q, want %q", code, e.Details, want)
 		}
 	}

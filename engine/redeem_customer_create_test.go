@@ -26,7 +26,7 @@ func TestAKeyNamesNobodyForEver(t *testing.T) {
 
 // A redemption that is refused leaves nobody behind of whom only a profile was
 // said: no id of theirs was ever told.
-func TestRefusedItemsCreateNoCustomer(t *testing.T) {
+func TestDeclinedItemsCreateNoCustomer(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		people := func() (n int) {
 			for _, g := range w.core.Shards {

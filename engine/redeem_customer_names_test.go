@@ -30,34 +30,34 @@ func TestGuestsAndAccountsAreOneCustomer(t *testing.T) {
 	w.once(1, "A", "B", "C", "D", "E")
 	const guest, account, phone = `"email":"Ann@x.de"`, `"source_id":"ann","email":"ann@x.de","phone":"+49 151 2345678"`, `"phone":"0049151/2345678"`
 	first := w.shop().Redeem("A", customer(guest)).Customer
-	w.shop().Refused("A", customer(guest), wire.KeyQuantityExceeded)
-	w.shop().Refused("A", customer(account), wire.KeyQuantityExceeded)
+	w.shop().Declined("A", customer(guest), wire.KeyQuantityExceeded)
+	w.shop().Declined("A", customer(account), wire.KeyQuantityExceeded)
 	if got := w.shop().Redeem("B", customer(account)).Customer; got.ID != first.ID || got.SourceID != "ann" {
 		t.Fatalf("the guest %+v opened an account and is %+v", first, got)
 	}
-	for _, who := range []string{guest, account, phone, `"source_id":"ann"`, `"id":"` + first.ID + `"`} {
-		if e := w.shop().Refused("A", customer(who), wire.KeyQuantityExceeded); e.LimitScope != wire.ScopePerCustomerPerCode {
-			t.Fatalf("%s: scope %q", who, e.LimitScope)
+	for _, identity := range []string{guest, account, phone, `"source_id":"ann"`, `"id":"` + first.ID + `"`} {
+		if e := w.shop().Declined("A", customer(identity), wire.KeyQuantityExceeded); e.LimitScope != wire.ScopePerCustomerPerCode {
+			t.Fatalf("%s: scope %q", identity, e.LimitScope)
 		}
 	}
-	w.shop().Refused("B", customer(phone), wire.KeyQuantityExceeded)
-	w.shop().Refused("B", customer(guest), wire.KeyQuantityExceeded)
+	w.shop().Declined("B", customer(phone), wire.KeyQuantityExceeded)
+	w.shop().Declined("B", customer(guest), wire.KeyQuantityExceeded)
 	w.shop().Redeem("B", customer(`"email":"bob@x.de"`))
 
 	// Two records that were there already: nobody knew that bob is bob@x.de.
 	bob := w.shop().Redeem("C", customer(`"source_id":"bob"`)).Customer
 	w.shop().Redeem("A", customer(`"source_id":"bob"`))
-	w.shop().Refused("B", customer(`"source_id":"bob","email":"bob@x.de"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("B", customer(`"source_id":"bob","email":"bob@x.de"`), wire.KeyQuantityExceeded)
 	if got := w.shop().Redeem("D", customer(`"source_id":"bob","email":"bob@x.de"`)).Customer; got.ID != bob.ID {
 		t.Fatalf("bob %+v is %+v with an address", bob, got)
 	}
-	w.shop().Refused("C", customer(`"email":"bob@x.de"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("C", customer(`"email":"bob@x.de"`), wire.KeyQuantityExceeded)
 	got, err := w.offers.Customer(context.Background(), w.c, "bob")
 	if err != nil || got.ID != bob.ID || len(got.MergedIDs) != 1 || got.Email != "bob@x.de" {
 		t.Fatalf("%+v %v", got, err)
 	}
 	w.shop().Redeem("E", customer(fmt.Sprintf(`"id":%q,"email":"bob@x.de","name":"B."`, got.MergedIDs[0])))
-	w.shop().Refused("E", customer(`"source_id":"bob"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("E", customer(`"source_id":"bob"`), wire.KeyQuantityExceeded)
 }
 
 // An address belongs to whoever had it first, and two accounts are two customers until
@@ -70,12 +70,12 @@ func TestAccountsAreNotMergedByThemselves(t *testing.T) {
 	if ann.ID == bob.ID {
 		t.Fatal("two accounts are one")
 	}
-	e := w.shop().Refused("A", customer(`"phone":"+491512345678"`), wire.KeyQuantityExceeded)
+	e := w.shop().Declined("A", customer(`"phone":"+491512345678"`), wire.KeyQuantityExceeded)
 	if e.LimitScope != wire.ScopePerCustomerPerCode {
 		t.Errorf("scope %q", e.LimitScope)
 	}
 	w.shop().Redeem("A", customer(`"email":"new@x.de"`))
-	w.shop().Refused("A", customer(`"email":"new@x.de","phone":"+491512345678"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("A", customer(`"email":"new@x.de","phone":"+491512345678"`), wire.KeyQuantityExceeded)
 }
 
 // "one per customer" is passed with a tag or a dot, unless the project says that
@@ -84,7 +84,7 @@ func TestTaggedAddresses(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.once(1, "A", "B")
 		w.shop().Redeem("A", customer(`"email":"ann+1@gmail.com"`))
-		w.shop().Refused("A", customer(`"email":"ANN+1@gmail.com","name":"Ann"`), wire.KeyQuantityExceeded)
+		w.shop().Declined("A", customer(`"email":"ANN+1@gmail.com","name":"Ann"`), wire.KeyQuantityExceeded)
 		w.shop().Redeem("A", customer(`"email":"ann+2@gmail.com"`))
 		p, err := w.people.UpdateProject(context.Background(), w.c, &wire.ProjectUpdate{EmailIdentity: "mailbox"})
 		if w.ok(err); p.EmailIdentity != "mailbox" {
@@ -92,7 +92,7 @@ func TestTaggedAddresses(t *testing.T) {
 		}
 		w.shop().Redeem("B", customer(`"email":"a.nn+3@gmail.com"`))
 		for _, mail := range []string{"ann@gmail.com", "a.n.n@googlemail.com", "ANN+4@gmail.com"} {
-			w.shop().Refused("B", customer(`"email":"`+mail+`"`), wire.KeyQuantityExceeded)
+			w.shop().Declined("B", customer(`"email":"`+mail+`"`), wire.KeyQuantityExceeded)
 		}
 	})
 }
@@ -106,22 +106,22 @@ func TestMissingCustomerOnEveryPath(t *testing.T) {
 		w.shop().Create("ANNS", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"holder_id":"ann"}`)
 		w.shop().Create("FREE", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":9}}`)
 		const order = `,"order":{"amount":1000}`
-		for _, who := range []string{"", customer(""), customer(`"name":"Ann"`), customer(`"email":"n/a","phone":"0000000000"`), customer(`"metadata":{"vip":true}`)} {
+		for _, identity := range []string{"", customer(""), customer(`"name":"Ann"`), customer(`"email":"n/a","phone":"0000000000"`), customer(`"metadata":{"vip":true}`)} {
 			for _, code := range []string{"PER", "ANNS"} {
-				w.shop().Refused(code, order+who, wire.KeyMissingCustomer) // by a validation too
-				v, err := w.offers.ValidateVoucher(ctx, w.c, code, basetest.Request(t, code, order+who))
+				w.shop().Declined(code, order+identity, wire.KeyMissingCustomer) // by a validation too
+				v, err := w.offers.ValidateVoucher(ctx, w.c, code, basetest.Request(t, code, order+identity))
 				if w.ok(err); v.Error == nil || v.Error.Key != wire.KeyMissingCustomer {
-					t.Errorf("%s %s: validated %+v", code, who, v.Error)
+					t.Errorf("%s %s: validated %+v", code, identity, v.Error)
 				}
-				if x, err := w.offers.Explain(ctx, w.c, basetest.Request(t, code, order+who)); err != nil || x.Key != wire.KeyMissingCustomer {
-					t.Errorf("%s %s: explained %+v %v", code, who, x, err)
+				if x, err := w.offers.Explain(ctx, w.c, basetest.Request(t, code, order+identity)); err != nil || x.Key != wire.KeyMissingCustomer {
+					t.Errorf("%s %s: explained %+v %v", code, identity, x, err)
 				}
-				batch, out := &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: *basetest.Request(t, code, order+who)}}}, new(wire.BatchResponse)
+				batch, out := &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: *basetest.Request(t, code, order+identity)}}}, new(wire.BatchResponse)
 				if w.ok(w.offers.RedeemBatch(ctx, w.c, batch, out)); out.Results[0].Error == nil || out.Results[0].Error.Key != wire.KeyMissingCustomer {
-					t.Errorf("%s %s: in a batch %+v", code, who, out.Results[0])
+					t.Errorf("%s %s: in a batch %+v", code, identity, out.Results[0])
 				}
 			}
-			w.shop().Redeem("FREE", order+who)
+			w.shop().Redeem("FREE", order+identity)
 		}
 	})
 }
@@ -198,7 +198,7 @@ func TestMergeUnderLoad(t *testing.T) {
 		if n := early.Load() + late.Load(); late.Load() > 0 && n > 20 || n < 20 {
 			t.Fatalf("%d uses, %d of them after the merge, where 20 are allowed", n, late.Load())
 		}
-		w.shop().Refused("LOAD", customer(`"source_id":"`+names[0]+`"`), wire.KeyQuantityExceeded)
+		w.shop().Declined("LOAD", customer(`"source_id":"`+names[0]+`"`), wire.KeyQuantityExceeded)
 	}
 }
 
@@ -208,9 +208,9 @@ func TestCrashBetweenNamesAndRedemption(t *testing.T) {
 	w := newWorld(t, 1)
 	w.once(2, "A")
 	guest := w.shop().Redeem("A", customer(`"email":"ann@x.de"`)).Customer
-	const who = `"source_id":"ann","email":"ann@x.de"`
+	const identity = `"source_id":"ann","email":"ann@x.de"`
 	c := w.shop().Keyed("k")
-	r := w.offers.NewRedemption(&c, basetest.Request(t, "A", customer(who)))
+	r := w.offers.NewRedemption(&c, basetest.Request(t, "A", customer(identity)))
 	w.ok(r.Begin(context.Background()))
 	_, known, err := r.Decide(context.Background())
 	if w.ok(err); known {
@@ -220,11 +220,11 @@ func TestCrashBetweenNamesAndRedemption(t *testing.T) {
 	w.ok(err)
 	r.Release()
 	w.reopen()
-	again, err := w.shop().Try("k", "A", customer(who))
+	again, err := w.shop().Try("k", "A", customer(identity))
 	if w.ok(err); again.Customer.ID != guest.ID {
 		t.Fatalf("%+v is not %+v", again.Customer, guest)
 	}
-	w.shop().Refused("A", customer(`"source_id":"ann"`), wire.KeyQuantityExceeded)
+	w.shop().Declined("A", customer(`"source_id":"ann"`), wire.KeyQuantityExceeded)
 }
 
 // People share a phone. Who gives another address with it is another customer: else a
@@ -240,26 +240,26 @@ func TestAPhoneIsWeakerThanAnAddress(t *testing.T) {
 	rows := 0
 	// The last one of who uses a code that all before have used, each once; "known" is one
 	// who was only created. #a, #b are addresses of the row, #p its phone.
-	f := func(same bool, who ...string) {
+	f := func(same bool, identity ...string) {
 		t.Helper()
 		rows++
 		code := codes[rows]
 		names := strings.NewReplacer("#ann", fmt.Sprintf(`"source_id":"ann%d"`, rows), "#bob", fmt.Sprintf(`"source_id":"bob%d"`, rows),
 			"#a", fmt.Sprintf(`"email":"a%d@x.de"`, rows), "#b", fmt.Sprintf(`"email":"b%d@x.de"`, rows), "#p", fmt.Sprintf(`"phone":"+4915100%05d"`, rows))
 		seen := map[string]bool{}
-		for i, one := range who {
+		for i, one := range identity {
 			one, known := strings.CutPrefix(one, "known ")
 			one = names.Replace(one)
 			switch {
 			case known:
 				_, err := w.put("", "{"+one+"}")
 				w.ok(err)
-			case i == len(who)-1 && same:
-				w.shop().Refused(code, customer(one), wire.KeyQuantityExceeded)
+			case i == len(identity)-1 && same:
+				w.shop().Declined(code, customer(one), wire.KeyQuantityExceeded)
 			default:
 				r := w.shop().Redeem(code, customer(one))
 				if seen[r.Customer.ID] {
-					t.Errorf("%v: the last is one of those before", who)
+					t.Errorf("%v: the last is one of those before", identity)
 				}
 				seen[r.Customer.ID] = true
 			}
@@ -293,11 +293,11 @@ func TestInventedAddressesMeetTheLimitOfThePhone(t *testing.T) {
 	w.limited("Once", `{"scope":"per_customer_per_campaign","redemptions":1},{"scope":"per_identifier","identifier":"phone","redemptions":1}`, "")
 	w.shop().Add("Once", "ONCE", `{}`)
 	const phone = `"phone":"+491512345678"`
-	who := func(mail string) string {
+	identity := func(mail string) string {
 		return `,"order":{"amount":1000},"identifiers":{` + phone + `}` + customer(`"email":"`+mail+`",`+phone)
 	}
-	w.shop().Redeem("ONCE", who("a@x.de"))
-	if e := w.shop().Refused("ONCE", who("b@x.de"), wire.KeyQuantityExceeded); e.LimitScope != wire.ScopePerIdentifier {
+	w.shop().Redeem("ONCE", identity("a@x.de"))
+	if e := w.shop().Declined("ONCE", identity("b@x.de"), wire.KeyQuantityExceeded); e.LimitScope != wire.ScopePerIdentifier {
 		t.Errorf("%+v", e)
 	}
 }

@@ -23,19 +23,19 @@ func TestCustomersAreCreatedOnce(t *testing.T) {
 		for c := range 8 {
 			id := ""
 			for i := range 8 {
-				who := fmt.Sprintf(`,"customer":{"source_id":"c-%d","name":"N%d"}`, c, i)
-				r := w.shop().Redeem(fmt.Sprint("BORN-", i), who)
+				identity := fmt.Sprintf(`,"customer":{"source_id":"c-%d","name":"N%d"}`, c, i)
+				r := w.shop().Redeem(fmt.Sprint("BORN-", i), identity)
 				if id == "" {
 					id = r.Customer.ID
 				}
 				if r.Customer.ID != id || r.Customer.SourceID != fmt.Sprint("c-", c) {
 					t.Fatalf("customer %d is %+v and %s", c, r.Customer, id)
 				}
-				e := w.shop().Refused(fmt.Sprint("BORN-", i), who, wire.KeyQuantityExceeded)
+				e := w.shop().Declined(fmt.Sprint("BORN-", i), identity, wire.KeyQuantityExceeded)
 				if e.LimitScope != wire.ScopePerCustomerPerCode {
 					t.Fatalf("scope %q", e.LimitScope)
 				}
-				w.shop().Refused(fmt.Sprint("BORN-", i), fmt.Sprintf(`,"customer":{"id":%q}`, id), wire.KeyQuantityExceeded)
+				w.shop().Declined(fmt.Sprint("BORN-", i), fmt.Sprintf(`,"customer":{"id":%q}`, id), wire.KeyQuantityExceeded)
 			}
 			got, err := w.offers.Customer(context.Background(), w.c, fmt.Sprint("c-", c))
 			w.ok(err)
@@ -52,13 +52,13 @@ func TestLimitsPerCustomerCountWhatRemains(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Per", "", `,"redemption":{"quantity":5,"per_customer":2}`).ID, "PER", `{}`)
-		const who = `,"customer":{"source_id":"ann"}`
+		const identity = `,"customer":{"source_id":"ann"}`
 		var passed atomic.Int32
 		var wg sync.WaitGroup
 		for i := range 8 {
 			wg.Go(func() {
 				var out wire.RedeemResponse
-				err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("p", i)), basetest.Request(t, "PER", who), &out)
+				err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("p", i)), basetest.Request(t, "PER", identity), &out)
 				switch {
 				case err == nil:
 					passed.Add(1)
@@ -75,12 +75,12 @@ func TestLimitsPerCustomerCountWhatRemains(t *testing.T) {
 		w.ok(err)
 		_, err = w.offers.Rollback(ctx, w.c, list.Data[0].Redemption.ID, &wire.RollbackRequest{})
 		w.ok(err)
-		w.shop().Redeem("PER", who)
-		w.shop().Refused("PER", who, wire.KeyQuantityExceeded)
+		w.shop().Redeem("PER", identity)
+		w.shop().Declined("PER", identity, wire.KeyQuantityExceeded)
 		for i := range 3 {
 			w.shop().Redeem("PER", fmt.Sprintf(`,"customer":{"source_id":"b%d"}`, i))
 		}
-		if e := w.shop().Refused("PER", `,"customer":{"source_id":"late"}`, wire.KeyQuantityExceeded); e.LimitScope != wire.ScopePerCode {
+		if e := w.shop().Declined("PER", `,"customer":{"source_id":"late"}`, wire.KeyQuantityExceeded); e.LimitScope != wire.ScopePerCode {
 			t.Errorf("scope %q", e.LimitScope)
 		}
 	})
@@ -95,10 +95,10 @@ func TestHolderOnlyCodes(t *testing.T) {
 		w.shop().Add(camp, "FREE", `{}`)
 		w.shop().Add(camp, "ANNS", `{"holder_id":"ann"}`)
 		const ann, bob = `,"customer":{"source_id":"ann"}`, `,"customer":{"source_id":"bob"}`
-		w.shop().Refused("FREE", "", wire.KeyMissingCustomer)
-		w.shop().Refused("FREE", ann, wire.KeyCustomerRulesViolated)
-		w.shop().Refused("ANNS", "", wire.KeyMissingCustomer)
-		w.shop().Refused("ANNS", bob, wire.KeyCustomerRulesViolated)
+		w.shop().Declined("FREE", "", wire.KeyMissingCustomer)
+		w.shop().Declined("FREE", ann, wire.KeyCustomerRulesViolated)
+		w.shop().Declined("ANNS", "", wire.KeyMissingCustomer)
+		w.shop().Declined("ANNS", bob, wire.KeyCustomerRulesViolated)
 		w.shop().Redeem("ANNS", ann)
 		edit := func(body string) {
 			t.Helper()
@@ -106,10 +106,10 @@ func TestHolderOnlyCodes(t *testing.T) {
 			w.ok(err)
 		}
 		edit(`{"holder_id":"bob"}`)
-		w.shop().Refused("ANNS", ann, wire.KeyCustomerRulesViolated)
+		w.shop().Declined("ANNS", ann, wire.KeyCustomerRulesViolated)
 		w.shop().Redeem("ANNS", bob)
 		edit(`{"holder_id":null}`)
-		w.shop().Refused("ANNS", bob, wire.KeyCustomerRulesViolated)
+		w.shop().Declined("ANNS", bob, wire.KeyCustomerRulesViolated)
 	})
 }
 
@@ -142,7 +142,7 @@ func TestHolderLostBetweenEvaluationAndLaw(t *testing.T) {
 
 // A customer who was forgotten is gone with everything that was known, and the
 // redemptions stay.
-func TestForgottenCustomers(t *testing.T) {
+func TestErasedCustomers(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("F", "", `,"redemption":{"quantity":null}`).ID, "F", `{}`)

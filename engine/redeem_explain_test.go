@@ -22,16 +22,16 @@ func TestExplainNamesTheLimit(t *testing.T) {
 	if out.Valid || out.Code != "B" || len(out.Redeemables) != 2 || !out.Redeemables[0].Valid {
 		t.Fatalf("%+v", out)
 	}
-	said := ""
+	consents := ""
 	for _, c := range out.Redeemables[1].Checks {
 		if !c.Passed.Value {
-			said += fmt.Sprint(c.Name, ": ", c.Actual, ", ", c.Wanted, "; ")
+			consents += fmt.Sprint(c.Name, ": ", c.Actual, ", ", c.Wanted, "; ")
 		}
 	}
 	const want = "budget_exceeded_per_campaign_day: 200 taken, at most 250 with 100 more; " +
 		"quantity_exceeded_per_customer_per_campaign: 2 used, fewer than 2; "
-	if said != want || out.Key != wire.KeyQuantityExceeded {
-		t.Errorf("%s: %s\nwant %s", out.Key, said, want)
+	if consents != want || out.Key != wire.KeyQuantityExceeded {
+		t.Errorf("%s: %s\nwant %s", out.Key, consents, want)
 	}
 	// Tomorrow there is another budget, and still only one use for her.
 	tomorrow := fmt.Sprintf(`,"now":%q`, instant(epoch+day))

@@ -40,7 +40,7 @@ func TestGiftCardsAreNotOverspent(t *testing.T) {
 		if spent.Load() != 1000 {
 			t.Fatalf("spent %d of 1000", spent.Load())
 		}
-		w.shop().Refused("CARD", `,"order":{"amount":1}`, wire.KeyGiftAmountExceeded)
+		w.shop().Declined("CARD", `,"order":{"amount":1}`, wire.KeyGiftAmountExceeded)
 		w.ledger("CARD", 0)
 	})
 }
@@ -90,7 +90,7 @@ func TestPartialRollbacks(t *testing.T) {
 
 // Without it a customer who sends goods back in January finds her money on a card that ended at New Year, and the shop
 // does not know.
-func TestMoneyThatComesBackToACardThatIsOver(t *testing.T) {
+func TestRefundToExpiredCard(t *testing.T) {
 	w := newWorld(t, 1)
 	const goods = `,"order":{"items":[{"product_id":"x","quantity":2,"price":1000}]}`
 	f := func(change, want string) {
@@ -136,7 +136,7 @@ func TestGiftCredits(t *testing.T) {
 	if r := w.shop().Redeem("G", `,"order":{"amount":1000}`); r.Gift.Amount != 70 || r.Order.TotalAmount != 930 {
 		t.Errorf("took %s", r.AppendJSON(nil))
 	}
-	w.shop().Refused("G", "", wire.KeyMissingOrder)
+	w.shop().Declined("G", "", wire.KeyMissingOrder)
 	w.ledger("G", 0)
 }
 

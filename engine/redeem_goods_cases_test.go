@@ -34,7 +34,7 @@ type goodsCase struct {
 
 // Without this a customer gets a percentage of what shipping costs, a minimum is met by a gift, or a gift card is charged
 // for what a code would have taken off; or one way to ask says something else than the others.
-func TestOffersMeanGoods(t *testing.T) {
+func TestOffersMeanItems(t *testing.T) {
 	text, err := os.ReadFile("testdata/goods.json")
 	if err != nil {
 		t.Fatal(err)
@@ -46,15 +46,15 @@ func TestOffersMeanGoods(t *testing.T) {
 	_, err = w.shop().Collection(`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`)
 	w.ok(err)
 	w.shop().Product(`{"source_id":"kettle","name":"Kettle","price":8990}`)
-	holds := func(c goodsCase, want string, said map[string]string) {
+	holds := func(c goodsCase, want string, consents map[string]string) {
 		t.Helper()
-		for _, way := range slices.Sorted(maps.Keys(said)) {
+		for _, way := range slices.Sorted(maps.Keys(consents)) {
 			want := want
 			if way == "validated" || way == "explained" || way == "qualified" {
 				want = cmp.Or(c.InCart, want)
 			}
-			if _, refused := wire.Lookup(want); said[way] != want && !(refused && said[way] == notOffered) {
-				t.Errorf("%s on %s: %s %s, want %s", c.Codes, c.Order, way, said[way], want)
+			if _, refused := wire.Lookup(want); consents[way] != want && !(refused && consents[way] == notOffered) {
+				t.Errorf("%s on %s: %s %s, want %s", c.Codes, c.Order, way, consents[way], want)
 			}
 		}
 	}
@@ -121,17 +121,17 @@ func (s *goodsSale) everyWay(follow bool) map[string]string {
 	if len(s.codes) > 1 && len(s.tiers) == len(s.codes) {
 		more["qualified as a stack"] = s.qualifiedStack()
 	}
-	said, out := s.redeemsEveryWay(strings.Join(s.codes, " "), s.rest(""))
+	consents, out := s.redeemsEveryWay(strings.Join(s.codes, " "), s.rest(""))
 	if len(out.Redemptions) > 0 {
 		more["returned"] = s.returnedWhole(out)
 	}
-	maps.Copy(said, more)
-	return said
+	maps.Copy(consents, more)
+	return consents
 }
 
 // inABatch redeems codes as the items of one batch, and gives them back. It says the first refusal, else what then
 // says, else what the last item has left.
-func (s *goodsSale) inABatch(number string, codes []string, then func() string) (said string) {
+func (s *goodsSale) inABatch(number string, codes []string, then func() string) (consents string) {
 	s.t.Helper()
 	var items []string
 	for _, code := range codes {
@@ -146,13 +146,13 @@ func (s *goodsSale) inABatch(number string, codes []string, then func() string) 
 			refusal = cmp.Or(refusal, one.Error.Key)
 			continue
 		}
-		said = fmt.Sprint(one.Redemption.Order.TotalAmount)
+		consents = fmt.Sprint(one.Redemption.Order.TotalAmount)
 		defer s.rollBack(one.Redemption.ID)
 	}
 	if then != nil {
-		said = then()
+		consents = then()
 	}
-	return cmp.Or(refusal, said)
+	return cmp.Or(refusal, consents)
 }
 
 // notOffered is what a qualification says of a code that is refused.

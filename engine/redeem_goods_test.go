@@ -21,18 +21,18 @@ func (w *world) set(body string) {
 // everyWay asks for codes on an order in each way that there is, and writes what is left to pay, or why not.
 func (w *world) everyWay(codes, rest string) map[string]string {
 	w.t.Helper()
-	said, _ := w.redeemsEveryWay(codes, rest)
-	return said
+	consents, _ := w.redeemsEveryWay(codes, rest)
+	return consents
 }
 
 func (w *world) redeemsEveryWay(codes, rest string) (map[string]string, *wire.RedeemResponse) {
 	w.t.Helper()
-	said := map[string]string{}
+	consents := map[string]string{}
 	pay := func(o *wire.OrderCalculated, err error) string {
-		var why *wire.Error
+		var reason *wire.Error
 		switch {
-		case errors.As(err, &why):
-			return why.Key
+		case errors.As(err, &reason):
+			return reason.Key
 		case err != nil:
 			w.t.Fatal(err)
 		}
@@ -41,28 +41,28 @@ func (w *world) redeemsEveryWay(codes, rest string) (map[string]string, *wire.Re
 	req := w.stackRequest(codes, rest)
 	v := new(wire.ValidationResponse)
 	w.ok(w.Validate(w.t.Context(), w.c, req, v))
-	said["validated"] = "refused"
+	consents["validated"] = "refused"
 	if v.Valid {
-		said["validated"] = pay(v.Order, nil)
+		consents["validated"] = pay(v.Order, nil)
 	}
 	for i := range v.Redeemables {
 		if e := v.Redeemables[i].Result.Error; e != nil {
-			said["validated"] = e.Key
+			consents["validated"] = e.Key
 		}
 	}
 	explained, err := w.offers.Explain(w.t.Context(), w.c, req)
 	w.ok(err)
-	if said["explained"] = explained.Key; explained.Valid {
-		said["explained"] = pay(explained.Order, nil)
+	if consents["explained"] = explained.Key; explained.Valid {
+		consents["explained"] = pay(explained.Order, nil)
 	}
 	dry, out := *req, new(wire.RedeemResponse)
 	dry.Dry = true
 	err = w.Redeem(w.t.Context(), w.c, &dry, out)
-	said["tried"] = pay(out.Order, err)
+	consents["tried"] = pay(out.Order, err)
 	out = new(wire.RedeemResponse)
 	err = w.Redeem(w.t.Context(), w.c, req, out)
-	said["redeemed"] = pay(out.Order, err)
-	return said, out
+	consents["redeemed"] = pay(out.Order, err)
+	return consents, out
 }
 
 func (w *world) stackRequest(codes, rest string) *wire.RedeemRequest {
@@ -76,7 +76,7 @@ func (w *world) stackRequest(codes, rest string) *wire.RedeemRequest {
 }
 
 // Without this answers would have the card where it was computed, and not where the shop looks for it.
-func TestCardsPayLastAndStandWhereTheyWereNamed(t *testing.T) {
+func TestCardsPayLastButKeepRequestPosition(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":9500}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -125,7 +125,7 @@ func TestOffersKeepHowTheyAreComputed(t *testing.T) {
 }
 
 // Without this "not on sale" would be for shops alone that write their products down here.
-func TestALineSaysWhatItIs(t *testing.T) {
+func TestALineReportsWhatItIs(t *testing.T) {
 	w := newWorld(t, 1)
 	_, err := w.offers.CreateProductCollection(t.Context(), w.c, basetest.Decode[wire.ProductCollectionCreate](t, `{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`))
 	w.ok(err)
@@ -177,7 +177,7 @@ func TestAnOrderOfManyLinesIsReadAgain(t *testing.T) {
 
 // Without this six shirts for 50.00 bring ten per cent off from 300.00 on, five go back, and the last one is cheaper than
 // in the shop.
-func TestAReturnAsksTheRulesAgain(t *testing.T) {
+func TestReturnReevaluatesRules(t *testing.T) {
 	w := newWorld(t, 1)
 	from300 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[30000]}},"2":{"name":"customer.email","conditions":{"$is":["ann@shop.example"]}}}`)
 	spec := `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null},"validation_rules":["` + from300.ID + `"]}`
@@ -227,7 +227,7 @@ func TestAReturnAsksTheRulesAgain(t *testing.T) {
 }
 
 // Without this an order asks for money again once a part of it came back.
-func TestAnOrderSaysWhatCameBack(t *testing.T) {
+func TestAnOrderReportsWhatCameBack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	r := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","items":[{"product_id":"coat","price":20000},{"product_id":"scarf","price":10000}]}`)
@@ -241,7 +241,7 @@ func TestAnOrderSaysWhatCameBack(t *testing.T) {
 }
 
 // Without this a shop sees the cup on the order, is told that the order has none, and does not learn what to do.
-func TestAReturnSaysWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
+func TestAReturnReportsWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	sold := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","items":[`+goodsLine("pot", 1, 5000)+`]}`)

@@ -37,11 +37,11 @@ func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
 		if len(codes) != 5 {
 			t.Fatalf("codes: %q", codes)
 		}
-		w.shop().Refused("ANNS", anybody, wire.KeyCustomerRulesViolated)
+		w.shop().Declined("ANNS", anybody, wire.KeyCustomerRulesViolated)
 		w.shop().Redeem("ANNS", ann)
 		for _, code := range codes {
-			w.shop().Refused(code, `,"order":{"amount":100}`, wire.KeyMissingCustomer)
-			if e := w.shop().Refused(code, anybody, wire.KeyCustomerRulesViolated); !strings.Contains(e.Details, "has none") {
+			w.shop().Declined(code, `,"order":{"amount":100}`, wire.KeyMissingCustomer)
+			if e := w.shop().Declined(code, anybody, wire.KeyCustomerRulesViolated); !strings.Contains(e.Details, "has none") {
 				t.Errorf("%s, which nobody holds: %s", code, e.Details)
 			}
 			if !w.shop().Voucher(code).HolderOnly {
@@ -49,7 +49,7 @@ func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
 			}
 			_, err := w.held(w.c, code, "ann")
 			w.ok(err)
-			if e := w.shop().Refused(code, anybody, wire.KeyCustomerRulesViolated); e.Details != "The voucher belongs to another customer" {
+			if e := w.shop().Declined(code, anybody, wire.KeyCustomerRulesViolated); e.Details != "The voucher belongs to another customer" {
 				t.Errorf("%s, which Ann holds: %s", code, e.Details)
 			}
 			w.shop().Redeem(code, ann)
@@ -73,10 +73,10 @@ func TestHolderOnlyInUpdates(t *testing.T) {
 	w.shop().Add(camp, "A", `{}`)
 	w.shop().Redeem("A", "")
 	only("A", `{"holder_only":true}`, true)
-	w.shop().Refused("A", "", wire.KeyMissingCustomer)
+	w.shop().Declined("A", "", wire.KeyMissingCustomer)
 	only("A", `{"category":"x"}`, true)
 	w.reopen()
-	w.shop().Refused("A", "", wire.KeyMissingCustomer)
+	w.shop().Declined("A", "", wire.KeyMissingCustomer)
 	only("A", `{"holder_only":false}`, false)
 	w.shop().Redeem("A", "")
 	only("A", `{"holder_only":true}`, true)

@@ -62,7 +62,7 @@ func TestKeysFromTheBody(t *testing.T) {
 			reply, err := w.core.Change(ctx, catalog.Header{NotAfter: w.core.NotAfter()},
 				&catalog.UpdateProject{Project: w.c.Caller.Project, IdempotencySource: catalog.Set(source)})
 			w.ok(err)
-			w.ok(w.core.Raise(ctx, &w.c, reply.Fence))
+			w.ok(w.core.RaiseFence(ctx, &w.c, reply.Fence))
 			w.shop().Add(w.shop().TenPercent("Body", "", `,"redemption":{"quantity":3}`).ID, "BODY", `{}`)
 			first, err := w.shop().Try("", "BODY", more)
 			w.ok(err)
@@ -187,7 +187,7 @@ func TestKeysOfOtherChanges(t *testing.T) {
 
 // A key twice in one batch: the second sees the first; the items answer for
 // themselves, in order, on any number of shards.
-func TestBatchAnswersEachItem(t *testing.T) {
+func TestBatchReturnsResultPerItem(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		camp := w.shop().TenPercent("Batch", "", "").ID
 		for i := range 30 {

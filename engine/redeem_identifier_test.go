@@ -28,7 +28,7 @@ func TestAnIdentifierIsComparedAsACustomerIs(t *testing.T) {
 		w.shop().Redeem(name, identified("contact", values[0]))
 		for _, value := range values[1:] {
 			if same {
-				w.shop().Refused(name, identified("contact", value), wire.KeyQuantityExceeded)
+				w.shop().Declined(name, identified("contact", value), wire.KeyQuantityExceeded)
 			} else {
 				w.shop().Redeem(name, identified("contact", value))
 			}
@@ -43,7 +43,7 @@ func TestAnIdentifierIsComparedAsACustomerIs(t *testing.T) {
 }
 
 // Without it an upgrade forgets whose phone has had the offer, or counts what a rollback gives back twice.
-func TestAnIdentifierGoesOnCountingWhatItWasTypedAs(t *testing.T) {
+func TestAnIdentifierContinuesCountingWhatItWasTypedAs(t *testing.T) {
 	w := newWorld(t, 1)
 	limit := catalog.Limit{Scope: wire.ScopePerIdentifier, Identifier: "phone", Measure: wire.MeasureRedemptions, Most: 2}
 	w.limited("Old", `{"scope":"per_identifier","identifier":"phone","redemptions":2}`, "")
@@ -55,7 +55,7 @@ func TestAnIdentifierGoesOnCountingWhatItWasTypedAs(t *testing.T) {
 	w.ok(err)
 	v := &r.Codes[0].Look.View
 	meter := func(subject string) []byte {
-		h := w.offers.TakeOf(offers.LimitAt(&limit, r.Now, time.UTC), v, subject).Meter
+		h := w.offers.UsageFor(offers.LimitAt(&limit, r.Now, time.UTC), v, subject).Meter
 		return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, h.Hi), h.Lo)
 	}
 	// As the last release proposed it.
@@ -68,8 +68,8 @@ func TestAnIdentifierGoesOnCountingWhatItWasTypedAs(t *testing.T) {
 		t.Fatal(reply.Outcome)
 	}
 	w.shop().Redeem("OLD", identified("phone", typed))
-	w.shop().Refused("OLD", identified("phone", typed), wire.KeyQuantityExceeded)
+	w.shop().Declined("OLD", identified("phone", typed), wire.KeyQuantityExceeded)
 	w.rollBack(w.offers.RedemptionID(reply.ID))
 	w.shop().Redeem("OLD", identified("phone", typed))
-	w.shop().Refused("OLD", identified("phone", typed), wire.KeyQuantityExceeded)
+	w.shop().Declined("OLD", identified("phone", typed), wire.KeyQuantityExceeded)
 }

@@ -167,7 +167,7 @@ func TestCancelledOrdersRedeemNothing(t *testing.T) {
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	cancelled := paidOrder("o-1", "CANCELED", 3000)
 	for _, code := range []string{"CARD", "OFF"} {
-		if e := w.shop().Refused(code, cancelled, wire.KeyOrderRulesViolated); !strings.Contains(e.Details, "cancelled") {
+		if e := w.shop().Declined(code, cancelled, wire.KeyOrderRulesViolated); !strings.Contains(e.Details, "cancelled") {
 			t.Errorf("%s: %+v", code, e)
 		}
 		_, err := w.shop().Try("", code, cancelled)

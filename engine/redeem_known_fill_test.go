@@ -34,12 +34,12 @@ func TestLinesOfKnownProducts(t *testing.T) {
 	if again.ID != first.ID || again.Order.TotalAmount != 14400 {
 		t.Errorf("%+v after %+v", again, first)
 	}
-	said := `,"order":{"items":[{"product_id":"shoe","quantity":1,"price":100,"product":{"name":"Mine","metadata":{"season":"any"}}}]}`
-	if it := w.shop().Validate("TEN", said).Order.Items[0]; it.Amount.Value != 100 || it.Product.Name != "Mine" || string(it.Product.Metadata) != `{"season":"any"}` {
+	consents := `,"order":{"items":[{"product_id":"shoe","quantity":1,"price":100,"product":{"name":"Mine","metadata":{"season":"any"}}}]}`
+	if it := w.shop().Validate("TEN", consents).Order.Items[0]; it.Amount.Value != 100 || it.Product.Name != "Mine" || string(it.Product.Metadata) != `{"season":"any"}` {
 		t.Errorf("what the request says is lost: %+v", it)
 	}
-	w.shop().Refused("TEN", `,"order":{"items":[{"sku_id":"yen","quantity":1}]}`, wire.KeyMissingAmount)
-	w.shop().Refused("TEN", `,"order":{"items":[{"product_id":"unknown","quantity":1}]}`, wire.KeyMissingAmount)
+	w.shop().Declined("TEN", `,"order":{"items":[{"sku_id":"yen","quantity":1}]}`, wire.KeyMissingAmount)
+	w.shop().Declined("TEN", `,"order":{"items":[{"product_id":"unknown","quantity":1}]}`, wire.KeyMissingAmount)
 
 	// What could not be kept is left out, and the order is redeemed all the same.
 	w.shop().Product(`{"source_id":"long","price":1,"metadata":{"text":"` + strings.Repeat("x", 4000) + `"}}`)

@@ -15,7 +15,7 @@ func lacksInWords(l *wire.Lacks) string {
 	if l == nil {
 		return "nothing"
 	}
-	said := []string{map[bool]string{true: "not yet", false: "refused"}[l.NotYet]}
+	consents := []string{map[bool]string{true: "not yet", false: "refused"}[l.NotYet]}
 	for _, n := range l.Needs {
 		one := n.Kind
 		if n.Missing.Set {
@@ -24,9 +24,9 @@ func lacksInWords(l *wire.Lacks) string {
 		for _, g := range n.Of {
 			one += " of " + g.Name
 		}
-		said = append(said, one)
+		consents = append(consents, one)
 	}
-	return strings.Join(said, "; ")
+	return strings.Join(consents, "; ")
 }
 
 func (w *world) shoeShop() {
@@ -42,7 +42,7 @@ func (w *world) shoeShop() {
 const offShoes = `{"type":"PERCENT","percent_off":20,"applicable_to":[{"object":"products_collection","id":"Shoes"}]}`
 
 // Without this a customer is sent to fetch more for a code that she will not get, or is refused one that needs a pair of socks.
-func TestARefusalSaysWhatIsLacking(t *testing.T) {
+func TestADeclineReportsWhatIsLacking(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shoeShop()
 	const (
@@ -94,11 +94,11 @@ func TestARefusalSaysWhatIsLacking(t *testing.T) {
 	// A till is told what the code is for, and nothing of somebody whom it names.
 	till := w.c
 	till.Caller.Staff = staff.Till
-	for who, want := range map[string]string{"": wire.NeedFirstOrder, `,"customer":{"email":"ann@shop.example"}`: wire.NeedOther} {
-		out, err := w.offers.Explain(t.Context(), till, stack(t, "FIRST", boots+who))
+	for identity, want := range map[string]string{"": wire.NeedFirstOrder, `,"customer":{"email":"ann@shop.example"}`: wire.NeedOther} {
+		out, err := w.offers.Explain(t.Context(), till, stack(t, "FIRST", boots+identity))
 		w.ok(err)
 		if got := out.Terms.Needs[0].Kind; got != want {
-			t.Errorf("a till with %q is told %s, want %s", who, got, want)
+			t.Errorf("a till with %q is told %s, want %s", identity, got, want)
 		}
 	}
 }
@@ -138,7 +138,7 @@ func TestSampleCartsHaveWhatACampaignIsFor(t *testing.T) {
 }
 
 // Without this a marketer cannot tell whether a lower least order would help, and reads of a fresh code that it was used.
-func TestARefusalKeepsItsCause(t *testing.T) {
+func TestADeclineKeepsItsCause(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shoeShop()
 	from60 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[6000]}}}`).ID
@@ -146,13 +146,13 @@ func TestARefusalKeepsItsCause(t *testing.T) {
 		"voucher":{"type":"DISCOUNT_VOUCHER","discount":` + offShoes + `,"redemption":{"quantity":1}}}`)
 	w.shop().Add("Sale", "USED", `{}`)
 	w.shop().Add("Sale", "FRESH", `{}`)
-	buys := func(who, what string, n int) string {
-		return fmt.Sprintf(`,"customer":{"source_id":%q},"order":{"items":[{"source_id":%q,"quantity":%d}]}`, who, what, n)
+	buys := func(identity, what string, n int) string {
+		return fmt.Sprintf(`,"customer":{"source_id":%q},"order":{"items":[{"source_id":%q,"quantity":%d}]}`, identity, what, n)
 	}
 	w.shop().Redeem("USED", buys("ann", "boots", 2))
 	f := func(code, rest, key, want string) {
 		t.Helper()
-		w.shop().Refused(code, rest, key)
+		w.shop().Declined(code, rest, key)
 		list, err := w.offers.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
 		w.ok(err)
 		counts, err := w.offers.RefusalCounts(t.Context(), w.c, RefusalCountQuery{Key: key, ByCause: true})

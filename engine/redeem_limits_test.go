@@ -33,7 +33,7 @@ func TestLimitsAreNamedByWhatTheyCount(t *testing.T) {
 		w.shop().Add(name, name+"-A", `{}`)
 		w.shop().Add(name, name+"-B", `{}`)
 		r := w.shop().Redeem(name+"-A", more)
-		e := w.shop().Refused(name+"-A", more, key)
+		e := w.shop().Declined(name+"-A", more, key)
 		words := map[string]string{"per_code": "1 of 1 redemptions used", "per_customer_per_code": "by this customer", "per_customer_per_campaign": "by this customer",
 			"per_campaign": "by the whole campaign", "per_identifier": "for this device"}[scope]
 		if e.LimitScope != scope || e.LimitMeasure != measure || !strings.Contains(e.Details, words) {
@@ -42,7 +42,7 @@ func TestLimitsAreNamedByWhatTheyCount(t *testing.T) {
 		if other != "" {
 			w.shop().Redeem(name+"-"+other[:1], other[1:])
 		} else {
-			w.shop().Refused(name+"-B", bob, key)
+			w.shop().Declined(name+"-B", bob, key)
 		}
 		_, err := w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 		w.ok(err)
@@ -61,8 +61,8 @@ func TestLimitsAreNamedByWhatTheyCount(t *testing.T) {
 
 	w.limited("Needs", `{"scope":"per_identifier","identifier":"device","redemptions":1},{"scope":"per_customer_per_campaign","redemptions":1}`, "")
 	w.shop().Add("Needs", "NEEDS", `{}`)
-	w.shop().Refused("NEEDS", nobody+`,"identifiers":{"device":"a"}`, wire.KeyMissingCustomer)
-	if e := w.shop().Refused("NEEDS", ann+`,"identifiers":{"phone":"a"}`, wire.KeyRedemptionRulesViolated); e.Field != "identifiers.device" {
+	w.shop().Declined("NEEDS", nobody+`,"identifiers":{"device":"a"}`, wire.KeyMissingCustomer)
+	if e := w.shop().Declined("NEEDS", ann+`,"identifiers":{"phone":"a"}`, wire.KeyRedemptionRulesViolated); e.Field != "identifiers.device" {
 		t.Errorf("%+v", e)
 	}
 }
@@ -79,7 +79,7 @@ func TestPeriodsGetBackWhatWasTheirs(t *testing.T) {
 		const order = `,"order":{"amount":1000}`
 		yesterday := w.shop().Redeem("DAY", order)
 		w.shop().Redeem("DAY", order)
-		if e := w.shop().Refused("DAY", order, wire.KeyQuantityExceeded); e.LimitPeriod != "day" {
+		if e := w.shop().Declined("DAY", order, wire.KeyQuantityExceeded); e.LimitPeriod != "day" {
 			t.Errorf("%+v", e)
 		}
 		w.at(midnight)
@@ -87,7 +87,7 @@ func TestPeriodsGetBackWhatWasTheirs(t *testing.T) {
 		w.shop().Redeem("DAY", order)
 		_, err := w.offers.Rollback(ctx, w.c, yesterday.ID, &wire.RollbackRequest{})
 		w.ok(err)
-		w.shop().Refused("DAY", order, wire.KeyQuantityExceeded)
+		w.shop().Declined("DAY", order, wire.KeyQuantityExceeded)
 	})
 }
 
@@ -106,7 +106,7 @@ func TestLimitsGoOnCountingInAnotherZone(t *testing.T) {
 		for _, zone := range []string{"Asia/Tokyo", "America/New_York"} {
 			_, err := w.offers.UpdateCampaign(ctx, w.c, period, basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"time_zone":%q}`, zone)))
 			w.ok(err)
-			w.shop().Refused(period, order, wire.KeyQuantityExceeded)
+			w.shop().Declined(period, order, wire.KeyQuantityExceeded)
 			s, err := w.offers.CampaignSummary(ctx, w.c, period)
 			w.ok(err)
 			if s.Limits[0].Used != 100 {
@@ -121,7 +121,7 @@ func TestLimitsGoOnCountingInAnotherZone(t *testing.T) {
 	w.ok(err)
 	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"time_zone":"Europe/Berlin"}`))
 	w.ok(err)
-	w.shop().Refused("month", order, wire.KeyQuantityExceeded)
+	w.shop().Declined("month", order, wire.KeyQuantityExceeded)
 }
 
 // A campaign's limit, its budget and a customer's are taken in one step by many

@@ -307,7 +307,7 @@ func TestLoyaltyPrograms(t *testing.T) {
 
 // Without it whoever sends a jacket back has its price, and the points that paid nothing of
 // it as well.
-func TestPointsStaySpentWhenGoodsComeBack(t *testing.T) {
+func TestPointsStaySpentWhenItemsAreReturned(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":1000}}`)

@@ -22,7 +22,7 @@ func (w *world) uses(code string, want int64) {
 }
 
 // Without this a customer loses the only use of a code that made nothing cheaper.
-func TestWhatTakesNothingOffIsNotUsedUp(t *testing.T) {
+func TestZeroDiscountIsNotConsumed(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":50000}}`)
@@ -42,13 +42,13 @@ func TestWhatTakesNothingOffIsNotUsedUp(t *testing.T) {
 		}
 	}
 	w.uses("MINE", 0)
-	e := w.shop().Refused("MINE", `,"order":{"amount":0}`, wire.KeyNoEffect)
+	e := w.shop().Declined("MINE", `,"order":{"amount":0}`, wire.KeyNoEffect)
 	if e.ResourceID != "MINE" || e.Details == "" {
 		t.Errorf("%+v", e)
 	}
-	w.shop().Refused("CARD", `,"order":{"amount":0}`, wire.KeyNoEffect)
+	w.shop().Declined("CARD", `,"order":{"amount":0}`, wire.KeyNoEffect)
 	w.shop().Create("FIXED", `{"discount":{"type":"FIXED","fixed_amount":10000}}`)
-	w.shop().Refused("FIXED", order100, wire.KeyNoEffect)
+	w.shop().Declined("FIXED", order100, wire.KeyNoEffect)
 	w.shop().Create("SMALL", `{"type":"GIFT_VOUCHER","gift":{"amount":50}}`)
 	both := new(wire.RedeemRequest) // a card that is not needed may have less than was asked for
 	w.ok(both.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"CARD"},{"object":"voucher","id":"SMALL","gift":{"credits":100}}],"order":{"amount":100}}`)))
@@ -90,7 +90,7 @@ func TestNoEffectHoldsAtTheInstantOfTheRedemption(t *testing.T) {
 }
 
 // Without this a project of an earlier release refuses redemptions that its shop counts on.
-func TestOlderProjectsUseUpWhatTakesNothingOff(t *testing.T) {
+func TestOlderProjectsConsumeZeroDiscounts(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := func(body string) string {
 		t.Helper()
@@ -122,7 +122,7 @@ func TestOlderProjectsUseUpWhatTakesNothingOff(t *testing.T) {
 
 // Without this one of two equal requests, sent at the same instant, is refused while the other is
 // redeemed: the log accepts what was evaluated before others used up a code that is not needed.
-func TestWhatTakesNothingOffRefusesNothingWhenItIsUsedUp(t *testing.T) {
+func TestExhaustedZeroDiscountDeclinesNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	w.stackingRules(`{"exclusive_categories":["alone"],"joint_categories":["with all"]}`)
 	const all = `"discount":{"type":"AMOUNT","amount_off":10000}`

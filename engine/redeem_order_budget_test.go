@@ -29,14 +29,14 @@ func TestBudgetOverOrders(t *testing.T) {
 	both, err := w.tryStack("both", "ONE TWO", `,"order":{"amount":6000}`)
 	w.ok(err)
 	used(8000, 0)
-	if e := w.shop().Refused("TWO", `,"order":{"amount":2001}`, wire.KeyBudgetExceeded); e.LimitMeasure != wire.MeasureOrderAmount {
+	if e := w.shop().Declined("TWO", `,"order":{"amount":2001}`, wire.KeyBudgetExceeded); e.LimitMeasure != wire.MeasureOrderAmount {
 		t.Errorf("%+v", e)
 	}
-	w.shop().Refused("TWO", ``, wire.KeyMissingOrder)
-	w.shop().Refused("TWO", `,"order":{"amount":5,"currency":"JPY"}`, wire.KeyCurrencyMismatch)
+	w.shop().Declined("TWO", ``, wire.KeyMissingOrder)
+	w.shop().Declined("TWO", `,"order":{"amount":5,"currency":"JPY"}`, wire.KeyCurrencyMismatch)
 	w.shop().Validate("TWO", `,"order":{"amount":1500},"session":{"type":"LOCK","key":"cart"}`)
 	used(8000, 1500)
-	w.shop().Refused("ONE", `,"order":{"amount":501}`, wire.KeyLockedBySession)
+	w.shop().Declined("ONE", `,"order":{"amount":501}`, wire.KeyLockedBySession)
 	w.shop().Redeem("TWO", `,"order":{"amount":1500},"session":{"type":"LOCK","key":"cart"}`)
 	_, err = w.offers.Rollbacks(t.Context(), w.c, both.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
@@ -46,15 +46,15 @@ func TestBudgetOverOrders(t *testing.T) {
 	rule := w.rule(`{"1":{"name":"campaign.orders.amount.daily","conditions":{"$less_than_or_equal":[1000]}},
 		"2":{"name":"order.metadata","property":"friend","conditions":{"$is":[true]}},"logic":"1 or 2"}`).ID
 	w.ruled("Ruled", "RULED", rule)
-	w.shop().Refused("RULED", ``, wire.KeyMissingOrder)
-	w.shop().Refused("RULED", `,"order":{"amount":1001}`, wire.KeyRedemptionRulesViolated)
+	w.shop().Declined("RULED", ``, wire.KeyMissingOrder)
+	w.shop().Declined("RULED", `,"order":{"amount":1001}`, wire.KeyRedemptionRulesViolated)
 	w.shop().Redeem("RULED", `,"order":{"amount":1001,"metadata":{"friend":true}}`)
-	w.shop().Refused("RULED", `,"order":{"amount":1}`, wire.KeyRedemptionRulesViolated)
+	w.shop().Declined("RULED", `,"order":{"amount":1}`, wire.KeyRedemptionRulesViolated)
 }
 
 // Without this a customer gives one of two codes back, and the budget is told that there was no order: the next one
 // overspends it.
-func TestBudgetOverOrdersOneCodeGivenBack(t *testing.T) {
+func TestBudgetOverOrdersOneCodeRolledBack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.limited("Sale", `{"scope":"per_campaign","order_amount":10000}`, "")
 	w.limited("Monthly", `{"scope":"per_customer_per_campaign","period":"month","order_amount":10000}`, "")
@@ -67,9 +67,9 @@ func TestBudgetOverOrdersOneCodeGivenBack(t *testing.T) {
 			both, err := w.tryStack(codes[0], strings.Join(codes, " "), `,"order":{"amount":7000}`+customer)
 			w.ok(err)
 			w.rollBack(both.Redemptions[first].ID)
-			w.shop().Refused(codes[first], `,"order":{"amount":3001}`+customer, wire.KeyBudgetExceeded)
+			w.shop().Declined(codes[first], `,"order":{"amount":3001}`+customer, wire.KeyBudgetExceeded)
 			w.reopen()
-			w.shop().Refused(codes[first], `,"order":{"amount":3001}`+customer, wire.KeyBudgetExceeded)
+			w.shop().Declined(codes[first], `,"order":{"amount":3001}`+customer, wire.KeyBudgetExceeded)
 			w.rollBack(both.Redemptions[1-first].ID)
 			w.rollBack(w.shop().Redeem(codes[first], `,"order":{"amount":10000}`+customer).ID)
 		}

@@ -22,7 +22,7 @@ func TestARequestHasTheCurrencyOfItsOrder(t *testing.T) {
 		for _, order := range []string{`"source_id":"1"`, `"id":"` + known.ID + `"`, `"id":"` + unnumbered.ID + `"`} {
 			order = `,"order":{` + order + `,"amount":6500}`
 			for _, code := range []string{"TWENTY", "DOLLARS"} {
-				if e := w.shop().Refused(code, order, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "EUR") || !strings.Contains(e.Details, "USD") {
+				if e := w.shop().Declined(code, order, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "EUR") || !strings.Contains(e.Details, "USD") {
 					t.Errorf("%s: %+v", code, e)
 				}
 				out, err := w.offers.Explain(t.Context(), w.c, basetest.Request(t, code, order))
@@ -54,7 +54,7 @@ func TestARequestHasTheCurrencyOfItsOrder(t *testing.T) {
 		}
 		// What one request has said, the next one need not say again.
 		w.shop().Redeem("TEN", `,"order":{"source_id":"3","amount":6500,"currency":"EUR"}`)
-		w.shop().Refused("DOLLARS", `,"order":{"source_id":"3","amount":6500}`, wire.KeyCurrencyMismatch)
+		w.shop().Declined("DOLLARS", `,"order":{"source_id":"3","amount":6500}`, wire.KeyCurrencyMismatch)
 	})
 }
 
@@ -81,7 +81,7 @@ func TestARedeemedOrderKeepsItsCurrency(t *testing.T) {
 		paid := w.shop().Redeem("EUROS", in("EUR"))
 		_, err := change(number, `{"currency":"USD"}`)
 		w.wants(err, wire.KeyCurrencyMismatch)
-		if e := w.shop().Refused("TEN", in("USD"), wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "currency cannot change") {
+		if e := w.shop().Declined("TEN", in("USD"), wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "currency cannot change") {
 			t.Errorf("%+v", e)
 		}
 		o, err := change(number, `{"status":"PAID"}`)
@@ -109,7 +109,7 @@ func TestABudgetOfCardsHasOneCurrency(t *testing.T) {
 		w.shop().Add(campaign, campaign+"-OWN", `{}`)
 		w.shop().Add(campaign, campaign+"-OTHER", `{"gift":{"amount":90000,"currency":"`+other+`"}}`)
 		w.shop().Redeem(campaign+"-OWN", `,"order":{"amount":30000,"currency":"`+own+`"}`)
-		if e := w.shop().Refused(campaign+"-OTHER", `,"order":{"amount":60000,"currency":"`+other+`"}`, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, own) || !strings.Contains(e.Details, other) {
+		if e := w.shop().Declined(campaign+"-OTHER", `,"order":{"amount":60000,"currency":"`+other+`"}`, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, own) || !strings.Contains(e.Details, other) {
 			t.Errorf("%+v", e)
 		}
 		s, err := w.offers.CampaignSummary(t.Context(), w.c, campaign)
@@ -123,5 +123,5 @@ func TestABudgetOfCardsHasOneCurrency(t *testing.T) {
 	w.shop().Campaign(`{"name":"Rule","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":50000}},"validation_rules":["` +
 		w.rule(`{"1":{"name":"redemption.gift.amount","conditions":{"$less_than_or_equal":[100000]}}}`).ID + `"]}`)
 	w.shop().Add("Rule", "RULED", `{"gift":{"amount":90000,"currency":"EUR"}}`)
-	w.shop().Refused("RULED", `,"order":{"amount":60000,"currency":"EUR"}`, wire.KeyCurrencyMismatch)
+	w.shop().Declined("RULED", `,"order":{"amount":60000,"currency":"EUR"}`, wire.KeyCurrencyMismatch)
 }

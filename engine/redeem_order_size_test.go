@@ -153,7 +153,7 @@ func TestFiveHundredLinesComeBack(t *testing.T) {
 
 // Without it a validation would say yes where the redemption says that the order is too
 // large. HTTP bounds the body before; a Go program may ask for anything.
-func TestValidationRefusesTheSameSizes(t *testing.T) {
+func TestValidationRejectsTheSameSizes(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	order := func(n int) string {
@@ -163,18 +163,18 @@ func TestValidationRefusesTheSameSizes(t *testing.T) {
 		req := basetest.Request(t, "TEN", order(n))
 		return len(req.Order.AppendJSON(nil)) + len(req.Metadata)
 	}
-	most := coupon.KeptBytesMax - size(0)
-	w.shop().Redeem("TEN", order(most))
-	ctx, over := context.Background(), basetest.Request(t, "TEN", order(most+1))
-	_, redeemed := w.shop().TryAs(w.c, "TEN", order(most+1))
+	highest := coupon.KeptBytesMax - size(0)
+	w.shop().Redeem("TEN", order(highest))
+	ctx, over := context.Background(), basetest.Request(t, "TEN", order(highest+1))
+	_, redeemed := w.shop().TryAs(w.c, "TEN", order(highest+1))
 	_, asPath := w.offers.ValidateVoucher(ctx, w.c, "TEN", over)
 	_, explained := w.offers.Explain(ctx, w.c, over)
 	over.Session = basetest.Request(t, "TEN", lockedCart).Session
 	for what, err := range map[string]error{"redemption": redeemed, "older validation": asPath, "explanation": explained, // order: each for itself
-		"validation":            w.offers.Validate(ctx, w.c, basetest.Request(t, "TEN", order(most+1)), new(wire.ValidationResponse)),
+		"validation":            w.offers.Validate(ctx, w.c, basetest.Request(t, "TEN", order(highest+1)), new(wire.ValidationResponse)),
 		"session":               w.offers.Validate(ctx, w.c, over, new(wire.ValidationResponse)),
-		"several":               w.offers.Validate(ctx, w.c, stack(t, "TEN OTHER", order(most+1)), new(wire.ValidationResponse)),
-		"redemption of several": w.Redeem(ctx, w.c, stack(t, "TEN OTHER", order(most+1)), new(wire.RedeemResponse)),
+		"several":               w.offers.Validate(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.ValidationResponse)),
+		"redemption of several": w.Redeem(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.RedeemResponse)),
 	} {
 		if e, ok := err.(*wire.Error); !ok || e.Key != wire.KeyInvalidPayload || e.Field != "order" || !strings.Contains(e.Details, "the limit is 256") {
 			t.Errorf("%s of one byte too much: %v", what, err)
@@ -215,8 +215,8 @@ func TestTheLargestOrderFitsIntoOneEntry(t *testing.T) {
 	o := w.inFlight("size", strings.Join(codes, " "), more)
 	cmd, err := o.Command()
 	w.ok(err)
-	if room := offers.CommandBytesMax - len(cmd); len(more) < coupon.KeptBytesMax*9/10 || room < offers.CommandBytesMax/8 {
-		t.Errorf("an order of %d bytes takes %d, which leaves %d", len(more), len(cmd), room)
+	if subsystem := offers.CommandBytesMax - len(cmd); len(more) < coupon.KeptBytesMax*9/10 || subsystem < offers.CommandBytesMax/8 {
+		t.Errorf("an order of %d bytes takes %d, which leaves %d", len(more), len(cmd), subsystem)
 	}
 	for _, dry := range []string{`,"dry":true`, ""} {
 		_, err := w.tryStack("all"+dry, strings.Join(codes, " "), more+dry)
@@ -259,7 +259,7 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	w.ok(err)
 	s.Steps[0].Discount = nil
 	f := func(policy string) (*shard.Reversal, error) {
-		back := &offers.GoodsReturn{E: w.Engine.offers, C: &w.c, G: w.core.Shards[0], Sold: s, Req: goodsOf("shirt", 1, policy)}
+		back := &offers.ItemReturn{Offers: w.Engine.offers, C: &w.c, Group: w.core.Shards[0], Sold: s, Req: goodsOf("shirt", 1, policy)}
 		return back.Command()
 	}
 	_, err = f(wire.PolicyRecompute)
@@ -268,7 +268,7 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	}
 	q, err := f("")
 	w.ok(err)
-	if got, err := offers.ReturnedBy(&shard.Record{Details: q.Details}); err != nil || got.Policy != promo.Keep || got.Sum.Total() != 1800 {
+	if got, err := offers.DecodeReturn(&shard.Record{Details: q.Details}); err != nil || got.Policy != promo.Keep || got.Sum.Total() != 1800 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

@@ -33,7 +33,7 @@ func TestAnOrderIsNotInItsOwnWay(t *testing.T) {
 	f("MINE", "18", 15000, -1)
 	f("CARD", "17", 15000, 11000)
 	f("CARD", "18", 15000, -1)
-	w.shop().Refused("MINE", ann+`,"order":{"source_id":"18","amount":10000}`, wire.KeyQuantityExceeded)
+	w.shop().Declined("MINE", ann+`,"order":{"source_id":"18","amount":10000}`, wire.KeyQuantityExceeded)
 	r, err := w.shop().Try("k", "MINE", ann+`,"order":{"source_id":"17","amount":10000}`)
 	if w.ok(err); !r.Replayed {
 		t.Error("a validation has changed what the order took")

@@ -25,7 +25,7 @@ func (w *world) keySource(source string) {
 	reply, err := w.core.Change(w.t.Context(), catalog.Header{NotAfter: w.core.NotAfter()},
 		&catalog.UpdateProject{Project: w.c.Caller.Project, IdempotencySource: catalog.Set(source)})
 	w.ok(err)
-	w.ok(w.core.Raise(w.t.Context(), &w.c, reply.Fence))
+	w.ok(w.core.RaiseFence(w.t.Context(), &w.c, reply.Fence))
 }
 
 // tryPart asks a card for a part of what the order costs.
@@ -132,7 +132,7 @@ func TestACardPaysByStepsUpToWhatIsLeft(t *testing.T) {
 }
 
 // Without it two requests at one instant both find that nothing was paid.
-func TestCardsPayOnceHoweverManyAskAtOnce(t *testing.T) {
+func TestCardsPayOnceUnderConcurrency(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000000}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"AMOUNT","amount_off":1000},"redemption":{"quantity":null}}`)
@@ -213,25 +213,25 @@ func TestCardsPayOnceAtWhicheverNode(t *testing.T) {
 
 // Without it a till asks for money that the first request has paid: the answer to the second one says what
 // the order costs behind its own codes alone.
-func TestAnAnswerSaysWhatIsLeftOfTheOrder(t *testing.T) {
+func TestAResponseReportsWhatIsLeftOfTheOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("TEN", `{"discount":{"type":"AMOUNT","amount_off":1000},"redemption":{"quantity":null}}`)
 	for card, amount := range map[string]int{"A": 500000, "B": 300000, "C": 500000} { // order: they are independent
 		w.shop().Create(card, fmt.Sprintf(`{"type":"GIFT_VOUCHER","gift":{"amount":%d}}`, amount))
 	}
-	f := func(number, codes string, said, amount, off, applied, left int64) {
+	f := func(number, codes string, consents, amount, off, applied, left int64) {
 		t.Helper()
-		req := wire.RedeemRequest{Order: &wire.Order{SourceID: number, Amount: wire.Some(said)}}
+		req := wire.RedeemRequest{Order: &wire.Order{SourceID: number, Amount: wire.Some(consents)}}
 		for _, code := range strings.Fields(codes) {
 			req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: code})
 		}
-		for _, how := range []string{"dry", "redeemed", "again", "minimal"} {
+		for _, hints := range []string{"dry", "redeemed", "again", "minimal"} {
 			c, out := w.shop().Keyed(number+codes), new(wire.RedeemResponse)
-			req.Dry, c.Minimal = how == "dry", how == "minimal"
+			req.Dry, c.Minimal = hints == "dry", hints == "minimal"
 			w.ok(w.Redeem(t.Context(), c, &req, out))
 			if o := out.Order; o.Amount != amount || o.TotalDiscountAmount != off || o.TotalAppliedDiscountAmount != applied || o.TotalAmount != left {
-				t.Errorf("%s on %s, %s: %+v", codes, number, how, o)
+				t.Errorf("%s on %s, %s: %+v", codes, number, hints, o)
 			}
 		}
 		shown, err := w.offers.Order(t.Context(), w.c, number)

@@ -32,14 +32,14 @@ func (w *world) look(r *offers.Redemption) (done bool) {
 
 // Without this two orders at one instant are both a customer's first, or whoever leaves the
 // customer out is new for ever.
-func TestThePastOfACustomer(t *testing.T) {
+func TestCustomerHistory(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("PLAIN", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	const ann, order = `,"customer":{"source_id":"ann"}`, `,"order":{"amount":5000}`
-	f := func(who string, want promo.Past) {
+	f := func(identity string, want promo.Past) {
 		t.Helper()
-		if got, ok := w.asking("PLAIN", order+who).Past(); !ok || got != want {
-			t.Errorf("%s: %+v %v, want %+v", who, got, ok, want)
+		if got, ok := w.asking("PLAIN", order+identity).Past(); !ok || got != want {
+			t.Errorf("%s: %+v %v, want %+v", identity, got, ok, want)
 		}
 	}
 	f("", promo.Past{Nobody: true})

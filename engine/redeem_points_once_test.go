@@ -40,7 +40,7 @@ func TestAnOrderSpendsPointsOnceUnderWhateverKey(t *testing.T) {
 }
 
 // Without it two requests at one instant both find that nothing was spent.
-func TestPointsAreSpentOnceHoweverManyAskAtOnce(t *testing.T) {
+func TestPointsAreSpentOnceUnderConcurrency(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":1000}}`)
 	for order := range 10 {

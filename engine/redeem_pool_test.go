@@ -9,7 +9,7 @@ import (
 )
 
 // Without this a redemption that goes back as it is shows one customer to the next.
-func TestAReleasedRedemptionKnowsNobody(t *testing.T) {
+func TestPooledRedemptionIsReset(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().TenPercent("spring", "", "")
 	w.shop().Add("spring", "A", `{"redemption":{"quantity":9}}`)

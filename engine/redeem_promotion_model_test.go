@@ -201,15 +201,15 @@ func (r *promotionRun) toggle() {
 // first by its place.
 func (r *promotionRun) compareOffers() {
 	r.t.Helper()
-	amount, who := 100*(r.rng.Int64N(30)+1), pick(r.rng, "ann", "bob")
+	amount, identity := 100*(r.rng.Int64N(30)+1), pick(r.rng, "ann", "bob")
 	var want []*plainOffer
 	for _, o := range r.s.offers {
-		if o.campaign != "Codes" && r.s.why(o, who, o.off(amount), nil) == "" {
+		if o.campaign != "Codes" && r.s.why(o, identity, o.off(amount), nil) == "" {
 			want = append(want, o)
 		}
 	}
 	req := new(wire.RedeemRequest)
-	r.ok(req.DecodeCart(fmt.Appendf(nil, `{"order":{"amount":%d},"customer":{"source_id":%q}}`, amount, who)))
+	r.ok(req.DecodeCart(fmt.Appendf(nil, `{"order":{"amount":%d},"customer":{"source_id":%q}}`, amount, identity)))
 	got, err := r.offers.ValidatePromotions(context.Background(), r.c, req)
 	r.ok(err)
 	slices.SortStableFunc(want, func(a, b *plainOffer) int { return cmp.Or(cmp.Compare(b.off(amount), a.off(amount)), a.place-b.place) })
@@ -220,7 +220,7 @@ func (r *promotionRun) compareOffers() {
 		}) && got.Promotions[i].AppliedDiscountAmount == want[i].off(amount)
 	}
 	if !same {
-		r.t.Fatalf("%d of %s: offered %+v\nwant %+v", amount, who, got.Promotions, want)
+		r.t.Fatalf("%d of %s: offered %+v\nwant %+v", amount, identity, got.Promotions, want)
 	}
 }
 

@@ -68,21 +68,21 @@ type plainPromotions struct {
 }
 
 // why says what refuses a use that takes so much off; nothing when it is allowed.
-func (m *plainPromotions) why(o *plainOffer, who string, off int64, before []plainTaken) string {
+func (m *plainPromotions) why(o *plainOffer, identity string, off int64, before []plainTaken) string {
 	if o.disabled {
 		return wire.KeyVoucherDisabled
 	}
 	for _, l := range o.limits {
-		if who == "" && strings.HasPrefix(l.scope, "per_customer") {
+		if identity == "" && strings.HasPrefix(l.scope, "per_customer") {
 			return wire.KeyMissingCustomer
 		}
 	}
-	why := ""
+	reason := ""
 	for _, l := range o.limits {
 		sum := int64(0)
-		for _, t := range append(slices.Clone(m.taken), append(slices.Clone(before), plainTaken{of: o, who: who, off: off})...) {
+		for _, t := range append(slices.Clone(m.taken), append(slices.Clone(before), plainTaken{of: o, who: identity, off: off})...) {
 			one := strings.HasSuffix(l.scope, "per_code") && t.of != o
-			if one || t.of.campaign != o.campaign || strings.HasPrefix(l.scope, "per_customer") && t.who != who {
+			if one || t.of.campaign != o.campaign || strings.HasPrefix(l.scope, "per_customer") && t.who != identity {
 				continue
 			}
 			if l.budget {
@@ -94,12 +94,12 @@ func (m *plainPromotions) why(o *plainOffer, who string, off int64, before []pla
 		switch {
 		case sum <= l.most || l.budget && off == 0: // who takes nothing needs no room
 		case l.budget:
-			why = cmp.Or(why, wire.KeyBudgetExceeded)
+			reason = cmp.Or(reason, wire.KeyBudgetExceeded)
 		default:
 			return wire.KeyQuantityExceeded
 		}
 	}
-	return why
+	return reason
 }
 
 func (o *plainOffer) off(left int64) int64 {
@@ -159,12 +159,12 @@ again:
 			all = slices.Delete(slices.Clone(all), i, i+1)
 			goto again
 		}
-		if why := m.why(o, c.who, off, out.taken); why != "" {
-			if reasons[o] = why; c.partial {
+		if reason := m.why(o, c.who, off, out.taken); reason != "" {
+			if reasons[o] = reason; c.partial {
 				out.left, all = append(out.left, o.id), slices.Delete(slices.Clone(all), i, i+1)
 				goto again // as if nobody had asked for it
 			}
-			refused = cmp.Or(refused, why) // unless it takes nothing off once others are left out
+			refused = cmp.Or(refused, reason) // unless it takes nothing off once others are left out
 		} else if isIdle {
 			return plainOutcome{refused: wire.KeyNoEffect}
 		}
@@ -178,8 +178,8 @@ again:
 		return out
 	}
 	for _, o := range asked {
-		if why := reasons[o]; why != "" && why != wire.KeyNoEffect {
-			return plainOutcome{refused: why}
+		if reason := reasons[o]; reason != "" && reason != wire.KeyNoEffect {
+			return plainOutcome{refused: reason}
 		}
 	}
 	return plainOutcome{refused: wire.KeyNoEffect}

@@ -135,7 +135,7 @@ func TestTiersAreNoVouchers(t *testing.T) {
 	}
 	_, err = w.offers.Voucher(t.Context(), w.c, tier)
 	w.wants(err, wire.KeyNotFound)
-	w.shop().Refused(tier, order100, wire.KeyNotFound) // named as a voucher
+	w.shop().Declined(tier, order100, wire.KeyNotFound) // named as a voucher
 	_, err = w.offers.CreateVoucher(t.Context(), w.c, tier, basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyInvalidCode)
 	_, err = w.offers.AddVoucher(t.Context(), w.c, "Autumn", "X", &wire.VoucherCreate{})
@@ -159,8 +159,8 @@ func (w *world) tierIsNobodys(tier string) {
 	_, err := w.publishAs(w.c, `{"customer":{"source_id":"ann"},"campaign":"Autumn"}`)
 	w.wants(err, wire.KeyInvalidVoucher)
 	var l shard.Look
-	ref := w.offers.Hashed(offers.ProjectOf(&w.c, w.core.Catalog.View()), []byte(tier))
-	if ref.Look(&l); !l.View.Found {
+	ref := w.offers.RefByText(offers.ProjectOf(&w.c, w.core.Catalog.View()), []byte(tier))
+	if ref.Lookup(&l); !l.View.Found {
 		w.t.Fatal("the tier has no code")
 	}
 	for _, name := range []string{tier, w.offers.VoucherID(l.View.Slot, l.View.Ordinal)} {
@@ -173,7 +173,7 @@ func (w *world) tierIsNobodys(tier string) {
 		_, err = w.offers.ChangeBalance(w.t.Context(), w.c, name, basetest.Decode[wire.BalanceChange](w.t, `{"amount":1}`))
 		w.wants(err, wire.KeyNotFound)
 		w.wants(w.offers.DeleteVoucher(w.t.Context(), w.c, name), wire.KeyNotFound)
-		w.shop().Refused(name, order100, wire.KeyNotFound)
+		w.shop().Declined(name, order100, wire.KeyNotFound)
 	}
 	_, err = w.together("after", order100+`,"customer":{"source_id":"bob"}`, tier)
 	w.ok(err)
@@ -235,8 +235,8 @@ func TestACrowdKeepsTheLimitsOfPromotions(t *testing.T) {
 			var wg sync.WaitGroup
 			for i := range n {
 				wg.Go(func() {
-					who := strings.ReplaceAll(customer, "N", strconv.Itoa(i))
-					_, err := w.together(id+who+strconv.Itoa(i), order100+who, id)
+					identity := strings.ReplaceAll(customer, "N", strconv.Itoa(i))
+					_, err := w.together(id+identity+strconv.Itoa(i), order100+identity, id)
 					mu.Lock()
 					defer mu.Unlock()
 					if err == nil {
@@ -311,14 +311,14 @@ func TestTiersFollowTheirChanges(t *testing.T) {
 
 // Without this a crash between the tier and the code that it counts with leaves a tier that
 // nobody can use.
-func TestATierWithoutItsCodeIsMended(t *testing.T) {
+func TestATierWithoutItsCodeIsRepaired(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		whole := w.promotion("Autumn", "", off(300, ""))[0].ID
 		was, _ := w.core.Catalog.View().DocumentByRef(w.c.Caller.Project, catalog.DocumentTier, whole)
 		reply, err := w.core.Change(t.Context(), catalog.Header{NotAfter: w.core.NotAfter()},
 			&catalog.PutDocument{Project: was.Project, Kind: was.Kind, Campaign: was.Campaign, Body: was.Body, Fence: catalog.CampaignFence})
 		w.ok(err)
-		w.ok(w.core.Raise(t.Context(), &w.c, reply.Fence))
+		w.ok(w.core.RaiseFence(t.Context(), &w.c, reply.Fence))
 		if n := len(w.offered("")); n != 2 {
 			t.Errorf("%d offers", n)
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // Without it support hands out a code that no order gets, or is warned of one that the right order would get.
-func TestAProspectNamesWhatNoOrderMends(t *testing.T) {
+func TestProspectReportsCartIndependentDeclines(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("FIRST", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	const sale = `,"order":{"amount":10000,"status":"PAID"},"customer":{"source_id":"ann"}`

@@ -152,7 +152,7 @@ func TestAQualificationIsOfTheMomentThatItNames(t *testing.T) {
 
 // Without this a shop tells a customer to add more than is needed, or too little, or that money
 // would help where it does not.
-func TestQualificationSaysWhatIsMissing(t *testing.T) {
+func TestQualificationReportsWhatIsMissing(t *testing.T) {
 	w := newWorld(t, 1)
 	over50 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than":[5000]}}}`)
 	inUlm := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than":[4000]}},"2":{"name":"order.metadata","property":"shop","conditions":{"$is":["Ulm"]}},"logic":"1 and 2"}`)

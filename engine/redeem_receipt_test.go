@@ -123,7 +123,7 @@ func TestCancelledOrdersArePlacedAgain(t *testing.T) {
 	reply, err := w.core.Change(ctx, catalog.Header{NotAfter: w.core.NotAfter()},
 		&catalog.UpdateProject{Project: w.c.Caller.Project, IdempotencySource: catalog.Set(core.SourceOrderSource)})
 	w.ok(err)
-	w.ok(w.core.Raise(ctx, &w.c, reply.Fence))
+	w.ok(w.core.RaiseFence(ctx, &w.c, reply.Fence))
 	for _, code := range []string{"A", "B"} {
 		w.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":10},"redemption":{"quantity":null}}`)
 	}

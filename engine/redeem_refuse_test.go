@@ -14,7 +14,7 @@ import (
 // memory as well as through the log; and a retry of the success stands before
 // all of them (P3). Without this, support explains one reason and the shop shows
 // another.
-func TestRefusalsInOrderOfPrecedence(t *testing.T) {
+func TestDeclinesInOrderOfPrecedence(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		camp := w.shop().Campaign(`{"name":"All","voucher":{"type":"DISCOUNT_VOUCHER","discount":
@@ -70,7 +70,7 @@ func TestRefusalsInOrderOfPrecedence(t *testing.T) {
 			{"CODE", `,"order":{"amount":1,"currency":"EUR"},"customer":{"source_id":"ann"}`, wire.KeyCurrencyMismatch, "", nil},
 			{"CODE", right, wire.KeyQuantityExceeded, "1 of 1 redemptions used", nil},
 		} {
-			e := w.shop().Refused(step.code, step.more, step.key)
+			e := w.shop().Declined(step.code, step.more, step.key)
 			if step.details != "" && e.Details != step.details {
 				t.Errorf("%s: details %q, want %q", step.key, e.Details, step.details)
 			}
@@ -93,7 +93,7 @@ func TestTextsThatNoCodeHas(t *testing.T) {
 	w.shop().Create("REAL", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	for _, text := range []string{" ", "a\u200bb", "\ue000", "�", "💣\u0301", "v_0000000000000000",
 		"V_zzzzzzzzzzzzzzzz", strings.Repeat("x", 600), "REAL\ue000", "..", "import"} {
-		e := w.shop().Refused(text, "", wire.KeyNotFound)
+		e := w.shop().Declined(text, "", wire.KeyNotFound)
 		if e.ResourceID != text {
 			t.Errorf("%q: resource_id %q", text, e.ResourceID)
 		}
@@ -122,7 +122,7 @@ func TestCaseOfCodes(t *testing.T) {
 	_, err := fold.offers.CreateVoucher(context.Background(), fold.c, "ABC10", basetest.Decode[wire.VoucherCreate](t, body))
 	fold.wants(err, wire.KeyDuplicateFound)
 	keep.shop().Create("AbC10", body)
-	keep.shop().Refused("abc10", "", wire.KeyNotFound)
+	keep.shop().Declined("abc10", "", wire.KeyNotFound)
 	keep.shop().Create("ABC10", body)
 	keep.shop().Redeem("AbC10", `,"order":{"amount":10}`)
 }
@@ -132,8 +132,8 @@ func TestGuestWithoutIdentity(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		camp := w.shop().TenPercent("Once", "", `,"redemption":{"quantity":null,"per_customer":1}`).ID
 		w.shop().Add(camp, "ONCE", `{}`)
-		w.shop().Refused("ONCE", `,"order":{"amount":100}`, wire.KeyMissingCustomer)
-		w.shop().Refused("ONCE", `,"order":{"amount":100},"customer":{}`, wire.KeyMissingCustomer)
+		w.shop().Declined("ONCE", `,"order":{"amount":100}`, wire.KeyMissingCustomer)
+		w.shop().Declined("ONCE", `,"order":{"amount":100},"customer":{}`, wire.KeyMissingCustomer)
 		w.shop().Redeem("ONCE", `,"order":{"amount":100},"customer":{"email":"a@b.c"}`)
 	})
 }
@@ -144,28 +144,28 @@ func TestOrdersAtTheEdges(t *testing.T) {
 	camp := w.shop().TenPercent("Edge", "", `,"redemption":{"quantity":null}`).ID
 	w.shop().Add(camp, "EDGE", `{}`)
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":9007199254740991},"redemption":{"quantity":null}}`)
-	const most = 9007199254740991
-	r := w.shop().Redeem("EDGE", fmt.Sprintf(`,"order":{"amount":%d}`, most))
-	if r.Order.TotalAmount != most-(most/10) || r.Order.TotalDiscountAmount != most/10 {
+	const highest = 9007199254740991
+	r := w.shop().Redeem("EDGE", fmt.Sprintf(`,"order":{"amount":%d}`, highest))
+	if r.Order.TotalAmount != highest-(highest/10) || r.Order.TotalDiscountAmount != highest/10 {
 		t.Errorf("10 %% of the largest amount: %s", r.AppendJSON(nil))
 	}
 	if r := w.shop().Redeem("OFF", `,"order":{"amount":5}`); r.Order.TotalAmount != 0 || r.Order.TotalAppliedDiscountAmount != 5 {
 		t.Errorf("more off than there is: %s", r.AppendJSON(nil))
 	}
-	w.shop().Refused("OFF", `,"order":{"amount":0}`, wire.KeyNoEffect)
+	w.shop().Declined("OFF", `,"order":{"amount":0}`, wire.KeyNoEffect)
 	for _, order := range []string{
-		fmt.Sprintf(`{"items":[{"price":%d,"quantity":2}]}`, most),
-		fmt.Sprintf(`{"items":[{"amount":%d},{"amount":1}]}`, most),
+		fmt.Sprintf(`{"items":[{"price":%d,"quantity":2}]}`, highest),
+		fmt.Sprintf(`{"items":[{"amount":%d},{"amount":1}]}`, highest),
 	} {
 		_, err := w.shop().Try("", "EDGE", `,"order":`+order)
 		if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRequest && k.Family != wire.FamilyRefusal {
 			t.Errorf("%s: %v", order, err)
 		}
 	}
-	w.shop().Refused("EDGE", `,"order":{"amount":5,"currency":"XQQ"}`, wire.KeyCurrencyMismatch)
+	w.shop().Declined("EDGE", `,"order":{"amount":5,"currency":"XQQ"}`, wire.KeyCurrencyMismatch)
 	w.shop().Create("GIFT", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
-	w.shop().Refused("GIFT", `,"order":{"amount":5,"currency":"EUR"}`, wire.KeyCurrencyMismatch)
-	w.shop().Refused("GIFT", `,"order":{"amount":5,"currency":"XQQ"}`, wire.KeyCurrencyMismatch)
+	w.shop().Declined("GIFT", `,"order":{"amount":5,"currency":"EUR"}`, wire.KeyCurrencyMismatch)
+	w.shop().Declined("GIFT", `,"order":{"amount":5,"currency":"XQQ"}`, wire.KeyCurrencyMismatch)
 }
 
 // Lines sum to the whole, the total is never negative, also read

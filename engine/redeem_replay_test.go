@@ -182,7 +182,7 @@ func TestRollbacksBesideRetries(t *testing.T) {
 }
 
 // A success that was rolled back elsewhere since is not told from an old memory (P1).
-func TestStoredOutcomesAreProved(t *testing.T) {
+func TestStoredOutcomesRequireReadIndex(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	for _, code := range []string{"A", "B"} {

@@ -138,7 +138,7 @@ func (w *world) source(name string) {
 	reply, err := w.core.Change(context.Background(), catalog.Header{NotAfter: w.core.NotAfter()},
 		&catalog.UpdateProject{Project: w.c.Caller.Project, IdempotencySource: catalog.Set(name)})
 	w.ok(err)
-	w.ok(w.core.Raise(context.Background(), &w.c, reply.Fence))
+	w.ok(w.core.RaiseFence(context.Background(), &w.c, reply.Fence))
 }
 
 // Without this the second customer gets the first one's answer, and goods for nothing, because

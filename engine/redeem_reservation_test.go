@@ -24,11 +24,11 @@ func TestSessionsCountAgainstTheLimit(t *testing.T) {
 		if !v.Valid || v.Session == nil || v.Session.Key != "cart-1" || v.Session.TTL != 60 || int64(v.Session.ExpiresAt) != epoch+60_000 {
 			t.Fatalf("reserved: %s", v.AppendJSON(nil))
 		}
-		e := w.shop().Refused("LAST", `,"order":{"amount":1000}`, wire.KeyLockedBySession)
+		e := w.shop().Declined("LAST", `,"order":{"amount":1000}`, wire.KeyLockedBySession)
 		if e.Code != 423 {
 			t.Errorf("%+v", e)
 		}
-		w.shop().Refused("LAST", lock("cart-2", 60), wire.KeyLockedBySession)
+		w.shop().Declined("LAST", lock("cart-2", 60), wire.KeyLockedBySession)
 		if got := w.shop().Voucher("LAST").Redemption; got.LockedQuantity.Value != 1 || got.RedeemedQuantity != 0 {
 			t.Errorf("used %d, locked %d", got.RedeemedQuantity, got.LockedQuantity.Value)
 		}
@@ -37,7 +37,7 @@ func TestSessionsCountAgainstTheLimit(t *testing.T) {
 			t.Errorf("validated again: %s", v.AppendJSON(nil))
 		}
 		w.at(epoch + 89_999)
-		w.shop().Refused("LAST", `,"order":{"amount":1000}`, wire.KeyLockedBySession)
+		w.shop().Declined("LAST", `,"order":{"amount":1000}`, wire.KeyLockedBySession)
 		w.at(epoch + 90_000)
 		r := w.shop().Redeem("LAST", lock("cart-2", 60)) // a session that never was
 		_, err := w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
@@ -45,7 +45,7 @@ func TestSessionsCountAgainstTheLimit(t *testing.T) {
 
 		w.shop().Validate("LAST", lock("cart-3", 60))
 		w.shop().Redeem("LAST", lock("cart-3", 60))
-		w.shop().Refused("LAST", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
+		w.shop().Declined("LAST", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
 		if got := w.shop().Voucher("LAST").Redemption; got.LockedQuantity.Value != 0 || got.RedeemedQuantity != 1 {
 			t.Errorf("after it was redeemed: used %d, locked %d", got.RedeemedQuantity, got.LockedQuantity.Value)
 		}
@@ -54,7 +54,7 @@ func TestSessionsCountAgainstTheLimit(t *testing.T) {
 
 // Without it: who lets a session go, or asks for one without a name or for too long, would
 // hold codes back for ever.
-func TestSessionsEnd(t *testing.T) {
+func TestSessionsExpire(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("ONE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
@@ -66,11 +66,11 @@ func TestSessionsEnd(t *testing.T) {
 	if card := w.shop().Voucher("CARD").Gift; card.Balance.Value != 500 || card.LockedBalance.Value != 500 {
 		t.Errorf("the card: %+v", card)
 	}
-	w.shop().Refused("CARD", `,"order":{"amount":1}`, wire.KeyLockedBySession)
+	w.shop().Declined("CARD", `,"order":{"amount":1}`, wire.KeyLockedBySession)
 	w.ok(w.offers.ReleaseSession(ctx, w.c, "CARD", v.Session.Key))
 	w.ok(w.offers.ReleaseSession(ctx, w.c, "CARD", v.Session.Key))
 	w.shop().Redeem("CARD", `,"order":{"amount":1}`)
-	w.shop().Refused("ONE", `,"order":{"amount":1}`, wire.KeyLockedBySession) // released is one code
+	w.shop().Declined("ONE", `,"order":{"amount":1}`, wire.KeyLockedBySession) // released is one code
 	w.ok(w.offers.ReleaseSession(ctx, w.c, "ONE", v.Session.Key))
 	w.shop().Redeem("ONE", `,"order":{"amount":1}`)
 	w.wants(w.offers.ReleaseSession(ctx, w.c, "NONE", "x"), wire.KeyNotFound)
@@ -80,20 +80,20 @@ func TestSessionsEnd(t *testing.T) {
 func TestSessionsOfOneCustomerAreBounded(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
-	who := `,"customer":{"source_id":"ann"}`
+	identity := `,"customer":{"source_id":"ann"}`
 	for i := range 10 {
-		if v := w.shop().Validate("MANY", lock(fmt.Sprint("s", i), 60)+who); !v.Valid {
+		if v := w.shop().Validate("MANY", lock(fmt.Sprint("s", i), 60)+identity); !v.Valid {
 			t.Fatalf("session %d: %s", i, v.AppendJSON(nil))
 		}
 	}
-	v := w.shop().Validate("MANY", lock("one more", 60)+who)
+	v := w.shop().Validate("MANY", lock("one more", 60)+identity)
 	if e := v.Redeemables[0].Result.Error; v.Valid || v.Session != nil || e.Key != wire.KeyLockedBySession || e.LimitScope != wire.ScopeSessionsPerCustomer {
 		t.Errorf("one more: %s", v.AppendJSON(nil))
 	}
-	if v := w.shop().Validate("MANY", lock("s3", 60)+who); !v.Valid {
+	if v := w.shop().Validate("MANY", lock("s3", 60)+identity); !v.Valid {
 		t.Errorf("one that she has: %s", v.AppendJSON(nil))
 	}
-	w.shop().Redeem("MANY", lock("one more", 60)+who) // redeeming opens none
+	w.shop().Redeem("MANY", lock("one more", 60)+identity) // redeeming opens none
 	if v := w.shop().Validate("MANY", lock("one more", 60)); !v.Valid {
 		t.Errorf("somebody else: %s", v.AppendJSON(nil))
 	}
@@ -101,7 +101,7 @@ func TestSessionsOfOneCustomerAreBounded(t *testing.T) {
 
 // Without it the key of a dashboard, which may only read, takes every code out of the
 // shop's hands for a day, and writes and merges its customers.
-func TestWhoOnlyReadsReservesNothing(t *testing.T) {
+func TestReadOnlyCallerCannotReserve(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("LAST", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	viewer := w.c

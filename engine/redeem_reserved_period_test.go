@@ -10,7 +10,7 @@ import (
 
 // Who has reserved a code at eleven at night and pays after midnight was promised it. It is
 // yesterday's: today's belong to others, and a cancellation gives none of them back.
-func TestReservationsHoldGoodAfterMidnight(t *testing.T) {
+func TestReservationsStayValidAfterMidnight(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	midnight := time.Date(2027, 1, 16, 0, 0, 0, 0, time.UTC).UnixMilli()
@@ -22,17 +22,17 @@ func TestReservationsHoldGoodAfterMidnight(t *testing.T) {
 	if v := w.validateStack("DAY", reserved); !v.Valid {
 		t.Fatalf("reserved: %s", v.AppendJSON(nil))
 	}
-	w.shop().Refused("DAY", order, wire.KeyLockedBySession)
+	w.shop().Declined("DAY", order, wire.KeyLockedBySession)
 	w.at(midnight)
 	today := w.shop().Redeem("DAY", order)
-	w.shop().Refused("DAY", order, wire.KeyQuantityExceeded)
+	w.shop().Declined("DAY", order, wire.KeyQuantityExceeded)
 	w.reopen()
-	w.shop().Refused("DAY", lock("bob", 600), wire.KeyQuantityExceeded)
-	kept := w.shop().Redeem("DAY", reserved)
-	w.shop().Refused("DAY", reserved, wire.KeyQuantityExceeded) // it was used up
-	_, err := w.offers.Rollback(ctx, w.c, kept.ID, &wire.RollbackRequest{})
+	w.shop().Declined("DAY", lock("bob", 600), wire.KeyQuantityExceeded)
+	backup := w.shop().Redeem("DAY", reserved)
+	w.shop().Declined("DAY", reserved, wire.KeyQuantityExceeded) // it was used up
+	_, err := w.offers.Rollback(ctx, w.c, backup.ID, &wire.RollbackRequest{})
 	w.ok(err)
-	w.shop().Refused("DAY", order, wire.KeyQuantityExceeded)
+	w.shop().Declined("DAY", order, wire.KeyQuantityExceeded)
 	_, err = w.offers.Rollback(ctx, w.c, today.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Redeem("DAY", order)
@@ -56,11 +56,11 @@ func TestReservationsKeepNoMoreThanWasReserved(t *testing.T) {
 	w.shop().Redeem("TENTH", `,"order":{"amount":500},"session":{"type":"LOCK","key":"ann"}`)
 	w.shop().Redeem("TENTH", `,"order":{"amount":510},"session":{"type":"LOCK","key":"bob"}`)
 	w.shop().Redeem("TENTH", `,"order":{"amount":990}`)
-	w.shop().Refused("TENTH", `,"order":{"amount":10}`, wire.KeyBudgetExceeded)
+	w.shop().Declined("TENTH", `,"order":{"amount":10}`, wire.KeyBudgetExceeded)
 }
 
 // On a day of 23 hours a reservation of a whole day reaches past two midnights.
-func TestReservationsHoldGoodPastAShortDay(t *testing.T) {
+func TestReservationsStayValidPastAShortDay(t *testing.T) {
 	w := newWorld(t, 1)
 	evening := time.Date(2027, 3, 27, 22, 50, 0, 0, time.UTC).UnixMilli() // in Berlin the next day begins in ten minutes
 	w.at(evening)
@@ -73,5 +73,5 @@ func TestReservationsHoldGoodPastAShortDay(t *testing.T) {
 	w.at(evening + day - time.Hour.Milliseconds() + 15*time.Minute.Milliseconds())
 	w.shop().Redeem("DAY", `,"order":{"amount":1000}`) // today's
 	w.shop().Redeem("DAY", reserved)
-	w.shop().Refused("DAY", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
+	w.shop().Declined("DAY", `,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
 }

@@ -121,7 +121,7 @@ func TestReturnsByEitherIDOfAProduct(t *testing.T) {
 }
 
 // What is asked for must be there: each refusal names its field, and moves nothing.
-func TestReturnsAreRefused(t *testing.T) {
+func TestReturnsAreRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("TEN", `{"redemption":{"quantity":null},"discount":{"type":"PERCENT","percent_off":10}}`)
@@ -171,25 +171,25 @@ func TestReturnsGiveBudgetsTheirs(t *testing.T) {
 	w.shop().Add("Daily", "DAY", `{}`)
 	first := w.shop().Redeem("DAY", wardrobe) // 100 off: 60 of them fall on the jacket, 40 on the shirts
 	w.shop().Redeem("DAY", wardrobe)
-	w.shop().Refused("DAY", wardrobe, wire.KeyBudgetExceeded)
+	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	back := func(product string, units int64) {
 		t.Helper()
 		_, err := w.offers.Return(ctx, w.c, first.ID, goodsOf(product, units, ""))
 		w.ok(err)
 	}
 	back("jacket", 1)
-	w.shop().Refused("DAY", wardrobe, wire.KeyBudgetExceeded)
+	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	back("shirt", 1)
-	w.shop().Refused("DAY", wardrobe, wire.KeyBudgetExceeded)
+	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	back("shirt", 1)
 	third := w.shop().Redeem("DAY", wardrobe)
-	w.shop().Refused("DAY", wardrobe, wire.KeyBudgetExceeded)
+	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	w.advance(day)
 	w.shop().Redeem("DAY", wardrobe)
 	w.shop().Redeem("DAY", wardrobe)
 	_, err := w.offers.Return(ctx, w.c, third.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}, {Line: wire.Some[int64](1), Quantity: wire.Some[int64](2)}}})
 	w.ok(err)
-	w.shop().Refused("DAY", wardrobe, wire.KeyBudgetExceeded)
+	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	if w.used("DAY") != 5 {
 		t.Errorf("%d uses: goods gave one back", w.used("DAY"))
 	}
@@ -256,9 +256,9 @@ func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
 		}
 		want, err := offers.OrderOf(&rec)
 		s.ok(err)
-		steps, err := offers.ReadAlone(&rec)
+		steps, err := offers.ReadSingleSteps(&rec)
 		s.ok(err)
-		got, err := steps.Whole()
+		got, err := steps.RenderFinal()
 		s.ok(err)
 		if a, b := jsonOf(t, got), jsonOf(t, want); a != b {
 			t.Fatalf("read    %s\nanswered %s", a, b)

@@ -13,7 +13,7 @@ import (
 
 // Without it a shop refunds the goods of one order twice: once by the redemption of the discount code, and once by
 // that of the gift card that another request has paid with.
-func TestGoodsComeBackOnceHoweverManyRequestsRedeemed(t *testing.T) {
+func TestItemsAreReturnedOnceHoweverManyRequestsRedeemed(t *testing.T) {
 	suite.Parallel(t)
 	ctx := context.Background()
 	for _, policy := range []string{wire.PolicyKeep, wire.PolicyRecompute} {

@@ -16,7 +16,7 @@ func TestRulesAboutEarlierOrders(t *testing.T) {
 	w.ruled("Loyal", "LOYAL", w.rule(`{"1":{"name":"customer.orders.count","conditions":{"$more_than_equal":[2]}},
 		"2":{"name":"customer.orders.amount","conditions":{"$more_than_equal":[10000]}},"logic":"1 and not 2"}`).ID)
 	const ann, bob = order50 + `,"customer":{"source_id":"ann"}`, order50 + `,"customer":{"source_id":"bob"}`
-	w.shop().Refused("WELCOME", order50, wire.KeyMissingCustomer)
+	w.shop().Declined("WELCOME", order50, wire.KeyMissingCustomer)
 	first, second := w.inFlight("a", "WELCOME", ann), w.inFlight("b", "WELCOME", ann)
 	if reply := w.land(first); reply.Outcome != coupon.OK {
 		t.Fatalf("%+v", reply)
@@ -28,11 +28,11 @@ func TestRulesAboutEarlierOrders(t *testing.T) {
 	_, err := second.Run(t.Context())
 	w.wants(err, wire.KeyCustomerRulesViolated)
 	w.shop().Redeem("PLAIN", bob)
-	w.shop().Refused("WELCOME", bob, wire.KeyCustomerRulesViolated)
-	w.shop().Refused("LOYAL", bob, wire.KeyCustomerRulesViolated)
+	w.shop().Declined("WELCOME", bob, wire.KeyCustomerRulesViolated)
+	w.shop().Declined("LOYAL", bob, wire.KeyCustomerRulesViolated)
 	w.shop().Redeem("PLAIN", `,"order":{"amount":4000},"customer":{"source_id":"bob"}`)
 	w.shop().Redeem("LOYAL", bob)
-	w.shop().Refused("LOYAL", bob, wire.KeyCustomerRulesViolated) // more than 100.00 by now
+	w.shop().Declined("LOYAL", bob, wire.KeyCustomerRulesViolated) // more than 100.00 by now
 }
 
 // Without this a rule on a segment or a collection asks nothing, or lets everybody pass once
@@ -53,14 +53,14 @@ func TestRulesAboutSegmentsAndCollections(t *testing.T) {
 		return `,"order":{"items":[{"source_id":"` + product + `","amount":6000}]},"customer":{"source_id":"ann","metadata":{"visits":` + visits + `}}`
 	}
 	w.shop().Redeem("BOTH", order("shoe", "7"))
-	w.shop().Refused("BOTH", order("sock", "7"), wire.KeyOrderRulesViolated)
-	w.shop().Refused("BOTH", order("shoe", "6"), wire.KeyCustomerRulesViolated)
+	w.shop().Declined("BOTH", order("sock", "7"), wire.KeyOrderRulesViolated)
+	w.shop().Declined("BOTH", order("shoe", "6"), wire.KeyCustomerRulesViolated)
 	w.shop().Redeem("SUMMER", order("shoe", "1"))
-	w.shop().Refused("SUMMER", order("sock", "1"), wire.KeyOrderRulesViolated)
+	w.shop().Declined("SUMMER", order("sock", "1"), wire.KeyOrderRulesViolated)
 	w.ok(w.offers.DeleteSegment(t.Context(), w.c, regulars.ID))
-	w.shop().Refused("BOTH", order("shoe", "7"), wire.KeyCustomerRulesViolated)
+	w.shop().Declined("BOTH", order("shoe", "7"), wire.KeyCustomerRulesViolated)
 	w.changeRule(both.ID, `{"1":{"name":"customer.segment","conditions":{"$not_in":["regulars"]}}}`)
-	w.shop().Refused("BOTH", order("shoe", "7"), wire.KeyCustomerRulesViolated) // nobody can say
+	w.shop().Declined("BOTH", order("shoe", "7"), wire.KeyCustomerRulesViolated) // nobody can say
 }
 
 // Without this a rule that names a collection in plain words takes it for a product that nobody
@@ -84,7 +84,7 @@ func TestRulesNameCollectionsInPlainWords(t *testing.T) {
 			return `,"order":{"items":[{"source_id":"` + product + `","quantity":1,"price":1000}]}`
 		}
 		w.shop().Redeem(code, order(passes))
-		w.shop().Refused(code, order(refused), wire.KeyOrderRulesViolated)
+		w.shop().Declined(code, order(refused), wire.KeyOrderRulesViolated)
 	}
 	f("none", `"$is":["Drinks"]`, "bread", "tea")
 	f("any", `"$is":["Drinks"]`, "tea", "bread")
@@ -95,11 +95,11 @@ func TestRulesNameCollectionsInPlainWords(t *testing.T) {
 	f("any", `"$is":[{"object":"products_collection","id":"Snacks"}]`, "bread", "Snacks")
 
 	w.ok(w.offers.DeleteProductCollection(t.Context(), w.c, "Drinks"))
-	w.shop().Refused("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated) // nobody can say what was in it
-	w.shop().Refused("C4", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated)
+	w.shop().Declined("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated) // nobody can say what was in it
+	w.shop().Declined("C4", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated)
 	_, err := w.shop().Collection(`{"name":"Drinks","products":[{"id":"bread","object":"product"}]}`)
 	w.ok(err)
 	w.shop().Redeem("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`)
 	w.ok(w.offers.DeleteProductCollection(t.Context(), w.c, "Drinks"))
-	w.shop().Refused("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated)
+	w.shop().Declined("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated)
 }

@@ -14,28 +14,28 @@ import (
 func TestRulesThatCount(t *testing.T) {
 	w := newWorld(t, 1)
 	ann, bob := `,"order":{"amount":1000},"customer":{"source_id":"ann"}`, `,"order":{"amount":1000},"customer":{"source_id":"bob"}`
-	f := func(name, rule string, most int, others bool) {
+	f := func(name, rule string, highest int, others bool) {
 		t.Helper()
 		id := w.rule(`{"1":{"name":` + rule + `,"error":{"message":"That was all"}},"2":{"name":"order.amount","conditions":{"$more_than_equal":[5000]}},"logic":"1 or 2"}`).ID
 		w.ruled(name, name+"-A", id)
 		w.shop().Add(name, name+"-B", `{}`)
 		var last *wire.Redemption
-		for range most {
+		for range highest {
 			last = w.shop().Redeem(name+"-A", ann)
 		}
-		e := w.shop().Refused(name+"-A", ann, wire.KeyRedemptionRulesViolated)
+		e := w.shop().Declined(name+"-A", ann, wire.KeyRedemptionRulesViolated)
 		if e.Details != "That was all" {
 			t.Errorf("%s: %v", rule, e)
 		}
 		if others {
 			w.shop().Redeem(name+"-B", bob)
 		} else {
-			w.shop().Refused(name+"-B", bob, wire.KeyRedemptionRulesViolated)
+			w.shop().Declined(name+"-B", bob, wire.KeyRedemptionRulesViolated)
 		}
 		w.shop().Redeem(name+"-A", `,"order":{"amount":5000},"customer":{"source_id":"ann"}`) // by the other rule, and it counts
 		_, err := w.offers.Rollback(t.Context(), w.c, last.ID, &wire.RollbackRequest{})
 		w.ok(err)
-		w.shop().Refused(name+"-A", ann, wire.KeyRedemptionRulesViolated)
+		w.shop().Declined(name+"-A", ann, wire.KeyRedemptionRulesViolated)
 	}
 	f("CUSTOMER", `"campaign.redemptions.customers_count","conditions":{"$less_than_or_equal":[1]}`, 1, true)
 	f("CODE", `"redemption.count","conditions":{"$less_than":[3]}`, 2, true)
@@ -64,7 +64,7 @@ func TestRulesThatCountAtOneInstant(t *testing.T) {
 	}
 	_, err := second.Run(context.Background())
 	w.wants(err, wire.KeyRedemptionRulesViolated)
-	w.shop().Refused("WELCOME-A", `,"order":{"amount":1000}`, wire.KeyMissingCustomer)
+	w.shop().Declined("WELCOME-A", `,"order":{"amount":1000}`, wire.KeyMissingCustomer)
 }
 
 // Without this a limit of the campaign and a rule that count the same count each use twice.
@@ -76,10 +76,10 @@ func TestRulesCountWithTheLimitsOfTheCampaign(t *testing.T) {
 	const order = `,"order":{"amount":1000}`
 	w.shop().Redeem("BOTH", order)
 	w.shop().Redeem("BOTH", order)
-	w.shop().Refused("BOTH", order, wire.KeyRedemptionRulesViolated)
+	w.shop().Declined("BOTH", order, wire.KeyRedemptionRulesViolated)
 	w.changeRule(rule, from50)
 	w.shop().Redeem("BOTH", order50)
-	w.shop().Refused("BOTH", order50, wire.KeyQuantityExceeded)
+	w.shop().Declined("BOTH", order50, wire.KeyQuantityExceeded)
 }
 
 // Without this a rule on the customer asks somebody else, or takes what is not known for met.
@@ -96,7 +96,7 @@ func TestRulesAboutCustomers(t *testing.T) {
 		if key == "" {
 			w.shop().Redeem(name, more)
 		} else {
-			w.shop().Refused(name, more, key)
+			w.shop().Declined(name, more, key)
 		}
 	}
 	const no = wire.KeyCustomerRulesViolated
@@ -134,7 +134,7 @@ func TestRulesAboutTheTime(t *testing.T) {
 	_, err := late.Run(context.Background())
 	w.wants(err, wire.KeyRedemptionRulesViolated)
 	w.at(epoch + hour - 1000)
-	w.shop().Refused("HOUR", order, wire.KeyRedemptionRulesViolated) // what was refused by the time stays so
+	w.shop().Declined("HOUR", order, wire.KeyRedemptionRulesViolated) // what was refused by the time stays so
 	w.at(epoch + 24*hour)
 	w.shop().Redeem("HOUR", order)
 }

@@ -177,17 +177,17 @@ func plainClockRule(rng *rand.Rand) plainRule {
 func plainCountingRule(rng *rand.Rand) plainRule {
 	name := pick(rng, "campaign.redemptions.count", "campaign.redemptions.customers_count", "redemption.count", "redemption.count.per_customer",
 		"redemption.count.per_api_key", "campaign.orders.amount_discounted")
-	period, most := pick(rng, "", "", ".daily", ".weekly", ".monthly"), rng.Int64N(4)+1
+	period, highest := pick(rng, "", "", ".daily", ".weekly", ".monthly"), rng.Int64N(4)+1
 	byCustomer := strings.HasSuffix(name, "customers_count") || strings.HasSuffix(name, "per_customer")
 	budget := strings.HasSuffix(name, "discounted")
 	if budget {
-		most *= 100
+		highest *= 100
 	}
 	now := func(t time.Time) string {
 		year, week := t.ISOWeek()
 		return map[string]string{"": "", ".daily": t.Format(time.DateOnly), ".weekly": fmt.Sprint(year, week), ".monthly": t.Format("2006-01")}[period]
 	}
-	return plainRule{counts: true, text: fmt.Sprintf(`{"name":%q,"conditions":{"$less_than_or_equal":[%d]}}`, name+period, most), answer: func(o *plainOrder, past *plainPast) int {
+	return plainRule{counts: true, text: fmt.Sprintf(`{"name":%q,"conditions":{"$less_than_or_equal":[%d]}}`, name+period, highest), answer: func(o *plainOrder, past *plainPast) int {
 		if byCustomer && o.who == "" {
 			return 0
 		}
@@ -201,7 +201,7 @@ func plainCountingRule(rng *rand.Rand) plainRule {
 				taken++
 			}
 		}
-		return yesNo(taken <= most)
+		return yesNo(taken <= highest)
 	}}
 }
 

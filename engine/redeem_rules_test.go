@@ -52,11 +52,11 @@ func TestCampaignsFollowTheirRules(t *testing.T) {
 		rule := w.rule(from50)
 		w.ruled("Shoes", "SHOES", rule.ID)
 		w.shop().Redeem("SHOES", order50)
-		if e := w.shop().Refused("SHOES", under50, wire.KeyOrderRulesViolated); e.Details != "From 50 euros on" {
+		if e := w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated); e.Details != "From 50 euros on" {
 			t.Error(e)
 		}
-		w.shop().Refused("SHOES", "", wire.KeyMissingOrder)
-		w.shop().Refused("SHOES", `,"order":{"amount":9000,"currency":"JPY"}`, wire.KeyCurrencyMismatch)
+		w.shop().Declined("SHOES", "", wire.KeyMissingOrder)
+		w.shop().Declined("SHOES", `,"order":{"amount":9000,"currency":"JPY"}`, wire.KeyCurrencyMismatch)
 		dry := basetest.Request(t, "SHOES", under50)
 		dry.Dry = true
 		w.wants(w.Redeem(t.Context(), w.c, dry, new(wire.RedeemResponse)), wire.KeyOrderRulesViolated)
@@ -75,7 +75,7 @@ func TestCampaignsFollowTheirRules(t *testing.T) {
 		_, err = w.assign("", tills.ID, "Shoes")
 		w.ok(err)
 		w.shop().Redeem("SHOES", order50+`,"metadata":{"till":7}`)
-		w.shop().Refused("SHOES", order50, wire.KeyRedemptionRulesViolated)
+		w.shop().Declined("SHOES", order50, wire.KeyRedemptionRulesViolated)
 	})
 }
 
@@ -145,7 +145,7 @@ func TestRulesAreKept(t *testing.T) {
 	if again.ID != first.ID || !again.Replayed {
 		t.Errorf("%+v, then %+v", first, again)
 	}
-	if e := w.shop().Refused("SHOES", order50, wire.KeyOrderRulesViolated); e.Details != "order.amount is 5000; expected: at least 9000" {
+	if e := w.shop().Declined("SHOES", order50, wire.KeyOrderRulesViolated); e.Details != "order.amount is 5000; expected: at least 9000" {
 		t.Error(e)
 	}
 	w.wants(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
@@ -207,7 +207,7 @@ func TestCampaignsAreSentBackWithTheirRules(t *testing.T) {
 	w.ok(err)
 	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"object":"list","data":[],"total":0}}`))
 	w.wants(err, wire.KeyNotSupported)
-	w.shop().Refused("SHOES", under50, wire.KeyOrderRulesViolated)
+	w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 	w.shop().TenPercent("Plain", "", "")
 	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Plain", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"data":[{"rule_id":"`+rule+`"}]}}`))
 	w.wants(err, wire.KeyNotSupported)

@@ -12,7 +12,7 @@ import (
 
 // Without it whoever types a code that is somebody else's reads the address, the name or the mark of that customer. Who
 // may read customers is told by an explanation.
-func TestARefusalDoesNotSayWhoseTheCodeIs(t *testing.T) {
+func TestDeclineDoesNotRevealOwner(t *testing.T) {
 	w := newWorld(t, 1)
 	const stranger = `,"order":{"amount":1000},"customer":{"source_id":"eve","email":"eve@home.example","phone":"+49 30 1","name":"Eve",
 		"metadata":{"member":"other"}}`
@@ -22,7 +22,7 @@ func TestARefusalDoesNotSayWhoseTheCodeIs(t *testing.T) {
 		t.Helper()
 		code := fmt.Sprint("C", w.keys.Add(1))
 		w.ruled(code, code, w.rule(`{"1":{"name":`+condition+`}}`).ID)
-		e := w.shop().Refused(code, stranger, wire.KeyCustomerRulesViolated)
+		e := w.shop().Declined(code, stranger, wire.KeyCustomerRulesViolated)
 		if e.Details != "This customer is not eligible" {
 			t.Errorf("%s: %q", condition, e.Details)
 		}
@@ -48,18 +48,18 @@ func TestARefusalDoesNotSayWhoseTheCodeIs(t *testing.T) {
 	}
 	f(`"customer.segment","conditions":{"$is":["secret club"]}`)
 	f(`"customer.segment","conditions":{"$not_in":["secret others"]}`)
-	if e := w.shop().Refused("C1", `,"order":{"amount":1000}`, wire.KeyMissingCustomer); e.Details != "customer.email is not known" {
+	if e := w.shop().Declined("C1", `,"order":{"amount":1000}`, wire.KeyMissingCustomer); e.Details != "customer.email is not known" {
 		t.Errorf("%q", e.Details) // what the shop has to send
 	}
 }
 
 // Without it a customer reads the id of an access key, and staff cannot tell what is wrong.
-func TestARefusalSaysThatACodeIsForAnotherWayToSell(t *testing.T) {
+func TestADeclineReportsThatACodeIsForAnotherWayToSell(t *testing.T) {
 	w := newWorld(t, 1)
 	caller := func(name string) Call {
 		key := w.key(`{"name":"` + name + `","role":"CHECKOUT"}`)
-		who, _ := w.people.Authenticate([]byte(key.AppID), []byte(key.Secret))
-		return Call{Caller: who}
+		identity, _ := w.people.Authenticate([]byte(key.AppID), []byte(key.Secret))
+		return Call{Caller: identity}
 	}
 	web, till := caller("web"), caller("till")
 	f := func(condition string) {

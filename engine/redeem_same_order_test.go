@@ -13,8 +13,8 @@ import (
 const twoCoats = `"items":[{"product_id":"coat","quantity":2,"price":5000}]`
 
 // onOrder is an order of ann.
-func onOrder(number, said string) string {
-	return `,"customer":{"source_id":"ann"},"order":{` + strings.Trim(`"source_id":"`+number+`",`+said, ",") + `}`
+func onOrder(number, consents string) string {
+	return `,"customer":{"source_id":"ann"},"order":{` + strings.Trim(`"source_id":"`+number+`",`+consents, ",") + `}`
 }
 
 // orderIs fails unless the order costs so much, of which so much is to be paid, and has so many lines.
@@ -32,7 +32,7 @@ func TestTheRestIsOfTheSameOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("SALE20", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	spent := int64(0)
-	for i, said := range []string{
+	for i, consents := range []string{
 		"", `"amount":8000`, `"amount":10000`, twoCoats, `"amount":8000,` + twoCoats, `"amount":10000,` + twoCoats,
 		`"items":[{"product_id":"coat","quantity":2,"price":4000}]`, `"items":[{"product_id":"coat","quantity":2}]`,
 	} {
@@ -40,9 +40,9 @@ func TestTheRestIsOfTheSameOrder(t *testing.T) {
 		w.shop().Create(card, `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)
 		w.shop().Redeem("SALE20", onOrder(number, twoCoats))
 		for _, key := range []string{"first", "again"} { // the payment failed
-			r, err := w.shop().Try(key+number, card, onOrder(number, said))
+			r, err := w.shop().Try(key+number, card, onOrder(number, consents))
 			if w.ok(err); r.Amount.Value != 3000 || r.Order.Amount != 10000 || r.Order.TotalAmount != 5000 {
-				t.Errorf("%s, %s: the card pays %d of %d, and leaves %d", said, key, r.Amount.Value, r.Order.Amount, r.Order.TotalAmount)
+				t.Errorf("%s, %s: the card pays %d of %d, and leaves %d", consents, key, r.Amount.Value, r.Order.Amount, r.Order.TotalAmount)
 			}
 		}
 		w.orderIs(number, 10000, 5000, 1)
@@ -53,11 +53,11 @@ func TestTheRestIsOfTheSameOrder(t *testing.T) {
 		}
 		spent += 10000
 		if n, sum := w.ordersOf("ann"); n != int64(i+1) || sum != spent {
-			t.Errorf("%s: she has %d orders of %d", said, n, sum)
+			t.Errorf("%s: she has %d orders of %d", consents, n, sum)
 		}
 		out, err := w.reorder("", number, `{"order":{"items":[{"product_id":"coat","quantity":2,"price":5000},{"product_id":"sock","price":1000}]}}`)
 		if w.ok(err); out.DifferenceDue.Value != 800 {
-			t.Errorf("%s: a sock for 10.00 more costs %d", said, out.DifferenceDue.Value)
+			t.Errorf("%s: a sock for 10.00 more costs %d", consents, out.DifferenceDue.Value)
 		}
 		spent += 1000
 	}
@@ -80,11 +80,11 @@ func TestADearerOrderKeepsWhatWasTakenOff(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("SALE20", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)
-	for i, said := range []string{`"amount":10500`, `"amount":10500,` + twoCoats, twoCoats[:len(twoCoats)-1] + `,{"product_id":"sock","price":500}]`} {
+	for i, consents := range []string{`"amount":10500`, `"amount":10500,` + twoCoats, twoCoats[:len(twoCoats)-1] + `,{"product_id":"sock","price":500}]`} {
 		number := fmt.Sprint("o-", i)
 		w.shop().Redeem("SALE20", onOrder(number, twoCoats))
-		if r := w.shop().Redeem("CARD", onOrder(number, said)); r.Amount.Value != 8500 {
-			t.Errorf("%s: the card pays %d, want 8500", said, r.Amount.Value)
+		if r := w.shop().Redeem("CARD", onOrder(number, consents)); r.Amount.Value != 8500 {
+			t.Errorf("%s: the card pays %d, want 8500", consents, r.Amount.Value)
 		}
 		w.orderIs(number, 10500, 0, max(i, 1))
 	}
@@ -125,7 +125,7 @@ func TestAnOrderWithoutAnAmountIsNotFree(t *testing.T) {
 	w.shop().Create("GIVES", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"sock","effect":"ADD_NEW_ITEMS"},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)
 	w.shop().Redeem("GIVES", onOrder("o-1", `"items":[{"product_id":"coat","price":0}]`))
-	w.shop().Refused("CARD", onOrder("o-1", ""), wire.KeyMissingAmount)
+	w.shop().Declined("CARD", onOrder("o-1", ""), wire.KeyMissingAmount)
 	if r := w.shop().Redeem("CARD", onOrder("o-1", `"amount":5000`)); r.Amount.Value != 3000 || r.Order.TotalAmount != 2000 {
 		t.Errorf("the card pays %d, and %d is left", r.Amount.Value, r.Order.TotalAmount)
 	}
@@ -220,11 +220,11 @@ func (o *requested) add() {
 
 func (o *requested) redeem(code string) {
 	o.t.Helper()
-	said := []string{`"items":[` + strings.Join(o.items, ",") + `]`}
+	consents := []string{`"items":[` + strings.Join(o.items, ",") + `]`}
 	if o.first > 0 && o.costs == o.known {
-		said = append(said, "", fmt.Sprintf(`"amount":%d`, o.costs), fmt.Sprintf(`"amount":%d`, o.left()), fmt.Sprintf(`"amount":%d`, o.known-o.discounts))
+		consents = append(consents, "", fmt.Sprintf(`"amount":%d`, o.costs), fmt.Sprintf(`"amount":%d`, o.left()), fmt.Sprintf(`"amount":%d`, o.known-o.discounts))
 	}
-	says := said[o.rng.IntN(len(said))]
+	says := consents[o.rng.IntN(len(consents))]
 	goods, left, off := o.costs-o.discounts, o.costs-o.discounts-o.cards, int64(0)
 	switch code {
 	case "TENTH":

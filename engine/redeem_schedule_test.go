@@ -20,10 +20,10 @@ func TestCampaignsAreOpenByTheirSchedule(t *testing.T) {
 			"validity_hours":{"daily":[{"start_time":"10:00","expiration_time":"11:00","days_of_week":[5]}]}`, `,"redemption":{"quantity":null}`).ID
 		w.shop().Add(id, "HAPPY", `{}`)
 		const order = `,"order":{"amount":1000}`
-		if e := w.shop().Refused("HAPPY", order, wire.KeyVoucherNotActiveNow); e.Details != "It is active again at "+instant(epoch+hour) {
+		if e := w.shop().Declined("HAPPY", order, wire.KeyVoucherNotActiveNow); e.Details != "It is active again at "+instant(epoch+hour) {
 			t.Error(e.Details)
 		}
-		w.shop().Refused("HAPPY", "", wire.KeyVoucherNotActiveNow) // before it is missed that there is no order (P6)
+		w.shop().Declined("HAPPY", "", wire.KeyVoucherNotActiveNow) // before it is missed that there is no order (P6)
 		w.at(epoch + hour)
 		w.shop().Redeem("HAPPY", order)
 		w.at(epoch + 2*hour - 1000)
@@ -37,7 +37,7 @@ func TestCampaignsAreOpenByTheirSchedule(t *testing.T) {
 			t.Errorf("validated when it is over: %s", v.AppendJSON(nil))
 		}
 		w.at(epoch + 2*hour - 1000) // the clock is set back: what was called closed stays closed
-		w.shop().Refused("HAPPY", order, wire.KeyVoucherNotActiveNow)
+		w.shop().Declined("HAPPY", order, wire.KeyVoucherNotActiveNow)
 		w.at(epoch + hour + 7*24*hour)
 		w.shop().Redeem("HAPPY", order)
 	})

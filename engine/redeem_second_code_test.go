@@ -103,7 +103,7 @@ func TestACodeAfterACardHasPaid(t *testing.T) {
 }
 
 // Without this what was given back of the first code would still lower what the second is computed from.
-func TestASecondCodeAfterTheFirstWasGivenBack(t *testing.T) {
+func TestASecondCodeAfterTheFirstWasRolledBack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("A", `{"discount":{"type":"PERCENT","percent_off":60},"redemption":{"quantity":null}}`)
 	w.shop().Create("B", `{"discount":{"type":"PERCENT","percent_off":60},"redemption":{"quantity":null}}`)
@@ -130,7 +130,7 @@ func TestASecondCodeAfterTheFirstWasGivenBack(t *testing.T) {
 
 // Without this goods that came back count as what the shop says that the first code has left, and the second takes off
 // more than it should.
-func TestASecondCodeAfterGoodsCameBack(t *testing.T) {
+func TestASecondCodeAfterItemsWereReturned(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, code := range []string{"A", "B"} {
 		w.shop().Create(code, `{"discount":{"type":"PERCENT","percent_off":60},"redemption":{"quantity":null}}`)
@@ -152,7 +152,7 @@ func TestASecondCodeAfterGoodsCameBack(t *testing.T) {
 }
 
 // Without this all goods that come back would refund more or less than was paid behind both codes.
-func TestGoodsComeBackBehindTwoRequests(t *testing.T) {
+func TestItemsAreReturnedBehindTwoRequests(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, policy := range []string{wire.PolicyKeep, wire.PolicyRecompute} {
 		w.shop().Create("A"+policy, `{"discount":{"type":"PERCENT","percent_off":60},"redemption":{"quantity":null}}`)

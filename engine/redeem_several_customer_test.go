@@ -42,5 +42,5 @@ func TestGuestsCountInOrders(t *testing.T) {
 			t.Errorf("%s: %s", code, v.AppendJSON(nil))
 		}
 	}
-	w.shop().Refused("C", account+`,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
+	w.shop().Declined("C", account+`,"order":{"amount":1000}`, wire.KeyQuantityExceeded)
 }

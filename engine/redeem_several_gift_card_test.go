@@ -109,7 +109,7 @@ func TestCodesOfSeveralShards(t *testing.T) {
 
 // Without it whoever asks for several shards, as the first releases offered, could not combine the codes of a new directory, nor
 // start it again with another number in the settings.
-func TestShardsOfANewDirectoryRefuseNothing(t *testing.T) {
+func TestShardsOfANewDirectoryRejectNothing(t *testing.T) {
 	suite.Parallel(t)
 	fs := vfs.NewMem()
 	ask := func(shards int) func(*Config) { return func(c *Config) { c.Shards = shards } }

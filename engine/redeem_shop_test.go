@@ -59,7 +59,7 @@ func TestALineWithoutUnitsCostsNothing(t *testing.T) {
 		if out := w.shop().Redeem(code, `,"order":{"items":[{"product_id":"tea","price":1000},{"quantity":0}]}`); out.Order.TotalAmount != 900 {
 			t.Errorf("%s: %d to pay, want 900", effect, out.Order.TotalAmount)
 		}
-		w.shop().Refused(code, `,"order":{"items":[{"product_id":"tea","price":1000},{"quantity":1}]}`, wire.KeyMissingAmount)
+		w.shop().Declined(code, `,"order":{"items":[{"product_id":"tea","price":1000},{"quantity":1}]}`, wire.KeyMissingAmount)
 	}
 }
 
@@ -107,16 +107,16 @@ func TestReservedIsNotEmpty(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
 	w.shop().Validate("CARD", lock("other cart", 60))
-	if e := w.shop().Refused("CARD", anOrder, wire.KeyLockedBySession); e.Code != 423 {
+	if e := w.shop().Declined("CARD", anOrder, wire.KeyLockedBySession); e.Code != 423 {
 		t.Errorf("%+v", e)
 	}
 	w.shop().Redeem("CARD", lock("other cart", 60))
-	w.shop().Refused("CARD", anOrder, wire.KeyGiftAmountExceeded)
+	w.shop().Declined("CARD", anOrder, wire.KeyGiftAmountExceeded)
 }
 
 // The order is cancelled, twice since nobody heard the first answer, and
 // its one-time codes stay used; or they come back twice.
-func TestCancelledOrdersGiveBack(t *testing.T) {
+func TestCancelledOrdersRollBack(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("A", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
@@ -139,7 +139,7 @@ func TestAnOrderThatNeverWas(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	w.shop().Validate("ONCE", lock("lost", 60))
-	w.shop().Refused("ONCE", anOrder, wire.KeyLockedBySession)
+	w.shop().Declined("ONCE", anOrder, wire.KeyLockedBySession)
 	w.at(epoch + 60_000)
 	w.shop().Redeem("ONCE", anOrder)
 }
@@ -152,7 +152,7 @@ func TestEditedOrders(t *testing.T) {
 		w.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	}
 	w.validateStack("A B", lock("cart", 60))
-	w.shop().Refused("A", anOrder, wire.KeyLockedBySession)
+	w.shop().Declined("A", anOrder, wire.KeyLockedBySession)
 	if v := w.validateStack("B", lock("cart", 60)); !v.Valid { // A was taken out
 		t.Errorf("%s", v.AppendJSON(nil))
 	}
@@ -160,7 +160,7 @@ func TestEditedOrders(t *testing.T) {
 	if v := w.validateStack("B A", lock("cart", 60)); v.Valid {
 		t.Error("a used code came to life")
 	}
-	w.shop().Refused("B", anOrder, wire.KeyLockedBySession) // what was reserved before stays so
+	w.shop().Declined("B", anOrder, wire.KeyLockedBySession) // what was reserved before stays so
 }
 
 // Two unpaid orders each hold the coupon that is for once per customer, and both
@@ -172,10 +172,10 @@ func TestReservedOnceForEachCustomer(t *testing.T) {
 		if v := w.shop().Validate("EACH", strings.Replace(lock("one", 60), `"type"`, `"paying":true,"type"`, 1)+ann); !v.Valid {
 			t.Fatalf("%s", v.AppendJSON(nil))
 		}
-		w.shop().Refused("EACH", lock("two", 60)+ann, wire.KeyLockedBySession)
+		w.shop().Declined("EACH", lock("two", 60)+ann, wire.KeyLockedBySession)
 		w.shop().Redeem("EACH", lock("three", 60)+`,"customer":{"source_id":"bob"}`)
 		w.shop().Redeem("EACH", lock("one", 60)+ann)
-		w.shop().Refused("EACH", lock("two", 60)+ann, wire.KeyQuantityExceeded)
+		w.shop().Declined("EACH", lock("two", 60)+ann, wire.KeyQuantityExceeded)
 	})
 }
 
@@ -205,5 +205,5 @@ func TestTheCartsOwnCodes(t *testing.T) {
 		}
 	}
 	w.redeemStack("FIRST SECOND", lock("cart", 60))
-	w.shop().Refused("FIRST", anOrder, wire.KeyQuantityExceeded)
+	w.shop().Declined("FIRST", anOrder, wire.KeyQuantityExceeded)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Without this a shop whose outbox reaches several nodes has an order redeemed and listed, or neither; or a new leader forgets which.
-func TestSalesToldToEachNodeAreRedeemedOrListedOnce(t *testing.T) {
+func TestOfflineSalesAreRecordedOnceAcrossNodes(t *testing.T) {
 	c := newCluster(t, 3)
 	c.nodes[0].shop().Create("THREE", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":3}}`)
 	const orders = 8

@@ -10,7 +10,7 @@ import (
 
 // Without this a stack that is changed or deleted between a redemption and its retry is redeemed
 // twice, or a redemption follows the stack as it was.
-func TestStacksStandForTheirTiers(t *testing.T) {
+func TestStacksExpandToTiers(t *testing.T) {
 	w := newWorld(t, 1)
 	tiers := w.promotion("Autumn", "", off(1000, ""), off(500, ""), off(200, ""))
 	ids := func(at ...int) (text string) {

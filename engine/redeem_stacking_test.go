@@ -96,7 +96,7 @@ func TestAStackOfOneIsARedemption(t *testing.T) {
 		{`{"type":"GIFT_VOUCHER","gift":{"amount":100}}`, basket},
 		{`{"discount":{"type":"AMOUNT","amount_off":40}}`, ``},
 	} {
-		same := func(how string, r *wire.Redemption) string {
+		same := func(hints string, r *wire.Redemption) string {
 			ids := []string{r.ID, r.Voucher.ID, r.Voucher.Code, r.RelatedObjectID}
 			if r.Order != nil {
 				ids = append(ids, r.Order.ID)

@@ -25,7 +25,7 @@ func TestDatesHoldToTheMillisecond(t *testing.T) {
 		w.shop().Add(w.shop().TenPercent("Dated", ","+dates, `,"redemption":{"quantity":null}`).ID, "THEIRS", `{}`)
 		for _, code := range []string{"OWN", "THEIRS"} {
 			w.at(epoch + 999)
-			w.shop().Refused(code, "", wire.KeyVoucherNotActive)
+			w.shop().Declined(code, "", wire.KeyVoucherNotActive)
 		}
 		for _, code := range []string{"OWN", "THEIRS"} {
 			w.at(epoch + 1000)
@@ -36,8 +36,8 @@ func TestDatesHoldToTheMillisecond(t *testing.T) {
 			w.shop().Redeem(code, "")
 		}
 		w.at(epoch + 2000)
-		w.shop().Refused("OWN", "", wire.KeyVoucherExpired)
-		w.shop().Refused("THEIRS", "", wire.KeyVoucherExpired)
+		w.shop().Declined("OWN", "", wire.KeyVoucherExpired)
+		w.shop().Declined("THEIRS", "", wire.KeyVoucherExpired)
 	})
 }
 

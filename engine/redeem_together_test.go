@@ -57,8 +57,8 @@ func (f *fair) sell(key string) error {
 			codes += code
 		}
 	}
-	who := []string{`"source_id":"NAME"`, `"email":"NAME@x.de"`, `"source_id":"NAME","email":"NAME@x.de"`}[f.rng.IntN(3)]
-	more := wardrobe + customer(strings.ReplaceAll(who, "NAME", f.somebody())) + fmt.Sprintf(`,"identifiers":{"device":"d%d"}`, f.rng.IntN(3))
+	identity := []string{`"source_id":"NAME"`, `"email":"NAME@x.de"`, `"source_id":"NAME","email":"NAME@x.de"`}[f.rng.IntN(3)]
+	more := wardrobe + customer(strings.ReplaceAll(identity, "NAME", f.somebody())) + fmt.Sprintf(`,"identifiers":{"device":"d%d"}`, f.rng.IntN(3))
 	if f.rng.IntN(3) == 0 {
 		more += fmt.Sprintf(`,"session":{"type":"LOCK","key":%q}`, key)
 		f.ok(f.offers.Validate(context.Background(), f.c, spending(f.t, codes, more), new(wire.ValidationResponse)))
@@ -126,7 +126,7 @@ func (f *fair) act(key string) (what string, err error) {
 
 // Without it something of an order could be left when all of it was given back, where two
 // features meet that are each right alone: a use, a budget, points, a sum of a customer.
-func TestNothingIsLeftOfWhatWasGivenBack(t *testing.T) {
+func TestNothingIsLeftOfWhatWasRolledBack(t *testing.T) {
 	f := openFair(newWorld(t, 1), basetest.Seeded(t))
 	ctx := context.Background()
 	for n := range 400 {

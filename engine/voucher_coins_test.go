@@ -8,7 +8,7 @@ import (
 )
 
 // Without it: support writes 50 for fifty forints, and the customer gets half of one.
-func TestPartsOfACoinAreTold(t *testing.T) {
+func TestFractionalAmountsAreReported(t *testing.T) {
 	w := newWorld(t, 1)
 	for amount, told := range map[string]bool{"50": true, "123456": true, "500000": false} {
 		card := w.shop().Create("NEW"+amount, `{"type":"GIFT_VOUCHER","gift":{"amount":`+amount+`,"currency":"HUF"}}`)

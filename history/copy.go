@@ -95,7 +95,7 @@ func copyFile(from vfs.FS, dir string, to vfs.FS, target, name string) (err erro
 
 // verifySegment reads every byte of a segment. The returned segment is closed.
 func verifySegment(fsys vfs.FS, dir, name string) (g *segment, err error) {
-	all := newFiles(fsys, dir)
+	all := newFileCache(fsys, dir)
 	defer func() { err = errors.Join(err, all.close()) }()
 	if g, err = openSegment(all, name); err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func verifySegment(fsys vfs.FS, dir, name string) (g *segment, err error) {
 }
 
 func (g *segment) verifyRecords() error {
-	buf := make([]byte, 0, guessBytes)
+	buf := make([]byte, 0, initialReadBytes)
 	at := uint64(headerBytes)
 	for seq := g.first; seq <= g.last; seq++ {
 		if at >= g.dataEnd {

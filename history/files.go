@@ -12,8 +12,8 @@ import (
 // than a process may open, and most reads hit the newest few.
 const openFilesMax = 16
 
-// files is an LRU cache of open segment files. It is safe for concurrent use.
-type files struct {
+// fileCache is an LRU cache of open segment files. It is safe for concurrent use.
+type fileCache struct {
 	fs  vfs.FS
 	dir string
 
@@ -28,29 +28,29 @@ type openFile struct {
 	readers int
 }
 
-func newFiles(fsys vfs.FS, dir string) *files {
-	f := &files{fs: fsys, dir: dir}
+func newFileCache(fsys vfs.FS, dir string) *fileCache {
+	f := &fileCache{fs: fsys, dir: dir}
 	f.idle.L = &f.mu
 	return f
 }
 
 // file reads a segment through the cache.
 type file struct {
-	files *files
+	files *fileCache
 	name  string
 }
 
 func (f file) ReadAt(b []byte, at int64) (int, error) {
-	o, err := f.files.take(f.name)
+	o, err := f.files.acquire(f.name)
 	if err != nil {
 		return 0, err
 	}
-	defer f.files.give(o)
+	defer f.files.release(o)
 	return o.ReadAt(b, at)
 }
 
-// take pins a file for one read, blocking while all cached files are in use.
-func (f *files) take(name string) (*openFile, error) {
+// acquire pins a file for one read, blocking while all cached files are in use.
+func (f *fileCache) acquire(name string) (*openFile, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for {
@@ -83,7 +83,7 @@ func (f *files) take(name string) (*openFile, error) {
 	return o, nil
 }
 
-func (f *files) give(o *openFile) {
+func (f *fileCache) release(o *openFile) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if o.readers--; o.readers == 0 {
@@ -91,8 +91,8 @@ func (f *files) give(o *openFile) {
 	}
 }
 
-// forget closes an unused file before its removal, since the name may be reused.
-func (f *files) forget(name string) error {
+// evict closes an unused file before its removal, since the name may be reused.
+func (f *fileCache) evict(name string) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	i := slices.IndexFunc(f.open, func(o *openFile) bool { return o.name == name })
@@ -105,7 +105,7 @@ func (f *files) forget(name string) error {
 }
 
 // close closes all files. There must be no readers.
-func (f *files) close() error {
+func (f *fileCache) close() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	var errs []error

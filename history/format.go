@@ -103,14 +103,14 @@ type footer struct {
 	last, chain           uint64 // last sequence and the journal digest up to it
 	firstStamp, lastStamp int64
 	first, dataEnd        uint64
-	tables                [3]place
+	tables                [3]tableExtent
 	groupsAt              uint64
 	filterAt, filterWords uint64
 	filterHashes          uint64
 }
 
-// place locates a table's pages and first keys.
-type place struct{ at, entries, firstKeys uint64 }
+// tableExtent locates a table's pages and first keys.
+type tableExtent struct{ at, entries, firstKeys uint64 }
 
 // Tables of a segment, in the order of the file.
 const (
@@ -151,8 +151,8 @@ func (f *footer) decode(b []byte) error {
 	return nil
 }
 
-// sound checks the section layout against the file size, which thereby bounds all allocations.
-func (f *footer) sound(size uint64) bool {
+// valid checks the section layout against the file size, which thereby bounds all allocations.
+func (f *footer) valid(size uint64) bool {
 	n := f.last - f.first + 1
 	if f.first == 0 || f.last < f.first || n > SegmentRecordsMax || f.dataEnd > SegmentBytesMax+headerBytes+RecordBytesMax+frameBytes {
 		return false

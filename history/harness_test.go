@@ -40,7 +40,7 @@ func newJournal(rng *rand.Rand, n int) *journal {
 		numbers[group]++
 		size := 8 + rng.IntN(200)
 		if rng.IntN(20) == 0 {
-			size = guessBytes - 20 + rng.IntN(40)
+			size = initialReadBytes - 20 + rng.IntN(40)
 		}
 		rec := make([]byte, size)
 		for k := range rec {

@@ -13,8 +13,8 @@ import (
 // A renamed segment that fails to open is removed. If that fails too, it may overlap the segment of
 // the next attempt.
 
-// dropAhead removes unpublished segments that a failed attempt left after last.
-func (s *Store) dropAhead(last uint64) error {
+// removeUnpublished removes unpublished segments that a failed attempt left after last.
+func (s *Store) removeUnpublished(last uint64) error {
 	names, err := segmentNames(s.cfg.FS, s.cfg.Dir)
 	if err != nil {
 		return err

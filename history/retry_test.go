@@ -62,7 +62,7 @@ func TestASegmentIsTriedAgainWithMoreRecords(t *testing.T) {
 
 // What a crash left of two attempts opens when the shorter says the same, and is
 // damage when it says something else.
-func TestOfTwoAttemptsTheLongerStays(t *testing.T) {
+func TestLongerOverlappingSegmentWins(t *testing.T) {
 	rng := seed(t)
 	j, other := newJournal(rng, 300), newJournal(rng, 300)
 	fsys := vfs.NewMem()
@@ -110,7 +110,7 @@ func TestAFailedSegmentLeavesNothing(t *testing.T) {
 }
 
 // The log's syncs wait behind what a segment has not synced yet.
-func TestASegmentIsSyncedOnTheWay(t *testing.T) {
+func TestSegmentIsSyncedIncrementally(t *testing.T) {
 	j := newJournal(seed(t), 30_000)
 	syncs := 0
 	fsys := errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {

@@ -27,7 +27,7 @@ func firstAfter(all []*segment, stamp int64) int {
 
 // Scan reads the records in (after, upTo] sequentially. A record is valid until visit returns.
 func (s *Store) Scan(after, upTo uint64, visit func(record []byte) error) error {
-	all, done, err := s.reading()
+	all, done, err := s.beginRead()
 	if err != nil {
 		return err
 	}
@@ -72,9 +72,9 @@ func (g *segment) offsetOf(seq uint64) (uint64, error) {
 	if seq <= g.first {
 		return headerBytes, nil
 	}
-	places, err := g.index[bySeq].find(seq, nil)
-	if err != nil || len(places) != 1 {
+	offsets, err := g.index[bySeq].find(seq, nil)
+	if err != nil || len(offsets) != 1 {
 		return 0, errors.Join(err, fmt.Errorf("%w: %s does not contain record %d", ErrDamaged, g.name, seq))
 	}
-	return uint64(places[0]), nil
+	return uint64(offsets[0]), nil
 }

@@ -16,8 +16,8 @@ const (
 	segmentSuffix = ".segment"
 	// unfinishedName is the temporary file of Write.
 	unfinishedName = "next.new"
-	// guessBytes covers most records in a single read.
-	guessBytes = 512
+	// initialReadBytes covers most records in a single read.
+	initialReadBytes = 512
 )
 
 func segmentName(first, last uint64) string {
@@ -47,12 +47,12 @@ type segment struct {
 
 // openSegment opens a file and verifies everything but records and pages, which are
 // verified when they are read.
-func openSegment(all *files, name string) (_ *segment, err error) {
+func openSegment(all *fileCache, name string) (_ *segment, err error) {
 	f := file{all, name}
 	g := &segment{name: name, file: f}
 	defer func() {
 		if err != nil {
-			err = errors.Join(fmt.Errorf("segment %s: %w", name, err), all.forget(name))
+			err = errors.Join(fmt.Errorf("segment %s: %w", name, err), all.evict(name))
 		}
 	}()
 	info, err := all.fs.Stat(all.fs.PathJoin(all.dir, name))
@@ -71,7 +71,7 @@ func openSegment(all *files, name string) (_ *segment, err error) {
 	if err := errors.Join(err, g.footer.decode(foot[:])); err != nil {
 		return nil, err
 	}
-	if g.chainBefore = chain; first != g.first || segmentName(g.first, g.last) != name || !g.sound(uint64(g.size)) {
+	if g.chainBefore = chain; first != g.first || segmentName(g.first, g.last) != name || !g.valid(uint64(g.size)) {
 		return nil, damaged("inconsistent sections")
 	}
 	for i, p := range g.tables {
@@ -127,8 +127,8 @@ func (g *segment) loadFilter() error {
 	return nil
 }
 
-// mayHold reports false when no record of the segment has the trace.
-func (g *segment) mayHold(trace uint64) bool {
+// mayContain reports false when no record of the segment has the trace.
+func (g *segment) mayContain(trace uint64) bool {
 	if g.filter == nil {
 		return g.tables[byTrace].entries > 0
 	}
@@ -151,12 +151,12 @@ func (g *segment) memory() (n int64) {
 // lookup appends the newest record under key that satisfies match, which may be nil. seqOf extracts
 // the sequence needed to verify the checksum.
 func (g *segment) lookup(dst []byte, index int, key uint64, seqOf func([]byte) uint64, match func([]byte) bool) ([]byte, error) {
-	places, err := g.index[index].find(key, make([]uint32, 0, 8))
+	offsets, err := g.index[index].find(key, make([]uint32, 0, 8))
 	if err != nil {
 		return dst, fmt.Errorf("segment %s: %w", g.name, err)
 	}
-	for i := len(places) - 1; i >= 0; i-- {
-		out, err := g.read(dst, places[i], seqOf)
+	for i := len(offsets) - 1; i >= 0; i-- {
+		out, err := g.read(dst, offsets[i], seqOf)
 		if err != nil {
 			return dst, fmt.Errorf("segment %s: %w", g.name, err)
 		}
@@ -172,7 +172,7 @@ func (g *segment) read(dst []byte, at uint32, seqOf func([]byte) uint64) ([]byte
 	if uint64(at) < headerBytes || uint64(at) >= g.dataEnd {
 		return dst, damaged("record offset")
 	}
-	n := int(min(guessBytes, g.dataEnd-uint64(at)))
+	n := int(min(initialReadBytes, g.dataEnd-uint64(at)))
 	start := len(dst)
 	dst = append(dst, make([]byte, n)...)
 	if err := readFull(g.file, dst[start:], int64(at)); err != nil {

@@ -27,7 +27,7 @@ const offerBytes = 28
 
 // Send writes an Offer and the records following after, up to the end of their segment.
 func (s *Store) Send(w io.Writer, after uint64) error {
-	all, done, err := s.reading()
+	all, done, err := s.beginRead()
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func ReadOffer(r io.Reader) (o Offer, err error) {
 
 // Receive writes the next segment from an offer's records, which must start right after Durable.
 // The callback fills every Entry field except Record. On error the store is unchanged.
-func (s *Store) Receive(r io.Reader, o Offer, ways func(record []byte, e *Entry) error) error {
+func (s *Store) Receive(r io.Reader, o Offer, fillKeys func(record []byte, e *Entry) error) error {
 	in := bufio.NewReaderSize(r, writeBytes)
 	var frame []byte
 	return s.Write(o.Last, func(seq uint64, e *Entry) (err error) {
@@ -87,7 +87,7 @@ func (s *Store) Receive(r io.Reader, o Offer, ways func(record []byte, e *Entry)
 		if err != nil {
 			return err
 		}
-		if err := ways(record, e); err != nil {
+		if err := fillKeys(record, e); err != nil {
 			return err
 		}
 		if e.Record = record; seq == o.Last && e.Chain != o.Chain {

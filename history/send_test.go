@@ -79,7 +79,7 @@ func TestAnotherStoreCatchesUp(t *testing.T) {
 }
 
 // What is damaged on the way, or ends early, must not get a name: it would be read for ever.
-func TestADamagedCopyIsRefused(t *testing.T) {
+func TestDamagedCopyIsRejected(t *testing.T) {
 	j := newJournal(seed(t), 40)
 	from, to := mustOpen(t, config(vfs.NewMem())), mustOpen(t, config(vfs.NewMem()))
 	if err := errors.Join(from.Write(40, j.next), to.Write(10, j.next)); err != nil {

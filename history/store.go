@@ -38,7 +38,7 @@ type Store struct {
 	durable   atomic.Uint64
 	summaries atomic.Pointer[[]summary] // in order; replaced whole by the writer
 
-	files *files
+	files *fileCache
 
 	// open is read-locked during file reads.
 	open   sync.RWMutex
@@ -51,7 +51,7 @@ func Open(cfg Config) (*Store, error) {
 	if cfg.FilterBytes == 0 {
 		cfg.FilterBytes = DefaultFilterBytes
 	}
-	s := &Store{cfg: cfg, files: newFiles(cfg.FS, cfg.Dir)}
+	s := &Store{cfg: cfg, files: newFileCache(cfg.FS, cfg.Dir)}
 	s.segments.Store(new([]*segment))
 	s.summaries.Store(new([]summary))
 	if err := s.load(); err != nil {
@@ -82,7 +82,7 @@ func (s *Store) load() error {
 		}
 		all = append(all, g)
 		s.segments.Store(&all)
-		if err := follows(all); err != nil {
+		if err := checkContiguous(all); err != nil {
 			return err
 		}
 	}
@@ -102,8 +102,8 @@ func segmentNames(fsys vfs.FS, dir string) ([]string, error) {
 	}), nil
 }
 
-// follows checks that the last segment continues the one before it.
-func follows(all []*segment) error {
+// checkContiguous checks that the last segment continues the one before it.
+func checkContiguous(all []*segment) error {
 	g := all[len(all)-1]
 	last, chain := uint64(0), uint64(0)
 	if len(all) > 1 {
@@ -117,12 +117,12 @@ func follows(all []*segment) error {
 
 func (s *Store) add(g *segment) error {
 	all := append(slices.Clone(*s.segments.Load()), g)
-	err := follows(all)
+	err := checkContiguous(all)
 	if err == nil {
 		err = s.publish(all)
 	}
 	if err != nil {
-		return errors.Join(err, s.files.forget(g.name))
+		return errors.Join(err, s.files.evict(g.name))
 	}
 	return nil
 }
@@ -168,7 +168,7 @@ func (s *Store) end() (seq, chain uint64) {
 
 // Record appends the record with a sequence to dst.
 func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
-	all, done, err := s.reading()
+	all, done, err := s.beginRead()
 	if err != nil {
 		return dst, err
 	}
@@ -186,7 +186,7 @@ func (s *Store) Record(dst []byte, seq uint64) ([]byte, error) {
 
 // ByID appends the record with the given group and number to dst.
 func (s *Store) ByID(dst []byte, group uint16, number uint32) ([]byte, error) {
-	all, done, err := s.reading()
+	all, done, err := s.beginRead()
 	if err != nil {
 		return dst, err
 	}
@@ -212,7 +212,7 @@ func (s *Store) groups() []uint32 {
 // Newest appends the newest record with the trace that satisfies match. It skips segments that end
 // before from.
 func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte) bool) ([]byte, error) {
-	all, done, err := s.reading()
+	all, done, err := s.beginRead()
 	if err != nil {
 		return dst, err
 	}
@@ -223,7 +223,7 @@ func (s *Store) Newest(dst []byte, trace, from uint64, match func(record []byte)
 		if g.last < from {
 			break
 		}
-		if g.mayHold(trace) {
+		if g.mayContain(trace) {
 			if out, err := g.lookup(dst, byTrace, trace, s.cfg.Seq, match); !errors.Is(err, ErrNotFound) {
 				return out, err
 			}
@@ -254,8 +254,8 @@ func (s *Store) Stats() (st Stats) {
 	return st
 }
 
-// reading keeps the files open until done is called.
-func (s *Store) reading() (all []*segment, done func(), err error) {
+// beginRead keeps the files open until done is called.
+func (s *Store) beginRead() (all []*segment, done func(), err error) {
 	s.open.RLock()
 	if s.closed {
 		s.open.RUnlock()

@@ -62,7 +62,7 @@ func TestFiltersAboveTheirBudgetStayOnDisk(t *testing.T) {
 
 // The newest records come first, and a question about a young redemption reads no old
 // segment.
-func TestNewestStopsWhereItIsTold(t *testing.T) {
+func TestNewestRespectsLowerBound(t *testing.T) {
 	rng := seed(t)
 	j := newJournal(rng, 300)
 	s := mustOpen(t, config(vfs.NewMem()))
@@ -93,7 +93,7 @@ func TestNewestStopsWhereItIsTold(t *testing.T) {
 
 // A segment with the wrong records must not come into being, and an error must leave
 // the store as it was.
-func TestWriteRefuses(t *testing.T) {
+func TestWriteRejects(t *testing.T) {
 	rng := seed(t)
 	j := newJournal(rng, 100)
 	fsys := vfs.NewMem()
@@ -185,7 +185,7 @@ func damage(t *testing.T, j *journal, b []byte, how string, at int) {
 }
 
 // A gap, or a segment of another journal, is noticed at the start.
-func TestOpenRefusesAGap(t *testing.T) {
+func TestOpenRejectsGap(t *testing.T) {
 	rng := seed(t)
 	j, other := newJournal(rng, 300), newJournal(rng, 300)
 	f := func(from *journal, cut uint64, drop uint64) error {
@@ -258,7 +258,7 @@ func TestCopy(t *testing.T) {
 }
 
 // Readers meet a writer at any moment.
-func TestReadersBesideTheWriter(t *testing.T) {
+func TestConcurrentReadsAndWrite(t *testing.T) {
 	rng := seed(t)
 	j := newJournal(rng, 2000)
 	cfg := config(vfs.NewMem())

@@ -18,14 +18,14 @@ const (
 	pageBytes    = 4096
 	entryBytes   = 12
 	pageEntries  = (pageBytes - 4) / entryBytes
-	placeBytes   = 4
+	offsetBytes  = 4
 	pageChecksum = pageBytes - 4
 )
 
 // entry maps a key to a record offset.
 type entry struct {
-	key   uint64
-	place uint32
+	key    uint64
+	offset uint32
 }
 
 func pagesOf(entries uint64) uint64 { return (entries + pageEntries - 1) / pageEntries }
@@ -33,7 +33,7 @@ func pagesOf(entries uint64) uint64 { return (entries + pageEntries - 1) / pageE
 // appendTable sorts the entries and appends pages and first keys.
 func appendTable(dst []byte, entries []entry) []byte {
 	slices.SortFunc(entries, func(a, b entry) int {
-		return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.place, b.place))
+		return cmp.Or(cmp.Compare(a.key, b.key), cmp.Compare(a.offset, b.offset))
 	})
 	le := binary.LittleEndian
 	var firstKeys []byte
@@ -42,7 +42,7 @@ func appendTable(dst []byte, entries []entry) []byte {
 		part := entries[page*pageEntries : min(len(entries), (page+1)*pageEntries)]
 		firstKeys = le.AppendUint64(firstKeys, part[0].key)
 		for _, e := range part {
-			dst = le.AppendUint32(le.AppendUint64(dst, e.key), e.place)
+			dst = le.AppendUint32(le.AppendUint64(dst, e.key), e.offset)
 		}
 		dst = append(dst, make([]byte, at+pageChecksum-len(dst))...)
 		dst = le.AppendUint32(dst, pageSum(dst[at:], uint64(page)))
@@ -64,7 +64,7 @@ type table struct {
 	firstKeys []uint64
 }
 
-func openTable(file io.ReaderAt, p place) (t table, err error) {
+func openTable(file io.ReaderAt, p tableExtent) (t table, err error) {
 	t = table{file: file, at: p.at, entries: p.entries, firstKeys: make([]uint64, pagesOf(p.entries))}
 	b := make([]byte, len(t.firstKeys)*8+4)
 	if _, err := file.ReadAt(b, int64(p.firstKeys)); err != nil {
@@ -95,7 +95,7 @@ func (t *table) page(n int, buf *[pageBytes]byte) ([]byte, error) {
 }
 
 // find appends the places that have the key, in order of the records.
-func (t *table) find(key uint64, places []uint32) ([]uint32, error) {
+func (t *table) find(key uint64, offsets []uint32) ([]uint32, error) {
 	first := sort.Search(len(t.firstKeys), func(i int) bool { return t.firstKeys[i] >= key })
 	var buf [pageBytes]byte
 	for n := first - 1; n < len(t.firstKeys) && (n < first || t.firstKeys[n] <= key); n++ {
@@ -104,15 +104,15 @@ func (t *table) find(key uint64, places []uint32) ([]uint32, error) {
 		}
 		page, err := t.page(n, &buf)
 		if err != nil {
-			return places, err
+			return offsets, err
 		}
 		count := len(page) / entryBytes
 		i := sort.Search(count, func(i int) bool { return binary.LittleEndian.Uint64(page[i*entryBytes:]) >= key })
 		for ; i < count && binary.LittleEndian.Uint64(page[i*entryBytes:]) == key; i++ {
-			places = append(places, binary.LittleEndian.Uint32(page[i*entryBytes+8:]))
+			offsets = append(offsets, binary.LittleEndian.Uint32(page[i*entryBytes+8:]))
 		}
 	}
-	return places, nil
+	return offsets, nil
 }
 
 // memory is what the table keeps in memory, in bytes.

@@ -45,7 +45,7 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 		return fmt.Errorf("history: a segment from %d to %d", first+1, upTo)
 	}
 	fsys, unfinished := s.cfg.FS, s.cfg.FS.PathJoin(s.cfg.Dir, unfinishedName)
-	if err := s.dropAhead(first); err != nil {
+	if err := s.removeUnpublished(first); err != nil {
 		return fmt.Errorf("history: %w", err)
 	}
 	last, err := writeSegment(fsys, unfinished, first+1, min(upTo, first+SegmentRecordsMax), chain, s.groups(), next)
@@ -60,15 +60,15 @@ func (s *Store) Write(upTo uint64, next func(seq uint64, e *Entry) error) error 
 	if err := fsys.Rename(unfinished, fsys.PathJoin(s.cfg.Dir, name)); err != nil {
 		return fmt.Errorf("history: %w", err)
 	}
-	if err := s.take(name); err != nil {
+	if err := s.install(name); err != nil {
 		// A retry may end at another record and would overlap this segment.
 		return fmt.Errorf("history: %w", errors.Join(err, durable.Remove(fsys, s.cfg.Dir, name)))
 	}
 	return nil
 }
 
-// take syncs the directory and publishes a renamed segment.
-func (s *Store) take(name string) error {
+// install syncs the directory and publishes a renamed segment.
+func (s *Store) install(name string) error {
 	if err := durable.SyncDir(s.cfg.FS, s.cfg.Dir); err != nil {
 		return err
 	}

@@ -22,34 +22,34 @@ import (
 // It ignores request latency: a slow disk is no reason to shed load, since one fsync serves many
 // requests.
 type concurrencyLimit struct {
-	began  time.Time
-	most   int64
-	now    atomic.Int64
-	looked atomic.Int64 // nanoseconds since creation
+	start     time.Time
+	max       int64
+	current   atomic.Int64
+	sampledAt atomic.Int64 // nanoseconds since creation
 
-	mu     sync.Mutex
-	waits  [1]runtimemetrics.Sample // mu guards this and the fields below
-	last   []uint64
-	delta  []uint64
-	waited time.Duration // smoothed p90 scheduler latency
+	mu      sync.Mutex
+	waits   [1]runtimemetrics.Sample // mu guards this and the fields below
+	last    []uint64
+	delta   []uint64
+	latency time.Duration // smoothed p90 scheduler latency
 }
 
 const schedulerWaits = "/sched/latencies:seconds"
 
-func newConcurrencyLimit(most int64) *concurrencyLimit {
-	l := &concurrencyLimit{most: most, began: time.Now()}
-	l.now.Store(most)
+func newConcurrencyLimit(limit int64) *concurrencyLimit {
+	l := &concurrencyLimit{max: limit, start: time.Now()}
+	l.current.Store(limit)
 	l.waits[0].Name = schedulerWaits
 	return l
 }
 
 // allows reports whether to admit a request. serving includes that request.
 func (l *concurrencyLimit) allows(serving int64, now time.Time) bool {
-	at, last := int64(now.Sub(l.began)), l.looked.Load()
-	if at-last >= int64(schedulerWaitEvery) && l.looked.CompareAndSwap(last, at) {
+	at, last := int64(now.Sub(l.start)), l.sampledAt.Load()
+	if at-last >= int64(schedulerWaitEvery) && l.sampledAt.CompareAndSwap(last, at) {
 		l.adjust()
 	}
-	return serving <= l.now.Load()
+	return serving <= l.current.Load()
 }
 
 // adjust updates the limit from the scheduler latency since the last call.
@@ -66,22 +66,22 @@ func (l *concurrencyLimit) adjust() {
 		l.delta[i] -= l.last[i]
 	}
 	l.last = append(l.last[:0], h.Counts...)
-	l.waited = (l.waited + slowestTenth(l.delta, h.Buckets)) / 2
-	l.now.Store(nextLimit(l.now.Load(), l.most, l.waited))
+	l.latency = (l.latency + p90Latency(l.delta, h.Buckets)) / 2
+	l.current.Store(nextLimit(l.current.Load(), l.max, l.latency))
 }
 
 // nextLimit returns the new limit for a given p90 scheduler latency.
-func nextLimit(now, most int64, waited time.Duration) int64 {
+func nextLimit(now, limit int64, waited time.Duration) int64 {
 	if waited > schedulerWaitMax {
 		now -= now / 8
 	} else {
 		now += now/16 + 1
 	}
-	return max(min(concurrencyMin, most), min(now, most))
+	return max(min(concurrencyMin, limit), min(now, limit))
 }
 
-// slowestTenth returns a lower bound on the p90. counts[i] covers buckets[i] to buckets[i+1].
-func slowestTenth(counts []uint64, buckets []float64) time.Duration {
+// p90Latency returns a lower bound on the p90. counts[i] covers buckets[i] to buckets[i+1].
+func p90Latency(counts []uint64, buckets []float64) time.Duration {
 	total, above := uint64(0), uint64(0)
 	for _, n := range counts {
 		total += n
@@ -98,7 +98,7 @@ func slowestTenth(counts []uint64, buckets []float64) time.Duration {
 // round-robin by project; one larger than the limit runs alone. A waiter is rejected as soon as the
 // recent release rate predicts that it will time out.
 type memoryLimit struct {
-	most    int64
+	max     int64
 	waitMax time.Duration
 
 	mu       sync.Mutex
@@ -108,15 +108,15 @@ type memoryLimit struct {
 	turns    map[uint32]int64 // last queued round per project
 	measured time.Time        // time of the last release, or of first use
 	released float64          // bytes released recently
-	in       time.Duration    // period that released covers
+	window   time.Duration    // period that released covers
 	serving  int64            // bytes in use at measured; those requests may be nearly done
 }
 
 type memoryWaiter struct {
-	bytes  int64
-	turn   int64
-	until  time.Time
-	served chan bool // capacity 1; true if granted, false if rejected
+	bytes    int64
+	turn     int64
+	deadline time.Time
+	granted  chan bool // capacity 1; true if granted, false if rejected
 }
 
 // acquire reserves n bytes. It returns false if they will not be free in time or stop is canceled.
@@ -131,14 +131,14 @@ func (l *memoryLimit) acquire(stop context.Context, project uint32, n int64) boo
 		l.mu.Unlock()
 		return true
 	}
-	w := &memoryWaiter{bytes: n, until: now.Add(l.waitMax), served: make(chan bool, 1)}
+	w := &memoryWaiter{bytes: n, deadline: now.Add(l.waitMax), granted: make(chan bool, 1)}
 	l.enqueueLocked(project, w)
-	l.refuseLateLocked(now)
+	l.rejectLateLocked(now)
 	l.mu.Unlock()
 	late := time.NewTimer(l.waitMax)
 	defer late.Stop()
 	select {
-	case ok := <-w.served:
+	case ok := <-w.granted:
 		return ok
 	case <-late.C:
 	case <-stop.Done():
@@ -147,7 +147,7 @@ func (l *memoryLimit) acquire(stop context.Context, project uint32, n int64) boo
 	defer l.mu.Unlock()
 	i := slices.Index(l.queue, w)
 	if i < 0 {
-		return <-w.served // decided concurrently
+		return <-w.granted // decided concurrently
 	}
 	l.queue = slices.Delete(l.queue, i, i+1)
 	l.serveNextLocked() // a smaller one behind it may fit
@@ -169,7 +169,7 @@ func (l *memoryLimit) enqueueLocked(project uint32, w *memoryWaiter) {
 	l.queue = slices.Insert(l.queue, i, w)
 }
 
-func (l *memoryLimit) fitsLocked(n int64) bool { return l.used == 0 || l.used+n <= l.most }
+func (l *memoryLimit) fitsLocked(n int64) bool { return l.used == 0 || l.used+n <= l.max }
 
 func (l *memoryLimit) release(n int64) {
 	if n == 0 {
@@ -179,11 +179,11 @@ func (l *memoryLimit) release(n int64) {
 	defer l.mu.Unlock()
 	now := time.Now()
 	l.used -= n
-	l.released = l.released*rateKept + float64(n)
-	l.in = time.Duration(float64(l.in)*rateKept) + now.Sub(l.measured)
+	l.released = l.released*rateDecay + float64(n)
+	l.window = time.Duration(float64(l.window)*rateDecay) + now.Sub(l.measured)
 	l.measured, l.serving = now, l.used
 	l.serveNextLocked()
-	l.refuseLateLocked(now)
+	l.rejectLateLocked(now)
 }
 
 func (l *memoryLimit) serveNextLocked() {
@@ -191,20 +191,20 @@ func (l *memoryLimit) serveNextLocked() {
 		w := l.queue[0]
 		l.queue = slices.Delete(l.queue, 0, 1)
 		l.used, l.turn = l.used+w.bytes, w.turn
-		w.served <- true
+		w.granted <- true
 	}
 }
 
-// refuseLateLocked rejects waiters that are predicted to time out.
-func (l *memoryLimit) refuseLateLocked(now time.Time) {
+// rejectLateLocked rejects waiters that are predicted to time out.
+func (l *memoryLimit) rejectLateLocked(now time.Time) {
 	if l.released == 0 {
 		return // the rate is not known yet
 	}
-	ahead, rate := l.used, (l.released+float64(l.serving))/max(l.in.Seconds(), 1e-9)
+	ahead, rate := l.used, (l.released+float64(l.serving))/max(l.window.Seconds(), 1e-9)
 	l.queue = slices.DeleteFunc(l.queue, func(w *memoryWaiter) bool {
-		missing := max(ahead+w.bytes-l.most, 0)                     // bytes that must be released first
-		if float64(missing)/rate > 1.5*w.until.Sub(now).Seconds() { // the rate is an estimate
-			w.served <- false
+		missing := max(ahead+w.bytes-l.max, 0)                         // bytes that must be released first
+		if float64(missing)/rate > 1.5*w.deadline.Sub(now).Seconds() { // the rate is an estimate
+			w.granted <- false
 			return true
 		}
 		ahead += w.bytes
@@ -221,9 +221,9 @@ func (x *exchange) acquireMemory(bytes int64) error {
 	// streaming is canceled when shutdown begins
 	if !x.server.memory.acquire(x.server.streaming, x.call.Caller.Project, bytes) {
 		if x.server.streaming.Err() != nil {
-			return refuse(wire.KeyDraining, "")
+			return reject(wire.KeyDraining, "")
 		}
-		return refuse(wire.KeyTooManyRequests, "Timed out waiting for memory used by other large requests")
+		return reject(wire.KeyTooManyRequests, "Timed out waiting for memory used by other large requests")
 	}
 	x.memory = bytes
 	x.setContext(x.server.contexts.at(time.Now()))
@@ -233,5 +233,5 @@ func (x *exchange) acquireMemory(bytes int64) error {
 // acquireOrderMemory reserves memory for a single-order request, whose response repeats the order
 // for each code.
 func (x *exchange) acquireOrderMemory(req *wire.RedeemRequest) error {
-	return x.acquireMemory(int64(len(x.body)) * int64(orderDecoded/4+2*orderAnswered*(len(req.Redeemables)+1)))
+	return x.acquireMemory(int64(len(x.body)) * int64(orderDecodeFactor/4+2*orderResponseFactor*(len(req.Redeemables)+1)))
 }

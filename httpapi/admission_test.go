@@ -15,7 +15,7 @@ import (
 
 // Without this a server that cannot keep up goes on accepting requests, and answers all of
 // them late; or one that can keep up refuses some.
-func TestConcurrencyLimitFollowsTheWait(t *testing.T) {
+func TestConcurrencyLimitTracksSchedulerLatency(t *testing.T) {
 	f := func(now int64, waited time.Duration, want int64) {
 		t.Helper()
 		if got := nextLimit(now, 1024, waited); got != want {
@@ -33,11 +33,11 @@ func TestConcurrencyLimitFollowsTheWait(t *testing.T) {
 }
 
 // Without this one goroutine that waited lowers the limit, or a tenth of them does not.
-func TestSlowestTenth(t *testing.T) {
+func TestP90Latency(t *testing.T) {
 	buckets := []float64{math.Inf(-1), 0, 0.001, 0.01, 0.1, math.Inf(1)}
 	f := func(want time.Duration, counts ...uint64) {
 		t.Helper()
-		if got := slowestTenth(counts, buckets); got != want {
+		if got := p90Latency(counts, buckets); got != want {
 			t.Errorf("%v: %v, want %v", counts, got, want)
 		}
 	}
@@ -50,7 +50,7 @@ func TestSlowestTenth(t *testing.T) {
 
 // Without this a refused request has had an effect, or its connection is never
 // served again.
-func TestARefusedConnectionIsServedLater(t *testing.T) {
+func TestRejectedConnectionIsServedLater(t *testing.T) {
 	n := start(t, Limits{Requests: 1})
 	_, leave := n.busy()
 	conn := n.send(numbered(0, "POST /v1/redemptions", redeemBody))
@@ -79,7 +79,7 @@ func TestARefusedConnectionIsServedLater(t *testing.T) {
 // served before an earlier one.
 func TestLargeRequestsThatWouldWaitTooLong(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		limit := &memoryLimit{most: 100, waitMax: 30 * time.Second}
+		limit := &memoryLimit{max: 100, waitMax: 30 * time.Second}
 		began := time.Now()
 		type end struct {
 			who   int
@@ -87,7 +87,7 @@ func TestLargeRequestsThatWouldWaitTooLong(t *testing.T) {
 			after time.Duration
 		}
 		ends := make(chan end, 100)
-		ask := func(who int, n int64) {
+		call := func(who int, n int64) {
 			go func() {
 				done := limit.acquire(t.Context(), 1, n)
 				if ends <- (end{who, done, time.Since(began)}); done {
@@ -98,10 +98,10 @@ func TestLargeRequestsThatWouldWaitTooLong(t *testing.T) {
 			synctest.Wait()
 		}
 		for who := range 16 { // two at a time, ten seconds each, and nobody knows it yet
-			ask(who, 50)
+			call(who, 50)
 		}
 		time.Sleep(15 * time.Second) // sleep: of the bubble
-		ask(16, 5000)
+		call(16, 5000)
 		time.Sleep(90 * time.Second) // sleep: of the bubble
 		synctest.Wait()
 		limit.mu.Lock()
@@ -139,8 +139,8 @@ func TestOneRequestTooMany(t *testing.T) {
 		fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(redeemBody), redeemBody)
 	served := readerOf(n.send(post))
 	<-entered
-	refused := n.send(post)
-	in := readerOf(refused)
+	rejected := n.send(post)
+	in := readerOf(rejected)
 	if e := n.wantError(n.readAnswer(in), 429, wire.KeyTooManyRequests); e.Outcome != "not_done" {
 		t.Errorf("outcome %q", e.Outcome)
 	}
@@ -150,7 +150,7 @@ func TestOneRequestTooMany(t *testing.T) {
 	}
 	n.engine.onRedeem = nil
 	for status := 429; status != 200; { // a test machine may be busy for longer
-		if _, err := io.WriteString(refused, post); err != nil {
+		if _, err := io.WriteString(rejected, post); err != nil {
 			t.Fatal(err)
 		}
 		a := n.readAnswer(in)

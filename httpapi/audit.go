@@ -22,7 +22,7 @@ func listAudit(x *exchange) error {
 		After: q.instant("created_at[after]"), Before: q.instant("created_at[before]"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
 	wanted.Readable = q.oneOf("view", "readable") != ""
-	return found(x, q, wanted, x.server.engine.Audit)
+	return handleQuery(x, q, wanted, x.server.engine.Audit)
 }
 
 // audit handles GET /audit?after=NUMBER on the ops port, returning hash-chained entries as JSON

@@ -74,17 +74,17 @@ func TestTheAuditLogIsReadable(t *testing.T) {
 	n.must("TIER-2", "id", post, "/v1/promotions/{PROMOTION}/tiers", `{"name":"u","action":{"discount":{"type":"AMOUNT","amount_off":100}}}`)
 	n.must("PROJECT", "id", get, "/v1/project", ``)
 	for _, c := range append(givingCases[:len(givingCases):len(givingCases)], auditedCases...) {
-		if status, answer := n.ask("admin", c.method, c.path, c.body); status >= 300 {
-			t.Errorf("%s: %s %s: %d %s", c.route, c.method, c.path, status, answer)
+		if status, response := n.ask("admin", c.method, c.path, c.body); status >= 300 {
+			t.Errorf("%s: %s %s: %d %s", c.route, c.method, c.path, status, response)
 		}
 	}
 	var lines strings.Builder
 	seen := map[string]bool{}
 	for cursor := ""; ; {
-		status, answer := n.ask("owner", get, "/staff/v1/audit?view=readable&limit=100&cursor="+cursor, "")
+		status, response := n.ask("owner", get, "/staff/v1/audit?view=readable&limit=100&cursor="+cursor, "")
 		var list wire.List[wire.AuditEntry]
-		if err := json.Unmarshal([]byte(answer), &list); err != nil || status != 200 {
-			t.Fatal(status, err, answer)
+		if err := json.Unmarshal([]byte(response), &list); err != nil || status != 200 {
+			t.Fatal(status, err, response)
 		}
 		for _, entry := range list.Data {
 			object, _, _ := strings.Cut(entry.Event, ".")
@@ -93,8 +93,8 @@ func TestTheAuditLogIsReadable(t *testing.T) {
 				line := fmt.Sprintf("%s %s %s: %s -> %s %s", entry.Event, entry.ResourceName, c.Field, c.Before, c.After, c.Currency)
 				lines.WriteString(line + "\n")
 				for _, value := range []json.RawMessage{c.Before, c.After} {
-					if why := unreadable(c.Field, value, c.Currency); why != "" {
-						t.Errorf("%s: %s", why, line)
+					if reason := unreadable(c.Field, value, c.Currency); reason != "" {
+						t.Errorf("%s: %s", reason, line)
 					}
 				}
 			}

@@ -64,26 +64,26 @@ func (x *exchange) authenticate() error {
 	}
 	caller, ok := engine.Caller{}, false
 	switch {
-	case x.deputy != nil:
-		caller, ok = *x.deputy, true
+	case x.onBehalfOf != nil:
+		caller, ok = *x.onBehalfOf, true
 	case x.route.managed:
-		caller, ok = x.server.manager(&x.http.Request.Header)
+		caller, ok = x.server.managementCaller(&x.http.Request.Header)
 	default:
 		caller, ok = x.server.caller(&x.http.Request.Header)
 	}
 	if !ok {
-		return x.server.unknown(x.http.Request.Header.Peek("X-App-Id"))
+		return x.server.unauthorizedError(x.http.Request.Header.Peek("X-App-Id"))
 	}
 	if caller.Staff != 0 || x.route.access == accessStaff {
-		return x.admitStaff(caller)
+		return x.authorizeStaff(caller)
 	}
 	if !x.route.access.allows(caller.Role) {
 		x.server.engine.Denied(nil, caller)
-		return refuse(wire.KeyForbidden, "The key's role "+caller.Role+" does not allow this")
+		return reject(wire.KeyForbidden, "The key's role "+caller.Role+" does not allow this")
 	}
 	x.call.Caller = caller
 	if caller.Limits != 0 || caller.Bound {
-		if err := x.admitLimited(); err != nil {
+		if err := x.authorizeScopedKey(); err != nil {
 			return err
 		}
 	}
@@ -101,7 +101,7 @@ func (s *Server) beforeContinue(handler fasthttp.RequestHandler) func(*fasthttp.
 		if !bytes.HasPrefix(path, []byte("/v1/")) || bytes.Equal(path, []byte(tokenPath)) {
 			return fasthttp.StatusContinue // no API key required
 		}
-		if s.leaving.Load() != leavingDrains {
+		if s.shutdownPhase.Load() != phaseDraining {
 			if _, ok := s.caller(&ctx.Request.Header); ok {
 				return fasthttp.StatusContinue
 			}
@@ -111,14 +111,14 @@ func (s *Server) beforeContinue(handler fasthttp.RequestHandler) func(*fasthttp.
 	}
 }
 
-// unknown returns the error for unrecognized credentials. A node that cannot be sure they are
+// unauthorizedError returns the error for unrecognized credentials. A node that cannot be sure they are
 // invalid avoids 401, which would stop the client from trying another node.
-func (s *Server) unknown(appID []byte) error {
+func (s *Server) unauthorizedError(appID []byte) error {
 	if err := s.engine.MayDeny(); err != nil {
 		return err
 	}
 	s.engine.Denied(appID, engine.Caller{})
-	return refuse(wire.KeyUnauthorized, "Send a valid API key in X-App-Id and X-App-Token, or a token in Authorization: Bearer. Public keys use X-Client-Application-Id and X-Client-Token")
+	return reject(wire.KeyUnauthorized, "Send a valid API key in X-App-Id and X-App-Token, or a token in Authorization: Bearer. Public keys use X-Client-Application-Id and X-Client-Token")
 }
 
 const tokenPath = "/v1/oauth/token"
@@ -144,8 +144,8 @@ func (s *Server) caller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	return s.engine.AuthenticateBearer(credentials)
 }
 
-// manager is like Server.caller but also accepts management keys.
-func (s *Server) manager(h *fasthttp.RequestHeader) (engine.Caller, bool) {
+// managementCaller is like Server.caller but also accepts management keys.
+func (s *Server) managementCaller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	id, token := h.Peek("X-Management-Id"), h.Peek("X-Management-Token")
 	if len(id) == 0 && len(token) == 0 {
 		return s.caller(h)
@@ -165,19 +165,19 @@ func plausible(credential []byte) bool {
 func oauthToken(x *exchange) error {
 	form, err := url.ParseQuery(string(x.body))
 	if err != nil {
-		return refuse(wire.KeyInvalidPayload, "The form cannot be read")
+		return reject(wire.KeyInvalidPayload, "The form cannot be read")
 	}
 	if grant := form.Get("grant_type"); grant != "client_credentials" {
-		return refuseField(wire.KeyInvalidPayload, "grant_type", "grant_type must be client_credentials")
+		return rejectField(wire.KeyInvalidPayload, "grant_type", "grant_type must be client_credentials")
 	}
-	appID, token := x.clientPair(form)
+	appID, token := x.clientCredentials(form)
 	if !plausible(appID) || !plausible(token) {
-		return x.server.unknown(appID)
+		return x.server.unauthorizedError(appID)
 	}
 	granted, err := x.server.engine.OAuthToken(appID, token)
 	if err != nil {
 		if e, _ := toWireError(err); e.Key == wire.KeyUnauthorized {
-			return x.server.unknown(appID)
+			return x.server.unauthorizedError(appID)
 		}
 		return err
 	}
@@ -186,16 +186,16 @@ func oauthToken(x *exchange) error {
 
 // introspectToken handles POST /v1/oauth/introspect.
 func introspectToken(x *exchange) error {
-	token, err := x.tokenNamed()
+	token, err := x.formToken()
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.IntrospectToken(x.ctx, x.call, token))
+	return x.respond(x.server.engine.IntrospectToken(x.ctx, x.call, token))
 }
 
 // revokeToken handles POST /v1/oauth/token/revoke.
 func revokeToken(x *exchange) error {
-	token, err := x.tokenNamed()
+	token, err := x.formToken()
 	if err == nil {
 		err = x.server.engine.RevokeToken(x.ctx, x.call, token)
 	}
@@ -205,22 +205,22 @@ func revokeToken(x *exchange) error {
 	return err
 }
 
-// tokenNamed reads the form field access_token (Voucherify) or token (RFC 7662, RFC 7009).
-func (x *exchange) tokenNamed() (string, error) {
+// formToken reads the form field access_token (Voucherify) or token (RFC 7662, RFC 7009).
+func (x *exchange) formToken() (string, error) {
 	form, err := url.ParseQuery(string(x.body))
 	if err != nil {
-		return "", refuse(wire.KeyInvalidPayload, "The form cannot be read")
+		return "", reject(wire.KeyInvalidPayload, "The form cannot be read")
 	}
 	token := cmp.Or(form.Get("access_token"), form.Get("token"))
 	if token == "" {
-		return "", refuseField(wire.KeyInvalidPayload, "access_token", "access_token is required")
+		return "", rejectField(wire.KeyInvalidPayload, "access_token", "access_token is required")
 	}
 	return token, nil
 }
 
-// clientPair reads the credentials of a token request. With Basic, both parts
+// clientCredentials reads the credentials of a token request. With Basic, both parts
 // are form-encoded before they are joined (RFC 6749, 2.3.1).
-func (x *exchange) clientPair(form url.Values) (appID, token []byte) {
+func (x *exchange) clientCredentials(form url.Values) (appID, token []byte) {
 	if h := &x.http.Request.Header; len(h.Peek("X-App-Id")) > 0 && len(h.Peek(fasthttp.HeaderAuthorization)) == 0 && form.Get("client_id") == "" {
 		return h.Peek("X-App-Id"), h.Peek("X-App-Token")
 	}

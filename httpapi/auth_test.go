@@ -11,7 +11,7 @@ import (
 
 // Without this somebody who tries keys leaves no trace, and an alert on redemptions that
 // are refused with unauthorized or too_many_requests never rings.
-func TestTheEngineIsToldWhoWasRefused(t *testing.T) {
+func TestAuthFailuresAreReported(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(appID, token, method, path, body, denied, uncounted string) {
 		t.Helper()
@@ -31,15 +31,15 @@ func TestTheEngineIsToldWhoWasRefused(t *testing.T) {
 	f("user", goodToken, "POST", "/v1/redemptions", `{`, "", wire.KeyInvalidPayload)
 	f("viewer", goodToken, "POST", code, "{}", "VIEWER", wire.KeyForbidden)
 	f("user", goodToken, "POST", code, "{}", "", "")
-	n.engine.err = refuse(wire.KeyVoucherExpired, "")
+	n.engine.err = reject(wire.KeyVoucherExpired, "")
 	f("user", goodToken, "POST", "/v1/redemptions", redemption, "", "")
 }
 
 // Without this a node that is cut off tells a client that its new key is wrong, and the client gives up
 // instead of asking another node.
-func TestWhoCannotKnowAKeyDeniesNobody(t *testing.T) {
+func TestStaleNodeDoesNotReturn401(t *testing.T) {
 	n := start(t, Limits{})
-	n.engine.unsure = refuse(wire.KeyUnavailable, "This node has lost contact")
+	n.engine.unsure = reject(wire.KeyUnavailable, "This node has lost contact")
 	f := func(path string, headers ...string) {
 		t.Helper()
 		n.wantError(n.as("", "GET", path, "", headers...), 503, wire.KeyUnavailable)
@@ -59,7 +59,7 @@ func TestRolesAreHeldToTheTable(t *testing.T) {
 		accessClient: "", // no server key, see TestPublicKeys
 		accessStaff:  "", // people, see TestStaffRoutes
 
-		accessCustomer: "", // see TestThePageOfCustomers
+		accessCustomer: "", // see TestCustomerPortal
 	}
 	for _, r := range routes() {
 		c, ok := calls[r.name]

@@ -65,7 +65,7 @@ func TestBodiesThatAreWrong(t *testing.T) {
 
 // Without this bytes that are no request hang the server, crash it, or are
 // answered with a page of fasthttp's.
-func TestRequestsThatAreNone(t *testing.T) {
+func TestMalformedRequests(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(name, raw string, status int, key string) {
 		t.Helper()
@@ -242,7 +242,7 @@ func TestExpectContinue(t *testing.T) {
 
 // Without this a stranger sends a whole import before the server says no, and a client that
 // waits for the answer sees none that it understands.
-func TestStrangersAreRefusedBeforeTheirBody(t *testing.T) {
+func TestAuthPrecedesBodyRead(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(head string, status int, key string) {
 		t.Helper()

@@ -16,7 +16,7 @@ import (
 func redeemBatch(x *exchange) error {
 	pool := &x.server.pools.batch
 	pair := fromPool[batchPair](pool)
-	err := refuseSimulation(x)
+	err := rejectSimulation(x)
 	if err == nil {
 		err = pair.req.Begin(x.body)
 	}
@@ -33,18 +33,18 @@ func redeemBatch(x *exchange) error {
 
 // batchMemory estimates a batch's memory from its body length.
 func batchMemory(body int, minimal bool) int64 {
-	n := int64(body) + int64(min(body, batchPartBytes))*orderDecoded
+	n := int64(body) + int64(min(body, batchPartBytes))*orderDecodeFactor
 	if minimal {
 		return n
 	}
-	return n + int64(body)*orderAnswered
+	return n + int64(body)*orderResponseFactor
 }
 
 // redeemParts redeems parts sequentially. Each gets a fresh timeout, so an accepted batch of any
 // size completes.
 func (x *exchange) redeemParts(pair *batchPair) error {
 	if !pair.req.Next(batchPartBytes) {
-		return refuse(wire.KeyInternalError, "") // Begin has found an item
+		return reject(wire.KeyInternalError, "") // Begin has found an item
 	}
 	if err := x.redeemPart(pair); err != nil {
 		return err
@@ -52,23 +52,23 @@ func (x *exchange) redeemParts(pair *batchPair) error {
 	if pair.req.Left() == 0 {
 		return x.writePreferred(&pair.out)
 	}
-	var answer []byte
+	var response []byte
 	if x.minimal {
-		answer = pair.out.AppendMinimal(nil)
+		response = pair.out.AppendMinimal(nil)
 	} else {
-		answer = pair.out.AppendJSON(nil)
+		response = pair.out.AppendJSON(nil)
 	}
 	// Extrapolate the size from the first part. Incremental growth would hold the response twice.
 	left := pair.req.Left()
-	answer = slices.Grow(answer, len(answer)*left/max(len(x.body)-left, 1)*9/8)
+	response = slices.Grow(response, len(response)*left/max(len(x.body)-left, 1)*9/8)
 	for pair.req.Next(batchPartBytes) {
 		x.setContext(x.server.contexts.at(time.Now()))
 		if err := x.redeemPart(pair); err != nil {
-			pair.refuseAll(err)
+			pair.rejectAll(err)
 		}
-		answer = pair.out.AppendMore(answer, x.minimal)
+		response = pair.out.AppendMore(response, x.minimal)
 	}
-	return x.writeLarge(answer)
+	return x.writeLarge(response)
 }
 
 func (x *exchange) redeemPart(pair *batchPair) error {
@@ -76,16 +76,16 @@ func (x *exchange) redeemPart(pair *batchPair) error {
 	x.reachedEngine = true
 	err := x.server.engine.RedeemBatch(x.ctx, x.call, &pair.req, &pair.out)
 	if err == nil {
-		pair.showKeys()
+		pair.echoKeys()
 		for i := range min(len(pair.out.Results), len(pair.req.Redemptions)) {
-			x.repeat(&pair.req.Redemptions[i].RedeemRequest, pair.out.Results[i].Redemption)
+			x.redactRedemption(&pair.req.Redemptions[i].RedeemRequest, pair.out.Results[i].Redemption)
 		}
 	}
 	return err
 }
 
-// showKeys echoes each item's idempotency key.
-func (p *batchPair) showKeys() {
+// echoKeys echoes each item's idempotency key.
+func (p *batchPair) echoKeys() {
 	for i := range min(len(p.out.Results), len(p.req.Redemptions)) {
 		if r := p.out.Results[i].Redemption; r != nil {
 			r.IdempotencyKey = p.req.Redemptions[i].IdempotencyKey
@@ -93,8 +93,8 @@ func (p *batchPair) showKeys() {
 	}
 }
 
-// refuseAll fails every item of the current part with err. Earlier parts remain committed.
-func (p *batchPair) refuseAll(err error) {
+// rejectAll fails every item of the current part with err. Earlier parts remain committed.
+func (p *batchPair) rejectAll(err error) {
 	e, _ := toWireError(err)
 	p.out.Results = p.out.Results[:0]
 	for range p.req.Redemptions {

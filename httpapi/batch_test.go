@@ -81,24 +81,24 @@ func TestLargeBatchesAreRedeemedInParts(t *testing.T) {
 	done := 0
 	n.engine.onRedeem = func(_ context.Context, _ *wire.RedeemRequest, out *wire.RedeemResponse) error {
 		if done++; done > 500 {
-			return refuse(wire.KeyDraining, "")
+			return reject(wire.KeyDraining, "")
 		}
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{ID: "r"})
 		return nil
 	}
-	redeemed, refused := 0, 0
+	redeemed, rejected := 0, 0
 	for _, r := range resultsOf(t, n.as("user", "POST", "/v1/redemptions/batch", body)) {
 		switch {
-		case r.Redemption != nil && refused == 0:
+		case r.Redemption != nil && rejected == 0:
 			redeemed++
 		case r.Error != nil && (r.Status == 503 || r.Status == 400):
-			refused++
+			rejected++
 		default:
 			t.Fatalf("%+v", r)
 		}
 	}
-	if redeemed == 0 || redeemed > 500 || redeemed+refused != items {
-		t.Errorf("%d redeemed, %d refused", redeemed, refused)
+	if redeemed == 0 || redeemed > 500 || redeemed+rejected != items {
+		t.Errorf("%d redeemed, %d refused", redeemed, rejected)
 	}
 	n.nothingHeld()
 }
@@ -109,14 +109,14 @@ func TestLargeBatchesAreRedeemedInParts(t *testing.T) {
 func TestLargeRequestsTakeTurns(t *testing.T) {
 	n := start(t, Limits{LargeBytes: 1})
 	var mu sync.Mutex
-	serving, most := map[string]int{}, 0
+	serving, limit := map[string]int{}, 0
 	begun, goOn := make(chan struct{}, 100), make(chan struct{})
 	n.engine.onRedeem = func(_ context.Context, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{ID: "r"})
 		if id := req.Redeemables[0].ID; id == "C0" {
 			mu.Lock()
 			serving[id]++
-			most = max(most, serving[id])
+			limit = max(limit, serving[id])
 			mu.Unlock()
 			begun <- struct{}{}
 			<-goOn
@@ -140,8 +140,8 @@ func TestLargeRequestsTakeTurns(t *testing.T) {
 			t.Errorf("%d results", len(got))
 		}
 	}
-	if most != 1 {
-		t.Errorf("%d large batches at once, with room for one", most)
+	if limit != 1 {
+		t.Errorf("%d large batches at once, with room for one", limit)
 	}
 	n.nothingHeld()
 

@@ -35,8 +35,8 @@ var contentTypes = [...][]string{
 // byteOrderMark is written by some editors and Windows programs in front of UTF-8.
 const byteOrderMark = "\uFEFF"
 
-// takeBody checks the content type and reads the body, except for uploads.
-func (x *exchange) takeBody() error {
+// loadBody checks the content type and reads the body, except for uploads.
+func (x *exchange) loadBody() error {
 	kind := x.route.body
 	if kind == bodyNone {
 		return nil
@@ -71,7 +71,7 @@ func (x *exchange) takeBody() error {
 func (x *exchange) contentType() (string, error) {
 	h := &x.http.Request.Header
 	if encoding := h.ContentEncoding(); len(encoding) > 0 && !bytes.EqualFold(encoding, []byte("identity")) {
-		return "", refuseField(wire.KeyUnsupportedMediaType, "Content-Encoding", "A compressed body is not supported")
+		return "", rejectField(wire.KeyUnsupportedMediaType, "Content-Encoding", "A compressed body is not supported")
 	}
 	known := contentTypes[x.route.body]
 	media, _, _ := bytes.Cut(h.ContentType(), []byte(";"))
@@ -81,7 +81,7 @@ func (x *exchange) contentType() (string, error) {
 			return want, nil
 		}
 	}
-	return "", refuseField(wire.KeyUnsupportedMediaType, "Content-Type", "Content-Type must be "+known[0])
+	return "", rejectField(wire.KeyUnsupportedMediaType, "Content-Type", "Content-Type must be "+known[0])
 }
 
 // readBody copies the body out of the connection (H1).
@@ -111,8 +111,8 @@ func (x *exchange) readBody(length, limit int) ([]byte, error) {
 	if err != nil {
 		x.bodyDone = true // the rest will not arrive
 		x.http.SetConnectionClose()
-		if x.server.drains() {
-			return nil, refuse(wire.KeyDraining, "") // the server interrupted the read
+		if x.server.isDraining() {
+			return nil, reject(wire.KeyDraining, "") // the server interrupted the read
 		}
 		return nil, bodyError(err)
 	}
@@ -140,13 +140,13 @@ func (x *exchange) reserve(n int) error {
 	}
 	x.reserved = int64(n)
 	if x.server.bodyBytes.Add(x.reserved) > x.server.limits.BodyBytesInFlight {
-		return refuse(wire.KeyCapacity, "Too many large requests at once")
+		return reject(wire.KeyCapacity, "Too many large requests at once")
 	}
 	return nil
 }
 
 func tooLarge(limit int) *wire.Error {
-	return refuse(wire.KeyPayloadTooLarge, fmt.Sprintf("The limit is %d bytes", limit))
+	return reject(wire.KeyPayloadTooLarge, fmt.Sprintf("The limit is %d bytes", limit))
 }
 
 func emptyBody(h *fasthttp.RequestHeader) bool {

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type branchKeeper interface {
+type branchService interface {
 	PutBranch(ctx context.Context, c engine.Call, ref string, req *wire.BranchPut) (*wire.Branch, error)
 	Branch(ctx context.Context, c engine.Call, ref string) (*wire.Branch, error)
 	Branches(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Branch], error)
@@ -47,7 +47,7 @@ func listBranches(x *exchange) error { return listAll(x, x.server.engine.Branche
 func putTill(x *exchange) error      { return putOne(x, x.server.engine.PutTill) }
 func getTill(x *exchange) error      { return readOne(x, x.server.engine.Till) }
 func listTills(x *exchange) error    { return listAll(x, x.server.engine.Tills) }
-func getTillDay(x *exchange) error   { return x.answer(x.server.engine.TillDay(x.ctx, x.call)) }
+func getTillDay(x *exchange) error   { return x.respond(x.server.engine.TillDay(x.ctx, x.call)) }
 
 // listBranchBudgets handles GET /v1/campaigns/{campaignId}/branches.
 func listBranchBudgets(x *exchange) error { return readOne(x, x.server.engine.BranchBudgets) }
@@ -55,7 +55,7 @@ func listBranchBudgets(x *exchange) error { return readOne(x, x.server.engine.Br
 // getDaySums handles GET /v1/day-sums.
 func getDaySums(x *exchange) error {
 	q := x.query()
-	return found(x, q, q.text("date"), x.server.engine.DaySums)
+	return handleQuery(x, q, q.text("date"), x.server.engine.DaySums)
 }
 
 // exportDaySums handles GET /v1/day-sums.csv.

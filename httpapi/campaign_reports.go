@@ -10,25 +10,25 @@ import (
 func campaignReport(x *exchange) error {
 	q := x.query()
 	days := engine.ReportQuery{From: q.text("from"), To: q.text("to")}
-	return foundWithin(x, q, days, x.server.engine.CampaignReport)
+	return handleNestedQuery(x, q, days, x.server.engine.CampaignReport)
 }
 
 // campaignOverview handles GET /v1/overview/campaigns.
 func campaignOverview(x *exchange) error {
 	q := x.query()
-	find := engine.OverviewQuery{
+	filter := engine.OverviewQuery{
 		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen),
 		CampaignType: q.campaignType(),
 		Search:       q.text("search"),
 		Limit:        int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Number:       int(q.number("page", 1, pageNumberMax, 1)),
 	}
-	return found(x, q, find, x.server.engine.CampaignOverview)
+	return handleQuery(x, q, filter, x.server.engine.CampaignOverview)
 }
 
 // weekOverview handles GET /v1/overview/week.
 func weekOverview(x *exchange) error {
-	return x.answer(x.server.engine.WeekOverview(x.ctx, x.call))
+	return x.respond(x.server.engine.WeekOverview(x.ctx, x.call))
 }
 
 // preflight handles POST /v1/campaigns/{campaignId}/preflight.
@@ -43,5 +43,5 @@ func preflight(x *exchange) error {
 			return err
 		}
 	}
-	return x.answer(x.server.engine.Preflight(x.ctx, x.call, id, req))
+	return x.respond(x.server.engine.Preflight(x.ctx, x.call, id, req))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // createCampaign handles POST /v1/campaigns.
-func createCampaign(x *exchange) error { return answered(x, x.server.engine.CreateCampaign) }
+func createCampaign(x *exchange) error { return handleBody(x, x.server.engine.CreateCampaign) }
 
 // getCampaign handles GET /v1/campaigns/{campaignId}.
 func getCampaign(x *exchange) error { return readOne(x, x.server.engine.Campaign) }
@@ -24,43 +24,43 @@ func deleteCampaign(x *exchange) error { return readOne(x, x.server.engine.Delet
 func listCampaigns(x *exchange) error {
 	q := x.query()
 	q.unsupported("access_settings_assigned_to_areas_and_stores", "ids")
-	find := engine.CampaignQuery{
+	filter := engine.CampaignQuery{
 		Page:         q.page("updated_at", "name", "id").Match("campaign_status", q.text("campaign_status")).Match("voucher_type", q.text("voucher_type")),
 		CampaignType: q.campaignType(),
 	}
-	return found(x, q, find, x.server.engine.Campaigns)
+	return handleQuery(x, q, filter, x.server.engine.Campaigns)
 }
 
 // enableCampaign handles POST /v1/campaigns/{campaignId}/enable.
-func enableCampaign(x *exchange) error { return switchCampaign(x, true) }
+func enableCampaign(x *exchange) error { return setCampaignEnabled(x, true) }
 
 // disableCampaign handles POST /v1/campaigns/{campaignId}/disable. No redemption of the campaign
 // succeeds after the response (P7).
-func disableCampaign(x *exchange) error { return switchCampaign(x, false) }
+func disableCampaign(x *exchange) error { return setCampaignEnabled(x, false) }
 
-func switchCampaign(x *exchange, on bool) error {
+func setCampaignEnabled(x *exchange, on bool) error {
 	id, err := x.idParam()
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.SetCampaignEnabled(x.ctx, x.call, id, on))
+	return x.respond(x.server.engine.SetCampaignEnabled(x.ctx, x.call, id, on))
 }
 
 // campaignSummary handles GET /v1/campaigns/{campaignId}/summary.
 func campaignSummary(x *exchange) error {
 	q := x.query()
-	whose := q.oneOf("defaults", wire.DefaultsScrip, wire.DefaultsVoucherify)
+	defaults := q.oneOf("defaults", wire.DefaultsScrip, wire.DefaultsVoucherify)
 	if q.err != nil {
 		return q.err
 	}
-	if whose == "" {
+	if defaults == "" {
 		p, err := x.server.engine.Project(x.ctx, x.call)
 		if err != nil {
 			return err
 		}
-		whose = p.Defaults
+		defaults = p.Defaults
 	}
-	if whose == wire.DefaultsVoucherify {
+	if defaults == wire.DefaultsVoucherify {
 		return readOne(x, x.server.engine.CampaignTotals)
 	}
 	return readOne(x, x.server.engine.CampaignSummary)
@@ -91,7 +91,7 @@ func addVouchers(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.Generate(x.ctx, x.call, id, count, req))
+	return x.respond(x.server.engine.Generate(x.ctx, x.call, id, count, req))
 }
 
 // addVoucherWithCode handles POST /v1/campaigns/{campaignId}/vouchers/{code}.
@@ -112,10 +112,10 @@ func addVoucher(x *exchange, campaign, code string) error {
 	if err != nil {
 		return err
 	}
-	if code, err = oneCode(code, req.Code); err != nil {
+	if code, err = resolveCode(code, req.Code); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.AddVoucher(x.ctx, x.call, campaign, code, req))
+	return x.respond(x.server.engine.AddVoucher(x.ctx, x.call, campaign, code, req))
 }
 
 func (q *query) campaignType() string {

@@ -20,7 +20,9 @@ func getSKU(x *exchange) error { return readOne(x, x.server.engine.SKU) }
 func putSKU(x *exchange) error    { return putWithin(x, "skuId", x.server.engine.PutSKU) }
 func deleteSKU(x *exchange) error { return deleteWithin(x, "skuId", x.server.engine.DeleteSKU) }
 
-func createCollection(x *exchange) error { return answered(x, x.server.engine.CreateProductCollection) }
+func createCollection(x *exchange) error {
+	return handleBody(x, x.server.engine.CreateProductCollection)
+}
 func updateCollection(x *exchange) error { return putOne(x, x.server.engine.UpdateProductCollection) }
 func getCollection(x *exchange) error    { return readOne(x, x.server.engine.ProductCollection) }
 func deleteCollection(x *exchange) error {
@@ -31,7 +33,7 @@ func listCollectionProducts(x *exchange) error {
 	return listWithin(x, x.server.engine.CollectionProducts)
 }
 
-func createSegment(x *exchange) error        { return answered(x, x.server.engine.CreateSegment) }
+func createSegment(x *exchange) error        { return handleBody(x, x.server.engine.CreateSegment) }
 func getSegment(x *exchange) error           { return readOne(x, x.server.engine.Segment) }
 func deleteSegment(x *exchange) error        { return deleteOne(x, x.server.engine.DeleteSegment) }
 func listSegments(x *exchange) error         { return listAll(x, x.server.engine.Segments) }
@@ -56,8 +58,8 @@ func (x *exchange) schemas(ref string) error {
 	})
 }
 
-// managed checks that the management path names the key's project and returns the schema ID.
-func (x *exchange) managed() (schema string, err error) {
+// managedSchemaID checks that the management path names the key's project and returns the schema ID.
+func (x *exchange) managedSchemaID() (schema string, err error) {
 	id, err := x.idParam()
 	if err != nil {
 		return "", err
@@ -70,14 +72,14 @@ func (x *exchange) managed() (schema string, err error) {
 
 // manageSchemas handles GET /management/v1/projects/{projectId}/metadata-schemas.
 func manageSchemas(x *exchange) error {
-	if _, err := x.managed(); err != nil {
+	if _, err := x.managedSchemaID(); err != nil {
 		return err
 	}
 	return x.schemas(wire.ListData)
 }
 
 func manageSchema(x *exchange) error {
-	id, err := x.managed()
+	id, err := x.managedSchemaID()
 	if err != nil {
 		return err
 	}
@@ -87,7 +89,7 @@ func manageSchema(x *exchange) error {
 }
 
 func putMetadataSchema(x *exchange) error {
-	id, err := x.managed()
+	id, err := x.managedSchemaID()
 	if err != nil {
 		return err
 	}
@@ -97,7 +99,7 @@ func putMetadataSchema(x *exchange) error {
 }
 
 func deleteMetadataSchema(x *exchange) error {
-	id, err := x.managed()
+	id, err := x.managedSchemaID()
 	if err != nil {
 		return err
 	}

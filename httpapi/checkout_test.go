@@ -114,41 +114,41 @@ func TestACheckoutLearnsNothingOfCustomers(t *testing.T) {
 		}
 	}
 	for _, c := range checkoutCases {
-		status, answer := n.ask(key, c.method, c.path, c.body)
+		status, response := n.ask(key, c.method, c.path, c.body)
 		if status >= 300 {
-			t.Errorf("%s: %s %s: %d %s", c.route, c.method, c.path, status, answer)
+			t.Errorf("%s: %s %s: %d %s", c.route, c.method, c.path, status, response)
 		}
-		if strings.Contains(strings.ReplaceAll(answer, `told@shop.example`, ""), "told") {
-			t.Errorf("%s: %s %s tells %s", c.route, c.method, c.path, answer)
+		if strings.Contains(strings.ReplaceAll(response, `told@shop.example`, ""), "told") {
+			t.Errorf("%s: %s %s tells %s", c.route, c.method, c.path, response)
 		}
 	}
 	for _, body := range []string{`{"last":10}`, `{"samples":[{` + annSent + `}],"rules":{"1":{"name":"customer.name","conditions":{"$starts_with":["told"]}},"logic":"1"}}`} {
-		if status, answer := n.ask(key, post, "/v1/validation-rules/{RULE}/test", body); status != 403 {
-			t.Errorf("rules that a checkout makes up ask about customers: %d %s", status, answer)
+		if status, response := n.ask(key, post, "/v1/validation-rules/{RULE}/test", body); status != 403 {
+			t.Errorf("rules that a checkout makes up ask about customers: %d %s", status, response)
 		}
 	}
 }
 
 // Without it a till that prints what it has sent itself prints nothing.
-func TestACheckoutIsToldWhatItSaid(t *testing.T) {
+func TestCheckoutEchoesRequestData(t *testing.T) {
 	n := startReal(t)
 	n.prepareAnn()
 	key := n.key(`{"role":"CHECKOUT"}`)
 	f := func(path, body string, want ...string) {
 		t.Helper()
-		status, answer := n.ask(key, post, path, body)
-		for _, said := range want {
-			said = strings.ReplaceAll(said, "{ANN}", n.ids["ANN"])
-			if status != 200 || !strings.Contains(answer, said) {
-				t.Errorf("%s: %d %s, want %s", path, status, answer, said)
+		status, response := n.ask(key, post, path, body)
+		for _, input := range want {
+			input = strings.ReplaceAll(input, "{ANN}", n.ids["ANN"])
+			if status != 200 || !strings.Contains(response, input) {
+				t.Errorf("%s: %d %s, want %s", path, status, response, input)
 			}
 		}
 	}
-	const said = `"customer":{"source_id":"bob","name":"Bob","metadata":{"a":1}},"metadata":{"b":2},"order":{"amount":2000,"metadata":{"c":3}}`
+	const input = `"customer":{"source_id":"bob","name":"Bob","metadata":{"a":1}},"metadata":{"b":2},"order":{"amount":2000,"metadata":{"c":3}}`
 	want := []string{`"source_id":"bob"`, `"name":"Bob"`, `"metadata":{"a":1}`, `"metadata":{"b":2}`, `"metadata":{"c":3}`}
-	f("/v1/vouchers/SAVE/redemption", `{`+said+`}`, want...)
-	f("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"}],`+said+`}`, want...)
-	f("/v1/redemptions/batch", `{"redemptions":[{"redeemables":[{"object":"voucher","id":"SAVE"}],`+said+`}]}`, want...)
-	f("/v1/validations", `{"redeemables":[{"object":"voucher","id":"SAVE"}],`+said+`}`, `"metadata":{"c":3}`)
+	f("/v1/vouchers/SAVE/redemption", `{`+input+`}`, want...)
+	f("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"}],`+input+`}`, want...)
+	f("/v1/redemptions/batch", `{"redemptions":[{"redeemables":[{"object":"voucher","id":"SAVE"}],`+input+`}]}`, want...)
+	f("/v1/validations", `{"redeemables":[{"object":"voucher","id":"SAVE"}],`+input+`}`, `"metadata":{"c":3}`)
 	f("/v1/redemptions/{USED}/rollback", `{"metadata":{"d":4}}`, `"metadata":{"d":4}`, `"customer":{"id":"{ANN}"`)
 }

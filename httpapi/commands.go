@@ -21,9 +21,9 @@ import (
 // commandRequest maps a command type to a POST route.
 type commandRequest struct {
 	path string
-	// of returns the path parameter. It is nil if the path has none.
-	of    func(*wire.Command) string
-	field string // command field that holds the path parameter
+	// pathID returns the path parameter. It is nil if the path has none.
+	pathID func(*wire.Command) string
+	field  string // command field that holds the path parameter
 }
 
 var commandRequests = map[string]commandRequest{
@@ -48,17 +48,17 @@ func isForCommands(path string) bool {
 func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string, cmd *wire.Command) error {
 	as, known := commandRequests[cmd.Type]
 	if !known {
-		return refuseField(wire.KeyInvalidPayload, "type", fmt.Sprintf("%q is not a command type; valid types: %s", cmd.Type, strings.Join(slices.Sorted(maps.Keys(commandRequests)), ", ")))
+		return rejectField(wire.KeyInvalidPayload, "type", fmt.Sprintf("%q is not a command type; valid types: %s", cmd.Type, strings.Join(slices.Sorted(maps.Keys(commandRequests)), ", ")))
 	}
-	if as.of == nil && (len(cmd.Body) == 0 || string(cmd.Body) == "null") {
-		return refuseField(wire.KeyInvalidPayload, "body", "body is missing")
+	if as.pathID == nil && (len(cmd.Body) == 0 || string(cmd.Body) == "null") {
+		return rejectField(wire.KeyInvalidPayload, "body", "body is missing")
 	}
 	line := s.commands[as.path]
-	http := s.deputyRequest(line, cmd.Body)
-	if as.of != nil {
-		id := as.of(cmd)
+	http := s.syntheticRequest(line, cmd.Body)
+	if as.pathID != nil {
+		id := as.pathID(cmd)
 		if id == "" {
-			return refuseField(wire.KeyInvalidPayload, as.field, as.field+" is missing")
+			return rejectField(wire.KeyInvalidPayload, as.field, as.field+" is missing")
 		}
 		http.SetUserValue(line.idName, url.PathEscape(id))
 	}
@@ -66,7 +66,7 @@ func (s *Server) CarryOut(ctx context.Context, caller engine.Caller, key string,
 	return s.runAs(ctx, engine.Call{Caller: caller}, line, http)
 }
 
-func (s *Server) deputyRequest(line *route, body []byte) *fasthttp.RequestCtx {
+func (s *Server) syntheticRequest(line *route, body []byte) *fasthttp.RequestCtx {
 	http := new(fasthttp.RequestCtx)
 	http.Init(new(fasthttp.Request), nil, fasthttpLog{s.log})
 	req := &http.Request
@@ -83,7 +83,7 @@ func (s *Server) runAs(ctx context.Context, c engine.Call, line *route, http *fa
 	ctx, cancel := context.WithTimeout(ctx, s.limits.RequestTimeout)
 	defer cancel()
 	x.setContext(ctx)
-	x.deputy, x.call.Key, x.call.Ask = &c.Caller, c.Key, c.Ask
+	x.onBehalfOf, x.call.Key, x.call.Ask = &c.Caller, c.Key, c.Ask
 	err := x.run()
 	if err != nil {
 		x.fail(err)

@@ -10,7 +10,7 @@ import (
 )
 
 // Without it a message that has lost its body makes an empty order.
-func TestACommandNeedsWhatItIsAbout(t *testing.T) {
+func TestCommandRequiresTarget(t *testing.T) {
 	for field, cmd := range map[string]wire.Command{
 		"body": {Type: wire.CommandPutOrder}, "type": {Type: "order.made"},
 	} {

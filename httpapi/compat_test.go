@@ -12,7 +12,7 @@ import (
 
 // Without this a path of Voucherify that is not built is taken for another: a code named
 // "qualification", a method that is not allowed.
-func TestWhatIsNotServedSaysSo(t *testing.T) {
+func TestUnsupportedEndpointErrors(t *testing.T) {
 	list, err := os.ReadFile("../internal/dev/compatdoc/operations.txt")
 	if err != nil {
 		t.Fatal(err)

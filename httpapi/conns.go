@@ -15,21 +15,21 @@ import (
 // fasthttp's own limits wrap connections, which prevents half-close (linger.go). Its shutdown also
 // waits five seconds for a first byte and ReadTimeout for the rest of a request.
 type conns struct {
-	most, mostOfClient int
-	stopping           atomic.Bool
+	max, maxPerClient int
+	stopping          atomic.Bool
 
-	mu       sync.Mutex
-	open     map[net.Conn]netip.Addr // mu guards this and the fields below
-	ofClient map[netip.Addr]int
-	probes   map[net.Conn]struct{} // subset of open admitted over the limits
-	refuse   bool                  // no more may be added
-	none     chan struct{}         // closed once adding is disabled and open is empty
+	mu        sync.Mutex
+	open      map[net.Conn]netip.Addr // mu guards this and the fields below
+	perClient map[netip.Addr]int
+	probes    map[net.Conn]struct{} // subset of open admitted over the limits
+	closed    bool                  // no more may be added
+	drained   chan struct{}         // closed once adding is disabled and open is empty
 }
 
-func newConns(most, mostOfClient int) *conns {
+func newConns(limit, mostOfClient int) *conns {
 	return &conns{
-		most: most, mostOfClient: mostOfClient, none: make(chan struct{}),
-		open: make(map[net.Conn]netip.Addr), ofClient: make(map[netip.Addr]int), probes: make(map[net.Conn]struct{}),
+		max: limit, maxPerClient: mostOfClient, drained: make(chan struct{}),
+		open: make(map[net.Conn]netip.Addr), perClient: make(map[netip.Addr]int), probes: make(map[net.Conn]struct{}),
 	}
 }
 
@@ -39,15 +39,15 @@ func (c *conns) add(conn net.Conn) (ok bool, tooMany string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
-	case c.refuse:
+	case c.closed:
 		return false, ""
-	case len(c.open) >= c.most:
+	case len(c.open) >= c.max:
 		return false, "all clients"
-	case c.ofClient[client] >= c.mostOfClient:
+	case c.perClient[client] >= c.maxPerClient:
 		return false, "one client"
 	}
 	c.open[conn] = client
-	c.ofClient[client]++
+	c.perClient[client]++
 	return true, ""
 }
 
@@ -56,12 +56,12 @@ func (c *conns) addProbe(conn net.Conn) bool {
 	client := clientOf(conn)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.refuse || len(c.probes) >= probesMax {
+	if c.closed || len(c.probes) >= probesMax {
 		return false
 	}
 	c.probes[conn] = struct{}{}
 	c.open[conn] = client
-	c.ofClient[client]++
+	c.perClient[client]++
 	return true
 }
 
@@ -75,23 +75,23 @@ func (c *conns) remove(conn net.Conn) {
 	}
 	delete(c.open, conn)
 	delete(c.probes, conn)
-	if c.ofClient[client]--; c.ofClient[client] == 0 {
-		delete(c.ofClient, client)
+	if c.perClient[client]--; c.perClient[client] == 0 {
+		delete(c.perClient, client)
 	}
-	if c.refuse && len(c.open) == 0 {
-		close(c.none)
+	if c.closed && len(c.open) == 0 {
+		close(c.drained)
 	}
 }
 
-// refuseMore rejects new connections and returns a channel that closes when none remain.
-func (c *conns) refuseMore() <-chan struct{} {
+// rejectNew rejects new connections and returns a channel that closes when none remain.
+func (c *conns) rejectNew() <-chan struct{} {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.refuse && len(c.open) == 0 {
-		close(c.none)
+	if !c.closed && len(c.open) == 0 {
+		close(c.drained)
 	}
-	c.refuse = true
-	return c.none
+	c.closed = true
+	return c.drained
 }
 
 // track is fasthttp's ConnState.
@@ -181,9 +181,9 @@ func trackedOf(c net.Conn) *trackedConn {
 	case *fallbackConn:
 		return &c.trackedConn
 	case *opsConn:
-		return c.below
+		return c.raw
 	case *tlsConn:
-		return &c.below.trackedConn
+		return &c.raw.trackedConn
 	}
 	return nil
 }

@@ -8,48 +8,48 @@ import (
 
 // listConsents handles GET /v1/consents.
 func listConsents(x *exchange) error {
-	return x.answer(x.server.engine.Consents(x.ctx, x.call))
+	return x.respond(x.server.engine.Consents(x.ctx, x.call))
 }
 
 // updateConsents handles PUT /v1/customers/{customerId}/consents.
 func updateConsents(x *exchange) error {
-	customer, said, err := x.consents()
+	customer, input, err := x.consents()
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.UpdateConsents(x.ctx, x.call, customer, said))
+	return x.respondEmpty(x.server.engine.UpdateConsents(x.ctx, x.call, customer, input))
 }
 
 // publicConsents handles GET /client/v1/consents.
 func publicConsents(x *exchange) error {
-	return x.answer(x.server.engine.PublicConsents(x.ctx, x.call, x.shopper))
+	return x.respond(x.server.engine.PublicConsents(x.ctx, x.call, x.shopper))
 }
 
 // publicUpdateConsents handles PUT /client/v1/customers/{customerId}/consents.
 func publicUpdateConsents(x *exchange) error {
-	customer, said, err := x.consents()
+	customer, input, err := x.consents()
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.PublicUpdateConsents(x.ctx, x.call, x.shopper, customer, said))
+	return x.respondEmpty(x.server.engine.PublicUpdateConsents(x.ctx, x.call, x.shopper, customer, input))
 }
 
 // consents reads the customer ID and a body such as {"newsletter": true}.
-func (x *exchange) consents() (customer string, said map[string]bool, err error) {
+func (x *exchange) consents() (customer string, input map[string]bool, err error) {
 	if customer, err = x.idParam(); err != nil {
 		return "", nil, err
 	}
-	said, err = x.saidConsents()
-	return customer, said, err
+	input, err = x.decodeConsents()
+	return customer, input, err
 }
 
-func (x *exchange) saidConsents() (said map[string]bool, err error) {
+func (x *exchange) decodeConsents() (input map[string]bool, err error) {
 	var body wire.Raw
 	if err := wire.Decode(x.body, &body); err != nil {
 		return nil, err
 	}
-	if len(body) > 0 && json.Unmarshal(body, &said) != nil {
-		return nil, refuse(wire.KeyInvalidPayload, "The body must set each consent to true or false")
+	if len(body) > 0 && json.Unmarshal(body, &input) != nil {
+		return nil, reject(wire.KeyInvalidPayload, "The body must set each consent to true or false")
 	}
-	return said, nil
+	return input, nil
 }

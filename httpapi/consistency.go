@@ -18,11 +18,11 @@ func (x *exchange) consistency() error {
 		return nil
 	case "stale":
 	default:
-		return refuseField(wire.KeyInvalidQueryParams, "consistency", "consistency has the unknown value "+strconv.Quote(given)+"; valid values: strong, stale")
+		return rejectField(wire.KeyInvalidQueryParams, "consistency", "consistency has the unknown value "+strconv.Quote(given)+"; valid values: strong, stale")
 	}
 	age, known := x.server.engine.DataAge()
 	if !known {
-		return refuse(wire.KeyUnavailable, "This node has not caught up with the cluster since it started, so its replication lag is unknown")
+		return reject(wire.KeyUnavailable, "This node has not caught up with the cluster since it started, so its replication lag is unknown")
 	}
 	x.call.Stale = true
 	x.http.Response.Header.Set(headerDataAge, strconv.FormatInt(age.Milliseconds(), 10))

@@ -31,11 +31,11 @@ type console struct {
 	files     fs.FS
 	languages map[string][]byte // keyed by index file
 
-	mu   sync.Mutex
-	read map[string]*page // guarded by mu; at most one entry per file
+	mu    sync.Mutex
+	cache map[string]*staticFile // guarded by mu; at most one entry per file
 }
 
-type page struct {
+type staticFile struct {
 	body, zipped []byte
 }
 
@@ -45,10 +45,10 @@ var pageTypes = map[string]string{
 	".webmanifest": "application/manifest+json", ".json": "application/json",
 }
 
-func (c *console) open(name string) (*page, error) {
+func (c *console) open(name string) (*staticFile, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if p := c.read[name]; p != nil {
+	if p := c.cache[name]; p != nil {
 		return p, nil
 	}
 	body, err := fs.ReadFile(c.files, name)
@@ -63,8 +63,8 @@ func (c *console) open(name string) (*page, error) {
 	if err != nil {
 		return nil, fmt.Errorf("compress %s: %w", name, err)
 	}
-	p := &page{body, zipped.Bytes()}
-	c.read[name] = p
+	p := &staticFile{body, zipped.Bytes()}
+	c.cache[name] = p
 	return p, nil
 }
 
@@ -91,7 +91,7 @@ func (s *Server) serveSite(of *site) func(*exchange) error {
 func (s *Server) serveFile(x *exchange, name string) error {
 	p, err := s.console.open(name)
 	if err != nil {
-		return refuse(wire.KeyNotFound, "File not found. If the server was just upgraded, reload the page")
+		return reject(wire.KeyNotFound, "File not found. If the server was just upgraded, reload the page")
 	}
 	h := &x.http.Response.Header
 	h.SetContentType(pageTypes[path.Ext(name)])
@@ -132,7 +132,7 @@ func (s *Server) serveIndex(x *exchange, of *site, depth int) error {
 		frames = strings.Join(append([]string{"'self'"}, s.engine.PublicOrigins()...), " ")
 	}
 	if added := s.console.languages[of.index]; added != nil {
-		body = bytes.Replace(body, []byte(languagesPlace), added, 1)
+		body = bytes.Replace(body, []byte(languagesTag), added, 1)
 	}
 	h := &x.http.Response.Header
 	h.SetContentType(pageTypes[".html"])

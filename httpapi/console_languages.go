@@ -9,7 +9,7 @@ import (
 
 // Custom translations are inlined in the page, so they need no extra request and work offline.
 
-const languagesPlace = `<script type="application/json" id="languages">`
+const languagesTag = `<script type="application/json" id="languages">`
 
 type pageLanguage struct {
 	Tag   string          `json:"tag"`
@@ -19,7 +19,7 @@ type pageLanguage struct {
 	Said languages.Words `json:"said,omitempty"`
 }
 
-// languagesOfPages returns languagesPlace plus its JSON, keyed by index file. < is escaped, so no
+// languagesOfPages returns languagesTag plus its JSON, keyed by index file. < is escaped, so no
 // string can close the element.
 func languagesOfPages(added languages.Set) (map[string][]byte, error) {
 	of := map[string][]pageLanguage{}
@@ -36,7 +36,7 @@ func languagesOfPages(added languages.Set) (map[string][]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("the languages of %s: %w", index, err)
 		}
-		elements[index] = append([]byte(languagesPlace), text...)
+		elements[index] = append([]byte(languagesTag), text...)
 	}
 	return elements, nil
 }

@@ -3,7 +3,7 @@ package httpapi
 import "testing"
 
 // Without it 20,000 forints that are put on a card in euros are 20,000 euros.
-func TestAnAmountInAnotherCurrencyIsRefused(t *testing.T) {
+func TestCurrencyMismatch(t *testing.T) {
 	n := startReal(t) // its project is in USD
 	n.must("", "", post, "/v1/vouchers/CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":9000,"currency":"EUR"}}`)
 	n.must("", "", post, "/v1/vouchers/POINTS", `{"type":"LOYALTY_CARD","loyalty_card":{"points":9}}`)
@@ -17,8 +17,8 @@ func TestAnAmountInAnotherCurrencyIsRefused(t *testing.T) {
 				continue
 			}
 			body := before + `,"currency":"` + currency + `"` + after
-			if status, answer := n.ask("admin", method, path, body); fits != (status < 300) || !fits && status != 400 {
-				t.Errorf("%s %s: %d %s", path, body, status, answer)
+			if status, response := n.ask("admin", method, path, body); fits != (status < 300) || !fits && status != 400 {
+				t.Errorf("%s %s: %d %s", path, body, status, response)
 			}
 		}
 	}

@@ -5,7 +5,7 @@ import (
 )
 
 // putCustomer handles POST /v1/customers, upserting by ID or source ID.
-func putCustomer(x *exchange) error { return answered(x, x.server.engine.PutCustomer) }
+func putCustomer(x *exchange) error { return handleBody(x, x.server.engine.PutCustomer) }
 
 // getCustomer handles GET /v1/customers/{customerId}.
 func getCustomer(x *exchange) error { return readOne(x, x.server.engine.Customer) }
@@ -29,14 +29,14 @@ func mergeCustomers(x *exchange) error { return putOne(x, x.server.engine.MergeC
 func listCustomers(x *exchange) error {
 	q := x.query()
 	q.unsupported("ids")
-	find := engine.CustomerQuery{
+	filter := engine.CustomerQuery{
 		Page:    q.page("email", "id", "name", "updated_at", "source_id"),
 		Email:   q.text("email"),
 		Name:    q.text("name"),
 		City:    q.text("city"),
 		Segment: q.text("segment_id"),
 	}
-	find.StartingAfter = q.instant("starting_after")
-	find.After, find.Before = q.created()
-	return found(x, q, find, x.server.engine.Customers)
+	filter.StartingAfter = q.instant("starting_after")
+	filter.After, filter.Before = q.created()
+	return handleQuery(x, q, filter, x.server.engine.Customers)
 }

@@ -39,17 +39,17 @@
 //	routes.go            the paths, and who may ask: add one here; router.go matches them
 //	exchange.go          the steps of every request, in their order
 //	auth.go              checks key or token, and which role a route needs
-//	rights.go            what limited keys and roles may do: how long a till takes back its own sale
-//	their_shapes.go      what is empty, and left out of some answers with the defaults of Voucherify
-//	hidden.go            who does not see codes, e-mail addresses and names in answers
-//	hidden_said.go       what a checkout's key is told of a customer whom it names
+//	permissions.go            what limited keys and roles may do: how long a till takes back its own sale
+//	voucherify_shapes.go      what is empty, and left out of some answers with the defaults of Voucherify
+//	redact.go            who does not see codes, e-mail addresses and names in answers
+//	redact_checkout.go       what a checkout's key is told of a customer whom it names
 //	body.go              content types, and reading the body
 //	params.go            path and query; filters.go filters of lists in it
 //	querybody.go         a validation that comes in the query; query_object.go the form a[b]=1
 //	requestid.go         X-Request-Id
 //	tracing.go           the request span
 //	consistency.go       answers that may be old
-//	answer.go            successes
+//	response.go            successes
 //	errors.go            failures, Retry-After, and links to help
 //	handlers.go          the shapes that most handlers have
 //	engine.go            what is asked of the engine; engine_loyalty.go for points
@@ -66,7 +66,7 @@
 //	customers.go         customers; consents.go what they agree to
 //	orders.go            orders, and events that a shop sends
 //	import_answers.go    what a project remembers of the answers about its lists
-//	due.go               gift cards that are sold, automations, and their pages
+//	automation.go               gift cards that are sold, automations, and their pages
 //	pins.go              the wait of a card after wrong PINs, and the PINs that a job has drawn
 //	liability.go         for accountants: the cards that had money at a date, what discounts and changed orders have cost
 //	branches.go          branches, tills, and their sums of a day
@@ -88,7 +88,7 @@
 //	assets.go            pictures of codes
 //	audit.go             the audit log; also of the operators' server
 //	nodes.go             the nodes, for the console; mails.go its mails, saved_filters.go its filters
-//	requests.go          what waits for a second person, and how it is carried out
+//	approvals.go          what waits for a second person, and how it is carried out
 //	unsupported.go       paths of Voucherify that are not served
 //
 // Pages and browsers:
@@ -96,18 +96,18 @@
 //	console.go           serves the pages of package web
 //	console_languages.go  the words of added languages in them
 //	staff.go             who is signed in to the console, and its cookie
-//	provider.go          sign-in through an identity provider (OpenID Connect)
+//	oidc.go          sign-in through an identity provider (OpenID Connect)
 //	portal.go            the page of a customer, and its cookie
 //	public.go            requests with a public key; how long a refusal takes there
-//	public_acts.go       what else a shop's page may do with one
-//	crossorigin.go       which sites may ask (CORS); the client's network, behind proxies
+//	public_handlers.go       what else a shop's page may do with one
+//	cors.go       which sites may ask (CORS); the client's network, behind proxies
 //
 // What limits the load:
 //
 //	limits.go            every bound, with its reason: how large a body or a file may be, time-outs
 //	admission.go         how many requests are served at once; when the server is too busy (429)
 //	shares.go            how much of that one project may take; X-RateLimit headers
-//	standstill.go        requests that have waited too long; standstill_….go asks the system
+//	stall.go        requests that have waited too long; standstill_….go asks the system
 //	timeouts.go          deadlines of reading and writing
 //	stream.go            how many streams are open
 //

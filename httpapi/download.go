@@ -17,47 +17,47 @@ import (
 // exportLifeMax is the download timeout, enough for a node's largest campaign at 1 MB/s.
 const exportLifeMax = 6 * time.Hour
 
-func downloadsWorking() int { return max(1, runtime.GOMAXPROCS(0)/4) }
+func downloadConcurrency() int { return max(1, runtime.GOMAXPROCS(0)/4) }
 
 // startDownload streams the output of write. A client that stalls for StallTimeout is reset, so it
 // cannot mistake a partial file for a complete one.
 func (x *exchange) startDownload(contentType string, write func(st *stream, w io.Writer) error) error {
 	return x.stream(x.server.base, exportLifeMax, contentType, true, func(st *stream, w *bufio.Writer) error {
-		p := &paced{progress: progress{st, w}}
-		defer p.rest()
+		p := &pacedWriter{progressWriter: progressWriter{st, w}}
+		defer p.releaseSlot()
 		return write(st, p)
 	})
 }
 
-func (s *Server) takeDownload(key uint32) error {
-	return s.downloads.take(key, s.limits.Downloads, s.limits.DownloadsPerKey, "downloads")
+func (s *Server) acquireDownload(key uint32) error {
+	return s.downloads.acquire(key, s.limits.Downloads, s.limits.DownloadsPerKey, "downloads")
 }
 
-// paced holds a CPU slot between writes. It is not safe for concurrent use.
-type paced struct {
-	progress
-	works bool
+// pacedWriter holds a CPU slot between writes. It is not safe for concurrent use.
+type pacedWriter struct {
+	progressWriter
+	hasSlot bool
 }
 
-func (p *paced) Write(b []byte) (int, error) {
-	p.rest() // the write may block
-	n, err := p.progress.Write(b)
+func (p *pacedWriter) Write(b []byte) (int, error) {
+	p.releaseSlot() // the write may block
+	n, err := p.progressWriter.Write(b)
 	if err != nil {
 		return n, err
 	}
 	select {
-	case p.st.server.working <- struct{}{}:
-		p.works = true
+	case p.st.server.downloadSlots <- struct{}{}:
+		p.hasSlot = true
 		return n, nil
 	case <-p.st.ctx.Done():
 		return n, p.st.ctx.Err()
 	}
 }
 
-func (p *paced) rest() {
-	if p.works {
-		<-p.st.server.working
-		p.works = false
+func (p *pacedWriter) releaseSlot() {
+	if p.hasSlot {
+		<-p.st.server.downloadSlots
+		p.hasSlot = false
 	}
 }
 

@@ -13,14 +13,14 @@ import (
 // Without it a program that begins many downloads has all processors, and redemptions wait for a second.
 func TestFewDownloadsWorkAtATime(t *testing.T) {
 	n := start(t, Limits{})
-	var working, most atomic.Int64
+	var working, limit atomic.Int64
 	n.engine.onExport = func(_ context.Context, w io.Writer) error {
 		for range 200 {
 			if _, err := io.WriteString(w, "CODE\n"); err != nil {
 				return err
 			}
 			now := working.Add(1)
-			for seen := most.Load(); now > seen && !most.CompareAndSwap(seen, now); seen = most.Load() {
+			for seen := limit.Load(); now > seen && !limit.CompareAndSwap(seen, now); seen = limit.Load() {
 			}
 			working.Add(-1)
 		}
@@ -35,8 +35,8 @@ func TestFewDownloadsWorkAtATime(t *testing.T) {
 			t.Errorf("%d bytes, %v", len(text), err)
 		}
 	}
-	if most.Load() > int64(downloadsWorking()) {
-		t.Errorf("%d downloads have worked at a time", most.Load())
+	if limit.Load() > int64(downloadConcurrency()) {
+		t.Errorf("%d downloads have worked at a time", limit.Load())
 	}
 }
 
@@ -62,13 +62,13 @@ func TestADownloadThatNobodyReadsHoldsUpNoOther(t *testing.T) {
 		<-stuck // it has had its turn, although others do not read
 	}
 	n.wantError(n.as("viewer", "GET", "/v1/codes.csv", ""), 503, wire.KeyCapacity)
-	if err := n.server.takeDownload(9); err != nil {
+	if err := n.server.acquireDownload(9); err != nil {
 		t.Errorf("another key: %v", err)
 	}
-	if err := n.server.takeDownload(10); err == nil {
+	if err := n.server.acquireDownload(10); err == nil {
 		t.Error("there are more downloads than may be")
 	}
-	n.server.downloads.leave(9)
+	n.server.downloads.release(9)
 	if first := n.open("/v1/events/stream"); first.StatusCode != 200 {
 		t.Errorf("events have no place beside downloads: %d", first.StatusCode)
 	}

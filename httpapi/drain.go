@@ -16,12 +16,12 @@ import (
 //
 // Shutdown alone suffices, but new connections are refused while it runs.
 const (
-	leavingNot int32 = iota
-	leavingMoves
-	leavingDrains
+	phaseServing int32 = iota
+	phaseMoving
+	phaseDraining
 )
 
-const drainLook = 5 * time.Millisecond
+const drainPollInterval = 5 * time.Millisecond
 
 // MoveClients closes each open connection after its next response. Layer 4 load balancers, as in
 // Kubernetes, reroute clients only when they reconnect.
@@ -33,16 +33,16 @@ func (s *Server) MoveClients() {
 			t.last.Store(true)
 		}
 	}
-	s.leaving.CompareAndSwap(leavingNot, leavingMoves)
+	s.shutdownPhase.CompareAndSwap(phaseServing, phaseMoving)
 }
 
 func (x *exchange) endsConnection() bool { return x.server.endsConnection(x.tracked(), x.http.Conn()) }
 
 func (s *Server) endsConnection(t *trackedConn, conn net.Conn) bool {
-	switch s.leaving.Load() {
-	case leavingDrains:
+	switch s.shutdownPhase.Load() {
+	case phaseDraining:
 		return true
-	case leavingMoves:
+	case phaseMoving:
 		if t != nil && t.last.Load() {
 			return true
 		}
@@ -53,13 +53,13 @@ func (s *Server) endsConnection(t *trackedConn, conn net.Conn) bool {
 // Drain rejects new requests and waits for those in flight. If ctx is done first, it cancels them
 // and closes their connections, like Shutdown.
 func (s *Server) Drain(ctx context.Context) error {
-	s.leaving.Store(leavingDrains) // requests mark their connection busy before loading this, so none is missed
+	s.shutdownPhase.Store(phaseDraining) // requests mark their connection busy before loading this, so none is missed
 	s.endStream()
-	look := time.NewTicker(drainLook)
-	defer look.Stop()
+	ticker := time.NewTicker(drainPollInterval)
+	defer ticker.Stop()
 	for s.conns.busy() {
 		select {
-		case <-look.C:
+		case <-ticker.C:
 		case <-ctx.Done():
 			s.cancel()
 			s.conns.closeAll()
@@ -70,9 +70,9 @@ func (s *Server) Drain(ctx context.Context) error {
 	return nil
 }
 
-// drains reports whether the server is aborting partially received requests.
-func (s *Server) drains() bool {
-	return s.leaving.Load() == leavingDrains || s.conns.stopping.Load()
+// isDraining reports whether the server is aborting partially received requests.
+func (s *Server) isDraining() bool {
+	return s.shutdownPhase.Load() == phaseDraining || s.conns.stopping.Load()
 }
 
 // busy reports whether any request is in flight. It aborts partially received ones.
@@ -90,7 +90,7 @@ func (c *conns) busy() (is bool) {
 			}
 		}
 		if timed, ok := conn.(*timedConn); ok {
-			if fast := timed.fast.Load(); fast != nil && fast.answerState.Load() != answerNone {
+			if fast := timed.fast.Load(); fast != nil && fast.responseState.Load() != responseNone {
 				is = true
 			}
 		}

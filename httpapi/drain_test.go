@@ -18,7 +18,7 @@ const (
 
 // Without it a client that asks while the server stops finds nobody, or its request is lost, and the engine
 // may be asked after it was closed.
-func TestWhoAsksWhileTheServerStopsIsTold(t *testing.T) {
+func TestDrainRejectsNewRequests(t *testing.T) {
 	n := start(t, Limits{ReadTimeout: time.Hour, IdleTimeout: time.Hour})
 	redeem := fmt.Sprintf(rawRedeem, len(redeemBody), redeemBody)
 	entered, leave := make(chan struct{}), make(chan struct{})
@@ -76,8 +76,8 @@ func TestWhoAsksWhileTheServerStopsIsTold(t *testing.T) {
 	}
 	in := readerOf(n.send(redeem))
 	asks("the engine is closed by now", in, n.readAnswer(in))
-	if asked := n.engine.took(); asked != "" {
-		t.Errorf("the engine was asked: %s", asked)
+	if requested := n.engine.took(); requested != "" {
+		t.Errorf("the engine was asked: %s", requested)
 	}
 }
 
@@ -93,7 +93,7 @@ func TestDrainGivesUp(t *testing.T) {
 	n.engine.onRedeem = func(ctx context.Context, _ *wire.RedeemRequest, _ *wire.RedeemResponse) error {
 		close(entered)
 		<-ctx.Done()
-		return refuse(wire.KeyOutcomeUnknown, "")
+		return reject(wire.KeyOutcomeUnknown, "")
 	}
 	conn := n.send(fmt.Sprintf(rawRedeem, len(redeemBody), redeemBody))
 	<-entered

@@ -31,10 +31,10 @@ func deleteEarningRule(x *exchange) error {
 	return deleteWithin(x, earningRuleID, x.server.engine.DeleteEarningRule)
 }
 
-func enableEarningRule(x *exchange) error  { return switchEarningRule(x, true) }
-func disableEarningRule(x *exchange) error { return switchEarningRule(x, false) }
+func enableEarningRule(x *exchange) error  { return setEarningRuleEnabled(x, true) }
+func disableEarningRule(x *exchange) error { return setEarningRuleEnabled(x, false) }
 
-func switchEarningRule(x *exchange, on bool) error {
+func setEarningRuleEnabled(x *exchange, on bool) error {
 	return readWithin(x, earningRuleID, func(ctx context.Context, c engine.Call, program, id string) (*wire.EarningRule, error) {
 		return x.server.engine.SetEarningRuleEnabled(ctx, c, program, id, on)
 	})

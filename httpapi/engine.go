@@ -17,31 +17,31 @@ type Engine interface {
 	authenticator
 	manager
 	redeemer
-	voucherKeeper
-	campaignKeeper
-	ruleKeeper
-	promotionKeeper
-	customerKeeper
+	voucherService
+	campaignService
+	ruleService
+	promotionService
+	customerService
 	exporter
-	catalogKeeper
+	catalogService
 	publisher
-	loyaltyKeeper
-	referralKeeper
-	orderKeeper
+	loyaltyService
+	referralService
+	orderService
 	observer
-	refusalKeeper
-	keyKeeper
-	webhookKeeper
-	sinkKeeper
-	sourceKeeper
-	dueKeeper
-	pinKeeper
-	owedKeeper
-	branchKeeper
-	historyKeeper
-	staffKeeper
-	requestKeeper
-	portalKeeper
+	declineService
+	keyService
+	webhookService
+	sinkService
+	sourceService
+	automationService
+	pinService
+	liabilityService
+	branchService
+	historyService
+	staffService
+	approvalService
+	portalService
 	shopperServer
 	operations
 }
@@ -91,7 +91,7 @@ type redeemer interface {
 	VoucherRedemptions(ctx context.Context, c engine.Call, code string, p engine.Page) (*wire.List[wire.RedemptionEntry], error)
 }
 
-type voucherKeeper interface {
+type voucherService interface {
 	// CreateVoucher generates a code if code is empty.
 	CreateVoucher(ctx context.Context, c engine.Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error)
 	Voucher(ctx context.Context, c engine.Call, codeOrID string) (*wire.Voucher, error)
@@ -123,7 +123,7 @@ type exporter interface {
 	ExportLink(id, token string) (engine.Caller, bool)
 }
 
-type campaignKeeper interface {
+type campaignService interface {
 	CreateCampaign(ctx context.Context, c engine.Call, req *wire.CampaignCreate) (*wire.Campaign, error)
 	Campaign(ctx context.Context, c engine.Call, nameOrID string) (*wire.Campaign, error)
 	UpdateCampaign(ctx context.Context, c engine.Call, nameOrID string, req *wire.CampaignUpdate) (*wire.Campaign, error)
@@ -155,7 +155,7 @@ type campaignKeeper interface {
 	ExportCSV(ctx context.Context, c engine.Call, campaign string, w io.Writer) error
 }
 
-type ruleKeeper interface {
+type ruleService interface {
 	CreateValidationRule(ctx context.Context, c engine.Call, req *wire.ValidationRuleCreate) (*wire.ValidationRule, error)
 	ValidationRule(ctx context.Context, c engine.Call, id string) (*wire.ValidationRule, error)
 	UpdateValidationRule(ctx context.Context, c engine.Call, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error)
@@ -168,7 +168,7 @@ type ruleKeeper interface {
 	ValidationRuleAssignments(ctx context.Context, c engine.Call, id string, p engine.Page) (*wire.List[wire.RuleAssignment], error)
 }
 
-type promotionKeeper interface {
+type promotionService interface {
 	CreatePromotionTier(ctx context.Context, c engine.Call, campaign string, req *wire.PromotionTierCreate) (*wire.PromotionTier, error)
 	PromotionTier(ctx context.Context, c engine.Call, id string) (*wire.PromotionTier, error)
 	UpdatePromotionTier(ctx context.Context, c engine.Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error)
@@ -187,21 +187,21 @@ type promotionKeeper interface {
 	ValidateTier(ctx context.Context, c engine.Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error)
 }
 
-type customerKeeper interface {
+type customerService interface {
 	PutCustomer(ctx context.Context, c engine.Call, req *wire.Customer) (*wire.CustomerAnswer, error)
 	Customer(ctx context.Context, c engine.Call, idOrSource string) (*wire.CustomerAnswer, error)
 	UpdateCustomer(ctx context.Context, c engine.Call, idOrSource string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error)
 	DeleteCustomer(ctx context.Context, c engine.Call, idOrSource string) error
 	DeleteCustomerPermanently(ctx context.Context, c engine.Call, idOrSource string) (*wire.PermanentDeletion, error)
 	Consents(ctx context.Context, c engine.Call) (*wire.Consents, error)
-	UpdateConsents(ctx context.Context, c engine.Call, idOrSource string, said map[string]bool) error
+	UpdateConsents(ctx context.Context, c engine.Call, idOrSource string, input map[string]bool) error
 	MergeCustomers(ctx context.Context, c engine.Call, idOrSource string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error)
 	Customers(ctx context.Context, c engine.Call, q engine.CustomerQuery) (*wire.List[wire.CustomerAnswer], error)
 }
 
-// catalogKeeper manages the objects that offers reference. A Put with an empty reference upserts by
+// catalogService manages the objects that offers reference. A Put with an empty reference upserts by
 // the IDs in the request.
-type catalogKeeper interface {
+type catalogService interface {
 	PutProduct(ctx context.Context, c engine.Call, idOrSource string, req *wire.ProductPut) (*wire.Product, error)
 	Product(ctx context.Context, c engine.Call, idOrSource string) (*wire.Product, error)
 	Products(ctx context.Context, c engine.Call, p engine.Page) (*wire.List[wire.Product], error)
@@ -243,7 +243,7 @@ type publisher interface {
 	Activities(ctx context.Context, c engine.Call, idOrSource string, q engine.ActivityQuery) (*wire.List[wire.Event], error)
 }
 
-type orderKeeper interface {
+type orderService interface {
 	PutOrder(ctx context.Context, c engine.Call, req *wire.OrderPut) (*wire.OrderCalculated, error)
 	Order(ctx context.Context, c engine.Call, idOrSource string) (*wire.OrderCalculated, error)
 	UpdateOrder(ctx context.Context, c engine.Call, idOrSource string, req *wire.OrderPut) (*wire.OrderCalculated, error)
@@ -278,12 +278,12 @@ type observer interface {
 	SendTestEvent(ctx context.Context, c engine.Call, req *wire.TestEventSend) (*wire.TestEventSent, error)
 }
 
-type refusalKeeper interface {
+type declineService interface {
 	Refusals(ctx context.Context, c engine.Call, q engine.RefusalQuery) (*wire.List[wire.Refusal], error)
 	RefusalCounts(ctx context.Context, c engine.Call, q engine.RefusalCountQuery) (*wire.RefusalCounts, error)
 }
 
-type keyKeeper interface {
+type keyService interface {
 	Project(ctx context.Context, c engine.Call) (*wire.Project, error)
 	UpdateProject(ctx context.Context, c engine.Call, req *wire.ProjectUpdate) (*wire.Project, error)
 	CreateKey(ctx context.Context, c engine.Call, req *wire.APIKeyCreate) (*wire.APIKey, error)
@@ -313,7 +313,7 @@ type shopperServer interface {
 	PublicPromotionTiers(ctx context.Context, c engine.Call, s engine.Shopper, p engine.Page) (*wire.List[wire.PromotionTier], error)
 	PublicVouchers(ctx context.Context, c engine.Call, s engine.Shopper, q engine.VoucherQuery) (*wire.List[wire.Voucher], error)
 	PublicConsents(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.Consents, error)
-	PublicUpdateConsents(ctx context.Context, c engine.Call, s engine.Shopper, customer string, said map[string]bool) error
+	PublicUpdateConsents(ctx context.Context, c engine.Call, s engine.Shopper, customer string, input map[string]bool) error
 	// PublicCustomer adds to the profile of the token's customer.
 	PublicCustomer(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.Customer) (*wire.CustomerAnswer, error)
 	PublicTrack(ctx context.Context, c engine.Call, s engine.Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)

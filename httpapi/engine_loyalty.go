@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// loyaltyKeeper manages loyalty programs. In methods that take a member, program may be empty.
-type loyaltyKeeper interface {
+// loyaltyService manages loyalty programs. In methods that take a member, program may be empty.
+type loyaltyService interface {
 	CreateLoyaltyProgram(ctx context.Context, c engine.Call, req *wire.CampaignCreate) (*wire.Campaign, error)
 	LoyaltyProgram(ctx context.Context, c engine.Call, nameOrID string) (*wire.Campaign, error)
 	UpdateLoyaltyProgram(ctx context.Context, c engine.Call, nameOrID string, req *wire.CampaignUpdate) (*wire.Campaign, error)

@@ -25,13 +25,13 @@ func toWireError(err error) (body wire.Error, known bool) {
 	return wire.NewError(wire.KeyInternalError, ""), false
 }
 
-func refuse(key, details string) *wire.Error {
+func reject(key, details string) *wire.Error {
 	e := wire.NewError(key, details)
 	return &e
 }
 
-func refuseField(key, field, details string) *wire.Error {
-	e := refuse(key, details)
+func rejectField(key, field, details string) *wire.Error {
+	e := reject(key, details)
 	e.Field = field
 	return e
 }
@@ -63,14 +63,14 @@ func bodyError(err error) *wire.Error {
 		return known
 	}
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
-		return refuse(wire.KeyInvalidPayload, "The request body ended early")
+		return reject(wire.KeyInvalidPayload, "The request body ended early")
 	}
 	e := malformedError(err)
 	return &e
 }
 
-// answerError writes the body and the headers of every failure (H2).
-func (s *Server) answerError(ctx *fasthttp.RequestCtx, e *wire.Error) {
+// writeError writes the body and the headers of every failure (H2).
+func (s *Server) writeError(ctx *fasthttp.RequestCtx, e *wire.Error) {
 	if e.Code < 400 || e.Code > 599 {
 		// Clients would treat any other status as success.
 		e.Code = fasthttp.StatusInternalServerError
@@ -78,11 +78,11 @@ func (s *Server) answerError(ctx *fasthttp.RequestCtx, e *wire.Error) {
 	if ctx.Response.IsBodyStream() {
 		ctx.Response.ResetBody() // SwapBody would read the stream
 	}
-	s.answerErrorAs(ctx, e, e.AppendJSON(ctx.Response.SwapBody(nil)[:0]))
+	s.writeErrorBody(ctx, e, e.AppendJSON(ctx.Response.SwapBody(nil)[:0]))
 }
 
-// answerErrorAs is like answerError with a custom body.
-func (s *Server) answerErrorAs(ctx *fasthttp.RequestCtx, e *wire.Error, body []byte) {
+// writeErrorBody is like writeError with a custom body.
+func (s *Server) writeErrorBody(ctx *fasthttp.RequestCtx, e *wire.Error, body []byte) {
 	ctx.SetStatusCode(e.Code)
 	h := &ctx.Response.Header
 	setCommonHeaders(h, e.RequestID)
@@ -118,7 +118,7 @@ func RetryAfter(e *wire.Error) string {
 }
 
 func (o *Ops) fail(ctx *fasthttp.RequestCtx, key, details string) {
-	e := refuse(key, details)
+	e := reject(key, details)
 	if after := RetryAfter(e); after != "" {
 		ctx.Response.Header.Set(fasthttp.HeaderRetryAfter, after)
 	}

@@ -15,7 +15,7 @@ import (
 
 // Without this a key of the table reaches the caller with another status, without
 // its page, or without Retry-After where waiting is what helps.
-func TestEveryKeyIsAnswered(t *testing.T) {
+func TestEveryErrorKeyHasResponse(t *testing.T) {
 	n := start(t, Limits{})
 	for _, info := range wire.Keys() {
 		e := wire.NewError(info.Key, "because")
@@ -62,7 +62,7 @@ func holdRateLimit(t *testing.T, info wire.KeyInfo, a answer, before, after time
 
 // Without this an error's text, which may hold a code or a path, reaches callers,
 // or an answer that went wrong looks like a success.
-func TestErrorsThatNobodyExpects(t *testing.T) {
+func TestUnexpectedErrors(t *testing.T) {
 	n := start(t, Limits{})
 	var none *wire.Error
 	strange := wire.NewError(wire.KeyNotFound, "")

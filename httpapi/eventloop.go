@@ -27,7 +27,7 @@ type eventLoop struct {
 	ready   [epollEventsMax]*fastConn // used by read only
 	writes  writeBatcher
 	batches sync.Pool    // *readBatch
-	crew    crew.Crew    // serves batches
+	workers crew.Pool    // serves batches
 	spread  atomic.Int32 // upcoming batches to serve with one goroutine per request
 	running sync.WaitGroup
 
@@ -132,7 +132,7 @@ func (l *eventLoop) close() error {
 	err := l.epoll.close()
 	l.writes.stop()
 	l.running.Wait()
-	l.crew.Close()
+	l.workers.Close()
 	return errors.Join(err, l.ring.Close(), l.writes.ring.Close())
 }
 
@@ -198,9 +198,9 @@ func (c *fastConn) serveRead(buf *requestBuffer, op *uring.Op) {
 			c.leaveLoop(exitPanicked)
 		}
 	}()
-	if op.Err != nil || op.N == 0 || op.N == len(op.Buf) || c.answerState.Load() != answerNone || c.closing.Load() {
+	if op.Err != nil || op.N == 0 || op.N == len(op.Buf) || c.responseState.Load() != responseNone || c.closing.Load() {
 		c.received = append(c.received[:0], op.Buf[:op.N]...)
-		if op.N > 0 && c.answerState.Load() == answerNone {
+		if op.N > 0 && c.responseState.Load() == responseNone {
 			c.waitUntil(time.Now().Add(c.server.limits.ReadTimeout)) // as in keepPartial
 		}
 		c.leaveLoop(exitNone)

@@ -23,7 +23,7 @@ type readBatch struct {
 	left  atomic.Int32 // requests that are not served yet
 	slow  *time.Timer  // calls onSlow
 	help  bool         // a helper was started; used by onSlow only
-	users atomic.Int32 // reference count; the batch is pooled at zero
+	refs  atomic.Int32 // reference count; the batch is pooled at zero
 }
 
 func newReadBatch(l *eventLoop) *readBatch {
@@ -78,15 +78,15 @@ func (l *eventLoop) serve(b *readBatch) {
 		b.wave = l.server.engine.BeginWave()
 	}
 	b.ended.Store(false)
-	b.users.Store(2) // the worker and the timer, which may fire first
+	b.refs.Store(2) // the worker and the timer, which may fire first
 	b.slow.Reset(l.server.loops.spreadAfter)
-	l.crew.Go(b.work)
+	l.workers.Go(b.work)
 }
 
 func (b *readBatch) serveOn(goroutines int) {
-	b.users.Add(int32(goroutines))
+	b.refs.Add(int32(goroutines))
 	for range goroutines {
-		b.loop.crew.Go(b.work)
+		b.loop.workers.Go(b.work)
 	}
 }
 
@@ -133,7 +133,7 @@ func (b *readBatch) onSlow() {
 }
 
 func (b *readBatch) release() {
-	if b.users.Add(-1) == 0 {
+	if b.refs.Add(-1) == 0 {
 		clear(b.conns[:b.size])
 		b.wave = engine.Wave{}
 		b.size = 0

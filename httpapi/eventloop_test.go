@@ -207,7 +207,7 @@ func (l *eventLoop) arrived(conns []net.Conn, bodies ...string) (*readBatch, []n
 		clients = append(clients, conns[i])
 	}
 	b.left.Store(int32(b.size))
-	b.users.Store(1) // the timer
+	b.refs.Store(1) // the timer
 	return b, clients
 }
 
@@ -277,13 +277,13 @@ func TestWithoutIOUring(t *testing.T) {
 		"deadlines": TestEventLoopKeepsDeadlines, "ends": TestEndedConnectionsLeaveTheEventLoop,
 		"pipelined": TestPipelinedRequests, "full buffer": TestMoreThanOneBufferHolds, "pieces": TestRequestsInPieces,
 		"slow client": TestSlowReaderDelaysNobody, "end with first request": TestEndOfInputWithFirstRequest,
-		"end with later request": TestEndOfInputWithLaterRequest, "last answer": TestNothingIsServedAfterTheLastAnswer,
-		"reader answers": TestReaderSendsTheLastAnswer, "reset": TestResetConnectionsAreClosed,
+		"end with later request": TestEndOfInputWithLaterRequest, "last answer": TestNothingIsServedAfterLastResponse,
+		"reader answers": TestReaderSendsLastResponse, "reset": TestResetConnectionsAreClosed,
 		"requests of a connection": TestRequestsOfAConnectionAreBounded, "write deadline": TestFasthttpLeavesNoDeadlineBehind,
 		"continue": TestContinueHasADeadlineOfItsOwn, "odd headers": TestHeadersThatAreReadTwoWays, "same as fasthttp": TestFastPathSeesWhatFasthttpSees,
-		"half closed": TestHalfClosedConnections, "late": TestSlowClients, "malformed": TestRequestsThatAreNone,
-		"one request too many": TestOneRequestTooMany, "refused and served": TestARefusedConnectionIsServedLater,
-		"stop": TestStopEndsWhatWaitsForARequest, "stop with held answers": TestStopKeepsAnswersHeldBack,
+		"half closed": TestHalfClosedConnections, "late": TestSlowClients, "malformed": TestMalformedRequests,
+		"one request too many": TestOneRequestTooMany, "refused and served": TestRejectedConnectionIsServedLater,
+		"stop": TestStopEndsWhatWaitsForARequest, "stop with held answers": TestStopFlushesBufferedResponses,
 		"shutdown": TestShutdownEndsStreamsAndFinishesRequests, "shutdown gives up": TestShutdownGivesUp,
 		"shutdown gives up on a reader": TestShutdownGivesUpOnAReader, "panic": TestPanicEndsOneRequest,
 	} {

@@ -38,11 +38,11 @@ func listEvents(x *exchange) error {
 		}
 		cursor = at
 	}
-	return x.answer(x.server.engine.Events(x.ctx, x.call, cursor, int(limit)))
+	return x.respond(x.server.engine.Events(x.ctx, x.call, cursor, int(limit)))
 }
 
 // sendTestEvent handles POST /v1/events/test.
-func sendTestEvent(x *exchange) error { return answered(x, x.server.engine.SendTestEvent) }
+func sendTestEvent(x *exchange) error { return handleBody(x, x.server.engine.SendTestEvent) }
 
 // streamEvents handles GET /v1/events/stream with server-sent events. It starts at the next event
 // unless given a cursor or from=beginning. Last-Event-ID resumes without gaps and takes precedence,
@@ -63,7 +63,7 @@ func streamEvents(x *exchange) error {
 		cursor = string(last)
 	}
 	if len(cursor) > queryValueBytesMax {
-		return refuseField(wire.KeyInvalidQueryParams, "cursor", "The cursor is too long")
+		return rejectField(wire.KeyInvalidQueryParams, "cursor", "The cursor is too long")
 	}
 	start := ""
 	if cursor != "" {
@@ -86,7 +86,7 @@ func streamEvents(x *exchange) error {
 // follow writes events and heartbeats until the context is done, which is a clean end. start is
 // sent first so that the client can resume before any event. tests includes test events.
 func (st *stream) follow(w *bufio.Writer, cursor, start string, tests bool) error {
-	out := &eventWriter{out: progress{st, w}}
+	out := &eventWriter{out: progressWriter{st, w}}
 	err := out.comment("connected")
 	if err == nil && start != "" {
 		err = out.position(start)
@@ -112,9 +112,9 @@ func (st *stream) follow(w *bufio.Writer, cursor, start string, tests bool) erro
 // eventWriter serializes concurrent writes of events and heartbeats.
 type eventWriter struct {
 	mu  sync.Mutex
-	out progress // guarded by mu
-	buf []byte   // guarded by mu
-	err error    // guarded by mu; the first failed write
+	out progressWriter // guarded by mu
+	buf []byte         // guarded by mu
+	err error          // guarded by mu; the first failed write
 }
 
 func (e *eventWriter) event(event wire.Event) error {

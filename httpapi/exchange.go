@@ -18,14 +18,14 @@ import (
 // exchange holds the state of one request. It is pooled and owned by the handler's goroutine until
 // the handler returns, so streams must copy what they need.
 type exchange struct {
-	server  *Server
-	route   *route
-	http    *fasthttp.RequestCtx
-	ctx     context.Context // assign with setContext
-	span    tracing.Request // nil unless the request is traced
-	call    engine.Call
-	deputy  *engine.Caller // caller of a synthetic request; otherwise nil
-	shopper engine.Shopper // set for public-key requests
+	server     *Server
+	route      *route
+	http       *fasthttp.RequestCtx
+	ctx        context.Context // assign with setContext
+	span       tracing.Request // nil unless the request is traced
+	call       engine.Call
+	onBehalfOf *engine.Caller // caller of a synthetic request; otherwise nil
+	shopper    engine.Shopper // set for public-key requests
 
 	fast       *fastConn   // nil when served by fasthttp
 	fastBody   []byte      // aliases the fast-path buffer; valid until the handler returns
@@ -40,18 +40,18 @@ type exchange struct {
 	sent          int    // length of a streamed response
 	counted       bool   // in Server.serving
 	shared        bool   // in Server.shares
-	places        int64  // concurrency limit, set once half is in use
-	placesLeft    int64
-	refused       bool   // a public-key request was declined in a non-error response
-	hidden        hides  // what who asks does not see
-	minimal       bool   // Prefer: return=minimal
-	asked         *query // tracks the query parameters the handler read
-	reachedEngine bool   // the engine counts the redemption's outcome
-	fileName      string // multipart file name
-	campaignPart  []byte // multipart campaign field
-	code          string // {code} path parameter once read, for logging
+	slots         int64  // concurrency limit, set once half is in use
+	slotsLeft     int64
+	declined      bool      // a public-key request was declined in a non-error response
+	redaction     redaction // what who asks does not see
+	minimal       bool      // Prefer: return=minimal
+	parsedQuery   *query    // tracks the query parameters the handler read
+	reachedEngine bool      // the engine counts the redemption's outcome
+	fileName      string    // multipart file name
+	campaignPart  []byte    // multipart campaign field
+	code          string    // {code} path parameter once read, for logging
 	started       time.Time
-	key           string // error key of the response
+	errorKey      string // error key of the response
 }
 
 // serve wraps a route's handler in the request pipeline.
@@ -61,7 +61,7 @@ func (s *Server) serve(r *route) fasthttp.RequestHandler {
 		if err := x.run(); err != nil {
 			x.fail(err)
 		}
-		x.evenOut()
+		x.padLatency()
 		x.finish()
 		s.end(x)
 	}
@@ -91,10 +91,10 @@ func (s *Server) end(x *exchange) {
 // input (H3, P6).
 func (x *exchange) run() (err error) {
 	defer x.recoverPanic(&err)
-	if x.server.leaving.Load() == leavingDrains { // the engine may be closed
-		return refuse(wire.KeyDraining, "")
+	if x.server.shutdownPhase.Load() == phaseDraining { // the engine may be closed
+		return reject(wire.KeyDraining, "")
 	}
-	if err := x.isDue(); err != nil {
+	if err := x.checkQueueDelay(); err != nil {
 		return err
 	}
 	if err := x.authenticate(); err != nil {
@@ -103,7 +103,7 @@ func (x *exchange) run() (err error) {
 	if err := x.headers(); err != nil {
 		return err
 	}
-	if err := x.takeBody(); err != nil {
+	if err := x.loadBody(); err != nil {
 		return err
 	}
 	if x.fast == nil {
@@ -131,14 +131,14 @@ func setCommonHeaders(h *fasthttp.ResponseHeader, requestID string) {
 // so slow senders hold no slot. Uploads have a separate limit.
 func (x *exchange) serveBounded() error {
 	if x.route.body.upload() {
-		return x.handleOrAsk()
+		return x.handleWithApproval()
 	}
 	if err := x.admit(); err != nil {
 		return err
 	}
-	err := x.handleOrAsk()
-	if err == nil && x.asked != nil && x.http.IsGet() && !x.http.Response.IsBodyStream() {
-		err = x.asked.ignored()
+	err := x.handleWithApproval()
+	if err == nil && x.parsedQuery != nil && x.http.IsGet() && !x.http.Response.IsBodyStream() {
+		err = x.parsedQuery.checkUnusedFilters()
 	}
 	return err
 }
@@ -150,7 +150,7 @@ func (x *exchange) headers() error {
 		all := h.PeekAll("Idempotency-Key")
 		for _, key := range all {
 			if !bytes.Equal(key, all[0]) { // ambiguous
-				return refuseField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key", "Idempotency-Key was sent twice with different values")
+				return rejectField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key", "Idempotency-Key was sent twice with different values")
 			}
 		}
 		if key := h.Peek("Idempotency-Key"); len(key) > 0 {
@@ -158,7 +158,7 @@ func (x *exchange) headers() error {
 			if wire.Unkeyed(x.call.Key) {
 				x.call.Key = ""
 			} else if !wire.ValidKey(x.call.Key) {
-				return refuseField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key",
+				return rejectField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key",
 					fmt.Sprintf("Idempotency-Key must have 1 to %d printable characters", wire.KeyCharsMax))
 			}
 		}
@@ -191,7 +191,7 @@ func (x *exchange) fail(err error) {
 		x.server.log.Error("request failed", "request_id", x.call.RequestID, "route", x.route.name, "error", err)
 	}
 	e.RequestID = x.call.RequestID
-	x.key = e.Key
+	x.errorKey = e.Key
 	if c := x.server.metrics.errors[e.Key]; c != nil {
 		c.Inc()
 	}
@@ -200,11 +200,11 @@ func (x *exchange) fail(err error) {
 	}
 	if x.route.access == accessToken {
 		if body, err := oauthError(&e); err == nil {
-			x.server.answerErrorAs(x.http, &e, body)
+			x.server.writeErrorBody(x.http, &e, body)
 			return
 		}
 	}
-	x.server.answerError(x.http, &e)
+	x.server.writeError(x.http, &e)
 }
 
 // recovered logs a panic and returns the error for the response.
@@ -212,21 +212,21 @@ func (s *Server) recovered(requestID, route string, cause any) error {
 	s.metrics.panics.Inc()
 	s.log.Error("panic", "request_id", requestID, "route", route,
 		"panic", fmt.Sprint(cause), "stack", string(debug.Stack()))
-	return refuse(wire.KeyInternalError, "")
+	return reject(wire.KeyInternalError, "")
 }
 
 // finish finalizes the response, releases resources, records metrics and logs. It returns the
 // current time.
 func (x *exchange) finish() time.Time {
-	if x.hidden != (hides{}) {
-		x.hide()
+	if x.redaction != (redaction{}) {
+		x.redact()
 	}
-	x.shapeAsTheirs()
+	x.applyVoucherifyShape()
 	x.server.bodyBytes.Add(-x.reserved)
 	x.server.memory.release(x.memory)
-	x.leave()
-	if x.places != 0 {
-		x.sayWhatIsLeft()
+	x.releaseSlot()
+	if x.slots != 0 {
+		x.setRateLimitHeaders()
 	}
 	status, sent := x.http.Response.StatusCode(), x.sent
 	if !x.http.Response.IsBodyStream() {
@@ -242,7 +242,7 @@ func (x *exchange) finish() time.Time {
 	x.route.metrics.observe(status, took, x.received, sent)
 	x.logAccess(status, took)
 	if x.span != nil {
-		x.span.End(status, x.key)
+		x.span.End(status, x.errorKey)
 	}
 	return now
 }
@@ -260,7 +260,7 @@ func (x *exchange) logAccess(status int, took time.Duration) {
 	if !x.server.log.Enabled(x.ctx, level) {
 		return
 	}
-	left, due := x.due(status)
+	left, due := x.shouldLog(status)
 	if !due {
 		if level = slog.LevelDebug; !x.server.log.Enabled(x.ctx, level) {
 			return
@@ -275,8 +275,8 @@ func (x *exchange) logAccess(status int, took time.Duration) {
 		slog.Uint64("project", uint64(x.call.Caller.Project)),
 		slog.Uint64("key", uint64(x.call.Caller.Key)),
 	}
-	if x.key != "" {
-		attrs = append(attrs, slog.String("error", x.key))
+	if x.errorKey != "" {
+		attrs = append(attrs, slog.String("error", x.errorKey))
 	}
 	if x.code != "" {
 		attrs = append(attrs, slog.String("code", lastFour(x.code)))
@@ -287,13 +287,13 @@ func (x *exchange) logAccess(status int, took time.Duration) {
 	x.server.log.LogAttrs(x.ctx, level, "request", attrs...)
 }
 
-// due rate-limits logging of server-wide failures to one line a minute. It also returns the number
+// shouldLog rate-limits logging of server-wide failures to one line a minute. It also returns the number
 // suppressed.
-func (x *exchange) due(status int) (left uint64, due bool) {
-	if status < 500 || x.key == wire.KeyInternalError {
+func (x *exchange) shouldLog(status int) (left uint64, due bool) {
+	if status < 500 || x.errorKey == wire.KeyInternalError {
 		return 0, true
 	}
-	return x.server.logLimit.Due(x.key, x.started)
+	return x.server.logLimit.Due(x.errorKey, x.started)
 }
 
 // lastFour masks a code so that it can be recognized but not redeemed (H7). Short codes are masked

@@ -114,7 +114,7 @@ func TestIdempotencyKeys(t *testing.T) {
 }
 
 // Without this who pays an order in two parts, without keys, takes the repeated answer for a second success.
-func TestARepeatedAnswerSaysSoInItsHeader(t *testing.T) {
+func TestReplayHeader(t *testing.T) {
 	n := start(t, Limits{})
 	replayed := false
 	n.engine.onRedeem = func(_ context.Context, _ *wire.RedeemRequest, out *wire.RedeemResponse) error {
@@ -138,7 +138,7 @@ func TestARepeatedAnswerSaysSoInItsHeader(t *testing.T) {
 }
 
 // Without this a shop that goes by the header refunds a return twice.
-func TestWhatFollowsARedemptionHasTheHeaderToo(t *testing.T) {
+func TestReplayHeaderOnFollowUps(t *testing.T) {
 	n := startReal(t)
 	twice := func(key, path, body string) {
 		t.Helper()

@@ -12,7 +12,7 @@ import (
 )
 
 // createExport handles POST /v1/exports.
-func createExport(x *exchange) error { return answered(x, x.server.engine.CreateExport) }
+func createExport(x *exchange) error { return handleBody(x, x.server.engine.CreateExport) }
 
 // exportTransactions handles POST /v1/vouchers/{code}/transactions/export.
 func exportTransactions(x *exchange) error {
@@ -30,7 +30,7 @@ func exportOrders(x *exchange) error {
 		return err
 	}
 	req.ExportedObject = "order"
-	return x.answer(x.server.engine.CreateExport(x.ctx, x.call, req))
+	return x.respond(x.server.engine.CreateExport(x.ctx, x.call, req))
 }
 
 // exportCampaignTransactions handles POST /v1/campaigns/{campaignId}/transactions/export.
@@ -47,11 +47,11 @@ func exportLedger(x *exchange, code, campaign string) error {
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.ExportTransactions(x.ctx, x.call, code, campaign, req))
+	return x.respond(x.server.engine.ExportTransactions(x.ctx, x.call, code, campaign, req))
 }
 
-// locate makes result.url absolute, since clients fetch it verbatim.
-func (x *exchange) locate(out *wire.Export) {
+// resolveExportURL makes result.url absolute, since clients fetch it verbatim.
+func (x *exchange) resolveExportURL(out *wire.Export) {
 	if out.Result != nil {
 		out.Result.URL = x.origin() + out.Result.URL
 	}
@@ -78,7 +78,7 @@ func listExports(x *exchange) error {
 		return err
 	}
 	for i := range list.Data {
-		x.locate(&list.Data[i])
+		x.resolveExportURL(&list.Data[i])
 	}
 	return x.json(list)
 }
@@ -98,7 +98,7 @@ func getExport(x *exchange) error {
 	if token != "" {
 		return downloadExport(x, id)
 	}
-	return x.answer(x.server.engine.Export(x.ctx, x.call, id))
+	return x.respond(x.server.engine.Export(x.ctx, x.call, id))
 }
 
 // deleteExport handles DELETE /v1/exports/{exportId}.
@@ -121,7 +121,7 @@ func downloadExport(x *exchange, id string) error {
 	if file.Format != wire.ExportLines && x.query().text("for") == "spreadsheet" {
 		x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+id+`.csv"`)
 		return x.startStream(x.server.base, exportLifeMax, contentCSV, func(st *stream, w *bufio.Writer) error {
-			return file.Write(st.ctx, st.call, sheet(&progress{st, w}), 0, size)
+			return file.Write(st.ctx, st.call, sheet(&progressWriter{st, w}), 0, size)
 		})
 	}
 	first, length, ranged := byteRange(string(x.http.Request.Header.Peek(fasthttp.HeaderRange)), size)
@@ -135,7 +135,7 @@ func downloadExport(x *exchange, id string) error {
 	h.Set(fasthttp.HeaderContentDisposition, `attachment; filename="`+name+`"`)
 	if ranged && length == 0 {
 		h.Set(fasthttp.HeaderContentRange, fmt.Sprintf("bytes */%d", size))
-		e := refuse(wire.KeyInvalidQueryParams, fmt.Sprintf("The range starts beyond the end of the file (%d bytes)", size))
+		e := reject(wire.KeyInvalidQueryParams, fmt.Sprintf("The range starts beyond the end of the file (%d bytes)", size))
 		e.Code = fasthttp.StatusRequestedRangeNotSatisfiable
 		return e
 	}
@@ -144,7 +144,7 @@ func downloadExport(x *exchange, id string) error {
 		x.http.SetStatusCode(fasthttp.StatusPartialContent)
 	}
 	return x.startStream(x.server.base, exportLifeMax, kind, func(st *stream, w *bufio.Writer) error {
-		return file.Write(st.ctx, st.call, &progress{st, w}, first, length)
+		return file.Write(st.ctx, st.call, &progressWriter{st, w}, first, length)
 	})
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ branchKeeper = (*fake)(nil)
+var _ branchService = (*fake)(nil)
 
 func (f *fake) PutBranch(_ context.Context, c engine.Call, ref string, _ *wire.BranchPut) (*wire.Branch, error) {
 	return new(wire.Branch), f.saw(c, "PutBranch", ref)

@@ -122,7 +122,7 @@ func (f *fake) OwnProject(_ context.Context, c engine.Call, project string) erro
 func (f *fake) ImportRows(_ context.Context, c engine.Call, kind string, format engine.ImportFormat, body io.Reader) (*wire.Accepted, error) {
 	file, err := io.ReadAll(body)
 	if err != nil {
-		return nil, refuse(wire.KeyInternalError, err.Error())
+		return nil, reject(wire.KeyInternalError, err.Error())
 	}
 	return &wire.Accepted{AsyncActionID: "aa_1"}, f.saw(c, "ImportRows", kind, format, string(file))
 }
@@ -130,7 +130,7 @@ func (f *fake) ImportRows(_ context.Context, c engine.Call, kind string, format 
 func (f *fake) TryRows(_ context.Context, c engine.Call, kind string, format engine.ImportFormat, body io.Reader) (*wire.ImportReport, error) {
 	file, err := io.ReadAll(body)
 	if err != nil {
-		return nil, refuse(wire.KeyInternalError, err.Error())
+		return nil, reject(wire.KeyInternalError, err.Error())
 	}
 	return new(wire.ImportReport), f.saw(c, "TryRows", kind, format, string(file))
 }
@@ -140,8 +140,8 @@ func (f *fake) PreviewMatching(_ context.Context, c engine.Call, req *wire.Match
 }
 
 func (f *fake) ChangeMatching(ctx context.Context, c engine.Call, req *wire.MatchingChange) (*wire.Accepted, error) {
-	if until, ok := ctx.Deadline(); ok && time.Until(until) < matchingTime/2 {
-		return nil, refuse(wire.KeyInternalError, "a large shop needs more time")
+	if until, ok := ctx.Deadline(); ok && time.Until(until) < scanTimeout/2 {
+		return nil, reject(wire.KeyInternalError, "a large shop needs more time")
 	}
 	return &wire.Accepted{AsyncActionID: "aa_1"}, f.saw(c, "ChangeMatching", req.Search, req.Delete)
 }

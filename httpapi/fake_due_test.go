@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ dueKeeper = (*fake)(nil)
+var _ automationService = (*fake)(nil)
 
 func (f *fake) SoldCards(_ context.Context, c engine.Call, order string) (*wire.List[wire.SoldCard], error) {
 	return &wire.List[wire.SoldCard]{DataRef: wire.ListData}, f.saw(c, "SoldCards", order)

@@ -8,12 +8,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ historyKeeper = (*fake)(nil)
+var _ historyService = (*fake)(nil)
 
-func (f *fake) ImportHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
-	return f.ImportRows(ctx, c, wire.AsyncHistoryImport, how.Dates, body)
+func (f *fake) ImportHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
+	return f.ImportRows(ctx, c, wire.AsyncHistoryImport, hints.Dates, body)
 }
 
-func (f *fake) TryHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
-	return f.TryRows(ctx, c, wire.AsyncHistoryImport, how.Dates, body)
+func (f *fake) TryHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
+	return f.TryRows(ctx, c, wire.AsyncHistoryImport, hints.Dates, body)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ owedKeeper = (*fake)(nil)
+var _ liabilityService = (*fake)(nil)
 
 func (f *fake) OwedCards(_ context.Context, c engine.Call, q engine.OwedCardsQuery) (*wire.OwedCards, error) {
 	return new(wire.OwedCards), f.saw(c, "OwedCards", q.Campaign)

@@ -123,13 +123,13 @@ func (f *fake) ImportFile(_ context.Context, c engine.Call, req *engine.ImportRe
 	}
 	file, err := io.ReadAll(body)
 	if err != nil {
-		return nil, nil, refuse(wire.KeyInternalError, err.Error()) // as an engine does that wraps it
+		return nil, nil, reject(wire.KeyInternalError, err.Error()) // as an engine does that wraps it
 	}
-	said := []any{req.Campaign, req.Format, string(file)}
+	input := []any{req.Campaign, req.Format, string(file)}
 	if req.DryRun || req.Amounts != "" || req.Dates != "" || req.From != "" || req.Drop != nil {
-		said = append(said, req.DryRun, req.Amounts, req.Dates, req.From, strings.Join(req.Drop, "|"))
+		input = append(input, req.DryRun, req.Amounts, req.Dates, req.From, strings.Join(req.Drop, "|"))
 	}
-	return &wire.Accepted{AsyncActionID: "aa_1"}, &wire.ImportReport{Object: "import_report"}, f.saw(c, "Import", said...)
+	return &wire.Accepted{AsyncActionID: "aa_1"}, &wire.ImportReport{Object: "import_report"}, f.saw(c, "Import", input...)
 }
 
 func (f *fake) ExportCSV(ctx context.Context, c engine.Call, id string, w io.Writer) error {
@@ -181,7 +181,7 @@ func (f *fake) AsyncActions(_ context.Context, c engine.Call, p engine.Page) (*w
 
 func (f *fake) Events(_ context.Context, c engine.Call, cursor string, limit int) (*wire.List[wire.Event], error) {
 	if cursor == "broken" {
-		return nil, refuse(wire.KeyInvalidQueryParams, "")
+		return nil, reject(wire.KeyInvalidQueryParams, "")
 	}
 	return &wire.List[wire.Event]{DataRef: wire.ListData}, f.saw(c, "Events", cursor, limit)
 }
@@ -296,8 +296,8 @@ func (f *fake) Consents(_ context.Context, c engine.Call) (*wire.Consents, error
 	return new(wire.Consents), f.saw(c, "Consents")
 }
 
-func (f *fake) UpdateConsents(_ context.Context, c engine.Call, customer string, said map[string]bool) error {
-	return f.saw(c, "UpdateConsents", customer, said)
+func (f *fake) UpdateConsents(_ context.Context, c engine.Call, customer string, input map[string]bool) error {
+	return f.saw(c, "UpdateConsents", customer, input)
 }
 
 func (f *fake) CancelJob(_ context.Context, c engine.Call, id string) (*wire.AsyncAction, error) {

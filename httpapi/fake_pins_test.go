@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ pinKeeper = (*fake)(nil)
+var _ pinService = (*fake)(nil)
 
 func (f *fake) EndPINWait(_ context.Context, c engine.Call, code string) (*wire.Voucher, error) {
 	return new(wire.Voucher), f.saw(c, "EndPINWait", code)

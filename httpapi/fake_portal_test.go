@@ -68,8 +68,8 @@ func (f *fake) PortalExport(_ context.Context, c engine.Call, _ engine.Shopper) 
 	return new(wire.PortalExport), f.saw(c, "PortalExport")
 }
 
-func (f *fake) PortalConsents(_ context.Context, c engine.Call, _ engine.Shopper, said map[string]bool) error {
-	return f.saw(c, "PortalConsents", fmt.Sprint(said))
+func (f *fake) PortalConsents(_ context.Context, c engine.Call, _ engine.Shopper, input map[string]bool) error {
+	return f.saw(c, "PortalConsents", fmt.Sprint(input))
 }
 
 func (f *fake) DeletePortalCustomer(_ context.Context, c engine.Call, _ engine.Shopper) error {

@@ -83,6 +83,6 @@ func (f *fake) PublicConsents(_ context.Context, c engine.Call, _ engine.Shopper
 	return new(wire.Consents), f.saw(c, "PublicConsents")
 }
 
-func (f *fake) PublicUpdateConsents(_ context.Context, c engine.Call, s engine.Shopper, customer string, said map[string]bool) error {
-	return f.saw(c, "PublicUpdateConsents", customer, said, s.Token)
+func (f *fake) PublicUpdateConsents(_ context.Context, c engine.Call, s engine.Shopper, customer string, input map[string]bool) error {
+	return f.saw(c, "PublicUpdateConsents", customer, input, s.Token)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ requestKeeper = (*fake)(nil)
+var _ approvalService = (*fake)(nil)
 
 func (f *fake) Ask(_ context.Context, c engine.Call) error { return f.saw(c, "Ask") }
 

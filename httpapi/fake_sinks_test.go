@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ sinkKeeper = (*fake)(nil)
+var _ sinkService = (*fake)(nil)
 
 func (f *fake) Sinks(_ context.Context, c engine.Call) (*wire.List[wire.Sink], error) {
 	return &wire.List[wire.Sink]{DataRef: wire.ListData}, f.saw(c, "Sinks", c.Caller.Project)

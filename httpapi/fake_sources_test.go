@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-var _ sourceKeeper = (*fake)(nil)
+var _ sourceService = (*fake)(nil)
 
 func (f *fake) Sources(_ context.Context, c engine.Call) (*wire.List[wire.Source], error) {
 	return &wire.List[wire.Source]{DataRef: wire.ListData}, f.saw(c, "Sources", c.Caller.Project)

@@ -117,7 +117,7 @@ func (f *fake) AuthenticateBearer(token []byte) (engine.Caller, bool) {
 
 func (f *fake) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
 	if _, ok := f.Authenticate(appID, token); !ok {
-		return wire.OAuthToken{}, refuse(wire.KeyUnauthorized, "")
+		return wire.OAuthToken{}, reject(wire.KeyUnauthorized, "")
 	}
 	return wire.OAuthToken{AccessToken: "bearer-of-the-test", TokenType: "Bearer", ExpiresIn: 900}, nil
 }

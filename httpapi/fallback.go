@@ -67,7 +67,7 @@ func isLastRequest(c net.Conn) bool {
 func (c *fastConn) fallBack() bool {
 	c.served++
 	c.fastInRow = 0
-	f := &fallbackConn{timedConn: c.timedConn, received: c.received, left: c.forOther, err: c.readError, last: c.served >= requestsPerConnMax}
+	f := &fallbackConn{timedConn: c.timedConn, received: c.received, left: c.fallbackBytes, err: c.readError, last: c.served >= requestsPerConnMax}
 	var rest []byte
 	if f.left >= 0 && f.left < int64(len(f.received)) {
 		f.received, rest = f.received[:f.left], f.received[f.left:]

@@ -31,22 +31,22 @@ type fastConn struct {
 	loopState atomic.Uint32
 
 	// Only the reader uses these.
-	received   []byte // bytes that were read and are not served yet
-	pieces     int    // parses that found received incomplete
-	forOther   int64  // how many bytes fallBack gives to fasthttp
-	exit       exit
-	readError  error
-	served     int   // requests
-	fastInRow  int   // consecutive fast-path requests
-	noLoop     bool  // the event loop could not take it
-	lastRead   int64 // eventLoops.reads at the last read
-	lastReadAt time.Time
-	readToEnd  bool // EOF may follow the next read
+	received      []byte // bytes that were read and are not served yet
+	fragments     int    // parses that found received incomplete
+	fallbackBytes int64  // how many bytes fallBack gives to fasthttp
+	exit          exit
+	readError     error
+	served        int   // requests
+	fastInRow     int   // consecutive fast-path requests
+	noLoop        bool  // the event loop could not take it
+	lastRead      int64 // eventLoops.reads at the last read
+	lastReadAt    time.Time
+	readToEnd     bool // EOF may follow the next read
 
-	answerState atomic.Uint32
-	closing     atomic.Bool   // nothing more is served, see closeSoon
-	answered    chan struct{} // capacity 1; wakes a waiting reader
-	answer      answerWriter
+	responseState atomic.Uint32
+	closing       atomic.Bool   // nothing more is served, see closeSoon
+	responded     chan struct{} // capacity 1; wakes a waiting reader
+	writer        responseWriter
 }
 
 // exit is the reason the reader stopped polling.
@@ -63,9 +63,9 @@ const (
 
 // Response states. A connection has at most one request in flight.
 const (
-	answerNone    = iota
-	answerDue     // a request is being served
-	answerAwaited // pending, and the reader is waiting
+	responseNone    = iota
+	responsePending // a request is being served
+	responseAwaited // pending, and the reader is waiting
 )
 
 // newFastConn returns nil if the fast path cannot read conn.
@@ -74,11 +74,11 @@ func (s *Server) newFastConn(conn *timedConn) *fastConn {
 	if err != nil || !canPoll {
 		return nil
 	}
-	c := &fastConn{timedConn: conn, server: s, raw: raw, answered: make(chan struct{}, 1)}
+	c := &fastConn{timedConn: conn, server: s, raw: raw, responded: make(chan struct{}, 1)}
 	if raw.Control(func(fd uintptr) { c.fd = int(fd) }) != nil {
 		return nil // it is closed
 	}
-	c.onRead, c.answer.onWrite, c.loop = c.readable, c.answer.write, s.loopOf(c.fd)
+	c.onRead, c.writer.onWrite, c.loop = c.readable, c.writer.write, s.loopOf(c.fd)
 	conn.fast.Store(c)
 	c.waitUntil(time.Now().Add(s.limits.ReadTimeout))
 	return c
@@ -99,7 +99,7 @@ func (c *fastConn) serve() (ended bool) {
 		switch c.exit {
 		case exitNone:
 		case exitAwait:
-			<-c.answered
+			<-c.responded
 		case exitJoinLoop:
 			if c.loop.add(c) {
 				c.leaveLoopIfLate()
@@ -125,9 +125,9 @@ func (c *fastConn) serve() (ended bool) {
 // whether the reader continues.
 func (c *fastConn) closeOrFallBack() bool {
 	if c.exit == exitClose && len(c.received) > 0 {
-		c.exit, c.forOther = exitFallBack, untilClosed // fasthttp rejects the partial request
+		c.exit, c.fallbackBytes = exitFallBack, untilClosed // fasthttp rejects the partial request
 	}
-	c.awaitAnswer() // preserve response order
+	c.awaitResponse() // preserve response order
 	if c.exit == exitClose || c.closing.Load() {
 		_ = c.Close() // everything was written, or could not be
 		return false
@@ -139,13 +139,13 @@ func (c *fastConn) closeOrFallBack() bool {
 // reports.
 func (c *fastConn) waitUntil(t time.Time) { _ = c.SetReadDeadline(t) }
 
-// awaitAnswer blocks until no response is pending or being written.
-func (c *fastConn) awaitAnswer() {
-	if c.answerState.CompareAndSwap(answerDue, answerAwaited) {
-		<-c.answered
+// awaitResponse blocks until no response is pending or being written.
+func (c *fastConn) awaitResponse() {
+	if c.responseState.CompareAndSwap(responsePending, responseAwaited) {
+		<-c.responded
 	}
-	c.answer.mu.Lock()
-	defer c.answer.mu.Unlock()
+	c.writer.mu.Lock()
+	defer c.writer.mu.Unlock()
 }
 
 // readable is the poll callback. It returns false to wait for more data.
@@ -217,23 +217,23 @@ func (b *requestBuffer) fill(fd uintptr, n int, toEnd bool) (int, error) {
 // serveReceived serves the requests in the first n bytes of the buffer. It returns whether
 // the reader has to leave the poll.
 func (c *fastConn) serveReceived(buf *requestBuffer, n int) bool {
-	if n > 0 && c.served == 0 && buf.in[0] == beginOfTLS {
-		c.received, c.forOther, c.readError = append(c.received[:0], buf.in[:n]...), untilClosed, io.EOF
+	if n > 0 && c.served == 0 && buf.in[0] == tlsHandshakeByte {
+		c.received, c.fallbackBytes, c.readError = append(c.received[:0], buf.in[:n]...), untilClosed, io.EOF
 		c.exit = exitFallBack // not HTTP; reject without waiting for more
 		return true
 	}
 	for n > 0 {
 		f := buf.parse(c.server, n)
-		if f.partial && n < len(buf.in) && c.pieces < piecesMax {
+		if f.partial && n < len(buf.in) && c.fragments < fragmentsMax {
 			c.keepPartial(buf.in[:n])
 			return false
 		}
 		if f.partial || f.route == nil {
-			c.received, c.forOther, c.pieces = append(c.received[:0], buf.in[:n]...), f.length(), 0
+			c.received, c.fallbackBytes, c.fragments = append(c.received[:0], buf.in[:n]...), f.length(), 0
 			c.exit = exitFallBack
 			return true
 		}
-		c.received, c.pieces = append(c.received[:0], buf.in[f.end:n]...), 0
+		c.received, c.fragments = append(c.received[:0], buf.in[f.end:n]...), 0
 		c.serveRequest(buf, &f)
 		if len(c.received) > 0 && c.mustPause() {
 			return true // the poll does not report received bytes again
@@ -247,25 +247,25 @@ func (c *fastConn) serveReceived(buf *requestBuffer, n int) bool {
 // mustPause reports whether the reader must stop polling because a response is pending or c is
 // closing.
 func (c *fastConn) mustPause() bool {
-	if c.answerState.CompareAndSwap(answerDue, answerAwaited) {
+	if c.responseState.CompareAndSwap(responsePending, responseAwaited) {
 		c.exit = exitAwait
 		return true
 	}
 	return c.closing.Load()
 }
 
-// beginOfTLS is the first byte of a TLS handshake.
-const beginOfTLS = 0x16
+// tlsHandshakeByte is the first byte of a TLS handshake.
+const tlsHandshakeByte = 0x16
 
-// piecesMax limits fragments per request before falling back, since each one reparses the header.
-const piecesMax = 4
+// fragmentsMax limits fragments per request before falling back, since each one reparses the header.
+const fragmentsMax = 4
 
 // keepPartial buffers a partial request. ReadTimeout runs from its first byte.
 func (c *fastConn) keepPartial(half []byte) {
-	if c.pieces == 0 {
+	if c.fragments == 0 {
 		c.waitUntil(time.Now().Add(c.server.limits.ReadTimeout))
 	}
-	c.pieces++
+	c.fragments++
 	c.received = append(c.received[:0], half...)
 }
 
@@ -281,9 +281,9 @@ func (c *fastConn) recoverReader() {
 // most WriteTimeout.
 func (c *fastConn) abort() {
 	go func() {
-		c.answer.mu.Lock()
-		defer c.answer.mu.Unlock()
-		c.answer.closed = true
+		c.writer.mu.Lock()
+		defer c.writer.mu.Unlock()
+		c.writer.closed = true
 		_ = c.Close()
 		c.server.conns.remove(c.timedConn)
 	}()

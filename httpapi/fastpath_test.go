@@ -132,15 +132,15 @@ func TestSlowReaderDelaysNobody(t *testing.T) {
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{ID: strings.Repeat("x", largeAnswer)})
 		return nil
 	}
-	told := make(chan struct{}, 3)
-	n.engine.onTold = func() { told <- struct{}{} }
+	wireErr := make(chan struct{}, 3)
+	n.engine.onTold = func() { wireErr <- struct{}{} }
 	conn := n.dialSmall()
 	if _, err := io.WriteString(conn, numbered(0, "POST /v1/redemptions", redeemBody)+
 		numbered(1, "POST /v1/redemptions", redeemBody)+numbered(2, "POST /v1/redemptions", redeemBody)); err != nil {
 		t.Fatal(err)
 	}
-	<-told // the first answer is on its way, and stuck
-	<-told // the second was brought nevertheless
+	<-wireErr // the first answer is on its way, and stuck
+	<-wireErr // the second was brought nevertheless
 	n.wantNumbers(readerOf(conn), 0, 3)
 }
 
@@ -217,11 +217,11 @@ func TestFasthttpLeavesNoDeadlineBehind(t *testing.T) {
 // quiet between two requests loses its connection at the second.
 func TestContinueHasADeadlineOfItsOwn(t *testing.T) {
 	n := start(t, Limits{})
-	ask := strings.Replace(numbered(0, "POST /v1/redemptions", redeemBody), "\r\n", "\r\nExpect: 100-continue\r\n", 1)
+	call := strings.Replace(numbered(0, "POST /v1/redemptions", redeemBody), "\r\n", "\r\nExpect: 100-continue\r\n", 1)
 	conn := n.dial()
 	in := readerOf(conn)
 	for range 2 {
-		if _, err := io.WriteString(conn, ask); err != nil {
+		if _, err := io.WriteString(conn, call); err != nil {
 			t.Fatal(err)
 		}
 		if a := n.readAnswer(in); a.status != 100 {
@@ -257,7 +257,7 @@ func TestHeadersThatAreReadTwoWays(t *testing.T) {
 
 // Without this a request that follows the last answer is served and not answered. The client
 // was told that the connection ends, may think that nothing was done, and redeems twice.
-func TestNothingIsServedAfterTheLastAnswer(t *testing.T) {
+func TestNothingIsServedAfterLastResponse(t *testing.T) {
 	n := start(t, Limits{})
 	n.engine.onRedeem = func(_ context.Context, _ *wire.RedeemRequest, out *wire.RedeemResponse) error {
 		n.server.conns.stop()
@@ -294,7 +294,7 @@ func (n *testServer) busy() (conn net.Conn, leave func()) {
 
 // Without this the reader that sends the last answer itself waits for itself when it closes
 // the connection: neither the client nor the shutdown sees its end.
-func TestReaderSendsTheLastAnswer(t *testing.T) {
+func TestReaderSendsLastResponse(t *testing.T) {
 	n := start(t, Limits{})
 	conn, leave := n.busy()
 	n.server.conns.stop()

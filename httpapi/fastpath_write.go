@@ -17,7 +17,7 @@ var errPending = errors.New("the result is pending")
 func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 	c.served++
 	c.fastInRow++
-	c.answerState.Store(answerDue)
+	c.responseState.Store(responsePending)
 	c.waitUntil(time.Time{})
 	buf.resetResponse()
 	x := c.server.begin(f.route, &buf.ctx)
@@ -35,7 +35,7 @@ func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 // Answered implements engine.Answered, completing an exchange that returned errPending.
 func (x *exchange) Answered(err error) {
 	c, s := x.fast, x.server
-	defer c.recoverAnswer()
+	defer c.recoverResponse()
 	buf := s.getBuffer()
 	buf.resetResponse()
 	x.http = &buf.ctx
@@ -56,7 +56,7 @@ func (x *exchange) runPending(result error) (err error) {
 		panic(result)
 	}
 	setCommonHeaders(&x.http.Response.Header, x.call.RequestID)
-	return x.redeemed(result)
+	return x.finishRedeem(result)
 }
 
 // finish completes x and sends its response. It must not block: the goroutine also delivers other
@@ -69,10 +69,10 @@ func (c *fastConn) finish(buf *requestBuffer, x *exchange) {
 	last := buf.ctx.Response.ConnectionClose()
 	c.server.end(x)
 	buf.encode()
-	if !c.answer.mu.TryLock() { // the previous response is still being written
+	if !c.writer.mu.TryLock() { // the previous response is still being written
 		out := append([]byte(nil), buf.out...)
 		go func() {
-			c.answer.mu.Lock()
+			c.writer.mu.Lock()
 			c.send(out, idle, last)
 		}()
 		return
@@ -90,10 +90,10 @@ func (c *fastConn) send(out []byte, idle time.Time, last bool) {
 	if last {
 		c.closing.Store(true) // before the reader may continue
 	}
-	awaited := c.answerState.Swap(answerNone) == answerAwaited
+	awaited := c.responseState.Swap(responseNone) == responseAwaited
 	switch {
-	case c.answer.closed:
-		c.answer.mu.Unlock()
+	case c.writer.closed:
+		c.writer.mu.Unlock()
 	case c.loop != nil && len(out) <= batchedWriteBytes:
 		c.loop.writes.add(c, out, last)
 	default:
@@ -101,7 +101,7 @@ func (c *fastConn) send(out []byte, idle time.Time, last bool) {
 		c.afterWrite(rest, err, last)
 	}
 	if awaited {
-		c.answered <- struct{}{}
+		c.responded <- struct{}{}
 	}
 }
 
@@ -115,7 +115,7 @@ func (c *fastConn) afterWrite(rest []byte, err error, last bool) {
 	if err != nil || last {
 		c.closeSoon()
 	}
-	c.answer.mu.Unlock()
+	c.writer.mu.Unlock()
 }
 
 // closeSoon stops serving and wakes the reader to close the connection. Close blocks until reading
@@ -125,8 +125,8 @@ func (c *fastConn) closeSoon() {
 	closeRead(c.timedConn)
 }
 
-// answerWriter serializes a connection's writes.
-type answerWriter struct {
+// responseWriter serializes a connection's writes.
+type responseWriter struct {
 	mu      sync.Mutex
 	closed  bool // mu guards this and the fields below
 	out     []byte
@@ -135,7 +135,7 @@ type answerWriter struct {
 }
 
 // write tries once.
-func (a *answerWriter) write(fd uintptr) bool {
+func (a *responseWriter) write(fd uintptr) bool {
 	n, err := writeFD(fd, a.out)
 	a.out, a.err = a.out[max(n, 0):], fatalSocketError(err)
 	return true
@@ -151,7 +151,7 @@ func fatalSocketError(err error) error {
 
 // write writes without blocking and returns the unsent bytes. The caller holds the write lock.
 func (c *fastConn) write(b []byte) (rest []byte, err error) {
-	a := &c.answer
+	a := &c.writer
 	a.out, a.err = b, nil
 	err = c.raw.Write(a.onWrite)
 	rest, a.out = a.out, nil
@@ -160,7 +160,7 @@ func (c *fastConn) write(b []byte) (rest []byte, err error) {
 
 // writeRest finishes writing to a slow client and releases the write lock.
 func (c *fastConn) writeRest(b []byte, last bool) {
-	defer c.answer.mu.Unlock()
+	defer c.writer.mu.Unlock()
 	_ = c.SetWriteDeadline(time.Now().Add(c.server.limits.WriteTimeout)) // fails if it is closed
 	_, err := c.TCPConn.Write(b)
 	if err != nil || last {
@@ -170,14 +170,14 @@ func (c *fastConn) writeRest(b []byte, last bool) {
 	_ = c.SetWriteDeadline(time.Time{})
 }
 
-// recoverAnswer closes the connection after a panic while responding, leaving the outcome unknown
+// recoverResponse closes the connection after a panic while responding, leaving the outcome unknown
 // to the client (H5).
-func (c *fastConn) recoverAnswer() {
+func (c *fastConn) recoverResponse() {
 	if cause := recover(); cause != nil {
 		_ = c.server.recovered("", "fastpath", cause) // logged; no response is possible
 		c.closeSoon()
-		if c.answerState.Swap(answerNone) == answerAwaited {
-			c.answered <- struct{}{}
+		if c.responseState.Swap(responseNone) == responseAwaited {
+			c.responded <- struct{}{}
 		}
 	}
 }

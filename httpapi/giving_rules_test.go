@@ -28,14 +28,14 @@ func TestMarketersLoosenNoCards(t *testing.T) {
 		{put, "/v1/validation-rules/{OF-COUPON}", small, 200},
 		{put, "/v1/vouchers/COUPON", `{"validation_rules":[]}`, 200},
 	} {
-		if status, answer := n.ask(offers, c.method, c.path, c.body); status != c.want {
-			t.Errorf("without the scope balances: %s %s %s: %d %s", c.method, c.path, c.body, status, answer)
+		if status, response := n.ask(offers, c.method, c.path, c.body); status != c.want {
+			t.Errorf("without the scope balances: %s %s %s: %d %s", c.method, c.path, c.body, status, response)
 		}
 		if c.method == del || c.want == 200 {
 			continue
 		}
-		if status, answer := n.ask("admin", c.method, c.path, c.body); status >= 300 {
-			t.Errorf("an admin: %s %s %s: %d %s", c.method, c.path, c.body, status, answer)
+		if status, response := n.ask("admin", c.method, c.path, c.body); status >= 300 {
+			t.Errorf("an admin: %s %s %s: %d %s", c.method, c.path, c.body, status, response)
 		}
 	}
 }

@@ -179,7 +179,7 @@ func openReal(t *testing.T) *engine.Engine {
 }
 
 // ask sends a request as a role of the staff, or with the key that who names.
-func (n *realServer) ask(who, method, path, body string) (status int, answer string) {
+func (n *realServer) ask(who, method, path, body string) (status int, response string) {
 	n.t.Helper()
 	for name, id := range n.ids {
 		path, body = strings.ReplaceAll(path, "{"+name+"}", id), strings.ReplaceAll(body, "{"+name+"}", id)
@@ -192,8 +192,8 @@ func (n *realServer) ask(who, method, path, body string) (status int, answer str
 		kind = "application/x-www-form-urlencoded"
 	}
 	if _, err := staff.ParseRole(who); err == nil {
-		status, answer, _ = n.asStaff(who, method, path, body, "Content-Type", kind)
-		return status, answer
+		status, response, _ = n.asStaff(who, method, path, body, "Content-Type", kind)
+		return status, response
 	}
 	req, err := http.NewRequestWithContext(n.t.Context(), method, "http://"+n.addr+path, strings.NewReader(body))
 	if err != nil {
@@ -210,45 +210,45 @@ func (n *realServer) ask(who, method, path, body string) (status int, answer str
 // must is ask for what an owner does, and keeps a field of the answer under a name.
 func (n *realServer) must(name, field, method, path, body string) {
 	n.t.Helper()
-	status, answer := n.ask("owner", method, path, body)
+	status, response := n.ask("owner", method, path, body)
 	if status >= 300 {
-		n.t.Fatalf("%s %s: %d %s", method, path, status, answer)
+		n.t.Fatalf("%s %s: %d %s", method, path, status, response)
 	}
 	var one map[string]any
-	if strings.HasPrefix(answer, "[") {
-		answer = strings.TrimSuffix(strings.TrimPrefix(answer, "["), "]")
+	if strings.HasPrefix(response, "[") {
+		response = strings.TrimSuffix(strings.TrimPrefix(response, "["), "]")
 	}
-	if err := json.Unmarshal([]byte(answer), &one); err != nil || name == "" {
+	if err := json.Unmarshal([]byte(response), &one); err != nil || name == "" {
 		return
 	}
 	if n.ids[name], _ = one[field].(string); n.ids[name] == "" {
-		n.t.Fatalf("%s %s: no %s in %s", method, path, field, answer)
+		n.t.Fatalf("%s %s: no %s in %s", method, path, field, response)
 	}
 }
 
 // key makes a key, and returns it as ask takes it.
 func (n *realServer) key(body string) string {
 	n.t.Helper()
-	status, answer := n.ask("owner", post, "/v1/keys", body)
-	var made wire.APIKey
-	if err := json.Unmarshal([]byte(answer), &made); err != nil || status >= 300 {
-		n.t.Fatalf("%s: %d %s", body, status, answer)
+	status, response := n.ask("owner", post, "/v1/keys", body)
+	var created wire.APIKey
+	if err := json.Unmarshal([]byte(response), &created); err != nil || status >= 300 {
+		n.t.Fatalf("%s: %d %s", body, status, response)
 	}
-	return made.AppID + " " + made.Secret
+	return created.AppID + " " + created.Secret
 }
 
 // finished waits for a job.
 func (n *realServer) finished(job string) {
 	n.t.Helper()
 	for ctx, cancel := context.WithTimeout(n.t.Context(), waitMax); ; {
-		_, answer := n.ask("owner", get, "/v1/async-actions/{"+job+"}", "")
-		if strings.Contains(answer, `"status":"DONE"`) {
+		_, response := n.ask("owner", get, "/v1/async-actions/{"+job+"}", "")
+		if strings.Contains(response, `"status":"DONE"`) {
 			cancel()
 			return
 		}
 		if ctx.Err() != nil {
 			cancel()
-			n.t.Fatal(answer)
+			n.t.Fatal(response)
 		}
 	}
 }
@@ -309,12 +309,12 @@ func TestWhoMayGiveMoneyAway(t *testing.T) {
 	}
 	for _, c := range givingCases {
 		for _, asks := range who {
-			if status, answer := n.ask(asks, c.method, c.path, c.body); status != 403 {
-				t.Errorf("%s as %s: %s %s: %d %s", c.route, asks, c.method, c.path, status, answer)
+			if status, response := n.ask(asks, c.method, c.path, c.body); status != 403 {
+				t.Errorf("%s as %s: %s %s: %d %s", c.route, asks, c.method, c.path, status, response)
 			}
 		}
-		if status, answer := n.ask("admin", c.method, c.path, c.body); status >= 300 {
-			t.Errorf("%s as admin: %s %s: %d %s", c.route, c.method, c.path, status, answer)
+		if status, response := n.ask("admin", c.method, c.path, c.body); status >= 300 {
+			t.Errorf("%s as admin: %s %s: %d %s", c.route, c.method, c.path, status, response)
 		}
 	}
 }
@@ -327,8 +327,8 @@ func TestWhatMarketersKeep(t *testing.T) {
 	f := func(method, path, body string) {
 		t.Helper()
 		for _, who := range []string{"marketer", n.key(`{"role":"USER","scopes":["offers"]}`)} {
-			if status, answer := n.ask(who, method, path, strings.ReplaceAll(body, "{WHO}", who)); status >= 300 {
-				t.Errorf("%s %s %s: %d %s", method, path, body, status, answer)
+			if status, response := n.ask(who, method, path, strings.ReplaceAll(body, "{WHO}", who)); status >= 300 {
+				t.Errorf("%s %s %s: %d %s", method, path, body, status, response)
 			}
 		}
 	}
@@ -354,8 +354,8 @@ func TestMarketersDeleteNoCards(t *testing.T) {
 	n := startReal(t)
 	n.prepare()
 	for path, want := range map[string]int{"/v1/campaigns/{GIFTS}": 403, "/v1/loyalties/{CLUB}": 403, "/v1/campaigns/{DISCOUNTS}": 202} {
-		if status, answer := n.ask("marketer", del, path, ""); status != want {
-			t.Errorf("%s: %d %s, want %d", path, status, answer, want)
+		if status, response := n.ask("marketer", del, path, ""); status != want {
+			t.Errorf("%s: %d %s, want %d", path, status, response, want)
 		}
 	}
 }
@@ -365,8 +365,8 @@ func TestKeysWithScopesMakeNoMoney(t *testing.T) {
 	n := startReal(t)
 	f := func(scopes, path, body string, status int) {
 		t.Helper()
-		if got, answer := n.ask(n.key(`{"role":"USER","scopes":[`+scopes+`]}`), post, path, body); got != status {
-			t.Errorf("%s with %s: %d %s", path, scopes, got, answer)
+		if got, response := n.ask(n.key(`{"role":"USER","scopes":[`+scopes+`]}`), post, path, body); got != status {
+			t.Errorf("%s with %s: %d %s", path, scopes, got, response)
 		}
 	}
 	const card = `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`

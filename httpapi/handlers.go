@@ -9,17 +9,17 @@ import (
 
 // Generic handler helpers: each parses the request, calls one engine method and writes the result.
 
-// answered decodes the body, calls the engine and writes the result.
-func answered[Q, T any](x *exchange, ask func(context.Context, engine.Call, *Q) (*T, error)) error {
+// handleBody decodes the body, calls the engine and writes the result.
+func handleBody[Q, T any](x *exchange, call func(context.Context, engine.Call, *Q) (*T, error)) error {
 	req, err := decode[Q](x)
 	if err != nil {
 		return err
 	}
-	return x.answer(ask(x.ctx, x.call, req))
+	return x.respond(call(x.ctx, x.call, req))
 }
 
-// named returns the code or ID in the path, or "".
-func (x *exchange) named() (string, error) {
+// pathRef returns the code or ID in the path, or "".
+func (x *exchange) pathRef() (string, error) {
 	if x.route.idName == "" {
 		return x.codeParam()
 	}
@@ -27,28 +27,28 @@ func (x *exchange) named() (string, error) {
 }
 
 func readOne[T any](x *exchange, read func(context.Context, engine.Call, string) (*T, error)) error {
-	id, err := x.named()
+	id, err := x.pathRef()
 	if err != nil {
 		return err
 	}
-	return x.answer(read(x.ctx, x.call, id))
+	return x.respond(read(x.ctx, x.call, id))
 }
 
 // putOne updates the object in the path, or upserts from the body if the path has no ID.
 func putOne[Q, T any](x *exchange, put func(context.Context, engine.Call, string, *Q) (*T, error)) error {
-	id, err := x.named()
+	id, err := x.pathRef()
 	if err != nil {
 		return err
 	}
-	return answered(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) { return put(ctx, c, id, req) })
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) { return put(ctx, c, id, req) })
 }
 
 func deleteOne(x *exchange, remove func(context.Context, engine.Call, string) error) error {
-	id, err := x.named()
+	id, err := x.pathRef()
 	if err != nil {
 		return err
 	}
-	return x.done(remove(x.ctx, x.call, id))
+	return x.respondEmpty(remove(x.ctx, x.call, id))
 }
 
 // readWithin, putWithin and deleteWithin handle nested resources. param names the child's ID
@@ -79,30 +79,30 @@ func deleteWithin(x *exchange, param string, remove func(ctx context.Context, c 
 	return deleteOne(x, func(ctx context.Context, c engine.Call, within string) error { return remove(ctx, c, within, id) })
 }
 
-// found runs a query, unless parsing it failed, and writes the result.
-func found[F, T any](x *exchange, q *query, find F, ask func(context.Context, engine.Call, F) (*T, error)) error {
+// handleQuery runs a query, unless parsing it failed, and writes the result.
+func handleQuery[F, T any](x *exchange, q *query, filter F, call func(context.Context, engine.Call, F) (*T, error)) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(ask(x.ctx, x.call, find))
+	return x.respond(call(x.ctx, x.call, filter))
 }
 
-func foundWithin[F, T any](x *exchange, q *query, find F, ask func(context.Context, engine.Call, string, F) (*T, error)) error {
-	id, err := x.named()
+func handleNestedQuery[F, T any](x *exchange, q *query, filter F, call func(context.Context, engine.Call, string, F) (*T, error)) error {
+	id, err := x.pathRef()
 	if err != nil {
 		return err
 	}
-	return found(x, q, find, func(ctx context.Context, c engine.Call, find F) (*T, error) { return ask(ctx, c, id, find) })
+	return handleQuery(x, q, filter, func(ctx context.Context, c engine.Call, filter F) (*T, error) { return call(ctx, c, id, filter) })
 }
 
 func listAll[T any](x *exchange, list func(context.Context, engine.Call, engine.Page) (*wire.List[T], error)) error {
 	q, page := x.catalogPage()
-	return found(x, q, page, list)
+	return handleQuery(x, q, page, list)
 }
 
 func listWithin[T any](x *exchange, list func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) error {
 	q, page := x.catalogPage()
-	return foundWithin(x, q, page, list)
+	return handleNestedQuery(x, q, page, list)
 }
 
 func (x *exchange) catalogPage() (*query, engine.Page) {

@@ -8,27 +8,27 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type historyKeeper interface {
-	ImportHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error)
-	TryHistory(ctx context.Context, c engine.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error)
+type historyService interface {
+	ImportHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.Accepted, error)
+	TryHistory(ctx context.Context, c engine.Call, hints wire.ImportHints, body io.Reader) (*wire.ImportReport, error)
 }
 
 // importHistoryCSV handles POST /v1/history/importCSV, importing another system's orders or
 // redemptions.
 func importHistoryCSV(x *exchange) error {
 	q := x.query()
-	dry, how := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers"), Map: q.texts("map")}
+	dry, hints := q.oneOf("dry", "true", "false") == "true", wire.ImportHints{Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY), Answers: q.text("answers"), Map: q.texts("map")}
 	switch {
 	case q.err != nil:
 		return q.err
 	case !dry:
 		return x.receive(func(file io.Reader) (*wire.Accepted, error) {
-			return x.server.engine.ImportHistory(x.server.base, x.call, how, file)
+			return x.server.engine.ImportHistory(x.server.base, x.call, hints, file)
 		})
 	}
 	var report *wire.ImportReport
-	err := x.takeFile(func(file io.Reader) (err error) {
-		report, err = x.server.engine.TryHistory(x.server.base, x.call, how, file)
+	err := x.readUpload(func(file io.Reader) (err error) {
+		report, err = x.server.engine.TryHistory(x.server.base, x.call, hints, file)
 		return err
 	})
 	if err != nil {

@@ -13,5 +13,5 @@ func cancelAsyncAction(x *exchange) error { return readOne(x, x.server.engine.Ca
 func listAsyncActions(x *exchange) error {
 	q := x.query()
 	page := q.page().Between(0, q.instant("end_date"))
-	return found(x, q, page, x.server.engine.AsyncActions)
+	return handleQuery(x, q, page, x.server.engine.AsyncActions)
 }

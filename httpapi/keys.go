@@ -6,7 +6,7 @@ import (
 )
 
 // createKey handles POST /v1/keys. Only creation and rotation reveal a secret.
-func createKey(x *exchange) error { return answered(x, x.server.engine.CreateKey) }
+func createKey(x *exchange) error { return handleBody(x, x.server.engine.CreateKey) }
 
 // listKeys handles GET /v1/keys.
 func listKeys(x *exchange) error {

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type owedKeeper interface {
+type liabilityService interface {
 	OwedCards(ctx context.Context, c engine.Call, q engine.OwedCardsQuery) (*wire.OwedCards, error)
 	// OwedCardsCSV writes the cards to w as it reads them.
 	OwedCardsCSV(ctx context.Context, c engine.Call, q engine.OwedCardsQuery, w io.Writer) error
@@ -20,7 +20,7 @@ type owedKeeper interface {
 	OrderChanges(ctx context.Context, c engine.Call, order string) (*wire.List[wire.OrderChanged], error)
 }
 
-func owedRoutes() []route {
+func liabilityRoutes() []route {
 	return []route{
 		{method: get, path: "/v1/liability/cards", name: "liability.cards", access: accessRead, area: staff.Liability, body: bodyNone, handle: listOwedCards},
 		{method: get, path: "/v1/liability/cards.csv", name: "liability.export", access: accessRead, area: staff.Liability, body: bodyNone, handle: exportOwedCards},
@@ -32,16 +32,16 @@ func owedRoutes() []route {
 // seesListedCodes reports whether the caller may list unmasked codes. A checkout key sees only
 // those it submits.
 func (x *exchange) seesListedCodes() bool {
-	return !x.hidden.codes && x.call.Caller.May(staff.Codes, staff.Read)
+	return !x.redaction.codes && x.call.Caller.May(staff.Codes, staff.Read)
 }
 
 // listOwedCards handles GET /v1/liability/cards.
 func listOwedCards(x *exchange) error {
 	q := x.query()
-	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
+	filter := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Cursor: q.text("cursor"),
 		Limit: int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault))}
-	x.hidden.codes = !x.seesListedCodes()
-	return found(x, q, find, x.server.engine.OwedCards)
+	x.redaction.codes = !x.seesListedCodes()
+	return handleQuery(x, q, filter, x.server.engine.OwedCards)
 }
 
 // exportOwedCards handles GET /v1/liability/cards.csv.
@@ -51,27 +51,27 @@ func exportOwedCards(x *exchange) error {
 		return err
 	}
 	q := x.query()
-	find := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Limit: 1}
+	filter := engine.OwedCardsQuery{Campaign: q.text("campaign"), To: q.instant("to"), Limit: 1}
 	if q.err != nil {
 		return q.err
 	}
 	if !x.seesListedCodes() {
-		find.Mask = lastFour
+		filter.Mask = lastFour
 	}
 	// Fail early: the status cannot change once streaming starts.
-	if _, err := x.server.engine.OwedCards(x.ctx, x.call, find); err != nil {
+	if _, err := x.server.engine.OwedCards(x.ctx, x.call, filter); err != nil {
 		return err
 	}
 	x.http.Response.Header.Set(fasthttp.HeaderContentDisposition, `attachment; filename="gift-cards.csv"`)
 	return x.startDownload(contentCSV, func(st *stream, w io.Writer) error {
-		return st.server.engine.OwedCardsCSV(st.ctx, st.call, find, sheet(w))
+		return st.server.engine.OwedCardsCSV(st.ctx, st.call, filter, sheet(w))
 	})
 }
 
 // getDiscountCosts handles GET /v1/discount-costs.
 func getDiscountCosts(x *exchange) error {
 	q := x.query()
-	return found(x, q, engine.ReportQuery{From: q.text("from"), To: q.text("to")}, x.server.engine.DiscountCosts)
+	return handleQuery(x, q, engine.ReportQuery{From: q.text("from"), To: q.text("to")}, x.server.engine.DiscountCosts)
 }
 
 // listOrderChanges handles GET /v1/orders/{orderId}/changes.

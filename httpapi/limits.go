@@ -35,15 +35,15 @@ const (
 	// under 1 GiB.
 	smallRequestBytes = 1 << 20
 
-	// rateKept is the decay factor of the memory release rate.
-	rateKept = 0.8
+	// rateDecay is the decay factor of the memory release rate.
+	rateDecay = 0.8
 
 	// batchPartBytes is the size of a batch part. Most batches fit in one.
 	batchPartBytes = 256 << 10
 
 	// Memory per request byte for an order with short lines, during redemption and in the response.
-	orderDecoded  = 32
-	orderAnswered = 4
+	orderDecodeFactor   = 32
+	orderResponseFactor = 4
 
 	// requestsPerConnMax lets load balancers rebalance clients.
 	requestsPerConnMax = 100_000

@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/internal/loglimit"
 )
 
-// acceptRetry is the backoff after an accept error, usually a brief shortage of file descriptors.
-const acceptRetry = 20 * time.Millisecond
+// acceptBackoff is the backoff after an accept error, usually a brief shortage of file descriptors.
+const acceptBackoff = 20 * time.Millisecond
 
 // listener returns tracked connections and retries accept errors, so a connection flood cannot end
 // the process. Close is idempotent.
@@ -51,7 +51,7 @@ func (l *listener) Accept() (net.Conn, error) {
 			l.log.Warn("temporarily unable to accept connections", "address", l.Addr().String(), "error", err, "times", left+1)
 		}
 		select {
-		case <-time.After(acceptRetry):
+		case <-time.After(acceptBackoff):
 		case <-l.closed:
 			return nil, net.ErrClosed
 		}
@@ -72,13 +72,13 @@ func (l *listener) wrap(c net.Conn) net.Conn {
 // Shutdown grace periods: to accept backlogged connections that the kernel would reset, then to
 // respond to them.
 const (
-	lastAccepts = 10 * time.Millisecond
-	lastAnswers = 5 * lastAccepts
+	acceptGrace   = 10 * time.Millisecond
+	responseGrace = 5 * acceptGrace
 )
 
-// endSoon makes Accept fail after lastAccepts.
+// endSoon makes Accept fail after acceptGrace.
 func (l *listener) endSoon() {
-	if tcp, ok := l.Listener.(*net.TCPListener); ok && tcp.SetDeadline(time.Now().Add(lastAccepts)) == nil {
+	if tcp, ok := l.Listener.(*net.TCPListener); ok && tcp.SetDeadline(time.Now().Add(acceptGrace)) == nil {
 		return
 	}
 	_ = l.Close() // the accept loop reports the error

@@ -10,7 +10,7 @@ import (
 // Loyalty programs and members are campaigns and vouchers under other paths. Member paths exist
 // with and without the program.
 
-func createProgram(x *exchange) error { return answered(x, x.server.engine.CreateLoyaltyProgram) }
+func createProgram(x *exchange) error { return handleBody(x, x.server.engine.CreateLoyaltyProgram) }
 func getProgram(x *exchange) error    { return readOne(x, x.server.engine.LoyaltyProgram) }
 func updateProgram(x *exchange) error { return putOne(x, x.server.engine.UpdateLoyaltyProgram) }
 
@@ -20,8 +20,8 @@ func deleteProgram(x *exchange) error { return readOne(x, x.server.engine.Delete
 // listPrograms handles GET /v1/loyalties.
 func listPrograms(x *exchange) error {
 	q := x.query()
-	find := engine.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
-	return found(x, q, find, x.server.engine.Campaigns)
+	filter := engine.CampaignQuery{Page: q.page("updated_at", "name", "id"), CampaignType: wire.CampaignLoyaltyProgram}
+	return handleQuery(x, q, filter, x.server.engine.Campaigns)
 }
 
 // addMember handles POST /v1/loyalties/{campaignId}/members.
@@ -31,13 +31,13 @@ func addMember(x *exchange) error { return putOne(x, x.server.engine.AddMember) 
 func listMembers(x *exchange) error {
 	q := x.query()
 	q.unsupported("ids")
-	find := engine.VoucherQuery{Page: q.page("code", "updated_at"), Customer: q.text("customer"), Code: q.text("code")}
-	find.After, find.Before = q.created()
-	return foundWithin(x, q, find, x.server.engine.Members)
+	filter := engine.VoucherQuery{Page: q.page("code", "updated_at"), Customer: q.text("customer"), Code: q.text("code")}
+	filter.After, filter.Before = q.created()
+	return handleNestedQuery(x, q, filter, x.server.engine.Members)
 }
 
-// ofMember reads the optional program and the member from the path.
-func (x *exchange) ofMember() (program, member string, err error) {
+// memberParams reads the optional program and the member from the path.
+func (x *exchange) memberParams() (program, member string, err error) {
 	if program, err = x.pathParam("campaignId"); err == nil {
 		member, err = x.pathParam("memberId")
 	}
@@ -46,21 +46,21 @@ func (x *exchange) ofMember() (program, member string, err error) {
 }
 
 func getMember(x *exchange) error {
-	program, member, err := x.ofMember()
+	program, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.Member(x.ctx, x.call, program, member))
+	return x.respond(x.server.engine.Member(x.ctx, x.call, program, member))
 }
 
 func changePoints(x *exchange) error { return putOfMember(x, x.server.engine.ChangePoints) }
 
 func putOfMember[Q, T any](x *exchange, put func(ctx context.Context, c engine.Call, program, member string, req *Q) (*T, error)) error {
-	program, member, err := x.ofMember()
+	program, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
-	return answered(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) { return put(ctx, c, program, member, req) })
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *Q) (*T, error) { return put(ctx, c, program, member, req) })
 }
 
 func listMemberTransactions(x *exchange) error {
@@ -73,7 +73,7 @@ func listMemberTransactions(x *exchange) error {
 func listMemberActivity(x *exchange) error { return listOfMember(x, x.server.engine.MemberActivity) }
 
 func listOfMember[T any](x *exchange, list func(context.Context, engine.Call, string, string, engine.Page) (*wire.List[T], error)) error {
-	program, member, err := x.ofMember()
+	program, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
@@ -82,7 +82,7 @@ func listOfMember[T any](x *exchange, list func(context.Context, engine.Call, st
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(list(x.ctx, x.call, program, member, page))
+	return x.respond(list(x.ctx, x.call, program, member, page))
 }
 
 func listProgramTransactions(x *exchange) error {
@@ -96,12 +96,12 @@ func listCampaignTransactions(x *exchange) error {
 // listTransactionsOf lists the transactions of all cards in a campaign or program.
 func listTransactionsOf(x *exchange, list func(context.Context, engine.Call, string, engine.Page) (*wire.List[wire.Transaction], error)) error {
 	q := x.query()
-	return foundWithin(x, q, q.pageAfterID("id"), list)
+	return handleNestedQuery(x, q, q.pageAfterID("id"), list)
 }
 
 // listPointsExpiration handles GET /v1/loyalties/{campaignId}/members/{memberId}/points-expiration.
 func listPointsExpiration(x *exchange) error {
-	program, member, err := x.ofMember()
+	program, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func listPointsExpiration(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(x.server.engine.PointsExpiration(x.ctx, x.call, program, member, page))
+	return x.respond(x.server.engine.PointsExpiration(x.ctx, x.call, program, member, page))
 }
 
 // exportPointsExpiration handles POST /v1/loyalties/{campaignId}/points-expiration/export.
@@ -127,25 +127,25 @@ func changePendingPoints(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.ofPending(func(program, member, id string) (*wire.PointsChanged, error) {
+	return x.handlePendingPoints(func(program, member, id string) (*wire.PointsChanged, error) {
 		return x.server.engine.ChangePendingPoints(x.ctx, x.call, program, member, id, req.Points, false)
 	})
 }
 
 func cancelPendingPoints(x *exchange) error {
-	return x.ofPending(func(program, member, id string) (*wire.PointsChanged, error) {
+	return x.handlePendingPoints(func(program, member, id string) (*wire.PointsChanged, error) {
 		return x.server.engine.ChangePendingPoints(x.ctx, x.call, program, member, id, wire.Opt[int64]{}, true)
 	})
 }
 
 func activatePendingPoints(x *exchange) error {
-	return x.ofPending(func(program, member, id string) (*wire.PointsChanged, error) {
+	return x.handlePendingPoints(func(program, member, id string) (*wire.PointsChanged, error) {
 		return x.server.engine.ActivatePendingPoints(x.ctx, x.call, program, member, id)
 	})
 }
 
-func (x *exchange) ofPending(change func(program, member, id string) (*wire.PointsChanged, error)) error {
-	program, member, err := x.ofMember()
+func (x *exchange) handlePendingPoints(change func(program, member, id string) (*wire.PointsChanged, error)) error {
+	program, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func (x *exchange) ofPending(change func(program, member, id string) (*wire.Poin
 	if err != nil {
 		return err
 	}
-	return x.answer(change(program, member, id))
+	return x.respond(change(program, member, id))
 }
 
 // exportPoints exports the ledger of a card, or of all cards of a program.

@@ -42,9 +42,9 @@ func listOfTier[T any](x *exchange, list func(context.Context, engine.Call, stri
 
 // listMemberTiers handles GET /v1/loyalties/members/{memberId}/tiers.
 func listMemberTiers(x *exchange) error {
-	_, member, err := x.ofMember()
+	_, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.MemberTiers(x.ctx, x.call, member))
+	return x.respond(x.server.engine.MemberTiers(x.ctx, x.call, member))
 }

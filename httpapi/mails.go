@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type mailKeeper interface {
+type mailService interface {
 	Mails(ctx context.Context, c engine.Call) (*wire.List[wire.Mail], error)
 	DeleteMail(ctx context.Context, c engine.Call, id string) error
 	MailTexts(ctx context.Context, c engine.Call) (*wire.List[wire.MailText], error)

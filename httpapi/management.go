@@ -53,7 +53,7 @@ func managementRoutes() []route {
 func (x *exchange) enterProject(ref string) error {
 	caller, ok := x.server.engine.InProject(x.call.Caller, ref)
 	if !ok {
-		e := refuse(wire.KeyNotFound, "Cannot find project with id "+ref)
+		e := reject(wire.KeyNotFound, "Cannot find project with id "+ref)
 		e.ResourceID, e.ResourceType = ref, "project"
 		return e
 	}
@@ -71,9 +71,9 @@ func (x *exchange) enterManaged() error {
 }
 
 // managed adapts an engine getter to a handler.
-func managed[R any](ask func(Engine, context.Context, engine.Call) (*R, error)) func(*exchange) error {
+func managed[R any](call func(Engine, context.Context, engine.Call) (*R, error)) func(*exchange) error {
 	return func(x *exchange) error {
-		return x.answer(ask(x.server.engine, x.ctx, x.call))
+		return x.respond(call(x.server.engine, x.ctx, x.call))
 	}
 }
 
@@ -83,11 +83,11 @@ func listProjects(x *exchange) error {
 }
 
 // createProject handles POST /management/v1/projects.
-func createProject(x *exchange) error { return answered(x, x.server.engine.CreateProject) }
+func createProject(x *exchange) error { return handleBody(x, x.server.engine.CreateProject) }
 
 // updateManagedProject handles PUT /management/v1/projects/{projectId}.
 func updateManagedProject(x *exchange) error {
-	return answered(x, x.server.engine.UpdateManagedProject)
+	return handleBody(x, x.server.engine.UpdateManagedProject)
 }
 
 // inviteUser handles POST /management/v1/projects/users/invite.
@@ -96,7 +96,7 @@ func inviteUser(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.InviteManagedUser(x.ctx, x.call, req))
+	return x.respondEmpty(x.server.engine.InviteManagedUser(x.ctx, x.call, req))
 }
 
 // listUsers handles GET /management/v1/projects/{projectId}/users.
@@ -110,7 +110,7 @@ func getUser(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.ManagedUser(x.ctx, x.call, id))
+	return x.respond(x.server.engine.ManagedUser(x.ctx, x.call, id))
 }
 
 // updateUser handles PUT /management/v1/projects/{projectId}/users/{userId}.
@@ -119,7 +119,7 @@ func updateUser(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return answered(x, func(ctx context.Context, c engine.Call, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
 		return x.server.engine.UpdateManagedUser(ctx, c, id, req)
 	})
 }
@@ -132,7 +132,7 @@ func (x *exchange) stacking() (*wire.ManagedStacking, error) {
 	}
 	rules, err := x.server.engine.ManagedStacking(x.ctx, x.call)
 	if err == nil && id != "" && id != rules.ID {
-		err = refuse(wire.KeyNotFound, "Cannot find stacking rules with id "+id)
+		err = reject(wire.KeyNotFound, "Cannot find stacking rules with id "+id)
 	}
 	return rules, err
 }
@@ -162,7 +162,7 @@ func updateStacking(x *exchange) error {
 	if _, err := x.stacking(); err != nil {
 		return err
 	}
-	return answered(x, x.server.engine.UpdateManagedStacking)
+	return handleBody(x, x.server.engine.UpdateManagedStacking)
 }
 
 // deleteStacking restores the default rules.

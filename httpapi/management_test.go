@@ -6,7 +6,7 @@ import (
 )
 
 // Without it a management key reads the codes of all projects, or a key of one project changes another.
-func TestWhoManagesProjects(t *testing.T) {
+func TestProjectManagementPermissions(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(path, id, token string, status int, saw string) {
 		t.Helper()
@@ -27,13 +27,13 @@ func TestWhoManagesProjects(t *testing.T) {
 }
 
 // Without it the console shows one project, whatever was chosen.
-func TestPeopleChooseAProject(t *testing.T) {
+func TestUserProjectSelection(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(project string, status int, want uint32) {
 		t.Helper()
-		got, answer, _ := n.asStaff("support", http.MethodGet, "/v1/campaigns", "", headerProject, project)
+		got, response, _ := n.asStaff("support", http.MethodGet, "/v1/campaigns", "", headerProject, project)
 		if got != status || status == 200 && n.engine.lastCall().Caller.Project != want {
-			t.Errorf("in %q: %d %s, project %d", project, got, answer, n.engine.lastCall().Caller.Project)
+			t.Errorf("in %q: %d %s, project %d", project, got, response, n.engine.lastCall().Caller.Project)
 		}
 	}
 	f("", 200, 1)

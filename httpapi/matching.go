@@ -13,9 +13,9 @@ func previewMatching(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	ctx, end := x.looksAtAll()
+	ctx, end := x.scanContext()
 	defer end()
-	return x.answer(x.server.engine.PreviewMatching(ctx, x.call, req))
+	return x.respond(x.server.engine.PreviewMatching(ctx, x.call, req))
 }
 
 // changeMatching handles POST /v1/vouchers/bulk/matching.
@@ -24,25 +24,25 @@ func changeMatching(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	ctx, end := x.looksAtAll()
+	ctx, end := x.scanContext()
 	defer end()
-	return x.answer(x.server.engine.ChangeMatching(ctx, x.call, req))
+	return x.respond(x.server.engine.ChangeMatching(ctx, x.call, req))
 }
 
-// matchingTime limits a scan of all codes. A million take 15 s of CPU time.
-const matchingTime = 2 * time.Minute
+// scanTimeout limits a scan of all codes. A million take 15 s of CPU time.
+const scanTimeout = 2 * time.Minute
 
-// looksAtAll returns a context for scans that can exceed RequestTimeout.
-func (x *exchange) looksAtAll() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(x.server.base, matchingTime)
+// scanContext returns a context for scans that can exceed RequestTimeout.
+func (x *exchange) scanContext() (context.Context, context.CancelFunc) {
+	return context.WithTimeout(x.server.base, scanTimeout)
 }
 
 // matchingChange decodes the request, rejecting filters whose match counts could reveal masked
 // codes.
 func (x *exchange) matchingChange() (*wire.MatchingChange, error) {
 	req, err := decode[wire.MatchingChange](x)
-	if err == nil && x.hidden.codes && (len(req.Filters) > 0 || req.Search != "") {
-		return nil, refuse(wire.KeyForbidden, x.who()+" sees the last four characters of codes and can only filter by campaign")
+	if err == nil && x.redaction.codes && (len(req.Filters) > 0 || req.Search != "") {
+		return nil, reject(wire.KeyForbidden, x.callerLabel()+" sees the last four characters of codes and can only filter by campaign")
 	}
 	return req, err
 }

@@ -48,16 +48,16 @@ type OpsConfig struct {
 // It also serves during startup, which can take minutes. Until Operate is called it reports live
 // but not ready, and serves metrics and profiles.
 type Ops struct {
-	engine  operations
-	opened  chan struct{} // closed by Operate
-	waits   atomic.Pointer[string]
-	token   atomic.Pointer[tokenSum] // nil: no token required
-	secure  *tls.Config              // nil: no TLS
-	clients *certfiles.Authorities   // nil: no client certificate required
-	log     *slog.Logger
-	metrics fasthttp.RequestHandler
-	http    *fasthttp.Server
-	conns   *conns
+	engine     operations
+	opened     chan struct{} // closed by Operate
+	waitReason atomic.Pointer[string]
+	token      atomic.Pointer[tokenSum] // nil: no token required
+	secure     *tls.Config              // nil: no TLS
+	clients    *certfiles.Authorities   // nil: no client certificate required
+	log        *slog.Logger
+	metrics    fasthttp.RequestHandler
+	http       *fasthttp.Server
+	conns      *conns
 
 	// base is the context for backups. stopping is canceled when Shutdown begins.
 	base     context.Context
@@ -110,7 +110,7 @@ func (o *Ops) Operate(engine Engine) {
 }
 
 // Waits sets the reason /readyz reports for a delayed startup.
-func (o *Ops) Waits(why string) { o.waits.Store(&why) }
+func (o *Ops) Waits(reason string) { o.waitReason.Store(&reason) }
 
 // starting reports whether there is no engine yet.
 func (o *Ops) starting() bool {
@@ -144,14 +144,14 @@ func (o *Ops) Shutdown(ctx context.Context) error {
 	return nil
 }
 
-func (o *Ops) answerStarting(ctx *fasthttp.RequestCtx, path string) {
+func (o *Ops) serveStarting(ctx *fasthttp.RequestCtx, path string) {
 	switch path {
 	case "/livez":
 		o.text(ctx, fasthttp.StatusOK, "ok\n")
 	case "/readyz":
 		text := "not ready\n- starting\n"
-		if why := o.waits.Load(); why != nil {
-			text += "- waiting for " + *why + "\n"
+		if reason := o.waitReason.Load(); reason != nil {
+			text += "- waiting for " + *reason + "\n"
 		}
 		o.text(ctx, fasthttp.StatusServiceUnavailable, text)
 	default: // JSON, for the CLI
@@ -170,14 +170,14 @@ func (o *Ops) handle(ctx *fasthttp.RequestCtx) {
 	}()
 	path := string(ctx.Path())
 	if o.starting() && path != "/metrics" && !strings.HasPrefix(path, "/debug/pprof") {
-		o.answerStarting(ctx, path) // unauthenticated: the token may not be loaded yet
+		o.serveStarting(ctx, path) // unauthenticated: the token may not be loaded yet
 		return
 	}
-	if !o.isKnown(ctx, path) {
+	if !o.checkClientCert(ctx, path) {
 		o.fail(ctx, wire.KeyUnauthorized, "The ops port requires a client certificate. In the CLI, set --ops-client-cert and --ops-client-key")
 		return
 	}
-	if !o.letsIn(ctx, path) {
+	if !o.checkToken(ctx, path) {
 		ctx.Response.Header.Set(fasthttp.HeaderWWWAuthenticate, "Bearer")
 		o.fail(ctx, wire.KeyUnauthorized, "The ops port requires its token as Authorization: Bearer. In the CLI, set --data or --ops-token")
 		return
@@ -252,29 +252,29 @@ func (o *Ops) livez(ctx *fasthttp.RequestCtx) {
 // all would also stop reads, validations and actionable errors.
 func (o *Ops) readyz(ctx *fasthttp.RequestCtx) {
 	ready, reasons := o.engine.Ready()
-	status, answer := fasthttp.StatusOK, "ok\n"
+	status, response := fasthttp.StatusOK, "ok\n"
 	if !ready {
-		status, answer = fasthttp.StatusServiceUnavailable, "not ready\n"
+		status, response = fasthttp.StatusServiceUnavailable, "not ready\n"
 	}
 	if ctx.QueryArgs().Has("verbose") {
-		if why := o.engine.RefusesChanges(); ready && why != "" {
-			answer += "- writes are rejected, including redemptions: " + why + "\n"
+		if reason := o.engine.RefusesChanges(); ready && reason != "" {
+			response += "- writes are rejected, including redemptions: " + reason + "\n"
 		}
 		for _, reason := range reasons[:min(len(reasons), readinessReasonsMax)] {
-			answer += "- " + reason + "\n"
+			response += "- " + reason + "\n"
 		}
-		if kept := o.engine.Status().Backup; kept != nil && kept.Warnings != nil {
-			for _, warning := range *kept.Warnings {
-				answer += "- the backup is at risk: " + warning + "\n"
+		if stored := o.engine.Status().Backup; stored != nil && stored.Warnings != nil {
+			for _, warning := range *stored.Warnings {
+				response += "- the backup is at risk: " + warning + "\n"
 			}
 		}
 	}
-	o.text(ctx, status, answer)
+	o.text(ctx, status, response)
 }
 
-// mayChange admits only POSTs from non-browser clients, which prevents CSRF. If it returns false it
+// allowWrite admits only POSTs from non-browser clients, which prevents CSRF. If it returns false it
 // has written the error.
-func (o *Ops) mayChange(ctx *fasthttp.RequestCtx, allowed string) bool {
+func (o *Ops) allowWrite(ctx *fasthttp.RequestCtx, allowed string) bool {
 	switch {
 	case !ctx.IsPost():
 		ctx.Response.Header.Set(fasthttp.HeaderAllow, allowed)
@@ -289,7 +289,7 @@ func (o *Ops) mayChange(ctx *fasthttp.RequestCtx, allowed string) bool {
 
 // backup handles POST /backup?to=DEST, a directory on the server or s3://BUCKET/PREFIX.
 func (o *Ops) backup(ctx *fasthttp.RequestCtx) {
-	if !o.mayChange(ctx, "POST") {
+	if !o.allowWrite(ctx, "POST") {
 		return
 	}
 	dir := string(ctx.QueryArgs().Peek("to"))
@@ -320,7 +320,7 @@ func (o *Ops) clock(ctx *fasthttp.RequestCtx) {
 		o.json(ctx, fasthttp.StatusOK, o.engine.ClockStatus())
 		return
 	}
-	if !o.mayChange(ctx, "GET, HEAD, POST") {
+	if !o.allowWrite(ctx, "GET, HEAD, POST") {
 		return
 	}
 	at, err := coupon.ParseInstant(string(ctx.QueryArgs().Peek("at")))

@@ -27,13 +27,13 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 		}
 		if what == "" {
 			status, err := o.engine.ClusterStatus(o.base)
-			o.done(ctx, status, err)
+			o.respond(ctx, status, err)
 			return
 		}
-		o.done(ctx, map[string]bool{"safe": true}, o.engine.SafeToStop(o.base, node))
+		o.respond(ctx, map[string]bool{"safe": true}, o.engine.SafeToStop(o.base, node))
 		return
 	}
-	if !o.mayChange(ctx, "POST") {
+	if !o.allowWrite(ctx, "POST") {
 		return
 	}
 	bytes, err := strconv.ParseInt(cmp.Or(string(ctx.QueryArgs().Peek("bytes")), "0"), 10, 64)
@@ -46,10 +46,10 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 	if err == nil {
 		o.log.Info("an operator changed the cluster", "do", change.Do, "node", change.Node, "new", change.New, "bytes", change.Bytes)
 	}
-	o.done(ctx, change, err)
+	o.respond(ctx, change, err)
 }
 
-func (o *Ops) done(ctx *fasthttp.RequestCtx, v any, err error) {
+func (o *Ops) respond(ctx *fasthttp.RequestCtx, v any, err error) {
 	if err == nil {
 		o.json(ctx, fasthttp.StatusOK, v)
 		return

@@ -27,7 +27,7 @@ func TestClusterOverOperations(t *testing.T) {
 	f("POST", "/cluster/memory-budget?bytes=8GiB", 400, "", "must be a number")
 	f("GET", "/cluster/drain?node=n1", 405, "", "")
 	f("POST", "/cluster/drain?node=n1", 403, "", "", "Origin", "http://page")
-	fake.err = refuse(wire.KeyClusterAtRisk, "n2 is behind")
+	fake.err = reject(wire.KeyClusterAtRisk, "n2 is behind")
 	f("POST", "/cluster/remove?node=n1", 409, "ChangeCluster remove n1", "n2 is behind")
 	f("GET", "/cluster/safe-to-stop?node=n1", 409, "SafeToStop n1", "n2 is behind")
 }

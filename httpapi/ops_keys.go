@@ -11,7 +11,7 @@ import (
 // signingKey handles POST /signing-key, rotating the key and so revoking all bearer tokens. API
 // keys stay valid.
 func (o *Ops) signingKey(ctx *fasthttp.RequestCtx) {
-	if !o.mayChange(ctx, "POST") {
+	if !o.allowWrite(ctx, "POST") {
 		return
 	}
 	if err := o.engine.ChangeSigningKey(o.base); err != nil {
@@ -25,7 +25,7 @@ func (o *Ops) signingKey(ctx *fasthttp.RequestCtx) {
 // staffLink handles POST /staff-link?email=ADDRESS, issuing a sign-in link. new=true creates an
 // owner.
 func (o *Ops) staffLink(ctx *fasthttp.RequestCtx) {
-	if !o.mayChange(ctx, "POST") {
+	if !o.allowWrite(ctx, "POST") {
 		return
 	}
 	link, err := o.engine.StaffLink(o.base, string(ctx.QueryArgs().Peek("email")), ctx.QueryArgs().GetBool("new"))
@@ -39,7 +39,7 @@ func (o *Ops) staffLink(ctx *fasthttp.RequestCtx) {
 
 // accessKey handles POST /access-key?name=NAME&role=ROLE, creating an API key.
 func (o *Ops) accessKey(ctx *fasthttp.RequestCtx) {
-	if !o.mayChange(ctx, "POST") {
+	if !o.allowWrite(ctx, "POST") {
 		return
 	}
 	q := ctx.QueryArgs()
@@ -48,7 +48,7 @@ func (o *Ops) accessKey(ctx *fasthttp.RequestCtx) {
 	var err error
 	if q.Has("expires") {
 		if req.ExpiresAt, err = wire.ParseDay(string(q.Peek("expires"))); err != nil {
-			err = refuseField(wire.KeyInvalidPayload, "expires", err.Error())
+			err = rejectField(wire.KeyInvalidPayload, "expires", err.Error())
 		}
 	}
 	if err == nil {
@@ -57,7 +57,7 @@ func (o *Ops) accessKey(ctx *fasthttp.RequestCtx) {
 	if err == nil {
 		o.log.Info("an operator created an API key", "key", key.ID, "role", key.Role)
 	}
-	o.done(ctx, key, err)
+	o.respond(ctx, key, err)
 }
 
 func texts(all [][]byte) (out []string) {

@@ -75,7 +75,7 @@ func TestOperationsOfAStart(t *testing.T) {
 }
 
 // Without this whoever reaches the operators' port lets herself into the console, or probes and scrapers stop.
-func TestTheOperatorsPortAsksForItsToken(t *testing.T) {
+func TestOpsRequiresToken(t *testing.T) {
 	ops, err := NewOps(OpsConfig{})
 	if err != nil {
 		t.Fatal(err)
@@ -157,7 +157,7 @@ func TestBackupOverOperations(t *testing.T) {
 	f("POST", "?to=", 400, "")
 	f("POST", "", 400, "")
 	f("POST", "?to=/x", 403, "", "Origin", "http://evil.example")
-	engine.err = refuse(wire.KeyDiskFull, "")
+	engine.err = reject(wire.KeyDiskFull, "")
 	f("POST", "?to=/x", 503, "Backup /x")
 }
 
@@ -180,7 +180,7 @@ func TestClockOverOperations(t *testing.T) {
 	f("POST", "", 400, "", "the current time")
 	f("DELETE", "?at=2026-11-24T09:00:00Z", 405, "", "")
 	f("POST", "?at=2026-11-24T09:00:00Z", 403, "", "", "Origin", "http://evil.example")
-	engine.err = refuse(wire.KeyInvalidQueryParams, "correct the clock")
+	engine.err = reject(wire.KeyInvalidQueryParams, "correct the clock")
 	f("POST", "?at=2026-11-24T09:00:00Z", 400, "AcceptClock 2026-11-24T09:00:00.000Z", "correct the clock")
 }
 

@@ -25,9 +25,9 @@ func (o *Ops) Secure(certificate *certfiles.Pair, clients *certfiles.Authorities
 	}
 }
 
-// isKnown reports whether any client certificate requirement is met.
-func (o *Ops) isKnown(ctx *fasthttp.RequestCtx, path string) bool {
-	if o.clients == nil || opsOpen[path] {
+// checkClientCert reports whether any client certificate requirement is met.
+func (o *Ops) checkClientCert(ctx *fasthttp.RequestCtx, path string) bool {
+	if o.clients == nil || opsPublicPaths[path] {
 		return true
 	}
 	state := ctx.TLSConnectionState()
@@ -36,12 +36,12 @@ func (o *Ops) isKnown(ctx *fasthttp.RequestCtx, path string) bool {
 
 type opsConn struct {
 	*tls.Conn
-	below *trackedConn
+	raw *trackedConn
 }
 
 func (o *Ops) wrap(c net.Conn) net.Conn {
-	if below, ok := c.(*trackedConn); ok && o.secure != nil {
-		return &opsConn{tls.Server(below, o.secure), below}
+	if raw, ok := c.(*trackedConn); ok && o.secure != nil {
+		return &opsConn{tls.Server(raw, o.secure), raw}
 	}
 	return c
 }
@@ -50,7 +50,7 @@ func (o *Ops) wrap(c net.Conn) net.Conn {
 func (c *opsConn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if err != nil {
-		answerPlain(err)
+		rejectPlainHTTP(err)
 	}
 	return n, err
 }

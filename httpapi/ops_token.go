@@ -8,8 +8,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// opsOpen lists the unauthenticated paths.
-var opsOpen = map[string]bool{"/livez": true, "/readyz": true, "/metrics": true}
+// opsPublicPaths lists the unauthenticated paths.
+var opsPublicPaths = map[string]bool{"/livez": true, "/readyz": true, "/metrics": true}
 
 type tokenSum [sha256.Size]byte
 
@@ -24,10 +24,10 @@ func (o *Ops) Guard(token string) {
 	o.token.Store(&sum)
 }
 
-// letsIn reports whether a request has the token, if it needs one.
-func (o *Ops) letsIn(ctx *fasthttp.RequestCtx, path string) bool {
+// checkToken reports whether a request has the token, if it needs one.
+func (o *Ops) checkToken(ctx *fasthttp.RequestCtx, path string) bool {
 	want := o.token.Load()
-	if want == nil || opsOpen[path] {
+	if want == nil || opsPublicPaths[path] {
 		return true
 	}
 	token, _ := bytes.CutPrefix(ctx.Request.Header.Peek(fasthttp.HeaderAuthorization), []byte("Bearer "))

@@ -12,7 +12,7 @@ func putOrder(x *exchange) error {
 	if err := req.Decode(x.body); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.PutOrder(x.ctx, x.call, req))
+	return x.respond(x.server.engine.PutOrder(x.ctx, x.call, req))
 }
 
 // getOrder handles GET /v1/orders/{orderId}.
@@ -28,7 +28,7 @@ func updateOrder(x *exchange) error {
 	if err := req.Decode(x.body); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
+	return x.respond(x.server.engine.UpdateOrder(x.ctx, x.call, id, req))
 }
 
 // changeOrder handles POST /v1/orders/{orderId}/changes.
@@ -43,7 +43,7 @@ func changeOrder(x *exchange) error {
 	}
 	// an empty list only rolls back
 	if len(req.Redeemables.Value) > 0 && !x.call.Caller.May(staff.Redeem, staff.Change) {
-		return refuse(wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
+		return reject(wire.KeyForbidden, "Changing an order's codes requires permission to redeem")
 	}
 	q := x.query()
 	q.unsupported("now")
@@ -55,28 +55,28 @@ func changeOrder(x *exchange) error {
 		return err
 	}
 	out.Parent.IdempotencyKey = x.call.Key
-	x.tellReplayed(out)
-	x.repeatChange(out)
+	x.setReplayedHeader(out)
+	x.redactOrderChange(out)
 	return x.write(out)
 }
 
 // listOrders handles GET /v1/orders.
 func listOrders(x *exchange) error {
 	q := x.query()
-	find := engine.OrderQuery{
+	filter := engine.OrderQuery{
 		Page:     q.page("id", "source_id", "updated_at", "status", "amount"),
 		Customer: q.text("customer"),
 		Status:   q.oneOf("status", wire.OrderCreated, wire.OrderPaid, wire.OrderCanceled, wire.OrderFulfilled),
 	}
-	find.After, find.Before = q.created()
-	return found(x, q, find, x.server.engine.Orders)
+	filter.After, filter.Before = q.created()
+	return handleQuery(x, q, filter, x.server.engine.Orders)
 }
 
 // listBeyondLimit handles GET /v1/sold-beyond-limit.
 func listBeyondLimit(x *exchange) error {
 	q := x.query()
-	find := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
-	return found(x, q, find, x.server.engine.BeyondLimit)
+	filter := engine.BeyondLimitQuery{Page: q.page(), Status: q.oneOf("status", wire.BeyondOpen, wire.BeyondDone), Order: q.text("order_id")}
+	return handleQuery(x, q, filter, x.server.engine.BeyondLimit)
 }
 
 // updateBeyondLimit handles PUT /v1/sold-beyond-limit/{entryId}.
@@ -86,4 +86,4 @@ func updateBeyondLimit(x *exchange) error { return putOne(x, x.server.engine.Upd
 func setEarlierOrders(x *exchange) error { return putOne(x, x.server.engine.SetEarlierOrders) }
 
 // trackEvent handles POST /v1/events.
-func trackEvent(x *exchange) error { return answered(x, x.server.engine.TrackEvent) }
+func trackEvent(x *exchange) error { return handleBody(x, x.server.engine.TrackEvent) }

@@ -22,7 +22,7 @@ func (x *exchange) codeParam() (string, error) {
 	raw, _ := x.http.UserValue("code").(string)
 	code, err := url.PathUnescape(raw)
 	if err != nil {
-		return "", refuseField(wire.KeyInvalidCode, "code", "The code in the path is not percent-encoded properly")
+		return "", rejectField(wire.KeyInvalidCode, "code", "The code in the path is not percent-encoded properly")
 	}
 	x.code = code
 	return code, nil
@@ -35,10 +35,10 @@ func (x *exchange) pathParam(name string) (string, error) {
 	raw, _ := x.http.UserValue(name).(string)
 	id, err := url.PathUnescape(raw)
 	if err != nil {
-		return "", refuse(wire.KeyNotFound, "The id in the path is not percent-encoded properly")
+		return "", reject(wire.KeyNotFound, "The id in the path is not percent-encoded properly")
 	}
 	if len(id) > wire.TextBytesMax {
-		return "", refuse(wire.KeyNotFound, "The ID is too long")
+		return "", reject(wire.KeyNotFound, "The ID is too long")
 	}
 	return id, nil // the router already copied it (H1)
 }
@@ -58,7 +58,7 @@ type query struct {
 // misspelled filters, which would silently widen a list.
 func (x *exchange) query() *query {
 	q := &query{args: x.http.QueryArgs(), zone: func() *time.Location { return x.server.engine.Zone(x.call) }}
-	x.asked = q
+	x.parsedQuery = q
 	repeats := min(len(q.args.PeekMulti("fix")), wire.FixesMax) + min(len(q.args.PeekMulti("map")), mapParamsMax)
 	if q.args.Len()-repeats > queryParamsMax {
 		q.fail(wire.KeyQueryTooLarge, "", fmt.Sprintf("A query can have at most %d parameters", queryParamsMax))
@@ -73,7 +73,7 @@ func (x *exchange) query() *query {
 			q.fail(wire.KeyInvalidQueryParams, "", "The query is not UTF-8")
 		case isFilter(name):
 			if q.err == nil {
-				q.err, q.unread = refuseField(wire.KeyNotSupported, "filters", "This endpoint does not support filters"), true
+				q.err, q.unread = rejectField(wire.KeyNotSupported, "filters", "This endpoint does not support filters"), true
 			}
 		case nearFilter(name) != "":
 			q.fail(wire.KeyInvalidQueryParams, name, name+" is not known; did you mean "+strconv.Quote(nearFilter(name))+"?")
@@ -117,7 +117,7 @@ func (q *query) unsupported(names ...string) {
 
 func (q *query) fail(key, field, details string) {
 	if q.err == nil || q.unread {
-		q.err, q.unread = refuseField(key, field, details), false
+		q.err, q.unread = rejectField(key, field, details), false
 	}
 }
 
@@ -127,15 +127,15 @@ func (q *query) text(name string) string {
 	}
 	q.read = append(q.read, name)
 	value := string(q.args.Peek(name))
-	for _, other := range alsoCalled[name] {
-		said := string(q.args.Peek(other))
-		if said == "" {
+	for _, other := range paramAliases[name] {
+		input := string(q.args.Peek(other))
+		if input == "" {
 			continue
 		}
-		if value != "" && value != said {
+		if value != "" && value != input {
 			q.fail(wire.KeyInvalidQueryParams, other, other+" and "+name+" have conflicting values")
 		}
-		value = said
+		value = input
 		q.read = append(q.read, other)
 	}
 	return value
@@ -150,7 +150,7 @@ func (q *query) texts(name string) (all []string) {
 	return all
 }
 
-var alsoCalled = map[string][]string{
+var paramAliases = map[string][]string{
 	"customer": {"customer_id", "customer_source_id"},
 	"campaign": {"campaign_id", "campaign_name"},
 	"voucher":  {"voucher_code", "voucher_id"},
@@ -158,30 +158,30 @@ var alsoCalled = map[string][]string{
 	"order_id": {"order_source_id"},
 }
 
-// narrowing lists parameters that filter some list, in Scrip or Voucherify.
-var narrowing = []string{"customer", "customer_id", "customer_source_id", "campaign", "campaign_id", "campaign_name", "campaign_type",
+// filterParams lists parameters that filter some list, in Scrip or Voucherify.
+var filterParams = []string{"customer", "customer_id", "customer_source_id", "campaign", "campaign_id", "campaign_name", "campaign_type",
 	"voucher", "voucher_id", "voucher_code", "voucher_type", "code", "holder_id", "category", "category_id", "status", "result", "order_id",
 	"order_source_id", "source_id", "email", "name", "city", "segment_id", "product_id", "type", "active", "created_at[after]", "created_at[before]",
 	"start_date", "end_date", "from", "to", "rule", "related_object_id", "related_object_type", "is_available", "phone", "amount", "currency", "total_amount", "affordable_only", "key", "operation"}
 
-// ignored fails if a list handler did not read a filter parameter that the client sent.
-func (q *query) ignored() error {
+// checkUnusedFilters fails if a list handler did not read a filter parameter that the client sent.
+func (q *query) checkUnusedFilters() error {
 	if !slices.Contains(q.read, "limit") {
 		return nil
 	}
 	for key, value := range q.args.All() {
 		name := string(key)
-		if len(value) > 0 && !slices.Contains(q.read, name) && narrows(name) {
-			return refuseField(wire.KeyInvalidQueryParams, name, "This list does not support the parameter "+name+"; use filters, or omit it")
+		if len(value) > 0 && !slices.Contains(q.read, name) && looksLikeFilter(name) {
+			return rejectField(wire.KeyInvalidQueryParams, name, "This list does not support the parameter "+name+"; use filters, or omit it")
 		}
 	}
 	return nil
 }
 
-// narrows reports whether name looks like a filter, including forms such as created_at[gte] and
+// looksLikeFilter reports whether name looks like a filter, including forms such as created_at[gte] and
 // where[status].
-func narrows(name string) bool {
-	return slices.Contains(narrowing, name) || slices.Contains(narrowing, singular(name)) ||
+func looksLikeFilter(name string) bool {
+	return slices.Contains(filterParams, name) || slices.Contains(filterParams, singular(name)) ||
 		strings.ContainsAny(name, ".[") && !strings.HasSuffix(name, "[]") && !isFilter(name)
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // Without this a list shows everybody's redemptions because of one letter.
-func TestMisspeltFiltersAreRefused(t *testing.T) {
+func TestMisspelledFiltersAreRejected(t *testing.T) {
 	n := start(t, Limits{})
 	for _, query := range []string{"custommer=nobody", "Customer=nobody", "campain=x", "created_at%5Bafer%5D=2030-01-01", "dry_run=true", "simulate=1"} {
 		e := n.wantError(n.as("user", "GET", "/v1/redemptions?"+query, ""), 400, wire.KeyInvalidQueryParams)
@@ -117,7 +117,7 @@ func TestTLSIsAnsweredAtOnce(t *testing.T) {
 
 // Without this a list that cannot be narrowed by a parameter shows everything, and the client takes it
 // for what was asked.
-func TestWhatNarrowsAListIsNotIgnored(t *testing.T) {
+func TestListFiltersAreNotIgnored(t *testing.T) {
 	n := start(t, Limits{})
 	for query, field := range map[string]string{
 		"/v1/orders?campaign=spring": "campaign", "/v1/campaigns?customer_id=ann": "customer_id", "/v1/customers?status=PAID": "status",

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type pinKeeper interface {
+type pinService interface {
 	EndPINWait(ctx context.Context, c engine.Call, code string) (*wire.Voucher, error)
 	MayReadPINs(ctx context.Context, c engine.Call, job string) error
 	// PINsCSV streams a job's generated PINs to w.
@@ -32,7 +32,7 @@ func endPINWait(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.EndPINWait(x.ctx, x.call, code))
+	return x.respond(x.server.engine.EndPINWait(x.ctx, x.call, code))
 }
 
 // exportPINsCSV handles GET /v1/async-actions/{asyncActionId}/pins.csv, for card printers.

@@ -15,7 +15,7 @@ import (
 // The customer portal at /my identifies the customer only by a session cookie or, in a frame
 // without cookies, a link token.
 
-type portalKeeper interface {
+type portalService interface {
 	PortalLink(ctx context.Context, c engine.Call, idOrSource string, req *wire.PortalLinkCreate) (*wire.PortalLink, error)
 	// PortalCaller must not retain its argument.
 	PortalCaller(token []byte) (engine.Caller, bool)
@@ -34,7 +34,7 @@ type portalKeeper interface {
 	PortalRedemptions(ctx context.Context, c engine.Call, s engine.Shopper, p engine.Page) (*wire.List[wire.RedemptionEntry], error)
 	PortalProfile(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.CustomerAnswer, error)
 	PortalExport(ctx context.Context, c engine.Call, s engine.Shopper) (*wire.PortalExport, error)
-	PortalConsents(ctx context.Context, c engine.Call, s engine.Shopper, said map[string]bool) error
+	PortalConsents(ctx context.Context, c engine.Call, s engine.Shopper, input map[string]bool) error
 	DeletePortalCustomer(ctx context.Context, c engine.Call, s engine.Shopper) error
 }
 
@@ -48,16 +48,16 @@ func portalRoutes() []route {
 	return []route{
 		{method: post, path: "/v1/customers/{customerId}/portal-link", name: "customers.portal_link", access: accessChange, area: staff.Access, body: bodyJSON, handle: createPortalLink},
 
-		{method: post, path: "/portal/v1/session", name: "portal.enter", access: accessPublic, body: bodyJSON, handle: enterPortal},
+		{method: post, path: "/portal/v1/session", name: "portal.enter", access: accessPublic, body: bodyJSON, handle: portalSignIn},
 		{method: post, path: "/portal/v1/codes", name: "portal.send_code", access: accessPublic, body: bodyJSON, handle: sendPortalCode},
-		{method: get, path: "/portal/v1/session", name: "portal.session", access: accessCustomer, body: bodyNone, handle: ofPortal(Engine.PortalSession)},
-		{method: del, path: "/portal/v1/session", name: "portal.leave", access: accessCustomer, body: bodyNone, handle: leavePortal},
-		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, body: bodyNone, handle: ofPortal(Engine.Wallet)},
+		{method: get, path: "/portal/v1/session", name: "portal.session", access: accessCustomer, body: bodyNone, handle: portalHandler(Engine.PortalSession)},
+		{method: del, path: "/portal/v1/session", name: "portal.leave", access: accessCustomer, body: bodyNone, handle: portalSignOut},
+		{method: get, path: "/portal/v1/wallet", name: "portal.wallet", access: accessCustomer, body: bodyNone, handle: portalHandler(Engine.Wallet)},
 		{method: post, path: "/portal/v1/claims", name: "portal.claim", access: accessCustomer, body: bodyJSON, handle: claim},
 		{method: post, path: "/portal/v1/cards", name: "portal.add_card", access: accessCustomer, body: bodyJSON, handle: addCard},
 		{method: get, path: "/portal/v1/codes/{voucherId}/transactions", name: "portal.transactions", access: accessCustomer, body: bodyNone, handle: portalHistory},
 		{method: get, path: "/portal/v1/redemptions", name: "portal.redemptions", access: accessCustomer, body: bodyNone, handle: portalRedemptions},
-		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, body: bodyNone, handle: ofPortal(Engine.PortalProfile)},
+		{method: get, path: "/portal/v1/profile", name: "portal.profile", access: accessCustomer, body: bodyNone, handle: portalHandler(Engine.PortalProfile)},
 		{method: put, path: "/portal/v1/profile", name: "portal.update_profile", access: accessCustomer, body: bodyJSON, handle: publicCustomer},
 		{method: del, path: "/portal/v1/profile", name: "portal.delete", access: accessCustomer, body: bodyNone, handle: deletePortalCustomer},
 		{method: get, path: "/portal/v1/consents", name: "portal.consents", access: accessCustomer, body: bodyNone, handle: publicConsents},
@@ -74,18 +74,18 @@ func (x *exchange) authenticateCustomer() error {
 		token = h.Cookie(cookiePortal)
 	}
 	caller, ok := engine.Caller{}, false
-	if plausible(token) && fromOwnPage(h) {
+	if plausible(token) && isSameOrigin(h) {
 		caller, ok = x.server.engine.PortalCaller(token)
 	}
 	if !ok {
-		return refuse(wire.KeyUnauthorized, "You are not signed in")
+		return reject(wire.KeyUnauthorized, "You are not signed in")
 	}
 	x.call.Caller, x.shopper = caller, engine.Shopper{Network: x.network()}
 	return nil
 }
 
-// ofPortal adapts an engine getter to a portal handler.
-func ofPortal[T any](show func(Engine, context.Context, engine.Call, engine.Shopper) (*T, error)) func(*exchange) error {
+// portalHandler adapts an engine getter to a portal handler.
+func portalHandler[T any](show func(Engine, context.Context, engine.Call, engine.Shopper) (*T, error)) func(*exchange) error {
 	return func(x *exchange) error {
 		out, err := show(x.server.engine, x.ctx, x.call, x.shopper)
 		if err != nil {
@@ -101,47 +101,47 @@ func createPortalLink(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
 		return x.server.engine.PortalLink(ctx, c, id, req)
 	})
 }
 
-// enterPortal handles POST /portal/v1/session.
-func enterPortal(x *exchange) error {
-	if err := x.onOwnPage(); err != nil {
+// portalSignIn handles POST /portal/v1/session.
+func portalSignIn(x *exchange) error {
+	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
 	req, err := decode[wire.PortalEnter](x)
 	if err != nil {
 		return err
 	}
-	token, session, err := x.server.engine.EnterPortal(x.ctx, x.call, x.stranger(), req)
+	token, session, err := x.server.engine.EnterPortal(x.ctx, x.call, x.anonymousShopper(), req)
 	if err != nil {
 		return err
 	}
 	x.setCookie(cookiePortal, token, time.Until(time.UnixMilli(int64(session.ExpiresAt))))
 	if session.Email != "" {
-		x.setCookie(cookieCustomerDevice, x.server.engine.CustomerDevice(session.Email), deviceLasts)
+		x.setCookie(cookieCustomerDevice, x.server.engine.CustomerDevice(session.Email), deviceCookieTTL)
 	}
 	return x.json(session)
 }
 
 // sendPortalCode handles POST /portal/v1/codes.
 func sendPortalCode(x *exchange) error {
-	if err := x.onOwnPage(); err != nil {
+	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
-	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
-		return x.server.engine.SendPortalCode(ctx, c, x.stranger(), req)
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
+		return x.server.engine.SendPortalCode(ctx, c, x.anonymousShopper(), req)
 	})
 }
 
-func (x *exchange) stranger() engine.Shopper {
+func (x *exchange) anonymousShopper() engine.Shopper {
 	return engine.Shopper{Network: x.network(), Device: string(x.http.Request.Header.Cookie(cookieCustomerDevice))}
 }
 
-// leavePortal handles DELETE /portal/v1/session.
-func leavePortal(x *exchange) error {
+// portalSignOut handles DELETE /portal/v1/session.
+func portalSignOut(x *exchange) error {
 	q := x.query()
 	everywhere := q.oneOf("everywhere", "true", "false") == "true"
 	if q.err != nil {
@@ -156,16 +156,16 @@ func leavePortal(x *exchange) error {
 
 // claim handles POST /portal/v1/claims.
 func claim(x *exchange) error {
-	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalClaim) (*wire.Publication, error) {
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalClaim) (*wire.Publication, error) {
 		return x.server.engine.Claim(ctx, c, x.shopper, req)
 	})
 }
 
 // addCard handles POST /portal/v1/cards.
 func addCard(x *exchange) error {
-	return answered(x, func(ctx context.Context, c engine.Call, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.PortalCardAdd) (*wire.IDRef, error) {
 		card, err := x.server.engine.AddCard(ctx, c, x.shopper, req)
-		x.refused = err != nil
+		x.declined = err != nil
 		return card, err
 	})
 }
@@ -185,7 +185,7 @@ func portalHistory(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(x.server.engine.PortalHistory(x.ctx, x.call, x.shopper, id, p))
+	return x.respond(x.server.engine.PortalHistory(x.ctx, x.call, x.shopper, id, p))
 }
 
 // portalRedemptions handles GET /portal/v1/redemptions.
@@ -195,7 +195,7 @@ func portalRedemptions(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(x.server.engine.PortalRedemptions(x.ctx, x.call, x.shopper, p))
+	return x.respond(x.server.engine.PortalRedemptions(x.ctx, x.call, x.shopper, p))
 }
 
 // deletePortalCustomer handles DELETE /portal/v1/profile.
@@ -209,11 +209,11 @@ func deletePortalCustomer(x *exchange) error {
 
 // updatePortalConsents handles PUT /portal/v1/consents.
 func updatePortalConsents(x *exchange) error {
-	said, err := x.saidConsents()
+	input, err := x.decodeConsents()
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.PortalConsents(x.ctx, x.call, x.shopper, said))
+	return x.respondEmpty(x.server.engine.PortalConsents(x.ctx, x.call, x.shopper, input))
 }
 
 // exportPortal handles GET /portal/v1/export.

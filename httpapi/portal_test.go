@@ -9,7 +9,7 @@ import (
 
 // Without it another site acts for a customer whose browser has her cookie, a key reads her page, or
 // any site shows it in a frame.
-func TestThePageOfCustomers(t *testing.T) {
+func TestCustomerPortal(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(want int, method, path string, header ...string) *http.Response {
 		t.Helper()
@@ -26,8 +26,8 @@ func TestThePageOfCustomers(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer res.Body.Close()
-		if answer, err := io.ReadAll(res.Body); err != nil || res.StatusCode != want {
-			t.Errorf("%s %s %v: %d %s %v", method, path, header, res.StatusCode, answer, err)
+		if response, err := io.ReadAll(res.Body); err != nil || res.StatusCode != want {
+			t.Errorf("%s %s %v: %d %s %v", method, path, header, res.StatusCode, response, err)
 		}
 		return res
 	}

@@ -2,8 +2,8 @@ package httpapi
 
 // getProject handles GET /v1/project.
 func getProject(x *exchange) error {
-	return x.answer(x.server.engine.Project(x.ctx, x.call))
+	return x.respond(x.server.engine.Project(x.ctx, x.call))
 }
 
 // updateProject handles PUT /v1/project.
-func updateProject(x *exchange) error { return answered(x, x.server.engine.UpdateProject) }
+func updateProject(x *exchange) error { return handleBody(x, x.server.engine.UpdateProject) }

@@ -29,5 +29,5 @@ func listCampaignStacks(x *exchange) error {
 func listStacks(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at")
-	return found(x, q, page, x.server.engine.PromotionStacks)
+	return handleQuery(x, q, page, x.server.engine.PromotionStacks)
 }

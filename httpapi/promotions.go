@@ -27,20 +27,20 @@ func listTiers(x *exchange) error {
 	if available := q.oneOf("is_available", "true", "false"); available != "" {
 		query.Available = wire.Some(available == "true")
 	}
-	return found(x, q, query, x.server.engine.PromotionTiers)
+	return handleQuery(x, q, query, x.server.engine.PromotionTiers)
 }
 
 // getTier handles GET /v1/promotions/tiers/{promotionTierId}.
 func getTier(x *exchange) error { return readOne(x, x.server.engine.PromotionTier) }
 
 // enableTier handles POST /v1/promotions/tiers/{promotionTierId}/enable.
-func enableTier(x *exchange) error { return switchTier(x, true) }
+func enableTier(x *exchange) error { return setTierEnabled(x, true) }
 
 // disableTier handles POST /v1/promotions/tiers/{promotionTierId}/disable. No later redemption of
 // the tier succeeds (P7).
-func disableTier(x *exchange) error { return switchTier(x, false) }
+func disableTier(x *exchange) error { return setTierEnabled(x, false) }
 
-func switchTier(x *exchange, on bool) error {
+func setTierEnabled(x *exchange, on bool) error {
 	return readOne(x, func(ctx context.Context, c engine.Call, id string) (*wire.PromotionTier, error) {
 		return x.server.engine.SetPromotionTierEnabled(ctx, c, id, on)
 	})
@@ -69,7 +69,7 @@ func validatePromotions(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.ValidatePromotions(x.ctx, x.call, &req))
+	return x.respond(x.server.engine.ValidatePromotions(x.ctx, x.call, &req))
 }
 
 // validateTier handles the legacy POST /v1/promotions/tiers/{promotionTierId}/validation.
@@ -83,10 +83,10 @@ func validateTier(x *exchange) error {
 		return err
 	}
 	if req.Session != nil {
-		return refuseField(wire.KeyNotSupported, "session", "session is not supported here: use POST /v1/validations to reserve a tier")
+		return rejectField(wire.KeyNotSupported, "session", "session is not supported here: use POST /v1/validations to reserve a tier")
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.ValidateTier(x.ctx, x.call, id, &req))
+	return x.respond(x.server.engine.ValidateTier(x.ctx, x.call, id, &req))
 }

@@ -15,9 +15,9 @@ import (
 
 const clientPath = "/client/"
 
-// refusalStep quantizes the latency of declines so that timing does not reveal whether a code
+// declineLatencyStep quantizes the latency of declines so that timing does not reveal whether a code
 // exists. It far exceeds validation time but is imperceptible.
-const refusalStep = 20 * time.Millisecond
+const declineLatencyStep = 20 * time.Millisecond
 
 // authenticatePublic checks the public key and the origin.
 func (x *exchange) authenticatePublic() error {
@@ -28,27 +28,27 @@ func (x *exchange) authenticatePublic() error {
 		caller, ok = x.server.engine.AuthenticatePublic(appID, token)
 	}
 	if !ok {
-		return x.server.unknown(appID)
+		return x.server.unauthorizedError(appID)
 	}
 	origin := h.Peek(fasthttp.HeaderOrigin)
 	// browsers omit Origin in this case
 	sameSite := len(origin) == 0 && bytes.Equal(h.Peek("Sec-Fetch-Site"), []byte("same-origin"))
 	if !sameSite && !x.server.engine.OriginAllowed(caller.Project, origin) {
 		x.server.engine.Denied(nil, caller)
-		return refuseField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
+		return rejectField(wire.KeyForbidden, fasthttp.HeaderOrigin, "This origin is not allowed for the project's public keys")
 	}
 	x.call.Caller = caller
 	x.shopper = engine.Shopper{Token: string(h.Peek(headerCustomerToken)), Network: x.network()}
 	return nil
 }
 
-// evenOut delays a declined public request to a multiple of refusalStep.
-func (x *exchange) evenOut() {
-	if !x.refused && (x.route.access != accessClient || x.http.Response.StatusCode() < 400) {
+// padLatency delays a declined public request to a multiple of declineLatencyStep.
+func (x *exchange) padLatency() {
+	if !x.declined && (x.route.access != accessClient || x.http.Response.StatusCode() < 400) {
 		return
 	}
-	x.leave() // hold no slot while sleeping
-	next := time.NewTimer(refusalStep - time.Since(x.started)%refusalStep)
+	x.releaseSlot() // hold no slot while sleeping
+	next := time.NewTimer(declineLatencyStep - time.Since(x.started)%declineLatencyStep)
 	defer next.Stop()
 	select {
 	case <-next.C:
@@ -69,7 +69,7 @@ func publicValidate(x *exchange) error {
 	if err := x.server.engine.PublicValidate(x.ctx, x.call, x.shopper, &req, &out); err != nil {
 		return err
 	}
-	x.refused = !out.Valid || len(out.Inapplicable) > 0
+	x.declined = !out.Valid || len(out.Inapplicable) > 0
 	return x.write(&out)
 }
 
@@ -80,7 +80,7 @@ func publicValidateVoucher(x *exchange) error {
 		return err
 	}
 	if code == "" {
-		return refuseField(wire.KeyInvalidQueryParams, "code", "code is missing")
+		return rejectField(wire.KeyInvalidQueryParams, "code", "code is missing")
 	}
 	var req wire.RedeemRequest
 	if err := req.DecodeFor(code, body); err != nil {
@@ -93,7 +93,7 @@ func publicValidateVoucher(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	x.refused = !out.Valid
+	x.declined = !out.Valid
 	return x.write(out)
 }
 
@@ -111,7 +111,7 @@ func publicValidatePromotions(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.PublicValidatePromotions(x.ctx, x.call, x.shopper, &req))
+	return x.respond(x.server.engine.PublicValidatePromotions(x.ctx, x.call, x.shopper, &req))
 }
 
 // publicRedeem handles POST /client/v1/redemptions.
@@ -130,7 +130,7 @@ func publicRedeem(x *exchange) error {
 func publicRedeemVoucher(x *exchange) error {
 	code := string(x.http.QueryArgs().Peek("code"))
 	if code == "" {
-		return refuseField(wire.KeyInvalidQueryParams, "code", "code is missing")
+		return rejectField(wire.KeyInvalidQueryParams, "code", "code is missing")
 	}
 	x.code = code
 	pair := new(redeemPair)
@@ -144,7 +144,7 @@ func publicRedeemVoucher(x *exchange) error {
 		return err
 	}
 	if len(pair.out.Redemptions) != 1 {
-		return refuse(wire.KeyInternalError, "")
+		return reject(wire.KeyInternalError, "")
 	}
 	return x.write(&pair.out.Redemptions[0])
 }
@@ -157,8 +157,8 @@ func (x *exchange) redeemPublic(pair *redeemPair) error {
 	if err := x.server.engine.PublicRedeem(x.ctx, x.call, x.shopper, &pair.req, &pair.out); err != nil {
 		return err
 	}
-	pair.showKey(x.call.Key)
-	x.tellReplayed(&pair.out)
+	pair.echoKey(x.call.Key)
+	x.setReplayedHeader(&pair.out)
 	return nil
 }
 
@@ -170,5 +170,5 @@ func listGuessers(x *exchange) error {
 	return wholeList(x, x.query(), func() (*wire.List[wire.Guesser], error) { return x.server.engine.Guessers(x.ctx, x.call) })
 }
 
-// forgetGuesser handles DELETE /v1/guessers/{guesserId}.
-func forgetGuesser(x *exchange) error { return deleteOne(x, x.server.engine.ForgetGuesser) }
+// deleteGuesser handles DELETE /v1/guessers/{guesserId}.
+func deleteGuesser(x *exchange) error { return deleteOne(x, x.server.engine.ForgetGuesser) }

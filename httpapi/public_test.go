@@ -89,10 +89,10 @@ func TestCrossOrigin(t *testing.T) {
 	f(http.MethodGet, "/client/v1/none", goodOrigin, goodOrigin, 404)
 	f(http.MethodGet, path, "https://evil.example", "", 403)
 	f(http.MethodGet, path, "", "", 403)
-	asked := n.page(http.MethodOptions, path, "")
+	requested := n.page(http.MethodOptions, path, "")
 	for _, name := range []string{"X-Client-Application-Id", "X-Client-Token", "X-Voucherify-Channel", "X-Customer-Token", "Content-Type"} {
-		if !strings.Contains(asked.header.Get("Access-Control-Allow-Headers"), name) {
-			t.Errorf("a page may not send %s: %v", name, asked.header)
+		if !strings.Contains(requested.header.Get("Access-Control-Allow-Headers"), name) {
+			t.Errorf("a page may not send %s: %v", name, requested.header)
 		}
 	}
 	if a := n.as("admin", http.MethodGet, "/v1/vouchers/X", "", "Origin", goodOrigin); a.header.Get("Access-Control-Allow-Origin") != "" {
@@ -101,12 +101,12 @@ func TestCrossOrigin(t *testing.T) {
 }
 
 // Without this the time of an answer tells whether there is such a code.
-func TestRefusalsTakeTheirTime(t *testing.T) {
+func TestDeclineLatencyIsPadded(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(method, path, body string) {
 		t.Helper()
 		began := time.Now()
-		if a := n.page(method, path, body); a.status != 200 || time.Since(began) < refusalStep {
+		if a := n.page(method, path, body); a.status != 200 || time.Since(began) < declineLatencyStep {
 			t.Errorf("%s %s: %d after %v", method, path, a.status, time.Since(began))
 		}
 	}

@@ -33,10 +33,10 @@ func (x *exchange) publish(req *wire.PublicationCreate) error {
 	if req.JoinOnce = q.oneOf("join_once", "true", "false") == "true" || req.JoinOnce; q.err != nil {
 		return q.err
 	}
-	if err := x.mayHandOut(req); err != nil {
+	if err := x.authorizePublish(req); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.Publish(x.ctx, x.call, req))
+	return x.respond(x.server.engine.Publish(x.ctx, x.call, req))
 }
 
 // voucherTypes maps voucher_type parameter values to voucher types.
@@ -45,7 +45,7 @@ var voucherTypes = map[string]string{"discount": wire.VoucherDiscount, "gift": w
 // listPublications handles GET /v1/publications.
 func listPublications(x *exchange) error {
 	q := x.query()
-	find := engine.PublicationQuery{
+	filter := engine.PublicationQuery{
 		Page:     q.page("id", "voucher_code", "tracking_id", "customer_id", "channel"),
 		Campaign: q.text("campaign"),
 		Customer: q.text("customer"),
@@ -53,9 +53,9 @@ func listPublications(x *exchange) error {
 		SourceID: q.text("source_id"),
 		Result:   q.oneOf("result", wire.ResultSuccess, wire.ResultFailure),
 	}
-	find.Page = find.Match("voucher_type", voucherTypes[q.oneOf("voucher_type", "discount", "gift", "loyalty", "lucky_draw")])
-	find.After, find.Before = q.created()
-	return x.publications(q, &find)
+	filter.Page = filter.Match("voucher_type", voucherTypes[q.oneOf("voucher_type", "discount", "gift", "loyalty", "lucky_draw")])
+	filter.After, filter.Before = q.created()
+	return x.publications(q, &filter)
 }
 
 // listVoucherPublications handles GET /v1/vouchers/{code}/publications, linked from every voucher.
@@ -68,28 +68,28 @@ func listVoucherPublications(x *exchange) error {
 	return x.publications(q, &engine.PublicationQuery{Page: q.page(), Voucher: code})
 }
 
-func (x *exchange) publications(q *query, find *engine.PublicationQuery) error {
+func (x *exchange) publications(q *query, filter *engine.PublicationQuery) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(x.server.engine.Publications(x.ctx, x.call, *find))
+	return x.respond(x.server.engine.Publications(x.ctx, x.call, *filter))
 }
 
 // listRedeemables handles GET /v1/customers/{customerId}/redeemables.
 func listRedeemables(x *exchange) error {
 	q := x.query()
-	find := engine.WalletQuery{Page: q.pageAfterID("id"), Campaign: q.text("campaign")}
-	find.After, find.Before = q.created()
-	return foundWithin(x, q, find, x.server.engine.Redeemables)
+	filter := engine.WalletQuery{Page: q.pageAfterID("id"), Campaign: q.text("campaign")}
+	filter.After, filter.Before = q.created()
+	return handleNestedQuery(x, q, filter, x.server.engine.Redeemables)
 }
 
 // listActivities handles GET /v1/customers/{customerId}/activities and …/activity.
 func listActivities(x *exchange) error {
 	q := x.query()
-	find := engine.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
+	filter := engine.ActivityQuery{Page: q.pageAfterID("id"), Type: q.text("type"), Campaign: q.text("campaign_id"),
 		After: q.instant("start_date"), Before: q.instant("end_date"), Category: q.oneOf("category", wire.ActivityAction, wire.ActivityEffect),
 		CampaignType: q.oneOf("campaign_type", wire.CampaignDiscountCoupons, wire.CampaignGiftVouchers, wire.CampaignLoyaltyProgram, wire.CampaignPromotion, wire.CampaignReferralProgram)}
-	return foundWithin(x, q, find, x.server.engine.Activities)
+	return handleNestedQuery(x, q, filter, x.server.engine.Activities)
 }
 
 // pageAfterID is like page but accepts starting_after_id as the cursor.

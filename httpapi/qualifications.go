@@ -4,7 +4,7 @@ import "github.com/scrip-engine/scrip/wire"
 
 // qualify handles POST /v1/qualifications.
 func qualify(x *exchange) error {
-	found, err := qualified(x, "")
+	found, err := runQualification(x, "")
 	if err != nil {
 		return err
 	}
@@ -12,22 +12,22 @@ func qualify(x *exchange) error {
 }
 
 // qualifyVouchers handles the legacy POST /v1/vouchers/qualification.
-func qualifyVouchers(x *exchange) error { return qualifyOlder(x, wire.ScenarioWallet) }
+func qualifyVouchers(x *exchange) error { return qualifyLegacy(x, wire.ScenarioWallet) }
 
 // qualifyCampaigns handles the legacy POST /v1/campaigns/qualification.
-func qualifyCampaigns(x *exchange) error { return qualifyOlder(x, wire.ScenarioCampaigns) }
+func qualifyCampaigns(x *exchange) error { return qualifyLegacy(x, wire.ScenarioCampaigns) }
 
-func qualifyOlder(x *exchange, scenario string) error {
-	found, err := qualified(x, scenario)
+func qualifyLegacy(x *exchange, scenario string) error {
+	found, err := runQualification(x, scenario)
 	if err != nil {
 		return err
 	}
 	return x.write(&found.Redeemables)
 }
 
-// qualified runs the request. A non-empty scenario overrides the body's and uses the maximum page
+// runQualification runs the request. A non-empty scenario overrides the body's and uses the maximum page
 // size.
-func qualified(x *exchange, scenario string) (*wire.Qualification, error) {
+func runQualification(x *exchange, scenario string) (*wire.Qualification, error) {
 	req := new(wire.QualificationRequest)
 	if err := req.Decode(x.body); err != nil {
 		return nil, err
@@ -44,7 +44,7 @@ func qualified(x *exchange, scenario string) (*wire.Qualification, error) {
 	}
 	for i := range found.Redeemables.Data {
 		if one := &found.Redeemables.Data[i]; one.Object == wire.ObjectVoucher {
-			one.Metadata = x.withoutNames(one.Metadata)
+			one.Metadata = x.redactMetadata(one.Metadata)
 		}
 	}
 	return found, nil

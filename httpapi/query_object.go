@@ -24,7 +24,7 @@ func queryObject(args *fasthttp.Args, names ...string) ([]byte, error) {
 		if len(path) == 1 && bytes.HasPrefix(value, []byte("{")) && json.Valid(value) && root[key] == nil {
 			root[key] = json.RawMessage(bytes.Clone(value))
 		} else if len(path) > queryDepthMax || !putField(root, path, string(value)) {
-			return nil, refuseField(wire.KeyInvalidQueryParams, key, key+" conflicts with the other parameters")
+			return nil, rejectField(wire.KeyInvalidQueryParams, key, key+" conflicts with the other parameters")
 		}
 	}
 	return json.Marshal(root)

@@ -41,11 +41,11 @@ func (x *exchange) queryBody() (code string, body []byte, err error) {
 			path = append(path, strings.Split(strings.TrimSuffix(rest, "]"), "][")...)
 		}
 		if len(path) > queryDepthMax || !putField(root, path, value) {
-			return "", nil, refuseField(wire.KeyInvalidQueryParams, key, key+" conflicts with the other parameters")
+			return "", nil, rejectField(wire.KeyInvalidQueryParams, key, key+" conflicts with the other parameters")
 		}
 	}
 	x.code = code
-	body, err = json.Marshal(listed(root))
+	body, err = json.Marshal(objectsToArrays(root))
 	return code, body, err
 }
 
@@ -75,12 +75,12 @@ func putField(into map[string]any, path []string, value string) bool {
 	return true
 }
 
-// listed recursively converts objects with only numeric keys to arrays.
-func listed(object map[string]any) any {
+// objectsToArrays recursively converts objects with only numeric keys to arrays.
+func objectsToArrays(object map[string]any) any {
 	var numbers []int
 	for name, value := range object {
 		if inner, ok := value.(map[string]any); ok {
-			object[name] = listed(inner)
+			object[name] = objectsToArrays(inner)
 		}
 		if n, err := strconv.Atoi(name); err == nil && n >= 0 {
 			numbers = append(numbers, n)

@@ -21,8 +21,8 @@ const (
 	probeWait = time.Second
 )
 
-// beside serves readyPath ahead of admission control.
-func (s *Server) beside(next fasthttp.RequestHandler) fasthttp.RequestHandler {
+// withReadiness serves readyPath ahead of admission control.
+func (s *Server) withReadiness(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		if (ctx.IsGet() || ctx.IsHead()) && string(ctx.Request.URI().PathOriginal()) == readyPath {
 			s.ready(ctx)
@@ -33,30 +33,30 @@ func (s *Server) beside(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 }
 
 func (s *Server) ready(ctx *fasthttp.RequestCtx) {
-	status, answer := fasthttp.StatusServiceUnavailable, "not ready\n"
-	if s.leaving.Load() != leavingDrains { // else the engine may be closed
+	status, response := fasthttp.StatusServiceUnavailable, "not ready\n"
+	if s.shutdownPhase.Load() != phaseDraining { // else the engine may be closed
 		if ready, _ := s.engine.Ready(); ready {
-			status, answer = fasthttp.StatusOK, "ok\n"
+			status, response = fasthttp.StatusOK, "ok\n"
 		}
 	}
 	ctx.SetStatusCode(status)
 	ctx.SetContentType("text/plain; charset=utf-8")
 	setCommonHeaders(&ctx.Response.Header, newRequestID())
-	ctx.SetBodyString(answer)
+	ctx.SetBodyString(response)
 	if conn := ctx.Conn(); s.endsConnection(trackedOf(conn), conn) {
 		ctx.SetConnectionClose()
 	}
 }
 
-// answerProbe serves readyPath on an over-limit connection. It returns false for other requests or
+// serveProbe serves readyPath on an over-limit connection. It returns false for other requests or
 // if probesMax is reached.
-func (s *Server) answerProbe(conn net.Conn) (ok bool) {
+func (s *Server) serveProbe(conn net.Conn) (ok bool) {
 	t := trackedOf(conn)
 	if t == nil || !s.conns.addProbe(conn) {
 		return false
 	}
 	defer s.conns.remove(conn)
-	t.active.Store(true) // before loading Server.leaving, so Drain waits
+	t.active.Store(true) // before loading Server.shutdownPhase, so Drain waits
 	s.conns.closeReadIfStopping(conn)
 	buf := s.getBuffer()
 	defer s.putBuffer(buf)

@@ -9,7 +9,7 @@ import (
 
 // Without this a load balancer takes the busiest node out, then the next, or learns what is wrong with one; or
 // it sends requests to a node that stops.
-func TestLoadBalancersAskTheAPI(t *testing.T) {
+func TestAPIReadinessProbe(t *testing.T) {
 	for _, full := range []Limits{{Requests: 1}, {Requests: 1, ConnectionsPerIP: 1}} {
 		n := start(t, full)
 		f := func(what, method string, status int, body string) {

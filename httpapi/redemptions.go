@@ -29,16 +29,16 @@ func redeem(x *exchange) error {
 			return errPending
 		}
 	}
-	return x.redeemed(err)
+	return x.finishRedeem(err)
 }
 
-// redeemed writes the redemption response and recycles x.pair.
-func (x *exchange) redeemed(err error) error {
+// finishRedeem writes the redemption response and recycles x.pair.
+func (x *exchange) finishRedeem(err error) error {
 	pair := x.pair
 	if err == nil {
-		pair.showKey(x.call.Key)
-		x.repeatAll(&pair.req, &pair.out)
-		x.tellReplayed(&pair.out)
+		pair.echoKey(x.call.Key)
+		x.redactRedemptions(&pair.req, &pair.out)
+		x.setReplayedHeader(&pair.out)
 		err = x.writePreferred(&pair.out)
 	}
 	pair.reset()
@@ -47,9 +47,9 @@ func (x *exchange) redeemed(err error) error {
 	return err
 }
 
-// showKey adds the idempotency key to the response, on the parent for a stack. Later reads lack it,
+// echoKey adds the idempotency key to the response, on the parent for a stack. Later reads lack it,
 // since the engine stores only a hash.
-func (p *redeemPair) showKey(key string) {
+func (p *redeemPair) echoKey(key string) {
 	if p.out.Parent != nil {
 		p.out.Parent.IdempotencyKey = key
 		return
@@ -68,7 +68,7 @@ func validate(x *exchange) error {
 		err = querySimulation(x, &pair.req)
 	}
 	if err == nil {
-		err = x.mayReserve(&pair.req)
+		err = x.authorizeReserve(&pair.req)
 	}
 	if err == nil {
 		err = x.acquireOrderMemory(&pair.req)
@@ -93,7 +93,7 @@ func explain(x *exchange) error {
 	if err := x.acquireOrderMemory(&req); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.Explain(x.ctx, x.call, &req))
+	return x.respond(x.server.engine.Explain(x.ctx, x.call, &req))
 }
 
 // getProspect handles GET /v1/prospects/{offerId}, reporting decline reasons that apply to any
@@ -111,7 +111,7 @@ func getProspect(x *exchange) error {
 
 // find handles POST /v1/find. POST keeps codes out of URLs.
 func find(x *exchange) error {
-	return answered(x, func(ctx context.Context, c engine.Call, req *wire.FindRequest) (*wire.List[wire.Found], error) {
+	return handleBody(x, func(ctx context.Context, c engine.Call, req *wire.FindRequest) (*wire.List[wire.Found], error) {
 		return x.server.engine.Find(ctx, c, req.Text)
 	})
 }
@@ -145,11 +145,11 @@ func redeemNamed(x *exchange, object, id string) error {
 		return err
 	}
 	if len(pair.out.Redemptions) != 1 {
-		return refuse(wire.KeyInternalError, "")
+		return reject(wire.KeyInternalError, "")
 	}
-	pair.showKey(x.call.Key)
-	x.repeatAll(&pair.req, &pair.out)
-	x.tellReplayed(&pair.out)
+	pair.echoKey(x.call.Key)
+	x.redactRedemptions(&pair.req, &pair.out)
+	x.setReplayedHeader(&pair.out)
 	return x.writePreferred(&pair.out.Redemptions[0])
 }
 
@@ -161,7 +161,7 @@ func queryTracking(x *exchange, trackingID *string, key string) error {
 		return q.err
 	}
 	if len(given) > wire.IDBytesMax {
-		return refuseField(key, "tracking_id", "tracking_id is too long")
+		return rejectField(key, "tracking_id", "tracking_id is too long")
 	}
 	*trackingID = cmp.Or(*trackingID, given)
 	return nil
@@ -178,14 +178,14 @@ func querySimulation(x *exchange, req *wire.RedeemRequest) error {
 	return q.err
 }
 
-// refuseSimulation rejects dry=true on endpoints without a dry run.
-func refuseSimulation(x *exchange) error {
+// rejectSimulation rejects dry=true on endpoints without a dry run.
+func rejectSimulation(x *exchange) error {
 	if x.fast != nil || x.http.QueryArgs().Len() == 0 { // the fast path takes no query
 		return nil
 	}
 	q := x.query()
 	if q.oneOf("dry", "true", "false") == "true" {
-		return refuseField(wire.KeyNotSupported, "dry", "is only supported for single redemptions, returns and validations")
+		return rejectField(wire.KeyNotSupported, "dry", "is only supported for single redemptions, returns and validations")
 	}
 	return q.err
 }
@@ -206,7 +206,7 @@ func validateVoucher(x *exchange) error {
 	if err := querySimulation(x, &req); err != nil {
 		return err
 	}
-	if err := x.mayReserve(&req); err != nil {
+	if err := x.authorizeReserve(&req); err != nil {
 		return err
 	}
 	if err := x.acquireOrderMemory(&req); err != nil {
@@ -216,7 +216,7 @@ func validateVoucher(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	out.Metadata = x.withoutNames(out.Metadata)
+	out.Metadata = x.redactMetadata(out.Metadata)
 	return x.write(out)
 }
 
@@ -225,17 +225,17 @@ func rollbackBody(x *exchange) (id string, req *wire.RollbackRequest, err error)
 	if id, err = x.idParam(); err != nil {
 		return "", nil, err
 	}
-	if err := refuseSimulation(x); err != nil {
+	if err := rejectSimulation(x); err != nil {
 		return "", nil, err
 	}
 	if x.http.QueryArgs().Has("amount") { // ignoring it would refund everything
-		return "", nil, refuseField(wire.KeyInvalidRollbackParams, "amount", "amount must be sent in the body, not in the URL")
+		return "", nil, rejectField(wire.KeyInvalidRollbackParams, "amount", "amount must be sent in the body, not in the URL")
 	}
 	req = new(wire.RollbackRequest)
 	if err := req.Decode(x.body); err != nil {
 		return "", nil, err
 	}
-	if err := x.mayUndo(id); err != nil {
+	if err := x.authorizeRollback(id); err != nil {
 		return "", nil, err
 	}
 	req.Reason = cmp.Or(req.Reason, string(x.http.QueryArgs().Peek("reason")))
@@ -253,8 +253,8 @@ func rollBackOne(x *exchange) error {
 		return err
 	}
 	done.IdempotencyKey = x.call.Key
-	x.repeatNothing(done)
-	x.tellReplayed(done)
+	x.redactRollback(done)
+	x.setReplayedHeader(done)
 	return x.write(done)
 }
 
@@ -275,15 +275,15 @@ func rollBackAll(x *exchange) error {
 		done.Rollbacks[0].IdempotencyKey = x.call.Key
 	}
 	for i := range done.Rollbacks {
-		x.repeatNothing(&done.Rollbacks[i])
+		x.redactRollback(&done.Rollbacks[i])
 	}
-	x.repeatNothing(done.Parent)
-	x.tellReplayed(done)
+	x.redactRollback(done.Parent)
+	x.setReplayedHeader(done)
 	return x.write(done)
 }
 
-// returnGoods handles POST /v1/redemptions/{redemptionId}/returns.
-func returnGoods(x *exchange) error {
+// returnItems handles POST /v1/redemptions/{redemptionId}/returns.
+func returnItems(x *exchange) error {
 	id, err := x.idParam()
 	if err != nil {
 		return err
@@ -292,7 +292,7 @@ func returnGoods(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	if err := x.mayUndo(id); err != nil {
+	if err := x.authorizeRollback(id); err != nil {
 		return err
 	}
 	q := x.query()
@@ -305,7 +305,7 @@ func returnGoods(x *exchange) error {
 		return err
 	}
 	done.IdempotencyKey = x.call.Key
-	x.tellReplayed(done)
+	x.setReplayedHeader(done)
 	return x.json(done)
 }
 
@@ -317,7 +317,7 @@ func getRedemption(x *exchange) error { return readOne(x, x.server.engine.Redemp
 func listRedemptions(x *exchange) error {
 	q := x.query()
 	q.unsupported("campaign_type", "ids")
-	find := engine.RedemptionQuery{
+	filter := engine.RedemptionQuery{
 		Page: q.page("id", "voucher_code", "tracking_id", "customer_id").
 			Match("related_object_type", q.text("related_object_type")).Match("related_object_id", q.text("related_object_id")),
 		Result:   q.oneOf("result", wire.ResultSuccess, wire.ResultFailure),
@@ -327,9 +327,9 @@ func listRedemptions(x *exchange) error {
 		Voucher:  q.text("voucher"),
 		Order:    q.text("order_id"),
 	}
-	find.WithRollbacks = q.oneOf("with_rollbacks", "true", "false") == "true"
-	find.After, find.Before = q.created()
-	return found(x, q, find, x.server.engine.Redemptions)
+	filter.WithRollbacks = q.oneOf("with_rollbacks", "true", "false") == "true"
+	filter.After, filter.Before = q.created()
+	return handleQuery(x, q, filter, x.server.engine.Redemptions)
 }
 
 // listVoucherRedemptions handles GET /v1/vouchers/{code}/redemption.

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// referralKeeper manages referrers and referees. program may be empty.
-type referralKeeper interface {
+// referralService manages referrers and referees. program may be empty.
+type referralService interface {
 	ReferralHolders(ctx context.Context, c engine.Call, program, codeOrID string, p engine.Page) (*wire.List[wire.ReferralHolder], error)
 	AddReferees(ctx context.Context, c engine.Call, program, codeOrID string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error)
 	RemoveReferee(ctx context.Context, c engine.Call, program, codeOrID, holder string) error
@@ -21,7 +21,7 @@ func listReferralHolders(x *exchange) error { return listOfMember(x, x.server.en
 func addReferees(x *exchange) error { return putOfMember(x, x.server.engine.AddReferees) }
 
 func removeReferee(x *exchange) error {
-	program, code, err := x.ofMember()
+	program, code, err := x.memberParams()
 	if err != nil {
 		return err
 	}
@@ -29,5 +29,5 @@ func removeReferee(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.RemoveReferee(x.ctx, x.call, program, code, holder))
+	return x.respondEmpty(x.server.engine.RemoveReferee(x.ctx, x.call, program, code, holder))
 }

@@ -9,7 +9,7 @@ import (
 // listRefusals handles GET /v1/refusals.
 func listRefusals(x *exchange) error {
 	q := x.query()
-	find := engine.RefusalQuery{
+	filter := engine.RefusalQuery{
 		Limit:     int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),
 		Cursor:    q.text("cursor"),
 		Campaign:  q.text("campaign"),
@@ -19,21 +19,21 @@ func listRefusals(x *exchange) error {
 		Order:     q.text("order_source_id"),
 		RequestID: q.text("request_id"),
 	}
-	find.After, find.Before = q.created()
+	filter.After, filter.Before = q.created()
 	q.byCursor()
-	return found(x, q, find, x.server.engine.Refusals)
+	return handleQuery(x, q, filter, x.server.engine.Refusals)
 }
 
 // countRefusals handles GET /v1/refusals/counts.
 func countRefusals(x *exchange) error {
 	q := x.query()
-	find := engine.RefusalCountQuery{
+	filter := engine.RefusalCountQuery{
 		Campaign:  q.text("campaign"),
 		Key:       q.text("key"),
 		Operation: q.oneOf("operation", wire.OperationRedemption, wire.OperationValidation),
 		ByCause:   q.oneOf("by", "cause") != "",
 		Step:      q.oneOf("step", "minute", "hour", "day"),
 	}
-	find.After, find.Before = q.created()
-	return found(x, q, find, x.server.engine.RefusalCounts)
+	filter.After, filter.Before = q.created()
+	return handleQuery(x, q, filter, x.server.engine.RefusalCounts)
 }

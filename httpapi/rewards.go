@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func createReward(x *exchange) error { return answered(x, x.server.engine.CreateReward) }
+func createReward(x *exchange) error { return handleBody(x, x.server.engine.CreateReward) }
 func getReward(x *exchange) error    { return readOne(x, x.server.engine.Reward) }
 func listRewards(x *exchange) error  { return listAll(x, x.server.engine.Rewards) }
 func updateReward(x *exchange) error { return putOne(x, x.server.engine.UpdateReward) }
@@ -31,7 +31,7 @@ func assignRewards(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	made := make([]*wire.RewardAssignment, 0, len(*list))
+	created := make([]*wire.RewardAssignment, 0, len(*list))
 	for i := range *list {
 		req, call := &(*list)[i], x.call
 		if call.Key != "" {
@@ -41,9 +41,9 @@ func assignRewards(x *exchange) error {
 		if err != nil {
 			return err
 		}
-		made = append(made, one)
+		created = append(created, one)
 	}
-	return x.json(made)
+	return x.json(created)
 }
 
 // listAssignmentsWithin lists the assignments of the reward or the program in the path.
@@ -69,7 +69,7 @@ func deleteAssignment(x *exchange) error {
 
 // listMemberRewards handles GET /v1/loyalties/members/{memberId}/rewards.
 func listMemberRewards(x *exchange) error {
-	_, member, err := x.ofMember()
+	_, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
@@ -78,12 +78,12 @@ func listMemberRewards(x *exchange) error {
 	if q.err != nil {
 		return q.err
 	}
-	return x.answer(x.server.engine.MemberRewards(x.ctx, x.call, member, affordable, page))
+	return x.respond(x.server.engine.MemberRewards(x.ctx, x.call, member, affordable, page))
 }
 
 // redeemReward spends points of a member for a reward.
 func redeemReward(x *exchange) error {
-	program, member, err := x.ofMember()
+	program, member, err := x.memberParams()
 	if err != nil {
 		return err
 	}
@@ -103,6 +103,6 @@ func redeemReward(x *exchange) error {
 		return err
 	}
 	out.IdempotencyKey = cmp.Or(out.IdempotencyKey, x.call.Key)
-	x.repeat(req, out)
+	x.redactRedemption(req, out)
 	return x.write(out)
 }

@@ -37,7 +37,7 @@ func (s *Server) router() fasthttp.RequestHandler {
 			s.commands[line.path] = line
 		}
 		if line.method != fasthttp.MethodGet {
-			s.repeated[line.method+" "+line.path] = line
+			s.replayRoutes[line.method+" "+line.path] = line
 		}
 		if line.fast {
 			s.fastRoutes[line.path], s.fastRoutes[line.path+"/"] = line, line
@@ -57,13 +57,13 @@ func (s *Server) router() fasthttp.RequestHandler {
 		r.HEAD(path, serve)
 	}
 	for _, u := range unsupportedPosts() {
-		r.POST(u.path, s.serveOther(other, u.refuse))
+		r.POST(u.path, s.serveOther(other, u.reject))
 	}
 	r.MethodNotAllowed = s.serveOther(other, func(x *exchange) error {
 		if bytes.HasPrefix(x.http.Request.URI().PathOriginal(), []byte("/management/")) {
 			return notFound(x) // Voucherify has more methods there
 		}
-		return refuse(wire.KeyMethodNotAllowed, "Allowed methods: "+string(x.http.Response.Header.Peek(fasthttp.HeaderAllow)))
+		return reject(wire.KeyMethodNotAllowed, "Allowed methods: "+string(x.http.Response.Header.Peek(fasthttp.HeaderAllow)))
 	})
 	r.GlobalOPTIONS = s.serveOther(other, (*exchange).noContent)
 	return s.crossOrigin(normalizePath(r.Handler, s.serveOther(other, emptySegment)))
@@ -107,7 +107,7 @@ func normalizePath(next, missing fasthttp.RequestHandler) fasthttp.RequestHandle
 }
 
 func emptySegment(*exchange) error {
-	return refuse(wire.KeyNotFound, "The path has an empty segment where a code, ID or name is expected")
+	return reject(wire.KeyNotFound, "The path has an empty segment where a code, ID or name is expected")
 }
 
 // withoutSlashes removes redundant slashes from a raw path, leaving %2F intact.

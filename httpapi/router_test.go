@@ -73,11 +73,11 @@ func TestHeadWorksWhereGetDoes(t *testing.T) {
 			continue
 		}
 		path := regexp.MustCompile(`\{[a-zA-Z]+\}`).ReplaceAllString(r.path, "x")
-		ask := func() answer { return n.as("admin", "HEAD", path, "") }
+		call := func() answer { return n.as("admin", "HEAD", path, "") }
 		if r.access == accessClient {
-			ask = func() answer { return n.page("HEAD", path+"?code=x", "") }
+			call = func() answer { return n.page("HEAD", path+"?code=x", "") }
 		}
-		if a := ask(); a.status != 200 || a.body != "" || a.header.Get("Content-Type") == "" {
+		if a := call(); a.status != 200 || a.body != "" || a.header.Get("Content-Type") == "" {
 			t.Errorf("HEAD %s: %d %v", path, a.status, a.header)
 		}
 	}

@@ -66,7 +66,7 @@ const (
 // routes returns the route table (H4). A new endpoint needs an entry here, a handler in its
 // resource's file, and a description in docs/openapi.yaml.
 func routes() []route {
-	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), dueRoutes(), pinRoutes(), requestRoutes(), owedRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
+	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), automationRoutes(), pinRoutes(), approvalRoutes(), liabilityRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
 }
 
 // keyRoutes returns the main routes, for API keys and for users whose role permits.
@@ -82,7 +82,7 @@ func keyRoutes() []route {
 		{method: get, path: "/v1/redemptions/{redemptionId}", name: "redemptions.get", access: accessRead, area: staff.Redemptions, body: bodyNone, handle: getRedemption, stale: true},
 		{method: post, path: "/v1/redemptions/{redemptionId}/rollback", name: "redemptions.rollback", access: accessChange, area: staff.RollBack, body: bodyJSON, handle: rollBackOne},
 		{method: post, path: "/v1/redemptions/{redemptionId}/rollbacks", name: "redemptions.rollbacks", access: accessChange, area: staff.RollBack, body: bodyJSON, handle: rollBackAll},
-		{method: post, path: "/v1/redemptions/{redemptionId}/returns", name: "redemptions.returns", access: accessChange, area: staff.RollBack, body: bodyJSON, handle: returnGoods},
+		{method: post, path: "/v1/redemptions/{redemptionId}/returns", name: "redemptions.returns", access: accessChange, area: staff.RollBack, body: bodyJSON, handle: returnItems},
 		{method: post, path: "/v1/validations", name: "validations.create", access: accessRead, area: staff.Try, body: bodyJSON, handle: validate, minimal: true, fast: true},
 		{method: del, path: "/v1/sessions/{sessionKey}", name: "sessions.end", access: accessChange, area: staff.Redeem, body: bodyNone, handle: endSession},
 		{method: post, path: "/v1/explain", name: "explain", access: accessRead, area: staff.Try, body: bodyJSON, handle: explain},
@@ -317,7 +317,7 @@ func keyRoutes() []route {
 
 		{method: post, path: "/v1/customers/{customerId}/token", name: "customers.token", access: accessChange, area: staff.Access, body: bodyJSON, handle: createCustomerToken},
 		{method: get, path: "/v1/guessers", name: "guessers.list", access: accessRead, area: staff.Access, body: bodyNone, handle: listGuessers},
-		{method: del, path: "/v1/guessers/{guesserId}", name: "guessers.forget", access: accessAdmin, area: staff.Access, body: bodyNone, handle: forgetGuesser},
+		{method: del, path: "/v1/guessers/{guesserId}", name: "guessers.forget", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteGuesser},
 
 		{method: get, path: "/assets/{assetId}", name: "assets.get", access: accessPublic, body: bodyNone, handle: getAsset},
 
@@ -359,10 +359,10 @@ func memberRoutes() []route {
 func withAndWithoutProgram(root, object string, rows []route) []route {
 	all := make([]route, 0, 2*len(rows))
 	for _, r := range rows {
-		own, below := r, r
+		own, raw := r, r
 		own.path, own.name = root+"/members/{memberId}"+r.path, object+"."+r.name
-		below.path, below.name = root+"/{campaignId}/members/{memberId}"+r.path, object+".of_program."+r.name
-		all = append(all, own, below)
+		raw.path, raw.name = root+"/{campaignId}/members/{memberId}"+r.path, object+".of_program."+r.name
+		all = append(all, own, raw)
 	}
 	return all
 }

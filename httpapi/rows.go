@@ -10,31 +10,41 @@ import (
 // Bulk imports in which each row upserts one object.
 
 func importCustomersCSV(x *exchange) error {
-	return x.rowsOrTrial(wire.AsyncCustomersImport, engine.FormatCSV)
+	return x.importRowsOrDryRun(wire.AsyncCustomersImport, engine.FormatCSV)
 }
 func importProductsCSV(x *exchange) error {
-	return x.rowsOrTrial(wire.AsyncProductsImport, engine.FormatCSV)
+	return x.importRowsOrDryRun(wire.AsyncProductsImport, engine.FormatCSV)
 }
-func importSKUsCSV(x *exchange) error   { return x.rowsOrTrial(wire.AsyncSKUsImport, engine.FormatCSV) }
-func updateCustomers(x *exchange) error { return x.rows(wire.AsyncCustomersUpdate, engine.FormatJSON) }
-func updateProducts(x *exchange) error  { return x.rows(wire.AsyncProductsUpdate, engine.FormatJSON) }
-func importOrders(x *exchange) error    { return x.rowsOrTrial(wire.AsyncOrdersImport, engine.FormatJSON) }
-func updateVouchers(x *exchange) error  { return x.rows(wire.AsyncVouchersUpdate, engine.FormatJSON) }
+func importSKUsCSV(x *exchange) error {
+	return x.importRowsOrDryRun(wire.AsyncSKUsImport, engine.FormatCSV)
+}
+func updateCustomers(x *exchange) error {
+	return x.importRows(wire.AsyncCustomersUpdate, engine.FormatJSON)
+}
+func updateProducts(x *exchange) error {
+	return x.importRows(wire.AsyncProductsUpdate, engine.FormatJSON)
+}
+func importOrders(x *exchange) error {
+	return x.importRowsOrDryRun(wire.AsyncOrdersImport, engine.FormatJSON)
+}
+func updateVouchers(x *exchange) error {
+	return x.importRows(wire.AsyncVouchersUpdate, engine.FormatJSON)
+}
 
-func (x *exchange) rowsOrTrial(kind string, format engine.ImportFormat) error {
+func (x *exchange) importRowsOrDryRun(kind string, format engine.ImportFormat) error {
 	q := x.query()
 	dry := q.oneOf("dry", "true", "false") == "true"
-	how := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
+	hints := wire.ImportHints{Answers: q.text("answers"), Map: q.texts("map")}
 	switch {
 	case q.err != nil:
 		return q.err
-	case how.Answers != "" || how.Map != nil:
-		return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: how})
+	case hints.Answers != "" || hints.Map != nil:
+		return x.importFile(&engine.ImportRequest{Kind: kind, Format: format, DryRun: dry, ImportHints: hints})
 	case !dry:
-		return x.rows(kind, format)
+		return x.importRows(kind, format)
 	}
 	var report *wire.ImportReport
-	err := x.takeFile(func(file io.Reader) (err error) {
+	err := x.readUpload(func(file io.Reader) (err error) {
 		report, err = x.server.engine.TryRows(x.server.base, x.call, kind, format, file)
 		return err
 	})
@@ -44,21 +54,21 @@ func (x *exchange) rowsOrTrial(kind string, format engine.ImportFormat) error {
 	return x.json(report)
 }
 
-func (x *exchange) rows(kind string, format engine.ImportFormat) error {
+func (x *exchange) importRows(kind string, format engine.ImportFormat) error {
 	return x.receive(func(file io.Reader) (*wire.Accepted, error) {
 		return x.server.engine.ImportRows(x.server.base, x.call, kind, format, file)
 	})
 }
 
-func changeCustomersMetadata(x *exchange) error { return x.metadataOf(wire.AsyncCustomersMetadata) }
-func changeProductsMetadata(x *exchange) error  { return x.metadataOf(wire.AsyncProductsMetadata) }
-func changeVouchersMetadata(x *exchange) error  { return x.metadataOf(wire.AsyncVouchersMetadata) }
+func changeCustomersMetadata(x *exchange) error { return x.updateMetadata(wire.AsyncCustomersMetadata) }
+func changeProductsMetadata(x *exchange) error  { return x.updateMetadata(wire.AsyncProductsMetadata) }
+func changeVouchersMetadata(x *exchange) error  { return x.updateMetadata(wire.AsyncVouchersMetadata) }
 
-// metadataOf applies the same metadata to every object listed in the body.
-func (x *exchange) metadataOf(kind string) error {
+// updateMetadata applies the same metadata to every object listed in the body.
+func (x *exchange) updateMetadata(kind string) error {
 	req, err := decode[wire.MetadataChange](x)
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.ChangeMetadata(x.ctx, x.call, kind, req))
+	return x.respond(x.server.engine.ChangeMetadata(x.ctx, x.call, kind, req))
 }

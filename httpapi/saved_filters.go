@@ -14,7 +14,7 @@ func listSavedFilters(x *exchange) error {
 }
 
 // putSavedFilter handles PUT /staff/v1/filters.
-func putSavedFilter(x *exchange) error { return answered(x, x.server.engine.PutSavedFilter) }
+func putSavedFilter(x *exchange) error { return handleBody(x, x.server.engine.PutSavedFilter) }
 
 // deleteSavedFilter handles DELETE /staff/v1/filters/{filterId}.
 func deleteSavedFilter(x *exchange) error { return deleteOne(x, x.server.engine.DeleteSavedFilter) }

@@ -67,26 +67,26 @@ type Server struct {
 
 	// base is the parent of all request contexts, canceled when shutdown finishes or times out.
 	// streaming is canceled when draining begins, and accepting by Shutdown.
-	base      context.Context
-	cancel    context.CancelFunc
-	streaming context.Context
-	endStream context.CancelFunc
-	accepting context.Context
-	endAccept context.CancelFunc
-	leaving   atomic.Int32 // see drain.go
-	still     standstill
+	base          context.Context
+	cancel        context.CancelFunc
+	streaming     context.Context
+	endStream     context.CancelFunc
+	accepting     context.Context
+	endAccept     context.CancelFunc
+	shutdownPhase atomic.Int32 // see drain.go
+	stalls        stallDetector
 
-	contexts    requestContexts
-	bodyBytes   atomic.Int64 // total size of large bodies in memory
-	serving     atomic.Int64 // in-flight requests, except uploads and streams
-	concurrency *concurrencyLimit
-	shares      shares // by project
-	memory      memoryLimit
-	streams     streams
-	downloads   streams       // subset of streams
-	working     chan struct{} // semaphore
-	lingering   atomic.Int64  // connections in a lingering close
-	writers     sync.WaitGroup
+	contexts      requestContexts
+	bodyBytes     atomic.Int64 // total size of large bodies in memory
+	serving       atomic.Int64 // in-flight requests, except uploads and streams
+	concurrency   *concurrencyLimit
+	shares        shares // by project
+	memory        memoryLimit
+	streams       streams
+	downloads     streams       // subset of streams
+	downloadSlots chan struct{} // semaphore
+	lingering     atomic.Int64  // connections in a lingering close
+	writers       sync.WaitGroup
 
 	exchanges sync.Pool // *exchange
 	console   console
@@ -98,12 +98,12 @@ type Server struct {
 	fastRoutes map[string]*route // by path
 	commands   map[string]*route // routes for queued commands, by path
 	// routes that approvals can replay, by method and path
-	repeated    map[string]*route
-	certificate atomic.Pointer[certfiles.Pair] // nil without TLS
-	conns       *conns
-	loops       eventLoops
-	sweepOnce   sync.Once
-	sweeping    sync.WaitGroup
+	replayRoutes map[string]*route
+	certificate  atomic.Pointer[certfiles.Pair] // nil without TLS
+	conns        *conns
+	loops        eventLoops
+	sweepOnce    sync.Once
+	sweeping     sync.WaitGroup
 }
 
 // New returns a server. Call Serve to start it.
@@ -120,16 +120,16 @@ func New(c Config) (*Server, error) {
 	limits := c.Limits.withDefaults()
 	s := &Server{
 		engine: c.Engine, log: c.Logger, tracer: c.Tracer, limits: limits, help: helpLinks(c.DocsURL),
-		concurrency: newConcurrencyLimit(limits.Requests),
-		memory:      memoryLimit{most: limits.LargeBytes, waitMax: limits.LargeWaitMax},
-		streams:     streams{ofKey: map[uint32]int{}},
-		downloads:   streams{ofKey: map[uint32]int{}},
-		working:     make(chan struct{}, downloadsWorking()),
-		conns:       newConns(limits.Connections, limits.ConnectionsPerIP),
-		fastRoutes:  map[string]*route{},
-		commands:    map[string]*route{},
-		repeated:    map[string]*route{},
-		loops:       eventLoops{off: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
+		concurrency:   newConcurrencyLimit(limits.Requests),
+		memory:        memoryLimit{max: limits.LargeBytes, waitMax: limits.LargeWaitMax},
+		streams:       streams{perKey: map[uint32]int{}},
+		downloads:     streams{perKey: map[uint32]int{}},
+		downloadSlots: make(chan struct{}, downloadConcurrency()),
+		conns:         newConns(limits.Connections, limits.ConnectionsPerIP),
+		fastRoutes:    map[string]*route{},
+		commands:      map[string]*route{},
+		replayRoutes:  map[string]*route{},
+		loops:         eventLoops{off: c.NoIOUring, joinAfter: joinAfter, joinAmong: joinAmong, spreadAfter: spreadAfter, spreadBatches: spreadBatches},
 	}
 	_, s.reusesBodies = c.Engine.(*engine.Engine)
 	s.UseProxies(c.Proxies)
@@ -138,18 +138,18 @@ func New(c Config) (*Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("httpapi: console: %w", err)
 	}
-	s.console = console{files: files, read: map[string]*page{}}
+	s.console = console{files: files, cache: map[string]*staticFile{}}
 	if s.console.languages, err = languagesOfPages(c.Languages); err != nil {
 		return nil, fmt.Errorf("httpapi: %w", err)
 	}
-	if s.metrics, err = newMetrics(c.Registerer, &s.serving, &s.concurrency.now, s.certificateEnd); err != nil {
+	if s.metrics, err = newMetrics(c.Registerer, &s.serving, &s.concurrency.current, s.certificateExpiry); err != nil {
 		return nil, fmt.Errorf("httpapi: metrics: %w", err)
 	}
 	s.base, s.cancel = context.WithCancel(context.Background())
 	s.streaming, s.endStream = context.WithCancel(s.base)
 	s.accepting, s.endAccept = context.WithCancel(s.base)
-	s.still.silence, s.still.slowAnswer = silenceOf, slowAnswer
-	s.still.ran.Store(&ran{until: momentOf(time.Now())}) // a connection may be served before Serve resets this
+	s.stalls.idleTime, s.stalls.slowResponse = socketIdleTime, slowResponse
+	s.stalls.last.Store(&heartbeat{until: momentOf(time.Now())}) // a connection may be served before Serve resets this
 	s.contexts = requestContexts{base: s.base, timeout: limits.RequestTimeout}
 	s.http = s.newHTTP()
 	if fit := machine.Connections(machine.Descriptors()); fit > 0 && fit < connectionsMax {
@@ -166,7 +166,7 @@ func (s *Server) UseProvider(p *Provider) { s.provider.Store(newProvider(p)) }
 
 // newHTTP sets every bound of fasthttp, whose own defaults are mostly unlimited.
 func (s *Server) newHTTP() *fasthttp.Server {
-	handler := s.guard(s.beside(s.router()))
+	handler := s.withRecovery(s.withReadiness(s.router()))
 	return &fasthttp.Server{
 		Handler:       handler,
 		ExpectHandler: s.beforeContinue(handler),
@@ -206,8 +206,8 @@ func (s *Server) Serve(ln net.Listener) error { return s.accept(ln, s.serveConn)
 func (s *Server) accept(ln net.Listener, serveConn func(net.Conn)) error {
 	s.sweepOnce.Do(func() {
 		s.sweeping.Go(func() { s.conns.sweepUntil(s.base, s.limits.sweepEvery()) })
-		s.still.ran.Store(&ran{until: momentOf(time.Now())})
-		s.sweeping.Go(func() { s.still.watch(s.base) })
+		s.stalls.last.Store(&heartbeat{until: momentOf(time.Now())})
+		s.sweeping.Go(func() { s.stalls.watch(s.base) })
 	})
 	once := newListener(ln, s.log)
 	once.timed = true
@@ -230,8 +230,8 @@ func (s *Server) accept(ln net.Listener, serveConn func(net.Conn)) error {
 
 func (s *Server) serveConn(conn net.Conn) {
 	if ok, tooMany := s.conns.add(conn); !ok {
-		if tooMany != "" && !s.answerProbe(conn) {
-			s.refuseConn(conn, tooMany)
+		if tooMany != "" && !s.serveProbe(conn) {
+			s.rejectConn(conn, tooMany)
 		}
 		_ = conn.Close() // nothing was read from it
 		return
@@ -247,16 +247,16 @@ func (s *Server) serveConn(conn net.Conn) {
 	_ = s.http.ServeConn(conn) // errors were already reported
 }
 
-// refuseConn sends an error to an over-limit connection. The send buffer is empty, so it cannot
+// rejectConn sends an error to an over-limit connection. The send buffer is empty, so it cannot
 // block.
-func (s *Server) refuseConn(conn net.Conn, of string) {
+func (s *Server) rejectConn(conn net.Conn, of string) {
 	s.logTooMany(conn, of)
 	buf := s.getBuffer()
 	defer s.putBuffer(buf)
 	buf.resetResponse()
 	e := wire.NewError(wire.KeyCapacity, "Too many connections")
 	e.RequestID = newRequestID()
-	s.answerError(&buf.ctx, &e)
+	s.writeError(&buf.ctx, &e)
 	buf.ctx.SetConnectionClose()
 	buf.encode()
 	_, _ = conn.Write(buf.out) // the connection is closed next in any case
@@ -275,12 +275,12 @@ func (s *Server) logTooMany(conn net.Conn, of string) {
 func (s *Server) Shutdown(ctx context.Context) error {
 	s.endStream()
 	s.endAccept()
-	if s.leaving.Load() == leavingDrains {
-		time.Sleep(lastAnswers)
+	if s.shutdownPhase.Load() == phaseDraining {
+		time.Sleep(responseGrace)
 	}
 	s.conns.stop()
 	var err error
-	none := s.conns.refuseMore()
+	none := s.conns.rejectNew()
 	select {
 	case <-none:
 		s.stopLoops()
@@ -301,15 +301,15 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	return err
 }
 
-// guard recovers panics outside handlers, in routing or response writing (H5).
-func (s *Server) guard(next fasthttp.RequestHandler) fasthttp.RequestHandler {
+// withRecovery recovers panics outside handlers, in routing or response writing (H5).
+func (s *Server) withRecovery(next fasthttp.RequestHandler) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		defer func() {
 			if cause := recover(); cause != nil {
 				e := wire.NewError(wire.KeyInternalError, "")
 				e.RequestID = newRequestID()
 				_ = s.recovered(e.RequestID, "other", cause) // equivalent to e
-				s.answerError(ctx, &e)
+				s.writeError(ctx, &e)
 				ctx.SetConnectionClose()
 			}
 		}()
@@ -323,11 +323,11 @@ func (s *Server) malformed(ctx *fasthttp.RequestCtx, err error) {
 	// The write deadline may have expired during a slow read.
 	_ = ctx.Conn().SetWriteDeadline(time.Now().Add(s.limits.WriteTimeout)) // fails if it is closed
 	e := malformedError(err)
-	if s.drains() {
+	if s.isDraining() {
 		e = wire.NewError(wire.KeyDraining, "") // the server interrupted the read
 	}
 	e.RequestID = newRequestID()
-	s.answerError(ctx, &e)
+	s.writeError(ctx, &e)
 }
 
 // fasthttpLog adapts fasthttp's logger to slog.

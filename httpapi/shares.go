@@ -42,7 +42,7 @@ func (x *exchange) admit() error {
 	x.counted = true
 	serving := s.serving.Add(1)
 	fits := s.concurrency.allows(serving, x.started)
-	limit := s.concurrency.now.Load()
+	limit := s.concurrency.current.Load()
 	if x.call.Caller.Project > 1 && !s.shares.several.Load() {
 		s.shares.several.Store(true)
 	}
@@ -55,15 +55,15 @@ func (x *exchange) admit() error {
 		}
 	}
 	if 2*serving >= limit {
-		x.places, x.placesLeft = limit, max(limit-serving, 0)
+		x.slots, x.slotsLeft = limit, max(limit-serving, 0)
 	}
 	if !fits {
-		return refuse(wire.KeyTooManyRequests, "The server is busy")
+		return reject(wire.KeyTooManyRequests, "The server is busy")
 	}
 	return nil
 }
 
-func (x *exchange) leave() {
+func (x *exchange) releaseSlot() {
 	if !x.counted {
 		return
 	}
@@ -82,14 +82,14 @@ const (
 	headerRateLimitType      = "X-Rate-Limit-Type"
 )
 
-// sayWhatIsLeft reports the concurrency limit and free slots. It is called once half are in use.
-func (x *exchange) sayWhatIsLeft() {
+// setRateLimitHeaders reports the concurrency limit and free slots. It is called once half are in use.
+func (x *exchange) setRateLimitHeaders() {
 	kind := "api_calls"
 	if x.route.limit > coupon.BodyBytesMax {
 		kind = "bulk_api_calls"
 	}
 	h := &x.http.Response.Header
-	h.Set(headerRateLimit, strconv.FormatInt(x.places, 10))
-	h.Set(headerRateLimitRemaining, strconv.FormatInt(x.placesLeft, 10))
+	h.Set(headerRateLimit, strconv.FormatInt(x.slots, 10))
+	h.Set(headerRateLimitRemaining, strconv.FormatInt(x.slotsLeft, 10))
 	h.Set(headerRateLimitType, kind)
 }

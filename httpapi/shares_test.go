@@ -10,7 +10,7 @@ import (
 )
 
 // Without it a loop in one project takes every place, and the checkout of another is refused.
-func TestProjectsShareThePlaces(t *testing.T) {
+func TestProjectsShareConcurrencyLimit(t *testing.T) {
 	const places = 4
 	n := start(t, Limits{Requests: places})
 	began, end := make(chan bool, places), make(chan struct{})
@@ -19,13 +19,13 @@ func TestProjectsShareThePlaces(t *testing.T) {
 		<-end
 		return nil
 	}
-	ask := func(key string) answer { return n.as(key, "POST", "/v1/vouchers/X/redemption", "{}") }
+	call := func(key string) answer { return n.as(key, "POST", "/v1/vouchers/X/redemption", "{}") }
 	if a := n.as("outlet", "GET", "/v1/vouchers/X", ""); a.status != 200 || a.header.Get(headerRateLimit) != "" {
 		t.Fatalf("%d %v", a.status, a.header)
 	}
 	answers := make(chan answer, places)
 	for range places {
-		go func() { answers <- ask("user") }()
+		go func() { answers <- call("user") }()
 	}
 	for range places {
 		<-began

@@ -7,7 +7,7 @@ import (
 
 // The key of a shop lies on a web server. Without it the shop cannot tell its orders, or whoever finds the key makes codes and
 // money.
-func TestAShopTellsItsOrdersAndGivesNothingAway(t *testing.T) {
+func TestShopKeyPermissions(t *testing.T) {
 	n := startReal(t)
 	n.must("", "", post, "/v1/campaigns", `{"name":"Presents","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":0}}}`)
 	n.must("", "", post, "/v1/products", `{"source_id":"present","gift_card":{"campaign":"Presents","min_amount":1000,"max_amount":25000}}`)
@@ -15,11 +15,11 @@ func TestAShopTellsItsOrdersAndGivesNothingAway(t *testing.T) {
 	key := n.key(`{"role":"SHOP"}`)
 	f := func(want int, method, path, body string) string {
 		t.Helper()
-		status, answer := n.ask(key, method, path, body)
+		status, response := n.ask(key, method, path, body)
 		if status != want {
-			t.Errorf("%s %s: %d %s", method, path, status, answer)
+			t.Errorf("%s %s: %d %s", method, path, status, response)
 		}
-		return answer
+		return response
 	}
 	f(200, get, "/v1/project", ``)
 	f(200, post, "/v1/products", `{"source_id":"pot","price":1900}`)
@@ -30,10 +30,10 @@ func TestAShopTellsItsOrdersAndGivesNothingAway(t *testing.T) {
 	f(200, post, "/v1/orders", `{"source_id":"2","status":"CANCELED"}`)
 	for path, rows := range map[string]string{"/v1/orders/import": `[{"source_id":"old","amount":5,"past":true}]`,
 		"/v1/customers/bulk/async": `[{"source_id":"bob"}]`, "/v1/products/bulk/async": `[{"source_id":"cup"}]`} {
-		status, answer := n.ask(key, post, path, rows)
-		_, job, named := strings.Cut(answer, `"async_action_id":"`)
+		status, response := n.ask(key, post, path, rows)
+		_, job, named := strings.Cut(response, `"async_action_id":"`)
 		if status >= 300 || !named {
-			t.Fatalf("%s: %d %s", path, status, answer)
+			t.Fatalf("%s: %d %s", path, status, response)
 		}
 		job, _, _ = strings.Cut(job, `"`)
 		f(200, get, "/v1/async-actions/"+job, ``)

@@ -67,7 +67,7 @@ func TestStopEndsWhatWaitsForARequest(t *testing.T) {
 
 // Without this answers to requests that were sent one behind the other are lost
 // when the server stops: fasthttp holds them back until all are answered.
-func TestStopKeepsAnswersHeldBack(t *testing.T) {
+func TestStopFlushesBufferedResponses(t *testing.T) {
 	n := start(t, Limits{ReadTimeout: time.Hour, IdleTimeout: time.Hour})
 	second := make(chan struct{})
 	n.engine.onRedeem = func(context.Context, *wire.RedeemRequest, *wire.RedeemResponse) error {
@@ -138,7 +138,7 @@ func TestShutdownGivesUp(t *testing.T) {
 	n.engine.onRedeem = func(ctx context.Context, _ *wire.RedeemRequest, _ *wire.RedeemResponse) error {
 		close(entered)
 		<-ctx.Done()
-		return refuse(wire.KeyOutcomeUnknown, "")
+		return reject(wire.KeyOutcomeUnknown, "")
 	}
 	conn := n.send("POST /v1/redemptions HTTP/1.1\r\n" + authHeaders + "Content-Type: application/json\r\n" +
 		fmt.Sprintf("Content-Length: %d\r\n\r\n%s", len(redeemBody), redeemBody))

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type sinkKeeper interface {
+type sinkService interface {
 	Sinks(ctx context.Context, c engine.Call) (*wire.List[wire.Sink], error)
 	Sink(ctx context.Context, c engine.Call, id string) (*wire.Sink, error)
 	CreateSink(ctx context.Context, c engine.Call, req *wire.SinkPut) (*wire.Sink, error)
@@ -36,7 +36,7 @@ func listSinks(x *exchange) error {
 }
 
 // createSink handles POST /management/v1/projects/{projectId}/sinks.
-func createSink(x *exchange) error { return answered(x, x.server.engine.CreateSink) }
+func createSink(x *exchange) error { return handleBody(x, x.server.engine.CreateSink) }
 
 // getSink handles GET /management/v1/projects/{projectId}/sinks/{sinkId}.
 func getSink(x *exchange) error {
@@ -52,12 +52,12 @@ func getSink(x *exchange) error {
 }
 
 // updateSink handles PUT /management/v1/projects/{projectId}/sinks/{sinkId}.
-func updateSink(x *exchange) error { return changedSink(x, x.server.engine.UpdateSink) }
+func updateSink(x *exchange) error { return handleSinkChange(x, x.server.engine.UpdateSink) }
 
 // replaySink handles POST /management/v1/projects/{projectId}/sinks/{sinkId}/replay.
-func replaySink(x *exchange) error { return changedSink(x, x.server.engine.ReplaySink) }
+func replaySink(x *exchange) error { return handleSinkChange(x, x.server.engine.ReplaySink) }
 
-func changedSink[Q any](x *exchange, f func(ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) error {
+func handleSinkChange[Q any](x *exchange, f func(ctx context.Context, c engine.Call, id string, req *Q) (*wire.Sink, error)) error {
 	id, err := x.pathParam("sinkId")
 	if err != nil {
 		return err
@@ -79,5 +79,5 @@ func deleteSink(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.DeleteSink(x.ctx, x.call, id))
+	return x.respondEmpty(x.server.engine.DeleteSink(x.ctx, x.call, id))
 }

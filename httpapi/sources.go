@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type sourceKeeper interface {
+type sourceService interface {
 	Sources(ctx context.Context, c engine.Call) (*wire.List[wire.Source], error)
 	Source(ctx context.Context, c engine.Call, id string) (*wire.Source, error)
 	CreateSource(ctx context.Context, c engine.Call, req *wire.SourcePut) (*wire.Source, error)
@@ -42,7 +42,7 @@ func listSources(x *exchange) error {
 }
 
 // createSource handles POST /management/v1/projects/{projectId}/sources.
-func createSource(x *exchange) error { return answered(x, x.server.engine.CreateSource) }
+func createSource(x *exchange) error { return handleBody(x, x.server.engine.CreateSource) }
 
 // getSource handles GET /management/v1/projects/{projectId}/sources/{sourceId}.
 func getSource(x *exchange) error {
@@ -80,7 +80,7 @@ func deleteSource(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.DeleteSource(x.ctx, x.call, id))
+	return x.respondEmpty(x.server.engine.DeleteSource(x.ctx, x.call, id))
 }
 
 // listDeadLetters handles GET /management/v1/projects/{projectId}/sources/{sourceId}/dead-letters.
@@ -95,12 +95,12 @@ func listDeadLetters(x *exchange) error {
 }
 
 // retryDeadLetter handles POST …/dead-letters/{deadLetterId}/retry.
-func retryDeadLetter(x *exchange) error { return x.withLetter(x.server.engine.RetryDeadLetter) }
+func retryDeadLetter(x *exchange) error { return x.withDeadLetter(x.server.engine.RetryDeadLetter) }
 
 // dropDeadLetter handles DELETE …/dead-letters/{deadLetterId}.
-func dropDeadLetter(x *exchange) error { return x.withLetter(x.server.engine.DropDeadLetter) }
+func dropDeadLetter(x *exchange) error { return x.withDeadLetter(x.server.engine.DropDeadLetter) }
 
-func (x *exchange) withLetter(do func(ctx context.Context, c engine.Call, source, id string) error) error {
+func (x *exchange) withDeadLetter(do func(ctx context.Context, c engine.Call, source, id string) error) error {
 	source, err := x.pathParam("sourceId")
 	if err != nil {
 		return err
@@ -109,5 +109,5 @@ func (x *exchange) withLetter(do func(ctx context.Context, c engine.Call, source
 	if err != nil {
 		return err
 	}
-	return x.done(do(x.ctx, x.call, source, id))
+	return x.respondEmpty(do(x.ctx, x.call, source, id))
 }

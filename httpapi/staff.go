@@ -15,7 +15,7 @@ import (
 // Console users call the regular API with a session cookie. To prevent CSRF, it counts only with a
 // custom header that other sites cannot set.
 
-type staffKeeper interface {
+type staffService interface {
 	// StaffCaller must not retain its argument.
 	StaffCaller(token []byte) (engine.Caller, bool)
 	SignIn(ctx context.Context, c engine.Call, from engine.Visitor, req *wire.StaffSignIn) (*engine.Entry, error)
@@ -38,7 +38,7 @@ type staffKeeper interface {
 	SetStaffLanguage(ctx context.Context, c engine.Call, req *wire.StaffLanguage) error
 	BeginSecondFactor(ctx context.Context, c engine.Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error)
 	ConfirmSecondFactor(ctx context.Context, c engine.Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error)
-	mailKeeper
+	mailService
 	auditor
 	nodeWatcher
 }
@@ -49,8 +49,8 @@ const (
 	// The __Host- prefix restricts a cookie to this host and, except on loopback, to TLS.
 	cookieSession = "__Host-scrip"
 	cookieDevice  = "__Host-scrip-device"
-	// deviceLasts is how long a browser is remembered after sign-in.
-	deviceLasts = 180 * 24 * time.Hour
+	// deviceCookieTTL is how long a browser is remembered after sign-in.
+	deviceCookieTTL = 180 * 24 * time.Hour
 )
 
 func staffRoutes() []route {
@@ -59,8 +59,8 @@ func staffRoutes() []route {
 		{method: get, path: "/staff/v1/session", name: "staff.session", access: accessStaff, body: bodyNone, handle: getStaffSession},
 		{method: del, path: "/staff/v1/session", name: "staff.sign_out", access: accessStaff, body: bodyNone, handle: signOut},
 		{method: post, path: "/staff/v1/links", name: "staff.use_link", access: accessPublic, body: bodyJSON, handle: useStaffLink},
-		{method: post, path: "/staff/v1/provider", name: "staff.provider", access: accessPublic, body: bodyJSON, handle: beginProvider},
-		{method: post, path: "/staff/v1/provider/session", name: "staff.provider_session", access: accessPublic, body: bodyJSON, handle: enterByProvider},
+		{method: post, path: "/staff/v1/provider", name: "staff.provider", access: accessPublic, body: bodyJSON, handle: beginSSO},
+		{method: post, path: "/staff/v1/provider/session", name: "staff.provider_session", access: accessPublic, body: bodyJSON, handle: completeSSO},
 		{method: post, path: "/staff/v1/resets", name: "staff.reset", access: accessPublic, body: bodyJSON, handle: resetStaffPassword},
 		{method: get, path: "/staff/v1/sessions", name: "staff.sessions", access: accessStaff, body: bodyNone, handle: listStaffSessions},
 		{method: del, path: "/staff/v1/sessions/{sessionId}", name: "staff.end_session", access: accessStaff, body: bodyNone, handle: endStaffSession},
@@ -83,31 +83,31 @@ func staffRoutes() []route {
 
 func (s *Server) staffCaller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
 	token := h.Cookie(cookieSession)
-	if !plausible(token) || !fromOwnPage(h) {
+	if !plausible(token) || !isSameOrigin(h) {
 		return engine.Caller{}, false
 	}
 	return s.engine.StaffCaller(token)
 }
 
-// fromOwnPage is the CSRF check.
-func fromOwnPage(h *fasthttp.RequestHeader) bool {
+// isSameOrigin is the CSRF check.
+func isSameOrigin(h *fasthttp.RequestHeader) bool {
 	site := h.Peek("Sec-Fetch-Site") // absent in older browsers
 	return len(h.Peek(headerStaff)) > 0 && (len(site) == 0 || bytes.Equal(site, []byte("same-origin")))
 }
 
-// admitStaff checks a signed-in user's role and selects the project and redaction.
-func (x *exchange) admitStaff(caller engine.Caller) error {
+// authorizeStaff checks a signed-in user's role and selects the project and redaction.
+func (x *exchange) authorizeStaff(caller engine.Caller) error {
 	if caller.Staff == 0 {
-		return refuse(wire.KeyForbidden, "This requires a signed-in user, not an API key")
+		return reject(wire.KeyForbidden, "This requires a signed-in user, not an API key")
 	}
 	if x.route.access != accessStaff && !caller.Staff.May(x.route.area, x.route.right()) {
-		return refuse(wire.KeyForbidden, "The role "+caller.Staff.String()+" does not allow this")
+		return reject(wire.KeyForbidden, "The role "+caller.Staff.String()+" does not allow this")
 	}
 	x.call.Caller = caller
 	if x.route.access != accessStaff { // do not mask the user's own backup codes
-		x.hidden = hiddenFrom(caller.Staff)
+		x.redaction = redactionFor(caller.Staff)
 		// the user reads the code out to its recipient
-		x.hidden.codes = x.hidden.codes && x.route.area != staff.HandOut
+		x.redaction.codes = x.redaction.codes && x.route.area != staff.HandOut
 		if project := x.http.Request.Header.Peek(headerProject); len(project) > 0 {
 			if err := x.enterProject(string(project)); err != nil {
 				return err
@@ -119,7 +119,7 @@ func (x *exchange) admitStaff(caller engine.Caller) error {
 			}
 		}
 	}
-	return x.guessable()
+	return x.checkRedactedQuery()
 }
 
 func (x *exchange) visitor() engine.Visitor {
@@ -129,55 +129,55 @@ func (x *exchange) visitor() engine.Visitor {
 
 // signIn handles POST /staff/v1/session.
 func signIn(x *exchange) error {
-	return enter(x, x.server.engine.SignIn)
+	return startSession(x, x.server.engine.SignIn)
 }
 
 // useStaffLink handles POST /staff/v1/links.
 func useStaffLink(x *exchange) error {
-	return enter(x, x.server.engine.UseStaffLink)
+	return startSession(x, x.server.engine.UseStaffLink)
 }
 
-// enter authenticates a user and sets the session cookies.
-func enter[T any](x *exchange, prove func(context.Context, engine.Call, engine.Visitor, *T) (*engine.Entry, error)) error {
-	if err := x.onOwnPage(); err != nil {
+// startSession authenticates a user and sets the session cookies.
+func startSession[T any](x *exchange, authenticate func(context.Context, engine.Call, engine.Visitor, *T) (*engine.Entry, error)) error {
+	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
 	req, err := decode[T](x)
 	if err != nil {
 		return err
 	}
-	in, err := prove(x.ctx, x.call, x.visitor(), req)
+	in, err := authenticate(x.ctx, x.call, x.visitor(), req)
 	if err != nil {
 		return err
 	}
 	if in.Token != "" {
 		x.setCookie(cookieSession, in.Token, time.Until(time.UnixMilli(int64(in.Session.ExpiresAt))))
-		x.setCookie(cookieDevice, in.Device, deviceLasts)
+		x.setCookie(cookieDevice, in.Device, deviceCookieTTL)
 	}
 	return x.json(&in.Session)
 }
 
-func (x *exchange) onOwnPage() error {
-	if !fromOwnPage(&x.http.Request.Header) {
-		return refuseField(wire.KeyForbidden, headerStaff, headerStaff+" is missing: sign in through this server's console")
+func (x *exchange) requireSameOrigin() error {
+	if !isSameOrigin(&x.http.Request.Header) {
+		return rejectField(wire.KeyForbidden, headerStaff, headerStaff+" is missing: sign in through this server's console")
 	}
 	return nil
 }
 
 // resetStaffPassword handles POST /staff/v1/resets.
 func resetStaffPassword(x *exchange) error {
-	if err := x.onOwnPage(); err != nil {
+	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
 	req, err := decode[wire.StaffReset](x)
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.ResetStaffPassword(x.ctx, x.call, x.visitor(), req))
+	return x.respondEmpty(x.server.engine.ResetStaffPassword(x.ctx, x.call, x.visitor(), req))
 }
 
 // setCookie sets a Secure, HttpOnly, SameSite=Strict cookie. A non-positive duration deletes it.
-func (x *exchange) setCookie(name, value string, lasts time.Duration) {
+func (x *exchange) setCookie(name, value string, ttl time.Duration) {
 	c := fasthttp.AcquireCookie()
 	defer fasthttp.ReleaseCookie(c)
 	c.SetKey(name)
@@ -186,8 +186,8 @@ func (x *exchange) setCookie(name, value string, lasts time.Duration) {
 	c.SetSecure(true)
 	c.SetHTTPOnly(true)
 	c.SetSameSite(fasthttp.CookieSameSiteStrictMode)
-	c.SetMaxAge(int(lasts.Seconds()))
-	if lasts <= 0 {
+	c.SetMaxAge(int(ttl.Seconds()))
+	if ttl <= 0 {
 		c.SetExpire(fasthttp.CookieExpireDelete)
 	}
 	x.http.Response.Header.SetCookie(c)
@@ -195,7 +195,7 @@ func (x *exchange) setCookie(name, value string, lasts time.Duration) {
 
 // getStaffSession handles GET /staff/v1/session.
 func getStaffSession(x *exchange) error {
-	return x.answer(x.server.engine.StaffSession(x.ctx, x.call))
+	return x.respond(x.server.engine.StaffSession(x.ctx, x.call))
 }
 
 // signOut handles DELETE /staff/v1/session.
@@ -223,7 +223,7 @@ func changeStaffPassword(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.ChangeStaffPassword(x.ctx, x.call, req))
+	return x.respondEmpty(x.server.engine.ChangeStaffPassword(x.ctx, x.call, req))
 }
 
 // setStaffLanguage handles PUT /staff/v1/language.
@@ -232,7 +232,7 @@ func setStaffLanguage(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.SetStaffLanguage(x.ctx, x.call, req))
+	return x.respondEmpty(x.server.engine.SetStaffLanguage(x.ctx, x.call, req))
 }
 
 // beginSecondFactor handles POST /staff/v1/second-factor.
@@ -253,7 +253,7 @@ func beginSecondFactor(x *exchange) error {
 
 // confirmSecondFactor handles PUT /staff/v1/second-factor.
 func confirmSecondFactor(x *exchange) error {
-	return answered(x, x.server.engine.ConfirmSecondFactor)
+	return handleBody(x, x.server.engine.ConfirmSecondFactor)
 }
 
 // listStaffMembers handles GET /staff/v1/members.
@@ -264,7 +264,7 @@ func listStaffMembers(x *exchange) error {
 }
 
 // inviteStaff handles POST /staff/v1/members.
-func inviteStaff(x *exchange) error { return answered(x, x.server.engine.InviteStaff) }
+func inviteStaff(x *exchange) error { return handleBody(x, x.server.engine.InviteStaff) }
 
 // updateStaff handles PUT /staff/v1/members/{staffId}.
 func updateStaff(x *exchange) error { return putOne(x, x.server.engine.UpdateStaff) }

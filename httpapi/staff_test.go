@@ -10,7 +10,7 @@ import (
 )
 
 // asStaff asks with the cookie of a role.
-func (n *testServer) asStaff(role, method, path, body string, header ...string) (status int, answer string, res *http.Response) {
+func (n *testServer) asStaff(role, method, path, body string, header ...string) (status int, response string, res *http.Response) {
 	n.t.Helper()
 	req, err := http.NewRequestWithContext(n.t.Context(), method, "http://"+n.addr+path, strings.NewReader(body))
 	if err != nil {
@@ -54,22 +54,22 @@ func TestRolesAndRoutes(t *testing.T) {
 			if may && (r.name == "events.stream" || r.body.upload()) {
 				continue // they wait for more
 			}
-			status, answer, _ := n.asStaff(role.String(), r.method, path, "")
-			if refused := status == http.StatusForbidden; refused == may {
-				t.Errorf("%s %s as %s: %d %s", r.method, r.path, role, status, answer)
+			status, response, _ := n.asStaff(role.String(), r.method, path, "")
+			if rejected := status == http.StatusForbidden; rejected == may {
+				t.Errorf("%s %s as %s: %d %s", r.method, r.path, role, status, response)
 			}
 		}
 	}
 }
 
 // Without it shop staff could take back any sale of the past, by asking the API.
-func TestTheTillUndoesWhatIsNew(t *testing.T) {
+func TestPOSRollbackWindow(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(role, redemption string, want int) {
 		t.Helper()
 		for _, act := range []string{"rollback", "rollbacks"} {
-			if got, answer, _ := n.asStaff(role, "POST", "/v1/redemptions/"+redemption+"/"+act, `{}`); got != want {
-				t.Errorf("%s %s: %d %s", role, act, got, answer)
+			if got, response, _ := n.asStaff(role, "POST", "/v1/redemptions/"+redemption+"/"+act, `{}`); got != want {
+				t.Errorf("%s %s: %d %s", role, act, got, response)
 			}
 		}
 	}
@@ -84,8 +84,8 @@ func TestTheTillTakesOneSaleAtATime(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(role, path, body string, want int) {
 		t.Helper()
-		if got, answer, _ := n.asStaff(role, http.MethodPost, path, body); got != want {
-			t.Errorf("%s %s %s: %d %s", role, path, body, got, answer)
+		if got, response, _ := n.asStaff(role, http.MethodPost, path, body); got != want {
+			t.Errorf("%s %s %s: %d %s", role, path, body, got, response)
 		}
 	}
 	one, other := `{"object":"voucher","id":"SPRING"}`, `{"object":"voucher","id":"SUMMER"}`
@@ -101,8 +101,8 @@ func TestStaffRoutes(t *testing.T) {
 	f := func(method, path, body, want string, status int) {
 		t.Helper()
 		n.engine.took()
-		if got, answer, _ := n.asStaff("analyst", method, path, body); got != status || n.engine.took() != want {
-			t.Errorf("%s %s: %d %s", method, path, got, answer)
+		if got, response, _ := n.asStaff("analyst", method, path, body); got != status || n.engine.took() != want {
+			t.Errorf("%s %s: %d %s", method, path, got, response)
 		}
 		if a := n.as("admin", method, path, body); a.status != http.StatusForbidden {
 			t.Errorf("%s %s with a key: %d", method, path, a.status)
@@ -129,8 +129,8 @@ func TestCookiesCountOnOwnPagesOnly(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(want int, header ...string) {
 		t.Helper()
-		if status, answer, _ := n.asStaff("owner", http.MethodGet, "/v1/campaigns", "", header...); status != want {
-			t.Errorf("%q: %d %s", header, status, answer)
+		if status, response, _ := n.asStaff("owner", http.MethodGet, "/v1/campaigns", "", header...); status != want {
+			t.Errorf("%q: %d %s", header, status, response)
 		}
 	}
 	f(200)
@@ -145,9 +145,9 @@ func TestCookiesCountOnOwnPagesOnly(t *testing.T) {
 // Without it a cookie could be read by a script, or sent by another site.
 func TestSignInLeavesASafeCookie(t *testing.T) {
 	n := start(t, Limits{})
-	status, answer, res := n.asStaff("", http.MethodPost, "/staff/v1/session", `{"email":"a@b.example","password":"p"}`, "Cookie", cookieDevice+"=known", "User-Agent", "browser")
+	status, response, res := n.asStaff("", http.MethodPost, "/staff/v1/session", `{"email":"a@b.example","password":"p"}`, "Cookie", cookieDevice+"=known", "User-Agent", "browser")
 	if status != 200 || n.engine.took() != "SignIn a@b.example p browser known" {
-		t.Fatalf("%d %s", status, answer)
+		t.Fatalf("%d %s", status, response)
 	}
 	for _, c := range res.Cookies() {
 		if !c.Secure || !c.HttpOnly || c.SameSite != http.SameSiteStrictMode || c.Path != "/" || c.Domain != "" || c.MaxAge <= 0 {
@@ -167,11 +167,11 @@ func TestSignInLeavesASafeCookie(t *testing.T) {
 
 // Without it support could redeem what a customer reads out half of, and an analyst would read who
 // buys what.
-func TestHiddenFromRoles(t *testing.T) {
-	all := hides{codes: true, customers: true}
-	f := func(h hides, in, want string) {
+func TestRedactionByRole(t *testing.T) {
+	all := redaction{codes: true, customers: true}
+	f := func(h redaction, in, want string) {
 		t.Helper()
-		got, err := h.from([]byte(in))
+		got, err := h.apply([]byte(in))
 		if err != nil || string(got) != want {
 			t.Errorf("%s\nis  %s, %v\nnot %s", in, got, err, want)
 		}
@@ -192,11 +192,11 @@ func TestHiddenFromRoles(t *testing.T) {
 		`{"metadata":{"Customer group":"gold","Mobile":"yes","channel":"mail"},"object":"voucher"}`)
 	f(all, `{"customer_id":"cust_1","metadata":{"note":"for Ann"},"object":"publication","tracking_id":"ann@shop.example"}`,
 		`{"customer_id":"cust_1","metadata":{},"object":"publication","tracking_id":null}`)
-	f(hides{customers: true}, `{"code":"SPRING-7KQ2","metadata":{"Recipient name":"Ann","channel":"mail"},"valid":true}`, `{"code":"SPRING-7KQ2","metadata":{"channel":"mail"},"valid":true}`)
-	f(hides{customers: true}, `{"code":"SPRING-7KQ2","customer":null}`, `{"code":"SPRING-7KQ2","customer":null}`)
+	f(redaction{customers: true}, `{"code":"SPRING-7KQ2","metadata":{"Recipient name":"Ann","channel":"mail"},"valid":true}`, `{"code":"SPRING-7KQ2","metadata":{"channel":"mail"},"valid":true}`)
+	f(redaction{customers: true}, `{"code":"SPRING-7KQ2","customer":null}`, `{"code":"SPRING-7KQ2","customer":null}`)
 	n := start(t, Limits{})
-	if _, answer, _ := n.asStaff("marketer", http.MethodPost, "/v1/validations", `{"redeemables":[{"object":"voucher","id":"SPRING-7KQ2"}]}`); strings.Contains(answer, "SPRING") {
-		t.Error(answer)
+	if _, response, _ := n.asStaff("marketer", http.MethodPost, "/v1/validations", `{"redeemables":[{"object":"voucher","id":"SPRING-7KQ2"}]}`); strings.Contains(response, "SPRING") {
+		t.Error(response)
 	}
 }
 
@@ -206,9 +206,9 @@ func TestHiddenCodesAreNotGuessed(t *testing.T) {
 	f := func(role, query string, status int, saw string) {
 		t.Helper()
 		n.engine.took()
-		got, answer, _ := n.asStaff(role, http.MethodGet, "/v1/vouchers?"+query, "")
-		if asked := n.engine.took(); got != status || !strings.Contains(asked, saw) {
-			t.Errorf("%s as %s: %d %s, the engine saw %q", query, role, got, answer, asked)
+		got, response, _ := n.asStaff(role, http.MethodGet, "/v1/vouchers?"+query, "")
+		if requested := n.engine.took(); got != status || !strings.Contains(requested, saw) {
+			t.Errorf("%s as %s: %d %s, the engine saw %q", query, role, got, response, requested)
 		}
 	}
 	f("owner", "search=G-7KQ2", 200, `$search`)
@@ -221,21 +221,21 @@ func TestHiddenCodesAreNotGuessed(t *testing.T) {
 	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}}}`, 200, "ACTIVE")
 	f("support", `filters={"status":{"conditions":{"$is":["ACTIVE"]}},"code":{"conditions":{"$starts_with":["S"]}}}`, 403, "")
 	f("support", "filters[source_id][conditions][$contains]=17", 403, "")
-	if got, answer, _ := n.asStaff("support", http.MethodGet, "/v1/orders?filters[source_id][conditions][$contains]=17", ""); got != 200 {
-		t.Errorf("a part of an order's number: %d %s", got, answer)
+	if got, response, _ := n.asStaff("support", http.MethodGet, "/v1/orders?filters[source_id][conditions][$contains]=17", ""); got != 200 {
+		t.Errorf("a part of an order's number: %d %s", got, response)
 	}
 }
 
 // Without it a customer's address is found character by character, or reports cannot ask for paid orders.
-func TestFiltersTellNothingHidden(t *testing.T) {
-	f := func(h hides, name, value string, want bool) {
+func TestFiltersDoNotLeakRedactedData(t *testing.T) {
+	f := func(h redaction, name, value string, want bool) {
 		t.Helper()
-		if got := h.mayAskFor(name, value); got != want {
+		if got := h.allowsParam(name, value); got != want {
 			t.Errorf("%+v: %s=%s: %v", h, name, value, got)
 		}
 	}
-	all, customers, codes := hides{codes: true, customers: true}, hides{customers: true}, hides{codes: true}
-	for _, h := range []hides{all, customers, codes} {
+	all, customers, codes := redaction{codes: true, customers: true}, redaction{customers: true}, redaction{codes: true}
+	for _, h := range []redaction{all, customers, codes} {
 		f(h, "limit", "10", true)
 		f(h, "filters[status][conditions][$is]", "PAID", true)
 		f(h, "filters[order_amount][conditions][$more_than]", "1", true)
@@ -255,19 +255,19 @@ func TestFiltersTellNothingHidden(t *testing.T) {
 
 // Without it support cannot read out the code that a customer has just got, or gives away money and
 // the codes of others.
-func TestSupportHandsOutCodes(t *testing.T) {
+func TestSupportAssignsCodes(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(role, body string, status int) string {
 		t.Helper()
-		got, answer, _ := n.asStaff(role, http.MethodPost, "/v1/publications", body)
+		got, response, _ := n.asStaff(role, http.MethodPost, "/v1/publications", body)
 		if got != status {
-			t.Errorf("%s as %s: %d %s", body, role, got, answer)
+			t.Errorf("%s as %s: %d %s", body, role, got, response)
 		}
-		return answer
+		return response
 	}
 	const own = `{"customer":{"source_id":"ann"},"campaign":{"name":"spring"}}`
-	if answer := f("support", own, 200); strings.Contains(answer, "…") {
-		t.Errorf("the code is hidden from who reads it out: %s", answer)
+	if response := f("support", own, 200); strings.Contains(response, "…") {
+		t.Errorf("the code is hidden from who reads it out: %s", response)
 	}
 	f("support", `{"customer":{"source_id":"ann"},"voucher":{"code":"SPRING-7KQ2"}}`, 403)
 	f("admin", `{"customer":{"source_id":"ann"},"voucher":{"code":"SPRING-7KQ2"}}`, 200)

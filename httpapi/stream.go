@@ -42,18 +42,18 @@ func (x *exchange) stream(base context.Context, life time.Duration, contentType 
 		x.http.Response.Header.SetContentType(contentType)
 		return nil
 	}
-	if err := s.takeStream(x.call.Caller.Key); err != nil {
+	if err := s.acquireStream(x.call.Caller.Key); err != nil {
 		return err
 	}
 	if download {
-		if err := s.takeDownload(x.call.Caller.Key); err != nil {
-			s.leaveStream(x.call.Caller.Key)
+		if err := s.acquireDownload(x.call.Caller.Key); err != nil {
+			s.releaseStream(x.call.Caller.Key)
 			return err
 		}
 	}
 	// The writer extends the deadline per write; fasthttp's would cover the whole response.
 	if err := x.http.SetWriteDeadline(time.Now().Add(s.limits.StallTimeout)); err != nil {
-		s.leaveStreams(x.call.Caller.Key, download)
+		s.releaseStreams(x.call.Caller.Key, download)
 		return err
 	}
 	st := &stream{server: s, call: x.call, route: x.route.name, conn: x.http.Conn(), download: download}
@@ -74,59 +74,59 @@ func (x *exchange) stream(base context.Context, life time.Duration, contentType 
 
 // streams counts open streams, in total and per API key.
 type streams struct {
-	mu    sync.Mutex
-	open  int64          // guarded by mu
-	ofKey map[uint32]int // guarded by mu
+	mu     sync.Mutex
+	open   int64          // guarded by mu
+	perKey map[uint32]int // guarded by mu
 }
 
-func (s *streams) take(key uint32, most int64, ofKey int, name string) error {
+func (s *streams) acquire(key uint32, limit int64, ofKey int, name string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case s.open >= most:
-		return refuse(wire.KeyCapacity, "Too many "+name+" are open")
-	case s.ofKey[key] >= ofKey:
-		return refuse(wire.KeyCapacity, "Too many "+name+" of this key are open")
+	case s.open >= limit:
+		return reject(wire.KeyCapacity, "Too many "+name+" are open")
+	case s.perKey[key] >= ofKey:
+		return reject(wire.KeyCapacity, "Too many "+name+" of this key are open")
 	}
 	s.open++
-	s.ofKey[key]++
+	s.perKey[key]++
 	return nil
 }
 
-func (s *streams) leave(key uint32) {
+func (s *streams) release(key uint32) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.open--
-	if s.ofKey[key]--; s.ofKey[key] == 0 {
-		delete(s.ofKey, key)
+	if s.perKey[key]--; s.perKey[key] == 0 {
+		delete(s.perKey, key)
 	}
 }
 
-func (s *Server) takeStream(key uint32) error {
-	return s.streams.take(key, s.limits.Streams, s.limits.StreamsPerKey, "streams")
+func (s *Server) acquireStream(key uint32) error {
+	return s.streams.acquire(key, s.limits.Streams, s.limits.StreamsPerKey, "streams")
 }
 
-func (s *Server) leaveStream(key uint32) { s.streams.leave(key) }
+func (s *Server) releaseStream(key uint32) { s.streams.release(key) }
 
-func (s *Server) leaveStreams(key uint32, download bool) {
+func (s *Server) releaseStreams(key uint32, download bool) {
 	if download {
-		s.downloads.leave(key)
+		s.downloads.release(key)
 	}
-	s.leaveStream(key)
+	s.releaseStream(key)
 }
 
 // run calls write. fasthttp neither recovers its panics nor signals truncation, so run recovers and
 // resets the connection on failure (H5, H6).
 func (st *stream) run(w *bufio.Writer, write func(*stream, *bufio.Writer) error) {
 	s := st.server
-	defer st.leave()
+	defer st.release()
 	whole := false
 	defer func() {
 		if cause := recover(); cause != nil {
 			_ = s.recovered(st.call.RequestID, st.route, cause) // too late for an error response
 		}
 		if !whole {
-			st.breakOff()
+			st.abort()
 		}
 	}()
 	err := write(st, w)
@@ -143,9 +143,9 @@ func (st *stream) run(w *bufio.Writer, write func(*stream, *bufio.Writer) error)
 	}
 }
 
-func (st *stream) leave() {
+func (st *stream) release() {
 	st.cancel()
-	st.server.leaveStreams(st.call.Caller.Key, st.download)
+	st.server.releaseStreams(st.call.Caller.Key, st.download)
 	st.server.metrics.streams.Dec()
 	st.server.writers.Done()
 }
@@ -160,16 +160,16 @@ func (x *exchange) streamUntilClosed(st *stream, write func(*stream, *bufio.Writ
 	ctx.SetConnectionClose()
 	ctx.HijackSetNoResponse(true)
 	// fasthttp silently skips the hijack handler if the connection fails first.
-	begins := context.AfterFunc(st.ctx, st.leave)
+	begins := context.AfterFunc(st.ctx, st.release)
 	ctx.Hijack(func(net.Conn) { // fasthttp closes the connection after it
 		if !begins() {
-			st.breakOff()
+			st.abort()
 			return
 		}
 		st.linger(0) // if the process is killed, reset rather than signal a clean end
 		defer st.linger(-1)
 		st.run(bufio.NewWriterSize(st.conn, writeBufferBytes), func(st *stream, w *bufio.Writer) error {
-			p := progress{st, w}
+			p := progressWriter{st, w}
 			if _, err := p.Write(ctx.Response.Header.Header()); err != nil {
 				return err
 			}
@@ -181,8 +181,8 @@ func (x *exchange) streamUntilClosed(st *stream, write func(*stream, *bufio.Writ
 	})
 }
 
-// breakOff resets the connection, since a clean close could look like a complete response (H6).
-func (st *stream) breakOff() {
+// abort resets the connection, since a clean close could look like a complete response (H6).
+func (st *stream) abort() {
 	st.linger(0)
 	_ = st.conn.Close()
 }
@@ -203,13 +203,13 @@ func (st *stream) sent(err error) error {
 	return err
 }
 
-// progress extends the deadline by StallTimeout on each write and cancels the stream on failure.
-type progress struct {
+// progressWriter extends the deadline by StallTimeout on each write and cancels the stream on failure.
+type progressWriter struct {
 	st *stream
 	w  *bufio.Writer
 }
 
-func (p *progress) Write(b []byte) (int, error) {
+func (p *progressWriter) Write(b []byte) (int, error) {
 	if err := p.st.ctx.Err(); err != nil {
 		return 0, err
 	}
@@ -223,4 +223,4 @@ func (p *progress) Write(b []byte) (int, error) {
 	return n, p.st.sent(err)
 }
 
-func (p *progress) flush() error { return p.st.sent(p.w.Flush()) }
+func (p *progressWriter) flush() error { return p.st.sent(p.w.Flush()) }

@@ -69,7 +69,7 @@ func TestStreamsForClientsWithoutChunks(t *testing.T) {
 			return err
 		}
 		if fails {
-			return refuse(wire.KeyUnavailable, "")
+			return reject(wire.KeyUnavailable, "")
 		}
 		return nil
 	}
@@ -155,7 +155,7 @@ func TestExportStreams(t *testing.T) {
 	if all, err := io.ReadAll(n.open("/v1/codes.csv").Body); err != nil || string(all) != "Code\n007\n" {
 		t.Errorf("%q, %v", all, err)
 	}
-	n.engine.err = refuse(wire.KeyNotFound, "")
+	n.engine.err = reject(wire.KeyNotFound, "")
 	n.wantError(n.as("viewer", "GET", "/v1/campaigns/none/codes.csv", ""), 404, wire.KeyNotFound)
 }
 
@@ -177,7 +177,7 @@ func TestExportThatFailsBreaksItsConnection(t *testing.T) {
 		n.streamsEnd() // before the hook changes
 		n.alive()
 	}
-	f("error", func() error { return refuse(wire.KeyUnavailable, "") })
+	f("error", func() error { return reject(wire.KeyUnavailable, "") })
 	f("cancelled", func() error { return context.Canceled })
 	f("panic", func() error { panic("S5: used 4 > 3") })
 	if !strings.Contains(n.log.String(), "S5: used 4 > 3") {
@@ -249,14 +249,14 @@ func TestEventsResume(t *testing.T) {
 		<-ctx.Done()
 		return ctx.Err()
 	}
-	f := func(path, last, from string, said ...string) {
+	f := func(path, last, from string, input ...string) {
 		t.Helper()
 		res := n.open(path, "Last-Event-ID", last)
 		if res.StatusCode != 200 || res.Header.Get("Content-Type") != contentSSE {
 			t.Fatalf("%d %v", res.StatusCode, res.Header)
 		}
 		in := bufio.NewReader(res.Body)
-		lines := append([]string{": connected", ""}, said...)
+		lines := append([]string{": connected", ""}, input...)
 		for _, want := range append(lines, "id: "+from+"+0", "event: voucher.created", `data: {"id":"ev_0",`) {
 			line, err := in.ReadString('\n')
 			if err != nil || !strings.HasPrefix(line, want) {
@@ -329,10 +329,10 @@ func TestOneKeyLeavesRoomForStreams(t *testing.T) {
 	n := start(t, Limits{StreamsPerKey: 1, Heartbeat: 5 * time.Millisecond})
 	first := n.open("/v1/events/stream")
 	n.wantError(n.as("user", "GET", "/v1/events/stream", ""), 503, wire.KeyCapacity)
-	if err := n.server.takeStream(9); err != nil {
+	if err := n.server.acquireStream(9); err != nil {
 		t.Errorf("another key: %v", err)
 	}
-	n.server.leaveStream(9)
+	n.server.releaseStream(9)
 	if err := first.Body.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -352,7 +352,7 @@ func TestEventStreamEndsWithItsClient(t *testing.T) {
 		defer close(ended)
 		select {
 		case <-ctx.Done():
-			return refuse(wire.KeyUnavailable, ctx.Err().Error()) // as the engine does
+			return reject(wire.KeyUnavailable, ctx.Err().Error()) // as the engine does
 		case <-time.After(waitMax):
 			t.Error("the engine follows for a client that is gone")
 			return nil

@@ -172,7 +172,7 @@ func TestDeadlinesAreShared(t *testing.T) {
 	n := start(t, Limits{RequestTimeout: time.Millisecond})
 	n.engine.onRedeem = func(ctx context.Context, _ *wire.RedeemRequest, _ *wire.RedeemResponse) error {
 		<-ctx.Done()
-		return refuse(wire.KeyOutcomeUnknown, "")
+		return reject(wire.KeyOutcomeUnknown, "")
 	}
 	e := n.wantError(n.as("user", "POST", "/v1/redemptions", redeemBody), 504, wire.KeyOutcomeUnknown)
 	if e.Outcome != wire.Unknown {

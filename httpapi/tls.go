@@ -21,57 +21,57 @@ func (s *Server) ServeTLS(ln net.Listener, certificate *certfiles.Pair) error {
 
 // serveTLSConn counts conn against the limits before the handshake, then serves it.
 func (s *Server) serveTLSConn(conn net.Conn, c *tls.Config) {
-	below, ok := conn.(*timedConn)
+	raw, ok := conn.(*timedConn)
 	if !ok {
 		_ = conn.Close() // TLS is for TCP
 		return
 	}
-	if ok, tooMany := s.conns.add(below); !ok {
+	if ok, tooMany := s.conns.add(raw); !ok {
 		if tooMany != "" {
-			s.logTooMany(below, tooMany)
+			s.logTooMany(raw, tooMany)
 		}
-		_ = below.Close() // a response would cost a handshake
+		_ = raw.Close() // a response would cost a handshake
 		return
 	}
-	defer s.conns.remove(below)
-	s.conns.closeReadIfStopping(below)
-	secure := &tlsConn{Conn: tls.Server(below, c), below: below}
+	defer s.conns.remove(raw)
+	s.conns.closeReadIfStopping(raw)
+	secure := &tlsConn{Conn: tls.Server(raw, c), raw: raw}
 	ctx, cancel := context.WithTimeout(s.base, s.limits.ReadTimeout)
 	defer cancel()
 	if err := secure.HandshakeContext(ctx); err != nil {
-		s.log.Debug("TLS handshake failed", "client", clientOf(below).String(), "error", err)
-		answerPlain(err)
-		_ = below.Close() // whatever was wrong with it was logged
+		s.log.Debug("TLS handshake failed", "client", clientOf(raw).String(), "error", err)
+		rejectPlainHTTP(err)
+		_ = raw.Close() // whatever was wrong with it was logged
 		return
 	}
 	_ = s.http.ServeConn(secure) // errors were already reported
 }
 
-// certificateEnd returns the expiry in Unix seconds, or 0 without TLS.
-func (s *Server) certificateEnd() float64 {
+// certificateExpiry returns the expiry in Unix seconds, or 0 without TLS.
+func (s *Server) certificateExpiry() float64 {
 	if c := s.certificate.Load(); c != nil {
 		return float64(c.End().Unix())
 	}
 	return 0
 }
 
-const plainAnswer = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\nThis port speaks HTTPS: begin the address with https://\n"
+const plainHTTPResponse = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\nThis port speaks HTTPS: begin the address with https://\n"
 
-// answerPlain responds to plain HTTP on a TLS port.
-func answerPlain(err error) {
+// rejectPlainHTTP responds to plain HTTP on a TLS port.
+func rejectPlainHTTP(err error) {
 	var header tls.RecordHeaderError
 	if !errors.As(err, &header) || header.Conn == nil {
 		return
 	}
 	switch string(header.RecordHeader[:]) {
 	case "GET /", "HEAD ", "POST ", "PUT /", "DELET", "OPTIO":
-		_, _ = io.WriteString(header.Conn, plainAnswer) // the connection is closed next in any case
+		_, _ = io.WriteString(header.Conn, plainHTTPResponse) // the connection is closed next in any case
 	}
 }
 
 type tlsConn struct {
 	*tls.Conn
-	below  *timedConn
+	raw    *timedConn
 	broken atomic.Bool
 }
 
@@ -79,13 +79,13 @@ type tlsConn struct {
 // failure.
 func (c *tlsConn) SetLinger(seconds int) error {
 	c.broken.Store(seconds == 0)
-	return c.below.SetLinger(seconds)
+	return c.raw.SetLinger(seconds)
 }
 
 // Close implements net.Conn.
 func (c *tlsConn) Close() error {
 	if c.broken.Load() {
-		return c.below.Close()
+		return c.raw.Close()
 	}
 	return c.Conn.Close()
 }

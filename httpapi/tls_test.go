@@ -87,7 +87,7 @@ func TestBrokenDownloadOverTLS(t *testing.T) {
 			if _, err := io.WriteString(w, strings.Repeat("CODE\n", 100_000)); err != nil || !fails {
 				return err
 			}
-			return refuse(wire.KeyUnavailable, "")
+			return reject(wire.KeyUnavailable, "")
 		}
 		conn := dialTLS(t, addr, trust)
 		if _, err := io.WriteString(conn, "GET /v1/campaigns/spring/codes.csv HTTP/1.0\r\n"+authHeaders+"\r\n"); err != nil {
@@ -101,7 +101,7 @@ func TestBrokenDownloadOverTLS(t *testing.T) {
 }
 
 // Without this who forgets the s of https sees noise, and who says nothing keeps a connection.
-func TestWhoDoesNotSpeakTLS(t *testing.T) {
+func TestPlaintextOnTLSPort(t *testing.T) {
 	n, addr, _ := startTLS(t, Limits{ReadTimeout: 50 * time.Millisecond})
 	for sent, want := range map[string]string{"GET / HTTP/1.1\r\nHost: codes.example\r\n\r\n": "https://", "": ""} {
 		conn, err := net.Dial("tcp", addr)

@@ -25,7 +25,7 @@ func unsupportedPosts() []unsupportedPost {
 	}
 }
 
-func (u unsupportedPost) refuse(x *exchange) error {
+func (u unsupportedPost) reject(x *exchange) error {
 	e := notServed(u.path)
 	e.Details = fasthttp.MethodPost + " " + u.path + " is not served. Instead: " + u.instead
 	return e
@@ -38,11 +38,11 @@ func notFound(x *exchange) error {
 	if slices.ContainsFunc(theirs, func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
 		return notServed(firstSegments(path, 3))
 	}
-	return refuse(wire.KeyNotFound, "There is no such path")
+	return reject(wire.KeyNotFound, "There is no such path")
 }
 
 func notServed(path string) *wire.Error {
-	e := refuse(wire.KeyNotSupported, "This server does not serve "+path+"; see /docs for all endpoints. Coupons and gift cards are under /v1/vouchers")
+	e := reject(wire.KeyNotSupported, "This server does not serve "+path+"; see /docs for all endpoints. Coupons and gift cards are under /v1/vouchers")
 	e.Code = fasthttp.StatusNotFound
 	return e
 }

@@ -41,13 +41,13 @@ func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 	req := &engine.ImportRequest{Campaign: campaign, Format: format, DryRun: q.oneOf("dry", "true", "false") == "true", ImportHints: wire.ImportHints{
 		From: q.text("from"), Answers: q.text("answers"), Amounts: q.oneOf("amounts", wire.AmountsMajor, wire.AmountsMinor),
 		Dates: q.oneOf("dates", wire.DatesDMY, wire.DatesMDY, wire.DatesYMD)}}
-	req.Drop, req.Skip = namesIn(q.text("drop")), namesIn(q.text("skip"))
+	req.Drop, req.Skip = splitNames(q.text("drop")), splitNames(q.text("skip"))
 	req.Fix, req.Map = q.texts("fix"), q.texts("map")
 	if q.err != nil {
 		return q.err
 	}
-	how := &req.ImportHints
-	req.ByJob = how.From+how.Amounts+how.Dates+how.Answers == "" && len(how.Drop)+len(how.Skip)+len(how.Fix)+len(how.Map) == 0
+	hints := &req.ImportHints
+	req.ByJob = hints.From+hints.Amounts+hints.Dates+hints.Answers == "" && len(hints.Drop)+len(hints.Skip)+len(hints.Fix)+len(hints.Map) == 0
 	return x.importFile(req)
 }
 
@@ -55,10 +55,10 @@ func importAs(x *exchange, campaign string, format engine.ImportFormat) error {
 func (x *exchange) importFile(req *engine.ImportRequest) error {
 	var job *wire.Accepted
 	var report *wire.ImportReport
-	err := x.takeFile(func(file io.Reader) (err error) {
+	err := x.readUpload(func(file io.Reader) (err error) {
 		if req.Name = x.fileName; x.campaignPart != nil {
 			if req.Campaign != "" {
-				return refuseField(wire.KeyInvalidPayload, "campaign", "The path already specifies the campaign")
+				return rejectField(wire.KeyInvalidPayload, "campaign", "The path already specifies the campaign")
 			}
 			req.Create = new(wire.CampaignCreate)
 			if err := wire.Decode(x.campaignPart, req.Create); err != nil {
@@ -74,10 +74,10 @@ func (x *exchange) importFile(req *engine.ImportRequest) error {
 	case req.DryRun:
 		return x.json(report)
 	}
-	return x.answer(job, nil)
+	return x.respond(job, nil)
 }
 
-func namesIn(list string) (names []string) {
+func splitNames(list string) (names []string) {
 	for name := range strings.SplitSeq(list, ",") {
 		if name = strings.TrimSpace(name); name != "" {
 			names = append(names, name)
@@ -88,15 +88,15 @@ func namesIn(list string) (names []string) {
 
 func (x *exchange) receive(take func(file io.Reader) (*wire.Accepted, error)) error {
 	var job *wire.Accepted
-	err := x.takeFile(func(file io.Reader) (err error) {
+	err := x.readUpload(func(file io.Reader) (err error) {
 		job, err = take(file)
 		return err
 	})
-	return x.answer(job, err)
+	return x.respond(job, err)
 }
 
-// takeFile streams the upload to take without buffering it.
-func (x *exchange) takeFile(take func(file io.Reader) error) error {
+// readUpload streams the upload to take without buffering it.
+func (x *exchange) readUpload(take func(file io.Reader) error) error {
 	up := &upload{
 		in: x.http.RequestBodyStream(), limit: x.server.limits.UploadBytes, left: x.server.limits.UploadBytes,
 		missing: max(x.http.Request.Header.ContentLength(), 0),
@@ -105,7 +105,7 @@ func (x *exchange) takeFile(take func(file io.Reader) error) error {
 		},
 	}
 	if up.in == nil || emptyBody(&x.http.Request.Header) {
-		return refuse(wire.KeyInvalidPayload, "There is no file in the request")
+		return reject(wire.KeyInvalidPayload, "There is no file in the request")
 	}
 	if int64(up.missing) > up.left {
 		return tooLarge(int(up.left))
@@ -160,7 +160,7 @@ func (x *exchange) file(body *upload) (io.Reader, error) {
 			}
 		}
 	}
-	return nil, refuseField(wire.KeyInvalidPayload, "file", "The form has no part named file")
+	return nil, rejectField(wire.KeyInvalidPayload, "file", "The form has no part named file")
 }
 
 // campaignPartBytesMax is enough for any campaign that the engine takes.
@@ -191,7 +191,7 @@ func formError(err error) error {
 	if errors.As(err, &failed) {
 		return err
 	}
-	return refuse(wire.KeyInvalidPayload, "The multipart form cannot be read")
+	return reject(wire.KeyInvalidPayload, "The multipart form cannot be read")
 }
 
 // formFile is the multipart file. It records errors on the upload so that they survive the engine's

@@ -79,7 +79,7 @@ func TestACampaignForAnImportIsRefusedWithItsReason(t *testing.T) {
 }
 
 // Without this half a form, or one without a file, is an import of nothing.
-func TestFormsThatAreNone(t *testing.T) {
+func TestMalformedForms(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(body, contentType string, status int, key string) {
 		t.Helper()
@@ -169,9 +169,9 @@ func TestUploadsAreBounded(t *testing.T) {
 
 // Without this the answer to an upload that is refused early is lost: the kernel
 // resets a connection that is closed while bytes wait in it.
-func TestEarlyAnswerOfALargeUploadArrives(t *testing.T) {
+func TestEarlyResponseToLargeUpload(t *testing.T) {
 	n := start(t, Limits{})
-	n.engine.onImport = func(io.Reader) error { return refuse(wire.KeyNotFound, "no such campaign") }
+	n.engine.onImport = func(io.Reader) error { return reject(wire.KeyNotFound, "no such campaign") }
 	file := strings.Repeat("CODE,x\n", 1<<20)
 	for range 5 {
 		// The client sends all before it looks: the worst case.

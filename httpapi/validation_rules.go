@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func createRule(x *exchange) error { return answered(x, x.server.engine.CreateValidationRule) }
+func createRule(x *exchange) error { return handleBody(x, x.server.engine.CreateValidationRule) }
 func getRule(x *exchange) error    { return readOne(x, x.server.engine.ValidationRule) }
 func deleteRule(x *exchange) error { return deleteOne(x, x.server.engine.DeleteValidationRule) }
 
@@ -17,7 +17,7 @@ func updateRule(x *exchange) error { return putOne(x, x.server.engine.UpdateVali
 func listRules(x *exchange) error {
 	q := x.query()
 	page := q.page("updated_at", "name").Between(q.instant("start_date"), q.instant("end_date"))
-	return found(x, q, page, x.server.engine.ValidationRules)
+	return handleQuery(x, q, page, x.server.engine.ValidationRules)
 }
 
 // assignRule handles POST /v1/validation-rules/{ruleId}/assignments. Existing assignments are kept,
@@ -33,14 +33,14 @@ func unassignRule(x *exchange) error {
 func listAssignments(x *exchange) error {
 	q := x.query()
 	page := q.page()
-	return foundWithin(x, q, page, x.server.engine.ValidationRuleAssignments)
+	return handleNestedQuery(x, q, page, x.server.engine.ValidationRuleAssignments)
 }
 
 // listAllAssignments handles GET /v1/validation-rules-assignments.
 func listAllAssignments(x *exchange) error {
 	q := x.query()
 	query := engine.AssignmentQuery{Rule: q.text("rule"), Related: q.text("related_object_id"), Page: q.page()}
-	return found(x, q, query, x.server.engine.RuleAssignments)
+	return handleQuery(x, q, query, x.server.engine.RuleAssignments)
 }
 
 // testRule handles POST /v1/validation-rules/{ruleId}/test.
@@ -55,9 +55,9 @@ func testRule(x *exchange) error {
 	}
 	if (len(req.Rules) > 0 || req.Last.Or(0) > 0) && !x.call.Caller.May(staff.Offers, staff.Read) {
 		// anything else could probe customer data
-		return refuse(wire.KeyForbidden, x.who()+" can only test saved rules, on orders sent in the request")
+		return reject(wire.KeyForbidden, x.callerLabel()+" can only test saved rules, on orders sent in the request")
 	}
-	return x.answer(x.server.engine.TestValidationRule(x.ctx, x.call, id, req))
+	return x.respond(x.server.engine.TestValidationRule(x.ctx, x.call, id, req))
 }
 
 // validateRule handles the legacy POST /v1/validation-rules/{ruleId}/validation.

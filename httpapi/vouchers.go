@@ -25,10 +25,10 @@ func createVoucherAs(x *exchange, code string) error {
 	if err != nil {
 		return err
 	}
-	if code, err = oneCode(code, req.Code); err != nil {
+	if code, err = resolveCode(code, req.Code); err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.CreateVoucher(x.ctx, x.call, code, req))
+	return x.respond(x.server.engine.CreateVoucher(x.ctx, x.call, code, req))
 }
 
 func newVoucher(x *exchange) (*wire.VoucherCreate, error) {
@@ -39,10 +39,10 @@ func newVoucher(x *exchange) (*wire.VoucherCreate, error) {
 	return req, err
 }
 
-// oneCode returns the code from the path or body, rejecting a mismatch.
-func oneCode(path, body string) (string, error) {
+// resolveCode returns the code from the path or body, rejecting a mismatch.
+func resolveCode(path, body string) (string, error) {
 	if path != "" && body != "" && path != body {
-		return "", refuseField(wire.KeyInvalidPayload, "code", "code differs from the code in the path")
+		return "", rejectField(wire.KeyInvalidPayload, "code", "code differs from the code in the path")
 	}
 	if path == "" {
 		return body, nil
@@ -72,7 +72,7 @@ func deleteVoucher(x *exchange) error { return deleteOne(x, x.server.engine.Dele
 func listVouchers(x *exchange) error {
 	q := x.query()
 	q.unsupported("code_query", "ids", "campaign_type")
-	find := engine.VoucherQuery{
+	filter := engine.VoucherQuery{
 		Page: q.page("code", "updated_at", "type", "category").
 			Match("type", q.text("type")).Match("is_referral_code", q.text("is_referral_code")).
 			Match("active", q.text("active")),
@@ -82,24 +82,24 @@ func listVouchers(x *exchange) error {
 		Code:     q.text("code"),
 		ReadOut:  q.text("read_out"),
 	}
-	find.Campaign = cmp.Or(find.Campaign, q.text("campaign_id"))
-	find.Customer = cmp.Or(find.Customer, q.text("holder_id"))
-	find.After, find.Before = q.created()
-	return found(x, q, find, x.server.engine.Vouchers)
+	filter.Campaign = cmp.Or(filter.Campaign, q.text("campaign_id"))
+	filter.Customer = cmp.Or(filter.Customer, q.text("holder_id"))
+	filter.After, filter.Before = q.created()
+	return handleQuery(x, q, filter, x.server.engine.Vouchers)
 }
 
 // enableVoucher handles POST /v1/vouchers/{code}/enable.
-func enableVoucher(x *exchange) error { return switchVoucher(x, true) }
+func enableVoucher(x *exchange) error { return setVoucherEnabled(x, true) }
 
 // disableVoucher handles POST /v1/vouchers/{code}/disable.
-func disableVoucher(x *exchange) error { return switchVoucher(x, false) }
+func disableVoucher(x *exchange) error { return setVoucherEnabled(x, false) }
 
-func switchVoucher(x *exchange, on bool) error {
+func setVoucherEnabled(x *exchange, on bool) error {
 	code, err := x.codeParam()
 	if err != nil {
 		return err
 	}
-	return x.answer(x.server.engine.SetVoucherEnabled(x.ctx, x.call, code, on))
+	return x.respond(x.server.engine.SetVoucherEnabled(x.ctx, x.call, code, on))
 }
 
 // releaseSession handles DELETE /v1/vouchers/{code}/sessions/{sessionKey}.
@@ -112,7 +112,7 @@ func releaseSession(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.ReleaseSession(x.ctx, x.call, code, session))
+	return x.respondEmpty(x.server.engine.ReleaseSession(x.ctx, x.call, code, session))
 }
 
 // endSession handles DELETE /v1/sessions/{sessionKey}.
@@ -125,14 +125,14 @@ func changeBalance(x *exchange) error { return putOne(x, x.server.engine.ChangeB
 func listTransactions(x *exchange) error {
 	q := x.query()
 	page := q.pageAfterID("id")
-	return foundWithin(x, q, page, x.server.engine.Transactions)
+	return handleNestedQuery(x, q, page, x.server.engine.Transactions)
 }
 
 // liability handles GET /v1/liability.
 func liability(x *exchange) error {
 	q := x.query()
-	find := engine.LiabilityQuery{Campaign: q.text("campaign"), From: q.instant("from"), To: q.instant("to")}
-	return found(x, q, find, x.server.engine.Liability)
+	filter := engine.LiabilityQuery{Campaign: q.text("campaign"), From: q.instant("from"), To: q.instant("to")}
+	return handleQuery(x, q, filter, x.server.engine.Liability)
 }
 
 // voucherTimeline handles GET /v1/vouchers/{code}/timeline.
@@ -142,5 +142,5 @@ func voucherTimeline(x *exchange) error {
 
 func listOfCode[T any](x *exchange, read func(context.Context, engine.Call, string, engine.Page) (*wire.List[T], error)) error {
 	q := x.query()
-	return foundWithin(x, q, q.page(), read)
+	return handleNestedQuery(x, q, q.page(), read)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-type webhookKeeper interface {
+type webhookService interface {
 	Webhooks(ctx context.Context, c engine.Call) (*wire.List[wire.Webhook], error)
 	Webhook(ctx context.Context, c engine.Call, id string) (*wire.Webhook, error)
 	CreateWebhook(ctx context.Context, c engine.Call, req *wire.WebhookPut) (*wire.Webhook, error)
@@ -28,11 +28,11 @@ func webhookRoutes() []route {
 		{method: put, path: one, name: "webhooks.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateWebhook},
 		{method: del, path: one, name: "webhooks.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteWebhook},
 		{method: get, path: one + "/deliveries", name: "webhooks.deliveries", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listDeliveries},
-		{method: post, path: one + "/deliveries/{eventId}", name: "webhooks.send_again", access: accessAdmin, area: staff.Access, body: bodyNone, handle: sendAgain},
+		{method: post, path: one + "/deliveries/{eventId}", name: "webhooks.send_again", access: accessAdmin, area: staff.Access, body: bodyNone, handle: redeliverWebhook},
 	}
 }
 
-func ofWebhook[R any](x *exchange, f func(id string) (*R, error)) error {
+func withWebhook[R any](x *exchange, f func(id string) (*R, error)) error {
 	id, err := x.pathParam("webhookId")
 	if err != nil {
 		return err
@@ -50,11 +50,11 @@ func listWebhooks(x *exchange) error {
 }
 
 // createWebhook handles POST /management/v1/projects/{projectId}/webhooks.
-func createWebhook(x *exchange) error { return answered(x, x.server.engine.CreateWebhook) }
+func createWebhook(x *exchange) error { return handleBody(x, x.server.engine.CreateWebhook) }
 
 // getWebhook handles GET /management/v1/projects/{projectId}/webhooks/{webhookId}.
 func getWebhook(x *exchange) error {
-	return ofWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.Webhook(x.ctx, x.call, id) })
+	return withWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.Webhook(x.ctx, x.call, id) })
 }
 
 // updateWebhook handles PUT /management/v1/projects/{projectId}/webhooks/{webhookId}.
@@ -63,7 +63,7 @@ func updateWebhook(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return ofWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.UpdateWebhook(x.ctx, x.call, id, req) })
+	return withWebhook(x, func(id string) (*wire.Webhook, error) { return x.server.engine.UpdateWebhook(x.ctx, x.call, id, req) })
 }
 
 // deleteWebhook handles DELETE /management/v1/projects/{projectId}/webhooks/{webhookId}.
@@ -72,7 +72,7 @@ func deleteWebhook(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	return x.done(x.server.engine.DeleteWebhook(x.ctx, x.call, id))
+	return x.respondEmpty(x.server.engine.DeleteWebhook(x.ctx, x.call, id))
 }
 
 // listDeliveries handles GET /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries.
@@ -86,14 +86,14 @@ func listDeliveries(x *exchange) error {
 	})
 }
 
-// sendAgain handles POST
+// redeliverWebhook handles POST
 // /management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries/{eventId}.
-func sendAgain(x *exchange) error {
+func redeliverWebhook(x *exchange) error {
 	event, err := x.pathParam("eventId")
 	if err != nil {
 		return err
 	}
-	return ofWebhook(x, func(id string) (*wire.WebhookDelivery, error) {
+	return withWebhook(x, func(id string) (*wire.WebhookDelivery, error) {
 		return x.server.engine.SendWebhookAgain(x.ctx, x.call, id, event)
 	})
 }

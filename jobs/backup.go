@@ -43,7 +43,7 @@ type heldFile struct {
 func (r *Runner) Hold() (*Held, error) {
 	h := &Held{}
 	for _, job := range r.cfg.Host.ActiveJobs() {
-		if !spoolName(job.Spool) {
+		if !isUploadName(job.Spool) {
 			continue
 		}
 		for _, name := range []string{job.Spool, RejectsName(job.Ordinal)} {
@@ -78,7 +78,7 @@ func (h *Held) open(r *Runner, name string) error {
 func (h *Held) Each(visit func(name string, size int64, open func() (io.ReadCloser, error))) {
 	for _, f := range h.files {
 		open := func() (io.ReadCloser, error) { return io.NopCloser(io.NewSectionReader(f.file, 0, f.size)), nil }
-		if !spoolName(f.name) {
+		if !isUploadName(f.name) {
 			open = func() (io.ReadCloser, error) { return f.fs.Open(f.path, vfs.SequentialReadsOption) }
 		}
 		visit(f.name, f.size, open)
@@ -143,7 +143,7 @@ func VerifySpool(fs vfs.FS, from string, files []SpoolFile) error {
 		hash := sha256.New()
 		n, err := io.CopyBuffer(hash, struct{ io.Reader }{src}, make([]byte, copyBytes))
 		if err == nil && (n != f.Bytes || catalog.Digest256(hash.Sum(nil)) != f.Digest) {
-			err = errNotThatFile
+			err = errDigestMismatch
 		}
 		if err = errors.Join(err, src.Close()); err != nil {
 			return fmt.Errorf("jobs: verify %q: %w", f.Name, err)
@@ -152,10 +152,10 @@ func VerifySpool(fs vfs.FS, from string, files []SpoolFile) error {
 	return nil
 }
 
-var errNotThatFile = errors.New("the file is not the one that was backed up")
+var errDigestMismatch = errors.New("the file is not the one that was backed up")
 
 func restoreFile(fs vfs.FS, from, dir string, f SpoolFile) (err error) {
-	if ordinal, isRejects := rejectsOrdinal(f.Name); !spoolName(f.Name) && !(isRejects && RejectsName(ordinal) == f.Name) {
+	if ordinal, isRejects := rejectsOrdinal(f.Name); !isUploadName(f.Name) && !(isRejects && RejectsName(ordinal) == f.Name) {
 		return errors.New("invalid spool file name")
 	}
 	src, err := fs.Open(fs.PathJoin(from, f.Name), vfs.SequentialReadsOption)
@@ -168,7 +168,7 @@ func restoreFile(fs vfs.FS, from, dir string, f SpoolFile) (err error) {
 		return err
 	}
 	if n != f.Bytes || digest != f.Digest {
-		return errNotThatFile
+		return errDigestMismatch
 	}
 	return nil
 }

@@ -11,14 +11,14 @@ import (
 // Without this a list of failed rows that went on after the cut would be in a
 // backup whose shards know nothing of it, or a job that ended meanwhile would take
 // its upload out of the backup.
-func TestHeldFilesStayAsTheyWereAtTheCut(t *testing.T) {
+func TestHeldFilesMatchSnapshot(t *testing.T) {
 	c := newCity(t, 1)
 	disk := newDisk(t)
 	r := c.runner(disk, nil)
 	defer r.Close()
 	job := c.importJob(r, FormatCSV, csvOf("A,", "B,"))
 	other := c.importJob(r, FormatCSV, csvOf("C,")) // has no list yet
-	list, err := r.openRejects(job, r.cut, true)
+	list, err := r.openRejects(job, r.chunking, true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +75,7 @@ func TestHeldFilesStayAsTheyWereAtTheCut(t *testing.T) {
 }
 
 // Without this a backup could write outside the spool, or bring a file that rotted.
-func TestRestoreSpoolRefuses(t *testing.T) {
+func TestRestoreSpoolRejects(t *testing.T) {
 	c := newCity(t, 1)
 	disk := vfs.NewMem()
 	r := c.runner(disk, nil)
@@ -94,10 +94,10 @@ func TestRestoreSpoolRefuses(t *testing.T) {
 	}
 	f := func(want string, change func(*SpoolFile)) {
 		t.Helper()
-		one := files[0]
-		change(&one)
-		if err := RestoreSpool(disk, "bak", "again", []SpoolFile{one}); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%+v: %v", one, err)
+		entry := files[0]
+		change(&entry)
+		if err := RestoreSpool(disk, "bak", "again", []SpoolFile{entry}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%+v: %v", entry, err)
 		}
 	}
 	f("not the one", func(f *SpoolFile) { f.Bytes++ })

@@ -18,7 +18,7 @@ import (
 func campaignIn(row *wire.VoucherImport) string { return cmp.Or(row.Campaign, row.CampaignID) }
 
 // campaignOf fails the job if the campaign was deleted.
-func (w *work) campaignOf(name string) (*catalog.Campaign, error) {
+func (w *jobRun) campaignOf(name string) (*catalog.Campaign, error) {
 	if name == "" {
 		return w.campaign()
 	}
@@ -29,7 +29,7 @@ func (w *work) campaignOf(name string) (*catalog.Campaign, error) {
 	return c, nil
 }
 
-func (w *work) headOf(c *chunk) (*shard.Import, error) {
+func (w *jobRun) headOf(c *chunk) (*shard.Import, error) {
 	campaign, err := w.campaignOf(c.campaign)
 	if err != nil {
 		return nil, err
@@ -106,13 +106,13 @@ func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 		c.Rules, c.Conditions = row.ValidationRules, row.Conditions
 	}
 	all := &c.Alike
-	keepAlike(&all.StartDate, row.StartDate)
-	keepAlike(&all.ExpirationDate, row.ExpirationDate)
-	keepAlike(&all.Voucher.Redemption.Quantity, row.Redemption.Quantity)
-	keepAlike(&all.Voucher.Redemption.PerCustomer, row.Redemption.PerCustomer)
-	keepAlike(&all.Voucher.HolderOnly, row.HolderOnly)
-	keepAlike(&all.Category, row.Category)
-	keepAlike(&all.CategoryID, row.CategoryID)
+	clearIfDifferent(&all.StartDate, row.StartDate)
+	clearIfDifferent(&all.ExpirationDate, row.ExpirationDate)
+	clearIfDifferent(&all.Voucher.Redemption.Quantity, row.Redemption.Quantity)
+	clearIfDifferent(&all.Voucher.Redemption.PerCustomer, row.Redemption.PerCustomer)
+	clearIfDifferent(&all.Voucher.HolderOnly, row.HolderOnly)
+	clearIfDifferent(&all.Category, row.Category)
+	clearIfDifferent(&all.CategoryID, row.CategoryID)
 	if !slices.Equal(c.Rules, row.ValidationRules) {
 		c.Rules = nil
 	}
@@ -128,53 +128,53 @@ func (c *CampaignFound) add(row *wire.VoucherImport, buf []byte) []byte {
 		all.Exclusive, all.Voucher.HolderOnly, all.Voucher.Redemption, c.Rules, c.Conditions = wire.Some(true), wire.Opt[bool]{}, wire.RedemptionLimit{}, nil, nil
 	}
 
-	one := wire.CampaignVoucher{Type: row.Type}
+	entry := wire.CampaignVoucher{Type: row.Type}
 	switch {
 	case row.Gift != nil:
-		one.Type, one.Gift = wire.VoucherGift, &wire.Gift{Amount: wire.Some(row.Gift.Amount.Or(row.Gift.Balance.Or(0))), Currency: row.Gift.Currency}
+		entry.Type, entry.Gift = wire.VoucherGift, &wire.Gift{Amount: wire.Some(row.Gift.Amount.Or(row.Gift.Balance.Or(0))), Currency: row.Gift.Currency}
 	case row.LoyaltyCard != nil:
-		one.Type, one.LoyaltyCard = wire.VoucherLoyalty, &wire.LoyaltyCard{Points: wire.Some(row.LoyaltyCard.Points.Or(row.LoyaltyCard.Balance.Or(0)))}
+		entry.Type, entry.LoyaltyCard = wire.VoucherLoyalty, &wire.LoyaltyCard{Points: wire.Some(row.LoyaltyCard.Points.Or(row.LoyaltyCard.Balance.Or(0)))}
 	case row.Discount != nil:
-		one.Type, one.Discount = wire.VoucherDiscount, row.Discount
+		entry.Type, entry.Discount = wire.VoucherDiscount, row.Discount
 	default:
 		c.Silent = cmp.Or(c.Silent, row.Code)
 	}
 	switch kind := &all.Voucher.Type; {
 	case *kind == "":
-		*kind = one.Type
-	case one.Type != "" && one.Type != *kind:
-		c.Wrong = "its codes are " + *kind + ", but " + row.Code + " is a " + one.Type
+		*kind = entry.Type
+	case entry.Type != "" && entry.Type != *kind:
+		c.Wrong = "its codes are " + *kind + ", but " + row.Code + " is a " + entry.Type
 	}
-	return c.vote(&one, buf)
+	return c.vote(&entry, buf)
 }
 
-func keepAlike[T comparable](all *T, one T) {
-	if *all != one {
+func clearIfDifferent[T comparable](all *T, entry T) {
+	if *all != entry {
 		*all = *new(T)
 	}
 }
 
 // vote runs one step of a Boyer-Moore majority vote on the codes' value.
-func (c *CampaignFound) vote(one *wire.CampaignVoucher, buf []byte) []byte {
+func (c *CampaignFound) vote(entry *wire.CampaignVoucher, buf []byte) []byte {
 	buf = buf[:0]
 	switch {
-	case one.Discount != nil:
-		buf = one.Discount.AppendJSON(buf)
-	case one.Gift != nil:
-		buf = append(strconv.AppendInt(buf, one.Gift.Amount.Value, 10), one.Gift.Currency...)
-	case one.LoyaltyCard != nil:
-		buf = strconv.AppendInt(buf, one.LoyaltyCard.Points.Value, 10)
+	case entry.Discount != nil:
+		buf = entry.Discount.AppendJSON(buf)
+	case entry.Gift != nil:
+		buf = append(strconv.AppendInt(buf, entry.Gift.Amount.Value, 10), entry.Gift.Currency...)
+	case entry.LoyaltyCard != nil:
+		buf = strconv.AppendInt(buf, entry.LoyaltyCard.Points.Value, 10)
 	default:
 		return buf
 	}
 	switch {
 	case c.votes == 0:
 		c.votes, c.worth = 1, append(c.worth[:0], buf...)
-		if one.Discount != nil {
-			own := *one.Discount // the row's memory is reused
-			one.Discount = &own
+		if entry.Discount != nil {
+			clone := *entry.Discount // the row's memory is reused
+			entry.Discount = &clone
 		}
-		c.Alike.Voucher.Discount, c.Alike.Voucher.Gift, c.Alike.Voucher.LoyaltyCard = one.Discount, one.Gift, one.LoyaltyCard
+		c.Alike.Voucher.Discount, c.Alike.Voucher.Gift, c.Alike.Voucher.LoyaltyCard = entry.Discount, entry.Gift, entry.LoyaltyCard
 	case bytes.Equal(buf, c.worth):
 		c.votes++
 	default:

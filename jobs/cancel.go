@@ -13,21 +13,21 @@ import (
 func cancelled() error { return failf(wire.KeyJobCancelled, "completed work is kept") }
 
 // isCancelled stays true once it is true.
-func (w *work) isCancelled() bool {
+func (w *jobRun) isCancelled() bool {
 	job := w.r.cfg.Host.Job(w.job.Ordinal)
 	return job != nil && job.Cancelled != 0
 }
 
-func (w *work) leaveOut(row int64, object string) error {
+func (w *jobRun) skipRow(row int64, object string) error {
 	return w.fail(Reject{Row: row, Code: object, Reason: wire.KeyJobCancelled})
 }
 
-func (w *work) leaveOutAll(rows []placed) error {
+func (w *jobRun) skipRows(rows []routedRow) error {
 	for _, p := range rows {
 		if w.rejects.unsent(p.row) {
 			continue
 		}
-		if err := w.leaveOut(p.row, p.issued); err != nil {
+		if err := w.skipRow(p.row, p.issued); err != nil {
 			return err
 		}
 	}
@@ -36,7 +36,7 @@ func (w *work) leaveOutAll(rows []placed) error {
 
 // rowError returns a row's permanent error, or nil if err is temporary or its outcome unknown.
 // Canceled jobs do not retry rows that were not applied.
-func (w *work) rowError(err error) *wire.Error {
+func (w *jobRun) rowError(err error) *wire.Error {
 	var e *wire.Error
 	if !errors.As(err, &e) {
 		return nil

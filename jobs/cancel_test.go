@@ -14,7 +14,7 @@ import (
 )
 
 // Without this a cancelled job goes on; or it ends, and nobody can say which rows it has done.
-func TestACancelledJobListsWhatItLeftOut(t *testing.T) {
+func TestCanceledJobListsSkippedRows(t *testing.T) {
 	f := func(count int, kind, head, step string, restart bool) {
 		t.Helper()
 		rows := make([]string, count)
@@ -78,7 +78,7 @@ func TestACancelledJobListsWhatItLeftOut(t *testing.T) {
 	f(250, wire.AsyncCampaignImport, "code", "applied", false)
 	f(250, wire.AsyncCampaignImport, "code", "applied", true)
 	f(2000, wire.AsyncCustomersImport, "name", "row", false)
-	f(rowsUntoldMax+50, wire.AsyncCustomersImport, "name", "row", true)
+	f(checkpointRowsMax+50, wire.AsyncCustomersImport, "name", "row", true)
 }
 
 // Without this a job that was cancelled before its turn makes codes.

@@ -8,10 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// cut holds everything besides the file and slot map that determines chunk boundaries (J4). It is
+// chunking holds everything besides the file and slot map that determines chunk boundaries (J4). It is
 // stored in the reject list header, so a job resumes with its original settings.
-type cut struct {
-	// Version covers the row decoders, code rules, placedBytes and the chunker.
+type chunking struct {
+	// Version covers the row decoders, code rules, maxRowBytes and the chunker.
 	Version int `json:"cut"`
 	Codes   int `json:"codes"`
 	Bytes   int `json:"bytes"`
@@ -20,7 +20,7 @@ type cut struct {
 	Run uint64 `json:"run,omitempty"`
 }
 
-// cutVersion must increase with any change that moves a row to another chunk.
+// chunkingVersion must increase with any change that moves a row to another chunk.
 //
 //   - 2: item discounts are accepted.
 //   - 3: unsupported terms are rejected; more column aliases.
@@ -30,16 +30,18 @@ type cut struct {
 //   - 7: other numerals and exponents are parsed.
 //   - 8: discounts with unknown eligibility columns are rejected.
 //   - 9: more column aliases, and units in headers.
-const cutVersion = 9
+const chunkingVersion = 9
 
 // Jobs of v1.0.0 and v1.1.0 can resume if every row parses and no column has changed meaning, since
 // their chunks are then identical.
-const cutVersionFirst, cutVersionSecond = 2, 8
+const chunkingVersionV10, chunkingVersionV11 = 2, 8
 
-func (c *cut) isReleased() bool { return c.Version == cutVersionFirst || c.Version == cutVersionSecond }
+func (c *chunking) isReleased() bool {
+	return c.Version == chunkingVersionV10 || c.Version == chunkingVersionV11
+}
 
-// placed is a row with a parsable code. It belongs to a chunk even if it proves invalid.
-type placed struct {
+// routedRow is a row with a parsable code. It belongs to a chunk even if it proves invalid.
+type routedRow struct {
 	row    int64               // 1-based
 	line   int                 // 0 for JSON
 	item   *wire.VoucherImport // nil for a bare code
@@ -53,16 +55,16 @@ type placed struct {
 type chunk struct {
 	number   uint32 // 1-based, per shard
 	campaign string
-	rows     []placed
+	rows     []routedRow
 }
 
-// cutter groups rows into chunks by shard and campaign.
-type cutter struct {
-	cut    cut
-	shards []shardCut
+// chunker groups rows into chunks by shard and campaign.
+type chunker struct {
+	cut    chunking
+	shards []shardChunks
 }
 
-type shardCut struct {
+type shardChunks struct {
 	of    map[string]*openChunk // by campaign
 	open  []*openChunk          // oldest first
 	rows  int                   // across open chunks
@@ -78,8 +80,8 @@ type openChunk struct {
 // still get dozens of rows per chunk.
 const openChunksMax = 16
 
-func newCutter(c cut) *cutter {
-	k := &cutter{cut: c, shards: make([]shardCut, c.Shards)}
+func newChunker(c chunking) *chunker {
+	k := &chunker{cut: c, shards: make([]shardChunks, c.Shards)}
 	for s := range k.shards {
 		k.shards[s].of = make(map[string]*openChunk)
 	}
@@ -88,8 +90,8 @@ func newCutter(c cut) *cutter {
 
 // add buffers a row. It returns the row's previous chunk if that was full, or the fullest one if
 // too many rows are buffered.
-func (k *cutter) add(s int, p placed) (full chunk, ok bool) {
-	bytes, t := placedBytes(&p), &k.shards[s]
+func (k *chunker) add(s int, p routedRow) (full chunk, ok bool) {
+	bytes, t := maxRowBytes(&p), &k.shards[s]
 	o, rows := t.of[p.campaign], 0
 	switch {
 	case o != nil && (len(o.rows) == k.cut.Codes || o.size+bytes > k.cut.Bytes):
@@ -102,7 +104,7 @@ func (k *cutter) add(s int, p placed) (full chunk, ok bool) {
 		}
 	}
 	if o == nil {
-		o = &openChunk{chunk: chunk{campaign: p.campaign, rows: make([]placed, 0, rows)}}
+		o = &openChunk{chunk: chunk{campaign: p.campaign, rows: make([]routedRow, 0, rows)}}
 		t.of[p.campaign], t.open = o, append(t.open, o)
 	}
 	o.rows = append(o.rows, p)
@@ -112,7 +114,7 @@ func (k *cutter) add(s int, p placed) (full chunk, ok bool) {
 }
 
 // last closes the shard's oldest open chunk, if any.
-func (k *cutter) last(s int) (chunk, bool) {
+func (k *chunker) last(s int) (chunk, bool) {
 	t := &k.shards[s]
 	if len(t.open) == 0 {
 		return chunk{}, false
@@ -121,7 +123,7 @@ func (k *cutter) last(s int) (chunk, bool) {
 }
 
 // take closes a chunk and numbers it in send order.
-func (t *shardCut) take(o *openChunk) chunk {
+func (t *shardChunks) take(o *openChunk) chunk {
 	delete(t.of, o.campaign)
 	t.open = slices.DeleteFunc(t.open, func(other *openChunk) bool { return other == o })
 	t.rows -= len(o.rows)
@@ -130,11 +132,11 @@ func (t *shardCut) take(o *openChunk) chunk {
 	return o.chunk
 }
 
-// placedBytes bounds a row's encoded size from the row alone, since compilation may vary between
+// maxRowBytes bounds a row's encoded size from the row alone, since compilation may vary between
 // attempts and must not move chunk boundaries. The fixed part covers hash, lengths, mask, limits,
 // amount, currency, window and holder. An oversized row gets its own chunk, and the host rejects
 // it.
-func placedBytes(p *placed) int {
+func maxRowBytes(p *routedRow) int {
 	const fixedBytes = 16 + 2 + 58 + 4*3
 	n, v := fixedBytes+len(p.issued), p.item
 	if v == nil {

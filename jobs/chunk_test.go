@@ -11,7 +11,7 @@ import (
 // becomes as many chunks as it has rows.
 func TestChunksAreOfOneCampaign(t *testing.T) {
 	const rows, campaigns = 20_000, 300
-	k := newCutter(cut{Codes: 100, Bytes: 1 << 20, Shards: 1})
+	k := newChunker(chunking{Codes: 100, Bytes: 1 << 20, Shards: 1})
 	seen, chunks := make(map[int64]bool), uint32(0)
 	take := func(c chunk) {
 		if chunks++; c.number != chunks {
@@ -25,7 +25,7 @@ func TestChunksAreOfOneCampaign(t *testing.T) {
 		}
 	}
 	for i := range int64(rows) {
-		p := placed{row: i, item: &wire.VoucherImport{}, campaign: fmt.Sprint(i * 7 % campaigns)}
+		p := routedRow{row: i, item: &wire.VoucherImport{}, campaign: fmt.Sprint(i * 7 % campaigns)}
 		if full, ok := k.add(0, p); ok {
 			take(full)
 		}

@@ -161,8 +161,8 @@ func (c *city) RowKey(_ string, header []string) int { return slices.Index(heade
 
 func (c *city) ActiveJobs() []*catalog.Job { return c.cat.View().ActiveJobs() }
 func (c *city) Job(o uint32) *catalog.Job  { return c.cat.View().Job(o) }
-func (c *city) FinishedJobs(kind string, most int) []*catalog.Job {
-	return c.cat.View().FinishedJobs(kind, most)
+func (c *city) FinishedJobs(kind string, limit int) []*catalog.Job {
+	return c.cat.View().FinishedJobs(kind, limit)
 }
 func (c *city) Campaign(o uint32) *catalog.Campaign { return c.cat.View().Campaign(o) }
 func (c *city) Project(o uint32) *catalog.Project   { return c.cat.View().Project(o) }
@@ -187,14 +187,14 @@ func (c *city) IssueChunk(ctx context.Context, s int, q *shard.Import) (shard.Re
 func (c *city) SendChunk(ctx context.Context, s int, q *shard.Import, answer func(shard.Reply, error)) {
 	c.fly(s, 1)
 	c.mu.Lock()
-	before, over := c.order[s], make(chan struct{})
-	c.order[s] = over
+	before, finished := c.order[s], make(chan struct{})
+	c.order[s] = finished
 	c.mu.Unlock()
 	go func() {
 		if before != nil {
 			<-before
 		}
-		reply, err := c.chunk(ctx, s, q, shard.FlagUnread, sync.OnceFunc(func() { close(over) }))
+		reply, err := c.chunk(ctx, s, q, shard.FlagUnread, sync.OnceFunc(func() { close(finished) }))
 		c.fly(s, -1)
 		answer(reply, err)
 	}()
@@ -209,8 +209,8 @@ func (c *city) fly(s, n int) {
 }
 
 // chunk calls over when the chunk was applied, or never will be.
-func (c *city) chunk(ctx context.Context, s int, q *shard.Import, flags uint16, over func()) (shard.Reply, error) {
-	defer over()
+func (c *city) chunk(ctx context.Context, s int, q *shard.Import, flags uint16, finished func()) (shard.Reply, error) {
+	defer finished()
 	if err := c.pass(ctx, "chunk"); err != nil {
 		return shard.Reply{}, err
 	}
@@ -228,7 +228,7 @@ func (c *city) chunk(ctx context.Context, s int, q *shard.Import, flags uint16, 
 		c.bytes = max(c.bytes, len(cmd))
 	}
 	c.mu.Unlock()
-	over()
+	finished()
 	if reply.Outcome != coupon.OK {
 		return reply, nil
 	}
@@ -257,9 +257,9 @@ func (c *city) Finish(ctx context.Context, f *catalog.JobFinish) error {
 	if err := c.pass(ctx, "finish"); err != nil {
 		return err
 	}
-	over := c.Job(f.Job).Status.Finished()
+	finished := c.Job(f.Job).Status.Finished()
 	c.put(f)
-	if !over {
+	if !finished {
 		c.ended <- f
 	}
 	if c.gated() == nil {
@@ -326,7 +326,7 @@ func (c *city) runner(fs vfs.FS, adjust func(*Runner)) *Runner {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	r.retryFirst = 10 * time.Microsecond
+	r.backoffMin = 10 * time.Microsecond
 	if adjust != nil {
 		adjust(r)
 	}

@@ -17,7 +17,7 @@ func isLegacy(host Host, project uint32) bool {
 // dropLegacyPIN ignores the field pin of a JSON row, as v1.1.0 did. A row with has_pin was written
 // for a later release and keeps its PIN.
 func (s *source) dropLegacyPIN(row *wire.VoucherImport) {
-	if s.how != nil && s.how.Legacy && row.PIN != "" && !row.HasPIN {
+	if s.reading != nil && s.reading.Legacy && row.PIN != "" && !row.HasPIN {
 		row.PIN = ""
 		s.droppedPIN = true
 	}

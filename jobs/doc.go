@@ -53,15 +53,15 @@
 //	host.go         what jobs ask of the engine
 //	params.go       what a job is asked to do
 //	cancel.go       what a cancelled job still does
-//	rest.go         when jobs rest, so that redemptions do not wait
-//	disk_room.go    waits for space on the disk
+//	throttle.go         when jobs rest, so that redemptions do not wait
+//	disk_full.go    waits for space on the disk
 //	limits.go       every bound; metrics.go
 //
 // Codes:
 //
 //	generate.go     draws codes
 //	import.go       rows of a file → codes
-//	ahead.go        customers whom the rows bring along
+//	precompile.go        customers whom the rows bring along
 //	campaigns.go    campaigns that the rows name
 //	chunk.go        cuts a file into chunks
 //	lane.go         the chunks on their way to one shard; lanes.go those to all shards, in turn with other jobs
@@ -71,17 +71,17 @@
 // Reading a file, before and in a job:
 //
 //	source.go       reads it, as CSV or JSON
-//	study.go        finds out how it is meant, and refuses what nobody can tell
-//	study_tally.go  what would come of it; study_notes.go what is worth a remark, study_rejects.go what would fail
-//	study_differs.go  rows that say something else than their code
-//	study_losses.go   what each row would come without, and which codes an answer about that touches
-//	study_rows.go   rows that somebody should look at, and codes that stand twice
-//	study_left_out.go  other rows of a code that somebody leaves out
-//	study_questions.go  what is asked about it, and what the answers make of it
+//	analyze.go        finds out how it is meant, and refuses what nobody can tell
+//	analyze_tally.go  what would come of it; analyze_notes.go what is worth a remark, analyze_rejects.go what would fail
+//	analyze_diff.go  rows that say something else than their code
+//	analyze_losses.go   what each row would come without, and which codes an answer about that touches
+//	analyze_rows.go   rows that somebody should look at, and codes that stand twice
+//	analyze_skipped.go  other rows of a code that somebody leaves out
+//	analyze_questions.go  what is asked about it, and what the answers make of it
 //	study_foresee.go    the spendable total for each answer
-//	study_mapping.go    the mapping table and the preview
+//	analyze_mapping.go    the mapping table and the preview
 //	origin_rows.go  files of other shop systems
-//	words.go        says errors in the words of the file's columns
+//	column_errors.go        says errors in the words of the file's columns
 //	digest.go       whether two files say the same
 //
 // Files on the disk:
@@ -89,9 +89,9 @@
 //	spool.go        uploaded files, and how long they are kept
 //	rejects.go      the list of rows that failed
 //	rejectlist.go   reads and removes such lists; rejectrows.go many rows with one reason
-//	copies.go       the same files on other nodes
+//	replication.go       the same files on other nodes
 //	backup.go       the files of running jobs in a backup
-//	crew.go         does several things at the same time
+//	keyed_pool.go         does several things at the same time
 //
 // # Threads
 //

@@ -11,7 +11,7 @@ import (
 )
 
 type generator struct {
-	w          *work
+	w          *jobRun
 	pattern    *coupon.CodePattern
 	random     *bufio.Reader // avoids a system call per code
 	spec       shard.Spec
@@ -33,7 +33,7 @@ const randomBytes = 4 << 10
 
 // generate creates the missing codes in rounds, redrawing collisions. It resumes from the shards'
 // counts (J1).
-func (w *work) generate(ctx context.Context) error {
+func (w *jobRun) generate(ctx context.Context) error {
 	var p GenerateParams
 	if err := decodeParams(w.job.Params, &p); err != nil {
 		return err
@@ -61,14 +61,14 @@ func (w *work) generate(ctx context.Context) error {
 	}
 }
 
-func (w *work) newGenerator(ctx context.Context, p *GenerateParams) (*generator, error) {
+func (w *jobRun) newGenerator(ctx context.Context, p *GenerateParams) (*generator, error) {
 	pattern, err := coupon.CodeConfig(p.CodeConfig).Compile(w.rules)
 	if err != nil {
 		return nil, failf(wire.KeyInvalidCodeConfig, "%v", err)
 	}
 	g := &generator{
 		w: w, pattern: pattern, drawsPINs: p.Voucher.DrawPIN, random: bufio.NewReaderSize(w.r.random, randomBytes),
-		drawnCodes: make([]drawnCodes, len(w.r.turns)), spare: make(chan drawnCodes, len(w.r.turns)), chunk: make([]uint32, len(w.r.turns)),
+		drawnCodes: make([]drawnCodes, len(w.r.shardSlots)), spare: make(chan drawnCodes, len(w.r.shardSlots)), chunk: make([]uint32, len(w.r.shardSlots)),
 	}
 	for s := range g.chunk {
 		g.chunk[s] = w.appliedChunk(s)
@@ -81,13 +81,13 @@ func (w *work) newGenerator(ctx context.Context, p *GenerateParams) (*generator,
 	if bad != nil {
 		return nil, failf(bad.Key, "%s", bad.Error())
 	}
-	one, err := g.draw()
+	entry, err := g.draw()
 	if err != nil {
 		return nil, err
 	}
 	empty := w.head(1)
 	full := w.head(1)
-	full.Codes = []shard.NewCode{{Issued: []byte(one.Issued), Spec: g.nextSpec()}}
+	full.Codes = []shard.NewCode{{Issued: []byte(entry.Issued), Spec: g.nextSpec()}}
 	g.perCode = len(shard.AppendImport(nil, full)) - len(shard.AppendImport(nil, empty))
 	return g, nil
 }
@@ -110,7 +110,7 @@ func (g *generator) round(ctx context.Context, count int64) error {
 }
 
 func (g *generator) fill(ctx context.Context, to *lanes[drawnCodes], count int64) error {
-	most := max(1, min(g.w.r.cut.Codes, g.w.r.cut.Bytes/g.perCode))
+	limit := max(1, min(g.w.r.chunking.Codes, g.w.r.chunking.Bytes/g.perCode))
 	for range count {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -125,7 +125,7 @@ func (g *generator) fill(ctx context.Context, to *lanes[drawnCodes], count int64
 		at := len(t.text)
 		t.text = append(t.text, code.Issued...)
 		t.codes = append(t.codes, shard.NewCode{Hash: hash, Issued: t.text[at:len(t.text):len(t.text)], Spec: g.nextSpec()})
-		if len(t.codes) == most {
+		if len(t.codes) == limit {
 			if err := g.send(to, s); err != nil {
 				return err
 			}
@@ -184,7 +184,7 @@ func (g *generator) issued(ctx context.Context, reply *shard.Reply) error {
 
 // patternFull fails a job whose draws mostly collide. Shards store the count, so it survives
 // restarts.
-func (w *work) patternFull(created, taken int64) error {
+func (w *jobRun) patternFull(created, taken int64) error {
 	if taken <= w.total+drawsSpareMax {
 		return nil
 	}

@@ -34,7 +34,7 @@ func TestGenerateMany(t *testing.T) {
 			t.Errorf("shard %d has %d codes", s, n)
 		}
 	}
-	if most := count/coupon.ImportChunkCodesMax + 2*shards; chunks > most || c.bytes > coupon.ImportChunkBytesMax {
+	if limit := count/coupon.ImportChunkCodesMax + 2*shards; chunks > limit || c.bytes > coupon.ImportChunkBytesMax {
 		t.Errorf("%d chunks, the largest of %d bytes", chunks, c.bytes)
 	}
 	slot, ordinal, _ := c.shards[0].Place(0)
@@ -49,7 +49,7 @@ func TestGenerateMany(t *testing.T) {
 
 // Without this a pattern whose space is full would keep a job drawing for ever, or
 // end it as done with fewer codes than were asked for.
-func TestGenerateUntilNoRoomIsLeft(t *testing.T) {
+func TestGenerateUntilExhausted(t *testing.T) {
 	c := newCity(t, 2)
 	r := c.runner(vfs.NewMem(), nil)
 	defer r.Close()
@@ -68,7 +68,7 @@ func TestGenerateUntilNoRoomIsLeft(t *testing.T) {
 }
 
 // Without this a job that cannot be done would be asked for again for ever.
-func TestGenerateThatCannotBe(t *testing.T) {
+func TestInvalidGeneration(t *testing.T) {
 	fails := func(name string, p GenerateParams, want string, prepare func(c *city)) {
 		t.Helper()
 		c := newCity(t, 1)

@@ -50,7 +50,7 @@ func mustMetrics(t testing.TB) *metrics {
 	return m
 }
 
-func smallChunks(r *Runner) { r.cut.Codes = 5 }
+func smallChunks(r *Runner) { r.chunking.Codes = 5 }
 
 // importJob spools a file and puts its job into the catalog.
 func (c *city) importJob(r *Runner, format, file string) uint32 {

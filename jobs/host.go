@@ -16,7 +16,7 @@ type Host interface {
 	// ActiveJobs lists the jobs that are not finished, of all kinds and projects.
 	ActiveJobs() []*catalog.Job
 	// FinishedJobs lists the newest finished jobs of a kind, newest first.
-	FinishedJobs(kind string, most int) []*catalog.Job
+	FinishedJobs(kind string, limit int) []*catalog.Job
 	// Job, Campaign and Project return nil if not found. Campaign includes deleted campaigns.
 	Job(ordinal uint32) *catalog.Job
 	Campaign(ordinal uint32) *catalog.Campaign

@@ -14,7 +14,7 @@ import (
 )
 
 // importFile always reads from the start. Lanes skip applied chunks.
-func (w *work) importFile(ctx context.Context) error {
+func (w *jobRun) importFile(ctx context.Context) error {
 	var p ImportParams
 	if err := decodeParams(w.job.Params, &p); err != nil {
 		return err
@@ -26,7 +26,7 @@ func (w *work) importFile(ctx context.Context) error {
 		p.Reading.Legacy = isLegacy(w.r.cfg.Host, w.job.Project)
 	}
 	w.file = &p
-	if !spoolName(w.job.Spool) {
+	if !isUploadName(w.job.Spool) {
 		return failf(wire.KeyInternalError, "the job has no spooled file")
 	}
 	campaign, err := w.campaign()
@@ -42,18 +42,18 @@ func (w *work) importFile(ctx context.Context) error {
 		return err
 	}
 	w.src = src
-	if src.unclear != nil && src.how == nil && !w.begun() {
-		return src.unclear
+	if src.ambiguity != nil && src.reading == nil && !w.hasStarted() {
+		return src.ambiguity
 	}
 	if err := w.openRejects(ctx); err != nil {
 		return err
 	}
-	if w.rejects.cut.isReleased() && !src.readAsFirst(w.rules) {
+	if w.rejects.chunking.isReleased() && !src.parsesAsV1(w.rules) {
 		return failf(wire.KeyInternalError, "the version that started the job parsed some "+
 			"rows differently: import the missing rows as a separate file")
 	}
 	w.report(ctx)
-	began := make([]uint32, len(w.r.turns))
+	began := make([]uint32, len(w.r.shardSlots))
 	for s := range began {
 		began[s] = w.appliedChunk(s)
 	}
@@ -63,7 +63,7 @@ func (w *work) importFile(ctx context.Context) error {
 		case c.number < began[s]:
 			return nil, nil
 		case c.number == began[s]:
-			return nil, w.askAgain(ctx, s, c)
+			return nil, w.replayChunk(ctx, s, c)
 		}
 		return w.packRows(ctx, c, &spare[s])
 	})
@@ -71,31 +71,31 @@ func (w *work) importFile(ctx context.Context) error {
 	if halted := to.close(); halted != nil {
 		return halted
 	}
-	return errors.Join(err, w.listed(ctx))
+	return errors.Join(err, w.syncRejects(ctx))
 }
 
 // openRejects creates or reopens the reject list. A started job needs it to reconstruct its chunks.
-func (w *work) openRejects(ctx context.Context) error {
-	fresh := w.r.cut
-	fresh.Shards = len(w.r.turns)
+func (w *jobRun) openRejects(ctx context.Context) error {
+	fresh := w.r.chunking
+	fresh.Shards = len(w.r.shardSlots)
 	created, failed := w.applied()
 	var err error
-	if fresh.Run, err = w.newest(ctx, RejectsName(w.job.Ordinal)); err != nil {
+	if fresh.Run, err = w.fetchNewest(ctx, RejectsName(w.job.Ordinal)); err != nil {
 		return err
 	}
-	w.rejects, err = w.r.openRejects(w.job.Ordinal, fresh, created+failed == 0 && !w.begun())
+	w.rejects, err = w.r.openRejects(w.job.Ordinal, fresh, created+failed == 0 && !w.hasStarted())
 	if err != nil {
 		return err
 	}
-	c := w.rejects.cut
-	if c.Version != cutVersion && !c.isReleased() || c.Shards != fresh.Shards {
+	c := w.rejects.chunking
+	if c.Version != chunkingVersion && !c.isReleased() || c.Shards != fresh.Shards {
 		return failf(wire.KeyInternalError, "the job was started by another version: import the file again")
 	}
 	return nil
 }
 
-func (w *work) begun() bool {
-	for s := range w.r.turns {
+func (w *jobRun) hasStarted() bool {
+	for s := range w.r.shardSlots {
 		if w.appliedChunk(s) > 0 {
 			return true
 		}
@@ -103,8 +103,8 @@ func (w *work) begun() bool {
 	return false
 }
 
-func (w *work) readRows(src *source, to *lanes[chunk]) error {
-	k := newCutter(w.rejects.cut)
+func (w *jobRun) readRows(src *source, to *lanes[chunk]) error {
+	k := newChunker(w.rejects.chunking)
 	err := src.each(func(rec record) error {
 		p, s, err := w.place(rec)
 		if err != nil || s < 0 {
@@ -134,34 +134,34 @@ func (w *work) readRows(src *source, to *lanes[chunk]) error {
 
 // place returns a row's shard, or rejects it and returns -1, based only on the row and the
 // project's code rules (J4).
-func (w *work) place(rec record) (p placed, s int, err error) {
+func (w *jobRun) place(rec record) (p routedRow, s int, err error) {
 	if rec.bad != nil {
 		return p, -1, w.fail(Reject{Row: rec.row, Code: rec.code, Reason: rec.bad.Key, Details: rec.bad.Error()})
 	}
 	code, err := w.rules.ParseNew(rec.item.Code)
 	if err != nil {
-		return p, -1, w.fail(Reject{Row: rec.row, Code: rec.item.Code, Reason: wire.KeyInvalidCode, Details: inLine(rec.line, err.Error())})
+		return p, -1, w.fail(Reject{Row: rec.row, Code: rec.item.Code, Reason: wire.KeyInvalidCode, Details: withLine(rec.line, err.Error())})
 	}
 	hash, s := w.r.cfg.Host.Place(w.job.Project, []byte(code.Folded))
-	p = placed{row: rec.row, line: rec.line, issued: code.Issued, hash: hash, campaign: w.file.CampaignOf(rec.item)}
+	p = routedRow{row: rec.row, line: rec.line, issued: code.Issued, hash: hash, campaign: w.file.CampaignOf(rec.item)}
 	if !rec.bare {
 		p.item = rec.item
 	}
 	return p, s, nil
 }
 
-func inLine(line int, reason string) string {
+func withLine(line int, reason string) string {
 	if line == 0 {
 		return reason
 	}
 	return wire.FixOfLine(line) + " " + reason
 }
 
-var lineBefore = regexp.MustCompile(`^line \d+: `)
+var linePrefix = regexp.MustCompile(`^line \d+: `)
 
-func (w *work) fail(r Reject) error {
+func (w *jobRun) fail(r Reject) error {
 	if w.file != nil && slices.Contains(w.file.There, r.Row) {
-		r.Reason, r.Details = wire.KeyDuplicateFound, lineBefore.FindString(r.Details)+messages.CodeExists
+		r.Reason, r.Details = wire.KeyDuplicateFound, linePrefix.FindString(r.Details)+messages.CodeExists
 	}
 	fresh, err := w.rejects.add(r)
 	if fresh {
@@ -170,9 +170,9 @@ func (w *work) fail(r Reject) error {
 	return err
 }
 
-// askAgain replays the last applied chunk to recover its rejects. The shard's stored reply needs no
+// replayChunk replays the last applied chunk to recover its rejects. The shard's stored reply needs no
 // codes.
-func (w *work) askAgain(ctx context.Context, s int, c chunk) error {
+func (w *jobRun) replayChunk(ctx context.Context, s int, c chunk) error {
 	q, err := w.headOf(&c)
 	if err != nil {
 		return err
@@ -184,26 +184,26 @@ func (w *work) askAgain(ctx context.Context, s int, c chunk) error {
 	if !reply.Replayed {
 		return failf(wire.KeyInternalError, "a shard has no record of a chunk that it applied")
 	}
-	var sent []placed
+	var sent []routedRow
 	for _, p := range c.rows {
 		if !w.rejects.unsent(p.row) {
 			sent = append(sent, p)
 		}
 	}
-	return w.refused(sent, reply.FailedRows)
+	return w.recordShardRejects(sent, reply.FailedRows)
 }
 
 // packRows validates a chunk and packs its valid rows, reusing spare.
-func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*preparedChunk, error) {
+func (w *jobRun) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*preparedChunk, error) {
 	if w.isCancelled() {
-		return nil, w.leaveOutAll(c.rows)
+		return nil, w.skipRows(c.rows)
 	}
 	q, err := w.headOf(&c)
 	if err != nil {
 		return nil, err
 	}
 	q.Codes, *spare = slices.Grow((*spare)[:0], len(c.rows)), nil
-	var bare compiled // shared by all bare codes
+	var bare compiledRow // shared by all bare codes
 	ahead := w.compileAhead(ctx, c.rows)
 	sent := c.rows[:0]
 	for i, p := range c.rows {
@@ -225,7 +225,7 @@ func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*
 			return nil, is.err
 		}
 		if is.bad != nil {
-			if err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: is.bad.Key, Details: inLine(p.line, inColumns(is.bad, w.src.header))}); err != nil {
+			if err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: is.bad.Key, Details: withLine(p.line, errorWithColumns(is.bad, w.src.header))}); err != nil {
 				return nil, err
 			}
 			continue
@@ -237,7 +237,7 @@ func (w *work) packRows(ctx context.Context, c chunk, spare *[]shard.NewCode) (*
 	return &preparedChunk{q: q, settle: func(reply shard.Reply) error {
 		*spare = q.Codes // the shard is done with them
 		w.r.met.created(w.job.Kind, reply.Created)
-		if err := w.refused(sent, reply.FailedRows); err != nil {
+		if err := w.recordShardRejects(sent, reply.FailedRows); err != nil {
 			return err
 		}
 		w.report(ctx)
@@ -257,24 +257,24 @@ func Sentence(e *wire.Error) string {
 	return text
 }
 
-// listed makes all rejects so far durable (J3), on a majority in a cluster (J9).
-func (w *work) listed(ctx context.Context) error {
+// syncRejects makes all rejects so far durable (J3), on a majority in a cluster (J9).
+func (w *jobRun) syncRejects(ctx context.Context) error {
 	if w.rejects == nil {
 		return nil
 	}
 	if err := w.rejects.sync(); err != nil {
 		return err
 	}
-	return w.keepList(ctx)
+	return w.replicateRejects(ctx)
 }
 
-func (w *work) refused(sent []placed, rows []shard.FailedRow) error {
+func (w *jobRun) recordShardRejects(sent []routedRow, rows []shard.FailedRow) error {
 	for _, f := range rows {
 		if int(f.Row) >= len(sent) {
 			return failf(wire.KeyInternalError, "a shard rejected row %d of a chunk of %d", f.Row+1, len(sent))
 		}
 		p := sent[f.Row]
-		err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: outcomeKey(f.Outcome), Details: inLine(p.line, f.Outcome.Message()), Sent: true})
+		err := w.fail(Reject{Row: p.row, Code: p.issued, Reason: outcomeKey(f.Outcome), Details: withLine(p.line, f.Outcome.Message()), Sent: true})
 		if err != nil {
 			return err
 		}
@@ -283,7 +283,7 @@ func (w *work) refused(sent []placed, rows []shard.FailedRow) error {
 }
 
 // compile compiles a row through the host. bad rejects the row; err stops the job.
-func (w *work) compile(ctx context.Context, named string, row *wire.VoucherImport) (spec shard.Spec, bad *wire.Error, err error) {
+func (w *jobRun) compile(ctx context.Context, named string, row *wire.VoucherImport) (spec shard.Spec, bad *wire.Error, err error) {
 	err = w.retry(ctx, "row", func() error {
 		if reason := w.haltReason(); reason != nil {
 			return failf(wire.KeyInternalError, "the job has ended: %v", reason)

@@ -18,7 +18,7 @@ import (
 
 // Without this a bad row could stop the rows after it, be left out of the counts,
 // or be told with another reason than its own.
-func TestImportTellsEachBadRow(t *testing.T) {
+func TestImportReportsEachBadRow(t *testing.T) {
 	for _, shards := range []int{1, 3} {
 		c := newCity(t, shards)
 		fs := vfs.NewMem()
@@ -129,7 +129,7 @@ func TestImportJSON(t *testing.T) {
 
 // Without this a job whose input is not what was acknowledged would import it all
 // the same, or wait for ever.
-func TestImportOfWhatIsNotThere(t *testing.T) {
+func TestImportOfMissingInput(t *testing.T) {
 	fails := func(name, format, file, want string, harm func(fs vfs.FS, path string)) {
 		t.Helper()
 		c := newCity(t, 1)
@@ -180,8 +180,8 @@ func (endless) Read(b []byte) (int, error) { return len(b), nil }
 
 // Without this a JSON file, which is held in memory, could take all of it (P10).
 func TestJSONIsBounded(t *testing.T) {
-	var why *failure
-	if _, err := readBounded(endless{}); !errors.As(err, &why) || why.key != wire.KeyPayloadTooLarge {
+	var reason *failure
+	if _, err := readBounded(endless{}); !errors.As(err, &reason) || reason.key != wire.KeyPayloadTooLarge {
 		t.Errorf("above the bound: %v", err)
 	}
 	if b, err := readBounded(io.LimitReader(endless{}, JSONBytesMax)); err != nil || len(b) != JSONBytesMax {
@@ -235,7 +235,7 @@ func TestChunksStayWithinTheirBounds(t *testing.T) {
 // the bound that it is cut by.
 func TestPlacedBytesBoundWhatIsEncoded(t *testing.T) {
 	long := strings.Repeat("x", 300)
-	p := placed{issued: long, item: &wire.VoucherImport{
+	p := routedRow{issued: long, item: &wire.VoucherImport{
 		Metadata: wire.Raw(long), AdditionalInfo: long, Category: long,
 		Discount: &wire.Discount{UnitType: long, Product: wire.ItemProduct{ID: long, SourceID: long, Name: long}, SKU: wire.ItemProduct{ID: long}}}}
 	full := shard.Spec{
@@ -250,8 +250,8 @@ func TestPlacedBytesBoundWhatIsEncoded(t *testing.T) {
 		q := &shard.Import{}
 		empty := len(shard.AppendImport(nil, q))
 		q.Codes = []shard.NewCode{{Issued: []byte(p.issued), Spec: full}}
-		if got, most := len(shard.AppendImport(nil, q))-empty, placedBytes(&p); got > most {
-			t.Errorf("%d bytes, bounded by %d", got, most)
+		if got, limit := len(shard.AppendImport(nil, q))-empty, maxRowBytes(&p); got > limit {
+			t.Errorf("%d bytes, bounded by %d", got, limit)
 		}
 	}
 	bounded()

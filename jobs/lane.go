@@ -12,11 +12,11 @@ type preparedChunk struct {
 	q *shard.Import
 	// settle handles the shard's reply.
 	settle func(shard.Reply) error
-	// answered is nil until the chunk is sent.
-	answered chan answer
+	// result is nil until the chunk is sent.
+	result chan chunkResult
 }
 
-type answer struct {
+type chunkResult struct {
 	reply shard.Reply
 	err   error
 }
@@ -27,7 +27,7 @@ type answer struct {
 // On an otherwise idle shard it pipelines chunks. With other writers it keeps one in flight (J5)
 // and pauses in proportion to their writes.
 type lane struct {
-	w    *work
+	w    *jobRun
 	s    int
 	sent *preparedChunk // awaiting its reply
 	last uint64         // journal sequence of the last completed chunk
@@ -45,33 +45,33 @@ func (l *lane) next(ctx context.Context, p *preparedChunk) error {
 		}
 	}
 	err := l.settle(ctx)
-	if err == nil && p.answered == nil {
-		if err = rest(ctx, l.others, restMost); err == nil {
+	if err == nil && p.result == nil {
+		if err = throttle(ctx, l.others, throttleMax); err == nil {
 			err = l.send(ctx, p)
 		}
 	}
-	if p.answered != nil {
+	if p.result != nil {
 		l.sent = p
 	}
 	return err
 }
 
 func (l *lane) send(ctx context.Context, p *preparedChunk) error {
-	if err := l.w.listed(ctx); err != nil {
+	if err := l.w.syncRejects(ctx); err != nil {
 		return err
 	}
-	turn := l.w.r.turns[l.s]
+	turn := l.w.r.shardSlots[l.s]
 	select {
 	case turn <- struct{}{}:
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	p.answered = make(chan answer, 1)
+	p.result = make(chan chunkResult, 1)
 	begun := time.Now()
 	l.w.r.cfg.Host.SendChunk(ctx, l.s, p.q, func(reply shard.Reply, err error) {
 		<-turn
 		l.w.r.met.chunkSeconds.Observe(time.Since(begun).Seconds())
-		p.answered <- answer{reply, err}
+		p.result <- chunkResult{reply, err}
 	})
 	return nil
 }
@@ -83,7 +83,7 @@ func (l *lane) settle(ctx context.Context) error {
 	if l.sent = nil; p == nil {
 		return nil
 	}
-	a := <-p.answered
+	a := <-p.result
 	refused := a.err == nil && a.reply.Outcome != coupon.OK
 	if refused && l.w.haltReason() != nil {
 		return nil // not applied, and the job is halted

@@ -40,11 +40,11 @@ func (h *scribe) IssueChunk(_ context.Context, _ int, q *shard.Import) (shard.Re
 
 // Without this a job would leave the disk and the shard waiting for each other, or have
 // two chunks before every redemption that comes beside it (J5).
-func TestChunksFollowCloselyWhereNobodyElseWrites(t *testing.T) {
+func TestChunksPipelineOnIdleShard(t *testing.T) {
 	f := func(h *scribe, want string) {
 		t.Helper()
 		h.seq = 7
-		w := &work{r: &Runner{turns: []chan struct{}{make(chan struct{}, chunksAtOnce)}, met: mustMetrics(t)}, job: &catalog.Job{}, halted: make(chan struct{})}
+		w := &jobRun{r: &Runner{shardSlots: []chan struct{}{make(chan struct{}, chunksInFlight)}, met: mustMetrics(t)}, job: &catalog.Job{}, halted: make(chan struct{})}
 		w.r.cfg.Host = h
 		l := lane{w: w}
 		for n := range uint32(5) {

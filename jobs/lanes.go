@@ -12,15 +12,15 @@ import (
 
 // lanes runs one sender goroutine per shard.
 type lanes[C any] struct {
-	w    *work
+	w    *jobRun
 	in   []chan C
 	over sync.WaitGroup
 }
 
 // openLanes starts the lanes. prepare runs sequentially per shard and returns nil to skip a chunk.
 // Its error halts the job, and later chunks are dropped.
-func openLanes[C any](ctx context.Context, w *work, prepare func(s int, c C) (*preparedChunk, error)) *lanes[C] {
-	l := &lanes[C]{w: w, in: make([]chan C, len(w.r.turns))}
+func openLanes[C any](ctx context.Context, w *jobRun, prepare func(s int, c C) (*preparedChunk, error)) *lanes[C] {
+	l := &lanes[C]{w: w, in: make([]chan C, len(w.r.shardSlots))}
 	for s := range l.in {
 		l.in[s] = make(chan C, 1)
 		l.over.Go(func() {
@@ -65,24 +65,24 @@ func (l *lanes[C]) close() error {
 }
 
 // issue applies a chunk with retries, sharing the shard with other jobs (J5).
-func (w *work) issue(ctx context.Context, s int, q *shard.Import) (shard.Reply, error) {
-	if err := w.listed(ctx); err != nil {
+func (w *jobRun) issue(ctx context.Context, s int, q *shard.Import) (shard.Reply, error) {
+	if err := w.syncRejects(ctx); err != nil {
 		return shard.Reply{}, err
 	}
 	var reply shard.Reply
 	err := w.retry(ctx, "chunk", func() error {
 		var err error
-		reply, err = w.ask(ctx, s, q)
+		reply, err = w.issueOnce(ctx, s, q)
 		if err != nil {
 			return err
 		}
-		return chunkRefused(reply.Outcome)
+		return chunkError(reply.Outcome)
 	})
 	return reply, err
 }
 
-func (w *work) ask(ctx context.Context, s int, q *shard.Import) (shard.Reply, error) {
-	turn := w.r.turns[s]
+func (w *jobRun) issueOnce(ctx context.Context, s int, q *shard.Import) (shard.Reply, error) {
+	turn := w.r.shardSlots[s]
 	select {
 	case turn <- struct{}{}:
 	case <-ctx.Done():
@@ -95,8 +95,8 @@ func (w *work) ask(ctx context.Context, s int, q *shard.Import) (shard.Reply, er
 	return reply, err
 }
 
-// chunkRefused classifies a chunk's outcome as success, job failure or retryable.
-func chunkRefused(o coupon.Outcome) error {
+// chunkError classifies a chunk's outcome as success, job failure or retryable.
+func chunkError(o coupon.Outcome) error {
 	switch o {
 	case coupon.OK:
 		return nil
@@ -116,14 +116,14 @@ type temporary coupon.Outcome
 
 func (t temporary) Error() string { return "refused: " + coupon.Outcome(t).String() }
 
-func (w *work) head(chunk uint32) *shard.Import {
+func (w *jobRun) head(chunk uint32) *shard.Import {
 	return &shard.Import{
 		Project: w.job.Project, Campaign: w.job.Campaign, Rules: w.rules,
 		Job: w.chunkJob(), Chunk: chunk,
 	}
 }
 
-func (w *work) appliedChunk(s int) uint32 {
+func (w *jobRun) appliedChunk(s int) uint32 {
 	info, _ := w.r.cfg.Host.ChunkProgress(s, w.chunkJob())
 	return info.Chunk
 }

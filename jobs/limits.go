@@ -11,14 +11,14 @@ const (
 	// AtOnceDefault is the default job concurrency. It provides fairness between projects; more
 	// would not add throughput.
 	AtOnceDefault = 4
-	// chunksAtOnce lets one chunk be applied while the next is written.
-	chunksAtOnce = 2
-	// atOnceMax bounds memory: a job holds up to five chunks per shard.
-	atOnceMax = 32
-	// atOnceMin leaves a slot for small jobs.
-	atOnceMin = 2
-	// rowsAtOnce is enough to fill a log entry while the previous one is written.
-	rowsAtOnce = 256
+	// chunksInFlight lets one chunk be applied while the next is written.
+	chunksInFlight = 2
+	// concurrencyMax bounds memory: a job holds up to five chunks per shard.
+	concurrencyMax = 32
+	// concurrencyMin leaves a slot for small jobs.
+	concurrencyMin = 2
+	// rowConcurrency is enough to fill a log entry while the previous one is written.
+	rowConcurrency = 256
 	// UndoableMax is the number of bulk updates that can be undone. Each retains a file of a few
 	// hundred bytes per code.
 	UndoableMax = 10
@@ -35,8 +35,8 @@ const (
 	smallFileBytesMax = 1 << 20
 	// rejectFilesMax limits retained reject lists. The oldest is removed first.
 	rejectFilesMax = 200
-	// rejectsKeptFor is bounded because lists may name erased customers.
-	rejectsKeptFor = 30 * 24 * time.Hour
+	// rejectsRetention is bounded because lists may name erased customers.
+	rejectsRetention = 30 * 24 * time.Hour
 	// rejectsDetailedBytesMax allows details for about 100,000 rows. Later rows take two bytes
 	// each.
 	rejectsDetailedBytesMax = 16 << 20
@@ -59,18 +59,18 @@ const (
 )
 
 const (
-	// progressEvery rate-limits progress reports, each of which is a catalog log entry.
-	progressEvery = time.Second
+	// progressInterval rate-limits progress reports, each of which is a catalog log entry.
+	progressInterval = time.Second
 	// Exponential backoff: fast enough for a leader change, slow enough for a full disk.
-	retryFirst = 10 * time.Millisecond
-	retryMost  = time.Second
-	// roomMost is longer because resuming rereads the file.
-	roomMost = 10 * time.Second
-	// restForOther is the cost of a lightly batched redemption on two CPUs. At restMost per chunk,
+	backoffMin = 10 * time.Millisecond
+	backoffMax = time.Second
+	// diskBackoffMax is longer because resuming rereads the file.
+	diskBackoffMax = 10 * time.Second
+	// throttlePerWrite is the cost of a lightly batched redemption on two CPUs. At throttleMax per chunk,
 	// a job still writes about 40,000 codes per second.
-	restForOther = 100 * time.Microsecond
-	restMost     = 20 * time.Millisecond
-	// restRows rows take about 1 ms to analyze. The uploader is waiting, so pauses are short.
-	restRows     = 1000
-	restRowsMost = 2 * time.Millisecond
+	throttlePerWrite = 100 * time.Microsecond
+	throttleMax      = 20 * time.Millisecond
+	// throttleRows rows take about 1 ms to analyze. The uploader is waiting, so pauses are short.
+	throttleRows   = 1000
+	rowThrottleMax = 2 * time.Millisecond
 )

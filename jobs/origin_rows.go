@@ -10,29 +10,29 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// nobodys is ImportReading.From for a generic file.
-const nobodys = "none"
+// originNone is ImportReading.From for a generic file.
+const originNone = "none"
 
-func namesCodes(cells []string) bool {
+func isCodeHeader(cells []string) bool {
 	return wire.NamesCodes(cells) || dialect.Recognise(cells) != nil
 }
 
-// headersSeen memoizes header detection across passes, since it dominates for headerless files.
-type headersSeen map[string]bool
+// headerCache memoizes header detection across passes, since it dominates for headerless files.
+type headerCache map[string]bool
 
-func (h headersSeen) namesCodes(cells []string) bool {
+func (h headerCache) isCodeHeader(cells []string) bool {
 	key := strings.Join(cells, "\x00")
 	is, seen := h[key]
 	if !seen {
-		if is = namesCodes(cells); h != nil {
+		if is = isCodeHeader(cells); h != nil {
 			h[key] = is
 		}
 	}
 	return is
 }
 
-// translated adapts another system's rows to Scrip's columns.
-type translated struct {
+// translatedRows adapts another system's rows to Scrip's columns.
+type translatedRows struct {
 	rows   wire.Rows
 	from   *dialect.Origin
 	header []string
@@ -40,43 +40,43 @@ type translated struct {
 }
 
 // translate detects the source system and returns its adapter, or nil for a generic file.
-func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*translated, error) {
-	if how.From == nobodys {
+func translate(header []string, rows wire.Rows, reading *wire.ImportReading) (*translatedRows, error) {
+	if reading.From == originNone {
 		return nil, nil
 	}
 	from := dialect.Recognise(header)
-	if how.From != "" {
+	if reading.From != "" {
 		var err error
-		if from, err = dialect.Named(how.From, header); err != nil {
+		if from, err = dialect.Named(reading.From, header); err != nil {
 			return nil, failf(wire.KeyInvalidPayload, "%v", err)
 		}
 	}
 	switch {
 	case from == nil:
-		how.From = nobodys
+		reading.From = originNone
 		return nil, nil
-	case from.Refused() != "":
-		return nil, failf(wire.KeyInvalidPayload, "%s: %s", from.Title(), from.Refused())
-	case from.Bare() && how.Type == "":
+	case from.RejectReason() != "":
+		return nil, failf(wire.KeyInvalidPayload, "%s: %s", from.Title(), from.RejectReason())
+	case from.Bare() && reading.Type == "":
 		return nil, failf(wire.KeyInvalidPayload, "%s: the file has no discount values. Choose a campaign with the same discount using --campaign", from.Title())
 	}
-	if how.Legacy {
-		from = from.KeepingPersons()
+	if reading.Legacy {
+		from = from.WithPersonalData()
 	}
-	how.From = from.Name()
+	reading.From = from.Name()
 	switch from.Unit() {
 	case dialect.Major:
-		how.Amounts, how.Decimal = wire.AmountsMajor, "."
+		reading.Amounts, reading.Decimal = wire.AmountsMajor, "."
 	case dialect.Minor:
-		how.Amounts, how.Decimal = wire.AmountsMinor, "."
-	case dialect.Unsaid:
+		reading.Amounts, reading.Decimal = wire.AmountsMinor, "."
+	case dialect.UnknownUnit:
 	}
-	t := &translated{rows: rows, from: from, header: header}
+	t := &translatedRows{rows: rows, from: from, header: header}
 	for i, name := range header {
-		if slices.ContainsFunc(how.Skip, func(skip string) bool { return dialect.SameName(skip, name) }) {
+		if slices.ContainsFunc(reading.Skip, func(skip string) bool { return dialect.SameName(skip, name) }) {
 			from.Skip(i)
 		}
-		if slices.ContainsFunc(how.Drop, func(drop string) bool { return dialect.SameName(drop, name) }) {
+		if slices.ContainsFunc(reading.Drop, func(drop string) bool { return dialect.SameName(drop, name) }) {
 			from.Drop(i)
 		}
 	}
@@ -84,7 +84,7 @@ func translate(header []string, rows wire.Rows, how *wire.ImportReading) (*trans
 }
 
 // Read satisfies wire.Rows.
-func (t *translated) Read() ([]string, error) {
+func (t *translatedRows) Read() ([]string, error) {
 	cells, err := t.rows.Read()
 	if t.cells = cells; err != nil {
 		t.cells = nil
@@ -105,33 +105,33 @@ func (t *translated) Read() ([]string, error) {
 }
 
 // Line satisfies wire.Rows.
-func (t *translated) Line() int { return t.rows.Line() }
+func (t *translatedRows) Line() int { return t.rows.Line() }
 
 // Key satisfies wire.Rows.
-func (t *translated) Key(int) { t.rows.Key(t.from.Key()) }
+func (t *translatedRows) Key(int) { t.rows.Key(t.from.Key()) }
 
-// inTheirs replaces a leading Scrip column name with the file's.
-func (t *translated) inTheirs(text string) string {
+// withSourceColumn replaces a leading Scrip column name with the file's.
+func (t *translatedRows) withSourceColumn(text string) string {
 	if t == nil {
 		return text
 	}
-	return t.from.InTheirs(text)
+	return t.from.WithSourceColumn(text)
 }
 
-// tell must be called after all rows are read.
-func (t *translated) tell(r *wire.ImportReport) {
+// addToReport must be called after all rows are read.
+func (t *translatedRows) addToReport(r *wire.ImportReport) {
 	if t == nil {
 		return
 	}
 	r.Notes = append([]string{"read as " + t.from.Title()}, append(t.from.Notes(), r.Notes...)...)
 	columns := make([]wire.ImportColumn, 0, len(t.header))
 	for i, name := range t.header {
-		one := wire.ImportColumn{Name: name, Field: t.from.Means(i)}
+		entry := wire.ImportColumn{Name: name, Field: t.from.Describe(i)}
 		at := slices.IndexFunc(r.Columns, func(c wire.ImportColumn) bool { return c.Name == name })
-		if one.Field == "" && at >= 0 && !t.from.Dropped(i) {
-			one = r.Columns[at]
+		if entry.Field == "" && at >= 0 && !t.from.Dropped(i) {
+			entry = r.Columns[at]
 		}
-		columns = append(columns, one)
+		columns = append(columns, entry)
 	}
 	r.Columns = columns
 	for _, l := range t.from.Lost() {

@@ -85,7 +85,7 @@ func (p *GenerateParams) Encode() (json.RawMessage, error) { return encodeParams
 func (p *ImportParams) Encode() (json.RawMessage, error) { return encodeParams(p) }
 
 // Refuse marks the job to fail, truncating the reason to fit its result.
-func (p *ImportParams) Refuse(why string) { p.Refused = cutText(why, catalog.RefBytesMax) }
+func (p *ImportParams) Refuse(reason string) { p.Refused = truncate(reason, catalog.RefBytesMax) }
 
 // Ask stores as many leading questions as fit.
 func (p *ImportParams) Ask(open []wire.ImportQuestion) {

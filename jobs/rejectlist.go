@@ -28,7 +28,7 @@ func (r *Runner) Rejects(job uint32, each func(Reject) bool) error {
 		}
 		return eachReject(text, func(r *Reject) bool { return each(*r) })
 	})
-	if err == nil || errors.Is(err, errEnough) || errors.Is(err, os.ErrNotExist) {
+	if err == nil || errors.Is(err, errStopIteration) || errors.Is(err, os.ErrNotExist) {
 		return nil
 	}
 	return fmt.Errorf("jobs: read the list of failed rows: %w", err)
@@ -69,8 +69,8 @@ func (r *Runner) PruneRejects() {
 		r.cfg.Logger.Warn("jobs: the spool cannot be listed", "error", err)
 		return
 	}
-	var over []uint32
-	old := r.cfg.Clock.UnixMilli() - rejectsKeptFor.Milliseconds()
+	var finished []uint32
+	old := r.cfg.Clock.UnixMilli() - rejectsRetention.Milliseconds()
 	for _, name := range names {
 		ordinal, ok := rejectsOrdinal(name)
 		if !ok {
@@ -80,13 +80,13 @@ func (r *Runner) PruneRejects() {
 		case job != nil && job.Status.Finished() && job.FinishedAt != 0 && job.FinishedAt < old:
 			r.remove(name)
 		case job == nil || job.Status.Finished():
-			over = append(over, ordinal)
+			finished = append(finished, ordinal)
 		}
 	}
-	slices.Sort(over)
-	slices.Reverse(over)
+	slices.Sort(finished)
+	slices.Reverse(finished)
 	total := int64(0)
-	for i, ordinal := range over {
+	for i, ordinal := range finished {
 		info, err := r.cfg.FS.Stat(r.path(RejectsName(ordinal)))
 		if err != nil {
 			continue // pruned concurrently
@@ -124,14 +124,14 @@ func encodeLine(v any) []byte {
 	return text
 }
 
-// cutText truncates s to a byte limit as valid UTF-8.
-func cutText(s string, most int) string {
+// truncate truncates s to a byte limit as valid UTF-8.
+func truncate(s string, limit int) string {
 	s = strings.ToValidUTF8(s, "\uFFFD")
-	if len(s) <= most {
+	if len(s) <= limit {
 		return s
 	}
-	for most > 0 && !utf8.RuneStart(s[most]) {
-		most--
+	for limit > 0 && !utf8.RuneStart(s[limit]) {
+		limit--
 	}
-	return s[:most]
+	return s[:limit]
 }

@@ -52,7 +52,7 @@ func eachReject(text []byte, each func(*Reject) bool) error {
 		return err
 	}
 	if line.Rows == nil {
-		return handOut(&line.Reject, each)
+		return yieldReject(&line.Reject, each)
 	}
 	for rest := line.Rows; len(rest) > 0; {
 		above, n := binary.Uvarint(rest)
@@ -62,21 +62,21 @@ func eachReject(text []byte, each func(*Reject) bool) error {
 		rest = rest[n:]
 		line.Row += int64(above)
 		r := line.Reject
-		if err := handOut(&r, each); err != nil {
+		if err := yieldReject(&r, each); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-var errEnough = errors.New("enough")
+var errStopIteration = errors.New("enough")
 
-func handOut(r *Reject, each func(*Reject) bool) error {
+func yieldReject(r *Reject, each func(*Reject) bool) error {
 	if r.Row < 1 || r.Row > RowsMax {
 		return fmt.Errorf("row %d is not between 1 and %d", r.Row, RowsMax)
 	}
 	if !each(r) {
-		return errEnough
+		return errStopIteration
 	}
 	return nil
 }

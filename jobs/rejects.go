@@ -35,37 +35,37 @@ type Reject struct {
 // A crash preserves all synced lines. Opening rewrites the file without its torn tail, which would
 // hide later lines.
 type rejects struct {
-	cut      cut
+	chunking chunking
 	detailed int64 // size at which compact lines begin
 
-	mu     sync.Mutex
-	file   vfs.File
-	buf    []byte            // guarded by mu; unwritten lines
-	dirty  bool              // guarded by mu; needs a sync
-	broken error             // guarded by mu; sticky I/O error
-	seen   rowSet            // guarded by mu
-	before rowSet            // guarded by mu; rows never sent
-	count  int64             // guarded by mu
-	left   bool              // guarded by mu; has canceled rows
-	size   int64             // guarded by mu; bytes, including buf
-	synced int64             // guarded by mu; durable bytes
-	brief  []briefReject     // guarded by mu; pending compact rows
-	first  []catalog.Failure // guarded by mu; lowest rows, ascending
+	mu         sync.Mutex
+	file       vfs.File
+	buf        []byte            // guarded by mu; unwritten lines
+	dirty      bool              // guarded by mu; needs a sync
+	broken     error             // guarded by mu; sticky I/O error
+	seen       rowSet            // guarded by mu
+	unsentRows rowSet            // guarded by mu; rows never sent
+	count      int64             // guarded by mu
+	canceled   bool              // guarded by mu; has canceled rows
+	size       int64             // guarded by mu; bytes, including buf
+	synced     int64             // guarded by mu; durable bytes
+	brief      []briefReject     // guarded by mu; pending compact rows
+	first      []catalog.Failure // guarded by mu; lowest rows, ascending
 }
 
 const bufferBytes = 32 << 10
 
 // openRejects opens a job's list, which may be missing only if fresh is set.
-func (r *Runner) openRejects(job uint32, c cut, fresh bool) (*rejects, error) {
+func (r *Runner) openRejects(job uint32, c chunking, fresh bool) (*rejects, error) {
 	name := RejectsName(job)
 	part := r.path(name + partSuffix)
-	fs, detailed := r.listOn(job)
+	fs, detailed := r.rejectsFS(job)
 	f, err := fs.Create(part, vfs.WriteCategoryUnspecified)
 	if err != nil {
 		return nil, fmt.Errorf("begin the list of failed rows: %w", err)
 	}
-	x := &rejects{cut: c, file: f, detailed: detailed}
-	if err = x.recall(r, name, fresh); err == nil {
+	x := &rejects{chunking: c, file: f, detailed: detailed}
+	if err = x.load(r, name, fresh); err == nil {
 		err = x.sync()
 	}
 	if err == nil {
@@ -82,8 +82,8 @@ func (r *Runner) openRejects(job uint32, c cut, fresh bool) (*rejects, error) {
 	return x, nil
 }
 
-// recall loads and copies the intact prefix of an earlier run's list.
-func (x *rejects) recall(r *Runner, name string, fresh bool) error {
+// load loads and copies the intact prefix of an earlier run's list.
+func (x *rejects) load(r *Runner, name string, fresh bool) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.dirty = true
@@ -91,15 +91,15 @@ func (x *rejects) recall(r *Runner, name string, fresh bool) error {
 	err := r.readRejects(name, func(text []byte) error {
 		if !headed {
 			headed = true
-			run := x.cut.Run
-			if err := json.Unmarshal(text, &x.cut); err != nil {
+			run := x.chunking.Run
+			if err := json.Unmarshal(text, &x.chunking); err != nil {
 				return err
 			}
-			if x.cut.Run != run {
-				x.cut.Run = run
-				text = encodeLine(x.cut)
+			if x.chunking.Run != run {
+				x.chunking.Run = run
+				text = encodeLine(x.chunking)
 			}
-		} else if err := eachReject(text, func(r *Reject) bool { x.note(r); return true }); err != nil {
+		} else if err := eachReject(text, func(r *Reject) bool { x.index(r); return true }); err != nil {
 			return err
 		}
 		x.lineLocked(text)
@@ -112,21 +112,21 @@ func (x *rejects) recall(r *Runner, name string, fresh bool) error {
 		return failf(wire.KeyInternalError, "the list of failed rows is missing: import the file again")
 	}
 	if !headed {
-		x.lineLocked(encodeLine(x.cut))
+		x.lineLocked(encodeLine(x.chunking))
 	}
 	return nil
 }
 
-// note indexes a row and reports whether it is new.
-func (x *rejects) note(r *Reject) bool {
+// index indexes a row and reports whether it is new.
+func (x *rejects) index(r *Reject) bool {
 	if !x.seen.add(r.Row) {
 		return false
 	}
 	if !r.Sent {
-		x.before.add(r.Row)
+		x.unsentRows.add(r.Row)
 	}
 	x.count++
-	x.left = x.left || r.Reason == wire.KeyJobCancelled
+	x.canceled = x.canceled || r.Reason == wire.KeyJobCancelled
 	at, _ := slices.BinarySearchFunc(x.first, r.Row, func(f catalog.Failure, row int64) int { return int(f.Row - row) })
 	if at < catalog.FailuresMax {
 		x.first = slices.Insert(x.first, at, catalog.NewFailure(r.Row, r.Code, r.Reason))
@@ -137,11 +137,11 @@ func (x *rejects) note(r *Reject) bool {
 
 // add records a row, durably after the next sync, and reports whether it is new.
 func (x *rejects) add(r Reject) (fresh bool, err error) {
-	r.Details = cutText(r.Details, detailsBytesMax)
-	r.Code = cutText(r.Code, catalog.FailureCodeBytesMax)
+	r.Details = truncate(r.Details, detailsBytesMax)
+	r.Code = truncate(r.Code, catalog.FailureCodeBytesMax)
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.broken != nil || !x.note(&r) {
+	if x.broken != nil || !x.index(&r) {
 		return false, x.broken
 	}
 	x.dirty = true
@@ -197,11 +197,11 @@ func (x *rejects) sync() error {
 	return nil
 }
 
-// standing returns the durable version.
-func (x *rejects) standing() Standing {
+// version returns the durable version.
+func (x *rejects) version() Standing {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return Standing{x.cut.Run, x.synced}
+	return Standing{x.chunking.Run, x.synced}
 }
 
 func (x *rejects) close() error { return errors.Join(x.sync(), x.file.Close()) }
@@ -210,13 +210,13 @@ func (x *rejects) close() error { return errors.Join(x.sync(), x.file.Close()) }
 func (x *rejects) unsent(row int64) bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.before.has(row)
+	return x.unsentRows.has(row)
 }
 
-func (x *rejects) leftOut() bool {
+func (x *rejects) hasCanceledRows() bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.left
+	return x.canceled
 }
 
 func (x *rejects) total() int64 {

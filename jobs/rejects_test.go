@@ -16,12 +16,12 @@ import (
 // Without this a list whose end was torn off would be given up, or read on into
 // what is no line.
 func FuzzRejects(f *testing.F) {
-	head := appendLine(nil, encodeLine(cut{Version: 1, Codes: 5, Bytes: 100, Shards: 1}))
-	one := appendLine(nil, encodeLine(&Reject{Row: 3, Code: "A", Reason: wire.KeyDuplicateFound, Sent: true}))
+	head := appendLine(nil, encodeLine(chunking{Version: 1, Codes: 5, Bytes: 100, Shards: 1}))
+	entry := appendLine(nil, encodeLine(&Reject{Row: 3, Code: "A", Reason: wire.KeyDuplicateFound, Sent: true}))
 	f.Add([]byte{})
 	f.Add(head)
-	f.Add(append(head, one...))
-	f.Add(append(append(head, one...), one[:20]...))
+	f.Add(append(head, entry...))
+	f.Add(append(append(head, entry...), entry[:20]...))
 	f.Add(append(head, appendLine(nil, encodeLine(&Reject{Row: -64, Reason: "x"}))...))
 	f.Add([]byte("00000000 \n"))
 	f.Add([]byte(strings.Repeat("x", rejectLineBytesMax+1)))
@@ -43,7 +43,7 @@ func FuzzRejects(f *testing.F) {
 		if err := w.Close(); err != nil {
 			t.Fatal(err)
 		}
-		x, err := r.openRejects(1, cut{Version: 1}, true)
+		x, err := r.openRejects(1, chunking{Version: 1}, true)
 		if err != nil {
 			return
 		}
@@ -54,12 +54,12 @@ func FuzzRejects(f *testing.F) {
 			t.Fatal(err)
 		}
 		// What was taken in and what was added is what the next start finds.
-		again, err := r.openRejects(1, cut{Version: 9}, false)
+		again, err := r.openRejects(1, chunking{Version: 9}, false)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if again.cut != x.cut || again.total() != x.total() || !again.unsent(5_000) {
-			t.Errorf("%+v with %d rows became %+v with %d", x.cut, x.total(), again.cut, again.total())
+		if again.chunking != x.chunking || again.total() != x.total() || !again.unsent(5_000) {
+			t.Errorf("%+v with %d rows became %+v with %d", x.chunking, x.total(), again.chunking, again.total())
 		}
 		if err := again.close(); err != nil {
 			t.Fatal(err)
@@ -72,7 +72,7 @@ func TestSampleHasTheFirstRows(t *testing.T) {
 	c := newCity(t, 1)
 	r := c.runner(vfs.NewMem(), nil)
 	defer r.Close()
-	x, err := r.openRejects(1, r.cut, true)
+	x, err := r.openRejects(1, r.chunking, true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +110,7 @@ func TestRejectsAreBounded(t *testing.T) {
 	r.rejectsDetailed, r.rejectsKept = 10_000, 100_000
 	const rows, jobs = 20_000, 5
 	for job := uint32(1); job <= jobs; job++ {
-		x, err := r.openRejects(job, r.cut, true)
+		x, err := r.openRejects(job, r.chunking, true)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -119,7 +119,7 @@ func TestRejectsAreBounded(t *testing.T) {
 				if err := x.close(); err != nil {
 					t.Fatal(err)
 				}
-				if x, err = r.openRejects(job, r.cut, false); err != nil || x.total() != row-1 || !x.unsent(2) || x.unsent(3) {
+				if x, err = r.openRejects(job, r.chunking, false); err != nil || x.total() != row-1 || !x.unsent(2) || x.unsent(3) {
 					t.Fatalf("%d rows after a restart, %v", x.total(), err)
 				}
 			}
@@ -148,7 +148,7 @@ func TestRejectsAreBounded(t *testing.T) {
 
 // Without this a job whose list is gone, or that another version began, would cut
 // its file in another way and lose the rows between.
-func TestImportThatCannotGoOn(t *testing.T) {
+func TestImportCannotResume(t *testing.T) {
 	fails := func(name, want string, harm func(r *Runner, job uint32)) {
 		t.Helper()
 		c := newCity(t, 2)
@@ -176,7 +176,7 @@ func TestImportThatCannotGoOn(t *testing.T) {
 		}
 	}
 	fails("no list", "missing", func(r *Runner, job uint32) { r.remove(RejectsName(job)) })
-	header := func(c cut) func(r *Runner, job uint32) {
+	header := func(c chunking) func(r *Runner, job uint32) {
 		return func(r *Runner, job uint32) {
 			f, err := r.cfg.FS.Create(r.path(RejectsName(job)), vfs.WriteCategoryUnspecified)
 			if err != nil {
@@ -190,14 +190,14 @@ func TestImportThatCannotGoOn(t *testing.T) {
 			}
 		}
 	}
-	fails("another version", "another version", header(cut{Version: cutVersion + 1, Codes: 5, Bytes: 1000, Shards: 2}))
-	fails("other shards", "another version", header(cut{Version: cutVersion, Codes: 5, Bytes: 1000, Shards: 3}))
+	fails("another version", "another version", header(chunking{Version: chunkingVersion + 1, Codes: 5, Bytes: 1000, Shards: 2}))
+	fails("other shards", "another version", header(chunking{Version: chunkingVersion, Codes: 5, Bytes: 1000, Shards: 3}))
 }
 
 // Without this an upgrade in the middle of an import ends it, or lets it go on where its rows are cut in another way.
-func TestAnImportOfAReleaseGoesOn(t *testing.T) {
+func TestImportFromEarlierReleaseResumes(t *testing.T) {
 	for release, version := range map[string]int{"v1.0.0": 2, "v1.1.0": 8} {
-		asReleased := func(r *Runner) { smallChunks(r); r.cut.Version = version }
+		asReleased := func(r *Runner) { smallChunks(r); r.chunking.Version = version }
 		var rows []string
 		for i := range 50 {
 			rows = append(rows, fmt.Sprintf("C-%d,", i))
@@ -233,7 +233,7 @@ func TestAnImportOfAReleaseGoesOn(t *testing.T) {
 }
 
 // Without it the list of an import names a customer for years after she was erased.
-func TestOldRejectsAreGivenUp(t *testing.T) {
+func TestOldRejectsArePruned(t *testing.T) {
 	c := newCity(t, 1)
 	fs, now := vfs.NewMem(), clock.NewFakeMilli(1)
 	r := c.runner(fs, func(r *Runner) { r.cfg.Clock = now })
@@ -241,7 +241,7 @@ func TestOldRejectsAreGivenUp(t *testing.T) {
 	c.importJob(r, FormatCSV, csvOf("SAME,", "SAME,"))
 	r.Wake()
 	c.finish()
-	now.Set(time.UnixMilli(c.Job(1).FinishedAt).Add(rejectsKeptFor))
+	now.Set(time.UnixMilli(c.Job(1).FinishedAt).Add(rejectsRetention))
 	if r.PruneRejects(); !strings.Contains(spooled(t, fs), RejectsName(1)) {
 		t.Errorf("the list is gone too early: %s", spooled(t, fs))
 	}

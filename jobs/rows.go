@@ -30,7 +30,7 @@ type Row struct {
 	Dates         string // date field order, if known
 }
 
-func byRows(kind string) bool {
+func isRowJob(kind string) bool {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata,
 		wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata, wire.AsyncSKUsImport,
@@ -42,15 +42,15 @@ func byRows(kind string) bool {
 }
 
 // openRows counts the rows and opens the reject list.
-func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error) {
+func (w *jobRun) openRows(ctx context.Context) (src *source, rows int64, err error) {
 	var p ImportParams
 	if err := decodeParams(w.job.Params, &p); err != nil {
 		return nil, 0, err
 	}
-	if !spoolName(w.job.Spool) {
+	if !isUploadName(w.job.Spool) {
 		return nil, 0, failf(wire.KeyInternalError, "the job has no spooled file")
 	}
-	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format, how: p.Reading}
+	src = &source{ctx: ctx, fs: w.r.cfg.FS, path: w.r.path(w.job.Spool), format: p.Format, reading: p.Reading}
 	if err := src.checkDigest(w.job.Digest); err != nil {
 		return nil, 0, err
 	}
@@ -63,15 +63,15 @@ func (w *work) openRows(ctx context.Context) (src *source, rows int64, err error
 	if w.total = rows; rows > RowsMax {
 		return nil, 0, failf(wire.KeyPayloadTooLarge, "the file has %d rows, above %d", rows, RowsMax)
 	}
-	fresh := w.r.cut
-	if fresh.Run, err = w.newest(ctx, RejectsName(w.job.Ordinal)); err != nil {
+	fresh := w.r.chunking
+	if fresh.Run, err = w.fetchNewest(ctx, RejectsName(w.job.Ordinal)); err != nil {
 		return nil, 0, err
 	}
 	w.rejects, err = w.r.openRejects(w.job.Ordinal, fresh, true)
 	return src, rows, err
 }
 
-func (w *work) doRows(ctx context.Context) error {
+func (w *jobRun) doRows(ctx context.Context) error {
 	src, known, err := w.openRows(ctx)
 	if err != nil {
 		return err
@@ -80,14 +80,14 @@ func (w *work) doRows(ctx context.Context) error {
 		known--
 	}
 	reported, row := w.job.Created+w.job.Failed, int64(0)
-	told, unclear := reported, reported+rowsUntoldMax // an earlier run may have got this far
+	recorded, unclear := reported, reported+checkpointRowsMax // an earlier run may have got this far
 	if w.job.Status == catalog.JobEnqueued {
 		unclear = 0
-		if err := w.tell(ctx); err != nil {
+		if err := w.checkpoint(ctx); err != nil {
 			return err
 		}
 	}
-	crew := newCrew(rowsAtOnce)
+	pool := newKeyedPool(rowConcurrency)
 	_, err = src.rows(func(r *Row, bad *csvrows.Error) error {
 		row++
 		r.Number = row
@@ -102,38 +102,38 @@ func (w *work) doRows(ctx context.Context) error {
 			r.Cells = slices.Clone(r.Cells) // the reader reuses them
 			object, names, do := w.r.cfg.Host.Row(w.job, r)
 			if row > unclear && w.isCancelled() {
-				err = w.leaveOut(row, object)
+				err = w.skipRow(row, object)
 			} else {
-				err = crew.add(names, func() error { return w.doRow(ctx, r.Number, object, do) })
+				err = pool.add(names, func() error { return w.doRow(ctx, r.Number, object, do) })
 			}
 		}
-		if err != nil || row < known || row%reportRows != 0 || !w.due() && row < told+rowsUntoldMax {
+		if err != nil || row < known || row%reportRows != 0 || !w.due() && row < recorded+checkpointRowsMax {
 			return err
 		}
 		// A checkpoint asserts that all earlier rows are done.
-		if err := errors.Join(crew.wait(), w.listed(ctx)); err != nil {
+		if err := errors.Join(pool.wait(), w.syncRejects(ctx)); err != nil {
 			return err
 		}
-		told = row
+		recorded = row
 		w.mu.Lock()
 		w.reported = w.r.cfg.Clock.Now()
 		w.mu.Unlock()
-		return w.tell(ctx)
+		return w.checkpoint(ctx)
 	})
-	if failed := crew.wait(); err == nil {
+	if failed := pool.wait(); err == nil {
 		err = failed
 	}
-	return errors.Join(err, w.listed(ctx))
+	return errors.Join(err, w.syncRejects(ctx))
 }
 
-// rowsUntoldMax bounds the rows between checkpoints. After a crash their outcome is unknown, so
+// checkpointRowsMax bounds the rows between checkpoints. After a crash their outcome is unknown, so
 // even a canceled job repeats them rather than misreport them as skipped.
-const rowsUntoldMax = 10_000
+const checkpointRowsMax = 10_000
 
 // reportRows is the number of rows between checks for a due checkpoint.
 const reportRows = 100
 
-func (w *work) doRow(ctx context.Context, row int64, object string, do func(context.Context) error) error {
+func (w *jobRun) doRow(ctx context.Context, row int64, object string, do func(context.Context) error) error {
 	var bad *wire.Error
 	err := w.retry(ctx, "row", func() error {
 		err := do(ctx)
@@ -161,13 +161,13 @@ type RowsFile struct {
 
 // Rows visits each valid row of a spooled file. Rows must not be retained. An unreadable file
 // yields a *spreadsheet.FileError.
-func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*Row)) (f RowsFile, err error) {
+func (r *Runner) Rows(ctx context.Context, name, kind, format string, visit func(*Row)) (f RowsFile, err error) {
 	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: format}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
 	f.Notes, err = src.rows(func(row *Row, bad *csvrows.Error) error {
 		f.Header = row.Header
 		if f.Rows++; bad == nil {
-			see(row)
+			visit(row)
 		}
 		return nil
 	})
@@ -181,23 +181,23 @@ func (r *Runner) Rows(ctx context.Context, name, kind, format string, see func(*
 // TryRows dry-runs a spooled file and adds the results to report. try returns each row's object
 // name and error.
 func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams, report *wire.ImportReport, try func(*Row) (object string, bad *wire.Error)) error {
-	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, how: p.Reading}
+	src := &source{ctx: ctx, fs: r.cfg.FS, path: r.path(name), format: p.Format, reading: p.Reading}
 	src.key = func(header []string) int { return r.cfg.Host.RowKey(kind, header) }
 	rejects, row, before := make(rejectKinds), int64(0), r.written()
-	_, err := src.rows(func(one *Row, unreadable *csvrows.Error) error {
-		if row++; row%restRows == 0 {
-			if err := rest(ctx, r.written()-before, restRowsMost); err != nil {
+	_, err := src.rows(func(entry *Row, unreadable *csvrows.Error) error {
+		if row++; row%throttleRows == 0 {
+			if err := throttle(ctx, r.written()-before, rowThrottleMax); err != nil {
 				return err
 			}
 			before = r.written()
 		}
-		one.Number = row
+		entry.Number = row
 		var object string
 		var bad *wire.Error
 		if unreadable != nil {
 			object, bad = unreadable.Code, &wire.Error{Key: wire.KeyInvalidPayload, Details: unreadable.Error()}
 		} else {
-			object, bad = try(one)
+			object, bad = try(entry)
 		}
 		if bad != nil {
 			report.Rejected++
@@ -210,7 +210,7 @@ func (r *Runner) TryRows(ctx context.Context, name, kind string, p *ImportParams
 }
 
 // EachRow verifies a job's file and visits its rows.
-func (r *Runner) EachRow(ctx context.Context, job *catalog.Job, see func(*Row) error) error {
+func (r *Runner) EachRow(ctx context.Context, job *catalog.Job, visit func(*Row) error) error {
 	var p ImportParams
 	if err := decodeParams(job.Params, &p); err != nil {
 		return err
@@ -224,7 +224,7 @@ func (r *Runner) EachRow(ctx context.Context, job *catalog.Job, see func(*Row) e
 		if bad != nil {
 			return bad
 		}
-		return see(row)
+		return visit(row)
 	})
 	return err
 }
@@ -255,7 +255,7 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	if err != nil {
 		return nil, err
 	}
-	t, err := spreadsheet.Open(&atUntilDone{s.ctx, f}, info.Size(), spreadsheet.Options{IsHeader: func(cells []string) bool { return s.key(cells) >= 0 }})
+	t, err := spreadsheet.Open(&contextReaderAt{s.ctx, f}, info.Size(), spreadsheet.Options{IsHeader: func(cells []string) bool { return s.key(cells) >= 0 }})
 	var whole *spreadsheet.FileError
 	if errors.As(err, &whole) {
 		return nil, failf(wire.KeyInvalidPayload, "%s", whole.Message)
@@ -263,16 +263,16 @@ func (s *source) rows(yield func(*Row, *csvrows.Error) error) (notes []string, e
 	if err != nil {
 		return nil, err
 	}
-	if s.how != nil {
-		t.Rewrite(mapping.Rewriter(t.Header(), s.how.Map))
+	if s.reading != nil {
+		t.Rewrite(mapping.Rewriter(t.Header(), s.reading.Map))
 	}
-	header := (&ImportParams{Reading: s.how}).Meant(t.Header())
+	header := (&ImportParams{Reading: s.reading}).Meant(t.Header())
 	if key := s.key(header); key >= 0 {
 		t.Key(key)
 	}
 	err = eachCells(header, wholeVariants(header, t.Read), func(row *Row, bad *csvrows.Error) error {
-		if s.how != nil {
-			row.Dates = s.how.Dates
+		if s.reading != nil {
+			row.Dates = s.reading.Dates
 		}
 		return yield(row, bad)
 	})

@@ -34,5 +34,5 @@ func eachLine(in io.Reader, yield func(*Row, *csvrows.Error) error) error {
 // ReadTable opens a spooled file for the duration of read. Each call to open starts from the
 // beginning.
 func (r *Runner) ReadTable(ctx context.Context, name string, o spreadsheet.Options, read func(open func() (*spreadsheet.Table, error)) error) error {
-	return (&source{ctx: ctx, fs: r.cfg.FS, path: r.path(name)}).lendTable(o, read)
+	return (&source{ctx: ctx, fs: r.cfg.FS, path: r.path(name)}).withTable(o, read)
 }

@@ -14,7 +14,7 @@ import (
 
 // Without this a start in the middle of a file leaves customers out, counts them twice, or
 // begins again from the first, over what somebody has changed since.
-func TestRowsGoOnAfterAStart(t *testing.T) {
+func TestRowsResumeAfterRestart(t *testing.T) {
 	for _, format := range []string{FormatCSV, FormatJSON} {
 		c, fs := newCity(t, 2), vfs.NewMem()
 		rows := make([]string, 250)
@@ -27,12 +27,12 @@ func TestRowsGoOnAfterAStart(t *testing.T) {
 		if format == FormatJSON {
 			file = "[" + strings.Join(rows, ",") + "]"
 		}
-		half, asked := make(chan struct{}), 0
+		half, request := make(chan struct{}), 0
 		c.gate = func(ctx context.Context, step string) error {
 			if step != "row" {
 				return nil
 			}
-			if asked++; asked == 151 {
+			if request++; request == 151 {
 				close(half)
 				<-ctx.Done()
 			}

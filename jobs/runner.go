@@ -40,12 +40,12 @@ type Config struct {
 
 // Runner runs jobs. It is safe for concurrent use.
 type Runner struct {
-	cfg      Config
-	repeated loglimit.Lines
-	lent     sync.Map // ordinals of canceled jobs that used the disk reserve
-	waits    sync.Map // job ID → reason it is stalled
-	random   *lockedReader
-	met      *metrics
+	cfg         Config
+	logLimiter  loglimit.Lines
+	usedReserve sync.Map // ordinals of canceled jobs that used the disk reserve
+	waits       sync.Map // job ID → reason it is stalled
+	random      *lockedReader
+	met         *metrics
 
 	// inherited lists the files present at startup.
 	inherited []string
@@ -62,17 +62,17 @@ type Runner struct {
 	reading sync.Mutex // serializes ContentDigest
 
 	copying sync.Mutex
-	copies  map[string]*copied // by name; guarded by copying
+	copies  map[string]*replicaState // by name; guarded by copying
 
-	// turns holds a semaphore of size chunksAtOnce per shard (J5). The first Wake sets it.
-	turns []chan struct{}
+	// shardSlots holds a semaphore of size chunksInFlight per shard (J5). The first Wake sets it.
+	shardSlots []chan struct{}
 
-	// cut applies to new jobs.
-	cut cut
+	// chunking applies to new jobs.
+	chunking chunking
 	// Tests override these limits.
 	rejectsDetailed, rejectsKept int64
-	// retryFirst is overridden by tests.
-	retryFirst time.Duration
+	// backoffMin is overridden by tests.
+	backoffMin time.Duration
 }
 
 // ErrClosed means that the runner is closed and nothing was done.
@@ -92,18 +92,18 @@ func New(cfg Config) (*Runner, error) {
 	if cfg.AtOnce == 0 {
 		cfg.AtOnce = AtOnceDefault
 	}
-	if cfg.AtOnce < atOnceMin || cfg.AtOnce > atOnceMax {
-		return nil, fmt.Errorf("jobs: %d jobs at once are not between %d and %d", cfg.AtOnce, atOnceMin, atOnceMax)
+	if cfg.AtOnce < concurrencyMin || cfg.AtOnce > concurrencyMax {
+		return nil, fmt.Errorf("jobs: %d jobs at once are not between %d and %d", cfg.AtOnce, concurrencyMin, concurrencyMax)
 	}
 	met, err := newMetrics(cfg.Registerer)
 	if err != nil {
 		return nil, fmt.Errorf("jobs: %w", err)
 	}
 	r := &Runner{
-		cfg: cfg, met: met, random: &lockedReader{in: cfg.Rand}, copies: make(map[string]*copied),
+		cfg: cfg, met: met, random: &lockedReader{in: cfg.Rand}, copies: make(map[string]*replicaState),
 		wake:       make(chan struct{}, 1),
-		cut:        cut{Version: cutVersion, Codes: coupon.ImportChunkCodesMax, Bytes: chunkBytesMax},
-		retryFirst: retryFirst, rejectsDetailed: rejectsDetailedBytesMax, rejectsKept: rejectsKeptBytesMax,
+		chunking:   chunking{Version: chunkingVersion, Codes: coupon.ImportChunkCodesMax, Bytes: chunkBytesMax},
+		backoffMin: backoffMin, rejectsDetailed: rejectsDetailedBytesMax, rejectsKept: rejectsKeptBytesMax,
 	}
 	if r.inherited, err = openSpool(cfg.FS, cfg.Dir); err != nil {
 		return nil, fmt.Errorf("jobs: open spool: %w", err)

@@ -25,7 +25,7 @@ func newRand(seed uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, 0)) }
 
 // Without this a job in the log's way would be told as failed, or lose the chunk
 // whose answer was lost (J6).
-func TestTemporaryErrorsAreAskedAgain(t *testing.T) {
+func TestTemporaryErrorsAreRetried(t *testing.T) {
 	c := newCity(t, 2)
 	c.gate = newCrash(nil, -1, 4, newRand(3)).host // one call in four fails
 	refusals := []coupon.Outcome{coupon.TooLate, coupon.Stale, coupon.LookAgain}
@@ -37,9 +37,9 @@ func TestTemporaryErrorsAreAskedAgain(t *testing.T) {
 		refusals = refusals[1:]
 		return o
 	}
-	asked := map[string]int{}
+	request := map[string]int{}
 	c.spec = func(_ int, row *wire.VoucherImport) (shard.Spec, error) {
-		if asked[row.Code]++; asked[row.Code] == 1 {
+		if request[row.Code]++; request[row.Code] == 1 {
 			e := wire.NewError(wire.KeyUnavailable, "not now")
 			return shard.Spec{}, &e
 		}
@@ -72,11 +72,11 @@ func lockedSpec(spec func(int, *wire.VoucherImport) (shard.Spec, error)) func(in
 // rarely that a new leader waits.
 func TestRetriesBackOff(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &work{r: &Runner{retryFirst: retryFirst, met: mustMetrics(t)}, job: &catalog.Job{}}
+		w := &jobRun{r: &Runner{backoffMin: backoffMin, met: mustMetrics(t)}, job: &catalog.Job{}}
 		w.r.cfg.Logger = quiet()
-		begun, asked := time.Now(), []time.Duration{}
+		begun, request := time.Now(), []time.Duration{}
 		err := w.retry(t.Context(), "test", func() error {
-			if asked = append(asked, time.Since(begun)); len(asked) < 10 {
+			if request = append(request, time.Since(begun)); len(request) < 10 {
 				return errFlaky
 			}
 			if w.r.Waits("") != errFlaky.Error() {
@@ -84,13 +84,13 @@ func TestRetriesBackOff(t *testing.T) {
 			}
 			return nil
 		})
-		if why := w.r.Waits(""); why != "" {
-			t.Errorf("it still waits: %s", why)
+		if reason := w.r.Waits(""); reason != "" {
+			t.Errorf("it still waits: %s", reason)
 		}
 		ms := time.Millisecond
 		want := []time.Duration{0, 10 * ms, 30 * ms, 70 * ms, 150 * ms, 310 * ms, 630 * ms, 1270 * ms, 2270 * ms, 3270 * ms}
-		if err != nil || !slices.Equal(asked, want) {
-			t.Errorf("%v: asked at %v, want %v", err, asked, want)
+		if err != nil || !slices.Equal(request, want) {
+			t.Errorf("%v: asked at %v, want %v", err, request, want)
 		}
 	})
 }
@@ -156,7 +156,7 @@ func TestChoice(t *testing.T) {
 			t.Fatalf("chose %+v, want job %d, with %v", got, want, busy)
 		}
 		if got != nil {
-			busy[want] = running{got.Project, r.small(got)}
+			busy[want] = running{got.Project, r.isSmall(got)}
 		}
 	}
 	delete(busy, small)
@@ -202,7 +202,7 @@ func TestManyJobsAtOnce(t *testing.T) {
 
 // Without this Close would wait for a log that does not answer, or leave a
 // goroutine behind (goleak watches).
-func TestCloseWhileAChunkIsOnItsWay(t *testing.T) {
+func TestCloseWithChunkInFlight(t *testing.T) {
 	c := newCity(t, 2)
 	waiting := make(chan struct{}, 8)
 	c.gate = func(ctx context.Context, step string) error {

@@ -14,30 +14,30 @@ type running struct {
 
 func (r *Runner) loop(ctx context.Context) {
 	busy := map[uint32]running{}
-	over := make(chan uint32)
+	finished := make(chan uint32)
 	for {
 		select {
 		case <-ctx.Done():
 			for range len(busy) {
-				<-over
+				<-finished
 			}
 			r.met.running.Set(0)
 			return
-		case ordinal := <-over:
+		case ordinal := <-finished:
 			delete(busy, ordinal)
 		case <-r.wake:
-			if r.turns == nil {
+			if r.shardSlots == nil {
 				r.begin()
 			}
 		}
-		if r.turns == nil {
+		if r.shardSlots == nil {
 			continue
 		}
 		for job := r.choose(busy); job != nil && ctx.Err() == nil; job = r.choose(busy) {
-			busy[job.Ordinal] = running{job.Project, r.small(job)}
+			busy[job.Ordinal] = running{job.Project, r.isSmall(job)}
 			go func() {
 				r.run(ctx, job)
-				over <- job.Ordinal
+				finished <- job.Ordinal
 			}()
 		}
 		r.met.running.Set(float64(len(busy)))
@@ -48,10 +48,10 @@ func (r *Runner) loop(ctx context.Context) {
 func (r *Runner) begin() {
 	turns := make([]chan struct{}, r.cfg.Host.Shards())
 	for i := range turns {
-		turns[i] = make(chan struct{}, chunksAtOnce)
+		turns[i] = make(chan struct{}, chunksInFlight)
 	}
-	r.turns = turns
-	r.tidy()
+	r.shardSlots = turns
+	r.removeOrphans()
 }
 
 // choose returns the oldest eligible job of the project with the fewest running, or nil. The last
@@ -70,10 +70,10 @@ func (r *Runner) choose(busy map[uint32]running) *catalog.Job {
 	}
 	var best *catalog.Job
 	for _, job := range r.cfg.Host.ActiveJobs() {
-		if _, taken := busy[job.Ordinal]; taken || job.Status.Finished() || !ours(job.Kind) {
+		if _, taken := busy[job.Ordinal]; taken || job.Status.Finished() || !isRunnerKind(job.Kind) {
 			continue
 		}
-		if large >= r.cfg.AtOnce-1 && !r.small(job) {
+		if large >= r.cfg.AtOnce-1 && !r.isSmall(job) {
 			continue
 		}
 		if best == nil || perProject[job.Project] < perProject[best.Project] ||
@@ -84,23 +84,23 @@ func (r *Runner) choose(busy map[uint32]running) *catalog.Job {
 	return best
 }
 
-func ours(kind string) bool {
+func isRunnerKind(kind string) bool {
 	switch kind {
 	case wire.AsyncGenerate, wire.AsyncCampaignImport, wire.AsyncVoucherImport:
 		return true
 	}
-	return byRows(kind)
+	return isRowJob(kind)
 }
 
-// small reports whether a job will finish quickly, using its file size if the total is unknown.
-func (r *Runner) small(job *catalog.Job) bool {
+// isSmall reports whether a job will finish quickly, using its file size if the total is unknown.
+func (r *Runner) isSmall(job *catalog.Job) bool {
 	if job.Cancelled != 0 {
 		return true
 	}
 	if job.Total > 0 {
 		return job.Total <= smallCodesMax
 	}
-	if !spoolName(job.Spool) {
+	if !isUploadName(job.Spool) {
 		return true // fails immediately
 	}
 	info, err := r.cfg.FS.Stat(r.path(job.Spool))

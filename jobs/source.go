@@ -26,32 +26,32 @@ type source struct {
 	path                  string
 	format                string
 	zone                  *time.Location
-	body                  []byte      // JSON only
-	from                  *translated // nil for a generic file
-	seen                  headersSeen // nil for a single pass
-	collections, segments []string    // referenced by corrections
-	// how is nil for legacy jobs.
-	how *wire.ImportReading
+	body                  []byte          // JSON only
+	from                  *translatedRows // nil for a generic file
+	seen                  headerCache     // nil for a single pass
+	collections, segments []string        // referenced by corrections
+	// reading is nil for legacy jobs.
+	reading *wire.ImportReading
 	// key returns the identifying column or -1. It is set only for non-legacy row jobs.
 	key func(header []string) int
 	// header maps a documented column name to the file's. It is nil for JSON.
 	header func(column string) string
-	// unclear rejects an ambiguous file, unless its job has already started.
-	unclear error
+	// ambiguity rejects an ambiguous file, unless its job has already started.
+	ambiguity error
 	// droppedPIN is set once dropLegacyPIN has changed a row.
 	droppedPIN bool
 	// ignoredLimit is an unsupported limiting field of some JSON row, if any has one.
 	ignoredLimit string
 
 	// Analysis state.
-	talk    *mapping.Talk
-	doubts  []wire.Doubt
-	lost    []string // columns that caused rejection
-	watched watched
-	twice   *twice
-	leftOut *leftOut
-	twins   []int                  // lines whose code also appears in a row skipped by a correction
-	exists  func(code string) bool // Asked.Exists
+	session        *mapping.Talk
+	ambiguities    []wire.Doubt
+	lost           []string // columns that caused rejection
+	raw            rawRows
+	duplicates     *duplicateFinder
+	skipped        *skippedCodes
+	duplicateLines []int                  // lines whose code also appears in a row skipped by a correction
+	exists         func(code string) bool // Asked.Exists
 }
 
 // record is a parsed row or its error.
@@ -67,16 +67,16 @@ type record struct {
 	line      int
 	remark    string
 	corrected bool
-	doubt     string // why the value may be misread
+	warning   string // why the value may be misread
 	byHand    bool   // targeted by a correction
 
-	loses []wire.ImportLost // terms that would be dropped
+	losses []wire.ImportLost // terms that would be dropped
 }
 
 // openSource verifies the digest (J2) and returns the row count.
 func openSource(ctx context.Context, fs vfs.FS, path string, p *ImportParams, zone *time.Location, want catalog.Digest256) (s *source, rows int64, err error) {
-	s = &source{ctx: ctx, fs: fs, path: path, format: p.Format, zone: zone, how: p.Reading}
-	if s.how != nil && s.format == FormatCSV {
+	s = &source{ctx: ctx, fs: fs, path: path, format: p.Format, zone: zone, reading: p.Reading}
+	if s.reading != nil && s.format == FormatCSV {
 		return s, p.Rows, s.checkDigest(want)
 	}
 	hash := sha256.New()
@@ -131,16 +131,16 @@ func (s *source) open(read func(io.Reader) error) error {
 	if err != nil {
 		return fmt.Errorf("open the spooled file: %w", err)
 	}
-	err = read(&untilDone{s.ctx, f})
+	err = read(&contextReader{s.ctx, f})
 	return errors.Join(err, f.Close())
 }
 
-type untilDone struct {
+type contextReader struct {
 	ctx context.Context
 	in  io.Reader
 }
 
-func (u *untilDone) Read(b []byte) (int, error) {
+func (u *contextReader) Read(b []byte) (int, error) {
 	if err := u.ctx.Err(); err != nil {
 		return 0, err
 	}
@@ -156,7 +156,7 @@ func (s *source) countCSV(in io.Reader) (rows int64, err error) {
 		return rows, fileError(err)
 	}
 	if bad := codes.Unclear(); bad != nil {
-		s.unclear = fileError(bad)
+		s.ambiguity = fileError(bad)
 	}
 	return rows, nil
 }
@@ -186,7 +186,7 @@ func readBounded(in io.Reader) ([]byte, error) {
 
 func (s *source) countJSON() (rows int64, err error) {
 	if bad := wire.CheckUnits(s.body); bad != nil {
-		s.unclear = failf(bad.Key, "%s", bad.Error())
+		s.ambiguity = failf(bad.Key, "%s", bad.Error())
 	}
 	err = s.each(func(record) error { rows++; return nil })
 	return rows, err
@@ -197,8 +197,8 @@ func (s *source) each(yield func(record) error) error {
 	if s.format == FormatJSON {
 		return s.eachJSON(yield)
 	}
-	if s.how != nil {
-		return s.table(s.how, false, func(_ *spreadsheet.Table, codes *wire.VoucherCSV) error { return s.eachRow(codes, yield) })
+	if s.reading != nil {
+		return s.table(s.reading, false, func(_ *spreadsheet.Table, codes *wire.VoucherCSV) error { return s.eachRow(codes, yield) })
 	}
 	return s.open(func(f io.Reader) error { return s.eachCSV(f, yield) })
 }
@@ -217,12 +217,12 @@ func (s *source) eachJSON(yield func(record) error) error {
 	err := wire.DecodeVouchers(s.body, func(i int, item *wire.VoucherImport, bad *wire.FieldError) bool {
 		rec := record{row: int64(i) + 1, bad: bad, code: item.Code}
 		if bad == nil {
-			rec.item = keep(item)
+			rec.item = cloneItem(item)
 			s.dropLegacyPIN(rec.item)
 			if item.IgnoredLimit != "" {
 				s.ignoredLimit = item.IgnoredLimit
 			}
-			if s.how != nil && s.how.Drops("campaign") {
+			if s.reading != nil && s.reading.Drops("campaign") {
 				rec.item.Campaign, rec.item.CampaignID = "", ""
 			}
 		}
@@ -238,8 +238,8 @@ func (s *source) eachJSON(yield func(record) error) error {
 	return errors.Join(err, stopped)
 }
 
-// readAsFirst reports whether v1.0.0 parsed every row identically.
-func (s *source) readAsFirst(rules coupon.CodeRules) bool {
+// parsesAsV1 reports whether v1.0.0 parsed every row identically.
+func (s *source) parsesAsV1(rules coupon.CodeRules) bool {
 	if s.format == FormatCSV {
 		known := false
 		err := s.open(func(f io.Reader) error {
@@ -266,10 +266,10 @@ func (s *source) readAsFirst(rules coupon.CodeRules) bool {
 	}) == nil
 }
 
-// keep copies the memory that the decoder reuses. Strings alias the body, which is retained.
-func keep(item *wire.VoucherImport) *wire.VoucherImport {
-	own := *item
-	own.Metadata = slices.Clone(item.Metadata)
+// cloneItem copies the memory that the decoder reuses. Strings alias the body, which is retained.
+func cloneItem(item *wire.VoucherImport) *wire.VoucherImport {
+	clone := *item
+	clone.Metadata = slices.Clone(item.Metadata)
 	if item.Discount != nil {
 		d := *item.Discount
 		d.Product.Metadata, d.SKU.Metadata = slices.Clone(d.Product.Metadata), slices.Clone(d.SKU.Metadata)
@@ -278,19 +278,19 @@ func keep(item *wire.VoucherImport) *wire.VoucherImport {
 			u := &d.Units[i]
 			u.Product.Metadata, u.SKU.Metadata = slices.Clone(u.Product.Metadata), slices.Clone(u.SKU.Metadata)
 		}
-		own.Discount = &d
+		clone.Discount = &d
 	}
 	if item.Gift != nil {
 		g := *item.Gift
-		own.Gift = &g
+		clone.Gift = &g
 	}
 	if item.LoyaltyCard != nil {
 		l := *item.LoyaltyCard
-		own.LoyaltyCard = &l
+		clone.LoyaltyCard = &l
 	}
 	if item.CodeConfig != nil {
 		c := *item.CodeConfig
-		own.CodeConfig = &c
+		clone.CodeConfig = &c
 	}
-	return &own
+	return &clone
 }

@@ -76,7 +76,7 @@ func (r *Runner) Spool(ctx context.Context, body io.Reader, limit int64) (name s
 
 // Discard removes an upload that no job needs.
 func (r *Runner) Discard(name string) {
-	if !spoolName(name) {
+	if !isUploadName(name) {
 		return
 	}
 	r.remove(name)
@@ -157,17 +157,17 @@ func openSpool(fs vfs.FS, dir string) ([]string, error) {
 	return fs.List(dir)
 }
 
-// tidy removes partial and orphaned files left by an earlier process.
-func (r *Runner) tidy() {
-	wanted := r.wanted()
+// removeOrphans removes partial and orphaned files left by an earlier process.
+func (r *Runner) removeOrphans() {
+	wanted := r.neededUploads()
 	for _, name := range r.inherited {
 		whole := strings.TrimSuffix(strings.TrimSuffix(name, partSuffix), copySuffix)
 		ordinal, isRejects := rejectsOrdinal(whole)
 		switch {
-		case !spoolName(whole) && !isRejects:
+		case !isUploadName(whole) && !isRejects:
 			r.cfg.Logger.Warn("jobs: unexpected file in the spool directory", "file", name)
 		case whole != name,
-			spoolName(name) && !wanted[name],
+			isUploadName(name) && !wanted[name],
 			isRejects && r.cfg.Host.Job(ordinal) == nil:
 			r.remove(name)
 		}
@@ -175,8 +175,8 @@ func (r *Runner) tidy() {
 	r.inherited = nil
 }
 
-// wanted returns the uploads of active and undoable jobs.
-func (r *Runner) wanted() map[string]bool {
+// neededUploads returns the uploads of active and undoable jobs.
+func (r *Runner) neededUploads() map[string]bool {
 	names := map[string]bool{}
 	for _, job := range append(r.cfg.Host.ActiveJobs(), r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax)...) {
 		names[job.Spool] = true
@@ -186,7 +186,7 @@ func (r *Runner) wanted() map[string]bool {
 
 // dropUndoable removes files beyond UndoableMax. Several jobs may have finished together.
 func (r *Runner) dropUndoable() {
-	all := r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax+atOnceMax)
+	all := r.cfg.Host.FinishedJobs(wire.AsyncVouchersMatching, UndoableMax+concurrencyMax)
 	for _, job := range all[min(len(all), UndoableMax):] {
 		if _, err := r.cfg.FS.Stat(r.path(job.Spool)); err == nil {
 			r.Discard(job.Spool)
@@ -194,8 +194,8 @@ func (r *Runner) dropUndoable() {
 	}
 }
 
-// spoolName reports whether name is a valid upload name. Jobs open no other input.
-func spoolName(name string) bool {
+// isUploadName reports whether name is a valid upload name. Jobs open no other input.
+func isUploadName(name string) bool {
 	digits, ok := strings.CutPrefix(name, uploadPrefix)
 	if !ok || len(digits) != 32 {
 		return false

@@ -114,7 +114,7 @@ func (b blockedBody) Read([]byte) (int, error) {
 
 // Without this the first Wake could remove a file that is just being uploaded, or
 // the input of a job; or leave what a crash left for ever.
-func TestTidyRemovesWhatNobodyWants(t *testing.T) {
+func TestOrphansAreRemoved(t *testing.T) {
 	c := newCity(t, 1)
 	fs := vfs.NewMem()
 	r := c.runner(fs, nil)
@@ -181,12 +181,12 @@ func TestUploadsAreBounded(t *testing.T) {
 	r := c.runner(vfs.NewMem(), nil)
 	defer r.Close()
 	release := make(chan struct{})
-	over := make(chan error)
+	finished := make(chan error)
 	for range UploadsMax {
 		body := blockedBody{make(chan struct{}), release}
 		go func() {
 			_, _, _, err := r.Spool(t.Context(), body, 0)
-			over <- err
+			finished <- err
 		}()
 		<-body.begun
 	}
@@ -195,7 +195,7 @@ func TestUploadsAreBounded(t *testing.T) {
 	}
 	close(release)
 	for range UploadsMax {
-		if err := <-over; err != nil {
+		if err := <-finished; err != nil {
 			t.Error(err)
 		}
 	}

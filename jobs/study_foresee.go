@@ -24,17 +24,17 @@ type foresight struct {
 }
 
 // foresee gives the answers of a dry run their sums. asked is the request as it came.
-func (r *Runner) foresee(ctx context.Context, name string, asked Asked, seen headersSeen, found *Studied) error {
+func (r *Runner) foresee(ctx context.Context, name string, request Asked, seen headerCache, found *Studied) error {
 	report := found.Report
 	if slices.ContainsFunc(report.Questions, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionDates }) {
 		return nil // rows are missing until their days can be told
 	}
 	f := foresight{left: foreseenRowsMax / max(report.Rows, readingRowsMin), read: func(answers []string) (*Studied, error) {
-		q := asked
+		q := request
 		q.Reading.Answers = strings.Join(answers, "-")
-		return r.study(ctx, name, &q, seen)
+		return r.analyze(ctx, name, &q, seen)
 	}}
-	given := strings.FieldsFunc(asked.Reading.Answers, func(c rune) bool { return c == '-' })
+	given := strings.FieldsFunc(request.Reading.Answers, func(c rune) bool { return c == '-' })
 	supposes := ""
 	for _, all := range [...][]wire.ImportQuestion{report.Questions, report.Answered} {
 		for i := range all {
@@ -58,7 +58,7 @@ func (r *Runner) foresee(ctx context.Context, name string, asked Asked, seen hea
 
 // onlyCard returns the one answer of an open question about worth by which a list has money on cards, if it leaves the unit open.
 func onlyCard(q *wire.ImportQuestion) *wire.ImportChoice {
-	cards := slices.DeleteFunc(slices.Clone(q.Answers), func(one wire.ImportChoice) bool { return one.Means != "gift_balance" })
+	cards := slices.DeleteFunc(slices.Clone(q.Answers), func(entry wire.ImportChoice) bool { return entry.Means != "gift_balance" })
 	if q.Kind != wire.QuestionWorth || q.Answer != "" || len(cards) != 1 || cards[0].Units == nil {
 		return nil
 	}
@@ -66,8 +66,8 @@ func onlyCard(q *wire.ImportQuestion) *wire.ImportChoice {
 }
 
 func makesCards(q *wire.ImportQuestion) bool {
-	return slices.ContainsFunc(q.Answers, func(one wire.ImportChoice) bool {
-		return slices.Contains([]string{"gift_balance", "voucher_type", wire.MeansCard, wire.MeansFull}, one.Means)
+	return slices.ContainsFunc(q.Answers, func(entry wire.ImportChoice) bool {
+		return slices.Contains([]string{"gift_balance", "voucher_type", wire.MeansCard, wire.MeansFull}, entry.Means)
 	})
 }
 
@@ -80,12 +80,12 @@ func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 	if f.left < int64(len(q.Answers)) {
 		return nil
 	}
-	others := slices.DeleteFunc(slices.Clone(given), func(one string) bool { return strings.HasPrefix(one, q.ID) })
+	others := slices.DeleteFunc(slices.Clone(given), func(entry string) bool { return strings.HasPrefix(entry, q.ID) })
 	sums, units, currency := make([][]string, len(q.Answers)), make([][]wire.ImportUnit, len(q.Answers)), ""
-	for i, one := range q.Answers {
-		var told bool
+	for i, entry := range q.Answers {
+		var recorded bool
 		var err error
-		if sums[i], units[i], told, err = f.sums(append(slices.Clip(others), q.ID+one.ID)); !told || err != nil {
+		if sums[i], units[i], recorded, err = f.sums(append(slices.Clip(others), q.ID+entry.ID)); !recorded || err != nil {
 			return err
 		}
 		if sums[i] != nil {
@@ -97,7 +97,7 @@ func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 			sums[i] = []string{wire.Money(0, currency)}
 		}
 	}
-	if slices.ContainsFunc(sums, func(one []string) bool { return !slices.Equal(one, sums[0]) }) {
+	if slices.ContainsFunc(sums, func(entry []string) bool { return !slices.Equal(entry, sums[0]) }) {
 		for i := range sums {
 			q.Answers[i].Spendable, q.Answers[i].Units = sums[i], units[i]
 		}
@@ -106,7 +106,7 @@ func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 }
 
 // sums returns what the cards can pay by some answers, for each unit of money while that is open; nil for no cards.
-func (f *foresight) sums(answers []string) (sums []string, units []wire.ImportUnit, told bool, err error) {
+func (f *foresight) sums(answers []string) (sums []string, units []wire.ImportUnit, recorded bool, err error) {
 	if f.left--; f.left < 0 {
 		return nil, nil, false, nil
 	}
@@ -122,12 +122,12 @@ func (f *foresight) sums(answers []string) (sums []string, units []wire.ImportUn
 	if unit < 0 || found.spendable == nil {
 		return found.spendable, nil, true, nil
 	}
-	for _, one := range open[unit].Answers {
-		more, _, told, err := f.sums(append(slices.Clip(answers), open[unit].ID+one.ID))
-		if !told || err != nil {
+	for _, entry := range open[unit].Answers {
+		more, _, recorded, err := f.sums(append(slices.Clip(answers), open[unit].ID+entry.ID))
+		if !recorded || err != nil {
 			return nil, nil, false, err
 		}
-		sums, units = append(sums, more...), append(units, wire.ImportUnit{Answer: open[unit].ID + one.ID, Value: one.Value})
+		sums, units = append(sums, more...), append(units, wire.ImportUnit{Answer: open[unit].ID + entry.ID, Value: entry.Value})
 	}
 	if sums = slices.Compact(sums); len(sums) != len(units) {
 		units = nil

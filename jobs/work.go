@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// work is the state of a running job.
-type work struct {
+// jobRun is the state of a running job.
+type jobRun struct {
 	r       *Runner
 	job     *catalog.Job
 	project *catalog.Project
@@ -34,10 +34,10 @@ type work struct {
 	reason   error     // guarded by mu
 	reported time.Time // guarded by mu; time of the last Progress
 
-	telling sync.Mutex // keeps progress reports monotonic
+	reportMu sync.Mutex // keeps progress reports monotonic
 
-	keeping sync.Mutex // held while replicating the reject list
-	kept    Standing   // replicated version; guarded by work.keeping
+	replicateMu sync.Mutex // held while replicating the reject list
+	replicated  Standing   // replicated version; guarded by work.keeping
 }
 
 // failure fails a job with an error key. Other non-context errors become internal errors.
@@ -56,21 +56,21 @@ func failf(key, format string, args ...any) error {
 }
 
 func (r *Runner) run(ctx context.Context, job *catalog.Job) {
-	w, err := r.untilRoom(ctx, job)
+	w, err := r.executeWithDiskRetry(ctx, job)
 	if ctx.Err() != nil {
 		return // resumes in the next run
 	}
 	if err := w.finish(ctx, w.result(err)); err != nil {
 		return
 	}
-	if spoolName(job.Spool) && !r.wanted()[job.Spool] {
+	if isUploadName(job.Spool) && !r.neededUploads()[job.Spool] {
 		r.Discard(job.Spool)
 	}
 	r.PruneRejects()
 	r.dropUndoable()
 }
 
-func (w *work) execute(ctx context.Context) error {
+func (w *jobRun) execute(ctx context.Context) error {
 	w.project = w.r.cfg.Host.Project(w.job.Project)
 	if w.project == nil {
 		return failf(wire.KeyResourceNotFound, "the project does not exist")
@@ -79,15 +79,15 @@ func (w *work) execute(ctx context.Context) error {
 	if _, err := w.campaign(); err != nil {
 		return err
 	}
-	if spoolName(w.job.Spool) {
-		if _, err := w.newest(ctx, w.job.Spool); err != nil {
+	if isUploadName(w.job.Spool) {
+		if _, err := w.fetchNewest(ctx, w.job.Spool); err != nil {
 			return err
 		}
 	}
 	switch {
 	case w.job.Kind == wire.AsyncGenerate:
 		return w.generate(ctx)
-	case byRows(w.job.Kind):
+	case isRowJob(w.job.Kind):
 		return w.doRows(ctx)
 	}
 	return w.importFile(ctx)
@@ -95,7 +95,7 @@ func (w *work) execute(ctx context.Context) error {
 
 // campaign returns the job's current campaign, or nil for standalone codes. A deleted campaign
 // fails the job.
-func (w *work) campaign() (*catalog.Campaign, error) {
+func (w *jobRun) campaign() (*catalog.Campaign, error) {
 	if w.job.Campaign == 0 {
 		return nil, nil
 	}
@@ -107,13 +107,13 @@ func (w *work) campaign() (*catalog.Campaign, error) {
 }
 
 // chunkJob returns the job's ID in the shards.
-func (w *work) chunkJob() uint64 { return uint64(w.job.Ordinal) }
+func (w *jobRun) chunkJob() uint64 { return uint64(w.job.Ordinal) }
 
-func (w *work) applied() (created, failed int64) {
-	if byRows(w.job.Kind) {
+func (w *jobRun) applied() (created, failed int64) {
+	if isRowJob(w.job.Kind) {
 		return w.done.Load(), 0
 	}
-	for s := range w.r.turns {
+	for s := range w.r.shardSlots {
 		if info, ok := w.r.cfg.Host.ChunkProgress(s, w.chunkJob()); ok {
 			created += int64(info.Created)
 			failed += int64(info.Failed)
@@ -123,7 +123,7 @@ func (w *work) applied() (created, failed int64) {
 }
 
 // halt stops the job. The first reason wins.
-func (w *work) halt(reason error) {
+func (w *jobRun) halt(reason error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.reason == nil {
@@ -132,21 +132,21 @@ func (w *work) halt(reason error) {
 	}
 }
 
-func (w *work) haltReason() error {
+func (w *jobRun) haltReason() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.reason
 }
 
-// report publishes best-effort progress, at most once per progressEvery.
-func (w *work) report(ctx context.Context) {
-	if !w.telling.TryLock() {
+// report publishes best-effort progress, at most once per progressInterval.
+func (w *jobRun) report(ctx context.Context) {
+	if !w.reportMu.TryLock() {
 		return
 	}
-	defer w.telling.Unlock()
+	defer w.reportMu.Unlock()
 	now := w.r.cfg.Clock.Now()
 	w.mu.Lock()
-	early := !w.reported.IsZero() && now.Sub(w.reported) < progressEvery
+	early := !w.reported.IsZero() && now.Sub(w.reported) < progressInterval
 	if !early {
 		w.reported = now
 	}
@@ -159,7 +159,7 @@ func (w *work) report(ctx context.Context) {
 	}
 }
 
-func (w *work) progress() *catalog.JobProgress {
+func (w *jobRun) progress() *catalog.JobProgress {
 	p := &catalog.JobProgress{Project: w.job.Project, Job: w.job.Ordinal, Total: w.total}
 	p.Created, _ = w.applied()
 	if w.rejects != nil {
@@ -168,19 +168,19 @@ func (w *work) progress() *catalog.JobProgress {
 	return p
 }
 
-// tell durably records the progress from which the job resumes.
-func (w *work) tell(ctx context.Context) error {
+// checkpoint durably records the progress from which the job resumes.
+func (w *jobRun) checkpoint(ctx context.Context) error {
 	return w.retry(ctx, "progress", func() error { return w.r.cfg.Host.Progress(ctx, w.progress()) })
 }
 
-func (w *work) due() bool {
+func (w *jobRun) due() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.reported.IsZero() || w.r.cfg.Clock.Now().Sub(w.reported) >= progressEvery
+	return w.reported.IsZero() || w.r.cfg.Clock.Now().Sub(w.reported) >= progressInterval
 }
 
 // result requires that nothing is in flight, so rows not created have failed (J1).
-func (w *work) result(err error) *catalog.JobFinish {
+func (w *jobRun) result(err error) *catalog.JobFinish {
 	f := &catalog.JobFinish{
 		Project: w.job.Project, Job: w.job.Ordinal, Status: catalog.JobDone, Total: w.total,
 	}
@@ -188,26 +188,26 @@ func (w *work) result(err error) *catalog.JobFinish {
 	f.Failed = max(0, w.total-f.Created)
 	if w.rejects != nil {
 		f.Failures = w.rejects.sample()
-		if told := w.rejects.total(); err == nil && told != f.Failed {
-			err = failf(wire.KeyInternalError, "%d rows failed, but %d of them are listed", f.Failed, told)
+		if recorded := w.rejects.total(); err == nil && recorded != f.Failed {
+			err = failf(wire.KeyInternalError, "%d rows failed, but %d of them are listed", f.Failed, recorded)
 		}
 	}
-	if err == nil && w.rejects != nil && w.rejects.leftOut() {
+	if err == nil && w.rejects != nil && w.rejects.hasCanceledRows() {
 		err = cancelled()
 	}
 	if err == nil {
 		return f
 	}
-	var why *failure
-	if !errors.As(err, &why) {
-		why = &failure{wire.KeyInternalError, err.Error()}
+	var reason *failure
+	if !errors.As(err, &reason) {
+		reason = &failure{wire.KeyInternalError, err.Error()}
 	}
-	if why.key == wire.KeyCapacity {
-		why = outOfMemory(w.job.Kind, f)
+	if reason.key == wire.KeyCapacity {
+		reason = outOfMemory(w.job.Kind, f)
 	}
-	f.Status, f.Error = catalog.JobFailed, cutText(why.Error(), catalog.RefBytesMax)
+	f.Status, f.Error = catalog.JobFailed, truncate(reason.Error(), catalog.RefBytesMax)
 	if len(f.Failures) == 0 {
-		f.Failures = []catalog.Failure{catalog.NewFailure(0, "", why.key)}
+		f.Failures = []catalog.Failure{catalog.NewFailure(0, "", reason.key)}
 	}
 	return f
 }
@@ -224,7 +224,7 @@ func outOfMemory(kind string, f *catalog.JobFinish) *failure {
 }
 
 // finish stores the result, retrying until ctx is done.
-func (w *work) finish(ctx context.Context, f *catalog.JobFinish) error {
+func (w *jobRun) finish(ctx context.Context, f *catalog.JobFinish) error {
 	err := w.retry(ctx, "finish", func() error { return w.r.cfg.Host.Finish(ctx, f) })
 	if err != nil {
 		return err
@@ -237,15 +237,15 @@ func (w *work) finish(ctx context.Context, f *catalog.JobFinish) error {
 
 // Waits returns why a local job is stalled, or "".
 func (r *Runner) Waits(job string) string {
-	why, _ := r.waits.Load(job)
-	text, _ := why.(string)
+	reason, _ := r.waits.Load(job)
+	text, _ := reason.(string)
 	return text
 }
 
 // retry calls do with backoff until it succeeds, fails the job or ctx is done (J6).
-func (w *work) retry(ctx context.Context, what string, do func() error) error {
+func (w *jobRun) retry(ctx context.Context, what string, do func() error) error {
 	waits := false
-	for wait := w.r.retryFirst; ; wait = min(2*wait, retryMost) {
+	for wait := w.r.backoffMin; ; wait = min(2*wait, backoffMax) {
 		err := do()
 		var final *failure
 		if err == nil || errors.As(err, &final) {
@@ -258,11 +258,11 @@ func (w *work) retry(ctx context.Context, what string, do func() error) error {
 			return ctx.Err()
 		}
 		w.r.met.retries.Inc()
-		if wait == retryMost {
+		if wait == backoffMax {
 			w.r.waits.Store(w.job.ID, err.Error())
 			waits = true
 		}
-		if left, due := w.r.repeated.Due(w.job.ID+what, time.Now()); due {
+		if left, due := w.r.logLimiter.Due(w.job.ID+what, time.Now()); due {
 			w.r.cfg.Logger.Warn("jobs: retrying", "job", w.job.ID, "what", what, "error", err, "tried_since_last_line", left)
 		}
 		if err := pause(ctx, wait); err != nil {

@@ -64,7 +64,7 @@ func ReadFile(folder fs.FS, name string, english *File) (*Language, error) {
 	if err != nil || tag == language.Und {
 		return nil, fmt.Errorf("%s: the file name must be a language tag, such as fr.json or pt-BR.json", name)
 	}
-	text, err := textOf(folder, name)
+	text, err := readText(folder, name)
 	if err != nil {
 		return nil, err
 	}
@@ -80,12 +80,12 @@ func ReadFile(folder fs.FS, name string, english *File) (*Language, error) {
 	if l.Name == "" || l.Name == english.Name { // unchanged from the English template
 		l.Name = cmp.Or(display.Self.Name(tag), l.Tag)
 	}
-	l.keepWhatFits(english)
+	l.pruneInvalid(english)
 	return l, nil
 }
 
-// textOf reads a file as UTF-8, or in the encoding given by its byte order mark.
-func textOf(folder fs.FS, name string) ([]byte, error) {
+// readText reads a file as UTF-8, or in the encoding given by its byte order mark.
+func readText(folder fs.FS, name string) ([]byte, error) {
 	f, err := folder.Open(name)
 	if err != nil {
 		return nil, err

@@ -32,7 +32,7 @@ func read(t interface{ Fatal(...any) }, name, text string) (*languages.Language,
 }
 
 // Without it a page shows {3} or loses an amount, or a text that an upgrade has changed keeps the server from starting.
-func TestTextsThatDoNotFitAreLeftOutAndNamed(t *testing.T) {
+func TestInvalidTranslationsAreDroppedAndReported(t *testing.T) {
 	f := func(text, want string) {
 		t.Helper()
 		l, err := read(t, "fr.json", text)
@@ -110,7 +110,7 @@ func TestAFolderOfLanguages(t *testing.T) {
 }
 
 // What is kept of any file is a file of which all is kept.
-func TestWhatIsKeptFits(t *testing.T) {
+func TestRetainedTranslationsAreValid(t *testing.T) {
 	names := rapid.SampledFrom([]string{"title", "until", "left", "reasons", "ended", "days", "one", "other", "few"})
 	var value func(depth int) *rapid.Generator[any]
 	value = func(depth int) *rapid.Generator[any] {

@@ -27,8 +27,8 @@ func (s Set) Forms(tag string) mails.Forms {
 		return mails.FormsOf(tag)
 	}
 	base, _, _ := strings.Cut(tag, "-")
-	ours := mails.FormsOf(base)
-	return mails.Forms{Decimal: cmp.Or(l.Forms.Decimal, ours.Decimal), Day: cmp.Or(l.Forms.Day, ours.Day), Time: cmp.Or(l.Forms.Time, ours.Time)}
+	builtin := mails.FormsOf(base)
+	return mails.Forms{Decimal: cmp.Or(l.Forms.Decimal, builtin.Decimal), Day: cmp.Or(l.Forms.Day, builtin.Day), Time: cmp.Or(l.Forms.Time, builtin.Time)}
 }
 
 // Mail returns an email's templates by language, including the built-in ones.

@@ -71,7 +71,7 @@ func parts(t *testing.T, data string) (header mail.Header, text, page string) {
 }
 
 // Without it a name that somebody types adds recipients to a mail, or a link to its page.
-func TestValuesStayText(t *testing.T) {
+func TestValuesCannotInject(t *testing.T) {
 	s := mailtest.Start(t, nil)
 	m := invitation(t, "de", map[string]string{
 		"shop": "Shop\r\nBcc: all@shop.example", "name": "<a href=x>{link}</a>\r\n.\r\nRCPT TO:<eve@shop.example>\u202e",
@@ -101,7 +101,7 @@ func TestValuesStayText(t *testing.T) {
 }
 
 // Without it a mail that nobody will ever take is tried for days, or one that is taken tomorrow is given up.
-func TestWhatAMailServerRefuses(t *testing.T) {
+func TestSMTPRejections(t *testing.T) {
 	s := mailtest.Start(t, nil)
 	out := sender(t, mails.Server{Addr: s.Addr, TLS: mails.TLSNone})
 	f := func(command, answer string, fails, forEver bool) {
@@ -143,7 +143,7 @@ func TestWhatAMailServerRefuses(t *testing.T) {
 }
 
 // Without it passwords and links go over the net in clear as soon as somebody on the way says that there is no TLS.
-func TestMailsAreEncryptedOnTheWay(t *testing.T) {
+func TestSMTPUsesTLS(t *testing.T) {
 	ca := certtest.NewCA(t)
 	cert, key := ca.Issue(t, "mail.example")
 	pair, err := tls.X509KeyPair(cert, key)
@@ -171,7 +171,7 @@ func TestMailsAreEncryptedOnTheWay(t *testing.T) {
 }
 
 // Without it a mail server on the same machine that wants a password, as most do, gets no mails.
-func TestPasswordsOnTheSameMachine(t *testing.T) {
+func TestLoopbackAuth(t *testing.T) {
 	for _, offers := range []string{"PLAIN", "LOGIN", "LOGIN PLAIN"} {
 		s := mailtest.Start(t, nil)
 		s.Offer(offers)
@@ -210,7 +210,7 @@ func TestNamesThatMailServersRead(t *testing.T) {
 }
 
 // Without it an address goes to servers that may read another one in it, or the mail is tried for days.
-func TestLettersBeforeTheAt(t *testing.T) {
+func TestNonASCIILocalPart(t *testing.T) {
 	s := mailtest.Start(t, nil)
 	m := invitation(t, "en", nil)
 	m.To = "jörg@bücher.example"
@@ -240,7 +240,7 @@ func TestSettingsOfAMailServer(t *testing.T) {
 }
 
 // Without it a shop's own text goes out without the link that it is about.
-func TestCheckOfATextOfAShop(t *testing.T) {
+func TestCustomTemplateValidation(t *testing.T) {
 	kind, err := mails.Find(mails.SignInCode)
 	if err != nil {
 		t.Fatal(err)

@@ -26,10 +26,10 @@ const valueBytesMax = 2 << 10
 func (t Text) Fill(values map[string]string) Message {
 	body, plain := t.bodyFor(values)
 	return Message{
-		Stop:    plain(fieldStop),
-		Subject: strings.TrimSpace(fill(clean(t.Subject), func(name string) string { return clean(values[name]) })),
+		Stop:    plain(fieldUnsubscribe),
+		Subject: strings.TrimSpace(fill(sanitize(t.Subject), func(name string) string { return sanitize(values[name]) })),
 		Text:    tidy(fill(body, plain)),
-		HTML:    pageHead + `</head><body style="` + styleBody + `"><div style="max-width:560px">` + paragraphs(body, plain) + pageFoot,
+		HTML:    pageHead + `</head><body style="` + styleBody + `"><div style="max-width:560px">` + renderHTML(body, plain) + pageFoot,
 	}
 }
 
@@ -38,31 +38,31 @@ func (t Text) Fill(values map[string]string) Message {
 func (t Text) bodyFor(values map[string]string) (body string, value func(name string) string) {
 	value = func(name string) string {
 		if name == fieldMessage {
-			return cleanLines(values[name])
+			return sanitizeLines(values[name])
 		}
-		return clean(values[name])
+		return sanitize(values[name])
 	}
-	var kept []string
+	var lines []string
 	dropped := false
 	for line := range strings.Lines(strings.ReplaceAll(t.Body, "\r", "")) {
 		isEmpty := func(name string) bool {
 			return strings.Contains(line, "{"+name+"}") && strings.TrimSpace(value(name)) == ""
 		}
 		switch {
-		case slices.ContainsFunc(optional[:], isEmpty) && !strings.Contains(line, "{"+fieldCode+"}") && !strings.Contains(line, "{"+fieldStop+"}"):
+		case slices.ContainsFunc(optionalFields[:], isEmpty) && !strings.Contains(line, "{"+fieldCode+"}") && !strings.Contains(line, "{"+fieldUnsubscribe+"}"):
 			dropped = true
 		// a whole paragraph was dropped
-		case dropped && line == "\n" && (len(kept) == 0 || kept[len(kept)-1] == "\n"):
+		case dropped && line == "\n" && (len(lines) == 0 || lines[len(lines)-1] == "\n"):
 		default:
-			kept, dropped = append(kept, line), false
+			lines, dropped = append(lines, line), false
 		}
 	}
-	return strings.Join(kept, ""), value
+	return strings.Join(lines, ""), value
 }
 
 // fill substitutes placeholders in one pass, so values are never expanded (ML1).
 func fill(text string, value func(name string) string) string {
-	return field.ReplaceAllStringFunc(text, func(f string) string { return value(f[1 : len(f)-1]) })
+	return placeholderPattern.ReplaceAllStringFunc(text, func(f string) string { return value(f[1 : len(f)-1]) })
 }
 
 // tidy takes away the space that an empty name leaves before a comma.
@@ -70,8 +70,8 @@ func tidy(text string) string { return strings.ReplaceAll(text, " ,", ",") }
 
 func isControl(r rune) bool { return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' }
 
-// clean truncates value, flattens it to one line and removes bidi controls.
-func clean(value string) string {
+// sanitize truncates value, flattens it to one line and removes bidi controls.
+func sanitize(value string) string {
 	if len(value) > valueBytesMax {
 		value = value[:valueBytesMax]
 	}
@@ -86,10 +86,10 @@ func clean(value string) string {
 	}, value), "")
 }
 
-func cleanLines(value string) string {
+func sanitizeLines(value string) string {
 	lines := strings.Split(strings.ReplaceAll(value[:min(len(value), valueBytesMax)], "\r\n", "\n"), "\n")
 	for i := range lines {
-		lines[i] = clean(lines[i])
+		lines[i] = sanitize(lines[i])
 	}
 	return strings.Join(lines, "\n")
 }
@@ -105,8 +105,8 @@ const (
 	styleCode = "font-size:28px;letter-spacing:4px"
 )
 
-// paragraphs renders the body as HTML with clickable links and prominent codes.
-func paragraphs(body string, value func(name string) string) string {
+// renderHTML renders the body as HTML with clickable links and prominent codes.
+func renderHTML(body string, value func(name string) string) string {
 	var b strings.Builder
 	for _, paragraph := range strings.Split(strings.TrimSpace(body), "\n\n") {
 		if paragraph = strings.TrimSpace(paragraph); paragraph == "" {
@@ -116,7 +116,7 @@ func paragraphs(body string, value func(name string) string) string {
 		text := fill(html.EscapeString(paragraph), func(name string) string {
 			v := html.EscapeString(value(name))
 			switch {
-			case (name == fieldLink || name == fieldStop) && v != "":
+			case (name == fieldLink || name == fieldUnsubscribe) && v != "":
 				return `<a href="` + v + `">` + v + `</a>`
 			case name == fieldMessage:
 				return `<i>` + v + `</i>`

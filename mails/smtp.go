@@ -25,12 +25,12 @@ const (
 	TLSNone     = "none"
 )
 
-// answerWait is long because many servers scan a message before accepting it, and timing out then
+// replyTimeout is long because many servers scan a message before accepting it, and timing out then
 // would send it twice.
-const answerWait = time.Minute
+const replyTimeout = time.Minute
 
 // SendMax is the maximum duration of Send, including connecting.
-const SendMax = 3 * answerWait
+const SendMax = 3 * replyTimeout
 
 // Server holds SMTP connection settings.
 type Server struct {
@@ -93,7 +93,7 @@ func (s *SMTP) Name() string { return s.from.Name }
 func (s *SMTP) Send(ctx context.Context, m *Message) error {
 	msg, err := s.compose(m)
 	if err != nil {
-		return &refusedError{err}
+		return &permanentError{err}
 	}
 	client, err := s.client()
 	if err != nil {
@@ -111,7 +111,7 @@ func (s *SMTP) Send(ctx context.Context, m *Message) error {
 	}
 	var failed *gomail.SendError
 	if errors.As(err, &failed) && rejectsRecipient(failed) {
-		return &refusedError{err}
+		return &permanentError{err}
 	}
 	return err
 }
@@ -151,7 +151,7 @@ func deliver(ctx context.Context, client *gomail.Client, msg *gomail.Msg, to str
 	}
 	name, _, _ := strings.Cut(to, "@")
 	if reads, _ := conn.Extension("SMTPUTF8"); !reads && !isASCII(name) {
-		err = &refusedError{errors.New("the mail server does not accept non-ASCII characters before the @")}
+		err = &permanentError{errors.New("the mail server does not accept non-ASCII characters before the @")}
 	} else if err = client.SendWithSMTPClient(conn, msg); err != nil {
 		err = fmt.Errorf("send failed: %w", err)
 	}
@@ -177,10 +177,10 @@ func (s *SMTP) compose(m *Message) (*gomail.Msg, error) {
 	msg.SetDate()
 	msg.SetGenHeader("Auto-Submitted", "auto-generated") // suppress auto-replies (RFC 3834)
 	if m.Stop != "" {
-		msg.SetGenHeaderPreformatted(gomail.HeaderListUnsubscribe, "<"+clean(m.Stop)+">")
+		msg.SetGenHeaderPreformatted(gomail.HeaderListUnsubscribe, "<"+sanitize(m.Stop)+">")
 		msg.SetGenHeader(gomail.HeaderListUnsubscribePost, "List-Unsubscribe=One-Click")
 	}
-	msg.Subject(clean(m.Subject))
+	msg.Subject(sanitize(m.Subject))
 	msg.SetBodyString(gomail.TypeTextPlain, m.Text)
 	msg.AddAlternativeString(gomail.TypeTextHTML, m.HTML)
 	return msg, nil
@@ -205,7 +205,7 @@ func isASCII(text string) bool {
 }
 
 func (s *SMTP) client() (*gomail.Client, error) {
-	options := []gomail.Option{gomail.WithPort(s.port), gomail.WithTimeout(answerWait)}
+	options := []gomail.Option{gomail.WithPort(s.port), gomail.WithTimeout(replyTimeout)}
 	switch s.server.TLS {
 	case TLSFromHere:
 		options = append(options, gomail.WithSSL())
@@ -223,22 +223,22 @@ func (s *SMTP) client() (*gomail.Client, error) {
 		options = append(options, gomail.WithHELO(s.server.Hello))
 	}
 	if s.server.User != "" {
-		how := gomail.WithSMTPAuth(gomail.SMTPAuthAutoDiscover)
+		auth := gomail.WithSMTPAuth(gomail.SMTPAuthAutoDiscover)
 		if s.server.TLS == TLSNone { // loopback only (see NewSMTP); auto-discovery would not send a cleartext password
-			how = gomail.WithOpportunisticSMTPAuth(gomail.SMTPAuthSCRAMSHA256, gomail.SMTPAuthSCRAMSHA1, gomail.SMTPAuthCramMD5, gomail.SMTPAuthPlainNoEnc, gomail.SMTPAuthLoginNoEnc)
+			auth = gomail.WithOpportunisticSMTPAuth(gomail.SMTPAuthSCRAMSHA256, gomail.SMTPAuthSCRAMSHA1, gomail.SMTPAuthCramMD5, gomail.SMTPAuthPlainNoEnc, gomail.SMTPAuthLoginNoEnc)
 		}
-		options = append(options, how, gomail.WithUsername(s.server.User), gomail.WithPassword(s.server.Password))
+		options = append(options, auth, gomail.WithUsername(s.server.User), gomail.WithPassword(s.server.Password))
 	}
 	return gomail.NewClient(s.host, options...)
 }
 
-// refusedError marks a permanent delivery failure.
-type refusedError struct{ error }
+// permanentError marks a permanent delivery failure.
+type permanentError struct{ error }
 
-func (e *refusedError) Unwrap() error { return e.error }
+func (e *permanentError) Unwrap() error { return e.error }
 
 // Refused reports whether err is permanent, so retrying is pointless.
 func Refused(err error) bool {
-	var refused *refusedError
-	return errors.As(err, &refused)
+	var permanent *permanentError
+	return errors.As(err, &permanent)
 }

@@ -66,14 +66,14 @@ const (
 const (
 	fieldLink = "link"
 	fieldCode = "code"
-	// fieldStop is the unsubscribe link. It also sets List-Unsubscribe.
-	fieldStop = "stop"
+	// fieldUnsubscribe is the unsubscribe link. It also sets List-Unsubscribe.
+	fieldUnsubscribe = "stop"
 	// fieldMessage keeps its line breaks and is styled as a quotation.
 	fieldMessage = "message"
 )
 
-// optional lists placeholders whose line is dropped if they are empty.
-var optional = [...]string{"from", fieldMessage, "ends", "worth", "about"}
+// optionalFields lists placeholders whose line is dropped if they are empty.
+var optionalFields = [...]string{"from", fieldMessage, "ends", "worth", "about"}
 
 // Limits on custom templates.
 const (
@@ -118,7 +118,7 @@ var accessKinds = [...]Kind{
 
 // Kinds returns all email types in display order.
 func Kinds() []Kind {
-	return slices.Concat(accessKinds[:], requestKinds[:], customerKinds[:], automationKinds[:])
+	return slices.Concat(accessKinds[:], approvalKinds[:], customerKinds[:], automationKinds[:])
 }
 
 // Find returns the email type with the given name.
@@ -134,7 +134,7 @@ func Find(name string) (*Kind, error) {
 	return nil, fmt.Errorf("%q is not an email template; valid names: %s", name, strings.Join(names, ", "))
 }
 
-var field = regexp.MustCompile(`\{([a-z_]+)\}`)
+var placeholderPattern = regexp.MustCompile(`\{([a-z_]+)\}`)
 
 // Check validates a template. On error it also returns "subject" or "body".
 func (k *Kind) Check(t Text) (part string, err error) {
@@ -144,15 +144,15 @@ func (k *Kind) Check(t Text) (part string, err error) {
 		return "subject", fmt.Errorf("must be one line of 1 to %d characters", SubjectCharsMax)
 	case len(t.Body) > BodyBytesMax || !utf8.ValidString(t.Body):
 		return "body", fmt.Errorf("must have at most %d bytes", BodyBytesMax)
-	case slices.Contains(k.Fields, fieldStop) && !strings.Contains(t.Body, "{"+fieldStop+"}"):
-		return "body", fmt.Errorf("must contain {%s}, the unsubscribe link", fieldStop)
+	case slices.Contains(k.Fields, fieldUnsubscribe) && !strings.Contains(t.Body, "{"+fieldUnsubscribe+"}"):
+		return "body", fmt.Errorf("must contain {%s}, the unsubscribe link", fieldUnsubscribe)
 	case !strings.Contains(t.Body, "{"+k.Need+"}"):
 		return "body", fmt.Errorf("must contain {%s}, which the recipient needs", k.Need)
 	case k.Need != Shop && strings.Contains(t.Subject, "{"+k.Need+"}"):
 		return "subject", fmt.Errorf("must not contain {%s}: subjects are visible on lock screens", k.Need)
 	}
 	for _, in := range []struct{ part, text string }{{"subject", t.Subject}, {"body", t.Body}} {
-		for _, m := range field.FindAllStringSubmatch(in.text, -1) {
+		for _, m := range placeholderPattern.FindAllStringSubmatch(in.text, -1) {
 			if !slices.Contains(k.Fields, m[1]) {
 				return in.part, fmt.Errorf("contains the unknown placeholder {%s}; valid placeholders: {%s}", m[1], strings.Join(k.Fields, "}, {"))
 			}

@@ -35,14 +35,14 @@ func (d *Discount) validateBuy() error {
 	return validateTargets("discount.buy.of", b.Of)
 }
 
-// mustBuy reports whether a line counts toward the purchase requirement.
-func (d *Discount) mustBuy(it *Item) bool {
+// countsTowardBuy reports whether a line counts toward the purchase requirement.
+func (d *Discount) countsTowardBuy(it *Item) bool {
 	return d.Buy.Quantity > 0 && anyMatches(d.Buy.Of, it) && !(d.OfGoods && len(d.Buy.Of) == 0 && it.role() != RoleGoods)
 }
 
-// isBought reports whether the order meets the purchase requirement.
-func (d *Discount) isBought(o *Order, r *Result) bool {
-	times, _ := d.due(o, r, nil)
+// meetsBuy reports whether the order meets the purchase requirement.
+func (d *Discount) meetsBuy(o *Order, r *Result) bool {
+	times, _ := d.earnedRounds(o, r, nil)
 	return times > 0
 }
 
@@ -51,14 +51,14 @@ func (d *Discount) unitsLimit(o *Order, r *Result) int64 {
 	if d.Buy.Repeat <= 1 {
 		return d.AggregatedQuantityLimit
 	}
-	times, _ := d.due(o, r, nil)
+	times, _ := d.earnedRounds(o, r, nil)
 	if units, ok := coupon.MulAmount(d.AggregatedQuantityLimit, times); ok {
 		return units
 	}
 	return coupon.AmountMax
 }
 
-// due returns how many rounds of free units the order earns, and how many qualifying units can be
+// earnedRounds returns how many rounds of free units the order earns, and how many qualifying units can be
 // made free. A unit is purchased or free, never both. For "buy two, get one" with
 // ADD_MISSING_ITEMS:
 //
@@ -74,7 +74,7 @@ func (d *Discount) unitsLimit(o *Order, r *Result) int64 {
 //
 //	t×Quantity ≤ only, or
 //	t×Quantity ≤ only+both and t×Quantity + (t−1)×free − other ≤ only+both
-func (d *Discount) due(o *Order, r *Result, units []FreeUnits) (times, spare int64) {
+func (d *Discount) earnedRounds(o *Order, r *Result, units []FreeUnits) (times, spare int64) {
 	b := &d.Buy
 	if b.Quantity == 0 {
 		return 1, coupon.AmountMax
@@ -88,7 +88,7 @@ func (d *Discount) due(o *Order, r *Result, units []FreeUnits) (times, spare int
 	for i := range r.Lines {
 		line, it := &r.Lines[i], r.item(o, i)
 		paid := d.paidUnits(o, r, i)
-		counts, given := paid > 0 && d.mustBuy(it), mayFree(units, it)
+		counts, given := paid > 0 && d.countsTowardBuy(it), mayFree(units, it)
 		switch {
 		case counts && given:
 			both = sumUnits(both, paid)
@@ -122,13 +122,13 @@ func sumUnits(a, b int64) int64 { return min(a+b, coupon.AmountMax) }
 func (d *Discount) Demand() string {
 	var needs []string
 	if d.Buy.Quantity > 0 {
-		needs = append(needs, strconv.FormatInt(d.Buy.Quantity, 10)+" paid units of "+targetWords(d.Buy.Of))
+		needs = append(needs, strconv.FormatInt(d.Buy.Quantity, 10)+" paid units of "+describeTargets(d.Buy.Of))
 	}
 	if d.Effect.onItems() && (len(d.ApplicableTo) > 0 || len(d.Scopes) == 0) {
-		needs = append(needs, "an item of "+targetWords(d.ApplicableTo))
+		needs = append(needs, "an item of "+describeTargets(d.ApplicableTo))
 	}
 	for i := range d.Scopes {
-		needs = append(needs, "an item of "+d.Scopes[i].words())
+		needs = append(needs, "an item of "+d.Scopes[i].describe())
 	}
 	return "The order must have " + strings.Join(needs, " and ")
 }

@@ -119,7 +119,7 @@ func TestPropertyRoundsOfAnOffer(t *testing.T) {
 		}
 		d := unitOff(free, AddMissingItems)
 		d.Buy = b
-		if got, _ := d.due(o, &r, []FreeUnits{d.unit()}); got != rounds {
+		if got, _ := d.earnedRounds(o, &r, []FreeUnits{d.unit()}); got != rounds {
 			t.Fatalf("%d rounds, counted %d", got, rounds)
 		}
 	})

@@ -21,10 +21,10 @@ import (
 // format is mandatory, so each discount has one encoding and replica digests agree (M6). Formats 4
 // to 6 repeat these layouts for evaluation 2, and 7 to 9 for evaluation 3. All remain readable.
 const (
-	codecVersion      = 1
-	codecVersionMore  = 2
-	codecVersionMoney = 3
-	codecLayouts      = 3 // formats per evaluation
+	codecVersion         = 1
+	codecVersionExtended = 2
+	codecVersionMoney    = 3
+	codecLayouts         = 3 // formats per evaluation
 )
 
 // Unit flags mark which references follow and which have a price.
@@ -42,9 +42,9 @@ func AppendDiscount(dst []byte, d *Discount) []byte {
 	dst = append(dst, d.format(), byte(d.Kind), byte(d.Effect))
 	switch d.version() {
 	case codecVersionMoney:
-		return appendMoney(appendMore(dst, d), d)
-	case codecVersionMore:
-		return appendMore(dst, d)
+		return appendMoney(appendExtended(dst, d), d)
+	case codecVersionExtended:
+		return appendExtended(dst, d)
 	}
 	return appendValue(dst, d)
 }
@@ -122,7 +122,7 @@ func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
 		r.value(&d)
 	}
 	if version != codecVersion {
-		r.more(&d)
+		r.extended(&d)
 	}
 	if version == codecVersionMoney {
 		r.money(&d)

@@ -29,13 +29,13 @@ func (d *Discount) version() uint8 {
 	switch {
 	case d.Currency != 0:
 		return codecVersionMoney
-	case d.Effect > AddMissingItems || d.moreFlags() != 0:
-		return codecVersionMore
+	case d.Effect > AddMissingItems || d.extendedFlags() != 0:
+		return codecVersionExtended
 	}
 	return codecVersion
 }
 
-func (d *Discount) moreFlags() (flags byte) {
+func (d *Discount) extendedFlags() (flags byte) {
 	if d.AggregatedAmountLimit != 0 {
 		flags |= flagAmountLimit
 	}
@@ -57,7 +57,7 @@ func (d *Discount) moreFlags() (flags byte) {
 	return flags
 }
 
-func appendMore(dst []byte, d *Discount) []byte {
+func appendExtended(dst []byte, d *Discount) []byte {
 	if d.Effect == AddManyItems {
 		dst = appendNumber(dst, int64(len(d.Units)))
 		for i := range d.Units {
@@ -66,7 +66,7 @@ func appendMore(dst []byte, d *Discount) []byte {
 	} else {
 		dst = appendValue(dst, d)
 	}
-	flags := d.moreFlags()
+	flags := d.extendedFlags()
 	dst = append(dst, flags)
 	if flags&flagAmountLimit != 0 {
 		dst = appendNumber(dst, d.AggregatedAmountLimit)
@@ -117,7 +117,7 @@ func (r *reader) manyUnits(d *Discount) {
 	}
 }
 
-func (r *reader) more(d *Discount) {
+func (r *reader) extended(d *Discount) {
 	flags := r.U8()
 	if flags&^byte(flagsMore) != 0 {
 		r.Fail("unknown flags")
@@ -143,7 +143,7 @@ func (r *reader) more(d *Discount) {
 	if flags&flagScopes != 0 {
 		d.Scopes = r.scopes()
 	}
-	if d.moreFlags() != flags {
+	if d.extendedFlags() != flags {
 		r.Fail("flags differ from the fields")
 	}
 }

@@ -31,17 +31,17 @@ func TestRefundSince(t *testing.T) {
 	s := sell(t, cart(priced("jacket", 1, 6000), priced("shirt", 2, 2000)), amountOff(1000), card(300))
 	for _, units := range [][]int64{{1}, {0, 2}} {
 		earlier := s.Refunded
-		f, refusal := s.Refund(units, earlier.Units != nil, Keep)
-		if refusal != coupon.OK {
-			t.Fatal(refusal)
+		f, outcome := s.Refund(units, earlier.Units != nil, Keep)
+		if outcome != coupon.OK {
+			t.Fatal(outcome)
 		}
 		s.Refunded.Add(&f)
 		if got := s.Refunded.Since(&earlier); !reflect.DeepEqual(got, f) {
 			t.Errorf("since %+v there are %+v, want %+v", earlier, got, f)
 		}
 	}
-	if _, refusal := s.Refund(nil, true, Keep); refusal != coupon.InvalidRollback {
-		t.Errorf("what no line names came back twice: %v", refusal)
+	if _, outcome := s.Refund(nil, true, Keep); outcome != coupon.InvalidRollback {
+		t.Errorf("what no line names came back twice: %v", outcome)
 	}
 }
 

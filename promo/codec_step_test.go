@@ -34,7 +34,7 @@ func TestStepGolden(t *testing.T) {
 	f("0101"+"01040201016d03000000"+"05"+"c801"+"00"+"05"+"00"+"02"+"0005"+"01"+"01"+"01"+"01"+"05"+"01"+"016d0000"+"05", mug)
 }
 
-func TestStepRefuses(t *testing.T) {
+func TestDecodeStepErrors(t *testing.T) {
 	f := func(text string, want error) {
 		t.Helper()
 		src, err := hex.DecodeString(text)

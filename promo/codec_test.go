@@ -73,7 +73,7 @@ func TestCodecGolden(t *testing.T) {
 
 // Bytes that AppendDiscount never wrote. One that was accepted would be a
 // second encoding of the same discount, and digests of replicas would differ.
-func TestCodecRefuses(t *testing.T) {
+func TestCodecErrors(t *testing.T) {
 	f := func(text string, want error) {
 		t.Helper()
 		src, err := hex.DecodeString(text)
@@ -118,7 +118,7 @@ func TestCodecRefuses(t *testing.T) {
 }
 
 // Cut anywhere, a record is refused and never read as a shorter one.
-func TestCodecRefusesEveryPrefix(t *testing.T) {
+func TestCodecRejectsTruncatedInput(t *testing.T) {
 	d := unitOff(300, AddMissingItems)
 	d.SKU = Ref{ID: "sku", Name: "L"}
 	whole := AppendDiscount(nil, &d)

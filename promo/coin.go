@@ -9,8 +9,8 @@ import "github.com/scrip-engine/scrip/coupon"
 //
 // Other orders are computed to the minor unit.
 
-// startCoins enables cash rounding for a discount if the total is in whole coins.
-func (r *Result) startCoins(d *Discount, o *Order) {
+// enableCashRounding enables cash rounding for a discount if the total is in whole coins.
+func (r *Result) enableCashRounding(d *Discount, o *Order) {
 	if d.OfGoods && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
 		r.coin = o.Coin
 	}
@@ -24,16 +24,16 @@ func (r *Result) percent(part coupon.Percent, base int64) int64 {
 	return part.Of(base)
 }
 
-// startCard enables cash rounding for the line shares of a card payment. Stacks of older projects
+// enableCardRounding enables cash rounding for the line shares of a card payment. Stacks of older projects
 // do not round them.
-func (r *Result) startCard(o *Order) {
+func (r *Result) enableCardRounding(o *Order) {
 	if o != nil && o.CardsInCoins && o.Coin > 1 && r.TotalAmount%o.Coin == 0 {
 		r.coin = o.Coin
 	}
 }
 
-// coinToSplit returns the allocation unit: a coin if all amounts allow it, else 1.
-func (r *Result) coinToSplit(whole int64) int64 {
+// allocationUnit returns the allocation unit: a coin if all amounts allow it, else 1.
+func (r *Result) allocationUnit(whole int64) int64 {
 	if r.coin <= 1 || whole%r.coin != 0 {
 		return 1
 	}
@@ -61,13 +61,13 @@ func (s *Sale) coin() int64 {
 	return s.Order.Coin
 }
 
-// shares returns a scratch Result that allocates whole coins regardless of the weights.
-func (s *Sale) shares() Result { return Result{coin: s.coin(), rounds: true} }
+// newAllocator returns a scratch Result that allocates whole coins regardless of the weights.
+func (s *Sale) newAllocator() Result { return Result{coin: s.coin(), rounds: true} }
 
-// keepCoins adjusts the retained amounts so that the customer and each card, if they paid whole
+// roundRetained adjusts the retained amounts so that the customer and each card, if they paid whole
 // coins, are refunded whole coins. The retained total is preserved, so equal items get equal
 // refunds across returns.
-func (s *Sale) keepCoins(paid []int64, kept *due) {
+func (s *Sale) roundRetained(paid []int64, retained *retainedAmounts) {
 	coin := s.coin()
 	if coin <= 1 {
 		return
@@ -75,28 +75,28 @@ func (s *Sale) keepCoins(paid []int64, kept *due) {
 	var left, keeps, all, cards int64
 	for i := range paid {
 		left += paid[i] - at(s.Refunded.Lines, i)
-		keeps += kept.lines[i]
+		keeps += retained.lines[i]
 	}
 	all = keeps
 	for i := range s.Steps {
-		had := kept.steps[i]
-		kept.steps[i] = wholeCoins(coin, had, s.Steps[i].Taken()-at(s.Refunded.Steps, i))
+		had := retained.steps[i]
+		retained.steps[i] = wholeCoins(coin, had, s.Steps[i].Taken()-at(s.Refunded.Steps, i))
 		if s.Steps[i].Discount == nil {
 			all += had
-			cards += kept.steps[i]
+			cards += retained.steps[i]
 		}
 	}
 	money := wholeCoins(coin, keeps, left)
 	if whole := (all + coin/2) / coin * coin; left%coin == 0 && cards%coin == 0 && keeps <= left {
 		money = min(max(whole-cards, 0), left)
 	}
-	s.spread(money, kept.lines)
+	s.spread(money, retained.lines)
 }
 
 // wholeCoins rounds the retained part of left, if left is in whole coins.
-func wholeCoins(coin, kept, left int64) int64 {
-	if left%coin != 0 || kept > left {
-		return kept
+func wholeCoins(coin, retained, left int64) int64 {
+	if left%coin != 0 || retained > left {
+		return retained
 	}
-	return (kept + coin/2) / coin * coin
+	return (retained + coin/2) / coin * coin
 }

@@ -23,9 +23,9 @@ func TestWholeCoins(t *testing.T) {
 		for i := range lines {
 			units := make([]int64, i+1)
 			units[i] = lines[i].Quantity
-			back, refusal := s.Refund(units, false, Keep)
-			if refusal != coupon.OK {
-				t.Fatal(refusal)
+			back, outcome := s.Refund(units, false, Keep)
+			if outcome != coupon.OK {
+				t.Fatal(outcome)
 			}
 			s.Refunded.Add(&back)
 			got += fmt.Sprint(" ", back.Total(), back.Steps)
@@ -44,7 +44,7 @@ func TestWholeCoins(t *testing.T) {
 }
 
 // Without it the first of two equal shirts would be worth a forint less than the second one.
-func TestEqualGoodsAreWorthTheSameInCoins(t *testing.T) {
+func TestCashRoundingRefundsEqualItemsEqually(t *testing.T) {
 	o := cart(priced("shirt", 2, 99900), priced("shirt", 2, 99900))
 	o.Coin, o.CardsInCoins = 100, true
 	s := sell(t, o, card(99900))
@@ -52,16 +52,16 @@ func TestEqualGoodsAreWorthTheSameInCoins(t *testing.T) {
 		t.Errorf("the card pays %s", got)
 	}
 	for _, units := range [][]int64{{1}, {0, 1}, {1}, {0, 1}} {
-		back, refusal := s.Refund(units, false, Keep)
-		if refusal != coupon.OK || back.Total()+back.Steps[0] != 99900 {
-			t.Errorf("%v: %d and %v go back for a shirt", refusal, back.Total(), back.Steps)
+		back, outcome := s.Refund(units, false, Keep)
+		if outcome != coupon.OK || back.Total()+back.Steps[0] != 99900 {
+			t.Errorf("%v: %d and %v go back for a shirt", outcome, back.Total(), back.Steps)
 		}
 		s.Refunded.Add(&back)
 	}
 }
 
 // Who pays whole coins gets whole ones back, and in the end all of them.
-func TestPropertyWholeCoinsGoBack(t *testing.T) {
+func TestPropertyRefundsAreWholeCoins(t *testing.T) {
 	var stack Stack
 	rapid.Check(t, func(t *rapid.T) {
 		var items []Item
@@ -88,9 +88,9 @@ func TestPropertyWholeCoinsGoBack(t *testing.T) {
 					units[i] = rapid.Int64Range(0, left).Draw(t, "back")
 				}
 			}
-			f, refusal := s.Refund(units, done, rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy"))
-			if refusal != coupon.OK || f.Total() < 0 || f.Total()%100 != 0 {
-				t.Fatalf("%v: %d goes back", refusal, f.Total())
+			f, outcome := s.Refund(units, done, rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy"))
+			if outcome != coupon.OK || f.Total() < 0 || f.Total()%100 != 0 {
+				t.Fatalf("%v: %d goes back", outcome, f.Total())
 			}
 			for i, n := range f.Steps {
 				if n < 0 || n%100 != 0 {

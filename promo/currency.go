@@ -24,11 +24,11 @@ func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
 	case d.Currency == coupon.NoCurrency:
 		return d, order == home || !d.HasMoney() || d.freesShipping()
 	case d.Currency == order:
-		return d.with(d.money()), true
+		return d.withAmounts(d.money()), true
 	}
 	for i := range d.Amounts {
 		if d.Amounts[i].Currency == order {
-			return d.with(d.Amounts[i]), true
+			return d.withAmounts(d.Amounts[i]), true
 		}
 	}
 	return nil, false
@@ -60,9 +60,9 @@ func (d *Discount) money() Money {
 	return Money{d.Currency, d.AmountOff, d.FixedAmount, d.AmountLimit, d.AggregatedAmountLimit}
 }
 
-// with returns a copy of d with m's amounts and no currency. Records use this form, since the order
+// withAmounts returns a copy of d with m's amounts and no currency. Records use this form, since the order
 // has the currency.
-func (d *Discount) with(m Money) *Discount {
+func (d *Discount) withAmounts(m Money) *Discount {
 	one := *d
 	one.Currency, one.Amounts = coupon.NoCurrency, nil
 	one.AmountOff, one.FixedAmount, one.AmountLimit, one.AggregatedAmountLimit = m.AmountOff, m.FixedAmount, m.AmountLimit, m.AggregatedAmountLimit
@@ -97,7 +97,7 @@ func (d *Discount) validateMoney() error {
 		case (m.AmountLimit == 0) != (d.AmountLimit == 0) || (m.AggregatedAmountLimit == 0) != (d.AggregatedAmountLimit == 0):
 			return invalid(path, "must have the same limits as the discount")
 		}
-		if err := d.with(*m).validateNumbers(); err != nil {
+		if err := d.withAmounts(*m).validateNumbers(); err != nil {
 			return invalid(path, strings.TrimPrefix(err.Error(), "discount."))
 		}
 	}
@@ -126,12 +126,12 @@ func (d *Discount) readMoney(w *wire.Discount) error {
 	return nil
 }
 
-// showMoney is the inverse of readMoney.
-func (d *Discount) showMoney(out *wire.Discount) {
+// renderMoney is the inverse of readMoney.
+func (d *Discount) renderMoney(out *wire.Discount) {
 	out.Currency = d.Currency.String()
 	for i := range d.Amounts {
 		m := &d.Amounts[i]
-		a := wire.DiscountAmounts{Currency: m.Currency.String(), AmountLimit: showLimit(m.AmountLimit), AggregatedAmountLimit: showLimit(m.AggregatedAmountLimit)}
+		a := wire.DiscountAmounts{Currency: m.Currency.String(), AmountLimit: renderLimit(m.AmountLimit), AggregatedAmountLimit: renderLimit(m.AggregatedAmountLimit)}
 		switch d.Kind {
 		case Amount:
 			a.AmountOff = wire.Some(m.AmountOff)

@@ -19,12 +19,12 @@ import "github.com/scrip-engine/scrip/coupon"
 // These files special-case a type, usually Unit, and need review:
 //
 //	promo/buy.go, promo/currency.go, promo/most.go, promo/needs.go, promo/purchase.go, promo/recompute.go, promo/ref.go, promo/stack.go, promo/terms.go
-//	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_targets.go, wire/csv_kinds.go, wire/csv_kinds_asked.go, wire/unknown_fields.go
-//	offers/discount_apply.go, offers/discount_change.go, offers/evaluate.go, offers/goods.go, offers/needs.go, offers/paid_steps.go
-//	offers/redeem_past.go, offers/refuse.go, offers/rule_scope.go, offers/used_up.go, bulk/export_rows.go, bulk/import_differs.go, due/message_words.go
+//	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_targets.go, wire/csv_kinds.go, wire/csv_kind_questions.go, wire/unknown_fields.go
+//	offers/load_discount.go, offers/discount_update.go, offers/evaluate.go, offers/evaluate_items.go, offers/render_requirements.go, offers/evaluate_prior_steps.go
+//	offers/redeem_import.go, offers/render_decline.go, offers/rule_scope.go, offers/limit_exhausted.go, bulk/export_rows.go, bulk/import_diff.go, due/message_templates.go
 //
 // TestEveryKindTakesPart detects omissions in the first group, the wire tests check
-// docs/openapi.yaml, and TestWhoKnowsTypesOfDiscountsIsListed keeps both lists complete.
+// docs/openapi.yaml, and TestDiscountTypeUsersAreListed keeps both lists complete.
 type Kind uint8
 
 const (
@@ -62,8 +62,8 @@ const (
 // onItems reports whether the effect discounts individual lines.
 func (e Effect) onItems() bool { return e >= ApplyToItems && e <= ApplyToEvery }
 
-// once reports whether the effect allocates one amount across lines.
-func (e Effect) once() bool {
+// isProportional reports whether the effect allocates one amount across lines.
+func (e Effect) isProportional() bool {
 	return e == ApplyToItemsProportionally || e == ApplyToItemsProportionallyByQuantity
 }
 

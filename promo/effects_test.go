@@ -92,7 +92,7 @@ func TestEffectsOnItems(t *testing.T) {
 
 // A discount on items that finds none is refused: used up, it would have changed
 // nothing.
-func TestEffectsOnItemsRefuse(t *testing.T) {
+func TestItemEffectDeclines(t *testing.T) {
 	f := func(d Discount, o *Order, want coupon.Outcome) {
 		t.Helper()
 		var r Result

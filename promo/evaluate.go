@@ -16,44 +16,44 @@ func (d *Discount) Evaluate(o *Order, r *Result) coupon.Outcome {
 		}
 		return coupon.OK
 	}
-	refusal := o.price(r)
-	if refusal == coupon.OK {
-		refusal = d.apply(o, r)
+	outcome := o.price(r)
+	if outcome == coupon.OK {
+		outcome = d.apply(o, r)
 	}
-	if refusal != coupon.OK {
+	if outcome != coupon.OK {
 		r.reset()
 	}
-	return refusal
+	return outcome
 }
 
 // apply applies the discount to the remaining amounts in r. After a decline the caller must restore
 // r.
 func (d *Discount) apply(o *Order, r *Result) coupon.Outcome {
-	r.startCoins(d, o)
-	refusal := d.takeOff(o, r)
+	r.enableCashRounding(d, o)
+	outcome := d.applyEffect(o, r)
 	r.coin = 0
-	return refusal
+	return outcome
 }
 
-func (d *Discount) takeOff(o *Order, r *Result) coupon.Outcome {
+func (d *Discount) applyEffect(o *Order, r *Result) coupon.Outcome {
 	switch {
 	case d.Kind == Unit:
 		return d.freeUnits(o, r)
 	case d.Effect != ApplyToOrder || len(d.Scopes) > 0:
 		return d.discountItems(o, r)
-	case !d.isBought(o, r):
+	case !d.meetsBuy(o, r):
 		return coupon.OrderRules
 	case d.OfGoods:
-		d.takeOffGoods(o, r)
+		d.discountMerchandise(o, r)
 		return coupon.OK
 	}
-	r.takeOffOrder(d.off(r, r.TotalAmount))
+	r.discountOrder(d.amountOff(r, r.TotalAmount))
 	return coupon.OK
 }
 
-// off returns the discount on base, in [0, base] (M1). The sequence must never change: round half
+// amountOff returns the discount on base, in [0, base] (M1). The sequence must never change: round half
 // up, cap, clamp (M4).
-func (d *Discount) off(r *Result, base int64) int64 {
+func (d *Discount) amountOff(r *Result, base int64) int64 {
 	var off int64
 	switch d.Kind {
 	case Amount:

@@ -100,7 +100,7 @@ func TestEvaluateTakesOff(t *testing.T) {
 
 // The order of refusals, and that a refusal leaves nothing of an order behind:
 // a handler that shows a stale result would show another customer's order.
-func TestEvaluateRefuses(t *testing.T) {
+func TestEvaluateDeclines(t *testing.T) {
 	f := func(d Discount, o *Order, want coupon.Outcome) {
 		t.Helper()
 		r := Result{Lines: make([]Line, 3), Amount: 7, Added: []Item{{SourceID: "stale"}}}

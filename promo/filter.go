@@ -53,7 +53,7 @@ func ReadFilter(path string, text wire.Raw) (*Filter, error) {
 		return nil, badFilter(path, "must be an object")
 	}
 	f, junction := new(Filter), ""
-	if said := members["junction"]; len(said) > 0 && json.Unmarshal(said, &junction) != nil {
+	if input := members["junction"]; len(input) > 0 && json.Unmarshal(input, &junction) != nil {
 		return nil, badFilter(path+".junction", `must be "and" or "or"`)
 	}
 	switch strings.ToLower(junction) {
@@ -84,16 +84,16 @@ func ReadFilter(path string, text wire.Raw) (*Filter, error) {
 
 func readFilterCondition(path, field string, text []byte, count *int) (c filterCondition, err error) {
 	c.field = field
-	var said struct {
+	var input struct {
 		Conditions map[string]json.RawMessage `json:"conditions"`
 	}
-	if decodeStrictly(text, &said) != nil || len(said.Conditions) == 0 {
+	if decodeStrictly(text, &input) != nil || len(input.Conditions) == 0 {
 		return c, badFilter(path, `must be an object with conditions, such as {"$is": ["a"]}`)
 	}
 	var metadata condition
-	for _, spelling := range slices.Sorted(maps.Keys(said.Conditions)) {
+	for _, spelling := range slices.Sorted(maps.Keys(input.Conditions)) {
 		at := path + ".conditions." + spelling
-		values, err := filterValues(at, said.Conditions[spelling])
+		values, err := filterValues(at, input.Conditions[spelling])
 		if err != nil {
 			return c, err
 		}
@@ -113,13 +113,13 @@ func readFilterCondition(path, field string, text []byte, count *int) (c filterC
 		o, ok := operators[spelling]
 		if !ok {
 			return c, &wire.FieldError{Key: wire.KeyNotSupported, Field: at,
-				Message: "is not a supported operator" + operatorMeant(spelling)}
+				Message: "is not a supported operator" + suggestOperator(spelling)}
 		}
-		if err := metadata.testMetadata(at, dated(o, values), values); err != nil {
+		if err := metadata.parseMetadataTest(at, dateOperator(o, values), values); err != nil {
 			return c, badFilter(at, errorMessage(err))
 		}
 		last := &metadata.tests[len(metadata.tests)-1]
-		last.values = append(last.values, truths(last.values)...)
+		last.values = append(last.values, booleanAliases(last.values)...)
 	}
 	c.tests = metadata.tests
 	return c, nil
@@ -143,8 +143,8 @@ func filterValues(at string, raw json.RawMessage) (values []json.RawMessage, err
 // unquoted strips quotes, since all query string values are strings.
 func unquoted(value json.RawMessage) string { return strings.Trim(string(value), `"`) }
 
-// dated maps "more than" and "less than" a date to "after" and "before".
-func dated(o operator, values []json.RawMessage) operator {
+// dateOperator maps "more than" and "less than" a date to "after" and "before".
+func dateOperator(o operator, values []json.RawMessage) operator {
 	if len(values) != 1 || o != opMore && o != opLess {
 		return o
 	}
@@ -157,8 +157,8 @@ func dated(o operator, values []json.RawMessage) operator {
 	return opBefore
 }
 
-// truths returns lowercase aliases for values such as TRUE and FALSE.
-func truths(values []value) (more []value) {
+// booleanAliases returns lowercase aliases for values such as TRUE and FALSE.
+func booleanAliases(values []value) (more []value) {
 	for i := range values {
 		if lower := strings.ToLower(values[i].text); lower != values[i].text && (lower == "true" || lower == "false") {
 			more = append(more, value{text: lower, quoted: true})
@@ -258,7 +258,7 @@ func (c *filterCondition) meets(now time.Time, bounds *time.Location, member []b
 
 // Only returns the single value that field must equal, if any, so callers can use an index.
 func (f *Filter) Only(field string) (value string, ok bool) {
-	f.must(field, func(t *test) {
+	f.eachRequiredTest(field, func(t *test) {
 		if t.operator == opIs && len(t.values) == 1 {
 			value, ok = t.values[0].text, true
 		}
@@ -268,7 +268,7 @@ func (f *Filter) Only(field string) (value string, ok bool) {
 
 // Ending returns the suffix that field must have, if any.
 func (f *Filter) Ending(field string) (end string, ok bool) {
-	f.must(field, func(t *test) {
+	f.eachRequiredTest(field, func(t *test) {
 		if t.operator == opEndsWith && len(t.values) == 1 {
 			end, ok = t.values[0].text, true
 		}
@@ -278,7 +278,7 @@ func (f *Filter) Ending(field string) (end string, ok bool) {
 
 // Between returns the range [from, until) required of field; 0 is unbounded. Dates are in zone.
 func (f *Filter) Between(field string, zone *time.Location) (from, until int64) {
-	f.must(field, func(t *test) {
+	f.eachRequiredTest(field, func(t *test) {
 		if t.operator != opAfter && t.operator != opBefore {
 			return
 		}
@@ -292,8 +292,8 @@ func (f *Filter) Between(field string, zone *time.Location) (from, until int64) 
 	return from, until
 }
 
-// must visits the tests on field that every match must pass.
-func (f *Filter) must(field string, see func(*test)) {
+// eachRequiredTest visits the tests on field that every match must pass.
+func (f *Filter) eachRequiredTest(field string, see func(*test)) {
 	for i := range f.conditions {
 		c := &f.conditions[i]
 		for j := range c.tests {

@@ -67,8 +67,8 @@ func TestFilter(t *testing.T) {
 
 	bad := func(filter, field string) {
 		t.Helper()
-		var said *wire.FieldError
-		if _, err := ReadFilter("filter", wire.Raw(filter)); !errors.As(err, &said) || said.Field != field {
+		var input *wire.FieldError
+		if _, err := ReadFilter("filter", wire.Raw(filter)); !errors.As(err, &input) || input.Field != field {
 			t.Errorf("%s: %v; want an error of %s", filter, err, field)
 		}
 	}

@@ -19,19 +19,19 @@ type Gift struct {
 // lines.
 func EvaluateGift(g Gift, o *Order, r *Result) coupon.Outcome {
 	r.reset()
-	refusal := g.check(o)
-	if refusal == coupon.OK && o != nil {
-		refusal = o.price(r)
+	outcome := g.check(o)
+	if outcome == coupon.OK && o != nil {
+		outcome = o.price(r)
 	}
-	if refusal == coupon.OK {
-		r.startCard(o)
-		refusal = g.apply(r)
+	if outcome == coupon.OK {
+		r.enableCardRounding(o)
+		outcome = g.apply(r)
 		r.coin = 0
 	}
-	if refusal != coupon.OK {
+	if outcome != coupon.OK {
 		r.reset()
 	}
-	return refusal
+	return outcome
 }
 
 // check runs the checks that do not need the order's amounts.
@@ -69,18 +69,18 @@ func (g Gift) maximum(r *Result) int64 {
 // ApplyGift writes to r the order after a card paid amount, the shard's actual debit. It returns
 // InvalidAmount if amount exceeds the remaining total, and otherwise declines like EvaluateGift.
 func ApplyGift(amount int64, o *Order, r *Result) coupon.Outcome {
-	refusal := EvaluateGift(Gift{Balance: coupon.AmountMax, Credits: amount, HasCredits: true}, o, r)
-	if refusal == coupon.OK && amount > r.GiftMaximum {
+	outcome := EvaluateGift(Gift{Balance: coupon.AmountMax, Credits: amount, HasCredits: true}, o, r)
+	if outcome == coupon.OK && amount > r.GiftMaximum {
 		r.reset()
 		return coupon.InvalidAmount
 	}
-	return refusal
+	return outcome
 }
 
 // pay deducts amount from the whole order. Without an order, only the applied amounts change.
 func (r *Result) pay(amount int64) {
 	if r.HasOrder {
-		r.takeOffOrder(amount)
+		r.discountOrder(amount)
 		return
 	}
 	r.AppliedDiscountAmount += amount

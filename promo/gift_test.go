@@ -13,15 +13,15 @@ func use(balance, credits int64) Gift {
 
 // The payment of a card: the smallest of balance, rest of the order and credits.
 func TestGiftPays(t *testing.T) {
-	f := func(g Gift, o *Order, pays, most, left int64) {
+	f := func(g Gift, o *Order, pays, limit, left int64) {
 		t.Helper()
 		var r Result
 		if got := EvaluateGift(g, o, &r); got != coupon.OK {
 			t.Fatalf("refused: %v", got)
 		}
-		if r.AppliedDiscountAmount != pays || r.GiftMaximum != most || r.TotalAmount != left {
+		if r.AppliedDiscountAmount != pays || r.GiftMaximum != limit || r.TotalAmount != left {
 			t.Errorf("pays %d of at most %d, leaves %d; want %d, %d, %d",
-				r.AppliedDiscountAmount, r.GiftMaximum, r.TotalAmount, pays, most, left)
+				r.AppliedDiscountAmount, r.GiftMaximum, r.TotalAmount, pays, limit, left)
 		}
 		var decided Result
 		if got := ApplyGift(pays, o, &decided); got != coupon.OK || shares(&decided) != shares(&r) || decided.TotalAmount != r.TotalAmount {
@@ -45,7 +45,7 @@ func TestGiftPays(t *testing.T) {
 	f(use(500, 200), nil, 200, 200, 0)
 }
 
-func TestGiftRefuses(t *testing.T) {
+func TestGiftDeclines(t *testing.T) {
 	f := func(g Gift, o *Order, want coupon.Outcome) {
 		t.Helper()
 		r := Result{Amount: 7, Lines: make([]Line, 2)}
@@ -71,7 +71,7 @@ func TestGiftRefuses(t *testing.T) {
 }
 
 // A shard that took more than the order needs erred: the lines must not hide it.
-func TestApplyGiftRefusesMoreThanTheOrder(t *testing.T) {
+func TestApplyGiftRejectsOverpayment(t *testing.T) {
 	var r Result
 	for _, amount := range []int64{1001, -1, coupon.AmountMax + 1} {
 		if got := ApplyGift(amount, total(1000), &r); got != coupon.InvalidAmount || r.HasOrder {

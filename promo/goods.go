@@ -82,7 +82,7 @@ func (s *Stack) Goods(g *Goods, given []int64) {
 		return
 	}
 	g.Items = append(g.Items, o.Items...)
-	if s.refusal != coupon.OK {
+	if s.outcome != coupon.OK {
 		return // the amounts are not known
 	}
 	var named int64
@@ -108,10 +108,10 @@ func (s *Stack) Goods(g *Goods, given []int64) {
 	}
 	if o.lacksPrices() {
 		g.Amount += max(0, r.InitialAmount-named)
-		g.Left += r.unnamed()
+		g.Left += r.unitemized()
 	}
 	less := max(0, named-r.InitialAmount)
-	g.Amount, g.Left = max(0, g.Amount-less), min(max(0, g.Left-less-o.already(r)), r.TotalAmount)
+	g.Amount, g.Left = max(0, g.Amount-less), min(max(0, g.Left-less-o.priorDiscount(r)), r.TotalAmount)
 }
 
 // lacksPrices reports whether any merchandise line is unpriced. The unitemized amount then counts
@@ -122,8 +122,8 @@ func (o *Order) lacksPrices() bool {
 	})
 }
 
-// unnamed returns the remaining unitemized amount.
-func (r *Result) unnamed() int64 {
+// unitemized returns the remaining unitemized amount.
+func (r *Result) unitemized() int64 {
 	rest := r.Amount
 	for i := range r.Lines {
 		rest -= r.Lines[i].Amount
@@ -131,14 +131,14 @@ func (r *Result) unnamed() int64 {
 	return max(0, rest) - r.UnitemisedDiscount
 }
 
-// already returns earlier discounts, which are not allocated to lines.
-func (o *Order) already(r *Result) int64 { return min(o.AlreadyDiscounted, r.InitialAmount) }
+// priorDiscount returns earlier discounts, which are not allocated to lines.
+func (o *Order) priorDiscount(r *Result) int64 { return min(o.AlreadyDiscounted, r.InitialAmount) }
 
-// takeOffGoods discounts the merchandise as a whole. If the order amount is below the sum of its
+// discountMerchandise discounts the merchandise as a whole. If the order amount is below the sum of its
 // lines, the difference reduces the base.
-func (d *Discount) takeOffGoods(o *Order, r *Result) {
+func (d *Discount) discountMerchandise(o *Order, r *Result) {
 	if len(r.Lines) == 0 {
-		r.takeOffOrder(d.off(r, r.TotalAmount))
+		r.discountOrder(d.amountOff(r, r.TotalAmount))
 		return
 	}
 	var named, left int64
@@ -152,14 +152,14 @@ func (d *Discount) takeOffGoods(o *Order, r *Result) {
 		left += cost
 		r.parts = append(r.parts, part{line: i, weight: cost})
 	}
-	r.arrange(o)
+	r.sortParts(o)
 	if o.lacksPrices() {
-		rest := r.unnamed()
+		rest := r.unitemized()
 		left += rest
 		r.parts = append(r.parts, part{line: len(r.Lines), weight: rest})
 	}
-	off := d.off(r, min(max(0, left-max(0, named-r.Amount)-o.already(r)), r.TotalAmount))
-	r.split(off)
+	off := d.amountOff(r, min(max(0, left-max(0, named-r.Amount)-o.priorDiscount(r)), r.TotalAmount))
+	r.allocate(off)
 	for i := range r.parts {
 		if p := &r.parts[i]; p.line < len(r.Lines) {
 			r.Lines[p.line].OrderShare += p.off
@@ -167,11 +167,11 @@ func (d *Discount) takeOffGoods(o *Order, r *Result) {
 			r.UnitemisedDiscount += p.off
 		}
 	}
-	r.take(off, 0)
+	r.addDiscount(off, 0)
 }
 
-// arrange sorts the parts canonically, so that rounding does not depend on line order.
-func (r *Result) arrange(o *Order) {
+// sortParts sorts the parts canonically, so that rounding does not depend on line order.
+func (r *Result) sortParts(o *Order) {
 	if len(r.parts) < 2 {
 		return
 	}
@@ -185,16 +185,16 @@ func compareNames(a, b *Item) int {
 	return cmp.Or(strings.Compare(a.SKUID, b.SKUID), strings.Compare(a.ProductID, b.ProductID), strings.Compare(a.SourceID, b.SourceID))
 }
 
-// pick selects the parts for the cheapest or most expensive effects and quantity limits, by
+// selectByPrice selects the parts for the cheapest or most expensive effects and quantity limits, by
 // remaining unit price. A limit alone selects the cheapest.
-func (d *Discount) pick(o *Order, r *Result) {
-	r.arrange(o)
-	dearest := d.Effect == ApplyToMostExpensive
-	if d.AggregatedQuantityLimit > 0 || dearest || d.Effect == ApplyToCheapest {
-		r.sortByLeft(dearest)
+func (d *Discount) selectByPrice(o *Order, r *Result) {
+	r.sortParts(o)
+	descending := d.Effect == ApplyToMostExpensive
+	if d.AggregatedQuantityLimit > 0 || descending || d.Effect == ApplyToCheapest {
+		r.sortByUnitPrice(descending)
 	}
-	if d.AggregatedQuantityLimit == 0 && (dearest || d.Effect == ApplyToCheapest) {
-		same := slices.IndexFunc(r.parts, func(p part) bool { return r.compareLeft(&p, &r.parts[0]) != 0 })
+	if d.AggregatedQuantityLimit == 0 && (descending || d.Effect == ApplyToCheapest) {
+		same := slices.IndexFunc(r.parts, func(p part) bool { return r.compareUnitPrice(&p, &r.parts[0]) != 0 })
 		if same > 0 {
 			r.parts = r.parts[:same]
 		}
@@ -202,41 +202,41 @@ func (d *Discount) pick(o *Order, r *Result) {
 	r.limitUnits(d.unitsLimit(o, r))
 }
 
-func (r *Result) sortByLeft(dearest bool) {
+func (r *Result) sortByUnitPrice(descending bool) {
 	slices.SortStableFunc(r.parts, func(a, b part) int {
-		if dearest {
-			return r.compareLeft(&b, &a)
+		if descending {
+			return r.compareUnitPrice(&b, &a)
 		}
-		return r.compareLeft(&a, &b)
+		return r.compareUnitPrice(&a, &b)
 	})
 }
 
-// compareLeft compares remaining unit prices.
-func (r *Result) compareLeft(a, b *part) int {
+// compareUnitPrice compares remaining unit prices.
+func (r *Result) compareUnitPrice(a, b *part) int {
 	return comparePrices(&Line{Amount: r.Lines[a.line].TotalAmount(), Quantity: a.units}, &Line{Amount: r.Lines[b.line].TotalAmount(), Quantity: b.units})
 }
 
-// share scales the parts' discounts down proportionally to fit limit and the remaining total.
-func (r *Result) share(limit int64) {
+// capProportionally scales the parts' discounts down proportionally to fit limit and the remaining total.
+func (r *Result) capProportionally(limit int64) {
 	if limit == 0 {
 		limit = r.TotalAmount
 	}
-	var wishes int64
+	var total int64
 	for i := range r.parts {
 		r.parts[i].weight = r.parts[i].off
-		wishes += r.parts[i].off
+		total += r.parts[i].off
 	}
-	if limit = min(limit, r.TotalAmount); wishes <= limit {
+	if limit = min(limit, r.TotalAmount); total <= limit {
 		return
 	}
 	for i := range r.parts {
 		r.parts[i].off = 0
 	}
-	r.split(limit)
+	r.allocate(limit)
 }
 
-// isFor reports whether an item effect targets the line.
-func (d *Discount) isFor(it *Item) bool {
+// targets reports whether an item effect targets the line.
+func (d *Discount) targets(it *Item) bool {
 	if d.OfGoods && len(d.ApplicableTo) == 0 {
 		return it.role() == RoleGoods
 	}

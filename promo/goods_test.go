@@ -17,23 +17,23 @@ func shipping(price int64) Item { return priced(ShippingUnit, 1, price) }
 func evaluated(t *testing.T, o *Order, codes ...any) string {
 	t.Helper()
 	var s Stack
-	if refusal := s.Start(o); refusal != coupon.OK {
-		return refusal.String()
+	if outcome := s.Start(o); outcome != coupon.OK {
+		return outcome.String()
 	}
 	var took []string
 	for _, code := range codes {
-		refusal := coupon.OK
+		outcome := coupon.OK
 		switch c := code.(type) {
 		case Discount:
 			if err := c.Validate(); err != nil {
 				t.Fatal(err)
 			}
-			refusal = s.Discount(&c)
+			outcome = s.Discount(&c)
 		case Gift:
-			refusal = s.Gift(c)
+			outcome = s.Gift(c)
 		}
-		if refusal != coupon.OK {
-			return refusal.String()
+		if outcome != coupon.OK {
+			return outcome.String()
 		}
 		took = append(took, fmt.Sprint(s.Steps()[len(s.Steps())-1].Taken()))
 	}
@@ -41,7 +41,7 @@ func evaluated(t *testing.T, o *Order, codes ...any) string {
 }
 
 // Orders as shops send them, computed by hand.
-func TestDiscountsMeanGoods(t *testing.T) {
+func TestDiscountsCoverMerchandiseOnly(t *testing.T) {
 	f := func(o *Order, want string, codes ...any) {
 		t.Helper()
 		if got := evaluated(t, o, codes...); got != want {
@@ -89,12 +89,12 @@ func TestDiscountsMeanGoods(t *testing.T) {
 	third.AggregatedQuantityLimit, third.Buy = 1, Buy{Quantity: 3, Repeat: 1}
 	six := ofGoods(effect(percent(2000, 0), ApplyToItems))
 	six.AggregatedQuantityLimit = 6
-	dearest := ofGoods(effect(percent(5000, 0), ApplyToMostExpensive))
+	descending := ofGoods(effect(percent(5000, 0), ApplyToMostExpensive))
 	for _, o := range []*Order{
 		cart(priced("a", 1, 10000), priced("b", 1, 7000), priced("c", 1, 8000)), cart(priced("c", 1, 8000), priced("b", 1, 7000), priced("a", 1, 10000)),
 	} {
 		f(o, "5000 5000: 15000", half, third)
-		f(o, "5000 4000: 16000", half, dearest)
+		f(o, "5000 4000: 16000", half, descending)
 	}
 	every := third
 	every.Buy.Repeat = 2
@@ -118,12 +118,12 @@ func TestGoodsOfAnOrder(t *testing.T) {
 	f := func(o *Order, given []int64, amount, left int64, codes ...Discount) {
 		t.Helper()
 		var s Stack
-		if refusal := s.Start(o); refusal != coupon.OK {
-			t.Fatal(refusal)
+		if outcome := s.Start(o); outcome != coupon.OK {
+			t.Fatal(outcome)
 		}
 		for i := range codes {
-			if refusal := s.Discount(&codes[i]); refusal != coupon.OK {
-				t.Fatal(refusal)
+			if outcome := s.Discount(&codes[i]); outcome != coupon.OK {
+				t.Fatal(outcome)
 			}
 		}
 		var g Goods

@@ -9,14 +9,14 @@ import (
 // discountItems discounts individual lines. It returns MissingAmount if an eligible line is
 // unpriced, and OrderRules if there is none, so that the code is not wasted.
 func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
-	if refusal := d.choose(o, r); refusal != coupon.OK {
-		return refusal
+	if outcome := d.collectParts(o, r); outcome != coupon.OK {
+		return outcome
 	}
-	if !d.isBought(o, r) {
+	if !d.meetsBuy(o, r) {
 		return coupon.OrderRules
 	}
 	if d.OfGoods {
-		d.pick(o, r)
+		d.selectByPrice(o, r)
 	} else {
 		if d.Effect == ApplyToCheapest || d.Effect == ApplyToMostExpensive {
 			r.keepExtreme(d.Effect == ApplyToCheapest)
@@ -24,26 +24,26 @@ func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 		r.limitUnits(d.AggregatedQuantityLimit)
 	}
 	if d.Effect == ApplyToOrder {
-		d = d.ofParts(r)
+		d = d.asPartsDiscount(r)
 	}
-	d.wish(r)
+	d.computePartDiscounts(r)
 	if d.mergesLines {
 		d.capPerProduct(o, r)
 	}
 	if d.OfGoods {
-		r.share(d.AggregatedAmountLimit)
+		r.capProportionally(d.AggregatedAmountLimit)
 	}
-	r.grant(d.AggregatedAmountLimit)
+	r.applyParts(d.AggregatedAmountLimit)
 	return coupon.OK
 }
 
-// choose collects the eligible lines with a remaining amount.
-func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
+// collectParts collects the eligible lines with a remaining amount.
+func (d *Discount) collectParts(o *Order, r *Result) coupon.Outcome {
 	r.parts = r.parts[:0]
 	found := false
 	for i := range r.Lines {
 		line, it := &r.Lines[i], r.item(o, i)
-		if !d.isWithin(it) {
+		if !d.inScope(it) {
 			continue
 		}
 		if !it.HasAmount && !it.HasPrice && line.Quantity > 0 {
@@ -65,12 +65,12 @@ func (d *Discount) choose(o *Order, r *Result) coupon.Outcome {
 }
 
 // keepExtreme keeps the parts with the lowest or highest original unit price. Ties are all kept, as
-// in Voucherify, subject to AggregatedQuantityLimit. OfGoods discounts use Discount.pick instead.
+// in Voucherify, subject to AggregatedQuantityLimit. OfGoods discounts use Discount.selectByPrice instead.
 func (r *Result) keepExtreme(cheapest bool) {
-	kept := r.parts[:0]
+	selected := r.parts[:0]
 	for _, p := range r.parts {
-		if len(kept) > 0 {
-			order := comparePrices(&r.Lines[p.line], &r.Lines[kept[0].line])
+		if len(selected) > 0 {
+			order := comparePrices(&r.Lines[p.line], &r.Lines[selected[0].line])
 			if !cheapest {
 				order = -order
 			}
@@ -78,12 +78,12 @@ func (r *Result) keepExtreme(cheapest bool) {
 				continue
 			}
 			if order < 0 {
-				kept = kept[:0]
+				selected = selected[:0]
 			}
 		}
-		kept = append(kept, p)
+		selected = append(selected, p)
 	}
-	r.parts = kept
+	r.parts = selected
 }
 
 // comparePrices compares amount ÷ quantity of two lines without dividing.
@@ -113,28 +113,28 @@ func (r *Result) limitUnits(limit int64) {
 	}
 }
 
-// wish computes each part's discount, limited only by its cost and the line cap. A percentage is
+// computePartDiscounts computes each part's discount, limited only by its cost and the line cap. A percentage is
 // rounded once and then allocated, since per-line rounding would skew the total.
-func (d *Discount) wish(r *Result) {
+func (d *Discount) computePartDiscounts(r *Result) {
 	var cost int64
 	for i := range r.parts {
 		cost += r.parts[i].cost
 	}
 	switch {
 	case d.Kind == Percent:
-		r.split(r.percent(d.PercentOff, cost))
+		r.allocate(r.percent(d.PercentOff, cost))
 		for i := range r.parts {
 			if d.AmountLimit > 0 {
 				r.parts[i].off = min(r.parts[i].off, d.AmountLimit)
 			}
 		}
 	case d.Effect == ApplyToItemsProportionally:
-		r.split(min(d.AmountOff, cost, r.TotalAmount))
+		r.allocate(min(d.AmountOff, cost, r.TotalAmount))
 	case d.Effect == ApplyToItemsProportionallyByQuantity:
 		for i := range r.parts {
 			r.parts[i].weight = r.parts[i].units
 		}
-		r.splitByUnits(min(d.AmountOff, cost, r.TotalAmount))
+		r.allocateByUnits(min(d.AmountOff, cost, r.TotalAmount))
 	default:
 		for i := range r.parts {
 			r.parts[i].off = d.offUnits(&r.parts[i])
@@ -146,13 +146,13 @@ func (d *Discount) wish(r *Result) {
 // line does not multiply the discount.
 func (d *Discount) capPerProduct(o *Order, r *Result) {
 	limit := d.AmountLimit
-	if d.Kind == Amount && !d.Effect.once() && d.Effect != ApplyToItemsByQuantity {
+	if d.Kind == Amount && !d.Effect.isProportional() && d.Effect != ApplyToItemsByQuantity {
 		limit = d.AmountOff
 	}
 	if limit == 0 {
 		return
 	}
-	r.arrange(o)
+	r.sortParts(o)
 	all := r.parts
 	for rest := all; len(rest) > 0; {
 		first, n := r.item(o, rest[0].line), 1
@@ -161,7 +161,7 @@ func (d *Discount) capPerProduct(o *Order, r *Result) {
 		}
 		if n > 1 && compareNames(first, &Item{}) != 0 { // lines without an id are separate products
 			r.parts = rest[:n]
-			r.share(limit)
+			r.capProportionally(limit)
 		}
 		rest = rest[n:]
 	}
@@ -188,8 +188,8 @@ func (d *Discount) offUnits(p *part) int64 {
 	return off
 }
 
-// grant applies the parts' discounts in order, up to limit (0 for none) and the remaining total.
-func (r *Result) grant(limit int64) {
+// applyParts applies the parts' discounts in order, up to limit (0 for none) and the remaining total.
+func (r *Result) applyParts(limit int64) {
 	left := r.TotalAmount
 	if limit > 0 {
 		left = min(left, limit)
@@ -201,5 +201,5 @@ func (r *Result) grant(limit int64) {
 		r.Lines[p.line].DiscountAmount += off
 		total += off
 	}
-	r.take(0, total)
+	r.addDiscount(0, total)
 }

@@ -4,23 +4,23 @@ import "github.com/scrip-engine/scrip/coupon"
 
 // Most returns the maximum discount per use for any order in the home currency. It returns false if
 // that is unbounded or the discount is only for other currencies.
-func (d *Discount) Most(home coupon.Currency) (most int64, bounded bool) {
+func (d *Discount) Most(home coupon.Currency) (limit int64, bounded bool) {
 	in, ok := d.In(home, home)
 	if !ok || in.Kind != Amount && in.Kind != Percent {
 		return 0, false
 	}
-	most = in.AggregatedAmountLimit
+	limit = in.AggregatedAmountLimit
 	switch {
-	case in.Kind == Amount && (!in.Effect.onItems() || in.Effect.once()):
-		most = least(most, in.AmountOff)
+	case in.Kind == Amount && (!in.Effect.onItems() || in.Effect.isProportional()):
+		limit = minLimit(limit, in.AmountOff)
 	case in.Kind == Percent && !in.Effect.onItems():
-		most = least(most, in.AmountLimit)
+		limit = minLimit(limit, in.AmountLimit)
 	}
-	return most, most > 0
+	return limit, limit > 0
 }
 
-// least returns the smaller limit, where 0 is unlimited.
-func least(a, b int64) int64 {
+// minLimit returns the smaller limit, where 0 is unlimited.
+func minLimit(a, b int64) int64 {
 	if a == 0 || b != 0 && b < a {
 		return b
 	}

@@ -7,7 +7,7 @@ import (
 )
 
 // Without this a campaign is said to cost at most less than it can.
-func TestMostOfADiscount(t *testing.T) {
+func TestMaximumDiscount(t *testing.T) {
 	home, err := coupon.ParseCurrency("EUR")
 	if err != nil {
 		t.Fatal(err)

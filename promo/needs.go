@@ -12,42 +12,42 @@ import (
 
 // Lacks returns the unmet requirements. Among alternatives it picks the first that a cart could
 // meet. The bool reports whether changing the cart or identifying the customer would suffice.
-func (r *Rules) Lacks(q *RuleRequest) (needs []wire.Need, mendable bool) {
+func (r *Rules) Lacks(q *RuleRequest) (needs []wire.Need, fixable bool) {
 	if r.mayMeet(q) {
 		return nil, true
 	}
 	return r.lacks(&r.logic, q, isMet)
 }
 
-func (r *Rules) lacks(l *logic, q *RuleRequest, should verdict) (needs []wire.Need, mendable bool) {
+func (r *Rules) lacks(l *logic, q *RuleRequest, want verdict) (needs []wire.Need, fixable bool) {
 	switch {
-	case r.verdict(l, q) == should:
+	case r.verdict(l, q) == want:
 		return nil, true
 	case l.join == isCondition:
-		return r.conditions[l.leaf].lacks(q, should)
+		return r.conditions[l.leaf].lacks(q, want)
 	case l.join == joinNot:
-		return r.lacks(&l.parts[0], q, -should)
+		return r.lacks(&l.parts[0], q, -want)
 	}
-	all := (l.join == joinAnd) == (should == isMet)
-	mendable = all
+	all := (l.join == joinAnd) == (want == isMet)
+	fixable = all
 	for i := range l.parts {
-		more, can := r.lacks(&l.parts[i], q, should)
+		more, can := r.lacks(&l.parts[i], q, want)
 		switch {
 		case all:
-			needs, mendable = append(needs, more...), mendable && can
+			needs, fixable = append(needs, more...), fixable && can
 		case can:
 			return more, true
 		case i == 0:
 			needs = more
 		}
 	}
-	return needs, mendable
+	return needs, fixable
 }
 
-func (c *condition) lacks(q *RuleRequest, should verdict) (needs []wire.Need, mendable bool) {
-	open, n := c.unknown(q), c.need(q, should)
+func (c *condition) lacks(q *RuleRequest, want verdict) (needs []wire.Need, fixable bool) {
+	open, n := c.missingInput(q), c.need(q, want)
 	switch {
-	case q.leaves(c.subject):
+	case q.skips(c.subject):
 		return nil, true
 	case open == coupon.MissingCustomer:
 		return []wire.Need{{Kind: wire.NeedCustomer, Message: n.Message}}, true
@@ -56,51 +56,51 @@ func (c *condition) lacks(q *RuleRequest, should verdict) (needs []wire.Need, me
 	case open != coupon.OK && n.Kind == wire.NeedOther:
 		return []wire.Need{{Kind: wire.NeedOrder}}, true
 	}
-	unanswered := open == coupon.OK && len(q.Items) > 0 && c.verdict(q) == isOpen // for example, a deleted collection
+	unanswered := open == coupon.OK && len(q.Items) > 0 && c.verdict(q) == isUnknown // for example, a deleted collection
 	return []wire.Need{n}, c.subject.ofOrder() && n.Kind != wire.NeedOther && !unanswered
 }
 
 // Needs returns all requirements, met or not. Alternatives collapse to one NeedOther.
 func (r *Rules) Needs(q *RuleRequest) []wire.Need { return r.needs(&r.logic, q, isMet) }
 
-func (r *Rules) needs(l *logic, q *RuleRequest, should verdict) (needs []wire.Need) {
+func (r *Rules) needs(l *logic, q *RuleRequest, want verdict) (needs []wire.Need) {
 	switch {
-	case l.join == isCondition && r.conditions[l.leaf].subject == takenLimit:
+	case l.join == isCondition && r.conditions[l.leaf].subject == limitUsage:
 		return nil
 	case l.join == isCondition:
-		return []wire.Need{r.conditions[l.leaf].need(q, should)}
+		return []wire.Need{r.conditions[l.leaf].need(q, want)}
 	case l.join == joinNot:
-		return r.needs(&l.parts[0], q, -should)
-	case len(l.parts) > 1 && (l.join == joinAnd) != (should == isMet):
+		return r.needs(&l.parts[0], q, -want)
+	case len(l.parts) > 1 && (l.join == joinAnd) != (want == isMet):
 		return []wire.Need{{Kind: wire.NeedOther}}
 	}
 	for i := range l.parts {
-		needs = append(needs, r.needs(&l.parts[i], q, should)...)
+		needs = append(needs, r.needs(&l.parts[i], q, want)...)
 	}
 	return needs
 }
 
 // need describes a condition that must be met, or must not be.
-func (c *condition) need(q *RuleRequest, should verdict) wire.Need {
+func (c *condition) need(q *RuleRequest, want verdict) wire.Need {
 	n, shaped := wire.Need{}, false
 	switch {
-	case c.subject == customerPast && c.property == pastFirst:
+	case c.subject == customerHistory && c.property == historyFirstOrder:
 		// Without a customer, this reveals only the code's terms.
-		told := !q.hides(c.subject) || c.unknown(q) == coupon.MissingCustomer
-		n.Kind, shaped = wire.NeedFirstOrder, told && c.wantsFirst() == (should == isMet)
+		visible := !q.redacts(c.subject) || c.missingInput(q) == coupon.MissingCustomer
+		n.Kind, shaped = wire.NeedFirstOrder, visible && c.wantsFirst() == (want == isMet)
 	case c.subject <= orderTotalAmount:
 		n.Kind = wire.NeedAmount
-		shaped = should == isMet && bound(&n, c.tests, c.amount(q), c.unknown(q) == coupon.OK)
+		shaped = want == isMet && setBounds(&n, c.tests, c.amount(q), c.missingInput(q) == coupon.OK)
 	case c.subject == lineAmount || c.subject == lineCount:
 		if n.Kind = wire.NeedAmount; c.subject == lineCount {
 			n.Kind = wire.NeedQuantity
 		}
 		sum, known := c.sum(q)
-		shaped = should == isMet && c.lines.name(q, &n) && bound(&n, c.tests, sum, known && len(q.Items) > 0 && c.unknown(q) == coupon.OK)
-	case c.subject == linesThere && c.every:
-		n.Kind, shaped = wire.NeedOnlyItems, should == isMet && c.lines.name(q, &n)
-	case c.subject == linesThere:
-		if n.Kind = wire.NeedItem; c.none == (should == isMet) {
+		shaped = want == isMet && c.lines.name(q, &n) && setBounds(&n, c.tests, sum, known && len(q.Items) > 0 && c.missingInput(q) == coupon.OK)
+	case c.subject == linePresence && c.every:
+		n.Kind, shaped = wire.NeedOnlyItems, want == isMet && c.lines.name(q, &n)
+	case c.subject == linePresence:
+		if n.Kind = wire.NeedItem; c.none == (want == isMet) {
 			n.Kind = wire.NeedNoItem
 		}
 		shaped = c.lines.name(q, &n)
@@ -112,8 +112,8 @@ func (c *condition) need(q *RuleRequest, should verdict) wire.Need {
 	return n
 }
 
-// bound sets n's range from tests. It returns false if they do not form a single range.
-func bound(n *wire.Need, tests []test, actual int64, known bool) bool {
+// setBounds sets n's range from tests. It returns false if they do not form a single range.
+func setBounds(n *wire.Need, tests []test, actual int64, known bool) bool {
 	for i := range tests {
 		t := &tests[i]
 		if len(t.numbers) != 1 || t.operator == opIsNot {
@@ -198,14 +198,14 @@ func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
 	within := false
 	for i := range items {
 		it := &items[i]
-		within = within || d.isWithin(it)
-		if d.mustBuy(it) && !it.isFree() {
+		within = within || d.inScope(it)
+		if d.countsTowardBuy(it) && !it.isFree() {
 			bought = sumUnits(bought, d.payable(it, &Line{Quantity: it.Quantity, InitialQuantity: it.Quantity}))
 		}
 	}
 	if d.Buy.Quantity > 0 && (all || bought < d.Buy.Quantity) {
 		n := wire.Need{Kind: wire.NeedQuantity, Of: namedTargets(d.Buy.Of)}
-		bound(&n, []test{{operator: opAtLeast, numbers: []int64{d.Buy.Quantity}}}, bought, len(items) > 0)
+		setBounds(&n, []test{{operator: opAtLeast, numbers: []int64{d.Buy.Quantity}}}, bought, len(items) > 0)
 		needs = append(needs, n)
 	}
 	if !all && !within && d.Kind != Unit && (d.Effect.onItems() || len(d.Scopes) > 0) {

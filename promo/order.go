@@ -40,8 +40,8 @@ type Item struct {
 	Amount    int64
 	HasAmount bool
 
-	// place is the 1-based index in an order recomputed from its record, and 0 otherwise.
-	place int32
+	// position is the 1-based index in an order recomputed from its record, and 0 otherwise.
+	position int32
 
 	// Role and Given, the units that the request's other codes make free, apply only to OfGoods
 	// discounts. Neither is recorded here.

@@ -27,7 +27,7 @@ func (p Period) At(at int64, zone *time.Location) (Interval, bool) {
 		return Always(), true
 	}
 	today := dayOf(time.UnixMilli(at).In(zone))
-	for dayBegins(today+1, zone) <= at { // the first midnight starts the day
+	for startOfDay(today+1, zone) <= at { // the first midnight starts the day
 		today++
 	}
 	first, next := today, today+1
@@ -43,15 +43,15 @@ func (p Period) At(at int64, zone *time.Location) (Interval, bool) {
 	default:
 		return Interval{}, false
 	}
-	return Interval{From: dayBegins(first, zone), Until: dayBegins(next, zone)}, true
+	return Interval{From: startOfDay(first, zone), Until: startOfDay(next, zone)}, true
 }
 
 // Days are local dates counted from 1 January 1970.
 const (
 	daySeconds = 24 * 60 * 60
 	monday     = 4 // 5 January 1970
-	// aheadSeconds exceeds the largest historical UTC offset, just over 15 hours in Russian Alaska.
-	aheadSeconds = 16 * 60 * 60
+	// maxZoneOffset exceeds the largest historical UTC offset, just over 15 hours in Russian Alaska.
+	maxZoneOffset = 16 * 60 * 60
 )
 
 func dayOf(t time.Time) int64 {
@@ -63,11 +63,11 @@ func dayOf(t time.Time) int64 {
 // mod is the remainder that is never negative.
 func mod(a, b int64) int64 { return (a%b + b) % b }
 
-// dayBegins returns the first instant at which the date in zone is day or later. It walks zone
+// startOfDay returns the first instant at which the date in zone is day or later. It walks zone
 // transitions from the earliest possible start.
-func dayBegins(day int64, zone *time.Location) int64 {
+func startOfDay(day int64, zone *time.Location) int64 {
 	midnight := day * daySeconds
-	t := time.Unix(midnight-aheadSeconds, 0).In(zone)
+	t := time.Unix(midnight-maxZoneOffset, 0).In(zone)
 	for {
 		_, ahead := t.Zone()
 		since, until := t.ZoneBounds()

@@ -14,8 +14,8 @@ import (
 // last bit.
 func plainEvaluate(d *Discount, o *Order) (r Result, outcome coupon.Outcome) {
 	r.reset()
-	if refusal := o.price(&r); refusal != coupon.OK {
-		return Result{Holds: Always()}, refusal
+	if outcome := o.price(&r); outcome != coupon.OK {
+		return Result{Holds: Always()}, outcome
 	}
 	remaining := max(0, r.InitialAmount-o.AlreadyDiscounted)
 	var order, items int64
@@ -26,12 +26,12 @@ func plainEvaluate(d *Discount, o *Order) (r Result, outcome coupon.Outcome) {
 		}
 	} else {
 		order = oracleOff(d, remaining)
-		weights, unnamed := []int64{}, r.Amount
+		weights, unitemized := []int64{}, r.Amount
 		for _, l := range r.Lines {
 			weights = append(weights, l.Amount)
-			unnamed -= l.Amount
+			unitemized -= l.Amount
 		}
-		shares := oracleSplit(order, append(weights, max(0, unnamed)))
+		shares := oracleSplit(order, append(weights, max(0, unitemized)))
 		for i := range r.Lines {
 			r.Lines[i].OrderShare = shares[i]
 		}

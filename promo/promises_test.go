@@ -64,7 +64,7 @@ func TestTheBaseIsWhatEarlierDiscountsLeft(t *testing.T) {
 
 // Codes applied "successfully" with zero discount, because the discount
 // was empty.
-func TestADiscountOfNothingIsRefused(t *testing.T) {
+func TestZeroDiscountIsRejected(t *testing.T) {
 	f := func(text, field string) {
 		t.Helper()
 		_, err := parse(text)

@@ -63,7 +63,7 @@ func anyDiscount(t *rapid.T) Discount {
 	d := plainDiscount(t)
 	var effects []Effect
 	for e := ApplyToOrder; e <= AddManyItems; e++ {
-		if takes(d.Kind, e) {
+		if supportsEffect(d.Kind, e) {
 			effects = append(effects, e)
 		}
 	}
@@ -71,7 +71,7 @@ func anyDiscount(t *rapid.T) Discount {
 	if d.Effect.onItems() {
 		d.ApplicableTo = anyTargets(t)
 		d.AggregatedQuantityLimit = rapid.Int64Range(0, 20).Draw(t, "quantity limit")
-		if d.Kind != Fixed && !d.Effect.once() {
+		if d.Kind != Fixed && !d.Effect.isProportional() {
 			d.AggregatedAmountLimit = anyAmount().Draw(t, "aggregated limit")
 		}
 	}
@@ -123,18 +123,18 @@ func checkInvariants(t *rapid.T, r *Result) {
 	if r.AppliedDiscountAmount < 0 || r.ItemsAppliedDiscountAmount < 0 || r.UnitemisedDiscount < 0 {
 		t.Fatalf("M1: a discount takes off less than nothing: %+v", r)
 	}
-	order, items, unnamed := r.UnitemisedDiscount, int64(0), r.Amount
+	order, items, unitemized := r.UnitemisedDiscount, int64(0), r.Amount
 	for i := range r.Lines {
 		l := &r.Lines[i]
-		unnamed -= l.Amount
+		unitemized -= l.Amount
 		if l.OrderShare < 0 || l.DiscountAmount < 0 || l.TotalAmount() < 0 || l.DiscountQuantity > l.Quantity {
 			t.Fatalf("M3: line %d: %+v", i, *l)
 		}
 		order += l.OrderShare
 		items += l.DiscountAmount
 	}
-	if r.UnitemisedDiscount > max(0, unnamed) {
-		t.Fatalf("M3: %d off what no line names, which is %d", r.UnitemisedDiscount, unnamed)
+	if r.UnitemisedDiscount > max(0, unitemized) {
+		t.Fatalf("M3: %d off what no line names, which is %d", r.UnitemisedDiscount, unitemized)
 	}
 	if order != r.AppliedDiscountAmount || items != r.ItemsAppliedDiscountAmount {
 		t.Fatalf("M2: lines sum to %d and %d of %d and %d", order, items, r.AppliedDiscountAmount, r.ItemsAppliedDiscountAmount)
@@ -227,8 +227,8 @@ func TestPropertyPercentIsMonotoneAndCapped(t *testing.T) {
 		p := coupon.Percent(rapid.IntRange(1, int(coupon.PercentMax)-1).Draw(t, "p"))
 		limit := anyAmount().Draw(t, "limit")
 		low, high, more := percent(p, limit), percent(p, limit), percent(p+1, limit)
-		x, y := low.off(new(Result), min(a, b)), high.off(new(Result), max(a, b))
-		if x > y || more.off(new(Result), max(a, b)) < y {
+		x, y := low.amountOff(new(Result), min(a, b)), high.amountOff(new(Result), max(a, b))
+		if x > y || more.amountOff(new(Result), max(a, b)) < y {
 			t.Fatalf("not monotone: %d of the smaller, %d of the larger", x, y)
 		}
 		if limit > 0 && y > limit {
@@ -252,7 +252,7 @@ func TestPropertyCapsOfItems(t *testing.T) {
 			if d.AmountLimit > 0 && l.DiscountAmount > d.AmountLimit {
 				t.Fatalf("M4: line %d gets %d, the cap is %d", i, l.DiscountAmount, d.AmountLimit)
 			}
-			if !d.isFor(&o.Items[i]) {
+			if !d.targets(&o.Items[i]) {
 				if l.DiscountAmount != 0 {
 					t.Fatalf("line %d is not named and gets %d", i, l.DiscountAmount)
 				}
@@ -267,7 +267,7 @@ func TestPropertyCapsOfItems(t *testing.T) {
 			t.Fatalf("M4: %d off, the cap is %d", total, d.AggregatedAmountLimit)
 		}
 		left := r.InitialAmount - min(o.AlreadyDiscounted, r.InitialAmount)
-		if limit := d.AggregatedQuantityLimit; d.Effect.once() && (limit == 0 || units <= limit) && total != min(d.AmountOff, cost, left) {
+		if limit := d.AggregatedQuantityLimit; d.Effect.isProportional() && (limit == 0 || units <= limit) && total != min(d.AmountOff, cost, left) {
 			t.Fatalf("%d off %d, want %d", total, cost, d.AmountOff)
 		}
 	})
@@ -343,12 +343,12 @@ func TestPropertyAgreesWithTheOracle(t *testing.T) {
 		if want := oracleOff(&d, max(0, r.InitialAmount-o.AlreadyDiscounted)); r.AppliedDiscountAmount != want {
 			t.Fatalf("takes off %d, want %d", r.AppliedDiscountAmount, want)
 		}
-		weights, unnamed := []int64{}, r.Amount
+		weights, unitemized := []int64{}, r.Amount
 		for _, l := range r.Lines {
 			weights = append(weights, l.Amount)
-			unnamed -= l.Amount
+			unitemized -= l.Amount
 		}
-		want := oracleSplit(r.AppliedDiscountAmount, append(weights, max(0, unnamed)))
+		want := oracleSplit(r.AppliedDiscountAmount, append(weights, max(0, unitemized)))
 		for i, l := range r.Lines {
 			if l.OrderShare != want[i] {
 				t.Fatalf("line %d has %d, want %d", i, l.OrderShare, want[i])

@@ -30,7 +30,7 @@ type Sale struct {
 
 	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
 	// Recompute uses it; nil skips the check.
-	Meets func(step int, kept *Goods) bool
+	Meets func(step int, retained *Goods) bool
 }
 
 // Refund is the result of one return, or the sum of several.
@@ -54,7 +54,7 @@ func (f *Refund) Total() (total int64) {
 
 // Add adds a later refund of the same sale.
 func (f *Refund) Add(later *Refund) {
-	f.Units, f.Lines, f.Steps = added(f.Units, later.Units), added(f.Lines, later.Lines), added(f.Steps, later.Steps)
+	f.Units, f.Lines, f.Steps = addSlices(f.Units, later.Units), addSlices(f.Lines, later.Lines), addSlices(f.Steps, later.Steps)
 	f.Rest = f.Rest || later.Rest
 }
 
@@ -65,14 +65,14 @@ func (f *Refund) Left(sold *Result, line int) int64 {
 
 // IsAll reports whether the cumulative refund f covers the entire sale.
 func (f *Refund) IsAll(sold *Result) bool {
-	unnamed := sold.Amount
+	unitemized := sold.Amount
 	for i := range sold.Lines {
 		if f.Left(sold, i) > 0 {
 			return false
 		}
-		unnamed -= sold.Lines[i].Amount
+		unitemized -= sold.Lines[i].Amount
 	}
-	return f.Rest || unnamed <= 0
+	return f.Rest || unitemized <= 0
 }
 
 // Since returns f minus an earlier cumulative refund of the same sale.
@@ -88,8 +88,8 @@ func (f *Refund) Since(earlier *Refund) Refund {
 		Lines: less(f.Lines, earlier.Lines), Steps: less(f.Steps, earlier.Steps)}
 }
 
-// added returns a + b elementwise, padding with zeros.
-func added(a, b []int64) []int64 {
+// addSlices returns a + b elementwise, padding with zeros.
+func addSlices(a, b []int64) []int64 {
 	sum := make([]int64, max(len(a), len(b)))
 	copy(sum, a)
 	for i, n := range b {
@@ -104,54 +104,54 @@ func added(a, b []int64) []int64 {
 // rest, and InvalidAmount if the steps do not match the order.
 func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.Outcome) {
 	var sold Result
-	if refusal := Replay(s.Order, s.Steps, &sold); refusal != coupon.OK {
-		return Refund{}, refusal
+	if outcome := Replay(s.Order, s.Steps, &sold); outcome != coupon.OK {
+		return Refund{}, outcome
 	}
 	if len(units) > len(sold.Lines) || rest && s.Refunded.Rest {
 		return Refund{}, coupon.InvalidRollback
 	}
-	f := Refund{Units: added(make([]int64, len(sold.Lines)), units), Rest: rest}
+	f := Refund{Units: addSlices(make([]int64, len(sold.Lines)), units), Rest: rest}
 	for i, n := range f.Units {
 		if n < 0 || n > s.Refunded.Left(&sold, i) {
 			return Refund{}, coupon.InvalidRollback
 		}
 	}
 	sold.coin, sold.rounds = s.coin(), true
-	paid := sold.owed()
-	gone := Refund{Units: added(s.Refunded.Units, f.Units), Rest: s.Refunded.Rest || rest}
-	var kept due
+	paid := sold.amountsDue()
+	returned := Refund{Units: addSlices(s.Refunded.Units, f.Units), Rest: s.Refunded.Rest || rest}
+	var retained retainedAmounts
 	if policy == Recompute && s.Order != nil {
-		kept = s.recomputed(&sold, &gone)
+		retained = s.recomputed(&sold, &returned)
 	} else {
-		kept = s.keeping(&sold, &gone)
-		s.leaveOther(&sold, &gone, paid, &kept)
+		retained = s.prorateRetained(&sold, &returned)
+		s.adjustForEarlierReturns(&sold, &returned, paid, &retained)
 	}
-	s.keepCoins(paid, &kept)
-	s.giveBack(&f, paid, &kept)
+	s.roundRetained(paid, &retained)
+	s.computeRefund(&f, paid, &retained)
 	return f, coupon.OK
 }
 
-// due holds the amounts for retained items: the customer's payment per line, followed by the
+// retainedAmounts holds the amounts for retained items: the customer's payment per line, followed by the
 // unitemized amount, and each code's share.
-type due struct{ lines, steps []int64 }
+type retainedAmounts struct{ lines, steps []int64 }
 
-// giveBack refunds the amount paid, less earlier refunds and the retained amounts. A line whose
+// computeRefund refunds the amount paid, less earlier refunds and the retained amounts. A line whose
 // price rose reduces the others' refund.
 //
 // Earlier returns under another policy may have over-refunded. The excess is recovered from card
 // refunds, last first, and then from the customer's, so that retained items stay paid for.
-func (s *Sale) giveBack(f *Refund, paid []int64, kept *due) {
-	r := s.shares()
+func (s *Sale) computeRefund(f *Refund, paid []int64, retained *retainedAmounts) {
+	r := s.newAllocator()
 	var total int64
 	for i := range paid {
-		off := paid[i] - at(s.Refunded.Lines, i) - kept.lines[i]
+		off := paid[i] - at(s.Refunded.Lines, i) - retained.lines[i]
 		total += off
 		r.parts = append(r.parts, part{weight: max(0, off)})
 	}
 	owed := max(0, -total)
 	f.Steps = make([]int64, len(s.Steps))
 	for i := range s.Steps {
-		off := s.Steps[i].Taken() - at(s.Refunded.Steps, i) - kept.steps[i]
+		off := s.Steps[i].Taken() - at(s.Refunded.Steps, i) - retained.steps[i]
 		if f.Steps[i] = max(0, off); s.Steps[i].Discount == nil {
 			owed += max(0, -off)
 		}
@@ -163,14 +163,14 @@ func (s *Sale) giveBack(f *Refund, paid []int64, kept *due) {
 			owed -= covered
 		}
 	}
-	r.split(max(0, total-owed))
+	r.allocate(max(0, total-owed))
 	f.Lines = r.shares()
-	s.leaveUnpaid(f, max(0, owed-max(0, total)))
+	s.absorbShortfall(f, max(0, owed-max(0, total)))
 }
 
-// leaveUnpaid leaves an uncollected shortfall in the discounts, so that budgets are not credited
+// absorbShortfall leaves an uncollected shortfall in the discounts, so that budgets are not credited
 // for value the shop still grants. v1.1.0 discounts lapse regardless.
-func (s *Sale) leaveUnpaid(f *Refund, unpaid int64) {
+func (s *Sale) absorbShortfall(f *Refund, unpaid int64) {
 	for i := len(s.Steps) - 1; i >= 0; i-- {
 		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
 			stays := min(unpaid, f.Steps[i])
@@ -180,44 +180,44 @@ func (s *Sale) leaveUnpaid(f *Refund, unpaid int64) {
 	}
 }
 
-// keeping prorates each line and each code's share to the retained units.
-func (s *Sale) keeping(sold *Result, gone *Refund) due {
-	kept := due{sold.owed(), make([]int64, len(s.Steps))}
+// prorateRetained prorates each line and each code's share to the retained units.
+func (s *Sale) prorateRetained(sold *Result, returned *Refund) retainedAmounts {
+	retained := retainedAmounts{sold.amountsDue(), make([]int64, len(s.Steps))}
 	for i := range sold.Lines {
-		kept.lines[i] -= partOf(kept.lines[i], gone.Units[i], &sold.Lines[i])
+		retained.lines[i] -= partOf(retained.lines[i], returned.Units[i], &sold.Lines[i])
 	}
 	last := len(sold.Lines)
-	if gone.Rest {
-		kept.lines[last] = 0
+	if returned.Rest {
+		retained.lines[last] = 0
 	}
 	for i := range s.Steps {
 		step := &s.Steps[i]
 		rest := step.Taken()
 		for j, off := range step.Lines {
 			rest -= off
-			kept.steps[i] += off - partOf(off, gone.Units[j], &sold.Lines[j])
+			retained.steps[i] += off - partOf(off, returned.Units[j], &sold.Lines[j])
 		}
-		if !gone.Rest {
-			kept.steps[i] += rest
+		if !returned.Rest {
+			retained.steps[i] += rest
 		}
 	}
-	return kept
+	return retained
 }
 
-// leaveOther corrects the Keep amounts if earlier returns diverged from them through Recompute or
+// adjustForEarlierReturns corrects the Keep amounts if earlier returns diverged from them through Recompute or
 // cash rounding. It prorates what the customer and cards have actually paid.
-func (s *Sale) leaveOther(sold *Result, gone *Refund, owed []int64, kept *due) {
-	if gone.IsAll(sold) {
+func (s *Sale) adjustForEarlierReturns(sold *Result, returned *Refund, owed []int64, retained *retainedAmounts) {
+	if returned.IsAll(sold) {
 		return
 	}
-	before := s.keeping(sold, &Refund{Units: added(make([]int64, len(sold.Lines)), s.Refunded.Units), Rest: s.Refunded.Rest})
+	before := s.prorateRetained(sold, &Refund{Units: addSlices(make([]int64, len(sold.Lines)), s.Refunded.Units), Rest: s.Refunded.Rest})
 	same, paid := true, part{} // by the customer; the cards follow
 	for i, one := range owed {
 		rest := one - at(s.Refunded.Lines, i)
 		same = same && rest == before.lines[i]
 		paid.weight += rest
 	}
-	r := s.shares()
+	r := s.newAllocator()
 	r.parts = append(r.parts, paid)
 	for i := range s.Steps {
 		rest := s.Steps[i].Taken() - at(s.Refunded.Steps, i)
@@ -235,19 +235,19 @@ func (s *Sale) leaveOther(sold *Result, gone *Refund, owed []int64, kept *due) {
 	for i := range r.parts {
 		left += r.parts[i].weight
 	}
-	r.split(shareKept(left, s.paidOf(kept), s.paidOf(&before)))
+	r.allocate(prorate(left, s.paidOf(retained), s.paidOf(&before)))
 	for i := range s.Steps {
 		if s.Steps[i].Discount == nil {
-			kept.steps[i] = r.parts[i+1].off
+			retained.steps[i] = r.parts[i+1].off
 		} else {
-			kept.steps[i] = shareKept(s.Steps[i].Taken()-at(s.Refunded.Steps, i), kept.steps[i], before.steps[i])
+			retained.steps[i] = prorate(s.Steps[i].Taken()-at(s.Refunded.Steps, i), retained.steps[i], before.steps[i])
 		}
 	}
-	s.spread(r.parts[0].off, kept.lines)
+	s.spread(r.parts[0].off, retained.lines)
 }
 
 // paidOf returns the part of d paid by the customer and cards.
-func (s *Sale) paidOf(d *due) (paid int64) {
+func (s *Sale) paidOf(d *retainedAmounts) (paid int64) {
 	for _, n := range d.lines {
 		paid += n
 	}
@@ -261,11 +261,11 @@ func (s *Sale) paidOf(d *due) (paid int64) {
 
 // spread scales amounts to add up to whole. If all are zero, the last gets everything.
 func (s *Sale) spread(whole int64, amounts []int64) {
-	r := s.shares()
+	r := s.newAllocator()
 	for _, n := range amounts {
 		r.parts = append(r.parts, part{weight: n})
 	}
-	r.split(whole)
+	r.allocate(whole)
 	for i := range amounts {
 		amounts[i] = r.parts[i].off
 		whole -= amounts[i]
@@ -273,8 +273,8 @@ func (s *Sale) spread(whole int64, amounts []int64) {
 	amounts[len(amounts)-1] += whole
 }
 
-// shareKept returns amount × after / before, rounded half up.
-func shareKept(amount, after, before int64) int64 {
+// prorate returns amount × after / before, rounded half up.
+func prorate(amount, after, before int64) int64 {
 	if after == before {
 		return amount
 	}

@@ -24,9 +24,9 @@ func TestRefund(t *testing.T) {
 			policy Policy
 			want   string
 		}{{Keep, keep}, {Recompute, recompute}} {
-			got, refusal := s.Refund(units, false, c.policy)
-			if refusal != coupon.OK {
-				t.Fatalf("refused: %v", refusal)
+			got, outcome := s.Refund(units, false, c.policy)
+			if outcome != coupon.OK {
+				t.Fatalf("refused: %v", outcome)
 			}
 			if text := fmt.Sprint(got.Total(), got.Lines, got.Steps); text != c.want {
 				t.Errorf("policy %d gives %s, want %s", c.policy, text, c.want)
@@ -82,9 +82,9 @@ func TestRefundKeepsWhatARecomputedOneLeft(t *testing.T) {
 			if i == 0 {
 				policy = Recompute
 			}
-			back, refusal := s.Refund(units, false, policy)
-			if refusal != coupon.OK {
-				t.Fatalf("refused: %v", refusal)
+			back, outcome := s.Refund(units, false, policy)
+			if outcome != coupon.OK {
+				t.Fatalf("refused: %v", outcome)
 			}
 			s.Refunded.Add(&back)
 			got += fmt.Sprint(back.Total(), back.Steps, " ")
@@ -103,7 +103,7 @@ func TestRefundKeepsWhatARecomputedOneLeft(t *testing.T) {
 }
 
 // More than the customer has does not come back, whatever came back before.
-func TestRefundRefuses(t *testing.T) {
+func TestRefundErrors(t *testing.T) {
 	s := sell(t, cart(priced("shirt", 3, 100)), unitOff(1, AddNewItems))
 	f := func(units []int64, want coupon.Outcome) {
 		t.Helper()
@@ -128,9 +128,9 @@ func TestRefundWithoutAnOrder(t *testing.T) {
 	s := sell(t, nil, use(100, 70))
 	for _, policy := range []Policy{Keep, Recompute} {
 		for _, rest := range []bool{false, true} {
-			f, refusal := s.Refund(nil, rest, policy)
-			if want := map[bool]int64{true: 70}[rest]; refusal != coupon.OK || f.Steps[0] != want || f.Total() != 0 {
-				t.Errorf("%v: %v, %+v", rest, refusal, f)
+			f, outcome := s.Refund(nil, rest, policy)
+			if want := map[bool]int64{true: 70}[rest]; outcome != coupon.OK || f.Steps[0] != want || f.Total() != 0 {
+				t.Errorf("%v: %v, %+v", rest, outcome, f)
 			}
 		}
 	}
@@ -148,7 +148,7 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 			return
 		}
 		s := Sale{Order: o, Steps: stack.Steps()}
-		paid := stack.Result().owed()
+		paid := stack.Result().amountsDue()
 		lines := stack.Result().Lines
 		for done := false; !done; {
 			units := make([]int64, len(lines))
@@ -160,9 +160,9 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 				}
 			}
 			policy := rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy")
-			f, refusal := s.Refund(units, done, policy)
-			if refusal != coupon.OK {
-				t.Fatalf("refused: %v", refusal)
+			f, outcome := s.Refund(units, done, policy)
+			if outcome != coupon.OK {
+				t.Fatalf("refused: %v", outcome)
 			}
 			for _, n := range append(append([]int64(nil), f.Lines...), f.Steps...) {
 				if n < 0 {
@@ -209,14 +209,14 @@ func TestPropertyWhatIsKeptWasPaidFor(t *testing.T) {
 					units[i], left = 1, left-items[i].Price
 				}
 			}
-			f, refusal := s.Refund(units, false, rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy"))
+			f, outcome := s.Refund(units, false, rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy"))
 			s.Refunded.Add(&f)
 			paid := stack.Result().TotalAmount - s.Refunded.Total()
 			for i := range s.Steps {
 				paid += s.Steps[i].Taken() - s.Refunded.Steps[i]
 			}
-			if refusal != coupon.OK || paid != left {
-				t.Fatalf("%v: %d is paid for what costs %d; last came %+v", refusal, paid, left, f)
+			if outcome != coupon.OK || paid != left {
+				t.Fatalf("%v: %d is paid for what costs %d; last came %+v", outcome, paid, left, f)
 			}
 		}
 	})
@@ -229,14 +229,14 @@ func TestPropertyRecomputeIsThePriceOfWhatIsKept(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		count := func(name string) int64 { return rapid.Int64Range(1, 9).Draw(t, name) }
 		o := cart(priced("shirt", count("shirts"), 999), priced("cap", count("caps"), 501), priced("mug", count("mugs"), 10))
-		kept := cart(append([]Item(nil), o.Items...)...)
+		retained := cart(append([]Item(nil), o.Items...)...)
 		units := make([]int64, len(o.Items))
 		for i := range units {
 			units[i] = rapid.Int64Range(0, o.Items[i].Quantity).Draw(t, "back")
-			kept.Items[i].Quantity -= units[i]
+			retained.Items[i].Quantity -= units[i]
 		}
 		stack.Start(o)
-		alone.Start(kept)
+		alone.Start(retained)
 		for range rapid.IntRange(1, 3).Draw(t, "codes") {
 			if d := anyDiscount(t); d.Kind != Unit && stack.Discount(&d) == coupon.OK {
 				if sold := stack.Steps()[len(stack.Steps())-1]; d.OfGoods {
@@ -247,10 +247,10 @@ func TestPropertyRecomputeIsThePriceOfWhatIsKept(t *testing.T) {
 			}
 		}
 		s := Sale{Order: o, Steps: stack.Steps()}
-		f, refusal := s.Refund(units, false, Recompute)
+		f, outcome := s.Refund(units, false, Recompute)
 		paid, price := stack.Result().TotalAmount, alone.Result().TotalAmount
-		if refusal != coupon.OK || paid-f.Total() != min(paid, price) {
-			t.Fatalf("%v: paid %d, refunded %d, what is kept costs %d", refusal, paid, f.Total(), price)
+		if outcome != coupon.OK || paid-f.Total() != min(paid, price) {
+			t.Fatalf("%v: paid %d, refunded %d, what is kept costs %d", outcome, paid, f.Total(), price)
 		}
 	})
 }

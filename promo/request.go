@@ -102,8 +102,8 @@ func (d *Discount) Shown() *wire.Discount {
 // Wire returns the request form, the inverse of FromRequest.
 func (d *Discount) Wire() *wire.Discount {
 	out := &wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
-		AmountLimit: showLimit(d.AmountLimit), AggregatedAmountLimit: showLimit(d.AggregatedAmountLimit),
-		AggregatedQuantityLimit: showLimit(d.AggregatedQuantityLimit), ApplicableTo: ShownTargets(d.ApplicableTo)}
+		AmountLimit: renderLimit(d.AmountLimit), AggregatedAmountLimit: renderLimit(d.AggregatedAmountLimit),
+		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: ShownTargets(d.ApplicableTo)}
 	switch {
 	case d.Kind == Amount:
 		out.AmountOff = wire.Some(d.AmountOff)
@@ -113,12 +113,12 @@ func (d *Discount) Wire() *wire.Discount {
 		out.FixedAmount = wire.Some(d.FixedAmount)
 	case d.Effect != AddManyItems:
 		out.UnitOff, out.UnitType = wire.Some(d.UnitOff), d.UnitType
-		out.Product, out.SKU = showRef(&d.Product, false), showRef(&d.SKU, true)
+		out.Product, out.SKU = renderRef(&d.Product, false), renderRef(&d.SKU, true)
 	}
 	for i := range d.Units {
 		u := &d.Units[i]
 		out.Units = append(out.Units, wire.DiscountUnits{UnitOff: wire.Some(u.UnitOff), UnitType: u.UnitType,
-			Effect: u.Effect.String(), Product: showRef(&u.Product, false), SKU: showRef(&u.SKU, true)})
+			Effect: u.Effect.String(), Product: renderRef(&u.Product, false), SKU: renderRef(&u.SKU, true)})
 	}
 	if d.Buy.Quantity > 0 {
 		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
@@ -126,7 +126,7 @@ func (d *Discount) Wire() *wire.Discount {
 	if d.OfGoods {
 		out.Evaluation = wire.Some(int64(d.evaluation()))
 	}
-	d.showMoney(out)
+	d.renderMoney(out)
 	return out
 }
 
@@ -141,7 +141,7 @@ func (d *Discount) evaluation() uint8 {
 	return wire.Evaluation3
 }
 
-func showLimit(limit int64) wire.Opt[int64] {
+func renderLimit(limit int64) wire.Opt[int64] {
 	if limit == 0 {
 		return wire.Opt[int64]{}
 	}
@@ -157,7 +157,7 @@ func ShownTargets(targets []Target) (out []wire.DiscountTarget) {
 	return out
 }
 
-func showRef(r *Ref, sku bool) wire.ItemProduct {
+func renderRef(r *Ref, sku bool) wire.ItemProduct {
 	out := wire.ItemProduct{ID: r.ID, SourceID: r.SourceID}
 	if sku {
 		out.SKU = r.Name

@@ -77,7 +77,7 @@ func TestFromRequest(t *testing.T) {
 
 // Requests that are refused: the error names the field, has the right key, and
 // says what was probably meant.
-func TestFromRequestRefuses(t *testing.T) {
+func TestFromRequestErrors(t *testing.T) {
 	f := func(text, field, key, suggestion string) {
 		t.Helper()
 		got, err := parse(text)
@@ -213,7 +213,7 @@ func TestEveryKindTakesPart(t *testing.T) {
 }
 
 // Discounts in answers. SDKs read these names; percentages carry no needless zeros.
-func TestDiscountsInAnswers(t *testing.T) {
+func TestDiscountResponses(t *testing.T) {
 	f := func(d Discount, want string) {
 		t.Helper()
 		if text := string(d.Wire().AppendJSON(nil)); text != want {
@@ -234,7 +234,7 @@ func TestDiscountsInAnswers(t *testing.T) {
 		`"applicable_to":[{"object":"product","id":"a"}],"buy":{"quantity":3,"repeat":1}}`)
 }
 
-func TestPropertyAnswersMakeTheSameDiscount(t *testing.T) {
+func TestPropertyResponseRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		d := anyDiscount(t)
 		text := string(d.Wire().AppendJSON(nil))

@@ -82,9 +82,9 @@ func (r *Result) item(o *Order, line int) *Item {
 	return &r.Added[line-len(o.Items)]
 }
 
-// take adds order-level and item-level discounts to the totals. Their sum must not exceed
+// addDiscount adds order-level and item-level discounts to the totals. Their sum must not exceed
 // TotalAmount.
-func (r *Result) take(order, items int64) {
+func (r *Result) addDiscount(order, items int64) {
 	r.DiscountAmount += order
 	r.ItemsDiscountAmount += items
 	r.TotalDiscountAmount += order + items

@@ -13,7 +13,7 @@ type Rules struct {
 	conditions []condition
 	limits     []RuleLimit
 	logic      logic
-	words      string // source of the logic expression
+	logicText  string // source of the logic expression
 	scope      *Scope // nil: all lines
 }
 
@@ -53,10 +53,10 @@ type RuleRequest struct {
 	// HideCustomer and HideMetadata redact customer data and shop metadata from messages.
 	HideCustomer, HideMetadata bool
 
-	same       Interval // see Same; zero is always
-	unanswered bool
-	broken     string // see Broken
-	demand     Demand // see Demand
+	validity      Interval // see Same; zero is always
+	indeterminate bool
+	failedKey     string // see Broken
+	demand        Demand // see Demand
 }
 
 // RuleContext provides stored data lazily, so rules that do not need it pay nothing.
@@ -81,18 +81,18 @@ type RuleContext interface {
 
 // Same returns the interval around Now in which the evaluated rules give the same results.
 func (q *RuleRequest) Same() Interval {
-	if q.same == (Interval{}) {
+	if q.validity == (Interval{}) {
 		return Always()
 	}
-	return q.same
+	return q.validity
 }
 
 // Unanswered reports whether the decline came from a condition that was indeterminate despite a
 // complete request.
-func (q *RuleRequest) Unanswered() bool { return q.unanswered }
+func (q *RuleRequest) Unanswered() bool { return q.indeterminate }
 
 // Broken returns the key of the failed condition.
-func (q *RuleRequest) Broken() string { return q.broken }
+func (q *RuleRequest) Broken() string { return q.failedKey }
 
 // Demand holds the shopper-visible details of a failed condition.
 type Demand struct {
@@ -103,9 +103,9 @@ type Demand struct {
 // Demand returns the details of the failed condition.
 func (q *RuleRequest) Demand() Demand { return q.demand }
 
-// least returns the required minimum amount if the order is below it, or 0.
-func (c *condition) least(q *RuleRequest) (least int64) {
-	if c.subject > orderTotalAmount || c.unknown(q) != coupon.OK {
+// minAmount returns the required minimum amount if the order is below it, or 0.
+func (c *condition) minAmount(q *RuleRequest) (least int64) {
+	if c.subject > orderTotalAmount || c.missingInput(q) != coupon.OK {
 		return 0
 	}
 	for i := range c.tests {
@@ -122,7 +122,7 @@ func (c *condition) least(q *RuleRequest) (least int64) {
 	return least
 }
 
-func (q *RuleRequest) narrow(same Interval) { q.same = q.Same().Intersect(same) }
+func (q *RuleRequest) narrow(same Interval) { q.validity = q.Same().Intersect(same) }
 
 // today returns the local time and limits the result's validity to that day.
 func (q *RuleRequest) today() time.Time {
@@ -142,9 +142,9 @@ func (q *RuleRequest) zone() *time.Location {
 type verdict int8
 
 const (
-	isNotMet verdict = -1
-	isOpen   verdict = 0
-	isMet    verdict = 1
+	isNotMet  verdict = -1
+	isUnknown verdict = 0
+	isMet     verdict = 1
 )
 
 func verdictOf(met bool) verdict {
@@ -180,7 +180,7 @@ const (
 	orderInitialAmount
 	orderTotalAmount
 	orderMetadata
-	linesThere   // which lines the order has
+	linePresence // which lines the order has
 	lineCount    // the units of the lines
 	lineAmount   // their sum
 	linePrice    // of one unit
@@ -191,13 +191,13 @@ const (
 	customerMetadata
 	customerAge
 	customerSegment
-	customerPast  // order history
-	customerHolds // whether the customer owns the code
+	customerHistory  // order history
+	customerIsHolder // whether the customer owns the code
 	redemptionMetadata
 	eventMetadata // of the custom event that earns points
 	redemptionKey
 	redemptionTime
-	takenLimit // usage of a limit
+	limitUsage // usage of a limit
 )
 
 func (s subject) isMetadata() bool {
@@ -206,38 +206,38 @@ func (s subject) isMetadata() bool {
 }
 
 func (s subject) ofOrder() bool      { return s <= productMetadata }
-func (s subject) ofCustomer() bool   { return s >= customerField && s <= customerHolds }
+func (s subject) ofCustomer() bool   { return s >= customerField && s <= customerIsHolder }
 func (s subject) ofRedemption() bool { return s >= redemptionMetadata }
 
 // Check returns OK if the request meets the rules, and otherwise the decline reason and details.
-func (r *Rules) Check(q *RuleRequest) (refusal coupon.Outcome, details string) {
+func (r *Rules) Check(q *RuleRequest) (outcome coupon.Outcome, details string) {
 	if r.mayMeet(q) {
 		return coupon.OK, ""
 	}
-	leaf, should := r.blame(&r.logic, q, isMet)
+	leaf, want := r.blame(&r.logic, q, isMet)
 	c := &r.conditions[leaf]
-	q.unanswered = c.unknown(q) == coupon.OK && c.verdict(q) == isOpen
-	switch open := c.unknown(q); {
+	q.indeterminate = c.missingInput(q) == coupon.OK && c.verdict(q) == isUnknown
+	switch open := c.missingInput(q); {
 	case open != coupon.OK:
-		refusal = open
+		outcome = open
 	case c.subject.ofRedemption():
-		refusal = coupon.RedemptionRules
+		outcome = coupon.RedemptionRules
 	case c.subject.ofCustomer():
-		refusal = coupon.CustomerRules
+		outcome = coupon.CustomerRules
 	default:
-		refusal = coupon.OrderRules
+		outcome = coupon.OrderRules
 	}
-	if q.broken, q.demand = c.key, (Demand{c.message.For(q.Languages), c.least(q)}); q.demand.Message != "" {
-		return refusal, q.demand.Message
+	if q.failedKey, q.demand = c.key, (Demand{c.message.For(q.Languages), c.minAmount(q)}); q.demand.Message != "" {
+		return outcome, q.demand.Message
 	}
-	if said := c.plainly(q); said != "" {
-		return refusal, said
+	if message := c.genericMessage(q); message != "" {
+		return outcome, message
 	}
-	wanted := c.wanted()
-	if should == isNotMet {
+	wanted := c.describeExpected()
+	if want == isNotMet {
 		wanted = "not " + wanted
 	}
-	return refusal, c.name + " is " + c.found(q) + "; expected: " + wanted
+	return outcome, c.name + " is " + c.describeActual(q) + "; expected: " + wanted
 }
 
 // RuleCheck describes the result of one condition.
@@ -253,26 +253,26 @@ func (r *Rules) Explain(q *RuleRequest, visit func(RuleCheck)) {
 	for i := range r.conditions {
 		c := &r.conditions[i]
 		v := c.verdict(q)
-		wanted := c.wanted()
-		if q.hides(c.subject) {
+		wanted := c.describeExpected()
+		if q.redacts(c.subject) {
 			wanted = hidden
 		}
-		visit(RuleCheck{c.key, c.name, v == isMet, v != isOpen, c.found(q), wanted, c.need(q, isMet)})
+		visit(RuleCheck{c.key, c.name, v == isMet, v != isUnknown, c.describeActual(q), wanted, c.need(q, isMet)})
 	}
 }
 
 // Logic returns the expression that joins the condition keys.
-func (r *Rules) Logic() string { return r.words }
+func (r *Rules) Logic() string { return r.logicText }
 
-// unknown returns why c cannot be evaluated, or OK.
-func (c *condition) unknown(q *RuleRequest) coupon.Outcome {
+// missingInput returns why c cannot be evaluated, or OK.
+func (c *condition) missingInput(q *RuleRequest) coupon.Outcome {
 	switch {
 	case c.subject.ofCustomer():
-		if who, _ := q.customer(); who == nil && !q.supposes(c) {
+		if customer, _ := q.customer(); customer == nil && !q.assumes(c) {
 			return coupon.MissingCustomer
 		}
 		return coupon.OK
-	case c.subject == takenLimit:
+	case c.subject == limitUsage:
 		switch {
 		case c.limit >= len(q.Room):
 		case q.Room[c.limit].Nobody:
@@ -295,20 +295,20 @@ func (c *condition) unknown(q *RuleRequest) coupon.Outcome {
 
 func (c *condition) verdict(q *RuleRequest) verdict {
 	switch {
-	case q.supposes(c):
-		return c.aboutCustomer(q)
-	case q.leaves(c.subject) || c.unknown(q) != coupon.OK:
-		return isOpen
+	case q.assumes(c):
+		return c.evalCustomer(q)
+	case q.skips(c.subject) || c.missingInput(q) != coupon.OK:
+		return isUnknown
 	case c.subject.ofCustomer():
-		return c.aboutCustomer(q)
+		return c.evalCustomer(q)
 	case c.subject.ofRedemption():
-		return c.aboutRedemption(q)
+		return c.evalRedemption(q)
 	case c.subject == orderMetadata:
 		return verdictOf(c.meetsMember(q, q.Order.Metadata))
 	case c.subject <= orderTotalAmount:
 		return verdictOf(meetsNumber(c.tests, c.amount(q)))
 	}
-	return c.aboutLines(q)
+	return c.evalLines(q)
 }
 
 func (c *condition) amount(q *RuleRequest) int64 {

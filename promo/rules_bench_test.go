@@ -25,8 +25,8 @@ func BenchmarkRules(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
-				if refusal, details := r.Check(q); refusal != coupon.OK {
-					b.Fatal(refusal, details)
+				if outcome, details := r.Check(q); outcome != coupon.OK {
+					b.Fatal(outcome, details)
 				}
 			}
 		})

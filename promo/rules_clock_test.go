@@ -29,7 +29,7 @@ func (g *guest) Product(int) (m wire.Raw, p int64, known bool) { return nil, 0, 
 // what the clock of the zone shows is read as a person reads it.
 type plainClockRule struct {
 	text   string
-	answer func(shown time.Time, who *wire.Customer) int
+	answer func(shown time.Time, customer *wire.Customer) int
 }
 
 func anyClockRule(t *rapid.T) plainClockRule {
@@ -65,17 +65,17 @@ func anyClockRule(t *rapid.T) plainClockRule {
 	case 3:
 		age := rapid.IntRange(24, 28).Draw(t, "age")
 		return plainClockRule{fmt.Sprintf(`{"name":"customer.age","conditions":{"$more_than_or_equal":[%d]}}`, age),
-			func(shown time.Time, who *wire.Customer) int {
-				if who.Birthdate == "" {
+			func(shown time.Time, customer *wire.Customer) int {
+				if customer.Birthdate == "" {
 					return 0
 				}
-				year, _ := strconv.Atoi(who.Birthdate[:4])
-				return yesNo(shown.Format(time.DateOnly) >= fmt.Sprint(year+age)+who.Birthdate[4:])
+				year, _ := strconv.Atoi(customer.Birthdate[:4])
+				return yesNo(shown.Format(time.DateOnly) >= fmt.Sprint(year+age)+customer.Birthdate[4:])
 			}}
 	}
 	country := rapid.SampledFrom([]string{"DE", "PL"}).Draw(t, "country")
 	return plainClockRule{fmt.Sprintf(`{"name":"customer.address.country","conditions":{%q:[%q]}}`, is, country),
-		func(_ time.Time, who *wire.Customer) int { return yes(who.Address.Country == country) }}
+		func(_ time.Time, customer *wire.Customer) int { return yes(customer.Address.Country == country) }}
 }
 
 // Without this a rule on the time is met at other hours than the clock on the wall shows, on the
@@ -88,8 +88,8 @@ func TestRulesOfTheClockAreThoseOfThePage(t *testing.T) {
 		}
 		begin := time.Date(2026, time.Month(rapid.SampledFrom([]int{3, 10}).Draw(t, "month")), 24, 0, 0, 0, 0, time.UTC)
 		now := begin.UnixMilli() + rapid.Int64Range(0, 7*24*3_600_000).Draw(t, "at")
-		who := &guest{wire.Customer{Birthdate: rapid.SampledFrom([]string{"", "2000-03-29", "2000-10-25"}).Draw(t, "born")}}
-		who.who.Address.Country = rapid.SampledFrom([]string{"", "DE", "PL"}).Draw(t, "country")
+		customer := &guest{wire.Customer{Birthdate: rapid.SampledFrom([]string{"", "2000-03-29", "2000-10-25"}).Draw(t, "born")}}
+		customer.who.Address.Country = rapid.SampledFrom([]string{"", "DE", "PL"}).Draw(t, "country")
 		rules := rapid.SliceOfN(rapid.Custom(anyClockRule), 1, 3).Draw(t, "rules")
 		members := map[string]json.RawMessage{}
 		for i, r := range rules {
@@ -103,11 +103,11 @@ func TestRulesOfTheClockAreThoseOfThePage(t *testing.T) {
 		ask := func(at int64) Interval {
 			want := 1
 			for _, r := range rules {
-				want = min(want, r.answer(time.UnixMilli(at).In(zone), &who.who))
+				want = min(want, r.answer(time.UnixMilli(at).In(zone), &customer.who))
 			}
-			q := &RuleRequest{Now: at, Zone: zone, Context: who}
-			if refusal, details := compiled.Check(q); (refusal == coupon.OK) != (want == 1) {
-				t.Fatalf("%s at %s: %v (%s), want %d", text, time.UnixMilli(at).In(zone), refusal, details, want)
+			q := &RuleRequest{Now: at, Zone: zone, Context: customer}
+			if outcome, details := compiled.Check(q); (outcome == coupon.OK) != (want == 1) {
+				t.Fatalf("%s at %s: %v (%s), want %d", text, time.UnixMilli(at).In(zone), outcome, details, want)
 			}
 			if same := q.Same(); at < same.From || at >= same.Until {
 				t.Fatalf("%s: %d is not within %v", text, at, same)
@@ -115,9 +115,9 @@ func TestRulesOfTheClockAreThoseOfThePage(t *testing.T) {
 			return q.Same()
 		}
 		same := ask(now)
-		met, _ := compiled.Check(&RuleRequest{Now: now, Zone: zone, Context: who})
+		met, _ := compiled.Check(&RuleRequest{Now: now, Zone: zone, Context: customer})
 		other := rapid.Int64Range(max(same.From, now-100*24*3_600_000), min(same.Until, now+100*24*3_600_000)-1).Draw(t, "other")
-		if again, _ := compiled.Check(&RuleRequest{Now: other, Zone: zone, Context: who}); again != met {
+		if again, _ := compiled.Check(&RuleRequest{Now: other, Zone: zone, Context: customer}); again != met {
 			t.Fatalf("%s: %v at %d and %v at %d, within %v", text, met, now, again, other, same)
 		}
 	})

@@ -43,7 +43,7 @@ func (r *Rules) assume(l *logic, name string, n int64) verdict {
 		if c := &r.conditions[l.leaf]; c.name == name {
 			return verdictOf(meetsNumber(c.tests, n))
 		}
-		return isOpen
+		return isUnknown
 	case joinNot:
 		return -r.assume(&l.parts[0], name, n)
 	case joinOr:

@@ -17,19 +17,19 @@ func (q *RuleRequest) customer() (c *wire.Customer, created int64) {
 	return q.Context.Customer()
 }
 
-// aboutCustomer evaluates a condition on an identified customer.
-func (c *condition) aboutCustomer(q *RuleRequest) verdict {
-	who, created := q.customer()
+// evalCustomer evaluates a condition on an identified customer.
+func (c *condition) evalCustomer(q *RuleRequest) verdict {
+	customer, created := q.customer()
 	switch c.subject {
 	case customerMetadata:
-		return verdictOf(c.meetsMember(q, who.Metadata))
-	case customerPast:
-		n, known := c.past(q)
+		return verdictOf(c.meetsMember(q, customer.Metadata))
+	case customerHistory:
+		n, known := c.historyValue(q)
 		if !known {
-			return isOpen
+			return isUnknown
 		}
 		return verdictOf(meetsNumber(c.tests, n))
-	case customerHolds:
+	case customerIsHolder:
 		return verdictOf(q.Context.IsHolder() != c.except)
 	case customerSegment:
 		v := isNotMet
@@ -37,7 +37,7 @@ func (c *condition) aboutCustomer(q *RuleRequest) verdict {
 		for _, segment := range c.segments {
 			in, known := q.Context.InSegment(segment)
 			if !known {
-				v = max(v, isOpen)
+				v = max(v, isUnknown)
 			} else if in {
 				v = isMet
 			}
@@ -47,26 +47,26 @@ func (c *condition) aboutCustomer(q *RuleRequest) verdict {
 		}
 		return v
 	case customerAge:
-		born, ok := dayIn(customerValue(who, created, "birthdate"), q.zone())
+		born, ok := dayIn(customerValue(customer, created, "birthdate"), q.zone())
 		if !ok {
-			return isOpen
+			return isUnknown
 		}
 		return verdictOf(meetsNumber(c.tests, yearsBetween(born, civil(q.today()))))
 	}
-	return verdictOf(c.meetsValue(q, customerValue(who, created, c.property)))
+	return verdictOf(c.meetsValue(q, customerValue(customer, created, c.property)))
 }
 
 // Properties of order history conditions.
 const (
-	pastFirst       = "first order"
-	pastOrders      = "orders"
-	pastSpent       = "spent"
-	pastRedemptions = "redemptions"
+	historyFirstOrder  = "first order"
+	historyOrders      = "orders"
+	historySpent       = "spent"
+	historyRedemptions = "redemptions"
 )
 
-// past returns the tested history value. An unidentifiable customer is unknown, not new.
-func (c *condition) past(q *RuleRequest) (n int64, known bool) {
-	if q.supposes(c) {
+// historyValue returns the tested history value. An unidentifiable customer is unknown, not new.
+func (c *condition) historyValue(q *RuleRequest) (n int64, known bool) {
+	if q.assumes(c) {
 		if !q.FirstOrder.Value {
 			n = 1
 		}
@@ -74,9 +74,9 @@ func (c *condition) past(q *RuleRequest) (n int64, known bool) {
 	}
 	past := q.Context.Past()
 	switch n = past.Orders; c.property {
-	case pastSpent:
+	case historySpent:
 		n = past.Spent
-	case pastRedemptions:
+	case historyRedemptions:
 		n = past.Redemptions
 	}
 	return n, !past.Nobody

@@ -44,12 +44,12 @@ func (s *lineSet) has(q *RuleRequest, i int) verdict {
 
 func (q *RuleRequest) inCollection(collection string, line int) verdict {
 	if q.Context == nil {
-		return isOpen
+		return isUnknown
 	}
 	q.today() // collection membership can change daily
 	in, known := q.Context.InCollection(collection, line)
 	if !known {
-		return isOpen
+		return isUnknown
 	}
 	return verdictOf(in)
 }
@@ -82,26 +82,26 @@ const (
 	mostExpensive extreme = 1
 )
 
-// choice is a lineQuery for one request.
-type choice struct {
+// lineSelector is a lineQuery for one request.
+type lineSelector struct {
 	lineQuery
 	q     *RuleRequest
 	best  int  // a line with the extreme price
 	known bool // all candidate lines are priced
 }
 
-func (l *lineQuery) of(q *RuleRequest) choice {
-	c := choice{lineQuery: *l, q: q, best: -1, known: true}
+func (l *lineQuery) of(q *RuleRequest) lineSelector {
+	c := lineSelector{lineQuery: *l, q: q, best: -1, known: true}
 	c.among, c.from = l.among.in(q), l.from.in(q)
 	if l.price == anyPrice {
 		return c
 	}
 	for i := range q.Items {
 		from := c.from.has(q, i)
-		if from == isNotMet || !c.isMeant(i) {
+		if from == isNotMet || !c.isCandidate(i) {
 			continue
 		}
-		if _, _, ok := q.unitPrice(i); !ok || from == isOpen {
+		if _, _, ok := q.unitPrice(i); !ok || from == isUnknown {
 			c.known = false
 			return c
 		}
@@ -112,9 +112,9 @@ func (l *lineQuery) of(q *RuleRequest) choice {
 	return c
 }
 
-// isMeant reports whether a line is a candidate. With OfGoods, that means purchased merchandise, or
+// isCandidate reports whether a line is a candidate. With OfGoods, that means purchased merchandise, or
 // explicitly named shipping and fees.
-func (c *choice) isMeant(i int) bool {
+func (c *lineSelector) isCandidate(i int) bool {
 	it := &c.q.Items[i]
 	switch {
 	case it.Quantity > 0 && c.units(it) == 0:
@@ -128,7 +128,7 @@ func (c *choice) isMeant(i int) bool {
 }
 
 // counts reports whether the query selects a line.
-func (c *choice) counts(i int) verdict {
+func (c *lineSelector) counts(i int) verdict {
 	v := c.among.has(c.q, i)
 	if c.except {
 		v = -v
@@ -137,12 +137,12 @@ func (c *choice) counts(i int) verdict {
 	switch {
 	case c.price == anyPrice:
 	case !c.known:
-		v = min(v, isOpen)
+		v = min(v, isUnknown)
 	case c.q.comparePrices(i, c.best) != 0:
 		v = isNotMet
 	}
 	if c.meet != nil && v != isNotMet {
-		v = min(v, c.meet.line(c.q, i))
+		v = min(v, c.meet.evalLine(c.q, i))
 	}
 	return v
 }
@@ -174,34 +174,34 @@ func (q *RuleRequest) price(i int) (int64, bool) {
 	return price, priced
 }
 
-// aboutLines evaluates a line condition. Without lines the result is unknown, which declines.
-func (c *condition) aboutLines(q *RuleRequest) verdict {
+// evalLines evaluates a line condition. Without lines the result is unknown, which declines.
+func (c *condition) evalLines(q *RuleRequest) verdict {
 	if len(q.Items) == 0 {
-		return isOpen
+		return isUnknown
 	}
 	if c.subject == lineCount || c.subject == lineAmount {
 		sum, known := c.sum(q)
 		if !known {
-			return isOpen
+			return isUnknown
 		}
 		return verdictOf(meetsNumber(c.tests, sum))
 	}
 	all, one, some := isMet, isNotMet, false
 	chosen := c.lines.of(q)
 	for i := range q.Items {
-		if !chosen.isMeant(i) {
+		if !chosen.isCandidate(i) {
 			continue
 		}
 		some = true
 		counts := chosen.counts(i)
-		if c.subject == linesThere {
+		if c.subject == linePresence {
 			all, one = min(all, counts), max(one, counts)
 			continue
 		}
 		if counts == isNotMet {
 			continue
 		}
-		v := c.line(q, i)
+		v := c.evalLine(q, i)
 		all, one = min(all, max(-counts, v)), max(one, min(counts, v))
 	}
 	switch {
@@ -215,12 +215,12 @@ func (c *condition) aboutLines(q *RuleRequest) verdict {
 	return one
 }
 
-func (c *condition) line(q *RuleRequest, i int) verdict {
+func (c *condition) evalLine(q *RuleRequest, i int) verdict {
 	switch c.subject {
 	case linePrice:
 		price, ok := q.price(i)
 		if !ok {
-			return isOpen
+			return isUnknown
 		}
 		return verdictOf(meetsNumber(c.tests, price))
 	case lineQuantity:
@@ -238,8 +238,8 @@ func (q *RuleRequest) productMember(i int, name string) []byte {
 	if value, ok := it.Metadata.Field(name); ok && q.OfGoods {
 		return value
 	}
-	for _, said := range [...]wire.Raw{it.SKU.Metadata, it.Product.Metadata} {
-		if value, ok := said.Field(name); ok {
+	for _, input := range [...]wire.Raw{it.SKU.Metadata, it.Product.Metadata} {
+		if value, ok := input.Field(name); ok {
 			return value
 		}
 	}
@@ -255,13 +255,13 @@ func (q *RuleRequest) productMember(i int, name string) []byte {
 func (c *condition) sum(q *RuleRequest) (sum int64, known bool) {
 	chosen := c.lines.of(q)
 	for i := range q.Items {
-		if !chosen.isMeant(i) {
+		if !chosen.isCandidate(i) {
 			continue
 		}
 		switch chosen.counts(i) {
 		case isNotMet:
 			continue
-		case isOpen:
+		case isUnknown:
 			return 0, false
 		}
 		it := &q.Items[i]

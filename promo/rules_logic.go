@@ -49,56 +49,56 @@ func (r *Rules) verdict(l *logic, q *RuleRequest) verdict {
 }
 
 // blame returns the first condition that prevents l from having the wanted value.
-func (r *Rules) blame(l *logic, q *RuleRequest, should verdict) (leaf int, wanted verdict) {
+func (r *Rules) blame(l *logic, q *RuleRequest, want verdict) (leaf int, wanted verdict) {
 	switch l.join {
 	case isCondition:
-		return l.leaf, should
+		return l.leaf, want
 	case joinNot:
-		return r.blame(&l.parts[0], q, -should)
+		return r.blame(&l.parts[0], q, -want)
 	}
 	for i := range l.parts {
 		// With AnySale, unknown means skipped and must not mask a later failure.
-		if v := r.verdict(&l.parts[i], q); v != should && (v != isOpen || !q.AnySale) {
-			return r.blame(&l.parts[i], q, should)
+		if v := r.verdict(&l.parts[i], q); v != want && (v != isUnknown || !q.AnySale) {
+			return r.blame(&l.parts[i], q, want)
 		}
 	}
-	return r.blame(&l.parts[0], q, should)
+	return r.blame(&l.parts[0], q, want)
 }
 
 // logicReader parses an expression such as "1 and (2 or not 3)". "not" binds tightest, then "and".
 type logicReader struct {
-	field string
-	words []string
-	depth int
-	found func(key string) (logic, bool) // the node of a rule
+	field  string
+	tokens []string
+	depth  int
+	lookup func(key string) (logic, bool) // the node of a rule
 }
 
 // readLogic reads a whole expression. Its error is a *wire.FieldError for field.
 func readLogic(field, text string, found func(key string) (logic, bool)) (logic, error) {
 	spaced := strings.NewReplacer("(", " ( ", ")", " ) ").Replace(text)
-	r := logicReader{field: field, words: strings.Fields(spaced), found: found}
-	l, err := r.joined(joinOr)
-	if err == nil && len(r.words) > 0 {
-		err = r.wrong("has " + quoted(r.words[0]) + ` where "and", "or" or the end is expected`)
+	r := logicReader{field: field, tokens: strings.Fields(spaced), lookup: found}
+	l, err := r.parseBinary(joinOr)
+	if err == nil && len(r.tokens) > 0 {
+		err = r.fail("has " + quoted(r.tokens[0]) + ` where "and", "or" or the end is expected`)
 	}
 	return l, err
 }
 
-func (r *logicReader) wrong(message string) error { return badRule(r.field, message) }
+func (r *logicReader) fail(message string) error { return badRule(r.field, message) }
 
-func (r *logicReader) takes(word string) bool {
-	if len(r.words) == 0 || !strings.EqualFold(r.words[0], word) {
+func (r *logicReader) accept(word string) bool {
+	if len(r.tokens) == 0 || !strings.EqualFold(r.tokens[0], word) {
 		return false
 	}
-	r.words = r.words[1:]
+	r.tokens = r.tokens[1:]
 	return true
 }
 
-// joined parses operands joined by one operator.
-func (r *logicReader) joined(by join) (logic, error) {
-	word, part := "or", func() (logic, error) { return r.joined(joinAnd) }
+// parseBinary parses operands joined by one operator.
+func (r *logicReader) parseBinary(by join) (logic, error) {
+	word, part := "or", func() (logic, error) { return r.parseBinary(joinAnd) }
 	if by == joinAnd {
-		word, part = "and", r.single
+		word, part = "and", r.parseUnary
 	}
 	l := logic{join: by}
 	for {
@@ -107,7 +107,7 @@ func (r *logicReader) joined(by join) (logic, error) {
 			return l, err
 		}
 		l.parts = append(l.parts, one)
-		if !r.takes(word) {
+		if !r.accept(word) {
 			break
 		}
 	}
@@ -117,33 +117,33 @@ func (r *logicReader) joined(by join) (logic, error) {
 	return l, nil
 }
 
-// single parses a key, a parenthesized expression or a negation.
-func (r *logicReader) single() (l logic, err error) {
+// parseUnary parses a key, a parenthesized expression or a negation.
+func (r *logicReader) parseUnary() (l logic, err error) {
 	if r.depth++; r.depth > logicDepthMax {
-		return l, r.wrong("is nested too deep")
+		return l, r.fail("is nested too deep")
 	}
 	defer func() { r.depth-- }()
 	switch {
-	case r.takes("not"):
-		l, err = r.single()
+	case r.accept("not"):
+		l, err = r.parseUnary()
 		return logic{join: joinNot, parts: []logic{l}}, err
-	case r.takes("("):
-		if l, err = r.joined(joinOr); err == nil && !r.takes(")") {
-			err = r.wrong("has a bracket that is not closed")
+	case r.accept("("):
+		if l, err = r.parseBinary(joinOr); err == nil && !r.accept(")") {
+			err = r.fail("has a bracket that is not closed")
 		}
 		return l, err
-	case len(r.words) == 0:
-		return l, r.wrong("ends where a rule key is expected")
+	case len(r.tokens) == 0:
+		return l, r.fail("ends where a rule key is expected")
 	}
-	key := r.words[0]
-	l, ok := r.found(key)
+	key := r.tokens[0]
+	l, ok := r.lookup(key)
 	switch {
 	case slices.Contains([]string{")", "and", "or"}, strings.ToLower(key)):
-		return l, r.wrong("has " + quoted(key) + " where a rule key is expected")
+		return l, r.fail("has " + quoted(key) + " where a rule key is expected")
 	case !ok:
-		return l, r.wrong("refers to rule " + quoted(key) + ", which does not exist")
+		return l, r.fail("refers to rule " + quoted(key) + ", which does not exist")
 	}
-	r.words = r.words[1:]
+	r.tokens = r.tokens[1:]
 	return l, nil
 }
 
@@ -151,6 +151,6 @@ func badRule(field, message string) *wire.FieldError {
 	return &wire.FieldError{Field: field, Key: wire.KeyInvalidValidationRules, Message: message}
 }
 
-func unbuiltRule(field, message string) *wire.FieldError {
+func unsupportedRule(field, message string) *wire.FieldError {
 	return &wire.FieldError{Field: field, Key: wire.KeyNotSupported, Message: message}
 }

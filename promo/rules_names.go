@@ -11,7 +11,7 @@ import (
 // ruleName describes a rule name of the API.
 type ruleName struct {
 	subject subject
-	place   place
+	nesting nesting
 	every   bool // all lines must match
 	none    bool
 	price   extreme
@@ -20,13 +20,13 @@ type ruleName struct {
 	limit   RuleLimit
 }
 
-// place is the nesting level at which a rule is allowed.
-type place uint8
+// nesting is the nesting level at which a rule is allowed.
+type nesting uint8
 
 const (
-	outside  place = iota
-	inside         // nested in an item rule
-	anywhere       // if nested, it tests the parent's items
+	topLevel nesting = iota
+	nested           // nested in an item rule
+	anywhere         // if nested, it tests the parent's items
 )
 
 // ruleNames are all rules but those of limitNames.
@@ -41,33 +41,33 @@ var ruleNames = map[string]ruleName{
 	"order.items.price_each":     {subject: linePrice, every: true},
 	"order.items.metadata_any":   {subject: lineMetadata},
 	"order.items.metadata_each":  {subject: lineMetadata, every: true},
-	"order.items.any":            {subject: linesThere},
-	"order.items.every":          {subject: linesThere, every: true},
-	"order.items.none":           {subject: linesThere, none: true},
-	"order.items.cheapest":       {subject: linesThere, price: cheapest},
-	"order.items.most_expensive": {subject: linesThere, price: mostExpensive},
-	"product.id":                 {subject: linesThere, only: objectProduct},
-	"sku.id":                     {subject: linesThere, only: objectSKU},
+	"order.items.any":            {subject: linePresence},
+	"order.items.every":          {subject: linePresence, every: true},
+	"order.items.none":           {subject: linePresence, none: true},
+	"order.items.cheapest":       {subject: linePresence, price: cheapest},
+	"order.items.most_expensive": {subject: linePresence, price: mostExpensive},
+	"product.id":                 {subject: linePresence, only: objectProduct},
+	"sku.id":                     {subject: linePresence, only: objectSKU},
 
-	"order.items.price":               {subject: linePrice, place: inside},
-	"order.items.quantity":            {subject: lineQuantity, place: inside},
-	"order.items.metadata":            {subject: lineMetadata, place: anywhere},
-	"order.items.aggregated_amount":   {subject: lineAmount, place: inside},
-	"order.items.aggregated_quantity": {subject: lineCount, place: inside},
+	"order.items.price":               {subject: linePrice, nesting: nested},
+	"order.items.quantity":            {subject: lineQuantity, nesting: nested},
+	"order.items.metadata":            {subject: lineMetadata, nesting: anywhere},
+	"order.items.aggregated_amount":   {subject: lineAmount, nesting: nested},
+	"order.items.aggregated_quantity": {subject: lineCount, nesting: nested},
 
-	"product.price":                        {subject: linePrice, place: anywhere},
-	"product.quantity":                     {subject: lineQuantity, place: anywhere},
-	"product.metadata":                     {subject: productMetadata, place: anywhere},
-	"product.metadata.aggregated_amount":   {subject: lineAmount, place: inside},
-	"product.metadata.aggregated_quantity": {subject: lineCount, place: inside},
-	"sku.price":                            {subject: linePrice, place: anywhere},
-	"sku.quantity":                         {subject: lineQuantity, place: anywhere},
+	"product.price":                        {subject: linePrice, nesting: anywhere},
+	"product.quantity":                     {subject: lineQuantity, nesting: anywhere},
+	"product.metadata":                     {subject: productMetadata, nesting: anywhere},
+	"product.metadata.aggregated_amount":   {subject: lineAmount, nesting: nested},
+	"product.metadata.aggregated_quantity": {subject: lineCount, nesting: nested},
+	"sku.price":                            {subject: linePrice, nesting: anywhere},
+	"sku.quantity":                         {subject: lineQuantity, nesting: anywhere},
 
 	"customer.segment":             {subject: customerSegment},
-	"customer.first_order":         {subject: customerPast, field: pastFirst},
-	"customer.orders.count":        {subject: customerPast, field: pastOrders},
-	"customer.orders.amount":       {subject: customerPast, field: pastSpent},
-	"customer.redemptions.count":   {subject: customerPast, field: pastRedemptions},
+	"customer.first_order":         {subject: customerHistory, field: historyFirstOrder},
+	"customer.orders.count":        {subject: customerHistory, field: historyOrders},
+	"customer.orders.amount":       {subject: customerHistory, field: historySpent},
+	"customer.redemptions.count":   {subject: customerHistory, field: historyRedemptions},
 	"customer.metadata":            {subject: customerMetadata},
 	"customer.age":                 {subject: customerAge},
 	"customer.name":                {subject: customerField, field: "name"},
@@ -85,7 +85,7 @@ var ruleNames = map[string]ruleName{
 	"customer.address.line_1":      {subject: customerField, field: "address.line_1"},
 	"customer.address.line_2":      {subject: customerField, field: "address.line_2"},
 
-	"publication.redeemable_by_linked_customer": {subject: customerHolds},
+	"publication.redeemable_by_linked_customer": {subject: customerIsHolder},
 
 	"redemption.metadata":    {subject: redemptionMetadata},
 	"custom_event.metadata":  {subject: eventMetadata},
@@ -122,7 +122,7 @@ func findRuleName(text string) (name ruleName, known bool) {
 			limit.Period = period
 		}
 	}
-	return ruleName{subject: takenLimit, limit: limit}, known
+	return ruleName{subject: limitUsage, limit: limit}, known
 }
 
 func knownRuleNames() []string {

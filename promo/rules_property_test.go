@@ -149,8 +149,8 @@ func TestRulesAreThoseOfThePage(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", text, err)
 		}
-		if refusal, details := r.Check(q); (refusal == coupon.OK) != (want == 1) || (details == "") != (want == 1) {
-			t.Fatalf("%s: %v (%s), want %d", text, refusal, details, want)
+		if outcome, details := r.Check(q); (outcome == coupon.OK) != (want == 1) || (details == "") != (want == 1) {
+			t.Fatalf("%s: %v (%s), want %d", text, outcome, details, want)
 		}
 	})
 }
@@ -190,9 +190,9 @@ func FuzzReadRules(f *testing.F) {
 			return
 		}
 		q := readCart(t, "{"+shoes)
-		refusal, details := r.Check(q)
-		if (refusal == coupon.OK) != (details == "") {
-			t.Fatalf("%v with %q", refusal, details)
+		outcome, details := r.Check(q)
+		if (outcome == coupon.OK) != (details == "") {
+			t.Fatalf("%v with %q", outcome, details)
 		}
 		r.Explain(q, func(RuleCheck) {})
 	})

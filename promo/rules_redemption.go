@@ -25,7 +25,7 @@ type edge struct {
 
 func (e edge) in(zone *time.Location) int64 {
 	if e.isDay {
-		return dayBegins(e.at, zone)
+		return startOfDay(e.at, zone)
 	}
 	return e.at
 }
@@ -44,14 +44,14 @@ func (t *clockTest) meets(at int64, zone *time.Location) (met bool, same Interva
 	return met != t.not, same
 }
 
-// aboutRedemption evaluates a condition on a redemption's metadata, channel, time or usage.
-func (c *condition) aboutRedemption(q *RuleRequest) verdict {
+// evalRedemption evaluates a condition on a redemption's metadata, channel, time or usage.
+func (c *condition) evalRedemption(q *RuleRequest) verdict {
 	switch c.subject {
 	case redemptionMetadata:
 		return verdictOf(c.meetsMember(q, q.Metadata))
 	case eventMetadata:
 		if q.Event == nil {
-			return isOpen
+			return isUnknown
 		}
 		return verdictOf(c.meetsMember(q, q.Event))
 	case redemptionKey:
@@ -66,7 +66,7 @@ func (c *condition) aboutRedemption(q *RuleRequest) verdict {
 		return isMet
 	}
 	if c.limit >= len(q.Room) {
-		return isOpen
+		return isUnknown
 	}
 	return verdictOf(q.Room[c.limit].Free)
 }

@@ -39,11 +39,11 @@ func ReadRules(text wire.Raw, message Message) (*Rules, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.rules.deniesLimit(&l, false) {
+	if r.rules.negatesLimit(&l, false) {
 		return nil, badRule("rules.logic", "cannot negate a usage or budget rule")
 	}
 	r.rules.markPurchaseConditions(&l, false)
-	r.rules.logic, r.rules.words = l, words
+	r.rules.logic, r.rules.logicText = l, words
 	return r.rules, nil
 }
 
@@ -53,7 +53,7 @@ func (r *rulesReader) group(field, prefix string, text []byte, message Message, 
 	if len(text) > 0 && json.Unmarshal(text, &members) != nil {
 		return l, "", badRule(field, "must be an object of rules")
 	}
-	said := members["logic"]
+	input := members["logic"]
 	delete(members, "logic")
 	if scope, ok := members[ScopeKey]; ok && outer == nil {
 		if r.rules.scope, err = readScope(scope); err != nil {
@@ -74,7 +74,7 @@ func (r *rulesReader) group(field, prefix string, text []byte, message Message, 
 			return l, "", err
 		}
 	}
-	if len(said) > 0 && json.Unmarshal(said, &words) != nil || len(words) > logicBytesMax {
+	if len(input) > 0 && json.Unmarshal(input, &words) != nil || len(words) > logicBytesMax {
 		return l, "", badRule(field+".logic", "must be a string of at most "+strconv.Itoa(logicBytesMax)+" bytes")
 	}
 	if strings.TrimSpace(words) == "" {
@@ -106,7 +106,7 @@ func byNumber(a, b string) int {
 func (r *rulesReader) rule(field, key string, text []byte, message Message, outer *condition) (l logic, err error) {
 	var w ruleText
 	if err := decodeStrictly(text, &w); err != nil {
-		return l, badRule(field, "is not a valid rule: "+notRead(err)+". A rule has name, property, conditions, rules and error")
+		return l, badRule(field, "is not a valid rule: "+describeJSONError(err)+". A rule has name, property, conditions, rules and error")
 	}
 	name, err := r.nameOf(field, &w, outer != nil)
 	if err != nil {
@@ -121,7 +121,7 @@ func (r *rulesReader) rule(field, key string, text []byte, message Message, oute
 	}
 	if outer != nil {
 		c.lines, c.every = outer.lines, outer.every || outer.lines.price != anyPrice
-		if outer.subject != linesThere {
+		if outer.subject != linePresence {
 			c.lines.meet = outer
 		}
 	}
@@ -134,7 +134,7 @@ func (r *rulesReader) rule(field, key string, text []byte, message Message, oute
 	if inside := bytes.TrimSpace(w.Rules); len(inside) == 0 || string(inside) == "{}" || string(inside) == "null" {
 		return l, nil
 	}
-	if c.subject != linesThere && c.subject != productMetadata && c.subject != lineMetadata || name.none || outer != nil {
+	if c.subject != linePresence && c.subject != productMetadata && c.subject != lineMetadata || name.none || outer != nil {
 		return l, badRule(field+".rules", "cannot be nested in "+quoted(w.Name))
 	}
 	within, _, err := r.group(field+".rules", key+".", w.Rules, c.message, &c)
@@ -146,8 +146,8 @@ func (r *rulesReader) nameOf(field string, w *ruleText, within bool) (ruleName, 
 	switch {
 	case w.Name == "":
 		return name, badRule(field+".name", "is required")
-	case !known || within && name.place == outside || !within && name.place == inside:
-		return name, unbuiltRule(field+".name", "uses the rule "+quoted(w.Name)+", which is not supported here"+
+	case !known || within && name.nesting == topLevel || !within && name.nesting == nested:
+		return name, unsupportedRule(field+".name", "uses the rule "+quoted(w.Name)+", which is not supported here"+
 			didYouMean(w.Name, knownRuleNames()))
 	case len(r.rules.conditions) >= RuleConditionsMax:
 		return name, badRule(field, "exceeds the limit: a validation rule can have at most "+strconv.Itoa(RuleConditionsMax))
@@ -163,8 +163,8 @@ func didYouMean(name string, known []string) string {
 	return ""
 }
 
-// notRead describes a decodeStrictly error without Go terminology.
-func notRead(err error) string {
+// describeJSONError describes a decodeStrictly error without Go terminology.
+func describeJSONError(err error) string {
 	var wrong *json.UnmarshalTypeError
 	if errors.As(err, &wrong) {
 		if wrong.Field == "" {
@@ -196,10 +196,10 @@ func (r *rulesReader) conditions(field string, c *condition, w *ruleText, name r
 		return badRule(field+".property", "is for rules on metadata only")
 	}
 	field += ".conditions"
-	if len(w.Conditions) == 0 && (c.subject != linesThere || name.none || name.only != "") {
+	if len(w.Conditions) == 0 && (c.subject != linePresence || name.none || name.only != "") {
 		return badRule(field, "must have an operator")
 	}
-	one := c.subject == linesThere || c.subject == customerSegment || c.subject == customerHolds || c.subject == takenLimit
+	one := c.subject == linePresence || c.subject == customerSegment || c.subject == customerIsHolder || c.subject == limitUsage
 	if _, from := w.Conditions["$from"]; one && len(w.Conditions) > 1 && !(from && len(w.Conditions) == 2) {
 		return badRule(field, "must have one operator")
 	}
@@ -218,7 +218,7 @@ func (r *rulesReader) conditions(field string, c *condition, w *ruleText, name r
 
 // test reads one operator with its values.
 func (r *rulesReader) test(field string, c *condition, spelling string, values []json.RawMessage, name ruleName) error {
-	if spelling == "$from" && c.subject == linesThere {
+	if spelling == "$from" && c.subject == linePresence {
 		return c.lines.from.read(field, values, objectCollection)
 	}
 	if c.subject.isMetadata() || c.subject == customerField {
@@ -229,33 +229,33 @@ func (r *rulesReader) test(field string, c *condition, spelling string, values [
 	}
 	o, known := operators[spelling]
 	if !known {
-		return unbuiltRule(field, "is not a supported operator"+operatorMeant(spelling))
+		return unsupportedRule(field, "is not a supported operator"+suggestOperator(spelling))
 	}
 	switch c.subject {
-	case linesThere:
-		return c.nameLines(field, o, values, name)
+	case linePresence:
+		return c.parseLines(field, o, values, name)
 	case customerSegment:
-		return c.nameSegments(field, o, values)
-	case customerHolds:
-		return c.testHolder(field, o, values)
-	case customerPast:
-		if c.property == pastFirst {
-			return c.testFirst(field, o, values)
+		return c.parseSegments(field, o, values)
+	case customerIsHolder:
+		return c.parseHolderTest(field, o, values)
+	case customerHistory:
+		if c.property == historyFirstOrder {
+			return c.parseFirstOrderTest(field, o, values)
 		}
 	case redemptionKey:
 		if o != opIs && o != opIsNot {
 			return badRule(field, "is not supported for names: use an equality operator")
 		}
-		return c.testMetadata(field, o, values)
+		return c.parseMetadataTest(field, o, values)
 	case redemptionTime:
-		return c.testClock(field, o, values)
-	case takenLimit:
-		return r.testLimit(field, c, o, values, name)
+		return c.parseClockTest(field, o, values)
+	case limitUsage:
+		return r.parseLimitTest(field, c, o, values, name)
 	}
 	if c.subject.isMetadata() || c.subject == customerField {
-		return c.testMetadata(field, o, values)
+		return c.parseMetadataTest(field, o, values)
 	}
-	return c.testNumber(field, o, values)
+	return c.parseNumberTest(field, o, values)
 }
 
 // list reads an operator's values. Even a single value must be a list, since clients index it.

@@ -164,7 +164,7 @@ func TestRulesWithinRules(t *testing.T) {
 
 // Without this a rule that cannot be answered lets everything pass, by "not" or by an order
 // that does not say what is in it.
-func TestRulesWithoutAnAnswer(t *testing.T) {
+func TestIndeterminateRules(t *testing.T) {
 	f := func(rule, request string, want coupon.Outcome) {
 		t.Helper()
 		for _, logic := range []string{"1", "not 1"} {
@@ -217,7 +217,7 @@ func TestRulesNameWhatFails(t *testing.T) {
 }
 
 // Without this a rule is taken whose half is ignored, or refused without saying where.
-func TestRulesThatAreRefused(t *testing.T) {
+func TestInvalidRules(t *testing.T) {
 	f := func(text, key, want string) {
 		t.Helper()
 		_, err := readRules(t, text)

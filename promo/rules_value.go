@@ -53,8 +53,8 @@ var operators = map[string]operator{
 	"$after": opAfter, "$before": opBefore,
 }
 
-// operatorMeant suggests an operator, including for names from other query languages.
-func operatorMeant(spelling string) string {
+// suggestOperator suggests an operator, including for names from other query languages.
+func suggestOperator(spelling string) string {
 	other := map[string]string{"$gte": "$more_than_or_equal", "$ge": "$more_than_or_equal", "$gt": "$more_than", "$lt": "$less_than",
 		"$lte": "$less_than_or_equal", "$le": "$less_than_or_equal", "$eq": "$is", "$ne": "$is_not", "$nin": "$not_in"}
 	if name := other[strings.ToLower(spelling)]; name != "" {
@@ -63,7 +63,7 @@ func operatorMeant(spelling string) string {
 	return didYouMean(spelling, slices.Sorted(maps.Keys(operators)))
 }
 
-var operatorWords = [...]string{
+var operatorLabels = [...]string{
 	opIs: "is", opIsNot: "is not", opMore: "is more than", opAtLeast: "is at least", opLess: "is less than", opAtMost: "is at most",
 	opContains: "contains", opContainsNot: "does not contain", opStartsWith: "starts with", opEndsWith: "ends with",
 	opHasValue: "has a value", opIsUnknown: "is not set", opAfter: "is after", opBefore: "is before",

@@ -14,7 +14,7 @@ import (
 
 // Parsing of operator values, by subject.
 
-func (c *condition) testNumber(field string, o operator, values []json.RawMessage) error {
+func (c *condition) parseNumberTest(field string, o operator, values []json.RawMessage) error {
 	t := test{operator: o}
 	if o > opAtMost {
 		return badRule(field, "is not supported for numbers")
@@ -47,7 +47,7 @@ func checkCount(field string, o operator, values int) error {
 	return nil
 }
 
-func (c *condition) testMetadata(field string, o operator, values []json.RawMessage) error {
+func (c *condition) parseMetadataTest(field string, o operator, values []json.RawMessage) error {
 	t := test{operator: o}
 	if o == opHasValue || o == opIsUnknown {
 		for _, raw := range values {
@@ -97,8 +97,8 @@ type ruleTarget struct {
 // objectEither names a product or a SKU, whichever has the id.
 const objectEither = "product_or_sku"
 
-// nameLines reads the products, SKUs and collections that a rule on items names.
-func (c *condition) nameLines(field string, o operator, values []json.RawMessage, name ruleName) error {
+// parseLines reads the products, SKUs and collections that a rule on items names.
+func (c *condition) parseLines(field string, o operator, values []json.RawMessage, name ruleName) error {
 	switch o {
 	case opIs:
 	case opIsNot:
@@ -162,19 +162,19 @@ func readRuleTarget(field string, raw []byte) (w ruleTarget, err error) {
 	}
 	switch {
 	case err != nil:
-		return w, badRule(field, "must have ids, or objects with an id, a source_id and an object: "+notRead(err))
+		return w, badRule(field, "must have ids, or objects with an id, a source_id and an object: "+describeJSONError(err))
 	case w.ID == "" && w.SourceID == "":
 		return w, badRule(field, "must name each item by its id or source_id")
 	case len(w.ID) > refBytesMax || len(w.SourceID) > refBytesMax:
 		return w, badRule(field, "has an ID that is too long")
 	case w.Effect != "" && w.Effect != wire.EffectApplyToEvery:
-		return w, unbuiltRule(field, "has the unsupported effect "+quoted(w.Effect))
+		return w, unsupportedRule(field, "has the unsupported effect "+quoted(w.Effect))
 	}
 	return w, nil
 }
 
-// nameSegments parses segment IDs or names.
-func (c *condition) nameSegments(field string, o operator, values []json.RawMessage) error {
+// parseSegments parses segment IDs or names.
+func (c *condition) parseSegments(field string, o operator, values []json.RawMessage) error {
 	if o != opIs && o != opIsNot || len(values) == 0 {
 		return badRule(field, "is not supported for segments: use an equality operator")
 	}
@@ -189,9 +189,9 @@ func (c *condition) nameSegments(field string, o operator, values []json.RawMess
 	return nil
 }
 
-// testFirst parses a first-order condition.
-func (c *condition) testFirst(field string, o operator, values []json.RawMessage) error {
-	if err := c.testHolder(field, o, values); err != nil {
+// parseFirstOrderTest parses a first-order condition.
+func (c *condition) parseFirstOrderTest(field string, o operator, values []json.RawMessage) error {
+	if err := c.parseHolderTest(field, o, values); err != nil {
 		return err
 	}
 	t := test{operator: opIs, numbers: []int64{0}}
@@ -202,8 +202,8 @@ func (c *condition) testFirst(field string, o operator, values []json.RawMessage
 	return nil
 }
 
-// testHolder parses an owner-only condition.
-func (c *condition) testHolder(field string, o operator, values []json.RawMessage) error {
+// parseHolderTest parses an owner-only condition.
+func (c *condition) parseHolderTest(field string, o operator, values []json.RawMessage) error {
 	if o != opIs && o != opIsNot || len(values) != 1 || string(values[0]) != "true" && string(values[0]) != "false" {
 		return badRule(field, "must be [true] or [false]")
 	}
@@ -218,7 +218,7 @@ const (
 	clockWeekday = "day of week"
 )
 
-func (c *condition) testClock(field string, o operator, values []json.RawMessage) error {
+func (c *condition) parseClockTest(field string, o operator, values []json.RawMessage) error {
 	if len(values) == 0 {
 		return badRule(field, "must have a value")
 	}
@@ -299,8 +299,8 @@ func readSpanOf(field string, o operator, raw json.RawMessage) (s span, err erro
 	return s, badRule(field, "is not supported for dates")
 }
 
-// testLimit parses a usage or budget condition.
-func (r *rulesReader) testLimit(field string, c *condition, o operator, values []json.RawMessage, name ruleName) error {
+// parseLimitTest parses a usage or budget condition.
+func (r *rulesReader) parseLimitTest(field string, c *condition, o operator, values []json.RawMessage, name ruleName) error {
 	if o != opLess && o != opAtMost {
 		return badRule(field, "is not supported for counters: use $less_than_or_equal with the limit")
 	}
@@ -309,7 +309,7 @@ func (r *rulesReader) testLimit(field string, c *condition, o operator, values [
 	if name.limit.Measure != wire.MeasureRedemptions {
 		numbers.subject = orderAmount
 	}
-	if err := numbers.testNumber(field, o, values); err != nil {
+	if err := numbers.parseNumberTest(field, o, values); err != nil {
 		return err
 	}
 	l := name.limit
@@ -336,14 +336,14 @@ func asBadRule(err error) error {
 	return err
 }
 
-// deniesLimit reports whether a usage or budget condition is negated. That would require minimum
+// negatesLimit reports whether a usage or budget condition is negated. That would require minimum
 // usage, which cannot be guaranteed to persist.
-func (r *Rules) deniesLimit(l *logic, denied bool) bool {
+func (r *Rules) negatesLimit(l *logic, denied bool) bool {
 	if l.join == isCondition {
-		return denied && r.conditions[l.leaf].subject == takenLimit
+		return denied && r.conditions[l.leaf].subject == limitUsage
 	}
 	for i := range l.parts {
-		if r.deniesLimit(&l.parts[i], denied || l.join == joinNot) {
+		if r.negatesLimit(&l.parts[i], denied || l.join == joinNot) {
 			return true
 		}
 	}

@@ -49,25 +49,25 @@ func (s Span) After(at time.Time, times int) time.Time {
 	return t.Add(time.Duration(s.Millis) * time.Duration(times) * time.Millisecond)
 }
 
-// about returns the length in milliseconds, assuming 30-day months.
-func (s Span) about() int64 {
+// approxMillis returns the length in milliseconds, assuming 30-day months.
+func (s Span) approxMillis() int64 {
 	return s.Millis + (int64(s.Days)+30*int64(s.Months))*daySeconds*1000
 }
 
 // At reports whether the schedule is open at the given time, and an interval over which that is
 // constant. start anchors recurring windows.
 func (s *Schedule) At(at, start int64, zone *time.Location) (open bool, same Interval) {
-	open, same = s.byTheClocks(at, zone)
+	open, same = s.checkWallClock(at, zone)
 	if s.Every == (Span{}) {
 		return open, same
 	}
-	inside, part := s.repeated(at, time.UnixMilli(start).In(zone))
+	inside, part := s.checkRecurring(at, time.UnixMilli(start).In(zone))
 	return open && inside, same.Intersect(part)
 }
 
-// byTheClocks checks days and hours. Wall time is linear between zone transitions, so boundaries
+// checkWallClock checks days and hours. Wall time is linear between zone transitions, so boundaries
 // are computed arithmetically.
-func (s *Schedule) byTheClocks(at int64, zone *time.Location) (open bool, same Interval) {
+func (s *Schedule) checkWallClock(at int64, zone *time.Location) (open bool, same Interval) {
 	if s.Days == 0 && len(s.Hours) == 0 {
 		return true, Always()
 	}
@@ -97,19 +97,19 @@ func (s *Schedule) byTheClocks(at int64, zone *time.Location) (open bool, same I
 	if !since.IsZero() {
 		same.From = max(same.From, since.UnixMilli())
 	}
-	if until.After(t) { // see dayBegins
+	if until.After(t) { // see startOfDay
 		same.Until = min(same.Until, until.UnixMilli())
 	}
 	return open, same
 }
 
-// repeated checks the recurring window.
-func (s *Schedule) repeated(at int64, start time.Time) (open bool, same Interval) {
+// checkRecurring checks the recurring window.
+func (s *Schedule) checkRecurring(at int64, start time.Time) (open bool, same Interval) {
 	if at < start.UnixMilli() {
 		return false, Interval{From: coupon.SinceEver, Until: start.UnixMilli()}
 	}
 	begins := func(n int) int64 { return s.Every.After(start, n).UnixMilli() }
-	n := int((at - start.UnixMilli()) / s.Every.about())
+	n := int((at - start.UnixMilli()) / s.Every.approxMillis())
 	for n > 0 && begins(n) > at {
 		n--
 	}

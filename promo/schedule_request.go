@@ -33,7 +33,7 @@ func ReadSchedule(w *wire.Schedule) (s Schedule, err error) {
 		if s.For, err = readSpan("validity_timeframe.duration", f.Duration); err != nil {
 			return s, err
 		}
-		if s.For.about() >= s.Every.about() {
+		if s.For.approxMillis() >= s.Every.approxMillis() {
 			return s, badSchedule("validity_timeframe.duration", "must be shorter than the interval, or the campaign would always be active")
 		}
 	}
@@ -142,7 +142,7 @@ func readSpan(field, text string) (s Span, err error) {
 	if !ok {
 		return s, badSchedule(field, "must be an ISO 8601 duration with whole numbers, such as PT1H, P1D or P2W")
 	}
-	if length := s.about(); length < 1000 || length > spanMillisMax {
+	if length := s.approxMillis(); length < 1000 || length > spanMillisMax {
 		return s, badSchedule(field, "must be from a second to ten years")
 	}
 	return s, nil

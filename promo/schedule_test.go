@@ -78,7 +78,7 @@ func TestSchedules(t *testing.T) {
 }
 
 // What no schedule means is refused with its field.
-func TestSchedulesThatMakeNoSense(t *testing.T) {
+func TestInvalidSchedules(t *testing.T) {
 	f := func(text, field string) {
 		t.Helper()
 		var w wire.Schedule
@@ -109,7 +109,7 @@ func TestSchedulesThatMakeNoSense(t *testing.T) {
 
 // The interval that At gives is one in which the answer is the same, for any schedule,
 // zone and instant, and a later change is not overlooked.
-func TestSchedulesStayWhatTheySay(t *testing.T) {
+func TestScheduleIsConstantWithinInterval(t *testing.T) {
 	zones := []string{"UTC", "Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Asia/Kathmandu", "Pacific/Apia"}
 	rapid.Check(t, func(t *rapid.T) {
 		zone := zoneOf(t, rapid.SampledFrom(zones).Draw(t, "zone"))

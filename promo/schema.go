@@ -65,7 +65,7 @@ func ReadSchema(properties wire.Raw, definedOnly bool) (*Schema, error) {
 	for _, name := range s.names {
 		p, at := new(schemaProperty), "properties."+name
 		if err := decodeStrictly(members[name], p); err != nil {
-			return nil, badFilter(at, "cannot be read: "+notRead(err))
+			return nil, badFilter(at, "cannot be read: "+describeJSONError(err))
 		}
 		if schemaTypes[p.Type] == "" {
 			return nil, badFilter(at+".type", "is "+quoted(p.Type)+"; valid values: "+strings.Join(slices.Sorted(maps.Keys(schemaTypes)), ", "))
@@ -170,9 +170,9 @@ func (p *schemaProperty) hasType(value []byte) bool {
 	return both && isDegree(latitude, 90) && isDegree(longitude, 180)
 }
 
-func isDegree(text string, most float64) bool {
+func isDegree(text string, limit float64) bool {
 	n, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
-	return err == nil && n >= -most && n <= most
+	return err == nil && n >= -limit && n <= limit
 }
 
 func (p *schemaProperty) checkText(path string, value []byte) error {

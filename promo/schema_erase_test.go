@@ -7,7 +7,7 @@ import (
 )
 
 // Without this an erased customer's address stays in the metadata of her orders, or goes with what a return needs.
-func TestWhatStaysOfMetadata(t *testing.T) {
+func TestMetadataErasure(t *testing.T) {
 	inner, err := ReadSchema(wire.Raw(`{"floor":{"type":"string","eq":["first","second"]}}`), false)
 	if err != nil {
 		t.Fatal(err)

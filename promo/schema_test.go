@@ -24,12 +24,12 @@ func TestSchema(t *testing.T) {
 		if value == "" {
 			metadata = wire.Raw(`{"b":1}`)
 		}
-		said := ""
+		input := ""
 		if err := s.Check("metadata", metadata, func(string) *Schema { return inner }); err != nil {
-			said = err.Error()
+			input = err.Error()
 		}
-		if want == "" && said != "" || !strings.Contains(said, want) {
-			t.Errorf("%s of %s: %q, want %q", value, property, said, want)
+		if want == "" && input != "" || !strings.Contains(input, want) {
+			t.Errorf("%s of %s: %q, want %q", value, property, input, want)
 		}
 	}
 	f(`{"type":"string"}`, `"x"`, "")

@@ -52,9 +52,9 @@ func (s *Scope) excludes(it *Item) bool {
 	})
 }
 
-// isWithin reports whether the discount and all its scopes cover the line. A scope can explicitly
+// inScope reports whether the discount and all its scopes cover the line. A scope can explicitly
 // include shipping.
-func (d *Discount) isWithin(it *Item) bool {
+func (d *Discount) inScope(it *Item) bool {
 	named := false
 	for i := range d.Scopes {
 		if !d.Scopes[i].has(it) {
@@ -62,7 +62,7 @@ func (d *Discount) isWithin(it *Item) bool {
 		}
 		named = named || it.role() == RoleShipping && d.Scopes[i].names(it)
 	}
-	return d.isFor(it) || named && len(d.ApplicableTo) == 0
+	return d.targets(it) || named && len(d.ApplicableTo) == 0
 }
 
 // narrow restricts the parts to the selected units.
@@ -103,7 +103,7 @@ func (s *Selection) take(o *Order, r *Result, units []int64) {
 	}
 	left := s.Units
 	for _, i := range places {
-		n := least(r.parts[i].units, s.LineUnits)
+		n := minLimit(r.parts[i].units, s.LineUnits)
 		if s.Units != 0 {
 			n = min(n, left)
 			left -= n
@@ -112,37 +112,37 @@ func (s *Selection) take(o *Order, r *Result, units []int64) {
 	}
 }
 
-// ofParts converts a whole-order discount to an amount over the selected parts, as if they were the
+// asPartsDiscount converts a whole-order discount to an amount over the selected parts, as if they were the
 // entire order.
-func (d *Discount) ofParts(r *Result) *Discount {
+func (d *Discount) asPartsDiscount(r *Result) *Discount {
 	var cost int64
 	for i := range r.parts {
 		cost += r.parts[i].cost
 	}
-	return &Discount{Kind: Amount, Effect: ApplyToItemsProportionally, AmountOff: d.off(r, cost), OfGoods: d.OfGoods}
+	return &Discount{Kind: Amount, Effect: ApplyToItemsProportionally, AmountOff: d.amountOff(r, cost), OfGoods: d.OfGoods}
 }
 
-// knownScopes is knownLines for scopes.
-func (d *Discount) knownScopes(items []Item) []Scope {
+// resolveScopes is resolveTargets for scopes.
+func (d *Discount) resolveScopes(items []Item) []Scope {
 	scopes := slices.Clone(d.Scopes)
 	for i := range scopes {
-		scopes[i].Excluded = withoutPlaces(scopes[i].Excluded, items)
-		s, said := &scopes[i], scopes[i]
+		scopes[i].Excluded = withoutPositional(scopes[i].Excluded, items)
+		s, input := &scopes[i], scopes[i]
 		s.Included = slices.Clone(s.Included)
 		for k := range s.Included {
-			s.Included[k].Of = d.knownLines(s.Included[k].Of, items)
+			s.Included[k].Of = d.resolveTargets(s.Included[k].Of, items)
 		}
 		for line, it := range items {
 			plain := it
-			if plain.Known = nil; said.excludes(&it) && !s.excludes(&plain) {
-				s.Excluded = append(slices.Clip(s.Excluded), d.targetAmong(items, line, said.excludes))
+			if plain.Known = nil; input.excludes(&it) && !s.excludes(&plain) {
+				s.Excluded = append(slices.Clip(s.Excluded), d.targetAmong(items, line, input.excludes))
 			}
 		}
 	}
 	return scopes
 }
 
-func (s *Scope) words() string {
+func (s *Scope) describe() string {
 	var named []Target
 	for i := range s.Included {
 		if !s.Others {
@@ -150,7 +150,7 @@ func (s *Scope) words() string {
 		}
 	}
 	if len(s.Excluded) == 0 {
-		return targetWords(named)
+		return describeTargets(named)
 	}
-	return targetWords(named) + ", but not " + targetWords(s.Excluded)
+	return describeTargets(named) + ", but not " + describeTargets(s.Excluded)
 }

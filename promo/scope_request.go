@@ -95,14 +95,14 @@ func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.Discou
 		return out
 	}
 	took := func(line int) bool { return line < len(step.Lines) && step.Lines[line] > 0 }
-	own := SelectEvery
+	effect := SelectEvery
 	switch d.Effect {
 	case ApplyToCheapest:
-		own = SelectCheapest
+		effect = SelectCheapest
 	case ApplyToMostExpensive:
-		own = SelectDearest
+		effect = SelectDearest
 	}
-	to = show(d.ApplicableTo, own, took)
+	to = show(d.ApplicableTo, effect, took)
 	for i := range d.Scopes {
 		for _, one := range d.Scopes[i].Included {
 			to = append(to, show(one.Of, one.Order, took)...)

@@ -10,7 +10,7 @@ import (
 )
 
 // Without it a rule that spares the wine gives 10 % of it, or a limit of one unit is one of a line.
-func TestWhatAScopeLeavesToADiscount(t *testing.T) {
+func TestScopeNarrowsDiscount(t *testing.T) {
 	order := &Order{Items: []Item{
 		{ProductID: "shoe", SKUID: "red", Quantity: 2, Price: 5000, HasPrice: true},
 		{ProductID: "shoe", SKUID: "blue", Quantity: 3, Price: 3000, HasPrice: true},
@@ -26,9 +26,9 @@ func TestWhatAScopeLeavesToADiscount(t *testing.T) {
 		d.OfGoods, d.Scopes = true, []Scope{*rules.Scope()}
 		var s Stack
 		s.Start(order)
-		if refusal := s.Discount(&d); refusal != coupon.OK || want == nil {
-			if refusal != coupon.OrderRules || want != nil {
-				t.Errorf("refusal %v, want %v off", refusal, want)
+		if outcome := s.Discount(&d); outcome != coupon.OK || want == nil {
+			if outcome != coupon.OrderRules || want != nil {
+				t.Errorf("refusal %v, want %v off", outcome, want)
 			}
 			return
 		}
@@ -39,8 +39,8 @@ func TestWhatAScopeLeavesToADiscount(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("off the lines: %v, want %v", got, want)
 		}
-		kept := s.Steps()[0].Discount
-		if read, _, err := DecodeDiscount(AppendDiscount(nil, kept)); err != nil || !reflect.DeepEqual(read.Scopes, kept.Scopes) {
+		retained := s.Steps()[0].Discount
+		if read, _, err := DecodeDiscount(AppendDiscount(nil, retained)); err != nil || !reflect.DeepEqual(read.Scopes, retained.Scopes) {
 			t.Errorf("read back: %+v, %v", read.Scopes, err)
 		}
 	}

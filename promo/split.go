@@ -22,13 +22,13 @@ type remainder struct {
 	part int   // index
 }
 
-// takeOffOrder allocates an order-level discount across lines by remaining amount. The unitemized
+// discountOrder allocates an order-level discount across lines by remaining amount. The unitemized
 // amount (shipping, tax, omitted lines) acts as a last line, whose share is
 // Result.UnitemisedDiscount.
 //
 // Since off ≤ remaining total ≤ sum of the parts, no share exceeds its part (M3).
-func (r *Result) takeOffOrder(off int64) {
-	r.take(off, 0)
+func (r *Result) discountOrder(off int64) {
+	r.addDiscount(off, 0)
 	if len(r.Lines) == 0 {
 		r.UnitemisedDiscount += off
 		return
@@ -39,17 +39,17 @@ func (r *Result) takeOffOrder(off int64) {
 		parts = append(parts, part{line: i, weight: r.Lines[i].TotalAmount()})
 	}
 	r.parts = append(parts, part{line: len(r.Lines), weight: max(0, r.Amount-named) - r.UnitemisedDiscount})
-	r.split(off)
+	r.allocate(off)
 	for i := range r.Lines {
 		r.Lines[i].OrderShare += r.parts[i].off
 	}
 	r.UnitemisedDiscount += r.parts[len(r.Lines)].off
 }
 
-// split allocates whole across the parts by weight, using largest remainder with ties in order.
+// allocate allocates whole across the parts by weight, using largest remainder with ties in order.
 // Shares add up to whole (M2) unless all weights are zero. If whole is at most the total weight, no
 // share exceeds its weight.
-func (r *Result) split(whole int64) {
+func (r *Result) allocate(whole int64) {
 	var weights int64
 	for i := range r.parts {
 		weights += r.parts[i].weight
@@ -57,7 +57,7 @@ func (r *Result) split(whole int64) {
 	if weights == 0 {
 		return
 	}
-	coin := r.coinToSplit(whole)
+	coin := r.allocationUnit(whole)
 	whole /= coin
 	left := whole
 	r.remainders = r.remainders[:0]
@@ -83,9 +83,9 @@ func (r *Result) split(whole int64) {
 	}
 }
 
-// splitByUnits allocates whole by quantity, capping each part at its cost and redistributing the
+// allocateByUnits allocates whole by quantity, capping each part at its cost and redistributing the
 // excess. It reaches whole if the total cost allows.
-func (r *Result) splitByUnits(whole int64) {
+func (r *Result) allocateByUnits(whole int64) {
 	for {
 		rest, units := whole, int64(0)
 		for i := range r.parts {
@@ -103,7 +103,7 @@ func (r *Result) splitByUnits(whole int64) {
 			}
 		}
 		if !full {
-			r.split(rest)
+			r.allocate(rest)
 			return
 		}
 	}

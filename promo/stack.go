@@ -19,7 +19,7 @@ import "github.com/scrip-engine/scrip/coupon"
 // does not allocate once its buffers have grown.
 type Stack struct {
 	order   *Order
-	refusal coupon.Outcome // order-level decline, returned for every code
+	outcome coupon.Outcome // order-level decline, returned for every code
 	result  Result
 	steps   []Step
 	lines   []Line // result.Lines before the current step
@@ -28,53 +28,53 @@ type Stack struct {
 // Start resets the stack to an undiscounted order, which may be nil. If it returns InvalidAmount,
 // MissingAmount or CurrencyMismatch, so does every code.
 func (s *Stack) Start(o *Order) coupon.Outcome {
-	s.order, s.refusal, s.steps = o, coupon.OK, s.steps[:0]
+	s.order, s.outcome, s.steps = o, coupon.OK, s.steps[:0]
 	s.result.reset()
 	if o != nil {
-		s.refusal = o.price(&s.result)
+		s.outcome = o.price(&s.result)
 	}
-	if s.refusal != coupon.OK {
+	if s.outcome != coupon.OK {
 		s.result.reset()
 	}
-	return s.refusal
+	return s.outcome
 }
 
 // Discount applies a validated discount. It declines like Discount.Evaluate.
 func (s *Stack) Discount(d *Discount) coupon.Outcome {
 	switch {
-	case s.refusal != coupon.OK:
-		return s.refusal
+	case s.outcome != coupon.OK:
+		return s.outcome
 	case s.order == nil && d.NeedsOrder():
 		return coupon.MissingOrder
 	}
 	d = d.forOrder(s.order)
-	before, refusal := s.begin(), coupon.OK
+	before, outcome := s.begin(), coupon.OK
 	if s.order != nil {
 		s.result.earlier = s.steps
-		refusal = d.apply(s.order, &s.result)
+		outcome = d.apply(s.order, &s.result)
 		s.result.earlier = nil
-		if refusal == coupon.OK && s.result.TotalAmount < s.order.AlreadyPaid && s.result.Amount == before.Amount {
-			s.takeBack(&before)
+		if outcome == coupon.OK && s.result.TotalAmount < s.order.AlreadyPaid && s.result.Amount == before.Amount {
+			s.restore(&before)
 			before = s.begin()
 			s.result.pay(max(before.TotalAmount-s.order.AlreadyPaid, 0))
 		}
 	}
-	return s.end(d, &before, refusal)
+	return s.end(d, &before, outcome)
 }
 
 // Gift pays with a gift card. It declines like EvaluateGift.
 func (s *Stack) Gift(g Gift) coupon.Outcome {
-	if s.refusal != coupon.OK {
-		return s.refusal
+	if s.outcome != coupon.OK {
+		return s.outcome
 	}
-	if refusal := g.check(s.order); refusal != coupon.OK {
-		return refusal
+	if outcome := g.check(s.order); outcome != coupon.OK {
+		return outcome
 	}
 	before := s.begin()
-	s.result.startCard(s.order)
-	refusal := g.apply(&s.result)
+	s.result.enableCardRounding(s.order)
+	outcome := g.apply(&s.result)
 	s.result.coin = 0
-	return s.end(nil, &before, refusal)
+	return s.end(nil, &before, outcome)
 }
 
 // Repeat reapplies a step from another stack of the same order, capped at the remaining total. With
@@ -86,7 +86,7 @@ func (s *Stack) Repeat(step *Step, sameLines bool) {
 		s.end(step.Discount, &before, coupon.OK)
 		return
 	}
-	s.takeBack(&before)
+	s.restore(&before)
 	before = s.begin()
 	off := step.Taken()
 	for i := range step.Units {
@@ -95,7 +95,7 @@ func (s *Stack) Repeat(step *Step, sameLines bool) {
 	s.result.GiftMaximum = off
 	if d := step.Discount; d != nil && d.OfGoods && d.Kind != Unit && off > 0 && s.order != nil {
 		goods := Discount{Kind: Amount, AmountOff: off, OfGoods: true}
-		goods.takeOffGoods(s.order, &s.result)
+		goods.discountMerchandise(s.order, &s.result)
 		off -= before.TotalAmount - s.result.TotalAmount
 	}
 	s.result.pay(min(off, s.result.TotalAmount))
@@ -120,10 +120,10 @@ func (s *Stack) begin() Result {
 }
 
 // end records the step, or reverts it if declined.
-func (s *Stack) end(d *Discount, before *Result, refusal coupon.Outcome) coupon.Outcome {
-	if refusal != coupon.OK {
-		s.takeBack(before)
-		return refusal
+func (s *Stack) end(d *Discount, before *Result, outcome coupon.Outcome) coupon.Outcome {
+	if outcome != coupon.OK {
+		s.restore(before)
+		return outcome
 	}
 	if len(s.steps) < cap(s.steps) {
 		s.steps = s.steps[:len(s.steps)+1] // reuse the old step's slices
@@ -139,8 +139,8 @@ func (s *Stack) end(d *Discount, before *Result, refusal coupon.Outcome) coupon.
 	return coupon.OK
 }
 
-// takeBack restores a snapshot, keeping grown buffers.
-func (s *Stack) takeBack(before *Result) {
+// restore restores a snapshot, keeping grown buffers.
+func (s *Stack) restore(before *Result) {
 	r := &s.result
 	added := r.Added[:len(before.Added)]
 	for i := range added { // the step may have added units to them

@@ -10,7 +10,7 @@ import (
 )
 
 // Without this a sale is written with other cents than the shop gave, or with steps that cannot be read again.
-func TestWhatWasGivenIsWhatIsTakenOff(t *testing.T) {
+func TestAsGivenAppliesGrantedAmount(t *testing.T) {
 	discounts := []Discount{
 		{Kind: Percent, Effect: ApplyToOrder, PercentOff: coupon.PercentMax / 10, OfGoods: true},
 		{Kind: Amount, Effect: ApplyToOrder, AmountOff: 300},
@@ -18,7 +18,7 @@ func TestWhatWasGivenIsWhatIsTakenOff(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		o := &Order{HasAmount: true, Amount: rapid.Int64Range(0, 50).Draw(t, "unnamed")}
-		unnamed := o.Amount
+		unitemized := o.Amount
 		for _, amount := range rapid.SliceOfN(rapid.Int64Range(1, 500), 1, 4).Draw(t, "lines") {
 			o.Items, o.Amount = append(o.Items, Item{ProductID: "p", Quantity: 1, Amount: amount, HasAmount: true}), o.Amount+amount
 		}
@@ -29,7 +29,7 @@ func TestWhatWasGivenIsWhatIsTakenOff(t *testing.T) {
 			var lines []int64
 			fits := true
 			if rapid.Bool().Draw(t, "by line") {
-				fits = amount <= unnamed-s.Result().UnitemisedDiscount
+				fits = amount <= unitemized-s.Result().UnitemisedDiscount
 				for i := range o.Items {
 					off := rapid.Int64Range(0, 150).Draw(t, "off")
 					lines, amount, fits = append(lines, off), amount+off, fits && off <= s.Result().Lines[i].TotalAmount()

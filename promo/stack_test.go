@@ -83,7 +83,7 @@ func TestNoDiscountTakesOffWhatWasPaid(t *testing.T) {
 }
 
 // Shipping and tax, which no line names, share each discount by what is left of them.
-func TestStackSharesWhatNoLineNames(t *testing.T) {
+func TestStackAllocatesUnitemizedAmount(t *testing.T) {
 	o := &Order{Amount: 400, HasAmount: true, Items: lines(100, 100).Items}
 	if got := shares(stackOf(t, o, amountOff(200), amountOff(100)).Result()); got != "75 75 | 150" {
 		t.Errorf("shares %s", got)
@@ -92,7 +92,7 @@ func TestStackSharesWhatNoLineNames(t *testing.T) {
 
 // A code that is refused must not leave half of its work behind: the codes after it
 // would be computed from an order that nobody pays.
-func TestStackTakesBackWhatWasRefused(t *testing.T) {
+func TestStackRevertsDeclinedStep(t *testing.T) {
 	o := cart(priced("shirt", 2, 100), priced("cap", 1, 100))
 	var s, plain Stack
 	s.Start(o)
@@ -235,7 +235,7 @@ func TestPropertyStack(t *testing.T) {
 }
 
 // Steps of another order must not become a receipt.
-func TestReplayRefusesTheStepsOfAnotherOrder(t *testing.T) {
+func TestReplayRejectsStepsOfAnotherOrder(t *testing.T) {
 	var s Stack
 	var r Result
 	f := func(d Discount, o, other *Order) {

@@ -63,19 +63,19 @@ func (s *Step) record(before, r *Result, lines []Line) {
 // decline.
 func Replay(o *Order, steps []Step, r *Result) coupon.Outcome {
 	r.reset()
-	refusal := coupon.OK
+	outcome := coupon.OK
 	if o != nil {
-		refusal = o.price(r)
+		outcome = o.price(r)
 	}
 	for i := range steps {
-		if refusal == coupon.OK && !steps[i].replay(r) {
-			refusal = coupon.InvalidAmount
+		if outcome == coupon.OK && !steps[i].replay(r) {
+			outcome = coupon.InvalidAmount
 		}
 	}
-	if refusal != coupon.OK {
+	if outcome != coupon.OK {
 		r.reset()
 	}
-	return refusal
+	return outcome
 }
 
 // MovedStep is a step remapped to another order.
@@ -128,7 +128,7 @@ func (s *Step) padded(lines int) *Step {
 		lines = max(lines, s.Units[i].Line+1)
 	}
 	out := *s
-	out.Lines = added(make([]int64, lines), s.Lines)
+	out.Lines = addSlices(make([]int64, lines), s.Lines)
 	return &out
 }
 
@@ -165,7 +165,7 @@ func (s *Step) replay(r *Result) bool {
 		return s.Items == 0
 	}
 	r.UnitemisedDiscount += rest
-	r.take(s.Order, s.Items)
+	r.addDiscount(s.Order, s.Items)
 	return true
 }
 
@@ -188,6 +188,6 @@ func (u *StepUnits) replay(r *Result) bool {
 	line.DiscountQuantity += u.Free
 	line.Amount += u.Cost
 	r.Amount += u.Cost
-	r.take(0, 0)
+	r.addDiscount(0, 0)
 	return true
 }

@@ -57,8 +57,8 @@ func (t *Target) matches(it *Item) bool {
 	switch {
 	case t.Collection:
 		return it.Known != nil && it.Known.In(t.ID) == Yes
-	case it.place != 0 && t.isPlace():
-		return *t == targetAt(int(it.place))
+	case it.position != 0 && t.isPositional():
+		return *t == targetAt(int(it.position))
 	case t.SourceID == withoutSKU && it.SKUID != "":
 		return false
 	case t.SourceID == unnamedLines:
@@ -79,12 +79,12 @@ const unnamedLines = "scrip:unnamed"
 // not contain every SKU.
 const withoutSKU = "scrip:no-sku"
 
-// linePlace prefixes the recorded source ID that selects one line by position.
-const linePlace = "scrip:line:"
+// linePositionPrefix prefixes the recorded source ID that selects one line by position.
+const linePositionPrefix = "scrip:line:"
 
-func targetAt(place int) Target { return Target{SourceID: linePlace + strconv.Itoa(place)} }
+func targetAt(place int) Target { return Target{SourceID: linePositionPrefix + strconv.Itoa(place)} }
 
-func (t *Target) isPlace() bool { return strings.HasPrefix(t.SourceID, linePlace) }
+func (t *Target) isPositional() bool { return strings.HasPrefix(t.SourceID, linePositionPrefix) }
 
 func (t *Target) names(id string) bool { return id != "" && (id == t.ID || id == t.SourceID) }
 
@@ -114,8 +114,8 @@ func validateTargets(path string, targets []Target) error {
 	return nil
 }
 
-// targetWords formats targets for a message.
-func targetWords(targets []Target) string {
+// describeTargets formats targets for a message.
+func describeTargets(targets []Target) string {
 	if len(targets) == 0 {
 		return "any product"
 	}

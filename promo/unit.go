@@ -12,15 +12,15 @@ import (
 func (d *Discount) freeUnits(o *Order, r *Result) coupon.Outcome {
 	var one [1]FreeUnits
 	units := d.free(&one)
-	times, spare := d.due(o, r, units)
+	times, spare := d.earnedRounds(o, r, units)
 	if times == 0 {
 		return coupon.OrderRules
 	}
 	for i := range units {
 		wanted, ok := coupon.MulAmount(units[i].UnitOff, times)
 		if ok {
-			wanted, spare = d.freeOfOrder(&units[i], o, r, wanted, spare)
-			ok = wanted == 0 || units[i].isElsewhere(o, r) || units[i].add(o, r, wanted)
+			wanted, spare = d.freeOrderedUnits(&units[i], o, r, wanted, spare)
+			ok = wanted == 0 || units[i].isUnitemizedShipping(o, r) || units[i].add(o, r, wanted)
 		}
 		if !ok {
 			return coupon.InvalidAmount
@@ -51,11 +51,11 @@ func (d *Discount) free(one *[1]FreeUnits) []FreeUnits {
 	return units
 }
 
-// freeOfOrder makes up to wanted ordered units free and returns the number still wanted (all, for
+// freeOrderedUnits makes up to wanted ordered units free and returns the number still wanted (all, for
 // ADD_NEW_ITEMS). At most spare qualifying units are used. Lines are taken in order or, with
 // OfGoods, cheapest first. The discount is capped at the remaining total, which may be below the
 // sum of the lines (M1).
-func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare int64) (still, stillSpare int64) {
+func (d *Discount) freeOrderedUnits(u *FreeUnits, o *Order, r *Result, wanted, spare int64) (still, stillSpare int64) {
 	if u.Effect != AddMissingItems {
 		return wanted, spare
 	}
@@ -67,8 +67,8 @@ func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare 
 		}
 	}
 	if d.OfGoods {
-		r.arrange(o)
-		r.sortByLeft(false)
+		r.sortParts(o)
+		r.sortByUnitPrice(false)
 	}
 	everyParcel := d.mergesLines && isShipping(u.UnitType)
 	for i := range r.parts {
@@ -80,22 +80,22 @@ func (d *Discount) freeOfOrder(u *FreeUnits, o *Order, r *Result, wanted, spare 
 		if units == 0 {
 			break
 		}
-		if d.mustBuy(it) && d.paidUnits(o, r, r.parts[i].line) > 0 {
+		if d.countsTowardBuy(it) && d.paidUnits(o, r, r.parts[i].line) > 0 {
 			units = min(units, spare)
 			spare -= units
 		}
 		off := min(r.costOf(line, units), r.TotalAmount)
 		line.DiscountQuantity += units
 		line.DiscountAmount += off
-		r.take(0, off)
+		r.addDiscount(0, off)
 		wanted = max(wanted-units, 0)
 	}
 	return wanted, spare
 }
 
-// isElsewhere reports whether shipping is part of the unitemized amount. Its price is then unknown,
+// isUnitemizedShipping reports whether shipping is part of the unitemized amount. Its price is then unknown,
 // so it cannot be waived.
-func (u *FreeUnits) isElsewhere(o *Order, r *Result) bool {
+func (u *FreeUnits) isUnitemizedShipping(o *Order, r *Result) bool {
 	if !u.ofGoods || !isShipping(u.UnitType) || len(o.Items) == 0 || o.lacksPrices() {
 		return false
 	}
@@ -147,7 +147,7 @@ func (u *FreeUnits) add(o *Order, r *Result, count int64) bool {
 	line.Amount += cost
 	line.DiscountAmount += cost
 	r.Amount += cost
-	r.take(0, cost)
+	r.addDiscount(0, cost)
 	return true
 }
 

@@ -28,7 +28,7 @@ func (d *Discount) validate() error {
 	if err := d.validateNumbers(); err != nil {
 		return err
 	}
-	if !takes(d.Kind, d.Effect) {
+	if !supportsEffect(d.Kind, d.Effect) {
 		return invalid("discount.effect", "type "+d.Kind.String()+" supports the effects "+effectsOf(d.Kind))
 	}
 	if err := d.validateUnits(); err != nil {
@@ -46,8 +46,8 @@ func (d *Discount) validate() error {
 	return d.validateMoney()
 }
 
-// takes reports whether kind k supports effect e.
-func takes(k Kind, e Effect) bool {
+// supportsEffect reports whether kind k supports effect e.
+func supportsEffect(k Kind, e Effect) bool {
 	switch e {
 	case ApplyToOrder, ApplyToItems, ApplyToCheapest, ApplyToMostExpensive, ApplyToEvery:
 		return k != Unit
@@ -62,7 +62,7 @@ func takes(k Kind, e Effect) bool {
 func effectsOf(k Kind) string {
 	var names []string
 	for e, name := range effectNames {
-		if takes(k, Effect(e)) {
+		if supportsEffect(k, Effect(e)) {
 			names = append(names, name)
 		}
 	}
@@ -112,7 +112,7 @@ func (s kindSet) has(k Kind) bool { return s&(1<<k) != 0 }
 // validateScope rejects line-level fields on other effects.
 func (d *Discount) validateScope() error {
 	switch {
-	case d.AggregatedAmountLimit != 0 && (!d.Effect.onItems() || d.Effect.once()):
+	case d.AggregatedAmountLimit != 0 && (!d.Effect.onItems() || d.Effect.isProportional()):
 		return foreignToEffect("aggregated_amount_limit", d.Effect)
 	case d.AggregatedQuantityLimit != 0 && !d.Effect.onItems():
 		return foreignToEffect("aggregated_quantity_limit", d.Effect)

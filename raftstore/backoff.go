@@ -10,8 +10,8 @@ import (
 
 // backoff scales a group's raft timeouts. If machines or networks are slower than the timeouts, no
 // leader can be elected or retained. So when raft repeatedly times out although peers do respond,
-// only late, each failure doubles the timeouts, up to a factor of backoffMost. They halve again
-// after each quiet period of backoffCalm.
+// only late, each failure doubles the timeouts, up to a factor of backoffFactorMax. They halve again
+// after each quiet period of backoffDecayInterval.
 //
 // Silence indicates a partition or dead peers, where longer timeouts would only prolong the next
 // outage. When a partition heals, old responses arrive late but new ones do not, so only each
@@ -21,56 +21,56 @@ import (
 type backoff struct {
 	factor atomic.Int64 // 0 counts as 1
 
-	mu    sync.Mutex // guards the fields below
-	raft  *raft.Raft // nil before begin and after end
-	usual time.Duration
-	calm  *time.Timer
-	once  time.Time // first sign of slow peers; ignored, since a local pause looks the same
-	last  map[raft.ServerID]heard
+	mu         sync.Mutex // guards the fields below
+	raft       *raft.Raft // nil before begin and after end
+	base       time.Duration
+	decayTimer *time.Timer
+	once       time.Time // first sign of slow peers; ignored, since a local pause looks the same
+	last       map[raft.ServerID]lastResponse
 }
 
-// heard records a peer's latest response.
-type heard struct {
+// lastResponse records a peer's latest response.
+type lastResponse struct {
 	at   time.Time
 	late bool
 }
 
 const (
-	backoffMost = 8
-	backoffCalm = time.Minute
-	// backoffAgain is the window, in base timeouts, within which a second failure triggers backoff.
-	backoffAgain = 10
+	backoffFactorMax     = 8
+	backoffDecayInterval = time.Minute
+	// backoffWindow is the window, in base timeouts, within which a second failure triggers backoff.
+	backoffWindow = 10
 )
 
-func (b *backoff) begin(r *raft.Raft, usual time.Duration) {
+func (b *backoff) begin(r *raft.Raft, base time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.raft, b.usual, b.last = r, usual, make(map[raft.ServerID]heard)
+	b.raft, b.base, b.last = r, base, make(map[raft.ServerID]lastResponse)
 }
 
 func (b *backoff) end() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.raft = nil
-	if b.calm != nil {
-		b.calm.Stop()
+	if b.decayTimer != nil {
+		b.decayTimer.Stop()
 	}
 }
 
-func (b *backoff) by() time.Duration { return time.Duration(max(1, b.factor.Load())) }
+func (b *backoff) multiplier() time.Duration { return time.Duration(max(1, b.factor.Load())) }
 
-// answered records a peer's response time. More than half the timeout, which spans several
+// recordResponse records a peer's response time. More than half the timeout, which spans several
 // heartbeats, counts as late.
-func (b *backoff) answered(node raft.ServerID, took time.Duration) {
+func (b *backoff) recordResponse(node raft.ServerID, took time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.raft != nil {
-		b.last[node] = heard{time.Now(), took > b.by()*b.usual/2}
+		b.last[node] = lastResponse{time.Now(), took > b.multiplier()*b.base/2}
 	}
 }
 
-// gaveUp is called when a leader or candidate times out waiting for a quorum.
-func (b *backoff) gaveUp() {
+// onQuorumTimeout is called when a leader or candidate times out waiting for a quorum.
+func (b *backoff) onQuorumTimeout() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.raft == nil {
@@ -83,7 +83,7 @@ func (b *backoff) gaveUp() {
 		}
 		voters++
 		switch h := b.last[v.ID]; {
-		case time.Since(h.at) > 2*b.by()*b.usual: // raft's longest wait
+		case time.Since(h.at) > 2*b.multiplier()*b.base: // raft's longest wait
 		case h.late:
 			late++
 		default:
@@ -97,59 +97,59 @@ func (b *backoff) gaveUp() {
 
 // slowLocked is called when a timeout was caused by slow peers.
 func (b *backoff) slowLocked() {
-	if now := time.Now(); b.by() == 1 && now.Sub(b.once) > backoffAgain*b.usual {
+	if now := time.Now(); b.multiplier() == 1 && now.Sub(b.once) > backoffWindow*b.base {
 		b.once = now
 		return
 	}
-	b.setLocked(min(2*int64(b.by()), backoffMost))
+	b.setLocked(min(2*int64(b.multiplier()), backoffFactorMax))
 }
 
-func (b *backoff) ease() {
+func (b *backoff) decay() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.raft != nil {
-		b.setLocked(int64(b.by()) / 2)
+		b.setLocked(int64(b.multiplier()) / 2)
 	}
 }
 
 func (b *backoff) setLocked(factor int64) {
 	b.factor.Store(factor)
-	if b.calm != nil {
-		b.calm.Stop()
+	if b.decayTimer != nil {
+		b.decayTimer.Stop()
 	}
 	if factor > 1 {
-		b.calm = time.AfterFunc(backoffCalm, b.ease)
+		b.decayTimer = time.AfterFunc(backoffDecayInterval, b.decay)
 	}
-	b.waitLocked(time.Duration(factor) * b.usual)
+	b.setTimeoutLocked(time.Duration(factor) * b.base)
 }
 
 // silence returns how long a follower tolerates a silent leader. It spans at least ten heartbeats.
-func (b *backoff) silence() time.Duration { return b.by() * b.usual * 3 / 2 }
+func (b *backoff) silence() time.Duration { return b.multiplier() * b.base * 3 / 2 }
 
-func (b *backoff) waitLocked(d time.Duration) {
+func (b *backoff) setTimeoutLocked(d time.Duration) {
 	c := b.raft.ReloadableConfig()
 	c.HeartbeatTimeout, c.ElectionTimeout = d, d
 	_ = b.raft.ReloadConfig(c) // fails only for timeouts below the base
 }
 
-// lookForLeader makes raft check its last leader contact immediately, and campaign if that is too
+// recheckLeader makes raft check its last leader contact immediately, and campaign if that is too
 // old. raft rechecks whenever its timeout shrinks.
-func (b *backoff) lookForLeader() {
+func (b *backoff) recheckLeader() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.raft != nil {
-		b.waitLocked(b.by()*b.usual + 1)
-		b.waitLocked(b.by() * b.usual)
+		b.setTimeoutLocked(b.multiplier()*b.base + 1)
+		b.setTimeoutLocked(b.multiplier() * b.base)
 	}
 }
 
-// beats tracks a leader's in-flight heartbeats during backoff.
-type beats struct {
+// pendingHeartbeats tracks a leader's in-flight heartbeats during backoff.
+type pendingHeartbeats struct {
 	mu sync.Mutex // guards of
-	of map[raft.ServerID]*beat
+	of map[raft.ServerID]*pendingHeartbeat
 }
 
-type beat struct {
+type pendingHeartbeat struct {
 	term   uint64
 	done   chan struct{}
 	answer raft.AppendEntriesResponse // set before done is closed, like err
@@ -163,9 +163,9 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 	t.beats.mu.Lock()
 	b := t.beats.of[id]
 	if b == nil || b.term != q.Term {
-		b = &beat{term: q.Term, done: make(chan struct{})}
+		b = &pendingHeartbeat{term: q.Term, done: make(chan struct{})}
 		if t.beats.of == nil {
-			t.beats.of = map[raft.ServerID]*beat{}
+			t.beats.of = map[raft.ServerID]*pendingHeartbeat{}
 		}
 		if !t.peers.begin() {
 			t.beats.mu.Unlock()
@@ -175,7 +175,7 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 		body := encodeAppend(q)
 		go func() {
 			defer t.peers.requests.Done()
-			b.err = t.ask(id, askAppend, body, &b.answer)
+			b.err = t.roundTrip(id, rpcAppend, body, &b.answer)
 			close(b.done)
 		}()
 	}
@@ -190,12 +190,12 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 			t.beats.mu.Unlock()
 			if b.err == nil {
 				*a = b.answer
-				t.contacts.answered(id, q, a)
+				t.contacts.recordAppend(id, q, a)
 			}
 			return b.err
-		case <-time.After(t.backoff.usual / 4):
+		case <-time.After(t.backoff.base / 4):
 			// same ratio as leaseOf
-			if silent, _ := t.contacts.look(id, time.Now()); silent < t.backoff.by()*t.backoff.usual*10/13 {
+			if silent, _ := t.contacts.lookup(id, time.Now()); silent < t.backoff.multiplier()*t.backoff.base*10/13 {
 				*a = raft.AppendEntriesResponse{Term: q.Term, Success: true}
 				return nil
 			}

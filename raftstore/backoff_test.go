@@ -15,21 +15,21 @@ import (
 )
 
 // Without it: raft's words have changed, and a group does not learn that others are slow.
-func TestPatienceGrowsWhileOthersAnswerLate(t *testing.T) {
+func TestTimeoutsGrowWithSlowPeers(t *testing.T) {
 	c := startCluster(t, 3)
 	c.net.Set(faultnet.Faults{Delay: 2 * clusterHeartbeat}) // at most, of each question and each answer
 	within(t, "somebody waits longer", func() bool {
-		return slices.ContainsFunc(c.ids, func(id string) bool { return c.nodes[id].backoff.by() > 1 })
+		return slices.ContainsFunc(c.ids, func(id string) bool { return c.nodes[id].backoff.multiplier() > 1 })
 	})
 	c.net.Set(faultnet.Faults{})
 	c.propose(1)
 	for _, id := range c.ids {
 		n := c.nodes[id]
-		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != n.backoff.by()*clusterHeartbeat || got.HeartbeatTimeout != got.ElectionTimeout {
-			t.Errorf("%s waits %d times as long, and raft %+v", id, n.backoff.by(), got)
+		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != n.backoff.multiplier()*clusterHeartbeat || got.HeartbeatTimeout != got.ElectionTimeout {
+			t.Errorf("%s waits %d times as long, and raft %+v", id, n.backoff.multiplier(), got)
 		}
 		for range 3 {
-			n.backoff.ease()
+			n.backoff.decay()
 		}
 		if got := n.raft.ReloadableConfig(); got.ElectionTimeout != clusterHeartbeat {
 			t.Errorf("when all is calm again, raft waits %+v", got)
@@ -49,32 +49,32 @@ func TestSilenceIsNotSlowness(t *testing.T) {
 	s := &c.start("a").backoff
 	waits := func(want time.Duration) {
 		t.Helper()
-		if got := s.by(); got != want {
+		if got := s.multiplier(); got != want {
 			t.Errorf("it waits %d times as long as usual, want %d", got, want)
 		}
 	}
-	s.answered("b", time.Minute)
+	s.recordResponse("b", time.Minute)
 	for range 3 {
-		s.gaveUp()
+		s.onQuorumTimeout()
 	}
 	waits(1)
 	for _, id := range []raft.ServerID{"b", "c"} {
-		s.answered(id, never) // this node was cut off until now
+		s.recordResponse(id, never) // this node was cut off until now
 	}
-	s.answered("b", time.Minute)
+	s.recordResponse("b", time.Minute)
 	for range 3 {
-		s.gaveUp() // and is again
+		s.onQuorumTimeout() // and is again
 	}
 	waits(1)
-	s.answered("b", 40*time.Minute)
-	s.gaveUp() // this process may have been paused
+	s.recordResponse("b", 40*time.Minute)
+	s.onQuorumTimeout() // this process may have been paused
 	waits(1)
-	s.gaveUp()
+	s.onQuorumTimeout()
 	waits(2)
 	for range 3 {
-		s.gaveUp()
+		s.onQuorumTimeout()
 	}
-	waits(backoffMost)
+	waits(backoffFactorMax)
 }
 
 // Without it: on machines that do too much nobody leads, for as long as that lasts.

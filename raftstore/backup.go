@@ -84,7 +84,7 @@ func (h *Host) Backup(ctx context.Context, dst vfs.FS, dir string, taken func())
 // readable even if superseded.
 func (h *Host) backupGroups(ctx context.Context, info *BackupInfo, dst vfs.FS, dir string, taken func()) (err error) {
 	type source struct {
-		m  *member
+		m  *groupHandle
 		in io.ReadCloser
 	}
 	var sources []source
@@ -93,7 +93,7 @@ func (h *Host) backupGroups(ctx context.Context, info *BackupInfo, dst vfs.FS, d
 			err = errors.Join(err, s.in.Close())
 		}
 	}()
-	for _, m := range h.members() {
+	for _, m := range h.groupHandles() {
 		if m.openSnapshot == nil {
 			continue
 		}
@@ -116,7 +116,7 @@ func (h *Host) backupGroups(ctx context.Context, info *BackupInfo, dst vfs.FS, d
 	return nil
 }
 
-func backupGroup(m *member, src io.Reader, dst vfs.FS, dir string) (BackupGroup, error) {
+func backupGroup(m *groupHandle, src io.Reader, dst vfs.FS, dir string) (BackupGroup, error) {
 	name := fmt.Sprintf("%08x%s", m.cfg.ID, snapshotSuffix)
 	h, n, err := copySnapshot(src, dst, dst.PathJoin(dir, name))
 	if err != nil {

@@ -72,7 +72,7 @@ func TestBackupUnderLoadAndRestore(t *testing.T) {
 }
 
 // Without it: rot in a backup would be found on the day it is needed, or not even then.
-func TestSpoiledBackupIsRefused(t *testing.T) {
+func TestCorruptBackupIsRejected(t *testing.T) {
 	n := start(t, testConfig(t, vfs.NewMem(), nil))
 	mustPropose(t, n, 1, 2, 3)
 	for _, file := range []string{backupManifest, "00000007.image"} {
@@ -89,7 +89,7 @@ func TestSpoiledBackupIsRefused(t *testing.T) {
 
 // Without it: a restore that was interrupted would start with half of its groups, and
 // one into a used directory would mix two.
-func TestUnfinishedRestoreIsRefused(t *testing.T) {
+func TestUnfinishedRestoreIsRejected(t *testing.T) {
 	fs := vfs.NewMem()
 	n := start(t, testConfig(t, fs, nil))
 	if _, err := Restore(fs, "nothing", fs, "elsewhere", nil); err == nil {

@@ -57,7 +57,7 @@ func (h *Host) TermAt(group uint32, index uint64) (uint64, error) {
 	if err := m.log.read(index, &l); err != nil && !errors.Is(err, raft.ErrLogNotFound) {
 		return 0, err
 	}
-	for _, s := range m.kept.infos() {
+	for _, s := range m.snapshots.infos() {
 		if l.Term == 0 && s.Index == index {
 			return s.Term, nil
 		}
@@ -120,7 +120,7 @@ func (c *countingWriter) Write(p []byte) (int, error) {
 	return n, err
 }
 
-func (h *Host) opened(group uint32) (*member, error) {
+func (h *Host) opened(group uint32) (*groupHandle, error) {
 	if err := h.failStop.err(); err != nil {
 		return nil, err
 	}

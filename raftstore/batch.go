@@ -43,20 +43,20 @@ type batch[R any] struct {
 	waiters waiters[R] // Submit callbacks
 
 	// Cluster only; see forward.go. Guarded by the proposer's lock, except for batch.tell.
-	trip    *trip
-	with    []*batch[R] // other batches in the same entry
-	claimed bool        // committed and being applied
-	skipped bool        // possibly covered by an installed snapshot
-	left    []int       // slots whose callers received ErrUnknown
-	waits   waits
-	traces  []tracing.Parent // spans of traced callers; append only
-	// tell responds to the forwarding node. It is nil for local batches.
-	tell func(c Commit, err error)
+	submission *submission
+	merged     []*batch[R] // other batches in the same entry
+	claimed    bool        // committed and being applied
+	skipped    bool        // possibly covered by an installed snapshot
+	abandoned  []int       // slots whose callers received ErrUnknown
+	deadline   batchDeadline
+	traces     []tracing.Parent // spans of traced callers; append only
+	// respond responds to the forwarding node. It is nil for local batches.
+	respond func(c Commit, err error)
 }
 
-// together returns b and the batches merged into its entry.
-func (b *batch[R]) together() []*batch[R] {
-	return append([]*batch[R]{b}, b.with...)
+// entryBatches returns b and the batches merged into its entry.
+func (b *batch[R]) entryBatches() []*batch[R] {
+	return append([]*batch[R]{b}, b.merged...)
 }
 
 func newBatch[R any](kind entryKind) *batch[R] {
@@ -74,7 +74,7 @@ func (b *batch[R]) addLocked(cmd []byte) int {
 // count returns the number of commands in b's entry, including merged batches.
 func (b *batch[R]) count() int {
 	n := b.live
-	for _, w := range b.with {
+	for _, w := range b.merged {
 		n += w.live
 	}
 	return n
@@ -111,8 +111,8 @@ func (b *batch[R]) encode(stamp int64) {
 		b.entry = appendControl(make([]byte, 0, entryHeaderSize+4), b.kind, stamp, b.version)
 		return
 	}
-	if b.trip != nil {
-		b.entry = appendBatches(stamp, b.trip.term, b.together())
+	if b.submission != nil {
+		b.entry = appendBatches(stamp, b.submission.term, b.entryBatches())
 		return // replies are allocated on apply
 	}
 	b.entry = appendCommands(make([]byte, 0, entryHeaderSize+b.bytes), stamp, b.live, b.commands)
@@ -133,8 +133,8 @@ func (b *batch[R]) finish(c Commit, err error) bool {
 	b.commit, b.err = c, err
 	close(b.done)
 	b.notify()
-	if b.tell != nil && err != nil { // success was already reported at commit
-		b.tell(c, err)
+	if b.respond != nil && err != nil { // success was already reported at commit
+		b.respond(c, err)
 	}
 	return true
 }

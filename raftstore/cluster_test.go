@@ -200,7 +200,7 @@ func (c *cluster) equal() {
 }
 
 // Without it: nothing works with several nodes.
-func TestThreeNodesHoldTheSame(t *testing.T) {
+func TestThreeNodesConverge(t *testing.T) {
 	c := startCluster(t, 3)
 	for v := range uint64(20) {
 		c.propose(v)

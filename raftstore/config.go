@@ -87,15 +87,15 @@ type Config struct {
 
 	// now is the watchdog's clock, which tests override.
 	now func() time.Time
-	// patience defaults to two heartbeat timeouts. Tests override it.
-	patience time.Duration
+	// rpcTimeout defaults to two heartbeat timeouts. Tests override it.
+	rpcTimeout time.Duration
 }
 
 // Defaults and limits.
 const (
 	// For a single voter this only delays startup.
 	defaultHeartbeatTimeout = 150 * time.Millisecond
-	// Followers detect a lost leader after 1.5 timeouts; see missLeader.
+	// Followers detect a lost leader after 1.5 timeouts; see monitorLeader.
 	// docs/concepts/benchmarks.md has failover times.
 	clusterHeartbeatTimeout = 650 * time.Millisecond
 	// About 100 times a healthy fsync, and below client timeouts.
@@ -121,7 +121,7 @@ func (c Config) withDefaults() (Config, error) {
 		setDefault(&c.HeartbeatTimeout, clusterHeartbeatTimeout)
 	}
 	setDefault(&c.HeartbeatTimeout, defaultHeartbeatTimeout)
-	setDefault(&c.patience, 2*c.HeartbeatTimeout)
+	setDefault(&c.rpcTimeout, 2*c.HeartbeatTimeout)
 	setDefault(&c.StallLimit, defaultStallLimit)
 	setDefault(&c.MarkInterval, c.FloorInterval)
 	setDefault(&c.SnapshotLogBytes, c.ImageLogBytes)

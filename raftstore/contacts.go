@@ -17,43 +17,43 @@ type contacts struct {
 }
 
 type contact struct {
-	at    time.Time
-	holds uint64
+	at         time.Time
+	matchIndex uint64
 }
 
 func newContacts() *contacts { return &contacts{opened: time.Now(), of: map[raft.ServerID]contact{}} }
 
-// answered records an append response. A rejection also counts as contact.
-func (c *contacts) answered(node raft.ServerID, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) {
+// recordAppend records an append response. A rejection also counts as contact.
+func (c *contacts) recordAppend(node raft.ServerID, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	now := contact{time.Now(), c.of[node].holds}
+	now := contact{time.Now(), c.of[node].matchIndex}
 	switch {
 	case q.PrevLogEntry == 0 && len(q.Entries) == 0: // heartbeat: no log information
 	case a.Success:
-		now.holds = q.PrevLogEntry + uint64(len(q.Entries))
+		now.matchIndex = q.PrevLogEntry + uint64(len(q.Entries))
 	default:
-		now.holds = min(a.LastLog, q.PrevLogEntry)
+		now.matchIndex = min(a.LastLog, q.PrevLogEntry)
 	}
 	c.of[node] = now
 }
 
-// voted records a vote response.
-func (c *contacts) voted(node raft.ServerID) {
+// recordVote records a vote response.
+func (c *contacts) recordVote(node raft.ServerID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.of[node] = contact{time.Now(), c.of[node].holds}
+	c.of[node] = contact{time.Now(), c.of[node].matchIndex}
 }
 
-// look returns the time since a member's last response, and its match index.
-func (c *contacts) look(node raft.ServerID, now time.Time) (silent time.Duration, holds uint64) {
+// lookup returns the time since a member's last response, and its match index.
+func (c *contacts) lookup(node raft.ServerID, now time.Time) (silent time.Duration, matchIndex uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	last, ok := c.of[node]
 	if !ok {
 		last.at = c.opened
 	}
-	return max(0, now.Sub(last.at)), last.holds
+	return max(0, now.Sub(last.at)), last.matchIndex
 }
 
 // majorityAt returns when a majority of voters, including self, last responded, or zero if never.
@@ -93,16 +93,16 @@ type MemberStatus struct {
 // SpareVoters returns how many more voters can fail without losing quorum, as seen by the leader.
 // It is negative once quorum is lost.
 func (s *GroupStatus) SpareVoters() int {
-	voters, answer := 0, 0
+	voters, response := 0, 0
 	for _, m := range s.Members {
 		if m.Voter {
 			voters++
 			if m.Silent < silentMax {
-				answer++
+				response++
 			}
 		}
 	}
-	return answer - (voters/2 + 1)
+	return response - (voters/2 + 1)
 }
 
 // memberStatus describes the members relative to last, the local log's last index.
@@ -111,9 +111,9 @@ func (g *Group[R]) memberStatus(leads bool, last uint64) (all []MemberStatus) {
 	for _, m := range g.Members().All {
 		s := MemberStatus{Member: m}
 		if leads && g.transport != nil && m.Node != g.host.NodeID() {
-			var holds uint64
-			s.Silent, holds = g.transport.contacts.look(raft.ServerID(m.Node), now)
-			s.Behind = last - min(last, holds)
+			var matchIndex uint64
+			s.Silent, matchIndex = g.transport.contacts.lookup(raft.ServerID(m.Node), now)
+			s.Behind = last - min(last, matchIndex)
 		}
 		all = append(all, s)
 	}

@@ -209,8 +209,8 @@ func (s *storm) leaveBehind(behind string) {
 
 // goOn lets clients make some operations, if they can before the time is over: some faults
 // are met by the next.
-func (s *storm) goOn(operations int64, most time.Duration) {
-	enough, over := s.clock.Load()+2*operations, time.Now().Add(most)
+func (s *storm) goOn(operations int64, limit time.Duration) {
+	enough, over := s.clock.Load()+2*operations, time.Now().Add(limit)
 	for s.clock.Load() < enough && time.Now().Before(over) {
 		time.Sleep(time.Millisecond) // sleep: polls a state
 	}

@@ -7,7 +7,7 @@ import (
 
 // Without it: nodes that hold different things would answer differently, and nobody would
 // know before a customer says so.
-func TestDigestsTellNodesApart(t *testing.T) {
+func TestDigestsDetectDivergence(t *testing.T) {
 	c := startCluster(t, 3)
 	for v := range uint64(20) {
 		c.propose(v)

@@ -36,7 +36,7 @@
 //	fsm.go              gives entries to the Machine; progress.go how far it has come
 //	readindex.go        whether this node holds everything that was acknowledged
 //	status.go           what operators see; metrics.go, logging.go
-//	errands.go          counts goroutines that somebody waits for
+//	taskgroup.go          counts goroutines that somebody waits for
 //
 // The log on the disk:
 //
@@ -69,13 +69,13 @@
 // Other nodes, by which package network carries frames:
 //
 //	peers.go            questions and answers; messages.go their bytes
-//	ask.go              questions of the packages above; fetch.go for answers of any length
+//	rpc.go              questions of the packages above; fetch.go for answers of any length
 //	peertransport.go    raft's requests; transport.go is for a node that is alone
 //	heartbeat.go        heartbeats while entries are written
 //	contacts.go         who answers the leader
 //	members.go          who belongs to a group, and who gets a vote
 //	replace.go          gives the vote of one node to another
-//	forsaken.go         one node goes on when the others are lost for ever
+//	forcenewcluster.go         one node goes on when the others are lost for ever
 //	digest.go           whether all nodes hold the same
 //
 // A node that does not lead:
@@ -83,20 +83,20 @@
 //	forward.go          takes commands to the leader; forwarded.go takes them there
 //	tracing.go          the forward span
 //	forwardend.go       commands whose answer will never come
-//	waits.go            commands for which nobody waits any more
+//	deadline.go            commands for which nobody waits any more
 //	readfollow.go       reads there; freshness.go how old what it holds may be
-//	learn.go            knows at once what was committed
+//	commitnotify.go            knows at once what was committed
 //	install.go          when it gets a snapshot
 //	snapshotreceive.go  the file of that; snapshotpart.go goes on where it was interrupted
-//	copies.go           how fast large copies go
+//	throttle.go           how fast large copies go
 //
 // Who leads:
 //
 //	lead.go             waits until this node leads
 //	takeover.go         another node leads when the leader's process ends
-//	leadsoon.go         when all nodes start at once
+//	firstelection.go         when all nodes start at once
 //	backoff.go          longer timeouts where other nodes are slow
-//	giveway.go          who stands for election if several want to
+//	prevote.go          who stands for election if several want to
 //	probe.go            who is in which term
 //	transferwatch.go    a transfer of leadership that never ends
 //
@@ -168,7 +168,7 @@
 //   - a crash between an installed snapshot and its log leaves a gap: reconciled
 //     before NewRaft; see reconcile.go.
 //   - it takes every snapshot of its leader, also a late one, and deletes the log behind it:
-//     it gets only one that it needs; see judgeInstall.
+//     it gets only one that it needs; see screenInstall.
 //   - #697 after a snapshot that ends inside the log of another leader it asks for the same
 //     again: the process ends. A conflict right behind a snapshot would not end either:
 //     logStore.boundary.

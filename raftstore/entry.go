@@ -86,7 +86,7 @@ func appendBatches[R any](stamp int64, term uint64, batches []*batch[R]) []byte 
 	dst = binary.LittleEndian.AppendUint64(dst, term)
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(len(batches)))
 	for _, b := range batches {
-		dst = binary.LittleEndian.AppendUint64(dst, b.trip.number)
+		dst = binary.LittleEndian.AppendUint64(dst, b.submission.number)
 		dst = binary.LittleEndian.AppendUint32(dst, uint32(b.live))
 	}
 	for _, b := range batches {

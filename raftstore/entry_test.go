@@ -39,7 +39,7 @@ func TestEntryRoundTrip(t *testing.T) {
 }
 
 // Without it: one flipped bit could be applied as another command (R6).
-func TestEntryWithAFlippedBitIsRefused(t *testing.T) {
+func TestEntryWithAFlippedBitIsRejected(t *testing.T) {
 	good := appendCommands(nil, 42, 2, [][]byte{[]byte("redeem"), []byte("restore")})
 	for bit := range 8 * len(good) {
 		bad := bytes.Clone(good)
@@ -57,7 +57,7 @@ func TestEntryWithAFlippedBitIsRefused(t *testing.T) {
 
 // Without it: an entry of a newer binary would be taken for corruption, or half
 // understood.
-func TestNewerEntryIsToldApart(t *testing.T) {
+func TestNewerEntryIsNotCorruption(t *testing.T) {
 	newer := func(at int, v byte) {
 		t.Helper()
 		b := appendControl(nil, entryTermStart, 1, 1)

@@ -55,7 +55,7 @@ func TestRaftErrorsThatMeanNotProposedStoreNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := &fsm[uint32]{machine: newLedger(), prog: s.log.prog, failStop: s.host.failStop}
-	r, err := raft.NewRaft(cfg, f, s.log, s.stable, snapshots, newLoneTransport("node"))
+	r, err := raft.NewRaft(cfg, f, s.log, s.stable, snapshots, newStandaloneTransport("node"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,30 +42,30 @@ func newFailStop(log *slog.Logger, exit func(int, string)) *failStop {
 }
 
 // fail exits the process. If exit returns, it releases all waiters.
-func (l *failStop) fail(format string, args ...any) {
-	if !l.failed.CompareAndSwap(false, true) {
+func (f *failStop) fail(format string, args ...any) {
+	if !f.failed.CompareAndSwap(false, true) {
 		return
 	}
 	reason := fmt.Sprintf(format, args...)
-	l.log.Error("fail-stop: the process is exiting", "reason", reason)
-	l.exit(ExitFailStop, reason)
-	close(l.dead)
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, f := range l.release {
+	f.log.Error("fail-stop: the process is exiting", "reason", reason)
+	f.exit(ExitFailStop, reason)
+	close(f.dead)
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, f := range f.release {
 		f()
 	}
 }
 
 // halt is fail for a raft goroutine in mid-write. It never returns, because raft must see neither
 // success nor an error (R14).
-func (l *failStop) halt(format string, args ...any) {
-	l.fail(format, args...)
+func (f *failStop) halt(format string, args ...any) {
+	f.fail(format, args...)
 	runtime.Goexit()
 }
 
-func (l *failStop) err() error {
-	if l.failed.Load() {
+func (f *failStop) err() error {
+	if f.failed.Load() {
 		return ErrFailed
 	}
 	return nil

@@ -128,7 +128,7 @@ func TestFailStopEndsTheProcessWith70(t *testing.T) {
 }
 
 // Without it: a second process could open the same data and both would vote.
-func TestSecondProcessIsRefused(t *testing.T) {
+func TestSecondProcessIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), reexecEnv+"=lock@"+dir)
@@ -145,12 +145,12 @@ func TestSecondProcessIsRefused(t *testing.T) {
 	}
 	defer func() { _ = cmd.Wait() }() // it exits with 1 by design
 	defer func() { _ = hold.Close() }()
-	lines, said := bufio.NewScanner(says), ""
+	lines, remote := bufio.NewScanner(says), ""
 	for lines.Scan() && lines.Text() != "holding" { // it logs, too
-		said += lines.Text() + "\n"
+		remote += lines.Text() + "\n"
 	}
 	if lines.Text() != "holding" {
-		t.Fatalf("the other process says %q", said)
+		t.Fatalf("the other process says %q", remote)
 	}
 	if _, err := Open(Config{FS: vfs.Default, Dir: dir}); !errors.Is(err, ErrLocked) {
 		t.Fatalf("second process: %v, want ErrLocked", err)
@@ -158,7 +158,7 @@ func TestSecondProcessIsRefused(t *testing.T) {
 }
 
 // Without it: two hosts in one process could share a directory.
-func TestSecondHostIsRefusedUntilTheFirstCloses(t *testing.T) {
+func TestSecondHostIsRejectedUntilTheFirstCloses(t *testing.T) {
 	fs := vfs.NewMem()
 	n := start(t, testConfig(t, fs, nil))
 	if _, err := Open(testConfig(t, fs, nil)); !errors.Is(err, ErrLocked) {
@@ -242,7 +242,7 @@ func lifeWithFailure(t *testing.T, index int32) (injected, exited bool) {
 
 // Without it: a hanging disk would keep the leadership and everybody would wait for
 // ever (raft #503, #614).
-func TestStalledWriteEndsTheProcess(t *testing.T) {
+func TestStalledWriteIsFatal(t *testing.T) {
 	x := newExits()
 	inside, release := make(chan struct{}), make(chan struct{})
 	hangs := sync.OnceFunc(func() { close(inside) })
@@ -294,7 +294,7 @@ func TestApplyErrorIsFatalAndUnknown(t *testing.T) {
 
 // Without it: a program that embeds the engine and lives on after a failure could be
 // given answers from a memory that the disk may not have (P1, P4).
-func TestADeadHostAnswersNothing(t *testing.T) {
+func TestFailedHostServesNothing(t *testing.T) {
 	x := newExits()
 	n := start(t, testConfig(t, vfs.NewMem(), x))
 	mustPropose(t, n, 1)

@@ -19,7 +19,7 @@ import (
 
 // File transfer protocol and limits:
 //
-//	client  frame askFile: kind u8 | number u64 | request
+//	client  frame rpcFetch: kind u8 | number u64 | request
 //	server  stream sendFile with that number: (length u32 | bytes)..., ending with length 0
 //	server  response: length u64 | crc32c u32 | the bytes, if too few to need a stream
 const (
@@ -28,34 +28,34 @@ const (
 	filesMax = 2
 	// filePartBytes is the chunk size. A single-chunk file is inlined in the response.
 	filePartBytes = 64 << 10
-	// fileWait applies when the context has no deadline.
-	fileWait = 10 * time.Minute
+	// defaultFetchTimeout applies when the context has no deadline.
+	defaultFetchTimeout = 10 * time.Minute
 )
 
 // HandleFetch is like Handle, but f streams a response of any length to w. After the first 64 KiB,
 // f must not pause for more than 10 s.
-func (h *Host) HandleFetch(kind uint8, f func(ctx context.Context, from string, question []byte, w io.Writer) error) {
+func (h *Host) HandleFetch(kind uint8, f func(ctx context.Context, from string, request []byte, w io.Writer) error) {
 	h.handlers.mu.Lock()
 	defer h.handlers.mu.Unlock()
-	invariant.Check(h.handlers.write[kind] == nil, "R15: duplicate handler for a request kind")
-	h.handlers.write[kind] = f
+	invariant.Check(h.handlers.fetch[kind] == nil, "R15: duplicate handler for a request kind")
+	h.handlers.fetch[kind] = f
 }
 
 // Fetch is like Ask, but streams a response of any length to w and verifies it. On error, w may
 // hold partial data. At most two fetches run concurrently; others wait.
-func (h *Host) Fetch(ctx context.Context, node string, kind uint8, question []byte, w io.Writer) error {
-	if err := h.fetch(ctx, node, kind, question, w); err != nil {
+func (h *Host) Fetch(ctx context.Context, node string, kind uint8, request []byte, w io.Writer) error {
+	if err := h.fetch(ctx, node, kind, request, w); err != nil {
 		return fmt.Errorf("fetch from node %s: %w", node, err)
 	}
 	return nil
 }
 
-func (h *Host) fetch(ctx context.Context, node string, kind uint8, question []byte, w io.Writer) error {
-	if err := h.mayAsk(ctx, node, question); err != nil {
+func (h *Host) fetch(ctx context.Context, node string, kind uint8, request []byte, w io.Writer) error {
+	if err := h.checkRPC(ctx, node, request); err != nil {
 		return err
 	}
 	if node == h.NodeID() {
-		return h.handlers.file(ctx, node, kind, question, w)
+		return h.handlers.serveFile(ctx, node, kind, request, w)
 	}
 	p := h.peers
 	select {
@@ -65,16 +65,16 @@ func (h *Host) fetch(ctx context.Context, node string, kind uint8, question []by
 		return ctx.Err()
 	}
 	number := p.next.Add(1)
-	f := &fetched{node: node, w: w}
+	f := &download{node: node, w: w}
 	p.expect(number, f)
 	defer p.expect(number, nil)
-	body := binary.LittleEndian.AppendUint64(append(make([]byte, 0, 9+len(question)), kind), number)
-	answer, err := p.ask(ctx.Done(), node, network.Frame{Kind: askFile, Patience: patienceOf(ctx, fileWait), Body: append(body, question...)})
-	return f.end(answer, noAnswer(ctx, err))
+	body := binary.LittleEndian.AppendUint64(append(make([]byte, 0, 9+len(request)), kind), number)
+	response, err := p.roundTrip(ctx.Done(), node, network.Frame{Kind: rpcFetch, Patience: timeoutOf(ctx, defaultFetchTimeout), Body: append(body, request...)})
+	return f.end(response, classifyRPCError(ctx, err))
 }
 
 // expect registers a pending download, or removes it if f is nil.
-func (p *peers) expect(number uint64, f *fetched) {
+func (p *peers) expect(number uint64, f *download) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if f == nil {
@@ -84,7 +84,7 @@ func (p *peers) expect(number uint64, f *fetched) {
 	p.files[number] = f
 }
 
-type fetched struct {
+type download struct {
 	node string
 
 	mu    sync.Mutex // held while w is written to; guards the fields below
@@ -95,17 +95,17 @@ type fetched struct {
 	err   error
 }
 
-var errNobodyWaits = errors.New("no pending request for this file")
+var errNoPendingFetch = errors.New("no pending request for this file")
 
-func (f *fetched) Write(b []byte) (int, error) {
+func (f *download) Write(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.writeLocked(b)
 }
 
-func (f *fetched) writeLocked(b []byte) (int, error) {
+func (f *download) writeLocked(b []byte) (int, error) {
 	if f.w == nil {
-		return 0, errNobodyWaits
+		return 0, errNoPendingFetch
 	}
 	n, err := f.w.Write(b)
 	f.bytes += uint64(n)
@@ -116,14 +116,14 @@ func (f *fetched) writeLocked(b []byte) (int, error) {
 
 // end blocks further writes and verifies the length and checksum in the response. err is the RPC's
 // error.
-func (f *fetched) end(answer []byte, err error) error {
+func (f *download) end(response []byte, err error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	defer func() { f.w = nil }()
 	if err != nil || f.err != nil {
 		return cmp.Or(f.err, err) // a write error is the root cause
 	}
-	r := binread.New(answer)
+	r := binread.New(response)
 	length, sum := r.U64(), r.U32()
 	if all := r.Rest(); len(all) > 0 && !f.begun {
 		if _, err := f.writeLocked(all); err != nil {
@@ -136,11 +136,11 @@ func (f *fetched) end(answer []byte, err error) error {
 	return nil
 }
 
-func (p *peers) getFile(from string, q network.Frame, body io.Reader) network.Frame {
+func (p *peers) receiveFile(from string, q network.Frame, body io.Reader) network.Frame {
 	p.mu.Lock()
 	f := p.files[q.Call]
 	p.mu.Unlock()
-	err := errNobodyWaits
+	err := errNoPendingFetch
 	if f != nil && f.node == from {
 		err = f.take(bufio.NewReaderSize(body, filePartBytes))
 	}
@@ -150,7 +150,7 @@ func (p *peers) getFile(from string, q network.Frame, body io.Reader) network.Fr
 	return network.Frame{State: network.Answer}
 }
 
-func (f *fetched) take(r io.Reader) error {
+func (f *download) take(r io.Reader) error {
 	f.mu.Lock()
 	again := f.begun
 	f.begun = true
@@ -173,32 +173,32 @@ func (f *fetched) take(r io.Reader) error {
 	}
 }
 
-func (a *handlers) file(ctx context.Context, from string, kind uint8, question []byte, w io.Writer) error {
-	a.mu.RLock()
-	f := a.write[kind]
-	a.mu.RUnlock()
+func (h *handlers) serveFile(ctx context.Context, from string, kind uint8, request []byte, w io.Writer) error {
+	h.mu.RLock()
+	f := h.fetch[kind]
+	h.mu.RUnlock()
 	if f == nil {
 		return fmt.Errorf("files of kind %d are not currently served by this node", kind)
 	}
-	ctx, end, err := a.begin(ctx, a.files)
+	ctx, end, err := h.begin(ctx, h.files)
 	if err != nil {
 		return err
 	}
 	defer end()
-	return f(ctx, from, question, w)
+	return f(ctx, from, request, w)
 }
 
 func (p *peers) sendFile(ctx context.Context, to string, kind uint8, body []byte) ([]byte, error) {
 	if len(body) < 8 {
 		return nil, errors.New("file request has no number")
 	}
-	w := &sentFile{ctx: ctx, peers: p, to: to, number: binary.LittleEndian.Uint64(body), part: make([]byte, partHead, partHead+filePartBytes)}
-	return w.finish(p.handlers.file(ctx, to, kind, body[8:], w))
+	w := &upload{ctx: ctx, peers: p, to: to, number: binary.LittleEndian.Uint64(body), part: make([]byte, partHead, partHead+filePartBytes)}
+	return w.finish(p.handlers.serveFile(ctx, to, kind, body[8:], w))
 }
 
-// sentFile sends a handler's output, opening a stream once it is too large to inline. It is not
+// upload sends a handler's output, opening a stream once it is too large to inline. It is not
 // safe for concurrent use.
-type sentFile struct {
+type upload struct {
 	ctx    context.Context
 	peers  *peers
 	to     string
@@ -213,7 +213,7 @@ type sentFile struct {
 
 const partHead = 4
 
-func (w *sentFile) Write(b []byte) (int, error) {
+func (w *upload) Write(b []byte) (int, error) {
 	w.bytes += uint64(len(b))
 	w.sum = crc32c.Add(w.sum, b)
 	for left := b; len(left) > 0; {
@@ -228,7 +228,7 @@ func (w *sentFile) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func (w *sentFile) flush() error {
+func (w *upload) flush() error {
 	if err := w.peers.failStop.err(); err != nil {
 		return err
 	}
@@ -241,21 +241,21 @@ func (w *sentFile) flush() error {
 	return err
 }
 
-func (w *sentFile) begin() {
+func (w *upload) begin() {
 	r, pipe := io.Pipe()
 	w.pipe, w.sent = pipe, make(chan error, 1)
 	go func() {
 		f, err := w.peers.net.Stream(w.ctx, w.to, network.Frame{Kind: sendFile, Call: w.number}, r)
 		if err == nil {
-			_, err = answered(f)
+			_, err = responseBody(f)
 		}
-		_ = r.CloseWithError(cmp.Or(err, errNobodyWaits)) // never fails
+		_ = r.CloseWithError(cmp.Or(err, errNoPendingFetch)) // never fails
 		w.sent <- err
 	}()
 }
 
 // finish closes the stream and builds the response. err is the handler's error.
-func (w *sentFile) finish(err error) ([]byte, error) {
+func (w *upload) finish(err error) ([]byte, error) {
 	if w.pipe != nil {
 		if err == nil && len(w.part) > partHead {
 			err = w.flush()
@@ -269,6 +269,6 @@ func (w *sentFile) finish(err error) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	answer := binary.LittleEndian.AppendUint64(make([]byte, 0, 8+4+len(w.part)), w.bytes)
-	return append(binary.LittleEndian.AppendUint32(answer, w.sum), w.part[partHead:]...), nil
+	response := binary.LittleEndian.AppendUint64(make([]byte, 0, 8+4+len(w.part)), w.bytes)
+	return append(binary.LittleEndian.AppendUint32(response, w.sum), w.part[partHead:]...), nil
 }

@@ -30,32 +30,32 @@ type forwarder[R any] struct {
 	self string
 	// leader returns the known leader, or "", and its term.
 	leader func() (node string, term uint64)
-	// ask sends a batch to a peer. Closing stop cancels the wait.
-	ask func(stop <-chan struct{}, node string, body []byte) ([]byte, error)
+	// send sends a batch to a peer. Closing stop cancels the wait.
+	send func(stop <-chan struct{}, node string, body []byte) ([]byte, error)
 	// learn reports that the leader committed the entry at index in its own term.
 	learn func(leader string, term, index uint64)
 	// catchUp waits for committed entries to be applied, if there is a leader.
 	catchUp func(ctx context.Context)
 
 	// Guarded by proposer.mu:
-	number     uint64      // latest batch number; randomized at startup
-	reached    uint64      // highest applied term
-	away       []*batch[R] // submitted; only the log can reveal the outcome
-	applying   []*batch[R] // batches of the entry being applied
-	paused     bool        // until timer fires
-	timer      *time.Timer
-	leaderless bool
-	since      time.Time // when a leader was found; queue age counts from here
-	to         string    // leader and term for the next batch
-	term       uint64
-	senders    map[string]*sender // see forwarded.go
+	number      uint64      // latest batch number; randomized at startup
+	reached     uint64      // highest applied term
+	outstanding []*batch[R] // submitted; only the log can reveal the outcome
+	applying    []*batch[R] // batches of the entry being applied
+	paused      bool        // until timer fires
+	timer       *time.Timer
+	leaderless  bool
+	since       time.Time // when a leader was found; queue age counts from here
+	to          string    // leader and term for the next batch
+	term        uint64
+	senders     map[string]*sender // see forwarded.go
 }
 
-// trip is one submission of a batch.
-type trip struct {
+// submission is one submission of a batch.
+type submission struct {
 	number, term uint64
 	to           string        // "" for raft
-	over         chan struct{} // closed once the outcome is known
+	resolved     chan struct{} // closed once the outcome is known
 	body         []byte
 	traces       []tracing.Parent
 }
@@ -63,14 +63,14 @@ type trip struct {
 var errSkipped = fmt.Errorf("%w: this node was behind and received a snapshot instead of the result", ErrUnknown)
 
 const (
-	// leaderLook is the delay before rechecking or retrying the leader.
-	leaderLook = 5 * time.Millisecond
-	// lostLookMax caps the backoff when polling for a batch's outcome.
-	lostLookMax = 100 * time.Millisecond
+	// leaderPollInterval is the delay before rechecking or retrying the leader.
+	leaderPollInterval = 5 * time.Millisecond
+	// outcomePollMax caps the backoff when polling for a batch's outcome.
+	outcomePollMax = 100 * time.Millisecond
 )
 
-// wayLocked reports whether a batch can be submitted. Without a leader it schedules a retry.
-func (f *forwarder[R]) wayLocked() bool {
+// canSubmitLocked reports whether a batch can be submitted. Without a leader it schedules a retry.
+func (f *forwarder[R]) canSubmitLocked() bool {
 	if len(f.p.queue) == 0 || f.paused {
 		return false
 	}
@@ -98,7 +98,7 @@ func (f *forwarder[R]) pauseLocked() {
 		return
 	}
 	f.paused = true
-	f.timer = time.AfterFunc(leaderLook, func() {
+	f.timer = time.AfterFunc(leaderPollInterval, func() {
 		f.p.mu.Lock()
 		f.paused = false
 		next := f.p.startLocked()
@@ -110,15 +110,15 @@ func (f *forwarder[R]) pauseLocked() {
 // bindLocked numbers and routes a batch, and reports whether it was forwarded. On the leader it
 // merges as many queued batches as fit in one entry.
 func (f *forwarder[R]) bindLocked(b *batch[R]) (away bool) {
-	b.with = nil
+	b.merged = nil
 	if !f.p.leading {
 		f.numberLocked(b)
-		b.trip.to, b.trip.term = f.to, f.term
-		b.trip.traces = b.traces
-		b.trip.body = encodeHandover(b.trip, b.live, b.commands, b.waits.left(time.Now()))
-		f.away = append(f.away, b)
+		b.submission.to, b.submission.term = f.to, f.term
+		b.submission.traces = b.traces
+		b.submission.body = encodeForwardRequest(b.submission, b.live, b.commands, b.deadline.remaining(time.Now()))
+		f.outstanding = append(f.outstanding, b)
 		f.p.notifiers.begin()
-		go f.carry(b, b.trip)
+		go f.sendUntilResolved(b, b.submission)
 		return true
 	}
 	if b.kind != entryCommands {
@@ -131,9 +131,9 @@ func (f *forwarder[R]) bindLocked(b *batch[R]) (away bool) {
 		if n.kind != entryCommands || count+n.live > f.p.cfg.MaxBatchCommands || size+n.bytes > f.p.cfg.MaxBatchBytes {
 			break
 		}
-		if f.p.popLocked(); n.live > 0 && !f.lateLocked(n) {
+		if f.p.popLocked(); n.live > 0 && !f.expireLocked(n) {
 			f.numberLocked(n)
-			b.with = append(b.with, n)
+			b.merged = append(b.merged, n)
 			count, size = count+n.live, size+n.bytes
 		}
 	}
@@ -141,45 +141,45 @@ func (f *forwarder[R]) bindLocked(b *batch[R]) (away bool) {
 }
 
 func (f *forwarder[R]) numberLocked(b *batch[R]) {
-	if b.tell != nil {
+	if b.respond != nil {
 		return // numbered by the forwarding node
 	}
 	f.number++
-	b.trip = &trip{number: f.number, term: f.p.term, over: make(chan struct{})}
+	b.submission = &submission{number: f.number, term: f.p.term, resolved: make(chan struct{})}
 }
 
-// carry resends a batch to the leader until its outcome is known.
-func (f *forwarder[R]) carry(b *batch[R], t *trip) {
+// sendUntilResolved resends a batch to the leader until its outcome is known.
+func (f *forwarder[R]) sendUntilResolved(b *batch[R], t *submission) {
 	defer f.p.notifiers.end()
-	pause := leaderLook
+	pause := leaderPollInterval
 	for first := true; ; first = false {
-		answer, err := f.askTraced(t)
-		var h handover
+		response, err := f.askTraced(t)
+		var h forwardResponse
 		if err == nil {
-			h, err = decodeAnswered(answer)
+			h, err = decodeForwardResponse(response)
 		}
 		switch {
-		case err == nil && h.state == handedTaken:
+		case err == nil && h.state == forwardCommitted:
 			f.learn(t.to, h.term, h.index)
-		case err == nil && h.state == handedSoon, first && errors.Is(err, errNotSent):
-			f.repeat(b, t)
+		case err == nil && h.state == forwardNotReady, first && errors.Is(err, errNotSent):
+			f.requeue(b, t)
 			return
-		case err == nil && h.state != handedLost:
-			f.refuse(b, t, h.err())
+		case err == nil && h.state != forwardNotLeader:
+			f.reject(b, t, h.err())
 			return
 		default:
-			f.lookAgain(t.over)
+			f.pollLeader(t.resolved)
 		}
-		if !sleep(t.over, pause) {
+		if !sleep(t.resolved, pause) {
 			return
 		}
-		pause = min(2*pause, lostLookMax)
+		pause = min(2*pause, outcomePollMax)
 	}
 }
 
-// lookAgain catches up with the current leader.
-func (f *forwarder[R]) lookAgain(over <-chan struct{}) {
-	ctx, cancel := context.WithTimeout(context.Background(), lostLookMax)
+// pollLeader catches up with the current leader.
+func (f *forwarder[R]) pollLeader(over <-chan struct{}) {
+	ctx, cancel := context.WithTimeout(context.Background(), outcomePollMax)
 	defer cancel()
 	go func() {
 		select {
@@ -191,11 +191,11 @@ func (f *forwarder[R]) lookAgain(over <-chan struct{}) {
 	f.catchUp(ctx)
 }
 
-// follow polls for the outcome of a batch that was in flight when leadership was lost.
-func (f *forwarder[R]) follow(t *trip) {
+// awaitOutcome polls for the outcome of a batch that was in flight when leadership was lost.
+func (f *forwarder[R]) awaitOutcome(t *submission) {
 	defer f.p.notifiers.end()
-	for pause := leaderLook; sleep(t.over, pause); pause = min(2*pause, lostLookMax) {
-		f.lookAgain(t.over)
+	for pause := leaderPollInterval; sleep(t.resolved, pause); pause = min(2*pause, outcomePollMax) {
+		f.pollLeader(t.resolved)
 	}
 }
 
@@ -211,19 +211,19 @@ func sleep(over <-chan struct{}, d time.Duration) bool {
 	}
 }
 
-// repeat requeues a batch that was definitely not proposed.
-func (f *forwarder[R]) repeat(b *batch[R], t *trip) {
+// requeue requeues a batch that was definitely not proposed.
+func (f *forwarder[R]) requeue(b *batch[R], t *submission) {
 	f.p.mu.Lock()
 	defer f.p.mu.Unlock()
-	if b.trip == t && f.releaseLocked(b) {
-		f.againLocked(b)
+	if b.submission == t && f.releaseLocked(b) {
+		f.requeueLocked(b)
 	}
 }
 
-// refuse fails a batch that any leader would reject.
-func (f *forwarder[R]) refuse(b *batch[R], t *trip, err error) {
+// reject fails a batch that any leader would reject.
+func (f *forwarder[R]) reject(b *batch[R], t *submission, err error) {
 	f.p.mu.Lock()
-	ours := b.trip == t && f.releaseLocked(b)
+	ours := b.submission == t && f.releaseLocked(b)
 	next := f.p.startLocked()
 	f.p.mu.Unlock()
 	f.p.launch(next)
@@ -234,12 +234,12 @@ func (f *forwarder[R]) refuse(b *batch[R], t *trip, err error) {
 
 // releaseLocked removes b from forwarder.away and reports whether it was there.
 func (f *forwarder[R]) releaseLocked(b *batch[R]) bool {
-	i := slices.Index(f.away, b)
+	i := slices.Index(f.outstanding, b)
 	if i < 0 {
 		return false
 	}
-	f.away = slices.Delete(f.away, i, i+1)
-	close(b.trip.over)
+	f.outstanding = slices.Delete(f.outstanding, i, i+1)
+	close(b.submission.resolved)
 	if f.p.inFlight == b {
 		f.p.inFlight = f.blockLocked()
 	}
@@ -249,20 +249,20 @@ func (f *forwarder[R]) releaseLocked(b *batch[R]) bool {
 // blockLocked returns the batch that queued batches must not overtake. A leader has none, because
 // its first entry resolves all outstanding batches.
 func (f *forwarder[R]) blockLocked() *batch[R] {
-	if len(f.away) == 0 || f.p.leading {
+	if len(f.outstanding) == 0 || f.p.leading {
 		return nil
 	}
-	return f.away[0]
+	return f.outstanding[0]
 }
 
-// againLocked returns batches to the head of the queue, to be resubmitted after a delay.
-func (f *forwarder[R]) againLocked(again ...*batch[R]) {
+// requeueLocked returns batches to the head of the queue, to be resubmitted after a delay.
+func (f *forwarder[R]) requeueLocked(again ...*batch[R]) {
 	for _, b := range again {
 		b.closed, b.position = false, nil // commands can be withdrawn again
-		for _, slot := range b.left {
+		for _, slot := range b.abandoned {
 			b.withdrawLocked(slot)
 		}
-		b.left = nil
+		b.abandoned = nil
 		f.p.queuedCount += b.live
 		f.p.queuedBytes += b.bytes
 	}
@@ -274,21 +274,21 @@ func (f *forwarder[R]) againLocked(again ...*batch[R]) {
 // err.
 func (f *forwarder[R]) failedLocked(b *batch[R], err error) (ended []*batch[R]) {
 	var again []*batch[R]
-	for _, x := range b.together() {
+	for _, x := range b.entryBatches() {
 		switch {
 		case x.claimed: // applied despite the error
-		case x.tell != nil, f.p.closed, x.skipped, !IsUnknown(err) && !errors.Is(err, ErrNotLeader):
+		case x.respond != nil, f.p.closed, x.skipped, !IsUnknown(err) && !errors.Is(err, ErrNotLeader):
 			ended = append(ended, x)
-		case !IsUnknown(err), x.trip.term < f.reached:
+		case !IsUnknown(err), x.submission.term < f.reached:
 			again = append(again, x)
 		default:
-			f.away = append(f.away, x)
+			f.outstanding = append(f.outstanding, x)
 			f.p.notifiers.begin()
-			go f.follow(x.trip)
+			go f.awaitOutcome(x.submission)
 		}
 	}
 	if len(again) > 0 {
-		f.againLocked(again...)
+		f.requeueLocked(again...)
 	}
 	return ended
 }
@@ -301,13 +301,13 @@ func (f *forwarder[R]) claim(index, term uint64, e *entry) (ours []*batch[R], re
 	if term > f.reached {
 		f.reached = term
 		var again []*batch[R]
-		for _, b := range slices.Clone(f.away) {
-			if b.trip.term < term && f.releaseLocked(b) {
+		for _, b := range slices.Clone(f.outstanding) {
+			if b.submission.term < term && f.releaseLocked(b) {
 				again = append(again, b)
 			}
 		}
 		if len(again) > 0 {
-			f.againLocked(again...)
+			f.requeueLocked(again...)
 		}
 	}
 	at := 0
@@ -331,10 +331,10 @@ func (f *forwarder[R]) claim(index, term uint64, e *entry) (ours []*batch[R], re
 		next = p.startLocked()
 	}
 	p.mu.Unlock()
-	p.launchBeside(next)
+	p.launchFromFSM(next)
 	for _, b := range ours {
-		if b.tell != nil { // durable; the forwarding node applies it locally
-			b.tell(Commit{Index: index, Term: term}, nil)
+		if b.respond != nil { // durable; the forwarding node applies it locally
+			b.respond(Commit{Index: index, Term: term}, nil)
 		}
 	}
 	return ours, replies
@@ -342,14 +342,14 @@ func (f *forwarder[R]) claim(index, term uint64, e *entry) (ours []*batch[R], re
 
 func (f *forwarder[R]) findLocked(number uint64) *batch[R] {
 	for _, b := range f.p.unapplied {
-		for _, x := range b.together() {
-			if x.trip != nil && x.trip.number == number && !x.claimed {
+		for _, x := range b.entryBatches() {
+			if x.submission != nil && x.submission.number == number && !x.claimed {
 				return x
 			}
 		}
 	}
-	for _, b := range f.away {
-		if b.trip.number == number {
+	for _, b := range f.outstanding {
+		if b.submission.number == number {
 			return b
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // leads when a process ends, or the test says so.
 func timeless(t *testing.T) *cluster {
 	c := newCluster(t, seeded(t))
-	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.patience = time.Hour, 100*time.Millisecond }
+	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, 100*time.Millisecond }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
 	for _, id := range c.ids {
@@ -86,7 +86,7 @@ func TestAnyNodeTakesCommands(t *testing.T) {
 
 // Without it: whoever asks a node would get "outcome unknown" whenever another one ends, and a
 // command without a key would be lost or made twice. a has it, and nobody hears of that.
-func TestTheLogTellsWhatBecameOfACommand(t *testing.T) {
+func TestLogResolvesForwardedCommand(t *testing.T) {
 	call := func(n *node, v uint64) <-chan result {
 		out := make(chan result, 1)
 		go func() {
@@ -95,9 +95,9 @@ func TestTheLogTellsWhatBecameOfACommand(t *testing.T) {
 		}()
 		return out
 	}
-	once := func(t *testing.T, c *cluster, answer <-chan result, v uint64) {
+	once := func(t *testing.T, c *cluster, response <-chan result, v uint64) {
 		t.Helper()
-		if r := <-answer; r.err != nil || r.reply != 1 {
+		if r := <-response; r.err != nil || r.reply != 1 {
 			t.Errorf("the caller is told %+v", r)
 		}
 		c.net.Heal()
@@ -112,32 +112,32 @@ func TestTheLogTellsWhatBecameOfACommand(t *testing.T) {
 	t.Run("committed and not told", func(t *testing.T) {
 		c := steady(t)
 		c.net.Cut("a", "b")
-		answer := call(c.nodes["b"], 7)
+		response := call(c.nodes["b"], 7)
 		within(t, "c has it", func() bool { return c.nodes["c"].ledger.count(7) == 1 })
 		c.stop("a") // c notices it
-		once(t, c, answer, 7)
+		once(t, c, response, 7)
 	})
 	t.Run("taken and not committed", func(t *testing.T) {
 		c := steady(t)
 		c.net.Cut("a", "b")
 		c.net.Isolate("a", "c")
 		last, _ := c.nodes["a"].log.LastIndex()
-		answer := call(c.nodes["b"], 7)
+		response := call(c.nodes["b"], 7)
 		within(t, "a has it in its log", func() bool { l, _ := c.nodes["a"].log.LastIndex(); return l > last })
 		c.net.Cut("b", "a")
 		c.elect("c")
-		once(t, c, answer, 7)
+		once(t, c, response, 7)
 	})
 	t.Run("the leader's own", func(t *testing.T) {
 		c := steady(t)
 		c.net.Isolate("a", "b", "c")
 		last, _ := c.nodes["a"].log.LastIndex()
-		answer, behind := call(c.nodes["a"], 7), call(c.nodes["a"], 8)
+		response, behind := call(c.nodes["a"], 7), call(c.nodes["a"], 8)
 		within(t, "it is in the log", func() bool { l, _ := c.nodes["a"].log.LastIndex(); return l > last })
 		b := c.elect("b")
 		mustPropose(t, b, 9)
 		c.net.Heal()
-		once(t, c, answer, 7)
+		once(t, c, response, 7)
 		if r := <-behind; r.err != nil || r.reply != 1 {
 			t.Errorf("the one behind it: %+v", r)
 		}
@@ -179,14 +179,14 @@ func TestCommandsWaitForALeader(t *testing.T) {
 	if _, _, err := b.Propose(short, id(7)); !errors.Is(err, ErrNoLeader) || !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("without a leader: %v", err)
 	}
-	answer := make(chan error, 1)
+	response := make(chan error, 1)
 	go func() {
 		_, _, err := b.Propose(soon(t), id(8))
-		answer <- err
+		response <- err
 	}()
 	c.start("c")
 	c.elect("c")
-	if err := <-answer; err != nil {
+	if err := <-response; err != nil {
 		t.Errorf("who waited: %v", err)
 	}
 	c.equal()
@@ -201,7 +201,7 @@ func TestAnEntryOfAnotherTermIsVoid(t *testing.T) {
 	n := start(t, testConfig(t, vfs.NewMem(), nil))
 	b := newBatch[uint32](entryCommands)
 	b.addLocked(id(7))
-	b.trip = &trip{number: 1, term: 3}
+	b.submission = &submission{number: 1, term: 3}
 	b.encode(100)
 	if got := hex.EncodeToString(b.entry); got != "010501000000"+"6400000000000000"+"d55a3e82"+
 		"0300000000000000"+"01000000"+"0100000000000000"+"01000000"+"08000000"+"0000000000000007" {
@@ -210,50 +210,50 @@ func TestAnEntryOfAnotherTermIsVoid(t *testing.T) {
 	f := &fsm[uint32]{machine: n.ledger, prog: n.prog, prop: n.prop, failStop: n.host.failStop, met: n.met,
 		appliedTerm: func(uint64) {}, snapshotDue: func() {}}
 	at := n.Applied()
-	f.one(&raft.Log{Index: at + 1, Term: 4, Data: b.entry})
+	f.applyLog(&raft.Log{Index: at + 1, Term: 4, Data: b.entry})
 	if got := n.ledger.count(7); got != 0 {
 		t.Errorf("in another term: done %d times", got)
 	}
-	f.one(&raft.Log{Index: at + 2, Term: 3, Data: b.entry})
+	f.applyLog(&raft.Log{Index: at + 2, Term: 3, Data: b.entry})
 	if got := n.ledger.count(7); got != 1 {
 		t.Errorf("in its term: done %d times", got)
 	}
 }
 
 // Without it: nodes of two versions could not hand over commands during an upgrade.
-func TestHandoversKeepTheirBytes(t *testing.T) {
-	q := encodeHandover(&trip{number: 1<<32 + 2, term: 3}, 2, [][]byte{[]byte("x"), nil, {}}, 1500*time.Millisecond)
+func TestForwardFormatIsGolden(t *testing.T) {
+	q := encodeForwardRequest(&submission{number: 1<<32 + 2, term: 3}, 2, [][]byte{[]byte("x"), nil, {}}, 1500*time.Millisecond)
 	if got := hex.EncodeToString(q); got != "0200000001000000030000000000000002000000010000007800000000"+"dc050000" {
 		t.Errorf("question %s", got)
 	}
-	trip, commands, left, err := decodeHandover(q)
+	trip, commands, left, err := decodeForwardRequest(q)
 	if err != nil || left != 1500*time.Millisecond || trip.number != 1<<32+2 || trip.term != 3 || fmt.Sprintf("%q", commands) != `["x" ""]` {
 		t.Errorf("%+v %q %v", trip, commands, err)
 	}
-	h := handover{state: handedRefused, term: 3, index: 9, text: "no"}
-	a := encodeAnswered(h)
+	h := forwardResponse{state: forwardRejected, term: 3, index: 9, text: "no"}
+	a := encodeForwardResponse(h)
 	if got := hex.EncodeToString(a); got != "07030000000000000009000000000000006e6f" {
 		t.Errorf("answer %s", got)
 	}
-	if got, err := decodeAnswered(a); err != nil || got != h {
+	if got, err := decodeForwardResponse(a); err != nil || got != h {
 		t.Errorf("%+v, %v", got, err)
 	}
 	for _, err := range []error{ErrQueueFull, ErrTooLarge, ErrClockJump} {
-		if got := handedOver(Commit{}, fmt.Errorf("%w: more", err)).err(); !errors.Is(got, err) {
+		if got := forwardResponseFor(Commit{}, fmt.Errorf("%w: more", err)).err(); !errors.Is(got, err) {
 			t.Errorf("%v becomes %v", err, got)
 		}
 	}
 }
 
 func FuzzHandover(f *testing.F) {
-	f.Add(encodeHandover(&trip{number: 1, term: 3}, 1, [][]byte{[]byte("x")}, 0))
+	f.Add(encodeForwardRequest(&submission{number: 1, term: 3}, 1, [][]byte{[]byte("x")}, 0))
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, body []byte) {
-		q, commands, left, err := decodeHandover(body)
+		q, commands, left, err := decodeForwardRequest(body)
 		if err != nil {
 			return
 		}
-		again, others, still, err := decodeHandover(encodeHandover(&q, len(commands), commands, left))
+		again, others, still, err := decodeForwardRequest(encodeForwardRequest(&q, len(commands), commands, left))
 		if err != nil || still != left || again.number != q.number || again.term != q.term || !reflect.DeepEqual(others, commands) {
 			t.Errorf("%q became %q, %v", commands, others, err)
 		}

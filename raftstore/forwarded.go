@@ -10,37 +10,37 @@ import (
 	"github.com/scrip-engine/scrip/internal/binread"
 )
 
-// handover is the leader's response to a forwarded batch. The format is little endian, with golden
+// forwardResponse is the leader's response to a forwarded batch. The format is little endian, with golden
 // bytes in forward_test.go:
 //
 //	request   number u64 | term u64 | count u32 | count × (length u32 | bytes) | timeout u32
 //	response  state u8 | term u64 | index u64 | text
 //
-// handedTaken means that the entry at index and term is committed: the batch's entry or, for a
+// forwardCommitted means that the entry at index and term is committed: the batch's entry or, for a
 // duplicate, the latest one. The timeout is in ms; 0 or absent means none.
-type handover struct {
-	state       handed
+type forwardResponse struct {
+	state       forwardState
 	term, index uint64
 	text        string
 }
 
-type handed uint8
+type forwardState uint8
 
 const (
-	handedTaken handed = 1
-	// handedLost means that the node is not the leader of that term. It may have been earlier, so
+	forwardCommitted forwardState = 1
+	// forwardNotLeader means that the node is not the leader of that term. It may have been earlier, so
 	// the log of a later term decides the outcome.
-	handedLost handed = 2
+	forwardNotLeader forwardState = 2
 	// The remaining states mean that the batch was not proposed.
-	handedSoon     handed = 3 // the leader was only just elected
-	handedFull     handed = 4
-	handedTooLarge handed = 5
-	handedClock    handed = 6
-	handedRefused  handed = 7
+	forwardNotReady  forwardState = 3 // the leader was only just elected
+	forwardQueueFull forwardState = 4
+	forwardTooLarge  forwardState = 5
+	forwardClockJump forwardState = 6
+	forwardRejected  forwardState = 7
 )
 
-// errSoon means that raft is the leader but has not yet notified the proposer.
-var errSoon = fmt.Errorf("%w yet", ErrNotLeader)
+// errLeaderNotReady means that raft is the leader but has not yet notified the proposer.
+var errLeaderNotReady = fmt.Errorf("%w yet", ErrNotLeader)
 
 // processesMax is the number of incarnations tracked per peer.
 const processesMax = 8
@@ -50,11 +50,11 @@ const processesMax = 8
 type sender struct{ processes []senderProcess }
 
 type senderProcess struct {
-	life, newest uint32 // high and low halves of the batch number
-	refused      error  // for the newest batch
+	incarnation, newest uint32 // high and low halves of the batch number
+	rejected            error  // for the newest batch
 }
 
-func encodeHandover(t *trip, count int, commands [][]byte, left time.Duration) []byte {
+func encodeForwardRequest(t *submission, count int, commands [][]byte, left time.Duration) []byte {
 	size := 8 + 8 + 4 + 4
 	for _, c := range commands {
 		size += commandOverhead + len(c)
@@ -65,8 +65,8 @@ func encodeHandover(t *trip, count int, commands [][]byte, left time.Duration) [
 	return binary.LittleEndian.AppendUint32(b, uint32(min(left.Milliseconds(), math.MaxUint32)))
 }
 
-// decodeHandover returns commands that point into the body.
-func decodeHandover(body []byte) (t trip, commands [][]byte, left time.Duration, err error) {
+// decodeForwardRequest returns commands that point into the body.
+func decodeForwardRequest(body []byte) (t submission, commands [][]byte, left time.Duration, err error) {
 	r := binread.New(body)
 	t.number, t.term = r.U64(), r.U64()
 	n := int(r.U32())
@@ -86,15 +86,15 @@ func decodeHandover(body []byte) (t trip, commands [][]byte, left time.Duration,
 	return t, commands, left, nil
 }
 
-func encodeAnswered(h handover) []byte {
+func encodeForwardResponse(h forwardResponse) []byte {
 	b := append(make([]byte, 0, 17+len(h.text)), byte(h.state))
 	b = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(b, h.term), h.index)
 	return append(b, h.text...)
 }
 
-func decodeAnswered(body []byte) (handover, error) {
+func decodeForwardResponse(body []byte) (forwardResponse, error) {
 	r := binread.New(body)
-	h := handover{state: handed(r.U8()), term: r.U64(), index: r.U64()}
+	h := forwardResponse{state: forwardState(r.U8()), term: r.U64(), index: r.U64()}
 	if !r.Ok() {
 		return h, fmt.Errorf("%w: response to forwarded commands: %s", ErrCorrupt, r.Fault())
 	}
@@ -102,83 +102,83 @@ func decodeAnswered(body []byte) (handover, error) {
 	return h, nil
 }
 
-func handedOver(c Commit, err error) handover {
-	h := handover{term: c.Term, index: c.Index}
+func forwardResponseFor(c Commit, err error) forwardResponse {
+	h := forwardResponse{term: c.Term, index: c.Index}
 	switch {
 	case err == nil:
-		h.state = handedTaken
-	case errors.Is(err, errSoon):
-		h.state = handedSoon
+		h.state = forwardCommitted
+	case errors.Is(err, errLeaderNotReady):
+		h.state = forwardNotReady
 	case !errors.Is(err, ErrNotProposed), errors.Is(err, ErrNotLeader), errors.Is(err, ErrClosed), errors.Is(err, ErrRemoved), errors.Is(err, ErrFailed):
-		h.state = handedLost
+		h.state = forwardNotLeader
 	case errors.Is(err, ErrQueueFull):
-		h.state = handedFull
+		h.state = forwardQueueFull
 	case errors.Is(err, ErrTooLarge):
-		h.state = handedTooLarge
+		h.state = forwardTooLarge
 	case errors.Is(err, ErrClockJump):
-		h.state = handedClock
+		h.state = forwardClockJump
 	default:
-		h.state, h.text = handedRefused, err.Error()
+		h.state, h.text = forwardRejected, err.Error()
 	}
 	return h
 }
 
-func (h handover) err() error {
+func (h forwardResponse) err() error {
 	switch h.state {
-	case handedFull:
+	case forwardQueueFull:
 		return ErrQueueFull
-	case handedTooLarge:
+	case forwardTooLarge:
 		return ErrTooLarge
-	case handedClock:
+	case forwardClockJump:
 		return ErrClockJump
 	}
 	return fmt.Errorf("%w: the leader returned: %s", ErrNotProposed, h.text)
 }
 
-// take accepts a forwarded batch without blocking.
-func (f *forwarder[R]) take(in inbound) {
-	answer := func(h handover) { in.reply(encodeAnswered(h), nil) }
-	t, commands, left, err := decodeHandover(in.frame.Body)
+// accept accepts a forwarded batch without blocking.
+func (f *forwarder[R]) accept(in inbound) {
+	response := func(h forwardResponse) { in.reply(encodeForwardResponse(h), nil) }
+	t, commands, left, err := decodeForwardRequest(in.frame.Body)
 	if err != nil {
-		answer(handover{state: handedRefused, text: err.Error()})
+		response(forwardResponse{state: forwardRejected, text: err.Error()})
 		return
 	}
 	p := f.p
 	p.mu.Lock()
 	l, before := f.noteLocked(in.from, t.number)
 	if before {
-		h := handover{state: handedLost}
+		h := forwardResponse{state: forwardNotLeader}
 		// load before the term, which is then at least the entry's
 		switch index := p.prog.applied.Load(); {
-		case l.refused != nil && uint32(t.number) == l.newest:
-			h = handedOver(Commit{}, l.refused)
+		case l.rejected != nil && uint32(t.number) == l.newest:
+			h = forwardResponseFor(Commit{}, l.rejected)
 		case p.leading && p.term == p.prog.term.Load():
-			h = handover{state: handedTaken, term: p.term, index: index}
+			h = forwardResponse{state: forwardCommitted, term: p.term, index: index}
 		}
 		p.mu.Unlock()
-		answer(h)
+		response(h)
 		return
 	}
 	b := newBatch[R](entryCommands)
 	b.queuedAt = time.Now()
 	if left > 0 {
-		b.waits.last = b.queuedAt.Add(left)
+		b.deadline.last = b.queuedAt.Add(left)
 	}
-	b.trip = &trip{number: t.number, term: t.term}
-	b.tell = func(c Commit, err error) {
+	b.submission = &submission{number: t.number, term: t.term}
+	b.respond = func(c Commit, err error) {
 		if errors.Is(err, ErrNotProposed) {
 			p.mu.Lock()
 			if l, _ := f.noteLocked(in.from, t.number); uint32(t.number) == l.newest {
-				l.refused = err
+				l.rejected = err
 			}
 			p.mu.Unlock()
 		}
-		answer(handedOver(c, err))
+		response(forwardResponseFor(c, err))
 	}
 	next, err := f.queueLocked(b, commands)
 	p.mu.Unlock()
 	if err != nil {
-		b.tell(Commit{}, err)
+		b.respond(Commit{}, err)
 	}
 	if next != nil {
 		go p.launch(next) // may block on a raft write
@@ -193,11 +193,11 @@ func (f *forwarder[R]) noteLocked(node string, number uint64) (l *senderProcess,
 		s = new(sender)
 		f.senders[node] = s
 	}
-	life, n := uint32(number>>32), uint32(number)
+	incarnation, n := uint32(number>>32), uint32(number)
 	for i := range s.processes {
-		if l = &s.processes[i]; l.life == life {
+		if l = &s.processes[i]; l.incarnation == incarnation {
 			if before = n <= l.newest; !before {
-				l.newest, l.refused = n, nil
+				l.newest, l.rejected = n, nil
 			}
 			return l, before
 		}
@@ -205,15 +205,15 @@ func (f *forwarder[R]) noteLocked(node string, number uint64) (l *senderProcess,
 	if len(s.processes) == processesMax {
 		s.processes = append(s.processes[:0], s.processes[1:]...)
 	}
-	s.processes = append(s.processes, senderProcess{life: life, newest: n})
+	s.processes = append(s.processes, senderProcess{incarnation: incarnation, newest: n})
 	return &s.processes[len(s.processes)-1], false
 }
 
 func (f *forwarder[R]) queueLocked(b *batch[R], commands [][]byte) (next *batch[R], err error) {
 	p := f.p
-	if !p.leading || p.term != b.trip.term {
-		if leader, term := f.leader(); leader == f.self && term == b.trip.term {
-			return nil, errSoon
+	if !p.leading || p.term != b.submission.term {
+		if leader, term := f.leader(); leader == f.self && term == b.submission.term {
+			return nil, errLeaderNotReady
 		}
 		return nil, ErrNotLeader
 	}

@@ -10,11 +10,11 @@ func (f *forwarder[R]) skip(term uint64) {
 	f.p.mu.Lock()
 	f.reached = max(f.reached, term)
 	for _, b := range f.p.unapplied {
-		for _, x := range b.together() {
+		for _, x := range b.entryBatches() {
 			x.skipped = true
 		}
 	}
-	lost := f.dropAwayLocked()
+	lost := f.dropOutstandingLocked()
 	f.pauseLocked()
 	f.p.mu.Unlock()
 	for _, b := range lost {
@@ -28,11 +28,11 @@ func (f *forwarder[R]) shutLocked() (lost []*batch[R]) {
 	if f.timer != nil {
 		f.timer.Stop()
 	}
-	return f.dropAwayLocked()
+	return f.dropOutstandingLocked()
 }
 
-func (f *forwarder[R]) dropAwayLocked() []*batch[R] {
-	lost := slices.Clone(f.away)
+func (f *forwarder[R]) dropOutstandingLocked() []*batch[R] {
+	lost := slices.Clone(f.outstanding)
 	for _, b := range lost {
 		f.releaseLocked(b)
 	}
@@ -44,7 +44,7 @@ func (f *forwarder[R]) dropAwayLocked() []*batch[R] {
 func (f *forwarder[R]) keepOwnLocked() (dropped []*batch[R]) {
 	var own []*batch[R]
 	for _, b := range f.p.queue {
-		if b.kind == entryCommands && b.tell == nil {
+		if b.kind == entryCommands && b.respond == nil {
 			own = append(own, b)
 			continue
 		}

@@ -19,29 +19,29 @@ type freshness struct {
 	at    time.Time  // when next was reported; zero if none
 }
 
-// heard records the leader's commit index.
-func (f *freshness) heard(commit, applied uint64, at time.Time) {
+// observeCommit records the leader's commit index.
+func (f *freshness) observeCommit(commit, applied uint64, at time.Time) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.lookLocked(applied)
+	f.updateLocked(applied)
 	if f.at.IsZero() {
 		f.next, f.at = commit, at
 	}
 }
 
-// led records a step-down. No other leader can have committed before majorityAt, the last quorum
+// steppedDown records a step-down. No other leader can have committed before majorityAt, the last quorum
 // contact, which is zero if there was none.
-func (f *freshness) led(commit, applied uint64, majorityAt time.Time) {
+func (f *freshness) steppedDown(commit, applied uint64, majorityAt time.Time) {
 	if majorityAt.IsZero() {
 		return
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.next, f.at = commit, majorityAt
-	f.lookLocked(applied)
+	f.updateLocked(applied)
 }
 
-func (f *freshness) lookLocked(applied uint64) {
+func (f *freshness) updateLocked(applied uint64) {
 	if !f.at.IsZero() && applied >= f.next {
 		f.since, f.at = f.at, time.Time{}
 	}
@@ -51,7 +51,7 @@ func (f *freshness) lookLocked(applied uint64) {
 func (f *freshness) age(applied uint64, now time.Time) (time.Duration, bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.lookLocked(applied)
+	f.updateLocked(applied)
 	return max(0, now.Sub(f.since)), !f.since.IsZero()
 }
 

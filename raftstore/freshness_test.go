@@ -7,7 +7,7 @@ import (
 
 // Without it: a node that is cut off would say that it holds the newest state, or a healthy
 // follower that it is old.
-func TestHowOldAReplicaMayBe(t *testing.T) {
+func TestReplicaAge(t *testing.T) {
 	start := time.Now()
 	at := func(seconds int) time.Time { return start.Add(time.Duration(seconds) * time.Second) }
 	var f freshness
@@ -21,24 +21,24 @@ func TestHowOldAReplicaMayBe(t *testing.T) {
 	if _, ok := f.age(100, start); ok {
 		t.Error("it is known before a leader was heard")
 	}
-	f.heard(10, 5, at(1))
+	f.observeCommit(10, 5, at(1))
 	if _, ok := f.age(9, at(2)); ok {
 		t.Error("it is known before the node has caught up")
 	}
-	f.heard(20, 9, at(3)) // behind still: what was said first counts
+	f.observeCommit(20, 9, at(3)) // behind still: what was said first counts
 	age(10, 4, 3)
-	f.heard(30, 10, at(5))
+	f.observeCommit(30, 10, at(5))
 	age(10, 6, 5)
 	age(29, 7, 6)
 	age(30, 8, 3)
 	age(30, 60, 55) // nothing is heard any more
-	f.heard(30, 30, at(61))
+	f.observeCommit(30, 30, at(61))
 	age(30, 62, 1)
 }
 
 // Without it: the leader would not tell which member is gone or behind, or a follower would
 // count as a fault.
-func TestTheLeaderKnowsWhoAnswers(t *testing.T) {
+func TestLeaderTracksContacts(t *testing.T) {
 	c := startCluster(t, 3)
 	lead := c.nodes["a"]
 	for v := range uint64(20) {
@@ -79,7 +79,7 @@ func TestTheLeaderKnowsWhoAnswers(t *testing.T) {
 
 // Without it: the last node that is left, which has the newest data, does not say how old they are, and
 // refuses even those who take old ones.
-func TestWhoHasLedKnowsHowOldItsDataAre(t *testing.T) {
+func TestReplicaAgeAfterStepDown(t *testing.T) {
 	c := startCluster(t, 3)
 	lead := c.nodes["a"]
 	c.propose(1)
@@ -96,7 +96,7 @@ func TestWhoHasLedKnowsHowOldItsDataAre(t *testing.T) {
 }
 
 // Without it: one voter that answers would pass for a majority.
-func TestWhenAMajorityLastAnswered(t *testing.T) {
+func TestLastQuorumContact(t *testing.T) {
 	c := newContacts()
 	voters := []Member{{Node: "a", Voter: true}, {Node: "b", Voter: true}, {Node: "c", Voter: true}, {Node: "d", Voter: true}, {Node: "e"}}
 	if at := c.majorityAt("a", voters); !at.IsZero() {

@@ -27,10 +27,10 @@ type fsm[R any] struct {
 	digests     *digests
 
 	// Reused between entries.
-	decoded entry
-	passed  Entry
-	ours    []*batch[R] // this node's batches in the entry; cluster only
-	answers []any
+	decoded   entry
+	passed    Entry
+	ours      []*batch[R] // this node's batches in the entry; cluster only
+	responses []any
 }
 
 var _ raft.BatchingFSM = (*fsm[int])(nil)
@@ -38,22 +38,22 @@ var _ raft.BatchingFSM = (*fsm[int])(nil)
 // ApplyBatch applies committed entries in order. It returns nils; replies go directly to the
 // proposer's batch.
 func (f *fsm[R]) ApplyBatch(logs []*raft.Log) []any {
-	if len(logs) > len(f.answers) {
-		f.answers = make([]any, len(logs))
+	if len(logs) > len(f.responses) {
+		f.responses = make([]any, len(logs))
 	}
 	for _, l := range logs {
-		f.one(l)
+		f.applyLog(l)
 	}
-	return f.answers[:len(logs)]
+	return f.responses[:len(logs)]
 }
 
 // Apply is for FSMs that do not batch; raft does not call it here.
 func (f *fsm[R]) Apply(l *raft.Log) any {
-	f.one(l)
+	f.applyLog(l)
 	return nil
 }
 
-func (f *fsm[R]) one(l *raft.Log) {
+func (f *fsm[R]) applyLog(l *raft.Log) {
 	if l.Index <= f.prog.applied.Load() || f.failStop.failed.Load() {
 		return
 	}

@@ -40,8 +40,8 @@ func TestFSMSkipsWhatTheMachineHolds(t *testing.T) {
 		command(7, appendCommands(nil, 40, 2, [][]byte{id(2), id(3)})), // 5 and 6 were no-ops; the clock stepped back
 	}
 	for range 2 {
-		if answers := f.ApplyBatch(entries); len(answers) != len(entries) {
-			t.Fatalf("%d answers for %d entries", len(answers), len(entries))
+		if responses := f.ApplyBatch(entries); len(responses) != len(entries) {
+			t.Fatalf("%d answers for %d entries", len(responses), len(entries))
 		}
 	}
 	if l.count(1) != 1 || l.count(2) != 1 || l.entries != 2 || f.prog.applied.Load() != 7 {

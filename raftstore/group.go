@@ -16,18 +16,18 @@ type Group[R any] struct {
 	cfg  GroupConfig
 	met  *groupMetrics
 
-	prog      *progress
-	mark      *syncedMark
-	log       *logStore
-	stable    *stableStore
-	snapshots *snapshotStore
-	prop      *proposer[R]
-	raft      *raft.Raft
-	reads     readIndexer
-	asks      readIndexer
-	transport *peerTransport // nil if standalone
-	backoff   backoff
-	digests   digests
+	prog          *progress
+	mark          *syncedMark
+	log           *logStore
+	stable        *stableStore
+	snapshots     *snapshotStore
+	prop          *proposer[R]
+	raft          *raft.Raft
+	reads         readIndexer
+	followerReads readIndexer
+	transport     *peerTransport // nil if standalone
+	backoff       backoff
+	digests       digests
 
 	installing sync.Mutex                                   // held while receiving a snapshot
 	rely       func(ctx context.Context, node string) error // nil unless the machine implements Relying
@@ -64,7 +64,7 @@ func (g *Group[R]) Propose(ctx context.Context, cmd []byte) (R, Commit, error) {
 		var none R
 		return none, Commit{}, err
 	}
-	return g.prop.one(ctx, cmd)
+	return g.prop.proposeOne(ctx, cmd)
 }
 
 // ProposeAll replicates cmds in order, in as few entries as possible, and fills replies, which must
@@ -76,7 +76,7 @@ func (g *Group[R]) ProposeAll(ctx context.Context, cmds [][]byte, replies []R) (
 	if err := g.host.failStop.err(); err != nil {
 		return Commit{}, err
 	}
-	return g.prop.all(ctx, cmds, replies)
+	return g.prop.proposeAll(ctx, cmds, replies)
 }
 
 // Ready returns a channel that is closed once this node is the leader and has applied an entry of
@@ -125,7 +125,7 @@ func (g *Group[R]) RaiseVersion(ctx context.Context, v uint32) error {
 	} else if v < active || v > g.host.cfg.SupportedVersion {
 		return fmt.Errorf("%w: %d, active %d, supported %d", ErrVersionNotSupported, v, active, g.host.cfg.SupportedVersion)
 	}
-	if err := g.everybodySupports(ctx, v); err != nil {
+	if err := g.checkMembersSupport(ctx, v); err != nil {
 		return err
 	}
 	return g.prop.control(ctx, entryRaiseVersion, v)
@@ -151,7 +151,7 @@ func (g *Group[R]) leadership() {
 			g.met.leaderChanges.Inc()
 			term := g.raft.CurrentTerm()
 			if led := g.ready.change(won, term, g.prog.term.Load()); led && g.transport != nil {
-				g.transport.fresh.led(g.raft.CommitIndex(), g.prog.applied.Load(), g.transport.contacts.majorityAt(g.host.NodeID(), g.Members().All))
+				g.transport.fresh.steppedDown(g.raft.CommitIndex(), g.prog.applied.Load(), g.transport.contacts.majorityAt(g.host.NodeID(), g.Members().All))
 			}
 			if won {
 				g.prop.lead(term, g.host.cfg.SupportedVersion)
@@ -171,7 +171,7 @@ func (r *readiness) change(leading bool, term, applied uint64) (led bool) {
 		r.open, r.ch = false, make(chan struct{})
 		close(r.lost)
 	}
-	r.lookLocked(applied)
+	r.updateLocked(applied)
 	return led
 }
 
@@ -179,7 +179,7 @@ func (r *readiness) change(leading bool, term, applied uint64) (led bool) {
 func (r *readiness) applied(term uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.lookLocked(term)
+	r.updateLocked(term)
 }
 
 func (r *readiness) isOpen() bool {
@@ -188,7 +188,7 @@ func (r *readiness) isOpen() bool {
 	return r.open
 }
 
-func (r *readiness) lookLocked(applied uint64) {
+func (r *readiness) updateLocked(applied uint64) {
 	if r.leading && !r.open && applied == r.term {
 		r.open, r.lost = true, make(chan struct{})
 		close(r.ch)
@@ -207,7 +207,7 @@ func (g *Group[R]) close() error {
 	g.snapshots.closing.Store(true)
 	g.backoff.end()
 	g.reads.shut(ErrClosed)
-	g.asks.shut(ErrClosed)
+	g.followerReads.shut(ErrClosed)
 	<-g.prop.idle // bounded by the stall limit, see proposer.apply
 	g.prop.notifiers.wait()
 	close(g.stop)
@@ -219,7 +219,7 @@ func (g *Group[R]) close() error {
 	close(g.prop.results)
 	<-g.prop.resultsDone
 	g.reads.rounds.Wait()
-	g.asks.rounds.Wait()
+	g.followerReads.rounds.Wait()
 	g.loops.Wait()
 	g.prop.notifiers.wait() // the FSM goroutine may have started more
 	g.prop.notifiers.crew.Close()

@@ -13,35 +13,35 @@ import (
 // and term carries no new information. Safety does not depend on the response, because reads probe
 // terms directly (readindex.go).
 type heartbeats struct {
-	accepted led                 // source of the last accepted append; used only by deliver
-	writing  atomic.Pointer[led] // source of the append in progress, if equal to accepted
+	accepted leaderTerm                 // source of the last accepted append; used only by deliver
+	writing  atomic.Pointer[leaderTerm] // source of the append in progress, if equal to accepted
 }
 
-type led struct {
+type leaderTerm struct {
 	node string
 	term uint64
 }
 
 // begin marks an append as in progress. The caller must call end with raft's response.
 func (h *heartbeats) begin(from string, q *raft.AppendEntriesRequest) {
-	if by := (led{from, q.Term}); len(q.Entries) > 0 && h.accepted == by {
+	if by := (leaderTerm{from, q.Term}); len(q.Entries) > 0 && h.accepted == by {
 		h.writing.Store(&by)
 	}
 }
 
-func (h *heartbeats) end(from string, answer any) {
+func (h *heartbeats) end(from string, response any) {
 	h.writing.Store(nil)
-	if a, ok := answer.(*raft.AppendEntriesResponse); ok && a.Success {
-		h.accepted = led{from, a.Term}
+	if a, ok := response.(*raft.AppendEntriesResponse); ok && a.Success {
+		h.accepted = leaderTerm{from, a.Term}
 	}
 }
 
 const heartbeatBytesMax = 64
 
-// beatsOn responds to a heartbeat that would wait behind a write, and reports whether it did.
-func (t *peerTransport) beatsOn(in inbound) bool {
+// tryFastHeartbeat responds to a heartbeat that would wait behind a write, and reports whether it did.
+func (t *peerTransport) tryFastHeartbeat(in inbound) bool {
 	by := t.heartbeats.writing.Load()
-	if by == nil || in.from != by.node || in.frame.Kind != askAppend || len(in.frame.Body) > heartbeatBytesMax {
+	if by == nil || in.from != by.node || in.frame.Kind != rpcAppend || len(in.frame.Body) > heartbeatBytesMax {
 		return false
 	}
 	q, err := decodeRequest(in.frame.Kind, in.from, in.frame.Body)
@@ -49,10 +49,10 @@ func (t *peerTransport) beatsOn(in inbound) bool {
 		return false
 	}
 	a, ok := q.(*raft.AppendEntriesRequest)
-	if _, now := t.knows(); !ok || !isHeartbeat(a) || a.Term != by.term || now != by.term {
+	if _, now := t.currentLeader(); !ok || !isHeartbeat(a) || a.Term != by.term || now != by.term {
 		return false
 	}
-	in.reply(encodeAnswer(&raft.AppendEntriesResponse{Term: by.term, Success: true}), nil)
+	in.reply(encodeResponse(&raft.AppendEntriesResponse{Term: by.term, Success: true}), nil)
 	return true
 }
 

@@ -35,41 +35,41 @@ type Host struct {
 	slow      guardfs.Op // the operation the watchdog last warned about
 	peers     *peers     // nil if standalone
 	handlers  *handlers
-	copies    copies
+	copies    transferLimiter
 	logFiles  *logFiles
 	erasing   sync.Mutex // held by EraseLog
 
 	notes    syncNotes
 	repeated loglimit.Lines
-	// lossAccepted means that the caller accepted losing writes after Host.wholeUntil (Unix ms). It
+	// lossAccepted means that the caller accepted losing writes after Host.intactUntil (Unix ms). It
 	// is set while the host and its groups open, which is sequential.
-	lossAccepted bool
-	wholeUntil   int64
-	forsaken     bool          // see Forsake
-	snapshotSlot chan struct{} // holds one token while a snapshot is written
-	waves        Waves
-	stop         chan struct{}
-	loops        sync.WaitGroup
+	lossAccepted    bool
+	intactUntil     int64
+	forceNewCluster bool          // see Forsake
+	snapshotSlot    chan struct{} // holds one token while a snapshot is written
+	waves           Waves
+	stop            chan struct{}
+	loops           sync.WaitGroup
 
 	mu     sync.Mutex // guards the fields below
 	closed bool
 	left   bool // see Leave
-	groups map[uint32]*member
+	groups map[uint32]*groupHandle
 }
 
-// member is the host's non-generic view of a Group.
-type member struct {
+// groupHandle is the host's non-generic view of a Group.
+type groupHandle struct {
 	cfg   GroupConfig
 	watch *stallWatch
 	// transfer is nil until the group is open.
-	transfer *transferWatch
-	mark     *syncedMark
-	log      *logStore
-	kept     *snapshotStore
-	status   func() GroupStatus
-	nodes    func() []string
-	close    func() error
-	leave    func()
+	transfer  *transferWatch
+	mark      *syncedMark
+	log       *logStore
+	snapshots *snapshotStore
+	status    func() GroupStatus
+	nodes     func() []string
+	close     func() error
+	leave     func()
 	// openSnapshot makes a new snapshot and opens its file.
 	openSnapshot func(context.Context) (io.ReadCloser, error)
 }
@@ -101,7 +101,7 @@ func Open(cfg Config) (*Host, error) {
 		disk:         cfg.FS,
 		snapshotSlot: make(chan struct{}, 1),
 		stop:         make(chan struct{}),
-		groups:       make(map[uint32]*member),
+		groups:       make(map[uint32]*groupHandle),
 		handlers:     newHandlers(),
 	}
 	h.emergency = cfg.Disk.Emergency(cfg.FS, func() {
@@ -137,10 +137,10 @@ func (h *Host) openDir() error {
 	if err := errors.Join(removeUnfinishedSnapshots(fs, fs.PathJoin(h.cfg.Dir, snapshotsDir)), h.cfg.Locked()); err != nil {
 		return err
 	}
-	if err := refuseUnfinishedRestore(fs, h.cfg.Dir); err != nil {
+	if err := rejectUnfinishedRestore(fs, h.cfg.Dir); err != nil {
 		return err
 	}
-	if h.forsaken, err = takeForsaken(fs, h.cfg.Dir); err != nil {
+	if h.forceNewCluster, err = applyForcedIdentity(fs, h.cfg.Dir); err != nil {
 		return err
 	}
 	if h.identity, err = openIdentity(fs, h.cfg); err != nil {
@@ -188,7 +188,7 @@ func damagedSettings(fs vfs.FS, dir string) string {
 }
 
 func (h *Host) pebbleOptions() *pebble.Options {
-	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), rest: time.Sleep}
+	h.logFiles = &logFiles{FS: h.fatalFS(guardfs.Any), sleep: time.Sleep}
 	o := &pebble.Options{
 		FS:     h.logFiles,
 		Logger: pebbleLog{h.failStop},
@@ -288,7 +288,7 @@ func (h *Host) closeDir() error {
 }
 
 // reserve reserves a group's id.
-func (h *Host) reserve(m *member) error {
+func (h *Host) reserve(m *groupHandle) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.closed {
@@ -305,7 +305,7 @@ func (h *Host) reserve(m *member) error {
 }
 
 // register replaces a reservation with the opened group.
-func (h *Host) register(m *member) {
+func (h *Host) register(m *groupHandle) {
 	h.mu.Lock()
 	h.groups[m.cfg.ID] = m
 	left := h.left
@@ -321,14 +321,14 @@ func (h *Host) unregister(id uint32) {
 	delete(h.groups, id)
 }
 
-func (h *Host) members() []*member {
+func (h *Host) groupHandles() []*groupHandle {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	out := make([]*member, 0, len(h.groups))
+	out := make([]*groupHandle, 0, len(h.groups))
 	for _, m := range h.groups {
 		out = append(out, m)
 	}
-	slices.SortFunc(out, func(a, b *member) int { return int(a.cfg.ID) - int(b.cfg.ID) })
+	slices.SortFunc(out, func(a, b *groupHandle) int { return int(a.cfg.ID) - int(b.cfg.ID) })
 	return out
 }
 
@@ -343,7 +343,7 @@ func (h *Host) writeMarks() {
 			return
 		case <-tick.C:
 		}
-		for _, m := range h.members() {
+		for _, m := range h.groupHandles() {
 			if h.failStop.failed.Load() {
 				return
 			}

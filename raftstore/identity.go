@@ -46,7 +46,7 @@ func openIdentity(fs vfs.FS, cfg Config) (identity, error) {
 	path := fs.PathJoin(cfg.Dir, identityFile)
 	raw, err := durable.ReadFileStart(fs, path, identityBytesMax)
 	if oserror.IsNotExist(err) {
-		if err := refuseWithoutIdentity(fs, cfg.Dir, path); err != nil {
+		if err := rejectDataWithoutIdentity(fs, cfg.Dir, path); err != nil {
 			return identity{}, err
 		}
 		return createIdentity(fs, cfg, path)
@@ -73,12 +73,12 @@ func IsNew(fs vfs.FS, dir string) (bool, error) {
 	if _, err := fs.Stat(path); !oserror.IsNotExist(err) {
 		return false, err
 	}
-	return refuseWithoutIdentity(fs, dir, path) == nil, nil
+	return rejectDataWithoutIdentity(fs, dir, path) == nil, nil
 }
 
-// refuseWithoutIdentity rejects a directory with data but no identity. Under a new ID the node
+// rejectDataWithoutIdentity rejects a directory with data but no identity. Under a new ID the node
 // would not be a voter, and would wait for a leader forever.
-func refuseWithoutIdentity(fs vfs.FS, dir, path string) error {
+func rejectDataWithoutIdentity(fs vfs.FS, dir, path string) error {
 	for _, name := range []string{"log", snapshotsDir} {
 		there, err := fs.List(fs.PathJoin(dir, name))
 		if err != nil && !oserror.IsNotExist(err) {
@@ -103,7 +103,7 @@ func createIdentity(fs vfs.FS, cfg Config, path string) (identity, error) {
 	if id.Joined {
 		id.Format = identityFormat
 	}
-	id.draw(cfg.NodeName)
+	id.generate(cfg.NodeName)
 	raw, err := json.Marshal(id)
 	if err != nil {
 		return identity{}, fmt.Errorf("write identity: %w", err)
@@ -114,8 +114,8 @@ func createIdentity(fs vfs.FS, cfg Config, path string) (identity, error) {
 	return id, nil
 }
 
-// draw generates missing IDs and sets the checksum.
-func (id *identity) draw(name string) {
+// generate generates missing IDs and sets the checksum.
+func (id *identity) generate(name string) {
 	if id.NodeID == "" {
 		id.NodeID = cmp.Or(name, "n") + "-" + randomHex()
 	}

@@ -11,7 +11,7 @@ import (
 
 // Without it: a node that has lost its identity waits for a leader that never comes, and
 // says nothing of the file.
-func TestDataWithoutItsIdentityIsRefused(t *testing.T) {
+func TestDataWithoutItsIdentityIsRejected(t *testing.T) {
 	fs, _, _ := withSnapshots(t)
 	if err := fs.Remove("data/IDENTITY"); err != nil {
 		t.Fatal(err)
@@ -30,12 +30,12 @@ func TestALogThatTheSnapshotHoldsIsNoWarning(t *testing.T) {
 	mustPropose(t, n, 1, 2, 3)
 	mustSnapshot(t, n)
 	disk := mem.CrashClone(vfs.CrashCloneCfg{})
-	var said bytes.Buffer
+	var remote bytes.Buffer
 	cfg := testConfig(t, disk, nil)
-	cfg.Logger = slog.New(slog.NewTextHandler(&said, &slog.HandlerOptions{Level: slog.LevelInfo}))
+	cfg.Logger = slog.New(slog.NewTextHandler(&remote, &slog.HandlerOptions{Level: slog.LevelInfo}))
 	mustClose(t, start(t, cfg))
-	if !strings.Contains(said.String(), "the snapshot covers the entire log") || strings.Contains(said.String(), "level=WARN") {
-		t.Error(said.String())
+	if !strings.Contains(remote.String(), "the snapshot covers the entire log") || strings.Contains(remote.String(), "level=WARN") {
+		t.Error(remote.String())
 	}
 	serves(t, disk, 3)
 }

@@ -16,24 +16,24 @@ import (
 // loop, which keeps handling heartbeats, and only then passed to raft.
 //
 // raft would install even a stale snapshot and delete acknowledged entries after it, so
-// judgeInstall filters requests first.
+// screenInstall filters requests first.
 
 // install implements peerGroup.
 func (g *Group[R]) install(ctx context.Context, from string, f network.Frame, body io.Reader) network.Frame {
-	a, err := g.takeSnapshot(ctx, from, f, body)
+	a, err := g.receiveSnapshot(ctx, from, f, body)
 	if err != nil {
 		g.host.cfg.Logger.Warn("failed to install a snapshot from the leader", "group", g.cfg.Name, "error", err)
 		return network.Frame{State: network.Refusal, Body: []byte(err.Error())}
 	}
-	return network.Frame{State: network.Answer, Body: encodeAnswer(a)}
+	return network.Frame{State: network.Answer, Body: encodeResponse(a)}
 }
 
-func (g *Group[R]) takeSnapshot(ctx context.Context, from string, f network.Frame, body io.Reader) (*raft.InstallSnapshotResponse, error) {
+func (g *Group[R]) receiveSnapshot(ctx context.Context, from string, f network.Frame, body io.Reader) (*raft.InstallSnapshotResponse, error) {
 	q, begins, err := decodeInstall(f.Body)
 	if err != nil {
 		return nil, err
 	}
-	if a, err := g.judgeInstall(q); a != nil || err != nil {
+	if a, err := g.screenInstall(q); a != nil || err != nil {
 		return a, err
 	}
 	if !g.installing.TryLock() {
@@ -53,10 +53,10 @@ func (g *Group[R]) takeSnapshot(ctx context.Context, from string, f network.Fram
 	return a, errors.Join(err, r.Cancel()) // a no-op if raft installed the file
 }
 
-// judgeInstall responds to an install that raft must not see: one from an earlier term, or one the
+// screenInstall responds to an install that raft must not see: one from an earlier term, or one the
 // log already covers (figure 13 of the Raft paper). An install from a later term fails until a
 // heartbeat advances the term. It returns nil, nil to proceed.
-func (g *Group[R]) judgeInstall(q *raft.InstallSnapshotRequest) (*raft.InstallSnapshotResponse, error) {
+func (g *Group[R]) screenInstall(q *raft.InstallSnapshotRequest) (*raft.InstallSnapshotResponse, error) {
 	term := g.raft.CurrentTerm()
 	if q.Term < term {
 		return &raft.InstallSnapshotResponse{Term: term}, nil
@@ -92,9 +92,9 @@ func (g *Group[R]) loadReceived(ctx context.Context, q *raft.InstallSnapshotRequ
 		return nil, ErrClosed
 	}
 	defer func() { <-g.host.snapshotSlot }()
-	g.transport.turn.Lock()
-	defer g.transport.turn.Unlock()
-	if a, err := g.judgeInstall(q); a != nil || err != nil {
+	g.transport.raftMu.Lock()
+	defer g.transport.raftMu.Unlock()
+	if a, err := g.screenInstall(q); a != nil || err != nil {
 		return a, err
 	}
 	last, _ := g.log.LastIndex()

@@ -51,7 +51,7 @@ func newFollower(t *testing.T) *follower {
 
 func (f *follower) config(id string) Config {
 	cfg := testConfig(f.t, f.disk, f.x)
-	cfg.NodeID, cfg.Network, cfg.HeartbeatTimeout, cfg.patience = id, f.net.Node(), time.Hour, 2*time.Minute
+	cfg.NodeID, cfg.Network, cfg.HeartbeatTimeout, cfg.rpcTimeout = id, f.net.Node(), time.Hour, 2*time.Minute
 	return cfg
 }
 
@@ -93,7 +93,7 @@ func (f *follower) install(term, index, indexTerm uint64) (bool, error) {
 // snapshot makes one that holds a single id, and its announcement.
 func (f *follower) snapshot(term, index, indexTerm uint64) (*raft.InstallSnapshotRequest, []byte) {
 	f.t.Helper()
-	h := snapshotHeader{Group: testGroup.ID, Index: index, Term: indexTerm, ConfigIndex: 1, Stamp: 1, Version: 1, Config: raft.EncodeConfiguration(lone("leader"))}
+	h := snapshotHeader{Group: testGroup.ID, Index: index, Term: indexTerm, ConfigIndex: 1, Stamp: 1, Version: 1, Config: raft.EncodeConfiguration(singleVoter("leader"))}
 	var file bytes.Buffer
 	w, err := newSnapshotWriter(&file, &h)
 	if err != nil {
@@ -179,7 +179,7 @@ func TestAConflictRightBehindASnapshotIsResolved(t *testing.T) {
 
 // Without it: raft would ask for the same snapshot for ever, and its log grow with each
 // (raft #697).
-func TestASnapshotInTheMiddleOfAnotherLeadersLogEndsTheProcess(t *testing.T) {
+func TestASnapshotInTheMiddleOfAnotherLeadersLogIsFatal(t *testing.T) {
 	f := newFollower(t)
 	if !f.add(5, 1, 1, 9, 1) {
 		t.Fatal("not taken")
@@ -224,7 +224,7 @@ func TestASnapshotThatDoesNotVerifyIsNotTaken(t *testing.T) {
 	}
 	try := func(size int64, body string) {
 		t.Helper()
-		q := &raft.InstallSnapshotRequest{Term: 5, LastLogIndex: 20, LastLogTerm: 5, Size: size, Configuration: raft.EncodeConfiguration(lone("leader"))}
+		q := &raft.InstallSnapshotRequest{Term: 5, LastLogIndex: 20, LastLogTerm: 5, Size: size, Configuration: raft.EncodeConfiguration(singleVoter("leader"))}
 		var a raft.InstallSnapshotResponse
 		if err := f.lead.InstallSnapshot("follower", "", q, &a, strings.NewReader(body)); err == nil {
 			t.Errorf("taken: %+v", a)
@@ -242,11 +242,11 @@ func TestASnapshotThatDoesNotVerifyIsNotTaken(t *testing.T) {
 
 // Without it: after a transfer that got stuck a leader would refuse every command for ever,
 // and go on to be the leader (raft #696).
-func TestATransferThatNeverEndsEndsTheProcess(t *testing.T) {
+func TestATransferThatNeverEndsIsFatal(t *testing.T) {
 	c := newCluster(t, seeded(t))
 	x := newExits()
 	c.change = func(cfg *Config) {
-		cfg.patience = time.Hour
+		cfg.rpcTimeout = time.Hour
 		cfg.Exit = x.exit
 	}
 	c.ids = []string{"a", "b", "c"}

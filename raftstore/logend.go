@@ -30,7 +30,7 @@ import (
 type logEnd struct {
 	path       string
 	file       uint64            // its number
-	whole      int64             // end offset of the last intact record
+	intact     int64             // end offset of the last intact record
 	next       uint64            // sequence number after that record; 0 if none
 	stamp      int64             // replicated time of the last intact entry, Unix ms
 	before     int64             // time of earlier data, if the file has no intact entry
@@ -55,7 +55,7 @@ func readLogEnd(fsys vfs.FS, dir string) (*logEnd, error) {
 	r := newest.OpenForRead()
 	for {
 		record, at, err := r.NextRecord()
-		e.whole = at.Physical
+		e.intact = at.Physical
 		if err != nil {
 			// Whatever is wrong with the next record, Pebble will stop there too.
 			if cerr := r.Close(); cerr != nil {
@@ -98,15 +98,15 @@ func (e *logEnd) readRest(fsys vfs.FS) error {
 	if err != nil {
 		return errors.Join(err, f.Close())
 	}
-	b := make([]byte, max(info.Size()-e.whole, 0))
-	if n, err := f.ReadAt(b, e.whole); n < len(b) {
+	b := make([]byte, max(info.Size()-e.intact, 0))
+	if n, err := f.ReadAt(b, e.intact); n < len(b) {
 		return errors.Join(fmt.Errorf("read the end of %s: %w", e.path, err), f.Close())
 	}
 	if err := f.Close(); err != nil {
 		return err
 	}
 	begins := 0
-	if left := int(blockBytes - e.whole%blockBytes); left < chunkHeader {
+	if left := int(blockBytes - e.intact%blockBytes); left < chunkHeader {
 		begins = left // nothing fits into the rest of the block
 	}
 	if c := e.chunkAt(b, begins); c.ours {
@@ -120,7 +120,7 @@ func (e *logEnd) readRest(fsys vfs.FS) error {
 		}
 		at += i
 		c := e.chunkAt(b, at-chunkNumberAt)
-		if !c.sound {
+		if !c.valid {
 			continue
 		}
 		e.torn = max(e.torn, int64(c.end))
@@ -149,7 +149,7 @@ const (
 // chunk is a candidate WAL chunk.
 type chunk struct {
 	ours  bool // the header matches this file
-	sound bool // the CRC matches too
+	valid bool // the CRC matches too
 	end   int
 	data  []byte // set only for a record's first chunk
 }
@@ -169,11 +169,11 @@ func (e *logEnd) chunkAt(b []byte, at int) (c chunk) {
 	}
 	end += header
 	c.ours, c.end = true, min(at+end, len(b))
-	if int((e.whole+int64(at))%blockBytes)+end > blockBytes || end > len(h) {
+	if int((e.intact+int64(at))%blockBytes)+end > blockBytes || end > len(h) {
 		return c
 	}
-	c.sound = chunkSum(h[6:end]) == binary.LittleEndian.Uint32(h)
-	if begins := (kind-chunkTypes)%4 < 2; c.sound && begins {
+	c.valid = chunkSum(h[6:end]) == binary.LittleEndian.Uint32(h)
+	if begins := (kind-chunkTypes)%4 < 2; c.valid && begins {
 		c.data = h[header:end]
 	}
 	return c

@@ -71,12 +71,12 @@ func changedBytes(t *testing.T, starts int) {
 		t.Fatal(err)
 	}
 	for range 150 {
-		at, bit := rng.Int64N(whole.whole), byte(1)<<rng.IntN(8)
+		at, bit := rng.Int64N(whole.intact), byte(1)<<rng.IntN(8)
 		disk := copied(t, fs, path, func(b []byte) []byte { b[at] ^= bit; return b })
 		n, err := openNode(testConfig(t, disk, nil), testGroup)
 		if err != nil {
 			if !errors.Is(err, ErrLost) && !errors.Is(err, ErrCorrupt) {
-				t.Errorf("byte %d of %d: %v", at, whole.whole, err)
+				t.Errorf("byte %d of %d: %v", at, whole.intact, err)
 			}
 			continue
 		}
@@ -91,13 +91,13 @@ func changedBytes(t *testing.T, starts int) {
 
 // Without it: whoever has no backup has nothing, though nearly everything is whole; or
 // what was given up comes back as the loss of the next start.
-func TestALossIsGivenUpOnlyWhenAsked(t *testing.T) {
+func TestDataLossRequiresAcceptance(t *testing.T) {
 	fs, path := killed(t, 100, 1)
 	whole, err := readLogEnd(fs, "data/log")
 	if err != nil {
 		t.Fatal(err)
 	}
-	disk := copied(t, fs, path, func(b []byte) []byte { b[whole.whole/2] ^= 1; return b })
+	disk := copied(t, fs, path, func(b []byte) []byte { b[whole.intact/2] ^= 1; return b })
 	refuses(t, disk, ErrLost, "is intact")
 	refuses(t, disk, ErrLost, "is intact") // nothing has changed
 	cfg := testConfig(t, disk, nil)
@@ -210,7 +210,7 @@ func TestATornEndIsDropped(t *testing.T) {
 
 // Without it: a hole in Pebble's manifest is taken for its end, and the tables of later
 // are removed (pebble #4560).
-func TestAHoleInTheManifestIsRefused(t *testing.T) {
+func TestAHoleInTheManifestIsRejected(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	for v := uint64(1); v < 4; v++ { // each start writes some edits
 		n := start(t, testConfig(t, fs, nil))

@@ -22,15 +22,15 @@ import (
 // logFiles is the file system of the log's Pebble.
 type logFiles struct {
 	vfs.FS
-	afresh atomic.Bool // delete old WAL files instead of recycling them
+	noRecycle atomic.Bool // delete old WAL files instead of recycling them
 
 	filled atomic.Int64        // entry bytes in the current memtable; see logpace.go
-	rest   func(time.Duration) // time.Sleep
+	sleep  func(time.Duration) // time.Sleep
 }
 
 // ReuseForWrite satisfies vfs.FS, which lets it make a new file instead.
 func (l *logFiles) ReuseForWrite(old, name string, c vfs.DiskWriteCategory) (vfs.File, error) {
-	if !l.afresh.Load() {
+	if !l.noRecycle.Load() {
 		return l.FS.ReuseForWrite(old, name, c)
 	}
 	if err := l.Remove(old); err != nil {
@@ -45,25 +45,25 @@ func (l *logFiles) Unwrap() vfs.FS { return l.FS }
 const (
 	// noGroup is an ID that no group uses (R4).
 	noGroup = 1<<32 - 1
-	// logTurnsMax exceeds the logMemTables+1 files that Pebble recycles.
-	logTurnsMax  = logMemTables + 4
-	logEraseLook = 20 * time.Millisecond
+	// walRotationsMax exceeds the logMemTables+1 files that Pebble recycles.
+	walRotationsMax      = logMemTables + 4
+	logErasePollInterval = 20 * time.Millisecond
 )
 
 // EraseLog purges previously truncated entries of all groups from the log's files.
 func (h *Host) EraseLog(ctx context.Context) error {
 	h.erasing.Lock()
 	defer h.erasing.Unlock()
-	h.logFiles.afresh.Store(true)
-	defer h.logFiles.afresh.Store(false)
+	h.logFiles.noRecycle.Store(true)
+	defer h.logFiles.noRecycle.Store(false)
 	newest := h.notes.file.Load()
 	// Each rotation removes the oldest recycled file.
-	for range logTurnsMax {
+	for range walRotationsMax {
 		left, err := h.logsUpTo(newest)
 		if len(left) == 0 || err != nil {
 			break // the error recurs below
 		}
-		if err := h.turnLog(); err != nil {
+		if err := h.rotateWAL(); err != nil {
 			return err
 		}
 	}
@@ -81,15 +81,15 @@ func (h *Host) EraseLog(ctx context.Context) error {
 			return nil
 		}
 		select {
-		case <-time.After(logEraseLook): // Pebble removes files in the background
+		case <-time.After(logErasePollInterval): // Pebble removes files in the background
 		case <-ctx.Done():
 			return fmt.Errorf("%d old tables of the log and the files %q are still there: %w", tables, left, ctx.Err())
 		}
 	}
 }
 
-// turnLog flushes the memtable and starts a new WAL file.
-func (h *Host) turnLog() error {
+// rotateWAL flushes the memtable and starts a new WAL file.
+func (h *Host) rotateWAL() error {
 	// make the memtable non-empty
 	if err := h.db.Delete(makeKey(noGroup, 0, 0), pebble.NoSync); err != nil {
 		return err

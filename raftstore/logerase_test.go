@@ -44,7 +44,7 @@ func filesWith(t testing.TB, fsys vfs.FS, dir string, b []byte) (found []string)
 
 // Without it what was removed from the log lies in the files that Pebble keeps to write over them, and in its tables: in a
 // quiet shop for weeks.
-func TestWhatIsRemovedFromTheLogIsGone(t *testing.T) {
+func TestEraseLogPurgesTruncatedEntries(t *testing.T) {
 	mem := vfs.NewMem()
 	n := start(t, testConfig(t, mem, nil))
 	old := [][]byte{[]byte("in an old file of the log"), []byte("in a table with others"), []byte("in the newest file")}
@@ -57,13 +57,13 @@ func TestWhatIsRemovedFromTheLogIsGone(t *testing.T) {
 	stays := []byte("what was not removed")
 	put(1, old[0])
 	for range 2 { // the second file is the first one, written over from the front
-		if err := n.host.turnLog(); err != nil {
+		if err := n.host.rotateWAL(); err != nil {
 			t.Fatal(err)
 		}
 	}
 	put(2, old[1])
 	put(4, stays)
-	if err := n.host.turnLog(); err != nil {
+	if err := n.host.rotateWAL(); err != nil {
 		t.Fatal(err)
 	}
 	put(3, old[2])

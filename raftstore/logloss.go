@@ -27,31 +27,31 @@ func (h *Host) checkLog(dir string) error {
 	if err != nil || e == nil {
 		return err
 	}
-	if err := h.askMarks(e); err != nil {
+	if err := h.checkMarks(e); err != nil {
 		return err
 	}
 	switch {
 	case !e.lost && e.torn > 0:
 		h.cfg.Logger.Warn("discarding a torn, unacknowledged write at the end of the log",
-			"file", e.path, "at_byte", e.whole, "bytes", e.torn, "whole_until", e.until())
+			"file", e.path, "at_byte", e.intact, "bytes", e.torn, "whole_until", e.until())
 	case e.lost:
-		if err := h.askBefore(dir, e); err != nil {
+		if err := h.findEarlierStamp(dir, e); err != nil {
 			return err
 		}
 		if ok, err := h.acceptLoss(max(e.stamp, e.before), e.stamp); err != nil {
 			return err
 		} else if !ok {
 			return fmt.Errorf("%w: %s is damaged at byte %d, and later writes were acknowledged; everything up to %s is intact",
-				ErrLost, e.path, e.whole, e.until())
+				ErrLost, e.path, e.intact, e.until())
 		}
-		return h.cutLog(e)
+		return h.truncateWAL(e)
 	}
 	return nil
 }
 
-// askMarks uses the synced marks to detect loss of the final records. Loss without a torn tail is a
+// checkMarks uses the synced marks to detect loss of the final records. Loss without a torn tail is a
 // rollback, which each group reports itself.
-func (h *Host) askMarks(e *logEnd) error {
+func (h *Host) checkMarks(e *logEnd) error {
 	if e.torn == 0 {
 		return nil
 	}
@@ -80,12 +80,12 @@ func (h *Host) acceptLoss(until, ahead int64) (ok bool, err error) {
 	if err := h.cfg.AcceptLoss(until); err != nil {
 		return false, fmt.Errorf("accept the loss: %w", err)
 	}
-	h.lossAccepted, h.wholeUntil = true, ahead
+	h.lossAccepted, h.intactUntil = true, ahead
 	return true, nil
 }
 
-// cutLog truncates the WAL after its last intact record, keeping a copy of the original.
-func (h *Host) cutLog(e *logEnd) error {
+// truncateWAL truncates the WAL after its last intact record, keeping a copy of the original.
+func (h *Host) truncateWAL(e *logEnd) error {
 	fs := h.cfg.FS
 	b, err := durable.ReadFile(fs, e.path)
 	if err != nil {
@@ -99,11 +99,11 @@ func (h *Host) cutLog(e *logEnd) error {
 	if err := durable.WriteFile(fs, kept, b); err != nil {
 		return fmt.Errorf("keep the damaged log: %w", err)
 	}
-	if err := durable.WriteFile(fs, e.path, b[:e.whole]); err != nil {
+	if err := durable.WriteFile(fs, e.path, b[:e.intact]); err != nil {
 		return fmt.Errorf("truncate the log: %w", err)
 	}
 	h.cfg.Logger.Warn("truncated the damaged log; later acknowledged writes are lost",
-		"file", e.path, "at_byte", e.whole, "whole_until", e.until(), "kept", kept)
+		"file", e.path, "at_byte", e.intact, "whole_until", e.until(), "kept", kept)
 	return nil
 }
 
@@ -134,16 +134,16 @@ func checkManifest(fsys vfs.FS, dir string) error {
 		}
 	}
 	for at := whole; at < len(b); at++ {
-		if soundEdit(b, at) {
+		if validManifestChunk(b, at) {
 			return fmt.Errorf("%w: %s is damaged at byte %d", ErrCorrupt, path, whole)
 		}
 	}
 	return nil
 }
 
-// soundEdit reports whether a valid manifest chunk starts at an offset: crc u32 | size u16 | type
+// validManifestChunk reports whether a valid manifest chunk starts at an offset: crc u32 | size u16 | type
 // u8 (1 to 4) | data.
-func soundEdit(b []byte, at int) bool {
+func validManifestChunk(b []byte, at int) bool {
 	const header, types = 7, 4
 	if at+header > len(b) {
 		return false

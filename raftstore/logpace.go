@@ -16,7 +16,7 @@ import (
 // nothing (BenchmarkLongLog).
 const (
 	tablePieceBytes = 128 << 10
-	tableRest       = 500 * time.Microsecond
+	tableSleep      = 500 * time.Microsecond
 )
 
 // Create satisfies vfs.FS.
@@ -39,7 +39,7 @@ func (t *pacedTable) Write(p []byte) (int, error) {
 	if t.piece += len(p); t.piece >= tablePieceBytes {
 		t.piece = 0
 		if t.log.filled.Load() < logMemTableBytes/2 {
-			t.log.rest(tableRest)
+			t.log.sleep(tableSleep)
 		}
 	}
 	return t.File.Write(p)

@@ -15,8 +15,8 @@ import (
 // If the newest WAL file is damaged from its start, the last intact time comes from earlier entries
 // or from the snapshots, whichever is later.
 
-// askBefore sets e.before if the newest WAL file has no intact entry.
-func (h *Host) askBefore(dir string, e *logEnd) error {
+// findEarlierStamp sets e.before if the newest WAL file has no intact entry.
+func (h *Host) findEarlierStamp(dir string, e *logEnd) error {
 	if e.stamp != 0 {
 		return nil
 	}
@@ -29,13 +29,13 @@ func (h *Host) askBefore(dir string, e *logEnd) error {
 	return err
 }
 
-// without is a file system that lists all but one file.
-type without struct {
+// excludingFS is a file system that lists all but one file.
+type excludingFS struct {
 	vfs.FS
 	name string
 }
 
-func (w without) List(dir string) ([]string, error) {
+func (w excludingFS) List(dir string) ([]string, error) {
 	names, err := w.FS.List(dir)
 	return slices.DeleteFunc(names, func(n string) bool { return n == w.name }), err
 }
@@ -43,7 +43,7 @@ func (w without) List(dir string) ([]string, error) {
 // lastWithout returns the latest entry timestamp of any group, ignoring the named file. It is
 // read-only.
 func (h *Host) lastWithout(dir, name string) (stamp int64, err error) {
-	db, err := pebble.Open(dir, &pebble.Options{FS: without{h.cfg.FS, name}, ReadOnly: true, Logger: pebbleLog{h.failStop}})
+	db, err := pebble.Open(dir, &pebble.Options{FS: excludingFS{h.cfg.FS, name}, ReadOnly: true, Logger: pebbleLog{h.failStop}})
 	if err != nil {
 		return 0, err
 	}

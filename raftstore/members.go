@@ -83,8 +83,8 @@ const (
 	VotersMax = 7
 	// lagMax is the lag, in entries, that still counts as caught up: one raft append. Healthy
 	// followers always lag under load.
-	lagMax      = 64
-	catchUpLook = 20 * time.Millisecond
+	lagMax              = 64
+	catchUpPollInterval = 20 * time.Millisecond
 	// changeWait limits the wait for an earlier, uncommitted change.
 	changeWait = 5 * time.Second
 )
@@ -102,8 +102,8 @@ func (g *Group[R]) AddLearner(ctx context.Context, node string, was uint64) erro
 		if len(m.All) >= membersMax {
 			return nil, fmt.Errorf("the maximum of %d members is reached", membersMax)
 		}
-		var s standing
-		err := g.patiently(ctx, func() (err error) {
+		var s peerState
+		err := g.pollUntilOK(ctx, func() (err error) {
 			s, err = g.host.peers.probe(ctx, node, g.cfg.ID)
 			return err
 		})
@@ -126,18 +126,18 @@ func (g *Group[R]) Promote(ctx context.Context, node string, was uint64) error {
 	return g.promote(ctx, node, was, VotersMax)
 }
 
-func (g *Group[R]) promote(ctx context.Context, node string, was uint64, most int) error {
+func (g *Group[R]) promote(ctx context.Context, node string, was uint64, limit int) error {
 	return g.change(ctx, "promote "+node, was, func(m Members) (raft.IndexFuture, error) {
 		if o, ok := m.find(node); !ok || o.Voter {
 			return nil, errors.New("it is not a learner in the group")
 		}
-		if len(m.voters()) >= most {
+		if len(m.voters()) >= limit {
 			return nil, fmt.Errorf("the maximum of %d voters is reached", len(m.voters()))
 		}
-		if err := g.patiently(ctx, func() error { return g.caughtUp(ctx, node) }); err != nil {
+		if err := g.pollUntilOK(ctx, func() error { return g.checkCaughtUp(ctx, node) }); err != nil {
 			return nil, err
 		}
-		if err := g.majorityOf(ctx, m.voters(), 1); err != nil {
+		if err := g.checkQuorum(ctx, m.voters(), 1); err != nil {
 			return nil, err
 		}
 		return g.raft.AddVoter(raft.ServerID(node), raft.ServerAddress(node), m.Index, changeWait), nil
@@ -150,7 +150,7 @@ func (g *Group[R]) Demote(ctx context.Context, node string, was uint64) error {
 		if o, ok := m.find(node); !ok || !o.Voter {
 			return nil, errors.New("it is not a voter in the group")
 		}
-		if err := g.without(ctx, m, node); err != nil {
+		if err := g.checkRemovable(ctx, m, node); err != nil {
 			return nil, err
 		}
 		return g.raft.DemoteVoter(raft.ServerID(node), m.Index, changeWait), nil
@@ -165,7 +165,7 @@ func (g *Group[R]) Remove(ctx context.Context, node string, was uint64) error {
 			return nil, errors.New("it is not a member of the group")
 		}
 		if o.Voter {
-			if err := g.without(ctx, m, node); err != nil {
+			if err := g.checkRemovable(ctx, m, node); err != nil {
 				return nil, err
 			}
 		}
@@ -179,7 +179,7 @@ func (h *Host) Leave() {
 	h.mu.Lock()
 	h.left = true
 	h.mu.Unlock()
-	for _, m := range h.members() {
+	for _, m := range h.groupHandles() {
 		if m.leave != nil {
 			m.leave()
 		}
@@ -189,7 +189,7 @@ func (h *Host) Leave() {
 func (g *Group[R]) leave() {
 	g.prop.shut(ErrRemoved)
 	g.reads.shut(ErrRemoved)
-	g.asks.shut(ErrRemoved)
+	g.followerReads.shut(ErrRemoved)
 }
 
 // Transfer transfers leadership to a voter. The target must have caught up, or the transfer could
@@ -202,7 +202,7 @@ func (g *Group[R]) Transfer(ctx context.Context, node string) error {
 	if o, ok := g.Members().find(node); !ok || !o.Voter || node == g.host.NodeID() {
 		return fail(fmt.Errorf("%w: it is not another voter in the group", ErrMembersRefused))
 	}
-	if err := g.caughtUp(ctx, node); err != nil {
+	if err := g.checkCaughtUp(ctx, node); err != nil {
 		return fail(fmt.Errorf("%w: %w", ErrMembersRefused, err))
 	}
 	if err := g.raft.LeadershipTransferToServer(raft.ServerID(node), raft.ServerAddress(node)).Error(); err != nil {
@@ -213,14 +213,14 @@ func (g *Group[R]) Transfer(ctx context.Context, node string) error {
 
 // change makes a membership change, which the callback validates and starts. If was is 0, it
 // retries after concurrent changes.
-func (g *Group[R]) change(ctx context.Context, what string, was uint64, judge func(Members) (raft.IndexFuture, error)) error {
+func (g *Group[R]) change(ctx context.Context, what string, was uint64, validate func(Members) (raft.IndexFuture, error)) error {
 	for {
-		err := g.changeOnce(what, was, judge)
+		err := g.changeOnce(what, was, validate)
 		if was != 0 || !errors.Is(err, ErrMembersChanged) {
 			return err
 		}
 		select {
-		case <-time.After(catchUpLook):
+		case <-time.After(catchUpPollInterval):
 		case <-ctx.Done():
 			return err
 		case <-g.stop:
@@ -229,7 +229,7 @@ func (g *Group[R]) change(ctx context.Context, what string, was uint64, judge fu
 	}
 }
 
-func (g *Group[R]) changeOnce(what string, was uint64, judge func(Members) (raft.IndexFuture, error)) error {
+func (g *Group[R]) changeOnce(what string, was uint64, validate func(Members) (raft.IndexFuture, error)) error {
 	fail := func(err error) error { return fmt.Errorf("%s: group %s: %w", what, g.cfg.Name, err) }
 	if err := g.host.failStop.err(); err != nil {
 		return fail(err)
@@ -241,7 +241,7 @@ func (g *Group[R]) changeOnce(what string, was uint64, judge func(Members) (raft
 	if was != 0 && was != m.Index {
 		return fail(fmt.Errorf("%w: they were made by entry %d, not %d", ErrMembersChanged, m.Index, was))
 	}
-	f, err := judge(m)
+	f, err := validate(m)
 	if errors.Is(err, ErrNotProposed) {
 		return fail(err)
 	}
@@ -266,15 +266,15 @@ func classifyChange(err error) error {
 	return classify(err)
 }
 
-// patiently polls until the callback succeeds or ctx is done.
-func (g *Group[R]) patiently(ctx context.Context, look func() error) error {
+// pollUntilOK polls until the callback succeeds or ctx is done.
+func (g *Group[R]) pollUntilOK(ctx context.Context, check func() error) error {
 	for {
-		err := look()
+		err := check()
 		if err == nil {
 			return nil
 		}
 		select {
-		case <-time.After(catchUpLook):
+		case <-time.After(catchUpPollInterval):
 		case <-ctx.Done():
 			return errors.Join(err, ctx.Err())
 		case <-g.stop:
@@ -283,7 +283,7 @@ func (g *Group[R]) patiently(ctx context.Context, look func() error) error {
 	}
 }
 
-func (g *Group[R]) caughtUp(ctx context.Context, node string) error {
+func (g *Group[R]) checkCaughtUp(ctx context.Context, node string) error {
 	commit, term := g.raft.CommitIndex(), g.raft.CurrentTerm()
 	s, err := g.host.peers.probe(ctx, node, g.cfg.ID)
 	switch {
@@ -295,35 +295,35 @@ func (g *Group[R]) caughtUp(ctx context.Context, node string) error {
 	return nil
 }
 
-// without checks that the group can do without a voter.
-func (g *Group[R]) without(ctx context.Context, m Members, node string) error {
+// checkRemovable checks that the group can do without a voter.
+func (g *Group[R]) checkRemovable(ctx context.Context, m Members, node string) error {
 	if node == g.host.NodeID() {
 		return errors.New("it leads the group: transfer leadership first")
 	}
-	return g.majorityOf(ctx, slices.DeleteFunc(m.voters(), func(o string) bool { return o == node }), 0)
+	return g.checkQuorum(ctx, slices.DeleteFunc(m.voters(), func(o string) bool { return o == node }), 0)
 }
 
-// majorityOf checks that the given voters can form a quorum without the fresh ones. It always
+// checkQuorum checks that the given voters can form a quorum without the fresh ones. It always
 // passes if all are healthy; otherwise one node could never grow to two.
-func (g *Group[R]) majorityOf(ctx context.Context, voters []string, fresh int) error {
-	type said struct {
+func (g *Group[R]) checkQuorum(ctx context.Context, voters []string, fresh int) error {
+	type remote struct {
 		node string
 		err  error
 	}
-	answers := make(chan said, len(voters))
+	responses := make(chan remote, len(voters))
 	for _, v := range voters {
 		if v == g.host.NodeID() {
-			answers <- said{node: v}
+			responses <- remote{node: v}
 			continue
 		}
-		go func() { answers <- said{v, g.caughtUp(ctx, v)} }()
+		go func() { responses <- remote{v, g.checkCaughtUp(ctx, v)} }()
 	}
 	all, able := len(voters)+fresh, 0
 	var missing []string
-	var why []error
+	var cause []error
 	for range voters {
-		if a := <-answers; a.err != nil {
-			missing, why = append(missing, a.node), append(why, a.err)
+		if a := <-responses; a.err != nil {
+			missing, cause = append(missing, a.node), append(cause, a.err)
 		} else if able++; able > all/2 {
 			return nil // no need to wait for the rest
 		}
@@ -333,9 +333,9 @@ func (g *Group[R]) majorityOf(ctx context.Context, voters []string, fresh int) e
 		return nil
 	case fresh > 0:
 		slices.Sort(missing)
-		return &VotersMissingError{missing, errors.Join(why...)}
+		return &VotersMissingError{missing, errors.Join(cause...)}
 	}
-	return fmt.Errorf("the group would have %d voters and lose quorum, since only %d are available: %w", all, able, errors.Join(why...))
+	return fmt.Errorf("the group would have %d voters and lose quorum, since only %d are available: %w", all, able, errors.Join(cause...))
 }
 
 // VotersMissingError rejects a promotion because, with Nodes unavailable, quorum would depend on
@@ -351,7 +351,7 @@ func (e *VotersMissingError) Error() string {
 
 func (e *VotersMissingError) Unwrap() error { return e.Why }
 
-func (g *Group[R]) everybodySupports(ctx context.Context, v uint32) error {
+func (g *Group[R]) checkMembersSupport(ctx context.Context, v uint32) error {
 	for _, o := range g.Members().All {
 		if o.Node == g.host.NodeID() {
 			continue

@@ -6,7 +6,7 @@ import (
 )
 
 // Without it: whoever waits at a node that was removed waits for entries that never come.
-func TestWhoWaitsAtANodeThatIsRemovedIsTold(t *testing.T) {
+func TestLeaveReleasesWaiters(t *testing.T) {
 	c := steady(t)
 	b := c.nodes["b"]
 	b.ledger.mu.Lock() // it applies nothing, so that both wait
@@ -17,7 +17,7 @@ func TestWhoWaitsAtANodeThatIsRemovedIsTold(t *testing.T) {
 	within(t, "the command is on its way", func() bool {
 		b.prop.mu.Lock()
 		defer b.prop.mu.Unlock()
-		return len(b.prop.forward.away) > 0
+		return len(b.prop.forward.outstanding) > 0
 	})
 	b.host.Leave()
 	if err := <-read; !errors.Is(err, ErrRemoved) {

@@ -66,7 +66,7 @@ func TestOneNodeGrowsToThree(t *testing.T) {
 
 // Without it: a node that was started to join and waits would become a cluster of its own
 // at its next start.
-func TestWhoWaitsToJoinGoesOnWaiting(t *testing.T) {
+func TestJoiningNodeKeepsWaiting(t *testing.T) {
 	c := grown(t, 10)
 	c.join("b")
 	c.stop("b")
@@ -83,7 +83,7 @@ func TestWhoWaitsToJoinGoesOnWaiting(t *testing.T) {
 
 // Without it: an operator's step would leave a group without a majority, or two operators
 // would undo each other's.
-func TestChangesOfMembersAreRefusedWithTheReason(t *testing.T) {
+func TestChangesOfMembersAreRejectedWithTheReason(t *testing.T) {
 	c := startCluster(t, 3)
 	lead, n := c.leader()
 	var others []string
@@ -159,7 +159,7 @@ func TestLeadershipMovesAndADemotedNodeHasNoVote(t *testing.T) {
 
 // Without it: clients would wait for one to two seconds whenever a leader's process ends.
 // No timer can help here: they are far too long.
-func TestTheEndOfTheLeadersProcessIsTakenForWhatItIs(t *testing.T) {
+func TestLeaderExitIsDetected(t *testing.T) {
 	c := newCluster(t, seeded(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"a", "b", "c"}
@@ -189,7 +189,7 @@ func TestTheEndOfTheLeadersProcessIsTakenForWhatItIs(t *testing.T) {
 }
 
 // Without it: everybody waits for a timer after one has stood for election that cannot win.
-func TestWhoHasMoreOfTheLogStandsForElection(t *testing.T) {
+func TestNodeWithLongerLogCampaigns(t *testing.T) {
 	c := newCluster(t, seeded(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour }
 	c.ids = []string{"a", "b", "c"}
@@ -269,7 +269,7 @@ func TestAVersionIsRaisedWhenEveryMemberSupportsIt(t *testing.T) {
 
 // Without it: a node that comes for a sale loads an old snapshot, and applies the whole log since then, which takes ten
 // times as long.
-func TestWhoJoinsAppliesLittleFromTheLog(t *testing.T) {
+func TestJoiningNodeReplaysLittleLog(t *testing.T) {
 	c := grown(t, 20)
 	_, a := c.leader()
 	old := a.Status().Snapshots[0]

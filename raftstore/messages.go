@@ -12,18 +12,18 @@ import (
 
 // RPC frame kinds, pinned by messages_test.go.
 const (
-	askAppend    uint8 = 1 // raft's AppendEntries
-	askVote      uint8 = 2
-	askPreVote   uint8 = 3
-	askElection  uint8 = 4 // raft's TimeoutNow
-	askInstall   uint8 = 5 // with the snapshot as its body
-	askTerms     uint8 = 6 // for many groups; see probe.go
-	askReadIndex uint8 = 7
-	askQuestion  uint8 = 8 // Host.Ask: kind u8 | request
-	askFile      uint8 = 9 // see fetch.go
-	sendFile     uint8 = 10
-	askBatch     uint8 = 11 // commands for the leader, see forwarded.go
-	askHeld      uint8 = 12 // snapshot resume offset; see snapshotpart.go
+	rpcAppend         uint8 = 1 // raft's AppendEntries
+	rpcVote           uint8 = 2
+	rpcPreVote        uint8 = 3
+	rpcTimeoutNow     uint8 = 4 // raft's TimeoutNow
+	rpcInstall        uint8 = 5 // with the snapshot as its body
+	rpcProbe          uint8 = 6 // for many groups; see probe.go
+	rpcReadIndex      uint8 = 7
+	rpcApplication    uint8 = 8 // Host.Ask: kind u8 | request
+	rpcFetch          uint8 = 9 // see fetch.go
+	sendFile          uint8 = 10
+	rpcForward        uint8 = 11 // commands for the leader, see forwarded.go
+	rpcSnapshotOffset uint8 = 12 // snapshot resume offset; see snapshotpart.go
 )
 
 // Bodies are little endian, with u64 fields unless noted. Readers ignore trailing bytes, so later
@@ -153,17 +153,17 @@ func decodeRequest(kind uint8, from string, body []byte) (any, error) {
 	r := binread.New(body)
 	var q any
 	switch kind {
-	case askAppend:
+	case rpcAppend:
 		a := decodeAppend(&r)
 		a.RPCHeader = head
 		q = a
-	case askVote:
+	case rpcVote:
 		q = &raft.RequestVoteRequest{RPCHeader: head, Term: r.U64(), LastLogIndex: r.U64(), LastLogTerm: r.U64(), LeadershipTransfer: r.U8()&1 != 0}
-	case askPreVote:
+	case rpcPreVote:
 		q = &raft.RequestPreVoteRequest{RPCHeader: head, Term: r.U64(), LastLogIndex: r.U64(), LastLogTerm: r.U64()}
-	case askElection:
+	case rpcTimeoutNow:
 		q = &raft.TimeoutNowRequest{RPCHeader: head}
-	case askInstall:
+	case rpcInstall:
 		i := readInstall(&r)
 		i.RPCHeader = head
 		q = i
@@ -176,9 +176,9 @@ func decodeRequest(kind uint8, from string, body []byte) (any, error) {
 	return q, nil
 }
 
-func encodeAnswer(answer any) []byte {
+func encodeResponse(response any) []byte {
 	b := make([]byte, 0, 17)
-	switch a := answer.(type) {
+	switch a := response.(type) {
 	case *raft.AppendEntriesResponse:
 		b = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(b, a.Term), a.LastLog)
 		return append(b, flag(a.Success, 1)|flag(a.NoRetryBackoff, 2))
@@ -192,10 +192,10 @@ func encodeAnswer(answer any) []byte {
 	return nil
 }
 
-// decodeAnswer overwrites every field, because raft reuses response structs.
-func decodeAnswer(body []byte, answer any) error {
+// decodeResponse overwrites every field, because raft reuses response structs.
+func decodeResponse(body []byte, response any) error {
 	r := binread.New(body)
-	switch a := answer.(type) {
+	switch a := response.(type) {
 	case *raft.AppendEntriesResponse:
 		*a = raft.AppendEntriesResponse{Term: r.U64(), LastLog: r.U64()}
 		flags := r.U8()

@@ -21,7 +21,7 @@ func someAppend() *raft.AppendEntriesRequest {
 }
 
 // Without it: nodes of two versions could not talk to each other during an upgrade.
-func TestMessagesKeepTheirBytes(t *testing.T) {
+func TestMessageFormatIsGolden(t *testing.T) {
 	request := func(kind uint8, body []byte, want any, golden string) {
 		t.Helper()
 		if hex.EncodeToString(body) != golden {
@@ -36,30 +36,30 @@ func TestMessagesKeepTheirBytes(t *testing.T) {
 		}
 	}
 	head := someAppend().RPCHeader
-	request(askAppend, encodeAppend(someAppend()), someAppend(), "0300000000000000080000000000000002000000000000000900000000000000020000000200000000000000004d000000000000000100000078030000000000000001000000000000000000000000")
-	request(askVote, encodeVote(3, 8, 2, true), &raft.RequestVoteRequest{RPCHeader: head, Term: 3, LastLogIndex: 8, LastLogTerm: 2, LeadershipTransfer: true}, "03000000000000000800000000000000020000000000000001")
-	request(askPreVote, encodeVote(3, 8, 2, false)[:24], &raft.RequestPreVoteRequest{RPCHeader: head, Term: 3, LastLogIndex: 8, LastLogTerm: 2}, "030000000000000008000000000000000200000000000000")
-	request(askElection, nil, &raft.TimeoutNowRequest{RPCHeader: head}, "")
+	request(rpcAppend, encodeAppend(someAppend()), someAppend(), "0300000000000000080000000000000002000000000000000900000000000000020000000200000000000000004d000000000000000100000078030000000000000001000000000000000000000000")
+	request(rpcVote, encodeVote(3, 8, 2, true), &raft.RequestVoteRequest{RPCHeader: head, Term: 3, LastLogIndex: 8, LastLogTerm: 2, LeadershipTransfer: true}, "03000000000000000800000000000000020000000000000001")
+	request(rpcPreVote, encodeVote(3, 8, 2, false)[:24], &raft.RequestPreVoteRequest{RPCHeader: head, Term: 3, LastLogIndex: 8, LastLogTerm: 2}, "030000000000000008000000000000000200000000000000")
+	request(rpcTimeoutNow, nil, &raft.TimeoutNowRequest{RPCHeader: head}, "")
 	install := &raft.InstallSnapshotRequest{RPCHeader: head, SnapshotVersion: 1, Term: 3, LastLogIndex: 8, LastLogTerm: 2, ConfigurationIndex: 1, Size: 100, Configuration: []byte("c")}
-	request(askInstall, encodeInstall(install, 9)[:45], install, "030000000000000008000000000000000200000000000000010000000000000064000000000000000100000063")
+	request(rpcInstall, encodeInstall(install, 9)[:45], install, "030000000000000008000000000000000200000000000000010000000000000064000000000000000100000063")
 	if q, from, err := decodeInstall(encodeInstall(install, 9)); err != nil || from != 9 || q.Size != 100 {
 		t.Errorf("a snapshot that goes on: from %d, %v", from, err)
 	}
 
-	answer := func(want, into any, golden string) {
+	response := func(want, into any, golden string) {
 		t.Helper()
-		body := encodeAnswer(want)
+		body := encodeResponse(want)
 		if hex.EncodeToString(body) != golden {
 			t.Errorf("%T: %x\nwant %s", want, body, golden)
 		}
-		if err := decodeAnswer(body, into); err != nil || !reflect.DeepEqual(want, into) {
+		if err := decodeResponse(body, into); err != nil || !reflect.DeepEqual(want, into) {
 			t.Errorf("%+v became %+v, %v", want, into, err)
 		}
 	}
-	answer(&raft.AppendEntriesResponse{Term: 3, LastLog: 9, NoRetryBackoff: true}, &raft.AppendEntriesResponse{Success: true}, "0300000000000000090000000000000002")
-	answer(&raft.RequestVoteResponse{Term: 3, Granted: true}, new(raft.RequestVoteResponse), "030000000000000001")
-	answer(&raft.RequestPreVoteResponse{Term: 3}, &raft.RequestPreVoteResponse{Granted: true}, "030000000000000000")
-	answer(&raft.InstallSnapshotResponse{Term: 3, Success: true}, new(raft.InstallSnapshotResponse), "030000000000000001")
+	response(&raft.AppendEntriesResponse{Term: 3, LastLog: 9, NoRetryBackoff: true}, &raft.AppendEntriesResponse{Success: true}, "0300000000000000090000000000000002")
+	response(&raft.RequestVoteResponse{Term: 3, Granted: true}, new(raft.RequestVoteResponse), "030000000000000001")
+	response(&raft.RequestPreVoteResponse{Term: 3}, &raft.RequestPreVoteResponse{Granted: true}, "030000000000000000")
+	response(&raft.InstallSnapshotResponse{Term: 3, Success: true}, new(raft.InstallSnapshotResponse), "030000000000000001")
 }
 
 // Without it: a batch of large commands would be a frame that no node accepts, sent again for
@@ -79,16 +79,16 @@ func TestABatchOfEntriesIsCutToWhatAFrameMayHave(t *testing.T) {
 func TestNothingBehindWhatTheLeaderSentIsCommitted(t *testing.T) {
 	q := someAppend()
 	q.LeaderCommitIndex = 1000
-	got, err := decodeRequest(askAppend, "a", encodeAppend(q))
+	got, err := decodeRequest(rpcAppend, "a", encodeAppend(q))
 	if err != nil || got.(*raft.AppendEntriesRequest).LeaderCommitIndex != 10 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }
 
 func FuzzRequest(f *testing.F) {
-	f.Add(askAppend, encodeAppend(someAppend()))
-	f.Add(askVote, encodeVote(3, 8, 2, true))
-	f.Add(askInstall, encodeInstall(&raft.InstallSnapshotRequest{Term: 3, Configuration: []byte("c")}, 0))
+	f.Add(rpcAppend, encodeAppend(someAppend()))
+	f.Add(rpcVote, encodeVote(3, 8, 2, true))
+	f.Add(rpcInstall, encodeInstall(&raft.InstallSnapshotRequest{Term: 3, Configuration: []byte("c")}, 0))
 	f.Fuzz(func(t *testing.T, kind uint8, body []byte) {
 		got, err := decodeRequest(kind, "a", body)
 		q, ok := got.(*raft.AppendEntriesRequest)

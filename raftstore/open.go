@@ -28,12 +28,12 @@ func OpenGroup[R any](h *Host, cfg GroupConfig, m Machine[R]) (*Group[R], error)
 		return nil, fmt.Errorf("open group %s: this node, %s, is not among its voters %q; open it with Join", cfg.Name, h.identity.NodeID, cfg.Voters)
 	}
 	watch := newStallWatch(h.cfg.now)
-	if err := h.reserve(&member{cfg: cfg, watch: watch}); err != nil {
+	if err := h.reserve(&groupHandle{cfg: cfg, watch: watch}); err != nil {
 		return nil, fmt.Errorf("open group %s: %w", cfg.Name, err)
 	}
 	g := &Group[R]{
 		host: h, cfg: cfg, met: h.met.group(cfg.Name), prog: &progress{dead: h.failStop.dead},
-		notify:      make(chan bool, notifyPlaces),
+		notify:      make(chan bool, notifyBuffer),
 		snapshotDue: make(chan struct{}, 1), joins: make(chan struct{}, 1),
 		stop:  make(chan struct{}),
 		ready: readiness{ch: make(chan struct{})},
@@ -49,12 +49,12 @@ func OpenGroup[R any](h *Host, cfg GroupConfig, m Machine[R]) (*Group[R], error)
 		h.unregister(cfg.ID)
 		return nil, errors.Join(fmt.Errorf("open group %s: %w", cfg.Name, err), g.mark.close())
 	}
-	h.register(&member{cfg: cfg, watch: watch, transfer: &g.prop.transfer, mark: g.mark, log: g.log, kept: g.snapshots, status: g.Status, nodes: g.nodes, close: g.Close, leave: g.leave, openSnapshot: g.openNewSnapshot})
+	h.register(&groupHandle{cfg: cfg, watch: watch, transfer: &g.prop.transfer, mark: g.mark, log: g.log, snapshots: g.snapshots, status: g.Status, nodes: g.nodes, close: g.Close, leave: g.leave, openSnapshot: g.openNewSnapshot})
 	return g, nil
 }
 
-// notifyPlaces keeps raft from blocking while the leadership goroutine is busy.
-const notifyPlaces = 16
+// notifyBuffer keeps raft from blocking while the leadership goroutine is busy.
+const notifyBuffer = 16
 
 // openStorage opens and reconciles the group's files, then loads the machine.
 func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
@@ -68,7 +68,7 @@ func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 	g.log = &logStore{group: id, db: h.db, failStop: h.failStop, watch: watch, mark: mark, prog: g.prog, met: g.met, notes: &h.notes, files: h.logFiles}
 	g.stable = &stableStore{group: id, db: h.db, failStop: h.failStop, watch: watch, mark: mark, notes: &h.notes}
 	g.snapshots = &snapshotStore{
-		fs: h.FS(), dir: fs.PathJoin(h.cfg.Dir, snapshotsDir, base), group: id, keep: h.cfg.SnapshotsKept, room: h.cfg.Disk,
+		fs: h.FS(), dir: fs.PathJoin(h.cfg.Dir, snapshotsDir, base), group: id, keep: h.cfg.SnapshotsKept, space: h.cfg.Disk,
 		failStop: h.failStop, mark: mark, log: g.log, prog: g.prog, met: g.met, now: time.Now,
 	}
 	if err := openLogStore(g.log); err != nil {
@@ -85,7 +85,7 @@ func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 	}
 	corrupt, err := openSnapshotStore(g.snapshots)
 	if err == nil && h.lossAccepted {
-		err = g.snapshots.dropAhead(h.wholeUntil)
+		err = g.snapshots.dropAhead(h.intactUntil)
 	}
 	if err != nil {
 		return err
@@ -93,17 +93,17 @@ func (g *Group[R]) openStorage(watch *stallWatch, m Machine[R]) error {
 	if err := g.checkVersion(); err != nil {
 		return err
 	}
-	if h.forsaken {
-		if err := g.mayGoOnAlone(); err != nil {
+	if h.forceNewCluster {
+		if err := g.checkHasData(); err != nil {
 			return err
 		}
 	}
-	d := disk{hasMark: hasMark, corruptSnapshots: corrupt}
+	d := diskFindings{hasMark: hasMark, corruptSnapshots: corrupt}
 	if err := g.reconcile(d); err != nil {
 		return err
 	}
-	if h.forsaken {
-		if err := g.goOnAlone(); err != nil {
+	if h.forceNewCluster {
+		if err := g.forceSingleVoter(); err != nil {
 			return err
 		}
 	}
@@ -173,9 +173,9 @@ func (g *Group[R]) start(m Machine[R]) error {
 	f := &fsm[R]{
 		group: g.cfg.ID, machine: m, prog: g.prog, prop: g.prop, failStop: h.failStop, met: g.met,
 		supported: h.cfg.SupportedVersion, keepVersion: g.keepVersion,
-		appliedTerm: g.ready.applied, snapshotDue: g.lookForSnapshot, digests: &g.digests,
+		appliedTerm: g.ready.applied, snapshotDue: g.maybeTriggerSnapshot, digests: &g.digests,
 	}
-	var transport raft.Transport = newLoneTransport(h.identity.NodeID)
+	var transport raft.Transport = newStandaloneTransport(h.identity.NodeID)
 	if h.peers != nil {
 		g.transport = newPeerTransport(h.peers, g.cfg.ID, &g.prog.applied)
 		g.transport.name = g.cfg.Name
@@ -186,8 +186,8 @@ func (g *Group[R]) start(m Machine[R]) error {
 			return err == nil && index <= last && index > g.raft.CommitIndex()
 		}
 		g.transport.backoff = &g.backoff
-		g.transport.knows = func() (string, uint64) { return g.Leader(), g.raft.CurrentTerm() }
-		g.transport.overtake, g.transport.miss = g.overtake, g.miss
+		g.transport.currentLeader = func() (string, uint64) { return g.Leader(), g.raft.CurrentTerm() }
+		g.transport.overtake, g.transport.dropSilentLeader = g.overtake, g.dropSilentLeader
 		transport = g.transport
 	}
 	r, err := raft.NewRaft(g.raftConfig(), f, g.log, g.stable, g.snapshots, transport)
@@ -203,10 +203,10 @@ func (g *Group[R]) start(m Machine[R]) error {
 	}
 	g.reads.view = raftView{raft: r, peers: h.peers, group: g.cfg.ID, id: raft.ServerID(h.identity.NodeID), prog: g.prog, stop: g.stop, failStop: h.failStop}
 	g.reads.ctx, g.reads.cancel = context.WithCancel(context.Background())
-	g.asks.other = g.askLeader
-	g.asks.ctx, g.asks.cancel = context.WithCancel(context.Background())
+	g.followerReads.other = g.followerReadIndex
+	g.followerReads.ctx, g.followerReads.cancel = context.WithCancel(context.Background())
 	g.log.running.Store(true)
-	h.failStop.onFail(g.cfg.ID, func() { g.prop.die(); g.reads.cancel(); g.asks.cancel() })
+	h.failStop.onFail(g.cfg.ID, func() { g.prop.die(); g.reads.cancel(); g.followerReads.cancel() })
 	g.loops.Add(2)
 	go g.leadership()
 	go g.makeSnapshots()
@@ -214,9 +214,9 @@ func (g *Group[R]) start(m Machine[R]) error {
 	if g.transport != nil {
 		h.peers.add(g.cfg.ID, g)
 		g.leadAlone()
-		g.leadSoon()
+		g.expediteElection()
 		g.loops.Add(1)
-		go g.missLeader()
+		go g.monitorLeader()
 	}
 	return nil
 }
@@ -241,7 +241,7 @@ func (g *Group[R]) raftConfig() *raft.Config {
 		c.CommitTimeout = commitTimeout
 	}
 	c.ShutdownOnRemove = false // a removed node stays open until Close
-	c.Logger = newRaftLogger(g.host.cfg.Logger.With("group", g.cfg.Name), g.backoff.gaveUp)
+	c.Logger = newRaftLogger(g.host.cfg.Logger.With("group", g.cfg.Name), g.backoff.onQuorumTimeout)
 	c.NotifyCh = g.notify
 	c.NoLegacyTelemetry = true
 	// Entries left in a buffered channel at shutdown would never get a response.

@@ -19,28 +19,28 @@ type peers struct {
 	net      network.Network
 	self     string
 	failStop *failStop
-	// patience is the base timeout, extended for large bodies.
-	patience time.Duration
-	supports uint32 // highest supported version
-	handlers *handlers
-	fetches  chan struct{} // semaphore for downloads
-	copies   *copies
+	// rpcTimeout is the base timeout, extended for large bodies.
+	rpcTimeout time.Duration
+	supports   uint32 // highest supported version
+	handlers   *handlers
+	fetches    chan struct{} // semaphore for downloads
+	copies     *transferLimiter
 
 	next     atomic.Uint64
 	requests sync.WaitGroup // request goroutines
 
-	mu     sync.Mutex // guards the fields below
-	closed bool
-	calls  map[uint64]call
-	groups map[uint32]peerGroup
-	lines  map[string]*probeLine
-	files  map[uint64]*fetched
+	mu          sync.Mutex // guards the fields below
+	closed      bool
+	calls       map[uint64]call
+	groups      map[uint32]peerGroup
+	probeQueues map[string]*probeQueue
+	files       map[uint64]*download
 }
 
 // call is a pending RPC.
 type call struct {
-	node   string
-	answer chan outcome // capacity 1
+	node     string
+	response chan outcome // capacity 1
 }
 
 type outcome struct {
@@ -50,14 +50,14 @@ type outcome struct {
 
 // peerGroup is a group's RPC interface. It must be safe for concurrent use.
 type peerGroup interface {
-	// receive handles raft RPCs, and peerGroup.take forwarded commands. Neither blocks.
+	// receive handles raft RPCs, and peerGroup.acceptForwarded forwarded commands. Neither blocks.
 	receive(in inbound)
-	take(in inbound)
+	acceptForwarded(in inbound)
 	install(ctx context.Context, from string, f network.Frame, body io.Reader) network.Frame
-	// held returns how much of a snapshot was already received. It does not block.
-	held(question []byte) ([]byte, error)
-	// standing returns the current term and applied index.
-	standing() standing
+	// snapshotOffset returns how much of a snapshot was already received. It does not block.
+	snapshotOffset(request []byte) ([]byte, error)
+	// peerState returns the current term and applied index.
+	peerState() peerState
 	// readIndex returns a read index if this node is the leader.
 	readIndex(ctx context.Context) (index, term uint64, err error)
 	// lost is called when a peer's process has exited.
@@ -67,15 +67,15 @@ type peerGroup interface {
 }
 
 var (
-	errNoAnswer = errors.New("response timed out")
+	errRPCTimeout = errors.New("response timed out")
 	// errNotSent means that the request definitely never left this node.
 	errNotSent = errors.New("not sent")
 )
 
-// refusal is an error returned by a peer.
-type refusal string
+// remoteError is an error returned by a peer.
+type remoteError string
 
-func (r refusal) Error() string { return string(r) }
+func (r remoteError) Error() string { return string(r) }
 
 // bytesPerMilli is the minimum bandwidth assumed for timeouts: 1 MB/s.
 const bytesPerMilli = 1 << 10
@@ -83,9 +83,9 @@ const bytesPerMilli = 1 << 10
 // openPeers connects the host. Groups are added when they open.
 func openPeers(h *Host) (*peers, error) {
 	p := &peers{
-		net: h.cfg.Network, self: h.identity.NodeID, failStop: h.failStop, patience: h.cfg.patience, supports: h.cfg.SupportedVersion,
-		calls: make(map[uint64]call), groups: make(map[uint32]peerGroup), lines: make(map[string]*probeLine),
-		handlers: h.handlers, fetches: make(chan struct{}, filesMax), copies: &h.copies, files: make(map[uint64]*fetched),
+		net: h.cfg.Network, self: h.identity.NodeID, failStop: h.failStop, rpcTimeout: h.cfg.rpcTimeout, supports: h.cfg.SupportedVersion,
+		calls: make(map[uint64]call), groups: make(map[uint32]peerGroup), probeQueues: make(map[string]*probeQueue),
+		handlers: h.handlers, fetches: make(chan struct{}, filesMax), copies: &h.copies, files: make(map[uint64]*download),
 	}
 	p.next.Store(rand.Uint64() >> 1) // so responses to a previous process match no call
 	if err := p.net.Open(network.Self{Cluster: h.identity.ClusterID, Node: p.self}, p); err != nil {
@@ -99,7 +99,7 @@ func (p *peers) close() error {
 	p.closed = true
 	for id, c := range p.calls {
 		delete(p.calls, id)
-		c.answer <- outcome{err: ErrClosed}
+		c.response <- outcome{err: ErrClosed}
 	}
 	p.mu.Unlock()
 	err := p.net.Close()
@@ -125,15 +125,15 @@ func (p *peers) group(id uint32) peerGroup {
 	return p.groups[id]
 }
 
-// ask sends a request and waits for the response, or until stop is closed.
-func (p *peers) ask(stop <-chan struct{}, node string, f network.Frame) ([]byte, error) {
+// roundTrip sends a request and waits for the response, or until stop is closed.
+func (p *peers) roundTrip(stop <-chan struct{}, node string, f network.Frame) ([]byte, error) {
 	if err := p.failStop.err(); err != nil {
 		return nil, err
 	}
 	c := call{node, make(chan outcome, 1)}
 	f.Call = p.next.Add(1)
 	if f.Patience == 0 {
-		f.Patience = p.patience + time.Duration(len(f.Body)/bytesPerMilli)*time.Millisecond
+		f.Patience = p.rpcTimeout + time.Duration(len(f.Body)/bytesPerMilli)*time.Millisecond
 	}
 	p.mu.Lock()
 	if p.closed {
@@ -142,33 +142,33 @@ func (p *peers) ask(stop <-chan struct{}, node string, f network.Frame) ([]byte,
 	}
 	p.calls[f.Call] = c
 	p.mu.Unlock()
-	defer p.forget(f.Call)
+	defer p.removeCall(f.Call)
 	if err := p.net.Send(node, f); err != nil {
 		return nil, fmt.Errorf("%w: %w", errNotSent, err)
 	}
 	timer := time.NewTimer(f.Patience)
 	defer timer.Stop()
 	select {
-	case a := <-c.answer:
+	case a := <-c.response:
 		if a.err != nil {
 			return nil, a.err
 		}
-		return answered(a.frame)
+		return responseBody(a.frame)
 	case <-timer.C:
-		return nil, errNoAnswer
+		return nil, errRPCTimeout
 	case <-stop:
 		return nil, ErrClosed
 	}
 }
 
-func answered(a network.Frame) ([]byte, error) {
+func responseBody(a network.Frame) ([]byte, error) {
 	if a.State == network.Refusal {
-		return nil, refusal(a.Body)
+		return nil, remoteError(a.Body)
 	}
 	return a.Body, nil
 }
 
-func (p *peers) forget(call uint64) {
+func (p *peers) removeCall(call uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.calls, call)
@@ -186,31 +186,31 @@ func (p *peers) Receive(from string, f network.Frame) {
 		p.mu.Unlock()
 		switch g := p.group(f.Group); {
 		case ok && c.node == from:
-			c.answer <- outcome{frame: f}
-		case !ok && g != nil && (f.Kind == askAppend || f.Kind == askVote || f.Kind == askPreVote):
+			c.response <- outcome{frame: f}
+		case !ok && g != nil && (f.Kind == rpcAppend || f.Kind == rpcVote || f.Kind == rpcPreVote):
 			g.late(from)
 		}
 		return
 	}
-	in := inbound{peers: p, from: from, frame: f, until: time.Now().Add(f.Patience)}
+	in := inbound{peers: p, from: from, frame: f, deadline: time.Now().Add(f.Patience)}
 	switch f.Kind {
-	case askTerms:
-		in.reply(p.tellTerms(f.Body))
+	case rpcProbe:
+		in.reply(p.serveProbe(f.Body))
 		return
-	case askQuestion, askFile:
-		p.question(in)
+	case rpcApplication, rpcFetch:
+		p.serveRPC(in)
 		return
 	}
 	g := p.group(f.Group)
 	switch {
 	case g == nil:
 		in.reply(nil, fmt.Errorf("group %d is not open on node %s", f.Group, p.self))
-	case f.Kind == askBatch:
-		g.take(in)
-	case f.Kind == askHeld:
-		in.reply(g.held(f.Body))
-	case f.Kind == askReadIndex:
-		p.tellReadIndex(in, g)
+	case f.Kind == rpcForward:
+		g.acceptForwarded(in)
+	case f.Kind == rpcSnapshotOffset:
+		in.reply(g.snapshotOffset(f.Body))
+	case f.Kind == rpcReadIndex:
+		p.serveReadIndex(in, g)
 	default:
 		g.receive(in)
 	}
@@ -218,10 +218,10 @@ func (p *peers) Receive(from string, f network.Frame) {
 
 // inbound is a request from a peer.
 type inbound struct {
-	peers *peers
-	from  string
-	frame network.Frame
-	until time.Time // the caller's deadline
+	peers    *peers
+	from     string
+	frame    network.Frame
+	deadline time.Time // the caller's deadline
 }
 
 func (in inbound) reply(body []byte, err error) {
@@ -255,27 +255,27 @@ func (p *peers) ReceiveStream(ctx context.Context, from string, f network.Frame,
 	}
 	defer p.requests.Done()
 	if f.Kind == sendFile {
-		return p.getFile(from, f, body)
+		return p.receiveFile(from, f, body)
 	}
 	g := p.group(f.Group)
-	if g == nil || f.Kind != askInstall {
+	if g == nil || f.Kind != rpcInstall {
 		return no
 	}
-	answer := g.install(ctx, from, f, body)
+	response := g.install(ctx, from, f, body)
 	if p.failStop.failed.Load() {
 		return no
 	}
-	return answer
+	return response
 }
 
 // Lost implements network.Receiver.
-func (p *peers) Lost(node string, ended bool, why error) {
+func (p *peers) Lost(node string, ended bool, cause error) {
 	var groups []peerGroup
 	p.mu.Lock()
 	for id, c := range p.calls {
 		if c.node == node {
 			delete(p.calls, id)
-			c.answer <- outcome{err: why}
+			c.response <- outcome{err: cause}
 		}
 	}
 	for _, g := range p.groups {

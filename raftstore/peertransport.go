@@ -15,7 +15,7 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// peerTransport implements raft.Transport for a clustered group. Like loneTransport, it disables
+// peerTransport implements raft.Transport for a clustered group. Like standaloneTransport, it disables
 // raft's heartbeat fast path and pipelining.
 //
 // One goroutine passes requests from inbox to raft in order. It skips expired ones, so that after a
@@ -30,21 +30,21 @@ type peerTransport struct {
 	stopOnce sync.Once
 	loops    sync.WaitGroup
 
-	// turn is held while raft handles a peer's request, so that checks made before an install
+	// raftMu is held while raft handles a peer's request, so that checks made before an install
 	// remain valid.
-	turn sync.Mutex
+	raftMu sync.Mutex
 
-	contacts   *contacts
-	fresh      freshness
-	applied    *atomic.Uint64
-	learn      learner
-	backoff    *backoff
-	beats      beats
-	heartbeats heartbeats
-	knows      func() (leader string, term uint64)
-	overtake   func(candidate, leader string, term uint64)
-	giveWay    giveWay
-	miss       func(candidate string)
+	contacts         *contacts
+	fresh            freshness
+	applied          *atomic.Uint64
+	learn            commitNotifier
+	backoff          *backoff
+	beats            pendingHeartbeats
+	heartbeats       heartbeats
+	currentLeader    func() (leader string, term uint64)
+	overtake         func(candidate, leader string, term uint64)
+	preVotes         preVoteArbiter
+	dropSilentLeader func(candidate string)
 }
 
 // inboxMax is ample: each current or stale leader has about two requests in flight.
@@ -82,49 +82,49 @@ func (t *peerTransport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress)
 func (t *peerTransport) EncodePeer(_ raft.ServerID, a raft.ServerAddress) []byte { return []byte(a) }
 func (t *peerTransport) DecodePeer(b []byte) raft.ServerAddress                  { return raft.ServerAddress(b) }
 
-func (t *peerTransport) ask(node raft.ServerID, kind uint8, body []byte, answer any) error {
+func (t *peerTransport) roundTrip(node raft.ServerID, kind uint8, body []byte, response any) error {
 	f := network.Frame{Kind: kind, Group: t.group, Body: body}
-	if by := t.backoff.by(); by > 1 {
-		f.Patience = by * (t.peers.patience + time.Duration(len(body)/bytesPerMilli)*time.Millisecond)
+	if by := t.backoff.multiplier(); by > 1 {
+		f.Patience = by * (t.peers.rpcTimeout + time.Duration(len(body)/bytesPerMilli)*time.Millisecond)
 	}
 	asked := time.Now()
-	got, err := t.peers.ask(t.stop, string(node), f)
+	got, err := t.peers.roundTrip(t.stop, string(node), f)
 	if err != nil {
 		return err
 	}
-	t.backoff.answered(node, time.Since(asked))
-	return decodeAnswer(got, answer)
+	t.backoff.recordResponse(node, time.Since(asked))
+	return decodeResponse(got, response)
 }
 
 func (t *peerTransport) AppendEntries(id raft.ServerID, _ raft.ServerAddress, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) error {
-	if t.backoff.by() > 1 && isHeartbeat(q) {
+	if t.backoff.multiplier() > 1 && isHeartbeat(q) {
 		return t.beat(id, q, a)
 	}
-	if err := t.ask(id, askAppend, encodeAppend(q), a); err != nil {
+	if err := t.roundTrip(id, rpcAppend, encodeAppend(q), a); err != nil {
 		return err
 	}
-	t.contacts.answered(id, q, a)
+	t.contacts.recordAppend(id, q, a)
 	return nil
 }
 
 func (t *peerTransport) RequestVote(id raft.ServerID, _ raft.ServerAddress, q *raft.RequestVoteRequest, a *raft.RequestVoteResponse) error {
-	err := t.ask(id, askVote, encodeVote(q.Term, q.LastLogIndex, q.LastLogTerm, q.LeadershipTransfer), a)
+	err := t.roundTrip(id, rpcVote, encodeVote(q.Term, q.LastLogIndex, q.LastLogTerm, q.LeadershipTransfer), a)
 	if err == nil {
-		t.contacts.voted(id)
+		t.contacts.recordVote(id)
 	}
 	return err
 }
 
 func (t *peerTransport) RequestPreVote(id raft.ServerID, _ raft.ServerAddress, q *raft.RequestPreVoteRequest, a *raft.RequestPreVoteResponse) error {
-	if !t.giveWay.mayAsk(q, t.backoff.electionTime()) {
+	if !t.preVotes.mayCampaign(q, t.backoff.electionTime()) {
 		*a = raft.RequestPreVoteResponse{Term: q.Term}
 		return nil
 	}
-	return t.ask(id, askPreVote, encodeVote(q.Term, q.LastLogIndex, q.LastLogTerm, false), a)
+	return t.roundTrip(id, rpcPreVote, encodeVote(q.Term, q.LastLogIndex, q.LastLogTerm, false), a)
 }
 
 func (t *peerTransport) TimeoutNow(id raft.ServerID, _ raft.ServerAddress, _ *raft.TimeoutNowRequest, a *raft.TimeoutNowResponse) error {
-	return t.ask(id, askElection, nil, a)
+	return t.roundTrip(id, rpcTimeoutNow, nil, a)
 }
 
 func (t *peerTransport) InstallSnapshot(id raft.ServerID, _ raft.ServerAddress, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse, body io.Reader) error {
@@ -142,26 +142,26 @@ func (t *peerTransport) InstallSnapshot(id raft.ServerID, _ raft.ServerAddress, 
 		case <-ended:
 		}
 	}()
-	from, err := t.skipHeld(string(id), q, body)
+	from, err := t.skipReceived(string(id), q, body)
 	if err != nil {
 		return err
 	}
 	o, done := t.peers.copies.begin(Copying{Node: string(id), What: "a snapshot of " + t.name, Sent: from, Bytes: q.Size})
 	defer done()
-	f, err := t.peers.net.Stream(ctx, string(id), network.Frame{Kind: askInstall, Group: t.group, Body: encodeInstall(q, from)},
-		&slowReader{ctx, t.peers.copies, o, body})
+	f, err := t.peers.net.Stream(ctx, string(id), network.Frame{Kind: rpcInstall, Group: t.group, Body: encodeInstall(q, from)},
+		&throttledReader{ctx, t.peers.copies, o, body})
 	if err != nil {
 		return err
 	}
-	got, err := answered(f)
+	got, err := responseBody(f)
 	if err != nil {
 		return err
 	}
-	return decodeAnswer(got, a)
+	return decodeResponse(got, a)
 }
 
 func (t *peerTransport) receive(in inbound) {
-	if t.beatsOn(in) {
+	if t.tryFastHeartbeat(in) {
 		return
 	}
 	select {
@@ -178,10 +178,10 @@ func (t *peerTransport) deliver() {
 			return
 		case <-t.learn.wake:
 			if q := t.learn.request(); q != nil {
-				t.turn.Lock()
+				t.raftMu.Lock()
 				// the next append repeats the commit index
-				_, _ = t.toRaft(raft.RPC{Command: q}, time.Now().Add(t.peers.patience))
-				t.turn.Unlock()
+				_, _ = t.toRaft(raft.RPC{Command: q}, time.Now().Add(t.peers.rpcTimeout))
+				t.raftMu.Unlock()
 			}
 		case in := <-t.inbox:
 			q, err := decodeRequest(in.frame.Kind, in.from, in.frame.Body)
@@ -192,22 +192,22 @@ func (t *peerTransport) deliver() {
 			if a, ok := q.(*raft.AppendEntriesRequest); ok {
 				t.learn.raise(a)
 			}
-			a, err := t.answer(in, q)
-			t.hear(in, a)
+			a, err := t.handle(in, q)
+			t.observeAppend(in, a)
 			// even a late response shows that this node is only slow
 			if !errors.Is(err, ErrClosed) {
-				in.reply(encodeAnswer(a), err)
+				in.reply(encodeResponse(a), err)
 			}
 		}
 	}
 }
 
-func (t *peerTransport) answer(in inbound, q any) (any, error) {
-	t.turn.Lock()
-	defer t.turn.Unlock()
+func (t *peerTransport) handle(in inbound, q any) (any, error) {
+	t.raftMu.Lock()
+	defer t.raftMu.Unlock()
 	if entries, ok := q.(*raft.AppendEntriesRequest); ok {
 		t.heartbeats.begin(in.from, entries)
-		a, err := t.toRaft(raft.RPC{Command: q}, in.until)
+		a, err := t.toRaft(raft.RPC{Command: q}, in.deadline)
 		t.heartbeats.end(in.from, a)
 		return a, err
 	}
@@ -216,10 +216,10 @@ func (t *peerTransport) answer(in inbound, q any) (any, error) {
 	}
 	vote, ok := q.(*raft.RequestVoteRequest)
 	if !ok {
-		return t.toRaft(raft.RPC{Command: q}, in.until)
+		return t.toRaft(raft.RPC{Command: q}, in.deadline)
 	}
-	leader, term := t.knows()
-	a, err := t.toRaft(raft.RPC{Command: q}, in.until)
+	leader, term := t.currentLeader()
+	a, err := t.toRaft(raft.RPC{Command: q}, in.deadline)
 	// In a new term, a vote is denied only if the candidate's log is behind.
 	if v, ok := a.(*raft.RequestVoteResponse); ok && !v.Granted && term < vote.Term && v.Term == vote.Term {
 		t.overtake(in.from, leader, vote.Term)
@@ -227,37 +227,37 @@ func (t *peerTransport) answer(in inbound, q any) (any, error) {
 	return a, err
 }
 
-// hear updates freshness from an accepted append.
-func (t *peerTransport) hear(in inbound, answer any) {
-	a, ok := answer.(*raft.AppendEntriesResponse)
+// observeAppend updates freshness from an accepted append.
+func (t *peerTransport) observeAppend(in inbound, response any) {
+	a, ok := response.(*raft.AppendEntriesResponse)
 	if !ok || !a.Success {
 		return
 	}
 	if commit := committedAtLeader(in.frame.Body); commit > 0 {
-		t.fresh.heard(commit, t.applied.Load(), in.until.Add(-in.frame.Patience))
+		t.fresh.observeCommit(commit, t.applied.Load(), in.deadline.Add(-in.frame.Patience))
 	}
 }
 
 // toRaft passes a request to raft's main loop and waits for the response. The deadline applies only
 // until raft accepts it.
 func (t *peerTransport) toRaft(q raft.RPC, until time.Time) (any, error) {
-	answer := make(chan raft.RPCResponse, 1)
-	q.RespChan = answer
+	response := make(chan raft.RPCResponse, 1)
+	q.RespChan = response
 	left := time.Until(until)
 	if left <= 0 {
-		return nil, errNoAnswer
+		return nil, errRPCTimeout
 	}
 	timer := time.NewTimer(left)
 	defer timer.Stop()
 	select {
 	case t.consumer <- q:
 	case <-timer.C:
-		return nil, errNoAnswer
+		return nil, errRPCTimeout
 	case <-t.stop:
 		return nil, ErrClosed
 	}
 	select {
-	case a := <-answer:
+	case a := <-response:
 		return a.Response, a.Error
 	case <-t.stop:
 		return nil, ErrClosed
@@ -268,20 +268,20 @@ func (t *peerTransport) toRaft(q raft.RPC, until time.Time) (any, error) {
 // on timing.
 func (t *peerTransport) elect() error {
 	head := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(t.peers.self), Addr: []byte(t.peers.self)}
-	_, err := t.toRaft(raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: head}}, time.Now().Add(t.peers.patience))
+	_, err := t.toRaft(raft.RPC{Command: &raft.TimeoutNowRequest{RPCHeader: head}}, time.Now().Add(t.peers.rpcTimeout))
 	return err
 }
 
-// load makes raft install an already received snapshot. The caller must hold peerTransport.turn.
+// load makes raft install an already received snapshot. The caller must hold peerTransport.raftMu.
 func (t *peerTransport) load(q *raft.InstallSnapshotRequest) (*raft.InstallSnapshotResponse, error) {
 	q.Size = 1 // raft wants a body: see receivedSnapshot
-	a, err := t.toRaft(raft.RPC{Command: q, Reader: strings.NewReader("-")}, time.Now().Add(t.peers.patience))
+	a, err := t.toRaft(raft.RPC{Command: q, Reader: strings.NewReader("-")}, time.Now().Add(t.peers.rpcTimeout))
 	if err != nil {
 		return nil, err
 	}
-	answer, ok := a.(*raft.InstallSnapshotResponse)
+	response, ok := a.(*raft.InstallSnapshotResponse)
 	if !ok {
 		return nil, fmt.Errorf("unexpected raft response to a snapshot install: %T", a)
 	}
-	return answer, nil
+	return response, nil
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// standing is a node's current state in one group.
-type standing struct {
+// peerState is a node's current state in one group.
+type peerState struct {
 	term    uint64 // raft's current term
 	applied uint64
 	version uint32 // highest version its binary supports
@@ -27,7 +27,7 @@ type standing struct {
 // vote in it is sent.
 const probeGroupsMax = 1 << 12
 
-func (p *peers) tellTerms(body []byte) ([]byte, error) {
+func (p *peers) serveProbe(body []byte) ([]byte, error) {
 	r := binread.New(body)
 	n := r.U32()
 	if n > probeGroupsMax {
@@ -38,7 +38,7 @@ func (p *peers) tellTerms(body []byte) ([]byte, error) {
 	for range n {
 		id := r.U32()
 		if g := p.group(id); g != nil {
-			s := g.standing()
+			s := g.peerState()
 			b = binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint32(b, id), s.term), s.applied)
 			open++
 		}
@@ -50,47 +50,47 @@ func (p *peers) tellTerms(body []byte) ([]byte, error) {
 	return b, nil
 }
 
-// probeLine batches probes to one node. While one frame is in flight, new probes accumulate for the
+// probeQueue batches probes to one node. While one frame is in flight, new probes accumulate for the
 // next.
-type probeLine struct {
+type probeQueue struct {
 	mu   sync.Mutex // guards the fields below
 	busy bool
 	next *probeRound // unsent; nil without waiters
 }
 
 type probeRound struct {
-	groups  []uint32
-	done    chan struct{}
-	answers map[uint32]standing
-	err     error
+	groups []uint32
+	done   chan struct{}
+	states map[uint32]peerState
+	err    error
 }
 
 // probe queries a node's state in a group, using a frame sent after the call began.
-func (p *peers) probe(ctx context.Context, node string, group uint32) (standing, error) {
+func (p *peers) probe(ctx context.Context, node string, group uint32) (peerState, error) {
 	p.mu.Lock()
-	l := p.lines[node]
+	l := p.probeQueues[node]
 	if l == nil {
-		l = new(probeLine)
-		p.lines[node] = l
+		l = new(probeQueue)
+		p.probeQueues[node] = l
 	}
 	p.mu.Unlock()
 	r := l.join(p, node, group)
 	if r == nil {
-		return standing{}, ErrClosed
+		return peerState{}, ErrClosed
 	}
 	select {
 	case <-r.done:
-		s, ok := r.answers[group]
+		s, ok := r.states[group]
 		if r.err == nil && !ok {
 			return s, fmt.Errorf("group %d is not open on node %s", group, node)
 		}
 		return s, r.err
 	case <-ctx.Done():
-		return standing{}, ctx.Err()
+		return peerState{}, ctx.Err()
 	}
 }
 
-func (l *probeLine) join(p *peers, node string, group uint32) *probeRound {
+func (l *probeQueue) join(p *peers, node string, group uint32) *probeRound {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.next == nil {
@@ -109,7 +109,7 @@ func (l *probeLine) join(p *peers, node string, group uint32) *probeRound {
 }
 
 // run sends rounds until none is pending.
-func (l *probeLine) run(p *peers, node string) {
+func (l *probeQueue) run(p *peers, node string) {
 	defer p.requests.Done()
 	for {
 		l.mu.Lock()
@@ -125,7 +125,7 @@ func (l *probeLine) run(p *peers, node string) {
 		go func() {
 			defer p.requests.Done()
 			defer close(answered)
-			r.answers, r.err = p.terms(node, r.groups)
+			r.states, r.err = p.terms(node, r.groups)
 			close(r.done)
 		}()
 		select {
@@ -138,31 +138,31 @@ func (l *probeLine) run(p *peers, node string) {
 // probeStep limits how long a possibly lost response delays the next round.
 const probeStep = 20 * time.Millisecond
 
-func (p *peers) terms(node string, groups []uint32) (map[uint32]standing, error) {
+func (p *peers) terms(node string, groups []uint32) (map[uint32]peerState, error) {
 	b := binary.LittleEndian.AppendUint32(nil, uint32(len(groups)))
 	for _, id := range groups {
 		b = binary.LittleEndian.AppendUint32(b, id)
 	}
-	body, err := p.ask(nil, node, network.Frame{Kind: askTerms, Body: b})
+	body, err := p.roundTrip(nil, node, network.Frame{Kind: rpcProbe, Body: b})
 	if err != nil {
 		return nil, err
 	}
 	r := binread.New(body)
 	version := r.U32()
-	answers := make(map[uint32]standing, len(groups))
+	responses := make(map[uint32]peerState, len(groups))
 	for range min(int(r.U32()), len(groups)) {
-		answers[r.U32()] = standing{term: r.U64(), applied: r.U64(), version: version}
+		responses[r.U32()] = peerState{term: r.U64(), applied: r.U64(), version: version}
 	}
 	if !r.Ok() {
 		return nil, fmt.Errorf("%w: term response: %s", ErrCorrupt, r.Fault())
 	}
-	return answers, nil
+	return responses, nil
 }
 
-// askReadIndex requests an index that covers everything acknowledged before the call. The entry
+// requestReadIndex requests an index that covers everything acknowledged before the call. The entry
 // there has the leader's term.
-func (p *peers) askReadIndex(ctx context.Context, leader string, group uint32) (index, term uint64, err error) {
-	body, err := p.ask(ctx.Done(), leader, network.Frame{Kind: askReadIndex, Group: group})
+func (p *peers) requestReadIndex(ctx context.Context, leader string, group uint32) (index, term uint64, err error) {
+	body, err := p.roundTrip(ctx.Done(), leader, network.Frame{Kind: rpcReadIndex, Group: group})
 	if err != nil {
 		return 0, 0, err
 	}
@@ -174,13 +174,13 @@ func (p *peers) askReadIndex(ctx context.Context, leader string, group uint32) (
 	return index, term, nil
 }
 
-func (p *peers) tellReadIndex(in inbound, g peerGroup) {
+func (p *peers) serveReadIndex(in inbound, g peerGroup) {
 	if !p.begin() {
 		return
 	}
 	go func() {
 		defer p.requests.Done()
-		ctx, cancel := context.WithDeadline(context.Background(), in.until)
+		ctx, cancel := context.WithDeadline(context.Background(), in.deadline)
 		defer cancel()
 		index, term, err := g.readIndex(ctx)
 		in.reply(binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, index), term), err)

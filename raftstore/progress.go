@@ -65,25 +65,25 @@ func (p *progress) wait(ctx context.Context, stop <-chan struct{}, index uint64)
 	p.mu.Unlock()
 	// Recheck, in case publish ran before this waiter was registered.
 	if p.applied.Load() >= index {
-		p.forget(done)
+		p.removeWaiter(done)
 		return nil
 	}
 	select {
 	case <-done:
 		return nil
 	case <-ctx.Done():
-		p.forget(done)
+		p.removeWaiter(done)
 		return ctx.Err()
 	case <-stop:
-		p.forget(done)
+		p.removeWaiter(done)
 		return ErrClosed
 	case <-p.dead:
-		p.forget(done)
+		p.removeWaiter(done)
 		return ErrFailed
 	}
 }
 
-func (p *progress) forget(done chan struct{}) {
+func (p *progress) removeWaiter(done chan struct{}) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for i, w := range p.waiters {

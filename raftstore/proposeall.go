@@ -14,12 +14,12 @@ type share[R any] struct {
 	count int
 }
 
-// all proposes commands in order and waits for all of them.
-func (p *proposer[R]) all(ctx context.Context, cmds [][]byte, replies []R) (Commit, error) {
+// proposeAll proposes commands in order and waits for all of them.
+func (p *proposer[R]) proposeAll(ctx context.Context, cmds [][]byte, replies []R) (Commit, error) {
 	if len(replies) != len(cmds) {
 		return Commit{}, fmt.Errorf("%w: %d result slots for %d commands", ErrNotProposed, len(replies), len(cmds))
 	}
-	if err := over(ctx); err != nil {
+	if err := checkDeadline(ctx); err != nil {
 		return Commit{}, err
 	}
 	if len(cmds) == 0 {

@@ -44,14 +44,14 @@ type proposer[R any] struct {
 	transfer    transferWatch
 	forward     *forwarder[R] // nil if standalone
 	resultsDone chan struct{} // closed when the result loop has ended
-	notifiers   errands
+	notifiers   taskGroup
 	waves       *Waves // nil disables waiting for waves
 
 	mu          sync.Mutex // guards the fields below
 	leading     bool
 	term        uint64
 	closed      bool
-	why         error
+	closeErr    error
 	inFlight    *batch[R]   // proposed, not yet known to be committed
 	gathering   bool        // nothing is in flight, and the queue waits for the end of a wave
 	unapplied   []*batch[R] // in flight or being applied
@@ -66,7 +66,7 @@ type proposer[R any] struct {
 }
 
 // resultsMax is the result loop's backlog, beyond which proposers block. The FSM goroutine never
-// does; see launchBeside.
+// does; see launchFromFSM.
 const resultsMax = 64
 
 type pendingResult[R any] struct {
@@ -85,9 +85,9 @@ func newProposer[R any](cfg GroupConfig, prog *progress, met *groupMetrics) *pro
 	}
 }
 
-// one proposes a command and waits for its reply.
-func (p *proposer[R]) one(ctx context.Context, cmd []byte) (reply R, c Commit, err error) {
-	if err := over(ctx); err != nil {
+// proposeOne proposes a command and waits for its reply.
+func (p *proposer[R]) proposeOne(ctx context.Context, cmd []byte) (reply R, c Commit, err error) {
+	if err := checkDeadline(ctx); err != nil {
 		return reply, c, err
 	}
 	if cmd == nil {
@@ -112,7 +112,7 @@ func (p *proposer[R]) one(ctx context.Context, cmd []byte) (reply R, c Commit, e
 func (p *proposer[R]) admitLocked(count, size, largest int) error {
 	switch {
 	case p.closed:
-		return p.why
+		return p.closeErr
 	case !p.leading && (p.forward == nil || count == 0): // control entries are not forwarded
 		return ErrNotLeader
 	case largest > p.cfg.MaxCommandBytes:
@@ -146,7 +146,7 @@ func (p *proposer[R]) joinLocked(ctx context.Context, cmd []byte) (*batch[R], in
 	if n := len(p.queue); n > 0 {
 		b = p.queue[n-1]
 	}
-	if b == nil || b.kind != entryCommands || b.tell != nil || len(b.commands) >= p.cfg.MaxBatchCommands || b.bytes+size > p.cfg.MaxBatchBytes {
+	if b == nil || b.kind != entryCommands || b.respond != nil || len(b.commands) >= p.cfg.MaxBatchCommands || b.bytes+size > p.cfg.MaxBatchBytes {
 		b = newBatch[R](entryCommands)
 		b.commands = make([][]byte, 0, p.lastSize)
 		b.queuedAt = time.Now()
@@ -155,7 +155,7 @@ func (p *proposer[R]) joinLocked(ctx context.Context, cmd []byte) (*batch[R], in
 	p.queuedCount++
 	p.queuedBytes += size
 	if p.forward != nil {
-		b.waits.until(ctx)
+		b.deadline.extend(ctx)
 		b.traceLocked(ctx)
 	}
 	return b, b.addLocked(cmd)
@@ -164,12 +164,12 @@ func (p *proposer[R]) joinLocked(ctx context.Context, cmd []byte) (*batch[R], in
 // startLocked puts the next batch in flight, if nothing is in flight, and closes it.
 // The caller must launch what it returns.
 func (p *proposer[R]) startLocked() *batch[R] {
-	if p.inFlight != nil || p.forward != nil && !p.forward.wayLocked() {
+	if p.inFlight != nil || p.forward != nil && !p.forward.canSubmitLocked() {
 		return nil
 	}
 	for len(p.queue) > 0 {
 		b := p.popLocked()
-		if b.kind == entryCommands && b.live == 0 || p.forward != nil && p.forward.lateLocked(b) {
+		if b.kind == entryCommands && b.live == 0 || p.forward != nil && p.forward.expireLocked(b) {
 			continue // all were withdrawn
 		}
 		p.inFlight = b
@@ -237,7 +237,7 @@ func (p *proposer[R]) propose(b *batch[R]) pendingResult[R] {
 		p.met.batchBytes.Observe(float64(len(b.entry)))
 		p.met.queueSeconds.Observe(time.Since(b.queuedAt).Seconds())
 	}
-	if b.trip == nil { // otherwise matched by batch number
+	if b.submission == nil { // otherwise matched by batch number
 		p.lastProposed.Store(b) // after encode: the FSM goroutine compares entries
 	}
 	return pendingResult[R]{batch: b, future: p.apply(b.entry)}
@@ -292,8 +292,8 @@ func (p *proposer[R]) abandon(ctx context.Context, b *batch[R], slot, count int)
 	default:
 	}
 	if b.closed {
-		for i := slot; b.trip != nil && i < slot+count; i++ {
-			b.left = append(b.left, i)
+		for i := slot; b.submission != nil && i < slot+count; i++ {
+			b.abandoned = append(b.abandoned, i)
 		}
 		return fmt.Errorf("%w: %w", ErrUnknown, context.Cause(ctx))
 	}

@@ -119,7 +119,7 @@ type result struct {
 func (b *bench) propose(ctx context.Context, cmd string) <-chan result {
 	out := make(chan result, 1)
 	go func() {
-		r, c, err := b.one(ctx, []byte(cmd))
+		r, c, err := b.proposeOne(ctx, []byte(cmd))
 		out <- result{r, c, err}
 	}()
 	return out
@@ -183,7 +183,7 @@ func TestProposerWritesTheNextEntryMeanwhile(t *testing.T) {
 // take others with it into one that is larger still.
 func TestALargeCommandHasAnEntryOfItsOwn(t *testing.T) {
 	b := newBench(t, GroupConfig{MaxBatchBytes: 40, MaxCommandBytes: 100, MaxQueueBytes: 200, MaxQueueAge: time.Hour})
-	if _, _, err := b.one(context.Background(), make([]byte, 101)); !errors.Is(err, ErrTooLarge) {
+	if _, _, err := b.proposeOne(context.Background(), make([]byte, 101)); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("one byte too much: %v", err)
 	}
 	calls := []<-chan result{b.propose(context.Background(), "flies")}
@@ -210,7 +210,7 @@ func TestProposerBounds(t *testing.T) {
 	b := newBench(t, GroupConfig{MaxBatchCommands: 2, MaxBatchBytes: 40, MaxQueueCommands: 4, MaxQueueBytes: 60, MaxQueueAge: time.Hour})
 	refused := func(cmd string, want error) {
 		t.Helper()
-		if _, _, err := b.one(context.Background(), []byte(cmd)); !errors.Is(err, want) || !errors.Is(err, ErrNotProposed) {
+		if _, _, err := b.proposeOne(context.Background(), []byte(cmd)); !errors.Is(err, want) || !errors.Is(err, ErrNotProposed) {
 			t.Errorf("got %v, want %v", err, want)
 		}
 	}
@@ -260,13 +260,13 @@ func TestProposerBounds(t *testing.T) {
 }
 
 // Without it: callers would wait in a queue that is no longer a burst.
-func TestProposerRefusesBehindAnOldQueue(t *testing.T) {
+func TestProposerRejectsBehindAnOldQueue(t *testing.T) {
 	b := newBench(t, GroupConfig{MaxQueueAge: time.Nanosecond})
 	first := b.propose(context.Background(), "flies")
 	f := <-b.entries
 	second := b.propose(context.Background(), "waits")
 	b.queued(1)
-	if _, _, err := b.one(context.Background(), []byte("late")); !errors.Is(err, ErrQueueFull) {
+	if _, _, err := b.proposeOne(context.Background(), []byte("late")); !errors.Is(err, ErrQueueFull) {
 		t.Fatal(err)
 	}
 	b.entries <- f
@@ -349,11 +349,11 @@ func TestProposerStamps(t *testing.T) {
 	b.prog.stamp.Store(300) // an entry of another leader
 	stamp(250, 300)
 	b.refuse = ErrClockJump
-	if _, _, err := b.one(context.Background(), []byte("x")); !errors.Is(err, ErrClockJump) || !errors.Is(err, ErrNotProposed) {
+	if _, _, err := b.proposeOne(context.Background(), []byte("x")); !errors.Is(err, ErrClockJump) || !errors.Is(err, ErrNotProposed) {
 		t.Errorf("clock refused: %v", err)
 	}
 	b.refuse = errors.New("no clock")
-	if _, _, err := b.one(context.Background(), []byte("x")); !errors.Is(err, ErrNotProposed) {
+	if _, _, err := b.proposeOne(context.Background(), []byte("x")); !errors.Is(err, ErrNotProposed) {
 		t.Errorf("clock broken: %v", err)
 	}
 	b.lead(2, 1) // reads go on: the new term starts, and time stands still
@@ -374,7 +374,7 @@ func TestProposerFollowsLeadership(t *testing.T) {
 	if r := <-waits; !errors.Is(r.err, ErrNotLeader) {
 		t.Errorf("in the queue of a former leader: %v", r.err)
 	}
-	if _, _, err := b.one(context.Background(), nil); !errors.Is(err, ErrNotLeader) {
+	if _, _, err := b.proposeOne(context.Background(), nil); !errors.Is(err, ErrNotLeader) {
 		t.Errorf("to a follower: %v", err)
 	}
 	b.lead(2, 1)
@@ -410,15 +410,15 @@ func TestProposerRepeatsTermStart(t *testing.T) {
 func TestProposeAllIsInOrderAndHonest(t *testing.T) {
 	b := newBench(t, GroupConfig{MaxBatchCommands: 2})
 	cmds := [][]byte{[]byte("a"), []byte("bb"), []byte("ccc"), []byte("dddd"), nil}
-	type answer struct {
+	type response struct {
 		c   Commit
 		err error
 	}
-	call := func(ctx context.Context) ([]uint32, chan answer) {
-		replies, out := make([]uint32, len(cmds)), make(chan answer, 1)
+	call := func(ctx context.Context) ([]uint32, chan response) {
+		replies, out := make([]uint32, len(cmds)), make(chan response, 1)
 		go func() {
-			c, err := b.all(ctx, cmds, replies)
-			out <- answer{c, err}
+			c, err := b.proposeAll(ctx, cmds, replies)
+			out <- response{c, err}
 		}()
 		return replies, out
 	}
@@ -453,7 +453,7 @@ func TestProposeAllIsInOrderAndHonest(t *testing.T) {
 	b.entries <- f
 	b.commit(t)
 	<-flies
-	if _, err := b.all(context.Background(), cmds, nil); !errors.Is(err, ErrNotProposed) {
+	if _, err := b.proposeAll(context.Background(), cmds, nil); !errors.Is(err, ErrNotProposed) {
 		t.Errorf("no place for answers: %v", err)
 	}
 }
@@ -469,7 +469,7 @@ func TestProposerShuts(t *testing.T) {
 	if r := <-waits; !errors.Is(r.err, ErrClosed) {
 		t.Errorf("in the queue: %v", r.err)
 	}
-	if _, _, err := b.one(context.Background(), nil); !errors.Is(err, ErrClosed) {
+	if _, _, err := b.proposeOne(context.Background(), nil); !errors.Is(err, ErrClosed) {
 		t.Errorf("after: %v", err)
 	}
 	b.entries <- f
@@ -508,7 +508,7 @@ func TestProposerUnderConcurrency(t *testing.T) {
 				if i%3 == 0 {
 					go cancel()
 				}
-				r, _, err := b.one(ctx, make([]byte, c*10))
+				r, _, err := b.proposeOne(ctx, make([]byte, c*10))
 				if err == nil && r != uint32(c*10) {
 					t.Errorf("caller %d got %d", c, r)
 				} else if err != nil && i%3 != 0 {

@@ -10,27 +10,27 @@ import (
 	"github.com/scrip-engine/scrip/raftstore/network"
 )
 
-// askLeader obtains a read index from the leader and waits until it is applied locally. Concurrent
+// followerReadIndex obtains a read index from the leader and waits until it is applied locally. Concurrent
 // callers share one RPC.
-func (g *Group[R]) askLeader(ctx context.Context) (uint64, error) {
+func (g *Group[R]) followerReadIndex(ctx context.Context) (uint64, error) {
 	leader := g.Leader()
 	if leader == "" || leader == g.host.NodeID() {
 		return 0, ErrNotLeader
 	}
 	asked, cancel := context.WithCancel(ctx)
 	defer cancel()
-	g.asks.rounds.Go(func() { // cancel on a leader change; the old leader may never respond
-		for sleep(asked.Done(), leaderLook) {
+	g.followerReads.rounds.Go(func() { // cancel on a leader change; the old leader may never respond
+		for sleep(asked.Done(), leaderPollInterval) {
 			if g.Leader() != leader {
 				cancel()
 			}
 		}
 	})
-	index, term, err := g.host.peers.askReadIndex(asked, leader, g.cfg.ID)
+	index, term, err := g.host.peers.requestReadIndex(asked, leader, g.cfg.ID)
 	if err != nil {
 		return 0, fmt.Errorf("%w: query node %s: %w", ErrNotLeader, leader, err)
 	}
-	g.transport.learn.told(leader, term, index)
+	g.transport.learn.observe(leader, term, index)
 	if err := g.reads.view.wait(ctx, index); err != nil {
 		return 0, fmt.Errorf("%w: wait for entry %d: %w", ErrNotProposed, index, err)
 	}
@@ -53,19 +53,19 @@ func (g *Group[R]) readIndex(ctx context.Context) (index, term uint64, err error
 	return index, term, err
 }
 
-// standing implements peerGroup.
-func (g *Group[R]) standing() standing {
-	return standing{term: g.raft.CurrentTerm(), applied: g.prog.applied.Load()}
+// peerState implements peerGroup.
+func (g *Group[R]) peerState() peerState {
+	return peerState{term: g.raft.CurrentTerm(), applied: g.prog.applied.Load()}
 }
 
 // receive implements peerGroup.
 func (g *Group[R]) receive(in inbound) { g.transport.receive(in) }
 
 // late implements peerGroup.
-func (g *Group[R]) late(node string) { g.backoff.answered(raft.ServerID(node), never) }
+func (g *Group[R]) late(node string) { g.backoff.recordResponse(raft.ServerID(node), never) }
 
-// take implements peerGroup.
-func (g *Group[R]) take(in inbound) { g.prop.forward.take(in) }
+// acceptForwarded implements peerGroup.
+func (g *Group[R]) acceptForwarded(in inbound) { g.prop.forward.accept(in) }
 
 func (g *Group[R]) newForwarder() *forwarder[R] {
 	return &forwarder[R]{
@@ -77,12 +77,12 @@ func (g *Group[R]) newForwarder() *forwarder[R] {
 			}
 			return leader, term
 		},
-		ask: func(stop <-chan struct{}, node string, body []byte) ([]byte, error) {
-			return g.host.peers.ask(stop, node, network.Frame{Kind: askBatch, Group: g.cfg.ID, Body: body})
+		send: func(stop <-chan struct{}, node string, body []byte) ([]byte, error) {
+			return g.host.peers.roundTrip(stop, node, network.Frame{Kind: rpcForward, Group: g.cfg.ID, Body: body})
 		},
-		learn: g.transport.learn.told,
+		learn: g.transport.learn.observe,
 		catchUp: func(ctx context.Context) {
-			_, _ = g.lookOnce(ctx) // the caller retries
+			_, _ = g.tryReadIndex(ctx) // the caller retries
 		},
 	}
 }

@@ -14,7 +14,7 @@ import (
 // it counts that node, and no timer ends this leader's term.
 func TestAReplacedLeaderHasNoReadIndex(t *testing.T) {
 	c := newCluster(t, seeded(t))
-	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.patience = time.Hour, time.Second }
+	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, time.Second }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
 	for _, id := range c.ids {
@@ -46,7 +46,7 @@ func TestAReplacedLeaderHasNoReadIndex(t *testing.T) {
 		t.Helper()
 		for _, id := range []string{"a", "learner"} { // the learner asks a
 			ctx, cancel := context.WithTimeout(context.Background(), wait)
-			if index, err := c.nodes[id].lookOnce(ctx); err == nil || !errors.Is(err, ErrNotProposed) {
+			if index, err := c.nodes[id].tryReadIndex(ctx); err == nil || !errors.Is(err, ErrNotProposed) {
 				t.Errorf("%s may answer as of entry %d, without the newest count: %v", id, index, err)
 			}
 			cancel()
@@ -54,17 +54,17 @@ func TestAReplacedLeaderHasNoReadIndex(t *testing.T) {
 	}
 	none(100 * time.Millisecond) // nobody answers
 	// They hear each other again, and raft has not noticed yet.
-	c.net.Lose(askAppend, true)
+	c.net.Lose(rpcAppend, true)
 	c.net.Heal()
 	none(20 * time.Second)
-	c.net.Lose(askAppend, false)
+	c.net.Lose(rpcAppend, false)
 	if _, err := c.nodes["c"].ReadIndex(soon(t)); err != nil || c.nodes["c"].ledger.count(2) != 1 {
 		t.Errorf("c asks b: %v, %d", err, c.nodes["c"].ledger.count(2))
 	}
 }
 
 // Without it: a node that is behind would deny what another one has just acknowledged (P1, P8).
-func TestAFollowerAnswersOnlyWhatIsAsNewAsTheQuestion(t *testing.T) {
+func TestFollowerReadsAreLinearizable(t *testing.T) {
 	c := steady(t)
 	b := c.nodes["b"]
 	b.ledger.mu.Lock() // it gets entries, and applies none
@@ -81,7 +81,7 @@ func TestAFollowerAnswersOnlyWhatIsAsNewAsTheQuestion(t *testing.T) {
 }
 
 // Without it: readers of a follower wait for a leader whose machine is gone, long after another one leads.
-func TestNobodyWaitsForAFormerLeader(t *testing.T) {
+func TestReadsDoNotWaitForFormerLeader(t *testing.T) {
 	c := newCluster(t, seeded(t))
 	c.change = func(cfg *Config) { cfg.HeartbeatTimeout = time.Hour } // an answer is waited for twice as long
 	c.ids = []string{"a", "b", "c"}

@@ -66,12 +66,12 @@ func (g *Group[R]) ReadIndex(ctx context.Context) (uint64, error) {
 		return g.reads.index(ctx)
 	}
 	for {
-		index, err := g.lookOnce(ctx)
+		index, err := g.tryReadIndex(ctx)
 		if !errors.Is(err, ErrNotLeader) {
 			return index, err
 		}
 		select {
-		case <-time.After(leaderLook):
+		case <-time.After(leaderPollInterval):
 		case <-ctx.Done():
 			return 0, fmt.Errorf("%w: %w", ErrNoLeader, ctx.Err())
 		case <-g.stop:
@@ -80,10 +80,10 @@ func (g *Group[R]) ReadIndex(ctx context.Context) (uint64, error) {
 	}
 }
 
-// lookOnce attempts a read index without waiting for an election.
-func (g *Group[R]) lookOnce(ctx context.Context) (uint64, error) {
+// tryReadIndex attempts a read index without waiting for an election.
+func (g *Group[R]) tryReadIndex(ctx context.Context) (uint64, error) {
 	if g.raft.State() != raft.Leader {
-		return g.asks.index(ctx)
+		return g.followerReads.index(ctx)
 	}
 	return g.reads.index(ctx)
 }
@@ -107,10 +107,10 @@ func (r *readIndexer) index(ctx context.Context) (uint64, error) {
 }
 
 // shut cancels running rounds and prevents new ones, so that they can be awaited.
-func (r *readIndexer) shut(why error) {
+func (r *readIndexer) shut(cause error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.closed = cmp.Or(r.closed, why)
+	r.closed = cmp.Or(r.closed, cause)
 	r.cancel()
 }
 
@@ -191,16 +191,16 @@ func (r *readIndexer) majority(ctx context.Context, voters []raft.ServerID, self
 	}
 	probing, cancel := context.WithCancel(ctx)
 	defer cancel()
-	answers := make(chan bool, len(voters))
+	responses := make(chan bool, len(voters))
 	for _, v := range voters {
 		r.rounds.Add(1)
 		go func() {
 			defer r.rounds.Done()
-			answers <- r.view.probe(probing, v, term)
+			responses <- r.view.probe(probing, v, term)
 		}()
 	}
 	for range voters {
-		if <-answers {
+		if <-responses {
 			yes++
 		}
 		if yes > all/2 {

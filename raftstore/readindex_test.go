@@ -39,14 +39,14 @@ func (s *scene) wait(_ context.Context, i uint64) error {
 	return nil
 }
 func (s *scene) probe(ctx context.Context, _ raft.ServerID, _ uint64) bool {
-	answer := make(chan bool, 1)
+	response := make(chan bool, 1)
 	select {
-	case s.asked <- answer:
+	case s.asked <- response:
 	case <-ctx.Done():
 		return false
 	}
 	select {
-	case yes := <-answer:
+	case yes := <-response:
 		return yes
 	case <-ctx.Done():
 		return false
@@ -68,7 +68,7 @@ func newReadIndexer(t *testing.T, v leaderView) *readIndexer {
 // Without it: a deposed, restarted or isolated leader would answer from old memory
 // (P1, R9).
 func TestReadIndexNeedsTermMajorityAndState(t *testing.T) {
-	try := func(want bool, s *scene, answers ...bool) {
+	try := func(want bool, s *scene, responses ...bool) {
 		t.Helper()
 		p := newReadIndexer(t, s)
 		done := make(chan error, 1)
@@ -78,7 +78,7 @@ func TestReadIndexNeedsTermMajorityAndState(t *testing.T) {
 			got, err = p.index(context.Background())
 			done <- err
 		}()
-		for _, yes := range answers {
+		for _, yes := range responses {
 			(<-s.asked) <- yes
 		}
 		err := <-done
@@ -120,7 +120,7 @@ func TestReadIndexRoundStartsAfterItsCallers(t *testing.T) {
 		return out
 	}
 	first := call()
-	question := <-s.asked
+	request := <-s.asked
 	<-s.asked // the other voter is silent
 	var late []chan error
 	for range 3 {
@@ -135,7 +135,7 @@ func TestReadIndexRoundStartsAfterItsCallers(t *testing.T) {
 		}
 		time.Sleep(time.Millisecond) // sleep: polls a state; nothing depends on how long
 	}
-	question <- true
+	request <- true
 	if err := <-first; err != nil {
 		t.Fatal(err)
 	}

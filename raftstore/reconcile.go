@@ -9,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// disk holds findings of openStorage for reconcile.
-type disk struct {
+// diskFindings holds findings of openStorage for reconcile.
+type diskFindings struct {
 	hasMark          bool
 	corruptSnapshots int
 }
@@ -25,21 +25,21 @@ type disk struct {
 //	different term at S      delete the log: it diverged
 //
 // Without the deletions, raft v1.8.0 would append S+1 after a gap at every startup.
-func (g *Group[R]) reconcile(d disk) error {
+func (g *Group[R]) reconcile(d diskFindings) error {
 	first, last := g.log.first, g.log.last
 	snapshot, hasSnapshot := g.snapshots.newest()
 	empty := last == 0 && !hasSnapshot && d.corruptSnapshots == 0 && g.stable.term == 0 && g.stable.voteTerm == 0
 	if d.hasMark {
 		if err := g.checkMark(d, max(last, snapshot.Index), snapshot.Index); err != nil {
-			if ok, lossErr := g.host.acceptLoss(g.wholeUntil(snapshot), snapshot.Stamp); !ok {
+			if ok, lossErr := g.host.acceptLoss(g.intactUntil(snapshot), snapshot.Stamp); !ok {
 				return errors.Join(err, lossErr)
 			}
-			if err := g.forgetMark(max(last, snapshot.Index), snapshot.Index); err != nil {
+			if err := g.resetMark(max(last, snapshot.Index), snapshot.Index); err != nil {
 				return err
 			}
 		}
 	}
-	if g.waits(d, empty) {
+	if g.awaitingJoin(d, empty) {
 		if d.hasMark {
 			return nil
 		}
@@ -65,9 +65,9 @@ func (g *Group[R]) reconcile(d disk) error {
 	return g.dropStaleLog(snapshot, hasSnapshot)
 }
 
-// waits reports whether this node is joining and has received no entries. It may have a term; the
+// awaitingJoin reports whether this node is joining and has received no entries. It may have a term; the
 // mark shows that it never had more.
-func (g *Group[R]) waits(d disk, empty bool) bool {
+func (g *Group[R]) awaitingJoin(d diskFindings, empty bool) bool {
 	if d.hasMark {
 		_, snapshot := g.snapshots.newest()
 		return g.mark.state.Synced == 0 && g.mark.state.Snapshot == 0 && g.log.last == 0 && !snapshot && d.corruptSnapshots == 0
@@ -75,8 +75,8 @@ func (g *Group[R]) waits(d disk, empty bool) bool {
 	return empty && g.cfg.Join
 }
 
-// wholeUntil is the time of the newest snapshot, else that of the last entry.
-func (g *Group[R]) wholeUntil(snapshot keptSnapshot) int64 {
+// intactUntil is the time of the newest snapshot, else that of the last entry.
+func (g *Group[R]) intactUntil(snapshot retainedSnapshot) int64 {
 	if snapshot.Stamp != 0 {
 		return snapshot.Stamp
 	}
@@ -92,7 +92,7 @@ func (g *Group[R]) wholeUntil(snapshot keptSnapshot) int64 {
 
 // checkMark rejects a disk that is behind its synced mark. A corrupt snapshot is not a rollback,
 // and the log may still cover it.
-func (g *Group[R]) checkMark(d disk, reach, snapshot uint64) error {
+func (g *Group[R]) checkMark(d diskFindings, reach, snapshot uint64) error {
 	f := g.mark.state
 	snapshotBehind := snapshot < f.Snapshot && d.corruptSnapshots == 0
 	if g.stable.term >= f.Term && g.stable.voteTerm >= f.VoteTerm && reach >= f.Synced && !snapshotBehind {
@@ -103,9 +103,9 @@ func (g *Group[R]) checkMark(d disk, reach, snapshot uint64) error {
 		ErrRolledBack, g.stable.term, f.Term, g.stable.voteTerm, f.VoteTerm, snapshot, f.Snapshot, reach, f.Synced)
 }
 
-// forgetMark resets the mark to the disk's state after an accepted loss. Votes may be lost too, so
+// resetMark resets the mark to the disk's state after an accepted loss. Votes may be lost too, so
 // it advances to an unused term.
-func (g *Group[R]) forgetMark(reach, snapshot uint64) error {
+func (g *Group[R]) resetMark(reach, snapshot uint64) error {
 	f := g.mark.state
 	term := max(f.Term, f.VoteTerm, g.stable.term) + 1
 	b := g.host.db.NewBatch()
@@ -116,7 +116,7 @@ func (g *Group[R]) forgetMark(reach, snapshot uint64) error {
 	return g.mark.replace(markState{Term: term, VoteTerm: g.stable.voteTerm, Snapshot: snapshot, Synced: reach})
 }
 
-func (g *Group[R]) dropStaleLog(snapshot keptSnapshot, hasSnapshot bool) error {
+func (g *Group[R]) dropStaleLog(snapshot retainedSnapshot, hasSnapshot bool) error {
 	first, last := g.log.first, g.log.last
 	if last == 0 || !hasSnapshot {
 		return nil
@@ -145,11 +145,11 @@ func (g *Group[R]) dropStaleLog(snapshot keptSnapshot, hasSnapshot bool) error {
 // bootstrap writes term 1 and the initial configuration in one synced batch. A crash between the
 // two writes of raft.BootstrapCluster would leave a group that can never start.
 func (g *Group[R]) bootstrap() error {
-	cfg := lone(g.host.identity.NodeID)
+	cfg := singleVoter(g.host.identity.NodeID)
 	if len(g.cfg.Voters) > 0 {
 		cfg = raft.Configuration{}
 		for _, node := range slices.Sorted(slices.Values(g.cfg.Voters)) {
-			cfg.Servers = append(cfg.Servers, lone(node).Servers...)
+			cfg.Servers = append(cfg.Servers, singleVoter(node).Servers...)
 		}
 	}
 	l := &raft.Log{Index: 1, Term: 1, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(cfg)}

@@ -16,10 +16,10 @@ func (g *Group[R]) Replace(ctx context.Context, old, node string) error {
 	votes := func(node string) bool { return slices.Contains(g.Members().voters(), node) }
 	leads := old == g.host.NodeID()
 	if !votes(node) {
-		if err := g.patiently(ctx, func() error { return g.caughtUp(ctx, node) }); err != nil {
+		if err := g.pollUntilOK(ctx, func() error { return g.checkCaughtUp(ctx, node) }); err != nil {
 			return fmt.Errorf("replace %s: group %s: %w: %w", old, g.cfg.Name, ErrMembersRefused, err)
 		}
-		if !leads && votes(old) && g.caughtUp(ctx, old) != nil {
+		if !leads && votes(old) && g.checkCaughtUp(ctx, old) != nil {
 			if err := g.Demote(ctx, old, 0); err != nil {
 				return err
 			}

@@ -116,8 +116,8 @@ func (r *Restoring) AddSnapshot(src io.Reader) error {
 	if r.groups[header.Group] != nil {
 		return fmt.Errorf("%w: two snapshots of group %d", ErrCorrupt, header.Group)
 	}
-	header.Config = raft.EncodeConfiguration(lone(r.host.identity.NodeID))
-	r.groups[header.Group] = &restoredGroup{header: header, place: place{header.Index, header.Term, header.Stamp}, first: header.Index + 1}
+	header.Config = raft.EncodeConfiguration(singleVoter(r.host.identity.NodeID))
+	r.groups[header.Group] = &restoredGroup{header: header, logPosition: logPosition{header.Index, header.Term, header.Stamp}, first: header.Index + 1}
 	r.order = append(r.order, header.Group)
 	return r.keepSnapshot(&header, bufio.NewReader(body))
 }
@@ -182,14 +182,14 @@ func (r *Restoring) Close() error {
 	return errors.Join(r.host.db.Close(), r.failure)
 }
 
-// lone is a configuration with one voter.
-func lone(nodeID string) raft.Configuration {
+// singleVoter is a configuration with one voter.
+func singleVoter(nodeID string) raft.Configuration {
 	return raft.Configuration{Servers: []raft.Server{{
 		Suffrage: raft.Voter, ID: raft.ServerID(nodeID), Address: raft.ServerAddress(nodeID),
 	}}}
 }
 
-func refuseUnfinishedRestore(fs vfs.FS, dir string) error {
+func rejectUnfinishedRestore(fs vfs.FS, dir string) error {
 	_, err := fs.Stat(fs.PathJoin(dir, restoringFile))
 	switch {
 	case oserror.IsNotExist(err):

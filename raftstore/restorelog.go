@@ -27,7 +27,7 @@ type RestoredGroup struct {
 	Stamp int64 // replicated time, unix ms
 }
 
-type place struct {
+type logPosition struct {
 	Index, Term uint64
 	Stamp       int64
 }
@@ -35,16 +35,16 @@ type place struct {
 // restoredGroup is a group whose log is being written.
 type restoredGroup struct {
 	header snapshotHeader
-	place
+	logPosition
 	first uint64 // first index after the snapshot
 	ended bool   // the next entry is later than the cut
-	// rests records the position before each entry that depends on a new highest root index.
-	rests []rest
+	// dependencies records the position before each entry that depends on a new highest root index.
+	dependencies []rootDependency
 }
 
-type rest struct {
+type rootDependency struct {
 	on     uint64
-	before place
+	before logPosition
 }
 
 const restoreBatchBytes = 4 << 20
@@ -60,7 +60,7 @@ func (r *Restoring) AddEntry(group uint32, e *LogEntry, cut Cut) error {
 	case e.Index > g.Index+1:
 		return fmt.Errorf("%w: group %d ends at %d but resumes at %d", ErrLogGap, group, g.Index, e.Index)
 	}
-	next := place{e.Index, e.Term, g.Stamp}
+	next := logPosition{e.Index, e.Term, g.Stamp}
 	l := raft.Log{Index: e.Index, Term: e.Term, Type: raft.LogNoop}
 	if len(e.Data) > 0 {
 		l.Type, l.Data = raft.LogCommand, e.Data
@@ -75,16 +75,16 @@ func (r *Restoring) AddEntry(group uint32, e *LogEntry, cut Cut) error {
 		if next.Stamp = max(g.Stamp, in.stamp); in.kind == entryTurnBack {
 			next.Stamp = in.stamp
 		}
-		g.restOn(group, &in, cut)
+		g.recordDependency(group, &in, cut)
 	}
 	if err := r.put(group, &l); err != nil {
 		return err
 	}
-	g.place = next
+	g.logPosition = next
 	return nil
 }
 
-func (g *restoredGroup) restOn(group uint32, in *entry, cut Cut) {
+func (g *restoredGroup) recordDependency(group uint32, in *entry, cut Cut) {
 	if cut.From == nil || group == cut.Root {
 		return
 	}
@@ -92,8 +92,8 @@ func (g *restoredGroup) restOn(group uint32, in *entry, cut Cut) {
 	for _, c := range in.commands {
 		on = max(on, cut.From(c))
 	}
-	if n := len(g.rests); n == 0 || on > g.rests[n-1].on {
-		g.rests = append(g.rests, rest{on, g.place})
+	if n := len(g.dependencies); n == 0 || on > g.dependencies[n-1].on {
+		g.dependencies = append(g.dependencies, rootDependency{on, g.logPosition})
 	}
 }
 
@@ -132,14 +132,14 @@ func (r *Restoring) cutAll(cut Cut) error {
 	}
 	for _, id := range r.order {
 		g := r.groups[id]
-		for _, rest := range g.rests {
+		for _, rest := range g.dependencies {
 			if rest.on <= root.Index {
 				continue
 			}
 			if err := r.host.db.DeleteRange(makeKey(id, kindLog, rest.before.Index+1), makeKey(id, kindLog, g.Index+1), pebble.NoSync); err != nil {
 				return err
 			}
-			g.place = rest.before
+			g.logPosition = rest.before
 			break
 		}
 	}

@@ -28,7 +28,7 @@ func (p *proposer[R]) settle(b *batch[R], err error) pendingResult[R] {
 	if err == nil && !b.finished.Load() {
 		err = fmt.Errorf("%w: committed, but not applied by this node as its own", ErrUnknown)
 	}
-	if b.trip == nil {
+	if b.submission == nil {
 		p.end(err, b)
 	}
 	p.mu.Lock()
@@ -39,7 +39,7 @@ func (p *proposer[R]) settle(b *batch[R], err error) pendingResult[R] {
 		p.retryLocked(b.term)
 	}
 	var ended []*batch[R]
-	if b.trip != nil && err != nil {
+	if b.submission != nil && err != nil {
 		ended = p.forward.failedLocked(b, err)
 	}
 	var next *batch[R]
@@ -80,11 +80,11 @@ func (p *proposer[R]) committed(b *batch[R]) {
 		next = p.startLocked()
 	}
 	p.mu.Unlock()
-	p.launchBeside(next)
+	p.launchFromFSM(next)
 }
 
-// launchBeside is launch for the FSM goroutine.
-func (p *proposer[R]) launchBeside(next *batch[R]) {
+// launchFromFSM is launch for the FSM goroutine.
+func (p *proposer[R]) launchFromFSM(next *batch[R]) {
 	if next == nil {
 		return
 	}
@@ -128,7 +128,7 @@ func (p *proposer[R]) lead(term uint64, version uint32) {
 	if p.forward != nil {
 		dropped = p.forward.keepOwnLocked()
 		p.forward.paused = false
-		if slices.Contains(p.forward.away, p.inFlight) {
+		if slices.Contains(p.forward.outstanding, p.inFlight) {
 			p.inFlight = nil
 		}
 		p.forward.foundLocked()
@@ -166,13 +166,13 @@ func (p *proposer[R]) dropQueueLocked() []*batch[R] {
 }
 
 // shut rejects queued and future commands. idle is closed once nothing is in flight.
-func (p *proposer[R]) shut(why error) {
+func (p *proposer[R]) shut(cause error) {
 	p.mu.Lock()
 	if p.closed {
 		p.mu.Unlock()
 		return
 	}
-	p.closed, p.why = true, why
+	p.closed, p.closeErr = true, cause
 	p.notifiers.begin() // Close waits for these notifications, even after a fail-stop
 	defer p.notifiers.end()
 	if p.retry != nil {
@@ -187,7 +187,7 @@ func (p *proposer[R]) shut(why error) {
 		close(p.idle)
 	}
 	p.mu.Unlock()
-	p.end(why, dropped...)
+	p.end(cause, dropped...)
 	p.end(fmt.Errorf("%w: this node can no longer receive the result", ErrUnknown), lost...)
 }
 
@@ -198,7 +198,7 @@ func (p *proposer[R]) die() {
 	p.mu.Lock()
 	var unapplied []*batch[R]
 	for _, b := range p.unapplied {
-		unapplied = append(unapplied, b.together()...)
+		unapplied = append(unapplied, b.entryBatches()...)
 	}
 	if p.forward != nil {
 		unapplied = append(unapplied, p.forward.applying...)

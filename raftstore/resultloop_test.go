@@ -51,7 +51,7 @@ func TestTheFSMNeverWaitsForThePump(t *testing.T) {
 
 // Without it: who waits for an entry whose application hangs (a new version is written
 // to the disk) would wait for ever in a program that lives on after a failure.
-func TestADyingProposerAnswersWhatIsBeingApplied(t *testing.T) {
+func TestFailStopReleasesApplyingBatch(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := newBench(t, GroupConfig{})
 		first := b.propose(context.Background(), "x")
@@ -92,7 +92,7 @@ func TestCloseAfterAFailureBesideAWrite(t *testing.T) {
 
 // Without it: who does not wait could be told of a failure when Close has returned, and
 // would look into what is closed.
-func TestCloseWaitsForWhoTheDyingTell(t *testing.T) {
+func TestCloseWaitsForFailStopNotifications(t *testing.T) {
 	b := newBench(t, GroupConfig{})
 	to := b.hand(t, context.Background(), "x")
 	f := <-b.entries

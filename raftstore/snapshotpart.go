@@ -20,16 +20,16 @@ func partName(q *raft.InstallSnapshotRequest) string {
 	return fmt.Sprintf("%016x-%016x-%x%s", q.LastLogIndex, q.LastLogTerm, q.Size, partSuffix)
 }
 
-// held implements peerGroup.
-func (g *Group[R]) held(question []byte) ([]byte, error) {
-	q, _, err := decodeInstall(question)
+// snapshotOffset implements peerGroup.
+func (g *Group[R]) snapshotOffset(request []byte) ([]byte, error) {
+	q, _, err := decodeInstall(request)
 	if err != nil {
 		return nil, err
 	}
-	return binary.LittleEndian.AppendUint64(nil, uint64(g.snapshots.heldOf(q))), nil
+	return binary.LittleEndian.AppendUint64(nil, uint64(g.snapshots.receivedBytes(q))), nil
 }
 
-func (s *snapshotStore) heldOf(q *raft.InstallSnapshotRequest) int64 {
+func (s *snapshotStore) receivedBytes(q *raft.InstallSnapshotRequest) int64 {
 	info, err := s.fs.Stat(s.fs.PathJoin(s.dir, partName(q)))
 	if err != nil {
 		return 0
@@ -37,13 +37,13 @@ func (s *snapshotStore) heldOf(q *raft.InstallSnapshotRequest) int64 {
 	return min(info.Size(), q.Size)
 }
 
-// skipHeld skips the bytes that the node already has, assuming none if the query fails.
-func (t *peerTransport) skipHeld(node string, q *raft.InstallSnapshotRequest, body io.Reader) (from int64, err error) {
-	answer, err := t.peers.ask(t.stop, node, network.Frame{Kind: askHeld, Group: t.group, Body: encodeInstall(q, 0)})
-	if err != nil || len(answer) < 8 {
+// skipReceived skips the bytes that the node already has, assuming none if the query fails.
+func (t *peerTransport) skipReceived(node string, q *raft.InstallSnapshotRequest, body io.Reader) (from int64, err error) {
+	response, err := t.peers.roundTrip(t.stop, node, network.Frame{Kind: rpcSnapshotOffset, Group: t.group, Body: encodeInstall(q, 0)})
+	if err != nil || len(response) < 8 {
 		return 0, nil
 	}
-	from = int64(binary.LittleEndian.Uint64(answer))
+	from = int64(binary.LittleEndian.Uint64(response))
 	if from < 0 || from > q.Size {
 		return 0, nil
 	}

@@ -16,7 +16,7 @@ import (
 
 // Without it: a connection that breaks once an hour keeps a node out of the cluster whose snapshot
 // takes longer, and a part that the disk has spoilt would do so for ever.
-func TestASnapshotGoesOnWhereItStopped(t *testing.T) {
+func TestSnapshotTransferResumes(t *testing.T) {
 	f := newFollower(t)
 	f.add(1, 0, 0, 0, 0) // it knows the term
 	q, file := f.snapshot(1, 9, 1)
@@ -31,7 +31,7 @@ func TestASnapshotGoesOnWhereItStopped(t *testing.T) {
 	}
 	held := func(want int) {
 		t.Helper()
-		if got := f.node.snapshots.heldOf(q); got != int64(want) {
+		if got := f.node.snapshots.receivedBytes(q); got != int64(want) {
 			t.Errorf("%d bytes are there, want %d", got, want)
 		}
 	}
@@ -40,7 +40,7 @@ func TestASnapshotGoesOnWhereItStopped(t *testing.T) {
 		t.Fatal("a half was taken for the whole")
 	}
 	held(0) // what does not verify is of no use
-	if _, err := f.lead.peers.net.Stream(context.Background(), "follower", network.Frame{Kind: askInstall, Group: testGroup.ID, Body: encodeInstall(q, 0)}, bytes.NewReader(file[:half])); err != nil {
+	if _, err := f.lead.peers.net.Stream(context.Background(), "follower", network.Frame{Kind: rpcInstall, Group: testGroup.ID, Body: encodeInstall(q, 0)}, bytes.NewReader(file[:half])); err != nil {
 		t.Fatal(err)
 	}
 	held(half)
@@ -85,7 +85,7 @@ func TestTheLogStaysWhileASnapshotIsSent(t *testing.T) {
 }
 
 // Without it: a new node takes the disk and the network from those who redeem.
-func TestCopiesKeepToTheirRate(t *testing.T) {
+func TestTransfersAreRateLimited(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := new(Host)
 		h.SetCopyRate(1) // is CopyRateMin

@@ -27,10 +27,10 @@ func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, 
 	if err := s.dropParts(name); err != nil {
 		return nil, err
 	}
-	if held := s.heldOf(q); from > held {
+	if held := s.receivedBytes(q); from > held {
 		return nil, fmt.Errorf("received %d bytes, but the transfer resumes at %d", held, from)
 	}
-	use, err := s.room.Ask(q.Size - from)
+	use, err := s.space.Ask(q.Size - from)
 	if err != nil {
 		return nil, err
 	}
@@ -44,7 +44,7 @@ func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, 
 	if err != nil {
 		return nil, err
 	}
-	w := &copyingReader{from: io.LimitReader(body, q.Size-from), file: use.File(&behind{f, from}), written: from, synced: from}
+	w := &copyingReader{from: io.LimitReader(body, q.Size-from), file: use.File(&offsetWriter{f, from}), written: from, synced: from}
 	h, err := verifySnapshot(bufio.NewReaderSize(io.MultiReader(io.NewSectionReader(f, 0, from), w), snapshotBlockBytesMax))
 	switch {
 	case w.ended != nil && w.written < q.Size:
@@ -65,12 +65,12 @@ func (s *snapshotStore) receive(body io.Reader, q *raft.InstallSnapshotRequest, 
 	return r, nil
 }
 
-type behind struct {
+type offsetWriter struct {
 	vfs.File
 	at int64
 }
 
-func (b *behind) Write(p []byte) (int, error) {
+func (b *offsetWriter) Write(p []byte) (int, error) {
 	n, err := b.WriteAt(p, b.at)
 	b.at += int64(n)
 	return n, err

@@ -25,9 +25,9 @@ const snapshotSpareName = "spare" + snapshotTmpSuffix // removed at startup
 
 // snapshotSpare is the file that the next snapshot is written over, if there is one.
 type snapshotSpare struct {
-	mu      sync.Mutex   // guards the fields below, and the names of files
-	was     keptSnapshot // the file's contents; zero if there is no spare
-	readers int          // open snapshots, which must not be recycled
+	mu      sync.Mutex       // guards the fields below, and the names of files
+	was     retainedSnapshot // the file's contents; zero if there is no spare
+	readers int              // open snapshots, which must not be recycled
 }
 
 // holds describes the spare, or returns zero if there is none.
@@ -37,9 +37,9 @@ func (p *snapshotSpare) holds() SnapshotInfo {
 	return p.was.SnapshotInfo
 }
 
-// askForRoom requests disk space for the next snapshot. grown, the log growth since the last one,
+// requestSpace requests disk space for the next snapshot. grown, the log growth since the last one,
 // estimates state growth.
-func (s *snapshotStore) askForRoom(grown int64) error {
+func (s *snapshotStore) requestSpace(grown int64) error {
 	s.spare.mu.Lock()
 	old := s.spare.was.file
 	s.spare.mu.Unlock()
@@ -47,7 +47,7 @@ func (s *snapshotStore) askForRoom(grown int64) error {
 	if s.expect != nil {
 		next = s.expect()
 	}
-	use, err := s.room.Ask(next - old)
+	use, err := s.space.Ask(next - old)
 	s.use.Store(use)
 	s.failure.Store(nil)
 	return err
@@ -62,7 +62,7 @@ func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err 
 		spare := s.spare.was.Path
 		if old <= s.bytes.Load()/8*9+snapshotBlockBytesMax {
 			if f, err = s.fs.ReuseForWrite(spare, path, vfs.WriteCategoryUnspecified); err == nil {
-				s.spare.was = keptSnapshot{}
+				s.spare.was = retainedSnapshot{}
 				return f, old, nil
 			}
 		}
@@ -70,7 +70,7 @@ func (s *snapshotStore) createSnapshot(path string) (f vfs.File, old int64, err 
 		if err := errors.Join(s.removeIfThere(spare), s.removeIfThere(path)); err != nil {
 			return nil, 0, err
 		}
-		s.spare.was = keptSnapshot{}
+		s.spare.was = retainedSnapshot{}
 	}
 	f, err = s.fs.Create(path, vfs.WriteCategoryUnspecified)
 	return f, 0, err
@@ -84,7 +84,7 @@ func (s *snapshotStore) removeIfThere(path string) error {
 }
 
 // drop removes snapshots. The last becomes the spare unless there are open readers.
-func (s *snapshotStore) drop(snapshots []keptSnapshot) error {
+func (s *snapshotStore) drop(snapshots []retainedSnapshot) error {
 	s.spare.mu.Lock()
 	defer s.spare.mu.Unlock()
 	for i, k := range snapshots {

@@ -83,7 +83,7 @@ func sunk(t *testing.T, n *node, size int) SnapshotInfo {
 	last, _ := n.snapshots.newest()
 	h := last.header
 	h.Index++
-	sink, err := n.snapshots.Create(1, h.Index, h.Term, lone("n"), 1, nil)
+	sink, err := n.snapshots.Create(1, h.Index, h.Term, singleVoter("n"), 1, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -48,7 +48,7 @@ type snapshotStore struct {
 	prog     *progress
 	met      *groupMetrics
 	now      func() time.Time
-	room     *diskspace.Disk
+	space    *diskspace.Disk
 	// expect is Sized.SnapshotBytes, or nil.
 	expect func() int64
 
@@ -61,12 +61,12 @@ type snapshotStore struct {
 	bytes   atomic.Int64 // of the newest snapshot
 	spare   snapshotSpare
 
-	mu   sync.Mutex // guards the fields below
-	kept []keptSnapshot
-	sent []uint64 // indexes of snapshots being sent
+	mu       sync.Mutex // guards the fields below
+	retained []retainedSnapshot
+	sent     []uint64 // indexes of snapshots being sent
 }
 
-type keptSnapshot struct {
+type retainedSnapshot struct {
 	SnapshotInfo
 	header snapshotHeader
 	file   int64 // bytes of the file
@@ -134,7 +134,7 @@ func openSnapshotStore(s *snapshotStore) (corrupt int, err error) {
 		if err != nil {
 			return 0, fmt.Errorf("open snapshot %s: %w", path, err)
 		}
-		s.kept = append(s.kept, k)
+		s.retained = append(s.retained, k)
 	}
 	s.publishLocked()
 	return corrupt, nil
@@ -145,58 +145,58 @@ func openSnapshotStore(s *snapshotStore) (corrupt int, err error) {
 func (s *snapshotStore) dropAhead(until int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.kept) < 2 || s.kept[0].Stamp <= until || until == 0 {
+	if len(s.retained) < 2 || s.retained[0].Stamp <= until || until == 0 {
 		return nil
 	}
-	if err := s.fs.Rename(s.kept[0].Path, s.kept[0].Path+snapshotBadSuffix); err != nil {
+	if err := s.fs.Rename(s.retained[0].Path, s.retained[0].Path+snapshotBadSuffix); err != nil {
 		return fmt.Errorf("quarantine snapshot: %w", err)
 	}
-	s.kept = s.kept[1:]
+	s.retained = s.retained[1:]
 	s.publishLocked()
 	return nil
 }
 
-func (s *snapshotStore) verify(path string) (keptSnapshot, error) {
+func (s *snapshotStore) verify(path string) (retainedSnapshot, error) {
 	f, err := s.fs.Open(path)
 	if err != nil {
-		return keptSnapshot{}, err
+		return retainedSnapshot{}, err
 	}
 	defer func() { _ = f.Close() }() // only read from
 	h, err := verifySnapshot(f)
 	if err != nil {
-		return keptSnapshot{}, err
+		return retainedSnapshot{}, err
 	}
 	if want := snapshotName(h.Index, h.Term); h.Group != s.group || s.fs.PathBase(path) != want {
-		return keptSnapshot{}, fmt.Errorf("%w: %s holds group %d, %s", ErrCorrupt, path, h.Group, want)
+		return retainedSnapshot{}, fmt.Errorf("%w: %s holds group %d, %s", ErrCorrupt, path, h.Group, want)
 	}
 	st, err := f.Stat()
 	if err != nil {
-		return keptSnapshot{}, err
+		return retainedSnapshot{}, err
 	}
 	return s.describe(h, path, st.Size(), st.Size()), nil
 }
 
-func (s *snapshotStore) describe(h snapshotHeader, path string, snapshot, file int64) keptSnapshot {
-	return keptSnapshot{header: h, file: file, SnapshotInfo: SnapshotInfo{
+func (s *snapshotStore) describe(h snapshotHeader, path string, snapshot, file int64) retainedSnapshot {
+	return retainedSnapshot{header: h, file: file, SnapshotInfo: SnapshotInfo{
 		Group: h.Group, Index: h.Index, Term: h.Term, Stamp: h.Stamp, Bytes: snapshot, Path: path,
 	}}
 }
 
 // newest returns the newest snapshot.
-func (s *snapshotStore) newest() (keptSnapshot, bool) {
+func (s *snapshotStore) newest() (retainedSnapshot, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.kept) == 0 {
-		return keptSnapshot{}, false
+	if len(s.retained) == 0 {
+		return retainedSnapshot{}, false
 	}
-	return s.kept[0], true
+	return s.retained[0], true
 }
 
 func (s *snapshotStore) infos() []SnapshotInfo {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	out := make([]SnapshotInfo, len(s.kept))
-	for i, k := range s.kept {
+	out := make([]SnapshotInfo, len(s.retained))
+	for i, k := range s.retained {
 		out[i] = k.SnapshotInfo
 	}
 	return out
@@ -205,11 +205,11 @@ func (s *snapshotStore) infos() []SnapshotInfo {
 // publishLocked publishes the retained snapshots' indexes to progress.
 func (s *snapshotStore) publishLocked() {
 	var newest, oldest uint64
-	if n := len(s.kept); n > 0 {
-		newest = s.kept[0].Index
-		s.bytes.Store(s.kept[0].Bytes)
+	if n := len(s.retained); n > 0 {
+		newest = s.retained[0].Index
+		s.bytes.Store(s.retained[0].Bytes)
 		if n >= s.keep {
-			oldest = s.kept[n-1].Index
+			oldest = s.retained[n-1].Index
 		}
 	}
 	s.prog.snapshot.Store(newest)
@@ -220,14 +220,14 @@ func (s *snapshotStore) publishLocked() {
 func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	out := make([]*raft.SnapshotMeta, len(s.kept))
-	for i, k := range s.kept {
+	out := make([]*raft.SnapshotMeta, len(s.retained))
+	for i, k := range s.retained {
 		out[i] = k.meta()
 	}
 	return out, nil
 }
 
-func (k keptSnapshot) meta() *raft.SnapshotMeta {
+func (k retainedSnapshot) meta() *raft.SnapshotMeta {
 	return &raft.SnapshotMeta{
 		Version:            raft.SnapshotVersionMax,
 		ID:                 snapshotName(k.Index, k.Term),
@@ -243,12 +243,12 @@ func (k keptSnapshot) meta() *raft.SnapshotMeta {
 // otherwise a slow receiver could need snapshots forever.
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	s.mu.Lock()
-	i := slices.IndexFunc(s.kept, func(k keptSnapshot) bool { return snapshotName(k.Index, k.Term) == id })
+	i := slices.IndexFunc(s.retained, func(k retainedSnapshot) bool { return snapshotName(k.Index, k.Term) == id })
 	if i < 0 {
 		s.mu.Unlock()
 		return nil, nil, fmt.Errorf("no snapshot %s", id)
 	}
-	k := s.kept[i]
+	k := s.retained[i]
 	s.sent = append(s.sent, k.Index)
 	s.mu.Unlock()
 	f, err := s.open(k.Path)
@@ -302,17 +302,17 @@ func (s *snapshotStore) Create(_ raft.SnapshotVersion, index, term uint64, cfg r
 
 // add registers a durable snapshot: it updates the synced mark, drops old snapshots, then truncates
 // the log. In this order a crash can only leave extra data.
-func (s *snapshotStore) add(k keptSnapshot) error {
+func (s *snapshotStore) add(k retainedSnapshot) error {
 	if err := s.mark.recordSnapshot(k.Index); err != nil {
 		return err
 	}
 	s.mu.Lock()
-	s.kept = slices.DeleteFunc(s.kept, func(o keptSnapshot) bool { return o.Path == k.Path })
-	s.kept = slices.Insert(s.kept, 0, k)
-	var drop []keptSnapshot
-	if len(s.kept) > s.keep {
-		drop = slices.Clone(s.kept[s.keep:])
-		s.kept = s.kept[:s.keep]
+	s.retained = slices.DeleteFunc(s.retained, func(o retainedSnapshot) bool { return o.Path == k.Path })
+	s.retained = slices.Insert(s.retained, 0, k)
+	var drop []retainedSnapshot
+	if len(s.retained) > s.keep {
+		drop = slices.Clone(s.retained[s.keep:])
+		s.retained = s.retained[:s.keep]
 	}
 	s.publishLocked()
 	older := s.prog.olderSnapshot.Load()

@@ -29,11 +29,11 @@ func (g *Group[R]) Snapshot(ctx context.Context) (SnapshotInfo, error) {
 	if k, ok := g.snapshots.newest(); ok && k.Index >= g.prog.applied.Load() {
 		return k.SnapshotInfo, nil
 	}
-	if err := g.snapshots.askForRoom(g.prog.logBytes.Load()); err != nil {
+	if err := g.snapshots.requestSpace(g.prog.logBytes.Load()); err != nil {
 		g.met.snapshotsRefused.Inc()
 		return SnapshotInfo{}, fmt.Errorf("take snapshot: %w", err)
 	}
-	if err := g.askForSnapshot(ctx); err != nil {
+	if err := g.requestSnapshot(ctx); err != nil {
 		if cause := g.snapshots.failure.Load(); cause != nil {
 			err = *cause
 		}
@@ -57,8 +57,8 @@ const (
 	membersTriesMax   = 500
 )
 
-// askForSnapshot triggers a raft snapshot, retrying while a membership change is unapplied.
-func (g *Group[R]) askForSnapshot(ctx context.Context) error {
+// requestSnapshot triggers a raft snapshot, retrying while a membership change is unapplied.
+func (g *Group[R]) requestSnapshot(ctx context.Context) error {
 	for tries := 1; ; tries++ {
 		err := g.raft.Snapshot().Error()
 		if err == nil || tries == membersTriesMax || !strings.Contains(err.Error(), membersNotApplied) {
@@ -154,8 +154,8 @@ func (g *Group[R]) makeSnapshots() {
 	}
 }
 
-// lookForSnapshot is called by the FSM goroutine after every entry.
-func (g *Group[R]) lookForSnapshot() {
+// maybeTriggerSnapshot is called by the FSM goroutine after every entry.
+func (g *Group[R]) maybeTriggerSnapshot() {
 	if g.prog.logBytes.Load() < g.snapshotThreshold() {
 		return
 	}
@@ -169,6 +169,6 @@ func (g *Group[R]) lookForSnapshot() {
 // of all writing. It is capped, so that replay stays short: by snapshotLogFactorMax, or
 // for a large state, which takes long to load anyway, by half its snapshot.
 func (g *Group[R]) snapshotThreshold() int64 {
-	least, snapshot := g.host.cfg.SnapshotLogBytes, g.snapshots.bytes.Load()
-	return min(max(snapshot, least), max(snapshotLogFactorMax*least, snapshot/2))
+	minimum, snapshot := g.host.cfg.SnapshotLogBytes, g.snapshots.bytes.Load()
+	return min(max(snapshot, minimum), max(snapshotLogFactorMax*minimum, snapshot/2))
 }

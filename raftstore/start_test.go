@@ -164,7 +164,7 @@ func TestLogOfAnotherBranchIsRemoved(t *testing.T) {
 }
 
 // Without it: entries missing between snapshot and log would be skipped silently.
-func TestGapBetweenSnapshotAndLogIsRefused(t *testing.T) {
+func TestGapBetweenSnapshotAndLogIsRejected(t *testing.T) {
 	fs, _, newer := withSnapshots(t)
 	deleteLog(t, fs, 1, newer.Index+1)
 	refuses(t, fs, ErrLogGap, "the log holds")
@@ -222,7 +222,7 @@ func TestWithoutAGoodSnapshotTheLogMustReach(t *testing.T) {
 }
 
 // Without it: a file of a newer binary would be put aside as corrupt.
-func TestNewerSnapshotFormatIsRefused(t *testing.T) {
+func TestNewerSnapshotFormatIsRejected(t *testing.T) {
 	fs, _, newer := withSnapshots(t)
 	spoil(t, fs, newer.Path, 8) // the format's lowest byte
 	refuses(t, fs, ErrBinaryTooOld, "snapshot format")
@@ -245,7 +245,7 @@ func TestUnfinishedSnapshotIsRemoved(t *testing.T) {
 
 // Without it: a volume restored from a snapshot, or a manifest that lost its tail,
 // forgets votes and acknowledged entries, and nobody notices (R11).
-func TestRolledBackDiskIsRefused(t *testing.T) {
+func TestRolledBackDiskIsRejected(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	n := start(t, testConfig(t, fs, nil))
 	mustPropose(t, n, 1, 2, 3)
@@ -288,7 +288,7 @@ func TestVanishedLogIsNotBootstrappedAgain(t *testing.T) {
 }
 
 // Without it: an old binary would apply entries by rules that it does not know.
-func TestOldBinaryIsRefused(t *testing.T) {
+func TestOldBinaryIsRejected(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	cfg := testConfig(t, fs, nil)
 	cfg.SupportedVersion = 2

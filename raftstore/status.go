@@ -57,7 +57,7 @@ func (h *Host) Status() HostStatus {
 		NodeID: h.identity.NodeID, ClusterID: h.identity.ClusterID, Failed: h.failStop.failed.Load(),
 		WALBytes: m.WAL.Size, DiskBytes: m.DiskSpaceUsage(),
 	}
-	for _, g := range h.members() {
+	for _, g := range h.groupHandles() {
 		if g.status != nil {
 			s.Groups = append(s.Groups, g.status())
 		}

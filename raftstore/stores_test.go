@@ -122,7 +122,7 @@ func (s *stores) prog(applied, snapshot uint64) {
 
 // Without it: a gap or an overwrite would be stored and met much later, as entries
 // that nobody can find or that differ between nodes.
-func TestLogStoreRefusesWhatDoesNotFollow(t *testing.T) {
+func TestLogStoreRejectsWhatDoesNotFollow(t *testing.T) {
 	try := func(from, to uint64) {
 		t.Helper()
 		s := openStores(t, vfs.NewMem(), 1)
@@ -187,7 +187,7 @@ func TestTruncatePrefixStaysBelowTheSnapshot(t *testing.T) {
 }
 
 // Without it: bit rot in the log could be applied, or read as a shorter log.
-func TestFlippedBitInTheLogIsRefused(t *testing.T) {
+func TestFlippedBitInTheLogIsRejected(t *testing.T) {
 	s := openStores(t, vfs.NewMem(), 1)
 	s.store(t, 1, 3, 1)
 	key := makeKey(1, kindLog, 2)
@@ -275,7 +275,7 @@ func TestVoteIsOneWrite(t *testing.T) {
 }
 
 // Without it: a library that changes its sequence of calls would vote twice unseen.
-func TestStableStoreRefusesOtherSequences(t *testing.T) {
+func TestStableStoreRejectsOtherSequences(t *testing.T) {
 	term, voteTerm, cand := []byte(stableTerm), []byte(stableVoteTerm), []byte(stableVoteCandidate)
 	try := func(last func(*stableStore), before ...func(*stableStore) error) {
 		t.Helper()

@@ -32,7 +32,7 @@ type waiters[R any] struct {
 	// stops cancels the context watchers. There are few, since requests that arrive together share
 	// a context.
 	stops     []func() bool
-	notifiers *errands
+	notifiers *taskGroup
 }
 
 // Submit is an asynchronous Propose that delivers the result to the Waiter. If it returns an error,
@@ -45,7 +45,7 @@ func (g *Group[R]) Submit(ctx context.Context, cmd []byte, to Waiter[R]) error {
 }
 
 func (p *proposer[R]) submit(ctx context.Context, cmd []byte, to Waiter[R]) error {
-	if err := over(ctx); err != nil {
+	if err := checkDeadline(ctx); err != nil {
 		return err
 	}
 	if cmd == nil {
@@ -92,8 +92,8 @@ func (p *proposer[R]) expire(ctx context.Context, b *batch[R]) {
 	}
 	err := fmt.Errorf("%w: %w", ErrUnknown, context.Cause(ctx))
 	for _, w := range late {
-		if b.closed && b.trip != nil {
-			b.left = append(b.left, w.slot)
+		if b.closed && b.submission != nil {
+			b.abandoned = append(b.abandoned, w.slot)
 		}
 	}
 	if !b.closed {

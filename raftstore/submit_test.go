@@ -32,7 +32,7 @@ func (b *bench) hand(t *testing.T, ctx context.Context, cmd string) told {
 
 // Without it: an answer could go to another waiter, or to none, where an entry has
 // more waiters than one goroutine tells, and callers that wait among them.
-func TestSubmitTellsEveryoneTheirOwn(t *testing.T) {
+func TestSubmitDeliversEachReply(t *testing.T) {
 	b := newBench(t, GroupConfig{})
 	first := b.hand(t, context.Background(), "x")
 	f := <-b.entries

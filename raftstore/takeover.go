@@ -7,10 +7,10 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// takeOverStep staggers elections. Connections reveal a leader's exit immediately, whereas raft's
+// electionStagger staggers elections. Connections reveal a leader's exit immediately, whereas raft's
 // timers take one to two seconds. The voter with the smallest ID campaigns at once, and each other
 // one a step later, in case those before it are down too.
-const takeOverStep = 150 * time.Millisecond
+const electionStagger = 150 * time.Millisecond
 
 // lost implements peerGroup.
 func (g *Group[R]) lost(node string) {
@@ -28,16 +28,16 @@ func (g *Group[R]) lost(node string) {
 }
 
 func (g *Group[R]) takeOver(from string) {
-	turn, voter := g.turnWithout(from)
-	if !voter || !sleep(g.stop, time.Duration(turn)*takeOverStep) || g.raft.State() != raft.Follower || g.Leader() != from {
+	turn, voter := g.electionRank(from)
+	if !voter || !sleep(g.stop, time.Duration(turn)*electionStagger) || g.raft.State() != raft.Follower || g.Leader() != from {
 		return // another node was first
 	}
-	g.stand("the leader is unavailable, and this node could not start an election immediately")
+	g.campaign("the leader is unavailable, and this node could not start an election immediately")
 }
 
-// turnWithout returns this node's rank among the voters, excluding those given. Campaigning in rank
+// electionRank returns this node's rank among the voters, excluding those given. Campaigning in rank
 // order avoids split votes.
-func (g *Group[R]) turnWithout(gone ...string) (turn int, voter bool) {
+func (g *Group[R]) electionRank(gone ...string) (turn int, voter bool) {
 	others, voter := g.reads.view.others()
 	for _, o := range others {
 		if string(o) < g.host.NodeID() && !slices.Contains(gone, string(o)) {
@@ -47,7 +47,7 @@ func (g *Group[R]) turnWithout(gone ...string) (turn int, voter bool) {
 	return turn, voter
 }
 
-func (g *Group[R]) stand(otherwise string) {
+func (g *Group[R]) campaign(otherwise string) {
 	if err := g.transport.elect(); err != nil {
 		g.host.cfg.Logger.Warn(otherwise, "group", g.cfg.Name, "error", err)
 	}
@@ -61,21 +61,21 @@ func (g *Group[R]) overtake(candidate, leader string, term uint64) {
 	}
 	go func() {
 		defer g.host.peers.requests.Done()
-		turn, voter := g.turnWithout(candidate, leader)
-		if voter && sleep(g.stop, time.Duration(turn)*takeOverStep) && g.raft.State() == raft.Follower && g.raft.CurrentTerm() == term && g.Leader() == "" {
-			g.stand("this node's log is ahead of the candidate's, but it could not start an election")
+		turn, voter := g.electionRank(candidate, leader)
+		if voter && sleep(g.stop, time.Duration(turn)*electionStagger) && g.raft.State() == raft.Follower && g.raft.CurrentTerm() == term && g.Leader() == "" {
+			g.campaign("this node's log is ahead of the candidate's, but it could not start an election")
 		}
 	}()
 }
 
-// missLeader triggers an election as soon as the leader has been silent too long; raft's periodic
+// monitorLeader triggers an election as soon as the leader has been silent too long; raft's periodic
 // check can take three timeouts. See also giveWay.
-func (g *Group[R]) missLeader() {
+func (g *Group[R]) monitorLeader() {
 	defer g.loops.Done()
 	for wait := g.backoff.silence(); sleep(g.stop, wait); {
 		leader := g.Leader()
-		turn, voter := g.turnWithout(leader)
-		wait = g.backoff.silence() + time.Duration(turn)*takeOverStep
+		turn, voter := g.electionRank(leader)
+		wait = g.backoff.silence() + time.Duration(turn)*electionStagger
 		if !voter || leader == "" || g.raft.State() != raft.Follower {
 			continue
 		}
@@ -83,7 +83,7 @@ func (g *Group[R]) missLeader() {
 			wait = left
 			continue
 		}
-		g.backoff.lookForLeader()
+		g.backoff.recheckLeader()
 	}
 }
 
@@ -95,6 +95,6 @@ func (g *Group[R]) leadAlone() {
 	}
 	go func() {
 		defer g.host.peers.requests.Done()
-		g.stand("this node could not become the leader immediately")
+		g.campaign("this node could not become the leader immediately")
 	}()
 }

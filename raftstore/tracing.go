@@ -16,15 +16,15 @@ func (b *batch[R]) traceLocked(ctx context.Context) {
 
 // askTraced sends a batch to the leader and records the round trip in each caller's trace. The
 // message has no trace context, so the leader may run any version.
-func (f *forwarder[R]) askTraced(t *trip) ([]byte, error) {
+func (f *forwarder[R]) askTraced(t *submission) ([]byte, error) {
 	var spans []tracing.Span
 	for _, parent := range t.traces {
 		spans = append(spans, parent.Start(tracing.Forward))
 	}
-	response, err := f.ask(t.over, t.to, t.body)
+	response, err := f.send(t.resolved, t.to, t.body)
 	failure := err
 	select {
-	case <-t.over: // the log delivered the outcome first, which cancels the call
+	case <-t.resolved: // the log delivered the outcome first, which cancels the call
 		failure = nil
 	default:
 	}

@@ -9,12 +9,12 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Times of TestWhatFollowsATurnBack and TestAFormerLeaderHasTheTimeThatWasTurnedBack.
+// Times of TestEntriesAfterTurnBack and TestAFormerLeaderHasTheTimeThatWasTurnedBack.
 const wrongTime, rightTime = 1_000_000, 1000
 
 // Without it: an operator corrects a clock that was years ahead, and what is written in the same moment takes
 // all codes to that year again.
-func TestWhatFollowsATurnBack(t *testing.T) {
+func TestEntriesAfterTurnBack(t *testing.T) {
 	var clock atomic.Int64
 	clock.Store(wrongTime)
 	cfg := testConfig(t, vfs.NewMem(), nil)

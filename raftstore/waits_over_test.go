@@ -14,11 +14,11 @@ func (unnoticed) Deadline() (time.Time, bool) { return time.Unix(1, 0), true }
 func (unnoticed) Err() error                  { return nil }
 
 // Without it a change happens long after its client was promised that it never will (P5).
-func TestADeadlineCountsBeforeAnybodyIsToldOfIt(t *testing.T) {
-	if err := over(unnoticed{t.Context()}); !errors.Is(err, ErrWithdrawn) || !errors.Is(err, ErrNotProposed) {
+func TestDeadlineAppliesBeforeTimerFires(t *testing.T) {
+	if err := checkDeadline(unnoticed{t.Context()}); !errors.Is(err, ErrWithdrawn) || !errors.Is(err, ErrNotProposed) {
 		t.Error(err)
 	}
-	if err := over(t.Context()); err != nil {
+	if err := checkDeadline(t.Context()); err != nil {
 		t.Error(err)
 	}
 }

@@ -15,14 +15,14 @@ func (h *Host) FS() vfs.FS { return h.guard.Watch(h.disk) }
 
 // PebbleFS is like FS, for another Pebble instance. Errors that would make Pebble panic trigger a
 // fail-stop.
-func (h *Host) PebbleFS() vfs.FS { return h.fatalFS(guardfs.PebbleDies) }
+func (h *Host) PebbleFS() vfs.FS { return h.fatalFS(guardfs.PanicsPebble) }
 
 // fatalFS routes failures to the fail-stop before Pebble sees them. A panic on its goroutines is
 // unrecoverable, has the wrong exit code and omits the file name.
 func (h *Host) fatalFS(fatal func(guardfs.Op) bool) vfs.FS {
 	return h.guard.Rule(h.emergency, guardfs.Rule{
-		Fatal: fatal,
-		Over:  h.failStop.failed.Load,
+		Fatal:   fatal,
+		Stopped: h.failStop.failed.Load,
 		Fail: func(op guardfs.Op, err error) {
 			if strings.Contains(err.Error(), op.Path) { // os errors include the path
 				h.failStop.fail("storage: %v", err)
@@ -43,15 +43,15 @@ func (h *Host) watchStalls() {
 		case <-h.stop:
 			return
 		case <-tick.C:
-			h.lookForStalls()
+			h.checkStalls()
 		}
 	}
 }
 
-// lookForStalls fail-stops on a hung write, which would otherwise block all callers while raft kept
+// checkStalls fail-stops on a hung write, which would otherwise block all callers while raft kept
 // leading. It warns once per operation at half the limit.
-func (h *Host) lookForStalls() {
-	for _, m := range h.members() {
+func (h *Host) checkStalls() {
+	for _, m := range h.groupHandles() {
 		if d := m.watch.stalled(); d > h.cfg.StallLimit {
 			h.failStop.fail("group %d: a write of its log has not returned for %v", m.cfg.ID, d)
 		}

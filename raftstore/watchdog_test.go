@@ -19,7 +19,7 @@ import (
 // Without it: a disk that hangs under a synced mark, a snapshot, a directory or another
 // file of the data directory would hold everybody up for ever, silently. Half of the
 // limit is a warning, more than all of it the end.
-func TestAStalledOperationEndsTheProcess(t *testing.T) {
+func TestAStalledOperationIsFatal(t *testing.T) {
 	for path, write := range map[string]func(*node) error{
 		"data/floor/00000007":   func(n *node) error { return n.mark.recordVote(n.mark.state.VoteTerm) },
 		"data/images/00000007/": func(n *node) error { _, err := n.Snapshot(context.Background()); return err },
@@ -52,24 +52,24 @@ func TestAStalledOperationEndsTheProcess(t *testing.T) {
 		done := make(chan error, 1)
 		go func() { done <- write(n) }()
 		<-inside
-		look := func(advance time.Duration, warnings float64, ended bool) {
+		check := func(advance time.Duration, warnings float64, ended bool) {
 			t.Helper()
 			now.Advance(advance)
-			n.host.lookForStalls()
+			n.host.checkStalls()
 			if got := gathered(t, reg, "scrip_raftstore_slow_writes_total"); got != warnings || x.happened() != ended {
 				t.Errorf("%s: %v warnings, ended: %v; want %v, %v", path, got, x.happened(), warnings, ended)
 			}
 		}
-		look(5*time.Hour, 0, false)
-		look(time.Minute, 1, false)
-		if said := log.String(); !strings.Contains(said, "slow") || !strings.Contains(said, path) {
-			t.Errorf("%s: the warning says %q", path, said)
+		check(5*time.Hour, 0, false)
+		check(time.Minute, 1, false)
+		if remote := log.String(); !strings.Contains(remote, "slow") || !strings.Contains(remote, path) {
+			t.Errorf("%s: the warning says %q", path, remote)
 		}
-		look(time.Hour, 1, false)
+		check(time.Hour, 1, false)
 		if age := gathered(t, reg, "scrip_raftstore_oldest_write_seconds"); age != (6*time.Hour + time.Minute).Seconds() {
 			t.Errorf("%s: the gauge says %v s", path, age)
 		}
-		look(4*time.Hour, 1, true)
+		check(4*time.Hour, 1, true)
 		if x.code != ExitFailStop || path != "data/log/" && !strings.Contains(x.reason, path) {
 			t.Errorf("%s: exit %d %q", path, x.code, x.reason)
 		}

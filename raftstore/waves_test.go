@@ -9,7 +9,7 @@ import (
 
 // Without it: of requests that arrive together the first would have an entry of its own, and the
 // others wait for two writes to the disk.
-func TestWhatArrivesTogetherIsOneEntry(t *testing.T) {
+func TestWaveSharesOneEntry(t *testing.T) {
 	b := newBench(t, GroupConfig{})
 	b.waves = new(Waves)
 	one, other := b.waves.Begin(), b.waves.Begin()
@@ -36,7 +36,7 @@ func TestWhatArrivesTogetherIsOneEntry(t *testing.T) {
 
 // Without it: who waits for an answer, or ends a deadline, a leadership or a group, would find a
 // queue that does not move, or be told twice.
-func TestNobodyIsHeldUpByAWave(t *testing.T) {
+func TestWaveDoesNotBlockCallers(t *testing.T) {
 	b := newBench(t, GroupConfig{})
 	b.waves = new(Waves)
 	w := b.waves.Begin()

@@ -22,8 +22,8 @@ func (c counterKey) operation() Operation { return Operation(c.lo) }
 
 func (c counterKey) cause() uint8 { return uint8(c.lo >> 24) }
 
-// because adds a cause to c, which must have none.
-func (c counterKey) because(cause uint8) counterKey {
+// withCause adds a cause to c, which must have none.
+func (c counterKey) withCause(cause uint8) counterKey {
 	return counterKey{c.hi, c.lo | uint64(cause)<<24}
 }
 

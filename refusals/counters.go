@@ -34,12 +34,12 @@ func (c *counters) add(name counterKey) {
 	s.mu.Lock()
 	counted, folded := s.counts.add(name, 1, stripeCountersMax)
 	if folded {
-		s.note(counted)
+		s.recordOverflow(counted)
 	}
 	s.mu.Unlock()
 }
 
-func (s *stripe) note(counted bool) {
+func (s *stripe) recordOverflow(counted bool) {
 	if counted {
 		s.folded++
 	} else {
@@ -49,7 +49,7 @@ func (s *stripe) note(counted bool) {
 
 // drain visits and resets all counts. Calls must be serialized. It blocks writers only for a map
 // swap.
-func (c *counters) drain(take func(counterKey, uint64)) (folded, lost uint64) {
+func (c *counters) drain(visit func(counterKey, uint64)) (folded, lost uint64) {
 	for i := range c.stripe {
 		s := &c.stripe[i]
 		s.mu.Lock()
@@ -59,7 +59,7 @@ func (c *counters) drain(take func(counterKey, uint64)) (folded, lost uint64) {
 		s.folded, s.lost = 0, 0
 		s.mu.Unlock()
 		for name, n := range full {
-			take(name, n)
+			visit(name, n)
 		}
 		clear(full)
 		s.mu.Lock()

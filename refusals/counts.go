@@ -67,14 +67,14 @@ func (r *Recorder) Counts(q *CountQuery) (*Counts, error) {
 
 func (s *store) counts(q *CountQuery, now int64) (*Counts, error) {
 	out := &Counts{AsOf: now}
-	sum := summing{q: q, store: s, rows: map[counterKey]uint64{}}
+	sum := aggregator{q: q, store: s, rows: map[counterKey]uint64{}}
 	files := s.begin(&sum, out)
 	for _, number := range files {
 		if err := sum.file(number); err != nil {
 			return nil, err
 		}
 	}
-	if sum.over {
+	if sum.overflow {
 		return nil, ErrTooManyRows
 	}
 	for _, name := range slices.SortedFunc(maps.Keys(sum.rows), s.order) {
@@ -95,10 +95,10 @@ func (s *store) order(a, b counterKey) int {
 
 // begin aggregates the in-memory counters and returns the files to read. The lock makes the two
 // consistent.
-func (s *store) begin(sum *summing, out *Counts) (files []uint64) {
+func (s *store) begin(sum *aggregator, out *Counts) (files []uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.gatherLocked()
+	s.drainLocked()
 	since := max(int64(s.completeSince), int64(minuteOf(out.AsOf))-retentionMinutes)
 	out.Since = since * minuteMillis
 	sum.bound(since)
@@ -118,29 +118,29 @@ func (s *store) begin(sum *summing, out *Counts) (files []uint64) {
 	return files
 }
 
-// summing accumulates a query's rows.
-type summing struct {
+// aggregator accumulates a query's rows.
+type aggregator struct {
 	q           *CountQuery
 	store       *store
 	from, until int64 // minutes; until is exclusive
 	rows        map[counterKey]uint64
-	over        bool
+	overflow    bool
 }
 
-func (m *summing) bound(since int64) {
-	m.from = max(int64(minuteOf(m.q.From)), since)
-	m.until = 1 << 32
-	if m.q.Until > 0 {
-		m.until = int64(minuteOf(min(m.q.Until, 1<<60) + minuteMillis - 1))
+func (a *aggregator) bound(since int64) {
+	a.from = max(int64(minuteOf(a.q.From)), since)
+	a.until = 1 << 32
+	if a.q.Until > 0 {
+		a.until = int64(minuteOf(min(a.q.Until, 1<<60) + minuteMillis - 1))
 	}
 }
 
-func (m *summing) add(c counterKey, n uint64) {
-	q := m.q
+func (a *aggregator) add(c counterKey, n uint64) {
+	q := a.q
 	minute := int64(c.minute())
-	if minute < m.from || minute >= m.until || c.project() != q.Project ||
+	if minute < a.from || minute >= a.until || c.project() != q.Project ||
 		q.ByCampaign && c.campaign() != q.Campaign ||
-		q.Key != "" && m.store.names.texts[c.key()] != q.Key ||
+		q.Key != "" && a.store.names.texts[c.key()] != q.Key ||
 		q.Operation != 0 && c.operation() != q.Operation {
 		return
 	}
@@ -157,26 +157,26 @@ func (m *summing) add(c counterKey, n uint64) {
 	}
 	name := newCounterKey(step, c.project(), c.campaign(), c.key(), c.operation())
 	if q.ByCause {
-		name = name.because(c.cause())
+		name = name.withCause(c.cause())
 	}
-	if _, ok := m.rows[name]; !ok && len(m.rows) == rowsMax {
-		m.over = true
+	if _, ok := a.rows[name]; !ok && len(a.rows) == rowsMax {
+		a.overflow = true
 		return
 	}
-	m.rows[name] += n
+	a.rows[name] += n
 }
 
-func (m *summing) file(number uint64) error {
-	b, err := m.store.read(number)
+func (a *aggregator) file(number uint64) error {
+	b, err := a.store.read(number)
 	if err != nil {
 		return err
 	}
-	names := m.store.names
+	names := a.store.names
 	c := decodeSegment(b, func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
 		key, cause := splitKey(key)
-		m.add(newCounterKey(minute, project, campaign, names.numbers[string(key)], op).because(cause), n)
+		a.add(newCounterKey(minute, project, campaign, names.numbers[string(key)], op).withCause(cause), n)
 	})
-	if !c.whole {
+	if !c.intact {
 		return errDamaged
 	}
 	return nil

@@ -32,7 +32,7 @@ func TestACrashTakesOneInterval(t *testing.T) {
 			saved = noted
 		case 0:
 			b.store.mu.Lock()
-			err := b.store.finishLocked(b.clock.UnixMilli())
+			err := b.store.rotateLocked(b.clock.UnixMilli())
 			b.store.mu.Unlock()
 			if err != nil {
 				t.Fatal(err)
@@ -64,7 +64,7 @@ func TestACrashTakesOneInterval(t *testing.T) {
 
 // Without this a disk that fails for a while costs counters for ever, or a write
 // that half happened is counted twice.
-func TestAFailingDiskIsMadeGood(t *testing.T) {
+func TestFlushRecoversFromDiskFailure(t *testing.T) {
 	rng := seeded(t)
 	b := newBook(t)
 	fails := false
@@ -240,7 +240,7 @@ func FuzzDecodeSegment(f *testing.F) {
 		c := decodeSegment(b, s.into(found))
 		again := countMap{}
 		d := decodeSegment(appendCounts(appendHead(nil, c.stamp, &c.head), c.stamp, found, names), s.into(again))
-		if !d.whole || len(again) != len(found) {
+		if !d.intact || len(again) != len(found) {
 			t.Fatalf("%d counters read, %d after they were written: %+v", len(found), len(again), d)
 		}
 		for name, n := range found {

@@ -84,7 +84,7 @@ func (s *store) openFinishedLocked(number uint64, now int64) error {
 	c := decodeSegment(b, s.into(found))
 	g := segment{number: number, min: c.head.min, max: c.head.max, bytes: int64(len(b))}
 	s.completeSince = max(s.completeSince, c.head.completeSince)
-	if c.whole {
+	if c.intact {
 		s.finished = append(s.finished, g)
 		return nil
 	}
@@ -119,7 +119,7 @@ func (s *store) openLastLocked(number uint64, now int64) error {
 	for _, g := range c.head.gaps {
 		s.gapLocked(g)
 	}
-	if !c.closed || !c.whole {
+	if !c.closed || !c.intact {
 		s.gapLocked(Gap{From: min(c.stamp, now), Until: now, Seconds: flushSeconds})
 	}
 	s.beginLocked(now)
@@ -149,6 +149,6 @@ func (s *store) gapLocked(g Gap) {
 func (s *store) into(m countMap) func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
 	return func(minute, project, campaign uint32, key []byte, op Operation, n uint64) {
 		key, cause := splitKey(key)
-		m[newCounterKey(minute, project, campaign, s.names.add(string(key)), op).because(cause)] += n
+		m[newCounterKey(minute, project, campaign, s.names.add(string(key)), op).withCause(cause)] += n
 	}
 }

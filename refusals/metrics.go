@@ -9,7 +9,7 @@ import (
 
 // metrics is updated on flush, not by Note.
 type metrics struct {
-	notedTotal             *prometheus.CounterVec
+	recordedTotal          *prometheus.CounterVec
 	redemptions, validates prometheus.Counter
 	folded, lost           prometheus.Counter
 	flushSeconds           prometheus.Histogram
@@ -26,7 +26,7 @@ func newMetrics(r *Recorder) *metrics {
 		return prometheus.NewCounter(prometheus.CounterOpts(opts(name, help)))
 	}
 	m := &metrics{
-		notedTotal: prometheus.NewCounterVec(prometheus.CounterOpts(
+		recordedTotal: prometheus.NewCounterVec(prometheus.CounterOpts(
 			opts("noted_total", "Declined codes noted, by operation; delayed by up to one flush.")), []string{"operation"}),
 		folded: counter("folded_total", "Declines folded into campaign 0 because too many campaigns declined codes at once."),
 		lost:   counter("lost_total", "Declines lost at the limit of distinct counters and not counted elsewhere."),
@@ -40,8 +40,8 @@ func newMetrics(r *Recorder) *metrics {
 			opts("overwritten_records_total", "Records overwritten in the ring by newer ones.")),
 			func() float64 { return float64(r.rings.dropped()) }),
 	}
-	m.redemptions = m.notedTotal.WithLabelValues(Redemption.String())
-	m.validates = m.notedTotal.WithLabelValues(Validation.String())
+	m.redemptions = m.recordedTotal.WithLabelValues(Redemption.String())
+	m.validates = m.recordedTotal.WithLabelValues(Validation.String())
 	return m
 }
 
@@ -51,13 +51,13 @@ func (m *metrics) register(reg prometheus.Registerer) error {
 		return nil
 	}
 	var errs []error
-	for _, c := range []prometheus.Collector{m.notedTotal, m.folded, m.lost, m.flushSeconds, m.failures, m.diskBytes, m.overwritten} {
+	for _, c := range []prometheus.Collector{m.recordedTotal, m.folded, m.lost, m.flushSeconds, m.failures, m.diskBytes, m.overwritten} {
 		errs = append(errs, reg.Register(c))
 	}
 	return errors.Join(errs...)
 }
 
-func (m *metrics) noted(op Operation, n uint64) {
+func (m *metrics) recorded(op Operation, n uint64) {
 	switch op {
 	case Redemption:
 		m.redemptions.Add(float64(n))

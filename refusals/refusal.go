@@ -97,11 +97,11 @@ var causes = [...]string{"", wire.ScopePerCode, wire.ScopePerCustomerPerCode, wi
 // causeNumber returns 0 for an empty or unknown cause.
 func causeNumber(cause string) uint8 { return uint8(max(0, slices.Index(causes[:], cause))) }
 
-// causeSign separates key and cause in files.
-const causeSign = "/"
+// causeSeparator separates key and cause in files.
+const causeSeparator = "/"
 
 func splitKey(text []byte) (key []byte, cause uint8) {
-	key, after, _ := bytes.Cut(text, []byte(causeSign))
+	key, after, _ := bytes.Cut(text, []byte(causeSeparator))
 	return key, causeNumber(string(after))
 }
 

@@ -93,7 +93,7 @@ func (r *Recorder) Note(n Refusal) {
 		n.Time = r.clock.UnixMilli()
 	}
 	key := r.names.number(n.Key)
-	r.counters.add(newCounterKey(minuteOf(n.Time), n.Project, n.Campaign, key, n.Operation).because(causeNumber(n.Cause)))
+	r.counters.add(newCounterKey(minuteOf(n.Time), n.Project, n.Campaign, key, n.Operation).withCause(causeNumber(n.Cause)))
 	if n.Operation == Redemption {
 		r.rings.put(&n, key)
 	}

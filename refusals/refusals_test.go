@@ -159,7 +159,7 @@ func TestCountsAreExactUnderConcurrency(t *testing.T) {
 			}
 			b.save()
 			b.store.mu.Lock()
-			err := b.store.finishLocked(epoch)
+			err := b.store.rotateLocked(epoch)
 			b.store.mu.Unlock()
 			if err != nil {
 				t.Error(err)
@@ -202,7 +202,7 @@ func TestTooManyCampaignsAreFolded(t *testing.T) {
 		b.note(uint32(i+1), 1)
 	}
 	b.store.mu.Lock()
-	b.store.gatherLocked()
+	b.store.drainLocked()
 	held := len(b.store.current)
 	b.store.mu.Unlock()
 	if held > stripes*(stripeCountersMax+1) {
@@ -275,7 +275,7 @@ func TestRing(t *testing.T) {
 
 // Without this somebody who guesses codes empties, within a second, the list in which
 // support looks up why a customer was refused.
-func TestGuessesPushNothingOut(t *testing.T) {
+func TestUnknownCodesEvictNoOtherRecords(t *testing.T) {
 	b := newBook(t)
 	refused := func(key string) { b.Note(Refusal{Operation: Redemption, Key: key, Project: 1}) }
 	refused(wire.KeyVoucherExpired)

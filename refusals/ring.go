@@ -103,18 +103,18 @@ func (s *slot) read(ticket uint64, names *names) (rec Record, ok bool) {
 	}, true
 }
 
-type found struct {
+type ringMatch struct {
 	ticket uint64
 	slot   *slot
 }
 
 // find appends matching records, locking one slot at a time.
-func (r *ring) find(matches func(*slot) bool, to []found) []found {
+func (r *ring) find(matches func(*slot) bool, to []ringMatch) []ringMatch {
 	for i := range r.slots {
 		s := &r.slots[i]
 		s.mu.Lock()
 		if s.turn != 0 && matches(s) {
-			to = append(to, found{s.ticket, s})
+			to = append(to, ringMatch{s.ticket, s})
 		}
 		s.mu.Unlock()
 	}
@@ -172,7 +172,7 @@ func (r *Recorder) Recent(q *RecentQuery) Recent {
 	}
 	match := func(s *slot) bool { return q.matches(s, key, tail) }
 	all := r.rings.guessed.find(match, r.rings.others.find(match, nil))
-	slices.SortFunc(all, func(a, b found) int { return cmp.Compare(b.ticket, a.ticket) })
+	slices.SortFunc(all, func(a, b ringMatch) int { return cmp.Compare(b.ticket, a.ticket) })
 	out.Total = len(all)
 	for _, f := range all {
 		if q.Before != 0 && f.ticket >= q.Before {

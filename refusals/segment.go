@@ -90,7 +90,7 @@ func appendRows(b []byte, rows []counterKey, m countMap, names *names) []byte {
 		if c.cause() == 0 {
 			return names.texts[c.key()]
 		}
-		return names.texts[c.key()] + causeSign + causes[c.cause()]
+		return names.texts[c.key()] + causeSeparator + causes[c.cause()]
 	}
 	local := map[string]uint64{}
 	var texts []string
@@ -124,7 +124,7 @@ type contents struct {
 	head   head
 	stamp  int64 // of the last block
 	closed bool  // ends with a clean shutdown marker
-	whole  bool  // nothing unreadable follows
+	intact bool  // nothing unreadable follows
 }
 
 // decodeSegment calls add for each counter in file order. The key aliases b.
@@ -153,7 +153,7 @@ func decodeSegment(b []byte, add func(minute, project, campaign uint32, key []by
 		}
 		c.stamp, b = stamp, rest
 	}
-	c.whole = true
+	c.intact = true
 	return c
 }
 

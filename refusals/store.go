@@ -40,14 +40,14 @@ type segment struct {
 	bytes    int64
 }
 
-// gatherLocked drains the stripes into current. Holding mu throughout keeps readers from missing
+// drainLocked drains the stripes into current. Holding mu throughout keeps readers from missing
 // counts in transit (F1).
-func (s *store) gatherLocked() {
+func (s *store) drainLocked() {
 	s.metrics.overflowed(s.counters.drain(s.addLocked))
 }
 
 func (s *store) addLocked(c counterKey, n uint64) {
-	s.metrics.noted(c.operation(), n)
+	s.metrics.recorded(c.operation(), n)
 	counted, folded := s.current.add(c, n, segmentCountersMax)
 	switch {
 	case !counted:
@@ -65,13 +65,13 @@ func (s *store) addLocked(c counterKey, n uint64) {
 func (s *store) flush(now int64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.gatherLocked()
+	s.drainLocked()
 	if err := s.saveLocked(now); err != nil {
 		s.abandonLocked()
 		return err
 	}
 	if s.fullLocked(now) {
-		if err := s.finishLocked(now); err != nil {
+		if err := s.rotateLocked(now); err != nil {
 			s.abandonLocked()
 			return err
 		}
@@ -149,9 +149,9 @@ func (s *store) spanLocked() (first, last uint32) {
 	return first, last
 }
 
-// finishLocked compacts the current segment and starts the next. After a crash in between, the
+// rotateLocked compacts the current segment and starts the next. After a crash in between, the
 // compacted one is current again.
-func (s *store) finishLocked(now int64) error {
+func (s *store) rotateLocked(now int64) error {
 	first, last := s.spanLocked()
 	if err := s.rewriteLocked(now, &head{completeSince: s.completeSince, min: first, max: last, gaps: s.gaps}); err != nil {
 		return err
@@ -169,27 +169,27 @@ func (s *store) retainLocked(now int64) error {
 	for _, g := range s.finished {
 		total += g.bytes
 	}
-	var kept, gone []segment
+	var retained, expired []segment
 	for _, g := range s.finished {
 		if old := int64(g.max)+retentionMinutes < int64(present); old || total > diskBytesMax {
 			// Timestamps from a fast clock must not move the bound into the future.
 			s.completeSince = max(s.completeSince, min(g.max+1, present))
 			total -= g.bytes
-			gone = append(gone, g)
+			expired = append(expired, g)
 			continue
 		}
-		kept = append(kept, g)
+		retained = append(retained, g)
 	}
 	s.metrics.diskBytes.Set(float64(total))
-	if len(gone) == 0 {
+	if len(expired) == 0 {
 		return nil
 	}
-	s.finished = kept
+	s.finished = retained
 	if err := s.rewriteLocked(now, &head{completeSince: s.completeSince, gaps: s.gaps}); err != nil {
 		return err
 	}
 	var errs []error
-	for _, g := range gone {
+	for _, g := range expired {
 		if err := s.fs.Remove(s.path(g.number)); err != nil {
 			errs = append(errs, fmt.Errorf("remove old refusals: %w", err))
 		}

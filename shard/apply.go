@@ -22,7 +22,7 @@ func (s *Shard) apply(cmd []byte, r *Reply) error {
 		return nil
 	}
 	if f := s.carriedReceipt(h); f != nil && h.Kind != KindClaim { // a claim may need renewal
-		return s.settle(f, h, r)
+		return s.replayReceipt(f, h, r)
 	}
 	before := s.journal.rows.len()
 	if err := s.decide(h, body, r); err != nil {
@@ -30,7 +30,7 @@ func (s *Shard) apply(cmd []byte, r *Reply) error {
 	}
 	s.sweep(int(s.journal.rows.len() - before))
 	if s.meters != 0 {
-		s.passMeters()
+		s.sweepMeters()
 	}
 	return nil
 }
@@ -38,7 +38,7 @@ func (s *Shard) apply(cmd []byte, r *Reply) error {
 func (s *Shard) owns(slot uint16) bool { return slot >= s.cfg.First && slot <= s.cfg.Last }
 
 func (s *Shard) decide(h *Header, body []byte, r *Reply) error {
-	s.spot = h.At
+	s.location = h.At
 	switch h.Kind {
 	case KindRedeem:
 		return s.applyRedeem(h, body, r)

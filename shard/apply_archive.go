@@ -57,7 +57,7 @@ func (r *Archive) fields(c *coder) *coder {
 }
 
 // AppendArchive appends the body to dst.
-func AppendArchive(dst []byte, r *Archive) []byte { return r.fields(writing(dst)).out }
+func AppendArchive(dst []byte, r *Archive) []byte { return r.fields(newEncoder(dst)).out }
 
 // isOld reports whether the record's idempotency key has expired.
 func (j *journal) isOld(seq uint64, now int64) bool {
@@ -67,7 +67,7 @@ func (j *journal) isOld(seq uint64, now int64) bool {
 // applyArchive is idempotent and writes no record. Reply.Seq is the last archived record.
 func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	var q Archive
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	j := &s.journal
@@ -90,8 +90,8 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	for seq := j.archived + 1; seq <= q.Seq; seq++ {
 		f := j.at(seq)
 		chain = chainDigest(chain, f)
-		s.weigh(f, -1)
-		s.letGoOf(f)
+		s.accountRecord(f, -1)
+		s.unindexRecord(f)
 	}
 	j.mu.Lock()
 	j.archived, j.archivedChain = q.Seq, chain
@@ -103,16 +103,16 @@ func (s *Shard) applyArchive(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// letGoOf removes a record from all indexes. No stripe may be held.
-func (s *Shard) letGoOf(f front) {
+// unindexRecord removes a record from all indexes. No stripe may be held.
+func (s *Shard) unindexRecord(f encodedRecord) {
 	slot := f.id().Slot
 	p := s.lock(slot)
 	defer p.mu.Unlock()
 	t := &s.slots[slot]
 	invariant.Check(eventSeq(t.events.at(t.a, uint64(t.archived), eventRowBytes)) == f.seq(), "S11: a slot's events are archived out of order")
 	t.archived++
-	s.disown(f)
-	s.disownOrder(f)
+	s.unindexReceipt(f)
+	s.unindexOrder(f)
 	if f.kind() == KindRollback || f.kind() == KindReturn {
 		t.rollbacks.remove(t.a, seqHash(unpackID(f.anchor()).Seq), f.seq())
 	}
@@ -129,11 +129,11 @@ func (s *Shard) trim() {
 		end = min(end, s.cfg.History.Durable())
 	}
 	if end > j.freed {
-		s.alone(func() { s.giveMemoryBack(end) })
+		s.withAllLocks(func() { s.freeRecords(end) })
 	}
 }
 
-func (s *Shard) giveMemoryBack(end uint64) {
+func (s *Shard) freeRecords(end uint64) {
 	j := &s.journal
 	for j.freed < end {
 		row := j.rows.at(j.a, j.freed, journalRowBytes)
@@ -141,14 +141,14 @@ func (s *Shard) giveMemoryBack(end uint64) {
 		t := &s.slots[f.id().Slot]
 		t.events.drop(t.a, uint64(t.archived), eventRowBytes)
 		j.bytes -= int64(len(f))
-		j.memoryOf(j.freed+1).Free(refAt(row), recordBlock(len(f)))
+		j.arenaOf(j.freed+1).Free(refAt(row), recordBlock(len(f)))
 		j.freed++
 	}
 	j.rows.drop(j.a, j.freed, journalRowBytes)
 }
 
-// alone runs f under all stripes and the journal lock, which excludes every reader of records.
-func (s *Shard) alone(f func()) {
+// withAllLocks runs f under all stripes and the journal lock, which excludes every reader of records.
+func (s *Shard) withAllLocks(f func()) {
 	for i := range s.stripes {
 		s.stripes[i].mu.Lock()
 	}

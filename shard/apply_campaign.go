@@ -27,26 +27,26 @@ type Counters struct {
 	creditsIn, creditsOut int64 // balance adjustments
 }
 
-func (c *Counters) use(applied, credits int64) {
+func (c *Counters) addRedemption(applied, credits int64) {
 	c.redeemed++
-	count(&c.applied, applied)
-	count(&c.credits, credits)
+	addSaturating(&c.applied, applied)
+	addSaturating(&c.credits, credits)
 }
 
-// giveBack counts a rollback or a return.
-func (c *Counters) giveBack(b *refund) {
+// addRefund counts a rollback or a return.
+func (c *Counters) addRefund(b *refund) {
 	if b.red.IsPast() {
 		return // never counted
 	}
-	count(&c.creditsBack, b.credits())
-	count(&c.appliedBack, b.of(MeasureDiscount))
-	if b.whole() {
+	addSaturating(&c.creditsBack, b.credits())
+	addSaturating(&c.appliedBack, b.amountIn(MeasureDiscount))
+	if b.isFinal() {
 		c.rolledBack++
 	}
 }
 
-// count adds v ≥ 0 to sum, saturating. A saturated sum exceeds every limit; see net.
-func count(sum *int64, v int64) {
+// addSaturating adds v ≥ 0 to sum, saturating. A saturated sum exceeds every limit; see net.
+func addSaturating(sum *int64, v int64) {
 	if *sum > math.MaxInt64-v {
 		*sum = math.MaxInt64
 		return
@@ -66,7 +66,7 @@ func (s *Shard) countCampaign(ordinal uint32, f func(*campaignState)) {
 		return
 	}
 	s.meta.Lock()
-	s.touchCampaign(c)
+	s.saveCampaignUndo(c)
 	f(c)
 	s.meta.Unlock()
 }
@@ -74,10 +74,10 @@ func (s *Shard) countCampaign(ordinal uint32, f func(*campaignState)) {
 // applyCampaign creates or ends a campaign. It is idempotent.
 func (s *Shard) applyCampaign(h *Header, body []byte, r *Reply) error {
 	var q Campaign
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
-	if q.Ordinal >= campaignsMax || q.Project >= projectsMax || s.spent(recordRoom) {
+	if q.Ordinal >= campaignsMax || q.Project >= projectsMax || s.reserveExhausted(recordOverheadMax) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -99,7 +99,7 @@ func (s *Shard) applyCampaign(h *Header, body []byte, r *Reply) error {
 	defer s.meta.Unlock()
 	s.growMeta(q.Ordinal, q.Project)
 	if old != nil {
-		s.touchCampaign(old)
+		s.saveCampaignUndo(old)
 		old.Ended, old.endedAt = true, s.now
 	} else {
 		c := &campaignState{Campaign: q, fence: q.CreatedIndex}
@@ -125,7 +125,7 @@ func (s *Shard) growMeta(campaign, project uint32) {
 // applyFence raises a fence; a lower one changes nothing (P7).
 func (s *Shard) applyFence(_ *Header, body []byte, r *Reply) error {
 	var q Fence
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	s.meta.Lock()
@@ -140,7 +140,7 @@ func (s *Shard) applyFence(_ *Header, body []byte, r *Reply) error {
 			r.Outcome = coupon.ResourceNotFound
 			return nil
 		}
-		s.touchCampaign(c)
+		s.saveCampaignUndo(c)
 		c.revise(&q, s.journal.rows.len()+1)
 		c.fence = max(c.fence, q.Index)
 	default:
@@ -164,7 +164,7 @@ func (s *Shard) jobFits(oldestActive uint64) bool {
 	return len(s.jobOrder) < jobsMax || s.jobOrder[0] < oldestActive
 }
 
-func (s *Shard) progress(id uint64, chunk uint32, seq, created, failed uint64) {
+func (s *Shard) recordProgress(id uint64, chunk uint32, seq, created, failed uint64) {
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	j := s.jobs[id]

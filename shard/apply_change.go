@@ -9,9 +9,9 @@ import (
 
 // Enable, Update, Delete and Balance share their initial checks and each end in one record.
 
-// begin looks up the code and its receipt and runs the common checks. If done is set, r is final.
+// beginChange looks up the code and its receipt and runs the common checks. If done is set, r is final.
 // The stripe must be held.
-func (s *Shard) begin(h *Header, project, ordinal uint32, r *Reply) (row codeRow, done bool, err error) {
+func (s *Shard) beginChange(h *Header, project, ordinal uint32, r *Reply) (row codeRow, done bool, err error) {
 	r.Slot, r.Ordinal = h.Slot, ordinal
 	row = s.codeRow(h.Slot, ordinal)
 	if row == nil {
@@ -21,7 +21,7 @@ func (s *Shard) begin(h *Header, project, ordinal uint32, r *Reply) (row codeRow
 		return nil, true, nil
 	}
 	if f := s.receiptOfCode(s.now, h.Kind, h.Slot, ordinal, row, h.Key); f != nil {
-		return nil, true, s.settle(f, h, r)
+		return nil, true, s.replayReceipt(f, h, r)
 	}
 	v := &s.codeView
 	s.view(h.Slot, ordinal, row, v)
@@ -31,7 +31,7 @@ func (s *Shard) begin(h *Header, project, ordinal uint32, r *Reply) (row codeRow
 		r.Outcome = coupon.Reevaluate
 	case v.Deleted || v.Project != project:
 		r.Outcome = coupon.NotFound
-	case s.spent(recordRoom):
+	case s.reserveExhausted(recordOverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 	default:
 		return row, false, nil
@@ -39,8 +39,8 @@ func (s *Shard) begin(h *Header, project, ordinal uint32, r *Reply) (row codeRow
 	return nil, true, nil
 }
 
-// finish commits the record of a change and fills r. The stripe must be held.
-func (s *Shard) finish(h *Header, ordinal uint32, row codeRow, rec *Record, r *Reply) {
+// finishChange commits the record of a change and fills r. The stripe must be held.
+func (s *Shard) finishChange(h *Header, ordinal uint32, row codeRow, rec *Record, r *Reply) {
 	v := &s.codeView
 	s.view(h.Slot, ordinal, row, v)
 	rec.Project, rec.Campaign, rec.Ordinal = v.Project, v.Campaign, ordinal
@@ -52,8 +52,8 @@ func (s *Shard) finish(h *Header, ordinal uint32, row codeRow, rec *Record, r *R
 		rec.Currency = v.Currency
 	}
 	s.commit(h.Slot, rec)
-	s.remember(h.Slot, s.journal.at(rec.Seq))
-	s.touch(h.Slot, tableCodes, ordinal, row)
+	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
+	s.saveUndo(h.Slot, tableCodes, ordinal, row)
 	row.bump()
 	r.fill(rec)
 	r.Version = row.version()
@@ -61,24 +61,24 @@ func (s *Shard) finish(h *Header, ordinal uint32, row codeRow, rec *Record, r *R
 
 func (s *Shard) applyEnable(h *Header, body []byte, r *Reply) error {
 	var q Enable
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
-	row, done, err := s.begin(h, q.Project, q.Ordinal, r)
+	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
 	if done || err != nil {
 		return err
 	}
 	// ---- no declines below this line ----
-	s.ownExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
-	s.touch(h.Slot, tableCodes, q.Ordinal, row)
-	row.switchTo(q.On)
+	s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
+	s.saveUndo(h.Slot, tableCodes, q.Ordinal, row)
+	row.setEnabled(q.On)
 	rec := s.newRecord(h)
 	if !q.On {
 		rec.Flags |= RecordOff
 	}
-	s.finish(h, q.Ordinal, row, rec, r)
+	s.finishChange(h, q.Ordinal, row, rec, r)
 	if q.On {
 		s.reopen(rec.Campaign, rec)
 	}
@@ -87,12 +87,12 @@ func (s *Shard) applyEnable(h *Header, body []byte, r *Reply) error {
 
 func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 	var q Update
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
-	row, done, err := s.begin(h, q.Project, q.Ordinal, r)
+	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
 	if done || err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 	}
 	// ---- no declines below this line ----
 	var sp Spec
-	s.ownExtra(h.Slot, q.Ordinal, row).spec(&sp)
+	s.mutableExtra(h.Slot, q.Ordinal, row).spec(&sp)
 	if (q.Set.Mask|q.Clear)&Terms != 0 || !q.Set.PIN.IsZero() { // a new PIN invalidates earlier evaluations
 		s.changeTerms(&s.codeView, &sp, &q)
 	}
@@ -115,16 +115,16 @@ func (s *Shard) applyUpdate(h *Header, body []byte, r *Reply) error {
 	sp.patchPIN(&q)
 	s.replaceExtra(h.Slot, q.Ordinal, row, &sp)
 	if q.Terms {
-		s.extraOf(h.Slot, row).put(extraUpdated, lasting(s.now, updated))
+		s.extraOf(h.Slot, row).put(extraUpdated, nextUpdateTime(s.now, updated))
 	}
 	if q.Set.has(SpecDisabled) || q.Clear&SpecDisabled != 0 {
-		row.switchTo(!q.Set.has(SpecDisabled))
+		row.setEnabled(!q.Set.has(SpecDisabled))
 	}
 	rec := s.newRecord(h)
 	rec.Customer = q.Set.Holder
 	masks := binary.LittleEndian.AppendUint16(nil, uint16(q.Set.Mask))
 	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagChanged, binary.LittleEndian.AppendUint16(masks, uint16(q.Clear)))
-	s.finish(h, q.Ordinal, row, rec, r)
+	s.finishChange(h, q.Ordinal, row, rec, r)
 	if q.Clear&(SpecHolder|SpecDisabled|SpecUntil) != 0 || q.Set.has(SpecUntil) {
 		s.reopen(rec.Campaign, rec)
 	}
@@ -169,27 +169,27 @@ func (sp *Spec) patch(set *Spec, clear SpecMask) {
 
 func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
 	var q Delete
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
-	row, done, err := s.begin(h, q.Project, q.Ordinal, r)
+	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
 	if done || err != nil {
 		return err
 	}
 	if q.Untouched {
-		if r.Outcome = s.untouched(h.Slot, q.Ordinal, row, &s.codeView); r.Outcome != coupon.OK {
+		if r.Outcome = s.checkUnused(h.Slot, q.Ordinal, row, &s.codeView); r.Outcome != coupon.OK {
 			return nil
 		}
 	}
 	// ---- no declines below this line ----
 	if !q.Untouched { // an unused code needs no deletion time, and so no extra block
-		s.ownExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
+		s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
 	}
-	s.touch(h.Slot, tableCodes, q.Ordinal, row)
-	row.setFlag(flagDead, true)
-	s.finish(h, q.Ordinal, row, s.newRecord(h), r)
+	s.saveUndo(h.Slot, tableCodes, q.Ordinal, row)
+	row.setFlag(flagDeleted, true)
+	s.finishChange(h, q.Ordinal, row, s.newRecord(h), r)
 	s.countCampaign(s.codeView.Campaign, func(c *campaignState) { c.codes-- })
 	return nil
 }
@@ -197,16 +197,16 @@ func (s *Shard) applyDelete(h *Header, body []byte, r *Reply) error {
 // applyBalance adjusts a card's balance within [0, coupon.AmountMax].
 func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	var q Balance
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
-	row, done, err := s.begin(h, q.Project, q.Ordinal, r)
+	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
 	if done || err != nil {
 		return err
 	}
-	if !s.earnedStands(h, q.Ordinal, q.Details) {
+	if !s.earningsUnchanged(h, q.Ordinal, q.Details) {
 		r.Outcome = coupon.LookAgain
 		return nil
 	}
@@ -222,8 +222,8 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	// ---- no declines below this line ----
-	s.noteEnded(h, row, v)
-	extra := s.ownExtra(h.Slot, q.Ordinal, row)
+	s.recordDuePoints(h, row, v)
+	extra := s.mutableExtra(h.Slot, q.Ordinal, row)
 	extra.put(extraBalance, sum)
 	extra.put(extraUpdated, s.now)
 	extra.put(extraIssued, issued)
@@ -235,13 +235,13 @@ func (s *Shard) applyBalance(h *Header, body []byte, r *Reply) error {
 	if debt != v.Debt {
 		s.setDebt(h.Slot, q.Ordinal, row, debt)
 	}
-	s.finish(h, q.Ordinal, row, rec, r)
+	s.finishChange(h, q.Ordinal, row, rec, r)
 	s.repay(h, h.Slot, q.Ordinal)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
 		if q.Amount > 0 {
-			count(&c.creditsIn, q.Amount)
+			addSaturating(&c.creditsIn, q.Amount)
 		} else {
-			count(&c.creditsOut, -q.Amount)
+			addSaturating(&c.creditsOut, -q.Amount)
 		}
 	})
 	return nil

@@ -22,13 +22,13 @@ func (r *Claim) fields(c *coder) *coder {
 }
 
 // AppendClaim appends the body to dst.
-func AppendClaim(dst []byte, r *Claim) []byte { return r.fields(writing(dst)).out }
+func AppendClaim(dst []byte, r *Claim) []byte { return r.fields(newEncoder(dst)).out }
 
 // applyClaim stores one claim per key. A retry renews an old claim, so that a request that succeeds
 // hours later still has its key retained for a full day.
 func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	var q Claim
-	if err := q.fields(reading(body)).end(); err != nil || h.Key.IsZero() {
+	if err := q.fields(newDecoder(body)).end(); err != nil || h.Key.IsZero() {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -38,7 +38,7 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 		old = s.carriedReceipt(h)
 	}
 	if old != nil {
-		err := s.settle(old, h, r)
+		err := s.replayReceipt(old, h, r)
 		if err != nil || r.Outcome != coupon.OK || s.now < old.stamp()+claimFreshMillis {
 			return err
 		}
@@ -48,7 +48,7 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 		*r = renewed
 		return nil
 	}
-	if s.full(recordRoom) {
+	if s.full(recordOverheadMax) {
 		if old == nil {
 			r.Outcome = coupon.CapacityExceeded
 		}
@@ -58,7 +58,7 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 	rec := s.newRecord(h)
 	rec.Project, rec.Campaign = q.Project, q.Campaign
 	s.commit(h.Slot, rec)
-	s.noteClaim(h.Slot, s.journal.at(rec.Seq))
+	s.indexClaim(h.Slot, s.journal.at(rec.Seq))
 	r.fill(rec)
 	return nil
 }
@@ -66,13 +66,13 @@ func (s *Shard) applyClaim(h *Header, body []byte, r *Reply) error {
 // claimAnchor is constant because slot and key identify a claim.
 const claimAnchor = 0
 
-// noteClaim makes f the only claim for its key, so that a restored shard finds the same one (S1).
+// indexClaim makes f the only claim for its key, so that a restored shard finds the same one (S1).
 // The stripe must be held.
-func (s *Shard) noteClaim(slot uint16, f front) {
+func (s *Shard) indexClaim(slot uint16, f encodedRecord) {
 	if old := s.receipt(s.now, KindClaim, slot, claimAnchor, f.key()); old != nil {
-		s.slots[slot].receipts.remove(s.memoryOf(slot), receiptHash(f.key(), claimAnchor), old.seq())
+		s.slots[slot].receipts.remove(s.arenaOf(slot), receiptHash(f.key(), claimAnchor), old.seq())
 	}
-	s.remember(slot, f)
+	s.indexReceipt(slot, f)
 }
 
 // Claimed reads the claim for key into rec and reports whether it exists.

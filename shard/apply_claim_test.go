@@ -96,7 +96,7 @@ func TestAClaimBindsAKeyToARequest(t *testing.T) {
 }
 
 // A claim is refused like every change: late, behind a fence, without room.
-func TestAClaimCanBeRefused(t *testing.T) {
+func TestClaimCanBeDeclined(t *testing.T) {
 	w := newWorld(t)
 	w.apply(AppendFence(w.header(KindFence, 0, ""), &Fence{Scope: FenceProject, Ordinal: 1, Index: 150}))
 	if r := w.claim("k", 1); r.Outcome != coupon.Stale || r.CatalogIndex != 150 {

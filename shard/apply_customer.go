@@ -18,7 +18,7 @@ func (s *Shard) applyCustomer(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	if f := s.receipt(s.now, KindCustomer, h.Slot, 0, h.Key); f != nil {
-		return s.settle(f, h, r)
+		return s.replayReceipt(f, h, r)
 	}
 	var row customerRow
 	var ordinal uint32
@@ -34,9 +34,9 @@ func (s *Shard) applyCustomer(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.TooLate
 	case row == nil && !bySource:
 		r.Outcome = coupon.ResourceNotFound
-	case !s.standsStill(h, q, row, id):
+	case !s.customerUnchanged(h, q, row, id):
 		r.Outcome = coupon.Reevaluate
-	case s.full(len(body) + recordRoom), row == nil && s.crowded(q), !s.fits(q, row, id):
+	case s.full(len(body) + recordOverheadMax), row == nil && s.customerSlotsFull(q), !s.withinCustomerLimits(q, row, id):
 		r.Outcome = coupon.CapacityExceeded
 	default:
 		// ---- no declines below this line ----
@@ -58,9 +58,9 @@ func (s *Shard) applyCustomer(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// standsStill reports whether the customer, the owners of the identifiers and the customers to
+// customerUnchanged reports whether the customer, the owners of the identifiers and the customers to
 // merge are unchanged since the command was built.
-func (s *Shard) standsStill(h *Header, q *Customer, row customerRow, id coupon.ID) bool {
+func (s *Shard) customerUnchanged(h *Header, q *Customer, row customerRow, id coupon.ID) bool {
 	switch {
 	case q.Fresh && row != nil, h.BasisMask != 0 && (row == nil || row.version() != h.BasisVersion):
 		return false
@@ -83,14 +83,14 @@ func (s *Shard) standsStill(h *Header, q *Customer, row customerRow, id coupon.I
 	return true
 }
 
-// fits reports whether the new identifiers and merged IDs are within their limits.
-func (s *Shard) fits(q *Customer, row customerRow, id coupon.ID) bool {
+// withinCustomerLimits reports whether the new identifiers and merged IDs are within their limits.
+func (s *Shard) withinCustomerLimits(q *Customer, row customerRow, id coupon.ID) bool {
 	if row == nil || len(q.Names)+len(q.Merged) == 0 {
 		return true
 	}
-	persons := len(s.persons(id))
+	persons := len(s.customerIDs(id))
 	for _, m := range q.Merged {
-		persons += len(s.persons(m.ID))
+		persons += len(s.customerIDs(m.ID))
 	}
 	for _, n := range q.Names {
 		if s.slots[n.Hash.Slot()].names.n > customersPerSlotMax {
@@ -102,7 +102,7 @@ func (s *Shard) fits(q *Customer, row customerRow, id coupon.ID) bool {
 
 // changeCustomer updates an existing customer. The stripes must be held.
 func (s *Shard) changeCustomer(h *Header, q *Customer, row customerRow, ordinal uint32, id coupon.ID) {
-	s.touch(id.Slot, tableCustomers, ordinal, row)
+	s.saveUndo(id.Slot, tableCustomers, ordinal, row)
 	s.setCustomerData(id.Slot, row, q)
 	row.put64(32, uint64(s.now))
 	row.put32(48, row.version()+1)
@@ -112,16 +112,16 @@ func (s *Shard) changeCustomer(h *Header, q *Customer, row customerRow, ordinal 
 		rec.Details = appendMerged(rec.Details, q.Merged)
 	}
 	s.commit(h.Slot, rec)
-	s.remember(h.Slot, s.journal.at(rec.Seq))
-	s.giveNames(row, q.Names, id)
+	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
+	s.addNames(row, q.Names, id)
 	for _, m := range q.Merged {
-		s.absorb(m.ID, row, id)
+		s.mergeCustomer(m.ID, row, id)
 	}
 }
 
-// giveNames adds identifiers to a customer. The stripes must be held and the row saved for
+// addNames adds identifiers to a customer. The stripes must be held and the row saved for
 // snapshots.
-func (s *Shard) giveNames(row customerRow, names []Name, id coupon.ID) {
+func (s *Shard) addNames(row customerRow, names []Name, id coupon.ID) {
 	flags := row.flags() + uint32(len(names))<<customerNames
 	for _, n := range names {
 		s.addName(n.Hash, id)
@@ -135,11 +135,11 @@ func (s *Shard) giveNames(row customerRow, names []Name, id coupon.ID) {
 	row.put32(52, flags)
 }
 
-// absorb merges id into another customer, whose profile already includes its data. The old row
+// mergeCustomer merges id into another customer, whose profile already includes its data. The old row
 // remains, marked as merged.
-func (s *Shard) absorb(id coupon.ID, into customerRow, as coupon.ID) {
+func (s *Shard) mergeCustomer(id coupon.ID, into customerRow, as coupon.ID) {
 	row, ordinal := s.customerOf(id)
-	s.touch(id.Slot, tableCustomers, ordinal, row)
+	s.saveUndo(id.Slot, tableCustomers, ordinal, row)
 	s.setCustomerData(id.Slot, row, &Customer{})
 	flags := into.flags() | row.flags()&customerEmail
 	if !row.guest() {
@@ -149,7 +149,7 @@ func (s *Shard) absorb(id coupon.ID, into customerRow, as coupon.ID) {
 	row.put64(32, uint64(s.now))
 	row.put32(48, row.version()+1)
 	row.put32(52, row.flags()|customerMerged)
-	s.noteMerge(id, as)
+	s.recordMerge(id, as)
 }
 
 func (q *Customer) slot() uint16 {
@@ -190,8 +190,8 @@ func (s *Shard) anyTaken(names []Name) bool {
 	return false
 }
 
-// crowded reports whether a slot has run out of customer or identifier ordinals.
-func (s *Shard) crowded(q *Customer) bool {
+// customerSlotsFull reports whether a slot has run out of customer or identifier ordinals.
+func (s *Shard) customerSlotsFull(q *Customer) bool {
 	crowded := s.slots[q.Source.Slot()].customers.n > customersPerSlotMax
 	for _, n := range q.Names {
 		crowded = crowded || s.slots[n.Hash.Slot()].names.n > customersPerSlotMax
@@ -213,7 +213,7 @@ func (s *Shard) createCustomer(h *Header, q *Customer) coupon.ID {
 	}
 	rec.Flags |= RecordCreated
 	id := s.commit(slot, rec)
-	s.remember(slot, s.journal.at(rec.Seq))
+	s.indexReceipt(slot, s.journal.at(rec.Seq))
 	row := customerRow(b)
 	appendHash(row[:0], q.Source)
 	row.put64(16, id.Seq)
@@ -229,7 +229,7 @@ func (s *Shard) createCustomer(h *Header, q *Customer) coupon.ID {
 	}
 	s.setCustomerData(slot, row, q)
 	t.customerIndex.add(t.a, q.Source.Lo, uint64(ordinal))
-	s.giveNames(row, q.Names, id)
+	s.addNames(row, q.Names, id)
 	return id
 }
 

@@ -17,11 +17,11 @@ func (r *Expire) fields(c *coder) *coder {
 }
 
 // AppendExpire appends the body to dst.
-func AppendExpire(dst []byte, r *Expire) []byte { return r.fields(writing(dst)).out }
+func AppendExpire(dst []byte, r *Expire) []byte { return r.fields(newEncoder(dst)).out }
 
 func (s *Shard) applyExpire(h *Header, body []byte, r *Reply) error {
 	var q Expire
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -34,42 +34,42 @@ func (s *Shard) applyExpire(h *Header, body []byte, r *Reply) error {
 	case row == nil:
 		r.Outcome = coupon.NotFound
 		return nil
-	case s.spent(recordRoom):
+	case s.reserveExhausted(recordOverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
 	// ---- no declines below this line ----
 	s.view(h.Slot, q.Ordinal, row, &s.codeView)
-	if rec := s.noteEnded(h, row, &s.codeView); rec != nil {
+	if rec := s.recordDuePoints(h, row, &s.codeView); rec != nil {
 		r.fill(rec)
 	}
 	return nil
 }
 
-// noteEnded records the points that have activated or expired on card v and returns the last
+// recordDuePoints records the points that have activated or expired on card v and returns the last
 // record, or nil. Every balance change calls it first, so that ledger entries add up to their
 // running balance. The stripe must be held, with no other record in progress.
-func (s *Shard) noteEnded(h *Header, row codeRow, v *CodeView) *Record {
+func (s *Shard) recordDuePoints(h *Header, row codeRow, v *CodeView) *Record {
 	if v.Ended == 0 && v.Come == 0 {
 		return nil
 	}
-	rec := s.noteCome(h, row, v)
-	n, _ := v.lots.ended(s.now)
+	rec := s.recordActivations(h, row, v)
+	n, _ := v.lots.expired(s.now)
 	gone, left := v.lots[:n*lotBytes], append(lots(nil), v.lots[n*lotBytes:]...)
 	if v.Ended > 0 {
-		rec = s.byItself(h, v, KindExpire)
+		rec = s.newLedgerRecord(h, v, KindExpire)
 		rec.Gift, rec.Balance, rec.Details = -v.Ended, v.Balance, appendLots(nil, gone)
 		s.commit(v.Slot, rec)
 	}
-	extra := s.ownExtra(v.Slot, v.Ordinal, row)
+	extra := s.mutableExtra(v.Slot, v.Ordinal, row)
 	extra.put(extraBalance, v.Balance)
 	extra.put(extraIssued, v.Issued)
 	extra.put(extraUpdated, v.Updated)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
-		count(&c.creditsIn, v.Come)
-		count(&c.creditsOut, v.Ended)
+		addSaturating(&c.creditsIn, v.Come)
+		addSaturating(&c.creditsOut, v.Ended)
 	})
-	s.setEnds(v.Slot, v.Ordinal, row, left, append(pendings(nil), v.pending...))
+	s.setLotsAndPending(v.Slot, v.Ordinal, row, left, append(pendings(nil), v.pending...))
 	if s.extraOf(v.Slot, row).debt() != v.Debt {
 		s.setDebt(v.Slot, v.Ordinal, row, v.Debt)
 	}
@@ -78,8 +78,8 @@ func (s *Shard) noteEnded(h *Header, row codeRow, v *CodeView) *Record {
 	return rec
 }
 
-// noteCome writes a record for each pending entry that has activated.
-func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
+// recordActivations writes a record for each pending entry that has activated.
+func (s *Shard) recordActivations(h *Header, row codeRow, v *CodeView) (rec *Record) {
 	if v.Come == 0 {
 		return nil
 	}
@@ -87,7 +87,7 @@ func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
 	debt := s.extraOf(v.Slot, row).debt()
 	for e, rest, ok := s.extraOf(v.Slot, row).pendings().first(); ok && e.From <= s.now; e, rest, ok = rest.first() {
 		balance += e.Amount
-		rec = s.byItself(h, v, KindBalance)
+		rec = s.newLedgerRecord(h, v, KindBalance)
 		rec.Gift, rec.Balance, rec.Ref, rec.Details = e.Amount, balance, e.ID, slices.Clone(e.Details)
 		if e.Until != 0 {
 			rec.Details = appendLots(rec.Details, lots(nil).with(e.Until, e.Amount))
@@ -102,8 +102,8 @@ func (s *Shard) noteCome(h *Header, row codeRow, v *CodeView) (rec *Record) {
 	return rec
 }
 
-// byItself starts a ledger record without a key or actor.
-func (s *Shard) byItself(h *Header, v *CodeView, kind Kind) *Record {
+// newLedgerRecord starts a ledger record without a key or actor.
+func (s *Shard) newLedgerRecord(h *Header, v *CodeView, kind Kind) *Record {
 	s.record = Record{Kind: kind, Flags: RecordIsGift, Stamp: s.now, CatalogIndex: h.CatalogIndex,
 		Project: v.Project, Campaign: v.Campaign, Ordinal: v.Ordinal, Currency: v.Currency, Uses: v.Used}
 	return &s.record

@@ -11,7 +11,7 @@ import (
 // applyCreate issues one code. Its idempotency key is scoped to the code's text.
 func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	var q Create
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	if q.Code.Hash.Slot() != h.Slot {
@@ -29,17 +29,17 @@ func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 		f = s.receiptOfText(s.now, h.Slot, q.Project, q.Rules, s.foldScratch[0], h.Key, &s.foldScratch[1])
 	}
 	if f != nil {
-		return s.settle(f, h, r)
+		return s.replayReceipt(f, h, r)
 	}
 	r.Slot, r.Ordinal = h.Slot, ordinal
 	if !s.admit(h, s.fenceOf(q.Project, q.Campaign), r) {
 		return nil
 	}
 	r.Outcome = s.mayIssue(h.Slot, ordinal, old, h.Flags&FlagFree != 0, &s.codeView)
-	if r.Outcome == coupon.OK && !s.open(q.Project, q.Campaign) {
+	if r.Outcome == coupon.OK && !s.campaignOpen(q.Project, q.Campaign) {
 		r.Outcome = coupon.ResourceNotFound
 	}
-	if r.Outcome == coupon.OK && (s.slots[h.Slot].codes.n > codesPerSlotMax || s.full(len(body)+useBytes*q.Code.Spec.users()+recordRoom)) {
+	if r.Outcome == coupon.OK && (s.slots[h.Slot].codes.n > codesPerSlotMax || s.full(len(body)+useBytes*q.Code.Spec.users()+recordOverheadMax)) {
 		r.Outcome = coupon.CapacityExceeded
 	}
 	if r.Outcome != coupon.OK {
@@ -47,7 +47,7 @@ func (s *Shard) applyCreate(h *Header, body []byte, r *Reply) error {
 	}
 	// ---- no declines below this line ----
 	s.bloomKeys = append(s.bloomKeys[:0], BloomKey(q.Code.Hash))
-	s.tellBloomFilter()
+	s.flushBloomKeys()
 	r.fill(s.createCode(h, &q, old, ordinal))
 	r.Version = s.codeView.Version
 	return nil
@@ -77,12 +77,12 @@ func (s *Shard) createCode(h *Header, q *Create, old codeRow, ordinal uint32) *R
 
 // receiptOfCreate returns the code's creation record if it is the receipt for key. row may be nil
 // or deleted.
-func (s *Shard) receiptOfCreate(now int64, row codeRow, key coupon.Hash) front {
+func (s *Shard) receiptOfCreate(now int64, row codeRow, key coupon.Hash) encodedRecord {
 	if row == nil || key.IsZero() {
 		return nil
 	}
 	f := s.journal.read(s.issueAt(row.issue()).seq())
-	if f == nil || !s.answers(now, f, KindCreate, key) {
+	if f == nil || !s.isReceiptFor(now, f, KindCreate, key) {
 		return nil
 	}
 	return f
@@ -106,11 +106,11 @@ func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 		r.Outcome = coupon.Reevaluate // a chunk is missing before this one
 		return nil
 	}
-	if h.Flags&FlagUnread != 0 && job != nil && !s.flawless(job) {
+	if h.Flags&FlagUnread != 0 && job != nil && !s.lastChunkSucceeded(job) {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
-	if !s.open(q.Project, q.Campaign) {
+	if !s.campaignOpen(q.Project, q.Campaign) {
 		r.Outcome = coupon.ResourceNotFound
 		return nil
 	}
@@ -118,7 +118,7 @@ func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 	for i := range q.Codes {
 		users += q.Codes[i].Spec.users()
 	}
-	if job == nil && !s.jobFits(q.OldestActive) || s.fullForMany(int(ChunksNeed(int64(len(q.Codes)), int64(len(body)), int64(users)))) {
+	if job == nil && !s.jobFits(q.OldestActive) || s.fullForBulk(int(ChunksNeed(int64(len(q.Codes)), int64(len(body)), int64(users)))) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -129,7 +129,7 @@ func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 	for i := range q.Codes {
 		if i%prefetchMax == 0 {
 			some := q.Codes[i:min(i+prefetchMax, len(q.Codes))]
-			s.tellBloomFilterOf(some)
+			s.addToBloomFilter(some)
 			s.prefetchImport(some)
 		}
 		at := s.order.n - first
@@ -153,7 +153,7 @@ func (s *Shard) applyImport(h *Header, body []byte, r *Reply) error {
 	p := s.lock(h.Slot)
 	s.commit(h.Slot, rec)
 	p.mu.Unlock()
-	s.progress(q.Job, q.Chunk, rec.Seq, uint64(rec.Uses), uint64(len(s.failed)))
+	s.recordProgress(q.Job, q.Chunk, rec.Seq, uint64(rec.Uses), uint64(len(s.failed)))
 	r.fill(rec)
 	r.Failed, r.FailedRows = uint32(len(s.failed)), append([]FailedRow(nil), s.failed...)
 	return nil
@@ -180,9 +180,9 @@ func (s *Shard) importOne(h *Header, issue uint32, q *Import, n *NewCode) (coupo
 	return coupon.OK, nil
 }
 
-// open reports whether the campaign belongs to the project and has not ended. Campaign 0 is always
+// campaignOpen reports whether the campaign belongs to the project and has not ended. Campaign 0 is always
 // open.
-func (s *Shard) open(project, campaign uint32) bool {
+func (s *Shard) campaignOpen(project, campaign uint32) bool {
 	c := s.campaignOf(campaign)
 	return campaign == 0 || c != nil && c.Project == project && !c.Ended
 }
@@ -196,15 +196,15 @@ func (s *Shard) mayIssue(slot uint16, ordinal uint32, old codeRow, free bool, v 
 		if !v.Deleted {
 			return coupon.DuplicateFound
 		}
-		if s.remembered(slot, ordinal, old) && (!free || s.untouched(slot, ordinal, old, v) != coupon.OK) {
+		if s.mayHaveReceipts(slot, ordinal, old) && (!free || s.checkUnused(slot, ordinal, old, v) != coupon.OK) {
 			return coupon.CodeBlocked
 		}
 	}
 	return coupon.OK
 }
 
-// remembered conservatively reports whether a deleted code may still have a live receipt.
-func (s *Shard) remembered(slot uint16, ordinal uint32, row codeRow) bool {
+// mayHaveReceipts conservatively reports whether a deleted code may still have a live receipt.
+func (s *Shard) mayHaveReceipts(slot uint16, ordinal uint32, row codeRow) bool {
 	issue := s.issueAt(row.issue())
 	last := issue.stamp()
 	if c := s.campaignOf(issue.campaign()); c != nil {
@@ -224,7 +224,7 @@ func (s *Shard) findCode(project uint32, rules coupon.CodeRules, n *NewCode) (co
 		return nil, 0, fmt.Errorf("text of a code: %w", ErrFormat)
 	}
 	s.foldScratch[0] = folded
-	ordinal, ok := s.slots[n.Hash.Slot()].codeIndex.find(s.memoryOf(n.Hash.Slot()), n.Hash.Lo, func(v uint64) bool {
+	ordinal, ok := s.slots[n.Hash.Slot()].codeIndex.find(s.arenaOf(n.Hash.Slot()), n.Hash.Lo, func(v uint64) bool {
 		return s.sameText(n.Hash.Slot(), uint32(v), project, rules, folded, &s.foldScratch[1])
 	})
 	if !ok {
@@ -239,7 +239,7 @@ func (s *Shard) sameText(slot uint16, ordinal, project uint32, rules coupon.Code
 	if s.issueAt(row.issue()).project() != project {
 		return false
 	}
-	text := s.slots[slot].text.at(s.memoryOf(slot), row.text())
+	text := s.slots[slot].text.at(s.arenaOf(slot), row.text())
 	if bytes.Equal(text, folded) {
 		return true
 	}
@@ -267,8 +267,8 @@ func (s *Shard) issue(issue, campaign uint32, n *NewCode, dead codeRow, deadOrdi
 	slot := n.Hash.Slot()
 	t := &s.slots[slot]
 	if dead != nil {
-		s.rememberCreation(slot, dead)
-		s.touchHash(slot, deadOrdinal, n.Hash)
+		s.indexCreation(slot, dead)
+		s.saveHashUndo(slot, deadOrdinal, n.Hash)
 		t.codeIndex.remove(t.a, n.Hash.Lo, uint64(deadOrdinal))
 	}
 	ordinal, b := t.codes.add(t.a, codeRowBytes)
@@ -278,7 +278,7 @@ func (s *Shard) issue(issue, campaign uint32, n *NewCode, dead codeRow, deadOrdi
 	row.setVersion(1)
 	s.grow(codeBytes + len(n.Issued))
 	sp := n.Spec
-	if gift, currency, ok := s.worth(campaign, &sp); ok {
+	if gift, currency, ok := s.initialBalance(campaign, &sp); ok {
 		sp.Mask |= SpecGift
 		sp.Gift, sp.Currency = gift, currency
 	} else {
@@ -293,7 +293,7 @@ func (s *Shard) issue(issue, campaign uint32, n *NewCode, dead codeRow, deadOrdi
 	}
 	use := uint64(0)
 	if sp.has(SpecDisabled) {
-		use |= flagOff
+		use |= flagDisabled
 	}
 	switch {
 	case sp.needsExtra(used):

@@ -18,7 +18,7 @@ func (s *Shard) applyMessage(h *Header, body []byte, r *Reply) error {
 	if err != nil {
 		return err
 	}
-	if s.spent(len(m.Answer) + recordRoom) {
+	if s.reserveExhausted(len(m.Answer) + recordOverheadMax) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -28,9 +28,9 @@ func (s *Shard) applyMessage(h *Header, body []byte, r *Reply) error {
 			return nil
 		}
 		if f := s.message(h.Slot, h.Key); f != nil {
-			return s.settle(f, h, r)
+			return s.replayReceipt(f, h, r)
 		}
-		r.fill(s.noteMessage(h, &m, coupon.ID{}))
+		r.fill(s.recordMessage(h, &m, coupon.ID{}))
 		return nil
 	}
 	inner := &s.inner
@@ -42,36 +42,36 @@ func (s *Shard) applyMessage(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	if f := s.carriedReceipt(inner); f != nil {
-		return s.settle(f, inner, r)
+		return s.replayReceipt(f, inner, r)
 	}
 	before := s.journal.rows.len()
 	if err := s.decide(inner, body, r); err != nil {
 		return err
 	}
 	if s.journal.rows.len() > before && s.message(h.Slot, h.Key) == nil {
-		s.noteMessage(h, &m, r.ID)
+		s.recordMessage(h, &m, r.ID)
 	}
 	return nil
 }
 
-// noteMessage writes the record of a message, referring to the record of its change.
-func (s *Shard) noteMessage(h *Header, m *Message, did coupon.ID) *Record {
+// recordMessage writes the record of a message, referring to the record of its change.
+func (s *Shard) recordMessage(h *Header, m *Message, changeID coupon.ID) *Record {
 	rec := s.newRecord(h)
-	rec.Project, rec.Ref, rec.Details = m.Project, did, m.Answer
+	rec.Project, rec.Ref, rec.Details = m.Project, changeID, m.Answer
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
 	s.commit(h.Slot, rec)
-	s.rememberMessage(h.Slot, s.journal.at(rec.Seq))
+	s.indexMessage(h.Slot, s.journal.at(rec.Seq))
 	return rec
 }
 
-// rememberMessage indexes a message until its record is archived. The stripe must be held.
-func (s *Shard) rememberMessage(slot uint16, f front) {
-	s.slots[slot].receipts.add(s.memoryOf(slot), receiptHash(f.key(), messageAnchor), f.seq())
+// indexMessage indexes a message until its record is archived. The stripe must be held.
+func (s *Shard) indexMessage(slot uint16, f encodedRecord) {
+	s.slots[slot].receipts.add(s.arenaOf(slot), receiptHash(f.key(), messageAnchor), f.seq())
 }
 
-func (s *Shard) message(slot uint16, key coupon.Hash) (found front) {
-	s.slots[slot].receipts.find(s.memoryOf(slot), receiptHash(key, messageAnchor), func(seq uint64) bool {
+func (s *Shard) message(slot uint16, key coupon.Hash) (found encodedRecord) {
+	s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(key, messageAnchor), func(seq uint64) bool {
 		if f := s.journal.read(seq); f != nil && f.kind() == KindMessage && f.key() == key {
 			found = f
 		}

@@ -23,7 +23,7 @@ func (w *world) redeemFor(m *Message, code, key string) Reply {
 
 // Without it a queue that is read again after a restart, or a day later, redeems everything a second time: who reads
 // it finds no trace of its messages.
-func TestAMessageIsKnownFromItsRedemptionOn(t *testing.T) {
+func TestMessageIsRecordedWithRedemption(t *testing.T) {
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 3})
 	w.create("TEA", 1, Spec{})
@@ -64,7 +64,7 @@ func TestAMessageIsKnownFromItsRedemptionOn(t *testing.T) {
 }
 
 // Without it a message whose code was refused is taken for done, and its redemption is lost.
-func TestAMessageThatChangesNothingIsRememberedWhenToldTo(t *testing.T) {
+func TestMessageCanBeRecordedWithoutChange(t *testing.T) {
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 1})
 	w.create("ONCE", 1, Spec{})
@@ -94,7 +94,7 @@ func TestAMessageThatChangesNothingIsRememberedWhenToldTo(t *testing.T) {
 }
 
 // Without it a command in a message stops every node, and the next start too.
-func TestWhatAMessageCarriesIsVerified(t *testing.T) {
+func TestInnerCommandIsVerified(t *testing.T) {
 	w := newWorld(t)
 	m := w.message("one", 5)
 	f := func(kind Kind, body []byte, ok bool) {

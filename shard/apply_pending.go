@@ -33,21 +33,21 @@ func (r *ChangePending) fields(c *coder) *coder {
 
 // AppendChangePending appends the body to dst.
 func AppendChangePending(dst []byte, r *ChangePending) []byte {
-	return r.fields(writing(dst)).out
+	return r.fields(newEncoder(dst)).out
 }
 
 func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 	var q ChangePending
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
-	row, done, err := s.begin(h, q.Project, q.Ordinal, r)
+	row, done, err := s.beginChange(h, q.Project, q.Ordinal, r)
 	if done || err != nil {
 		return err
 	}
-	if !s.earnedStands(h, q.Ordinal, q.Details) {
+	if !s.earningsUnchanged(h, q.Ordinal, q.Details) {
 		r.Outcome = coupon.LookAgain
 		return nil
 	}
@@ -61,7 +61,7 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 	case q.ID != (coupon.ID{}) && at < 0: // already activated or removed
 		r.Outcome = coupon.LookAgain
 		return nil
-	case s.full(len(body) + len(v.pending) + recordRoom):
+	case s.full(len(body) + len(v.pending) + recordOverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -69,8 +69,8 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 	for i := range all { // the block may be reallocated
 		all[i].Details = slices.Clone(all[i].Details)
 	}
-	s.noteEnded(h, row, v)
-	s.ownExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
+	s.recordDuePoints(h, row, v)
+	s.mutableExtra(h.Slot, q.Ordinal, row).put(extraUpdated, s.now)
 	rec := s.newRecord(h)
 	rec.Ref, rec.Applied, rec.Order, rec.Details = q.ID, q.Amount, q.Amount, q.Details
 	if at >= 0 {
@@ -80,7 +80,7 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 		rec.Flags |= RecordEnd
 		rec.Applied = -all[at].Amount
 	}
-	s.finish(h, q.Ordinal, row, rec, r)
+	s.finishChange(h, q.Ordinal, row, rec, r)
 	if at < 0 {
 		all = append(all, Pending{ID: rec.ID, From: q.From, Until: q.Until, Amount: q.Amount, Details: q.Details})
 	} else {
@@ -95,10 +95,10 @@ func (s *Shard) applyPending(h *Header, body []byte, r *Reply) error {
 			all = slices.Delete(all, at, at+1)
 		}
 	}
-	s.setEnds(h.Slot, q.Ordinal, row, s.codeView.lots, pendingsOf(all))
+	s.setLotsAndPending(h.Slot, q.Ordinal, row, s.codeView.lots, pendingsOf(all))
 	if q.Now {
 		s.view(h.Slot, q.Ordinal, row, v)
-		s.noteEnded(h, row, v)
+		s.recordDuePoints(h, row, v)
 	}
 	return nil
 }

@@ -36,13 +36,13 @@ func (r *TryPIN) fields(c *coder) *coder {
 }
 
 // AppendTryPIN appends the body to dst.
-func AppendTryPIN(dst []byte, r *TryPIN) []byte { return r.fields(writing(dst)).out }
+func AppendTryPIN(dst []byte, r *TryPIN) []byte { return r.fields(newEncoder(dst)).out }
 
 // applyTryPIN replies OK, WrongPIN, PINWait, or LookAgain if the card has changed. It writes no
 // record and uses no memory. Repeating a wrong PIN counts once, so retries are safe.
 func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 	var q TryPIN
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	p := s.lock(h.Slot)
@@ -65,7 +65,7 @@ func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	// ---- no declines below this line, but the PIN may be wrong ----
-	kept := s.ownExtra(h.Slot, q.Ordinal, row).pin()
+	kept := s.mutableExtra(h.Slot, q.Ordinal, row).pin()
 	pin, tries := kept.read()
 	if pin == q.Typed {
 		kept.write(pin, pinTries{})

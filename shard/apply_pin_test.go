@@ -26,7 +26,7 @@ func (w *world) updatePIN(code string, q Update) {
 }
 
 // Without it a guesser has more than three tries for a wait, a restart forgets them, or a card is locked for good (S16).
-func TestACardWaitsAfterThreeWrongPINs(t *testing.T) {
+func TestLockoutAfterThreeWrongPINs(t *testing.T) {
 	w := newWorld(t)
 	w.create("CARD", 0, Spec{Mask: SpecGift, Gift: 100, Currency: 978, PIN: rightPIN})
 	wrong := uint64(1)
@@ -79,7 +79,7 @@ func TestAPINStaysWhileItsCardChanges(t *testing.T) {
 	w.tryPIN("CARD", rightPIN.Hash, coupon.PINWait)
 	whole := func(pin coupon.PIN) {
 		t.Helper()
-		if v := w.look("CARD").View; v.PIN != pin || v.Balance != 105 || v.lots.len() != 1 || len(v.pending.list()) != 1 || string(v.Metadata) != `{"a":1}` || !v.past.sound() {
+		if v := w.look("CARD").View; v.PIN != pin || v.Balance != 105 || v.lots.len() != 1 || len(v.pending.list()) != 1 || string(v.Metadata) != `{"a":1}` || !v.history.valid() {
 			t.Errorf("%+v", v)
 		}
 	}

@@ -19,17 +19,17 @@ func (s *Shard) applyPublish(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	if f := s.receipt(s.now, KindPublish, h.Slot, 0, h.Key); f != nil {
-		return s.settle(f, h, r)
+		return s.replayReceipt(f, h, r)
 	}
 	if !s.admit(h, s.fenceOf(q.Project, q.Campaign), r) {
 		return nil
 	}
-	q.Customer = s.lead(q.Customer)
+	q.Customer = s.canonicalID(q.Customer)
 	if row, _ := s.customerByID(q.Project, q.Customer); row == nil {
 		r.Outcome = coupon.ResourceNotFound
 		return nil
 	}
-	if s.publishedBefore(q, r) {
+	if s.replayPublication(q, r) {
 		return nil
 	}
 	if len(q.Codes)+len(q.New) == 0 {
@@ -40,7 +40,7 @@ func (s *Shard) applyPublish(h *Header, body []byte, r *Reply) error {
 	if err != nil || r.Outcome != coupon.OK {
 		return err
 	}
-	if s.full(len(body) + recordRoom) {
+	if s.full(len(body) + recordOverheadMax) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -60,18 +60,18 @@ func (s *Shard) ownsPublication(q *Publish) bool {
 	return owned
 }
 
-// publishedBefore replays an existing publication. A source that belongs to another customer or
+// replayPublication replays an existing publication. A source that belongs to another customer or
 // code is declined with ScopeCustomer, to distinguish it from a duplicate code.
-func (s *Shard) publishedBefore(q *Publish, r *Reply) bool {
+func (s *Shard) replayPublication(q *Publish, r *Reply) bool {
 	if p, ok := s.publication(q.Source); ok && !q.Source.IsZero() {
-		switch holder, there := s.holderOf(p.code); {
-		case !there:
+		switch holder, exists := s.holderOf(p.code); {
+		case !exists:
 		case q.Named && p.code != q.Codes[0]:
 			r.Outcome, r.Scope = coupon.DuplicateFound, ScopeCustomer
 			return true
-		case s.holds(q, p.code):
-			return p.again(q, r)
-		case s.isKnown(holder):
+		case s.isAssigned(q, p.code):
+			return p.replay(q, r)
+		case s.customerExists(holder):
 			r.Outcome, r.Scope = coupon.DuplicateFound, ScopeCustomer
 			return true
 		}
@@ -79,37 +79,37 @@ func (s *Shard) publishedBefore(q *Publish, r *Reply) bool {
 	if !q.Once && !q.Named {
 		return false
 	}
-	for _, person := range s.persons(q.Customer) {
+	for _, person := range s.customerIDs(q.Customer) {
 		for n := range publicationsMax {
-			p, ok := s.publication(publicationName(q.of(), person, n))
+			p, ok := s.publication(publicationName(q.scope(), person, n))
 			if !ok {
 				break
 			}
-			if s.holds(q, p.code) && (q.Once || p.code == q.Codes[0]) {
-				return p.again(q, r)
+			if s.isAssigned(q, p.code) && (q.Once || p.code == q.Codes[0]) {
+				return p.replay(q, r)
 			}
 		}
 	}
 	return false
 }
 
-func (p publication) again(q *Publish, r *Reply) bool {
+func (p publication) replay(q *Publish, r *Reply) bool {
 	*r = Reply{Replayed: true, ID: p.id, Slot: p.id.Slot, Customer: q.Customer}
 	return true
 }
 
-// holds reports whether the code exists and is assigned to q's customer.
-func (s *Shard) holds(q *Publish, p CodePlace) bool {
-	holder, there := s.holderOf(p)
+// isAssigned reports whether the code exists and is assigned to q's customer.
+func (s *Shard) isAssigned(q *Publish, p CodePlace) bool {
+	holder, exists := s.holderOf(p)
 	if holder == (coupon.ID{}) {
-		return there && q.Shared
+		return exists && q.Shared
 	}
-	return there && s.isPerson(holder, q.Customer)
+	return exists && s.sameCustomer(holder, q.Customer)
 }
 
-func (s *Shard) holderOf(p CodePlace) (holder coupon.ID, there bool) {
+func (s *Shard) holderOf(p CodePlace) (holder coupon.ID, exists bool) {
 	row := s.codeRow(p.Slot, p.Ordinal)
-	if row == nil || row.has(flagDead) {
+	if row == nil || row.has(flagDeleted) {
 		return coupon.ID{}, false
 	}
 	if c := s.campaignOf(s.issueAt(row.issue()).campaign()); c != nil && c.Ended {
@@ -121,9 +121,9 @@ func (s *Shard) holderOf(p CodePlace) (holder coupon.ID, there bool) {
 	return holder, true
 }
 
-// isKnown reports whether the customer exists and has not been erased.
-func (s *Shard) isKnown(id coupon.ID) bool {
-	row, _ := s.customerOf(s.lead(id))
+// customerExists reports whether the customer exists and has not been erased.
+func (s *Shard) customerExists(id coupon.ID) bool {
+	row, _ := s.customerOf(s.canonicalID(id))
 	return id != coupon.ID{} && row != nil
 }
 
@@ -148,7 +148,7 @@ func (s *Shard) mayPublishAll(q *Publish, r *Reply) (dead []foundCode, err error
 		r.Outcome = s.mayIssue(n.Hash.Slot(), ordinal, old, false, &s.codeView)
 		switch {
 		case r.Outcome != coupon.OK:
-		case !s.open(q.Project, q.Campaign):
+		case !s.campaignOpen(q.Project, q.Campaign):
 			r.Outcome = coupon.ResourceNotFound
 		case int(s.slots[n.Hash.Slot()].codes.n)+i > codesPerSlotMax:
 			r.Outcome = coupon.CapacityExceeded
@@ -181,7 +181,7 @@ func (s *Shard) mayPublish(q *Publish, p CodePlace) coupon.Outcome {
 		return coupon.VoucherDisabled
 	case s.now >= v.Until:
 		return coupon.VoucherExpired
-	case v.Holder != coupon.ID{} && (chosen || !s.isPerson(v.Holder, q.Customer)):
+	case v.Holder != coupon.ID{} && (chosen || !s.sameCustomer(v.Holder, q.Customer)):
 		return coupon.NotTheHolder
 	case v.Limit != Unlimited && v.Used >= v.Limit, chosen && v.Used > 0:
 		return coupon.QuantityExceeded
@@ -192,7 +192,7 @@ func (s *Shard) mayPublish(q *Publish, p CodePlace) coupon.Outcome {
 }
 
 func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
-	s.tellBloomFilterOf(q.New)
+	s.addToBloomFilter(q.New)
 	var stripes stripeSet
 	stripes.add(h.Slot)
 	stripes.add(q.Customer.Slot)
@@ -214,7 +214,7 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 		q.Codes = append(q.Codes, CodePlace{created.ID.Slot, created.Ordinal})
 	}
 	for _, p := range q.Codes {
-		s.give(q, p)
+		s.assignCode(q, p)
 	}
 	rec := s.newRecord(h)
 	rec.Project, rec.Campaign, rec.Customer, rec.Uses = q.Project, q.Campaign, q.Customer, int64(len(q.Codes))
@@ -223,40 +223,40 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	}
 	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagPublished, appendPlaces(nil, q.Codes))
 	id := s.commit(h.Slot, rec)
-	s.remember(h.Slot, s.journal.at(rec.Seq))
+	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
 	if !q.Source.IsZero() {
-		s.notePublication(q.Source, q.Campaign, publication{id, q.Codes[0]})
+		s.indexPublication(q.Source, q.Campaign, publication{id, q.Codes[0]})
 	}
-	s.noteHeld(q, id)
+	s.indexAssignments(q, id)
 	r.fill(rec)
 }
 
-// noteHeld indexes the codes under their customer, reusing obsolete entries. The stripe must be
+// indexAssignments indexes the codes under their customer, reusing obsolete entries. The stripe must be
 // held.
-func (s *Shard) noteHeld(q *Publish, id coupon.ID) {
+func (s *Shard) indexAssignments(q *Publish, id coupon.ID) {
 	n := 0
 	for _, code := range q.Codes {
 		for ; n < publicationsMax; n++ {
-			p, ok := s.publication(publicationName(q.of(), q.Customer, n))
-			if !ok || p.code == code || !s.holds(q, p.code) {
+			p, ok := s.publication(publicationName(q.scope(), q.Customer, n))
+			if !ok || p.code == code || !s.isAssigned(q, p.code) {
 				break
 			}
 		}
 		if n == publicationsMax {
 			return
 		}
-		s.notePublication(publicationName(q.of(), q.Customer, n), q.Campaign, publication{id, code})
+		s.indexPublication(publicationName(q.scope(), q.Customer, n), q.Campaign, publication{id, code})
 		n++
 	}
 }
 
-// give sets a code's holder and expiration. The stripe must be held.
-func (s *Shard) give(q *Publish, p CodePlace) {
+// assignCode sets a code's holder and expiration. The stripe must be held.
+func (s *Shard) assignCode(q *Publish, p CodePlace) {
 	if q.Shared {
 		return
 	}
 	row := s.codeRow(p.Slot, p.Ordinal)
-	extra := s.ownExtra(p.Slot, p.Ordinal, row)
+	extra := s.mutableExtra(p.Slot, p.Ordinal, row)
 	mask := extra.mask() | SpecHolder
 	extra.put(extraHolder, int64(packID(q.Customer)))
 	if end := s.now + q.Lasts; q.Lasts != 0 && (mask&SpecUntil == 0 || end < extra.i64(extraUntil)) {
@@ -265,6 +265,6 @@ func (s *Shard) give(q *Publish, p CodePlace) {
 	}
 	extra.setMask(mask)
 	extra.put(extraUpdated, s.now)
-	s.touch(p.Slot, tableCodes, p.Ordinal, row)
+	s.saveUndo(p.Slot, tableCodes, p.Ordinal, row)
 	row.bump()
 }

@@ -16,21 +16,21 @@ import (
 // redemption holds the order being decided. It is reused between commands.
 type redemption struct {
 	Order
-	asItIs   bool // a card pays from its current balance; no other code depends on it
-	codes    []foundCode
-	customer coupon.ID // may be created by this command
-	creates  bool
-	listed   bool         // reconciled after a restore, so expiration is ignored
-	needs    bool         // FlagNeeds
-	own      *reservation // the session's reservation, or nil
-	meters   map[coupon.Hash]limitUse
-	views    []MeterView
-	stripes  stripeSet
-	children []coupon.ID
-	takes    []taken
-	details  []byte
-	replaces *replacing // nil unless KindReplace
-	past     bool
+	usesLiveBalance bool // a card pays from its current balance; no other code depends on it
+	codes           []foundCode
+	customer        coupon.ID // may be created by this command
+	createsCustomer bool
+	reconciled      bool         // reconciled after a restore, so expiration is ignored
+	needs           bool         // FlagNeeds
+	own             *reservation // the session's reservation, or nil
+	meters          map[coupon.Hash]limitUse
+	views           []MeterView
+	stripes         stripeSet
+	children        []coupon.ID
+	takes           []meterUsage
+	details         []byte
+	replaces        *replacement // nil unless KindReplace
+	historical      bool
 }
 
 type foundCode struct {
@@ -48,7 +48,7 @@ func (s *Shard) applyRedeem(h *Header, body []byte, r *Reply) error {
 		NewCustomer: q.NewCustomer, Parts: append(o.Parts[:0], Part{Slot: h.Slot, Ordinal: q.Ordinal, Campaign: q.Campaign,
 			BasisVersion: h.BasisVersion, BasisMask: h.BasisMask, Discount: q.Discount, Applied: q.Applied,
 			GiftMax: q.GiftMax, GiftAsked: q.GiftAsked, Lines: q.Lines, Details: q.Details})}
-	o.asItIs = true
+	o.usesLiveBalance = true
 	return s.redeem(h, o, len(body), r)
 }
 
@@ -57,7 +57,7 @@ func (s *Shard) applyOrder(h *Header, body []byte, r *Reply) error {
 	if err := decodeOrder(body, &o.Order, &s.customerBody); err != nil {
 		return err
 	}
-	o.asItIs = false
+	o.usesLiveBalance = false
 	countOrders(o.Parts)
 	return s.redeem(h, o, len(body), r)
 }
@@ -78,10 +78,10 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	r.Slot, r.Ordinal = h.Slot, o.Anchor
 	if o.ReserveUntil == 0 {
 		if f := s.receiptOfOrder(h, &o.Order); f != nil {
-			return s.settle(f, h, r)
+			return s.replayReceipt(f, h, r)
 		}
 		for i := range o.Parts {
-			if p := &o.Parts[i]; s.settleOnce(h, p.Slot, p.Ordinal, p.Details, o.Amount, r) {
+			if p := &o.Parts[i]; s.dedupeByOrder(h, p.Slot, p.Ordinal, p.Details, o.Amount, r) {
 				return nil
 			}
 		}
@@ -89,11 +89,11 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	if !s.admit(h, s.readCodes(o), r) {
 		return nil
 	}
-	if o.asItIs && o.codes[0].row == nil {
+	if o.usesLiveBalance && o.codes[0].row == nil {
 		r.Outcome = coupon.NotFound // regardless of the customer
 		return nil
 	}
-	if !s.holdsStill(h, o) {
+	if !s.evaluationCurrent(h, o) {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
@@ -106,11 +106,11 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 		r.Outcome = coupon.NotFound
 		return nil
 	}
-	o.needs, o.listed = h.Flags&FlagNeeds != 0, h.FingerprintVersion == coupon.ListedFingerprintVersion
+	o.needs, o.reconciled = h.Flags&FlagNeeds != 0, h.FingerprintVersion == coupon.ListedFingerprintVersion
 	if s.examineAll(o, r); r.Outcome != coupon.OK {
 		return nil
 	}
-	if !s.hasRoom(o, size) {
+	if !s.hasCapacity(o, size) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -118,7 +118,7 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	if o.ReserveUntil != 0 {
 		s.reserve(h, o, r)
 	} else {
-		s.useAll(h, o, r)
+		s.redeemAll(h, o, r)
 	}
 	return nil
 }
@@ -151,41 +151,41 @@ func (s *Shard) readCodes(o *redemption) (fence uint64) {
 	return fence
 }
 
-// holdsStill resolves the customer and reports whether the codes, customer, order history and limit
+// evaluationCurrent resolves the customer and reports whether the codes, customer, order history and limit
 // periods still match the evaluation.
-func (s *Shard) holdsStill(h *Header, o *redemption) bool {
+func (s *Shard) evaluationCurrent(h *Header, o *redemption) bool {
 	for i := range o.Parts {
 		p, c := &o.Parts[i], &o.codes[i]
 		if c.row != nil && (!p.Keeps && p.outdated(&c.view) || p.Campaign != c.view.Campaign && !c.view.Deleted) {
 			return false
 		}
 	}
-	o.customer, o.creates = s.lead(o.Customer), false
+	o.customer, o.createsCustomer = s.canonicalID(o.Customer), false
 	if o.NewCustomer != nil {
 		o.customer = s.customerBySource(o.NewCustomer.Source)
-		if o.creates = o.customer == (coupon.ID{}); o.creates {
+		if o.createsCustomer = o.customer == (coupon.ID{}); o.createsCustomer {
 			slot := o.NewCustomer.Source.Slot()
 			o.customer = s.nextID(slot, uint32(s.slots[slot].events.len())+1)
 		}
-		if o.NewCustomer.Fresh && (!o.creates || s.anyTaken(o.NewCustomer.Names)) {
+		if o.NewCustomer.Fresh && (!o.createsCustomer || s.anyTaken(o.NewCustomer.Names)) {
 			return false // created concurrently
 		}
 	}
-	if h.Flags&FlagPast != 0 && !o.creates && !s.pastStands(h.Seen, o.customer) {
+	if h.Flags&FlagPast != 0 && !o.createsCustomer && !s.orderHistoryUnchanged(h.Seen, o.customer) {
 		return false
 	}
-	if h.Flags&FlagPaid != 0 && !s.paidStands(h.Seen, o.Project, o.Parts[0].Details) {
+	if h.Flags&FlagPaid != 0 && !s.paymentsUnchanged(h.Seen, o.Project, o.Parts[0].Details) {
 		return false
 	}
-	if h.Flags&FlagPaid != 0 && !s.saidStands(h.Seen, o.Project, o.Parts[0].Details) {
+	if h.Flags&FlagPaid != 0 && !s.redeemedOrderUnchanged(h.Seen, o.Project, o.Parts[0].Details) {
 		return false
 	}
-	return s.periodsLast(o) && (o.ReserveUntil == 0 || o.ReserveUntil > s.now)
+	return s.periodsCurrent(o) && (o.ReserveUntil == 0 || o.ReserveUntil > s.now)
 }
 
-// periodsLast reports whether every limit's period is still current. An elapsed period is accepted
+// periodsCurrent reports whether every limit's period is still current. An elapsed period is accepted
 // for usage that the order's session reserved in it.
-func (s *Shard) periodsLast(o *redemption) bool {
+func (s *Shard) periodsCurrent(o *redemption) bool {
 	for i := range o.Parts {
 		p := &o.Parts[i]
 		for k := range p.Takes {

@@ -2,26 +2,26 @@ package shard
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// limitUsesKept is the largest meter map worth reusing; clearing a larger one costs more than
+// limitUsesReuseMax is the largest meter map worth reusing; clearing a larger one costs more than
 // allocating.
-const limitUsesKept = 64
+const limitUsesReuseMax = 64
 
 // limitUse is the current order's effect on one meter.
 type limitUse struct {
-	own   int64 // reserved by its own session
-	asked int64 // by earlier parts of the order
-	freed int64 // refunded by a Replace
+	own       int64 // reserved by its own session
+	requested int64 // by earlier parts of the order
+	freed     int64 // refunded by a Replace
 }
 
 // examineAll checks every code and stores any decline in r.
 func (s *Shard) examineAll(o *redemption, r *Reply) {
-	if o.past {
-		r.Outcome = s.examinePast(o)
+	if o.historical {
+		r.Outcome = s.examineHistorical(o)
 		return
 	}
-	s.noteReserved(o)
+	s.loadOwnReservation(o)
 	if o.replaces != nil {
-		s.noteFreed(o)
+		s.addRefundedUsage(o)
 	}
 	var locked Reply // first decline caused only by other sessions
 	for i := range o.Parts {
@@ -35,21 +35,21 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 		}
 		check, take := s.examinePart(o, i)
 		if !check.Refuses {
-			if !keeps && !o.Parts[i].holdsGift(&o.codes[i].view) {
+			if !keeps && !o.Parts[i].giftUnchanged(&o.codes[i].view) {
 				r.Outcome = coupon.Reevaluate
 				return
 			}
 			continue
 		}
 		v := &o.codes[i].view
-		refusal := Reply{Outcome: check.Outcome, Scope: check.Scope, Part: uint8(i), Take: take, Slot: o.Parts[i].Slot,
+		decline := Reply{Outcome: check.Outcome, Scope: check.Scope, Part: uint8(i), Take: take, Slot: o.Parts[i].Slot,
 			Ordinal: o.Parts[i].Ordinal, Uses: v.Used, Balance: v.Balance}
 		if check.Outcome != coupon.LockedBySession {
-			*r = refusal
+			*r = decline
 			return
 		}
 		if locked.Outcome == coupon.OK {
-			locked = refusal
+			locked = decline
 		}
 	}
 	if locked.Outcome == coupon.OK && o.ReserveUntil != 0 && o.SessionsMax != 0 && o.customer != (coupon.ID{}) &&
@@ -70,19 +70,19 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 			s.fillReserved(v, o.customer, o.own)
 		}
 		if o.replaces != nil {
-			s.leaveFreed(v, o.customer)
+			s.excludeRefunded(v, o.customer)
 		}
 	}
-	if o.listed {
+	if o.reconciled {
 		v.Until = AlwaysUntil
 	}
-	if o.asItIs && v.IsGift {
+	if o.usesLiveBalance && v.IsGift {
 		p.Gift = min(p.GiftMax, v.free())
 	}
 	s.facts = AllowAll()
 	f := &s.facts
 	f.Now, f.Project, f.Customer, f.Currency, f.Needs = s.now, o.Project, o.customer, o.Currency, o.needs
-	if o.creates {
+	if o.createsCustomer {
 		f.Customer = o.NewCustomer.provisionalID()
 	}
 	o.views = o.views[:0]
@@ -91,7 +91,7 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 		o.views = append(o.views, s.meterView(o, p, t))
 		name := t.meterOf(p.Campaign, o.customer)
 		m := o.meters[name]
-		m.asked += t.cost(p)
+		m.requested += t.cost(p)
 		o.meters[name] = m
 	}
 	if p.Keeps {
@@ -100,9 +100,9 @@ func (s *Shard) examinePart(o *redemption, i int) (Check, uint8) {
 	return ExaminePart(v, f, p, o.views, nil)
 }
 
-// noteReserved resets o.meters and loads the session's own reservation.
-func (s *Shard) noteReserved(o *redemption) {
-	if o.meters == nil || len(o.meters) > limitUsesKept {
+// loadOwnReservation resets o.meters and loads the session's own reservation.
+func (s *Shard) loadOwnReservation(o *redemption) {
+	if o.meters == nil || len(o.meters) > limitUsesReuseMax {
 		o.meters = map[coupon.Hash]limitUse{}
 	}
 	clear(o.meters)
@@ -123,10 +123,10 @@ func (s *Shard) noteReserved(o *redemption) {
 
 // meterView returns a meter's state, including the usage of earlier parts.
 func (s *Shard) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
-	for _, person := range s.persons(o.customer) {
+	for _, person := range s.customerIDs(o.customer) {
 		name := t.meterOf(p.Campaign, person)
 		m := o.meters[name]
-		v.Used += s.usedOf(p.Campaign, t, name) + m.asked - m.freed
+		v.Used += s.usedOf(p.Campaign, t, name) + m.requested - m.freed
 		v.Reserved += s.reservations.meter(name) - m.own
 		if !t.ByCustomer {
 			break
@@ -146,27 +146,27 @@ func (s *Shard) usedOf(campaign uint32, t *Take, name coupon.Hash) int64 {
 	return 0
 }
 
-// holdsGift reports whether the card still pays the evaluated amount, on which later parts depend.
-func (p *Part) holdsGift(v *CodeView) bool {
+// giftUnchanged reports whether the card still pays the evaluated amount, on which later parts depend.
+func (p *Part) giftUnchanged(v *CodeView) bool {
 	if !v.IsGift {
 		return p.Gift == 0
 	}
 	return p.GiftAsked != 0 || min(p.GiftMax, v.free()) == p.Gift
 }
 
-// hasRoom reports whether the order fits in memory. Its records, rows and reservations need less
-// than the body plus recordRoom.
-func (s *Shard) hasRoom(o *redemption, body int) bool {
+// hasCapacity reports whether the order fits in memory. Its records, rows and reservations need less
+// than the body plus recordOverheadMax.
+func (s *Shard) hasCapacity(o *redemption, body int) bool {
 	for i := range o.codes {
 		if v := &o.codes[i].view; v.lots != nil || v.pending != nil || v.Come != 0 { // the records may list every lot
 			extra := s.extraOf(o.Parts[i].Slot, o.codes[i].row)
 			body += 2 * (extra.lots().size() + extra.pendings().size())
 		}
 	}
-	if s.fullForPermanent(body+recordRoom) && s.addsPermanentState(o) {
+	if s.fullForPermanent(body+recordOverheadMax) && s.addsPermanentState(o) {
 		return false
 	}
-	if s.fullForRecords(body+recordRoom) || o.creates && s.crowded(o.NewCustomer) {
+	if s.fullForRecords(body+recordOverheadMax) || o.createsCustomer && s.customerSlotsFull(o.NewCustomer) {
 		return false
 	}
 	if o.ReserveUntil == 0 {
@@ -189,7 +189,7 @@ func (s *Shard) addsPermanentState(o *redemption) bool {
 		if c.view.Limit != 1 && !c.row.has(flagExtra) {
 			return true
 		}
-		if o.customer != (coupon.ID{}) && c.view.counts() {
+		if o.customer != (coupon.ID{}) && c.view.countsPerCustomer() {
 			if row, _ := s.findUse(p.Slot, p.Ordinal, o.customer); row == nil {
 				return true
 			}
@@ -202,7 +202,7 @@ func (s *Shard) addsPermanentState(o *redemption) bool {
 			}
 		}
 	}
-	return o.creates
+	return o.createsCustomer
 }
 
 // provisionalID returns a nonzero placeholder that matches no existing customer, or zero for an

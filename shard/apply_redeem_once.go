@@ -16,8 +16,8 @@ import (
 // A single-use code without an extra block points to its last redemption. Other codes have an entry
 // in the slot's receipt index.
 
-// orderWayBytes is the budget cost of one index entry.
-const orderWayBytes = 11
+// orderIndexBytes is the budget cost of one index entry.
+const orderIndexBytes = 11
 
 // once reports whether the command is deduplicated by order.
 func (h *Header) once() bool { return h.Flags&FlagOrder != 0 && h.Flags&(FlagDerived|FlagOnce) != 0 }
@@ -50,8 +50,8 @@ func (r *Record) OrderNumber() []byte {
 // redeemedFor returns the code's active redemption for an order, or nil, and decodes it into rec.
 // If past is set, rolled-back historical redemptions also match, so that they are not imported
 // twice.
-func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []byte, past bool, rec *Record) front {
-	stands := func(f front) bool {
+func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []byte, past bool, rec *Record) encodedRecord {
+	isActive := func(f encodedRecord) bool {
 		if f == nil || f.kind() != KindRedeem || DecodeRecord(f, rec) != nil || rec.Ordinal != ordinal || !bytes.Equal(rec.OrderNumber(), source) {
 			return false
 		}
@@ -62,28 +62,28 @@ func (s *Shard) redeemedFor(slot uint16, ordinal uint32, row codeRow, source []b
 		return nil
 	}
 	if !row.has(flagExtra) {
-		if f := s.journal.read(row.lastUse()); row.has(flagUsed) && stands(f) {
+		if f := s.journal.read(row.lastUse()); row.has(flagUsed) && isActive(f) {
 			return f
 		}
 		return nil
 	}
 	oldest := uint64(0) // keeps the result independent of index order
-	s.slots[slot].receipts.find(s.memoryOf(slot), orderHash(ordinal, source), func(seq uint64) bool {
-		if (oldest == 0 || seq < oldest) && stands(s.journal.read(seq)) {
+	s.slots[slot].receipts.find(s.arenaOf(slot), orderHash(ordinal, source), func(seq uint64) bool {
+		if (oldest == 0 || seq < oldest) && isActive(s.journal.read(seq)) {
 			oldest = seq
 		}
 		return false
 	})
 	f := s.journal.read(oldest)
-	if f == nil || !stands(f) {
+	if f == nil || !isActive(f) {
 		return nil
 	}
 	return f
 }
 
-// settleOnce deduplicates by order and reports whether r is final: a replay, KeyConflict for a
+// dedupeByOrder deduplicates by order and reports whether r is final: a replay, KeyConflict for a
 // different request, or LookAgain if the proposer may have missed archived records.
-func (s *Shard) settleOnce(h *Header, slot uint16, ordinal uint32, details []byte, amount int64, r *Reply) bool {
+func (s *Shard) dedupeByOrder(h *Header, slot uint16, ordinal uint32, details []byte, amount int64, r *Reply) bool {
 	row := s.codeRow(slot, ordinal)
 	if !s.onceFor(h, slot, ordinal, row) {
 		return false
@@ -126,24 +126,24 @@ func (r *Record) ByOrder() bool {
 	return r.FPVersion == coupon.OrderFingerprintVersion || r.FPVersion == coupon.KeyedOrderFingerprintVersion
 }
 
-// rememberOrder indexes a redemption by its order. The stripe must be held.
-func (s *Shard) rememberOrder(slot uint16, rec *Record) {
+// indexOrder indexes a redemption by its order. The stripe must be held.
+func (s *Shard) indexOrder(slot uint16, rec *Record) {
 	if source := rec.OrderNumber(); len(source) > 0 && s.codeRow(slot, rec.Ordinal).has(flagExtra) {
-		s.slots[slot].receipts.add(s.memoryOf(slot), orderHash(rec.Ordinal, source), rec.Seq)
-		s.grow(rec.orderWay())
+		s.slots[slot].receipts.add(s.arenaOf(slot), orderHash(rec.Ordinal, source), rec.Seq)
+		s.grow(rec.orderIndexCost())
 	}
 }
 
-// rememberOrderOf is rememberOrder for an encoded record.
-func (s *Shard) rememberOrderOf(slot uint16, f front) {
+// indexEncodedOrder is indexOrder for an encoded record.
+func (s *Shard) indexEncodedOrder(slot uint16, f encodedRecord) {
 	var rec Record
 	if DecodeRecord(f, &rec) == nil {
-		s.rememberOrder(slot, &rec)
+		s.indexOrder(slot, &rec)
 	}
 }
 
-// disownOrder undoes rememberOrder. The stripe must be held.
-func (s *Shard) disownOrder(f front) {
+// unindexOrder undoes indexOrder. The stripe must be held.
+func (s *Shard) unindexOrder(f encodedRecord) {
 	if f.kind() != KindRedeem || f.flags()&(RecordOrder|RecordDerived) == 0 {
 		return
 	}
@@ -152,16 +152,16 @@ func (s *Shard) disownOrder(f front) {
 		return
 	}
 	source := rec.OrderNumber()
-	if len(source) > 0 && s.codeRow(rec.ID.Slot, rec.Ordinal).has(flagExtra) && s.slots[rec.ID.Slot].receipts.remove(s.memoryOf(rec.ID.Slot), orderHash(rec.Ordinal, source), rec.Seq) {
-		s.grow(-rec.orderWay())
+	if len(source) > 0 && s.codeRow(rec.ID.Slot, rec.Ordinal).has(flagExtra) && s.slots[rec.ID.Slot].receipts.remove(s.arenaOf(rec.ID.Slot), orderHash(rec.Ordinal, source), rec.Seq) {
+		s.grow(-rec.orderIndexCost())
 	}
 }
 
-// orderWay returns the budget cost of r's order index entry. It is 0 for commands that predate
+// orderIndexCost returns the budget cost of r's order index entry. It is 0 for commands that predate
 // FlagOrder, which must replay unchanged (S1).
-func (r *Record) orderWay() int {
+func (r *Record) orderIndexCost() int {
 	if r.Flags&RecordOrder == 0 {
 		return 0
 	}
-	return orderWayBytes
+	return orderIndexBytes
 }

@@ -11,37 +11,37 @@ import (
 
 // reserve replaces the session's reservation with the order.
 func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
-	made := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
+	created := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
 		part := reservedPart{slot: p.Slot, ordinal: p.Ordinal, campaign: v.Campaign, applied: p.counted(), gift: p.Gift, order: p.countedOrder(),
 			byCustomer: v.PerCustomer > 0 && o.customer != (coupon.ID{})}
-		part.takes = o.taken(part.takes, i)
-		made.parts = append(made.parts, part)
+		part.takes = o.appendUsage(part.takes, i)
+		created.parts = append(created.parts, part)
 	}
-	if o.creates {
+	if o.createsCustomer {
 		o.stripes = stripeSet{}
 		o.NewCustomer.stripesOf(&o.stripes)
 		s.lockAll(&o.stripes)
 		defer s.unlockAll(&o.stripes)
 		s.createCustomerOf(h, o)
 	}
-	s.swapReservation(o.own, made)
-	*r = Reply{ReservedUntil: made.until, Customer: o.customer}
+	s.swapReservation(o.own, created)
+	*r = Reply{ReservedUntil: created.until, Customer: o.customer}
 }
 
-// taken appends the resolved meters that a part uses. Campaign counters are omitted, because a
+// appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a
 // rollback always refunds them.
-func (o *redemption) taken(all []taken, part int) []taken {
+func (o *redemption) appendUsage(all []meterUsage, part int) []meterUsage {
 	p := &o.Parts[part]
 	for i := range p.Takes {
 		t := &p.Takes[i]
 		switch name := t.meterOf(p.Campaign, o.customer); {
 		case t.Meter.IsZero():
 		case o.isShared(part, i):
-			all = append(all, taken{name, measureShared})
+			all = append(all, meterUsage{name, measureShared})
 		case !t.Again:
-			all = append(all, taken{name, t.Measure})
+			all = append(all, meterUsage{name, t.Measure})
 		}
 	}
 	return all
@@ -54,25 +54,25 @@ func (s *Shard) createCustomerOf(h *Header, o *redemption) {
 	invariant.Check(id == o.customer, "S1: a customer was created under another id than the order counted with")
 }
 
-func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
+func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 	s.stripesOf(h, o)
 	s.lockAll(&o.stripes)
 	defer s.unlockAll(&o.stripes)
-	if o.creates {
+	if o.createsCustomer {
 		s.createCustomerOf(h, o)
 	}
 	for i := range o.codes {
-		s.noteEnded(h, o.codes[i].row, &o.codes[i].view)
+		s.recordDuePoints(h, o.codes[i].row, &o.codes[i].view)
 	}
 	if o.replaces != nil {
-		s.giveAllBack(h, o)
+		s.rollBackReplaced(h, o)
 	}
 	if o.Name != 0 || len(o.Parts) > 1 || o.Parts[0].Slot != h.Slot || o.Parts[0].Ordinal != o.Anchor {
 		s.recordOrder(h, o, r)
 	}
 	parent := r.ID
 	for i := range o.Parts {
-		s.useOne(h, o, i, parent, r)
+		s.redeemPart(h, o, i, parent, r)
 	}
 	if o.replaces != nil {
 		s.writeSale(h, o.replaces)
@@ -82,9 +82,9 @@ func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	for i := range o.Parts {
-		if c := s.campaignOf(o.codes[i].view.Campaign); c != nil && !o.tellsPast(&o.Parts[i]) {
-			s.touchCampaign(c)
-			c.use(o.Parts[i].counted(), o.Parts[i].Gift)
+		if c := s.campaignOf(o.codes[i].view.Campaign); c != nil && !o.isHistorical(&o.Parts[i]) {
+			s.saveCampaignUndo(c)
+			c.addRedemption(o.Parts[i].counted(), o.Parts[i].Gift)
 		}
 	}
 	s.swapReservationLocked(o.own, nil)
@@ -93,7 +93,7 @@ func (s *Shard) useAll(h *Header, o *redemption, r *Reply) {
 func (s *Shard) stripesOf(h *Header, o *redemption) {
 	o.stripes = stripeSet{}
 	o.stripes.add(h.Slot)
-	if o.creates {
+	if o.createsCustomer {
 		o.NewCustomer.stripesOf(&o.stripes)
 	}
 	if o.replaces != nil {
@@ -132,7 +132,7 @@ func (s *Shard) recordOrder(h *Header, o *redemption, r *Reply) {
 	o.details = appendNamed(appendChildren(o.details, o.children), o.Name)
 	rec.Details = o.details
 	s.commit(h.Slot, rec)
-	s.remember(h.Slot, s.journal.at(rec.Seq))
+	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
 	r.fill(rec)
 }
 
@@ -161,33 +161,33 @@ func (o *redemption) startDetails(request []byte, session bool) {
 	}
 }
 
-// useOne redeems one code. parent is zero if there is no parent record.
-func (s *Shard) useOne(h *Header, o *redemption, i int, parent coupon.ID, r *Reply) {
+// redeemPart redeems one code. parent is zero if there is no parent record.
+func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r *Reply) {
 	p, c := &o.Parts[i], &o.codes[i]
 	rec := s.newRecord(h)
 	rec.Kind, rec.Ref = KindRedeem, parent
-	rec.redemption(o, p, &c.view)
+	rec.setRedemption(o, p, &c.view)
 	alone := parent == coupon.ID{}
 	if !alone {
 		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived) | RecordChild
 		rec.Key = coupon.Hash{}
 	}
 	o.startDetails(p.Details, alone && o.own != nil)
-	o.takes = o.taken(o.takes[:0], i)
+	o.takes = o.appendUsage(o.takes[:0], i)
 	if o.replaces != nil {
 		o.takes = o.replaces.appendCarried(o.takes, i)
 	}
 	if len(o.takes) > 0 {
 		rec.Flags |= RecordTakes
-		o.details = appendTaken(o.details, o.takes)
+		o.details = appendUsageDetail(o.details, o.takes)
 	}
 	if o.replaces != nil {
-		o.details = appendDebt(s.appendGoesOn(o.details, p), 0, c.view.Debt)
+		o.details = appendDebt(s.appendPredecessor(o.details, p), 0, c.view.Debt)
 	}
 	var left lots
-	past := o.tellsPast(p)
+	past := o.isHistorical(p)
 	if past {
-		s.ownExtra(p.Slot, p.Ordinal, c.row) // needed to index a redemption that consumes no use
+		s.mutableExtra(p.Slot, p.Ordinal, c.row) // needed to index a redemption that consumes no use
 	} else if c.view.lots != nil {
 		var spent lots
 		left, spent = c.view.lots.take(rec.Gift, 0)
@@ -216,7 +216,7 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 		t := &p.Takes[k]
 		until := t.Until
 		if until == AlwaysUntil {
-			until = endless(p.Campaign)
+			until = campaignLifetime(p.Campaign)
 		}
 		if t.Meter.IsZero() {
 			continue
@@ -224,12 +224,12 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 		name := t.meterOf(p.Campaign, o.customer)
 		s.charge(name, t.cost(p), until)
 		if o.isShared(part, k) {
-			s.charge(sharers(name, parent), 1, until)
+			s.charge(refCountMeter(name, parent), 1, until)
 		}
 	}
 }
 
-func (rec *Record) redemption(o *redemption, p *Part, v *CodeView) {
+func (rec *Record) setRedemption(o *redemption, p *Part, v *CodeView) {
 	gift := int64(0)
 	if v.IsGift {
 		gift = min(p.Gift, v.free())
@@ -242,7 +242,7 @@ func (rec *Record) redemption(o *redemption, p *Part, v *CodeView) {
 		rec.Flags |= RecordIsGift
 		rec.Currency = v.Currency
 	}
-	if o.tellsPast(p) {
+	if o.isHistorical(p) {
 		rec.Gift, rec.Uses, rec.Balance = p.Gift, v.Used, v.Balance
 		return
 	}
@@ -254,7 +254,7 @@ func (rec *Record) redemption(o *redemption, p *Part, v *CodeView) {
 func (s *Shard) countUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	s.commit(slot, rec)
 	s.countCode(slot, row, v, rec)
-	if rec.Customer != (coupon.ID{}) && v.counts() {
+	if rec.Customer != (coupon.ID{}) && v.countsPerCustomer() {
 		s.addUse(slot, v.Ordinal, rec.Customer, 1)
 	}
 }
@@ -262,19 +262,19 @@ func (s *Shard) countUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 // countCode updates the code's counts and indexes the receipt.
 func (s *Shard) countCode(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	if v.Limit == 1 && !row.has(flagExtra) {
-		s.touch(slot, tableCodes, v.Ordinal, row)
+		s.saveUndo(slot, tableCodes, v.Ordinal, row)
 		if old := s.journal.read(row.lastUse()); old != nil {
-			s.remember(slot, old) // reused after a rollback: preserve the earlier receipt
+			s.indexReceipt(slot, old) // reused after a rollback: preserve the earlier receipt
 		}
 		row.setUse(row.use()&^useMask | flagUsed | rec.Seq)
 		row.bump()
 		return
 	}
-	extra := s.ownExtra(slot, v.Ordinal, row)
+	extra := s.mutableExtra(slot, v.Ordinal, row)
 	extra.put(extraUsed, rec.Uses)
 	extra.put(extraBalance, rec.Balance)
-	s.touch(slot, tableCodes, v.Ordinal, row)
+	s.saveUndo(slot, tableCodes, v.Ordinal, row)
 	row.bump()
-	s.remember(slot, s.journal.at(rec.Seq))
-	s.rememberOrder(slot, rec)
+	s.indexReceipt(slot, s.journal.at(rec.Seq))
+	s.indexOrder(slot, rec)
 }

@@ -29,9 +29,9 @@ func (s *Shard) swapReservationLocked(old, h *reservation) {
 	}
 }
 
-// expire releases expired reservations. The cost is amortized over their creation and bounded by
+// expireReservations releases expired reservations. The cost is amortized over their creation and bounded by
 // reservedUnitsMax.
-func (s *Shard) expire() {
+func (s *Shard) expireReservations() {
 	for q := &s.reservations.queue; len(*q) > 0 && (*q)[0].until <= s.now; {
 		s.swapReservation((*q)[0], nil)
 	}
@@ -49,7 +49,7 @@ func (s *Shard) shiftReservations(by int64) {
 
 func (s *Shard) applyRelease(h *Header, body []byte, r *Reply) error {
 	var q Release
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	if s.now > h.NotAfter {
@@ -79,7 +79,7 @@ func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) 
 	x := &s.reservations
 	place := packPlace(v.Slot, v.Ordinal)
 	v.Reserved, v.ReservedBalance = x.uses[place], x.credits[place]
-	for _, person := range s.persons(customer) {
+	for _, person := range s.customerIDs(customer) {
 		v.CustomerReserved += x.byPerson[personUse{place, person}]
 	}
 	if own == nil {
@@ -94,7 +94,7 @@ func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) 
 		v.ReservedBalance -= p.gift
 		v.OwnReserved++
 		v.OwnReservedBalance += p.gift
-		if p.byCustomer && s.isPerson(customer, own.customer) {
+		if p.byCustomer && s.sameCustomer(customer, own.customer) {
 			v.CustomerReserved--
 		}
 	}
@@ -103,10 +103,10 @@ func (s *Shard) fillReserved(v *CodeView, customer coupon.ID, own *reservation) 
 // reservationsOf counts a customer's reservations other than own. It requires the Apply goroutine
 // or meta.
 func (s *Shard) reservationsOf(customer coupon.ID, own *reservation) (n int64) {
-	for _, person := range s.persons(customer) {
+	for _, person := range s.customerIDs(customer) {
 		n += int64(len(s.reservations.sessions[person]))
 	}
-	if own != nil && own.customer != (coupon.ID{}) && s.isPerson(customer, own.customer) {
+	if own != nil && own.customer != (coupon.ID{}) && s.sameCustomer(customer, own.customer) {
 		n--
 	}
 	return n

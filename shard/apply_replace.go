@@ -15,7 +15,7 @@ import (
 // no greater value, the replacement is historical too and a card is refunded only the difference.
 // Otherwise the code is redeemed as new.
 
-type replacing struct {
+type replacement struct {
 	*Replace
 	sale    Record
 	carried []carriedTake
@@ -24,7 +24,7 @@ type replacing struct {
 // carriedTake is the usage that a retained code keeps in its original period.
 type carriedTake struct {
 	part int
-	taken
+	meterUsage
 	until int64
 }
 
@@ -33,13 +33,13 @@ func (s *Shard) applyReplace(h *Header, body []byte, r *Reply) error {
 	if err := decodeReplace(body, q, &o.Order, &s.customerBody); err != nil {
 		return err
 	}
-	o.asItIs, o.replaces = false, &replacing{Replace: q}
+	o.usesLiveBalance, o.replaces = false, &replacement{Replace: q}
 	defer func() { o.replaces = nil }()
 	countOrders(o.Parts)
 	return s.redeem(h, o, len(body), r)
 }
 
-func (x *replacing) owned(s *Shard) bool {
+func (x *replacement) owned(s *Shard) bool {
 	owned := x.Sale == nil || s.owns(x.SaleSlot)
 	for i := range x.Was {
 		owned = owned && s.owns(x.Was[i].Redemption.Slot)
@@ -55,7 +55,7 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 	for i := range x.Was {
 		s.refunds = append(s.refunds, refund{})
 		q, b := &x.Was[i], &s.refunds[i]
-		known, missed := s.redemption(q, h.Seen, &b.red)
+		known, missed := s.loadRedemption(q, h.Seen, &b.red)
 		switch {
 		case missed || known && s.reversedSince(q.Redemption, h.Seen):
 			return coupon.LookAgain
@@ -64,22 +64,22 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 		case b.red.Currency == coupon.Points.Numeric(): // points do not pay for orders
 			return coupon.InvalidRollback
 		}
-		switch refusal := s.refundable(h, q, b); {
-		case refusal == coupon.InvalidRollback && s.tooMuchBack(b):
-			return refusal
-		case refusal != coupon.OK: // already rolled back
+		switch decline := s.refundable(h, q, b); {
+		case decline == coupon.InvalidRollback && s.refundOverflows(b):
+			return decline
+		case decline != coupon.OK: // already rolled back
 			return coupon.LookAgain
 		}
 	}
 	if s.now >= x.BackUntil {
 		return coupon.InvalidRollback
 	}
-	if !s.paidStands(h.Seen, o.Project, o.Details) || h.Flags&FlagOrderGuard != 0 && s.updatedOrReturned(h.Seen, o) {
+	if !s.paymentsUnchanged(h.Seen, o.Project, o.Details) || h.Flags&FlagOrderGuard != 0 && s.updatedOrReturned(h.Seen, o) {
 		return coupon.LookAgain
 	}
 	if x.Sale != nil {
-		x.sale.sell(x.Sale)
-		if !s.saleStands(h.Seen, &x.sale) {
+		x.sale.setSale(x.Sale)
+		if !s.saleUnchanged(h.Seen, &x.sale) {
 			return coupon.LookAgain
 		}
 	}
@@ -100,11 +100,11 @@ func (s *Shard) updatedOrReturned(seen uint64, o *redemption) bool {
 		}
 	}
 	order := Record{Details: o.Details}
-	return !s.orderStands(seen, o.Project, order.OrderName())
+	return !s.orderUnchanged(seen, o.Project, order.OrderName())
 }
 
-// noteFreed adds the refunded usage to o.meters.
-func (s *Shard) noteFreed(o *redemption) {
+// addRefundedUsage adds the refunded usage to o.meters.
+func (s *Shard) addRefundedUsage(o *redemption) {
 	free := func(name coupon.Hash, n int64) {
 		m := o.meters[name]
 		m.freed += n
@@ -113,38 +113,38 @@ func (s *Shard) noteFreed(o *redemption) {
 	for i := range s.refunds {
 		b := &s.refunds[i]
 		for m := MeasureUses; m <= MeasureCredits && !b.red.IsPast(); m++ {
-			free(campaignMeter(b.red.Campaign, m), b.of(m))
+			free(campaignMeter(b.red.Campaign, m), b.amountIn(m))
 		}
-		eachTaken(&b.red, func(t taken) {
+		eachUsage(&b.red, func(t meterUsage) {
 			if t.measure != measureShared || s.isFirstFreed(i, t) {
-				free(t.meter, b.of(t.measure))
+				free(t.meter, b.amountIn(t.measure))
 			}
 		})
 	}
 }
 
 // isFirstFreed reports whether no earlier refund counted the same order on the meter.
-func (s *Shard) isFirstFreed(at int, t taken) bool {
+func (s *Shard) isFirstFreed(at int, t meterUsage) bool {
 	first := true
 	for i := range at {
 		if s.refunds[i].red.Ref == s.refunds[at].red.Ref {
-			eachTaken(&s.refunds[i].red, func(other taken) { first = first && other != t })
+			eachUsage(&s.refunds[i].red, func(other meterUsage) { first = first && other != t })
 		}
 	}
 	return first
 }
 
-func (b *refund) isOf(slot uint16, ordinal uint32) bool {
-	return b.red.ID.Slot == slot && b.red.Ordinal == ordinal
+func (rf *refund) isOf(slot uint16, ordinal uint32) bool {
+	return rf.red.ID.Slot == slot && rf.red.Ordinal == ordinal
 }
 
-// goesOnAs reports whether p inherits the refunded use.
-func (b *refund) goesOnAs(p *Part) bool {
-	return b.isOf(p.Slot, p.Ordinal) && b.red.IsPast() == p.isPast()
+// continuesAs reports whether p inherits the refunded use.
+func (rf *refund) continuesAs(p *Part) bool {
+	return rf.isOf(p.Slot, p.Ordinal) && rf.red.IsPast() == p.isHistorical()
 }
 
-// leaveFreed removes the order's existing usage from v.
-func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
+// excludeRefunded removes the order's existing usage from v.
+func (s *Shard) excludeRefunded(v *CodeView, customer coupon.ID) {
 	for i := range s.refunds {
 		b := &s.refunds[i]
 		if !b.isOf(v.Slot, v.Ordinal) {
@@ -154,7 +154,7 @@ func (s *Shard) leaveFreed(v *CodeView, customer coupon.ID) {
 			v.Used--
 		}
 		v.Balance += b.credits()
-		if b.red.Customer != (coupon.ID{}) && s.lead(b.red.Customer) == customer && v.countedThen(&b.red) {
+		if b.red.Customer != (coupon.ID{}) && s.canonicalID(b.red.Customer) == customer && v.wasCounted(&b.red) {
 			v.CustomerUses--
 		}
 	}
@@ -171,7 +171,7 @@ func (s *Shard) takesNoMore(p *Part) bool {
 			credits += b.credits()
 		}
 	}
-	return stays && used != p.isPast() && p.Applied <= discount && p.Gift <= credits
+	return stays && used != p.isHistorical() && p.Applied <= discount && p.Gift <= credits
 }
 
 // carry collects the usage of retained codes before it is refunded.
@@ -181,11 +181,11 @@ func (s *Shard) carry(o *redemption) {
 		p := &o.Parts[i]
 		for k := range s.refunds {
 			b := &s.refunds[k]
-			if !b.goesOnAs(p) {
+			if !b.continuesAs(p) {
 				continue
 			}
 			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
-			eachTaken(&b.red, func(t taken) {
+			eachUsage(&b.red, func(t meterUsage) {
 				if t.measure != MeasureUses && !carries {
 					return
 				}
@@ -198,10 +198,10 @@ func (s *Shard) carry(o *redemption) {
 	}
 }
 
-func (x *replacing) appendCarried(all []taken, part int) []taken {
+func (x *replacement) appendCarried(all []meterUsage, part int) []meterUsage {
 	for _, t := range x.carried {
 		if t.part == part {
-			all = append(all, t.taken)
+			all = append(all, t.meterUsage)
 		}
 	}
 	return all
@@ -217,25 +217,25 @@ func (s *Shard) chargeCarried(o *redemption, part int) {
 	}
 }
 
-// leavePaid excludes retained historical card payments from the refunds, since they are not debited
+// retainHistoricalPayments excludes retained historical card payments from the refunds, since they are not debited
 // again.
-func (s *Shard) leavePaid(o *redemption) {
+func (s *Shard) retainHistoricalPayments(o *redemption) {
 	for i := range o.Parts {
 		p := &o.Parts[i]
 		paid := p.Gift
 		for k := range s.refunds {
-			if b := &s.refunds[k]; p.isPast() && b.goesOnAs(p) {
-				b.stays = min(paid, b.credits())
-				paid -= b.stays
+			if b := &s.refunds[k]; p.isHistorical() && b.continuesAs(p) {
+				b.retained = min(paid, b.credits())
+				paid -= b.retained
 			}
 		}
 	}
 }
 
-// giveAllBack rolls back the replaced redemptions and reloads the codes. The stripes must be held.
-func (s *Shard) giveAllBack(h *Header, o *redemption) {
+// rollBackReplaced rolls back the replaced redemptions and reloads the codes. The stripes must be held.
+func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 	s.carry(o)
-	s.leavePaid(o)
+	s.retainHistoricalPayments(o)
 	ids := make([]coupon.ID, 0, len(s.refunds)+1+len(o.Parts))
 	for i := range s.refunds {
 		ids = append(ids, coupon.ID{Slot: s.refunds[i].red.ID.Slot})
@@ -257,7 +257,7 @@ func (s *Shard) giveAllBack(h *Header, o *redemption) {
 		rec := s.newRecord(h)
 		rec.Kind, rec.Key = KindRollback, coupon.Hash{}
 		rec.Flags = rec.Flags&^(RecordMinted|RecordDerived|RecordOrder) | RecordChild | RecordShown
-		s.giveBack(b, q, rec)
+		s.writeRollback(b, q, rec)
 		invariant.Check(rec.ID == ids[i], "S6: a rollback got another id than was planned")
 	}
 	for i := range o.codes {
@@ -269,9 +269,9 @@ func (s *Shard) giveAllBack(h *Header, o *redemption) {
 	}
 }
 
-// appendGoesOn appends the ID of the redemption that p replaces.
-func (s *Shard) appendGoesOn(details []byte, p *Part) []byte {
-	i := slices.IndexFunc(s.refunds, func(b refund) bool { return b.goesOnAs(p) })
+// appendPredecessor appends the ID of the redemption that p replaces.
+func (s *Shard) appendPredecessor(details []byte, p *Part) []byte {
+	i := slices.IndexFunc(s.refunds, func(b refund) bool { return b.continuesAs(p) })
 	if i < 0 { // any predecessor was historical
 		i = slices.IndexFunc(s.refunds, func(b refund) bool { return b.isOf(p.Slot, p.Ordinal) })
 	}
@@ -282,12 +282,12 @@ func (s *Shard) appendGoesOn(details []byte, p *Part) []byte {
 }
 
 // writeSale writes the updated order, if any. The stripes must be held.
-func (s *Shard) writeSale(h *Header, x *replacing) {
+func (s *Shard) writeSale(h *Header, x *replacement) {
 	if x.Sale == nil {
 		return
 	}
 	rec := s.newRecord(h)
-	rec.sell(x.Sale)
+	rec.setSale(x.Sale)
 	rec.Key, rec.Flags = coupon.Hash{}, rec.Flags&RecordForeign
 	s.commit(x.SaleSlot, rec)
 }

@@ -10,7 +10,7 @@ import (
 
 // Without it an order that changes would leave other sums behind than one that is given back and redeemed anew with
 // nobody in between, or be refused for what it has taken itself.
-func TestReplacingIsGivingBackAndRedeemingAtOnce(t *testing.T) {
+func TestReplaceEqualsRollbackAndRedeem(t *testing.T) {
 	t.Parallel()
 	seed := rand.Uint64()
 	t.Logf("seed %d", seed)
@@ -61,11 +61,11 @@ func TestReplacingIsGivingBackAndRedeemingAtOnce(t *testing.T) {
 		}
 		return out + fmt.Sprint(w.s.LookTakes(nil, 1, []Take{budget, value}, coupon.ID{}, coupon.Hash{}))
 	}
-	stands := map[string][]coupon.ID{}
+	isActive := map[string][]coupon.ID{}
 	replaced, refused := 0, 0
 	for step := range 300 {
 		name := fmt.Sprint("o-", rng.IntN(3))
-		q, was := draw(name), stands[name]
+		q, was := draw(name), isActive[name]
 		var r Reply
 		if len(was) == 0 {
 			if len(q.Parts) > 0 {
@@ -101,7 +101,7 @@ func TestReplacingIsGivingBackAndRedeemingAtOnce(t *testing.T) {
 		if r.Outcome == coupon.OK && r.ID != (coupon.ID{}) {
 			var rec Record
 			w.s.Event(r.ID, &rec)
-			stands[name] = Children(nil, &rec)
+			isActive[name] = Children(nil, &rec)
 		}
 	}
 	if replaced < 20 || refused < 20 {

@@ -19,23 +19,23 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	var order Record
-	known, missed := s.ordered(h, q, &order)
+	known, missed := s.loadOrder(h, q, &order)
 	if known {
 		if f := s.receipt(s.now, h.Kind, h.Slot, packID(q.Parent), h.Key); f != nil {
-			return s.settle(f, h, r)
+			return s.replayReceipt(f, h, r)
 		}
 	}
-	if r.Outcome = s.found(h, known, missed); r.Outcome != coupon.OK {
+	if r.Outcome = s.lookupOutcome(h, known, missed); r.Outcome != coupon.OK {
 		return nil
 	}
-	if q.Goods && s.outdated(q) || isWhole(h) && !s.paidStands(h.Seen, order.Project, order.Details) {
+	if q.Goods && s.hasNewerReturn(q) || spansRequests(h) && !s.paymentsUnchanged(h.Seen, order.Project, order.Details) {
 		r.Outcome = coupon.LookAgain
 		return nil
 	}
-	if s.refundAll(h, q, &order, r); r.Outcome != coupon.OK {
+	if s.planRefunds(h, q, &order, r); r.Outcome != coupon.OK {
 		return nil
 	}
-	if s.spent(len(body) + recordRoom) {
+	if s.reserveExhausted(len(body) + recordOverheadMax) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -44,24 +44,24 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 	return nil
 }
 
-// ordered is Shard.redemption for a parent record.
-func (s *Shard) ordered(h *Header, q *Reversal, rec *Record) (known, missed bool) {
-	if one := q.alone(h); one != nil {
-		known, missed = s.redemption(one, h.Seen, rec)
+// loadOrder is Shard.loadRedemption for a parent record.
+func (s *Shard) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bool) {
+	if one := q.parentAsChild(h); one != nil {
+		known, missed = s.loadRedemption(one, h.Seen, rec)
 		return known && rec.Flags&RecordChild == 0 && rec.Project == q.Project, missed
 	}
 	f := s.event(q.Parent)
 	if s.isArchived(q.Parent) {
-		if f = front(q.Archived); len(f) == 0 || h.Seen < s.journal.archived {
+		if f = encodedRecord(q.Archived); len(f) == 0 || h.Seen < s.journal.archived {
 			return false, true
 		}
 	}
 	return f != nil && f.kind() == KindOrder && DecodeRecord(f, rec) == nil && rec.Project == q.Project, false
 }
 
-// outdated reports whether another return followed the computation of the amounts. The proposer has
+// hasNewerReturn reports whether another return followed the computation of the amounts. The proposer has
 // seen any archived return, or the order lookup would have missed.
-func (s *Shard) outdated(q *Reversal) bool {
+func (s *Shard) hasNewerReturn(q *Reversal) bool {
 	if f := s.newestReversal(KindReturn, q.Parent); f != nil {
 		return f.seq() != q.Before
 	}
@@ -75,13 +75,13 @@ func (s *Shard) reversedSince(red coupon.ID, seen uint64) bool {
 	return f != nil && f.seq() > seen
 }
 
-// refundAll computes s.refunds for the order's redemptions.
-func (s *Shard) refundAll(h *Header, q *Reversal, order *Record, r *Reply) {
+// planRefunds computes s.refunds for the order's redemptions.
+func (s *Shard) planRefunds(h *Header, q *Reversal, order *Record, r *Reply) {
 	children := Children(nil, order)
-	if q.alone(h) != nil {
+	if q.parentAsChild(h) != nil {
 		children = append(children, q.Parent)
 	}
-	if !isWhole(h) && len(children) != len(q.Children) {
+	if !spansRequests(h) && len(children) != len(q.Children) {
 		r.Outcome = coupon.NotFound
 		return
 	}
@@ -89,21 +89,21 @@ func (s *Shard) refundAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	left := len(children)+len(q.Children) == 0 // all codes were removed from the order
 	for i := range q.Children {
 		c, b := &q.Children[i], &s.refunds[i]
-		b.goods = q.Goods
-		known, missed := s.redemption(c, h.Seen, &b.red)
+		b.isReturn = q.Goods
+		known, missed := s.loadRedemption(c, h.Seen, &b.red)
 		r.Part = uint8(i)
 		switch {
-		case missed || known && (isWhole(h) || h.Flags&FlagOrderGuard != 0) && s.reversedSince(c.Redemption, h.Seen):
+		case missed || known && (spansRequests(h) || h.Flags&FlagOrderGuard != 0) && s.reversedSince(c.Redemption, h.Seen):
 			r.Outcome = coupon.LookAgain
 			return
-		case !known || !isWhole(h) && !slices.Contains(children, c.Redemption):
+		case !known || !spansRequests(h) && !slices.Contains(children, c.Redemption):
 			r.Outcome = coupon.NotFound
 			return
 		}
-		if r.Outcome = s.refundable(h, c, b); r.Outcome != coupon.OK && !b.over {
+		if r.Outcome = s.refundable(h, c, b); r.Outcome != coupon.OK && !b.exhausted {
 			return
 		}
-		left = left || !b.over
+		left = left || !b.exhausted
 	}
 	r.Outcome, r.Part = coupon.OK, 0
 	if !left {
@@ -115,15 +115,15 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	var stripes stripeSet
 	stripes.add(h.Slot)
 	for i := range s.refunds {
-		if !s.refunds[i].nothing() {
+		if !s.refunds[i].isNoop() {
 			s.refunds[i].stripesOf(&stripes)
 		}
 	}
 	s.lockAll(&stripes)
 	defer s.unlockAll(&stripes)
 	for i := range s.refunds {
-		if !s.refunds[i].nothing() {
-			s.noteEndedOf(h, &s.refunds[i])
+		if !s.refunds[i].isNoop() {
+			s.recordDuePointsFor(h, &s.refunds[i])
 		}
 	}
 	var ids []coupon.ID
@@ -132,8 +132,8 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 		rec.Flags |= RecordEnd
 	}
 	for i := range s.refunds {
-		if b := &s.refunds[i]; !b.nothing() {
-			if !b.whole() {
+		if b := &s.refunds[i]; !b.isNoop() {
+			if !b.isFinal() {
 				rec.Flags &^= RecordEnd
 			}
 			ids = append(ids, coupon.ID{Slot: b.red.ID.Slot})
@@ -150,16 +150,16 @@ func (s *Shard) reverseAll(h *Header, q *Reversal, order *Record, r *Reply) {
 	rec.Details = AppendDetail(rec.Details, TagPast, DetailOf(order.Details, TagPast))
 	s.commit(h.Slot, rec)
 	if q.Goods {
-		s.noteReversal(rec)
+		s.indexReversal(rec)
 	}
-	s.remember(h.Slot, s.journal.at(rec.Seq))
+	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
 	r.fill(rec)
 	for i := range s.refunds {
-		if b := &s.refunds[i]; !b.nothing() {
+		if b := &s.refunds[i]; !b.isNoop() {
 			child := s.newRecord(h)
 			child.Kind, child.Key = KindRollback, coupon.Hash{}
 			child.Flags = child.Flags&^(RecordMinted|RecordDerived) | RecordChild
-			s.giveBack(b, &q.Children[i], child)
+			s.writeRollback(b, &q.Children[i], child)
 		}
 	}
 	s.countReversals()
@@ -172,9 +172,9 @@ func (s *Shard) countReversals() {
 	defer s.meta.Unlock()
 	for i := range s.refunds {
 		b := &s.refunds[i]
-		if c := s.campaignOf(b.red.Campaign); c != nil && !b.nothing() {
-			s.touchCampaign(c)
-			c.giveBack(b)
+		if c := s.campaignOf(b.red.Campaign); c != nil && !b.isNoop() {
+			s.saveCampaignUndo(c)
+			c.addRefund(b)
 		}
 	}
 }

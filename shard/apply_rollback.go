@@ -17,19 +17,19 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	b := &s.refund
-	known, missed := s.redemption(&q, h.Seen, &b.red)
+	known, missed := s.loadRedemption(&q, h.Seen, &b.red)
 	if known {
 		if f := s.receipt(s.now, KindRollback, h.Slot, packID(q.Redemption), h.Key); f != nil {
-			return s.settle(f, h, r)
+			return s.replayReceipt(f, h, r)
 		}
 	}
-	if r.Outcome = s.found(h, known, missed); r.Outcome != coupon.OK {
+	if r.Outcome = s.lookupOutcome(h, known, missed); r.Outcome != coupon.OK {
 		return nil
 	}
 	if r.Outcome = s.refundable(h, &q, b); r.Outcome != coupon.OK {
 		return nil
 	}
-	if s.spent(recordRoom) {
+	if s.reserveExhausted(recordOverheadMax) {
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -38,17 +38,17 @@ func (s *Shard) applyRollback(h *Header, body []byte, r *Reply) error {
 	b.stripesOf(&stripes)
 	s.lockAll(&stripes)
 	defer s.unlockAll(&stripes)
-	s.noteEndedOf(h, b)
+	s.recordDuePointsFor(h, b)
 	rec := s.newRecord(h)
-	row := s.giveBack(b, &q, rec)
-	s.countCampaign(b.red.Campaign, func(c *campaignState) { c.giveBack(b) })
+	row := s.writeRollback(b, &q, rec)
+	s.countCampaign(b.red.Campaign, func(c *campaignState) { c.addRefund(b) })
 	r.fill(rec)
 	r.Version = row.version()
 	s.repay(h, b.red.ID.Slot, b.red.Ordinal)
 	return nil
 }
 
-func (s *Shard) found(h *Header, known, missed bool) coupon.Outcome {
+func (s *Shard) lookupOutcome(h *Header, known, missed bool) coupon.Outcome {
 	switch {
 	case s.now > h.NotAfter:
 		return coupon.TooLate
@@ -63,95 +63,95 @@ func (s *Shard) found(h *Header, known, missed bool) coupon.Outcome {
 // refund is the part of a redemption that a rollback or return restores: credits for a card,
 // otherwise discount.
 type refund struct {
-	red    Record
-	amount int64
-	done   int64 // by earlier rollbacks
-	stays  int64 // historical credits that remain paid; see leavePaid
-	goods  bool  // the code remains used
-	over   bool  // nothing was left to refund
+	red       Record
+	amount    int64
+	refunded  int64 // by earlier rollbacks
+	retained  int64 // historical credits that remain paid; see retainHistoricalPayments
+	isReturn  bool  // the code remains used
+	exhausted bool  // nothing was left to refund
 }
 
-func (b *refund) taken() int64 {
-	if b.isGift() {
-		return b.red.Gift
+func (rf *refund) originalAmount() int64 {
+	if rf.isGift() {
+		return rf.red.Gift
 	}
-	return b.red.Applied
+	return rf.red.Applied
 }
 
-func (b *refund) isGift() bool { return b.red.Flags&RecordIsGift != 0 }
+func (rf *refund) isGift() bool { return rf.red.Flags&RecordIsGift != 0 }
 
-// whole reports whether the refund completes the rollback.
-func (b *refund) whole() bool { return !b.goods && b.done+b.amount == b.taken() }
+// isFinal reports whether the refund completes the rollback.
+func (rf *refund) isFinal() bool { return !rf.isReturn && rf.refunded+rf.amount == rf.originalAmount() }
 
-// nothing reports whether the refund has no effect and needs no record.
-func (b *refund) nothing() bool { return b.over || b.goods && b.amount == 0 }
+// isNoop reports whether the refund has no effect and needs no record.
+func (rf *refund) isNoop() bool { return rf.exhausted || rf.isReturn && rf.amount == 0 }
 
-func (b *refund) credits() int64 {
-	if b.isGift() {
-		return b.amount - b.stays
+func (rf *refund) credits() int64 {
+	if rf.isGift() {
+		return rf.amount - rf.retained
 	}
 	return 0
 }
 
-func (b *refund) discount() int64 {
+func (rf *refund) discount() int64 {
 	switch {
-	case !b.isGift():
-		return b.amount
-	case b.whole():
-		return b.red.Applied
+	case !rf.isGift():
+		return rf.amount
+	case rf.isFinal():
+		return rf.red.Applied
 	}
 	return 0
 }
 
-func (b *refund) stripesOf(stripes *stripeSet) {
-	stripes.add(b.red.ID.Slot)
-	if b.red.Flags&RecordChild != 0 {
-		stripes.add(b.red.Ref.Slot) // the order's key may be released; see noteRollback
+func (rf *refund) stripesOf(stripes *stripeSet) {
+	stripes.add(rf.red.ID.Slot)
+	if rf.red.Flags&RecordChild != 0 {
+		stripes.add(rf.red.Ref.Slot) // the order's key may be released; see indexRollback
 	}
-	eachTaken(&b.red, func(t taken) { stripes.add(t.meter.Slot()) })
+	eachUsage(&rf.red, func(t meterUsage) { stripes.add(t.meter.Slot()) })
 }
 
 // refundable computes the amounts of b and checks that the refund is allowed.
 func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
-	b.done, b.stays, b.over = 0, 0, false
+	b.refunded, b.retained, b.exhausted = 0, 0, false
 	f := s.newestReversal(KindRollback, q.Redemption)
 	if f == nil && len(q.Back) > 0 {
-		f = front(q.Back)
+		f = encodedRecord(q.Back)
 	}
 	if f != nil {
-		if b.over = f.flags()&RecordEnd != 0; b.over {
+		if b.exhausted = f.flags()&RecordEnd != 0; b.exhausted {
 			return coupon.AlreadyRolledBack
 		}
-		b.done = f.applied()
+		b.refunded = f.applied()
 	}
-	if !b.ask(q.Amount) || s.now >= h.ValidUntil || s.tooMuchBack(b) {
+	if !b.setAmount(q.Amount) || s.now >= h.ValidUntil || s.refundOverflows(b) {
 		return coupon.InvalidRollback // exceeds the remainder, or the rollback window has closed
 	}
 	return coupon.OK
 }
 
-// ask sets the refund amount and reports whether it is valid. A return is capped at the remainder.
+// setAmount sets the refund amount and reports whether it is valid. A return is capped at the remainder.
 // Other refunds must not exceed it, and must cover a discount in full.
-func (b *refund) ask(amount int64) bool {
-	left := b.taken() - b.done
+func (rf *refund) setAmount(amount int64) bool {
+	left := rf.originalAmount() - rf.refunded
 	switch {
 	case amount == RollbackAll:
-		b.amount = left
-	case b.goods:
-		b.amount = min(amount, left)
+		rf.amount = left
+	case rf.isReturn:
+		rf.amount = min(amount, left)
 	default:
-		b.amount = amount
-		return amount == left || amount < left && !b.red.IsDiscount()
+		rf.amount = amount
+		return amount == left || amount < left && !rf.red.IsDiscount()
 	}
 	return true
 }
 
-// redemption reads a redemption from the journal or, if archived, from the command. missed is set
+// loadRedemption reads a redemption from the journal or, if archived, from the command. missed is set
 // if the proposer may not have seen all archived records.
-func (s *Shard) redemption(q *Rollback, seen uint64, rec *Record) (known, missed bool) {
+func (s *Shard) loadRedemption(q *Rollback, seen uint64, rec *Record) (known, missed bool) {
 	f := s.event(q.Redemption)
 	if s.isArchived(q.Redemption) {
-		if f = front(q.Archived); len(f) == 0 || seen < s.journal.archived {
+		if f = encodedRecord(q.Archived); len(f) == 0 || seen < s.journal.archived {
 			return false, true
 		}
 	}
@@ -160,7 +160,7 @@ func (s *Shard) redemption(q *Rollback, seen uint64, rec *Record) (known, missed
 }
 
 // event returns the in-memory record with the ID, or nil. The stripe must be held.
-func (s *Shard) event(id coupon.ID) front {
+func (s *Shard) event(id coupon.ID) encodedRecord {
 	if id.Slot >= coupon.Slots {
 		return nil
 	}
@@ -176,23 +176,23 @@ func (s *Shard) event(id coupon.ID) front {
 	return f
 }
 
-// giveBack writes one rollback and restores all counters except the campaign's. The stripes must be
+// writeRollback writes one rollback and restores all counters except the campaign's. The stripes must be
 // held.
-func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
-	red, end, slot := &b.red, b.whole(), b.red.ID.Slot
+func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
+	red, end, slot := &b.red, b.isFinal(), b.red.ID.Slot
 	row := s.codeRow(slot, red.Ordinal)
 	invariant.Check(row != nil, "S6: a redemption whose code is gone")
 	v := &s.codeView
 	s.view(slot, red.Ordinal, row, v)
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Customer = red.Project, red.Campaign, red.Ordinal, red.Customer
 	rec.Currency, rec.Order, rec.Gift, rec.Ref, rec.Details = red.Currency, red.Order, b.credits(), q.Redemption, q.Details
-	rec.Flags |= red.Flags&(RecordIsGift|RecordForeign) | stood(rec.Flags, v)
+	rec.Flags |= red.Flags&(RecordIsGift|RecordForeign) | statusFlags(rec.Flags, v)
 	rec.Uses, rec.Balance = v.Used, v.Balance+b.credits()
 	if red.IsDiscount() {
 		rec.Discount = b.discount()
 	}
 	if b.isGift() || !end { // the final rollback of a discount omits the total
-		rec.Applied = b.done + b.amount // total refunded
+		rec.Applied = b.refunded + b.amount // total refunded
 	}
 	if end {
 		rec.Flags |= RecordEnd
@@ -203,38 +203,38 @@ func (s *Shard) giveBack(b *refund, q *Rollback, rec *Record) codeRow {
 		rec.Uses--
 	}
 	invariant.Check(rec.Uses >= 0, "S5: more uses rolled back than redeemed")
-	back := lotsOf(red).back(red.Gift, b.done, b.credits())
+	back := lotsOf(red).refunded(red.Gift, b.refunded, b.credits())
 	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], back)
 	rec.Details = appendDebt(rec.Details, 0, v.Debt)
 	s.commit(slot, rec)
 	s.restoreUse(slot, row, v, rec)
 	if len(back) > 0 {
-		s.setLots(slot, v.Ordinal, row, v.lots.and(back))
+		s.setLots(slot, v.Ordinal, row, v.lots.merge(back))
 	}
-	if end && red.Customer != (coupon.ID{}) && v.countedThen(red) {
+	if end && red.Customer != (coupon.ID{}) && v.wasCounted(red) {
 		s.addUse(slot, red.Ordinal, red.Customer, -1)
 	}
-	eachTaken(red, func(t taken) {
-		if t.measure != measureShared || b.whole() && s.endsShare(t.meter, red.Ref) {
-			s.charge(t.meter, -b.of(t.measure), 0)
+	eachUsage(red, func(t meterUsage) {
+		if t.measure != measureShared || b.isFinal() && s.releaseShare(t.meter, red.Ref) {
+			s.charge(t.meter, -b.amountIn(t.measure), 0)
 		}
 	})
-	s.noteRollback(rec)
-	s.remember(slot, s.journal.at(rec.Seq))
+	s.indexRollback(rec)
+	s.indexReceipt(slot, s.journal.at(rec.Seq))
 	return row
 }
 
-// noteEndedOf calls noteEnded for the refund's card. The stripe must be held.
-func (s *Shard) noteEndedOf(h *Header, b *refund) {
+// recordDuePointsFor calls noteEnded for the refund's card. The stripe must be held.
+func (s *Shard) recordDuePointsFor(h *Header, b *refund) {
 	row := s.codeRow(b.red.ID.Slot, b.red.Ordinal)
 	if extra := s.extraOf(b.red.ID.Slot, row); extra != nil && (extra.lots() != nil || extra.pendings() != nil) {
 		s.view(b.red.ID.Slot, b.red.Ordinal, row, &s.codeView)
-		s.noteEnded(h, row, &s.codeView)
+		s.recordDuePoints(h, row, &s.codeView)
 	}
 }
 
-// stood returns the code's status flags if RecordShown is set.
-func stood(flags uint16, v *CodeView) (out uint16) {
+// statusFlags returns the code's status flags if RecordShown is set.
+func statusFlags(flags uint16, v *CodeView) (out uint16) {
 	if flags&RecordShown == 0 {
 		return 0
 	}
@@ -247,17 +247,17 @@ func stood(flags uint16, v *CodeView) (out uint16) {
 	return out
 }
 
-// of returns the refund in measure m. Uses and order amounts are refunded only by the final
+// amountIn returns the refund in measure m. Uses and order amounts are refunded only by the final
 // rollback.
-func (b *refund) of(m Measure) int64 {
+func (rf *refund) amountIn(m Measure) int64 {
 	switch {
 	case m == MeasureCredits:
-		return b.credits()
+		return rf.credits()
 	case m == MeasureDiscount:
-		return b.red.Summed(b.discount())
-	case !b.whole():
+		return rf.red.Summed(rf.discount())
+	case !rf.isFinal():
 	case m == MeasureOrder || m == measureShared:
-		return b.red.SummedOrder()
+		return rf.red.SummedOrder()
 	default:
 		return 1
 	}
@@ -266,11 +266,11 @@ func (b *refund) of(m Measure) int64 {
 
 func (s *Shard) restoreUse(slot uint16, row codeRow, v *CodeView, rec *Record) {
 	if extra := s.extraOf(slot, row); extra != nil {
-		s.touchExtra(slot, row.extra(), extra)
+		s.saveExtraUndo(slot, row.extra(), extra)
 		extra.put(extraUsed, rec.Uses)
 		extra.put(extraBalance, rec.Balance)
 	}
-	s.touch(slot, tableCodes, v.Ordinal, row)
+	s.saveUndo(slot, tableCodes, v.Ordinal, row)
 	if !row.has(flagExtra) {
 		row.setFlag(flagUsed, rec.Uses > 0)
 	}

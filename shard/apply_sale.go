@@ -12,20 +12,20 @@ import (
 
 func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 	q := new(Sale)
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
-	rec, err := s.beginNote(h, q.Project, len(body), r)
+	rec, err := s.beginRecordOnly(h, q.Project, len(body), r)
 	if rec == nil || err != nil {
 		return err
 	}
-	rec.sell(q)
-	if !s.saleStands(h.Seen, rec) || h.Flags&FlagOrderGuard != 0 && s.redeemedSince(h.Seen, rec) {
+	rec.setSale(q)
+	if !s.saleUnchanged(h.Seen, rec) || h.Flags&FlagOrderGuard != 0 && s.redeemedSince(h.Seen, rec) {
 		r.Outcome = coupon.Reevaluate
 		return nil
 	}
 	// ---- no declines below this line ----
-	s.endNote(h, rec, r)
+	s.commitRecordOnly(h, rec, r)
 	return nil
 }
 
@@ -33,7 +33,7 @@ func (s *Shard) applySale(h *Header, body []byte, r *Reply) error {
 // record seen.
 func (s *Shard) redeemedSince(seen uint64, sale *Record) bool {
 	if HasField(sale.Details, TagOrderSource) {
-		return !s.paidStands(seen, sale.Project, sale.Details)
+		return !s.paymentsUnchanged(seen, sale.Project, sale.Details)
 	}
 	// An order without a source ID is not indexed, but only a change can redeem on it again.
 	return sale.Ref != (coupon.ID{}) && s.changedSince(seen, sale.Project, sale.OrderName())
@@ -57,7 +57,7 @@ func (s *Shard) changedSince(seen uint64, project uint32, name []byte) bool {
 	return false
 }
 
-func (rec *Record) sell(q *Sale) {
+func (rec *Record) setSale(q *Sale) {
 	rec.Kind, rec.Project = KindSale, q.Project
 	rec.Ref, rec.Customer, rec.Currency, rec.Details = q.Order, q.Customer, q.Currency, q.Details
 	rec.Order, rec.Discount, rec.Uses = q.Amount, q.Discount, q.Count
@@ -66,10 +66,10 @@ func (rec *Record) sell(q *Sale) {
 
 func (s *Shard) applyHappening(h *Header, body []byte, r *Reply) error {
 	var q Happening
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
-	rec, err := s.beginNote(h, q.Project, len(body), r)
+	rec, err := s.beginRecordOnly(h, q.Project, len(body), r)
 	if rec == nil || err != nil {
 		return err
 	}
@@ -78,20 +78,20 @@ func (s *Shard) applyHappening(h *Header, body []byte, r *Reply) error {
 	if by, ok := rec.Referred(); ok {
 		rec.Campaign = by.Campaign
 	}
-	s.endNote(h, rec, r)
+	s.commitRecordOnly(h, rec, r)
 	return nil
 }
 
-// beginNote runs the checks for a command that only writes a record, and starts that record. If it
+// beginRecordOnly runs the checks for a command that only writes a record, and starts that record. If it
 // returns nil, r is final.
-func (s *Shard) beginNote(h *Header, project uint32, size int, r *Reply) (*Record, error) {
+func (s *Shard) beginRecordOnly(h *Header, project uint32, size int, r *Reply) (*Record, error) {
 	if f := s.receipt(s.now, h.Kind, h.Slot, 0, h.Key); f != nil {
-		return nil, s.settle(f, h, r)
+		return nil, s.replayReceipt(f, h, r)
 	}
 	switch {
 	case !s.admit(h, s.projectFence(project), r):
 		return nil, nil
-	case s.fullForRecords(size + recordRoom):
+	case s.fullForRecords(size + recordOverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 		return nil, nil
 	}
@@ -100,10 +100,10 @@ func (s *Shard) beginNote(h *Header, project uint32, size int, r *Reply) (*Recor
 	return rec, nil
 }
 
-func (s *Shard) endNote(h *Header, rec *Record, r *Reply) {
+func (s *Shard) commitRecordOnly(h *Header, rec *Record, r *Reply) {
 	p := s.lock(h.Slot)
 	defer p.mu.Unlock()
 	s.commit(h.Slot, rec)
-	s.remember(h.Slot, s.journal.at(rec.Seq))
+	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
 	r.fill(rec)
 }

@@ -22,12 +22,12 @@ func (r *Settings) fields(c *coder) *coder {
 }
 
 // AppendSettings appends the body to dst.
-func AppendSettings(dst []byte, r *Settings) []byte { return r.fields(writing(dst)).out }
+func AppendSettings(dst []byte, r *Settings) []byte { return r.fields(newEncoder(dst)).out }
 
 // applySettings is idempotent and writes no record.
 func (s *Shard) applySettings(_ *Header, body []byte, _ *Reply) error {
 	var q Settings
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	if q.Budget != 0 {

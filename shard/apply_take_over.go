@@ -30,9 +30,9 @@ func (r *TakeOver) fields(c *coder) *coder {
 }
 
 // AppendTakeOver appends the body to dst.
-func AppendTakeOver(dst []byte, r *TakeOver) []byte { return r.fields(writing(dst)).out }
+func AppendTakeOver(dst []byte, r *TakeOver) []byte { return r.fields(newEncoder(dst)).out }
 
-func (r *TakeOver) means(slot uint16) func(reservedPart) bool {
+func (r *TakeOver) matcher(slot uint16) func(reservedPart) bool {
 	return func(p reservedPart) bool {
 		return p.slot == slot && p.ordinal == r.Ordinal || r.Campaign != 0 && p.campaign == r.Campaign
 	}
@@ -42,21 +42,21 @@ func (r *TakeOver) means(slot uint16) func(reservedPart) bool {
 func (s *Shard) CanTakeOver(slot uint16, q *TakeOver) bool {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
-	made, _ := s.takenOver(slot, q)
-	return made != nil
+	created, _ := s.planTakeOver(slot, q)
+	return created != nil
 }
 
 func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
 	var q TakeOver
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	if !s.admit(h, s.projectFence(q.Project), r) {
 		return nil
 	}
-	made, from := s.takenOver(h.Slot, &q)
+	created, from := s.planTakeOver(h.Slot, &q)
 	switch {
-	case made == nil:
+	case created == nil:
 		r.Outcome = coupon.NotFound
 		return nil
 	case s.fullForRecords(reservationBytes):
@@ -67,18 +67,18 @@ func (s *Shard) applyTakeOver(h *Header, body []byte, r *Reply) error {
 	s.meta.Lock()
 	defer s.meta.Unlock()
 	for _, old := range from {
-		rest, _ := old.without(q.means(h.Slot))
+		rest, _ := old.without(q.matcher(h.Slot))
 		s.swapReservationLocked(old, rest)
 	}
-	s.swapReservationLocked(s.reservations.byName[q.Session], made)
+	s.swapReservationLocked(s.reservations.byName[q.Session], created)
 	return nil
 }
 
-// takenOver returns the resulting reservation and its sources, or nil if nothing moves or the
+// planTakeOver returns the resulting reservation and its sources, or nil if nothing moves or the
 // result is too large. It requires the Apply goroutine or meta.
-func (s *Shard) takenOver(slot uint16, q *TakeOver) (made *reservation, from []*reservation) {
-	moves := q.means(slot)
-	for _, person := range s.persons(q.Customer) {
+func (s *Shard) planTakeOver(slot uint16, q *TakeOver) (created *reservation, from []*reservation) {
+	moves := q.matcher(slot)
+	for _, person := range s.customerIDs(q.Customer) {
 		for _, old := range s.reservations.sessions[person] {
 			if !old.paying && old.name != q.Session && slices.ContainsFunc(old.parts, moves) {
 				from = append(from, old)
@@ -89,25 +89,25 @@ func (s *Shard) takenOver(slot uint16, q *TakeOver) (made *reservation, from []*
 		return nil, nil
 	}
 	slices.SortFunc(from, compareReservations)
-	made = &reservation{name: q.Session, customer: from[0].customer}
+	created = &reservation{name: q.Session, customer: from[0].customer}
 	if own := s.reservations.byName[q.Session]; own != nil {
-		made.until, made.paying = own.until, own.paying
+		created.until, created.paying = own.until, own.paying
 		for _, p := range own.parts {
 			// the cart may have had another customer
-			p.byCustomer = p.byCustomer && s.isPerson(q.Customer, own.customer)
-			made.parts = append(made.parts, p)
+			p.byCustomer = p.byCustomer && s.sameCustomer(q.Customer, own.customer)
+			created.parts = append(created.parts, p)
 		}
 	}
 	for _, old := range from {
-		made.until = max(made.until, old.until)
+		created.until = max(created.until, old.until)
 		for _, p := range old.parts {
 			if moves(p) {
-				made.parts = append(made.parts, p)
+				created.parts = append(created.parts, p)
 			}
 		}
 	}
-	if len(made.parts) > coupon.RedeemablesMax {
+	if len(created.parts) > coupon.RedeemablesMax {
 		return nil, nil
 	}
-	return made, from
+	return created, from
 }

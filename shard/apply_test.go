@@ -45,7 +45,7 @@ func TestOtherOwnersSlots(t *testing.T) {
 
 // What cannot be understood stops the group, and says which command it was. The
 // stamp of a clock gone mad would make every key immortal or dead.
-func TestApplyRefusesWhatItCannotRead(t *testing.T) {
+func TestApplyRejectsMalformedCommands(t *testing.T) {
 	w := newWorld(t)
 	good := AppendFence(w.header(KindFence, 0, ""), &Fence{Scope: FenceProject, Ordinal: 1, Index: 1})
 	f := func(want string, stamp int64, cmds ...[]byte) {

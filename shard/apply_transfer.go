@@ -40,7 +40,7 @@ func (r *Transfer) fields(c *coder) *coder {
 }
 
 // AppendTransfer appends the body to dst.
-func AppendTransfer(dst []byte, r *Transfer) []byte { return r.fields(writing(dst)).out }
+func AppendTransfer(dst []byte, r *Transfer) []byte { return r.fields(newEncoder(dst)).out }
 
 // Spare returns the points that can be spent or transferred at time now.
 func (v *CodeView) Spare(now int64) int64 {
@@ -67,7 +67,7 @@ func (r *Record) OtherCard() (at CodePlace, ok bool) {
 // keep their expiration.
 func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	var q Transfer
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	if !s.owns(q.FromSlot) {
@@ -92,11 +92,11 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	}
 	to.ReservedBalance = s.reservations.credits[packPlace(to.Slot, to.Ordinal)]
 	from.ReservedBalance = s.reservations.credits[packPlace(from.Slot, from.Ordinal)]
-	amount, outcome := s.moving(&q, &to, &from)
+	amount, outcome := s.transferAmount(&q, &to, &from)
 	switch r.Outcome = outcome; {
 	case amount <= 0:
 		return nil
-	case s.spent(2 * recordRoom):
+	case s.reserveExhausted(2 * recordOverheadMax):
 		r.Outcome = coupon.CapacityExceeded
 		return nil
 	}
@@ -104,22 +104,22 @@ func (s *Shard) applyTransfer(h *Header, body []byte, r *Reply) error {
 	if !q.Replaces && !to.InPoints() {
 		q.Details = AppendDetail(nil, TagRepays, []byte{1})
 	}
-	s.noteEnded(h, fromRow, &from)
+	s.recordDuePoints(h, fromRow, &from)
 	left, moved := from.lots.take(amount, 0)
-	s.transferred(h, fromRow, &from, left, -amount, appendLots(appendOtherCard(q.Details, &to), moved))
-	s.noteEnded(h, toRow, &to)
-	r.fill(s.transferred(h, toRow, &to, to.lots.and(moved), amount, appendLots(appendOtherCard(q.Details, &from), moved)))
+	s.writeTransfer(h, fromRow, &from, left, -amount, appendLots(appendOtherCard(q.Details, &to), moved))
+	s.recordDuePoints(h, toRow, &to)
+	r.fill(s.writeTransfer(h, toRow, &to, to.lots.merge(moved), amount, appendLots(appendOtherCard(q.Details, &from), moved)))
 	s.repay(h, h.Slot, q.Ordinal)
 	return nil
 }
 
-func (s *Shard) moving(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
+func (s *Shard) transferAmount(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) {
 	room := coupon.AmountMax - to.Issued
 	repaysMoney := !q.Replaces && !to.InPoints() && to.Debt > 0
 	switch {
 	case to.Deleted || to.Project != q.Project || !to.IsGift || to.InPoints() == q.Replaces && !repaysMoney:
 		return 0, coupon.NotFound
-	case !q.Replaces && !s.ofOneMember(to, from):
+	case !q.Replaces && !s.sameMember(to, from):
 		return 0, coupon.NotTheHolder
 	case repaysMoney && (from.Deleted || from.Disabled || from.Currency != to.Currency):
 		return 0, coupon.OK
@@ -137,34 +137,34 @@ func (s *Shard) moving(q *Transfer, to, from *CodeView) (int64, coupon.Outcome) 
 	return min(from.Balance-from.ReservedBalance, room), coupon.OK
 }
 
-// ofOneMember reports whether two distinct cards share a program and holder.
-func (s *Shard) ofOneMember(a, b *CodeView) bool {
+// sameMember reports whether two distinct cards share a program and holder.
+func (s *Shard) sameMember(a, b *CodeView) bool {
 	return a.ID != b.ID && a.Campaign != 0 && a.Campaign == b.Campaign && a.Holder != (coupon.ID{}) && b.Holder != (coupon.ID{}) &&
-		s.lead(a.Holder) == s.lead(b.Holder)
+		s.canonicalID(a.Holder) == s.canonicalID(b.Holder)
 }
 
 func appendOtherCard(details []byte, v *CodeView) []byte {
 	return AppendDetail(details[:len(details):len(details)], TagOtherCard, binary.LittleEndian.AppendUint32(nil, packPlace(v.Slot, v.Ordinal)))
 }
 
-// transferred applies and records one side of a transfer. v is the card before the change. The
+// writeTransfer applies and records one side of a transfer. v is the card before the change. The
 // stripe must be held.
-func (s *Shard) transferred(h *Header, row codeRow, v *CodeView, all lots, amount int64, details []byte) *Record {
-	extra := s.ownExtra(v.Slot, v.Ordinal, row)
+func (s *Shard) writeTransfer(h *Header, row codeRow, v *CodeView, all lots, amount int64, details []byte) *Record {
+	extra := s.mutableExtra(v.Slot, v.Ordinal, row)
 	extra.put(extraBalance, v.Balance+amount)
 	extra.put(extraIssued, v.Issued+amount)
 	extra.put(extraUpdated, s.now)
 	if len(all) > 0 || len(v.lots) > 0 {
 		s.setLots(v.Slot, v.Ordinal, row, all)
 	}
-	s.touch(v.Slot, tableCodes, v.Ordinal, row)
+	s.saveUndo(v.Slot, tableCodes, v.Ordinal, row)
 	row.bump()
-	rec := s.byItself(h, v, KindBalance)
+	rec := s.newLedgerRecord(h, v, KindBalance)
 	rec.Actor, rec.Gift, rec.Balance, rec.Details = h.Actor, amount, v.Balance+amount, appendDebt(details, 0, v.Debt)
 	s.commit(v.Slot, rec)
 	s.countCampaign(v.Campaign, func(c *campaignState) {
-		count(&c.creditsIn, max(amount, 0))
-		count(&c.creditsOut, max(-amount, 0))
+		addSaturating(&c.creditsIn, max(amount, 0))
+		addSaturating(&c.creditsOut, max(-amount, 0))
 	})
 	return rec
 }

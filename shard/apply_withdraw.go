@@ -10,7 +10,7 @@ import "github.com/scrip-engine/scrip/coupon"
 // trail. It skips the same used codes as the deletion.
 func (s *Shard) applyWithdraw(h *Header, body []byte, r *Reply) error {
 	q := &s.withdrawBody
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	for _, p := range q.Codes {
@@ -38,10 +38,10 @@ func (s *Shard) withdraw(q *Withdraw, at CodePlace) {
 	}
 	v := &s.codeView
 	s.view(at.Slot, at.Ordinal, row, v)
-	if v.Deleted || v.Project != q.Project || !q.Back && (v.Disabled || !q.Used && s.untouched(at.Slot, at.Ordinal, row, v) != coupon.OK) {
+	if v.Deleted || v.Project != q.Project || !q.Back && (v.Disabled || !q.Used && s.checkUnused(at.Slot, at.Ordinal, row, v) != coupon.OK) {
 		return
 	}
-	s.touch(at.Slot, tableCodes, at.Ordinal, row)
+	s.saveUndo(at.Slot, tableCodes, at.Ordinal, row)
 	row.setFlag(flagWithdrawn, !q.Back)
 	if c := s.campaignOf(v.Campaign); c != nil && q.Back { // a FreeCodes search may have skipped it
 		s.meta.Lock()

@@ -10,7 +10,7 @@ import (
 
 // Without it the codes of a wrong list redeem for as long as the memory has no room to delete them; or one that a
 // customer holds or has used stops to work; or a restart or a snapshot brings them back.
-func TestWithdrawnCodesAreRefused(t *testing.T) {
+func TestWithdrawnCodesAreDeclined(t *testing.T) {
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: 2})
 	codes := []string{"free", "used", "held", "off", "on"}

@@ -48,8 +48,8 @@ func (s *Shard) readEarlyArchive(r *snapshotReader) {
 // builds from the records in memory only. It cannot change a decision: Apply compares those tables
 // only with positions at or after the newest archived record.
 func (s *Shard) Reindex(rec *Record) {
-	s.whole.Lock()
-	defer s.whole.Unlock()
+	s.entryMu.Lock()
+	defer s.entryMu.Unlock()
 	s.indexRecent(rec)
 }
 
@@ -67,8 +67,8 @@ type Pressure struct {
 // Pressure takes no locks.
 func (s *Shard) Pressure() Pressure {
 	p := Pressure{Budget: s.budget.Load(), Permanent: s.permanentSeen.Load(), Records: s.recordsSeen.Load(), Unfreed: s.unfreedSeen.Load()}
-	p.Room = p.Budget - p.Budget/reserveShare - recordRoom - p.Permanent
-	p.PermanentFull = s.exceedsPermanent(p.Permanent + max(recordRoom, s.lacked.Load()))
+	p.Room = p.Budget - p.Budget/reserveShare - recordOverheadMax - p.Permanent
+	p.PermanentFull = s.exceedsPermanent(p.Permanent + max(recordOverheadMax, s.lastDeclinedBytes.Load()))
 	return p
 }
 

@@ -14,17 +14,17 @@ type BloomFilter interface{ Add(keys ...uint64) }
 // bits and 28 index bits.
 func BloomKey(h coupon.Hash) uint64 { return uint64(h.Slot())<<hashBits | short(h.Lo) }
 
-// tellBloomFilterOf adds codes before they are issued. Failed ones become false positives.
-func (s *Shard) tellBloomFilterOf(codes []NewCode) {
+// addToBloomFilter adds codes before they are issued. Failed ones become false positives.
+func (s *Shard) addToBloomFilter(codes []NewCode) {
 	s.bloomKeys = s.bloomKeys[:0]
 	for i := range codes {
 		s.bloomKeys = append(s.bloomKeys, BloomKey(codes[i].Hash))
 	}
-	s.tellBloomFilter()
+	s.flushBloomKeys()
 }
 
-// tellBloomFilter adds the codes in bloomKeys to the filter, if there is one (S7).
-func (s *Shard) tellBloomFilter() {
+// flushBloomKeys adds the codes in bloomKeys to the filter, if there is one (S7).
+func (s *Shard) flushBloomKeys() {
 	if s.cfg.BloomFilter != nil && len(s.bloomKeys) > 0 {
 		s.cfg.BloomFilter.Add(s.bloomKeys...)
 	}
@@ -51,7 +51,7 @@ func (s *Shard) slotKeys(slot uint16, yield func(key uint64) bool) bool {
 	x := &s.slots[slot].codeIndex
 	more := true
 	for i := 0; i < len(x.dir) && more; i += 1 << (x.depth - x.dir[i].depth) {
-		x.each(s.memoryOf(slot), &x.dir[i], func(e uint64) {
+		x.each(s.arenaOf(slot), &x.dir[i], func(e uint64) {
 			more = more && yield(uint64(slot)<<hashBits|e>>x.valueBits())
 		})
 	}

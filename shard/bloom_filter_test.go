@@ -40,7 +40,7 @@ func (f *rebuilt) Add(...uint64) {
 // A chunk's codes are told to the filter before they are issued. Without this a rebuild
 // that walks by in between leaves them out, and valid codes are denied in a flood of
 // guesses.
-func TestARebuildFindsCodesThatTheFilterWasToldOf(t *testing.T) {
+func TestBloomRebuildFindsAddedCodes(t *testing.T) {
 	w := newWorld(t)
 	f := &rebuilt{s: w.s}
 	w.s.cfg.BloomFilter = f
@@ -66,7 +66,7 @@ func (f *told) Add(keys ...uint64) { f.keys = append(f.keys, keys...) }
 
 // Without this a node that began from a snapshot, its own or that of a leader, would deny in a
 // flood of guesses what was issued before (P8).
-func TestARestoreTellsTheFilterOfAllCodes(t *testing.T) {
+func TestRestoreFillsBloomFilter(t *testing.T) {
 	w, f := newWorld(t), new(told)
 	w.chunk(1, 1, 1, "OLD-1", "OLD-2", "OLD-3")
 	w.restoredBefore(func(s *Shard) { s.cfg.BloomFilter = f })

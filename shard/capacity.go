@@ -45,8 +45,8 @@ const (
 	// Index entries of 6 and 8 bytes, in pages that are 67% to 85% full.
 	narrowEntryBytes = 8
 	wideEntryBytes   = 11
-	// recordWays covers lookup by sequence and by ID.
-	recordWays = journalRowBytes + eventRowBytes
+	// recordLookupBytes covers lookup by sequence and by ID.
+	recordLookupBytes = journalRowBytes + eventRowBytes
 	// sessionUnits is a typical reservation: one code and one limit.
 	sessionUnits = 2
 )
@@ -55,28 +55,28 @@ const (
 func Estimate(l *Load) (n Need) {
 	code := int64(codeRowBytes + orderRowBytes + narrowEntryBytes + l.CodeBytes + 1)
 	n.Codes = (l.Codes+l.Cards)*code + l.Cards*int64(arena.SizeClass(extraFixedBytes))
-	creation := blockBytes(recordFront+23) + recordWays
+	creation := blockBytes(recordHeaderBytes+23) + recordLookupBytes
 	n.Customers = l.Customers * (customerRowBytes + narrowEntryBytes + int64(arena.SizeClass(l.ProfileBytes)) + creation)
-	n.Records = l.Records*(blockBytes(recordBlock(l.RecordBytes))+recordWays) + l.KeyedCards*wideEntryBytes
+	n.Records = l.Records*(blockBytes(recordBlock(l.RecordBytes))+recordLookupBytes) + l.KeyedCards*wideEntryBytes
 	n.Limits = l.Limits*(meterRowBytes+wideEntryBytes) + l.Sessions*(reservationBytes+sessionUnits*reservedUnitBytes)
 	if codes := l.Codes + l.Cards; codes > 0 {
-		n.Fixed += ends(codes, rowsPerChunk, codeRowBytes) + ends(codes*int64(l.CodeBytes+1), textChunkBytes, 1)
+		n.Fixed += chunkSlack(codes, rowsPerChunk, codeRowBytes) + chunkSlack(codes*int64(l.CodeBytes+1), textChunkBytes, 1)
 	}
 	if l.Customers > 0 {
-		n.Fixed += ends(l.Customers, rowsPerChunk, customerRowBytes)
+		n.Fixed += chunkSlack(l.Customers, rowsPerChunk, customerRowBytes)
 	}
 	if l.Limits > 0 {
-		n.Fixed += ends(l.Limits, rowsPerChunk, meterRowBytes)
+		n.Fixed += chunkSlack(l.Limits, rowsPerChunk, meterRowBytes)
 	}
 	if events := l.Records + l.Customers; events > 0 {
-		n.Fixed += ends(events, rowsPerChunk, eventRowBytes)
+		n.Fixed += chunkSlack(events, rowsPerChunk, eventRowBytes)
 	}
 	return n
 }
 
-// ends estimates a table's unused space. Each slot's last chunk is half empty, or more if it is the
+// chunkSlack estimates a table's unused space. Each slot's last chunk is half empty, or more if it is the
 // only one.
-func ends(rows int64, perChunk, size int64) int64 {
+func chunkSlack(rows int64, perChunk, size int64) int64 {
 	return coupon.Slots * max(perChunk/2, perChunk-rows/coupon.Slots) * size
 }
 

@@ -60,7 +60,7 @@ func (f *filler) limit(i uint32) {
 // A machine that is bought by the formula must carry what it was bought for.
 //
 //test:norace
-func TestTheFormulaHoldsAgainstTheArenas(t *testing.T) {
+func TestEstimateMatchesArenas(t *testing.T) {
 	t.Parallel()
 	check := func(what string, l Load) {
 		t.Helper()
@@ -100,6 +100,6 @@ func TestTheFormulaHoldsAgainstTheArenas(t *testing.T) {
 	check("customers", Load{Customers: n})
 	check("redemptions of codes", Load{Codes: n, Records: n})
 	check("redemptions of cards", Load{Cards: n, Records: n, KeyedCards: n})
-	check("limits", Load{Codes: n, Records: n, Limits: n, RecordBytes: recordFront + 18 + 2 + takenBytes})
+	check("limits", Load{Codes: n, Records: n, Limits: n, RecordBytes: recordHeaderBytes + 18 + 2 + usageBytes})
 	check("everything", Load{Codes: n, Cards: n / 2, Customers: n / 2, Records: n + n/2, KeyedCards: n / 2})
 }

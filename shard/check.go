@@ -63,24 +63,24 @@ func Examine(v *CodeView, f *Facts, trace func(Check)) Check {
 	x := examination{first: Check{Outcome: coupon.OK}, trace: trace}
 	// The order must match coupon.Precedence.
 	switch {
-	case x.ends(checkFound(v, f)),
-		f.PIN != coupon.OK && x.ends(checkPIN(v, f)),
-		x.ends(checkEnabled(v, f)),
-		x.ends(checkStarted(v, f)),
-		x.ends(checkNotExpired(v, f)),
-		x.ends(checkSchedule(v, f)),
-		x.ends(checkHasCustomer(v, f)),
-		x.ends(checkHolder(v, f)),
-		x.ends(checkOrder(v, f)),
-		x.ends(checkAmount(v, f)),
-		x.ends(checkCurrency(v, f)),
-		x.ends(checkOrderRules(v, f)),
-		x.ends(checkRules(v, f)),
-		x.ends(checkLimit(v, f)),
-		x.ends(checkCustomerLimit(v, f)),
-		x.ends(checkGift(v, f)),
-		x.ends(checkEffect(v, f)),
-		x.ends(checkSessions(v, f)):
+	case x.stopsAt(checkFound(v, f)),
+		f.PIN != coupon.OK && x.stopsAt(checkPIN(v, f)),
+		x.stopsAt(checkEnabled(v, f)),
+		x.stopsAt(checkStarted(v, f)),
+		x.stopsAt(checkNotExpired(v, f)),
+		x.stopsAt(checkSchedule(v, f)),
+		x.stopsAt(checkHasCustomer(v, f)),
+		x.stopsAt(checkHolder(v, f)),
+		x.stopsAt(checkOrder(v, f)),
+		x.stopsAt(checkAmount(v, f)),
+		x.stopsAt(checkCurrency(v, f)),
+		x.stopsAt(checkOrderRules(v, f)),
+		x.stopsAt(checkRules(v, f)),
+		x.stopsAt(checkLimit(v, f)),
+		x.stopsAt(checkCustomerLimit(v, f)),
+		x.stopsAt(checkGift(v, f)),
+		x.stopsAt(checkEffect(v, f)),
+		x.stopsAt(checkSessions(v, f)):
 		return x.first
 	}
 	if x.first.Outcome == coupon.OK && f.Evaluated != coupon.OK {
@@ -94,9 +94,9 @@ type examination struct {
 	trace func(Check)
 }
 
-// ends records a step and reports whether to stop. Steps are called directly because a table-driven
+// stopsAt records a step and reports whether to stop. Steps are called directly because a table-driven
 // loop costs more than the checks.
-func (x *examination) ends(c Check) bool {
+func (x *examination) stopsAt(c Check) bool {
 	if !c.Refuses && x.trace == nil {
 		return false
 	}

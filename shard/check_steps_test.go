@@ -9,7 +9,7 @@ import (
 
 // Without this a refusal that the engine finds could be told after others that come behind
 // it in the order (P6), since no check asks for it in its place.
-func TestEveryRefusalHasACheck(t *testing.T) {
+func TestEveryDeclineHasCheck(t *testing.T) {
 	elsewhere := []coupon.Outcome{ // refusals of other changes, and those that are found before the checks or after them
 		coupon.KeyConflict, coupon.DuplicateFound, coupon.CodeBlocked, coupon.ResourceNotFound, coupon.LastKey, coupon.BudgetExceeded,
 		coupon.AlreadyRolledBack, coupon.InvalidRollback, coupon.InvalidAmount, coupon.CapacityExceeded,

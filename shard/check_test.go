@@ -12,7 +12,7 @@ const examineSteps = 17
 // Explain, the refusals from memory and Apply run the same checks. If their
 // order were not that of Precedence, two nodes could give two reasons (P6, S4).
 // Every set of reasons is tried with everything that an evaluation can find.
-func TestExamineTellsTheFirst(t *testing.T) {
+func TestExamineReturnsFirstDecline(t *testing.T) {
 	someone := coupon.ID{Slot: 1, Seq: 1}
 	reasons := []struct {
 		outcome coupon.Outcome
@@ -72,7 +72,7 @@ func tellsTheFirst(t *testing.T, v *CodeView, f *Facts) {
 
 // Whatever the evaluation found must refuse, in its place: a rule violation that
 // got lost would redeem.
-func TestEvaluatedRefusesInItsPlace(t *testing.T) {
+func TestEvaluatedOutcomePrecedence(t *testing.T) {
 	f := func(evaluated coupon.Outcome, v CodeView, want coupon.Outcome) {
 		t.Helper()
 		facts := AllowAll()

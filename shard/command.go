@@ -120,8 +120,8 @@ const (
 	EntryFormat    = 1
 	CommandVersion = 1
 	HeaderBytes    = 89
-	// versionWithSpot is the command version whose header is followed by a Spot.
-	versionWithSpot = 2
+	// versionWithLocation is the command version whose header is followed by a Spot.
+	versionWithLocation = 2
 )
 
 // AlwaysFrom and AlwaysUntil are the ends of an unbounded interval.
@@ -177,12 +177,12 @@ var ErrFormat = errors.New("unknown or damaged format")
 // AppendHeader appends the encoded header to dst.
 func AppendHeader(dst []byte, h *Header) []byte {
 	if h.Message != nil {
-		dst = h.Message.appendAround(dst, h)
+		dst = h.Message.appendEnvelope(dst, h)
 	}
 	le := binary.LittleEndian
 	version := byte(CommandVersion)
 	if h.At.Branch != 0 {
-		version = versionWithSpot
+		version = versionWithLocation
 	}
 	dst = append(dst, EntryFormat, version)
 	dst = le.AppendUint16(dst, uint16(h.Kind))
@@ -199,7 +199,7 @@ func AppendHeader(dst []byte, h *Header) []byte {
 	dst = append(dst, h.FingerprintVersion)
 	dst = le.AppendUint64(dst, h.Fingerprint)
 	dst = le.AppendUint32(dst, h.Actor)
-	if dst = le.AppendUint64(dst, h.Seen); version == versionWithSpot {
+	if dst = le.AppendUint64(dst, h.Seen); version == versionWithLocation {
 		return h.At.appendTo(dst)
 	}
 	return dst
@@ -212,7 +212,7 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if len(b) < HeaderBytes {
 		return nil, fmt.Errorf("command of %d bytes: %w", len(b), ErrFormat)
 	}
-	if b[0] != EntryFormat || b[1] != CommandVersion && b[1] != versionWithSpot {
+	if b[0] != EntryFormat || b[1] != CommandVersion && b[1] != versionWithLocation {
 		return nil, fmt.Errorf("command format %d version %d: %w", b[0], b[1], ErrFormat)
 	}
 	le := binary.LittleEndian
@@ -239,11 +239,11 @@ func DecodeHeader(b []byte, h *Header) (body []byte, err error) {
 	if body = b[HeaderBytes:]; b[1] == CommandVersion {
 		return body, nil
 	}
-	if len(body) < spotBytes || spotAt(body).Branch == 0 {
+	if len(body) < locationBytes || decodeLocation(body).Branch == 0 {
 		return nil, fmt.Errorf("spot of a command: %w", ErrFormat)
 	}
-	h.At = spotAt(body)
-	return body[spotBytes:], nil
+	h.At = decodeLocation(body)
+	return body[locationBytes:], nil
 }
 
 func appendHash(dst []byte, h coupon.Hash) []byte {

@@ -16,7 +16,7 @@ func (r *Enable) fields(c *coder) *coder {
 }
 
 // AppendEnable appends the body to dst.
-func AppendEnable(dst []byte, r *Enable) []byte { return r.fields(writing(dst)).out }
+func AppendEnable(dst []byte, r *Enable) []byte { return r.fields(newEncoder(dst)).out }
 
 // Update changes a code. Fields in Set.Mask are written, and fields in Clear revert to the
 // campaign's values.
@@ -73,7 +73,7 @@ func (r *Update) fields(c *coder) *coder {
 }
 
 // AppendUpdate appends the body to dst.
-func AppendUpdate(dst []byte, r *Update) []byte { return r.fields(writing(dst)).out }
+func AppendUpdate(dst []byte, r *Update) []byte { return r.fields(newEncoder(dst)).out }
 
 // Delete deletes a code but not its redemptions. Its text cannot be reissued while it has live
 // receipts.
@@ -95,7 +95,7 @@ func (r *Delete) fields(c *coder) *coder {
 }
 
 // AppendDelete appends the body to dst.
-func AppendDelete(dst []byte, r *Delete) []byte { return r.fields(writing(dst)).out }
+func AppendDelete(dst []byte, r *Delete) []byte { return r.fields(newEncoder(dst)).out }
 
 // Balance adds Amount, which may be negative, to a card.
 type Balance struct {
@@ -127,7 +127,7 @@ func (r *Balance) fields(c *coder) *coder {
 }
 
 // AppendBalance appends the body to dst.
-func AppendBalance(dst []byte, r *Balance) []byte { return r.fields(writing(dst)).out }
+func AppendBalance(dst []byte, r *Balance) []byte { return r.fields(newEncoder(dst)).out }
 
 // FenceScope is the kind of object that a fence protects.
 type FenceScope uint8
@@ -166,7 +166,7 @@ func (r *Fence) fields(c *coder) *coder {
 }
 
 // AppendFence appends the body to dst.
-func AppendFence(dst []byte, r *Fence) []byte { return r.fields(writing(dst)).out }
+func AppendFence(dst []byte, r *Fence) []byte { return r.fields(newEncoder(dst)).out }
 
 // Campaign registers a campaign before its first code, or ends it, which deletes its codes.
 type Campaign struct {
@@ -199,7 +199,7 @@ func (r *Campaign) fields(c *coder) *coder {
 }
 
 // AppendCampaign appends the body to dst.
-func AppendCampaign(dst []byte, r *Campaign) []byte { return r.fields(writing(dst)).out }
+func AppendCampaign(dst []byte, r *Campaign) []byte { return r.fields(newEncoder(dst)).out }
 
 // Forget erases a customer and destroys their data key.
 type Forget struct {
@@ -214,4 +214,4 @@ func (r *Forget) fields(c *coder) *coder {
 }
 
 // AppendForget appends the body to dst.
-func AppendForget(dst []byte, r *Forget) []byte { return r.fields(writing(dst)).out }
+func AppendForget(dst []byte, r *Forget) []byte { return r.fields(newEncoder(dst)).out }

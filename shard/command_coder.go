@@ -18,9 +18,9 @@ type coder struct {
 	writes bool
 }
 
-// writing returns a coder that appends to dst. Its decoding counterpart requires a zero target.
-func writing(dst []byte) *coder { return &coder{out: dst, writes: true} }
-func reading(b []byte) *coder   { return &coder{in: newCursor(b)} }
+// newEncoder returns a coder that appends to dst. Its decoding counterpart requires a zero target.
+func newEncoder(dst []byte) *coder { return &coder{out: dst, writes: true} }
+func newDecoder(b []byte) *coder   { return &coder{in: newCursor(b)} }
 
 func (c *coder) end() error { return c.in.end() }
 
@@ -32,9 +32,9 @@ func (c *coder) check(ok bool, fault string) {
 }
 
 // more reports whether optional trailing fields, which older commands lack, are present.
-func (c *coder) more(said bool) bool {
+func (c *coder) more(present bool) bool {
 	if c.writes {
-		return said
+		return present
 	}
 	return c.in.Len() > 0
 }
@@ -148,27 +148,27 @@ func (c *coder) hash(v *coupon.Hash) {
 	*v = c.in.hash()
 }
 
-func (c *coder) bytes(v *[]byte, most int) {
+func (c *coder) bytes(v *[]byte, limit int) {
 	if c.writes {
 		c.out = appendBytes(c.out, *v)
 		return
 	}
-	*v = c.in.Bytes(most)
+	*v = c.in.Bytes(limit)
 }
 
 // length codes the length of a list. Decoding resizes and zeroes it, reusing its memory.
-func length[T any](c *coder, list *[]T, most int) {
+func length[T any](c *coder, list *[]T, limit int) {
 	if c.writes {
 		c.out = binary.AppendUvarint(c.out, uint64(len(*list)))
 		return
 	}
-	n := c.in.Count(most)
+	n := c.in.Count(limit)
 	*list = slices.Grow((*list)[:0], n)[:n]
 	clear(*list)
 }
 
-func (c *coder) places(places *[]CodePlace, most int) {
-	length(c, places, most)
+func (c *coder) places(places *[]CodePlace, limit int) {
+	length(c, places, limit)
 	for i := range *places {
 		p := &(*places)[i]
 		packed := p.pack()

@@ -83,22 +83,22 @@ func (c *cursor) customer(r *Customer) {
 	copy(r.DataKey[:], c.Take(DataKeyBytes))
 	r.Profile = c.Bytes(customerBytesMax)
 	if flags&customerBodyNames != 0 {
-		for range c.Count(namesSaidMax) {
+		for range c.Count(namesPerCommandMax) {
 			names = append(names, Name{c.hash(), NameKind(c.U8())})
 		}
-		for range c.Count(namesSaidMax) {
+		for range c.Count(namesPerCommandMax) {
 			merged = append(merged, Merged{c.id(), c.U32()})
 		}
 	}
 	r.Names, r.Merged = names, merged
-	if flags >= customerBodyEmail<<1 || !r.soundNames() {
+	if flags >= customerBodyEmail<<1 || !r.validNames() {
 		c.Fail("flags or names of a customer")
 	}
 }
 
-// soundNames reports whether the identifiers and merged IDs are unique and consistent with the
+// validNames reports whether the identifiers and merged IDs are unique and consistent with the
 // flags.
-func (r *Customer) soundNames() bool {
+func (r *Customer) validNames() bool {
 	creates := !r.Source.IsZero()
 	if r.Nameless && !creates || r.Email && !(creates && r.Minted) || len(r.Names) > 0 && creates && !r.Fresh || len(r.Merged) > 0 && creates {
 		return false

@@ -30,7 +30,7 @@ func (r *Import) head(c *coder) {
 
 // AppendImport appends the body to dst.
 func AppendImport(dst []byte, r *Import) []byte {
-	c := writing(dst)
+	c := newEncoder(dst)
 	r.head(c)
 	length(c, &r.Codes, 0)
 	for i := range r.Codes {
@@ -44,7 +44,7 @@ func AppendImport(dst []byte, r *Import) []byte {
 }
 
 func decodeImport(b []byte, r *Import) error {
-	c := reading(b)
+	c := newDecoder(b)
 	r.head(c)
 	length(c, &r.Codes, coupon.ImportChunkCodesMax)
 	for i := range r.Codes {
@@ -56,7 +56,7 @@ func decodeImport(b []byte, r *Import) error {
 // verifyImport decodes an Import and folds each text as Apply will, without retaining the codes.
 func verifyImport(b []byte) error {
 	var r Import
-	c := reading(b)
+	c := newDecoder(b)
 	r.head(c)
 	var folded []byte
 	for i := range c.in.Count(coupon.ImportChunkCodesMax) {

@@ -26,15 +26,15 @@ func (m *Message) header(h *Header) Header {
 		ValidFrom: AlwaysFrom, ValidUntil: AlwaysUntil, Key: m.Key, FingerprintVersion: coupon.FingerprintVersion, Fingerprint: m.Fingerprint, Actor: h.Actor}
 }
 
-// appendAround appends the envelope that precedes the command with header h.
-func (m *Message) appendAround(dst []byte, h *Header) []byte {
+// appendEnvelope appends the envelope that precedes the command with header h.
+func (m *Message) appendEnvelope(dst []byte, h *Header) []byte {
 	around := m.header(h)
-	return m.fields(writing(AppendHeader(dst, &around))).out
+	return m.fields(newEncoder(AppendHeader(dst, &around))).out
 }
 
 // AppendAnswered appends a command that records a message without a change. It uses only the epoch,
 // deadline, catalog index and actor of h.
-func AppendAnswered(dst []byte, h *Header, m *Message) []byte { return m.appendAround(dst, h) }
+func AppendAnswered(dst []byte, h *Header, m *Message) []byte { return m.appendEnvelope(dst, h) }
 
 func (m *Message) fields(c *coder) *coder {
 	c.u32(&m.Project)
@@ -44,7 +44,7 @@ func (m *Message) fields(c *coder) *coder {
 
 // decodeMessage decodes the envelope and returns the inner command, which aliases b.
 func decodeMessage(b []byte, m *Message) (command []byte, err error) {
-	c := m.fields(reading(b))
+	c := m.fields(newDecoder(b))
 	rest := c.in.Len()
 	if err := c.in.err(); err != nil {
 		return nil, err

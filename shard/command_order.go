@@ -141,7 +141,7 @@ func decodeOrder(b []byte, r *Order, customer *Customer) error {
 }
 
 // decodeOrderOf is decodeOrder with a minimum number of parts.
-func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
+func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 	c := newCursor(b)
 	parts := r.Parts[:0]
 	flags := c.U8()
@@ -170,7 +170,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
 		c.Fail("flags of an order")
 	case r.NewCustomer != nil && r.NewCustomer.Source.IsZero():
 		c.Fail("new customer without source")
-	case n < fewest || twice(parts):
+	case n < minParts || hasDuplicateCode(parts):
 		c.Fail("codes of an order")
 	case coupon.CheckAmount(r.Amount) != nil:
 		c.Fail("amount of an order")
@@ -180,7 +180,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, fewest int) error {
 	return c.end()
 }
 
-func twice(parts []Part) bool {
+func hasDuplicateCode(parts []Part) bool {
 	for i := range parts {
 		for k := range i {
 			if parts[i].Slot == parts[k].Slot && parts[i].Ordinal == parts[k].Ordinal {
@@ -226,7 +226,7 @@ func (c *cursor) takeOf() Take {
 func (c *cursor) requestDetails() []byte {
 	details := c.Bytes(longDetailsMax)
 	for f := newCursor(details); f.Len() > 0; f.Bytes(longDetailsMax) {
-		if tag := Tag(f.U8()) &^ packed; tag >= TagTakes && tag <= TagChildren || tag == TagNamed || tag == TagLots {
+		if tag := Tag(f.U8()) &^ tagCompressed; tag >= TagTakes && tag <= TagChildren || tag == TagNamed || tag == TagLots {
 			c.Fail("detail reserved for the shard")
 			return nil
 		}

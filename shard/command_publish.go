@@ -62,16 +62,16 @@ func (r *Publish) fields(c *coder) *coder {
 		}
 	}
 	c.bytes(&r.Details, coupon.TailBytesMax)
-	c.check(r.sound(), "codes of a publication")
+	c.check(r.valid(), "codes of a publication")
 	return c
 }
 
 // AppendPublish appends the body to dst.
-func AppendPublish(dst []byte, r *Publish) []byte { return r.fields(writing(dst)).out }
+func AppendPublish(dst []byte, r *Publish) []byte { return r.fields(newEncoder(dst)).out }
 
 // decodePublish decodes a Publish, reusing the slices of r.
 func decodePublish(b []byte, r *Publish) error {
-	c := reading(b)
+	c := newDecoder(b)
 	*r = Publish{Codes: r.Codes[:0], New: r.New[:0]}
 	r.fields(c)
 	return c.end()
@@ -91,7 +91,7 @@ func verifyPublish(b []byte) error {
 	return nil
 }
 
-func (r *Publish) sound() bool {
+func (r *Publish) valid() bool {
 	n := len(r.Codes) + len(r.New)
 	for i, p := range r.Codes {
 		if slices.Contains(r.Codes[:i], p) {
@@ -108,7 +108,7 @@ func (r *Publish) sound() bool {
 }
 
 func appendPlaces(dst []byte, places []CodePlace) []byte {
-	c := writing(dst)
+	c := newEncoder(dst)
 	c.places(&places, 0)
 	return c.out
 }
@@ -119,7 +119,7 @@ func Published(dst []CodePlace, rec *Record) []CodePlace {
 		return dst
 	}
 	var places []CodePlace
-	c := reading(DetailOf(rec.Details, TagPublished))
+	c := newDecoder(DetailOf(rec.Details, TagPublished))
 	c.places(&places, coupon.PublishedCodesMax)
 	return append(dst, places...)
 }

@@ -156,10 +156,10 @@ func decodeRollback(b []byte, r *Rollback) error {
 }
 
 // rollback decodes a Rollback. The amount may be zero in a return.
-func (c *cursor) rollback(r *Rollback, goods bool) {
+func (c *cursor) rollback(r *Rollback, isReturn bool) {
 	*r = Rollback{Redemption: c.id(), Project: c.U32(), Amount: c.Varint(), Details: c.Bytes(coupon.TailBytesMax)}
 	r.Archived, r.Back = c.Bytes(archivedBytesMax), c.Bytes(archivedBytesMax)
-	if r.Amount < RollbackAll || r.Amount == 0 && !goods || r.Amount == RollbackAll && goods || r.Amount > coupon.AmountMax {
+	if r.Amount < RollbackAll || r.Amount == 0 && !isReturn || r.Amount == RollbackAll && isReturn || r.Amount > coupon.AmountMax {
 		c.Fail("amount of a rollback")
 	}
 }
@@ -188,7 +188,7 @@ func (r *Create) fields(c *coder) *coder {
 }
 
 // AppendCreate appends the body to dst.
-func AppendCreate(dst []byte, r *Create) []byte { return r.fields(writing(dst)).out }
+func AppendCreate(dst []byte, r *Create) []byte { return r.fields(newEncoder(dst)).out }
 
 func (n *NewCode) fields(c *coder) *coder {
 	c.hash(&n.Hash)

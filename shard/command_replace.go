@@ -66,7 +66,7 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 		c.rollback(&was[len(was)-1], false)
 	}
 	r.Was, r.SaleSlot = was, c.U16()
-	sale := c.Bytes(longDetailsMax + recordRoom)
+	sale := c.Bytes(longDetailsMax + recordOverheadMax)
 	switch {
 	case keeps>>len(order.Parts) != 0, order.Name == 0, order.ReserveUntil != 0, r.SaleSlot >= coupon.Slots, len(was) == 0:
 		c.Fail("replacement order")
@@ -76,13 +76,13 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 	}
 	for i := range order.Parts {
 		p := &order.Parts[i]
-		if p.Keeps = keeps>>i&1 != 0; p.isPast() && (!p.Keeps || len(p.Takes) > 0) {
+		if p.Keeps = keeps>>i&1 != 0; p.isHistorical() && (!p.Keeps || len(p.Takes) > 0) {
 			return fmt.Errorf("a historical redemption consumes new value: %w", ErrFormat)
 		}
 	}
 	if len(sale) > 0 {
 		r.Sale = new(Sale)
-		if err := r.Sale.fields(reading(sale)).end(); err != nil {
+		if err := r.Sale.fields(newDecoder(sale)).end(); err != nil {
 			return err
 		}
 	}

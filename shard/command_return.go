@@ -25,7 +25,7 @@ func (r *Release) fields(c *coder) *coder {
 }
 
 // AppendRelease appends the body to dst.
-func AppendRelease(dst []byte, r *Release) []byte { return r.fields(writing(dst)).out }
+func AppendRelease(dst []byte, r *Release) []byte { return r.fields(newEncoder(dst)).out }
 
 // Reversal is the body of KindOrderRollback and KindReturn. Children holds a Rollback for every
 // redemption of the order, in any sequence. Those already rolled back are skipped; if all are, the
@@ -47,9 +47,9 @@ type Reversal struct {
 	Before uint64
 }
 
-// alone returns the child that is also the parent, or nil.
-func (r *Reversal) alone(h *Header) *Rollback {
-	if r.Goods && (len(r.Children) == 1 || isWhole(h)) {
+// parentAsChild returns the child that is also the parent, or nil.
+func (r *Reversal) parentAsChild(h *Header) *Rollback {
+	if r.Goods && (len(r.Children) == 1 || spansRequests(h)) {
 		for i := range r.Children {
 			if r.Children[i].Redemption == r.Parent {
 				return &r.Children[i]
@@ -59,7 +59,7 @@ func (r *Reversal) alone(h *Header) *Rollback {
 	return nil
 }
 
-func isWhole(h *Header) bool { return h.Kind == KindReturn && h.Flags&FlagWhole != 0 }
+func spansRequests(h *Header) bool { return h.Kind == KindReturn && h.Flags&FlagWhole != 0 }
 
 // AppendReversal appends the body to dst.
 func AppendReversal(dst []byte, r *Reversal) []byte {
@@ -79,18 +79,18 @@ func AppendReversal(dst []byte, r *Reversal) []byte {
 
 func decodeReversal(kind Kind, b []byte, r *Reversal) error {
 	c := newCursor(b)
-	children, goods, before := r.Children[:0], kind == KindReturn, uint64(0)
-	if goods {
+	children, isReturn, before := r.Children[:0], kind == KindReturn, uint64(0)
+	if isReturn {
 		before = c.U64()
 	}
-	*r = Reversal{Parent: c.id(), Project: c.U32(), Details: c.requestDetails(), Archived: c.Bytes(archivedBytesMax), Goods: goods, Before: before}
+	*r = Reversal{Parent: c.id(), Project: c.U32(), Details: c.requestDetails(), Archived: c.Bytes(archivedBytesMax), Goods: isReturn, Before: before}
 	n := c.Count(coupon.RedeemablesMax)
 	for range n {
 		children = append(children, Rollback{})
-		c.rollback(&children[len(children)-1], goods)
+		c.rollback(&children[len(children)-1], isReturn)
 	}
 	r.Children = children
-	if n == 0 && !goods {
+	if n == 0 && !isReturn {
 		c.Fail("empty reversal")
 	}
 	if err := c.end(); err != nil {

@@ -45,7 +45,7 @@ func (r *Sale) fields(c *coder) *coder {
 }
 
 // AppendSale appends the body to dst.
-func AppendSale(dst []byte, r *Sale) []byte { return r.fields(writing(dst)).out }
+func AppendSale(dst []byte, r *Sale) []byte { return r.fields(newEncoder(dst)).out }
 
 func (r *Happening) fields(c *coder) *coder {
 	c.u32(&r.Project)
@@ -55,4 +55,4 @@ func (r *Happening) fields(c *coder) *coder {
 }
 
 // AppendHappening appends the body to dst.
-func AppendHappening(dst []byte, r *Happening) []byte { return r.fields(writing(dst)).out }
+func AppendHappening(dst []byte, r *Happening) []byte { return r.fields(newEncoder(dst)).out }

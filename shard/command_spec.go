@@ -47,7 +47,7 @@ type Spec struct {
 	Category    []byte
 	PIN         coupon.PIN // it has no bit in Mask
 
-	past    past // this and the next four are never in commands
+	history termsHistory // this and the next four are never in commands
 	lots    lots
 	pending pendings
 	tries   pinTries

@@ -29,25 +29,25 @@ func verifyBody(kind Kind, body []byte) error {
 	case KindImport:
 		return verifyImport(body)
 	case KindEnable:
-		return new(Enable).fields(reading(body)).end()
+		return new(Enable).fields(newDecoder(body)).end()
 	case KindUpdate:
-		return new(Update).fields(reading(body)).end()
+		return new(Update).fields(newDecoder(body)).end()
 	case KindDelete:
-		return new(Delete).fields(reading(body)).end()
+		return new(Delete).fields(newDecoder(body)).end()
 	case KindBalance:
-		return new(Balance).fields(reading(body)).end()
+		return new(Balance).fields(newDecoder(body)).end()
 	case KindFence:
-		return new(Fence).fields(reading(body)).end()
+		return new(Fence).fields(newDecoder(body)).end()
 	case KindCustomer:
 		return decodeCustomer(body, new(Customer))
 	case KindForget:
-		return new(Forget).fields(reading(body)).end()
+		return new(Forget).fields(newDecoder(body)).end()
 	case KindSettings:
-		return new(Settings).fields(reading(body)).end()
+		return new(Settings).fields(newDecoder(body)).end()
 	case KindClaim:
-		return new(Claim).fields(reading(body)).end()
+		return new(Claim).fields(newDecoder(body)).end()
 	case KindArchive:
-		return new(Archive).fields(reading(body)).end()
+		return new(Archive).fields(newDecoder(body)).end()
 	case KindOrder:
 		return decodeOrder(body, new(Order), new(Customer))
 	case KindReplace:
@@ -55,38 +55,38 @@ func verifyBody(kind Kind, body []byte) error {
 	case KindPast:
 		return decodePast(body, new(Order), new(Customer))
 	case KindRelease:
-		return new(Release).fields(reading(body)).end()
+		return new(Release).fields(newDecoder(body)).end()
 	case KindOrderRollback, KindReturn:
 		return decodeReversal(kind, body, new(Reversal))
 	case KindPublish:
 		return verifyPublish(body)
 	case KindSale:
-		return new(Sale).fields(reading(body)).end()
+		return new(Sale).fields(newDecoder(body)).end()
 	case KindHappening:
-		return new(Happening).fields(reading(body)).end()
+		return new(Happening).fields(newDecoder(body)).end()
 	case KindExpire:
-		return new(Expire).fields(reading(body)).end()
+		return new(Expire).fields(newDecoder(body)).end()
 	case KindPending:
-		return new(ChangePending).fields(reading(body)).end()
+		return new(ChangePending).fields(newDecoder(body)).end()
 	case KindWithdraw:
-		return new(Withdraw).fields(reading(body)).end()
+		return new(Withdraw).fields(newDecoder(body)).end()
 	case KindTransfer:
-		return new(Transfer).fields(reading(body)).end()
+		return new(Transfer).fields(newDecoder(body)).end()
 	case KindTryPIN:
-		return new(TryPIN).fields(reading(body)).end()
+		return new(TryPIN).fields(newDecoder(body)).end()
 	case KindTakeOver:
-		return new(TakeOver).fields(reading(body)).end()
+		return new(TakeOver).fields(newDecoder(body)).end()
 	case KindMessage:
 		return verifyMessage(body)
 	case KindCampaign:
-		return new(Campaign).fields(reading(body)).end()
+		return new(Campaign).fields(newDecoder(body)).end()
 	}
 	return fmt.Errorf("kind %d: %w", kind, ErrFormat)
 }
 
 func verifyCreate(body []byte) error {
 	q := new(Create)
-	if err := q.fields(reading(body)).end(); err != nil {
+	if err := q.fields(newDecoder(body)).end(); err != nil {
 		return err
 	}
 	if _, err := q.Rules.AppendFolded(nil, q.Code.Issued); err != nil { // as Apply will do

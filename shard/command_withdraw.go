@@ -23,4 +23,4 @@ func (r *Withdraw) fields(c *coder) *coder {
 }
 
 // AppendWithdraw appends the body to dst.
-func AppendWithdraw(dst []byte, r *Withdraw) []byte { return r.fields(writing(dst)).out }
+func AppendWithdraw(dst []byte, r *Withdraw) []byte { return r.fields(newEncoder(dst)).out }

@@ -45,7 +45,7 @@ func (b extraBlock) validDebt() bool {
 
 // setDebt replaces the card's extra block, which invalidates views of it. The stripe is held.
 func (s *Shard) setDebt(slot uint16, ordinal uint32, row codeRow, debt int64) {
-	extra := s.ownExtra(slot, ordinal, row)
+	extra := s.mutableExtra(slot, ordinal, row)
 	updated := extra.i64(extraUpdated)
 	var sp Spec
 	extra.spec(&sp)
@@ -70,7 +70,7 @@ func (s *Shard) repay(h *Header, slot uint16, ordinal uint32) {
 	s.view(slot, ordinal, row, &v)
 	s.recordRepayment(h, &v, amount, balance-amount, debt-amount)
 
-	extra = s.ownExtra(slot, ordinal, row)
+	extra = s.mutableExtra(slot, ordinal, row)
 	extra.put(extraBalance, balance-amount)
 	extra.put(extraIssued, extra.i64(extraIssued)-amount)
 	extra.put(extraUpdated, s.now)
@@ -81,7 +81,7 @@ func (s *Shard) repay(h *Header, slot uint16, ordinal uint32) {
 // repayFromRefunds calls repay for every card in s.refunds. The stripes are held.
 func (s *Shard) repayFromRefunds(h *Header) {
 	for i := range s.refunds {
-		if b := &s.refunds[i]; !b.nothing() {
+		if b := &s.refunds[i]; !b.isNoop() {
 			s.repay(h, b.red.ID.Slot, b.red.Ordinal)
 		}
 	}
@@ -89,10 +89,10 @@ func (s *Shard) repayFromRefunds(h *Header) {
 
 // recordRepayment writes the ledger entry of a repayment, with the balance and debt that remain.
 func (s *Shard) recordRepayment(h *Header, v *CodeView, amount, balance, debt int64) *Record {
-	rec := s.byItself(h, v, KindBalance)
+	rec := s.newLedgerRecord(h, v, KindBalance)
 	rec.Gift, rec.Balance, rec.Details = -amount, balance, appendDebt(nil, -amount, debt)
 	s.commit(v.Slot, rec)
-	s.countCampaign(v.Campaign, func(c *campaignState) { count(&c.creditsOut, amount) })
+	s.countCampaign(v.Campaign, func(c *campaignState) { addSaturating(&c.creditsOut, amount) })
 	return rec
 }
 

@@ -20,11 +20,11 @@
 //	check_limit.go            the limits and budgets of a campaign
 //	apply_redeem_use.go       what a redemption changes and leaves behind
 //	apply_redeem_once.go      an order that is sent again without a key redeems once
-//	apply_past.go             a redemption from before the shop moved here: it counts, and nothing is checked
+//	apply_historical.go             a redemption from before the shop moved here: it counts, and nothing is checked
 //	table_newest.go           whether the customer has ordered since the request was evaluated ("first order")
 //	table_paid.go             whether something was redeemed on the order since ("a gift card pays once")
 //	table_cancelled.go        whether the order was cancelled
-//	room.go                   what is refused when the memory is full, and how much of it is kept for redemptions
+//	budget.go                   what is refused when the memory is full, and how much of it is kept for redemptions
 //
 // The other commands, one a file:
 //
@@ -46,7 +46,7 @@
 //	apply_transfer.go         moves points between two cards of one customer, and money to a card that replaces another
 //	apply_expire.go           writes down that points have come or ended
 //	apply_customer.go         creates, changes and merges customers
-//	apply_forget.go           erases a customer
+//	apply_erase.go           erases a customer
 //	apply_sale.go             an order as the shop writes it, and events of customers
 //	apply_archive.go          lets old records go
 //	apply_settings.go         the memory budget, and the generation of ids
@@ -79,13 +79,13 @@
 //	record_earned.go          why an order changed the points of a card
 //	record_cards.go           the gift cards that an order has sold
 //	record_cause.go           why the money on a gift card was changed
-//	record_deed.go            what the server has done since it was due
-//	record_spot.go            in which branch and at which till something was done
+//	record_action.go            what the server has done since it was due
+//	record_location.go            in which branch and at which till something was done
 //	record_referred.go        who has brought a customer
 //	record_import.go          codes of an import that have something of their own
 //	record_former.go          ids from before a restore
 //	record_archived.go        how an old record is found
-//	record_long.go            packs long fields
+//	record_compress.go            packs long fields
 //
 // The state in memory:
 //
@@ -107,7 +107,7 @@
 //	table_customer_merged.go  which ids are one customer
 //	table_journal.go          the records
 //	table_index.go            finds a row by a hash; table_index_grow.go makes room
-//	table_rows.go             rows that never move; table_shards.go in which memory they lie
+//	table_rows.go             rows that never move; table_arenas.go in which memory they lie
 //	memory.go                 how much memory is taken; capacity.go how much something would take
 //	limits.go                 bounds that only the shard knows
 //
@@ -176,7 +176,7 @@
 // Journal records, which are receipts, redemptions and events at once, are
 // append-only until an Archive lets the old ones go to the history
 // (apply_archive.go). All this is
-// grouped by slot, and the slots lie in shards of memory of their own (table_shards.go).
+// grouped by slot, and the slots lie in shards of memory of their own (table_arenas.go).
 // Reservations, which are few and short, lie on the Go heap, and so does a list of the cards
 // whose points end.
 //

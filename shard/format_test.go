@@ -102,7 +102,7 @@ func formatReversal(kind Kind, details []byte) *command {
 	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0}
 	for i, id := range children {
 		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
-			Details: appendTaken(details, []taken{{coupon.Hash{Hi: 7, Lo: 8}, MeasureUses}})}
+			Details: appendUsageDetail(details, []meterUsage{{coupon.Hash{Hi: 7, Lo: 8}, MeasureUses}})}
 		back := Record{Kind: KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
 		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, AppendArchived(nil, &child), AppendArchived(nil, &back)})
 		if kind == KindReturn {
@@ -214,7 +214,7 @@ func snapshotSections(t *testing.T, s *Shard) string {
 	section("meta", func() { f.writeMeta(w) })
 	section("issues", func() { f.writeShared(w, &f.issues, issueRowBytes) })
 	section("order", func() { f.writeShared(w, &f.order, orderRowBytes) })
-	section("forgotten", func() { f.writeShared(w, &f.forgotten, forgottenRowBytes) })
+	section("forgotten", func() { f.writeShared(w, &f.forgotten, erasureRowBytes) })
 	section("merges", func() { f.writeShared(w, &f.merges, mergeRowBytes) })
 	for slot := range coupon.Slots {
 		if l := f.lens[slot]; l.codes|l.uses|l.customers|l.events|l.meters|l.names != 0 {
@@ -326,58 +326,58 @@ func decodeBody(kind Kind, b []byte, into any) error {
 	case *Rollback:
 		return decodeRollback(b, q)
 	case *Create:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Import:
 		return decodeImport(b, q)
 	case *Enable:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Update:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Delete:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Balance:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Fence:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Customer:
 		return decodeCustomer(b, q)
 	case *Forget:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Campaign:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Settings:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Claim:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Archive:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Order:
 		return decodeOrder(b, q, &Customer{})
 	case *Release:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Reversal:
 		return decodeReversal(kind, b, q)
 	case *Publish:
 		return decodePublish(b, q)
 	case *Sale:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Happening:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Expire:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *TakeOver:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *TryPIN:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *ChangePending:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Message:
 		_, err := decodeMessage(b, q)
 		return err
 	case *Withdraw:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Transfer:
-		return q.fields(reading(b)).end()
+		return q.fields(newDecoder(b)).end()
 	case *Replace:
 		return decodeReplace(b, q, &q.Order, &Customer{})
 	}

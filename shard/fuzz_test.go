@@ -160,14 +160,14 @@ func FuzzDecodeRecord(f *testing.F) {
 		for tag := range Tag(20) {
 			DetailOf(rec.Details, tag)
 		}
-		if err := DecodeRecord(appendRecord(nil, &rec), &again); err != nil || again.Seq != rec.Seq || front(b).anchor() == math.MaxUint64 {
+		if err := DecodeRecord(appendRecord(nil, &rec), &again); err != nil || again.Seq != rec.Seq || encodedRecord(b).anchor() == math.MaxUint64 {
 			t.Fatalf("%+v, read again: %+v, %v", rec, again, err)
 		}
 	})
 }
 
 // A damaged snapshot must be refused, not crash, hang or eat the memory. The digest
-// of the journal hides most changes of it from this test: TestRestoreRefuses
+// of the journal hides most changes of it from this test: TestRestoreRejects
 // makes those with the right digest.
 //
 //test:norace

@@ -26,7 +26,7 @@ type Revise func(rec *Record, seqOf func(uint64) uint64) error
 type Joining struct {
 	logs     []*joinedLog
 	revise   Revise
-	whole    *Shard
+	joined   *Shard
 	archived uint64 // in the joined journal
 	last     uint64
 	given    uint64 // by Next
@@ -61,12 +61,12 @@ func Join(logs []Log, revise Revise) (*Joining, error) {
 	if err := j.number(); err != nil {
 		return nil, err
 	}
-	j.whole = New(Config{Last: coupon.Slots - 1, Epoch: logs[0].State.cfg.Epoch})
+	j.joined = New(Config{Last: coupon.Slots - 1, Epoch: logs[0].State.cfg.Epoch})
 	return j, nil
 }
 
 // Close frees the joined state.
-func (j *Joining) Close() { j.whole.Close() }
+func (j *Joining) Close() { j.joined.Close() }
 
 // number assigns sequences by time and then by log, the order used by lists and events.
 func (j *Joining) number() error {
@@ -104,7 +104,7 @@ func (l *joinedLog) readStamps() (err error) {
 		if b, err = l.encoded(b[:0], uint64(i)+1); err != nil {
 			return err
 		}
-		l.seqs[i] = uint64(front(b).stamp())
+		l.seqs[i] = uint64(encodedRecord(b).stamp())
 	}
 	for i := len(l.seqs) - 2; i >= 0; i-- {
 		l.seqs[i] = min(l.seqs[i], l.seqs[i+1])
@@ -117,7 +117,7 @@ func (l *joinedLog) encoded(dst []byte, seq uint64) ([]byte, error) {
 		return b, nil
 	}
 	b, err := l.Archived(dst, seq)
-	if err == nil && (len(b) < recordFront || front(b).seq() != seq) {
+	if err == nil && (len(b) < recordHeaderBytes || encodedRecord(b).seq() != seq) {
 		err = ErrFormat
 	}
 	if err != nil {
@@ -184,9 +184,9 @@ func (j *Joining) Next(dst []byte) (_ []byte, err error) {
 		return nil, fmt.Errorf("record %d lies on slot %d of another log: %w", rec.Seq, rec.ID.Slot, ErrFormat)
 	}
 	if rec.Kind == KindImport {
-		rec.Ordinal = j.whole.order.n
+		rec.Ordinal = j.joined.order.n
 	}
-	j.takeIssues(l, rec.Seq)
+	j.joinIssues(l, rec.Seq)
 	if err := j.revise(rec, l.seqOf); err != nil {
 		return nil, fmt.Errorf("record %d of the log from slot %d on: %w", rec.Seq, l.State.cfg.First, err)
 	}
@@ -207,23 +207,23 @@ func (j *Joining) nextLog() *joinedLog {
 }
 
 // keep adds a record to the joined journal or accounts for it as archived.
-func (j *Joining) keep(l *joinedLog, f front) {
+func (j *Joining) keep(l *joinedLog, f encodedRecord) {
 	id := f.id()
 	t := &l.State.slots[id.Slot]
 	if f.seq() > j.archived {
 		binary.LittleEndian.PutUint64(t.events.at(t.a, uint64(uint32(id.Seq))-1, eventRowBytes), f.seq())
-		j.whole.journal.appendEncoded(f)
+		j.joined.journal.appendEncoded(f)
 		return
 	}
 	t.archived = max(t.archived, uint32(id.Seq))
 	if j.chain = chainDigest(j.chain, f); f.seq() == j.archived {
-		j.whole.journal.begin(j.archived, j.chain)
+		j.joined.journal.begin(j.archived, j.chain)
 	}
 }
 
-// takeIssues adds the codes issued up to a record to the joined creation order.
-func (j *Joining) takeIssues(l *joinedLog, upTo uint64) {
-	s, whole := l.State, j.whole
+// joinIssues adds the codes issued up to a record to the joined creation order.
+func (j *Joining) joinIssues(l *joinedLog, upTo uint64) {
+	s, whole := l.State, j.joined
 	for ; l.issues < s.issues.n && s.issueAt(l.issues).seq() <= upTo; l.issues++ {
 		issue, b := whole.issues.add(whole.common, issueRowBytes)
 		copy(b, s.issueAt(l.issues))
@@ -245,7 +245,7 @@ func (j *Joining) takeIssues(l *joinedLog, upTo uint64) {
 // renumberCode renumbers a code's last use and terms history.
 func (l *joinedLog) renumberCode(slot uint16, row codeRow) {
 	if extra := l.State.extraOf(slot, row); extra != nil {
-		extra.past().renumber(l.seqOf, l.fromOn)
+		extra.history().renumber(l.seqOf, l.fromOn)
 		return
 	}
 	row.setUse(row.use()&^useMask | l.seqOf(row.lastUse()))
@@ -261,10 +261,10 @@ func (j *Joining) Snapshot() (*Snapshot, error) {
 		}
 	}
 	for _, l := range j.logs {
-		j.takeIssues(l, math.MaxUint64)
+		j.joinIssues(l, math.MaxUint64)
 	}
 	if err := j.joinRest(); err != nil {
 		return nil, err
 	}
-	return j.whole.Snapshot()
+	return j.joined.Snapshot()
 }

@@ -11,10 +11,10 @@ import (
 )
 
 func (j *Joining) joinRest() error {
-	s := j.whole
+	s := j.joined
 	budget := int64(0)
 	for _, l := range j.logs {
-		if err := j.takeSlots(l.State); err != nil {
+		if err := j.joinSlots(l.State); err != nil {
 			return err
 		}
 		s.now, budget = max(s.now, l.State.now), budget+l.State.budget.Load()
@@ -32,26 +32,26 @@ func (j *Joining) joinRest() error {
 		if seq, until := l.State.EarlyArchive(); seq != 0 {
 			s.early.set(j.archived, max(until, s.early.until.Load()))
 		}
-		j.takeCampaigns(l)
-		j.takeJobs(l)
+		j.joinCampaigns(l)
+		j.joinJobs(l)
 	}
 	s.budget.Store(min(budget, BudgetBytesMax))
 	s.generation.Store(j.logs[0].State.generation.Load())
 	s.sweepAt = [2]uint64{j.archived + 1, j.archived + 1}
 	s.jobOrder = slices.Sorted(maps.Keys(s.jobs))
 	s.jobOrder = s.jobOrder[max(0, len(s.jobOrder)-jobsMax):] // evict the oldest
-	j.takeForgotten()
-	j.takeReservations()
+	j.joinErasures()
+	j.joinReservations()
 	return nil
 }
 
-// takeSlots adopts a log's tables without copying them out of their arenas.
-func (j *Joining) takeSlots(from *Shard) error {
+// joinSlots adopts a log's tables without copying them out of their arenas.
+func (j *Joining) joinSlots(from *Shard) error {
 	for slot := range uint16(coupon.Slots) {
 		t := &from.slots[slot]
 		switch {
 		case from.owns(slot):
-			j.whole.slots[slot] = *t
+			j.joined.slots[slot] = *t
 		case t.codes.n|t.uses.n|t.customers.n|t.meters.n|t.names.n != 0:
 			return fmt.Errorf("the log from slot %d on has rows on slot %d of another: %w", from.cfg.First, slot, ErrFormat)
 		}
@@ -59,16 +59,16 @@ func (j *Joining) takeSlots(from *Shard) error {
 	return nil
 }
 
-// takeCampaigns sums the counters. Terms are equal in all logs, since no change is in progress.
-func (j *Joining) takeCampaigns(l *joinedLog) {
+// joinCampaigns sums the counters. Terms are equal in all logs, since no change is in progress.
+func (j *Joining) joinCampaigns(l *joinedLog) {
 	for ordinal, c := range l.State.campaigns {
 		if c == nil {
 			continue
 		}
-		one := j.whole.campaigns[ordinal]
+		one := j.joined.campaigns[ordinal]
 		if one == nil {
 			one = &campaignState{Campaign: c.Campaign}
-			j.whole.campaigns[ordinal] = one
+			j.joined.campaigns[ordinal] = one
 		}
 		one.fence, one.endedAt, one.Ended = max(one.fence, c.fence), max(one.endedAt, c.endedAt), one.Ended || c.Ended
 		// The logs began counting at different times. Use the latest: it may leave a rolled-back
@@ -76,42 +76,42 @@ func (j *Joining) takeCampaigns(l *joinedLog) {
 		one.countedFrom = max(one.countedFrom, l.fromOn(c.countedFrom))
 		sums := one.Counters.list()
 		for i, v := range c.Counters.list() {
-			count(sums[i], *v)
+			addSaturating(sums[i], *v)
 		}
 	}
 }
 
-// takeJobs sums job progress. No job is active.
-func (j *Joining) takeJobs(l *joinedLog) {
+// joinJobs sums job progress. No job is active.
+func (j *Joining) joinJobs(l *joinedLog) {
 	for _, id := range l.State.jobOrder {
-		job, one := l.State.jobs[id], j.whole.jobs[id]
+		job, one := l.State.jobs[id], j.joined.jobs[id]
 		if one == nil {
 			one = &jobState{}
-			j.whole.jobs[id] = one
+			j.joined.jobs[id] = one
 		}
 		one.chunk, one.created, one.failed = one.chunk+job.chunk, one.created+job.created, one.failed+job.failed
 		one.last = max(one.last, l.seqOf(job.last))
 	}
 }
 
-func (j *Joining) takeForgotten() {
+func (j *Joining) joinErasures() {
 	var all []Forgotten
 	for _, l := range j.logs {
-		for i := range l.State.forgotten.n {
+		for i := range l.State.erasures.n {
 			gone, _ := l.State.Forgotten(i)
 			all = append(all, gone)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Forgotten) int { return cmp.Compare(a.Stamp, b.Stamp) })
 	for _, gone := range all {
-		j.whole.noteForgotten(gone.ID, gone.Stamp)
+		j.joined.recordErasure(gone.ID, gone.Stamp)
 	}
 }
 
-// takeReservations copies unexpired reservations. A session present in two logs keeps the later
+// joinReservations copies unexpired reservations. A session present in two logs keeps the later
 // one.
-func (j *Joining) takeReservations() {
-	s := j.whole
+func (j *Joining) joinReservations() {
+	s := j.joined
 	for _, l := range j.logs {
 		for _, h := range l.State.reservations.queue {
 			if other := s.reservations.byName[h.name]; h.until > s.now && (other == nil || other.until < h.until) {
@@ -122,14 +122,14 @@ func (j *Joining) takeReservations() {
 }
 
 // renumber rewrites the record references and the lower bound in p.
-func (p past) renumber(one, fromOn func(uint64) uint64) {
+func (p termsHistory) renumber(one, fromOn func(uint64) uint64) {
 	if len(p) == 0 {
 		return
 	}
 	le := binary.LittleEndian
 	le.PutUint64(p, one(p.changed()))
 	le.PutUint64(p[8:], fromOn(p.counted()))
-	for rest := p[pastFixedBytes:]; len(rest) > 0; {
+	for rest := p[historyFixedBytes:]; len(rest) > 0; {
 		e, next, ok := rest.entry()
 		if !ok {
 			return

@@ -21,7 +21,7 @@ const (
 
 type keyCheck struct {
 	upTo    uint64
-	receipt front // empty if the key is unused
+	receipt encodedRecord // empty if the key is unused
 }
 
 // WithKeyCheck returns a copy of cmd with the result of searching the history up to a record.
@@ -63,9 +63,9 @@ func (s *Shard) missesArchivedKeys(h *Header) bool {
 
 // carriedReceipt returns the receipt that came with the command, unless it has expired or a
 // rollback has released its key since.
-func (s *Shard) carriedReceipt(h *Header) front {
+func (s *Shard) carriedReceipt(h *Header) encodedRecord {
 	f := s.keyCheck.receipt
-	if len(f) == 0 || f.id().Slot != h.Slot || !s.answers(s.now, f, f.kind(), h.Key) {
+	if len(f) == 0 || f.id().Slot != h.Slot || !s.isReceiptFor(s.now, f, f.kind(), h.Key) {
 		return nil
 	}
 	return f
@@ -95,8 +95,8 @@ func (k *KeyRef) Trace() uint64 { return ReceiptTrace(k.Kind, k.Slot, k.anchor()
 // IsReceipt reports whether an encoded record is an unexpired receipt for k. It does not consider
 // whether a rollback has released the key.
 func (s *Shard) IsReceipt(k *KeyRef, record []byte) bool {
-	f := front(record)
-	if f.key() != k.Key || keyKind(f.kind()) != keyKind(k.Kind) || f.id().Slot != k.Slot || !f.anchoredAt(k.anchor()) || !alive(s.Now(), f) {
+	f := encodedRecord(record)
+	if f.key() != k.Key || keyKind(f.kind()) != keyKind(k.Kind) || f.id().Slot != k.Slot || !f.anchoredAt(k.anchor()) || !receiptLive(s.Now(), f) {
 		return false
 	}
 	if k.Code == nil {
@@ -135,7 +135,7 @@ func KeyRefsOf(cmd []byte) (refs [2]KeyRef, err error) {
 		k.Of = q.Parent
 	case KindCreate:
 		var q Create
-		if err := q.fields(reading(body)).end(); err != nil {
+		if err := q.fields(newDecoder(body)).end(); err != nil {
 			return refs, err
 		}
 		k.Code = &Query{Project: q.Project, Rules: q.Rules}
@@ -178,23 +178,23 @@ func codeAnchor(kind Kind, body []byte) (uint64, error) {
 		return uint64(q.Ordinal), err
 	case KindEnable:
 		var q Enable
-		err := q.fields(reading(body)).end()
+		err := q.fields(newDecoder(body)).end()
 		return uint64(q.Ordinal), err
 	case KindUpdate:
 		var q Update
-		err := q.fields(reading(body)).end()
+		err := q.fields(newDecoder(body)).end()
 		return uint64(q.Ordinal), err
 	case KindDelete:
 		var q Delete
-		err := q.fields(reading(body)).end()
+		err := q.fields(newDecoder(body)).end()
 		return uint64(q.Ordinal), err
 	case KindBalance:
 		var q Balance
-		err := q.fields(reading(body)).end()
+		err := q.fields(newDecoder(body)).end()
 		return uint64(q.Ordinal), err
 	default:
 		var q ChangePending
-		err := q.fields(reading(body)).end()
+		err := q.fields(newDecoder(body)).end()
 		return uint64(q.Ordinal), err
 	}
 }

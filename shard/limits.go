@@ -24,8 +24,8 @@ const (
 	// customer. Counts sum over all IDs, and erasure visits every identifier.
 	NamesMax   = 16
 	PersonsMax = 32
-	// namesSaidMax bounds the identifiers in one command: source ID, email and phone.
-	namesSaidMax = 4
+	// namesPerCommandMax bounds the identifiers in one command: source ID, email and phone.
+	namesPerCommandMax = 4
 	// linesMax bounds the lines of a redemption: those of the order and as many
 	// that a discount added.
 	linesMax = 2 * coupon.OrderItemsMax
@@ -43,16 +43,16 @@ const (
 	// recordBytesMax bounds a record with long details and linesMax amounts. The history has the
 	// same limit.
 	recordBytesMax = 1 << 20
-	// recordRoom is the most by which a record exceeds its command. Capacity decisions depend on
+	// recordOverheadMax is the most by which a record exceeds its command. Capacity decisions depend on
 	// it, so it must not change (S1).
-	recordRoom = 64 << 10
+	recordOverheadMax = 64 << 10
 	// stampMax exceeds any real date, yet adding a retention period cannot overflow.
 	stampMax = int64(1) << 60
 	// BudgetBytesMax is the largest budget. It leaves a third of each 64 GiB arena for
 	// fragmentation and shared tables.
-	BudgetBytesMax = shardsLeast * int64(40) << 30
-	// budgetBytesMaxOnce is the largest budget that nodes accept before RoomVersion.
-	budgetBytesMaxOnce = int64(48) << 30
+	BudgetBytesMax = defaultArenas * int64(40) << 30
+	// legacyBudgetBytesMax is the largest budget that nodes accept before RoomVersion.
+	legacyBudgetBytesMax = int64(48) << 30
 	// reserveShare reserves 1/64 of the budget for disabling, deleting and rolling back.
 	reserveShare = 64
 	// Bulk creation leaves 1/usesShare of the budget to redemptions. Disabling, deleting and

@@ -70,7 +70,7 @@ func (c *command) encode() []byte {
 	case *Replace:
 		return AppendReplace(b, q)
 	case *Message:
-		return q.fields(writing(b)).out
+		return q.fields(newEncoder(b)).out
 	}
 	panic("a body without an encoder")
 }

@@ -167,7 +167,7 @@ func (g *generator) end(c *modelCode) int64 {
 
 // lots compares when the points of a card end, and what the engine is told to write down.
 func (p *pair) lots(c *modelCode, v *CodeView) {
-	n, ended := v.lots.ended(p.m.now)
+	n, ended := v.lots.expired(p.m.now)
 	got := modelEnds{}
 	for i := n; i < v.lots.len(); i++ {
 		got[v.lots.until(i)] = v.lots.amount(i)

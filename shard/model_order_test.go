@@ -416,7 +416,7 @@ func (m *model) pastStands(h *Header, customer coupon.ID) bool {
 	if h.Flags&FlagPast == 0 {
 		return true
 	}
-	return h.Seen >= m.archived && !m.changedSince(h.Seen, newestPlace(customer))
+	return h.Seen >= m.archived && !m.changedSince(h.Seen, customerBucket(customer))
 }
 
 // paidStands: nothing was redeemed on the order or said of it since the proposer looked, nor on one whose place is the same.
@@ -425,7 +425,7 @@ func (m *model) paidStands(h *Header, project uint32, details []byte) bool {
 	if h.Flags&FlagPaid == 0 || number == "" {
 		return true
 	}
-	return h.Seen >= m.archived && !m.changedSince(h.Seen, orderPlace(project, []byte(number))) && !slices.ContainsFunc(m.events, func(e *modelEvent) bool {
+	return h.Seen >= m.archived && !m.changedSince(h.Seen, orderBucket(project, []byte(number))) && !slices.ContainsFunc(m.events, func(e *modelEvent) bool {
 		return e.kind == KindRedeem && e.reply.Seq > h.Seen && e.number != "" &&
 			samePaid(e.code.project, e.number, project, number)
 	})
@@ -452,14 +452,14 @@ func (e *modelEvent) places() (places []uint64) {
 		by[0] = e.redemption.customer
 	case KindSale:
 		by = append(by, e.sale.before)
-		places = append(places, orderPlace(e.project, []byte(e.sale.name)))
+		places = append(places, orderBucket(e.project, []byte(e.sale.name)))
 	case KindRedeem:
 	default:
 		return nil
 	}
 	for _, id := range by {
 		if id != (coupon.ID{}) {
-			places = append(places, newestPlace(id))
+			places = append(places, customerBucket(id))
 		}
 	}
 	return places

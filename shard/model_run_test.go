@@ -67,7 +67,7 @@ func (p *pair) run(stamp int64, c *command) Reply {
 		if err := s.Apply(stamp, [][]byte{cmd}, got); err != nil {
 			p.t.Fatalf("%v %+v: %v", c.h.Kind, c.body, err)
 		}
-		if grown := s.logical - before; c.h.Kind != KindImport && grown > int64(len(cmd)+recordRoom) {
+		if grown := s.logical - before; c.h.Kind != KindImport && grown > int64(len(cmd)+recordOverheadMax) {
 			p.t.Fatalf("%v of %d bytes took %d: more than was asked for", c.h.Kind, len(cmd), grown)
 		}
 		if err := differs(got[0], want); err != nil {
@@ -256,7 +256,7 @@ func (p *pair) viewOf(s *Shard, c *modelCode) {
 			*b = nil
 		}
 	}
-	want.Terms, want.past, want.counted = uint32(c.terms), v.past, v.counted
+	want.Terms, want.history, want.counted = uint32(c.terms), v.history, v.counted
 	want.Ended, want.lots, want.pending = c.ended, v.lots, v.pending
 	for _, e := range c.come {
 		want.Come += e.Amount

@@ -16,7 +16,7 @@ func (m *model) sale(h *Header, q *Sale) Reply {
 	if name == "" && q.Order != (coupon.ID{}) {
 		name = string(nameAfter(orderNameOfRecord, q.Order))
 	}
-	if name != "" && (h.Seen < m.archived || m.changedSince(h.Seen, orderPlace(q.Project, []byte(name)))) {
+	if name != "" && (h.Seen < m.archived || m.changedSince(h.Seen, orderBucket(q.Project, []byte(name)))) {
 		return Reply{Outcome: coupon.Reevaluate}
 	}
 	e := m.event(h, h.Slot, KindSale)

@@ -17,7 +17,7 @@ const prefetchMax = 32
 func (s *Shard) PrefetchIndex(h coupon.Hash) {
 	arena.Fetch(&s.slots[h.Slot()].text)
 	p := s.rlock(h.Slot())
-	s.slots[h.Slot()].codeIndex.fetch(s.memoryOf(h.Slot()), h.Lo)
+	s.slots[h.Slot()].codeIndex.fetch(s.arenaOf(h.Slot()), h.Lo)
 	p.mu.RUnlock()
 }
 
@@ -35,7 +35,7 @@ func (s *Shard) prefetchLooks(hashes []coupon.Hash) {
 	for i, h := range hashes {
 		p := s.rlock(h.Slot())
 		// Nearly always the only code with these 28 bits.
-		v, _ := s.slots[h.Slot()].codeIndex.find(s.memoryOf(h.Slot()), h.Lo, func(uint64) bool { return true })
+		v, _ := s.slots[h.Slot()].codeIndex.find(s.arenaOf(h.Slot()), h.Lo, func(uint64) bool { return true })
 		if row := s.codeRow(h.Slot(), uint32(v)); row != nil {
 			ordinals[i] = uint32(v)
 			arena.Fetch(&row[0])
@@ -45,7 +45,7 @@ func (s *Shard) prefetchLooks(hashes []coupon.Hash) {
 	for i, h := range hashes {
 		p := s.rlock(h.Slot())
 		if row := s.codeRow(h.Slot(), ordinals[i]); row != nil {
-			s.slots[h.Slot()].text.fetch(s.memoryOf(h.Slot()), row.text())
+			s.slots[h.Slot()].text.fetch(s.arenaOf(h.Slot()), row.text())
 		}
 		p.mu.RUnlock()
 	}
@@ -69,7 +69,7 @@ func (s *Shard) prefetchTexts(codes []codePlace) {
 	}
 	for _, c := range codes {
 		p := s.rlock(c.slot)
-		s.slots[c.slot].text.fetch(s.memoryOf(c.slot), s.codeRow(c.slot, c.ordinal).text())
+		s.slots[c.slot].text.fetch(s.arenaOf(c.slot), s.codeRow(c.slot, c.ordinal).text())
 		p.mu.RUnlock()
 	}
 }
@@ -122,7 +122,7 @@ func (s *Shard) prefetchCheckouts(cmds [][]byte) {
 		}
 		if number := DetailOf(r.Details, TagOrderSource); number != nil {
 			s.PrefetchOrder(r.Project, number)
-			arena.Fetch(&s.newest[orderPlace(r.Project, number)])
+			arena.Fetch(&s.newest[orderBucket(r.Project, number)])
 			s.slots[slot].receipts.fetch(s.slots[slot].a, orderHash(ordinal, number))
 		}
 		if !creates {
@@ -154,7 +154,7 @@ func (s *Shard) prefetchCheckouts(cmds [][]byte) {
 func (s *Shard) prefetchUse(code codePlace, customer coupon.ID) {
 	t := &s.slots[code.slot]
 	t.useIndex.fetch(t.a, useHash(code.ordinal, packID(customer)))
-	arena.Fetch(&s.newest[newestPlace(customer)])
+	arena.Fetch(&s.newest[customerBucket(customer)])
 }
 
 // PrefetchOrder loads the entry that Paid will read into the CPU cache.

@@ -85,10 +85,10 @@ func (s *Shard) Look(q *Query, l *Look) {
 	s.view(slot, ordinal, row, &l.View)
 	if (l.View.lots != nil || l.View.pending != nil) && q.Clock > l.Now {
 		ended := l.View.Ended
-		l.View.leaveOut(q.Clock)
+		l.View.advanceTo(q.Clock)
 		l.View.EndedByClock = l.View.Ended > ended
 	}
-	l.View.Code = s.slots[slot].text.at(s.memoryOf(slot), row.text())
+	l.View.Code = s.slots[slot].text.at(s.arenaOf(slot), row.text())
 	s.countFor(&l.View, q.Customer)
 	if len(q.Guests) > 0 {
 		s.countGuests(&l.View, q)
@@ -96,7 +96,7 @@ func (s *Shard) Look(q *Query, l *Look) {
 	if s.reservations.units != 0 {
 		s.fillReserved(&l.View, q.Customer, s.reservations.byName[q.Session])
 	}
-	l.own()
+	l.detach()
 	f := s.receiptAt(l.Now, q, slot, ordinal, row)
 	if f == nil && q.Kind == KindCreate && !q.ByPlace {
 		f = s.receiptOfText(l.Now, slot, q.Project, q.Rules, q.Folded, q.Key, &l.scratch)
@@ -111,17 +111,17 @@ func (s *Shard) Look(q *Query, l *Look) {
 }
 
 func (s *Shard) find(slot uint16, q *Query, l *Look) (uint32, bool) {
-	v, ok := s.slots[slot].codeIndex.find(s.memoryOf(slot), q.Hash.Lo, func(v uint64) bool {
+	v, ok := s.slots[slot].codeIndex.find(s.arenaOf(slot), q.Hash.Lo, func(v uint64) bool {
 		return s.sameText(slot, uint32(v), q.Project, q.Rules, q.Folded, &l.scratch)
 	})
 	return uint32(v), ok
 }
 
-// own copies the fields that alias the arena.
-func (l *Look) own() {
+// detach copies the fields that alias the arena.
+func (l *Look) detach() {
 	l.buf = l.buf[:0]
 	v := &l.View
-	fields := [...]*[]byte{&v.Code, &v.Discount, &v.Metadata, &v.Info, &v.Category, (*[]byte)(&v.past), (*[]byte)(&v.lots), (*[]byte)(&v.pending)}
+	fields := [...]*[]byte{&v.Code, &v.Discount, &v.Metadata, &v.Info, &v.Category, (*[]byte)(&v.history), (*[]byte)(&v.lots), (*[]byte)(&v.pending)}
 	for _, f := range fields {
 		l.buf = append(l.buf, *f...)
 	}
@@ -134,7 +134,7 @@ func (l *Look) own() {
 	}
 }
 
-func (s *Shard) receiptAt(now int64, q *Query, slot uint16, ordinal uint32, row codeRow) front {
+func (s *Shard) receiptAt(now int64, q *Query, slot uint16, ordinal uint32, row codeRow) encodedRecord {
 	if q.Key.IsZero() {
 		return nil
 	}
@@ -168,7 +168,7 @@ func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool)
 		s.prefetchTexts(some)
 		for _, c := range some {
 			p := s.rlock(c.slot)
-			yield(s.slots[c.slot].text.at(s.memoryOf(c.slot), s.codeRow(c.slot, c.ordinal).text()))
+			yield(s.slots[c.slot].text.at(s.arenaOf(c.slot), s.codeRow(c.slot, c.ordinal).text()))
 			p.mu.RUnlock()
 		}
 	}

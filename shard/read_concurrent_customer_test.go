@@ -45,7 +45,7 @@ func besideMerges(t *testing.T, create func(i int) coupon.ID, look func(coupon.I
 // Who reads a customer while it is merged into another sees the profile of then or that of
 // now. Found by the old id, and read after it had become the other's, it had none: the
 // request failed, since nothing is no encrypted profile.
-func TestCustomersAreReadBesideMerges(t *testing.T) {
+func TestCustomerReadsDuringMerges(t *testing.T) {
 	w := newWorld(t)
 	create := func(name string) coupon.ID {
 		source := w.hash(name)
@@ -65,14 +65,14 @@ func TestCustomersAreReadBesideMerges(t *testing.T) {
 
 // Two ids of one customer stay one while that customer is merged into a third. Else a
 // holder is refused the code that was always hers.
-func TestPersonsStayOneBesideMerges(t *testing.T) {
+func TestMergedIDsConsistentDuringMerges(t *testing.T) {
 	w := newWorld(t)
 	other := func(id coupon.ID, slot uint16) coupon.ID { return coupon.ID{Slot: slot, Seq: id.Seq} }
 	besideMerges(t, func(i int) coupon.ID {
 		id := coupon.ID{Slot: 1, Seq: uint64(i + 1)}
-		w.s.noteMerge(id, other(id, 2))
+		w.s.recordMerge(id, other(id, 2))
 		return id
 	},
-		func(id coupon.ID) bool { return w.s.isPerson(id, other(id, 2)) },
-		func(_ int, id coupon.ID) { w.s.noteMerge(other(id, 2), other(id, 3)) })
+		func(id coupon.ID) bool { return w.s.sameCustomer(id, other(id, 2)) },
+		func(_ int, id coupon.ID) { w.s.recordMerge(other(id, 2), other(id, 3)) })
 }

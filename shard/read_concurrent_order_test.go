@@ -12,7 +12,7 @@ import (
 // An order changes several codes, a campaign and a limit, all at one instant: who has
 // seen one of them changed must find the others changed too. Without the locks held
 // together a shop would read one half of a stack, and refuse by the other.
-func TestReadersBesideOrders(t *testing.T) {
+func TestReadsDuringOrders(t *testing.T) {
 	const orders = 20_000
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited})
@@ -85,7 +85,7 @@ func TestReadersBesideOrders(t *testing.T) {
 
 // Without it: where entries follow each other without a pause nobody could read several
 // codes in one state, and a validation of them would never be answered.
-func TestAnEntryWaitsForALook(t *testing.T) {
+func TestBetweenEntriesBlocksApply(t *testing.T) {
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, Limit: Unlimited})
 	w.create("A", 1, Spec{})

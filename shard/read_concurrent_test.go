@@ -35,7 +35,7 @@ func seeded(t testing.TB) *rand.Rand {
 // read would show a balance that never was; a lock that is missing shows under
 // the race detector. Each gift card gives 1 at a time, so uses and balance of one
 // look must always add up.
-func TestReadersBesideApply(t *testing.T) {
+func TestReadsDuringApply(t *testing.T) {
 	const cards, rounds = 8, 500
 	rng := seeded(t)
 	w := newWorld(t)

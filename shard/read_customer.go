@@ -28,7 +28,7 @@ func (s *Shard) Customer(project uint32, id coupon.ID, v *CustomerView) bool {
 	if id.Slot >= coupon.Slots {
 		return false
 	}
-	id, p := s.rlockLead(id)
+	id, p := s.rlockCanonical(id)
 	defer p.mu.RUnlock()
 	row, _ := s.customerByID(project, id)
 	if row == nil {
@@ -40,19 +40,19 @@ func (s *Shard) Customer(project uint32, id coupon.ID, v *CustomerView) bool {
 		v.Source = row.source()
 	}
 	if ref, n := row.data(); n > 0 {
-		v.Profile = append(v.Profile, s.memoryOf(id.Slot).At(ref, n)...)
+		v.Profile = append(v.Profile, s.arenaOf(id.Slot).At(ref, n)...)
 	}
 	copy(v.DataKey[:], row.key())
 	return true
 }
 
-// rlockLead read-locks the stripe of the canonical ID. Merges take the same lock, so the ID remains
+// rlockCanonical read-locks the stripe of the canonical ID. Merges take the same lock, so the ID remains
 // canonical while it is held.
-func (s *Shard) rlockLead(id coupon.ID) (coupon.ID, *stripe) {
+func (s *Shard) rlockCanonical(id coupon.ID) (coupon.ID, *stripe) {
 	for {
-		id = s.lead(id)
+		id = s.canonicalID(id)
 		p := s.rlock(id.Slot)
-		if s.lead(id) == id {
+		if s.canonicalID(id) == id {
 			return id, p
 		}
 		p.mu.RUnlock()
@@ -75,7 +75,7 @@ func (s *Shard) CustomerProject(id coupon.ID) (project uint32, ok bool) {
 	if id.Slot >= coupon.Slots {
 		return 0, false
 	}
-	id, p := s.rlockLead(id)
+	id, p := s.rlockCanonical(id)
 	defer p.mu.RUnlock()
 	row, _ := s.customerOf(id)
 	if row == nil {
@@ -85,25 +85,25 @@ func (s *Shard) CustomerProject(id coupon.ID) (project uint32, ok bool) {
 }
 
 // Persons returns all merged IDs of a customer, starting with id.
-func (s *Shard) Persons(id coupon.ID) []coupon.ID { return s.persons(id) }
+func (s *Shard) Persons(id coupon.ID) []coupon.ID { return s.customerIDs(id) }
 
-// usesPiece is the number of rows scanned per lock acquisition.
-const usesPiece = 4096
+// useScanBatch is the number of rows scanned per lock acquisition.
+const useScanBatch = 4096
 
 // UsedBy returns the users of a code with a per-customer limit, in order of first use. used is the
 // code's total use count. whole is false if the users exceed the given maximum.
-func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, most int) (users []CustomerUses, whole bool) {
+func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (users []CustomerUses, whole bool) {
 	places := make(map[coupon.ID]int)
-	for from, n := uint32(0), uint32(1); from < n && used > 0; from += usesPiece {
+	for from, n := uint32(0), uint32(1); from < n && used > 0; from += useScanBatch {
 		p := s.rlock(slot)
 		t := &s.slots[slot]
 		n = t.uses.n
-		for i := from; i < min(n, from+usesPiece); i++ {
+		for i := from; i < min(n, from+useScanBatch); i++ {
 			row := useRow(t.uses.at(t.a, i, useRowBytes))
 			if row.code() != ordinal || row.count() == 0 {
 				continue
 			}
-			id := s.lead(unpackID(row.customer()))
+			id := s.canonicalID(unpackID(row.customer()))
 			at, known := places[id]
 			if !known {
 				at = len(users)
@@ -113,7 +113,7 @@ func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, most int) (users
 			used -= int64(row.count())
 		}
 		p.mu.RUnlock()
-		if len(users) > most {
+		if len(users) > limit {
 			return nil, false
 		}
 	}

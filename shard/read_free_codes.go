@@ -52,7 +52,7 @@ const searchMax = 1 << 16
 
 // Find appends candidates to dst, up to the given length. done means that the search has reached
 // the newest code; it can resume later. Apply makes the final decision.
-func (f *FreeCodes) Find(s *Shard, dst []CodePlace, most int) (found []CodePlace, done bool) {
+func (f *FreeCodes) Find(s *Shard, dst []CodePlace, limit int) (found []CodePlace, done bool) {
 	s.meta.RLock()
 	issues, order := s.issues, s.order // rows are immutable
 	s.meta.RUnlock()
@@ -75,10 +75,10 @@ func (f *FreeCodes) Find(s *Shard, dst []CodePlace, most int) (found []CodePlace
 			f.issue++
 		default:
 			f.at++
-			if f.Special && s.isSpecial(place) || !f.Special && s.IsFree(place, f.Shared) {
+			if f.Special && s.hasOverrides(place) || !f.Special && s.IsFree(place, f.Shared) {
 				dst = append(dst, place)
 			}
-			if len(dst) == most {
+			if len(dst) == limit {
 				return dst, false
 			}
 		}
@@ -110,11 +110,11 @@ func (s *Shard) firstOf(issue uint32, order *rows, from uint32) uint32 {
 	}))
 }
 
-func (s *Shard) isSpecial(p CodePlace) bool {
+func (s *Shard) hasOverrides(p CodePlace) bool {
 	stripe := s.rlock(p.Slot)
 	defer stripe.mu.RUnlock()
 	row := s.codeRow(p.Slot, p.Ordinal)
-	return !row.has(flagDead) && s.extraOf(p.Slot, row) != nil
+	return !row.has(flagDeleted) && s.extraOf(p.Slot, row) != nil
 }
 
 // IsFree reports whether a code can be published: active, without a holder and, unless shared,
@@ -123,7 +123,7 @@ func (s *Shard) IsFree(p CodePlace, shared bool) bool {
 	stripe := s.rlock(p.Slot)
 	defer stripe.mu.RUnlock()
 	row := s.codeRow(p.Slot, p.Ordinal)
-	if row.has(flagOff|flagDead|flagWithdrawn) || row.has(flagUsed) && !shared {
+	if row.has(flagDisabled|flagDeleted|flagWithdrawn) || row.has(flagUsed) && !shared {
 		return false
 	}
 	s.meta.RLock()
@@ -169,8 +169,8 @@ func (s *Shard) PublicationNamed(name coupon.Hash) (id coupon.ID, ok bool) {
 	defer stripe.mu.RUnlock()
 	s.meta.RLock()
 	defer s.meta.RUnlock()
-	_, there := s.holderOf(p.code)
-	return p.id, there
+	_, exists := s.holderOf(p.code)
+	return p.id, exists
 }
 
 // IssuedWithin returns the sequences of the records that issued codes in [from, to] for the

@@ -15,8 +15,8 @@ func (s *Shard) OneState(look func()) bool {
 // BetweenEntries runs the function while blocking Apply. It is the fallback when OneState keeps
 // failing under load. The function must not block.
 func (s *Shard) BetweenEntries(look func()) {
-	s.whole.RLock()
-	defer s.whole.RUnlock()
+	s.entryMu.RLock()
+	defer s.entryMu.RUnlock()
 	look()
 }
 
@@ -26,7 +26,7 @@ func (s *Shard) LookTakes(dst []MeterView, campaign uint32, takes []Take, custom
 	for i := range takes {
 		t := &takes[i]
 		var v MeterView
-		for _, person := range s.persons(customer) {
+		for _, person := range s.customerIDs(customer) {
 			name := t.meterOf(campaign, person)
 			m := s.lookMeter(campaign, t, name, session)
 			v.Used += m.Used

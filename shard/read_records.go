@@ -54,7 +54,7 @@ func (s *Shard) Record(seq uint64, rec *Record) bool {
 }
 
 // copyTo decodes f into rec without aliasing the journal. It returns false if f is nil.
-func (f front) copyTo(rec *Record) bool {
+func (f encodedRecord) copyTo(rec *Record) bool {
 	if f == nil || DecodeRecord(f, rec) != nil {
 		return false
 	}

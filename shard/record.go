@@ -109,7 +109,7 @@ const (
 	//	0 length u32   4 version u8   5 kind u8      6 flags u16
 	//	8 seq u64     16 id u64      24 stamp i64   32 key hash 16 bytes
 	//	48 fingerprint version u8    49 fingerprint u64
-	recordFront = 57
+	recordHeaderBytes = 57
 )
 
 // appendRecord appends the encoded record to dst.
@@ -139,7 +139,7 @@ func appendRecord(dst []byte, r *Record) []byte {
 
 // DecodeRecord decodes b into r. Details aliases b, and the memory of r.Lines is reused.
 func DecodeRecord(b []byte, r *Record) error {
-	if len(b) < recordFront || int(binary.LittleEndian.Uint32(b)) != len(b) || b[4] != recordVersion {
+	if len(b) < recordHeaderBytes || int(binary.LittleEndian.Uint32(b)) != len(b) || b[4] != recordVersion {
 		return fmt.Errorf("journal record of %d bytes: %w", len(b), ErrFormat)
 	}
 	le := binary.LittleEndian
@@ -148,7 +148,7 @@ func DecodeRecord(b []byte, r *Record) error {
 		Kind: Kind(b[5]), Flags: le.Uint16(b[6:]), Seq: le.Uint64(b[8:]), ID: unpackID(le.Uint64(b[16:])),
 		Stamp: int64(le.Uint64(b[24:])), Key: hashAt(b[32:]), FPVersion: b[48], Fingerprint: le.Uint64(b[49:]),
 	}
-	c := newCursor(b[recordFront:])
+	c := newCursor(b[recordHeaderBytes:])
 	r.CatalogIndex = c.Uvarint()
 	r.Project, r.Campaign, r.Ordinal = c.uvarint32(), c.uvarint32(), c.uvarint32()
 	r.Customer = unpackID(c.Uvarint())
@@ -175,30 +175,30 @@ func (c *cursor) uvarint32() uint32 {
 	return uint32(v)
 }
 
-// front reads fields of a record without decoding all of it.
-type front []byte
+// encodedRecord reads fields of a record without decoding all of it.
+type encodedRecord []byte
 
-func (f front) kind() Kind       { return Kind(f[5]) }
-func (f front) flags() uint16    { return binary.LittleEndian.Uint16(f[6:]) }
-func (f front) seq() uint64      { return binary.LittleEndian.Uint64(f[8:]) }
-func (f front) id() coupon.ID    { return unpackID(binary.LittleEndian.Uint64(f[16:])) }
-func (f front) stamp() int64     { return int64(binary.LittleEndian.Uint64(f[24:])) }
-func (f front) key() coupon.Hash { return hashAt(f[32:]) }
-func (f front) fingerprint() (v uint8, fp uint64) {
+func (f encodedRecord) kind() Kind       { return Kind(f[5]) }
+func (f encodedRecord) flags() uint16    { return binary.LittleEndian.Uint16(f[6:]) }
+func (f encodedRecord) seq() uint64      { return binary.LittleEndian.Uint64(f[8:]) }
+func (f encodedRecord) id() coupon.ID    { return unpackID(binary.LittleEndian.Uint64(f[16:])) }
+func (f encodedRecord) stamp() int64     { return int64(binary.LittleEndian.Uint64(f[24:])) }
+func (f encodedRecord) key() coupon.Hash { return hashAt(f[32:]) }
+func (f encodedRecord) fingerprint() (v uint8, fp uint64) {
 	return f[48], binary.LittleEndian.Uint64(f[49:])
 }
 
 // anchor returns the scope of the record's key: the target of a reversal, otherwise the code.
 // Customer commands hash their identifier into the key instead, so that retries find the receipt
 // after erasure.
-func (f front) anchor() uint64 {
+func (f encodedRecord) anchor() uint64 {
 	switch f.kind() {
 	case KindCustomer, KindForget:
 		return 0
 	case KindCreate:
 		return creationAnchor
 	}
-	c := newCursor(f[recordFront:])
+	c := newCursor(f[recordHeaderBytes:])
 	ordinal := c.ordinal()
 	if f.kind() != KindRollback && f.kind() != KindOrderRollback && f.kind() != KindReturn {
 		return ordinal
@@ -209,8 +209,8 @@ func (f front) anchor() uint64 {
 	return c.Uvarint()
 }
 
-func (f front) ordinal() uint32 {
-	c := newCursor(f[recordFront:])
+func (f encodedRecord) ordinal() uint32 {
+	c := newCursor(f[recordHeaderBytes:])
 	return uint32(c.ordinal())
 }
 
@@ -221,8 +221,8 @@ func (c *cursor) ordinal() uint64 {
 	return c.Uvarint()
 }
 
-func (f front) applied() int64 {
-	c := newCursor(f[recordFront:])
+func (f encodedRecord) applied() int64 {
+	c := newCursor(f[recordHeaderBytes:])
 	for range 8 { // up to the reference
 		c.Uvarint()
 	}
@@ -316,7 +316,7 @@ func AppendDetail(dst []byte, tag Tag, v []byte) []byte {
 func DetailOf(details []byte, tag Tag) []byte {
 	v, isPacked := findField(details, tag)
 	if isPacked {
-		return unpack(v)
+		return decompress(v)
 	}
 	return v
 }
@@ -338,7 +338,7 @@ func findField(details []byte, tag Tag) (v []byte, isPacked bool) {
 			break
 		}
 		end := 1 + n + int(length)
-		if t&^packed == tag {
+		if t&^tagCompressed == tag {
 			return details[1+n : end : end], t != tag
 		}
 		details = details[end:]

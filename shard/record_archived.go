@@ -7,7 +7,7 @@ import (
 )
 
 // archivedBytesMax bounds the output of AppendArchived.
-const archivedBytesMax = 256 + TakesMax*takenBytes + coupon.RedeemablesMax*childBytes + lotsBytesMax
+const archivedBytesMax = 256 + TakesMax*usageBytes + coupon.RedeemablesMax*childBytes + lotsBytesMax
 
 // AppendArchived appends rec for inclusion in a command, without lines and with only the details
 // needed for a rollback.
@@ -61,7 +61,7 @@ func IsRecord(b []byte) bool {
 
 // TracesOf returns the index keys of an encoded record.
 func TracesOf(encoded []byte) Traces {
-	f := front(encoded)
+	f := encodedRecord(encoded)
 	t := Traces{Seq: f.seq(), Stamp: f.stamp(), ID: f.id()}
 	if key := f.key(); !key.IsZero() {
 		t.Receipt = ReceiptTrace(f.kind(), t.ID.Slot, f.anchor(), key)

@@ -34,9 +34,9 @@ func (s *SoldCard) fields(c *coder) {
 	c.bool(&s.Ended)
 }
 
-func (c *coder) text(v *string, most int) {
+func (c *coder) text(v *string, limit int) {
 	b := []byte(*v)
-	c.bytes(&b, most)
+	c.bytes(&b, limit)
 	*v = string(b)
 }
 
@@ -53,7 +53,7 @@ func AppendCards(details []byte, cards []SoldCard) []byte {
 	if len(cards) == 0 {
 		return details
 	}
-	return AppendDetail(details, TagCards, cardFields(writing(nil), &cards).out)
+	return AppendDetail(details, TagCards, cardFields(newEncoder(nil), &cards).out)
 }
 
 // Cards returns the cards of a sale. r may be nil.
@@ -61,7 +61,7 @@ func (r *Record) Cards() (cards []SoldCard, err error) {
 	if r == nil || r.Kind != KindSale || !HasField(r.Details, TagCards) {
 		return nil, nil
 	}
-	err = cardFields(reading(DetailOf(r.Details, TagCards)), &cards).end()
+	err = cardFields(newDecoder(DetailOf(r.Details, TagCards)), &cards).end()
 	return cards, err
 }
 
@@ -82,13 +82,13 @@ func AppendCardsBack(details []byte, back CardsBack) []byte {
 	if back.Count == 0 {
 		return details
 	}
-	return AppendDetail(details, TagCardsBack, back.fields(writing(nil)).out)
+	return AppendDetail(details, TagCardsBack, back.fields(newEncoder(nil)).out)
 }
 
 // CardsBack returns the TagCardsBack field of a return.
 func (r *Record) CardsBack() (back CardsBack, err error) {
 	if r.Kind == KindReturn && HasField(r.Details, TagCardsBack) {
-		err = back.fields(reading(DetailOf(r.Details, TagCardsBack))).end()
+		err = back.fields(newDecoder(DetailOf(r.Details, TagCardsBack))).end()
 	}
 	return back, err
 }

@@ -31,7 +31,7 @@ func (e *Earned) fields(c *coder) *coder {
 
 // AppendEarned appends the field to the details of a balance change.
 func AppendEarned(details []byte, e *Earned) []byte {
-	return AppendDetail(details, TagEarned, e.fields(writing(nil)).out)
+	return AppendDetail(details, TagEarned, e.fields(newEncoder(nil)).out)
 }
 
 // Earned returns the TagEarned field, if present.
@@ -40,6 +40,6 @@ func (r *Record) Earned() (e Earned, ok bool) {
 	if r.Kind != KindBalance && r.Kind != KindPending || b == nil {
 		return e, false
 	}
-	c := reading(b)
+	c := newDecoder(b)
 	return e, e.fields(c).in.Ok()
 }

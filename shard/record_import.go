@@ -56,7 +56,7 @@ const originShift = 12
 
 // noteIssued adds a card to the chunk's sorted totals.
 func (s *Shard) noteIssued(h *Header, campaign uint32, sp *Spec) {
-	gift, currency, ok := s.worth(campaign, sp)
+	gift, currency, ok := s.initialBalance(campaign, sp)
 	if !ok || h.Flags&FlagIssued == 0 {
 		return
 	}
@@ -96,8 +96,8 @@ func EachIssued(rec *Record, yield func(Issued) error) error {
 	return nil
 }
 
-// flawless reports whether the job's newest chunk is in memory and had no failures.
-func (s *Shard) flawless(job *jobState) bool {
+// lastChunkSucceeded reports whether the job's newest chunk is in memory and had no failures.
+func (s *Shard) lastChunkSucceeded(job *jobState) bool {
 	f := s.journal.read(job.last)
 	var rec Record
 	return f != nil && DecodeRecord(f, &rec) == nil && len(DetailOf(rec.Details, TagFailedRows)) == 0

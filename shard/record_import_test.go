@@ -19,7 +19,7 @@ func (w *world) chunk(job uint64, chunk uint32, oldestActive uint64, codes ...st
 // A job that is forgotten while it goes on begins with chunk 1 again: what it has
 // drawn would be created twice, and its count would start anew. A full memory of jobs
 // refuses one more rather than that.
-func TestAJobUnderWayIsNotForgotten(t *testing.T) {
+func TestActiveJobIsNotEvicted(t *testing.T) {
 	w := newWorld(t)
 	const long = 5 // the job that takes its time
 	if r := w.chunk(long, 1, long, "FIRST"); r.Outcome != coupon.OK || r.Created != 1 {
@@ -86,7 +86,7 @@ func TestAChunkDoesNotOvertakeFailedRows(t *testing.T) {
 // Without this nobody who reads the journal knows what was issued by an import, and
 // what is owed on gift cards cannot be told from it. A command from before the field
 // existed must leave the bytes that it left then: replicas replay it (S1).
-func TestAChunkSaysWhatItsCardsWereIssuedWith(t *testing.T) {
+func TestChunkRecordsIssuedTotals(t *testing.T) {
 	w := newWorld(t)
 	w.campaign(Campaign{Ordinal: 1, Project: 1, CreatedIndex: 5, Limit: Unlimited, IsGift: true, Gift: 500, Currency: 840})
 	own := func(amount int64, currency uint16) Spec {

@@ -8,31 +8,31 @@ import (
 
 // The shard writes these details itself, for use by later rollbacks.
 
-// taken is a resolved meter that a redemption charged. The amount follows from the record.
-type taken struct {
+// meterUsage is a resolved meter that a redemption charged. The amount follows from the record.
+type meterUsage struct {
 	meter   coupon.Hash
 	measure Measure
 }
 
-const takenBytes = 17
+const usageBytes = 17
 
-func appendTaken(details []byte, all []taken) []byte {
+func appendUsageDetail(details []byte, all []meterUsage) []byte {
 	if len(all) == 0 {
 		return details
 	}
-	details = binary.AppendUvarint(append(details, byte(TagTakes)), uint64(len(all)*takenBytes))
+	details = binary.AppendUvarint(append(details, byte(TagTakes)), uint64(len(all)*usageBytes))
 	for _, t := range all {
 		details = append(appendHash(details, t.meter), byte(t.measure))
 	}
 	return details
 }
 
-func eachTaken(rec *Record, f func(taken)) {
+func eachUsage(rec *Record, f func(meterUsage)) {
 	if rec.Flags&RecordTakes == 0 {
 		return
 	}
-	for b := DetailOf(rec.Details, TagTakes); len(b) >= takenBytes; b = b[takenBytes:] {
-		f(taken{hashAt(b), Measure(b[16])})
+	for b := DetailOf(rec.Details, TagTakes); len(b) >= usageBytes; b = b[usageBytes:] {
+		f(meterUsage{hashAt(b), Measure(b[16])})
 	}
 }
 
@@ -57,7 +57,7 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 			see(meter, m, 1)
 		}
 	}
-	eachTaken(rec, func(t taken) { show(t.meter, t.measure) })
+	eachUsage(rec, func(t meterUsage) { show(t.meter, t.measure) })
 	if rec.IsPast() {
 		return // not in the campaign counters
 	}
@@ -68,7 +68,7 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 
 // CountsOrder reports whether r charged its order amount to any limit.
 func (r *Record) CountsOrder() (counts bool) {
-	eachTaken(r, func(t taken) { counts = counts || t.measure == MeasureOrder || t.measure == measureShared })
+	eachUsage(r, func(t meterUsage) { counts = counts || t.measure == MeasureOrder || t.measure == measureShared })
 	return counts
 }
 
@@ -99,14 +99,14 @@ func appendNamed(details []byte, name uint64) []byte {
 }
 
 // named returns the record's Order.Name, or 0.
-func (f front) named() uint64 {
+func (f encodedRecord) named() uint64 {
 	if f.kind() != KindOrder {
 		return 0 // fast path
 	}
 	return f.nameInDetails()
 }
 
-func (f front) nameInDetails() uint64 {
+func (f encodedRecord) nameInDetails() uint64 {
 	var rec Record
 	if DecodeRecord(f, &rec) != nil {
 		return 0

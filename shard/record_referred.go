@@ -23,7 +23,7 @@ func (p *CodePlace) fields(c *coder) *coder {
 
 // AppendReferred appends TagReferred to the details of a custom event.
 func AppendReferred(details []byte, r *Referred) []byte {
-	return AppendDetail(details, TagReferred, r.fields(writing(nil)).out)
+	return AppendDetail(details, TagReferred, r.fields(newEncoder(nil)).out)
 }
 
 // Referred returns the TagReferred field, if present.
@@ -31,13 +31,13 @@ func (r *Record) Referred() (by Referred, ok bool) {
 	if r.Kind != KindHappening {
 		return by, false
 	}
-	err := by.fields(reading(DetailOf(r.Details, TagReferred))).end()
+	err := by.fields(newDecoder(DetailOf(r.Details, TagReferred))).end()
 	return by, err == nil
 }
 
 // AppendCard appends a loyalty card (TagCard) to the details of a custom event.
 func AppendCard(details []byte, card CodePlace) []byte {
-	return AppendDetail(details, TagCard, card.fields(writing(nil)).out)
+	return AppendDetail(details, TagCard, card.fields(newEncoder(nil)).out)
 }
 
 // Card returns the TagCard field, if present.
@@ -45,6 +45,6 @@ func (r *Record) Card() (card CodePlace, ok bool) {
 	if r.Kind != KindHappening {
 		return card, false
 	}
-	err := card.fields(reading(DetailOf(r.Details, TagCard))).end()
+	err := card.fields(newDecoder(DetailOf(r.Details, TagCard))).end()
 	return card, err == nil
 }

@@ -105,13 +105,13 @@ func AppendBefore(details []byte, n Counted) []byte {
 	if n == (Counted{}) {
 		return details
 	}
-	return AppendDetail(details, TagBefore, n.fields(writing(nil)).out)
+	return AppendDetail(details, TagBefore, n.fields(newEncoder(nil)).out)
 }
 
 // Before returns a sale's contribution before r.
 func (r *Record) Before() (before Counted) {
 	if b := DetailOf(r.Details, TagBefore); r.Kind == KindSale && len(b) > 0 {
-		before.fields(reading(b))
+		before.fields(newDecoder(b))
 	}
 	return before
 }

@@ -36,7 +36,7 @@ const DefaultBudgetBytes = 12 << 30
 // Shard is a replicated state machine; see the package comment.
 type Shard struct {
 	cfg     Config
-	shards  []*arena.Arena
+	arenas  []*arena.Arena
 	common  *arena.Arena // the first arena; also holds shard-wide tables
 	slots   [coupon.Slots]slot
 	stripes [stripesCount]stripe
@@ -46,16 +46,16 @@ type Shard struct {
 	// Sizes as of the last entry, published for readers.
 	used, mapped, logicalSeen, deletionsSeen, extrasSeen, profilesSeen atomic.Int64
 	// size of the last declined allocation; not used by Apply
-	lacked     atomic.Int64
-	nextExpiry atomic.Int64                // of a reservation
-	nextEnd    atomic.Int64                // of points, see NextEnd
-	newest     [newestPlaces]atomic.Uint64 // see table_newest.go
-	paid       atomic.Pointer[paidTable]   // see table_paid.go
-	written    atomic.Pointer[paidTable]   // the same for order records; Apply does not read it
-	cancelled  cancelledPlaces
+	lastDeclinedBytes atomic.Int64
+	nextExpiry        atomic.Int64                   // of a reservation
+	nextPointsDue     atomic.Int64                   // of points, see NextEnd
+	newest            [conflictBuckets]atomic.Uint64 // see table_newest.go
+	paid              atomic.Pointer[paidTable]      // see table_paid.go
+	written           atomic.Pointer[paidTable]      // the same for order records; Apply does not read it
+	cancelled         cancelledBuckets
 	// seqlock counter: odd during an entry
 	entries atomic.Uint64
-	whole   sync.RWMutex // held by Apply within an entry, see BetweenEntries
+	entryMu sync.RWMutex // held by Apply within an entry, see BetweenEntries
 	budget  atomic.Int64 // bytes; changed by Apply
 	// of new IDs; 16 bits; changed by Apply
 	generation atomic.Uint32
@@ -71,7 +71,7 @@ type Shard struct {
 	reservations reservations
 	issues       rows
 	order        rows // code locations in creation order
-	forgotten    rows // in time order
+	erasures     rows // in time order
 	merges       rows // in time order
 	campaigns    []*campaignState
 	fences       []uint64 // by project ordinal
@@ -82,19 +82,19 @@ type Shard struct {
 
 	// The remaining fields belong to the Apply goroutine.
 	now                      int64
-	sharesRoom               bool
+	tieredBudget             bool
 	logical                  int64     // bytes of live records, counted alike on every replica
 	recordBytes              int64     // of these, journal records
 	deletions                int64     // of these, the records of deleted codes
 	extraBytes, profileBytes int64     // of extra blocks, of customers' profiles
 	sweepAt                  [2]uint64 // next journal sequence to consider: day-old, minted
 	meters, metersAdded      int       // total; added by the current command
-	hand                     meterHand
+	meterSweep               meterCursor
 	namesOf                  index // customer -> locations of additional identifiers
 	snapshot                 *Snapshot
 	record                   Record
 	header, inner            Header   // inner is that of a command in a message
-	spot                     Spot     // of the current command
+	location                 Spot     // of the current command
 	keyCheck                 keyCheck // of the current command
 	redeemBody               Redeem
 	customerBody             Customer
@@ -145,19 +145,19 @@ func (s *Shard) reset() {
 			rollbacks:  index{wide: true},
 		}
 	}
-	s.openShards()
-	s.journal.reset(s.shards)
+	s.openArenas()
+	s.journal.reset(s.arenas)
 	for i := range s.stripes {
 		s.stripes[i].undo = nil
 	}
-	s.issues, s.order, s.forgotten, s.merges = rows{}, rows{}, rows{}, rows{}
+	s.issues, s.order, s.erasures, s.merges = rows{}, rows{}, rows{}, rows{}
 	s.mergedIDs.reset()
 	s.namesOf = index{wide: true}
 	s.campaigns = make([]*campaignState, 1)
 	s.fences = make([]uint64, 1)
 	s.jobs, s.jobOrder = map[uint64]*jobState{}, nil
 	s.reservations = newReservations()
-	s.meters, s.metersAdded, s.hand = 0, 0, meterHand{}
+	s.meters, s.metersAdded, s.meterSweep = 0, 0, meterCursor{}
 	s.budget.Store(s.cfg.BudgetBytes)
 	s.generation.Store(0)
 	s.now, s.logical, s.sweepAt = 0, 0, [2]uint64{1, 1}
@@ -165,7 +165,7 @@ func (s *Shard) reset() {
 	s.recordBytes, s.deletions = 0, 0
 	s.early.set(0, 0)
 	s.time.Store(0)
-	s.nextEnd.Store(AlwaysUntil)
+	s.nextPointsDue.Store(AlwaysUntil)
 	clear(s.newest[:])
 	s.paid.Store(new(paidTable)) // a fresh table leaves unused pages untouched
 	s.written.Store(nil)
@@ -173,7 +173,7 @@ func (s *Shard) reset() {
 }
 
 // Close frees the shard's memory. The shard must not be used afterward.
-func (s *Shard) Close() { s.closeShards() }
+func (s *Shard) Close() { s.closeArenas() }
 
 // Apply executes the commands of a committed entry, without retaining them. replies must be nil or
 // as long as commands. stamp is the leader's clock in Unix milliseconds. Only one goroutine may
@@ -187,21 +187,21 @@ func (s *Shard) Apply(stamp int64, commands [][]byte, replies []Reply) error {
 	}
 	s.dropSnapshot()
 	s.trim()
-	s.whole.Lock()
-	defer s.whole.Unlock()
+	s.entryMu.Lock()
+	defer s.entryMu.Unlock()
 	s.entries.Add(1)
 	defer s.entries.Add(1)
 	if stamp > s.now {
 		s.now = stamp
-		s.expire()
+		s.expireReservations()
 		s.time.Store(stamp)
 	}
-	var unheard Reply
+	var discarded Reply
 	for i, cmd := range commands {
 		if i%prefetchMax == 0 && len(commands) > 1 {
 			s.prefetchCommands(commands[i:min(i+prefetchMax, len(commands))])
 		}
-		r := &unheard
+		r := &discarded
 		if replies != nil {
 			r = &replies[i]
 		}
@@ -213,7 +213,7 @@ func (s *Shard) Apply(stamp int64, commands [][]byte, replies []Reply) error {
 			r.Stamp = s.now
 		}
 	}
-	s.publish()
+	s.publishSizes()
 	return nil
 }
 
@@ -225,8 +225,8 @@ func (s *Shard) TurnBack(to int64) error {
 	}
 	s.dropSnapshot()
 	s.trim()
-	s.whole.Lock()
-	defer s.whole.Unlock()
+	s.entryMu.Lock()
+	defer s.entryMu.Unlock()
 	s.entries.Add(1)
 	defer s.entries.Add(1)
 	if to < s.now {
@@ -234,11 +234,11 @@ func (s *Shard) TurnBack(to int64) error {
 		s.now = to
 		s.time.Store(to)
 	}
-	s.publish()
+	s.publishSizes()
 	return nil
 }
 
-func (s *Shard) publish() {
+func (s *Shard) publishSizes() {
 	used, mapped := s.sizes()
 	s.used.Store(used)
 	s.mapped.Store(mapped)
@@ -254,8 +254,8 @@ func (s *Shard) publish() {
 // replicas decline the same commands (P10).
 func (s *Shard) grow(n int) { s.logical += int64(n) }
 
-// weigh accounts for a record entering (1) or leaving (-1) memory.
-func (s *Shard) weigh(f front, times int) {
+// accountRecord accounts for a record entering (1) or leaving (-1) memory.
+func (s *Shard) accountRecord(f encodedRecord, times int) {
 	n := times * (len(f) + eventBytes)
 	s.recordBytes += int64(n)
 	if s.grow(n); f.kind() == KindDelete {

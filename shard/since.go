@@ -18,7 +18,7 @@ func Since(cmd []byte) uint32 {
 	switch kind := Kind(binary.LittleEndian.Uint16(cmd[2:])); {
 	case kind > lastKindOfFormat3 || flagsOf(cmd)&FlagKeyCheck != 0:
 		return 4
-	case kind > lastKindOfFormat2 || cmd[1] == versionWithSpot:
+	case kind > lastKindOfFormat2 || cmd[1] == versionWithLocation:
 		return 3
 	}
 	return 1

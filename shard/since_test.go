@@ -16,7 +16,7 @@ var constants = regexp.MustCompile(`(?m)^(?:\s+|const )((?:Kind|Tag|Flag|Record|
 // Without it: somebody adds a field, a flag or a tag, and the first upgrade of a cluster ends its older
 // nodes. testdata/since/version1.txt has what the first version of the cluster knows, and the
 // others what is written only after Core.VersionFor has allowed that version.
-func TestWhatOlderNodesCannotReadIsKnown(t *testing.T) {
+func TestFormatAdditionsAreVersioned(t *testing.T) {
 	names := map[string]bool{}
 	files, err := filepath.Glob("*.go")
 	if err != nil {

@@ -49,7 +49,7 @@ type Snapshot struct {
 	order         rows
 	forgotten     rows
 	merges        rows
-	hand          meterHand
+	hand          meterCursor
 	reservations  []*reservation // immutable
 	cancelled     []uint16       // buckets; see table_cancelled.go
 	fences        []uint64
@@ -80,8 +80,8 @@ func (s *Shard) Snapshot() (*Snapshot, error) {
 		s: s, now: s.now, budget: s.budget.Load(), generation: s.Generation(), sweepAt: s.sweepAt,
 		journalLast: s.journal.rows.len(), chain: s.journal.chain,
 		archived: s.journal.archived, archivedChain: s.journal.archivedChain,
-		issues: s.issues, order: s.order, forgotten: s.forgotten, merges: s.merges,
-		hand: s.hand, reservations: append([]*reservation(nil), s.reservations.queue...),
+		issues: s.issues, order: s.order, forgotten: s.erasures, merges: s.merges,
+		hand: s.meterSweep, reservations: append([]*reservation(nil), s.reservations.queue...),
 		cancelled:    s.cancelled.list(),
 		fences:       append([]uint64(nil), s.fences...),
 		campaigns:    append([]*campaignState(nil), s.campaigns...),
@@ -101,7 +101,7 @@ func (s *Shard) Snapshot() (*Snapshot, error) {
 }
 
 // Release ends the snapshot. The next Apply frees its resources.
-func (f *Snapshot) Release() { f.released.Store(true) }
+func (snap *Snapshot) Release() { snap.released.Store(true) }
 
 // dropSnapshot frees the resources of a released snapshot.
 func (s *Shard) dropSnapshot() {
@@ -116,7 +116,7 @@ func (s *Shard) dropSnapshot() {
 		p.mu.Unlock()
 	}
 	for _, b := range s.freed {
-		s.memoryOf(b.slot).Free(b.ref, arena.SizeClass(b.size))
+		s.arenaOf(b.slot).Free(b.ref, arena.SizeClass(b.size))
 	}
 	s.freed = s.freed[:0]
 }
@@ -137,8 +137,8 @@ func (l *slotLens) of(t table) uint32 {
 	return 1<<32 - 1 // extra blocks: newer ones are saved too, but never read
 }
 
-// touch saves a row before its first change under an open snapshot. The stripe must be held.
-func (s *Shard) touch(slot uint16, t table, row uint32, b []byte) {
+// saveUndo saves a row before its first change under an open snapshot. The stripe must be held.
+func (s *Shard) saveUndo(slot uint16, t table, row uint32, b []byte) {
 	f := s.snapshot
 	if f == nil {
 		return
@@ -156,20 +156,20 @@ func (s *Shard) touch(slot uint16, t table, row uint32, b []byte) {
 	}
 }
 
-func (s *Shard) touchExtra(slot uint16, ref arena.Ref, b extraBlock) {
+func (s *Shard) saveExtraUndo(slot uint16, ref arena.Ref, b extraBlock) {
 	if s.snapshot != nil {
-		s.touch(slot, tableExtras, uint32(ref), b)
+		s.saveUndo(slot, tableExtras, uint32(ref), b)
 	}
 }
 
-func (s *Shard) touchHash(slot uint16, ordinal uint32, h coupon.Hash) {
+func (s *Shard) saveHashUndo(slot uint16, ordinal uint32, h coupon.Hash) {
 	if s.snapshot != nil {
-		s.touch(slot, tableHashes, ordinal, appendHash(nil, h))
+		s.saveUndo(slot, tableHashes, ordinal, appendHash(nil, h))
 	}
 }
 
-// touchCampaign is Shard.touch for a campaign. meta must be held for writing.
-func (s *Shard) touchCampaign(c *campaignState) {
+// saveCampaignUndo is Shard.saveUndo for a campaign. meta must be held for writing.
+func (s *Shard) saveCampaignUndo(c *campaignState) {
 	if f := s.snapshot; f != nil {
 		if _, ok := f.campaignUndo[c.Ordinal]; !ok {
 			f.campaignUndo[c.Ordinal] = *c
@@ -179,7 +179,7 @@ func (s *Shard) touchCampaign(c *campaignState) {
 
 // allocBlob rounds size up to a size class, so that freed blocks can be reused.
 func (s *Shard) allocBlob(slot uint16, size int) arena.Ref {
-	return s.memoryOf(slot).Alloc(arena.SizeClass(size))
+	return s.arenaOf(slot).Alloc(arena.SizeClass(size))
 }
 
 // freeLater frees a block from allocBlob once no snapshot can read it.
@@ -189,5 +189,5 @@ func (s *Shard) freeLater(slot uint16, ref arena.Ref, size int) {
 		s.freed = append(s.freed, freedBlock{slot, ref, size})
 		return
 	}
-	s.memoryOf(slot).Free(ref, arena.SizeClass(size))
+	s.arenaOf(slot).Free(ref, arena.SizeClass(size))
 }

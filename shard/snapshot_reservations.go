@@ -14,10 +14,10 @@ const (
 
 // writeReservations writes reservations in expiration order. They are immutable, so it needs no
 // lock.
-func (f *Snapshot) writeReservations(w *snapshotWriter) {
-	slices.SortFunc(f.reservations, compareReservations)
-	w.u32(uint32(len(f.reservations)))
-	for _, h := range f.reservations {
+func (snap *Snapshot) writeReservations(w *snapshotWriter) {
+	slices.SortFunc(snap.reservations, compareReservations)
+	w.u32(uint32(len(snap.reservations)))
+	for _, h := range snap.reservations {
 		w.b = appendHash(w.b, h.name)
 		w.i64(h.until)
 		w.u64(packID(h.customer))
@@ -59,7 +59,7 @@ func (s *Shard) readReservations(r *snapshotReader) {
 		s.swapReservationLocked(nil, h)
 		last = h
 	}
-	if s.reservations.units > reservedUnitsMax || !s.covered() {
+	if s.reservations.units > reservedUnitsMax || !s.reservationsCovered() {
 		r.fail("sum of reservations")
 	}
 }
@@ -78,8 +78,8 @@ func (s *Shard) readReservedPart(r *snapshotReader, of *reservation) reservedPar
 		return p
 	}
 	for range n {
-		b := r.raw(takenBytes)
-		p.takes = append(p.takes, taken{hashAt(b), Measure(b[16])})
+		b := r.raw(usageBytes)
+		p.takes = append(p.takes, meterUsage{hashAt(b), Measure(b[16])})
 	}
 	if p.countsOrder() {
 		if p.order = r.i64(); coupon.CheckAmount(p.order) != nil {
@@ -91,11 +91,11 @@ func (s *Shard) readReservedPart(r *snapshotReader, of *reservation) reservedPar
 
 // countsOrder reports whether the amount of the order is in a snapshot.
 func (p *reservedPart) countsOrder() bool {
-	return slices.ContainsFunc(p.takes, func(t taken) bool { return t.measure == MeasureOrder || t.measure == measureShared })
+	return slices.ContainsFunc(p.takes, func(t meterUsage) bool { return t.measure == MeasureOrder || t.measure == measureShared })
 }
 
-// covered reports whether every card's balance covers its reservations.
-func (s *Shard) covered() bool {
+// reservationsCovered reports whether every card's balance covers its reservations.
+func (s *Shard) reservationsCovered() bool {
 	for place, reserved := range s.reservations.credits { // order: all must pass
 		slot, ordinal := unpackPlace(place)
 		extra := s.extraOf(slot, s.codeRow(slot, ordinal))
@@ -128,13 +128,13 @@ func (s *Shard) readMeters(r *snapshotReader, slot uint16, n, free uint32) {
 	}
 	s.meters += int(used)
 	t.freeMeter = free
-	if r.err == nil && !s.freeMetersAre(t, n-used) {
+	if r.err == nil && !s.validFreeList(t, n-used) {
 		r.fail("free meters")
 	}
 }
 
-// freeMetersAre reports whether the free list has exactly n valid rows.
-func (s *Shard) freeMetersAre(t *slot, n uint32) bool {
+// validFreeList reports whether the free list has exactly n valid rows.
+func (s *Shard) validFreeList(t *slot, n uint32) bool {
 	at := t.freeMeter
 	for ; at != 0 && n > 0; n-- {
 		if at > t.meters.n {

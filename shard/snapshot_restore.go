@@ -81,7 +81,7 @@ func (r *snapshotReader) bytes(limit int) []byte {
 func (s *Shard) Restore(in io.Reader) error {
 	s.dropSnapshot()
 	invariant.Check(s.snapshot == nil, "S10: restored while a snapshot is written")
-	s.closeShards()
+	s.closeArenas()
 	s.reset()
 	r := &snapshotReader{r: bufio.NewReaderSize(in, flushBytes)}
 	if magic := string(r.raw(len(snapshotMagic))); magic != snapshotMagic {
@@ -99,14 +99,14 @@ func (s *Shard) Restore(in io.Reader) error {
 	}
 	s.readShared(r, &s.issues, issueRowBytes)
 	s.readShared(r, &s.order, orderRowBytes)
-	s.readShared(r, &s.forgotten, forgottenRowBytes)
+	s.readShared(r, &s.erasures, erasureRowBytes)
 	if r.version > 1 {
 		s.readShared(r, &s.merges, mergeRowBytes)
 	}
 	for slot := 0; slot < coupon.Slots && r.err == nil; slot++ {
 		s.readSlot(r, uint16(slot))
 	}
-	if r.err == nil && !s.mergesStand() {
+	if r.err == nil && !s.validMerges() {
 		r.fail("merge of customers")
 	}
 	if r.version > 1 {
@@ -121,7 +121,7 @@ func (s *Shard) Restore(in io.Reader) error {
 			r.fail("trailing bytes")
 		}
 	}
-	s.publish()
+	s.publishSizes()
 	return r.err
 }
 
@@ -153,7 +153,7 @@ func (s *Shard) readMeta(r *snapshotReader) {
 	s.budget.Store(budget)
 	s.generation.Store(uint32(r.u16()))
 	if r.version > 1 {
-		if s.hand = (meterHand{slot: r.u16(), row: r.u32()}); s.hand.slot >= coupon.Slots {
+		if s.meterSweep = (meterCursor{slot: r.u16(), row: r.u32()}); s.meterSweep.slot >= coupon.Slots {
 			r.fail("hand")
 			return
 		}
@@ -237,8 +237,8 @@ func (s *Shard) readShared(r *snapshotReader, t *rows, size int) {
 		switch t {
 		case &s.issues:
 			s.grow(issueRowBytes)
-		case &s.forgotten:
-			s.grow(forgottenRowBytes)
+		case &s.erasures:
+			s.grow(erasureRowBytes)
 		case &s.merges:
 			s.readMerge(r, row)
 		}

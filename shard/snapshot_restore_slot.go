@@ -27,7 +27,7 @@ func (s *Shard) readSlot(r *snapshotReader, slot uint16) {
 	for i := uint32(0); i < codes && r.err == nil; i++ {
 		s.readCode(r, slot)
 	}
-	s.tellBloomFilter()
+	s.flushBloomKeys()
 	for i := uint32(0); i < uses && r.err == nil; i++ {
 		n, row := t.uses.add(t.a, useRowBytes)
 		s.grow(useBytes)
@@ -68,7 +68,7 @@ func (s *Shard) readCode(r *snapshotReader, slot uint16) {
 	row.setText(t.text.add(t.a, text))
 	s.grow(codeBytes + len(text))
 	use := r.u64()
-	if use&^(flagOff|flagDead|flagUsed|flagExtra|flagWithdrawn|useMask) != 0 || use&flagExtra != 0 && use&(useMask|flagUsed) != 0 {
+	if use&^(flagDisabled|flagDeleted|flagUsed|flagExtra|flagWithdrawn|useMask) != 0 || use&flagExtra != 0 && use&(useMask|flagUsed) != 0 {
 		r.fail("flags of a code")
 		return
 	}
@@ -80,7 +80,7 @@ func (s *Shard) readCode(r *snapshotReader, slot uint16) {
 	}
 	row.setUse(use)
 	if extra := s.extraOf(slot, row); extra != nil {
-		s.noteEnding(slot, ordinal, 0, nextOf(extra.lots(), extra.pendings()))
+		s.scheduleExpiry(slot, ordinal, 0, nextDueTime(extra.lots(), extra.pendings()))
 	}
 	r.codes++
 	if !row.has(flagExtra) {
@@ -100,42 +100,42 @@ func (s *Shard) readCode(r *snapshotReader, slot uint16) {
 func (s *Shard) readExtra(r *snapshotReader, slot uint16) uint32 {
 	marked := r.u32()
 	size := marked &^ extraMarks
-	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+pastBytesMax+debtBytes+pinRowBytes+pendingsBytesMax+lotsBytesMax {
+	if size < extraFixedBytes || size > extraFixedBytes+discountBytesMax+2*coupon.MetadataBytesMax+coupon.NameBytesMax+historyBytesMax+debtBytes+pinRowBytes+pendingsBytesMax+lotsBytesMax {
 		r.fail("extra")
 		return 0
 	}
 	ref := s.allocBlob(slot, int(size))
 	s.grow(int(size))
 	s.extraBytes += int64(size)
-	b := extraBlock(s.memoryOf(slot).At(ref, int(size)))
+	b := extraBlock(s.arenaOf(slot).At(ref, int(size)))
 	binary.LittleEndian.PutUint32(b, marked)
 	copy(b[4:], r.raw(int(size)-4))
-	if !b.sound() {
+	if !b.valid() {
 		r.fail("extra")
 	}
 	return uint32(ref)
 }
 
-// worthMax exceeds any real balance. Pending points can raise one above coupon.AmountMax.
-const worthMax = 1 << 62
+// balanceMax exceeds any real balance. Pending points can raise one above coupon.AmountMax.
+const balanceMax = 1 << 62
 
-// sound validates a block from a snapshot. The issued total can be negative if a historical refund
+// valid validates a block from a snapshot. The issued total can be negative if a historical refund
 // was later debited.
-func (b extraBlock) sound() bool {
-	past, lots, pending := b.past(), b.lots(), b.pendings()
+func (b extraBlock) valid() bool {
+	past, lots, pending := b.history(), b.lots(), b.pendings()
 	size := extraFixedBytes + len(past) + len(b.debtField()) + len(b.pin()) + pending.size() + lots.size()
 	for i := range 4 {
 		size += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
 	balance, issued := b.i64(extraBalance), b.i64(extraIssued)
-	if binary.LittleEndian.Uint32(b)&hasLots != 0 && !lots.sound(balance) || binary.LittleEndian.Uint32(b)&hasPending != 0 && !pending.sound() {
+	if binary.LittleEndian.Uint32(b)&hasLots != 0 && !lots.valid(balance) || binary.LittleEndian.Uint32(b)&hasPending != 0 && !pending.valid() {
 		return false
 	}
-	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().sound() || !b.validDebt() {
+	if binary.LittleEndian.Uint32(b)&hasPIN != 0 && !b.pin().valid() || !b.validDebt() {
 		return false
 	}
-	return size == b.size() && b.mask()&^(specMaskAll|specPast) == 0 && (b.mask()&specPast == 0 || past.sound()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(max(issued, 0), coupon.AmountMax)) &&
-		b.i64(extraUsed) >= 0 && balance >= 0 && max(balance, issued) <= worthMax && issued >= -worthMax &&
+	return size == b.size() && b.mask()&^(specMaskAll|specHistory) == 0 && (b.mask()&specHistory == 0 || past.valid()) && boundedLimits(b.i64(extraLimit), b.i64(extraPerCustomer), min(max(issued, 0), coupon.AmountMax)) &&
+		b.i64(extraUsed) >= 0 && balance >= 0 && max(balance, issued) <= balanceMax && issued >= -balanceMax &&
 		unpackID(uint64(b.i64(extraHolder))).Slot < coupon.Slots
 }
 
@@ -157,10 +157,10 @@ func (s *Shard) readCustomer(r *snapshotReader, slot uint16) {
 		ref := s.allocBlob(slot, n)
 		s.grow(n)
 		s.profileBytes += int64(n)
-		copy(s.memoryOf(slot).At(ref, n), r.raw(n))
+		copy(s.arenaOf(slot).At(ref, n), r.raw(n))
 		row.put32(40, uint32(ref))
 	}
-	if row.flags()&customerForgotten == 0 {
+	if row.flags()&customerErased == 0 {
 		t.customerIndex.add(t.a, row.source().Lo, uint64(ordinal))
 	}
 }
@@ -171,7 +171,7 @@ func (s *Shard) readJournal(r *snapshotReader) {
 	n := r.u64()
 	for seq := s.journal.archived + 1; seq <= n && r.err == nil; seq++ {
 		size := r.u32()
-		if size < recordFront || size > recordBytesMax {
+		if size < recordHeaderBytes || size > recordBytesMax {
 			r.fail("record")
 			return
 		}
@@ -182,14 +182,14 @@ func (s *Shard) readJournal(r *snapshotReader) {
 			r.err = err
 			return
 		}
-		if rec.Seq != seq || !s.belongs(&rec) {
+		if rec.Seq != seq || !s.validReferences(&rec) {
 			r.fail("record offset")
 			return
 		}
 		s.journal.appendEncoded(b)
-		s.noteNewest(&rec)
-		s.weigh(b, 1)
-		s.derive(&rec)
+		s.trackConflicts(&rec)
+		s.accountRecord(b, 1)
+		s.reindex(&rec)
 	}
 	if s.journal.chain != r.chain || n < s.journal.archived {
 		r.fail("digest of the journal")
@@ -204,8 +204,8 @@ func (s *Shard) readJournal(r *snapshotReader) {
 	}
 }
 
-// belongs reports whether the event, code and customer that rec references exist.
-func (s *Shard) belongs(rec *Record) bool {
+// validReferences reports whether the event, code and customer that rec references exist.
+func (s *Shard) validReferences(rec *Record) bool {
 	t := &s.slots[rec.ID.Slot]
 	n := uint32(rec.ID.Seq)
 	if n <= t.archived || uint64(n) > t.events.len() || eventSeq(t.events.at(t.a, uint64(n)-1, eventRowBytes)) != rec.Seq || rec.Stamp > stampMax {
@@ -233,33 +233,33 @@ func (s *Shard) belongs(rec *Record) bool {
 	return false
 }
 
-func (s *Shard) derive(rec *Record) {
+func (s *Shard) reindex(rec *Record) {
 	slot := rec.ID.Slot
 	switch rec.Kind {
 	case KindRollback:
-		s.noteRollback(rec)
+		s.indexRollback(rec)
 	case KindReturn:
-		s.noteReversal(rec)
+		s.indexReversal(rec)
 	case KindRedeem:
 		row := s.codeRow(slot, rec.Ordinal)
 		if !row.has(flagExtra) && row.lastUse() == rec.Seq {
 			return // the row points to this receipt
 		}
-		s.rememberOrder(slot, rec)
+		s.indexOrder(slot, rec)
 	case KindCreate:
-		if row := s.codeRow(slot, rec.Ordinal); row.has(flagDead) || s.ended(rec.Campaign) {
-			s.rememberCreation(slot, row)
+		if row := s.codeRow(slot, rec.Ordinal); row.has(flagDeleted) || s.campaignEnded(rec.Campaign) {
+			s.indexCreation(slot, row)
 		}
 		return // else it is found by its code
 	case KindForget, KindEnable, KindUpdate, KindDelete, KindBalance, KindPending, KindCustomer, KindOrder, KindOrderRollback, KindPublish, KindSale, KindHappening:
 	case KindClaim:
-		s.noteClaim(slot, s.journal.at(rec.Seq))
+		s.indexClaim(slot, s.journal.at(rec.Seq))
 		return
 	case KindMessage:
-		s.rememberMessage(slot, s.journal.at(rec.Seq))
+		s.indexMessage(slot, s.journal.at(rec.Seq))
 		return
 	default:
 		return // the rest has no receipt
 	}
-	s.remember(slot, s.journal.at(rec.Seq))
+	s.indexReceipt(slot, s.journal.at(rec.Seq))
 }

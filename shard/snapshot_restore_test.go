@@ -16,7 +16,7 @@ import (
 // damages a sound shard in place and takes a formally perfect snapshot of it.
 //
 //test:norace
-func TestRestoreRefuses(t *testing.T) {
+func TestRestoreRejects(t *testing.T) {
 	f := func(want string, damage func(s *Shard, c *CodeView)) {
 		t.Helper()
 		w := formatWorld(t, life1+life2)
@@ -52,7 +52,7 @@ func TestRestoreRefuses(t *testing.T) {
 	f("flags", func(s *Shard, c *CodeView) { row(s, c).setFlag(1<<62, true) })
 	f("flags", func(s *Shard, c *CodeView) { row(s, c).setFlag(flagUsed, true) })
 	f("extra", func(s *Shard, c *CodeView) { extra(s, c).put(extraBalance, -1) })
-	f("extra", func(s *Shard, c *CodeView) { extra(s, c).put(extraBalance, worthMax+1) })
+	f("extra", func(s *Shard, c *CodeView) { extra(s, c).put(extraBalance, balanceMax+1) })
 	f("", func(s *Shard, c *CodeView) { // points have come to a card that was nearly full
 		extra(s, c).put(extraBalance, coupon.AmountMax+25)
 		extra(s, c).put(extraIssued, coupon.AmountMax+25)
@@ -93,7 +93,7 @@ func TestRestoreRefuses(t *testing.T) {
 // meter of two, and credits that are held but not there a balance below zero.
 //
 //test:norace
-func TestRestoreRefusesMetersAndReservations(t *testing.T) {
+func TestRestoreRejectsMetersAndReservations(t *testing.T) {
 	f := func(want string, damage func(s *Shard, used, free *slot, h *reservation)) {
 		t.Helper()
 		w := formatWorld(t, life1+life2)
@@ -121,7 +121,7 @@ func TestRestoreRefusesMetersAndReservations(t *testing.T) {
 	}
 	row := func(s *Shard, t *slot) meterRow { return t.meters.at(t.a, 0, meterRowBytes) }
 	f("", func(*Shard, *slot, *slot, *reservation) {})
-	f("hand", func(s *Shard, _, _ *slot, _ *reservation) { s.hand.slot = coupon.Slots })
+	f("hand", func(s *Shard, _, _ *slot, _ *reservation) { s.meterSweep.slot = coupon.Slots })
 	f("meter", func(s *Shard, used, _ *slot, _ *reservation) { row(s, used).setUsed(0) })
 	f("meter", func(s *Shard, used, _ *slot, _ *reservation) { row(s, used)[0] ^= 1 })
 	f("free meters", func(_ *Shard, used, _ *slot, _ *reservation) { used.freeMeter = 1 })
@@ -149,7 +149,7 @@ func TestRestoreRefusesMetersAndReservations(t *testing.T) {
 		f("merge of customers", func(s *Shard, _, _ *slot, _ *reservation) { s.merges.at(s.common, 0, mergeRowBytes)[8*off+2] ^= 1 })
 		f("merge of customers", func(s *Shard, _, _ *slot, _ *reservation) {
 			row, _ := s.customerOf(merged(s, 8*off))
-			row.put32(52, row.flags()|customerForgotten)
+			row.put32(52, row.flags()|customerErased)
 		})
 	}
 	f("merge of customers", func(s *Shard, _, _ *slot, _ *reservation) {
@@ -236,7 +236,7 @@ func TestRestoreChecksTheJournalsDigest(t *testing.T) {
 // A snapshot cut off anywhere is refused, also where nothing but zeros is missing.
 //
 //test:norace
-func TestRestoreRefusesEveryPrefix(t *testing.T) {
+func TestRestoreRejectsEveryPrefix(t *testing.T) {
 	w := formatWorld(t, life1+life2)
 	var img bytes.Buffer
 	fz, err := w.s.Snapshot()

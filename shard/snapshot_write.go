@@ -65,81 +65,81 @@ func (w *snapshotWriter) flush(all bool) {
 
 // WriteTo writes the snapshot. It may be called once, on any goroutine, and holds no lock during
 // I/O. Errors come only from out.
-func (f *Snapshot) WriteTo(out io.Writer) (int64, error) {
+func (snap *Snapshot) WriteTo(out io.Writer) (int64, error) {
 	w := &snapshotWriter{w: out, slice: sliceRows}
-	f.write(w)
+	snap.write(w)
 	return w.n, w.err
 }
 
-func (f *Snapshot) write(w *snapshotWriter) {
+func (snap *Snapshot) write(w *snapshotWriter) {
 	w.raw([]byte(snapshotMagic))
-	if f.earlySeq == 0 {
+	if snap.earlySeq == 0 {
 		w.u16(snapshotVersion)
-		f.writeMeta(w)
+		snap.writeMeta(w)
 	} else {
 		w.u16(snapshotVersionEarly)
-		f.writeMeta(w)
-		w.u64(f.earlySeq)
-		w.i64(f.earlyUntil)
+		snap.writeMeta(w)
+		w.u64(snap.earlySeq)
+		w.i64(snap.earlyUntil)
 	}
-	f.writeShared(w, &f.issues, issueRowBytes)
-	f.writeShared(w, &f.order, orderRowBytes)
-	f.writeShared(w, &f.forgotten, forgottenRowBytes)
-	f.writeShared(w, &f.merges, mergeRowBytes)
+	snap.writeShared(w, &snap.issues, issueRowBytes)
+	snap.writeShared(w, &snap.order, orderRowBytes)
+	snap.writeShared(w, &snap.forgotten, erasureRowBytes)
+	snap.writeShared(w, &snap.merges, mergeRowBytes)
 	for slot := range coupon.Slots {
-		f.writeSlot(w, uint16(slot))
+		snap.writeSlot(w, uint16(slot))
 	}
-	f.writeReservations(w)
-	f.writeCancelled(w)
-	f.writeJournal(w)
+	snap.writeReservations(w)
+	snap.writeCancelled(w)
+	snap.writeJournal(w)
 	w.flush(true)
 }
 
-func (f *Snapshot) writeMeta(w *snapshotWriter) {
-	s := f.s
+func (snap *Snapshot) writeMeta(w *snapshotWriter) {
+	s := snap.s
 	w.u16(s.cfg.First)
 	w.u16(s.cfg.Last)
 	w.u32(s.cfg.Epoch)
-	w.i64(f.now)
-	w.u64(f.sweepAt[0])
-	w.u64(f.sweepAt[1])
-	w.u64(f.archived)
-	w.u64(f.archivedChain)
-	w.u64(f.chain)
-	w.i64(f.budget)
-	w.u16(f.generation)
-	w.u16(f.hand.slot)
-	w.u32(f.hand.row)
-	w.u32(uint32(len(f.fences)))
-	for _, v := range f.fences {
+	w.i64(snap.now)
+	w.u64(snap.sweepAt[0])
+	w.u64(snap.sweepAt[1])
+	w.u64(snap.archived)
+	w.u64(snap.archivedChain)
+	w.u64(snap.chain)
+	w.i64(snap.budget)
+	w.u16(snap.generation)
+	w.u16(snap.hand.slot)
+	w.u32(snap.hand.row)
+	w.u32(uint32(len(snap.fences)))
+	for _, v := range snap.fences {
 		w.u64(v)
 	}
-	w.u32(uint32(len(f.jobs)))
-	for _, j := range f.jobs {
+	w.u32(uint32(len(snap.jobs)))
+	for _, j := range snap.jobs {
 		w.u64(j.id)
 		w.u32(j.chunk)
 		w.u64(j.created)
 		w.u64(j.failed)
 		w.u64(j.last)
 	}
-	w.u32(uint32(len(f.campaigns)))
-	for i := 0; i < len(f.campaigns); i += int(w.slice) {
+	w.u32(uint32(len(snap.campaigns)))
+	for i := 0; i < len(snap.campaigns); i += int(w.slice) {
 		s.meta.RLock()
-		for _, c := range f.campaigns[i:min(i+int(w.slice), len(f.campaigns))] {
-			f.writeCampaign(w, c)
+		for _, c := range snap.campaigns[i:min(i+int(w.slice), len(snap.campaigns))] {
+			snap.writeCampaign(w, c)
 		}
 		s.meta.RUnlock()
 		w.flush(false)
 	}
 }
 
-func (f *Snapshot) writeCampaign(w *snapshotWriter, c *campaignState) {
+func (snap *Snapshot) writeCampaign(w *snapshotWriter, c *campaignState) {
 	w.u8(boolByte(c != nil))
 	if c == nil {
 		return
 	}
 	at := *c
-	if old, ok := f.campaignUndo[c.Ordinal]; ok {
+	if old, ok := snap.campaignUndo[c.Ordinal]; ok {
 		at = old
 	}
 	referral := at.Referral
@@ -161,17 +161,17 @@ func (c *Counters) list() [9]*int64 {
 
 // writeShared writes an append-only shard-wide table. It needs no lock, and taking meta would stall
 // redemptions.
-func (f *Snapshot) writeShared(w *snapshotWriter, t *rows, size int) {
+func (snap *Snapshot) writeShared(w *snapshotWriter, t *rows, size int) {
 	w.u32(t.n)
 	for i := uint32(0); i < t.n; i += rowsPerChunk {
 		n := min(rowsPerChunk, t.n-i)
-		w.raw(f.s.common.At(t.chunks[i/rowsPerChunk], int(n)*size))
+		w.raw(snap.s.common.At(t.chunks[i/rowsPerChunk], int(n)*size))
 		w.flush(false)
 	}
 }
 
-func (f *Snapshot) writeSlot(w *snapshotWriter, slot uint16) {
-	l := &f.lens[slot]
+func (snap *Snapshot) writeSlot(w *snapshotWriter, slot uint16) {
+	l := &snap.lens[slot]
 	w.u16(slot)
 	w.u32(l.codes)
 	w.u32(l.uses)
@@ -182,33 +182,33 @@ func (f *Snapshot) writeSlot(w *snapshotWriter, slot uint16) {
 	w.u32(l.freeMeter)
 	w.u32(l.names)
 	if l.codes|l.uses|l.customers|l.events|l.meters|l.names == 0 {
-		f.slotDone(slot)
+		snap.slotDone(slot)
 		return
 	}
-	hashes := f.codeHashes(slot, w.hashes[:0])
+	hashes := snap.codeHashes(slot, w.hashes[:0])
 	w.hashes = hashes
-	f.slices(w, slot, l.codes, func(i uint32) { f.writeCode(w, slot, i, hashes[i]) })
-	t := &f.s.slots[slot]
-	f.slices(w, slot, l.uses, func(i uint32) {
-		w.raw(f.row(tableUses, slot, i, t.uses.at(t.a, i, useRowBytes)))
+	snap.slices(w, slot, l.codes, func(i uint32) { snap.writeCode(w, slot, i, hashes[i]) })
+	t := &snap.s.slots[slot]
+	snap.slices(w, slot, l.uses, func(i uint32) {
+		w.raw(snap.row(tableUses, slot, i, t.uses.at(t.a, i, useRowBytes)))
 	})
-	f.slices(w, slot, l.customers, func(i uint32) { f.writeCustomer(w, slot, i) })
-	f.slices(w, slot, l.events-l.archived, func(i uint32) {
+	snap.slices(w, slot, l.customers, func(i uint32) { snap.writeCustomer(w, slot, i) })
+	snap.slices(w, slot, l.events-l.archived, func(i uint32) {
 		w.raw(t.events.at(t.a, uint64(l.archived+i), eventRowBytes))
 	})
-	f.slices(w, slot, l.meters, func(i uint32) {
-		w.raw(f.row(tableMeters, slot, i, t.meters.at(t.a, i, meterRowBytes)))
+	snap.slices(w, slot, l.meters, func(i uint32) {
+		w.raw(snap.row(tableMeters, slot, i, t.meters.at(t.a, i, meterRowBytes)))
 	})
-	f.slices(w, slot, l.names, func(i uint32) {
-		w.raw(f.row(tableNames, slot, i, t.names.at(t.a, i, nameRowBytes)))
+	snap.slices(w, slot, l.names, func(i uint32) {
+		w.raw(snap.row(tableNames, slot, i, t.names.at(t.a, i, nameRowBytes)))
 	})
-	f.slotDone(slot)
+	snap.slotDone(slot)
 }
 
 // slices calls row for each i < n under the slot's stripe, a slice at a time.
-func (f *Snapshot) slices(w *snapshotWriter, slot uint16, n uint32, row func(i uint32)) {
+func (snap *Snapshot) slices(w *snapshotWriter, slot uint16, n uint32, row func(i uint32)) {
 	for i := uint32(0); i < n; {
-		p := f.s.rlock(slot)
+		p := snap.s.rlock(slot)
 		for end := min(i+w.slice, n); i < end; i++ {
 			row(i)
 		}
@@ -218,10 +218,10 @@ func (f *Snapshot) slices(w *snapshotWriter, slot uint16, n uint32, row func(i u
 }
 
 // slotDone ends copy-on-write for a slot.
-func (f *Snapshot) slotDone(slot uint16) {
-	p := f.s.lock(slot)
+func (snap *Snapshot) slotDone(slot uint16) {
+	p := snap.s.lock(slot)
 	defer p.mu.Unlock()
-	f.lens[slot].done = true
+	snap.lens[slot].done = true
 	for k := range p.undo { // order: deletions only
 		if k.slot == slot {
 			delete(p.undo, k)
@@ -230,28 +230,28 @@ func (f *Snapshot) slotDone(slot uint16) {
 }
 
 // row returns a row as it was at the moment of the snapshot.
-func (f *Snapshot) row(t table, slot uint16, i uint32, now []byte) []byte {
-	if old, ok := f.s.stripes[slot%stripesCount].undo[undoKey{t, slot, i}]; ok {
+func (snap *Snapshot) row(t table, slot uint16, i uint32, now []byte) []byte {
+	if old, ok := snap.s.stripes[slot%stripesCount].undo[undoKey{t, slot, i}]; ok {
 		return old
 	}
 	return now
 }
 
 // codeHashes appends to hashes, from the index, the 28 bits under which each code is found.
-func (f *Snapshot) codeHashes(slot uint16, hashes []uint32) []uint32 {
-	for range f.lens[slot].codes {
+func (snap *Snapshot) codeHashes(slot uint16, hashes []uint32) []uint32 {
+	for range snap.lens[slot].codes {
 		hashes = append(hashes, noHash)
 	}
-	p := f.s.rlock(slot)
+	p := snap.s.rlock(slot)
 	defer p.mu.RUnlock()
-	x := &f.s.slots[slot].codeIndex
+	x := &snap.s.slots[slot].codeIndex
 	put := func(ordinal uint64, h uint32) {
 		if ordinal < uint64(len(hashes)) {
 			hashes[ordinal] = h
 		}
 	}
 	for i := range x.dir {
-		x.each(f.s.memoryOf(slot), &x.dir[i], func(e uint64) {
+		x.each(snap.s.arenaOf(slot), &x.dir[i], func(e uint64) {
 			put(e&narrowMask-1, uint32(e>>x.valueBits()))
 		})
 	}
@@ -265,10 +265,10 @@ func (f *Snapshot) codeHashes(slot uint16, hashes []uint32) []uint32 {
 
 const narrowMask = 1<<20 - 1
 
-func (f *Snapshot) writeCode(w *snapshotWriter, slot uint16, i uint32, hash uint32) {
-	s := f.s
+func (snap *Snapshot) writeCode(w *snapshotWriter, slot uint16, i uint32, hash uint32) {
+	s := snap.s
 	t := &s.slots[slot]
-	row := codeRow(f.row(tableCodes, slot, i, t.codes.at(t.a, i, codeRowBytes)))
+	row := codeRow(snap.row(tableCodes, slot, i, t.codes.at(t.a, i, codeRowBytes)))
 	w.u32(row.issue())
 	w.u32(row.version())
 	w.u32(hash)
@@ -279,26 +279,26 @@ func (f *Snapshot) writeCode(w *snapshotWriter, slot uint16, i uint32, hash uint
 	}
 	w.u64(row.use() &^ useMask)
 	live := s.extraOf(slot, row)
-	extra := extraBlock(f.row(tableExtras, slot, uint32(row.extra()), live))
+	extra := extraBlock(snap.row(tableExtras, slot, uint32(row.extra()), live))
 	w.raw(extra)
 }
 
-func (f *Snapshot) writeCustomer(w *snapshotWriter, slot uint16, i uint32) {
-	s := f.s
-	row := customerRow(f.row(tableCustomers, slot, i, s.slots[slot].customers.at(s.memoryOf(slot), i, customerRowBytes)))
+func (snap *Snapshot) writeCustomer(w *snapshotWriter, slot uint16, i uint32) {
+	s := snap.s
+	row := customerRow(snap.row(tableCustomers, slot, i, s.slots[slot].customers.at(s.arenaOf(slot), i, customerRowBytes)))
 	ref, n := row.data()
 	at := len(w.b)
 	w.raw(row)
 	customerRow(w.b[at:]).put32(40, 0) // arena addresses are node-local
 	if n > 0 {
-		w.raw(s.memoryOf(slot).At(ref, n))
+		w.raw(s.arenaOf(slot).At(ref, n))
 	}
 }
 
-func (f *Snapshot) writeJournal(w *snapshotWriter) {
-	w.u64(f.journalLast)
-	for seq := f.archived + 1; seq <= f.journalLast; seq++ {
-		w.raw(f.s.journal.kept(seq))
+func (snap *Snapshot) writeJournal(w *snapshotWriter) {
+	w.u64(snap.journalLast)
+	for seq := snap.archived + 1; seq <= snap.journalLast; seq++ {
+		w.raw(snap.s.journal.readForSnapshot(seq))
 		w.flush(false)
 	}
 }

@@ -10,23 +10,23 @@ import (
 // never cleared, even if the order is paid later. Snapshots store them, because the order's record
 // is archived after a day.
 
-type cancelledPlaces struct {
+type cancelledBuckets struct {
 	some atomic.Bool
-	bits [newestPlaces / 32]atomic.Uint32
+	bits [conflictBuckets / 32]atomic.Uint32
 }
 
-func (c *cancelledPlaces) note(rec *Record) {
+func (c *cancelledBuckets) note(rec *Record) {
 	if rec.IsCancelled() {
-		c.set(orderPlace(rec.Project, rec.OrderName()))
+		c.set(orderBucket(rec.Project, rec.OrderName()))
 	}
 }
 
-func (c *cancelledPlaces) set(place uint64) {
+func (c *cancelledBuckets) set(place uint64) {
 	c.bits[place/32].Or(1 << (place % 32))
 	c.some.Store(true)
 }
 
-func (c *cancelledPlaces) reset() {
+func (c *cancelledBuckets) reset() {
 	c.some.Store(false)
 	for i := range c.bits {
 		c.bits[i].Store(0)
@@ -34,7 +34,7 @@ func (c *cancelledPlaces) reset() {
 }
 
 // list returns the set buckets in order.
-func (c *cancelledPlaces) list() (places []uint16) {
+func (c *cancelledBuckets) list() (places []uint16) {
 	if !c.some.Load() {
 		return nil
 	}
@@ -46,9 +46,9 @@ func (c *cancelledPlaces) list() (places []uint16) {
 	return places
 }
 
-func (f *Snapshot) writeCancelled(w *snapshotWriter) {
-	w.u32(uint32(len(f.cancelled)))
-	for _, place := range f.cancelled {
+func (snap *Snapshot) writeCancelled(w *snapshotWriter) {
+	w.u32(uint32(len(snap.cancelled)))
+	for _, place := range snap.cancelled {
 		w.u16(place)
 	}
 }
@@ -74,7 +74,7 @@ func (s *Shard) HasCancelled() bool { return s.cancelled.some.Load() }
 // MaybeCancelled reports whether an order may be cancelled, and returns an upper bound on the
 // sequence of its last update.
 func (s *Shard) MaybeCancelled(project uint32, name []byte) (seq uint64, maybe bool) {
-	place := orderPlace(project, name)
+	place := orderBucket(project, name)
 	return s.newest[place].Load(), s.cancelled.bits[place/32].Load()&(1<<(place%32)) != 0
 }
 

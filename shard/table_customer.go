@@ -23,12 +23,12 @@ type customerRow []byte
 const (
 	customerRowBytes = 92
 
-	customerMinted    = 1 << 0 // the source hash is not that of a source id
-	customerForgotten = 1 << 1
-	customerMerged    = 1 << 2 // merged into another customer; see mergedIDs
-	customerAccount   = 1 << 3 // a source ID was added later
-	customerEmail     = 1 << 4 // has an email identifier
-	customerNames     = 8      // shift of the count of additional identifiers
+	customerMinted  = 1 << 0 // the source hash is not that of a source id
+	customerErased  = 1 << 1
+	customerMerged  = 1 << 2 // merged into another customer; see mergedIDs
+	customerAccount = 1 << 3 // a source ID was added later
+	customerEmail   = 1 << 4 // has an email identifier
+	customerNames   = 8      // shift of the count of additional identifiers
 )
 
 func (c customerRow) source() coupon.Hash    { return hashAt(c) }
@@ -59,12 +59,12 @@ func (c customerRow) put64(off int, v uint64) {
 // Apply goroutine or the stripe.
 func (s *Shard) customerBySource(source coupon.Hash) coupon.ID {
 	if row, _ := s.findCustomer(source); row != nil {
-		return s.lead(coupon.ID{Slot: source.Slot(), Seq: row.seq()})
+		return s.canonicalID(coupon.ID{Slot: source.Slot(), Seq: row.seq()})
 	}
 	if s.slots[source.Slot()].names.n == 0 {
 		return coupon.ID{}
 	}
-	return s.lead(s.named(source))
+	return s.canonicalID(s.ownerOfName(source))
 }
 
 // findCustomer searches primary identifiers only.
@@ -72,7 +72,7 @@ func (s *Shard) findCustomer(source coupon.Hash) (customerRow, uint32) {
 	t := &s.slots[source.Slot()]
 	v, ok := t.customerIndex.find(t.a, source.Lo, func(v uint64) bool {
 		row := customerRow(t.customers.at(t.a, uint32(v), customerRowBytes))
-		return row.source() == source && row.flags()&customerForgotten == 0
+		return row.source() == source && row.flags()&customerErased == 0
 	})
 	if !ok {
 		return nil, 0
@@ -98,7 +98,7 @@ func (s *Shard) customerOf(id coupon.ID) (customerRow, uint32) {
 	t := &s.slots[id.Slot]
 	at := func(i int) customerRow { return customerRow(t.customers.at(t.a, uint32(i), customerRowBytes)) }
 	i := sort.Search(int(t.customers.n), func(i int) bool { return uint32(at(i).seq()) >= uint32(id.Seq) })
-	if i == int(t.customers.n) || at(i).seq() != id.Seq || at(i).flags()&customerForgotten != 0 {
+	if i == int(t.customers.n) || at(i).seq() != id.Seq || at(i).flags()&customerErased != 0 {
 		return nil, 0
 	}
 	return at(i), uint32(i)
@@ -115,7 +115,7 @@ func (s *Shard) setCustomerData(slot uint16, row customerRow, q *Customer) {
 	s.profileBytes += int64(len(q.Profile))
 	if n := len(q.Profile); n > 0 {
 		ref := s.allocBlob(slot, n)
-		copy(s.memoryOf(slot).At(ref, n), q.Profile)
+		copy(s.arenaOf(slot).At(ref, n), q.Profile)
 		row.put32(40, uint32(ref))
 	}
 	copy(row.key(), q.DataKey[:])
@@ -141,13 +141,13 @@ func (s *Shard) countFor(v *CodeView, customer coupon.ID) {
 	if customer == (coupon.ID{}) {
 		return
 	}
-	if v.Holder != customer && v.Holder != (coupon.ID{}) && s.isPerson(v.Holder, customer) {
+	if v.Holder != customer && v.Holder != (coupon.ID{}) && s.sameCustomer(v.Holder, customer) {
 		v.Holder = customer
 	}
 	if v.PerCustomer == 0 {
 		return
 	}
-	for _, person := range s.persons(customer) {
+	for _, person := range s.customerIDs(customer) {
 		if row, _ := s.findUse(v.Slot, v.Ordinal, person); row != nil {
 			v.CustomerUses += int64(row.count())
 		}
@@ -164,9 +164,9 @@ func (s *Shard) countGuests(v *CodeView, q *Query) {
 
 // Apart returns the distinct canonical IDs of the guests not yet merged into customer.
 func (s *Shard) Apart(customer coupon.ID, guests []coupon.ID) (apart []coupon.ID) {
-	lead := s.lead(customer)
+	lead := s.canonicalID(customer)
 	for _, guest := range guests {
-		if id := s.lead(guest); id != lead && !slices.Contains(apart, id) {
+		if id := s.canonicalID(guest); id != lead && !slices.Contains(apart, id) {
 			apart = append(apart, id)
 		}
 	}
@@ -184,7 +184,7 @@ func (s *Shard) addUse(slot uint16, code uint32, customer coupon.ID, by int) {
 		row.set(code, packID(customer))
 		t.useIndex.add(t.a, useHash(code, packID(customer)), uint64(i))
 	} else {
-		s.touch(slot, tableUses, ordinal, row)
+		s.saveUndo(slot, tableUses, ordinal, row)
 	}
 	invariant.Check(by > 0 || row.count() > 0, "S5: more uses of a customer rolled back than redeemed")
 	row.setCount(uint32(int64(row.count()) + int64(by)))

@@ -27,12 +27,12 @@ type mergedIDRow []byte
 
 const mergedIDRowBytes = 20
 
-func (k mergedIDRow) id() uint64       { return binary.LittleEndian.Uint64(k) }
-func (k mergedIDRow) lead() uint64     { return binary.LittleEndian.Uint64(k[8:]) }
-func (k mergedIDRow) next() uint32     { return binary.LittleEndian.Uint32(k[16:]) }
-func (k mergedIDRow) setID(v uint64)   { binary.LittleEndian.PutUint64(k, v) }
-func (k mergedIDRow) setLead(v uint64) { binary.LittleEndian.PutUint64(k[8:], v) }
-func (k mergedIDRow) setNext(v uint32) { binary.LittleEndian.PutUint32(k[16:], v) }
+func (k mergedIDRow) id() uint64            { return binary.LittleEndian.Uint64(k) }
+func (k mergedIDRow) canonical() uint64     { return binary.LittleEndian.Uint64(k[8:]) }
+func (k mergedIDRow) next() uint32          { return binary.LittleEndian.Uint32(k[16:]) }
+func (k mergedIDRow) setID(v uint64)        { binary.LittleEndian.PutUint64(k, v) }
+func (k mergedIDRow) setCanonical(v uint64) { binary.LittleEndian.PutUint64(k[8:], v) }
+func (k mergedIDRow) setNext(v uint32)      { binary.LittleEndian.PutUint32(k[16:], v) }
 
 func (k *mergedIDs) reset() {
 	k.count.Store(0)
@@ -55,7 +55,7 @@ func (k *mergedIDs) join(a *arena.Arena, from, into coupon.ID) {
 	f, i := k.row(a, packID(from)), k.row(a, packID(into))
 	for at := f; ; {
 		row := k.at(a, at)
-		row.setLead(packID(into))
+		row.setCanonical(packID(into))
 		if at = row.next(); at == f {
 			break
 		}
@@ -75,52 +75,52 @@ func (k *mergedIDs) row(a *arena.Arena, id uint64) uint32 {
 	i, b := k.rows.add(a, mergedIDRowBytes)
 	row := mergedIDRow(b)
 	row.setID(id)
-	row.setLead(id)
+	row.setCanonical(id)
 	row.setNext(i)
 	k.index.add(a, seqHash(id), uint64(i))
 	return i
 }
 
-// lead returns the surviving ID after all merges.
-func (s *Shard) lead(id coupon.ID) coupon.ID {
+// canonicalID returns the surviving ID after all merges.
+func (s *Shard) canonicalID(id coupon.ID) coupon.ID {
 	if s.mergedIDs.count.Load() == 0 {
 		return id
 	}
-	return s.mergedIDs.lead(s.common, id)
+	return s.mergedIDs.canonical(s.common, id)
 }
 
-func (k *mergedIDs) lead(a *arena.Arena, id coupon.ID) coupon.ID {
+func (k *mergedIDs) canonical(a *arena.Arena, id coupon.ID) coupon.ID {
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	return k.leadOf(a, id)
+	return k.canonicalLocked(a, id)
 }
 
-// leadOf is mergedIDs.lead with mu held.
-func (k *mergedIDs) leadOf(a *arena.Arena, id coupon.ID) coupon.ID {
+// canonicalLocked is mergedIDs.canonical with mu held.
+func (k *mergedIDs) canonicalLocked(a *arena.Arena, id coupon.ID) coupon.ID {
 	if i, ok := k.find(a, packID(id)); ok {
-		return unpackID(k.at(a, i).lead())
+		return unpackID(k.at(a, i).canonical())
 	}
 	return id
 }
 
-// isPerson reports whether two IDs belong to one customer. It resolves both under one lock, so that
+// sameCustomer reports whether two IDs belong to one customer. It resolves both under one lock, so that
 // a concurrent merge cannot separate them.
-func (s *Shard) isPerson(customer, id coupon.ID) bool {
+func (s *Shard) sameCustomer(customer, id coupon.ID) bool {
 	k := &s.mergedIDs
 	if customer == id || k.count.Load() == 0 {
 		return customer == id
 	}
 	k.mu.RLock()
 	defer k.mu.RUnlock()
-	return k.leadOf(s.common, customer) == k.leadOf(s.common, id)
+	return k.canonicalLocked(s.common, customer) == k.canonicalLocked(s.common, id)
 }
 
 // Lead returns the canonical ID of a customer, which is id itself unless it was merged.
-func (s *Shard) Lead(id coupon.ID) coupon.ID { return s.lead(id) }
+func (s *Shard) Lead(id coupon.ID) coupon.ID { return s.canonicalID(id) }
 
-// persons returns all IDs of a customer. It must stay inlinable, so that the single-ID case does
+// customerIDs returns all IDs of a customer. It must stay inlinable, so that the single-ID case does
 // not allocate.
-func (s *Shard) persons(customer coupon.ID) []coupon.ID {
+func (s *Shard) customerIDs(customer coupon.ID) []coupon.ID {
 	if ids := s.mergedIDs.all(s.common, customer); ids != nil {
 		return ids
 	}
@@ -150,8 +150,8 @@ func (k *mergedIDs) all(a *arena.Arena, id coupon.ID) (ids []coupon.ID) {
 // mergeRowBytes holds the merged ID and the surviving ID.
 const mergeRowBytes = 16
 
-// noteMerge records a merge. Both IDs must be canonical.
-func (s *Shard) noteMerge(from, into coupon.ID) {
+// recordMerge records a merge. Both IDs must be canonical.
+func (s *Shard) recordMerge(from, into coupon.ID) {
 	s.meta.Lock()
 	_, row := s.merges.add(s.common, mergeRowBytes)
 	binary.LittleEndian.PutUint64(row, packID(from))
@@ -163,8 +163,8 @@ func (s *Shard) noteMerge(from, into coupon.ID) {
 
 func (s *Shard) readMerge(r *snapshotReader, row []byte) {
 	from, into := unpackID(binary.LittleEndian.Uint64(row)), unpackID(binary.LittleEndian.Uint64(row[8:]))
-	if from.Slot >= coupon.Slots || into.Slot >= coupon.Slots || from == into || s.lead(from) != from || s.lead(into) != into ||
-		len(s.persons(from))+len(s.persons(into)) > PersonsMax {
+	if from.Slot >= coupon.Slots || into.Slot >= coupon.Slots || from == into || s.canonicalID(from) != from || s.canonicalID(into) != into ||
+		len(s.customerIDs(from))+len(s.customerIDs(into)) > PersonsMax {
 		r.fail("merge of customers")
 		return
 	}
@@ -172,8 +172,8 @@ func (s *Shard) readMerge(r *snapshotReader, row []byte) {
 	s.mergedIDs.join(s.common, from, into)
 }
 
-// mergesStand reports whether both customers of every restored merge exist, or both are erased.
-func (s *Shard) mergesStand() bool {
+// validMerges reports whether both customers of every restored merge exist, or both are erased.
+func (s *Shard) validMerges() bool {
 	for i := range s.merges.n {
 		row := s.merges.at(s.common, i, mergeRowBytes)
 		from, _ := s.customerOf(unpackID(binary.LittleEndian.Uint64(row)))

@@ -43,9 +43,9 @@ func (n nameRow) set(hash coupon.Hash, owner coupon.ID) {
 	binary.LittleEndian.PutUint64(n[16:], packID(owner))
 }
 
-// named returns the owner of an additional identifier, or zero. It requires the Apply goroutine or
+// ownerOfName returns the owner of an additional identifier, or zero. It requires the Apply goroutine or
 // the stripe.
-func (s *Shard) named(name coupon.Hash) coupon.ID {
+func (s *Shard) ownerOfName(name coupon.Hash) coupon.ID {
 	t := &s.slots[name.Slot()]
 	v, ok := t.nameIndex.find(t.a, name.Lo, func(v uint64) bool {
 		return nameRow(t.names.at(t.a, uint32(v), nameRowBytes)).hash() == name
@@ -59,13 +59,13 @@ func (s *Shard) named(name coupon.Hash) coupon.ID {
 // addName assigns an unclaimed identifier. The stripe must be held.
 func (s *Shard) addName(name coupon.Hash, owner coupon.ID) {
 	slot := name.Slot()
-	ordinal, b := s.slots[slot].names.add(s.memoryOf(slot), nameRowBytes)
+	ordinal, b := s.slots[slot].names.add(s.arenaOf(slot), nameRowBytes)
 	nameRow(b).set(name, owner)
-	s.noteName(slot, ordinal, b)
+	s.indexName(slot, ordinal, b)
 }
 
-func (s *Shard) noteName(slot uint16, ordinal uint32, row nameRow) {
-	s.slots[slot].nameIndex.add(s.memoryOf(slot), row.hash().Lo, uint64(ordinal))
+func (s *Shard) indexName(slot uint16, ordinal uint32, row nameRow) {
+	s.slots[slot].nameIndex.add(s.arenaOf(slot), row.hash().Lo, uint64(ordinal))
 	s.namesOf.add(s.common, seqHash(packID(row.owner())), uint64(packPlace(slot, ordinal)))
 	s.grow(nameBytes)
 }
@@ -75,7 +75,7 @@ func (s *Shard) noteName(slot uint16, ordinal uint32, row nameRow) {
 func (s *Shard) placesOf(places []uint32, owner coupon.ID) []uint32 {
 	s.namesOf.find(s.common, seqHash(packID(owner)), func(v uint64) bool {
 		slot, ordinal := unpackPlace(uint32(v))
-		if nameRow(s.slots[slot].names.at(s.memoryOf(slot), ordinal, nameRowBytes)).owner() == owner {
+		if nameRow(s.slots[slot].names.at(s.arenaOf(slot), ordinal, nameRowBytes)).owner() == owner {
 			places = append(places, uint32(v))
 		}
 		return false
@@ -83,12 +83,12 @@ func (s *Shard) placesOf(places []uint32, owner coupon.ID) []uint32 {
 	return places
 }
 
-// forgetName releases an identifier. The stripe must be held.
-func (s *Shard) forgetName(place uint32) {
+// eraseName releases an identifier. The stripe must be held.
+func (s *Shard) eraseName(place uint32) {
 	slot, ordinal := unpackPlace(place)
 	t := &s.slots[slot]
 	row := nameRow(t.names.at(t.a, ordinal, nameRowBytes))
-	s.touch(slot, tableNames, ordinal, row)
+	s.saveUndo(slot, tableNames, ordinal, row)
 	t.nameIndex.remove(t.a, row.hash().Lo, uint64(ordinal))
 	s.namesOf.remove(s.common, seqHash(packID(row.owner())), uint64(place))
 	clear(row)
@@ -107,7 +107,7 @@ func (s *Shard) readNames(r *snapshotReader, slot uint16, n uint32) {
 		case row.hash().Slot() != slot || row.owner().Slot >= coupon.Slots || row.owner().Seq == 0:
 			r.fail("name")
 		default:
-			s.noteName(slot, i, row)
+			s.indexName(slot, i, row)
 		}
 	}
 }
@@ -130,7 +130,7 @@ func (s *Shard) Named(name coupon.Hash) Known {
 
 // Known looks up a customer by ID. Erased customers are not found.
 func (s *Shard) Known(id coupon.ID) Known {
-	id, p := s.rlockLead(id)
+	id, p := s.rlockCanonical(id)
 	defer p.mu.RUnlock()
 	row, _ := s.customerOf(id)
 	if row == nil {

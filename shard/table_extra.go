@@ -56,8 +56,8 @@ func (b extraBlock) blob(i int) []byte {
 	return b[off : off+n : off+n]
 }
 
-func (b extraBlock) past() past {
-	if b.mask()&specPast == 0 {
+func (b extraBlock) history() termsHistory {
+	if b.mask()&specHistory == 0 {
 		return nil
 	}
 	off := extraFixedBytes
@@ -65,7 +65,7 @@ func (b extraBlock) past() past {
 		off += int(binary.LittleEndian.Uint16(b[extraLengths+2*i:]))
 	}
 	end := len(b) - b.lots().size() - b.pendings().size() - len(b.pin()) - len(b.debtField())
-	return past(b[min(off, end):end:end])
+	return termsHistory(b[min(off, end):end:end])
 }
 
 // spec reads the code's own fields; byte fields alias the block.
@@ -73,7 +73,7 @@ func (b extraBlock) spec(sp *Spec) {
 	*sp = Spec{
 		Mask: b.mask(), Limit: b.i64(extraLimit), PerCustomer: b.i64(extraPerCustomer),
 		Gift: b.i64(extraIssued), Currency: b.currency(), From: b.i64(extraFrom), Until: b.i64(extraUntil),
-		Holder: unpackID(uint64(b.i64(extraHolder))), past: b.past(), lots: b.lots(), pending: b.pendings(),
+		Holder: unpackID(uint64(b.i64(extraHolder))), history: b.history(), lots: b.lots(), pending: b.pendings(),
 	}
 	if pin := b.pin(); pin != nil {
 		sp.PIN, sp.tries = pin.read()
@@ -97,7 +97,7 @@ func (sp *Spec) needsExtra(used int64) bool {
 }
 
 func (sp *Spec) extraBytes() int {
-	size := extraFixedBytes + len(sp.past) + sp.pinBytes() + sp.pending.size() + sp.lots.size()
+	size := extraFixedBytes + len(sp.history) + sp.pinBytes() + sp.pending.size() + sp.lots.size()
 	if sp.debt > 0 {
 		size += debtBytes
 	}
@@ -127,7 +127,7 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 	ref := s.allocBlob(slot, size)
 	s.grow(size)
 	s.extraBytes += int64(size)
-	b := extraBlock(s.memoryOf(slot).At(ref, size))
+	b := extraBlock(s.arenaOf(slot).At(ref, size))
 	binary.LittleEndian.PutUint32(b, uint32(size)|marked)
 	b.setMask(sp.Mask &^ SpecDisabled)
 	binary.LittleEndian.PutUint16(b[6:], sp.Currency)
@@ -147,7 +147,7 @@ func (s *Shard) newExtra(slot uint16, sp *Spec, used, balance, updated int64) ar
 			off += copy(b[off:], *f.b)
 		}
 	}
-	off += copy(b[off:], sp.past)
+	off += copy(b[off:], sp.history)
 	if sp.debt > 0 {
 		b.put(off, sp.debt)
 		off += debtBytes
@@ -174,40 +174,40 @@ func (s *Shard) extraOf(slot uint16, row codeRow) extraBlock {
 		return nil
 	}
 	ref := row.extra()
-	n := binary.LittleEndian.Uint32(s.memoryOf(slot).At(ref, 4)) &^ extraMarks
-	return extraBlock(s.memoryOf(slot).At(ref, int(n)))
+	n := binary.LittleEndian.Uint32(s.arenaOf(slot).At(ref, 4)) &^ extraMarks
+	return extraBlock(s.arenaOf(slot).At(ref, int(n)))
 }
 
-// ownExtra returns the code's extra block for writing, creating it if needed. A receipt held in the
+// mutableExtra returns the code's extra block for writing, creating it if needed. A receipt held in the
 // row moves to the receipt index.
-func (s *Shard) ownExtra(slot uint16, ordinal uint32, row codeRow) extraBlock {
+func (s *Shard) mutableExtra(slot uint16, ordinal uint32, row codeRow) extraBlock {
 	if extra := s.extraOf(slot, row); extra != nil {
-		s.touchExtra(slot, row.extra(), extra)
+		s.saveExtraUndo(slot, row.extra(), extra)
 		return extra
 	}
-	s.touch(slot, tableCodes, ordinal, row)
+	s.saveUndo(slot, tableCodes, ordinal, row)
 	var used int64
 	if row.has(flagUsed) {
 		used = 1
 	}
 	last := s.journal.read(row.lastUse())
 	if last != nil {
-		s.remember(slot, last)
+		s.indexReceipt(slot, last)
 	}
 	ref := s.newExtra(slot, &Spec{}, used, 0, 0)
-	row.setUse(row.use()&(flagOff|flagDead|flagWithdrawn) | flagExtra | uint64(ref))
+	row.setUse(row.use()&(flagDisabled|flagDeleted|flagWithdrawn) | flagExtra | uint64(ref))
 	if last != nil && used > 0 {
-		s.rememberOrderOf(slot, last)
+		s.indexEncodedOrder(slot, last)
 	}
 	return s.extraOf(slot, row)
 }
 
 // replaceExtra reallocates the code's extra block from sp.
 func (s *Shard) replaceExtra(slot uint16, ordinal uint32, row codeRow, sp *Spec) {
-	old := s.ownExtra(slot, ordinal, row)
+	old := s.mutableExtra(slot, ordinal, row)
 	oldRef, size := row.extra(), old.size()
 	ref := s.newExtra(slot, sp, old.i64(extraUsed), old.i64(extraBalance), s.now)
-	s.touch(slot, tableCodes, ordinal, row)
+	s.saveUndo(slot, tableCodes, ordinal, row)
 	row.setUse(row.use()&^(1<<32-1) | uint64(ref))
 	s.extraBytes -= int64(size)
 	s.freeLater(slot, oldRef, size)
@@ -221,8 +221,8 @@ func (s *Shard) campaignOf(ordinal uint32) *campaignState {
 	return s.campaigns[ordinal]
 }
 
-// worth returns a new card's balance, from sp or its campaign.
-func (s *Shard) worth(campaign uint32, sp *Spec) (gift int64, currency uint16, ok bool) {
+// initialBalance returns a new card's balance, from sp or its campaign.
+func (s *Shard) initialBalance(campaign uint32, sp *Spec) (gift int64, currency uint16, ok bool) {
 	if sp.has(SpecGift) {
 		return sp.Gift, sp.Currency, true
 	}
@@ -286,10 +286,10 @@ type CodeView struct {
 	// Debt is repaid from later credits before they can be spent. Balance is zero while it lasts.
 	Debt int64
 
-	past    past // for readers: see At
+	history termsHistory // for readers: see At
 	lots    lots
 	pending pendings
-	counted uint64 // first record counted per customer; see CodeView.counts
+	counted uint64 // first record counted per customer; see CodeView.countsPerCustomer
 }
 
 // InPoints reports whether v is a loyalty card. The shard treats it as a gift card denominated in
@@ -302,7 +302,7 @@ func (s *Shard) view(slot uint16, ordinal uint32, row codeRow, v *CodeView) {
 	*v = CodeView{
 		Found: true, Slot: slot, Ordinal: ordinal, ID: issue.codeID(slot, ordinal), Version: row.version(),
 		Project: issue.project(), Campaign: issue.campaign(), Created: issue.stamp(), IssueSeq: issue.seq(),
-		Disabled: row.has(flagOff | flagWithdrawn), Deleted: row.has(flagDead),
+		Disabled: row.has(flagDisabled | flagWithdrawn), Deleted: row.has(flagDeleted),
 		Limit: 1, From: AlwaysFrom, Until: AlwaysUntil,
 	}
 	v.Fence = s.projectFence(v.Project)
@@ -317,7 +317,7 @@ func (s *Shard) view(slot uint16, ordinal uint32, row codeRow, v *CodeView) {
 	}
 	if extra := s.extraOf(slot, row); extra != nil {
 		if v.applyExtra(extra); v.lots != nil || v.pending != nil {
-			v.leaveOut(s.time.Load())
+			v.advanceTo(s.time.Load())
 		}
 	}
 }
@@ -326,15 +326,15 @@ func (v *CodeView) applyExtra(extra extraBlock) {
 	var sp Spec
 	extra.spec(&sp)
 	campaign := v.counted
-	v.Mask, v.Used, v.Updated = sp.Mask&^specPast, extra.i64(extraUsed), extra.i64(extraUpdated)
+	v.Mask, v.Used, v.Updated = sp.Mask&^specHistory, extra.i64(extraUsed), extra.i64(extraUpdated)
 	if sp.has(SpecLimit) {
 		v.Limit = sp.Limit
 	}
 	if sp.has(SpecPerCustomer) {
 		v.PerCustomer, v.counted = sp.PerCustomer, 0
 	}
-	if len(sp.past) > 0 {
-		v.applyPast(sp.past, campaign)
+	if len(sp.history) > 0 {
+		v.applyHistory(sp.history, campaign)
 	}
 	if sp.has(SpecGift) {
 		v.IsGift, v.Currency, v.Issued, v.Balance = true, sp.Currency, sp.Gift, extra.i64(extraBalance)

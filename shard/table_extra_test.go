@@ -57,8 +57,8 @@ func TestFreedBlocksTakeEachOthersPlaces(t *testing.T) {
 	}
 	// An eighth is what a size class may waste; as much again is the scatter of how
 	// many blocks of each class live at a time; each shard begins a region before the last one is full.
-	if mapped, most := w.s.mapped.Load(), live+live/2+int64(1+len(w.s.shards))*arena.RegionBytes; mapped > most {
-		t.Errorf("%d bytes taken for %d that lived at most, want no more than %d", mapped, live, most)
+	if mapped, limit := w.s.mapped.Load(), live+live/2+int64(1+len(w.s.arenas))*arena.RegionBytes; mapped > limit {
+		t.Errorf("%d bytes taken for %d that lived at most, want no more than %d", mapped, live, limit)
 	}
 }
 
@@ -68,7 +68,7 @@ func TestFreedBlocksTakeEachOthersPlaces(t *testing.T) {
 // when twice the budget is taken, and a start must give the memory back.
 //
 //test:norace
-func TestAnAdversaryOfSizesIsFoundOut(t *testing.T) {
+func TestFragmentationIsDetected(t *testing.T) {
 	const codes, budget = 1600, 24 << 20
 	w := newSized(t, codes, budget)
 	crowdedAt := int64(2*budget + crowdedSlackBytes)
@@ -90,7 +90,7 @@ func TestAnAdversaryOfSizesIsFoundOut(t *testing.T) {
 		t.Errorf("crowded at %d bytes, want at %d", mapped, crowdedAt)
 	}
 	again := w.restored()
-	if again.s.Crowded() || again.s.mapped.Load() > budget+budget/2+int64(1+len(again.s.shards))*arena.RegionBytes {
+	if again.s.Crowded() || again.s.mapped.Load() > budget+budget/2+int64(1+len(again.s.arenas))*arena.RegionBytes {
 		t.Errorf("%d bytes taken after a start", again.s.mapped.Load())
 	}
 	if got := again.s.Memory(); got.Logical != m.Logical || got.Codes != m.Codes {

@@ -86,7 +86,7 @@ func TestIndexBytesPerEntry(t *testing.T) {
 func TestReservedIndex(t *testing.T) {
 	const seed = 5
 	t.Logf("seed %d", seed)
-	f := func(n uint32, most float64) {
+	f := func(n uint32, limit float64) {
 		t.Helper()
 		rng := rand.New(rand.NewPCG(seed, uint64(n)))
 		a := arena.New()
@@ -101,7 +101,7 @@ func TestReservedIndex(t *testing.T) {
 			if v+1 != int(n) {
 				continue
 			}
-			if per := float64(a.Used()) / float64(n); per > most {
+			if per := float64(a.Used()) / float64(n); per > limit {
 				t.Errorf("%d entries take %.1f bytes each", n, per)
 			}
 			if grown := a.Used() - taken; grown > taken/10 {

@@ -65,7 +65,7 @@ func (j *journal) append(r *Record) {
 }
 
 func (j *journal) appendEncoded(b []byte) {
-	a := j.memoryOf(j.rows.len() + 1)
+	a := j.arenaOf(j.rows.len() + 1)
 	ref := a.Alloc(recordBlock(len(b)))
 	copy(a.At(ref, len(b)), b)
 	j.chain = chainDigest(j.chain, b)
@@ -89,20 +89,20 @@ func recordBlock(n int) int {
 
 // at returns record seq, in (freed, last], without locking. It is for Apply and for snapshots,
 // which prevent freeing.
-func (j *journal) at(seq uint64) front {
+func (j *journal) at(seq uint64) encodedRecord {
 	ref := refAt(j.rows.at(j.a, seq-1, journalRowBytes))
-	a := j.memoryOf(seq)
+	a := j.arenaOf(seq)
 	n := binary.LittleEndian.Uint32(a.At(ref, 4))
-	return front(a.At(ref, int(n)))
+	return encodedRecord(a.At(ref, int(n)))
 }
 
-func (j *journal) memoryOf(seq uint64) *arena.Arena { return j.blocks[seq&uint64(len(j.blocks)-1)] }
+func (j *journal) arenaOf(seq uint64) *arena.Arena { return j.blocks[seq&uint64(len(j.blocks)-1)] }
 
 func refAt(row []byte) arena.Ref { return arena.Ref(binary.LittleEndian.Uint32(row)) }
 
 // read returns record seq, or nil if it is missing or archived. Readers must hold a stripe while
 // using the bytes.
-func (j *journal) read(seq uint64) front {
+func (j *journal) read(seq uint64) encodedRecord {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
 	if seq <= j.archived || seq > j.rows.len() {
@@ -111,8 +111,8 @@ func (j *journal) read(seq uint64) front {
 	return j.at(seq)
 }
 
-// kept also returns records archived since the snapshot was taken.
-func (j *journal) kept(seq uint64) front {
+// readForSnapshot also returns records archived since the snapshot was taken.
+func (j *journal) readForSnapshot(seq uint64) encodedRecord {
 	j.mu.RLock()
 	defer j.mu.RUnlock()
 	return j.at(seq)
@@ -132,12 +132,12 @@ func (s *Shard) commit(slot uint16, r *Record) coupon.ID {
 	t := &s.slots[slot]
 	r.ID = s.nextID(slot, uint32(t.events.len())+1)
 	r.Seq = s.journal.rows.len() + 1
-	if s.spot.Branch != 0 {
-		r.noteSpot(s.spot)
+	if s.location.Branch != 0 {
+		r.setLocation(s.location)
 	}
-	s.noteNewest(r) // before the append: readers assume these tables cover the whole journal
+	s.trackConflicts(r) // before the append: readers assume these tables cover the whole journal
 	s.journal.append(r)
-	s.weigh(s.journal.scratch, 1)
+	s.accountRecord(s.journal.scratch, 1)
 	binary.LittleEndian.PutUint64(t.events.add(t.a, eventRowBytes), r.Seq)
 	return r.ID
 }

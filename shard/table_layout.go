@@ -46,7 +46,7 @@ type slot struct {
 
 	rollbacks index // redemption's sequence -> journal sequence of its newest rollback
 
-	endings endings // of points
+	expiries expirySchedule // of points
 }
 
 // codeRow is a code, 20 bytes, little-endian:
@@ -61,10 +61,10 @@ type codeRow []byte
 const codeRowBytes = 20
 
 const (
-	flagOff   = uint64(1) << 56 // disabled
-	flagDead  = uint64(1) << 57 // deleted: a tombstone
-	flagUsed  = uint64(1) << 58 // a single-use code without an extra block: used up
-	flagExtra = uint64(1) << 59 // the low 32 bits are the Ref of an extra block
+	flagDisabled = uint64(1) << 56 // disabled
+	flagDeleted  = uint64(1) << 57 // deleted: a tombstone
+	flagUsed     = uint64(1) << 58 // a single-use code without an extra block: used up
+	flagExtra    = uint64(1) << 59 // the low 32 bits are the Ref of an extra block
 	// flagWithdrawn suspends a code until deletion. Older binaries reject snapshots with it, so it
 	// requires WithdrawVersion.
 	flagWithdrawn = uint64(1) << 60
@@ -94,10 +94,10 @@ func (c codeRow) setFlag(f uint64, on bool) {
 	}
 }
 
-// switchTo enables or disables the code, overriding a withdrawal.
-func (c codeRow) switchTo(on bool) {
+// setEnabled enables or disables the code, overriding a withdrawal.
+func (c codeRow) setEnabled(on bool) {
 	c.setFlag(flagWithdrawn, false)
-	c.setFlag(flagOff, !on)
+	c.setFlag(flagDisabled, !on)
 }
 
 // useRow counts the uses of one code by one customer, 16 bytes:

@@ -20,8 +20,8 @@ const (
 	LotsMax      = 366
 	lotsBytesMax = LotsMax*lotBytes + 2
 	hasLots      = uint32(1) << 31
-	// endingBytes is the budget cost of a card's entry in the expiry schedule.
-	endingBytes = 32
+	// expiryEntryBytes is the budget cost of a card's entry in the expiry schedule.
+	expiryEntryBytes = 32
 )
 
 func (l lots) until(i int) int64  { return int64(binary.LittleEndian.Uint64(l[i*lotBytes:])) }
@@ -43,8 +43,8 @@ func (l lots) sum() (n int64) {
 	return n
 }
 
-// ended returns the number and total of the lots expired at now.
-func (l lots) ended(now int64) (n int, sum int64) {
+// expired returns the number and total of the lots expired at now.
+func (l lots) expired(now int64) (n int, sum int64) {
 	for ; n < l.len() && l.until(n) <= now; n++ {
 		sum += l.amount(n)
 	}
@@ -64,13 +64,13 @@ func (l lots) with(until, amount int64) lots {
 	}
 	out = slices.Insert(out, at*lotBytes, lots(nil).add(until, amount)...)
 	if out.len() > LotsMax {
-		out = out.closer()
+		out = out.mergeClosest()
 	}
 	return out
 }
 
-// closer merges the two closest lots into the later one, so that no point expires early.
-func (l lots) closer() lots {
+// mergeClosest merges the two closest lots into the later one, so that no point expires early.
+func (l lots) mergeClosest() lots {
 	at := 0
 	for i := 1; i < l.len()-1; i++ {
 		if l.until(i+1)-l.until(i) < l.until(at+1)-l.until(at) {
@@ -100,11 +100,11 @@ func (l lots) take(n, first int64) (rest, taken lots) {
 	for i := range rest.len() {
 		of(i)
 	}
-	return rest.full(), taken
+	return rest.dropEmpty(), taken
 }
 
-// full drops lots that are empty.
-func (l lots) full() lots {
+// dropEmpty drops lots that are empty.
+func (l lots) dropEmpty() lots {
 	out := l[:0]
 	for i := range l.len() {
 		if l.amount(i) > 0 {
@@ -114,9 +114,9 @@ func (l lots) full() lots {
 	return out
 }
 
-// back returns the lots restored by refunding n more of total points, after done. The
+// refunded returns the lots restored by refunding n more of total points, after done. The
 // latest-expiring points return first, as if the redemption had been smaller.
-func (l lots) back(total, done, n int64) (out lots) {
+func (l lots) refunded(total, done, n int64) (out lots) {
 	skip := func(amount int64) int64 {
 		some := min(done, amount)
 		done -= some
@@ -133,8 +133,8 @@ func (l lots) back(total, done, n int64) (out lots) {
 	return out
 }
 
-// sound validates lots from a snapshot against the card's balance.
-func (l lots) sound(balance int64) bool {
+// valid validates lots from a snapshot against the card's balance.
+func (l lots) valid(balance int64) bool {
 	for i := range l.len() {
 		if l.amount(i) <= 0 || l.amount(i) > balance || l.until(i) <= 0 || i > 0 && l.until(i-1) >= l.until(i) {
 			return false
@@ -160,8 +160,8 @@ func (l lots) size() int {
 	return len(l) + 2
 }
 
-// leaveOut activates pending points and expires lots in v as of now.
-func (v *CodeView) leaveOut(now int64) {
+// advanceTo activates pending points and expires lots in v as of now.
+func (v *CodeView) advanceTo(now int64) {
 	for e, rest, ok := v.pending.first(); ok && e.From <= now; e, rest, ok = rest.first() {
 		v.pending = rest
 		repaid := min(e.Amount, v.Debt)
@@ -173,7 +173,7 @@ func (v *CodeView) leaveOut(now int64) {
 			v.lots = v.lots.with(e.Until, kept)
 		}
 	}
-	n, ended := v.lots.ended(now)
+	n, ended := v.lots.expired(now)
 	v.Balance += v.Ended - ended
 	v.Issued += v.Ended - ended
 	if v.Ended = ended; n > 0 {
@@ -195,13 +195,13 @@ func (v *CodeView) EachEnd(f func(until, points int64)) {
 
 // setLots replaces a card's lots. The stripe must be held.
 func (s *Shard) setLots(slot uint16, ordinal uint32, row codeRow, all lots) {
-	s.setEnds(slot, ordinal, row, all, s.extraOf(slot, row).pendings())
+	s.setLotsAndPending(slot, ordinal, row, all, s.extraOf(slot, row).pendings())
 }
 
-func (s *Shard) setEnds(slot uint16, ordinal uint32, row codeRow, all lots, waiting pendings) {
-	extra := s.ownExtra(slot, ordinal, row)
+func (s *Shard) setLotsAndPending(slot uint16, ordinal uint32, row codeRow, all lots, waiting pendings) {
+	extra := s.mutableExtra(slot, ordinal, row)
 	was, waited := extra.lots(), extra.pendings()
-	s.noteEnding(slot, ordinal, nextOf(was, waited), nextOf(all, waiting))
+	s.scheduleExpiry(slot, ordinal, nextDueTime(was, waited), nextDueTime(all, waiting))
 	if len(was) == len(all) && len(waited) == len(waiting) {
 		copy(was, all)
 		copy(waited, waiting)
@@ -215,8 +215,8 @@ func (s *Shard) setEnds(slot uint16, ordinal uint32, row codeRow, all lots, wait
 	s.extraOf(slot, row).put(extraUpdated, updated)
 }
 
-// nextOf returns the next expiration or activation time, or 0.
-func nextOf(l lots, waiting pendings) (next int64) {
+// nextDueTime returns the next expiration or activation time, or 0.
+func nextDueTime(l lots, waiting pendings) (next int64) {
 	if l.len() > 0 {
 		next = l.until(0)
 	}
@@ -226,68 +226,68 @@ func nextOf(l lots, waiting pendings) (next int64) {
 	return next
 }
 
-// endings maps a slot's cards to their next expiration or activation. It is derived state for the
+// expirySchedule maps a slot's cards to their next expiration or activation. It is derived state for the
 // engine's scheduling; Apply does not depend on it.
-type endings struct {
+type expirySchedule struct {
 	first map[uint32]int64
 	next  int64 // lower bound over all cards
 }
 
-// noteEnding updates the schedule when a card's nextOf changes. The stripe must be held.
-func (s *Shard) noteEnding(slot uint16, ordinal uint32, was, is int64) {
-	e := &s.slots[slot].endings
+// scheduleExpiry updates the schedule when a card's nextDueTime changes. The stripe must be held.
+func (s *Shard) scheduleExpiry(slot uint16, ordinal uint32, was, is int64) {
+	e := &s.slots[slot].expiries
 	switch {
 	case is == 0 && was == 0:
 		return
 	case is == 0:
 		delete(e.first, ordinal)
-		s.grow(-endingBytes)
+		s.grow(-expiryEntryBytes)
 		return
 	case was == 0:
-		s.grow(endingBytes)
+		s.grow(expiryEntryBytes)
 	}
 	if e.first == nil {
 		e.first, e.next = map[uint32]int64{}, AlwaysUntil
 	}
 	e.first[ordinal] = is
 	e.next = min(e.next, is)
-	s.endsBy(e.next)
+	s.lowerNextDue(e.next)
 }
 
-// endsBy lowers nextEnd.
-func (s *Shard) endsBy(until int64) {
-	for old := s.nextEnd.Load(); until < old && !s.nextEnd.CompareAndSwap(old, until); {
-		old = s.nextEnd.Load()
+// lowerNextDue lowers nextPointsDue.
+func (s *Shard) lowerNextDue(until int64) {
+	for old := s.nextPointsDue.Load(); until < old && !s.nextPointsDue.CompareAndSwap(old, until); {
+		old = s.nextPointsDue.Load()
 	}
 }
 
 // NextEnd returns a lower bound on the replicated time of the next unrecorded points expiration.
-func (s *Shard) NextEnd() int64 { return s.nextEnd.Load() }
+func (s *Shard) NextEnd() int64 { return s.nextPointsDue.Load() }
 
 // EndedCards appends cards with unrecorded expirations as of now, up to the given length.
-func (s *Shard) EndedCards(dst []CodePlace, now int64, most int) []CodePlace {
-	s.nextEnd.Store(AlwaysUntil)
+func (s *Shard) EndedCards(dst []CodePlace, now int64, limit int) []CodePlace {
+	s.nextPointsDue.Store(AlwaysUntil)
 	for slot := range s.slots {
 		p := s.lock(uint16(slot))
-		e := &s.slots[slot].endings
-		if e.first != nil && e.next <= now && len(dst) < most {
+		e := &s.slots[slot].expiries
+		if e.first != nil && e.next <= now && len(dst) < limit {
 			e.next = AlwaysUntil
 			for ordinal, until := range e.first { // order: each gets a command of its own
 				e.next = min(e.next, until)
-				if until <= now && len(dst) < most {
+				if until <= now && len(dst) < limit {
 					dst = append(dst, CodePlace{uint16(slot), ordinal})
 				}
 			}
 		}
 		if e.first != nil {
-			s.endsBy(e.next)
+			s.lowerNextDue(e.next)
 		}
 		p.mu.Unlock()
 	}
 	return dst
 }
 
-func (l lots) and(more lots) lots {
+func (l lots) merge(more lots) lots {
 	for i := range more.len() {
 		l = l.with(more.until(i), more.amount(i))
 	}
@@ -299,7 +299,7 @@ func (s *Shard) PendingCards(campaign uint32) (all []CodePlace) {
 	for slot := range s.slots {
 		p := s.rlock(uint16(slot))
 		s.meta.RLock()
-		for ordinal := range s.slots[slot].endings.first { // order: sorted below
+		for ordinal := range s.slots[slot].expiries.first { // order: sorted below
 			row := s.codeRow(uint16(slot), ordinal)
 			if s.issueAt(row.issue()).campaign() == campaign && s.extraOf(uint16(slot), row).pendings() != nil {
 				all = append(all, CodePlace{uint16(slot), ordinal})

@@ -60,9 +60,9 @@ func (s *Shard) charge(name coupon.Hash, by, until int64) {
 		s.addMeter(name, by, until)
 		return
 	}
-	s.touch(slot, tableMeters, ordinal, row)
+	s.saveUndo(slot, tableMeters, ordinal, row)
 	if row.set(name, max(row.used()+by, 0), max(row.until(), until)); row.used() == 0 {
-		s.forgetMeter(slot, ordinal, row)
+		s.freeMeterRow(slot, ordinal, row)
 	}
 }
 
@@ -75,7 +75,7 @@ func (s *Shard) addMeter(name coupon.Hash, used, until int64) {
 		ordinal, row = t.meters.add(t.a, meterRowBytes)
 	} else {
 		row = t.meters.at(t.a, ordinal, meterRowBytes)
-		s.touch(slot, tableMeters, ordinal, row)
+		s.saveUndo(slot, tableMeters, ordinal, row)
 		t.freeMeter = uint32(row.used())
 	}
 	row.set(name, used, until)
@@ -85,10 +85,10 @@ func (s *Shard) addMeter(name coupon.Hash, used, until int64) {
 	s.metersAdded++
 }
 
-// forgetMeter frees a row. The stripe is held.
-func (s *Shard) forgetMeter(slot uint16, ordinal uint32, row meterRow) {
+// freeMeterRow frees a row. The stripe is held.
+func (s *Shard) freeMeterRow(slot uint16, ordinal uint32, row meterRow) {
 	t := &s.slots[slot]
-	s.touch(slot, tableMeters, ordinal, row)
+	s.saveUndo(slot, tableMeters, ordinal, row)
 	t.meterIndex.remove(t.a, row.name().Lo, uint64(ordinal))
 	row.set(coupon.Hash{}, int64(t.freeMeter), 0)
 	t.freeMeter = ordinal + 1
@@ -96,52 +96,52 @@ func (s *Shard) forgetMeter(slot uint16, ordinal uint32, row meterRow) {
 	s.meters--
 }
 
-// hurriedSteps is the extra sweep per command while memory is full: tens of microseconds.
-const hurriedSteps = 512
+// fullSweepSteps is the extra sweep per command while memory is full: tens of microseconds.
+const fullSweepSteps = 512
 
-// meterHand is the position of the clock sweep that collects expired meters.
-type meterHand struct {
+// meterCursor is the position of the clock sweep that collects expired meters.
+type meterCursor struct {
 	slot uint16
 	row  uint32
 }
 
-// endless encodes the campaign in the until field of a meter without a period. First-version meters
+// campaignLifetime encodes the campaign in the until field of a meter without a period. First-version meters
 // have AlwaysUntil and are never collected. Publications also encode a code location; see
 // table_publication.go.
-func endless(campaign uint32) int64 { return AlwaysUntil - int64(campaign) }
+func campaignLifetime(campaign uint32) int64 { return AlwaysUntil - int64(campaign) }
 
-// endlessSpan is the range below AlwaysUntil that encodes a campaign and location.
-const endlessSpan = 1 << (publicationBits + 32)
+// lifetimeSpan is the range below AlwaysUntil that encodes a campaign and location.
+const lifetimeSpan = 1 << (publicationBits + 32)
 
-// outlived reports whether the meter's period or campaign has ended.
-func (s *Shard) outlived(row meterRow) bool {
-	if of := AlwaysUntil - row.until(); of < endlessSpan {
+// meterExpired reports whether the meter's period or campaign has ended.
+func (s *Shard) meterExpired(row meterRow) bool {
+	if of := AlwaysUntil - row.until(); of < lifetimeSpan {
 		c := s.campaignOf(uint32(of % campaignsMax))
 		return c != nil && c.Ended
 	}
 	return row.until() <= s.now
 }
 
-// passMeters sweeps three rows per meter that the command added, so at most about half are expired
+// sweepMeters sweeps three rows per meter that the command added, so at most about half are expired
 // and other commands pay nothing. No stripe may be held.
-func (s *Shard) passMeters() {
+func (s *Shard) sweepMeters() {
 	steps := 3 * s.metersAdded
-	if s.full(recordRoom) {
-		steps += hurriedSteps
+	if s.full(recordOverheadMax) {
+		steps += fullSweepSteps
 	}
 	for range steps {
-		t := &s.slots[s.hand.slot]
-		if s.hand.row >= t.meters.n {
-			s.hand = meterHand{slot: (s.hand.slot + 1) % coupon.Slots}
+		t := &s.slots[s.meterSweep.slot]
+		if s.meterSweep.row >= t.meters.n {
+			s.meterSweep = meterCursor{slot: (s.meterSweep.slot + 1) % coupon.Slots}
 			continue
 		}
-		row := meterRow(t.meters.at(t.a, s.hand.row, meterRowBytes))
-		if !row.name().IsZero() && s.outlived(row) {
-			p := s.lock(s.hand.slot)
-			s.forgetMeter(s.hand.slot, s.hand.row, row)
+		row := meterRow(t.meters.at(t.a, s.meterSweep.row, meterRowBytes))
+		if !row.name().IsZero() && s.meterExpired(row) {
+			p := s.lock(s.meterSweep.slot)
+			s.freeMeterRow(s.meterSweep.slot, s.meterSweep.row, row)
 			p.mu.Unlock()
 		}
-		s.hand.row++
+		s.meterSweep.row++
 	}
 	s.metersAdded = 0
 }

@@ -28,25 +28,25 @@ func (o *redemption) isShared(part, take int) bool {
 	return false
 }
 
-// sharers returns the name of an order's reference count, in the meter's slot. It cannot collide
+// refCountMeter returns the name of an order's reference count, in the meter's slot. It cannot collide
 // with meterOf, since order and customer IDs differ.
-func sharers(meter coupon.Hash, order coupon.ID) coupon.Hash {
+func refCountMeter(meter coupon.Hash, order coupon.ID) coupon.Hash {
 	id := packID(order)
 	return coupon.Hash{Hi: seqHash(meter.Hi ^ seqHash(id)), Lo: seqHash(meter.Lo ^ id)}.In(meter.Slot())
 }
 
-// endsShare decrements the reference count and reports whether it reached zero. The stripe must be
+// releaseShare decrements the reference count and reports whether it reached zero. The stripe must be
 // held.
-func (s *Shard) endsShare(meter coupon.Hash, order coupon.ID) bool {
-	name := sharers(meter, order)
+func (s *Shard) releaseShare(meter coupon.Hash, order coupon.ID) bool {
+	name := refCountMeter(meter, order)
 	s.charge(name, -1, 0)
 	return s.metered(name) == 0
 }
 
 // isFirstOf reports whether no code before this one in the reservation counts the order on the same meter.
-func (h *reservation) isFirstOf(p *reservedPart, t taken) bool {
-	for i := range h.parts {
-		if before := &h.parts[i]; before == p || slices.Contains(before.takes, t) {
+func (res *reservation) isFirstOf(p *reservedPart, t meterUsage) bool {
+	for i := range res.parts {
+		if before := &res.parts[i]; before == p || slices.Contains(before.takes, t) {
 			return before == p
 		}
 	}

@@ -32,7 +32,7 @@ func (w *meterWorld) use(devices ...string) Reply {
 
 // A limit by day makes a row for each customer, every day. Were they kept, a shard would
 // be full of days that nobody asks for; were one forgotten early, it would be sold again.
-func TestMetersOfPastPeriodsGo(t *testing.T) {
+func TestExpiredMetersAreCollected(t *testing.T) {
 	w := newMeterWorld(t)
 	const devices = 3000
 	for i := range devices {
@@ -55,7 +55,7 @@ func TestMetersOfPastPeriodsGo(t *testing.T) {
 	w.s.budget.Store(w.s.logical)
 	refused := 0
 	for w.use("wednesday").Outcome == coupon.CapacityExceeded {
-		if refused++; refused > (coupon.Slots+2*devices)/hurriedSteps+1 {
+		if refused++; refused > (coupon.Slots+2*devices)/fullSweepSteps+1 {
 			t.Fatalf("%d meters are left of days that are over", w.s.meters)
 		}
 	}
@@ -150,7 +150,7 @@ func TestReservationsAreBounded(t *testing.T) {
 
 // Limits for all time make a row for each customer. When their campaign is deleted nobody
 // can ask them again, and they would fill the shard for ever.
-func TestMetersGoWithTheirCampaign(t *testing.T) {
+func TestMetersAreCollectedWithCampaign(t *testing.T) {
 	w := newMeterWorld(t)
 	w.campaign(Campaign{Ordinal: 2, Project: 1, Limit: Unlimited})
 	w.create("B", 2, Spec{})

@@ -17,12 +17,12 @@ import (
 
 // With ~ buckets and 1,000 redemptions per second, one in 65 one-second-old reads has a false
 // conflict.
-const newestPlaces = 1 << 16
+const conflictBuckets = 1 << 16
 
-func newestPlace(id coupon.ID) uint64 { return seqHash(packID(id)) % newestPlaces }
+func customerBucket(id coupon.ID) uint64 { return seqHash(packID(id)) % conflictBuckets }
 
-// noteNewest updates the conflict tables for rec.
-func (s *Shard) noteNewest(rec *Record) {
+// trackConflicts updates the conflict tables for rec.
+func (s *Shard) trackConflicts(rec *Record) {
 	s.cancelled.note(rec)
 	s.indexRecent(rec)
 }
@@ -38,33 +38,33 @@ func (s *Shard) indexRecent(rec *Record) {
 	s.notePaid(rec)
 	if rec.Kind == KindSale {
 		s.noteWritten(rec)
-		s.raiseNewest(orderPlace(rec.Project, rec.OrderName()), rec.Seq)
+		s.raiseNewest(orderBucket(rec.Project, rec.OrderName()), rec.Seq)
 		if before := rec.Before().Customer; before != (coupon.ID{}) {
-			s.raiseNewest(newestPlace(before), rec.Seq)
+			s.raiseNewest(customerBucket(before), rec.Seq)
 		}
 	}
-	if rec.Customer != (coupon.ID{}) && rec.changesPast() {
-		s.raiseNewest(newestPlace(rec.Customer), rec.Seq)
+	if rec.Customer != (coupon.ID{}) && rec.changesOrderHistory() {
+		s.raiseNewest(customerBucket(rec.Customer), rec.Seq)
 	}
 	if rec.Kind == KindBalance || rec.Kind == KindPending {
 		if HasField(rec.Details, TagEarned) {
-			s.raiseNewest(earnedPlace(rec.ID.Slot, rec.Ordinal), rec.Seq)
+			s.raiseNewest(earningsBucket(rec.ID.Slot, rec.Ordinal), rec.Seq)
 		}
 	}
 }
 
-func earnedPlace(slot uint16, ordinal uint32) uint64 {
-	return seqHash(1<<63|uint64(packPlace(slot, ordinal))) % newestPlaces
+func earningsBucket(slot uint16, ordinal uint32) uint64 {
+	return seqHash(1<<63|uint64(packPlace(slot, ordinal))) % conflictBuckets
 }
 
-// earnedStands reports whether the card's earnings are unchanged since h.Seen, or the command does
+// earningsUnchanged reports whether the card's earnings are unchanged since h.Seen, or the command does
 // not depend on them.
-func (s *Shard) earnedStands(h *Header, ordinal uint32, details []byte) bool {
+func (s *Shard) earningsUnchanged(h *Header, ordinal uint32, details []byte) bool {
 	return h.Flags&FlagPast == 0 || !HasField(details, TagEarned) ||
-		h.Seen >= s.journal.archived && s.newest[earnedPlace(h.Slot, ordinal)].Load() <= h.Seen
+		h.Seen >= s.journal.archived && s.newest[earningsBucket(h.Slot, ordinal)].Load() <= h.Seen
 }
 
-func (r *Record) changesPast() bool {
+func (r *Record) changesOrderHistory() bool {
 	switch r.Kind {
 	case KindRedeem, KindRollback, KindSale:
 		return true
@@ -80,19 +80,19 @@ func (s *Shard) Newest(customer coupon.ID) (seq uint64) {
 	if customer == (coupon.ID{}) {
 		return 0
 	}
-	for _, id := range s.persons(customer) {
-		seq = max(seq, s.newest[newestPlace(id)].Load())
+	for _, id := range s.customerIDs(customer) {
+		seq = max(seq, s.newest[customerBucket(id)].Load())
 	}
 	return seq
 }
 
-// pastStands reports whether the order history is known to be unchanged since seen.
-func (s *Shard) pastStands(seen uint64, customer coupon.ID) bool {
+// orderHistoryUnchanged reports whether the order history is known to be unchanged since seen.
+func (s *Shard) orderHistoryUnchanged(seen uint64, customer coupon.ID) bool {
 	return seen >= s.journal.archived && s.Newest(customer) <= seen
 }
 
-func orderPlace(project uint32, name []byte) uint64 {
-	return (xxhash.Sum64(name) ^ seqHash(uint64(project))) % newestPlaces
+func orderBucket(project uint32, name []byte) uint64 {
+	return (xxhash.Sum64(name) ^ seqHash(uint64(project))) % conflictBuckets
 }
 
 // Written returns an upper bound on the sequence of an order's last update, or 0 if none is in
@@ -102,21 +102,21 @@ func (s *Shard) Written(project uint32, name []byte) (seq uint64) {
 	return s.written.Load().find(project, name)
 }
 
-// saleStands is orderStands for a sale. A new, unnamed order cannot conflict.
-func (s *Shard) saleStands(seen uint64, rec *Record) bool {
+// saleUnchanged is orderUnchanged for a sale. A new, unnamed order cannot conflict.
+func (s *Shard) saleUnchanged(seen uint64, rec *Record) bool {
 	if rec.Ref == (coupon.ID{}) && !HasField(rec.Details, TagOrderSource) && !HasField(rec.Details, TagOrderName) {
 		return true
 	}
-	return s.orderStands(seen, rec.Project, rec.OrderName())
+	return s.orderUnchanged(seen, rec.Project, rec.OrderName())
 }
 
-// saidStands is orderStands for the order that a redemption is for.
-func (s *Shard) saidStands(seen uint64, project uint32, details []byte) bool {
+// redeemedOrderUnchanged is orderUnchanged for the order that a redemption is for.
+func (s *Shard) redeemedOrderUnchanged(seen uint64, project uint32, details []byte) bool {
 	number := DetailOf(details, TagOrderSource)
-	return len(number) == 0 || s.orderStands(seen, project, number)
+	return len(number) == 0 || s.orderUnchanged(seen, project, number)
 }
 
-// orderStands reports whether the order has not been updated since seen.
-func (s *Shard) orderStands(seen uint64, project uint32, name []byte) bool {
-	return seen >= s.journal.archived && s.newest[orderPlace(project, name)].Load() <= seen
+// orderUnchanged reports whether the order has not been updated since seen.
+func (s *Shard) orderUnchanged(seen uint64, project uint32, name []byte) bool {
+	return seen >= s.journal.archived && s.newest[orderBucket(project, name)].Load() <= seen
 }

@@ -93,8 +93,8 @@ func (t *paidTable) find(project uint32, number []byte) (seq uint64) {
 	return oldest >> 16
 }
 
-// paidStands reports whether nothing was redeemed on the order since a record.
-func (s *Shard) paidStands(seen uint64, project uint32, details []byte) bool {
+// paymentsUnchanged reports whether nothing was redeemed on the order since a record.
+func (s *Shard) paymentsUnchanged(seen uint64, project uint32, details []byte) bool {
 	number := DetailOf(details, TagOrderSource)
 	return len(number) == 0 || seen >= s.journal.archived && s.Paid(project, number) <= seen
 }

@@ -82,7 +82,7 @@ func order(less bool) int {
 	return 1
 }
 
-func (p pendings) sound() bool {
+func (p pendings) valid() bool {
 	n, last := 0, int64(0)
 	for ; len(p) > 0; n++ {
 		e, rest, ok := p.first()

@@ -14,7 +14,7 @@ type pinRow []byte
 const (
 	pinRowBytes = 28
 	hasPIN      = uint32(1) << 29
-	// specPIN flags a PIN in a command's Spec. In a block, the same bit is specPast.
+	// specPIN flags a PIN in a command's Spec. In a block, the same bit is specHistory.
 	specPIN SpecMask = 1 << 15
 )
 
@@ -50,7 +50,7 @@ func (p pinRow) write(pin coupon.PIN, t pinTries) {
 	le.PutUint64(p[20:], uint64(t.until))
 }
 
-func (p pinRow) sound() bool {
+func (p pinRow) valid() bool {
 	if p == nil {
 		return false
 	}

@@ -26,8 +26,8 @@ func publicationName(of uint64, customer coupon.ID, n int) coupon.Hash {
 	return coupon.Hash{Hi: seqHash(of ^ seqHash(id)), Lo: seqHash(id^seqHash(^of)) + uint64(n)}.In(customer.Slot)
 }
 
-// of identifies the campaign or the standalone code.
-func (q *Publish) of() uint64 {
+// scope identifies the campaign or the standalone code.
+func (q *Publish) scope() uint64 {
 	if q.Campaign == 0 && len(q.Codes) > 0 {
 		return 1<<32 | uint64(q.Codes[0].pack())
 	}
@@ -44,14 +44,14 @@ func (s *Shard) publication(name coupon.Hash) (publication, bool) {
 	return publication{unpackID(uint64(row.used())), CodePlace{slot, ordinal}}, true
 }
 
-// notePublication sets an index entry. The stripe must be held.
-func (s *Shard) notePublication(name coupon.Hash, campaign uint32, p publication) {
-	used, until := int64(packID(p.id)), endless(campaign)-int64(p.code.pack())<<publicationBits
+// indexPublication sets an index entry. The stripe must be held.
+func (s *Shard) indexPublication(name coupon.Hash, campaign uint32, p publication) {
+	used, until := int64(packID(p.id)), campaignLifetime(campaign)-int64(p.code.pack())<<publicationBits
 	row, ordinal := s.meter(name)
 	if row == nil {
 		s.addMeter(name, used, until)
 		return
 	}
-	s.touch(name.Slot(), tableMeters, ordinal, row)
+	s.saveUndo(name.Slot(), tableMeters, ordinal, row)
 	row.set(name, used, until)
 }

@@ -10,8 +10,8 @@ import "github.com/scrip-engine/scrip/coupon"
 // deleted between retries. If that code exists, it gets a second entry, so that the key cannot also
 // redeem it alone.
 
-// alive reports whether the record's key is unexpired at now.
-func alive(now int64, f front) bool {
+// receiptLive reports whether the record's key is unexpired at now.
+func receiptLive(now int64, f encodedRecord) bool {
 	memory := int64(coupon.KeyMemoryMillis)
 	if f.flags()&RecordMinted != 0 {
 		memory = coupon.MintedKeyMillis
@@ -28,10 +28,10 @@ func keyKind(kind Kind) Kind {
 	return kind
 }
 
-// answers reports whether f is the live receipt for (kind, key). A full rollback releases a derived
+// isReceiptFor reports whether f is the live receipt for (kind, key). A full rollback releases a derived
 // key.
-func (s *Shard) answers(now int64, f front, kind Kind, key coupon.Hash) bool {
-	if keyKind(f.kind()) != keyKind(kind) || f.key() != key || !alive(now, f) {
+func (s *Shard) isReceiptFor(now int64, f encodedRecord, kind Kind, key coupon.Hash) bool {
+	if keyKind(f.kind()) != keyKind(kind) || f.key() != key || !receiptLive(now, f) {
 		return false
 	}
 	if f.flags()&RecordDerived == 0 {
@@ -42,13 +42,13 @@ func (s *Shard) answers(now int64, f front, kind Kind, key coupon.Hash) bool {
 }
 
 // receiptOfCode finds the receipt for (kind, code, key), or nil.
-func (s *Shard) receiptOfCode(now int64, kind Kind, slot uint16, ordinal uint32, row codeRow, key coupon.Hash) front {
+func (s *Shard) receiptOfCode(now int64, kind Kind, slot uint16, ordinal uint32, row codeRow, key coupon.Hash) encodedRecord {
 	if key.IsZero() {
 		return nil
 	}
 	if kind == KindRedeem && !row.has(flagExtra) {
 		if seq := row.lastUse(); seq != 0 {
-			if f := s.journal.read(seq); f != nil && s.answers(now, f, kind, key) {
+			if f := s.journal.read(seq); f != nil && s.isReceiptFor(now, f, kind, key) {
 				return f
 			}
 		}
@@ -57,14 +57,14 @@ func (s *Shard) receiptOfCode(now int64, kind Kind, slot uint16, ordinal uint32,
 }
 
 // receipt finds the receipt for (kind, anchor, key) in a slot, or nil.
-func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key coupon.Hash) front {
+func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key coupon.Hash) encodedRecord {
 	if key.IsZero() {
 		return nil
 	}
-	var found front
-	s.slots[slot].receipts.find(s.memoryOf(slot), receiptHash(key, anchor), func(seq uint64) bool {
+	var found encodedRecord
+	s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(key, anchor), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if !s.answers(now, f, kind, key) || !f.anchoredAt(anchor) {
+		if !s.isReceiptFor(now, f, kind, key) || !f.anchoredAt(anchor) {
 			return false
 		}
 		found = f
@@ -74,7 +74,7 @@ func (s *Shard) receipt(now int64, kind Kind, slot uint16, anchor uint64, key co
 }
 
 // receiptOfOrder returns the receipt for the key under the order's name or first code, or nil.
-func (s *Shard) receiptOfOrder(h *Header, o *Order) front {
+func (s *Shard) receiptOfOrder(h *Header, o *Order) encodedRecord {
 	if o.Name != 0 {
 		if f := s.receipt(s.now, KindOrder, h.Slot, o.Name, h.Key); f != nil {
 			return f
@@ -94,7 +94,7 @@ func (s *Shard) OrderReceipt(slot uint16, name uint64, key coupon.Hash, rec *Rec
 }
 
 // anchoredAt reports whether the record's key belongs to an anchor.
-func (f front) anchoredAt(anchor uint64) bool {
+func (f encodedRecord) anchoredAt(anchor uint64) bool {
 	if anchor&nameBit != 0 {
 		return f.named() == anchor
 	}
@@ -104,8 +104,8 @@ func (f front) anchoredAt(anchor uint64) bool {
 // receiptHash includes the anchor, so that one key reused for many codes does not cause collisions.
 func receiptHash(key coupon.Hash, anchor uint64) uint64 { return key.Hi ^ seqHash(anchor) }
 
-// settle replays a receipt, or replies KeyConflict if the request differs.
-func (s *Shard) settle(f front, h *Header, r *Reply) error {
+// replayReceipt replays a receipt, or replies KeyConflict if the request differs.
+func (s *Shard) replayReceipt(f encodedRecord, h *Header, r *Reply) error {
 	v, fp := f.fingerprint()
 	if v == h.FingerprintVersion && fp != h.Fingerprint {
 		r.Outcome = coupon.KeyConflict
@@ -119,10 +119,10 @@ func (s *Shard) settle(f front, h *Header, r *Reply) error {
 	return nil
 }
 
-// remember indexes f if it is a live receipt, so a key has at most one. The stripe must be held.
-func (s *Shard) remember(slot uint16, f front) {
+// indexReceipt indexes f if it is a live receipt, so a key has at most one. The stripe must be held.
+func (s *Shard) indexReceipt(slot uint16, f encodedRecord) {
 	key := f.key()
-	if key.IsZero() || !s.answers(s.now, f, f.kind(), key) {
+	if key.IsZero() || !s.isReceiptFor(s.now, f, f.kind(), key) {
 		return
 	}
 	t, anchor := &s.slots[slot], f.anchor()
@@ -135,8 +135,8 @@ func (s *Shard) remember(slot uint16, f front) {
 	t.receipts.add(t.a, receiptHash(key, anchor), f.seq())
 }
 
-// disown undoes Shard.remember. The stripe must be held.
-func (s *Shard) disown(f front) {
+// unindexReceipt undoes Shard.indexReceipt. The stripe must be held.
+func (s *Shard) unindexReceipt(f encodedRecord) {
 	key := f.key()
 	if key.IsZero() {
 		return
@@ -162,26 +162,26 @@ func (s *Shard) sweep(written int) {
 				break
 			}
 			if i == 0 || f.flags()&RecordMinted != 0 {
-				s.letGo(f)
+				s.expireReceipt(f)
 			}
 			s.sweepAt[i]++
 		}
 	}
 }
 
-func (s *Shard) letGo(f front) {
+func (s *Shard) expireReceipt(f encodedRecord) {
 	if f.key().IsZero() || f.kind() == KindMessage { // messages stay indexed until archived
 		return
 	}
 	p := s.lock(f.id().Slot)
 	defer p.mu.Unlock()
-	s.disown(f)
+	s.unindexReceipt(f)
 }
 
 // newestReversal returns the newest rollback or return of a record, or nil.
-func (s *Shard) newestReversal(kind Kind, of coupon.ID) front {
-	var found front
-	s.slots[of.Slot].rollbacks.find(s.memoryOf(of.Slot), seqHash(of.Seq), func(seq uint64) bool {
+func (s *Shard) newestReversal(kind Kind, of coupon.ID) encodedRecord {
+	var found encodedRecord
+	s.slots[of.Slot].rollbacks.find(s.arenaOf(of.Slot), seqHash(of.Seq), func(seq uint64) bool {
 		f := s.journal.read(seq)
 		if f.kind() != kind || f.anchor() != packID(of) {
 			return false
@@ -192,20 +192,20 @@ func (s *Shard) newestReversal(kind Kind, of coupon.ID) front {
 	return found
 }
 
-// noteRollback indexes a rollback. A final one releases the redemption's derived key. The stripe
+// indexRollback indexes a rollback. A final one releases the redemption's derived key. The stripe
 // must be held.
-func (s *Shard) noteRollback(rec *Record) {
-	s.noteReversal(rec)
+func (s *Shard) indexRollback(rec *Record) {
+	s.indexReversal(rec)
 	if f := s.event(rec.Ref); f != nil && rec.Flags&RecordEnd != 0 {
 		s.freeKey(f)
 		if !rec.IsPast() {
-			s.disownOrder(f)
+			s.unindexOrder(f)
 		}
 	}
 }
 
-// noteReversal makes rec the newest of its kind for what it refers to. The stripe is held.
-func (s *Shard) noteReversal(rec *Record) {
+// indexReversal makes rec the newest of its kind for what it refers to. The stripe is held.
+func (s *Shard) indexReversal(rec *Record) {
 	t := &s.slots[rec.Ref.Slot]
 	if old := s.newestReversal(rec.Kind, rec.Ref); old != nil {
 		t.rollbacks.remove(t.a, seqHash(rec.Ref.Seq), old.seq())
@@ -215,23 +215,23 @@ func (s *Shard) noteReversal(rec *Record) {
 
 // freeKey releases the derived key of a fully rolled-back redemption. An order's key is released
 // with its last child. Both stripes must be held.
-func (s *Shard) freeKey(f front) {
+func (s *Shard) freeKey(f encodedRecord) {
 	if f.flags()&RecordChild != 0 {
 		var red, order Record
 		if DecodeRecord(f, &red) != nil {
 			return
 		}
 		f = s.event(red.Ref)
-		if f == nil || f.flags()&RecordDerived == 0 || DecodeRecord(f, &order) != nil || !s.allBack(Children(nil, &order)) {
+		if f == nil || f.flags()&RecordDerived == 0 || DecodeRecord(f, &order) != nil || !s.allRolledBack(Children(nil, &order)) {
 			return
 		}
 	}
 	if f.flags()&RecordDerived != 0 {
-		s.disown(f)
+		s.unindexReceipt(f)
 	}
 }
 
-func (s *Shard) allBack(redemptions []coupon.ID) bool {
+func (s *Shard) allRolledBack(redemptions []coupon.ID) bool {
 	for _, id := range redemptions {
 		if back := s.newestReversal(KindRollback, id); back == nil || back.flags()&RecordEnd == 0 {
 			return false

@@ -31,7 +31,7 @@ func TestSweepKeepsUpWithOrders(t *testing.T) {
 		v := w.look(code).View
 		q.Parts = append(q.Parts, Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: 1})
 	}
-	most := 0
+	limit := 0
 	for day := range 4 {
 		for i := range orders {
 			w.now += coupon.KeyMemoryMillis / orders
@@ -39,18 +39,18 @@ func TestSweepKeepsUpWithOrders(t *testing.T) {
 				t.Fatalf("%+v", r)
 			}
 			if day == 0 {
-				most = receiptsOf(w.s)
+				limit = receiptsOf(w.s)
 			}
 		}
 		dead := w.s.LastSeq() + 1 - w.s.sweepAt[0]
-		if alive := uint64(orders+1) * (codes + 1); dead > alive || receiptsOf(w.s) > most+1 {
-			t.Fatalf("day %d: %d records are to be swept, %d are alive; %d ways from keys, %d at first", day, dead, alive, receiptsOf(w.s), most)
+		if alive := uint64(orders+1) * (codes + 1); dead > alive || receiptsOf(w.s) > limit+1 {
+			t.Fatalf("day %d: %d records are to be swept, %d are alive; %d ways from keys, %d at first", day, dead, alive, receiptsOf(w.s), limit)
 		}
 	}
-	if most != orders {
-		t.Errorf("%d ways from the keys of %d orders", most, orders)
+	if limit != orders {
+		t.Errorf("%d ways from the keys of %d orders", limit, orders)
 	}
-	if n := receiptsOf(w.restored().s); n > most {
+	if n := receiptsOf(w.restored().s); n > limit {
 		t.Errorf("%d ways from keys after a restore", n)
 	}
 	// After a day without any command all are dead: they go while others come.

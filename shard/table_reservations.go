@@ -27,7 +27,7 @@ type reservedPart struct {
 	byCustomer        bool // counts toward a per-customer limit
 	applied, gift     int64
 	order             int64 // order amount
-	takes             []taken
+	takes             []meterUsage
 }
 
 func (p *reservedPart) place() uint32 { return packPlace(p.slot, p.ordinal) }
@@ -45,16 +45,16 @@ func (p *reservedPart) cost(m Measure) int64 {
 }
 
 // units returns the cost against reservedUnitsMax.
-func (h *reservation) units() int {
-	n := len(h.parts)
-	for i := range h.parts {
-		n += len(h.parts[i].takes)
+func (res *reservation) units() int {
+	n := len(res.parts)
+	for i := range res.parts {
+		n += len(res.parts[i].takes)
 	}
 	return n
 }
 
 // bytes returns the cost against the budget.
-func (h *reservation) bytes() int { return reservationBytes + h.units()*reservedUnitBytes }
+func (res *reservation) bytes() int { return reservationBytes + res.units()*reservedUnitBytes }
 
 // reservations holds all reservations and their totals, guarded by meta. Totals are rebuilt on
 // restore.
@@ -82,98 +82,98 @@ func newReservations() reservations {
 }
 
 // add inserts h, whose name must be unused.
-func (x *reservations) add(h *reservation) {
-	x.byName[h.name] = h
-	heap.Push(&x.queue, h)
-	x.units += h.units()
-	x.count(h, 1)
+func (rs *reservations) add(h *reservation) {
+	rs.byName[h.name] = h
+	heap.Push(&rs.queue, h)
+	rs.units += h.units()
+	rs.count(h, 1)
 	if h.customer != (coupon.ID{}) {
-		x.sessions[h.customer] = append(x.sessions[h.customer], h)
+		rs.sessions[h.customer] = append(rs.sessions[h.customer], h)
 	}
 }
 
-func (x *reservations) remove(h *reservation) {
-	delete(x.byName, h.name)
-	heap.Remove(&x.queue, h.at)
-	x.units -= h.units()
-	x.count(h, -1)
-	if left := slices.DeleteFunc(x.sessions[h.customer], func(other *reservation) bool { return other == h }); len(left) > 0 {
-		x.sessions[h.customer] = left
+func (rs *reservations) remove(h *reservation) {
+	delete(rs.byName, h.name)
+	heap.Remove(&rs.queue, h.at)
+	rs.units -= h.units()
+	rs.count(h, -1)
+	if left := slices.DeleteFunc(rs.sessions[h.customer], func(other *reservation) bool { return other == h }); len(left) > 0 {
+		rs.sessions[h.customer] = left
 	} else {
-		delete(x.sessions, h.customer)
+		delete(rs.sessions, h.customer)
 	}
 }
 
 // next returns the earliest expiration.
-func (x *reservations) next() int64 {
-	if len(x.queue) == 0 {
+func (rs *reservations) next() int64 {
+	if len(rs.queue) == 0 {
 		return AlwaysUntil
 	}
-	return x.queue[0].until
+	return rs.queue[0].until
 }
 
 // count adds a reservation to the sums, or takes it away.
-func (x *reservations) count(h *reservation, sign int64) {
+func (rs *reservations) count(h *reservation, sign int64) {
 	for i := range h.parts {
 		p := &h.parts[i]
-		addTo(x.uses, p.place(), sign)
-		addTo(x.credits, p.place(), sign*p.gift)
+		addTo(rs.uses, p.place(), sign)
+		addTo(rs.credits, p.place(), sign*p.gift)
 		if p.byCustomer {
-			addTo(x.byPerson, personUse{p.place(), h.customer}, sign)
+			addTo(rs.byPerson, personUse{p.place(), h.customer}, sign)
 		}
-		h.eachMeter(p, func(name coupon.Hash, amount int64) { x.addMeter(name, sign*amount) })
+		h.eachMeter(p, func(name coupon.Hash, amount int64) { rs.addMeter(name, sign*amount) })
 	}
 }
 
 // addMeter adjusts a reserved total. A thousand maximal amounts overflow int64, so a carry keeps it
 // exact.
-func (x *reservations) addMeter(name coupon.Hash, by int64) {
-	sum := x.meters[name] + by
+func (rs *reservations) addMeter(name coupon.Hash, by int64) {
+	sum := rs.meters[name] + by
 	if sum < 0 {
 		carry := int64(1)
 		if by < 0 {
 			carry = -1
 		}
-		addTo(x.carried, name, carry)
+		addTo(rs.carried, name, carry)
 		sum &= math.MaxInt64
 	}
-	addTo(x.meters, name, sum-x.meters[name])
+	addTo(rs.meters, name, sum-rs.meters[name])
 }
 
 // reservedSumMax caps reported totals. It exceeds every limit, yet adding usage cannot overflow.
 const reservedSumMax = int64(1) << 62
 
-func (x *reservations) meter(name coupon.Hash) int64 {
-	if len(x.carried) > 0 && x.carried[name] != 0 {
+func (rs *reservations) meter(name coupon.Hash) int64 {
+	if len(rs.carried) > 0 && rs.carried[name] != 0 {
 		return reservedSumMax
 	}
-	return min(x.meters[name], reservedSumMax)
+	return min(rs.meters[name], reservedSumMax)
 }
 
 // eachMeter calls f for every meter and every counter of the campaign that a part of
 // the reservation counts on.
-func (h *reservation) eachMeter(p *reservedPart, f func(name coupon.Hash, amount int64)) {
+func (res *reservation) eachMeter(p *reservedPart, f func(name coupon.Hash, amount int64)) {
 	if p.campaign != 0 {
 		for m := MeasureUses; m <= MeasureCredits; m++ {
 			f(campaignMeter(p.campaign, m), p.cost(m))
 		}
 	}
 	for _, t := range p.takes {
-		if t.measure != measureShared || h.isFirstOf(p, t) {
+		if t.measure != measureShared || res.isFirstOf(p, t) {
 			f(t.meter, p.cost(t.measure))
 		}
 	}
 }
 
 // reserved returns the amount of a limit reserved for p, or -1. The receiver may be nil.
-func (h *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
-	if h == nil {
+func (res *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
+	if res == nil {
 		return -1
 	}
-	for i := range h.parts {
-		own, name := &h.parts[i], t.meterOf(p.Campaign, customer)
-		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, taken{name, t.Measure}) ||
-			t.Measure == MeasureOrder && slices.Contains(own.takes, taken{name, measureShared})) {
+	for i := range res.parts {
+		own, name := &res.parts[i], t.meterOf(p.Campaign, customer)
+		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, meterUsage{name, t.Measure}) ||
+			t.Measure == MeasureOrder && slices.Contains(own.takes, meterUsage{name, measureShared})) {
 			return own.cost(t.Measure)
 		}
 	}
@@ -190,12 +190,12 @@ func addTo[K comparable](m map[K]int64, k K, by int64) {
 }
 
 // without returns a copy without the matching parts, or nil if none or all match.
-func (h *reservation) without(goes func(reservedPart) bool) (rest *reservation, found bool) {
-	parts := slices.DeleteFunc(slices.Clone(h.parts), goes)
-	if found = len(parts) < len(h.parts); !found || len(parts) == 0 {
+func (res *reservation) without(matches func(reservedPart) bool) (rest *reservation, found bool) {
+	parts := slices.DeleteFunc(slices.Clone(res.parts), matches)
+	if found = len(parts) < len(res.parts); !found || len(parts) == 0 {
 		return nil, found
 	}
-	return &reservation{name: h.name, until: h.until, customer: h.customer, paying: h.paying, parts: parts}, true
+	return &reservation{name: res.name, until: res.until, customer: res.customer, paying: res.paying, parts: parts}, true
 }
 
 // reservationQueue is a min-heap by expiration. The order is total, so all replicas break ties

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// past holds a code's earlier discounts and limits, which still apply to its earlier redemptions.
+// termsHistory holds a code's earlier discounts and limits, which still apply to its earlier redemptions.
 // It follows the blobs of the extra block, little-endian:
 //
 //	0 changed u64   sequence of the last change
@@ -14,29 +14,29 @@ import (
 //
 // Entries follow, newest first: until u64 (sequence of the change), mask u16, limit varint, per
 // customer varint, discount.
-type past []byte
+type termsHistory []byte
 
 const (
-	pastFixedBytes = 16
-	// pastBytesMax fits a few hundred changes, and always at least three. Older records get the
+	historyFixedBytes = 16
+	// historyBytesMax fits a few hundred changes, and always at least three. Older records get the
 	// oldest retained terms.
-	pastBytesMax = 4 * discountBytesMax
+	historyBytesMax = 4 * discountBytesMax
 
-	// specPast flags an extra block with a terms history. It is never in a command.
-	specPast SpecMask = 1 << 15
+	// specHistory flags an extra block with a terms history. It is never in a command.
+	specHistory SpecMask = 1 << 15
 
 	// Terms is the mask of a code's discount and limits. Changing them requires Update.Terms.
 	Terms = SpecLimit | SpecPerCustomer | SpecDiscount
 )
 
-func (p past) changed() uint64 {
+func (p termsHistory) changed() uint64 {
 	if len(p) == 0 {
 		return 0
 	}
 	return binary.LittleEndian.Uint64(p)
 }
 
-func (p past) counted() uint64 {
+func (p termsHistory) counted() uint64 {
 	if len(p) == 0 {
 		return 0
 	}
@@ -44,9 +44,9 @@ func (p past) counted() uint64 {
 }
 
 // with returns a copy of p with a new entry for the terms in effect until seq.
-func (p past) with(was *Spec, seq, counted uint64) past {
+func (p termsHistory) with(was *Spec, seq, counted uint64) termsHistory {
 	le := binary.LittleEndian
-	out := le.AppendUint64(make(past, 0, len(p)+64), seq)
+	out := le.AppendUint64(make(termsHistory, 0, len(p)+64), seq)
 	out = le.AppendUint64(out, counted)
 	out = le.AppendUint64(out, seq)
 	out = le.AppendUint16(out, uint16(was.Mask&Terms))
@@ -54,9 +54,9 @@ func (p past) with(was *Spec, seq, counted uint64) past {
 	out = binary.AppendVarint(out, was.PerCustomer)
 	out = appendBytes(out, was.Discount)
 	if len(p) > 0 {
-		for rest := p[pastFixedBytes:]; len(rest) > 0; {
+		for rest := p[historyFixedBytes:]; len(rest) > 0; {
 			_, next, ok := rest.entry()
-			if one := rest[:len(rest)-len(next)]; !ok || len(out)+len(one) > pastBytesMax {
+			if one := rest[:len(rest)-len(next)]; !ok || len(out)+len(one) > historyBytesMax {
 				break
 			} else {
 				out = append(out, one...)
@@ -67,12 +67,12 @@ func (p past) with(was *Spec, seq, counted uint64) past {
 	return out
 }
 
-type heldUntil struct {
+type termsEntry struct {
 	until uint64
 	terms Spec
 }
 
-func (p past) entry() (e heldUntil, rest past, ok bool) {
+func (p termsHistory) entry() (e termsEntry, rest termsHistory, ok bool) {
 	c := newCursor(p)
 	e.until = uint64(c.i64())
 	e.terms.Mask = SpecMask(c.U16())
@@ -84,17 +84,17 @@ func (p past) entry() (e heldUntil, rest past, ok bool) {
 	return e, p[len(p)-c.Len():], true
 }
 
-func (p past) sound() bool {
-	ok := len(p) > pastFixedBytes && len(p) <= pastBytesMax
-	for rest := p[min(len(p), pastFixedBytes):]; ok && len(rest) > 0; {
+func (p termsHistory) valid() bool {
+	ok := len(p) > historyFixedBytes && len(p) <= historyBytesMax
+	for rest := p[min(len(p), historyFixedBytes):]; ok && len(rest) > 0; {
 		_, rest, ok = rest.entry()
 	}
 	return ok
 }
 
-// applyPast loads p into v. campaign is the campaign's countedFrom.
-func (v *CodeView) applyPast(p past, campaign uint64) {
-	v.past, v.Terms, v.counted = p, uint32(p.changed()), p.counted()
+// applyHistory loads p into v. campaign is the campaign's countedFrom.
+func (v *CodeView) applyHistory(p termsHistory, campaign uint64) {
+	v.history, v.Terms, v.counted = p, uint32(p.changed()), p.counted()
 	if campaign != 0 && (v.counted == 0 || campaign < v.counted) {
 		v.counted = campaign
 	}
@@ -103,11 +103,11 @@ func (v *CodeView) applyPast(p past, campaign uint64) {
 // At rewinds v to the code's own terms as of record seq and reports whether they have changed
 // since. Fields absent from Mask came from the campaign.
 func (v *CodeView) At(seq uint64) bool {
-	if len(v.past) == 0 || seq == 0 || seq > v.past.changed() { // 0 is a dry run
+	if len(v.history) == 0 || seq == 0 || seq > v.history.changed() { // 0 is a dry run
 		return false
 	}
 	var then Spec
-	for rest := v.past[pastFixedBytes:]; len(rest) > 0; {
+	for rest := v.history[historyFixedBytes:]; len(rest) > 0; {
 		e, next, ok := rest.entry()
 		if !ok || e.until < seq {
 			break
@@ -122,12 +122,12 @@ func (v *CodeView) At(seq uint64) bool {
 	return true
 }
 
-// counts reports whether uses are counted per customer. Counting continues after the limit is
+// countsPerCustomer reports whether uses are counted per customer. Counting continues after the limit is
 // removed, so that a later limit includes them.
-func (v *CodeView) counts() bool { return v.PerCustomer > 0 || v.counted != 0 }
+func (v *CodeView) countsPerCustomer() bool { return v.PerCustomer > 0 || v.counted != 0 }
 
-// countedThen reports whether red was counted for its customer.
-func (v *CodeView) countedThen(red *Record) bool {
+// wasCounted reports whether red was counted for its customer.
+func (v *CodeView) wasCounted(red *Record) bool {
 	if v.counted == 0 {
 		return v.PerCustomer > 0
 	}
@@ -182,8 +182,8 @@ func (s *Shard) changeTerms(v *CodeView, sp *Spec, q *Update) {
 		}
 	}
 	next := s.journal.rows.len() + 1
-	sp.past = sp.past.with(sp, next, countedFrom(v.PerCustomer, v.counted, perCustomer, next))
-	sp.Mask |= specPast
+	sp.history = sp.history.with(sp, next, countedFrom(v.PerCustomer, v.counted, perCustomer, next))
+	sp.Mask |= specHistory
 }
 
 // revise applies the campaign terms carried by a fence.
@@ -197,5 +197,5 @@ func (c *campaignState) revise(q *Fence, next uint64) {
 	c.Limit, c.PerCustomer, c.Gift = q.Limit, q.PerCustomer, q.Gift
 }
 
-// lasting returns a strictly increasing update time, so that it can serve as a version.
-func lasting(now, updated int64) int64 { return max(now, min(updated+1, coupon.IntMax)) }
+// nextUpdateTime returns a strictly increasing update time, so that it can serve as a version.
+func nextUpdateTime(now, updated int64) int64 { return max(now, min(updated+1, coupon.IntMax)) }

@@ -6,11 +6,11 @@ import "github.com/scrip-engine/scrip/coupon"
 // reversible. A retry of its creation must still not recreate it (P3), so that receipt is indexed
 // by key alone and matched by text.
 
-// untouched returns OK if code v is unreserved and was not redeemed, assigned or adjusted after
+// checkUnused returns OK if code v is unreserved and was not redeemed, assigned or adjusted after
 // creation, and otherwise the reason. The stripe must be held.
-func (s *Shard) untouched(slot uint16, ordinal uint32, row codeRow, v *CodeView) coupon.Outcome {
+func (s *Shard) checkUnused(slot uint16, ordinal uint32, row codeRow, v *CodeView) coupon.Outcome {
 	changes := row.version() - 1
-	if row.has(flagDead) {
+	if row.has(flagDeleted) {
 		changes--
 	}
 	recent := s.time.Load() < v.Created+coupon.KeyMemoryMillis // then every record since is in memory, or was archived early
@@ -59,32 +59,32 @@ func (s *Shard) IsTextFree(q *Query, l *Look) bool {
 	defer p.mu.RUnlock()
 	s.meta.RLock()
 	defer s.meta.RUnlock()
-	ordinal, there := s.find(slot, q, l)
-	return !there || s.mayIssue(slot, ordinal, s.codeRow(slot, ordinal), true, &l.View) == coupon.OK
+	ordinal, exists := s.find(slot, q, l)
+	return !exists || s.mayIssue(slot, ordinal, s.codeRow(slot, ordinal), true, &l.View) == coupon.OK
 }
 
-// rememberCreation indexes a code's creation receipt so that it survives reuse of the text. The
+// indexCreation indexes a code's creation receipt so that it survives reuse of the text. The
 // stripe must be held.
-func (s *Shard) rememberCreation(slot uint16, row codeRow) {
+func (s *Shard) indexCreation(slot uint16, row codeRow) {
 	f := s.journal.read(s.issueAt(row.issue()).seq())
 	if f == nil || f.kind() != KindCreate || f.key().IsZero() {
 		return
 	}
-	_, there := s.slots[slot].receipts.find(s.memoryOf(slot), receiptHash(f.key(), f.anchor()), func(seq uint64) bool { return seq == f.seq() })
-	if !there {
-		s.remember(slot, f)
+	_, exists := s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(f.key(), f.anchor()), func(seq uint64) bool { return seq == f.seq() })
+	if !exists {
+		s.indexReceipt(slot, f)
 	}
 }
 
 // receiptOfText returns the creation receipt of a deleted code whose text was reused.
-func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coupon.CodeRules, folded []byte, key coupon.Hash, scratch *[]byte) front {
+func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coupon.CodeRules, folded []byte, key coupon.Hash, scratch *[]byte) encodedRecord {
 	if key.IsZero() {
 		return nil
 	}
-	var found front
-	s.slots[slot].receipts.find(s.memoryOf(slot), receiptHash(key, creationAnchor), func(seq uint64) bool {
+	var found encodedRecord
+	s.slots[slot].receipts.find(s.arenaOf(slot), receiptHash(key, creationAnchor), func(seq uint64) bool {
 		f := s.journal.read(seq)
-		if f == nil || !s.answers(now, f, KindCreate, key) || !s.sameText(slot, f.ordinal(), project, rules, folded, scratch) {
+		if f == nil || !s.isReceiptFor(now, f, KindCreate, key) || !s.sameText(slot, f.ordinal(), project, rules, folded, scratch) {
 			return false
 		}
 		found = f
@@ -96,7 +96,7 @@ func (s *Shard) receiptOfText(now int64, slot uint16, project uint32, rules coup
 // creationAnchor is constant because a retry has only the text.
 const creationAnchor = 0
 
-func (s *Shard) ended(campaign uint32) bool {
+func (s *Shard) campaignEnded(campaign uint32) bool {
 	c := s.campaignOf(campaign)
 	return c != nil && c.Ended
 }

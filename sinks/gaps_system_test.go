@@ -34,10 +34,10 @@ func TestSystemRabbitMQReportsGaps(t *testing.T) {
 		}
 	}
 	publish()
-	place := readWithGaps(t, reads(t, to, ""), 1)
+	position := readWithGaps(t, reads(t, to, ""), 1)
 	await.Until(t, "retention to remove a segment", func() bool {
 		publish()
-		in := reads(t, to, place)
+		in := reads(t, to, position)
 		defer in.Close()
 		_, messages := next(t, in, 1)
 		first, err := strconv.Atoi(strings.Split(messages[0].Place, "/")[1])

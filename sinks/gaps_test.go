@@ -22,14 +22,14 @@ func readWithGaps(t *testing.T, in Source, n int, want ...string) string {
 	if !slices.Equal(got, want) {
 		t.Errorf("gaps %q, want %q", got, want)
 	}
-	place, err := in.Done(t.Context())
+	position, err := in.Done(t.Context())
 	must(t, err)
 	for _, m := range messages {
-		if stream := StreamOf(place); stream == "" || stream != StreamOf(m.Place) {
-			t.Errorf("positions %q and %q do not identify one stream", place, m.Place)
+		if stream := StreamOf(position); stream == "" || stream != StreamOf(m.Place) {
+			t.Errorf("positions %q and %q do not identify one stream", position, m.Place)
 		}
 	}
-	return place
+	return position
 }
 
 func TestNATSReportsGaps(t *testing.T) {
@@ -46,11 +46,11 @@ func TestNATSReportsGaps(t *testing.T) {
 	}
 	to := &Settings{Address: s.ClientURL(), Subject: "commands"}
 	publish(3)
-	place := readWithGaps(t, reads(t, to, ""), 2)
+	position := readWithGaps(t, reads(t, to, ""), 2)
 	publish(2)
-	place = readWithGaps(t, reads(t, to, place), 2)
+	position = readWithGaps(t, reads(t, to, position), 2)
 	publish(3)
-	in := reads(t, to, place)
+	in := reads(t, to, position)
 	readWithGaps(t, in, 2, "sequences 6 to 6")
 	publish(5)
 	readWithGaps(t, in, 2, "sequences 9 to 11")
@@ -73,9 +73,9 @@ func TestKafkaReportsGaps(t *testing.T) {
 	}
 	to := &Settings{Address: address, Subject: "scrip"}
 	trim(1)
-	place := readWithGaps(t, reads(t, to, ""), 1)
+	position := readWithGaps(t, reads(t, to, ""), 1)
 	trim(2)
-	place = readWithGaps(t, reads(t, to, place), 1)
+	position = readWithGaps(t, reads(t, to, position), 1)
 	trim(6)
-	readWithGaps(t, reads(t, to, place), 2, "partition 0, offsets 3 to 5")
+	readWithGaps(t, reads(t, to, position), 2, "partition 0, offsets 3 to 5")
 }

@@ -21,12 +21,12 @@ import (
 type kafkaSink struct {
 	client *kgo.Client
 	topic  string
-	// alone is write-locked to send a record in its own batch, and read-locked otherwise.
-	alone sync.RWMutex
+	// exclusive is write-locked to send a record in its own batch, and read-locked otherwise.
+	exclusive sync.RWMutex
 }
 
 func openKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (Sink, error) {
-	ctx, cancel := context.WithTimeout(ctx, connectMax)
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	client, _, err := loginKafka(ctx, s, to, dialer)
 	if err != nil {
@@ -42,17 +42,17 @@ func openKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer
 
 // loginKafka tries each SASL mechanism and returns the successful options for reuse.
 func loginKafka(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (*kgo.Client, []kgo.Opt, error) {
-	ways := [][]kgo.Opt{nil}
+	mechanisms := [][]kgo.Opt{nil}
 	if s.User != "" || s.Secret != "" {
 		login := scram.Auth{User: s.User, Pass: s.Secret}
-		ways = [][]kgo.Opt{{kgo.SASL(login.AsSha512Mechanism())}, {kgo.SASL(login.AsSha256Mechanism())},
+		mechanisms = [][]kgo.Opt{{kgo.SASL(login.AsSha512Mechanism())}, {kgo.SASL(login.AsSha256Mechanism())},
 			{kgo.SASL(plain.Auth{User: s.User, Pass: s.Secret}.AsMechanism())}}
 	}
 	var failed error
-	for _, way := range ways {
-		client, err := connectKafka(ctx, to, dialer, way)
+	for _, mechanism := range mechanisms {
+		client, err := connectKafka(ctx, to, dialer, mechanism)
 		if err == nil {
-			return client, way, nil
+			return client, mechanism, nil
 		}
 		if !errors.Is(failed, kerr.SaslAuthenticationFailed) { // keep the more informative error
 			failed = err
@@ -87,27 +87,27 @@ func (k *kafkaSink) findTopic(ctx context.Context) error {
 func describeTopic(ctx context.Context, client *kgo.Client, name string) (topic *kmsg.MetadataResponseTopic, cluster string, err error) {
 	one := kmsg.NewMetadataRequestTopic()
 	one.Topic = &name
-	ask := kmsg.NewPtrMetadataRequest()
-	ask.Topics = []kmsg.MetadataRequestTopic{one}
-	answer, err := ask.RequestWith(ctx, client)
-	if err == nil && len(answer.Topics) != 1 {
+	request := kmsg.NewPtrMetadataRequest()
+	request.Topics = []kmsg.MetadataRequestTopic{one}
+	response, err := request.RequestWith(ctx, client)
+	if err == nil && len(response.Topics) != 1 {
 		err = kerr.UnknownTopicOrPartition
 	}
 	if err == nil {
-		err = kerr.ErrorForCode(answer.Topics[0].ErrorCode)
+		err = kerr.ErrorForCode(response.Topics[0].ErrorCode)
 	}
 	if err != nil {
-		return nil, "", whyTopic(err, name)
+		return nil, "", topicError(err, name)
 	}
-	if answer.ClusterID != nil {
-		cluster = *answer.ClusterID
+	if response.ClusterID != nil {
+		cluster = *response.ClusterID
 	}
-	return &answer.Topics[0], cluster, nil
+	return &response.Topics[0], cluster, nil
 }
 
-func (k *kafkaSink) why(err error) error { return whyTopic(err, k.topic) }
+func (k *kafkaSink) wrapError(err error) error { return topicError(err, k.topic) }
 
-func whyTopic(err error, name string) error {
+func topicError(err error, name string) error {
 	if errors.Is(err, kerr.UnknownTopicOrPartition) {
 		return fmt.Errorf("there is no topic %s: create it", name)
 	}
@@ -115,19 +115,19 @@ func whyTopic(err error, name string) error {
 }
 
 func (k *kafkaSink) Publish(ctx context.Context, m *Message) error {
-	k.alone.RLock()
+	k.exclusive.RLock()
 	err := k.produce(ctx, m)
-	k.alone.RUnlock()
+	k.exclusive.RUnlock()
 	if !errors.Is(err, kerr.MessageTooLarge) {
-		return k.why(err)
+		return k.wrapError(err)
 	}
 	// One oversized record fails its whole batch, so retry alone.
-	k.alone.Lock()
-	defer k.alone.Unlock()
+	k.exclusive.Lock()
+	defer k.exclusive.Unlock()
 	if err = k.produce(ctx, m); errors.Is(err, kerr.MessageTooLarge) {
 		return &Refusal{fmt.Sprintf("%d bytes exceeds the queue's message size limit", len(m.Body))}
 	}
-	return k.why(err)
+	return k.wrapError(err)
 }
 
 // PublishBatch pipelines a batch; the package documentation has its contract. The client keeps

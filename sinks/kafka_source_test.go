@@ -11,7 +11,7 @@ import (
 )
 
 // Without it a command is lost with the node that has read it, or one of an order comes before another that was sent first.
-func TestKafkaIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
+func TestKafkaResumesInOrder(t *testing.T) {
 	cluster, address := newKafkaCluster(t)
 	c, err := kgo.NewClient(kgo.SeedBrokers(cluster.ListenAddrs()...))
 	if err != nil {
@@ -53,14 +53,14 @@ func TestKafkaIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 	in := reads(t, to, "")
 	_, all := next(t, in, 20)
 	check(all, 0, 20)
-	place, err := in.Done(t.Context())
+	position, err := in.Done(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	send(20, 30)
 	_, all = next(t, in, 10) // and the node dies
 	check(all, 20, 30)
-	_, all = next(t, reads(t, to, place), 10)
+	_, all = next(t, reads(t, to, position), 10)
 	check(all, 20, 30)
 	_, all = next(t, reads(t, to, ""), 30)
 	check(all, 0, 30)
@@ -76,7 +76,7 @@ func TestKafkaIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 func TestKafkaWithoutTopicIDsBeginsAnewElsewhere(t *testing.T) {
 	old := kfake.MaxVersions(kversion.V2_7_0())
 	places := map[string]bool{}
-	place := ""
+	position := ""
 	for _, name := range []string{"one", "two"} {
 		cluster, address := newKafkaCluster(t, old, kfake.ClusterID(name))
 		c, err := kgo.NewClient(kgo.SeedBrokers(cluster.ListenAddrs()...), kgo.RecordPartitioner(kgo.ManualPartitioner()))
@@ -89,15 +89,15 @@ func TestKafkaWithoutTopicIDsBeginsAnewElsewhere(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		in := reads(t, &Settings{Address: address, Subject: "scrip"}, place)
+		in := reads(t, &Settings{Address: address, Subject: "scrip"}, position)
 		_, all := next(t, in, 3)
 		for _, m := range all {
 			places[m.Place] = true
 		}
-		if place, err = in.Done(t.Context()); err != nil {
+		if position, err = in.Done(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		again := reads(t, &Settings{Address: address + "," + cluster.ListenAddrs()[0], Subject: "scrip"}, place)
+		again := reads(t, &Settings{Address: address + "," + cluster.ListenAddrs()[0], Subject: "scrip"}, position)
 		if got, err := again.Receive(t.Context(), 1); err != nil || len(got) > 0 {
 			t.Errorf("%+v, %v comes again under another address", got, err)
 		}

@@ -96,7 +96,7 @@ func TestKafkaKeepsTheOrderOfAKey(t *testing.T) {
 }
 
 // Without it those that come together with one that is too large are lost with it.
-func TestKafkaRefusesOneRecord(t *testing.T) {
+func TestKafkaRejectsOneRecord(t *testing.T) {
 	address := newKafka(t, kfake.BrokerConfigs(map[string]string{"message.max.bytes": "2000"}))
 	q, err := Open(t.Context(), &Settings{Address: address, Subject: DefaultSubject}, anywhere)
 	if err != nil {
@@ -131,9 +131,9 @@ func TestKafkaRefusesOneRecord(t *testing.T) {
 }
 
 // Without it who has no topic yet reads of a timeout, and who may log in only by an older way cannot.
-func TestKafkaSaysWhatItNeeds(t *testing.T) {
-	for _, way := range []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"} {
-		address := newKafka(t, kfake.EnableSASL(), kfake.Superuser(way, "scrip", "pass"), kfake.Superuser("SCRAM-SHA-512", "ann", "pass"))
+func TestKafkaReportsSetupErrors(t *testing.T) {
+	for _, mechanism := range []string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"} {
+		address := newKafka(t, kfake.EnableSASL(), kfake.Superuser(mechanism, "scrip", "pass"), kfake.Superuser("SCRAM-SHA-512", "ann", "pass"))
 		for _, c := range []struct{ user, secret, subject, says string }{
 			{"scrip", "pass", "scrip", ""},
 			{"scrip", "wrong", "scrip", "connect: "},
@@ -144,14 +144,14 @@ func TestKafkaSaysWhatItNeeds(t *testing.T) {
 				q.Close()
 			}
 			if (err == nil) != (c.says == "") || err != nil && !strings.Contains(err.Error(), c.says) {
-				t.Errorf("%s: %+v: %v", way, c, err)
+				t.Errorf("%s: %+v: %v", mechanism, c, err)
 			}
 		}
 	}
 }
 
 // The cluster of these tests hangs up where a real one says why.
-func TestKafkaSaysThatThePasswordIsWrong(t *testing.T) {
+func TestKafkaReportsWrongPassword(t *testing.T) {
 	c, address := newKafkaCluster(t, kfake.EnableSASL())
 	c.ControlKey(int16(kmsg.SASLAuthenticate), func(ask kmsg.Request) (kmsg.Response, error, bool) {
 		c.KeepControl()
@@ -165,7 +165,7 @@ func TestKafkaSaysThatThePasswordIsWrong(t *testing.T) {
 }
 
 // SK3: without it a server of the queue sends Scrip to any of its neighbours.
-func TestKafkaNamesNoServerWhereEventsMayNotGo(t *testing.T) {
+func TestKafkaRejectsForbiddenAdvertisedBroker(t *testing.T) {
 	cluster, address := newKafkaCluster(t, kfake.NumBrokers(3))
 	for partition := range int32(4) { // leaders are random, and could all be the first broker
 		must(t, cluster.MoveTopicPartition("scrip", partition, partition%3))

@@ -26,8 +26,8 @@ type natsSink struct {
 	closed       chan nats.Status
 }
 
-// connectMax bounds connection setup and control requests.
-const connectMax = 10 * time.Second
+// connectTimeout bounds connection setup and control requests.
+const connectTimeout = 10 * time.Second
 
 func openNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (Sink, error) {
 	conn, js, err := connectNATS(ctx, s, to, dialer)
@@ -38,7 +38,7 @@ func openNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer)
 }
 
 func connectNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (*nats.Conn, jetstream.JetStream, error) {
-	options := []nats.Option{nats.Name("scrip"), nats.NoReconnect(), nats.SetCustomDialer(dialing{ctx, dialer}), nats.Timeout(connectMax)}
+	options := []nats.Option{nats.Name("scrip"), nats.NoReconnect(), nats.SetCustomDialer(contextDialer{ctx, dialer}), nats.Timeout(connectTimeout)}
 	// The default handler prints to stderr. withDenial reads the error from the connection instead.
 	options = append(options, nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
 	switch {
@@ -59,13 +59,13 @@ func connectNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dial
 	return conn, js, nil
 }
 
-// dialing adds context cancellation, which the client lacks.
-type dialing struct {
+// contextDialer adds context cancellation, which the client lacks.
+type contextDialer struct {
 	ctx    context.Context
 	dialer *net.Dialer
 }
 
-func (d dialing) Dial(network, address string) (net.Conn, error) {
+func (d contextDialer) Dial(network, address string) (net.Conn, error) {
 	return d.dialer.DialContext(d.ctx, network, address)
 }
 

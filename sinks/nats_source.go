@@ -21,7 +21,7 @@ type natsSource struct {
 	in       jetstream.Stream
 	consumer jetstream.Consumer
 	stream   string          // name and creation time; sequences restart on recreation
-	open     []jetstream.Msg // unacknowledged
+	unacked  []jetstream.Msg // unacknowledged
 	newest   uint64          // consumer sequence of the last message received
 	unread   uint64          // messages after the newest received
 
@@ -37,12 +37,12 @@ type natsSource struct {
 var errGap = errors.New("messages from the consumer were missed: rereading them")
 
 const (
-	// natsIdle is the lifetime of an idle consumer, which blocks other readers of a work queue.
-	natsIdle = 5 * time.Minute
-	// natsAnswer exceeds any processing time, since redelivery would reorder messages. Crash
+	// natsIdleTimeout is the lifetime of an idle consumer, which blocks other readers of a work queue.
+	natsIdleTimeout = 5 * time.Minute
+	// natsAckWait exceeds any processing time, since redelivery would reorder messages. Crash
 	// recovery does not wait for it.
-	natsAnswer   = time.Hour
-	natsFarewell = time.Second
+	natsAckWait      = time.Hour
+	natsCloseTimeout = time.Second
 	// receiveWait bounds the wait in Receive, so that the caller can check for configuration
 	// changes.
 	receiveWait = time.Second
@@ -63,7 +63,7 @@ func readNATS(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer,
 
 // consume recreates the consumer at the stored position, cutting off any previous reader.
 func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subject string, from From) error {
-	ctx, cancel := context.WithTimeout(ctx, connectMax)
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	name, err := js.StreamNameBySubject(ctx, subject)
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
@@ -79,7 +79,7 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 	info := stream.CachedInfo()
 	n.in, n.stream = stream, name+"/"+strconv.FormatInt(info.Created.UnixNano(), 36)+"/"
 	c := jetstream.ConsumerConfig{Durable: "scrip-" + from.Name, Description: "Scrip takes commands from here",
-		FilterSubject: subject, AckPolicy: jetstream.AckExplicitPolicy, AckWait: natsAnswer, MaxAckPending: -1, InactiveThreshold: natsIdle}
+		FilterSubject: subject, AckPolicy: jetstream.AckExplicitPolicy, AckWait: natsAckWait, MaxAckPending: -1, InactiveThreshold: natsIdleTimeout}
 	switch info.Config.Retention {
 	case jetstream.InterestPolicy: // would lose messages while there is no consumer
 		return fmt.Errorf("the stream %s uses interest retention: use limits or workqueue", name)
@@ -100,7 +100,7 @@ func (n *natsSource) consume(ctx context.Context, js jetstream.JetStream, subjec
 	return nil
 }
 
-func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err error) {
+func (n *natsSource) Receive(ctx context.Context, limit int) (all []Received, err error) {
 	n.unread = 0
 	size, largest := 0, int(max(n.conn.MaxPayload(), 1))
 	take := func(m jetstream.Msg) error {
@@ -115,15 +115,15 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 			n.addGap("sequences", int64(n.expected), int64(at.Sequence.Stream))
 		}
 		n.expected, n.unread = at.Sequence.Stream+1, at.NumPending
-		n.newest, n.open = at.Sequence.Consumer, append(n.open, m)
+		n.newest, n.unacked = at.Sequence.Consumer, append(n.unacked, m)
 		all = append(all, Received{ID: m.Headers().Get(jetstream.MsgIDHeader), Place: n.stream + strconv.FormatUint(at.Sequence.Stream, 10), Body: m.Data()})
 		size += len(m.Data())
 		return nil
 	}
-	for more := true; more && len(all) < most && size < receiveBytes; {
+	for more := true; more && len(all) < limit && size < receiveBytes; {
 		// Fetches are limited by count, so assume the maximum message size.
-		ask, had := min(most-len(all), max(1, (receiveBytes-size)/largest)), len(all)
-		got, err := n.consumer.FetchNoWait(ask)
+		count, had := min(limit-len(all), max(1, (receiveBytes-size)/largest)), len(all)
+		got, err := n.consumer.FetchNoWait(count)
 		if err != nil {
 			return nil, err
 		}
@@ -135,7 +135,7 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 		if err := got.Error(); err != nil {
 			return nil, err
 		}
-		more = len(all) == had+ask
+		more = len(all) == had+count
 	}
 	if len(all) > 0 {
 		return all, ctx.Err()
@@ -154,21 +154,21 @@ func (n *natsSource) Receive(ctx context.Context, most int) (all []Received, err
 // Backlog counts the messages after the last Receive. It is an optional method of Source.
 func (n *natsSource) Backlog(context.Context) (int64, error) { return int64(n.unread), nil }
 
-func (n *natsSource) Done(ctx context.Context) (place string, err error) {
-	if len(n.open) == 0 {
+func (n *natsSource) Done(ctx context.Context) (position string, err error) {
+	if len(n.unacked) == 0 {
 		return "", nil
 	}
-	for _, m := range n.open {
+	for _, m := range n.unacked {
 		if err := m.Ack(); err != nil {
 			return "", err
 		}
 	}
-	at, err := n.open[len(n.open)-1].Metadata()
+	at, err := n.unacked[len(n.unacked)-1].Metadata()
 	if err != nil {
 		return "", err
 	}
-	n.open = n.open[:0]
-	ctx, cancel := context.WithTimeout(ctx, connectMax)
+	n.unacked = n.unacked[:0]
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	return n.stream + strconv.FormatUint(at.Sequence.Stream, 10), n.conn.FlushWithContext(ctx)
 }
@@ -180,7 +180,7 @@ func (n *natsSource) Close() {
 	if n.consumer == nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), natsFarewell)
+	ctx, cancel := context.WithTimeout(context.Background(), natsCloseTimeout)
 	defer cancel()
 	own := n.consumer.CachedInfo()
 	if now, err := n.in.Consumer(ctx, own.Name); err == nil && now.CachedInfo().Created.Equal(own.Created) {

@@ -14,9 +14,9 @@ import (
 )
 
 // reads opens a queue for reading, behind a place.
-func reads(t *testing.T, s *Settings, place string) Source {
+func reads(t *testing.T, s *Settings, position string) Source {
 	t.Helper()
-	in, err := Opener{Dial: anywhere}.OpenSource(t.Context(), s, From{Name: "src_1", Place: place})
+	in, err := Opener{Dial: anywhere}.OpenSource(t.Context(), s, From{Name: "src_1", Place: position})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func next(t *testing.T, in Source, n int) (bodies []string, all []Received) {
 }
 
 // Without it a command is lost with the node that has read it, or an order is cancelled before it is paid.
-func TestNATSIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
+func TestNATSResumesInOrder(t *testing.T) {
 	for _, retention := range []jetstream.RetentionPolicy{jetstream.LimitsPolicy, jetstream.WorkQueuePolicy} {
 		s, stream := newNATS(t, func(*server.Options) {}, jetstream.StreamConfig{Name: "SHOP", Subjects: []string{"commands"}, Retention: retention})
 		conn, err := nats.Connect(s.ClientURL())
@@ -65,12 +65,12 @@ func TestNATSIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 		if !slices.Equal(first, []string{"0", "1"}) || all[1].ID != "m1" || all[1].Place == "" || all[0].Place == all[1].Place {
 			t.Errorf("%v: %+v", retention, all)
 		}
-		place, err := in.Done(t.Context())
+		position, err := in.Done(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
 		next(t, in, 2) // and the node dies
-		if got, again := next(t, reads(t, to, place), 4); !slices.Equal(got, []string{"2", "3", "4", "5"}) {
+		if got, again := next(t, reads(t, to, position), 4); !slices.Equal(got, []string{"2", "3", "4", "5"}) {
 			t.Errorf("%v: %q after a crash", retention, again)
 		}
 		if info, err := stream.Info(t.Context()); err != nil || (info.State.Msgs == 6) != (retention == jetstream.LimitsPolicy) {
@@ -109,7 +109,7 @@ func TestNATSIsReadAnewWhenMessagesAreMissing(t *testing.T) {
 	next(t, old, 1)
 	in := reads(t, to, "")
 	next(t, in, 2)
-	place, err := in.Done(t.Context())
+	position, err := in.Done(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -124,13 +124,13 @@ func TestNATSIsReadAnewWhenMessagesAreMissing(t *testing.T) {
 		t.Fatalf("%+v, %v behind a gap", got, err)
 	}
 	in.Close()
-	if got, _ := next(t, reads(t, to, place), 4); !slices.Equal(got, []string{"2", "3", "4", "5"}) {
+	if got, _ := next(t, reads(t, to, position), 4); !slices.Equal(got, []string{"2", "3", "4", "5"}) {
 		t.Errorf("%q", got)
 	}
 }
 
 // Without it nobody learns why nothing is taken, or a stream that keeps nothing for who is away loses commands.
-func TestNATSSaysWhyItCannotBeRead(t *testing.T) {
+func TestNATSReportsSourceErrors(t *testing.T) {
 	s, _ := newNATS(t, func(*server.Options) {}, jetstream.StreamConfig{Name: "SHOP", Subjects: []string{"commands"}, Retention: jetstream.InterestPolicy})
 	f := func(subject, want string) {
 		t.Helper()

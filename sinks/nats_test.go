@@ -46,7 +46,7 @@ func newNATS(t testing.TB, change func(*server.Options), stream jetstream.Stream
 func anywhere(bool) *net.Dialer { return new(net.Dialer) }
 
 // Without it an event that is sent again after a lost answer is there twice, and a refused one holds up all others for ever.
-func TestNATSTakesEachMessageOnce(t *testing.T) {
+func TestNATSDeduplicates(t *testing.T) {
 	s, stream := newNATS(t, func(o *server.Options) { o.Username, o.Password = "scrip", "pass" },
 		jetstream.StreamConfig{Name: "SHOP", Subjects: []string{"scrip.>"}, MaxMsgSize: 1000})
 	to := &Settings{Address: "nats://" + s.Addr().String(), User: "scrip", Secret: "wrong", Subject: DefaultSubject}

@@ -19,10 +19,10 @@ import (
 // postgres stores one sink's tables in a dedicated schema. The position commits with the rows, so a
 // restored database resumes correctly and only one of two competing leaders can write.
 type postgres struct {
-	conn   *pgx.Conn
-	schema string // quoted identifier
-	sink   string
-	place  string
+	conn     *pgx.Conn
+	schema   string // quoted identifier
+	sink     string
+	position string
 }
 
 var schemaName = regexp.MustCompile(`^[a-z_][a-z0-9_]{0,62}$`)
@@ -54,7 +54,7 @@ func postgresConfig(s *Settings) (config *pgx.ConnConfig, encrypted bool, err er
 		return nil, false, errors.New("is not a database URL")
 	}
 	config.User, config.Password, config.Fallbacks = s.User, s.Secret, nil
-	config.ConnectTimeout, config.RuntimeParams = connectMax, map[string]string{"application_name": "scrip", "client_encoding": "UTF8"}
+	config.ConnectTimeout, config.RuntimeParams = connectTimeout, map[string]string{"application_name": "scrip", "client_encoding": "UTF8"}
 	config.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe // named statements break behind PgBouncer
 	return config, mode != "disable", nil
 }
@@ -79,10 +79,10 @@ func openPostgres(ctx context.Context, s *Settings, sink string, dial Dial) (Tab
 	return p, nil
 }
 
-func (p *postgres) Place() string { return p.place }
+func (p *postgres) Place() string { return p.position }
 
 func (p *postgres) Close() {
-	ctx, cancel := context.WithTimeout(context.Background(), connectMax)
+	ctx, cancel := context.WithTimeout(context.Background(), connectTimeout)
 	defer cancel()
 	_ = p.conn.Close(ctx) // commits are unaffected
 }
@@ -97,11 +97,11 @@ func (p *postgres) migrate(ctx context.Context, schema string) error {
 		if err := run(`SELECT pg_advisory_xact_lock(hashtextextended('scrip ' || $1, 0))`, schema); err != nil {
 			return err
 		}
-		var there bool // the user may lack permission to create schemas
-		if err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM pg_namespace WHERE nspname = $1)`, schema).Scan(&there); err != nil {
+		var exists bool // the user may lack permission to create schemas
+		if err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM pg_namespace WHERE nspname = $1)`, schema).Scan(&exists); err != nil {
 			return err
 		}
-		if !there {
+		if !exists {
 			if err := run(`CREATE SCHEMA ` + p.schema); err != nil {
 				return err
 			}
@@ -111,7 +111,7 @@ func (p *postgres) migrate(ctx context.Context, schema string) error {
 		}
 		var sink string
 		var version int
-		err := tx.QueryRow(ctx, `SELECT sink, version, place FROM `+p.schema+`.progress`).Scan(&sink, &version, &p.place)
+		err := tx.QueryRow(ctx, `SELECT sink, version, place FROM `+p.schema+`.progress`).Scan(&sink, &version, &p.position)
 		switch {
 		case err != nil && !errors.Is(err, pgx.ErrNoRows):
 			return err
@@ -123,19 +123,19 @@ func (p *postgres) migrate(ctx context.Context, schema string) error {
 			return nil
 		}
 		for _, t := range tables {
-			for _, sql := range p.make(&t) {
+			for _, sql := range p.createSQL(&t) {
 				if err := run(sql); err != nil {
 					return err
 				}
 			}
 		}
-		p.place = ""
+		p.position = ""
 		return run(`INSERT INTO `+p.schema+`.progress VALUES ($1, $2, '') ON CONFLICT (sink) DO UPDATE SET version = $2, place = ''`, p.sink, tablesVersion)
 	})
 }
 
-// make returns statements that create or extend a table.
-func (p *postgres) make(t *table) (sql []string) {
+// createSQL returns statements that create or extend a table.
+func (p *postgres) createSQL(t *table) (sql []string) {
 	name := p.schema + "." + t.name
 	sql = append(sql, fmt.Sprintf(`CREATE TABLE IF NOT EXISTS %s (%s %s PRIMARY KEY)`, name, t.columns[0].name, t.columns[0].kind))
 	for _, c := range t.columns[1:] {
@@ -147,8 +147,8 @@ func (p *postgres) make(t *table) (sql []string) {
 	return sql
 }
 
-// write returns the statement that upserts rows from a JSON array.
-func (p *postgres) write(t *table) string {
+// upsertSQL returns the statement that upserts rows from a JSON array.
+func (p *postgres) upsertSQL(t *table) string {
 	var set []string
 	for _, c := range t.columns[1:] {
 		set = append(set, fmt.Sprintf("%s = EXCLUDED.%[1]s", c.name))
@@ -164,7 +164,7 @@ func (p *postgres) write(t *table) string {
 
 func (p *postgres) Put(ctx context.Context, b *Batch) ([]RefusedRow, error) {
 	refused, err := p.put(ctx, b, false)
-	if isData(err) { // a deferred constraint failed at commit, which does not identify the row
+	if isDataError(err) { // a deferred constraint failed at commit, which does not identify the row
 		return p.put(ctx, b, true)
 	}
 	return refused, err
@@ -178,7 +178,7 @@ func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused [
 				return err
 			}
 		}
-		done, err := tx.Exec(ctx, `UPDATE `+p.schema+`.progress SET place = $1, up_to = $2 WHERE sink = $3 AND place = $4`, b.Place, b.Until, p.sink, p.place)
+		done, err := tx.Exec(ctx, `UPDATE `+p.schema+`.progress SET place = $1, up_to = $2 WHERE sink = $3 AND place = $4`, b.Place, b.Until, p.sink, p.position)
 		if err != nil {
 			return err
 		}
@@ -186,7 +186,7 @@ func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused [
 			return ErrMoved
 		}
 		if b.Anew {
-			if err := p.empty(ctx, tx); err != nil {
+			if err := p.truncate(ctx, tx); err != nil {
 				return err
 			}
 		}
@@ -197,16 +197,16 @@ func (p *postgres) put(ctx context.Context, b *Batch, immediate bool) (refused [
 			}
 			refused = append(refused, rows...)
 		}
-		return p.end(ctx, tx, b)
+		return p.applyDeletions(ctx, tx, b)
 	})
 	if err != nil {
 		return nil, err
 	}
-	p.place = b.Place
+	p.position = b.Place
 	return refused, nil
 }
 
-func (p *postgres) empty(ctx context.Context, tx pgx.Tx) error {
+func (p *postgres) truncate(ctx context.Context, tx pgx.Tx) error {
 	var names []string
 	for _, t := range tables {
 		names = append(names, p.schema+"."+t.name)
@@ -215,8 +215,8 @@ func (p *postgres) empty(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// end applies campaign deletions and customer erasures.
-func (p *postgres) end(ctx context.Context, tx pgx.Tx, b *Batch) error {
+// applyDeletions applies campaign deletions and customer erasures.
+func (p *postgres) applyDeletions(ctx context.Context, tx pgx.Tx, b *Batch) error {
 	run := func(ids []string, statements ...string) error {
 		for _, sql := range statements {
 			if len(ids) == 0 {
@@ -232,11 +232,11 @@ func (p *postgres) end(ctx context.Context, tx pgx.Tx, b *Batch) error {
 		return err
 	}
 	// Rows from before a merge have the former customer IDs.
-	const her = `WITH RECURSIVE her(id) AS (SELECT unnest($1::text[]) UNION SELECT c.id FROM $schema.customers c JOIN her ON c.merged_into = her.id) `
-	return run(b.Erased, her+`UPDATE $schema.ledger SET reason = NULL WHERE code_id IN (SELECT id FROM $schema.codes WHERE customer_id IN (SELECT id FROM her))`,
-		her+`UPDATE $schema.codes SET metadata = NULL, customer_id = NULL WHERE customer_id IN (SELECT id FROM her)`,
-		her+`UPDATE $schema.orders SET metadata = NULL WHERE customer_id IN (SELECT id FROM her)`,
-		her+`DELETE FROM $schema.customers WHERE id IN (SELECT id FROM her)`)
+	const withErased = `WITH RECURSIVE her(id) AS (SELECT unnest($1::text[]) UNION SELECT c.id FROM $schema.customers c JOIN her ON c.merged_into = her.id) `
+	return run(b.Erased, withErased+`UPDATE $schema.ledger SET reason = NULL WHERE code_id IN (SELECT id FROM $schema.codes WHERE customer_id IN (SELECT id FROM her))`,
+		withErased+`UPDATE $schema.codes SET metadata = NULL, customer_id = NULL WHERE customer_id IN (SELECT id FROM her)`,
+		withErased+`UPDATE $schema.orders SET metadata = NULL WHERE customer_id IN (SELECT id FROM her)`,
+		withErased+`DELETE FROM $schema.customers WHERE id IN (SELECT id FROM her)`)
 }
 
 // putRows writes rows in bulk, falling back to one at a time if any is rejected.
@@ -244,22 +244,22 @@ func (p *postgres) putRows(ctx context.Context, tx pgx.Tx, t *table, rows reflec
 	if rows.Len() == 0 {
 		return nil, nil
 	}
-	sql := p.write(t)
-	err = try(ctx, tx, sql, rows.Interface())
-	if !isData(err) {
+	sql := p.upsertSQL(t)
+	err = execInSavepoint(ctx, tx, sql, rows.Interface())
+	if !isDataError(err) {
 		return nil, err
 	}
 	for i := range rows.Len() {
 		row := rows.Index(i)
-		rejection := try(ctx, tx, sql, []any{row.Interface()})
+		rejection := execInSavepoint(ctx, tx, sql, []any{row.Interface()})
 		if rejection == nil {
 			continue
 		}
-		if !isData(rejection) {
+		if !isDataError(rejection) {
 			return nil, rejection
 		}
 		omitted, err := p.putStorableColumns(ctx, tx, t, row)
-		if err != nil && !isData(err) {
+		if err != nil && !isDataError(err) {
 			return nil, err
 		}
 		reason := rejection.Error()
@@ -283,8 +283,8 @@ func (p *postgres) putStorableColumns(ctx context.Context, tx pgx.Tx, t *table, 
 		if i == 0 || value.IsZero() || c.kind == "bigint" || c.kind == "boolean" {
 			continue
 		}
-		switch err := try(ctx, tx, probe, map[string]any{c.name: value.Interface()}); {
-		case isData(err):
+		switch err := execInSavepoint(ctx, tx, probe, map[string]any{c.name: value.Interface()}); {
+		case isDataError(err):
 			value.SetZero()
 			omitted = append(omitted, c.name)
 		case err != nil:
@@ -294,17 +294,17 @@ func (p *postgres) putStorableColumns(ctx context.Context, tx pgx.Tx, t *table, 
 	if len(omitted) == 0 {
 		return nil, nil
 	}
-	return omitted, try(ctx, tx, p.write(t), []any{reduced.Interface()})
+	return omitted, execInSavepoint(ctx, tx, p.upsertSQL(t), []any{reduced.Interface()})
 }
 
-// try runs a statement in a savepoint, so the transaction survives its failure.
-func try(ctx context.Context, tx pgx.Tx, sql string, rows any) error {
+// execInSavepoint runs a statement in a savepoint, so the transaction survives its failure.
+func execInSavepoint(ctx context.Context, tx pgx.Tx, sql string, rows any) error {
 	text, err := json.Marshal(rows)
 	if err != nil {
 		return err
 	}
 	return pgx.BeginFunc(ctx, tx, func(tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, sql, string(storable(text)))
+		_, err := tx.Exec(ctx, sql, string(stripNUL(text)))
 		return err
 	})
 }
@@ -313,8 +313,8 @@ func try(ctx context.Context, tx pgx.Tx, sql string, rows any) error {
 // an invalid value, a constraint, a size limit, and RAISE EXCEPTION in a trigger.
 var dataErrors = []string{"21", "22", "23", "54", "P0001"}
 
-// isData reports whether err is caused by the content of a row, so that a retry cannot succeed.
-func isData(err error) bool {
+// isDataError reports whether err is caused by the content of a row, so that a retry cannot succeed.
+func isDataError(err error) bool {
 	var rejected *pgconn.PgError
 	if errors.As(err, &rejected) {
 		return slices.ContainsFunc(dataErrors, func(prefix string) bool { return strings.HasPrefix(rejected.Code, prefix) })
@@ -322,8 +322,8 @@ func isData(err error) bool {
 	return errors.As(err, new(*json.MarshalerError))
 }
 
-// storable removes escaped NUL characters, which PostgreSQL cannot store.
-func storable(text []byte) []byte {
+// stripNUL removes escaped NUL characters, which PostgreSQL cannot store.
+func stripNUL(text []byte) []byte {
 	const zero = `\u0000`
 	if !bytes.Contains(text, []byte(zero)) {
 		return text

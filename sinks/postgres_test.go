@@ -9,14 +9,14 @@ import (
 )
 
 // Without it one character of a customer ends all reports, or takes others with it.
-func TestTextsWithoutTheCharacterZero(t *testing.T) {
+func TestStripNUL(t *testing.T) {
 	for _, text := range []string{"", "\x00", "a\x00b\x00", `\u0000`, `\\u0000` + "\x00", "\\\x00", `"` + "\x00" + `\`} {
 		quoted, err := json.Marshal(text)
 		if err != nil {
 			t.Fatal(err)
 		}
 		var got string
-		if err := json.Unmarshal(storable(quoted), &got); err != nil || got != strings.ReplaceAll(text, "\x00", "") {
+		if err := json.Unmarshal(stripNUL(quoted), &got); err != nil || got != strings.ReplaceAll(text, "\x00", "") {
 			t.Errorf("%q is %q, %v", text, got, err)
 		}
 	}

@@ -33,14 +33,14 @@ type rabbitChannel struct {
 
 const (
 	// rabbitChannels matches the engine's publishing concurrency.
-	rabbitChannels  = 128
-	rabbitHeartbeat = 10 * time.Second
-	rabbitFarewell  = time.Second
+	rabbitChannels     = 128
+	rabbitHeartbeat    = 10 * time.Second
+	rabbitCloseTimeout = time.Second
 )
 
 // connectRabbitMQ connects to the virtual host that the path names, or else to /.
 func connectRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dialer) (*amqp.Connection, net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, connectMax)
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	socket, err := dialer.DialContext(ctx, "tcp", to.Host)
 	if err != nil {
@@ -107,14 +107,14 @@ func (r *rabbitSink) Publish(ctx context.Context, m *Message) error {
 
 // publish returns the channel if it can be used again.
 func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message) (*rabbitChannel, error) {
-	stop := context.AfterFunc(ctx, r.cut)
-	answer, err := r.send(ch, m)
+	stop := context.AfterFunc(ctx, r.abort)
+	response, err := r.send(ch, m)
 	stop()
 	if err != nil {
 		return nil, err
 	}
 	select {
-	case <-answer.Done():
+	case <-response.Done():
 	case <-r.paused.Done():
 		return nil, context.Cause(r.paused)
 	case <-ctx.Done():
@@ -127,12 +127,12 @@ func (r *rabbitSink) publish(ctx context.Context, ch *rabbitChannel, m *Message)
 		}
 	default:
 	}
-	if answer.Acked() {
+	if response.Acked() {
 		return ch, nil
 	}
 	select {
 	case reason := <-ch.closed:
-		return nil, r.why(reason, m)
+		return nil, r.closeError(reason, m)
 	default:
 		return ch, errors.New("a queue bound to the exchange is full")
 	}
@@ -143,8 +143,8 @@ func (r *rabbitSink) send(ch *rabbitChannel, m *Message) (*amqp.DeferredConfirma
 		MessageId: m.ID, Type: m.Type, Timestamp: m.At, Body: m.Body, ContentType: "application/json", DeliveryMode: amqp.Persistent})
 }
 
-// why converts a channel's close reason to an error for m.
-func (r *rabbitSink) why(reason *amqp.Error, m *Message) error {
+// closeError converts a channel's close reason to an error for m.
+func (r *rabbitSink) closeError(reason *amqp.Error, m *Message) error {
 	switch {
 	case reason == nil:
 		return amqp.ErrClosed
@@ -159,7 +159,7 @@ func (r *rabbitSink) why(reason *amqp.Error, m *Message) error {
 
 // channel opens a channel in confirm mode.
 func (r *rabbitSink) channel(ctx context.Context, inFlight int) (*rabbitChannel, error) {
-	defer context.AfterFunc(ctx, r.cut)()
+	defer context.AfterFunc(ctx, r.abort)()
 	ch, err := r.conn.Channel()
 	if err != nil {
 		return nil, err
@@ -171,9 +171,9 @@ func (r *rabbitSink) channel(ctx context.Context, inFlight int) (*rabbitChannel,
 	return &rabbitChannel{ch, ch.NotifyReturn(make(chan amqp.Return, inFlight)), ch.NotifyClose(make(chan *amqp.Error, 1))}, nil
 }
 
-// cut unblocks pending I/O, since the client has no context support.
-func (r *rabbitSink) cut() { _ = r.socket.Close() }
+// abort unblocks pending I/O, since the client has no context support.
+func (r *rabbitSink) abort() { _ = r.socket.Close() }
 
 func (r *rabbitSink) Close() {
-	_ = r.conn.CloseDeadline(time.Now().Add(rabbitFarewell))
+	_ = r.conn.CloseDeadline(time.Now().Add(rabbitCloseTimeout))
 }

@@ -12,7 +12,7 @@ func (r *rabbitSink) PublishBatch(ctx context.Context, batch []*Message, confirm
 	if !mayReorder {
 		return nil
 	}
-	defer context.AfterFunc(ctx, r.cut)()
+	defer context.AfterFunc(ctx, r.abort)()
 	if r.batch != nil && cap(r.batch.returned) < len(batch) {
 		if err := r.batch.Close(); err != nil {
 			return err

@@ -17,15 +17,15 @@ import (
 // rabbitSource reads a queue. Classic and quorum queues have no positions and redeliver
 // unacknowledged messages in order. Streams have offsets and retain messages.
 type rabbitSource struct {
-	conn   *amqp.Connection
-	socket net.Conn
-	ch     *amqp.Channel
-	queue  string
-	in     <-chan amqp.Delivery
-	closed chan *amqp.Error
-	newest uint64 // last delivery tag; 0 for none
-	stream string // prefix of stream positions
-	place  string // stream position to resume after
+	conn     *amqp.Connection
+	socket   net.Conn
+	ch       *amqp.Channel
+	queue    string
+	in       <-chan amqp.Delivery
+	closed   chan *amqp.Error
+	newest   uint64 // last delivery tag; 0 for none
+	stream   string // prefix of stream positions
+	position string // stream position to resume after
 
 	unread  int64 // the cached result of Backlog
 	counted time.Time
@@ -36,18 +36,18 @@ type rabbitSource struct {
 	expected int64
 }
 
-// rabbitAhead bounds the unacknowledged messages held in memory. RabbitMQ has no byte limit.
-const rabbitAhead = 256
+// rabbitPrefetch bounds the unacknowledged messages held in memory. RabbitMQ has no byte limit.
+const rabbitPrefetch = 256
 
-// rabbitNext is the wait for further buffered messages, so that a batch shares disk writes.
-const rabbitNext = 2 * time.Millisecond
+// rabbitLinger is the wait for further buffered messages, so that a batch shares disk writes.
+const rabbitLinger = 2 * time.Millisecond
 
 const (
-	// rabbitTurn bounds the wait for a previous leader's consumer to disconnect.
-	rabbitTurn = 2 * time.Second
-	rabbitLook = 50 * time.Millisecond
-	// rabbitResume bounds the wait for the message at the stored offset.
-	rabbitResume = 3 * time.Second
+	// rabbitHandoverTimeout bounds the wait for a previous leader's consumer to disconnect.
+	rabbitHandoverTimeout = 2 * time.Second
+	rabbitPollInterval    = 50 * time.Millisecond
+	// rabbitResumeTimeout bounds the wait for the message at the stored offset.
+	rabbitResumeTimeout = 3 * time.Second
 )
 
 // rabbitOffset names both the offset header and the consumer argument.
@@ -59,7 +59,7 @@ func readRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 		return nil, err
 	}
 	cluster, _ := conn.Properties["cluster_name"].(string)
-	r := &rabbitSource{conn: conn, socket: socket, queue: s.Subject, place: from.Place,
+	r := &rabbitSource{conn: conn, socket: socket, queue: s.Subject, position: from.Place,
 		stream: queueID(cmp.Or(cluster, s.Address), conn.Config.Vhost, s.Subject) + "/"}
 	defer context.AfterFunc(ctx, func() { _ = socket.Close() })() // the client has no context support
 	if err := r.consume(ctx, from.Name); err != nil {
@@ -74,12 +74,12 @@ func readRabbitMQ(ctx context.Context, s *Settings, to *url.URL, dialer *net.Dia
 func (r *rabbitSource) consume(ctx context.Context, name string) error {
 	resumed, err := r.resume(ctx, name)
 	if !resumed && err == nil {
-		r.place = ""
+		r.position = ""
 		err = r.consumeWith(ctx, name, amqp.Table{rabbitOffset: "first"})
 	}
 	var refused *amqp.Error
 	if errors.As(err, &refused) && refused.Code == amqp.PreconditionFailed {
-		r.place = ""
+		r.position = ""
 		err = r.consumeWith(ctx, name, nil)
 	}
 	if errors.As(err, &refused) && refused.Code == amqp.NotFound {
@@ -92,9 +92,9 @@ func (r *rabbitSource) consume(ctx context.Context, name string) error {
 // no ID, so this is the only way to detect recreation. Restarting from the beginning is slow but
 // idempotent.
 func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
-	offset, _, _ := strings.Cut(strings.TrimPrefix(r.place, r.stream), "/")
+	offset, _, _ := strings.Cut(strings.TrimPrefix(r.position, r.stream), "/")
 	at, err := strconv.ParseInt(offset, 10, 64)
-	if err != nil || !strings.HasPrefix(r.place, r.stream) { // no position for this stream
+	if err != nil || !strings.HasPrefix(r.position, r.stream) { // no position for this stream
 		return false, nil
 	}
 	if err := r.consumeWith(ctx, name, amqp.Table{rabbitOffset: at}); err != nil {
@@ -103,12 +103,12 @@ func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
 	select {
 	case m, open := <-r.in:
 		if !open {
-			return false, r.why()
+			return false, r.closeError()
 		}
-		if r.placeOf(&m) == r.place {
+		if r.positionOf(&m) == r.position {
 			return true, r.ch.Ack(m.DeliveryTag, false)
 		}
-	case <-time.After(rabbitResume): // the stream is shorter
+	case <-time.After(rabbitResumeTimeout): // the stream is shorter
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
@@ -116,9 +116,9 @@ func (r *rabbitSource) resume(ctx context.Context, name string) (bool, error) {
 	return false, r.ch.Close()
 }
 
-// placeOf returns "" outside streams. It includes a message hash, because a recreated stream reuses
+// positionOf returns "" outside streams. It includes a message hash, because a recreated stream reuses
 // offsets.
-func (r *rabbitSource) placeOf(m *amqp.Delivery) string {
+func (r *rabbitSource) positionOf(m *amqp.Delivery) string {
 	at, ok := m.Headers[rabbitOffset].(int64)
 	if !ok {
 		return ""
@@ -132,24 +132,24 @@ func (r *rabbitSource) consumeWith(ctx context.Context, name string, args amqp.T
 		return err
 	}
 	if args == nil { // stream consumers do not compete
-		if err := r.awaitOthers(ctx); err != nil {
+		if err := r.awaitExclusive(ctx); err != nil {
 			return err
 		}
 	}
 	r.closed = r.ch.NotifyClose(make(chan *amqp.Error, 1))
-	if err := r.ch.Qos(rabbitAhead, 0, false); err != nil {
+	if err := r.ch.Qos(rabbitPrefetch, 0, false); err != nil {
 		return err
 	}
 	r.in, err = r.ch.Consume(r.queue, "scrip-"+name, false, false, false, false, args)
 	return err
 }
 
-// awaitOthers waits until the queue has no other consumer. A previous leader may hold an
+// awaitExclusive waits until the queue has no other consumer. A previous leader may hold an
 // unacknowledged message that later ones must not overtake.
-func (r *rabbitSource) awaitOthers(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, rabbitTurn)
+func (r *rabbitSource) awaitExclusive(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, rabbitHandoverTimeout)
 	defer cancel()
-	again := time.NewTicker(rabbitLook)
+	again := time.NewTicker(rabbitPollInterval)
 	defer again.Stop()
 	for {
 		q, err := r.ch.QueueDeclarePassive(r.queue, true, false, false, false, nil)
@@ -164,17 +164,17 @@ func (r *rabbitSource) awaitOthers(ctx context.Context) error {
 	}
 }
 
-func (r *rabbitSource) Receive(ctx context.Context, most int) (all []Received, err error) {
+func (r *rabbitSource) Receive(ctx context.Context, limit int) (all []Received, err error) {
 	wait := time.NewTimer(receiveWait)
 	defer wait.Stop()
-	for size := 0; len(all) < most && size < receiveBytes; {
+	for size := 0; len(all) < limit && size < receiveBytes; {
 		select {
 		case m, open := <-r.in:
 			if !open {
-				return nil, r.why()
+				return nil, r.closeError()
 			}
-			all, size = append(all, r.take(&m)), size+len(m.Body)
-			wait.Reset(rabbitNext)
+			all, size = append(all, r.accept(&m)), size+len(m.Body)
+			wait.Reset(rabbitLinger)
 		case <-wait.C:
 			return all, nil
 		case <-ctx.Done():
@@ -184,26 +184,26 @@ func (r *rabbitSource) Receive(ctx context.Context, most int) (all []Received, e
 	return all, nil
 }
 
-func (r *rabbitSource) take(m *amqp.Delivery) Received {
+func (r *rabbitSource) accept(m *amqp.Delivery) Received {
 	if offset, ok := m.Headers[rabbitOffset].(int64); ok && r.expected != 0 {
 		r.addGap("offsets", r.expected, offset)
 		r.expected = 0
 	}
 	r.newest = m.DeliveryTag
-	r.place = r.placeOf(m)
-	return Received{ID: m.MessageId, Body: m.Body, Place: r.place}
+	r.position = r.positionOf(m)
+	return Received{ID: m.MessageId, Body: m.Body, Place: r.position}
 }
 
 // Backlog counts the queue's undelivered messages, at most once a second. It is zero for a stream,
 // whose length includes messages already read. It is an optional method of Source.
 func (r *rabbitSource) Backlog(ctx context.Context) (int64, error) {
-	if r.place != "" || r.newest == 0 { // a stream, or nothing was received
+	if r.position != "" || r.newest == 0 { // a stream, or nothing was received
 		return 0, nil
 	}
 	if time.Since(r.counted) < time.Second {
 		return r.unread, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, connectMax)
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { _ = r.socket.Close() })()
 	q, err := r.ch.QueueDeclarePassive(r.queue, true, false, false, false, nil)
@@ -211,7 +211,7 @@ func (r *rabbitSource) Backlog(ctx context.Context) (int64, error) {
 	return r.unread, err
 }
 
-func (r *rabbitSource) why() error {
+func (r *rabbitSource) closeError() error {
 	select {
 	case reason := <-r.closed:
 		if reason != nil {
@@ -222,15 +222,15 @@ func (r *rabbitSource) why() error {
 	return amqp.ErrClosed
 }
 
-func (r *rabbitSource) Done(ctx context.Context) (place string, err error) {
+func (r *rabbitSource) Done(ctx context.Context) (position string, err error) {
 	if r.newest != 0 {
 		defer context.AfterFunc(ctx, func() { _ = r.socket.Close() })()
 		err = r.ch.Ack(r.newest, true)
 		r.newest = 0
 	}
-	return r.place, err
+	return r.position, err
 }
 
 func (r *rabbitSource) Close() {
-	_ = r.conn.CloseDeadline(time.Now().Add(rabbitFarewell))
+	_ = r.conn.CloseDeadline(time.Now().Add(rabbitCloseTimeout))
 }

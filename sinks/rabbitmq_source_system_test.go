@@ -13,7 +13,7 @@ import (
 )
 
 // Without it a command is lost with the node that has read it, or an order is cancelled before it is paid.
-func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
+func TestSystemRabbitMQResumesInOrder(t *testing.T) {
 	s := rabbittest.Start(t)
 	conn, err := amqp.Dial("amqp://" + s.Addr)
 	if err != nil {
@@ -39,7 +39,7 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 		if !slices.Equal(first, []string{"0", "1"}) || all[1].ID != "m1" || (all[1].Place != "") != (kind == "stream") {
 			t.Errorf("%s: %+v", kind, all)
 		}
-		place, err := in.Done(t.Context())
+		position, err := in.Done(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +51,7 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 			}
 		}
 		in.Close() // the node dies
-		if got, _ := next(t, reads(t, to, place), 4); !slices.Equal(got, []string{"2", "3", "4", "5"}) {
+		if got, _ := next(t, reads(t, to, position), 4); !slices.Equal(got, []string{"2", "3", "4", "5"}) {
 			t.Errorf("%s: %q after a crash", kind, got)
 		}
 		if kind == "stream" {
@@ -65,10 +65,10 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 				t.Fatal(err)
 			}
 			other := &Settings{Address: to.Address, Subject: "other stream"}
-			if got, at := next(t, reads(t, other, place), 1); got[0] != "first" || at[0].Place == all[0].Place {
+			if got, at := next(t, reads(t, other, position), 1); got[0] != "first" || at[0].Place == all[0].Place {
 				t.Errorf("another stream begins with %+v", at)
 			}
-			readsAStreamThatIsMadeAnew(t, ch, to, place, all[0].Place)
+			readsAStreamThatIsMadeAnew(t, ch, to, position, all[0].Place)
 		}
 	}
 	if _, err := (Opener{Dial: anywhere}).OpenSource(t.Context(), &Settings{Address: "amqp://" + s.Addr, Subject: "other"}, From{Name: "src_1"}); err == nil || err.Error() != "there is no queue other: create it" {
@@ -77,7 +77,7 @@ func TestSystemRabbitMQIsReadInItsOrderFromWhereItWasDone(t *testing.T) {
 }
 
 // readsAStreamThatIsMadeAnew wants all its messages, as new ones, whether it is shorter or longer than the old one was read.
-func readsAStreamThatIsMadeAnew(t *testing.T, ch *amqp.Channel, to *Settings, place, oldFirst string) {
+func readsAStreamThatIsMadeAnew(t *testing.T, ch *amqp.Channel, to *Settings, position, oldFirst string) {
 	t.Helper()
 	for _, length := range []int{1, 4} {
 		if _, err := ch.QueueDelete(to.Subject, false, false, false); err != nil {
@@ -91,7 +91,7 @@ func readsAStreamThatIsMadeAnew(t *testing.T, ch *amqp.Channel, to *Settings, pl
 				t.Fatal(err)
 			}
 		}
-		if got, at := next(t, reads(t, to, place), length); got[0] != "new 0" || at[0].Place == oldFirst {
+		if got, at := next(t, reads(t, to, position), length); got[0] != "new 0" || at[0].Place == oldFirst {
 			t.Errorf("a new stream of %d messages begins with %+v", length, at)
 		}
 	}

@@ -83,10 +83,10 @@ func TestSystemRabbitMQ(t *testing.T) {
 	}
 	going.Wait()
 	for range many / 2 {
-		m, there, err := server.Get("warehouse", true)
-		if err != nil || !there || m.MessageId != fmt.Sprint("ev_", len(m.Body)) || m.Type != "voucher.created" || m.RoutingKey != m.Type || !m.Timestamp.Equal(at) ||
+		m, exists, err := server.Get("warehouse", true)
+		if err != nil || !exists || m.MessageId != fmt.Sprint("ev_", len(m.Body)) || m.Type != "voucher.created" || m.RoutingKey != m.Type || !m.Timestamp.Equal(at) ||
 			m.ContentType != "application/json" || m.DeliveryMode != amqp.Persistent {
-			t.Fatalf("%+v, %v, %v", m, there, err)
+			t.Fatalf("%+v, %v, %v", m, exists, err)
 		}
 	}
 
@@ -156,8 +156,8 @@ func checkRabbitBatches(t *testing.T, sink Sink, ch *amqp.Channel) {
 }
 
 func checkRabbitBacklog(t *testing.T, sink Sink, to *Settings) {
-	publishBatch(t, sink, hotBatch(rabbitAhead+5), true)
+	publishBatch(t, sink, hotBatch(rabbitPrefetch+5), true)
 	in := reads(t, &Settings{Address: to.Address, Subject: "warehouse"}, "")
 	defer in.Close()
-	wantBacklog(t, in, rabbitAhead, 5)
+	wantBacklog(t, in, rabbitPrefetch, 5)
 }

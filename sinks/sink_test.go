@@ -15,7 +15,7 @@ import (
 )
 
 // SK3: without it whoever manages a project makes the server talk to its neighbours.
-func TestNoQueueWhereEventsMayNotGo(t *testing.T) {
+func TestForbiddenAddressIsRejected(t *testing.T) {
 	refused := errors.New("no such address")
 	for _, k := range kinds {
 		asked := ""

@@ -26,10 +26,10 @@ type Received struct {
 type Source interface {
 	// Receive returns the next messages in order, stopping at the given count or at receiveBytes.
 	// It returns none if none arrives after a short wait.
-	Receive(ctx context.Context, most int) ([]Received, error)
+	Receive(ctx context.Context, limit int) ([]Received, error)
 	// Done acknowledges all messages received so far. It returns the position to resume from, or ""
 	// if the broker tracks it. Messages whose acknowledgment fails are redelivered.
-	Done(ctx context.Context) (place string, err error)
+	Done(ctx context.Context) (position string, err error)
 	Close()
 }
 
@@ -60,11 +60,11 @@ var hexStream = regexp.MustCompile(`^([0-9a-f]{32})(?: |/\d+/)`)
 
 // StreamOf returns the prefix that identifies the stream in a Received.Place or in a position from
 // Source.Done, or "" if there is none. A broker may change the identity of an existing stream.
-func StreamOf(place string) string {
-	if match := hexStream.FindStringSubmatch(place); match != nil {
+func StreamOf(position string) string {
+	if match := hexStream.FindStringSubmatch(position); match != nil {
 		return match[1]
 	}
-	return place[:max(0, strings.LastIndexByte(place, '/'))]
+	return position[:max(0, strings.LastIndexByte(position, '/'))]
 }
 
 var errTables = errors.New("must be a queue URL: nats://, amqp:// or kafka://")

@@ -20,17 +20,17 @@ func KeyLimits(role Role, scopes []string) Limits {
 	}
 	l := limited
 	for a := Offers; int(a) < len(areaNames); a++ {
-		most := Change
+		level := Change
 		if a == Access {
-			most = Read // otherwise it could create an unrestricted key
+			level = Read // otherwise it could create an unrestricted key
 		}
 		if role != 0 {
-			most = min(most, role.Right(a))
+			level = min(level, role.Right(a))
 		}
 		if len(scopes) > 0 {
-			most = min(most, scoped(scopes, a))
+			level = min(level, scopeRight(scopes, a))
 		}
-		l |= Limits(most) << (2 * a)
+		l |= Limits(level) << (2 * a)
 	}
 	return l
 }
@@ -40,21 +40,21 @@ func (l Limits) May(a Area, right Right) bool {
 	return l == 0 || a != 0 && right != None && Right(l>>(2*a)&3) >= right
 }
 
-// scoped returns the right that scopes grant in an area. Codes implies Code, and Offers implies
+// scopeRight returns the right that scopes grant in an area. Codes implies Code, and Offers implies
 // Products.
-func scoped(scopes []string, in Area) (most Right) {
+func scopeRight(scopes []string, in Area) (level Right) {
 	for _, scope := range scopes {
 		if a, right, err := ParseScope(scope); err == nil && (a == in || a == Codes && in == Code || a == Offers && in == Products) {
-			most = max(most, right)
+			level = max(level, right)
 		}
 	}
-	return most
+	return level
 }
 
 // ParseScope parses an area name with an optional ":read" suffix.
 func ParseScope(scope string) (Area, Right, error) {
-	name, how, narrowed := strings.Cut(scope, ":")
-	if narrowed && how != Read.String() {
+	name, suffix, narrowed := strings.Cut(scope, ":")
+	if narrowed && suffix != Read.String() {
 		return 0, None, fmt.Errorf(`%q is not a scope: only "read" is allowed after the colon`, scope)
 	}
 	names := make([]string, 0, len(areaNames))

@@ -28,7 +28,7 @@ const (
 
 // CheckPassword returns an error if password is unacceptable. The other arguments are guessable
 // details of its owner.
-func CheckPassword(password string, own ...string) error {
+func CheckPassword(password string, personal ...string) error {
 	chars := utf8.RuneCountInString(password)
 	switch {
 	case chars < PasswordCharsMin:
@@ -39,7 +39,7 @@ func CheckPassword(password string, own ...string) error {
 		return errors.New("must not be a single repeated character")
 	}
 	lower := strings.ToLower(password)
-	for _, known := range append(own, "password", "passwort", "1234567890", "qwertyuiop", "qwertzuiop") {
+	for _, known := range append(personal, "password", "passwort", "1234567890", "qwertyuiop", "qwertzuiop") {
 		known = strings.ToLower(known)
 		if len(known) >= 4 && strings.Contains(lower, known) && len(lower)-len(known) < PasswordCharsMin/2 {
 			return errors.New("is too easy to guess: avoid names and common words")
@@ -60,8 +60,8 @@ func hashWith(password string, salt []byte, memory, passes uint32) string {
 	return fmt.Sprintf("$argon2id$v=%d$m=%d,t=%d,p=1$%s$%s", argon2.Version, memory, passes, base64.RawStdEncoding.EncodeToString(salt), base64.RawStdEncoding.EncodeToString(key))
 }
 
-// nobody matches no password but takes as long to verify as a real hash (ST2).
-const nobody = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+// dummyHash matches no password but takes as long to verify as a real hash (ST2).
+const dummyHash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
 
 // VerifyPassword reports whether password matches hash. An empty hash never matches but takes as
 // long.
@@ -71,7 +71,7 @@ func VerifyPassword(hash, password string) bool {
 	}
 	known := hash != ""
 	if !known {
-		hash = nobody
+		hash = dummyHash
 	}
 	var version, memory, passes uint32
 	var rest string

@@ -6,7 +6,7 @@ import (
 )
 
 // Without it a right could be lost in the table by a letter too few.
-func TestTheTableIsWhole(t *testing.T) {
+func TestPermissionTableIsComplete(t *testing.T) {
 	for _, a := range Areas() {
 		if len(rights[a]) != 2*int(Shop)-1 {
 			t.Errorf("%s: %q has not a letter for each of %d roles", a, rights[a], Shop)
@@ -29,7 +29,7 @@ func TestTheTableIsWhole(t *testing.T) {
 }
 
 // Without it a checkout could top up cards, or an auditor redeem.
-func TestWhatRolesMayNot(t *testing.T) {
+func TestRoleRestrictions(t *testing.T) {
 	f := func(r Role, a Area, want Right) {
 		t.Helper()
 		if got := r.Right(a); got != want {
@@ -61,9 +61,9 @@ func TestPasswords(t *testing.T) {
 			t.Errorf("%q opens", wrong)
 		}
 	}
-	refused := func(password string, own ...string) {
+	refused := func(password string, personal ...string) {
 		t.Helper()
-		if CheckPassword(password, own...) == nil {
+		if CheckPassword(password, personal...) == nil {
 			t.Errorf("%q is taken", password)
 		}
 	}

@@ -50,11 +50,11 @@ func TestFormatOne(t *testing.T) {
 		for i := range questions {
 			q := &questions[i]
 			eventually(t, "the views to have caught up", func() bool {
-				got, err := s.asker().Ask(t.Context(), q)
+				got, err := s.asker().Send(t.Context(), q)
 				if err != nil {
 					t.Fatal(err)
 				}
-				different := got.Differs(q)
+				different := got.Diff(q)
 				if len(different) > 0 && s.viewsAreCurrent(t) {
 					t.Errorf("%s: %s %s: %s\n got %d %s\nwant %d %s", name, q.Method, q.Path, different, got.Status, got.Answer, q.Status, q.Answer)
 					return true
@@ -120,10 +120,10 @@ func makeFormat(t *testing.T) {
 	f.afterImage()
 	s.viewsAreCurrent(t)
 	for i := range f.questions {
-		got, err := s.asker().Ask(t.Context(), &f.questions[i])
+		got, err := s.asker().Send(t.Context(), &f.questions[i])
 		f.ok(err)
 		f.questions[i].Status = got.Status
-		f.questions[i].Answer, err = answers.Lasting(got.Answer, func(any) bool { return false })
+		f.questions[i].Answer, err = answers.Normalize(got.Answer, func(any) bool { return false })
 		f.ok(err)
 	}
 	s.stop()
@@ -137,7 +137,7 @@ type formatter struct {
 	*testing.T
 	s         *server
 	c         *client.Client
-	questions []answers.Question
+	questions []answers.Exchange
 }
 
 func (f *formatter) ok(err error) {
@@ -149,14 +149,14 @@ func (f *formatter) ok(err error) {
 
 func (f *formatter) get(paths ...string) {
 	for _, path := range paths {
-		f.questions = append(f.questions, answers.Question{Method: http.MethodGet, Path: path})
+		f.questions = append(f.questions, answers.Exchange{Method: http.MethodGet, Path: path})
 	}
 }
 
 // refused notes a redemption that must go on being refused.
 func (f *formatter) refused(code, customer string) {
 	body := fmt.Sprintf(`{"redeemables":[{"object":"voucher","id":%q}],"customer":{"source_id":%q},"order":{"amount":1000}}`, code, customer)
-	f.questions = append(f.questions, answers.Question{Method: http.MethodPost, Path: "/v1/redemptions", Body: json.RawMessage(body)})
+	f.questions = append(f.questions, answers.Exchange{Method: http.MethodPost, Path: "/v1/redemptions", Body: json.RawMessage(body)})
 }
 
 func (f *formatter) create(code string, v *wire.VoucherCreate) {

@@ -88,7 +88,7 @@ func attachWarehouse(t testing.TB, s *server, sink string) *warehouse {
 
 func (w *warehouse) ask(method, path, body string) (sink wire.Sink) {
 	w.t.Helper()
-	a, err := w.s.asker().Ask(w.t.Context(), &answers.Question{Method: method, Path: path, Body: json.RawMessage(body)})
+	a, err := w.s.asker().Send(w.t.Context(), &answers.Exchange{Method: method, Path: path, Body: json.RawMessage(body)})
 	if err != nil || a.Status != 200 || json.Unmarshal(a.Answer, &sink) != nil {
 		w.t.Fatalf("%s: %+v, %v", path, a, err)
 	}

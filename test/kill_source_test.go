@@ -95,7 +95,7 @@ func testCommands(t *testing.T, address string, orders, cards int, publish func(
 	all := "/management/v1/projects/" + project.ID + "/sources"
 	ask := func(method, path, body string) (source wire.Source) {
 		t.Helper()
-		a, err := s.asker().Ask(t.Context(), &answers.Question{Method: method, Path: path, Body: json.RawMessage(body)})
+		a, err := s.asker().Send(t.Context(), &answers.Exchange{Method: method, Path: path, Body: json.RawMessage(body)})
 		if err != nil || a.Status != 200 || json.Unmarshal(a.Answer, &source) != nil {
 			t.Fatalf("%s: %+v, %v", path, a, err)
 		}

@@ -120,7 +120,7 @@ func (o *one) act(ctx context.Context) bool {
 	case p < 70 && len(o.mine) > 0:
 		in.Kind, in.Key = linear.Redeem, o.mine[o.rng.IntN(len(o.mine))].Key
 	case p < 80 && o.made:
-		in.Kind, in.On = linear.Switch, o.rng.IntN(3) > 0
+		in.Kind, in.On = linear.SetEnabled, o.rng.IntN(3) > 0
 	case p < 90 && o.byCode():
 		in.Kind = linear.Get
 	default:
@@ -197,7 +197,7 @@ func (o *one) send(ctx context.Context, in *linear.Input) (out linear.Output, er
 		}
 	case linear.Rollback:
 		_, err = o.c.Rollback(ctx, in.Redemption, nil)
-	case linear.Switch:
+	case linear.SetEnabled:
 		err = o.turn(ctx, in)
 	case linear.Get:
 		var v *wire.Voucher
@@ -228,7 +228,7 @@ func (o *one) turn(ctx context.Context, in *linear.Input) (err error) {
 }
 
 // refusalOf reads an error that is an answer.
-func refusalOf(err error) (linear.Refusal, bool) {
+func refusalOf(err error) (linear.Outcome, bool) {
 	if err != nil && (client.IsUnknown(err) || client.IsUnavailable(err)) {
 		return 0, false
 	}

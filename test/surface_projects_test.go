@@ -68,11 +68,11 @@ func tellProjects(s *surface) {
 // tellProvider is somebody whom the company's identity provider lets in, with the role of her group.
 func tellProvider(company *oidctest.Provider) func(*surface) {
 	return func(s *surface) {
-		company.Says(map[string]any{"email": "pia@shop.example", "name": "Pia", "groups": []string{"office"}})
+		company.SetClaims(map[string]any{"email": "pia@shop.example", "name": "Pia", "groups": []string{"office"}})
 		pia := &person{s, map[string]string{}}
 		var at wire.StaffProvider
 		pia.ask(200, "POST", "/staff/v1/provider", struct{}{}, &at)
-		back := company.Enter(at.URL).Query()
+		back := company.Authorize(at.URL).Query()
 		var in, again wire.StaffSession
 		pia.ask(200, "POST", "/staff/v1/provider/session", wire.StaffProviderEnter{Code: back.Get("code"), State: back.Get("state")}, &in)
 		if pia.ask(200, "GET", "/staff/v1/session", nil, &again); again.ID != in.ID || again.Member.Email != "pia@shop.example" || again.Member.Role != "support" || again.Member.State != wire.StaffActive {

@@ -30,7 +30,7 @@ func (g *gated) Record(seq uint64, rec *shard.Record) bool {
 
 // Without it lists and sums are empty or short for as long as a start after a crash takes to
 // read again what was not written, and nothing in the answer says so.
-func TestNothingIsToldBeforeTheViewHasCaughtUp(t *testing.T) {
+func TestNotReadyUntilCaughtUp(t *testing.T) {
 	w := newWorld(t, 2, seeded(t))
 	defer w.close()
 	for range 600 {
@@ -68,7 +68,7 @@ func TestNothingIsToldBeforeTheViewHasCaughtUp(t *testing.T) {
 }
 
 // Without it whoever asks for the timeline of a code while the disk is full waits until her client gives up.
-func TestNobodyWaitsForAViewThatHasNoRoom(t *testing.T) {
+func TestWaitFailsOnLowDisk(t *testing.T) {
 	w := newWorld(t, 2, seeded(t))
 	defer w.close()
 	for range 100 {
@@ -92,11 +92,11 @@ func TestNobodyWaitsForAViewThatHasNoRoom(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	told := make(chan error, 1)
-	go func() { told <- v.WaitFor(t.Context(), 0, last+1) }()
+	recorded := make(chan error, 1)
+	go func() { recorded <- v.WaitFor(t.Context(), 0, last+1) }()
 	scarce.Store(true)
 	v.Notify(0) // as an entry of the log does
-	if err := <-told; !errors.Is(err, ErrNoRoom) {
+	if err := <-recorded; !errors.Is(err, ErrNoRoom) {
 		t.Errorf("who waited when room ended: %v", err)
 	}
 	if _, err := v.List(ListQuery{Project: 1}); err != nil {
@@ -106,7 +106,7 @@ func TestNobodyWaitsForAViewThatHasNoRoom(t *testing.T) {
 
 // Without it the very first records of a project are missing in a list that claims to be
 // complete: an answer without an instant is one that lacks nothing.
-func TestAListWithoutTheFirstRecordSaysSo(t *testing.T) {
+func TestListReportsUnindexedFirstRecord(t *testing.T) {
 	w := newWorld(t, 1, seeded(t))
 	defer w.close()
 	late := &replaying{Source: w.shards[0]} // nothing yet
@@ -129,7 +129,7 @@ func TestAListWithoutTheFirstRecordSaysSo(t *testing.T) {
 }
 
 // Without it each stop on a full disk takes a part of what is held there for the log, until the server does not start.
-func TestAViewThatHasNoRoomWritesNothingWhenItCloses(t *testing.T) {
+func TestCloseSkipsFlushOnLowDisk(t *testing.T) {
 	w := newWorld(t, 1, seeded(t))
 	defer w.close()
 	for range 100 {

@@ -39,8 +39,8 @@ type cacheEntry[T any] struct {
 func newCache[T any, P interface {
 	*T
 	value
-}](most int) cache[T, P] {
-	return cache[T, P]{max: most, rows: map[cacheKey]*cacheEntry[T]{}}
+}](limit int) cache[T, P] {
+	return cache[T, P]{max: limit, rows: map[cacheKey]*cacheEntry[T]{}}
 }
 
 // edit returns the value of a key for modification. The next commit writes it.
@@ -55,10 +55,10 @@ func (c *cache[T, P]) edit(r pebble.Reader, key []byte) (P, error) {
 // insert adds a zero value for a key that is not cached. If the caller then fails to load it,
 // the cache must be discarded.
 func (c *cache[T, P]) insert(key []byte) P {
-	row := c.place()
+	row := c.allocEntry()
 	row.key = cacheKeyOf(key)
 	c.rows[row.key] = row
-	return c.change(row)
+	return c.markDirty(row)
 }
 
 // cached is edit without loading: it returns nil on a miss.
@@ -68,10 +68,10 @@ func (c *cache[T, P]) cached(key []byte) P {
 		return nil
 	}
 	row.referenced = true
-	return c.change(row)
+	return c.markDirty(row)
 }
 
-func (c *cache[T, P]) change(row *cacheEntry[T]) P {
+func (c *cache[T, P]) markDirty(row *cacheEntry[T]) P {
 	if !row.dirty {
 		row.dirty = true
 		c.dirty = append(c.dirty, row)
@@ -84,8 +84,8 @@ func (c *cache[T, P]) nearlyFull() bool { return 2*len(c.dirty) > c.max }
 
 func (c *cache[T, P]) changed() int { return len(c.dirty) }
 
-// place returns an empty entry, evicting one if needed.
-func (c *cache[T, P]) place() *cacheEntry[T] {
+// allocEntry returns an empty entry, evicting one if needed.
+func (c *cache[T, P]) allocEntry() *cacheEntry[T] {
 	// After two passes, only dirty entries remain.
 	for looks := 0; len(c.ring) >= c.max && len(c.dirty) < len(c.ring) && looks < 2*len(c.ring); looks++ {
 		c.hand = (c.hand + 1) % len(c.ring)

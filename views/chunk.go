@@ -143,8 +143,8 @@ func (h *head) chunkAt(pos int64) (start int64, b []byte) {
 	return start, h.tail[from:until]
 }
 
-// detailsKept bounds the buffer that a tail retains after a burst.
-const detailsKept = 1 << 10
+// tailCapacityMax bounds the buffer that a tail retains after a burst.
+const tailCapacityMax = 1 << 10
 
 // spill moves full chunks to their own keys. key is the head's.
 func (h *head) spill(key []byte, d *writeBuffer) {
@@ -158,7 +158,7 @@ func (h *head) spill(key []byte, d *writeBuffer) {
 		d.set(appendAt(list, partEntry, h.start), h.tail[from:c.at])
 		from, h.start = c.at, c.end
 	}
-	if cap(h.tail) > detailsKept {
+	if cap(h.tail) > tailCapacityMax {
 		h.tail, h.full = slices.Clone(h.tail[from:]), nil
 		return
 	}

@@ -64,7 +64,7 @@ func (c *Counts) decode(b []byte) error {
 		*v = in.Varint()
 	}
 	c.Last = in.Varint()
-	return end(&in)
+	return finishDecode(&in)
 }
 
 // foreign returns 1 for a foreign-currency order, otherwise 0.
@@ -75,7 +75,7 @@ func foreign(rec *shard.Record) int64 {
 	return 0
 }
 
-func (c *Counts) redeemed(rec *shard.Record) {
+func (c *Counts) addRedemption(rec *shard.Record) {
 	c.Redemptions++
 	if hasOrder(rec) {
 		c.Orders++
@@ -90,9 +90,9 @@ func (c *Counts) redeemed(rec *shard.Record) {
 	c.Last = rec.Stamp
 }
 
-// rolledBack counts a full or partial rollback. over means that the order has no redemptions left
+// addRollback counts a full or partial rollback. over means that the order has no redemptions left
 // in this scope.
-func (c *Counts) rolledBack(back, redemption *shard.Record, over bool) {
+func (c *Counts) addRollback(back, redemption *shard.Record, over bool) {
 	// otherwise the code carries over to the updated order
 	if by, ok := back.Replaced(); !ok || by.Next == (coupon.ID{}) {
 		c.Rollbacks++
@@ -109,9 +109,9 @@ func (c *Counts) rolledBack(back, redemption *shard.Record, over bool) {
 	}
 }
 
-// leaveReplaced undoes the counting of a redemption and its rollback when an order update replaced
+// excludeReplaced undoes the counting of a redemption and its rollback when an order update replaced
 // it, so that only the current order counts.
-func (c *Counts) leaveReplaced(back, redemption *shard.Record, over bool) {
+func (c *Counts) excludeReplaced(back, redemption *shard.Record, over bool) {
 	by, ok := back.Replaced()
 	if !ok {
 		return

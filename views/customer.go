@@ -16,7 +16,7 @@ type CustomerSums struct {
 	LastOrder     int64 // its amount, in minor units
 	LastOrderDate int64 // 0 without an order
 	// Gifts holds, by currency, the net gift card payments not included in Gift and GiftBack. See
-	// paysApart.
+	// isPerCurrencyPayment.
 	Gifts map[uint16]int64
 }
 
@@ -25,11 +25,11 @@ type CustomerSums struct {
 func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c Counts, err error) {
 	err = v.read(func(sn *snapshot) error {
 		for _, id := range ids {
-			if err := c.ofCustomer(sn, customerScope(project, id)); err != nil {
+			if err := c.addCustomer(sn, customerScope(project, id)); err != nil {
 				return err
 			}
 		}
-		if err := c.countOnce(sn, project, order, ids); err != nil {
+		if err := c.dedupeOrders(sn, project, order, ids); err != nil {
 			return err
 		}
 		elsewhere, err := sn.ordersElsewhere(project, order, ids)
@@ -40,18 +40,18 @@ func (v *Views) CustomerPast(project uint32, order []byte, ids ...coupon.ID) (c 
 		if len(order) == 0 {
 			return nil
 		}
-		return c.leaveOut(sn, orderScope(project, order), ids)
+		return c.excludeOrder(sn, orderScope(project, order), ids)
 	})
 	return c, err
 }
 
 // ordersElsewhere counts, up to elsewhereMax, other customers' orders with an active redemption by
 // this customer.
-func (sn *snapshot) ordersElsewhere(project uint32, but []byte, ids []coupon.ID) (n int64, err error) {
+func (sn *snapshot) ordersElsewhere(project uint32, except []byte, ids []coupon.ID) (n int64, err error) {
 	plan := listPlan{classes: []class{classElsewhere}}
 	var streams []*stream
 	for _, id := range ids {
-		of, _, err := plan.ofScope(sn, customerScope(project, id))
+		of, _, err := plan.openScope(sn, customerScope(project, id))
 		if err != nil {
 			return 0, err
 		}
@@ -61,7 +61,7 @@ func (sn *snapshot) ordersElsewhere(project uint32, but []byte, ids []coupon.ID)
 		return 0, nil
 	}
 	var rec shard.Record
-	seen := map[string]bool{string(but): true}
+	seen := map[string]bool{string(except): true}
 	for m := newMerge(streams, true); len(seen) <= elsewhereMax; m.advance() {
 		it, ok, err := m.peek()
 		if err != nil || !ok {
@@ -75,20 +75,20 @@ func (sn *snapshot) ordersElsewhere(project uint32, but []byte, ids []coupon.ID)
 			continue
 		}
 		seen[name] = true
-		stands, err := sn.standsElsewhere(orderScope(project, []byte(name)), ids)
+		active, err := sn.redeemedOnOthersOrder(orderScope(project, []byte(name)), ids)
 		if err != nil {
 			return n, err
 		}
-		if stands {
+		if active {
 			n++
 		}
 	}
 	return n, nil
 }
 
-// standsElsewhere reports whether an uncanceled order of another customer has an active redemption
+// redeemedOnOthersOrder reports whether an uncanceled order of another customer has an active redemption
 // by one of ids.
-func (sn *snapshot) standsElsewhere(order scope, ids []coupon.ID) (bool, error) {
+func (sn *snapshot) redeemedOnOthersOrder(order scope, ids []coupon.ID) (bool, error) {
 	var rec shard.Record
 	newest, err := sn.newestSale(order)
 	if err != nil || newest.Seq == 0 {
@@ -101,7 +101,7 @@ func (sn *snapshot) standsElsewhere(order scope, ids []coupon.ID) (bool, error) 
 		return false, nil
 	}
 	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
-	streams, _, err := plan.ofScope(sn, order)
+	streams, _, err := plan.openScope(sn, order)
 	if err != nil {
 		return false, err
 	}
@@ -122,8 +122,8 @@ func (sn *snapshot) standsElsewhere(order scope, ids []coupon.ID) (bool, error) 
 	return false, nil
 }
 
-// leaveOut subtracts an order from its customer's sums.
-func (c *Counts) leaveOut(sn *snapshot, order scope, ids []coupon.ID) error {
+// excludeOrder subtracts an order from its customer's sums.
+func (c *Counts) excludeOrder(sn *snapshot, order scope, ids []coupon.ID) error {
 	newest, err := sn.newestSale(order)
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ func (c *Counts) leaveOut(sn *snapshot, order scope, ids []coupon.ID) error {
 		}
 	}
 	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
-	streams, _, err := plan.ofScope(sn, order)
+	streams, _, err := plan.openScope(sn, order)
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (c *Counts) leaveOut(sn *snapshot, order scope, ids []coupon.ID) error {
 	return nil
 }
 
-func (c *Counts) ofCustomer(sn *snapshot, s scope) error {
+func (c *Counts) addCustomer(sn *snapshot, s scope) error {
 	for i := range sn.v.followers {
 		var one Counts
 		if err := sn.value(appendCounts(nil, i, s), &one); err != nil {
@@ -180,14 +180,14 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 		var streams []*stream
 		for _, id := range ids {
 			s := customerScope(project, id)
-			if err := c.ofCustomer(sn, s); err != nil {
+			if err := c.addCustomer(sn, s); err != nil {
 				return err
 			}
 			if err := c.readGifts(sn, project, id); err != nil {
 				return err
 			}
 			lists := listPlan{classes: classesOf[Orders], sel: selectUnmarked}
-			of, _, err := lists.ofScope(sn, s)
+			of, _, err := lists.openScope(sn, s)
 			if err != nil {
 				return err
 			}
@@ -196,7 +196,7 @@ func (v *Views) CustomerCounts(project uint32, ids ...coupon.ID) (c CustomerSums
 		if c.Orders == c.OrdersBack {
 			return nil
 		}
-		if err := c.countOnce(sn, project, nil, ids); err != nil {
+		if err := c.dedupeOrders(sn, project, nil, ids); err != nil {
 			return err
 		}
 		return c.findLastOrder(sn, newMerge(streams, true))
@@ -218,7 +218,7 @@ func (c *CustomerSums) findLastOrder(sn *snapshot, m *merge) error {
 			return err
 		}
 		on := rec.Kind == shard.KindRedeem && hasOrder(&rec)
-		if err := sn.asItIs(it.shard, &rec); err != nil {
+		if err := sn.loadCurrentOrder(it.shard, &rec); err != nil {
 			return err
 		}
 		if on && !rec.Counted().Settled || rec.Kind == shard.KindSale && rec.Uses > 0 {

@@ -10,15 +10,15 @@ import (
 // A customer's counts include gift card payments for orders in the project's currency. Other
 // payments, which are rare, are counted per currency.
 
-// paysApart reports whether a card payment is counted per currency: its order is foreign, or it has
+// isPerCurrencyPayment reports whether a card payment is counted per currency: its order is foreign, or it has
 // no order, so the record does not reveal the project's currency.
-func paysApart(red *shard.Record) bool {
+func isPerCurrencyPayment(red *shard.Record) bool {
 	return red.Customer != (coupon.ID{}) && red.Money() != 0 && (foreign(red) != 0 || !hasOrder(red)) && !red.IsPast()
 }
 
-// paidApart counts a per-currency payment, or a refund if amount is negative.
-func (p *projector) paidApart(red *shard.Record, amount int64) error {
-	if !paysApart(red) {
+// countCurrencyPayment counts a per-currency payment, or a refund if amount is negative.
+func (p *projector) countCurrencyPayment(red *shard.Record, amount int64) error {
+	if !isPerCurrencyPayment(red) {
 		return nil
 	}
 	return p.count(giftScope(red.Project, red.Customer, red.Currency), func(c *Counts) { c.Gift += amount })
@@ -28,9 +28,9 @@ func (p *projector) paidApart(red *shard.Record, amount int64) error {
 func (c *CustomerSums) readGifts(sn *snapshot, project uint32, id coupon.ID) error {
 	of := giftScope(project, id, 0)
 	for i := range sn.v.followers {
-		front := appendCounts(nil, i, of)
-		front = front[:len(front)-2]
-		it, err := sn.iter(front, after(front))
+		prefix := appendCounts(nil, i, of)
+		prefix = prefix[:len(prefix)-2]
+		it, err := sn.iter(prefix, prefixEnd(prefix))
 		if err != nil {
 			return err
 		}
@@ -42,7 +42,7 @@ func (c *CustomerSums) readGifts(sn *snapshot, project uint32, id coupon.ID) err
 			if c.Gifts == nil {
 				c.Gifts = map[uint16]int64{}
 			}
-			c.Gifts[binary.BigEndian.Uint16(it.Key()[len(front):])] += one.Gift
+			c.Gifts[binary.BigEndian.Uint16(it.Key()[len(prefix):])] += one.Gift
 		}
 		if err := it.Error(); err != nil {
 			return err

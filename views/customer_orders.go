@@ -10,36 +10,36 @@ import (
 // The follower counts each request on an order as a separate order until it is paid. Reads of a
 // customer's sums deduplicate them.
 
-// orderAt identifies an order within one shard.
-type orderAt struct {
+// shardOrder identifies an order within one shard.
+type shardOrder struct {
 	shard int
 	name  string
 }
 
-// requestOn is an order as reported by one request.
-type requestOn struct {
+// orderRequest is an order as reported by one request.
+type orderRequest struct {
 	id      coupon.ID
 	amount  int64
 	foreign int64 // 1 for a foreign currency
 }
 
-// countOnce deduplicates orders among the newest orderExactMax redemptions, skipping the named
+// dedupeOrders deduplicates orders among the newest orderExactMax redemptions, skipping the named
 // order, which the caller excludes.
-func (c *Counts) countOnce(sn *snapshot, project uint32, but []byte, ids []coupon.ID) error {
+func (c *Counts) dedupeOrders(sn *snapshot, project uint32, except []byte, ids []coupon.ID) error {
 	if c.Orders-c.OrdersBack < 2 {
 		return nil
 	}
 	plan := listPlan{classes: classesOf[Redemptions], sel: selectUnmarked}
 	var streams []*stream
 	for _, id := range ids {
-		of, _, err := plan.ofScope(sn, customerScope(project, id))
+		of, _, err := plan.openScope(sn, customerScope(project, id))
 		if err != nil {
 			return err
 		}
 		streams = append(streams, of...)
 	}
 	var rec shard.Record
-	orders, m := map[orderAt][]requestOn{}, newMerge(streams, true)
+	orders, m := map[shardOrder][]orderRequest{}, newMerge(streams, true)
 	for range orderExactMax {
 		it, ok, err := m.peek()
 		if err != nil {
@@ -52,11 +52,11 @@ func (c *Counts) countOnce(sn *snapshot, project uint32, but []byte, ids []coupo
 			return err
 		}
 		m.advance()
-		on, id := orderAt{it.shard, string(shard.DetailOf(rec.Details, shard.TagOrderSource))}, rec.OrderID()
-		if on.name == "" || on.name == string(but) || slices.ContainsFunc(orders[on], func(r requestOn) bool { return r.id == id }) {
+		on, id := shardOrder{it.shard, string(shard.DetailOf(rec.Details, shard.TagOrderSource))}, rec.OrderID()
+		if on.name == "" || on.name == string(except) || slices.ContainsFunc(orders[on], func(r orderRequest) bool { return r.id == id }) {
 			continue
 		}
-		orders[on] = append(orders[on], requestOn{id, rec.SummedOrder(), foreign(&rec)})
+		orders[on] = append(orders[on], orderRequest{id, rec.SummedOrder(), foreign(&rec)})
 	}
 	for on, requests := range orders { // order: they are summed up
 		if len(requests) < 2 {
@@ -74,7 +74,7 @@ func (c *Counts) countOnce(sn *snapshot, project uint32, but []byte, ids []coupo
 			others += r.foreign
 		}
 		c.Foreign -= min(others, int64(len(requests)-1)) // keep one, preferring the project's currency
-		c.Order += slices.MaxFunc(requests, func(a, b requestOn) int { return int(min(max(a.amount-b.amount, -1), 1)) }).amount
+		c.Order += slices.MaxFunc(requests, func(a, b orderRequest) int { return int(min(max(a.amount-b.amount, -1), 1)) }).amount
 	}
 	return nil
 }

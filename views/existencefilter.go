@@ -69,7 +69,7 @@ func newExistenceFilter(shard, followers int) *existenceFilter {
 	s.layers.Store(&[][]filterBlock{make([]filterBlock, max(1, filterSmallBlocks/followers))})
 	for _, kind := range [...]byte{keyList, keyCounts} {
 		from := appendShard(nil, kind, shard)
-		s.unread = append(s.unread, [2][]byte{from, after(from)})
+		s.unread = append(s.unread, [2][]byte{from, prefixEnd(from)})
 	}
 	return s
 }

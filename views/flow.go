@@ -82,11 +82,11 @@ func (f *flow) until(stamp int64) Moved {
 // spill moves full chunks to their own keys. key is the head's.
 func (f *flow) spill(key []byte, d *writeBuffer) {
 	var space [keyBytesMax]byte
-	front := append(space[:0], key[:len(key)-1]...)
+	prefix := append(space[:0], key[:len(key)-1]...)
 	cut := 0
 	for ; len(f.steps)-cut > flowSteps; cut += flowSteps {
 		chunk := flow{before: f.before, steps: f.steps[cut : cut+flowSteps]}
-		d.add(appendAt(front, partEntry, chunk.steps[0].stamp), &chunk)
+		d.add(appendAt(prefix, partEntry, chunk.steps[0].stamp), &chunk)
 		f.before = chunk.until(f.steps[cut+flowSteps].stamp)
 	}
 	if f.steps = slices.Delete(f.steps, 0, cut); cap(f.steps) > 2*flowSteps {
@@ -150,5 +150,5 @@ func (f *flow) decode(b []byte) error {
 	if len(f.steps) == 0 {
 		return errFormat
 	}
-	return end(&in)
+	return finishDecode(&in)
 }

@@ -21,8 +21,8 @@ const (
 	// bufferedMax bounds buffering under load. Batching coalesces list updates and cuts the cost
 	// per key to a third.
 	bufferedMax = time.Second
-	// scarcePause is the polling interval while disk space is low.
-	scarcePause = time.Second
+	// lowDiskPause is the polling interval while disk space is low.
+	lowDiskPause = time.Second
 	// yieldRecords is the number of records projected between yields: about 100 µs of work.
 	yieldRecords = 128
 	// fullCheckRecords is the number of records by which a commit may exceed its bounds.
@@ -31,8 +31,8 @@ const (
 	endOfJournal = math.MaxUint64
 )
 
-// errHistory means that the shard's record at the watermark differs, as after a restore.
-var errHistory = errors.New("views: the view is ahead of another history")
+// errDiverged means that the shard's record at the watermark differs, as after a restore.
+var errDiverged = errors.New("views: the view is ahead of another history")
 
 // follower projects one shard's journal (V5).
 type follower struct {
@@ -51,7 +51,7 @@ type follower struct {
 	rec           shard.Record
 	throttle      throttle
 	bufferedSince time.Time // arrival of the oldest uncommitted record
-	begun         uint64    // journal length when the store was opened
+	startSeq      uint64    // journal length when the store was opened
 
 	exists atomic.Pointer[existenceFilter] // that of p
 
@@ -75,14 +75,14 @@ func (f *follower) follow() {
 	for f.v.running.Err() == nil {
 		if f.v.cfg.Scarce() {
 			f.announce() // fail the waiters
-			f.pause(scarcePause)
+			f.pause(lowDiskPause)
 			continue
 		}
 		start := time.Now()
 		last := f.src.LastSeq()
 		f.throttle.observe(start, last)
 		more := f.step()
-		f.pause(f.throttle.rest(time.Since(start), last-min(f.reached(), last)))
+		f.pause(f.throttle.rest(time.Since(start), last-min(f.projectedSeq(), last)))
 		if more {
 			runtime.Gosched() // yield to redemptions
 			continue
@@ -94,8 +94,8 @@ func (f *follower) follow() {
 	}
 }
 
-// reached returns the last projected sequence, committed or not.
-func (f *follower) reached() uint64 {
+// projectedSeq returns the last projected sequence, committed or not.
+func (f *follower) projectedSeq() uint64 {
 	if f.p == nil {
 		return 0
 	}
@@ -191,7 +191,7 @@ func (f *follower) restart() error {
 	f.p = newProjector(f.shard, f.src, f.v.db, mark, len(f.v.followers))
 	f.p.ingester = f.v.newIngester(f.shard)
 	f.exists.Store(f.p.exists)
-	f.generation, f.begun = f.v.generation, f.src.LastSeq()
+	f.generation, f.startSeq = f.v.generation, f.src.LastSeq()
 	return nil
 }
 
@@ -207,16 +207,16 @@ func (f *follower) verify() error {
 	f.journal = journalReader{src: f.src} // buffered records may be from a replaced journal
 	mark := &f.p.mark
 	if mark.seq > 0 {
-		if !f.src.Record(mark.seq, &f.rec) || checkOf(&f.rec) != mark.check {
-			return errHistory
+		if !f.src.Record(mark.seq, &f.rec) || recordChecksum(&f.rec) != mark.check {
+			return errDiverged
 		}
 	}
 	f.publish(true)
 	return nil
 }
 
-// checkOf hashes a record to detect divergent histories.
-func checkOf(r *shard.Record) uint64 {
+// recordChecksum hashes a record to detect divergent histories.
+func recordChecksum(r *shard.Record) uint64 {
 	le := binary.LittleEndian
 	b := make([]byte, 0, 72)
 	b = le.AppendUint64(b, uint64(r.Kind)<<16|uint64(r.Flags))
@@ -260,7 +260,7 @@ func (f *follower) project(last uint64) (more bool, err error) {
 		if !whole {
 			break
 		}
-		f.p.mark.seq, f.p.mark.stamp, f.p.mark.check = seq, f.rec.Stamp, checkOf(&f.rec)
+		f.p.mark.seq, f.p.mark.stamp, f.p.mark.check = seq, f.rec.Stamp, recordChecksum(&f.rec)
 		f.p.records++
 	}
 	if !whole || alone || f.due(last) {
@@ -291,7 +291,7 @@ func (f *follower) publish(verified bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.published, f.verified = f.p.written, verified
-	f.caughtUp = f.caughtUp || verified && f.published.seq >= f.begun
+	f.caughtUp = f.caughtUp || verified && f.published.seq >= f.startSeq
 	f.announceLocked()
 }
 

@@ -44,7 +44,7 @@ const (
 	keyMinute    = 0x22
 	keyFlow      = 0x23
 	keyReturned  = 0x24
-	keyEnding    = 0x25
+	keySuffix    = 0x25
 	keyTakings   = 0x26
 
 	partHead  = 0x00
@@ -66,14 +66,14 @@ const (
 type class byte
 
 const (
-	classSpend     class = 0 // redemptions of discounts
-	classGiftSpend class = 1 // redemptions of gift cards
-	classBack      class = 2 // rollbacks of discounts
-	classGiftBack  class = 3 // rollbacks of gift cards
-	classLedger    class = 4 // other entries of a card's ledger: issue, balance
-	classOther     class = 5 // created, enabled, disabled, updated, deleted
-	classCustomers class = 6 // creations of customers
-	classCodes     class = 7 // codes in creation order; for a holder, in assignment order
+	classSpend        class = 0 // redemptions of discounts
+	classGiftSpend    class = 1 // redemptions of gift cards
+	classRollback     class = 2 // rollbacks of discounts
+	classGiftRollback class = 3 // rollbacks of gift cards
+	classLedger       class = 4 // other entries of a card's ledger: issue, balance
+	classOther        class = 5 // created, enabled, disabled, updated, deleted
+	classCustomers    class = 6 // creations of customers
+	classCodes        class = 7 // codes in creation order; for a holder, in assignment order
 
 	classPublications class = 9
 	classSales        class = 8  // each order once; in an order scope, every sale record
@@ -116,8 +116,8 @@ func scopeBytes(kind byte) int {
 	}
 }
 
-// isOnce reports whether s is a code or order scope, most of which have one entry.
-func (s *scope) isOnce() bool { return s.b[0] == scopeOfCode || s.b[0] == scopeOfOrder }
+// isShortLived reports whether s is a code or order scope, most of which have one entry.
+func (s *scope) isShortLived() bool { return s.b[0] == scopeOfCode || s.b[0] == scopeOfOrder }
 
 func (s scope) bytes() []byte { return s.b[:s.n] }
 
@@ -235,13 +235,13 @@ func appendReturned(dst []byte, shard int, order coupon.ID) []byte {
 	return binary.BigEndian.AppendUint64(appendShard(dst, keyReturned, shard), packID(order))
 }
 
-// appendEnding appends the key prefix of a suffix partition.
-func appendEnding(dst []byte, shard int, part byte) []byte {
-	return append(appendShard(dst, keyEnding, shard), part)
+// appendSuffix appends the key prefix of a suffix partition.
+func appendSuffix(dst []byte, shard int, part byte) []byte {
+	return append(appendShard(dst, keySuffix, shard), part)
 }
 
-// after returns the exclusive upper bound of keys with prefix.
-func after(prefix []byte) []byte {
+// prefixEnd returns the exclusive upper bound of keys with prefix.
+func prefixEnd(prefix []byte) []byte {
 	end := append([]byte(nil), prefix...)
 	for i := len(end) - 1; i >= 0; i-- {
 		if end[i]++; end[i] != 0 {

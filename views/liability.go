@@ -85,14 +85,14 @@ func addLiability(list []Liability, of fund, before, all *Moved) []Liability {
 // moved returns the total movements before until, from the head or a single chunk.
 func (sn *snapshot) moved(shard int, s scope, of fund, until int64) (Moved, error) {
 	var f flow
-	front := slices.Clip(appendFlow(nil, shard, s, of))
-	if err := sn.value(append(front, partHead), &f); err != nil || len(f.steps) == 0 || until <= 0 {
+	prefix := slices.Clip(appendFlow(nil, shard, s, of))
+	if err := sn.value(append(prefix, partHead), &f); err != nil || len(f.steps) == 0 || until <= 0 {
 		return Moved{}, err
 	}
 	if until > f.steps[0].stamp {
 		return f.until(until), nil
 	}
-	it, err := sn.iter(appendAt(front, partEntry, 0), appendAt(front, partEntry, until))
+	it, err := sn.iter(appendAt(prefix, partEntry, 0), appendAt(prefix, partEntry, until))
 	if err != nil {
 		return Moved{}, err
 	}

@@ -96,9 +96,9 @@ func (n *naive) origin(e *naiveEntry) shard.Origin {
 }
 
 func (n *naive) issuedBy(e *naiveEntry, currency uint16, origin shard.Origin) (sum int64) {
-	told := false
+	recorded := false
 	err := shard.EachIssued(&e.rec, func(s shard.Issued) error {
-		if told = true; s.Currency == currency && s.Origin == origin {
+		if recorded = true; s.Currency == currency && s.Origin == origin {
 			sum += s.Amount
 		}
 		return nil
@@ -106,7 +106,7 @@ func (n *naive) issuedBy(e *naiveEntry, currency uint16, origin shard.Origin) (s
 	if err != nil {
 		panic(err)
 	}
-	if c, _ := n.w.shards[e.shard].Campaign(e.rec.Campaign); !told && c.IsGift && c.Currency == currency && origin == shard.OriginSold {
+	if c, _ := n.w.shards[e.shard].Campaign(e.rec.Campaign); !recorded && c.IsGift && c.Currency == currency && origin == shard.OriginSold {
 		return e.rec.Uses * c.Gift
 	}
 	return sum

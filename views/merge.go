@@ -45,8 +45,8 @@ func (c *column) before(a, b *item) bool {
 	return a.compare(b) < 0
 }
 
-// left returns the number of unread entries.
-func (m *merge) left() (n int64) {
+// remaining returns the number of unread entries.
+func (m *merge) remaining() (n int64) {
 	for i := range m.columns {
 		n += m.columns[i].hi - m.columns[i].lo
 	}
@@ -58,7 +58,7 @@ func (m *merge) left() (n int64) {
 // excluded; otherwise the front half of the column with the earliest midpoint is skipped. S columns
 // of N entries take about S·log N reads.
 func (m *merge) skip(n int64) error {
-	if n >= m.left() {
+	if n >= m.remaining() {
 		m.columns = nil
 		return nil
 	}

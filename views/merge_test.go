@@ -55,8 +55,8 @@ func TestMergeSkipsLikeASort(t *testing.T) {
 				rt.Fatalf("skipping %d of %d took %d reads", n, len(all), reads)
 			}
 			all = all[min(n, len(all)):]
-			if m.left() != int64(len(all)) {
-				rt.Fatalf("%d left, want %d", m.left(), len(all))
+			if m.remaining() != int64(len(all)) {
+				rt.Fatalf("%d left, want %d", m.remaining(), len(all))
 			}
 		}
 		for _, want := range all {

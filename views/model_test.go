@@ -49,7 +49,7 @@ func catchUp(t testing.TB, v *Views, w *world) (upTo []uint64) {
 // do not: every answer is compared with a scan of all records.
 //
 //test:norace
-func TestAnswersAreWhatAScanOfTheJournalsSays(t *testing.T) {
+func TestResultsMatchJournalScan(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		c := drawn{rt}
 		w := newWorld(t, 1+c.Intn(3), c)
@@ -263,7 +263,7 @@ func checkRollup(t *rapid.T, v *Views, n *naive, project, campaign uint32) {
 			if orders[order]++; orders[order] > 1 {
 				rec.Order = 0 // the order has it already
 			}
-			b.redeemed(&rec)
+			b.addRedemption(&rec)
 		case shard.KindRollback:
 			b.DiscountBack, b.GiftBack = e.rec.Discount, moneyOf(&e.rec)
 			if e.rec.Flags&shard.RecordEnd == 0 {

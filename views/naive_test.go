@@ -224,14 +224,14 @@ func (n *naive) isCard(i int, p Place) bool {
 }
 
 func (n *naive) filter(e *naiveEntry, q ListQuery) bool {
-	who := e.of.Customer
+	customer := e.of.Customer
 	if e.rec.Kind == shard.KindCustomer && e.rec.Flags&shard.RecordCreated != 0 {
-		who = e.rec.ID
+		customer = e.rec.ID
 	}
 	return e.of.Project == q.Project &&
 		(q.Campaign == 0 || e.of.Campaign == q.Campaign) &&
 		(q.Code == nil || e.rec.Kind == shard.KindImport || placeOf(&e.of) == *q.Code) &&
-		(q.Customer == (coupon.ID{}) || who == q.Customer) &&
+		(q.Customer == (coupon.ID{}) || customer == q.Customer) &&
 		(q.Order == "" || e.source == q.Order) &&
 		e.rec.Stamp >= q.From && (q.Until == 0 || e.rec.Stamp < q.Until)
 }

@@ -104,7 +104,7 @@ func (v *Views) OrderChanges(project uint32, name []byte) (refs []Ref, all bool,
 
 func (sn *snapshot) recordsOfOrder(s scope, classes []class) (refs []Ref, err error) {
 	plan := listPlan{classes: classes}
-	streams, _, err := plan.ofScope(sn, s)
+	streams, _, err := plan.openScope(sn, s)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (sn *snapshot) recordsOfOrder(s scope, classes []class) (refs []Ref, err er
 // update redeems again, so those are the active ones.
 func (sn *snapshot) newestOfOrder(s scope, refs []Ref) error {
 	plan := listPlan{classes: classesOf[Redemptions]}
-	streams, _, err := plan.ofScope(sn, s)
+	streams, _, err := plan.openScope(sn, s)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (sn *snapshot) newestOfOrder(s scope, refs []Ref) error {
 // newestSale returns an order's latest sale record.
 func (sn *snapshot) newestSale(s scope) (Ref, error) {
 	plan := listPlan{classes: []class{classSales}}
-	streams, _, err := plan.ofScope(sn, s)
+	streams, _, err := plan.openScope(sn, s)
 	if err != nil {
 		return Ref{}, err
 	}
@@ -152,9 +152,9 @@ func (sn *snapshot) newestSale(s scope) (Ref, error) {
 	return Ref{it.shard, it.seq}, nil
 }
 
-// keepOrders returns a filter that accepts only each order's first record, whether redemption or
+// orderFilter returns a filter that accepts only each order's first record, whether redemption or
 // sale.
-func (p *listPlan) keepOrders(sn *snapshot) func(*item) (bool, error) {
+func (p *listPlan) orderFilter(sn *snapshot) func(*item) (bool, error) {
 	var rec shard.Record
 	return func(it *item) (bool, error) {
 		if err := sn.record(it.shard, it.seq, &rec); err != nil {
@@ -163,13 +163,13 @@ func (p *listPlan) keepOrders(sn *snapshot) func(*item) (bool, error) {
 		if !isOnOrder(&rec) {
 			return false, nil
 		}
-		if begins, err := p.begins(sn, it, &rec); !begins || err != nil {
+		if begins, err := p.isFirstOfOrder(sn, it, &rec); !begins || err != nil {
 			return false, err
 		}
 		if p.q.OrderStatus == "" {
 			return true, nil
 		}
-		if err := sn.asItIs(it.shard, &rec); err != nil {
+		if err := sn.loadCurrentOrder(it.shard, &rec); err != nil {
 			return false, err
 		}
 		return string(shard.DetailOf(rec.Details, shard.TagOrderStatus)) == p.q.OrderStatus, nil
@@ -181,8 +181,8 @@ func isOnOrder(rec *shard.Record) bool {
 	return rec.Kind != shard.KindRedeem || hasOrder(rec) || shard.HasField(rec.Details, shard.TagOrderStatus)
 }
 
-// asItIs replaces rec with the record of its order's current state.
-func (sn *snapshot) asItIs(shardAt int, rec *shard.Record) error {
+// loadCurrentOrder replaces rec with the record of its order's current state.
+func (sn *snapshot) loadCurrentOrder(shardAt int, rec *shard.Record) error {
 	newest, err := sn.newestSale(orderScope(rec.Project, rec.OrderName()))
 	switch {
 	case err != nil:
@@ -195,8 +195,8 @@ func (sn *snapshot) asItIs(shardAt int, rec *shard.Record) error {
 	return nil
 }
 
-// begins reports whether a record is the first of its order that the list has.
-func (p *listPlan) begins(sn *snapshot, it *item, rec *shard.Record) (bool, error) {
+// isFirstOfOrder reports whether a record is the first of its order that the list has.
+func (p *listPlan) isFirstOfOrder(sn *snapshot, it *item, rec *shard.Record) (bool, error) {
 	src := sn.v.followers[it.shard].src
 	inList := func(r *shard.Record) bool { return p.q.Customer == (coupon.ID{}) || r.Customer == p.q.Customer }
 	var other shard.Record
@@ -216,7 +216,7 @@ func (p *listPlan) begins(sn *snapshot, it *item, rec *shard.Record) (bool, erro
 			return false, nil // it began with a redemption
 		}
 	}
-	streams, _, err := p.ofScope(sn, orderScope(rec.Project, rec.OrderName()))
+	streams, _, err := p.openScope(sn, orderScope(rec.Project, rec.OrderName()))
 	if err != nil {
 		return false, err
 	}

@@ -168,7 +168,7 @@ func (sn *snapshot) owedOn(c *OwedCard, until int64) (int64, error) {
 // entriesAround returns the sequences of the last ledger entry before until and the first at or
 // after it; 0 for none.
 func (sn *snapshot) entriesAround(shardAt int, s scope, until int64) (last, next uint64, err error) {
-	for _, c := range [...]class{classLedger, classGiftSpend, classGiftBack} {
+	for _, c := range [...]class{classLedger, classGiftSpend, classGiftRollback} {
 		l, err := sn.list(shardAt, s, c)
 		if err != nil {
 			return 0, 0, err

@@ -18,15 +18,15 @@ type listPlan struct {
 // classesOf maps each list kind to its classes.
 var classesOf = [...][]class{
 	Redemptions:             {classSpend, classGiftSpend},
-	Rollbacks:               {classBack, classGiftBack},
-	RedemptionsAndRollbacks: {classSpend, classGiftSpend, classBack, classGiftBack},
-	Transactions:            {classGiftSpend, classGiftBack, classLedger},
-	Timeline:                {classSpend, classGiftSpend, classBack, classGiftBack, classLedger, classOther, classPublications},
+	Rollbacks:               {classRollback, classGiftRollback},
+	RedemptionsAndRollbacks: {classSpend, classGiftSpend, classRollback, classGiftRollback},
+	Transactions:            {classGiftSpend, classGiftRollback, classLedger},
+	Timeline:                {classSpend, classGiftSpend, classRollback, classGiftRollback, classLedger, classOther, classPublications},
 	Customers:               {classCustomers},
 	Publications:            {classPublications},
 	Orders:                  {classSpend, classGiftSpend, classSales},
 	Referred:                {classReferred},
-	Referrals:               {classSpend, classGiftSpend, classBack, classGiftBack, classReferred},
+	Referrals:               {classSpend, classGiftSpend, classRollback, classGiftRollback, classReferred},
 }
 
 func planList(q *ListQuery) (*listPlan, error) {
@@ -112,7 +112,7 @@ func (p *listPlan) check() error {
 func (p *listPlan) streams(sn *snapshot) (streams []*stream, keep func(*item) (bool, error), err error) {
 	fewest := int64(-1)
 	for _, s := range p.scopes {
-		of, n, err := p.ofScope(sn, s)
+		of, n, err := p.openScope(sn, s)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -129,14 +129,14 @@ func (p *listPlan) streams(sn *snapshot) (streams []*stream, keep func(*item) (b
 	}
 	switch {
 	case p.q.Kind == Orders:
-		keep = p.keepOrders(sn)
+		keep = p.orderFilter(sn)
 	case len(p.scopes) > 1:
 		keep = p.keep(sn)
 	}
 	return streams, keep, nil
 }
 
-func (p *listPlan) ofScope(sn *snapshot, s scope) (streams []*stream, n int64, err error) {
+func (p *listPlan) openScope(sn *snapshot, s scope) (streams []*stream, n int64, err error) {
 	for i := range sn.v.followers {
 		for _, c := range p.classes {
 			l, err := sn.list(i, s, c)

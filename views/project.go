@@ -26,7 +26,7 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindPublish:
 		return true, p.publish(rec)
 	case shard.KindForget:
-		return true, p.forget(rec)
+		return true, p.erase(rec)
 	case shard.KindCampaign:
 		return p.campaign(rec)
 	case shard.KindSale:
@@ -34,7 +34,7 @@ func (p *projector) apply(rec *shard.Record) (whole bool, err error) {
 	case shard.KindReturn:
 		return true, p.returnedCards(rec)
 	case shard.KindHappening:
-		return true, p.happening(rec)
+		return true, p.customEvent(rec)
 	case shard.KindMessage:
 		return true, p.cardSold(rec)
 	}
@@ -95,11 +95,11 @@ func spendClass(rec *shard.Record) class {
 	return classSpend
 }
 
-func backClass(back, red *shard.Record) class {
+func rollbackClass(back, red *shard.Record) class {
 	if red.Flags&shard.RecordIsGift != 0 && (!red.IsPast() || back.Gift != 0) { // a card was credited
-		return classGiftBack
+		return classGiftRollback
 	}
-	return classBack
+	return classRollback
 }
 
 // withoutMoney returns a copy of a historical redemption or rollback with its discount and gift
@@ -121,7 +121,7 @@ func (p *projector) redeem(rec *shard.Record) error {
 	if err != nil {
 		return err
 	}
-	taken, by, err := p.isTakenOver(rec)
+	taken, by, err := p.isSettled(rec)
 	if err != nil {
 		return err
 	}
@@ -147,27 +147,27 @@ func (p *projector) redeem(rec *shard.Record) error {
 			of = withoutMoney(rec)
 		}
 		if i == 1 && campaign || i != 1 && all || i == 2 && taken {
-			of = without(of)
+			of = withoutOrder(of)
 		}
-		if i == 2 && paysApart(rec) {
+		if i == 2 && isPerCurrencyPayment(rec) {
 			own := *of
 			own.Gift, of = 0, &own
 		}
-		if err := p.count(s, func(c *Counts) { c.redeemed(of); c.Redemptions -= again }); err != nil {
+		if err := p.count(s, func(c *Counts) { c.addRedemption(of); c.Redemptions -= again }); err != nil {
 			return err
 		}
 		if i < 2 {
-			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.redeemed(of); m.Redemptions -= again }); err != nil {
+			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.addRedemption(of); m.Redemptions -= again }); err != nil {
 				return err
 			}
 		}
 	}
 	if !past {
-		if err := p.took(rec, forAll); err != nil {
+		if err := p.addRedemptionTakings(rec, forAll); err != nil {
 			return err
 		}
 	}
-	if err := p.paidApart(rec, rec.Gift); err != nil {
+	if err := p.countCurrencyPayment(rec, rec.Gift); err != nil {
 		return err
 	}
 	return p.cardMoved(rec)
@@ -199,7 +199,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 	end := rec.Flags&shard.RecordEnd != 0
 	p.scopes = scopesOf(p.scopes[:0], &red)
 	for _, s := range p.scopes {
-		if _, err := p.append(s, backClass(rec, &red), entryOf(rec)); err != nil {
+		if _, err := p.append(s, rollbackClass(rec, &red), entryOf(rec)); err != nil {
 			return err
 		}
 		if end {
@@ -211,11 +211,11 @@ func (p *projector) rollback(rec *shard.Record) error {
 	all, campaign := false, false
 	if end {
 		var err error
-		if all, campaign, err = p.orderOver(&red); err != nil {
+		if all, campaign, err = p.markRolledBack(&red); err != nil {
 			return err
 		}
 	}
-	taken, _, err := p.isTakenOver(&red)
+	taken, _, err := p.isSettled(&red)
 	if err != nil {
 		return err
 	}
@@ -228,25 +228,25 @@ func (p *projector) rollback(rec *shard.Record) error {
 		} else if past {
 			of = withoutMoney(rec)
 		}
-		if i == 2 && paysApart(&red) {
+		if i == 2 && isPerCurrencyPayment(&red) {
 			own := *rec
 			own.Gift, of = 0, &own
 		}
-		if err := p.count(s, func(c *Counts) { c.rolledBack(of, &red, over); c.leaveReplaced(of, &red, over) }); err != nil {
+		if err := p.count(s, func(c *Counts) { c.addRollback(of, &red, over); c.excludeReplaced(of, &red, over) }); err != nil {
 			return err
 		}
 		if i < 2 {
-			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.rolledBack(rec, &red, over) }); err != nil {
+			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.addRollback(rec, &red, over) }); err != nil {
 				return err
 			}
 		}
 	}
 	if !past {
-		if err := p.gaveBack(rec, &red); err != nil {
+		if err := p.addRollbackTakings(rec, &red); err != nil {
 			return err
 		}
 	}
-	if err := p.paidApart(&red, -rec.Gift); err != nil {
+	if err := p.countCurrencyPayment(&red, -rec.Gift); err != nil {
 		return err
 	}
 	return p.cardMoved(rec)
@@ -291,8 +291,8 @@ func (p *projector) customer(rec *shard.Record) error {
 	return err
 }
 
-// forget removes an erased customer from the project's list.
-func (p *projector) forget(rec *shard.Record) error { return p.unlist(rec, rec.Customer) }
+// erase removes an erased customer from the project's list.
+func (p *projector) erase(rec *shard.Record) error { return p.unlist(rec, rec.Customer) }
 
 // unlist records an erasure or merge in the customer's timeline and removes them from the project's
 // list.
@@ -308,8 +308,8 @@ func (p *projector) unlist(rec *shard.Record, id coupon.ID) error {
 	return err
 }
 
-// happening adds a custom event to the customer's timeline and, if referred, to the referral lists.
-func (p *projector) happening(rec *shard.Record) error {
+// customEvent adds a custom event to the customer's timeline and, if referred, to the referral lists.
+func (p *projector) customEvent(rec *shard.Record) error {
 	customer := customerScope(rec.Project, rec.Customer)
 	if _, err := p.append(customer, classOther, entryOf(rec)); err != nil {
 		return err

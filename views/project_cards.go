@@ -72,7 +72,7 @@ func (p *projector) cardMoved(rec *shard.Record) error {
 	case shard.KindBalance, shard.KindExpire:
 		m = balanceChanged(rec)
 	case shard.KindRollback:
-		gone, err := p.cardIsGone(rec, of)
+		gone, err := p.isCardDeleted(rec, of)
 		if err != nil {
 			return err
 		}
@@ -116,12 +116,12 @@ func (p *projector) cardSold(rec *shard.Record) error {
 // cardsIssued projects an imported chunk of cards. Old records lack the issued amounts, so the
 // campaign's default is assumed.
 func (p *projector) cardsIssued(rec *shard.Record) error {
-	told := false
+	recorded := false
 	err := shard.EachIssued(rec, func(s shard.Issued) error {
-		told = true
+		recorded = true
 		return p.move(rec, fundOf(s.Currency, s.Origin), Moved{Issued: s.Amount})
 	})
-	if told || err != nil {
+	if recorded || err != nil {
 		return err
 	}
 	if c, ok := p.src.Campaign(rec.Campaign); ok && c.IsGift {
@@ -139,12 +139,12 @@ func (p *projector) cardDeleted(rec *shard.Record) error {
 	if err != nil {
 		return err
 	}
-	st.gone = true
+	st.deleted = true
 	return p.move(rec, p.fundOf(rec), Moved{Deleted: rec.Balance})
 }
 
-// cardsEnded writes off a deleted campaign's balances. All funds are in the store; see startsBatch.
-func (p *projector) cardsEnded(rec *shard.Record) error {
+// writeOffCampaign writes off a deleted campaign's balances. All funds are in the store; see startsBatch.
+func (p *projector) writeOffCampaign(rec *shard.Record) error {
 	own := campaignScope(rec.Project, rec.Campaign)
 	list, err := funds(p.db, p.shard, own)
 	if err != nil {
@@ -164,7 +164,7 @@ func (p *projector) cardsEnded(rec *shard.Record) error {
 	return nil
 }
 
-func (p *projector) cardIsGone(rec *shard.Record, of fund) (bool, error) {
+func (p *projector) isCardDeleted(rec *shard.Record, of fund) (bool, error) {
 	if rec.Campaign != 0 {
 		f, err := p.flow(campaignScope(rec.Project, rec.Campaign), of)
 		if err != nil || f.ended {
@@ -172,18 +172,18 @@ func (p *projector) cardIsGone(rec *shard.Record, of fund) (bool, error) {
 		}
 	}
 	st, err := p.state(rec.Campaign, placeOf(rec))
-	return err == nil && st.gone, err
+	return err == nil && st.deleted, err
 }
 
 // funds lists the funds with any movement in a scope.
 func funds(r pebble.Reader, shard int, s scope) (list []fund, err error) {
-	front := append(appendShard(nil, keyFlow, shard), s.bytes()...)
-	it, err := r.NewIter(&pebble.IterOptions{LowerBound: front, UpperBound: after(front)})
+	prefix := append(appendShard(nil, keyFlow, shard), s.bytes()...)
+	it, err := r.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return nil, err
 	}
-	for ok := it.First(); ok; ok = it.SeekGE(after(it.Key()[:len(front)+2])) {
-		list = append(list, fund(binary.BigEndian.Uint16(it.Key()[len(front):])))
+	for ok := it.First(); ok; ok = it.SeekGE(prefixEnd(it.Key()[:len(prefix)+2])) {
+		list = append(list, fund(binary.BigEndian.Uint16(it.Key()[len(prefix):])))
 	}
 	return list, it.Close()
 }

@@ -21,7 +21,7 @@ func (p *projector) create(rec *shard.Record) error {
 	if rec.Flags&shard.RecordIsGift != 0 {
 		c = classLedger
 	}
-	if err := p.ofCode(rec, c); err != nil {
+	if err := p.appendToCode(rec, c); err != nil {
 		return err
 	}
 	if err := p.cardMoved(rec); err != nil {
@@ -32,7 +32,7 @@ func (p *projector) create(rec *shard.Record) error {
 			return err
 		}
 	}
-	return p.allocate(rec, rec.Customer)
+	return p.assign(rec, rec.Customer)
 }
 
 // imported projects a chunk of codes as one run.
@@ -62,7 +62,7 @@ func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
 			return err
 		}
 	}
-	return p.allocate(&one, m.Holder)
+	return p.assign(&one, m.Holder)
 }
 
 func (p *projector) issued(rec *shard.Record, r run) error {
@@ -87,9 +87,9 @@ func (p *projector) countCodes(rec *shard.Record, f func(*Counts)) error {
 	return p.count(campaignScope(rec.Project, rec.Campaign), f)
 }
 
-// ofCode adds a record to its code's list, and a ledger record also to the campaign's and
+// appendToCode adds a record to its code's list, and a ledger record also to the campaign's and
 // project's.
-func (p *projector) ofCode(rec *shard.Record, c class) error {
+func (p *projector) appendToCode(rec *shard.Record, c class) error {
 	scopes := []scope{codeScope(rec.Project, placeOf(rec))}
 	if c == classLedger {
 		scopes = append(scopes, projectScope(rec.Project))
@@ -111,7 +111,7 @@ func (p *projector) change(rec *shard.Record) error {
 	if rec.Kind == shard.KindBalance || rec.Kind == shard.KindExpire {
 		c = classLedger
 	}
-	if err := p.ofCode(rec, c); err != nil {
+	if err := p.appendToCode(rec, c); err != nil {
 		return err
 	}
 	if _, ok := rec.Earned(); ok {
@@ -172,10 +172,10 @@ func (p *projector) update(rec *shard.Record) error {
 	if (set|cleared)&shard.SpecHolder == 0 {
 		return nil
 	}
-	if _, err := p.release(rec.Project, rec.Campaign, placeOf(rec)); err != nil {
+	if _, err := p.unassign(rec.Project, rec.Campaign, placeOf(rec)); err != nil {
 		return err
 	}
-	return p.allocate(rec, rec.Customer)
+	return p.assign(rec, rec.Customer)
 }
 
 func (p *projector) state(campaign uint32, place Place) (*codeState, error) {
@@ -186,10 +186,10 @@ func (p *projector) state(campaign uint32, place Place) (*codeState, error) {
 // toggle disables or enables a code. It is idempotent.
 func (p *projector) toggle(rec *shard.Record, off bool) error {
 	st, err := p.state(rec.Campaign, placeOf(rec))
-	if err != nil || st.off == off {
+	if err != nil || st.disabled == off {
 		return err
 	}
-	st.off = off
+	st.disabled = off
 	by := int64(1)
 	if !off {
 		by = -1
@@ -197,8 +197,8 @@ func (p *projector) toggle(rec *shard.Record, off bool) error {
 	return p.countCodes(rec, func(c *Counts) { c.Disabled += by })
 }
 
-// allocate assigns a code to holder, unless holder is zero.
-func (p *projector) allocate(rec *shard.Record, holder coupon.ID) error {
+// assign assigns a code to holder, unless holder is zero.
+func (p *projector) assign(rec *shard.Record, holder coupon.ID) error {
 	if holder == (coupon.ID{}) {
 		return nil
 	}
@@ -216,15 +216,15 @@ func (p *projector) allocate(rec *shard.Record, holder coupon.ID) error {
 	return p.countCodes(rec, func(c *Counts) { c.Held++ })
 }
 
-// release unassigns a code and reports whether it is disabled.
-func (p *projector) release(project, campaign uint32, place Place) (off bool, err error) {
+// unassign unassigns a code and reports whether it is disabled.
+func (p *projector) unassign(project, campaign uint32, place Place) (off bool, err error) {
 	st, err := p.state(campaign, place)
 	if err != nil || st.holder == (coupon.ID{}) {
-		return err == nil && st.off, err
+		return err == nil && st.disabled, err
 	}
 	held, s := st.held, customerScope(project, st.holder)
 	st.holder, st.held = coupon.ID{}, 0
-	off = st.off
+	off = st.disabled
 	rec := shard.Record{Project: project, Campaign: campaign}
 	if err := p.countCodes(&rec, func(c *Counts) { c.Held-- }); err != nil {
 		return off, err
@@ -234,7 +234,7 @@ func (p *projector) release(project, campaign uint32, place Place) (off bool, er
 
 // delete takes a code out of every list of codes.
 func (p *projector) delete(rec *shard.Record) error {
-	off, err := p.release(rec.Project, rec.Campaign, placeOf(rec))
+	off, err := p.unassign(rec.Project, rec.Campaign, placeOf(rec))
 	if err != nil {
 		return err
 	}

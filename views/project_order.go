@@ -17,8 +17,8 @@ func hasOrder(rec *shard.Record) bool {
 	return rec.Order != 0 || len(shard.DetailOf(rec.Details, shard.TagOrderSource)) > 0
 }
 
-// without returns a copy of rec for sums that already include its order.
-func without(rec *shard.Record) *shard.Record {
+// withoutOrder returns a copy of rec for sums that already include its order.
+func withoutOrder(rec *shard.Record) *shard.Record {
 	short := *rec
 	short.Order, short.Details = 0, nil
 	return &short
@@ -57,26 +57,26 @@ func (p *projector) orderCounted(rec *shard.Record) (all, campaign bool, err err
 	return all, campaign, err
 }
 
-// returned has a bit per fully rolled back redemption, in shard.Children order. It is stored only
+// rollbackMask has a bit per fully rolled back redemption, in shard.Children order. It is stored only
 // while others remain active.
-type returned uint64
+type rollbackMask uint64
 
-func (r *returned) appendTo(dst []byte) []byte {
+func (r *rollbackMask) appendTo(dst []byte) []byte {
 	if *r == 0 {
 		return dst
 	}
 	return binary.AppendUvarint(dst, uint64(*r))
 }
 
-func (r *returned) decode(b []byte) error {
+func (r *rollbackMask) decode(b []byte) error {
 	in := binread.New(b)
-	*r = returned(in.Uvarint())
-	return end(&in)
+	*r = rollbackMask(in.Uvarint())
+	return finishDecode(&in)
 }
 
-// orderOver records a full rollback and reports whether the order has no active redemptions at all,
+// markRolledBack records a full rollback and reports whether the order has no active redemptions at all,
 // and none in the campaign.
-func (p *projector) orderOver(red *shard.Record) (all, campaign bool, err error) {
+func (p *projector) markRolledBack(red *shard.Record) (all, campaign bool, err error) {
 	if red.Flags&shard.RecordChild == 0 {
 		return true, true, nil
 	}

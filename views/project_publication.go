@@ -38,10 +38,10 @@ func (p *projector) publish(rec *shard.Record) error {
 	for _, code := range codes {
 		one := *rec
 		one.ID.Slot, one.Ordinal = code.Slot, code.Ordinal
-		if _, err := p.release(rec.Project, rec.Campaign, Place(code)); err != nil {
+		if _, err := p.unassign(rec.Project, rec.Campaign, Place(code)); err != nil {
 			return err
 		}
-		if err := p.allocate(&one, rec.Customer); err != nil {
+		if err := p.assign(&one, rec.Customer); err != nil {
 			return err
 		}
 	}

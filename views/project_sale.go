@@ -48,7 +48,7 @@ func (p *projector) sale(rec *shard.Record) error {
 		}
 	}
 	if listed && rec.Counted().Settled && !before.Settled {
-		if err := p.takeOver(rec, order); err != nil {
+		if err := p.settleOrder(rec, order); err != nil {
 			return err
 		}
 	}
@@ -61,11 +61,11 @@ func (p *projector) sale(rec *shard.Record) error {
 // saleOfCustomer adds a sale to its customer's lists. isNew means that the order had no customer
 // before.
 func (p *projector) saleOfCustomer(rec *shard.Record, isNew bool) error {
-	who := customerScope(rec.Project, rec.Customer)
-	if _, err := p.append(who, classOther, entryOf(rec)); err != nil || !isNew {
+	customer := customerScope(rec.Project, rec.Customer)
+	if _, err := p.append(customer, classOther, entryOf(rec)); err != nil || !isNew {
 		return err
 	}
-	_, err := p.append(who, classSales, entryOf(rec))
+	_, err := p.append(customer, classSales, entryOf(rec))
 	return err
 }
 
@@ -81,8 +81,8 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 	})
 }
 
-// takeOver stops counting a settled order's redemptions as orders in customer sums.
-func (p *projector) takeOver(sale *shard.Record, order scope) error {
+// settleOrder stops counting a settled order's redemptions as orders in customer sums.
+func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 	var rec shard.Record
 	begun := []coupon.ID{}
 	if sale.Ref != (coupon.ID{}) && p.src.Event(sale.Ref, &rec) && rec.Kind != shard.KindSale {
@@ -113,10 +113,10 @@ func (p *projector) takeOver(sale *shard.Record, order scope) error {
 			continue
 		}
 		done[id] = true
-		who, err := p.uncount(id)
-		if err == nil && !others[who] {
-			others[who] = true
-			_, err = p.append(customerScope(sale.Project, who), classElsewhere, entryOf(sale))
+		customer, err := p.uncount(id)
+		if err == nil && !others[customer] {
+			others[customer] = true
+			_, err = p.append(customerScope(sale.Project, customer), classElsewhere, entryOf(sale))
 		}
 		if err != nil {
 			return err
@@ -127,28 +127,28 @@ func (p *projector) takeOver(sale *shard.Record, order scope) error {
 
 // uncount subtracts the order of a redemption or stack from its customer's sums and returns the
 // customer.
-func (p *projector) uncount(id coupon.ID) (who coupon.ID, err error) {
+func (p *projector) uncount(id coupon.ID) (customer coupon.ID, err error) {
 	var first, rec shard.Record
 	if !p.src.Event(id, &first) {
-		return who, fmt.Errorf("views: an order began with a record that the journal does not have")
+		return customer, fmt.Errorf("views: an order began with a record that the journal does not have")
 	}
 	parts := []coupon.ID{id}
 	if first.Kind == shard.KindOrder {
 		if parts = shard.Children(nil, &first); len(parts) == 0 || !p.src.Event(parts[0], &first) {
-			return who, nil
+			return customer, nil
 		}
 	}
 	if first.Customer == (coupon.ID{}) || !hasOrder(&first) {
-		return who, nil
+		return customer, nil
 	}
 	returned := true
 	for _, part := range parts {
 		if !p.src.Event(part, &rec) {
-			return who, fmt.Errorf("views: an order names a redemption that the journal does not have")
+			return customer, fmt.Errorf("views: an order names a redemption that the journal does not have")
 		}
 		marked, err := p.isMarked(customerScope(rec.Project, rec.Customer), spendClass(&rec), rec.Seq)
 		if err != nil {
-			return who, err
+			return customer, err
 		}
 		returned = returned && marked
 	}
@@ -175,9 +175,9 @@ func (p *projector) isMarked(s scope, c class, seq uint64) (bool, error) {
 	return err == nil && b.has(r.start&(blockPositions-1)), err
 }
 
-// isTakenOver reports whether a redemption's order is counted from its sale record, and returns the
+// isSettled reports whether a redemption's order is counted from its sale record, and returns the
 // order's customer.
-func (p *projector) isTakenOver(red *shard.Record) (taken bool, by coupon.ID, err error) {
+func (p *projector) isSettled(red *shard.Record) (taken bool, by coupon.ID, err error) {
 	if red.Customer == (coupon.ID{}) {
 		return false, by, nil
 	}

@@ -179,7 +179,7 @@ func (w *window) read(streams []*stream, keep func(*item) (bool, error)) ([]item
 		return nil, info, err
 	}
 	items, err := w.take(m)
-	info.More = m.left() > 0
+	info.More = m.remaining() > 0
 	info.setNext(items)
 	return items, info, err
 }
@@ -273,7 +273,7 @@ func (w *window) behind(it, after *item) bool {
 
 // readSome filters until the page is full or scanMax is reached, and extrapolates the total.
 func (w *window) readSome(m *merge, keep func(*item) (bool, error), all int64) (items []item, info PageInfo, err error) {
-	var scanned, kept int64
+	var scanned, matched int64
 	var last item
 	for ; scanned < scanMax; scanned++ {
 		it, ok, err := m.peek()
@@ -288,8 +288,8 @@ func (w *window) readSome(m *merge, keep func(*item) (bool, error), all int64) (
 			return nil, info, err
 		}
 		if yes {
-			kept++
-			if kept > w.offset {
+			matched++
+			if matched > w.offset {
 				items = append(items, *it)
 			}
 		}
@@ -298,9 +298,9 @@ func (w *window) readSome(m *merge, keep func(*item) (bool, error), all int64) (
 	}
 	info.TotalIsEstimate = true
 	if scanned > 0 {
-		info.Total = max(kept, all*kept/scanned)
+		info.Total = max(matched, all*matched/scanned)
 		info.Next = last.position()
 	}
-	info.More = m.left() > 0
+	info.More = m.remaining() > 0
 	return items, info, nil
 }

@@ -161,7 +161,7 @@ func TestFinerFiltersReadABoundedNumberOfRecords(t *testing.T) {
 }
 
 // Without this a question without an answer is answered with something else.
-func TestQuestionsWithoutMeaningAreRefused(t *testing.T) {
+func TestInvalidQueriesAreRejected(t *testing.T) {
 	w := newWorld(t, 1, seeded(t))
 	defer w.close()
 	v := open(t, vfs.NewMem(), w)

@@ -22,8 +22,8 @@ func (v *Views) damaged(generation int, err error) {
 	}
 }
 
-// keep replaces damaged stores with empty ones for the followers to refill (V6).
-func (v *Views) keep() {
+// runRebuilds replaces damaged stores with empty ones for the followers to refill (V6).
+func (v *Views) runRebuilds() {
 	defer v.work.Done()
 	for {
 		select {

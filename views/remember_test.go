@@ -58,7 +58,7 @@ func projectSome(t testing.TB, p *projector, n int) {
 		if !whole {
 			break
 		}
-		p.mark.seq, p.mark.stamp, p.mark.check = rec.Seq, rec.Stamp, checkOf(&rec)
+		p.mark.seq, p.mark.stamp, p.mark.check = rec.Seq, rec.Stamp, recordChecksum(&rec)
 	}
 	must(t, p.commit())
 }
@@ -72,7 +72,7 @@ func must(t testing.TB, err error) {
 
 // Without this a customer who was not asked for lately makes room for one who was,
 // and every record reads from the store.
-func TestCellsKeepWhatIsAskedForAgain(t *testing.T) {
+func TestCacheKeepsHotEntries(t *testing.T) {
 	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), Logger: silent{}})
 	must(t, err)
 	defer func() { must(t, db.Close()) }()

@@ -65,7 +65,7 @@ func (m *Bucket) decode(b []byte) error {
 	for _, v := range m.list() {
 		*v = in.Varint()
 	}
-	return end(&in)
+	return finishDecode(&in)
 }
 
 func (m *Bucket) add(o *Bucket) {
@@ -75,19 +75,19 @@ func (m *Bucket) add(o *Bucket) {
 	}
 }
 
-func (m *Bucket) redeemed(rec *shard.Record) {
+func (m *Bucket) addRedemption(rec *shard.Record) {
 	m.Redemptions++
 	m.Order += rec.SummedOrder()
 	m.Discount += rec.Summed(rec.Applied)
 	m.Gift += rec.Money()
 }
 
-// rolledBack counts a rollback as Counts does. An order update's difference is booked at the time
+// addRollback counts a rollback as Counts does. An order update's difference is booked at the time
 // of the update.
-func (m *Bucket) rolledBack(back, redemption *shard.Record, over bool) {
+func (m *Bucket) addRollback(back, redemption *shard.Record, over bool) {
 	var c Counts
-	c.rolledBack(back, redemption, over)
-	c.leaveReplaced(back, redemption, over)
+	c.addRollback(back, redemption, over)
+	c.excludeReplaced(back, redemption, over)
 	m.Order += c.Order
 	m.Discount += c.Discount
 	m.Gift += c.Gift

@@ -22,7 +22,7 @@ type snapshot struct {
 }
 
 // read runs a query on a snapshot, blocking store replacement meanwhile.
-func (v *Views) read(question func(*snapshot) error) error {
+func (v *Views) read(query func(*snapshot) error) error {
 	v.mu.RLock()
 	defer v.mu.RUnlock()
 	if v.closed {
@@ -43,7 +43,7 @@ func (v *Views) read(question func(*snapshot) error) error {
 	sn := &snapshot{v: v}
 	err := sn.open()
 	if err == nil {
-		err = question(sn)
+		err = query(sn)
 	}
 	err = errors.Join(err, sn.close())
 	if pebble.IsCorruptionError(err) || errors.Is(err, errFormat) {

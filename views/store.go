@@ -41,7 +41,7 @@ const (
 	filterBitsPerKey = 10
 )
 
-var errOther = errors.New("views: format or shard mismatch")
+var errIncompatibleStore = errors.New("views: format or shard mismatch")
 
 // openStore opens the store, recreating it if it is corrupt or incompatible (V6).
 func (v *Views) openStore() (db *pebble.DB, err error) {
@@ -50,7 +50,7 @@ func (v *Views) openStore() (db *pebble.DB, err error) {
 	if err == nil {
 		return db, nil
 	}
-	if isRefusedBySystem(err) {
+	if isSystemError(err) {
 		return nil, fmt.Errorf("%s cannot be opened and was left unchanged: %w", dir, err)
 	}
 	v.log.Warn("views: the directory is unusable; rebuilding", "dir", dir, "error", err)
@@ -62,11 +62,11 @@ func (v *Views) openStore() (db *pebble.DB, err error) {
 	return v.tryStore(dir)
 }
 
-// isRefusedBySystem reports errors that a rebuild would not fix, such as denied permission or a
+// isSystemError reports errors that a rebuild would not fix, such as denied permission or a
 // full disk. A missing file counts as corruption.
-func isRefusedBySystem(err error) bool {
-	var said syscall.Errno
-	return errors.As(err, &said) && said != syscall.ENOENT
+func isSystemError(err error) bool {
+	var errno syscall.Errno
+	return errors.As(err, &errno) && errno != syscall.ENOENT
 }
 
 func (v *Views) tryStore(dir string) (*pebble.DB, error) {
@@ -95,7 +95,7 @@ func (v *Views) checkMeta(db *pebble.DB) error {
 		return err
 	}
 	if !same {
-		return errOther
+		return errIncompatibleStore
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func content(t testing.TB, fs vfs.FS) []byte {
 }
 
 // Without this every start counts once more what was counted before it.
-func TestAStartGoesOnWhereItStopped(t *testing.T) {
+func TestRestartResumesAtWatermark(t *testing.T) {
 	w := newWorld(t, 1, seededChance{rand.New(rand.NewPCG(1, 1))})
 	defer w.close()
 	disk := vfs.NewMem()
@@ -289,7 +289,7 @@ func harmFiles(t testing.TB, fs vfs.FS, prefix string, harm func([]byte) []byte)
 
 // Without this damage that shows only while a node runs is served until the next
 // restart.
-func TestDamageFoundByAQuestionIsRepairedInPlace(t *testing.T) {
+func TestDamageFoundByQueryIsRepaired(t *testing.T) {
 	w := newWorld(t, 1, seeded(t))
 	defer w.close()
 	fs := vfs.NewMem()
@@ -436,7 +436,7 @@ func TestEndOfALargeCampaignInSteps(t *testing.T) {
 	defer w.close()
 	fs := vfs.NewMem()
 	v := open(t, fs, w)
-	const n = 2*endStep + 100
+	const n = 2*deleteBatchSize + 100
 	for range n / 100 {
 		w.importInto(0, 1, 99) // and one standalone in between, so that the project's list has other runs
 		w.create()
@@ -450,7 +450,7 @@ func TestEndOfALargeCampaignInSteps(t *testing.T) {
 	for i := range w.codes {
 		held += w.hold(i, holder)
 	}
-	if held <= endStep {
+	if held <= deleteBatchSize {
 		t.Fatalf("only %d codes are held", held)
 	}
 	w.endCampaign(1)

@@ -67,8 +67,8 @@ func (s *stream) after(bound item, descending bool) error {
 }
 
 // cut splits the stream at the rank from rankOf and drops the front, or the rest if tail is set.
-func (s *stream) cut(bound item, atIt, tail bool) error {
-	k, err := s.rankOf(&bound, atIt)
+func (s *stream) cut(bound item, inclusive, tail bool) error {
+	k, err := s.rankOf(&bound, inclusive)
 	if err != nil {
 		return err
 	}
@@ -81,10 +81,10 @@ func (s *stream) cut(bound item, atIt, tail bool) error {
 }
 
 // rankOf returns the list-wide rank of the first entry after bound, or at it if inclusive.
-func (s *stream) rankOf(bound *item, atIt bool) (int64, error) {
+func (s *stream) rankOf(bound *item, inclusive bool) (int64, error) {
 	if s.list == nil {
 		c := s.lone.compare(bound)
-		if c > 0 || c == 0 && atIt {
+		if c > 0 || c == 0 && inclusive {
 			return 0, nil
 		}
 		return 1, nil
@@ -92,7 +92,7 @@ func (s *stream) rankOf(bound *item, atIt bool) (int64, error) {
 	if s.list.head.n == 0 {
 		return 0, nil
 	}
-	pos, err := s.positionOf(bound, atIt)
+	pos, err := s.positionOf(bound, inclusive)
 	if err != nil || s.sel == selectAll {
 		return pos, err
 	}
@@ -103,9 +103,9 @@ func (s *stream) rankOf(bound *item, atIt bool) (int64, error) {
 	return pos - ones, err
 }
 
-func (s *stream) positionOf(bound *item, atIt bool) (int64, error) {
+func (s *stream) positionOf(bound *item, inclusive bool) (int64, error) {
 	if s.shard == bound.shard && s.codes && bound.tie > 0 {
-		return s.codeAt(bound, atIt)
+		return s.codeAt(bound, inclusive)
 	}
 	return s.list.first(func(r *run) bool {
 		it := item{stamp: r.stamp, shard: s.shard, tie: r.seq}
@@ -113,14 +113,14 @@ func (s *stream) positionOf(bound *item, atIt bool) (int64, error) {
 			it.tie = uint64(r.start) + 1
 		}
 		c := it.compare(bound)
-		return c > 0 || c == 0 && atIt
+		return c > 0 || c == 0 && inclusive
 	})
 }
 
 // codeAt converts a code's tiebreaker to its position, which may be inside a run.
-func (s *stream) codeAt(bound *item, atIt bool) (int64, error) {
+func (s *stream) codeAt(bound *item, inclusive bool) (int64, error) {
 	pos := int64(bound.tie)
-	if atIt {
+	if inclusive {
 		pos--
 	}
 	return max(0, min(pos, s.list.head.n)), nil

@@ -42,7 +42,7 @@ func (t *Takings) decode(b []byte) error {
 	for _, v := range t.list() {
 		*v = in.Varint()
 	}
-	return end(&in)
+	return finishDecode(&in)
 }
 
 // TakingsOf identifies a Takings. Currency is 0 for discounts in the project's currency.
@@ -83,8 +83,8 @@ func inTakings(red *shard.Record, amount int64) int64 {
 	return amount
 }
 
-// took counts a non-historical redemption.
-func (p *projector) took(rec *shard.Record, again int64) error {
+// addRedemptionTakings counts a non-historical redemption.
+func (p *projector) addRedemptionTakings(rec *shard.Record, again int64) error {
 	t, err := p.takingsAt(rec, takingsCurrency(rec))
 	if err == nil {
 		t.Redemptions += 1 - again
@@ -94,9 +94,9 @@ func (p *projector) took(rec *shard.Record, again int64) error {
 	return err
 }
 
-// gaveBack counts a rollback. If the code carries over to an updated order, it adjusts the amounts
+// addRollbackTakings counts a rollback. If the code carries over to an updated order, it adjusts the amounts
 // instead.
-func (p *projector) gaveBack(back, red *shard.Record) error {
+func (p *projector) addRollbackTakings(back, red *shard.Record) error {
 	t, err := p.takingsAt(back, takingsCurrency(red))
 	if err != nil {
 		return err
@@ -130,11 +130,11 @@ func (p *projector) soldCards(rec *shard.Record, order scope, known int64) error
 	t, err := p.takingsAt(rec, rec.Currency)
 	cameBack := shard.DetailOf(rec.Details, shard.TagCameBack)
 	for n := 0; err == nil && n < len(now); n++ {
-		switch stood := n < len(was) && !was[n].Ended; {
+		switch wasActive := n < len(was) && !was[n].Ended; {
 		case slices.Contains(cameBack, byte(n)): // returnedCards has counted it
-		case !stood && !now[n].Ended:
+		case !wasActive && !now[n].Ended:
 			t.CardsSold, t.Sold = t.CardsSold+1, t.Sold+now[n].Amount
-		case stood && now[n].Ended:
+		case wasActive && now[n].Ended:
 			t.CardsEnded, t.Unsold = t.CardsEnded+1, t.Unsold+now[n].Amount
 		}
 	}
@@ -163,8 +163,8 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 	first, last := (from+quarterMillis-1)/quarterMillis, (until+quarterMillis-1)/quarterMillis
 	return sums, v.read(func(sn *snapshot) error {
 		for i := range v.followers {
-			front := appendQuarter(nil, i, project, first)
-			it, err := sn.iter(front, appendQuarter(nil, i, project, last))
+			prefix := appendQuarter(nil, i, project, first)
+			it, err := sn.iter(prefix, appendQuarter(nil, i, project, last))
 			if err != nil {
 				return err
 			}
@@ -173,7 +173,7 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 				if err := one.decode(it.Value()); err != nil {
 					return err
 				}
-				key := it.Key()[len(front):]
+				key := it.Key()[len(prefix):]
 				of := TakingsOf{shard.Spot{Branch: be.Uint32(key), Till: be.Uint32(key[4:])}, be.Uint16(key[8:]), be.Uint32(key[10:])}
 				if sums[of] == nil {
 					sums[of] = new(Takings)

@@ -32,26 +32,26 @@ type throttle struct {
 }
 
 // observe samples the journal's length.
-func (p *throttle) observe(now time.Time, last uint64) {
-	if p.since.IsZero() || last < p.last {
-		p.since, p.last, p.rate = now, last, 0
+func (t *throttle) observe(now time.Time, last uint64) {
+	if t.since.IsZero() || last < t.last {
+		t.since, t.last, t.rate = now, last, 0
 		return
 	}
-	if passed := now.Sub(p.since); passed >= rateWindow {
-		p.rate = float64(last-p.last) / passed.Seconds()
-		p.since, p.last = now, last
+	if passed := now.Sub(t.since); passed >= rateWindow {
+		t.rate = float64(last-t.last) / passed.Seconds()
+		t.since, t.last = now, last
 	}
 }
 
-func (p *throttle) busy() bool { return p.rate > busyRate }
+func (t *throttle) busy() bool { return t.rate > busyRate }
 
 // rest returns the pause after a slice, given the lag in records. It is 0 under light load.
-func (p *throttle) rest(worked time.Duration, behind uint64) time.Duration {
-	if !p.busy() {
+func (t *throttle) rest(worked time.Duration, behind uint64) time.Duration {
+	if !t.busy() {
 		return 0
 	}
-	lag := max(float64(behind)/behindMax, float64(behind)/p.rate/behindTime.Seconds())
-	share := (shareMin + (1-shareMin)*min(1, lag)) / float64(p.followers)
+	lag := max(float64(behind)/behindMax, float64(behind)/t.rate/behindTime.Seconds())
+	share := (shareMin + (1-shareMin)*min(1, lag)) / float64(t.followers)
 	if lag >= 1 {
 		share = 1
 	}

@@ -48,7 +48,7 @@ func TestPaceMeasuresGrowth(t *testing.T) {
 
 // Without this a caller who reads what it has just written waits for the rest of
 // the follower, and so does Close.
-func TestWhoeverWaitsEndsTheRest(t *testing.T) {
+func TestWaiterInterruptsThrottling(t *testing.T) {
 	v := &Views{cfg: Config{Sources: []Source{nil}, Scarce: func() bool { return false }}}
 	v.running, v.stop = context.WithCancel(context.Background())
 	f := newFollower(v, 0, nil)

@@ -12,8 +12,8 @@ import (
 // errFormat indicates a corrupt store (V6).
 var errFormat = errors.New("views: malformed value")
 
-// end returns errFormat after a decoding error or if bytes remain.
-func end(r *binread.Reader) error {
+// finishDecode returns errFormat after a decoding error or if bytes remain.
+func finishDecode(r *binread.Reader) error {
 	if r.End() != "" {
 		return errFormat
 	}
@@ -38,7 +38,7 @@ func (w *watermark) appendTo(dst []byte) []byte {
 func (w *watermark) decode(b []byte) error {
 	in := binread.New(b)
 	*w = watermark{in.Uvarint(), in.Varint(), in.Uvarint(), in.Uvarint()}
-	return end(&in)
+	return finishDecode(&in)
 }
 
 // packHeld encodes a code for a holder's list.
@@ -66,7 +66,7 @@ func (s *sum) decode(b []byte) error {
 	if s.marked < 0 || s.marked > 1<<topShift {
 		return errFormat
 	}
-	return end(&in)
+	return finishDecode(&in)
 }
 
 // block has one bit for each of blockPositions positions: set is marked.
@@ -132,10 +132,10 @@ func (b *block) decode(v []byte) error {
 // codeState is stored for disabled or assigned codes and for deleted gift cards, which can still
 // receive refunds.
 type codeState struct {
-	off    bool
-	gone   bool
-	holder coupon.ID
-	held   int64 // position in the holder's list
+	disabled bool
+	deleted  bool
+	holder   coupon.ID
+	held     int64 // position in the holder's list
 }
 
 func (s *codeState) appendTo(dst []byte) []byte {
@@ -143,10 +143,10 @@ func (s *codeState) appendTo(dst []byte) []byte {
 		return dst
 	}
 	flags := uint64(0)
-	if s.off {
+	if s.disabled {
 		flags |= 1
 	}
-	if s.gone {
+	if s.deleted {
 		flags |= 2
 	}
 	dst = binary.AppendUvarint(dst, flags)
@@ -157,5 +157,5 @@ func (s *codeState) decode(b []byte) error {
 	in := binread.New(b)
 	flags := in.Uvarint()
 	*s = codeState{flags&1 != 0, flags&2 != 0, unpackID(in.Uvarint()), int64(in.Uvarint())}
-	return end(&in)
+	return finishDecode(&in)
 }

@@ -14,7 +14,7 @@ func FuzzValues(f *testing.F) {
 	some := &block{}
 	some.set(7, 30)
 	for i, v := range []value{&watermark{9, 1_700_000_000_000, 4, 1 << 60}, &head{n: 600, marked: 7}, &sum{5}, full, some,
-		&codeState{off: true, held: 3}, &Counts{Issued: 3, Last: 9}, &Bucket{Redemptions: 1, Order: 1000},
+		&codeState{disabled: true, held: 3}, &Counts{Issued: 3, Last: 9}, &Bucket{Redemptions: 1, Order: 1000},
 		&flow{ended: true, before: Moved{Issued: 500}, steps: []step{{5, Moved{Added: 1 << 40}}, {1_700_000_000_000, Moved{Refunded: 7, Deleted: 7, RemovedReplaced: 3}}}}} {
 		f.Add(uint8(i), v.appendTo(nil))
 	}

@@ -126,7 +126,7 @@ func Open(cfg Config) (*Views, error) {
 		}
 	}
 	v.work.Add(1 + len(v.followers))
-	go v.keep()
+	go v.runRebuilds()
 	for _, f := range v.followers {
 		go f.follow()
 	}

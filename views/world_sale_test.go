@@ -84,11 +84,11 @@ func (n *naive) begins(e *naiveEntry, q ListQuery) bool {
 	if !isOrder(e) {
 		return false
 	}
-	said := e.rec
-	if said.Flags&shard.RecordChild != 0 {
-		n.w.shards[e.shard].Event(said.Ref, &said)
+	errno := e.rec
+	if errno.Flags&shard.RecordChild != 0 {
+		n.w.shards[e.shard].Event(errno.Ref, &errno)
 	}
-	status := string(shard.DetailOf(said.Details, shard.TagOrderStatus))
+	status := string(shard.DetailOf(errno.Details, shard.TagOrderStatus))
 	for i := range n.entries {
 		o := &n.entries[i]
 		same := isOrder(o) && o.of.Project == e.of.Project && string(o.of.OrderName()) == string(e.of.OrderName())

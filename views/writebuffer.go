@@ -34,32 +34,32 @@ type pair []byte
 func (p pair) split() (key, value []byte) { return p[1 : 1+p[0]], p[1+p[0]:] }
 
 // add buffers a value. An empty encoding deletes the key, and the last value of a key wins.
-func (d *writeBuffer) add(key []byte, v value) pair {
-	from := d.appendKey(key)
-	d.data = v.appendTo(d.data)
-	d.appendEntry(from, key)
-	return d.data[from:]
+func (w *writeBuffer) add(key []byte, v value) pair {
+	from := w.appendKey(key)
+	w.data = v.appendTo(w.data)
+	w.appendEntry(from, key)
+	return w.data[from:]
 }
 
 // set is add for a value that is already encoded.
-func (d *writeBuffer) set(key, encoded []byte) {
-	from := d.appendKey(key)
-	d.data = append(d.data, encoded...)
-	d.appendEntry(from, key)
+func (w *writeBuffer) set(key, encoded []byte) {
+	from := w.appendKey(key)
+	w.data = append(w.data, encoded...)
+	w.appendEntry(from, key)
 }
 
-func (d *writeBuffer) appendKey(key []byte) (from int) {
-	from = len(d.data)
-	d.data = append(append(withRoom(d.data), byte(len(key))), key...)
+func (w *writeBuffer) appendKey(key []byte) (from int) {
+	from = len(w.data)
+	w.data = append(append(withRoom(w.data), byte(len(key))), key...)
 	return from
 }
 
-func (d *writeBuffer) appendEntry(from int, key []byte) {
+func (w *writeBuffer) appendEntry(from int, key []byte) {
 	var b [24]byte
 	copy(b[:], key)
 	be := binary.BigEndian
 	prefix := [...]uint64{be.Uint64(b[:]), be.Uint64(b[8:]), be.Uint64(b[16:])}
-	d.entries = append(withRoom(d.entries), entry{prefix, uint32(from), uint32(len(d.data))})
+	w.entries = append(withRoom(w.entries), entry{prefix, uint32(from), uint32(len(w.data))})
 }
 
 // withRoom doubles a nearly full slice. append alone grows a large slice by a quarter at a time,
@@ -71,17 +71,17 @@ func withRoom[T any](s []T) []T {
 	return append(make([]T, 0, 2*cap(s)), s...)
 }
 
-func (d *writeBuffer) reset() { d.data, d.entries = d.data[:0], d.entries[:0] }
+func (w *writeBuffer) reset() { w.data, w.entries = w.data[:0], w.entries[:0] }
 
-func (d *writeBuffer) split(e *entry) (key, value []byte) {
-	return pair(d.data[e.from:e.until]).split()
+func (w *writeBuffer) split(e *entry) (key, value []byte) {
+	return pair(w.data[e.from:e.until]).split()
 }
 
 // commit writes the buffer as one atomic batch and empties it.
-func (d *writeBuffer) commit(db *pebble.DB) error {
+func (w *writeBuffer) commit(db *pebble.DB) error {
 	const batchHeader, entryOverhead = 16, 3
-	b := db.NewBatchWithSize(batchHeader + len(d.data) + len(d.entries)*entryOverhead)
-	err := d.each(func(key, value []byte) error {
+	b := db.NewBatchWithSize(batchHeader + len(w.data) + len(w.entries)*entryOverhead)
+	err := w.each(func(key, value []byte) error {
 		if len(value) == 0 {
 			return b.Delete(key, nil)
 		}
@@ -90,22 +90,22 @@ func (d *writeBuffer) commit(db *pebble.DB) error {
 	if err == nil {
 		err = b.Commit(pebble.NoSync)
 	}
-	d.reset()
+	w.reset()
 	return errors.Join(err, b.Close())
 }
 
 // each calls write with the last value of every key, in key order.
-func (d *writeBuffer) each(write func(key, value []byte) error) error {
-	d.scratch = slices.Grow(d.scratch, len(d.entries))
-	d.sort(d.entries)
-	for i := range d.entries {
+func (w *writeBuffer) each(write func(key, value []byte) error) error {
+	w.scratch = slices.Grow(w.scratch, len(w.entries))
+	w.sort(w.entries)
+	for i := range w.entries {
 		yield(i)
 		if i%prefetchKeys == 0 {
-			d.prefetch(d.entries[i:min(i+prefetchKeys+1, len(d.entries))])
+			w.prefetch(w.entries[i:min(i+prefetchKeys+1, len(w.entries))])
 		}
-		key, value := d.split(&d.entries[i])
-		if i+1 < len(d.entries) {
-			if next, _ := d.split(&d.entries[i+1]); bytes.Equal(key, next) {
+		key, value := w.split(&w.entries[i])
+		if i+1 < len(w.entries) {
+			if next, _ := w.split(&w.entries[i+1]); bytes.Equal(key, next) {
 				continue
 			}
 		}
@@ -119,9 +119,9 @@ func (d *writeBuffer) each(write func(key, value []byte) error) error {
 const prefetchKeys = 64
 
 // prefetch loads scattered pairs into the CPU cache in one loop, so that the misses overlap.
-func (d *writeBuffer) prefetch(entries []entry) {
+func (w *writeBuffer) prefetch(entries []entry) {
 	for i := range entries {
-		d.prefetched += d.data[entries[i].from] + d.data[entries[i].until-1]
+		w.prefetched += w.data[entries[i].from] + w.data[entries[i].until-1]
 	}
 }
 
@@ -129,10 +129,10 @@ func (d *writeBuffer) prefetch(entries []entry) {
 const radixMin = 13
 
 // sort is an MSD radix sort that skips the bits common to all entries.
-func (d *writeBuffer) sort(entries []entry) {
+func (w *writeBuffer) sort(entries []entry) {
 	word, shift, ok := leadingDigit(entries)
 	if !ok {
-		slices.SortFunc(entries, d.compare)
+		slices.SortFunc(entries, w.compare)
 		return
 	}
 	var offsets [256]uint32
@@ -144,7 +144,7 @@ func (d *writeBuffer) sort(entries []entry) {
 		offsets[digit] = total
 		total += count
 	}
-	unsorted := append(d.scratch, entries...)
+	unsorted := append(w.scratch, entries...)
 	for i := range unsorted {
 		digit := byte(unsorted[i].prefix[word] >> shift)
 		entries[offsets[digit]] = unsorted[i]
@@ -156,7 +156,7 @@ func (d *writeBuffer) sort(entries []entry) {
 	from := uint32(0)
 	for _, until := range &offsets {
 		if until-from > 1 {
-			d.sort(entries[from:until])
+			w.sort(entries[from:until])
 		}
 		from = until
 	}
@@ -181,14 +181,14 @@ func leadingDigit(entries []entry) (word int, shift uint, ok bool) {
 }
 
 // compare orders entries by key, then by arrival.
-func (d *writeBuffer) compare(a, b entry) int {
+func (w *writeBuffer) compare(a, b entry) int {
 	for i := range a.prefix {
 		if a.prefix[i] != b.prefix[i] {
 			return cmp.Compare(a.prefix[i], b.prefix[i])
 		}
 	}
-	ka, _ := d.split(&a)
-	kb, _ := d.split(&b)
+	ka, _ := w.split(&a)
+	kb, _ := w.split(&b)
 	return cmp.Or(bytes.Compare(ka, kb), cmp.Compare(a.from, b.from))
 }
 

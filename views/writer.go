@@ -9,16 +9,16 @@ import (
 // Cache sizes, in entries. Returning customers need a head and a count each; codes and orders are
 // reused soon or never. A head takes 230 bytes plus its tail and a count 220, for 48 MB in total.
 const (
-	headsMax   = 104 << 10
-	onceMax    = 8 << 10 // heads of codes and orders
-	countsMax  = 104 << 10
-	minutesMax = 4 << 10
-	blocksMax  = 8 << 10
-	sumsMax    = 8 << 10
-	statesMax  = 16 << 10
-	flowsMax   = 512 // 2 KB each
-	backMax    = 1 << 10
-	takingsMax = 8 << 10
+	headsMax           = 104 << 10
+	shortLivedHeadsMax = 8 << 10 // heads of codes and orders
+	countsMax          = 104 << 10
+	minutesMax         = 4 << 10
+	blocksMax          = 8 << 10
+	sumsMax            = 8 << 10
+	statesMax          = 16 << 10
+	flowsMax           = 512 // 2 KB each
+	rollbackMasksMax   = 1 << 10
+	takingsMax         = 8 << 10
 )
 
 const (
@@ -48,18 +48,18 @@ type projector struct {
 	written  watermark // of that commit
 	keysMax  int       // of one commit
 
-	heads, once scopeCache[head, *head]
-	counts      scopeCache[Counts, *Counts]
-	minutes     cache[Bucket, *Bucket]
-	blocks      cache[block, *block]
-	sums        cache[sum, *sum]
-	states      cache[codeState, *codeState]
-	flows       cache[flow, *flow]
-	returned    cache[returned, *returned]
-	takings     cache[Takings, *Takings]
-	exists      *existenceFilter
-	nursery     nursery
-	all         []anyCache
+	heads, shortLivedHeads scopeCache[head, *head]
+	counts                 scopeCache[Counts, *Counts]
+	minutes                cache[Bucket, *Bucket]
+	blocks                 cache[block, *block]
+	sums                   cache[sum, *sum]
+	states                 cache[codeState, *codeState]
+	flows                  cache[flow, *flow]
+	returned               cache[rollbackMask, *rollbackMask]
+	takings                cache[Takings, *Takings]
+	exists                 *existenceFilter
+	nursery                nursery
+	all                    []anyCache
 
 	key    []byte // scratch
 	scopes []scope
@@ -77,13 +77,13 @@ func newProjector(shard int, src Source, db *pebble.DB, mark watermark, follower
 		flows:   newCache[flow](flowsMax / followers),
 		exists:  newExistenceFilter(shard, followers),
 
-		returned: newCache[returned](backMax / followers),
+		returned: newCache[rollbackMask](rollbackMasksMax / followers),
 		takings:  newCache[Takings](takingsMax / followers),
 	}
 	p.heads = newScopeCache[head](p, headsMax/followers)
-	p.once = newScopeCache[head](p, onceMax/followers)
+	p.shortLivedHeads = newScopeCache[head](p, shortLivedHeadsMax/followers)
 	p.counts = newScopeCache[Counts](p, countsMax/followers)
-	p.all = []anyCache{&p.heads, &p.once, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings}
+	p.all = []anyCache{&p.heads, &p.shortLivedHeads, &p.counts, &p.minutes, &p.blocks, &p.sums, &p.states, &p.flows, &p.returned, &p.takings}
 	return p
 }
 
@@ -118,8 +118,8 @@ func (p *projector) commit() error {
 // locateHead returns the cache and the key of a list's head. The key aliases p.key.
 func (p *projector) locateHead(s scope, c class) (*scopeCache[head, *head], []byte) {
 	p.key = append(appendList(p.key[:0], p.shard, s, c), partHead)
-	if s.isOnce() {
-		return &p.once, p.key
+	if s.isShortLived() {
+		return &p.shortLivedHeads, p.key
 	}
 	return &p.heads, p.key
 }

@@ -44,7 +44,7 @@ const (
 
 // Without it a new sentence of the server stands in English in the German console, and nobody knows. Write it
 // into src/text/said. What only looks like a sentence SCRIP_WRITE=1 writes down.
-func TestWhatTheServerSaysIsInGerman(t *testing.T) {
+func TestServerMessagesHaveGermanTranslations(t *testing.T) {
 	german := germanSentences(t)
 	if len(german) < 300 {
 		t.Fatalf("only %d German sentences are found", len(german))

@@ -19,8 +19,8 @@ import (
 const (
 	// SendMax is the request timeout. Standard Webhooks recommends 15 to 30 seconds.
 	SendMax = 20 * time.Second
-	// answerBytesMax is how much of a response is drained so its connection can be reused.
-	answerBytesMax = 4 << 10
+	// responseBytesMax is how much of a response is drained so its connection can be reused.
+	responseBytesMax = 4 << 10
 	// connectionsMax limits connections per host.
 	connectionsMax = 8
 )
@@ -48,21 +48,21 @@ func (r *Refusal) Error() string { return "the endpoint returned " + r.text }
 
 // Sender delivers events. It is safe for concurrent use.
 type Sender struct {
-	own                 atomic.Pointer[[]netip.Prefix]
+	allowed             atomic.Pointer[[]netip.Prefix]
 	secure, unencrypted *http.Client
 }
 
 // NewSender returns a Sender for public addresses and the given networks.
-func NewSender(own []netip.Prefix) *Sender {
+func NewSender(allowed []netip.Prefix) *Sender {
 	s := new(Sender)
-	s.own.Store(&own)
+	s.allowed.Store(&allowed)
 	s.secure, s.unencrypted = s.newClient(CheckAddress), s.newClient(checkUnencrypted)
 	return s
 }
 
 // Allow replaces the allowed networks.
-func (s *Sender) Allow(own []netip.Prefix) {
-	s.own.Store(&own)
+func (s *Sender) Allow(allowed []netip.Prefix) {
+	s.allowed.Store(&allowed)
 	s.Close() // idle connections may lead to networks no longer allowed
 }
 
@@ -92,20 +92,20 @@ func (s *Sender) dialer(check func(netip.Addr, []netip.Prefix) error) *net.Diale
 		if err != nil {
 			return err
 		}
-		return check(to.Addr(), *s.own.Load())
+		return check(to.Addr(), *s.allowed.Load())
 	}}
 }
 
 // CheckURL validates an endpoint URL. Plain HTTP is permitted only to allowed networks.
 func (s *Sender) CheckURL(text string) error {
 	u, err := url.Parse(text)
-	own := *s.own.Load()
+	allowed := *s.allowed.Load()
 	switch {
 	case err != nil || u.Host == "" || u.Hostname() == "":
 		return errors.New("must be a URL such as https://shop.example/hooks")
 	case u.User != nil:
 		return errors.New("must not contain a password: verify the signature instead")
-	case u.Scheme != "https" && (u.Scheme != "http" || len(own) == 0):
+	case u.Scheme != "https" && (u.Scheme != "http" || len(allowed) == 0):
 		return errors.New("must begin with https://")
 	}
 	addr, err := netip.ParseAddr(u.Hostname())
@@ -113,9 +113,9 @@ func (s *Sender) CheckURL(text string) error {
 	case err != nil: // host names are checked when dialing
 		return nil
 	case u.Scheme == "http":
-		return checkUnencrypted(addr, own)
+		return checkUnencrypted(addr, allowed)
 	}
-	return CheckAddress(addr, own)
+	return CheckAddress(addr, allowed)
 }
 
 // Send delivers m and returns the HTTP status, or 0 without a response (WH2). A non-2xx response
@@ -131,8 +131,8 @@ func (s *Sender) Send(ctx context.Context, m *Message) (status int, err error) {
 		if err == nil {
 			break
 		}
-		if again, refused := s.send(ctx, m, secret, nil); refused == nil {
-			status, err = again, nil
+		if retryStatus, retryErr := s.send(ctx, m, secret, nil); retryErr == nil {
+			status, err = retryStatus, nil
 		}
 	}
 	return status, err
@@ -154,13 +154,13 @@ func (s *Sender) send(ctx context.Context, m *Message, secret string, former []s
 		"Webhook-Id":             {m.ID},
 		"Webhook-Timestamp":      {strconv.FormatInt(seconds, 10)},
 		"Webhook-Signature":      {signatures},
-		"X-Voucherify-Signature": {signPlain(secret, m.Body)},
+		"X-Voucherify-Signature": {signVoucherify(secret, m.Body)},
 	}
 	client := s.secure
 	if req.URL.Scheme != "https" {
 		client = s.unencrypted
 	}
-	answer, err := client.Do(req)
+	resp, err := client.Do(req)
 	if err != nil {
 		var failed *url.Error // unwrap to omit the URL
 		if errors.As(err, &failed) {
@@ -168,12 +168,12 @@ func (s *Sender) send(ctx context.Context, m *Message, secret string, former []s
 		}
 		return 0, err
 	}
-	defer answer.Body.Close()
-	_, _ = io.CopyN(io.Discard, answer.Body, answerBytesMax) // a longer body closes the connection
-	if answer.StatusCode < 200 || answer.StatusCode > 299 {
-		return answer.StatusCode, &Refusal{answer.StatusCode, retryAfter(answer.Header.Get("Retry-After"), m.At), answer.Status}
+	defer resp.Body.Close()
+	_, _ = io.CopyN(io.Discard, resp.Body, responseBytesMax) // a longer body closes the connection
+	if resp.StatusCode < 200 || resp.StatusCode > 299 {
+		return resp.StatusCode, &Refusal{resp.StatusCode, retryAfter(resp.Header.Get("Retry-After"), m.At), resp.Status}
 	}
-	return answer.StatusCode, nil
+	return resp.StatusCode, nil
 }
 
 // retryAfter parses a delay in seconds or an HTTP date (RFC 9110, 10.2.3).

@@ -67,8 +67,8 @@ func Sign(secret, id string, seconds int64, body []byte) string {
 	return "v1," + base64.StdEncoding.EncodeToString(m.Sum(nil))
 }
 
-// signPlain returns the Voucherify signature, which covers only the body.
-func signPlain(secret string, body []byte) string {
+// signVoucherify returns the Voucherify signature, which covers only the body.
+func signVoucherify(secret string, body []byte) string {
 	m := hmac.New(sha256.New, []byte(secret))
 	m.Write(body)
 	return hex.EncodeToString(m.Sum(nil))

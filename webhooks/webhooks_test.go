@@ -17,11 +17,11 @@ import (
 
 // Without it whoever may make a webhook reads what only the server can reach. Addresses are values here:
 // nothing is sent to them.
-func TestWhereEventsMayGo(t *testing.T) {
-	own := []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16"), netip.MustParsePrefix("fd00::7/128")}
+func TestAddressPolicy(t *testing.T) {
+	allowed := []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16"), netip.MustParsePrefix("fd00::7/128")}
 	f := func(address string, may bool) {
 		t.Helper()
-		if err := CheckAddress(netip.MustParseAddr(address), own); (err == nil) != may {
+		if err := CheckAddress(netip.MustParseAddr(address), allowed); (err == nil) != may {
 			t.Errorf("%s: %v", address, err)
 		}
 	}
@@ -43,7 +43,7 @@ func TestWhereEventsMayGo(t *testing.T) {
 func TestReservedNetworks(t *testing.T) {
 	guard := ssrf.New(ssrf.WithAnyPort())
 	all := slices.Concat(ssrf.IPv4DeniedPrefixes, ssrf.IPv6DeniedPrefixes, []netip.Prefix{ssrf.IPv6GlobalUnicast})
-	for _, network := range reserved {
+	for _, network := range reservedNetworks {
 		all = append(all, netip.MustParsePrefix(network))
 	}
 	for _, network := range all {
@@ -69,7 +69,7 @@ func lastOf(network netip.Prefix) netip.Addr {
 }
 
 // Without it an address that can never work, or that tells a password, is found out when events are lost.
-func TestAddressesOfReceivers(t *testing.T) {
+func TestEndpointURLs(t *testing.T) {
 	f := func(s *Sender, address string, may bool) {
 		t.Helper()
 		if err := s.CheckURL(address); (err == nil) != may {
@@ -113,7 +113,7 @@ func TestSend(t *testing.T) {
 		t.Fatal(n, err)
 	}
 	for name, want := range map[string]string{"Webhook-Id": "ev_1", "Webhook-Timestamp": "1800000000", "Content-Type": "application/json",
-		"Webhook-Signature": Sign(m.Secret, "ev_1", 1_800_000_000, m.Body), "X-Voucherify-Signature": signPlain(m.Secret, m.Body)} {
+		"Webhook-Signature": Sign(m.Secret, "ev_1", 1_800_000_000, m.Body), "X-Voucherify-Signature": signVoucherify(m.Secret, m.Body)} {
 		if got.Header.Get(name) != want {
 			t.Errorf("%s is %q, want %q", name, got.Header.Get(name), want)
 		}
@@ -134,7 +134,7 @@ func TestSend(t *testing.T) {
 
 // Without it a receiver refuses all events between the moment in which a secret changes and the one in which it learns
 // the new one; or a receiver that expects a single signature does so for a day.
-func TestSendWhileTheSecretChanges(t *testing.T) {
+func TestSendDuringSecretRotation(t *testing.T) {
 	before, after := NewSecret(), NewSecret()
 	of := func(secret string) *standardwebhooks.Webhook {
 		wh, err := standardwebhooks.NewWebhook(secret)
@@ -173,7 +173,7 @@ func TestSendWhileTheSecretChanges(t *testing.T) {
 	f("the new secret, and one signature", alone(after), 2)
 	f("the old secret, and one signature", alone(before), 3)
 	f("the old secret, as receivers for Voucherify do", func(head http.Header, body []byte) bool {
-		return head.Get("X-Voucherify-Signature") == signPlain(before, body)
+		return head.Get("X-Voucherify-Signature") == signVoucherify(before, body)
 	}, 3)
 	f("another secret", alone(NewSecret()), 3)
 }
@@ -215,7 +215,7 @@ func TestSignatures(t *testing.T) {
 	if got := Sign("whsec_c2VjcmV0", "ev_1", 1_800_000_000, []byte(`{"id":"ev_1"}`)); got != signatureKnown {
 		t.Error(got)
 	}
-	if got := signPlain("whsec_c2VjcmV0", []byte(`{"id":"ev_1"}`)); got != plainKnown {
+	if got := signVoucherify("whsec_c2VjcmV0", []byte(`{"id":"ev_1"}`)); got != plainKnown {
 		t.Error(got)
 	}
 	if a, b := NewSecret(), NewSecret(); a == b || len(a) < 40 {

@@ -14,15 +14,15 @@ func CurrencyOf(cell string) string {
 
 // MajorAmount parses an amount in major units (12.50, 12,50, €1,250.00) and returns it in minor
 // units. The string describes why the input is invalid or ambiguous.
-func MajorAmount(cell, currency string) (amount int64, wrong string) {
-	f, wrong := parseFigure(cell)
-	if wrong != "" {
-		return 0, wrong
+func MajorAmount(cell, currency string) (amount int64, problem string) {
+	f, problem := parseNumeral(cell)
+	if problem != "" {
+		return 0, problem
 	}
-	f.in(currency)
-	var u understanding
+	f.applyCurrency(currency)
+	var u analyzer
 	u.Amounts = AmountsMajor
-	if mark := f.thousand(currency); mark >= 0 { // 1.290 Ft
+	if mark := f.thousandsSeparator(currency); mark >= 0 { // 1.290 Ft
 		u.Decimal = [...]string{",", "."}[mark]
 	}
 	return u.money(&f, currency)
@@ -32,9 +32,9 @@ func MajorAmount(cell, currency string) (amount int64, wrong string) {
 // reports minor units, as in "Total in cents".
 func ColumnUnit(header string) (name, unit string, cents bool) {
 	name, unit = plainHeader(header)
-	said, cents := withoutCentWords(words(name))
+	tokens, cents := withoutCentWords(words(name))
 	if cents {
-		name = strings.Join(said, " ")
+		name = strings.Join(tokens, " ")
 	}
 	return name, unit, cents
 }

@@ -65,7 +65,7 @@ func sameAsPlain[T any](t *testing.T) {
 
 // Without this a minimal answer could carry a field under another name or with
 // another value than the full one, and a client could not read both alike.
-func TestMinimalIsAPartOfTheFullAnswer(t *testing.T) {
+func TestMinimalResponseIsSubsetOfFull(t *testing.T) {
 	minimalIsPart[Redemption](t)
 	minimalIsPart[RedeemResponse](t)
 	minimalIsPart[ValidationResponse](t)
@@ -122,7 +122,7 @@ func notPart(part, whole any) string {
 		}
 		for i := range p {
 			if path := notPart(p[i], w[i]); path != "" {
-				return indexed(i) + path
+				return indexPath(i) + path
 			}
 		}
 		return ""

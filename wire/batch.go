@@ -147,21 +147,21 @@ func (b *BatchRequest) Left() (n int) {
 // Limits on memory retained between requests (P10). An item takes about 1 KB, plus 4 KB at these
 // limits.
 const (
-	batchKeptMax   = 256
-	batchKeptLines = 8 // order lines per item
-	batchKeptBytes = 1 << 10
+	batchRetainedItems = 256
+	batchRetainedLines = 8 // order lines per item
+	batchRetainedBytes = 1 << 10
 )
 
 // Reset clears b and drops all references to the body.
 func (b *BatchRequest) Reset() {
-	if cap(b.Redemptions) > batchKeptMax {
+	if cap(b.Redemptions) > batchRetainedItems {
 		*b = BatchRequest{}
 		return
 	}
 	b.Redemptions = b.Redemptions[:cap(b.Redemptions)] // an earlier chunk may have been longer
 	for i := range b.Redemptions {
 		it := &b.Redemptions[i]
-		if cap(it.order.Items) > batchKeptLines || cap(it.space) > batchKeptBytes || cap(it.Redeemables) > batchKeptLines {
+		if cap(it.order.Items) > batchRetainedLines || cap(it.space) > batchRetainedBytes || cap(it.Redeemables) > batchRetainedLines {
 			*it = BatchItem{}
 		}
 		it.Reset()
@@ -175,14 +175,14 @@ func (it *BatchItem) decodeItem(i int, span []byte) {
 	it.Invalid = nil
 	if err := it.RedeemRequest.Decode(span); err != nil {
 		//nolint:errorlint // Decode's contract names the type
-		it.Invalid = under("redemptions"+indexed(i), err.(*FieldError))
+		it.Invalid = prefixField("redemptions"+indexPath(i), err.(*FieldError))
 		return
 	}
 	if Unkeyed(it.IdempotencyKey) {
 		it.IdempotencyKey = ""
 	}
 	if !ValidKey(it.IdempotencyKey) && it.IdempotencyKey != "" {
-		it.Invalid = fieldErr(KeyInvalidIdempotencyKey, "redemptions"+indexed(i)+".idempotency_key",
+		it.Invalid = fieldErr(KeyInvalidIdempotencyKey, "redemptions"+indexPath(i)+".idempotency_key",
 			"must have 1 to %d printable characters", KeyCharsMax)
 	}
 }

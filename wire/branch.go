@@ -103,14 +103,14 @@ type DayRow struct {
 	CanceledAmount     int64 `json:"canceled_amount"`
 }
 
-type dayFigure struct {
+type dayMetric struct {
 	column  string
 	isMoney bool
 	of      *int64
 }
 
-func (r *DayRow) figures() [10]dayFigure {
-	return [...]dayFigure{{"Redemptions", false, &r.Redemptions}, {"Discounts", true, &r.DiscountAmount}, {"Paid By Cards", true, &r.GiftAmount},
+func (r *DayRow) metrics() [10]dayMetric {
+	return [...]dayMetric{{"Redemptions", false, &r.Redemptions}, {"Discounts", true, &r.DiscountAmount}, {"Paid By Cards", true, &r.GiftAmount},
 		{"Cards Sold", false, &r.CardsSold}, {"Sold For", true, &r.SoldAmount}, {"Rollbacks", false, &r.Rollbacks},
 		{"Discounts Undone", true, &r.DiscountAmountBack}, {"Back On Cards", true, &r.GiftAmountBack},
 		{"Cards Canceled", false, &r.CardsCanceled}, {"Canceled For", true, &r.CanceledAmount}}
@@ -118,8 +118,8 @@ func (r *DayRow) figures() [10]dayFigure {
 
 // Add adds the totals of o to r.
 func (r *DayRow) Add(o *DayRow) {
-	from := o.figures()
-	for i, f := range r.figures() {
+	from := o.metrics()
+	for i, f := range r.metrics() {
 		*f.of += *from[i].of
 	}
 }
@@ -127,7 +127,7 @@ func (r *DayRow) Add(o *DayRow) {
 // WriteCSV writes all rows, with amounts in major units. The first column is the aggregation level.
 func (d *DaySums) WriteCSV(w io.Writer) error {
 	rows := [][]string{{"Sum Of", "Date", "Branch Id", "Branch", "Till Id", "Till", "Currency"}}
-	for _, f := range new(DayRow).figures() {
+	for _, f := range new(DayRow).metrics() {
 		rows[0] = append(rows[0], f.column)
 	}
 	for level, list := range [...][]DayRow{d.Tills, d.Branches, d.Total} {
@@ -137,7 +137,7 @@ func (d *DaySums) WriteCSV(w io.Writer) error {
 				return err
 			}
 			row := []string{[...]string{"till", "branch", "project"}[level], d.Date, r.BranchID, GuardedText(r.Branch), r.TillID, GuardedText(r.Till), r.Currency}
-			for _, f := range r.figures() {
+			for _, f := range r.metrics() {
 				if row = append(row, strconv.FormatInt(*f.of, 10)); f.isMoney {
 					row[len(row)-1] = in.Decimal(*f.of)
 				}

@@ -119,7 +119,7 @@ func canonicalObject(dst, raw []byte) ([]byte, *FieldError) {
 		dst = append(appendString(dst, alias(m.key)), ':')
 		var bad *FieldError
 		if dst, bad = canonical(dst, m.value); bad != nil {
-			return dst, under(string(m.key), bad)
+			return dst, prefixField(string(m.key), bad)
 		}
 	}
 	return append(dst, '}'), nil
@@ -135,7 +135,7 @@ func canonicalArray(dst, raw []byte) ([]byte, *FieldError) {
 		}
 		var bad *FieldError
 		if dst, bad = canonical(dst, raw[i:end]); bad != nil {
-			return dst, under(indexed(n), bad)
+			return dst, prefixField(indexPath(n), bad)
 		}
 		if i = spaceEnd(raw, end); raw[i] == ',' {
 			i = spaceEnd(raw, i+1)
@@ -180,7 +180,7 @@ func valueEnd(b []byte, i int) int {
 	return i
 }
 
-func indexed(i int) string { return "[" + strconv.Itoa(i) + "]" }
+func indexPath(i int) string { return "[" + strconv.Itoa(i) + "]" }
 
 // unquote decodes a well-formed JSON string. Without escapes, the result aliases quoted.
 func unquote(quoted []byte) []byte {

@@ -10,15 +10,15 @@ import (
 // ParseDates parses a column of dates in any common format, such as 2026-11-23T10:00:00Z or
 // 23/11/2026 10:00. Invalid cells yield 0, and times without an offset are in zone. If the
 // day/month order is ambiguous, all times are 0 and the string names an ambiguous date.
-func ParseDates(cells []string, zone *time.Location) (times []Time, unclear string) {
+func ParseDates(cells []string, zone *time.Location) (times []Time, problems string) {
 	orders := yearMonthDay | dayMonthYear | monthDayYear // orders valid for every date
 	open := ""
 	for _, cell := range cells {
-		w, none, wrong := parseDate(cell)
-		if cell == "" || none || wrong != "" || !w.instant.IsZero() {
+		w, none, problem := parseDate(cell)
+		if cell == "" || none || problem != "" || !w.instant.IsZero() {
 			continue
 		}
-		if orders &= w.orders; open == "" && w.several() {
+		if orders &= w.orders; open == "" && w.ambiguous() {
 			open = cell
 		}
 	}
@@ -27,7 +27,7 @@ func ParseDates(cells []string, zone *time.Location) (times []Time, unclear stri
 		return times, fmt.Sprintf("%q is an ambiguous date", open)
 	}
 	for i, cell := range cells {
-		if w, none, wrong := parseDate(cell); cell != "" && !none && wrong == "" {
+		if w, none, problem := parseDate(cell); cell != "" && !none && problem == "" {
 			fit := orders & w.orders // all matching orders give the same day
 			times[i] = w.at(fit&-fit, zone, false)
 		}
@@ -38,14 +38,14 @@ func ParseDates(cells []string, zone *time.Location) (times []Time, unclear stri
 // OrderOfDays infers a column's date order, such as DatesDMY, if any cell needs one. It returns a
 // Doubt if the order is ambiguous.
 func OrderOfDays(column string, cells []string) (order string, doubt *Doubt) {
-	u := &understanding{zone: time.UTC, studying: true, dates: make(map[dateKey]*datesSeen), read: make(map[string]*readDate)}
+	u := &analyzer{zone: time.UTC, analyzing: true, dates: make(map[dateKey]*dateStats), dateCache: make(map[string]*cachedDate)}
 	for i, cell := range cells {
 		u.date(column, cell, i+1, false) // errors are reported when the row is read
 	}
-	u.settleDates()
+	u.resolveDates()
 	switch {
-	case len(u.doubts) > 0:
-		first := slices.MinFunc(u.doubts, func(a, b Doubt) int { return a.Line - b.Line })
+	case len(u.questions) > 0:
+		first := slices.MinFunc(u.questions, func(a, b Doubt) int { return a.Line - b.Line })
 		first.Line = 0 // a cell index, not a file line
 		return "", &first
 	case len(u.Forms) == 1:

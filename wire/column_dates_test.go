@@ -8,14 +8,14 @@ import (
 
 // Without it: a list that went through a spreadsheet is put into an order in which nothing happened.
 func TestDatesOfAColumnAreReadAlike(t *testing.T) {
-	f := func(unclear string, want []string, cells ...string) {
+	f := func(problems string, want []string, cells ...string) {
 		t.Helper()
 		times, open := ParseDates(cells, time.UTC)
 		var got []string
 		for _, at := range times {
 			got = append(got, at.String())
 		}
-		if open != unclear || !slices.Equal(got, want) {
+		if open != problems || !slices.Equal(got, want) {
 			t.Errorf("%q: %q, %q", cells, got, open)
 		}
 	}

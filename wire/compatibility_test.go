@@ -10,7 +10,7 @@ import (
 
 // Without this an integrator could not know of what Scrip adds.
 func TestTheCompatibilityPageListsEveryAddition(t *testing.T) {
-	theirs, err := os.ReadFile("../internal/dev/compatdoc/operations.txt")
+	source, err := os.ReadFile("../internal/dev/compatdoc/operations.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -21,7 +21,7 @@ func TestTheCompatibilityPageListsEveryAddition(t *testing.T) {
 	_, additions, _ := strings.Cut(string(page), "\n## Additions\n")
 	additions, _, _ = strings.Cut(additions, "\n## Paths\n")
 	parameter := regexp.MustCompile(`\{\w+\}`)
-	listed := strings.Fields(parameter.ReplaceAllString(string(theirs), "{}"))
+	listed := strings.Fields(parameter.ReplaceAllString(string(source), "{}"))
 	for path := range description(t).Paths.Map() {
 		root := strings.TrimSuffix(strings.TrimSuffix(path, "/{keyId}/rotate"), "/{keyId}")
 		if !slices.Contains(listed, parameter.ReplaceAllString(path, "{}")) && !strings.Contains(additions, root+"`") {
@@ -31,14 +31,14 @@ func TestTheCompatibilityPageListsEveryAddition(t *testing.T) {
 }
 
 // Without this the page could hide a field that is refused.
-func TestTheCompatibilityPageListsEveryRefusedField(t *testing.T) {
+func TestCompatibilityPageListsUnsupportedFields(t *testing.T) {
 	page, err := os.ReadFile("../docs/reference/voucherify.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, table, _ := strings.Cut(string(page), "\n## Unsupported fields\n")
 	table, _, _ = strings.Cut(table, "\n## Additions\n")
-	for name, fields := range notBuilt {
+	for name, fields := range unsupportedFields {
 		for _, field := range fields {
 			if !strings.Contains(table, "`"+field+"`") {
 				t.Errorf("%s of %s is not on the page", field, name)

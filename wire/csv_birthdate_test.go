@@ -9,12 +9,12 @@ func TestBirthdatesOfFiles(t *testing.T) {
 		"31 Dec 1990": "1990-12-31", "1990-12-31T00:00:00Z": "1990-12-31", "04/04/1990": "1990-04-04", "0000-00-00": "",
 		"04/05/1990": "!", "31.12.90": "!", "31.02.1990": "!", "adult": "!",
 	} {
-		got, wrong := BirthdateOf(cell)
-		if wrong != "" {
+		got, problem := BirthdateOf(cell)
+		if problem != "" {
 			got = "!"
 		}
 		if got != want {
-			t.Errorf("%s: %q (%s), want %q", cell, got, wrong, want)
+			t.Errorf("%s: %q (%s), want %q", cell, got, problem, want)
 		}
 	}
 }

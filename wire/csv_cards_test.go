@@ -21,9 +21,9 @@ func TestListsOfCardsHaveMoney(t *testing.T) {
 func TestThousandsOfMoneyWithoutCents(t *testing.T) {
 	is := func(amounts, cells, want string) {
 		t.Helper()
-		how := forints()
-		how.Amounts = amounts
-		if got := understood(t, "Gift card code,Value\n"+cells, how, saidOf); got != want {
+		opts := forints()
+		opts.Amounts = amounts
+		if got := understood(t, "Gift card code,Value\n"+cells, opts, saidOf); got != want {
 			t.Errorf("%q:\n got %s\nwant %s", cells, got, want)
 		}
 	}
@@ -44,17 +44,17 @@ func TestThousandsOfMoneyWithoutCents(t *testing.T) {
 
 // Without this a code that ends in January 2027 works until 2031, or ended in 2010.
 func TestYearsOfTwoDigits(t *testing.T) {
-	is := func(how ImportReading, header, cells, want string) {
+	is := func(opts ImportReading, header, cells, want string) {
 		t.Helper()
-		how.Zone = "UTC"
-		if got := understood(t, "Code,Discount,"+header+"\n"+cells, how, saidOf); got != want {
+		opts.Zone = "UTC"
+		if got := understood(t, "Code,Discount,"+header+"\n"+cells, opts, saidOf); got != want {
 			t.Errorf("%s, %q:\n got %s\nwant %s", header, cells, got, want)
 		}
 	}
 	dates := func(order string) ImportReading {
-		how := utcEuros()
-		how.Dates = order
-		return how
+		opts := utcEuros()
+		opts.Dates = order
+		return opts
 	}
 	const first, last = "A-10% 2027-02-01", "A-10% 2031-01-28"
 	ask := func(header, cell, dmy, ymd string) string {

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
 )
 
-// Lenient parsing of cells written by people and spreadsheets. It applies only when csvRow.how is
+// Lenient parsing of cells written by people and spreadsheets. It applies only when csvRow.analyzer is
 // set; jobs started by earlier versions keep strict parsing.
 
 // csvMoney is an amount whose unit and currency are resolved after the whole row is read.
@@ -22,96 +22,96 @@ type csvMoney struct {
 }
 
 func csvMoneyIn(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
-	early := csvAmount(at)
+	legacy := csvAmount(at)
 	return func(row *csvRow, cell string) *FieldError {
-		if row.how == nil {
-			return early(row, cell)
+		if row.analyzer == nil {
+			return legacy(row, cell)
 		}
 		zero := isZeroAsDash(cell) || isZeroInCurrency(cell)
 		if row.column.name == "gift_balance" && (zero || row.hasNothingLeft(cell)) {
 			*at(row), row.dashed = Some[int64](0), true
 			return nil
 		}
-		if zero || isPlaceholder(cell) || hasWord(bounds, row.column.name) && isNoBound(cell) {
+		if zero || isPlaceholder(cell) || hasWord(optionalAmountColumns, row.column.name) && isNoBound(cell) {
 			return nil
 		}
 		if row.column.name == "minimum_order_amount" {
 			cell, _ = withoutWords(cell, vocabulary.LeastWords, "")
 		}
-		f, wrong := parseFigure(cell)
+		f, problem := parseNumeral(cell)
 		// POS systems also put discounts in this column
-		if wrong == notNegative && row.column.name == "gift_amount" && row.value == "" {
+		if problem == msgNegative && row.column.name == "gift_amount" && row.value == "" {
 			if _, minus := withoutMinus(cell); minus {
 				return csvValue(row, cell)
 			}
 		}
-		if wrong != "" {
-			return says(cell, wrong)
+		if problem != "" {
+			return cellError(cell, problem)
 		}
 		if f.currency == "" && row.column.unit != "%" {
 			f.currency = row.column.unit
 		}
-		f.cents, f.major = row.column.cents, row.column.fixed
+		f.cents, f.major = row.column.cents, row.column.fromFix
 		row.money = append(row.money, csvMoney{row.column, cell, f, at})
 		return nil
 	}
 }
 
-func says(cell, wrong string) *FieldError {
-	return fieldErr(KeyInvalidPayload, "", "is %q, which %s", shown(cell), wrong)
+func cellError(cell, problem string) *FieldError {
+	return fieldErr(KeyInvalidPayload, "", "is %q, which %s", truncateCell(cell), problem)
 }
 
 // count parses a non-monetary integer.
 func (row *csvRow) count(cell string) (int64, *FieldError) {
-	if row.how == nil {
+	if row.analyzer == nil {
 		return csvInt(cell, 0)
 	}
-	f, wrong := parseFigure(cell)
-	if wrong != "" {
-		return 0, says(cell, wrong)
+	f, problem := parseNumeral(cell)
+	if problem != "" {
+		return 0, cellError(cell, problem)
 	}
-	if row.how.studying {
-		row.how.weighNumber(&f, row.column.header, cell, row.line, false)
+	if row.analyzer.analyzing {
+		row.analyzer.observeNumber(&f, row.column.header, cell, row.line, false)
 	}
-	return row.how.count(&f, cell)
+	return row.analyzer.count(&f, cell)
 }
 
-func (u *understanding) count(f *numeral, cell string) (int64, *FieldError) {
-	d, ok := u.decimal(f)
+func (a *analyzer) count(f *numeral, cell string) (int64, *FieldError) {
+	d, ok := a.decimal(f)
 	if !ok && f.point.places == 0 { // 1,000 is a thousand, but some programs write one as 1.000
 		d, ok = f.point, true
 	}
 	v, whole := d.scaled(0)
 	if !ok || !whole || f.currency != "" || f.percent {
-		return 0, says(cell, "must be a whole number like 1250")
+		return 0, cellError(cell, "must be a whole number like 1250")
 	}
 	return v, nil
 }
 
-// settle converts the row's amounts to minor units.
-func (row *csvRow) settle() (bad *FieldError) {
-	if row.how == nil {
+// resolveAmounts converts the row's amounts to minor units.
+func (row *csvRow) resolveAmounts() (bad *FieldError) {
+	if row.analyzer == nil {
 		return nil
 	}
 	currency := row.currencyOf()
 	for i := range row.money {
 		m := &row.money[i]
-		m.column.pay(currency)
-		m.figure.in(currency)
-		if row.how.studying {
-			row.how.weighAmount(&m.figure, m.column, m.cell, row.line, currency)
+		m.column.recordCurrency(currency)
+		m.figure.applyCurrency(currency)
+		if row.analyzer.analyzing {
+			row.analyzer.observeAmount(&m.figure, m.column, m.cell, row.line, currency)
 		}
-		v, wrong := row.how.money(&m.figure, currency)
+		v, problem := row.analyzer.money(&m.figure, currency)
 		if hasWord(" minimum_order_amount maximum_order_amount ", m.column.name) && row.isForeign(&m.figure, currency) {
-			wrong = "is not in " + row.how.Currency + ", the currency of order conditions: convert or remove it"
+			problem = "is not in " + row.analyzer.Currency + ", the currency of order conditions: convert or remove it"
 		}
-		if wrong != "" && bad == nil {
-			bad = under(m.column.header, says(m.cell, wrong))
+		if problem != "" && bad == nil {
+			bad = prefixField(m.column.header, cellError(m.cell, problem))
 		}
 		*m.at(row) = Some(v)
 	}
 	if row.value != "" && bad == nil {
-		bad = row.settleValue(currency)
+		bad = row.resolveValue(currency)
 	}
 	return bad
 }
@@ -121,12 +121,12 @@ func (row *csvRow) isForeign(f *numeral, currency string) bool {
 	if f.point.digits == 0 && f.comma.digits == 0 || f.currency != "" && currenciesOf(f.currency) == "" {
 		return false
 	}
-	return currency != row.how.Currency || f.currency != "" && !hasWord(currenciesOf(f.currency), row.how.Currency)
+	return currency != row.analyzer.Currency || f.currency != "" && !hasWord(currenciesOf(f.currency), row.analyzer.Currency)
 }
 
-func (c *csvColumn) pay(currency string) {
-	if c.pays == "" {
-		c.pays = currency
+func (c *csvColumn) recordCurrency(currency string) {
+	if c.currency == "" {
+		c.currency = currency
 	}
 }
 
@@ -142,27 +142,27 @@ func (row *csvRow) currencyOf() string {
 		}
 	}
 	if _, plain := plainDigits([]byte(row.value)); row.value != "" && !plain && sign == "" {
-		f, _ := parseFigure(row.value) // errors are reported when the value is parsed
-		if sign = f.currency; sign == "" && !f.percent && row.valued.unit != "%" {
-			sign = row.valued.unit
+		f, _ := parseNumeral(row.value) // errors are reported when the value is parsed
+		if sign = f.currency; sign == "" && !f.percent && row.valueColumn.unit != "%" {
+			sign = row.valueColumn.unit
 		}
 	}
 	if sign == "" {
 		sign = row.unit
 	}
-	if only := currenciesOf(sign); len(only) == 3 && only != row.how.Currency {
+	if only := currenciesOf(sign); len(only) == 3 && only != row.analyzer.Currency {
 		row.gift.Currency = only
 		return only
 	}
-	return row.how.Currency
+	return row.analyzer.Currency
 }
 
 // digits is exponent with a one-entry cache.
-func (u *understanding) digits(currency string) int {
-	if u.asked.currency != currency || currency == "" {
-		u.asked.currency, u.asked.digits = currency, exponent(currency)
+func (a *analyzer) digits(currency string) int {
+	if a.exponentCache.currency != currency || currency == "" {
+		a.exponentCache.currency, a.exponentCache.digits = currency, exponent(currency)
 	}
-	return u.asked.digits
+	return a.exponentCache.digits
 }
 
 func exponent(currency string) int {
@@ -171,7 +171,7 @@ func exponent(currency string) int {
 }
 
 // money converts f to minor units.
-func (u *understanding) money(f *numeral, currency string) (v int64, wrong string) {
+func (a *analyzer) money(f *numeral, currency string) (v int64, problem string) {
 	if f.percent {
 		return 0, "is not a valid amount"
 	}
@@ -185,15 +185,15 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 			return 0, "is not in " + currency + ": convert it to " + currency + ", or set the card's currency in the column currency"
 		}
 	}
-	d, ok := u.decimal(f)
+	d, ok := a.decimal(f)
 	if !ok {
 		return 0, "has an ambiguous separator: remove thousands separators"
 	}
-	major := (f.major || u.Amounts == AmountsMajor && !f.cents) && !f.isSmall()
+	major := (f.major || a.Amounts == AmountsMajor && !f.cents) && !f.hasMinorSymbol()
 	if major {
-		v, ok = d.scaled(u.digits(currency))
+		v, ok = d.scaled(a.digits(currency))
 	} else {
-		v, ok = u.smallest(d, currency)
+		v, ok = a.toMinorUnits(d, currency)
 	}
 	if !ok && major {
 		return 0, fmt.Sprintf("has more decimals than %s allows, or is too large", currency)
@@ -203,89 +203,89 @@ func (u *understanding) money(f *numeral, currency string) (v int64, wrong strin
 	return v, ""
 }
 
-// settleValue parses the value column as an amount, a percentage, points or a unit count.
-func (row *csvRow) settleValue(currency string) *FieldError {
-	f, wrong := parseFigure(row.value)
+// resolveValue parses the value column as an amount, a percentage, points or a unit count.
+func (row *csvRow) resolveValue(currency string) *FieldError {
+	f, problem := parseNumeral(row.value)
 	switch {
-	case isInWords(row.value, &f, wrong):
-		wrong = noAmount
+	case isInWords(row.value, &f, problem):
+		problem = msgNonNumericValue
 	case row.isOverdrawn(&f):
-		wrong = notNegative
+		problem = msgNegative
 	}
-	if wrong != "" {
-		return under(row.valued.header, says(cmp.Or(row.negative, row.value), wrong))
+	if problem != "" {
+		return prefixField(row.valueColumn.header, cellError(cmp.Or(row.negative, row.value), problem))
 	}
-	u, kind := row.how, row.out.Type
-	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent && !(row.dashed && row.calledDiscount()) {
+	u, kind := row.analyzer, row.out.Type
+	if kind == "" && row.discountType == "" && row.gift.Balance.Set && !f.percent && !(row.dashed && row.looksLikeDiscount()) {
 		kind = VoucherGift // the value is the initial balance
 	}
 	if kind == "" && row.discountType == "" {
-		if kind = u.Type; kind == "" && row.paysByCard(&f) {
+		if kind = u.Type; kind == "" && row.isCardValue(&f) {
 			kind = VoucherGift
 		}
 	}
 	if kind == VoucherDiscount || kind == "" {
-		row.supposed = kind == "" && row.discountType == "" && f.currency != ""
+		row.inferred = kind == "" && row.discountType == "" && f.currency != ""
 		row.implyDiscount(&f)
 	}
-	if f.currency == "" && !f.percent && row.valued.unit != "%" {
-		f.currency = row.valued.unit
+	if f.currency == "" && !f.percent && row.valueColumn.unit != "%" {
+		f.currency = row.valueColumn.unit
 	}
 	if f.currency == "" && !f.percent && row.discountType != DiscountPercent {
 		f.currency = row.unit
 	}
 	if row.discountType == "" && (kind == VoucherDiscount || kind == "") {
-		return under(row.valued.header, fieldErr(KeyInvalidPayload, "", "is %q, without a unit: write 10 %% or 10 %s, or rename the column to gift_amount for gift cards", shown(row.value), cmp.Or(currency, "EUR")))
+		return prefixField(row.valueColumn.header, fieldErr(KeyInvalidPayload, "", "is %q, without a unit: write 10 %% or 10 %s, or rename the column to gift_amount for gift cards", truncateCell(row.value), cmp.Or(currency, "EUR")))
 	}
-	f.in(currency)
-	f.cents, f.major, f.byPeople = row.valued.cents, row.valued.fixed, row.inWords || row.negative != ""
+	f.applyCurrency(currency)
+	f.cents, f.major, f.handwritten = row.valueColumn.cents, row.valueColumn.fromFix, row.inWords || row.negative != ""
 	var bad *FieldError
 	switch {
 	case kind == VoucherLoyalty, kind != VoucherGift && row.discountType == DiscountUnit:
-		row.settled, bad = u.count(&f, row.value)
+		row.parsedValue, bad = u.count(&f, row.value)
 	case kind != VoucherGift && row.discountType == DiscountPercent:
-		row.settled, wrong = u.percent(&f, row.valued.header, row.value, row.line)
+		row.parsedValue, problem = u.percent(&f, row.valueColumn.header, row.value, row.line)
 	default:
-		row.valued.pay(currency)
-		if u.studying {
-			u.weighAmount(&f, row.valued, row.value, row.line, currency)
+		row.valueColumn.recordCurrency(currency)
+		if u.analyzing {
+			u.observeAmount(&f, row.valueColumn, row.value, row.line, currency)
 		}
-		row.settled, wrong = u.money(&f, currency)
+		row.parsedValue, problem = u.money(&f, currency)
 	}
-	if wrong != "" {
-		bad = says(row.value, wrong)
+	if problem != "" {
+		bad = cellError(row.value, problem)
 	}
 	if kind == VoucherGift || kind == VoucherLoyalty {
 		row.out.Type = kind // inherited from the campaign
 	}
-	return under(row.valued.header, bad)
+	return prefixField(row.valueColumn.header, bad)
 }
 
 // implyDiscount infers the discount type from the value's symbol or the campaign.
 func (row *csvRow) implyDiscount(f *numeral) {
 	switch {
 	case row.discountType != "":
-	case f.percent, row.valued.unit == "%" && (f.currency == "" || !row.valued.meant):
+	case f.percent, row.valueColumn.unit == "%" && (f.currency == "" || !row.valueColumn.mapped):
 		row.discountType = DiscountPercent
-	case f.currency != "", hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)):
+	case f.currency != "", hasWord(vocabulary.AmountOffNames, foldName(row.valueColumn.plain)):
 		row.discountType = DiscountAmount
 	default:
-		row.discountType = row.how.Discount
+		row.discountType = row.analyzer.Discount
 	}
 }
 
 // percent converts f to basis points.
-func (u *understanding) percent(f *numeral, column, cell string, line int) (v int64, wrong string) {
+func (a *analyzer) percent(f *numeral, column, cell string, line int) (v int64, problem string) {
 	if f.currency != "" && currenciesOf(f.currency) == "" {
 		return 0, "contains non-numeric characters"
 	}
 	if f.currency != "" {
 		return 0, "is an amount, but the discount is a percentage"
 	}
-	if u.studying {
-		u.weighNumber(f, column, cell, line, false)
+	if a.analyzing {
+		a.observeNumber(f, column, cell, line, false)
 	}
-	d, ok := u.decimal(f)
+	d, ok := a.decimal(f)
 	if !ok { // a percentage has no thousands separator
 		if d = f.point; d.places == 0 {
 			d = f.comma
@@ -295,21 +295,21 @@ func (u *understanding) percent(f *numeral, column, cell string, line int) (v in
 	if !ok {
 		return 0, "has more than two decimals"
 	}
-	if u.studying && v > 0 && !f.percent {
+	if a.analyzing && v > 0 && !f.percent {
 		if v < 100 {
-			u.amounts.small.note(column, cell, line)
+			a.amounts.small.note(column, cell, line)
 		} else if v > 100 { // 1 may be 100 %
-			u.amounts.large = true
+			a.amounts.large = true
 		}
 	}
 	return v, ""
 }
 
 func csvValue(row *csvRow, cell string) *FieldError {
-	if row.valued = row.column; row.how != nil && !row.column.fixed && saysShipping(cell) {
-		row.strange = strange{row.column, cell}
+	if row.valueColumn = row.column; row.analyzer != nil && !row.column.fromFix && mentionsShipping(cell) {
+		row.unknownType = unknownType{row.column, cell}
 	}
-	if rest, minus := withoutMinus(cell); row.how != nil {
+	if rest, minus := withoutMinus(cell); row.analyzer != nil {
 		if row.negative = ""; minus {
 			row.negative = cell
 		}
@@ -318,11 +318,11 @@ func csvValue(row *csvRow, cell string) *FieldError {
 	return csvText(IDBytesMax, func(r *csvRow) *string { return &r.value })(row, row.withoutTerms(cell))
 }
 
-func (row *csvRow) worth(scale int) (int64, *FieldError) {
-	if row.how == nil {
+func (row *csvRow) numericValue(scale int) (int64, *FieldError) {
+	if row.analyzer == nil {
 		return csvInt(row.value, scale)
 	}
-	return row.settled, nil
+	return row.parsedValue, nil
 }
 
 func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
@@ -334,7 +334,7 @@ func (row *csvRow) flag(cell string, at func(*csvRow) *Opt[bool]) *FieldError {
 	case ok:
 		*at(row) = Some(flag)
 	case !isPlaceholder(cell):
-		return says(cell, "must be true or false")
+		return cellError(cell, "must be true or false")
 	}
 	return nil
 }
@@ -349,13 +349,13 @@ func (row *csvRow) status(cell string) *FieldError {
 	case hasWord(vocabulary.UsedStates, foldName(cell)):
 		row.usedUp = cell
 	case hasWord(vocabulary.EndedStates, word), word == "0":
-		row.off = true
+		row.disabled = true
 	case hasWord(vocabulary.NotYetStates, foldName(cell)):
 		row.notYet = true
 	case hasWord(vocabulary.MovedStates, word):
-		return says(cell, "indicates that the balance or uses were transferred to another card: remove the row")
+		return cellError(cell, "indicates that the balance or uses were transferred to another card: remove the row")
 	default:
-		return says(cell, "is not recognized: use true or false in the column active")
+		return cellError(cell, "is not recognized: use true or false in the column active")
 	}
 	return nil
 }
@@ -366,20 +366,20 @@ func (v *VoucherCSV) agree(a, b string) bool {
 	if strings.EqualFold(a, b) {
 		return true
 	}
-	if v.how == nil {
+	if v.analyzer == nil {
 		return false
 	}
-	x, wrong := parseFigure(a)
-	y, also := parseFigure(b)
-	return wrong == "" && also == "" && x.point.ok == y.point.ok && x.comma.ok == y.comma.ok && (!x.point.ok || x.point.same(y.point)) && (!x.comma.ok || x.comma.same(y.comma))
+	x, problem := parseNumeral(a)
+	y, also := parseNumeral(b)
+	return problem == "" && also == "" && x.point.ok == y.point.ok && x.comma.ok == y.comma.ok && (!x.point.ok || x.point.same(y.point)) && (!x.comma.ok || x.comma.same(y.comma))
 }
 
-// usesEarly lists the usage columns for which jobs started by earlier versions reject used codes.
-const usesEarly = " redeemed_quantity redeemed_amount redeemed_points spent "
+// legacyUsageColumns lists the usage columns for which jobs started by earlier versions reject used codes.
+const legacyUsageColumns = " redeemed_quantity redeemed_amount redeemed_points spent "
 
-func csvUsesEarly(_ *csvRow, cell string) *FieldError {
-	if saysNothing(cell, true) {
+func csvLegacyUses(_ *csvRow, cell string) *FieldError {
+	if isNeutral(cell, true) {
 		return nil
 	}
-	return notSupported("", "indicates that the code was used (%s), but a new code must be unused", shown(cell))
+	return notSupported("", "indicates that the code was used (%s), but a new code must be unused", truncateCell(cell))
 }

@@ -14,20 +14,20 @@ import (
 
 // understood reads a file as an import does: studied, and again if its rows mean something else. Each
 // code is told with what field says, a row that is refused by its reason.
-func understood(t *testing.T, file string, how ImportReading, field func(*VoucherImport) string) string {
+func understood(t *testing.T, file string, opts ImportReading, field func(*VoucherImport) string) string {
 	t.Helper()
-	var said []string
+	var tokens []string
 	for study := true; ; study = false {
 		rows := csvrows.New(strings.NewReader(file), csvrows.Options{})
 		header, err := rows.Read()
 		if err != nil {
 			t.Fatal(err)
 		}
-		v, err := ReadVouchers(append([]string{}, header...), rows, how, study)
+		v, err := ReadVouchers(append([]string{}, header...), rows, opts, study)
 		if err != nil {
 			return err.Error()
 		}
-		said = nil
+		tokens = nil
 		for {
 			row, err := v.Read()
 			var bad *CSVError
@@ -35,20 +35,20 @@ func understood(t *testing.T, file string, how ImportReading, field func(*Vouche
 				break
 			}
 			if errors.As(err, &bad) {
-				said = append(said, "("+bad.Message+")")
+				tokens = append(tokens, "("+bad.Message+")")
 				continue
 			}
-			said = append(said, field(row))
+			tokens = append(tokens, field(row))
 		}
 		if !study {
-			return strings.Join(said, " ")
+			return strings.Join(tokens, " ")
 		}
-		again, unclear := false, []string(nil)
-		if how, again, unclear = v.Understood(); len(unclear) > 0 {
-			return "refused: " + strings.Join(unclear, ". ")
+		again, problems := false, []string(nil)
+		if opts, again, problems = v.Understood(); len(problems) > 0 {
+			return "refused: " + strings.Join(problems, ". ")
 		}
 		if !again {
-			return strings.Join(said, " ")
+			return strings.Join(tokens, " ")
 		}
 	}
 }
@@ -130,9 +130,9 @@ func TestPerCentIsNoMoney(t *testing.T) {
 	}
 	is := func(rows, want string) {
 		t.Helper()
-		how := euros()
-		how.Type, how.Discount = VoucherDiscount, DiscountPercent
-		if got := understood(t, "code,discount type,value\n"+rows, how, discount); !strings.Contains(got, want) {
+		opts := euros()
+		opts.Type, opts.Discount = VoucherDiscount, DiscountPercent
+		if got := understood(t, "code,discount type,value\n"+rows, opts, discount); !strings.Contains(got, want) {
 			t.Errorf("%s: %s, want %s", rows, got, want)
 		}
 	}
@@ -219,14 +219,14 @@ func FuzzCells(f *testing.F) {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, cell string) {
-		if n, wrong := parseFigure(cell); wrong == "" {
+		if n, problem := parseNumeral(cell); problem == "" {
 			for _, d := range [...]decimal{n.point, n.comma} {
 				if v, whole := d.scaled(2); d.ok && whole && v < 0 {
 					t.Errorf("%q is %d", cell, v)
 				}
 			}
 		}
-		if w, none, wrong := parseDate(cell); wrong == "" && !none {
+		if w, none, problem := parseDate(cell); problem == "" && !none {
 			w.at(0, time.UTC, true)
 		}
 	})

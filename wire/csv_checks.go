@@ -18,7 +18,7 @@ const headBytes = 4 << 10
 // Header detects the delimiter (comma, semicolon or tab) and reads the first row. An error is a
 // *CSVError or comes from the underlying reader.
 func (r *CSVReader) Header() ([]string, error) {
-	if other := r.recognise(); other != "" {
+	if other := r.detectFormat(); other != "" {
 		return nil, &CSVError{Line: 1, Message: other}
 	}
 	header, err := r.Read()
@@ -31,9 +31,9 @@ func (r *CSVReader) Header() ([]string, error) {
 // ColumnName normalizes a header, ignoring case and word separators.
 func ColumnName(header string) string { return foldName(header) }
 
-// recognise sets the delimiter from the first bytes. It returns a message if the format is
+// detectFormat sets the delimiter from the first bytes. It returns a message if the format is
 // unsupported.
-func (r *CSVReader) recognise() string {
+func (r *CSVReader) detectFormat() string {
 	head, _ := r.in.Peek(headBytes) // a read error recurs when rows are read
 	text := string(head)
 	switch {
@@ -66,8 +66,8 @@ func separator(line string) (comma byte, ok bool) {
 	if len(line) <= len(begin) || !strings.EqualFold(line[:len(begin)], begin) {
 		return 0, false
 	}
-	said := line[len(begin):]
-	return said[0], strings.ContainsAny(said[:1], ",;\t|") && strings.Trim(said, said[:1]) == ""
+	value := line[len(begin):]
+	return value[0], strings.ContainsAny(value[:1], ",;\t|") && strings.Trim(value, value[:1]) == ""
 }
 
 // Count reads to the end and returns the row count. An error comes from the underlying reader, or
@@ -98,11 +98,11 @@ func (v *VoucherCSV) Count() (rows int64, err error) {
 			if i < len(cells) && fractional(cells[i]) && !(v.columns[i].name == "value" && slices.ContainsFunc(kinds, func(k int) bool {
 				return k < len(cells) && strings.EqualFold(strings.TrimSpace(cells[k]), DiscountPercent)
 			})) {
-				return rows, v.bad(fmt.Sprintf("%s is %q: amounts must be whole numbers in minor units, "+
-					"1250 for 12.50. Convert the whole column; nothing was imported", v.columns[i].header, shown(cells[i])))
+				return rows, v.rowError(fmt.Sprintf("%s is %q: amounts must be whole numbers in minor units, "+
+					"1250 for 12.50. Convert the whole column; nothing was imported", v.columns[i].header, truncateCell(cells[i])))
 			}
 		}
-		v.weigh(cells)
+		v.observeColumns(cells)
 	}
 }
 

@@ -8,19 +8,19 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// settleCode normalizes the row's code, or returns why it is invalid.
-func (v *VoucherCSV) settleCode(out *VoucherImport) (no string) {
+// normalizeCode normalizes the row's code, or returns why it is invalid.
+func (v *VoucherCSV) normalizeCode(out *VoucherImport) (reason string) {
 	switch {
 	case out.Code == "":
 		return "has no code"
 	case isOrdinary(out.Code):
 		return ""
 	}
-	code, marked := markedCode(v.codeText)
-	if marked = marked && (v.how != nil || v.guarded); marked {
+	code, marked := escapedCode(v.codeText)
+	if marked = marked && (v.analyzer != nil || v.guarded); marked {
 		out.Code = code
 	}
-	if v.how != nil && !v.export {
+	if v.analyzer != nil && !v.export {
 		if typed := codeAsTyped(out.Code); typed != out.Code {
 			out.Written, out.Code = out.Code, typed
 		}
@@ -29,18 +29,18 @@ func (v *VoucherCSV) settleCode(out *VoucherImport) (no string) {
 	case marked:
 		return "" // an escaped code is taken literally
 	case v.export:
-		return damagedCode(out.Code)
+		return checkDamaged(out.Code)
 	}
-	return cmp.Or(noCode(out.Code), spoiltCode(out.Code))
+	return cmp.Or(checkCode(out.Code), checkReformatted(out.Code))
 }
 
-// markedCode returns the code in a cell escaped by SheetText or NewSheetWriter.
-func markedCode(cell string) (code string, ok bool) {
+// escapedCode returns the code in a cell escaped by SheetText or NewSheetWriter.
+func escapedCode(cell string) (code string, ok bool) {
 	if code = FromSheet(cell); code != cell {
 		return code, true
 	}
 	code, ok = strings.CutPrefix(cell, "'")
-	return code, ok && code != "" && !strings.HasSuffix(code, "'") && noCode(code) != ""
+	return code, ok && code != "" && !strings.HasSuffix(code, "'") && checkCode(code) != ""
 }
 
 // codeAsTyped removes invisible characters and grouping spaces and converts dashes to ASCII.

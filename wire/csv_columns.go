@@ -101,72 +101,72 @@ func stateSetterOf(name string) func(*csvRow, string) *FieldError {
 	case "reported":
 		return func(*csvRow, string) *FieldError { return nil }
 	case "refused":
-		return csvRefused
+		return csvUnsupported
 	}
-	return carriedSetterOf(name)
+	return historySetterOf(name)
 }
 
-// csvRefused rejects unsupported restrictions (W4).
-func csvRefused(_ *csvRow, cell string) *FieldError {
-	if saysNothing(cell, true) {
+// csvUnsupported rejects unsupported restrictions (W4).
+func csvUnsupported(_ *csvRow, cell string) *FieldError {
+	if isNeutral(cell, true) {
 		return nil
 	}
-	return notSupported("", "is %q, which is not supported and cannot be ignored", shown(cell))
+	return notSupported("", "is %q, which is not supported and cannot be ignored", truncateCell(cell))
 }
 
 // csvUnknown returns a parser for an unrecognized column whose name suggests a restriction.
 func csvUnknown(zeros bool) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if saysNothing(cell, !zeros) || row != nil && row.how != nil && limitsNothing(cell) && !excludes(row.column.header) {
+		if isNeutral(cell, !zeros) || row != nil && row.analyzer != nil && isUnrestricted(cell) && !excludes(row.column.header) {
 			return nil
 		}
 		known := ""
 		if zeros {
 			known = ", such as redemption_quantity for the usage limit"
 		}
-		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the column is not recognized: use a supported name%s, or move it to metadata", shown(cell), known)
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the column is not recognized: use a supported name%s, or move it to metadata", truncateCell(cell), known)
 	}
 }
 
-// csvNeeded returns a parser for an unrecognized column whose name suggests a restriction, usage or
+// unrecognizedSetter returns a parser for an unrecognized column whose name suggests a restriction, usage or
 // discount.
-func csvNeeded(header string, zeros bool) (set func(*csvRow, string) *FieldError, needed bool) {
+func unrecognizedSetter(header string, zeros bool) (set func(*csvRow, string) *FieldError, needed bool) {
 	switch {
 	case isName(vocabulary.DiscountNames, foldName(header)):
 		return csvDiscount, true
 	case isName(vocabulary.AmountNames, foldName(header)):
-		return csvWhichAmount, true
+		return csvAmbiguousAmount, true
 	case isName(vocabulary.OftenNames, foldName(header)):
 		return csvLeftOrUsed(true), true
-	case spends(header):
+	case suggestsUsage(header):
 		return csvLeftOrUsed(zeros), true
 	}
 	return csvUnknown(zeros), false
 }
 
-// csvWhichAmount rejects an ambiguous second amount column.
-func csvWhichAmount(_ *csvRow, cell string) *FieldError {
-	if saysNothing(cell, true) {
+// csvAmbiguousAmount rejects an ambiguous second amount column.
+func csvAmbiguousAmount(_ *csvRow, cell string) *FieldError {
+	if isNeutral(cell, true) {
 		return nil
 	}
 	return notSupported("", "is %q, which is ambiguous: rename the column to discount, gift_amount (initial balance), "+
-		"gift_balance (remaining balance), discount_amount_limit (maximum discount) or minimum_order_amount", shown(cell))
+		"gift_balance (remaining balance), discount_amount_limit (maximum discount) or minimum_order_amount", truncateCell(cell))
 }
 
 // csvLeftOrUsed returns a parser for a remaining or used figure of unknown unit.
 func csvLeftOrUsed(zeros bool) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if saysNothing(cell, !zeros) || row.saysWhen(cell) || row.usedOf(cell) {
+		if isNeutral(cell, !zeros) || row.parseUsedAt(cell) || row.parseUsageRatio(cell) {
 			return nil
 		}
 		return notSupported("", "is %q, which may mean remaining or used: rename the column to gift_balance (remaining "+
-			"balance), redeemed_quantity (usage count), uses_left or redemption_quantity (usage limit)", shown(cell))
+			"balance), redeemed_quantity (usage count), uses_left or redemption_quantity (usage limit)", truncateCell(cell))
 	}
 }
 
-// saysNothing reports whether cell imposes no restriction. 0 is neutral only if zero is set, since
+// isNeutral reports whether cell imposes no restriction. 0 is neutral only if zero is set, since
 // a quantity of 0 may mean used up.
-func saysNothing(cell string, zero bool) bool {
+func isNeutral(cell string, zero bool) bool {
 	cell = strings.ToLower(strings.TrimSpace(cell))
 	switch cell {
 	case "", "null", "none", "false", "no", "[]", "{}":
@@ -176,44 +176,44 @@ func saysNothing(cell string, zero bool) bool {
 	return zero && err == nil && v == 0
 }
 
-// limitsNothing reports whether cell means "all customers" or "all orders".
-func limitsNothing(cell string) bool {
+// isUnrestricted reports whether cell means "all customers" or "all orders".
+func isUnrestricted(cell string) bool {
 	return hasWord(vocabulary.AllCells, foldName(cell))
 }
 
 // excludes reports whether header names an exclusion.
 func excludes(header string) bool {
 	return slices.ContainsFunc(words(header), func(word string) bool {
-		return vocabulary.Begins(vocabulary.WithoutBegins, word) || hasWord(vocabulary.WithoutWords, word)
+		return vocabulary.HasPrefix(vocabulary.WithoutBegins, word) || hasWord(vocabulary.WithoutWords, word)
 	})
 }
 
 // csvSpent rejects a usage figure that could be a count or an amount.
 func csvSpent(row *csvRow, cell string) *FieldError {
-	if saysNothing(cell, true) || row != nil && row.how != nil && row.saysUsed(cell) || row.usedOf(cell) {
+	if isNeutral(cell, true) || row != nil && row.analyzer != nil && row.parseUsedFlag(cell) || row.parseUsageRatio(cell) {
 		return nil
 	}
 	return notSupported("", "indicates that the code was used (%s), but may be a count or an amount: rename "+
-		"the column to redeemed_quantity or redeemed_amount, or to redemption_quantity for a usage limit", shown(cell))
+		"the column to redeemed_quantity or redeemed_amount, or to redemption_quantity for a usage limit", truncateCell(cell))
 }
 
 // csvStatus parses a status. Strict parsing accepts only active states.
 func csvStatus(row *csvRow, cell string) *FieldError {
-	if row != nil && row.how != nil {
+	if row != nil && row.analyzer != nil {
 		return row.status(cell)
 	}
 	switch strings.ToLower(strings.TrimSpace(cell)) {
 	case "active", "enabled", "publish", "published", "available", "valid", "on", "open", "true", "yes", "1":
 		return nil
 	}
-	return notSupported("", "is %q, which is not recognized: use true or false in the column active", shown(cell))
+	return notSupported("", "is %q, which is not recognized: use true or false in the column active", truncateCell(cell))
 }
 
-// shown truncates cell for a message.
-func shown(cell string) string {
-	const most = 40
-	if len(cell) > most {
-		return strings.ToValidUTF8(cell[:most], "") + "…"
+// truncateCell truncates cell for a message.
+func truncateCell(cell string) string {
+	const limit = 40
+	if len(cell) > limit {
+		return strings.ToValidUTF8(cell[:limit], "") + "…"
 	}
 	return cell
 }
@@ -242,7 +242,7 @@ func csvAmount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 func csvCount(at func(*csvRow) *Opt[int64]) func(*csvRow, string) *FieldError {
 	count := csvAmount(at)
 	return func(row *csvRow, cell string) *FieldError {
-		if _, plain := plainDigits([]byte(cell)); !plain && row.how != nil && (isUnlimited(cell) || isPlaceholder(cell) && !strings.Contains(cell, "?")) {
+		if _, plain := plainDigits([]byte(cell)); !plain && row.analyzer != nil && (isUnlimited(cell) || isPlaceholder(cell) && !strings.Contains(cell, "?")) {
 			return nil
 		}
 		return count(row, cell)
@@ -256,7 +256,7 @@ func csvInt(cell string, scale int) (int64, *FieldError) {
 	var v int64
 	if err := r.finish(r.number(&v, scale)); err != nil {
 		if err.syntax || err.Message == "" {
-			return 0, fieldErr(KeyInvalidPayload, "", "must be a number like 1250, not %q", shown(cell))
+			return 0, fieldErr(KeyInvalidPayload, "", "must be a number like 1250, not %q", truncateCell(cell))
 		}
 		return 0, err
 	}
@@ -270,7 +270,7 @@ func csvInt(cell string, scale int) (int64, *FieldError) {
 // 1 for an exclusive end.
 func csvTime(days int, at func(*csvRow) *Time) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if row.how != nil {
+		if row.analyzer != nil {
 			return row.date(cell, days > 0, at)
 		}
 		cell = strings.TrimSpace(cell)
@@ -282,7 +282,7 @@ func csvTime(days int, at func(*csvRow) *Time) func(*csvRow, string) *FieldError
 		}
 		v, err := ParseTime(cell)
 		if err != nil {
-			return fieldErr(KeyInvalidPayload, "", "%v or a date like 2026-11-23, not %q", err, shown(cell))
+			return fieldErr(KeyInvalidPayload, "", "%v or a date like 2026-11-23, not %q", err, truncateCell(cell))
 		}
 		*at(row) = v
 		return nil
@@ -291,12 +291,12 @@ func csvTime(days int, at func(*csvRow) *Time) func(*csvRow, string) *FieldError
 
 func csvFlag(at func(*csvRow) *Opt[bool]) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
-		if row.how != nil {
+		if row.analyzer != nil {
 			return row.flag(cell, at)
 		}
 		v, err := strconv.ParseBool(strings.ToLower(strings.TrimSpace(cell)))
 		if err != nil {
-			return fieldErr(KeyInvalidPayload, "", "must be true or false, not %q", shown(cell))
+			return fieldErr(KeyInvalidPayload, "", "must be true or false, not %q", truncateCell(cell))
 		}
 		*at(row) = Some(v)
 		return nil
@@ -314,12 +314,12 @@ func csvHolder(row *csvRow, cell string) *FieldError {
 // csvDiscount parses a JSON discount, which exports use when columns cannot express it.
 func csvDiscount(row *csvRow, cell string) *FieldError {
 	if !strings.HasPrefix(strings.TrimSpace(cell), "{") {
-		if saysNothing(cell, true) {
+		if isNeutral(cell, true) {
 			return nil
 		}
-		return notSupported("", "is %q, not a JSON discount: rename the column to value, and put PERCENT or AMOUNT in the column discount_type", shown(cell))
+		return notSupported("", "is %q, not a JSON discount: rename the column to value, and put PERCENT or AMOUNT in the column discount_type", truncateCell(cell))
 	}
-	row.discount, row.discountSaid = new(Discount), row.column != nil && row.column.fixed
+	row.discount, row.discountFromFix = new(Discount), row.column != nil && row.column.fromFix
 	if err := Decode([]byte(cell), row.discount); err != nil {
 		return fieldErr(KeyInvalidPayload, "", "%v", err)
 	}
@@ -333,22 +333,22 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 		row.out.Redemption.Quantity = Cleared[int64]()
 		return nil
 	}
-	if row.how != nil && isZeroAsDash(cell) {
+	if row.analyzer != nil && isZeroAsDash(cell) {
 		cell = "0"
 	}
 	_, plain := plainDigits([]byte(cell))
-	if row.how != nil && isNoLimit(cell) {
+	if row.analyzer != nil && isNoLimit(cell) {
 		row.setUnlimited(cell)
 		return nil
 	}
-	if !plain && (row.usedOf(cell) || row.how != nil && row.usesInWords(cell)) {
+	if !plain && (row.parseUsageRatio(cell) || row.analyzer != nil && row.parseLimitPhrase(cell)) {
 		return nil
 	}
-	if row.how != nil && !strings.ContainsAny(cell, digits) {
-		return says(cell, "is not a usage limit: enter a number or unlimited")
+	if row.analyzer != nil && !strings.ContainsAny(cell, digits) {
+		return cellError(cell, "is not a usage limit: enter a number or unlimited")
 	}
 	v, err := row.count(cell)
-	if err == nil && v == 0 && row.how != nil {
+	if err == nil && v == 0 && row.analyzer != nil {
 		row.zero = row.column
 		return nil
 	}
@@ -359,7 +359,7 @@ func csvQuantity(row *csvRow, cell string) *FieldError {
 }
 
 func csvCurrency(row *csvRow, cell string) *FieldError {
-	if row.gift.Currency = strings.ToUpper(strings.TrimSpace(cell)); row.how != nil {
+	if row.gift.Currency = strings.ToUpper(strings.TrimSpace(cell)); row.analyzer != nil {
 		row.gift.Currency = CurrencyOf(cell)
 	}
 	return checkCurrency(row.gift.Currency)

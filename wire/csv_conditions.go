@@ -36,11 +36,11 @@ func csvFirstOrder(row *csvRow, cell string) *FieldError {
 func csvList(at func(*csvRow) *[]string) func(*csvRow, string) *FieldError {
 	return func(row *csvRow, cell string) *FieldError {
 		var list []string
-		for one := range strings.SplitSeq(cell, "|") {
-			if one = strings.TrimSpace(one); len(one) > IDBytesMax {
+		for item := range strings.SplitSeq(cell, "|") {
+			if item = strings.TrimSpace(item); len(item) > IDBytesMax {
 				return fieldErr(KeyInvalidPayload, "", "has more than %d bytes between two |", IDBytesMax)
-			} else if one != "" {
-				list = append(list, one)
+			} else if item != "" {
+				list = append(list, item)
 			}
 		}
 		if list != nil {

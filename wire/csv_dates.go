@@ -52,48 +52,48 @@ func (o dateOrder) name() string {
 	return ""
 }
 
-// written is a parsed date whose field order may be unresolved.
-type written struct {
-	parts   [3]int
-	sign    byte
-	orders  dateOrder // orders that give a valid date
-	clock   time.Duration
-	timed   bool
-	month   bool // as in 12/2028
-	turned  bool // a different date if the year comes first: 27.01.31
-	dot     bool
-	zone    *time.Location // nil if not given
-	instant time.Time      // set for an unambiguous timestamp
+// parsedDate is a parsed date whose field order may be unresolved.
+type parsedDate struct {
+	parts          [3]int
+	separator      byte
+	orders         dateOrder // orders that give a valid date
+	clock          time.Duration
+	hasTime        bool
+	monthOnly      bool // as in 12/2028
+	maybeYearFirst bool // a different date if the year comes first: 27.01.31
+	trailingDot    bool
+	zone           *time.Location // nil if not given
+	instant        time.Time      // set for an unambiguous timestamp
 }
 
 // parseDate parses a date in any common format. none reports a placeholder for a missing date.
-func parseDate(cell string) (w written, none bool, wrong string) {
-	text := strings.TrimSpace(daySigns.Replace(spelling.ASCII(cell)))
+func parseDate(cell string) (w parsedDate, none bool, problem string) {
+	text := strings.TrimSpace(cjkDateReplacer.Replace(spelling.ASCII(cell)))
 	if day := len(time.DateOnly); len(text) > day && text[day] == 'T' {
 		if v, err := time.Parse(time.RFC3339Nano, text); err == nil {
-			return written{instant: v}, false, ""
+			return parsedDate{instant: v}, false, ""
 		}
 	}
-	if isZeroDate(text) || isNullDate(text) || !strings.ContainsAny(text, digits) && saysNoDate(text) {
+	if isZeroDate(text) || isNullDate(text) || !strings.ContainsAny(text, digits) && isNoDateWord(text) {
 		return w, true, ""
 	}
 	if at, timed, ok := spelling.SheetTime(text); ok {
 		w.parts, w.orders = [3]int{at.Year(), int(at.Month()), at.Day()}, yearMonthDay
-		w.timed, w.clock = timed, at.Sub(at.Truncate(24*time.Hour))
+		w.hasTime, w.clock = timed, at.Sub(at.Truncate(24*time.Hour))
 		return w, false, ""
 	}
 	if strings.Trim(text, digits) == "" {
 		return digitsDate(text)
 	}
 	date, clock := cutClock(text)
-	if !w.wholeMonth(date) && !w.numbers(date) && !w.named(date) {
-		return w, false, wrongDate
+	if !w.parseMonthYear(date) && !w.parseNumeric(date) && !w.parseMonthName(date) {
+		return w, false, msgInvalidDate
 	}
 	if clock != "" && !w.readClock(clock) {
-		return w, false, wrongDate
+		return w, false, msgInvalidDate
 	}
-	if w.orders == 0 && !w.turned {
-		return w, false, noDay
+	if w.orders == 0 && !w.maybeYearFirst {
+		return w, false, msgInvalidDay
 	}
 	return w, false, ""
 }
@@ -122,31 +122,31 @@ func isNullDate(text string) bool {
 	return len(date)-len(bare) >= 2 && (bare == "" && strings.ContainsAny(date, "/.") || hasWord(nullDates, bare))
 }
 
-// saysNoDate reports whether text is a word for no date, including "No" under "Expires".
-func saysNoDate(text string) bool {
-	yes, said := spelling.YesNo(text)
-	return said && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells+vocabulary.UnlimitedCells, foldName(text))
+// isNoDateWord reports whether text is a word for no date, including "No" under "Expires".
+func isNoDateWord(text string) bool {
+	yes, ok := spelling.YesNo(text)
+	return ok && !yes || text == "∞" || isPlaceholder(text) || hasWord(vocabulary.NoEndCells+vocabulary.UnlimitedCells, foldName(text))
 }
 
-const noDay = "is not a valid calendar date"
+const msgInvalidDay = "is not a valid calendar date"
 
-const wrongDate = "is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z"
+const msgInvalidDate = "is not a recognized date: write it like 2026-11-23, or 2026-11-23T10:00:00Z"
 
 // digitsDate parses 20261123, or Unix seconds or milliseconds.
-func digitsDate(text string) (w written, none bool, wrong string) {
+func digitsDate(text string) (w parsedDate, none bool, problem string) {
 	v, err := strconv.ParseInt(text, 10, 64)
 	switch {
 	case err == nil && len(text) == len("1798761599"):
-		return written{instant: time.Unix(v, 0)}, false, ""
+		return parsedDate{instant: time.Unix(v, 0)}, false, ""
 	case err == nil && len(text) == len("1798761599000"):
-		return written{instant: time.UnixMilli(v)}, false, ""
+		return parsedDate{instant: time.UnixMilli(v)}, false, ""
 	case err == nil && len(text) == len("20261123"):
 		w.parts, w.orders = [3]int{int(v / 10000), int(v / 100 % 100), int(v % 100)}, yearMonthDay
 		if w.in(yearMonthDay).valid() && w.parts[0] >= 1970 {
 			return w, false, ""
 		}
 	}
-	return w, false, wrongDate
+	return w, false, msgInvalidDate
 }
 
 // cutClock splits text into date and time of day.
@@ -162,9 +162,9 @@ func cutClock(text string) (date, clock string) {
 	return strings.TrimRightFunc(text[:at], func(c rune) bool { return unicode.IsSpace(c) || c == ',' }), text[at+1:]
 }
 
-// wholeMonth parses a card expiry such as 12/2028, 2028-12, Dec 2028 or Dec-28. It rejects 12/28
+// parseMonthYear parses a card expiry such as 12/2028, 2028-12, Dec 2028 or Dec-28. It rejects 12/28
 // and Dec 28, which could be days.
-func (w *written) wholeMonth(date string) bool {
+func (w *parsedDate) parseMonthYear(date string) bool {
 	cells := strings.FieldsFunc(date, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("/-.,", c) })
 	if len(cells) != 2 {
 		return false
@@ -187,19 +187,19 @@ func (w *written) wholeMonth(date string) bool {
 		return false
 	}
 	w.parts[0], _ = strconv.Atoi(year) // four digits
-	w.parts[1], w.parts[2], w.orders, w.month = v, 1, yearMonthDay, true
+	w.parts[1], w.parts[2], w.orders, w.monthOnly = v, 1, yearMonthDay, true
 	return true
 }
 
-// numbers parses three numbers with a common separator.
-func (w *written) numbers(date string) bool {
+// parseNumeric parses three numbers with a common separator.
+func (w *parsedDate) parseNumeric(date string) bool {
 	date = strings.TrimSuffix(date, "T")
 	i := strings.IndexAny(date, "/-. ")
 	if i < 0 {
 		return false
 	}
-	w.sign = date[i]
-	cells := strings.Split(strings.TrimSuffix(date, string(w.sign)), string(w.sign))
+	w.separator = date[i]
+	cells := strings.Split(strings.TrimSuffix(date, string(w.separator)), string(w.separator))
 	if len(cells) != 3 {
 		return false
 	}
@@ -216,7 +216,7 @@ func (w *written) numbers(date string) bool {
 	switch {
 	case first:
 		orders = yearMonthDay
-	case last && w.sign == '.', w.sign == '.': // dotted dates never start with the month
+	case last && w.separator == '.', w.separator == '.': // dotted dates never start with the month
 		orders = dayMonthYear
 	case last:
 		orders = dayMonthYear | monthDayYear
@@ -227,14 +227,14 @@ func (w *written) numbers(date string) bool {
 	if len(strings.TrimSpace(cells[2])) == 1 {
 		orders &= yearMonthDay
 	}
-	w.keep(orders)
-	if w.sign == '.' && !first && !last && len(cells[0]) == 2 {
-		w.turned, w.dot = w.in(yearMonthDay).valid() && (w.orders == 0 || w.in(yearMonthDay) != w.in(dayMonthYear)), strings.HasSuffix(date, ".")
+	w.setValidOrders(orders)
+	if w.separator == '.' && !first && !last && len(cells[0]) == 2 {
+		w.maybeYearFirst, w.trailingDot = w.in(yearMonthDay).valid() && (w.orders == 0 || w.in(yearMonthDay) != w.in(dayMonthYear)), strings.HasSuffix(date, ".")
 	}
 	return true
 }
 
-func (w *written) keep(orders dateOrder) {
+func (w *parsedDate) setValidOrders(orders dateOrder) {
 	w.orders = 0
 	for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
 		if orders&o != 0 && w.in(o).valid() {
@@ -243,8 +243,8 @@ func (w *written) keep(orders dateOrder) {
 	}
 }
 
-// named parses dates such as 31 Oct 2027 or October 31, 2027.
-func (w *written) named(date string) bool {
+// parseMonthName parses dates such as 31 Oct 2027 or October 31, 2027.
+func (w *parsedDate) parseMonthName(date string) bool {
 	cells := strings.FieldsFunc(date, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune(".,-/", c) })
 	numbers, month := make([]int, 0, 3), 0
 	for _, cell := range cells {
@@ -266,10 +266,10 @@ func (w *written) named(date string) bool {
 	if month == 0 || len(numbers) != 2 {
 		return false
 	}
-	w.sign, w.parts = 'm', [3]int{numbers[0], month, numbers[1]}
-	w.keep(dayMonthYear)
+	w.separator, w.parts = 'm', [3]int{numbers[0], month, numbers[1]}
+	w.setValidOrders(dayMonthYear)
 	if numbers[0] > 31 {
-		w.keep(yearMonthDay)
+		w.setValidOrders(yearMonthDay)
 	}
 	return true
 }
@@ -279,17 +279,17 @@ func isWeekday(cell string) bool {
 }
 
 func monthOf(word string) int {
-	return 1 + slices.IndexFunc(vocabulary.Months, func(month vocabulary.Column) bool { return vocabulary.Begins(month.Names, word) })
+	return 1 + slices.IndexFunc(vocabulary.Months, func(month vocabulary.Column) bool { return vocabulary.HasPrefix(month.Names, word) })
 }
 
-// clocks lists time layouts. The zone is stripped beforehand.
-var clocks = [...]string{"15:04:05.999999999", "15:04", "3:04:05 PM", "3:04 PM", "3:04:05PM", "3:04PM"}
+// clockLayouts lists time layouts. The zone is stripped beforehand.
+var clockLayouts = [...]string{"15:04:05.999999999", "15:04", "3:04:05 PM", "3:04 PM", "3:04:05PM", "3:04PM"}
 
-// halfOfDay normalizes AM and PM for time.Parse.
-var halfOfDay = strings.NewReplacer("A. M.", "AM", "P. M.", "PM", "A.M.", "AM", "P.M.", "PM")
+// meridiemReplacer normalizes AM and PM for time.Parse.
+var meridiemReplacer = strings.NewReplacer("A. M.", "AM", "P. M.", "PM", "A.M.", "AM", "P.M.", "PM")
 
 // readClock parses a time of day with an optional UTC offset.
-func (w *written) readClock(clock string) bool {
+func (w *parsedDate) readClock(clock string) bool {
 	clock = strings.ToUpper(strings.Map(func(c rune) rune {
 		if unicode.IsSpace(c) {
 			return ' '
@@ -301,7 +301,7 @@ func (w *written) readClock(clock string) bool {
 			clock, w.zone = rest, time.UTC
 		}
 	}
-	clock = halfOfDay.Replace(strings.TrimSuffix(clock, " UHR"))
+	clock = meridiemReplacer.Replace(strings.TrimSuffix(clock, " UHR"))
 	if at := strings.LastIndexAny(clock, "+-"); at > 0 {
 		zone := strings.ReplaceAll(clock[at:], ":", "")
 		if len(zone) == len("+01") { // as PostgreSQL writes it
@@ -314,9 +314,9 @@ func (w *written) readClock(clock string) bool {
 		_, seconds := offset.Zone()
 		w.zone, clock = time.FixedZone("", seconds), strings.TrimSpace(clock[:at])
 	}
-	for _, form := range clocks {
+	for _, form := range clockLayouts {
 		if t, err := time.Parse(form, strings.TrimSpace(clock)); err == nil {
-			w.timed = true
+			w.hasTime = true
 			w.clock = time.Duration(t.Hour())*time.Hour + time.Duration(t.Minute())*time.Minute + time.Duration(t.Second())*time.Second + time.Duration(t.Nanosecond())
 			return true
 		}
@@ -324,17 +324,17 @@ func (w *written) readClock(clock string) bool {
 	return false
 }
 
-type day struct{ year, month, day int }
+type calendarDate struct{ year, month, day int }
 
 // in returns the date for order o. Two-digit years are in the 2000s.
-func (w *written) in(o dateOrder) (d day) {
+func (w *parsedDate) in(o dateOrder) (d calendarDate) {
 	switch o {
 	case yearMonthDay:
-		d = day{w.parts[0], w.parts[1], w.parts[2]}
+		d = calendarDate{w.parts[0], w.parts[1], w.parts[2]}
 	case dayMonthYear:
-		d = day{w.parts[2], w.parts[1], w.parts[0]}
+		d = calendarDate{w.parts[2], w.parts[1], w.parts[0]}
 	case monthDayYear:
-		d = day{w.parts[2], w.parts[0], w.parts[1]}
+		d = calendarDate{w.parts[2], w.parts[0], w.parts[1]}
 	}
 	if d.year < 100 {
 		d.year += 2000
@@ -342,19 +342,19 @@ func (w *written) in(o dateOrder) (d day) {
 	return d
 }
 
-func (d day) valid() bool {
+func (d calendarDate) valid() bool {
 	t := time.Date(d.year, time.Month(d.month), d.day, 0, 0, 0, 0, time.UTC)
 	return d.month >= 1 && d.day >= 1 && t.Month() == time.Month(d.month) && t.Day() == d.day
 }
 
-// several reports whether the valid orders give different dates.
-func (w *written) several() bool {
-	var first day
+// ambiguous reports whether the valid orders give different dates.
+func (w *parsedDate) ambiguous() bool {
+	var first calendarDate
 	for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear, monthDayYear} {
 		if w.orders&o == 0 {
 			continue
 		}
-		if first == (day{}) {
+		if first == (calendarDate{}) {
 			first = w.in(o)
 		} else if first != w.in(o) {
 			return true
@@ -365,17 +365,17 @@ func (w *written) several() bool {
 
 // at returns the timestamp for order o. If end is set, a bare date yields the start of the next
 // day.
-func (w *written) at(o dateOrder, zone *time.Location, end bool) Time {
+func (w *parsedDate) at(o dateOrder, zone *time.Location, end bool) Time {
 	if !w.instant.IsZero() {
 		return Time(w.instant.UnixMilli())
 	}
-	if w.orders&o == 0 && !(w.turned && o == yearMonthDay) { // all valid orders give the same day
+	if w.orders&o == 0 && !(w.maybeYearFirst && o == yearMonthDay) { // all valid orders give the same day
 		o = w.orders & -w.orders
 	}
 	d := w.in(o)
-	if !w.timed {
+	if !w.hasTime {
 		switch {
-		case end && w.month:
+		case end && w.monthOnly:
 			d.month++
 		case end:
 			d.day++

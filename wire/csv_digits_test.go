@@ -11,7 +11,7 @@ import (
 )
 
 // Without this a file of a system that counts two decimals for krónur is worth a hundred times as much here.
-func TestTheSmallestUnitOfOthers(t *testing.T) {
+func TestSourceCurrencyExponents(t *testing.T) {
 	f := func(currency, cell, amounts string, want int64, asked string) {
 		t.Helper()
 		rows := csvrows.New(strings.NewReader("code,gift_balance,currency\nTEN,"+cell+","+currency+"\n"), csvrows.Options{})
@@ -19,8 +19,8 @@ func TestTheSmallestUnitOfOthers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		how := ImportReading{ImportHints: ImportHints{Amounts: amounts}, Currency: currency, Type: VoucherGift}
-		v, err := ReadVouchers(slices.Clone(header), rows, how, true)
+		opts := ImportReading{ImportHints: ImportHints{Amounts: amounts}, Currency: currency, Type: VoucherGift}
+		v, err := ReadVouchers(slices.Clone(header), rows, opts, true)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -50,15 +50,15 @@ func TestTheSmallestUnitOfOthers(t *testing.T) {
 }
 
 // Without this a list of cards with 5000 forints each makes cards with 50, and nobody reads that before a customer pays.
-func TestASupposedUnitIsTold(t *testing.T) {
-	f := func(file string, how ImportReading, want string) {
+func TestAssumedUnitIsReported(t *testing.T) {
+	f := func(file string, opts ImportReading, want string) {
 		t.Helper()
 		rows := csvrows.New(strings.NewReader(file), csvrows.Options{})
 		header, err := rows.Read()
 		if err != nil {
 			t.Fatal(err)
 		}
-		v, err := ReadVouchers(slices.Clone(header), rows, how, true)
+		v, err := ReadVouchers(slices.Clone(header), rows, opts, true)
 		if err != nil {
 			t.Fatal(err)
 		}

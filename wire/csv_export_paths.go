@@ -23,7 +23,7 @@ var pathDiscounts = map[string]string{"discount.percent_off": DiscountPercent, "
 
 // pathColumn is newColumn for a field path. ok is false for other names.
 func pathColumn(name string, header []string) (c csvColumn, ok bool) {
-	c = csvColumn{header: name, key: name, plain: name, name: pathColumns[name], first: true, twin: -1}
+	c = csvColumn{header: name, key: name, plain: name, name: pathColumns[name], legacyName: true, duplicateOf: -1}
 	typed := slices.Contains(header, "code") && (slices.Contains(header, "type") || slices.Contains(header, "voucher_type"))
 	switch kind := pathDiscounts[name]; {
 	case kind != "":
@@ -46,7 +46,7 @@ func csvObject(row *csvRow, cell string) *FieldError {
 	case row.column.name == "object" && cell == "voucher":
 		return nil
 	case strings.HasPrefix(cell, "{") && row.column.name != "object":
-	case row.column.name == "redemption" || row.column.name != "object" && isFigure(cell):
+	case row.column.name == "redemption" || row.column.name != "object" && isScalar(cell):
 		return csvUnknown(false)(row, cell)
 	default:
 		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
@@ -89,8 +89,8 @@ func (row *csvRow) asExported() {
 	case row.out.Type == VoucherLoyalty:
 		left = &row.card.Balance
 	}
-	if left.Or(row.settled) == row.settled { // otherwise this is not an export
-		*left, row.value = Some(row.settled), ""
+	if left.Or(row.parsedValue) == row.parsedValue { // otherwise this is not an export
+		*left, row.value = Some(row.parsedValue), ""
 	}
 }
 

@@ -10,38 +10,38 @@ func (row *csvRow) finish() *FieldError {
 	if bad := row.finishMetadata(); bad != nil {
 		return bad
 	}
-	if bad := row.settleUses(); bad != nil {
+	if bad := row.resolveUses(); bad != nil {
 		return bad
 	}
-	if bad := row.left(); bad != nil {
+	if bad := row.checkRemaining(); bad != nil {
 		return bad
 	}
-	if row.off || row.notYet && row.out.StartDate == 0 {
+	if row.disabled || row.notYet && row.out.StartDate == 0 {
 		row.out.Active = Some(false)
 	}
-	if row.began && !row.gift.Balance.Set && !row.card.Balance.Set {
+	if row.hasInitialBalance && !row.gift.Balance.Set && !row.card.Balance.Set {
 		return fieldErr(KeyInvalidPayload, "", "is the initial balance, so the remaining balance is unknown")
 	}
 	points, gift := row.card.Points.Or(0)+row.card.Balance.Or(0), row.gift.Amount.Set || row.gift.Balance.Or(0) > 0
-	if row.how != nil && row.out.Type == "" && gift && row.discountType == DiscountPercent {
+	if row.analyzer != nil && row.out.Type == "" && gift && row.discountType == DiscountPercent {
 		return fieldErr(KeyInvalidPayload, "", "has both a percentage discount and a card balance: set voucher_type")
 	}
-	untyped := row.how != nil && row.out.Type == "" && row.card.Balance.Set // a loyalty card by default
+	untyped := row.analyzer != nil && row.out.Type == "" && row.card.Balance.Set // a loyalty card by default
 	if untyped && points > 0 && (row.discountType != "" || row.discount != nil) {
 		return fieldErr(KeyInvalidPayload, "", "has both a discount and a points balance: set voucher_type")
 	}
 	switch {
 	// exports write 0 for codes without points
-	case row.out.Type == VoucherLoyalty || points > 0 || untyped && row.how.Type == VoucherLoyalty:
+	case row.out.Type == VoucherLoyalty || points > 0 || untyped && row.analyzer.Type == VoucherLoyalty:
 		return row.finishLoyaltyCard()
 	case row.out.Type == VoucherGift || gift:
 		return row.finishGift()
-	case row.how != nil && row.how.Type != VoucherGift && row.out.Redemption.RedeemedAmount.Or(0) > 0 && !row.out.Redemption.RedeemedQuantity.Set && (row.discount != nil || row.value != ""):
+	case row.analyzer != nil && row.analyzer.Type != VoucherGift && row.out.Redemption.RedeemedAmount.Or(0) > 0 && !row.out.Redemption.RedeemedQuantity.Set && (row.discount != nil || row.value != ""):
 		return fieldErr(KeyInvalidPayload, "redeemed_amount", "is an amount spent, but discounts count uses: set redeemed_quantity, or set voucher_type to GIFT_VOUCHER for a card")
 	case row.discount != nil && row.discountType == "" && row.value == "":
 		row.out.Discount = row.discount
-		if row.how != nil {
-			row.nameCurrency(row.discount)
+		if row.analyzer != nil {
+			row.setCurrency(row.discount)
 		}
 	case row.discount != nil:
 		return fieldErr(KeyInvalidPayload, "discount", "is defined twice, in discount and in discount_type or value")
@@ -49,14 +49,14 @@ func (row *csvRow) finish() *FieldError {
 		return row.finishDiscount()
 	case row.out.Type == "" && row.gift.Balance.Set: // an empty card
 		return row.finishGift()
-	case untyped && row.how.Type == "":
+	case untyped && row.analyzer.Type == "":
 		return row.finishLoyaltyCard()
 	}
 	return nil
 }
 
 func (row *csvRow) finishLoyaltyCard() *FieldError {
-	if bad := row.loseTiers(); bad != nil {
+	if bad := row.checkTiers(); bad != nil {
 		return bad
 	}
 	if row.gift.Currency != "" {
@@ -70,16 +70,16 @@ func (row *csvRow) finishLoyaltyCard() *FieldError {
 	return err
 }
 
-// loseTiers rejects a card that would lose its tier or reward.
-func (row *csvRow) loseTiers() (first *FieldError) {
-	for _, t := range row.asides {
+// checkTiers rejects a card that would lose its tier or reward.
+func (row *csvRow) checkTiers() (first *FieldError) {
+	for _, t := range row.deferred {
 		if t.column.name != tierColumn {
 			continue
 		}
-		bad := under(t.column.header, notSupported("", "is %q, which cannot be carried over: loyalty cards are imported with "+
-			"points only, without tiers or rewards. To keep it as text, rename the column to %s%s", shown(t.cell), metadataPrefix, t.column.key))
-		if row.how.studying {
-			row.how.lose(t.column, t.cell, row.line, bad.Error())
+		bad := prefixField(t.column.header, notSupported("", "is %q, which cannot be carried over: loyalty cards are imported with "+
+			"points only, without tiers or rewards. To keep it as text, rename the column to %s%s", truncateCell(t.cell), metadataPrefix, t.column.key))
+		if row.analyzer.analyzing {
+			row.analyzer.recordLoss(t.column, t.cell, row.line, bad.Error())
 		}
 		if first == nil {
 			first = bad
@@ -95,22 +95,22 @@ func (row *csvRow) finishGift() *FieldError {
 		row.out.Gift = &row.gift
 		// A balance implies the origin. A used card without a balance gets no origin, so it is
 		// rejected rather than imported at full value.
-		if row.gift.Origin == "" && !row.gift.Balance.Set && row.how != nil && row.how.Answered() && !row.hasSpentUntold() {
+		if row.gift.Origin == "" && !row.gift.Balance.Set && row.analyzer != nil && row.analyzer.Answered() && !row.hasUnknownSpend() {
 			row.gift.Origin = OriginBrought
 		}
 	}
 	return err
 }
 
-// noBalance rejects a card with an empty balance cell, which would otherwise be imported at full
+// checkBalance rejects a card with an empty balance cell, which would otherwise be imported at full
 // value.
-func (v *VoucherCSV) noBalance(row *csvRow, cells []string) string {
-	if row.how == nil {
+func (v *VoucherCSV) checkBalance(row *csvRow, cells []string) string {
+	if row.analyzer == nil {
 		return ""
 	}
 	kind, has, column := row.out.Type, row.gift.Balance.Set, "gift_balance"
 	if kind == "" {
-		kind = row.how.Type
+		kind = row.analyzer.Type
 	}
 	if kind == VoucherLoyalty {
 		has, column = row.card.Balance.Set, "loyalty_balance"
@@ -119,39 +119,39 @@ func (v *VoucherCSV) noBalance(row *csvRow, cells []string) string {
 	if has || kind == VoucherDiscount || kind == "" && coupon {
 		return ""
 	}
-	return v.lacksBalance(column, cells)
+	return v.missingBalanceMessage(column, cells)
 }
 
-// lacksBalance returns the message for a missing balance, or "" if the file lacks the column.
-func (v *VoucherCSV) lacksBalance(column string, cells []string) string {
+// missingBalanceMessage returns the message for a missing balance, or "" if the file lacks the column.
+func (v *VoucherCSV) missingBalanceMessage(column string, cells []string) string {
 	at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == column })
 	if at < 0 {
 		return ""
 	}
-	says := "empty"
+	result := "empty"
 	if at < len(cells) && cells[at] != "" {
-		says = fmt.Sprintf("%q", shown(cells[at]))
+		result = fmt.Sprintf("%q", truncateCell(cells[at]))
 	}
-	return v.columns[at].header + " is " + says + ": enter the remaining balance, or 0 for an empty card"
+	return v.columns[at].header + " is " + result + ": enter the remaining balance, or 0 for an empty card"
 }
 
 // amountOr returns a card's initial balance from its own column, or else the value column.
 func (row *csvRow) amountOr(own Opt[int64]) (Opt[int64], *FieldError) {
-	if row.value == "" || own.Set && row.how == nil {
+	if row.value == "" || own.Set && row.analyzer == nil {
 		return own, nil
 	}
-	v, err := row.worth(0)
+	v, err := row.numericValue(0)
 	if err != nil {
-		return own, under("value", err)
+		return own, prefixField("value", err)
 	}
 	if own.Set && own.Value != v {
-		return own, under(row.valued.header, fieldErr(KeyInvalidPayload, "", "differs from the card's initial balance: rename the column to gift_balance if it is the remaining balance"))
+		return own, prefixField(row.valueColumn.header, fieldErr(KeyInvalidPayload, "", "differs from the card's initial balance: rename the column to gift_balance if it is the remaining balance"))
 	}
 	return Some(v), nil
 }
 
 func (row *csvRow) finishDiscount() *FieldError {
-	d := row.made
+	d := row.discountBuf
 	*d = Discount{Type: row.discountType, Effect: row.effect, AmountLimit: row.amountLimit, UnitType: row.unitType}
 	switch {
 	case d.Type == "":
@@ -163,9 +163,9 @@ func (row *csvRow) finishDiscount() *FieldError {
 	if d.Type == DiscountPercent {
 		scale = 2
 	}
-	v, err := row.worth(scale)
+	v, err := row.numericValue(scale)
 	if err != nil {
-		return under("value", err)
+		return prefixField("value", err)
 	}
 	switch d.Type {
 	case DiscountAmount:
@@ -177,7 +177,7 @@ func (row *csvRow) finishDiscount() *FieldError {
 	case DiscountUnit:
 		d.UnitOff = Some(v)
 	}
-	row.nameCurrency(d)
+	row.setCurrency(d)
 	row.out.Discount = d
 	return nil
 }
@@ -185,15 +185,15 @@ func (row *csvRow) finishDiscount() *FieldError {
 // emptyValue rewords a missing-value error with the file's header. It returns "" for other errors.
 func (v *VoucherCSV) emptyValue(row *csvRow, bad *FieldError) string {
 	header := v.Header("value")
-	if v.how == nil || header == "" || bad.Field != "value" || row.value != "" {
+	if v.analyzer == nil || header == "" || bad.Field != "value" || row.value != "" {
 		return ""
 	}
 	return header + " is empty: the row has a discount type but no value"
 }
 
-// nameCurrency sets the discount's currency if it differs from the import's.
-func (row *csvRow) nameCurrency(d *Discount) {
-	if d.Currency == "" && d.HasAmounts() && (row.how == nil || row.gift.Currency != row.how.Currency) {
+// setCurrency sets the discount's currency if it differs from the import's.
+func (row *csvRow) setCurrency(d *Discount) {
+	if d.Currency == "" && d.HasAmounts() && (row.analyzer == nil || row.gift.Currency != row.analyzer.Currency) {
 		d.Currency = row.gift.Currency
 	}
 }
@@ -201,13 +201,13 @@ func (row *csvRow) nameCurrency(d *Discount) {
 // finishMetadata merges the string metadata columns with the JSON object in the "metadata" column.
 func (row *csvRow) finishMetadata() *FieldError {
 	// strings under distinct keys are always valid
-	if len(row.metadata) == 0 || row.unseen && len(row.out.Metadata) == 0 {
+	if len(row.metadata) == 0 || row.skipMetadata && len(row.out.Metadata) == 0 {
 		return nil
 	}
 	w := writer{buf: row.text}
 	w.open()
 	for _, m := range row.metadata {
-		if row.how != nil && m.isIn(row.out.Metadata) {
+		if row.analyzer != nil && m.isIn(row.out.Metadata) {
 			continue
 		}
 		w.comma()
@@ -222,7 +222,7 @@ func (row *csvRow) finishMetadata() *FieldError {
 	row.text = w.buf
 	out, bad := canonical(make([]byte, 0, len(w.buf)), w.buf)
 	if bad != nil {
-		return under("metadata", bad)
+		return prefixField("metadata", bad)
 	}
 	row.out.Metadata = out
 	return nil

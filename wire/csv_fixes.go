@@ -33,41 +33,41 @@ func FixOfLine(line int) string { return "line " + strconv.Itoa(line) + ":" }
 
 // fix is one correction.
 type fix struct {
-	text   string
-	does   string    // FixOn, FixOff, FixSkip, FixShipping or FixUndo; "" if it sets a cell
-	column csvColumn // parses the cell
-	at     int       // file column to overwrite instead, or -1
-	cell   string
-	met    bool
-	holds  bool // not superseded
-	place  int  // position in the request
+	text    string
+	action  string    // FixOn, FixOff, FixSkip, FixShipping or FixUndo; "" if it sets a cell
+	column  csvColumn // parses the cell
+	at      int       // file column to overwrite instead, or -1
+	cell    string
+	matched bool
+	active  bool // not superseded
+	index   int  // position in the request
 }
 
 type fixes struct {
-	all   []*fix
-	wrong []string          // messages for invalid corrections
-	byRow map[string][]*fix // keyed by FixOfLine or lowercase code
-	now   []*fix
+	all     []*fix
+	invalid []string          // messages for invalid corrections
+	byRow   map[string][]*fix // keyed by FixOfLine or lowercase code
+	current []*fix
 }
 
 // readFixes parses the corrections and enforces their limits. Invalid ones reject the file only
 // after the last row, so that all questions are collected.
 func (v *VoucherCSV) readFixes() (bad string) {
-	said := v.how.Fix
-	if len(said) > FixesMax || len(strings.Join(said, "")) > FixBytesMax {
+	inputs := v.analyzer.Fix
+	if len(inputs) > FixesMax || len(strings.Join(inputs, "")) > FixBytesMax {
 		return fmt.Sprintf("an import accepts at most %d corrections totaling %d bytes: make the others in the file", FixesMax, FixBytesMax)
 	}
-	for place, text := range said {
+	for place, text := range inputs {
 		row, name, cell, sets := cutFix(text)
-		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), place: place}
+		f := &fix{text: text, at: -1, cell: strings.TrimSpace(cell), index: place}
 		switch {
 		case row == "", !sets && !slices.Contains([]string{FixOn, FixOff, FixSkip, FixShipping, FixUndo}, name):
-			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q is invalid: use CODE:column=value, CODE:off, CODE:on or CODE:skip", shown(text)))
+			v.fixes.invalid = append(v.fixes.invalid, fmt.Sprintf("the correction %q is invalid: use CODE:column=value, CODE:off, CODE:on or CODE:skip", truncateCell(text)))
 			continue
 		case !sets:
-			f.does = name
+			f.action = name
 		case !v.placeFix(f, name):
-			v.fixes.wrong = append(v.fixes.wrong, fmt.Sprintf("the correction %q has an unknown column: use one from the file, or a supported name such as minimum_order_amount", shown(text)))
+			v.fixes.invalid = append(v.fixes.invalid, fmt.Sprintf("the correction %q has an unknown column: use one from the file, or a supported name such as minimum_order_amount", truncateCell(text)))
 			continue
 		}
 		if v.fixes.byRow == nil {
@@ -85,15 +85,15 @@ func cutFix(text string) (row, name, cell string, sets bool) {
 }
 
 // FixWithProducts returns the correction with each product mapped through id.
-func FixWithProducts(text string, id func(said string) string) string {
+func FixWithProducts(text string, id func(product string) string) string {
 	_, name, cell, _ := cutFix(text)
 	if c, _ := newColumn(name, false); !hasWord(" except free_item ", name) && !hasWord(" applicable_to with_products without_products ", c.name) {
 		return text
 	}
 	products := strings.Split(cell, "|")
-	for i, one := range products {
-		if one = strings.TrimSpace(one); one != "" {
-			products[i] = id(one)
+	for i, item := range products {
+		if item = strings.TrimSpace(item); item != "" {
+			products[i] = id(item)
 		}
 	}
 	return strings.TrimSuffix(text, cell) + strings.Join(products, "|")
@@ -102,7 +102,7 @@ func FixWithProducts(text string, id func(said string) string) string {
 // placeFix finds the column that a correction names.
 func (v *VoucherCSV) placeFix(f *fix, name string) bool {
 	if set := offerSetterOf(name); set != nil {
-		f.column = csvColumn{header: name, name: name, set: set, fixed: true}
+		f.column = csvColumn{header: name, name: name, set: set, fromFix: true}
 		return true
 	}
 	c, _ := newColumn(name, false) // a rejected column has no name
@@ -120,7 +120,7 @@ func (v *VoucherCSV) placeFix(f *fix, name string) bool {
 	case c.set == nil || c.name == "":
 		return false
 	}
-	c.fixed, c.cents = true, false
+	c.fromFix, c.cents = true, false
 	f.column = c
 	return true
 }
@@ -130,19 +130,19 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 	if v.fixes.byRow == nil {
 		return cells
 	}
-	if v.fixes.now = v.fixes.of(v.codeText, v.rows.Line()); len(v.fixes.now) == 0 {
+	if v.fixes.current = v.fixes.lookup(v.codeText, v.rows.Line()); len(v.fixes.current) == 0 {
 		return cells
 	}
-	v.noteStrangeAsWritten(cells)
+	v.recordUncorrectedTypes(cells)
 	own := make([]string, max(len(cells), len(v.columns)))
 	copy(own, cells)
-	for _, f := range v.fixes.now {
+	for _, f := range v.fixes.current {
 		for i := range v.columns {
 			if f.at == i {
 				own[i] = f.cell
 			} else if v.columns[i].header == "" { // a margin note, which the correction's author has seen
 				own[i] = ""
-			} else if kind := v.how.kindOf(&v.columns[i], own[i]); kind != MeansCard && kind != MeansDiscount && f.replaces(&v.columns[i], own[i]) {
+			} else if kind := v.analyzer.kindOf(&v.columns[i], own[i]); kind != MeansCard && kind != MeansDiscount && f.replaces(&v.columns[i], own[i]) {
 				own[i] = ""
 			}
 		}
@@ -151,65 +151,65 @@ func (v *VoucherCSV) corrected(cells []string) []string {
 	return own
 }
 
-// of returns the corrections for a code or line that have not been superseded.
-func (s *fixes) of(code string, line int) (now []*fix) {
+// lookup returns the corrections for a code or line that have not been superseded.
+func (s *fixes) lookup(code string, line int) (now []*fix) {
 	if s.byRow == nil {
 		return nil
 	}
 	all := slices.Concat(s.byRow[strings.ToLower(strings.TrimSpace(FromSheet(code)))+":"], s.byRow[FixOfLine(line)])
-	slices.SortFunc(all, func(a, b *fix) int { return a.place - b.place })
+	slices.SortFunc(all, func(a, b *fix) int { return a.index - b.index })
 	for _, f := range all {
-		f.met = true
+		f.matched = true
 		now = slices.DeleteFunc(now, func(before *fix) bool {
-			return f.does == FixUndo || before.does == FixSkip || before.topic() == f.topic()
+			return f.action == FixUndo || before.action == FixSkip || before.topic() == f.topic()
 		})
-		if f.does != FixUndo {
+		if f.action != FixUndo {
 			now = append(now, f)
 		}
 	}
 	for _, f := range now {
-		f.holds = true
+		f.active = true
 	}
 	return now
 }
 
 // Corrects reports whether a correction skips the row or sets one of the space-separated columns.
 func (v *VoucherCSV) Corrects(code string, line int, columns string) bool {
-	return slices.ContainsFunc(v.fixes.of(code, line), func(f *fix) bool {
-		return f.does == FixSkip || f.cell != "" && slices.Contains(strings.Fields(columns), f.column.name)
+	return slices.ContainsFunc(v.fixes.lookup(code, line), func(f *fix) bool {
+		return f.action == FixSkip || f.cell != "" && slices.Contains(strings.Fields(columns), f.column.name)
 	})
 }
 
 // topic returns a key shared by corrections that supersede each other.
 func (f *fix) topic() string {
 	switch {
-	case f.does == FixOn, f.does == FixOff:
+	case f.action == FixOn, f.action == FixOff:
 		return FixOn
-	case f.givesThing(), f.column.name == "value":
+	case f.setsDiscount(), f.column.name == "value":
 		return "value"
 	case f.at >= 0:
 		return strconv.Itoa(f.at)
 	}
-	return f.does + f.column.name
+	return f.action + f.column.name
 }
 
-func (f *fix) givesThing() bool {
-	return f.does == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name) || f.column.name == "discount" && strings.HasPrefix(f.cell, "{")
+func (f *fix) setsDiscount() bool {
+	return f.action == FixShipping || f.cell != "" && hasWord(" free_item one_free_of one_free_in_every ", f.column.name) || f.column.name == "discount" && strings.HasPrefix(f.cell, "{")
 }
 
 // replaces reports whether f overrides the cell. Values such as 10 % and 5 EUR also override the
 // discount type.
 func (f *fix) replaces(c *csvColumn, cell string) bool {
-	if f.givesThing() {
+	if f.setsDiscount() {
 		return hasWord(" value discount discount_type voucher_type type unit ", c.name)
 	}
-	if f.does != "" || f.at >= 0 {
+	if f.action != "" || f.at >= 0 {
 		return false
 	}
 	if f.column.name == "value" && hasWord(" discount_type type unit ", c.name) && kindOfCode(cell) == "" {
 		number, _ := withoutMinus(f.cell)
-		figure, wrong := parseFigure(number)
-		return wrong == "" && (figure.percent || figure.currency != "")
+		figure, problem := parseNumeral(number)
+		return problem == "" && (figure.percent || figure.currency != "")
 	}
 	if hasWord(" holder segments ", f.column.name) && (strings.HasPrefix(c.name, "holder_") && c.name != "holder_only" || c.name == MeansAddressed) {
 		return true
@@ -220,21 +220,21 @@ func (f *fix) replaces(c *csvColumn, cell string) bool {
 }
 
 func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
-	for _, f := range v.fixes.now {
+	for _, f := range v.fixes.current {
 		switch {
-		case f.does == FixOn:
-			row.off, row.notYet, row.out.Active = false, false, Opt[bool]{}
-		case f.does == FixOff:
-			row.off = true
-		case f.does == FixShipping:
+		case f.action == FixOn:
+			row.disabled, row.notYet, row.out.Active = false, false, Opt[bool]{}
+		case f.action == FixOff:
+			row.disabled = true
+		case f.action == FixShipping:
 			row.kind = MeansShipping
-		case f.does != "", f.at >= 0, f.cell == "":
+		case f.action != "", f.at >= 0, f.cell == "":
 		default:
 			if row.column = &f.column; f.column.name == "value" && row.kind == MeansShipping {
 				row.kind = ""
 			}
 			if bad := f.column.set(row, f.cell); bad != nil {
-				failed = cmp.Or(failed, under(f.column.header, bad).Error())
+				failed = cmp.Or(failed, prefixField(f.column.header, bad).Error())
 			}
 			row.forEach = row.forEach || f.column.name == "redemption_per_customer" || row.once.Value && f.column.name == "once_per_customer"
 		}
@@ -242,12 +242,12 @@ func (v *VoucherCSV) applyFixes(row *csvRow) (failed string) {
 	return failed
 }
 
-// leftOutByHand returns why the user skipped the row, or "".
-func (v *VoucherCSV) leftOutByHand() string {
+// userSkipReason returns why the user skipped the row, or "".
+func (v *VoucherCSV) userSkipReason() string {
 	switch {
 	case v.Struck():
 		return "is skipped by your correction"
-	case v.how != nil && slices.Contains(v.how.Outdated, v.rows.Line()):
+	case v.analyzer != nil && slices.Contains(v.analyzer.Outdated, v.rows.Line()):
 		return "has the same code as another row and is skipped, based on your answer"
 	}
 	return ""
@@ -255,44 +255,44 @@ func (v *VoucherCSV) leftOutByHand() string {
 
 // Struck reports whether a correction skips the last row read.
 func (v *VoucherCSV) Struck() bool {
-	return slices.ContainsFunc(v.fixes.now, func(f *fix) bool { return f.does == FixSkip })
+	return slices.ContainsFunc(v.fixes.current, func(f *fix) bool { return f.action == FixSkip })
 }
 
 // Declined reports whether the last rejected row was skipped by an answer.
 func (v *VoucherCSV) Declined() bool {
-	lacks := v.says.gap == gapOfMoney || v.says.gap == gapOfKind
-	return v.says.leftOut || lacks && v.how != nil && v.how.NoBalance == MeansSkip
+	lacks := v.result.gap == gapOfMoney || v.result.gap == gapOfKind
+	return v.result.skipped || lacks && v.analyzer != nil && v.analyzer.NoBalance == MeansSkip
 }
 
 // Corrected reports whether the last row read has corrections.
-func (v *VoucherCSV) Corrected() bool { return len(v.fixes.now) > 0 }
+func (v *VoucherCSV) Corrected() bool { return len(v.fixes.current) > 0 }
 
-// strayFixes returns messages for invalid or unmatched corrections. Call it after the last row.
-func (v *VoucherCSV) strayFixes() (unclear []string) {
-	unclear = slices.Clone(v.fixes.wrong)
+// fixErrors returns messages for invalid or unmatched corrections. Call it after the last row.
+func (v *VoucherCSV) fixErrors() (problems []string) {
+	problems = slices.Clone(v.fixes.invalid)
 	for _, f := range v.fixes.all {
-		if !f.met {
-			unclear = append(unclear, fmt.Sprintf("the correction %q matches no row: start it with the code as written in the file, or with line and the line number", shown(f.text)))
+		if !f.matched {
+			problems = append(problems, fmt.Sprintf("the correction %q matches no row: start it with the code as written in the file, or with line and the line number", truncateCell(f.text)))
 		}
 	}
-	return unclear
+	return problems
 }
 
-func (u *understanding) fixedDate(cell string, end bool) (t Time, wrong string) {
-	w, none, wrong := parseDate(cell)
-	order := orderOf(u.Dates)
-	for _, f := range u.Forms {
-		if f.Sign[0] == w.sign {
+func (a *analyzer) parseFixDate(cell string, end bool) (t Time, problem string) {
+	w, none, problem := parseDate(cell)
+	order := orderOf(a.Dates)
+	for _, f := range a.Forms {
+		if f.Sign[0] == w.separator {
 			order |= orderOf(f.Order)
 		}
 	}
 	switch {
-	case none || wrong != "":
-		return 0, wrong
-	case w.several() && !w.turned && order&(order-1) == 0 && order&w.orders != 0:
-		return w.at(order, u.zone, end), ""
-	case w.several() || w.turned:
-		return 0, twoDays
+	case none || problem != "":
+		return 0, problem
+	case w.ambiguous() && !w.maybeYearFirst && order&(order-1) == 0 && order&w.orders != 0:
+		return w.at(order, a.zone, end), ""
+	case w.ambiguous() || w.maybeYearFirst:
+		return 0, msgAmbiguousDate
 	}
-	return w.at(0, u.zone, end), ""
+	return w.at(0, a.zone, end), ""
 }

@@ -27,88 +27,88 @@ const (
 const (
 	// gapSamplesMax is how many rows with a gap are shown.
 	gapSamplesMax = 12
-	// drawnMin is the number of equal-length codes from which they are assumed to be generated and
+	// generatedCodesMin is the number of equal-length codes from which they are assumed to be generated and
 	// single-use.
-	drawnMin = 20
+	generatedCodesMin = 20
 )
 
-// gapSeen counts and samples the rows with one kind of gap.
-type gapSeen struct {
+// gapStats counts and samples the rows with one kind of gap.
+type gapStats struct {
 	rows    int64
 	first   []ImportValue
 	unsure  bool // one may be a discount, a percentage, or unlimited
 	lengths bool // the codes differ in length
 }
 
-func (v *VoucherCSV) noteGap(g gap) {
+func (v *VoucherCSV) recordGap(g gap) {
 	if g == noGap {
 		return
 	}
-	s := &v.how.noBalance
+	s := &v.analyzer.noBalance
 	switch g {
 	case gapOfLimit, gapOfUnknownLimit:
-		s = &v.how.noLimit
+		s = &v.analyzer.noLimit
 	case gapOfValue, gapOfUnit:
-		s = &v.how.noKind
+		s = &v.analyzer.noKind
 	case gapOfLimited:
-		s = &v.how.limited
+		s = &v.analyzer.limited
 	}
 	s.add(v)
 	s.unsure = s.unsure || g == gapOfKind || g == gapOfUnit || g == gapOfUnknownLimit
 }
 
-func (s *gapSeen) add(v *VoucherCSV) {
+func (s *gapStats) add(v *VoucherCSV) {
 	code := strings.TrimSpace(v.codeText)
 	if s.rows++; len(s.first) < gapSamplesMax {
-		s.first = append(s.first, ImportValue{Rows: 1, Line: v.rows.Line(), Code: strings.Clone(shown(code))})
+		s.first = append(s.first, ImportValue{Rows: 1, Line: v.rows.Line(), Code: strings.Clone(truncateCell(code))})
 	}
-	s.lengths = s.lengths || len(shown(code)) != len(s.first[0].Code)
+	s.lengths = s.lengths || len(truncateCell(code)) != len(s.first[0].Code)
 }
 
-func (v *VoucherCSV) gapDoubts() (all []Doubt) {
-	if s := &v.how.noKind; s.rows > 0 {
+func (v *VoucherCSV) gapQuestions() (all []Doubt) {
+	if s := &v.analyzer.noKind; s.rows > 0 {
 		ways := []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}
 		if s.unsure {
 			ways = append(ways, ImportChoice{Means: MeansPercent})
 		}
 		all = append(all, Doubt{Kind: QuestionGives, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: ways})
 	}
-	if s := &v.how.limited; s.rows > 0 {
+	if s := &v.analyzer.limited; s.rows > 0 {
 		all = append(all, Doubt{Kind: QuestionLimited, Column: v.Header("value"), Rows: s.rows, Values: s.first, Ways: []ImportChoice{{Means: MeansCard}, {Means: MeansDiscount}}})
 	}
-	if s := &v.how.noBalance; s.rows > 0 {
+	if s := &v.analyzer.noBalance; s.rows > 0 {
 		ways := []ImportChoice{{Means: MeansFull}, {Means: MeansSpent}, {Means: MeansSkip}}
 		if s.unsure {
 			ways = append(ways, ImportChoice{Means: MeansAmount})
 		}
 		all = append(all, Doubt{Kind: QuestionBalance, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first, Ways: ways})
 	}
-	if s := &v.how.minus; s.rows > 0 {
+	if s := &v.analyzer.minus; s.rows > 0 {
 		all = append(all, Doubt{Kind: QuestionMinus, Column: v.Header("gift_balance"), Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansOwed}, {Means: MeansSpent}}})
 	}
-	if s := &v.how.zeroLimit; s.rows > 0 {
+	if s := &v.analyzer.zeroLimit; s.rows > 0 {
 		all = append(all, Doubt{Kind: QuestionZero, Column: v.Header("redemption_quantity"), Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansUsedUp}, {Means: MeansUnlimited}}})
 	}
-	s, column := &v.how.noLimit, v.Header("redemption_quantity")
+	s, column := &v.analyzer.noLimit, v.Header("redemption_quantity")
 	ofProgram := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.header == "discount_type" || c.header == "discount" })
-	if s.rows > 0 && !v.paths && (column != "" || s.unsure || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < drawnMin || s.lengths)) {
+	if s.rows > 0 && !v.paths && (column != "" || s.unsure || !ofProgram && (v.has(" redeemed_quantity ") || s.rows < generatedCodesMin || s.lengths)) {
 		all = append(all, Doubt{Kind: QuestionLimit, Column: column, Costly: s.unsure, Rows: s.rows, Values: s.first,
 			Ways: []ImportChoice{{Means: MeansOnce}, {Means: MeansUnlimited}, {Means: MeansOnceEach}}})
 	}
 	return all
 }
 
-// withoutDebts applies the answer about negative balances. Ledgers use them for liabilities, and
+// resolveNegativeBalance applies the answer about negative balances. Ledgers use them for liabilities, and
 // POS systems for overdrawn cards.
-func (v *VoucherCSV) withoutDebts(cells []string) []string {
+func (v *VoucherCSV) resolveNegativeBalance(cells []string) []string {
 	at := v.balance
 	if at < 0 || at >= len(cells) || !isBelowZero(cells[at]) {
 		return cells
 	}
-	if v.how.Minus == "" {
-		v.how.minus.add(v)
+	if v.analyzer.Minus == "" {
+		v.analyzer.minus.add(v)
 		return cells
 	}
 	cells = slices.Clone(cells)
@@ -117,7 +117,7 @@ func (v *VoucherCSV) withoutDebts(cells []string) []string {
 			cells[i] = unsigned(cell)
 		}
 	}
-	if v.how.Minus == MeansSpent {
+	if v.analyzer.Minus == MeansSpent {
 		cells[at] = "0"
 	}
 	return cells
@@ -128,33 +128,33 @@ func isBelowZero(cell string) bool {
 	if !strings.ContainsAny(cell, "-−(") {
 		return false
 	}
-	_, wrong := parseFigure(cell)
-	_, without := parseFigure(unsigned(cell))
-	return wrong == notNegative && without == ""
+	_, problem := parseNumeral(cell)
+	_, without := parseNumeral(unsigned(cell))
+	return problem == msgNegative && without == ""
 }
 
-var signsOfDebt = strings.NewReplacer("-", "", "−", "", "(", "", ")", "")
+var negativeSigns = strings.NewReplacer("-", "", "−", "", "(", "", ")", "")
 
-func unsigned(cell string) string { return signsOfDebt.Replace(FromSheet(cell)) }
+func unsigned(cell string) string { return negativeSigns.Replace(FromSheet(cell)) }
 
 // hasNothingLeft reports whether a balance cell is a word for 0. "none" may be 0 or Python's null,
 // so it is not a gap and no answer can refill the card.
 func (row *csvRow) hasNothingLeft(cell string) bool {
 	word := foldName(cell)
-	row.unread = row.unread || word == "none"
+	row.invalidBalance = row.invalidBalance || word == "none"
 	return hasWord(vocabulary.NothingLeftCells, word)
 }
 
-// lacksMoney detects a card with an initial value but no balance. It runs before amounts are
+// balanceGap detects a card with an initial value but no balance. It runs before amounts are
 // resolved.
-func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
+func (v *VoucherCSV) balanceGap(row *csvRow) gap {
 	has := func(names string) bool {
 		return slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(names, m.column.name) })
 	}
-	if row.how == nil || row.unread || row.gift.Balance.Set || has(" gift_balance ") || row.value == "" && !has(" gift_amount ") || !v.has(" gift_balance ") {
+	if row.analyzer == nil || row.invalidBalance || row.gift.Balance.Set || has(" gift_balance ") || row.value == "" && !has(" gift_amount ") || !v.has(" gift_balance ") {
 		return noGap
 	}
-	switch kind := cmp.Or(row.out.Type, row.how.Type); {
+	switch kind := cmp.Or(row.out.Type, row.analyzer.Type); {
 	case kind == VoucherGift:
 		return gapOfMoney
 	case kind != "", row.discountType != "", row.discount != nil:
@@ -162,13 +162,13 @@ func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
 	case row.value == "":
 		return gapOfMoney
 	}
-	if f, wrong := parseFigure(row.value); wrong != "" || f.percent || row.valued.unit == "%" || row.negative != "" || isInWords(row.value, &f, "") {
+	if f, problem := parseNumeral(row.value); problem != "" || f.percent || row.valueColumn.unit == "%" || row.negative != "" || isInWords(row.value, &f, "") {
 		return noGap
 	}
-	if _, called := row.calledCard(v.columns); called || row.how.ofCards {
+	if _, called := row.cardLabel(v.columns); called || row.analyzer.cardFile {
 		return gapOfMoney
 	}
-	if row.calledDiscount() || has(" minimum_order_amount maximum_order_amount discount_amount_limit ") {
+	if row.looksLikeDiscount() || has(" minimum_order_amount maximum_order_amount discount_amount_limit ") {
 		return noGap
 	}
 	return gapOfKind
@@ -176,27 +176,27 @@ func (v *VoucherCSV) lacksMoney(row *csvRow) gap {
 
 // fillKind detects a value of unknown type and applies the answer, if any.
 func (v *VoucherCSV) fillKind(row *csvRow) gap {
-	if row.how == nil || v.paths || row.value == "" || row.out.Type+row.how.Type+row.discountType != "" || row.discount != nil || row.gift.Balance.Set ||
+	if row.analyzer == nil || v.paths || row.value == "" || row.out.Type+row.analyzer.Type+row.discountType != "" || row.discount != nil || row.gift.Balance.Set ||
 		row.card.Balance.Set || row.card.Points.Set || slices.ContainsFunc(row.money, func(m csvMoney) bool { return hasWord(" gift_balance gift_amount ", m.column.name) }) {
 		return noGap
 	}
-	f, wrong := parseFigure(row.value)
-	if wrong != "" || f.percent || row.valued.unit == "%" || hasWord(vocabulary.AmountOffNames, foldName(row.valued.plain)) {
+	f, problem := parseNumeral(row.value)
+	if problem != "" || f.percent || row.valueColumn.unit == "%" || hasWord(vocabulary.AmountOffNames, foldName(row.valueColumn.plain)) {
 		return noGap
 	}
 	if isInWords(row.value, &f, "") || f.currency != "" && currenciesOf(f.currency) == "" { // 2nd half price
 		return noGap
 	}
-	_, card := row.calledCard(v.columns)
-	off, money := row.calledDiscount(), f.currency+row.valued.unit+row.unit != ""
-	answer, limited := row.how.NoKind, money && !card && !row.how.ofCards && !v.has(" gift_balance ") && row.isOnlyLimited()
+	_, card := row.cardLabel(v.columns)
+	off, money := row.looksLikeDiscount(), f.currency+row.valueColumn.unit+row.unit != ""
+	answer, limited := row.analyzer.NoKind, money && !card && !row.analyzer.cardFile && !v.has(" gift_balance ") && row.isOnlyLimited()
 	switch {
 	case limited:
-		answer, row.rests = row.how.Limited, QuestionLimited
-	case money && (off || card || row.how.ofCards):
+		answer, row.dependsOn = row.analyzer.Limited, QuestionLimited
+	case money && (off || card || row.analyzer.cardFile):
 		return noGap
 	default:
-		row.rests = QuestionGives
+		row.dependsOn = QuestionGives
 	}
 	switch {
 	case answer == "" && limited:
@@ -219,32 +219,32 @@ func (v *VoucherCSV) fillKind(row *csvRow) gap {
 // limit cards, and as a discount the full value would apply on every use.
 func (row *csvRow) isOnlyLimited() bool {
 	uses := &row.out.Redemption.Quantity
-	several := uses.Set && (uses.Null || uses.Value > 1) || row.most.Set && row.most != Some[int64](1) || row.usesLeft.Or(0) > 1 || row.single.Set && !row.single.Value
-	return several && !row.saysDiscount()
+	several := uses.Set && (uses.Null || uses.Value > 1) || row.maxUses.Set && row.maxUses != Some[int64](1) || row.usesLeft.Or(0) > 1 || row.single.Set && !row.single.Value
+	return several && !row.hasDiscountHint()
 }
 
-// settleWithGap is csvRow.settle for a row that may lack its balance.
-func (row *csvRow) settleWithGap(g gap) *FieldError {
+// resolveWithGap is csvRow.resolveAmounts for a row that may lack its balance.
+func (row *csvRow) resolveWithGap(g gap) *FieldError {
 	if g != gapOfMoney && g != gapOfKind {
-		return row.settle()
+		return row.resolveAmounts()
 	}
-	answer := row.how.NoBalance
+	answer := row.analyzer.NoBalance
 	if answer == MeansAmount && g == gapOfKind {
 		row.out.Type, row.discountType = VoucherDiscount, DiscountAmount
 	}
 	if answer != MeansFull && answer != MeansSpent {
-		return row.settle()
+		return row.resolveAmounts()
 	}
 	row.out.Type = VoucherGift
 	if answer == MeansFull && row.spent != "" && row.usedUp == "" {
 		if bad := row.takeSpent(); bad != nil {
-			return cmp.Or(row.settle(), bad)
+			return cmp.Or(row.resolveAmounts(), bad)
 		}
 	}
-	if bad := row.settle(); bad != nil {
+	if bad := row.resolveAmounts(); bad != nil {
 		return bad
 	}
-	first, spent := row.gift.Amount.Or(row.settled), &row.out.Redemption.RedeemedAmount
+	first, spent := row.gift.Amount.Or(row.parsedValue), &row.out.Redemption.RedeemedAmount
 	switch {
 	case answer == MeansSpent, row.usedUp != "" && spent.Or(0) == 0:
 		row.gift.Balance, *spent = Some[int64](0), Opt[int64]{}
@@ -258,33 +258,33 @@ func (row *csvRow) settleWithGap(g gap) *FieldError {
 // takeSpent parses the amount spent from a card without a balance. With a balance, that cell is
 // metadata.
 func (row *csvRow) takeSpent() *FieldError {
-	if f, wrong := parseFigure(row.spent); wrong != "" || f.percent || currenciesOf(f.currency) == "" && (f.currency != "" || !f.marked) {
-		return under(row.spentIn.header, says(row.spent, "does not give the amount spent, so the remaining balance is unknown: add it as a correction"))
+	if f, problem := parseNumeral(row.spent); problem != "" || f.percent || currenciesOf(f.currency) == "" && (f.currency != "" || !f.hasSeparator) {
+		return prefixField(row.spentColumn.header, cellError(row.spent, "does not give the amount spent, so the remaining balance is unknown: add it as a correction"))
 	}
-	row.column = row.spentIn
+	row.column = row.spentColumn
 	return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })(row, row.spent)
 }
 
 // fillLimit detects a discount without a usage limit and applies the answer, if any.
 func (row *csvRow) fillLimit() gap {
 	r := &row.out.Redemption
-	if row.how == nil {
+	if row.analyzer == nil {
 		return noGap
 	}
-	kind := cmp.Or(row.out.Type, row.how.Type)
+	kind := cmp.Or(row.out.Type, row.analyzer.Type)
 	if row.limitUnknown && r.Quantity.Null && (kind == "" || kind == VoucherDiscount) && (row.discountType != "" || row.discount != nil) {
-		if row.how.NoLimit == "" {
+		if row.analyzer.NoLimit == "" {
 			return gapOfUnknownLimit
 		}
-		if row.how.NoLimit != MeansUnlimited {
+		if row.analyzer.NoLimit != MeansUnlimited {
 			r.Quantity = Opt[int64]{}
 		}
 	}
-	if r.Quantity.Set || row.how.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" ||
+	if r.Quantity.Set || row.analyzer.Quantity.Set || row.maxUses.Set || row.usesLeft.Set || row.single.Set || row.out.Campaign != "" ||
 		kind != "" && kind != VoucherDiscount || row.discountType == "" && row.discount == nil {
 		return noGap
 	}
-	switch answer := row.how.NoLimit; {
+	switch answer := row.analyzer.NoLimit; {
 	case row.usedUp != "":
 		if answer != "" {
 			r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
@@ -301,10 +301,10 @@ func (row *csvRow) fillLimit() gap {
 		if r.Quantity = Cleared[int64](); !r.PerCustomer.Set && !row.once.Set {
 			r.PerCustomer = Some[int64](1)
 		}
-		row.byNobody = true
+		row.anonymousUses = true
 	}
-	if r.Quantity.Null && row.rests == "" {
-		row.rests = QuestionLimit
+	if r.Quantity.Null && row.dependsOn == "" {
+		row.dependsOn = QuestionLimit
 	}
 	return gapOfLimit
 }
@@ -317,11 +317,11 @@ func (row *csvRow) fillZero() (asks bool, bad *FieldError) {
 	}
 	r, kind := &row.out.Redemption, row.kindSoFar()
 	card := kind != VoucherDiscount && (kind != "" || row.discountType == "" && row.discount == nil && (row.gift.Amount.Set || row.gift.Balance.Set || row.card.Balance.Set))
-	switch answer := row.how.ZeroLimit; {
-	case card && (answer != "" || row.zero.meant):
-		return !row.zero.meant, nil
+	switch answer := row.analyzer.ZeroLimit; {
+	case card && (answer != "" || row.zero.mapped):
+		return !row.zero.mapped, nil
 	case answer == "":
-		return true, under(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may mean unlimited or no uses left: write unlimited, or the usage limit"))
+		return true, prefixField(row.zero.header, fieldErr(KeyInvalidPayload, "", "is 0, which may mean unlimited or no uses left: write unlimited, or the usage limit"))
 	case answer == MeansUsedUp, row.usedUp != "":
 		r.Quantity = Some(max(1, r.RedeemedQuantity.Or(0)))
 		r.RedeemedQuantity = r.Quantity

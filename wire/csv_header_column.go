@@ -13,20 +13,20 @@ import (
 // metadataPrefix forces a column to be imported as metadata.
 const metadataPrefix = "metadata."
 
-func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*VoucherCSV, error) {
-	v := &VoucherCSV{rows: rows, code: -1, balance: -1, line: line, zone: time.UTC, how: how}
+func newVoucherCSV(header []string, rows Rows, line int, opts *analyzer) (*VoucherCSV, error) {
+	v := &VoucherCSV{rows: rows, code: -1, balance: -1, line: line, zone: time.UTC, analyzer: opts}
 	if bad := v.readHeader(header); bad != "" {
 		return nil, &CSVError{Line: line, Message: bad}
 	}
 	if v.code < 0 {
-		if how != nil && strings.ContainsAny(header[0], digits) && !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.name != "" }) {
-			return nil, &CSVError{Line: line, Message: "the first row is not a header: it contains " + listed(header) + ". Add a header row, and name the column of codes code"}
+		if opts != nil && strings.ContainsAny(header[0], digits) && !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.name != "" }) {
+			return nil, &CSVError{Line: line, Message: "the first row is not a header: it contains " + formatHeaders(header) + ". Add a header row, and name the column of codes code"}
 		}
-		return nil, &CSVError{Line: line, Message: "the header row has no column named code; it has " + listed(header) + ". Rename the column that contains the codes" + orCustomers(header)}
+		return nil, &CSVError{Line: line, Message: "the header row has no column named code; it has " + formatHeaders(header) + ". Rename the column that contains the codes" + customerImportHint(header)}
 	}
 	rows.Key(v.code)
-	v.alike = v.newAlike()
-	v.alone = how != nil && len(v.columns) == 1 && !isPlainCode(header[v.code])
+	v.cache = v.newRowCache()
+	v.codesOnly = opts != nil && len(v.columns) == 1 && !isPlainCode(header[v.code])
 	return v, nil
 }
 
@@ -34,21 +34,21 @@ func newVoucherCSV(header []string, rows Rows, line int, how *understanding) (*V
 func (v *VoucherCSV) readHeader(header []string) (first string) {
 	seen, misspelt := make(map[string]bool), make(map[int]string)
 	for i, name := range header {
-		if v.how.dropped(name) {
-			v.columns = append(v.columns, csvColumn{header: name, name: "reported", twin: -1, set: setterOf("reported")})
+		if v.analyzer.dropped(name) {
+			v.columns = append(v.columns, csvColumn{header: name, name: "reported", duplicateOf: -1, set: setterOf("reported")})
 			continue
 		}
-		c, bad := newColumn(strings.TrimSpace(name), v.how == nil)
+		c, bad := newColumn(strings.TrimSpace(name), v.analyzer == nil)
 		folded := foldName(name)
-		if known, ok := pathColumn(name, header); ok && v.how != nil {
+		if known, ok := pathColumn(name, header); ok && v.analyzer != nil {
 			c, bad, folded, v.paths = known, "", name, true // may coexist with its alias
 		}
-		if m := v.how.meaningOf(c.header); m != nil && (m.Means == MeansUnlimited || m.Means == MeansOnce) {
+		if m := v.analyzer.mappingOf(c.header); m != nil && (m.Means == MeansUnlimited || m.Means == MeansOnce) {
 			v.unlimited = m.Means == MeansUnlimited
 		} else if m != nil {
-			c, bad = meantColumn(c.header, m), ""
+			c, bad = mappedColumn(c.header, m), ""
 		}
-		if c.misspelt && v.how != nil && first == "" { // other columns may disambiguate it
+		if c.misspelt && v.analyzer != nil && first == "" { // other columns may disambiguate it
 			misspelt[i], bad = bad, ""
 		}
 		if c.header != "" && (c.set != nil && seen[folded] || slices.ContainsFunc(v.columns, func(o csvColumn) bool { return o.key == c.key })) {
@@ -57,21 +57,21 @@ func (v *VoucherCSV) readHeader(header []string) (first string) {
 		first = cmp.Or(first, bad)
 		seen[folded] = true
 		if c.name != "" && c.name != "reported" && c.name != "refused" && c.name != "spent" && c.name != "used_at" {
-			c.twin = slices.IndexFunc(v.columns, func(o csvColumn) bool { return o.name == c.name })
+			c.duplicateOf = slices.IndexFunc(v.columns, func(o csvColumn) bool { return o.name == c.name })
 		}
 		if c.name == "code" && v.code < 0 {
 			v.code = i
 		}
 		v.columns = append(v.columns, c)
 	}
-	if v.how != nil {
-		v.settleHeader()
-		v.shareWorth()
+	if v.analyzer != nil {
+		v.resolveHeader()
+		v.mergeValueColumns()
 		v.balance = slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == "gift_balance" })
 		first = cmp.Or(v.stillMisspelt(misspelt), first)
 	}
 	if !v.has(" gift_balance loyalty_balance ") {
-		v.forgetBegan()
+		v.unmapInitialBalance()
 	}
 	v.export = seen["redeemedquantity"] && seen["giftbalance"] && seen["createdat"]
 	v.unlimited = v.unlimited || v.export
@@ -92,9 +92,9 @@ func (v *VoucherCSV) stillMisspelt(reasons map[int]string) (first string) {
 	return first
 }
 
-// forgetBegan unmaps initial balance columns. Without a balance column, they may hold the current
+// unmapInitialBalance unmaps initial balance columns. Without a balance column, they may hold the current
 // value.
-func (v *VoucherCSV) forgetBegan() {
+func (v *VoucherCSV) unmapInitialBalance() {
 	for i := range v.columns {
 		if v.columns[i].name == "began" {
 			v.columns[i].name = ""
@@ -103,21 +103,21 @@ func (v *VoucherCSV) forgetBegan() {
 }
 
 // newColumn maps a header to a column, or returns why it is rejected.
-func newColumn(header string, early bool) (c csvColumn, bad string) {
-	m := meaningOfColumn(header, early)
-	c = csvColumn{header: header, key: header, plain: header, name: m.name, first: hasWord(vocabulary.FirstColumns, foldName(header)), twin: -1}
-	c.utc = !early && inUTC(header)
-	if plain, unit := plainHeader(header); !early && plain != header {
-		if known, ok := besideUnit(plain, unit); ok {
+func newColumn(header string, legacy bool) (c csvColumn, bad string) {
+	m := meaningOfColumn(header, legacy)
+	c = csvColumn{header: header, key: header, plain: header, name: m.name, legacyName: hasWord(vocabulary.FirstColumns, foldName(header)), duplicateOf: -1}
+	c.utc = !legacy && inUTC(header)
+	if plain, unit := plainHeader(header); !legacy && plain != header {
+		if known, ok := meaningWithUnit(plain, unit); ok {
 			m, c.name, c.plain, c.unit = known, known.name, plain, unit
 		}
 	}
-	if c.name == "" && !early {
+	if c.name == "" && !legacy {
 		if plain, known, ok := countedHeader(header); ok {
 			m, c.name, c.plain = known, known.name, plain
 		}
 	}
-	if c.name == "" && !early {
+	if c.name == "" && !legacy {
 		if plain, known, cents, ok := shortHeader(c.plain); ok {
 			m, c.name, c.plain, c.cents = known, known.name, plain, cents
 		}
@@ -126,37 +126,37 @@ func newColumn(header string, early bool) (c csvColumn, bad string) {
 		c.key, c.name = strings.TrimSpace(header[n:]), "kept"
 		return c, ""
 	}
-	c.somebody = !early && NamesSomebody(c.plain)
-	if (c.name == "" || c.name == "kept") && !early && namesPerson(c.plain) {
+	c.personal = !legacy && NamesSomebody(c.plain)
+	if (c.name == "" || c.name == "kept") && !legacy && namesPerson(c.plain) {
 		c.name, c.limits = personColumn, m.limits
 		return c, ""
 	}
-	if c.name == "" && !early && isName(vocabulary.TargetNames, foldName(c.plain)) {
+	if c.name == "" && !legacy && isName(vocabulary.TargetNames, foldName(c.plain)) {
 		c.name = targetColumn
 		return c, ""
 	}
 	if c.name != "" {
 		c.set, c.needed = setterOf(c.name), hasWord(" spent discount uses_left ", c.name)
-		if early && hasWord(usesEarly, c.name) {
-			c.set = csvUsesEarly
+		if legacy && hasWord(legacyUsageColumns, c.name) {
+			c.set = csvLegacyUses
 		}
 		return c, ""
 	}
 	if header == "" {
 		c.set = func(row *csvRow, cell string) *FieldError {
-			if row != nil && row.how != nil {
-				return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name: %q. If it is a remark, any correction to the row discards it", shown(cell))
+			if row != nil && row.analyzer != nil {
+				return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name: %q. If it is a remark, any correction to the row discards it", truncateCell(cell))
 			}
 			return fieldErr(KeyInvalidPayload, "", "a cell is in a column without a name")
 		}
 		return c, ""
 	}
-	if meant := misspeltColumn(header); meant != "" && (early || !isName(vocabulary.CodeNames, foldName(header))) {
+	if meant := misspeltColumn(header); meant != "" && (legacy || !isName(vocabulary.CodeNames, foldName(header))) {
 		c.misspelt = true
-		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", shown(header), meant, metadataPrefix, shown(header))
+		return c, fmt.Sprintf("the column %s is not recognized; did you mean %s? To keep it as metadata, rename it to %s%s", truncateCell(header), meant, metadataPrefix, truncateCell(header))
 	}
-	if m.limits || !early && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {
-		c.set, c.needed = csvNeeded(c.plain, m.zeros)
+	if m.limits || !legacy && isName(vocabulary.LastingNames+vocabulary.OftenNames, foldName(c.plain)) {
+		c.set, c.needed = unrecognizedSetter(c.plain, m.zeros)
 	} else if m.id {
 		c.name = "kept"
 	}

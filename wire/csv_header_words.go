@@ -10,72 +10,72 @@ import (
 // Headers with redundant words: Card balance, voucher_expiry_date, amount_cents.
 
 const (
-	// ofThings lists columns whose meaning survives a prefix such as "card". Others do not: a
+	// prefixableColumns lists columns whose meaning survives a prefix such as "card". Others do not: a
 	// card's type may be "plastic", and a discount's limit an amount.
-	ofThings  = " value gift_balance currency expiration_date start_date active blocked status redeemed_quantity redemption_per_customer minimum_order_amount "
-	ofCoupons = " discount_type redemption_quantity "
+	prefixableColumns       = " value gift_balance currency expiration_date start_date active blocked status redeemed_quantity redemption_per_customer minimum_order_amount "
+	prefixableCouponColumns = " discount_type redemption_quantity "
 )
 
 // shortHeader maps a header that extends a known name; ok is false otherwise. cents reports minor
 // units.
 func shortHeader(header string) (name string, m meaning, cents, ok bool) {
-	said, cents := withoutCentWords(words(header))
-	if n := len(said); inUTC(header) {
-		said = said[:n-1]
+	tokens, cents := withoutCentWords(words(header))
+	if n := len(tokens); inUTC(header) {
+		tokens = tokens[:n-1]
 	}
 	only := false // coupon-only columns do not apply
-	for len(said) > 1 && hasWord(vocabulary.ThingWords, said[0]) && !knownAmount(strings.Join(said, "")) {
-		only = only || hasWord(vocabulary.CardThingWords, said[0])
-		said = said[1:]
+	for len(tokens) > 1 && hasWord(vocabulary.ThingWords, tokens[0]) && !knownAmount(strings.Join(tokens, "")) {
+		only = only || hasWord(vocabulary.CardThingWords, tokens[0])
+		tokens = tokens[1:]
 	}
-	name = strings.Join(said, " ")
+	name = strings.Join(tokens, " ")
 	if m = meaningOfColumn(name, false); m.name == "" {
-		if own := columnOfFile(foldName(header)); own != "" {
+		if own := lookupHeaderAlias(foldName(header)); own != "" {
 			return name, meaning{name: own}, false, true
 		}
-		if uses := usesIn(words(header)); uses != "" {
+		if uses := usageColumnOf(words(header)); uses != "" {
 			return name, meaning{name: uses}, false, true
 		}
 	}
 	switch {
-	case m.name == "type" && !only && len(said) < len(words(header)): // or the coupon's scope
+	case m.name == "type" && !only && len(tokens) < len(words(header)): // or the coupon's scope
 		return name, meaning{name: "unit"}, false, true
 	case cents:
-		ok = unitOfMoney(m.name, foldName(name))
-	case len(said) == len(words(header)) || name == "limit":
+		ok = isAmountColumn(m.name, foldName(name))
+	case len(tokens) == len(words(header)) || name == "limit":
 	case m.name == "":
 		ok = isName(vocabulary.AmountNames, foldName(name))
 	default:
-		ok = hasWord(ofThings, m.name) || !only && hasWord(ofCoupons, m.name)
+		ok = hasWord(prefixableColumns, m.name) || !only && hasWord(prefixableCouponColumns, m.name)
 	}
 	return name, m, cents, ok
 }
 
 // withoutCentWords strips a suffix such as "in cents".
-func withoutCentWords(said []string) (_ []string, cents bool) {
-	n := len(said)
+func withoutCentWords(tokens []string) (_ []string, cents bool) {
+	n := len(tokens)
 	switch {
-	case n < 2 || !hasWord(vocabulary.CentWords, said[n-1]):
-		return said, false
-	case n > 2 && said[n-2] == "in":
-		return said[:n-2], true
+	case n < 2 || !hasWord(vocabulary.CentWords, tokens[n-1]):
+		return tokens, false
+	case n > 2 && tokens[n-2] == "in":
+		return tokens[:n-2], true
 	}
-	return said[:n-1], true
+	return tokens[:n-1], true
 }
 
 // inUTC matches headers such as "Expires (UTC)".
 func inUTC(header string) bool {
-	said := words(header)
-	return len(said) > 1 && hasWord(" utc gmt ", said[len(said)-1])
+	tokens := words(header)
+	return len(tokens) > 1 && hasWord(" utc gmt ", tokens[len(tokens)-1])
 }
 
-// usesIn maps a phrase such as "Maximum number of uses per customer" to a column.
-func usesIn(said []string) string {
+// usageColumnOf maps a phrase such as "Maximum number of uses per customer" to a column.
+func usageColumnOf(tokens []string) string {
 	const limit, use, past, persons, others = vocabulary.UsesLimitWords, vocabulary.UsesWords, vocabulary.UsesPastWords, vocabulary.UsesPersonWords, vocabulary.UsesOtherWords
 	has := func(list string) bool {
-		return slices.ContainsFunc(said, func(word string) bool { return hasWord(list, word) })
+		return slices.ContainsFunc(tokens, func(word string) bool { return hasWord(list, word) })
 	}
-	if slices.ContainsFunc(said, func(word string) bool { return !hasWord(limit+use+past+persons+others, word) }) {
+	if slices.ContainsFunc(tokens, func(word string) bool { return !hasWord(limit+use+past+persons+others, word) }) {
 		return ""
 	}
 	switch each := has(" per each every ") && has(persons); {
@@ -90,16 +90,16 @@ func usesIn(said []string) string {
 	return ""
 }
 
-// columnsOfFiles holds aliases that are valid as headers but not as JSON fields.
-var columnsOfFiles = map[string]string{
+// headerAliases holds aliases that are valid as headers but not as JSON fields.
+var headerAliases = map[string]string{
 	"unit":         vocabulary.UnitNames,
 	"valid":        vocabulary.ValidNames,
 	"gift_balance": vocabulary.CreditNames,
 	"usable":       vocabulary.UsableNames,
 }
 
-func columnOfFile(folded string) string {
-	for name, others := range columnsOfFiles {
+func lookupHeaderAlias(folded string) string {
+	for name, others := range headerAliases {
 		if isName(others, folded) {
 			return name
 		}
@@ -109,7 +109,7 @@ func columnOfFile(folded string) string {
 
 // knownAmount reports whether a name is recognized without shortening.
 func knownAmount(folded string) bool {
-	return isName(vocabulary.DiscountNames, folded) || meaningOf(ofCode, folded).name != ""
+	return isName(vocabulary.DiscountNames, folded) || meaningOf(codeObject, folded).name != ""
 }
 
 const (
@@ -120,13 +120,13 @@ func (c *csvColumn) isDiscount() bool {
 	return c.name == "discount" || c.name == "discount_type" || isName(vocabulary.DiscountNames, foldName(c.plain))
 }
 
-// settleLeft maps "Left" and "Used" columns, which hold amounts for cards.
-func (v *VoucherCSV) settleLeft() {
+// resolveRemaining maps "Left" and "Used" columns, which hold amounts for cards.
+func (v *VoucherCSV) resolveRemaining() {
 	off := slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.isDiscount() })
-	amount := v.how.Type != VoucherDiscount && slices.ContainsFunc(v.columns, func(c csvColumn) bool { return isName(vocabulary.AmountNames, foldName(c.plain)) })
+	amount := v.analyzer.Type != VoucherDiscount && slices.ContainsFunc(v.columns, func(c csvColumn) bool { return isName(vocabulary.AmountNames, foldName(c.plain)) })
 	left := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.name == "" && isName(vocabulary.LeftNames, foldName(c.plain)) })
-	cards := !off && (v.how.Type == VoucherGift || v.how.ofCards || v.has(cardColumns) || amount && left >= 0)
-	if !cards && !off || v.how.Type == VoucherLoyalty {
+	cards := !off && (v.analyzer.Type == VoucherGift || v.analyzer.cardFile || v.has(cardColumns) || amount && left >= 0)
+	if !cards && !off || v.analyzer.Type == VoucherLoyalty {
 		return
 	}
 	to := "gift_balance"
@@ -161,20 +161,20 @@ func csvActivated(row *csvRow, cell string) *FieldError {
 	return row.flag(cell, func(r *csvRow) *Opt[bool] { return &r.out.Active })
 }
 
-// csvSpentOf is csvSpent for cards. If the file has balances, the cell is metadata; see settleSpent
+// csvSpentOf is csvSpent for cards. If the file has balances, the cell is metadata; see resolveSpent
 // for discounts in such files.
-func csvSpentOf(told bool) func(*csvRow, string) *FieldError {
+func csvSpentOf(hasBalance bool) func(*csvRow, string) *FieldError {
 	spent := csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.RedeemedAmount })
 	return func(row *csvRow, cell string) *FieldError {
-		if saysNothing(cell, true) || row.saysUsed(cell) {
+		if isNeutral(cell, true) || row.parseUsedFlag(cell) {
 			return nil
 		}
-		if told {
-			row.spent, row.spentIn = cell, row.column
+		if hasBalance {
+			row.spent, row.spentColumn = cell, row.column
 			row.metadata = append(row.metadata, csvMember{row.column.key, cell})
 			return nil
 		}
-		if f, wrong := parseFigure(cell); wrong == "" && (f.currency != "" || f.marked) {
+		if f, problem := parseNumeral(cell); problem == "" && (f.currency != "" || f.hasSeparator) {
 			return spent(row, cell)
 		}
 		return csvSpent(row, cell)

@@ -46,20 +46,20 @@ func unitOf(text string) string {
 	return ""
 }
 
-// unitOfMoney reports whether a column can have a currency or % as its unit.
-func unitOfMoney(name, folded string) bool {
+// isAmountColumn reports whether a column can have a currency or % as its unit.
+func isAmountColumn(name, folded string) bool {
 	return hasWord(" value discount gift_amount gift_balance discount_amount_limit redeemed_amount minimum_order_amount maximum_order_amount ", name) ||
 		isName(vocabulary.AmountNames, folded) || isName(vocabulary.DiscountNames, folded)
 }
 
-// otherCode finds the code column when none has a standard name, or returns -1.
-func (v *VoucherCSV) otherCode() int {
+// inferCodeColumn finds the code column when none has a standard name, or returns -1.
+func (v *VoucherCSV) inferCodeColumn() int {
 	called := func(names string) int {
 		return slices.IndexFunc(v.columns, func(c csvColumn) bool { return isName(names, foldName(c.plain)) })
 	}
 	at := called(vocabulary.CodeNames)
 	if at < 0 {
-		at = slices.IndexFunc(v.columns, func(c csvColumn) bool { return numbersThings(words(c.plain)) })
+		at = slices.IndexFunc(v.columns, func(c csvColumn) bool { return isCodeNumberHeader(words(c.plain)) })
 	}
 	if at < 0 && !slices.ContainsFunc(v.columns, func(c csvColumn) bool {
 		return slices.ContainsFunc(words(c.header), func(word string) bool { return hasWord(vocabulary.NumberWords, word) })
@@ -86,10 +86,10 @@ func isGiftName(name string) bool {
 	return isName(vocabulary.GiftCardNames, foldName(name)) || slices.Contains(words(name), "gift")
 }
 
-// numbersThings matches headers such as "Gift voucher no."
-func numbersThings(said []string) bool {
+// isCodeNumberHeader matches headers such as "Gift voucher no."
+func isCodeNumberHeader(tokens []string) bool {
 	thing, number := false, false
-	for _, word := range said {
+	for _, word := range tokens {
 		isThing, isNumber := hasWord(vocabulary.CodeThingWords, word), hasWord(vocabulary.CodeNumberWords, word)
 		if !isThing && !isNumber {
 			return false
@@ -99,42 +99,42 @@ func numbersThings(said []string) bool {
 	return thing && number
 }
 
-// settleHeader maps columns whose meaning depends on the others.
-func (v *VoucherCSV) settleHeader() {
+// resolveHeader maps columns whose meaning depends on the others.
+func (v *VoucherCSV) resolveHeader() {
 	is := func(names ...string) func(csvColumn) bool {
 		return func(c csvColumn) bool { return slices.Contains(names, c.name) }
 	}
 	if v.code < 0 {
-		v.code = v.otherCode()
+		v.code = v.inferCodeColumn()
 	}
-	if v.how.Type == "" && v.code >= 0 && !slices.ContainsFunc(v.columns, is("discount", "discount_type", "type", "voucher_type")) {
+	if v.analyzer.Type == "" && v.code >= 0 && !slices.ContainsFunc(v.columns, is("discount", "discount_type", "type", "voucher_type")) {
 		if isGiftName(v.columns[v.code].plain) {
-			v.how.Type = VoucherGift // the value is a balance
+			v.analyzer.Type = VoucherGift // the value is a balance
 		}
-		v.how.ofCards = isCardName(v.columns[v.code].plain)
+		v.analyzer.cardFile = isCardName(v.columns[v.code].plain)
 	}
-	v.settlePIN()
-	v.settleLeft()
-	if at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.meant && c.name == "spent" }); at >= 0 {
+	v.resolvePIN()
+	v.resolveRemaining()
+	if at := slices.IndexFunc(v.columns, func(c csvColumn) bool { return c.mapped && c.name == "spent" }); at >= 0 {
 		v.columns[at].set = csvSpentOf(v.has(" gift_balance "))
 	}
-	v.settleProgram(slices.ContainsFunc(v.columns, is("value", "discount", "discount_type", "gift_amount", "gift_balance", "loyalty_points", "loyalty_balance")))
-	if uses := slices.IndexFunc(v.columns, is("spent")); uses >= 0 && slices.ContainsFunc(v.columns, is("redemption_quantity", "redemption_per_customer", "once_per_customer", "single_use", "uses_left")) && v.how.Type != VoucherGift &&
+	v.resolveLoyaltyColumns(slices.ContainsFunc(v.columns, is("value", "discount", "discount_type", "gift_amount", "gift_balance", "loyalty_points", "loyalty_balance")))
+	if uses := slices.IndexFunc(v.columns, is("spent")); uses >= 0 && slices.ContainsFunc(v.columns, is("redemption_quantity", "redemption_per_customer", "once_per_customer", "single_use", "uses_left")) && v.analyzer.Type != VoucherGift &&
 		!slices.ContainsFunc(v.columns, is("redeemed_quantity", "gift_balance", "gift_amount", "loyalty_balance", "loyalty_points")) {
 		c := &v.columns[uses] // next to a usage limit
 		c.name, c.set, c.needed, c.spends = "redeemed_quantity", setterOf("redeemed_quantity"), false, true
 	}
-	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return !c.meant && is("value", "gift_amount")(c) }) {
+	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return !c.mapped && is("value", "gift_amount")(c) }) {
 		return
 	}
-	v.settleWorth()
+	v.inferValueColumn()
 }
 
-// settleWorth finds the value column when none has that name. Percentages and amounts may have
+// inferValueColumn finds the value column when none has that name. Percentages and amounts may have
 // separate columns.
-func (v *VoucherCSV) settleWorth() {
+func (v *VoucherCSV) inferValueColumn() {
 	// On its own, "amount" may be a usage count.
-	ofMoney := v.how.Type == VoucherGift || slices.ContainsFunc(v.columns, func(c csvColumn) bool {
+	ofMoney := v.analyzer.Type == VoucherGift || slices.ContainsFunc(v.columns, func(c csvColumn) bool {
 		return slices.Contains([]string{"discount_type", "type", "unit", "voucher_type", "gift_balance"}, c.name)
 	})
 	var first *csvColumn
@@ -142,7 +142,7 @@ func (v *VoucherCSV) settleWorth() {
 		c := &v.columns[i]
 		folded := foldName(c.plain)
 		isAmount, isDiscount := isName(vocabulary.AmountNames, folded), c.name == "discount" || isName(vocabulary.DiscountNames, folded)
-		if !(isAmount && ofMoney) && (!isDiscount || v.how.Type == VoucherGift || v.how.Type == VoucherLoyalty) ||
+		if !(isAmount && ofMoney) && (!isDiscount || v.analyzer.Type == VoucherGift || v.analyzer.Type == VoucherLoyalty) ||
 			first != nil && !(hasWord(vocabulary.EitherNames, folded) && hasWord(vocabulary.EitherNames, foldName(first.plain))) {
 			continue
 		}
@@ -170,17 +170,17 @@ func csvValueOrDiscount(row *csvRow, cell string) *FieldError {
 
 // csvEither parses one of two mutually exclusive discount columns.
 func csvEither(row *csvRow, cell string) *FieldError {
-	if f, wrong := parseFigure(cell); isPlaceholder(cell) || wrong == "" && f.point.digits == 0 && f.comma.digits == 0 {
+	if f, problem := parseNumeral(cell); isPlaceholder(cell) || problem == "" && f.point.digits == 0 && f.comma.digits == 0 {
 		return nil
 	}
-	if row.value != "" && !row.column.fixed {
-		return fieldErr(KeyInvalidPayload, "", "is %q, but another column has %q: a code can have only one discount", shown(cell), shown(row.value))
+	if row.value != "" && !row.column.fromFix {
+		return fieldErr(KeyInvalidPayload, "", "is %q, but another column has %q: a code can have only one discount", truncateCell(cell), truncateCell(row.value))
 	}
 	return csvValue(row, cell)
 }
 
-// orCustomers returns a hint if the header looks like a customer file.
-func orCustomers(header []string) string {
+// customerImportHint returns a hint if the header looks like a customer file.
+func customerImportHint(header []string) string {
 	if slices.ContainsFunc(header, func(name string) bool {
 		return foldName(name) == "email" || hasWord(vocabulary.NamesOf(vocabulary.Customers, "email"), foldName(name))
 	}) {
@@ -194,9 +194,9 @@ const (
 	tierColumn = "tier"
 )
 
-// settleProgram maps loyalty card columns. The argument reports whether another column holds the
+// resolveLoyaltyColumns maps loyalty card columns. The argument reports whether another column holds the
 // codes' value.
-func (v *VoucherCSV) settleProgram(valued bool) {
+func (v *VoucherCSV) resolveLoyaltyColumns(valued bool) {
 	for i := range v.columns {
 		c := &v.columns[i]
 		if c.name != "" {
@@ -205,19 +205,19 @@ func (v *VoucherCSV) settleProgram(valued bool) {
 		switch folded := foldName(c.plain); {
 		case c.set == nil && isName(vocabulary.TierNames, folded):
 			c.name = tierColumn
-		case isName(vocabulary.PointNames, folded) && !valued && (v.how.Type == "" || v.how.Type == VoucherLoyalty):
+		case isName(vocabulary.PointNames, folded) && !valued && (v.analyzer.Type == "" || v.analyzer.Type == VoucherLoyalty):
 			c.name, c.set, c.needed, valued = "loyalty_balance", setterOf("loyalty_balance"), false, true
 		}
 	}
 }
 
-func listed(header []string) string {
-	const most = 12
+func formatHeaders(header []string) string {
+	const limit = 12
 	var names []string
-	for _, name := range header[:min(len(header), most)] {
-		names = append(names, shown(name))
+	for _, name := range header[:min(len(header), limit)] {
+		names = append(names, truncateCell(name))
 	}
-	if len(header) > most {
+	if len(header) > limit {
 		names = append(names, "…")
 	}
 	return strings.Join(names, ", ")

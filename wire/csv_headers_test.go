@@ -8,9 +8,9 @@ import (
 
 // worthOf reads a file, and returns each code with what it is worth.
 func worthOf(t *testing.T, kind, file string) string {
-	how := euros()
-	how.Type = kind
-	return understood(t, file, how, func(v *VoucherImport) string {
+	opts := euros()
+	opts.Type = kind
+	return understood(t, file, opts, func(v *VoucherImport) string {
 		text := v.Code
 		switch {
 		case v.Gift != nil:
@@ -105,7 +105,7 @@ func TestSumsOfParts(t *testing.T) {
 }
 
 // Without this a code that was used is new again, or one for a single use can be used for ever.
-func TestUsesAsPeopleSayThem(t *testing.T) {
+func TestUsagePhrases(t *testing.T) {
 	is := func(file, want string) {
 		t.Helper()
 		got := understood(t, file, euros(), func(v *VoucherImport) string {

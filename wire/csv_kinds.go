@@ -23,7 +23,7 @@ func csvVoucherType(row *csvRow, cell string) *FieldError {
 	if kind == "" {
 		kind = voucherKinds[foldName(cell)]
 	}
-	if kind == "" && row.how != nil {
+	if kind == "" && row.analyzer != nil {
 		kind = kindOfCode(cell)
 	}
 	if kind == "" {
@@ -69,17 +69,17 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 	values := []string{DiscountAmount, DiscountPercent, DiscountFixed, DiscountUnit}
 	if slices.Contains(values, cell) { // fast path
 		if cell == DiscountFixed { // in a shop's own table this usually means an amount off
-			row.misses(row.column, cell)
+			row.recordUnparsed(row.column, cell)
 		}
 		row.discountType = cell
 		return nil
 	}
-	if kind := kindInWords(cell); kind != "" && row.how != nil {
-		row.discountType, row.inWords, row.unit = kind, true, moneyIn(cell)
+	if kind := parseDiscountPhrase(cell); kind != "" && row.analyzer != nil {
+		row.discountType, row.inWords, row.unit = kind, true, currencyInPhrase(cell)
 		return nil
 	}
-	if row.how != nil && foldName(cell) == "fixed" && strings.TrimSpace(cell) != DiscountFixed {
-		return fieldErr(KeyInvalidPayload, "", "is %q: use AMOUNT for an amount off, or FIXED for a fixed order total", shown(cell))
+	if row.analyzer != nil && foldName(cell) == "fixed" && strings.TrimSpace(cell) != DiscountFixed {
+		return fieldErr(KeyInvalidPayload, "", "is %q: use AMOUNT for an amount off, or FIXED for a fixed order total", truncateCell(cell))
 	}
 	for _, v := range values {
 		if strings.EqualFold(strings.TrimSpace(cell), v) {
@@ -90,13 +90,13 @@ func csvDiscountType(row *csvRow, cell string) *FieldError {
 	return unknownValue(cell, values)
 }
 
-// kindInWords parses a discount type such as "Percentage off", "Fixed cart discount" or "€ off". It
+// parseDiscountPhrase parses a discount type such as "Percentage off", "Fixed cart discount" or "€ off". It
 // returns "" if unsure.
-func kindInWords(cell string) string {
+func parseDiscountPhrase(cell string) string {
 	cell = strings.ToLower(cell)
 	percent, money, fixed, besides := strings.Contains(cell, "%"), false, false, false
-	said := strings.FieldsFunc(cell, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) })
-	for _, word := range said {
+	tokens := strings.FieldsFunc(cell, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) })
+	for _, word := range tokens {
 		switch {
 		case hasWord(vocabulary.PercentKinds, word):
 			percent = true
@@ -120,8 +120,8 @@ func kindInWords(cell string) string {
 	return ""
 }
 
-// moneyIn returns the currency in a phrase such as "€ off" or "Dollar amount", or "".
-func moneyIn(cell string) string {
+// currencyInPhrase returns the currency in a phrase such as "€ off" or "Dollar amount", or "".
+func currencyInPhrase(cell string) string {
 	for _, word := range strings.FieldsFunc(strings.ToLower(cell), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.Is(unicode.Sc, c) }) {
 		switch {
 		case unicode.Is(unicode.Sc, []rune(word)[0]), hasWord(" euro euros ", word):
@@ -137,35 +137,35 @@ func moneyIn(cell string) string {
 
 // csvUnit parses the value's unit: %, EUR, Prozent. Other text becomes metadata.
 func csvUnit(row *csvRow, cell string) *FieldError {
-	switch kind := kindInWords(cell); {
-	case unitOf(strings.TrimSpace(cell)) != "" && kind != DiscountPercent && (row.how.Type == VoucherGift || row.how.ofCards):
+	switch kind := parseDiscountPhrase(cell); {
+	case unitOf(strings.TrimSpace(cell)) != "" && kind != DiscountPercent && (row.analyzer.Type == VoucherGift || row.analyzer.cardFile):
 		row.unit = strings.TrimSpace(cell)
 	case kind != "":
-		row.column.callsKinds = true
-		row.discountType, row.inWords, row.unit = kind, true, moneyIn(cell)
+		row.column.hasTypeNames = true
+		row.discountType, row.inWords, row.unit = kind, true, currencyInPhrase(cell)
 	case unitOf(strings.TrimSpace(cell)) != "":
 		row.discountType, row.unit = DiscountAmount, strings.TrimSpace(cell)
 	case isName(vocabulary.GiftKinds, foldName(cell)):
-		row.column.callsKinds = true
+		row.column.hasTypeNames = true
 		return csvVoucherType(row, cell)
 	default:
 		if kindOfCode(cell) == "" {
-			row.misses(row.column, cell)
+			row.recordUnparsed(row.column, cell)
 		}
 		row.metadata = append(row.metadata, csvMember{row.column.key, cell})
 	}
 	return nil
 }
 
-// paysByCard reports whether f is an amount in a file of cards. As a discount, its remainder would
+// isCardValue reports whether f is an amount in a file of cards. As a discount, its remainder would
 // be lost after one order.
-func (row *csvRow) paysByCard(f *numeral) bool {
-	return row.how.ofCards && row.negative == "" && row.how.Discount == "" && !f.percent && row.valued.unit != "%" && (f.currency != "" || row.valued.unit != "" || row.unit != "")
+func (row *csvRow) isCardValue(f *numeral) bool {
+	return row.analyzer.cardFile && row.negative == "" && row.analyzer.Discount == "" && !f.percent && row.valueColumn.unit != "%" && (f.currency != "" || row.valueColumn.unit != "" || row.unit != "")
 }
 
-// calledCard returns the metadata cell that labels the code a gift card. Columns explicitly mapped
+// cardLabel returns the metadata cell that labels the code a gift card. Columns explicitly mapped
 // to metadata are ignored.
-func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
+func (row *csvRow) cardLabel(columns []csvColumn) (note csvMember, is bool) {
 	for _, m := range row.metadata {
 		if kindOfCode(m.value) == VoucherGift && slices.ContainsFunc(columns, func(c csvColumn) bool { return c.header == m.key && c.name == "" }) {
 			return m, true
@@ -174,36 +174,36 @@ func (row *csvRow) calledCard(columns []csvColumn) (note csvMember, is bool) {
 	return note, false
 }
 
-// calledDiscount reports whether the row suggests a discount: "£5 off", "Coupon" in any column, a
+// looksLikeDiscount reports whether the row suggests a discount: "£5 off", "Coupon" in any column, a
 // limit or a condition.
-func (row *csvRow) calledDiscount() bool {
-	return row.out.Redemption.Quantity.Set || row.most.Set || row.usesLeft.Set || row.single.Set || row.saysDiscount()
+func (row *csvRow) looksLikeDiscount() bool {
+	return row.out.Redemption.Quantity.Set || row.maxUses.Set || row.usesLeft.Set || row.single.Set || row.hasDiscountHint()
 }
 
-// saysDiscount is like calledDiscount but ignores the total usage limit.
-func (row *csvRow) saysDiscount() bool {
-	return row.negative != "" || row.valued.isDiscount() || row.valued.plain == MeansAmount || row.out.Redemption.PerCustomer.Set ||
+// hasDiscountHint is like looksLikeDiscount but ignores the total usage limit.
+func (row *csvRow) hasDiscountHint() bool {
+	return row.negative != "" || row.valueColumn.isDiscount() || row.valueColumn.plain == MeansAmount || row.out.Redemption.PerCustomer.Set ||
 		row.once.Set || !row.out.Conditions.Empty() ||
 		slices.ContainsFunc(words(row.value), func(word string) bool { return hasWord(vocabulary.OffWords, word) }) ||
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherDiscount })
 }
 
-// mayBeCard rejects an assumed discount that may be a card. As a discount it would be consumed by
+// checkAssumedDiscount rejects an assumed discount that may be a card. As a discount it would be consumed by
 // one order, or work although the card was never sold.
-func (v *VoucherCSV) mayBeCard(row *csvRow, cells []string) string {
-	if !row.supposed || row.valued.isDiscount() {
+func (v *VoucherCSV) checkAssumedDiscount(row *csvRow, cells []string) string {
+	if !row.inferred || row.valueColumn.isDiscount() {
 		return ""
 	}
-	note, called := row.calledCard(v.columns)
+	note, called := row.cardLabel(v.columns)
 	balances := v.has(" gift_balance ") && !row.gift.Balance.Set
 	switch {
 	case called && balances:
-		return v.lacksBalance("gift_balance", cells)
+		return v.missingBalanceMessage("gift_balance", cells)
 	case called:
 		return fmt.Sprintf("%s is %q, but the code would be imported as a discount: rename the column to voucher_type if it is the code type, or to %s%s for a note",
-			note.key, shown(note.value), metadataPrefix, note.key)
-	case balances && !row.calledDiscount():
-		return fmt.Sprintf("%s. If it is a discount, write %q under %s", v.lacksBalance("gift_balance", cells), shown(strings.TrimSpace(row.value))+" off", row.valued.header)
+			note.key, truncateCell(note.value), metadataPrefix, note.key)
+	case balances && !row.looksLikeDiscount():
+		return fmt.Sprintf("%s. If it is a discount, write %q under %s", v.missingBalanceMessage("gift_balance", cells), truncateCell(strings.TrimSpace(row.value))+" off", row.valueColumn.header)
 	}
 	return ""
 }

@@ -17,11 +17,11 @@ type numeral struct {
 	point, comma decimal // value under each decimal separator
 	currency     string  // symbol or code, or ""
 	percent      bool
-	marked       bool // has a separator, even if only zeros follow
+	hasSeparator bool // has a separator, even if only zeros follow
 	cents        bool // the header specifies minor units
 	major        bool // major units regardless of the file
 	price        bool // whole-price notation: 50,-
-	byPeople     bool // the row looks handwritten, so either unit is possible
+	handwritten  bool // the row looks handwritten, so either unit is possible
 }
 
 // decimal is digits / 10^places. ok is false for an impossible reading.
@@ -31,7 +31,7 @@ type decimal struct {
 	ok     bool
 }
 
-func (d decimal) fraction() bool {
+func (d decimal) hasFraction() bool {
 	return d.places > 0 && d.digits%pow10(d.places) != 0
 }
 
@@ -68,19 +68,19 @@ func pow10(n int) (p int64) {
 }
 
 const (
-	noNumber    = "is not a recognized number: write it like 1250 or 12.50"
-	notNegative = "must not be negative"
+	msgInvalidNumber = "is not a recognized number: write it like 1250 or 12.50"
+	msgNegative      = "must not be negative"
 )
 
-// parseFigure parses a number, or returns why it is invalid.
-func parseFigure(cell string) (f numeral, wrong string) {
+// parseNumeral parses a number, or returns why it is invalid.
+func parseNumeral(cell string) (f numeral, problem string) {
 	text := strings.TrimFunc(cell, unicode.IsSpace)
-	if f, ok := usualFigure(text); ok { // fast path
+	if f, ok := parseSimpleNumeral(text); ok { // fast path
 		return f, ""
 	}
 	if text = spelling.ASCII(text); text != cell {
 		text = strings.TrimFunc(text, unicode.IsSpace)
-		if f, ok := wholeFigure(text); ok {
+		if f, ok := parseIntegerNumeral(text); ok {
 			return f, ""
 		}
 	}
@@ -90,7 +90,7 @@ func parseFigure(cell string) (f numeral, wrong string) {
 			return f, "was truncated by a spreadsheet: format the column as a number without decimals and save again"
 		}
 		if d.ok {
-			return numeral{point: d, comma: d, marked: true}, ""
+			return numeral{point: d, comma: d, hasSeparator: true}, ""
 		}
 	}
 	// POS systems write .75
@@ -100,27 +100,27 @@ func parseFigure(cell string) (f numeral, wrong string) {
 	behind := text != "" && text[0] >= '0' && text[0] <= '9' // C1042 is a customer
 	text, f.currency, f.percent, f.price = withoutUnit(text)
 	if strings.HasPrefix(text, "-") || strings.HasSuffix(text, "-") || strings.HasPrefix(text, "−") || strings.HasPrefix(text, "(") {
-		return f, notNegative
+		return f, msgNegative
 	}
 	text = strings.TrimPrefix(text, "+")
-	if small := smallSigns[strings.ToLower(f.currency)]; small != "" && behind {
+	if small := minorUnitSymbols[strings.ToLower(f.currency)]; small != "" && behind {
 		f.currency = small
 	}
 	f.point, f.comma = decimalOf(text, '.'), decimalOf(text, ',')
 	if !f.point.ok && !f.comma.ok {
-		return f, noNumber
+		return f, msgInvalidNumber
 	}
-	f.marked = strings.Trim(text, digits) != ""
+	f.hasSeparator = strings.Trim(text, digits) != ""
 	return f, ""
 }
 
-// usualFigure parses the common forms 1250, 10% and 12.50.
-func usualFigure(text string) (f numeral, ok bool) {
+// parseSimpleNumeral parses the common forms 1250, 10% and 12.50.
+func parseSimpleNumeral(text string) (f numeral, ok bool) {
 	if strings.IndexByte(text, '-') >= 0 {
 		return f, false
 	}
 	if whole, percent := strings.CutSuffix(text, "%"); percent {
-		f, ok = wholeFigure(whole)
+		f, ok = parseIntegerNumeral(whole)
 		f.percent = ok
 		return f, ok
 	}
@@ -134,7 +134,7 @@ func usualFigure(text string) (f numeral, ok bool) {
 		if !ok || !also {
 			return f, false
 		}
-		f.marked = true
+		f.hasSeparator = true
 		if d := (decimal{digits: whole*pow10(places) + part, places: places, ok: true}); text[at] == '.' {
 			f.point = d
 		} else {
@@ -142,10 +142,10 @@ func usualFigure(text string) (f numeral, ok bool) {
 		}
 		return f, true
 	}
-	return wholeFigure(text)
+	return parseIntegerNumeral(text)
 }
 
-func wholeFigure(text string) (f numeral, ok bool) {
+func parseIntegerNumeral(text string) (f numeral, ok bool) {
 	v, ok := plainDigits([]byte(text))
 	if !ok || len(text) > 15 || v < 0 {
 		return f, false
@@ -195,8 +195,8 @@ func noCents(after string) (rest string, ok bool) {
 	return dashes, len(after)-len(rest) == 1 && len(dashes) < len(rest)
 }
 
-// in disambiguates 5.125 for currencies with three decimals.
-func (f *numeral) in(currency string) {
+// applyCurrency disambiguates 5.125 for currencies with three decimals.
+func (f *numeral) applyCurrency(currency string) {
 	if f.comma.ok && f.comma.places == 0 && f.point.places == 3 && exponent(currency) == 3 {
 		f.comma.ok = false
 	}
@@ -208,7 +208,7 @@ func decimalOf(text string, mark rune) (d decimal) {
 	if has && (strings.Trim(fraction, digits) != "" || fraction == "" || len(fraction) > placesMax) {
 		return d
 	}
-	if whole == "" && fraction == "" || whole != "" && !thousands(whole) {
+	if whole == "" && fraction == "" || whole != "" && !validGrouping(whole) {
 		return d
 	}
 	for _, c := range whole + fraction {
@@ -224,9 +224,9 @@ func decimalOf(text string, mark rune) (d decimal) {
 	return d
 }
 
-// thousands reports whether digits are ungrouped or in threes with one kind of separator. Indian
+// validGrouping reports whether digits are ungrouped or in threes with one kind of separator. Indian
 // grouping by twos is also valid.
-func thousands(whole string) bool {
+func validGrouping(whole string) bool {
 	group, groups, mark := 0, 0, rune(0)
 	for i, c := range whole {
 		if c >= '0' && c <= '9' {
@@ -243,13 +243,13 @@ func thousands(whole string) bool {
 	return group > 0 && (groups == 0 || group == 3)
 }
 
-// smallSigns maps minor unit symbols, as in 50p, to keys of currencySigns.
-var smallSigns = map[string]string{"p": "pence", "pence": "pence", "¢": "¢", "c": "¢", "ct": "¢", "ct.": "¢", "cent": "¢", "cents": "¢"}
+// minorUnitSymbols maps minor unit symbols, as in 50p, to keys of currencySymbols.
+var minorUnitSymbols = map[string]string{"p": "pence", "pence": "pence", "¢": "¢", "c": "¢", "ct": "¢", "ct.": "¢", "cent": "¢", "cents": "¢"}
 
-func (f *numeral) isSmall() bool { return f.currency == "pence" || f.currency == "¢" }
+func (f *numeral) hasMinorSymbol() bool { return f.currency == "pence" || f.currency == "¢" }
 
-// currencySigns maps symbols to candidate currencies.
-var currencySigns = map[string]string{
+// currencySymbols maps symbols to candidate currencies.
+var currencySymbols = map[string]string{
 	"€": "EUR", "euro": "EUR", "euros": "EUR", "£": "GBP EGP", "pound": "GBP EGP", "pounds": "GBP EGP", "¥": "JPY CNY", "￥": "JPY CNY", "円": "JPY", "元": "CNY", "zł": "PLN", "₹": "INR", "rs": "INR PKR LKR",
 	"rs.": "INR PKR LKR", "r$": "BRL", "kč": "CZK", "korun": "CZK", "ft": "HUF", "forint": "HUF", "złotych": "PLN", "kronor": "SEK", "fr.": "CHF", "fr": "CHF", "sfr.": "CHF", "kr": "SEK NOK DKK ISK", "kr.": "SEK NOK DKK ISK", "₽": "RUB",
 	"₺": "TRY", "tl": "TRY", "₴": "UAH", "₩": "KRW", "₪": "ILS", "₫": "VND", "฿": "THB", "₱": "PHP", "₦": "NGN", "lei": "RON", "leu": "RON", "лв": "BGN", "лв.": "BGN", "us$": "USD", "ca$": "CAD", "c$": "CAD", "a$": "AUD",
@@ -262,18 +262,18 @@ func currenciesOf(sign string) string {
 	if c, err := coupon.ParseCurrency(sign); err == nil {
 		return c.String()
 	}
-	if all := currencySigns[strings.ToLower(sign)]; all != "" {
+	if all := currencySymbols[strings.ToLower(sign)]; all != "" {
 		return all
 	}
 	const code = len("USD")
 	if n := len(sign); n > code { // both symbol and code: $25.00 USD
-		return cmp.Or(bothOf(sign[n-code:], sign[:n-code]), bothOf(sign[:code], sign[code:]))
+		return cmp.Or(matchCurrency(sign[n-code:], sign[:n-code]), matchCurrency(sign[:code], sign[code:]))
 	}
 	return ""
 }
 
-// bothOf returns the currency code if it agrees with the symbol.
-func bothOf(code, sign string) string {
+// matchCurrency returns the currency code if it agrees with the symbol.
+func matchCurrency(code, sign string) string {
 	c, err := coupon.ParseCurrency(code)
 	if err != nil || !hasWord(currenciesOf(strings.TrimSpace(sign)), c.String()) {
 		return ""
@@ -291,7 +291,7 @@ func isZeroInCurrency(cell string) bool {
 	return (before == "") != (after == "") && currenciesOf(before+after) != ""
 }
 
-const bounds = " minimum_order_amount maximum_order_amount discount_amount_limit "
+const optionalAmountColumns = " minimum_order_amount maximum_order_amount discount_amount_limit "
 
 func isNoBound(cell string) bool {
 	return !strings.ContainsAny(cell, digits) && (isName(vocabulary.NoneCells, foldName(cell)) || isUnlimited(cell))

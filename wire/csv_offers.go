@@ -28,7 +28,7 @@ func offerSetterOf(name string) func(*csvRow, string) *FieldError {
 	case "except_collections":
 		return exceptCollections
 	case "minimum_items":
-		return csvAmount(func(r *csvRow) *Opt[int64] { return &r.leastItems })
+		return csvAmount(func(r *csvRow) *Opt[int64] { return &r.minItems })
 	case "segments":
 		return csvSegments
 	case "exclusive":
@@ -50,14 +50,14 @@ func freeUnit(product string) *Discount {
 
 func csvFreeItem(row *csvRow, cell string) *FieldError {
 	if len(cell) > IDBytesMax || strings.Contains(cell, "|") {
-		return says(cell, "must be a single product: for the cheapest of several, set one_free_of=1 and list them in applicable_to")
+		return cellError(cell, "must be a single product: for the cheapest of several, set one_free_of=1 and list them in applicable_to")
 	}
-	row.given = freeUnit(cell)
+	row.freeItem = freeUnit(cell)
 	return nil
 }
 
-// everyTime is a repeat count that no order reaches.
-const everyTime = 10_000
+// unlimitedRepeat is a repeat count that no order reaches.
+const unlimitedRepeat = 10_000
 
 // csvOneFreeOf parses a discount on the cheapest of n items: "2" is two for one, and "2 50%" the
 // second at half price.
@@ -65,20 +65,20 @@ func csvOneFreeOf(row *csvRow, cell string) *FieldError {
 	count, part, reduced := strings.Cut(cell, " ")
 	items, ok := plainDigits([]byte(strings.TrimSuffix(count, ",")))
 	off := int64(100_00)
-	if f, wrong := parseFigure(part); reduced {
-		off, ok = 0, ok && wrong == "" && f.percent
+	if f, problem := parseNumeral(part); reduced {
+		off, ok = 0, ok && problem == "" && f.percent
 		if ok {
-			off, _ = row.how.percent(&f, row.column.header, cell, row.line) // 0 if invalid
+			off, _ = row.analyzer.percent(&f, row.column.header, cell, row.line) // 0 if invalid
 		}
 	}
 	if !ok || items < 1 || off == 0 {
-		return says(cell, "must be the item count including the free one: 2 for two for one, 6 for buy five get one free. For the second at half price, use 2 50%")
+		return cellError(cell, "must be the item count including the free one: 2 for two for one, 6 for buy five get one free. For the second at half price, use 2 50%")
 	}
-	row.given = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(off)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
+	row.freeItem = &Discount{Type: DiscountPercent, PercentOff: Some(Percent(off)), Effect: "APPLY_TO_CHEAPEST", AggregatedQuantityLimit: Some[int64](1)}
 	if row.column.name == "one_free_in_every" {
-		row.given.Buy = &DiscountBuy{Quantity: Some(items), Repeat: Some[int64](everyTime)}
+		row.freeItem.Buy = &DiscountBuy{Quantity: Some(items), Repeat: Some[int64](unlimitedRepeat)}
 	} else if items > 1 {
-		row.given.Buy = &DiscountBuy{Quantity: Some(items)}
+		row.freeItem.Buy = &DiscountBuy{Quantity: Some(items)}
 	}
 	return nil
 }
@@ -88,11 +88,11 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 	name := "holder_source_id"
 	switch cell = strings.TrimSpace(cell); {
 	case strings.Contains(cell, "@"):
-		name, cell = "holder_email", cmp.Or(addressIn(cell), cell)
+		name, cell = "holder_email", cmp.Or(extractEmail(cell), cell)
 	case strings.HasPrefix(cell, "+") && strings.Trim(cell, "+ -()/."+digits) == "":
 		name = "holder_phone"
 	}
-	if row.out.Holder, row.out.HolderID = nil, ""; cell == "0" || limitsNothing(cell) { // POS ID for a walk-in customer
+	if row.out.Holder, row.out.HolderID = nil, ""; cell == "0" || isUnrestricted(cell) { // POS ID for a walk-in customer
 		return nil
 	}
 	return setterOf(name)(row, cell)
@@ -102,28 +102,28 @@ func csvAnyHolder(row *csvRow, cell string) *FieldError {
 func csvSegments(row *csvRow, cell string) *FieldError {
 	bad := csvNames(func(r *csvRow) *[]string { return &r.conditions().Segments })(row, cell)
 	for _, name := range row.conditions().Segments { // only from corrections, so the list is short
-		if !slices.Contains(row.how.segments, name) {
-			row.how.segments = append(row.how.segments, name)
+		if !slices.Contains(row.analyzer.segments, name) {
+			row.analyzer.segments = append(row.analyzer.segments, name)
 		}
 	}
 	return bad
 }
 
 // Segments returns the segments named by corrections. Call it after the last row.
-func (v *VoucherCSV) Segments() []string { return v.how.segments }
+func (v *VoucherCSV) Segments() []string { return v.analyzer.segments }
 
-// csvAddressed parses a recipient column of names or email addresses. Names are not stored.
-func csvAddressed(row *csvRow, cell string) *FieldError {
-	if row.addressed = addressIn(cell); row.addressed == "" && !limitsNothing(cell) && !isPlaceholder(cell) {
-		row.named = csvAside{row.column, strings.Clone(strings.TrimSpace(cell))}
+// csvRecipient parses a recipient column of names or email addresses. Names are not stored.
+func csvRecipient(row *csvRow, cell string) *FieldError {
+	if row.recipient = extractEmail(cell); row.recipient == "" && !isUnrestricted(cell) && !isPlaceholder(cell) {
+		row.named = deferredCell{row.column, strings.Clone(strings.TrimSpace(cell))}
 	}
 	return nil
 }
 
-// addressIn returns the email address in cell, or "" unless there is exactly one.
-func addressIn(cell string) string {
+// extractEmail returns the email address in cell, or "" unless there is exactly one.
+func extractEmail(cell string) string {
 	all := slices.DeleteFunc(strings.FieldsFunc(cell, func(c rune) bool { return unicode.IsSpace(c) || strings.ContainsRune("()<>,;", c) }),
-		func(word string) bool { return !isAddress(word) })
+		func(word string) bool { return !containsEmail(word) })
 	if len(all) != 1 {
 		return ""
 	}
@@ -136,22 +136,22 @@ const ExclusiveCampaign = "Not with other discounts"
 
 // finishOffer sets a discount's minimum item count, owner and exclusivity. Cards always stack.
 func (row *csvRow) finishOffer() *FieldError {
-	if d := row.out.Discount; row.leastItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
+	if d := row.out.Discount; row.minItems.Or(0) > 0 && (d == nil || d.Buy != nil) {
 		return fieldErr(KeyInvalidPayload, "minimum_items", "requires a discount in the same row that has no item count of its own")
 	}
-	if row.how == nil || row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
-		row.named = csvAside{}
+	if row.analyzer == nil || row.out.Discount == nil && row.kindSoFar() != VoucherDiscount {
+		row.named = deferredCell{}
 		return nil
 	}
-	if d := row.out.Discount; row.leastItems.Or(0) > 0 {
-		d.Buy = &DiscountBuy{Quantity: row.leastItems, Of: d.ApplicableTo}
+	if d := row.out.Discount; row.minItems.Or(0) > 0 {
+		d.Buy = &DiscountBuy{Quantity: row.minItems, Of: d.ApplicableTo}
 	}
-	if row.addressed != "" && !row.out.HasHolder() {
-		row.out.Holder = &Person{Email: row.addressed}
+	if row.recipient != "" && !row.out.HasHolder() {
+		row.out.Holder = &Person{Email: row.recipient}
 	}
 	switch {
 	case !row.exclusive.Or(!row.combinable.Or(true)):
-	case row.how.Type != "" || row.out.Campaign != "":
+	case row.analyzer.Type != "" || row.out.Campaign != "":
 		return fieldErr(KeyInvalidPayload, "", "is exclusive, but its campaign is not: make the campaign exclusive, or import the code without it")
 	default:
 		row.out.Campaign = ExclusiveCampaign
@@ -175,7 +175,7 @@ func withoutMinus(cell string) (rest string, minus bool) {
 	} else if number, cut := strings.CutSuffix(after, "-"); cut && unicode.IsDigit(rune(number[len(number)-1])) { // 8,- has no cents
 		after, minus = number, true
 	}
-	if number, what, found := strings.Cut(after, " off "); found && limitsNothing(what) {
+	if number, what, found := strings.Cut(after, " off "); found && isUnrestricted(what) {
 		after = number + " off"
 	} else if !minus {
 		return cell, false
@@ -190,12 +190,12 @@ func (row *csvRow) isOverdrawn(f *numeral) bool {
 		return false
 	case kind != "":
 		return kind != VoucherDiscount
-	case row.valued.name == "gift_amount":
+	case row.valueColumn.name == "gift_amount":
 		return row.discountType == ""
-	case f.percent, row.discountType != "", row.valued.isDiscount(), row.valued.meant:
+	case f.percent, row.discountType != "", row.valueColumn.isDiscount(), row.valueColumn.mapped:
 		return false
 	}
-	return row.how.ofCards && !row.balances || slices.ContainsFunc(row.money, isOfCard) ||
+	return row.analyzer.cardFile && !row.balances || slices.ContainsFunc(row.money, isCardAmount) ||
 		slices.ContainsFunc(row.metadata, func(m csvMember) bool { return kindOfCode(m.value) == VoucherGift })
 }
 
@@ -204,13 +204,13 @@ func (row *csvRow) kindSoFar() string {
 	if row.out.Type != "" {
 		return row.out.Type
 	}
-	return row.how.Type
+	return row.analyzer.Type
 }
 
 // isInWords matches non-numeric values such as "free coffee" or "2x1".
-func isInWords(cell string, f *numeral, wrong string) bool {
-	return strings.ContainsFunc(cell, unicode.IsLetter) && wrong == noNumber ||
-		wrong == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
+func isInWords(cell string, f *numeral, problem string) bool {
+	return strings.ContainsFunc(cell, unicode.IsLetter) && problem == msgInvalidNumber ||
+		problem == "" && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.FreeWords, word) }) && currenciesOf(f.currency) == ""
 }
 
-const noAmount = "is not a number. Correct the row to a free item, one free of several (2 for 1), an amount or a percentage. For stamp cards, use a loyalty program"
+const msgNonNumericValue = "is not a number. Correct the row to a free item, one free of several (2 for 1), an amount or a percentage. For stamp cards, use a loyalty program"

@@ -41,7 +41,7 @@ func TellsSomebody(name, value string) bool { return NamesSomebody(name) && isPe
 
 // omits reports whether a column is excluded from metadata because it holds personal data.
 func (v *VoucherCSV) omits(c *csvColumn) bool {
-	return c.somebody && (v.how == nil || !v.how.Legacy)
+	return c.personal && (v.analyzer == nil || !v.analyzer.Legacy)
 }
 
 // Metadata lists the columns that are kept as metadata.
@@ -54,9 +54,9 @@ func (v *VoucherCSV) Metadata() (headers []string) {
 	return headers
 }
 
-// leftOut lists columns omitted as personal data. As metadata they would be visible with the code,
+// omittedColumns lists columns omitted as personal data. As metadata they would be visible with the code,
 // even after the customer is erased.
-func (v *VoucherCSV) leftOut() (headers []string) {
+func (v *VoucherCSV) omittedColumns() (headers []string) {
 	for i := range v.columns {
 		if c := &v.columns[i]; c.set == nil && v.omits(c) {
 			headers = append(headers, c.header)
@@ -65,13 +65,13 @@ func (v *VoucherCSV) leftOut() (headers []string) {
 	return headers
 }
 
-// isAside reports whether a column is metadata for only some voucher types.
-func isAside(column string) bool {
+// isDeferredColumn reports whether a column is metadata for only some voucher types.
+func isDeferredColumn(column string) bool {
 	return column == personColumn || column == tierColumn || column == targetColumn
 }
 
-// csvAside is a cell whose meaning depends on the voucher type.
-type csvAside struct {
+// deferredCell is a cell whose meaning depends on the voucher type.
+type deferredCell struct {
 	column *csvColumn
 	cell   string
 }
@@ -111,7 +111,7 @@ func isPerson(name, cell string) bool {
 	if _, ok := spelling.YesNo(cell); ok && strings.TrimSpace(cell) != "1" {
 		return false
 	}
-	if d, none, wrong := parseDate(cell); !none && wrong == "" && (d.sign != 0 || !d.instant.IsZero()) && strings.Trim(cell, digits) != "" {
+	if d, none, problem := parseDate(cell); !none && problem == "" && (d.separator != 0 || !d.instant.IsZero()) && strings.Trim(cell, digits) != "" {
 		return false
 	}
 	of := words(name)
@@ -132,36 +132,36 @@ func holderField(name, cell string) string {
 	return "holder_source_id"
 }
 
-// losePersons rejects a usable code whose row may name its owner.
-func (row *csvRow) losePersons() (first *FieldError) {
-	if len(row.asides) == 0 {
+// checkPersons rejects a usable code whose row may name its owner.
+func (row *csvRow) checkPersons() (first *FieldError) {
+	if len(row.deferred) == 0 {
 		return nil
 	}
 	v := row.out
-	kind := cmp.Or(v.Type, row.how.Type)
+	kind := cmp.Or(v.Type, row.analyzer.Type)
 	off := row.discountType != "" || row.discount != nil
-	if bad := row.loseTargets(off); bad != nil {
+	if bad := row.checkTargets(off); bad != nil {
 		return bad
 	}
 	card := kind == VoucherGift || kind == VoucherLoyalty || kind == "" && !off && (row.cards || row.gift.Amount.Set || row.gift.Balance.Set || row.card.Points.Set || row.card.Balance.Set)
 	if v.HasHolder() || v.Redemption.RedeemedBy != nil || v.Conditions != nil && v.Conditions.Emails != nil || !card && row.isUsedUp() {
 		return nil
 	}
-	for _, p := range row.asides {
+	for _, p := range row.deferred {
 		if p.column.name != personColumn || card && !p.column.limits {
 			continue
 		}
-		yes, said := spelling.YesNo(p.cell)
-		if said = said && yes && !card && strings.Trim(p.cell, digits) != ""; !said && !isPerson(p.column.plain, p.cell) {
+		yes, isFlag := spelling.YesNo(p.cell)
+		if isFlag = isFlag && yes && !card && strings.Trim(p.cell, digits) != ""; !isFlag && !isPerson(p.column.plain, p.cell) {
 			continue
 		}
-		bad := under(p.column.header, notSupported("", "is %q, which may be the code's owner or a past user: rename "+
-			"the column to %s for an owner, redeemed_by for a past user, or %s%s for a note", shown(p.cell), holderField(p.column.plain, p.cell), metadataPrefix, p.column.key))
-		if said { // once for each customer
-			bad = under(p.column.header, csvUnknown(false)(nil, p.cell))
+		bad := prefixField(p.column.header, notSupported("", "is %q, which may be the code's owner or a past user: rename "+
+			"the column to %s for an owner, redeemed_by for a past user, or %s%s for a note", truncateCell(p.cell), holderField(p.column.plain, p.cell), metadataPrefix, p.column.key))
+		if isFlag { // once for each customer
+			bad = prefixField(p.column.header, csvUnknown(false)(nil, p.cell))
 		}
-		if row.how.studying {
-			row.how.lose(p.column, p.cell, row.line, bad.Error())
+		if row.analyzer.analyzing {
+			row.analyzer.recordLoss(p.column, p.cell, row.line, bad.Error())
 		}
 		if first == nil {
 			first = bad
@@ -175,16 +175,16 @@ const (
 	targetColumn = "target"
 )
 
-// loseTargets rejects a discount that would lose its product restriction.
-func (row *csvRow) loseTargets(off bool) (first *FieldError) {
-	for _, p := range row.asides {
+// checkTargets rejects a discount that would lose its product restriction.
+func (row *csvRow) checkTargets(off bool) (first *FieldError) {
+	for _, p := range row.deferred {
 		if p.column.name != targetColumn || !off {
 			continue
 		}
-		bad := under(p.column.header, notSupported("", "is %q, which may be a product restriction: put product IDs in a column applicable_to, or rename the column to %s%s for a note",
-			shown(p.cell), metadataPrefix, p.column.key))
-		if row.how.studying {
-			row.how.lose(p.column, p.cell, row.line, bad.Error())
+		bad := prefixField(p.column.header, notSupported("", "is %q, which may be a product restriction: put product IDs in a column applicable_to, or rename the column to %s%s for a note",
+			truncateCell(p.cell), metadataPrefix, p.column.key))
+		if row.analyzer.analyzing {
+			row.analyzer.recordLoss(p.column, p.cell, row.line, bad.Error())
 		}
 		if first == nil {
 			first = bad
@@ -199,7 +199,7 @@ func (row *csvRow) isUsedUp() bool {
 	}
 	limit := row.out.Redemption.Quantity
 	if !limit.Set {
-		limit = row.how.Quantity
+		limit = row.analyzer.Quantity
 	}
 	uses, limited := limit.Get()
 	return row.out.Redemption.RedeemedQuantity.Or(0) >= max(uses, 1) && (limited || !limit.Set)

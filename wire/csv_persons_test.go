@@ -16,9 +16,9 @@ func TestPersonsBesideCodes(t *testing.T) {
 		}
 		return fmt.Sprint(v.Code, p, string(v.Metadata))
 	}
-	f := func(file string, how ImportReading, want string) {
+	f := func(file string, opts ImportReading, want string) {
 		t.Helper()
-		if got := understood(t, file, how, holder); !strings.Contains(got, want) {
+		if got := understood(t, file, opts, holder); !strings.Contains(got, want) {
 			t.Errorf("%q: %s, want %s", file, got, want)
 		}
 	}

@@ -19,9 +19,9 @@ func TestPointsAndTiersOfLists(t *testing.T) {
 	program.Type = VoucherLoyalty
 	cards := euros()
 	cards.Type = VoucherGift
-	f := func(file string, how ImportReading, want string) {
+	f := func(file string, opts ImportReading, want string) {
 		t.Helper()
-		if got := understood(t, file, how, points); !strings.Contains(got, want) {
+		if got := understood(t, file, opts, points); !strings.Contains(got, want) {
 			t.Errorf("%q: %s, want %s", file, got, want)
 		}
 	}

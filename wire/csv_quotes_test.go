@@ -26,7 +26,7 @@ func seededRand(t testing.TB) *rand.Rand {
 
 // readCodes returns the codes of a file, those of the rows that are refused, and what is
 // said of these.
-func readCodes(t testing.TB, file string) (good, bad, why []string) {
+func readCodes(t testing.TB, file string) (good, bad, reason []string) {
 	t.Helper()
 	v, err := NewVoucherCSV(NewCSVReader(strings.NewReader(file)))
 	if err != nil {
@@ -34,12 +34,12 @@ func readCodes(t testing.TB, file string) (good, bad, why []string) {
 	}
 	for {
 		row, err := v.Read()
-		var refused *CSVError
+		var rejected *CSVError
 		switch {
 		case err == io.EOF:
-			return good, bad, why
-		case errors.As(err, &refused):
-			bad, why = append(bad, refused.Code), append(why, refused.Error())
+			return good, bad, reason
+		case errors.As(err, &rejected):
+			bad, reason = append(bad, rejected.Code), append(reason, rejected.Error())
 		case err != nil:
 			t.Fatal(err)
 		default:
@@ -54,13 +54,13 @@ func TestOneQuoteTakesOneRow(t *testing.T) {
 	is := func(rows string, bad ...string) {
 		t.Helper()
 		file := "Code,Note\n" + rows
-		good, refused, why := readCodes(t, file)
-		if !slices.Equal(refused, bad) {
-			t.Errorf("%q: refused %q, want %q", rows, why, bad)
+		good, rejected, reason := readCodes(t, file)
+		if !slices.Equal(rejected, bad) {
+			t.Errorf("%q: refused %q, want %q", rows, reason, bad)
 		}
 		for i := 1; strings.Contains(rows, fmt.Sprintf("QA-%d,", i)); i++ {
 			code := fmt.Sprintf("QA-%d", i)
-			if !slices.Contains(good, code) && !slices.Contains(refused, code) && !slices.Contains(refused, code+",a") {
+			if !slices.Contains(good, code) && !slices.Contains(rejected, code) && !slices.Contains(rejected, code+",a") {
 				t.Errorf("%q: %s was neither read nor named", rows, code)
 			}
 		}
@@ -68,8 +68,8 @@ func TestOneQuoteTakesOneRow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n, err := v.Count(); err != nil || n != int64(len(good)+len(refused)) {
-			t.Errorf("%q: %d rows are counted, %v, and %d read", rows, n, err, len(good)+len(refused))
+		if n, err := v.Count(); err != nil || n != int64(len(good)+len(rejected)) {
+			t.Errorf("%q: %d rows are counted, %v, and %d read", rows, n, err, len(good)+len(rejected))
 		}
 	}
 	is("QA-1,a\nQA-2,\"b\nQA-3,c\nQA-4,d\n", "QA-2")
@@ -105,17 +105,17 @@ func TestFilesWithStrayQuotes(t *testing.T) {
 		if err := out.WriteAll(lines); err != nil {
 			t.Fatal(err)
 		}
-		good, _, why := readCodes(t, file.String())
+		good, _, reason := readCodes(t, file.String())
 		if len(good) != len(lines)-1 {
-			t.Fatalf("%d of %d rows of a sound file are read: %q\n%s", len(good), len(lines)-1, why, &file)
+			t.Fatalf("%d of %d rows of a sound file are read: %q\n%s", len(good), len(lines)-1, reason, &file)
 		}
 		text := file.String()
 		for range 1 + rng.IntN(3) {
 			at := len("Code,Note,Shop\n") + 1 + rng.IntN(len(text)-len("Code,Note,Shop\n")-1)
 			text = text[:at] + "\"" + text[at:]
 		}
-		good, bad, why := readCodes(t, text)
-		if len(why) == 0 && len(good) < len(lines)-1 {
+		good, bad, reason := readCodes(t, text)
+		if len(reason) == 0 && len(good) < len(lines)-1 {
 			t.Fatalf("%d of %d rows are read and nothing is said: %q, %q\n%s", len(good), len(lines)-1, good, bad, text)
 		}
 	}

@@ -8,9 +8,9 @@ import (
 
 // codesOf reads a file for a campaign of a type, and returns each code with what it has, or why it is none.
 func codesOf(t *testing.T, kind, file string) string {
-	how := euros()
-	how.Type = kind
-	return understood(t, file, how, func(v *VoucherImport) string {
+	opts := euros()
+	opts.Type = kind
+	return understood(t, file, opts, func(v *VoucherImport) string {
 		if v.Gift != nil {
 			return fmt.Sprint(v.Code, "=", v.Gift.Balance.Or(v.Gift.Amount.Value))
 		}
@@ -60,7 +60,7 @@ func TestASumOfLimitsIsNoCode(t *testing.T) {
 
 // Without this the way out of a refusal fills spent cards again, or runs what stands in a header.
 func TestNoWayOutGivesMoneyBack(t *testing.T) {
-	says := func(file string, way string, want ...string) {
+	result := func(file string, way string, want ...string) {
 		t.Helper()
 		got := codesOf(t, VoucherGift, file)
 		if !strings.HasPrefix(got, "refused") || strings.Contains(got, "--drop") != (way != "") || !strings.Contains(got, way) {
@@ -72,13 +72,13 @@ func TestNoWayOutGivesMoneyBack(t *testing.T) {
 			}
 		}
 	}
-	says("Code,Value,Left over\nA,50.00,12.50\n", "", "gift_balance")
-	says("Code,Value,Redeemed at\nA,50.00,2026-11-01\n", "", "redeemed_quantity")
-	says("Code,Value,Used\nA,50.00,1\n", "", "redeemed_quantity")
-	says("Code,Value,Uses left\nA,50.00,1\n", "", "redemption_quantity")
+	result("Code,Value,Left over\nA,50.00,12.50\n", "", "gift_balance")
+	result("Code,Value,Redeemed at\nA,50.00,2026-11-01\n", "", "redeemed_quantity")
+	result("Code,Value,Used\nA,50.00,1\n", "", "redeemed_quantity")
+	result("Code,Value,Uses left\nA,50.00,1\n", "", "redemption_quantity")
 	for _, name := range []string{"Discount", "Percent off", "Amount off", "Rabatt"} {
-		says("Code,"+name+"\nA,10%\n", "", "rename the column to value")
+		result("Code,"+name+"\nA,10%\n", "", "rename the column to value")
 	}
-	says("Code,Value,Valid over $50\nA,50.00,yes\n", "--drop 'Valid over $50'")
-	says("Code,Value,Only Ann's\nA,50.00,yes\n", `--drop 'Only Ann'\''s'`)
+	result("Code,Value,Valid over $50\nA,50.00,yes\n", "--drop 'Valid over $50'")
+	result("Code,Value,Only Ann's\nA,50.00,yes\n", `--drop 'Only Ann'\''s'`)
 }

@@ -20,15 +20,15 @@ import (
 
 // SheetText escapes text so that a spreadsheet neither evaluates nor reformats it.
 func SheetText(text string) string {
-	if changed(text) && !isNumber(text) {
-		return "'" + runsWithin.ReplaceAllString(text, "$1'$2")
+	if needsSheetEscape(text) && !isNumber(text) {
+		return "'" + embeddedFormula.ReplaceAllString(text, "$1'$2")
 	}
 	return text
 }
 
 var (
-	runsWithin   = regexp.MustCompile(`([;\r\n])([ "]*[=+\-@\t'])`)
-	markedWithin = regexp.MustCompile(`([;\r\n])'([ "]*[=+\-@\t'])`)
+	embeddedFormula        = regexp.MustCompile(`([;\r\n])([ "]*[=+\-@\t'])`)
+	escapedEmbeddedFormula = regexp.MustCompile(`([;\r\n])'([ "]*[=+\-@\t'])`)
 )
 
 // GuardedText escapes only formulas, for machine-readable files that may be opened in a
@@ -44,27 +44,27 @@ func GuardedText(text string) string {
 func isNumber(text string) bool {
 	whole, behind, point := strings.Cut(strings.TrimPrefix(text, "-"), ".")
 	isDigits := func(s string) bool { return s != "" && strings.Trim(s, digits) == "" }
-	return isDigits(whole) && (whole == "0" || whole[0] != '0') && (!point || isDigits(behind)) && len(whole)+len(behind) <= digitsKept
+	return isDigits(whole) && (whole == "0" || whole[0] != '0') && (!point || isDigits(behind)) && len(whole)+len(behind) <= sheetPrecision
 }
 
 // FromSheet reverses SheetText, including that of earlier releases.
 func FromSheet(cell string) string {
-	if len(cell) > 1 && cell[0] == '\'' && changed(cell[1:]) {
-		return markedWithin.ReplaceAllString(cell[1:], "$1$2")
+	if len(cell) > 1 && cell[0] == '\'' && needsSheetEscape(cell[1:]) {
+		return escapedEmbeddedFormula.ReplaceAllString(cell[1:], "$1$2")
 	}
 	return cell
 }
 
-// digitsKept is how many digits of a number a spreadsheet keeps.
-const digitsKept = 15
+// sheetPrecision is how many digits of a number a spreadsheet keeps.
+const sheetPrecision = 15
 
-// changed reports whether a spreadsheet would evaluate or reformat text.
-func changed(text string) bool {
+// needsSheetEscape reports whether a spreadsheet would evaluate or reformat text.
+func needsSheetEscape(text string) bool {
 	if text == "" || Computed(text) {
 		return text != ""
 	}
 	if strings.ContainsAny(text, ";\r\n") {
-		return runsWithin.MatchString(text)
+		return embeddedFormula.MatchString(text)
 	}
 	first, last, runs := 0, 0, 0 // digit count, end of the last letter, and runs of letters
 	word := ""
@@ -94,7 +94,7 @@ func changed(text string) bool {
 	case first == 0:
 		return false
 	case plain:
-		return first > digitsKept || first > 1 && text[0] == '0'
+		return first > sheetPrecision || first > 1 && text[0] == '0'
 	case runs == 0:
 		return true // 12.5, 3-4, 10:30, 2026-11-23, 10 %
 	case word == "e" || word == "d" || word == "am" || word == "pm" || word == "a" || word == "p":
@@ -140,7 +140,7 @@ func (s *sheetWriter) Write(p []byte) (int, error) {
 		case b == '"':
 			s.quoted = !s.quoted // an escaped quote toggles twice
 		case !s.quoted && (b == ',' || b == '\n'):
-			s.end()
+			s.flushCell()
 			s.out.WriteByte(b)
 			if s.column++; b == '\n' {
 				s.column, s.header = 0, true
@@ -157,7 +157,7 @@ func (s *sheetWriter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func (s *sheetWriter) end() {
+func (s *sheetWriter) flushCell() {
 	cell := string(s.cell)
 	s.cell = s.cell[:0]
 	quoted := len(cell) > 1 && cell[0] == '"'
@@ -169,7 +169,7 @@ func (s *sheetWriter) end() {
 	switch {
 	case !s.header && s.codes && strings.EqualFold(text, "code"):
 		s.code = s.column
-	case s.header && s.column == s.code && text == plain && plain != "" && (changed(plain) || noCode(plain) != ""):
+	case s.header && s.column == s.code && text == plain && plain != "" && (needsSheetEscape(plain) || checkCode(plain) != ""):
 		text = "'" + text // the code 12.50 is not 12.5
 	}
 	if quoted || strings.ContainsAny(text, "\",\n\r") {

@@ -8,7 +8,7 @@ import (
 )
 
 // Without it a customer's name runs as a formula where a spreadsheet cuts rows at semicolons, or comes back changed.
-func TestNothingRunsBehindASemicolon(t *testing.T) {
+func TestFormulaAfterSemicolonIsEscaped(t *testing.T) {
 	if got := SheetText("Eva;=1+1"); got != "'Eva;'=1+1" || SheetText("Eva; Adam") != "Eva; Adam" {
 		t.Errorf("%q", got)
 	}

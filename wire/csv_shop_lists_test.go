@@ -60,7 +60,7 @@ func shopList(t *testing.T, file, want string) {
 
 // Without this a list is refused for what a database, a screen or a person writes where a code has no end, or for
 // the month on a card.
-func TestEndsAsPeopleAndDatabasesWriteThem(t *testing.T) {
+func TestExpirationFormats(t *testing.T) {
 	for _, none := range []string{`\N`, "(null)", "[NULL]", "<null>", "NaT", "No", "False", "nein", "∞", "ongoing", "kein", "aucune"} {
 		shopList(t, "Code,Discount,Expires\nA,10%,"+none+"\n", "A-10%")
 	}
@@ -73,8 +73,8 @@ func TestEndsAsPeopleAndDatabasesWriteThem(t *testing.T) {
 	} {
 		shopList(t, "Code,Discount,Expires\nA,10%,\""+moment+"\"\n", "A-10% 2028-12-31T23:59")
 	}
-	for _, unclear := range []string{"Dec 28", "12/28", "13/2028", "yes", "2028"} {
-		shopList(t, "Code,Discount,Expires\nA,10%,"+unclear+"\n", fmt.Sprintf(`(Expires is %q, which is not a recognized date…`, unclear))
+	for _, problems := range []string{"Dec 28", "12/28", "13/2028", "yes", "2028"} {
+		shopList(t, "Code,Discount,Expires\nA,10%,"+problems+"\n", fmt.Sprintf(`(Expires is %q, which is not a recognized date…`, problems))
 	}
 }
 
@@ -107,7 +107,7 @@ func TestDiscountsWithAMinus(t *testing.T) {
 }
 
 // Without this the list of a small shop is refused, whose columns say Left and Used.
-func TestWhatIsLeftOfCards(t *testing.T) {
+func TestCardBalanceColumns(t *testing.T) {
 	shopList(t, "Gift card,Amount,Used,Left\nA,€50,€12.50,€37.50\nB,€50,€0,€50\n", `A=3750/5000{"Used":"€12.50"} B=5000/5000{"Used":"€0"}`)
 	shopList(t, "Code,Gift value,Remaining,Spent\nA,50.00,12.50,37.50\nB,50.00,50.00,0.00\n", `A=1250/5000{"Spent":"37.50"} B=5000/5000`)
 	shopList(t, "Gift card,Amount,Redeemed\nA,€50,€12.50\nB,€50,€0\n", "A=3750/5000 B=5000/5000")
@@ -235,10 +235,10 @@ func TestHeadersOfTillsAndInterfaces(t *testing.T) {
 	shopList(t, "Code,Amount Type,Amount\nA,percent,10\n", "A-10%")
 	shopList(t, "Card number,Balance,Activated\nA,12.50,2026-01-04\nB,12.50,no\nC,12.50,yes\n", `A=1250{"Activated":"2026-01-04"} B=1250 off C=1250`)
 	shopList(t, "Code,Discount type,Value\nA,fixed amount,-5.0\n", "refused: Value is \"5.0\" in line 2, and the unit of amounts is ambiguous. Use --amounts major for 5.00 EUR…")
-	how := utcEuros()
-	how.Zone = "Europe/Berlin"
+	opts := utcEuros()
+	opts.Zone = "Europe/Berlin"
 	for _, name := range []string{"Expires (UTC)", "Expires UTC", "Redeem By (GMT)"} {
-		if got := understood(t, "Code,Discount,"+name+"\nA,10%,2028-12-31 22:59\nB,10%,2028-12-31T23:59:00+01:00\nC,10%,2028-12-31\n", how, saidOf); got != "A-10% 2028-12-31T22:59 B-10% 2028-12-31T22:59 C-10% 2028-12-31T23:00" {
+		if got := understood(t, "Code,Discount,"+name+"\nA,10%,2028-12-31 22:59\nB,10%,2028-12-31T23:59:00+01:00\nC,10%,2028-12-31\n", opts, saidOf); got != "A-10% 2028-12-31T22:59 B-10% 2028-12-31T22:59 C-10% 2028-12-31T23:00" {
 			t.Errorf("%s: %s", name, got)
 		}
 	}

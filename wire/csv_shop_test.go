@@ -39,8 +39,8 @@ func TestCodesThatWereUsedInPart(t *testing.T) {
 			t.Errorf("%q:\n got %s\nwant %s", file, got, want)
 		}
 	}
-	bad := func(said string) string {
-		return fmt.Sprintf("(is marked as used (%q), but the remainder is unknown: set gift_balance or redeemed_quantity)", said)
+	bad := func(tokens string) string {
+		return fmt.Sprintf("(is marked as used (%q), but the remainder is unknown: set gift_balance or redeemed_quantity)", tokens)
 	}
 	is("Code,Discount,Limit,Status\nA,10%,100,partially redeemed\nB,10%,1,partly used\nC,10%,100,unused\n", bad("partially redeemed")+" "+bad("partly used")+" C:0")
 	is("Code,Discount,Limit,Used,Status\nA,10%,100,40,partially redeemed\n", "A:40")

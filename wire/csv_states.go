@@ -9,9 +9,9 @@ import (
 
 // csvBlocked parses the inverse of "active", as a flag or a date such as "Deleted at".
 func csvBlocked(row *csvRow, cell string) *FieldError {
-	if row.how != nil && row.isDay(cell) {
+	if row.analyzer != nil && row.isDay(cell) {
 		if name := foldName(row.column.plain); !hasWord(vocabulary.EndedNames, name) {
-			row.off = true
+			row.disabled = true
 			return nil
 		}
 		return row.date(cell, true, func(r *csvRow) *Time { return &r.out.ExpirationDate })
@@ -20,14 +20,14 @@ func csvBlocked(row *csvRow, cell string) *FieldError {
 	if bad := row.flag(cell, func(*csvRow) *Opt[bool] { return &blocked }); bad != nil {
 		return bad
 	}
-	row.off = row.off || blocked.Or(false)
+	row.disabled = row.disabled || blocked.Or(false)
 	return nil
 }
 
 // csvValid parses an active flag, an expiration date or a date range.
 func csvValid(row *csvRow, cell string) *FieldError {
-	if works, said := spelling.YesNo(cell); said {
-		row.off = row.off || !works
+	if works, ok := spelling.YesNo(cell); ok {
+		row.disabled = row.disabled || !works
 		return nil
 	}
 	if row.isDay(cell) {
@@ -36,7 +36,7 @@ func csvValid(row *csvRow, cell string) *FieldError {
 	if isPlaceholder(cell) {
 		return nil
 	}
-	if read, bad := row.endInWords(cell); read {
+	if read, bad := row.parseExpiryPhrase(cell); read {
 		return bad
 	}
 	return csvUnknown(false)(row, cell)
@@ -47,6 +47,6 @@ func (row *csvRow) isDay(cell string) bool {
 	if strings.Trim(cell, digits) == "" {
 		return false
 	}
-	when := row.how.readDate(cell)
+	when := row.analyzer.readDate(cell)
 	return !when.none && when.wrong == ""
 }

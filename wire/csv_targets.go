@@ -42,49 +42,49 @@ func csvNames(at func(*csvRow) *[]string) func(*csvRow, string) *FieldError {
 func (row *csvRow) targets(cell string, only, except func(*csvRow, string) *FieldError) *FieldError {
 	// In "5.00 off shoes" or "at most 20.00", people mean per order. The applicable_to column means
 	// per line.
-	row.offOnce = row.column.meant || row.column.fixed
-	if !row.column.meant {
+	row.offOnce = row.column.mapped || row.column.fromFix
+	if !row.column.mapped {
 		return only(row, cell)
 	}
-	if row.column.fixed {
-		return only(row, withBars([]string{cell}))
+	if row.column.fromFix {
+		return only(row, joinTargets([]string{cell}))
 	}
-	if limitsNothing(cell) || isPlaceholder(cell) {
+	if isUnrestricted(cell) || isPlaceholder(cell) {
 		return nil
 	}
 	row.inPhrase = true
-	said, set := strings.Fields(strings.NewReplacer("(", " ", ")", " ").Replace(cell)), only
-	but := slices.IndexFunc(said, func(word string) bool { return isName(vocabulary.ButWords, foldName(word)) })
-	if but >= 0 && but < len(said)-1 {
-		if before := strings.Join(said[:but], " "); before != "" && !limitsNothing(before) { // shoes except sale
-			if bad := only(row, withBars(said[:but])); bad != nil {
+	tokens, set := strings.Fields(strings.NewReplacer("(", " ", ")", " ").Replace(cell)), only
+	but := slices.IndexFunc(tokens, func(word string) bool { return isName(vocabulary.ButWords, foldName(word)) })
+	if but >= 0 && but < len(tokens)-1 {
+		if before := strings.Join(tokens[:but], " "); before != "" && !isUnrestricted(before) { // shoes except sale
+			if bad := only(row, joinTargets(tokens[:but])); bad != nil {
 				return bad
 			}
 		}
-		said, set = said[but+1:], except
+		tokens, set = tokens[but+1:], except
 	}
-	return set(row, withBars(said))
+	return set(row, joinTargets(tokens))
 }
 
-// withBars replaces commas with | and trims words such as "only".
-func withBars(said []string) string {
-	beside := func(word string) bool { return len(said) > 1 && isName(vocabulary.BesideTargetWords, foldName(word)) }
-	for len(said) > 0 && beside(said[0]) {
-		said = said[1:]
+// joinTargets replaces commas with | and trims words such as "only".
+func joinTargets(tokens []string) string {
+	beside := func(word string) bool { return len(tokens) > 1 && isName(vocabulary.BesideTargetWords, foldName(word)) }
+	for len(tokens) > 0 && beside(tokens[0]) {
+		tokens = tokens[1:]
 	}
-	for len(said) > 0 && beside(said[len(said)-1]) {
-		said = said[:len(said)-1]
+	for len(tokens) > 0 && beside(tokens[len(tokens)-1]) {
+		tokens = tokens[:len(tokens)-1]
 	}
-	return strings.NewReplacer(",", "|", ";", "|").Replace(strings.Join(said, " "))
+	return strings.NewReplacer(",", "|", ";", "|").Replace(strings.Join(tokens, " "))
 }
 
 // finishTargets sets the discount's targets, and records past users as unknown if that was
 // accepted.
 func (row *csvRow) finishTargets() *FieldError {
-	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.byNobody || row.forEach || row.how.mayLose(UsersColumn)) {
+	if used := &row.out.Redemption; used.RedeemedQuantity.Or(0) > 0 && used.RedeemedBy == nil && (row.anonymousUses || row.forEach || row.analyzer.mayLose(UsersColumn)) {
 		used.RedeemedBy = &Users{}
 	}
-	if row.how != nil && (row.out.Gift != nil || row.kindSoFar() == VoucherGift) && (row.offOnce || row.applicableTo == nil) {
+	if row.analyzer != nil && (row.out.Gift != nil || row.kindSoFar() == VoucherGift) && (row.offOnce || row.applicableTo == nil) {
 		row.finishCardTargets()
 		return nil
 	}
@@ -93,12 +93,12 @@ func (row *csvRow) finishTargets() *FieldError {
 		if d == nil && row.kindSoFar() != VoucherDiscount {
 			return fieldErr(KeyInvalidPayload, "except", "has exclusions, but the row has no discount")
 		}
-		row.how.noteCollections(c.ExceptCollections)
+		row.analyzer.noteCollections(c.ExceptCollections)
 	}
-	if row.discountSaid && d != nil {
-		for _, one := range d.ApplicableTo {
-			if one.Object == objectCollection {
-				row.how.noteCollections([]string{one.ID})
+	if row.discountFromFix && d != nil {
+		for _, item := range d.ApplicableTo {
+			if item.Object == objectCollection {
+				row.analyzer.noteCollections([]string{item.ID})
 			}
 		}
 	}
@@ -127,10 +127,10 @@ func (row *csvRow) finishTargets() *FieldError {
 	if d.Type == DiscountPercent && d.AmountLimit.Set && row.offOnce {
 		d.AggregatedAmountLimit, d.AmountLimit = d.AmountLimit, Opt[int64]{}
 	}
-	if d == row.given && d.Buy != nil { // the qualifying purchase must be of the same products
+	if d == row.freeItem && d.Buy != nil { // the qualifying purchase must be of the same products
 		d.Buy.Of = d.ApplicableTo
 	}
-	row.how.noteCollections(row.collections)
+	row.analyzer.noteCollections(row.collections)
 	return nil
 }
 
@@ -144,17 +144,17 @@ func (row *csvRow) finishCardTargets() {
 	c.OnlyProducts, c.OnlyCollections = row.applicableTo, row.collections
 	c.WithoutProducts, c.WithoutCollections = append(c.WithoutProducts, c.ExceptProducts...), c.ExceptCollections
 	c.ExceptProducts, c.ExceptCollections = nil, nil
-	row.how.noteCollections(slices.Concat(c.OnlyCollections, c.WithoutCollections))
+	row.analyzer.noteCollections(slices.Concat(c.OnlyCollections, c.WithoutCollections))
 }
 
-func (u *understanding) noteCollections(names []string) {
+func (a *analyzer) noteCollections(names []string) {
 	for _, name := range names {
-		if len(u.collections) <= CollectionsNamedMax && !slices.Contains(u.collections, name) {
-			u.collections = append(u.collections, strings.Clone(name))
+		if len(a.collections) <= CollectionsNamedMax && !slices.Contains(a.collections, name) {
+			a.collections = append(a.collections, strings.Clone(name))
 		}
 	}
 }
 
 // Collections returns up to CollectionsNamedMax+1 collections named by rows. Call it after the last
 // row.
-func (v *VoucherCSV) Collections() []string { return v.how.collections }
+func (v *VoucherCSV) Collections() []string { return v.analyzer.collections }

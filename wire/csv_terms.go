@@ -14,21 +14,21 @@ var termSigns = strings.NewReplacer("(", " ", ")", " ", ", ", " ", "%", "% ")
 
 // withoutTerms records the terms in cell and returns the bare value.
 func (row *csvRow) withoutTerms(cell string) string {
-	if row.how == nil || !strings.ContainsAny(cell, " (") {
+	if row.analyzer == nil || !strings.ContainsAny(cell, " (") {
 		return cell
 	}
 	if isName(vocabulary.HalfCells, foldName(cell)) {
 		return "50%"
 	}
-	said := strings.Fields(termSigns.Replace(cell))
-	at := slices.IndexFunc(said, isTermWord)
+	tokens := strings.Fields(termSigns.Replace(cell))
+	at := slices.IndexFunc(tokens, isTermWord)
 	if at < 1 {
 		return cell
 	}
-	value := strings.Join(said[:at], " ")
-	gives, wrong := parseFigure(value)
-	terms, ok := row.termsOf(said[at:], cell, gives.percent)
-	if wrong != "" || !ok || len(terms) == 0 {
+	value := strings.Join(tokens[:at], " ")
+	gives, problem := parseNumeral(value)
+	terms, ok := row.termsOf(tokens[at:], cell, gives.percent)
+	if problem != "" || !ok || len(terms) == 0 {
 		return cell
 	}
 	row.money, row.inPhrase = append(row.money, terms...), true
@@ -40,25 +40,25 @@ func isTermWord(word string) bool {
 }
 
 // termsOf parses a sequence of keywords, each followed by an amount.
-func (row *csvRow) termsOf(said []string, cell string, percent bool) (terms []csvMoney, ok bool) {
+func (row *csvRow) termsOf(tokens []string, cell string, percent bool) (terms []csvMoney, ok bool) {
 	for {
-		begin := slices.IndexFunc(said, func(word string) bool { return !isTermWord(word) })
+		begin := slices.IndexFunc(tokens, func(word string) bool { return !isTermWord(word) })
 		if begin < 0 {
 			return terms, true
 		}
-		end := len(said)
-		if next := slices.IndexFunc(said[begin:], isTermWord); next >= 0 {
+		end := len(tokens)
+		if next := slices.IndexFunc(tokens[begin:], isTermWord); next >= 0 {
 			end = begin + next
 		}
 		has := func(list string) bool {
-			return slices.ContainsFunc(said[:begin], func(word string) bool { return isName(list, foldName(word)) })
+			return slices.ContainsFunc(tokens[:begin], func(word string) bool { return isName(list, foldName(word)) })
 		}
-		f, wrong := parseFigure(strings.TrimSuffix(strings.Join(said[begin:end], " "), "+"))
+		f, problem := parseNumeral(strings.TrimSuffix(strings.Join(tokens[begin:end], " "), "+"))
 		column := *row.column
 		column.unit, f.major = "", true
 		term := csvMoney{column: &column, cell: cell, figure: f}
 		switch {
-		case wrong != "" || f.percent || f.currency != "" && currenciesOf(f.currency) == "":
+		case problem != "" || f.percent || f.currency != "" && currenciesOf(f.currency) == "":
 			return nil, false
 		case has(vocabulary.LeastWords), f.currency != "" && has(" off ") && !has(vocabulary.MostWords):
 			column.name, term.at = "minimum_order_amount", func(r *csvRow) *Opt[int64] { return &r.conditions().MinimumAmount }
@@ -68,6 +68,6 @@ func (row *csvRow) termsOf(said []string, cell string, percent bool) (terms []cs
 		default:
 			return nil, false
 		}
-		terms, said = append(terms, term), said[end:]
+		terms, tokens = append(terms, term), tokens[end:]
 	}
 }

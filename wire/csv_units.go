@@ -10,31 +10,31 @@ import (
 
 // countedHeader maps a header that starts or ends with a word such as "count".
 func countedHeader(header string) (plain string, m meaning, ok bool) {
-	said := words(header)
-	n := len(said)
+	tokens := words(header)
+	n := len(tokens)
 	switch {
 	case n < 2:
 		return "", m, false
-	case hasWord(vocabulary.CountWords, said[n-1]):
-		said = said[:n-1]
-	case hasWord(vocabulary.CountWords, said[0]):
-		said = said[1:]
+	case hasWord(vocabulary.CountWords, tokens[n-1]):
+		tokens = tokens[:n-1]
+	case hasWord(vocabulary.CountWords, tokens[0]):
+		tokens = tokens[1:]
 	default:
 		return "", m, false
 	}
-	plain = strings.Join(said, " ")
+	plain = strings.Join(tokens, " ")
 	m = meaningOfColumn(plain, false)
 	switch {
 	case m.name == "spent":
 		m.name = "redeemed_quantity"
-	case m.name == "" && (isName(vocabulary.LeftNames, foldName(plain)) || columnOfFile(foldName(plain)) == "usable"):
+	case m.name == "" && (isName(vocabulary.LeftNames, foldName(plain)) || lookupHeaderAlias(foldName(plain)) == "usable"):
 		m.name = "uses_left"
 	}
 	return plain, m, hasWord(" redeemed_quantity uses_left redemption_quantity redemption_per_customer ", m.name)
 }
 
-// besideUnit maps a header followed by a unit or a bracketed remark.
-func besideUnit(plain, unit string) (m meaning, ok bool) {
+// meaningWithUnit maps a header followed by a unit or a bracketed remark.
+func meaningWithUnit(plain, unit string) (m meaning, ok bool) {
 	m = meaningOfColumn(plain, false)
 	folded := foldName(plain)
 	switch {
@@ -43,56 +43,56 @@ func besideUnit(plain, unit string) (m meaning, ok bool) {
 	case unit == "%":
 	case m.name == "spent":
 		m.name = "redeemed_amount"
-	case m.name == "uses_left", m.name == "" && (isName(vocabulary.LeftNames, folded) || columnOfFile(folded) == "usable"):
+	case m.name == "uses_left", m.name == "" && (isName(vocabulary.LeftNames, folded) || lookupHeaderAlias(folded) == "usable"):
 		m.name = "gift_balance"
 	}
-	return m, unitOfMoney(m.name, folded)
+	return m, isAmountColumn(m.name, folded)
 }
 
-// askUnit records a question about the unit and returns its message.
-func (u *understanding) askUnit(at place, currency string) string {
-	major, minor, _ := u.either(at, currency)
-	u.doubts = append(u.doubts, Doubt{Kind: QuestionAmounts, Column: at.column, Cell: at.cell, Line: at.line,
+// unitQuestion records a question about the unit and returns its message.
+func (a *analyzer) unitQuestion(at cellRef, currency string) string {
+	major, minor, _ := a.formatBothUnits(at, currency)
+	a.questions = append(a.questions, Doubt{Kind: QuestionAmounts, Column: at.column, Cell: at.cell, Line: at.line,
 		Ways: []ImportChoice{{Means: AmountsMajor, Value: major}, {Means: AmountsMinor, Value: minor}}})
 	return fmt.Sprintf("%s, and the unit of amounts is ambiguous. Use --amounts major for %s, or --amounts minor for %s", at, major, minor)
 }
 
-// either formats an amount in both units. both is false if it overflows in major units.
-func (u *understanding) either(at place, currency string) (major, minor string, both bool) {
-	f, _ := parseFigure(at.cell)
-	d, _ := u.decimal(&f)
+// formatBothUnits formats an amount in both units. both is false if it overflows in major units.
+func (a *analyzer) formatBothUnits(at cellRef, currency string) (major, minor string, both bool) {
+	f, _ := parseNumeral(at.cell)
+	d, _ := a.decimal(&f)
 	large, both := d.scaled(exponent(currency))
-	small, _ := u.smallest(d, currency)
+	small, _ := a.toMinorUnits(d, currency)
 	return Money(large, currency), Money(small, currency), both
 }
 
-// supposed returns a note if the unit was assumed, or "". Programs write integers in minor units,
+// assumedUnitNote returns a note if the unit was assumed, or "". Programs write integers in minor units,
 // but people use major units.
-func (u *understanding) supposed() string {
-	s := u.amounts.supposed
+func (a *analyzer) assumedUnitNote() string {
+	s := a.amounts.supposed
 	if s.known.line == 0 {
 		return ""
 	}
-	major, minor, both := u.either(s.known, s.currency)
+	major, minor, both := a.formatBothUnits(s.known, s.currency)
 	if !both {
 		return ""
 	}
 	return fmt.Sprintf("%s, and is read as %s: the unit of amounts is ambiguous. Use --amounts major for %s, or --amounts minor for %s", s.known, minor, major, minor)
 }
 
-// smallest converts the source system's minor units to Scrip's.
-func (u *understanding) smallest(d decimal, currency string) (minor int64, whole bool) {
-	theirs, differ := u.theirs[currency]
+// toMinorUnits converts the source system's minor units to Scrip's.
+func (a *analyzer) toMinorUnits(d decimal, currency string) (minor int64, whole bool) {
+	source, differ := a.sourceExponents[currency]
 	if !differ {
 		return d.scaled(0)
 	}
-	d.places += theirs
-	return d.scaled(u.digits(currency))
+	d.places += source
+	return d.scaled(a.digits(currency))
 }
 
 // hasUnits reports whether a currency's major and minor units differ.
-func (u *understanding) hasUnits(currency string) bool {
-	return u.digits(currency) > 0 || u.theirs[currency] > 0
+func (a *analyzer) hasUnits(currency string) bool {
+	return a.digits(currency) > 0 || a.sourceExponents[currency] > 0
 }
 
 // Money formats minor units for display, as in 12.50 EUR.
@@ -104,9 +104,9 @@ func Money(amount int64, currency string) string {
 // withoutCents lists currencies whose ISO 4217 minor unit is unused, so three decimals never occur.
 const withoutCents = " HUF IDR COP TWD IRR LBP LAK MMK ALL AMD TZS UZS CRC "
 
-// thousand returns the thousands separator in an amount like 2.000 Ft: 0 for point, 1 for comma. It
+// thousandsSeparator returns the thousands separator in an amount like 2.000 Ft: 0 for point, 1 for comma. It
 // returns -1 if the amount is unambiguous or may have three decimals.
-func (f *numeral) thousand(currency string) int {
+func (f *numeral) thousandsSeparator(currency string) int {
 	switch {
 	case !f.point.ok || !f.comma.ok || f.point.same(f.comma) || currency == "" || exponent(currency) > 0 && !hasWord(withoutCents, currency):
 	case f.point.places == 3 && f.comma.places == 0:
@@ -117,22 +117,22 @@ func (f *numeral) thousand(currency string) int {
 	return -1
 }
 
-// settleThousands infers the decimal separator from thousands separators.
-func (u *understanding) settleThousands() {
-	s := &u.amounts
+// resolveThousands infers the decimal separator from thousands separators.
+func (a *analyzer) resolveThousands() {
+	s := &a.amounts
 	point, comma := s.thousands[0].line > 0, s.thousands[1].line > 0
 	switch {
-	case u.Decimal != "" || s.open.line > 0:
+	case a.Decimal != "" || s.open.line > 0:
 	case point && comma:
 		s.open = s.thousands[0]
 	case point:
-		u.Decimal = ","
+		a.Decimal = ","
 	case comma:
-		u.Decimal = "."
+		a.Decimal = "."
 	}
 }
 
-// unread reports whether any amount needed the decimal separator before it was inferred.
-func (s *amountsSeen) unread() bool {
+// needsReread reports whether any amount needed the decimal separator before it was inferred.
+func (s *amountStats) needsReread() bool {
 	return s.open.line+s.thousands[0].line+s.thousands[1].line > 0
 }

@@ -19,7 +19,7 @@ func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 		return csvFlag(func(row *csvRow) *Opt[bool] { return &row.once })
 	case "uses_left":
 		return func(row *csvRow, cell string) *FieldError {
-			if row.how.Type == VoucherGift { // it may have been spent in part
+			if row.analyzer.Type == VoucherGift { // it may have been spent in part
 				return csvLeftOrUsed(true)(row, cell)
 			}
 			if isZeroAsDash(cell) {
@@ -39,14 +39,14 @@ func usesSetterOf(name string) func(*csvRow, string) *FieldError {
 
 // csvUses parses a usage count or a yes/no flag.
 func csvUses(row *csvRow, cell string) *FieldError {
-	if row.how != nil && row.saysUsed(cell) {
+	if row.analyzer != nil && row.parseUsedFlag(cell) {
 		return nil
 	}
-	if row.usedOf(cell) {
+	if row.parseUsageRatio(cell) {
 		return nil
 	}
-	if row.how != nil && row.column.mayHaveSpent(cell) {
-		row.usedMoney = csvAside{row.column, cell}
+	if row.analyzer != nil && row.column.mayHaveSpent(cell) {
+		row.usedMoney = deferredCell{row.column, cell}
 		return nil
 	}
 	return countUses(row, cell)
@@ -62,41 +62,41 @@ func (c *csvColumn) mayHaveSpent(cell string) bool {
 	if _, plain := plainDigits([]byte(cell)); plain {
 		return false
 	}
-	f, wrong := parseFigure(cell)
-	return wrong == "" && !f.percent && (currenciesOf(f.currency) != "" || c.spends && f.currency == "" && (f.price || f.point.places == 2 || f.comma.places == 2))
+	f, problem := parseNumeral(cell)
+	return problem == "" && !f.percent && (currenciesOf(f.currency) != "" || c.spends && f.currency == "" && (f.price || f.point.places == 2 || f.comma.places == 2))
 }
 
-// settleUsedMoney parses such a cell as spend for a card and as a count otherwise. It runs before
+// resolveUsedMoney parses such a cell as spend for a card and as a count otherwise. It runs before
 // amounts are resolved.
-func (row *csvRow) settleUsedMoney() *FieldError {
-	said := row.usedMoney
-	if said.column == nil {
+func (row *csvRow) resolveUsedMoney() *FieldError {
+	used := row.usedMoney
+	if used.column == nil {
 		return nil
 	}
-	row.column = said.column
+	row.column = used.column
 	kind := row.kindSoFar()
-	if kind == VoucherGift || kind == "" && row.discountType == "" && row.discount == nil && (row.how.ofCards || slices.ContainsFunc(row.money, isOfCard)) {
-		return under(said.column.header, setterOf("redeemed_amount")(row, said.cell))
+	if kind == VoucherGift || kind == "" && row.discountType == "" && row.discount == nil && (row.analyzer.cardFile || slices.ContainsFunc(row.money, isCardAmount)) {
+		return prefixField(used.column.header, setterOf("redeemed_amount")(row, used.cell))
 	}
-	return under(said.column.header, countUses(row, said.cell))
+	return prefixField(used.column.header, countUses(row, used.cell))
 }
 
-// hasSpentUntold reports whether a card is partly used by an unknown amount.
-func (row *csvRow) hasSpentUntold() bool {
+// hasUnknownSpend reports whether a card is partly used by an unknown amount.
+func (row *csvRow) hasUnknownSpend() bool {
 	r := &row.out.Redemption
 	return r.RedeemedQuantity.Or(0) > 0 && r.RedeemedAmount.Or(0) == 0 && r.Quantity != r.RedeemedQuantity
 }
 
 // csvPerCustomer parses the per-customer limit. POS systems write 0 for none.
 func csvPerCustomer(row *csvRow, cell string) *FieldError {
-	if said := strings.TrimSpace(cell); row.how != nil && (said == "0" || said == "-1") {
+	if text := strings.TrimSpace(cell); row.analyzer != nil && (text == "0" || text == "-1") {
 		return nil
 	}
 	return csvCount(func(r *csvRow) *Opt[int64] { return &r.out.Redemption.PerCustomer })(row, cell)
 }
 
-// saysUsed parses a yes/no usage flag. Digits are excluded, since they may be counts.
-func (row *csvRow) saysUsed(cell string) bool {
+// parseUsedFlag parses a yes/no usage flag. Digits are excluded, since they may be counts.
+func (row *csvRow) parseUsedFlag(cell string) bool {
 	yes, ok := spelling.YesNo(cell)
 	if !ok || strings.ContainsAny(cell, digits) {
 		return false
@@ -107,27 +107,27 @@ func (row *csvRow) saysUsed(cell string) bool {
 	return true
 }
 
-// usedOf parses a count and limit (3/100, 5 of 10, 2 / ∞) and reports whether cell has that form.
-func (row *csvRow) usedOf(cell string) bool {
-	if row == nil || row.how == nil {
+// parseUsageRatio parses a count and limit (3/100, 5 of 10, 2 / ∞) and reports whether cell has that form.
+func (row *csvRow) parseUsageRatio(cell string) bool {
+	if row == nil || row.analyzer == nil {
 		return false
 	}
-	used, most, is := parseUsedOf(cell)
+	used, limit, is := parseUsedOf(cell)
 	if is {
-		row.most, row.out.Redemption.RedeemedQuantity = most, Some(used)
+		row.maxUses, row.out.Redemption.RedeemedQuantity = limit, Some(used)
 	}
 	return is
 }
 
 // looksUsedOf is the stricter check for unmapped cells. It rejects 03/28 and 24/7.
 func looksUsedOf(cell string) bool {
-	used, most, is := parseUsedOf(cell)
-	return is && (most.Null || used <= most.Value) && (used == 0 || !strings.HasPrefix(cell, "0"))
+	used, limit, is := parseUsedOf(cell)
+	return is && (limit.Null || used <= limit.Value) && (used == 0 || !strings.HasPrefix(cell, "0"))
 }
 
-func parseUsedOf(cell string) (used int64, most Opt[int64], is bool) {
+func parseUsedOf(cell string) (used int64, maxUses Opt[int64], is bool) {
 	if !strings.ContainsAny(cell, digits) {
-		return 0, most, false
+		return 0, maxUses, false
 	}
 	for _, sign := range slices.Concat([]string{"/", " out of "}, vocabulary.Each(vocabulary.OfWords, " ", " ")) {
 		before, after, found := strings.Cut(strings.TrimSpace(cell), sign)
@@ -141,11 +141,11 @@ func parseUsedOf(cell string) (used int64, most Opt[int64], is bool) {
 		}
 		return used, Cleared[int64](), true
 	}
-	return 0, most, false
+	return 0, maxUses, false
 }
 
-// usesInWords parses a limit phrase: single use, 5 times, 1 per customer, first 50.
-func (row *csvRow) usesInWords(cell string) bool {
+// parseLimitPhrase parses a limit phrase: single use, 5 times, 1 per customer, first 50.
+func (row *csvRow) parseLimitPhrase(cell string) bool {
 	text, _ := withoutWords(strings.ToLower(strings.TrimSpace(cell)), vocabulary.BeforeLimitWords, "")
 	if at := strings.LastIndexByte(text, ' '); at > 0 && isName(vocabulary.BehindLimitWords, foldName(text[at+1:])) {
 		text = strings.TrimSpace(text[:at])
@@ -177,14 +177,14 @@ func (row *csvRow) usesInWords(cell string) bool {
 	return true
 }
 
-// settleUses derives limits from flags and remaining uses.
-func (row *csvRow) settleUses() *FieldError {
+// resolveUses derives limits from flags and remaining uses.
+func (row *csvRow) resolveUses() *FieldError {
 	r := &row.out.Redemption
-	if row.most.Set {
-		if r.Quantity.Set && r.Quantity != row.most {
+	if row.maxUses.Set {
+		if r.Quantity.Set && r.Quantity != row.maxUses {
 			return fieldErr(KeyInvalidPayload, "", "has conflicting usage limits in two columns")
 		}
-		r.Quantity = row.most
+		r.Quantity = row.maxUses
 	}
 	for _, f := range [...]struct {
 		said  Opt[bool]
@@ -199,7 +199,7 @@ func (row *csvRow) settleUses() *FieldError {
 			r.Quantity = Cleared[int64]()
 		}
 	}
-	if bad := row.settleUsable(); bad != nil {
+	if bad := row.checkUsable(); bad != nil {
 		return bad
 	}
 	left, ok := row.usesLeft.Get()
@@ -222,49 +222,49 @@ func (row *csvRow) settleUses() *FieldError {
 	return nil
 }
 
-// left rejects a code marked as used without a count or balance, which would be imported as new.
-func (row *csvRow) left() *FieldError {
+// checkRemaining rejects a code marked as used without a count or balance, which would be imported as new.
+func (row *csvRow) checkRemaining() *FieldError {
 	used := row.out.Redemption.RedeemedQuantity.Or(0) > 0
 	spent := used || row.gift.Balance.Or(1) == 0 || row.card.Balance.Or(1) == 0
-	told := used || row.gift.Balance.Set || row.card.Balance.Set || row.usesLeft.Set
-	if (row.usedUp == "" || spent) && (row.usedPart+row.usedAt == "" || told) {
+	known := used || row.gift.Balance.Set || row.card.Balance.Set || row.usesLeft.Set
+	if (row.usedUp == "" || spent) && (row.usedPart+row.usedAt == "" || known) {
 		return nil
 	}
 	if row.usedUp+row.usedPart == "" && row.out.Redemption.Quantity.Null { // unlimited, so still usable
 		return nil
 	}
-	if row.usedPart == "" && row.usedOnce() {
+	if row.usedPart == "" && row.isSingleUse() {
 		row.out.Redemption.RedeemedQuantity = Some[int64](1)
 		return nil
 	}
 	return fieldErr(KeyInvalidPayload, "", "is marked as used (%q), but the remainder is unknown: set gift_balance or redeemed_quantity",
-		shown(cmp.Or(row.usedUp, row.usedPart, row.usedAt)))
+		truncateCell(cmp.Or(row.usedUp, row.usedPart, row.usedAt)))
 }
 
-// saysWhen parses a usage date such as "Redeemed at".
-func (row *csvRow) saysWhen(cell string) bool {
-	if row == nil || row.how == nil || row.how.Type == VoucherGift || row.how.Type == VoucherLoyalty ||
+// parseUsedAt parses a usage date such as "Redeemed at".
+func (row *csvRow) parseUsedAt(cell string) bool {
+	if row == nil || row.analyzer == nil || row.analyzer.Type == VoucherGift || row.analyzer.Type == VoucherLoyalty ||
 		!slices.ContainsFunc(words(row.column.header), func(word string) bool { return hasWord(vocabulary.UsedWords, word) }) {
 		return false
 	}
-	if when := row.how.readDate(cell); when.none || when.wrong != "" || strings.Trim(cell, digits) == "" {
+	if when := row.analyzer.readDate(cell); when.none || when.wrong != "" || strings.Trim(cell, digits) == "" {
 		return false
 	}
 	row.usedAt = cell
 	return true
 }
 
-func (row *csvRow) usedOnce() bool {
+func (row *csvRow) isSingleUse() bool {
 	kind := row.out.Type
 	if kind == "" {
-		kind = row.how.Type
+		kind = row.analyzer.Type
 	}
 	if kind != VoucherDiscount && (kind != "" || row.discountType == "" && row.discount == nil) || row.gift.Amount.Set || row.gift.Balance.Set || row.card.Points.Set || row.card.Balance.Set {
 		return false
 	}
 	limit := row.out.Redemption.Quantity
 	if !limit.Set {
-		limit = row.how.Quantity
+		limit = row.analyzer.Quantity
 	}
 	uses, limited := limit.Get()
 	return !limit.Set || limited && uses == 1
@@ -276,14 +276,14 @@ func csvUsable(row *csvRow, cell string) *FieldError {
 	switch {
 	case isUnlimited(cell):
 		row.out.Redemption.Quantity = Cleared[int64]()
-	case plain && uses > 1 && row.how.Type == VoucherGift: // or money
+	case plain && uses > 1 && row.analyzer.Type == VoucherGift: // or money
 		return csvLeftOrUsed(true)(row, cell)
 	case plain && uses > 1:
-		row.usesLeft, row.usable = Some(uses), csvAside{row.column, cell}
-	case plain && uses == 1 && row.how.Type != VoucherGift:
-		row.usable = csvAside{row.column, cell}
-	case !row.usesInWords(cell):
-		if f, wrong := parseFigure(cell); wrong == "" && currenciesOf(f.currency) != "" {
+		row.usesLeft, row.usable = Some(uses), deferredCell{row.column, cell}
+	case plain && uses == 1 && row.analyzer.Type != VoucherGift:
+		row.usable = deferredCell{row.column, cell}
+	case !row.parseLimitPhrase(cell):
+		if f, problem := parseNumeral(cell); problem == "" && currenciesOf(f.currency) != "" {
 			return csvMoneyIn(func(r *csvRow) *Opt[int64] { return &r.gift.Balance })(row, cell)
 		}
 		return csvValid(row, cell)
@@ -291,9 +291,9 @@ func csvUsable(row *csvRow, cell string) *FieldError {
 	return nil
 }
 
-// settleUsable rejects a number that may be total or remaining uses, and a 1 that may be "yes" or
+// checkUsable rejects a number that may be total or remaining uses, and a 1 that may be "yes" or
 // one use.
-func (row *csvRow) settleUsable() *FieldError {
+func (row *csvRow) checkUsable() *FieldError {
 	r := &row.out.Redemption
 	if row.usable.column == nil {
 		return nil
@@ -301,14 +301,14 @@ func (row *csvRow) settleUsable() *FieldError {
 	limit, clear := r.Quantity, r.Quantity.Set || r.RedeemedQuantity.Or(0) == 0
 	if !row.usesLeft.Set {
 		if !limit.Set {
-			limit = row.how.Quantity
+			limit = row.analyzer.Quantity
 		}
 		clear = !limit.Set || limit == Some[int64](1)
 	}
 	if clear {
 		return nil
 	}
-	return under(row.usable.column.header, csvLeftOrUsed(true)(nil, row.usable.cell))
+	return prefixField(row.usable.column.header, csvLeftOrUsed(true)(nil, row.usable.cell))
 }
 
 // isZeroAsDash matches the accounting format for zero: a dash padded with spaces.
@@ -337,8 +337,8 @@ func isUnlimited(cell string) bool {
 		hasWord(vocabulary.UnlimitedCells, strings.ReplaceAll(strings.ToLower(strings.TrimSpace(cell)), " ", ""))
 }
 
-// settleSpent reads the spend column as a usage count for a discount in a file of cards.
-func (row *csvRow) settleSpent() *FieldError {
+// resolveSpent reads the spend column as a usage count for a discount in a file of cards.
+func (row *csvRow) resolveSpent() *FieldError {
 	isCard := row.out.Type == VoucherGift || row.out.Type == VoucherLoyalty || row.gift.Amount.Set || row.gift.Balance.Or(0) > 0
 	isDiscount := row.discount != nil || row.discountType != "" || row.value != "" || row.out.Type == VoucherDiscount
 	if row.spent == "" || isCard || !isDiscount || row.out.Redemption.RedeemedQuantity.Set {

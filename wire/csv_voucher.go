@@ -27,93 +27,93 @@ type Rows interface {
 // case and separators. Other columns become metadata if prefixed with "metadata.", or if they hold
 // text and their name suggests no restriction.
 type VoucherCSV struct {
-	rows      Rows
-	columns   []csvColumn
-	code      int // index of the code column
-	balance   int // index of the balance column in an analyzed file, or -1
-	spare     []VoucherImport
-	gifts     []Gift
-	codeText  string // raw code cell of the last row
-	export    bool   // the file is a Scrip export
-	guarded   bool   // the export may have apostrophe escapes
-	paths     bool   // some header is a field path of a custom export
-	unlimited bool   // an empty limit means unlimited
-	alone     bool
-	line      int // of the header
-	zone      *time.Location
-	how       *understanding // nil for strict parsing, as in jobs started by earlier versions
-	above     rowsAbove
-	cards     bool // has balance columns but no discount columns
-	unseen    bool
-	// unseenNames and cellBytes are the sizes of the omitted metadata keys and the row's cells.
-	unseenNames, cellBytes int
-	row                    csvRow        // last row read
-	made                   Discount      // backs its discount
-	studied                VoucherImport // reused result when the caller does not retain it
-	alike                  *alikeRows    // nil if caching is disabled
-	bare                   bool          // the last row has only a code
-	fixes                  fixes
-	strange                []strangeSeen
-	says                   verdict // of the last row
-	odd                    string  // outlier warning, for Unread
-	freed                  bool    // see Freed
+	rows         Rows
+	columns      []csvColumn
+	code         int // index of the code column
+	balance      int // index of the balance column in an analyzed file, or -1
+	spare        []VoucherImport
+	gifts        []Gift
+	codeText     string // raw code cell of the last row
+	export       bool   // the file is a Scrip export
+	guarded      bool   // the export may have apostrophe escapes
+	paths        bool   // some header is a field path of a custom export
+	unlimited    bool   // an empty limit means unlimited
+	codesOnly    bool
+	line         int // of the header
+	zone         *time.Location
+	analyzer     *analyzer // nil for strict parsing, as in jobs started by earlier versions
+	above        rowStats
+	cards        bool // has balance columns but no discount columns
+	skipMetadata bool
+	// skippedKeyBytes and cellBytes are the sizes of the omitted metadata keys and the row's cells.
+	skippedKeyBytes, cellBytes int
+	row                        csvRow        // last row read
+	discountBuf                Discount      // backs its discount
+	scratch                    VoucherImport // reused result when the caller does not retain it
+	cache                      *rowCache     // nil if caching is disabled
+	bare                       bool          // the last row has only a code
+	fixes                      fixes
+	unknownTypes               []unknownTypeStats
+	result                     rowResult // of the last row
+	outlier                    string    // outlier warning, for Unread
+	needsReview                bool      // see Freed
 }
 
 type csvColumn struct {
-	header string
-	plain  string                            // the header without a unit
-	unit   string                            // currency or % from the header
-	cents  bool                              // the header specifies minor units
-	utc    bool                              // the header specifies UTC
-	key    string                            // metadata key
-	name   string                            // name in vocabulary.Codes, or ""
-	first  bool                              // the first release recognized the header
-	set    func(*csvRow, string) *FieldError // nil: metadata
-	twin   int                               // earlier column for the same field, or -1
-	limits bool                              // restricts the users of any voucher type
-	pays   string                            // currency of its first amount, or ""
+	header      string
+	plain       string                            // the header without a unit
+	unit        string                            // currency or % from the header
+	cents       bool                              // the header specifies minor units
+	utc         bool                              // the header specifies UTC
+	key         string                            // metadata key
+	name        string                            // name in vocabulary.Codes, or ""
+	legacyName  bool                              // the first release recognized the header
+	set         func(*csvRow, string) *FieldError // nil: metadata
+	duplicateOf int                               // earlier column for the same field, or -1
+	limits      bool                              // restricts the users of any voucher type
+	currency    string                            // currency of its first amount, or ""
 	// dropping it would restore value or uses, or remove the discount
-	needed     bool
-	figures    figures // statistics for an unrecognized column
-	somebody   bool    // personal data, omitted from metadata
-	misspelt   bool    // the header nearly matches a significant column
-	fixed      bool
-	meant      bool           // mapped by the user
-	spends     bool           // a usage count whose header could also mean spend
-	callsKinds bool           // some cell names a voucher or discount type
-	state      *ColumnMeaning // the user's status mapping, if any
+	needed       bool
+	stats        columnStats // statistics for an unrecognized column
+	personal     bool        // personal data, omitted from metadata
+	misspelt     bool        // the header nearly matches a significant column
+	fromFix      bool
+	mapped       bool           // mapped by the user
+	spends       bool           // a usage count whose header could also mean spend
+	hasTypeNames bool           // some cell names a voucher or discount type
+	state        *ColumnMeaning // the user's status mapping, if any
 }
 
 // csvRow accumulates a row's cells. The discount and gift are built once all are read.
 type csvRow struct {
 	out                   *VoucherImport
 	zone                  *time.Location
-	how                   *understanding
+	analyzer              *analyzer
 	column                *csvColumn // current column
 	line                  int
 	money                 []csvMoney // in the order of the columns
-	off                   bool       // disabled by its status
+	disabled              bool       // disabled by its status
 	notYet                bool       // inactive until its start date
 	usedUp                string     // status meaning fully used
 	usedPart              string     // status meaning partly used
 	spent                 string     // spend cell in a file of cards
-	spentIn               *csvColumn
-	usedMoney             csvAside // money in the column of uses
-	usedAt                string   // the day on which the code was used
+	spentColumn           *csvColumn
+	usedMoney             deferredCell // money in the column of uses
+	usedAt                string       // the day on which the code was used
 	value                 string
-	valued                *csvColumn
-	settled               int64     // parsed value
+	valueColumn           *csvColumn
+	parsedValue           int64     // parsed value
 	discount              *Discount // complete discount
-	discountSaid          bool
+	discountFromFix       bool
 	discountType          string
 	dashed                bool   // the balance is an accounting dash, which discount rows also have
-	supposed              bool   // amount off inferred from the currency alone
+	inferred              bool   // amount off inferred from the currency alone
 	inWords               bool   // discountType came from a handwritten phrase
 	unit                  string // currency from that phrase
 	applicableTo          []string
 	collections           []string
 	offOnce               bool       // the amount applies once across all targets
-	given                 *Discount  // free item from an answer or correction
+	freeItem              *Discount  // free item from an answer or correction
 	balances              bool       // negative value in a file with a balance column
 	negative              string     // value with its minus
 	zero                  *csvColumn // column with a limit of 0
@@ -121,30 +121,30 @@ type csvRow struct {
 	unitType              string
 	effect                string
 	gift                  Gift
-	made                  *Discount // storage for a discount built from columns
+	discountBuf           *Discount // storage for a discount built from columns
 	card                  LoyaltyCard
 	metadata              []csvMember
 	limitUnknown          bool // see setUnlimited
 	usesLeft              Opt[int64]
-	usable                csvAside   // ambiguous count; see settleUsable
-	most                  Opt[int64] // the limit in 3/100
-	single, once          Opt[bool]  // single use, overall or per customer
-	forEach               bool       // a correction limits it for each customer
-	byNobody              bool       // the user accepted that past uses count toward no customer
-	rests                 string     // kind of question whose answer affects the value
-	began                 bool
+	usable                deferredCell // ambiguous count; see checkUsable
+	maxUses               Opt[int64]   // the limit in 3/100
+	single, once          Opt[bool]    // single use, overall or per customer
+	forEach               bool         // a correction limits it for each customer
+	anonymousUses         bool         // the user accepted that past uses count toward no customer
+	dependsOn             string       // kind of question whose answer affects the value
+	hasInitialBalance     bool
 	kind                  string // type chosen by the user
-	leftOut               string
-	strange               strange
-	unread                bool // the balance cell is not an amount
+	skipReason            string
+	unknownType           unknownType
+	invalidBalance        bool // the balance cell is not an amount
 	exclusive, combinable Opt[bool]
-	addressed             string   // owner's email, for a discount
-	named                 csvAside // other text in that column
-	leastItems            Opt[int64]
-	lasts                 lasting
+	recipient             string       // owner's email, for a discount
+	named                 deferredCell // other text in that column
+	minItems              Opt[int64]
+	expiry                relativeExpiry
 	inPhrase              bool // value or expiration parsed from a phrase
-	asides                []csvAside
-	unseen                bool
+	deferred              []deferredCell
+	skipMetadata          bool
 	cards                 bool
 	text                  []byte // metadata buffer
 }
@@ -187,129 +187,129 @@ func (v *VoucherCSV) Read() (*VoucherImport, error) {
 		return nil, err
 	}
 	cells = v.corrected(cells)
-	if no := v.leftOutByHand(); no != "" {
-		return nil, v.onPurpose(no)
+	if reason := v.userSkipReason(); reason != "" {
+		return nil, v.skipError(reason)
 	}
 	v.above.read++
-	cells = v.withoutDebts(cells)
-	if v.bare = v.alone && !v.Corrected() && len(cells) == 1 && len(cells[0]) <= CodeBytesMax && isPlainCode(cells[0]); v.bare {
-		v.studied = VoucherImport{Code: cells[0]}
-		v.above.add(&v.studied, true)
-		return &v.studied, nil
+	cells = v.resolveNegativeBalance(cells)
+	if v.bare = v.codesOnly && !v.Corrected() && len(cells) == 1 && len(cells[0]) <= CodeBytesMax && isPlainCode(cells[0]); v.bare {
+		v.scratch = VoucherImport{Code: cells[0]}
+		v.above.add(&v.scratch, true)
+		return &v.scratch, nil
 	}
-	if v.how != nil && v.how.studying {
-		v.weigh(cells)
+	if v.analyzer != nil && v.analyzer.analyzing {
+		v.observeColumns(cells)
 	}
-	if v.unseen {
+	if v.skipMetadata {
 		v.cellBytes = 0
 		for _, cell := range cells {
 			v.cellBytes += len(cell)
 		}
 	}
 	if len(cells) > len(v.columns) {
-		return nil, v.bad("has more cells than the header row")
+		return nil, v.rowError("has more cells than the header row")
 	}
-	out := v.blank()
-	says, no, known := v.like(out, cells)
+	out := v.allocRow()
+	result, reason, known := v.loadCached(out, cells)
 	if !known {
-		says, no = v.understand(out, cells)
+		result, reason = v.parseRow(out, cells)
 	}
-	if v.isSum(cells, out, no != "" || says.no != "") {
-		return nil, v.onPurpose(sumOfRows)
+	if v.isSum(cells, out, reason != "" || result.reason != "") {
+		return nil, v.skipError(sumOfRows)
 	}
-	v.says = says
-	v.noteGap(says.gap)
-	if says.zero {
-		v.how.zeroLimit.add(v)
+	v.result = result
+	v.recordGap(result.gap)
+	if result.zeroLimit {
+		v.analyzer.zeroLimit.add(v)
 	}
 	if !v.Corrected() {
-		v.noteStrange(says.strange)
+		v.recordUnknownType(result.unknownType)
 	}
-	if says.leftOut {
-		return nil, v.onPurpose(no)
+	if result.skipped {
+		return nil, v.skipError(reason)
 	}
-	v.freed = says.supposed || (says.gap == gapOfLimit || says.zero) && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
-	if v.isHeading(cells, no+says.no != "") {
-		no = heading
-	} else if no == "" {
-		no = cmp.Or(v.besideTable(out, says.bare), says.no)
+	v.needsReview = result.inferred || (result.gap == gapOfLimit || result.zeroLimit) && out.Redemption.Quantity.Null && out.Redemption.RedeemedQuantity.Or(0) > 0
+	if v.isHeading(cells, reason+result.reason != "") {
+		reason = heading
+	} else if reason == "" {
+		reason = cmp.Or(v.checkFooter(out, result.bare), result.reason)
 	}
-	switch no {
+	switch reason {
 	case "":
 		return out, nil
 	case sumOfRows, countOfRows, heading:
-		return nil, v.onPurpose(no)
+		return nil, v.skipError(reason)
 	}
-	return nil, v.bad(no)
+	return nil, v.rowError(reason)
 }
 
-func (v *VoucherCSV) understand(out *VoucherImport, cells []string) (says verdict, no string) {
+func (v *VoucherCSV) parseRow(out *VoucherImport, cells []string) (result rowResult, reason string) {
 	row := &v.row
-	*row = csvRow{out: out, made: &v.made, zone: v.zone, how: v.how, line: v.rows.Line(), unseen: v.unseen, cards: v.cards,
-		metadata: row.metadata[:0], money: row.money[:0], asides: row.asides[:0], text: row.text[:0]}
-	failed, refused, filled := v.fill(row, cells)
-	if no = cmp.Or(row.leftOut, v.skipped(cells)); no != "" && !v.Corrected() {
-		return verdict{leftOut: true}, no
+	*row = csvRow{out: out, discountBuf: &v.discountBuf, zone: v.zone, analyzer: v.analyzer, line: v.rows.Line(), skipMetadata: v.skipMetadata, cards: v.cards,
+		metadata: row.metadata[:0], money: row.money[:0], deferred: row.deferred[:0], text: row.text[:0]}
+	failed, rejected, filled := v.fill(row, cells)
+	if reason = cmp.Or(row.skipReason, v.skipped(cells)); reason != "" && !v.Corrected() {
+		return rowResult{skipped: true}, reason
 	}
-	row.off = row.off || v.switchedOff(cells)
-	failed, says.strange = cmp.Or(v.applyFixes(row), failed, v.settleLasting(row, cells)), row.strange
+	row.disabled = row.disabled || v.disabledByMapping(cells)
+	failed, result.unknownType = cmp.Or(v.applyFixes(row), failed, v.resolveRelativeExpiry(row, cells)), row.unknownType
 	row.balances = row.negative != "" && v.has(" gift_balance ")
-	v.asAnswered(row)
-	if says.gap = v.lacksMoney(row); says.gap == noGap {
-		says.gap = v.fillKind(row)
+	v.applyAnswers(row)
+	if result.gap = v.balanceGap(row); result.gap == noGap {
+		result.gap = v.fillKind(row)
 	}
 	// invalid rows also provide evidence of the unit
-	if bad := cmp.Or(row.settleUsedMoney(), row.settleWithGap(says.gap)); bad != nil && failed == "" {
+	if bad := cmp.Or(row.resolveUsedMoney(), row.resolveWithGap(result.gap)); bad != nil && failed == "" {
 		failed = bad.Error()
 	}
 	var zero *FieldError
-	if says.zero, zero = row.fillZero(); zero != nil && failed == "" {
+	if result.zeroLimit, zero = row.fillZero(); zero != nil && failed == "" {
 		failed = zero.Error()
 	}
-	says.supposed = row.inPhrase || row.negative != "" && row.supposed && !row.valued.isDiscount() && !row.valued.meant
-	if bad := row.losePersons(); bad != nil && failed == "" {
+	result.inferred = row.inPhrase || row.negative != "" && row.inferred && !row.valueColumn.isDiscount() && !row.valueColumn.mapped
+	if bad := row.checkPersons(); bad != nil && failed == "" {
 		failed = bad.Error()
 	}
 	switch {
 	case failed != "":
-		return says, failed
-	case len(refused) == 1:
-		return says, refused[0]
-	case refused != nil: // report all at once
-		return says, refused[0] + ". The same applies to " + listed(refused[1:])
+		return result, failed
+	case len(rejected) == 1:
+		return result, rejected[0]
+	case rejected != nil: // report all at once
+		return result, rejected[0] + ". The same applies to " + formatHeaders(rejected[1:])
 	}
-	if no = v.settleCode(out); no != "" {
-		return says, no
+	if reason = v.normalizeCode(out); reason != "" {
+		return result, reason
 	}
 	if v.paths {
 		row.asExported()
 	}
-	card := v.mayBeCard(row, cells)
+	card := v.checkAssumedDiscount(row, cells)
 	if v.unlimited && !out.Redemption.Quantity.Set {
 		out.Redemption.Quantity = Cleared[int64]()
 	}
-	if bad := row.settleSpent(); bad != nil {
-		return says, cmp.Or(card, bad.Error())
+	if bad := row.resolveSpent(); bad != nil {
+		return result, cmp.Or(card, bad.Error())
 	}
-	if says.gap == noGap {
-		says.gap = row.fillLimit()
+	if result.gap == noGap {
+		result.gap = row.fillLimit()
 	} else if row.out.Type == VoucherDiscount { // by an answer
 		row.fillLimit()
 	}
 	if bad := row.finish(); bad != nil {
-		return says, cmp.Or(card, v.emptyValue(row, bad), bad.Error())
+		return result, cmp.Or(card, v.emptyValue(row, bad), bad.Error())
 	}
 	if bad := cmp.Or(row.finishTargets(), row.finishOffer()); bad != nil {
-		return says, bad.Error()
+		return result, bad.Error()
 	}
-	says.bare, says.no = filled == 1 && !v.Corrected(), cmp.Or(card, v.noBalance(row, cells), v.overfull(row))
-	says.rests, says.spent, says.named = row.rests, row.spentInWords(), row.named
-	says.targeted = row.isTargeted()
-	v.remember(row, says)
-	if out != &v.studied {
-		v.keep(row)
+	result.bare, result.reason = filled == 1 && !v.Corrected(), cmp.Or(card, v.checkBalance(row, cells), v.checkExcessBalance(row))
+	result.dependsOn, result.spent, result.named = row.dependsOn, row.spentInWords(), row.named
+	result.targeted = row.isTargeted()
+	v.cacheRow(row, result)
+	if out != &v.scratch {
+		v.detach(row)
 	}
-	return says, ""
+	return result, ""
 }
 
 // Bare reports whether the last row holds only a plain alphanumeric code. A file may have millions
@@ -318,64 +318,64 @@ func (v *VoucherCSV) Bare() bool { return v.bare }
 
 // fill parses a row's cells. It returns the first error, the unsupported columns and the number of
 // non-empty cells.
-func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, refused []string, filled int) {
+func (v *VoucherCSV) fill(row *csvRow, cells []string) (failed string, rejected []string, filled int) {
 	for i, cell := range cells {
-		if cell == "" || v.how != nil && cell[0] == ' ' && strings.TrimLeft(cell, " ") == "" {
+		if cell == "" || v.analyzer != nil && cell[0] == ' ' && strings.TrimLeft(cell, " ") == "" {
 			continue // an empty cell is absent, as null is in JSON
 		}
 		filled++
 		column := &v.columns[i]
-		if v.takesKind(row, column, cell, cells) {
+		if v.applyKind(row, column, cell, cells) {
 			continue
 		}
 		if column.set == nil {
-			if v.how != nil && column.key != column.header { // "metadata." prefix, as in exports
+			if v.analyzer != nil && column.key != column.header { // "metadata." prefix, as in exports
 				cell = FromSheet(cell)
 			}
 			if !v.omits(column) {
 				row.metadata = append(row.metadata, csvMember{column.key, cell})
 			}
-			row.began = row.began || column.name == "began"
-			if column.name == "used_at" && !saysNothing(cell, true) && !isPlaceholder(cell) {
+			row.hasInitialBalance = row.hasInitialBalance || column.name == "began"
+			if column.name == "used_at" && !isNeutral(cell, true) && !isPlaceholder(cell) {
 				row.usedAt = cell
 			}
-			if isAside(column.name) && !isPlaceholder(cell) && !saysNothing(cell, true) && !limitsNothing(cell) {
-				row.asides = append(row.asides, csvAside{column, cell})
+			if isDeferredColumn(column.name) && !isPlaceholder(cell) && !isNeutral(cell, true) && !isUnrestricted(cell) {
+				row.deferred = append(row.deferred, deferredCell{column, cell})
 			}
 			continue
 		}
-		if t := column.twin; t >= 0 && cells[t] != "" && !v.agree(cells[t], cell) {
-			failed = cmp.Or(failed, fmt.Sprintf("%s and %s are the same field, but contain %q and %q", v.columns[t].header, column.header, shown(cells[t]), shown(cell)))
+		if t := column.duplicateOf; t >= 0 && cells[t] != "" && !v.agree(cells[t], cell) {
+			failed = cmp.Or(failed, fmt.Sprintf("%s and %s are the same field, but contain %q and %q", v.columns[t].header, column.header, truncateCell(cells[t]), truncateCell(cell)))
 		}
-		if v.how != nil || v.guarded {
+		if v.analyzer != nil || v.guarded {
 			cell = FromSheet(cell)
 		}
 		row.column = column
 		if bad := column.set(row, cell); bad != nil && bad.Key != KeyNotSupported {
-			row.misses(column, cell)
-			failed = cmp.Or(failed, under(column.header, bad).Error())
-		} else if bad != nil && (refused == nil || row.how != nil && row.how.studying) {
+			row.recordUnparsed(column, cell)
+			failed = cmp.Or(failed, prefixField(column.header, bad).Error())
+		} else if bad != nil && (rejected == nil || row.analyzer != nil && row.analyzer.analyzing) {
 			if column.name == "" && !column.needed {
 				bad.Message += ", with " + metadataPrefix + " before the column's name"
 			}
-			refused = append(refused, under(column.header, bad).Error())
-			if row.how != nil && row.how.studying {
-				row.how.lose(column, cell, row.line, bad.Error())
+			rejected = append(rejected, prefixField(column.header, bad).Error())
+			if row.analyzer != nil && row.analyzer.analyzing {
+				row.analyzer.recordLoss(column, cell, row.line, bad.Error())
 			}
 		} else if bad != nil {
-			refused = append(refused, column.header)
+			rejected = append(rejected, column.header)
 		}
 	}
-	return failed, refused, filled
+	return failed, rejected, filled
 }
 
 // read returns the cells of the next row.
 func (v *VoucherCSV) read() (cells []string, err error) {
-	v.codeText, v.odd, v.bare, v.freed, v.fixes.now, v.says = "", "", false, false, nil, verdict{}
+	v.codeText, v.outlier, v.bare, v.needsReview, v.fixes.current, v.result = "", "", false, false, nil, rowResult{}
 	cells, err = v.rows.Read()
 	var bad *csvrows.Error
 	if errors.As(err, &bad) {
-		v.fixes.of(bad.Code, bad.Line) // mark the row's corrections as matched
+		v.fixes.lookup(bad.Code, bad.Line) // mark the row's corrections as matched
 		return nil, &CSVError{Line: bad.Line, Message: bad.Message, Code: bad.Code}
 	}
 	if v.code < len(cells) {
@@ -384,10 +384,10 @@ func (v *VoucherCSV) read() (cells []string, err error) {
 	return cells, err
 }
 
-func (v *VoucherCSV) bad(message string) error {
+func (v *VoucherCSV) rowError(message string) error {
 	return &CSVError{Line: v.rows.Line(), Message: message, Code: v.codeText}
 }
 
-func (v *VoucherCSV) onPurpose(message string) error {
+func (v *VoucherCSV) skipError(message string) error {
 	return &CSVError{Line: v.rows.Line(), Message: message, Code: v.codeText, LeftOut: true}
 }

@@ -11,62 +11,62 @@ import (
 // Dotted dates with two-digit years. 27.01.31 is usually in 2031, but in Hungary and East Asia it
 // is in 2027.
 
-// yearsSeen holds the evidence about the year's position in dotted dates.
-type yearsSeen struct {
+// yearStats holds the evidence about the year's position in dotted dates.
+type yearStats struct {
 	either dateOrder // orders valid for every date
 	recent dateOrder // orders that give some plausible date
-	turned place     // first date that differs if the year comes first
+	turned cellRef   // first date that differs if the year comes first
 	dot    bool      // one has a trailing dot, as in Hungary and Croatia
 }
 
-// endsFrom is the earliest plausible expiration year, which rules out 2010 for 27.01.10. It is a
+// minExpiryYear is the earliest plausible expiration year, which rules out 2010 for 27.01.10. It is a
 // constant so that a resumed job reads its file the same way.
-const endsFrom = 2016
+const minExpiryYear = 2016
 
-func (s *datesSeen) noteYears(w *written, at place, end bool) {
-	if w.sign != '.' || w.orders == 0 {
+func (s *dateStats) noteYears(w *parsedDate, at cellRef, end bool) {
+	if w.separator != '.' || w.orders == 0 {
 		return // not dotted, or a typo
 	}
-	if !w.turned {
+	if !w.maybeYearFirst {
 		s.either &= w.orders
 		return
 	}
 	if s.turned.line == 0 {
 		s.turned, s.as = at, *w
 	}
-	s.dot = s.dot || w.dot
+	s.dot = s.dot || w.trailingDot
 	for _, o := range [...]dateOrder{yearMonthDay, dayMonthYear} {
-		if !end || w.in(o).year >= endsFrom {
+		if !end || w.in(o).year >= minExpiryYear {
 			s.recent |= o
 		}
 	}
 }
 
 // yearFirst reports whether the currency, time zone or header suggests a year-first locale.
-func (u *understanding) yearFirst(column string) bool {
+func (a *analyzer) yearFirst(column string) bool {
 	const (
 		currencies = " HUF JPY KRW CNY TWD MNT "
 		zones      = " Europe/Budapest Asia/Tokyo Asia/Seoul Asia/Shanghai Asia/Taipei Asia/Ulaanbaatar "
 	)
-	return hasWord(currencies, u.Currency) || hasWord(zones, u.Zone) || slices.ContainsFunc(words(vocabulary.WithoutAccents(strings.ToLower(column))), func(word string) bool {
-		return vocabulary.Begins(vocabulary.YearFirstBegins, word)
+	return hasWord(currencies, a.Currency) || hasWord(zones, a.Zone) || slices.ContainsFunc(words(vocabulary.WithoutAccents(strings.ToLower(column))), func(word string) bool {
+		return vocabulary.HasPrefix(vocabulary.YearFirstBegins, word)
 	})
 }
 
-// settleYears finds the columns whose two-digit years come first.
-func (u *understanding) settleYears() (unclear []string) {
+// resolveYears finds the columns whose two-digit years come first.
+func (a *analyzer) resolveYears() (problems []string) {
 	const both = yearMonthDay | dayMonthYear
 	var others dateOrder // from unambiguous columns
-	for _, seen := range u.dates {
+	for _, seen := range a.dates {
 		if seen.either != both {
 			others |= seen.either
 		}
 	}
-	for key, seen := range u.dates {
+	for key, seen := range a.dates {
 		if seen.turned.line == 0 {
 			continue
 		}
-		order, first := seen.either, u.yearFirst(key.column)
+		order, first := seen.either, a.yearFirst(key.column)
 		if order == both && others != 0 && others != both {
 			order = others
 		}
@@ -82,16 +82,16 @@ func (u *understanding) settleYears() (unclear []string) {
 		switch order {
 		case dayMonthYear: // the default
 		case yearMonthDay:
-			u.Forms = append(u.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: DatesYMD})
+			a.Forms = append(a.Forms, DateForm{Column: key.column, Sign: string(key.sign), Order: DatesYMD})
 		default:
-			unclear = append(unclear, u.askOrder(seen))
+			problems = append(problems, a.dateOrderQuestion(seen))
 		}
 	}
-	return unclear
+	return problems
 }
 
-// askOrder records a question about the date order and returns its message.
-func (u *understanding) askOrder(s *datesSeen) string {
+// dateOrderQuestion records a question about the date order and returns its message.
+func (a *analyzer) dateOrderQuestion(s *dateStats) string {
 	at := s.open
 	if at.line == 0 {
 		at = s.turned
@@ -99,12 +99,12 @@ func (u *understanding) askOrder(s *datesSeen) string {
 	doubt := Doubt{Kind: QuestionDates, Column: at.column, Cell: at.cell, Line: at.line}
 	var ways []string
 	for _, o := range [...]dateOrder{dayMonthYear, monthDayYear, yearMonthDay} {
-		if s.as.orders&o != 0 || s.as.turned && o == yearMonthDay {
+		if s.as.orders&o != 0 || s.as.maybeYearFirst && o == yearMonthDay {
 			d := s.as.in(o)
 			ways = append(ways, fmt.Sprintf("--dates %s for %04d-%02d-%02d", o.name(), d.year, d.month, d.day))
 			doubt.Ways = append(doubt.Ways, ImportChoice{Means: o.name(), Value: fmt.Sprintf("%04d-%02d-%02d", d.year, d.month, d.day)})
 		}
 	}
-	u.doubts = append(u.doubts, doubt)
+	a.questions = append(a.questions, doubt)
 	return fmt.Sprintf("%s, and the date format is ambiguous. Use %s", at, strings.Join(ways, " or "))
 }

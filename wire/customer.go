@@ -91,9 +91,9 @@ func (r *reader) anyID(dst *string) *FieldError {
 	return nil
 }
 
-// called applies a sibling customer_id as the ID or source ID. It returns false if c is already
+// adoptID applies a sibling customer_id as the ID or source ID. It returns false if c is already
 // identified.
-func (c *Customer) called(id string) bool {
+func (c *Customer) adoptID(id string) bool {
 	switch {
 	case id == "" || c.ID != "" || c.SourceID != "" || c.Email != "" || c.Phone != "":
 		return false

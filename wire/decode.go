@@ -26,15 +26,15 @@ import (
 //
 // Decode uses reflection and caches nothing between calls; hot requests have their own decoders. An
 // error is a *FieldError. Strings may alias body.
-func Decode[T any](body []byte, into *T) error { return decodeBy(nil, body, into) }
+func Decode[T any](body []byte, into *T) error { return decodeWithPlans(nil, body, into) }
 
-// decodeBy is like Decode with precomputed plans.
-func decodeBy[T any](usual map[reflect.Type]*plan, body []byte, into *T) error {
-	g := generic{usual: usual}
+// decodeWithPlans is like Decode with precomputed plans.
+func decodeWithPlans[T any](usual map[reflect.Type]*plan, body []byte, into *T) error {
+	g := reflectDecoder{sharedPlans: usual}
 	if err := g.r.start(body); err != nil {
 		return err
 	}
-	if err := g.r.finish(g.value(reflect.ValueOf(into).Elem(), rules{most: listMax})); err != nil {
+	if err := g.r.finish(g.value(reflect.ValueOf(into).Elem(), tagOptions{maxItems: listMax})); err != nil {
 		return err
 	}
 	g.reportIgnoredLimit(reflect.ValueOf(into).Elem())
@@ -65,7 +65,7 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 	}
 	var walk reader
 	walk.d.ResetBytes(body)
-	var g generic
+	var g reflectDecoder
 	list := walk.array(len(body))
 	for list.next() {
 		walk.d.Next()
@@ -76,9 +76,9 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 		var item T
 		g.r.body, g.r.ignoredLimit = span, ""
 		g.r.d.ResetBytes(span)
-		bad := g.value(reflect.ValueOf(&item).Elem(), rules{most: listMax})
+		bad := g.value(reflect.ValueOf(&item).Elem(), tagOptions{maxItems: listMax})
 		if bad != nil {
-			bad = under(indexed(list.index), bad)
+			bad = prefixField(indexPath(list.index), bad)
 		}
 		g.reportIgnoredLimit(reflect.ValueOf(&item).Elem())
 		if !yield(list.index, span, &item, bad) {
@@ -88,91 +88,91 @@ func decodeEach[T any](body []byte, yield func(index int, text []byte, item *T, 
 	return nil
 }
 
-// generic decodes by reflection. It caches plans for one body; the shared plans are read-only.
-type generic struct {
-	r            reader
-	space        []byte
-	usual, plans map[reflect.Type]*plan
+// reflectDecoder decodes by reflection. It caches plans for one body; the shared plans are read-only.
+type reflectDecoder struct {
+	r                  reader
+	space              []byte
+	sharedPlans, plans map[reflect.Type]*plan
 }
 
 // optional is *Opt[T] for any T.
 type optional interface{ slot(null bool) any }
 
 // value decodes the next value into v. The caller handles null, except for null:"keep" fields.
-func (g *generic) value(v reflect.Value, how rules) *FieldError {
+func (d *reflectDecoder) value(v reflect.Value, opts tagOptions) *FieldError {
 	switch into := v.Addr().Interface().(type) {
 	case *Raw:
-		return g.r.raw(into, &g.space)
+		return d.r.raw(into, &d.space)
 	case *Time:
-		if how.day {
-			return g.r.day(into)
+		if opts.day {
+			return d.r.day(into)
 		}
-		return g.r.time(into)
+		return d.r.time(into)
 	case *Order: // its amounts are interpreted together
-		return into.decode(&g.r, &g.space)
+		return into.decode(&d.r, &d.space)
 	case *Percent:
-		return g.number((*int64)(into), 2, how)
+		return d.number((*int64)(into), 2, opts)
 	case *PromotionAction:
-		return g.action(into)
+		return d.action(into)
 	case **Customer:
-		if g.r.d.Next() == jx.String {
+		if d.r.d.Next() == jx.String {
 			*into = new(Customer)
-			return (*into).decode(&g.r, &g.space)
+			return (*into).decode(&d.r, &d.space)
 		}
 	case byName:
-		if g.r.d.Next() == jx.String {
-			return g.r.text(into.nameAlone(), TextBytesMax)
+		if d.r.d.Next() == jx.String {
+			return d.r.text(into.nameAlone(), TextBytesMax)
 		}
 	case optional:
-		if how.copied {
-			return g.copied(v.Addr().Interface())
+		if opts.copied {
+			return d.copied(v.Addr().Interface())
 		}
-		null := g.r.d.Next() == jx.Null
+		null := d.r.d.Next() == jx.Null
 		inner := reflect.ValueOf(into.slot(null)).Elem()
-		how.keep = false
+		opts.keepNull = false
 		if null {
-			return g.null()
+			return d.null()
 		}
-		return g.value(inner, how)
+		return d.value(inner, opts)
 	}
 	switch v.Kind() {
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
-		if into, ok := v.Interface().(interface{ clear() }); ok && how.keep && g.r.d.Next() == jx.Null {
+		if into, ok := v.Interface().(interface{ clear() }); ok && opts.keepNull && d.r.d.Next() == jx.Null {
 			into.clear()
-			return g.null()
+			return d.null()
 		}
-		how.keep = false
-		return g.value(v.Elem(), how)
+		opts.keepNull = false
+		return d.value(v.Elem(), opts)
 	case reflect.Struct:
-		return g.object(v)
+		return d.object(v)
 	case reflect.Slice:
-		return g.list(v, how)
+		return d.list(v, opts)
 	case reflect.String:
-		return g.text(v.Addr().Interface().(*string), how)
+		return d.text(v.Addr().Interface().(*string), opts)
 	case reflect.Int64:
-		return g.number(v.Addr().Interface().(*int64), 0, how)
+		return d.number(v.Addr().Interface().(*int64), 0, opts)
 	case reflect.Bool:
-		return g.r.bool(v.Addr().Interface().(*bool))
+		return d.r.bool(v.Addr().Interface().(*bool))
 	}
 	panic(fmt.Sprintf("W1: Decode does not know the type %s", v.Type()))
 }
 
-func (g *generic) null() *FieldError {
-	if g.r.d.Skip() != nil {
+func (d *reflectDecoder) null() *FieldError {
+	if d.r.d.Skip() != nil {
 		return syntaxErr()
 	}
 	return nil
 }
 
-func (g *generic) copied(into any) *FieldError {
-	if g.r.d.Next() != jx.String {
-		if g.r.d.Skip() != nil {
+func (d *reflectDecoder) copied(into any) *FieldError {
+	if d.r.d.Next() != jx.String {
+		if d.r.d.Skip() != nil {
 			return syntaxErr()
 		}
 		return nil
 	}
-	text, err := g.r.d.StrBytes()
+	text, err := d.r.d.StrBytes()
 	if err != nil {
 		return syntaxErr()
 	}
@@ -182,113 +182,113 @@ func (g *generic) copied(into any) *FieldError {
 	return nil
 }
 
-func (g *generic) text(dst *string, how rules) *FieldError {
-	if len(how.enum) > 0 {
-		return g.r.enum(dst, how.enum, how.later...)
+func (d *reflectDecoder) text(dst *string, opts tagOptions) *FieldError {
+	if len(opts.enum) > 0 {
+		return d.r.enum(dst, opts.enum, opts.unsupported...)
 	}
-	if how.loose {
-		return g.r.textOrInteger(dst, how.max)
+	if opts.loose {
+		return d.r.textOrInteger(dst, opts.maxBytes)
 	}
-	if err := g.r.text(dst, how.max); err != nil {
+	if err := d.r.text(dst, opts.maxBytes); err != nil {
 		return err
 	}
-	if how.currency {
+	if opts.currency {
 		return checkCurrency(*dst)
 	}
 	return nil
 }
 
-func (g *generic) number(dst *int64, scale int, how rules) *FieldError {
-	read := g.r.number
-	if how.loose {
-		read = g.r.numberOrText
+func (d *reflectDecoder) number(dst *int64, scale int, opts tagOptions) *FieldError {
+	read := d.r.number
+	if opts.loose {
+		read = d.r.numberOrText
 	}
 	if err := read(dst, scale); err != nil {
 		return err
 	}
-	if *dst < 0 && !how.signed {
+	if *dst < 0 && !opts.signed {
 		return fieldErr(KeyInvalidAmount, "", "must not be negative")
 	}
 	return nil
 }
 
-func (g *generic) list(v reflect.Value, how rules) *FieldError {
-	if how.keep {
+func (d *reflectDecoder) list(v reflect.Value, opts tagOptions) *FieldError {
+	if opts.keepNull {
 		v.Set(reflect.MakeSlice(v.Type(), 0, 0))
-		if how.keep = false; g.r.d.Next() == jx.Null {
-			return g.null()
+		if opts.keepNull = false; d.r.d.Next() == jx.Null {
+			return d.null()
 		}
 	}
-	list := g.r.array(how.most)
-	how.most = listMax
+	list := d.r.array(opts.maxItems)
+	opts.maxItems = listMax
 	for list.next() {
 		element := reflect.New(v.Type().Elem()).Elem()
-		list.done(g.within(func() string { return indexed(list.index) }, element, how))
+		list.done(d.within(func() string { return indexPath(list.index) }, element, opts))
 		v.Set(reflect.Append(v, element))
 	}
 	return list.err
 }
 
-func (g *generic) object(v reflect.Value) *FieldError {
-	p := g.plan(v.Type())
-	f := g.r.object(p.names)
-	f.keepNull, f.strict, f.judge, f.object = p.keepNull, true, p.judge, v.Type().Name()
+func (d *reflectDecoder) object(v reflect.Value) *FieldError {
+	p := d.plan(v.Type())
+	f := d.r.object(p.names)
+	f.keepNull, f.strict, f.checkUnknown, f.object = p.keepNull, true, p.checkUnknown, v.Type().Name()
 	for f.next() {
 		if f.index >= len(p.fields) {
-			f.done(g.r.unbuilt(p.of, p.names[f.index]))
+			f.done(d.r.rejectUnsupported(p.typeName, p.names[f.index]))
 			continue
 		}
 		field := &p.fields[f.index]
-		f.done(g.within(func() string { return p.names[f.index] }, v.FieldByIndex(field.index), field.rules))
+		f.done(d.within(func() string { return p.names[f.index] }, v.FieldByIndex(field.index), field.rules))
 	}
 	return f.err
 }
 
 // plan describes a struct type: its own fields, followed by its unsupported field names.
 type plan struct {
-	of       string // the name of the type
-	names    fieldNames
-	keepNull uint64
-	fields   []planField
-	judge    func(name string, value []byte) *FieldError // see fields.judge
+	typeName     string // the name of the type
+	names        fieldNames
+	keepNull     uint64
+	fields       []planField
+	checkUnknown func(name string, value []byte) *FieldError // see fields.judge
 }
 
 type planField struct {
 	index []int
-	rules rules
+	rules tagOptions
 }
 
-// rules are the struct tags of one field.
-type rules struct {
-	max      int
-	most     int
-	enum     []string
-	later    []string
-	currency bool
-	signed   bool
-	copied   bool
-	keep     bool
-	day      bool
-	loose    bool
+// tagOptions are the struct tags of one field.
+type tagOptions struct {
+	maxBytes    int
+	maxItems    int
+	enum        []string
+	unsupported []string
+	currency    bool
+	signed      bool
+	copied      bool
+	keepNull    bool
+	day         bool
+	loose       bool
 }
 
-func (g *generic) plan(t reflect.Type) *plan {
-	if p := g.usual[t]; p != nil {
+func (d *reflectDecoder) plan(t reflect.Type) *plan {
+	if p := d.sharedPlans[t]; p != nil {
 		return p
 	}
-	if p := g.plans[t]; p != nil {
+	if p := d.plans[t]; p != nil {
 		return p
 	}
 	p := newPlan(t)
-	if g.plans == nil {
-		g.plans = make(map[reflect.Type]*plan)
+	if d.plans == nil {
+		d.plans = make(map[reflect.Type]*plan)
 	}
-	g.plans[t] = p
+	d.plans[t] = p
 	return p
 }
 
 func newPlan(t reflect.Type) *plan {
-	p := &plan{of: t.Name()}
+	p := &plan{typeName: t.Name()}
 	for _, field := range reflect.VisibleFields(t) {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if !field.IsExported() || name == "" || name == "-" {
@@ -298,38 +298,38 @@ func newPlan(t reflect.Type) *plan {
 			p.keepNull |= 1 << len(p.names)
 		}
 		p.names = append(p.names, name)
-		p.fields = append(p.fields, planField{index: field.Index, rules: rulesOf(field.Tag)})
+		p.fields = append(p.fields, planField{index: field.Index, rules: parseTagOptions(field.Tag)})
 	}
-	p.judge = judgeOf(t.Name(), p.names)
-	p.names = append(p.names, notBuilt[t.Name()]...)
+	p.checkUnknown = unknownFieldCheck(t.Name(), p.names)
+	p.names = append(p.names, unsupportedFields[t.Name()]...)
 	if len(p.names) > 64 {
 		panic(fmt.Sprintf("W5: %s has more fields than the set of seen ones holds", t))
 	}
 	return p
 }
 
-func rulesOf(tag reflect.StructTag) rules {
-	how := rules{
-		max:      TextBytesMax,
-		most:     listMax,
+func parseTagOptions(tag reflect.StructTag) tagOptions {
+	opts := tagOptions{
+		maxBytes: TextBytesMax,
+		maxItems: listMax,
 		currency: tag.Get("check") == "currency",
 		signed:   tag.Get("signed") == "true",
 		copied:   tag.Get("copied") == "true",
-		keep:     tag.Get("null") == "keep",
+		keepNull: tag.Get("null") == "keep",
 		day:      tag.Get("day") == "whole",
 		loose:    tag.Get("loose") == "true",
 	}
 	if n, err := strconv.Atoi(tag.Get("max")); err == nil {
-		how.max = n
+		opts.maxBytes = n
 	}
 	if n, err := strconv.Atoi(tag.Get("most")); err == nil {
-		how.most = n
+		opts.maxItems = n
 	}
 	if values := tag.Get("enum"); values != "" {
-		how.enum = strings.Split(values, ",")
+		opts.enum = strings.Split(values, ",")
 	}
 	if values := tag.Get("later"); values != "" {
-		how.later = strings.Split(values, ",")
+		opts.unsupported = strings.Split(values, ",")
 	}
-	return how
+	return opts
 }

@@ -10,7 +10,7 @@ import (
 func into[T any](body []byte) error { return Decode(body, new(T)) }
 
 // Without this the colder requests would follow other rules than the hot ones.
-func TestDecodeRefusals(t *testing.T) {
+func TestDecodeErrors(t *testing.T) {
 	campaign := func(body, field, key, about string) {
 		t.Helper()
 		refused(t, into[CampaignCreate], body, field, key, about)
@@ -53,7 +53,7 @@ func TestDecodeRefusals(t *testing.T) {
 
 // Without this a limit that was set to null would stay, or one that was never
 // mentioned be lifted.
-func TestDecodeTellsNullFromAbsent(t *testing.T) {
+func TestDecodeDistinguishesNullFromAbsent(t *testing.T) {
 	var c CampaignCreate
 	body := `{"name":"n","description":null,"voucher":{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":null}}}`
 	if err := Decode([]byte(body), &c); err != nil {
@@ -184,9 +184,9 @@ func unwrap(err error) error {
 
 // Without this a row of the table could do nothing: a name that no decoder
 // asks for is a restriction that is ignored (W4).
-func TestEveryUnbuiltFieldIsRefused(t *testing.T) {
+func TestUnsupportedFieldsAreRejected(t *testing.T) {
 	types := unbuiltTypes()
-	for name, fields := range notBuilt {
+	for name, fields := range unsupportedFields {
 		decode, ok := types[name]
 		if !ok {
 			t.Errorf("no decoder asks for the rows of %s", name)

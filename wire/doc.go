@@ -49,8 +49,8 @@
 //	unknown_fields.go     fields that nobody knows: which are ignored, which refused
 //	names_table.go        other names of fields; those of columns are in internal/importer/vocabulary; names.go how to ask for them
 //	nearest.go            which word a misspelt one was probably meant to be
-//	meant_field.go        shows what to write in place of another program's field
-//	weighing_words.go     names that may mean money, a limit or an end; figures.go columns that may, by their cells
+//	field_suggestion.go        shows what to write in place of another program's field
+//	significant_names.go     names that may mean money, a limit or an end; csv_column_stats.go columns that may, by their cells
 //	placeholder.go        texts that programs write where there is nothing: "undefined"
 //
 // How bodies are read and written:
@@ -75,7 +75,7 @@
 //	redemption.go         a redemption; batch.go many at once
 //	rollback.go           rollbacks
 //	return.go             returns of goods
-//	validation.go         the answer of a validation; verdict.go what it says of each code
+//	validation.go         the answer of a validation; redeemable_result.go what it says of each code
 //	explain.go            every check with what it wants and what there is
 //	session.go            reservations, and how long one is asked for
 //	qualification.go      what a customer may use
@@ -83,7 +83,7 @@
 //	order_amounts.go      amounts as text, in major units, with tax: what they mean
 //	order_put.go          an order as the shop writes it, and events that a shop sends
 //	order_change.go       a redeemed order that changes
-//	beyond_limit.go       what a shop has given for a sale that is made already, and what of it is no redemption
+//	offline_sale.go       what a shop has given for a sale that is made already, and what of it is no redemption
 //	request.go            what a second person releases, and codes that are kept for files
 //	order_calculated.go   an order as discounts left it
 //	refusal.go            refused requests
@@ -91,7 +91,7 @@
 // Codes and offers:
 //
 //	voucher.go            a code
-//	voucher_carried.go    what a code brings along that was used before
+//	voucher_history.go    what a code brings along that was used before
 //	voucher_import.go     codes in a JSON list, and what they may not leave open
 //	campaign.go           campaigns; campaign_totals.go their summary by the names of Voucherify
 //	limit.go              limits of a campaign: scopes, measures, periods
@@ -142,17 +142,17 @@
 // Files of codes (CSV) as a whole. Package internal/importer/spreadsheet parts their rows and cells:
 //
 //	csv_reader.go         rows and cells for jobs that earlier versions began
-//	csv_study.go          reads a file to find out how it is meant
-//	csv_understand.go     what 5000 or 01/02 means, by all rows; what a file would lose
+//	csv_analysis.go          reads a file to find out how it is meant
+//	csv_analyzer.go     what 5000 or 01/02 means, by all rows; what a file would lose
 //	csv_checks.go         commas, semicolons or tabs there; else internal/importer/spreadsheet/text.go
-//	csv_not_codes.go      rows that are no codes: sums, notes, errors of a spreadsheet
-//	csv_alike.go          remembers rows that say the same
+//	csv_invalid_codes.go      rows that are no codes: sums, notes, errors of a spreadsheet
+//	csv_row_cache.go          remembers rows that say the same
 //	csv_sheet.go          cells that a spreadsheet (Excel) would run as a formula, or change
 //	import_reading.go     what a request can say of its file, and what the report says
 //	import_questions.go   what is asked about a list, and the answers
-//	csv_gaps.go           an empty limit or balance; csv_fixes.go corrections of single rows; csv_looks.go rows to look at
-//	csv_offers.go         -10%, a free item, two for one; csv_when.go days of the week and hours in words
-//	csv_sense.go          what is understood without asking; csv_meanings.go what an answer makes of a column
+//	csv_gaps.go           an empty limit or balance; csv_fixes.go corrections of single rows; csv_warnings.go rows to look at
+//	csv_offers.go         -10%, a free item, two for one; csv_schedule.go days of the week and hours in words
+//	csv_classify.go          what is understood without asking; csv_mappings.go what an answer makes of a column
 //	import_conditions.go  columns that become a validation rule
 //	import_list.go        files in JSON
 //
@@ -170,18 +170,18 @@
 //	csv_columns.go        value, dates, limits
 //	csv_conditions.go     what the order must be like; csv_terms.go where a value says it: £5 off £25
 //	csv_targets.go        the products and collections that a discount is for, or not
-//	csv_ends.go           first and last days, also in words: end of March, 12 months
-//	csv_carried.go        what the code brings along
+//	csv_expiration.go           first and last days, also in words: end of March, 12 months
+//	csv_history.go        what the code brings along
 //	csv_uses.go           how often it can be used, or was
 //	csv_states.go         whether it is active, and until when
-//	csv_kinds.go          which kind of code and discount; csv_kinds_asked.go by answers, and side by side
+//	csv_kinds.go          which kind of code and discount; csv_kind_questions.go by answers, and side by side
 //	csv_export_paths.go   the columns of an export that somebody has chosen
 //	csv_code.go           the code itself
 //
 // How a cell is read:
 //
 //	csv_cells.go          amounts and counts
-//	csv_numbers.go        numbers as people write them; csv_written.go with an exponent
+//	csv_numbers.go        numbers as people write them; csv_scientific.go with an exponent
 //	amount.go             money as people write it: €1,250.00
 //	csv_dates.go          day, month and year, and in which order; csv_years.go years of two digits
 //	csv_birthdate.go      birthdates

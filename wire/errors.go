@@ -138,9 +138,9 @@ func fieldErr(key, field, format string, args ...any) *FieldError {
 	return &FieldError{Field: field, Key: key, Message: fmt.Sprintf(format, args...)}
 }
 
-// under prepends field to the error's path. Paths are built while unwinding, so valid bodies pay
+// prefixField prepends field to the error's path. Paths are built while unwinding, so valid bodies pay
 // nothing.
-func under(field string, err *FieldError) *FieldError {
+func prefixField(field string, err *FieldError) *FieldError {
 	switch {
 	case err == nil:
 		return nil

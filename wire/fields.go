@@ -33,14 +33,14 @@ type fields struct {
 	index    int // of the current field
 	err      *FieldError
 
-	strict   bool // reject a near miss even if the intended field is present
-	loose    bool // near misses are ignored
-	null     uint64
-	beside   uint64 // fields whose presence makes an alias harmless
-	object   string // type name, for otherNames
-	copied   bool   // the object is an echoed response
-	misspelt []misspelling
-	judge    func(name string, value []byte) *FieldError // checks an unknown field; nil ignores it
+	strict       bool // reject a near miss even if the intended field is present
+	loose        bool // near misses are ignored
+	null         uint64
+	harmlessWith uint64 // fields whose presence makes an alias harmless
+	object       string // type name, for fieldAliases
+	echoed       bool   // the object is an echoed response
+	misspelt     []misspelling
+	checkUnknown func(name string, value []byte) *FieldError // checks an unknown field; nil ignores it
 }
 
 // object starts iterating over an object and rejects other values.
@@ -76,7 +76,7 @@ func (f *fields) next() bool {
 		if f.r.d.Next() == jx.Null && f.keepNull&(1<<i) == 0 {
 			f.null |= 1 << i
 			if f.r.d.Skip() != nil {
-				f.err = under(f.names[i], syntaxErr())
+				f.err = prefixField(f.names[i], syntaxErr())
 				return false
 			}
 			continue
@@ -95,7 +95,7 @@ func (f *fields) next() bool {
 // done records the outcome of the current field's value.
 func (f *fields) done(err *FieldError) {
 	if err != nil {
-		f.err = under(f.names[f.index], err)
+		f.err = prefixField(f.names[f.index], err)
 	}
 }
 
@@ -134,7 +134,7 @@ func (r *reader) text(dst *string, maxBytes int) *FieldError {
 
 // enum reads one of values and stores the constant in dst. The variadic values are recognized but
 // unsupported (W4).
-func (r *reader) enum(dst *string, values []string, later ...string) *FieldError {
+func (r *reader) enum(dst *string, values []string, unsupported ...string) *FieldError {
 	var got string
 	if err := r.text(&got, TextBytesMax); err != nil {
 		return err
@@ -145,7 +145,7 @@ func (r *reader) enum(dst *string, values []string, later ...string) *FieldError
 			return nil
 		}
 	}
-	if slices.Contains(later, got) {
+	if slices.Contains(unsupported, got) {
 		return notSupported("", "requests %s, which this version does not support", got)
 	}
 	return unknownValue(got, values)
@@ -283,6 +283,6 @@ func (a *array) next() bool {
 
 func (a *array) done(err *FieldError) {
 	if err != nil {
-		a.err = under(indexed(a.index), err)
+		a.err = prefixField(indexPath(a.index), err)
 	}
 }

@@ -37,14 +37,14 @@ func golden(t *testing.T, name string, got []byte) {
 
 // Without this the shapes that clients are written against could change without
 // anybody deciding it.
-func TestGoldenAnswers(t *testing.T) {
+func TestGoldenResponses(t *testing.T) {
 	answer := benchAnswer()
 	golden(t, "redeem", answer.AppendJSON(nil))
 	golden(t, "redeem_minimal", answer.AppendMinimal(nil))
 
-	refused := NewError(KeyVoucherExpired, "expired at 2026-11-23T10:00:00.000Z")
-	refused.RequestID, refused.ResourceID, refused.ResourceType = "req_1", "SUMMER-2026", "voucher"
-	golden(t, "error", refused.AppendJSON(nil))
+	rejected := NewError(KeyVoucherExpired, "expired at 2026-11-23T10:00:00.000Z")
+	rejected.RequestID, rejected.ResourceID, rejected.ResourceType = "req_1", "SUMMER-2026", "voucher"
+	golden(t, "error", rejected.AppendJSON(nil))
 
 	valid := &ValidationResponse{Valid: true, Redeemables: []RedeemableResult{{
 		Status: Applicable, ID: "SUMMER-2026-AB12", Object: ObjectVoucher, Order: answer.Order,
@@ -52,15 +52,15 @@ func TestGoldenAnswers(t *testing.T) {
 	}}, Order: answer.Order, TrackingID: "track_1", StackingRules: DefaultStackingRules()}
 	golden(t, "validation", valid.AppendJSON(nil))
 	invalid := &ValidationResponse{Redeemables: []RedeemableResult{{
-		Status: Inapplicable, ID: "OLD", Object: ObjectVoucher, Result: ResultDetails{Error: &refused},
+		Status: Inapplicable, ID: "OLD", Object: ObjectVoucher, Result: ResultDetails{Error: &rejected},
 	}}, StackingRules: DefaultStackingRules()}
 	golden(t, "validation_refused", invalid.AppendJSON(nil))
 	golden(t, "validation_minimal", invalid.AppendMinimal(nil))
 
-	goldenStacks(t, answer, refused)
+	goldenStacks(t, answer, rejected)
 
 	batch := &BatchResponse{Results: []BatchResult{
-		{Status: 200, Redemption: &answer.Redemptions[0]}, {Status: 400, Error: &refused},
+		{Status: 200, Redemption: &answer.Redemptions[0]}, {Status: 400, Error: &rejected},
 	}}
 	golden(t, "batch_minimal", batch.AppendMinimal(nil))
 
@@ -84,22 +84,22 @@ func TestGoldenAnswers(t *testing.T) {
 
 // goldenStacks has the answers to requests that name several codes: two were applied,
 // one was refused and one skipped.
-func goldenStacks(t *testing.T, one *RedeemResponse, refused Error) {
+func goldenStacks(t *testing.T, item *RedeemResponse, rejected Error) {
 	t.Helper()
-	parent := one.Redemptions[0]
+	parent := item.Redemptions[0]
 	parent.ID, parent.RelatedObjectType, parent.Voucher = "r_aaaaaaaaaaaaaaaa", "redemption", nil
 	parent.RelatedObjectID = parent.ID
-	first, second := one.Redemptions[0], one.Redemptions[0]
+	first, second := item.Redemptions[0], item.Redemptions[0]
 	first.Parent, second.Parent, second.ID = Nullable(parent.ID), Nullable(parent.ID), "r_bbbbbbbbbbbbbbbb"
-	order := *one.Order
+	order := *item.Order
 	order.Redemptions = map[string]OrderRedemption{parent.ID: {Date: parent.Date, RelatedObjectType: "redemption",
 		RelatedObjectID: parent.ID, Stacked: []string{first.ID, second.ID}}}
 	verdicts := []RedeemableResult{
-		{Status: Applicable, ID: "CARD", Object: ObjectVoucher, Order: one.Order,
+		{Status: Applicable, ID: "CARD", Object: ObjectVoucher, Order: item.Order,
 			Result: ResultDetails{Gift: &GiftOffer{Credits: 500, Balance: Some[int64](2000), LockedBalance: Some[int64](100)}}},
 		{Status: Applicable, ID: "POINTS", Object: ObjectVoucher,
 			Result: ResultDetails{LoyaltyCard: &LoyaltyCard{Points: Some[int64](60), Balance: Some[int64](100)}}},
-		RefusedWith("OLD", &refused), SkippedFor("MORE", SkipExclusion),
+		RefusedWith("OLD", &rejected), SkippedFor("MORE", SkipExclusion),
 	}
 	inapplicable, skipped := LeftOut(verdicts)
 	stack := &RedeemResponse{Redemptions: []Redemption{first, second}, Parent: &parent, Order: &order,
@@ -109,7 +109,7 @@ func goldenStacks(t *testing.T, one *RedeemResponse, refused Error) {
 
 	asked := Session{TTLUnit: unitMinutes}
 	validation := &ValidationResponse{Valid: true, Redeemables: verdicts, Inapplicable: inapplicable, Skipped: skipped,
-		Order: one.Order, Session: asked.Granted("cart-7", 900_000, 1790000900000), StackingRules: DefaultStackingRules()}
+		Order: item.Order, Session: asked.Granted("cart-7", 900_000, 1790000900000), StackingRules: DefaultStackingRules()}
 	validation.StackingRules.CategoryHierarchy = []string{"gift cards"}
 	golden(t, "validation_stack", validation.AppendJSON(nil))
 

@@ -18,7 +18,7 @@ const (
 
 // isIgnoredLimit reports whether an unknown field of the given type would limit an offer or refund.
 func isIgnoredLimit(typeName, name string, value []byte) bool {
-	if asksNothing(value) {
+	if isEmptyValue(value) {
 		return false
 	}
 	mentions := func(list string) bool {
@@ -34,7 +34,7 @@ func isIgnoredLimit(typeName, name string, value []byte) bool {
 	case "DiscountBuy", "DiscountAmounts", "ValidityTimeframe", "ValidityHours", "DailyHours":
 		return true
 	case "DiscountTarget", "DiscountUnits":
-		return mayWeigh(name)
+		return mayBeSignificant(name)
 	case "ReturnRequest":
 		return mentions(refundLimitWords)
 	case "ReturnItem": // clients may send an order line back, with its amount
@@ -44,29 +44,29 @@ func isIgnoredLimit(typeName, name string, value []byte) bool {
 }
 
 // within decodes the value at one path element, and prefixes the path of an ignored limit inside it.
-func (g *generic) within(element func() string, v reflect.Value, how rules) *FieldError {
-	before := g.r.ignoredLimit
-	err := g.value(v, how)
-	if found := g.r.ignoredLimit; found != before {
-		g.r.ignoredLimit = under(element(), &FieldError{Field: found}).Field
+func (d *reflectDecoder) within(element func() string, v reflect.Value, opts tagOptions) *FieldError {
+	before := d.r.ignoredLimit
+	err := d.value(v, opts)
+	if found := d.r.ignoredLimit; found != before {
+		d.r.ignoredLimit = prefixField(element(), &FieldError{Field: found}).Field
 	}
 	return err
 }
 
 // reportIgnoredLimit stores the recorded path in the request, if it has a field for it.
 // In a list, the element that the path names receives it.
-func (g *generic) reportIgnoredLimit(request reflect.Value) {
-	if g.r.ignoredLimit != "" && request.Kind() == reflect.Slice {
+func (d *reflectDecoder) reportIgnoredLimit(request reflect.Value) {
+	if d.r.ignoredLimit != "" && request.Kind() == reflect.Slice {
 		for i := range request.Len() {
-			if strings.HasPrefix(g.r.ignoredLimit, indexed(i)) {
-				g.reportIgnoredLimit(request.Index(i))
+			if strings.HasPrefix(d.r.ignoredLimit, indexPath(i)) {
+				d.reportIgnoredLimit(request.Index(i))
 			}
 		}
 	}
-	if g.r.ignoredLimit == "" || request.Kind() != reflect.Struct {
+	if d.r.ignoredLimit == "" || request.Kind() != reflect.Struct {
 		return
 	}
 	if field := request.FieldByName("IgnoredLimit"); field.IsValid() {
-		field.SetString(g.r.ignoredLimit)
+		field.SetString(d.r.ignoredLimit)
 	}
 }

@@ -67,10 +67,10 @@ func (c *Conditions) Rules() (Raw, error) {
 	if len(c.WithProducts) > 0 {
 		all = append(all, add("order.items.any", "$is", values(c.WithProducts)...))
 	}
-	if none := goodsValues(c.WithoutProducts, c.WithoutCollections); none != nil {
+	if none := targetValues(c.WithoutProducts, c.WithoutCollections); none != nil {
 		all = append(all, add("order.items.none", "$is", none...))
 	}
-	if only := goodsValues(c.OnlyProducts, c.OnlyCollections); only != nil {
+	if only := targetValues(c.OnlyProducts, c.OnlyCollections); only != nil {
 		all = append(all, add("order.items.every", "$is", only...))
 	}
 	if c.FirstOrder {
@@ -80,11 +80,11 @@ func (c *Conditions) Rules() (Raw, error) {
 		all = append(all, add("customer.segment", "$is", values(c.Segments)...))
 	}
 	var whole, ends []string
-	for _, one := range c.Emails {
-		if domain, any := strings.CutPrefix(one, "*"); any {
+	for _, item := range c.Emails {
+		if domain, any := strings.CutPrefix(item, "*"); any {
 			ends = append(ends, domain)
 		} else {
-			whole = append(whole, one)
+			whole = append(whole, item)
 		}
 	}
 	var who []string
@@ -114,15 +114,15 @@ func ConditionsOf(rules []byte) *Conditions {
 	delete(all, "logic")
 	c := new(Conditions)
 	for _, text := range all {
-		var one struct {
+		var item struct {
 			Name       string
 			Conditions map[string][]any
 		}
-		if json.Unmarshal(text, &one) != nil {
+		if json.Unmarshal(text, &item) != nil {
 			return nil
 		}
-		for operator, values := range one.Conditions {
-			c.read(one.Name+" "+operator, values)
+		for operator, values := range item.Conditions {
+			c.read(item.Name+" "+operator, values)
 		}
 	}
 	var was, is any
@@ -168,7 +168,7 @@ func (c *Conditions) read(what string, values []any) {
 	}
 }
 
-func goodsValues(products, collections []string) []any {
+func targetValues(products, collections []string) []any {
 	out := values(products)
 	for _, name := range collections {
 		out = append(out, map[string]string{"object": objectCollection, "id": name})
@@ -177,8 +177,8 @@ func goodsValues(products, collections []string) []any {
 }
 
 func values(texts []string) (out []any) {
-	for _, one := range texts {
-		out = append(out, one)
+	for _, item := range texts {
+		out = append(out, item)
 	}
 	return out
 }

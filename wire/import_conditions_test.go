@@ -35,7 +35,7 @@ func TestConditions(t *testing.T) {
 }
 
 // Without this an export writes a part of a rule into its columns, and the rest is lost elsewhere.
-func TestRulesThatColumnsCannotSay(t *testing.T) {
+func TestRulesNotExpressibleAsColumns(t *testing.T) {
 	for _, rules := range []string{"", "[]", `{"1":{"name":"order.amount","conditions":{"$more_than":[5000]}},"logic":"1"}`,
 		`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[5000.5]}},"logic":"1"}`,
 		`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[]}},"logic":"1"}`,
@@ -67,20 +67,20 @@ func TestProductsOfAnImportedDiscount(t *testing.T) {
 }
 
 // Without this nobody can bring codes whose users are not in the file, whatever is accepted.
-func TestUsersThatNobodyKnows(t *testing.T) {
+func TestUnknownPastUsers(t *testing.T) {
 	const file = "code,discount_type,value,redemption_per_customer,redeemed_quantity\nA,AMOUNT,1000,1,12\nB,AMOUNT,1000,1,0\n"
 	users := func(v *VoucherImport) string { return strconv.FormatBool(v.Redemption.RedeemedBy != nil) }
-	how := euros()
-	if got := understood(t, file, how, users); got != "false false" {
+	opts := euros()
+	if got := understood(t, file, opts, users); got != "false false" {
 		t.Error(got)
 	}
-	how.Drop = []string{"redeemed_by"}
-	if got := understood(t, file, how, users); got != "true false" {
+	opts.Drop = []string{"redeemed_by"}
+	if got := understood(t, file, opts, users); got != "true false" {
 		t.Error(got)
 	}
 	// Who is known stays known.
 	const some = "code,discount_type,value,redemption_per_customer,redeemed_quantity,redeemed_by\nA,AMOUNT,1000,1,2,\nB,AMOUNT,1000,1,2,17;18\nC,AMOUNT,1000,1,2,[]]\n"
-	if got := understood(t, some, how, func(v *VoucherImport) string { return strconv.Itoa(len(*v.Redemption.RedeemedBy)) }); got != "0 2 0" {
+	if got := understood(t, some, opts, func(v *VoucherImport) string { return strconv.Itoa(len(*v.Redemption.RedeemedBy)) }); got != "0 2 0" {
 		t.Error(got)
 	}
 }

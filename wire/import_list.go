@@ -17,11 +17,11 @@ func listOf(body []byte) []byte {
 	d.ResetBytes(body)
 	list := []byte{'['}
 	for d.Next() == jx.Object {
-		one, err := d.Raw()
+		item, err := d.Raw()
 		if err != nil {
 			return body
 		}
-		items := itemsOf(one)
+		items := itemsOf(item)
 		if items == nil {
 			return body
 		}

@@ -58,7 +58,7 @@ func (k KeyInfo) Page() string { return "errors/" + k.Key }
 // Lookup returns the KeyInfo for key.
 func Lookup(key string) (KeyInfo, bool) {
 	if o, ok := coupon.RefusalOf(key); ok {
-		return refusalInfo(o), true
+		return outcomeInfo(o), true
 	}
 	for i := range otherKeys {
 		if otherKeys[i].Key == key {
@@ -73,15 +73,15 @@ func Keys() []KeyInfo {
 	var all []KeyInfo
 	for _, o := range coupon.Precedence() {
 		if first, _ := coupon.RefusalOf(o.Key()); first == o {
-			all = append(all, refusalInfo(o))
+			all = append(all, outcomeInfo(o))
 		}
 	}
 	return append(all, otherKeys[:]...)
 }
 
-// refusalInfo returns the KeyInfo for a coupon.Outcome. Three outcomes share their key with errors
+// outcomeInfo returns the KeyInfo for a coupon.Outcome. Three outcomes share their key with errors
 // of other families.
-func refusalInfo(o coupon.Outcome) KeyInfo {
+func outcomeInfo(o coupon.Outcome) KeyInfo {
 	family := FamilyRefusal
 	switch o {
 	case coupon.InvalidAmount, coupon.InvalidRollback:

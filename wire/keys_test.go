@@ -115,7 +115,7 @@ func TestStatusAndFamilyAgree(t *testing.T) {
 }
 
 // Without this a key with a slip would tell the caller that nothing happened.
-func TestAnUnknownKeyIsOurError(t *testing.T) {
+func TestUnknownKeyIsInternalError(t *testing.T) {
 	e := NewError("no_such_key", "d")
 	if e.Key != KeyInternalError || e.Outcome != Unknown || e.Code != 500 {
 		t.Errorf("got %+v", e)

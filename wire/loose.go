@@ -48,9 +48,9 @@ func (r *reader) numberOrText(dst *int64, scale int) *FieldError {
 }
 
 // action decodes a tier's action. Some clients send the bare discount, recognizable by its "type".
-func (g *generic) action(into *PromotionAction) *FieldError {
+func (d *reflectDecoder) action(into *PromotionAction) *FieldError {
 	var wrapped, typed bool
-	err := g.r.d.rest().Capture(func(d *jx.Decoder) error {
+	err := d.r.d.rest().Capture(func(d *jx.Decoder) error {
 		if d.Next() != jx.Object {
 			return nil
 		}
@@ -63,7 +63,7 @@ func (g *generic) action(into *PromotionAction) *FieldError {
 	case err != nil:
 		return syntaxErr()
 	case wrapped || !typed:
-		return g.object(reflect.ValueOf(into).Elem())
+		return d.object(reflect.ValueOf(into).Elem())
 	}
-	return g.value(reflect.ValueOf(&into.Discount).Elem(), rules{most: listMax})
+	return d.value(reflect.ValueOf(&into.Discount).Elem(), tagOptions{maxItems: listMax})
 }

@@ -69,7 +69,7 @@ func (v *RewardUse) decode(r *reader) *FieldError {
 		case 1:
 			f.done(r.text(&v.ID, IDBytesMax))
 		default:
-			f.done(r.unbuilt("", rewardUseFields[f.index]))
+			f.done(r.rejectUnsupported("", rewardUseFields[f.index]))
 		}
 	}
 	return f.err

@@ -14,9 +14,9 @@ func (m *Members) Read(object []byte) {
 }
 
 // At returns the value at a path such as "gift.balance", or nil. Keys may contain dots.
-func (m *Members) At(path string) []byte { return at(m.list, path) }
+func (m *Members) At(path string) []byte { return lookupPath(m.list, path) }
 
-func at(list []member, path string) []byte {
+func lookupPath(list []member, path string) []byte {
 	for i := range list {
 		rest, begins := strings.CutPrefix(path, string(list[i].key))
 		switch value := list[i].value; {
@@ -24,7 +24,7 @@ func at(list []member, path string) []byte {
 		case rest == "":
 			return value
 		case rest[0] == '.' && value[0] == '{':
-			if found := at(appendMembers(nil, value), rest[1:]); found != nil {
+			if found := lookupPath(appendMembers(nil, value), rest[1:]); found != nil {
 				return found
 			}
 		}

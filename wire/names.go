@@ -18,21 +18,21 @@ type meaning struct {
 }
 
 // meaningOf looks up an alias for an object type. Word heuristics apply only to codes.
-func meaningOf(object, name string) (m meaning) { return meaningThen(object, name, false) }
+func meaningOf(object, name string) (m meaning) { return lookupMeaning(object, name, false) }
 
-// meaningThen is meaningOf, optionally limited to the first release's names.
-func meaningThen(object, name string, early bool) (m meaning) {
+// lookupMeaning is meaningOf, optionally limited to the first release's names.
+func lookupMeaning(object, name string, legacy bool) (m meaning) {
 	folded := foldName(name)
-	if object != ofCode {
-		for _, row := range otherNames[object] {
-			if hasWord(row.also, folded) {
+	if object != codeObject {
+		for _, row := range fieldAliases[object] {
+			if hasWord(row.aliases, folded) {
 				return meaning{name: row.name}
 			}
 		}
 		return m
 	}
 	table := vocabulary.Codes
-	if early {
+	if legacy {
 		table = vocabulary.First
 	}
 	for _, c := range table {
@@ -40,26 +40,26 @@ func meaningThen(object, name string, early bool) (m meaning) {
 			return meaning{name: c.Name}
 		}
 	}
-	said := words(name)
-	m.id = len(said) > 0 && (said[0] == "id" || said[len(said)-1] == "id")
-	m.limits, m.zeros = limits(folded, said)
+	tokens := words(name)
+	m.id = len(tokens) > 0 && (tokens[0] == "id" || tokens[len(tokens)-1] == "id")
+	m.limits, m.zeros = suggestsLimit(folded, tokens)
 	return m
 }
 
-func limits(folded string, said []string) (yes, zeros bool) {
+func suggestsLimit(folded string, tokens []string) (yes, zeros bool) {
 	yes = hasWord(vocabulary.LimitingNames, folded)
-	if len(said) > 0 && said[0] == "id" {
+	if len(tokens) > 0 && tokens[0] == "id" {
 		return yes, false // an ID of another object
 	}
-	for _, word := range said {
+	for _, word := range tokens {
 		yes = yes || hasWord(vocabulary.LimitingWords, word)
 		zeros = zeros || hasWord(vocabulary.QuantityWords, word)
 	}
 	return yes, zeros
 }
 
-// spends reports whether name suggests a remaining or used quantity.
-func spends(name string) (yes bool) {
+// suggestsUsage reports whether name suggests a remaining or used quantity.
+func suggestsUsage(name string) (yes bool) {
 	for _, word := range words(name) {
 		if hasWord(vocabulary.TermsWords, word) {
 			return false
@@ -73,12 +73,12 @@ func spends(name string) (yes bool) {
 func misspeltColumn(name string) string {
 	folded := foldName(name)
 	for _, c := range vocabulary.Codes {
-		if !hasWord(weighingColumns, c.Name) {
+		if !hasWord(significantColumns, c.Name) {
 			continue
 		}
 		own := foldName(c.Name)
 		for _, known := range append(strings.Fields(vocabulary.NamesOf(vocabulary.First, c.Name)), own) {
-			if (known == own || len(known) >= 8) && slip(folded, known) {
+			if (known == own || len(known) >= 8) && isTypo(folded, known) {
 				return c.Name
 			}
 		}
@@ -89,7 +89,7 @@ func misspeltColumn(name string) string {
 // misspelt returns the index of the significant field that key nearly matches, or -1.
 func (f fieldNames) misspelt(key []byte) int {
 	for i, name := range f {
-		if far := len(key) - len(name); far > nearBytesMax || far < -nearBytesMax || !slices.Contains(weighty, name) {
+		if far := len(key) - len(name); far > nearBytesMax || far < -nearBytesMax || !slices.Contains(significantFields, name) {
 			continue
 		}
 		if IsNear(string(key), name) {
@@ -106,24 +106,24 @@ const nearBytesMax = 12
 // IsNear reports whether got differs from known only by case, separators or a typo, or is an alias
 // of "dry".
 func IsNear(got, known string) bool {
-	if got == known || slices.Contains(documented, got) {
+	if got == known || slices.Contains(nearMissExemptions, got) {
 		return false
 	}
 	folded, want := foldName(got), foldName(known)
-	return folded == want || slip(folded, want) || known == "dry" && hasWord(alsoDry, folded)
+	return folded == want || isTypo(folded, want) || known == "dry" && hasWord(dryAliases, folded)
 }
 
-// meaningOfColumn is like meaningThen but also ignores accents.
-func meaningOfColumn(header string, early bool) meaning {
-	m := meaningThen(ofCode, header, early)
-	if m.name == "" && !early {
-		m.name = spelledElse(foldName(header))
+// meaningOfColumn is like lookupMeaning but also ignores accents.
+func meaningOfColumn(header string, legacy bool) meaning {
+	m := lookupMeaning(codeObject, header, legacy)
+	if m.name == "" && !legacy {
+		m.name = lookupUnaccented(foldName(header))
 	}
 	return m
 }
 
-// spelledElse returns the column that matches ignoring accents, or "".
-func spelledElse(folded string) string {
+// lookupUnaccented returns the column that matches ignoring accents, or "".
+func lookupUnaccented(folded string) string {
 	for _, c := range vocabulary.Codes {
 		if folded != "" && isName(c.Names, folded) {
 			return c.Name

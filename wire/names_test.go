@@ -7,7 +7,7 @@ import (
 
 // Without this a campaign has no limit because it said limit, and a code is used up without its
 // discount because the order was called Order.
-func TestNearMissesAreRefused(t *testing.T) {
+func TestNearMissesAreRejected(t *testing.T) {
 	f := func(decode func([]byte) error, body, field, meant string) {
 		t.Helper()
 		refused(t, decode, body, field, KeyInvalidPayload, `did you mean "`+meant+`"?`)
@@ -53,7 +53,7 @@ func TestOtherUnknownNamesAreIgnored(t *testing.T) {
 	f(redeem, code+`"metadata":{"Order":{"a":1}},"order":{"metadata":{"ammount":1}},"Customer":null,"sesion":{}}`)
 	f(redeem, code+`"promotionId":"x","code":"A","channel":"web"}`)
 	f(into[APIKeyCreate], `{"id":"key_1","app_id":"a","app_token":"t","created_at":"2026-01-01","object":"api_key","metadata":{"a":1},"description":"till"}`)
-	for _, name := range documented {
+	for _, name := range nearMissExemptions {
 		f(redeem, code+`"`+name+`":[1],"order":{"`+name+`":[1]}}`)
 		if name == "redemption" {
 			continue // creates have it
@@ -63,7 +63,7 @@ func TestOtherUnknownNamesAreIgnored(t *testing.T) {
 	}
 	f(into[CampaignUpdate], `{"id":"camp_1","object":"campaign","categories":[],"creation_status":"DONE","vouchers_generation_status":"DONE","vouchers_count":5,"protected":true,"readonly":false}`)
 	f(into[VoucherUpdate], `{"publish":{"count":1},"assets":{"qr":1},"campaign":"a","campaign_id":"b","created_at":"x","redemption":{"redeemed_quantity":1,"url":"x"}}`)
-	if strings.Contains(strings.Join(documented, " "), "limit ") {
+	if strings.Contains(strings.Join(nearMissExemptions, " "), "limit ") {
 		t.Error("limit for limits passes")
 	}
 }

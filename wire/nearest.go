@@ -39,17 +39,17 @@ func Nearest(got string, values []string) string {
 	return best
 }
 
-// slip reports whether got is a likely typo of known: at most one edit per five letters, or one
+// isTypo reports whether got is a likely typo of known: at most one edit per five letters, or one
 // transposition.
-func slip(got, known string) bool {
+func isTypo(got, known string) bool {
 	if got == known || len(known) < 5 || len(got) > 2*len(known) {
 		return false
 	}
 	d := editDistance(got, known)
-	return d <= max(1, len(known)/5) || d == 2 && swapped(got, known)
+	return d <= max(1, len(known)/5) || d == 2 && isTransposition(got, known)
 }
 
-func swapped(a, b string) bool {
+func isTransposition(a, b string) bool {
 	for i := 0; i+1 < len(a) && len(a) == len(b); i++ {
 		if a[i] != b[i] {
 			return a[i] == b[i+1] && a[i+1] == b[i] && a[i+2:] == b[i+2:]

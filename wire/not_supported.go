@@ -2,11 +2,11 @@ package wire
 
 import "fmt"
 
-// notBuilt lists, per request type, fields that must not be ignored (W4): unsupported Voucherify
+// unsupportedFields lists, per request type, fields that must not be ignored (W4): unsupported Voucherify
 // fields that restrict, lock or discount, and Scrip fields that belong to other requests. Empty
 // values (null, false, 0, "", [], {}) pass, since SDKs send them for unset fields. Remove an entry
 // when its feature is implemented.
-var notBuilt = map[string]fieldNames{
+var unsupportedFields = map[string]fieldNames{
 	"RewardUse":      {"assignment_id"},
 	"RewardPut":      {"stock"},
 	"RewardCampaign": {"balance"},
@@ -17,10 +17,10 @@ var notBuilt = map[string]fieldNames{
 		"is_dynamic",
 	},
 	"DiscountUnits":  {"unit_off_formula"},
-	"VoucherCreate":  append(fieldNames{"referrer_id", "is_referral_code"}, voucherNotBuilt...),
-	"VoucherUpdate":  voucherNotBuilt,
-	"CampaignCreate": append(fieldNames{"loyalty_card"}, campaignNotBuilt...),
-	"CampaignUpdate": campaignNotBuilt,
+	"VoucherCreate":  append(fieldNames{"referrer_id", "is_referral_code"}, voucherUnsupported...),
+	"VoucherUpdate":  voucherUnsupported,
+	"CampaignCreate": append(fieldNames{"loyalty_card"}, campaignUnsupported...),
+	"CampaignUpdate": campaignUnsupported,
 	"CampaignVoucher": {
 		"validity_timeframe", "validity_hours", "validity_day_of_week",
 		"holder_id", "limits", "quantity", "per_customer",
@@ -47,10 +47,10 @@ var notBuilt = map[string]fieldNames{
 }
 
 var (
-	voucherNotBuilt = fieldNames{
+	voucherUnsupported = fieldNames{
 		"limits", "quantity", "per_customer",
 	}
-	campaignNotBuilt = fieldNames{
+	campaignUnsupported = fieldNames{
 		"access_settings", "access_settings_assignments",
 		"discount", "gift", "redemption", "quantity", "per_customer", "holder_id", "holder_only",
 	}
@@ -68,24 +68,24 @@ func notSupported(field, format string, args ...any) *FieldError {
 	return fieldErr(KeyNotSupported, field, "%s", fmt.Sprintf(format, args...))
 }
 
-// unbuilt consumes an unsupported field and rejects it unless its value is empty.
-func (r *reader) unbuilt(of, field string) *FieldError {
+// rejectUnsupported consumes an unsupported field and rejects it unless its value is empty.
+func (r *reader) rejectUnsupported(of, field string) *FieldError {
 	r.d.Next()
 	v, err := r.d.Raw()
 	if err != nil {
 		return syntaxErr()
 	}
-	if asksNothing(v) {
+	if isEmptyValue(v) {
 		return nil
 	}
-	if place := rightPlace(of, field); place != "" {
+	if place := placementHint(of, field); place != "" {
 		return notSupported("", "is not supported here and cannot be ignored; %s", place)
 	}
 	return notSupported("", "is not supported by this version and cannot be ignored")
 }
 
-// rightPlace returns a hint for a field that belongs in another object.
-func rightPlace(of, field string) string {
+// placementHint returns a hint for a field that belongs in another object.
+func placementHint(of, field string) string {
 	inVoucher := termsInVoucher(of)
 	switch field {
 	case "validation_rules":
@@ -112,8 +112,8 @@ func rightPlace(of, field string) string {
 	return ""
 }
 
-// asksNothing reports whether v is null, false, 0, "", [] or {}.
-func asksNothing(v []byte) bool {
+// isEmptyValue reports whether v is null, false, 0, "", [] or {}.
+func isEmptyValue(v []byte) bool {
 	if len(v) > 0 && (v[0] == '[' || v[0] == '{') {
 		for _, c := range v[1 : len(v)-1] {
 			if c != ' ' && c != '\t' && c != '\r' && c != '\n' {

@@ -90,7 +90,7 @@ func TestSchemasHaveTheFieldsOfTheTypes(t *testing.T) {
 
 // Without this an answer could break the rules that its description makes: a
 // required field absent, or a null where none may be.
-func TestAnswersFitTheirSchemas(t *testing.T) {
+func TestResponsesMatchSchemas(t *testing.T) {
 	doc := description(t)
 	fits[Redemption](t, doc, func(v *Redemption) {
 		v.Object, v.Result, v.Status, v.RelatedObjectType = "redemption", ResultSuccess, StatusSucceeded, "voucher"

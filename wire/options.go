@@ -67,7 +67,7 @@ func (v *Identifiers) decode(r *reader) *FieldError {
 		}
 		names = append(names, name)
 		if err := v.add(r, name); err != nil {
-			return under(name, err)
+			return prefixField(name, err)
 		}
 	}
 	if it.failed {

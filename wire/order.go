@@ -79,18 +79,18 @@ var (
 	relatedObjects = []string{"product", "sku"}
 )
 
-// besideAmount is the bit of "items": an order with lines needs no amount.
-const besideAmount = 1 << 7
+// orderItemsBit is the bit of "items": an order with lines needs no amount.
+const orderItemsBit = 1 << 7
 
 func (o *Order) decode(r *reader, space *[]byte) *FieldError {
 	r.amounts = r.amounts[:0]
 	f := r.object(orderFields)
-	f.object, f.beside = "Order", besideAmount
+	f.object, f.harmlessWith = "Order", orderItemsBit
 	for f.next() {
 		o.decodeField(&f, space)
 	}
 	if f.err == nil && len(r.amounts) > 0 {
-		return o.settleLines(r)
+		return o.resolveLineAmounts(r)
 	}
 	return f.err
 }
@@ -164,27 +164,27 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 		case 13:
 			f.done(r.raw(&t.Metadata, space))
 		case 14:
-			f.done(r.aside(&units))
+			f.done(r.deferNumber(&units))
 		case 17:
-			f.done(r.aside(&returned))
+			f.done(r.deferNumber(&returned))
 		default:
-			f.done(r.aside(&price))
+			f.done(r.deferNumber(&price))
 		}
 	}
 	if f.err == nil && units != nil && !t.Quantity.Set {
-		f.err = under("qty", r.from(units, func(r *reader) *FieldError { return r.orderAmount(&t.Quantity) }))
+		f.err = prefixField("qty", r.decodeDeferred(units, func(r *reader) *FieldError { return r.orderAmount(&t.Quantity) }))
 	}
 	if f.err == nil && returned != nil {
-		f.err = under("returned_quantity", r.from(returned, func(r *reader) *FieldError { return r.orderAmount(&t.ReturnedQuantity) }))
+		f.err = prefixField("returned_quantity", r.decodeDeferred(returned, func(r *reader) *FieldError { return r.orderAmount(&t.ReturnedQuantity) }))
 	}
 	if f.err == nil && price != nil && !t.Amount.Set && t.priceField() < 0 {
-		f.err = under("unit_price", r.from(price, func(r *reader) *FieldError { return r.lineAmount(&t.Price, linePrice) }))
+		f.err = prefixField("unit_price", r.decodeDeferred(price, func(r *reader) *FieldError { return r.lineAmount(&t.Price, linePrice) }))
 	}
 	return f.err
 }
 
-// aside saves a numeric alias field for later decoding and ignores other values.
-func (r *reader) aside(dst *jx.Raw) *FieldError {
+// deferNumber saves a numeric alias field for later decoding and ignores other values.
+func (r *reader) deferNumber(dst *jx.Raw) *FieldError {
 	v, err := r.d.Raw()
 	if err != nil {
 		return syntaxErr()
@@ -195,12 +195,12 @@ func (r *reader) aside(dst *jx.Raw) *FieldError {
 	return nil
 }
 
-// from decodes a value saved by reader.aside.
-func (r *reader) from(value jx.Raw, read func(*reader) *FieldError) *FieldError {
-	one := reader{line: r.line, amounts: r.amounts}
-	one.d.ResetBytes(value)
-	err := read(&one)
-	r.amounts = one.amounts
+// decodeDeferred decodes a value saved by reader.aside.
+func (r *reader) decodeDeferred(value jx.Raw, read func(*reader) *FieldError) *FieldError {
+	item := reader{line: r.line, amounts: r.amounts}
+	item.d.ResetBytes(value)
+	err := read(&item)
+	r.amounts = item.amounts
 	return err
 }
 

@@ -14,12 +14,12 @@ import (
 // fractional tax (465.45), or with lines in major units ("26.99") and a total in minor units. This
 // file normalizes them to integers once per order. Plain integers bypass it.
 
-// finePerUnit is the fixed-point scale of line amounts during decoding: finer than any price, and
+// fixedPointScale is the fixed-point scale of line amounts during decoding: finer than any price, and
 // coarser than float64 noise.
-const finePerUnit = 10_000
+const fixedPointScale = 10_000
 
-// fineMax keeps the conversion from major to minor units within int64.
-const fineMax = math.MaxInt64 / 100
+// fixedPointMax keeps the conversion from major to minor units within int64.
+const fixedPointMax = math.MaxInt64 / 100
 
 // Lines totaling half to twice the order amount share its unit; at a hundredth of that they are in
 // major units. The margin allows for unitemized shipping and discounts.
@@ -30,9 +30,9 @@ const (
 
 // lineAmount is a line amount sent as a string or with a fraction.
 type lineAmount struct {
-	line  int
-	field int // index into lineAmountNames
-	fine  int64
+	line   int
+	field  int // index into lineAmountNames
+	scaled int64
 }
 
 var lineAmountNames = [...]string{"price", "amount", "initial_amount", "discount_amount", "product.price", "sku.price"}
@@ -59,7 +59,7 @@ func (r *reader) numeral() (lit []byte, text bool, _ *FieldError) {
 	case jx.String:
 		text = true
 		if lit, err = r.d.StrBytes(); err == nil && !isNumeral(lit) {
-			return nil, true, fieldErr(KeyInvalidPayload, "", "must be a number, not the string %q", shown(string(lit)))
+			return nil, true, fieldErr(KeyInvalidPayload, "", "must be a number, not the string %q", truncateCell(string(lit)))
 		}
 	default:
 		return nil, false, r.wrongType("a number", got)
@@ -78,13 +78,13 @@ func isNumeral(text []byte) bool {
 
 var errTooLargeForText = errors.New("is too large for a number sent as a string or with a fraction")
 
-// fine parses a number scaled by finePerUnit, with rounding.
-func fine(lit []byte) (int64, error) {
+// parseFixedPoint parses a number scaled by fixedPointScale, with rounding.
+func parseFixedPoint(lit []byte) (int64, error) {
 	f, err := strconv.ParseFloat(string(lit), 64)
-	if err != nil || math.Abs(f)*finePerUnit > fineMax {
+	if err != nil || math.Abs(f)*fixedPointScale > fixedPointMax {
 		return 0, errTooLargeForText
 	}
-	return int64(math.Round(f * finePerUnit)), nil
+	return int64(math.Round(f * fixedPointScale)), nil
 }
 
 // orderAmount reads an integral amount or count in any notation.
@@ -96,10 +96,10 @@ func (r *reader) orderAmount(dst *Opt[int64]) *FieldError {
 	v, err := parseInt(lit, 0)
 	if err == errNotInteger {
 		var n int64
-		if n, err = fine(lit); err == nil && n%finePerUnit != 0 {
+		if n, err = parseFixedPoint(lit); err == nil && n%fixedPointScale != 0 {
 			err = errNotInteger
 		}
-		v = n / finePerUnit
+		v = n / fixedPointScale
 	}
 	switch {
 	case err != nil:
@@ -111,7 +111,7 @@ func (r *reader) orderAmount(dst *Opt[int64]) *FieldError {
 	return nil
 }
 
-// lineAmount reads a line amount, deferring all but plain integers to settleLines.
+// lineAmount reads a line amount, deferring all but plain integers to resolveLineAmounts.
 func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	lit, text, bad := r.numeral()
 	if bad != nil {
@@ -120,8 +120,8 @@ func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	v, err := parseInt(lit, 0)
 	if text && err == nil || err == errNotInteger {
 		var n int64
-		if n, err = fine(lit); err == nil {
-			v = min(n, n/finePerUnit) // small negatives stay negative
+		if n, err = parseFixedPoint(lit); err == nil {
+			v = min(n, n/fixedPointScale) // small negatives stay negative
 			r.amounts = append(r.amounts, lineAmount{r.line, field, n})
 		}
 	}
@@ -135,8 +135,8 @@ func (r *reader) lineAmount(dst *Opt[int64], field int) *FieldError {
 	return nil
 }
 
-// settleLines infers the unit of deferred line amounts and rounds them.
-func (o *Order) settleLines(r *reader) *FieldError {
+// resolveLineAmounts infers the unit of deferred line amounts and rounds them.
+func (o *Order) resolveLineAmounts(r *reader) *FieldError {
 	amounts := r.amounts
 	r.amounts = r.amounts[:0]
 	units := int64(1)
@@ -148,8 +148,8 @@ func (o *Order) settleLines(r *reader) *FieldError {
 	case o.Amount.Set && ratio >= unitsMin && ratio <= unitsMax:
 	default:
 		for _, a := range amounts {
-			if a.fine%finePerUnit != 0 {
-				return a.wrong("has a fraction, and the lines add up neither to order.amount nor to a hundredth of it: send minor units, 1234 for 12.34")
+			if a.scaled%fixedPointScale != 0 {
+				return a.fieldError("has a fraction, and the lines add up neither to order.amount nor to a hundredth of it: send minor units, 1234 for 12.34")
 			}
 		}
 	}
@@ -162,21 +162,21 @@ func (o *Order) settleLines(r *reader) *FieldError {
 	}
 	for _, a := range amounts {
 		t := &o.Items[a.line]
-		exact := a.fine * units
-		t.amountOf(a.field).Value = roundFine(exact)
-		if exact%finePerUnit != 0 && !t.Amount.Set && t.priceField() == a.field {
+		exact := a.scaled * units
+		t.amountOf(a.field).Value = roundFixedPoint(exact)
+		if exact%fixedPointScale != 0 && !t.Amount.Set && t.priceField() == a.field {
 			sum, ok := coupon.MulExact(exact, t.Quantity.Or(1)) // round per line, not per unit
 			if !ok {
-				return a.wrong(errTooLargeForText.Error())
+				return a.fieldError(errTooLargeForText.Error())
 			}
-			t.Amount = Some(roundFine(sum))
+			t.Amount = Some(roundFixedPoint(sum))
 		}
 	}
 	return nil
 }
 
-// roundFine rounds a non-negative fixed-point amount half up.
-func roundFine(n int64) int64 { return (n + finePerUnit/2) / finePerUnit }
+// roundFixedPoint rounds a non-negative fixed-point amount half up.
+func roundFixedPoint(n int64) int64 { return (n + fixedPointScale/2) / fixedPointScale }
 
 // priceField returns the index of the line's effective price, or -1.
 func (t *OrderItem) priceField() int {
@@ -202,7 +202,7 @@ func (o *Order) linesSum(amounts []lineAmount) (sum float64) {
 		}
 		for ; len(amounts) > 0 && amounts[0].line == i; amounts = amounts[1:] {
 			if amounts[0].field == field {
-				exact = float64(amounts[0].fine) / finePerUnit
+				exact = float64(amounts[0].scaled) / fixedPointScale
 			}
 		}
 		sum += exact * times
@@ -214,13 +214,13 @@ func (t *OrderItem) toMinorUnits(line int) *FieldError {
 	for field := range lineAmountNames {
 		v := t.amountOf(field)
 		if v.Value > IntMax/minorPerMajor {
-			return lineAmount{line: line, field: field}.wrong(errTooLarge.Error())
+			return lineAmount{line: line, field: field}.fieldError(errTooLarge.Error())
 		}
 		v.Value *= minorPerMajor
 	}
 	return nil
 }
 
-func (a lineAmount) wrong(why string) *FieldError {
-	return fieldErr(KeyInvalidPayload, "items["+strconv.Itoa(a.line)+"]."+lineAmountNames[a.field], "%s", why)
+func (a lineAmount) fieldError(reason string) *FieldError {
+	return fieldErr(KeyInvalidPayload, "items["+strconv.Itoa(a.line)+"]."+lineAmountNames[a.field], "%s", reason)
 }

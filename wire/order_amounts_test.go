@@ -50,7 +50,7 @@ func TestAmountsOfShops(t *testing.T) {
 
 // Without this a text that is no number, or a price that may be in euros or in cents, is taken
 // for some amount.
-func TestAmountsThatSayNothing(t *testing.T) {
+func TestInvalidOrderAmounts(t *testing.T) {
 	bad := func(order, field, message string) {
 		t.Helper()
 		var r RedeemRequest

@@ -35,20 +35,20 @@ func (o *OrderPut) Decode(body []byte) error {
 
 func (o *OrderPut) decode(r *reader) *FieldError {
 	r.amounts = r.amounts[:0]
-	f, who, dated := r.object(orderPutFields), "", false
-	f.loose, f.object, f.beside = true, "Order", besideAmount
+	f, customerID, dated := r.object(orderPutFields), "", false
+	f.loose, f.object, f.harmlessWith = true, "Order", orderItemsBit
 	for f.next() {
 		switch f.index {
 		case len(orderFields):
 			o.Customer = new(Customer)
 			f.done(o.Customer.decode(r, &o.space))
 		case len(orderFields) + 1:
-			f.done(r.ownTime(&o.UpdatedAt))
+			f.done(r.echoedTime(&o.UpdatedAt))
 		case len(orderFields) + 2:
 			dated = true
-			f.done(r.ownTime(&o.CreatedAt))
+			f.done(r.echoedTime(&o.CreatedAt))
 		case len(orderFields) + 3:
-			f.done(r.anyID(&who))
+			f.done(r.anyID(&customerID))
 		case len(orderFields) + 4:
 			f.done(r.optBool(&o.Past))
 		case len(orderFields) + 5:
@@ -67,21 +67,21 @@ func (o *OrderPut) decode(r *reader) *FieldError {
 	if o.Past.Value && dated && !o.CreatedAt.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)
 	}
-	if o.Customer == nil && who != "" {
+	if o.Customer == nil && customerID != "" {
 		o.Customer = new(Customer)
 	}
 	if o.Customer != nil {
-		o.Customer.called(who)
+		o.Customer.adoptID(customerID)
 	}
 	if f.err == nil && len(r.amounts) > 0 {
-		return o.settleLines(r)
+		return o.resolveLineAmounts(r)
 	}
 	return f.err
 }
 
-// ownTime reads an echoed timestamp. It ignores other values, since shops have their own fields of
+// echoedTime reads an echoed timestamp. It ignores other values, since shops have their own fields of
 // the same name.
-func (r *reader) ownTime(dst *Opt[Time]) *FieldError {
+func (r *reader) echoedTime(dst *Opt[Time]) *FieldError {
 	b, err := r.d.Raw()
 	if err != nil {
 		return syntaxErr()

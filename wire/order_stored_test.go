@@ -6,7 +6,7 @@ import (
 )
 
 // Without this a receipt could show another basket than the one that was paid.
-func TestStoredItemsComeBack(t *testing.T) {
+func TestStoredItemsRoundTrip(t *testing.T) {
 	f := func(body string) {
 		t.Helper()
 		var r RedeemRequest

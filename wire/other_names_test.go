@@ -4,7 +4,7 @@ import "testing"
 
 // Without this a part becomes the whole: who gives 10.00 of a card back under another name gives all
 // back, and who pays 5.00 with it pays all that it holds.
-func TestPartsUnderOtherNamesAreRefused(t *testing.T) {
+func TestPartialAmountAliasesAreRejected(t *testing.T) {
 	f := func(decode func([]byte) error, body, field, meant string) {
 		t.Helper()
 		refused(t, decode, body, field, KeyInvalidPayload, `did you mean "`+meant+`"?`)
@@ -30,7 +30,7 @@ func TestPartsUnderOtherNamesAreRefused(t *testing.T) {
 
 // Without this a code is used up with no discount, because its order had another name, or by who
 // only wanted to try it out.
-func TestOrdersAndTrialsUnderOtherNamesAreRefused(t *testing.T) {
+func TestOrderAndDryRunAliasesAreRejected(t *testing.T) {
 	redeem := func(b []byte) error { return new(RedeemRequest).Decode(b) }
 	single := func(b []byte) error { return new(RedeemRequest).DecodeFor("A", b) }
 	for body, meant := range map[string]string{
@@ -52,7 +52,7 @@ func lastName(body string) (name string) {
 }
 
 // Without this a client that sends back what it has read is refused.
-func TestWhatWasReadMayBeSentBack(t *testing.T) {
+func TestResponsesCanBeEchoed(t *testing.T) {
 	for _, body := range []string{
 		`{"redeemables":[{"status":"APPLICABLE","id":"A","object":"voucher","order":{"amount":4000},"applicable_to":{"total":0},
 			"result":{"gift":{"credits":500}},"metadata":{},"categories":[]}],"order":{"amount":4000},"amount":4000}`,
@@ -86,7 +86,7 @@ func TestCreditsBesideTheOneVoucherAreItsOwn(t *testing.T) {
 }
 
 // Without this a code that each customer may use once is used by one for ever, and an order is nobody's.
-func TestACustomerIDSaysWhoItIs(t *testing.T) {
+func TestCustomerIDIdentifiesCustomer(t *testing.T) {
 	f := func(body string, id, source string) {
 		t.Helper()
 		var r RedeemRequest

@@ -3,38 +3,38 @@ package wire
 import "bytes"
 
 // Patch returns v with the keys of change merged in. A null value removes its key.
-func (v Raw) Patch(change Raw) Raw { return v.change(change, true) }
+func (v Raw) Patch(change Raw) Raw { return v.merge(change, true) }
 
 // Fill is like Patch but ignores nulls.
-func (v Raw) Fill(change Raw) Raw { return v.change(change, false) }
+func (v Raw) Fill(change Raw) Raw { return v.merge(change, false) }
 
-// change merges two lists that are sorted by their keys.
-func (v Raw) change(change Raw, nullRemoves bool) Raw {
-	now, said := v.members(), change.members()
+// merge merges two lists that are sorted by their keys.
+func (v Raw) merge(change Raw, nullRemoves bool) Raw {
+	current, patch := v.members(), change.members()
 	w := writer{}
 	w.open()
-	for len(now) > 0 || len(said) > 0 {
+	for len(current) > 0 || len(patch) > 0 {
 		order := -1
 		switch {
-		case len(now) == 0:
+		case len(current) == 0:
 			order = 1
-		case len(said) > 0:
-			order = bytes.Compare(now[0].key, said[0].key)
+		case len(patch) > 0:
+			order = bytes.Compare(current[0].key, patch[0].key)
 		}
 		if order < 0 {
-			w.member(now[0])
-			now = now[1:]
+			w.member(current[0])
+			current = current[1:]
 			continue
 		}
-		one, null := said[0], string(said[0].value) == "null"
-		if said = said[1:]; order == 0 {
+		item, null := patch[0], string(patch[0].value) == "null"
+		if patch = patch[1:]; order == 0 {
 			if null && !nullRemoves {
-				one, null = now[0], false
+				item, null = current[0], false
 			}
-			now = now[1:]
+			current = current[1:]
 		}
 		if !null {
-			w.member(one)
+			w.member(item)
 		}
 	}
 	w.close()

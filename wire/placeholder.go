@@ -15,7 +15,7 @@ func Unnamed(s string) bool {
 		return strings.EqualFold(s, "nil") || strings.EqualFold(s, "nan") || strings.EqualFold(s, "null") ||
 			strings.EqualFold(s, "none") || strings.EqualFold(s, "false")
 	}
-	return ends(s, "undefined") || ends(s, "[object object]")
+	return hasPlaceholderSuffix(s, "undefined") || hasPlaceholderSuffix(s, "[object object]")
 }
 
 // Unkeyed is like Unnamed for idempotency keys, where "0" and any single character are valid.
@@ -23,8 +23,8 @@ func Unkeyed(key string) bool {
 	return len(key) > 1 && Unnamed(key) && strings.TrimSpace(key) != "" && strings.TrimSpace(key) != "0"
 }
 
-// ends reports whether s ends with a placeholder and has no digit before it, as in order-undefined.
-func ends(s, with string) bool {
+// hasPlaceholderSuffix reports whether s ends with a placeholder and has no digit before it, as in order-undefined.
+func hasPlaceholderSuffix(s, with string) bool {
 	at := len(s) - len(with)
 	return at >= 0 && strings.EqualFold(s[at:], with) && !strings.ContainsAny(s[:at], "0123456789")
 }

@@ -3,7 +3,7 @@ package wire
 import "testing"
 
 // Without this all orders whose number is "undefined" are one order, which pays once for everybody.
-func TestTextsThatNameNothing(t *testing.T) {
+func TestPlaceholderIDs(t *testing.T) {
 	for _, s := range []string{"", " ", "\t", "0", "undefined", "null", "NULL", "None", "nil", "NaN", "false", " null ",
 		"[object Object]", "order-undefined", "order_[object Object]"} {
 		if !Unnamed(s) {

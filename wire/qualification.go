@@ -65,7 +65,7 @@ func (q *QualificationRequest) Decode(body []byte) error {
 	}
 	var terms qualificationTerms
 	if len(body) > 0 {
-		if err := decodeBy(qualificationPlans, body, &terms); err != nil {
+		if err := decodeWithPlans(qualificationPlans, body, &terms); err != nil {
 			return err
 		}
 	}

@@ -98,8 +98,8 @@ func (r *RedeemRequest) placePIN() *FieldError {
 		}
 		return fieldErr(KeyInvalidPayload, field, "is ambiguous here: move it into one of the redeemables")
 	}
-	one := &r.Redeemables[0]
-	one.PIN, one.Scanned = cmp.Or(one.PIN, r.PIN), one.Scanned || r.Scanned
+	item := &r.Redeemables[0]
+	item.PIN, item.Scanned = cmp.Or(item.PIN, r.PIN), item.Scanned || r.Scanned
 	r.PIN, r.Scanned = "", false
 	return nil
 }
@@ -110,20 +110,20 @@ func (r *RedeemRequest) placeUse() *FieldError {
 	if !r.Gift.Credits.Set && r.Reward == (RewardUse{}) {
 		return nil
 	}
-	one := &r.Redeemables[0]
+	item := &r.Redeemables[0]
 	for i := range r.Redeemables {
 		if v := &r.Redeemables[i]; v.Gift.Credits.Set || v.Reward != (RewardUse{}) {
-			one = v // the redeemable's own value wins
+			item = v // the redeemable's own value wins
 		}
 	}
 	switch {
-	case one.Gift.Credits.Set || one.Reward != (RewardUse{}):
+	case item.Gift.Credits.Set || item.Reward != (RewardUse{}):
 	case len(r.Redeemables) > 1 && r.Gift.Credits.Set:
 		return fieldErr(KeyInvalidPayload, "gift", "is ambiguous here: move it into one of the redeemables")
 	case len(r.Redeemables) > 1:
 		return fieldErr(KeyInvalidPayload, "reward", "is ambiguous here: move it into one of the redeemables")
 	default:
-		one.Gift, one.Reward = r.Gift, r.Reward
+		item.Gift, item.Reward = r.Gift, r.Reward
 	}
 	r.Gift, r.Reward = GiftUse{}, RewardUse{}
 	return nil
@@ -173,7 +173,7 @@ func (r *RedeemRequest) decodeBody(body []byte) error {
 }
 
 func (r *RedeemRequest) decode(in *reader) *FieldError {
-	f, who, placed, dated := in.object(requestFields), "", Opt[Time]{}, false
+	f, customerID, placed, dated := in.object(requestFields), "", Opt[Time]{}, false
 	f.object = "RedeemRequest"
 	for f.next() {
 		switch f.index {
@@ -209,12 +209,12 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 		case 12:
 			f.done(r.Reward.decode(in))
 		case 13:
-			f.done(in.anyID(&who))
+			f.done(in.anyID(&customerID))
 		case 14:
 			f.done(in.bool(&r.Past))
 		case 15:
 			dated = true
-			f.done(in.ownTime(&placed))
+			f.done(in.echoedTime(&placed))
 		case 16:
 			f.done(in.text(&r.PIN, TextBytesMax))
 		case 17:
@@ -226,7 +226,7 @@ func (r *RedeemRequest) decode(in *reader) *FieldError {
 	if r.CreatedAt = placed.Value; (r.Past || r.Sold) && dated && !placed.Set && f.err == nil {
 		return fieldErr(KeyInvalidPayload, "created_at", "%v", errTime)
 	}
-	if r.customer.called(who) {
+	if r.customer.adoptID(customerID) {
 		r.Customer = &r.customer
 	}
 	return f.err

@@ -33,7 +33,7 @@ const one = `"redeemables":[{"object":"voucher","id":"A"}]`
 
 // Without this a caller would learn that something is wrong but not where, or a
 // bad amount would be taken for a good one.
-func TestRedeemRequestRefusals(t *testing.T) {
+func TestRedeemRequestErrors(t *testing.T) {
 	bad := func(body, field, key, about string) {
 		t.Helper()
 		refused(t, new(RedeemRequest).Decode, body, field, key, about)
@@ -157,7 +157,7 @@ func TestDecodeForThePathsThatNameTheirCode(t *testing.T) {
 }
 
 // Without this one item that cannot be read would fail a thousand others.
-func TestBatchItemsStandAlone(t *testing.T) {
+func TestBatchItemsAreIndependent(t *testing.T) {
 	var b BatchRequest
 	body := `{"redemptions":[{` + one + `,"idempotency_key":"k"},{"order":{"amount":-1}}, {` + one +
 		`,"idempotency_key":"` + strings.Repeat("k", 256) + `"}]}`
@@ -255,7 +255,7 @@ func bothDecode[T any](t *testing.T, body []byte, decode func(*T, *reader, *[]by
 
 // Without this the encrypted profile of a customer could lose a field, or two
 // equal profiles have two forms.
-func TestProfilesAreCanonicalAndComeBack(t *testing.T) {
+func TestProfilesAreCanonicalAndRoundTrip(t *testing.T) {
 	rng := newRandom(t)
 	for range rounds {
 		in := randomValue[Customer](rng)

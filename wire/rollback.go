@@ -102,7 +102,7 @@ func (b *RollbackRequest) decode(r *reader) *FieldError {
 		case 6:
 			f.done(r.currency(&b.Currency))
 		default:
-			f.done(r.unbuilt("", rollbackFields[f.index]))
+			f.done(r.rejectUnsupported("", rollbackFields[f.index]))
 		}
 	}
 	return f.err

@@ -7,7 +7,7 @@ import (
 
 // Without this a reservation would last a thousand times as long as it was asked to,
 // or end as it begins.
-func TestSessionsLastAsLongAsTheySay(t *testing.T) {
+func TestSessionTTL(t *testing.T) {
 	is := func(ttl int64, unit string, want int64) {
 		t.Helper()
 		s := Session{TTL: Some(ttl), TTLUnit: unit}
@@ -31,7 +31,7 @@ func TestSessionsLastAsLongAsTheySay(t *testing.T) {
 
 // Without this a client that reads the unit it asked for would take what it was
 // granted for something else.
-func TestGrantedSessionsSayWhatIsTrue(t *testing.T) {
+func TestGrantedSessionTTL(t *testing.T) {
 	is := func(unit string, millis, ttl int64, wantUnit string) {
 		t.Helper()
 		s := Session{TTLUnit: unit}

@@ -13,28 +13,28 @@ import (
 
 // misspelling is an unknown field that was probably meant for a known one.
 type misspelling struct {
-	key   string
-	meant string
-	right int  // index of the field whose presence makes this harmless, or -1
-	other bool // an alias rather than a typo
+	key      string
+	intended string
+	index    int  // index of the field whose presence makes this harmless, or -1
+	isAlias  bool // an alias rather than a typo
 }
 
-// meantBy finds what an unknown field of an object was probably meant for.
-func (f *fields) meantBy(key []byte) (m misspelling, ok bool) {
+// findIntended finds what an unknown field of an object was probably meant for.
+func (f *fields) findIntended(key []byte) (m misspelling, ok bool) {
 	if f.object != "" {
-		if m, ok := f.calledElse(key); ok {
+		if m, ok := f.findAlias(key); ok {
 			return m, true
 		}
 	}
 	// its limit is under "redemption"
 	ofOneCode := slices.Contains(f.names, "redemption") && !slices.Contains(f.names, "voucher")
-	if i := f.names.misspelt(key); i >= 0 && !(ofOneCode && f.names[i] == "limits" && f.judge != nil) {
+	if i := f.names.misspelt(key); i >= 0 && !(ofOneCode && f.names[i] == "limits" && f.checkUnknown != nil) {
 		return misspelling{string(key), f.names[i], i, false}, true
 	}
 	return m, false
 }
 
-func (f *fields) calledElse(key []byte) (m misspelling, ok bool) {
+func (f *fields) findAlias(key []byte) (m misspelling, ok bool) {
 	name := meaningOf(f.object, string(key)).name
 	part, _, _ := strings.Cut(name, ".")
 	return misspelling{string(key), name, slices.Index(f.names, part), true}, name != ""
@@ -45,13 +45,13 @@ func (f *fields) unknown() *FieldError {
 	var m misspelling
 	meant := false
 	if !f.loose {
-		m, meant = f.meantBy(f.it.key)
+		m, meant = f.findIntended(f.it.key)
 	} else if f.object != "" {
-		m, meant = f.calledElse(f.it.key)
+		m, meant = f.findAlias(f.it.key)
 	}
 	// "balance" marks a card echoed from a response, which requests nothing.
-	f.copied = f.copied || string(f.it.key) == "balance"
-	if !meant && f.judge == nil && !f.strict {
+	f.echoed = f.echoed || string(f.it.key) == "balance"
+	if !meant && f.checkUnknown == nil && !f.strict {
 		if f.r.d.Skip() != nil {
 			return syntaxErr()
 		}
@@ -65,14 +65,14 @@ func (f *fields) unknown() *FieldError {
 	}
 	if !meant {
 		if f.r.ignoredLimit == "" && isIgnoredLimit(f.object, key, value) {
-			f.r.ignoredLimit = shown(key)
+			f.r.ignoredLimit = truncateCell(key)
 		}
-		if f.judge == nil {
+		if f.checkUnknown == nil {
 			return nil
 		}
-		return under(shown(key), f.judge(key, value))
+		return prefixField(truncateCell(key), f.checkUnknown(key, value))
 	}
-	if !asksNothing(value) || m.meant == "active" && string(value) == "false" {
+	if !isEmptyValue(value) || m.intended == "active" && string(value) == "false" {
 		f.misspelt = append(f.misspelt, m)
 	}
 	return nil
@@ -82,45 +82,45 @@ func (f *fields) unknown() *FieldError {
 // only if the intended field is missing.
 func (f *fields) nearMiss() *FieldError {
 	for _, m := range f.misspelt {
-		there := m.right >= 0 && (f.seen&^f.null)&(f.beside|1<<m.right) != 0
-		if there && !f.strict || f.copied && m.other {
+		there := m.index >= 0 && (f.seen&^f.null)&(f.harmlessWith|1<<m.index) != 0
+		if there && !f.strict || f.echoed && m.isAlias {
 			continue
 		}
-		return fieldErr(KeyInvalidPayload, shown(m.key), "is not known; did you mean %q?", m.meant)
+		return fieldErr(KeyInvalidPayload, truncateCell(m.key), "is not known; did you mean %q?", m.intended)
 	}
 	return nil
 }
 
-// shownBeside lists the types that define a code's value and usage limit. Their unknown fields are
+// responseOnlyFields lists the types that define a code's value and usage limit. Their unknown fields are
 // rejected, since they may reduce the value. The listed Scrip and Voucherify response fields may be
 // echoed back.
-var shownBeside = map[string]fieldNames{
+var responseOnlyFields = map[string]fieldNames{
 	"Gift":                {"object"},
 	"GiftAmount":          {"object", "effect", "locked_balance", "origin"},
 	"LoyaltyCard":         {"object", "subtracted_points"},
-	"RedemptionLimit":     redemptionShown,
-	"RedemptionLimitEdit": append(fieldNames{"redeemed_quantity", "redeemed_amount", "redeemed_points", "redeemed_by"}, redemptionShown...),
+	"RedemptionLimit":     redemptionResponseFields,
+	"RedemptionLimitEdit": append(fieldNames{"redeemed_quantity", "redeemed_amount", "redeemed_points", "redeemed_by"}, redemptionResponseFields...),
 	"Discount":            {"object", "name"},
 }
 
-// exportShown lists an export's response-only fields.
-var exportShown = fieldNames{"id", "object", "created_at", "status", "channel", "result", "user_id", "rows", "reason"}
+// exportResponseFields lists an export's response-only fields.
+var exportResponseFields = fieldNames{"id", "object", "created_at", "status", "channel", "result", "user_id", "rows", "reason"}
 
-// settingsShown maps settings types to their response-only fields. Unknown settings are rejected,
+// settingsResponseFields maps settings types to their response-only fields. Unknown settings are rejected,
 // since the caller relies on them.
-var settingsShown = map[string]fieldNames{
+var settingsResponseFields = map[string]fieldNames{
 	"ProjectUpdate":       {"id", "object", "name", "created_at", "updated_at"},
 	"StackingRulesUpdate": nil,
 	"PublicKeysUpdate":    nil,
 }
 
-var redemptionShown = fieldNames{"object", "url", "locked_quantity", "data_ref", "redemption_entries", "total"}
+var redemptionResponseFields = fieldNames{"object", "url", "locked_quantity", "data_ref", "redemption_entries", "total"}
 
-// tierShown lists a tier's response-only fields.
-var tierShown = fieldNames{"summary", "campaign", "campaign_id", "validation_rule_assignments"}
+// tierResponseFields lists a tier's response-only fields.
+var tierResponseFields = fieldNames{"summary", "campaign", "campaign_id", "validation_rule_assignments"}
 
-// judgeOf returns the check for a type's unknown fields, or nil if they are ignored.
-func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError {
+// unknownFieldCheck returns the check for a type's unknown fields, or nil if they are ignored.
+func unknownFieldCheck(typeName string, known fieldNames) func(string, []byte) *FieldError {
 	switch typeName {
 	case "VoucherCreate", "VoucherUpdate", "GenerateRequest", "CampaignCreate", "CampaignUpdate", "CampaignVoucher",
 		"PromotionTierCreate", "PromotionTierUpdate", "EarningRuleCreate", "EarningRuleUpdate":
@@ -128,15 +128,15 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 			if name == "discount" && strings.HasPrefix(typeName, "PromotionTier") {
 				return fieldErr(KeyInvalidPayload, "", `must be inside action: {"action": {"discount": …}}`)
 			}
-			if slices.Contains(documented, name) || typeName == "PromotionTierUpdate" && slices.Contains(tierShown, name) {
+			if slices.Contains(nearMissExemptions, name) || typeName == "PromotionTierUpdate" && slices.Contains(tierResponseFields, name) {
 				return nil
 			}
-			return restriction(typeName, name, value)
+			return checkRestriction(typeName, name, value)
 		}
 	}
-	if beside, ok := settingsShown[typeName]; ok {
+	if beside, ok := settingsResponseFields[typeName]; ok {
 		return func(name string, value []byte) *FieldError {
-			if slices.Contains(beside, name) || asksNothing(value) {
+			if slices.Contains(beside, name) || isEmptyValue(value) {
 				return nil
 			}
 			return notSupported("", "is not a setting and cannot be ignored; valid fields: %s", strings.Join(known, ", "))
@@ -144,7 +144,7 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 	}
 	if typeName == "OrderChange" {
 		return func(name string, value []byte) *FieldError {
-			if slices.Contains(orderFields, name) && !hasWord(" id sourceid ", foldName(name)) && !asksNothing(value) {
+			if slices.Contains(orderFields, name) && !hasWord(" id sourceid ", foldName(name)) && !isEmptyValue(value) {
 				return fieldErr(KeyInvalidPayload, "", `must be inside order: {"order": {%q: …}}`, name)
 			}
 			return nil
@@ -152,55 +152,55 @@ func judgeOf(typeName string, known fieldNames) func(string, []byte) *FieldError
 	}
 	if typeName == "ExportCreate" || typeName == "ExportParameters" {
 		return func(name string, value []byte) *FieldError {
-			if typeName == "ExportCreate" && slices.Contains(exportShown, name) || asksNothing(value) {
+			if typeName == "ExportCreate" && slices.Contains(exportResponseFields, name) || isEmptyValue(value) {
 				return nil
 			}
 			return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to filter the export; valid fields: %s", strings.Join(known, ", "))
 		}
 	}
-	beside, closed := shownBeside[typeName]
+	beside, closed := responseOnlyFields[typeName]
 	if !closed {
 		return nil
 	}
 	return func(name string, value []byte) *FieldError {
 		// Zero is significant for a remaining value but harmless for usage.
-		column := meaningOf(ofCode, name).name
-		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(beside, name) || asksNothing(value) && string(value) != "0" {
+		column := meaningOf(codeObject, name).name
+		if column == "kept" || (column == "spent" || strings.HasPrefix(column, "redeemed_")) && string(value) == "0" || slices.Contains(beside, name) || isEmptyValue(value) && string(value) != "0" {
 			return nil
 		}
 		return fieldErr(KeyInvalidPayload, "", "is an unknown field that may be meant to reduce the code's value; valid fields: %s", strings.Join(known, ", "))
 	}
 }
 
-// restriction rejects an unknown voucher or campaign field that suggests a limit, expiration,
+// checkRestriction rejects an unknown voucher or campaign field that suggests a limit, expiration,
 // disabled state or usage, based on column names. of is the enclosing type.
-func restriction(of, name string, value []byte) *FieldError {
+func checkRestriction(of, name string, value []byte) *FieldError {
 	switch name {
 	case "object", "id", "publish", "assets", "categories", "created_at", "updated_at", "holder", "has_pin", "pin_wait_until":
 		return nil // harmless response fields
 	case "validation_rules_assignments", "validation_rule_assignments": // of campaigns and codes, and of tiers
-		return assignedRules(value)
+		return checkAssignedRules(value)
 	}
 	cell := strings.Trim(string(value), `"`)
-	m := meaningOf(ofCode, name)
+	m := meaningOf(codeObject, name)
 	switch m.name {
 	case "kept", "reported", "campaign", "additional_info":
 		return nil
 	case "":
-		if !m.limits || saysNothing(cell, !m.zeros) {
+		if !m.limits || isNeutral(cell, !m.zeros) {
 			return nil
 		}
 		if isName(vocabulary.DiscountNames, foldName(name)) {
-			return takesOff(of, name, string(value))
+			return misplacedDiscount(of, name, string(value))
 		}
-		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the field is not recognized; move custom data to metadata", shown(cell))
+		return notSupported("", "is %q, which may affect the code's limits, expiration or balance, but the field is not recognized; move custom data to metadata", truncateCell(cell))
 	case "began":
 		return csvUnknown(false)(nil, cell)
 	case "spent", "redeemed_quantity", "redeemed_amount", "redeemed_points", "redeemed_by", "used_at":
-		if saysNothing(cell, true) || hasWord(" lastused lastusedat lastredeemedat ", foldName(name)) {
+		if isNeutral(cell, true) || hasWord(" lastused lastusedat lastredeemedat ", foldName(name)) {
 			return nil
 		}
-		return notSupported("", "indicates that the code was used (%s), which cannot be ignored: set redemption.redeemed_quantity, or gift.balance for a card", shown(cell))
+		return notSupported("", "indicates that the code was used (%s), which cannot be ignored: set redemption.redeemed_quantity, or gift.balance for a card", truncateCell(cell))
 	case "status", "refused":
 		if cell == "" || cell == "null" {
 			return nil
@@ -216,21 +216,21 @@ func restriction(of, name string, value []byte) *FieldError {
 		}
 	default:
 		condition := conditionSetterOf(m.name) != nil
-		if saysNothing(cell, condition) {
+		if isNeutral(cell, condition) {
 			return nil
 		}
 		if condition {
 			return notSupported("", "is a condition: create a validation rule for it and add its ID to validation_rules")
 		}
 	}
-	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", meantField(of, m.name, value))
+	return notSupported("", "is not a field here; did you mean %s Correct or remove it: unknown fields that look like restrictions are rejected", suggestField(of, m.name, value))
 }
 
 // shortValue is the length up to which a value is repeated in an example.
 const shortValue = 40
 
-// takesOff returns an error that shows the correct discount syntax.
-func takesOff(of, name, value string) *FieldError {
+// misplacedDiscount returns an error that shows the correct discount syntax.
+func misplacedDiscount(of, name, value string) *FieldError {
 	kind, field := DiscountAmount, "amount_off"
 	if strings.Contains(strings.ToLower(name), "percent") || strings.Contains(value, "%") {
 		kind, field = DiscountPercent, "percent_off"
@@ -245,13 +245,13 @@ func takesOff(of, name, value string) *FieldError {
 	return notSupported("", `must be inside discount: %s`, example)
 }
 
-// assignedRules rejects a code with validation rule assignments.
-func assignedRules(value []byte) (bad *FieldError) {
+// checkAssignedRules rejects a code with validation rule assignments.
+func checkAssignedRules(value []byte) (bad *FieldError) {
 	if len(value) == 0 || value[0] != '{' {
 		return nil
 	}
 	eachField(value, func(name string, v []byte) bool {
-		if (name == "data" || name == "total") && !asksNothing(v) {
+		if (name == "data" || name == "total") && !isEmptyValue(v) {
 			bad = notSupported("", "refers to a validation rule, which cannot be ignored: create the rule on this server, add its ID to "+
 				"validation_rules, and remove this field. A campaign's codes.csv has simple conditions as columns, which need no rule")
 		}
@@ -260,15 +260,15 @@ func assignedRules(value []byte) (bad *FieldError) {
 	return bad
 }
 
-// figure rejects a number, date or true in an unknown field whose name may be significant, as
+// checkUnknownScalar rejects a number, date or true in an unknown field whose name may be significant, as
 // VoucherCSV.Unclear does for columns.
-func figure(name string, value []byte) *FieldError {
+func checkUnknownScalar(name string, value []byte) *FieldError {
 	cell := strings.Trim(string(value), `"`)
-	if value[0] == '{' || value[0] == '[' || saysNothing(cell, true) || !isFigure(cell) {
+	if value[0] == '{' || value[0] == '[' || isNeutral(cell, true) || !isScalar(cell) {
 		return nil
 	}
-	if m := meaningOf(ofCode, name); m.name != "" || m.id || strings.ContainsAny(cell, digits) && !mayWeigh(name) {
+	if m := meaningOf(codeObject, name); m.name != "" || m.id || strings.ContainsAny(cell, digits) && !mayBeSignificant(name) {
 		return nil
 	}
-	return notSupported("", "is %q, which may be an amount, limit, expiration date or status, but the field is not recognized: move it to metadata to keep it", shown(cell))
+	return notSupported("", "is %q, which may be an amount, limit, expiration date or status, but the field is not recognized: move it to metadata to keep it", truncateCell(cell))
 }

@@ -10,7 +10,7 @@ import (
 
 // Without this a code that ends, is limited or switched off under a name that others use never ends,
 // has no limit and works at once.
-func TestRestrictionsUnderOtherNamesAreRefused(t *testing.T) {
+func TestRestrictionAliasesAreRejected(t *testing.T) {
 	for _, field := range []string{`"expires_at":"2030-01-01"`, `"expiry":"2030-01-01"`, `"valid_until":"2030-01-01"`, `"end_date":"2030-01-01"`,
 		`"usage_limit":1`, `"max_redemptions":1`, `"redemption_limit":1`, `"minimum_amount":5000`, `"enabled":false`, `"is_active":false`,
 		`"status":"disabled"`, `"validation_rules_assignments":{"data":[{"rule_id":"val_1"}]}`} {
@@ -68,7 +68,7 @@ func TestWhatRestrictsNothingPasses(t *testing.T) {
 }
 
 // Without this an offer without a code has no limit and no end, although its maker said so.
-func TestOffersSayNothingInVain(t *testing.T) {
+func TestOfferFieldsAreNotIgnored(t *testing.T) {
 	f := func(into func([]byte) error, body, field string) {
 		t.Helper()
 		err := into([]byte(body))
@@ -107,7 +107,7 @@ func TestAFieldThatIsNoneIsNotProposed(t *testing.T) {
 }
 
 // Without this a shop that forbids more than half off is told that it is so, and every code takes what it takes.
-func TestUnknownSettingsOfAProjectAreRefused(t *testing.T) {
+func TestUnknownProjectSettingsAreRejected(t *testing.T) {
 	f := func(body, at, want string) {
 		t.Helper()
 		refused(t, into[ProjectUpdate], body, at, KeyNotSupported, want)

@@ -18,11 +18,11 @@ func DecodeVouchers(body []byte, yield func(index int, item *VoucherImport, inva
 	known := newPlan(reflect.TypeFor[VoucherImport]()).names
 	return decodeEach(listOf(body), func(index int, text []byte, item *VoucherImport, invalid *FieldError) bool {
 		if invalid != nil {
-			if example := shape(invalid); example != "" {
+			if example := syntaxExample(invalid); example != "" {
 				invalid.Message += ": " + example
 			}
-		} else if invalid = misread(text, known, item); invalid != nil {
-			invalid = under(indexed(index), invalid)
+		} else if invalid = checkImportItem(text, known, item); invalid != nil {
+			invalid = prefixField(indexPath(index), invalid)
 		}
 		if invalid != nil && item.Code == "" {
 			item.Code = codeIn(text)
@@ -31,8 +31,8 @@ func DecodeVouchers(body []byte, yield func(index int, item *VoucherImport, inva
 	})
 }
 
-// shape returns example syntax if a scalar was given for an object, or "".
-func shape(bad *FieldError) string {
+// syntaxExample returns example syntax if a scalar was given for an object, or "".
+func syntaxExample(bad *FieldError) string {
 	if !strings.HasPrefix(bad.Message, "must be an object, not ") {
 		return ""
 	}
@@ -47,10 +47,10 @@ func shape(bad *FieldError) string {
 	return ""
 }
 
-// misread rejects an item with an invalid code or significant unknown fields.
-func misread(text []byte, known fieldNames, item *VoucherImport) *FieldError {
-	if no := noCode(item.Code); item.Code != "" && no != "" && !isVoucher(text) {
-		return fieldErr(KeyInvalidCode, "code", "%s", no)
+// checkImportItem rejects an item with an invalid code or significant unknown fields.
+func checkImportItem(text []byte, known fieldNames, item *VoucherImport) *FieldError {
+	if reason := checkCode(item.Code); item.Code != "" && reason != "" && !isVoucher(text) {
+		return fieldErr(KeyInvalidCode, "code", "%s", reason)
 	}
 	if isPlaceholder(item.HolderID) || item.HolderID == "0" {
 		item.HolderID = ""
@@ -65,14 +65,14 @@ func isVoucher(text []byte) bool {
 	return json.Unmarshal(text, &item) == nil && item.Object == "voucher" && strings.HasPrefix(item.ID, coupon.PrefixVoucher)
 }
 
-// personBeside rejects an unknown field that may name the code's owner.
-func personBeside(name string, value []byte) *FieldError {
+// checkPersonField rejects an unknown field that may name the code's owner.
+func checkPersonField(name string, value []byte) *FieldError {
 	cell := strings.Trim(string(value), `"`)
 	if value[0] != '"' || !namesPerson(name) || isPlaceholder(cell) || !isPerson(name, cell) {
 		return nil
 	}
 	return notSupported("", "is %q, which may be the code's owner or a past user: use %s "+
-		"for an owner, redemption.redeemed_by for a past user, or metadata for a note", shown(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
+		"for an owner, redemption.redeemed_by for a past user, or metadata for a note", truncateCell(cell), strings.Replace(holderField(name, cell), "_", ".", 1))
 }
 
 // unknownRestriction checks an item's unknown fields. persons is set if it has no owner or past
@@ -80,13 +80,13 @@ func personBeside(name string, value []byte) *FieldError {
 func unknownRestriction(item []byte, known fieldNames, persons bool) (bad *FieldError) {
 	eachField(item, func(name string, value []byte) bool {
 		if !slices.Contains(known, name) {
-			if bad = restriction("VoucherCreate", name, value); bad == nil {
-				bad = figure(name, value)
+			if bad = checkRestriction("VoucherCreate", name, value); bad == nil {
+				bad = checkUnknownScalar(name, value)
 			}
 			if bad == nil && persons {
-				bad = personBeside(name, value)
+				bad = checkPersonField(name, value)
 			}
-			bad = under(shown(name), bad)
+			bad = prefixField(truncateCell(name), bad)
 		}
 		return bad == nil
 	})
@@ -110,7 +110,7 @@ func CheckUnits(body []byte) (bad *FieldError) {
 		eachField(item, func(part string, object []byte) bool {
 			eachField(object, func(name string, value []byte) bool {
 				if _, cents, _ := strings.Cut(string(value), "."); value[0] != '"' && cents != "" && cents != "0" && slices.Contains(money[part], name) {
-					bad = under(indexed(index), under(part, fieldErr(KeyInvalidPayload, name, "is %s: amounts must be whole numbers in minor units, 1250 for 12.50. Convert the whole file", shown(string(value)))))
+					bad = prefixField(indexPath(index), prefixField(part, fieldErr(KeyInvalidPayload, name, "is %s: amounts must be whole numbers in minor units, 1250 for 12.50. Convert the whole file", truncateCell(string(value)))))
 				}
 				return bad == nil
 			})

@@ -26,7 +26,7 @@ type target struct {
 	nodes   []*scrip                             // empty for other systems
 	stored  func(context.Context) (int64, error) // counts redemptions; nil if the system cannot
 	closers []func() error
-	told    bench.Told // summed over all rounds
+	acks    bench.Told // summed over all rounds
 }
 
 func (t *target) close() (err error) {
@@ -54,7 +54,7 @@ type series struct {
 
 // comparison measures systems in alternating rounds, because a machine's speed drifts.
 type comparison struct {
-	common
+	commonFlags
 	rounds   int
 	duration time.Duration
 	only     string
@@ -80,10 +80,10 @@ func (c *comparison) parse(f *flag.FlagSet, args []string, duration time.Duratio
 	if c.only != "" {
 		c.page = ""
 	}
-	if err := c.settle(f); err != nil {
+	if err := c.resolve(f); err != nil {
 		return err
 	}
-	return onDisk(c.dir)
+	return requireDisk(c.dir)
 }
 
 // run measures each selected workload on freshly started systems.
@@ -130,7 +130,7 @@ func (c *comparison) alternate(ctx context.Context, w *workload, systems []syste
 			}
 			if n > 0 {
 				results[i].Rounds = append(results[i].Rounds, r)
-				say("%s, %s: %.0f/s, p99 %.1f ms, CPU %.1f µs, generator %.1f µs", w.label(), systems[i].name, r.Rate, r.P99, r.CPU, r.Generator)
+				logf("%s, %s: %.0f/s, p99 %.1f ms, CPU %.1f µs, generator %.1f µs", w.label(), systems[i].name, r.Rate, r.P99, r.CPU, r.Generator)
 			}
 		}
 	}
@@ -146,7 +146,7 @@ func (c *comparison) alternate(ctx context.Context, w *workload, systems []syste
 // measure runs round n and waits for the background work that it caused.
 func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int) (round, error) {
 	load := &bench.PeerLoad{Seed: codeSeed, Keys: uint64(n + 1), Count: 1, Load: bench.Load{
-		Connections: w.connections, Threads: 1, Duration: c.duration, Requests: c.requests, Timeout: answerWait, Grace: answerWait}}
+		Connections: w.connections, Threads: 1, Duration: c.duration, Requests: c.requests, Timeout: responseTimeout, Grace: responseTimeout}}
 	if n == 0 {
 		load.Load.Duration /= 2
 	}
@@ -158,15 +158,15 @@ func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int)
 	if err != nil {
 		return round{}, err
 	}
-	result, told, err := bench.DrivePeer(ctx, w.peer(t.addr), load)
+	result, acks, err := bench.DrivePeer(ctx, w.peer(t.addr), load)
 	if err != nil {
 		return round{}, err
 	}
 	if err := w.check(result); err != nil {
 		return round{}, err
 	}
-	t.told.Acknowledged += told.Acknowledged
-	t.told.Double += told.Double
+	t.acks.Acknowledged += acks.Acknowledged
+	t.acks.Double += acks.Double
 	after, err := t.usageWhenIdle(ctx)
 	sent := float64(result.Sent)
 	return round{Rate: result.AnswerRate, P99: result.Kinds[0].At["p99"], Generator: result.GeneratorCPU,
@@ -175,8 +175,8 @@ func (c *comparison) measure(ctx context.Context, t *target, w *workload, n int)
 
 // audit compares the stored redemptions with the acknowledged ones.
 func (t *target) audit(ctx context.Context, w *workload) error {
-	if w.soldOut && t.told.Acknowledged != 1 {
-		return fmt.Errorf("a single-use code was redeemed %d times", t.told.Acknowledged)
+	if w.soldOut && t.acks.Acknowledged != 1 {
+		return fmt.Errorf("a single-use code was redeemed %d times", t.acks.Acknowledged)
 	}
 	if t.stored == nil {
 		return nil
@@ -185,16 +185,16 @@ func (t *target) audit(ctx context.Context, w *workload) error {
 	if err != nil {
 		return err
 	}
-	return balance(&t.told, stored)
+	return checkStored(&t.acks, stored)
 }
 
-// balance checks that exactly the acknowledged redemptions, and any with unknown outcome, are stored.
-func balance(told *bench.Told, stored int64) error {
-	if told.Double > 0 {
-		return fmt.Errorf("%d redemptions were acknowledged to two requests", told.Double)
+// checkStored checks that exactly the acknowledged redemptions, and any with unknown outcome, are stored.
+func checkStored(acks *bench.Told, stored int64) error {
+	if acks.Double > 0 {
+		return fmt.Errorf("%d redemptions were acknowledged to two requests", acks.Double)
 	}
-	if stored < told.Acknowledged || stored > told.Acknowledged+told.Unknown {
-		return fmt.Errorf("%d redemptions are stored, %d were acknowledged and %d are unknown", stored, told.Acknowledged, told.Unknown)
+	if stored < acks.Acknowledged || stored > acks.Acknowledged+acks.Unknown {
+		return fmt.Errorf("%d redemptions are stored, %d were acknowledged and %d are unknown", stored, acks.Acknowledged, acks.Unknown)
 	}
 	return nil
 }

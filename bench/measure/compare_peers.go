@@ -74,7 +74,7 @@ func (t *target) spawnPeer(ctx context.Context, dir, name, storage string) error
 // spawn starts a program and waits until it accepts connections on addr.
 func (t *target) spawn(ctx context.Context, dir, addr, program string, args ...string) error {
 	cmd := exec.Command(program, args...)
-	cmd.SysProcAttr = belongs()
+	cmd.SysProcAttr = childProcAttr()
 	p, err := launch(filepath.Join(dir, filepath.Base(program)+".log"), cmd)
 	if err != nil {
 		return err

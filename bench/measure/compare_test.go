@@ -14,7 +14,7 @@ func TestWorkloads(t *testing.T) {
 	run := func(w workload, peers bool) {
 		t.Run(w.name, func(t *testing.T) {
 			t.Parallel()
-			c := comparison{common: common{binary: built(t), dir: t.TempDir()}, rounds: 1, duration: time.Minute, requests: 50}
+			c := comparison{commonFlags: commonFlags{binary: built(t), dir: t.TempDir()}, rounds: 1, duration: time.Minute, requests: 50}
 			systems := c.headlineSystems(&w)
 			if !peers {
 				systems = systems[:1]

@@ -51,7 +51,7 @@ func (r *peersReport) conclude() {
 	r.Goals = nil
 	add := func(g goal) { r.Goals = append(r.Goals, g) }
 	for _, c := range r.wide() {
-		ceiling := r.byRound(answersOf, r.find(systemBare, loadAny, c)...)
+		ceiling := r.byRound(responseRateOf, r.find(systemBare, loadAny, c)...)
 		for _, load := range []string{loadHot, loadCustomer, loadFull, loadUnique} {
 			add(newGoal("N2", fmt.Sprintf("%s, %d connections: to the bare handler", load, c), forConnections(c, goalBare, goalBare64), false, "",
 				ratios(r.byRound(rateOf, r.find(systemScrip, load, c)...), ceiling)))
@@ -68,10 +68,10 @@ func (r *peersReport) conclude() {
 	p50 := r.byRound(func(s *sample) float64 { return s.P50 }, r.find(systemScrip, loadHot, 1)...)
 	add(newGoal("N5", "p50 at 1 connection: to p50 of fdatasync", goalLatency, true, "", ratios(p50, r.syncByRound())))
 	for _, c := range r.wide() {
-		ceiling := r.byRound(answersOf, r.find(systemBare, loadAny, c)...)
+		ceiling := r.byRound(responseRateOf, r.find(systemBare, loadAny, c)...)
 		for _, load := range []string{loadUnknown, loadExhausted} {
 			add(newGoal("N6", fmt.Sprintf("%s, %d connections: to the bare handler", load, c), goalRefusals, false, "",
-				ratios(r.byRound(answersOf, r.find(systemScrip, load, c)...), ceiling)))
+				ratios(r.byRound(responseRateOf, r.find(systemScrip, load, c)...), ceiling)))
 		}
 	}
 	add(newGoal("N6", floodFigure, goalFlood, true, "", r.Flood))

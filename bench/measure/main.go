@@ -54,12 +54,12 @@ func command(ctx context.Context, args []string) error {
 	return errors.New("usage: measure chart PAGE, or measure headline|features|peers|scale [flags]; -h after one lists its flags")
 }
 
-type common struct {
+type commonFlags struct {
 	binary, dir, page, json string
 	quick                   bool
 }
 
-func (c *common) add(f *flag.FlagSet, name string) {
+func (c *commonFlags) add(f *flag.FlagSet, name string) {
 	f.StringVar(&c.binary, "scrip", "bin/scrip", "the built program")
 	f.StringVar(&c.dir, "dir", "tmp/measure", "an existing or new directory for the data, on a disk")
 	f.StringVar(&c.page, "page", pageDefault, "the page to write into; empty for none")
@@ -67,8 +67,8 @@ func (c *common) add(f *flag.FlagSet, name string) {
 	f.BoolVar(&c.quick, "quick", false, "short runs, to see that all works; the page is left as it is unless -page is given")
 }
 
-// settle makes paths absolute, since servers may use other working directories.
-func (c *common) settle(f *flag.FlagSet) (err error) {
+// resolve makes paths absolute, since servers may use other working directories.
+func (c *commonFlags) resolve(f *flag.FlagSet) (err error) {
 	if c.quick {
 		asked := false
 		f.Visit(func(one *flag.Flag) { asked = asked || one.Name == "page" })
@@ -85,12 +85,12 @@ func (c *common) settle(f *flag.FlagSet) (err error) {
 	return os.MkdirAll(c.dir, 0o755)
 }
 
-func say(format string, args ...any) {
+func logf(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, time.Now().Format("15:04:05 ")+format+"\n", args...)
 }
 
 func peersCommand(ctx context.Context, args []string) error {
-	var c common
+	var c commonFlags
 	f := flag.NewFlagSet("measure peers", flag.ContinueOnError)
 	c.add(f, "peers")
 	rounds := f.Int("rounds", 3, "how often all take their turn")
@@ -99,7 +99,7 @@ func peersCommand(ctx context.Context, args []string) error {
 	if err := f.Parse(args); err != nil {
 		return err
 	}
-	if err := c.settle(f); err != nil {
+	if err := c.resolve(f); err != nil {
 		return err
 	}
 	s := peersSettings{Binary: c.binary, Dir: c.dir, Rounds: *rounds, Duration: *duration, WarmUp: time.Second,
@@ -143,11 +143,11 @@ func newPeersRun(ctx context.Context, s peersSettings, command string) (*peersRu
 	}
 	r := &peersReport{Began: time.Now().UTC().Truncate(time.Second), Machine: bench.ThisMachine(), Commit: commit(ctx), Command: command,
 		Versions: map[string]string{systemScrip: v}, Settings: s}
-	return &peersRun{peersSettings: s, report: r, seed: uint64(time.Now().UnixNano()), say: say}, nil
+	return &peersRun{peersSettings: s, report: r, seed: uint64(time.Now().UnixNano()), logf: logf}, nil
 }
 
 // publish writes the JSON report, updates the page and prints the results. The page omits goals.
-func (c *common) publish(report any, part, text string, goals []goal, failures []string) error {
+func (c *commonFlags) publish(report any, part, text string, goals []goal, failures []string) error {
 	all, err := json.MarshalIndent(report, "", "  ")
 	if err != nil {
 		return err

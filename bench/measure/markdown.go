@@ -66,7 +66,7 @@ func (r *peersReport) markdown() string {
 		if c.System == systemEngine {
 			load += ", in process"
 		}
-		rate := c.over(answeredOf)
+		rate := c.over(throughputOf)
 		p50, p99 := c.over(func(s *sample) float64 { return s.P50 }), c.over(func(s *sample) float64 { return s.P99 })
 		line("| %s | %d | %s | %s–%s | %s | %s | %s | %s |", load, c.Connections,
 			thousands(rate.Median), thousands(rate.Min), thousands(rate.Max), latency(p50), latency(p99),
@@ -91,7 +91,7 @@ func (r *peersReport) peer(c *cell, system string) string {
 	case system == systemBare:
 		cells = r.find(systemBare, loadAny, c.Connections)
 	}
-	rates := values(r.byRound(answeredOf, cells...))
+	rates := values(r.byRound(throughputOf, cells...))
 	if len(rates) == 0 {
 		return ""
 	}

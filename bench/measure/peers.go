@@ -35,8 +35,8 @@ const (
 	orderAmount = 10_000
 	// customersNamed is large enough to cause cache misses.
 	customersNamed = 100_000
-	// answerWait also bounds the final drain.
-	answerWait = 10 * time.Second
+	// responseTimeout also bounds the final drain.
+	responseTimeout = 10 * time.Second
 )
 
 type peersSettings struct {
@@ -63,11 +63,11 @@ type peersRun struct {
 	report *peersReport
 	round  int
 	seed   uint64
-	say    func(format string, args ...any)
+	logf   func(format string, args ...any)
 }
 
 func (p *peersRun) run(ctx context.Context) error {
-	if err := onDisk(p.Dir); err != nil {
+	if err := requireDisk(p.Dir); err != nil {
 		return err
 	}
 	for p.round = 1; p.round <= p.Rounds; p.round++ {
@@ -89,7 +89,7 @@ func (p *peersRun) run(ctx context.Context) error {
 			}
 			if err != nil { // still report the other systems
 				p.report.fail("round %d, %s: the turn broke off: %v", p.round, system.name, err)
-				p.say("%s: FAILED: %v", system.name, err)
+				p.logf("%s: FAILED: %v", system.name, err)
 			}
 		}
 	}
@@ -101,7 +101,7 @@ func (p *peersRun) inDirectory(ctx context.Context, name string, do func(context
 	if err != nil {
 		return err
 	}
-	p.say("round %d of %d: %s", p.round, p.Rounds, name)
+	p.logf("round %d of %d: %s", p.round, p.Rounds, name)
 	err = do(ctx, dir)
 	return errors.Join(err, os.RemoveAll(dir), removeIfThere(dir+".log"))
 }
@@ -122,7 +122,7 @@ func (p *peersRun) device(ctx context.Context) error {
 }
 
 func (p *peersRun) load(connections int) bench.Load {
-	return bench.Load{Connections: connections, Threads: 1, Requests: p.Requests, WarmUp: p.WarmUp, Duration: p.Duration, Timeout: answerWait, Grace: answerWait}
+	return bench.Load{Connections: connections, Threads: 1, Requests: p.Requests, WarmUp: p.WarmUp, Duration: p.Duration, Timeout: responseTimeout, Grace: responseTimeout}
 }
 
 func (p *peersRun) nextSeed() uint64 { p.seed++; return p.seed }
@@ -149,20 +149,20 @@ func (p *peersRun) codesFor(connections int, rateMax uint64) uint64 {
 
 func (p *peersRun) missing(hint string) {
 	if p.round == 1 {
-		p.say("%s", hint)
+		p.logf("%s", hint)
 		p.report.NotMeasured = append(p.report.NotMeasured, hint)
 	}
 }
 
-// enter records a run. An audit error fails the report without stopping other runs.
-func (p *peersRun) enter(system, load string, connections int, r *bench.Result, audit error) {
+// record records a run. An audit error fails the report without stopping other runs.
+func (p *peersRun) record(system, load string, connections int, r *bench.Result, audit error) {
 	s := sampleOf(p.round, r)
 	if audit != nil {
 		s.Failure = audit.Error()
 		p.report.fail("round %d, %s, %s, %d connections: %v", p.round, system, load, connections, audit)
 	}
 	p.report.cell(system, load, connections).Runs = append(p.report.cell(system, load, connections).Runs, s)
-	p.say("  %-32s %3d connections: %s redemptions/s, %s answers/s, p50 %.3f ms, p99 %.3f ms%s", load, connections,
+	p.logf("  %-32s %3d connections: %s redemptions/s, %s answers/s, p50 %.3f ms, p99 %.3f ms%s", load, connections,
 		thousands(s.Rate), thousands(s.Answers), s.P50, s.P99, failureText(s.Failure))
 }
 

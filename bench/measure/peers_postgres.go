@@ -30,11 +30,11 @@ func (p *peersRun) postgres(ctx context.Context, dir string) (err error) {
 			if err := server.fill(ctx, l); err != nil {
 				return err
 			}
-			result, told, err := bench.DrivePeer(ctx, server.peer(ctx), l)
+			result, acks, err := bench.DrivePeer(ctx, server.peer(ctx), l)
 			if err != nil {
 				return err
 			}
-			p.enter(systemPostgres, name, c, result, server.audit(ctx, l, told))
+			p.record(systemPostgres, name, c, result, server.audit(ctx, l, acks))
 		}
 	}
 	return nil

@@ -47,7 +47,7 @@ func (p *peersRun) scrip(ctx context.Context, dir string) (err error) {
 	if err := p.scenario(ctx, s, "batch", loadBatch, batchConnections, p.batch); err != nil {
 		return err
 	}
-	if err := p.refusals(ctx, s); err != nil {
+	if err := p.declines(ctx, s); err != nil {
 		return err
 	}
 	return p.flood(ctx, s)
@@ -76,7 +76,7 @@ func (p *peersRun) benched(ctx context.Context, c *bench.Config, system, load st
 	if len(r.Failures) > 0 {
 		audit = errors.New(strings.Join(r.Failures, "; "))
 	}
-	p.enter(system, load, c.Load.Connections, r.Phases[0].Runs[0], audit)
+	p.record(system, load, c.Load.Connections, r.Phases[0].Runs[0], audit)
 	return nil
 }
 
@@ -98,7 +98,7 @@ func (p *peersRun) engine(ctx context.Context, dir string) (err error) {
 	return p.benched(ctx, c, systemEngine, loadBatch)
 }
 
-func (p *peersRun) refusals(ctx context.Context, s *scrip) error {
+func (p *peersRun) declines(ctx context.Context, s *scrip) error {
 	peer, err := s.peer()
 	if err != nil {
 		return err
@@ -113,19 +113,19 @@ func (p *peersRun) refusals(ctx context.Context, s *scrip) error {
 			return err
 		}
 		for _, l := range []*bench.PeerLoad{unknown, exhausted} {
-			r, told, err := bench.DrivePeer(ctx, peer, l)
+			r, acks, err := bench.DrivePeer(ctx, peer, l)
 			if err != nil {
 				return err
 			}
-			p.enter(systemScrip, l.Label, c, r, onlyRefused(r, told))
+			p.record(systemScrip, l.Label, c, r, checkAllDeclined(r, acks))
 		}
 	}
 	return nil
 }
 
-func onlyRefused(r *bench.Result, told *bench.Told) error {
-	if told.Acknowledged > 0 || told.Unknown > 0 || len(r.Failures) > 0 {
-		return fmt.Errorf("%d succeeded, %d are unknown, failures %v", told.Acknowledged, told.Unknown, r.Failures)
+func checkAllDeclined(r *bench.Result, acks *bench.Told) error {
+	if acks.Acknowledged > 0 || acks.Unknown > 0 || len(r.Failures) > 0 {
+		return fmt.Errorf("%d succeeded, %d are unknown, failures %v", acks.Acknowledged, acks.Unknown, r.Failures)
 	}
 	return nil
 }
@@ -174,7 +174,7 @@ func (p *peersRun) flood(ctx context.Context, s *scrip) error {
 	for _, f := range r.Figures {
 		if f.Name == floodFigure {
 			p.report.Flood = append(p.report.Flood, f.Value)
-			p.say("  %s: %.2f", f.Name, f.Value)
+			p.logf("  %s: %.2f", f.Name, f.Value)
 		}
 	}
 	return nil
@@ -192,7 +192,7 @@ func (p *peersRun) bare(ctx context.Context, dir string) (err error) {
 		if err != nil {
 			return err
 		}
-		p.enter(systemBare, loadAny, c, r, nil)
+		p.record(systemBare, loadAny, c, r, nil)
 	}
 	return nil
 }

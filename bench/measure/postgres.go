@@ -133,7 +133,7 @@ func (p *postgres) fill(ctx context.Context, l *bench.PeerLoad) error {
 
 // audit compares the counters, the rows and what was acknowledged, and empties the
 // tables for the next load.
-func (p *postgres) audit(ctx context.Context, l *bench.PeerLoad, told *bench.Told) error {
+func (p *postgres) audit(ctx context.Context, l *bench.PeerLoad, acks *bench.Told) error {
 	var used, rows, most int64
 	err := p.admin.QueryRow(ctx, "SELECT sum(used)::bigint, max(used), (SELECT count(*) FROM redemption) FROM voucher").Scan(&used, &most, &rows)
 	if err != nil {
@@ -146,7 +146,7 @@ func (p *postgres) audit(ctx context.Context, l *bench.PeerLoad, told *bench.Tol
 		err = errors.Join(err, fmt.Errorf("a code of one use was used %d times", most))
 	}
 	_, emptied := p.admin.Exec(ctx, "TRUNCATE voucher, redemption, customer_use")
-	return errors.Join(err, balance(told, used), emptied)
+	return errors.Join(err, checkStored(acks, used), emptied)
 }
 
 func (p *postgres) peer(ctx context.Context) *bench.Peer {
@@ -176,12 +176,12 @@ func (c *postgresCaller) Call(ctx context.Context, op *bench.Op, v *bench.Verdic
 		customer = string(c.text)
 	}
 	c.text = c.shape.AppendKey(c.text[:0], op.Key)
-	var answer []byte
-	err := c.conn.QueryRow(ctx, "redeem", c.shape.Codes.Code(op.Code), string(c.text), customer, c.shape.Amount).Scan(&answer)
+	var response []byte
+	err := c.conn.QueryRow(ctx, "redeem", c.shape.Codes.Code(op.Code), string(c.text), customer, c.shape.Amount).Scan(&response)
 	if err != nil {
-		answer = []byte(err.Error())
+		response = []byte(err.Error())
 	}
-	judgeAnswer(err == nil, answer, v)
+	classifyResponse(err == nil, response, v)
 }
 
 // Close ends the connection.
@@ -192,8 +192,8 @@ func (c *postgresCaller) Close() {
 // idField starts the result of a successful redemption.
 const idField = `{"id":"`
 
-// judgeAnswer classifies the result of the redeem function.
-func judgeAnswer(answered bool, body []byte, v *bench.Verdict) {
+// classifyResponse classifies the result of the redeem function.
+func classifyResponse(answered bool, body []byte, v *bench.Verdict) {
 	rest, success := bytes.CutPrefix(body, []byte(idField))
 	end := bytes.IndexByte(rest, '"')
 	switch {

@@ -17,7 +17,7 @@ const (
 	// Startup and shutdown timeouts allow for a contended disk.
 	startWait     = 5 * time.Minute
 	stopWait      = 3 * time.Minute
-	lookEvery     = 2 * time.Millisecond
+	pollInterval  = 2 * time.Millisecond
 	logBytesShown = 2 << 10
 )
 
@@ -54,8 +54,8 @@ func launch(log string, cmd *exec.Cmd) (*process, error) {
 func (p *process) await(ctx context.Context, wait time.Duration, ready func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
-	looks := time.NewTicker(lookEvery)
-	defer looks.Stop()
+	ticker := time.NewTicker(pollInterval)
+	defer ticker.Stop()
 	for {
 		last := ready(ctx)
 		if last == nil {
@@ -66,7 +66,7 @@ func (p *process) await(ctx context.Context, wait time.Duration, ready func(cont
 			return fmt.Errorf("%s is over: %v; its log ends: %s", p.cmd.Path, p.err, p.tail())
 		case <-ctx.Done():
 			return fmt.Errorf("%s does not become ready: %w; its log ends: %s", p.cmd.Path, last, p.tail())
-		case <-looks.C:
+		case <-ticker.C:
 		}
 	}
 }
@@ -110,7 +110,7 @@ func (p *process) kill() error {
 
 func (p *process) pids() []int { return []int{p.cmd.Process.Pid} }
 
-func processorTimeOf(pids []int) (sum time.Duration, err error) {
+func cpuTimeOf(pids []int) (sum time.Duration, err error) {
 	const tick = 10 * time.Millisecond // USER_HZ, the same on every Linux
 	for _, pid := range pids {
 		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))

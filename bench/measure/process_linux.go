@@ -11,14 +11,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// belongs ties a child's lifetime to this process and shields it from terminal signals.
-func belongs() *syscall.SysProcAttr {
+// childProcAttr ties a child's lifetime to this process and shields it from terminal signals.
+func childProcAttr() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 }
 
 // asUser runs the child as the named user and chowns dir, if this process is root.
 func asUser(name, dir string) (*syscall.SysProcAttr, error) {
-	attr := belongs()
+	attr := childProcAttr()
 	if os.Geteuid() != 0 {
 		return attr, nil
 	}
@@ -44,8 +44,8 @@ func threadTime() time.Duration {
 	return time.Duration(t.Nano())
 }
 
-// onDisk rejects in-memory file systems, where syncing is free.
-func onDisk(dir string) error {
+// requireDisk rejects in-memory file systems, where syncing is free.
+func requireDisk(dir string) error {
 	var fs unix.Statfs_t
 	if err := unix.Statfs(dir, &fs); err != nil {
 		return fmt.Errorf("file system of %s: %w", dir, err)

@@ -8,13 +8,13 @@ import (
 	"time"
 )
 
-func belongs() *syscall.SysProcAttr { return nil }
+func childProcAttr() *syscall.SysProcAttr { return nil }
 
 func asUser(_, _ string) (*syscall.SysProcAttr, error) { return nil, nil }
 
 func serveFloor(_, _ string) error { return errors.New("the floor requires Linux") }
 
-func onDisk(string) error { return nil }
+func requireDisk(string) error { return nil }
 
 // threadTime falls back to wall-clock time.
 func threadTime() time.Duration { return time.Duration(time.Now().UnixNano()) }

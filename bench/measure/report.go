@@ -110,11 +110,11 @@ func (c *cell) over(of func(*sample) float64) bench.Spread {
 	return bench.SpreadOf(values)
 }
 
-func rateOf(s *sample) float64    { return s.Rate }
-func answersOf(s *sample) float64 { return s.Answers }
+func rateOf(s *sample) float64         { return s.Rate }
+func responseRateOf(s *sample) float64 { return s.Answers }
 
-// answeredOf returns the redemption rate, or the response rate if nothing was redeemed.
-func answeredOf(s *sample) float64 {
+// throughputOf returns the redemption rate, or the response rate if nothing was redeemed.
+func throughputOf(s *sample) float64 {
 	if s.Rate > 0 {
 		return s.Rate
 	}

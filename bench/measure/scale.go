@@ -46,7 +46,7 @@ type scaleReport struct {
 }
 
 func scaleCommand(ctx context.Context, args []string) error {
-	var c common
+	var c commonFlags
 	f := flag.NewFlagSet("measure scale", flag.ContinueOnError)
 	c.add(f, "scale")
 	codes := f.Uint64("codes", 10_000_000, "codes for memory, restart and lists")
@@ -56,7 +56,7 @@ func scaleCommand(ctx context.Context, args []string) error {
 	if err := f.Parse(args); err != nil {
 		return err
 	}
-	if err := c.settle(f); err != nil {
+	if err := c.resolve(f); err != nil {
 		return err
 	}
 	s := scaleSettings{Binary: c.binary, Dir: c.dir, Codes: *codes, More: *more, Few: *few, Generate: []uint64{100_000, 1_000_000},
@@ -73,7 +73,7 @@ func scaleCommand(ctx context.Context, args []string) error {
 }
 
 func measureScale(ctx context.Context, s scaleSettings, command string) (_ *scaleReport, err error) {
-	if err := onDisk(s.Dir); err != nil {
+	if err := requireDisk(s.Dir); err != nil {
 		return nil, err
 	}
 	if s.More <= s.Codes {
@@ -130,15 +130,15 @@ func (r *scaleRun) nextSeed() uint64 { r.seed++; return r.seed }
 func (r *scaleRun) goal(name, what string, want float64, unit string, values ...float64) {
 	g := newGoal(name, what, want, true, unit, values)
 	r.report.Goals = append(r.report.Goals, g)
-	say("%s, %s: %s%s (%s–%s)", name, what, short(g.Value), unit, short(g.Low), short(g.High))
+	logf("%s, %s: %s%s (%s–%s)", name, what, short(g.Value), unit, short(g.Low), short(g.High))
 }
 
 func (r *scaleRun) note(format string, args ...any) {
 	r.report.Notes = append(r.report.Notes, fmt.Sprintf(format, args...))
-	say(format, args...)
+	logf(format, args...)
 }
 
 func (r *scaleRun) fail(format string, args ...any) {
 	r.report.Failures = append(r.report.Failures, fmt.Sprintf(format, args...))
-	say("FAILED: "+format, args...)
+	logf("FAILED: "+format, args...)
 }

@@ -110,11 +110,11 @@ func (r *scaleRun) compare(ctx context.Context, full *scrip, more *population, d
 
 // populate imports codes and waits for indexing, which would skew measurements.
 func (r *scaleRun) populate(ctx context.Context, s *scrip, p *population) error {
-	began := time.Now()
+	start := time.Now()
 	if err := p.make(ctx, s.admin); err != nil {
 		return err
 	}
-	imported := time.Since(began)
+	imported := time.Since(start)
 	err := s.await(ctx, viewsWait, func(ctx context.Context) error {
 		n, err := s.admin.CountCodes(ctx, p.name)
 		if err == nil && n < int64(p.count) {
@@ -123,7 +123,7 @@ func (r *scaleRun) populate(ctx context.Context, s *scrip, p *population) error 
 		return err
 	})
 	r.note("import of %s codes: %.1f s (%s a second); the lists know them %.1f s after that", thousands(float64(p.count)),
-		imported.Seconds(), thousands(float64(p.count)/imported.Seconds()), (time.Since(began) - imported).Seconds())
+		imported.Seconds(), thousands(float64(p.count)/imported.Seconds()), (time.Since(start) - imported).Seconds())
 	return err
 }
 
@@ -154,7 +154,7 @@ func (p *population) make(ctx context.Context, a bench.Admin) error {
 // peerLoad redeems codes of a population drawn at random.
 func (r *scaleRun) peerLoad(p *population, connections int) *bench.PeerLoad {
 	return &bench.PeerLoad{Label: p.name, Seed: p.seed, Keys: r.nextSeed(), Count: p.count, Load: bench.Load{
-		Connections: connections, Threads: 1, Requests: r.Requests, WarmUp: r.WarmUp, Duration: r.Duration, Timeout: answerWait, Grace: answerWait}}
+		Connections: connections, Threads: 1, Requests: r.Requests, WarmUp: r.WarmUp, Duration: r.Duration, Timeout: responseTimeout, Grace: responseTimeout}}
 }
 
 // redeem measures redemptions a second in a closed loop.
@@ -167,7 +167,7 @@ func (r *scaleRun) redeem(ctx context.Context, s *scrip, p *population) (rate fl
 	if err != nil {
 		return 0, err
 	}
-	say("%s: %s redemptions/s over HTTP", p.name, thousands(result.RedemptionRate))
+	logf("%s: %s redemptions/s over HTTP", p.name, thousands(result.RedemptionRate))
 	return result.RedemptionRate, nil
 }
 
@@ -177,20 +177,20 @@ func (r *scaleRun) audited(ctx context.Context, s *scrip, peer *bench.Peer, l *b
 	if err != nil {
 		return nil, err
 	}
-	result, told, err := bench.DrivePeer(ctx, peer, l)
+	result, acks, err := bench.DrivePeer(ctx, peer, l)
 	if err != nil {
 		return nil, err
 	}
 	var used int64
 	err = s.await(ctx, viewsWait, func(ctx context.Context) error {
 		n, err := s.admin.Count(ctx, l.Label)
-		if used = n - had; err == nil && used < told.Acknowledged {
-			err = fmt.Errorf("%d redemptions were acknowledged, the lists know %d", told.Acknowledged, used)
+		if used = n - had; err == nil && used < acks.Acknowledged {
+			err = fmt.Errorf("%d redemptions were acknowledged, the lists know %d", acks.Acknowledged, used)
 		}
 		return err
 	})
 	if err == nil {
-		err = balance(told, used)
+		err = checkStored(acks, used)
 	}
 	if err != nil {
 		r.fail("%s: %v", l.Label, err)
@@ -271,12 +271,12 @@ func (r *scaleRun) restart(ctx context.Context, s *scrip, p *population, what st
 	if err := s.process.stop(by); err != nil && by != syscall.SIGKILL {
 		return nil, err
 	}
-	began := time.Now()
+	start := time.Now()
 	again, err := startScrip(ctx, r.Binary, s.data)
 	if err != nil {
 		return nil, err
 	}
-	r.goal("N8", fmt.Sprintf("restart with %s codes until ready, %s", thousands(float64(r.Codes)), what), goalRestart, " s", time.Since(began).Seconds())
+	r.goal("N8", fmt.Sprintf("restart with %s codes until ready, %s", thousands(float64(r.Codes)), what), goalRestart, " s", time.Since(start).Seconds())
 	return again, again.await(ctx, viewsWait, func(ctx context.Context) error {
 		n, err := again.admin.Count(ctx, p.name)
 		if err == nil && n < had {

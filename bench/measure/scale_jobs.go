@@ -38,7 +38,7 @@ func (r *scaleRun) job(ctx context.Context, s *scrip, scenario string, codes uin
 		return err
 	}
 	report, err := bench.Run(ctx, &bench.Config{Scenario: scenario, Target: t, Runs: r.Runs, Codes: codes, Seed: r.nextSeed(),
-		Load: bench.Load{Connections: 1, Threads: 1, Duration: r.Duration, Timeout: answerWait}})
+		Load: bench.Load{Connections: 1, Threads: 1, Duration: r.Duration, Timeout: responseTimeout}})
 	if err != nil {
 		return fmt.Errorf("%s of %d: %w", scenario, codes, err)
 	}

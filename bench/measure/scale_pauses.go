@@ -67,9 +67,9 @@ func millis(d time.Duration) float64 { return d.Seconds() * 1e3 }
 type pause struct{ used, wall time.Duration }
 
 func (p *pause) of(f func() error) error {
-	began, used := time.Now(), threadTime()
+	start, used := time.Now(), threadTime()
 	err := f()
-	p.used, p.wall = max(p.used, threadTime()-used), max(p.wall, time.Since(began))
+	p.used, p.wall = max(p.used, threadTime()-used), max(p.wall, time.Since(start))
 	return err
 }
 

@@ -36,11 +36,11 @@ func (r *scaleRun) lists(ctx context.Context, s *scrip, p *population) error {
 		query := url.Values{"campaign": {p.name}, "limit": {strconv.Itoa(pageSize)}, "page": {strconv.FormatUint(page, 10)}}
 		var took []float64
 		for range pageReads {
-			began := time.Now()
+			start := time.Now()
 			if err := s.get(ctx, "/v1/vouchers?"+query.Encode()); err != nil {
 				return err
 			}
-			took = append(took, float64(time.Since(began))/float64(time.Millisecond))
+			took = append(took, float64(time.Since(start))/float64(time.Millisecond))
 		}
 		slices.Sort(took)
 		r.goal("N12", fmt.Sprintf("page %s of a list of %s codes, p50", thousands(float64(page)), thousands(float64(p.count))), goalPage, " ms", took[pageReads/2])
@@ -175,7 +175,7 @@ func (r *scaleRun) afterSnapshot(ctx context.Context, e *engine.Engine, p *popul
 		return at
 	}
 	first := snapshots()
-	for began := time.Now(); slices.Equal(snapshots(), first) && time.Since(began) < snapshotWait; {
+	for start := time.Now(); slices.Equal(snapshots(), first) && time.Since(start) < snapshotWait; {
 		if _, err := r.redeemInProcess(ctx, e, p); err != nil {
 			return err
 		}
@@ -188,13 +188,13 @@ func (r *scaleRun) open(dir string) (*engine.Engine, error) {
 }
 
 func (r *scaleRun) redeemInProcess(ctx context.Context, e *engine.Engine, p *population) (float64, error) {
-	result, told, err := bench.DrivePeer(ctx, bench.EnginePeer(e), r.peerLoad(p, engineCallers))
+	result, acks, err := bench.DrivePeer(ctx, bench.EnginePeer(e), r.peerLoad(p, engineCallers))
 	if err != nil {
 		return 0, err
 	}
-	if told.Double > 0 || told.Unknown > 0 || len(result.Failures) > 0 {
-		r.fail("%s in process: %d double, %d unknown, failures %v", p.name, told.Double, told.Unknown, result.Failures)
+	if acks.Double > 0 || acks.Unknown > 0 || len(result.Failures) > 0 {
+		r.fail("%s in process: %d double, %d unknown, failures %v", p.name, acks.Double, acks.Unknown, result.Failures)
 	}
-	say("%s: %s redemptions/s in process", p.name, thousands(result.RedemptionRate))
+	logf("%s: %s redemptions/s in process", p.name, thousands(result.RedemptionRate))
 	return result.RedemptionRate, nil
 }

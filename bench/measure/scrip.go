@@ -39,14 +39,14 @@ func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *s
 	cmd := exec.Command(binary, "serve", "-o", "json", "--data", data, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--log-level", "warn")
 	cmd.Args = append(cmd.Args, flags...)
 	cmd.Env = append(os.Environ(), "SCRIP_APP_ID="+appID, "SCRIP_APP_TOKEN="+appToken)
-	cmd.Stdout, cmd.SysProcAttr = write, belongs()
+	cmd.Stdout, cmd.SysProcAttr = write, childProcAttr()
 	s.process, err = launch(data+".log", cmd)
 	if err := errors.Join(err, write.Close()); err != nil {
 		return nil, errors.Join(err, lines.Close())
 	}
 	first, err := bufio.NewReader(lines).ReadBytes('\n') // ends with the process
 	if err = errors.Join(err, lines.Close()); err == nil {
-		err = s.understand(first)
+		err = s.parseStartup(first)
 	}
 	if err == nil {
 		err = s.await(ctx, startWait, s.ready)
@@ -57,8 +57,8 @@ func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *s
 	return s, nil
 }
 
-// understand parses the startup line and connects the admin client.
-func (s *scrip) understand(first []byte) (err error) {
+// parseStartup parses the startup line and connects the admin client.
+func (s *scrip) parseStartup(first []byte) (err error) {
 	var say struct {
 		URL    string `json:"url"`
 		OpsURL string `json:"ops_url"`
@@ -140,7 +140,7 @@ func startBare(ctx context.Context, binary, dir string) (_ *process, addr string
 		return nil, "", err
 	}
 	cmd := exec.Command(binary, "bench-bare", "--addr", addr)
-	cmd.SysProcAttr = belongs()
+	cmd.SysProcAttr = childProcAttr()
 	p, err := launch(filepath.Join(dir, "log"), cmd)
 	if err != nil {
 		return nil, "", err

@@ -50,7 +50,7 @@ type stageResult struct {
 // measureStages runs the benchmarks of all stages.
 func measureStages(ctx context.Context, root string) (out []stageResult, err error) {
 	for _, s := range stages() {
-		say("stage: %s", s.name)
+		logf("stage: %s", s.name)
 		cmd := exec.CommandContext(ctx, "go", "test", "./"+s.pkg, "-run", "^$", "-bench", anchored(s.benchmark), "-benchtime", stageTime, "-count", stageRuns)
 		cmd.Dir = root
 		text, err := cmd.Output()
@@ -65,7 +65,7 @@ func measureStages(ctx context.Context, root string) (out []stageResult, err err
 		for _, n := range nanos {
 			result.Micros = append(result.Micros, n/1e3)
 		}
-		say("  %.2f µs, budget %.1f", bench.SpreadOf(result.Micros).Median, s.budget)
+		logf("  %.2f µs, budget %.1f", bench.SpreadOf(result.Micros).Median, s.budget)
 		out = append(out, result)
 	}
 	return out, nil

@@ -34,7 +34,7 @@ func tiny(t *testing.T) *peersRun {
 			t.Fatal(err)
 		}
 	}
-	return &peersRun{peersSettings: s, report: &peersReport{Versions: map[string]string{}, Settings: s}, round: 1, seed: 1, say: t.Logf}
+	return &peersRun{peersSettings: s, report: &peersReport{Versions: map[string]string{}, Settings: s}, round: 1, seed: 1, logf: t.Logf}
 }
 
 // clean requires that something was measured and that every audit agreed.
@@ -111,7 +111,7 @@ var semantics = []asked{
 }
 
 // Without this a peer could refuse for reasons that Scrip does not know.
-func TestRefusalsAreScrips(t *testing.T) {
+func TestDeclinesMatchScrip(t *testing.T) {
 	for _, a := range semantics {
 		info, known := wire.Lookup(a.want)
 		if !strings.HasPrefix(a.want, idField) && (!known || info.Family != wire.FamilyRefusal) {
@@ -158,10 +158,10 @@ func TestPostgresSemantics(t *testing.T) {
 
 // Without this an audit could agree with any number.
 func TestBalance(t *testing.T) {
-	f := func(told bench.Told, used int64, ok bool) {
+	f := func(acks bench.Told, used int64, ok bool) {
 		t.Helper()
-		if err := balance(&told, used); (err == nil) != ok {
-			t.Errorf("%+v, %d used: %v", told, used, err)
+		if err := checkStored(&acks, used); (err == nil) != ok {
+			t.Errorf("%+v, %d used: %v", acks, used, err)
 		}
 	}
 	f(bench.Told{Acknowledged: 5}, 5, true)

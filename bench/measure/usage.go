@@ -37,7 +37,7 @@ func (t *target) usage(ctx context.Context) (u usage, err error) {
 		u.heap += heap
 		u.viewLag += lag
 	}
-	u.cpu, err = processorTimeOf(t.pids)
+	u.cpu, err = cpuTimeOf(t.pids)
 	return u, err
 }
 
@@ -46,7 +46,7 @@ func (t *target) usageWhenIdle(ctx context.Context) (usage, error) {
 	ctx, cancel := context.WithTimeout(ctx, idleWait)
 	defer cancel()
 	for previous := -time.Hour; ; {
-		cpu, err := processorTimeOf(t.pids)
+		cpu, err := cpuTimeOf(t.pids)
 		if err != nil {
 			return usage{}, err
 		}

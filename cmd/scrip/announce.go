@@ -36,54 +36,54 @@ type announcement struct {
 // announce prints the server's addresses, and the API token only in demo mode.
 func (s *server) announce(a *app, demo *demoCode) error {
 	key := s.key
-	if key.ended {
+	if key.revoked {
 		key = credentials{}
 	}
-	say := announcement{URL: reachable(s.apiLn.Addr()), OpsURL: reachable(s.opsLn.Addr()), AppID: key.AppID}
-	say.Console = say.URL + "/console/"
-	say.Docs = say.URL + "/docs"
+	banner := announcement{URL: localURL(s.apiLn.Addr()), OpsURL: localURL(s.opsLn.Addr()), AppID: key.AppID}
+	banner.Console = banner.URL + "/console/"
+	banner.Docs = banner.URL + "/docs"
 	if token, err := s.engine.FirstStaffLink(a.ctx); err != nil {
 		s.log.Warn("cannot create the first sign-in link; the next start will retry", "error", err)
-	} else if say.Welcome, err = s.welcome(a, say.URL, token); err != nil {
+	} else if banner.Welcome, err = s.welcome(a, banner.URL, token); err != nil {
 		return err
 	}
 	if s.tls != nil {
-		say.TLSURL = "https://" + s.tls.ln.Addr().String()
+		banner.TLSURL = "https://" + s.tls.ln.Addr().String()
 	}
 	if key.AppID != "" {
-		say.Credentials = filepath.Join(s.settings.Data, credentialsFile)
+		banner.Credentials = filepath.Join(s.settings.Data, credentialsFile)
 	}
 	if demo != nil && key.AppToken != "" {
-		say.AppToken = key.AppToken
-		say.Try = demo.curl(say.URL, key)
+		banner.AppToken = key.AppToken
+		banner.Try = demo.curl(banner.URL, key)
 		link, err := s.engine.PortalLink(a.ctx, s.engine.Default(), demoVisitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
 		switch {
 		case err == nil:
-			say.Customer = say.URL + link.Path
+			banner.Customer = banner.URL + link.Path
 		case !client.IsNotFound(err): // the directory may not hold demo data
 			s.log.Warn("cannot create the customer portal link", "error", err)
 		}
 	}
 	if a.json {
-		return a.line(say, "")
+		return a.printJSON(banner, "")
 	}
-	return a.show(say, func(t *table) {
+	return a.show(banner, func(t *table) {
 		t.field("Scrip", version)
-		t.field("API", say.URL)
-		t.field("TLS", say.TLSURL)
-		t.field("API docs", say.Docs)
-		t.field("Console", say.Console)
-		t.field("First sign-in", say.Welcome)
-		t.field("Customer portal", say.Customer)
-		t.field("Ops", say.OpsURL)
-		t.field("Credentials", say.Credentials)
-		t.field("App id", say.AppID)
-		t.field("App token", say.AppToken)
-		if say.Try != "" {
+		t.field("API", banner.URL)
+		t.field("TLS", banner.TLSURL)
+		t.field("API docs", banner.Docs)
+		t.field("Console", banner.Console)
+		t.field("First sign-in", banner.Welcome)
+		t.field("Customer portal", banner.Customer)
+		t.field("Ops", banner.OpsURL)
+		t.field("Credentials", banner.Credentials)
+		t.field("App id", banner.AppID)
+		t.field("App token", banner.AppToken)
+		if banner.Try != "" {
 			t.blank()
 			t.row("Redeem a code from the demo campaign. A second attempt is declined:")
 			t.blank()
-			t.row(say.Try)
+			t.row(banner.Try)
 		}
 	})
 }
@@ -95,7 +95,7 @@ const welcomeFile = "first-sign-in"
 // terminal or JSON, the link goes to a file to keep it out of logs.
 func (s *server) welcome(a *app, url, token string) (string, error) {
 	path := filepath.Join(s.settings.Data, welcomeFile)
-	if token == "" || a.json || a.screen {
+	if token == "" || a.json || a.stdoutTTY {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			s.log.Warn("cannot remove the old first sign-in link; it is invalid once an owner exists", "file", path, "error", err)
 		}
@@ -104,8 +104,8 @@ func (s *server) welcome(a *app, url, token string) (string, error) {
 		}
 		return welcomeAddress(url, token), nil
 	}
-	err := placeFile(path, []byte(welcomeAddress(url, token)+"\n"), func(from, to string) error {
-		return errors.Join(keepOwner(s.settings.Data, from), os.Rename(from, to))
+	err := writeFileAtomic(path, []byte(welcomeAddress(url, token)+"\n"), func(from, to string) error {
+		return errors.Join(restoreOwner(s.settings.Data, from), os.Rename(from, to))
 	})
 	if diskspace.IsFull(err) {
 		s.log.Warn("disk is full: cannot write the first sign-in link; the next start will retry", "error", err)

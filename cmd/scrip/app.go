@@ -19,23 +19,23 @@ import (
 
 // app holds the context and I/O shared by all commands.
 type app struct {
-	ctx      context.Context // canceled by SIGINT or SIGTERM
-	out, err io.Writer
-	terminal bool // enables progress bars and text logs
-	screen   bool // stdout is a terminal, so it is not logged
-	json     bool
-	answers  io.Reader     // nil unless interactive
-	lines    *bufio.Reader // created by the first prompt
-	hungUp   func() bool   // see closedTerminal
+	ctx       context.Context // canceled by SIGINT or SIGTERM
+	out, err  io.Writer
+	stderrTTY bool // enables progress bars and text logs
+	stdoutTTY bool // stdout is a terminal, so it is not logged
+	json      bool
+	stdin     io.Reader     // nil unless interactive
+	lines     *bufio.Reader // created by the first prompt
+	hungUp    func() bool   // see closedTerminal
 
 	parsed *kong.Context // for config show
 	files  *fileResolver
 }
 
 func newApp(ctx context.Context, out, err *os.File) *app {
-	a := &app{ctx: ctx, out: out, err: err, terminal: term.IsTerminal(int(err.Fd())), hungUp: closedTerminal(os.Stdin), screen: term.IsTerminal(int(out.Fd()))}
-	if a.terminal && term.IsTerminal(int(os.Stdin.Fd())) {
-		a.answers = os.Stdin
+	a := &app{ctx: ctx, out: out, err: err, stderrTTY: term.IsTerminal(int(err.Fd())), hungUp: closedTerminal(os.Stdin), stdoutTTY: term.IsTerminal(int(out.Fd()))}
+	if a.stderrTTY && term.IsTerminal(int(os.Stdin.Fd())) {
+		a.stdin = os.Stdin
 	}
 	return a
 }
@@ -44,21 +44,21 @@ func newApp(ctx context.Context, out, err *os.File) *app {
 func (a *app) fail(err error) int {
 	code := exitCode(err)
 	switch {
-	case err == nil || errors.Is(err, errPartly):
+	case err == nil || errors.Is(err, errPartialFailure):
 	case a.json:
 		line, _ := json.Marshal(describe(err)) // cannot fail
 		_, _ = fmt.Fprintf(a.err, "%s\n", line)
 	default:
-		a.say("scrip: %s", oneLine(err.Error()))
-		if code == codeUnknown && client.KeyOf(err) != "" {
-			a.say("scrip: the outcome is unknown; %s", a.again(client.KeyOf(err)))
+		a.notef("scrip: %s", oneLine(err.Error()))
+		if code == exitUnknown && client.KeyOf(err) != "" {
+			a.notef("scrip: the outcome is unknown; %s", a.retryHint(client.KeyOf(err)))
 		}
 	}
 	return code
 }
 
-// again explains how to retry. Commands without --key derive the key from their input.
-func (a *app) again(key string) string {
+// retryHint explains how to retry. Commands without --key derive the key from their input.
+func (a *app) retryHint(key string) string {
 	for _, flag := range a.parsed.Flags() {
 		if flag.Name == "key" {
 			return "retry with --key " + key
@@ -70,8 +70,8 @@ func (a *app) again(key string) string {
 // oneLine keeps errors.Join from spreading an error over several lines.
 func oneLine(s string) string { return strings.Join(strings.Split(strings.TrimSpace(s), "\n"), "; ") }
 
-// say prints a diagnostic to stderr with control characters replaced.
-func (a *app) say(format string, args ...any) {
+// notef prints a diagnostic to stderr with control characters replaced.
+func (a *app) notef(format string, args ...any) {
 	for line := range strings.SplitSeq(fmt.Sprintf(format, args...), "\n") {
 		_, _ = fmt.Fprintln(a.err, printable(line)) // best effort
 	}
@@ -85,7 +85,7 @@ func (a *app) prompt(text string) (line string, ok bool) {
 
 func (a *app) promptAsTyped(text string) (line string, ok bool) {
 	if a.lines == nil {
-		a.lines = bufio.NewReader(a.answers)
+		a.lines = bufio.NewReader(a.stdin)
 	}
 	_, _ = fmt.Fprint(a.err, text) // best effort
 	typed := make(chan string, 1)
@@ -98,7 +98,7 @@ func (a *app) promptAsTyped(text string) (line string, ok bool) {
 	case line = <-typed:
 	}
 	if line == "" {
-		a.say("")
+		a.notef("")
 	}
 	return strings.TrimSpace(line), line != ""
 }
@@ -106,7 +106,7 @@ func (a *app) promptAsTyped(text string) (line string, ok bool) {
 // show prints a result, as JSON or by calling text.
 func (a *app) show(v any, text func(t *table)) error {
 	if a.json {
-		return a.line(v, "  ")
+		return a.printJSON(v, "  ")
 	}
 	t := &table{w: tabwriter.NewWriter(a.out, 0, 4, 2, ' ', 0)}
 	text(t)
@@ -116,8 +116,8 @@ func (a *app) show(v any, text func(t *table)) error {
 	return nil
 }
 
-// line prints v as JSON, on one line if indent is empty.
-func (a *app) line(v any, indent string) error {
+// printJSON prints v as JSON, on one line if indent is empty.
+func (a *app) printJSON(v any, indent string) error {
 	enc := json.NewEncoder(a.out)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", indent)

@@ -12,7 +12,7 @@ const withoutAuthorities = "TEST_WITHOUT_AUTHORITIES"
 
 // Without it: in a container, which has no files but the program, no backup reaches a bucket, and no
 // webhook and no mail arrives.
-func TestAuthoritiesAreKnownWhereTheSystemHasNone(t *testing.T) {
+func TestFallbackRootCAs(t *testing.T) {
 	if os.Getenv(withoutAuthorities) == "" {
 		none := filepath.Join(t.TempDir(), "none")
 		// A process reads the authorities once, so this is for another one.

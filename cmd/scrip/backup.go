@@ -30,7 +30,7 @@ func (c *backupCmd) Run(a *app) error {
 		}
 	}
 	var info engine.BackupInfo
-	if err := c.ask(a.ctx, http.MethodPost, "/backup", url.Values{"to": {dir}}, &info); err != nil {
+	if err := c.call(a.ctx, http.MethodPost, "/backup", url.Values{"to": {dir}}, &info); err != nil {
 		return err
 	}
 	return a.show(info, func(t *table) { showBackup(t, &info) })
@@ -42,7 +42,7 @@ func showBackup(t *table, info *engine.BackupInfo) {
 	if info.Erasures > 0 {
 		t.field("Erasures", fmt.Sprintf("%d on the list, which is required to restore an older backup", info.Erasures))
 	}
-	t.field("Size", rounded(uint64(max(info.Bytes, 0))))
+	t.field("Size", formatBytes(uint64(max(info.Bytes, 0))))
 	t.blank()
 	t.row("GROUP", "INDEX", "TIME")
 	for _, g := range info.Groups {

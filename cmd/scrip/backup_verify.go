@@ -23,11 +23,11 @@ type backupVerifyCmd struct {
 
 type verifiedBackup struct {
 	*engine.BackupReport
-	Restored *triedRestore `json:"restored,omitempty"`
+	Restored *restoreResult `json:"restored,omitempty"`
 }
 
-// triedRestore is the result of a test restore.
-type triedRestore struct {
+// restoreResult is the result of a test restore.
+type restoreResult struct {
 	At        wire.Time `json:"at"`
 	Campaigns int       `json:"campaigns"`
 	Codes     int       `json:"codes"`
@@ -57,7 +57,7 @@ func (c *backupVerifyCmd) Run(a *app) error {
 }
 
 // restore restores the latest point into a temporary directory and opens it.
-func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *triedRestore, err error) {
+func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *restoreResult, err error) {
 	dir, err := os.MkdirTemp(c.In, "scrip-verify-")
 	if err != nil {
 		return nil, usage(fmt.Errorf("--in: %w", err))
@@ -75,7 +75,7 @@ func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *tried
 		return nil, fmt.Errorf("the restored directory cannot be opened: %w", err)
 	}
 	s := e.Status()
-	out = &triedRestore{At: info.At, Campaigns: s.Campaigns, Seconds: time.Since(began).Seconds()}
+	out = &restoreResult{At: info.At, Campaigns: s.Campaigns, Seconds: time.Since(began).Seconds()}
 	for _, shard := range s.Shards {
 		out.Codes, out.Records = out.Codes+int(shard.Codes), out.Records+int(shard.Records)
 	}
@@ -89,7 +89,7 @@ func (v *verifiedBackup) text(t *table) {
 	} else {
 		t.field("Restores", "everything up to "+v.Until.String())
 	}
-	t.field("Read", rounded(uint64(max(v.Bytes, 0))))
+	t.field("Read", formatBytes(uint64(max(v.Bytes, 0))))
 	if r := v.Restored; r != nil {
 		t.field("Restored", fmt.Sprintf("to %s in %.0f s: %d codes, %d campaigns, %d records", r.At, r.Seconds, r.Codes, r.Campaigns, r.Records))
 	}

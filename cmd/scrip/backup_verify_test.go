@@ -20,7 +20,7 @@ func TestABackupIsVerified(t *testing.T) {
 		s.wants(t, 200, "POST", "/v1/vouchers/"+code, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100}}`)
 		keptUntil(t, in("data"))
 	}
-	if r := call(t, "backup", "--data", in("data"), "--to", in("once")); r.code != codeDone {
+	if r := call(t, "backup", "--data", in("data"), "--to", in("once")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	s.stop(t)
@@ -36,7 +36,7 @@ func TestABackupIsVerified(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, place := range []string{in("kept"), in("once")} {
-		out := verify(codeDone, "--restore", "--in", in("there"), place)
+		out := verify(exitOK, "--restore", "--in", in("there"), place)
 		if r := out.Restored; r == nil || r.Codes != 3 || out.Until == 0 || r.At != out.Until || len(out.Spans) != 1 || len(out.Problems) != 0 {
 			t.Errorf("%s has %+v, restored %+v", place, out.BackupReport, r)
 		}
@@ -45,7 +45,7 @@ func TestABackupIsVerified(t *testing.T) {
 		t.Errorf("%v is left: %v", left, err)
 	}
 
-	whole := verify(codeDone, in("kept")).Until
+	whole := verify(exitOK, in("kept")).Until
 	pieces, err := filepath.Glob(in("kept/*/log/*"))
 	if err != nil || len(pieces) < 3 {
 		t.Fatal(pieces, err)
@@ -53,14 +53,14 @@ func TestABackupIsVerified(t *testing.T) {
 	if err := os.Remove(pieces[len(pieces)-2]); err != nil {
 		t.Fatal(err)
 	}
-	out := verify(codeNotDone, in("kept"))
+	out := verify(exitFailure, in("kept"))
 	if len(out.Problems) != 1 || !strings.HasSuffix(pieces[len(pieces)-1], out.Problems[0].Piece) || out.Until == 0 || out.Until >= whole {
 		t.Errorf("without a piece it has %+v", out.BackupReport)
 	}
 	f := func(place, want string) {
 		t.Helper()
 		for _, args := range [][]string{{"backup", "verify", place}, {"restore", "--list", "--from", place}, {"restore", "--data", in("new"), "--from", place}} {
-			if r := call(t, args...); r.code != codeNotDone || !strings.Contains(r.err, want) {
+			if r := call(t, args...); r.code != exitFailure || !strings.Contains(r.err, want) {
 				t.Errorf("%v, want %q", r, want)
 			}
 		}
@@ -74,8 +74,8 @@ func TestABackupIsVerified(t *testing.T) {
 func TestTheBackupOfAServerThatWasStartedWithoutOne(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
-	data, kept := filepath.Join(tmp, "data"), filepath.Join(tmp, "kept")
-	s := serveOn(t, data, data, "--backup-to", kept)
+	data, stored := filepath.Join(tmp, "data"), filepath.Join(tmp, "kept")
+	s := serveOn(t, data, data, "--backup-to", stored)
 	keptUntil(t, data)
 	s.stop(t)
 	says := func(what string, is func(status string) bool) {

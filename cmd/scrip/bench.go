@@ -84,7 +84,7 @@ func (c *benchCmd) Run(a *app) (err error) {
 	if c.Delete != "" {
 		return c.delete(a)
 	}
-	if err := canSave(c.HTML); err != nil {
+	if err := checkWritable(c.HTML); err != nil {
 		return fmt.Errorf("--html: %w", err)
 	}
 	target, closeTarget, err := c.target(a, config)
@@ -100,12 +100,12 @@ func (c *benchCmd) Run(a *app) (err error) {
 	if err == nil {
 		report.Judge(conditions)
 		report.Left = left
-		err = c.publish(a, report)
+		err = c.writeReport(a, report)
 		if a.json {
 			return err
 		}
 	}
-	return errors.Join(err, c.offer(a, target, left))
+	return errors.Join(err, c.offerCleanup(a, target, left))
 }
 
 // config builds the configuration, except for the target.
@@ -131,7 +131,7 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
 			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,
 		},
-		OrdersFile: c.Orders, Say: a.say,
+		OrdersFile: c.Orders, Say: a.notef,
 	}
 	if c.Orders != "" { // report an invalid file before starting a server
 		_, err := bench.Planned(config)
@@ -140,8 +140,8 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 	return config, config.Load.Check()
 }
 
-// publish writes the report in each requested format, even for a failed run.
-func (c *benchCmd) publish(a *app, r *bench.Report) error {
+// writeReport writes the report in each requested format, even for a failed run.
+func (c *benchCmd) writeReport(a *app, r *bench.Report) error {
 	if c.HTML != "" {
 		var page strings.Builder
 		if err := bench.WriteHTML(&page, r); err != nil {
@@ -153,7 +153,7 @@ func (c *benchCmd) publish(a *app, r *bench.Report) error {
 	}
 	var err error
 	if a.json {
-		err = a.line(r, "  ")
+		err = a.printJSON(r, "  ")
 	} else {
 		err = bench.WriteTable(a.out, r)
 	}

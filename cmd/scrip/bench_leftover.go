@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/client"
 )
 
-// mayWrite requires explicit consent before writing to an existing server.
-func (c *benchCmd) mayWrite(config *bench.Config) error {
+// checkWriteConsent requires explicit consent before writing to an existing server.
+func (c *benchCmd) checkWriteConsent(config *bench.Config) error {
 	if err := c.checkAddress(); err != nil || c.WritesToThisServer {
 		return err
 	}
@@ -31,15 +31,15 @@ func (c *benchCmd) mayWrite(config *bench.Config) error {
 		c.Target, plan.Campaigns, plan.Codes, cards))
 }
 
-// lookBack limits the leftover lookup, which runs even after an interrupt.
-const lookBack = time.Minute
+// leftoverTimeout limits the leftover lookup, which runs even after an interrupt.
+const leftoverTimeout = time.Minute
 
 // leftover returns the benchmark data left on an existing server, or nil.
 func (c *benchCmd) leftover(a *app, t *bench.Target) *bench.Leftover {
-	if c.ours() {
+	if c.isEphemeral() {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(a.ctx), lookBack)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(a.ctx), leftoverTimeout)
 	defer cancel()
 	name := bench.Name(c.Seed)
 	cl, err := c.cleaner(t)
@@ -47,14 +47,14 @@ func (c *benchCmd) leftover(a *app, t *bench.Target) *bench.Leftover {
 		defer cl.Close()
 		var left *bench.Leftover
 		if left, err = bench.FindLeftover(ctx, cl, name); err == nil {
-			left.Delete = c.deletion(a, name)
+			left.Delete = c.cleanupCommand(a, name)
 			if left.Campaigns == 0 {
 				return nil
 			}
 			return left
 		}
 	}
-	a.say("Cannot list the benchmark data left on %s: %s\nTo clean up: %s", c.Target, oneLine(err.Error()), c.deletion(a, name))
+	a.notef("Cannot list the benchmark data left on %s: %s\nTo clean up: %s", c.Target, oneLine(err.Error()), c.cleanupCommand(a, name))
 	return nil
 }
 
@@ -62,8 +62,8 @@ func (c *benchCmd) cleaner(t *bench.Target) (*client.Client, error) {
 	return client.New(client.Config{URL: c.Target, AppID: t.Key.AppID, AppToken: t.Key.AppToken, UserAgent: "scrip-bench"})
 }
 
-// deletion returns the cleanup command with this run's connection flags, but no token.
-func (c *benchCmd) deletion(a *app, name string) string {
+// cleanupCommand returns the cleanup command with this run's connection flags, but no token.
+func (c *benchCmd) cleanupCommand(a *app, name string) string {
 	words := []string{"scrip bench --delete", name, "--target", shellQuote(c.Target)}
 	if c.Data != "" && onCommandLine(a.parsed, "data") {
 		words = append(words, "--data", shellQuote(c.Data))
@@ -81,22 +81,22 @@ func (c *benchCmd) deletion(a *app, name string) string {
 	return strings.Join(words, " ")
 }
 
-// offer reports leftover data and offers to delete it.
-func (c *benchCmd) offer(a *app, t *bench.Target, left *bench.Leftover) error {
+// offerCleanup reports leftover data and offers to delete it.
+func (c *benchCmd) offerCleanup(a *app, t *bench.Target, left *bench.Leftover) error {
 	if left == nil {
 		return nil
 	}
-	a.say("\nBenchmark data left on %s, with the name prefix %s: %s", c.Target, left.Name, describeLeftover(left))
-	if !a.agrees("Delete everything except the redemptions, which are permanent?") {
-		a.say("To delete everything except the redemptions, which are permanent: %s", left.Delete)
+	a.notef("\nBenchmark data left on %s, with the name prefix %s: %s", c.Target, left.Name, describeLeftover(left))
+	if !a.confirm("Delete everything except the redemptions, which are permanent?") {
+		a.notef("To delete everything except the redemptions, which are permanent: %s", left.Delete)
 		return nil
 	}
 	return c.remove(a, t, left)
 }
 
-// agrees prompts for confirmation. It returns false if non-interactive or interrupted.
-func (a *app) agrees(question string) bool {
-	if a.answers == nil || a.json || a.ctx.Err() != nil {
+// confirm prompts for confirmation. It returns false if non-interactive or interrupted.
+func (a *app) confirm(question string) bool {
+	if a.stdin == nil || a.json || a.ctx.Err() != nil {
 		return false
 	}
 	text, _ := a.prompt(question + " [y/N] ")
@@ -105,7 +105,7 @@ func (a *app) agrees(question string) bool {
 
 // delete removes an earlier benchmark's data.
 func (c *benchCmd) delete(a *app) error {
-	if c.ours() {
+	if c.isEphemeral() {
 		return usage(errors.New("--delete: set --target to a server URL; temporary servers leave no data"))
 	}
 	t, release, err := c.connect(a)
@@ -121,7 +121,7 @@ func (c *benchCmd) delete(a *app) error {
 	switch {
 	case err != nil:
 	case left.Campaigns == 0:
-		a.say("%s has no campaign whose name begins with %s", c.Target, left.Name)
+		a.notef("%s has no campaign whose name begins with %s", c.Target, left.Name)
 	default:
 		err = c.remove(a, t, left)
 	}
@@ -135,13 +135,13 @@ func (c *benchCmd) remove(a *app, t *bench.Target, left *bench.Leftover) error {
 		return err
 	}
 	defer cl.Close()
-	a.say("Deleting from %s: campaigns: %d, codes: %d, customers: %d", c.Target, left.Campaigns, left.Codes, left.Customers)
+	a.notef("Deleting from %s: campaigns: %d, codes: %d, customers: %d", c.Target, left.Campaigns, left.Codes, left.Customers)
 	if err := left.Remove(a.ctx, cl); err != nil {
-		return fmt.Errorf("deletion is incomplete: %w; to resume: %s", err, c.deletion(a, left.Name))
+		return fmt.Errorf("deletion is incomplete: %w; to resume: %s", err, c.cleanupCommand(a, left.Name))
 	}
-	a.say("Deleted. Redemptions and rollbacks stay in lists and events: %d", left.Redemptions)
+	a.notef("Deleted. Redemptions and rollbacks stay in lists and events: %d", left.Redemptions)
 	if len(left.Owed) > 0 {
-		a.say("The gift card balances are no longer outstanding: scrip liability excludes them from Closing, but still counts them in Issued, Redeemed and Deleted.")
+		a.notef("The gift card balances are no longer outstanding: scrip liability excludes them from Closing, but still counts them in Issued, Redeemed and Deleted.")
 	}
 	return nil
 }

@@ -25,7 +25,7 @@ func newBenched(t *testing.T) *benched {
 	server, _ := serveDemo(t, dir)
 	t.Cleanup(func() {
 		server.signal(t, syscall.SIGTERM)
-		if code := server.end(t); code != codeDone {
+		if code := server.end(t); code != exitOK {
 			t.Errorf("the server ended with %d: %s", code, server.err.String())
 		}
 	})
@@ -44,7 +44,7 @@ func (b *benched) bench(args ...string) []string {
 func (b *benched) ask(into any, verb string) {
 	b.Helper()
 	r := call(b.T, verb, "-o", "json", "--server", b.url, "--data", b.dir)
-	if err := json.Unmarshal([]byte(r.out), into); err != nil || r.code != codeDone {
+	if err := json.Unmarshal([]byte(r.out), into); err != nil || r.code != exitOK {
 		b.Fatalf("%v: %v", err, r)
 	}
 }
@@ -62,11 +62,11 @@ func (b *benched) owed() (sum int64) {
 
 // Without this a second of bench books millions of dollars of gift cards in a live shop,
 // and nobody was asked.
-func TestBenchWritesNowhereUnasked(t *testing.T) {
+func TestBenchRequiresWriteConsent(t *testing.T) {
 	for _, scenario := range bench.Scenarios() {
 		f := newFake(t, nil) // any request is an error of the test
 		r := call(t, "bench", scenario, "--target", f.url, "--app-id", "app", "--app-token", "token")
-		if r.code != codeUsage || !strings.Contains(r.err, "nothing was sent") || !strings.Contains(r.err, "--writes-to-this-server") || len(f.requests) > 0 {
+		if r.code != exitUsage || !strings.Contains(r.err, "nothing was sent") || !strings.Contains(r.err, "--writes-to-this-server") || len(f.requests) > 0 {
 			t.Errorf("%s: %v", scenario, r)
 		}
 		if scenario == "gift-cards" && !strings.Contains(r.err, "campaigns: 3, codes: 30 (gift cards totalling 16500000.00 USD") {
@@ -77,12 +77,12 @@ func TestBenchWritesNowhereUnasked(t *testing.T) {
 
 // Without this what a measurement left on a server is neither named nor deleted, and the
 // shop owes money on its cards for ever.
-func TestBenchSaysAndDeletesWhatItLeaves(t *testing.T) {
+func TestBenchReportsAndDeletesLeftovers(t *testing.T) {
 	b := newBenched(t)
 	before := b.owed()
 	r := call(t, b.bench("gift-cards", "--customers", "5", "--writes-to-this-server")...)
 	for _, want := range []string{"campaigns: 1, codes: 10, customers: 5, redemptions and rollbacks: 60, gift card liability: 54", "scrip bench --delete b"} {
-		if !strings.Contains(r.err, want) || r.code != codeDone {
+		if !strings.Contains(r.err, want) || r.code != exitOK {
 			t.Fatalf("no %q: %v", want, r)
 		}
 	}
@@ -91,14 +91,14 @@ func TestBenchSaysAndDeletesWhatItLeaves(t *testing.T) {
 	}
 	line := regexp.MustCompile(`scrip (bench --delete b.*)`).FindStringSubmatch(r.err)[1]
 	r = call(t, strings.Fields(strings.ReplaceAll(line, "'", ""))...)
-	if r.code != codeDone || !strings.Contains(r.err, "campaigns: 1, codes: 10, customers: 5") || !strings.Contains(r.err, "stay in lists and events: 60") {
+	if r.code != exitOK || !strings.Contains(r.err, "campaigns: 1, codes: 10, customers: 5") || !strings.Contains(r.err, "stay in lists and events: 60") {
 		t.Errorf("%v", r)
 	}
 	if owed := b.owed(); owed != before {
 		t.Errorf("owes %d after the deletion, %d before", owed, before)
 	}
 	r = call(t, strings.Fields(strings.ReplaceAll(line, "'", ""))...)
-	if r.code != codeDone || !strings.Contains(r.err, "has no campaign") {
+	if r.code != exitOK || !strings.Contains(r.err, "has no campaign") {
 		t.Errorf("again: %v", r)
 	}
 }
@@ -107,12 +107,12 @@ func TestBenchSaysAndDeletesWhatItLeaves(t *testing.T) {
 // what was measured by a slip.
 func TestBenchAsksWhetherToDelete(t *testing.T) {
 	b := newBenched(t)
-	f := func(answer, want string) {
+	f := func(resp, want string) {
 		t.Helper()
 		var out, err bytes.Buffer
-		a := &app{ctx: t.Context(), out: &out, err: &err, terminal: true, answers: strings.NewReader(answer)}
-		if code := run(a, b.bench("hot", "--writes-to-this-server")); code != codeDone || !strings.Contains(err.String(), want) {
-			t.Errorf("%q: exit %d, no %q:\n%s", answer, code, want, err.String())
+		a := &app{ctx: t.Context(), out: &out, err: &err, stderrTTY: true, stdin: strings.NewReader(resp)}
+		if code := run(a, b.bench("hot", "--writes-to-this-server")); code != exitOK || !strings.Contains(err.String(), want) {
+			t.Errorf("%q: exit %d, no %q:\n%s", resp, code, want, err.String())
 		}
 	}
 	f("yes\n", "Deleted.")
@@ -122,7 +122,7 @@ func TestBenchAsksWhetherToDelete(t *testing.T) {
 
 // Without this a script learns from the text for people what it left, or deletes more than
 // one measurement has left.
-func TestBenchTellsScriptsWhatItLeaves(t *testing.T) {
+func TestBenchLeftoversInJSON(t *testing.T) {
 	b := newBenched(t)
 	r := call(t, b.bench("hot", "--writes-to-this-server", "-o", "json")...)
 	var report bench.Report
@@ -133,11 +133,11 @@ func TestBenchTellsScriptsWhatItLeaves(t *testing.T) {
 		t.Errorf("%+v", l)
 	}
 	for _, name := range []string{"b", "black-friday"} {
-		if r := call(t, "bench", "--target", b.url, "--data", b.dir, "--delete", name); r.code == codeDone || !strings.Contains(r.err, "not a benchmark name") {
+		if r := call(t, "bench", "--target", b.url, "--data", b.dir, "--delete", name); r.code == exitOK || !strings.Contains(r.err, "not a benchmark name") {
 			t.Errorf("%v", r)
 		}
 	}
-	if r := call(t, "bench", "--delete", "b00000000"); r.code != codeUsage {
+	if r := call(t, "bench", "--delete", "b00000000"); r.code != exitUsage {
 		t.Errorf("%v", r)
 	}
 }

@@ -15,9 +15,9 @@ func ownGroup() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 }
 
-// apart pins this process, and children started next, to half of the CPUs. rest moves it to the
+// splitCPUs pins this process, and children started next, to half of the CPUs. rest moves it to the
 // other half.
-func apart() (rest func() error, err error) {
+func splitCPUs() (rest func() error, err error) {
 	var all, first, second unix.CPUSet
 	if err := unix.SchedGetaffinity(0, &all); err != nil {
 		return nil, fmt.Errorf("processors: %w", err)
@@ -35,11 +35,11 @@ func apart() (rest func() error, err error) {
 			second.Set(cpu)
 		}
 	}
-	return func() error { return moveTo(&second) }, moveTo(&first)
+	return func() error { return setAffinity(&second) }, setAffinity(&first)
 }
 
-// moveTo sets every thread's affinity, rescanning because new threads inherit their creator's.
-func moveTo(cpus *unix.CPUSet) error {
+// setAffinity sets every thread's affinity, rescanning because new threads inherit their creator's.
+func setAffinity(cpus *unix.CPUSet) error {
 	for moved := map[string]bool{}; ; {
 		threads, err := os.ReadDir("/proc/self/task")
 		if err != nil {

@@ -22,8 +22,8 @@ func (a *app) watchBench(c *bench.Config) (stop func()) {
 		return func() {}
 	}
 	c.Live = new(bench.Live)
-	w := &watcher{app: a, live: c.Live, said: make(chan string, 16), done: make(chan struct{}), ended: make(chan struct{})}
-	c.Say = func(format string, args ...any) { w.said <- fmt.Sprintf(format, args...) }
+	w := &watcher{app: a, live: c.Live, messages: make(chan string, 16), done: make(chan struct{}), ended: make(chan struct{})}
+	c.Say = func(format string, args ...any) { w.messages <- fmt.Sprintf(format, args...) }
 	go w.run()
 	return func() { close(w.done); <-w.ended }
 }
@@ -32,7 +32,7 @@ func (a *app) watchBench(c *bench.Config) (stop func()) {
 type watcher struct {
 	*app
 	live        *bench.Live
-	said        chan string
+	messages    chan string
 	done, ended chan struct{}
 	lines       int // height of the progress block
 	before      bench.LiveView
@@ -42,28 +42,28 @@ type watcher struct {
 func (w *watcher) run() {
 	defer close(w.ended)
 	every := plainEvery
-	if w.terminal {
+	if w.stderrTTY {
 		every = liveEvery
 	}
-	looks := time.NewTicker(every)
-	defer looks.Stop()
+	ticker := time.NewTicker(every)
+	defer ticker.Stop()
 	w.at = time.Now()
 	for {
 		select {
-		case text := <-w.said:
-			w.wipe()
-			w.say("%s", text)
-		case <-looks.C:
-			w.look()
+		case text := <-w.messages:
+			w.erase()
+			w.notef("%s", text)
+		case <-ticker.C:
+			w.refresh()
 		case <-w.done:
-			w.wipe()
+			w.erase()
 			return
 		}
 	}
 }
 
-// look shows progress since the previous call.
-func (w *watcher) look() {
+// refresh shows progress since the previous call.
+func (w *watcher) refresh() {
 	v, now := w.live.Look(), time.Now()
 	seconds := now.Sub(w.at).Seconds()
 	units, moved := v.Units-w.before.Units, v.Label == w.before.Label && v.Elapsed > w.before.Elapsed
@@ -78,15 +78,15 @@ func (w *watcher) look() {
 	}
 	rate := fmt.Sprintf("%.0f redemptions/s, latency mean %v max %v", float64(units)/seconds,
 		v.Mean.Round(time.Microsecond), v.Max.Round(time.Microsecond))
-	if !w.terminal {
-		w.say("%s: %v: %s; %s; %d waiting", v.Label, v.Elapsed.Round(time.Second/10), rate, counts, v.Waiting)
+	if !w.stderrTTY {
+		w.notef("%s: %v: %s; %s; %d waiting", v.Label, v.Elapsed.Round(time.Second/10), rate, counts, v.Waiting)
 		return
 	}
-	w.wipe()
-	w.block(v, rate, counts)
+	w.erase()
+	w.drawBlock(v, rate, counts)
 }
 
-func (w *watcher) block(v bench.LiveView, rate, counts string) {
+func (w *watcher) drawBlock(v bench.LiveView, rate, counts string) {
 	const width = 40
 	filled := int(min(1, v.Elapsed.Seconds()/max(v.Total.Seconds(), 0.001)) * width)
 	lines := []string{
@@ -96,11 +96,11 @@ func (w *watcher) block(v bench.LiveView, rate, counts string) {
 		"  " + counts,
 		fmt.Sprintf("  %d in flight, %d waiting", v.InFlight, v.Waiting),
 	}
-	w.say("%s", strings.Join(lines, "\n"))
+	w.notef("%s", strings.Join(lines, "\n"))
 	w.lines = len(lines)
 }
 
-func (w *watcher) wipe() {
+func (w *watcher) erase() {
 	if w.lines > 0 {
 		_, _ = fmt.Fprintf(w.err, "\x1b[%dA\x1b[J", w.lines) // best effort
 		w.lines = 0

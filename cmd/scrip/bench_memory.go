@@ -25,7 +25,7 @@ func memoryFrom(opsURL string) func(ctx context.Context) (int64, error) {
 			return 0, err
 		}
 		defer res.Body.Close()
-		for lines := bufio.NewScanner(io.LimitReader(res.Body, opsAnswerBytesMax)); lines.Scan(); {
+		for lines := bufio.NewScanner(io.LimitReader(res.Body, opsResponseBytesMax)); lines.Scan(); {
 			if text, ok := strings.CutPrefix(lines.Text(), residentMetric); ok {
 				n, err := strconv.ParseFloat(text, 64)
 				return int64(n), err

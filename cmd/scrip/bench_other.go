@@ -9,6 +9,6 @@ import (
 
 func ownGroup() *syscall.SysProcAttr { return nil }
 
-func apart() (rest func() error, err error) {
+func splitCPUs() (rest func() error, err error) {
 	return nil, errors.New("CPU pinning is only supported on Linux")
 }

@@ -34,7 +34,7 @@ func (c *benchCmd) target(a *app, config *bench.Config) (*bench.Target, func() e
 	if c.Target != "spawn" && c.Target != "bare" {
 		return nil, nil, usage(errors.New("--apart: only a spawned target can be pinned to CPUs"))
 	}
-	rest, err := apart()
+	rest, err := splitCPUs()
 	if err != nil {
 		return nil, nil, usage(fmt.Errorf("--apart: %w", err))
 	}
@@ -57,14 +57,14 @@ func (c *benchCmd) open(a *app, config *bench.Config) (*bench.Target, func() err
 	case "engine":
 		return c.openEngine()
 	}
-	if err := c.mayWrite(config); err != nil {
+	if err := c.checkWriteConsent(config); err != nil {
 		return nil, nil, err
 	}
 	return c.connect(a)
 }
 
-// ours reports whether the target and its data are discarded on exit.
-func (c *benchCmd) ours() bool {
+// isEphemeral reports whether the target and its data are discarded on exit.
+func (c *benchCmd) isEphemeral() bool {
 	return c.Target == "spawn" || c.Target == "engine" || c.Target == "bare"
 }
 
@@ -86,7 +86,7 @@ func (c *benchCmd) connect(a *app) (*bench.Target, func() error, error) {
 	if err != nil {
 		return nil, nil, usage(err)
 	}
-	warnOfToken(a, c.AppToken, "app-token")
+	warnLiteralSecret(a, c.AppToken, "app-token")
 	given := credentials{AppID: c.AppID, AppToken: token, URL: c.Target}
 	if given.AppID == "" {
 		known := connection{Data: c.Data}
@@ -117,7 +117,7 @@ func overHTTP(t *bench.Target, key credentials) (*bench.Target, func() error, er
 	return t, func() error { release(); return nil }, nil
 }
 
-func (c *benchCmd) temporary() (dir string, remove func() error, err error) {
+func (c *benchCmd) tempDir() (dir string, remove func() error, err error) {
 	dir, err = os.MkdirTemp(c.Dir, "scrip-bench-")
 	if err != nil && c.Dir != "" {
 		return "", nil, usage(fmt.Errorf("--dir: %w", err))
@@ -130,7 +130,7 @@ func (c *benchCmd) temporary() (dir string, remove func() error, err error) {
 
 // spawn starts this program on a temporary data directory.
 func (c *benchCmd) spawn() (_ *bench.Target, _ func() error, err error) {
-	dir, remove, err := c.temporary()
+	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -141,15 +141,15 @@ func (c *benchCmd) spawn() (_ *bench.Target, _ func() error, err error) {
 		return nil, nil, errors.Join(err, remove())
 	}
 	end := func() error { return errors.Join(child.stop(), remove()) }
-	var say announcement
-	if err := json.Unmarshal(first, &say); err != nil {
+	var banner announcement
+	if err := json.Unmarshal(first, &banner); err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("spawned server: %w", err), end())
 	}
 	key, _, err := readCredentials(data)
 	if err != nil {
 		return nil, nil, errors.Join(err, end())
 	}
-	key.URL, key.OpsURL = say.URL, say.OpsURL
+	key.URL, key.OpsURL = banner.URL, banner.OpsURL
 	t, release, err := overHTTP(&bench.Target{Name: "spawn", Version: version, Dir: data, Durability: syncedLog}, key)
 	if err != nil {
 		return nil, nil, errors.Join(err, end())
@@ -159,7 +159,7 @@ func (c *benchCmd) spawn() (_ *bench.Target, _ func() error, err error) {
 
 // spawnBare runs the baseline handler in its own process, like a real server.
 func (c *benchCmd) spawnBare() (*bench.Target, func() error, error) {
-	dir, remove, err := c.temporary()
+	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
 	}
@@ -173,7 +173,7 @@ func (c *benchCmd) spawnBare() (*bench.Target, func() error, error) {
 
 // openEngine opens an engine in this process.
 func (c *benchCmd) openEngine() (*bench.Target, func() error, error) {
-	dir, remove, err := c.temporary()
+	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
 	}

@@ -39,7 +39,7 @@ func TestBenchSpawns(t *testing.T) {
 	for p.lines.Scan() {
 		out.WriteString(p.lines.Text())
 	}
-	if code := p.end(t); code != codeDone {
+	if code := p.end(t); code != exitOK {
 		t.Fatalf("exit code %d: %s", code, p.err.String())
 	}
 	var r bench.Report
@@ -61,7 +61,7 @@ func TestBenchOfTheBareHandler(t *testing.T) {
 	args := tiny(t, "redeem", "--target", "bare")
 	p := start(t, nil, args...)
 	p.until(t, "payload")
-	if code := p.end(t); code != codeDone || !strings.Contains(strings.Join(p.said, "\n"), "60 succeeded, 0 declined, 0 unknown, 0 failed") {
+	if code := p.end(t); code != exitOK || !strings.Contains(strings.Join(p.said, "\n"), "60 succeeded, 0 declined, 0 unknown, 0 failed") {
 		t.Errorf("exit code %d: %q %s", code, p.said, p.err.String())
 	}
 	empty(t, args)
@@ -72,12 +72,12 @@ func TestBenchOfTheBareHandler(t *testing.T) {
 func TestBenchFails(t *testing.T) {
 	args := tiny(t, "hot", "--target", "engine", "--fail-if", "succeeded<61")
 	r := call(t, args...)
-	if r.code != codeNotDone || !strings.Contains(r.out, "60 succeeded") || !strings.Contains(r.out, "FAILED: succeeded<61") || !strings.Contains(r.err, "succeeded<61") {
+	if r.code != exitFailure || !strings.Contains(r.out, "60 succeeded") || !strings.Contains(r.out, "FAILED: succeeded<61") || !strings.Contains(r.err, "succeeded<61") {
 		t.Errorf("%+v", r)
 	}
 	empty(t, args)
 	for _, bad := range [][]string{{"nothing"}, {"--orders", "missing.csv"}, {"--fail-if", "p98>1ms"}, {"--share", "nothing=1"}, {"-c", "0"}, {"--target", "https://x"}, {"--target", "ftp://x"}} {
-		if r := call(t, append([]string{"bench"}, bad...)...); r.code != codeUsage || r.out != "" {
+		if r := call(t, append([]string{"bench"}, bad...)...); r.code != exitUsage || r.out != "" {
 			t.Errorf("%q: %+v", bad, r)
 		}
 	}
@@ -86,7 +86,7 @@ func TestBenchFails(t *testing.T) {
 // Without this the block of a terminal scrolls, or a line of it stays behind.
 func TestBenchOnATerminal(t *testing.T) {
 	r := callOn(true, t.Context(), tiny(t, "hot", "--target", "engine")...)
-	if r.code != codeDone || strings.Contains(r.out, "\x1b") || !strings.Contains(r.err, "run 1 of 1: audit") {
+	if r.code != exitOK || strings.Contains(r.out, "\x1b") || !strings.Contains(r.err, "run 1 of 1: audit") {
 		t.Errorf("%+v", r)
 	}
 	if up, drawn := strings.Count(r.err, "\x1b[4A\x1b[J"), strings.Count(r.err, "in flight"); up != drawn {

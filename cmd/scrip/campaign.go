@@ -49,7 +49,7 @@ func (c *campaignCmd) Run(a *app) error {
 // showCampaign prints a campaign. Budgets are in currency, the project's.
 func showCampaign(t *table, m *wire.Campaign, currency string) {
 	t.field("Campaign", m.Name)
-	t.field("State", cmp.Or(closedBy(m), "enabled"))
+	t.field("State", cmp.Or(inactiveReason(m), "enabled"))
 	if v := m.Voucher; v != nil {
 		t.field("Type", v.Type)
 		if v.Discount != nil {
@@ -75,21 +75,21 @@ func showCampaign(t *table, m *wire.Campaign, currency string) {
 // per_campaign a day".
 func limitText(l *wire.CampaignLimit, used wire.Opt[int64], currency string) string {
 	amount := func(n int64) string { return money(n, currency) }
-	most, say, of := l.DiscountAmount, amount, "off orders"
+	limit, format, of := l.DiscountAmount, amount, "off orders"
 	switch {
 	case l.Redemptions.Set:
-		most, say, of = l.Redemptions, func(n int64) string { return strconv.FormatInt(n, 10) }, "redemptions"
+		limit, format, of = l.Redemptions, func(n int64) string { return strconv.FormatInt(n, 10) }, "redemptions"
 	case l.GiftAmount.Set:
-		most, of = l.GiftAmount, "from gift cards"
+		limit, of = l.GiftAmount, "from gift cards"
 	case l.OrderAmount.Set:
-		most, of = l.OrderAmount, "of orders"
+		limit, of = l.OrderAmount, "of orders"
 	}
-	text := say(most.Or(0)) + " " + of + ", " + strings.TrimSpace(l.Scope+" "+l.Identifier)
+	text := format(limit.Or(0)) + " " + of + ", " + strings.TrimSpace(l.Scope+" "+l.Identifier)
 	if l.Period != "" {
 		text += " a " + l.Period
 	}
 	if n, ok := used.Get(); ok {
-		text = say(n) + " of " + text
+		text = format(n) + " of " + text
 	}
 	return text
 }

@@ -21,8 +21,8 @@ type campaignSetCmd struct {
 
 // Run sends only the changed fields.
 func (c *campaignSetCmd) Run(a *app) error {
-	if c.nothing() {
-		return c.empty()
+	if c.isEmpty() {
+		return c.noChangeError()
 	}
 	cl, err := c.client(a)
 	if err != nil {
@@ -70,7 +70,7 @@ func (c *campaignSetCmd) Run(a *app) error {
 	return a.show(out, func(t *table) {
 		showCampaign(t, out, project.Currency)
 		if out.VouchersCount > 0 {
-			t.field("Notice", c.keptByCodes())
+			t.field("Notice", c.overrideNotice())
 		}
 	})
 }
@@ -80,7 +80,7 @@ func (c *campaignSetCmd) Run(a *app) error {
 func (c *campaignSetCmd) change(ctx context.Context, cl *client.Client, req *wire.CampaignUpdate, active wire.Opt[bool]) (out *wire.Campaign, err error) {
 	var notices []string
 	if rest := c.terms; active.Set {
-		if rest.Active = ""; !rest.nothing() {
+		if rest.Active = ""; !rest.isEmpty() {
 			if out, err = cl.UpdateCampaign(ctx, c.Campaign, req); err != nil {
 				return nil, err
 			}
@@ -98,8 +98,8 @@ func (c *campaignSetCmd) change(ctx context.Context, cl *client.Client, req *wir
 	return cl.UpdateCampaign(ctx, c.Campaign, req)
 }
 
-// keptByCodes describes the codes that override the change, or returns "".
-func (c *terms) keptByCodes() string {
+// overrideNotice describes the codes that override the change, or returns "".
+func (c *terms) overrideNotice() string {
 	var with []string
 	if c.Limit+c.PerCustomer != "" {
 		with = append(with, "their own limit")

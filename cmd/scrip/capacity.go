@@ -32,25 +32,25 @@ func (c *capacityCmd) Run(a *app) error {
 		return usage(errors.New("set --rate R for a steady load, or --people N for one sale"))
 	}
 	if c.Rate == nil {
-		c.ofSale()
+		c.modelSale()
 	}
 	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
 		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines})
-	need.Budget = max(need.Budget, budgetLeast)
-	need.MinBudget = max(need.MinBudget, budgetLeast)
-	defer c.proposeTrial(a)
+	need.Budget = max(need.Budget, budgetMin)
+	need.MinBudget = max(need.MinBudget, budgetMin)
+	defer c.suggestBenchmark(a)
 	return a.show(need, func(t *table) {
-		t.field("Codes", rounded(uint64(need.Codes)))
-		t.field("Customers", rounded(uint64(need.Customers)))
-		t.field("Limits and reservations", rounded(uint64(need.Limits)))
-		t.field("Set --memory-budget", rounded(uint64(need.MinBudget)))
-		t.field(fmt.Sprintf("Budget to keep %v hours in memory", c.Hours), rounded(uint64(need.Budget)))
+		t.field("Codes", formatBytes(uint64(need.Codes)))
+		t.field("Customers", formatBytes(uint64(need.Customers)))
+		t.field("Limits and reservations", formatBytes(uint64(need.Limits)))
+		t.field("Set --memory-budget", formatBytes(uint64(need.MinBudget)))
+		t.field(fmt.Sprintf("Budget to keep %v hours in memory", c.Hours), formatBytes(uint64(need.Budget)))
 		if need.Shards > 1 {
 			t.field("Servers to partition the codes across", need.Shards)
 		}
-		t.field("Process memory", rounded(uint64(need.MinResident)))
-		t.field("History per day", rounded(uint64(need.HistoryDay)))
-		t.field(c.diskLabel(), rounded(uint64(need.Disk)))
+		t.field("Process memory", formatBytes(uint64(need.MinResident)))
+		t.field("History per day", formatBytes(uint64(need.HistoryDay)))
+		t.field(c.diskLabel(), formatBytes(uint64(need.Disk)))
 	})
 }
 
@@ -61,8 +61,8 @@ func (c *capacityCmd) diskLabel() string {
 	return fmt.Sprintf("Disk for %v days", c.Days)
 }
 
-// ofSale reads the sale as a load: its redemptions fall within one day.
-func (c *capacityCmd) ofSale() {
+// modelSale reads the sale as a load: its redemptions fall within one day.
+func (c *capacityCmd) modelSale() {
 	const day = 24 * 3600
 	rate := float64(min(c.People, c.Codes+c.Cards)) / day
 	c.Rate = &rate
@@ -70,9 +70,9 @@ func (c *capacityCmd) ofSale() {
 	c.Days = 1
 }
 
-// proposeTrial suggests a benchmark, since the estimate does not cover speed.
-func (c *capacityCmd) proposeTrial(a *app) {
+// suggestBenchmark suggests a benchmark, since the estimate does not cover speed.
+func (c *capacityCmd) suggestBenchmark(a *app) {
 	if c.People > 0 && !a.json {
-		a.say("to test this machine's speed: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))
+		a.notef("to test this machine's speed: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))
 	}
 }

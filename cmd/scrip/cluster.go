@@ -119,28 +119,28 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 	ctx, cancel := context.WithTimeout(a.ctx, c.Timeout)
 	defer cancel()
 	var before, now engine.ClusterStatus
-	if err := c.ask(ctx, http.MethodGet, "/cluster", nil, &before); err != nil {
+	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &before); err != nil {
 		return err
 	}
 	if err := c.begin(ctx, a, change); err != nil {
 		return err
 	}
 	if done(&before, &before) {
-		a.say("Nothing changed: the cluster was already in the requested state.")
+		a.notef("Nothing changed: the cluster was already in the requested state.")
 	}
-	told := ""
+	reported := ""
 	for {
-		err := c.ask(ctx, http.MethodGet, "/cluster", nil, &now)
+		err := c.call(ctx, http.MethodGet, "/cluster", nil, &now)
 		if err == nil && done(&before, &now) {
 			return a.show(now, func(t *table) { showCluster(t, &now) })
 		}
-		if why := troubles(&now); err == nil && why != told {
-			a.say("scrip: waiting%s", why)
-			told = why
+		if reason := troubles(&now); err == nil && reason != reported {
+			a.notef("scrip: waiting%s", reason)
+			reported = reason
 		}
 		now = engine.ClusterStatus{}
 		select {
-		case <-time.After(clusterLook):
+		case <-time.After(clusterPollInterval):
 		case <-ctx.Done():
 			return fmt.Errorf("the operation is still in progress; follow it with scrip cluster status: %w", ctx.Err())
 		}
@@ -150,24 +150,24 @@ func (c *clusterWait) change(a *app, change engine.ClusterChange, done func(befo
 // begin submits a change, retrying while a replacement node is still starting.
 func (c *clusterWait) begin(ctx context.Context, a *app, change engine.ClusterChange) error {
 	query := url.Values{"node": {change.Node}, "new": {change.New}}
-	for told := false; ; told = true {
-		err := c.ask(ctx, http.MethodPost, "/cluster/"+change.Do, query, new(engine.ClusterChange))
+	for reported := false; ; reported = true {
+		err := c.call(ctx, http.MethodPost, "/cluster/"+change.Do, query, new(engine.ClusterChange))
 		var e *wire.Error
 		if change.New == "" || !client.IsNotFound(err) || errors.As(err, &e) && e.ResourceID != "" {
 			return err // anything but a missing replacement node
 		}
-		if !told {
-			a.say("scrip: waiting: %s", oneLine(err.Error()))
+		if !reported {
+			a.notef("scrip: waiting: %s", oneLine(err.Error()))
 		}
 		select {
-		case <-time.After(clusterLook):
+		case <-time.After(clusterPollInterval):
 		case <-ctx.Done():
 			return err
 		}
 	}
 }
 
-const clusterLook = 300 * time.Millisecond
+const clusterPollInterval = 300 * time.Millisecond
 
 func troubles(s *engine.ClusterStatus) (text string) {
 	for _, n := range s.Nodes {
@@ -192,13 +192,13 @@ func (c *clusterStatusCmd) Run(a *app) error {
 	for {
 		ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 		var s engine.ClusterStatus
-		err := c.ask(ctx, http.MethodGet, "/cluster", nil, &s)
+		err := c.call(ctx, http.MethodGet, "/cluster", nil, &s)
 		cancel()
 		switch {
 		case err != nil && (!c.Watch || a.ctx.Err() != nil):
 			return err
 		case err != nil:
-			a.say("scrip: %s", oneLine(err.Error()))
+			a.notef("scrip: %s", oneLine(err.Error()))
 		default:
 			if err := a.show(s, func(t *table) { showCluster(t, &s) }); err != nil {
 				return err
@@ -209,7 +209,7 @@ func (c *clusterStatusCmd) Run(a *app) error {
 		}
 		select {
 		case <-time.After(clusterWatch):
-			a.say("")
+			a.notef("")
 		case <-a.ctx.Done():
 			return nil
 		}
@@ -221,13 +221,13 @@ const certificateWarn = 30 * 24 * time.Hour
 
 func showCluster(t *table, s *engine.ClusterStatus) {
 	t.field("Cluster", s.ClusterID)
-	for _, why := range refusals(s) {
-		t.field("Changes", why)
+	for _, reason := range writeRejections(s) {
+		t.field("Changes", reason)
 	}
 	t.blank()
 	t.row("NODE", "STATE", "READY", "VERSION", "DISK FREE", "ADDRESS", "")
 	for _, n := range s.Nodes {
-		reasons, free := strings.Join(n.Reasons, "; "), rounded(n.DiskFreeBytes)
+		reasons, free := strings.Join(n.Reasons, "; "), formatBytes(n.DiskFreeBytes)
 		if !n.Reached {
 			free = "" // unknown
 		}
@@ -269,14 +269,14 @@ func showCluster(t *table, s *engine.ClusterStatus) {
 		}
 		t.row(g.Name, cmp.Or(g.Leader, "none"), g.ActiveVersion, strings.Join(voters, " "), comparedText(g.Compared), strings.Join(behind, ", "))
 	}
-	if isNewer(s) {
+	if canFinalize(s) {
 		t.blank()
 		t.row("All nodes run a newer version. Once you no longer need to downgrade, run: scrip cluster finalize")
 	}
 }
 
-// refusals lists the nodes rejecting writes for lack of capacity, grouped by reason.
-func refusals(s *engine.ClusterStatus) (all []string) {
+// writeRejections lists the nodes rejecting writes for lack of capacity, grouped by reason.
+func writeRejections(s *engine.ClusterStatus) (all []string) {
 	of, order := map[string][]string{}, []string(nil)
 	for _, n := range s.Nodes {
 		if n.Refuses != "" && of[n.Refuses] == nil {
@@ -286,23 +286,23 @@ func refusals(s *engine.ClusterStatus) (all []string) {
 			of[n.Refuses] = append(of[n.Refuses], n.Name)
 		}
 	}
-	for _, why := range order {
-		all = append(all, "rejected by "+strings.Join(of[why], ", ")+", including redemptions: "+why)
+	for _, reason := range order {
+		all = append(all, "rejected by "+strings.Join(of[reason], ", ")+", including redemptions: "+reason)
 	}
 	return all
 }
 
-// isNewer reports whether all nodes support a newer format than the active one.
-func isNewer(s *engine.ClusterStatus) bool {
+// canFinalize reports whether all nodes support a newer format than the active one.
+func canFinalize(s *engine.ClusterStatus) bool {
 	return !slices.ContainsFunc(s.Nodes, func(n engine.ClusterNode) bool {
 		return slices.ContainsFunc(s.Groups, func(g engine.ClusterGroup) bool { return g.ActiveVersion == 0 || n.Supports <= g.ActiveVersion })
 	})
 }
 
 func copyText(c *engine.ClusterCopy) string {
-	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, rounded(uint64(c.SentBytes)))
+	text := fmt.Sprintf("receiving %s from %s: %s", c.What, c.From, formatBytes(uint64(c.SentBytes)))
 	if c.Bytes > 0 {
-		text += " of " + rounded(uint64(c.Bytes))
+		text += " of " + formatBytes(uint64(c.Bytes))
 	}
 	return text
 }
@@ -326,13 +326,13 @@ func comparedText(c *engine.ReplicasCompared) string {
 func (c *safeToStopCmd) Run(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
-	var answer struct {
+	var resp struct {
 		Safe bool `json:"safe"`
 	}
-	if err := c.ask(ctx, http.MethodGet, "/cluster/safe-to-stop", url.Values{"node": {c.Node}}, &answer); err != nil {
+	if err := c.call(ctx, http.MethodGet, "/cluster/safe-to-stop", url.Values{"node": {c.Node}}, &resp); err != nil {
 		return err
 	}
-	return a.show(answer, func(t *table) { t.row("The cluster stays available without " + c.Node + ".") })
+	return a.show(resp, func(t *table) { t.row("The cluster stays available without " + c.Node + ".") })
 }
 
 func (c *clusterBudgetCmd) Run(a *app) error {
@@ -349,7 +349,7 @@ func (c *opsConnection) setSize(a *app, what string, size byteSize, done string)
 	defer cancel()
 	var change engine.ClusterChange
 	query := url.Values{"bytes": {strconv.FormatUint(uint64(size), 10)}}
-	if err := c.ask(ctx, http.MethodPost, "/cluster/"+what, query, &change); err != nil {
+	if err := c.call(ctx, http.MethodPost, "/cluster/"+what, query, &change); err != nil {
 		return err
 	}
 	return a.show(change, func(t *table) { t.row(done) })

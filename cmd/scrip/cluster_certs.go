@@ -30,9 +30,9 @@ type clusterCertsCmd struct {
 }
 
 const (
-	authorityName = "ca"
-	// authorityLife is the CA's validity. Every node needs a new certificate when it expires.
-	authorityLife = 10 * 365 * 24 * time.Hour
+	caName = "ca"
+	// caValidity is the CA's validity. Every node needs a new certificate when it expires.
+	caValidity = 10 * 365 * 24 * time.Hour
 	// clockSlack backdates certificates to tolerate clock skew.
 	clockSlack = time.Hour
 )
@@ -65,7 +65,7 @@ func (c *clusterCertsCmd) Run(a *app) error {
 	}{cluster, c.Dir, c.Nodes}
 	return a.show(out, func(t *table) {
 		t.field("Cluster", cluster)
-		t.field("CA", c.path(authorityName, ".crt")+"; its key can sign a certificate for any node, so do not store it on the nodes")
+		t.field("CA", c.path(caName, ".crt")+"; its key can sign a certificate for any node, so do not store it on the nodes")
 		for _, node := range c.Nodes {
 			t.field(node, c.path(node, ".crt")+" "+c.path(node, ".key"))
 		}
@@ -76,7 +76,7 @@ func (c *clusterCertsCmd) path(name, suffix string) string { return filepath.Joi
 
 // authority loads or creates the CA in c.Dir.
 func (c *clusterCertsCmd) authority() (*authority, error) {
-	pair, err := tls.LoadX509KeyPair(c.path(authorityName, ".crt"), c.path(authorityName, ".key"))
+	pair, err := tls.LoadX509KeyPair(c.path(caName, ".crt"), c.path(caName, ".key"))
 	if errors.Is(err, fs.ErrNotExist) {
 		cluster := c.Cluster
 		if cluster == "" {
@@ -84,7 +84,7 @@ func (c *clusterCertsCmd) authority() (*authority, error) {
 			rand.Read(id[:]) // never fails
 			cluster = "c-" + hex.EncodeToString(id[:])
 		}
-		return c.issue(authorityName, authorityLife, nil, &x509.Certificate{
+		return c.issue(caName, caValidity, nil, &x509.Certificate{
 			Subject: pkix.Name{CommonName: cluster}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign})
 	}
 	if err != nil {
@@ -99,7 +99,7 @@ func (c *clusterCertsCmd) authority() (*authority, error) {
 
 // issue writes a new key and certificate, self-signed if by is nil.
 func (c *clusterCertsCmd) issue(name string, life time.Duration, by *authority, cert *x509.Certificate) (*authority, error) {
-	if name != authorityName && strings.ContainsAny(name, "/\\ ") || by != nil && name == authorityName {
+	if name != caName && strings.ContainsAny(name, "/\\ ") || by != nil && name == caName {
 		return nil, usage(fmt.Errorf("%q is not a valid node name", name))
 	}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -126,10 +126,10 @@ func (c *clusterCertsCmd) issue(name string, life time.Duration, by *authority, 
 		suffix, kind string
 		bytes        []byte
 	}{{".key", "PRIVATE KEY", private}, {".crt", "CERTIFICATE", signed}} {
-		if err := placeFile(c.path(name, f.suffix), pem.EncodeToMemory(&pem.Block{Type: f.kind, Bytes: f.bytes}), os.Rename); err != nil {
+		if err := writeFileAtomic(c.path(name, f.suffix), pem.EncodeToMemory(&pem.Block{Type: f.kind, Bytes: f.bytes}), os.Rename); err != nil {
 			return nil, err
 		}
 	}
-	made, err := x509.ParseCertificate(signed)
-	return &authority{made, key}, err
+	created, err := x509.ParseCertificate(signed)
+	return &authority{created, key}, err
 }

@@ -60,7 +60,7 @@ type clusterDemo struct {
 	done    int
 	failed  int
 	slowest time.Duration // since the last report
-	why     error         // latest failure
+	lastErr error         // latest failure
 }
 
 func (c *clusterDemoCmd) address(from, i int) string {
@@ -158,7 +158,7 @@ func (d *clusterDemo) connect() (*client.Client, credentials, error) {
 			}
 		}
 		select {
-		case <-time.After(clusterLook):
+		case <-time.After(clusterPollInterval):
 		case <-ctx.Done():
 			return nil, key, fmt.Errorf("the nodes are not ready, see their logs in %s: %w", d.Data, ctx.Err())
 		}
@@ -185,7 +185,7 @@ func (d *clusterDemo) status(ctx context.Context) (s engine.ClusterStatus, err e
 			continue
 		}
 		look, cancel := context.WithTimeout(ctx, 3*time.Second)
-		err = (&opsConnection{Ops: n.ops}).ask(look, http.MethodGet, "/cluster", nil, &s)
+		err = (&opsConnection{Ops: n.ops}).call(look, http.MethodGet, "/cluster", nil, &s)
 		cancel()
 		if err == nil {
 			return s, nil
@@ -214,21 +214,21 @@ func (d *clusterDemo) explain(cl *client.Client, key credentials) (before uses, 
 	if err != nil {
 		return before, err
 	}
-	d.say("Three nodes replicate the data in %s. You can redeem on any of them:\n", d.Data)
+	d.printf("Three nodes replicate the data in %s. You can redeem on any of them:\n", d.Data)
 	for _, n := range d.nodes {
-		d.say("  %s", (&demoCode{yourCode}).curl(n.api, key))
+		d.printf("  %s", (&demoCode{yourCode}).curl(n.api, key))
 	}
 	leader := s.Groups[len(s.Groups)-1].Leader
 	for _, n := range d.nodes {
 		if n.name == leader {
-			d.say("\nThe leader is %s. Kill it from another terminal to see the others take over:\n\n  kill -9 %d\n", n.name, n.cmd.Process.Pid)
+			d.printf("\nThe leader is %s. Kill it from another terminal to see the others take over:\n\n  kill -9 %d\n", n.name, n.cmd.Process.Pid)
 		}
 	}
-	d.say("It restarts after %v. Ctrl-C stops all nodes.\n", d.Rest)
+	d.printf("It restarts after %v. Ctrl-C stops all nodes.\n", d.Rest)
 	return before, nil
 }
 
-func (d *clusterDemo) say(format string, args ...any) {
+func (d *clusterDemo) printf(format string, args ...any) {
 	_, _ = fmt.Fprintf(d.a.out, format+"\n", args...) // best effort
 }
 
@@ -258,7 +258,7 @@ func (d *clusterDemo) shop(ctx context.Context, cl *client.Client) {
 		if err == nil {
 			d.done++
 		} else {
-			d.failed, d.why = d.failed+1, err
+			d.failed, d.lastErr = d.failed+1, err
 		}
 		d.mu.Unlock()
 		select {
@@ -279,7 +279,7 @@ func (d *clusterDemo) watch(ctx context.Context) {
 		case <-tick.C:
 		}
 		for i, n := range d.nodes {
-			d.tend(i, n)
+			d.supervise(i, n)
 		}
 		leader := "no leader"
 		if s, err := d.status(ctx); err == nil && s.Groups[len(s.Groups)-1].Leader != "" {
@@ -288,33 +288,33 @@ func (d *clusterDemo) watch(ctx context.Context) {
 		d.mu.Lock()
 		line := fmt.Sprintf("%s  %d redeemed, the slowest took %d ms; %s", time.Now().Format(time.TimeOnly), d.done, d.slowest.Milliseconds(), leader)
 		if d.failed > 0 {
-			line += fmt.Sprintf("; %d failed: %s", d.failed, oneLine(d.why.Error()))
+			line += fmt.Sprintf("; %d failed: %s", d.failed, oneLine(d.lastErr.Error()))
 		}
 		d.slowest = 0
 		d.mu.Unlock()
 		if ctx.Err() == nil {
-			d.say("%s", line)
+			d.printf("%s", line)
 		}
 	}
 }
 
-func (d *clusterDemo) tend(i int, n *demoNode) {
+func (d *clusterDemo) supervise(i int, n *demoNode) {
 	if n.cmd == nil {
 		if time.Since(n.began) < d.Rest {
 			return
 		}
 		if err := d.start(i); err != nil {
-			d.say("%s cannot be started: %v", n.name, err)
+			d.printf("%s cannot be started: %v", n.name, err)
 			n.began = time.Now()
 			return
 		}
-		d.say("%s restarted with process ID %d", n.name, n.cmd.Process.Pid)
+		d.printf("%s restarted with process ID %d", n.name, n.cmd.Process.Pid)
 		return
 	}
 	select {
 	case err := <-n.ended:
 		n.cmd, n.began = nil, time.Now()
-		d.say("%s exited (%v)", n.name, err)
+		d.printf("%s exited (%v)", n.name, err)
 	default:
 	}
 }
@@ -328,7 +328,7 @@ func (d *clusterDemo) audit(cl *client.Client, before uses) error {
 		return err
 	}
 	demo, yours := now.demo-before.demo, now.yours-before.yours
-	d.say("\n%d redemptions were acknowledged, and the code was used %d times. Uses of your code: %d.", d.done, demo, yours)
+	d.printf("\n%d redemptions were acknowledged, and the code was used %d times. Uses of your code: %d.", d.done, demo, yours)
 	if d.failed == 0 && int64(d.done) != demo {
 		return errors.New("these numbers must be equal")
 	}

@@ -29,7 +29,7 @@ func TestDemoOfACluster(t *testing.T) {
 	p.signal(t, syscall.SIGTERM)
 	// It compares what was answered with what the code says.
 	code, all := p.end(t), strings.Join(p.said, "\n")
-	if code != codeDone || !strings.Contains(all, " redemptions were acknowledged") || strings.Contains(all, " failed: ") || !strings.Contains(all, "Uses of your code: 1.") {
+	if code != exitOK || !strings.Contains(all, " redemptions were acknowledged") || strings.Contains(all, " failed: ") || !strings.Contains(all, "Uses of your code: 1.") {
 		t.Errorf("exit %d\n%s\n%s", code, all, p.err.String())
 	}
 }

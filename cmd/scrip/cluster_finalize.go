@@ -14,13 +14,13 @@ func (c *finalizeCmd) Run(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
 	var before, after engine.ClusterStatus
-	if err := c.ask(ctx, http.MethodGet, "/cluster", nil, &before); err != nil {
+	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &before); err != nil {
 		return err
 	}
-	if err := c.ask(ctx, http.MethodPost, "/cluster/"+engine.ClusterFinalize, nil, new(engine.ClusterChange)); err != nil {
+	if err := c.call(ctx, http.MethodPost, "/cluster/"+engine.ClusterFinalize, nil, new(engine.ClusterChange)); err != nil {
 		return err
 	}
-	if err := c.ask(ctx, http.MethodGet, "/cluster", nil, &after); err != nil {
+	if err := c.call(ctx, http.MethodGet, "/cluster", nil, &after); err != nil {
 		return err
 	}
 	newest, outdated := newestFormat(&after)
@@ -28,9 +28,9 @@ func (c *finalizeCmd) Run(a *app) error {
 	case len(outdated) > 0: // a leader that runs v1.2.0 or older reports success regardless
 		return fmt.Errorf("format %d was not enabled: upgrade %s, then finalize again", newest, strings.Join(outdated, ", "))
 	case slices.ContainsFunc(before.Groups, func(g engine.ClusterGroup) bool { return g.ActiveVersion < newest }):
-		a.say("Finalized: the cluster now uses format %d.", newest)
+		a.notef("Finalized: the cluster now uses format %d.", newest)
 	default:
-		a.say("Nothing changed: the cluster already uses format %d, the newest that its nodes support.", newest)
+		a.notef("Nothing changed: the cluster already uses format %d, the newest that its nodes support.", newest)
 	}
 	return a.show(after, func(t *table) { showCluster(t, &after) })
 }

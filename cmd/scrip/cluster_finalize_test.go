@@ -14,10 +14,10 @@ func TestClusterCommandsReportWhenNothingChanged(t *testing.T) {
 		code             int
 		want             string
 	}{
-		{"finalize", 4, 3, codeDone, "Finalized"},
-		{"finalize", 4, 4, codeDone, "Nothing changed"},
-		{"finalize", 3, 3, codeNotDone, "n2"},
-		{"replace n0 n1", 4, 4, codeDone, "Nothing changed"},
+		{"finalize", 4, 3, exitOK, "Finalized"},
+		{"finalize", 4, 4, exitOK, "Nothing changed"},
+		{"finalize", 3, 3, exitFailure, "n2"},
+		{"replace n0 n1", 4, 4, exitOK, "Nothing changed"},
 	} {
 		server := newFake(t, map[string]reply{
 			"GET /cluster": done(fmt.Sprintf(`{"nodes":[{"name":"n1","id":"n1-0","state":"member","reached":true,"supported_version":4},

@@ -21,7 +21,7 @@ import (
 
 // Without it: a node that was removed lets each request wait for ten seconds, until somebody stops it;
 // or one that was only cut off refuses for good.
-func TestANodeThatWasRemovedSaysSoAtOnce(t *testing.T) {
+func TestRemovedNodeFailsFast(t *testing.T) {
 	suite.Serial(t) // has a time limit
 	c := startCluster(t)
 	key, _, err := readCredentials(filepath.Join(c.dir, "0"))
@@ -51,16 +51,16 @@ func TestANodeThatWasRemovedSaysSoAtOnce(t *testing.T) {
 
 	// Cut off while it is removed: nothing in its own log says so.
 	n3.pause(t)
-	if r := call(t, "cluster", "remove", "n3", "--ops", "http://"+c.at(3, 0)); r.code != codeDone {
+	if r := call(t, "cluster", "remove", "n3", "--ops", "http://"+c.at(3, 0)); r.code != exitOK {
 		t.Fatal(r)
 	}
 	n3.signal(t, syscall.SIGCONT)
 	for !strings.Contains(readiness(t.Context(), "http://"+c.at(3, 2)), "- removed from the cluster: stop this node") {
-		<-time.After(clusterLook) // the test's time is the bound
+		<-time.After(clusterPollInterval) // the test's time is the bound
 	}
 	began := time.Now()
-	var told *wire.Error
-	if err := ask(last, 1); !errors.As(err, &told) || told.Key != wire.KeyUnavailable || !strings.Contains(told.Details, "removed") {
+	var reported *wire.Error
+	if err := ask(last, 1); !errors.As(err, &reported) || reported.Key != wire.KeyUnavailable || !strings.Contains(reported.Details, "removed") {
 		t.Errorf("it answers %v", err)
 	}
 	if took := time.Since(began); took > 5*time.Second {
@@ -74,7 +74,7 @@ func TestANodeThatWasRemovedSaysSoAtOnce(t *testing.T) {
 	n3.signal(t, syscall.SIGTERM)
 	n3.end(t)
 	c.start(2)
-	if code := c.nodes[2].end(t); code != codeNotDone || !strings.Contains(c.nodes[2].err.String(), "this directory was removed from the cluster") {
+	if code := c.nodes[2].end(t); code != exitFailure || !strings.Contains(c.nodes[2].err.String(), "this directory was removed from the cluster") {
 		t.Errorf("it starts again: %d\n%s", code, c.nodes[2].err.String())
 	}
 	if err := os.RemoveAll(filepath.Join(c.dir, "2")); err != nil {
@@ -88,10 +88,10 @@ func TestANodeThatWasRemovedSaysSoAtOnce(t *testing.T) {
 
 	// The command ends also where it was given to the node itself.
 	own := []string{"--ops", "http://" + c.at(3, 2)}
-	if r := call(t, append([]string{"cluster", "remove", "n3"}, own...)...); r.code != codeDone {
+	if r := call(t, append([]string{"cluster", "remove", "n3"}, own...)...); r.code != exitOK {
 		t.Error(r)
 	}
-	if r := call(t, append([]string{"cluster", "drain", "n2"}, own...)...); r.code != codeUnavailable || !strings.Contains(r.err, "use another node") {
+	if r := call(t, append([]string{"cluster", "drain", "n2"}, own...)...); r.code != exitUnavailable || !strings.Contains(r.err, "use another node") {
 		t.Error(r)
 	}
 	c.stop()

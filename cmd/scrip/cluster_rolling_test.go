@@ -33,7 +33,7 @@ func startCluster(t *testing.T) *clusterOf {
 	t.Helper()
 	c := &clusterOf{t: t, dir: t.TempDir(), port: suite.FreePorts(t, 9)}
 	for range 2 { // an authority that is there signs again
-		if r := call(t, "cluster", "certs", filepath.Join(c.dir, "certs"), "n1", "n2", "n3"); r.code != codeDone {
+		if r := call(t, "cluster", "certs", filepath.Join(c.dir, "certs"), "n1", "n2", "n3"); r.code != exitOK {
 			t.Fatal(r)
 		}
 	}
@@ -62,7 +62,7 @@ func (c *clusterOf) ready() {
 	c.t.Helper()
 	for {
 		var s engine.ClusterStatus
-		err := (&opsConnection{Ops: "http://" + c.at(3, 0)}).ask(c.t.Context(), http.MethodGet, "/cluster", nil, &s)
+		err := (&opsConnection{Ops: "http://" + c.at(3, 0)}).call(c.t.Context(), http.MethodGet, "/cluster", nil, &s)
 		able := 0
 		for _, n := range s.Nodes {
 			if n.Ready && n.State == engine.NodeMember {
@@ -73,7 +73,7 @@ func (c *clusterOf) ready() {
 			return
 		}
 		select {
-		case <-time.After(clusterLook):
+		case <-time.After(clusterPollInterval):
 		case <-c.t.Context().Done():
 			c.t.Fatalf("%+v, %v", s, err)
 		}
@@ -137,7 +137,7 @@ func TestARollingRestartLosesNoRequest(t *testing.T) {
 	}
 	for i, n := range c.nodes {
 		n.signal(t, syscall.SIGTERM)
-		if code := n.end(t); code != codeDone {
+		if code := n.end(t); code != exitOK {
 			t.Errorf("node %d ended with %d\n%s", i+1, code, n.err.String())
 		}
 		c.start(i)

@@ -36,25 +36,25 @@ func TestCommandsOfAClusterWaitForTheirEnd(t *testing.T) {
 	before := strings.ReplaceAll(clusterJSON, `"drained"`, `"member"`)
 	server.answers = map[string]reply{"GET /cluster": done(before), "POST /cluster/drain?new=&node=n2": done(`{}`), "POST /cluster/remove?new=&node=n2": refusal(wire.KeyClusterAtRisk),
 		"GET /cluster/safe-to-stop?node=n1": refusal(wire.KeyClusterAtRisk), "GET /cluster/safe-to-stop?node=n2": done(`{"safe":true}`)}
-	looks := 0
+	ticker := 0
 	server.seen = func(line string) {
-		if looks++; line == "GET /cluster" && looks == 4 {
+		if ticker++; line == "GET /cluster" && ticker == 4 {
 			server.answers[line] = done(clusterJSON)
 		}
 	}
-	f(codeDone, 4, "drain", "n2")
+	f(exitOK, 4, "drain", "n2")
 	server.seen = nil
-	f(codeRefused, 2, "remove", "n2")
-	f(codeRefused, 1, "safe-to-stop", "n1")
-	f(codeDone, 1, "safe-to-stop", "n2")
-	f(codeUsage, 0, "drain")
+	f(exitDeclined, 2, "remove", "n2")
+	f(exitDeclined, 1, "safe-to-stop", "n1")
+	f(exitOK, 1, "safe-to-stop", "n2")
+	f(exitUsage, 0, "drain")
 	server.answers["GET /cluster"] = reply{404, `{"code":404,"key":"not_found","details":"There is no such path","request_id":"r-1"}`} // of the API
-	f(codeUsage, 1, "status")
+	f(exitUsage, 1, "status")
 	server.answers["GET /cluster"] = done(clusterJSON)
 
 	missing := refusal(wire.KeyNotFound)
 	server.answers["POST /cluster/replace?new=n4&node=n9"] = reply{missing.status, strings.Replace(missing.body, `{`, `{"resource_id":"n9",`, 1)}
-	f(codeNotFound, 2, "replace", "n9", "n4")
+	f(exitNotFound, 2, "replace", "n9", "n4")
 	const replace = "POST /cluster/replace?new=n1&node=n3"
 	server.answers[replace] = missing
 	server.seen = func(line string) {
@@ -62,10 +62,10 @@ func TestCommandsOfAClusterWaitForTheirEnd(t *testing.T) {
 			server.answers[replace] = done(`{}`)
 		}
 	}
-	f(codeDone, 5, "replace", "n3", "n1")
+	f(exitOK, 5, "replace", "n3", "n1")
 	server.seen = nil
 	server.answers["POST /cluster/replace?new=n1&node=n1"] = done(`{}`)
-	f(codeDone, 3, "replace", "n1", "n1") // and again: nobody leaves any more
+	f(exitOK, 3, "replace", "n1", "n1") // and again: nobody leaves any more
 }
 
 // Without it: a node that waits for a cluster cannot be stopped, or its supervisor takes the stop for
@@ -88,7 +88,7 @@ func TestANodeThatWaitsForOthersCanBeStopped(t *testing.T) {
 	own := net.JoinHostPort("127.0.0.1", strconv.Itoa(port+1))
 	r := callUntil(t, ctx, "serve", "--data", t.TempDir(), "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0",
 		"--node-id", "n1", "--cluster-addr", own, "--join", own+","+others.Addr().String())
-	if r.code != codeDone || !strings.Contains(r.err, "no cluster was found") {
+	if r.code != exitOK || !strings.Contains(r.err, "no cluster was found") {
 		t.Error(r)
 	}
 }

@@ -32,7 +32,7 @@ func (c *connection) credentials(a *app) (credentials, error) {
 	if (c.AppID == "") != (token == "") {
 		return credentials{}, usage(errors.New("--app-id and --app-token must be set together"))
 	}
-	warnOfToken(a, c.AppToken, "app-token")
+	warnLiteralSecret(a, c.AppToken, "app-token")
 	given := credentials{AppID: c.AppID, AppToken: token, URL: c.Server}
 	if given.AppID == "" || given.URL == "" {
 		return c.complete(given)
@@ -50,10 +50,10 @@ func (c *connection) clientOf(a *app, given credentials) (*client.Client, error)
 
 // retryFor returns a time-limited retry policy. An explicit timeout is used in full, to outlast a
 // restart; otherwise it gives up after a few attempts.
-func retryFor(most time.Duration, written bool) client.Retry {
+func retryFor(limit time.Duration, written bool) client.Retry {
 	retry := client.DefaultRetry()
-	if retry.Total = most; written {
-		retry.Attempts += int(most / retry.WaitMax)
+	if retry.Total = limit; written {
+		retry.Attempts += int(limit / retry.WaitMax)
 	}
 	return retry
 }
@@ -98,9 +98,9 @@ func (c *credentials) isFor(urls string) bool {
 	return false
 }
 
-// warnOfToken warns about secrets on the command line, which other local users can read.
-func warnOfToken(a *app, token secret, flag string) {
+// warnLiteralSecret warns about secrets on the command line, which other local users can read.
+func warnLiteralSecret(a *app, token secret, flag string) {
 	if token != "" && !token.isFile() && a.parsed != nil && onCommandLine(a.parsed, flag) {
-		a.say("scrip: warning: the secret on the command line can be seen by others; use --%s=@FILE or SCRIP_%s", flag, strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))
+		a.notef("scrip: warning: the secret on the command line can be seen by others; use --%s=@FILE or SCRIP_%s", flag, strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))
 	}
 }

@@ -18,8 +18,8 @@ import (
 // credentialsFile is in the data directory, readable by its owner alone.
 const credentialsFile = "credentials.json"
 
-// newSuffix marks temporary files.
-const newSuffix = ".new-"
+// tempSuffix marks temporary files.
+const tempSuffix = ".new-"
 
 // credentials holds a data directory's first API key and its server's latest addresses.
 type credentials struct {
@@ -29,7 +29,7 @@ type credentials struct {
 	OpsURL   string `json:"ops_url,omitempty"`
 	OpsToken string `json:"ops_token,omitempty"` // see serverSettings.OpsToken
 
-	ended bool // the key is no longer valid
+	revoked bool // the key is no longer valid
 }
 
 // chosenCharsMin is the minimum length of a user-supplied first token. Containers from earlier
@@ -79,14 +79,14 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 		return credentials{}, usage(err)
 	}
 	given := credentials{AppID: s.AppID, AppToken: token}
-	kept, ok, err := readCredentials(s.Data)
-	place := placeNew(os.Link) // fails if another process won the race
+	stored, ok, err := readCredentials(s.Data)
+	place := renameExclusive(os.Link) // fails if another process won the race
 	if errors.Is(err, errBrokenCredentials) {
 		log.Warn("ignoring the corrupt credentials file", "error", err)
 		place, err = os.Rename, nil
 	}
 	if err != nil || ok {
-		return kept, err
+		return stored, err
 	}
 	fresh, err := isFresh(s.Data)
 	if err != nil {
@@ -122,8 +122,8 @@ func firstCredentials(ctx context.Context, s *serverSettings, log *slog.Logger) 
 	}
 	err = saveCredentials(s.Data, given, place)
 	if errors.Is(err, fs.ErrExist) {
-		kept, _, err = readCredentials(s.Data)
-		return kept, err
+		stored, _, err = readCredentials(s.Data)
+		return stored, err
 	}
 	return given, err
 }
@@ -138,15 +138,15 @@ func isFresh(dir string) (bool, error) {
 		return false, fmt.Errorf("data directory: %w", err)
 	}
 	for _, e := range entries {
-		if !besideData(dir, e) {
+		if !isAuxiliaryFile(dir, e) {
 			return false, nil
 		}
 	}
 	return true, nil
 }
 
-// placeNew returns a rename that fails if the target exists. link is os.Link outside tests.
-func placeNew(link func(from, to string) error) func(from, to string) error {
+// renameExclusive returns a rename that fails if the target exists. link is os.Link outside tests.
+func renameExclusive(link func(from, to string) error) func(from, to string) error {
 	return func(from, to string) error {
 		err := link(from, to)
 		if err == nil || errors.Is(err, fs.ErrExist) {
@@ -163,27 +163,27 @@ func placeNew(link func(from, to string) error) func(from, to string) error {
 	}
 }
 
-// saveCredentials writes the file atomically. place is os.Rename or the result of placeNew.
+// saveCredentials writes the file atomically. place is os.Rename or the result of renameExclusive.
 func saveCredentials(dir string, c credentials, place func(from, to string) error) error {
 	text, err := json.MarshalIndent(c, "", "  ")
 	if err != nil {
 		return err
 	}
 	owned := func(from, to string) error {
-		if err := keepOwner(dir, from); err != nil {
+		if err := restoreOwner(dir, from); err != nil {
 			return err
 		}
 		return place(from, to)
 	}
-	if err := placeFile(filepath.Join(dir, credentialsFile), append(text, '\n'), owned); err != nil {
+	if err := writeFileAtomic(filepath.Join(dir, credentialsFile), append(text, '\n'), owned); err != nil {
 		return fmt.Errorf("write the credentials: %w", err)
 	}
 	return nil
 }
 
-// placeFile writes a private file atomically and durably. Special files such as /dev/null or pipes
+// writeFileAtomic writes a private file atomically and durably. Special files such as /dev/null or pipes
 // are written in place and never replaced.
-func placeFile(path string, text []byte, place func(from, to string) error) error {
+func writeFileAtomic(path string, text []byte, place func(from, to string) error) error {
 	if there, err := os.Stat(path); err == nil && !there.Mode().IsRegular() {
 		to, err := os.OpenFile(path, os.O_WRONLY, 0)
 		if err != nil {
@@ -192,7 +192,7 @@ func placeFile(path string, text []byte, place func(from, to string) error) erro
 		_, err = to.Write(text)
 		return errors.Join(err, to.Close())
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+newSuffix+"*") // 0600
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+tempSuffix+"*") // 0600
 	if err != nil {
 		return err
 	}

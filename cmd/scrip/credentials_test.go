@@ -24,7 +24,7 @@ func TestLocalKeyGoesToItsOwnServer(t *testing.T) {
 	if r := call(t, "redeem", "X", "--data", dir, "--server", server.url+"/"); r.code != 0 {
 		t.Errorf("the same address, given: %v", r)
 	}
-	if r := call(t, "redeem", "X", "--data", dir, "--server", "http://elsewhere"); r.code != codeUsage || !strings.Contains(r.err, "not for http://elsewhere") {
+	if r := call(t, "redeem", "X", "--data", dir, "--server", "http://elsewhere"); r.code != exitUsage || !strings.Contains(r.err, "not for http://elsewhere") {
 		t.Errorf("another address: %v", r)
 	}
 	t.Setenv("SCRIP_APP_ID", "given")
@@ -62,10 +62,10 @@ func TestShortTokensAreTaken(t *testing.T) {
 }
 
 // Without this a server begins with a key that anybody guesses, and one that has such a key does not start again.
-func TestATokenThatIsGuessedBeginsNothing(t *testing.T) {
+func TestWeakFirstTokenIsRejected(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
 	short := &serverSettings{Data: dir, AppID: "mine", AppToken: "fifteen-charact"}
-	if _, err := firstCredentials(t.Context(), short, silent); exitCode(err) != codeUsage {
+	if _, err := firstCredentials(t.Context(), short, silent); exitCode(err) != exitUsage {
 		t.Errorf("a new directory: %v", err)
 	}
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
@@ -102,7 +102,7 @@ func TestFirstCredentials(t *testing.T) {
 	if again, err := firstCredentials(t.Context(), s, silent); err != nil || again != first {
 		t.Errorf("the second time %+v, %v", again, err)
 	}
-	if err := saveCredentials(dir, credentials{AppID: "other"}, placeNew(os.Link)); err == nil {
+	if err := saveCredentials(dir, credentials{AppID: "other"}, renameExclusive(os.Link)); err == nil {
 		t.Error("a file that exists was replaced by a first one")
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) != 1 {
@@ -110,7 +110,7 @@ func TestFirstCredentials(t *testing.T) {
 	}
 
 	crashed := t.TempDir()
-	if err := os.WriteFile(filepath.Join(crashed, credentialsFile+newSuffix+"123"), []byte("{"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(crashed, credentialsFile+tempSuffix+"123"), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := firstCredentials(t.Context(), &serverSettings{Data: crashed}, silent); err != nil || got.AppID == "" {
@@ -139,7 +139,7 @@ func TestFirstCredentials(t *testing.T) {
 // Without this a first start fails on a volume without hard links, exFAT or a shared
 // folder, or takes the name from a key that is in use.
 func TestFirstCredentialsWithoutHardLinks(t *testing.T) {
-	place := placeNew(func(string, string) error { return &os.LinkError{Op: "link", Err: syscall.EPERM} })
+	place := renameExclusive(func(string, string) error { return &os.LinkError{Op: "link", Err: syscall.EPERM} })
 	dir := t.TempDir()
 	if err := saveCredentials(dir, credentials{AppID: "first"}, place); err != nil {
 		t.Fatal(err)
@@ -147,7 +147,7 @@ func TestFirstCredentialsWithoutHardLinks(t *testing.T) {
 	if err := saveCredentials(dir, credentials{AppID: "second"}, place); !errors.Is(err, fs.ErrExist) {
 		t.Errorf("a second first key: %v", err)
 	}
-	if kept, ok, err := readCredentials(dir); err != nil || !ok || kept.AppID != "first" {
-		t.Errorf("%+v, %v, %v", kept, ok, err)
+	if stored, ok, err := readCredentials(dir); err != nil || !ok || stored.AppID != "first" {
+		t.Errorf("%+v, %v, %v", stored, ok, err)
 	}
 }

@@ -14,7 +14,7 @@ func TestADirectoryWithoutItsLogGoesOnFromItsSnapshots(t *testing.T) {
 	s := serveOn(t, data, data)
 	const card = `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`
 	s.wants(t, 200, "POST", "/v1/vouchers/EARLY", card)
-	if r := call(t, "backup", "--to", filepath.Join(tmp, "lost"), "--data", data); r.code != codeDone { // it makes snapshots
+	if r := call(t, "backup", "--to", filepath.Join(tmp, "lost"), "--data", data); r.code != exitOK { // it makes snapshots
 		t.Fatal(r)
 	}
 	s.wants(t, 200, "POST", "/v1/vouchers/LATE", card)

@@ -19,9 +19,9 @@ var dataNames = []string{"replica", "cluster.secret", "recovery.json", "restored
 // foreignShown limits the file names listed in an error.
 const foreignShown = 3
 
-// refuseForeign rejects a directory of unrelated files, so that a typo in --data cannot mix Scrip's
+// rejectForeignFiles rejects a directory of unrelated files, so that a typo in --data cannot mix Scrip's
 // data with them.
-func refuseForeign(dir string) error {
+func rejectForeignFiles(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -34,7 +34,7 @@ func refuseForeign(dir string) error {
 		if slices.Contains(dataNames, e.Name()) {
 			return nil // already a data directory
 		}
-		if !besideData(dir, e) {
+		if !isAuxiliaryFile(dir, e) {
 			foreign = append(foreign, e.Name())
 		}
 	}
@@ -58,11 +58,11 @@ func hasData(dir string) bool {
 	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return slices.Contains(dataNames, e.Name()) })
 }
 
-// besideData reports whether e is allowed in a new data directory: credentials, Scrip's
+// isAuxiliaryFile reports whether e is allowed in a new data directory: credentials, Scrip's
 // configuration or logs, lost+found or an empty dotfile.
-func besideData(dir string, e fs.DirEntry) bool {
+func isAuxiliaryFile(dir string, e fs.DirEntry) bool {
 	name := e.Name()
-	if name == "lost+found" || name == credentialsFile || strings.HasPrefix(name, credentialsFile+newSuffix) || strings.HasPrefix(name, "scrip.") {
+	if name == "lost+found" || name == credentialsFile || strings.HasPrefix(name, credentialsFile+tempSuffix) || strings.HasPrefix(name, "scrip.") {
 		return true
 	}
 	if !strings.HasPrefix(name, ".") {
@@ -72,22 +72,22 @@ func besideData(dir string, e fs.DirEntry) bool {
 	return err == nil && info.Mode().IsRegular() && info.Size() == 0
 }
 
-// withAccess adds advice to permission and read-only errors on dir.
-func withAccess(err error, dir string) error {
+// withPermissionHint adds advice to permission and read-only errors on dir.
+func withPermissionHint(err error, dir string) error {
 	var at *fs.PathError
 	if !errors.As(err, &at) || !strings.HasPrefix(at.Path, dir) && !strings.HasPrefix(dir, at.Path) {
 		return err
 	}
 	switch {
 	case errors.Is(err, fs.ErrPermission):
-		return fmt.Errorf("%w: this process runs as the user %s, who must own %s and its contents, and have access to its parent directories", err, ownName(), dir)
+		return fmt.Errorf("%w: this process runs as the user %s, who must own %s and its contents, and have access to its parent directories", err, currentUser(), dir)
 	case errors.Is(err, syscall.EROFS):
 		return fmt.Errorf("%w: mount it read-write. If it already was, Linux has detected a disk error: check the kernel log first", err)
 	}
 	return err
 }
 
-func ownName() string {
+func currentUser() string {
 	if u, err := user.Current(); err == nil {
 		return u.Username
 	}

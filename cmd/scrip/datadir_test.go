@@ -24,12 +24,12 @@ func TestNoDataDirectoryAmongOtherFiles(t *testing.T) {
 	put("holiday.jpg", "x")
 	for _, verb := range []string{"init", "serve"} {
 		r := call(t, verb, "--data", dir, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0")
-		if r.code == codeDone || !strings.Contains(r.err, "holiday.jpg") {
+		if r.code == exitOK || !strings.Contains(r.err, "holiday.jpg") {
 			t.Errorf("%s: %v", verb, r)
 		}
 	}
 	file := filepath.Join(dir, "holiday.jpg")
-	if r := call(t, "serve", "--data", file, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0"); r.code != codeNotDone || strings.Count(r.err, "not a directory") != 1 {
+	if r := call(t, "serve", "--data", file, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0"); r.code != exitFailure || strings.Count(r.err, "not a directory") != 1 {
 		t.Errorf("a file: %v", r)
 	}
 	if left, err := os.ReadDir(dir); err != nil || len(left) != 1 {
@@ -43,7 +43,7 @@ func TestNoDataDirectoryAmongOtherFiles(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, "lost+found"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if r := call(t, "init", "--data", dir); r.code != codeDone {
+	if r := call(t, "init", "--data", dir); r.code != exitOK {
 		t.Error(r)
 	}
 	put("notes.txt", "x") // a directory that has data goes on with whatever is beside it
@@ -52,11 +52,11 @@ func TestNoDataDirectoryAmongOtherFiles(t *testing.T) {
 
 // Without this somebody who has copied a data directory as root reads "permission denied", and not who
 // was denied.
-func TestWhoMayNotUseTheDataDirectoryIsToldWhy(t *testing.T) {
+func TestDataDirectoryPermissionHint(t *testing.T) {
 	t.Parallel()
 	f := func(path string, cause error, want string) {
 		t.Helper()
-		err := withAccess(&fs.PathError{Op: "open", Path: path, Err: cause}, "/srv/scrip")
+		err := withPermissionHint(&fs.PathError{Op: "open", Path: path, Err: cause}, "/srv/scrip")
 		if !errors.Is(err, cause) || !strings.HasSuffix(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", path, err, want)
 		}
@@ -81,7 +81,7 @@ func TestADataDiskThatIsNotMounted(t *testing.T) {
 	}
 	for _, more := range []string{"--ops-token=auto", "--demo"} {
 		r := call(t, "serve", "--data", in("data"), "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--backup-to", in("kept"), more)
-		if r.code != codeNotDone || !strings.Contains(r.err, "is the data disk mounted?") || !strings.Contains(r.err, "use a different --backup-to") {
+		if r.code != exitFailure || !strings.Contains(r.err, "is the data disk mounted?") || !strings.Contains(r.err, "use a different --backup-to") {
 			t.Errorf("%s: %v", more, r)
 		}
 	}

@@ -69,8 +69,8 @@ func importDemo(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCr
 	if err != nil {
 		return err
 	}
-	looks := time.NewTicker(demoPoll)
-	defer looks.Stop()
+	ticker := time.NewTicker(demoPoll)
+	defer ticker.Stop()
 	for {
 		action, err := e.AsyncAction(ctx, e.Default(), job.AsyncActionID)
 		switch {
@@ -84,7 +84,7 @@ func importDemo(ctx context.Context, e *engine.Engine, campaign *wire.CampaignCr
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-looks.C:
+		case <-ticker.C:
 		}
 	}
 }
@@ -97,14 +97,14 @@ func pickDemoCode(ctx context.Context, e *engine.Engine) (*demoCode, error) {
 	}
 	for _, code := range codes {
 		d := &demoCode{code: code}
-		var answer wire.ValidationResponse
-		if err := e.Validate(ctx, e.Default(), d.request(), &answer); err != nil {
+		var resp wire.ValidationResponse
+		if err := e.Validate(ctx, e.Default(), d.request(), &resp); err != nil {
 			return nil, err
 		}
-		if answer.Valid {
+		if resp.Valid {
 			return d, nil
 		}
-		if answer.Redeemables[0].Result.Error.Key == wire.KeyNotFound {
+		if resp.Redeemables[0].Result.Error.Key == wire.KeyNotFound {
 			return nil, nil // not demo data
 		}
 	}

@@ -19,7 +19,7 @@ type demoPerson struct {
 	club  string // a loyalty card
 }
 
-type demoGoods struct {
+type demoProduct struct {
 	id    string
 	price int64
 }
@@ -67,18 +67,18 @@ func (s *demoShop) plan() {
 
 // hour returns a random time of day, biased toward the evening.
 func (s *demoShop) hour() time.Duration {
-	late := math.Max(s.chance.Float64(), s.chance.Float64())
+	late := math.Max(s.rng.Float64(), s.rng.Float64())
 	return time.Duration((demoOpens + late*(demoCloses-demoOpens)) * float64(time.Hour)).Truncate(time.Second)
 }
 
-func (s *demoShop) likely(share float64) bool { return s.chance.Float64() < share }
+func (s *demoShop) likely(share float64) bool { return s.rng.Float64() < share }
 
 // visitor picks a returning customer or creates one.
 func (s *demoShop) visitor(ctx context.Context) (*demoPerson, error) {
 	n := len(s.customers)
 	if n == len(s.People.First)*len(s.People.Last) || n > 0 && s.likely(0.77) {
 		// skewed toward regulars
-		return s.customers[int(float64(n)*s.chance.Float64()*s.chance.Float64())], nil
+		return s.customers[int(float64(n)*s.rng.Float64()*s.rng.Float64())], nil
 	}
 	// 11 and 16 are coprime, so names are unique.
 	first, last := s.People.First[n%len(s.People.First)], s.People.Last[n%len(s.People.Last)]
@@ -112,20 +112,20 @@ func (s *demoShop) order(ctx context.Context) error {
 	s.orders++
 	order := &wire.Order{SourceID: fmt.Sprint("B-", 20100+s.orders), Status: "PAID"}
 	var amount int64
-	for i, first := 0, s.chance.IntN(len(s.goods)); i <= s.chance.IntN(3); i++ {
-		goods, quantity := s.goods[(first+i*5)%len(s.goods)], 1+s.chance.Int64N(2)
-		amount += quantity * goods.price
-		order.Items = append(order.Items, wire.OrderItem{ProductID: goods.id, Quantity: wire.Some(quantity), Price: wire.Some(goods.price)})
+	for i, first := 0, s.rng.IntN(len(s.products)); i <= s.rng.IntN(3); i++ {
+		item, quantity := s.products[(first+i*5)%len(s.products)], 1+s.rng.Int64N(2)
+		amount += quantity * item.price
+		order.Items = append(order.Items, wire.OrderItem{ProductID: item.id, Quantity: wire.Some(quantity), Price: wire.Some(item.price)})
 	}
 	for _, with := range s.codes(p, amount) {
 		with.Order, with.Customer = order, &wire.Customer{SourceID: p.SourceID}
-		var answer wire.RedeemResponse
-		err := s.e.Redeem(ctx, s.call, with, &answer)
+		var resp wire.RedeemResponse
+		err := s.e.Redeem(ctx, s.call, with, &resp)
 		if err == nil {
-			s.after(p, order, &answer.Redemptions[0])
+			s.after(p, order, &resp.Redemptions[0])
 			return s.earn(ctx, p, order.SourceID, amount)
 		}
-		if !refused(err) {
+		if !isDeclined(err) {
 			return err
 		}
 		if with.Redeemables[0].ID == p.card {
@@ -172,12 +172,12 @@ func (s *demoShop) codes(p *demoPerson, amount int64) (tries []*wire.RedeemReque
 
 // after randomly schedules a cancellation or partial return.
 func (s *demoShop) after(p *demoPerson, order *wire.Order, r *wire.Redemption) {
-	later := s.clock.Now().Add(time.Duration(2+s.chance.IntN(60)) * time.Hour)
+	later := s.clock.Now().Add(time.Duration(2+s.rng.IntN(60)) * time.Hour)
 	switch id := r.ID; {
 	case s.likely(0.05):
-		why := []string{"cancelled by the customer", "paid twice", "out of stock"}[s.chance.IntN(3)]
+		reason := []string{"cancelled by the customer", "paid twice", "out of stock"}[s.rng.IntN(3)]
 		s.at(later, func(ctx context.Context) error {
-			_, err := s.e.Rollback(ctx, s.call, id, &wire.RollbackRequest{Reason: why})
+			_, err := s.e.Rollback(ctx, s.call, id, &wire.RollbackRequest{Reason: reason})
 			return err
 		})
 	case len(order.Items) > 1 && s.likely(0.08):
@@ -214,7 +214,7 @@ func (s *demoShop) sellCard(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	worth := []int64{2500, 5000, 5000, 10000}[s.chance.IntN(4)]
+	worth := []int64{2500, 5000, 5000, 10000}[s.rng.IntN(4)]
 	card, err := s.e.AddVoucher(ctx, s.call, "gift-cards", "", &wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(worth)}})
 	if err != nil {
 		return err

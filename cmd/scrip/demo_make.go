@@ -25,7 +25,7 @@ const (
 	// demoFolder is the staging directory inside the data directory.
 	demoFolder = ".scrip-demo"
 	// demoCopying is the prefix of incomplete copies.
-	demoCopying = demoFolder + newSuffix
+	demoCopying = demoFolder + tempSuffix
 	demoDays    = 21
 	// demoBeat is the in-memory engine's election timeout.
 	demoBeat = 20 * time.Millisecond
@@ -33,7 +33,7 @@ const (
 
 // makeDemo seeds the data directory if it is empty.
 func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
-	if err := placeDemo(s.Data); err != nil {
+	if err := installDemo(s.Data); err != nil {
 		return err
 	}
 	if fresh, err := isFresh(s.Data); err != nil || !fresh || s.ClusterAddr != "" {
@@ -54,13 +54,13 @@ func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
 		return fmt.Errorf("create the demo: %w", err)
 	}
 	shop := newDemoShop(e, past, now)
-	if err := errors.Join(shop.live(ctx), e.Close()); err != nil {
+	if err := errors.Join(shop.simulate(ctx), e.Close()); err != nil {
 		return fmt.Errorf("create the demo: %w", err)
 	}
 	if err := copyDemo(files, "demo", s.Data); err != nil {
 		return fmt.Errorf("write the demo: %w", err)
 	}
-	return placeDemo(s.Data)
+	return installDemo(s.Data)
 }
 
 // copyDemo durably copies the files and then renames the copy to demoFolder.
@@ -71,7 +71,7 @@ func copyDemo(files vfs.FS, from, dir string) error {
 	}
 	_, err = vfs.Clone(files, vfs.Default, from, part, vfs.CloneSync)
 	if err == nil {
-		err = keepToOwner(part)
+		err = restrictToOwner(part)
 	}
 	if err != nil {
 		return errors.Join(err, os.RemoveAll(part))
@@ -82,8 +82,8 @@ func copyDemo(files vfs.FS, from, dir string) error {
 	return syncDir(dir)
 }
 
-// keepToOwner recursively removes group and other permissions.
-func keepToOwner(dir string) error {
+// restrictToOwner recursively removes group and other permissions.
+func restrictToOwner(dir string) error {
 	return filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
 			return err
@@ -95,8 +95,8 @@ func keepToOwner(dir string) error {
 	})
 }
 
-// placeDemo moves staged files into dir and removes incomplete copies. It runs at every start.
-func placeDemo(dir string) error {
+// installDemo moves staged files into dir and removes incomplete copies. It runs at every start.
+func installDemo(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -112,14 +112,14 @@ func placeDemo(dir string) error {
 		}
 	}
 	from := filepath.Join(dir, demoFolder)
-	made, err := os.ReadDir(from)
+	created, err := os.ReadDir(from)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	for _, e := range made {
+	for _, e := range created {
 		// Lost a race with a concurrent first start.
 		if _, err := os.Lstat(filepath.Join(dir, e.Name())); err == nil {
 			return errors.Join(fmt.Errorf("%s already has data: restart the server", dir), os.RemoveAll(from))

@@ -166,7 +166,7 @@ func TestDemoIsWholeAfterACrash(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(dir, demoCopying+"1"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := placeDemo(dir); err != nil {
+	if err := installDemo(dir); err != nil {
 		t.Fatal(err)
 	}
 	var found []string
@@ -181,10 +181,10 @@ func TestDemoIsWholeAfterACrash(t *testing.T) {
 	if err := copyDemo(files, "made", dir); err != nil {
 		t.Fatal(err)
 	}
-	if err := placeDemo(dir); err == nil {
+	if err := installDemo(dir); err == nil {
 		t.Error("what was there is replaced")
 	}
-	if err := placeDemo(dir); err != nil {
+	if err := installDemo(dir); err != nil {
 		t.Error(err)
 	}
 }

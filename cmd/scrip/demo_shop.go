@@ -42,14 +42,14 @@ type demoOffers struct {
 // demoShop simulates a shop on a fake clock.
 type demoShop struct {
 	demoOffers
-	e      *engine.Engine
-	call   engine.Call
-	clock  *clock.Fake
-	now    time.Time // end of the simulation
-	chance *rand.Rand
-	steps  []demoStep // pending, in time order
+	e     *engine.Engine
+	call  engine.Call
+	clock *clock.Fake
+	now   time.Time // end of the simulation
+	rng   *rand.Rand
+	steps []demoStep // pending, in time order
 
-	goods     []demoGoods
+	products  []demoProduct
 	customers []*demoPerson
 	leaflets  []string // example codes available to simulated customers
 	tier      string   // promotion tier ID
@@ -64,7 +64,7 @@ type demoStep struct {
 
 func newDemoShop(e *engine.Engine, past *clock.Fake, now time.Time) *demoShop {
 	// A fixed seed keeps the demo consistent with the documentation.
-	return &demoShop{e: e, call: e.Default(), clock: past, now: now, chance: rand.New(rand.NewPCG(3, 21))}
+	return &demoShop{e: e, call: e.Default(), clock: past, now: now, rng: rand.New(rand.NewPCG(3, 21))}
 }
 
 // at schedules do, unless when is past the end of the simulation.
@@ -81,12 +81,12 @@ func (s *demoShop) at(when time.Time, do func(ctx context.Context) error) {
 	s.steps = slices.Insert(s.steps, i, demoStep{when, do})
 }
 
-func (s *demoShop) live(ctx context.Context) error {
+func (s *demoShop) simulate(ctx context.Context) error {
 	if err := s.open(ctx); err != nil {
 		return err
 	}
 	s.plan()
-	s.planShelves()
+	s.planProductSales()
 	for len(s.steps) > 0 {
 		next := s.steps[0]
 		s.steps = s.steps[1:]
@@ -129,7 +129,7 @@ func (s *demoShop) open(ctx context.Context) error {
 	if _, err := s.e.PutMetadataSchema(ctx, s.call, "", &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(s.Consents)}); err != nil {
 		return err
 	}
-	ids, err := s.openShelves(ctx)
+	ids, err := s.createProducts(ctx)
 	if err != nil {
 		return err
 	}
@@ -138,45 +138,45 @@ func (s *demoShop) open(ctx context.Context) error {
 		if err := wire.Decode(body, &rule); err != nil {
 			return err
 		}
-		made, err := s.e.CreateValidationRule(ctx, s.call, &rule)
+		created, err := s.e.CreateValidationRule(ctx, s.call, &rule)
 		if err != nil {
 			return err
 		}
-		ids = append(ids, strconv.Quote(name), strconv.Quote(made.ID))
+		ids = append(ids, strconv.Quote(name), strconv.Quote(created.ID))
 	}
-	if err := s.openCampaigns(ctx, strings.NewReplacer(ids...)); err != nil {
+	if err := s.createCampaigns(ctx, strings.NewReplacer(ids...)); err != nil {
 		return err
 	}
-	return s.openReward(ctx)
+	return s.createReward(ctx)
 }
 
-func (s *demoShop) openReward(ctx context.Context) error {
+func (s *demoShop) createReward(ctx context.Context) error {
 	product, err := s.e.Product(ctx, s.call, "bottle")
 	if err != nil {
 		return err
 	}
-	made, err := s.e.CreateReward(ctx, s.call, &wire.RewardPut{Name: string(product.Name), Parameters: &wire.RewardParameters{Product: &wire.RewardProduct{ID: product.ID}}})
+	created, err := s.e.CreateReward(ctx, s.call, &wire.RewardPut{Name: string(product.Name), Parameters: &wire.RewardParameters{Product: &wire.RewardProduct{ID: product.ID}}})
 	if err != nil {
 		return err
 	}
-	s.reward = made.ID
+	s.reward = created.ID
 	price := &wire.AssignmentParameters{Loyalty: wire.RewardPrice{Points: wire.Some[int64](demoReward)}}
-	_, err = s.e.AssignReward(ctx, s.call, "spokes-club", made.ID, &wire.RewardAssign{Parameters: price})
+	_, err = s.e.AssignReward(ctx, s.call, "spokes-club", created.ID, &wire.RewardAssign{Parameters: price})
 	return err
 }
 
-func (s *demoShop) openCampaigns(ctx context.Context, rules *strings.Replacer) error {
+func (s *demoShop) createCampaigns(ctx context.Context, rules *strings.Replacer) error {
 	for _, body := range s.Campaigns {
 		var campaign wire.CampaignCreate
 		if err := wire.Decode([]byte(rules.Replace(string(body))), &campaign); err != nil {
 			return err
 		}
-		made, err := s.e.CreateCampaign(ctx, s.call, &campaign)
+		created, err := s.e.CreateCampaign(ctx, s.call, &campaign)
 		if err != nil {
 			return fmt.Errorf("%s: %w", campaign.Name, err)
 		}
-		if made.Promotion != nil {
-			s.tier = made.Promotion.Tiers[0].ID
+		if created.Promotion != nil {
+			s.tier = created.Promotion.Tiers[0].ID
 		}
 		if code := s.Codes[campaign.Name]; code != "" {
 			if _, err := s.e.AddVoucher(ctx, s.call, campaign.Name, code, &wire.VoucherCreate{}); err != nil {
@@ -196,8 +196,8 @@ func (s *demoShop) openCampaigns(ctx context.Context, rules *strings.Replacer) e
 	return nil
 }
 
-// refused reports whether err is an ordinary decline.
-func refused(err error) bool {
+// isDeclined reports whether err is an ordinary decline.
+func isDeclined(err error) bool {
 	var e *wire.Error
 	return errors.As(err, &e) && e.Code < 500 || client.IsNotFound(err)
 }

@@ -30,15 +30,15 @@
 //	main.go                all commands and their names; help.go --help
 //	app.go                 what every command gets: where to write
 //	exit.go                exit codes
-//	words.go               says in plain words what is wrong with a command line
-//	settings_variables.go  variables that look like settings and are none
+//	usage_errors.go               says in plain words what is wrong with a command line
+//	settings_env.go  variables that look like settings and are none
 //	version.go             which version it says
 //	completion.go          completion of the shell
 //
 // The server:
 //
 //	serve.go               starts it, and stops it in order
-//	serve_early.go         answers while it starts; serve_tls.go TLS
+//	serve_startup.go         answers while it starts; serve_tls.go TLS
 //	announce.go            what it prints, and the link for the first owner
 //	datadir.go             in which directories no new data may be made
 //	credentials.go         the file with the first key
@@ -47,7 +47,7 @@
 //	logging.go             the form of the log
 //	hangup.go              SIGHUP: the terminal was closed, or settings are to be read again
 //	reload.go              which settings a running server takes
-//	again.go               ends or starts anew when the engine asks for it; again_….go how a system does that
+//	restart.go               ends or starts anew when the engine asks for it; again_….go how a system does that
 //	owner_….go             whose files are that root has written; group_….go keeps Ctrl-C from a process
 //	ops_token.go           the token of the operators' server
 //
@@ -65,7 +65,7 @@
 //	demo.go                an example campaign in an empty project
 //	demo_make.go           the first three weeks of a shop
 //	demo_shop.go           what it offers; demo_days.go who buys what on which day
-//	demo_shelves.go        its products, and the campaigns for some of them
+//	demo_products.go        its products, and the campaigns for some of them
 //	cluster_demo.go        make cluster
 //
 // Commands that ask a server:
@@ -79,7 +79,7 @@
 //	campaign.go            shows a campaign; campaign_set.go changes it
 //	generate.go            makes codes
 //	publish.go             gives each customer a code
-//	import.go              codes from a file; import_try.go --dry-run, import_undo.go takes one back
+//	import.go              codes from a file; import_dry_run.go --dry-run, import_undo.go takes one back
 //	import_fixes.go        goes through its single rows, and takes corrections
 //	serve_tracing.go       OpenTelemetry setup
 //	cluster_finalize.go    cluster finalize
@@ -95,7 +95,7 @@
 //	webhook_listen.go      brings events to a program on this machine
 //	refusals.go            refused requests
 //	guessers.go            who guesses codes
-//	requests.go            what waits for a second person
+//	approvals.go            what waits for a second person
 //	liability.go           what is owed on gift cards
 //	keys.go                access keys; keys_offline.go for who has none that works; keys_shop.go one to paste into a shop
 //	staff.go               links for the team
@@ -128,6 +128,6 @@
 // How things are written and read:
 //
 //	money.go               amounts on the command line, and as people read them
-//	when.go                dates on the command line
+//	time_flag.go                dates on the command line
 //	progress.go            bars
 package main

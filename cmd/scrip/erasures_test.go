@@ -25,11 +25,11 @@ func serveOn(t *testing.T, dir, credentialsIn string, args ...string) *served {
 	if err := json.Unmarshal([]byte(p.until(t, "{")), &say); err != nil {
 		t.Fatal(err)
 	}
-	kept, _, err := readCredentials(credentialsIn)
+	stored, _, err := readCredentials(credentialsIn)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &served{p, say.URL, kept.AppID, kept.AppToken}
+	return &served{p, say.URL, stored.AppID, stored.AppToken}
 }
 
 // wants asks, compares the status and returns the answer.
@@ -46,29 +46,29 @@ func (s *served) wants(t *testing.T, status int, method, path, body string, head
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
 	}
-	answer, err := http.DefaultClient.Do(r)
+	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = answer.Body.Close() }() // only read from
-	said, err := io.ReadAll(answer.Body)
-	if answer.StatusCode != status || err != nil {
-		t.Fatalf("%s %s: %s, want %d; %s, %v", method, path, answer.Status, status, said, err)
+	defer func() { _ = resp.Body.Close() }() // only read from
+	values, err := io.ReadAll(resp.Body)
+	if resp.StatusCode != status || err != nil {
+		t.Fatalf("%s %s: %s, want %d; %s, %v", method, path, resp.Status, status, values, err)
 	}
-	return string(said)
+	return string(values)
 }
 
 func (s *served) stop(t *testing.T) {
 	t.Helper()
 	s.signal(t, syscall.SIGINT)
-	if code := s.end(t); code != codeDone {
+	if code := s.end(t); code != exitOK {
 		t.Fatal(code, s.err.String())
 	}
 }
 
 // Without this a backup brings back, for everybody to read, a customer who was
 // forgotten after it was made, and the operator has no way to prevent it.
-func TestRestoreForgetsAgain(t *testing.T) {
+func TestRestoreReappliesErasures(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }
@@ -78,7 +78,7 @@ func TestRestoreForgetsAgain(t *testing.T) {
 	}
 	backup := func(to string) {
 		t.Helper()
-		if r := call(t, "backup", "--to", in(to), "--data", in("data")); r.code != codeDone {
+		if r := call(t, "backup", "--to", in(to), "--data", in("data")); r.code != exitOK {
 			t.Fatal(r)
 		}
 	}
@@ -91,15 +91,15 @@ func TestRestoreForgetsAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, list := range []string{"nowhere", "shorn"} { // the second one's manifest says that it had one
-		if r := call(t, "restore", "--from", in("old"), "--data", in("wrong-"+list), "--erasures", in(list)); r.code == codeDone || !strings.Contains(r.err, "erasures") {
+		if r := call(t, "restore", "--from", in("old"), "--data", in("wrong-"+list), "--erasures", in(list)); r.code == exitOK || !strings.Contains(r.err, "erasures") {
 			t.Errorf("%s, a list that is not there: %v", list, r)
 		}
 	}
-	if r := call(t, "restore", "--from", in("old"), "--data", in("nobody"), "--erasures", in("old")); r.code != codeDone || !strings.Contains(r.out, "0 on the list") {
+	if r := call(t, "restore", "--from", in("old"), "--data", in("nobody"), "--erasures", in("old")); r.code != exitOK || !strings.Contains(r.out, "0 on the list") {
 		t.Errorf("a backup of when nobody was forgotten: %v", r)
 	}
 	for name, list := range map[string]string{"file": in("data/erasures"), "backup": in("newer"), "directory": in("data")} {
-		if r := call(t, "restore", "--from", in("old"), "--data", in(name), "--erasures", in("newer"), "--erasures", list); r.code != codeDone || !strings.Contains(r.out, "1 on the list") {
+		if r := call(t, "restore", "--from", in("old"), "--data", in(name), "--erasures", in("newer"), "--erasures", list); r.code != exitOK || !strings.Contains(r.out, "1 on the list") {
 			t.Fatal(r)
 		}
 	}

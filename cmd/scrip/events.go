@@ -74,7 +74,7 @@ func (c *eventsCmd) list(a *app, cl *client.Client) error {
 // printEvent writes one line, so that a pipe sees each event when it happens.
 func (a *app) printEvent(e wire.Event) error {
 	if a.json {
-		return a.line(e, "")
+		return a.printJSON(e, "")
 	}
 	_, err := fmt.Fprintf(a.out, "%s  %-38s %s  %s\n", e.CreatedAt, e.Type, printable(eventText(&e, e.Data.Currency)), e.Cursor)
 	if err != nil {

@@ -25,7 +25,7 @@ func (c *eventsTriggerCmd) Run(a *app) error {
 		return err
 	}
 	if len(sent.Receivers) == 0 && sent.Listeners == 0 {
-		a.say("scrip: no receiver for %s: start scrip webhook listen, or select one with --to", c.Type)
+		a.notef("scrip: no receiver for %s: start scrip webhook listen, or select one with --to", c.Type)
 	}
 	err = a.show(sent, func(t *table) {
 		for _, r := range sent.Receivers {
@@ -36,7 +36,7 @@ func (c *eventsTriggerCmd) Run(a *app) error {
 		}
 	})
 	if err == nil && slices.ContainsFunc(sent.Receivers, func(r wire.TestEventArrival) bool { return r.Error != "" }) {
-		return errPartly
+		return errPartialFailure
 	}
 	return err
 }

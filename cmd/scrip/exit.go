@@ -10,14 +10,14 @@ import (
 
 // The exit codes (K1). Scripts branch on them, so they never change.
 const (
-	codeDone        = 0
-	codeNotDone     = 1
-	codeUsage       = 2
-	codeRefused     = 3
-	codeNotFound    = 4
-	codeNotAllowed  = 5
-	codeUnknown     = 6
-	codeUnavailable = 7
+	exitOK           = 0
+	exitFailure      = 1
+	exitUsage        = 2
+	exitDeclined     = 3
+	exitNotFound     = 4
+	exitUnauthorized = 5
+	exitUnknown      = 6
+	exitUnavailable  = 7
 )
 
 // exitCodesHelp uses the names recorded in compat. Only the text in parentheses may change.
@@ -29,8 +29,8 @@ type usageError struct{ err error }
 func (e *usageError) Error() string { return e.err.Error() }
 func (e *usageError) Unwrap() error { return e.err }
 
-// errPartly indicates a partial failure that has already been reported.
-var errPartly = errors.New("some rows failed")
+// errPartialFailure indicates a partial failure that has already been reported.
+var errPartialFailure = errors.New("some rows failed")
 
 // exitCode maps an error to its exit code. Order matters: an unknown outcome outranks other server
 // errors, and not found outranks a decline.
@@ -38,23 +38,23 @@ func exitCode(err error) int {
 	var misused *usageError
 	switch {
 	case err == nil:
-		return codeDone
+		return exitOK
 	case errors.As(err, &misused):
-		return codeUsage
+		return exitUsage
 	case client.IsUnknown(err):
-		return codeUnknown
+		return exitUnknown
 	case client.IsDenied(err):
-		return codeNotAllowed
+		return exitUnauthorized
 	case client.IsNotFound(err):
-		return codeNotFound
+		return exitNotFound
 	case client.IsRefusal(err):
-		return codeRefused
+		return exitDeclined
 	case errors.Is(err, context.Canceled):
-		return codeNotDone
+		return exitFailure
 	case client.IsUnavailable(err):
-		return codeUnavailable
+		return exitUnavailable
 	}
-	return codeNotDone
+	return exitFailure
 }
 
 // errorLine is the JSON form of server and local errors on stderr.
@@ -66,13 +66,13 @@ type errorLine struct {
 
 func describe(err error) errorLine {
 	line := errorLine{ExitCode: exitCode(err), IdempotencyKey: client.KeyOf(err)}
-	var answer *wire.Error
-	if errors.As(err, &answer) {
-		line.Error = *answer
+	var resp *wire.Error
+	if errors.As(err, &resp) {
+		line.Error = *resp
 		if client.IsUnknown(err) {
 			line.Outcome = wire.Unknown
 		}
-		if err.Error() != answer.Error() {
+		if err.Error() != resp.Error() {
 			line.Details = err.Error()
 		}
 		return line

@@ -14,41 +14,41 @@ const redeemLine = "POST /v1/redemptions"
 // Without this a script takes "used up" for "server down" and tries for ever, or
 // takes an unknown outcome for a failure and redeems twice.
 func TestExitCodes(t *testing.T) {
-	f := func(answer reply, want int, wantErr ...string) {
+	f := func(resp reply, want int, wantErr ...string) {
 		t.Helper()
-		server := newFake(t, map[string]reply{redeemLine: answer})
+		server := newFake(t, map[string]reply{redeemLine: resp})
 		r := call(t, server.connected(t, "redeem", "SUMMER", "--key", "k-1")...)
 		if r.code != want {
-			t.Errorf("%s: %v, want exit %d", answer.body, r, want)
+			t.Errorf("%s: %v, want exit %d", resp.body, r, want)
 		}
 		for _, text := range wantErr {
 			if !strings.Contains(r.err, text) {
-				t.Errorf("%s: %q does not say %q", answer.body, r.err, text)
+				t.Errorf("%s: %q does not say %q", resp.body, r.err, text)
 			}
 		}
-		if (want == codeDone) != (r.err == "") || (want == codeDone) != (r.out != "") {
+		if (want == exitOK) != (r.err == "") || (want == exitOK) != (r.out != "") {
 			t.Errorf("result and error are mixed: %v", r)
 		}
 	}
-	f(done(`{"redemptions":[{"id":"r_1"}]}`), codeDone)
+	f(done(`{"redemptions":[{"id":"r_1"}]}`), exitOK)
 	for _, info := range wire.Keys() {
 		want := map[wire.Family]int{
-			wire.FamilyRefusal: codeRefused, wire.FamilyRequest: codeNotDone, wire.FamilyRetry: codeUnavailable,
-			wire.FamilyUnknown: codeUnknown, wire.FamilyReserved: codeNotDone,
+			wire.FamilyRefusal: exitDeclined, wire.FamilyRequest: exitFailure, wire.FamilyRetry: exitUnavailable,
+			wire.FamilyUnknown: exitUnknown, wire.FamilyReserved: exitFailure,
 		}[info.Family]
 		switch {
 		case info.Status == 404:
-			want = codeNotFound
+			want = exitNotFound
 		case info.Status == 401 || info.Status == 403:
-			want = codeNotAllowed
+			want = exitUnauthorized
 		case info.Key == wire.KeyMultipleRequests: // 429
-			want = codeUnavailable
+			want = exitUnavailable
 		}
 		f(refusal(info.Key), want, info.Key)
 	}
-	f(refusal(wire.KeyOutcomeUnknown), codeUnknown, "retry with --key k-1")
-	f(reply{502, "<html>"}, codeUnknown, "retry with --key k-1")
-	f(reply{200, "<html>"}, codeUnknown, "retry with --key k-1")
+	f(refusal(wire.KeyOutcomeUnknown), exitUnknown, "retry with --key k-1")
+	f(reply{502, "<html>"}, exitUnknown, "retry with --key k-1")
+	f(reply{200, "<html>"}, exitUnknown, "retry with --key k-1")
 }
 
 // Without this nobody can ask again after an unknown outcome: the key was drawn
@@ -57,10 +57,10 @@ func TestUnknownPrintsTheKeyThatWasSent(t *testing.T) {
 	server := newFake(t, map[string]reply{redeemLine: refusal(wire.KeyOutcomeUnknown)})
 	r := call(t, server.connected(t, "redeem", "SUMMER", "-o", "json")...)
 	var line errorLine
-	if err := json.Unmarshal([]byte(r.err), &line); err != nil || r.code != codeUnknown {
+	if err := json.Unmarshal([]byte(r.err), &line); err != nil || r.code != exitUnknown {
 		t.Fatalf("%v: %v", err, r)
 	}
-	if sent := server.requests[0].key; sent == "" || line.IdempotencyKey != sent || line.Outcome != wire.Unknown || line.ExitCode != codeUnknown {
+	if sent := server.requests[0].key; sent == "" || line.IdempotencyKey != sent || line.Outcome != wire.Unknown || line.ExitCode != exitUnknown {
 		t.Errorf("%+v, sent with %q", line, sent)
 	}
 }
@@ -72,7 +72,7 @@ func TestServerThatIsDown(t *testing.T) {
 		{"status", "--ops", "http://127.0.0.1:1"},
 		{"backup", "--to", "x", "--ops", "http://127.0.0.1:1"},
 	} {
-		if r := call(t, args...); r.code != codeUnavailable || r.out != "" || !strings.Contains(r.err, "unavailable") {
+		if r := call(t, args...); r.code != exitUnavailable || r.out != "" || !strings.Contains(r.err, "unavailable") {
 			t.Errorf("%v: %v", args, r)
 		}
 	}
@@ -83,7 +83,7 @@ func TestUsage(t *testing.T) {
 	token := "--app-token=@" + write(t, "token", "t")
 	f := func(want string, args ...string) {
 		t.Helper()
-		if r := call(t, args...); r.code != codeUsage || r.out != "" || !strings.Contains(r.err, want) {
+		if r := call(t, args...); r.code != exitUsage || r.out != "" || !strings.Contains(r.err, want) {
 			t.Errorf("%v: %v", args, r)
 		}
 	}
@@ -171,7 +171,7 @@ func TestCtrlCWhileAJobRuns(t *testing.T) {
 		}
 	}
 	r := callUntil(t, ctx, server.connected(t, "import", write(t, "codes.csv", "Code\nA\n"), "--campaign", "summer")...)
-	if r.code != codeNotDone || !strings.Contains(r.err, "the job aa_1 continues on the server") {
+	if r.code != exitFailure || !strings.Contains(r.err, "the job aa_1 continues on the server") {
 		t.Errorf("%v", r)
 	}
 }
@@ -180,7 +180,7 @@ func TestCtrlCWhileAJobRuns(t *testing.T) {
 func TestHelpIsACommandToo(t *testing.T) {
 	for _, args := range [][]string{{}, {"redeem"}} {
 		want := call(t, append(args[:len(args):len(args)], "--help")...)
-		if got := call(t, append([]string{"help"}, args...)...); got.code != codeDone || got.out != want.out || got.out == "" {
+		if got := call(t, append([]string{"help"}, args...)...); got.code != exitOK || got.out != want.out || got.out == "" {
 			t.Errorf("help %v: %v", args, got)
 		}
 	}

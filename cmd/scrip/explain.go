@@ -5,8 +5,8 @@ import "github.com/scrip-engine/scrip/wire"
 type explainCmd struct {
 	connection
 	cart
-	Code string `arg:"" help:"Code, or ID of a promotion tier or stack."`
-	Now  when   `help:"Evaluate at this time, or at the start of this date, instead of now." placeholder:"TIME"`
+	Code string   `arg:"" help:"Code, or ID of a promotion tier or stack."`
+	Now  timeFlag `help:"Evaluate at this time, or at the start of this date, instead of now." placeholder:"TIME"`
 }
 
 // Run prints the checks. It succeeds even if the code would be declined.
@@ -21,11 +21,11 @@ func (c *explainCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	answer, err := cl.Explain(a.ctx, req)
+	resp, err := cl.Explain(a.ctx, req)
 	if err != nil {
 		return err
 	}
-	return a.show(answer, func(t *table) { showExplanation(t, answer) })
+	return a.show(resp, func(t *table) { showExplanation(t, resp) })
 }
 
 func showExplanation(t *table, e *wire.ExplainResponse) {

@@ -31,7 +31,7 @@ func (c *exportCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	if err := canSave(c.Output); err != nil {
+	if err := checkWritable(c.Output); err != nil {
 		return err
 	}
 	if c.Object == "codes" {
@@ -43,10 +43,10 @@ func (c *exportCmd) Run(a *app) error {
 		return err
 	}
 	id := x.ID
-	ctx, cancel := a.patience()
+	ctx, cancel := a.waitContext()
 	defer cancel()
 	if x, err = cl.WaitExport(ctx, id); err != nil && ctx.Err() != nil {
-		return stillRuns(ctx, "export", id, err)
+		return wrapWaitError(ctx, "export", id, err)
 	}
 	if err == nil && x.Rows == 0 {
 		if err := noSuchCampaign(a.ctx, cl, c.Campaign); err != nil {
@@ -60,7 +60,7 @@ func (c *exportCmd) Run(a *app) error {
 		return fmt.Errorf("export %s: %w", id, err)
 	}
 	if c.Output != "-" && !a.json {
-		a.say("%d rows in %s", x.Rows, c.Output)
+		a.notef("%d rows in %s", x.Rows, c.Output)
 	}
 	return cl.DeleteExport(a.ctx, id)
 }
@@ -80,29 +80,29 @@ func (c *exportCmd) codes(a *app, cl *client.Client) error {
 	}
 	err := saveAs(a, c.Output, func(w io.Writer) error { return cl.ExportCSV(a.ctx, c.Campaign, c.sheet(w)) })
 	if err == nil && c.Output != "-" && !a.json {
-		a.say("Codes in  %s", c.Output)
+		a.notef("Codes in  %s", c.Output)
 	}
 	return err
 }
 
-// canSave checks that path is writable before a command has side effects.
-func canSave(path string) error {
+// checkWritable checks that path is writable before a command has side effects.
+func checkWritable(path string) error {
 	if path == "" || path == "-" {
 		return nil
 	}
-	f, err := besides(path)
+	f, err := createTempFor(path)
 	if err != nil {
 		return err
 	}
 	return errors.Join(f.Close(), os.Remove(f.Name()))
 }
 
-// besides creates a temporary file next to path. Errors refer to path.
-func besides(path string) (*os.File, error) {
+// createTempFor creates a temporary file next to path. Errors refer to path.
+func createTempFor(path string) (*os.File, error) {
 	if about, err := os.Stat(path); err == nil && about.IsDir() {
 		return nil, usage(fmt.Errorf("%s is a directory: specify a file", path))
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+newSuffix+"*")
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+tempSuffix+"*")
 	var failed *os.PathError
 	if errors.As(err, &failed) {
 		return nil, usage(fmt.Errorf("write %s: %w", path, failed.Err))
@@ -115,7 +115,7 @@ func saveAs(a *app, path string, write func(io.Writer) error) error {
 	if path == "-" {
 		return write(a.out)
 	}
-	f, err := besides(path)
+	f, err := createTempFor(path)
 	if err != nil {
 		return err
 	}

@@ -47,7 +47,7 @@ func (c *generateCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	if err := errors.Join(canSave(c.CSV), canSave(c.PINs)); err != nil {
+	if err := errors.Join(checkWritable(c.CSV), checkWritable(c.PINs)); err != nil {
 		return err
 	}
 	if c.Create != "" {
@@ -79,7 +79,7 @@ func (c *generateCmd) Run(a *app) error {
 		})
 	}
 	if err == nil && report.Failed > 0 {
-		return errPartly
+		return errPartialFailure
 	}
 	return err
 }
@@ -119,20 +119,20 @@ func (c *generateCmd) generate(a *app, cl *client.Client) (r generateReport, err
 		if err != nil {
 			return r, err
 		}
-		made := generateReport{Created: 1, Code: v.Code}
+		created := generateReport{Created: 1, Code: v.Code}
 		if v.PIN != nil {
-			made.pin = *v.PIN
+			created.pin = *v.PIN
 		}
-		return made, nil
+		return created, nil
 	}
 	job, err := cl.Generate(a.ctx, c.Campaign, c.Count, req, keyOption(c.Key)...)
 	if err != nil {
 		return r, err
 	}
 	if job.Warning != "" {
-		a.say("scrip: %s", job.Warning)
+		a.notef("scrip: %s", job.Warning)
 	}
-	done, err := follow(a, cl, job.AsyncActionID, "generating")
+	done, err := waitForJob(a, cl, job.AsyncActionID, "generating")
 	if err != nil {
 		return r, err
 	}

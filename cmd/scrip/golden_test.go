@@ -169,7 +169,7 @@ func TestAVoucherIsShownWithoutItsTimeline(t *testing.T) {
 		"GET /v1/vouchers/X":                    done(`{"code":"X","metadata":{}}`),
 		"GET /v1/vouchers/X/timeline?limit=100": refusal(wire.KeyUnavailable),
 	})
-	if r := call(t, server.connected(t, "voucher", "X")...); r.code != codeUnavailable || !strings.Contains(r.out, "Code  ") || !strings.Contains(r.err, wire.KeyUnavailable) {
+	if r := call(t, server.connected(t, "voucher", "X")...); r.code != exitUnavailable || !strings.Contains(r.out, "Code  ") || !strings.Contains(r.err, wire.KeyUnavailable) {
 		t.Error(r)
 	}
 	if r := call(t, server.connected(t, "voucher", "X", "-o", "json")...); !strings.Contains(r.out, `"timeline": null`) && !strings.Contains(r.out, `"timeline":null`) {
@@ -193,7 +193,7 @@ func TestImport(t *testing.T) {
 	campaign := write(t, "campaign.json", `{"name":"another name","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500}}}`)
 	args := server.connected(t, "import", file, "--campaign", "summer sale", "--create", campaign)
 	r := call(t, args...)
-	if r.code != codeNotDone || !strings.HasPrefix(r.err, "created the campaign summer sale (camp_1)\n1 rejected: duplicate_found, such as row 3, A-2\n") {
+	if r.code != exitFailure || !strings.HasPrefix(r.err, "created the campaign summer sale (camp_1)\n1 rejected: duplicate_found, such as row 3, A-2\n") {
 		t.Errorf("%v", r)
 	}
 	golden(t, "import.text", strings.ReplaceAll(r.out, filepath.Dir(file), "DIR"))
@@ -298,7 +298,7 @@ func TestGenerate(t *testing.T) {
 	missing := filepath.Join(t.TempDir(), "codes.csv")
 	r = call(t, server.connected(t, "generate", "--campaign", "summer", "--count", "1", "--csv", missing)...)
 	entries, err := os.ReadDir(filepath.Dir(missing))
-	if r.code != codeUnavailable || err != nil || len(entries) != 0 {
+	if r.code != exitUnavailable || err != nil || len(entries) != 0 {
 		t.Errorf("%v, left behind %v, %v", r, entries, err)
 	}
 }
@@ -311,7 +311,7 @@ func TestExportOfAllCodes(t *testing.T) {
 	if codes, err := os.ReadFile(out); r.code != 0 || err != nil || string(codes) != "\ufeffCode\n'007\n" {
 		t.Errorf("%v, %q, %v", r, codes, err)
 	}
-	if r := call(t, server.connected(t, "export", "codes", "--fields", "code")...); r.code != codeUsage {
+	if r := call(t, server.connected(t, "export", "codes", "--fields", "code")...); r.code != exitUsage {
 		t.Errorf("%v", r)
 	}
 }
@@ -326,11 +326,11 @@ func TestProgressBars(t *testing.T) {
 	})
 	file := write(t, "codes.csv", "Code\nA-1\n")
 	r := callOn(true, t.Context(), server.connected(t, "import", file, "--campaign", "summer")...)
-	if r.code != codeNotDone || !strings.Contains(r.err, "uploading") || !strings.Contains(r.err, "importing") || strings.Contains(r.out, "\x1b") {
+	if r.code != exitFailure || !strings.Contains(r.err, "uploading") || !strings.Contains(r.err, "importing") || strings.Contains(r.out, "\x1b") {
 		t.Errorf("%q", r)
 	}
 	server.answers["POST /v1/campaigns/summer/importCSV"] = refusal("forbidden")
-	if r := callOn(true, t.Context(), server.connected(t, "import", file, "--campaign", "summer")...); r.code != codeNotAllowed {
+	if r := callOn(true, t.Context(), server.connected(t, "import", file, "--campaign", "summer")...); r.code != exitUnauthorized {
 		t.Errorf("%q", r)
 	}
 	if r := callOn(true, t.Context(), server.connected(t, "import", file, "--campaign", "summer", "-o", "json")...); strings.Contains(r.err, "uploading") {
@@ -365,7 +365,7 @@ func TestImportFromAPipe(t *testing.T) {
 	defer cancel()
 	server.answers["POST /v1/campaigns/summer/importCSV"] = refusal("outcome_unknown")
 	server.seen = func(string) { cancel() } // Ctrl-C while the file is sent
-	if r := callUntil(t, ctx, args...); r.code != codeUnknown || !strings.Contains(r.err, "run the same command again") || strings.Contains(r.err, "--key") {
+	if r := callUntil(t, ctx, args...); r.code != exitUnknown || !strings.Contains(r.err, "run the same command again") || strings.Contains(r.err, "--key") {
 		t.Errorf("%v", r)
 	}
 }

@@ -6,7 +6,7 @@ import "testing"
 func TestMailServersAreGreetedWithThePublicName(t *testing.T) {
 	f := func(url, want string) {
 		t.Helper()
-		if got := greeting(url); got != want {
+		if got := ehloName(url); got != want {
 			t.Errorf("%s: %q, want %q", url, got, want)
 		}
 	}

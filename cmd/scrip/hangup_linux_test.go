@@ -49,7 +49,7 @@ func TestAServerEndsWithItsTerminal(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.err.await(t, at, `"msg":"stopped"`)
-	if code := p.end(t); code != codeDone {
+	if code := p.end(t); code != exitOK {
 		t.Errorf("exit %d, %s", code, p.err.String())
 	}
 }

@@ -72,7 +72,7 @@ func callUntil(t *testing.T, ctx context.Context, args ...string) result {
 // callOn says whether stderr is to be taken for a terminal.
 func callOn(terminal bool, ctx context.Context, args ...string) result {
 	var out, err bytes.Buffer
-	code := run(&app{ctx: ctx, out: &out, err: &err, terminal: terminal}, args)
+	code := run(&app{ctx: ctx, out: &out, err: &err, stderrTTY: terminal}, args)
 	return result{code, out.String(), err.String()}
 }
 
@@ -105,19 +105,19 @@ func newFake(t *testing.T, answers map[string]reply) *fake {
 		if f.seen != nil {
 			f.seen(line)
 		}
-		answer, ok := f.answers[line]
+		resp, ok := f.answers[line]
 		if !ok {
 			t.Errorf("unexpected request %s", line)
-			answer = refusal(wire.KeyNotFound)
+			resp = refusal(wire.KeyNotFound)
 		}
 		w.Header().Set("Content-Type", "application/json")
-		if answer.status >= 429 {
+		if resp.status >= 429 {
 			// Longer than --timeout: the client says what it knows instead of trying
 			// again into the deadline.
 			w.Header().Set("Retry-After", "3600")
 		}
-		w.WriteHeader(answer.status)
-		_, _ = io.WriteString(w, answer.body)
+		w.WriteHeader(resp.status)
+		_, _ = io.WriteString(w, resp.body)
 	}))
 	t.Cleanup(s.Close)
 	f.url = s.URL

@@ -68,7 +68,7 @@ func helpOfValue(v *kong.Value) string {
 	if v.Flag == nil || v.Flag.PlaceHolder == "" || v.Default == "" || strings.Contains(v.Help, v.Default) {
 		return kong.DefaultHelpValueFormatter(v)
 	}
-	said := *v
-	said.Help += " Default: " + v.Default + "."
-	return kong.DefaultHelpValueFormatter(&said)
+	clone := *v
+	clone.Help += " Default: " + v.Default + "."
+	return kong.DefaultHelpValueFormatter(&clone)
 }

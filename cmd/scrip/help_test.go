@@ -40,7 +40,7 @@ func TestAliases(t *testing.T) {
 		"backup create":      "backup make",
 	} {
 		r := call(t, strings.Fields(alias+" --help")...)
-		if r.code != codeDone || !strings.HasPrefix(r.out, "Usage: scrip "+command+" ") || !strings.Contains(r.out, "Alias:") {
+		if r.code != exitOK || !strings.HasPrefix(r.out, "Usage: scrip "+command+" ") || !strings.Contains(r.out, "Alias:") {
 			t.Errorf("%s should select %s: %v", alias, command, r)
 		}
 	}

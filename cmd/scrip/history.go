@@ -48,7 +48,7 @@ func (c *historyImportCmd) Run(a *app) (err error) {
 		}
 	}
 	hints := func() wire.ImportHints { return wire.ImportHints{Dates: c.Dates, Answers: c.Answers, Map: c.Map} }
-	try := trial(func() (*wire.ImportReport, error) { return cl.TryHistory(a.ctx, sent, hints()) }).from(sent)
+	try := dryRunFunc(func() (*wire.ImportReport, error) { return cl.TryHistory(a.ctx, sent, hints()) }).from(sent)
 	return c.importRows(a, cl, try, command, c.File, func() (*wire.Accepted, error) { return cl.ImportHistory(a.ctx, sent, hints()) })
 }
 

@@ -57,20 +57,20 @@ func (c *importCmd) Run(a *app) (err error) {
 	if err := c.load(); err != nil {
 		return err
 	}
-	try := c.saving(c.trial(a, cl, create, file))
+	try := c.saving(c.dryRunner(a, cl, create, file))
 	if c.DryRun {
-		return c.try(a, try)
+		return c.showDryRun(a, try)
 	}
 	if err = a.review(try, &c.mappingFlags, c); err == nil {
 		err = c.send(a, cl, create, file, try)
 	}
-	a.sayResuming(err, c.command())
+	a.printResumeCommand(err, c.command())
 	return err
 }
 
-func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, try trial) error {
-	how := c.hints()
-	key, size, err := importKey(file, c.Campaign, how)
+func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, try dryRunFunc) error {
+	hints := c.hints()
+	key, size, err := importKey(file, c.Campaign, hints)
 	if err != nil {
 		return fmt.Errorf("read %s: %w", c.File, err)
 	}
@@ -78,22 +78,22 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 		key = client.NewKey()
 	}
 	if create != nil && create.VouchersCount.Or(0) > 0 {
-		if err = c.makeFirst(a, cl, create, file, how); err != nil {
+		if err = c.createCampaignFirst(a, cl, create, file, hints); err != nil {
 			return err
 		}
 		create = nil
 	}
 	for once := c.Again; ; once = true {
-		job, err := c.upload(a, cl, create, file, size, how, key)
+		job, err := c.upload(a, cl, create, file, size, hints, key)
 		if err != nil {
 			c.advise(a, try, err)
 			return err
 		}
-		metadata := a.tellRead(job)
-		done, err := follow(a, cl, job.AsyncActionID, "importing")
-		if job.Replayed && !once && cameToNothing(err) { // the cause may have been fixed
+		metadata := a.printImportNotes(job)
+		done, err := waitForJob(a, cl, job.AsyncActionID, "importing")
+		if job.Replayed && !once && failedWithoutEffect(err) { // the cause may have been fixed
 			if !a.json {
-				a.say("the earlier import created nothing, so the file is being imported again")
+				a.notef("the earlier import created nothing, so the file is being imported again")
 			}
 			if _, err := file.Seek(0, io.SeekStart); err != nil {
 				return fmt.Errorf("read %s: %w", c.File, err)
@@ -102,23 +102,23 @@ func (c *importCmd) send(a *app, cl *client.Client, create *wire.CampaignCreate,
 			continue
 		}
 		if job.Replayed && !a.json {
-			a.say("use --again to reimport it")
+			a.notef("use --again to reimport it")
 		}
 		if err != nil {
 			c.advise(a, try, err)
 			return err
 		}
 		if job.Questions != nil && !a.json {
-			a.say("The codes were created with these questions unanswered:")
-			a.sayQuestions(*job.Questions)
-			a.say("To undo the import and review its mapping, run:\n  scrip import undo %s%s\n  %s --dry-run%[2]s", done.ID, a.connectionFlags(), c.command())
+			a.notef("The codes were created with these questions unanswered:")
+			a.printQuestions(*job.Questions)
+			a.notef("To undo the import and review its mapping, run:\n  scrip import undo %s%s\n  %s --dry-run%[2]s", done.ID, a.connectionFlags(), c.command())
 		}
 		return c.report(a, cl, done, metadata)
 	}
 }
 
-// cameToNothing reports whether a job failed without creating anything.
-func cameToNothing(err error) bool {
+// failedWithoutEffect reports whether a job failed without creating anything.
+func failedWithoutEffect(err error) bool {
 	failed := (*client.JobFailedError)(nil)
 	return errors.As(err, &failed) && (failed.Action.Result == nil || failed.Action.Result.DoneCount == 0)
 }
@@ -145,11 +145,11 @@ func (c *importCmd) open(input io.Reader) (*os.File, error) {
 }
 
 // importKey derives an idempotency key from the file, hints and campaign, then rewinds the file.
-func importKey(file io.ReadSeeker, campaign string, how wire.ImportHints) (key string, size int64, err error) {
+func importKey(file io.ReadSeeker, campaign string, hints wire.ImportHints) (key string, size int64, err error) {
 	h := sha256.New()
 	_, _ = io.WriteString(h, campaign+"\x00") // cannot fail
-	if said, err := json.Marshal(how); err == nil && string(said) != "{}" {
-		_, _ = h.Write(said)
+	if encoded, err := json.Marshal(hints); err == nil && string(encoded) != "{}" {
+		_, _ = h.Write(encoded)
 	}
 	if size, err = io.Copy(h, file); err != nil {
 		return "", 0, err
@@ -164,7 +164,7 @@ func (c *importCmd) toCreate(a *app, cl *client.Client) (*wire.CampaignCreate, e
 	if c.Create == "" {
 		return nil, nil
 	}
-	req, err := describedCampaign(c.Campaign, c.Create)
+	req, err := readCampaignFile(c.Campaign, c.Create)
 	if errors.Is(err, os.ErrNotExist) {
 		if _, missing := cl.Campaign(a.ctx, c.Campaign); missing == nil {
 			return nil, nil
@@ -173,8 +173,8 @@ func (c *importCmd) toCreate(a *app, cl *client.Client) (*wire.CampaignCreate, e
 	return req, err
 }
 
-// describedCampaign loads a campaign definition. A non-empty name overrides the file's.
-func describedCampaign(name, path string) (*wire.CampaignCreate, error) {
+// readCampaignFile loads a campaign definition. A non-empty name overrides the file's.
+func readCampaignFile(name, path string) (*wire.CampaignCreate, error) {
 	text, err := readBounded(path, configBytesMax)
 	if err != nil {
 		return nil, usage(fmt.Errorf("--create: %w", err))
@@ -196,7 +196,7 @@ func ensureCampaign(a *app, cl *client.Client, name, path string) error {
 	if !client.IsNotFound(err) {
 		return err
 	}
-	req, err := describedCampaign(name, path)
+	req, err := readCampaignFile(name, path)
 	if err != nil {
 		return err
 	}
@@ -204,23 +204,23 @@ func ensureCampaign(a *app, cl *client.Client, name, path string) error {
 }
 
 func createCampaign(a *app, cl *client.Client, req *wire.CampaignCreate) error {
-	made, err := cl.CreateCampaign(a.ctx, req)
+	created, err := cl.CreateCampaign(a.ctx, req)
 	if err == nil {
-		a.say("created the campaign %s (%s)", made.Name, made.ID)
+		a.notef("created the campaign %s (%s)", created.Name, created.ID)
 	}
 	return err
 }
 
-// makeFirst dry-runs the file, then creates a campaign that also generates codes. The import treats
+// createCampaignFirst dry-runs the file, then creates a campaign that also generates codes. The import treats
 // it as existing.
-func (c *importCmd) makeFirst(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, how wire.ImportHints) error {
+func (c *importCmd) createCampaignFirst(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, hints wire.ImportHints) error {
 	plain := *create
 	plain.VouchersCount = wire.Opt[int64]{}
 	c.Campaign = create.Name
-	tried, err := cl.TryImportInto(a.ctx, &plain, file, how)
+	tried, err := cl.TryImportInto(a.ctx, &plain, file, hints)
 	if err == nil && len(tried.Refused) > 0 {
-		a.say("%s", strings.Join(tried.Refused, "\n"))
-		err = errRefusedFile
+		a.notef("%s", strings.Join(tried.Refused, "\n"))
+		err = errRejectedFile
 	}
 	if err == nil {
 		_, err = file.Seek(0, io.SeekStart)
@@ -234,23 +234,23 @@ func (c *importCmd) makeFirst(a *app, cl *client.Client, create *wire.CampaignCr
 	return err
 }
 
-func (c *importCmd) upload(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, size int64, how wire.ImportHints, key string) (*wire.Accepted, error) {
+func (c *importCmd) upload(a *app, cl *client.Client, create *wire.CampaignCreate, file io.ReadSeeker, size int64, hints wire.ImportHints, key string) (*wire.Accepted, error) {
 	drawn := a.bars()
 	bar := drawn.bytes("uploading", size)
 	defer func() { bar.end(); drawn.done() }()
-	from := &counting{file: file, bar: bar}
+	from := &progressReader{file: file, bar: bar}
 	if create != nil {
-		return cl.ImportInto(a.ctx, create, from, how, client.Key(key), client.FileName(filepath.Base(c.File)))
+		return cl.ImportInto(a.ctx, create, from, hints, client.Key(key), client.FileName(filepath.Base(c.File)))
 	}
-	return cl.ImportFile(a.ctx, c.Campaign, from, how, client.Key(key), client.FileName(filepath.Base(c.File)))
+	return cl.ImportFile(a.ctx, c.Campaign, from, hints, client.Key(key), client.FileName(filepath.Base(c.File)))
 }
 
-// follow waits for a job with a progress bar. The job continues if the wait is abandoned.
-func follow(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, error) {
+// waitForJob waits for a job with a progress bar. The job continues if the wait is abandoned.
+func waitForJob(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, error) {
 	drawn := a.bars()
 	bar := drawn.percent(what)
 	waits := ""
-	ctx, cancel := a.patience()
+	ctx, cancel := a.waitContext()
 	defer cancel()
 	done, err := cl.Wait(ctx, id, func(job *wire.AsyncAction) {
 		bar.set(job.Progress)
@@ -261,24 +261,24 @@ func follow(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, erro
 	})
 	bar.end()
 	drawn.done()
-	return done, stillRuns(ctx, "job", id, err)
+	return done, wrapWaitError(ctx, "job", id, err)
 }
 
-// patience returns the context for long waits. Only an explicit --timeout flag limits it; from the
+// waitContext returns the context for long waits. Only an explicit --timeout flag limits it; from the
 // environment or a file, the timeout is per request.
-func (a *app) patience() (context.Context, context.CancelFunc) {
+func (a *app) waitContext() (context.Context, context.CancelFunc) {
 	if a.parsed != nil && onCommandLine(a.parsed, "timeout") {
 		for _, flag := range a.parsed.Selected().Flags {
-			if most, ok := flag.Target.Interface().(time.Duration); ok && flag.Name == "timeout" && most > 0 {
-				return context.WithTimeout(a.ctx, most)
+			if limit, ok := flag.Target.Interface().(time.Duration); ok && flag.Name == "timeout" && limit > 0 {
+				return context.WithTimeout(a.ctx, limit)
 			}
 		}
 	}
 	return context.WithCancel(a.ctx)
 }
 
-// stillRuns notes in err that the work continues on the server, if ctx is done.
-func stillRuns(ctx context.Context, what, id string, err error) error {
+// wrapWaitError notes in err that the work continues on the server, if ctx is done.
+func wrapWaitError(ctx context.Context, what, id string, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
@@ -307,23 +307,23 @@ func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, met
 		r.Created, r.Rejected = job.Result.DoneCount, job.Result.FailedCount
 		r.Requested = job.Result.Requested.Or(r.Created + r.Rejected)
 	}
-	var unwritten error
+	var writeErr error
 	if r.Rejected > 0 {
 		r.Rejects = c.Rejects
 		if r.Rejects == "" {
 			r.Rejects = c.File + ".rejects.csv"
 		}
 		// scripts written for early releases expect duplicates to fail
-		calm := a.asks() || c.flags() != "" || c.Fix != nil
+		quietDuplicates := a.interactive() || c.flags() != "" || c.Fix != nil
 		var by map[string]int64
-		if by, unwritten = saveRejects(a, cl, job.ID, r.Rejects, calm); unwritten != nil {
-			r.Rejects, unwritten = "", fmt.Errorf("%w; rerun the command with --rejects FILE to save them; nothing is imported twice", unwritten)
+		if by, writeErr = saveRejects(a, cl, job.ID, r.Rejects, quietDuplicates); writeErr != nil {
+			r.Rejects, writeErr = "", fmt.Errorf("%w; rerun the command with --rejects FILE to save them; nothing is imported twice", writeErr)
 		}
-		if r.LeftOut = by[wire.ReasonLeftOut]; calm {
+		if r.LeftOut = by[wire.ReasonLeftOut]; quietDuplicates {
 			r.There = by[wire.KeyDuplicateFound]
 		}
-		if calm && r.Rejected > r.LeftOut+r.There && !a.json {
-			a.say("To import the rejected rows, rerun the command with --fix; --dry-run shows how. Other codes are not affected.")
+		if quietDuplicates && r.Rejected > r.LeftOut+r.There && !a.json {
+			a.notef("To import the rejected rows, rerun the command with --fix; --dry-run shows how. Other codes are not affected.")
 		}
 	}
 	err := a.show(r, func(t *table) {
@@ -338,8 +338,8 @@ func (c *importCmd) report(a *app, cl *client.Client, job *wire.AsyncAction, met
 		t.field("Rejects file", r.Rejects)
 		t.field("Job", r.Job)
 	})
-	if err = errors.Join(err, unwritten); err == nil && r.Rejected > r.LeftOut+r.There {
-		return errPartly
+	if err = errors.Join(err, writeErr); err == nil && r.Rejected > r.LeftOut+r.There {
+		return errPartialFailure
 	}
 	return err
 }

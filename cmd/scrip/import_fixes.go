@@ -15,7 +15,7 @@ import (
 // Per-row corrections, entered interactively or with --fix.
 
 // correction is a menu entry. One with a prompt takes a value for its column.
-type correction struct{ text, says, asks string }
+type correction struct{ text, fix, prompt string }
 
 // Submenus, needed because there are more corrections than letters.
 const (
@@ -26,71 +26,71 @@ const (
 
 var corrections = []correction{
 	{text: "keep unchanged"},
-	{text: "disabled", says: wire.FixOff},
-	{text: "enabled", says: wire.FixOn},
-	{text: "skip this row", says: wire.FixSkip},
+	{text: "disabled", fix: wire.FixOff},
+	{text: "enabled", fix: wire.FixOn},
+	{text: "skip this row", fix: wire.FixSkip},
 	{"minimum order", "minimum_order_amount", "Minimum order amount, such as 20.00"},
 	{"maximum discount", "discount_amount_limit", "Maximum discount, such as 40.00"},
 	{"total uses", "redemption_quantity", "Redemption limit: a number, or unlimited"},
-	{text: "once per customer", says: "redemption_per_customer=1"},
-	{text: "first order only", says: "first_order=yes"},
+	{text: "once per customer", fix: "redemption_per_customer=1"},
+	{text: "first order only", fix: "first_order=yes"},
 	{"first day", "start_date", "Start date, such as 2027-01-31"},
 	{"last day", "expiration_date", "Last valid day, such as 2027-01-31, or 12 months after it was issued; leave empty for no expiration"},
 	{"remaining balance", "gift_balance", "Remaining balance, such as 12.50"},
 	{"discount", "value", "Discount, such as 10%, or 5.00 with your currency"},
 	{text: forProducts},
 	{"another cell", "", "Column and value, such as Status=active; omit the value to clear the cell"},
-	{text: "free shipping", says: wire.FixShipping},
+	{text: "free shipping", fix: wire.FixShipping},
 	{"a free item", "free_item", "Product ID, as used in your orders"},
 	{text: forOneFree},
 	{"days of the week", "validity_day_of_week", "Valid days, such as Tuesday, Mon-Fri or weekends"},
 	{"hours", "validity_hours", "Valid hours, such as 15:00-17:30"},
 	{text: forCustomers},
 	{"uses so far", "redeemed_quantity", "Number of uses before the import"},
-	{text: "undo corrections", says: wire.FixUndo},
+	{text: "undo corrections", fix: wire.FixUndo},
 	{"uses per customer", "redemption_per_customer", "Redemption limit per customer"},
-	{text: "not with other discounts", says: "exclusive=yes"},
+	{text: "not with other discounts", fix: "exclusive=yes"},
 }
 
 const (
-	asksProducts    = "Product IDs as used in your orders, separated by |"
-	asksCollections = "Comma-separated names. The import creates any missing collections"
-	asksItems       = "Number of items, including the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
+	productsPrompt    = "Product IDs as used in your orders, separated by |"
+	collectionsPrompt = "Comma-separated names. The import creates any missing collections"
+	itemsPrompt       = "Number of items, including the free one: 2 for 2x1, 3 for 3 for 2, 6 for buy 5 get the 6th. For the second at half price: 2 50%"
 )
 
-var correctionWays = map[string][]correction{
+var correctionSubmenus = map[string][]correction{
 	forProducts: {
-		{"only for these products", "applicable_to", asksProducts},
-		{"only for these categories or collections", "collections", asksCollections},
-		{"for all but these products", "except", asksProducts},
-		{"for all but these categories or collections", "except_collections", asksCollections},
+		{"only for these products", "applicable_to", productsPrompt},
+		{"only for these categories or collections", "collections", collectionsPrompt},
+		{"for all but these products", "except", productsPrompt},
+		{"for all but these categories or collections", "except_collections", collectionsPrompt},
 		{"minimum quantity", "minimum_items", "Minimum number of eligible items in the order"},
-		{"only if the order has one of these products", "with_products", asksProducts},
-		{"not at all if the order has one of these products", "without_products", asksProducts},
+		{"only if the order has one of these products", "with_products", productsPrompt},
+		{"not at all if the order has one of these products", "without_products", productsPrompt},
 	},
 	forCustomers: {
 		{"one customer", "holder", "Email address, phone number starting with +, or customer ID as used in your orders"},
 		{"a group, such as members", "segments", "Segment name. The import creates the segment if it is missing"},
-		{text: "anybody", says: "holder="},
+		{text: "anybody", fix: "holder="},
 		{"only in some stores", "campaign", "Name of an existing campaign restricted to these stores; see docs/guides/point-of-sale.md"},
 	},
 	forOneFree: {
-		{"the cheapest is free or reduced, once per order", "one_free_of", asksItems},
-		{"repeatedly: with six items, 3 for 2 makes two free", "one_free_in_every", asksItems},
+		{"the cheapest is free or reduced, once per order", "one_free_of", itemsPrompt},
+		{"repeatedly: with six items, 3 for 2 makes two free", "one_free_in_every", itemsPrompt},
 	},
 }
 
 // correct prompts for corrections to each row.
 func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
-	a.say("\nEnter one or more letters for each row: a keeps the row unchanged, and z keeps all remaining rows. A later correction replaces an earlier one.")
+	a.notef("\nEnter one or more letters for each row: a keeps the row unchanged, and z keeps all remaining rows. A later correction replaces an earlier one.")
 	rows = rejectedFirst(rows)
 	for i := 0; i < len(rows); i++ {
 		if i%10 == 0 {
-			a.sayCorrections()
+			a.printCorrections()
 		}
 		row := rows[i]
-		a.say("\n%s", oneLine(rowWords(&row)))
-		said, last, err := a.askCorrections(fmt.Sprintf("Row %d of %d", i+1, len(rows)))
+		a.notef("\n%s", oneLine(formatRow(&row)))
+		values, last, err := a.promptCorrections(fmt.Sprintf("Row %d of %d", i+1, len(rows)))
 		if last || err != nil {
 			return fixes, err
 		}
@@ -98,13 +98,13 @@ func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 			return other.Line > row.Line && row.Remark+row.Rejected != "" && other.Remark == row.Remark && reasonOf(&other) == reasonOf(&row)
 		}
 		these := []wire.ImportRow{row}
-		if alike := slices.DeleteFunc(slices.Clone(rows), func(other wire.ImportRow) bool { return !isAlike(other) }); said != nil && len(alike) > 0 {
+		if alike := slices.DeleteFunc(slices.Clone(rows), func(other wire.ImportRow) bool { return !isAlike(other) }); values != nil && len(alike) > 0 {
 			if line, _ := a.prompt(fmt.Sprintf("  Matching rows: %d. Apply to them too? (yes or no): ", len(alike))); line == "yes" || line == "y" {
 				these, rows = append(these, alike...), slices.DeleteFunc(rows, isAlike)
 			}
 		}
 		for _, one := range these {
-			for _, what := range said {
+			for _, what := range values {
 				fixes = append(fixes, wire.FixOfLine(one.Line)+what)
 			}
 		}
@@ -119,16 +119,16 @@ func rejectedFirst(rows []wire.ImportRow) []wire.ImportRow {
 
 // correctOne prompts for corrections to one row, given as a code or "line N".
 func (a *app) correctOne(which string) (fixes []string, err error) {
-	a.sayCorrections()
-	said, _, err := a.askCorrections(oneLine(which))
-	for _, what := range said {
+	a.printCorrections()
+	values, _, err := a.promptCorrections(oneLine(which))
+	for _, what := range values {
 		fixes = append(fixes, which+":"+what)
 	}
 	return fixes, err
 }
 
-// askCorrections returns a row's corrections without the row prefix. last means stop prompting.
-func (a *app) askCorrections(which string) (said []string, last bool, err error) {
+// promptCorrections returns a row's corrections without the row prefix. last means stop prompting.
+func (a *app) promptCorrections(which string) (values []string, last bool, err error) {
 	letters := ""
 	for letters == "" || strings.ContainsFunc(letters, func(c rune) bool { return c < 'a' || int(c-'a') >= len(corrections) }) {
 		line, ok := a.prompt(fmt.Sprintf("%s (a to %c, or z to stop): ", which, 'a'+len(corrections)-1))
@@ -140,32 +140,32 @@ func (a *app) askCorrections(which string) (said []string, last bool, err error)
 		}
 	}
 	for _, letter := range letters {
-		one, ok := a.askWay(corrections[letter-'a'])
+		one, ok := a.promptSubmenu(corrections[letter-'a'])
 		if !ok {
 			return nil, true, errUnanswered
 		}
-		if one.asks != "" {
-			cell, ok := a.promptAsTyped("  " + one.asks + ": ")
+		if one.prompt != "" {
+			cell, ok := a.promptAsTyped("  " + one.prompt + ": ")
 			if !ok {
 				return nil, true, errUnanswered
 			}
-			one.says = strings.TrimPrefix(one.says+"="+cell, "=")
+			one.fix = strings.TrimPrefix(one.fix+"="+cell, "=")
 		}
-		if one.says != "" {
-			said = append(said, one.says)
+		if one.fix != "" {
+			values = append(values, one.fix)
 		}
 	}
-	return said, false, nil
+	return values, false, nil
 }
 
-// askWay prompts with the entry's submenu, if any.
-func (a *app) askWay(one correction) (_ correction, ok bool) {
-	ways := correctionWays[one.text]
+// promptSubmenu prompts with the entry's submenu, if any.
+func (a *app) promptSubmenu(one correction) (_ correction, ok bool) {
+	ways := correctionSubmenus[one.text]
 	if ways == nil {
 		return one, true
 	}
 	for i, way := range ways {
-		a.say("      %c  %s", 'a'+i, way.text)
+		a.notef("      %c  %s", 'a'+i, way.text)
 	}
 	for {
 		line, ok := a.prompt(fmt.Sprintf("  Which (a to %c): ", 'a'+len(ways)-1))
@@ -183,19 +183,19 @@ func reasonOf(row *wire.ImportRow) string {
 	return strings.TrimPrefix(row.Rejected, wire.FixOfLine(row.Line)+" ")
 }
 
-func (a *app) sayCorrections() {
+func (a *app) printCorrections() {
 	const perLine = 4
 	for i := 0; i < len(corrections); i += perLine {
 		text := ""
 		for n, one := range corrections[i:min(i+perLine, len(corrections))] {
 			text += fmt.Sprintf("  %c  %-24s", 'a'+i+n, one.text)
 		}
-		a.say("  %s", strings.TrimRight(text, " "))
+		a.notef("  %s", strings.TrimRight(text, " "))
 	}
 }
 
-// rowWords formats a row with its note and expected result.
-func rowWords(row *wire.ImportRow) string {
+// formatRow formats a row with its note and expected result.
+func formatRow(row *wire.ImportRow) string {
 	text := strings.TrimSpace(fmt.Sprintf("line %d  %s", row.Line, row.Code))
 	if row.Remark != "" {
 		text += fmt.Sprintf("  %q", row.Remark)
@@ -203,7 +203,7 @@ func rowWords(row *wire.ImportRow) string {
 	if row.As == nil {
 		return text + "  → no code: " + reasonOf(row)
 	}
-	if text += "  → " + worthWords(row); row.Doubt != "" {
+	if text += "  → " + formatTerms(row); row.Doubt != "" {
 		text += " (" + row.Doubt + ")"
 	}
 	for _, l := range row.Loses {
@@ -212,13 +212,13 @@ func rowWords(row *wire.ImportRow) string {
 	return text
 }
 
-// worthWords formats a code's value, limits and validity.
-func worthWords(row *wire.ImportRow) string {
+// formatTerms formats a code's value, limits and validity.
+func formatTerms(row *wire.ImportRow) string {
 	v := row.As
-	var said []string
+	var values []string
 	add := func(when bool, format string, args ...any) {
 		if when {
-			said = append(said, fmt.Sprintf(format, args...))
+			values = append(values, fmt.Sprintf(format, args...))
 		}
 	}
 	add(!v.Active.Or(true), "disabled")
@@ -240,7 +240,7 @@ func worthWords(row *wire.ImportRow) string {
 		}
 		add(d.UnitType == promo.ShippingUnit, "free shipping")
 		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
-		add(d.ApplicableTo != nil, "for %s", targetWords(d.ApplicableTo))
+		add(d.ApplicableTo != nil, "for %s", formatTargets(d.ApplicableTo))
 	}
 	if who := v.Holder; who != nil {
 		add(true, "only by %s", cmp.Or(who.Email, who.Phone, who.SourceID))
@@ -270,10 +270,10 @@ func worthWords(row *wire.ImportRow) string {
 	add(row.Most != "", "at most %s", row.Most)
 	add(row.FirstDay != "", "first day %s", row.FirstDay)
 	add(row.LastDay != "", "last day %s", row.LastDay)
-	return cmp.Or(strings.Join(said, ", "), "a code")
+	return cmp.Or(strings.Join(values, ", "), "a code")
 }
 
-func targetWords(targets []wire.DiscountTarget) string {
+func formatTargets(targets []wire.DiscountTarget) string {
 	var names []string
 	for _, one := range targets {
 		if one.SourceID != "" {
@@ -285,8 +285,8 @@ func targetWords(targets []wire.DiscountTarget) string {
 	return strings.Join(names, " and ")
 }
 
-// forgetRows forces corrected rows to be displayed again, even if unchanged.
-func forgetRows(shown map[string]bool, fixes []string) {
+// invalidateShown forces corrected rows to be displayed again, even if unchanged.
+func invalidateShown(shown map[string]bool, fixes []string) {
 	for _, fix := range fixes {
 		row, _, _ := strings.Cut(strings.ToLower(fix), ":")
 		maps.DeleteFunc(shown, func(line string, _ bool) bool { return strings.Contains(strings.ToLower(line), "  "+row+"  ") })
@@ -294,8 +294,8 @@ func forgetRows(shown map[string]bool, fixes []string) {
 	shown[""] = true // something was shown
 }
 
-// sayAnew prints the summary and review rows, omitting lines already shown.
-func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]bool) {
+// printChanges prints the summary and review rows, omitting lines already shown.
+func (a *app) printChanges(summary []string, rows []wire.ImportRow, shown map[string]bool) {
 	before, title := maps.Clone(shown), "\nRows to review. Scrip does not interpret notes:"
 	if len(before) > 0 {
 		title = "\nCorrected or changed rows. Enter rows to show all again:"
@@ -304,7 +304,7 @@ func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]
 	section := func(title string, lines []string) {
 		for _, line := range lines {
 			if shown[line] = true; !before[line] {
-				a.say("%s%s", title, line)
+				a.notef("%s%s", title, line)
 				title = ""
 			}
 		}
@@ -314,28 +314,28 @@ func (a *app) sayAnew(summary []string, rows []wire.ImportRow, shown map[string]
 		notes[i] = oneLine(summary[i])
 	}
 	for i := range rows {
-		listed[i] = "  " + oneLine(rowWords(&rows[i]))
+		listed[i] = "  " + oneLine(formatRow(&rows[i]))
 	}
 	section("\n", notes)
 	section(title+"\n", listed)
 }
 
-// sayReview lists rows to review and explains --fix.
-func (a *app) sayReview(rows []wire.ImportRow) {
+// printReview lists rows to review and explains --fix.
+func (a *app) printReview(rows []wire.ImportRow) {
 	if len(rows) == 0 || a.json {
 		return
 	}
-	a.sayAnew(nil, rows, map[string]bool{})
+	a.printChanges(nil, rows, map[string]bool{})
 	code := cmp.Or(rows[max(0, slices.IndexFunc(rows, func(row wire.ImportRow) bool { return row.As != nil && row.As.Discount != nil }))].Code, "CODE")
-	a.say("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
+	a.notef("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
 	var known []string
-	for _, one := range slices.Concat(corrections, correctionWays[forProducts], correctionWays[forOneFree], correctionWays[forCustomers]) {
-		if one.asks != "" && one.says != "" {
-			one.says += "=…"
+	for _, one := range slices.Concat(corrections, correctionSubmenus[forProducts], correctionSubmenus[forOneFree], correctionSubmenus[forCustomers]) {
+		if one.prompt != "" && one.fix != "" {
+			one.fix += "=…"
 		}
-		if one.says != "" {
-			known = append(known, one.says)
+		if one.fix != "" {
+			known = append(known, one.fix)
 		}
 	}
-	a.say("After the colon, use column=value or one of: %s", strings.Join(known, ", "))
+	a.notef("After the colon, use column=value or one of: %s", strings.Join(known, ", "))
 }

@@ -6,16 +6,16 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// askLosses prompts to skip or drop each unsupported column. The import reports other rejections.
-func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCmd) (again bool, err error) {
-	for _, why := range refused {
-		found := losses.FindStringSubmatch(why)
+// promptLosses prompts to skip or drop each unsupported column. The import reports other rejections.
+func (a *app) promptLosses(refused []string, all []wire.ImportLoss, codes *importCmd) (again bool, err error) {
+	for _, reason := range refused {
+		found := losses.FindStringSubmatch(reason)
 		if found == nil || codes == nil || slices.Contains(slices.Concat(codes.Drop, codes.Skip), unquoted(found[1])) {
 			continue
 		}
-		a.say("\n%s", oneLine(why))
-		a.sayLosing(all, unquoted(found[1]))
-		a.say("      a  skip the codes that would lose it\n      b  import them without it")
+		a.notef("\n%s", oneLine(reason))
+		a.printLosses(all, unquoted(found[1]))
+		a.notef("      a  skip the codes that would lose it\n      b  import them without it")
 		for line, ok := "", true; line != "a" && line != "b"; {
 			switch line, ok = a.prompt("Answer (a or b): "); {
 			case !ok:
@@ -31,8 +31,8 @@ func (a *app) askLosses(refused []string, all []wire.ImportLoss, codes *importCm
 	return again, nil
 }
 
-// sayLosing previews the codes that would lose a column.
-func (a *app) sayLosing(all []wire.ImportLoss, column string) {
+// printLosses previews the codes that would lose a column.
+func (a *app) printLosses(all []wire.ImportLoss, column string) {
 	at := slices.IndexFunc(all, func(l wire.ImportLoss) bool { return l.Column == column })
 	if at < 0 {
 		return
@@ -41,10 +41,10 @@ func (a *app) sayLosing(all []wire.ImportLoss, column string) {
 	for _, row := range all[at].Rows {
 		if row.As != nil {
 			more--
-			a.say("  %s", oneLine(rowWords(&row)))
+			a.notef("  %s", oneLine(formatRow(&row)))
 		}
 	}
 	if more > 0 {
-		a.say("  and %d more", more)
+		a.notef("  and %d more", more)
 	}
 }

@@ -44,7 +44,7 @@ func (m *mappingFlags) load() error {
 }
 
 // saving writes the table of each valid dry run to --save-map. Detected and open rows are comments.
-func (m *mappingFlags) saving(try trial) trial {
+func (m *mappingFlags) saving(try dryRunFunc) dryRunFunc {
 	return func() (*wire.ImportReport, error) {
 		r, err := try()
 		if err != nil || m.SaveMap == "" || r.Mapping == nil || r.MappingErrors != nil {
@@ -62,7 +62,7 @@ func (m *mappingFlags) saving(try trial) trial {
 				fmt.Fprintln(&text, entry+row.Means)
 			}
 		}
-		return r, placeFile(m.SaveMap, []byte(text.String()), os.Rename)
+		return r, writeFileAtomic(m.SaveMap, []byte(text.String()), os.Rename)
 	}
 }
 
@@ -86,7 +86,7 @@ func (m *mappingFlags) edit(a *app, r *wire.ImportReport, line string) bool {
 	}
 	for _, row := range r.Mapping {
 		if wantsOptions && strings.EqualFold(row.Key, key) {
-			a.say("%s", strings.Join(row.Options, ", "))
+			a.notef("%s", strings.Join(row.Options, ", "))
 		} else if strings.EqualFold(line, "accept") && row.State == "open" && row.Means != "" {
 			m.Map = append(m.Map, row.Key+"="+row.Means)
 		}
@@ -134,7 +134,7 @@ func showMapping(t *table, r *wire.ImportReport) {
 	for _, row := range r.Preview {
 		text := row.Money
 		if row.As != nil {
-			text = worthWords(&row)
+			text = formatTerms(&row)
 		}
 		if row.OrderBefore != "" {
 			text += fmt.Sprintf(". An order of %s costs %s", row.OrderBefore, row.OrderAfter)
@@ -154,19 +154,19 @@ func (a *app) sayUnresolved(r *wire.ImportReport, command string) bool {
 		for _, row := range open {
 			command += " --map=" + quoted(row.Key+"=?")
 		}
-		a.say("Replace each ? with a meaning, or leave it to list the options:\n  %s", command)
+		a.notef("Replace each ? with a meaning, or leave it to list the options:\n  %s", command)
 	default:
-		a.sayQuestions(r.Questions)
+		a.printQuestions(r.Questions)
 	}
 	return open != nil || r.Questions != nil
 }
 
-// sayQuestions lists questions that come without a mapping table: those of a job or an older server.
-func (a *app) sayQuestions(open []wire.ImportQuestion) {
+// printQuestions lists questions that come without a mapping table: those of a job or an older server.
+func (a *app) printQuestions(open []wire.ImportQuestion) {
 	for _, q := range open {
-		a.say("%s", oneLine(q.Text))
+		a.notef("%s", oneLine(q.Text))
 		for _, one := range q.Answers {
-			a.say("    --answers %s%s  %s", q.ID, one.ID, oneLine(one.Text))
+			a.notef("    --answers %s%s  %s", q.ID, one.ID, oneLine(one.Text))
 		}
 	}
 }

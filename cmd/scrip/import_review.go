@@ -11,11 +11,11 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// trial is a dry run with the command's current flags.
-type trial func() (*wire.ImportReport, error)
+// dryRunFunc is a dry run with the command's current flags.
+type dryRunFunc func() (*wire.ImportReport, error)
 
 // from rewinds the file before and after the dry run.
-func (try trial) from(file io.Seeker) trial {
+func (try dryRunFunc) from(file io.Seeker) dryRunFunc {
 	return func() (*wire.ImportReport, error) {
 		if _, err := file.Seek(0, io.SeekStart); err != nil {
 			return nil, err
@@ -28,16 +28,16 @@ func (try trial) from(file io.Seeker) trial {
 
 var errUnanswered = errors.New("a question has no answer; nothing was imported")
 
-func (a *app) asks() bool { return a.answers != nil && !a.json }
+func (a *app) interactive() bool { return a.stdin != nil && !a.json }
 
 // review lets a terminal user edit the mapping and correct rows until they confirm the import. It
 // updates the flags that try sends. codes is nil for other file types.
-func (a *app) review(try trial, m *mappingFlags, codes *importCmd) error {
-	if !a.asks() && m.SaveMap != "" {
+func (a *app) review(try dryRunFunc, m *mappingFlags, codes *importCmd) error {
+	if !a.interactive() && m.SaveMap != "" {
 		_, err := try()
 		return err
 	}
-	if !a.asks() {
+	if !a.interactive() {
 		return nil
 	}
 	fixes := new([]string)
@@ -52,11 +52,11 @@ func (a *app) review(try trial, m *mappingFlags, codes *importCmd) error {
 		case err != nil:
 			return err
 		case len(r.MappingErrors) > 0 && len(m.Map) > validMap:
-			a.say("\n%s", oneLine(strings.Join(r.MappingErrors, ". ")))
+			a.notef("\n%s", oneLine(strings.Join(r.MappingErrors, ". ")))
 			m.Map = m.Map[:validMap]
 			continue
 		case len(r.Refused) > 0 && unresolved(r) == nil && len(*fixes) > validFixes:
-			a.say("\n%s. The last correction was discarded. Earlier corrections still apply.", oneLine(strings.Join(r.Refused, ". ")))
+			a.notef("\n%s. The last correction was discarded. Earlier corrections still apply.", oneLine(strings.Join(r.Refused, ". ")))
 			*fixes = (*fixes)[:validFixes]
 			continue
 		case len(r.MappingErrors) > 0, !confirm && !needsReview(r):
@@ -69,7 +69,7 @@ func (a *app) review(try trial, m *mappingFlags, codes *importCmd) error {
 	}
 }
 
-var errNotAgreed = errors.New("nothing was imported")
+var errNotConfirmed = errors.New("nothing was imported")
 
 // needsReview reports whether a file has anything that the importer does not fully recognize.
 func needsReview(r *wire.ImportReport) bool {
@@ -83,7 +83,7 @@ func needsReview(r *wire.ImportReport) bool {
 // reviewOnce shows a report and reads one edit or the confirmation. again reports an edit.
 func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd, shown map[string]bool) (again bool, err error) {
 	if r.Mapping == nil && r.Questions != nil {
-		a.sayQuestions(r.Questions)
+		a.printQuestions(r.Questions)
 		return false, errUnanswered
 	}
 	open := unresolved(r)
@@ -92,7 +92,7 @@ func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd
 		for _, no := range r.Rejects {
 			reasons = append(reasons, no.Details)
 		}
-		again, err = a.askLosses(reasons, r.Losses, codes)
+		again, err = a.promptLosses(reasons, r.Losses, codes)
 		if again || err != nil || r.Mapping == nil && len(r.Refused) > 0 {
 			return again, err
 		}
@@ -102,25 +102,25 @@ func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd
 	}
 	ready, prompt := open == nil && len(r.Refused) == 0, "Enter NAME=MEANING, NAME=? for options, accept for the suggestions, or no: "
 	if ready {
-		a.sayAnew(summaryOf(r), r.Review, shown)
+		a.printChanges(summaryOf(r), r.Review, shown)
 		ways := "yes, no, NAME=MEANING or NAME=?"
 		if codes != nil {
 			ways += "; fix, fix CODE or fix line 7 corrects rows"
 		}
 		prompt = fmt.Sprintf("Import %d of %d rows? (%s): ", importedRows(r), r.Rows, ways)
 	} else if open == nil {
-		a.say("%s", oneLine(strings.Join(r.Refused, ". ")))
+		a.notef("%s", oneLine(strings.Join(r.Refused, ". ")))
 	}
 	for {
 		var fixes []string
 		typed, ok := a.promptAsTyped(prompt)
 		switch line := strings.ToLower(typed); {
 		case !ok, line == "no", line == "n":
-			return false, errNotAgreed
+			return false, errNotConfirmed
 		case ready && (line == "yes" || line == "y"):
 			return false, nil
 		case line == "rows":
-			a.sayAnew(summaryOf(r), r.Review, map[string]bool{})
+			a.printChanges(summaryOf(r), r.Review, map[string]bool{})
 			continue
 		case codes != nil && len(r.Review) > 0 && (line == "fix" || line == "f"):
 			fixes, err = a.correct(r.Review)
@@ -132,7 +132,7 @@ func (a *app) reviewOnce(r *wire.ImportReport, m *mappingFlags, codes *importCmd
 			continue
 		}
 		codes.Fix = append(codes.Fix, fixes...)
-		forgetRows(shown, fixes)
+		invalidateShown(shown, fixes)
 		return true, err
 	}
 }
@@ -160,17 +160,17 @@ func summaryOf(r *wire.ImportReport) []string {
 		if no.Reason == wire.KeyDuplicateFound {
 			lines = append(lines, fmt.Sprintf("%d already present, such as %s", no.Count, no.Code))
 		} else {
-			lines = append(lines, fmt.Sprintf("%d %s, as %s", no.Count, fateOf(no.Reason), exampleOf(&no)))
+			lines = append(lines, fmt.Sprintf("%d %s, as %s", no.Count, rejectLabel(no.Reason), exampleOf(&no)))
 		}
 	}
 	return lines
 }
 
-// sayResuming prints a command that keeps the edits of a canceled or rejected import.
-func (a *app) sayResuming(why error, command string) {
-	stopped := errors.Is(why, errNotAgreed) || errors.Is(why, errUnanswered) || a.asks() && isRefusedFile(why)
+// printResumeCommand prints a command that keeps the edits of a canceled or rejected import.
+func (a *app) printResumeCommand(reason error, command string) {
+	stopped := errors.Is(reason, errNotConfirmed) || errors.Is(reason, errUnanswered) || a.interactive() && isRejectedFile(reason)
 	if stopped && (strings.Contains(command, " --map") || strings.Contains(command, " --fix ")) {
-		a.say("\nTo continue with your mapping and corrections, run:\n  %s", command+a.connectionFlags())
+		a.notef("\nTo continue with your mapping and corrections, run:\n  %s", command+a.connectionFlags())
 	}
 }
 
@@ -190,12 +190,12 @@ func (a *app) connectionFlags() (text string) {
 	return text
 }
 
-// isRefusedFile reports whether the file's content was rejected, directly or by its job.
-func isRefusedFile(err error) bool {
-	var answer *wire.Error
+// isRejectedFile reports whether the file's content was rejected, directly or by its job.
+func isRejectedFile(err error) bool {
+	var resp *wire.Error
 	var failed *client.JobFailedError
 	if errors.As(err, &failed) {
 		return failed.Action.Result != nil && strings.HasPrefix(failed.Action.Result.Message, wire.KeyInvalidPayload)
 	}
-	return errors.As(err, &answer) && answer.Key == wire.KeyInvalidPayload
+	return errors.As(err, &resp) && resp.Key == wire.KeyInvalidPayload
 }

@@ -28,7 +28,7 @@ func TestTerminalImportsOnlyAConfirmedMapping(t *testing.T) {
 	} {
 		server := unmappedSold(t)
 		var out bytes.Buffer
-		code := run(&app{ctx: t.Context(), out: &out, err: &out, answers: strings.NewReader(typed)}, server.connected(t, "import", file))
+		code := run(&app{ctx: t.Context(), out: &out, err: &out, stdin: strings.NewReader(typed)}, server.connected(t, "import", file))
 		imported := !strings.Contains(server.requests[len(server.requests)-1].line, "dry=true")
 		if imported != want || (code == 0) != want || strings.Contains(out.String(), "\x1b") {
 			t.Errorf("%q: exit %d, imported %t\n%s", typed, code, imported, &out)
@@ -60,11 +60,11 @@ func TestATerminalGoesThroughRows(t *testing.T) {
 		"POST /v1/vouchers/importCSV?" + fixes:          {202, `{"async_action_id":"aa_1"}`},
 		"GET /v1/async-actions/aa_1":                    done(`{"id":"aa_1","status":"DONE","result":{"done_count":3}}`),
 	})
-	var out, said bytes.Buffer
+	var out, values bytes.Buffer
 	typed := strings.NewReader("fix\n?\no\nValue=3 EUR\nyes\ne h\n20\nz\nyes\n")
-	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nFIVER\n")))
+	got := run(&app{ctx: t.Context(), out: &out, err: &values, stdin: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nFIVER\n")))
 	if got != 0 || server.requests[len(server.requests)-2].line != "POST /v1/vouchers/importCSV?"+fixes {
-		t.Errorf("exit %d\n%s", got, &said)
+		t.Errorf("exit %d\n%s", got, &values)
 	}
 }
 
@@ -76,10 +76,10 @@ func TestATerminalAsksWhichCorrectionIsMeant(t *testing.T) {
 		"POST /v1/vouchers/importCSV?dry=true":        {200, fmt.Sprintf(rows, "")},
 		"POST /v1/vouchers/importCSV?dry=true&" + fix: {200, fmt.Sprintf(rows, `,"except":["Wine"]`)},
 	})
-	var out, said bytes.Buffer
-	run(&app{ctx: t.Context(), out: &out, err: &said, answers: strings.NewReader("fix TEN\nn\n!\nz\nc\nWine\nno\n")}, server.connected(t, "import", write(t, "codes.csv", "Code\nTEN\n")))
-	if !strings.Contains(said.String(), "not for Wine") || strings.Count(said.String(), "OTHER") != 1 {
-		t.Error(&said)
+	var out, values bytes.Buffer
+	run(&app{ctx: t.Context(), out: &out, err: &values, stdin: strings.NewReader("fix TEN\nn\n!\nz\nc\nWine\nno\n")}, server.connected(t, "import", write(t, "codes.csv", "Code\nTEN\n")))
+	if !strings.Contains(values.String(), "not for Wine") || strings.Count(values.String(), "OTHER") != 1 {
+		t.Error(&values)
 	}
 }
 
@@ -96,13 +96,13 @@ func TestWhatWasTypedIsNotLost(t *testing.T) {
 		"GET /v1/async-actions/aa_1":             done(`{"id":"aa_1","status":"DONE","result":{"done_count":1,"failed_count":1}}`),
 		"GET /v1/async-actions/aa_1/rejects.csv": {200, "row,code,reason,details\n2,OLD,left_out,line 3: is left out by your correction\n"},
 	})
-	var out, said bytes.Buffer
+	var out, values bytes.Buffer
 	typed := strings.NewReader("Off=?\nOff=percent_off\nfix POST\np\nno\n")
-	got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nPOST\nOLD\n")))
-	_, command, _ := strings.Cut(said.String(), "\n  scrip ")
+	got := run(&app{ctx: t.Context(), out: &out, err: &values, stdin: typed}, server.connected(t, "import", write(t, "codes.csv", "Code\nPOST\nOLD\n")))
+	_, command, _ := strings.Cut(values.String(), "\n  scrip ")
 	command, _, _ = strings.Cut(command, "\n")
-	if got != 1 || !strings.Contains(said.String(), "percent_off, ignore") || command == "" {
-		t.Fatalf("exit %d\n%s", got, &said)
+	if got != 1 || !strings.Contains(values.String(), "percent_off, ignore") || command == "" {
+		t.Fatalf("exit %d\n%s", got, &values)
 	}
 	if pasted := call(t, strings.Fields(command)...); pasted.code != 0 || !strings.Contains(pasted.err, "1 skipped") {
 		t.Error(pasted)
@@ -122,10 +122,10 @@ func TestAPastedCommandShowsWhatItWouldImport(t *testing.T) {
 	})
 	f := func(typed string, code int, want string, flags ...string) {
 		t.Helper()
-		var out, said bytes.Buffer
+		var out, values bytes.Buffer
 		args := append([]string{"import", write(t, "codes.csv", "Code\nNEW\nOLD\n"), "--answers", "0042b"}, flags...)
-		got := run(&app{ctx: t.Context(), out: &out, err: &said, answers: strings.NewReader(typed)}, server.connected(t, args...))
-		if text := said.String() + out.String(); got != code || !strings.Contains(text, want) || strings.Contains(text, "duplicate_found") {
+		got := run(&app{ctx: t.Context(), out: &out, err: &values, stdin: strings.NewReader(typed)}, server.connected(t, args...))
+		if text := values.String() + out.String(); got != code || !strings.Contains(text, want) || strings.Contains(text, "duplicate_found") {
 			t.Errorf("%q: exit %d\n%s", typed, got, text)
 		}
 	}

@@ -31,25 +31,25 @@ func (c *listFlags) run(a *app, list, verb, path string) (err error) {
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
 	hints := func() wire.ImportHints { return wire.ImportHints{Answers: c.Answers, Map: c.Map} }
-	try := trial(func() (*wire.ImportReport, error) { return cl.TryListWith(a.ctx, list, file, hints()) }).from(file)
+	try := dryRunFunc(func() (*wire.ImportReport, error) { return cl.TryListWith(a.ctx, list, file, hints()) }).from(file)
 	return c.importRows(a, cl, try, verb+" "+quoted(path), path, func() (*wire.Accepted, error) { return cl.ImportListWith(a.ctx, list, file, hints()) })
 }
 
 // importRows previews the file at path, or reviews it, sends it and follows its job.
-func (c *listFlags) importRows(a *app, cl *client.Client, try trial, command, path string, send func() (*wire.Accepted, error)) error {
+func (c *listFlags) importRows(a *app, cl *client.Client, try dryRunFunc, command, path string, send func() (*wire.Accepted, error)) error {
 	if err := c.load(); err != nil {
 		return err
 	}
 	try = c.saving(try)
 	if c.DryRun {
-		return tryRows(a, try, command+" --dry-run"+c.flags())
+		return dryRunRows(a, try, command+" --dry-run"+c.flags())
 	}
 	if err := a.review(try, &c.mappingFlags, nil); err != nil {
-		a.sayResuming(err, command+c.flags())
+		a.printResumeCommand(err, command+c.flags())
 		return err
 	}
 	job, err := send()
-	if isRefusedFile(err) && !a.json {
+	if isRejectedFile(err) && !a.json {
 		if r, also := try(); also == nil { // err is reported in any case
 			a.sayUnresolved(r, command+c.flags())
 		}
@@ -57,24 +57,24 @@ func (c *listFlags) importRows(a *app, cl *client.Client, try trial, command, pa
 	if err != nil {
 		return err
 	}
-	if a.tellRead(job); job.Questions != nil && !a.json {
-		a.say("The rows are imported with these questions unanswered:")
-		a.sayQuestions(*job.Questions)
+	if a.printImportNotes(job); job.Questions != nil && !a.json {
+		a.notef("The rows are imported with these questions unanswered:")
+		a.printQuestions(*job.Questions)
 	}
 	return followRows(a, cl, job, path)
 }
 
 // followRows waits for an import job and prints its result.
 func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) error {
-	done, err := follow(a, cl, job.AsyncActionID, "importing")
+	done, err := waitForJob(a, cl, job.AsyncActionID, "importing")
 	if err != nil {
 		return err
 	}
-	rejects, unwritten := "", error(nil)
+	rejects, writeErr := "", error(nil)
 	var by map[string]int64
 	if done.Result.FailedCount > 0 {
 		rejects = path + ".rejects.csv"
-		if by, unwritten = saveRejects(a, cl, done.ID, rejects, false); unwritten != nil {
+		if by, writeErr = saveRejects(a, cl, done.ID, rejects, false); writeErr != nil {
 			rejects = ""
 		}
 	}
@@ -90,23 +90,23 @@ func followRows(a *app, cl *client.Client, job *wire.Accepted, path string) erro
 		t.field("Failed", done.Result.FailedCount-partial)
 		t.field("Rejects file", rejects)
 	}
-	if err := errors.Join(a.show(done, show), unwritten); err != nil {
+	if err := errors.Join(a.show(done, show), writeErr); err != nil {
 		return err
 	}
 	if done.Result.FailedCount > 0 {
-		return errPartly
+		return errPartialFailure
 	}
 	return nil
 }
 
-// tryRows prints a dry run.
-func tryRows(a *app, try trial, command string) error {
+// dryRunRows prints a dry run.
+func dryRunRows(a *app, try dryRunFunc, command string) error {
 	r, err := try()
 	if err != nil {
 		return err
 	}
 	defer a.sayUnresolved(r, command)
-	return showTried(a, r, func(t *table) {
+	return showDryRunReport(a, r, func(t *table) {
 		t.field("Changes", importedRows(r))
 		t.field("Rejected", r.Rows-importedRows(r))
 		for _, one := range r.Objects {
@@ -118,8 +118,8 @@ func tryRows(a *app, try trial, command string) error {
 	})
 }
 
-// tellRead prints how the server interpreted a file and returns the metadata columns.
-func (a *app) tellRead(job *wire.Accepted) (metadata []string) {
+// printImportNotes prints how the server interpreted a file and returns the metadata columns.
+func (a *app) printImportNotes(job *wire.Accepted) (metadata []string) {
 	if job.MetadataColumns != nil {
 		metadata = *job.MetadataColumns
 	}
@@ -127,20 +127,20 @@ func (a *app) tellRead(job *wire.Accepted) (metadata []string) {
 		return metadata
 	}
 	if job.Replayed {
-		a.say("this file was imported before and is not imported twice; showing the earlier result")
+		a.notef("this file was imported before and is not imported twice; showing the earlier result")
 	}
 	if job.Notes != nil {
 		for _, note := range *job.Notes {
-			a.say("%s", note)
+			a.notef("%s", note)
 		}
 	}
 	if job.Campaigns != nil {
-		for _, made := range *job.Campaigns {
-			a.say("created the campaign %s (%s)", made.Name, made.ID)
+		for _, created := range *job.Campaigns {
+			a.notef("created the campaign %s (%s)", created.Name, created.ID)
 		}
 	}
 	if len(metadata) > 0 {
-		a.say("kept as metadata: %s", strings.Join(metadata, ", "))
+		a.notef("kept as metadata: %s", strings.Join(metadata, ", "))
 	}
 	return metadata
 }

@@ -17,7 +17,7 @@ func TestRejectedCustomers(t *testing.T) {
 	})
 	file := write(t, "customers.csv", "source_id\nann\n")
 	r := call(t, server.connected(t, "customers", "import", file)...)
-	if r.code != codeNotDone || !strings.Contains(r.out, file+".rejects.csv") {
+	if r.code != exitFailure || !strings.Contains(r.out, file+".rejects.csv") {
 		t.Errorf("%v", r)
 	}
 	if rejects, err := os.ReadFile(file + ".rejects.csv"); err != nil || string(rejects) != rejectsCSV {

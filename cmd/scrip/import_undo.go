@@ -32,7 +32,7 @@ func (c *importUndoCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	done, err := follow(a, cl, job.AsyncActionID, "deleting")
+	done, err := waitForJob(a, cl, job.AsyncActionID, "deleting")
 	if err != nil {
 		return err
 	}
@@ -40,15 +40,15 @@ func (c *importUndoCmd) Run(a *app) error {
 	if result == nil {
 		result = &wire.AsyncResult{}
 	}
-	var why map[string]string
+	var reason map[string]string
 	if result.FailedCount > 0 && !a.json {
-		why, err = whyLeft(a, cl, job.AsyncActionID)
+		reason, err = skipReasons(a, cl, job.AsyncActionID)
 	}
 	return errors.Join(err, a.show(done, func(t *table) {
 		t.field("Deleted", result.DoneCount)
 		t.field("Not deleted", result.FailedCount)
 		for _, f := range result.Failed {
-			t.row(f.Code, cmp.Or(why[f.Code], f.Reason))
+			t.row(f.Code, cmp.Or(reason[f.Code], f.Reason))
 		}
 		if result.FailedTruncated {
 			t.row("…", "and more; see /v1/async-actions/"+job.AsyncActionID+"/rejects.csv")
@@ -56,18 +56,18 @@ func (c *importUndoCmd) Run(a *app) error {
 	}))
 }
 
-// whyLeft returns the message for each skipped code, since all share one error key.
-func whyLeft(a *app, cl *client.Client, job string) (map[string]string, error) {
+// skipReasons returns the message for each skipped code, since all share one error key.
+func skipReasons(a *app, cl *client.Client, job string) (map[string]string, error) {
 	var text bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, &text); err != nil {
 		return nil, fmt.Errorf("list the codes that were not deleted: %w", err)
 	}
 	rows, err := csv.NewReader(&text).ReadAll()
-	why := make(map[string]string, len(rows))
+	reason := make(map[string]string, len(rows))
 	for _, row := range rows {
 		if len(row) > 3 {
-			why[row[1]] = row[3]
+			reason[row[1]] = row[3]
 		}
 	}
-	return why, err
+	return reason, err
 }

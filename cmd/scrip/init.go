@@ -17,18 +17,18 @@ func (c *initCmd) Run(a *app) error {
 	if err := c.check(); err != nil {
 		return err
 	}
-	warnOfToken(a, c.AppToken, "app-token")
-	log := newLogger(a.err, &c.serverSettings, new(slog.LevelVar), a.terminal)
+	warnLiteralSecret(a, c.AppToken, "app-token")
+	log := newLogger(a.err, &c.serverSettings, new(slog.LevelVar), a.stderrTTY)
 	e, key, err := openEngine(a.ctx, &c.serverSettings, nil, webhooks.NewSender(nil), log, prometheus.NewRegistry(), nil)
 	if err != nil {
 		return err
 	}
-	_, made := e.FirstKey()
+	_, created := e.FirstKey()
 	status := e.Status()
-	if err := errors.Join(e.Close(), keepOwner(c.Data, c.Data)); err != nil {
+	if err := errors.Join(e.Close(), restoreOwner(c.Data, c.Data)); err != nil {
 		return err
 	}
-	if !made {
+	if !created {
 		return errors.New("the data directory " + c.Data + " already exists")
 	}
 	out := struct {

@@ -30,17 +30,17 @@ func (c *jobsListCmd) Run(a *app) error {
 	return a.show(list.Data, func(t *table) {
 		t.row("ID", "JOB", "STATUS", "PERCENT", "SINCE", "CAMPAIGN", "WAIT REASON")
 		for _, j := range list.Data {
-			t.row(j.ID, j.Type, jobStatus(&j), j.Progress, j.CreatedAt, j.Campaign, inShort(j.WaitsFor))
+			t.row(j.ID, j.Type, jobStatus(&j), j.Progress, j.CreatedAt, j.Campaign, firstSentence(j.WaitsFor))
 		}
 	})
 }
 
-// inShort returns the first sentence of an error's details.
-func inShort(said string) string {
-	if _, details, ok := strings.Cut(said, " ("); ok {
-		said = strings.TrimSuffix(details, ")")
+// firstSentence returns the first sentence of an error's details.
+func firstSentence(msg string) string {
+	if _, details, ok := strings.Cut(msg, " ("); ok {
+		msg = strings.TrimSuffix(details, ")")
 	}
-	first, _, _ := strings.Cut(said, ". ")
+	first, _, _ := strings.Cut(msg, ". ")
 	return strings.TrimSuffix(first, ".")
 }
 
@@ -66,11 +66,11 @@ func (c *jobsCancelCmd) Run(a *app) error {
 	if _, err := cl.CancelJob(a.ctx, c.Job); err != nil {
 		return err
 	}
-	ctx, cancel := a.patience()
+	ctx, cancel := a.waitContext()
 	defer cancel()
 	over, err := cl.Wait(ctx, c.Job, nil)
 	if over == nil {
-		return stillRuns(ctx, "job", c.Job, err)
+		return wrapWaitError(ctx, "job", c.Job, err)
 	}
 	result := over.Result
 	if result == nil {

@@ -10,19 +10,19 @@ import (
 func TestJobsAreListedWithTheirCampaign(t *testing.T) {
 	server := newFake(t, map[string]reply{"GET /v1/async-actions?limit=20": done(`{"object":"list","data_ref":"async_actions","total":1,"async_actions":[
 		{"id":"aa_1","type":"VOUCHERS.IMPORT_CSV","status":"DONE","progress":100,"campaign":"Summer","created_at":"2026-06-01T00:00:00.000Z"}]}`)})
-	if r := call(t, server.connected(t, "jobs", "ls")...); r.code != codeDone || !strings.Contains(r.out, "Summer") {
+	if r := call(t, server.connected(t, "jobs", "ls")...); r.code != exitOK || !strings.Contains(r.out, "Summer") {
 		t.Errorf("%+v", r)
 	}
 }
 
 // Without this a job that stands still for a day looks like one that is slow.
-func TestTheListOfJobsSaysWhyOneWaits(t *testing.T) {
+func TestJobListShowsWaitReason(t *testing.T) {
 	server := newFake(t, map[string]reply{"GET /v1/async-actions?limit=20": done(`{"object":"list","data_ref":"async_actions","total":2,"async_actions":[
 		{"id":"aa_1","type":"VOUCHERS.DELETE","status":"IN_PROGRESS","progress":5,"created_at":"2026-06-01T00:00:00.000Z",
 		 "waits_for":"capacity: A limit of the system is reached. (The memory is full. The rest is deleted later.)"},
 		{"id":"aa_2","type":"VOUCHERS.DELETE","status":"IN_PROGRESS","progress":5,"created_at":"2026-06-01T00:00:00.000Z","waits_for":"disk_full: The disk is full."}]}`)})
 	r := call(t, server.connected(t, "jobs", "ls")...)
-	if r.code != codeDone || !strings.Contains(r.out, "  The memory is full\n") || !strings.Contains(r.out, "  disk_full: The disk is full\n") {
+	if r.code != exitOK || !strings.Contains(r.out, "  The memory is full\n") || !strings.Contains(r.out, "  disk_full: The disk is full\n") {
 		t.Errorf("%+v", r)
 	}
 }
@@ -38,7 +38,7 @@ func TestTimeoutEndsTheWaitForAJob(t *testing.T) {
 	f := func(left string, args ...string) {
 		t.Helper()
 		r := call(t, server.connected(t, append(args, "--timeout", "300ms")...)...)
-		if r.code != codeNotDone || !strings.Contains(r.err, left+" continues on the server") {
+		if r.code != exitFailure || !strings.Contains(r.err, left+" continues on the server") {
 			t.Errorf("%v: %+v", args, r)
 		}
 	}

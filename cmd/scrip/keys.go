@@ -27,13 +27,13 @@ type keysCreateCmd struct {
 
 	Scope   []string `help:"Restrict the key to a scope, such as offers or offers:read. Repeatable. Defaults to everything the role allows." placeholder:"AREA"`
 	Network []string `help:"Restrict the key to a network, such as 192.0.2.0/24. Repeatable. Defaults to any network." placeholder:"CIDR"`
-	Expires when     `help:"Last valid day (2027-01-31) or expiration time (2027-01-31T12:00:00Z)." placeholder:"TIME"`
+	Expires timeFlag `help:"Last valid day (2027-01-31) or expiration time (2027-01-31T12:00:00Z)." placeholder:"TIME"`
 
 	Offline bool   `help:"Create the key directly in a stopped server's data directory, to recover access."`
 	ByOps   bool   `help:"Create the key through the ops port, to recover access to a running server or cluster."`
 	Ops     string `help:"Ops URL. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
 
-	opsProof
+	opsAuth
 }
 
 func (c *keysCreateCmd) request() *wire.APIKeyCreate {
@@ -75,28 +75,28 @@ func (c *keysRotateCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	if err := c.keep(a, key); err != nil {
+	if err := c.save(a, key); err != nil {
 		return errors.Join(a.showKey(key), err) // the token cannot be retrieved later
 	}
 	return a.showKey(key)
 }
 
-// keep updates the credentials file if it holds this key, since the next rotation revokes the old
+// save updates the credentials file if it holds this key, since the next rotation revokes the old
 // token.
-func (c *keysRotateCmd) keep(a *app, key *wire.APIKey) error {
-	kept, ok, err := usableCredentials(c.Data)
-	if err != nil || !ok || kept.AppID != key.AppID || key.Secret == "" {
+func (c *keysRotateCmd) save(a *app, key *wire.APIKey) error {
+	stored, ok, err := usableCredentials(c.Data)
+	if err != nil || !ok || stored.AppID != key.AppID || key.Secret == "" {
 		return err
 	}
-	if c.Server != "" && !kept.isFor(c.Server) {
-		a.say("scrip: %s/%s has a key %s for %s and was not changed", c.Data, credentialsFile, key.AppID, kept.URL)
+	if c.Server != "" && !stored.isFor(c.Server) {
+		a.notef("scrip: %s/%s has a key %s for %s and was not changed", c.Data, credentialsFile, key.AppID, stored.URL)
 		return nil
 	}
-	kept.AppToken = key.Secret
-	if err := saveCredentials(c.Data, kept, os.Rename); err != nil {
+	stored.AppToken = key.Secret
+	if err := saveCredentials(c.Data, stored, os.Rename); err != nil {
 		return err
 	}
-	a.say("scrip: %s/%s has the new token", c.Data, credentialsFile)
+	a.notef("scrip: %s/%s has the new token", c.Data, credentialsFile)
 	return nil
 }
 

@@ -24,17 +24,17 @@ func (c *keysCreateCmd) offline(a *app) (err error) {
 		return fmt.Errorf("a server is using %s: stop it first, or use --by-ops instead of --offline", c.Data)
 	}
 	if err != nil {
-		return withAccess(err, c.Data)
+		return withPermissionHint(err, c.Data)
 	}
-	defer func() { err = errors.Join(err, ring.Close(), keepOwner(c.Data, c.Data)) }()
+	defer func() { err = errors.Join(err, ring.Close(), restoreOwner(c.Data, c.Data)) }()
 	key, err := ring.Create(a.ctx, c.request())
 	if err != nil {
 		return err
 	}
-	opens := func(kept credentials) bool {
-		return ring.Opens(engine.Credentials{AppID: kept.AppID, AppToken: kept.AppToken})
+	opens := func(stored credentials) bool {
+		return ring.Opens(engine.Credentials{AppID: stored.AppID, AppToken: stored.AppToken})
 	}
-	return errors.Join(a.showKey(key), c.keep(a, opens, key)) // the token cannot be retrieved later
+	return errors.Join(a.showKey(key), c.save(a, opens, key)) // the token cannot be retrieved later
 }
 
 // byOps creates a key through the ops port, which can already grant console access.
@@ -42,12 +42,12 @@ func (c *keysCreateCmd) byOps(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
 	key := new(wire.APIKey)
-	ops := opsConnection{Ops: c.Ops, Data: c.Data, opsProof: c.opsProof}
+	ops := opsConnection{Ops: c.Ops, Data: c.Data, opsAuth: c.opsAuth}
 	asked := url.Values{"name": {c.Name}, "role": {c.Role}, "scope": c.Scope, "network": c.Network}
 	if c.Expires != 0 {
 		asked.Set("expires", wire.Time(c.Expires).String())
 	}
-	if err := ops.ask(ctx, http.MethodPost, "/access-key", asked, key); err != nil {
+	if err := ops.call(ctx, http.MethodPost, "/access-key", asked, key); err != nil {
 		return err
 	}
 	opens := func(credentials) bool {
@@ -59,23 +59,23 @@ func (c *keysCreateCmd) byOps(a *app) error {
 		_, err = cl.Keys(ctx, client.Page{Limit: 1})
 		return !client.Is(err, wire.KeyUnauthorized) // other errors do not show that the key is invalid
 	}
-	return errors.Join(a.showKey(key), c.keep(a, opens, key))
+	return errors.Join(a.showKey(key), c.save(a, opens, key))
 }
 
-// keep saves an unrestricted ADMIN key to the credentials file, unless the stored key is valid.
-func (c *keysCreateCmd) keep(a *app, opens func(credentials) bool, key *wire.APIKey) error {
-	kept, ok, err := usableCredentials(c.Data)
+// save saves an unrestricted ADMIN key to the credentials file, unless the stored key is valid.
+func (c *keysCreateCmd) save(a *app, opens func(credentials) bool, key *wire.APIKey) error {
+	stored, ok, err := usableCredentials(c.Data)
 	if err != nil {
 		return err
 	}
-	if key.Role != engine.RoleAdmin || key.Scopes != nil || key.Networks != nil || ok && opens(kept) {
+	if key.Role != engine.RoleAdmin || key.Scopes != nil || key.Networks != nil || ok && opens(stored) {
 		return nil
 	}
-	kept.AppID, kept.AppToken = key.AppID, key.Secret
-	if err := saveCredentials(c.Data, kept, os.Rename); err != nil {
+	stored.AppID, stored.AppToken = key.AppID, key.Secret
+	if err := saveCredentials(c.Data, stored, os.Rename); err != nil {
 		return err
 	}
-	a.say("scrip: %s/%s has the new key", c.Data, credentialsFile)
+	a.notef("scrip: %s/%s has the new key", c.Data, credentialsFile)
 	return nil
 }
 
@@ -85,7 +85,7 @@ func (c *keysEndTokensCmd) Run(a *app) error {
 	var done struct {
 		Changed bool `json:"changed"`
 	}
-	if err := c.ask(a.ctx, http.MethodPost, "/signing-key", nil, &done); err != nil {
+	if err := c.call(a.ctx, http.MethodPost, "/signing-key", nil, &done); err != nil {
 		return err
 	}
 	return a.show(done, func(t *table) { t.field("Bearer tokens", "revoked; new tokens are signed with a new key") })

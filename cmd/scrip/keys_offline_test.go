@@ -14,11 +14,11 @@ func TestAKeyIsMadeInAStoppedDirectory(t *testing.T) {
 	create := func(role string) result {
 		return call(t, "keys", "create", "--offline", "--role", role, "--data", dir)
 	}
-	if r := create("ADMIN"); r.code == codeDone || !strings.Contains(r.err, "is not a data directory") {
+	if r := create("ADMIN"); r.code == exitOK || !strings.Contains(r.err, "is not a data directory") {
 		t.Errorf("where there is none: %v", r)
 	}
 	s := serveOn(t, dir, dir)
-	if r := create("ADMIN"); r.code == codeDone || !strings.Contains(r.err, "stop it first") {
+	if r := create("ADMIN"); r.code == exitOK || !strings.Contains(r.err, "stop it first") {
 		t.Errorf("beside a server: %v", r)
 	}
 	first, _, err := readCredentials(dir)
@@ -28,21 +28,21 @@ func TestAKeyIsMadeInAStoppedDirectory(t *testing.T) {
 	byOps := func(data string) result {
 		return call(t, "keys", "create", "--by-ops", "--role", "ADMIN", "--data", data, "--ops", first.OpsURL, "--server", s.url)
 	}
-	if r := byOps(dir); r.code != codeDone || strings.Contains(r.err, "has the new key") {
+	if r := byOps(dir); r.code != exitOK || strings.Contains(r.err, "has the new key") {
 		t.Errorf("at a server, with a key that opens it: %v", r)
 	}
 	elsewhere := t.TempDir()
-	if r := byOps(elsewhere); r.code != codeDone || !strings.Contains(r.err, "has the new key") {
+	if r := byOps(elsewhere); r.code != exitOK || !strings.Contains(r.err, "has the new key") {
 		t.Errorf("at a server, without a key: %v", r)
 	}
-	if r := call(t, "keys", "ls", "--data", elsewhere, "--server", s.url); r.code != codeDone {
+	if r := call(t, "keys", "ls", "--data", elsewhere, "--server", s.url); r.code != exitOK {
 		t.Errorf("the new key opens nothing: %v", r)
 	}
-	if r := call(t, "keys", "end-tokens", "--data", dir, "--ops", first.OpsURL); r.code != codeDone {
+	if r := call(t, "keys", "end-tokens", "--data", dir, "--ops", first.OpsURL); r.code != exitOK {
 		t.Error(r)
 	}
 	s.stop(t)
-	if r := create("ADMIN"); r.code != codeDone || strings.Contains(r.err, "has the new key") {
+	if r := create("ADMIN"); r.code != exitOK || strings.Contains(r.err, "has the new key") {
 		t.Errorf("with a key that opens it: %v", r)
 	}
 	if err := os.Remove(filepath.Join(dir, credentialsFile)); err != nil {
@@ -53,7 +53,7 @@ func TestAKeyIsMadeInAStoppedDirectory(t *testing.T) {
 		if err := os.WriteFile(cut, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if r := create("ADMIN"); r.code != codeDone || !strings.Contains(r.err, "has the new key") {
+		if r := create("ADMIN"); r.code != exitOK || !strings.Contains(r.err, "has the new key") {
 			t.Errorf("over %q: %v", text, r)
 		}
 	}
@@ -61,7 +61,7 @@ func TestAKeyIsMadeInAStoppedDirectory(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, role := range []string{"USER", "ADMIN"} {
-		if r := create(role); r.code != codeDone || strings.Contains(r.err, "has the new key") != (role == "ADMIN") {
+		if r := create(role); r.code != exitOK || strings.Contains(r.err, "has the new key") != (role == "ADMIN") {
 			t.Errorf("%s: %v", role, r)
 		}
 	}

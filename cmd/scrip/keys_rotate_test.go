@@ -8,7 +8,7 @@ import (
 )
 
 // Without this the second rotation after a leak shuts the command line out of its own server.
-func TestRotatingTheKeptKeyKeepsTheWayIn(t *testing.T) {
+func TestRotationUpdatesCredentials(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	s := serveOn(t, dir, dir)
@@ -17,11 +17,11 @@ func TestRotatingTheKeptKeyKeepsTheWayIn(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 3 {
-		if r := call(t, "keys", "rotate", first.AppID, "--data", dir); r.code != codeDone || !strings.Contains(r.err, "has the new token") {
+		if r := call(t, "keys", "rotate", first.AppID, "--data", dir); r.code != exitOK || !strings.Contains(r.err, "has the new token") {
 			t.Fatal(r)
 		}
 	}
-	if r := call(t, "keys", "ls", "--data", dir, "--server", s.url); r.code != codeDone {
+	if r := call(t, "keys", "ls", "--data", dir, "--server", s.url); r.code != exitOK {
 		t.Error(r)
 	}
 	s.stop(t)
@@ -32,8 +32,8 @@ func TestRotatingTheKeptKeyKeepsTheWayIn(t *testing.T) {
 	}
 	again := serveOn(t, dir, dir)
 	again.stop(t)
-	if said := strings.Join(again.said, ""); strings.Contains(said, credentialsFile) || !strings.Contains(again.err.String(), "is no longer valid") {
-		t.Errorf("%s\n%s", said, again.err.String())
+	if values := strings.Join(again.said, ""); strings.Contains(values, credentialsFile) || !strings.Contains(again.err.String(), "is no longer valid") {
+		t.Errorf("%s\n%s", values, again.err.String())
 	}
 }
 

@@ -47,9 +47,9 @@ func (c *keysShopCmd) Run(a *app) error {
 	if key.Secret == "" { // replayed responses omit it
 		return fmt.Errorf("the key %s was created, but its token was lost in transit: revoke it and rerun this command", key.ID)
 	}
-	a.say("scrip: the key %s is for the project %s, whose currency is %s. Its token will not be shown again", key.ID, project.Name, project.Currency)
+	a.notef("scrip: the key %s is for the project %s, whose currency is %s. Its token will not be shown again", key.ID, project.Name, project.Currency)
 	if !project.CancelRollsBack {
-		a.say("scrip: connectors roll back the redemptions of cancelled orders. In a custom checkout, roll them back yourself or enable cancel_rolls_back in the project settings")
+		a.notef("scrip: connectors roll back the redemptions of cancelled orders. In a custom checkout, roll them back yourself or enable cancel_rolls_back in the project settings")
 	}
 	first, _, _ := strings.Cut(asked.URL, ",")
 	env := shopEnvironment{strings.TrimSuffix(cmp.Or(c.URL, first), "/"), key.AppID, key.Secret}

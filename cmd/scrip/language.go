@@ -62,8 +62,8 @@ func (c *languageCheckCmd) Run(a *app) error {
 	}{l.Tag, l.Name, append([]string{}, l.Unfit...), append([]string{}, l.Missing...)}
 	err = a.show(found, func(t *table) {
 		t.field("Language", l.Tag+", "+l.Name)
-		for _, why := range l.Unfit {
-			t.field("Skipped", why)
+		for _, reason := range l.Unfit {
+			t.field("Skipped", reason)
 		}
 		if !c.Missing {
 			t.field("Missing", len(l.Missing))

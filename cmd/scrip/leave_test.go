@@ -32,19 +32,19 @@ func TestAStoppingServerServesUntilOthersHaveNoticed(t *testing.T) {
 			t.Errorf("%v: %v, want exit %d and %q", args, r, want, text)
 		}
 	}
-	f(codeDone, "App token", "keys", "create", "--name", "till") // a change, on a new connection
+	f(exitOK, "App token", "keys", "create", "--name", "till") // a change, on a new connection
 	for t.Context().Err() == nil && !strings.Contains(call(t, "status", "--data", dir).err, "not ready: draining") {
 	}
-	f(codeDone, "App token", "keys", "create", "--name", "till 2")
+	f(exitOK, "App token", "keys", "create", "--name", "till 2")
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	go func() { // a second one counts only when it can be no echo of the first
 		for ctx.Err() == nil {
 			_ = p.cmd.Process.Signal(syscall.SIGTERM) // fails when it has ended
-			time.Sleep(signalEcho / 10)               // sleep: passing time makes it a second signal
+			time.Sleep(signalDebounce / 10)           // sleep: passing time makes it a second signal
 		}
 	}()
-	if code := p.end(t); code == codeDone {
+	if code := p.end(t); code == exitOK {
 		t.Error("the second signal was taken for the first")
 	}
 }
@@ -68,7 +68,7 @@ func (p *process) pause(t *testing.T) {
 }
 
 // Without it a code is used when a server that stood still goes on, long after its client has hung up (P5).
-func TestAServerThatStoodStillDoesNotBeginWhatWaited(t *testing.T) {
+func TestStalledServerDropsExpiredRequests(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	server, line := serveDemo(t, dir)
@@ -92,13 +92,13 @@ func TestAServerThatStoodStillDoesNotBeginWhatWaited(t *testing.T) {
 	}
 	time.Sleep(2 * time.Second) // sleep: passing time is the subject
 	server.signal(t, syscall.SIGCONT)
-	answer, err := http.ReadResponse(bufio.NewReader(conn), nil)
+	resp, err := http.ReadResponse(bufio.NewReader(conn), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	text, err := io.ReadAll(answer.Body)
-	if err = errors.Join(err, answer.Body.Close()); err != nil || answer.StatusCode != 503 || !strings.Contains(string(text), wire.NotDone) {
-		t.Errorf("%s %s, %v", answer.Status, text, err)
+	text, err := io.ReadAll(resp.Body)
+	if err = errors.Join(err, resp.Body.Close()); err != nil || resp.StatusCode != 503 || !strings.Contains(string(text), wire.NotDone) {
+		t.Errorf("%s %s, %v", resp.Status, text, err)
 	}
 	if status, body := paste(t, line); status != 200 {
 		t.Errorf("the code was used, or cannot be: %d %s", status, body)

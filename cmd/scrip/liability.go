@@ -11,10 +11,10 @@ import (
 
 type liabilityCmd struct {
 	connection
-	Campaign string `help:"Filter by campaign name or ID." placeholder:"NAME"`
-	From     when   `help:"Start date (2026-11-01) or time. Defaults to before the first card was issued." placeholder:"TIME"`
-	To       when   `help:"End date or time, exclusive. Defaults to now." placeholder:"TIME"`
-	Cards    string `help:"Write each card's closing balance to this CSV file, escaped for spreadsheets. Use - for unescaped standard output." placeholder:"FILE"`
+	Campaign string   `help:"Filter by campaign name or ID." placeholder:"NAME"`
+	From     timeFlag `help:"Start date (2026-11-01) or time. Defaults to before the first card was issued." placeholder:"TIME"`
+	To       timeFlag `help:"End date or time, exclusive. Defaults to now." placeholder:"TIME"`
+	Cards    string   `help:"Write each card's closing balance to this CSV file, escaped for spreadsheets. Use - for unescaped standard output." placeholder:"FILE"`
 }
 
 // Run prints the outstanding gift card liability and its movements.

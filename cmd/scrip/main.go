@@ -24,13 +24,13 @@ func main() {
 	info, _ := debug.ReadBuildInfo()
 	version = versionOf(version, info)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, func() { time.AfterFunc(signalEcho, stop) })
+	context.AfterFunc(ctx, func() { time.AfterFunc(signalDebounce, stop) })
 	os.Exit(run(newApp(ctx, os.Stdout, os.Stderr), os.Args[1:]))
 }
 
-// signalEcho is the window for ignoring duplicate signals, as some supervisors signal both process
+// signalDebounce is the window for ignoring duplicate signals, as some supervisors signal both process
 // and group. A later signal kills the process.
-const signalEcho = time.Second
+const signalDebounce = time.Second
 
 // grammar is the command line. Kong reads it by reflection.
 type grammar struct {
@@ -136,7 +136,7 @@ func run(a *app, args []string) (code int) {
 	}()
 	if os.Getenv("COMP_LINE") != "" {
 		kongplete.Complete(l.parser) // ends through kong.Exit
-		return codeDone
+		return exitOK
 	}
 	if len(args) > 0 && args[0] == "help" { // as in go and git
 		args = append(args[1:len(args):len(args)], "--help")
@@ -144,14 +144,14 @@ func run(a *app, args []string) (code int) {
 	ctx, err := l.parser.Parse(args)
 	a.json = l.grammar.Output == "json"
 	if err != nil {
-		return a.fail(usage(l.otherWay(inWords(err, args), args)))
+		return a.fail(usage(l.suggestCommand(explainParseError(err, args), args)))
 	}
 	a.parsed, a.files = ctx, &l.files
-	a.warnOfVariables(l.parser.Model, os.Environ())
+	a.warnUnknownEnv(l.parser.Model, os.Environ())
 	if l.grammar.Ask != "" {
 		a.ctx = client.Asking(a.ctx, l.grammar.Ask)
 	}
-	return a.fail(l.otherWay(withWayToAsk(ctx.Run(a)), args))
+	return a.fail(l.suggestCommand(withApprovalHint(ctx.Run(a)), args))
 }
 
 // helpColumns is where help is wrapped on a wide terminal, so that it stays

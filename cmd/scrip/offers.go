@@ -24,11 +24,11 @@ func (c *offersCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	answer, err := cl.Qualify(a.ctx, req)
+	resp, err := cl.Qualify(a.ctx, req)
 	if err != nil {
 		return err
 	}
-	return a.show(answer, func(t *table) { showOffers(t, answer) })
+	return a.show(resp, func(t *table) { showOffers(t, resp) })
 }
 
 func showOffers(t *table, q *wire.Qualification) {

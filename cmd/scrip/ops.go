@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// opsAnswerBytesMax fits the status of the largest number of shards many times
+	// opsResponseBytesMax fits the status of the largest number of shards many times
 	// over.
-	opsAnswerBytesMax = 4 << 20
+	opsResponseBytesMax = 4 << 20
 	// opsTimeout applies to requests served from memory. Backups scale with the data and have no
 	// timeout.
 	opsTimeout = 15 * time.Second
@@ -54,7 +54,7 @@ func (c *opsConnection) token(base string) (string, error) {
 }
 
 // certificate loads the TLS client certificate, if configured.
-func (p *opsProof) certificate() (*tls.Config, error) {
+func (p *opsAuth) certificate() (*tls.Config, error) {
 	if p.OpsClientCert == "" && p.OpsClientKey == "" {
 		return nil, nil
 	}
@@ -65,8 +65,8 @@ func (p *opsProof) certificate() (*tls.Config, error) {
 	return &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{own}}, nil
 }
 
-// ask sends an ops request and decodes the JSON response. Connection errors map to unavailable.
-func (c *opsConnection) ask(ctx context.Context, method, path string, query url.Values, into any) error {
+// call sends an ops request and decodes the JSON response. Connection errors map to unavailable.
+func (c *opsConnection) call(ctx context.Context, method, path string, query url.Values, into any) error {
 	body, err := c.fetch(ctx, method, path, query)
 	if err != nil {
 		return err
@@ -107,7 +107,7 @@ func (c *opsConnection) fetch(ctx context.Context, method, path string, query ur
 		return nil, unreachable(err)
 	}
 	defer resp.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(resp.Body, opsAnswerBytesMax))
+	body, err := io.ReadAll(io.LimitReader(resp.Body, opsResponseBytesMax))
 	if err != nil {
 		return nil, unreachable(err)
 	}

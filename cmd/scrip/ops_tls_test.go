@@ -14,7 +14,7 @@ import (
 
 // Without it: whoever has read the token in a file or a log can do all that operators can, or probes and scrapers stop when
 // certificates are asked for, or an authority that was replaced still opens the port.
-func TestTheOperatorsPortAsksForCertificates(t *testing.T) {
+func TestOpsRequiresClientCertificates(t *testing.T) {
 	dir := t.TempDir()
 	own, clients, others := certtest.NewCA(t), certtest.NewCA(t), certtest.NewCA(t)
 	authority := filepath.Join(dir, "clients.crt")
@@ -52,19 +52,19 @@ func TestTheOperatorsPortAsksForCertificates(t *testing.T) {
 			t.Errorf("%v: %v", more, r)
 		}
 	}
-	runs(codeNotAllowed, "--data", data)
-	runs(codeDone, "--data", data, "--ops-client-cert", known, "--ops-client-key", knownKey)
-	runs(codeNotAllowed, "--data", dir, "--ops", local.OpsURL, "--ops-client-cert", known, "--ops-client-key", knownKey) // and no token
-	runs(codeUsage, "--data", data, "--ops-client-cert", known)
-	if r := call(t, "status", "--data", data, "--ops-client-cert", stranger, "--ops-client-key", strangerKey); r.code == codeDone {
+	runs(exitUnauthorized, "--data", data)
+	runs(exitOK, "--data", data, "--ops-client-cert", known, "--ops-client-key", knownKey)
+	runs(exitUnauthorized, "--data", dir, "--ops", local.OpsURL, "--ops-client-cert", known, "--ops-client-key", knownKey) // and no token
+	runs(exitUsage, "--data", data, "--ops-client-cert", known)
+	if r := call(t, "status", "--data", data, "--ops-client-cert", stranger, "--ops-client-key", strangerKey); r.code == exitOK {
 		t.Error("a certificate of another authority opens the port")
 	}
 	put(authority, others.PEM())
 	s.signal(t, syscall.SIGHUP)
 	s.err.await(t, 0, "configuration reloaded")
-	runs(codeDone, "--data", data, "--ops-client-cert", stranger, "--ops-client-key", strangerKey)
+	runs(exitOK, "--data", data, "--ops-client-cert", stranger, "--ops-client-key", strangerKey)
 	s.signal(t, syscall.SIGTERM)
-	if code := s.end(t); code != codeDone {
+	if code := s.end(t); code != exitOK {
 		t.Errorf("it ends with %d", code)
 	}
 }

@@ -14,9 +14,9 @@ func (s *server) guardOps(token string) {
 	s.ops.Guard(token)
 }
 
-// takeOpsToken applies --ops-token. Directories created without a token stay unauthenticated, for
+// applyOpsToken applies --ops-token. Directories created without a token stay unauthenticated, for
 // existing scripts.
-func (s *server) takeOpsToken() error {
+func (s *server) applyOpsToken() error {
 	token, err := s.settings.OpsToken.reveal("ops-token")
 	if err != nil {
 		return usage(err)

@@ -10,7 +10,7 @@ import (
 
 // Without this the operators' port of a package lets in whoever reaches it, its owner cannot use it, or an upgrade
 // stops the scripts of a server that asked for no token.
-func TestTheTokenOfTheOperatorsPort(t *testing.T) {
+func TestOpsToken(t *testing.T) {
 	t.Parallel()
 	serve := func(dir string, more ...string) (ops string, stop func()) {
 		t.Helper()
@@ -22,7 +22,7 @@ func TestTheTokenOfTheOperatorsPort(t *testing.T) {
 		return local.OpsURL, func() {
 			t.Helper()
 			s.signal(t, syscall.SIGINT)
-			if code := s.end(t); code != codeDone {
+			if code := s.end(t); code != exitOK {
 				t.Errorf("it ends with %d", code)
 			}
 		}
@@ -49,8 +49,8 @@ func TestTheTokenOfTheOperatorsPort(t *testing.T) {
 	for range 2 { // the second start keeps the token
 		ops, stop := serve(dir, "--ops-token", "auto")
 		asks(ops, 401)
-		runs(codeDone, "--data", dir)
-		runs(codeNotAllowed, "--data", t.TempDir(), "--ops", ops)
+		runs(exitOK, "--data", dir)
+		runs(exitUnauthorized, "--data", t.TempDir(), "--ops", ops)
 		stop()
 	}
 	if err := os.Remove(filepath.Join(dir, credentialsFile)); err != nil { // as in a restored directory
@@ -58,7 +58,7 @@ func TestTheTokenOfTheOperatorsPort(t *testing.T) {
 	}
 	ops, stop := serve(dir, "--ops-token", "auto")
 	asks(ops, 401)
-	runs(codeDone, "--data", dir)
+	runs(exitOK, "--data", dir)
 	stop()
 	file := filepath.Join(t.TempDir(), "token")
 	if err := os.WriteFile(file, []byte("a-token-of-more-than-25-characters\n"), 0o600); err != nil {
@@ -73,13 +73,13 @@ func TestTheTokenOfTheOperatorsPort(t *testing.T) {
 	stop()
 	ops, stop = serve(old, "--ops-token", "@"+file)
 	asks(ops, 401)
-	runs(codeDone, "--ops", ops, "--ops-token", "@"+file)
+	runs(exitOK, "--ops", ops, "--ops-token", "@"+file)
 	stop()
 	for _, text := range []string{"", "short"} { // an emptied file would open the port to everybody
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if r := call(t, "serve", "--data", old, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--ops-token", "@"+file); r.code != codeUsage {
+		if r := call(t, "serve", "--data", old, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0", "--ops-token", "@"+file); r.code != exitUsage {
 			t.Errorf("%q: %v", text, r)
 		}
 	}

@@ -2,5 +2,5 @@
 
 package main
 
-// keepOwner is a no-op without Unix file ownership.
-func keepOwner(_, _ string) error { return nil }
+// restoreOwner is a no-op without Unix file ownership.
+func restoreOwner(_, _ string) error { return nil }

@@ -10,9 +10,9 @@ import (
 	"syscall"
 )
 
-// keepOwner chowns root's files under path to the data directory's owner, so the service still
+// restoreOwner chowns root's files under path to the data directory's owner, so the service still
 // starts after `sudo scrip keys rotate`. Permission errors are ignored.
-func keepOwner(data, path string) error {
+func restoreOwner(data, path string) error {
 	if os.Geteuid() != 0 {
 		return nil
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // Without it somebody who does not want the list of failed rows, and names /dev/null for it, replaces that for the whole machine.
-func TestWhatIsNoFileIsWrittenTo(t *testing.T) {
+func TestSpecialFilesAreWrittenInPlace(t *testing.T) {
 	pipe := filepath.Join(t.TempDir(), "pipe")
 	if err := syscall.Mkfifo(pipe, 0o600); err != nil {
 		t.Fatal(err)
@@ -22,7 +22,7 @@ func TestWhatIsNoFileIsWrittenTo(t *testing.T) {
 		}
 		read <- string(text)
 	}()
-	if err := placeFile(pipe, []byte("rows"), os.Rename); err != nil {
+	if err := writeFileAtomic(pipe, []byte("rows"), os.Rename); err != nil {
 		t.Fatal(err)
 	}
 	if got := <-read; got != "rows" {

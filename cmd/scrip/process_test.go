@@ -237,21 +237,21 @@ func TestFromTheFirstStartToTheSecond(t *testing.T) {
 	verbs(t, dir)
 
 	second := start(t, nil, "serve", "--data", dir, "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0")
-	if code := second.end(t); code != codeNotDone || second.err.String() != "scrip: another process is using the data directory "+dir+"\n" || len(second.said) != 0 {
+	if code := second.end(t); code != exitFailure || second.err.String() != "scrip: another process is using the data directory "+dir+"\n" || len(second.said) != 0 {
 		t.Errorf("a second process: exit %d, %q, %q", code, second.said, second.err.String())
 	}
 
 	server.signal(t, syscall.SIGINT)
 	_ = server.cmd.Process.Signal(syscall.SIGINT) // the echo of a supervisor; too late is fine
-	if code := server.end(t); code != codeDone || !strings.Contains(server.err.String(), `"msg":"stopped"`) {
+	if code := server.end(t); code != exitOK || !strings.Contains(server.err.String(), `"msg":"stopped"`) {
 		t.Fatalf("after Ctrl-C: exit %d\n%s", code, server.err.String())
 	}
-	if r := call(t, "redeem", "SUMMER15", "--data", dir); r.code != codeUnavailable {
+	if r := call(t, "redeem", "SUMMER15", "--data", dir); r.code != exitUnavailable {
 		t.Errorf("with the server down: %v", r)
 	}
 
 	server, again := serveDemo(t, dir)
-	if r := call(t, "redeem", "summer15", "--customer", "ann", "--data", dir); r.code != codeRefused || !strings.Contains(r.err, wire.KeyQuantityExceeded) {
+	if r := call(t, "redeem", "summer15", "--customer", "ann", "--data", dir); r.code != exitDeclined || !strings.Contains(r.err, wire.KeyQuantityExceeded) {
 		t.Errorf("what was redeemed before the stop: %v", r)
 	}
 	if code := codeIn(line); strings.Contains(again, code) {
@@ -261,7 +261,7 @@ func TestFromTheFirstStartToTheSecond(t *testing.T) {
 		t.Errorf("the line of the second start: %d %s", status, body)
 	}
 	server.signal(t, syscall.SIGTERM)
-	if code := server.end(t); code != codeDone {
+	if code := server.end(t); code != exitOK {
 		t.Errorf("after SIGTERM: exit %d\n%s", code, server.err.String())
 	}
 }
@@ -281,26 +281,26 @@ func verbs(t *testing.T, dir string) {
 			t.Errorf("%v: %v, want exit %d and %q", args, r, want, text)
 		}
 	}
-	f(codeDone, "redeemed", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
-	f(codeDone, "already redeemed with this key", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
-	f(codeRefused, wire.KeyIdempotencyKeyConflict, "redeem", "summer15", "--customer", "ann", "--amount", "1", "--key", "k-1")
-	f(codeRefused, wire.KeyVoucherExpired, "redeem", "EARLYBIRD-2025")
-	f(codeNotFound, wire.KeyNotFound, "redeem", "no-such-code")
-	f(codeDone, "voucher_expired", "explain", "EARLYBIRD-2025")
-	f(codeDone, "1 of 10000 uses", "voucher", "SUMMER15")
-	f(codeDone, "redemption.succeeded", "events", "--limit", "0")
-	f(codeDone, "shard-0", "status")
-	f(codeDone, "App token", "keys", "create", "--name", "till")
-	f(codeDone, "till", "keys", "ls")
+	f(exitOK, "redeemed", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
+	f(exitOK, "already redeemed with this key", "redeem", "summer15", "--customer", "ann", "--amount", "100000", "--key", "k-1")
+	f(exitDeclined, wire.KeyIdempotencyKeyConflict, "redeem", "summer15", "--customer", "ann", "--amount", "1", "--key", "k-1")
+	f(exitDeclined, wire.KeyVoucherExpired, "redeem", "EARLYBIRD-2025")
+	f(exitNotFound, wire.KeyNotFound, "redeem", "no-such-code")
+	f(exitOK, "voucher_expired", "explain", "EARLYBIRD-2025")
+	f(exitOK, "1 of 10000 uses", "voucher", "SUMMER15")
+	f(exitOK, "redemption.succeeded", "events", "--limit", "0")
+	f(exitOK, "shard-0", "status")
+	f(exitOK, "App token", "keys", "create", "--name", "till")
+	f(exitOK, "till", "keys", "ls")
 
 	file := write(t, "codes.csv", "Code\nNEW-1\nNEW-2\nNEW-2\n")
-	f(codeNotDone, "Created       2", "import", file, "--campaign", "summer-sale")
-	f(codeNotDone, "Created       2", "import", file, "--campaign", "summer-sale") // the same job, not another one
+	f(exitFailure, "Created       2", "import", file, "--campaign", "summer-sale")
+	f(exitFailure, "Created       2", "import", file, "--campaign", "summer-sale") // the same job, not another one
 	if rejects, err := os.ReadFile(file + ".rejects.csv"); err != nil || !strings.Contains(string(rejects), "NEW-2,"+wire.KeyDuplicateFound) {
 		t.Errorf("rejects: %q, %v", rejects, err)
 	}
 	codes := filepath.Join(t.TempDir(), "codes.csv")
-	f(codeDone, "Created     300", "generate", "--campaign", "summer-sale", "--count", "300", "--pattern", "GEN-####-####", "--csv", codes)
+	f(exitOK, "Created     300", "generate", "--campaign", "summer-sale", "--count", "300", "--pattern", "GEN-####-####", "--csv", codes)
 	if text, err := os.ReadFile(codes); err != nil || strings.Count(string(text), "\nGEN-") != 300 || !strings.Contains(string(text), "\nNEW-1,") {
 		t.Errorf("%d bytes of codes, %v", len(text), err)
 	}
@@ -332,7 +332,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if r := call(t, "restore", "--from", backup, "--data", restored); r.code == 0 {
 		t.Error("a data directory was restored over")
 	}
-	kept, _, err := readCredentials(dir)
+	stored, _, err := readCredentials(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -344,7 +344,7 @@ func TestBackupAndRestore(t *testing.T) {
 		if err := json.Unmarshal([]byte(server.until(t, "{")), &say); err != nil {
 			t.Fatal(err)
 		}
-		r := call(t, "redeem", code, "--server", say.URL, "--app-id", kept.AppID, "--app-token", "@"+write(t, "token", kept.AppToken), "--timeout", patience)
+		r := call(t, "redeem", code, "--server", say.URL, "--app-id", stored.AppID, "--app-token", "@"+write(t, "token", stored.AppToken), "--timeout", patience)
 		server.signal(t, syscall.SIGINT)
 		if exit := server.end(t); exit != 0 {
 			t.Fatal(exit, server.err.String())
@@ -354,7 +354,7 @@ func TestBackupAndRestore(t *testing.T) {
 	if r := redeemAt("NO-MATTER", "1s"); r.code == 0 {
 		t.Errorf("in recovery: %v", r)
 	}
-	if r := redeemAt(codeIn(line), "30s", "--end-recovery"); r.code != codeRefused || !strings.Contains(r.err, wire.KeyQuantityExceeded) {
+	if r := redeemAt(codeIn(line), "30s", "--end-recovery"); r.code != exitDeclined || !strings.Contains(r.err, wire.KeyQuantityExceeded) {
 		t.Errorf("what was redeemed before the backup: %v", r)
 	}
 }
@@ -419,7 +419,7 @@ func TestInitWithAGivenKey(t *testing.T) {
 		t.Errorf("%+v, %v", c, err)
 	}
 	again := start(t, env, "init")
-	if code := again.end(t); code != codeNotDone || !strings.Contains(again.err.String(), "already exists") {
+	if code := again.end(t); code != exitFailure || !strings.Contains(again.err.String(), "already exists") {
 		t.Errorf("exit %d, %s", code, again.err.String())
 	}
 	littered := t.TempDir()
@@ -437,7 +437,7 @@ func TestInitWithAGivenKey(t *testing.T) {
 	other := start(t, []string{"SCRIP_DATA=" + dir}, "serve", "--shards", "4", "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0")
 	other.err.await(t, 0, `"msg":"serving"`)
 	other.signal(t, syscall.SIGTERM)
-	if code := other.end(t); code != codeDone {
+	if code := other.end(t); code != exitOK {
 		t.Errorf("another number of shards: exit %d, %s", code, other.err.String())
 	}
 }
@@ -454,7 +454,7 @@ func TestAddressThatIsTaken(t *testing.T) {
 	}
 	fresh := filepath.Join(t.TempDir(), "other")
 	other := start(t, nil, "serve", "--data", fresh, "--ops-addr", "127.0.0.1:0", "--http-addr", strings.TrimPrefix(taken.URL, "http://"))
-	if code := other.end(t); code != codeNotDone || !strings.Contains(other.err.String(), "address already in use") {
+	if code := other.end(t); code != exitFailure || !strings.Contains(other.err.String(), "address already in use") {
 		t.Errorf("exit %d, %s", code, other.err.String())
 	}
 	if _, err := os.Stat(fresh); !os.IsNotExist(err) {
@@ -474,17 +474,17 @@ func TestServeTLS(t *testing.T) {
 	args := []string{"serve", "-o", "json", "--data", filepath.Join(dir, "data"), "--http-addr", "127.0.0.1:0", "--ops-addr", "127.0.0.1:0",
 		"--https-addr", "127.0.0.1:0", "--tls-cert", certFile, "--tls-key"}
 	wrong := start(t, nil, append(args, certFile)...)
-	if code := wrong.end(t); code != codeNotDone || !strings.Contains(wrong.err.String(), certFile) {
+	if code := wrong.end(t); code != exitFailure || !strings.Contains(wrong.err.String(), certFile) {
 		t.Errorf("with a wrong key: exit %d, %s", code, wrong.err.String())
 	}
 	server := start(t, nil, append(args, keyFile)...)
-	var said announcement
-	if err := json.Unmarshal([]byte(server.until(t, "{")), &said); err != nil {
+	var values announcement
+	if err := json.Unmarshal([]byte(server.until(t, "{")), &values); err != nil {
 		t.Fatal(err)
 	}
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: ca.Pool}}}
 	defer client.CloseIdleConnections()
-	res, err := client.Get(said.TLSURL + "/v1/vouchers")
+	res, err := client.Get(values.TLSURL + "/v1/vouchers")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ type bars struct{ mpb *mpb.Progress }
 
 // bars returns a stderr progress display, or nil. The caller must call done.
 func (a *app) bars() *bars {
-	if !a.terminal || a.json {
+	if !a.stderrTTY || a.json {
 		return nil
 	}
 	return &bars{mpb.New(mpb.WithOutput(a.err), mpb.WithWidth(progressColumns), mpb.WithAutoRefresh())}
@@ -63,21 +63,21 @@ func (b *bar) end() {
 	}
 }
 
-// counting tracks the read offset on a progress bar, including rewinds.
-type counting struct {
+// progressReader tracks the read offset on a progress bar, including rewinds.
+type progressReader struct {
 	file io.ReadSeeker
 	bar  *bar
 	at   int64
 }
 
-func (c *counting) Read(p []byte) (int, error) {
+func (c *progressReader) Read(p []byte) (int, error) {
 	n, err := c.file.Read(p)
 	c.at += int64(n)
 	c.bar.set(c.at)
 	return n, err
 }
 
-func (c *counting) Seek(offset int64, whence int) (int64, error) {
+func (c *progressReader) Seek(offset int64, whence int) (int64, error) {
 	at, err := c.file.Seek(offset, whence)
 	if err == nil {
 		c.at = at

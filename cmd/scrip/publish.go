@@ -29,8 +29,8 @@ type publishCmd struct {
 }
 
 const (
-	// publishAtOnce is the number of concurrent requests, which can share a disk write.
-	publishAtOnce = 32
+	// publishConcurrency is the number of concurrent requests, which can share a disk write.
+	publishConcurrency = 32
 	// publishFailuresShown bounds the messages about customers who got no code.
 	publishFailuresShown = 20
 	// pipedBytesMax bounds a list that is held in memory: a million customers.
@@ -76,7 +76,7 @@ func (c *publishCmd) Run(a *app) error {
 		})
 	}
 	if err == nil && report.Failed > 0 {
-		return errPartly
+		return errPartialFailure
 	}
 	return err
 }
@@ -86,7 +86,7 @@ func (c *publishCmd) output(a *app) (io.Writer, func(whole bool) error, error) {
 	if c.CSV == "-" {
 		return a.out, func(bool) error { return nil }, nil
 	}
-	f, err := besides(c.CSV)
+	f, err := createTempFor(c.CSV)
 	if err != nil {
 		return nil, nil, fmt.Errorf("--csv: %w", err)
 	}
@@ -123,7 +123,7 @@ func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publish
 				return r, errs[i] // later requests would fail too
 			case errs[i] != nil:
 				if r.Failed++; r.Failed <= publishFailuresShown {
-					a.say("scrip: %s: %v", called(&some[i]), errs[i])
+					a.notef("scrip: %s: %v", customerLabel(&some[i]), errs[i])
 				}
 				continue
 			case got[i].Replayed:
@@ -131,7 +131,7 @@ func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publish
 			default:
 				r.Published++
 			}
-			if err := w.Write([]string{called(&some[i]), got[i].Voucher.Code}); err != nil {
+			if err := w.Write([]string{customerLabel(&some[i]), got[i].Voucher.Code}); err != nil {
 				return r, err
 			}
 		}
@@ -140,7 +140,7 @@ func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publish
 	return r, w.Error()
 }
 
-func called(c *wire.Customer) string {
+func customerLabel(c *wire.Customer) string {
 	for _, name := range []string{c.SourceID, c.Email, c.Phone} {
 		if name != "" {
 			return name
@@ -149,16 +149,16 @@ func called(c *wire.Customer) string {
 	return c.ID
 }
 
-// batches yields customers in groups of publishAtOnce.
+// batches yields customers in groups of publishConcurrency.
 func (c *publishCmd) batches(ctx context.Context, cl *client.Client) iter.Seq2[[]wire.Customer, error] {
 	return func(yield func([]wire.Customer, error) bool) {
-		some := make([]wire.Customer, 0, publishAtOnce)
-		for who, err := range c.everybody(ctx, cl) {
+		some := make([]wire.Customer, 0, publishConcurrency)
+		for who, err := range c.allCustomers(ctx, cl) {
 			if err != nil {
 				yield(nil, err)
 				return
 			}
-			if some = append(some, who); len(some) == publishAtOnce {
+			if some = append(some, who); len(some) == publishConcurrency {
 				if !yield(some, nil) {
 					return
 				}
@@ -171,8 +171,8 @@ func (c *publishCmd) batches(ctx context.Context, cl *client.Client) iter.Seq2[[
 	}
 }
 
-// everybody yields customers from the arguments, then the file, then the segment.
-func (c *publishCmd) everybody(ctx context.Context, cl *client.Client) iter.Seq2[wire.Customer, error] {
+// allCustomers yields customers from the arguments, then the file, then the segment.
+func (c *publishCmd) allCustomers(ctx context.Context, cl *client.Client) iter.Seq2[wire.Customer, error] {
 	return func(yield func(wire.Customer, error) bool) {
 		if len(c.Customers) == 0 && c.From == "" && c.Segment == "" {
 			yield(wire.Customer{}, usage(errors.New("specify customers as arguments, with --from or with --segment")))
@@ -243,17 +243,17 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 
 // customerOf parses a row as a customer import does.
 func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
-	said := map[string]any{}
+	values := map[string]any{}
 	for i, cell := range row[:min(len(row), len(columns))] {
 		cell = headers.Cell(cell)
-		if wrong := headers.NoName(columns[i].Member, cell); wrong != "" {
+		if wrong := headers.CheckIdentifier(columns[i].Member, cell); wrong != "" {
 			return wire.Customer{}, fmt.Errorf("%s is %q, which %s", columns[i].Member, cell, wrong)
 		}
-		said[columns[i].MemberOf(cell)] = cell
+		values[columns[i].MemberOf(cell)] = cell
 	}
-	headers.WholeName(said)
+	headers.JoinName(values)
 	text := func(member string) string {
-		cell, _ := said[member].(string)
+		cell, _ := values[member].(string)
 		return cell
 	}
 	who := wire.Customer{SourceID: text("source_id"), Email: text("email"), Phone: text("phone"), Name: text("name")}

@@ -60,7 +60,7 @@ func TestPublishedCodesForASpreadsheet(t *testing.T) {
 }
 
 func TestPublishStopsOnErrorsThatAffectEveryCustomer(t *testing.T) {
-	for key, want := range map[string]int{wire.KeyNoVoucherSuitableForPublishing: codeRefused, wire.KeyForbidden: codeNotAllowed, wire.KeyNotFound: codeNotDone} {
+	for key, want := range map[string]int{wire.KeyNoVoucherSuitableForPublishing: exitDeclined, wire.KeyForbidden: exitUnauthorized, wire.KeyNotFound: exitFailure} {
 		server := newFake(t, map[string]reply{"POST /v1/publications": refusal(key)})
 		if r := call(t, server.connected(t, "publish", "ann", "--campaign", "x")...); r.code != want {
 			t.Errorf("%s: %+v, want exit code %d", key, r, want)

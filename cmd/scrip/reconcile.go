@@ -18,8 +18,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// reconciled is an input row and its reconciliation state.
-type reconciled struct {
+// reconcileRow is an input row and its reconciliation state.
+type reconcileRow struct {
 	Line   int    `json:"line"`
 	Code   string `json:"code"`
 	Order  string `json:"order,omitempty"`
@@ -29,29 +29,29 @@ type reconciled struct {
 	// Warning explains why a missing row may be a duplicate.
 	Warning string `json:"warning,omitempty"`
 
-	use     engine.KnownRedemption // for redemptions and refunds
-	credits engine.KnownCredits
-	back    int64         // refunded amount; 0 means all
-	refund  string        // the refund's own ID
-	of      *reconciled   // the refunded redemption, if in the file
-	refunds []*reconciled // of a redemption
-	at      wire.Time
-	tries   bool // may succeed once other rows are restored
-	noCode  bool // failed because the code does not exist
-	cells   []string
+	use          engine.KnownRedemption // for redemptions and refunds
+	credits      engine.KnownCredits
+	refundAmount int64           // refunded amount; 0 means all
+	refund       string          // the refund's own ID
+	parent       *reconcileRow   // the refunded redemption, if in the file
+	refunds      []*reconcileRow // of a redemption
+	at           wire.Time
+	retryable    bool // may succeed once other rows are restored
+	noCode       bool // failed because the code does not exist
+	cells        []string
 }
 
 type reconciliation struct {
-	Columns readColumns   `json:"columns"`
-	Order   string        `json:"order"` // describes the replay order
-	There   int           `json:"there"`
-	Skipped int           `json:"skipped"` // neither present nor missing
-	LeftOut []leftOut     `json:"left_out,omitempty"`
-	Rows    []*reconciled `json:"rows"`
-	Rest    string        `json:"rest,omitempty"` // the file with the rows that failed
+	Columns columnMapping   `json:"columns"`
+	Order   string          `json:"order"` // describes the replay order
+	There   int             `json:"there"`
+	Skipped int             `json:"skipped"` // neither present nor missing
+	LeftOut []leftOut       `json:"left_out,omitempty"`
+	Rows    []*reconcileRow `json:"rows"`
+	Rest    string          `json:"rest,omitempty"` // the file with the rows that failed
 
 	header []string
-	all    []*reconciled // chronological
+	all    []*reconcileRow // chronological
 }
 
 type leftOut struct {
@@ -66,7 +66,7 @@ const (
 
 	stateMissing = "missing"
 	stateFailed  = "failed"
-	stateThere   = "there"
+	statePresent = "there"
 )
 
 const noRedemption = "its redemption could not be restored"
@@ -86,10 +86,10 @@ func (c *restoreCmd) reconcile(a *app) (err error) {
 	log := slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))
 	e, err := engine.Open(engine.Config{Dir: c.Data, Reconcile: true, DiskLowBytes: uint64(c.DiskLow), Logger: log, Version: version})
 	if err != nil {
-		return withAccess(err, c.Data)
+		return withPermissionHint(err, c.Data)
 	}
-	defer func() { err = errors.Join(err, e.Close(), keepOwner(c.Data, c.Data)) }()
-	if err := out.look(a.ctx, e); err != nil {
+	defer func() { err = errors.Join(err, e.Close(), restoreOwner(c.Data, c.Data)) }()
+	if err := out.findMissing(a.ctx, e); err != nil {
 		return err
 	}
 	if missing := out.count(stateMissing); missing > 0 {
@@ -101,35 +101,35 @@ func (c *restoreCmd) reconcile(a *app) (err error) {
 		if s := e.Status(); s.DiskFreeBytes < s.DiskLowBytes {
 			return c.diskIsLow(s.DiskFreeBytes, 0)
 		}
-		if !c.Yes && !a.agrees(fmt.Sprintf("Restore the %d missing entries?", missing)) {
-			a.say("Nothing was changed. Use --yes to restore the %d missing entries.", missing)
-			return errPartly
+		if !c.Yes && !a.confirm(fmt.Sprintf("Restore the %d missing entries?", missing)) {
+			a.notef("Nothing was changed. Use --yes to restore the %d missing entries.", missing)
+			return errPartialFailure
 		}
 		if c.Yes && !a.json {
-			out.sayColumns(a)
+			out.printColumns(a)
 		}
 	}
-	if err := out.bringBack(a.ctx, e); err != nil {
+	if err := out.replay(a.ctx, e); err != nil {
 		return err
 	}
 	if out.count(stateFailed) == 0 {
 		return a.show(out, out.text)
 	}
-	return errors.Join(out.keepRest(c.Reconcile), a.show(out, out.text), errPartly)
+	return errors.Join(out.writeFailedRows(c.Reconcile), a.show(out, out.text), errPartialFailure)
 }
 
-func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
-	given, gains := givenBack{}, map[string]bool{} // codes with a pending refund or credit
+func (r *reconciliation) findMissing(ctx context.Context, e *engine.Engine) error {
+	given, gains := refundTotals{}, map[string]bool{} // codes with a pending refund or credit
 	for _, row := range r.all {
 		if row.State == stateFailed {
 			continue
 		}
-		if row.of != nil && row.of.State == stateFailed {
-			row.State, row.Reason, row.tries = stateFailed, noRedemption, true
+		if row.parent != nil && row.parent.State == stateFailed {
+			row.State, row.Reason, row.retryable = stateFailed, noRedemption, true
 			continue
 		}
 		// a missing redemption implies a missing refund
-		if row.of != nil && row.of.State == stateMissing {
+		if row.parent != nil && row.parent.State == stateMissing {
 			if err := given.check(row); err != nil {
 				row.State, row.Reason = stateFailed, err.Error()
 				continue
@@ -138,7 +138,7 @@ func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
 			given.add(row)
 			continue
 		}
-		if err := row.tellRefund(ctx, e); err != nil {
+		if err := row.classifyRefund(ctx, e); err != nil {
 			return err
 		}
 		there, err := row.apply(ctx, e, given, false)
@@ -146,16 +146,16 @@ func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case errors.Is(err, engine.ErrPaidNothing):
-			row.State = stateThere
-			r.leaveOut(isNothing)
+			row.State = statePresent
+			r.skip(skipZeroAmount)
 			continue
 		case there:
-			row.State = stateThere
+			row.State = statePresent
 			r.There++
 		case err == nil, row.Kind == kindRedemption && gains[row.Code]:
 			row.State = stateMissing
 		default:
-			row.refuse(err)
+			row.failRetryable(err)
 			continue
 		}
 		given.add(row)
@@ -165,22 +165,22 @@ func (r *reconciliation) look(ctx context.Context, e *engine.Engine) error {
 	return r.warnOfDuplicates(ctx, e)
 }
 
-func (r *reconciled) refuse(err error) {
-	r.State, r.Reason, r.tries, r.noCode = stateFailed, err.Error(), true, errors.Is(err, engine.ErrNoCode)
+func (r *reconcileRow) failRetryable(err error) {
+	r.State, r.Reason, r.retryable, r.noCode = stateFailed, err.Error(), true, errors.Is(err, engine.ErrNoCode)
 }
 
 // list selects the rows to report.
 func (r *reconciliation) list() {
-	r.Rows = []*reconciled{}
+	r.Rows = []*reconcileRow{}
 	for _, row := range r.all {
-		if row.State != stateThere || row.Reason != "" {
+		if row.State != statePresent || row.Reason != "" {
 			r.Rows = append(r.Rows, row)
 		}
 	}
 }
 
-// tellRefund reclassifies a redemption if only its refund is missing.
-func (r *reconciled) tellRefund(ctx context.Context, e *engine.Engine) error {
+// classifyRefund reclassifies a redemption if only its refund is missing.
+func (r *reconcileRow) classifyRefund(ctx context.Context, e *engine.Engine) error {
 	if r.Kind != kindRedemption || !r.use.RolledBack && r.use.GivenBack == 0 {
 		return nil
 	}
@@ -193,48 +193,48 @@ func (r *reconciled) tellRefund(ctx context.Context, e *engine.Engine) error {
 	return ctx.Err() // other errors recur and are reported later
 }
 
-// givenBack sums refunds per redemption. Invalid rows are excluded so that they do not fail others.
-type givenBack map[reference]int64
+// refundTotals sums refunds per redemption. Invalid rows are excluded so that they do not fail others.
+type refundTotals map[reference]int64
 
-func (g givenBack) name(row *reconciled) reference {
-	if row.of != nil {
-		return row.of.reference()
+func (g refundTotals) name(row *reconcileRow) reference {
+	if row.parent != nil {
+		return row.parent.reference()
 	}
 	return row.reference()
 }
 
-func (g givenBack) add(row *reconciled) {
+func (g refundTotals) add(row *reconcileRow) {
 	if row.use.BackOnly {
-		g[g.name(row)] += row.back
+		g[g.name(row)] += row.refundAmount
 	}
 }
 
 // check rejects refunds that exceed a redemption known only from the file.
-func (g givenBack) check(row *reconciled) error {
-	if took, sum := row.of.use.Credits, g[g.name(row)]+row.back; took > 0 && sum > took {
+func (g refundTotals) check(row *reconcileRow) error {
+	if took, sum := row.parent.use.Credits, g[g.name(row)]+row.refundAmount; took > 0 && sum > took {
 		return fmt.Errorf("%d was refunded from a redemption of %d", sum, took)
 	}
 	return nil
 }
 
-func (r *reconciled) apply(ctx context.Context, e *engine.Engine, given givenBack, change bool) (there bool, err error) {
+func (r *reconcileRow) apply(ctx context.Context, e *engine.Engine, given refundTotals, change bool) (there bool, err error) {
 	if r.Kind == kindCredits {
 		return e.ReconcileCredits(ctx, &r.credits, change)
 	}
 	use := r.use
 	if use.BackOnly {
-		if use.RolledBack = r.back == 0; !use.RolledBack {
-			use.GivenBack = given[given.name(r)] + r.back
+		if use.RolledBack = r.refundAmount == 0; !use.RolledBack {
+			use.GivenBack = given[given.name(r)] + r.refundAmount
 		}
 	}
 	return e.Reconcile(ctx, &use, change)
 }
 
-// bringBack replays rows in rounds, since a redemption may need funds from another's refund.
-func (r *reconciliation) bringBack(ctx context.Context, e *engine.Engine) error {
-	given := givenBack{}
+// replay replays rows in rounds, since a redemption may need funds from another's refund.
+func (r *reconciliation) replay(ctx context.Context, e *engine.Engine) error {
+	given := refundTotals{}
 	for _, row := range r.all {
-		if row.State == stateThere {
+		if row.State == statePresent {
 			given.add(row)
 		}
 	}
@@ -242,10 +242,10 @@ func (r *reconciliation) bringBack(ctx context.Context, e *engine.Engine) error 
 		again = false
 		for _, row := range r.all {
 			switch {
-			case row.State != stateMissing && !row.tries:
+			case row.State != stateMissing && !row.retryable:
 				continue
-			case row.of != nil && row.of.State == stateFailed:
-				row.State, row.Reason, row.tries = stateFailed, noRedemption, true
+			case row.parent != nil && row.parent.State == stateFailed:
+				row.State, row.Reason, row.retryable = stateFailed, noRedemption, true
 				continue
 			}
 			there, err := row.apply(ctx, e, given, true)
@@ -253,27 +253,27 @@ func (r *reconciliation) bringBack(ctx context.Context, e *engine.Engine) error 
 				return ctx.Err()
 			}
 			if err != nil {
-				row.refuse(err)
+				row.failRetryable(err)
 				continue
 			}
 			given.add(row)
-			row.State, row.Reason, row.tries, again = doneStates[row.Kind], "", false, true
+			row.State, row.Reason, row.retryable, again = doneStates[row.Kind], "", false, true
 			if there {
-				row.State, row.Reason = stateThere, "already restored by another row"
+				row.State, row.Reason = statePresent, "already restored by another row"
 			}
 		}
-		again = again && slices.ContainsFunc(r.all, func(row *reconciled) bool { return row.tries })
+		again = again && slices.ContainsFunc(r.all, func(row *reconcileRow) bool { return row.retryable })
 	}
 	r.list()
 	return nil
 }
 
-// keepRest writes failed rows and their reasons to a .rest.csv file that can be reconciled again.
-func (r *reconciliation) keepRest(list string) error {
+// writeFailedRows writes failed rows and their reasons to a .rest.csv file that can be reconciled again.
+func (r *reconciliation) writeFailedRows(list string) error {
 	var text bytes.Buffer
 	w := csv.NewWriter(wire.NewCellWriter(&text))
 	rows := [][]string{append(slices.Clone(r.header), "reason")}
-	add := func(row *reconciled, reason string) {
+	add := func(row *reconcileRow, reason string) {
 		cells := make([]string, len(r.header)+1)
 		copy(cells[:len(r.header)], row.cells)
 		cells[len(r.header)] = reason
@@ -298,22 +298,22 @@ func (r *reconciliation) keepRest(list string) error {
 		return err
 	}
 	rest := strings.TrimSuffix(list, filepath.Ext(list)) + ".rest.csv"
-	if err := placeFile(rest, text.Bytes(), os.Rename); err != nil {
+	if err := writeFileAtomic(rest, text.Bytes(), os.Rename); err != nil {
 		return fmt.Errorf("write the rows that failed: %w", err)
 	}
 	r.Rest = rest
 	return nil
 }
 
-func (r *reconciliation) leaveOut(why string) {
+func (r *reconciliation) skip(reason string) {
 	r.Skipped++
 	for i := range r.LeftOut {
-		if r.LeftOut[i].Reason == why {
+		if r.LeftOut[i].Reason == reason {
 			r.LeftOut[i].Count++
 			return
 		}
 	}
-	r.LeftOut = append(r.LeftOut, leftOut{1, why})
+	r.LeftOut = append(r.LeftOut, leftOut{1, reason})
 }
 
 func (r *reconciliation) count(state string) (n int) {
@@ -325,12 +325,12 @@ func (r *reconciliation) count(state string) (n int) {
 	return n
 }
 
-// sayColumns prints the column mapping before any write.
-func (r *reconciliation) sayColumns(a *app) {
+// printColumns prints the column mapping before any write.
+func (r *reconciliation) printColumns(a *app) {
 	read, not := r.Columns.lines()
-	a.say("read: %s", read)
+	a.notef("read: %s", read)
 	if not != "" {
-		a.say("not read: %s", not)
+		a.notef("not read: %s", not)
 	}
 }
 
@@ -352,7 +352,7 @@ func (r *reconciliation) text(t *table) {
 	}
 	if r.Rest != "" {
 		t.field("Not restored", r.Rest+" lists the failed rows and the reasons")
-		if slices.ContainsFunc(r.Rows, func(row *reconciled) bool { return row.State == stateFailed && row.noCode }) {
+		if slices.ContainsFunc(r.Rows, func(row *reconcileRow) bool { return row.State == stateFailed && row.noCode }) {
 			t.field("Missing codes", "reissue them after leaving recovery mode, stop the server, and reconcile "+r.Rest+" before accepting traffic; see docs/operations/backup.md, Missing codes")
 		}
 	}

@@ -11,8 +11,8 @@ import (
 
 // knownColumn is a supported input column.
 type knownColumn struct {
-	is    string
-	says  string // its name in the documentation
+	key   string
+	label string // its name in the documentation
 	names string // accepted headers, lowercase without punctuation
 }
 
@@ -45,7 +45,7 @@ func columnOf(name string) *knownColumn {
 	return nil
 }
 
-type readColumns struct {
+type columnMapping struct {
 	Read    []readColumn `json:"read"`
 	NotRead []string     `json:"not_read,omitempty"` // by their names in the file
 	at      map[string]int
@@ -56,7 +56,7 @@ type readColumn struct {
 	As   string `json:"as"`
 }
 
-func newColumns(header []string) (c readColumns) {
+func newColumns(header []string) (c columnMapping) {
 	c.at = map[string]int{}
 	for i, name := range header {
 		column := columnOf(name)
@@ -66,18 +66,18 @@ func newColumns(header []string) (c readColumns) {
 			}
 			continue
 		}
-		if first, twice := c.at[column.is]; twice {
-			c.NotRead = append(c.NotRead, fmt.Sprintf("%s (%s is read as %s)", name, header[first], column.says))
+		if first, twice := c.at[column.key]; twice {
+			c.NotRead = append(c.NotRead, fmt.Sprintf("%s (%s is read as %s)", name, header[first], column.label))
 			continue
 		}
-		c.at[column.is] = i
-		c.Read = append(c.Read, readColumn{name, column.says})
+		c.at[column.key] = i
+		c.Read = append(c.Read, readColumn{name, column.label})
 	}
 	return c
 }
 
 // missing returns an error if a required column is absent.
-func (c *readColumns) missing() error {
+func (c *columnMapping) missing() error {
 	has := func(columns ...string) bool {
 		return slices.ContainsFunc(columns, func(column string) bool { _, ok := c.at[column]; return ok })
 	}
@@ -91,7 +91,7 @@ func (c *readColumns) missing() error {
 }
 
 // lines formats the mapped and ignored columns.
-func (c *readColumns) lines() (read, notRead string) {
+func (c *columnMapping) lines() (read, notRead string) {
 	var names []string
 	for _, column := range c.Read {
 		if column.Name != column.As {
@@ -102,21 +102,21 @@ func (c *readColumns) lines() (read, notRead string) {
 	return strings.Join(names, ", "), c.notRead()
 }
 
-func (c *readColumns) notRead() string {
+func (c *columnMapping) notRead() string {
 	if len(c.NotRead) == 0 {
 		return ""
 	}
 	var others []string
 	for _, column := range knownColumns {
-		if _, read := c.at[column.is]; !read {
-			others = append(others, column.says)
+		if _, read := c.at[column.key]; !read {
+			others = append(others, column.label)
 		}
 	}
 	return fmt.Sprintf("%s. Other supported columns: %s", strings.Join(c.NotRead, ", "), strings.Join(others, ", "))
 }
 
 // cell returns a column's value without spreadsheet escaping.
-func (c *readColumns) cell(cells []string, column string) string {
+func (c *columnMapping) cell(cells []string, column string) string {
 	i, ok := c.at[column]
 	if !ok || i >= len(cells) {
 		return ""

@@ -17,11 +17,11 @@ func TestReconcileWarnsOfDuplicatesBeforeConsent(t *testing.T) {
 	s := serveOn(t, data, data)
 	s.wants(t, 200, "POST", "/v1/vouchers/GIFT", `{"gift":{"amount":10000}}`)
 	s.wants(t, 200, "POST", "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"GIFT"}],"order":{"source_id":"00777","amount":1000}}`)
-	if r := call(t, "backup", "--to", backup, "--data", data); r.code != codeDone {
+	if r := call(t, "backup", "--to", backup, "--data", data); r.code != exitOK {
 		t.Fatal(r)
 	}
 	s.stop(t)
-	if r := call(t, "restore", "--from", backup, "--data", restored); r.code != codeDone {
+	if r := call(t, "restore", "--from", backup, "--data", restored); r.code != exitOK {
 		t.Fatal(r)
 	}
 	r := call(t, "restore", "--data", restored, "-o", "json", "--reconcile", write(t, "list.csv",

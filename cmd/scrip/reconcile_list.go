@@ -20,12 +20,12 @@ import (
 
 // Reasons for skipping valid rows.
 const (
-	wasRefused   = "were originally declined"
-	isNothing    = "have an amount of 0"
-	inLedger     = "are redemptions and refunds in a card ledger: restore them from the redemptions file"
-	isTwice      = "are duplicates"
-	isHistory    = "predate the migration and consumed nothing: record them again with past once the server is running"
-	rowsReadMost = 1 << 24 // the whole file is held in memory
+	skipDeclined     = "were originally declined"
+	skipZeroAmount   = "have an amount of 0"
+	skipLedgerEntry  = "are redemptions and refunds in a card ledger: restore them from the redemptions file"
+	skipDuplicate    = "are duplicates"
+	skipHistorical   = "predate the migration and consumed nothing: record them again with past once the server is running"
+	reconcileRowsMax = 1 << 24 // the whole file is held in memory
 )
 
 // read reads every row of the file.
@@ -41,7 +41,7 @@ func (r *reconciliation) read(path, project string) (err error) {
 	}
 	rows, err := files.Open(f, info.Size(), files.Options{IsHeader: func(cells []string) bool {
 		for _, cell := range cells {
-			if column := columnOf(cell); column != nil && column.is == "code" {
+			if column := columnOf(cell); column != nil && column.key == "code" {
 				return true
 			}
 		}
@@ -54,52 +54,52 @@ func (r *reconciliation) read(path, project string) (err error) {
 	if err := r.Columns.missing(); err != nil {
 		return usage(fmt.Errorf("--reconcile %s: %w", path, err))
 	}
-	l := &knownList{columns: &r.Columns, project: project, rows: map[rowName]*reconciled{}, orders: map[reference]*reconciled{}}
+	l := &rowParser{columns: &r.Columns, project: project, rows: map[rowKey]*reconcileRow{}, orders: map[reference]*reconcileRow{}}
 	for {
 		cells, err := rows.Read()
 		if errors.Is(err, io.EOF) {
-			r.arrange()
+			r.sortRows()
 			return nil
 		}
 		var bad *files.RowError
 		if errors.As(err, &bad) {
-			r.all = append(r.all, &reconciled{Line: bad.Line, Code: bad.Code, Kind: kindRedemption, State: stateFailed, Reason: bad.Message, cells: cells})
+			r.all = append(r.all, &reconcileRow{Line: bad.Line, Code: bad.Code, Kind: kindRedemption, State: stateFailed, Reason: bad.Message, cells: cells})
 			continue
 		}
 		if err != nil {
 			return err
 		}
-		if len(r.all) == rowsReadMost {
-			return usage(fmt.Errorf("--reconcile %s: the file has more than %d rows: split it, keeping all rows of a code together", path, rowsReadMost))
+		if len(r.all) == reconcileRowsMax {
+			return usage(fmt.Errorf("--reconcile %s: the file has more than %d rows: split it, keeping all rows of a code together", path, reconcileRowsMax))
 		}
 		l.cells = append([]string(nil), cells...)
-		if row, why := l.row(rows.Line()); why == "" {
+		if row, reason := l.row(rows.Line()); reason == "" {
 			r.all = append(r.all, row)
 		} else {
-			r.leaveOut(why)
+			r.skip(reason)
 		}
 	}
 }
 
-type knownList struct {
-	columns *readColumns
+type rowParser struct {
+	columns *columnMapping
 	cells   []string
 	project string
-	rows    map[rowName]*reconciled
-	orders  map[reference]*reconciled // first redemption per code and order
+	rows    map[rowKey]*reconcileRow
+	orders  map[reference]*reconcileRow // first redemption per code and order
 }
 
-// rowName identifies a row for deduplication.
-type rowName struct{ kind, code, id, order string }
+// rowKey identifies a row for deduplication.
+type rowKey struct{ kind, code, id, order string }
 
-func (l *knownList) cell(column string) string { return l.columns.cell(l.cells, column) }
+func (l *rowParser) cell(column string) string { return l.columns.cell(l.cells, column) }
 
 // row parses the current row, or returns a reason to skip it.
-func (l *knownList) row(line int) (row *reconciled, why string) {
+func (l *rowParser) row(line int) (row *reconcileRow, reason string) {
 	state, kind := strings.ToUpper(l.cell("state")), strings.ToUpper(l.cell("object")+" "+l.cell("kind"))
-	row = &reconciled{Line: line, Code: l.cell("code"), Order: l.cell("order"), Kind: kindRedemption, cells: l.cells}
+	row = &reconcileRow{Line: line, Code: l.cell("code"), Order: l.cell("order"), Kind: kindRedemption, cells: l.cells}
 	for _, column := range [...]string{"order", "customer"} {
-		if wrong := headers.NoName("source_id", l.cell(column)); wrong != "" {
+		if wrong := headers.CheckIdentifier("source_id", l.cell(column)); wrong != "" {
 			row.fail(l.cell(column) + " " + wrong)
 		}
 	}
@@ -113,18 +113,18 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 	}
 	switch {
 	case state == wire.ResultFailure || state == "FAILED":
-		return nil, wasRefused
+		return nil, skipDeclined
 	case is(wire.CreditsRedemption, wire.PointsRedemption, wire.CreditsRefund, wire.PointsRefund, wire.PointsExpired):
-		return nil, inLedger // ledger rows lack the order and customer
+		return nil, skipLedgerEntry // ledger rows lack the order and customer
 	case is("RETURN"):
 		row.Kind = kindRefund
 		row.fail("items were returned: submit the return once the server is running, so that discounts are recalculated")
 	case is("REFUND", "ROLLBACK"):
 		row.Kind = kindRefund
-		why = l.fillRefund(row)
+		reason = l.fillRefund(row)
 	case is("CREDITS", "POINTS", "TOPUP", "TOP_UP", "TOP-UP", "TOP UP"):
 		row.Kind = kindCredits
-		why = l.fillCredits(row)
+		reason = l.fillCredits(row)
 	case kind == " " || is("REDEMPTION", "REDEEM", "VOUCHER", "GIFT", "LOYALTY", "DISCOUNT", "PROMOTION", "COUPON", "CODE", "CARD", "ORDER", "SALE", "PAYMENT"):
 		l.fillUse(row)
 		row.use.Stack, row.use.RolledBack = l.cell("of"), state == wire.StatusRolledBack
@@ -132,7 +132,7 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 		switch {
 		case l.cell("past") != "true":
 		case row.use.GivenBack == 0 && !row.use.RolledBack:
-			return nil, isHistory
+			return nil, skipHistorical
 		default:
 			row.fail("predates the migration: record it again with past once the server is running, then roll it back")
 		}
@@ -142,10 +142,10 @@ func (l *knownList) row(line int) (row *reconciled, why string) {
 	if state = l.cell("state"); !isRedeemed(state) {
 		row.fail(fmt.Sprintf("its status is %q: clear the cell if the code or card was used and not refunded; otherwise remove the row or add the refund", state))
 	}
-	if why == "" && row.State != stateFailed {
-		why = l.tellApart(row)
+	if reason == "" && row.State != stateFailed {
+		reason = l.checkDuplicate(row)
 	}
-	return row, why
+	return row, reason
 }
 
 // isRedeemed reports whether status implies a redemption. For a canceled order, only the shop can
@@ -159,11 +159,11 @@ func isRedeemed(status string) bool {
 	return false
 }
 
-// tellApart detects duplicates. A second redemption for the same code and order fails without
+// checkDuplicate detects duplicates. A second redemption for the same code and order fails without
 // distinct IDs: treating it as a replay would leave its funds spendable.
-func (l *knownList) tellApart(row *reconciled) (why string) {
+func (l *rowParser) checkDuplicate(row *reconcileRow) (reason string) {
 	name := row.name()
-	if name == (rowName{}) {
+	if name == (rowKey{}) {
 		return ""
 	}
 	first := l.rows[name]
@@ -171,8 +171,8 @@ func (l *knownList) tellApart(row *reconciled) (why string) {
 	case first == nil:
 		l.rows[name] = row
 	case name.id == "":
-	case first.use == row.use && first.credits == row.credits && first.back == row.back:
-		return isTwice
+	case first.use == row.use && first.credits == row.credits && first.refundAmount == row.refundAmount:
+		return skipDuplicate
 	default:
 		row.fail(fmt.Sprintf("line %d has the same ID with different data: correct one of them", first.Line))
 	}
@@ -187,8 +187,8 @@ func (l *knownList) tellApart(row *reconciled) (why string) {
 }
 
 // name is zero for a refund without an ID, since identical refunds can be legitimate.
-func (r *reconciled) name() rowName {
-	name := rowName{kind: r.Kind, code: r.Code}
+func (r *reconcileRow) name() rowKey {
+	name := rowKey{kind: r.Kind, code: r.Code}
 	switch r.Kind {
 	case kindCredits:
 		name.id = cmp.Or(r.credits.Source, r.credits.ID, r.credits.Key)
@@ -200,26 +200,26 @@ func (r *reconciled) name() rowName {
 		}
 	}
 	if name.id == "" && name.order == "" {
-		return rowName{}
+		return rowKey{}
 	}
 	return name
 }
 
-func (r *reconciled) fail(reason string) {
+func (r *reconcileRow) fail(reason string) {
 	if r.Reason == "" {
 		r.State, r.Reason = stateFailed, reason
 	}
 }
 
 // amount parses a non-negative amount and reports whether the cell was set.
-func (l *knownList) amount(row *reconciled, column string) (n int64, said bool) {
-	if n, said = l.signed(row, column); n < 0 {
+func (l *rowParser) amount(row *reconcileRow, column string) (n int64, present bool) {
+	if n, present = l.signed(row, column); n < 0 {
 		row.fail(notAnAmount(l.cell(column)))
 	}
-	return n, said
+	return n, present
 }
 
-func (l *knownList) signed(row *reconciled, column string) (n int64, said bool) {
+func (l *rowParser) signed(row *reconcileRow, column string) (n int64, present bool) {
 	text := l.cell(column)
 	if text == "" {
 		return 0, false
@@ -235,14 +235,14 @@ func notAnAmount(text string) string {
 	return fmt.Sprintf("%q is not an amount in minor units, such as 1250 for 12.50", text)
 }
 
-func (l *knownList) fillUse(row *reconciled) {
+func (l *rowParser) fillUse(row *reconcileRow) {
 	row.use = engine.KnownRedemption{Key: l.cell("key"), ID: l.cell("id"), Code: row.Code, Order: row.Order, Customer: l.cell("customer"),
 		Currency: strings.ToUpper(l.cell("currency")), Project: l.project}
-	said := false
-	if row.use.OrderAmount, said = l.amount(row, "total"); said {
+	present := false
+	if row.use.OrderAmount, present = l.amount(row, "total"); present {
 		row.use.FreeOrder = row.use.OrderAmount == 0
 	}
-	if row.use.Credits, said = l.amount(row, "amount"); said {
+	if row.use.Credits, present = l.amount(row, "amount"); present {
 		row.use.PaidNothing = row.use.Credits == 0
 	}
 	if row.use.Key == "" && row.use.ID == "" && row.use.Order == "" {
@@ -251,34 +251,34 @@ func (l *knownList) fillUse(row *reconciled) {
 }
 
 // fillRefund parses a refund. An empty amount means a full refund.
-func (l *knownList) fillRefund(row *reconciled) (why string) {
+func (l *rowParser) fillRefund(row *reconcileRow) (reason string) {
 	row.use = engine.KnownRedemption{Key: l.cell("key"), ID: l.cell("id"), Code: row.Code, Order: row.Order, Project: l.project, BackOnly: true}
 	if of := l.cell("of"); of != "" || strings.HasPrefix(row.use.ID, coupon.PrefixRollback) {
 		row.use.ID, row.refund = of, row.use.ID // the id column identifies the refund
 	}
-	back, said := l.amount(row, "amount")
-	if said && back == 0 && row.State != stateFailed {
-		return isNothing
+	back, present := l.amount(row, "amount")
+	if present && back == 0 && row.State != stateFailed {
+		return skipZeroAmount
 	}
-	if row.back = back; row.use.ID == "" && row.use.Order == "" {
+	if row.refundAmount = back; row.use.ID == "" && row.use.Order == "" {
 		row.fail("has no order or ID that identifies the refunded redemption")
 	}
 	return ""
 }
 
 // fillCredits parses a balance adjustment.
-func (l *knownList) fillCredits(row *reconciled) (why string) {
+func (l *rowParser) fillCredits(row *reconcileRow) (reason string) {
 	row.credits = engine.KnownCredits{ID: l.cell("id"), Source: row.Order, Key: l.cell("key"), Code: row.Code, Currency: strings.ToUpper(l.cell("currency")),
 		Reason: l.cell("reason"), Project: l.project}
 	if !strings.HasPrefix(row.credits.ID, coupon.PrefixTransaction) && row.credits.Source == "" {
 		row.credits.Source = row.credits.ID
 	}
-	amount, said := l.signed(row, "amount")
+	amount, present := l.signed(row, "amount")
 	switch row.credits.Amount = amount; {
-	case !said:
+	case !present:
 		row.fail("has no amount")
 	case amount == 0 && row.State != stateFailed:
-		return isNothing
+		return skipZeroAmount
 	}
 	return ""
 }

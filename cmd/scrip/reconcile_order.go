@@ -29,7 +29,7 @@ type reference struct {
 	nameless        bool
 }
 
-func (r *reconciled) reference() reference {
+func (r *reconcileRow) reference() reference {
 	if r.use.ID != "" {
 		return reference{code: r.Code, id: r.use.ID}
 	}
@@ -37,7 +37,7 @@ func (r *reconciled) reference() reference {
 }
 
 // references returns every key by which a refund can refer to r.
-func (r *reconciled) references() []reference {
+func (r *reconcileRow) references() []reference {
 	names := []reference{{code: r.Code, order: r.Order}}
 	for _, id := range [...]string{r.use.ID, r.use.Stack} {
 		if id != "" {
@@ -50,11 +50,11 @@ func (r *reconciled) references() []reference {
 	return names
 }
 
-// arrange sorts the rows into replay order.
-func (r *reconciliation) arrange() {
+// sortRows sorts the rows into replay order.
+func (r *reconciliation) sortRows() {
 	r.readDates()
 	r.markOldest()
-	redemptions := map[reference]*reconciled{}
+	redemptions := map[reference]*reconcileRow{}
 	for _, row := range r.all {
 		if row.Kind != kindRedemption || row.State == stateFailed {
 			continue
@@ -65,26 +65,26 @@ func (r *reconciliation) arrange() {
 			}
 		}
 	}
-	var rows []*reconciled
+	var rows []*reconcileRow
 	for _, row := range r.all {
 		if row.Kind == kindRefund {
-			row.of = redemptions[row.reference()]
-			if row.of == nil && row.Order != "" {
-				row.of = redemptions[reference{code: row.Code, order: row.Order, nameless: true}]
+			row.parent = redemptions[row.reference()]
+			if row.parent == nil && row.Order != "" {
+				row.parent = redemptions[reference{code: row.Code, order: row.Order, nameless: true}]
 			}
-			if row.of != nil && row.State != stateFailed {
-				row.of.refunds, row.of.use.BackLater = append(row.of.refunds, row), true
+			if row.parent != nil && row.State != stateFailed {
+				row.parent.refunds, row.parent.use.BackLater = append(row.parent.refunds, row), true
 				continue
 			}
 		}
 		rows = append(rows, row)
 	}
-	slices.SortStableFunc(rows, func(a, b *reconciled) int {
-		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.turn(), b.turn()), cmp.Compare(b.returned(), a.returned()))
+	slices.SortStableFunc(rows, func(a, b *reconcileRow) int {
+		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.sortRank(), b.sortRank()), cmp.Compare(b.returned(), a.returned()))
 	})
-	r.all = make([]*reconciled, 0, len(r.all))
+	r.all = make([]*reconcileRow, 0, len(r.all))
 	for _, row := range rows {
-		slices.SortStableFunc(row.refunds, func(a, b *reconciled) int { return cmp.Compare(a.at, b.at) })
+		slices.SortStableFunc(row.refunds, func(a, b *reconcileRow) int { return cmp.Compare(a.at, b.at) })
 		r.all = append(append(r.all, row), row.refunds...)
 	}
 	r.sumRefunds()
@@ -92,10 +92,10 @@ func (r *reconciliation) arrange() {
 
 // sumRefunds sets each refund's total across its redemption.
 func (r *reconciliation) sumRefunds() {
-	sums := givenBack{}
+	sums := refundTotals{}
 	for _, row := range r.all {
 		if name := sums.name(row); row.Kind == kindRefund {
-			sums[name] += min(cmp.Or(row.back, math.MaxInt64), math.MaxInt64-sums[name])
+			sums[name] += min(cmp.Or(row.refundAmount, math.MaxInt64), math.MaxInt64-sums[name])
 		}
 	}
 	for _, row := range r.all {
@@ -107,7 +107,7 @@ func (r *reconciliation) sumRefunds() {
 
 // markOldest marks each card's oldest ledger entry, which may be its initial balance.
 func (r *reconciliation) markOldest() {
-	oldest := map[string]*reconciled{}
+	oldest := map[string]*reconcileRow{}
 	for _, row := range r.all {
 		isEntry := row.Kind == kindCredits && strings.HasPrefix(row.credits.ID, coupon.PrefixTransaction)
 		if first := oldest[row.Code]; isEntry && row.at > 0 && row.at != math.MaxInt64 && (first == nil || row.at <= first.at) {
@@ -138,7 +138,7 @@ func (r *reconciliation) readDates() {
 		case at != 0:
 			row.at = at
 			dated++
-		case row.turn() == 0:
+		case row.sortRank() == 0:
 			row.at = math.MinInt64
 		default:
 			row.at = math.MaxInt64
@@ -156,7 +156,7 @@ func (r *reconciliation) readDates() {
 	}
 }
 
-func (r *reconciled) turn() int {
+func (r *reconcileRow) sortRank() int {
 	switch {
 	case r.Kind != kindCredits:
 		return 1
@@ -167,15 +167,15 @@ func (r *reconciled) turn() int {
 }
 
 // returned returns the refunded amount, or math.MaxInt64 for a full refund.
-func (r *reconciled) returned() (sum int64) {
+func (r *reconcileRow) returned() (sum int64) {
 	if r.use.RolledBack || r.Kind == kindRefund {
 		return math.MaxInt64
 	}
 	for _, back := range r.refunds {
-		if back.back == 0 {
+		if back.refundAmount == 0 {
 			return math.MaxInt64
 		}
-		sum += min(back.back, math.MaxInt64-sum)
+		sum += min(back.refundAmount, math.MaxInt64-sum)
 	}
 	return max(sum, r.use.GivenBack)
 }

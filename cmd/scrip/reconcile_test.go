@@ -24,20 +24,20 @@ func listed(t *testing.T, text string) *reconciliation {
 // Without it a card gets back what was given back to another one of the same order, or a wrong refund takes good ones with it.
 func TestOnlyGoodRefundsOfACodeAddUp(t *testing.T) {
 	list := listed(t, "type,redemption_id,code,amount\nrefund,r_1,A,100\nrefund,r_1,B,50\nrefund,r_1,A,900\nrefund,r_1,A,20\n")
-	given := givenBack{}
+	given := refundTotals{}
 	for i, want := range []int64{100, 50, 1000, 120} {
 		row := list.all[i]
-		if got := given[given.name(row)] + row.back; got != want {
+		if got := given[given.name(row)] + row.refundAmount; got != want {
 			t.Errorf("row %d: %d were given back by then, want %d", i, got, want)
 		}
-		if row.back != 900 { // more than was taken
+		if row.refundAmount != 900 { // more than was taken
 			given.add(row)
 		}
 	}
 }
 
 // Without it: a list that begins with the newest spends what a card gets back later, and fails.
-func TestRowsAreBroughtBackAsTheyHappened(t *testing.T) {
+func TestReconcileReplayOrder(t *testing.T) {
 	f := func(order, text string, lines ...int) {
 		t.Helper()
 		list := listed(t, text)
@@ -62,7 +62,7 @@ func TestRowsAreBroughtBackAsTheyHappened(t *testing.T) {
 }
 
 // Without it cards pay for orders that were cancelled.
-func TestOnlyWhatTookPlaceIsBroughtBack(t *testing.T) {
+func TestReconcileOnlyCompletedRows(t *testing.T) {
 	list := listed(t, "order_id,code,order_total,status\n1,A,100,paid\n2,B,100,cancelled\n3,C,100,refunded\n4,D,100,failed\n5,E,100,\n6,F,100,on hold\n7,G,100,ROLLED_BACK\n")
 	var failed []int
 	for _, row := range list.all {
@@ -77,14 +77,14 @@ func TestOnlyWhatTookPlaceIsBroughtBack(t *testing.T) {
 
 // Without it: nobody sees that a column has another name than it needs, 0 counts as unknown, and what stands in a list twice
 // happens twice.
-func TestAListSaysHowItIsRead(t *testing.T) {
+func TestReconcileColumnMapping(t *testing.T) {
 	list := listed(t, "type,redemption_id,id,order_id,code,amount,idempotency_kye,date\n"+
 		",r_1,,1,C,0,k,\n,r_1,,1,C,0,k,\nrefund,,,1,C,0,,\ntopup,,,t,C,0,,\ntopup,,,t-1,C,5,,\ntopup,,,t-1,C,6,,\ntopup,,,t-2,C,,,\n,r_2,,,C,5,,\n,r_2,,,C,6,,\n")
 	read, not := list.Columns.lines()
 	if read != "type, redemption_id, order_id, code, amount, date" || !strings.HasPrefix(not, "id (redemption_id is read as redemption_id), idempotency_kye. Other supported columns: idempotency_key,") {
 		t.Errorf("read %q, not %q", read, not)
 	}
-	if want := []leftOut{{1, isTwice}, {2, isNothing}}; !slices.Equal(list.LeftOut, want) {
+	if want := []leftOut{{1, skipDuplicate}, {2, skipZeroAmount}}; !slices.Equal(list.LeftOut, want) {
 		t.Errorf("left out: %+v", list.LeftOut)
 	}
 	reasons := map[int]string{}
@@ -111,7 +111,7 @@ const (
 )
 
 // Without it: the exports that a shop is told to reconcile do not bring back what its cards had, or those in another currency.
-func TestExportsBringBackWhatCardsHad(t *testing.T) {
+func TestReconcileBalancesFromExports(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }
@@ -145,7 +145,7 @@ func TestExportsBringBackWhatCardsHad(t *testing.T) {
 	post("/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"FORINT","gift":{"credits":800}}],"order":{"source_id":"old","amount":900},"past":true}`) // no card here paid it
 	export := func(object, fields, file string, more ...string) {
 		t.Helper()
-		if r := call(t, append([]string{"export", object, "--data", in("data"), "--fields", fields, "-f", in(file)}, more...)...); r.code != codeDone {
+		if r := call(t, append([]string{"export", object, "--data", in("data"), "--fields", fields, "-f", in(file)}, more...)...); r.code != exitOK {
 			t.Fatal(r)
 		}
 	}
@@ -154,16 +154,16 @@ func TestExportsBringBackWhatCardsHad(t *testing.T) {
 	s.stop(t)
 
 	r := call(t, "restore", "--from", in("kept"), "--data", in("small"), "--disk-low", "900000000GiB", "--reconcile", in("ledgers.csv"))
-	if _, err := os.Stat(in("small")); r.code == codeDone || !strings.Contains(r.err, "below 900000000GiB (--disk-low), this command and the server reject writes") || !os.IsNotExist(err) {
+	if _, err := os.Stat(in("small")); r.code == exitOK || !strings.Contains(r.err, "below 900000000GiB (--disk-low), this command and the server reject writes") || !os.IsNotExist(err) {
 		t.Error("a disk that is too small:", r, err)
 	}
 	r = call(t, "restore", "--from", in("kept"), "--to", at.String(), "--data", in("new"))
-	if r.code != codeDone {
+	if r.code != exitOK {
 		t.Fatal(r)
 	}
 	for _, step := range [][2]string{{"ledgers.csv", "Credited 2"}, {"redemptions.csv", "Redeemed 7"}, {"ledgers.csv", "Existing 4"}, {"redemptions.csv", "Existing 7"}} {
 		r := call(t, "restore", "--data", in("new"), "--reconcile", in(step[0]), "--yes")
-		if r.code != codeDone || !strings.Contains(strings.Join(strings.Fields(r.out), " "), step[1]) {
+		if r.code != exitOK || !strings.Contains(strings.Join(strings.Fields(r.out), " "), step[1]) {
 			t.Errorf("%s: %v", step[0], r)
 		}
 	}
@@ -192,17 +192,17 @@ func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
 	in := func(name string) string { return filepath.Join(tmp, name) }
 	s := serveOn(t, in("data"), in("data"))
 	s.wants(t, 200, "POST", "/v1/vouchers/ENDED", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"expiration_date":"2020-01-02T00:00:00Z"}`)
-	if r := call(t, "backup", "--to", in("kept"), "--data", in("data")); r.code != codeDone {
+	if r := call(t, "backup", "--to", in("kept"), "--data", in("data")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	const card = `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`
 	s.wants(t, 200, "POST", "/v1/vouchers/NEW", card)
 	s.wants(t, 200, "POST", "/v1/vouchers/NEW/balance", `{"amount":5000}`)
-	if r := call(t, "export", "voucher_transactions", "--data", in("data"), "--fields", ledgerFields, "-f", in("ledgers.csv")); r.code != codeDone {
+	if r := call(t, "export", "voucher_transactions", "--data", in("data"), "--fields", ledgerFields, "-f", in("ledgers.csv")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	s.stop(t)
-	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != codeDone {
+	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	key, err := os.ReadFile(in("data/" + credentialsFile))
@@ -217,13 +217,13 @@ func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
 	s.stop(t)
 	paid := write(t, "paid.csv", "order_id,code,amount\n1,NEW,6000\n2,ENDED,2000\n")
 	for _, list := range []string{in("ledgers.csv"), paid, in("ledgers.csv"), paid} {
-		if r := call(t, "restore", "--data", in("new"), "--reconcile", list, "--yes"); r.code != codeDone {
+		if r := call(t, "restore", "--data", in("new"), "--reconcile", list, "--yes"); r.code != exitOK {
 			t.Error(r)
 		}
 	}
 	later := write(t, "later.csv", "type,order_id,code,amount,idempotency_key\nrefund,1,NEW,100,back-1\ntopup,,NEW,700,top-1\n")
 	for range 2 {
-		if r := call(t, "restore", "--data", in("new"), "--reconcile", later, "--yes"); r.code != codeDone {
+		if r := call(t, "restore", "--data", in("new"), "--reconcile", later, "--yes"); r.code != exitOK {
 			t.Error(r)
 		}
 	}
@@ -250,9 +250,9 @@ func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }
 	s := serveOn(t, in("data"), in("data"))
-	idOf := func(answer string) string {
+	idOf := func(resp string) string {
 		var out struct{ Redemptions []struct{ ID string } }
-		if err := json.Unmarshal([]byte(answer), &out); err != nil {
+		if err := json.Unmarshal([]byte(resp), &out); err != nil {
 			t.Fatal(err)
 		}
 		return out.Redemptions[0].ID
@@ -264,12 +264,12 @@ func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
 	first, returned := pays("CHANGED", `{"source_id":"o1","amount":2000}`), pays("RETURNED", `{"source_id":"o2","items":[{"product_id":"a","quantity":2,"price":2000}]}`)
 	s.wants(t, 200, "POST", "/v1/redemptions/"+returned+"/returns", `{"items":[{"product_id":"a"}]}`)
 	s.wants(t, 200, "POST", "/v1/vouchers/RETURNED/balance", `{"amount":7}`, "Idempotency-Key", "top-1")
-	if r := call(t, "backup", "--to", in("kept"), "--data", in("data")); r.code != codeDone {
+	if r := call(t, "backup", "--to", in("kept"), "--data", in("data")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	changed := idOf(s.wants(t, 200, "POST", "/v1/orders/o1/changes", `{"order":{"amount":6000},"redeemables":[{"object":"voucher","id":"CHANGED"}]}`))
 	s.stop(t)
-	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != codeDone {
+	if r := call(t, "restore", "--from", in("kept"), "--data", in("new")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	reconcile := func(rows string, code int, says string) {
@@ -283,11 +283,11 @@ func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
 		t.Error(r)
 	}
 	now, refund := ","+changed+",o1,CHANGED,6000,6000,\n", ","+returned+",o2,RETURNED,4000,4000,\nrefund,"+returned+",o2,RETURNED,,500,\n"
-	reconcile(now, codeNotDone, "has the redemption "+first)
-	reconcile(refund, codeNotDone, "2000 were already refunded")
-	reconcile("topup,,,RETURNED,,8,top-1\n", codeNotDone, "ledger records 7")
+	reconcile(now, exitFailure, "has the redemption "+first)
+	reconcile(refund, exitFailure, "2000 were already refunded")
+	reconcile("topup,,,RETURNED,,8,top-1\n", exitFailure, "ledger records 7")
 	for range 2 {
-		reconcile(","+first+",o1,CHANGED,2000,2000,\nrefund,"+first+",o1,CHANGED,,,\n"+now+refund+"refund,"+returned+",o2,RETURNED,,2000,\ntopup,,,RETURNED,,7,top-1\n", codeDone, "")
+		reconcile(","+first+",o1,CHANGED,2000,2000,\nrefund,"+first+",o1,CHANGED,,,\n"+now+refund+"refund,"+returned+",o2,RETURNED,,2000,\ntopup,,,RETURNED,,7,top-1\n", exitOK, "")
 	}
 	key, err := os.ReadFile(in("data/" + credentialsFile))
 	if err == nil {

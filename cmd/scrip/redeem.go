@@ -121,13 +121,13 @@ func (c *redeemCmd) Run(a *app) error {
 		return err
 	}
 	defer cl.Close()
-	answer, err := cl.Redeem(a.ctx, req, keyOption(c.Key)...)
+	resp, err := cl.Redeem(a.ctx, req, keyOption(c.Key)...)
 	if err != nil {
 		return err
 	}
-	return a.show(answer, func(t *table) {
-		for i := range answer.Redemptions {
-			showRedemption(t, &answer.Redemptions[i])
+	return a.show(resp, func(t *table) {
+		for i := range resp.Redemptions {
+			showRedemption(t, &resp.Redemptions[i])
 		}
 	})
 }

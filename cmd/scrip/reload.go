@@ -27,7 +27,7 @@ func (s *server) reload(a *app) {
 	if s.opsCA != nil {
 		s.opsCA.Renew()
 	}
-	taken, later, err := s.readAgain(a)
+	taken, later, err := s.reloadSettings(a)
 	switch {
 	case err != nil:
 		s.log.Error("configuration reload failed; keeping the previous settings", "error", oneLine(err.Error()))
@@ -38,27 +38,27 @@ func (s *server) reload(a *app) {
 	}
 }
 
-// readAgain applies all changed reloadable settings, or none.
-func (s *server) readAgain(a *app) (taken, later []string, err error) {
+// reloadSettings applies all changed reloadable settings, or none.
+func (s *server) reloadSettings(a *app) (taken, later []string, err error) {
 	l, err := newCommandLine(a)
 	if err != nil {
 		return nil, nil, err
 	}
 	next, err := l.parser.Parse(a.parsed.Args)
 	if err != nil {
-		return nil, nil, inWords(err, a.parsed.Args)
+		return nil, nil, explainParseError(err, a.parsed.Args)
 	}
 	if err := l.grammar.Serve.check(); err != nil {
 		return nil, nil, err
 	}
-	said, err := saidBy(next)
+	values, err := settingValues(next)
 	if err != nil {
 		return nil, nil, err
 	}
 	before, flags := *s.settings, a.parsed.Selected().Flags
 	for i, flag := range next.Selected().Flags { // parallel to flags
 		switch {
-		case said[flag.Name] == s.said[flag.Name]:
+		case values[flag.Name] == s.values[flag.Name]:
 		// a mistake in the file must not disable authentication
 		case flag.Name == "ops-token" && l.grammar.Serve.OpsToken == "":
 			later = append(later, flag.Name)
@@ -69,26 +69,26 @@ func (s *server) readAgain(a *app) (taken, later []string, err error) {
 			later = append(later, flag.Name)
 		}
 	}
-	if err := s.take(); err != nil {
+	if err := s.applySettings(); err != nil {
 		*s.settings = before
-		return nil, nil, errors.Join(err, needed(later))
+		return nil, nil, errors.Join(err, restartHint(later))
 	}
 	for _, name := range taken {
-		s.said[name] = said[name]
+		s.values[name] = values[name]
 	}
 	return taken, later, nil
 }
 
-// needed names the deferred settings, which may explain why a partial reload is invalid.
-func needed(later []string) error {
+// restartHint names the deferred settings, which may explain why a partial reload is invalid.
+func restartHint(later []string) error {
 	if len(later) == 0 {
 		return nil
 	}
 	return fmt.Errorf("a restart would also apply %s", strings.Join(later, ", "))
 }
 
-// take applies the reloadable settings atomically.
-func (s *server) take() error {
+// applySettings applies the reloadable settings atomically.
+func (s *server) applySettings() error {
 	if err := s.settings.check(); err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (s *server) take() error {
 	if err != nil {
 		return err
 	}
-	if err := s.takeOpsToken(); err != nil {
+	if err := s.applyOpsToken(); err != nil {
 		return err
 	}
 	s.level.Set(s.settings.logLevel())
@@ -111,19 +111,19 @@ func (s *server) take() error {
 	return nil
 }
 
-// saidBy returns each setting's value, with @FILE secrets resolved.
-func saidBy(ctx *kong.Context) (map[string]string, error) {
-	said := map[string]string{}
+// settingValues returns each setting's value, with @FILE secrets resolved.
+func settingValues(ctx *kong.Context) (map[string]string, error) {
+	values := map[string]string{}
 	for _, flag := range ctx.Selected().Flags {
 		value := flag.Target.Interface()
-		said[flag.Name] = fmt.Sprint(value)
+		values[flag.Name] = fmt.Sprint(value)
 		if hidden, ok := value.(secret); ok {
 			text, err := hidden.reveal(flag.Name)
 			if err != nil {
 				return nil, err
 			}
-			said[flag.Name] = text
+			values[flag.Name] = text
 		}
 	}
-	return said, nil
+	return values, nil
 }

@@ -57,7 +57,7 @@ func TestSIGHUPReadsTheSettingsAgain(t *testing.T) {
 	f(open, `"level":"WARN"`, `"taken":""`, `"need_a_restart":"ops-token"`)
 	f(open+"disk-low: 1GiB\nlog-level: warn\n", `"level":"WARN"`, "log-level")
 	p.signal(t, syscall.SIGTERM)
-	if code := p.end(t); code != codeDone || strings.Contains(p.err.String()[at:], `"INFO"`) {
+	if code := p.end(t); code != exitOK || strings.Contains(p.err.String()[at:], `"INFO"`) {
 		t.Errorf("exit %d, and after log-level: warn\n%s", code, p.err.String()[at:])
 	}
 }

@@ -11,9 +11,9 @@ import (
 )
 
 type restoreCmd struct {
-	From string `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"LOCATION"`
-	Data string `help:"Data directory to create. If it exists, it must be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
-	To   moment `help:"Point in time to restore, such as 2026-12-20T17:00:00Z. Requires a continuous backup (--backup-to)." default:"latest" placeholder:"TIME"`
+	From string       `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"LOCATION"`
+	Data string       `help:"Data directory to create. If it exists, it must be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	To   restorePoint `help:"Point in time to restore, such as 2026-12-20T17:00:00Z. Requires a continuous backup (--backup-to)." default:"latest" placeholder:"TIME"`
 
 	Cluster string `help:"Cluster ID, if the location has backups of several clusters. See --list or scrip status." placeholder:"ID"`
 
@@ -79,9 +79,9 @@ func showSpans(t *table, spans []engine.BackupSpan) {
 	}
 }
 
-// onRoom checks disk space before a long restore. A shortage only warns unless reconciling, since
+// checkDiskSpace checks disk space before a long restore. A shortage only warns unless reconciling, since
 // reads need no headroom.
-func (c *restoreCmd) onRoom(a *app, free, takes uint64) error {
+func (c *restoreCmd) checkDiskSpace(a *app, free, takes uint64) error {
 	if free >= takes+uint64(c.DiskLow) {
 		return nil
 	}
@@ -89,18 +89,18 @@ func (c *restoreCmd) onRoom(a *app, free, takes uint64) error {
 	if c.Reconcile != "" {
 		return err
 	}
-	a.say("%v", err)
+	a.notef("%v", err)
 	return nil
 }
 
 func (c *restoreCmd) diskIsLow(free, takes uint64) error {
 	needs := ""
 	if takes > 0 {
-		needs = fmt.Sprintf(", of which the restored data needs %s", rounded(takes))
+		needs = fmt.Sprintf(", of which the restored data needs %s", formatBytes(takes))
 	}
 	missing := byteSize((takes+uint64(c.DiskLow)-free)>>20+1) << 20
 	return fmt.Errorf("the disk of %s has %s free%s: below %s (--disk-low), this command and the server reject writes. Free %s, use a larger disk, or lower --disk-low for both",
-		c.Data, rounded(free), needs, c.DiskLow, missing)
+		c.Data, formatBytes(free), needs, c.DiskLow, missing)
 }
 
 func (c *restoreCmd) restore(a *app) error {
@@ -108,10 +108,10 @@ func (c *restoreCmd) restore(a *app) error {
 		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.bucket(), KeepLogs: c.KeepLogs,
 		OnBackup: func(found *engine.BackupInfo) {
 			if found.Cluster != "" {
-				a.say("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
+				a.notef("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
 			}
 		},
-		OnRoom: func(free, takes uint64) error { return c.onRoom(a, free, takes) },
+		OnRoom: func(free, takes uint64) error { return c.checkDiskSpace(a, free, takes) },
 	})
 	if err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 )
 
 // Without it: a card that was sold after the restored moment gets back all its money, though its buyer has spent some.
-func TestWhatCardsPaidThatAreMissingComesBackOnceTheyAreIssuedAgain(t *testing.T) {
+func TestReconcileAfterReissuingCards(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }
@@ -16,7 +16,7 @@ func TestWhatCardsPaidThatAreMissingComesBackOnceTheyAreIssuedAgain(t *testing.T
 	s.wants(t, 200, "POST", "/v1/vouchers/OLD", `{"type":"GIFT_VOUCHER","gift":{"amount":1000}}`)
 	at := keptUntil(t, in("data"))
 	s.wants(t, 200, "POST", "/v1/vouchers/SOLD-LATER", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
-	if r := call(t, "backup", "--data", in("data"), "--to", in("once")); r.code != codeDone {
+	if r := call(t, "backup", "--data", in("data"), "--to", in("once")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	s.stop(t)
@@ -30,10 +30,10 @@ func TestWhatCardsPaidThatAreMissingComesBackOnceTheyAreIssuedAgain(t *testing.T
 			t.Errorf("%s: %v, want %q", list, r, want)
 		}
 	}
-	reconcile(list, codeNotDone, "Missing codes reissue them after leaving recovery mode, stop the server, and reconcile "+rest, "--from", in("kept"), "--to", at.String())
+	reconcile(list, exitFailure, "Missing codes reissue them after leaving recovery mode, stop the server, and reconcile "+rest, "--from", in("kept"), "--to", at.String())
 	for _, from := range []string{"kept", "once"} { // a wrong disk may be mounted there
 		r := call(t, "restore", "--from", in(from), "--data", in("from-"+from))
-		if want := ": projects default; written by the machine "; r.code != codeDone || !strings.HasPrefix(r.err, "This is the backup of the cluster c-") || !strings.Contains(r.err, want) || !strings.Contains(r.err, in("data")) {
+		if want := ": projects default; written by the machine "; r.code != exitOK || !strings.HasPrefix(r.err, "This is the backup of the cluster c-") || !strings.Contains(r.err, want) || !strings.Contains(r.err, in("data")) {
 			t.Errorf("%s: %v, want %q", from, r, want)
 		}
 	}
@@ -46,12 +46,12 @@ func TestWhatCardsPaidThatAreMissingComesBackOnceTheyAreIssuedAgain(t *testing.T
 	}
 	s = serveOn(t, in("new"), in("new"), "--end-recovery")
 	cards := write(t, "cards.csv", "Code,Voucher Type,Value\nSOLD-LATER,GIFT_VOUCHER,5000\n")
-	if r := call(t, "import", cards, "--amounts", "minor", "--data", in("new")); r.code != codeDone {
+	if r := call(t, "import", cards, "--amounts", "minor", "--data", in("new")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	s.stop(t)
-	reconcile(rest, codeDone, "Redeemed 1 Refunded 1")
-	reconcile(list, codeDone, "Existing 3")
+	reconcile(rest, exitOK, "Redeemed 1 Refunded 1")
+	reconcile(list, exitOK, "Existing 3")
 	s = serveOn(t, in("new"), in("new"))
 	for code, want := range map[string]string{"OLD": `"balance": 800`, "SOLD-LATER": `"balance": 4000`} {
 		if r := call(t, "voucher", code, "--data", in("new"), "-o", "json"); !strings.Contains(r.out, want) {

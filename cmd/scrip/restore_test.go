@@ -67,37 +67,37 @@ func TestALostServerComesBack(t *testing.T) {
 			t.Errorf("%v, want %q", r, want)
 		}
 	}
-	restore(codeNotDone, "Existing 1 Missing 1 Failed 1", "--from", in("kept"), "--to", at.String())
-	restore(codeNotDone, "Existing 1 Redeemed 1 Failed 1", "--yes")
-	restore(codeNotDone, "4 C redemption failed has no order, key or ID")
-	restore(codeNotDone, "Existing 2 Failed 1")
+	restore(exitFailure, "Existing 1 Missing 1 Failed 1", "--from", in("kept"), "--to", at.String())
+	restore(exitFailure, "Existing 1 Redeemed 1 Failed 1", "--yes")
+	restore(exitFailure, "4 C redemption failed has no order, key or ID")
+	restore(exitFailure, "Existing 2 Failed 1")
 	rest, err := os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv")
 	if want := "Order ID,Coupon,Order total,reason\n,C,500,\"has no order, key or ID\"\n"; err != nil || string(rest) != want {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
 	list = write(t, "money.csv", "type,id,order_id,code,amount,refunded\nrefund,,o-0,CARD,\n,,o-00,CARD,500,500\nTOPUP,t-7,,CARD,250\n,,o-9,CARD,1200\nrefund,,o-9,CARD,200\nrefund,,o-8,CARD,5\n")
-	restore(codeNotDone, "Redeemed 1 Refunded 3 Credited 1 Failed 1 Not restored "+strings.TrimSuffix(list, ".csv")+".rest.csv", "--yes")
-	restore(codeNotDone, "Existing 5 Failed 1", "--yes")
+	restore(exitFailure, "Redeemed 1 Refunded 3 Credited 1 Failed 1 Not restored "+strings.TrimSuffix(list, ".csv")+".rest.csv", "--yes")
+	restore(exitFailure, "Existing 5 Failed 1", "--yes")
 
 	// All of a redemption was given back that comes back in the same run, or that cannot.
 	list = write(t, "back.csv", "type,order_id,code,order_total,amount\nrefund,o-10,CARD,,\n,o-10,CARD,100,100\n,o-11,CARD,100,100\nrefund,o-11,CARD,,30\nrefund,o-11,CARD,,\n"+
 		",o-12,CARD,9999,9999\nrefund,o-12,CARD,,\n")
-	restore(codeNotDone, "Missing 5 Failed 2")
-	restore(codeNotDone, "Existing 0 Redeemed 2 Refunded 3 Failed 2", "--yes")
+	restore(exitFailure, "Missing 5 Failed 2")
+	restore(exitFailure, "Existing 0 Redeemed 2 Refunded 3 Failed 2", "--yes")
 	if rest, err := os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv"); err != nil || !strings.Contains(string(rest), "\nrefund,o-12,CARD,,,its redemption could not be restored\n") {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
-	restore(codeNotDone, "Existing 5 ", "--yes")
+	restore(exitFailure, "Existing 5 ", "--yes")
 
 	// A refund that is mended counts with those that were right, and nobody guesses what a row means.
 	list = write(t, "mend.csv", "type,order_id,code,order_total,amount\n,o-20,CARD,50,100\nrefund,o-20,CARD,,60\nrefund,o-20,CARD,,3.00\n,o-1,A,500,\n,o-1,A,500,\nvoid,o-21,CARD,,50\n")
-	restore(codeNotDone, "Existing 1 Redeemed 1 Refunded 1 Failed 3", "--yes")
+	restore(exitFailure, "Existing 1 Redeemed 1 Refunded 1 Failed 3", "--yes")
 	rest, err = os.ReadFile(strings.TrimSuffix(list, ".csv") + ".rest.csv")
 	if want := "\nrefund,o-20,CARD,,60,done; keep this row"; err != nil || !strings.Contains(strings.ReplaceAll(string(rest), `"`, ""), want) {
 		t.Errorf("the rows that failed are %q, %v", rest, err)
 	}
 	list = write(t, "mended.csv", "type,order_id,code,order_total,amount\nrefund,o-20,CARD,,40\nrefund,o-20,CARD,,60\n")
-	restore(codeDone, "Existing 1 Refunded 1", "--yes")
+	restore(exitOK, "Existing 1 Refunded 1", "--yes")
 
 	key, err := os.ReadFile(in("data/" + credentialsFile)) // it is not in a backup
 	if err == nil {
@@ -130,13 +130,13 @@ func TestALostServerComesBack(t *testing.T) {
 	if old, next := spanOf("kept"), spanOf("next"); old.From > at || old.Until < at || next.From <= at || next.Cluster == old.Cluster {
 		t.Errorf("the old backup has %+v, the new one %+v", old, next)
 	}
-	if r := call(t, "restore", "--from", in("next"), "--data", in("moved")); r.code != codeDone {
+	if r := call(t, "restore", "--from", in("next"), "--data", in("moved")); r.code != exitOK {
 		t.Fatal(r)
 	}
 	s = serveOn(t, in("moved"), in("data"), "--end-recovery")
 	redeem(s, 400, "C", "o-5")
 	s.stop(t)
-	if r := call(t, "restore"); r.code != codeUsage {
+	if r := call(t, "restore"); r.code != exitUsage {
 		t.Error(r)
 	}
 }

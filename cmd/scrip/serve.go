@@ -32,7 +32,7 @@ type serveCmd struct{ serverSettings }
 // server holds the running components.
 type server struct {
 	settings *serverSettings
-	said     map[string]string // settings in effect, compared on reload
+	values   map[string]string // settings in effect, compared on reload
 	log      *slog.Logger
 	level    slog.LevelVar
 	webhooks *webhooks.Sender
@@ -40,11 +40,11 @@ type server struct {
 	api      *httpapi.Server
 	ops      *httpapi.Ops
 	apiLn    net.Listener
-	tls      *secured // nil: no TLS
+	tls      *tlsListener // nil: no TLS
 	opsLn    net.Listener
 	opsCert  *certfiles.Pair        // nil: no TLS
 	opsCA    *certfiles.Authorities // nil: no client certificate required
-	early    []*early               // serve the API listeners during startup
+	early    []*startupServer       // serve the API listeners during startup
 	failed   chan error             // unexpected listener exits
 	serving  bool
 	key      credentials
@@ -58,13 +58,13 @@ func (c *serveCmd) Run(a *app) (err error) {
 	if err := c.check(); err != nil {
 		return err
 	}
-	warnOfToken(a, c.AppToken, "app-token")
-	warnOfToken(a, c.MailPassword, "mail-password")
-	ctx, again, letGo := a.onHangup()
-	defer letGo()
+	warnLiteralSecret(a, c.AppToken, "app-token")
+	warnLiteralSecret(a, c.MailPassword, "mail-password")
+	ctx, again, stopSignals := a.onHangup()
+	defer stopSignals()
 	s := &server{settings: &c.serverSettings, webhooks: webhooks.NewSender(c.WebhookNetworks), failed: make(chan error, 3)}
-	s.log = newLogger(a.err, s.settings, &s.level, a.terminal)
-	if s.said, err = saidBy(a.parsed); err != nil {
+	s.log = newLogger(a.err, s.settings, &s.level, a.stderrTTY)
+	if s.values, err = settingValues(a.parsed); err != nil {
 		return usage(err)
 	}
 	recordCrashes(c.Data, s.log)
@@ -101,7 +101,7 @@ func (c *serveCmd) Run(a *app) (err error) {
 			s.reload(a)
 		case <-ctx.Done():
 			s.log.Info("stopping", "reason", "signal", "serves_for_seconds", s.settings.StopAfter.Seconds())
-			return s.leave()
+			return s.delayShutdown()
 		case err := <-s.failed:
 			return err
 		}
@@ -136,7 +136,7 @@ func (s *server) open(ctx context.Context) (err error) {
 	if s.engine, s.key, err = openEngine(ctx, s.settings, added, s.webhooks, s.log, reg, s.ops.Waits); err != nil {
 		return err
 	}
-	if err := s.takeOpsToken(); err != nil {
+	if err := s.applyOpsToken(); err != nil {
 		return err
 	}
 	provider, err := s.settings.provider(s.settings.PublicURL)
@@ -155,12 +155,12 @@ func (s *server) open(ctx context.Context) (err error) {
 
 // openEngine opens or initializes the data directory. The key is empty if credentials are stored
 // elsewhere. waits, if non-nil, receives reasons for startup delays.
-func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sender *webhooks.Sender, log *slog.Logger, reg prometheus.Registerer, waits func(why string)) (_ *engine.Engine, _ credentials, err error) {
-	defer func() { err = withAccess(err, s.Data) }()
-	if err := placeDemo(s.Data); err != nil {
+func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sender *webhooks.Sender, log *slog.Logger, reg prometheus.Registerer, waits func(reason string)) (_ *engine.Engine, _ credentials, err error) {
+	defer func() { err = withPermissionHint(err, s.Data) }()
+	if err := installDemo(s.Data); err != nil {
 		return nil, credentials{}, err
 	}
-	if err := refuseForeign(s.Data); err != nil {
+	if err := rejectForeignFiles(s.Data); err != nil {
 		return nil, credentials{}, err
 	}
 	key, err := firstCredentials(ctx, s, log)
@@ -176,7 +176,7 @@ func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sen
 		AppID: key.AppID, AppToken: key.AppToken,
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow),
 		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: version,
-		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: endServer(log),
+		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: exitHandler(log),
 	})
 	if errors.Is(err, raftstore.ErrLocked) {
 		return nil, key, fmt.Errorf("another process is using the data directory %s", s.Data)
@@ -194,7 +194,7 @@ func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sen
 	if _, opens := e.Authenticate([]byte(key.AppID), []byte(key.AppToken)); key.AppID != "" && !opens {
 		log.Warn("the key in the credentials file is no longer valid: stop the server "+
 			"and create another with scrip keys create --offline --role ADMIN", "app_id", key.AppID, "file", filepath.Join(s.Data, credentialsFile))
-		key.ended = true
+		key.revoked = true
 	}
 	if key.isShort() {
 		log.Warn("the token of the first key can be guessed: create another key, then revoke this one",
@@ -209,7 +209,7 @@ func (s *server) recordAddresses() error {
 	if s.key.AppID == "" && s.key.OpsToken == "" && s.settings.ClusterAddr == "" {
 		return nil // a directory whose key is kept elsewhere
 	}
-	s.key.URL, s.key.OpsURL = reachable(s.apiLn.Addr()), reachable(s.opsLn.Addr())
+	s.key.URL, s.key.OpsURL = localURL(s.apiLn.Addr()), localURL(s.opsLn.Addr())
 	if s.opsCert != nil {
 		s.key.OpsURL = "https" + strings.TrimPrefix(s.key.OpsURL, "http")
 	}
@@ -221,8 +221,8 @@ func (s *server) recordAddresses() error {
 	return err
 }
 
-// reachable returns a URL for addr that local clients can dial.
-func reachable(addr net.Addr) string {
+// localURL returns a URL for addr that local clients can dial.
+func localURL(addr net.Addr) string {
 	host, port, err := net.SplitHostPort(addr.String())
 	if ip := net.ParseIP(host); err == nil && ip.IsUnspecified() {
 		return "http://" + net.JoinHostPort("127.0.0.1", port)
@@ -236,7 +236,7 @@ func (s *server) start() error {
 		return err
 	}
 	s.serving = true
-	s.engine.ServesAt(reachable(s.apiLn.Addr()))
+	s.engine.ServesAt(localURL(s.apiLn.Addr()))
 	s.engine.CarryOut(s.api.CarryOut)
 	s.engine.RepeatBy(s.api.Repeat)
 	go func() { s.failed <- s.api.Serve(s.apiLn) }()
@@ -251,8 +251,8 @@ func (s *server) start() error {
 	return nil
 }
 
-// leave keeps serving for StopAfter, so load balancers notice the shutdown.
-func (s *server) leave() error {
+// delayShutdown keeps serving for StopAfter, so load balancers notice the shutdown.
+func (s *server) delayShutdown() error {
 	if s.settings.StopAfter == 0 {
 		return nil
 	}
@@ -272,8 +272,8 @@ func (s *server) leave() error {
 	}
 }
 
-// endOfConnections is the timeout for closing connections after draining.
-const endOfConnections = time.Second
+// closeTimeout is the timeout for closing connections after draining.
+const closeTimeout = time.Second
 
 // close stops components in reverse order, but listeners last, so clients and probes get responses
 // throughout. It is safe after a partial open.
@@ -288,9 +288,9 @@ func (s *server) close() error {
 		errs = append(errs, s.api.Drain(ctx))
 	}
 	if s.engine != nil {
-		errs = append(errs, s.engine.Close(), keepOwner(s.settings.Data, s.settings.Data))
+		errs = append(errs, s.engine.Close(), restoreOwner(s.settings.Data, s.settings.Data))
 	}
-	end, cancel := context.WithTimeout(context.Background(), endOfConnections)
+	end, cancel := context.WithTimeout(context.Background(), closeTimeout)
 	defer cancel()
 	if s.api != nil {
 		errs = append(errs, s.api.Shutdown(end))

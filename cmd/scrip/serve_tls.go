@@ -8,13 +8,13 @@ import (
 	"github.com/scrip-engine/scrip/internal/certfiles"
 )
 
-type secured struct {
+type tlsListener struct {
 	ln          net.Listener
 	certificate *certfiles.Pair
 }
 
 // listenTLS returns nil unless --https-addr is set.
-func listenTLS(s *serverSettings, log *slog.Logger) (*secured, error) {
+func listenTLS(s *serverSettings, log *slog.Logger) (*tlsListener, error) {
 	if s.HTTPSAddr == "" {
 		return nil, nil
 	}
@@ -26,7 +26,7 @@ func listenTLS(s *serverSettings, log *slog.Logger) (*secured, error) {
 	if err != nil {
 		return nil, fmt.Errorf("public address with TLS: %w", err)
 	}
-	return &secured{ln, certificate}, nil
+	return &tlsListener{ln, certificate}, nil
 }
 
 // secureOps enables TLS and client authentication on the ops port, if configured.

@@ -136,7 +136,7 @@ func TestTracesReachTheCollector(t *testing.T) {
 	postTraced(t, leader+"/v1/redemptions", redeem, "00-"+unsampled+"-"+callerSpanID+"-00", 200)
 	for _, node := range slices.Backward(nodes) { // shutdown flushes the spans
 		node.signal(t, syscall.SIGTERM)
-		if code := node.end(t); code != codeDone {
+		if code := node.end(t); code != exitOK {
 			t.Fatalf("exit %d\n%s", code, &node.err)
 		}
 	}

@@ -113,10 +113,10 @@ type opsConnection struct {
 	Ops  string `help:"Ops URL. Defaults to the one in DATA/credentials.json, then http://127.0.0.1:8081." placeholder:"URL" env:"SCRIP_OPS"`
 	Data string `help:"Server data directory to read the ops URL from." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
 
-	opsProof
+	opsAuth
 }
 
-type opsProof struct {
+type opsAuth struct {
 	OpsToken      secret `name:"ops-token" help:"Ops token, as @FILE. Defaults to the one in DATA/credentials.json." placeholder:"@FILE" env:"SCRIP_OPS_TOKEN"`
 	OpsClientCert string `name:"ops-client-cert" help:"PEM client certificate, if the ops port requires one." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_CERT"`
 	OpsClientKey  string `name:"ops-client-key" help:"PEM private key for the corresponding certificate." placeholder:"FILE" env:"SCRIP_OPS_CLIENT_KEY"`
@@ -184,8 +184,8 @@ func (b *byteSize) UnmarshalText(text []byte) error {
 // budgetSize is a size, or auto, which is the zero value.
 type budgetSize byteSize
 
-// budgetLeast fits an empty data directory and a few codes.
-const budgetLeast = 1 << 20
+// budgetMin fits an empty data directory and a few codes.
+const budgetMin = 1 << 20
 
 // UnmarshalText reads a size that is enough for an empty data directory, or auto.
 func (b *budgetSize) UnmarshalText(text []byte) error {
@@ -196,8 +196,8 @@ func (b *budgetSize) UnmarshalText(text []byte) error {
 	if err := (*byteSize)(b).UnmarshalText(text); err != nil {
 		return fmt.Errorf("%w, or auto", err)
 	}
-	if *b < budgetLeast {
-		return fmt.Errorf("--memory-budget is %d bytes, but must be at least %s, or auto: include a unit, such as 4GiB", uint64(*b), byteSize(budgetLeast))
+	if *b < budgetMin {
+		return fmt.Errorf("--memory-budget is %d bytes, but must be at least %s, or auto: include a unit, such as 4GiB", uint64(*b), byteSize(budgetMin))
 	}
 	return nil
 }

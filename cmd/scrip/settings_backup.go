@@ -44,11 +44,11 @@ func (s *backupSettings) check() error {
 	return nil
 }
 
-// moment is a point in time, or latest, which is 0.
-type moment wire.Time
+// restorePoint is a point in time, or latest, which is 0.
+type restorePoint wire.Time
 
 // UnmarshalText reads RFC 3339.
-func (m *moment) UnmarshalText(text []byte) error {
+func (m *restorePoint) UnmarshalText(text []byte) error {
 	if string(text) == "latest" {
 		*m = 0
 		return nil
@@ -57,6 +57,6 @@ func (m *moment) UnmarshalText(text []byte) error {
 	if err != nil || t.UnixMilli() <= 0 {
 		return fmt.Errorf("%q must be latest or a time such as 2026-12-20T17:00:00Z", text)
 	}
-	*m = moment(t.UnixMilli())
+	*m = restorePoint(t.UnixMilli())
 	return nil
 }

@@ -43,15 +43,15 @@ func (s *mailSettings) mailer(publicURL string) (engine.Mailer, error) {
 		return nil, err
 	}
 	sender, err := mails.NewSMTP(mails.Server{Addr: s.MailServer, From: s.MailFrom, User: s.MailUser, Password: password, TLS: s.MailTLS,
-		Hello: cmp.Or(s.MailHello, greeting(publicURL))})
+		Hello: cmp.Or(s.MailHello, ehloName(publicURL))})
 	if err != nil { // avoid a typed nil Mailer
 		return nil, err
 	}
 	return sender, nil
 }
 
-// greeting returns the EHLO name for a URL, with IP addresses in brackets (RFC 5321, 4.1.3).
-func greeting(publicURL string) string {
+// ehloName returns the EHLO name for a URL, with IP addresses in brackets (RFC 5321, 4.1.3).
+func ehloName(publicURL string) string {
 	u, err := url.Parse(publicURL)
 	if err != nil {
 		return ""

@@ -107,7 +107,7 @@ func TestConfigurationFileThatIsWrong(t *testing.T) {
 	f := func(text string, wants ...string) {
 		t.Helper()
 		r := call(t, "config", "show", "--config", write(t, "scrip.yaml", text))
-		if r.code != codeUsage || r.out != "" || strings.Count(r.err, "\n") != 1 {
+		if r.code != exitUsage || r.out != "" || strings.Count(r.err, "\n") != 1 {
 			t.Errorf("%q: %v", text, r)
 		}
 		for _, want := range wants {
@@ -131,13 +131,13 @@ func TestConfigurationFileThatIsWrong(t *testing.T) {
 	f("shards: 1\n  nested: 2\n", "scrip.yaml")
 	f("shards: 1\n---\nshards: 2\n", "more than one document")
 	r := call(t, "config", "show", "--config", "/does/not/exist")
-	if r.code != codeUsage || !strings.Contains(r.err, "/does/not/exist") {
+	if r.code != exitUsage || !strings.Contains(r.err, "/does/not/exist") {
 		t.Errorf("a file that is not there: %v", r)
 	}
 }
 
 // Without this a password that YAML takes for something else is in the log.
-func TestAWrongFileTellsNoSecret(t *testing.T) {
+func TestConfigErrorsDoNotLeakSecrets(t *testing.T) {
 	for _, value := range []string{"*Pw9secret", "&Pw9secret [*Pw9secret]", "!Pw9secret", "[Pw9secret", "'Pw9secret", "@Pw9secret", "|Pw9secret"} {
 		if r := call(t, "config", "show", "--config", write(t, "scrip.yaml", "mail-password: "+value+"\n")); strings.Contains(r.out+r.err, "Pw9secret") {
 			t.Errorf("%s: %v", value, r)
@@ -158,7 +158,7 @@ func TestConfigurationFileWithNothing(t *testing.T) {
 func TestSettingsThatCannotWork(t *testing.T) {
 	f := func(want string, args ...string) {
 		t.Helper()
-		if r := call(t, append([]string{"config", "show"}, args...)...); r.code != codeUsage || !strings.Contains(r.err, want) {
+		if r := call(t, append([]string{"config", "show"}, args...)...); r.code != exitUsage || !strings.Contains(r.err, want) {
 			t.Errorf("%v: %v", args, r)
 		}
 	}

@@ -21,7 +21,7 @@ type staffLinkCmd struct {
 func (c *staffLinkCmd) Run(a *app) error {
 	var link wire.StaffLink
 	query := url.Values{"email": {c.Email}, "new": {strconv.FormatBool(c.New)}}
-	if err := c.ask(a.ctx, http.MethodPost, "/staff-link", query, &link); err != nil {
+	if err := c.call(a.ctx, http.MethodPost, "/staff-link", query, &link); err != nil {
 		return err
 	}
 	local, _, err := readCredentials(c.Data)

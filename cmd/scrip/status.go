@@ -18,7 +18,7 @@ func (c *statusCmd) Run(a *app) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
 	var s engine.Status
-	if err := c.ask(ctx, http.MethodGet, "/status", nil, &s); err != nil {
+	if err := c.call(ctx, http.MethodGet, "/status", nil, &s); err != nil {
 		return err
 	}
 	if err := a.show(s, func(t *table) { showStatus(t, &s) }); err != nil {
@@ -45,9 +45,9 @@ func showStatus(t *table, s *engine.Status) {
 		t.field("Recovery", "restored to "+s.Recovery.At.String()+"; see serve --end-recovery")
 	}
 	if s.Backup != nil {
-		showKept(t, s.Backup)
+		showBackupStatus(t, s.Backup)
 	}
-	t.field("Disk free", rounded(s.DiskFreeBytes)+" on this node including the reserve file; writes stop below "+byteSize(s.DiskLowBytes).String())
+	t.field("Disk free", formatBytes(s.DiskFreeBytes)+" on this node including the reserve file; writes stop below "+byteSize(s.DiskLowBytes).String())
 	t.field("Campaigns", s.Campaigns)
 	t.field("Jobs", s.ActiveJobs)
 	if len(s.ReservedCodes) > 0 {
@@ -56,16 +56,16 @@ func showStatus(t *table, s *engine.Status) {
 	t.blank()
 	t.row("GROUP", "STATE", "TERM", "COMMITTED", "APPLIED", "QUEUE", "LOG", "IMAGE")
 	for _, g := range s.Groups {
-		t.row(g.Name, g.State, g.Term, g.CommitIndex, g.Applied, g.Queue, rounded(uint64(max(g.LogBytes, 0))), g.ImageIndex)
+		t.row(g.Name, g.State, g.Term, g.CommitIndex, g.Applied, g.Queue, formatBytes(uint64(max(g.LogBytes, 0))), g.ImageIndex)
 	}
 	t.blank()
 	t.row("SHARD", "CODES", "RECORDS", "MEMORY", "BUDGET")
 	for _, shard := range s.Shards {
-		t.row(shard.Name, shard.Codes, shard.Records, rounded(uint64(max(shard.LogicalBytes, 0))), rounded(uint64(max(shard.BudgetBytes, 0))))
+		t.row(shard.Name, shard.Codes, shard.Records, formatBytes(uint64(max(shard.LogicalBytes, 0))), formatBytes(uint64(max(shard.BudgetBytes, 0))))
 	}
 }
 
-func showKept(t *table, k *engine.KeptBackup) {
+func showBackupStatus(t *table, k *engine.KeptBackup) {
 	text := "everything up to " + k.Until.String()
 	if k.Until == 0 {
 		text = "nothing can be restored from this destination yet"
@@ -78,11 +78,11 @@ func showKept(t *table, k *engine.KeptBackup) {
 	}
 	t.field("Backup", text+", in "+k.To)
 	if k.Gone != 0 {
-		showGone(t, k.Gone)
+		showMissingBackup(t, k.Gone)
 	}
 	if k.GoneBefore != nil {
 		for _, until := range *k.GoneBefore {
-			showGone(t, until)
+			showMissingBackup(t, until)
 		}
 	}
 	if k.Checked != 0 {
@@ -95,7 +95,7 @@ func showKept(t *table, k *engine.KeptBackup) {
 	}
 }
 
-func showGone(t *table, until wire.Time) {
+func showMissingBackup(t *table, until wire.Time) {
 	t.field("Previous backup", "the backup up to "+until.String()+" is no longer at this destination. If its disk or a copy is intact, keep it: scrip restore --from can read it")
 }
 
@@ -106,8 +106,8 @@ func yesNo(b bool) string {
 	return "no"
 }
 
-// rounded formats n in the largest unit that fits, rounding down.
-func rounded(n uint64) string {
+// formatBytes formats n in the largest unit that fits, rounding down.
+func formatBytes(n uint64) string {
 	for _, u := range sizeUnits {
 		if n >= u.bytes {
 			return strconv.FormatUint(n/u.bytes, 10) + u.name

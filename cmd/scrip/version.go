@@ -33,7 +33,7 @@ func (versionFlag) BeforeReset(a *app, parser *kong.Kong) error {
 	if err := new(versionCmd).Run(a); err != nil {
 		return err
 	}
-	parser.Exit(codeDone)
+	parser.Exit(exitOK)
 	return nil
 }
 

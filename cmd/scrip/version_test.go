@@ -27,7 +27,7 @@ func TestVersionOf(t *testing.T) {
 // Without this whoever asks as every program is asked gets an error.
 func TestVersionAsAFlag(t *testing.T) {
 	for _, args := range [][]string{{"--version"}, {"version"}, {"redeem", "--version"}} {
-		if r := call(t, args...); r.code != codeDone || !strings.HasPrefix(r.out, "scrip "+version) {
+		if r := call(t, args...); r.code != exitOK || !strings.HasPrefix(r.out, "scrip "+version) {
 			t.Errorf("%v: %+v", args, r)
 		}
 	}

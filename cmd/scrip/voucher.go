@@ -39,9 +39,9 @@ func (c *voucherCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	untold := c.tell(a.ctx, cl, &out)
-	if untold != nil && !client.IsUnavailable(untold) {
-		return untold
+	timelineErr := c.loadTimeline(a.ctx, cl, &out)
+	if timelineErr != nil && !client.IsUnavailable(timelineErr) {
+		return timelineErr
 	}
 	closed, err := closedCampaign(a.ctx, cl, out.Voucher)
 	if err != nil {
@@ -58,14 +58,14 @@ func (c *voucherCmd) Run(a *app) error {
 			t.row("…", "and more; see --events")
 		}
 	})
-	if untold != nil {
-		err = errors.Join(err, fmt.Errorf("cannot show the code's timeline: %w", untold))
+	if timelineErr != nil {
+		err = errors.Join(err, fmt.Errorf("cannot show the code's timeline: %w", timelineErr))
 	}
 	return err
 }
 
-// tell loads the timeline, leaving it nil on error.
-func (c *voucherCmd) tell(ctx context.Context, cl *client.Client, out *voucherState) error {
+// loadTimeline loads the timeline, leaving it nil on error.
+func (c *voucherCmd) loadTimeline(ctx context.Context, cl *client.Client, out *voucherState) error {
 	read := func(p client.Page) (*wire.List[wire.Event], error) { return cl.Timeline(ctx, c.Code, p) }
 	for e, err := range client.Each(client.Page{Limit: min(max(c.Events, 1), 100)}, read) {
 		if err != nil {
@@ -92,11 +92,11 @@ func closedCampaign(ctx context.Context, cl *client.Client, v *wire.Voucher) (st
 	case err != nil:
 		return "", err
 	}
-	return closedBy(m), nil
+	return inactiveReason(m), nil
 }
 
-// closedBy returns why m is currently inactive, or "".
-func closedBy(m *wire.Campaign) string {
+// inactiveReason returns why m is currently inactive, or "".
+func inactiveReason(m *wire.Campaign) string {
 	now := wire.Time(time.Now().UnixMilli())
 	switch {
 	case m.ExpirationDate != 0 && m.ExpirationDate <= now:

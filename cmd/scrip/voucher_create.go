@@ -23,7 +23,7 @@ func (c *voucherCreateCmd) Help() string {
 }
 
 func (c *voucherCreateCmd) Run(a *app) error {
-	if c.Code == "" && c.Balance == nil && c.nothing() {
+	if c.Code == "" && c.Balance == nil && c.isEmpty() {
 		return c.showNamedCreate(a)
 	}
 	req, err := c.request()

@@ -10,17 +10,17 @@ func TestVoucherCreate(t *testing.T) {
 		code int
 		body string // of the request that creates the voucher, if any
 	}{
-		{"percent", []string{"NEW", "--percent", "10", "--limit", "5", "--per-customer", "1"}, codeDone,
+		{"percent", []string{"NEW", "--percent", "10", "--limit", "5", "--per-customer", "1"}, exitOK,
 			`{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":5,"per_customer":1}}`},
-		{"unlimited", []string{"NEW", "--amount", "500", "--limit", "none", "--active", "false", "--metadata", "a=b"}, codeDone,
+		{"unlimited", []string{"NEW", "--amount", "500", "--limit", "none", "--active", "false", "--metadata", "a=b"}, exitOK,
 			`{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":null},"active":false,"metadata":{"a":"b"}}`},
-		{"generated code", []string{"--balance", "2500", "--from", "none", "--until", "2027-01-31"}, codeDone,
+		{"generated code", []string{"--balance", "2500", "--from", "none", "--until", "2027-01-31"}, exitOK,
 			`{"type":"GIFT_VOUCHER","gift":{"amount":2500},"expiration_date":"2027-01-31T23:00:00.000Z"}`},
-		{"no value", []string{"NEW"}, codeUsage, ""},
-		{"two values", []string{"NEW", "--percent", "10", "--balance", "5"}, codeUsage, ""},
-		{"invalid limit", []string{"NEW", "--percent", "10", "--limit", "0"}, codeUsage, ""},
-		{"invalid date", []string{"NEW", "--percent", "10", "--until", "soon"}, codeUsage, ""},
-		{"shows a code named create", []string{"--events", "2"}, codeDone, ""},
+		{"no value", []string{"NEW"}, exitUsage, ""},
+		{"two values", []string{"NEW", "--percent", "10", "--balance", "5"}, exitUsage, ""},
+		{"invalid limit", []string{"NEW", "--percent", "10", "--limit", "0"}, exitUsage, ""},
+		{"invalid date", []string{"NEW", "--percent", "10", "--until", "soon"}, exitUsage, ""},
+		{"shows a code named create", []string{"--events", "2"}, exitOK, ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			server := newFake(t, map[string]reply{

@@ -59,15 +59,15 @@ func (c *voucherSetCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	if c.nothing() {
-		return c.empty()
+	if c.isEmpty() {
+		return c.noChangeError()
 	}
 	if len(c.Metadata) > 0 {
 		req.Metadata = wire.Some(metadataOf(c.Metadata))
 	}
 	out, err := cl.UpdateVoucher(a.ctx, c.Code, req)
 	if err != nil {
-		return c.ofCard(a.ctx, cl, req, err)
+		return c.withBalanceHint(a.ctx, cl, req, err)
 	}
 	return showSavedVoucher(a, cl, out)
 }
@@ -86,8 +86,8 @@ func showSavedVoucher(a *app, cl *client.Client, out *wire.Voucher) error {
 	})
 }
 
-// ofCard explains balance adjustment if the user tried to set a discount on a card.
-func (c *voucherSetCmd) ofCard(ctx context.Context, cl *client.Client, req *wire.VoucherUpdate, refused error) error {
+// withBalanceHint explains balance adjustment if the user tried to set a discount on a card.
+func (c *voucherSetCmd) withBalanceHint(ctx context.Context, cl *client.Client, req *wire.VoucherUpdate, refused error) error {
 	if req.Discount == nil || !client.Is(refused, wire.KeyInvalidVoucher) {
 		return refused
 	}
@@ -99,22 +99,22 @@ func (c *voucherSetCmd) ofCard(ctx context.Context, cl *client.Client, req *wire
 		refused, url.PathEscape(card.Code))
 }
 
-func (c *terms) nothing() bool {
+func (c *terms) isEmpty() bool {
 	return c.Limit+c.PerCustomer+c.Percent+c.From+c.Until+c.Active == "" && c.Amount == nil && len(c.Metadata) == 0
 }
 
-func (c *terms) empty() error {
+func (c *terms) noChangeError() error {
 	return usage(errors.New("specify at least one change, such as --limit 200 --percent 20 --until 2027-01-31"))
 }
 
 func (c *terms) limits() (out wire.RedemptionLimitEdit, err error) {
-	if out.Quantity, err = limitSaid("--limit", c.Limit); err == nil {
-		out.PerCustomer, err = limitSaid("--per-customer", c.PerCustomer)
+	if out.Quantity, err = parseLimit("--limit", c.Limit); err == nil {
+		out.PerCustomer, err = parseLimit("--per-customer", c.PerCustomer)
 	}
 	return out, err
 }
 
-func limitSaid(flag, text string) (wire.Opt[int64], error) {
+func parseLimit(flag, text string) (wire.Opt[int64], error) {
 	switch text {
 	case "":
 		return wire.Opt[int64]{}, nil
@@ -158,14 +158,14 @@ func (c *terms) active() (wire.Opt[bool], error) {
 // dates parses --from and --until. Bare dates cover whole days in zone, which is called only if
 // needed.
 func (c *terms) dates(zone func() (string, error)) (from, until wire.Opt[wire.Time], err error) {
-	if from, err = dateSaid("--from", c.From, 0, zone); err == nil {
-		until, err = dateSaid("--until", c.Until, 1, zone)
+	if from, err = parseDate("--from", c.From, 0, zone); err == nil {
+		until, err = parseDate("--until", c.Until, 1, zone)
 	}
 	return from, until, err
 }
 
-// dateSaid parses a timestamp, or a date as its midnight plus days.
-func dateSaid(flag, text string, days int, zone func() (string, error)) (wire.Opt[wire.Time], error) {
+// parseDate parses a timestamp, or a date as its midnight plus days.
+func parseDate(flag, text string, days int, zone func() (string, error)) (wire.Opt[wire.Time], error) {
 	switch text {
 	case "":
 		return wire.Opt[wire.Time]{}, nil

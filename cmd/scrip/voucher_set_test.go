@@ -9,7 +9,7 @@ import (
 
 // Without this a flag changes something else than it says, or the last day of a sale ends when
 // it begins.
-func TestWhatSetSends(t *testing.T) {
+func TestSetRequest(t *testing.T) {
 	server := newFake(t, map[string]reply{
 		"GET /v1/vouchers/SPRING":  done(`{"code":"SPRING","campaign_id":"camp_1"}`),
 		"GET /v1/campaigns/camp_1": done(`{"id":"camp_1","voucher":{"type":"DISCOUNT_VOUCHER"}}`),
@@ -42,7 +42,7 @@ func TestWhatSetSends(t *testing.T) {
 	sends(`{"active":false,"discount":{"type":"PERCENT","percent_off":20}}`, "voucher", "set", "SPRING", "--percent", "20%", "--active", "false")
 	sends(`{"active":true,"discount":{"type":"PERCENT","percent_off":12.5}}`, "voucher", "set", "SPRING", "--percent", "12,5 %", "--active=true")
 	for _, args := range [][]string{{}, {"--active", "maybe"}, {"--active"}, {"--percent", "%"}, {"--percent", "1,250,0"}, {"--limit", "0"}, {"--limit", "many"}, {"--percent", "x"}, {"--until", "soon"}, {"--percent", "5", "--amount", "5"}} {
-		if r := call(t, server.connected(t, append([]string{"voucher", "set", "SPRING"}, args...)...)...); r.code != codeUsage {
+		if r := call(t, server.connected(t, append([]string{"voucher", "set", "SPRING"}, args...)...)...); r.code != exitUsage {
 			t.Errorf("%v: %+v", args, r)
 		}
 	}
@@ -50,7 +50,7 @@ func TestWhatSetSends(t *testing.T) {
 
 // Without this a mistyped name ends the program with a trace of its code, or gives an empty file that looks
 // like an answer.
-func TestSetOfWhatIsNotThere(t *testing.T) {
+func TestSetNotFound(t *testing.T) {
 	server := newFake(t, map[string]reply{
 		"GET /v1/campaigns/spring%20sale": refusal(wire.KeyNotFound), "GET /v1/campaigns/nope": refusal(wire.KeyNotFound), "GET /v1/vouchers/nope": refusal(wire.KeyNotFound),
 		"GET /v1/refusals?campaign=nope&limit=20": list(`[]`), "GET /v1/refusals/counts?campaign=nope": list(`[]`),
@@ -61,14 +61,14 @@ func TestSetOfWhatIsNotThere(t *testing.T) {
 		{"voucher", "set", "nope", "--until", "2027-01-31"}, {"campaign", "nope"}, {"voucher", "nope"},
 		{"refusals", "--campaign", "nope"}, {"refusals", "--counts", "--campaign", "nope"}, {"export", "redemption", "--campaign", "nope"},
 	} {
-		if r := call(t, server.connected(t, args...)...); r.code != codeNotFound || r.out != "" {
+		if r := call(t, server.connected(t, args...)...); r.code != exitNotFound || r.out != "" {
 			t.Errorf("%v: %+v", args, r)
 		}
 	}
 }
 
 // Without this a code that is over is shown as one that works, or budgets are numbers without a unit.
-func TestWhatIsShownOfDates(t *testing.T) {
+func TestDateOutput(t *testing.T) {
 	server := newFake(t, map[string]reply{
 		"GET /v1/vouchers/OLD":                    done(`{"code":"OLD","active":true,"expiration_date":"2001-01-01T00:00:00.000Z"}`),
 		"GET /v1/vouchers/LATER":                  done(`{"code":"LATER","active":true,"start_date":"2099-01-01T00:00:00.000Z"}`),
@@ -83,7 +83,7 @@ func TestWhatIsShownOfDates(t *testing.T) {
 		t.Helper()
 		r := call(t, server.connected(t, args...)...)
 		for _, want := range says {
-			if r.code != codeDone || !strings.Contains(strings.Join(strings.Fields(r.out), " "), want) {
+			if r.code != exitOK || !strings.Contains(strings.Join(strings.Fields(r.out), " "), want) {
 				t.Errorf("%v: %+v, want %q", args, r, want)
 			}
 		}
@@ -96,7 +96,7 @@ func TestWhatIsShownOfDates(t *testing.T) {
 
 // Without this a sale is taken for prolonged while its codes end as before, a campaign that was switched on is still off,
 // and nobody learns how a card gets money.
-func TestWhatSetSays(t *testing.T) {
+func TestSetOutput(t *testing.T) {
 	const sale = `{"id":"camp_1","name":"Sale","active":true,"vouchers_count":`
 	server := newFake(t, map[string]reply{
 		"GET /v1/project": done(`{"currency":"EUR","time_zone":"Europe/Berlin"}`), "GET /v1/campaigns/Sale": done(sale + `2}`), "GET /v1/campaigns/Empty": done(sale + `0}`),
@@ -108,8 +108,8 @@ func TestWhatSetSays(t *testing.T) {
 	f := func(want, not string, args ...string) {
 		t.Helper()
 		r := call(t, server.connected(t, args...)...)
-		if said := strings.Join(strings.Fields(r.out+r.err), " "); !strings.Contains(said, want) || strings.Contains(said, not) {
-			t.Errorf("%v: %s, want %q and not %q", args, said, want, not)
+		if values := strings.Join(strings.Fields(r.out+r.err), " "); !strings.Contains(values, want) || strings.Contains(values, not) {
+			t.Errorf("%v: %s, want %q and not %q", args, values, want, not)
 		}
 	}
 	f("Codes with their own limit or an earlier expiration keep it.", "own discount", "campaign", "set", "Sale", "--until", "2027-01-31", "--limit", "3")

@@ -25,8 +25,8 @@ type webhookListenCmd struct {
 	Secret    secret   `help:"Signing secret, as @FILE. If omitted, one is generated at each start." placeholder:"@FILE"`
 }
 
-// nearby returns the loopback and private networks, where forwarding is allowed without TLS.
-func nearby() (all []netip.Prefix) {
+// localNetworks returns the loopback and private networks, where forwarding is allowed without TLS.
+func localNetworks() (all []netip.Prefix) {
 	for _, network := range []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"} {
 		all = append(all, netip.MustParsePrefix(network))
 	}
@@ -42,7 +42,7 @@ type forwarded struct {
 }
 
 func (c *webhookListenCmd) Run(a *app) error {
-	to := webhooks.NewSender(nearby())
+	to := webhooks.NewSender(localNetworks())
 	defer to.Close()
 	if err := to.CheckURL(c.ForwardTo); err != nil {
 		return usage(fmt.Errorf("--forward-to %w", err))
@@ -52,12 +52,12 @@ func (c *webhookListenCmd) Run(a *app) error {
 			return usage(fmt.Errorf("--events: unknown event type %q; see docs/guides/webhooks.md", kind))
 		}
 	}
-	signs, err := c.Secret.reveal("secret")
+	signingSecret, err := c.Secret.reveal("secret")
 	if err != nil {
 		return usage(err)
 	}
-	if signs == "" {
-		signs = webhooks.NewSecret()
+	if signingSecret == "" {
+		signingSecret = webhooks.NewSecret()
 	}
 	cl, err := c.client(a)
 	if err != nil {
@@ -67,7 +67,7 @@ func (c *webhookListenCmd) Run(a *app) error {
 	if _, err := cl.Project(a.ctx); err != nil { // Follow would silently wait for an unavailable server
 		return err
 	}
-	a.say("Forwarding events to %s, signed with the secret %s\nPress Ctrl-C to stop", c.ForwardTo, signs)
+	a.notef("Forwarding events to %s, signed with the secret %s\nPress Ctrl-C to stop", c.ForwardTo, signingSecret)
 	err = cl.Follow(a.ctx, client.EventQuery{Tests: true}, func(e wire.Event) error {
 		if e.Data.Past || len(c.Events) > 0 && !slices.Contains(c.Events, e.Type) {
 			return nil
@@ -75,7 +75,7 @@ func (c *webhookListenCmd) Run(a *app) error {
 		if e.By != nil {
 			e.By.Name = "" // webhooks omit the name
 		}
-		return a.showForwarded(c.forward(a.ctx, to, signs, &e))
+		return a.showForwarded(c.forward(a.ctx, to, signingSecret, &e))
 	})
 	if errors.Is(err, context.Canceled) && a.ctx.Err() != nil {
 		return nil // Ctrl-C is a normal exit
@@ -84,11 +84,11 @@ func (c *webhookListenCmd) Run(a *app) error {
 }
 
 // forward sends an event without retrying, so failures show immediately.
-func (c *webhookListenCmd) forward(ctx context.Context, to *webhooks.Sender, signs string, e *wire.Event) *forwarded {
+func (c *webhookListenCmd) forward(ctx context.Context, to *webhooks.Sender, signingSecret string, e *wire.Event) *forwarded {
 	out, began := &forwarded{Event: *e}, time.Now()
 	body, err := webhooks.Body(e)
 	if err == nil {
-		out.Status, err = to.Send(ctx, &webhooks.Message{URL: c.ForwardTo, Secret: signs, ID: e.ID, Body: body, At: began})
+		out.Status, err = to.Send(ctx, &webhooks.Message{URL: c.ForwardTo, Secret: signingSecret, ID: e.ID, Body: body, At: began})
 	}
 	out.Millis = time.Since(began).Milliseconds()
 	switch {
@@ -102,13 +102,13 @@ func (c *webhookListenCmd) forward(ctx context.Context, to *webhooks.Sender, sig
 
 func (a *app) showForwarded(f *forwarded) error {
 	if a.json {
-		return a.line(f, "")
+		return a.printJSON(f, "")
 	}
-	answer := fmt.Sprintf("%d in %d ms", f.Status, f.Millis)
+	resp := fmt.Sprintf("%d in %d ms", f.Status, f.Millis)
 	if f.Error != "" {
-		answer = f.Error
+		resp = f.Error
 	}
-	_, err := fmt.Fprintf(a.out, "%s  %-38s %s  -> %s\n", f.Event.CreatedAt, f.Event.Type, printable(eventText(&f.Event, f.Event.Data.Currency)), printable(answer))
+	_, err := fmt.Fprintf(a.out, "%s  %-38s %s  -> %s\n", f.Event.CreatedAt, f.Event.Type, printable(eventText(&f.Event, f.Event.Data.Currency)), printable(resp))
 	if err != nil {
 		return fmt.Errorf("write the result: %w", err)
 	}

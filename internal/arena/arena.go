@@ -29,20 +29,20 @@ type Ref uint32
 
 // Arena is a growing set of regions. Its zero value is not usable; see New.
 type Arena struct {
-	regions [regionsMax]*[RegionBytes]byte
-	n       int                     // regions taken
-	next    uint32                  // next free unit of the last region, counted over all regions
-	free    [][]Ref                 // by size in units, small sizes only
-	large   []extent                // freed blocks above the free lists' sizes
-	used    int64                   // bytes of live blocks
-	ahead   chan *[RegionBytes]byte // delivers the preallocated region; nil if none is pending
-	take    func() *[RegionBytes]byte
-	stop    chan struct{} // closed by Close
-	starved atomic.Bool
-	refused chan struct{} // signaled when preallocation fails
+	regions   [regionsMax]*[RegionBytes]byte
+	n         int                     // regions taken
+	next      uint32                  // next free unit of the last region, counted over all regions
+	free      [][]Ref                 // by size in units, small sizes only
+	large     []extent                // freed blocks above the free lists' sizes
+	used      int64                   // bytes of live blocks
+	ahead     chan *[RegionBytes]byte // delivers the preallocated region; nil if none is pending
+	mapRegion func() *[RegionBytes]byte
+	stop      chan struct{} // closed by Close
+	starved   atomic.Bool
+	mapFailed chan struct{} // signaled when preallocation fails
 }
 
-const takeAgain = 100 * time.Millisecond
+const mapRetryInterval = 100 * time.Millisecond
 
 type extent struct {
 	ref   Ref
@@ -54,7 +54,7 @@ const freeUnitsMax = 4096
 
 // New returns an empty arena. The caller must Close it.
 func New() *Arena {
-	return &Arena{free: make([][]Ref, freeUnitsMax+1), take: newRegion, stop: make(chan struct{}), refused: make(chan struct{}, 1)}
+	return &Arena{free: make([][]Ref, freeUnitsMax+1), mapRegion: newRegion, stop: make(chan struct{}), mapFailed: make(chan struct{}, 1)}
 }
 
 // Starved reports whether preallocation is failing. The owner must then reject growth, reserving
@@ -102,22 +102,22 @@ func (a *Arena) prepare() {
 	ahead, last, stop := make(chan *[RegionBytes]byte, 1), a.regions[a.n-1], a.stop
 	a.ahead = ahead
 	go func() {
-		back(last) // the first region was not prefaulted
+		prefault(last) // the first region was not prefaulted
 		for {
-			if r := a.take(); r != nil {
-				back(r)
+			if r := a.mapRegion(); r != nil {
+				prefault(r)
 				a.starved.Store(false)
 				ahead <- r
 				return
 			}
 			if !a.starved.Swap(true) {
 				select {
-				case a.refused <- struct{}{}:
+				case a.mapFailed <- struct{}{}:
 				default:
 				}
 			}
 			select {
-			case <-time.After(takeAgain):
+			case <-time.After(mapRetryInterval):
 			case <-stop:
 				close(ahead)
 				return
@@ -167,10 +167,10 @@ func (a *Arena) nextRegion() *[RegionBytes]byte {
 		case r := <-a.ahead:
 			a.ahead = nil
 			return r
-		case <-a.refused:
+		case <-a.mapFailed:
 		}
 	}
-	r := a.take()
+	r := a.mapRegion()
 	if r == nil {
 		panic(fmt.Sprintf("arena: the system refuses %d bytes beside %d", RegionBytes, a.Mapped()))
 	}

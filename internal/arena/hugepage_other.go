@@ -7,4 +7,4 @@ const hugePage = 2 << 20
 
 func adviseHuge([]byte) {}
 
-func back(*[RegionBytes]byte) {} // pages fault on first use
+func prefault(*[RegionBytes]byte) {} // pages fault on first use

@@ -6,4 +6,4 @@ func newRegion() *[RegionBytes]byte { return new([RegionBytes]byte) }
 
 func freeRegion(*[RegionBytes]byte) {}
 
-func back(*[RegionBytes]byte) {}
+func prefault(*[RegionBytes]byte) {}

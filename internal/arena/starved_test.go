@@ -4,11 +4,11 @@ import "testing"
 
 // Without this a system that has no memory left ends the process at the next region,
 // without a word to anybody before. What is left of the last one serves what must not fail.
-func TestARefusedRegionIsKnownBefore(t *testing.T) {
+func TestMapFailureIsDetectedEarly(t *testing.T) {
 	a := New()
 	defer a.Close()
 	gives := make(chan bool)
-	a.take = func() *[RegionBytes]byte {
+	a.mapRegion = func() *[RegionBytes]byte {
 		if !<-gives {
 			return nil
 		}

@@ -19,7 +19,7 @@ func OpenAuthorities(file string, log *slog.Logger) (*Authorities, error) {
 		names:   []string{file},
 		parse:   func() (*x509.CertPool, error) { return readAuthorities(file) },
 		changed: func(*x509.CertPool) { log.Info("CA certificates reloaded", "file", file) },
-		refused: func(_ *x509.CertPool, err error) {
+		onError: func(_ *x509.CertPool, err error) {
 			log.Warn("invalid CA certificates; keeping the previous ones", "error", err)
 		},
 		now: time.Now,

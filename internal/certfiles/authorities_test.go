@@ -11,7 +11,7 @@ import (
 )
 
 // Without it an authority that was replaced still vouches for people, or a file that is half written locks everybody out.
-func TestNewAuthoritiesCountOnceTheyAreWhole(t *testing.T) {
+func TestCAsReloadOnceComplete(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "ca.pem")
 	first, second := certtest.NewCA(t), certtest.NewCA(t)
 	write := func(text []byte) {
@@ -33,7 +33,7 @@ func TestNewAuthoritiesCountOnceTheyAreWhole(t *testing.T) {
 	a.now = func() time.Time { return now }
 	has := func(want *certtest.CA) {
 		t.Helper()
-		now = now.Add(lookEvery)
+		now = now.Add(checkInterval)
 		if !a.Newest().Equal(want.Pool) {
 			t.Error("it has other authorities")
 		}

@@ -20,8 +20,8 @@ func Open(certFile, keyFile string, log *slog.Logger) (*Pair, error) {
 	p.watched = watched[*tls.Certificate]{
 		names:   []string{certFile, keyFile},
 		parse:   func() (*tls.Certificate, error) { return readPair(certFile, keyFile) },
-		changed: func(c *tls.Certificate) { p.tell("certificate reloaded", c) },
-		refused: func(c *tls.Certificate, err error) {
+		changed: func(c *tls.Certificate) { p.logValidity("certificate reloaded", c) },
+		onError: func(c *tls.Certificate, err error) {
 			log.Warn("invalid certificate; keeping the previous one", "error", err, "ends", c.Leaf.NotAfter)
 		},
 		now: time.Now,
@@ -29,7 +29,7 @@ func Open(certFile, keyFile string, log *slog.Logger) (*Pair, error) {
 	if err := p.read(); err != nil {
 		return nil, fmt.Errorf("certificate: %w", err)
 	}
-	p.tell("certificate loaded", p.value)
+	p.logValidity("certificate loaded", p.value)
 	return p, nil
 }
 
@@ -52,7 +52,7 @@ func (p *Pair) Server() *tls.Config {
 // End returns the expiry time.
 func (p *Pair) End() time.Time { return p.Newest().Leaf.NotAfter }
 
-func (p *Pair) tell(what string, c *tls.Certificate) {
+func (p *Pair) logValidity(what string, c *tls.Certificate) {
 	now, of := p.now(), c.Leaf
 	switch {
 	case now.After(of.NotAfter):

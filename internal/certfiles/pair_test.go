@@ -13,7 +13,7 @@ import (
 
 // Without this a renewed certificate is used only after a restart, or a half-written one
 // ends all new connections.
-func TestANewPairIsUsedOnceItIsWhole(t *testing.T) {
+func TestPairReloadsOnceComplete(t *testing.T) {
 	dir := t.TempDir()
 	certFile, keyFile := filepath.Join(dir, "cert.pem"), filepath.Join(dir, "key.pem")
 	write := func(name string, content []byte) {
@@ -42,7 +42,7 @@ func TestANewPairIsUsedOnceItIsWhole(t *testing.T) {
 	p.now = func() time.Time { return now }
 	shows := func(want string) {
 		t.Helper()
-		now = now.Add(lookEvery)
+		now = now.Add(checkInterval)
 		if got := p.Newest().Leaf.DNSNames[0]; got != want {
 			t.Errorf("shows %s, want %s", got, want)
 		}

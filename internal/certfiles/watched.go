@@ -6,21 +6,21 @@ import (
 	"time"
 )
 
-// lookEvery rate-limits the file checks triggered by new connections.
-const lookEvery = 5 * time.Second
+// checkInterval rate-limits the file checks triggered by new connections.
+const checkInterval = 5 * time.Second
 
 // watched caches a value parsed from files.
 type watched[T any] struct {
 	names   []string
 	parse   func() (T, error)
 	changed func(T)        // called after a reload
-	refused func(T, error) // called with the retained value
+	onError func(T, error) // called with the retained value
 	now     func() time.Time
 
-	mu     sync.Mutex // guards the fields below
-	value  T
-	files  []os.FileInfo // as they were when they were read last
-	looked time.Time
+	mu        sync.Mutex // guards the fields below
+	value     T
+	files     []os.FileInfo // as they were when they were read last
+	checkedAt time.Time
 }
 
 // read stats before parsing, so that the next check detects concurrent writes.
@@ -45,16 +45,16 @@ func (w *watched[T]) Newest() T {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	now := w.now()
-	if now.Sub(w.looked) < lookEvery {
+	if now.Sub(w.checkedAt) < checkInterval {
 		return w.value
 	}
-	w.looked = now
+	w.checkedAt = now
 	differ, err := w.differ()
 	if differ && err == nil {
 		err = w.read()
 	}
 	if err != nil {
-		w.refused(w.value, err)
+		w.onError(w.value, err)
 	} else if differ {
 		w.changed(w.value)
 	}
@@ -77,7 +77,7 @@ func (w *watched[T]) differ() (bool, error) {
 // Renew checks the files immediately.
 func (w *watched[T]) Renew() {
 	w.mu.Lock()
-	w.looked = time.Time{}
+	w.checkedAt = time.Time{}
 	w.mu.Unlock()
 	w.Newest()
 }

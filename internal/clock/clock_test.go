@@ -13,7 +13,7 @@ var (
 
 // Without this a fake that drifts by itself would make every test of expiry a
 // matter of luck.
-func TestFakeMovesOnlyWhenTold(t *testing.T) {
+func TestFakeAdvancesManually(t *testing.T) {
 	f := NewFakeMilli(1_700_000_000_123)
 	want := func(ms int64) {
 		t.Helper()
@@ -38,7 +38,7 @@ func TestFakeMovesOnlyWhenTold(t *testing.T) {
 
 // Without it a clock that jumps by a night looks like a night that has passed: nothing refuses it, and
 // codes expire for ever.
-func TestSystemTellsAJumpFromTimeThatPassed(t *testing.T) {
+func TestSystemClockIsMonotonic(t *testing.T) {
 	if now := (System{}).Now(); now == now.Round(0) {
 		t.Errorf("%v has no monotonic reading", now)
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // Without this a till scans another code than the shopper has, or none.
-func TestScannersReadWhatWasDrawn(t *testing.T) {
+func TestScanRoundTrip(t *testing.T) {
 	f := func(draw func(string) (*Image, error), scanner gozxing.Reader, text string) {
 		t.Helper()
 		drawn, err := draw(text)

@@ -29,32 +29,32 @@ const (
 	// pieceBytes is the amount of reserve released at a time. It exceeds the largest log write,
 	// which is retried only once.
 	pieceBytes = 4 << 20
-	// looseBytes is left unreserved on a full disk. It is small because the process that filled the
+	// slackBytes is left unreserved on a full disk. It is small because the process that filled the
 	// disk may consume it on every restart.
-	looseBytes = 64 << 10
-	// jobsLeave is the free space that jobs and uploads must leave, in watermarks (D4). By default,
+	slackBytes = 64 << 10
+	// jobWatermarkFactor is the free space that jobs and uploads must leave, in watermarks (D4). By default,
 	// the extra 512 MiB covers the log until its next snapshot and hours of redemptions.
-	jobsLeave = 2
-	lookBytes = 1 << 20
+	jobWatermarkFactor = 2
+	checkIntervalBytes = 1 << 20
 )
 
 // Disk manages one disk's free space. A nil Disk is unlimited. It is safe for concurrent use.
 type Disk struct {
-	fs   vfs.FS
-	dir  string
-	keep uint64
-	name string // used in errors; must not expose server paths to clients
+	fs        vfs.FS
+	dir       string
+	watermark uint64
+	name      string // used in errors; must not expose server paths to clients
 
-	mu   sync.Mutex // guards the fields below, and the reserve's file
-	path string
-	held uint64 // reserve size in bytes
-	gave bool   // since the last Disk.Hold
+	mu       sync.Mutex // guards the fields below, and the reserve's file
+	path     string
+	held     uint64 // reserve size in bytes
+	released bool   // since the last Disk.Hold
 }
 
 // New returns a Disk for dir with the given watermark. reserve is the reserve file's path, or empty
 // for none.
-func New(fsys vfs.FS, dir string, keep uint64, reserve string) *Disk {
-	d := &Disk{fs: fsys, dir: dir, keep: keep, name: "the disk of " + dir, path: reserve}
+func New(fsys vfs.FS, dir string, watermark uint64, reserve string) *Disk {
+	d := &Disk{fs: fsys, dir: dir, watermark: watermark, name: "the disk of " + dir, path: reserve}
 	if reserve != "" {
 		d.name = "the disk of the data directory"
 		if info, err := fsys.Stat(reserve); err == nil {
@@ -82,7 +82,7 @@ func (d *Disk) Ask(bytes int64) (*Use, error) {
 	if d == nil {
 		return nil, nil
 	}
-	return d.ask(bytes, d.keep)
+	return d.admit(bytes, d.watermark)
 }
 
 // AskForJob is like Disk.Ask, but uses the job watermark (D4).
@@ -90,125 +90,125 @@ func (d *Disk) AskForJob(bytes int64) (*Use, error) {
 	if d == nil {
 		return nil, nil
 	}
-	return d.ask(bytes, d.JobsLeave())
+	return d.admit(bytes, d.JobsLeave())
 }
 
 // JobsLeave returns the number of bytes that jobs must leave free (D4).
-func (d *Disk) JobsLeave() uint64 { return jobsLeave * d.keep }
+func (d *Disk) JobsLeave() uint64 { return jobWatermarkFactor * d.watermark }
 
-func (d *Disk) ask(bytes int64, keep uint64) (*Use, error) {
+func (d *Disk) admit(bytes int64, watermark uint64) (*Use, error) {
 	free, err := d.Free()
 	if err != nil {
 		return nil, nil // free space unknown; rely on ENOSPC
 	}
-	u := &Use{disk: d, least: keep}
+	u := &Use{disk: d, minFree: watermark}
 	switch {
-	case bytes >= 0 && free < keep+uint64(bytes):
-		return nil, fmt.Errorf("%s: %w: %d bytes needed, %d free, %d reserved", d.name, ErrNoSpace, bytes, free, keep)
+	case bytes >= 0 && free < watermark+uint64(bytes):
+		return nil, fmt.Errorf("%s: %w: %d bytes needed, %d free, %d reserved", d.name, ErrNoSpace, bytes, free, watermark)
 	case bytes < 0:
-		u.least = min(keep, free/2) // overwrites use space on some file systems
+		u.minFree = min(watermark, free/2) // overwrites use space on some file systems
 	}
 	return u, nil
 }
 
 // Use authorizes a write. A nil ~ is unlimited.
 type Use struct {
-	disk  *Disk
-	least uint64
+	disk    *Disk
+	minFree uint64
 }
 
 // Still returns an error when the free space has fallen too low.
-func (u *Use) Still() error {
-	if u == nil {
+func (p *Use) Still() error {
+	if p == nil {
 		return nil
 	}
-	if free, err := u.disk.Free(); err == nil && free < u.least {
-		return fmt.Errorf("%s: %w: %d bytes are left, %d reserved", u.disk.name, ErrNoSpace, free, u.least)
+	if free, err := p.disk.Free(); err == nil && free < p.minFree {
+		return fmt.Errorf("%s: %w: %d bytes are left, %d reserved", p.disk.name, ErrNoSpace, free, p.minFree)
 	}
 	return nil
 }
 
 // File wraps f so that writes fail when free space is too low.
-func (u *Use) File(f vfs.File) vfs.File {
-	if u == nil {
+func (p *Use) File(f vfs.File) vfs.File {
+	if p == nil {
 		return f
 	}
-	return &file{File: f, use: u}
+	return &file{File: f, permit: p}
 }
 
 type file struct {
 	vfs.File
-	use  *Use
-	left int
+	permit *Use
+	left   int
 }
 
 func (f *file) Write(b []byte) (int, error) {
 	if f.left -= len(b); f.left < 0 {
-		if err := f.use.Still(); err != nil {
+		if err := f.permit.Still(); err != nil {
 			return 0, err
 		}
-		f.left = lookBytes
+		f.left = checkIntervalBytes
 	}
 	return f.File.Write(b)
 }
 
 // FS wraps fsys so that File is applied to every created file.
-func (u *Use) FS(fsys vfs.FS) vfs.FS {
-	if u == nil {
+func (p *Use) FS(fsys vfs.FS) vfs.FS {
+	if p == nil {
 		return fsys
 	}
-	return &asking{fsys, u}
+	return &limitedFS{fsys, p}
 }
 
-type asking struct {
+type limitedFS struct {
 	vfs.FS
-	use *Use
+	permit *Use
 }
 
-func (a *asking) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
-	f, err := a.FS.Create(name, c)
+func (l *limitedFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := l.FS.Create(name, c)
 	if err != nil {
 		return nil, err
 	}
-	return a.use.File(f), nil
+	return l.permit.File(f), nil
 }
 
 // Unwrap satisfies vfs.FS.
-func (a *asking) Unwrap() vfs.FS { return a.FS }
+func (l *limitedFS) Unwrap() vfs.FS { return l.FS }
 
 // Emergency wraps fsys for essential writes. On a full disk it releases part of the reserve (D2)
 // and calls onRelease.
-func (d *Disk) Emergency(fsys vfs.FS, told func()) vfs.FS {
+func (d *Disk) Emergency(fsys vfs.FS, onRelease func()) vfs.FS {
 	if d == nil {
 		return fsys
 	}
 	return vfs.OnDiskFull(fsys, func() {
-		if d.give() {
-			told()
+		if d.releasePiece() {
+			onRelease()
 		}
 	})
 }
 
 // OnePiece is like Emergency, but releases at most one piece, since another process may consume it.
-func (d *Disk) OnePiece(fsys vfs.FS, told func()) vfs.FS {
+func (d *Disk) OnePiece(fsys vfs.FS, onRelease func()) vfs.FS {
 	if d == nil {
 		return fsys
 	}
 	var given atomic.Bool
 	return vfs.OnDiskFull(fsys, func() {
-		if !given.Swap(true) && d.give() {
-			told()
+		if !given.Swap(true) && d.releasePiece() {
+			onRelease()
 		}
 	})
 }
 
-func (d *Disk) give() bool {
+func (d *Disk) releasePiece() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.path == "" || d.held == 0 {
 		return false
 	}
-	d.gave = true
+	d.released = true
 	left := d.held - min(pieceBytes, d.held)
 	if left < reserveMin {
 		d.held = 0
@@ -223,9 +223,9 @@ func (d *Disk) HoldAgain() error {
 		return nil
 	}
 	d.mu.Lock()
-	gave := d.gave
+	released := d.released
 	d.mu.Unlock()
-	if !gave {
+	if !released {
 		return nil
 	}
 	return d.Hold()
@@ -235,14 +235,14 @@ func (d *Disk) HoldAgain() error {
 func (d *Disk) Hold() error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.gave = false
+	d.released = false
 	free, err := d.freeLocked()
 	if err != nil || d.path == "" {
 		return nil // no reserve to manage
 	}
-	most := min(reserveMax, d.keep/2)
-	want := min(most, free-min(looseBytes, free))
-	if d.held <= most && want < d.held+reserveMin {
+	limit := min(reserveMax, d.watermark/2)
+	want := min(limit, free-min(slackBytes, free))
+	if d.held <= limit && want < d.held+reserveMin {
 		return nil
 	}
 	switch {
@@ -314,8 +314,8 @@ func (d *Disk) shrink(bytes uint64) error {
 }
 
 func fill(f vfs.File, from, bytes uint64) error {
-	for at := from; at < bytes; at += lookBytes {
-		if _, err := f.WriteAt(make([]byte, min(lookBytes, bytes-at)), int64(at)); err != nil {
+	for at := from; at < bytes; at += checkIntervalBytes {
+		if _, err := f.WriteAt(make([]byte, min(checkIntervalBytes, bytes-at)), int64(at)); err != nil {
 			return err
 		}
 	}

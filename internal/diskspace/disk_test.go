@@ -46,7 +46,7 @@ func (f *onSmall) Write(b []byte) (int, error) {
 const mb = 1 << 20
 
 // Without it: a snapshot or an upload takes the space that the log needs (D1).
-func TestWhoWritesMuchLeavesTheWatermark(t *testing.T) {
+func TestLargeWritesRespectWatermark(t *testing.T) {
 	d := &small{FS: vfs.NewMem(), size: 20 * mb}
 	r := New(d, "", 8*mb, "")
 	if _, err := r.Ask(13 * mb); !errors.Is(err, ErrNoSpace) || !IsFull(err) {
@@ -90,9 +90,9 @@ func TestWhoWritesMuchLeavesTheWatermark(t *testing.T) {
 // Without it: a reserve of a larger watermark counts as free, and changes go on until the disk is full to the end.
 func TestTheReserveFollowsTheWatermark(t *testing.T) {
 	d := &small{FS: vfs.NewMem(), size: 100 * mb}
-	f := func(keep, want int64) {
+	f := func(watermark, want int64) {
 		t.Helper()
-		if err := New(d, "", uint64(keep), "reserve").Hold(); err != nil {
+		if err := New(d, "", uint64(watermark), "reserve").Hold(); err != nil {
 			t.Fatal(err)
 		}
 		info, err := d.Stat("reserve")
@@ -100,7 +100,7 @@ func TestTheReserveFollowsTheWatermark(t *testing.T) {
 			return
 		}
 		if err != nil || info.Size() != want {
-			t.Errorf("with a watermark of %d: %v, %v, want %d", keep, info, err, want)
+			t.Errorf("with a watermark of %d: %v, %v, want %d", watermark, info, err, want)
 		}
 	}
 	f(80*mb, 40*mb)
@@ -123,20 +123,20 @@ func TestTheReserveIsForTheLog(t *testing.T) {
 		t.Errorf("%d bytes are free with the reserve, %v (D3)", free, err)
 	}
 	d.others = 16 * mb
-	told := 0
+	onRelease := 0
 	write := func(r *Disk) error {
-		f, err := r.Emergency(d, func() { told++ }).Create("log", vfs.WriteCategoryUnspecified)
+		f, err := r.Emergency(d, func() { onRelease++ }).Create("log", vfs.WriteCategoryUnspecified)
 		if err != nil {
 			t.Fatal(err)
 		}
 		_, err = f.Write(make([]byte, 2*mb))
 		return errors.Join(err, f.Close())
 	}
-	if err := write(New(d, "", 8*mb, "reserve")); err != nil || told != 1 { // the next process
-		t.Errorf("%v, told %d times", err, told)
+	if err := write(New(d, "", 8*mb, "reserve")); err != nil || onRelease != 1 { // the next process
+		t.Errorf("%v, told %d times", err, onRelease)
 	}
 	d.others = 20 * mb
-	if err := write(New(d, "", 8*mb, "reserve")); !IsFull(err) || told != 1 {
-		t.Errorf("with nothing left: %v, told %d times", err, told)
+	if err := write(New(d, "", 8*mb, "reserve")); !IsFull(err) || onRelease != 1 {
+		t.Errorf("with nothing left: %v, told %d times", err, onRelease)
 	}
 }

@@ -21,17 +21,17 @@ func MakeDir(fsys vfs.FS, dir string) error {
 		}
 		return nil
 	}
-	above := []string{fsys.PathDir(dir)}
-	for p := above[0]; ; p = fsys.PathDir(p) {
+	parents := []string{fsys.PathDir(dir)}
+	for p := parents[0]; ; p = fsys.PathDir(p) {
 		if _, err := fsys.Stat(p); err == nil || p == fsys.PathDir(p) {
 			break
 		}
-		above = append(above, fsys.PathDir(p))
+		parents = append(parents, fsys.PathDir(p))
 	}
 	if err := fsys.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("make directory %s: %w", dir, err)
 	}
-	for _, p := range above {
+	for _, p := range parents {
 		if err := SyncDir(fsys, p); err != nil {
 			return err
 		}
@@ -159,11 +159,11 @@ func ReadFile(fsys vfs.FS, path string) ([]byte, error) {
 }
 
 // ReadFileStart returns up to limit bytes from the start of a file.
-func ReadFileStart(fsys vfs.FS, path string, most int64) ([]byte, error) {
+func ReadFileStart(fsys vfs.FS, path string, limit int64) ([]byte, error) {
 	f, err := fsys.Open(path, vfs.SequentialReadsOption)
 	if err != nil {
 		return nil, err
 	}
-	b, err := io.ReadAll(io.LimitReader(f, most))
+	b, err := io.ReadAll(io.LimitReader(f, limit))
 	return b, errors.Join(err, f.Close())
 }

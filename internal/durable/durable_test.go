@@ -93,7 +93,7 @@ func holds(t *testing.T, fsys vfs.FS, path, want string) {
 
 // Without it a crash would leave half of a file under the name of a whole one, or take
 // back what a caller was told is durable.
-func TestAWrittenFileIsWholeOrTheOldOne(t *testing.T) {
+func TestWriteFileIsAtomic(t *testing.T) {
 	for name, write := range map[string]func(vfs.FS, string, []byte) error{
 		"file":         WriteFile,
 		"private file": WritePrivateFile,

@@ -48,15 +48,15 @@ func Test(t *Type, project string, now time.Time) wire.Event {
 // Field lists shared by several types.
 var (
 	// Promotions have a tier instead of a code. Only cards have a balance.
-	ofCode    = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
-	ofOrder   = []string{"order_id", "customer_id", "past"}
-	ofWritten = []string{"order_id", "order_source_id", "customer_id", "past"}
-	ofSold    = []string{"order_id", "card_number", "amount", "currency"}
+	codeFields        = []string{"voucher_id", "code", "promotion_tier_id", "campaign_id", "customer_id", "balance", "currency", "debt", "debt_change"}
+	orderFields       = []string{"order_id", "customer_id", "past"}
+	storedOrderFields = []string{"order_id", "order_source_id", "customer_id", "past"}
+	cardSaleFields    = []string{"order_id", "card_number", "amount", "currency"}
 	// Optional because the code may be deleted and the buyer erased.
-	ofSoldCode = []string{"voucher_id", "code", "campaign_id", "customer_id", "order_source_id"}
+	soldCodeFields = []string{"voucher_id", "code", "campaign_id", "customer_id", "order_source_id"}
 	// Automated customer messages.
-	ofMessage = []string{"customer_id", "channel", "stop_url"}
-	ofItsCode = []string{"voucher_id", "code", "campaign_id", "currency"}
+	messageFields     = []string{"customer_id", "channel", "stop_url"}
+	messageCodeFields = []string{"voucher_id", "code", "campaign_id", "currency"}
 )
 
 const (
@@ -68,34 +68,34 @@ const (
 	exampleOrder    = coupon.PrefixOrder + "example"
 	exampleCurrency = "EUR"
 	examplePage     = "https://codes.shop.example/gift-cards/example"
-	exampleEnd      = wire.Time(1_893_456_000_000) // 2030-01-01
+	exampleExpiry   = wire.Time(1_893_456_000_000) // 2030-01-01
 )
 
 // table has a row for each type, which docs/guides/webhooks.md lists, too.
 var table = []Type{
 	{Name: wire.EventRedemptionSucceeded, When: "a redemption succeeded. Sent once per code and, if there are several codes, once for the order without voucher_id",
-		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: redeemed("", 1000)},
+		Always: []string{"redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: redemptionExample("", 1000)},
 	{Name: wire.EventRollbackSucceeded, When: "a redemption was rolled back",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofWritten), Example: redeemed("example", 1000)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, storedOrderFields), Example: redemptionExample("example", 1000)},
 	{Name: wire.EventGoodsReturned, When: "items were returned. Sent once for the order and once per affected code",
-		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(ofCode, ofWritten, []string{"refund_amount"}), Example: redeemed("example", 500)},
+		Always: []string{"rollback_id", "redemption_id", "amount"}, Sometimes: slices.Concat(codeFields, storedOrderFields, []string{"refund_amount"}), Example: redemptionExample("example", 500)},
 
-	{Name: wire.EventVoucherCreated, When: "a voucher was created", Sometimes: ofCode, Example: code},
-	{Name: wire.EventVoucherUpdated, When: "a voucher was updated", Sometimes: ofCode, Example: code},
-	{Name: wire.EventVoucherDeleted, When: "a voucher was deleted", Sometimes: ofCode, Example: code},
-	{Name: wire.EventVoucherEnabled, When: "a voucher was enabled", Sometimes: ofCode, Example: code},
-	{Name: wire.EventVoucherDisabled, When: "a voucher was disabled", Sometimes: ofCode, Example: code},
-	{Name: wire.EventVoucherPublished, When: "a code was assigned to a customer", Always: []string{"publication_id"}, Sometimes: ofCode,
+	{Name: wire.EventVoucherCreated, When: "a voucher was created", Sometimes: codeFields, Example: code},
+	{Name: wire.EventVoucherUpdated, When: "a voucher was updated", Sometimes: codeFields, Example: code},
+	{Name: wire.EventVoucherDeleted, When: "a voucher was deleted", Sometimes: codeFields, Example: code},
+	{Name: wire.EventVoucherEnabled, When: "a voucher was enabled", Sometimes: codeFields, Example: code},
+	{Name: wire.EventVoucherDisabled, When: "a voucher was disabled", Sometimes: codeFields, Example: code},
+	{Name: wire.EventVoucherPublished, When: "a code was assigned to a customer", Always: []string{"publication_id"}, Sometimes: codeFields,
 		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, CampaignID: exampleCampaign, CustomerID: exampleCustomer, PublicationID: coupon.PrefixPublication + "example"}},
-	{Name: wire.EventPublicationSucceeded, When: "several codes were assigned to a customer", Always: []string{"publication_id", "codes", "count"}, Sometimes: ofCode,
+	{Name: wire.EventPublicationSucceeded, When: "several codes were assigned to a customer", Always: []string{"publication_id", "codes", "count"}, Sometimes: codeFields,
 		Example: wire.EventData{Codes: []string{exampleCode, "EXAMPLE-20"}, Count: wire.Some[int64](2), CampaignID: exampleCampaign, CustomerID: exampleCustomer, PublicationID: coupon.PrefixPublication + "example"}},
 
-	{Name: wire.EventGiftTransaction, When: "a gift card balance was adjusted manually or expired", Always: []string{"amount"}, Sometimes: ofCode, Example: card(2500, exampleCurrency)},
-	{Name: wire.EventLoyaltyTransaction, When: "loyalty points were adjusted manually or expired", Always: []string{"amount"}, Sometimes: ofCode, Example: card(100, "")},
-	{Name: wire.EventPendingAdded, When: "pending points were added", Always: []string{"amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: card(100, "")},
-	{Name: wire.EventPendingUpdated, When: "pending points were adjusted", Always: []string{"amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: card(50, "")},
-	{Name: wire.EventPendingActivated, When: "pending points were activated", Always: []string{"amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: card(100, "")},
-	{Name: wire.EventPendingCanceled, When: "pending points were canceled", Always: []string{"amount"}, Sometimes: slices.Concat(ofCode, ofOrder), Example: card(100, "")},
+	{Name: wire.EventGiftTransaction, When: "a gift card balance was adjusted manually or expired", Always: []string{"amount"}, Sometimes: codeFields, Example: balanceExample(2500, exampleCurrency)},
+	{Name: wire.EventLoyaltyTransaction, When: "loyalty points were adjusted manually or expired", Always: []string{"amount"}, Sometimes: codeFields, Example: balanceExample(100, "")},
+	{Name: wire.EventPendingAdded, When: "pending points were added", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(100, "")},
+	{Name: wire.EventPendingUpdated, When: "pending points were adjusted", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(50, "")},
+	{Name: wire.EventPendingActivated, When: "pending points were activated", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(100, "")},
+	{Name: wire.EventPendingCanceled, When: "pending points were canceled", Always: []string{"amount"}, Sometimes: slices.Concat(codeFields, orderFields), Example: balanceExample(100, "")},
 
 	{Name: wire.EventCampaignCreated, When: "a campaign was created", Always: []string{"campaign_id"}, Example: campaign},
 	{Name: wire.EventCampaignUpdated, When: "a campaign was updated", Always: []string{"campaign_id"}, Example: campaign},
@@ -111,44 +111,46 @@ var table = []Type{
 	{Name: wire.EventCustom, When: "a custom event was tracked with POST /v1/events", Always: []string{"customer_id", "event"}, Sometimes: []string{"campaign_id", "metadata"},
 		Example: wire.EventData{CustomerID: exampleCustomer, Event: "newsletter.subscribed", Metadata: wire.Raw(`{"page":"/example"}`)}},
 
-	{Name: wire.EventOrderCreated, When: "an order was created", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
-	{Name: wire.EventOrderUpdated, When: "an order was updated, or changed after redemption", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(ofCode, ofWritten, []string{"redemption_id", "difference_due"}), Example: order},
-	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
-	{Name: wire.EventOrderCanceled, When: "an order was canceled", Always: []string{"order_id", "amount", "currency"}, Sometimes: ofWritten, Example: order},
+	{Name: wire.EventOrderCreated, When: "an order was created", Always: []string{"order_id", "amount", "currency"}, Sometimes: storedOrderFields, Example: order},
+	{Name: wire.EventOrderUpdated, When: "an order was updated, or changed after redemption", Always: []string{"amount", "currency"}, Sometimes: slices.Concat(codeFields, storedOrderFields, []string{"redemption_id", "difference_due"}), Example: order},
+	{Name: wire.EventOrderPaid, When: "an order was paid", Always: []string{"order_id", "amount", "currency"}, Sometimes: storedOrderFields, Example: order},
+	{Name: wire.EventOrderCanceled, When: "an order was canceled", Always: []string{"order_id", "amount", "currency"}, Sometimes: storedOrderFields, Example: order},
 	{Name: wire.EventSoldBeyondLimit, When: "a shop reported a sale that a code or gift card did not cover; amount is the excess and error is the reason",
 		Always: []string{"order_source_id", "amount", "currency", "error"}, Sometimes: []string{"voucher_id", "code", "campaign_id"},
 		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, OrderSourceID: "17", Amount: wire.Some[int64](600), Currency: exampleCurrency, Error: wire.KeyQuantityExceeded}},
-	{Name: wire.EventMessageRefused, When: "a command from a queue was rejected", Always: []string{"message_id", "command", "error"}, Sometimes: ofOrder,
+	{Name: wire.EventMessageRefused, When: "a command from a queue was rejected", Always: []string{"message_id", "command", "error"}, Sometimes: orderFields,
 		Example: wire.EventData{MessageID: "example", Command: wire.CommandRedeem, OrderID: "17", Error: wire.KeyVoucherExpired}},
 
 	{Name: wire.EventCardSold, When: "a paid order issued a gift card or activated a blank one. Also sent when the order is paid again and the card's balance is restored",
-		Always: ofSold, Sometimes: slices.Concat(ofSoldCode, []string{"page_url"}), Example: sold(func(d *wire.EventData) { d.PageURL = examplePage })},
+		Always: cardSaleFields, Sometimes: slices.Concat(soldCodeFields, []string{"page_url"}), Example: cardSaleExample(func(d *wire.EventData) { d.PageURL = examplePage })},
 	{Name: wire.EventCardDue, When: "a sold gift card is due for delivery or was resent; metadata has the buyer's delivery details",
-		Always: slices.Concat(ofSold, []string{"channel", "page_url", "metadata"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) {
+		Always: slices.Concat(cardSaleFields, []string{"channel", "page_url", "metadata"}), Sometimes: soldCodeFields, Example: cardSaleExample(func(d *wire.EventData) {
 			d.Channel, d.PageURL, d.Metadata = wire.ChannelEvent, examplePage, wire.Raw(`{"email":"ann@customer.example","message":"Happy birthday!"}`)
 		})},
 	{Name: wire.EventCardEnded, When: "a gift card sale was canceled; amount is the unspent balance that was removed",
-		Always: ofSold, Sometimes: slices.Concat(ofSoldCode, []string{"spent_amount"}), Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
+		Always: cardSaleFields, Sometimes: slices.Concat(soldCodeFields, []string{"spent_amount"}), Example: cardSaleExample(func(d *wire.EventData) { d.Amount = wire.Some[int64](2000) })},
 	{Name: wire.EventCardFailed, When: "a paid gift card could not be issued",
-		Always: slices.Concat(ofSold, []string{"error"}), Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Error = "This gift card has already been sold" })},
+		Always: slices.Concat(cardSaleFields, []string{"error"}), Sometimes: soldCodeFields, Example: cardSaleExample(func(d *wire.EventData) { d.Error = "This gift card has already been sold" })},
 	{Name: wire.EventCanceledCardRefunded, When: "a refund went to a gift card whose sale was canceled; amount is the refund, and order_id the order that sold the card",
-		Always: ofSold, Sometimes: ofSoldCode, Example: sold(func(d *wire.EventData) { d.Amount = wire.Some[int64](3000) })},
+		Always: cardSaleFields, Sometimes: soldCodeFields, Example: cardSaleExample(func(d *wire.EventData) { d.Amount = wire.Some[int64](3000) })},
 	{Name: wire.EventRewardOwed, When: "a referral was reversed after the referrer used the discount code it earned; another reward is withheld",
 		Always:  []string{"voucher_id", "code", "campaign_id", "customer_id"},
 		Example: wire.EventData{VoucherID: exampleVoucher, Code: exampleCode, CampaignID: exampleCampaign, CustomerID: exampleCustomer}},
 
-	{Name: wire.EventBirthday, When: "a customer received a birthday code", Always: ofMessage, Sometimes: ofItsCode, Example: message(nil)},
-	{Name: wire.EventAfterOrder, When: "a customer received a code after an order", Always: slices.Concat(ofMessage, []string{"order_id"}), Sometimes: ofItsCode,
-		Example: message(func(d *wire.EventData) { d.OrderID = exampleOrder })},
-	{Name: wire.EventAbsence, When: "a customer received a code after a period without orders", Always: ofMessage, Sometimes: ofItsCode, Example: message(nil)},
-	{Name: wire.EventBalanceEnds, When: "a customer's gift card expires soon; amount is its balance", Always: slices.Concat(ofMessage, []string{"ends_at", "amount"}), Sometimes: ofItsCode,
-		Example: message(func(d *wire.EventData) {
-			d.Code, d.EndsAt, d.Amount, d.Currency = exampleCard, exampleEnd, wire.Some[int64](2500), exampleCurrency
+	{Name: wire.EventBirthday, When: "a customer received a birthday code", Always: messageFields, Sometimes: messageCodeFields, Example: messageExample(nil)},
+	{Name: wire.EventAfterOrder, When: "a customer received a code after an order", Always: slices.Concat(messageFields, []string{"order_id"}), Sometimes: messageCodeFields,
+		Example: messageExample(func(d *wire.EventData) { d.OrderID = exampleOrder })},
+	{Name: wire.EventAbsence, When: "a customer received a code after a period without orders", Always: messageFields, Sometimes: messageCodeFields, Example: messageExample(nil)},
+	{Name: wire.EventBalanceEnds, When: "a customer's gift card expires soon; amount is its balance", Always: slices.Concat(messageFields, []string{"ends_at", "amount"}), Sometimes: messageCodeFields,
+		Example: messageExample(func(d *wire.EventData) {
+			d.Code, d.EndsAt, d.Amount, d.Currency = exampleCard, exampleExpiry, wire.Some[int64](2500), exampleCurrency
 		})},
-	{Name: wire.EventPointsEnd, When: "a customer's points expire soon; amount is the number of points", Always: slices.Concat(ofMessage, []string{"ends_at", "amount"}), Sometimes: ofItsCode,
-		Example: message(func(d *wire.EventData) { d.Code, d.EndsAt, d.Amount = exampleCard, exampleEnd, wire.Some[int64](100) })},
-	{Name: wire.EventCodeEnds, When: "a customer's code expires soon and has uses left", Always: slices.Concat(ofMessage, []string{"ends_at"}), Sometimes: ofItsCode,
-		Example: message(func(d *wire.EventData) { d.EndsAt = exampleEnd })},
+	{Name: wire.EventPointsEnd, When: "a customer's points expire soon; amount is the number of points", Always: slices.Concat(messageFields, []string{"ends_at", "amount"}), Sometimes: messageCodeFields,
+		Example: messageExample(func(d *wire.EventData) {
+			d.Code, d.EndsAt, d.Amount = exampleCard, exampleExpiry, wire.Some[int64](100)
+		})},
+	{Name: wire.EventCodeEnds, When: "a customer's code expires soon and has uses left", Always: slices.Concat(messageFields, []string{"ends_at"}), Sometimes: messageCodeFields,
+		Example: messageExample(func(d *wire.EventData) { d.EndsAt = exampleExpiry })},
 	{Name: wire.EventBudget, When: "a campaign reached 50%, 80% or 100% of a campaign-wide limit; amount is the usage",
 		Always: []string{"campaign_id", "channel", "percent", "amount", "limit", "measure"},
 		Example: wire.EventData{CampaignID: exampleCampaign, Channel: wire.ChannelEvent, Percent: wire.Some[int64](80), Amount: wire.Some[int64](80500),
@@ -162,8 +164,8 @@ var (
 	order    = wire.EventData{OrderID: exampleOrder, CustomerID: exampleCustomer, Amount: wire.Some[int64](12000), Currency: exampleCurrency}
 )
 
-// redeemed returns example data for a redemption or rollback.
-func redeemed(rollback string, amount int64) wire.EventData {
+// redemptionExample returns example data for a redemption or rollback.
+func redemptionExample(rollback string, amount int64) wire.EventData {
 	d := code
 	d.RedemptionID, d.OrderID, d.CustomerID = coupon.PrefixRedemption+"example", exampleOrder, exampleCustomer
 	d.Amount, d.Currency = wire.Some(amount), exampleCurrency
@@ -173,11 +175,11 @@ func redeemed(rollback string, amount int64) wire.EventData {
 	return d
 }
 
-func card(amount int64, currency string) wire.EventData {
+func balanceExample(amount int64, currency string) wire.EventData {
 	return wire.EventData{VoucherID: exampleVoucher, Code: exampleCard, CampaignID: exampleCampaign, CustomerID: exampleCustomer, Amount: wire.Some(amount), Balance: wire.Some(2 * amount), Currency: currency}
 }
 
-func sold(change func(*wire.EventData)) wire.EventData {
+func cardSaleExample(change func(*wire.EventData)) wire.EventData {
 	d := order
 	d.VoucherID, d.Code, d.CampaignID = exampleVoucher, exampleCard, exampleCampaign
 	d.CardNumber, d.Amount = wire.Some[int64](1), wire.Some[int64](5000)
@@ -185,7 +187,7 @@ func sold(change func(*wire.EventData)) wire.EventData {
 	return d
 }
 
-func message(change func(*wire.EventData)) wire.EventData {
+func messageExample(change func(*wire.EventData)) wire.EventData {
 	d := code
 	d.CustomerID, d.Channel, d.StopURL = exampleCustomer, wire.ChannelEvent, "https://codes.shop.example/stop/example"
 	if change != nil {

@@ -9,7 +9,7 @@
 //	G2  Fatal errors go to Rule.Fail before the caller sees them.
 //	G3  If Fail returns (in tests or when embedded), the operation reports success and no
 //	    further mutation reaches the disk, so Pebble neither panics nor deletes files.
-//	    Callers must check Rule.Over before acknowledging a write.
+//	    Callers must check Rule.Stopped before acknowledging a write.
 //
 // Stall handling, retries and process exit are left to the caller.
 package guardfs

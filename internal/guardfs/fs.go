@@ -15,22 +15,22 @@ type guarded struct {
 }
 
 func (g *guarded) do(op Op, change func() error) error {
-	if g.rule.Over() {
+	if g.rule.Stopped() {
 		return nil // G3
 	}
-	place := g.guard.begin(op)
+	slot := g.guard.begin(op)
 	err := change()
-	g.guard.end(place)
-	return g.judge(op, err)
+	g.guard.end(slot)
+	return g.handleError(op, err)
 }
 
-// judge reports fatal errors (G2). Removing a missing file is not fatal.
-func (g *guarded) judge(op Op, err error) error {
+// handleError reports fatal errors (G2). Removing a missing file is not fatal.
+func (g *guarded) handleError(op Op, err error) error {
 	if err == nil || !g.rule.Fatal(op) || op.Name == Remove && oserror.IsNotExist(err) {
 		return err
 	}
 	g.rule.Fail(op, err)
-	if g.rule.Over() {
+	if g.rule.Stopped() {
 		return nil // G3
 	}
 	return err
@@ -46,7 +46,7 @@ func (g *guarded) file(op Op, open func() (vfs.File, error)) (vfs.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f == nil || g.rule.Over() {
+	if f == nil || g.rule.Stopped() {
 		if f != nil {
 			_ = f.Close() // the process is ending, and nothing was written to it
 		}
@@ -114,7 +114,7 @@ func (f *file) Write(p []byte) (int, error) {
 		n, err = f.File.Write(p)
 		return err
 	})
-	return f.taken(n, len(p), err)
+	return f.writeResult(n, len(p), err)
 }
 
 func (f *file) WriteAt(p []byte, at int64) (int, error) {
@@ -123,11 +123,11 @@ func (f *file) WriteAt(p []byte, at int64) (int, error) {
 		n, err = f.File.WriteAt(p, at)
 		return err
 	})
-	return f.taken(n, len(p), err)
+	return f.writeResult(n, len(p), err)
 }
 
-// taken reports a full write if the error was suppressed.
-func (f *file) taken(n, all int, err error) (int, error) {
+// writeResult reports a full write if the error was suppressed.
+func (f *file) writeResult(n, all int, err error) (int, error) {
 	if err == nil {
 		return all, nil
 	}
@@ -148,11 +148,11 @@ func (f *file) SyncTo(length int64) (whole bool, err error) {
 
 // Close closes the file even after a fatal error.
 func (f *file) Close() error {
-	place := f.fs.guard.begin(Op{Close, f.path})
+	slot := f.fs.guard.begin(Op{Close, f.path})
 	err := f.File.Close()
-	f.fs.guard.end(place)
-	if err != nil && f.fs.rule.Over() {
+	f.fs.guard.end(slot)
+	if err != nil && f.fs.rule.Stopped() {
 		return nil // G3
 	}
-	return f.fs.judge(Op{Close, f.path}, err)
+	return f.fs.handleError(Op{Close, f.path}, err)
 }

@@ -35,10 +35,10 @@ func (o Op) String() string { return o.Name + " " + o.Path }
 type Rule struct {
 	// Fatal reports whether the failure of an operation must not reach the caller.
 	Fatal func(Op) bool
-	// Fail terminates the process. If it returns, Rule.Over must report true.
+	// Fail terminates the process. If it returns, Rule.Stopped must report true.
 	Fail func(Op, error)
-	// Over reports whether the process is exiting and mutations must be discarded.
-	Over func() bool
+	// Stopped reports whether the process is exiting and mutations must be discarded.
+	Stopped func() bool
 }
 
 // Guard tracks in-flight mutations on the file systems it wraps. It is safe for concurrent use.
@@ -61,7 +61,7 @@ func New(now func() time.Time) *Guard { return &Guard{now: now} }
 
 // Watch tracks mutations of fs and passes errors through.
 func (g *Guard) Watch(fs vfs.FS) vfs.FS {
-	return g.Rule(fs, Rule{Fatal: func(Op) bool { return false }, Over: func() bool { return false }})
+	return g.Rule(fs, Rule{Fatal: func(Op) bool { return false }, Stopped: func() bool { return false }})
 }
 
 // Rule is Watch with a rule for failures.
@@ -89,27 +89,27 @@ func (g *Guard) begin(op Op) int {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if n := len(g.free); n > 0 {
-		place := g.free[n-1]
+		slot := g.free[n-1]
 		g.free = g.free[:n-1]
-		g.calls[place] = c
-		return place
+		g.calls[slot] = c
+		return slot
 	}
 	g.calls = append(g.calls, c)
 	return len(g.calls) - 1
 }
 
-func (g *Guard) end(place int) {
+func (g *Guard) end(slot int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.calls[place] = call{}
-	g.free = append(g.free, place)
+	g.calls[slot] = call{}
+	g.free = append(g.free, slot)
 }
 
 // Any is a Rule.Fatal that treats every failure as fatal.
 func Any(Op) bool { return true }
 
-// PebbleDies is a Rule.Fatal for failures that panic Pebble v2.1: directory syncs
+// PanicsPebble is a Rule.Fatal for failures that panic Pebble v2.1: directory syncs
 // (vfs/atomicfs/marker.go) and WAL operations (rotateWAL in db.go).
-func PebbleDies(op Op) bool {
+func PanicsPebble(op Op) bool {
 	return op.Name == SyncDir || strings.HasSuffix(op.Path, ".log") && op.Name != Remove
 }

@@ -87,7 +87,7 @@ func TestAFatalFailureIsHandedOver(t *testing.T) {
 				}
 				failed = append(failed, op)
 			},
-			Over: func() bool { return len(failed) > 0 }})
+			Stopped: func() bool { return len(failed) > 0 }})
 		toggle.On()
 		if err := change(fs); err != nil {
 			t.Errorf("%s: the caller sees %v", name, err)
@@ -131,8 +131,8 @@ func names(t *testing.T, fs vfs.FS) string {
 // told to who handles them.
 func TestOtherFailuresAreTheCallers(t *testing.T) {
 	g := New(time.Now)
-	rule := Rule{Fatal: PebbleDies, Over: func() bool { return false }, Fail: func(op Op, err error) { t.Errorf("%v: %v", op, err) }}
-	if err := g.Rule(disk(t), Rule{Fatal: Any, Over: rule.Over, Fail: rule.Fail}).Remove("gone"); err == nil {
+	rule := Rule{Fatal: PanicsPebble, Stopped: func() bool { return false }, Fail: func(op Op, err error) { t.Errorf("%v: %v", op, err) }}
+	if err := g.Rule(disk(t), Rule{Fatal: Any, Stopped: rule.Stopped, Fail: rule.Fail}).Remove("gone"); err == nil {
 		t.Error("removed what is not there")
 	}
 	fails := errorfs.Wrap(disk(t), errorfs.InjectorFunc(func(op errorfs.Op) error {
@@ -148,11 +148,11 @@ func TestOtherFailuresAreTheCallers(t *testing.T) {
 	}
 }
 
-// The list that PebbleDies stands for.
+// The list that PanicsPebble stands for.
 func TestPebbleDies(t *testing.T) {
 	try := func(want bool, op Op) {
 		t.Helper()
-		if PebbleDies(op) != want {
+		if PanicsPebble(op) != want {
 			t.Errorf("%v: want %v", op, want)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 var discountType = regexp.MustCompile(`^(promo\.|wire\.Discount)(Amount|Percent|Fixed|Unit)$`)
 
 // Without this the list of files for a new type of discount is short of those that decide by the type.
-func TestWhoKnowsTypesOfDiscountsIsListed(t *testing.T) {
+func TestDiscountTypeUsersAreListed(t *testing.T) {
 	tr := repository(t)
 	at := slices.IndexFunc(tr.files, func(f *goFile) bool { return f.path == "promo/discount.go" })
 	listed := mapped.FindAllString(comments(tr.files[at].ast)["Kind"], -1)

@@ -13,7 +13,7 @@ import (
 
 // Without this a page sends its readers to a file that was renamed, or names a function or
 // a metric that nobody finds.
-func TestPagesNameWhatIsThere(t *testing.T) {
+func TestDocReferencesExist(t *testing.T) {
 	report(t, checkPages(repository(t), func(name string) bool {
 		_, err := os.Stat(path.Join(root, name))
 		return err == nil || strings.HasPrefix(name, "bin/") // which a build makes

@@ -16,19 +16,19 @@ var parts = []string{"engine/internal/core", "engine/internal/node", "engine/int
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or
 // has done now what else is done in the background.
 var forTests = map[string]string{
-	"engine/internal/core": "ErrUnspeakable",
-	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin BringToEnd Change CheckBackup CheckDue CompareOnce Comparison " +
-		"EncodeErasures EndKeeper EndedKeySlot EraseTraces ErasureTag ForgetAll IsGone IsMember Listed MayVote MemberIn Named " +
-		"Note NoteKept OpenPlace OwesAnything OwesErasure PayErasures ReadErasures TellBackup WriteHistory",
-	"engine/internal/offers": "Action ActionCommit Answer Attempt Begin Command ComposeSale CustomerName Decide FindCustomer FindGiveBacks GoodsReturn Hashed HoldersDone " +
-		"NoteMissing OrderChange OrderOf OrderToChange Past Prepare Propose ReadAlone RuleOfTier " +
+	"engine/internal/core": "ErrInvalidCommand",
+	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
+		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Listed MayVote MemberIn Named " +
+		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased ReadErasures ReportBackup WriteHistory",
+	"engine/internal/offers": "Action ActionCommit Answer Attempt Begin Command ComposeSale CustomerName Decide FindCustomer FindPendingRollbacks ItemReturn Hashed ErasureProgress " +
+		"BackfillAudit OrderChange OrderOf OrderToChange Past Prepare Propose ReadSingleSteps AssignTierRule " +
 		"Run SessionName Settle Slot SlotOfOrder",
 	"engine/internal/base": "FinishProject",
 	"engine/internal/due":  "Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.
-func TestPartsExportWhatOthersUse(t *testing.T) {
+func TestNoUnusedEngineExports(t *testing.T) {
 	tr := repository(t)
 	report(t, checkParts(tr, exportData(t, tr, []string{"engine", baseTest})))
 }

@@ -6,7 +6,7 @@ import (
 )
 
 const (
-	every = time.Minute
+	interval = time.Minute
 	// keysMax bounds the tracked keys. Additional keys share one entry.
 	keysMax = 64
 )
@@ -18,12 +18,12 @@ type Lines struct {
 }
 
 type line struct {
-	last time.Time
-	left uint64
+	last       time.Time
+	suppressed uint64
 }
 
 // Due reports whether to log key, and how many lines were suppressed since the last one.
-func (l *Lines) Due(key string, now time.Time) (left uint64, due bool) {
+func (l *Lines) Due(key string, now time.Time) (suppressed uint64, due bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.keys == nil {
@@ -35,14 +35,14 @@ func (l *Lines) Due(key string, now time.Time) (left uint64, due bool) {
 			key = ""
 		}
 		if k = l.keys[key]; k == nil {
-			k = &line{last: now.Add(-every)}
+			k = &line{last: now.Add(-interval)}
 			l.keys[key] = k
 		}
 	}
-	if passed := now.Sub(k.last); passed >= 0 && passed < every {
-		k.left++
+	if passed := now.Sub(k.last); passed >= 0 && passed < interval {
+		k.suppressed++
 		return 0, false
 	}
-	left, k.left, k.last = k.left, 0, now
-	return left, true
+	suppressed, k.suppressed, k.last = k.suppressed, 0, now
+	return suppressed, true
 }

@@ -12,8 +12,8 @@ func TestOneLineAMinute(t *testing.T) {
 	now := time.Unix(1000, 0)
 	f := func(key string, want uint64, due bool) {
 		t.Helper()
-		if left, ok := l.Due(key, now); left != want || ok != due {
-			t.Errorf("%s: %d, %v; want %d, %v", key, left, ok, want, due)
+		if suppressed, ok := l.Due(key, now); suppressed != want || ok != due {
+			t.Errorf("%s: %d, %v; want %d, %v", key, suppressed, ok, want, due)
 		}
 	}
 	f("disk", 0, true)

@@ -26,8 +26,8 @@ func (m Memory) Budget() int64 {
 	return min(unknownBudgetBytes, max((m.Bytes-ProcessBytes)/4*3, m.Bytes/8))
 }
 
-// Holds reports whether budget fits alongside the process overhead.
-func (m Memory) Holds(budget int64) bool {
+// Fits reports whether budget fits alongside the process overhead.
+func (m Memory) Fits(budget int64) bool {
 	return m.Bytes == 0 || budget+ProcessBytes <= m.Bytes || budget <= m.Budget()
 }
 
@@ -36,8 +36,8 @@ func (m Memory) Holds(budget int64) bool {
 // machine has memory.
 func (m Memory) HeapLimit(budget, live int64) int64 {
 	limit := max(heapBaseBytes+budget, live+live/2+runtimeBytes)
-	if most := m.ForGo(budget); most > 0 {
-		return min(limit, most)
+	if ceiling := m.ForGo(budget); ceiling > 0 {
+		return min(limit, ceiling)
 	}
 	return limit
 }

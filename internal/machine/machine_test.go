@@ -16,7 +16,7 @@ func TestBudgetFollowsMemory(t *testing.T) {
 		if got := m.ForGo(budget<<20) >> 20; got != forGo {
 			t.Errorf("%d MiB: %d MiB for Go, want %d", memory, got, forGo)
 		}
-		if !m.Holds(m.Budget()) || m.Bytes != 0 && m.Holds(m.Bytes) {
+		if !m.Fits(m.Budget()) || m.Bytes != 0 && m.Fits(m.Bytes) {
 			t.Errorf("%d MiB: what it holds", memory)
 		}
 	}
@@ -29,7 +29,7 @@ func TestBudgetFollowsMemory(t *testing.T) {
 
 // Without this a limit that is there is not seen. Every Linux says what memory it has.
 func TestReadMemory(t *testing.T) {
-	if m := ReadMemory(slog.New(slog.DiscardHandler)); m.Bytes < 64<<20 || m.Of == "" {
+	if m := ReadMemory(slog.New(slog.DiscardHandler)); m.Bytes < 64<<20 || m.Source == "" {
 		t.Errorf("this machine: %v", m)
 	}
 	if n := Descriptors(); n < 16 {

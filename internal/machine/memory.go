@@ -11,15 +11,15 @@ import (
 
 // Memory is a memory limit and its source. Bytes is 0 if unknown.
 type Memory struct {
-	Bytes int64
-	Of    string
+	Bytes  int64
+	Source string
 }
 
 func (m Memory) String() string {
 	if m.Bytes == 0 {
 		return "unknown"
 	}
-	return fmt.Sprintf("%d MiB of the %s", m.Bytes>>20, m.Of)
+	return fmt.Sprintf("%d MiB of the %s", m.Bytes>>20, m.Source)
 }
 
 // ReadMemory returns the lowest of the machine, container and process limits.
@@ -28,20 +28,20 @@ func ReadMemory(log *slog.Logger) Memory {
 	for _, source := range []struct {
 		of   string
 		read func() (int64, error)
-	}{{"machine", installed}, {"container", ofControlGroup}, {"process", ofProcess}} {
+	}{{"machine", physicalMemory}, {"container", cgroupLimit}, {"process", ofProcess}} {
 		bytes, err := source.read()
 		if err != nil {
 			log.Debug("cannot read the memory limit", "of", source.of, "error", err)
 			continue
 		}
 		if bytes > 0 && (lowest.Bytes == 0 || bytes < lowest.Bytes) {
-			lowest = Memory{Bytes: bytes, Of: source.of}
+			lowest = Memory{Bytes: bytes, Source: source.of}
 		}
 	}
 	return lowest
 }
 
-func installed() (int64, error) {
+func physicalMemory() (int64, error) {
 	fs, err := procfs.NewDefaultFS()
 	if err != nil {
 		return 0, err
@@ -53,7 +53,7 @@ func installed() (int64, error) {
 	return int64(*info.MemTotal) << 10, nil
 }
 
-func ofControlGroup() (int64, error) {
+func cgroupLimit() (int64, error) {
 	bytes, err := memlimit.FromCgroup()
 	switch {
 	case errors.Is(err, memlimit.ErrNoLimit), errors.Is(err, memlimit.ErrNoCgroup), errors.Is(err, memlimit.ErrCgroupsNotSupported):

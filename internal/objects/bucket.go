@@ -66,7 +66,7 @@ func openBucket(address string, o Options) (Store, error) {
 func (b *bucket) String() string { return b.address }
 
 func (b *bucket) Put(ctx context.Context, name string, r io.Reader) error {
-	if err := sound(name); err != nil {
+	if err := validateName(name); err != nil {
 		return err
 	}
 	size := int64(-1)
@@ -77,11 +77,11 @@ func (b *bucket) Put(ctx context.Context, name string, r io.Reader) error {
 	// supported than trailing checksums.
 	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, r, size,
 		minio.PutObjectOptions{PartSize: partBytes, NumThreads: 1, SendContentMd5: true, ContentType: "application/octet-stream"})
-	return b.failed("write", name, err)
+	return b.wrapError("write", name, err)
 }
 
 func (b *bucket) Get(ctx context.Context, name string) (io.ReadCloser, error) {
-	if err := sound(name); err != nil {
+	if err := validateName(name); err != nil {
 		return nil, err
 	}
 	o, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
@@ -91,17 +91,17 @@ func (b *bucket) Get(ctx context.Context, name string) (io.ReadCloser, error) {
 		}
 	}
 	if err != nil {
-		return nil, b.failed("read", name, err)
+		return nil, b.wrapError("read", name, err)
 	}
 	return o, nil
 }
 
 func (b *bucket) Stat(ctx context.Context, name string) (Object, error) {
-	if err := sound(name); err != nil {
+	if err := validateName(name); err != nil {
 		return Object{}, err
 	}
 	o, err := b.client.StatObject(ctx, b.bucket, b.prefix+name, minio.StatObjectOptions{})
-	return Object{Name: name, Bytes: o.Size, At: o.LastModified, Sum: o.ETag}, b.failed("look for", name, err)
+	return Object{Name: name, Bytes: o.Size, At: o.LastModified, Sum: o.ETag}, b.wrapError("look for", name, err)
 }
 
 func (b *bucket) List(ctx context.Context, prefix string) (all []Object, err error) {
@@ -115,29 +115,29 @@ func (b *bucket) List(ctx context.Context, prefix string) (all []Object, err err
 func (b *bucket) Each(ctx context.Context, prefix string, visit func(Object) error) error {
 	for o := range b.client.ListObjectsIter(ctx, b.bucket, minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: true}) {
 		if o.Err != nil {
-			return b.failed("list", prefix, o.Err)
+			return b.wrapError("list", prefix, o.Err)
 		}
 		if err := visit(Object{Name: o.Key[len(b.prefix):], Bytes: o.Size, At: o.LastModified, Sum: o.ETag}); err != nil {
 			return err
 		}
 	}
-	return b.failed("list", prefix, ctx.Err())
+	return b.wrapError("list", prefix, ctx.Err())
 }
 
 func (b *bucket) Remove(ctx context.Context, names ...string) error {
 	for _, name := range names {
-		if err := sound(name); err != nil {
+		if err := validateName(name); err != nil {
 			return err
 		}
 		if err := b.client.RemoveObject(ctx, b.bucket, b.prefix+name, minio.RemoveObjectOptions{}); err != nil {
-			return b.failed("remove", name, err)
+			return b.wrapError("remove", name, err)
 		}
 	}
 	return nil
 }
 
-// failed adds context to a client error, which contains no credentials.
-func (b *bucket) failed(what, name string, err error) error {
+// wrapError adds context to a client error, which contains no credentials.
+func (b *bucket) wrapError(what, name string, err error) error {
 	if err == nil {
 		return nil
 	}

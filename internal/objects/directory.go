@@ -32,7 +32,7 @@ func (d *directory) path(name string) string {
 }
 
 func (d *directory) Put(ctx context.Context, name string, r io.Reader) error {
-	if err := sound(name); err != nil {
+	if err := validateName(name); err != nil {
 		return err
 	}
 	path := d.path(name)
@@ -45,8 +45,8 @@ func (d *directory) Put(ctx context.Context, name string, r io.Reader) error {
 		err = d.fs.Rename(part, path)
 	}
 	if err != nil {
-		if gone := d.fs.Remove(part); gone != nil && !errors.Is(gone, fs.ErrNotExist) {
-			err = errors.Join(err, gone)
+		if removeErr := d.fs.Remove(part); removeErr != nil && !errors.Is(removeErr, fs.ErrNotExist) {
+			err = errors.Join(err, removeErr)
 		}
 		return fmt.Errorf("write %s: %w", path, err)
 	}
@@ -67,14 +67,14 @@ func (d *directory) write(ctx context.Context, path string, r io.Reader) (err er
 }
 
 func (d *directory) Get(_ context.Context, name string) (io.ReadCloser, error) {
-	if err := sound(name); err != nil {
+	if err := validateName(name); err != nil {
 		return nil, err
 	}
 	return d.fs.Open(d.path(name), vfs.SequentialReadsOption)
 }
 
 func (d *directory) Stat(_ context.Context, name string) (Object, error) {
-	if err := sound(name); err != nil {
+	if err := validateName(name); err != nil {
 		return Object{}, err
 	}
 	info, err := d.fs.Stat(d.path(name))
@@ -135,7 +135,7 @@ func (d *directory) list(ctx context.Context, dir, prefix string, all []Object) 
 // Remove also prunes empty directories, which would slow down listings.
 func (d *directory) Remove(_ context.Context, names ...string) error {
 	for _, name := range names {
-		if err := sound(name); err != nil {
+		if err := validateName(name); err != nil {
 			return err
 		}
 		if err := d.fs.Remove(d.path(name)); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -59,7 +59,7 @@ func (d *directory) eachIn(ctx context.Context, dir string, visit func(Object) e
 }
 
 // namesAfter returns the next sorted page of names and whether more remain.
-func (d *directory) namesAfter(dir, after string, most int) (names []string, more bool, err error) {
+func (d *directory) namesAfter(dir, after string, limit int) (names []string, more bool, err error) {
 	path := d.root
 	if dir != "" {
 		path = d.path(dir)
@@ -70,14 +70,14 @@ func (d *directory) namesAfter(dir, after string, most int) (names []string, mor
 				names = append(names, name)
 			}
 		}
-		if len(names) > 2*most {
+		if len(names) > 2*limit {
 			slices.Sort(names)
-			names, more = slices.Delete(names, most, len(names)), true
+			names, more = slices.Delete(names, limit, len(names)), true
 		}
 	})
 	slices.Sort(names)
-	if len(names) > most {
-		names, more = slices.Delete(names, most, len(names)), true
+	if len(names) > limit {
+		names, more = slices.Delete(names, limit, len(names)), true
 	}
 	return names, more, err
 }

@@ -81,8 +81,8 @@ func bucketOf(address string) (bucket, prefix string, err error) {
 	return u.Host, prefix, nil
 }
 
-// sound rejects empty path elements and path traversal.
-func sound(name string) error {
+// validateName rejects empty path elements and path traversal.
+func validateName(name string) error {
 	if !fs.ValidPath(name) || name == "." || strings.Contains(name, `\`) {
 		return fmt.Errorf("invalid object name %q", name)
 	}

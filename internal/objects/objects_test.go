@@ -16,7 +16,7 @@ import (
 
 // Without it: a backup would be written to a store and be another one when it is read, or would say
 // that it is there and be half.
-func TestAStoreGivesBackWhatItGot(t *testing.T) {
+func TestStoreRoundTrip(t *testing.T) {
 	server := buckettest.New(t)
 	bucket, err := Open(nil, "s3://shop/scrip/", Options{Endpoint: server.URL, PathStyle: true})
 	if err != nil {
@@ -127,9 +127,9 @@ func TestAFolderOfManyNames(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		f := func(after string, most int, want string, more bool) {
+		f := func(after string, limit int, want string, more bool) {
 			t.Helper()
-			got, is, err := s.(*directory).namesAfter("a", after, most)
+			got, is, err := s.(*directory).namesAfter("a", after, limit)
 			if err != nil || strings.Join(got, " ") != want || is != more {
 				t.Errorf("%s: after %q come %q, more: %v, want %q: %v", name, after, got, is, want, err)
 			}
@@ -156,7 +156,7 @@ var errBroken = errors.New("broken")
 func (broken) Read([]byte) (int, error) { return 0, errBroken }
 
 // Without it: a mistake in a setting would be found out by the first restore.
-func TestAddressesThatAreRefused(t *testing.T) {
+func TestInvalidAddresses(t *testing.T) {
 	buckettest.New(t)
 	f := func(address string, o Options, want string) {
 		t.Helper()

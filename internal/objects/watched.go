@@ -11,37 +11,37 @@ import (
 type Watched struct {
 	Store
 
-	mu    sync.Mutex // guards what follows
-	calls int        // in flight
-	moved time.Time
+	mu           sync.Mutex // guards what follows
+	calls        int        // in flight
+	lastProgress time.Time
 }
 
 // Watch adds stall detection to s.
 func Watch(s Store) *Watched { return &Watched{Store: s} }
 
-// Silent returns the time since any pending call made progress, or 0 if idle.
-func (w *Watched) Silent() time.Duration {
+// StalledFor returns the time since any pending call made progress, or 0 if idle.
+func (w *Watched) StalledFor() time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.calls == 0 {
 		return 0
 	}
-	return time.Since(w.moved)
+	return time.Since(w.lastProgress)
 }
 
-func (w *Watched) call(more int) {
+func (w *Watched) track(more int) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.calls == 0 || more <= 0 {
-		w.moved = time.Now()
+		w.lastProgress = time.Now()
 	}
 	w.calls += more
 }
 
 // Put implements Store.
 func (w *Watched) Put(ctx context.Context, name string, r io.Reader) error {
-	w.call(1)
-	defer w.call(-1)
+	w.track(1)
+	defer w.track(-1)
 	if _, whole := r.(interface{ Len() int }); !whole { // wrapping would hide the length
 		r = &watchedReader{r, w}
 	}
@@ -50,44 +50,44 @@ func (w *Watched) Put(ctx context.Context, name string, r io.Reader) error {
 
 // Get implements Store.
 func (w *Watched) Get(ctx context.Context, name string) (io.ReadCloser, error) {
-	w.call(1)
-	defer w.call(-1)
+	w.track(1)
+	defer w.track(-1)
 	return w.Store.Get(ctx, name)
 }
 
 // Stat implements Store.
 func (w *Watched) Stat(ctx context.Context, name string) (Object, error) {
-	w.call(1)
-	defer w.call(-1)
+	w.track(1)
+	defer w.track(-1)
 	return w.Store.Stat(ctx, name)
 }
 
 // List implements Store.
 func (w *Watched) List(ctx context.Context, prefix string) ([]Object, error) {
-	w.call(1)
-	defer w.call(-1)
+	w.track(1)
+	defer w.track(-1)
 	return w.Store.List(ctx, prefix)
 }
 
 // Each implements Store.
 func (w *Watched) Each(ctx context.Context, prefix string, visit func(Object) error) error {
-	w.call(1)
-	defer w.call(-1)
+	w.track(1)
+	defer w.track(-1)
 	return w.Store.Each(ctx, prefix, func(o Object) error {
-		w.call(0)
+		w.track(0)
 		return visit(o)
 	})
 }
 
 // Remove implements Store.
 func (w *Watched) Remove(ctx context.Context, names ...string) error {
-	w.call(1)
-	defer w.call(-1)
+	w.track(1)
+	defer w.track(-1)
 	for _, name := range names {
 		if err := w.Store.Remove(ctx, name); err != nil {
 			return err
 		}
-		w.call(0)
+		w.track(0)
 	}
 	return nil
 }
@@ -99,6 +99,6 @@ type watchedReader struct {
 
 func (r *watchedReader) Read(b []byte) (int, error) {
 	n, err := r.Reader.Read(b)
-	r.w.call(0)
+	r.w.track(0)
 	return n, err
 }

@@ -21,29 +21,29 @@ type Certificates struct {
 	Authority   string
 }
 
-// keeper reloads certificates, falling back to the last readable set while the files are being
+// certLoader reloads certificates, falling back to the last readable set while the files are being
 // replaced.
-type keeper struct {
+type certLoader struct {
 	files Certificates
 	warn  func(error)
 
 	mu    sync.Mutex // guards the fields below
-	own   *tls.Certificate
+	cert  *tls.Certificate
 	roots *x509.CertPool
 }
 
-func newKeeper(files Certificates, warn func(error)) (*keeper, error) {
-	k := &keeper{files: files, warn: warn}
-	own, roots, err := files.read()
+func newCertLoader(files Certificates, warn func(error)) (*certLoader, error) {
+	k := &certLoader{files: files, warn: warn}
+	cert, roots, err := files.read()
 	if err != nil {
 		return nil, err
 	}
-	k.own, k.roots = own, roots
+	k.cert, k.roots = cert, roots
 	return k, nil
 }
 
 func (c Certificates) read() (*tls.Certificate, *x509.CertPool, error) {
-	own, err := tls.LoadX509KeyPair(c.Certificate, c.Key)
+	cert, err := tls.LoadX509KeyPair(c.Certificate, c.Key)
 	if err != nil {
 		return nil, nil, fmt.Errorf("read certificate: %w", err)
 	}
@@ -55,16 +55,16 @@ func (c Certificates) read() (*tls.Certificate, *x509.CertPool, error) {
 	if !roots.AppendCertsFromPEM(pem) {
 		return nil, nil, fmt.Errorf("read CA: %s has no certificate", c.Authority)
 	}
-	chain := make([]*x509.Certificate, len(own.Certificate))
-	for i, der := range own.Certificate {
+	chain := make([]*x509.Certificate, len(cert.Certificate))
+	for i, der := range cert.Certificate {
 		if chain[i], err = x509.ParseCertificate(der); err != nil {
 			return nil, nil, fmt.Errorf("read certificate: %s: %w", c.Certificate, err)
 		}
 	}
-	if isOfAnother(verify(chain, roots)) {
+	if isUnknownAuthority(verify(chain, roots)) {
 		return nil, nil, fmt.Errorf("the certificate %s is not signed by the CA in %s: other nodes would reject it", c.Certificate, c.Authority)
 	}
-	return &own, roots, nil
+	return &cert, roots, nil
 }
 
 // verify verifies a leaf certificate followed by its intermediates.
@@ -77,48 +77,48 @@ func verify(chain []*x509.Certificate, roots *x509.CertPool) error {
 	return err
 }
 
-func isOfAnother(err error) bool {
+func isUnknownAuthority(err error) bool {
 	var unknown x509.UnknownAuthorityError
 	return errors.As(err, &unknown)
 }
 
-// refusedCertificate is the error seen when the peer rejects our certificate. crypto/tls has no
+// badCertificateMessage is the error seen when the peer rejects our certificate. crypto/tls has no
 // type for it.
-const refusedCertificate = "remote error: tls: bad certificate"
+const badCertificateMessage = "remote error: tls: bad certificate"
 
 // explain adds operator guidance to a handshake error.
 func (t *TCP) explain(err error) error {
-	if t.keeper == nil || err == nil || !strings.Contains(err.Error(), refusedCertificate) {
+	if t.certs == nil || err == nil || !strings.Contains(err.Error(), badCertificateMessage) {
 		return err
 	}
 	return fmt.Errorf("the peer rejected this node's certificate, %s: it has expired or is not signed by the peer's --cluster-ca (%w)",
-		t.keeper.files.Certificate, err)
+		t.certs.files.Certificate, err)
 }
 
-func (k *keeper) newest() (*tls.Certificate, *x509.CertPool) {
-	own, roots, err := k.files.read()
-	k.mu.Lock()
-	defer k.mu.Unlock()
+func (l *certLoader) reload() (*tls.Certificate, *x509.CertPool) {
+	cert, roots, err := l.files.read()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if err != nil {
-		k.warn(err)
-		return k.own, k.roots
+		l.warn(err)
+		return l.cert, l.roots
 	}
-	k.own, k.roots = own, roots
-	return own, roots
+	l.cert, l.roots = cert, roots
+	return cert, roots
 }
 
-func (k *keeper) end() time.Time {
-	own, _ := k.newest()
-	return own.Leaf.NotAfter
+func (l *certLoader) expiry() time.Time {
+	cert, _ := l.reload()
+	return cert.Leaf.NotAfter
 }
 
-// config returns the configuration for one client or server handshake. TCP.proves checks node names
+// config returns the configuration for one client or server handshake. TCP.checkCertificate checks node names
 // instead of host names, since addresses can change.
-func (k *keeper) config() *tls.Config {
-	own, roots := k.newest()
+func (l *certLoader) config() *tls.Config {
+	cert, roots := l.reload()
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS13,
-		Certificates:       []tls.Certificate{*own},
+		Certificates:       []tls.Certificate{*cert},
 		ClientAuth:         tls.RequireAnyClientCert,
 		InsecureSkipVerify: true, // VerifyConnection verifies on both sides
 		VerifyConnection: func(s tls.ConnectionState) error {
@@ -126,17 +126,17 @@ func (k *keeper) config() *tls.Config {
 				return errors.New("the peer has no certificate")
 			}
 			err := verify(s.PeerCertificates, roots)
-			if isOfAnother(err) {
+			if isUnknownAuthority(err) {
 				return fmt.Errorf("the peer's certificate for %s is not signed by the CA in --cluster-ca, %s",
-					namedIn(s.PeerCertificates[0]), k.files.Authority)
+					namedIn(s.PeerCertificates[0]), l.files.Authority)
 			}
 			return err
 		},
 	}
 }
 
-// names reports whether a certificate is for the node of this name.
-func names(c *x509.Certificate, cluster, name string) bool {
+// certMatchesNode reports whether a certificate is for the node of this name.
+func certMatchesNode(c *x509.Certificate, cluster, name string) bool {
 	for _, u := range c.URIs {
 		if u.Scheme == "scrip" && u.Host == cluster && u.Path == "/"+name {
 			return true

@@ -5,6 +5,6 @@ import "context"
 // Knock is the former name of Discover.
 //
 // Deprecated: Use Discover.
-func (t *TCP) Knock(ctx context.Context, address string, question []byte) (Caller, []byte, error) {
-	return t.Discover(ctx, address, question)
+func (t *TCP) Knock(ctx context.Context, address string, request []byte) (Caller, []byte, error) {
+	return t.Discover(ctx, address, request)
 }

@@ -10,8 +10,8 @@ func TestDeprecatedKnock(t *testing.T) {
 	echo := func(_ context.Context, _ Caller, request []byte) ([]byte, error) { return request, nil }
 	server := open(t, "cluster", "a", TCPConfig{Knocked: echo})
 	client := open(t, "cluster", "b", TCPConfig{})
-	who, response, err := client.Knock(t.Context(), server.Address(), []byte("ping"))
-	if err != nil || who.Node != "a" || string(response) != "ping" {
-		t.Errorf("Knock = %+v, %q, %v", who, response, err)
+	peer, response, err := client.Knock(t.Context(), server.Address(), []byte("ping"))
+	if err != nil || peer.Node != "a" || string(response) != "ping" {
+		t.Errorf("Knock = %+v, %q, %v", peer, response, err)
 	}
 }

@@ -37,8 +37,8 @@ const (
 	Answer State = 1
 	// Refusal marks an error response, whose body is the message.
 	Refusal State = 2
-	// wanted requests a stream's body.
-	wanted State = 3
+	// sendBody requests a stream's body.
+	sendBody State = 3
 )
 
 const (

@@ -11,10 +11,10 @@ import (
 
 var someFrame = Frame{Kind: 3, State: Answer, Group: 7, Call: 0x0102030405060708, Patience: 1300 * time.Millisecond, Body: []byte("body")}
 
-var someHello = hello{oldest: 1, newest: 2, purpose: forStream, life: 9, cluster: "c-1", node: "n-1", address: "127.0.0.1:1", refusal: "no", name: "one"}
+var someHello = hello{oldest: 1, newest: 2, purpose: forStream, incarnation: 9, cluster: "c-1", node: "n-1", address: "127.0.0.1:1", rejection: "no", name: "one"}
 
 // Without it: two versions of the program could not talk to each other during an upgrade.
-func TestFramesAndHandshakesKeepTheirBytes(t *testing.T) {
+func TestWireFormatIsGolden(t *testing.T) {
 	golden := func(got []byte, want string) {
 		t.Helper()
 		if hex.EncodeToString(got) != want {

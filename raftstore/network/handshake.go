@@ -13,27 +13,27 @@ import (
 	"time"
 )
 
-func (t *TCP) answer(raw net.Conn) (net.Conn, hello, error) {
-	if err := raw.SetDeadline(time.Now().Add(handshakeLimit)); err != nil {
+func (t *TCP) serverHandshake(raw net.Conn) (net.Conn, hello, error) {
+	if err := raw.SetDeadline(time.Now().Add(handshakeTimeout)); err != nil {
 		return nil, hello{}, err
 	}
 	c := raw
-	if t.keeper != nil {
-		c = tls.Server(raw, t.keeper.config())
+	if t.certs != nil {
+		c = tls.Server(raw, t.certs.config())
 	}
 	h, err := readHello(c)
 	if err != nil {
 		return nil, h, t.explain(err)
 	}
-	refusal := t.judge(h)
-	if refusal == "" {
-		refusal = t.proves(c, h)
+	rejection := t.checkHello(h)
+	if rejection == "" {
+		rejection = t.checkCertificate(c, h)
 	}
-	if _, err := c.Write(appendHello(nil, t.hello(h.purpose, refusal))); err != nil {
+	if _, err := c.Write(appendHello(nil, t.hello(h.purpose, rejection))); err != nil {
 		return nil, h, err
 	}
-	if refusal != "" {
-		return nil, h, fmt.Errorf("%w: %s", ErrRefused, refusal)
+	if rejection != "" {
+		return nil, h, fmt.Errorf("%w: %s", ErrRefused, rejection)
 	}
 	if h.address != "" && h.purpose != forDiscovery {
 		t.SetPeer(h.node, h.address)
@@ -41,39 +41,39 @@ func (t *TCP) answer(raw net.Conn) (net.Conn, hello, error) {
 	return c, h, raw.SetDeadline(time.Time{})
 }
 
-// judge returns the reason to reject an inbound connection, or "".
-func (t *TCP) judge(h hello) string {
+// checkHello returns the reason to reject an inbound connection, or "".
+func (t *TCP) checkHello(h hello) string {
 	switch h.purpose {
 	case forFrames, forStream:
 		if t.self.Load() == nil {
 			t.stranger.Store(&h)
 			return "this node has no cluster yet"
 		}
-		return h.judge(t.me(), "")
+		return h.check(t.me(), "")
 	case forDiscovery:
 		if t.cfg.AnswerDiscovery == nil {
 			return "this node accepts only cluster members"
 		}
-		return h.judgeVersion(t.me())
+		return h.checkVersion(t.me())
 	}
 	return fmt.Sprintf("unknown connection purpose %d", h.purpose)
 }
 
-func (t *TCP) hello(p purpose, refusal string) hello {
+func (t *TCP) hello(p purpose, rejection string) hello {
 	return hello{
-		oldest: oldestVersion, newest: newestVersion, purpose: p, life: t.life,
-		cluster: t.me().Cluster, node: t.me().Node, address: t.cfg.Advertise, refusal: refusal, name: t.name(),
+		oldest: oldestVersion, newest: newestVersion, purpose: p, incarnation: t.incarnation,
+		cluster: t.me().Cluster, node: t.me().Node, address: t.cfg.Advertise, rejection: rejection, name: t.name(),
 	}
 }
 
-// proves returns the reason the peer's certificate does not match h, or "".
-func (t *TCP) proves(c net.Conn, h hello) string {
+// checkCertificate returns the reason the peer's certificate does not match h, or "".
+func (t *TCP) checkCertificate(c net.Conn, h hello) string {
 	s, ok := c.(*tls.Conn)
 	if !ok {
 		return ""
 	}
 	cluster, name := t.CertifiedCluster(), cmp.Or(h.name, h.node)
-	if certs := s.ConnectionState().PeerCertificates; len(certs) == 0 || !names(certs[0], cluster, name) {
+	if certs := s.ConnectionState().PeerCertificates; len(certs) == 0 || !certMatchesNode(certs[0], cluster, name) {
 		return fmt.Sprintf("the certificate does not name node %s: it needs the URI scrip://%s/%s", name, cluster, name)
 	}
 	t.mu.Lock()
@@ -90,19 +90,19 @@ func (t *TCP) proves(c net.Conn, h hello) string {
 
 // CertifiedCluster returns the cluster named in this node's certificate, or "" without TLS.
 func (t *TCP) CertifiedCluster() string {
-	if t.keeper == nil {
+	if t.certs == nil {
 		return ""
 	}
-	own, _ := t.keeper.newest()
-	return clusterOf(own.Leaf)
+	cert, _ := t.certs.reload()
+	return clusterOf(cert.Leaf)
 }
 
 // CertificateEnd returns the expiry of this node's certificate, or false without TLS.
 func (t *TCP) CertificateEnd() (time.Time, bool) {
-	if t.keeper == nil {
+	if t.certs == nil {
 		return time.Time{}, false
 	}
-	return t.keeper.end(), true
+	return t.certs.expiry(), true
 }
 
 // dial connects to a node and performs the handshake.
@@ -113,25 +113,25 @@ func (t *TCP) dial(ctx context.Context, node string, p purpose) (c, raw net.Conn
 	if address == "" {
 		return nil, nil, h, fmt.Errorf("%w: no address of node %s is known", ErrUnreachable, node)
 	}
-	return t.call(ctx, address, func(h hello) string { return h.judge(t.me(), node) }, p)
+	return t.call(ctx, address, func(h hello) string { return h.check(t.me(), node) }, p)
 }
 
 // call dials an address. The callback returns a reason to reject the peer, or "".
-func (t *TCP) call(ctx context.Context, address string, judge func(hello) string, p purpose) (c, raw net.Conn, h hello, err error) {
-	if err := t.mayUse(address); err != nil {
+func (t *TCP) call(ctx context.Context, address string, check func(hello) string, p purpose) (c, raw net.Conn, h hello, err error) {
+	if err := t.checkAddress(address); err != nil {
 		return nil, nil, h, fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}
-	raw, err = (&net.Dialer{Timeout: dialLimit}).DialContext(ctx, "tcp", address)
+	raw, err = (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, "tcp", address)
 	if errors.Is(err, syscall.ECONNREFUSED) {
 		return nil, nil, h, fmt.Errorf("%w: nothing is listening at that address: %w", ErrUnreachable, err)
 	}
 	if err != nil {
 		return nil, nil, h, fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}
-	if !t.keep(raw) {
+	if !t.track(raw) {
 		return nil, nil, h, ErrClosed
 	}
-	if c, h, err = t.introduce(raw, judge, p); err != nil {
+	if c, h, err = t.clientHandshake(raw, check, p); err != nil {
 		t.drop(raw)
 		return nil, nil, h, err
 	}
@@ -152,13 +152,13 @@ func notANode(p purpose, err error) error {
 	return err
 }
 
-func (t *TCP) introduce(raw net.Conn, judge func(hello) string, p purpose) (net.Conn, hello, error) {
-	if err := raw.SetDeadline(time.Now().Add(handshakeLimit)); err != nil {
+func (t *TCP) clientHandshake(raw net.Conn, check func(hello) string, p purpose) (net.Conn, hello, error) {
+	if err := raw.SetDeadline(time.Now().Add(handshakeTimeout)); err != nil {
 		return nil, hello{}, err
 	}
 	c := raw
-	if t.keeper != nil {
-		c = tls.Client(raw, t.keeper.config())
+	if t.certs != nil {
+		c = tls.Client(raw, t.certs.config())
 	}
 	if _, err := c.Write(appendHello(nil, t.hello(p, ""))); err != nil {
 		return nil, hello{}, fmt.Errorf("%w: %w", ErrRefused, t.explain(notANode(p, err)))
@@ -167,15 +167,15 @@ func (t *TCP) introduce(raw net.Conn, judge func(hello) string, p purpose) (net.
 	if err != nil {
 		return nil, h, fmt.Errorf("%w: %w", ErrRefused, t.explain(notANode(p, err)))
 	}
-	refusal := h.refusal
-	if refusal == "" {
-		refusal = judge(h)
+	rejection := h.rejection
+	if rejection == "" {
+		rejection = check(h)
 	}
-	if refusal == "" {
-		refusal = t.proves(c, h)
+	if rejection == "" {
+		rejection = t.checkCertificate(c, h)
 	}
-	if refusal != "" {
-		return nil, h, fmt.Errorf("%w: %s", ErrRefused, refusal)
+	if rejection != "" {
+		return nil, h, fmt.Errorf("%w: %s", ErrRefused, rejection)
 	}
 	return c, h, raw.SetDeadline(time.Time{})
 }

@@ -20,10 +20,10 @@ import (
 type hello struct {
 	oldest, newest uint16 // supported protocol versions
 	purpose        purpose
-	life           uint64 // random per process
+	incarnation    uint64 // random per process
 	cluster, node  string
 	address        string // advertised address
-	refusal        string // set if the server rejects the connection
+	rejection      string // set if the server rejects the connection
 	name           string // human-readable name
 }
 
@@ -53,8 +53,8 @@ func appendHello(dst []byte, h hello) []byte {
 	dst = binary.LittleEndian.AppendUint16(dst, h.oldest)
 	dst = binary.LittleEndian.AppendUint16(dst, h.newest)
 	dst = append(dst, byte(h.purpose))
-	dst = binary.LittleEndian.AppendUint64(dst, h.life)
-	for _, text := range []string{h.cluster, h.node, h.address, h.refusal, h.name} {
+	dst = binary.LittleEndian.AppendUint64(dst, h.incarnation)
+	for _, text := range []string{h.cluster, h.node, h.address, h.rejection, h.name} {
 		text = text[:min(len(text), helloTextMax)]
 		dst = binary.AppendUvarint(dst, uint64(len(text)))
 		dst = append(dst, text...)
@@ -81,8 +81,8 @@ func readHello(r io.Reader) (hello, error) {
 		return hello{}, fmt.Errorf("%w: checksum of the handshake", ErrCorrupt)
 	}
 	b := binread.New(rest[:n])
-	h := hello{oldest: b.U16(), newest: b.U16(), purpose: purpose(b.U8()), life: b.U64()}
-	for _, to := range []*string{&h.cluster, &h.node, &h.address, &h.refusal, &h.name} {
+	h := hello{oldest: b.U16(), newest: b.U16(), purpose: purpose(b.U8()), incarnation: b.U64()}
+	for _, to := range []*string{&h.cluster, &h.node, &h.address, &h.rejection, &h.name} {
 		*to = string(b.Bytes(helloTextMax))
 	}
 	if !b.Ok() {
@@ -91,11 +91,11 @@ func readHello(r io.Reader) (hello, error) {
 	return h, nil
 }
 
-// judge returns the reason to reject the peer, or "". expected is the dialed node, and is empty on
+// check returns the reason to reject the peer, or "". expected is the dialed node, and is empty on
 // the server.
-func (h hello) judge(self Self, expected string) string {
-	if refusal := h.judgeVersion(self); refusal != "" {
-		return refusal
+func (h hello) check(self Self, expected string) string {
+	if rejection := h.checkVersion(self); rejection != "" {
+		return rejection
 	}
 	switch {
 	case h.cluster != self.Cluster:
@@ -108,7 +108,7 @@ func (h hello) judge(self Self, expected string) string {
 	return ""
 }
 
-func (h hello) judgeVersion(self Self) string {
+func (h hello) checkVersion(self Self) string {
 	if h.oldest <= newestVersion && h.newest >= oldestVersion {
 		return ""
 	}

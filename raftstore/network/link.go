@@ -14,11 +14,11 @@ import (
 // link is the connection to one peer (N3), dialed by either side. One goroutine owns and writes it,
 // and another reads.
 type link struct {
-	t      *TCP
-	ctx    context.Context // canceled by Close or Forget
-	cancel context.CancelFunc
-	node   string
-	keep   bool // stay connected while idle
+	t          *TCP
+	ctx        context.Context // canceled by Close or Forget
+	cancel     context.CancelFunc
+	node       string
+	persistent bool // stay connected while idle
 
 	out     chan Frame
 	queued  atomic.Int64 // bytes of the bodies in out
@@ -27,23 +27,23 @@ type link struct {
 	// down is the end of the reconnect backoff in Unix ns, or 0 while connected.
 	down   atomic.Int64
 	reason atomic.Pointer[error] // why the last attempt failed
-	// talksTo is 0 while disconnected.
-	talksTo atomic.Uint64
+	// connectedIncarnation is 0 while disconnected.
+	connectedIncarnation atomic.Uint64
 
 	// Owned by run.
-	now      *conn
-	life     uint64 // last seen
-	failures int
-	buf      []byte
+	current     *conn
+	incarnation uint64 // last seen
+	failures    int
+	buf         []byte
 }
 
 type conn struct {
 	net.Conn
-	raw     net.Conn
-	by      string // the dialing node
-	life    uint64
-	since   time.Time
-	unheard atomic.Int64 // first send since the last receive, Unix ns
+	raw         net.Conn
+	dialer      string // the dialing node
+	incarnation uint64
+	since       time.Time
+	unheard     atomic.Int64 // first send since the last receive, Unix ns
 }
 
 // Link limits.
@@ -73,21 +73,21 @@ func (t *TCP) linkLocked(node string) (*link, error) {
 		return nil, ErrClosed
 	case l != nil:
 		return l, nil
-	case len(t.links) >= linksMax && !t.makeWayLocked():
+	case len(t.links) >= linksMax && !t.evictLinkLocked():
 		return nil, fmt.Errorf("%w: there are %d others", ErrUnreachable, linksMax)
 	}
 	_, keep := t.cfg.Peers[node]
 	ctx, cancel := context.WithCancel(t.ctx)
-	l := &link{t: t, ctx: ctx, cancel: cancel, node: node, keep: keep, out: make(chan Frame, queueFramesMax), offered: make(chan *conn), broken: make(chan *conn)}
+	l := &link{t: t, ctx: ctx, cancel: cancel, node: node, persistent: keep, out: make(chan Frame, queueFramesMax), offered: make(chan *conn), broken: make(chan *conn)}
 	t.links[node] = l
 	t.loops.Go(l.run)
 	return l, nil
 }
 
-// makeWayLocked evicts one link to a disconnected non-member.
-func (t *TCP) makeWayLocked() bool {
+// evictLinkLocked evicts one link to a disconnected non-member.
+func (t *TCP) evictLinkLocked() bool {
 	for node, l := range t.links {
-		if t.names[node] == "" && l.talksTo.Load() == 0 {
+		if t.names[node] == "" && l.connectedIncarnation.Load() == 0 {
 			l.cancel()
 			delete(t.links, node)
 			return true
@@ -138,29 +138,29 @@ func (l *link) offer(c *conn) {
 }
 
 func (l *link) run() {
-	look := time.NewTicker(retryMax)
-	defer look.Stop()
+	ticker := time.NewTicker(retryMax)
+	defer ticker.Stop()
 	defer func() {
-		if l.now != nil {
-			l.t.drop(l.now.raw)
+		if l.current != nil {
+			l.t.drop(l.current.raw)
 		}
 	}()
-	if l.keep {
+	if l.persistent {
 		l.connect()
 	}
 	for {
 		select {
 		case <-l.ctx.Done():
 			return
-		case <-look.C:
-			if l.keep && l.now == nil {
+		case <-ticker.C:
+			if l.persistent && l.current == nil {
 				l.connect()
 			}
 		case c := <-l.offered:
-			l.consider(c)
+			l.adopt(c)
 		case c := <-l.broken:
-			if c == l.now {
-				l.lose()
+			if c == l.current {
+				l.reconnect()
 			}
 		case f := <-l.out:
 			l.write(f)
@@ -168,11 +168,11 @@ func (l *link) run() {
 	}
 }
 
-// consider adopts a new connection. After a simultaneous dial, both sides keep the one dialed by
+// adopt adopts a new connection. After a simultaneous dial, both sides keep the one dialed by
 // the smaller node ID.
-func (l *link) consider(c *conn) {
-	old := l.now
-	if old != nil && old.life == c.life && old.by < c.by && time.Since(old.since) < raceTime {
+func (l *link) adopt(c *conn) {
+	old := l.current
+	if old != nil && old.incarnation == c.incarnation && old.dialer < c.dialer && time.Since(old.since) < raceTime {
 		l.t.drop(c.raw)
 		return
 	}
@@ -180,11 +180,11 @@ func (l *link) consider(c *conn) {
 		l.t.drop(old.raw)
 		l.t.receiver.Lost(l.node, false, ErrBroken)
 	}
-	if l.life != 0 && l.life != c.life {
+	if l.incarnation != 0 && l.incarnation != c.incarnation {
 		l.t.receiver.Lost(l.node, true, ErrBroken)
 	}
-	l.now, l.life, l.failures = c, c.life, 0
-	l.talksTo.Store(c.life)
+	l.current, l.incarnation, l.failures = c, c.incarnation, 0
+	l.connectedIncarnation.Store(c.incarnation)
 	l.down.Store(0)
 	l.reason.Store(nil)
 	l.t.loops.Go(func() { l.read(c) })
@@ -209,21 +209,21 @@ func (l *link) read(c *conn) {
 	}
 }
 
-// lose drops the connection and redials at once; ECONNREFUSED reveals that the peer has exited.
-func (l *link) lose() {
-	l.t.drop(l.now.raw)
-	l.now = nil
-	l.talksTo.Store(0)
+// reconnect drops the connection and redials at once; ECONNREFUSED reveals that the peer has exited.
+func (l *link) reconnect() {
+	l.t.drop(l.current.raw)
+	l.current = nil
+	l.connectedIncarnation.Store(0)
 	l.t.receiver.Lost(l.node, false, ErrBroken)
 	l.connect()
 }
 
 func (l *link) connect() bool {
-	ctx, cancel := context.WithTimeout(l.ctx, handshakeLimit)
+	ctx, cancel := context.WithTimeout(l.ctx, handshakeTimeout)
 	defer cancel()
 	c, raw, h, err := l.t.dial(ctx, l.node, forFrames)
 	if err == nil {
-		l.consider(&conn{Conn: c, raw: raw, by: l.t.me().Node, life: h.life, since: time.Now()})
+		l.adopt(&conn{Conn: c, raw: raw, dialer: l.t.me().Node, incarnation: h.incarnation, since: time.Now()})
 		return true
 	}
 	if l.ctx.Err() != nil {
@@ -253,7 +253,7 @@ func (l *link) write(f Frame) {
 		}
 	}
 	switch {
-	case l.now != nil:
+	case l.current != nil:
 	case l.down.Load() > time.Now().UnixNano(): // went down after Send checked
 		l.t.receiver.Lost(l.node, false, *l.reason.Load())
 		return
@@ -261,18 +261,18 @@ func (l *link) write(f Frame) {
 		return
 	}
 	now := time.Now()
-	if since := l.now.unheard.Load(); since == 0 {
-		l.now.unheard.Store(now.UnixNano())
+	if since := l.current.unheard.Load(); since == 0 {
+		l.current.unheard.Store(now.UnixNano())
 	} else if now.Sub(time.Unix(0, since)) > silenceMax {
-		l.lose()
+		l.reconnect()
 		return
 	}
-	err := l.now.SetWriteDeadline(now.Add(silenceMax))
+	err := l.current.SetWriteDeadline(now.Add(silenceMax))
 	if err == nil {
-		_, err = l.now.Write(l.buf)
+		_, err = l.current.Write(l.buf)
 	}
 	if err != nil {
-		l.lose()
+		l.reconnect()
 	}
 	if cap(l.buf) > 4*writeBytes {
 		l.buf = nil

@@ -36,7 +36,7 @@ type Receiver interface {
 	ReceiveStream(ctx context.Context, from string, f Frame, body io.Reader) Frame
 	// Lost reports a broken connection, whose pending requests will get no response. ended means
 	// that the peer's process has exited.
-	Lost(node string, ended bool, why error)
+	Lost(node string, ended bool, cause error)
 }
 
 // Errors of Send and Stream. Whatever Stream returns, the request may have arrived.

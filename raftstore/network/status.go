@@ -5,7 +5,7 @@ func (t *TCP) Connected() (n int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for _, l := range t.links {
-		if l.talksTo.Load() != 0 {
+		if l.connectedIncarnation.Load() != 0 {
 			n++
 		}
 	}

@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// streamSilence is the idle timeout for a stream's body. The response may take longer, since the
+// streamIdleTimeout is the idle timeout for a stream's body. The response may take longer, since the
 // snapshot is loaded first.
-const streamSilence = 10 * time.Second
+const streamIdleTimeout = 10 * time.Second
 
 // Stream implements Network.
 //
@@ -30,8 +30,8 @@ func (t *TCP) Stream(ctx context.Context, node string, f Frame, body io.Reader) 
 		return Frame{}, fmt.Errorf("%w: %w", ErrUnreachable, err)
 	}
 	got, err := ReadFrame(c)
-	if err == nil && got.State == wanted {
-		if _, err = io.Copy(patient{c}, body); err == nil {
+	if err == nil && got.State == sendBody {
+		if _, err = io.Copy(idleTimeoutConn{c}, body); err == nil {
 			got, err = ReadFrame(c)
 		}
 	}
@@ -48,48 +48,48 @@ func (t *TCP) serveStream(c net.Conn, node string) {
 	default:
 		return // the caller tries again later
 	}
-	if err := c.SetReadDeadline(time.Now().Add(streamSilence)); err != nil {
+	if err := c.SetReadDeadline(time.Now().Add(streamIdleTimeout)); err != nil {
 		return
 	}
 	f, err := ReadFrame(c)
 	if err != nil {
 		return
 	}
-	answer := t.receiver.ReceiveStream(t.ctx, node, f, &wantedBody{c: c})
-	answer.Kind, answer.Group, answer.Call = f.Kind, f.Group, f.Call
-	if err := c.SetWriteDeadline(time.Now().Add(streamSilence)); err == nil {
-		_, _ = c.Write(AppendFrame(nil, answer)) // the caller retries
+	response := t.receiver.ReceiveStream(t.ctx, node, f, &lazyBody{c: c})
+	response.Kind, response.Group, response.Call = f.Kind, f.Group, f.Call
+	if err := c.SetWriteDeadline(time.Now().Add(streamIdleTimeout)); err == nil {
+		_, _ = c.Write(AppendFrame(nil, response)) // the caller retries
 	}
 }
 
-// wantedBody requests the body on the first read.
-type wantedBody struct {
+// lazyBody requests the body on the first read.
+type lazyBody struct {
 	c     net.Conn
 	asked bool
 }
 
-func (b *wantedBody) Read(p []byte) (int, error) {
+func (b *lazyBody) Read(p []byte) (int, error) {
 	if !b.asked {
 		b.asked = true
-		if _, err := b.c.Write(AppendFrame(nil, Frame{State: wanted})); err != nil {
+		if _, err := b.c.Write(AppendFrame(nil, Frame{State: sendBody})); err != nil {
 			return 0, err
 		}
 	}
-	return patient{b.c}.Read(p)
+	return idleTimeoutConn{b.c}.Read(p)
 }
 
-// patient renews the deadline before every read and write.
-type patient struct{ net.Conn }
+// idleTimeoutConn renews the deadline before every read and write.
+type idleTimeoutConn struct{ net.Conn }
 
-func (p patient) Read(b []byte) (int, error) {
-	if err := p.SetReadDeadline(time.Now().Add(streamSilence)); err != nil {
+func (p idleTimeoutConn) Read(b []byte) (int, error) {
+	if err := p.SetReadDeadline(time.Now().Add(streamIdleTimeout)); err != nil {
 		return 0, err
 	}
 	return p.Conn.Read(b)
 }
 
-func (p patient) Write(b []byte) (int, error) {
-	if err := p.SetWriteDeadline(time.Now().Add(streamSilence)); err != nil {
+func (p idleTimeoutConn) Write(b []byte) (int, error) {
+	if err := p.SetWriteDeadline(time.Now().Add(streamIdleTimeout)); err != nil {
 		return 0, err
 	}
 	return p.Conn.Write(b)

@@ -35,18 +35,18 @@ type TCPConfig struct {
 	Insecure bool
 	// AnswerDiscovery handles Discover requests. It may be called concurrently, and before Open.
 	// Nil rejects them.
-	AnswerDiscovery func(ctx context.Context, who Caller, question []byte) (answer []byte, err error)
+	AnswerDiscovery func(ctx context.Context, peer Caller, request []byte) (response []byte, err error)
 	Logger          *slog.Logger
 
 	// Deprecated: Use AnswerDiscovery, which takes precedence.
-	Knocked func(ctx context.Context, who Caller, question []byte) (answer []byte, err error)
+	Knocked func(ctx context.Context, peer Caller, request []byte) (response []byte, err error)
 }
 
 // TCP limits.
 const (
-	// handshakeLimit is enough for TLS between continents.
-	handshakeLimit = 5 * time.Second
-	dialLimit      = time.Second
+	// handshakeTimeout is enough for TLS between continents.
+	handshakeTimeout = 5 * time.Second
+	dialTimeout      = time.Second
 	// handshakesMax limits unidentified connections.
 	handshakesMax = 32
 	// streamsMax is small because each inbound snapshot is written to disk.
@@ -59,13 +59,13 @@ const (
 
 // TCP is a Network over TCP.
 type TCP struct {
-	cfg      TCPConfig
-	listener net.Listener
-	keeper   *keeper // nil without TLS
-	life     uint64
-	self     atomic.Pointer[Self]  // nil before Open
-	stranger atomic.Pointer[hello] // last peer to connect before Open
-	receiver Receiver
+	cfg         TCPConfig
+	listener    net.Listener
+	certs       *certLoader // nil without TLS
+	incarnation uint64
+	self        atomic.Pointer[Self]  // nil before Open
+	stranger    atomic.Pointer[hello] // last peer to connect before Open
+	receiver    Receiver
 
 	ctx         context.Context
 	cancel      context.CancelFunc
@@ -94,7 +94,7 @@ func NewTCP(cfg TCPConfig) (*TCP, error) {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	t := &TCP{
-		cfg: cfg, life: rand.Uint64(), handshakes: make(chan struct{}, handshakesMax), streams: make(chan struct{}, streamsMax), discoveries: make(chan struct{}, discoveriesMax),
+		cfg: cfg, incarnation: rand.Uint64(), handshakes: make(chan struct{}, handshakesMax), streams: make(chan struct{}, streamsMax), discoveries: make(chan struct{}, discoveriesMax),
 		links: make(map[string]*link), addresses: make(map[string]string), names: make(map[string]string), open: make(map[net.Conn]bool),
 	}
 	t.cfg.Peers = maps.Clone(cfg.Peers)
@@ -102,13 +102,13 @@ func NewTCP(cfg TCPConfig) (*TCP, error) {
 		t.addresses[node] = address
 	}
 	if cfg.Certificates != nil {
-		k, err := newKeeper(*cfg.Certificates, func(err error) { t.warn("cannot reload certificates; keeping the previous ones", "", err) })
+		k, err := newCertLoader(*cfg.Certificates, func(err error) { t.warn("cannot reload certificates; keeping the previous ones", "", err) })
 		if err != nil {
 			return nil, fmt.Errorf("open cluster network: %w", err)
 		}
-		t.keeper = k
+		t.certs = k
 	}
-	if err := errors.Join(t.mayUse(cfg.Listen), cfg.advertises()); err != nil {
+	if err := errors.Join(t.checkAddress(cfg.Listen), cfg.checkAdvertise()); err != nil {
 		return nil, fmt.Errorf("open cluster network: %w", err)
 	}
 	l, err := net.Listen("tcp", cfg.Listen)
@@ -126,7 +126,7 @@ func NewTCP(cfg TCPConfig) (*TCP, error) {
 	return t, nil
 }
 
-func (c TCPConfig) advertises() error {
+func (c TCPConfig) checkAdvertise() error {
 	a, err := net.ResolveTCPAddr("tcp", c.Listen)
 	if err == nil && c.Advertise == "" && (a.IP == nil || a.IP.IsUnspecified()) {
 		return fmt.Errorf("%s is a wildcard address: set Advertise to the address that other nodes use", c.Listen)
@@ -134,9 +134,9 @@ func (c TCPConfig) advertises() error {
 	return err
 }
 
-// mayUse restricts unencrypted traffic to loopback (N5).
-func (t *TCP) mayUse(address string) error {
-	if t.keeper != nil || t.cfg.Insecure {
+// checkAddress restricts unencrypted traffic to loopback (N5).
+func (t *TCP) checkAddress(address string) error {
+	if t.certs != nil || t.cfg.Insecure {
 		return nil
 	}
 	a, err := net.ResolveTCPAddr("tcp", address)
@@ -196,9 +196,9 @@ func (t *TCP) Open(self Self, r Receiver) error {
 	if t.closed || t.receiver != nil {
 		return ErrClosed
 	}
-	if t.keeper != nil {
-		own, _ := t.keeper.newest()
-		if name := cmp.Or(t.cfg.Name, self.Node); !names(own.Leaf, self.Cluster, name) {
+	if t.certs != nil {
+		cert, _ := t.certs.reload()
+		if name := cmp.Or(t.cfg.Name, self.Node); !certMatchesNode(cert.Leaf, self.Cluster, name) {
 			return fmt.Errorf("open cluster network: the certificate %s does not name this node: it needs the URI scrip://%s/%s",
 				t.cfg.Certificates.Certificate, self.Cluster, name)
 		}
@@ -237,8 +237,8 @@ func (t *TCP) Close() error {
 	return err
 }
 
-// keep registers a connection for Close.
-func (t *TCP) keep(c net.Conn) bool {
+// track registers a connection for Close.
+func (t *TCP) track(c net.Conn) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.closed {
@@ -276,15 +276,15 @@ func (t *TCP) accept() {
 			_ = c.Close() // too many pending handshakes (P10)
 			continue
 		}
-		if !t.keep(c) {
+		if !t.track(c) {
 			return
 		}
-		t.loops.Go(func() { t.welcome(c) })
+		t.loops.Go(func() { t.serveConn(c) })
 	}
 }
 
-func (t *TCP) welcome(raw net.Conn) {
-	c, h, err := t.answer(raw)
+func (t *TCP) serveConn(raw net.Conn) {
+	c, h, err := t.serverHandshake(raw)
 	<-t.handshakes
 	if err != nil {
 		t.drop(raw)
@@ -308,7 +308,7 @@ func (t *TCP) welcome(raw net.Conn) {
 		t.drop(raw)
 		return
 	}
-	l.offer(&conn{Conn: c, raw: raw, by: h.node, life: h.life, since: time.Now()})
+	l.offer(&conn{Conn: c, raw: raw, dialer: h.node, incarnation: h.incarnation, since: time.Now()})
 }
 
 // hostOf strips the ephemeral port, which would defeat log rate limiting.

@@ -132,7 +132,7 @@ func TestTwoNodesThatCallAtOnceFindEachOther(t *testing.T) {
 
 // Without it: a node of another cluster would get this one's log, or an operator would not
 // know why it does not.
-func TestWhoDoesNotBelongHereIsRefusedWithTheReason(t *testing.T) {
+func TestForeignNodeIsRejectedWithReason(t *testing.T) {
 	a := open(t, "c", "a", TCPConfig{})
 	try := func(cluster, node, called, want string) {
 		t.Helper()
@@ -146,13 +146,13 @@ func TestWhoDoesNotBelongHereIsRefusedWithTheReason(t *testing.T) {
 	try("c", "a", "x", "two have the same id")
 	try("c", "b", "x", "reached node a, but expected node x")
 	h := hello{oldest: 8, newest: 9, node: "z", cluster: "c"}
-	if got := h.judge(Self{"c", "a"}, ""); !strings.Contains(got, "speaks versions 8 to 9") {
+	if got := h.check(Self{"c", "a"}, ""); !strings.Contains(got, "speaks versions 8 to 9") {
 		t.Error(got)
 	}
 }
 
 // Without it: nobody could tell a process that has ended from a slow network.
-func TestTheEndOfAProcessIsTold(t *testing.T) {
+func TestPeerExitIsReported(t *testing.T) {
 	a := open(t, "c", "a", TCPConfig{})
 	b := open(t, "c", "b", TCPConfig{Peers: map[string]string{"a": a.Address()}})
 	ask(t, b, "a", "x")
@@ -248,7 +248,7 @@ func (a *authority) node(name, cluster, node string) *Certificates {
 
 // Without it: whoever reaches the port could be any node, and certificates that end would
 // take the cluster with them.
-func TestCertificatesProveNamesAndAreReadAgain(t *testing.T) {
+func TestCertificatesAuthenticateAndReload(t *testing.T) {
 	ours, theirs := newAuthority(t), newAuthority(t)
 	a := open(t, "c", "a", TCPConfig{Certificates: ours.node("a", "c", "a")})
 	peers := map[string]string{"a": a.Address()}
@@ -352,7 +352,7 @@ func TestACertificateOfAnotherAuthorityIsExplained(t *testing.T) {
 func TestWithoutCertificatesNothingLeavesTheMachine(t *testing.T) {
 	try := func(n *TCP, address string, allowed bool) {
 		t.Helper()
-		if err := n.mayUse(address); (err == nil) != allowed {
+		if err := n.checkAddress(address); (err == nil) != allowed {
 			t.Errorf("%s: %v, want allowed %v", address, err, allowed)
 		}
 	}
@@ -363,8 +363,8 @@ func TestWithoutCertificatesNothingLeavesTheMachine(t *testing.T) {
 	try(plain, ":1", false)
 	try(plain, "192.0.2.1:1", false)
 	try(&TCP{cfg: TCPConfig{Insecure: true}}, "192.0.2.1:1", true)
-	try(&TCP{keeper: &keeper{}}, "192.0.2.1:1", true)
-	if err := (TCPConfig{Listen: "0.0.0.0:1"}).advertises(); err == nil || !strings.Contains(err.Error(), "Advertise") {
+	try(&TCP{certs: &certLoader{}}, "192.0.2.1:1", true)
+	if err := (TCPConfig{Listen: "0.0.0.0:1"}).checkAdvertise(); err == nil || !strings.Contains(err.Error(), "Advertise") {
 		t.Errorf("others would be told 0.0.0.0: %v", err)
 	}
 }
@@ -394,7 +394,7 @@ func TestACorruptFrameEndsTheConnection(t *testing.T) {
 }
 
 // Without it: machines that come for a sale and go again use up the room for others, one each.
-func TestForgottenNodesLeaveRoomForOthers(t *testing.T) {
+func TestForgetFreesLinkSlots(t *testing.T) {
 	a := open(t, "c", "a", TCPConfig{})
 	link := func(node string) error {
 		_, err := a.link(node)

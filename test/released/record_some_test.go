@@ -67,7 +67,7 @@ func tellSome(t *testing.T, n *node, folder string) {
 	s := newStory(t)
 	for _, p := range readSteps(t, "some.txt") {
 		began, known := time.Now(), s.said.String()
-		var all []answers.Question
+		var all []answers.Exchange
 		for i := range p.steps {
 			all = append(all, *s.ask(n, &p.steps[i]))
 			settle(t, n, all[i].Answer)

@@ -49,7 +49,7 @@ func TestRecord(t *testing.T) {
 				t.Fatal(err)
 			}
 			question := *s.ask(n, &p.steps[0])
-			s.write(filepath.Join(folder, p.name), []answers.Question{question}, s.said.String(), time.Now())
+			s.write(filepath.Join(folder, p.name), []answers.Exchange{question}, s.said.String(), time.Now())
 			n.stop()
 			stopped(t, folder)
 			pack(t, dir, filepath.Join(folder, "data.tar.gz"))
@@ -118,9 +118,9 @@ func (s *story) answers(dir, folder string, p *part) {
 	began, known := time.Now(), s.said.String()
 	n := open(s.T, dir, began, nil)
 	defer n.stop()
-	settle(s.T, n, s.ask(n, &step{Question: s.unfinished(folder)}).Answer)
+	settle(s.T, n, s.ask(n, &step{Exchange: s.unfinished(folder)}).Answer)
 	viewed(s.T, n)
-	var all []answers.Question
+	var all []answers.Exchange
 	for i := range p.steps {
 		all = append(all, *s.ask(n, &p.steps[i]))
 		if p.name == "changed" {
@@ -130,7 +130,7 @@ func (s *story) answers(dir, folder string, p *part) {
 	s.write(filepath.Join(folder, p.name), all, known, began)
 }
 
-func (s *story) unfinished(folder string) answers.Question {
+func (s *story) unfinished(folder string) answers.Exchange {
 	s.Helper()
 	all, err := answers.Read(filepath.Join(folder, "unfinished.jsonl.gz"))
 	if err != nil || len(all) != 1 {
@@ -144,14 +144,14 @@ var publicID = regexp.MustCompile(`\b[a-z]+_[0-9a-z]{16}(?:_|\b)`)
 
 // write keeps what is the same each time: not the times after those of the directory, nor
 // ids that were not known by then.
-func (s *story) write(file string, all []answers.Question, said string, began time.Time) {
+func (s *story) write(file string, all []answers.Exchange, said string, began time.Time) {
 	s.Helper()
 	known := func(text string) bool {
 		return !slices.ContainsFunc(publicID.FindAllString(text, -1), func(id string) bool { return !strings.Contains(said, id) })
 	}
 	for i := range all {
 		var err error
-		all[i].Answer, err = answers.Lasting(all[i].Answer, func(v any) bool {
+		all[i].Answer, err = answers.Normalize(all[i].Answer, func(v any) bool {
 			text, _ := v.(string)
 			at, err := time.Parse(time.RFC3339, text)
 			return err == nil && !at.Before(began.Truncate(time.Second)) || !known(text)

@@ -156,7 +156,7 @@ func (r *release) ask(t *testing.T, dir string, restored bool) {
 	}
 }
 
-func (r *release) questions(t *testing.T, name string) []answers.Question {
+func (r *release) questions(t *testing.T, name string) []answers.Exchange {
 	t.Helper()
 	all, err := answers.Read(filepath.Join(r.folder, name+".jsonl.gz"))
 	if err != nil || len(all) == 0 {
@@ -166,9 +166,9 @@ func (r *release) questions(t *testing.T, name string) []answers.Question {
 }
 
 // compare asks a question and reports what is not as the release said.
-func (r *release) compare(t *testing.T, n *node, q *answers.Question, same bool) *answers.Question {
+func (r *release) compare(t *testing.T, n *node, q *answers.Exchange, same bool) *answers.Exchange {
 	t.Helper()
-	got, err := n.Ask(t.Context(), q)
+	got, err := n.Send(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,7 +176,7 @@ func (r *release) compare(t *testing.T, n *node, q *answers.Question, same bool)
 		return got
 	}
 	var places []string
-	for _, place := range got.Differs(q) {
+	for _, place := range got.Diff(q) {
 		if what := q.Method + " " + q.Path + " " + place; !r.excuses(what) {
 			places = append(places, what)
 		}

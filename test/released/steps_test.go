@@ -20,7 +20,7 @@ type step struct {
 	name    string // of its answer
 	refused bool
 	until   string // what the answer must have before the next step
-	answers.Question
+	answers.Exchange
 }
 
 // part is a part of steps.txt.
@@ -61,7 +61,7 @@ func readStep(line string) (*step, error) {
 	if m == nil {
 		return nil, fmt.Errorf("no step: %s", line)
 	}
-	st := &step{name: m[1], refused: m[2] == "! ", Question: answers.Question{Method: m[3], Path: m[4], Key: m[5]}}
+	st := &step{name: m[1], refused: m[2] == "! ", Exchange: answers.Exchange{Method: m[3], Path: m[4], Key: m[5]}}
 	if m[2] == "~ " {
 		st.until = m[6]
 	} else {
@@ -106,17 +106,17 @@ func (s *story) resolve(text string) string {
 }
 
 // ask sends a step and returns the question with its answer.
-func (s *story) ask(n *node, st *step) *answers.Question {
+func (s *story) ask(n *node, st *step) *answers.Exchange {
 	s.Helper()
-	q := st.Question
+	q := st.Exchange
 	q.Path, q.Body = s.resolve(q.Path), json.RawMessage(s.resolve(string(q.Body)))
-	got, err := n.Ask(s.Context(), &q)
+	got, err := n.Send(s.Context(), &q)
 	if err != nil {
 		s.Fatal(err)
 	}
 	if st.until != "" && !strings.Contains(string(got.Answer), st.until) {
 		eventually(s.T, st.until+" in "+q.Path, func() bool {
-			got, err = n.Ask(s.Context(), &q)
+			got, err = n.Send(s.Context(), &q)
 			return err == nil && strings.Contains(string(got.Answer), st.until)
 		})
 	}
@@ -144,7 +144,7 @@ func settle(t *testing.T, n *node, answer []byte) {
 		return
 	}
 	eventually(t, "the job "+accepted.ID, func() bool {
-		got, err := n.Ask(t.Context(), &answers.Question{Method: http.MethodGet, Path: "/v1/async-actions/" + accepted.ID})
+		got, err := n.Send(t.Context(), &answers.Exchange{Method: http.MethodGet, Path: "/v1/async-actions/" + accepted.ID})
 		if err != nil {
 			t.Fatal(err)
 		}

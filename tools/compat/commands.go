@@ -13,7 +13,7 @@ func commands(p *program) (facts, error) {
 	}
 	out := facts{}
 	exitCodes(text, out)
-	for _, name := range listed(text) {
+	for _, name := range parseCommandNames(text) {
 		text, err := p.help(strings.Fields(name)...)
 		if err != nil {
 			return nil, err
@@ -23,8 +23,8 @@ func commands(p *program) (facts, error) {
 	return out, p.settings(out)
 }
 
-// listed returns the commands under every heading such as "Commands:" or "Server commands:".
-func listed(text string) (names []string) {
+// parseCommandNames returns the commands under every heading such as "Commands:" or "Server commands:".
+func parseCommandNames(text string) (names []string) {
 	inList := false
 	for line := range strings.Lines(text) {
 		if !strings.HasPrefix(line, "  ") {
@@ -63,18 +63,18 @@ func exitCodes(text string, out facts) {
 // describe reads the help of one command.
 func describe(name, text string, out facts) {
 	subject := "command " + name
-	out.say("%s", subject)
+	out.add("%s", subject)
 	usage, _, _ := strings.Cut(text, "\n")
 	for _, word := range strings.Fields(strings.TrimPrefix(usage, "Usage: scrip "+name)) {
 		switch {
 		case strings.HasPrefix(word, "--"):
 			flag, _, _ := strings.Cut(word, "=")
-			out.narrow(subject, "requires "+flag, true)
+			out.addConstraint(subject, "requires "+flag, true)
 		case strings.HasPrefix(word, "<"):
-			out.say("%s takes %s", subject, word)
-			out.narrow(subject, "requires "+word, true)
+			out.add("%s takes %s", subject, word)
+			out.addConstraint(subject, "requires "+word, true)
 		case strings.HasPrefix(word, "[<"):
-			out.say("%s takes %s", subject, strings.Trim(word, "[]"))
+			out.add("%s takes %s", subject, strings.Trim(word, "[]"))
 		}
 	}
 	_, text, _ = strings.Cut(text, "\nFlags:\n")
@@ -85,30 +85,30 @@ func describe(name, text string, out facts) {
 			continue
 		}
 		flag := "flag " + name + " --" + m[2]
-		out.say("%s", flag)
+		out.add("%s", flag)
 		if m[1] != "" {
-			out.say("flag %s -%s", name, m[1])
+			out.add("flag %s -%s", name, m[1])
 		}
 		if m[3] != "" && !placeholder.MatchString(m[3]) {
 			out[flag+" default"] = strings.Trim(m[3], `"`)
 		}
 		if m[3] == "" {
-			out.say("%s alone", flag) // a switch, which takes no value
+			out.add("%s alone", flag) // a switch, which takes no value
 		}
 		if v := variable.FindStringSubmatch(line); v != nil {
-			out.say("%s from %s", flag, v[1])
+			out.add("%s from %s", flag, v[1])
 		}
 		if c := choices.FindStringSubmatch(line); c != nil {
 			for choice := range strings.SplitSeq(c[1], ",") {
-				out.say("%s may be %s", flag, choice)
+				out.add("%s may be %s", flag, choice)
 			}
 		}
 	}
 }
 
-// hidden adds deprecated commands and flags that still work but are hidden from help. A trailing
+// addHidden adds deprecated commands and flags that still work but are hidden from help. A trailing
 // invalid flag prevents execution.
-func hidden(p *program, was, now facts) error {
+func addHidden(p *program, was, now facts) error {
 	const wrong = "--no-flag-has-this-name"
 	for key := range was {
 		kind, rest, _ := strings.Cut(key, " ")
@@ -130,7 +130,7 @@ func hidden(p *program, was, now facts) error {
 		if strings.Contains(stderr, what) {
 			continue
 		}
-		now.say("%s", key)
+		now.add("%s", key)
 		for detail := range was { // no longer visible in help
 			if kind == "flag" && strings.HasPrefix(detail, key+" ") {
 				now[detail] = was[detail]

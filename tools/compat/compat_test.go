@@ -152,7 +152,7 @@ func TestCommands(t *testing.T) {
 	for _, key := range []string{"flag redeem --old", "flag redeem --old from SCRIP_OLD", "flag redeem --gone", "command status", "command vanished"} {
 		was[key] = ""
 	}
-	if err := hidden(p, was, now); err != nil {
+	if err := addHidden(p, was, now); err != nil {
 		t.Fatal(err)
 	}
 	if got := keysOf(compare(was, now)); got != "command vanished; flag redeem --gone" {
@@ -174,7 +174,7 @@ go_threads 7
 	read := func(text string) facts {
 		t.Helper()
 		f := facts{}
-		if err := measured(text, f); err != nil {
+		if err := parseMetrics(text, f); err != nil {
 			t.Fatal(err)
 		}
 		return f
@@ -259,7 +259,7 @@ type Doer interface{ Do(inner.Part) }
 		t.Helper()
 		was := files[file]
 		files[file] = strings.Replace(was, before, after, 1)
-		found, err := programs(write(), recorded)
+		found, err := diffGoAPI(write(), recorded)
 		files[file] = was
 		if err != nil {
 			t.Fatal(err)
@@ -312,7 +312,7 @@ func Each[T any](all Set[T], f func(T)) { core.Each(all, f) }
 	f("internal/inner/a.go", "Size", "Length", "package internal/inner Part.Size")
 	files["engine/a.go"] = strings.Replace(files["engine/a.go"], "	Config     = core.Config\n", "", 1)
 	files["engine/a.go"] = strings.Replace(files["engine/a.go"], "c Config", "c core.Config", 1)
-	if _, err := programs(write(), recorded); err == nil || !strings.Contains(err.Error(), "add `type Config = core.Config`") {
+	if _, err := diffGoAPI(write(), recorded); err == nil || !strings.Contains(err.Error(), "add `type Config = core.Config`") {
 		t.Errorf("a type without a name: %v", err)
 	}
 }
@@ -348,7 +348,7 @@ func TestFactsAreKept(t *testing.T) {
 
 func TestGroupedCommands(t *testing.T) {
 	const help = "Flags:\n  -h  Help.\n\nServer commands:\n  serve  Run the\n         server.\n\nOther commands:\n  keys ls  List keys.\n"
-	if got := strings.Join(listed(help), ", "); got != "serve, keys ls" {
+	if got := strings.Join(parseCommandNames(help), ", "); got != "serve, keys ls" {
 		t.Errorf("listed %q", got)
 	}
 }

@@ -100,7 +100,7 @@ func declare(t *tree) (map[string][]byte, error) {
 			}
 		}
 	}
-	if err := d.nameless(t); err != nil {
+	if err := d.checkAliases(t); err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
@@ -124,7 +124,7 @@ func declare(t *tree) (map[string][]byte, error) {
 
 // object declares o and its dependencies once.
 func (d *declarations) object(o types.Object) {
-	o = d.behind(o)
+	o = d.resolveAlias(o)
 	if o.Pkg() == nil || !strings.HasPrefix(o.Pkg().Path(), d.module) || d.seen[o] || o.Parent() != o.Pkg().Scope() {
 		return
 	}
@@ -145,9 +145,9 @@ func (d *declarations) owner(path string) string {
 	return path
 }
 
-// behind returns the target if o aliases a type in its package's internal directory, and otherwise
+// resolveAlias returns the target if o aliases a type in its package's internal directory, and otherwise
 // o.
-func (d *declarations) behind(o types.Object) types.Object {
+func (d *declarations) resolveAlias(o types.Object) types.Object {
 	if _, ok := o.(*types.TypeName); !ok {
 		return o
 	}
@@ -166,8 +166,8 @@ func (d *declarations) behind(o types.Object) types.Object {
 	return target
 }
 
-// nameless reports internal types that appear in the API without a public alias.
-func (d *declarations) nameless(t *tree) error {
+// checkAliases reports internal types that appear in the API without a public alias.
+func (d *declarations) checkAliases(t *tree) error {
 	var missing []string
 	for o := range d.seen { // order: sorted below
 		path := o.Pkg().Path()
@@ -178,7 +178,7 @@ func (d *declarations) nameless(t *tree) error {
 		if err != nil {
 			return err
 		}
-		if name := pkg.Scope().Lookup(o.Name()); name == nil || d.behind(name) != o {
+		if name := pkg.Scope().Lookup(o.Name()); name == nil || d.resolveAlias(name) != o {
 			missing = append(missing, fmt.Sprintf("%s mentions %s.%s: add `type %[3]s = %[2]s.%[3]s` to it", d.owner(path), o.Pkg().Name(), o.Name()))
 		}
 	}

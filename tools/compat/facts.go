@@ -20,10 +20,10 @@ type facts map[string]string
 
 const limit = "limit "
 
-func (f facts) say(format string, args ...any) { f[fmt.Sprintf(format, args...)] = "" }
+func (f facts) add(format string, args ...any) { f[fmt.Sprintf(format, args...)] = "" }
 
-// narrow records a constraint on the fact with key subject.
-func (f facts) narrow(subject, what string, value any) {
+// addConstraint records a constraint on the fact with key subject.
+func (f facts) addConstraint(subject, what string, value any) {
 	f[limit+subject+": "+what] = fmt.Sprint(value)
 }
 
@@ -40,7 +40,7 @@ func compare(was, now facts) (found []finding) {
 		switch {
 		case !ok:
 			found = append(found, finding{key, "is gone"})
-		case !keeps(key, was[key], value):
+		case !isCompatible(key, was[key], value):
 			found = append(found, finding{key, fmt.Sprintf("was %q, is %q", was[key], value)})
 		}
 	}
@@ -63,9 +63,9 @@ func compare(was, now facts) (found []finding) {
 	return found
 }
 
-// keeps allows request fields to gain types and response fields to lose them. Other values must be
+// isCompatible allows request fields to gain types and response fields to lose them. Other values must be
 // equal.
-func keeps(key, was, is string) bool {
+func isCompatible(key, was, is string) bool {
 	before, after := strings.Split(was, "|"), strings.Split(is, "|")
 	switch {
 	case strings.HasPrefix(key, "request field "):

@@ -28,7 +28,7 @@ func run(dir, binary, releases, record string) error {
 	if err != nil {
 		return err
 	}
-	now, err := look(dir, binary)
+	now, err := inspect(dir, binary)
 	if err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func run(dir, binary, releases, record string) error {
 	var names []string
 	for _, file := range folders {
 		folder := filepath.Dir(file)
-		found, err := now.against(folder)
+		found, err := now.compareRelease(folder)
 		if err != nil {
 			return fmt.Errorf("%s: %w", folder, err)
 		}
@@ -68,7 +68,7 @@ type surface struct {
 	facts   map[string]facts // by the name of their file
 }
 
-func look(dir, binary string) (*surface, error) {
+func inspect(dir, binary string) (*surface, error) {
 	s := &surface{program: &program{path: binary}, facts: map[string]facts{}}
 	var err error
 	if s.facts["commands.txt.gz"], err = commands(s.program); err != nil {
@@ -106,15 +106,15 @@ func (s *surface) write(folder string) error {
 	return nil
 }
 
-// against returns breaking changes from the release in folder, except those allowed.
-func (s *surface) against(folder string) (found []finding, err error) {
+// compareRelease returns breaking changes from the release in folder, except those allowed.
+func (s *surface) compareRelease(folder string) (found []finding, err error) {
 	for name, now := range s.facts {
 		was, err := readFacts(filepath.Join(folder, name))
 		if err != nil {
 			return nil, err
 		}
 		if name == "commands.txt.gz" {
-			if err := hidden(s.program, was, now); err != nil {
+			if err := addHidden(s.program, was, now); err != nil {
 				return nil, err
 			}
 		}
@@ -124,7 +124,7 @@ func (s *surface) against(folder string) (found []finding, err error) {
 	if err != nil {
 		return nil, err
 	}
-	lost, err := programs(s.tree, files)
+	lost, err := diffGoAPI(s.tree, files)
 	if err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ type apiReader struct {
 	seen map[string]bool
 }
 
-var alternatives = []string{"allOf", "oneOf", "anyOf"}
+var compositionKeywords = []string{"allOf", "oneOf", "anyOf"}
 
 // routes returns the facts of an OpenAPI file.
 func routes(file string) (facts, error) {
@@ -46,7 +46,7 @@ func routes(file string) (facts, error) {
 		next := r.todo[0]
 		r.todo = r.todo[1:]
 		direction, name, _ := strings.Cut(next, " ")
-		r.out.say("%s schema %s", direction, name)
+		r.out.add("%s schema %s", direction, name)
 		r.schema(direction, name, object(r.find("#/components/schemas/"+name)))
 	}
 	if len(r.out) == 0 {
@@ -56,28 +56,28 @@ func routes(file string) (facts, error) {
 }
 
 func (r *apiReader) route(name string, operation node, shared []any) {
-	r.out.say("route %s", name)
+	r.out.add("route %s", name)
 	for _, p := range slices.Concat(shared, list(operation["parameters"])) {
 		p := r.resolved(p)
 		parameter := fmt.Sprintf("%v %v", p["in"], p["name"])
-		r.out.say("route %s %s", name, parameter)
+		r.out.add("route %s %s", name, parameter)
 		if p["required"] == true {
-			r.out.narrow("route "+name, "requires "+parameter, true)
+			r.out.addConstraint("route "+name, "requires "+parameter, true)
 		}
 		r.field("request", name+" "+parameter, object(p["schema"]))
 	}
 	if body := r.resolved(operation["requestBody"]); body != nil {
 		r.content("request", name, "takes", body)
 		if body["required"] == true {
-			r.out.narrow("route "+name, "requires a body", true)
+			r.out.addConstraint("route "+name, "requires a body", true)
 		}
 	}
-	for status, answer := range object(operation["responses"]) {
-		answer := r.resolved(answer)
-		r.out.say("route %s answers %s", name, status)
-		r.content("response", name, "answers "+status, answer)
-		for header := range object(answer["headers"]) {
-			r.out.say("route %s answers %s with %s", name, status, header)
+	for status, response := range object(operation["responses"]) {
+		response := r.resolved(response)
+		r.out.add("route %s answers %s", name, status)
+		r.content("response", name, "answers "+status, response)
+		for header := range object(response["headers"]) {
+			r.out.add("route %s answers %s with %s", name, status, header)
 		}
 	}
 }
@@ -94,9 +94,9 @@ func (r *apiReader) content(direction, route, does string, of node) {
 }
 
 // field describes a property, array element or parameter.
-func (r *apiReader) field(direction, place string, s node) {
-	r.out[direction+" field "+place] = strings.Join(r.kinds(direction, s), "|")
-	r.schema(direction, place, s)
+func (r *apiReader) field(direction, path string, s node) {
+	r.out[direction+" field "+path] = strings.Join(r.kinds(direction, s), "|")
+	r.schema(direction, path, s)
 }
 
 // kinds returns a value's possible types. Named schemas are returned by name and queued for
@@ -113,7 +113,7 @@ func (r *apiReader) kinds(direction string, s node) (all []string) {
 	for _, kind := range each(s["type"]) {
 		all = append(all, fmt.Sprint(kind))
 	}
-	for _, word := range alternatives {
+	for _, word := range compositionKeywords {
 		for _, part := range list(s[word]) {
 			all = append(all, r.kinds(direction, object(part))...)
 		}
@@ -123,10 +123,10 @@ func (r *apiReader) kinds(direction string, s node) (all []string) {
 }
 
 // schema records a schema's values, constraints and properties.
-func (r *apiReader) schema(direction, place string, s node) {
-	subject := direction + " field " + place
+func (r *apiReader) schema(direction, path string, s node) {
+	subject := direction + " field " + path
 	for _, value := range append(list(s["enum"]), each(s["const"])...) {
-		r.out.say("%s may be %q", subject, fmt.Sprint(value))
+		r.out.add("%s may be %q", subject, fmt.Sprint(value))
 	}
 	if format, ok := s["format"]; ok {
 		r.out[subject+" format"] = fmt.Sprint(format)
@@ -134,38 +134,38 @@ func (r *apiReader) schema(direction, place string, s node) {
 	if direction == "request" {
 		for _, bound := range []string{"minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems", "pattern"} {
 			if value, ok := s[bound]; ok {
-				r.out.narrow(subject, bound, value)
+				r.out.addConstraint(subject, bound, value)
 			}
 		}
 	}
-	r.members(direction, place, s)
-	for _, word := range alternatives {
+	r.members(direction, path, s)
+	for _, word := range compositionKeywords {
 		for _, part := range list(s[word]) {
-			r.schema(direction, place, object(part))
+			r.schema(direction, path, object(part))
 		}
 	}
 }
 
-func (r *apiReader) members(direction, place string, s node) {
+func (r *apiReader) members(direction, path string, s node) {
 	for name, member := range object(s["properties"]) {
-		r.field(direction, place+"."+name, object(member))
+		r.field(direction, path+"."+name, object(member))
 	}
 	for _, name := range list(s["required"]) {
 		if direction == "response" {
-			r.out.say("response field %s.%v always", place, name)
+			r.out.add("response field %s.%v always", path, name)
 			continue
 		}
-		subject := "request field " + place
-		if !strings.ContainsAny(place, " .[") { // a schema with a name of its own
-			subject = "request schema " + place
+		subject := "request field " + path
+		if !strings.ContainsAny(path, " .[") { // a schema with a name of its own
+			subject = "request schema " + path
 		}
-		r.out.narrow(subject, fmt.Sprintf("requires %v", name), true)
+		r.out.addConstraint(subject, fmt.Sprintf("requires %v", name), true)
 	}
 	if items, ok := s["items"]; ok {
-		r.field(direction, place+"[]", object(items))
+		r.field(direction, path+"[]", object(items))
 	}
 	if more, ok := s["additionalProperties"].(node); ok {
-		r.field(direction, place+".*", more)
+		r.field(direction, path+".*", more)
 	}
 }
 

@@ -18,11 +18,11 @@ type program struct {
 	env  []string // on top of the process's own, without Scrip's settings
 }
 
-const commandMax = time.Minute
+const commandTimeout = time.Minute
 
 // call runs a command to its end.
 func (p *program) call(args ...string) (stdout, stderr string, exit int, err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), commandMax)
+	ctx, cancel := context.WithTimeout(context.Background(), commandTimeout)
 	defer cancel()
 	cmd := p.command(ctx, args...)
 	var out, log bytes.Buffer

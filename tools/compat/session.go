@@ -21,8 +21,8 @@ type step struct {
 	args string // @ stands for the session's folder
 }
 
-// whileServing run against a server. Later steps may depend on earlier ones.
-var whileServing = []step{
+// onlineSteps run against a server. Later steps may depend on earlier ones.
+var onlineSteps = []step{
 	{"import", "import --campaign compat --create @/campaign.json @/codes.csv"},
 	{"redeem", "redeem COMPAT-1 --customer ann --amount 5000 --order-id o-1"},
 	{"redeem a used code", "redeem COMPAT-1 --customer bob --amount 5000"},
@@ -57,7 +57,7 @@ var whileServing = []step{
 	{"backup", "backup --to @/backup"},
 }
 
-var afterwards = []step{
+var offlineSteps = []step{
 	{"restore", "restore --from @/backup --data @/restored"},
 	{"redeem without a server", "redeem COMPAT-2 --amount 5000 --timeout 2s"},
 	{"init", "init --data @/fresh"},
@@ -69,8 +69,8 @@ const (
 	campaign = `{"name":"compat","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":1}}}`
 	codes    = "Code\nCOMPAT-1\nCOMPAT-2\n"
 	// readyMax bounds the start of a server on an empty directory.
-	readyMax  = time.Minute
-	lookAgain = 10 * time.Millisecond
+	readyMax     = time.Minute
+	pollInterval = 10 * time.Millisecond
 )
 
 // session exercises a fresh server and returns facts about command output and metrics, in that
@@ -111,25 +111,25 @@ func session(path string, routes facts) (_, _ facts, err error) {
 		URL string `json:"url"`
 		Ops string `json:"ops_url"`
 	}
-	told := json.NewDecoder(stdout).Decode(&at)
+	decodeErr := json.NewDecoder(stdout).Decode(&at)
 	go func() {
 		_, _ = io.Copy(io.Discard, stdout) // it ends with the process
 		ended <- server.Wait()
 	}()
-	if told != nil {
-		return nil, nil, errors.Join(fmt.Errorf("scrip serve -o json does not say where it is: %w", told), stop())
+	if decodeErr != nil {
+		return nil, nil, errors.Join(fmt.Errorf("scrip serve -o json does not say where it is: %w", decodeErr), stop())
 	}
 	p.env = append(p.env, "SCRIP_SERVER="+at.URL, "SCRIP_OPS="+at.Ops)
 	out, measured := facts{}, facts{}
-	err = errors.Join(awaitReady(at.Ops), p.steps(dir, whileServing, out), callAll(at.URL, routes), metrics(at.Ops, measured), stop())
+	err = errors.Join(awaitReady(at.Ops), p.steps(dir, onlineSteps, out), callAll(at.URL, routes), metrics(at.Ops, measured), stop())
 	if err != nil {
 		return nil, nil, err
 	}
-	return out, measured, p.steps(dir, afterwards, out)
+	return out, measured, p.steps(dir, offlineSteps, out)
 }
 
 func awaitReady(ops string) error {
-	for over := time.Now().Add(readyMax); ; time.Sleep(lookAgain) {
+	for over := time.Now().Add(readyMax); ; time.Sleep(pollInterval) {
 		res, err := http.Get(ops + "/readyz")
 		if err == nil {
 			_ = res.Body.Close()
@@ -171,31 +171,31 @@ func (p *program) steps(dir string, steps []step, out facts) error {
 var publicID = regexp.MustCompile(`^[a-z]+_[0-9a-z]{16}$`)
 
 // shape notes the members of a JSON value and their types.
-func shape(place string, v any, out facts) {
+func shape(path string, v any, out facts) {
 	switch v := v.(type) {
 	case map[string]any:
 		for name, member := range v {
 			if publicID.MatchString(name) {
 				name = "*"
 			}
-			out.say("%s.%s", place, name)
-			shape(place+"."+name, member, out)
+			out.add("%s.%s", path, name)
+			shape(path+"."+name, member, out)
 		}
 	case []any:
 		for _, element := range v {
-			shape(place+"[]", element, out)
+			shape(path+"[]", element, out)
 		}
 	case nil:
 	default:
-		out.say("%s is %T", place, v)
+		out.add("%s is %T", path, v)
 	}
 }
 
 // series is a line of /metrics: name{labels} value.
 var series = regexp.MustCompile(`^(\w+?)(?:_bucket|_sum|_count)?(?:\{(.*)\})? \S+$`)
 
-// ownLabels have values that vary between servers or releases.
-var ownLabels = []string{"campaign", "cluster", "key", "member", "version"}
+// volatileLabels have values that vary between servers or releases.
+var volatileLabels = []string{"campaign", "cluster", "key", "member", "version"}
 
 // callAll requests every route and an unknown path without credentials, to create per-route series.
 func callAll(url string, routes facts) error {
@@ -229,10 +229,10 @@ func metrics(ops string, out facts) error {
 	if err := errors.Join(err, res.Body.Close()); err != nil {
 		return err
 	}
-	return measured(string(text), out)
+	return parseMetrics(string(text), out)
 }
 
-func measured(text string, out facts) error {
+func parseMetrics(text string, out facts) error {
 	var families []string
 	for line := range strings.Lines(text) {
 		if words := strings.Fields(line); len(words) == 4 && words[1] == "TYPE" && strings.HasPrefix(words[2], "scrip_") {
@@ -248,10 +248,10 @@ func measured(text string, out facts) error {
 		for _, label := range regexp.MustCompile(`(\w+)="([^"]*)"`).FindAllStringSubmatch(m[2], -1) {
 			switch {
 			case label[1] == "le":
-			case slices.Contains(ownLabels, label[1]):
-				out.say("metric %s %s", m[1], label[1])
+			case slices.Contains(volatileLabels, label[1]):
+				out.add("metric %s %s", m[1], label[1])
 			default:
-				out.say("metric %s %s %s", m[1], label[1], label[2])
+				out.add("metric %s %s %s", m[1], label[1], label[2])
 			}
 		}
 	}

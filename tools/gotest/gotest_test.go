@@ -49,7 +49,7 @@ func (s *shown) run(files ...string) (int, string) {
 		}
 	}
 	var out bytes.Buffer
-	r := &runner{out: &out, note: s.note, start: goTest}
+	r := &runner{out: &out, flakyFile: s.note, start: goTest}
 	code, err := r.run([]string{"-vet=off", "-run", "Test", "./" + filepath.Base(dir)})
 	if err != nil {
 		s.Fatal(err)
@@ -64,8 +64,8 @@ func TestGotest(t *testing.T) {
 	if err := os.WriteFile("go.mod", []byte("module example.com/m\n\ngo 1.26\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	file := func(name, how string) string {
-		return strings.NewReplacer("%NAME%", name, "%HOW%", how).Replace(first)
+	file := func(name, action string) string {
+		return strings.NewReplacer("%NAME%", name, "%HOW%", action).Replace(first)
 	}
 	f := func(wantCode int, last string, text ...string) {
 		t.Helper()

@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	againMax     = 3                // number of tests
-	againTimeMax = 10 * time.Minute // total across retries
+	retriesMax   = 3                // number of tests
+	retryTimeMax = 10 * time.Minute // total across retries
 )
 
 // strict matches tests that are never retried, since even a rare failure indicates a bug.
 var strict = regexp.MustCompile(`Crash|PowerLoss|Kill|Linear|Concurrent|Doctored|Model|Audit|Nemesis|Soak`)
 
 func main() {
-	r := &runner{out: os.Stdout, note: os.Getenv("GOTEST_FLAKY"), start: goTest}
+	r := &runner{out: os.Stdout, flakyFile: os.Getenv("GOTEST_FLAKY"), start: goTest}
 	code, err := r.run(os.Args[1:])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "gotest:", err)
@@ -41,9 +41,9 @@ func goTest(args []string) (events io.Reader, wait func() error, err error) {
 }
 
 type runner struct {
-	out   io.Writer
-	note  string // empty for none
-	start func(args []string) (events io.Reader, wait func() error, err error)
+	out       io.Writer
+	flakyFile string // empty for none
+	start     func(args []string) (events io.Reader, wait func() error, err error)
 }
 
 // run returns the exit code.
@@ -54,17 +54,17 @@ func (r *runner) run(args []string) (int, error) {
 	if err != nil {
 		return 1, err
 	}
-	known, err := readFlaky(r.note)
+	known, err := readFlaky(r.flakyFile)
 	if err != nil {
 		return 1, err
 	}
 	if code != 0 {
-		again := p.again()
-		if len(again) == 0 || len(known)+len(again) > againMax {
+		retries := p.retryable()
+		if len(retries) == 0 || len(known)+len(retries) > retriesMax {
 			return code, p.fail()
 		}
-		for _, t := range again {
-			left := againTimeMax
+		for _, t := range retries {
+			left := retryTimeMax
 			for _, u := range known {
 				left -= u.Took
 			}
@@ -83,7 +83,7 @@ func (r *runner) run(args []string) (int, error) {
 				return max(failed, 1), alone.fail()
 			}
 			retried := flaky{t, time.Since(began)}
-			if err := appendFlaky(r.note, retried); err != nil {
+			if err := appendFlaky(r.flakyFile, retried); err != nil {
 				return 1, err
 			}
 			known = append(known, retried)

@@ -81,9 +81,9 @@ func (p *printer) add(e *event) {
 }
 
 // end prints a finished package's output.
-func (p *printer) end(name string, run *packageRun, how string) {
+func (p *printer) end(name string, run *packageRun, action string) {
 	blamed := false
-	var said []string
+	var output []string
 	for _, t := range run.tests {
 		switch run.ended[t] {
 		case "pass":
@@ -96,25 +96,25 @@ func (p *printer) end(name string, run *packageRun, how string) {
 			p.final = true // it was interrupted: a panic, a time-out
 		}
 		lines := slices.DeleteFunc(run.lines[t], func(l string) bool { return strings.HasPrefix(l, "=== ") })
-		said = append(said, lines...)
+		output = append(output, lines...)
 		// The line with the outcome comes first, as without -json.
 		slices.SortStableFunc(lines, func(a, b string) int { return outcome(b) - outcome(a) })
 		indent := strings.Repeat("    ", strings.Count(t, "/"))
 		for _, l := range lines {
 			p.print(indent + l)
-			p.final = p.final || how == "fail" && isFinal(l)
+			p.final = p.final || action == "fail" && isFinal(l)
 		}
 	}
 	own := run.lines[""]
-	if how != "fail" && !p.verbose {
+	if action != "fail" && !p.verbose {
 		own = own[max(0, len(own)-1):]
 	}
 	for _, l := range own {
 		p.print(l)
-		p.final = p.final || how == "fail" && isFinal(l)
+		p.final = p.final || action == "fail" && isFinal(l)
 	}
-	p.final = p.final || how == "fail" && !blamed
-	if cause := causeOf(append(said, own...)); how == "fail" && cause != "" {
+	p.final = p.final || action == "fail" && !blamed
+	if cause := causeOf(append(output, own...)); action == "fail" && cause != "" {
 		p.causes = append(p.causes, name+" crashed:\n"+cause)
 	}
 }
@@ -156,9 +156,9 @@ func (p *printer) flush() {
 	p.held, p.err = "", errors.Join(p.err, err)
 }
 
-// again returns the tests to retry, or nil if any failure is final.
-func (p *printer) again() []test {
-	if p.final || len(p.failed) > againMax || slices.ContainsFunc(p.failed, func(t test) bool { return strict.MatchString(t.Name) }) {
+// retryable returns the tests to retry, or nil if any failure is final.
+func (p *printer) retryable() []test {
+	if p.final || len(p.failed) > retriesMax || slices.ContainsFunc(p.failed, func(t test) bool { return strict.MatchString(t.Name) }) {
 		return nil
 	}
 	p.flush()

@@ -63,56 +63,56 @@ func New(cfg Config) *Base {
 }
 
 // Open opens the log store, catalog, shards and views.
-func (e *Base) Open() error {
-	if err := e.openHost(); err != nil {
+func (b *Base) Open() error {
+	if err := b.openHost(); err != nil {
 		return err
 	}
-	if err := e.Offers.OpenRefusals(); err != nil {
+	if err := b.Offers.OpenDeclineLog(); err != nil {
 		return err
 	}
-	if err := e.openCatalog(); err != nil {
+	if err := b.openCatalog(); err != nil {
 		return err
 	}
-	if err := e.openShards(); err != nil {
+	if err := b.openShards(); err != nil {
 		return err
 	}
-	e.logLegacyProjects()
-	return e.openViews()
+	b.logLegacyProjects()
+	return b.openViews()
 }
 
 // OpenCatalog opens only the catalog, which suffices for managing API keys.
-func (e *Base) OpenCatalog() error {
-	if err := e.openHost(); err != nil {
+func (b *Base) OpenCatalog() error {
+	if err := b.openHost(); err != nil {
 		return err
 	}
-	return e.openCatalog()
+	return b.openCatalog()
 }
 
 // Stop cancels all work. In-flight requests succeed, fail or report an unknown outcome.
-func (e *Base) Stop() {
-	e.Core.Leaving.Store(true)
-	e.Core.Draining.Store(true)
-	e.Core.Stop()
+func (b *Base) Stop() {
+	b.Core.ShuttingDown.Store(true)
+	b.Core.Draining.Store(true)
+	b.Core.Stop()
 }
 
 // Close waits for the work cancelled by Stop and closes everything in reverse order.
-func (e *Base) Close() error {
-	e.Core.Work.Wait()
+func (b *Base) Close() error {
+	b.Core.Work.Wait()
 	var errs []error
-	if e.Offers.Views != nil {
-		errs = append(errs, e.Offers.Views.Close())
+	if b.Offers.Views != nil {
+		errs = append(errs, b.Offers.Views.Close())
 	}
-	if e.Node.Erasures != nil {
-		errs = append(errs, e.Node.Erasures.Close())
+	if b.Node.Erasures != nil {
+		errs = append(errs, b.Node.Erasures.Close())
 	}
-	if e.Core.Host != nil {
-		errs = append(errs, e.Core.Host.Close())
+	if b.Core.Host != nil {
+		errs = append(errs, b.Core.Host.Close())
 	}
-	errs = append(errs, e.Node.Nodes.Close())
-	if e.Offers.RefusalLog != nil {
-		errs = append(errs, e.Offers.RefusalLog.Close())
+	errs = append(errs, b.Node.Nodes.Close())
+	if b.Offers.RefusalLog != nil {
+		errs = append(errs, b.Offers.RefusalLog.Close())
 	}
-	for _, g := range e.Core.Shards {
+	for _, g := range b.Core.Shards {
 		errs = append(errs, g.Release())
 	}
 	return errors.Join(errs...)

@@ -26,56 +26,56 @@ const (
 
 // recordUpgrade records which release last served the data. It must run before anything creates
 // a key, raises the log format or opens the views, because those destroy the evidence.
-func (e *Base) recordUpgrade(ctx context.Context) error {
-	if found, err := e.Core.LoadUpgradeRecord(); found || err != nil {
+func (b *Base) recordUpgrade(ctx context.Context) error {
+	if found, err := b.Core.LoadUpgradeRecord(); found || err != nil {
 		return err
 	}
-	v := e.Core.Catalog.View()
+	v := b.Core.Catalog.View()
 	// A restore that joins several logs raises the format by itself.
-	joined := e.Node.Recovery != nil && v.Cluster() != nil && v.Cluster().FormerShards > 0
-	if len(v.Projects()) == 0 || e.Core.CatLog.Status().ActiveVersion > legacyLogFormat && !joined {
-		e.Core.ExpectNoUpgradeRecord()
+	joined := b.Node.Recovery != nil && v.Cluster() != nil && v.Cluster().FormerShards > 0
+	if len(v.Projects()) == 0 || b.Core.CatLog.Status().ActiveVersion > legacyLogFormat && !joined {
+		b.Core.ExpectNoUpgradeRecord()
 		return nil
 	}
-	release, err := e.lastRelease(v)
+	release, err := b.lastRelease(v)
 	if err != nil {
-		e.Core.Log.Warn("cannot determine which release last served this node; check compatibility in GET /v1/project",
+		b.Core.Log.Warn("cannot determine which release last served this node; check compatibility in GET /v1/project",
 			"default", core.CompatibilityCurrent, "error", err)
 	}
 	switch {
 	case release == core.CompatibilityLegacy:
-		return e.writeUpgradeRecord(ctx, everythingIn(v))
-	case e.Core.IsAlone():
-		e.Core.ExpectNoUpgradeRecord()
+		return b.writeUpgradeRecord(ctx, upgradeRecordFor(v))
+	case b.Core.IsStandalone():
+		b.Core.ExpectNoUpgradeRecord()
 	case release == core.CompatibilityCurrent: // a node that skipped v1.2.0 must not decide otherwise
-		return e.writeUpgradeRecord(ctx, core.UpgradeRecord{})
+		return b.writeUpgradeRecord(ctx, core.UpgradeRecord{})
 	}
 	return nil
 }
 
 // writeUpgradeRecord retries across leader changes, which are common during a rolling upgrade.
-func (e *Base) writeUpgradeRecord(ctx context.Context, record core.UpgradeRecord) error {
+func (b *Base) writeUpgradeRecord(ctx context.Context, record core.UpgradeRecord) error {
 	for {
-		err := e.Core.WriteUpgradeRecord(ctx, record)
-		var refusal *core.Refusal
-		if errors.As(err, &refusal) && refusal.Outcome == coupon.CapacityExceeded {
+		err := b.Core.WriteUpgradeRecord(ctx, record)
+		var outcomeErr *core.OutcomeError
+		if errors.As(err, &outcomeErr) && outcomeErr.Outcome == coupon.CapacityExceeded {
 			// Only a running server can free space in the catalog.
-			e.Core.Log.Error("the catalog is too full to record which release last served the data; set compatibility with PUT /v1/project",
+			b.Core.Log.Error("the catalog is too full to record which release last served the data; set compatibility with PUT /v1/project",
 				"default", core.CompatibilityCurrent)
 			return nil
 		}
-		if e.Core.IsAlone() || !errors.Is(err, raftstore.ErrNotProposed) && !errors.Is(err, raftstore.ErrUnknown) {
+		if b.Core.IsStandalone() || !errors.Is(err, raftstore.ErrNotProposed) && !errors.Is(err, raftstore.ErrUnknown) {
 			return err
 		}
 		select {
-		case <-time.After(node.ReadAgain):
+		case <-time.After(node.PollInterval):
 		case <-ctx.Done():
 			return err
 		}
 	}
 }
 
-func everythingIn(v catalog.View) (record core.UpgradeRecord) {
+func upgradeRecordFor(v catalog.View) (record core.UpgradeRecord) {
 	for _, p := range v.Projects() {
 		record.LastProject = max(record.LastProject, p.Ordinal)
 		for _, k := range v.Keys(p.Ordinal) {
@@ -88,13 +88,13 @@ func everythingIn(v catalog.View) (record core.UpgradeRecord) {
 // lastRelease examines data in an old log format, which v1.2.0 can serve without raising it.
 // v1.2.0 leaves other traces: it notes its continuous backup in the catalog, rebuilds the views
 // at its first start, and names the server in each backup.
-func (e *Base) lastRelease(v catalog.View) (string, error) {
-	if node.NotedBackup(v).Kept != nil {
+func (b *Base) lastRelease(v catalog.View) (string, error) {
+	if node.LoadBackupRecord(v).Kept != nil {
 		return core.CompatibilityCurrent, nil
 	}
-	format, err := e.storedViewsFormat()
+	format, err := b.storedViewsFormat()
 	legacy := format <= legacyViewsFormat
-	if backup := e.Node.Recovery; errors.Is(err, fs.ErrNotExist) && backup != nil && backup.Bytes > 0 {
+	if backup := b.Node.Recovery; errors.Is(err, fs.ErrNotExist) && backup != nil && backup.Bytes > 0 {
 		legacy = backup.Of == ""
 	} else if err != nil {
 		return "", fmt.Errorf("read the format of the views: %w", err)
@@ -106,14 +106,14 @@ func (e *Base) lastRelease(v catalog.View) (string, error) {
 }
 
 // storedViewsFormat reads the format of the views from where v1.0.0 to v1.2.0 stored it.
-func (e *Base) storedViewsFormat() (_ uint64, err error) {
+func (b *Base) storedViewsFormat() (_ uint64, err error) {
 	const formatKey = "\x01"
-	dir := e.Core.FS.PathJoin(e.cfg.Dir, "views", "db")
-	if _, err := e.Core.FS.Stat(dir); err != nil {
+	dir := b.Core.FS.PathJoin(b.cfg.Dir, "views", "db")
+	if _, err := b.Core.FS.Stat(dir); err != nil {
 		return 0, err
 	}
 	db, err := pebble.Open(dir, &pebble.Options{
-		FS: e.Core.FS, ReadOnly: true, Logger: probeLogger{pebble.DefaultLogger, e.Core.Log},
+		FS: b.Core.FS, ReadOnly: true, Logger: probeLogger{pebble.DefaultLogger, b.Core.Log},
 		// The default listener exits the process. Get returns the same error.
 		EventListener: &pebble.EventListener{DataCorruption: func(pebble.DataCorruptionInfo) {}},
 	})
@@ -149,16 +149,16 @@ func (l probeLogger) Errorf(format string, args ...any) {
 }
 
 // logLegacyProjects names the projects and active keys that have the behaviour of v1.1.0.
-func (e *Base) logLegacyProjects() {
-	v := e.Core.Catalog.View()
+func (b *Base) logLegacyProjects() {
+	v := b.Core.Catalog.View()
 	for _, p := range v.Projects() {
-		if !e.Core.IsLegacy(p) {
+		if !b.Core.IsLegacy(p) {
 			continue
 		}
-		e.Core.Log.Info("project keeps the behaviour of v1.1.0; set compatibility with PUT /v1/project to change it", "project", p.Name)
+		b.Core.Log.Info("project keeps the behaviour of v1.1.0; set compatibility with PUT /v1/project to change it", "project", p.Name)
 		for _, k := range v.Keys(p.Ordinal) {
-			if e.Core.HasLegacyRights(p, k) && k.Open(e.Core.Clock.UnixMilli()) {
-				e.Core.Log.Warn("key keeps the wider rights that its scopes had in v1.1.0; replace it to narrow them",
+			if b.Core.HasLegacyRights(p, k) && k.Open(b.Core.Clock.UnixMilli()) {
+				b.Core.Log.Warn("key keeps the wider rights that its scopes had in v1.1.0; replace it to narrow them",
 					"project", p.Name, "key_id", k.ID, "name", k.Name, "scopes", k.Scopes)
 			}
 		}

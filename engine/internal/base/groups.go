@@ -14,67 +14,67 @@ import (
 )
 
 // openCatalog waits for the catalog to catch up, since it determines the shards.
-func (e *Base) openCatalog() error {
-	e.Core.Catalog = catalog.New()
-	g, err := raftstore.OpenGroup(e.Core.Host,
-		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, MaxQueueAge: e.cfg.QueueAge, Join: e.Core.Host.Joined()},
-		raftstore.Machine[catalog.Reply](&node.CatalogMachine{C: e.Core.Catalog, Notify: e.Node.CatalogChanged}))
+func (b *Base) openCatalog() error {
+	b.Core.Catalog = catalog.New()
+	g, err := raftstore.OpenGroup(b.Core.Host,
+		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
+		raftstore.Machine[catalog.Reply](&node.CatalogMachine{C: b.Core.Catalog, Notify: b.Node.CatalogChanged}))
 	if err != nil {
 		return fmt.Errorf("open the catalog: %w", err)
 	}
-	e.Core.CatLog = g
-	e.Node.Nodes.CatalogOpened()
-	if err := e.Node.AwaitGroup(g.Status(), g); err != nil {
+	b.Core.CatLog = g
+	b.Node.Nodes.CatalogOpened()
+	if err := b.Node.AwaitGroup(g.Status(), g); err != nil {
 		return fmt.Errorf("wait for the catalog: %w", err)
 	}
-	if !e.Core.IsAlone() {
-		e.Core.Proof = &core.CatalogProof{Began: time.Now(), Ask: g.ReadIndex}
-		e.Core.GoWork(e.Core.Proof.Follow)
+	if !b.Core.IsStandalone() {
+		b.Core.Freshness = &core.CatalogFreshness{Began: time.Now(), ReadIndex: g.ReadIndex}
+		b.Core.GoWork(b.Core.Freshness.Run)
 	}
-	ctx, cancel := e.Node.StartWait()
+	ctx, cancel := b.Node.StartWait()
 	defer cancel()
-	if err := e.recordUpgrade(ctx); err != nil {
+	if err := b.recordUpgrade(ctx); err != nil {
 		return fmt.Errorf("record which release last served the data: %w", err)
 	}
-	return e.bootstrap(ctx)
+	return b.bootstrap(ctx)
 }
 
-func (e *Base) openShards() error {
-	n := int(e.Core.Catalog.View().Cluster().Shards)
+func (b *Base) openShards() error {
+	n := int(b.Core.Catalog.View().Cluster().Shards)
 	for i := range n {
 		f, err := core.NewBloomFilter()
 		if err != nil {
 			return err
 		}
 		g := &core.ShardGroup{Index: i, Bloom: f}
-		e.Core.Shards = append(e.Core.Shards, g)
-		if err := e.Offers.OpenHistory(g); err != nil {
+		b.Core.Shards = append(b.Core.Shards, g)
+		if err := b.Offers.OpenHistory(g); err != nil {
 			return err
 		}
 	}
-	e.Core.Host.HandleFetch(core.QuestionHistory, e.Node.SendHistory) // others may need it before this node serves
-	for i, g := range e.Core.Shards {
+	b.Core.Host.HandleFetch(core.RPCHistory, b.Node.SendHistory) // others may need it before this node serves
+	for i, g := range b.Core.Shards {
 		g.State = shard.New(shard.Config{
 			First: core.FirstSlot(i, n), Last: core.FirstSlot(i+1, n) - 1, Epoch: core.SlotMapEpoch,
 			BloomFilter: g.Bloom, // the budget comes through the log: see ProposeSettings
 			History:     g.History,
-			Shards:      e.cfg.MemoryShards,
+			Shards:      b.cfg.MemoryShards,
 		})
 		notify := func() {
-			e.notifyViews(i)
-			e.Node.WatchPressure(g)
+			b.notifyViews(i)
+			b.Node.WatchPressure(g)
 		}
-		log, err := raftstore.OpenGroup(e.Core.Host,
-			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: offers.CommandBytesMax, MaxQueueAge: e.cfg.QueueAge, Join: e.Core.Host.Joined()},
+		log, err := raftstore.OpenGroup(b.Core.Host,
+			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: offers.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
 			raftstore.Machine[shard.Reply](&node.ShardMachine{S: g.State, G: g, Notify: notify,
-				Copy: func(ctx context.Context, node string) error { return e.Node.FetchHistory(ctx, g, node) }}))
+				Copy: func(ctx context.Context, node string) error { return b.Node.FetchHistory(ctx, g, node) }}))
 		if err != nil {
 			return fmt.Errorf("open shard %d: %w", i, err)
 		}
 		g.SetLog(log)
 	}
-	for _, g := range e.Core.Shards {
-		if err := e.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
+	for _, g := range b.Core.Shards {
+		if err := b.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
 			return fmt.Errorf("wait for shard %d: %w", g.Index, err)
 		}
 		g.BeginReading()
@@ -85,19 +85,19 @@ func (e *Base) openShards() error {
 			return fmt.Errorf("read the recent history of shard %d: %w", g.Index, err)
 		}
 	}
-	if err := e.Core.Host.Settled(); err != nil {
+	if err := b.Core.Host.Settled(); err != nil {
 		return err
 	}
-	waits := e.Node.Recovery != nil && !e.cfg.EndRecovery
-	if !waits {
-		ctx, cancel := e.Node.StartWait()
+	inRecovery := b.Node.Recovery != nil && !b.cfg.EndRecovery
+	if !inRecovery {
+		ctx, cancel := b.Node.StartWait()
 		defer cancel()
-		if err := e.Node.ProposeSettings(ctx, e.Node.Recovery != nil); err != nil {
+		if err := b.Node.ProposeSettings(ctx, b.Node.Recovery != nil); err != nil {
 			return err
 		}
 	}
-	if err := e.Node.OpenErasures(e.Core.Running); err != nil || waits {
+	if err := b.Node.OpenErasures(b.Core.Running); err != nil || inRecovery {
 		return err
 	}
-	return e.Node.EndRecovery()
+	return b.Node.EndRecovery()
 }

@@ -8,48 +8,48 @@ import (
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
-func (e *Base) openHost() error {
-	if err := durable.MakeDir(e.Core.FS, e.cfg.Dir); err != nil {
+func (b *Base) openHost() error {
+	if err := durable.MakeDir(b.Core.FS, b.cfg.Dir); err != nil {
 		return fmt.Errorf("data directory: %w", err)
 	}
-	if err := e.Node.OpenRecovery(); err != nil {
+	if err := b.Node.OpenRecovery(); err != nil {
 		return fmt.Errorf("recovery: %w", err)
 	}
-	e.Node.Disk.Init(e.Core.FS, e.cfg.Dir, e.cfg.DiskLowBytes, e.Core.Log)
-	e.Node.Stamper = node.NewStamper(e.Core.Clock, e.Core.Log, e.Node.Counters)
-	if !e.Core.IsAlone() {
-		e.Node.Stamper.Compare = func() { e.Node.CompareClocks(e.Core.Running) }
+	b.Node.Disk.Init(b.Core.FS, b.cfg.Dir, b.cfg.DiskLowBytes, b.Core.Log)
+	b.Node.Stamper = node.NewStamper(b.Core.Clock, b.Core.Log, b.Node.Counters)
+	if !b.Core.IsStandalone() {
+		b.Node.Stamper.Compare = func() { b.Node.CompareClocks(b.Core.Running) }
 	}
 	h, err := raftstore.Open(raftstore.Config{
-		FS: e.Core.FS, Dir: e.Core.FS.PathJoin(e.cfg.Dir, node.ReplicaDir),
-		Network: e.Node.Settings.Membership.Network, NodeID: e.Node.Settings.Membership.Node, NodeName: e.Node.NodeName(), Enter: e.Node.Entrance(),
-		Clock: e.Core.Clock.UnixMilli, Stamp: e.Node.Stamper.Stamp,
-		Logger: e.Core.Log, Registerer: e.cfg.Registerer, Exit: e.exit(),
-		HeartbeatTimeout: e.cfg.HeartbeatTimeout, SnapshotLogBytes: e.cfg.ImageLogBytes, StallLimit: e.cfg.StallLimit,
-		SupportedVersion: e.Node.Settings.Supports, Disk: e.Node.Disk.Room, Locked: e.Node.Locked, AcceptLoss: e.Node.LossAccepter(),
+		FS: b.Core.FS, Dir: b.Core.FS.PathJoin(b.cfg.Dir, node.ReplicaDir),
+		Network: b.Node.Settings.Membership.Network, NodeID: b.Node.Settings.Membership.Node, NodeName: b.Node.NodeName(), Enter: b.Node.DiscoveryFunc(),
+		Clock: b.Core.Clock.UnixMilli, Stamp: b.Node.Stamper.Stamp,
+		Logger: b.Core.Log, Registerer: b.cfg.Registerer, Exit: b.exit(),
+		HeartbeatTimeout: b.cfg.HeartbeatTimeout, SnapshotLogBytes: b.cfg.ImageLogBytes, StallLimit: b.cfg.StallLimit,
+		SupportedVersion: b.Node.Settings.Supports, Disk: b.Node.Disk.Space, Locked: b.Node.Locked, AcceptLoss: b.Node.LossAccepter(),
 	})
 	if err != nil {
-		return fmt.Errorf("open %s: %w", e.cfg.Dir, err)
+		return fmt.Errorf("open %s: %w", b.cfg.Dir, err)
 	}
-	e.Core.Host = h
-	e.Node.AnswerNodes()
-	if e.cfg.Answer != nil {
-		e.cfg.Answer(h)
+	b.Core.Host = h
+	b.Node.RegisterNodeRPCs()
+	if b.cfg.Answer != nil {
+		b.cfg.Answer(h)
 	}
-	e.Node.KeepPrivate() // now that the directory is locked
+	b.Node.KeepPrivate() // now that the directory is locked
 	// The watchdog monitors this file system from here on. Backups target another disk and use
 	// Config.FS.
-	e.Core.FS = h.FS()
-	return e.Node.JoinNodes()
+	b.Core.FS = h.FS()
+	return b.Node.JoinNodes()
 }
 
 // exit wraps Config.Exit to stop the engine if it returns, so that nothing blocks forever.
-func (e *Base) exit() func(code int, reason string) {
-	if e.cfg.Exit == nil {
+func (b *Base) exit() func(code int, reason string) {
+	if b.cfg.Exit == nil {
 		return nil
 	}
 	return func(code int, reason string) {
-		e.cfg.Exit(code, reason)
-		e.Core.Stop()
+		b.cfg.Exit(code, reason)
+		b.Core.Stop()
 	}
 }

@@ -5,28 +5,28 @@ import (
 	"github.com/scrip-engine/scrip/views"
 )
 
-func (e *Base) openViews() error {
-	sources := make([]views.Source, len(e.Core.Shards))
-	for i, g := range e.Core.Shards {
-		sources[i] = &offers.WholeJournal{Shard: g.State, G: g, Log: e.Core.Log}
+func (b *Base) openViews() error {
+	sources := make([]views.Source, len(b.Core.Shards))
+	for i, g := range b.Core.Shards {
+		sources[i] = &offers.WholeJournal{Shard: g.State, G: g, Log: b.Core.Log}
 	}
-	v, err := views.Open(views.Config{FS: e.Core.Host.PebbleFS(), Dir: e.Core.FS.PathJoin(e.Node.Settings.Dir, "views"), Sources: sources, Scarce: e.Node.Disk.Scarce.Load,
-		Logger: e.Core.Log, Registerer: e.Core.Registerer, Exit: func(_ int, reason string) { e.Core.Host.Fail(reason) }})
+	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, "views"), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
+		Logger: b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
 	if err != nil {
 		return err
 	}
-	e.Offers.Views = v
-	e.Offers.Follow.Store(v)
-	for i := range e.Core.Shards {
+	b.Offers.Views = v
+	b.Offers.Follow.Store(v)
+	for i := range b.Core.Shards {
 		v.Notify(i)
 	}
 	return nil
 }
 
 // notifyViews wakes journal consumers after a shard applies an entry.
-func (e *Base) notifyViews(shard int) {
-	if v := e.Offers.Follow.Load(); v != nil {
+func (b *Base) notifyViews(shard int) {
+	if v := b.Offers.Follow.Load(); v != nil {
 		v.Notify(shard)
 	}
-	e.Core.Applied.Ring()
+	b.Core.Applied.Notify()
 }

@@ -16,7 +16,7 @@ type Bulk struct {
 	core    *core.Core
 	node    *node.Node
 	offers  *offers.Offers
-	handout *handout.Handout
+	handout *handout.Service
 	Jobs    *jobRunner
 
 	// Earns creates the earning rules of an imported loyalty program.
@@ -25,10 +25,10 @@ type Bulk struct {
 	exportKick chan struct{} // wakes the export writer
 	exporting  sync.Mutex    // held while writing or removing export files
 
-	listed listedRows
+	reconciled reconciledRows
 }
 
 // New returns a Bulk. Call OpenJobs before starting a job.
-func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout) *Bulk {
+func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Service) *Bulk {
 	return &Bulk{core: c, node: n, offers: o, handout: h, exportKick: make(chan struct{}, 1)}
 }

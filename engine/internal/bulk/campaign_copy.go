@@ -28,19 +28,19 @@ func (a *campaignCopy) hasMoney() bool {
 	return err != nil || bytes.Contains(text, []byte("amount")) || bytes.Contains(text, []byte("price"))
 }
 
-func (a *campaignCopy) discountIsIn(currency string) {
+func (a *campaignCopy) setDefaultCurrency(currency string) {
 	if voucher := a.Campaign.Voucher; voucher != nil && voucher.Discount != nil && voucher.Discount.HasAmounts() && voucher.Discount.Currency == "" {
 		voucher.Discount.Currency = currency
 	}
 }
 
-func (e *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campaignCopy, error) {
-	shown := e.offers.RenderCampaign(v, campaign)
-	shown.ValidationAssignment, shown.AsyncActionID, shown.CategoryID, shown.Categories, shown.CodesWarning = nil, "", "", nil, ""
-	if shown.Voucher != nil { // include the effect even if it is the default
-		shown.Voucher.Discount = e.offers.RenderCampaignVoucher(campaign).Discount
+func (b *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campaignCopy, error) {
+	rendered := b.offers.RenderCampaign(v, campaign)
+	rendered.ValidationAssignment, rendered.AsyncActionID, rendered.CategoryID, rendered.Categories, rendered.CodesWarning = nil, "", "", nil, ""
+	if rendered.Voucher != nil { // include the effect even if it is the default
+		rendered.Voucher.Discount = b.offers.RenderCampaignVoucher(campaign).Discount
 	}
-	text, err := json.Marshal(shown)
+	text, err := json.Marshal(rendered)
 	if err != nil {
 		return nil, err
 	}
@@ -48,25 +48,25 @@ func (e *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campai
 	if err := wire.Decode(text, &out.Campaign); err != nil {
 		return nil, err
 	}
-	said := &out.Campaign
-	said.VouchersCount, said.CategoryID, said.UseVoucherMetadataSchema = wire.Opt[int64]{}, "", wire.Opt[bool]{}
-	if said.Active.Or(true) {
-		said.Active = wire.Opt[bool]{}
+	input := &out.Campaign
+	input.VouchersCount, input.CategoryID, input.UseVoucherMetadataSchema = wire.Opt[int64]{}, "", wire.Opt[bool]{}
+	if input.Active.Or(true) {
+		input.Active = wire.Opt[bool]{}
 	}
 	if campaign.Draft {
-		said.Draft = wire.Some(true)
+		input.Draft = wire.Some(true)
 	}
-	if string(said.Metadata) == "{}" {
-		said.Metadata = nil
+	if string(input.Metadata) == "{}" {
+		input.Metadata = nil
 	}
-	if voucher := said.Voucher; voucher != nil && voucher.Gift != nil {
+	if voucher := input.Voucher; voucher != nil && voucher.Gift != nil {
 		voucher.Gift = &wire.Gift{Amount: voucher.Gift.Amount, Currency: voucher.Gift.Currency}
 	}
 	for i := range campaign.Rules {
 		out.Rules = append(out.Rules, *offers.CopyRule(v.ValidationRule(campaign.Rules[i].Rule)))
 	}
-	out.Earning, err = e.copyEarningRules(v, campaign.Ordinal)
-	if d := said.Voucher; out.hasMoney() || d != nil && d.Discount != nil && d.Discount.HasAmounts() && d.Discount.Currency == "" {
+	out.Earning, err = b.copyEarningRules(v, campaign.Ordinal)
+	if d := input.Voucher; out.hasMoney() || d != nil && d.Discount != nil && d.Discount.HasAmounts() && d.Discount.Currency == "" {
 		out.Currency = v.Project(campaign.Project).Currency
 	}
 	return out, err

@@ -11,22 +11,22 @@ import (
 
 // CancelJob asynchronously stops a job. Completed work remains; unprocessed rows are listed as
 // rejects. Finished jobs are unaffected. It may run on any node.
-func (e *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
-	core.Proof(&c.Caller).Space = core.SpaceGiven // canceling frees the upload
-	if err := errors.Join(e.offers.MayEdit(ctx, &c), e.core.MayChange(&c)); err != nil {
+func (b *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
+	core.CallerState(&c.Caller).Disk = core.DiskAllowFull // canceling frees the upload
+	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	job, ok := e.core.Catalog.View().JobByID(c.Caller.Project, id)
+	job, ok := b.core.Catalog.View().JobByID(c.Caller.Project, id)
 	if !ok {
 		return nil, core.Missing(&c, "async_action", id)
 	}
 	if job.Kind == wire.AsyncCampaignDelete {
 		return nil, core.Fail(&c, wire.KeyNotSupported, "The campaign and its codes have already been deleted")
 	}
-	said := struct{ Cancel string }{id}
-	if _, err := e.core.ChangeCatalog(ctx, &c, core.OpJob, said, &catalog.CancelJob{Project: job.Project, Job: job.Ordinal}); err != nil {
+	input := struct{ Cancel string }{id}
+	if _, err := b.core.ChangeCatalog(ctx, &c, core.OpJob, input, &catalog.CancelJob{Project: job.Project, Job: job.Ordinal}); err != nil {
 		return nil, err
 	}
-	e.Jobs.wake() // the job may be queued
-	return e.renderJob(e.core.Catalog.View().Job(job.Ordinal)), nil
+	b.Jobs.wake() // the job may be queued
+	return b.renderJob(b.core.Catalog.View().Job(job.Ordinal)), nil
 }

@@ -10,27 +10,27 @@ import (
 )
 
 // checkParamsFormat fails a dry run if the cluster's format cannot store the job's parameters.
-func (e *Bulk) checkParamsFormat(ctx context.Context, c core.Call, params jobs.ImportParams) error {
-	core.Proof(&c.Caller).Tries = true
+func (b *Bulk) checkParamsFormat(ctx context.Context, c core.Call, params jobs.ImportParams) error {
+	core.CallerState(&c.Caller).DryRun = true
 	params.File = nil // shared with the report, and withQuestions may shorten it
-	return e.withQuestions(ctx, &c, &params, nil)
+	return b.withQuestions(ctx, &c, &params, nil)
 }
 
 // checkImportFormat is checkParamsFormat for a code import, and also covers its new campaigns.
-func (e *Bulk) checkImportFormat(ctx context.Context, c core.Call, i *fileImport) error {
+func (b *Bulk) checkImportFormat(ctx context.Context, c core.Call, i *fileImport) error {
 	if len(i.Report.Refused) > 0 {
 		return nil
 	}
-	if err := e.checkParamsFormat(ctx, c, i.Params); err != nil {
+	if err := b.checkParamsFormat(ctx, c, i.Params); err != nil {
 		return err
 	}
-	core.Proof(&c.Caller).Tries = true
+	core.CallerState(&c.Caller).DryRun = true
 	for _, rule := range slices.Concat(i.plan.rules...) {
-		if _, err := e.offers.DefineRule(ctx, &c, &rule); err != nil {
+		if _, err := b.offers.DefineRule(ctx, &c, &rule); err != nil {
 			return err
 		}
 	}
 	put := *i.put
 	put.Campaigns = i.plan.create
-	return e.core.CheckWrite(&c, catalog.Since(&put))
+	return b.core.CheckWrite(&c, catalog.Since(&put))
 }

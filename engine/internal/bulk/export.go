@@ -20,10 +20,10 @@ import (
 var exportKind = core.DocumentKind{Kind: catalog.DocumentExport, Name: "export", Op: core.OpExport, Invalid: wire.KeyInvalidPayload}
 
 const (
-	// exportLinkLife is how long result.url works without an API key.
-	exportLinkLife = time.Hour
-	// exportLife is short because files contain customer data that may be erased later.
-	exportLife = 24 * time.Hour
+	// exportLinkTTL is how long result.url works without an API key.
+	exportLinkTTL = time.Hour
+	// exportTTL is short because files contain customer data that may be erased later.
+	exportTTL = 24 * time.Hour
 	// exportsMax limits stored exports per project.
 	exportsMax = 100
 	// exportFieldsMax exceeds the field count of any object.
@@ -47,36 +47,36 @@ type exportContent struct {
 	Kept   string      `json:"kept,omitempty"`
 }
 
-func (x *exportContent) over() bool {
+func (x *exportContent) finished() bool {
 	return x.Status == wire.ExportDone || x.Status == wire.ExportError
 }
 
 // CreateExport starts an export that includes all previously acknowledged writes.
-func (e *Bulk) CreateExport(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error) {
-	return e.createExport(ctx, c, &exportContent{Request: *req})
+func (b *Bulk) CreateExport(ctx context.Context, c core.Call, req *wire.ExportCreate) (*wire.Export, error) {
+	return b.createExport(ctx, c, &exportContent{Request: *req})
 }
 
-func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) (*wire.Export, error) {
+func (b *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) (*wire.Export, error) {
 	req := &x.Request
-	if err := e.offers.MayEdit(ctx, &c); err != nil {
+	if err := b.offers.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
-	if err := e.checkExport(&c, offers.ProjectOf(&c, v), req); err != nil {
+	v := b.core.Catalog.View()
+	if err := b.checkExport(&c, offers.ProjectOf(&c, v), req); err != nil {
 		return nil, err
 	}
 	if v.CountDocuments(c.Caller.Project, catalog.DocumentExport) >= exportsMax {
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("The limit of %d exports is reached. Delete some, or wait for them to expire after a day", exportsMax))
 	}
-	x.Status, x.AppID = wire.ExportScheduled, e.offers.Channel(&c, v, c.Caller.Key).ID
+	x.Status, x.AppID = wire.ExportScheduled, b.offers.Channel(&c, v, c.Caller.Key).ID
 	if req.SingleUse {
-		if err := e.core.VersionFor(ctx, keptVersion); err != nil {
+		if err := b.core.VersionFor(ctx, reservedCodesVersion); err != nil {
 			return nil, core.Replication(&c, err)
 		}
 	}
-	said := *x // fingerprint excludes the selection, which may differ on retry
-	if isOfFreeCodes(req) {
-		if err := e.chooseFree(ctx, &c, x); err != nil {
+	input := *x // fingerprint excludes the selection, which may differ on retry
+	if selectsUnassigned(req) {
+		if err := b.selectUnassigned(ctx, &c, x); err != nil {
 			return nil, err
 		}
 	}
@@ -84,16 +84,16 @@ func (e *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) 
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	d, err := e.core.CreateDocument(ctx, &c, exportKind, &said, &catalog.PutDocument{Body: body})
+	d, err := b.core.CreateDocument(ctx, &c, exportKind, &input, &catalog.PutDocument{Body: body})
 	if err != nil {
 		return nil, err
 	}
-	e.exportSoon()
-	return e.renderExport(d), nil
+	b.wakeExports()
+	return b.renderExport(d), nil
 }
 
-func (e *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCreate) error {
-	kind := e.exportOf(p, req)
+func (b *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCreate) error {
+	kind := b.exportTypeOf(p, req)
 	if kind == nil {
 		return core.Field(c, wire.KeyInvalidPayload, "exported_object", "must specify an object type, such as voucher")
 	}
@@ -102,7 +102,7 @@ func (e *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCre
 	}
 	for i, name := range req.Parameters.Fields {
 		if _, ok := kind.column(name); !ok || i >= exportFieldsMax {
-			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("parameters.fields[%d]", i), "is not a field of "+kind.shape.Object+kind.shape.Near(name)+"; valid fields: "+kind.known())
+			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("parameters.fields[%d]", i), "is not a field of "+kind.shape.Object+kind.shape.Suggest(name)+"; valid fields: "+kind.validColumns())
 		}
 	}
 	if order := strings.TrimPrefix(req.Parameters.Order, "-"); order != "" {
@@ -110,34 +110,34 @@ func (e *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCre
 			return core.Field(c, wire.KeyNotSupported, "parameters.order", "is not supported for these objects: they are sorted by card, then by expiration date")
 		}
 		if _, ok := kind.shape.Path(order); !ok {
-			return core.Field(c, wire.KeyInvalidPayload, "parameters.order", "does not refer to a field of "+kind.shape.Object+kind.shape.Near(order))
+			return core.Field(c, wire.KeyInvalidPayload, "parameters.order", "does not refer to a field of "+kind.shape.Object+kind.shape.Suggest(order))
 		}
 	}
-	_, err := e.offers.ReadFilters(c, p, kind.shape, string(req.Parameters.Filters))
+	_, err := b.offers.ReadFilters(c, p, kind.shape, string(req.Parameters.Filters))
 	return err
 }
 
 // ExportTransactions starts a ledger export for a card or campaign.
-func (e *Bulk) ExportTransactions(ctx context.Context, c core.Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error) {
+func (b *Bulk) ExportTransactions(ctx context.Context, c core.Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error) {
 	field, id := "campaign_id", ""
 	if code != "" {
-		v, err := e.offers.Voucher(ctx, c, code)
+		v, err := b.offers.Voucher(ctx, c, code)
 		if err != nil {
 			return nil, err
 		}
 		field, id = "voucher_id", v.ID
 	} else {
-		found, err := e.offers.Campaign(ctx, c, campaign)
+		found, err := b.offers.Campaign(ctx, c, campaign)
 		if err != nil {
 			return nil, err
 		}
 		id = found.ID
 	}
-	return e.exportOnly(ctx, &c, "voucher_transactions", field, id, req)
+	return b.exportOnly(ctx, &c, "voucher_transactions", field, id, req)
 }
 
 // exportOnly starts an export of the objects whose field equals id.
-func (e *Bulk) exportOnly(ctx context.Context, c *core.Call, object, field, id string, req *wire.ExportCreate) (*wire.Export, error) {
+func (b *Bulk) exportOnly(ctx context.Context, c *core.Call, object, field, id string, req *wire.ExportCreate) (*wire.Export, error) {
 	only, err := json.Marshal(map[string]any{field: map[string]any{"conditions": map[string]any{"$in": []string{id}}}})
 	if err != nil {
 		return nil, core.AsWire(c, err)
@@ -147,46 +147,46 @@ func (e *Bulk) exportOnly(ctx context.Context, c *core.Call, object, field, id s
 	if len(req.Parameters.Filters) == 0 {
 		x.Request.Parameters.Filters = only
 	}
-	return e.createExport(ctx, *c, &x)
+	return b.createExport(ctx, *c, &x)
 }
 
 // Export reads an export.
-func (e *Bulk) Export(ctx context.Context, c core.Call, id string) (*wire.Export, error) {
-	d, err := e.core.FindDocument(ctx, &c, exportKind, id, core.RoleViewer)
+func (b *Bulk) Export(ctx context.Context, c core.Call, id string) (*wire.Export, error) {
+	d, err := b.core.FindDocument(ctx, &c, exportKind, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderExport(d), nil
+	return b.renderExport(d), nil
 }
 
 // Exports lists exports.
-func (e *Bulk) Exports(ctx context.Context, c core.Call, p offers.Page) (*wire.List[wire.Export], error) {
-	return offers.ListDocuments(ctx, e.offers, &c, exportKind, p, wire.ListExports, nil,
-		func(_ catalog.View, d *catalog.Document) wire.Export { return *e.renderExport(d) })
+func (b *Bulk) Exports(ctx context.Context, c core.Call, p offers.Page) (*wire.List[wire.Export], error) {
+	return offers.ListDocuments(ctx, b.offers, &c, exportKind, p, wire.ListExports, nil,
+		func(_ catalog.View, d *catalog.Document) wire.Export { return *b.renderExport(d) })
 }
 
 // DeleteExport cancels an export and removes its file.
-func (e *Bulk) DeleteExport(ctx context.Context, c core.Call, id string) error {
-	if err := e.core.DeleteDocument(ctx, &c, exportKind, id); err != nil {
+func (b *Bulk) DeleteExport(ctx context.Context, c core.Call, id string) error {
+	if err := b.core.DeleteDocument(ctx, &c, exportKind, id); err != nil {
 		return err
 	}
-	e.exportSoon()
+	b.wakeExports()
 	return nil
 }
 
 // renderExport returns a relative URL; the HTTP layer adds the host.
-func (e *Bulk) renderExport(d *catalog.Document) *wire.Export {
+func (b *Bulk) renderExport(d *catalog.Document) *wire.Export {
 	x := readExport(d)
 	out := &wire.Export{ID: d.ID, Object: "export", CreatedAt: wire.Time(d.Created), Status: x.Status, Channel: "API",
 		ExportedObject: x.Request.ExportedObject, Parameters: x.Request.Parameters, Format: x.Request.Format, Rows: x.Rows, Reason: x.Reason, KeptID: x.Kept}
-	e.tellApart(out, d.Project, &x)
+	b.describeExport(out, d.Project, &x)
 	if out.Format == "" {
 		out.Format = wire.ExportCSV
 	}
 	if x.Status == wire.ExportDone {
-		until := e.core.Clock.Now().Add(exportLinkLife).UnixMilli()
+		until := b.core.Clock.Now().Add(exportLinkTTL).UnixMilli()
 		token := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint32(nil, d.Ordinal), uint64(until))
-		out.Result = &wire.ExportResult{URL: "/v1/exports/" + d.ID + "?token=" + e.offers.SignCursor(offers.CursorExport, token), Bytes: x.Bytes}
+		out.Result = &wire.ExportResult{URL: "/v1/exports/" + d.ID + "?token=" + b.offers.SignCursor(offers.CursorExport, token), Bytes: x.Bytes}
 	}
 	return out
 }
@@ -212,23 +212,23 @@ func (e *Bulk) ExportLink(id, token string) (core.Caller, bool) {
 }
 
 // ExportPoints starts a ledger export for one member, or the whole program if member is empty.
-func (e *Bulk) ExportPoints(ctx context.Context, c core.Call, program, member string, req *wire.ExportCreate) (*wire.Export, error) {
+func (b *Bulk) ExportPoints(ctx context.Context, c core.Call, program, member string, req *wire.ExportCreate) (*wire.Export, error) {
 	if member != "" {
-		if _, err := e.offers.FindMember(ctx, &c, program, member); err != nil {
+		if _, err := b.offers.FindMember(ctx, &c, program, member); err != nil {
 			return nil, err
 		}
 		program = ""
-	} else if _, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser); err != nil {
+	} else if _, err := b.offers.FindProgram(ctx, &c, program, core.RoleUser); err != nil {
 		return nil, err
 	}
-	return e.ExportTransactions(ctx, c, member, program, req)
+	return b.ExportTransactions(ctx, c, member, program, req)
 }
 
 // ExportPointsExpiration starts an export of a program's past and future points expirations.
-func (e *Bulk) ExportPointsExpiration(ctx context.Context, c core.Call, program string, req *wire.ExportCreate) (*wire.Export, error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
+func (b *Bulk) ExportPointsExpiration(ctx context.Context, c core.Call, program string, req *wire.ExportCreate) (*wire.Export, error) {
+	found, err := b.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
-	return e.exportOnly(ctx, &c, "points_expiration", "campaign_id", found.ID, req)
+	return b.exportOnly(ctx, &c, "points_expiration", "campaign_id", found.ID, req)
 }

@@ -25,9 +25,9 @@ func (w *world) back(object, kind string, columns []string, amounts string, shee
 	defer func() { w.Call = home }()
 	export := func() (string, map[string]string) {
 		file := w.export(object, fmt.Sprintf(`"amounts":%q,"parameters":{"fields":%s}`, amounts, jsonOf(w, columns)))
-		made, err := w.Exports(w.Context(), w.Call, offers.Page{})
+		created, err := w.Exports(w.Context(), w.Call, offers.Page{})
 		w.OK(err)
-		w.OK(w.DeleteExport(w.Context(), w.Call, made.Data[0].ID))
+		w.OK(w.DeleteExport(w.Context(), w.Call, created.Data[0].ID))
 		rows, err := csv.NewReader(strings.NewReader(file)).ReadAll()
 		w.OK(err)
 		by := map[string]string{}

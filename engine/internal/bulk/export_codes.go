@@ -31,8 +31,8 @@ var exportHeader = []string{"Code", "Voucher Type", "Active", "Redemption Quanti
 // ExportCSV streams a campaign's codes (the project's if campaign is empty) in creation order, with
 // no size limit. It includes all previously acknowledged writes; concurrently created codes may be
 // missing.
-func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io.Writer) error {
-	v, p, err := e.offers.BeginList(ctx, &c)
+func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io.Writer) error {
+	v, p, err := b.offers.BeginList(ctx, &c)
 	if err != nil {
 		return err
 	}
@@ -44,38 +44,38 @@ func (e *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 		}
 		q.Campaign, of = found.Ordinal, found.ID
 	}
-	e.offers.Note(ctx, &c, "code_list.exported", of)
-	if err := e.offers.AwaitViews(ctx); err != nil {
+	b.offers.Audit(ctx, &c, "code_list.exported", of)
+	if err := b.offers.AwaitViews(ctx); err != nil {
 		return offers.ViewError(&c, err)
 	}
-	out := csv.NewWriter(e.offers.WhileOpen(&c, w))
+	out := csv.NewWriter(b.offers.WhileOpen(&c, w))
 	if err := out.Write(exportHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
 	terms := slices.Index(exportHeader, "Campaign Terms")
-	told := make(map[uint32]bool) // campaigns whose terms are already written
-	return e.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
-		row := e.exportRow(v, code)
-		if of := code.Campaign; of != 0 && !told[of] {
-			told[of], row[terms] = true, e.campaignCell(v, v.Campaign(of))
+	written := make(map[uint32]bool) // campaigns whose terms are already written
+	return b.writeCodes(ctx, &c, p, q, out, func(code *shard.CodeView) []string {
+		row := b.exportRow(v, code)
+		if of := code.Campaign; of != 0 && !written[of] {
+			written[of], row[terms] = true, b.campaignCell(v, v.Campaign(of))
 		}
 		return row
 	})
 }
 
 // writeCodes writes a row per matching code, skipping those for which cells returns nil.
-func (e *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csv.Writer, cells func(*shard.CodeView) []string) error {
+func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csv.Writer, cells func(*shard.CodeView) []string) error {
 	var l shard.Look
 	for q.Limit = offers.ExportPage; ; {
 		if err := ctx.Err(); err != nil {
 			return core.Fail(c, wire.KeyUnavailable, err.Error())
 		}
-		page, err := e.offers.Views.Codes(q)
+		page, err := b.offers.Views.Codes(q)
 		if err != nil {
 			return offers.ViewError(c, err)
 		}
 		for _, ref := range page.Codes {
-			e.offers.LookAt(p, ref, &l)
+			b.offers.LookupRef(p, ref, &l)
 			if row := cells(&l.View); row != nil {
 				if err := out.Write(row); err != nil {
 					return core.AsWire(c, err)
@@ -93,10 +93,10 @@ func (e *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project,
 	}
 }
 
-func (e *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
-	v := e.offers.RenderVoucher(now, code)
-	e.offers.ShowPast(v, code, coupon.CarriedCustomersMax)
-	cells, past := codeCells(v), pastCells(v)
+func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
+	v := b.offers.RenderVoucher(now, code)
+	b.offers.RenderPortableUsage(v, code, coupon.CarriedCustomersMax)
+	cells, past := codeCells(v), extendedCells(v)
 	conditions := conditionCells(now, code.Project, past[ruleCell])
 	if conditions == nil {
 		conditions = make([]string, 6)
@@ -114,19 +114,19 @@ func (e *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
 }
 
 // campaignCell encodes the campaign, which is written in the row of its first code.
-func (e *Bulk) campaignCell(v catalog.View, campaign *catalog.Campaign) string {
-	said, err := e.copyCampaign(v, campaign)
+func (b *Bulk) campaignCell(v catalog.View, campaign *catalog.Campaign) string {
+	input, err := b.copyCampaign(v, campaign)
 	if err != nil {
 		return ""
 	}
-	text, err := wire.Compact(said)
+	text, err := wire.Compact(input)
 	if err != nil {
 		return ""
 	}
 	return text
 }
 
-// Indexes into the results of pastCells and codeCells, respectively.
+// Indexes into the results of extendedCells and codeCells, respectively.
 const ruleCell, currencyCell = 5, 7
 
 // conditionCells expresses a validation rule as portable columns, or returns nil if that would be
@@ -152,8 +152,8 @@ func conditionCells(now catalog.View, project uint32, id string) []string {
 	return cells
 }
 
-// pastCells returns the columns that follow codeCells, whose positions clients may depend on.
-func pastCells(v *wire.Voucher) []string {
+// extendedCells returns the columns that follow codeCells, whose positions clients may depend on.
+func extendedCells(v *wire.Voucher) []string {
 	cells := make([]string, 7)
 	if v.Redemption.RedeemedBy != nil {
 		if list := wire.AppendUsers(nil, *v.Redemption.RedeemedBy); len(list) <= wire.UsersBytesMax {

@@ -37,17 +37,17 @@ func (s *exportState) bytes() (n int64) {
 	return n
 }
 
-func (e *Bulk) exportPath(id string) string {
-	return e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir, id)
+func (b *Bulk) exportPath(id string) string {
+	return b.core.FS.PathJoin(b.node.Settings.Dir, exportsDir, id)
 }
 
-func (e *Bulk) piecePath(id string, piece int) string {
-	return fmt.Sprintf("%s.%d", e.exportPath(id), piece)
+func (b *Bulk) chunkPath(id string, chunk int) string {
+	return fmt.Sprintf("%s.%d", b.exportPath(id), chunk)
 }
 
 // readExportState returns the zero state if no checkpoint exists.
-func (e *Bulk) readExportState(id string) (s exportState, err error) {
-	f, err := e.core.FS.Open(e.exportPath(id))
+func (b *Bulk) readExportState(id string) (s exportState, err error) {
+	f, err := b.core.FS.Open(b.exportPath(id))
 	if errors.Is(err, os.ErrNotExist) {
 		return s, nil
 	}
@@ -58,23 +58,23 @@ func (e *Bulk) readExportState(id string) (s exportState, err error) {
 	return s, errors.Join(err, f.Close())
 }
 
-// addPiece durably writes a chunk, then the checkpoint.
-func (e *Bulk) addPiece(id string, s *exportState, piece []byte) error {
-	use, err := e.node.Disk.Room.Ask(int64(len(piece)))
+// appendChunk durably writes a chunk, then the checkpoint.
+func (b *Bulk) appendChunk(id string, s *exportState, chunk []byte) error {
+	use, err := b.node.Disk.Space.Ask(int64(len(chunk)))
 	if err != nil {
 		return err
 	}
-	if len(piece) > 0 {
-		if err := durable.WritePrivateFile(use.FS(e.core.FS), e.piecePath(id, len(s.Pieces)), piece); err != nil {
+	if len(chunk) > 0 {
+		if err := durable.WritePrivateFile(use.FS(b.core.FS), b.chunkPath(id, len(s.Pieces)), chunk); err != nil {
 			return err
 		}
-		s.Pieces = append(s.Pieces, int64(len(piece)))
+		s.Pieces = append(s.Pieces, int64(len(chunk)))
 	}
 	state, err := json.Marshal(s)
 	if err != nil {
 		return err
 	}
-	return durable.WritePrivateFile(e.core.FS, e.exportPath(id), state)
+	return durable.WritePrivateFile(b.core.FS, b.exportPath(id), state)
 }
 
 // ExportFile is a finished export. Download it with Write.
@@ -87,8 +87,8 @@ type ExportFile struct {
 }
 
 // ExportFile opens a finished export.
-func (e *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportFile, error) {
-	d, err := e.core.FindDocument(ctx, &c, exportKind, id, core.RoleViewer)
+func (b *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportFile, error) {
+	d, err := b.core.FindDocument(ctx, &c, exportKind, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
@@ -96,20 +96,20 @@ func (e *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportF
 	if x.Status != wire.ExportDone {
 		return nil, core.Fail(&c, wire.KeyNotFound, "The export is not ready: its status is "+x.Status)
 	}
-	state, err := e.readExportState(d.ID)
+	state, err := b.readExportState(d.ID)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	node := ""
 	if !state.Done {
-		if state, node, err = e.findExport(ctx, d.ID); node == "" && err != nil {
+		if state, node, err = b.findExport(ctx, d.ID); node == "" && err != nil {
 			return nil, core.Fail(&c, wire.KeyUnavailable, "The export file may be on an unreachable node; try again")
 		}
 	}
 	if !state.Done {
 		return nil, core.Fail(&c, wire.KeyNotFound, "The export file is no longer on this server; create a new export")
 	}
-	return &ExportFile{e, d.ID, state, node, x.Request.Format}, nil
+	return &ExportFile{b, d.ID, state, node, x.Request.Format}, nil
 }
 
 // Size returns the file size in bytes.
@@ -135,9 +135,9 @@ func (f *ExportFile) Write(ctx context.Context, c core.Call, w io.Writer, first,
 		}
 		var err error
 		if f.node == "" {
-			err = f.e.writePiece(w, f.id, i, first, n)
+			err = f.e.copyChunk(w, f.id, i, first, n)
 		} else {
-			err = f.e.fetchPiece(ctx, f.node, w, f.id, i, first, n)
+			err = f.e.fetchChunk(ctx, f.node, w, f.id, i, first, n)
 		}
 		if err != nil {
 			return core.AsWire(&c, err)
@@ -147,8 +147,8 @@ func (f *ExportFile) Write(ctx context.Context, c core.Call, w io.Writer, first,
 	return nil
 }
 
-func (e *Bulk) writePiece(w io.Writer, id string, piece int, first, n int64) error {
-	file, err := e.core.FS.Open(e.piecePath(id, piece), vfs.SequentialReadsOption)
+func (b *Bulk) copyChunk(w io.Writer, id string, chunk int, first, n int64) error {
+	file, err := b.core.FS.Open(b.chunkPath(id, chunk), vfs.SequentialReadsOption)
 	if err != nil {
 		return err
 	}
@@ -156,16 +156,16 @@ func (e *Bulk) writePiece(w io.Writer, id string, piece int, first, n int64) err
 	return errors.Join(err, file.Close())
 }
 
-func (e *Bulk) removeExportFiles(living map[string]bool) error {
-	dir := e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir)
-	names, err := e.core.FS.List(dir)
+func (b *Bulk) removeExportFiles(live map[string]bool) error {
+	dir := b.core.FS.PathJoin(b.node.Settings.Dir, exportsDir)
+	names, err := b.core.FS.List(dir)
 	if err != nil {
 		return err
 	}
 	var errs []error
 	for _, name := range names {
-		if id, _, _ := strings.Cut(name, "."); !living[id] {
-			if err := e.core.FS.Remove(e.core.FS.PathJoin(dir, name)); !errors.Is(err, os.ErrNotExist) {
+		if id, _, _ := strings.Cut(name, "."); !live[id] {
+			if err := b.core.FS.Remove(b.core.FS.PathJoin(dir, name)); !errors.Is(err, os.ErrNotExist) {
 				errs = append(errs, err)
 			}
 		}
@@ -173,8 +173,8 @@ func (e *Bulk) removeExportFiles(living map[string]bool) error {
 	return errors.Join(errs...)
 }
 
-func (e *Bulk) removeExportFile(id string) error {
-	names, err := e.core.FS.List(e.core.FS.PathJoin(e.node.Settings.Dir, exportsDir))
+func (b *Bulk) removeExportFile(id string) error {
+	names, err := b.core.FS.List(b.core.FS.PathJoin(b.node.Settings.Dir, exportsDir))
 	if err != nil {
 		return err
 	}
@@ -184,5 +184,5 @@ func (e *Bulk) removeExportFile(id string) error {
 			others[other] = true
 		}
 	}
-	return e.removeExportFiles(others)
+	return b.removeExportFiles(others)
 }

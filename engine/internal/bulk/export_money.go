@@ -47,7 +47,7 @@ func inCurrency[T any](encode encoder[T], currency func(*T) string) encoder[T] {
 	}
 }
 
-func always[T any](p *catalog.Project) func(*T) string {
+func projectCurrency[T any](p *catalog.Project) func(*T) string {
 	return func(*T) string { return p.Currency }
 }
 

@@ -82,7 +82,7 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 }
 
 // Without it somebody exports a few columns, works on them, and is told that cells are parted by commas.
-func TestAFileWithoutItsNamesSaysHowToGetThem(t *testing.T) {
+func TestMissingIDColumnErrorSuggestsFix(t *testing.T) {
 	w := newWorld(t, 1)
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price\nboot,Boot,90\n")
 	file := w.export("product", `"parameters":{"fields":["name","price"]}`)

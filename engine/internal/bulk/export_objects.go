@@ -16,15 +16,15 @@ import (
 )
 
 // Exports page through the regular list operations. To support a new object type, add a case to
-// exportedOf.
+// baseExportType.
 
-// exported describes an exportable object type.
-type exported struct {
+// exportType describes an exportable object type.
+type exportType struct {
 	shape *offers.Shape
 	// columns overrides filter paths by column name. Nonexistent paths yield empty columns for
 	// client compatibility.
-	columns map[string]string
-	preset  []string
+	columns        map[string]string
+	defaultColumns []string
 	// priced is set if the file's prices can be reimported.
 	priced bool
 	// codes is set if the file can be reimported as codes.
@@ -33,18 +33,18 @@ type exported struct {
 	// unordered is set if sorting is unsupported.
 	unordered bool
 	// read visits the JSON of each object in a page and returns the next cursor, or "" at the end.
-	read func(ctx context.Context, c core.Call, p offers.Page, see func(object []byte) error) (next string, err error)
+	read func(ctx context.Context, c core.Call, p offers.Page, visit func(object []byte) error) (next string, err error)
 }
 
-const nothing = "$nothing"
+const emptyPath = "$nothing"
 
 var (
 	voucherColumns = map[string]string{
 		"active": "active", "value": "$value", "customer_id": "holder_id", "qr_code": "assets.qr.url",
 		"bar_code": "assets.barcode.url", "discount_effect": "discount.effect", "discount_amount_limit": "discount.amount_limit",
-		"discount_unit_type": "discount.unit_type", "discount_unit_effect": "discount.effect", "formula": nothing, "validation_rules_id": nothing,
-		"validity_timeframe_interval": nothing, "validity_timeframe_duration": nothing, "validity_day_of_week": nothing}
-	publicationColumns = map[string]string{"code": "voucher.code", "date": "created_at", "campaign": "voucher.campaign", "is_winner": nothing}
+		"discount_unit_type": "discount.unit_type", "discount_unit_effect": "discount.effect", "formula": emptyPath, "validation_rules_id": emptyPath,
+		"validity_timeframe_interval": emptyPath, "validity_timeframe_duration": emptyPath, "validity_day_of_week": emptyPath}
+	publicationColumns = map[string]string{"code": "voucher.code", "date": "created_at", "campaign": "voucher.campaign", "is_winner": emptyPath}
 	redemptionColumns  = map[string]string{"promotion_tier_id": "promotion_tier.id"}
 	customerColumns    = map[string]string{
 		"address_city": "address.city", "address_state": "address.state", "address_line_1": "address.line_1", "address_line_2": "address.line_2",
@@ -59,9 +59,9 @@ var (
 		"loyalty_referred_customers": "loyalty.referred_customers"}
 )
 
-// exportOf returns nil for an unknown object type.
-func (e *Bulk) exportOf(p *catalog.Project, req *wire.ExportCreate) *exported {
-	kind := e.exportedOf(p, req)
+// exportTypeOf returns nil for an unknown object type.
+func (b *Bulk) exportTypeOf(p *catalog.Project, req *wire.ExportCreate) *exportType {
+	kind := b.baseExportType(p, req)
 	if kind != nil && !kind.moneyless {
 		kind.columns = maps.Clone(kind.columns)
 		if kind.columns == nil {
@@ -72,72 +72,72 @@ func (e *Bulk) exportOf(p *catalog.Project, req *wire.ExportCreate) *exported {
 	return kind
 }
 
-func (e *Bulk) exportedOf(p *catalog.Project, req *wire.ExportCreate) *exported {
+func (b *Bulk) baseExportType(p *catalog.Project, req *wire.ExportCreate) *exportType {
 	campaign := req.Parameters.CampaignID
 	switch req.ExportedObject {
 	case "voucher":
-		return &exported{shape: offers.VoucherShape(), columns: voucherColumns, codes: true, preset: []string{"code", "voucher_type", "value", "discount_type"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
-				l, err := e.offers.Vouchers(ctx, c, offers.VoucherQuery{Page: page, Campaign: campaign})
-				return eachObject(l, err, inCurrency(encodeExported, currencyOfVoucher(p)), see)
+		return &exportType{shape: offers.VoucherShape(), columns: voucherColumns, codes: true, defaultColumns: []string{"code", "voucher_type", "value", "discount_type"},
+			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
+				l, err := b.offers.Vouchers(ctx, c, offers.VoucherQuery{Page: page, Campaign: campaign})
+				return eachObject(l, err, inCurrency(encodeExported, currencyOfVoucher(p)), visit)
 			}}
 	case "redemption":
-		return &exported{shape: offers.RedemptionShape(wire.ListRedemptions), columns: redemptionColumns,
-			preset: []string{"id", "object", "voucher_code", "customer_id", "date", "result"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
-				l, err := e.offers.Redemptions(ctx, c, offers.RedemptionQuery{Page: page, Campaign: campaign})
-				return eachObject(l, err, inCurrency(nil, currencyOfEntry(p)), see)
+		return &exportType{shape: offers.RedemptionShape(wire.ListRedemptions), columns: redemptionColumns,
+			defaultColumns: []string{"id", "object", "voucher_code", "customer_id", "date", "result"},
+			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
+				l, err := b.offers.Redemptions(ctx, c, offers.RedemptionQuery{Page: page, Campaign: campaign})
+				return eachObject(l, err, inCurrency(nil, currencyOfEntry(p)), visit)
 			}}
 	case "customer":
-		return &exported{shape: offers.CustomerShape(), columns: customerColumns, preset: []string{"name", "source_id"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
-				l, err := e.offers.Customers(ctx, c, offers.CustomerQuery{Page: page})
-				return eachObject(l, err, inCurrency(nil, always[wire.CustomerAnswer](p)), see)
+		return &exportType{shape: offers.CustomerShape(), columns: customerColumns, defaultColumns: []string{"name", "source_id"},
+			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
+				l, err := b.offers.Customers(ctx, c, offers.CustomerQuery{Page: page})
+				return eachObject(l, err, inCurrency(nil, projectCurrency[wire.CustomerAnswer](p)), visit)
 			}}
 	case "voucher_transactions":
-		return &exported{shape: offers.TransactionShape(), columns: map[string]string{"status": nothing, "voucher_code": codeMember},
-			preset: []string{"id", "type", "source_id", "reason", "source", "balance", "amount", "created_at"},
-			read: func(ctx context.Context, c core.Call, p offers.Page, see func([]byte) error) (string, error) {
-				return e.eachTransaction(ctx, c, p, campaign, see)
+		return &exportType{shape: offers.TransactionShape(), columns: map[string]string{"status": emptyPath, "voucher_code": codeMember},
+			defaultColumns: []string{"id", "type", "source_id", "reason", "source", "balance", "amount", "created_at"},
+			read: func(ctx context.Context, c core.Call, p offers.Page, visit func([]byte) error) (string, error) {
+				return b.eachTransaction(ctx, c, p, campaign, visit)
 			}}
 	case "points_expiration":
-		return &exported{shape: offers.PointsBucketShape(), preset: []string{"id", "campaign_id", "voucher_id", "points", "status", "expires_at"}, moneyless: true, unordered: true,
-			read: func(ctx context.Context, c core.Call, p offers.Page, see func([]byte) error) (string, error) {
-				return e.offers.EachBucket(ctx, c, p, campaign, see)
+		return &exportType{shape: offers.PointsBucketShape(), defaultColumns: []string{"id", "campaign_id", "voucher_id", "points", "status", "expires_at"}, moneyless: true, unordered: true,
+			read: func(ctx context.Context, c core.Call, p offers.Page, visit func([]byte) error) (string, error) {
+				return b.offers.EachBucket(ctx, c, p, campaign, visit)
 			}}
 	case "publication":
-		return &exported{shape: handout.PublicationShape(), columns: publicationColumns, moneyless: true, preset: []string{"voucher_code", "customer_id", "date", "channel"},
-			read: func(ctx context.Context, c core.Call, p offers.Page, see func([]byte) error) (string, error) {
-				l, err := e.handout.Publications(ctx, c, handout.PublicationQuery{Page: p, Campaign: campaign})
-				return eachObject(l, err, nil, see)
+		return &exportType{shape: handout.PublicationShape(), columns: publicationColumns, moneyless: true, defaultColumns: []string{"voucher_code", "customer_id", "date", "channel"},
+			read: func(ctx context.Context, c core.Call, p offers.Page, visit func([]byte) error) (string, error) {
+				l, err := b.handout.Publications(ctx, c, handout.PublicationQuery{Page: p, Campaign: campaign})
+				return eachObject(l, err, nil, visit)
 			}}
 	case "order":
-		return &exported{shape: offers.OrderShape(), preset: []string{"id", "source_id", "status"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
-				l, err := e.offers.Orders(ctx, c, offers.OrderQuery{Page: page})
-				return eachObject(l, err, inCurrency(nil, func(o *wire.OrderCalculated) string { return cmp.Or(o.Currency, p.Currency) }), see)
+		return &exportType{shape: offers.OrderShape(), defaultColumns: []string{"id", "source_id", "status"},
+			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
+				l, err := b.offers.Orders(ctx, c, offers.OrderQuery{Page: page})
+				return eachObject(l, err, inCurrency(nil, func(o *wire.OrderCalculated) string { return cmp.Or(o.Currency, p.Currency) }), visit)
 			}}
 	case "product":
-		return &exported{shape: offers.ShapeOf[wire.Product]("product", wire.ListProducts), priced: true,
-			preset: []string{"id", "name", "price", "image_url", "source_id", "attributes", "created_at"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
-				l, err := e.offers.Products(ctx, c, page)
-				return eachObject(l, err, inCurrency(nil, always[wire.Product](p)), see)
+		return &exportType{shape: offers.ShapeOf[wire.Product]("product", wire.ListProducts), priced: true,
+			defaultColumns: []string{"id", "name", "price", "image_url", "source_id", "attributes", "created_at"},
+			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
+				l, err := b.offers.Products(ctx, c, page)
+				return eachObject(l, err, inCurrency(nil, projectCurrency[wire.Product](p)), visit)
 			}}
 	case "sku":
-		return &exported{shape: offers.ShapeOf[wire.SKU]("SKU", wire.ListSKUs), priced: true,
-			preset:  []string{"id", "sku", "product_id", "currency", "price", "image_url", "source_id", "attributes", "created_at", productSourceColumn},
-			columns: map[string]string{productSourceColumn: productSourceMember},
-			read: func(ctx context.Context, c core.Call, page offers.Page, see func([]byte) error) (string, error) {
-				l, err := offers.ListDocuments(ctx, e.offers, &c, offers.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *e.offers.RenderSKU(v, d) })
-				return eachObject(l, err, inCurrency(e.encodeSKU(p), func(s *wire.SKU) string { return cmp.Or(string(s.Currency), p.Currency) }), see)
+		return &exportType{shape: offers.ShapeOf[wire.SKU]("SKU", wire.ListSKUs), priced: true,
+			defaultColumns: []string{"id", "sku", "product_id", "currency", "price", "image_url", "source_id", "attributes", "created_at", productSourceColumn},
+			columns:        map[string]string{productSourceColumn: productSourceMember},
+			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
+				l, err := offers.ListDocuments(ctx, b.offers, &c, offers.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *b.offers.RenderSKU(v, d) })
+				return eachObject(l, err, inCurrency(b.encodeSKU(p), func(s *wire.SKU) string { return cmp.Or(string(s.Currency), p.Currency) }), visit)
 			}}
 	}
 	return nil
 }
 
 // eachObject visits each object of a page as JSON. A nil encode uses the API response encoding.
-func eachObject[T any](l *wire.List[T], err error, encode encoder[T], see func([]byte) error) (next string, _ error) {
+func eachObject[T any](l *wire.List[T], err error, encode encoder[T], visit func([]byte) error) (next string, _ error) {
 	if err != nil {
 		return "", err
 	}
@@ -147,7 +147,7 @@ func eachObject[T any](l *wire.List[T], err error, encode encoder[T], see func([
 	var object []byte
 	for i := range l.Data {
 		if object, err = encode(object[:0], &l.Data[i]); err == nil {
-			err = see(object)
+			err = visit(object)
 		}
 		if err != nil {
 			return "", err
@@ -162,14 +162,14 @@ func eachObject[T any](l *wire.List[T], err error, encode encoder[T], see func([
 // productSourceColumn identifies a SKU's product portably.
 const productSourceColumn, productSourceMember = "product_source_id", "$product_source_id"
 
-func (e *Bulk) encodeSKU(p *catalog.Project) encoder[wire.SKU] {
+func (b *Bulk) encodeSKU(p *catalog.Project) encoder[wire.SKU] {
 	return func(dst []byte, s *wire.SKU) ([]byte, error) {
 		dst, err := wire.AppendObject(dst, s)
 		if err != nil {
 			return dst, err
 		}
 		source := ""
-		if d, ok := e.core.Catalog.View().DocumentByRef(p.Ordinal, catalog.DocumentProduct, s.ProductID); ok {
+		if d, ok := b.core.Catalog.View().DocumentByRef(p.Ordinal, catalog.DocumentProduct, s.ProductID); ok {
 			source = d.Key
 		}
 		dst = append(dst[:len(dst)-1], `,"`+productSourceMember+`":`...)
@@ -197,8 +197,8 @@ func encodeExported(dst []byte, v *wire.Voucher) ([]byte, error) {
 }
 
 // eachTransaction paginates by card, so each ledger is complete.
-func (e *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, campaign string, see func([]byte) error) (next string, err error) {
-	w, err := e.offers.ReadFilters(&c, offers.ProjectOf(&c, e.core.Catalog.View()), offers.TransactionShape(), p.Filters)
+func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, campaign string, visit func([]byte) error) (next string, err error) {
+	w, err := b.offers.ReadFilters(&c, offers.ProjectOf(&c, b.core.Catalog.View()), offers.TransactionShape(), p.Filters)
 	if err != nil {
 		return "", err
 	}
@@ -206,10 +206,10 @@ func (e *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, 
 	if only := w.Only("campaign_id"); only != "" {
 		cards.Campaign = only
 	}
-	if one := w.Only("voucher_id"); one != "" {
-		cards.Code = one
+	if item := w.Only("voucher_id"); item != "" {
+		cards.Code = item
 	}
-	l, err := e.offers.Vouchers(ctx, c, cards)
+	l, err := b.offers.Vouchers(ctx, c, cards)
 	if err != nil {
 		return "", err
 	}
@@ -217,14 +217,14 @@ func (e *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, 
 		if l.Data[i].Gift == nil && l.Data[i].LoyaltyCard == nil {
 			continue
 		}
-		card := currencyOfVoucher(offers.ProjectOf(&c, e.core.Catalog.View()))(&l.Data[i])
+		card := currencyOfVoucher(offers.ProjectOf(&c, b.core.Catalog.View()))(&l.Data[i])
 		of := offers.Page{Limit: offers.ExportPage, Order: p.Order, Filters: p.Filters}
 		for more := true; more; more = of.Cursor != "" {
-			entries, err := e.offers.Transactions(ctx, c, l.Data[i].ID, of)
+			entries, err := b.offers.Transactions(ctx, c, l.Data[i].ID, of)
 			if core.IsKey(err, wire.KeyNotFound) {
 				break // deleted concurrently
 			}
-			if of.Cursor, err = eachObject(entries, err, inCurrency(withCode(l.Data[i].Code), func(*wire.Transaction) string { return card }), see); err != nil {
+			if of.Cursor, err = eachObject(entries, err, inCurrency(withCode(l.Data[i].Code), func(*wire.Transaction) string { return card }), visit); err != nil {
 				return "", err
 			}
 		}
@@ -249,15 +249,15 @@ func withCode(code string) encoder[wire.Transaction] {
 	}
 }
 
-func (x *exported) column(name string) (string, bool) {
+func (x *exportType) column(name string) (string, bool) {
 	if path, ok := x.columns[name]; ok {
 		return path, true
 	}
 	return x.shape.Path(name)
 }
 
-func (x *exported) known() string {
-	names := slices.Concat(x.preset, slices.Collect(maps.Keys(x.columns)), x.shape.Names())
+func (x *exportType) validColumns() string {
+	names := slices.Concat(x.defaultColumns, slices.Collect(maps.Keys(x.columns)), x.shape.Names())
 	slices.Sort(names)
 	return strings.Join(slices.Compact(names), ", ")
 }

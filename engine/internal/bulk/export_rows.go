@@ -15,16 +15,16 @@ import (
 
 // exportRows writes objects as CSV or JSON Lines.
 type exportRows struct {
-	out     *bytes.Buffer
-	csv     *csv.Writer // nil: JSON
-	names   []string
-	paths   []string
-	cells   []string
-	unit    bool // the last column is priceUnit
-	lacks   bool // the file has codes but no pinColumn
-	major   bool // amounts are in major units
-	members wire.Members
-	at      offers.MemberReader
+	out      *bytes.Buffer
+	csv      *csv.Writer // nil: JSON
+	names    []string
+	paths    []string
+	cells    []string
+	unit     bool // the last column is priceUnit
+	omitsPIN bool // the file has codes but no pinColumn
+	major    bool // amounts are in major units
+	members  wire.Members
+	at       offers.MemberReader
 }
 
 // priceUnit is the column that lets an import distinguish major units (4.50) from minor units
@@ -38,10 +38,10 @@ const pinColumn = "has_pin"
 var errHasPIN = errors.New("a code of the export has a PIN")
 
 // newExportRows starts or resumes a file. Set pins if an earlier attempt returned errHasPIN.
-func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pins bool, at offers.MemberReader) (*exportRows, error) {
+func newExportRows(out *bytes.Buffer, kind *exportType, req *wire.ExportCreate, pins bool, at offers.MemberReader) (*exportRows, error) {
 	r := &exportRows{out: out, names: req.Parameters.Fields, at: at}
 	if len(r.names) == 0 {
-		r.names = kind.preset
+		r.names = kind.defaultColumns
 	}
 	for _, name := range r.names {
 		path, ok := kind.column(name)
@@ -50,7 +50,7 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pi
 		}
 		r.paths = append(r.paths, path)
 	}
-	own := ownExport(r.names)
+	own := isDefaultExport(r.names)
 	// Extend an explicit column list only as needed to reimport prices.
 	adds := len(req.Parameters.Fields) == 0 || kind.priced && slices.Contains(r.paths, "price")
 	if adds && !kind.moneyless && slices.ContainsFunc(r.paths, isMoney) && !slices.Contains(r.names, currencyColumn) {
@@ -59,7 +59,7 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pi
 	if pins {
 		r.names, r.paths = append(slices.Clone(r.names), pinColumn), append(r.paths, pinColumn)
 	}
-	r.lacks = kind.codes && slices.Contains(r.paths, "code") && !slices.Contains(r.paths, pinColumn)
+	r.omitsPIN = kind.codes && slices.Contains(r.paths, "code") && !slices.Contains(r.paths, pinColumn)
 	if req.Format != wire.ExportLines {
 		r.csv = csv.NewWriter(out)
 		r.major = req.Amounts == wire.AmountsMajor
@@ -68,7 +68,7 @@ func newExportRows(out *bytes.Buffer, kind *exported, req *wire.ExportCreate, pi
 	return r, nil
 }
 
-func (r *exportRows) head() {
+func (r *exportRows) writeHeader() {
 	if r.csv != nil {
 		names := r.names
 		if r.unit {
@@ -81,18 +81,18 @@ func (r *exportRows) head() {
 
 func (r *exportRows) add(object []byte) error {
 	r.members.Read(object)
-	if r.lacks && string(r.at(&r.members, pinColumn)) == "true" {
+	if r.omitsPIN && string(r.at(&r.members, pinColumn)) == "true" {
 		return errHasPIN
 	}
 	if r.csv == nil {
-		r.line()
+		r.writeJSONLine()
 		return nil
 	}
 	r.cells = r.cells[:0]
 	for _, path := range r.paths {
 		value := r.at(&r.members, path)
 		if r.major && isMoney(path) {
-			value = r.inUnits(path, value)
+			value = r.toMajorUnits(path, value)
 		}
 		r.cells = append(r.cells, cellOf(value))
 	}
@@ -108,8 +108,8 @@ func (r *exportRows) add(object []byte) error {
 	return r.csv.Error()
 }
 
-// inUnits leaves percentages, quantities and points unchanged.
-func (r *exportRows) inUnits(path string, value []byte) []byte {
+// toMajorUnits leaves percentages, quantities and points unchanged.
+func (r *exportRows) toMajorUnits(path string, value []byte) []byte {
 	minor, err := strconv.ParseInt(string(value), 10, 64)
 	currency, unknown := coupon.ParseCurrency(cellOf(r.at(&r.members, currencyMember)))
 	if err != nil || unknown != nil { // an object, or points
@@ -121,7 +121,7 @@ func (r *exportRows) inUnits(path string, value []byte) []byte {
 	return []byte(currency.Decimal(minor))
 }
 
-func (r *exportRows) line() {
+func (r *exportRows) writeJSONLine() {
 	separator := byte('{')
 	for i, path := range r.paths {
 		value := r.at(&r.members, path)

@@ -15,7 +15,7 @@ import (
 
 // Without this a crash loses an export, or what it had written comes twice; a link is good for
 // ever, or for another export; and files of customers who were forgotten stay.
-func TestExportsOutliveACrashAndEnd(t *testing.T) {
+func TestExportsSurviveCrashAndExpire(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	for i := range 30 {
@@ -31,10 +31,10 @@ func TestExportsOutliveACrashAndEnd(t *testing.T) {
 	w.OK(err)
 	half := strings.Join(strings.SplitAfter(whole, "\n")[:11], "")
 	state := exportState{Rows: 10, Next: l.NextCursor}
-	w.OK(w.addPiece(x.ID, &state, []byte(half)))
+	w.OK(w.appendChunk(x.ID, &state, []byte(half)))
 	content := readExport(d)
 	content.Status = wire.ExportInProgress
-	_, err = w.noteExport(ctx, &w.Call, d, &content)
+	_, err = w.saveExport(ctx, &w.Call, d, &content)
 	w.OK(err)
 	w.reopen()
 	if got := w.exported(x.ID); got != whole {
@@ -50,12 +50,12 @@ func TestExportsOutliveACrashAndEnd(t *testing.T) {
 	if _, ok := w.ExportLink("exp_other", token); ok {
 		t.Error("a link opens another export")
 	}
-	w.Clock.Advance(exportLinkLife + time.Second)
+	w.Clock.Advance(exportLinkTTL + time.Second)
 	if _, ok := w.ExportLink(x.ID, token); ok {
 		t.Error("a link is good for ever")
 	}
-	w.Clock.Advance(exportLife)
-	_, err = w.tidyExports(ctx)
+	w.Clock.Advance(exportTTL)
+	_, err = w.pruneExports(ctx)
 	w.OK(err)
 	_, err = w.Export(ctx, w.Call, x.ID)
 	w.Wants(err, wire.KeyNotFound)

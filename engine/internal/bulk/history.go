@@ -21,37 +21,37 @@ import (
 
 // ImportHistory starts a job that imports another system's orders or redemptions as history. It
 // uses the hints Dates, Answers and Map.
-func (e *Bulk) ImportHistory(ctx context.Context, c core.Call, how wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
-	if err := e.mayImportHistory(ctx, &c); err != nil {
+func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
+	if err := b.mayImportHistory(ctx, &c); err != nil {
 		return nil, err
 	}
-	if err := e.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
+	if err := b.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
 		return nil, core.Replication(&c, err)
 	}
-	put, read, learned, err := e.spoolHistory(ctx, &c, how, body)
+	put, read, learned, err := b.spoolHistory(ctx, &c, opts, body)
 	if err != nil {
 		return nil, err
 	}
-	reply, err := e.putJob(ctx, &c, nil, importSaid{Format: jobs.FormatLines, Digest: put.Digest}, nil, put)
-	e.discardUnused(put.Spool, &reply, err)
+	reply, err := b.putJob(ctx, &c, nil, importFingerprint{Format: jobs.FormatLines, Digest: put.Digest}, nil, put)
+	b.discardUnused(put.Spool, &reply, err)
 	if err != nil {
 		return nil, err
 	}
-	e.Jobs.wake()
+	b.Jobs.wake()
 	accepted := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}
 	if !reply.Replayed {
-		read.Notes = append(read.Notes, e.remember(ctx, &c, learned)...)
+		read.Notes = append(read.Notes, b.saveAnswers(ctx, &c, learned)...)
 	}
-	tell(accepted, read)
+	copyReport(accepted, read)
 	return accepted, nil
 }
 
 // TryHistory is a dry run of ImportHistory.
-func (e *Bulk) TryHistory(ctx context.Context, c core.Call, how wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
-	if err := e.mayImportHistory(ctx, &c); err != nil {
+func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.ImportReport, error) {
+	if err := b.mayImportHistory(ctx, &c); err != nil {
 		return nil, err
 	}
-	put, report, _, err := e.spoolHistory(ctx, &c, how, body)
+	put, report, _, err := b.spoolHistory(ctx, &c, opts, body)
 	var refused *wire.Error
 	switch {
 	case errors.As(err, &refused) && refused.Key == wire.KeyInvalidPayload:
@@ -60,26 +60,26 @@ func (e *Bulk) TryHistory(ctx context.Context, c core.Call, how wire.ImportHints
 	case err != nil:
 		return nil, err
 	}
-	defer e.Jobs.Runner.Discard(put.Spool)
-	return e.tryEach(ctx, c, put.Spool, put.Kind, &jobs.ImportParams{Format: jobs.FormatLines}, report)
+	defer b.Jobs.Runner.Discard(put.Spool)
+	return b.dryRunEach(ctx, c, put.Spool, put.Kind, &jobs.ImportParams{Format: jobs.FormatLines}, report)
 }
 
 // mayImportHistory checks permissions up front, because the job runs as the system. The balances
 // scope is needed since rolling back an imported card payment credits the card.
-func (e *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
-	if err := e.offers.MayEdit(ctx, c); err != nil {
+func (b *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
+	if err := b.offers.MayEdit(ctx, c); err != nil {
 		return err
 	}
-	if !offers.GivesFreely(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
+	if !offers.CanGrantValue(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
-	return e.core.CheckWrite(c, catalog.OrdersVersion)
+	return b.core.CheckWrite(c, catalog.OrdersVersion)
 }
 
 // spoolHistory parses an upload and spools its orders. The report is valid even on error; learned
 // holds the answers to save.
-func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHints, body io.Reader) (put *catalog.PutJob, report *wire.ImportReport, learned map[string]wire.ImportAnswer, err error) {
-	r, report, p := e.Jobs.Runner, jobs.NewReport(), offers.ProjectOf(c, e.core.Catalog.View())
+func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportHints, body io.Reader) (put *catalog.PutJob, report *wire.ImportReport, learned map[string]wire.ImportAnswer, err error) {
+	r, report, p := b.Jobs.Runner, jobs.NewReport(), offers.ProjectOf(c, b.core.Catalog.View())
 	report.Format = FormatCSV
 	upload, _, _, err := r.Spool(ctx, body, coupon.UploadBytesMax)
 	if err != nil {
@@ -88,15 +88,15 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHi
 	defer r.Discard(upload)
 	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
 	err = r.ReadTable(ctx, upload, spreadsheet.Options{IsHeader: orders.IsHeader}, func(open func() (*spreadsheet.Table, error)) error {
-		options := orders.Options{Currency: p.Currency, Zone: e.offers.ZoneOf(p, new(catalog.Campaign))}
-		file, saved, err := openOrders(open, options, how, e.memory(c), report)
+		options := orders.Options{Currency: p.Currency, Zone: b.offers.ZoneOf(p, new(catalog.Campaign))}
+		file, saved, err := openOrders(open, options, opts, b.savedAnswers(c), report)
 		learned = saved
-		e.stopAtQuestions(c, report)
+		b.stopAtQuestions(c, report)
 		if len(report.Refused) > 0 {
 			return &spreadsheet.FileError{Message: strings.Join(report.Refused, ". ")}
 		}
 		if err == nil {
-			err = e.spoolOrders(ctx, file, &put.NewJob)
+			err = b.spoolOrders(ctx, file, &put.NewJob)
 			report.Columns, report.Notes = file.Columns(), append(report.Notes, file.Notes()...)
 		}
 		return err
@@ -115,7 +115,7 @@ func (e *Bulk) spoolHistory(ctx context.Context, c *core.Call, how wire.ImportHi
 }
 
 // spoolOrders spools the orders as JSON Lines.
-func (e *Bulk) spoolOrders(ctx context.Context, file *orders.File, job *catalog.NewJob) (err error) {
+func (b *Bulk) spoolOrders(ctx context.Context, file *orders.File, job *catalog.NewJob) (err error) {
 	in, out := io.Pipe()
 	written := make(chan int64)
 	go func() {
@@ -128,7 +128,7 @@ func (e *Bulk) spoolOrders(ctx context.Context, file *orders.File, job *catalog.
 		out.CloseWithError(errors.Join(err, buffer.Flush()))
 		written <- count
 	}()
-	job.Spool, job.Digest, _, err = e.Jobs.Runner.Spool(ctx, in, coupon.UploadBytesMax)
+	job.Spool, job.Digest, _, err = b.Jobs.Runner.Spool(ctx, in, coupon.UploadBytesMax)
 	in.CloseWithError(err) // unblock the writer
 	job.Total = <-written
 	return err

@@ -21,42 +21,42 @@ func openOrders(open func() (*spreadsheet.Table, error), o orders.Options, hints
 	if err != nil {
 		return nil, nil, err
 	}
-	talk := mapping.NewTalk(listOfOrders, rows.Header(), hints.Answers, memory)
-	talk.Map(hints.Map)
-	o.Generic, o.SumLines = talk.Setting("format") != "", talk.Setting("total") == "lines"
+	session := mapping.NewTalk(listOfOrders, rows.Header(), hints.Answers, memory)
+	session.Map(hints.Map)
+	o.Generic, o.SumLines = session.Setting("format") != "", session.Setting("total") == "lines"
 	fields, format := orders.Detect(rows.Header(), o.Generic)
-	how := wire.ImportReading{ImportHints: wire.ImportHints{Dates: hints.Dates}}
-	talk.Bind(fields, nil, &how)
-	rows.Rewrite(talk.Observe)
-	list := mapping.OfOrders(rows.Header(), talk.Fields())
+	opts := wire.ImportReading{ImportHints: wire.ImportHints{Dates: hints.Dates}}
+	session.Bind(fields, nil, &opts)
+	rows.Rewrite(session.Observe)
+	list := mapping.OfOrders(rows.Header(), session.Fields())
 	if err := addRows(rows, &list.Survey); err != nil {
 		return nil, nil, err
 	}
 	if format == "" {
-		list.Ask(talk)
+		list.Ask(session)
 	}
-	talk.Read(&how)
+	session.Read(&opts)
 	rewritten := func() (*spreadsheet.Table, error) {
 		t, err := open()
 		if err == nil {
-			t.Rewrite(mapping.Rewriter(t.Header(), how.Map))
+			t.Rewrite(mapping.Rewriter(t.Header(), opts.Map))
 		}
 		return t, err
 	}
-	for again := true; again; again = err != nil && talk.Doubts(file.Doubts(), &how) {
-		o.Dates, o.Amounts, o.Meanings = how.Dates, how.Amounts, how.Meanings
+	for again := true; again; again = err != nil && session.Doubts(file.Ambiguities(), &opts) {
+		o.Dates, o.Amounts, o.Meanings = opts.Dates, opts.Amounts, opts.Meanings
 		file, err = orders.Open(rewritten, o)
 	}
 	d := mapping.Detection{Settings: file.Settings(), Value: func(_, cell string) string { return file.StatusOf(cell) }}
 	if format != "" {
 		d.Settings["format"] = format
 	}
-	if talk.Setting("total") == "" {
+	if session.Setting("total") == "" {
 		d.Unconfirmed = map[string]string{"@total": "lines"}
 	}
-	jobs.TellQuestions(talk, report)
-	talk.Report(report, d)
-	return file, talk.Learned(), err
+	jobs.TellQuestions(session, report)
+	session.Report(report, d)
+	return file, session.Learned(), err
 }
 
 // addRows skips malformed rows.

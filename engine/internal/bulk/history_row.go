@@ -18,7 +18,7 @@ import (
 // A history row writes the order, then one redemption per code. Each step is idempotent, so
 // resuming or reuploading adds only what is missing.
 
-func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
+func (b *Bulk) historyRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	o := new(orders.Order)
 	if err := json.Unmarshal(row, o); err != nil {
 		return r, core.Fail(c, wire.KeyInvalidPayload, "The order cannot be read: "+err.Error())
@@ -26,16 +26,16 @@ func (e *Bulk) historyRow(c *core.Call, row []byte) (r readRow, err error) {
 	if r.object = o.Number; o.Bad != "" {
 		return r, core.Fail(c, wire.KeyInvalidPayload, o.Bad)
 	}
-	c.Key, r.names = "", named(o.Number)
-	if who := customerOf(o); who != nil {
-		for _, name := range e.offers.SaidNames(nil, offers.ProjectOf(c, e.core.Catalog.View()), who) {
+	c.Key, r.names = "", orderingKey(o.Number)
+	if customer := customerOf(o); customer != nil {
+		for _, name := range b.offers.RequestIdentifiers(nil, offers.ProjectOf(c, b.core.Catalog.View()), customer) {
 			r.names = append(r.names, name.Hash)
 		}
 	}
 	r.do = func(ctx context.Context, c core.Call) error {
-		over, err := e.writePastOrder(ctx, c, o)
+		over, err := b.writeHistoricalOrder(ctx, c, o)
 		if !over && err == nil {
-			err = e.writePastCodes(ctx, c, o)
+			err = b.writeHistoricalCodes(ctx, c, o)
 		}
 		if err == nil && o.TooLong {
 			return core.Fail(&c, wire.KeyInvalidOrder, fmt.Sprintf("The order was imported without its lines, because it has more than %d", coupon.OrderItemsMax))
@@ -52,11 +52,11 @@ func customerOf(o *orders.Order) *wire.Customer {
 	return o.Customer.Customer()
 }
 
-// writePastOrder creates the order. An existing order may have local edits, so only payment or
+// writeHistoricalOrder creates the order. An existing order may have local edits, so only payment or
 // cancellation is applied. It returns true if the order was canceled or exchanged, in which case
 // the file's codes no longer apply.
-func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
-	was, err := e.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), o.Number)
+func (b *Bulk) writeHistoricalOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
+	was, err := b.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, b.core.Catalog.View()), o.Number)
 	if err != nil {
 		return false, err
 	}
@@ -70,36 +70,36 @@ func (e *Bulk) writePastOrder(ctx context.Context, c core.Call, o *orders.Order)
 	case o.Status == wire.OrderCreated, o.Status != wire.OrderCanceled && sale.Counted().Orders > 0:
 		return was.WasChanged(), nil
 	}
-	if _, err = e.offers.PutOrder(ctx, c, req); errors.Is(err, core.ErrTried) {
+	if _, err = b.offers.PutOrder(ctx, c, req); errors.Is(err, core.ErrDryRun) {
 		err = nil
 	}
 	return o.Status == wire.OrderCanceled || was.WasChanged(), err
 }
 
-// writePastCodes records a redemption per known code and lists unknown codes in its error.
-func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *orders.Order) error {
-	var known []pastCode
+// writeHistoricalCodes records a redemption per known code and lists unknown codes in its error.
+func (b *Bulk) writeHistoricalCodes(ctx context.Context, c core.Call, o *orders.Order) error {
+	var known []historicalCode
 	var unknown []string
 	var l shard.Look
 	for _, code := range o.Codes {
-		ref := e.offers.Resolve(offers.ProjectOf(&c, e.core.Catalog.View()), code.Code, nil)
-		switch ref.Look(&l); {
+		ref := b.offers.Resolve(offers.ProjectOf(&c, b.core.Catalog.View()), code.Code, nil)
+		switch ref.Lookup(&l); {
 		case !l.View.Found:
 			unknown = append(unknown, fmt.Sprintf("%q", code.Code))
 		case !l.View.IsGift:
-			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code}, off: code.Took})
+			known = append(known, historicalCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code}, off: code.Amount})
 		case o.Refunded > 0 || o.Unclear && code.Points == 0: // the amount refunded to the card is unknown
 		case l.View.InPoints() && code.Points > 0:
-			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Reward: wire.RewardUse{Points: wire.Some(code.Points)}}})
-		case !l.View.InPoints() && code.Took > 0:
-			known = append(known, pastCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Gift: wire.GiftUse{Credits: wire.Some(code.Took)}}})
+			known = append(known, historicalCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Reward: wire.RewardUse{Points: wire.Some(code.Points)}}})
+		case !l.View.InPoints() && code.Amount > 0:
+			known = append(known, historicalCode{use: wire.Redeemable{Object: wire.ObjectVoucher, ID: code.Code, Gift: wire.GiftUse{Credits: wire.Some(code.Amount)}}})
 		}
 	}
 	order := redeemedOrder(o, known)
-	for i := 0; i < len(known) && !core.Proof(&c.Caller).Tries; i++ {
+	for i := 0; i < len(known) && !core.CallerState(&c.Caller).DryRun; i++ {
 		order.DiscountAmount = wire.Some(min(known[i].off, order.Amount.Value))
 		req := &wire.RedeemRequest{Redeemables: []wire.Redeemable{known[i].use}, Order: &order, Customer: customerOf(o), Past: true, CreatedAt: o.Placed}
-		if err := e.offers.Redeem(ctx, c, req, new(wire.RedeemResponse)); err != nil {
+		if err := b.offers.Redeem(ctx, c, req, new(wire.RedeemResponse)); err != nil {
 			return err
 		}
 	}
@@ -110,14 +110,14 @@ func (e *Bulk) writePastCodes(ctx context.Context, c core.Call, o *orders.Order)
 		". To count its use, import the code and upload the file again")
 }
 
-type pastCode struct {
+type historicalCode struct {
 	use wire.Redeemable
 	off int64 // discount amount
 }
 
 // redeemedOrder returns the order from which returns are computed. It subtracts other discounts,
 // cards and refunds, so the refundable amount never exceeds the customer's net payment.
-func redeemedOrder(o *orders.Order, known []pastCode) wire.Order {
+func redeemedOrder(o *orders.Order, known []historicalCode) wire.Order {
 	order := wire.Order{SourceID: o.Number, Currency: o.Currency, Amount: wire.Some[int64](0)}
 	if o.Unclear {
 		return order
@@ -125,7 +125,7 @@ func redeemedOrder(o *orders.Order, known []pastCode) wire.Order {
 	amount := o.Amount - o.Discount - o.Refunded
 	for _, code := range o.Codes {
 		if code.Card {
-			amount -= code.Took
+			amount -= code.Amount
 		}
 	}
 	for _, code := range known {

@@ -79,12 +79,12 @@ func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 			t.Fatal(got)
 		}
 		w.reopen()
-		w.Refused("ONCE", byMail("ann"), wire.KeyQuantityExceeded)
+		w.Declined("ONCE", byMail("ann"), wire.KeyQuantityExceeded)
 		if len(w.Core.Shards) == 1 { // with several logs an address leads to guests only
-			w.Refused("ONCE", `,"customer":{"source_id":"ann"}`+order50, wire.KeyQuantityExceeded)
+			w.Declined("ONCE", `,"customer":{"source_id":"ann"}`+order50, wire.KeyQuantityExceeded)
 		}
 		for _, name := range []string{"ann", "bob", "dan"} {
-			w.Refused("FIRST", byMail(name), wire.KeyCustomerRulesViolated)
+			w.Declined("FIRST", byMail(name), wire.KeyCustomerRulesViolated)
 		}
 		w.Redeem("FIRST", byMail("cem"))
 		w.Redeem("ONCE", byMail("cem"))
@@ -99,7 +99,7 @@ func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 		if got := w.history(file); len(got) != 2 {
 			t.Fatal(got)
 		}
-		w.Refused("LATER", byMail("dan"), wire.KeyQuantityExceeded)
+		w.Declined("LATER", byMail("dan"), wire.KeyQuantityExceeded)
 		if first, second, fourth := w.pastOrder("1"), w.pastOrder("2"), w.pastOrder("4"); len(first.Redemptions) != 1 || second.Status != wire.OrderCanceled || fourth.Amount != 700 {
 			t.Errorf("%s\n%s\n%s", jsonOf(t, first), jsonOf(t, second), jsonOf(t, fourth))
 		}
@@ -109,10 +109,10 @@ func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 // Without it a later export cannot say that an order was paid or cancelled in the old system meanwhile.
 func TestALaterExportMovesTheStatusOn(t *testing.T) {
 	w := newWorld(t, 1)
-	f := func(said, want string) {
+	f := func(input, want string) {
 		t.Helper()
-		if rejects := w.history(wooHeader + "1,2025-03-01 09:00:00," + said + ",0,5.00,ann@x.example,,,,,\n"); rejects != nil || w.pastOrder("1").Status != want {
-			t.Errorf("after %s it is %s: %v", said, w.pastOrder("1").Status, rejects)
+		if rejects := w.history(wooHeader + "1,2025-03-01 09:00:00," + input + ",0,5.00,ann@x.example,,,,,\n"); rejects != nil || w.pastOrder("1").Status != want {
+			t.Errorf("after %s it is %s: %v", input, w.pastOrder("1").Status, rejects)
 		}
 	}
 	f("on-hold", wire.OrderCreated)
@@ -165,7 +165,7 @@ func TestAnImportedOrderRefundsWhatWasPaid(t *testing.T) {
 		t.Errorf("an order whose discount nobody knows refunds %d", got)
 	}
 	w.Ledger("CARD", 2100)
-	w.Refused("TEN", `,"customer":{"source_id":"fay"}`+order50, wire.KeyQuantityExceeded)
+	w.Declined("TEN", `,"customer":{"source_id":"fay"}`+order50, wire.KeyQuantityExceeded)
 }
 
 // Without it an exchange of an old order refunds money that nobody has paid, or the file that is sent again undoes it.
@@ -212,7 +212,7 @@ func TestAnImportedOrderIsExchanged(t *testing.T) {
 	if got, err := w.refund("one", `{"items":[{"source_id":"shirt","quantity":2}],"rest":true}`); got != 4090 || err != nil {
 		t.Errorf("the rest refunds %d: %v", got, err)
 	}
-	w.Refused("TEN", byMail("a"), wire.KeyQuantityExceeded)
+	w.Declined("TEN", byMail("a"), wire.KeyQuantityExceeded)
 }
 
 // Without it a cancelled old order keeps its code and the money of its card, or gives them back twice.
@@ -234,7 +234,7 @@ func TestAnImportedOrderIsCancelled(t *testing.T) {
 }
 
 // Without it somebody who may not give money says by a file that a card has paid, or a file that is no export makes a job.
-func TestWhatHistoryIsRefused(t *testing.T) {
+func TestInvalidHistoryIsRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	support := w.Call
 	support.Caller.Staff = staff.Support

@@ -10,7 +10,7 @@ import (
 
 // Without it a client whose JSON library writes the fields of a map in any order gets a
 // conflict for its own retry, and does not learn which job has its codes.
-func TestAnImportIsKnownByWhatItSays(t *testing.T) {
+func TestImportFingerprintUsesContent(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("Offers", "", "")
 	const first = `[{"code":"A1","metadata":{"a":1,"b":{"c":2,"d":"é"}},"active":true},{"code":"A2"}]`

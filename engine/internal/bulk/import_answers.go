@@ -28,16 +28,16 @@ const (
 )
 
 // ImportAnswers lists the project's saved import answers.
-func (e *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.ImportAnswer], error) {
-	return offers.ListDocuments(ctx, e.offers, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
+func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.ImportAnswer], error) {
+	return offers.ListDocuments(ctx, b.offers, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
 		answer, _ := answerOf(d) // the ID suffices to delete an unreadable answer
 		return answer
 	})
 }
 
 // DeleteImportAnswer deletes a saved answer, so the next import raises the question again.
-func (e *Bulk) DeleteImportAnswer(ctx context.Context, c core.Call, id string) error {
-	return e.core.DeleteDocument(ctx, &c, answerKind, id)
+func (b *Bulk) DeleteImportAnswer(ctx context.Context, c core.Call, id string) error {
+	return b.core.DeleteDocument(ctx, &c, answerKind, id)
 }
 
 func answerOf(d *catalog.Document) (a wire.ImportAnswer, err error) {
@@ -46,10 +46,10 @@ func answerOf(d *catalog.Document) (a wire.ImportAnswer, err error) {
 	return a, err
 }
 
-// memory returns the project's answers by key, skipping those written by a newer version.
-func (e *Bulk) memory(c *core.Call) map[string]wire.ImportAnswer {
+// savedAnswers returns the project's answers by key, skipping those written by a newer version.
+func (b *Bulk) savedAnswers(c *core.Call) map[string]wire.ImportAnswer {
 	all := map[string]wire.ImportAnswer{}
-	e.core.Catalog.View().EachDocument(c.Caller.Project, answerKind.Kind, func(d *catalog.Document) {
+	b.core.Catalog.View().EachDocument(c.Caller.Project, answerKind.Kind, func(d *catalog.Document) {
 		if answer, err := answerOf(d); err == nil {
 			all[d.Key] = answer
 		}
@@ -57,12 +57,12 @@ func (e *Bulk) memory(c *core.Call) map[string]wire.ImportAnswer {
 	return all
 }
 
-// remember reports failures as notes, because the job has already started.
-func (e *Bulk) remember(ctx context.Context, c *core.Call, learned map[string]wire.ImportAnswer) (notes []string) {
+// saveAnswers reports failures as notes, because the job has already started.
+func (b *Bulk) saveAnswers(ctx context.Context, c *core.Call, learned map[string]wire.ImportAnswer) (notes []string) {
 	if len(learned) == 0 {
 		return nil
 	}
-	own, known := core.Call{Caller: c.Caller, RequestID: c.RequestID}, e.memory(c)
+	own, known := core.Call{Caller: c.Caller, RequestID: c.RequestID}, b.savedAnswers(c)
 	for _, key := range slices.Sorted(maps.Keys(learned)) {
 		answer := learned[key]
 		was, is := known[key]
@@ -72,9 +72,9 @@ func (e *Bulk) remember(ctx context.Context, c *core.Call, learned map[string]wi
 		if known[key] = answer; is && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&was, &answer) {
 			continue // the other two kinds are rewritten, since the newest wins
 		}
-		put := offers.Upsert{Key: key, Said: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
-		if _, err := e.offers.UpsertDocument(ctx, &own, answerKind, put); err != nil {
-			e.core.Log.Warn("failed to save import answers", "error", err)
+		put := offers.Upsert{Key: key, Request: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
+		if _, err := b.offers.UpsertDocument(ctx, &own, answerKind, put); err != nil {
+			b.core.Log.Warn("failed to save import answers", "error", err)
 			return []string{"the answers were not saved, so the next import will ask again"}
 		}
 	}
@@ -86,23 +86,23 @@ func sameAnswer(a, b *wire.ImportAnswer) bool {
 }
 
 // stopAtQuestions refuses a file with open questions where the project says so.
-func (e *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
+func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 	var open []string
 	for _, q := range r.Questions {
 		if q.Stops {
 			open = append(open, q.ID)
 		}
 	}
-	if open != nil && offers.ProjectOf(c, e.core.Catalog.View()).QuestionsStop {
+	if open != nil && offers.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
 		r.Refused = append(r.Refused, "this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
 	}
 }
 
 // withQuestions stores open questions in p if all nodes support them. It fails if p has answers
 // that they do not support.
-func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
+func (b *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportParams, open []wire.ImportQuestion) error {
 	if p.Reading != nil && len(p.Reading.Map) > 0 {
-		if err := e.core.RequireVersion(ctx, c, catalog.Format4); err != nil {
+		if err := b.core.RequireVersion(ctx, c, catalog.Format4); err != nil {
 			return core.Replication(c, err)
 		}
 	}
@@ -110,7 +110,7 @@ func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	if len(open)+len(p.There) == 0 && p.File == nil && !answered {
 		return nil
 	}
-	switch err := e.core.RequireVersion(ctx, c, answersSince); {
+	switch err := b.core.RequireVersion(ctx, c, answersSince); {
 	case err == nil:
 		file, corrected := p.File, p.Corrected
 		p.File, p.Corrected = nil, nil // questions have priority for the space
@@ -125,7 +125,7 @@ func (e *Bulk) withQuestions(ctx context.Context, c *core.Call, p *jobs.ImportPa
 	return nil
 }
 
-func tell(to *wire.Accepted, r *wire.ImportReport) {
+func copyReport(to *wire.Accepted, r *wire.ImportReport) {
 	if len(r.MetadataColumns) > 0 {
 		to.MetadataColumns = &r.MetadataColumns
 	}

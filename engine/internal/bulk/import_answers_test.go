@@ -31,10 +31,10 @@ func (w *world) answersTo(kind, file string, texts ...string) (answers string) {
 		}
 		q := r.Questions[0]
 		answers += "-" + q.ID
-		for one := range strings.SplitSeq(text, "+") {
-			at := slices.IndexFunc(q.Answers, func(a wire.ImportChoice) bool { return strings.HasPrefix(a.Text, one) })
+		for item := range strings.SplitSeq(text, "+") {
+			at := slices.IndexFunc(q.Answers, func(a wire.ImportChoice) bool { return strings.HasPrefix(a.Text, item) })
 			if at < 0 {
-				w.Fatalf("no answer %q: %+v", one, q)
+				w.Fatalf("no answer %q: %+v", item, q)
 			}
 			answers += q.Answers[at].ID
 		}
@@ -78,7 +78,7 @@ func (w *world) hasAll(v any, parts ...string) {
 }
 
 // Without this unsold stock, used codes and replaced cards pay, or an answer does something else than it says.
-func TestAnswersMakeCodesWorthWhatTheListSays(t *testing.T) {
+func TestAnswersPreserveCodeValues(t *testing.T) {
 	w := newWorld(t, 1)
 	const on, off = `"active":true`, `"active":false`
 	f := func(file, answers string, want map[string][]string) {
@@ -114,14 +114,14 @@ func TestAnswersMakeCodesWorthWhatTheListSays(t *testing.T) {
 	f("Card number,Balance,Note\nREM-3,30.50,family\nREM-4,20.50,\n", "treat them as notes", codes{"REM-3": {on, "family"}, "REM-4": {on}})
 	f("Card number,Balance,Kz\nKZ-1,5.50,A\nKZ-2,5.50,A\nKZ-3,5.50,S\n", "A", codes{"KZ-1": {on}, "KZ-3": {off}})
 
-	w.Refused("CL-1", order50+`,"customer":{"email":"bob@shop.example"}`, wire.KeyCustomerRulesViolated)
+	w.Declined("CL-1", order50+`,"customer":{"email":"bob@shop.example"}`, wire.KeyCustomerRulesViolated)
 	w.Redeem("CL-1", order50+`,"customer":{"email":"ann@shop.example"}`)
 	w.Wants(func() error { _, err := w.Try("", "STOCK-1", order50); return err }(), wire.KeyVoucherDisabled)
 	w.Wants(func() error { _, err := w.Try("", "11", order50); return err }(), wire.KeyNotFound)
 }
 
 // Without this an answer does not say what follows from it, or says the money of a first reading in the wrong unit.
-func TestAnAnswerSaysWhatItConcerns(t *testing.T) {
+func TestAnswerShowsAffectedCodes(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card number,Balance,Sold\nA-1,12.50,yes\nA-2,50.00,no\nA-3,20,Yes\n"
 	q := w.dry("", file, "").Questions[0]
@@ -179,7 +179,7 @@ func TestAnswersAreRememberedWithTheProject(t *testing.T) {
 }
 
 // Without this a program's nightly list is refused for a new column, or passes though the project says otherwise.
-func TestOpenQuestionsStopAnImportWhereTheProjectSaysSo(t *testing.T) {
+func TestOpenQuestionsBlockImportIfConfigured(t *testing.T) {
 	w := newWorld(t, 1)
 	night := func(file string) *wire.AsyncAction {
 		t.Helper()
@@ -282,7 +282,7 @@ func TestQuestionsShowWhatMatters(t *testing.T) {
 }
 
 // Without this a slip of the fingers passes for an answer. A question about a column may have all letters.
-func TestALetterThatTheQuestionLacksIsRefused(t *testing.T) {
+func TestUnknownChoiceIsRejected(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Discount\nB-1,5%\n"
 	w.hasAll(w.dry("", file, w.dry("", file, "").Questions[0].ID+"z").Refused, "belong to other questions")

@@ -17,62 +17,62 @@ import (
 // log entry that starts the import, from the file's terms or from what their codes share.
 
 type campaignPlan struct {
-	shown   []wire.ImportCampaign
-	create  []catalog.CreateCampaign
-	rules   [][]wire.ValidationRuleCreate // parallel to create
-	notes   []string
-	refused []string
+	shown    []wire.ImportCampaign
+	create   []catalog.CreateCampaign
+	rules    [][]wire.ValidationRuleCreate // parallel to create
+	notes    []string
+	rejected []string
 }
 
 // planCampaigns is read-only. An exported file must include the terms of each missing campaign.
-func (e *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported bool) *campaignPlan {
-	v, plan := e.core.Catalog.View(), new(campaignPlan)
+func (b *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported bool) *campaignPlan {
+	v, plan := b.core.Catalog.View(), new(campaignPlan)
 	p := offers.ProjectOf(c, v)
 	size, last := 0, "" // last is the first campaign that does not fit
 	for _, f := range found {
-		shown := wire.ImportCampaign{Name: f.Name, Codes: f.Codes}
-		refuse := func(text string) { plan.refused = append(plan.refused, "the campaign "+f.Name+" "+text) }
-		existing, there := v.CampaignByRef(p.Ordinal, f.Name)
+		rendered := wire.ImportCampaign{Name: f.Name, Codes: f.Codes}
+		refuse := func(text string) { plan.rejected = append(plan.rejected, "the campaign "+f.Name+" "+text) }
+		existing, exists := v.CampaignByRef(p.Ordinal, f.Name)
 		switch {
 		case f.Wrong != "":
 			refuse("has conflicting rows: " + f.Wrong)
-		case there:
-			shown.ID = existing.ID
-			if no := e.unfit(v, existing, f); no != "" {
+		case exists:
+			rendered.ID = existing.ID
+			if no := b.campaignConflict(v, existing, f); no != "" {
 				refuse(no)
 			}
-			plan.notes = append(plan.notes, e.closedNote(existing)...)
+			plan.notes = append(plan.notes, b.closedNote(existing)...)
 		case exported && f.Text == "":
 			refuse("cannot be recreated: the row with its terms is missing. To derive the terms from its codes, use --drop 'Campaign Terms'")
 		default:
-			said, err := e.sayCampaign(c, f)
+			input, err := b.campaignRequest(c, f)
 			if err != nil {
 				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
-			body, err := e.offers.CompileCampaign(c, p, &said.Campaign)
+			body, err := b.offers.CompileCampaign(c, p, &input.Campaign)
 			if err != nil {
 				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
-			shown.Create = &said.Campaign
+			rendered.Create = &input.Campaign
 			if size += len(f.Text); last == "" && (len(plan.create) == catalog.JobCampaignsMax || size > catalog.CommandBytesMax/2) {
 				last = f.Name
 			}
-			plan.create, plan.rules = append(plan.create, *body), append(plan.rules, said.Rules)
-			plan.notes = append(plan.notes, e.madeNotes(body, said)...)
+			plan.create, plan.rules = append(plan.create, *body), append(plan.rules, input.Rules)
+			plan.notes = append(plan.notes, b.newCampaignNotes(body, input)...)
 		}
-		plan.shown = append(plan.shown, shown)
+		plan.shown = append(plan.shown, rendered)
 	}
 	if last != "" {
-		plan.refused = append(plan.refused, fmt.Sprintf("the file has %d new campaigns, but an import creates at most %d (fewer if their terms are large). First "+
+		plan.rejected = append(plan.rejected, fmt.Sprintf("the file has %d new campaigns, but an import creates at most %d (fewer if their terms are large). First "+
 			"import the rows above the first code of the campaign %s as a separate file, then this file; existing codes are skipped", len(plan.create), catalog.JobCampaignsMax, last))
 	}
 	return plan
 }
 
-// unfit returns why campaign cannot accept the codes, or "".
-func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.CampaignFound) string {
+// campaignConflict returns why campaign cannot accept the codes, or "".
+func (b *Bulk) campaignConflict(v catalog.View, campaign *catalog.Campaign, f *jobs.CampaignFound) string {
 	const other = ". Use a different name in the file to create a new campaign"
 	kind := f.Alike.Voucher.Type
 	switch {
@@ -86,7 +86,7 @@ func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.Campaig
 		return ""
 	}
 	was := new(campaignCopy)
-	is, err := e.copyCampaign(v, campaign)
+	is, err := b.copyCampaign(v, campaign)
 	if err == nil {
 		err = wire.Decode([]byte(f.Text), was)
 	}
@@ -99,8 +99,8 @@ func (e *Bulk) unfit(v catalog.View, campaign *catalog.Campaign, f *jobs.Campaig
 	return ""
 }
 
-func (e *Bulk) sayCampaign(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, error) {
-	said := &campaignCopy{Campaign: f.Alike}
+func (b *Bulk) campaignRequest(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, error) {
+	input := &campaignCopy{Campaign: f.Alike}
 	if f.Text == "" {
 		if coupon.HasIDForm(coupon.PrefixCampaign, f.Name) {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "", "it is referenced by an ID from another server: use its name in the file")
@@ -108,37 +108,37 @@ func (e *Bulk) sayCampaign(c *core.Call, f *jobs.CampaignFound) (*campaignCopy, 
 		if f.Silent != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "", "the file has no value for "+f.Silent+", and the campaign does not exist. Create it first, or give each code a value")
 		}
-		return said, e.sayRules(c, f, said)
+		return input, b.hoistRules(c, f, input)
 	}
-	said.Campaign = wire.CampaignCreate{}
-	if err := wire.Decode([]byte(f.Text), said); err != nil {
+	input.Campaign = wire.CampaignCreate{}
+	if err := wire.Decode([]byte(f.Text), input); err != nil {
 		return nil, err
 	}
-	if home := offers.ProjectOf(c, e.core.Catalog.View()).Currency; said.Currency != "" && said.Currency != home {
-		if said.hasMoney() {
-			return nil, core.Field(c, wire.KeyInvalidPayload, "", "its limits or rules have amounts in "+said.Currency+", but the project currency is "+home+": create the campaign first, with amounts in "+home)
+	if home := offers.ProjectOf(c, b.core.Catalog.View()).Currency; input.Currency != "" && input.Currency != home {
+		if input.hasMoney() {
+			return nil, core.Field(c, wire.KeyInvalidPayload, "", "its limits or rules have amounts in "+input.Currency+", but the project currency is "+home+": create the campaign first, with amounts in "+home)
 		}
-		said.discountIsIn(said.Currency)
+		input.setDefaultCurrency(input.Currency)
 	}
-	if len(said.Rules) > catalog.CampaignRulesMax {
+	if len(input.Rules) > catalog.CampaignRulesMax {
 		return nil, offers.TooManyRules(c)
 	}
-	for i := range said.Rules {
-		if _, err := offers.EncodeRule(c, definitionOf(&said.Rules[i])); err != nil {
+	for i := range input.Rules {
+		if _, err := offers.EncodeRule(c, definitionOf(&input.Rules[i])); err != nil {
 			return nil, err
 		}
 	}
-	said.Campaign.Name, said.Campaign.VouchersCount = f.Name, wire.Opt[int64]{}
-	return said, nil
+	input.Campaign.Name, input.Campaign.VouchersCount = f.Name, wire.Opt[int64]{}
+	return input, nil
 }
 
-// sayRules moves rules shared by all codes to their campaign.
-func (e *Bulk) sayRules(c *core.Call, f *jobs.CampaignFound, said *campaignCopy) error {
-	v := e.core.Catalog.View()
+// hoistRules moves rules shared by all codes to their campaign.
+func (b *Bulk) hoistRules(c *core.Call, f *jobs.CampaignFound, input *campaignCopy) error {
+	v := b.core.Catalog.View()
 	for _, id := range f.Rules {
 		// otherwise each row is rejected
 		if rule, ok := v.ValidationRuleByID(c.Caller.Project, id); ok {
-			said.Rules = append(said.Rules, *offers.CopyRule(rule))
+			input.Rules = append(input.Rules, *offers.CopyRule(rule))
 		}
 	}
 	if f.Conditions.Empty() {
@@ -148,26 +148,26 @@ func (e *Bulk) sayRules(c *core.Call, f *jobs.CampaignFound, said *campaignCopy)
 	if err != nil {
 		return err
 	}
-	said.Rules = append(said.Rules, *rule)
+	input.Rules = append(input.Rules, *rule)
 	return nil
 }
 
-func (e *Bulk) madeNotes(m *catalog.CreateCampaign, said *campaignCopy) (notes []string) {
+func (b *Bulk) newCampaignNotes(m *catalog.CreateCampaign, input *campaignCopy) (notes []string) {
 	if len(m.Limits) > 0 {
 		notes = append(notes, "the limits of the campaign "+m.Name+" start from zero: the file does not include past usage")
 	}
 	switch {
-	case m.Voucher.Type == wire.VoucherLoyalty && len(said.Earning) > 0:
+	case m.Voucher.Type == wire.VoucherLoyalty && len(input.Earning) > 0:
 		notes = append(notes, "the campaign "+m.Name+" is created with its earning rules; the file does not include tiers or rewards")
 	case m.Voucher.Type == wire.VoucherLoyalty:
 		notes = append(notes, "the campaign "+m.Name+" is created without earning rules, tiers and rewards, which the file does not include")
 	}
-	return append(notes, e.closedNote(&catalog.Campaign{Name: m.Name, Start: m.Start, End: m.End, Active: !m.Inactive && !m.Draft})...)
+	return append(notes, b.closedNote(&catalog.Campaign{Name: m.Name, Start: m.Start, End: m.End, Active: !m.Inactive && !m.Draft})...)
 }
 
 // closedNote warns of an expired or disabled campaign.
-func (e *Bulk) closedNote(campaign *catalog.Campaign) []string {
-	now := e.core.Clock.UnixMilli()
+func (b *Bulk) closedNote(campaign *catalog.Campaign) []string {
+	now := b.core.Clock.UnixMilli()
 	switch name := "the campaign " + campaign.Name; {
 	case campaign.End != 0 && campaign.End <= now:
 		return []string{name + " ended on " + coupon.FormatInstant(campaign.End) + ": its codes cannot be redeemed until you extend it"}
@@ -177,21 +177,21 @@ func (e *Bulk) closedNote(campaign *catalog.Campaign) []string {
 	return nil
 }
 
-func (e *Bulk) makeRules(ctx context.Context, c *core.Call, plan *campaignPlan) error {
+func (b *Bulk) ensureRules(ctx context.Context, c *core.Call, plan *campaignPlan) error {
 	for i, rules := range plan.rules {
 		for n := range rules {
-			id, err := e.sameRule(ctx, c, &rules[n])
+			id, err := b.ensureRule(ctx, c, &rules[n])
 			if err != nil {
 				return err
 			}
-			made, ok := e.core.Catalog.View().ValidationRuleByID(c.Caller.Project, id)
+			created, ok := b.core.Catalog.View().ValidationRuleByID(c.Caller.Project, id)
 			switch {
 			case !ok:
 				return core.Missing(c, "validation rule", id)
 			case n == 0:
-				plan.create[i].Rule = made.Ordinal
+				plan.create[i].Rule = created.Ordinal
 			default:
-				plan.create[i].MoreRules = append(plan.create[i].MoreRules, made.Ordinal)
+				plan.create[i].MoreRules = append(plan.create[i].MoreRules, created.Ordinal)
 			}
 		}
 	}
@@ -202,15 +202,15 @@ func definitionOf(req *wire.ValidationRuleCreate) *offers.RuleDefinition {
 	return &offers.RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType}
 }
 
-// sameRule returns the ID of an identical rule, creating one if needed.
-func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) (id string, err error) {
-	text, err := e.offers.DefineRule(ctx, c, req)
+// ensureRule returns the ID of an identical rule, creating one if needed.
+func (b *Bulk) ensureRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) (id string, err error) {
+	text, err := b.offers.DefineRule(ctx, c, req)
 	if err != nil {
 		return "", err
 	}
-	e.Jobs.rules.Lock() // prevents concurrent duplicates
-	defer e.Jobs.rules.Unlock()
-	e.core.Catalog.View().EachValidationRule(c.Caller.Project, func(r *catalog.ValidationRule) {
+	b.Jobs.rules.Lock() // prevents concurrent duplicates
+	defer b.Jobs.rules.Unlock()
+	b.core.Catalog.View().EachValidationRule(c.Caller.Project, func(r *catalog.ValidationRule) {
 		if bytes.Equal(r.Definition, text) {
 			id = r.ID
 		}
@@ -218,46 +218,46 @@ func (e *Bulk) sameRule(ctx context.Context, c *core.Call, req *wire.ValidationR
 	if id != "" {
 		return id, nil
 	}
-	quiet := *c
-	quiet.Key = "" // the idempotency key belongs to the import
-	made, err := e.offers.CreateValidationRule(ctx, quiet, req)
+	unkeyed := *c
+	unkeyed.Key = "" // the idempotency key belongs to the import
+	created, err := b.offers.CreateValidationRule(ctx, unkeyed, req)
 	if err != nil {
 		return "", err
 	}
-	return made.ID, nil
+	return created.ID, nil
 }
 
-// campaignToBe returns the existing target campaign, or a preview of the new one.
-func (e *Bulk) campaignToBe(ctx context.Context, c *core.Call, req *wire.CampaignCreate) (*catalog.Campaign, error) {
+// targetCampaign returns the existing target campaign, or a preview of the new one.
+func (b *Bulk) targetCampaign(ctx context.Context, c *core.Call, req *wire.CampaignCreate) (*catalog.Campaign, error) {
 	if req.VouchersCount.Or(0) != 0 {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign.vouchers_count", "is only for generated codes. Create the campaign first, then import the file into it")
 	}
-	found, err := e.offers.FindCampaign(ctx, c, req.Name, core.RoleUser)
+	found, err := b.offers.FindCampaign(ctx, c, req.Name, core.RoleUser)
 	switch {
 	case err == nil && offers.IsPromotion(found) || req.CampaignType == wire.CampaignPromotion:
-		return nil, offers.NoVouchers(c)
+		return nil, offers.ErrPromotionHasNoCodes(c)
 	case err == nil || !core.IsKey(err, wire.KeyNotFound):
 		return found, err
 	}
-	said := *req // copy: dates are resolved at creation
-	body, err := e.offers.CompileCampaign(c, offers.ProjectOf(c, e.core.Catalog.View()), &said)
+	input := *req // copy: dates are resolved at creation
+	body, err := b.offers.CompileCampaign(c, offers.ProjectOf(c, b.core.Catalog.View()), &input)
 	if err == nil {
-		err = e.offers.RuleOfNew(ctx, c, req, body)
+		err = b.offers.ResolveCampaignRule(ctx, c, req, body)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return asMade(body), nil
+	return previewCampaign(body), nil
 }
 
-func asMade(body *catalog.CreateCampaign) *catalog.Campaign {
+func previewCampaign(body *catalog.CreateCampaign) *catalog.Campaign {
 	return &catalog.Campaign{Name: body.Name, Start: body.Start, End: body.End, Active: !body.Inactive && !body.Draft, Voucher: body.Voucher,
 		TimeZone: body.TimeZone, Schedule: body.Schedule, Category: body.Category}
 }
 
 // campaignOfRow returns the row's campaign, or a placeholder if it does not exist yet.
-func (e *Bulk) campaignOfRow(p *catalog.Project, row *wire.VoucherImport) *catalog.Campaign {
-	if found, ok := e.core.Catalog.View().CampaignByRef(p.Ordinal, row.Campaign); ok {
+func (b *Bulk) campaignOfRow(p *catalog.Project, row *wire.VoucherImport) *catalog.Campaign {
+	if found, ok := b.core.Catalog.View().CampaignByRef(p.Ordinal, row.Campaign); ok {
 		return found
 	}
 	to := &catalog.Campaign{Name: row.Campaign, Voucher: catalog.VoucherSpec{Type: offers.VoucherKind(nil, row), Quantity: catalog.Unlimited, Currency: p.Currency}}

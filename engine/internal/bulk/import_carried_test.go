@@ -121,14 +121,14 @@ func TestCodesMoveToAnotherServerAsTheyAre(t *testing.T) {
 			t.Fatalf("%s\n%s", got, moved)
 		}
 		_, got := other.tableOf("")
-		made := campaignsIn(got)
+		created := campaignsIn(got)
 		for i := range want {
 			if !slices.Equal(got[i], want[i]) {
 				t.Errorf("exported\n%q\ncame back as\n%q", want[i], got[i])
 			}
 		}
-		if !maps.Equal(made, campaigns) {
-			t.Errorf("campaigns\n%q\ncame back as\n%q", campaigns, made)
+		if !maps.Equal(created, campaigns) {
+			t.Errorf("campaigns\n%q\ncame back as\n%q", campaigns, created)
 		}
 	}
 	w.movesAsList(t)
@@ -151,12 +151,12 @@ func (w *world) fillShop(rng *rand.Rand) {
 	w.Campaign(`{"name":"cards","category":"=money","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Campaign(`{"name":"points","campaign_type":"LOYALTY_PROGRAM","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}}`)
 	people := []string{`{"source_id":"=ann"}`, `{"email":"bert@example.com"}`, `{"phone":"+49 151 555"}`, `{"source_id":"007"}`}
-	says := []string{`"active":true`, `"redemption":{"quantity":null}`, `"redemption":{"quantity":9,"per_customer":1}`, `"validity_day_of_week":[0,1,2,3,4,5,6]`,
+	terms := []string{`"active":true`, `"redemption":{"quantity":null}`, `"redemption":{"quantity":9,"per_customer":1}`, `"validity_day_of_week":[0,1,2,3,4,5,6]`,
 		`"redemption":{"quantity":3},"active":false,"category":"=1+1","metadata":{"a":"b;c","n":1.5}`, `"additional_info":"Grüße, \"x\"\n12.5","start_date":"2001-01-01T10:00:00Z"`}
 	for k, campaign := range []string{"offers", "cards", "points", ""} {
 		for i := range 15 {
-			who := people[rng.IntN(len(people))]
-			more := append([]string{`"holder":` + who + `,"expiration_date":"2197-01-01T10:00:00Z"`}, says...)[rng.IntN(len(says)+1)]
+			customer := people[rng.IntN(len(people))]
+			more := append([]string{`"holder":` + customer + `,"expiration_date":"2197-01-01T10:00:00Z"`}, terms...)[rng.IntN(len(terms)+1)]
 			body := gives[campaign][rng.IntN(len(gives[campaign]))]
 			body = strings.Replace(body[:len(body)-1]+","+more+"}", "{,", "{", 1)
 			code := []string{fmt.Sprintf("%s%d-%d", campaign, i, rng.IntN(1000)), fmt.Sprintf("00%d%d%d", k, 10+i, 100+rng.IntN(900)), fmt.Sprintf("MAR-%d%d", k, 10+i)}[rng.IntN(3)]

@@ -15,25 +15,25 @@ import (
 
 // planCollections returns the referenced collections that must be created, and notes them in the
 // report.
-func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.ProductCategory {
+func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.ProductCategory {
 	r := found.Report
 	if len(found.Collections) > wire.CollectionsNamedMax {
 		r.Refused = append(r.Refused, fmt.Sprintf("the rows reference more than %d collections: check whether the column contains products", wire.CollectionsNamedMax))
 		return nil
 	}
 	missing := slices.DeleteFunc(slices.Clone(found.Collections), func(name string) bool {
-		_, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCollection, name)
-		return there
+		_, exists := b.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCollection, name)
+		return exists
 	})
 	if len(missing) == 0 {
 		return nil
 	}
-	plan := e.offers.ProductCategories(c.Caller.Project, missing)
-	for _, one := range plan {
-		note := fmt.Sprintf("the import creates the collection %s, with the products that have this value in %s: %d so far", one.Name, strings.Join(one.Keys, ", "), one.Products)
-		if one.Products == 0 {
+	plan := b.offers.ProductCategories(c.Caller.Project, missing)
+	for _, item := range plan {
+		note := fmt.Sprintf("the import creates the collection %s, with the products that have this value in %s: %d so far", item.Name, strings.Join(item.Keys, ", "), item.Products)
+		if item.Products == 0 {
 			note = fmt.Sprintf("the import creates the collection %s, which has no products yet. Import "+
-				"products with this name in a category column, or send it as category in order item metadata", one.Name)
+				"products with this name in a category column, or send it as category in order item metadata", item.Name)
 		}
 		r.Notes = append(r.Notes, note)
 	}
@@ -41,9 +41,9 @@ func (e *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.Produ
 }
 
 // planSegments is planCollections for segments.
-func (e *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.SegmentCreate) {
+func (b *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.SegmentCreate) {
 	for _, name := range found.Segments {
-		if _, there := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentSegment, name); !there {
+		if _, exists := b.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentSegment, name); !exists {
 			plan = append(plan, offers.SegmentOfGroup(name))
 			found.Report.Notes = append(found.Report.Notes,
 				fmt.Sprintf("the import creates the segment %s, with the customers that have this name in a group column or as group in their metadata", name))
@@ -52,17 +52,17 @@ func (e *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.Segm
 	return plan
 }
 
-// makeSets creates the planned collections and segments, tolerating concurrent creation.
-func (e *Bulk) makeSets(ctx context.Context, c *core.Call, i *fileImport) error {
-	quiet := *c
-	quiet.Key = "" // the idempotency key belongs to the import
+// createSets creates the planned collections and segments, tolerating concurrent creation.
+func (b *Bulk) createSets(ctx context.Context, c *core.Call, i *fileImport) error {
+	unkeyed := *c
+	unkeyed.Key = "" // the idempotency key belongs to the import
 	for n := range i.collections {
-		if _, err := e.offers.CreateProductCollection(ctx, quiet, &i.collections[n].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+		if _, err := b.offers.CreateProductCollection(ctx, unkeyed, &i.collections[n].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 			return err
 		}
 	}
 	for n := range i.segments {
-		if _, err := e.offers.CreateSegment(ctx, quiet, &i.segments[n]); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+		if _, err := b.offers.CreateSegment(ctx, unkeyed, &i.segments[n]); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 			return err
 		}
 	}

@@ -28,7 +28,7 @@ func (w *world) question(r *wire.ImportReport, kind string) wire.ImportQuestion 
 }
 
 // Without this somebody answers without knowing what the shop will owe, or reads a sum in a unit that nobody has chosen.
-func TestAnAnswerSaysWhatCardsCanPayByIt(t *testing.T) {
+func TestAnswerShowsSpendableBalance(t *testing.T) {
 	w := newWorld(t, 1)
 	file := "Kartennummer;Betrag;verkauft;Rubbelfeld\n"
 	for i := range 20 {
@@ -101,13 +101,13 @@ func TestNewRowsThatRestOnAnEarlierAnswerAreShown(t *testing.T) {
 }
 
 // Without this a used code that is once for each customer is refused for not naming them, or an answer that calls codes cards is lost.
-func TestAnswersHoldInAnyOrder(t *testing.T) {
+func TestAnswersApplyInAnyOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	const used = "Code,Discount,Goes,Times used\nEACH-1,10%,1 per customer,14\nMANY-1,10%,50,3\n"
 	w.hasAll(w.dry("", used, w.answerAll(used, map[string]string{"Goes": "redemption_quantity"})), `"rejected_count":0`, `"per_customer":1`, `"redeemed_quantity":14`)
 	const inWords = "Code,Discount,Goes\nA-1,5%,unlimited\nA-2,5%,one use\nA-3,5%,1 each\nA-4,5%,first 50\nA-5,5%,lots\n"
-	if asked := w.dry("", inWords, "").Questions; !slices.ContainsFunc(asked, func(q wire.ImportQuestion) bool { return q.Column == "Goes" && q.Kind == wire.QuestionNumber }) {
-		t.Errorf("limits in words are not asked about as limits: %+v", asked)
+	if request := w.dry("", inWords, "").Questions; !slices.ContainsFunc(request, func(q wire.ImportQuestion) bool { return q.Column == "Goes" && q.Kind == wire.QuestionNumber }) {
+		t.Errorf("limits in words are not asked about as limits: %+v", request)
 	}
 	const cards = "Code,Value,Max x\nCARD-1,$25.50,3\nCARD-2,$10.00,5\n"
 	answers := w.answerAll(cards, map[string]string{"Max x": "redemption_quantity", wire.QuestionGives: wire.MeansCard, wire.QuestionLimited: wire.MeansCard})
@@ -115,7 +115,7 @@ func TestAnswersHoldInAnyOrder(t *testing.T) {
 }
 
 // Without this a code for some products is one for the whole order, or takes nothing off for a slip in the name of a collection.
-func TestCorrectionsSayWhatAFileDoesNot(t *testing.T) {
+func TestCorrectionsSupplyMissingTerms(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Usage Limit Per Code,Status,Start,End\n" +
 		"HATS50,-50.0,percentage,Amount Off,product,0,100,Active,2026-03-01 00:00:00 +0100,\n"
@@ -162,13 +162,13 @@ func TestEachStrangeKindOfDiscountIsAskedAbout(t *testing.T) {
 }
 
 // Without this who sends the rows that were left out is asked about their reasons as if those were codes.
-func TestAListOfRejectsIsRefusedWithoutAQuestion(t *testing.T) {
+func TestRejectListIsRejectedWithoutQuestion(t *testing.T) {
 	w := newWorld(t, 1)
 	w.hasAll(w.dry("", "line,code,reason,details\n4,GK-1004,invalid_payload,no number\n", ""), "in the original file and import it again", `!"questions"`)
 }
 
 // Without this whoever is asked about a secret has nothing to go by, or reads it.
-func TestASecretIsToldByItsLength(t *testing.T) {
+func TestSecretShowsOnlyLength(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(last, want string) {
 		t.Helper()

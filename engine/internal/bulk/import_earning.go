@@ -10,43 +10,43 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (e *Bulk) copyEarningRules(v catalog.View, program uint32) (all []offers.EarningCopy, err error) {
+func (b *Bulk) copyEarningRules(v catalog.View, program uint32) (all []offers.EarningCopy, err error) {
 	for _, d := range v.DocumentsOfCampaign(program) {
 		if d.Kind != catalog.DocumentEarningRule {
 			continue
 		}
-		shown := e.offers.RenderEarningRule(v, d)
-		rule := string(shown.ValidationRuleID)
-		shown.ValidationRuleID = ""
-		text, err := json.Marshal(shown)
+		rendered := b.offers.RenderEarningRule(v, d)
+		rule := string(rendered.ValidationRuleID)
+		rendered.ValidationRuleID = ""
+		text, err := json.Marshal(rendered)
 		if err != nil {
 			return nil, err
 		}
-		one := offers.EarningCopy{}
-		if err := wire.Decode(text, &one.Earns); err != nil {
+		item := offers.EarningCopy{}
+		if err := wire.Decode(text, &item.Earns); err != nil {
 			return nil, err
 		}
 		if r, ok := v.ValidationRuleByID(d.Project, rule); ok {
-			one.Rule = offers.CopyRule(r)
+			item.Rule = offers.CopyRule(r)
 		}
-		all = append(all, one)
+		all = append(all, item)
 	}
 	return all, nil
 }
 
 // makeEarningRules adds the file's earning rules to newly created programs. It is idempotent, even
 // across crashes.
-func (e *Bulk) makeEarningRules(ctx context.Context, c *core.Call, i *fileImport, job uint32) error {
-	for _, made := range e.madeBy(job) {
+func (b *Bulk) makeEarningRules(ctx context.Context, c *core.Call, i *fileImport, job uint32) error {
+	for _, created := range b.createdCampaigns(job) {
 		for _, f := range i.Campaigns {
-			if f.Name != made.Name || f.Text == "" {
+			if f.Name != created.Name || f.Text == "" {
 				continue
 			}
-			said := new(campaignCopy)
-			if err := wire.Decode([]byte(f.Text), said); err != nil {
+			input := new(campaignCopy)
+			if err := wire.Decode([]byte(f.Text), input); err != nil {
 				return core.AsWire(c, err)
 			}
-			if err := e.makeEarningRulesOf(ctx, c, made.ID, said.Earning); err != nil {
+			if err := b.makeEarningRulesOf(ctx, c, created.ID, input.Earning); err != nil {
 				return err
 			}
 		}
@@ -54,24 +54,24 @@ func (e *Bulk) makeEarningRules(ctx context.Context, c *core.Call, i *fileImport
 	return nil
 }
 
-func (e *Bulk) makeEarningRulesOf(ctx context.Context, c *core.Call, program string, rules []offers.EarningCopy) error {
+func (b *Bulk) makeEarningRulesOf(ctx context.Context, c *core.Call, program string, rules []offers.EarningCopy) error {
 	if len(rules) == 0 {
 		return nil
 	}
-	asked := make([]wire.EarningRuleCreate, len(rules))
+	request := make([]wire.EarningRuleCreate, len(rules))
 	for i := range rules {
-		asked[i] = rules[i].Earns
+		request[i] = rules[i].Earns
 		if rules[i].Rule == nil {
 			continue
 		}
-		id, err := e.sameRule(ctx, c, rules[i].Rule)
+		id, err := b.ensureRule(ctx, c, rules[i].Rule)
 		if err != nil {
 			return err
 		}
-		asked[i].ValidationRuleID = id
+		request[i].ValidationRuleID = id
 	}
 	own := *c
 	own.Key = "earning rules of " + program
-	_, err := e.Earns(ctx, own, program, asked)
+	_, err := b.Earns(ctx, own, program, request)
 	return err
 }

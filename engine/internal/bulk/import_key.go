@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// importSaid is the idempotency fingerprint input, versioned by coupon.ImportFingerprintVersion.
-type importSaid struct {
+// importFingerprint is the idempotency fingerprint input, versioned by coupon.ImportFingerprintVersion.
+type importFingerprint struct {
 	Campaign uint32
 	Format   string
 	Digest   catalog.Digest256
@@ -17,15 +17,15 @@ type importSaid struct {
 	Read wire.ImportHints `json:",omitzero"`
 }
 
-func (importSaid) FingerprintVersion() uint8 { return coupon.ImportFingerprintVersion }
+func (importFingerprint) FingerprintVersion() uint8 { return coupon.ImportFingerprintVersion }
 
-// saidByFile uses a content digest for JSON files with an idempotency key, so retries may reorder
+// fileFingerprint uses a content digest for JSON files with an idempotency key, so retries may reorder
 // fields.
-func (e *Bulk) saidByFile(c *core.Call, format ImportFormat, name string, bytes importSaid) (importSaid, error) {
+func (b *Bulk) fileFingerprint(c *core.Call, format ImportFormat, name string, bytes importFingerprint) (importFingerprint, error) {
 	if c.Key == "" || format != FormatJSON {
 		return bytes, nil
 	}
-	digest, ok, err := e.Jobs.Runner.ContentDigest(name)
+	digest, ok, err := b.Jobs.Runner.ContentDigest(name)
 	switch {
 	case err != nil:
 		return bytes, core.AsWire(c, err)

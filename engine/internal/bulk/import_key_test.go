@@ -12,7 +12,7 @@ import (
 )
 
 // Without it a retry across an upgrade is a conflict: the key was remembered with the bytes.
-func TestImportsUnderTheFirstRuleAreAnswered(t *testing.T) {
+func TestImportsWithFirstFingerprintAreReplayed(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx, c := context.Background(), w.Keyed("old")
 	const file = `[{"code":"B1"}]`

@@ -10,7 +10,7 @@ import (
 
 // answerAll answers until nothing is open. said has the meanings for a column, for a word of kinds, or else for a kind of
 // question; + parts the values of a state. Any other column is a note.
-func (w *world) answerAll(file string, said map[string]string) (answers string) {
+func (w *world) answerAll(file string, input map[string]string) (answers string) {
 	w.Helper()
 	for range 8 {
 		open := w.dry("", file, answers).Questions
@@ -21,16 +21,16 @@ func (w *world) answerAll(file string, said map[string]string) (answers string) 
 			letters := ""
 			for _, a := range slices.Concat(q.Answers, q.More) {
 				switch {
-				case q.Kind == wire.QuestionCommon && said[a.Column] != "",
-					q.Kind == wire.QuestionWorth && letters == "" && said[a.Column] == a.Means,
-					q.Kind == wire.QuestionKind && said[a.Value] == a.Means,
-					q.Kind != wire.QuestionKind && said[q.Kind] == a.Means,
-					q.Rows == 0 && said[q.Column] == a.Means,
-					a.Means == wire.MeansValues && a.Value != "" && slices.Contains(strings.Split(said[q.Column], "+"), a.Value):
+				case q.Kind == wire.QuestionCommon && input[a.Column] != "",
+					q.Kind == wire.QuestionWorth && letters == "" && input[a.Column] == a.Means,
+					q.Kind == wire.QuestionKind && input[a.Value] == a.Means,
+					q.Kind != wire.QuestionKind && input[q.Kind] == a.Means,
+					q.Rows == 0 && input[q.Column] == a.Means,
+					a.Means == wire.MeansValues && a.Value != "" && slices.Contains(strings.Split(input[q.Column], "+"), a.Value):
 					letters += a.ID
 				}
 			}
-			if letters == "" && (q.Answers[0].Means != wire.MeansNote || said[q.Column] != "") {
+			if letters == "" && (q.Answers[0].Means != wire.MeansNote || input[q.Column] != "") {
 				w.Fatalf("no answer to %+v", q)
 			} else if letters == "" {
 				letters = "a"
@@ -43,7 +43,7 @@ func (w *world) answerAll(file string, said map[string]string) (answers string) 
 }
 
 // Without this the list of a till, with kinds of its own and a column for each, comes in only after it was retyped.
-func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
+func TestPOSTypesAndColumnsAreAnsweredOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code;Type;Txt;Nom Val;Bal Rem;Disc %;Max Red;Times Red\n" +
 		"M1-CARD;GV;a;30.00;12.40;;;\nM1-MORE;GV;a;20.00;45.00;;;\nM1-OWED;GV;a;20.00;1.50-;;;\nM1-NOTE;RN;a;7.25;7.25;;;\n" +
@@ -74,7 +74,7 @@ func TestKindsAndColumnsOfATillAreAnsweredOnce(t *testing.T) {
 }
 
 // Without this a column has only the meanings that the rule has guessed, or what people write beside numbers refuses their rows.
-func TestAListByHandIsWorthWhatItSays(t *testing.T) {
+func TestHandWrittenFileKeepsValues(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Sort of,Worth,Still there,Min spend,Good until,Goes,So far\n" +
 		"H-CARD,Gift voucher,$25.00,used,,01/02/2099,,\nH-SLIP,Return slip,$8.50,$8.50,,31/01/2099,,\nH-EACH,Discount,10%,,,,once per customer,14\n" +
@@ -88,7 +88,7 @@ func TestAListByHandIsWorthWhatItSays(t *testing.T) {
 		"H-POST": {"prod_5h1pp1ng"}, "H-SHIP": {"prod_5h1pp1ng", `"quantity":5`}, "H-OPEN": {`"quantity":null`}} {
 		w.hasAll(w.Voucher(code), parts...)
 	}
-	w.Refused("H-TWO", `,"order":{"amount":1499}`, wire.KeyOrderRulesViolated)
+	w.Declined("H-TWO", `,"order":{"amount":1499}`, wire.KeyOrderRulesViolated)
 }
 
 // Without this somebody cannot say what a column is, or a sum below refused rows becomes a card.

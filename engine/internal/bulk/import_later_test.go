@@ -9,7 +9,7 @@ import (
 )
 
 // Without this next month's changes are missed, or lost among codes that somebody corrected; and nobody knows which import to undo.
-func TestALaterListSaysWhatDiffers(t *testing.T) {
+func TestReimportReportsDifferences(t *testing.T) {
 	w := newWorld(t, 1)
 	bring := func(name, file string, fixes ...string) string {
 		job, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Name: name, Format: FormatCSV, ImportHints: wire.ImportHints{Fix: fixes}}, strings.NewReader(file))
@@ -42,7 +42,7 @@ func TestALaterListSaysWhatDiffers(t *testing.T) {
 }
 
 // Without this one correction in a shop's export silences all its later changes, and its codes are asked about each time.
-func TestALaterExportOfAShopSaysWhatDiffers(t *testing.T) {
+func TestShopReimportReportsDifferences(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Name,Value,Value Type,Type,Discount Class,Times Used In Total,Applies Once Per Customer,Usage Limit Per Code\n" +
 		"WINTER,-15.0,percentage,Amount Off,order,37,false,100\nVIP,-20.00,fixed_amount,Amount Off,order,3,true,10\nTEA,-10.0,percentage,Amount Off,product,9,false,\n"
@@ -54,7 +54,7 @@ func TestALaterExportOfAShopSaysWhatDiffers(t *testing.T) {
 }
 
 // Without this a code that has ended in the old system goes on here, since it had no end to compare with.
-func TestALaterListSaysEachTermThatItStates(t *testing.T) {
+func TestReimportComparesEachTerm(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("offers", "", "")
 	w.importedAs("offers", FormatCSV, "Code\nOURS\n", wire.ImportHints{})
@@ -97,7 +97,7 @@ func TestALaterListSaysEachTermThatItStates(t *testing.T) {
 }
 
 // Without this a higher least order of a later list is missed, and leaves a rule that no code follows.
-func TestALaterListSaysOtherConditions(t *testing.T) {
+func TestReimportComparesConditions(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Discount,Limit,Minimum order\nFIVER,$5.00,9,$40.00\n"
 	w.importedAs("", FormatCSV, file, wire.ImportHints{})
@@ -140,7 +140,7 @@ func TestShopsBringFreeShippingAndFreeItems(t *testing.T) {
 }
 
 // Without this a full card of somebody's list counts as sold here, or one of a program no longer does.
-func TestACardOfAListWithAnswersIsBroughtAlong(t *testing.T) {
+func TestCardImportedWithAnswers(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Gift amount\nFULL-1,$25.00\n"
 	w.hasAll(w.dryWith(file).First, "!"+wire.OriginBrought)

@@ -174,8 +174,8 @@ func TestUsesOfALimitAreOfferedAsSuch(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(cells string, want ...string) {
 		t.Helper()
-		one, other, _ := strings.Cut(cells, ",")
-		w.hasAll(w.dry("", "Code;Rabatt;Einlösungen\nA-1;10%;"+one+"\nA-2;20%;"+other+"\n", "").Questions, want...)
+		item, other, _ := strings.Cut(cells, ",")
+		w.hasAll(w.dry("", "Code;Rabatt;Einlösungen\nA-1;10%;"+item+"\nA-2;20%;"+other+"\n", "").Questions, want...)
 	}
 	const offered = "the usage count and the usage limit"
 	f("3/100,0/1", offered)
@@ -186,7 +186,7 @@ func TestUsesOfALimitAreOfferedAsSuch(t *testing.T) {
 }
 
 // Without this somebody is asked what free shipping is, or an amount beside it is lost unasked.
-func TestAKindThatSaysFreeShippingIsNotAskedAbout(t *testing.T) {
+func TestFreeShippingTypeRaisesNoQuestion(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(row string, want ...string) {
 		t.Helper()

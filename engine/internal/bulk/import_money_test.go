@@ -10,10 +10,10 @@ import (
 // Without this a coupon of Stripe takes a hundred times the money off, or a hundredth: it does not count
 // the smallest units of these currencies as ISO 4217 does.
 func TestStripesAmountsHaveStripesDigits(t *testing.T) {
-	f := func(currency, off string, how string, want int64) {
+	f := func(currency, off string, opts string, want int64) {
 		t.Helper()
 		w := newWorld(t, 1, func(c *base.Config) { c.Currency = currency })
-		got := w.importedAs("", FormatCSV, "id,amount_off,percent_off,currency,times_redeemed,max_redemptions,valid\nTEN,"+off+",,"+currency+",0,5,true\n", wire.ImportHints{Amounts: how})
+		got := w.importedAs("", FormatCSV, "id,amount_off,percent_off,currency,times_redeemed,max_redemptions,valid\nTEN,"+off+",,"+currency+",0,5,true\n", wire.ImportHints{Amounts: opts})
 		if got != "1 created\n"+wire.RejectsHeader+"\n" {
 			t.Errorf("%s %s: %s", currency, off, got)
 			return

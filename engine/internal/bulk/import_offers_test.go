@@ -34,7 +34,7 @@ func TestAMinusTakesOffAndNeverFillsACard(t *testing.T) {
 }
 
 // Without this a list is refused for a column after its last question, or a till's 0 gives a code uses that it does not have.
-func TestWhatRefusesAListIsAskedAbout(t *testing.T) {
+func TestBlockingColumnRaisesQuestion(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card number;Client;Value;Balance;Max uses;Times used;Jours\nA-CARD;Test One;50 $;12,50 $;0;;\nA-TEN;Test Two;-10%;;0;7;\nA-FIVE;five@shop.example;-5 $;;3;1;\nA-WEEK;;5%;;9;0;lun-ven\nTotal;;;12,50 $;;8;\n"
 	for _, client := range [...]string{wire.MeansNote, "holder_source_id"} {

@@ -7,7 +7,7 @@ import (
 )
 
 // Without this a used-up code has no limit, a code has no end, or a message leads people the wrong way.
-func TestListsOfTillsAndSpreadsheets(t *testing.T) {
+func TestPOSAndSpreadsheetFiles(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(file string, want ...string) {
 		t.Helper()

@@ -50,7 +50,7 @@ func TestCellsMayBePhrases(t *testing.T) {
 }
 
 // Without this a code for a department, for all but the wine, or for every third item cannot move in, or takes its money off each line.
-func TestACodeMovesInWithWhatItIsFor(t *testing.T) {
+func TestImportKeepsEligibility(t *testing.T) {
 	w := newWorldOfGoods(t)
 	w.Product(`{"source_id":"boot","price":6000,"metadata":{"Dept":"SHOES "}}`)
 	const file = "Code,Value,Max uses,Good on\nSHOES,$5 off,9,shoes only\nDRY,10%,9,everything but Wine\nALL,10%,9,all\nCAPPED,50% (max $20),9,shoes\nTHREE,3 for 2,9,\nNOMUG,10%,9,\n"
@@ -82,9 +82,9 @@ func TestExclusiveCodesShareACampaignAndNothingElse(t *testing.T) {
 	const file = "Code,Value,Max uses,Min order,Expires,Stackable\nALONE,10%,3,$50.00,2098-01-31,no\nBESIDE,5%,3,,,yes\n"
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Stackable": "combinable"})}}, file)
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"LATER:exclusive=yes"}}}, "Code,Value,Max uses\nLATER,$2.50 off,unlimited\n")
-	made, err := w.Offers.Campaign(w.Context(), w.Call, wire.ExclusiveCampaign)
+	created, err := w.Offers.Campaign(w.Context(), w.Call, wire.ExclusiveCampaign)
 	w.OK(err)
-	w.hasAll(made, `"exclusive":true`, `!"expiration_date":"`)
+	w.hasAll(created, `"exclusive":true`, `!"expiration_date":"`)
 	w.hasAll(w.Voucher("BESIDE"), `!Not with other`)
 	w.hasAll(w.Voucher("ALONE"), `Not with other`, `"expiration_date":"2098-02-01`, `"quantity":3`)
 	w.hasAll(w.Voucher("LATER"), `Not with other`, `!"expiration_date":"`, `"quantity":null`)
@@ -94,7 +94,7 @@ func TestExclusiveCodesShareACampaignAndNothingElse(t *testing.T) {
 
 // Without this the foot of a till's report is a card with the money of all others, headings fail an import, names lock cards, or a slip
 // in one correction is blamed on the answers.
-func TestWhatStandsBetweenAndBelowTheCodes(t *testing.T) {
+func TestCaptionAndFooterRows(t *testing.T) {
 	w := newWorld(t, 1)
 	const cards = "Card number,Balance\nC-1,10.50\nC-2,10.00\nC-3,10.00\nC-4,10.00\nC-5,10.00\n"
 	for _, foot := range [...]string{"TOTAL RECORDS: 5", "TOTAL ISSUED: 5", "Total records 5"} {
@@ -157,7 +157,7 @@ func TestCorrectionsNarrowACode(t *testing.T) {
 }
 
 // Without this a limit for each customer begins anew without a word, or a card that was topped up is refused.
-func TestWhatAnswersLeaveOpenIsSaid(t *testing.T) {
+func TestRemainingAmbiguityIsReported(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Type,Orig Value,Balance,Max uses,Times used,Per Cust\nUP-1,Gift card,50.00,120.50,,,\nEACH,Coupon,5.00,,100,7,1\nTWICE,Coupon,5.00,,100,0,2\n"
 	r := w.dry("", file, w.answerAll(file, map[string]string{"Orig Value": "gift_amount", "Per Cust": "redemption_per_customer"}))

@@ -13,71 +13,71 @@ import (
 
 // Corrections may reference products by name or ID. Orders use IDs.
 
-type productsNamed struct {
-	notes  []string
-	doubts map[string]string // keyed by the reference in the correction
+type productResolution struct {
+	notes    []string
+	warnings map[string]string // keyed by the reference in the correction
 }
 
 // resolveProducts replaces product names with IDs, so later renames do not affect the job.
-func (e *Bulk) resolveProducts(c *core.Call, how *wire.ImportHints) *productsNamed {
-	out := &productsNamed{doubts: map[string]string{}}
-	index := sync.OnceValue(func() offers.ProductNames { return e.offers.ProductNames(c.Caller.Project) })
-	id := func(said string) string {
-		ids, known := index().Find(said)
+func (b *Bulk) resolveProducts(c *core.Call, opts *wire.ImportHints) *productResolution {
+	out := &productResolution{warnings: map[string]string{}}
+	index := sync.OnceValue(func() offers.ProductNames { return b.offers.ProductNames(c.Caller.Project) })
+	id := func(input string) string {
+		ids, known := index().Find(input)
 		note := ""
 		switch {
-		case known, index().None() && looksLikeID(said):
-			return said
+		case known, index().None() && looksLikeID(input):
+			return input
 		case len(ids) == 1:
-			said, note = ids[0], fmt.Sprintf("%q is the product with ID %s", said, ids[0])
+			input, note = ids[0], fmt.Sprintf("%q is the product with ID %s", input, ids[0])
 		case len(ids) > 1:
-			note = fmt.Sprintf("several products are named %q: use a product ID, such as %s", said, ids[0])
-			out.doubts[said] = note
+			note = fmt.Sprintf("several products are named %q: use a product ID, such as %s", input, ids[0])
+			out.warnings[input] = note
 		case index().None():
-			note = fmt.Sprintf("the project has no products yet, so %q only matches order items with this ID. If it is a name, import the products first", said)
-			out.doubts[said] = note
+			note = fmt.Sprintf("the project has no products yet, so %q only matches order items with this ID. If it is a name, import the products first", input)
+			out.warnings[input] = note
 		default:
-			note = fmt.Sprintf("no product has the ID or name %q: it only matches order items with this ID", said)
-			out.doubts[said] = note
+			note = fmt.Sprintf("no product has the ID or name %q: it only matches order items with this ID", input)
+			out.warnings[input] = note
 		}
 		if !slices.Contains(out.notes, note) {
 			out.notes = append(out.notes, note)
 		}
-		return said
+		return input
 	}
-	ids := func(said string) string {
-		all := partedProducts(said, index())
-		for i, one := range all {
-			all[i] = id(one)
+	ids := func(input string) string {
+		all := splitProducts(input, index())
+		for i, item := range all {
+			all[i] = id(item)
 		}
 		return strings.Join(all, "|")
 	}
-	how.Fix = slices.Clone(how.Fix)
-	for i, fix := range how.Fix[:min(len(how.Fix), wire.FixesMax)] {
-		how.Fix[i] = wire.FixWithProducts(fix, ids)
+	opts.Fix = slices.Clone(opts.Fix)
+	for i, fix := range opts.Fix[:min(len(opts.Fix), wire.FixesMax)] {
+		opts.Fix[i] = wire.FixWithProducts(fix, ids)
 	}
 	return out
 }
 
 // looksLikeID is a heuristic for projects without products.
-func looksLikeID(said string) bool {
-	return strings.ContainsAny(said, "0123456789") && !strings.Contains(said, " ")
+func looksLikeID(input string) bool {
+	return strings.ContainsAny(input, "0123456789") && !strings.Contains(input, " ")
 }
 
-// partedProducts splits at commas and semicolons, unless the whole string names a product.
-func partedProducts(said string, known offers.ProductNames) (all []string) {
-	if known.Has(said) {
-		return []string{said}
+// splitProducts splits at commas and semicolons, unless the whole string names a product.
+func splitProducts(input string, known offers.ProductNames) (all []string) {
+	if known.Has(input) {
+		return []string{input}
 	}
-	for one := range strings.FieldsFuncSeq(said, func(c rune) bool { return c == ',' || c == ';' }) {
-		if one = strings.TrimSpace(one); one != "" {
-			all = append(all, one)
+	for item := range strings.FieldsFuncSeq(input, func(c rune) bool { return c == ',' || c == ';' }) {
+		if item = strings.TrimSpace(item); item != "" {
+			all = append(all, item)
 		}
 	}
 	return all
 }
 
-func (n *productsNamed) tell(r *wire.ImportReport) {
+func (n *productResolution) addToReport(r *wire.ImportReport) {
 	r.Notes = append(r.Notes, n.notes...)
 	for i := range r.Review {
 		row := &r.Review[i]
@@ -88,8 +88,8 @@ func (n *productsNamed) tell(r *wire.ImportReport) {
 				named = append(named, target.SourceID)
 			}
 		}
-		if at := slices.IndexFunc(named, func(one string) bool { return n.doubts[one] != "" }); at >= 0 {
-			row.Doubt = strings.TrimSuffix(n.doubts[named[at]]+". "+row.Doubt, ". ")
+		if at := slices.IndexFunc(named, func(item string) bool { return n.warnings[item] != "" }); at >= 0 {
+			row.Doubt = strings.TrimSuffix(n.warnings[named[at]]+". "+row.Doubt, ". ")
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Without this a file that is refused for many columns is answered by an internal error.
-func TestAFileMayBeRefusedForManyReasons(t *testing.T) {
+func TestFileRejectedForSeveralReasons(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("offers", "", "")
 	header, row := "Code", "A"
@@ -30,7 +30,7 @@ func TestAFileMayBeRefusedForManyReasons(t *testing.T) {
 }
 
 // Without this a refused file is answered with a sum of money that is not in it.
-func TestARefusedFileHasNoSums(t *testing.T) {
+func TestRejectedFileHasNoTotals(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, strings.NewReader("Code;Preis;Restguthaben\nA;50,00;12,34\nB;1.000,00;1.000,00\n"))

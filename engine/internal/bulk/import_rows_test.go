@@ -9,17 +9,17 @@ import (
 )
 
 // Without this a list that somebody keeps by hand comes in right only after it was edited.
-func TestEmptyCellsAndCodesThatStandTwiceAreAskedAbout(t *testing.T) {
+func TestEmptyCellsAndDuplicatesRaiseQuestions(t *testing.T) {
 	w := newWorld(t, 1)
 	type codes = map[string][]string
 	f := func(file, answer string, want codes) {
 		t.Helper()
-		asked := w.dry("", file, "").Questions
-		if len(asked) != 1 {
-			t.Fatalf("%s\nasks %+v", file, asked)
+		request := w.dry("", file, "").Questions
+		if len(request) != 1 {
+			t.Fatalf("%s\nasks %+v", file, request)
 		}
-		at := slices.IndexFunc(asked[0].Answers, func(a wire.ImportChoice) bool { return a.Means == answer })
-		w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: asked[0].ID + asked[0].Answers[at].ID}}, file)
+		at := slices.IndexFunc(request[0].Answers, func(a wire.ImportChoice) bool { return a.Means == answer })
+		w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: request[0].ID + request[0].Answers[at].ID}}, file)
 		for code, parts := range want {
 			w.hasAll(w.Voucher(code), parts...)
 		}
@@ -45,8 +45,8 @@ func TestEmptyCellsAndCodesThatStandTwiceAreAskedAbout(t *testing.T) {
 	f("Card number,Balance\nTWICE-3,16.50\nTWICE-3,9.00\n", wire.MeansFirst, codes{"TWICE-3": {`"balance":1650`}})
 
 	for _, file := range [...]string{"code,discount_type,value\nPLAIN-1,PERCENT,10\n", "Card number,Balance\nSAME-1,5.50\nSAME-1,5.50\n"} {
-		if asked := w.dry("", file, "").Questions; asked != nil {
-			t.Errorf("%s\nasks %+v", file, asked)
+		if request := w.dry("", file, "").Questions; request != nil {
+			t.Errorf("%s\nasks %+v", file, request)
 		}
 	}
 }
@@ -79,7 +79,7 @@ func TestSingleRowsAreCorrectedBesideTheFile(t *testing.T) {
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"fiver:min spend=10", "FIVER:minimum_order_amount=60", "AMICA:redemption_per_customer=1",
 		"COFFEE:Value=3.20 USD", "CARD-1:off", "line 6:on", "CARD-2:expiration_date=31/01/2099", "line 8:code=120000000017"}}}, file)
 	w.hasAll(w.Voucher("FIVER"), `"expiration_date":"2100-01-01`)
-	w.Refused("FIVER", order50, wire.KeyOrderRulesViolated)
+	w.Declined("FIVER", order50, wire.KeyOrderRulesViolated)
 	w.hasAll(w.Voucher("AMICA"), `"per_customer":1`, `"quantity":null`, `"redeemed_quantity":12`)
 	w.hasAll(w.Voucher("COFFEE"), `"amount_off":320`)
 	w.hasAll(w.Voucher("CARD-1"), `"active":false`)

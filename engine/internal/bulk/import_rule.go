@@ -15,33 +15,33 @@ import (
 )
 
 // checkRow validates a row without side effects. It returns comparable terms even on error.
-func (e *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (standing, error) {
-	spec, err := e.offers.CompileSpec(c, p, campaign, row)
-	says := standingOfRow(c, row, &spec)
+func (b *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (codeTerms, error) {
+	spec, err := b.offers.CompileSpec(c, p, campaign, row)
+	terms := termsOfRow(c, row, &spec)
 	if row.Campaign != "" && campaign != nil {
-		says.campaign = campaign.Name // the row may use the ID
+		terms.campaign = campaign.Name // the row may use the ID
 	}
 	if err == nil {
 		_, err = offers.EarlierUses(c, campaign, row, &spec)
 	}
 	if row.HasHolder() {
-		who, unknown := e.offers.FindNamed(c, p, row.HolderID, row.Holder)
-		if err, says.holder.id = cmp.Or(err, unknown), who.ID; who.ID == (coupon.ID{}) {
-			says.holder.name = who.Source
+		customer, unknown := b.offers.FindOwner(c, p, row.HolderID, row.Holder)
+		if err, terms.holder.id = cmp.Or(err, unknown), customer.ID; customer.ID == (coupon.ID{}) {
+			terms.holder.name = customer.Source
 		}
 	}
 	if err != nil {
-		return says, err
+		return terms, err
 	}
-	return says, e.checkRowRule(c, row)
+	return terms, b.checkRowRule(c, row)
 }
 
 // checkRowRule validates the row's rule reference. Rule IDs are local to a server.
-func (e *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
+func (b *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 	if len(row.ValidationRules) > 0 && !row.Conditions.Empty() {
 		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "cannot be combined with conditions in other columns: move them into the rule")
 	}
-	err := e.offers.CheckOwnTerms(c, row)
+	err := b.offers.CheckOwnTerms(c, row)
 	if core.IsKey(err, wire.KeyNotFound) || core.IsKey(err, wire.KeyResourceNotFound) {
 		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "is "+row.ValidationRules[0]+
 			", but no rule has this ID: create the rule on this server and use its ID")
@@ -60,7 +60,7 @@ func (j *jobRunner) conditionsRule(ctx context.Context, c *core.Call, p *catalog
 		return nil, core.AsWire(c, err)
 	}
 	own := *row
-	id, err := j.e.sameRule(ctx, c, rule)
+	id, err := j.e.ensureRule(ctx, c, rule)
 	if err != nil {
 		return nil, err
 	}
@@ -70,21 +70,21 @@ func (j *jobRunner) conditionsRule(ctx context.Context, c *core.Call, p *catalog
 
 func ruleOf(c *wire.Conditions, p *catalog.Project) (*wire.ValidationRuleCreate, error) {
 	rules, err := c.Rules()
-	return &wire.ValidationRuleCreate{Name: conditionWords(c, p), Rules: rules, ApplicableTo: c.ApplicableTo()}, err
+	return &wire.ValidationRuleCreate{Name: ruleName(c, p), Rules: rules, ApplicableTo: c.ApplicableTo()}, err
 }
 
 // noteConditions notes the conditions of previewed codes, which are stored in a rule rather than in
 // the code.
-func (e *Bulk) noteConditions(c *core.Call, r *wire.ImportReport) {
-	p := offers.ProjectOf(c, e.core.Catalog.View())
+func (b *Bulk) noteConditions(c *core.Call, r *wire.ImportReport) {
+	p := offers.ProjectOf(c, b.core.Catalog.View())
 	for i := range r.First {
 		if first := &r.First[i]; !first.Conditions.Empty() {
-			r.Notes = append(r.Notes, first.Code+" follows a validation rule: "+conditionWords(first.Conditions, p))
+			r.Notes = append(r.Notes, first.Code+" follows a validation rule: "+ruleName(first.Conditions, p))
 		}
 	}
 }
 
-func conditionWords(c *wire.Conditions, p *catalog.Project) string {
+func ruleName(c *wire.Conditions, p *catalog.Project) string {
 	currency, _ := coupon.ParseCurrency(p.Currency) // the zero currency has no decimals
 	var words []string
 	add := func(form string, value any) { words = append(words, fmt.Sprintf(form, value)) }
@@ -115,10 +115,10 @@ func conditionWords(c *wire.Conditions, p *catalog.Project) string {
 	if c.FirstOrder {
 		words = append(words, "the customer's first")
 	}
-	const most = 200 // names are limited to 255 bytes
+	const limit = 200 // names are limited to 255 bytes
 	name := "Order " + strings.Join(words, ", ")
-	if len(name) > most {
-		name = strings.ToValidUTF8(name[:most], "") + "…"
+	if len(name) > limit {
+		name = strings.ToValidUTF8(name[:limit], "") + "…"
 	}
 	return name
 }

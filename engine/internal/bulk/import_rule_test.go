@@ -36,11 +36,11 @@ func TestConditionsOfImportedCodes(t *testing.T) {
 	}
 	const ann = `,"customer":{"source_id":"ann"}`
 	for _, code := range []string{"FROM-50", "ALSO-50"} {
-		w.Refused(code, under50, wire.KeyOrderRulesViolated)
+		w.Declined(code, under50, wire.KeyOrderRulesViolated)
 		w.Redeem(code, order50)
 	}
 	w.Redeem("FIRST", under50+ann)
-	w.Refused("FIRST", under50+ann, wire.KeyCustomerRulesViolated)
+	w.Declined("FIRST", under50+ann, wire.KeyCustomerRulesViolated)
 	w.Redeem("FREE", under50)
 }
 
@@ -63,23 +63,23 @@ func TestConditionsMoveToAnotherServer(t *testing.T) {
 	if _, got := other.tableOf("offers"); !slices.EqualFunc(got, want, slices.Equal) {
 		t.Errorf("exported\n%q\ncame back as\n%q", want, got)
 	}
-	other.Refused("FROM-50", under50, wire.KeyOrderRulesViolated)
+	other.Declined("FROM-50", under50, wire.KeyOrderRulesViolated)
 	other.Redeem("FROM-50", order50)
 	other.Redeem("FREE", under50)
 }
 
 // Without this a dry run counts codes that the import then refuses, or a card of Voucherify comes
 // in for a customer who does not exist.
-func TestADryRunRefusesWhatTheImportRefuses(t *testing.T) {
+func TestDryRunMatchesImportRejections(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("offers", "", "")
-	f := func(format, file, why string) {
+	f := func(format, file, reason string) {
 		t.Helper()
 		_, report, err := w.ImportFile(context.Background(), w.Call, &ImportRequest{Campaign: "offers", Format: format, DryRun: true}, strings.NewReader(file))
-		if w.OK(err); report.Codes != 1 || len(report.Rejects) != 1 || !strings.Contains(report.Rejects[0].Details, why) {
+		if w.OK(err); report.Codes != 1 || len(report.Rejects) != 1 || !strings.Contains(report.Rejects[0].Details, reason) {
 			t.Errorf("%s: the dry run says %+v", file, report)
 		}
-		if got := w.imported("offers", format, file); !strings.HasPrefix(got, "1 created") || !strings.Contains(got, why) {
+		if got := w.imported("offers", format, file); !strings.HasPrefix(got, "1 created") || !strings.Contains(got, reason) {
 			t.Errorf("%s: %s", file, got)
 		}
 	}
@@ -94,25 +94,25 @@ func TestADeletedCodeComesAgainWithItsConditions(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := t.Context()
 	const file = "Code,Discount Type,Value,Redemption Quantity,Times Used,Minimum Order Amount\nUSED-7,AMOUNT,500,unlimited,7,5000\n"
-	says := func(deleted func()) {
+	terms := func(deleted func()) {
 		t.Helper()
-		w.Refused("USED-7", under50, wire.KeyOrderRulesViolated)
+		w.Declined("USED-7", under50, wire.KeyOrderRulesViolated)
 		deleted()
 	}
 	first := w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
-	says(func() {
+	terms(func() {
 		_, err := w.UndoJob(ctx, w.Call, first.AsyncActionID)
 		w.OK(err)
 		w.awaitJobs()
 	})
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
-	says(func() { w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "USED-7")) })
+	terms(func() { w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "USED-7")) })
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
-	says(func() {
+	terms(func() {
 		w.Redeem("USED-7", order50)
 		w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "USED-7"))
 		w.Advance((coupon.KeyMemoryMillis + 1) * time.Millisecond) // its text is free again
 	})
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
-	says(func() {})
+	terms(func() {})
 }

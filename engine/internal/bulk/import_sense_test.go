@@ -21,10 +21,10 @@ func (w *world) imported(campaign, format, file string) string {
 }
 
 // importedAs is imported for a file of which the request says more.
-func (w *world) importedAs(campaign, format, file string, how wire.ImportHints) string {
+func (w *world) importedAs(campaign, format, file string, opts wire.ImportHints) string {
 	w.Helper()
 	ctx := context.Background()
-	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Campaign: campaign, Format: format, ImportHints: how}, strings.NewReader(file))
+	job, _, err := w.ImportFile(ctx, w.Call, &ImportRequest{Campaign: campaign, Format: format, ImportHints: opts}, strings.NewReader(file))
 	if err != nil {
 		return "refused: " + err.Error()
 	}
@@ -46,7 +46,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 	w.stopAtOpenQuestions(false)
 	w.TenPercent("offers", "", "")
 	w.Campaign(`{"name":"cards","campaign_type":"GIFT_VOUCHERS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
-	says := func(campaign, file string, want ...string) {
+	terms := func(campaign, file string, want ...string) {
 		t.Helper()
 		format := FormatCSV
 		if file[0] == '[' || strings.HasPrefix(file, "\ufeff") {
@@ -72,53 +72,53 @@ func TestImportsMisreadNothing(t *testing.T) {
 		}
 	}
 
-	says("offers", "Code,Redemption Limit,Redeemed Quantity\nLIMIT-1,100,0\nUSED-1,10,10\n", "2 created")
+	terms("offers", "Code,Redemption Limit,Redeemed Quantity\nLIMIT-1,100,0\nUSED-1,10,10\n", "2 created")
 	limit("LIMIT-1", 100)
-	says("offers", "code,usage_limit_per_user,expiry_date,usage_count\nTERMS-1,2,2199-01-31,\n", "1 created")
+	terms("offers", "code,usage_limit_per_user,expiry_date,usage_count\nTERMS-1,2,2199-01-31,\n", "1 created")
 	if v := w.Voucher("TERMS-1"); v.Redemption.PerCustomer.Or(0) != 2 || v.ExpirationDate.String() != "2199-02-01T00:00:00.000Z" {
 		t.Errorf("%+v until %s", v.Redemption, v.ExpirationDate)
 	}
 	for _, column := range []string{"is_referral_code,true", "quantity,0", "customer,cus_1", "Customer Selection,some", "exclude_sale_items,yes"} {
 		name, cell, _ := strings.Cut(column, ",")
-		says("offers", "code,"+name+"\nTIED-1,"+cell+"\n", "refused", cell, "--drop '"+name)
+		terms("offers", "code,"+name+"\nTIED-1,"+cell+"\n", "refused", cell, "--drop '"+name)
 	}
-	says("offers", "code,Status\nSTATE-1,cancelled\nSTATE-2,odd\n", "1 created", "2,STATE-2,", `Status is ""odd""`)
+	terms("offers", "code,Status\nSTATE-1,cancelled\nSTATE-2,odd\n", "1 created", "2,STATE-2,", `Status is ""odd""`)
 	if w.Voucher("STATE-1").Active {
 		t.Error("a cancelled code works")
 	}
-	says("offers", "code,minimum_amount,status,Validation Rule ID,free_shipping\nFREE-1,0.00,active,,no\n", "1 created")
-	says("offers", "code,,,channel,\nEMPTY-COLUMNS-1,,,x,\nEMPTY-COLUMNS-2,,5,,\n", "1 created", "2,EMPTY-COLUMNS-2,", "a column without a name")
-	says("offers", "code,minimum,usage_count,colour,quantity\nALL-1,5,1,red,0\n", "refused", "--drop 'minimum'", "--drop 'quantity'")
-	says("offers", "code,expiraton date\nA-1,2199-01-01\n", "refused", "did you mean expiration_date?")
-	says("offers", "code,Redemtion Quantity\nA-1,5\n", "refused", "did you mean redemption_quantity?")
-	says("offers", "code;Wert;Typ\nSEMI-1;20;PERCENT\n", "1 created")
+	terms("offers", "code,minimum_amount,status,Validation Rule ID,free_shipping\nFREE-1,0.00,active,,no\n", "1 created")
+	terms("offers", "code,,,channel,\nEMPTY-COLUMNS-1,,,x,\nEMPTY-COLUMNS-2,,5,,\n", "1 created", "2,EMPTY-COLUMNS-2,", "a column without a name")
+	terms("offers", "code,minimum,usage_count,colour,quantity\nALL-1,5,1,red,0\n", "refused", "--drop 'minimum'", "--drop 'quantity'")
+	terms("offers", "code,expiraton date\nA-1,2199-01-01\n", "refused", "did you mean expiration_date?")
+	terms("offers", "code,Redemtion Quantity\nA-1,5\n", "refused", "did you mean redemption_quantity?")
+	terms("offers", "code;Wert;Typ\nSEMI-1;20;PERCENT\n", "1 created")
 	if d := w.Voucher("SEMI-1").Discount; d == nil || d.PercentOff.Value != 2000 {
 		t.Errorf("%+v", d)
 	}
 
-	says("cards", "code,gift amount,gift balance\nSPENT-1,5000,1000\nFULL-1,2500,2500\nLEFT-1,,700\nEMPTY-1,,0\nTURNED-1,1000,5000\n", "4 created", "TURNED-1", "would be 5000 of 1000")
+	terms("cards", "code,gift amount,gift balance\nSPENT-1,5000,1000\nFULL-1,2500,2500\nLEFT-1,,700\nEMPTY-1,,0\nTURNED-1,1000,5000\n", "4 created", "TURNED-1", "would be 5000 of 1000")
 	left("SPENT-1", 1000)
 	left("FULL-1", 2500)
 	left("LEFT-1", 700)
 	left("EMPTY-1", 0)
-	says("cards", "code,gift amount\nCENTS-1,50\nCENTS-2,12.50\n", "2 created")
+	terms("cards", "code,gift amount\nCENTS-1,50\nCENTS-2,12.50\n", "2 created")
 	left("CENTS-1", 5000)
 	left("CENTS-2", 1250)
-	says("cards", "code,gift amount\nSUM-1,5000\nSUM-2,2500\nTotal,7500\n", "2 created", "is the total of the rows above")
+	terms("cards", "code,gift amount\nSUM-1,5000\nSUM-2,2500\nTotal,7500\n", "2 created", "is the total of the rows above")
 	for _, line := range []string{"Total,", "Summe,", "Subtotal,", "2 codes,"} {
-		says("offers", "Code,Channel\nNOTED"+line+"a\nNOTED-2"+line+"a\n"+line+"\n", "2 created", "a note")
+		terms("offers", "Code,Channel\nNOTED"+line+"a\nNOTED-2"+line+"a\n"+line+"\n", "2 created", "a note")
 	}
-	says("offers", "Code,Channel\nR-1,a\nR-2,a\nR-3,b\nEnd of list,\nR-4,\n", "4 created", "is a heading or a note")
-	says("offers", "Code,Channel\nFREE SHIPPING,\nWELCOME BACK,\nTOTAL,mail\n", "3 created")
-	says("cards", `[{"code":"ITEM-1","gift":{"amount":5000,"balance":1000}},{"code":"ITEM-2","redemption":{"quantity":null,"redeemed_quantity":1}},
+	terms("offers", "Code,Channel\nR-1,a\nR-2,a\nR-3,b\nEnd of list,\nR-4,\n", "4 created", "is a heading or a note")
+	terms("offers", "Code,Channel\nFREE SHIPPING,\nWELCOME BACK,\nTOTAL,mail\n", "3 created")
+	terms("cards", `[{"code":"ITEM-1","gift":{"amount":5000,"balance":1000}},{"code":"ITEM-2","redemption":{"quantity":null,"redeemed_quantity":1}},
 		{"code":"ITEM-3","expires_at":"2199-01-01"},{"code":"ITEM-4","status":"DISABLED"},{"validation_rules_assignments":{"total":1},"code":"ITEM-5"},
 		{"code":"ITEM-6","gift":{"amount":5000,"balance":5000},"redemption":{"quantity":null,"redeemed_quantity":0},"object":"voucher",
 		"validation_rules_assignments":{"object":"list","data":[],"total":0}}]`, "2 created", "2,ITEM-2,", "remaining balance is unknown", "3,ITEM-3,", "4,ITEM-4,", "5,ITEM-5,")
-	says("cards", "\ufeff"+`[{"code":"MARK-1"}]`, "1 created")
+	terms("cards", "\ufeff"+`[{"code":"MARK-1"}]`, "1 created")
 	for i, in := range []encoding.Encoding{unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), charmap.Windows1252} {
 		saved, err := in.NewEncoder().String(fmt.Sprintf(`[{"code":"SAVED-%d","category":"Für Gäste"}]`, i))
 		w.OK(err)
-		says("cards", saved, "1 created")
+		terms("cards", saved, "1 created")
 	}
 	left("ITEM-1", 1000)
 	_, err := w.Offers.CreateVoucher(context.Background(), w.Call, "COPY-1", &wire.VoucherCreate{Type: wire.VoucherGift,

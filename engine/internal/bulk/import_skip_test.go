@@ -28,15 +28,15 @@ func TestCodesThatWouldLoseAConditionAreLeftOut(t *testing.T) {
 
 // Without this a code that somebody has left out comes in by its other row, and without its limits.
 func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
-	f := func(header, out, twin, other string, how wire.ImportHints) {
+	f := func(header, out, twin, other string, opts wire.ImportHints) {
 		t.Helper()
 		for _, rows := range [...]string{out + twin, twin + out} {
 			w, file := newWorld(t, 1), header+rows+other
-			if how.Skip == nil {
-				how.Answers = w.answerAll(file, map[string]string{wire.QuestionBalance: wire.MeansSkip})
+			if opts.Skip == nil {
+				opts.Answers = w.answerAll(file, map[string]string{wire.QuestionBalance: wire.MeansSkip})
 			}
-			w.hasAll(w.drySaying(file, how), `"codes_count":1,`, `"refused":[]`, "has the same code as another row")
-			if got := w.importedAs("", FormatCSV, file, how); !strings.HasPrefix(got, "1 created\n") || strings.Contains(got, "OTHER") {
+			w.hasAll(w.drySaying(file, opts), `"codes_count":1,`, `"refused":[]`, "has the same code as another row")
+			if got := w.importedAs("", FormatCSV, file, opts); !strings.HasPrefix(got, "1 created\n") || strings.Contains(got, "OTHER") {
 				t.Errorf("%s: %s", file, got)
 			}
 		}
@@ -49,8 +49,8 @@ func TestACodeIsLeftOutWithAllItsRows(t *testing.T) {
 	f("Card number,Gift amount,Balance\n", "MOIN-1,$20.00,\n", "moin-1,$20.00,$5.00\n", "OTHER-1,$20.00,$5.00\n", wire.ImportHints{})
 
 	w := newWorld(t, 1)
-	if asked := w.dryWith("Code,Discount,Limit\nMOIN,10%,5\nmoin,10%,5\n").Questions; len(asked) > 0 {
-		t.Errorf("rows that differ only in the case of the code raise questions: %+v", asked)
+	if request := w.dryWith("Code,Discount,Limit\nMOIN,10%,5\nmoin,10%,5\n").Questions; len(request) > 0 {
+		t.Errorf("rows that differ only in the case of the code raise questions: %+v", request)
 	}
 	const twice = "Code,Discount,Limit\nMOIN,10%,5\nmoin,12%,5\n"
 	w.hasAll(w.dryWith(twice).Questions, `"value":"10%"`, `"value":"12%"`)

@@ -11,7 +11,7 @@ import (
 )
 
 // Without it an import that nobody had begun when the directory was closed is lost, or makes its codes twice.
-func TestAnImportGoesOnAfterARestart(t *testing.T) {
+func TestImportResumesAfterRestart(t *testing.T) {
 	w := basetest.New(t, 4)
 	begin := func() *Bulk {
 		part := New(w.Core, w.Node, w.Offers, handout.New(w.Core, w.Node, w.Offers))
@@ -38,7 +38,7 @@ func TestAnImportGoesOnAfterARestart(t *testing.T) {
 		t.Errorf("%+v, want two codes and a repetition", done.Result)
 	}
 	found, ok := w.Core.Catalog.View().CampaignByRef(w.Call.Caller.Project, campaign.ID)
-	if !ok || w.Offers.CodesOf(found) != 2 {
+	if !ok || w.Offers.CountCodes(found) != 2 {
 		t.Errorf("the campaign does not have its two codes")
 	}
 }

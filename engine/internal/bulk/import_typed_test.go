@@ -29,7 +29,7 @@ func TestCardsAreFoundAsTheirOwnersTypeThem(t *testing.T) {
 
 // Without this nobody gets told that codes which have ended, or were used up, work again after an export for which nobody
 // chose columns; or who writes these four by hand gets no codes.
-func TestTheDefaultColumnsOfAnExportSayLittle(t *testing.T) {
+func TestDefaultExportColumnsOmitTerms(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "code,voucher_type,value,discount_type\nA-1,DISCOUNT_VOUCHER,10,PERCENT\n"
 	job, _, err := w.ImportFile(t.Context(), w.Call, &ImportRequest{Format: FormatCSV}, strings.NewReader(file))

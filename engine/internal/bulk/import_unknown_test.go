@@ -100,7 +100,7 @@ func TestOrdinaryColumnsAreMetadata(t *testing.T) {
 
 // Without this a campaign that was read elsewhere cannot be made here: its dates stand in its
 // voucher once more. Others there would be lost.
-func TestDatesOfACampaignStandInItsVoucherToo(t *testing.T) {
+func TestCampaignDatesInVoucher(t *testing.T) {
 	w := newWorld(t, 1)
 	body := func(end string) string {
 		return `{"name":"C` + end[:4] + `","expiration_date":"2199-01-31T00:00:00Z","voucher":{"type":"DISCOUNT_VOUCHER",` +
@@ -138,7 +138,7 @@ func TestRowsThatAreNoCodes(t *testing.T) {
 }
 
 // Without this a code belongs to a customer called NULL, whom nobody is.
-func TestNobodyHoldsACode(t *testing.T) {
+func TestCodeWithoutOwner(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("offers", "", "")
 	w.imported("offers", FormatCSV, "Code,Customer Id\nFREE-1,NULL\nFREE-2,0\nFREE-3,null\nHELD-1,17\n")
@@ -154,7 +154,7 @@ func TestNobodyHoldsACode(t *testing.T) {
 }
 
 // Without this cards with 5.00 left come in with 50.00, and used codes are new.
-func TestItemsSayNothingThatIsIgnored(t *testing.T) {
+func TestItemFieldsAreNotSilentlyIgnored(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, item := range []string{`"gift":{"amount":5000,"remaining":500}`, `"gift":{"amount":5000,"remaining":0}`, `"gift":{"amount":5000,"spent":4500}`,
 		`"gift":{"amount":5000,"current_balance":500}`, `"gift":{"amount":5000,"blance":500}`, `"gift":{"amount":5000},"spent":4500`,

@@ -15,7 +15,7 @@ import (
 func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) (shard.Reply, error) {
 	g := j.e.core.Shards[index]
 	c := j.callOf(q.Project, uint32(q.Job))
-	reply, err := j.askForChunk(ctx, &c, g, q)
+	reply, err := j.proposeChunk(ctx, &c, g, q)
 	if err != nil || reply.Outcome != coupon.OK || !reply.Replayed || reply.Seq == 0 {
 		return reply, err
 	}
@@ -23,19 +23,19 @@ func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) 
 	return reply, err
 }
 
-// askForChunk retries until the chunk passes the fences and the shard has the campaign. It proposes
+// proposeChunk retries until the chunk passes the fences and the shard has the campaign. It proposes
 // even for a deleted campaign, since only the shard can resolve an earlier attempt; that rejection
 // is final.
-func (j *jobRunner) askForChunk(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Import) (reply shard.Reply, err error) {
+func (j *jobRunner) proposeChunk(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Import) (reply shard.Reply, err error) {
 	e := j.e
 	for range offers.AttemptsMax {
 		v := e.core.Catalog.View()
-		if err := errors.Join(e.core.MayChange(c), core.StillAllowed(c, v)); err != nil {
+		if err := errors.Join(e.core.CheckWritable(c), core.StillAllowed(c, v)); err != nil {
 			return shard.Reply{}, err
 		}
 		campaign := v.Campaign(q.Campaign)
 		if campaign != nil && (campaign.Deleted != 0 || reply.Outcome == coupon.ResourceNotFound) {
-			if err := e.core.Introduce(ctx, c, g, campaign); err != nil {
+			if err := e.core.RegisterCampaign(ctx, c, g, campaign); err != nil {
 				return shard.Reply{}, err
 			}
 		}
@@ -52,14 +52,14 @@ func (j *jobRunner) askForChunk(ctx context.Context, c *core.Call, g *core.Shard
 func (j *jobRunner) SendChunk(ctx context.Context, index int, q *shard.Import, answer func(shard.Reply, error)) {
 	e, g := j.e, j.e.core.Shards[index]
 	c := j.callOf(q.Project, uint32(q.Job))
-	err := e.core.MayChange(&c)
+	err := e.core.CheckWritable(&c)
 	if campaign := j.Campaign(q.Campaign); err == nil && campaign != nil && campaign.Deleted != 0 {
 		err = core.Missing(&c, "campaign", campaign.ID)
 	}
 	if err == nil {
 		cmd := j.chunkCommand(&c, g, q, e.core.Catalog.View().Index(), shard.FlagIssued|shard.FlagUnread)
-		if err = e.core.IsFormer(ctx); err == nil {
-			err = e.core.Submit(ctx, g, cmd, &sentChunk{e, answer})
+		if err = e.core.CheckLeaderTerm(ctx); err == nil {
+			err = e.core.Submit(ctx, g, cmd, &chunkWaiter{e, answer})
 		}
 	}
 	if err != nil {
@@ -67,15 +67,15 @@ func (j *jobRunner) SendChunk(ctx context.Context, index int, q *shard.Import, a
 	}
 }
 
-type sentChunk struct {
-	e      *Bulk
-	answer func(shard.Reply, error)
+type chunkWaiter struct {
+	e    *Bulk
+	done func(shard.Reply, error)
 }
 
 // OnResult satisfies raftstore.Waiter.
-func (s *sentChunk) OnResult(reply shard.Reply, _ raftstore.Commit, err error) {
+func (s *chunkWaiter) OnResult(reply shard.Reply, _ raftstore.Commit, err error) {
 	s.e.core.Gate.Leave()
-	s.answer(reply, err)
+	s.done(reply, err)
 }
 
 func (j *jobRunner) chunkCommand(c *core.Call, g *core.ShardGroup, q *shard.Import, catalogIndex uint64, flags uint16) []byte {
@@ -84,9 +84,9 @@ func (j *jobRunner) chunkCommand(c *core.Call, g *core.ShardGroup, q *shard.Impo
 	if campaign := j.Campaign(q.Campaign); campaign != nil {
 		slot = e.core.CampaignSlot(g, campaign)
 	}
-	told := *q
+	cmd := *q
 	if active := j.ActiveJobs(); len(active) > 0 {
-		told.OldestActive = uint64(active[0].Ordinal)
+		cmd.OldestActive = uint64(active[0].Ordinal)
 	}
-	return shard.AppendImport(e.core.Command(c, shard.KindImport, slot, core.Identity{Flags: flags}, catalogIndex), &told)
+	return shard.AppendImport(e.core.Command(c, shard.KindImport, slot, core.Identity{Flags: flags}, catalogIndex), &cmd)
 }

@@ -11,7 +11,7 @@ import (
 
 // Without this the job of a campaign that is deleted meanwhile asks for its chunk for
 // ever, and keeps its place from other jobs.
-func TestAChunkOfADeletedCampaignIsAnswered(t *testing.T) {
+func TestChunkOfDeletedCampaignResolves(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("ten", "", "")
 	p := offers.ProjectOf(&w.Call, w.Core.Catalog.View())

@@ -32,30 +32,30 @@ type jobRunner struct {
 	withdrawing sync.Mutex
 	withdrawn   map[uint32]bool // delete jobs with all codes withdrawn; guarded by withdrawing
 
-	starters
+	initiators
 }
 
 var _ jobs.Host = (*jobRunner)(nil)
 
-func (e *Bulk) OpenJobs() error {
-	j := &jobRunner{e: e, copies: &spoolCopies{e: e}}
+func (b *Bulk) OpenJobs() error {
+	j := &jobRunner{e: b, copies: &spoolCopies{e: b}}
 	var copies jobs.Copies
-	if !e.core.IsAlone() {
+	if !b.core.IsStandalone() {
 		copies = j.copies
 	}
-	r, err := jobs.New(jobs.Config{Copies: copies, Host: j, FS: e.core.FS, Dir: e.core.FS.PathJoin(e.node.Settings.Dir, node.SpoolDir), Rand: rand.Reader,
-		Clock: e.core.Clock, Logger: e.core.Log, Registerer: e.core.Registerer, Disk: e.node.Disk.Room})
+	r, err := jobs.New(jobs.Config{Copies: copies, Host: j, FS: b.core.FS, Dir: b.core.FS.PathJoin(b.node.Settings.Dir, node.SpoolDir), Rand: rand.Reader,
+		Clock: b.core.Clock, Logger: b.core.Log, Registerer: b.core.Registerer, Disk: b.node.Disk.Space})
 	if err != nil {
 		return fmt.Errorf("open the jobs: %w", err)
 	}
-	j.Runner, e.node.Uploads = r, r
-	e.Jobs = j
-	e.shareSpool()
+	j.Runner, b.node.Uploads = r, r
+	b.Jobs = j
+	b.shareSpool()
 	return nil
 }
 
 // WakeJobs notifies the runner of a new job.
-func (e *Bulk) WakeJobs() { e.Jobs.wake() }
+func (b *Bulk) WakeJobs() { b.Jobs.wake() }
 
 func (j *jobRunner) Close() { j.Runner.Close() }
 func (j *jobRunner) wake()  { j.Runner.Wake() }
@@ -69,8 +69,8 @@ func (j *jobRunner) work(ctx context.Context) {
 func (j *jobRunner) ActiveJobs() []*catalog.Job { return j.e.core.Catalog.View().ActiveJobs() }
 
 // FinishedJobs satisfies jobs.Host.
-func (j *jobRunner) FinishedJobs(kind string, most int) []*catalog.Job {
-	return j.e.core.Catalog.View().FinishedJobs(kind, most)
+func (j *jobRunner) FinishedJobs(kind string, limit int) []*catalog.Job {
+	return j.e.core.Catalog.View().FinishedJobs(kind, limit)
 }
 
 // Job satisfies jobs.Host.
@@ -122,13 +122,13 @@ func (j *jobRunner) Progress(ctx context.Context, p *catalog.JobProgress) error 
 
 // Finish satisfies jobs.Host.
 func (j *jobRunner) Finish(ctx context.Context, f *catalog.JobFinish) error {
-	if err := j.e.withdrawCampaigns(ctx, f); err != nil {
+	if err := j.e.deleteEmptyCampaigns(ctx, f); err != nil {
 		return err
 	}
 	if err := j.endDeletion(ctx, f); err != nil {
 		return err
 	}
-	if err := j.e.offers.NoteIssued(ctx, f); err != nil { // the codes exist, so finish regardless
+	if err := j.e.offers.AuditJobCards(ctx, f); err != nil { // the codes exist, so finish regardless
 		j.e.core.Log.Error("failed to record a job's card balances in the audit log", "job", f.Job, "error", err)
 	}
 	_, err := j.e.core.Change(ctx, catalog.Header{NotAfter: j.e.core.NotAfter()}, f)
@@ -137,20 +137,20 @@ func (j *jobRunner) Finish(ctx context.Context, f *catalog.JobFinish) error {
 
 // Holder satisfies jobs.Host.
 func (j *jobRunner) Holder(ctx context.Context, project uint32, row *wire.VoucherImport) (coupon.ID, error) {
-	c := ownCall(project)
+	c := systemCall(project)
 	return j.e.offers.HolderOf(ctx, &c, j.Project(project), row)
 }
 
 // Spec satisfies jobs.Host.
 func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.Campaign, row *wire.VoucherImport) (shard.Spec, error) {
-	c, p := ownCall(project), j.Project(project)
+	c, p := systemCall(project), j.Project(project)
 	// cheap prefilter for IDs
 	if strings.ContainsFunc(row.Code, func(c rune) bool { return c == '_' || c >= utf8.RuneSelf }) {
 		if code, err := offers.RulesOf(p).Parse(row.Code); err == nil && j.e.offers.IsID(code.Folded) {
-			return shard.Spec{}, offers.TakenByID(&c)
+			return shard.Spec{}, offers.ErrCodeIsID(&c)
 		}
 	}
-	if err := j.e.thereAsWritten(&c, p, row); err != nil {
+	if err := j.e.checkVerbatimDuplicate(&c, p, row); err != nil {
 		return shard.Spec{}, err
 	}
 	if err := j.e.offers.ReviewImportRow(&c, row); err != nil {
@@ -170,7 +170,7 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 		return spec, err
 	}
 	if campaign != nil && row.Campaign == campaign.Name {
-		ofCampaign(campaign, &spec)
+		dropInherited(campaign, &spec)
 	}
 	if !row.Conditions.Empty() && j.e.exists(p, row.Code) { // avoid an orphaned rule for a duplicate
 		return spec, nil
@@ -218,55 +218,55 @@ func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire
 }
 
 // Generate starts a job that generates codes from the request's or campaign's pattern.
-func (e *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error) {
-	found, err := e.offers.CampaignForJob(ctx, &c, campaign, wire.AsyncGenerate)
+func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error) {
+	found, err := b.offers.CampaignForJob(ctx, &c, campaign, wire.AsyncGenerate)
 	if err != nil {
 		return nil, err
 	}
 	if count < 1 || count > coupon.GenerateCountMax {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "vouchers_count", fmt.Sprintf("must be from 1 to %d", coupon.GenerateCountMax))
 	}
-	if err := e.offers.MayWritePIN(ctx, &c, req.DrawPIN); err != nil {
+	if err := b.offers.MayWritePIN(ctx, &c, req.DrawPIN); err != nil {
 		return nil, err
 	}
-	e.offers.SettleDaysOf(offers.ProjectOf(&c, e.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)
-	said := struct {
+	b.offers.ResolveDates(offers.ProjectOf(&c, b.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)
+	input := struct {
 		Campaign string
 		Count    int64
 		*wire.GenerateRequest
 	}{found.ID, count, req}
 	put := &catalog.PutJob{Project: found.Project, Campaign: found.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncGenerate}}
-	job, refusal := e.Generation(&c, offers.ProjectOf(&c, e.core.Catalog.View()), found, count, req)
+	job, rejection := b.Generation(&c, offers.ProjectOf(&c, b.core.Catalog.View()), found, count, req)
 	var notices []string
-	if refusal == nil {
+	if rejection == nil {
 		put.NewJob = *job
-		notices, refusal = e.offers.ReviewGeneration(&c, found, req)
+		notices, rejection = b.offers.ReviewGeneration(&c, found, req)
 	}
-	reply, err := e.putJob(ctx, &c, refusal, said, found, put)
+	reply, err := b.putJob(ctx, &c, rejection, input, found, put)
 	if err != nil {
 		return nil, err
 	}
-	e.Jobs.wake()
+	b.Jobs.wake()
 	out := &wire.Accepted{AsyncActionID: reply.ID, Replayed: reply.Replayed}
 	if len(notices) > 0 {
 		out.Notes = &notices
 	}
-	if pattern, err := e.offers.Pattern(&c, offers.ProjectOf(&c, e.core.Catalog.View()), found, req.CodeConfig); err == nil {
-		out.Warning = offers.GuessWarning(pattern, max(e.offers.CodesOf(found), count))
+	if pattern, err := b.offers.Pattern(&c, offers.ProjectOf(&c, b.core.Catalog.View()), found, req.CodeConfig); err == nil {
+		out.Warning = offers.GuessWarning(pattern, max(b.offers.CountCodes(found), count))
 	}
 	return out, nil
 }
 
 // Generation builds a generation job. It fails if the pattern cannot supply count more codes.
-func (e *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, count int64, req *wire.GenerateRequest) (*catalog.NewJob, error) {
+func (b *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, count int64, req *wire.GenerateRequest) (*catalog.NewJob, error) {
 	if req.Redemption.IsUsed() {
-		return nil, core.Field(c, wire.KeyNotSupported, "redemption.redeemed_quantity", offers.UsedIsOfCodes)
+		return nil, core.Field(c, wire.KeyNotSupported, "redemption.redeemed_quantity", offers.PriorUsageNotAllowed)
 	}
-	pattern, err := e.offers.Pattern(c, p, campaign, req.CodeConfig)
+	pattern, err := b.offers.Pattern(c, p, campaign, req.CodeConfig)
 	if err != nil {
 		return nil, err
 	}
-	existing := e.offers.CodesOf(campaign)
+	existing := b.offers.CountCodes(campaign)
 	if err := pattern.CheckCount(uint64(existing + count)); err != nil {
 		return nil, offers.PatternError(c, err)
 	}
@@ -277,11 +277,11 @@ func (e *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Ca
 			return nil, core.AsWire(c, err)
 		}
 	}
-	said := &jobs.GenerateParams{Count: count, CodeConfig: jobs.CodeConfig(offers.CodeConfig(w)), Voucher: *req}
-	if err := e.roomToGenerate(c, p, campaign, pattern, said); err != nil {
+	input := &jobs.GenerateParams{Count: count, CodeConfig: jobs.CodeConfig(offers.CodeConfig(w)), Voucher: *req}
+	if err := b.checkGenerateCapacity(c, p, campaign, pattern, input); err != nil {
 		return nil, err
 	}
-	params, err := said.Encode()
+	params, err := input.Encode()
 	if err != nil {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "", err.Error())
 	}
@@ -290,17 +290,17 @@ func (e *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Ca
 
 // putJob stores a job in the catalog. A validation error passed in is returned instead, unless the
 // request is a replay.
-func (e *Bulk) putJob(ctx context.Context, c *core.Call, refusal error, req any, campaign *catalog.Campaign, body *catalog.PutJob) (catalog.Reply, error) {
-	if refusal != nil {
-		return e.core.InsteadOf(ctx, refusal, c, core.OpJob, req, body)
+func (b *Bulk) putJob(ctx context.Context, c *core.Call, rejection error, req any, campaign *catalog.Campaign, body *catalog.PutJob) (catalog.Reply, error) {
+	if rejection != nil {
+		return b.core.ReplayOrReject(ctx, rejection, c, core.OpJob, req, body)
 	}
-	if err := e.keepUpload(ctx, c, body.Spool); err != nil {
+	if err := b.replicateUpload(ctx, c, body.Spool); err != nil {
 		return catalog.Reply{}, err
 	}
-	e.sharesRoom(ctx)
-	reply, err := e.core.ChangeCatalog(ctx, c, core.OpJob, req, body)
+	b.enableReserve(ctx)
+	reply, err := b.core.ChangeCatalog(ctx, c, core.OpJob, req, body)
 	if err == nil {
-		e.offers.Above.JobBegun(ctx, c, reply.ID)
+		b.offers.Above.JobBegun(ctx, c, reply.ID)
 	}
 	if campaign != nil && core.IsKey(err, wire.KeyResourceNotFound) {
 		return reply, core.Missing(c, "campaign", campaign.ID) // deleted concurrently
@@ -310,9 +310,9 @@ func (e *Bulk) putJob(ctx context.Context, c *core.Call, refusal error, req any,
 
 // discardUnused removes the upload unless putJob created a job for it. Unknown outcomes are
 // resolved at the next startup.
-func (e *Bulk) discardUnused(spool string, reply *catalog.Reply, err error) {
+func (b *Bulk) discardUnused(spool string, reply *catalog.Reply, err error) {
 	var failed *wire.Error
 	if unknown := errors.As(err, &failed) && failed.Outcome == wire.Unknown; !unknown && (err != nil || reply.Replayed) {
-		e.Jobs.Runner.Discard(spool)
+		b.Jobs.Runner.Discard(spool)
 	}
 }

@@ -11,11 +11,11 @@ import (
 )
 
 // AsyncAction reads a job.
-func (e *Bulk) AsyncAction(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (b *Bulk) AsyncAction(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
+	if err := b.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := b.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
@@ -23,10 +23,10 @@ func (e *Bulk) AsyncAction(ctx context.Context, c core.Call, id string) (*wire.A
 	if !ok {
 		return nil, core.Missing(&c, "async_action", id)
 	}
-	return e.renderJob(job), nil
+	return b.renderJob(job), nil
 }
 
-func (e *Bulk) isUndoable(job *catalog.Job) bool {
+func (b *Bulk) isUndoable(job *catalog.Job) bool {
 	if !job.Status.Finished() || job.Created == 0 {
 		return false
 	}
@@ -34,8 +34,8 @@ func (e *Bulk) isUndoable(job *catalog.Job) bool {
 	case wire.AsyncVoucherImport, wire.AsyncCampaignImport, wire.AsyncGenerate:
 		return true
 	case wire.AsyncVouchersMatching:
-		for _, kept := range e.core.Catalog.View().FinishedJobs(job.Kind, jobs.UndoableMax) {
-			if kept.Ordinal == job.Ordinal {
+		for _, stored := range b.core.Catalog.View().FinishedJobs(job.Kind, jobs.UndoableMax) {
+			if stored.Ordinal == job.Ordinal {
 				return true
 			}
 		}
@@ -44,12 +44,12 @@ func (e *Bulk) isUndoable(job *catalog.Job) bool {
 }
 
 // undoneAt returns when the job was undone, or 0.
-func (e *Bulk) undoneAt(job *catalog.Job) (at int64) {
-	for _, undo := range e.core.Catalog.View().FinishedJobs(wire.AsyncVouchersUndo, importsComparedMax) {
+func (b *Bulk) undoneAt(job *catalog.Job) (at int64) {
+	for _, undo := range b.core.Catalog.View().FinishedJobs(wire.AsyncVouchersUndo, importsComparedMax) {
 		if undo.Project != job.Project || undo.Ordinal < job.Ordinal || undo.Status != catalog.JobDone {
 			continue
 		}
-		if of := howToDelete(undo).Undoes; of != nil && of.Job == job.Ordinal {
+		if of := deleteParams(undo).Undoes; of != nil && of.Job == job.Ordinal {
 			at = undo.FinishedAt
 		}
 	}
@@ -57,18 +57,18 @@ func (e *Bulk) undoneAt(job *catalog.Job) (at int64) {
 }
 
 // AsyncActions lists jobs.
-func (e *Bulk) AsyncActions(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.AsyncAction], error) {
-	v, p, err := e.offers.BeginList(ctx, &c)
+func (b *Bulk) AsyncActions(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.AsyncAction], error) {
+	v, p, err := b.offers.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListCatalog(e.offers, &c, p, page, &offers.CatalogList[catalog.Job, wire.AsyncAction]{
+	return offers.ListCatalog(b.offers, &c, p, page, &offers.CatalogList[catalog.Job, wire.AsyncAction]{
 		Shape: offers.ShapeOf[wire.AsyncAction]("job", wire.ListAsyncActions), Query: catalog.Query[catalog.Job]{Project: p.Ordinal},
 		List: v.ListJobs, Ordinal: func(o *catalog.Job) uint32 { return o.Ordinal },
-		Show: func(o *catalog.Job) wire.AsyncAction { return *e.renderJob(o) }})
+		Render: func(o *catalog.Job) wire.AsyncAction { return *b.renderJob(o) }})
 }
 
-func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
+func (b *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	out := &wire.AsyncAction{ID: j.ID, Type: j.Kind, Status: string(j.Status), OperationStatus: wire.OperationUnknown,
 		CreatedAt: wire.Time(j.EnqueuedAt), UpdatedAt: wire.Time(j.UpdatedAt), CancelledAt: wire.Time(j.Cancelled), Object: "async_action"}
 	switch j.Kind {
@@ -79,14 +79,14 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	case wire.AsyncVouchersMatching:
 		out.Type = wire.AsyncVouchersUpdate
 	}
-	out.CanUndo, out.Campaign = e.isUndoable(j), e.campaignOfJob(j)
+	out.CanUndo, out.Campaign = b.isUndoable(j), b.campaignOfJob(j)
 	if out.File, _ = jobs.KeptOf(j); out.CanUndo {
-		out.UndoneAt = wire.Time(e.undoneAt(j))
+		out.UndoneAt = wire.Time(b.undoneAt(j))
 	}
 	if open := jobs.QuestionsOf(j); len(open) > 0 {
 		out.Questions = &open
 	}
-	if until := pinsUntil(j); until > e.core.Clock.UnixMilli() {
+	if until := pinsUntil(j); until > b.core.Clock.UnixMilli() {
 		out.PINsUntil = wire.Time(until)
 	}
 	switch out.Status {
@@ -97,12 +97,12 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 	}
 	created, failed := j.Created, j.Failed
 	if !j.Status.Finished() {
-		created, failed = e.jobCounts(j)
-		out.ProcessingTime = max(0, e.core.Clock.UnixMilli()-j.EnqueuedAt)
+		created, failed = b.jobCounts(j)
+		out.ProcessingTime = max(0, b.core.Clock.UnixMilli()-j.EnqueuedAt)
 		if j.Total > 0 {
 			out.Progress = min(99, (created+failed)*100/j.Total)
 		}
-		out.WaitsFor = e.Jobs.Runner.Waits(j.ID)
+		out.WaitsFor = b.Jobs.Runner.Waits(j.ID)
 		return out
 	}
 	out.Progress, out.ProcessingTime = 100, j.FinishedAt-j.EnqueuedAt
@@ -115,20 +115,20 @@ func (e *Bulk) renderJob(j *catalog.Job) *wire.AsyncAction {
 }
 
 // campaignOfJob returns the name of the job's target campaign or its only new campaign.
-func (e *Bulk) campaignOfJob(j *catalog.Job) string {
+func (b *Bulk) campaignOfJob(j *catalog.Job) string {
 	ordinal := j.Campaign
 	if ordinal == 0 && len(j.Made) == 1 {
 		ordinal = j.Made[0]
 	}
-	if campaign := e.core.Catalog.View().Campaign(ordinal); campaign != nil {
+	if campaign := b.core.Catalog.View().Campaign(ordinal); campaign != nil {
 		return campaign.Name
 	}
 	return ""
 }
 
 // jobCounts sums a running job's progress across shards.
-func (e *Bulk) jobCounts(j *catalog.Job) (created, failed int64) {
-	for _, g := range e.core.Shards {
+func (b *Bulk) jobCounts(j *catalog.Job) (created, failed int64) {
+	for _, g := range b.core.Shards {
 		if info, ok := g.State.Job(uint64(j.Ordinal)); ok {
 			created += int64(info.Created)
 			failed += int64(info.Failed)

@@ -45,14 +45,14 @@ var (
 )
 
 // PreviewMatching counts the codes that a bulk change would affect.
-func (e *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (b *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
+	if err := b.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
+	if err := core.StillAllowed(&c, b.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	m, err := e.readMatching(&c, req)
+	m, err := b.readMatching(&c, req)
 	if err != nil {
 		return nil, err
 	}
@@ -60,11 +60,11 @@ func (e *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.Match
 }
 
 // ChangeMatching starts a job that updates or deletes all matching codes.
-func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.Accepted, error) {
-	if err := errors.Join(e.offers.MayEdit(ctx, &c), e.core.MayChange(&c)); err != nil {
+func (b *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.Accepted, error) {
+	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	m, err := e.readMatching(&c, req)
+	m, err := b.readMatching(&c, req)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +72,7 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 	if req.Delete {
 		kind = wire.AsyncVouchersMatchingDelete
 	}
-	accepted, err := e.putRows(ctx, &c, kind, req, &m.many, func(to io.Writer) (int64, error) {
+	accepted, err := b.putRows(ctx, &c, kind, req, &m.many, func(to io.Writer) (int64, error) {
 		found, err := m.writeTo(ctx, to)
 		switch {
 		case err != nil:
@@ -82,17 +82,17 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 		case found.Changed == 0:
 			return 0, core.Fail(&c, wire.KeyNotFound, "No matching code would be changed")
 		}
-		if why := e.roomToChange(found.Changed); why != "" && !req.Delete {
-			return 0, core.Fail(&c, wire.KeyCapacity, why)
+		if reason := b.checkUpdateCapacity(found.Changed); reason != "" && !req.Delete {
+			return 0, core.Fail(&c, wire.KeyCapacity, reason)
 		}
 		return found.Changed, nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	defer e.Jobs.wake() // deferred: deletions would compete for the disk
-	if m.note(ctx, accepted.AsyncActionID); req.Delete {
-		err = e.withdrawBefore(ctx, &c, accepted.AsyncActionID)
+	defer b.Jobs.wake() // deferred: deletions would compete for the disk
+	if m.audit(ctx, accepted.AsyncActionID); req.Delete {
+		err = b.withdrawBefore(ctx, &c, accepted.AsyncActionID)
 	}
 	if err != nil {
 		return nil, err
@@ -102,40 +102,40 @@ func (e *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 
 // putRows creates a job from write's rows; the caller must wake the runner. An error from write
 // rejects the request unless it is a replay. write must add each code to many.
-func (e *Bulk) putRows(ctx context.Context, c *core.Call, kind string, said any, many *offers.ManyCodes, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
+func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any, many *offers.BulkChange, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
 	list, into := io.Pipe()
 	written := make(chan struct{})
 	var total int64
-	var refusal error
+	var rejection error
 	go func() {
 		defer close(written)
-		total, refusal = write(into)
+		total, rejection = write(into)
 		into.Close() // never an error
 	}()
-	name, digest, _, err := e.Jobs.Runner.Spool(ctx, list, coupon.UploadBytesMax)
+	name, digest, _, err := b.Jobs.Runner.Spool(ctx, list, coupon.UploadBytesMax)
 	_ = list.Close() // cannot fail; unblocks the writer
 	<-written
 	if err != nil {
 		return nil, spoolError(c, err, FormatCSV, coupon.UploadBytesMax)
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: kind, Spool: name, Digest: digest, Total: total}}
-	how := &jobs.ImportParams{Format: FormatCSV, Rows: total}
+	opts := &jobs.ImportParams{Format: FormatCSV, Rows: total}
 	if kind == wire.AsyncVouchersMatchingDelete {
-		if err := e.core.VersionFor(ctx, shard.WithdrawVersion); err == nil {
-			how.Listed = true
+		if err := b.core.VersionFor(ctx, shard.WithdrawVersion); err == nil {
+			opts.Listed = true
 		} else if !errors.Is(err, core.ErrOlderNodes) {
 			// older nodes delete without withdrawing first
 			return nil, core.Replication(c, err)
 		}
 	}
-	if put.Params, err = how.Encode(); err != nil {
+	if put.Params, err = opts.Encode(); err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if refusal == nil {
-		refusal = e.offers.MayChangeMany(c, put, many)
+	if rejection == nil {
+		rejection = b.offers.CheckBulkApproval(c, put, many)
 	}
-	reply, err := e.putJob(ctx, c, refusal, said, nil, put)
-	e.discardUnused(name, &reply, err)
+	reply, err := b.putJob(ctx, c, rejection, input, nil, put)
+	b.discardUnused(name, &reply, err)
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
@@ -149,13 +149,13 @@ type matching struct {
 	req   *wire.MatchingChange
 	set   wire.CodeFields
 	query offers.VoucherQuery
-	many  offers.ManyCodes
+	many  offers.BulkChange
 	count int64            // changed codes
 	owed  map[string]int64 // their balances by currency
 }
 
-func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, error) {
-	m := &matching{e: e, c: c, p: offers.ProjectOf(c, e.core.Catalog.View()), req: req, set: req.Change}
+func (b *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, error) {
+	m := &matching{e: b, c: c, p: offers.ProjectOf(c, b.core.Catalog.View()), req: req, set: req.Change}
 	filtered := len(req.Filters) > 0 || req.Search != "" || req.CampaignID != ""
 	switch {
 	case filtered == req.All:
@@ -163,7 +163,7 @@ func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	case req.Delete == (m.set != wire.CodeFields{}):
 		return nil, core.Field(c, wire.KeyInvalidPayload, "change", "must specify a change unless delete is true")
 	}
-	e.offers.SettleDaysOf(m.p, nil, &m.set.StartDate.Value, &m.set.ExpirationDate.Value)
+	b.offers.ResolveDates(m.p, nil, &m.set.StartDate.Value, &m.set.ExpirationDate.Value)
 	start, starts := m.set.StartDate.Get()
 	if end, ends := m.set.ExpirationDate.Get(); starts && ends && end <= start {
 		return nil, core.Field(c, wire.KeyInvalidVoucher, "change.expiration_date", "must be after start_date")
@@ -172,7 +172,7 @@ func (e *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	if _, _, err := offers.EditLimits(c, wire.KeyInvalidVoucher, "change.", none, none, m.set.Redemption); err != nil {
 		return nil, err
 	}
-	m.query = offers.VoucherQuery{Page: offers.Page{Limit: offers.ExportPage, Filters: string(req.Filters)}, Campaign: req.CampaignID, Before: wire.Time(e.core.Clock.UnixMilli() + 1)}
+	m.query = offers.VoucherQuery{Page: offers.Page{Limit: offers.ExportPage, Filters: string(req.Filters)}, Campaign: req.CampaignID, Before: wire.Time(b.core.Clock.UnixMilli() + 1)}
 	if req.Search != "" {
 		text, err := json.Marshal(map[string]string{offers.SearchField: req.Search})
 		if err != nil {
@@ -200,7 +200,7 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 		return nil, core.AsWire(m.c, err)
 	}
 	found, sum, c := &wire.MatchingPreview{Object: "matching_preview"}, sha256.New(), *m.c
-	m.count, m.owed, m.many = 0, map[string]int64{}, offers.ManyCodes{Asked: m.req}
+	m.count, m.owed, m.many = 0, map[string]int64{}, offers.BulkChange{Request: m.req}
 	for q := m.query; ; {
 		list, err := m.e.offers.Vouchers(ctx, c, q)
 		if err != nil {
@@ -230,7 +230,7 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Hash, out *csv.Writer) error {
 	var l shard.Look
 	r := m.e.offers.Resolve(m.p, v.ID, nil)
-	if r.Look(&l); !l.View.Found || m.e.offers.Gone(&l.View) {
+	if r.Lookup(&l); !l.View.Found || m.e.offers.IsDeleted(&l.View) {
 		return nil
 	}
 	if err := offers.MayChangeCard(m.c, &l.View, m.set); err != nil {
@@ -292,7 +292,7 @@ func fieldsLike(others *wire.CodeFields, v *shard.CodeView) (f wire.CodeFields) 
 	return f
 }
 
-func (e *Bulk) matchingChange(c *core.Call, text []byte) (r readRow, err error) {
+func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error) {
 	var row matchingRow
 	var set, was wire.CodeFields
 	if err := wire.Decode(text, &row); err != nil {
@@ -302,8 +302,8 @@ func (e *Bulk) matchingChange(c *core.Call, text []byte) (r readRow, err error) 
 		return r, core.AsWire(c, err)
 	}
 	c.Key = ""
-	return readRow{row.Code, named(row.ID), func(ctx context.Context, c core.Call) error {
-		_, l, err := e.offers.FindToChange(ctx, &c, row.ID, shard.KindUpdate, coupon.Hash{})
+	return parsedRow{row.Code, orderingKey(row.ID), func(ctx context.Context, c core.Call) error {
+		_, l, err := b.offers.FindToChange(ctx, &c, row.ID, shard.KindUpdate, coupon.Hash{})
 		if err != nil {
 			return err
 		}
@@ -314,26 +314,26 @@ func (e *Bulk) matchingChange(c *core.Call, text []byte) (r readRow, err error) 
 		default:
 			return core.Fail(&c, wire.KeyOutdatedCopy, "It has been modified since")
 		}
-		_, err = e.offers.UpdateVoucher(ctx, c, row.ID, &wire.VoucherUpdate{Active: set.Active, StartDate: set.StartDate, ExpirationDate: set.ExpirationDate, Redemption: set.Redemption})
+		_, err = b.offers.UpdateVoucher(ctx, c, row.ID, &wire.VoucherUpdate{Active: set.Active, StartDate: set.StartDate, ExpirationDate: set.ExpirationDate, Redemption: set.Redemption})
 		return err
 	}}, nil
 }
 
 // matchingDeletion deletes a row's code, ignoring missing codes.
-func (e *Bulk) matchingDeletion(c *core.Call, text []byte) (r readRow, err error) {
+func (b *Bulk) matchingDeletion(c *core.Call, text []byte) (r parsedRow, err error) {
 	var row matchingRow
 	if err := wire.Decode(text, &row); err != nil {
 		return r, err
 	}
 	c.Key = ""
-	return readRow{row.Code, named(row.ID), func(ctx context.Context, c core.Call) error {
-		if err := e.withdraw(ctx, &c, row.ID); !core.IsKey(err, wire.KeyVoucherInUse) {
+	return parsedRow{row.Code, orderingKey(row.ID), func(ctx context.Context, c core.Call) error {
+		if err := b.deleteUnused(ctx, &c, row.ID); !core.IsKey(err, wire.KeyVoucherInUse) {
 			return err
 		}
-		if e.isFullForMany() { // deleting a used code retains more state, permanently
-			return core.Fail(&c, wire.KeyCapacity, withdrawnUntilRoom)
+		if b.isFullForBulk() { // deleting a used code retains more state, permanently
+			return core.Fail(&c, wire.KeyCapacity, msgWithdrawnStalled)
 		}
-		if err := e.offers.DeleteVoucher(ctx, c, row.ID); !core.IsKey(err, wire.KeyNotFound) {
+		if err := b.offers.DeleteVoucher(ctx, c, row.ID); !core.IsKey(err, wire.KeyNotFound) {
 			return err
 		}
 		return nil
@@ -341,33 +341,33 @@ func (e *Bulk) matchingDeletion(c *core.Call, text []byte) (r readRow, err error
 }
 
 // undoMatching reverts a bulk update, skipping codes modified since.
-func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job) (*wire.Accepted, error) {
-	if !e.isUndoable(job) {
+func (b *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job) (*wire.Accepted, error) {
+	if !b.isUndoable(job) {
 		return nil, core.Fail(c, wire.KeyNotSupported, fmt.Sprintf("Only the last %d bulk changes can be undone", jobs.UndoableMax))
 	}
-	if !e.core.IsAlone() {
-		if err := e.newestSpooled(ctx, job.Spool, 0); err != nil {
+	if !b.core.IsStandalone() {
+		if err := b.syncSpooled(ctx, job.Spool, 0); err != nil {
 			return nil, core.Fail(c, wire.KeyUnavailable, "The previous values are on an unreachable node. Try again later")
 		}
 	}
-	defer e.Jobs.wake()
-	var many offers.ManyCodes
-	p := offers.ProjectOf(c, e.core.Catalog.View())
-	return e.putRows(ctx, c, wire.AsyncVouchersMatching, struct{ Undo string }{job.ID}, &many, func(to io.Writer) (n int64, err error) {
+	defer b.Jobs.wake()
+	var many offers.BulkChange
+	p := offers.ProjectOf(c, b.core.Catalog.View())
+	return b.putRows(ctx, c, wire.AsyncVouchersMatching, struct{ Undo string }{job.ID}, &many, func(to io.Writer) (n int64, err error) {
 		out := csv.NewWriter(to)
 		if err := out.Write(matchingHeader); err != nil {
 			return 0, err
 		}
-		err = e.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
+		err = b.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
 			if len(row.Cells) != len(matchingHeader) {
 				return core.Fail(c, wire.KeyInternalError, "The list of changes cannot be read")
 			}
-			if err := e.offers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
+			if err := b.offers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
 				return err
 			}
 			var l shard.Look
-			r := e.offers.Resolve(p, row.Cells[0], nil)
-			if r.Look(&l); l.View.Found {
+			r := b.offers.Resolve(p, row.Cells[0], nil)
+			if r.Lookup(&l); l.View.Found {
 				many.Add(&l.View, row.Cells[3])
 			}
 			n++
@@ -378,20 +378,20 @@ func (e *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 	})
 }
 
-// note writes the audit log entry, including card balances for deletions.
-func (m *matching) note(ctx context.Context, job string) {
+// audit writes the audit log entry, including card balances for deletions.
+func (m *matching) audit(ctx context.Context, job string) {
 	e, c := m.e, m.c
-	event, changes := "vouchers.updated", []catalog.Change{{Field: "codes", After: offers.JsonNumber(m.count)}}
+	event, changes := "vouchers.updated", []catalog.Change{{Field: "codes", After: offers.JSONNumber(m.count)}}
 	if m.req.Delete {
 		event = "vouchers.deleted"
-		changes = append(changes, offers.OwedChanges(m.owed)...)
+		changes = append(changes, offers.ForfeitedBalanceChanges(m.owed)...)
 	} else if set, err := json.Marshal(&m.set); err == nil {
 		for field, value := range offers.FieldsOfJSON(set) {
 			changes = append(changes, catalog.NewChange(field, nil, value))
 		}
 	}
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: job, Of: "matching " + job, Changes: changes}
-	if err := e.offers.NoteOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := e.offers.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
 		e.core.Log.Error("failed to record a bulk change in the audit log", "job", job, "error", err)
 	}
 }

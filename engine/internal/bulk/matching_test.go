@@ -123,21 +123,21 @@ func TestDeletionOfAllThatMatch(t *testing.T) {
 	gone := w.changeMatching(req, 29, 0)
 	_, err = w.UndoJob(t.Context(), w.Call, gone.ID)
 	w.Wants(err, wire.KeyNotSupported)
-	w.Refused("SALE-02", `,"order":{"amount":1000}`, wire.KeyNotFound)
+	w.Declined("SALE-02", `,"order":{"amount":1000}`, wire.KeyNotFound)
 	w.Redeem("ALONE", `,"order":{"amount":1000}`)
 }
 
 // Without this the files of old changes fill the disk, or a change that can be undone has lost its file.
 func TestHowManyChangesCanBeUndone(t *testing.T) {
 	w := newWorld(t, 1).many()
-	var made []string
+	var created []string
 	for i := range jobs.UndoableMax + 1 {
 		_, req := w.matching(fmt.Sprintf(`{"campaign_id":"Sale","change":{"active":%v}}`, i%2 == 1))
-		made = append(made, w.changeMatching(req, 30, 0).ID)
+		created = append(created, w.changeMatching(req, 30, 0).ID)
 	}
-	_, err := w.UndoJob(t.Context(), w.Call, made[0])
+	_, err := w.UndoJob(t.Context(), w.Call, created[0])
 	w.Wants(err, wire.KeyNotSupported)
-	back, err := w.UndoJob(t.Context(), w.Call, made[len(made)-1])
+	back, err := w.UndoJob(t.Context(), w.Call, created[len(created)-1])
 	w.OK(err)
 	w.overWith(back.AsyncActionID, 30, 0)
 	w.Jobs.Close() // a job drops files when it is over

@@ -20,16 +20,16 @@ import (
 // Generated PINs are never written to a file. They are derived from the job and the card's salt
 // (coupon.Secret.DrawnPIN), so downloads are repeatable on any node.
 
-// pinsKept is how long PINs are available after a job finishes. It equals the idempotency window.
-const pinsKept = coupon.KeyMemoryMillis * time.Millisecond
+// pinRetention is how long PINs are available after a job finishes. It equals the idempotency window.
+const pinRetention = coupon.KeyMemoryMillis * time.Millisecond
 
 // DrawPIN satisfies jobs.Host.
 func (j *jobRunner) DrawPIN(job *catalog.Job) coupon.PIN {
 	return j.e.core.Secret.DrawPIN(j.e.drawnBy(job))
 }
 
-func (e *Bulk) drawnBy(job *catalog.Job) coupon.Hash {
-	return e.core.KeyHash(job.Project, core.OpJob, job.ID)
+func (b *Bulk) drawnBy(job *catalog.Job) coupon.Hash {
+	return b.core.KeyHash(job.Project, core.OpJob, job.ID)
 }
 
 // pinsUntil returns the download deadline, or 0 if the job is running or generated no PINs.
@@ -38,37 +38,37 @@ func pinsUntil(job *catalog.Job) int64 {
 	if job.Kind != wire.AsyncGenerate || job.FinishedAt == 0 || json.Unmarshal(job.Params, &p) != nil || !p.Voucher.DrawPIN {
 		return 0
 	}
-	return job.FinishedAt + pinsKept.Milliseconds()
+	return job.FinishedAt + pinRetention.Milliseconds()
 }
 
-// drawsNoPIN rejects draw_pin in a row, since no response could return the PIN.
-func drawsNoPIN(c *core.Call) error {
+// drawPINError rejects draw_pin in a row, since no response could return the PIN.
+func drawPINError(c *core.Call) error {
 	return core.Field(c, wire.KeyNotSupported, "draw_pin", "is only for generated codes and single codes. In an import, provide each PIN as pin")
 }
 
-func (e *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherImport) error {
+func (b *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherImport) error {
 	if row.DrawPIN {
-		return drawsNoPIN(c)
+		return drawPINError(c)
 	}
-	return e.offers.MayWritePIN(ctx, c, row.PIN != "")
+	return b.offers.MayWritePIN(ctx, c, row.PIN != "")
 }
 
 // PINsCSV streams a job's generated codes and PINs, omitting deleted cards and changed PINs.
-func (e *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
-	p, job, err := e.jobWithPINs(ctx, &c, id)
+func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
+	p, job, err := b.jobWithPINs(ctx, &c, id)
 	if err != nil {
 		return err
 	}
-	e.offers.Note(ctx, &c, "pin_list.exported", job.ID)
-	if err := e.offers.AwaitViews(ctx); err != nil {
+	b.offers.Audit(ctx, &c, "pin_list.exported", job.ID)
+	if err := b.offers.AwaitViews(ctx); err != nil {
 		return offers.ViewError(&c, err)
 	}
-	out, by := csv.NewWriter(e.offers.WhileOpen(&c, w)), e.drawnBy(job)
+	out, by := csv.NewWriter(b.offers.WhileOpen(&c, w)), b.drawnBy(job)
 	if err := out.Write([]string{"Code", "PIN"}); err != nil {
 		return core.AsWire(&c, err)
 	}
-	return e.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *shard.CodeView) []string {
-		if pin, ok := e.core.Secret.DrawnPIN(by, code.PIN); ok && !code.Deleted {
+	return b.writeCodes(ctx, &c, p, views.CodeQuery{Project: p.Ordinal, Campaign: job.Campaign}, out, func(code *shard.CodeView) []string {
+		if pin, ok := b.core.Secret.DrawnPIN(by, code.PIN); ok && !code.Deleted {
 			return []string{string(code.Code), pin}
 		}
 		return nil
@@ -76,16 +76,16 @@ func (e *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 }
 
 // MayReadPINs runs the checks of PINsCSV, so callers can fail before starting a download.
-func (e *Bulk) MayReadPINs(ctx context.Context, c core.Call, id string) error {
-	_, _, err := e.jobWithPINs(ctx, &c, id)
+func (b *Bulk) MayReadPINs(ctx context.Context, c core.Call, id string) error {
+	_, _, err := b.jobWithPINs(ctx, &c, id)
 	return err
 }
 
-func (e *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catalog.Project, *catalog.Job, error) {
-	if err := e.core.Admit(ctx, c, core.RoleUser); err != nil {
+func (b *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catalog.Project, *catalog.Job, error) {
+	if err := b.core.Admit(ctx, c, core.RoleUser); err != nil {
 		return nil, nil, err
 	}
-	v, p, err := e.offers.BeginList(ctx, c)
+	v, p, err := b.offers.BeginList(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -94,13 +94,13 @@ func (e *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catal
 		return nil, nil, core.Missing(c, "async_action", id)
 	}
 	switch until := pinsUntil(job); {
-	case !offers.GivesFreely(c):
+	case !offers.CanGrantValue(c):
 		err = core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance or read PINs")
 	case job.FinishedAt == 0:
 		err = core.Fail(c, wire.KeyNotFound, "The job is still running. Its PINs are available when it finishes")
 	case until == 0:
 		err = core.Fail(c, wire.KeyNotFound, "The job generated no PINs: generate codes with draw_pin")
-	case e.core.Clock.UnixMilli() >= until:
+	case b.core.Clock.UnixMilli() >= until:
 		err = core.Fail(c, wire.KeyNotFound, "The PINs were available until "+coupon.FormatInstant(until)+". Undo the job and generate new codes")
 	}
 	return p, job, err

@@ -13,14 +13,14 @@ import (
 )
 
 // Without it imported cards pay with their number alone, or a list that Scrip writes has their PINs.
-func TestAnImportBringsPINsAlong(t *testing.T) {
+func TestImportPINs(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":9000}}}`)
 	job := w.importJob(w.Call, &ImportRequest{Campaign: "cards", Format: FormatJSON}, `[{"code":"CARD-A","pin":"0XQZ42"},{"code":"CARD-B"},
 		{"code":"CARD-C","pin":"XQZ!7"},{"code":"CARD-D","draw_pin":true},{"code":"CARD-E","has_pin":true},{"code":"CARD-A","pin":"XQZ9"},{"code":"CARD-F","pin":987654}]`)
 	w.reopen()
-	w.Refused("CARD-A", order50, wire.KeyPINRequired)
-	w.Refused("CARD-A", order50+`,"pin":"XQZ9"`, wire.KeyWrongPIN)
+	w.Declined("CARD-A", order50, wire.KeyPINRequired)
+	w.Declined("CARD-A", order50+`,"pin":"XQZ9"`, wire.KeyWrongPIN)
 	w.Redeem("CARD-A", order50+`,"pin":"0XQZ42"`)
 	w.Redeem("CARD-B", order50)
 	var lists strings.Builder
@@ -64,7 +64,7 @@ func TestAPrinterGetsTheDrawnPINs(t *testing.T) {
 			t.Fatalf("%d rows", len(rows))
 		}
 		for _, row := range [][]string{rows[1], rows[600], rows[1200]} {
-			w.Refused(row[0], order50, wire.KeyPINRequired)
+			w.Declined(row[0], order50, wire.KeyPINRequired)
 			w.Redeem(row[0], order50+`,"pin":"`+row[1]+`"`)
 		}
 		_, err := w.update(rows[1][0], `{"draw_pin":true}`)
@@ -106,7 +106,7 @@ func TestAListChangesPINs(t *testing.T) {
 
 // Without it a card that is read back from an export pays without its PIN, or a file without such cards has a column that
 // nobody has asked for.
-func TestAnExportSaysWhichCardsHaveAPIN(t *testing.T) {
+func TestExportMarksCardsWithPIN(t *testing.T) {
 	w := newWorld(t, 1)
 	const chosen = `"parameters":{"fields":["code","voucher_type","value"],"order":"created_at"}`
 	w.Create("CARD-A", `{"gift":{"amount":9000}}`)
@@ -132,12 +132,12 @@ func TestAnExportSaysWhichCardsHaveAPIN(t *testing.T) {
 		if rejects := into("as it is", wire.ImportHints{}, file); !strings.Contains(rejects, "CARD-B,invalid_voucher") {
 			t.Errorf("%s\nrejects %s", file, rejects)
 		}
-		w.Refused("CARD-B", order50, wire.KeyNotFound)
+		w.Declined("CARD-B", order50, wire.KeyNotFound)
 		into("given up", wire.ImportHints{Drop: []string{"has_pin"}}, file)
 		w.Redeem("CARD-B", order50)
 		lines := strings.Split(file, "\n")
 		into("with PINs", wire.ImportHints{}, lines[0]+",PIN\n"+lines[1]+",\n"+lines[2]+",XQZ1\n")
-		w.Refused("CARD-B", order50, wire.KeyPINRequired)
+		w.Declined("CARD-B", order50, wire.KeyPINRequired)
 		w.Redeem("CARD-B", order50+`,"pin":"XQZ1"`)
 		if card := jsonOf(t, w.Voucher("CARD-B")); strings.Contains(card, "XQZ") {
 			t.Error(card)

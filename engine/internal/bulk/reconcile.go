@@ -73,14 +73,14 @@ type KnownCredits struct {
 	Oldest wire.Time
 }
 
-// listedRows maps redemptions to the identified rows they matched, since a card may pay several
+// reconciledRows maps redemptions to the identified rows they matched, since a card may pay several
 // times per order.
-type listedRows struct {
+type reconciledRows struct {
 	mu sync.Mutex
 	of map[string]string // guarded by mu; keyed by record ID
 }
 
-func (l *listedRows) take(record, row string) {
+func (l *reconciledRows) claim(record, row string) {
 	if row == "" {
 		return
 	}
@@ -93,7 +93,7 @@ func (l *listedRows) take(record, row string) {
 }
 
 // isFree reports whether no other row has claimed record.
-func (l *listedRows) isFree(record, row string) bool {
+func (l *reconciledRows) isFree(record, row string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	by, taken := l.of[record]
@@ -102,47 +102,47 @@ func (l *listedRows) isFree(record, row string) bool {
 
 // Reconcile reports whether a redemption and its refunds already exist. If not, it idempotently
 // restores them, or only validates if apply is false. It requires Config.Reconcile.
-func (e *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (there bool, err error) {
-	c, err := e.reconciling(ctx, k.Project, k.OrderAmount, k.ID, k.Stack)
+func (b *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (exists bool, err error) {
+	c, err := b.reconcileCall(ctx, k.Project, k.OrderAmount, k.ID, k.Stack)
 	if err != nil {
 		return false, err
 	}
-	v, err := e.listedVoucher(ctx, c, k.Code)
+	v, err := b.reconcileVoucher(ctx, c, k.Code)
 	if err != nil {
 		return false, err
 	}
 	if isCard(v) && k.PaidNothing {
 		return false, ErrPaidNothing
 	}
-	found, err := e.findKnown(ctx, c, k, v.Code)
+	found, err := b.findKnown(ctx, c, k, v.Code)
 	switch {
 	case err != nil:
 		return false, err
 	case found != nil:
-		return e.giveBackKnown(ctx, c, k, found, apply)
+		return b.replayRefund(ctx, c, k, found, apply)
 	case k.RolledBack && (k.BackOnly || k.Key == ""):
 		return true, nil // no net effect; keyed rows are replayed to consume the key
 	case k.BackOnly:
 		return false, fmt.Errorf("%d were refunded from an %w: add the redemption to the file", k.GivenBack, messages.ErrUnknownRedemption)
 	}
-	if err := e.isAnother(ctx, c, k, v.Code); err != nil {
+	if err := b.checkUnclaimed(ctx, c, k, v.Code); err != nil {
 		return false, err
 	}
-	if there, err = e.redeemAgain(ctx, c, k, v, apply); err != nil || !apply || k.GivenBack == 0 && !k.RolledBack {
-		return there, err
+	if exists, err = b.replayRedemption(ctx, c, k, v, apply); err != nil || !apply || k.GivenBack == 0 && !k.RolledBack {
+		return exists, err
 	}
-	if found, err = e.findKnown(ctx, c, k, v.Code); found == nil {
+	if found, err = b.findKnown(ctx, c, k, v.Code); found == nil {
 		return false, err
 	}
-	_, err = e.giveBackKnown(ctx, c, k, found, true)
+	_, err = b.replayRefund(ctx, c, k, found, true)
 	return false, err
 }
 
-func (e *Bulk) listedVoucher(ctx context.Context, c core.Call, code string) (*wire.Voucher, error) {
-	v, err := e.offers.Voucher(ctx, c, code)
+func (b *Bulk) reconcileVoucher(ctx context.Context, c core.Call, code string) (*wire.Voucher, error) {
+	v, err := b.offers.Voucher(ctx, c, code)
 	if known := new(wire.Error); errors.As(err, &known) && known.Key == wire.KeyNotFound {
 		err = fmt.Errorf("%w: %w", ErrNoCode, err)
-		if _, isID := e.core.Secret.ParseID(coupon.PrefixVoucher, code); isID {
+		if _, isID := b.core.Secret.ParseID(coupon.PrefixVoucher, code); isID {
 			err = fmt.Errorf("%w. A reissued code has a new ID: use the code itself (voucher_code in exports)", err)
 		}
 	}
@@ -151,33 +151,33 @@ func (e *Bulk) listedVoucher(ctx context.Context, c core.Call, code string) (*wi
 
 func isCard(v *wire.Voucher) bool { return v.Gift != nil || v.LoyaltyCard != nil }
 
-// reconciling returns a call under which the original IDs remain valid.
-func (e *Bulk) reconciling(ctx context.Context, project string, orderAmount int64, ids ...string) (core.Call, error) {
-	c := e.offers.Default()
+// reconcileCall returns a call under which the original IDs remain valid.
+func (b *Bulk) reconcileCall(ctx context.Context, project string, orderAmount int64, ids ...string) (core.Call, error) {
+	c := b.offers.Default()
 	if project != "" {
-		p, ok := e.core.Catalog.View().ProjectByRef(project)
+		p, ok := b.core.Catalog.View().ProjectByRef(project)
 		if !ok {
 			return c, fmt.Errorf("there is no project %q", project)
 		}
 		c.Caller.Project = p.Ordinal
 	}
-	listed := &core.Listed{OrderAmount: orderAmount}
+	listed := &core.Reconciled{OrderAmount: orderAmount}
 	for i, id := range ids {
-		listed.Former[i], _ = e.offers.UseID(id) // non-Scrip IDs are never looked up here
+		listed.Former[i], _ = b.offers.ParseRedemptionID(id) // non-Scrip IDs are never looked up here
 	}
-	core.Proof(&c.Caller).Listed = listed
-	return c, e.core.VersionFor(ctx, offers.FormerSince)
+	core.CallerState(&c.Caller).Reconciled = listed
+	return c, b.core.VersionFor(ctx, offers.FormerSince)
 }
 
 // findKnown finds a redemption by ID or order, or returns nil.
-func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, code string) (*offers.KnownUse, error) {
+func (b *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, code string) (*offers.RedemptionMatch, error) {
 	var other error // why an unclaimed redemption did not match
 	row := k.row(code)
-	found, err := e.offers.KnownUse(ctx, c, code, k.ID, k.Order, func(u *offers.KnownUse) bool {
+	found, err := b.offers.MatchRedemption(ctx, c, code, k.ID, k.Order, func(u *offers.RedemptionMatch) bool {
 		switch {
 		case k.BackOnly && k.ID == "":
 			return true
-		case k.ID != "" && !e.listed.isFree(u.Now, row):
+		case k.ID != "" && !b.reconciled.isFree(u.CurrentID, row):
 			return false
 		case k.differs(u):
 			other = fmt.Errorf("the order %s charged %d to this card, not %d: if it was paid twice, list both payments, each with a redemption_id",
@@ -197,18 +197,18 @@ func (e *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, c
 	case found.ByID && k.differs(found):
 		return nil, fmt.Errorf("the redemption charged %d to this card, not %d", found.Amount.Value, k.Credits)
 	}
-	e.listed.take(found.Now, row)
+	b.reconciled.claim(found.CurrentID, row)
 	return found, nil
 }
 
-// isAnother fails if the order has an active, unclaimed redemption of the code. If the order
+// checkUnclaimed fails if the order has an active, unclaimed redemption of the code. If the order
 // changed after the restore point, both are the same payment.
-func (e *Bulk) isAnother(ctx context.Context, c core.Call, k *KnownRedemption, code string) error {
+func (b *Bulk) checkUnclaimed(ctx context.Context, c core.Call, k *KnownRedemption, code string) error {
 	if k.ID == "" || k.Order == "" {
 		return nil
 	}
-	unlisted, err := e.offers.KnownUse(ctx, c, code, "", k.Order, func(u *offers.KnownUse) bool {
-		return u.Status != wire.StatusRolledBack && !u.IsBroughtBack && e.listed.isFree(u.Now, k.row(code))
+	unlisted, err := b.offers.MatchRedemption(ctx, c, code, "", k.Order, func(u *offers.RedemptionMatch) bool {
+		return u.Status != wire.StatusRolledBack && !u.IsReconciled && b.reconciled.isFree(u.CurrentID, k.row(code))
 	})
 	if unlisted == nil {
 		return err
@@ -224,12 +224,12 @@ func (k *KnownRedemption) row(code string) string {
 	return reconcileKey("row", code, k.ID)
 }
 
-func (k *KnownRedemption) differs(u *offers.KnownUse) bool {
+func (k *KnownRedemption) differs(u *offers.RedemptionMatch) bool {
 	return k.Credits != 0 && u.Amount.Or(k.Credits) != k.Credits
 }
 
-// redeemAgain does a dry run unless apply is set.
-func (e *Bulk) redeemAgain(ctx context.Context, c core.Call, k *KnownRedemption, v *wire.Voucher, apply bool) (there bool, err error) {
+// replayRedemption does a dry run unless apply is set.
+func (b *Bulk) replayRedemption(ctx context.Context, c core.Call, k *KnownRedemption, v *wire.Voucher, apply bool) (exists bool, err error) {
 	req, err := k.request(v, !apply)
 	if err != nil {
 		return false, err
@@ -238,12 +238,12 @@ func (e *Bulk) redeemAgain(ctx context.Context, c core.Call, k *KnownRedemption,
 		c.Key = reconcileKey(v.Code, k.Order, k.ID)
 	}
 	var out wire.RedeemResponse
-	if err := e.offers.Redeem(ctx, c, req, &out); err != nil {
+	if err := b.offers.Redeem(ctx, c, req, &out); err != nil {
 		return false, err
 	}
 	r := &out.Redemptions[0]
 	if apply {
-		e.listed.take(r.ID, k.row(v.Code))
+		b.reconciled.claim(r.ID, k.row(v.Code))
 	}
 	return r.Replayed, nil
 }
@@ -253,8 +253,8 @@ func reconcileKey(parts ...string) string {
 	return "reconcile-" + hex.EncodeToString(sum[:16])
 }
 
-// giveBackKnown applies any missing refund and reports whether none was missing.
-func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemption, r *offers.KnownUse, apply bool) (there bool, err error) {
+// replayRefund applies any missing refund and reports whether none was missing.
+func (b *Bulk) replayRefund(ctx context.Context, c core.Call, k *KnownRedemption, r *offers.RedemptionMatch, apply bool) (exists bool, err error) {
 	req := new(wire.RollbackRequest)
 	missing := k.GivenBack - r.RolledBackAmount.Or(0)
 	switch {
@@ -272,19 +272,19 @@ func (e *Bulk) giveBackKnown(ctx context.Context, c core.Call, k *KnownRedemptio
 		req.Amount = wire.Some(missing)
 	}
 	if c.Key = k.Key; c.Key == "" || !k.BackOnly { // otherwise keep the refund's key, which the shop may retry
-		c.Key = reconcileKey("back", r.Now, fmt.Sprint(k.RolledBack, k.GivenBack))
+		c.Key = reconcileKey("back", r.CurrentID, fmt.Sprint(k.RolledBack, k.GivenBack))
 	}
-	_, err = e.offers.Rollback(ctx, c, r.Now, req)
+	_, err = b.offers.Rollback(ctx, c, r.CurrentID, req)
 	return false, err
 }
 
 // ReconcileCredits is Reconcile for a balance change.
-func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (there bool, err error) {
-	c, err := e.reconciling(ctx, k.Project, 0, k.ID)
+func (b *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool) (exists bool, err error) {
+	c, err := b.reconcileCall(ctx, k.Project, 0, k.ID)
 	if err != nil {
 		return false, err
 	}
-	v, err := e.listedVoucher(ctx, c, k.Code)
+	v, err := b.reconcileVoucher(ctx, c, k.Code)
 	switch {
 	case err != nil:
 		return false, err
@@ -294,29 +294,29 @@ func (e *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 		return false, fmt.Errorf("the card is in %s, not in %s", v.Gift.Currency, k.Currency)
 	}
 	source := cmp.Or(k.Source, k.Key)
-	amount, there, err := e.offers.KnownEntry(ctx, c, v.Code, k.ID, source, k.Key)
-	if there && amount.Or(k.Amount) != k.Amount {
+	amount, exists, err := b.offers.MatchLedgerEntry(ctx, c, v.Code, k.ID, source, k.Key)
+	if exists && amount.Or(k.Amount) != k.Amount {
 		return false, fmt.Errorf("the card's ledger records %d, not %d", amount.Value, k.Amount)
 	}
-	if !there && err == nil && k.Oldest != 0 && k.Oldest < v.CreatedAt && k.Source == "" {
-		there, err = e.isFirstAmount(ctx, c, v.Code, k.Amount)
+	if !exists && err == nil && k.Oldest != 0 && k.Oldest < v.CreatedAt && k.Source == "" {
+		exists, err = b.isOpeningBalance(ctx, c, v.Code, k.Amount)
 	}
-	if there || err != nil || !apply {
-		return there, err
+	if exists || err != nil || !apply {
+		return exists, err
 	}
 	if c.Key = reconcileKey("credits", v.Code, k.ID); k.Source == "" && k.Key != "" {
-		c.Key, core.Proof(&c.Caller).Listed.ByKey = k.Key, true
+		c.Key, core.CallerState(&c.Caller).Reconciled.ByKey = k.Key, true
 	}
-	_, err = e.offers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: source, Reason: k.Reason})
+	_, err = b.offers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: source, Reason: k.Reason})
 	return false, err
 }
 
-// isFirstAmount reports whether amount is the opening balance of a card reissued after the restore,
+// isOpeningBalance reports whether amount is the opening balance of a card reissued after the restore,
 // and so already applied.
-func (e *Bulk) isFirstAmount(ctx context.Context, c core.Call, card string, amount int64) (bool, error) {
+func (b *Bulk) isOpeningBalance(ctx context.Context, c core.Call, card string, amount int64) (bool, error) {
 	first := int64(0)
 	for page, more := (offers.Page{Limit: coupon.ListLimitMax}), true; more; {
-		ledger, err := e.offers.Transactions(ctx, c, card, page) // newest first
+		ledger, err := b.offers.Transactions(ctx, c, card, page) // newest first
 		if err != nil {
 			return false, err
 		}

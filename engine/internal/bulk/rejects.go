@@ -16,11 +16,11 @@ var rejectsHeader = []string{"row", "code", "reason", "details"}
 
 // RejectsCSV streams all rejected rows with their error keys; the job itself lists only the first
 // 100. Lists are retained for recent jobs. Row 0 holds a job-level error.
-func (e *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
+	if err := b.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return err
 	}
-	v := e.core.Catalog.View()
+	v := b.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return err
 	}
@@ -28,10 +28,10 @@ func (e *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 	if !ok {
 		return core.Missing(&c, "async_action", id)
 	}
-	if err := e.newestRejects(ctx, job); err != nil {
+	if err := b.syncRejects(ctx, job); err != nil {
 		return core.Fail(&c, wire.KeyUnavailable, "The list of rejected rows is on an unreachable node. Try again later")
 	}
-	out := csv.NewWriter(e.offers.WhileOpen(&c, w))
+	out := csv.NewWriter(b.offers.WhileOpen(&c, w))
 	if err := out.Write(rejectsHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
@@ -39,7 +39,7 @@ func (e *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 		reason, details, _ := strings.Cut(job.Error, ": ")
 		_ = out.Write([]string{"0", "", reason, details}) // checked after Flush
 	}
-	err := e.Jobs.Runner.Rejects(job.Ordinal, func(r jobs.Reject) bool {
+	err := b.Jobs.Runner.Rejects(job.Ordinal, func(r jobs.Reject) bool {
 		if ctx.Err() != nil {
 			return false
 		}

@@ -25,7 +25,7 @@ import (
 
 // rowKind defines how a job handles a row, given as a JSON request.
 type rowKind struct {
-	read func(e *Bulk, c *core.Call, row []byte) (readRow, error)
+	read func(e *Bulk, c *core.Call, row []byte) (parsedRow, error)
 	// columns lists the non-metadata CSV columns.
 	columns headers.Table
 	needs   []string // required columns
@@ -68,7 +68,7 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 	} else if text == nil {
 		text, err = j.e.objectOfCells(&c, &k, row)
 	}
-	var r readRow
+	var r parsedRow
 	if err == nil {
 		// Make retries idempotent for objects without an identifier.
 		c.Key = fmt.Sprintf("%s/%d", job.ID, row.Number)
@@ -81,9 +81,9 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 		}
 		switch {
 		case deletes && j.e.isFullForDeletions():
-			return waitForRoom(&c, job)
-		case !deletes && j.e.isSpent(), k.persons && j.e.isFullForMany():
-			return noRoom()
+			return deletionStalledError(&c, job)
+		case !deletes && j.e.isMemoryExhausted(), k.persons && j.e.isFullForBulk():
+			return memoryFullError()
 		}
 		failed := err
 		if failed == nil {
@@ -93,13 +93,13 @@ func (j *jobRunner) Row(job *catalog.Job, row *jobs.Row) (object string, names [
 		case failed == nil:
 			return nil
 		case core.IsKey(failed, wire.KeyCapacity) && !deletes:
-			return noRoom()
+			return memoryFullError()
 		}
 		return core.AsWire(&c, failed)
 	}
 }
 
-type readRow struct {
+type parsedRow struct {
 	object string
 	// names are ordering keys shared by rows of the same object. If the object is unknown, all rows
 	// share one.
@@ -107,54 +107,54 @@ type readRow struct {
 	do    func(context.Context, core.Call) error
 }
 
-func named(parts ...string) []coupon.Hash {
+func orderingKey(parts ...string) []coupon.Hash {
 	sum := sha256.Sum256([]byte(strings.Join(parts, "\x00")))
 	le := binary.LittleEndian
 	return []coupon.Hash{{Hi: le.Uint64(sum[:]), Lo: le.Uint64(sum[8:])}}
 }
 
-func (e *Bulk) customerRow(c *core.Call, row []byte) (r readRow, err error) {
+func (b *Bulk) customerRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	req := new(wire.Customer)
 	if err := wire.Decode(row, req); err != nil {
 		return r, err
 	}
-	req = e.offers.AsKnownHere(req)
+	req = b.offers.WithoutForeignID(req)
 	r.object = req.SourceID
 	if req.ID != "" || req.SourceID != "" || req.Email != "" || req.Phone != "" {
 		c.Key = ""
 	} else if req.Name == "" {
 		return r, core.Field(c, wire.KeyInvalidPayload, "source_id", "is required unless id, email, phone or name is set")
 	}
-	said := *req
-	if said.ID = ""; req.ID != "" {
-		r.names = named(req.ID)
+	input := *req
+	if input.ID = ""; req.ID != "" {
+		r.names = orderingKey(req.ID)
 	}
-	for _, name := range e.offers.SaidNames(nil, offers.ProjectOf(c, e.core.Catalog.View()), &said) {
+	for _, name := range b.offers.RequestIdentifiers(nil, offers.ProjectOf(c, b.core.Catalog.View()), &input) {
 		r.names = append(r.names, name.Hash)
 	}
 	r.do = func(ctx context.Context, c core.Call) error {
-		_, err := e.offers.StoreCustomer(ctx, &c, req)
+		_, err := b.offers.StoreCustomer(ctx, &c, req)
 		return err
 	}
 	return r, nil
 }
 
-func (e *Bulk) productRow(c *core.Call, row []byte) (r readRow, err error) {
+func (b *Bulk) productRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	req := new(wire.ProductPut)
 	if err := wire.Decode(row, req); err != nil {
 		return r, err
 	}
 	if req.SourceID == "" {
-		return readRow{object: req.ID}, core.Field(c, wire.KeyInvalidPayload, "source_id", "is required")
+		return parsedRow{object: req.ID}, core.Field(c, wire.KeyInvalidPayload, "source_id", "is required")
 	}
 	c.Key = ""
-	return readRow{req.SourceID, named(req.SourceID), func(ctx context.Context, c core.Call) error {
-		_, err := e.offers.PutProduct(ctx, c, "", req)
+	return parsedRow{req.SourceID, orderingKey(req.SourceID), func(ctx context.Context, c core.Call) error {
+		_, err := b.offers.PutProduct(ctx, c, "", req)
 		return err
 	}}, nil
 }
 
-func (e *Bulk) skuRow(c *core.Call, row []byte) (r readRow, err error) {
+func (b *Bulk) skuRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	of := new(struct {
 		ProductID       string `json:"product_id"`
 		ProductSourceID string `json:"product_source_id"` // preferred, since exported IDs may be from another server
@@ -167,13 +167,13 @@ func (e *Bulk) skuRow(c *core.Call, row []byte) (r readRow, err error) {
 		return r, core.Field(c, wire.KeyInvalidPayload, "source_id", "and product_id are required")
 	}
 	c.Key = ""
-	return readRow{of.SourceID, named(of.SourceID), func(ctx context.Context, c core.Call) error {
-		_, err := e.offers.PutSKU(ctx, c, cmp.Or(of.ProductSourceID, of.ProductID), "", &of.SKUPut)
+	return parsedRow{of.SourceID, orderingKey(of.SourceID), func(ctx context.Context, c core.Call) error {
+		_, err := b.offers.PutSKU(ctx, c, cmp.Or(of.ProductSourceID, of.ProductID), "", &of.SKUPut)
 		return err
 	}}, nil
 }
 
-func (e *Bulk) orderRow(c *core.Call, row []byte) (r readRow, err error) {
+func (b *Bulk) orderRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	req := new(wire.OrderPut)
 	if err := req.Decode(row); err != nil {
 		return r, err
@@ -181,13 +181,13 @@ func (e *Bulk) orderRow(c *core.Call, row []byte) (r readRow, err error) {
 	if req.SourceID != "" {
 		c.Key = ""
 	}
-	return readRow{req.SourceID, named(), func(ctx context.Context, c core.Call) error {
-		_, err := e.offers.PutOrder(ctx, c, req)
+	return parsedRow{req.SourceID, orderingKey(), func(ctx context.Context, c core.Call) error {
+		_, err := b.offers.PutOrder(ctx, c, req)
 		return err
 	}}, nil
 }
 
-func (e *Bulk) voucherRow(c *core.Call, row []byte) (r readRow, err error) {
+func (b *Bulk) voucherRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	req := new(wire.VoucherUpdate)
 	if err := wire.Decode(row, req); err != nil {
 		return r, err
@@ -196,11 +196,11 @@ func (e *Bulk) voucherRow(c *core.Call, row []byte) (r readRow, err error) {
 		return r, core.Field(c, wire.KeyInvalidPayload, "code", "is required")
 	}
 	if req.DrawPIN {
-		return readRow{object: req.Code}, drawsNoPIN(c)
+		return parsedRow{object: req.Code}, drawPINError(c)
 	}
 	c.Key = ""
-	return readRow{req.Code, named(), func(ctx context.Context, c core.Call) error {
-		_, err := e.offers.UpdateVoucher(ctx, c, req.Code, req)
+	return parsedRow{req.Code, orderingKey(), func(ctx context.Context, c core.Call) error {
+		_, err := b.offers.UpdateVoucher(ctx, c, req.Code, req)
 		return err
 	}}, nil
 }
@@ -219,7 +219,7 @@ func (j *jobRunner) RowKey(kind string, header []string) int {
 }
 
 // ChangeMetadata starts a job that sets metadata on the listed objects.
-func (e *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req *wire.MetadataChange) (*wire.Accepted, error) {
+func (b *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req *wire.MetadataChange) (*wire.Accepted, error) {
 	field, names := "source_ids", req.SourceIDs
 	if kind == wire.AsyncVouchersMetadata {
 		field, names = "codes", req.Codes
@@ -243,27 +243,27 @@ func (e *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	return e.ImportRows(ctx, c, kind, FormatJSON, bytes.NewReader(body))
+	return b.ImportRows(ctx, c, kind, FormatJSON, bytes.NewReader(body))
 }
 
 // mayChangeCards checks card permissions for every row before the job is created.
-func (e *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.PutJob) error {
-	if offers.GivesFreely(c) {
+func (b *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.PutJob) error {
+	if offers.CanGrantValue(c) {
 		return nil
 	}
-	return e.Jobs.Runner.EachRow(ctx, &catalog.Job{NewJob: put.NewJob}, func(row *jobs.Row) error {
+	return b.Jobs.Runner.EachRow(ctx, &catalog.Job{NewJob: put.NewJob}, func(row *jobs.Row) error {
 		var req wire.VoucherUpdate
 		if wire.Decode(row.Object, &req) != nil {
 			return nil // the job will reject the row
 		}
 		var l shard.Look
-		r := e.offers.ResolveText(offers.ProjectOf(c, e.core.Catalog.View()), req.Code, nil)
-		if r.Look(&l); !l.View.Found {
+		r := b.offers.ResolveText(offers.ProjectOf(c, b.core.Catalog.View()), req.Code, nil)
+		if r.Lookup(&l); !l.View.Found {
 			return nil
 		}
 		setsHolder := req.HolderID.Value != "" || req.Holder != nil
 		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {
-			return offers.MayGiveCards(c, l.View.IsGift && l.View.Balance > 0)
+			return offers.MayIssueCards(c, l.View.IsGift && l.View.Balance > 0)
 		}
 		return offers.MayChangeCard(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
 	})

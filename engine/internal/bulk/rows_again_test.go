@@ -12,21 +12,21 @@ import (
 // Without this customers who move to another server lose a part of their profile, or a phone gets an
 // apostrophe by which nobody finds them; and products get prices a hundred times as high.
 func TestExportsComeBackOnAnotherServer(t *testing.T) {
-	here, there, ctx := newWorld(t, 1), newWorld(t, 1), context.Background()
+	here, exists, ctx := newWorld(t, 1), newWorld(t, 1), context.Background()
 	const fields = `"parameters":{"fields":["id","source_id","name","email","phone","birthdate","address_line_1","address_city","metadata"],"order":"created_at"}`
-	for _, who := range []string{
+	for _, customer := range []string{
 		`{"source_id":"ann","name":"=Ann, \"A\"","email":"ann@example.com","phone":"+49 151 7654321","birthdate":"1990-02-28","address":{"line_1":"1 Quay\nrear","city":"Köln"},"metadata":{"level":3,"tags":["a"]}}`,
 		`{"email":"bob@example.com"}`, `{"name":"Nobody"}`, `{"source_id":"cy","email":"none"}`,
 	} {
-		_, err := here.Offers.PutCustomer(ctx, here.Call, basetest.Decode[wire.Customer](t, who))
+		_, err := here.Offers.PutCustomer(ctx, here.Call, basetest.Decode[wire.Customer](t, customer))
 		here.OK(err)
 	}
 	file := here.export("customer", fields)
-	if r := there.rows(wire.AsyncCustomersImport, FormatCSV, file).Result; r.DoneCount != 4 || r.FailedCount != 0 {
+	if r := exists.rows(wire.AsyncCustomersImport, FormatCSV, file).Result; r.DoneCount != 4 || r.FailedCount != 0 {
 		t.Fatalf("%+v\n%s", r, file)
 	}
-	ann, err := there.Offers.Customer(ctx, there.Call, "ann")
-	there.OK(err)
+	ann, err := exists.Offers.Customer(ctx, exists.Call, "ann")
+	exists.OK(err)
 	if ann.Name != `=Ann, "A"` || ann.Phone != "+49 151 7654321" || ann.Birthdate != "1990-02-28" || ann.Address.Line1 != "1 Quay\nrear" || string(ann.Metadata) != `{"level":3,"tags":["a"]}` {
 		t.Errorf("%+v %s\n%s", ann, ann.Metadata, file)
 	}
@@ -38,9 +38,9 @@ func TestExportsComeBackOnAnotherServer(t *testing.T) {
 
 	_, err = here.Offers.PutProduct(ctx, here.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"boot","name":"Boot","price":9050,"attributes":["color","size"]}`))
 	here.OK(err)
-	there.rows(wire.AsyncProductsImport, FormatCSV, here.export("product", `"parameters":{}`))
-	boot, err := there.Offers.Product(ctx, there.Call, "boot")
-	there.OK(err)
+	exists.rows(wire.AsyncProductsImport, FormatCSV, here.export("product", `"parameters":{}`))
+	boot, err := exists.Offers.Product(ctx, exists.Call, "boot")
+	exists.OK(err)
 	if boot.Price.Value != 9050 || len(boot.Attributes) != 2 || len(boot.Metadata) > 2 {
 		t.Errorf("%+v %s", boot, boot.Metadata)
 	}
@@ -56,7 +56,7 @@ func TestRowsOfAnyTable(t *testing.T) {
 		t.Errorf("%+v", accepted.Notes)
 	}
 	w.awaitJobs()
-	if who, err := w.Offers.Customer(ctx, w.Call, "k1"); err != nil || who.Name != "Jürgen" || who.Address == nil || who.Address.City != "Köln" {
-		t.Errorf("%v %+v", err, who)
+	if customer, err := w.Offers.Customer(ctx, w.Call, "k1"); err != nil || customer.Name != "Jürgen" || customer.Address == nil || customer.Address.City != "Köln" {
+		t.Errorf("%v %+v", err, customer)
 	}
 }

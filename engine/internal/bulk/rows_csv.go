@@ -25,14 +25,14 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 		if cell == "" {
 			continue
 		}
-		if columns[i].As == headers.Nothing {
+		if columns[i].As == headers.Ignored {
 			secret = append(secret, cell)
 			continue
 		}
 		name, member := strings.ToLower(metadataName(cell)), columns[i].Member
 		if member != "" {
 			name, known[member] = member, true
-		} else if cell != priceUnit && (!ownExport(header) || !reported(cell)) {
+		} else if cell != priceUnit && (!isDefaultExport(header) || !isGeneratedColumn(cell)) {
 			metadata = append(metadata, metadataName(cell))
 		}
 		if member == "" {
@@ -59,11 +59,11 @@ func checkHeader(c *core.Call, k *rowKind, header []string) (metadata, secret []
 }
 
 // objectOfCells converts a CSV row to a JSON request, omitting empty cells.
-func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
-	v, header, cells := e.core.Catalog.View(), row.Header, row.Cells
+func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, error) {
+	v, header, cells := b.core.Catalog.View(), row.Header, row.Cells
 	var schema *promo.Schema
 	if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentSchema, k.schema); ok {
-		schema, _ = e.offers.Schemas.Of(d)
+		schema, _ = b.offers.Schemas.Of(d)
 	}
 	columns := k.columns.Of(header)
 	currency, err := currencyOfPrices(c, offers.ProjectOf(c, v).Currency, columns, cells)
@@ -71,7 +71,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		return nil, err
 	}
 	object, metadata, address := map[string]any{}, map[string]json.RawMessage{}, map[string]string{}
-	own, unit := ownExport(header), unitOfPrices(header, cells)
+	own, unit := isDefaultExport(header), unitOfPrices(header, cells)
 	for i, cell := range cells {
 		cell = headers.Cell(cell)
 		if i >= len(header) {
@@ -79,11 +79,11 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 		}
 		column := columns[i]
 		column.Member, cell = column.MemberOf(cell), headers.Plain(column.Member, cell)
-		if wrong := headers.NoName(column.Member, cell); wrong != "" {
+		if wrong := headers.CheckIdentifier(column.Member, cell); wrong != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}
 		switch part, isAddress := strings.CutPrefix(column.Member, "address."); {
-		case cell == "" || column.As == headers.Nothing || column.As == headers.Home:
+		case cell == "" || column.As == headers.Ignored || column.As == headers.ProjectCurrency:
 		case isAddress:
 			address[part] = cell
 		case k.persons && header[i] == "address" && strings.HasPrefix(cell, "{"): // export format
@@ -94,13 +94,13 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 			if json.Unmarshal([]byte(cell), &metadata) != nil {
 				return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "must be a JSON object")
 			}
-		case own && reported(header[i]) || unit != "" && header[i] == priceUnit:
+		case own && isGeneratedColumn(header[i]) || unit != "" && header[i] == priceUnit:
 		case column.As == headers.Money && unit == wire.AmountsMinor:
 			if !json.Valid([]byte(cell)) {
 				return nil, core.Field(c, wire.KeyInvalidPayload, column.Member, "must be in minor units, as in the export")
 			}
 			object[column.Member] = json.RawMessage(cell)
-		case own && column.As == headers.Day:
+		case own && column.As == headers.Date:
 			object[column.Member] = cell
 		case column.Member == "currency":
 			object[column.Member] = currency
@@ -126,7 +126,7 @@ func (e *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 }
 
 func joinObject(object map[string]any, metadata map[string]json.RawMessage, address map[string]string) ([]byte, error) {
-	headers.WholeName(object)
+	headers.JoinName(object)
 	if len(metadata) > 0 {
 		object["metadata"] = metadata
 	}
@@ -141,21 +141,21 @@ func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells
 	cell := func(member string) (string, headers.Kind) {
 		i := slices.IndexFunc(columns, func(column headers.Column) bool { return column.Member == member })
 		if i < 0 || i >= len(cells) {
-			return "", headers.Nothing
+			return "", headers.Ignored
 		}
 		return strings.TrimSpace(cells[i]), columns[i].As
 	}
-	said, as := cell("currency")
+	input, as := cell("currency")
 	price, _ := cell("price")
 	switch {
-	case said == "":
+	case input == "":
 		return home, nil
-	case as != headers.Home:
-		return wire.CurrencyOf(said), nil
+	case as != headers.ProjectCurrency:
+		return wire.CurrencyOf(input), nil
 	case price == "":
 		return home, nil
 	}
-	return home, offers.PricedHere(c, said, home)
+	return home, offers.CheckPriceCurrency(c, input, home)
 }
 
 // metadataName strips the "metadata." prefix that exports add.
@@ -173,18 +173,18 @@ func unitOfPrices(header, cells []string) string {
 	if i := slices.Index(header, priceUnit); i >= 0 && i < len(cells) && (cells[i] == wire.AmountsMinor || cells[i] == wire.AmountsMajor) {
 		return cells[i]
 	}
-	if ownExport(header) {
+	if isDefaultExport(header) {
 		return wire.AmountsMinor
 	}
 	return ""
 }
 
-// ownExport recognizes a default product or SKU export, whose prices are in minor units.
-func ownExport(header []string) bool {
+// isDefaultExport recognizes a default product or SKU export, whose prices are in minor units.
+func isDefaultExport(header []string) bool {
 	return slices.Contains(header, "id") && slices.Contains(header, "created_at") && slices.Contains(header, "price") && slices.Contains(header, "image_url")
 }
 
-func reported(header string) bool {
+func isGeneratedColumn(header string) bool {
 	return header == "id" || header == "created_at" || header == "updated_at"
 }
 
@@ -200,7 +200,7 @@ func valueOf(c *core.Call, r *headers.Column, cell, currency, dates string) (any
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)
 		}
 		return amount, nil
-	case headers.Day:
+	case headers.Date:
 		day, wrong := wire.BirthdateIn(cell, dates)
 		if wrong != "" {
 			return nil, core.Field(c, wire.KeyInvalidPayload, r.Member, "is "+strconv.Quote(cell)+", which "+wrong)

@@ -18,40 +18,40 @@ import (
 )
 
 // ImportRows durably spools a file and starts a job that creates or updates one object per row.
-func (e *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
-	return e.importRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
+func (b *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
+	return b.importRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
 }
 
-func (e *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, error) {
-	if err := e.offers.MayEdit(ctx, &c); err != nil {
+func (b *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, error) {
+	if err := b.offers.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
-	if err := e.core.MayChange(&c); err != nil {
+	if err := b.core.CheckWritable(&c); err != nil {
 		return nil, err
 	}
 	limit := rowsBytesMax(req.Format)
-	name, digest, size, err := e.Jobs.Runner.Spool(ctx, body, limit)
+	name, digest, size, err := b.Jobs.Runner.Spool(ctx, body, limit)
 	if err != nil {
 		return nil, spoolError(&c, err, req.Format, limit)
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: req.Kind, Spool: name, Digest: digest}}
-	file, refusal := e.studyRows(ctx, &c, req, name)
-	if refusal == nil {
-		refusal = e.fillRowsJob(ctx, &c, file, put)
+	file, rejection := b.analyzeRows(ctx, &c, req, name)
+	if rejection == nil {
+		rejection = b.fillRowsJob(ctx, &c, file, put)
 	}
-	said := importSaid{Format: req.Format, Digest: digest, Size: size, Read: wire.ImportHints{Answers: req.Answers, Map: req.Map}}
-	reply, err := e.putJob(ctx, &c, refusal, said, nil, put)
-	e.discardUnused(name, &reply, err)
+	input := importFingerprint{Format: req.Format, Digest: digest, Size: size, Read: wire.ImportHints{Answers: req.Answers, Map: req.Map}}
+	reply, err := b.putJob(ctx, &c, rejection, input, nil, put)
+	b.discardUnused(name, &reply, err)
 	if err != nil {
 		return nil, err
 	}
-	e.Jobs.wake()
+	b.Jobs.wake()
 	accepted := &wire.Accepted{AsyncActionID: reply.ID}
-	if refusal == nil {
+	if rejection == nil {
 		if !reply.Replayed {
-			file.report.Notes = append(file.report.Notes, e.remember(ctx, &c, file.learned)...)
+			file.report.Notes = append(file.report.Notes, b.saveAnswers(ctx, &c, file.learned)...)
 		}
-		tell(accepted, file.report)
+		copyReport(accepted, file.report)
 	}
 	return accepted, nil
 }
@@ -63,11 +63,11 @@ func rowsBytesMax(format ImportFormat) int64 {
 	return coupon.UploadBytesMax
 }
 
-func (e *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, put *catalog.PutJob) (err error) {
+func (b *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, put *catalog.PutJob) (err error) {
 	if refused := file.report.Refused; len(refused) > 0 {
 		return core.Fail(c, wire.KeyInvalidPayload, strings.Join(refused, ". "))
 	}
-	if err := e.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
+	if err := b.withQuestions(ctx, c, &file.params, file.report.Questions); err != nil {
 		return err
 	}
 	put.Total = file.params.Rows
@@ -75,7 +75,7 @@ func (e *Bulk) fillRowsJob(ctx context.Context, c *core.Call, file *rowsFile, pu
 		return core.AsWire(c, err)
 	}
 	if put.Kind == wire.AsyncVouchersUpdate {
-		return e.mayChangeCards(ctx, c, put)
+		return b.mayChangeCards(ctx, c, put)
 	}
 	return nil
 }
@@ -88,28 +88,28 @@ type rowsFile struct {
 	learned map[string]wire.ImportAnswer
 }
 
-func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, name string) (*rowsFile, error) {
+func (b *Bulk) analyzeRows(ctx context.Context, c *core.Call, req *ImportRequest, name string) (*rowsFile, error) {
 	k, r := rowKindOf(req.Kind), jobs.NewReport()
 	f := &rowsFile{params: jobs.ImportParams{Format: req.Format}, report: r}
 	r.Format = req.Format
 	var list *mapping.Objects
-	var talk *mapping.Talk
+	var session *mapping.Talk
 	var last []string
-	how := new(wire.ImportReading)
+	opts := new(wire.ImportReading)
 	begin := func(header []string) {
-		talk = mapping.NewTalk(k.list, header, req.Answers, e.memory(c))
-		talk.Map(req.Map)
-		talk.Bind(k.detect(header), nil, how)
-		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: how}).Meant(header))
+		session = mapping.NewTalk(k.list, header, req.Answers, b.savedAnswers(c))
+		session.Map(req.Map)
+		session.Bind(k.detect(header), nil, opts)
+		list = mapping.OfObjects(&k.columns, k.needs, (&jobs.ImportParams{Reading: opts}).Meant(header))
 	}
-	file, err := e.Jobs.Runner.Rows(ctx, name, req.Kind, req.Format, func(row *jobs.Row) {
+	file, err := b.Jobs.Runner.Rows(ctx, name, req.Kind, req.Format, func(row *jobs.Row) {
 		if req.Format != FormatCSV {
 			return
 		}
-		if talk == nil {
+		if session == nil {
 			begin(row.Header)
 		}
-		if cells := talk.Observe(row.Cells); cells != nil {
+		if cells := session.Observe(row.Cells); cells != nil {
 			list.Add(cells, 0)
 			last = append(last[:0], cells...)
 		}
@@ -125,38 +125,38 @@ func (e *Bulk) studyRows(ctx context.Context, c *core.Call, req *ImportRequest, 
 		r.Refused = append(r.Refused, "The file has no rows")
 		return f, nil
 	}
-	if talk == nil {
+	if session == nil {
 		begin(file.Header)
 	}
 	f.header, r.Notes = file.Header, append(r.Notes, file.Notes...)
 	detection := mapping.Detection{Settings: map[string]string{}}
 	if req.Format == FormatCSV {
-		list.Ask(talk, how)
-		if e.core.CatLog.Status().ActiveVersion >= catalog.Format4 {
-			talk.SkipTotal(last, how)
+		list.Ask(session, opts)
+		if b.core.CatLog.Status().ActiveVersion >= catalog.Format4 {
+			session.SkipTotal(last, opts)
 		}
-		if how.Dates != "" || how.Meanings != nil || how.Map != nil {
-			f.params.Reading = how
+		if opts.Dates != "" || opts.Meanings != nil || opts.Map != nil {
+			f.params.Reading = opts
 		}
-		f.readHeader(c, &k, talk.Fields())
+		f.readHeader(c, &k, session.Fields())
 	}
-	if slices.Contains(talk.Fields(), "birthdate") {
-		detection.Settings[wire.QuestionDates] = how.Dates
+	if slices.Contains(session.Fields(), "birthdate") {
+		detection.Settings[wire.QuestionDates] = opts.Dates
 	}
-	if f.params.Rows = file.Rows - talk.Skipped(); f.params.Rows == 0 {
+	if f.params.Rows = file.Rows - session.Skipped(); f.params.Rows == 0 {
 		r.Refused = append(r.Refused, "The file has no rows")
 	}
-	jobs.TellQuestions(talk, r)
-	talk.Report(r, detection)
-	e.stopAtQuestions(c, r)
-	f.learned = talk.Learned()
+	jobs.TellQuestions(session, r)
+	session.Report(r, detection)
+	b.stopAtQuestions(c, r)
+	f.learned = session.Learned()
 	return f, nil
 }
 
 // detect returns the field of each column, or "" for metadata.
 func (k *rowKind) detect(header []string) (fields []string) {
 	for _, column := range k.columns.Of(header) {
-		if column.As == headers.Nothing {
+		if column.As == headers.Ignored {
 			column.Member = "ignore"
 		}
 		fields = append(fields, column.Member)
@@ -167,9 +167,9 @@ func (k *rowKind) detect(header []string) (fields []string) {
 // readHeader adds the column mapping or header error to the report.
 func (f *rowsFile) readHeader(c *core.Call, k *rowKind, fields []string) {
 	r, header := f.report, f.params.Meant(f.header)
-	metadata, secret, refusal := checkHeader(c, k, header)
-	if refusal != nil {
-		r.Refused = append(r.Refused, jobs.Sentence(core.AsWire(c, refusal)))
+	metadata, secret, rejection := checkHeader(c, k, header)
+	if rejection != nil {
+		r.Refused = append(r.Refused, jobs.Sentence(core.AsWire(c, rejection)))
 		return
 	}
 	for i, field := range fields {

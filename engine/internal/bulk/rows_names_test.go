@@ -75,8 +75,8 @@ func TestRowsWithoutAUsableName(t *testing.T) {
 			return
 		}
 		w.OK(w.RejectsCSV(t.Context(), w.Call, job.ID, &list))
-		if said := strings.ReplaceAll(list.String(), `""`, `"`); job.Result.FailedCount != 1 || !strings.Contains(said, want) {
-			t.Errorf("%s: %s, want %q", row, said, want)
+		if input := strings.ReplaceAll(list.String(), `""`, `"`); job.Result.FailedCount != 1 || !strings.Contains(input, want) {
+			t.Errorf("%s: %s, want %q", row, input, want)
 		}
 	}
 	const customer = "source_id;email;phone"
@@ -105,10 +105,10 @@ func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 	}
 	w.awaitJobs()
 	for i, header := range headers {
-		who, err := w.Offers.Customer(ctx, w.Call, fmt.Sprintf("c%d", i))
+		customer, err := w.Offers.Customer(ctx, w.Call, fmt.Sprintf("c%d", i))
 		w.OK(err)
-		if string(who.Metadata) != `{"Passport":"P-1"}` {
-			t.Errorf("%s is kept: %s", header, who.Metadata)
+		if string(customer.Metadata) != `{"Passport":"P-1"}` {
+			t.Errorf("%s is kept: %s", header, customer.Metadata)
 		}
 	}
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;Password\nwifi;for guests\n")

@@ -41,7 +41,7 @@ func TestAnImportIsUndone(t *testing.T) {
 		if again, err := w.UndoJob(t.Context(), w.Keyed("undo"), first); err != nil || again.AsyncActionID != undone.AsyncActionID {
 			t.Errorf("asked again: %+v, %v", again, err)
 		}
-		w.Refused("FREE-1", `,"order":{"amount":1000}`, wire.KeyNotFound)
+		w.Declined("FREE-1", `,"order":{"amount":1000}`, wire.KeyNotFound)
 
 		second, err := w.importFile(w.Keyed("file"), "Sale", file)
 		if w.OK(err); second == first {

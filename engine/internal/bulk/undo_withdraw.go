@@ -21,42 +21,42 @@ import (
 //
 // Undoing an import skips codes in use. Deleting by filter includes them.
 
-// outgoing is the set of codes withdrawn pending deletion.
-type outgoing struct {
+// withdrawal is the set of codes withdrawn pending deletion.
+type withdrawal struct {
 	of   *jobs.Maker // the job being undone, if any
 	used bool        // include codes in use
-	each func(see seeCodes) error
+	each func(visit codeVisitor) error
 }
 
-// seeCodes receives up to coupon.ImportChunkCodesMax codes of one shard and may retain them.
-type seeCodes func(*core.ShardGroup, []shard.CodePlace) error
+// codeVisitor receives up to coupon.ImportChunkCodesMax codes of one shard and may retain them.
+type codeVisitor func(*core.ShardGroup, []shard.CodePlace) error
 
-// outgoingOf returns nil for non-delete jobs and for those of earlier versions, which do not
+// withdrawalOf returns nil for non-delete jobs and for those of earlier versions, which do not
 // withdraw codes.
-func (e *Bulk) outgoingOf(ctx context.Context, job *catalog.Job) (*outgoing, error) {
-	how := howToDelete(job)
+func (b *Bulk) withdrawalOf(ctx context.Context, job *catalog.Job) (*withdrawal, error) {
+	opts := deleteParams(job)
 	switch {
-	case how.Undoes != nil:
-		return &outgoing{of: how.Undoes, each: func(see seeCodes) error {
-			return e.eachChunk(how.Undoes, func(g *core.ShardGroup, _ uint32, codes []shard.CodePlace) error { return see(g, codes) })
+	case opts.Undoes != nil:
+		return &withdrawal{of: opts.Undoes, each: func(visit codeVisitor) error {
+			return b.eachChunk(opts.Undoes, func(g *core.ShardGroup, _ uint32, codes []shard.CodePlace) error { return visit(g, codes) })
 		}}, nil
-	case !how.Listed:
+	case !opts.Listed:
 		return nil, nil
 	}
 	// Load the list once: the file may be gone when codes are reinstated.
-	listed := make([][]shard.CodePlace, len(e.core.Shards))
-	p := e.core.Catalog.View().Project(job.Project)
-	err := e.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
-		id, ok := e.core.Secret.ParseID(coupon.PrefixVoucher, row.Cells[0])
-		if at := e.offers.Place(p, id); ok && at.Known {
+	listed := make([][]shard.CodePlace, len(b.core.Shards))
+	p := b.core.Catalog.View().Project(job.Project)
+	err := b.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
+		id, ok := b.core.Secret.ParseID(coupon.PrefixVoucher, row.Cells[0])
+		if at := b.offers.RefByID(p, id); ok && at.Known {
 			listed[at.Group.Index] = append(listed[at.Group.Index], shard.CodePlace{Slot: at.Query.Slot, Ordinal: at.Query.Ordinal})
 		}
 		return nil
 	})
-	return &outgoing{used: true, each: func(see seeCodes) error {
+	return &withdrawal{used: true, each: func(visit codeVisitor) error {
 		for i, all := range listed {
 			for codes := range slices.Chunk(all, coupon.ImportChunkCodesMax) {
-				if err := see(e.core.Shards[i], codes); err != nil {
+				if err := visit(b.core.Shards[i], codes); err != nil {
 					return err
 				}
 			}
@@ -65,22 +65,22 @@ func (e *Bulk) outgoingOf(ctx context.Context, job *catalog.Job) (*outgoing, err
 	}}, err
 }
 
-// howToDelete returns parameters with Undoes or Listed set if the job withdraws codes first.
-func howToDelete(job *catalog.Job) (how jobs.ImportParams) {
-	if job == nil || job.Kind != wire.AsyncVouchersUndo && job.Kind != wire.AsyncVouchersMatchingDelete || json.Unmarshal(job.Params, &how) != nil {
+// deleteParams returns parameters with Undoes or Listed set if the job withdraws codes first.
+func deleteParams(job *catalog.Job) (opts jobs.ImportParams) {
+	if job == nil || job.Kind != wire.AsyncVouchersUndo && job.Kind != wire.AsyncVouchersMatchingDelete || json.Unmarshal(job.Params, &opts) != nil {
 		return jobs.ImportParams{}
 	}
-	return how
+	return opts
 }
 
 // withdrawBefore withdraws a stored job's codes before responding. On error the outcome is unknown,
 // and a retry resumes.
-func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) error {
+func (b *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) error {
 	unknown := func(err error) error {
-		e.core.Log.Warn("not all codes of a delete job are withdrawn yet", "job", id, "error", err)
+		b.core.Log.Warn("not all codes of a delete job are withdrawn yet", "job", id, "error", err)
 		return core.Fail(c, wire.KeyOutcomeUnknown, "Retry with the same idempotency key")
 	}
-	job, err := e.currentJob(ctx, c, id)
+	job, err := b.currentJob(ctx, c, id)
 	if err != nil {
 		return unknown(err)
 	}
@@ -88,29 +88,29 @@ func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) erro
 		return nil
 	}
 	// another node may have handled the first attempt
-	if !e.core.IsAlone() && howToDelete(job).Listed {
-		if err := e.newestSpooled(ctx, job.Spool, 0); err != nil {
+	if !b.core.IsStandalone() && deleteParams(job).Listed {
+		if err := b.syncSpooled(ctx, job.Spool, 0); err != nil {
 			return unknown(err)
 		}
 	}
-	out, err := e.outgoingOf(ctx, job)
+	out, err := b.withdrawalOf(ctx, job)
 	if err != nil {
 		return unknown(err)
 	}
 	if out == nil {
 		return nil
 	}
-	for _, other := range e.undoing(out.of, job) {
+	for _, other := range b.concurrentUndos(out.of, job) {
 		if isEnding(other) { // it would reinstate these codes
 			return core.Fail(c, wire.KeyOutcomeUnknown, "An undo of the same import is being canceled. Retry with the same idempotency key")
 		}
 	}
-	if err := e.withdrawAll(ctx, job.Project, out, false); err != nil {
+	if err := b.withdrawAll(ctx, job.Project, out, false); err != nil {
 		return unknown(err)
 	}
 	// its reinstatement may have preceded this withdrawal
-	if job, err = e.currentJob(ctx, c, id); err == nil && isEnding(job) {
-		err = e.giveBack(ctx, job, out, job.Status)
+	if job, err = b.currentJob(ctx, c, id); err == nil && isEnding(job) {
+		err = b.reinstate(ctx, job, out, job.Status)
 	}
 	if err != nil {
 		return unknown(err)
@@ -118,11 +118,11 @@ func (e *Bulk) withdrawBefore(ctx context.Context, c *core.Call, id string) erro
 	return nil
 }
 
-func (e *Bulk) currentJob(ctx context.Context, c *core.Call, id string) (*catalog.Job, error) {
-	if _, err := e.core.CatLog.ReadIndex(ctx); err != nil {
+func (b *Bulk) currentJob(ctx context.Context, c *core.Call, id string) (*catalog.Job, error) {
+	if _, err := b.core.CatLog.ReadIndex(ctx); err != nil {
 		return nil, err
 	}
-	job, ok := e.core.Catalog.View().JobByID(c.Caller.Project, id)
+	job, ok := b.core.Catalog.View().JobByID(c.Caller.Project, id)
 	if !ok {
 		return nil, core.Missing(c, "async_action", id)
 	}
@@ -131,10 +131,10 @@ func (e *Bulk) currentJob(ctx context.Context, c *core.Call, id string) (*catalo
 
 func isEnding(job *catalog.Job) bool { return job.Status.Finished() || job.Cancelled != 0 }
 
-// undoing returns the other active jobs that undo the same import.
-func (e *Bulk) undoing(of *jobs.Maker, but *catalog.Job) (all []*catalog.Job) {
-	for _, job := range e.core.Catalog.View().ActiveJobs() {
-		if by := howToDelete(job).Undoes; of != nil && by != nil && by.Job == of.Job && job.Ordinal != but.Ordinal {
+// concurrentUndos returns the other active jobs that undo the same import.
+func (b *Bulk) concurrentUndos(of *jobs.Maker, but *catalog.Job) (all []*catalog.Job) {
+	for _, job := range b.core.Catalog.View().ActiveJobs() {
+		if by := deleteParams(job).Undoes; of != nil && by != nil && by.Job == of.Job && job.Ordinal != but.Ordinal {
 			all = append(all, job)
 		}
 	}
@@ -144,7 +144,7 @@ func (e *Bulk) undoing(of *jobs.Maker, but *catalog.Job) (all []*catalog.Job) {
 // withdrawFirst repeats the withdrawal once per run, in case withdrawBefore failed and the client
 // never retried.
 func (j *jobRunner) withdrawFirst(ctx context.Context, job *catalog.Job) error {
-	if how := howToDelete(job); how.Undoes == nil && !how.Listed {
+	if opts := deleteParams(job); opts.Undoes == nil && !opts.Listed {
 		return nil
 	}
 	j.withdrawing.Lock()
@@ -152,7 +152,7 @@ func (j *jobRunner) withdrawFirst(ctx context.Context, job *catalog.Job) error {
 	if j.withdrawn[job.Ordinal] {
 		return nil
 	}
-	out, err := j.e.outgoingOf(ctx, job)
+	out, err := j.e.withdrawalOf(ctx, job)
 	if err == nil {
 		err = j.e.withdrawAll(ctx, job.Project, out, false)
 	}
@@ -171,9 +171,9 @@ func (j *jobRunner) withdrawFirst(ctx context.Context, job *catalog.Job) error {
 func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error {
 	if f.Failed > 0 {
 		job := j.Job(f.Job)
-		out, err := j.e.outgoingOf(ctx, job)
+		out, err := j.e.withdrawalOf(ctx, job)
 		if err == nil && out != nil {
-			err = j.e.giveBack(ctx, job, out, f.Status)
+			err = j.e.reinstate(ctx, job, out, f.Status)
 		}
 		if err != nil {
 			return err
@@ -186,13 +186,13 @@ func (j *jobRunner) endDeletion(ctx context.Context, f *catalog.JobFinish) error
 }
 
 // withdrawAll idempotently withdraws or reinstates codes.
-func (e *Bulk) withdrawAll(ctx context.Context, project uint32, out *outgoing, back bool) error {
-	c := core.OwnCall(project)
-	if err := e.seeAllMade(ctx, &c); err != nil {
+func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal, back bool) error {
+	c := core.SystemCall(project)
+	if err := b.awaitShards(ctx, &c); err != nil {
 		return err
 	}
 	var sent sync.WaitGroup
-	places, failed := make(chan struct{}, withdrawnAtOnce), make(chan error, 1)
+	places, failed := make(chan struct{}, withdrawConcurrency), make(chan error, 1)
 	err := out.each(func(g *core.ShardGroup, codes []shard.CodePlace) error {
 		if len(failed) > 0 {
 			return nil
@@ -201,7 +201,7 @@ func (e *Bulk) withdrawAll(ctx context.Context, project uint32, out *outgoing, b
 		places <- struct{}{}
 		sent.Go(func() {
 			defer func() { <-places }()
-			if err := e.withdrawCodes(ctx, c, g, q); err != nil {
+			if err := b.withdrawCodes(ctx, c, g, q); err != nil {
 				select {
 				case failed <- err:
 				default: // keep the first error
@@ -217,43 +217,43 @@ func (e *Bulk) withdrawAll(ctx context.Context, project uint32, out *outgoing, b
 	return err
 }
 
-// seeAllMade waits until the local shards have applied the codes of all finished jobs.
-func (e *Bulk) seeAllMade(ctx context.Context, c *core.Call) error {
-	for _, g := range e.core.Shards {
-		if err := e.core.Current(ctx, c, g.Log); err != nil {
+// awaitShards waits until the local shards have applied the codes of all finished jobs.
+func (b *Bulk) awaitShards(ctx context.Context, c *core.Call) error {
+	for _, g := range b.core.Shards {
+		if err := b.core.AwaitReadIndex(ctx, c, g.Log); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// withdrawnAtOnce limits in-flight commands. They share a disk write and delay redemptions by a few
+// withdrawConcurrency limits in-flight commands. They share a disk write and delay redemptions by a few
 // milliseconds.
-const withdrawnAtOnce = 8
+const withdrawConcurrency = 8
 
-func (e *Bulk) withdrawCodes(ctx context.Context, c core.Call, g *core.ShardGroup, q *shard.Withdraw) error {
-	reply, err := e.offers.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
-		return shard.AppendWithdraw(e.core.Command(&c, shard.KindWithdraw, core.FirstSlot(g.Index, len(e.core.Shards)), core.Identity{}, index), q)
+func (b *Bulk) withdrawCodes(ctx context.Context, c core.Call, g *core.ShardGroup, q *shard.Withdraw) error {
+	reply, err := b.offers.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
+		return shard.AppendWithdraw(b.core.Command(&c, shard.KindWithdraw, core.FirstSlot(g.Index, len(b.core.Shards)), core.Identity{}, index), q)
 	})
 	if err == nil && reply.Outcome != coupon.OK {
-		err = core.Refused(&c, reply.Outcome, "")
+		err = core.Declined(&c, reply.Outcome, "")
 	}
 	return err
 }
 
-// giveBack makes a delete job's remaining codes redeemable, unless another job is undoing the same
+// reinstate makes a delete job's remaining codes redeemable, unless another job is undoing the same
 // import or this one failed without being canceled.
-func (e *Bulk) giveBack(ctx context.Context, job *catalog.Job, out *outgoing, status catalog.JobStatus) error {
+func (b *Bulk) reinstate(ctx context.Context, job *catalog.Job, out *withdrawal, status catalog.JobStatus) error {
 	if status == catalog.JobFailed && job.Cancelled == 0 {
 		return nil
 	}
-	if _, err := e.core.CatLog.ReadIndex(ctx); err != nil {
+	if _, err := b.core.CatLog.ReadIndex(ctx); err != nil {
 		return err
 	}
-	for _, other := range e.undoing(out.of, job) {
+	for _, other := range b.concurrentUndos(out.of, job) {
 		if !isEnding(other) {
 			return nil
 		}
 	}
-	return e.withdrawAll(ctx, job.Project, out, true)
+	return b.withdrawAll(ctx, job.Project, out, true)
 }

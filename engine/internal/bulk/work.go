@@ -6,26 +6,26 @@ import (
 )
 
 // Lead returns the tasks that run on the leader.
-func (e *Bulk) Lead() []func(context.Context) {
-	work := []func(context.Context){e.Jobs.work, e.runExports}
-	if !e.core.IsAlone() {
-		work = append(work, e.lookForWork)
+func (b *Bulk) Lead() []func(context.Context) {
+	work := []func(context.Context){b.Jobs.work, b.runExports}
+	if !b.core.IsStandalone() {
+		work = append(work, b.pollCatalog)
 	}
 	return work
 }
 
-const lookEvery = 200 * time.Millisecond
+const pollInterval = 200 * time.Millisecond
 
-// lookForWork wakes the leader's workers on catalog changes, since a request wakes only the node
+// pollCatalog wakes the leader's workers on catalog changes, since a request wakes only the node
 // that received it.
-func (e *Bulk) lookForWork(ctx context.Context) {
-	t := time.NewTicker(lookEvery)
+func (b *Bulk) pollCatalog(ctx context.Context) {
+	t := time.NewTicker(pollInterval)
 	defer t.Stop()
 	for seen := uint64(0); ; {
-		if now := e.core.Catalog.View().Index(); now != seen {
+		if now := b.core.Catalog.View().Index(); now != seen {
 			seen = now
-			e.Jobs.wake()
-			e.exportSoon()
+			b.Jobs.wake()
+			b.wakeExports()
 		}
 		select {
 		case <-ctx.Done():

@@ -15,45 +15,45 @@ const (
 	ActorServer                  // an automatic action, such as awarding points
 )
 
-// Doer returns the actor for a shard command.
-func (e *Core) Doer(c *Call) uint32 {
-	by := e.Actor(c)
+// ShardActor returns the actor for a shard command.
+func (co *Core) ShardActor(c *Call) uint32 {
+	by := co.Actor(c)
 	switch {
-	case by != 0 || Proof(&c.Caller).Session != 0:
+	case by != 0 || CallerState(&c.Caller).Session != 0:
 		return by
-	case Proof(&c.Caller).By != 0:
-		return Proof(&c.Caller).By
-	case AsShopper(c) != nil && AsShopper(c).Entered:
+	case CallerState(&c.Caller).Actor != 0:
+		return CallerState(&c.Caller).Actor
+	case AsShopper(c) != nil && AsShopper(c).InPortal:
 		return ActorCustomer
 	}
 	return ActorProgram
 }
 
-// OwnCall returns a Call for the engine's own work in a project.
-func OwnCall(project uint32) Call {
+// SystemCall returns a Call for the engine's own work in a project.
+func SystemCall(project uint32) Call {
 	c := Call{Caller: Caller{Project: project, Role: RoleAdmin}}
-	Proof(&c.Caller).By = ActorServer
+	CallerState(&c.Caller).Actor = ActorServer
 	return c
 }
 
 // BeginAudit enables the audit log. A standalone node does so on its first change, a cluster once
 // its upgrade is finalized.
-func (e *Core) BeginAudit(ctx context.Context) {
-	if err := e.VersionFor(ctx, catalog.AuditVersion); err != nil && !errors.Is(err, ErrOlderNodes) {
-		e.Log.Debug("failed to start the audit log", "error", err)
+func (co *Core) BeginAudit(ctx context.Context) {
+	if err := co.VersionFor(ctx, catalog.AuditVersion); err != nil && !errors.Is(err, ErrOlderNodes) {
+		co.Log.Debug("failed to start the audit log", "error", err)
 	}
 }
 
 // Actor returns the actor for a catalog command.
-func (e *Core) Actor(c *Call) uint32 {
+func (co *Core) Actor(c *Call) uint32 {
 	// a job run for a key or member
-	if by := Proof(&c.Caller).By; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) {
+	if by := CallerState(&c.Caller).Actor; by != 0 && (by < ActorCustomer || by&catalog.ActorStaff != 0) {
 		return by
 	}
-	if Proof(&c.Caller).Session == 0 || e.CatLog.Status().ActiveVersion < catalog.AuditVersion {
+	if CallerState(&c.Caller).Session == 0 || co.CatLog.Status().ActiveVersion < catalog.AuditVersion {
 		return c.Caller.Key
 	}
-	if session := e.Catalog.View().Document(Proof(&c.Caller).Session); session != nil {
+	if session := co.Catalog.View().Document(CallerState(&c.Caller).Session); session != nil {
 		return session.Parent | catalog.ActorStaff
 	}
 	return 0

@@ -14,28 +14,28 @@ import (
 // gate pauses all writes while a backup takes its snapshots, so that they are consistent across
 // groups. The zero value is open.
 type gate struct {
-	mu     sync.Mutex
-	inside int
-	before int
-	shut   chan struct{} // not nil while closed; closed when the gate opens
-	empty  chan struct{} // closed when in-flight writes have drained
+	mu       sync.Mutex
+	active   int
+	waiting  int
+	reopened chan struct{} // not nil while closed; closed when the gate opens
+	drained  chan struct{} // closed when in-flight writes have drained
 }
 
 // Enter blocks until the gate is open or ctx is done.
 func (g *gate) Enter(ctx context.Context) error {
 	for {
 		g.mu.Lock()
-		shut := g.shut
+		shut := g.reopened
 		if shut == nil {
-			g.inside++
+			g.active++
 			g.mu.Unlock()
 			return nil
 		}
-		if g.before >= gateWaitersMax {
+		if g.waiting >= gateWaitersMax {
 			g.mu.Unlock()
 			return fmt.Errorf("%w: a backup is taking snapshots", raftstore.ErrQueueFull)
 		}
-		g.before++
+		g.waiting++
 		g.mu.Unlock()
 		if err := g.wait(ctx, shut); err != nil {
 			return fmt.Errorf("%w: waiting for the snapshots of a backup: %w", raftstore.ErrNotProposed, err)
@@ -55,7 +55,7 @@ func (g *gate) wait(ctx context.Context, opens <-chan struct{}) (err error) {
 		err = ctx.Err()
 	}
 	g.mu.Lock()
-	g.before--
+	g.waiting--
 	g.mu.Unlock()
 	return err
 }
@@ -63,9 +63,9 @@ func (g *gate) wait(ctx context.Context, opens <-chan struct{}) (err error) {
 func (g *gate) Leave() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.inside--; g.inside == 0 && g.empty != nil {
-		close(g.empty)
-		g.empty = nil
+	if g.active--; g.active == 0 && g.drained != nil {
+		close(g.drained)
+		g.drained = nil
 	}
 }
 
@@ -73,16 +73,16 @@ func (g *gate) Leave() {
 // closed.
 func (g *gate) Close(ctx context.Context) error {
 	g.mu.Lock()
-	if g.shut != nil {
+	if g.reopened != nil {
 		g.mu.Unlock()
 		return ErrBackupBusy
 	}
-	g.shut = make(chan struct{})
+	g.reopened = make(chan struct{})
 	empty := make(chan struct{})
-	if g.inside == 0 {
+	if g.active == 0 {
 		close(empty)
 	} else {
-		g.empty = empty
+		g.drained = empty
 	}
 	g.mu.Unlock()
 	select {
@@ -97,19 +97,19 @@ func (g *gate) Close(ctx context.Context) error {
 func (g *gate) Open() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	close(g.shut)
-	g.shut, g.empty = nil, nil
+	close(g.reopened)
+	g.reopened, g.drained = nil, nil
 }
 
-// ErrUnspeakable means that a command failed verification. It was not proposed, since committing it
+// ErrInvalidCommand means that a command failed verification. It was not proposed, since committing it
 // would stop the group.
-var ErrUnspeakable = fmt.Errorf("%w: command exceeds its limits", raftstore.ErrNotProposed)
+var ErrInvalidCommand = fmt.Errorf("%w: command exceeds its limits", raftstore.ErrNotProposed)
 
-func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Reply, error) {
-	if err := e.enter(ctx, g, cmd); err != nil {
+func (co *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Reply, error) {
+	if err := co.enter(ctx, g, cmd); err != nil {
 		return shard.Reply{}, err
 	}
-	defer e.Gate.Leave()
+	defer co.Gate.Leave()
 	ctx, span := tracing.Start(ctx, tracing.Commit)
 	r, _, err := g.Log.Propose(ctx, cmd)
 	tracing.End(span, err)
@@ -117,8 +117,8 @@ func (e *Core) Propose(ctx context.Context, g *ShardGroup, cmd []byte) (shard.Re
 }
 
 // Submit is an asynchronous Propose. On success, to receives the result and must leave the gate.
-func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftstore.Waiter[shard.Reply]) error {
-	if err := e.enter(ctx, g, cmd); err != nil {
+func (co *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftstore.Waiter[shard.Reply]) error {
+	if err := co.enter(ctx, g, cmd); err != nil {
 		return err
 	}
 	ctx, span := tracing.Start(ctx, tracing.Commit)
@@ -128,49 +128,49 @@ func (e *Core) Submit(ctx context.Context, g *ShardGroup, cmd []byte, to raftsto
 	err := g.Log.Submit(ctx, cmd, to)
 	if err != nil {
 		tracing.End(span, err)
-		e.Gate.Leave()
+		co.Gate.Leave()
 	}
 	return err
 }
 
 // enter verifies cmd and enters the gate.
-func (e *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
-	if err := e.speakable(ctx, cmd); err != nil {
+func (co *Core) enter(ctx context.Context, g *ShardGroup, cmd []byte) error {
+	if err := co.verifyCommand(ctx, cmd); err != nil {
 		return err
 	}
-	if err := e.awaitArchiver(ctx, g, cmd); err != nil {
+	if err := co.awaitArchiver(ctx, g, cmd); err != nil {
 		return err
 	}
-	return e.Gate.Enter(ctx)
+	return co.Gate.Enter(ctx)
 }
 
-// speakable returns an error if cmd is malformed or unreadable by older nodes.
-func (e *Core) speakable(ctx context.Context, cmd []byte) error {
+// verifyCommand returns an error if cmd is malformed or unreadable by older nodes.
+func (co *Core) verifyCommand(ctx context.Context, cmd []byte) error {
 	if need := shard.Since(cmd); need > 1 {
-		if err := e.VersionFor(ctx, need); err != nil {
+		if err := co.VersionFor(ctx, need); err != nil {
 			return err
 		}
 	}
 	if err := shard.Verify(cmd); err != nil {
-		e.Log.Error("command cannot be encoded for the log", "error", err)
-		return ErrUnspeakable
+		co.Log.Error("command cannot be encoded for the log", "error", err)
+		return ErrInvalidCommand
 	}
 	return nil
 }
 
-func (e *Core) ProposeAll(ctx context.Context, g *ShardGroup, cmds [][]byte, replies []shard.Reply) (raftstore.Commit, error) {
+func (co *Core) ProposeAll(ctx context.Context, g *ShardGroup, cmds [][]byte, replies []shard.Reply) (raftstore.Commit, error) {
 	for _, cmd := range cmds {
-		if err := e.speakable(ctx, cmd); err != nil {
+		if err := co.verifyCommand(ctx, cmd); err != nil {
 			return raftstore.Commit{}, err
 		}
 	}
-	if err := e.awaitArchiver(ctx, g, cmds...); err != nil {
+	if err := co.awaitArchiver(ctx, g, cmds...); err != nil {
 		return raftstore.Commit{}, err
 	}
-	if err := e.Gate.Enter(ctx); err != nil {
+	if err := co.Gate.Enter(ctx); err != nil {
 		return raftstore.Commit{}, err
 	}
-	defer e.Gate.Leave()
+	defer co.Gate.Leave()
 	ctx, span := tracing.Start(ctx, tracing.Commit)
 	commit, err := g.Log.ProposeAll(ctx, cmds, replies)
 	tracing.End(span, err)

@@ -10,7 +10,7 @@ import (
 )
 
 // Without it a backup under load would collect changes until nobody could read.
-func TestSoManyWaitAtTheGateAndNoMore(t *testing.T) {
+func TestGateBoundsWaiters(t *testing.T) {
 	var g gate
 	ctx, cancel := context.WithCancel(t.Context())
 	if err := g.Close(ctx); err != nil {
@@ -25,7 +25,7 @@ func TestSoManyWaitAtTheGateAndNoMore(t *testing.T) {
 	}
 	for full := false; !full; {
 		g.mu.Lock()
-		full = g.before == gateWaitersMax
+		full = g.waiting == gateWaitersMax
 		g.mu.Unlock()
 	}
 	if err := g.Enter(t.Context()); !errors.Is(err, raftstore.ErrQueueFull) || !errors.Is(err, raftstore.ErrNotProposed) {
@@ -44,7 +44,7 @@ func TestSoManyWaitAtTheGateAndNoMore(t *testing.T) {
 		}
 		g.Leave()
 	}
-	if g.before != 0 || g.inside != 0 {
-		t.Errorf("%d before and %d inside", g.before, g.inside)
+	if g.waiting != 0 || g.active != 0 {
+		t.Errorf("%d before and %d inside", g.waiting, g.active)
 	}
 }

@@ -39,31 +39,31 @@ func NewBloomFilter() (*bloomFilter, error) {
 }
 
 // Add satisfies shard.BloomFilter.
-func (c *bloomFilter) Add(keys ...uint64) { c.F.Add(keys...) }
+func (b *bloomFilter) Add(keys ...uint64) { b.F.Add(keys...) }
 
-// Denies reports whether the filter is active and the code was certainly never issued.
-func (c *bloomFilter) Denies(h coupon.Hash) bool {
-	return c.Guesses.Load() > guessesMax/2 && !c.F.Test(shard.BloomKey(h))
+// Excludes reports whether the filter is active and the code was certainly never issued.
+func (b *bloomFilter) Excludes(h coupon.Hash) bool {
+	return b.Guesses.Load() > guessesMax/2 && !b.F.Test(shard.BloomKey(h))
 }
 
-// Learn records a hit or miss. It does not write while the score is saturated.
-func (c *bloomFilter) Learn(found bool) {
-	was := c.Guesses.Load()
-	now := min(was+1, guessesMax)
+// Observe records a hit or miss. It does not write while the score is saturated.
+func (b *bloomFilter) Observe(found bool) {
+	prev := b.Guesses.Load()
+	now := min(prev+1, guessesMax)
 	if found {
-		now = max(was-guessesPerCode, 0)
+		now = max(prev-guessesPerCode, 0)
 	}
-	if now != was {
-		c.Guesses.Store(now)
+	if now != prev {
+		b.Guesses.Store(now)
 	}
 }
 
-// bloomLookEvery can be long: an overfull filter only costs an index lookup per miss.
-const bloomLookEvery = time.Second
+// bloomCheckInterval can be long: an overfull filter only costs an index lookup per miss.
+const bloomCheckInterval = time.Second
 
 // RebuildBloomFilters rebuilds filters that have outgrown their size.
-func (e *Core) RebuildBloomFilters(ctx context.Context) {
-	t := time.NewTicker(bloomLookEvery)
+func (co *Core) RebuildBloomFilters(ctx context.Context) {
+	t := time.NewTicker(bloomCheckInterval)
 	defer t.Stop()
 	for {
 		select {
@@ -71,7 +71,7 @@ func (e *Core) RebuildBloomFilters(ctx context.Context) {
 			return
 		case <-t.C:
 		}
-		for _, g := range e.Shards {
+		for _, g := range co.Shards {
 			if !g.Bloom.F.NeedsRebuild() {
 				continue
 			}
@@ -80,7 +80,7 @@ func (e *Core) RebuildBloomFilters(ctx context.Context) {
 				return nil
 			})
 			if err != nil && ctx.Err() == nil {
-				e.Log.Warn("Bloom filter not rebuilt", "shard", g.Index, "error", err)
+				co.Log.Warn("Bloom filter not rebuilt", "shard", g.Index, "error", err)
 			}
 		}
 	}

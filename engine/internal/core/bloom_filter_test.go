@@ -9,7 +9,7 @@ import (
 
 // Without this a flood of guesses costs a look into the map each, or every valid code
 // pays for a filter that cannot help it.
-func TestTheFilterIsAskedInAFloodOfGuesses(t *testing.T) {
+func TestBloomFilterActivatesOnMisses(t *testing.T) {
 	c, err := NewBloomFilter()
 	if err != nil {
 		t.Fatal(err)
@@ -18,9 +18,9 @@ func TestTheFilterIsAskedInAFloodOfGuesses(t *testing.T) {
 	f := func(found bool, times int, want bool) {
 		t.Helper()
 		for range times {
-			c.Learn(found)
+			c.Observe(found)
 		}
-		if got := c.Denies(never); got != want {
+		if got := c.Excludes(never); got != want {
 			t.Errorf("after %d more, found %v: denies %v", times, found, got)
 		}
 	}
@@ -31,7 +31,7 @@ func TestTheFilterIsAskedInAFloodOfGuesses(t *testing.T) {
 	f(true, 10*guessesMax, false)
 	f(false, guessesMax/2+1, true)
 	c.Add(shard.BloomKey(never)) // issued now
-	if c.Denies(never) {
+	if c.Excludes(never) {
 		t.Error("a code that was issued is denied")
 	}
 }

@@ -22,7 +22,7 @@ type Caller struct {
 	// LegacyRights marks a key that keeps the wider rights its scopes had in v1.1.0.
 	LegacyRights bool
 
-	proven proven
+	state callerState
 }
 
 // May reports whether the caller has a right in an area. Engine methods check only the role's rank,
@@ -34,44 +34,44 @@ func (c *Caller) May(a staff.Area, right staff.Right) bool {
 	return c.Limits.May(a, right)
 }
 
-// proven holds the caller state that only the engine may set.
-type proven struct {
+// callerState holds the caller state that only the engine may set.
+type callerState struct {
 	// Token identifies the presented token, so that access expires with it. 0 binds only to the
 	// key.
 	Token catalog.TokenMark
 	// Session is the ordinal of the user's session document.
 	Session uint32
-	// By overrides the actor for background work; 0 means the caller.
-	By uint32
-	// Entry is the customer portal token, or nil.
-	Entry *PortalEntry
+	// Actor overrides the actor for background work; 0 means the caller.
+	Actor uint32
+	// Portal is the customer portal token, or nil.
+	Portal *PortalClaims
 	// Shopper is set for public key and customer portal calls.
 	Shopper *CheckedShopper
-	// Tries runs all checks, then returns ErrTried instead of writing.
-	Tries bool
-	// Space selects the free disk space that the change requires.
-	Space Space
+	// DryRun runs all checks, then returns ErrDryRun instead of writing.
+	DryRun bool
+	// Disk selects the free disk space that the change requires.
+	Disk DiskPolicy
 	// Message is the queue message being processed, or nil.
 	Message *Message
-	// Listed is set when reconciling an event that was lost in a restore.
-	Listed *Listed
-	// Release is the approval for this call, or nil.
-	Release *Release
+	// Reconciled is set when reconciling an event that was lost in a restore.
+	Reconciled *Reconciled
+	// Approval is the approval for this call, or nil.
+	Approval *Approval
 }
 
-// Space selects the free disk space that a change requires.
-type Space uint8
+// DiskPolicy selects the free disk space that a change requires.
+type DiskPolicy uint8
 
 const (
-	_ Space = iota // default: requires the watermark
-	// SpaceLeft is for jobs, which leave space for redemptions.
-	SpaceLeft
-	// SpaceGiven is for small writes that free space, and is allowed on a full disk.
-	SpaceGiven
+	_ DiskPolicy = iota // default: requires the watermark
+	// DiskLeaveHeadroom is for jobs, which leave space for redemptions.
+	DiskLeaveHeadroom
+	// DiskAllowFull is for small writes that free space, and is allowed on a full disk.
+	DiskAllowFull
 )
 
-// Listed describes an event that was lost in a restore and is being reapplied.
-type Listed struct {
+// Reconciled describes an event that was lost in a restore and is being reapplied.
+type Reconciled struct {
 	// Former holds the original IDs of the record and its parent redemption.
 	Former [2]coupon.ID
 	// OrderAmount is 0 if unknown.
@@ -81,8 +81,8 @@ type Listed struct {
 	ByKey bool
 }
 
-// Proof returns a pointer to the caller's engine-internal state.
-func Proof(c *Caller) *proven { return &c.proven }
+// CallerState returns a pointer to the caller's engine-internal state.
+func CallerState(c *Caller) *callerState { return &c.state }
 
 // Call holds the caller and per-request options of an operation.
 type Call struct {
@@ -106,7 +106,7 @@ type Call struct {
 }
 
 // AsShopper returns the shopper of a public key or customer portal call, or nil.
-func AsShopper(c *Call) *CheckedShopper { return c.Caller.proven.Shopper }
+func AsShopper(c *Call) *CheckedShopper { return c.Caller.state.Shopper }
 
 // Caller roles.
 const (
@@ -141,40 +141,40 @@ func RoleRank(role string) int {
 
 // CheckedShopper is a Shopper whose token has been verified.
 type CheckedShopper struct {
-	Customer coupon.ID // authenticated customer, or zero
-	ID       string    // of that customer
-	Named    coupon.ID // customer identified only by their unguessable ID
-	Network  netip.Prefix
-	Guesser  GuesserKey
-	Entered  bool // in the customer portal rather than using a public key
+	Customer      coupon.ID // authenticated customer, or zero
+	ID            string    // of that customer
+	Named         coupon.ID // customer identified only by their unguessable ID
+	Network       netip.Prefix
+	BruteForceKey BruteForceKey
+	InPortal      bool // in the customer portal rather than using a public key
 }
 
-// GuesserKey is the subject of brute-force protection: an authenticated customer, or else a
+// BruteForceKey is the subject of brute-force protection: an authenticated customer, or else a
 // network. A key with neither cannot be blocked.
-type GuesserKey struct {
+type BruteForceKey struct {
 	Project  uint32
 	Customer coupon.ID
 	Network  netip.Prefix
 }
 
-func GuesserOf(project uint32, network netip.Prefix, proven coupon.ID) GuesserKey {
+func BruteForceKeyOf(project uint32, network netip.Prefix, proven coupon.ID) BruteForceKey {
 	if proven != (coupon.ID{}) {
-		return GuesserKey{Project: project, Customer: proven}
+		return BruteForceKey{Project: project, Customer: proven}
 	}
-	return GuesserKey{Project: project, Network: network}
+	return BruteForceKey{Project: project, Network: network}
 }
 
-func (k *GuesserKey) Known() bool { return k.Network.IsValid() || k.Customer != (coupon.ID{}) }
+func (k *BruteForceKey) Known() bool { return k.Network.IsValid() || k.Customer != (coupon.ID{}) }
 
-// PortalEntry holds the claims of a customer portal token.
-type PortalEntry struct {
-	Kind        uint8
-	Project     uint32
-	Began, Ends int64
-	Mark        PortalMark
-	Customer    coupon.ID
-	ID          string // of the customer
+// PortalClaims holds the claims of a customer portal token.
+type PortalClaims struct {
+	Kind             uint8
+	Project          uint32
+	Began, ExpiresAt int64
+	Mark             PortalTokenID
+	Customer         coupon.ID
+	ID               string // of the customer
 }
 
-// PortalMark identifies a portal token.
-type PortalMark [8]byte
+// PortalTokenID identifies a portal token.
+type PortalTokenID [8]byte

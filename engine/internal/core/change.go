@@ -14,74 +14,74 @@ import (
 
 // Change replicates a catalog command. An outcome other than OK is returned both in the reply and
 // as an error.
-func (e *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
+func (co *Core) Change(ctx context.Context, h catalog.Header, b catalog.Body) (catalog.Reply, error) {
 	cmd, err := catalog.Encode(h, b)
 	if err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := e.IsFormer(ctx); err != nil {
+	if err := co.CheckLeaderTerm(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := e.VersionFor(ctx, catalog.Since(b)); err != nil {
+	if err := co.VersionFor(ctx, catalog.Since(b)); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := e.Gate.Enter(ctx); err != nil {
+	if err := co.Gate.Enter(ctx); err != nil {
 		return catalog.Reply{}, err
 	}
-	defer e.Gate.Leave()
+	defer co.Gate.Leave()
 	ctx, span := tracing.Start(ctx, tracing.Commit)
-	r, _, err := e.CatLog.Propose(ctx, cmd)
+	r, _, err := co.CatLog.Propose(ctx, cmd)
 	tracing.End(span, err)
 	if err != nil {
 		return r, err
 	}
 	if r.Outcome != coupon.OK {
-		return r, &Refusal{r.Outcome}
+		return r, &OutcomeError{r.Outcome}
 	}
 	return r, nil
 }
 
-// Refusal wraps a state machine outcome as an internal error.
-type Refusal struct{ Outcome coupon.Outcome }
+// OutcomeError wraps a state machine outcome as an internal error.
+type OutcomeError struct{ Outcome coupon.Outcome }
 
-func (r *Refusal) Error() string { return fmt.Sprintf("refused: %s", r.Outcome) }
+func (r *OutcomeError) Error() string { return fmt.Sprintf("refused: %s", r.Outcome) }
 
 // IsDuplicate reports whether err is a DuplicateFound outcome.
 func IsDuplicate(err error) bool {
-	r := (*Refusal)(nil)
+	r := (*OutcomeError)(nil)
 	return errors.As(err, &r) && r.Outcome == coupon.DuplicateFound
 }
 
 // NotAfter returns the deadline for a new command (P5). It uses the later of wall and replicated
 // time, so that a clock jump cannot expire every command.
-func (e *Core) NotAfter() int64 { return e.notAfterOn(e.CatLog.LastStamp()) }
+func (co *Core) NotAfter() int64 { return co.notAfterOn(co.CatLog.LastStamp()) }
 
-func (e *Core) notAfterOn(last int64) int64 {
-	return max(e.Clock.UnixMilli(), last) + coupon.CommandMillisMax
+func (co *Core) notAfterOn(last int64) int64 {
+	return max(co.Clock.UnixMilli(), last) + coupon.CommandMillisMax
 }
 
 // ChangeCatalog authorizes and replicates a catalog command under the caller's idempotency key. The
 // fingerprint covers req.
-func (e *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any, body catalog.Body) (catalog.Reply, error) {
-	if err := e.MayChange(c); err != nil {
+func (co *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any, body catalog.Body) (catalog.Reply, error) {
+	if err := co.CheckWritable(c); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := e.Allows(c, body); err != nil {
+	if err := co.AuthorizeChange(c, body); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := e.Releases(c, body); err != nil { // an earlier attempt may have succeeded
-		reply, err := e.InsteadOf(ctx, err, c, op, req, body)
+	if err := co.RequireApproval(c, body); err != nil { // an earlier attempt may have succeeded
+		reply, err := co.ReplayOrReject(ctx, err, c, op, req, body)
 		if err == nil {
-			Proof(&c.Caller).Release = &Release{Met: true}
+			CallerState(&c.Caller).Approval = &Approval{Matched: true}
 		}
 		return reply, err
 	}
-	e.BeginAudit(ctx)
-	h, err := e.CatalogHeader(c, op, req)
+	co.BeginAudit(ctx)
+	h, err := co.CatalogHeader(c, op, req)
 	if err != nil {
 		return catalog.Reply{}, err
 	}
-	reply, err := e.Change(ctx, h, body)
+	reply, err := co.Change(ctx, h, body)
 	if err != nil {
 		return reply, CatalogError(c, err)
 	}
@@ -90,26 +90,26 @@ func (e *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req any
 
 // CatalogHeader returns a header with the caller's key and the fingerprint of req. req must hold
 // references as sent, since they may resolve differently on a retry.
-func (e *Core) CatalogHeader(c *Call, op Operation, req any) (catalog.Header, error) {
-	said, err := json.Marshal(req)
+func (co *Core) CatalogHeader(c *Call, op Operation, req any) (catalog.Header, error) {
+	input, err := json.Marshal(req)
 	if err != nil {
 		return catalog.Header{}, AsWire(c, err)
 	}
-	id, version := e.Identify(c, op, e.FingerprintOf(op, said)), uint8(coupon.FingerprintVersion)
+	id, version := co.Identify(c, op, co.FingerprintOf(op, input)), uint8(coupon.FingerprintVersion)
 	if r, ok := req.(fingerprinted); ok {
 		version = r.FingerprintVersion()
 	}
-	return catalog.Header{NotAfter: e.NotAfter(), Key: id.Key, FingerprintVersion: version,
-		Fingerprint: id.Fingerprint, Actor: e.Actor(c), Flags: id.Flags & catalog.FlagMinted}, nil
+	return catalog.Header{NotAfter: co.NotAfter(), Key: id.Key, FingerprintVersion: version,
+		Fingerprint: id.Fingerprint, Actor: co.Actor(c), Flags: id.Flags & catalog.FlagMinted}, nil
 }
 
 func CatalogError(c *Call, err error) error {
-	var r *Refusal
+	var r *OutcomeError
 	if errors.As(err, &r) {
 		if r.Outcome == coupon.Reevaluate {
-			return ChangedMeanwhile(c)
+			return ConcurrentModification(c)
 		}
-		return Refused(c, r.Outcome, "")
+		return Declined(c, r.Outcome, "")
 	}
 	var bad *catalog.InvalidError
 	if errors.As(err, &bad) {
@@ -118,25 +118,25 @@ func CatalogError(c *Call, err error) error {
 	return Replication(c, err)
 }
 
-// InsteadOf returns the stored outcome for the caller's key, or else the given error. A read index
+// ReplayOrReject returns the stored outcome for the caller's key, or else the given error. A read index
 // makes the lookup at least as recent as the state that caused the error.
-func (e *Core) InsteadOf(ctx context.Context, refusal error, c *Call, op Operation, req any, body catalog.Body) (catalog.Reply, error) {
+func (co *Core) ReplayOrReject(ctx context.Context, rejection error, c *Call, op Operation, req any, body catalog.Body) (catalog.Reply, error) {
 	if c.Key == "" {
-		return catalog.Reply{}, refusal
+		return catalog.Reply{}, rejection
 	}
-	if _, err := e.CatLog.ReadIndex(ctx); err != nil {
+	if _, err := co.CatLog.ReadIndex(ctx); err != nil {
 		return catalog.Reply{}, Replication(c, err)
 	}
-	h, err := e.CatalogHeader(c, op, req)
+	h, err := co.CatalogHeader(c, op, req)
 	if err != nil {
 		return catalog.Reply{}, err
 	}
-	reply, found := e.Catalog.View().Replay(&h, body)
+	reply, found := co.Catalog.View().Replay(&h, body)
 	switch {
 	case !found:
-		return catalog.Reply{}, refusal
+		return catalog.Reply{}, rejection
 	case reply.Outcome != coupon.OK:
-		return catalog.Reply{}, Refused(c, reply.Outcome, "")
+		return catalog.Reply{}, Declined(c, reply.Outcome, "")
 	}
 	return reply, nil
 }

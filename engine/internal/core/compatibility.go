@@ -31,8 +31,8 @@ const (
 )
 
 // LoadUpgradeRecord caches the record and reports whether the catalog has one.
-func (e *Core) LoadUpgradeRecord() (bool, error) {
-	d, ok := e.Catalog.View().DocumentByRef(upgradeRecordProject, upgradeRecordKind, upgradeRecordKey)
+func (co *Core) LoadUpgradeRecord() (bool, error) {
+	d, ok := co.Catalog.View().DocumentByRef(upgradeRecordProject, upgradeRecordKind, upgradeRecordKey)
 	if !ok {
 		return false, nil
 	}
@@ -40,52 +40,52 @@ func (e *Core) LoadUpgradeRecord() (bool, error) {
 	if err := json.Unmarshal(d.Body, record); err != nil {
 		return false, fmt.Errorf("read the upgrade record: %w", err)
 	}
-	e.upgrade.Store(record)
+	co.upgrade.Store(record)
 	return true, nil
 }
 
 // WriteUpgradeRecord replicates the record. If several nodes write one, the first wins.
-func (e *Core) WriteUpgradeRecord(ctx context.Context, record UpgradeRecord) error {
+func (co *Core) WriteUpgradeRecord(ctx context.Context, record UpgradeRecord) error {
 	body, err := json.Marshal(record)
 	if err != nil {
 		return err
 	}
 	put := &catalog.PutDocument{Project: upgradeRecordProject, Kind: upgradeRecordKind, Key: upgradeRecordKey, Body: body}
-	if _, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, put); err != nil && !IsDuplicate(err) {
+	if _, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, put); err != nil && !IsDuplicate(err) {
 		return err
 	}
-	_, err = e.LoadUpgradeRecord()
+	_, err = co.LoadUpgradeRecord()
 	return err
 }
 
 // ExpectNoUpgradeRecord spares requests the lookup of a record that no node will write.
-func (e *Core) ExpectNoUpgradeRecord() { e.upgrade.Store(new(UpgradeRecord)) }
+func (co *Core) ExpectNoUpgradeRecord() { co.upgrade.Store(new(UpgradeRecord)) }
 
-func (e *Core) upgradeRecord() UpgradeRecord {
-	if e.upgrade.Load() == nil { // another node may have written it since this one started
-		found, err := e.LoadUpgradeRecord()
+func (co *Core) upgradeRecord() UpgradeRecord {
+	if co.upgrade.Load() == nil { // another node may have written it since this one started
+		found, err := co.LoadUpgradeRecord()
 		if err != nil {
-			e.Log.Error("projects default to the behaviour of v1.2.0", "error", err)
-			e.ExpectNoUpgradeRecord()
+			co.Log.Error("projects default to the behaviour of v1.2.0", "error", err)
+			co.ExpectNoUpgradeRecord()
 		}
 		if !found {
 			return UpgradeRecord{}
 		}
 	}
-	return *e.upgrade.Load()
+	return *co.upgrade.Load()
 }
 
 // IsLegacy reports whether a project has the behaviour of v1.1.0.
-func (e *Core) IsLegacy(p *catalog.Project) bool {
+func (co *Core) IsLegacy(p *catalog.Project) bool {
 	if p.Compatibility != "" {
 		return p.Compatibility == CompatibilityLegacy
 	}
-	return p.Ordinal <= e.upgradeRecord().LastProject
+	return p.Ordinal <= co.upgradeRecord().LastProject
 }
 
 // CompatibilityOf returns the effective value of a project's compatibility setting.
-func (e *Core) CompatibilityOf(p *catalog.Project) string {
-	if e.IsLegacy(p) {
+func (co *Core) CompatibilityOf(p *catalog.Project) string {
+	if co.IsLegacy(p) {
 		return CompatibilityLegacy
 	}
 	return CompatibilityCurrent
@@ -94,6 +94,6 @@ func (e *Core) CompatibilityOf(p *catalog.Project) string {
 // HasLegacyRights reports whether a key of project p keeps what its scopes allowed in v1.1.0.
 // The project's setting can withdraw these rights, but only the upgrade record grants them.
 // CHECKOUT keys are excluded: their access to customer data was a fault.
-func (e *Core) HasLegacyRights(p *catalog.Project, k *catalog.Key) bool {
-	return len(k.Scopes) > 0 && k.Role != RoleCheckout && k.Ordinal <= e.upgradeRecord().LastKey && e.IsLegacy(p)
+func (co *Core) HasLegacyRights(p *catalog.Project, k *catalog.Key) bool {
+	return len(k.Scopes) > 0 && k.Role != RoleCheckout && k.Ordinal <= co.upgradeRecord().LastKey && co.IsLegacy(p)
 }

@@ -24,34 +24,34 @@ type Core struct {
 	Log        *slog.Logger
 	Clock      clock.Clock
 	Secret     *coupon.Secret
-	Seldom     loglimit.Lines        // rate-limits repetitive log lines
+	LogLimiter loglimit.Lines        // rate-limits repetitive log lines
 	Registerer prometheus.Registerer // nil disables metrics
 	Languages  languages.Set         // added by the shop
 
-	Host    *raftstore.Host
-	Catalog *catalog.Catalog
-	CatLog  *raftstore.Group[catalog.Reply]
-	Shards  []*ShardGroup
-	upgrade atomic.Pointer[UpgradeRecord] // nil while another node may still write it
-	Applied Signal                        // notified after every shard entry
-	Proof   *CatalogProof                 // nil on a standalone node
-	Gate    gate
+	Host      *raftstore.Host
+	Catalog   *catalog.Catalog
+	CatLog    *raftstore.Group[catalog.Reply]
+	Shards    []*ShardGroup
+	upgrade   atomic.Pointer[UpgradeRecord] // nil while another node may still write it
+	Applied   Signal                        // notified after every shard entry
+	Freshness *CatalogFreshness             // nil on a standalone node
+	Gate      gate
 
-	Alone     bool   // the node cannot have peers
-	Supports  uint32 // highest log version supported
-	Condition condition
-	Leaving   atomic.Bool // shutdown has begun; the node is not ready
-	Draining  atomic.Bool // new work is rejected
+	Standalone    bool   // the node cannot have peers
+	MaxLogVersion uint32 // highest log version supported
+	Condition     condition
+	ShuttingDown  atomic.Bool // shutdown has begun; the node is not ready
+	Draining      atomic.Bool // new work is rejected
 
 	// ArchiveAboveBytes overrides the threshold of early archiving in tests; see UnderPressure.
 	ArchiveAboveBytes int64
 
-	// Allows checks a catalog change's permissions beyond the role.
-	Allows func(c *Call, b catalog.Body) error
-	// Releases rejects a change that requires approval.
-	Releases func(c *Call, b catalog.Body) error
-	// Owed are called repeatedly to finish the follow-up work of catalog changes.
-	Owed []func(ctx context.Context)
+	// AuthorizeChange checks a catalog change's permissions beyond the role.
+	AuthorizeChange func(c *Call, b catalog.Body) error
+	// RequireApproval rejects a change that requires approval.
+	RequireApproval func(c *Call, b catalog.Body) error
+	// FollowUps are called repeatedly to finish the follow-up work of catalog changes.
+	FollowUps []func(ctx context.Context)
 
 	Running context.Context // cancelled when the engine closes
 	Stop    context.CancelFunc
@@ -60,7 +60,7 @@ type Core struct {
 	kick       chan struct{} // wakes the fence driver
 	succession succession
 
-	spots spots
+	locations locationCache
 }
 
 // New returns a Core without open logs.

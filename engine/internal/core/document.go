@@ -27,40 +27,40 @@ type DocumentKind struct {
 
 // CreateDocument stores a new document and raises its fence (P7). The request is fingerprinted to
 // recognize retries.
-func (e *Core) CreateDocument(ctx context.Context, c *Call, k DocumentKind, said any, body *catalog.PutDocument) (*catalog.Document, error) {
-	if err := e.Admit(ctx, c, RoleUser); err != nil {
+func (co *Core) CreateDocument(ctx context.Context, c *Call, k DocumentKind, input any, body *catalog.PutDocument) (*catalog.Document, error) {
+	if err := co.Admit(ctx, c, RoleUser); err != nil {
 		return nil, err
 	}
-	if err := StillAllowed(c, e.Catalog.View()); err != nil {
+	if err := StillAllowed(c, co.Catalog.View()); err != nil {
 		return nil, err
 	}
-	return e.PutDocument(ctx, c, k, said, body)
+	return co.PutDocument(ctx, c, k, input, body)
 }
 
-func (e *Core) PutDocument(ctx context.Context, c *Call, k DocumentKind, said any, body *catalog.PutDocument) (*catalog.Document, error) {
+func (co *Core) PutDocument(ctx context.Context, c *Call, k DocumentKind, input any, body *catalog.PutDocument) (*catalog.Document, error) {
 	body.Project, body.Kind, body.Fence = c.Caller.Project, k.Kind, k.Fence
 	if err := CheckBytes(c, k.Invalid, "", len(body.Body), catalog.RawBytesMax); err != nil {
 		return nil, err
 	}
-	if Proof(&c.Caller).Tries {
-		return nil, e.EndDryRun(c, catalog.Since(body))
+	if CallerState(&c.Caller).DryRun {
+		return nil, co.EndDryRun(c, catalog.Since(body))
 	}
-	reply, err := e.ChangeCatalog(ctx, c, k.Op, said, body)
-	return e.DocumentOf(ctx, c, k, body.Key, &reply, err)
+	reply, err := co.ChangeCatalog(ctx, c, k.Op, input, body)
+	return co.DocumentOf(ctx, c, k, body.Key, &reply, err)
 }
 
 // DocumentOf raises the reply's fence and returns the resulting document.
-func (e *Core) DocumentOf(ctx context.Context, c *Call, k DocumentKind, key string, reply *catalog.Reply, err error) (*catalog.Document, error) {
+func (co *Core) DocumentOf(ctx context.Context, c *Call, k DocumentKind, key string, reply *catalog.Reply, err error) (*catalog.Document, error) {
 	if IsKey(err, wire.KeyDuplicateFound) {
-		return nil, Refused(c, coupon.DuplicateFound, "The "+k.Name+" "+key+" already exists")
+		return nil, Declined(c, coupon.DuplicateFound, "The "+k.Name+" "+key+" already exists")
 	}
 	if err == nil {
-		err = e.Raise(ctx, c, reply.Fence)
+		err = co.RaiseFence(ctx, c, reply.Fence)
 	}
 	if err != nil {
 		return nil, err
 	}
-	d := e.Catalog.View().Document(reply.Ordinal)
+	d := co.Catalog.View().Document(reply.Ordinal)
 	if d == nil { // a retry, and deleted since
 		return nil, Missing(c, k.Name, reply.ID)
 	}
@@ -68,11 +68,11 @@ func (e *Core) DocumentOf(ctx context.Context, c *Call, k DocumentKind, key stri
 }
 
 // FindDocument reads a document by its id or key, linearizably.
-func (e *Core) FindDocument(ctx context.Context, c *Call, k DocumentKind, ref, role string) (*catalog.Document, error) {
-	if err := e.Admit(ctx, c, role); err != nil {
+func (co *Core) FindDocument(ctx context.Context, c *Call, k DocumentKind, ref, role string) (*catalog.Document, error) {
+	if err := co.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
-	v := e.Catalog.View()
+	v := co.Catalog.View()
 	if err := StillAllowed(c, v); err != nil {
 		return nil, err
 	}
@@ -84,13 +84,13 @@ func (e *Core) FindDocument(ctx context.Context, c *Call, k DocumentKind, ref, r
 }
 
 // EditDocument replaces a document with the result of edit, which runs again on conflict.
-func (e *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref string, said any, edit func(*catalog.Document) (key string, body json.RawMessage, err error)) (*catalog.Document, error) {
+func (co *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref string, input any, edit func(*catalog.Document) (key string, body json.RawMessage, err error)) (*catalog.Document, error) {
 	named := struct {
 		Document string
 		Request  any
-	}{ref, said}
+	}{ref, input}
 	for range EditAttemptsMax {
-		old, err := e.FindDocument(ctx, c, k, ref, RoleUser)
+		old, err := co.FindDocument(ctx, c, k, ref, RoleUser)
 		if err != nil {
 			return nil, err
 		}
@@ -98,13 +98,13 @@ func (e *Core) EditDocument(ctx context.Context, c *Call, k DocumentKind, ref st
 		// an earlier attempt may have succeeded
 		if body.Key, body.Body, err = edit(old); err != nil {
 			body.Project, body.Kind, body.Body = old.Project, old.Kind, old.Body
-			reply, refusal := e.InsteadOf(ctx, err, c, k.Op, named, body)
-			return e.DocumentOf(ctx, c, k, old.Key, &reply, refusal)
+			reply, rejection := co.ReplayOrReject(ctx, err, c, k.Op, named, body)
+			return co.DocumentOf(ctx, c, k, old.Key, &reply, rejection)
 		}
 		if c.Key == "" && body.Key == old.Key && bytes.Equal(body.Body, old.Body) {
-			return old, e.Raise(ctx, c, fenceOf(k, old)) // unchanged, so keep the version
+			return old, co.RaiseFence(ctx, c, fenceOf(k, old)) // unchanged, so keep the version
 		}
-		d, err := e.PutDocument(ctx, c, k, named, body)
+		d, err := co.PutDocument(ctx, c, k, named, body)
 		if !IsReevaluate(err) {
 			return d, err
 		}
@@ -124,12 +124,12 @@ func fenceOf(k DocumentKind, d *catalog.Document) catalog.Fence {
 }
 
 // DeleteDocument deletes a document and its descendants.
-func (e *Core) DeleteDocument(ctx context.Context, c *Call, k DocumentKind, ref string) error {
-	d, err := e.FindDocument(ctx, c, k, ref, RoleUser)
+func (co *Core) DeleteDocument(ctx context.Context, c *Call, k DocumentKind, ref string) error {
+	d, err := co.FindDocument(ctx, c, k, ref, RoleUser)
 	if err != nil {
 		return err
 	}
-	reply, err := e.ChangeCatalog(ctx, c, k.Op, struct{ Delete string }{d.ID},
+	reply, err := co.ChangeCatalog(ctx, c, k.Op, struct{ Delete string }{d.ID},
 		&catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Fence: k.Fence})
 	if IsKey(err, wire.KeyResourceNotFound) {
 		return Missing(c, k.Name, ref)
@@ -137,7 +137,7 @@ func (e *Core) DeleteDocument(ctx context.Context, c *Call, k DocumentKind, ref 
 	if err != nil {
 		return err
 	}
-	return e.Raise(ctx, c, reply.Fence)
+	return co.RaiseFence(ctx, c, reply.Fence)
 }
 
 // DocumentCache caches decoded documents of one kind.
@@ -164,9 +164,9 @@ const EditAttemptsMax = 100
 // Decoded caches values decoded from catalog objects. Objects are immutable, so entries never go
 // stale. The cache is cleared when full.
 type Decoded[O, T any] struct {
-	Most  int // 0 is decodedMax
-	mu    sync.RWMutex
-	known map[*O]*T
+	Most    int // 0 is decodedMax
+	mu      sync.RWMutex
+	entries map[*O]*T
 }
 
 // decodedMax bounds the cache: some hundred bytes each.
@@ -175,7 +175,7 @@ const decodedMax = 10_000
 // Find returns the cached value or decodes it. It returns false if decoding fails.
 func (k *Decoded[O, T]) Find(o *O, decode func() (T, error)) (*T, bool) {
 	k.mu.RLock()
-	known := k.known[o]
+	known := k.entries[o]
 	k.mu.RUnlock()
 	if known != nil {
 		return known, true
@@ -186,27 +186,27 @@ func (k *Decoded[O, T]) Find(o *O, decode func() (T, error)) (*T, bool) {
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.known == nil || len(k.known) >= cmp.Or(k.Most, decodedMax) {
-		k.known = map[*O]*T{}
+	if k.entries == nil || len(k.entries) >= cmp.Or(k.Most, decodedMax) {
+		k.entries = map[*O]*T{}
 	}
-	k.known[o] = &fresh
+	k.entries[o] = &fresh
 	return &fresh, true
 }
 
-// PutOwn writes an internal document, replacing old if non-nil. IsOvertaken identifies a
+// PutSystemDocument writes an internal document, replacing old if non-nil. IsWriteConflict identifies a
 // conflicting write.
-func (e *Core) PutOwn(ctx context.Context, project uint32, kind catalog.DocumentKind, key string, old *catalog.Document, content any) error {
+func (co *Core) PutSystemDocument(ctx context.Context, project uint32, kind catalog.DocumentKind, key string, old *catalog.Document, content any) error {
 	text, err := json.Marshal(content)
 	if err != nil {
 		return err
 	}
-	c, put := OwnCall(project), &catalog.PutDocument{Project: project, Kind: kind, Key: key, Body: text}
+	c, put := SystemCall(project), &catalog.PutDocument{Project: project, Kind: kind, Key: key, Body: text}
 	if old != nil {
 		put.Document, put.Basis = old.Ordinal, old.Version
 	}
-	_, err = e.ChangeCatalog(ctx, &c, opOwnDocument, key, put)
+	_, err = co.ChangeCatalog(ctx, &c, opSystemDocument, key, put)
 	return err
 }
 
-// IsOvertaken reports whether err was caused by a concurrent write to the document.
-func IsOvertaken(err error) bool { return IsReevaluate(err) || IsKey(err, wire.KeyDuplicateFound) }
+// IsWriteConflict reports whether err was caused by a concurrent write to the document.
+func IsWriteConflict(err error) bool { return IsReevaluate(err) || IsKey(err, wire.KeyDuplicateFound) }

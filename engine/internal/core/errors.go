@@ -17,13 +17,13 @@ func Fail(c *Call, key, details string) *wire.Error {
 	return &e
 }
 
-// helpSeconds exceeds the clients' retry period, since an operator needs longer.
-const helpSeconds = 60
+// operatorRetrySeconds exceeds the clients' retry period, since an operator needs longer.
+const operatorRetrySeconds = 60
 
-// UntilHelped returns an unavailable error for a condition that requires an operator.
-func UntilHelped(c *Call, details string) *wire.Error {
+// OperatorRequired returns an unavailable error for a condition that requires an operator.
+func OperatorRequired(c *Call, details string) *wire.Error {
 	e := Fail(c, wire.KeyUnavailable, details)
-	e.RetryAfter = helpSeconds
+	e.RetryAfter = operatorRetrySeconds
 	return e
 }
 
@@ -34,7 +34,7 @@ func Field(c *Call, key, field, details string) *wire.Error {
 	return e
 }
 
-func NamesNothing(c *Call) *wire.Error {
+func NoRedeemablesError(c *Call) *wire.Error {
 	return Field(c, wire.KeyInvalidPayload, "redeemables", "must specify a voucher")
 }
 
@@ -52,8 +52,8 @@ func MissingRef(c *Call, kind, id, field string) *wire.Error {
 	return e
 }
 
-// Refused converts a state machine outcome to an API error.
-func Refused(c *Call, o coupon.Outcome, details string) *wire.Error {
+// Declined converts a state machine outcome to an API error.
+func Declined(c *Call, o coupon.Outcome, details string) *wire.Error {
 	key := o.Key()
 	if o.Internal() || key == "" {
 		// Internal outcomes get here only when retries are exhausted. Nothing was applied.
@@ -78,7 +78,7 @@ func Replication(c *Call, err error) *wire.Error {
 		return Fail(c, wire.KeyClockJump, "")
 	case errors.Is(err, raftstore.ErrQueueFull):
 		return Fail(c, wire.KeyTooManyRequests, "The queue of this shard is full")
-	case errors.Is(err, ErrUnspeakable):
+	case errors.Is(err, ErrInvalidCommand):
 		return Fail(c, wire.KeyInvalidPayload, "A number or string in the request exceeds a storage limit")
 	case errors.Is(err, raftstore.ErrTooLarge):
 		return Fail(c, wire.KeyPayloadTooLarge, "")
@@ -105,18 +105,18 @@ func AsWire(c *Call, err error) *wire.Error {
 	return Fail(c, wire.KeyInternalError, withoutPaths(err))
 }
 
-// changedError signals a version conflict. Callers either reevaluate or return the wrapped error.
-type changedError struct{ told *wire.Error }
+// conflictError signals a version conflict. Callers either reevaluate or return the wrapped error.
+type conflictError struct{ err *wire.Error }
 
-func (e *changedError) Error() string { return e.told.Error() }
-func (e *changedError) Unwrap() error { return e.told }
+func (e *conflictError) Error() string { return e.err.Error() }
+func (e *conflictError) Unwrap() error { return e.err }
 
-func ChangedMeanwhile(c *Call) error {
-	return &changedError{Fail(c, wire.KeyUnavailable, "was modified concurrently")}
+func ConcurrentModification(c *Call) error {
+	return &conflictError{Fail(c, wire.KeyUnavailable, "was modified concurrently")}
 }
 
 func IsReevaluate(err error) bool {
-	var e *changedError
+	var e *conflictError
 	return errors.As(err, &e)
 }
 
@@ -126,11 +126,11 @@ func IsKey(err error, key string) bool {
 	return errors.As(err, &e) && e.Key == key
 }
 
-func CheckBytes(c *Call, key, field string, n, most int) error {
-	if n <= most {
+func CheckBytes(c *Call, key, field string, n, limit int) error {
+	if n <= limit {
 		return nil
 	}
-	return Field(c, key, field, fmt.Sprintf("is %d bytes; the limit is %d", n, most))
+	return Field(c, key, field, fmt.Sprintf("is %d bytes; the limit is %d", n, limit))
 }
 
 // withoutPaths returns the error text with file paths redacted.
@@ -142,5 +142,5 @@ func withoutPaths(err error) string {
 	return err.Error()
 }
 
-// ErrTried stops a dry run at the point where it would write.
-var ErrTried = errors.New("a dry run writes nothing")
+// ErrDryRun stops a dry run at the point where it would write.
+var ErrDryRun = errors.New("a dry run writes nothing")

@@ -14,38 +14,38 @@ import (
 // acknowledged. Pending fences are catalog state, so the catalog leader completes them after a
 // crash.
 
-// Raise raises f on every shard and marks it done. On error, the fence remains pending and the
+// RaiseFence raises f on every shard and marks it done. On error, the fence remains pending and the
 // change's outcome is reported as unknown.
-func (e *Core) Raise(ctx context.Context, c *Call, f catalog.Fence) error {
+func (co *Core) RaiseFence(ctx context.Context, c *Call, f catalog.Fence) error {
 	if f.Scope == catalog.NoFence {
 		return nil
 	}
-	if err := e.RaiseShards(ctx, c, f); err != nil {
-		e.KickFences()
+	if err := co.RaiseShards(ctx, c, f); err != nil {
+		co.KickFences()
 		return Fail(c, wire.KeyOutcomeUnknown, "The change is saved, but a shard has not confirmed it yet")
 	}
-	_, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, &catalog.FenceDone{Fence: f})
+	_, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, &catalog.FenceDone{Fence: f})
 	if err != nil {
-		e.KickFences() // the shards are fenced; FenceDone is retried
+		co.KickFences() // the shards are fenced; FenceDone is retried
 	}
 	return nil
 }
 
-func (e *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error {
+func (co *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error {
 	scope := shard.FenceProject
 	if f.Scope == catalog.CampaignFence {
 		scope = shard.FenceCampaign
 	}
 	q := shard.Fence{Scope: scope, Ordinal: f.Ordinal, Index: f.Index}
 	if f.Scope == catalog.CampaignFence {
-		if m := e.Catalog.View().Campaign(f.Ordinal); m != nil && m.Terms != 0 {
+		if m := co.Catalog.View().Campaign(f.Ordinal); m != nil && m.Terms != 0 {
 			// The terms belong to the current version, which may be newer than f.
 			q.Index = max(q.Index, m.Version)
 			q.Terms, q.Limit, q.PerCustomer, q.Gift = true, m.Voucher.Quantity, m.Voucher.PerCustomer, m.Voucher.GiftAmount
 		}
 	}
-	for _, g := range e.Shards {
-		if err := e.raiseShard(ctx, c, g, &q); err != nil {
+	for _, g := range co.Shards {
+		if err := co.raiseShard(ctx, c, g, &q); err != nil {
 			return err
 		}
 	}
@@ -54,32 +54,32 @@ func (e *Core) RaiseShards(ctx context.Context, c *Call, f catalog.Fence) error 
 
 // raiseShard registers the campaign first if necessary. Otherwise its first code would see only the
 // fence of its creation.
-func (e *Core) raiseShard(ctx context.Context, c *Call, g *ShardGroup, q *shard.Fence) error {
+func (co *Core) raiseShard(ctx context.Context, c *Call, g *ShardGroup, q *shard.Fence) error {
 	for range 2 {
-		cmd := shard.AppendFence(e.Command(c, shard.KindFence, FirstSlot(g.Index, len(e.Shards)), Identity{}, q.Index), q)
-		reply, err := e.Propose(ctx, g, cmd)
+		cmd := shard.AppendFence(co.Command(c, shard.KindFence, FirstSlot(g.Index, len(co.Shards)), Identity{}, q.Index), q)
+		reply, err := co.Propose(ctx, g, cmd)
 		switch {
 		case err != nil:
 			return err
 		case reply.Outcome == coupon.OK:
 			return nil
 		case reply.Outcome != coupon.ResourceNotFound:
-			return &Refusal{reply.Outcome}
+			return &OutcomeError{reply.Outcome}
 		}
-		campaign := e.Catalog.View().Campaign(q.Ordinal)
+		campaign := co.Catalog.View().Campaign(q.Ordinal)
 		if campaign == nil {
-			return &Refusal{reply.Outcome}
+			return &OutcomeError{reply.Outcome}
 		}
-		if err := e.Introduce(ctx, c, g, campaign); err != nil {
+		if err := co.RegisterCampaign(ctx, c, g, campaign); err != nil {
 			return err
 		}
 	}
-	return &Refusal{coupon.ResourceNotFound}
+	return &OutcomeError{coupon.ResourceNotFound}
 }
 
-func (e *Core) KickFences() {
+func (co *Core) KickFences() {
 	select {
-	case e.kick <- struct{}{}:
+	case co.kick <- struct{}{}:
 	default:
 	}
 }
@@ -88,30 +88,30 @@ func (e *Core) KickFences() {
 const fenceRetry = 200 * time.Millisecond
 
 // DriveFences retries pending fences and follow-up work until ctx is done.
-func (e *Core) DriveFences(ctx context.Context) {
+func (co *Core) DriveFences(ctx context.Context) {
 	c := Call{}
 	t := time.NewTicker(fenceRetry)
 	defer t.Stop()
 	for {
-		for _, f := range e.Catalog.View().PendingFences() {
-			if err := e.Raise(ctx, &c, f); err != nil && ctx.Err() == nil {
-				e.Log.Warn("fence not raised yet", "scope", f.Scope, "ordinal", f.Ordinal, "error", err)
+		for _, f := range co.Catalog.View().PendingFences() {
+			if err := co.RaiseFence(ctx, &c, f); err != nil && ctx.Err() == nil {
+				co.Log.Warn("fence not raised yet", "scope", f.Scope, "ordinal", f.Ordinal, "error", err)
 			}
 		}
-		for _, finish := range e.Owed {
+		for _, finish := range co.FollowUps {
 			finish(ctx)
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-		case <-e.kick:
+		case <-co.kick:
 		}
 	}
 }
 
-// Introduce registers a campaign with a shard, which must precede its first code.
-func (e *Core) Introduce(ctx context.Context, c *Call, g *ShardGroup, campaign *catalog.Campaign) error {
+// RegisterCampaign registers a campaign with a shard, which must precede its first code.
+func (co *Core) RegisterCampaign(ctx context.Context, c *Call, g *ShardGroup, campaign *catalog.Campaign) error {
 	q := shard.Campaign{Ordinal: campaign.Ordinal, Project: campaign.Project, CreatedIndex: campaign.CreatedIndex,
 		Limit: campaign.Voucher.Quantity, PerCustomer: campaign.Voucher.PerCustomer,
 		Gift: campaign.Voucher.GiftAmount, IsGift: campaign.Voucher.Type == wire.VoucherGift,
@@ -121,24 +121,24 @@ func (e *Core) Introduce(ctx context.Context, c *Call, g *ShardGroup, campaign *
 	} else if cur, err := coupon.ParseCurrency(campaign.Voucher.Currency); err == nil {
 		q.Currency = cur.Numeric()
 	}
-	cmd := shard.AppendCampaign(e.Command(c, shard.KindCampaign, e.CampaignSlot(g, campaign), Identity{}, campaign.CreatedIndex), &q)
-	reply, err := e.Propose(ctx, g, cmd)
+	cmd := shard.AppendCampaign(co.Command(c, shard.KindCampaign, co.CampaignSlot(g, campaign), Identity{}, campaign.CreatedIndex), &q)
+	reply, err := co.Propose(ctx, g, cmd)
 	if err != nil {
 		return Replication(c, err)
 	}
 	if reply.Outcome != coupon.OK {
-		return Refused(c, reply.Outcome, "")
+		return Declined(c, reply.Outcome, "")
 	}
 	return nil
 }
 
 // CampaignSlot returns the slot for a campaign's records: its hash slot if g owns that, otherwise
 // g's first.
-func (e *Core) CampaignSlot(g *ShardGroup, campaign *catalog.Campaign) uint16 {
-	p := e.Catalog.View().Project(campaign.Project)
-	own := e.Secret.Hash(p.ID, coupon.DomainCampaign, []byte(campaign.ID)).Slot()
-	if e.ShardOf(own) == g {
+func (co *Core) CampaignSlot(g *ShardGroup, campaign *catalog.Campaign) uint16 {
+	p := co.Catalog.View().Project(campaign.Project)
+	own := co.Secret.Hash(p.ID, coupon.DomainCampaign, []byte(campaign.ID)).Slot()
+	if co.ShardOf(own) == g {
 		return own
 	}
-	return FirstSlot(g.Index, len(e.Shards))
+	return FirstSlot(g.Index, len(co.Shards))
 }

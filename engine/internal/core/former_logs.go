@@ -13,7 +13,9 @@ import (
 // there.
 
 // SlotIn maps a hash to one of g's slots, for data that must be colocated in g.
-func (e *Core) SlotIn(g *ShardGroup, of uint64) uint16 { return slotOfLog(g.Index, len(e.Shards), of) }
+func (co *Core) SlotIn(g *ShardGroup, of uint64) uint16 {
+	return slotOfLog(g.Index, len(co.Shards), of)
+}
 
 func slotOfLog(log, logs int, of uint64) uint16 {
 	first, next := FirstSlot(log, logs), FirstSlot(log+1, logs)
@@ -21,8 +23,8 @@ func slotOfLog(log, logs int, of uint64) uint16 {
 }
 
 // FormerSlots returns the result of SlotIn for each joined log, if any.
-func (e *Core) FormerSlots(of uint64) (slots []uint16) {
-	logs := int(e.Catalog.View().Cluster().FormerShards)
+func (co *Core) FormerSlots(of uint64) (slots []uint16) {
+	logs := int(co.Catalog.View().Cluster().FormerShards)
 	for log := range logs {
 		slots = append(slots, slotOfLog(log, logs, of))
 	}
@@ -30,8 +32,8 @@ func (e *Core) FormerSlots(of uint64) (slots []uint16) {
 }
 
 // FormerSlot returns the first former slot that satisfies has, or otherwise.
-func (e *Core) FormerSlot(of uint64, has func(slot uint16) bool, otherwise uint16) uint16 {
-	slots := e.FormerSlots(of)
+func (co *Core) FormerSlot(of uint64, has func(slot uint16) bool, otherwise uint16) uint16 {
+	slots := co.FormerSlots(of)
 	if i := slices.IndexFunc(slots, has); i >= 0 {
 		return slots[i]
 	}
@@ -39,9 +41,9 @@ func (e *Core) FormerSlot(of uint64, has func(slot uint16) bool, otherwise uint1
 }
 
 // ReceiptSlot returns the former slot that holds the receipt of k, or else k.Slot.
-func (e *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, error) {
+func (co *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, error) {
 	former := k
-	for _, former.Slot = range e.FormerSlots(of) {
+	for _, former.Slot = range co.FormerSlots(of) {
 		if found, err := g.Receipt(former, new(shard.Record)); found || err != nil {
 			return former.Slot, err
 		}
@@ -50,8 +52,8 @@ func (e *Core) ReceiptSlot(g *ShardGroup, of uint64, k shard.KeyRef) (uint16, er
 }
 
 // HadSeveralLogs reports whether the directory has ever had several logs.
-func (e *Core) HadSeveralLogs() bool {
-	return len(e.Shards) > 1 || e.Catalog.View().Cluster().FormerShards > 0
+func (co *Core) HadSeveralLogs() bool {
+	return len(co.Shards) > 1 || co.Catalog.View().Cluster().FormerShards > 0
 }
 
 // Sequences maps old record sequences to joined ones; see shard.Joining.

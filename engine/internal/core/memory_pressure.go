@@ -22,27 +22,27 @@ const (
 
 // UnderPressure reports whether records should be archived regardless of their age. They may fill
 // half of their room; the other half takes new records while the segment is written.
-func (e *Core) UnderPressure(p shard.Pressure) bool {
-	if e.ArchiveAboveBytes != 0 {
-		return p.Records > e.ArchiveAboveBytes
+func (co *Core) UnderPressure(p shard.Pressure) bool {
+	if co.ArchiveAboveBytes != 0 {
+		return p.Records > co.ArchiveAboveBytes
 	}
 	return p.Records > max(p.Room/2, p.Budget/segmentShareMin)
 }
 
 // isArchiverBehind reports whether a write should wait. The last quarter of the room is left for
 // commands in flight.
-func (e *Core) isArchiverBehind(g *ShardGroup, size int) bool {
+func (co *Core) isArchiverBehind(g *ShardGroup, size int) bool {
 	p := g.State.Pressure()
-	return p.Records+int64(size) > p.Room-p.Room/4 && e.UnderPressure(p)
+	return p.Records+int64(size) > p.Room-p.Room/4 && co.UnderPressure(p)
 }
 
 // awaitArchiver applies backpressure. Internal commands, including Archive, have no key and pass.
-func (e *Core) awaitArchiver(ctx context.Context, g *ShardGroup, cmds ...[]byte) error {
+func (co *Core) awaitArchiver(ctx context.Context, g *ShardGroup, cmds ...[]byte) error {
 	size := 0
 	for _, cmd := range cmds {
 		size += len(cmd)
 	}
-	if !e.isArchiverBehind(g, size) || !slices.ContainsFunc(cmds, isKeyed) || e.CatLog.Status().ActiveVersion < catalog.Format4 {
+	if !co.isArchiverBehind(g, size) || !slices.ContainsFunc(cmds, isKeyed) || co.CatLog.Status().ActiveVersion < catalog.Format4 {
 		return nil
 	}
 	defer g.throttled.Add(-1)
@@ -52,8 +52,8 @@ func (e *Core) awaitArchiver(ctx context.Context, g *ShardGroup, cmds ...[]byte)
 	ctx, cancel := context.WithTimeout(ctx, backpressureMax)
 	defer cancel()
 	for behind := true; behind && ctx.Err() == nil; {
-		applied, done := e.Applied.Wait()
-		if behind = e.isArchiverBehind(g, size); behind {
+		applied, done := co.Applied.Wait()
+		if behind = co.isArchiverBehind(g, size); behind {
 			select {
 			case <-applied:
 			case <-ctx.Done():
@@ -65,8 +65,8 @@ func (e *Core) awaitArchiver(ctx context.Context, g *ShardGroup, cmds ...[]byte)
 }
 
 // CapacityDetails returns the cause and remedy of a full memory budget, or "" if it is not full.
-func (e *Core) CapacityDetails() string {
-	for _, g := range e.Shards {
+func (co *Core) CapacityDetails() string {
+	for _, g := range co.Shards {
 		switch p := g.State.Pressure(); {
 		case p.PermanentFull || p.Room <= 0:
 			return "Codes, customers and their counters fill the memory budget. Increase --memory-budget"
@@ -78,9 +78,9 @@ func (e *Core) CapacityDetails() string {
 }
 
 // Rejected is Refused for the outcome of a shard command that needs memory.
-func (e *Core) Rejected(c *Call, o coupon.Outcome) *wire.Error {
+func (co *Core) Rejected(c *Call, o coupon.Outcome) *wire.Error {
 	if o == coupon.CapacityExceeded {
-		return Refused(c, o, e.CapacityDetails())
+		return Declined(c, o, co.CapacityDetails())
 	}
-	return Refused(c, o, "")
+	return Declined(c, o, "")
 }

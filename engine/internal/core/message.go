@@ -16,15 +16,15 @@ type Message struct {
 	Answer []byte
 }
 
-// OwnMessage returns an internal message for running a task once. It cannot collide with queue
+// SystemMessage returns an internal message for running a task once. It cannot collide with queue
 // messages.
-func (e *Core) OwnMessage(project uint32, name string) *Message {
-	return &Message{Key: e.KeyHash(project, opDue, name)}
+func (co *Core) SystemMessage(project uint32, name string) *Message {
+	return &Message{Key: co.KeyHash(project, opScheduled, name)}
 }
 
 // MessageOf returns the queue message with the given name and content.
-func (e *Core) MessageOf(project uint32, name string, said []byte) *Message {
-	return &Message{Key: e.KeyHash(project, opMessage, name), Fingerprint: e.FingerprintOf(opMessage, said)}
+func (co *Core) MessageOf(project uint32, name string, input []byte) *Message {
+	return &Message{Key: co.KeyHash(project, opMessage, name), Fingerprint: co.FingerprintOf(opMessage, input)}
 }
 
 // For returns the envelope of m for g's log.
@@ -32,17 +32,17 @@ func (m *Message) For(e *Core, g *ShardGroup, project uint32) *shard.Message {
 	return &shard.Message{Project: project, Slot: e.SlotIn(g, m.Key.Hi), Key: m.Key, Fingerprint: m.Fingerprint, Answer: m.Answer}
 }
 
-// carriedOut returns the message to record with a command, or nil. Preparatory commands, such as
+// messageFor returns the message to record with a command, or nil. Preparatory commands, such as
 // registering a campaign, get none.
-func (e *Core) carriedOut(c *Call, kind shard.Kind, slot uint16) *shard.Message {
-	m := c.Caller.proven.Message
-	if m == nil || !m.isCarriedOutBy(kind) {
+func (co *Core) messageFor(c *Call, kind shard.Kind, slot uint16) *shard.Message {
+	m := c.Caller.state.Message
+	if m == nil || !m.isRecordedBy(kind) {
 		return nil
 	}
-	return m.For(e, e.ShardOf(slot), c.Caller.Project)
+	return m.For(co, co.ShardOf(slot), c.Caller.Project)
 }
 
-func (m *Message) isCarriedOutBy(kind shard.Kind) bool {
+func (m *Message) isRecordedBy(kind shard.Kind) bool {
 	if m.By != 0 {
 		return kind == m.By
 	}
@@ -55,10 +55,10 @@ func (m *Message) isCarriedOutBy(kind shard.Kind) bool {
 
 // WithoutMessage returns c without its message, for preparatory changes.
 func WithoutMessage(c *Call) *Call {
-	if c.Caller.proven.Message == nil {
+	if c.Caller.state.Message == nil {
 		return c
 	}
 	own := *c
-	own.Caller.proven.Message = nil
+	own.Caller.state.Message = nil
 	return &own
 }

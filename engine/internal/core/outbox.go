@@ -14,29 +14,29 @@ import (
 const (
 	// SendGrace is the grace period for in-flight deliveries on shutdown or loss of leadership.
 	SendGrace = 5 * time.Second
-	// SentWrite bounds recording a delivery result. On failure the delivery is retried.
-	SentWrite = 10 * time.Second
-	// sendPauseFirst triples with each attempt, up to sendPauseMost.
-	sendPauseFirst    = 5 * time.Second
-	sendPauseMost     = time.Hour
+	// DeliveryWriteTimeout bounds recording a delivery result. On failure the delivery is retried.
+	DeliveryWriteTimeout = 10 * time.Second
+	// sendBackoffMin triples with each attempt, up to sendBackoffMax.
+	sendBackoffMin    = 5 * time.Second
+	sendBackoffMax    = time.Hour
 	sendErrorBytesMax = 500
 )
 
-// Letter is an email triggered by a server action.
-type Letter struct {
+// Email is an email triggered by a server action.
+type Email struct {
 	To, Template, Language string
 	Values                 map[string]string
 	// Customer owns the personal data. Erasing them cancels the email.
 	Customer coupon.ID
 }
 
-// SendPause returns the backoff after the given number of attempts.
-func SendPause(tries int) time.Duration {
-	pause := sendPauseFirst
-	for ; tries > 1 && pause < sendPauseMost; tries-- {
-		pause *= 3
+// SendBackoff returns the backoff after the given number of attempts.
+func SendBackoff(attempts int) time.Duration {
+	backoff := sendBackoffMin
+	for ; attempts > 1 && backoff < sendBackoffMax; attempts-- {
+		backoff *= 3
 	}
-	return min(pause, sendPauseMost)
+	return min(backoff, sendBackoffMax)
 }
 
 // SendError truncates and sanitizes a remote error for storage.
@@ -47,18 +47,18 @@ func SendError(text string) string {
 	return strings.ToValidUTF8(text, "")
 }
 
-// ChangeSent records a delivery even while draining or low on disk, since it would otherwise be
+// CommitDelivery records a delivery even while draining or low on disk, since it would otherwise be
 // sent again.
-func (e *Core) ChangeSent(ctx context.Context, body catalog.Body) error {
-	ctx, cancel := context.WithTimeout(ctx, SentWrite)
+func (co *Core) CommitDelivery(ctx context.Context, body catalog.Body) error {
+	ctx, cancel := context.WithTimeout(ctx, DeliveryWriteTimeout)
 	defer cancel()
-	_, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, body)
+	_, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, body)
 	return err
 }
 
-// WarnSeldom logs a warning, rate-limited by category.
-func (e *Core) WarnSeldom(sort, text string, args ...any) {
-	if _, due := e.Seldom.Due(sort, time.Now()); due {
-		e.Log.Warn(text, args...)
+// WarnThrottled logs a warning, rate-limited by category.
+func (co *Core) WarnThrottled(category, text string, args ...any) {
+	if _, due := co.LogLimiter.Due(category, time.Now()); due {
+		co.Log.Warn(text, args...)
 	}
 }

@@ -22,10 +22,10 @@ func RandomText(n int) string {
 // BearerSeconds is the lifetime of a bearer token.
 const BearerSeconds = 900
 
-// SignAnew installs a new signing key for bearer tokens.
-func (e *Core) SignAnew(ctx context.Context, secretUntil int64) error {
+// RotateSigningKey installs a new signing key for bearer tokens.
+func (co *Core) RotateSigningKey(ctx context.Context, secretUntil int64) error {
 	body := &catalog.SetSigningKey{SecretUntil: secretUntil}
 	rand.Read(body.Key[:]) // never fails
-	_, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, body)
+	_, err := co.Change(ctx, catalog.Header{NotAfter: co.NotAfter()}, body)
 	return err
 }

@@ -18,15 +18,15 @@ type ShardGroup struct {
 	Log   *shardLog
 	Bloom *bloomFilter
 	// History stores the shard's archived records.
-	History *history.Store
-	letGo   sync.Once
+	History  *history.Store
+	freeOnce sync.Once
 
 	throttled atomic.Int32 // writes waiting for the archiver
 
 	Writing      sync.Mutex          // held while writing the history
 	HistoryAsked atomic.Uint64       // history sequence requested by the leader
 	CatchUp      func() error        // writes all archived records to the history
-	Show         func(*shard.Record) // see showTexts
+	Show         func(*shard.Record) // see decryptOrRedact
 
 	Loading sync.Mutex // held while a snapshot is loaded
 	Read    bool       // readers may exist; guarded by Loading
@@ -38,7 +38,7 @@ func (g *ShardGroup) free() { runtime.SetFinalizer(g.State, (*shard.Shard).Close
 // Release releases the shard's memory and history.
 func (g *ShardGroup) Release() (err error) {
 	if g.State != nil {
-		g.letGo.Do(g.free)
+		g.freeOnce.Do(g.free)
 	}
 	if g.History != nil {
 		g.Writing.Lock()
@@ -61,8 +61,8 @@ func (g *ShardGroup) Name() string { return fmt.Sprintf("shard-%d", g.Index) }
 // the most.
 func FirstSlot(i, n int) uint16 { return uint16((i*coupon.Slots + n - 1) / n) }
 
-func (e *Core) ShardOf(slot uint16) *ShardGroup {
-	return e.Shards[int(slot)*len(e.Shards)/coupon.Slots]
+func (co *Core) ShardOf(slot uint16) *ShardGroup {
+	return co.Shards[int(slot)*len(co.Shards)/coupon.Slots]
 }
 
 const SlotMapEpoch = 1

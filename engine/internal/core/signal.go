@@ -25,7 +25,7 @@ func (s *Signal) Wait() (c <-chan struct{}, done func()) {
 	return s.ch, func() { s.waiting.Add(-1) }
 }
 
-func (s *Signal) Ring() {
+func (s *Signal) Notify() {
 	if s.waiting.Load() == 0 {
 		return
 	}

@@ -14,14 +14,14 @@ var ErrOlderNodes = fmt.Errorf("%w: older nodes of the cluster could not read it
 
 // VersionFor ensures that the active log version is at least need. A single node raises it
 // automatically if it supports it. In a cluster an operator must, since it prevents downgrading.
-func (e *Core) VersionFor(ctx context.Context, need uint32) error {
-	if need <= e.CatLog.Status().ActiveVersion {
+func (co *Core) VersionFor(ctx context.Context, need uint32) error {
+	if need <= co.CatLog.Status().ActiveVersion {
 		return nil
 	}
-	if err := e.checkVersion(need); err != nil {
+	if err := co.checkVersion(need); err != nil {
 		return err
 	}
-	for _, g := range e.Groups() {
+	for _, g := range co.Groups() {
 		if err := g.RaiseVersion(ctx, need); err != nil {
 			return err
 		}
@@ -30,8 +30,8 @@ func (e *Core) VersionFor(ctx context.Context, need uint32) error {
 }
 
 // checkVersion returns ErrOlderNodes if VersionFor would, and changes nothing.
-func (e *Core) checkVersion(need uint32) error {
-	if need > e.CatLog.Status().ActiveVersion && (len(e.Host.Nodes()) > 1 || need > e.Supports) {
+func (co *Core) checkVersion(need uint32) error {
+	if need > co.CatLog.Status().ActiveVersion && (len(co.Host.Nodes()) > 1 || need > co.MaxLogVersion) {
 		return ErrOlderNodes
 	}
 	return nil
@@ -39,8 +39,8 @@ func (e *Core) checkVersion(need uint32) error {
 
 // HasVersion is VersionFor for callers that have a fallback: it reports false, not an error, while
 // older nodes remain.
-func (e *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, error) {
-	switch err := e.VersionFor(ctx, need); {
+func (co *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, error) {
+	switch err := co.VersionFor(ctx, need); {
 	case errors.Is(err, ErrOlderNodes):
 		return false, nil
 	case err != nil:
@@ -49,23 +49,23 @@ func (e *Core) HasVersion(ctx context.Context, c *Call, need uint32) (bool, erro
 	return true, nil
 }
 
-// Grouped is a Raft group with any reply type.
-type Grouped interface {
+// RaftGroup is a Raft group with any reply type.
+type RaftGroup interface {
 	Leader() string
 	Status() raftstore.GroupStatus
 	Members() raftstore.Members
-	AddLearner(ctx context.Context, node string, was uint64) error
-	Promote(ctx context.Context, node string, was uint64) error
+	AddLearner(ctx context.Context, node string, prev uint64) error
+	Promote(ctx context.Context, node string, prev uint64) error
 	Replace(ctx context.Context, old, node string) error
-	Remove(ctx context.Context, node string, was uint64) error
+	Remove(ctx context.Context, node string, prev uint64) error
 	Transfer(ctx context.Context, node string) error
 	RaiseVersion(ctx context.Context, v uint32) error
 }
 
 // Groups returns all groups, the catalog's first.
-func (e *Core) Groups() []Grouped {
-	all := []Grouped{e.CatLog}
-	for _, g := range e.Shards {
+func (co *Core) Groups() []RaftGroup {
+	all := []RaftGroup{co.CatLog}
+	for _, g := range co.Shards {
 		all = append(all, g.Log)
 	}
 	return all

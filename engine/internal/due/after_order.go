@@ -16,24 +16,24 @@ func (p *project) followPaid(ctx context.Context, a *automations) error {
 	if !ok {
 		return nil
 	}
-	return p.follow(ctx, forPaid, []shard.Kind{shard.KindSale}, func(rec *shard.Record) error {
+	return p.follow(ctx, paidCursor, []shard.Kind{shard.KindSale}, func(rec *shard.Record) error {
 		if rec.Uses == 0 || rec.Before().Orders > 0 || rec.Customer == (coupon.ID{}) || rec.IsPast() || rec.IsEarlierOrders() {
 			return nil
 		}
 		if on.Days > 0 && p.now() < rec.Stamp+on.Days*(24*time.Hour).Milliseconds() {
 			return errLater
 		}
-		if err := p.offers.KnowsMessages(ctx, &p.call); err != nil {
+		if err := p.offers.SyncMessages(ctx, &p.call); err != nil {
 			return err
 		}
 		o, err := p.offers.FindOrder(ctx, &p.call, p.settings(), p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 		if err != nil || o.Sale == nil || o.Sale.Uses == 0 {
 			return err
 		}
-		who, err := p.customerOf(rec.Customer)
-		if who == nil || err != nil {
+		cust, err := p.customerOf(rec.Customer)
+		if cust == nil || err != nil {
 			return err
 		}
-		return p.tell(ctx, a, wire.AutomationAfterOrder, who, string(o.Name), shard.Deed{Sale: o.ID})
+		return p.notify(ctx, a, wire.AutomationAfterOrder, cust, string(o.Name), shard.Deed{Sale: o.ID})
 	})
 }

@@ -19,7 +19,7 @@ import (
 // automations is a project's stored automation settings.
 type automations struct {
 	Consent  string `json:"consent,omitempty"`
-	AnHour   int64  `json:"messages_an_hour"`
+	PerHour  int64  `json:"messages_an_hour"`
 	Hour     int64  `json:"hour"`
 	Language string `json:"language"`
 	// Kinds holds the enabled automations by name.
@@ -30,22 +30,22 @@ var automationsKind = core.DocumentKind{Kind: catalog.DocumentAutomations, Name:
 
 const (
 	automationsKey = "automations"
-	// anHourMax is about thirty messages a second, at two disk writes each.
-	anHourMax = 100_000
+	// messagesPerHourMax is about thirty messages a second, at two disk writes each.
+	messagesPerHourMax = 100_000
 	// daysMax is ten years.
 	daysMax = 3650
 )
 
 // newAutomations returns the defaults: nothing enabled, and a rate limit that contains mistakes.
 func newAutomations() *automations {
-	return &automations{AnHour: 1000, Hour: 9, Language: mails.English, Kinds: map[string]wire.Automation{}}
+	return &automations{PerHour: 1000, Hour: 9, Language: mails.English, Kinds: map[string]wire.Automation{}}
 }
 
-// switchedOn returns a project's settings, or the defaults if they are missing or from a newer
+// loadAutomations returns a project's settings, or the defaults if they are missing or from a newer
 // version.
-func (e *Due) switchedOn(project uint32) *automations {
-	d, _ := e.core.Catalog.View().DocumentByRef(project, catalog.DocumentAutomations, automationsKey)
-	if a, ok := e.automations.Of(d); ok {
+func (s *Due) loadAutomations(project uint32) *automations {
+	d, _ := s.core.Catalog.View().DocumentByRef(project, catalog.DocumentAutomations, automationsKey)
+	if a, ok := s.automations.Of(d); ok {
 		return a
 	}
 	return newAutomations()
@@ -53,11 +53,11 @@ func (e *Due) switchedOn(project uint32) *automations {
 
 // kind describes the settings of one automation type.
 type kind struct {
-	name      string
-	givesCode bool
-	// leastDays is -1 if days does not apply.
-	leastDays int64
-	said      *wire.Opt[wire.AutomationPut]
+	name       string
+	issuesCode bool
+	// minDays is -1 if days does not apply.
+	minDays   int64
+	requested *wire.Opt[wire.AutomationPut]
 	shown     **wire.Automation
 }
 
@@ -74,19 +74,19 @@ func kindsOf(req *wire.AutomationsUpdate, out *wire.Automations) []kind {
 }
 
 // Automations returns the project's automation settings.
-func (e *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (s *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, error) {
+	if err := s.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
+	if err := core.StillAllowed(&c, s.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	a := e.switchedOn(c.Caller.Project)
-	var failed troubles
-	if _, err := e.project(c.Caller.Project).state(troublesKey, &failed); err != nil {
+	a := s.loadAutomations(c.Caller.Project)
+	var failed failures
+	if _, err := s.project(c.Caller.Project).state(failuresKey, &failed); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	out := &wire.Automations{Consent: wire.Nullable(a.Consent), MessagesAnHour: a.AnHour, Hour: a.Hour, Language: a.Language, Object: "automations"}
+	out := &wire.Automations{Consent: wire.Nullable(a.Consent), MessagesAnHour: a.PerHour, Hour: a.Hour, Language: a.Language, Object: "automations"}
 	for _, k := range kindsOf(new(wire.AutomationsUpdate), out) {
 		if on, ok := a.Kinds[k.name]; ok {
 			if last := failed[k.name]; last.At >= on.Since {
@@ -99,9 +99,9 @@ func (e *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, 
 }
 
 // UpdateAutomations updates the settings. Newly enabled automations are not retroactive.
-func (e *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
-	p := e.project(c.Caller.Project)
-	_, err := e.offers.UpsertDocument(ctx, &c, automationsKind, offers.Upsert{Key: automationsKey, Said: req, Edit: func(body []byte) ([]byte, error) {
+func (s *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
+	p := s.project(c.Caller.Project)
+	_, err := s.offers.UpsertDocument(ctx, &c, automationsKind, offers.Upsert{Key: automationsKey, Request: req, Edit: func(body []byte) ([]byte, error) {
 		a := newAutomations()
 		if err := offers.ReadContent(body, a); err != nil {
 			return nil, err
@@ -118,15 +118,15 @@ func (e *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.Auto
 	if err != nil {
 		return nil, err
 	}
-	return e.Automations(ctx, c)
+	return s.Automations(ctx, c)
 }
 
 // editAutomations applies req to a and returns the newly enabled kinds.
 func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automations, req *wire.AutomationsUpdate) (begun []string, err error) {
 	a.Consent, a.Language = cmp.Or(req.Consent, a.Consent), cmp.Or(req.Language, a.Language)
-	a.AnHour, a.Hour = req.MessagesAnHour.Or(a.AnHour), req.Hour.Or(a.Hour)
-	if a.AnHour < 1 || a.AnHour > anHourMax {
-		return nil, core.Field(c, wire.KeyInvalidPayload, "messages_an_hour", fmt.Sprintf("must be from 1 to %d", anHourMax))
+	a.PerHour, a.Hour = req.MessagesAnHour.Or(a.PerHour), req.Hour.Or(a.Hour)
+	if a.PerHour < 1 || a.PerHour > messagesPerHourMax {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "messages_an_hour", fmt.Sprintf("must be from 1 to %d", messagesPerHourMax))
 	}
 	if a.Hour < 0 || a.Hour > 23 {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "hour", "must be from 0 to 23")
@@ -136,14 +136,14 @@ func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automati
 	}
 	asksConsent := req.Consent != ""
 	for _, k := range kindsOf(req, new(wire.Automations)) {
-		said, ok := k.said.Get()
-		if k.said.Null {
+		input, ok := k.requested.Get()
+		if k.requested.Null {
 			delete(a.Kinds, k.name)
 		}
 		if !ok {
 			continue
 		}
-		on, err := p.checkKind(c, &k, &said)
+		on, err := p.checkKind(c, &k, &input)
 		if err != nil {
 			return nil, err
 		}
@@ -159,34 +159,34 @@ func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automati
 	return begun, err
 }
 
-func (p *project) checkKind(c *core.Call, k *kind, said *wire.AutomationPut) (wire.Automation, error) {
-	on := wire.Automation{Days: said.Days, Channel: cmp.Or(said.Channel, wire.ChannelMail)}
-	bad := func(field, why string) (wire.Automation, error) {
-		return on, core.Field(c, wire.KeyInvalidPayload, k.name+"."+field, why)
+func (p *project) checkKind(c *core.Call, k *kind, input *wire.AutomationPut) (wire.Automation, error) {
+	on := wire.Automation{Days: input.Days, Channel: cmp.Or(input.Channel, wire.ChannelMail)}
+	bad := func(field, reason string) (wire.Automation, error) {
+		return on, core.Field(c, wire.KeyInvalidPayload, k.name+"."+field, reason)
 	}
 	switch {
-	case k.leastDays < 0 && said.Days != 0:
+	case k.minDays < 0 && input.Days != 0:
 		return bad("days", "does not apply to this automation")
-	case said.Days < k.leastDays || said.Days > daysMax:
-		return bad("days", fmt.Sprintf("must be from %d to %d", k.leastDays, daysMax))
+	case input.Days < k.minDays || input.Days > daysMax:
+		return bad("days", fmt.Sprintf("must be from %d to %d", k.minDays, daysMax))
 	case on.Channel == wire.ChannelMail && !p.offers.SendsMail():
 		return bad("channel", "is mail, but no mail server is configured: set --mail-server, or use event")
-	case !k.givesCode && said.Campaign != "":
+	case !k.issuesCode && input.Campaign != "":
 		return bad("campaign", "does not apply to an automation that issues no code")
-	case !k.givesCode:
+	case !k.issuesCode:
 		return on, nil
-	case said.Campaign == "":
+	case input.Campaign == "":
 		return bad("campaign", "is required: the campaign to issue codes from")
 	}
-	m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, said.Campaign)
+	m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, input.Campaign)
 	switch {
 	case !ok:
-		return on, core.MissingRef(c, "campaign", said.Campaign, k.name+".campaign")
+		return on, core.MissingRef(c, "campaign", input.Campaign, k.name+".campaign")
 	case offers.IsPromotion(m):
 		return bad("campaign", "is a promotion, which has no codes")
 	}
 	on.Campaign = m.ID
-	return on, offers.MayGiveCards(c, offers.IsOfCards(m))
+	return on, offers.MayIssueCards(c, offers.IsCardCampaign(m))
 }
 
 // checkConsent requires an existing consent, so that customers can subscribe and unsubscribe.
@@ -203,22 +203,24 @@ func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) e
 
 // prepare makes newly enabled automations skip everything up to now.
 func (p *project) prepare(ctx context.Context, begun []string) error {
-	if err := p.offers.KnowsMessages(ctx, &p.call); err != nil {
+	if err := p.offers.SyncMessages(ctx, &p.call); err != nil {
 		return err
 	}
-	if err := p.begin(ctx, p.ordinal, forLetters); err != nil {
+	if err := p.ensureCursors(ctx, p.ordinal, mailsCursor); err != nil {
 		return err
 	}
 	if slices.Contains(begun, wire.AutomationAfterOrder) {
-		old, _ := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, forPaid)
-		if err := p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, forPaid, old, p.journalEnd()); err != nil && !core.IsOvertaken(err) {
+		old, _ := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, paidCursor)
+		if err := p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, paidCursor, old, p.journalEnd()); err != nil && !core.IsWriteConflict(err) {
 			return err
 		}
 	}
 	if !slices.Contains(begun, wire.AutomationBudget) {
 		return nil
 	}
-	return p.eachBudget(ctx, func(name string, _ *catalog.Campaign, _ *wire.LimitUsage) error { return p.note(ctx, name, nil) })
+	return p.eachBudget(ctx, func(name string, _ *catalog.Campaign, _ *wire.LimitUsage) error {
+		return p.recordAction(ctx, name, nil)
+	})
 }
 
 // state decodes a state document. It returns nil if there is none.

@@ -15,14 +15,14 @@ import (
 // A budget is a campaign-wide limit. Each threshold is reported once per period and limit value,
 // and only the highest reached. The leader polls the counters, so redemptions do no extra work.
 
-// budgetsSeen avoids campaign scans while idle and history lookups for reported thresholds.
-type budgetsSeen struct {
-	at   uint64 // sum of all log positions
-	told map[string]bool
+// budgetCache avoids campaign scans while idle and history lookups for reported thresholds.
+type budgetCache struct {
+	at       uint64 // sum of all log positions
+	reported map[string]bool
 }
 
-// toldMax bounds the cache, at about 100 bytes per entry.
-const toldMax = 10_000
+// reportedMax bounds the cache, at about 100 bytes per entry.
+const reportedMax = 10_000
 
 func (p *project) watchBudgets(ctx context.Context, a *automations) error {
 	on, ok := a.Kinds[wire.AutomationBudget]
@@ -37,8 +37,8 @@ func (p *project) watchBudgets(ctx context.Context, a *automations) error {
 		if err := p.countMessage(ctx, a, name); err != nil {
 			return err
 		}
-		measure, most := measureOf(l)
-		return p.note(ctx, name, &shard.Deed{Event: wire.EventBudget, Channel: on.Channel, Campaign: m.Ordinal, Amount: l.Used, Most: most, Text: measure})
+		measure, limit := measureOf(l)
+		return p.recordAction(ctx, name, &shard.Deed{Event: wire.EventBudget, Channel: on.Channel, Campaign: m.Ordinal, Amount: l.Used, Most: limit, Text: measure})
 	})
 	if err == nil {
 		p.budgets.at = at
@@ -46,7 +46,7 @@ func (p *project) watchBudgets(ctx context.Context, a *automations) error {
 	return err
 }
 
-func measureOf(l *wire.LimitUsage) (measure string, most int64) {
+func measureOf(l *wire.LimitUsage) (measure string, limit int64) {
 	measure = wire.MeasureRedemptions
 	switch {
 	case l.DiscountAmount.Set:
@@ -60,7 +60,7 @@ func measureOf(l *wire.LimitUsage) (measure string, most int64) {
 }
 
 // eachBudget visits the budgets with an unreported threshold, passing the action name.
-func (p *project) eachBudget(ctx context.Context, show func(name string, m *catalog.Campaign, l *wire.LimitUsage) error) error {
+func (p *project) eachBudget(ctx context.Context, visit func(name string, m *catalog.Campaign, l *wire.LimitUsage) error) error {
 	v := p.core.Catalog.View()
 	q := catalog.Query[catalog.Campaign]{Project: p.ordinal, Limit: catalog.PageMax, Match: func(m *catalog.Campaign) bool {
 		return slices.ContainsFunc(m.Limits, func(l catalog.Limit) bool { return l.Scope == wire.ScopePerCampaign })
@@ -69,9 +69,9 @@ func (p *project) eachBudget(ctx context.Context, show func(name string, m *cata
 		page := v.ListCampaigns(q)
 		for _, m := range page.Items {
 			for _, l := range p.offers.LimitsUsed(ctx, &p.call, p.settings(), m) {
-				name, err := p.untold(m, &l)
+				name, err := p.unreportedThreshold(m, &l)
 				if name != "" {
-					err = show(name, m, &l)
+					err = visit(name, m, &l)
 				}
 				if err != nil {
 					return err
@@ -84,30 +84,30 @@ func (p *project) eachBudget(ctx context.Context, show func(name string, m *cata
 	return nil
 }
 
-// untold returns the action name for the threshold reached, or "" if there is none or it or a
+// unreportedThreshold returns the action name for the threshold reached, or "" if there is none or it or a
 // higher one was reported.
-func (p *project) untold(m *catalog.Campaign, l *wire.LimitUsage) (name string, err error) {
-	measure, most := measureOf(l)
-	reached := offers.BudgetStep(l.Used, most)
+func (p *project) unreportedThreshold(m *catalog.Campaign, l *wire.LimitUsage) (name string, err error) {
+	measure, limit := measureOf(l)
+	reached := offers.BudgetStep(l.Used, limit)
 	nameOf := func(step int64) string {
-		return fmt.Sprintf("%s %d %s %s %d %d %d", wire.AutomationBudget, m.Ordinal, measure, l.Period, int64(l.Until), most, step)
+		return fmt.Sprintf("%s %d %s %s %d %d %d", wire.AutomationBudget, m.Ordinal, measure, l.Period, int64(l.Until), limit, step)
 	}
-	if reached == 0 || p.budgets.told[nameOf(reached)] {
+	if reached == 0 || p.budgets.reported[nameOf(reached)] {
 		return "", nil
 	}
 	for _, step := range offers.BudgetSteps {
 		if step < reached {
 			break
 		}
-		d, err := p.find(nameOf(step))
+		d, err := p.findAction(nameOf(step))
 		if err != nil {
 			return "", err
 		}
 		if d != nil {
-			if p.budgets.told == nil || len(p.budgets.told) >= toldMax {
-				p.budgets.told = map[string]bool{}
+			if p.budgets.reported == nil || len(p.budgets.reported) >= reportedMax {
+				p.budgets.reported = map[string]bool{}
 			}
-			p.budgets.told[nameOf(reached)] = true
+			p.budgets.reported[nameOf(reached)] = true
 			return "", nil
 		}
 	}

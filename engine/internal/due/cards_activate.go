@@ -21,18 +21,18 @@ const activationWait = 8 * time.Second
 
 // ActivateCard sells a blank gift card and waits until it is funded. It is idempotent per source
 // ID.
-func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
-	if err := e.offers.MayEdit(ctx, &c); err != nil {
+func (s *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
+	if err := s.offers.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	if wire.Unnamed(req.SourceID) {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "source_id", "is required: it identifies the sale and makes retries safe")
 	}
-	_, l, err := e.offers.FindCode(ctx, &c, ref)
+	_, l, err := s.offers.FindCode(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
-	p, order := e.project(c.Caller.Project), e.offers.VoucherID(l.View.Slot, l.View.Ordinal)+"/"+req.SourceID
+	p, order := s.project(c.Caller.Project), s.offers.VoucherID(l.View.Slot, l.View.Ordinal)+"/"+req.SourceID
 	o, _, err := p.cardsOf(ctx, &c, order)
 	if err == nil && o.ID == (coupon.ID{}) {
 		err = p.sellBlank(ctx, c, order, &l.View, req.Amount)
@@ -47,7 +47,7 @@ func (e *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wi
 	case k.Amount != req.Amount:
 		return nil, core.Field(&c, wire.KeyIdempotencyKeyConflict, "amount", fmt.Sprintf("was %d when the card was sold under this source_id", k.Amount))
 	case k.hasFailed(): // sold concurrently at another register
-		if _, err := e.offers.UpdateOrder(ctx, p.call, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}}); err != nil {
+		if _, err := s.offers.UpdateOrder(ctx, p.call, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}}); err != nil {
 			return nil, err
 		}
 		return nil, core.Fail(&c, wire.KeyInvalidVoucher, k.last.Text)
@@ -68,8 +68,8 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 	if terms == nil {
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is not a gift card for sale: no product references its campaign")
 	}
-	if why := p.offers.NoBlank(code, m.Ordinal); why != "" {
-		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+why)
+	if reason := p.offers.NotBlankReason(code, m.Ordinal); reason != "" {
+		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+reason)
 	}
 	if amount < terms.MinAmount || amount > terms.MaxAmount {
 		in := coupon.Currency(code.Currency)
@@ -87,7 +87,7 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 
 // awaitCard waits for the leader to process an order's newest card.
 func (p *project) awaitCard(ctx context.Context, c *core.Call, order string) (*card, error) {
-	t := time.NewTicker(roundEvery / 4)
+	t := time.NewTicker(roundInterval / 4)
 	defer t.Stop()
 	for giveUp := time.Now().Add(activationWait); time.Now().Before(giveUp) && ctx.Err() == nil; <-t.C {
 		_, cards, err := p.cardsOf(ctx, c, order)

@@ -18,13 +18,13 @@ import (
 // no more than that. A later refund onto the card therefore stays spendable. Scrip cannot see what
 // the shop really paid back, so it reports such a refund.
 
-// RefundsCanceledCard satisfies offers.Above.
-func (e *Due) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
-	if _, sells := e.core.Catalog.View().DocumentByRef(rollback.Project, catalog.DocumentDueState, forOrders); !sells {
+// RefundsCanceledCard satisfies offers.Hooks.
+func (s *Due) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
+	if _, sells := s.core.Catalog.View().DocumentByRef(rollback.Project, catalog.DocumentDueState, ordersCursor); !sells {
 		return false, nil
 	}
-	deed, err := e.project(rollback.Project).canceledRefund(rollback)
-	return deed != nil, err
+	action, err := s.project(rollback.Project).canceledRefund(rollback)
+	return action != nil, err
 }
 
 // reportRefund emits one event if a rollback put money on a card whose sale was cancelled.
@@ -35,15 +35,15 @@ func (p *project) reportRefund(ctx context.Context, rollback *shard.Record) erro
 	if err := p.offers.AwaitViews(ctx); err != nil {
 		return err
 	}
-	deed, err := p.canceledRefund(rollback)
-	if deed == nil || err != nil {
+	action, err := p.canceledRefund(rollback)
+	if action == nil || err != nil {
 		return err
 	}
 	name := fmt.Sprintf("refund %d %d", rollback.ID.Slot, rollback.ID.Seq)
-	if reported, err := p.find(name); reported != nil || err != nil {
+	if reported, err := p.findAction(name); reported != nil || err != nil {
 		return err
 	}
-	return p.note(ctx, name, deed)
+	return p.recordAction(ctx, name, action)
 }
 
 // canceledRefund returns the event for a rollback, or nil unless it put money on a card whose sale
@@ -58,23 +58,23 @@ func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
 	if sold == nil || err != nil {
 		return nil, err
 	}
-	sale, item, err := p.offers.CardOfDeed(sold)
+	sale, item, err := p.offers.CardOfAction(sold)
 	if err != nil {
 		return nil, err
 	}
 	k := &card{SoldCard: *item, order: &offers.ShopOrder{Name: sale.OrderName(), Sale: sale}, number: sold.Card}
-	var deed *shard.Deed
+	var action *shard.Deed
 	for turn := 0; ; turn++ {
-		d, err := p.find(k.name(turn))
+		d, err := p.findAction(k.actionName(turn))
 		switch {
 		case err != nil:
 			return nil, err
 		case d == nil || offers.MomentOf(rollback).IsBefore(&d.rec):
-			return deed, nil
+			return action, nil
 		case d.Event == wire.EventCardEnded:
-			deed = k.deed(wire.EventCanceledCardRefunded, amount, code)
+			action = k.newAction(wire.EventCanceledCardRefunded, amount, code)
 		case d.Event == wire.EventCardSold:
-			deed = nil
+			action = nil
 		}
 	}
 }
@@ -100,7 +100,7 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 		return nil, nil
 	}
 	funding := &shard.Record{Seq: code.IssueSeq}
-	left := offers.LedgerLookMax
+	left := offers.LedgerScanMax
 	err := p.offers.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *shard.Record) bool {
 		cause, _ := rec.Cause()
 		funds := rec.Seq < before && rec.Gift > 0 && (cause == shard.CauseSale || cause == shard.CauseReplacement)
@@ -121,8 +121,8 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 	if ok, err := offers.Record(p.core.ShardOf(code.Slot), funding.Seq+1, &next); !ok {
 		return nil, err
 	}
-	if deed, ok := next.Deed(); ok && deed.Event == wire.EventCardSold && next.Ref != (coupon.ID{}) {
-		return &deed, nil
+	if action, ok := next.Deed(); ok && action.Event == wire.EventCardSold && next.Ref != (coupon.ID{}) {
+		return &action, nil
 	}
 	return nil, nil
 }

@@ -13,14 +13,14 @@ import (
 
 // mailName identifies a card in the mail queue: the name of its page, without the signature.
 func (p *project) mailName(k *card) string {
-	page := p.offers.NameOfCardPage(k.order.ID, k.number)
+	page := p.offers.CardPageName(k.order.ID, k.number)
 	return page[:strings.LastIndexByte(page, '_')]
 }
 
 // CardRecipient returns the current email address for the card with the given mailName. It returns
 // "" if the card was canceled or deleted, or is no longer delivered by email.
-func (e *Due) CardRecipient(ctx context.Context, project uint32, name string) (string, error) {
-	p := e.project(project)
+func (s *Due) CardRecipient(ctx context.Context, project uint32, name string) (string, error) {
+	p := s.project(project)
 	order, _, _ := strings.Cut(name, "_")
 	_, cards, err := p.cardsOf(ctx, &p.call, coupon.PrefixOrder+order)
 	if err != nil {
@@ -35,9 +35,9 @@ func (e *Due) CardRecipient(ctx context.Context, project uint32, name string) (s
 		return "", nil
 	}
 	code, err := p.codeOf(k)
-	if err != nil || !code.Found || p.offers.Gone(code) {
+	if err != nil || !code.Found || p.offers.IsDeleted(code) {
 		return "", err
 	}
-	wish, err := offers.WishOf(k.order.Sale, &k.SoldCard)
-	return wish.Email, err
+	options, err := offers.DeliveryOf(k.order.Sale, &k.SoldCard)
+	return options.Email, err
 }

@@ -17,28 +17,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// wording is a template with its values.
-type wording struct {
+// filledTemplate is a template with its values.
+type filledTemplate struct {
 	mails.Text
 	language string
 	values   map[string]string
 }
 
-// wordCode selects a template and fills in the shop, code and expiration date.
-func (p *project) wordCode(template, languages string, code *shard.CodeView) (*wording, error) {
+// codeTemplate selects a template and fills in the shop, code and expiration date.
+func (p *project) codeTemplate(template, languages string, code *shard.CodeView) (*filledTemplate, error) {
 	text, language, shop, err := p.Post.Wording(p.ordinal, template, languages)
 	if err != nil {
 		return nil, err
 	}
-	w := &wording{text, language, map[string]string{mails.Shop: shop, "code": string(code.Code)}}
-	if end := p.endOf(code); end != shard.AlwaysUntil {
+	w := &filledTemplate{text, language, map[string]string{mails.Shop: shop, "code": string(code.Code)}}
+	if end := p.expiryOf(code); end != shard.AlwaysUntil {
 		w.values["ends"] = p.lastDay(language, code, end)
 	}
 	return w, nil
 }
 
-// endOf returns the earlier of the code's and the campaign's expiry.
-func (p *project) endOf(code *shard.CodeView) int64 {
+// expiryOf returns the earlier of the code's and the campaign's expiry.
+func (p *project) expiryOf(code *shard.CodeView) int64 {
 	if m := p.core.Catalog.View().Campaign(code.Campaign); m != nil && m.End != 0 {
 		return min(code.Until, m.End)
 	}
@@ -49,84 +49,84 @@ func (p *project) lastDay(language string, code *shard.CodeView, end int64) stri
 	return p.core.Languages.Forms(language).DayOf(time.UnixMilli(end - 1).In(p.offers.ZoneOfCode(p.core.Catalog.View(), code)))
 }
 
-// wordCard fills the template for a card's email or page.
-func (p *project) wordCard(template, languages string, sold *shard.SoldCard, wish *wire.CardWish, code *shard.CodeView) (*wording, error) {
-	w, err := p.wordCode(template, cmp.Or(wish.Language, languages), code)
+// cardTemplate fills the template for a card's email or page.
+func (p *project) cardTemplate(template, languages string, sold *shard.SoldCard, options *wire.CardWish, code *shard.CodeView) (*filledTemplate, error) {
+	w, err := p.codeTemplate(template, cmp.Or(options.Language, languages), code)
 	if err != nil {
 		return nil, err
 	}
-	w.values["name"], w.values["from"], w.values["message"] = wish.To, wish.From, wish.Message
+	w.values["name"], w.values["from"], w.values["message"] = options.To, options.From, options.Message
 	w.values["amount"] = p.core.Languages.Forms(w.language).Money(coupon.Currency(code.Currency), sold.Amount)
 	return w, nil
 }
 
-// letterOfCard returns the recipient's email, or none if the address was erased with the buyer.
-func (p *project) letterOfCard(d *done) ([]*core.Letter, error) {
-	sale, sold, err := p.offers.CardOfDeed(&d.Deed)
+// cardMail returns the recipient's email, or none if the address was erased with the buyer.
+func (p *project) cardMail(d *recordedAction) ([]*core.Email, error) {
+	sale, sold, err := p.offers.CardOfAction(&d.Deed)
 	if err != nil {
 		return nil, err
 	}
-	wish, err := offers.WishOf(sale, sold)
-	if err != nil || wish.Email == "" {
+	options, err := offers.DeliveryOf(sale, sold)
+	if err != nil || options.Email == "" {
 		return nil, err
 	}
-	code, err := p.offers.CodeOfDeed(&d.rec, &d.Deed)
-	if err != nil || !code.Found || p.offers.Gone(code) {
+	code, err := p.offers.CodeOfAction(&d.rec, &d.Deed)
+	if err != nil || !code.Found || p.offers.IsDeleted(code) {
 		return nil, err
 	}
-	w, err := p.wordCard(mails.GiftCard, "", sold, &wish, code)
+	w, err := p.cardTemplate(mails.GiftCard, "", sold, &options, code)
 	if err != nil {
 		return nil, err
 	}
-	w.values["link"] = p.Post.Address(offers.CardPagesAt + p.offers.NameOfCardPage(sale.OrderID(), d.Card))
-	return []*core.Letter{{To: wish.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
+	w.values["link"] = p.Post.Address(offers.CardPagePrefix + p.offers.CardPageName(sale.OrderID(), d.Card))
+	return []*core.Email{{To: options.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
 }
 
 // CardPage renders a sold card's printable page, given the signed name in its URL. languages
 // applies if the buyer chose none.
-func (e *Due) CardPage(ctx context.Context, name, languages string) (html string, err error) {
+func (s *Due) CardPage(ctx context.Context, name, languages string) (html string, err error) {
 	var nobody core.Call
 	missing := core.Missing(&nobody, "gift card", name)
 	order, rest, _ := strings.Cut(name, "_")
 	number, _, _ := strings.Cut(rest, "_")
-	id, ok := e.core.Secret.ParseID(coupon.PrefixOrder, coupon.PrefixOrder+order)
+	id, ok := s.core.Secret.ParseID(coupon.PrefixOrder, coupon.PrefixOrder+order)
 	n, err := strconv.ParseInt(number, 10, 32)
-	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(e.offers.NameOfCardPage(id, n-1))) == 0 {
+	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(s.offers.CardPageName(id, n-1))) == 0 {
 		return "", missing
 	}
-	if err := e.offers.KnowsMessages(ctx, &nobody); err != nil {
+	if err := s.offers.SyncMessages(ctx, &nobody); err != nil {
 		return "", err
 	}
 	var begun shard.Record
-	if ok, err := offers.Event(e.core.ShardOf(id.Slot), id, &begun); !ok {
-		return "", cmp.Or(offers.OrNil(&nobody, err), error(missing))
+	if ok, err := offers.Event(s.core.ShardOf(id.Slot), id, &begun); !ok {
+		return "", cmp.Or(offers.WireError(&nobody, err), error(missing))
 	}
-	c := core.OwnCall(begun.Project)
-	p, cards, err := e.cardsFor(ctx, &c, coupon.PrefixOrder+order, core.RoleViewer)
+	c := core.SystemCall(begun.Project)
+	p, cards, err := s.cardsFor(ctx, &c, coupon.PrefixOrder+order, core.RoleViewer)
 	if err != nil {
 		return "", err
 	}
-	if n > int64(len(cards)) || cards[n-1].Ended || !cards[n-1].stands() {
+	if n > int64(len(cards)) || cards[n-1].Ended || !cards[n-1].isActive() {
 		return "", missing
 	}
 	html, err = p.pageOf(cards[n-1], languages)
 	if html == "" && err == nil {
 		return "", missing
 	}
-	return html, offers.OrNil(&c, err)
+	return html, offers.WireError(&c, err)
 }
 
 // pageOf returns "" if the card's code was deleted.
 func (p *project) pageOf(k *card, languages string) (string, error) {
 	code, err := p.codeOf(k)
-	if err != nil || !code.Found || p.offers.Gone(code) {
+	if err != nil || !code.Found || p.offers.IsDeleted(code) {
 		return "", err
 	}
-	wish, err := offers.WishOf(k.order.Sale, &k.SoldCard)
+	options, err := offers.DeliveryOf(k.order.Sale, &k.SoldCard)
 	if err != nil {
 		return "", err
 	}
-	w, err := p.wordCard(mails.GiftCardPage, languages, &k.SoldCard, &wish, code)
+	w, err := p.cardTemplate(mails.GiftCardPage, languages, &k.SoldCard, &options, code)
 	if err != nil {
 		return "", err
 	}

@@ -13,13 +13,13 @@ import (
 )
 
 // SoldCards lists the gift cards that an order has sold, by its id or source id.
-func (e *Due) SoldCards(ctx context.Context, c core.Call, order string) (*wire.List[wire.SoldCard], error) {
-	p, cards, err := e.cardsFor(ctx, &c, order, core.RoleViewer)
+func (s *Due) SoldCards(ctx context.Context, c core.Call, order string) (*wire.List[wire.SoldCard], error) {
+	p, cards, err := s.cardsFor(ctx, &c, order, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.SoldCard](wire.ListData)
-	mailErrors := e.Post.CardErrors(p.ordinal)
+	mailErrors := s.Post.CardErrors(p.ordinal)
 	for _, k := range cards {
 		shown, err := p.renderCard(&c, k)
 		if err != nil {
@@ -35,14 +35,14 @@ func (e *Due) SoldCards(ctx context.Context, c core.Call, order string) (*wire.L
 }
 
 // cardsFor reads the cards of an order for a caller.
-func (e *Due) cardsFor(ctx context.Context, c *core.Call, order, role string) (*project, []*card, error) {
-	if err := e.core.Admit(ctx, c, role); err != nil {
+func (s *Due) cardsFor(ctx context.Context, c *core.Call, order, role string) (*project, []*card, error) {
+	if err := s.core.Admit(ctx, c, role); err != nil {
 		return nil, nil, err
 	}
-	if err := core.StillAllowed(c, e.core.Catalog.View()); err != nil {
+	if err := core.StillAllowed(c, s.core.Catalog.View()); err != nil {
 		return nil, nil, err
 	}
-	p := e.project(c.Caller.Project)
+	p := s.project(c.Caller.Project)
 	o, cards, err := p.cardsOf(ctx, c, order)
 	if err == nil && o.ID == (coupon.ID{}) {
 		err = core.Missing(c, "order", order)
@@ -67,7 +67,7 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 	switch {
 	case k.hasFailed():
 		out.Status, out.Error = wire.CardFailed, k.last.Text
-	case k.stands() == k.Ended: // not yet processed by the leader
+	case k.isActive() == k.Ended: // not yet processed by the leader
 	case k.Ended && k.last == nil:
 		out.Status, out.TakenBack = wire.CardEnded, wire.Some(k.Amount)
 	case k.Ended:
@@ -77,16 +77,16 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 	case k.At != 0:
 		out.Status = wire.CardScheduled
 	}
-	if k.stands() && !k.Ended {
-		out.PageURL = p.offers.AddressOf(offers.CardPagesAt + p.offers.NameOfCardPage(k.order.ID, k.number))
+	if k.isActive() && !k.Ended {
+		out.PageURL = p.offers.URLFor(offers.CardPagePrefix + p.offers.CardPageName(k.order.ID, k.number))
 	}
 	return out, nil
 }
 
 // SendCard delivers or redelivers a sold card now, as an event and to the line item's current
 // address. number starts at 1.
-func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (*wire.SoldCard, error) {
-	p, cards, err := e.cardsFor(ctx, &c, order, core.RoleUser)
+func (s *Due) SendCard(ctx context.Context, c core.Call, order, number string) (*wire.SoldCard, error) {
+	p, cards, err := s.cardsFor(ctx, &c, order, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -95,22 +95,22 @@ func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (
 		return nil, core.Missing(&c, "gift card", number)
 	}
 	k := cards[n-1]
-	wish, err := offers.WishOf(k.order.Sale, &k.SoldCard)
+	options, err := offers.DeliveryOf(k.order.Sale, &k.SoldCard)
 	switch {
 	case err != nil:
 		return nil, core.AsWire(&c, err)
 	case k.Ended || k.hasFailed():
 		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card was canceled or could not be issued")
-	case !k.stands():
+	case !k.isActive():
 		return nil, core.Fail(&c, wire.KeyUnavailable, "The gift card is still being issued; try again shortly")
 	case k.Channel == wire.ChannelPage:
 		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The gift card has no recipient: add an email to its order item first")
-	case k.Channel == wire.ChannelMail && wish.Email == "":
+	case k.Channel == wire.ChannelMail && options.Email == "":
 		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The address was erased with the buyer")
 	}
 	p.call = c // attribute the event to the caller
-	asked := k.name("asked " + strconv.Quote(cmp.Or(c.Key, rand.Text())))
-	if before, err := p.find(asked); before != nil || err != nil {
+	asked := k.actionName("asked " + strconv.Quote(cmp.Or(c.Key, rand.Text())))
+	if before, err := p.findAction(asked); before != nil || err != nil {
 		if err != nil {
 			return nil, err
 		}
@@ -118,12 +118,12 @@ func (e *Due) SendCard(ctx context.Context, c core.Call, order, number string) (
 	}
 	if k.sent != nil {
 		err = p.deliver(ctx, k, asked, k.Channel)
-	} else if err = p.deliver(ctx, k, k.name(delivery), k.Channel); err == nil {
+	} else if err = p.deliver(ctx, k, k.actionName(delivery), k.Channel); err == nil {
 		// replaces the scheduled delivery
-		err = p.note(ctx, asked, nil)
+		err = p.recordAction(ctx, asked, nil)
 	}
 	if err == nil {
-		err = p.readDeeds(k)
+		err = p.loadActions(k)
 	}
 	if err != nil {
 		return nil, core.AsWire(&c, err)

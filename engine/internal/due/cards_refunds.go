@@ -14,28 +14,28 @@ import (
 
 // followRefunds forwards refunds made to replaced cards.
 func (p *project) followRefunds(ctx context.Context) error {
-	return p.follow(ctx, forRefunds, []shard.Kind{shard.KindRollback}, func(rec *shard.Record) error {
+	return p.follow(ctx, refundsCursor, []shard.Kind{shard.KindRollback}, func(rec *shard.Record) error {
 		if rec.Money() <= 0 {
 			return nil
 		}
-		return p.passOn(ctx, p.cardAt(rec.ID.Slot, rec.Ordinal))
+		return p.forwardBalance(ctx, p.cardAt(rec.ID.Slot, rec.Ordinal))
 	})
 }
 
-// gather forwards a sold card's refunds, so that a buyer cannot keep one that is in transit at
+// consolidateBalance forwards a sold card's refunds, so that a buyer cannot keep one that is in transit at
 // cancellation.
-func (p *project) gather(ctx context.Context, k *card) error {
+func (p *project) consolidateBalance(ctx context.Context, k *card) error {
 	code, err := p.codeOf(k)
 	if err != nil {
 		return err
 	}
-	return p.passOn(ctx, code)
+	return p.forwardBalance(ctx, code)
 }
 
-// passOn moves a replaced card's balance to its latest replacement, skipping deleted cards and
+// forwardBalance moves a replaced card's balance to its latest replacement, skipping deleted cards and
 // stopping at an enabled one.
-func (p *project) passOn(ctx context.Context, from *shard.CodeView) error {
-	for at := from; at.Found && at.Disabled && !p.offers.Gone(from); {
+func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) error {
+	for at := from; at.Found && at.Disabled && !p.offers.IsDeleted(from); {
 		all, err := p.successorsOf(at)
 		if err != nil || len(all) == 0 {
 			return err
@@ -44,14 +44,14 @@ func (p *project) passOn(ctx context.Context, from *shard.CodeView) error {
 		if !next.Found || next.isEmpty() { // completing that replacement moves the balance
 			return nil
 		}
-		if at = next.CodeView; p.offers.Gone(at) {
+		if at = next.CodeView; p.offers.IsDeleted(at) {
 			continue
 		}
 		if from.Balance > 0 {
-			if anew, err := p.isLoadedAnew(ctx, from); anew || err != nil {
+			if anew, err := p.wasReloaded(ctx, from); anew || err != nil {
 				return err
 			}
-			if err := p.offers.MoveMoney(ctx, &p.call, from, at, ""); err != nil {
+			if err := p.offers.TransferBalance(ctx, &p.call, from, at, ""); err != nil {
 				return err
 			}
 		}
@@ -61,9 +61,9 @@ func (p *project) passOn(ctx context.Context, from *shard.CodeView) error {
 	return nil
 }
 
-// isLoadedAnew reports whether a card was sold or topped up after its replacement, in which case it
+// wasReloaded reports whether a card was sold or topped up after its replacement, in which case it
 // may have a new owner.
-func (p *project) isLoadedAnew(ctx context.Context, card *shard.CodeView) (bool, error) {
+func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, error) {
 	for page := (offers.Page{Limit: coupon.ListLimitMax}); ; {
 		ledger, err := p.offers.Transactions(ctx, p.call, p.offers.VoucherID(card.Slot, card.Ordinal), page)
 		if err != nil {

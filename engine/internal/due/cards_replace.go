@@ -19,7 +19,7 @@ import (
 // successor is a card that was made to replace another.
 type successor struct {
 	*shard.CodeView
-	made int64
+	createdAt int64
 }
 
 // isEmpty reports whether the card has yet to be funded.
@@ -27,25 +27,25 @@ func (s *successor) isEmpty() bool { return s.Updated == 0 && s.Issued == 0 }
 
 // ReplaceCard disables a gift card and returns a new one with its balance and terms. Repeating it
 // returns the same card, unless the old one has since been sold or topped up.
-func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
-	if err := e.mayReplace(ctx, &c); err != nil {
+func (s *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
+	if err := s.mayReplace(ctx, &c); err != nil {
 		return nil, err
 	}
 	c.Key = "" // steps are idempotent, and an old receipt would be wrong for a re-enabled card
-	p := e.project(c.Caller.Project)
+	p := s.project(c.Caller.Project)
 	p.call = c // attribute ledger entries to the caller
 	lost, all, err := p.lostCard(ctx, ref)
 	if err != nil {
 		return nil, err
 	}
 	var next *successor
-	if n := len(all); n > 0 && !p.offers.Gone(all[n-1].CodeView) && (all[n-1].isEmpty() || lost.Balance == 0) {
+	if n := len(all); n > 0 && !p.offers.IsDeleted(all[n-1].CodeView) && (all[n-1].isEmpty() || lost.Balance == 0) {
 		next = &all[n-1]
 	}
 	if next == nil && lost.Balance == 0 {
 		return nil, core.Fail(&c, wire.KeyInvalidVoucher, "The card has no balance to move to a replacement")
 	}
-	if err := p.begin(ctx, p.ordinal, forRefunds); err != nil {
+	if err := p.ensureCursors(ctx, p.ordinal, refundsCursor); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	if err := p.block(ctx, lost); err != nil {
@@ -58,7 +58,7 @@ func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 		}
 	}
 	if lost.Balance > 0 {
-		if err := p.offers.MoveMoney(ctx, &c, lost, next.CodeView, req.Reason); err != nil {
+		if err := p.offers.TransferBalance(ctx, &c, lost, next.CodeView, req.Reason); err != nil {
 			return nil, err
 		}
 	}
@@ -71,20 +71,20 @@ func (e *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 }
 
 // mayReplace checks the preconditions before any change.
-func (e *Due) mayReplace(ctx context.Context, c *core.Call) error {
-	if err := e.offers.MayEdit(ctx, c); err != nil {
+func (s *Due) mayReplace(ctx context.Context, c *core.Call) error {
+	if err := s.offers.MayEdit(ctx, c); err != nil {
 		return err
 	}
 	if !c.Caller.May(staff.Balances, staff.Change) || !c.Caller.May(staff.Codes, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, "Replacing a card requires permission to change both codes and balances")
 	}
-	if len(e.core.Shards) > 1 {
+	if len(s.core.Shards) > 1 {
 		return core.Fail(c, wire.KeyNotSupported, "Balances cannot be moved between cards in a data directory with several logs. Back up and restore it to merge the logs")
 	}
-	if err := e.core.VersionFor(ctx, shard.TransferVersion); err != nil {
+	if err := s.core.VersionFor(ctx, shard.TransferVersion); err != nil {
 		return core.Replication(c, err)
 	}
-	return e.offers.KnowsMessages(ctx, c)
+	return s.offers.SyncMessages(ctx, c)
 }
 
 // lostCard loads a gift card and its successors. The card is read last, so a concurrent transfer
@@ -97,12 +97,12 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 	if !l.View.IsGift || l.View.InPoints() {
 		return nil, nil, core.Fail(&p.call, wire.KeyInvalidVoucher, "Only a gift card can be replaced")
 	}
-	if err := p.passOn(ctx, &l.View); err != nil { // a recent refund must not cause another replacement
-		return nil, nil, offers.OrNil(&p.call, err)
+	if err := p.forwardBalance(ctx, &l.View); err != nil { // a recent refund must not cause another replacement
+		return nil, nil, offers.WireError(&p.call, err)
 	}
 	all, err := p.successorsOf(&l.View)
 	if err != nil {
-		return nil, nil, offers.OrNil(&p.call, err)
+		return nil, nil, offers.WireError(&p.call, err)
 	}
 	if _, l, err = p.offers.FindCode(ctx, &p.call, ref); err != nil {
 		return nil, nil, err
@@ -122,12 +122,12 @@ func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 
 // makeSuccessor creates the replacement with the given number. pin is nil if it has none.
 func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int) (next *successor, pin *string, err error) {
-	empty, err := p.offers.EmptyCopyOf(lost)
+	empty, err := p.offers.ReplacementCardRequest(lost)
 	if err != nil {
 		return nil, nil, offers.HistoryError(&p.call, err)
 	}
 	var made *wire.Voucher
-	err = p.change(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
+	err = p.applyAction(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
 		made, err = p.offers.CreateVoucher(ctx, c, "", empty)
 		return err
 	})
@@ -148,11 +148,11 @@ func (p *project) successorName(lost *shard.CodeView, number int) string {
 // successorsOf returns a card's replacements, oldest first.
 func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error) {
 	for {
-		d, err := p.find(p.successorName(lost, len(all)))
+		d, err := p.findAction(p.successorName(lost, len(all)))
 		if d == nil {
 			return all, err
 		}
-		code, err := p.offers.CodeOfDeed(&d.rec, &d.Deed)
+		code, err := p.offers.CodeOfAction(&d.rec, &d.Deed)
 		if err != nil {
 			return nil, err
 		}
@@ -160,17 +160,17 @@ func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error
 	}
 }
 
-// moneyOf returns the code that currently holds a sold card's balance, with all earlier spending
+// currentCode returns the code that currently holds a sold card's balance, with all earlier spending
 // attributed to it, so that cancellation reaches replacements. The page and email keep the original
 // code, since their finder must not learn the new one.
-func (p *project) moneyOf(k *card) (*shard.CodeView, error) {
+func (p *project) currentCode(k *card) (*shard.CodeView, error) {
 	code, err := p.codeOf(k)
 	for err == nil && code.Found {
 		var all []successor
 		if all, err = p.successorsOf(code); err != nil {
 			break
 		}
-		i := slices.IndexFunc(all, func(s successor) bool { return s.made >= k.first.rec.Stamp && s.Found && !s.isEmpty() })
+		i := slices.IndexFunc(all, func(s successor) bool { return s.createdAt >= k.first.rec.Stamp && s.Found && !s.isEmpty() })
 		if i < 0 {
 			break
 		}

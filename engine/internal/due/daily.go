@@ -24,14 +24,14 @@ import (
 
 const (
 	dailyKey = "daily"
-	// customersAtOnce takes about 10 ms per round, or seven minutes per million customers.
-	customersAtOnce = 500
+	// customerPageSize takes about 10 ms per round, or seven minutes per million customers.
+	customerPageSize = 500
 	// lateDaysMax is how late a message may still be sent.
 	lateDaysMax = 7
 )
 
-// daily is the scan's checkpoint.
-type daily struct {
+// dailyCheckpoint is the scan's checkpoint.
+type dailyCheckpoint struct {
 	Done int64 `json:"done"` // scheduled time of the last completed scan
 	// At is the scheduled time of the running scan, or 0. After is its cursor.
 	At    int64          `json:"at,omitempty"`
@@ -40,18 +40,18 @@ type daily struct {
 
 var dailyKinds = [...]string{wire.AutomationBirthday, wire.AutomationAbsence, wire.AutomationBalanceEnds, wire.AutomationPointsEnd, wire.AutomationCodeEnds}
 
-// day is one scan of the customers.
-type day struct {
+// dailyScan is one scan of the customers.
+type dailyScan struct {
 	*project
-	daily
+	dailyCheckpoint
 	a    *automations
 	zone *time.Location
 }
 
-// goThroughCustomers processes the next page if a scan is due.
-func (p *project) goThroughCustomers(ctx context.Context, a *automations) error {
-	d := &day{project: p, a: a, zone: p.offers.ZoneOf(p.settings(), new(catalog.Campaign))}
-	noted, err := p.state(dailyKey, &d.daily)
+// scanCustomers processes the next page if a scan is due.
+func (p *project) scanCustomers(ctx context.Context, a *automations) error {
+	d := &dailyScan{project: p, a: a, zone: p.offers.ZoneOf(p.settings(), new(catalog.Campaign))}
+	noted, err := p.state(dailyKey, &d.dailyCheckpoint)
 	if err != nil {
 		return err
 	}
@@ -59,14 +59,14 @@ func (p *project) goThroughCustomers(ctx context.Context, a *automations) error 
 		if d.At = d.hourOf(p.now(), 0); d.At > p.now() {
 			d.At = d.hourOf(p.now(), -1)
 		}
-		if d.At <= d.Done || !slices.ContainsFunc(dailyKinds[:], func(kind string) bool { return d.wasOn(kind, d.At) }) {
+		if d.At <= d.Done || !slices.ContainsFunc(dailyKinds[:], func(kind string) bool { return d.wasEnabled(kind, d.At) }) {
 			return nil
 		}
 	}
-	if err := errors.Join(p.offers.KnowsMessages(ctx, &p.call), p.offers.AwaitViews(ctx)); err != nil {
+	if err := errors.Join(p.offers.SyncMessages(ctx, &p.call), p.offers.AwaitViews(ctx)); err != nil {
 		return err
 	}
-	page, err := p.offers.Views.List(views.ListQuery{Kind: views.Customers, Project: p.ordinal, After: d.After, Limit: customersAtOnce})
+	page, err := p.offers.Views.List(views.ListQuery{Kind: views.Customers, Project: p.ordinal, After: d.After, Limit: customerPageSize})
 	if err != nil {
 		return err
 	}
@@ -75,39 +75,39 @@ func (p *project) goThroughCustomers(ctx context.Context, a *automations) error 
 		if ok, err := offers.Record(p.core.Shards[ref.Shard], ref.Seq, &made); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
-		if err := d.lookAt(ctx, made.ID); err != nil {
+		if err := d.checkCustomer(ctx, made.ID); err != nil {
 			return err
 		}
 	}
 	if d.After = page.Next; !page.More {
-		d.daily = daily{Done: d.At}
+		d.dailyCheckpoint = dailyCheckpoint{Done: d.At}
 	}
-	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, dailyKey, noted, &d.daily)
+	return p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, dailyKey, noted, &d.dailyCheckpoint)
 }
 
 // hourOf returns the project's hour on the day of at, shifted by days.
-func (d *day) hourOf(at, days int64) int64 {
+func (d *dailyScan) hourOf(at, days int64) int64 {
 	year, month, date := time.UnixMilli(at).In(d.zone).Date()
 	return time.Date(year, month, date+int(days), int(d.a.Hour), 0, 0, 0, d.zone).UnixMilli()
 }
 
-func (d *day) wasOn(kind string, at int64) bool {
+func (d *dailyScan) wasEnabled(kind string, at int64) bool {
 	on, ok := d.a.Kinds[kind]
 	return ok && int64(on.Since) <= at
 }
 
 // isDue reports whether this scan covers a message due at the given time.
-func (d *day) isDue(kind string, at int64) bool {
-	return d.wasOn(kind, at) && d.Done < at && at <= d.At && at >= d.hourOf(d.now(), -lateDaysMax)
+func (d *dailyScan) isDue(kind string, at int64) bool {
+	return d.wasEnabled(kind, at) && d.Done < at && at <= d.At && at >= d.hourOf(d.now(), -lateDaysMax)
 }
 
-func (d *day) lookAt(ctx context.Context, id coupon.ID) error {
-	who, err := d.customerOf(id)
-	if who == nil || err != nil {
+func (d *dailyScan) checkCustomer(ctx context.Context, id coupon.ID) error {
+	cust, err := d.customerOf(id)
+	if cust == nil || err != nil {
 		return err
 	}
-	for _, look := range [...]func(context.Context, *customer) error{d.birthday, d.absence, d.endings} {
-		if err := look(ctx, who); err != nil {
+	for _, look := range [...]func(context.Context, *customer) error{d.birthday, d.absence, d.expirations} {
+		if err := look(ctx, cust); err != nil {
 			return err
 		}
 	}
@@ -116,10 +116,10 @@ func (d *day) lookAt(ctx context.Context, id coupon.ID) error {
 
 // birthday sends one message per year, even if the birthdate changes. February 29 falls on March 1
 // in common years.
-func (d *day) birthday(ctx context.Context, who *customer) error {
-	born, err := time.Parse(time.DateOnly, who.Born())
+func (d *dailyScan) birthday(ctx context.Context, cust *customer) error {
+	born, err := time.Parse(time.DateOnly, cust.Born())
 	if err != nil {
-		at, err := time.Parse(time.RFC3339, who.Born())
+		at, err := time.Parse(time.RFC3339, cust.Born())
 		if err != nil {
 			return nil
 		}
@@ -128,32 +128,32 @@ func (d *day) birthday(ctx context.Context, who *customer) error {
 	this := time.UnixMilli(d.At).In(d.zone).Year()
 	for _, year := range [...]int{this - 1, this} {
 		if d.isDue(wire.AutomationBirthday, time.Date(year, born.Month(), born.Day(), int(d.a.Hour), 0, 0, 0, d.zone).UnixMilli()) {
-			return d.tell(ctx, d.a, wire.AutomationBirthday, who, strconv.Itoa(year), shard.Deed{})
+			return d.notify(ctx, d.a, wire.AutomationBirthday, cust, strconv.Itoa(year), shard.Deed{})
 		}
 	}
 	return nil
 }
 
 // absence sends one message per last order.
-func (d *day) absence(ctx context.Context, who *customer) error {
+func (d *dailyScan) absence(ctx context.Context, cust *customer) error {
 	on, ok := d.a.Kinds[wire.AutomationAbsence]
-	if !ok || !who.takes(d.a, wire.AutomationAbsence, on.Channel) {
+	if !ok || !cust.accepts(d.a, wire.AutomationAbsence, on.Channel) {
 		return nil
 	}
-	sums, _, err := d.offers.Views.CustomerCounts(d.ordinal, who.persons...)
+	sums, _, err := d.offers.Views.CustomerCounts(d.ordinal, cust.persons...)
 	if err != nil || sums.LastOrderDate == 0 || !d.isDue(wire.AutomationAbsence, d.hourOf(sums.LastOrderDate, on.Days)) {
 		return err
 	}
-	if here, err := d.hasOrderedHere(who); !here {
+	if here, err := d.hasLiveOrder(cust); !here {
 		return err
 	}
-	return d.tell(ctx, d.a, wire.AutomationAbsence, who, strconv.FormatInt(sums.LastOrderDate, 10), shard.Deed{})
+	return d.notify(ctx, d.a, wire.AutomationAbsence, cust, strconv.FormatInt(sums.LastOrderDate, 10), shard.Deed{})
 }
 
-// hasOrderedHere reports whether the customer has a non-historical order. Imported orders trigger
+// hasLiveOrder reports whether the customer has a non-historical order. Imported orders trigger
 // nothing.
-func (d *day) hasOrderedHere(who *customer) (bool, error) {
-	for _, person := range who.persons {
+func (d *dailyScan) hasLiveOrder(cust *customer) (bool, error) {
+	for _, person := range cust.persons {
 		for q, more := (views.ListQuery{Kind: views.Orders, Project: d.ordinal, Customer: person, Descending: true}), true; more; {
 			page, err := d.offers.Views.List(q)
 			if err != nil {
@@ -174,23 +174,23 @@ func (d *day) hasOrderedHere(who *customer) (bool, error) {
 	return false, nil
 }
 
-// endings sends expiry reminders for the customer's codes.
-func (d *day) endings(ctx context.Context, who *customer) error {
-	if !d.wasOn(wire.AutomationBalanceEnds, d.At) && !d.wasOn(wire.AutomationPointsEnd, d.At) && !d.wasOn(wire.AutomationCodeEnds, d.At) {
+// expirations sends expiry reminders for the customer's codes.
+func (d *dailyScan) expirations(ctx context.Context, cust *customer) error {
+	if !d.wasEnabled(wire.AutomationBalanceEnds, d.At) && !d.wasEnabled(wire.AutomationPointsEnd, d.At) && !d.wasEnabled(wire.AutomationCodeEnds, d.At) {
 		return nil
 	}
-	for _, person := range who.persons {
-		for q, more := (views.CodeQuery{Project: d.ordinal, Holder: person, Limit: customersAtOnce}), true; more; {
+	for _, person := range cust.persons {
+		for q, more := (views.CodeQuery{Project: d.ordinal, Holder: person, Limit: customerPageSize}), true; more; {
 			page, err := d.offers.Views.Codes(q)
 			if err != nil {
 				return err
 			}
 			for _, ref := range page.Codes {
 				var l shard.Look
-				if d.offers.LookAt(d.settings(), ref, &l); !slices.Contains(who.persons, l.View.Holder) || !d.canBeUsed(&l.View) {
+				if d.offers.LookupRef(d.settings(), ref, &l); !slices.Contains(cust.persons, l.View.Holder) || !d.canBeUsed(&l.View) {
 					continue
 				}
-				if err := d.remind(ctx, who, &l.View); err != nil {
+				if err := d.remind(ctx, cust, &l.View); err != nil {
 					return err
 				}
 			}
@@ -201,15 +201,15 @@ func (d *day) endings(ctx context.Context, who *customer) error {
 }
 
 // canBeUsed reports whether the holder can still use a code. Referral codes are for others.
-func (d *day) canBeUsed(code *shard.CodeView) bool {
+func (d *dailyScan) canBeUsed(code *shard.CodeView) bool {
 	m := d.core.Catalog.View().Campaign(code.Campaign)
-	return code.Found && !d.offers.Gone(code) && !code.Disabled && !code.Referral && (m == nil || m.Active) &&
+	return code.Found && !d.offers.IsDeleted(code) && !code.Disabled && !code.Referral && (m == nil || m.Active) &&
 		(code.Limit == shard.Unlimited || code.Used < code.Limit) && (!code.IsGift || code.Balance > 0)
 }
 
 // remind sends one reminder per upcoming expiry of a code or its points.
-func (d *day) remind(ctx context.Context, who *customer, code *shard.CodeView) error {
-	last := d.endOf(code)
+func (d *dailyScan) remind(ctx context.Context, cust *customer, code *shard.CodeView) error {
+	last := d.expiryOf(code)
 	kind, ends := wire.AutomationCodeEnds, map[int64]int64{last: 0}
 	switch {
 	case code.InPoints():
@@ -226,8 +226,8 @@ func (d *day) remind(ctx context.Context, who *customer, code *shard.CodeView) e
 		if end == shard.AlwaysUntil || end <= d.now() || code.IsGift && ends[end] <= 0 || !d.isDue(kind, d.hourOf(end-1, -d.a.Kinds[kind].Days)) {
 			continue
 		}
-		deed := shard.Deed{Campaign: code.Campaign, Code: []shard.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}, Amount: ends[end], At: end}
-		if err := d.tell(ctx, d.a, kind, who, fmt.Sprint(code.Slot, code.Ordinal, end), deed); err != nil {
+		action := shard.Deed{Campaign: code.Campaign, Code: []shard.CodePlace{{Slot: code.Slot, Ordinal: code.Ordinal}}, Amount: ends[end], At: end}
+		if err := d.notify(ctx, d.a, kind, cust, fmt.Sprint(code.Slot, code.Ordinal, end), action); err != nil {
 			return err
 		}
 	}

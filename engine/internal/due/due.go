@@ -17,7 +17,7 @@ import (
 type Due struct {
 	core    *core.Core
 	offers  *offers.Offers
-	handout *handout.Handout
+	handout *handout.Service
 	Post    Post
 
 	timers      core.DocumentCache[timer]
@@ -26,10 +26,10 @@ type Due struct {
 
 // Post holds the email functions that this package depends on.
 type Post struct {
-	// Room returns how many more emails a project's queue accepts.
-	Room func(project uint32) int
+	// Capacity returns how many more emails a project's queue accepts.
+	Capacity func(project uint32) int
 	// Envelope encodes an email as a queue document.
-	Envelope func(l *core.Letter) (catalog.DocumentEntry, error)
+	Envelope func(l *core.Email) (catalog.DocumentEntry, error)
 	// Wording returns the template, language and shop name for an Accept-Language value.
 	Wording func(project uint32, template, languages string) (text mails.Text, language, shop string, err error)
 	// Address returns the absolute URL of path.
@@ -41,61 +41,61 @@ type Post struct {
 }
 
 // New returns the scheduler.
-func New(c *core.Core, o *offers.Offers, h *handout.Handout) *Due {
+func New(c *core.Core, o *offers.Offers, h *handout.Service) *Due {
 	e := &Due{core: c, offers: o, handout: h}
 	e.timers.Most = catalog.DocumentsMax
 	return e
 }
 
-// roundEvery determines the latency of card activation.
-const roundEvery = 200 * time.Millisecond
+// roundInterval determines the latency of card activation.
+const roundInterval = 200 * time.Millisecond
 
 // Lead returns the leader's background tasks. Automations run separately so that they cannot delay
 // cards.
-func (e *Due) Lead() []func(context.Context) {
+func (s *Due) Lead() []func(context.Context) {
 	return []func(context.Context){
-		func(ctx context.Context) { e.run(ctx, (*project).serve) },
-		func(ctx context.Context) { e.run(ctx, (*project).automate) },
+		func(ctx context.Context) { s.run(ctx, (*project).serve) },
+		func(ctx context.Context) { s.run(ctx, (*project).automate) },
 	}
 }
 
 // run runs until ctx ends.
-func (e *Due) run(ctx context.Context, work func(*project, context.Context) error) {
-	t := time.NewTicker(roundEvery)
+func (s *Due) run(ctx context.Context, work func(*project, context.Context) error) {
+	t := time.NewTicker(roundInterval)
 	defer t.Stop()
-	for known := (memory{}); ; {
+	for known := (projectCache{}); ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
 		}
-		if err := e.round(ctx, known, work); err != nil && ctx.Err() == nil {
-			e.core.WarnSeldom("due", "scheduled task delayed", "error", err)
+		if err := s.round(ctx, known, work); err != nil && ctx.Err() == nil {
+			s.core.WarnThrottled("due", "scheduled task delayed", "error", err)
 		}
 	}
 }
 
-// memory holds per-project state between rounds. It is only an optimization.
-type memory map[uint32]*project
+// projectCache holds per-project state between rounds. It is only an optimization.
+type projectCache map[uint32]*project
 
 // project runs the tasks of one project.
 type project struct {
 	*Due
 	ordinal uint32
 	call    core.Call
-	places  map[string]*place
-	timers  timersSeen
-	budgets budgetsSeen
+	cursors map[string]*cursor
+	timers  timerCache
+	budgets budgetCache
 }
 
 // Round runs one round of all tasks with empty caches, like a new leader.
-func (e *Due) Round(ctx context.Context) error {
-	return errors.Join(e.round(ctx, memory{}, (*project).automate), e.round(ctx, memory{}, (*project).serve))
+func (s *Due) Round(ctx context.Context) error {
+	return errors.Join(s.round(ctx, projectCache{}, (*project).automate), s.round(ctx, projectCache{}, (*project).serve))
 }
 
 // round runs work for each project. A failure blocks no other project and is retried next round.
-func (e *Due) round(ctx context.Context, known memory, work func(*project, context.Context) error) (err error) {
-	v := e.core.Catalog.View()
+func (s *Due) round(ctx context.Context, known projectCache, work func(*project, context.Context) error) (err error) {
+	v := s.core.Catalog.View()
 	if !v.HasDocuments() {
 		return nil
 	}
@@ -104,7 +104,7 @@ func (e *Due) round(ctx context.Context, known memory, work func(*project, conte
 			continue
 		}
 		if known[p.Ordinal] == nil {
-			known[p.Ordinal] = e.project(p.Ordinal)
+			known[p.Ordinal] = s.project(p.Ordinal)
 		}
 		err = errors.Join(err, work(known[p.Ordinal], ctx))
 	}
@@ -113,14 +113,14 @@ func (e *Due) round(ctx context.Context, known memory, work func(*project, conte
 
 // serve runs the latency-sensitive tasks: cards and emails.
 func (p *project) serve(ctx context.Context) error {
-	return errors.Join(p.followRefunds(ctx), p.followOrders(ctx), p.ringTimers(ctx), p.postLetters(ctx))
+	return errors.Join(p.followRefunds(ctx), p.followOrders(ctx), p.fireTimers(ctx), p.queueMails(ctx))
 }
 
 // automate runs the enabled automations. Budget alerts have priority within the hourly limit.
 func (p *project) automate(ctx context.Context) (err error) {
-	a := p.switchedOn(p.ordinal)
-	for _, work := range [...]func(context.Context, *automations) error{p.watchBudgets, p.followPaid, p.goThroughCustomers} {
-		if len(a.Kinds) == 0 || !p.mayTell(a) {
+	a := p.loadAutomations(p.ordinal)
+	for _, work := range [...]func(context.Context, *automations) error{p.watchBudgets, p.followPaid, p.scanCustomers} {
+		if len(a.Kinds) == 0 || !p.underHourlyLimit(a) {
 			break
 		}
 		if failed := work(ctx, a); !errors.Is(failed, errLater) {
@@ -130,8 +130,8 @@ func (p *project) automate(ctx context.Context) (err error) {
 	return err
 }
 
-func (e *Due) project(ordinal uint32) *project {
-	return &project{Due: e, ordinal: ordinal, call: core.OwnCall(ordinal), places: map[string]*place{}}
+func (s *Due) project(ordinal uint32) *project {
+	return &project{Due: s, ordinal: ordinal, call: core.SystemCall(ordinal), cursors: map[string]*cursor{}}
 }
 
 func (p *project) settings() *catalog.Project { return p.core.Catalog.View().Project(p.ordinal) }

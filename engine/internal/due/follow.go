@@ -19,47 +19,47 @@ import (
 
 // Cursor document keys.
 const (
-	forOrders  = "orders"
-	forLetters = "letters"
-	forPaid    = "after_order"
-	forRefunds = "refunds"
+	ordersCursor  = "orders"
+	mailsCursor   = "letters"
+	paidCursor    = "after_order"
+	refundsCursor = "refunds"
 )
 
 const (
-	// notedAfter and notedEvery bound replay by the next leader.
-	notedAfter = 10_000
-	notedEvery = time.Minute
+	// checkpointRecords and checkpointInterval bound replay by the next leader.
+	checkpointRecords  = 10_000
+	checkpointInterval = time.Minute
 	// readMax bounds the records decoded per cursor and round, for fairness.
 	readMax = 4096
 )
 
-type placeContent struct {
+type storedCursor struct {
 	After []uint64 `json:"after"` // by shard
 }
 
-// place is a task's in-memory journal position.
-type place struct {
-	placeContent
-	noted   *catalog.Document
-	unnoted uint64 // records since the checkpoint
-	notedAt time.Time
+// cursor is a task's in-memory journal position.
+type cursor struct {
+	storedCursor
+	checkpoint *catalog.Document
+	unsaved    uint64 // records since the checkpoint
+	savedAt    time.Time
 }
 
-// begin creates any missing cursors at the end of the journal.
-func (e *Due) begin(ctx context.Context, project uint32, purposes ...string) error {
+// ensureCursors creates any missing cursors at the end of the journal.
+func (s *Due) ensureCursors(ctx context.Context, project uint32, purposes ...string) error {
 	for _, purpose := range purposes {
-		if _, ok := e.core.Catalog.View().DocumentByRef(project, catalog.DocumentDueState, purpose); ok {
+		if _, ok := s.core.Catalog.View().DocumentByRef(project, catalog.DocumentDueState, purpose); ok {
 			continue
 		}
-		if err := e.core.PutOwn(ctx, project, catalog.DocumentDueState, purpose, nil, e.journalEnd()); err != nil && !core.IsOvertaken(err) {
+		if err := s.core.PutSystemDocument(ctx, project, catalog.DocumentDueState, purpose, nil, s.journalEnd()); err != nil && !core.IsWriteConflict(err) {
 			return err
 		}
 	}
 	return nil
 }
 
-func (e *Due) journalEnd() (end placeContent) {
-	for _, g := range e.core.Shards {
+func (s *Due) journalEnd() (end storedCursor) {
+	for _, g := range s.core.Shards {
 		end.After = append(end.After, g.State.LastSeq())
 	}
 	return end
@@ -71,29 +71,29 @@ func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) 
 		return nil, nil
 	}
 	switch d.Key {
-	case forOrders, forLetters, forPaid, forRefunds:
-		return core.Renumbered(d, func(at *placeContent) { at.After = []uint64{now.After(at.After)} })
+	case ordersCursor, mailsCursor, paidCursor, refundsCursor:
+		return core.Renumbered(d, func(at *storedCursor) { at.After = []uint64{now.After(at.After)} })
 	case dailyKey:
-		return core.Renumbered(d, func(at *daily) { at.After = at.After.Renumbered(now.Seq) })
+		return core.Renumbered(d, func(at *dailyCheckpoint) { at.After = at.After.Renumbered(now.Seq) })
 	}
 	return nil, nil
 }
 
-// placeFor returns nil if the cursor does not exist. A changed document overrides the cached
+// cursorFor returns nil if the cursor does not exist. A changed document overrides the cached
 // position.
-func (p *project) placeFor(purpose string) (*place, error) {
+func (p *project) cursorFor(purpose string) (*cursor, error) {
 	d, ok := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, purpose)
 	if !ok {
 		return nil, nil
 	}
-	if at := p.places[purpose]; at != nil && at.noted.Version == d.Version {
+	if at := p.cursors[purpose]; at != nil && at.checkpoint.Version == d.Version {
 		return at, nil
 	}
-	at := &place{noted: d, notedAt: time.Now()}
-	if err := json.Unmarshal(d.Body, &at.placeContent); err != nil {
+	at := &cursor{checkpoint: d, savedAt: time.Now()}
+	if err := json.Unmarshal(d.Body, &at.storedCursor); err != nil {
 		return nil, err
 	}
-	p.places[purpose] = at
+	p.cursors[purpose] = at
 	return at, nil
 }
 
@@ -102,7 +102,7 @@ var errLater = errors.New("not yet")
 
 // read visits the project's next records of the given kinds, advancing the cursor past those
 // processed.
-func (p *project) read(at *place, kinds []shard.Kind, take func(rec *shard.Record) error) error {
+func (p *project) read(at *cursor, kinds []shard.Kind, handle func(rec *shard.Record) error) error {
 	for _, g := range p.core.Shards {
 		after, last := &at.After[g.Index], g.State.LastSeq()
 		for left := readMax; left > 0 && *after < last; left-- {
@@ -111,7 +111,7 @@ func (p *project) read(at *place, kinds []shard.Kind, take func(rec *shard.Recor
 				return err
 			}
 			for _, seq := range found {
-				if err := p.show(g, seq, kinds, take); errors.Is(err, errLater) {
+				if err := p.visitRecord(g, seq, kinds, handle); errors.Is(err, errLater) {
 					return nil
 				} else if err != nil {
 					return err
@@ -125,12 +125,12 @@ func (p *project) read(at *place, kinds []shard.Kind, take func(rec *shard.Recor
 	return nil
 }
 
-func (at *place) moveTo(after *uint64, seq uint64) {
-	at.unnoted += seq - *after
+func (at *cursor) moveTo(after *uint64, seq uint64) {
+	at.unsaved += seq - *after
 	*after = seq
 }
 
-func (p *project) show(g *core.ShardGroup, seq uint64, kinds []shard.Kind, take func(rec *shard.Record) error) error {
+func (p *project) visitRecord(g *core.ShardGroup, seq uint64, kinds []shard.Kind, handle func(rec *shard.Record) error) error {
 	var rec shard.Record
 	if ok, err := offers.Record(g, seq, &rec); !ok {
 		return errors.Join(node.ErrHistory, err)
@@ -138,22 +138,22 @@ func (p *project) show(g *core.ShardGroup, seq uint64, kinds []shard.Kind, take 
 	if rec.Project != p.ordinal || !slices.Contains(kinds, rec.Kind) {
 		return nil
 	}
-	return take(&rec)
+	return handle(&rec)
 }
 
-// noteSeldom stores the cursor if a checkpoint is due.
-func (p *project) noteSeldom(ctx context.Context, at *place) error {
-	if at.unnoted == 0 || at.unnoted < notedAfter && time.Since(at.notedAt) < notedEvery {
+// maybeCheckpoint stores the cursor if a checkpoint is due.
+func (p *project) maybeCheckpoint(ctx context.Context, at *cursor) error {
+	if at.unsaved == 0 || at.unsaved < checkpointRecords && time.Since(at.savedAt) < checkpointInterval {
 		return nil
 	}
-	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, at.noted.Key, at.noted, &at.placeContent)
+	return p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, at.checkpoint.Key, at.checkpoint, &at.storedCursor)
 }
 
 // follow processes the next records with an idempotent handler.
-func (p *project) follow(ctx context.Context, purpose string, kinds []shard.Kind, take func(rec *shard.Record) error) error {
-	at, err := p.placeFor(purpose)
+func (p *project) follow(ctx context.Context, purpose string, kinds []shard.Kind, handle func(rec *shard.Record) error) error {
+	at, err := p.cursorFor(purpose)
 	if at == nil {
 		return err
 	}
-	return errors.Join(p.read(at, kinds, take), p.noteSeldom(ctx, at))
+	return errors.Join(p.read(at, kinds, handle), p.maybeCheckpoint(ctx, at))
 }

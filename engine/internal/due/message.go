@@ -33,89 +33,89 @@ func (p *project) customerOf(id coupon.ID) (*customer, error) {
 	if !state.Customer(p.ordinal, id, &v) {
 		return nil, nil
 	}
-	who := &customer{id: v.ID, persons: state.Persons(v.ID)}
-	return who, offers.DecryptProfile(&v, &who.Customer)
+	cust := &customer{id: v.ID, persons: state.Persons(v.ID)}
+	return cust, offers.DecryptProfile(&v, &cust.Customer)
 }
 
-// takes reports whether the customer receives a kind of message on a channel.
-func (who *customer) takes(a *automations, kind, channel string) bool {
-	said, _ := who.Metadata.Field(a.Consent)
+// accepts reports whether the customer receives a kind of message on a channel.
+func (c *customer) accepts(a *automations, kind, channel string) bool {
+	input, _ := c.Metadata.Field(a.Consent)
 	switch {
-	case channel == wire.ChannelMail && !offers.IsAddress(who.Email):
+	case channel == wire.ChannelMail && !offers.IsEmailAddress(c.Email):
 		return false
 	case kind == wire.AutomationBirthday || kind == wire.AutomationAbsence:
-		return string(said) == "true"
+		return string(input) == "true"
 	}
-	return string(said) != "false"
+	return string(input) != "false"
 }
 
-// tell sends a message once per occasion, with a code if the automation has a campaign. The caller
+// notify sends a message once per occasion, with a code if the automation has a campaign. The caller
 // fills in the action's kind-specific fields.
-func (p *project) tell(ctx context.Context, a *automations, kind string, who *customer, occasion string, deed shard.Deed) error {
+func (p *project) notify(ctx context.Context, a *automations, kind string, cust *customer, occasion string, action shard.Deed) error {
 	on := a.Kinds[kind]
-	if !who.takes(a, kind, on.Channel) {
+	if !cust.accepts(a, kind, on.Channel) {
 		return nil
 	}
 	nameFor := func(id coupon.ID) string { return fmt.Sprintf("%s %d %d %s", kind, id.Slot, id.Seq, occasion) }
-	for _, person := range who.persons {
-		if d, err := p.find(nameFor(person)); d != nil || err != nil {
+	for _, person := range cust.persons {
+		if d, err := p.findAction(nameFor(person)); d != nil || err != nil {
 			return err
 		}
 	}
-	if err := p.countMessage(ctx, a, nameFor(who.id)); err != nil {
+	if err := p.countMessage(ctx, a, nameFor(cust.id)); err != nil {
 		return err
 	}
-	deed.Event, deed.Channel, deed.Customer = wire.EventOfAutomation+kind, on.Channel, who.id
+	action.Event, action.Channel, action.Customer = wire.EventOfAutomation+kind, on.Channel, cust.id
 	if on.Campaign == "" {
-		return p.note(ctx, nameFor(who.id), &deed)
+		return p.recordAction(ctx, nameFor(cust.id), &action)
 	}
-	return p.give(ctx, kind, on.Campaign, nameFor(who.id), &deed)
+	return p.publishCode(ctx, kind, on.Campaign, nameFor(cust.id), &action)
 }
 
-// give publishes a code atomically with the message. If none is available, no message is sent and
+// publishCode publishes a code atomically with the message. If none is available, no message is sent and
 // the error appears in the settings.
-func (p *project) give(ctx context.Context, kind, campaign, name string, deed *shard.Deed) error {
+func (p *project) publishCode(ctx context.Context, kind, campaign, name string, action *shard.Deed) error {
 	if m, ok := p.core.Catalog.View().CampaignByRef(p.ordinal, campaign); ok {
-		deed.Campaign = m.Ordinal
+		action.Campaign = m.Ordinal
 	}
-	err := p.change(name, deed, shard.KindPublish, func(c core.Call) error {
-		_, err := p.handout.Publish(ctx, c, &wire.PublicationCreate{Customer: &wire.Customer{ID: p.offers.CustomerID(deed.Customer)},
+	err := p.applyAction(name, action, shard.KindPublish, func(c core.Call) error {
+		_, err := p.handout.Publish(ctx, c, &wire.PublicationCreate{Customer: &wire.Customer{ID: p.offers.CustomerID(action.Customer)},
 			Campaign: &wire.PublishedCampaign{ID: campaign}, Channel: wire.EventOfAutomation + kind})
 		return err
 	})
 	var refusal *wire.Error
-	if errors.As(err, &refusal) && !isPassing(refusal) && (offers.IsForGood(err) || refusal.Key == wire.KeyVoucherDisabled) {
-		err = p.noteTrouble(ctx, kind, cmp.Or(refusal.Details, refusal.Message))
+	if errors.As(err, &refusal) && !isTransient(refusal) && (offers.IsPermanentError(err) || refusal.Key == wire.KeyVoucherDisabled) {
+		err = p.recordFailure(ctx, kind, cmp.Or(refusal.Details, refusal.Message))
 	}
 	if err != nil {
 		return err
 	}
-	return p.note(ctx, name, nil) // with join_once, the publication may not have recorded the name
+	return p.recordAction(ctx, name, nil) // with join_once, the publication may not have recorded the name
 }
 
-// troubles holds the last publication error per automation.
-type troubles map[string]trouble
+// failures holds the last publication error per automation.
+type failures map[string]failure
 
-type trouble struct {
+type failure struct {
 	Error string    `json:"error"`
 	At    wire.Time `json:"at"`
 }
 
 // The keys of documents of the kind catalog.DocumentDueState.
 const (
-	troublesKey = "troubles"
+	failuresKey = "troubles"
 	hourKey     = "hour"
 )
 
-func (p *project) noteTrouble(ctx context.Context, kind, why string) error {
-	all := troubles{}
-	d, err := p.state(troublesKey, &all)
+func (p *project) recordFailure(ctx context.Context, kind, reason string) error {
+	all := failures{}
+	d, err := p.state(failuresKey, &all)
 	if err != nil {
 		return err
 	}
-	p.core.WarnSeldom("due-"+kind, "failed to issue a code to a customer", "automation", kind, "error", why)
-	all[kind] = trouble{core.SendError(why), wire.Time(p.now())}
-	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, troublesKey, d, all)
+	p.core.WarnThrottled("due-"+kind, "failed to issue a code to a customer", "automation", kind, "error", reason)
+	all[kind] = failure{core.SendError(reason), wire.Time(p.now())}
+	return p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, failuresKey, d, all)
 }
 
 // hourCount counts the messages in one clock hour.
@@ -126,8 +126,8 @@ type hourCount struct {
 	Last []uint64 `json:"last"`
 }
 
-// countedKept exceeds the number of messages in flight.
-const countedKept = 16
+// recentMessagesMax exceeds the number of messages in flight.
+const recentMessagesMax = 16
 
 func (p *project) thisHour() (d *catalog.Document, n hourCount, err error) {
 	d, err = p.state(hourKey, &n)
@@ -137,28 +137,28 @@ func (p *project) thisHour() (d *catalog.Document, n hourCount, err error) {
 	return d, n, err
 }
 
-// mayTell reports whether the hourly limit allows more messages.
-func (p *project) mayTell(a *automations) bool {
+// underHourlyLimit reports whether the hourly limit allows more messages.
+func (p *project) underHourlyLimit(a *automations) bool {
 	_, n, err := p.thisHour()
-	return err != nil || n.Count < a.AnHour // countMessage reports the error
+	return err != nil || n.Count < a.PerHour // countMessage reports the error
 }
 
 // countMessage counts a message before it is sent, so overlapping leaders cannot exceed the limit.
 func (p *project) countMessage(ctx context.Context, a *automations, name string) error {
-	mark := p.core.OwnMessage(p.ordinal, name).Key.Lo
+	mark := p.core.SystemMessage(p.ordinal, name).Key.Lo
 	d, n, err := p.thisHour()
 	switch {
 	case err != nil:
 		return err
-	case p.switchedOn(p.ordinal) != a: // the settings changed during this round
+	case p.loadAutomations(p.ordinal) != a: // the settings changed during this round
 		return errLater
 	case slices.Contains(n.Last, mark):
 		return nil
-	case n.Count >= a.AnHour:
-		p.core.WarnSeldom("due-hour", "messages deferred to the next hour", "messages_an_hour", a.AnHour)
+	case n.Count >= a.PerHour:
+		p.core.WarnThrottled("due-hour", "messages deferred to the next hour", "messages_an_hour", a.PerHour)
 		return errLater
 	}
 	n.Count++
-	n.Last = append(n.Last[max(0, len(n.Last)+1-countedKept):], mark)
-	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentDueState, hourKey, d, &n)
+	n.Last = append(n.Last[max(0, len(n.Last)+1-recentMessagesMax):], mark)
+	return p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, hourKey, d, &n)
 }

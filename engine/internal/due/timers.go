@@ -15,14 +15,14 @@ type timer struct {
 	At int64 `json:"at"`
 }
 
-// timersSeen avoids scanning timers while none can be due.
-type timersSeen struct {
+// timerCache avoids scanning timers while none can be due.
+type timerCache struct {
 	index uint64 // of the catalog
 	next  int64
 }
 
-// ringsMax bounds the timers per round, so that new orders are not starved.
-const ringsMax = 200
+// timersPerRoundMax bounds the timers per round, so that new orders are not starved.
+const timersPerRoundMax = 200
 
 // setTimer schedules an order's reconciliation; 0 cancels it.
 func (p *project) setTimer(ctx context.Context, order string, at int64) error {
@@ -35,23 +35,23 @@ func (p *project) setTimer(ctx context.Context, order string, at int64) error {
 	case at == 0, ok && was.At == at:
 		return nil
 	}
-	return p.core.PutOwn(ctx, p.ordinal, catalog.DocumentTimer, order, d, &timer{at})
+	return p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentTimer, order, d, &timer{at})
 }
 
-// ringTimers reconciles the orders whose timers are due.
-func (p *project) ringTimers(ctx context.Context) (err error) {
+// fireTimers reconciles the orders whose timers are due.
+func (p *project) fireTimers(ctx context.Context) (err error) {
 	v, now := p.core.Catalog.View(), p.now()
 	if v.Index() == p.timers.index && now < p.timers.next {
 		return nil
 	}
-	p.timers = timersSeen{v.Index(), math.MaxInt64}
+	p.timers = timerCache{v.Index(), math.MaxInt64}
 	var orders []string
 	v.EachDocument(p.ordinal, catalog.DocumentTimer, func(d *catalog.Document) {
 		t, ok := p.Due.timers.Of(d)
 		if !ok {
 			return
 		}
-		if p.timers.next = min(p.timers.next, t.At); t.At <= now && len(orders) < ringsMax {
+		if p.timers.next = min(p.timers.next, t.At); t.At <= now && len(orders) < timersPerRoundMax {
 			orders = append(orders, d.Key)
 		}
 	})

@@ -21,7 +21,7 @@ func TestEarlyArchiveDoesNotWaitForABroker(t *testing.T) {
 	w.reopen(nil)
 	q.set(func() { q.away = false })
 	await.Until(t, "all events", func() bool {
-		w.Advance(sinkPauseMost)
+		w.Advance(sinkBackoffMax)
 		return q.count() == 2*codes
 	})
 }

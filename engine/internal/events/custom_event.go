@@ -31,15 +31,15 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	case customer.Source.IsZero():
 		return nil, core.Field(&c, wire.KeyInvalidCustomer, "customer", "must identify the event's customer")
 	}
-	said := [][]byte{[]byte(req.Event), req.Metadata, []byte(req.Customer.ID), []byte(req.Customer.SourceID), req.Customer.AppendProfile(nil)}
+	input := [][]byte{[]byte(req.Event), req.Metadata, []byte(req.Customer.ID), []byte(req.Customer.SourceID), req.Customer.AppendProfile(nil)}
 	if r := req.Referral; r != nil && r.Code+r.ReferrerID != "" {
-		said = append(said, []byte(r.Code), []byte(r.ReferrerID))
+		input = append(input, []byte(r.Code), []byte(r.ReferrerID))
 	}
 	if l := req.Loyalty; l != nil && l.Code != "" {
-		said = append(said, []byte("loyalty"), []byte(l.Code))
+		input = append(input, []byte("loyalty"), []byte(l.Code))
 	}
-	id := e.core.Identify(&c, offers.OpEvent, e.core.FingerprintOf(offers.OpEvent, said...))
-	if err := e.offers.SettleCustomer(ctx, &c, &customer, nil); err != nil {
+	id := e.core.Identify(&c, offers.OpEvent, e.core.FingerprintOf(offers.OpEvent, input...))
+	if err := e.offers.EnsureCustomer(ctx, &c, &customer, nil); err != nil {
 		return nil, err
 	}
 	q := shard.Happening{Project: c.Caller.Project, Customer: customer.ID,
@@ -58,8 +58,8 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	if card != nil {
 		q.Details = shard.AppendCard(q.Details, *card)
 	}
-	if offers.HasText(req.Metadata) {
-		q.Details = e.offers.EncryptTexts(shard.KindHappening, q.Project, q.Customer, q.Details, coupon.TailBytesMax)
+	if offers.HasStrings(req.Metadata) {
+		q.Details = e.offers.EncryptMetadata(shard.KindHappening, q.Project, q.Customer, q.Details, coupon.TailBytesMax)
 	}
 	slot := offers.SlotOfKey(id)
 	reply, err := e.offers.ProposeChange(ctx, &c, e.core.ShardOf(slot), nil, func(index uint64) []byte {
@@ -69,9 +69,9 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 		return nil, err
 	}
 	if reply.Outcome != coupon.OK {
-		return nil, core.Refused(&c, reply.Outcome, "")
+		return nil, core.Declined(&c, reply.Outcome, "")
 	}
-	who := e.offers.SimpleCustomer(c.Caller.Project, reply.Customer)
+	person := e.offers.SimpleCustomer(c.Caller.Project, reply.Customer)
 	return &wire.CustomEventAnswer{Object: "event", Type: req.Event, ID: e.core.Secret.FormatID(coupon.PrefixEvent, reply.ID),
-		Customer: wire.CustomEventPerson{ID: who.ID, SourceID: who.SourceID, Object: "customer"}, Metadata: offers.MetadataOr(req.Metadata)}, nil
+		Customer: wire.CustomEventPerson{ID: person.ID, SourceID: person.SourceID, Object: "customer"}, Metadata: offers.MetadataOr(req.Metadata)}, nil
 }

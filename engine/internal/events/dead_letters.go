@@ -38,13 +38,13 @@ type deadLetter struct {
 const (
 	// deadLettersMax is per source.
 	deadLettersMax = 1000
-	// letterPackedMax leaves space in the document for other fields and base64 overhead.
-	letterPackedMax = 10 << 10
-	// letterBeginning is the length of listed and truncated bodies.
-	letterBeginning = 4 << 10
+	// deadLetterBytesMax leaves space in the document for other fields and base64 overhead.
+	deadLetterBytesMax = 10 << 10
+	// deadLetterPreviewBytes is the length of listed and truncated bodies.
+	deadLetterPreviewBytes = 4 << 10
 )
 
-var letterKind = core.DocumentKind{Kind: catalog.DocumentDeadLetter, Name: "dead letter", Op: core.OpDeadLetter, Invalid: wire.KeyInvalidPayload}
+var deadLetterKind = core.DocumentKind{Kind: catalog.DocumentDeadLetter, Name: "dead letter", Op: core.OpDeadLetter, Invalid: wire.KeyInvalidPayload}
 
 func (e *Events) countDeadLetters(source *catalog.Document) (n int) {
 	e.core.Catalog.View().EachDocument(source.Project, catalog.DocumentDeadLetter, func(d *catalog.Document) {
@@ -55,31 +55,31 @@ func (e *Events) countDeadLetters(source *catalog.Document) (n int) {
 	return n
 }
 
-func (e *Events) checkDeadLetterRoom(source *catalog.Document) error {
+func (e *Events) checkDeadLetterCapacity(source *catalog.Document) error {
 	if e.countDeadLetters(source) >= deadLettersMax {
-		return stopped(fmt.Sprintf("%d dead letters are pending: retry or discard them", deadLettersMax))
+		return stoppedError(fmt.Sprintf("%d dead letters are pending: retry or discard them", deadLettersMax))
 	}
 	return nil
 }
 
-// bury stores an invalid message once. If it was already dropped, it is reported as a duplicate.
-func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Document, m *inMessage, why error) (outcome string, err error) {
+// storeDeadLetter stores an invalid message once. If it was already dropped, it is reported as a duplicate.
+func (e *Events) storeDeadLetter(ctx context.Context, c *core.Call, source *catalog.Document, m *inMessage, cause error) (outcome string, err error) {
 	body, ok := e.sources.bodies.Of(source)
 	if !ok {
 		return "", errors.New("the source was written by a newer version")
 	}
-	knownBy := cmp.Or(m.knownBy, textOf(body.Subject, m.body))
-	known := e.core.MessageOf(source.Project, source.ID+knownBy, m.said)
+	dedupKey := cmp.Or(m.dedupKey, contentKey(body.Subject, m.body))
+	known := e.core.MessageOf(source.Project, source.ID+dedupKey, m.content)
 	key := fmt.Sprintf("%016x%016x%016x", known.Key.Hi, known.Key.Lo, known.Fingerprint)
-	if found, err := e.offers.FindMessage(c, e.dropped(source.Project, key), new(shard.Record)); found || err != nil {
-		return messageKnown, err
+	if found, err := e.offers.FindMessage(c, e.dropTombstone(source.Project, key), new(shard.Record)); found || err != nil {
+		return messageDuplicate, err
 	}
-	if err := e.checkDeadLetterRoom(source); err != nil {
+	if err := e.checkDeadLetterCapacity(source); err != nil {
 		return "", err
 	}
-	l := deadLetter{MessageID: cut(m.id, coupon.SourceIDBytesMax), KnownBy: knownBy, Type: cut(m.command.Type, coupon.SourceIDBytesMax), Reason: core.SendError(why.Error()), Packed: pack(m.body)}
-	if len(l.Packed) > letterPackedMax || strings.HasPrefix(knownBy, knownByGap) { // a gap has no message to retry
-		l.Packed, l.Truncated = pack(m.body[:min(len(m.body), letterBeginning)]), true
+	l := deadLetter{MessageID: truncateUTF8(m.id, coupon.SourceIDBytesMax), KnownBy: dedupKey, Type: truncateUTF8(m.command.Type, coupon.SourceIDBytesMax), Reason: core.SendError(cause.Error()), Packed: compress(m.body)}
+	if len(l.Packed) > deadLetterBytesMax || strings.HasPrefix(dedupKey, dedupByGap) { // a gap has no message to retry
+		l.Packed, l.Truncated = compress(m.body[:min(len(m.body), deadLetterPreviewBytes)]), true
 	}
 	if len(l.KnownBy) > catalog.RefBytesMax {
 		l.KnownBy = ""
@@ -95,24 +95,26 @@ func (e *Events) bury(ctx context.Context, c *core.Call, source *catalog.Documen
 	return messageDead, nil
 }
 
-// dropped returns the tombstone of a dropped dead letter. The message ID remains usable for a valid
+// dropTombstone returns the tombstone of a dropped dead letter. The message ID remains usable for a valid
 // command.
-func (e *Events) dropped(project uint32, key string) *core.Message {
+func (e *Events) dropTombstone(project uint32, key string) *core.Message {
 	return e.core.MessageOf(project, "dropped "+key, nil)
 }
 
-// textOf identifies a message without an ID or position, so that redeliveries yield one dead
+// contentKey identifies a message without an ID or position, so that redeliveries yield one dead
 // letter.
-func textOf(subject string, body []byte) string {
+func contentKey(subject string, body []byte) string {
 	h := sha256.New()
 	_, _ = fmt.Fprintf(h, "%d %s", len(subject), subject) // never fails
 	_, _ = h.Write(body)
-	return knownByText + hex.EncodeToString(h.Sum(nil))
+	return dedupByContent + hex.EncodeToString(h.Sum(nil))
 }
 
-func cut(text string, most int) string { return strings.ToValidUTF8(text[:min(len(text), most)], "") }
+func truncateUTF8(text string, limit int) string {
+	return strings.ToValidUTF8(text[:min(len(text), limit)], "")
+}
 
-func pack(body []byte) []byte {
+func compress(body []byte) []byte {
 	var out bytes.Buffer
 	w, _ := flate.NewWriter(&out, flate.BestCompression) // the level is valid
 	_, _ = w.Write(body)                                 // in-memory writes cannot fail
@@ -121,8 +123,8 @@ func pack(body []byte) []byte {
 }
 
 // body decompresses the body, up to a size limit.
-func (l *deadLetter) body(most int64) ([]byte, error) {
-	return io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(l.Packed)), most))
+func (l *deadLetter) body(limit int64) ([]byte, error) {
+	return io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(l.Packed)), limit))
 }
 
 // DeadLetters lists a source's dead letters, oldest first.
@@ -138,12 +140,12 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 		if one.Parent != d.Ordinal || json.Unmarshal(one.Body, &l) != nil {
 			return
 		}
-		body, _ := l.body(letterBeginning) // show as much as decompresses
-		if !readsData {                    // all three may quote codes and customers
+		body, _ := l.body(deadLetterPreviewBytes) // show as much as decompresses
+		if !readsData {                           // all three may quote codes and customers
 			body, l.MessageID, l.Reason = nil, "", ""
 		}
 		out.Data = append(out.Data, wire.DeadLetter{ID: one.ID, SourceID: d.ID, MessageID: l.MessageID, Type: l.Type, Reason: l.Reason,
-			Body: strings.ToValidUTF8(withoutPINs(string(body)), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(one.Created), Object: "dead_letter"})
+			Body: strings.ToValidUTF8(redactPINs(string(body)), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(one.Created), Object: "dead_letter"})
 	})
 	out.Total = int64(len(out.Data))
 	return out, nil
@@ -152,16 +154,16 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 // pinField matches a pin field, even in truncated or invalid JSON.
 var pinField = regexp.MustCompile(`(?i)("pin"\s*:\s*)(?:"(?:[^"\\]|\\.)*"?|[\w.]+)`)
 
-// withoutPINs masks PINs for display. The stored body keeps them for retries.
-func withoutPINs(body string) string { return pinField.ReplaceAllString(body, `$1"…"`) }
+// redactPINs masks PINs for display. The stored body keeps them for retries.
+func redactPINs(body string) string { return pinField.ReplaceAllString(body, `$1"…"`) }
 
-func (e *Events) findLetter(ctx context.Context, c *core.Call, source, id string) (of, letter *catalog.Document, err error) {
+func (e *Events) findDeadLetter(ctx context.Context, c *core.Call, source, id string) (of, letter *catalog.Document, err error) {
 	if of, err = e.core.FindDocument(ctx, c, sourceKind, source, core.RoleAdmin); err != nil {
 		return nil, nil, err
 	}
-	letter, err = e.core.FindDocument(ctx, c, letterKind, id, core.RoleAdmin)
+	letter, err = e.core.FindDocument(ctx, c, deadLetterKind, id, core.RoleAdmin)
 	if err == nil && letter.Parent != of.Ordinal {
-		err = core.Missing(c, letterKind.Name, id)
+		err = core.Missing(c, deadLetterKind.Name, id)
 	}
 	return of, letter, err
 }
@@ -171,18 +173,18 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
-	_, d, err := e.findLetter(ctx, &c, source, id)
+	_, d, err := e.findDeadLetter(ctx, &c, source, id)
 	if err != nil {
 		return err
 	}
 	var l deadLetter
 	// another message may have the same content
-	if json.Unmarshal(d.Body, &l) != nil || !strings.HasPrefix(l.KnownBy, knownByText) {
-		if err := e.offers.RememberMessage(ctx, &c, e.dropped(d.Project, d.Key), nil); err != nil {
+	if json.Unmarshal(d.Body, &l) != nil || !strings.HasPrefix(l.KnownBy, dedupByContent) {
+		if err := e.offers.RecordMessage(ctx, &c, e.dropTombstone(d.Project, d.Key), nil); err != nil {
 			return err
 		}
 	}
-	return e.core.DeleteDocument(ctx, &c, letterKind, id)
+	return e.core.DeleteDocument(ctx, &c, deadLetterKind, id)
 }
 
 // RetryDeadLetter executes a dead letter with its source's permissions. It is deleted once the
@@ -194,7 +196,7 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	if err := e.requireProjectAdmin(&c); err != nil {
 		return err
 	}
-	of, d, err := e.findLetter(ctx, &c, source, id)
+	of, d, err := e.findDeadLetter(ctx, &c, source, id)
 	if err != nil {
 		return err
 	}
@@ -207,18 +209,18 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	if !ok || e.carrier() == nil {
 		return core.Fail(&c, wire.KeyUnavailable, "The source's API key is expired or revoked: assign another key")
 	}
-	said, err := l.body(coupon.BatchBodyBytesMax)
+	input, err := l.body(coupon.BatchBodyBytesMax)
 	if err != nil {
 		return core.AsWire(&c, err)
 	}
 	if l.Truncated {
 		return core.Fail(&c, wire.KeyPayloadTooLarge, "The stored message is truncated: send it again")
 	}
-	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: said})
-	m.knownBy = cmp.Or(l.KnownBy, m.knownBy)
+	m := readMessage(&sinks.Received{ID: l.MessageID, Place: d.ID, Body: input})
+	m.dedupKey = cmp.Or(l.KnownBy, m.dedupKey)
 	policy := body.policy(e.sourceState(of))
 	policy.requireIDs = false // the operator has reviewed this command
-	outcome, why, err := e.carryOut(ctx, caller, m, policy)
+	outcome, cause, err := e.executeMessage(ctx, caller, m, policy)
 	if errors.Is(err, errStreamChanged) {
 		return core.Fail(&c, wire.KeyInvalidPayload, err.Error())
 	}
@@ -226,13 +228,13 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 		return core.AsWire(&c, err)
 	}
 	if outcome == messageDead {
-		return core.Fail(&c, wire.KeyInvalidPayload, why.Error())
+		return core.Fail(&c, wire.KeyInvalidPayload, cause.Error())
 	}
-	if err := e.core.DeleteDocument(ctx, &c, letterKind, id); err != nil && !core.IsKey(err, wire.KeyNotFound) {
+	if err := e.core.DeleteDocument(ctx, &c, deadLetterKind, id); err != nil && !core.IsKey(err, wire.KeyNotFound) {
 		return err
 	}
-	if why != nil {
-		return core.AsWire(&c, why)
+	if cause != nil {
+		return core.AsWire(&c, cause)
 	}
 	return nil
 }

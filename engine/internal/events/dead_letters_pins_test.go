@@ -6,7 +6,7 @@ import "testing"
 func TestADeadLetterShowsNoPIN(t *testing.T) {
 	f := func(body, want string) {
 		t.Helper()
-		if got := withoutPINs(body); got != want {
+		if got := redactPINs(body); got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}

@@ -17,12 +17,12 @@ type Events struct {
 	node   *node.Node
 	offers *offers.Offers
 
-	// Tells emails the admins a link to a console page. The default does nothing.
-	Tells func(ctx context.Context, template, page string, values map[string]string)
+	// NotifyAdmins emails the admins a link to a console page. The default does nothing.
+	NotifyAdmins func(ctx context.Context, template, page string, values map[string]string)
 	// Referral and EventCard resolve a custom event's referral and loyalty card. The defaults
 	// return nil.
-	Referral  func(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.Referred, error)
-	EventCard func(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.CodePlace, error)
+	Referral  func(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.Referred, error)
+	EventCard func(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.CodePlace, error)
 
 	// ActsAs returns a caller with the permissions of an active API key. The default finds none.
 	ActsAs func(project uint32, key string) (core.Caller, bool)
@@ -34,14 +34,14 @@ type Events struct {
 	sinks        sinkQueue
 	sources      sourceQueue
 	lag          lagGauges
-	serving      serving
+	serving      workerSet
 	listeners    listeners
 }
 
 // New returns the event service. A nil sender disables webhooks.
 func New(c *core.Core, n *node.Node, o *offers.Offers, to WebhookSender) *Events {
 	e := &Events{core: c, node: n, offers: o,
-		Tells: func(context.Context, string, string, map[string]string) {},
+		NotifyAdmins: func(context.Context, string, string, map[string]string) {},
 		Referral: func(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*shard.Referred, error) {
 			return nil, nil
 		},

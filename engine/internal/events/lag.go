@@ -66,7 +66,7 @@ func (e *Events) webhookLag() time.Duration {
 }
 
 // maxLag returns the largest lag among the active documents of a kind.
-func (e *Events) maxLag(kind catalog.DocumentKind, position func(*catalog.Document) (cursor string, active bool)) (most time.Duration) {
+func (e *Events) maxLag(kind catalog.DocumentKind, position func(*catalog.Document) (cursor string, active bool)) (longest time.Duration) {
 	v := e.core.Catalog.View()
 	for _, p := range v.Projects() {
 		v.EachDocument(p.Ordinal, kind, func(d *catalog.Document) {
@@ -76,17 +76,17 @@ func (e *Events) maxLag(kind catalog.DocumentKind, position func(*catalog.Docume
 			}
 			lag, err := e.lagAt(d.Project, cursor)
 			if err != nil {
-				e.core.WarnSeldom("delivery-lag", "failed to measure delivery lag", "id", d.ID, "error", err)
+				e.core.WarnThrottled("delivery-lag", "failed to measure delivery lag", "id", d.ID, "error", err)
 			}
-			most = max(most, lag)
+			longest = max(longest, lag)
 		})
 	}
-	return most
+	return longest
 }
 
 // lagAt returns the age of the oldest journal record after a cursor, or zero if there is none.
 func (e *Events) lagAt(project uint32, cursor string) (time.Duration, error) {
-	c := core.OwnCall(project)
+	c := core.SystemCall(project)
 	at, err := e.parseEventCursor(&c, cursor)
 	if err != nil {
 		return 0, err
@@ -110,7 +110,7 @@ func (e *Events) lagAt(project uint32, cursor string) (time.Duration, error) {
 }
 
 // measureLag counts the messages just received and those still in the broker.
-func (l *sourceLine) measureLag(ctx context.Context, received int) (err error) {
+func (l *sourceWorker) measureLag(ctx context.Context, received int) (err error) {
 	var unread int64
 	if from, ok := l.from.(interface {
 		Backlog(context.Context) (int64, error)
@@ -124,7 +124,7 @@ func (l *sourceLine) measureLag(ctx context.Context, received int) (err error) {
 }
 
 // setLag replaces this source's share of the gauge.
-func (l *sourceLine) setLag(messages int64) {
+func (l *sourceWorker) setLag(messages int64) {
 	l.e.lag.sources.Add(float64(messages - l.lag))
 	l.lag = messages
 }

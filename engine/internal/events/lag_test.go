@@ -32,7 +32,7 @@ func TestLagSurvivesARestartAndClears(t *testing.T) {
 	q.set(func() { q.away = false })
 	endpoint.set(false)
 	await.Until(t, "no lag", func() bool {
-		w.Advance(sinkPauseMost)
+		w.Advance(sinkBackoffMax)
 		return w.events.sinkLag() == 0 && w.events.webhookLag() == 0
 	})
 }

@@ -40,18 +40,18 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor
 		at[i], b = v, b[n:]
 	}
 	// logs were merged, or recovery has yet to change the generation
-	if len(b) > 0 || e.node.Recovery != nil && e.endsBefore(at) {
+	if len(b) > 0 || e.node.Recovery != nil && e.isCursorAhead(at) {
 		return restored()
 	}
 	return at, nil
 }
 
-// eventLooksMax bounds the records scanned per call to a few milliseconds. Most may belong to other
+// eventScanMax bounds the records scanned per call to a few milliseconds. Most may belong to other
 // projects, so a short or empty page does not imply the end.
-const eventLooksMax = 10_000
+const eventScanMax = 10_000
 
-// eventsBehind reports whether any journal has records after the cursor.
-func (e *Events) eventsBehind(at offers.EventCursor) bool {
+// hasEventsAfter reports whether any journal has records after the cursor.
+func (e *Events) hasEventsAfter(at offers.EventCursor) bool {
 	if at[0] < e.core.Catalog.View().JournalLast() {
 		return true
 	}
@@ -63,8 +63,8 @@ func (e *Events) eventsBehind(at offers.EventCursor) bool {
 	return false
 }
 
-// endsBefore reports whether the cursor is past the end of any journal.
-func (e *Events) endsBefore(at offers.EventCursor) bool {
+// isCursorAhead reports whether the cursor is past the end of any journal.
+func (e *Events) isCursorAhead(at offers.EventCursor) bool {
 	before := at[0] > e.core.Catalog.View().JournalLast()
 	for i, g := range e.core.Shards {
 		before = before || at[i+1] > g.State.LastSeq()
@@ -85,10 +85,10 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 		return nil, err
 	}
 	out := &wire.List[wire.Event]{DataRef: wire.ListData, Data: []wire.Event{}, TotalIsEstimate: true}
-	looked := 0
+	scanned := 0
 	limit = offers.SizeOf(offers.Page{Limit: limit})
-	for len(out.Data) < limit && looked < eventLooksMax {
-		ev, journal, err := e.nextEvent(&c, at, &looked)
+	for len(out.Data) < limit && scanned < eventScanMax {
+		ev, journal, err := e.nextEvent(&c, at, &scanned)
 		if err != nil {
 			return nil, offers.HistoryError(&c, err)
 		}
@@ -99,7 +99,7 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 	}
 	out.Total = int64(len(out.Data))
 	out.NextCursor = e.offers.EventCursorText(at)
-	out.HasMore = e.eventsBehind(at)
+	out.HasMore = e.hasEventsAfter(at)
 	return out, nil
 }
 
@@ -117,8 +117,8 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 	for {
 		more, done := e.core.Applied.Wait()
 		for {
-			looked := 0
-			ev, journal, err := e.nextEvent(&c, at, &looked)
+			scanned := 0
+			ev, journal, err := e.nextEvent(&c, at, &scanned)
 			if err != nil {
 				err = offers.HistoryError(&c, err)
 			} else {
@@ -128,7 +128,7 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 				done()
 				return err
 			}
-			if journal == noJournal && looked >= eventLooksMax && ctx.Err() == nil && e.core.Running.Err() == nil {
+			if journal == noJournal && scanned >= eventScanMax && ctx.Err() == nil && e.core.Running.Err() == nil {
 				continue // scan limit reached
 			}
 			if journal == noJournal {
@@ -160,12 +160,12 @@ var errNoEvent = errors.New("no event")
 const noJournal = -1
 
 // nextEvent returns the project's oldest event after at, with its journal index or noJournal, and
-// advances at. It adds to the scan count and stops at eventLooksMax. Errors are history read
+// advances at. It adds to the scan count and stops at eventScanMax. Errors are history read
 // errors.
-func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, looked *int) (event wire.Event, journal int, err error) {
+func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, scanned *int) (event wire.Event, journal int, err error) {
 	journal = noJournal
 	for i := range at {
-		ev, err := e.peekEvent(c, at, i, looked)
+		ev, err := e.peekEvent(c, at, i, scanned)
 		if err != nil && !errors.Is(err, errNoEvent) {
 			return event, noJournal, err
 		}
@@ -183,9 +183,9 @@ func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, looked *int) (ev
 // eventAt rereads an event by journal and sequence. ok is false if it is no longer retained. before
 // is the cursor that precedes it.
 func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Event, before string, ok bool, err error) {
-	at, looked := make(offers.EventCursor, 1+len(e.core.Shards)), 0
+	at, scanned := make(offers.EventCursor, 1+len(e.core.Shards)), 0
 	at[journal] = seq - 1
-	event, err = e.peekEvent(c, at, journal, &looked)
+	event, err = e.peekEvent(c, at, journal, &scanned)
 	if errors.Is(err, errNoEvent) || err == nil && at[journal] != seq-1 {
 		return event, "", false, nil
 	}
@@ -197,14 +197,14 @@ func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Even
 }
 
 // peekEvent returns the next event of one journal, skipping records not visible to the caller.
-func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, looked *int) (wire.Event, error) {
+func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, scanned *int) (wire.Event, error) {
 	if i == 0 {
 		return e.peekCatalog(c, at)
 	}
 	g := e.core.Shards[i-1]
 	for {
 		var rec shard.Record
-		if *looked >= eventLooksMax {
+		if *scanned >= eventScanMax {
 			return wire.Event{}, errNoEvent
 		}
 		switch ok, err := offers.Record(g, at[i]+1, &rec); {
@@ -213,7 +213,7 @@ func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, looked *i
 		case !ok:
 			return wire.Event{}, errNoEvent
 		}
-		*looked++
+		*scanned++
 		if rec.Project == c.Caller.Project {
 			if ev, ok := e.offers.EventOf(c, g, &rec); ok {
 				return ev, nil

@@ -41,13 +41,13 @@ type sinkBody struct {
 
 // sinkReplay is a request to resend a range of events.
 type sinkReplay struct {
-	From  string `json:"from"`
-	Until int64  `json:"until,omitempty"` // 0 means no upper bound
-	Asked int64  `json:"asked"`           // request time, which identifies the replay
+	From        string `json:"from"`
+	Until       int64  `json:"until,omitempty"` // 0 means no upper bound
+	RequestedAt int64  `json:"asked"`           // request time, which identifies the replay
 }
 
 func (b *sinkBody) wants(event *wire.Event) bool {
-	return isFor(b.Events, b.Past, event) && (len(b.Campaigns) == 0 || slices.Contains(b.Campaigns, event.Data.CampaignID))
+	return matchesTypes(b.Events, b.Past, event) && (len(b.Campaigns) == 0 || slices.Contains(b.Campaigns, event.Data.CampaignID))
 }
 
 // sinksMax is per project. Each sink reads all events.
@@ -111,23 +111,23 @@ func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wi
 		if err := e.requireProjectAdmin(&c); err != nil {
 			return err
 		}
-		from, said := req.From.Get()
+		from, set := req.From.Get()
 		until := req.Until.Or(0)
-		if !said || until != 0 && until <= from {
+		if !set || until != 0 && until <= from {
 			return core.Field(&c, wire.KeyInvalidPayload, "from", "must be a timestamp earlier than until")
 		}
 		place, err := e.offers.EventsFrom(ctx, c, from)
 		now := e.core.Clock.UnixMilli()
-		body.Replay = &sinkReplay{From: place, Until: min(int64(until), now), Asked: now}
+		body.Replay = &sinkReplay{From: place, Until: min(int64(until), now), RequestedAt: now}
 		return err
 	})
 }
 
-func (e *Events) editSink(ctx context.Context, c core.Call, id string, said any, change func(*sinkBody) error) (*wire.Sink, error) {
+func (e *Events) editSink(ctx context.Context, c core.Call, id string, input any, change func(*sinkBody) error) (*wire.Sink, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	d, err := e.core.EditDocument(ctx, &c, sinkKind, id, said, func(d *catalog.Document) (string, json.RawMessage, error) {
+	d, err := e.core.EditDocument(ctx, &c, sinkKind, id, input, func(d *catalog.Document) (string, json.RawMessage, error) {
 		known, ok := e.sinks.bodies.Of(d)
 		if !ok {
 			return "", nil, core.Fail(&c, wire.KeyNotSupported, "The sink was written by a newer version and cannot be read")
@@ -175,13 +175,13 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 		return core.Field(c, wire.KeyInvalidPayload, "subject", err.Error())
 	}
 	if req.Events != nil {
-		body.Events = sortedOnce(req.Events)
+		body.Events = sortedUnique(req.Events)
 	}
 	if err := checkTypes(c, body.Events); err != nil {
 		return err
 	}
 	if req.CampaignIDs != nil {
-		body.Campaigns = sortedOnce(req.CampaignIDs)
+		body.Campaigns = sortedUnique(req.CampaignIDs)
 	}
 	for _, id := range body.Campaigns {
 		if campaign, ok := e.core.Catalog.View().CampaignByRef(c.Caller.Project, id); !ok || campaign.ID != id {

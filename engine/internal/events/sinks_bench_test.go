@@ -27,7 +27,7 @@ func BenchmarkHotCode(b *testing.B) {
 	e := New(w.Core, w.Node, w.Offers, nil)
 	e.Queues = sinks.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }}
 	sellHotCode(w, hotEvents)
-	sink := func(address, subject string, pipeline bool) *sinkLine {
+	sink := func(address, subject string, pipeline bool) *sinkWorker {
 		return manualSink(w, e, &wire.SinkPut{Address: address, Subject: subject, Pipeline: wire.Some(pipeline), Events: []string{"redemption.succeeded"}})
 	}
 	b.Run("NATS", func(b *testing.B) {
@@ -52,7 +52,7 @@ type bareClient struct {
 	drain   func() int             // empties the destination and returns how many messages it had
 }
 
-func compareRates(b *testing.B, l *sinkLine, bare bareClient) {
+func compareRates(b *testing.B, l *sinkWorker, bare bareClient) {
 	defer l.close()
 	rewind := func() {
 		l.state = new(sinkState)
@@ -61,8 +61,8 @@ func compareRates(b *testing.B, l *sinkLine, bare bareClient) {
 		}
 	}
 	var batches [][]*sinks.Message
-	for rewind(); l.read(); l.rest = nil {
-		batches = append(batches, l.rest)
+	for rewind(); l.read(); l.pending = nil {
+		batches = append(batches, l.pending)
 	}
 	run := map[string]func(){
 		"bare": func() {

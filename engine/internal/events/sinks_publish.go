@@ -22,9 +22,9 @@ type batchPublisher interface {
 }
 
 // publish sends a batch. It returns the messages to retry and the error of one of them.
-func (l *sinkLine) publish(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+func (l *sinkWorker) publish(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
 	if l.to == nil {
-		connecting, cancel := context.WithTimeout(ctx, sinkAnswer)
+		connecting, cancel := context.WithTimeout(ctx, sinkTimeout)
 		defer cancel()
 		if l.to, err = l.e.Queues.OpenSink(connecting, &l.body.Settings); err != nil {
 			l.to = nil
@@ -43,12 +43,12 @@ func (l *sinkLine) publish(ctx context.Context, batch []*sinks.Message) (left []
 
 // pipeline sends what the broker allows without waiting for each confirmation, and returns the
 // rest. Retries are not pipelined, because a broker that keeps rejecting would reorder them further.
-func (l *sinkLine) pipeline(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+func (l *sinkWorker) pipeline(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
 	to, ok := l.to.(batchPublisher)
 	if !ok || len(batch) < pipelineMin || l.state.Failing != 0 {
 		return batch, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, sinkAnswer)
+	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
 	defer cancel()
 	confirmed := make([]bool, len(batch))
 	err = to.PublishBatch(ctx, batch, confirmed, l.body.Pipeline)
@@ -62,7 +62,7 @@ func (l *sinkLine) pipeline(ctx context.Context, batch []*sinks.Message) (left [
 }
 
 // publishInLanes sends each message once its predecessor with the same key is confirmed.
-func (l *sinkLine) publishInLanes(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
+func (l *sinkWorker) publishInLanes(ctx context.Context, batch []*sinks.Message) (left []*sinks.Message, err error) {
 	lanes := map[uint32][]*sinks.Message{}
 	for _, m := range batch {
 		h := fnv.New32a()
@@ -75,7 +75,7 @@ func (l *sinkLine) publishInLanes(ctx context.Context, batch []*sinks.Message) (
 	for _, lane := range lanes {
 		wg.Go(func() {
 			for i, m := range lane {
-				sending, cancel := context.WithTimeout(ctx, sinkAnswer)
+				sending, cancel := context.WithTimeout(ctx, sinkTimeout)
 				failed := l.to.Publish(sending, m)
 				cancel()
 				mu.Lock()
@@ -84,7 +84,7 @@ func (l *sinkLine) publishInLanes(ctx context.Context, batch []*sinks.Message) (
 				case failed == nil:
 					l.countSent(1)
 				case errors.As(failed, &refusal):
-					l.refuse(m.ID, m.Type, refusal.Reason)
+					l.reject(m.ID, m.Type, refusal.Reason)
 				default:
 					left, err = append(left, lane[i:]...), failed
 					mu.Unlock()
@@ -98,7 +98,7 @@ func (l *sinkLine) publishInLanes(ctx context.Context, batch []*sinks.Message) (
 	return left, err
 }
 
-func (l *sinkLine) countSent(n int) {
+func (l *sinkWorker) countSent(n int) {
 	l.state.Sent += int64(n)
 	l.e.sinks.total.WithLabelValues("sent").Add(float64(n))
 }

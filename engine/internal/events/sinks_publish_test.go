@@ -35,12 +35,12 @@ func (p *partialBroker) Publish(_ context.Context, m *sinks.Message) error {
 func (*partialBroker) Close() {}
 
 // manualSink creates a sink and returns a sender for the caller to drive.
-func manualSink(w *basetest.World, e *Events, put *wire.SinkPut) *sinkLine {
+func manualSink(w *basetest.World, e *Events, put *wire.SinkPut) *sinkWorker {
 	made, err := e.CreateSink(w.Context(), w.Call, put)
 	w.OK(err)
 	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentSink, made.ID)
 	body, _ := e.sinks.bodies.Of(d)
-	return &sinkLine{e: e, d: d, body: body, state: new(sinkState)}
+	return &sinkWorker{e: e, d: d, body: body, state: new(sinkState)}
 }
 
 func TestUnconfirmedEventsFollowThePipeline(t *testing.T) {

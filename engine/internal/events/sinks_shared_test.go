@@ -12,7 +12,7 @@ func TestSinksThatMayShareABroker(t *testing.T) {
 	w, state := newSink(t, new(queue), 1, &wire.SinkPut{Subject: "erp"})
 	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentSink, state().ID)
 	body, _ := w.events.sinks.bodies.Of(d)
-	line := &sinkLine{e: w.events, d: d, body: body}
+	line := &sinkWorker{e: w.events, d: d, body: body}
 	for _, tc := range []struct {
 		address, subject string
 		want             bool

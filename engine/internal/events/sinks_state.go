@@ -15,32 +15,32 @@ type sinkState struct {
 	Read  string `json:"read"`
 	Sent  int64  `json:"sent,omitempty"`
 	Until int64  `json:"until,omitempty"` // time of the newest delivered event
-	// Replay identifies the last replay started (sinkReplay.Asked). Back is the cursor to resume
+	// Replay identifies the last replay started (sinkReplay.RequestedAt). Back is the cursor to resume
 	// at, and End the replay's upper bound.
 	Replay int64  `json:"replay,omitempty"`
 	Back   string `json:"back,omitempty"`
 	End    int64  `json:"end,omitempty"`
-	trouble
-	Notified int64         `json:"notified,omitempty"` // when admins were last emailed about a failure
-	Refused  []sinkRefused `json:"refused,omitempty"`
+	retryState
+	Notified int64           `json:"notified,omitempty"` // when admins were last emailed about a failure
+	Refused  []sinkRejection `json:"refused,omitempty"`
 
 	version uint64 // of the document that it was read from
 	ordinal uint32
 }
 
-// sinkRefused is a permanently rejected event.
-type sinkRefused struct {
+// sinkRejection is a permanently rejected event.
+type sinkRejection struct {
 	ID     string `json:"id"`
 	Type   string `json:"type"`
 	At     int64  `json:"at"`
 	Reason string `json:"reason"`
 }
 
-const sinkRefusedMax = 50
+const sinkRejectionsMax = 50
 
-func (s *sinkState) refuse(r sinkRefused) {
+func (s *sinkState) addRejection(r sinkRejection) {
 	s.Refused = append(s.Refused, r)
-	s.Refused = slices.Clone(s.Refused[max(0, len(s.Refused)-sinkRefusedMax):])
+	s.Refused = slices.Clone(s.Refused[max(0, len(s.Refused)-sinkRejectionsMax):])
 }
 
 func (e *Events) sinkState(d *catalog.Document, body *sinkBody) *sinkState {

@@ -129,7 +129,7 @@ func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
 		}
 		want := []string{wire.EventVoucherCreated, wire.EventVoucherDisabled, wire.EventVoucherEnabled, wire.EventVoucherDisabled}
 		await.Until(t, "all events", func() bool {
-			w.Advance(sinkPauseMost)
+			w.Advance(sinkBackoffMax)
 			return q.count() >= codes*len(want)
 		})
 		for i := range codes {
@@ -142,7 +142,7 @@ func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
 }
 
 // Without it one event that is too large for the queue ends all others, and nobody learns which one is missing.
-func TestWhatAQueueNeverTakesIsNoted(t *testing.T) {
+func TestPermanentRejectionIsRecorded(t *testing.T) {
 	q := &queue{refuses: "BAD"}
 	w, state := newSink(t, q, 1, &wire.SinkPut{Events: []string{wire.EventVoucherCreated}})
 	w.Create("BAD", plainCode)
@@ -160,7 +160,7 @@ func TestWhatAQueueNeverTakesIsNoted(t *testing.T) {
 	}
 	q.set(func() { q.away = false })
 	await.Until(t, "the event", func() bool {
-		w.Advance(sinkPauseMost)
+		w.Advance(sinkBackoffMax)
 		return len(q.types("LATER")) == 1 && state().Error == ""
 	})
 }
@@ -178,7 +178,7 @@ func TestAChangedSinkIsTriedAtOnce(t *testing.T) {
 }
 
 // Without it who has lost the messages of a day has to copy them by hand.
-func TestAWindowIsSentAgain(t *testing.T) {
+func TestSinkReplay(t *testing.T) {
 	q := new(queue)
 	w, state := newSink(t, q, 4, &wire.SinkPut{})
 	var at []wire.Time

@@ -195,15 +195,15 @@ func (e *Events) renderSource(d *catalog.Document) *wire.Source {
 
 // sourceState is a source's progress, checkpointed in the catalog for the next leader.
 type sourceState struct {
-	Place   string `json:"place,omitempty"` // see sinks.Source
-	Taken   int64  `json:"taken,omitempty"`
-	Refused int64  `json:"refused,omitempty"`
-	Known   int64  `json:"known,omitempty"`
-	At      int64  `json:"at,omitempty"`   // time of the last message
-	Told    int64  `json:"told,omitempty"` // when admins were last emailed
+	Place      string `json:"place,omitempty"` // see sinks.Source
+	Taken      int64  `json:"taken,omitempty"`
+	Refused    int64  `json:"refused,omitempty"`
+	Known      int64  `json:"known,omitempty"`
+	At         int64  `json:"at,omitempty"`   // time of the last message
+	NotifiedAt int64  `json:"told,omitempty"` // when admins were last emailed
 	// Streams are the identities of the streams read so far, the current one first.
 	Streams []string `json:"streams,omitempty"`
-	trouble
+	retryState
 
 	version uint64 // of the document that it was read from
 	ordinal uint32

@@ -24,16 +24,16 @@ import (
 
 // inMessage is a message being processed.
 type inMessage struct {
-	body    []byte
-	id      string // sender-assigned; may be empty
-	knownBy string // ID, or else position; "" for neither
-	said    []byte // canonical content, without the ID
-	command wire.Command
-	bad     string // validation error
+	body     []byte
+	id       string // sender-assigned; may be empty
+	dedupKey string // ID, or else position; "" for neither
+	content  []byte // canonical content, without the ID
+	command  wire.Command
+	invalid  string // validation error
 
 	subject subject
 	after   []*inMessage // predecessors with the same subject
-	over    chan struct{}
+	done    chan struct{}
 	outcome string
 	failed  error // retryable error
 	tries   int   // internal errors so far
@@ -42,10 +42,10 @@ type inMessage struct {
 }
 
 const (
-	knownByID    = "id "
-	knownByPlace = "place "
-	knownByText  = "text " // of a dead letter without either
-	knownByGap   = "gap "  // of a dead letter that reports a gap
+	dedupByID       = "id "
+	dedupByPosition = "place "
+	dedupByContent  = "text " // of a dead letter without either
+	dedupByGap      = "gap "  // of a dead letter that reports a gap
 )
 
 const noID = "the message has no ID or stream position for deduplication: set id in the body, or message_id"
@@ -58,14 +58,14 @@ func readMessage(r *sinks.Received) *inMessage {
 	}
 	switch {
 	case m.id != "":
-		m.knownBy = knownByID + m.id
+		m.dedupKey = dedupByID + m.id
 	case r.Place != "":
-		m.knownBy = knownByPlace + r.Place
+		m.dedupKey = dedupByPosition + r.Place
 	default:
-		m.bad = cmp.Or(m.bad, noID)
+		m.invalid = cmp.Or(m.invalid, noID)
 	}
 	if len(m.id) > coupon.SourceIDBytesMax {
-		m.bad = fmt.Sprintf("the message ID exceeds %d bytes", coupon.SourceIDBytesMax)
+		m.invalid = fmt.Sprintf("the message ID exceeds %d bytes", coupon.SourceIDBytesMax)
 	}
 	return m
 }
@@ -74,7 +74,7 @@ func readMessage(r *sinks.Received) *inMessage {
 func (m *inMessage) read() {
 	var fields map[string]json.RawMessage
 	if err := json.Unmarshal(m.body, &fields); err != nil || fields == nil {
-		m.bad, m.said = "the message is not a JSON object", m.body
+		m.invalid, m.content = "the message is not a JSON object", m.body
 		return
 	}
 	if raw := fields["id"]; len(raw) > 0 {
@@ -85,17 +85,17 @@ func (m *inMessage) read() {
 		m.id = cmp.Or(id, m.id)
 	}
 	delete(fields, "id")
-	said, err := json.Marshal(fields) // sorted and compact
+	input, err := json.Marshal(fields) // sorted and compact
 	if err == nil {
-		err = json.Unmarshal(said, &m.command)
+		err = json.Unmarshal(input, &m.command)
 	}
-	if m.said = inOneOrder(said); err != nil {
-		m.bad = "invalid command: " + err.Error()
+	if m.content = canonicalJSON(input); err != nil {
+		m.invalid = "invalid command: " + err.Error()
 	}
 }
 
-// inOneOrder sorts the fields of all objects, since a resent message may order them differently.
-func inOneOrder(text []byte) []byte {
+// canonicalJSON sorts the fields of all objects, since a resent message may order them differently.
+func canonicalJSON(text []byte) []byte {
 	var all any
 	d := json.NewDecoder(bytes.NewReader(text))
 	if d.UseNumber(); d.Decode(&all) != nil {
@@ -107,41 +107,41 @@ func inOneOrder(text []byte) []byte {
 	return text
 }
 
-var errWaits = errors.New("waiting for another message")
+var errBlocked = errors.New("waiting for another message")
 
-func (m *inMessage) awaitOthers() error {
+func (m *inMessage) awaitPredecessors() error {
 	for _, before := range m.after {
-		<-before.over
+		<-before.done
 		if before.failed != nil {
-			return errWaits
+			return errBlocked
 		}
 	}
 	return nil
 }
 
-// errorsOfOursMax bounds the attempts before a message is dead-lettered, since it blocks its
+// internalErrorsMax bounds the attempts before a message is dead-lettered, since it blocks its
 // successors.
-const errorsOfOursMax = 10
+const internalErrorsMax = 10
 
 // Message outcomes.
 const (
-	messageTaken   = "taken"
-	messageRefused = "refused"
-	messageKnown   = "known"
-	messageDead    = "dead"
+	messageApplied   = "taken"
+	messageDeclined  = "refused"
+	messageDuplicate = "known"
+	messageDead      = "dead"
 )
 
 var errOtherMessage = errors.New("another message already used this ID")
 
 var errIDRequired = errors.New(`the command has no ID, so it could be applied twice. Add a unique "id" to the message`)
 
-// carryOut executes a message unless it is a duplicate. It returns the outcome and the cause of a
+// executeMessage executes a message unless it is a duplicate. It returns the outcome and the cause of a
 // decline or dead letter. A non-nil err is retryable.
-func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage, policy dedupPolicy) (outcome string, why, err error) {
-	if m.bad != "" {
-		return messageDead, errors.New(m.bad), nil
+func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMessage, policy dedupPolicy) (outcome string, cause, err error) {
+	if m.invalid != "" {
+		return messageDead, errors.New(m.invalid), nil
 	}
-	c, known := core.Call{Caller: caller}, e.core.MessageOf(caller.Project, m.knownBy, m.said)
+	c, known := core.Call{Caller: caller}, e.core.MessageOf(caller.Project, m.dedupKey, m.content)
 	var rec shard.Record
 	switch found, err := e.offers.FindMessage(&c, known, &rec); {
 	case err != nil:
@@ -149,23 +149,23 @@ func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage,
 	case found && rec.Fingerprint != known.Fingerprint:
 		return messageDead, errOtherMessage, nil
 	case found:
-		return messageKnown, nil, nil
+		return messageDuplicate, nil, nil
 	}
 	switch repeated, err := e.appliedInOtherStream(&c, m, policy.streams); {
 	case err != nil:
 		return "", nil, err
 	case repeated && policy.sameStream: // recorded again, because earlier identities are eventually dropped
-		return messageKnown, nil, e.offers.RememberMessage(ctx, &c, known, nil)
+		return messageDuplicate, nil, e.offers.RecordMessage(ctx, &c, known, nil)
 	case repeated:
 		return "", nil, errStreamChanged
 	}
 	if policy.requireIDs && m.id == "" && m.command.Type != wire.CommandPutCustomer {
 		return messageDead, errIDRequired, nil
 	}
-	core.Proof(&caller).Message = known
+	core.CallerState(&caller).Message = known
 	err = e.carrier()(ctx, caller, fmt.Sprintf("message %016x%016x", known.Key.Hi, known.Key.Lo), &m.command)
 	if err == nil {
-		return messageTaken, nil, e.offers.RememberMessage(ctx, &c, known, nil)
+		return messageApplied, nil, e.offers.RecordMessage(ctx, &c, known, nil)
 	}
 	refusal := core.AsWire(&c, err)
 	info, _ := wire.Lookup(refusal.Key)
@@ -173,28 +173,28 @@ func (e *Events) carryOut(ctx context.Context, caller core.Caller, m *inMessage,
 	// another message may have taken the ID since the lookup
 	case refusal.Key == wire.KeyIdempotencyKeyConflict && !m.conflict:
 		m.conflict = true
-		return e.carryOut(ctx, c.Caller, m, policy)
+		return e.executeMessage(ctx, c.Caller, m, policy)
 	case info.Family == wire.FamilyRefusal:
-		return messageRefused, refusal, e.offers.RememberMessage(ctx, &c, known, m.answer(refusal))
+		return messageDeclined, refusal, e.offers.RecordMessage(ctx, &c, known, m.declineDetails(refusal))
 	case info.Family == wire.FamilyRequest && refusal.Key != wire.KeyUnauthorized:
 		return messageDead, refusal, nil
 	case refusal.Key == wire.KeyInternalError:
-		if m.tries++; m.tries >= errorsOfOursMax {
+		if m.tries++; m.tries >= internalErrorsMax {
 			return messageDead, refusal, nil
 		}
 	}
 	return "", nil, refusal
 }
 
-// answer encodes the details for a declined message's record and event.
-func (m *inMessage) answer(refusal *wire.Error) (details []byte) {
-	var said struct {
+// declineDetails encodes the details for a declined message's record and event.
+func (m *inMessage) declineDetails(refusal *wire.Error) (details []byte) {
+	var input struct {
 		Order struct {
 			SourceID string `json:"source_id"`
 		} `json:"order"`
 	}
-	_ = json.Unmarshal(m.command.Body, &said) // the order is optional
-	if id := said.Order.SourceID; len(id) <= coupon.SourceIDBytesMax {
+	_ = json.Unmarshal(m.command.Body, &input) // the order is optional
+	if id := input.Order.SourceID; len(id) <= coupon.SourceIDBytesMax {
 		details = shard.AppendDetail(details, shard.TagOrderSource, []byte(id))
 	}
 	details = shard.AppendDetail(details, shard.TagReason, []byte(refusal.Key))

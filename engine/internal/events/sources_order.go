@@ -19,27 +19,27 @@ import (
 
 // subject lists the objects that a message affects.
 type subject struct {
-	order     string
-	codes     []string
-	others    []string
-	givesBack bool // refunds to its order's codes
+	order   string
+	codes   []string
+	others  []string
+	refunds bool // refunds to its order's codes
 }
 
-// named is a customer, an order or a code in the body of a command.
-type named struct {
+// objectRef is a customer, an order or a code in the body of a command.
+type objectRef struct {
 	ID       string `json:"id"`
 	SourceID string `json:"source_id"`
 	Email    string `json:"email"`
 	Phone    string `json:"phone"`
 }
 
-// lookUp finds the subjects of a batch.
-func (e *Events) lookUp(ctx context.Context, project uint32, batch []*inMessage) error {
+// resolveSubjects finds the subjects of a batch.
+func (e *Events) resolveSubjects(ctx context.Context, project uint32, batch []*inMessage) error {
 	var all sync.WaitGroup
 	errs := make([]error, len(batch))
 	for i, m := range batch {
 		all.Go(func() {
-			c := core.OwnCall(project)
+			c := core.SystemCall(project)
 			m.subject, errs[i] = e.subjectOf(ctx, &c, &m.command)
 		})
 	}
@@ -49,53 +49,53 @@ func (e *Events) lookUp(ctx context.Context, project uint32, batch []*inMessage)
 
 func (e *Events) subjectOf(ctx context.Context, c *core.Call, cmd *wire.Command) (s subject, err error) {
 	var body struct {
-		named
-		Status      string  `json:"status"`
-		Order       named   `json:"order"`
-		Customer    named   `json:"customer"`
-		Redeemables []named `json:"redeemables"`
+		objectRef
+		Status      string      `json:"status"`
+		Order       objectRef   `json:"order"`
+		Customer    objectRef   `json:"customer"`
+		Redeemables []objectRef `json:"redeemables"`
 	}
 	_ = json.Unmarshal(cmd.Body, &body) // malformed commands are rejected in any order
 	switch cmd.Type {
 	case wire.CommandPutOrder:
-		body.Order, s.givesBack = body.named, body.Status == wire.OrderCanceled
+		body.Order, s.refunds = body.objectRef, body.Status == wire.OrderCanceled
 	case wire.CommandPutCustomer:
-		body.Customer = body.named
+		body.Customer = body.objectRef
 	case wire.CommandChangeOrder:
-		body.Order, s.givesBack = named{ID: cmd.OrderID}, true
+		body.Order, s.refunds = objectRef{ID: cmd.OrderID}, true
 	case wire.CommandRollBack, wire.CommandReturn:
-		body.Order, s.givesBack = named{ID: cmd.RedemptionID}, true
+		body.Order, s.refunds = objectRef{ID: cmd.RedemptionID}, true
 		s.others = append(s.others, "redemption "+cmd.RedemptionID)
 	}
 	s.others = append(s.others, e.namesOfCustomer(c, &body.Customer)...)
 	for _, r := range body.Redeemables {
 		s.codes = append(s.codes, e.offers.NameOfCode(c, r.ID))
 	}
-	if s.order = body.Order.SourceID; body.Order.ID == "" && !s.givesBack {
+	if s.order = body.Order.SourceID; body.Order.ID == "" && !s.refunds {
 		return s, nil
 	}
-	order, codes, err := e.offers.Concerns(ctx, c, cmp.Or(body.Order.ID, s.order))
-	if offers.IsForGood(err) || core.IsKey(err, wire.KeyInternalError) {
+	order, codes, err := e.offers.OrderAndCodes(ctx, c, cmp.Or(body.Order.ID, s.order))
+	if offers.IsPermanentError(err) || core.IsKey(err, wire.KeyInternalError) {
 		return s, nil // the command will fail the same way; do not block others
 	}
-	if s.order = cmp.Or(order, s.order); s.givesBack {
+	if s.order = cmp.Or(order, s.order); s.refunds {
 		s.codes = append(s.codes, codes...)
 	}
 	return s, err
 }
 
-func (e *Events) namesOfCustomer(c *core.Call, said *named) (names []string) {
-	if *said == (named{}) {
+func (e *Events) namesOfCustomer(c *core.Call, input *objectRef) (names []string) {
+	if *input == (objectRef{}) {
 		return nil
 	}
 	known := ""
-	who, err := e.offers.IdentifyCustomer(c, offers.ProjectOf(c, e.core.Catalog.View()), &wire.Customer{ID: said.ID, SourceID: said.SourceID, Email: said.Email, Phone: said.Phone})
+	customer, err := e.offers.IdentifyCustomer(c, offers.ProjectOf(c, e.core.Catalog.View()), &wire.Customer{ID: input.ID, SourceID: input.SourceID, Email: input.Email, Phone: input.Phone})
 	// otherwise the command fails or creates the customer
-	if err == nil && who.ID != (coupon.ID{}) {
-		known = e.offers.CustomerID(e.offers.LeadingID(who.ID))
+	if err == nil && customer.ID != (coupon.ID{}) {
+		known = e.offers.CustomerID(e.offers.CanonicalCustomerID(customer.ID))
 	}
-	for _, name := range [...]string{"customer " + known, "customer " + said.ID, "customer " + said.SourceID,
-		"email " + coupon.EmailName(said.Email, true), "phone " + coupon.PhoneName(said.Phone)} {
+	for _, name := range [...]string{"customer " + known, "customer " + input.ID, "customer " + input.SourceID,
+		"email " + coupon.EmailName(input.Email, true), "phone " + coupon.PhoneName(input.Phone)} {
 		if !strings.HasSuffix(name, " ") {
 			names = append(names, name)
 		}
@@ -103,15 +103,15 @@ func (e *Events) namesOfCustomer(c *core.Call, said *named) (names []string) {
 	return names
 }
 
-// turns tracks the dependencies within a batch.
-type turns struct {
+// dependencies tracks the dependencies within a batch.
+type dependencies struct {
 	newest  map[string]*inMessage // by subject
 	codesOf map[string][]string   // by order
 }
 
-// begin makes m depend on the latest message for each of its subjects.
-func (t *turns) begin(m *inMessage) {
-	m.over, m.after, m.failed = make(chan struct{}), nil, nil
+// add makes m depend on the latest message for each of its subjects.
+func (t *dependencies) add(m *inMessage) {
+	m.done, m.after, m.failed = make(chan struct{}), nil, nil
 	behind := func(kind string, names ...string) {
 		for _, name := range names {
 			if before := t.newest[kind+name]; name != "" && before != nil && before != m {
@@ -121,12 +121,12 @@ func (t *turns) begin(m *inMessage) {
 		}
 	}
 	s := &m.subject
-	behind("message ", m.knownBy) // serialize duplicates so that the second is detected
+	behind("message ", m.dedupKey) // serialize duplicates so that the second is detected
 	behind("order ", s.order)
 	behind("code ", s.codes...)
 	behind("", s.others...)
 	if s.order != "" {
-		if s.givesBack {
+		if s.refunds {
 			behind("code ", t.codesOf[s.order]...)
 		}
 		t.codesOf[s.order] = append(t.codesOf[s.order], s.codes...)

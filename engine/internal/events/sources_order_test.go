@@ -12,7 +12,7 @@ import (
 
 // Without it a message overtakes one that calls the same order, card or customer by another name: an order that was cancelled
 // ends as paid, and a card that is redeemed again after its rollback pays nothing.
-func TestMessagesWaitByWhateverName(t *testing.T) {
+func TestMessageOrderingResolvesAliases(t *testing.T) {
 	w, _ := newInbox(t, new(inbox), 1)
 	card := w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 	w.Create("OTHER", plainCode)
@@ -26,10 +26,10 @@ func TestMessagesWaitByWhateverName(t *testing.T) {
 		for i, body := range bodies {
 			batch = append(batch, readMessage(&sinks.Received{ID: fmt.Sprint("m", i), Body: []byte(body)}))
 		}
-		w.OK(w.events.lookUp(t.Context(), w.Call.Caller.Project, batch))
-		order := turns{map[string]*inMessage{}, map[string][]string{}}
+		w.OK(w.events.resolveSubjects(t.Context(), w.Call.Caller.Project, batch))
+		order := dependencies{map[string]*inMessage{}, map[string][]string{}}
 		for _, m := range batch {
-			order.begin(m)
+			order.add(m)
 		}
 		if n := len(batch); slices.Contains(batch[n-1].after, batch[n-2]) != waits {
 			t.Errorf("waits is not %v: %q", waits, bodies)
@@ -59,7 +59,7 @@ func TestMessagesWaitByWhateverName(t *testing.T) {
 func TestTheOrderOfFieldsMakesNoOtherMessage(t *testing.T) {
 	one := readMessage(&sinks.Received{Body: []byte(`{"id":"1","type":"order.put","body":{"source_id":"17","amount":9007199254740991}}`)})
 	other := readMessage(&sinks.Received{Body: []byte(`{"body":{"amount": 9007199254740991, "source_id":"17"},"type":"order.put","id":"1"}`)})
-	if string(one.said) != string(other.said) {
-		t.Errorf("%s is not %s", one.said, other.said)
+	if string(one.content) != string(other.content) {
+		t.Errorf("%s is not %s", one.content, other.content)
 	}
 }

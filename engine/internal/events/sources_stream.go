@@ -27,7 +27,7 @@ const (
 	resumeNewStream  = "new_stream"
 )
 
-const errStreamChanged = stopped("the stream's identity changed, and it contains commands without an ID that may already have been applied. " +
+const errStreamChanged = stoppedError("the stream's identity changed, and it contains commands without an ID that may already have been applied. " +
 	"Update the source with resume_as: " + resumeSameStream + " skips them, " + resumeNewStream + " applies them")
 
 // streamDecision is an operator's response to errStreamChanged. It lapses when sourceState.Streams changes.
@@ -64,7 +64,7 @@ func (b *sourceBody) policy(state *sourceState) dedupPolicy {
 }
 
 // trackStream makes a stream's identity durable before any command is applied under it.
-func (l *sourceLine) trackStream(ctx context.Context, stream string) error {
+func (l *sourceWorker) trackStream(ctx context.Context, stream string) error {
 	before := l.state.Streams
 	if stream == "" || len(before) > 0 && before[0] == stream {
 		return nil
@@ -89,7 +89,7 @@ func (l *sourceLine) trackStream(ctx context.Context, stream string) error {
 // appliedInOtherStream reports whether a command with m's position and content was applied under
 // another of the given identities.
 func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []string) (bool, error) {
-	place, ok := strings.CutPrefix(m.knownBy, knownByPlace)
+	place, ok := strings.CutPrefix(m.dedupKey, dedupByPosition)
 	if !ok {
 		return false, nil
 	}
@@ -98,7 +98,7 @@ func (e *Events) appliedInOtherStream(c *core.Call, m *inMessage, streams []stri
 		if stream == own {
 			continue
 		}
-		alias := e.core.MessageOf(c.Caller.Project, knownByPlace+stream+place[len(own):], m.said)
+		alias := e.core.MessageOf(c.Caller.Project, dedupByPosition+stream+place[len(own):], m.content)
 		var rec shard.Record
 		found, err := e.offers.FindMessage(c, alias, &rec)
 		if err != nil || found && rec.Fingerprint == alias.Fingerprint {
@@ -115,16 +115,16 @@ type gapReporter interface{ TakeGaps() []string }
 const messageGap = "gap"
 
 // reportGaps records each gap as a dead letter, which stays visible until an operator drops it.
-func (l *sourceLine) reportGaps(ctx context.Context) error {
+func (l *sourceWorker) reportGaps(ctx context.Context) error {
 	reporter, ok := l.from.(gapReporter)
 	if !ok {
 		return nil
 	}
-	c := core.OwnCall(l.d.Project)
+	c := core.SystemCall(l.d.Project)
 	for _, gap := range reporter.TakeGaps() {
-		m := &inMessage{knownBy: knownByGap + sinks.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
-		why := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and raise the stream's retention limits", gap)
-		outcome, err := l.e.bury(ctx, &c, l.d, m, why)
+		m := &inMessage{dedupKey: dedupByGap + sinks.StreamOf(l.state.Place) + " " + gap, command: wire.Command{Type: messageGap}}
+		cause := fmt.Errorf("the stream removed unread messages (%s). Resend any commands among them, and raise the stream's retention limits", gap)
+		outcome, err := l.e.storeDeadLetter(ctx, &c, l.d, m, cause)
 		if err != nil {
 			return err
 		}

@@ -54,10 +54,10 @@ type inboxReader struct {
 	at int
 }
 
-func (r *inboxReader) Receive(_ context.Context, most int) ([]sinks.Received, error) {
+func (r *inboxReader) Receive(_ context.Context, limit int) ([]sinks.Received, error) {
 	r.q.mu.Lock()
 	defer r.q.mu.Unlock()
-	got := r.q.messages[r.at:min(len(r.q.messages), r.at+min(most, 10))]
+	got := r.q.messages[r.at:min(len(r.q.messages), r.at+min(limit, 10))]
 	r.at += len(got)
 	return slices.Clone(got), nil
 }
@@ -144,7 +144,7 @@ func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
 		q.put("second", redeems("ONCE")) // which is refused, for good
 		check := func(when string) {
 			t.Helper()
-			await.Until(t, "all messages "+when, func() bool { w.Advance(sinkPauseMost); return q.isDone() })
+			await.Until(t, "all messages "+when, func() bool { w.Advance(sinkBackoffMax); return q.isDone() })
 			for i := range codes {
 				if n := w.used(fmt.Sprint("C", i)); n != 1 {
 					t.Fatalf("%d shards, %s: C%d was redeemed %d times", shards, when, i, n)
@@ -193,7 +193,7 @@ func TestMessagesAboutOneOrderKeepTheirOrder(t *testing.T) {
 	for i, status := range []string{"CREATED", "PAID", "FULFILLED", "CANCELED"} {
 		q.put(fmt.Sprint(i), `{"type":"order.put","body":{"source_id":"17","amount":1000,"status":"`+status+`"}}`)
 	}
-	await.Until(t, "all messages", func() bool { w.Advance(sinkPauseMost); return q.isDone() })
+	await.Until(t, "all messages", func() bool { w.Advance(sinkBackoffMax); return q.isDone() })
 	events, err := w.events.Events(t.Context(), w.Call, "", 100)
 	w.OK(err)
 	var types []string
@@ -206,7 +206,7 @@ func TestMessagesAboutOneOrderKeepTheirOrder(t *testing.T) {
 }
 
 // Without it a message that nobody can read is lost, or ends all others behind it.
-func TestWhatIsNoCommandIsADeadLetter(t *testing.T) {
+func TestInvalidCommandIsDeadLettered(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Create("TEA", plainCode)
@@ -280,12 +280,12 @@ func TestAListShowsTheBeginningOfADeadLetter(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	w.Create("POT", plainCode)
 	q.set(func() {
-		q.messages = append(q.messages, sinks.Received{Body: []byte(strings.Repeat(" ", 2*letterBeginning) + redeems("POT"))})
+		q.messages = append(q.messages, sinks.Received{Body: []byte(strings.Repeat(" ", 2*deadLetterPreviewBytes) + redeems("POT"))})
 	})
 	await.Until(t, "the dead letter", func() bool { return state().DeadLetters == 1 })
 	letters, err := w.events.DeadLetters(t.Context(), w.Call, state().ID)
 	w.OK(err)
-	if one := letters.Data[0]; len(one.Body) != letterBeginning || one.Truncated {
+	if one := letters.Data[0]; len(one.Body) != deadLetterPreviewBytes || one.Truncated {
 		t.Errorf("%d bytes, truncated: %v", len(one.Body), one.Truncated)
 	}
 	w.OK(w.events.RetryDeadLetter(t.Context(), w.Call, state().ID, letters.Data[0].ID))
@@ -352,7 +352,7 @@ func TestAnIDThatIsTakenMeanwhileMakesADeadLetter(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	w.events.CarryOut(func(ctx context.Context, _ core.Caller, _ string, cmd *wire.Command) error {
 		if cmd.Type == wire.CommandRedeem { // and another node has taken its id
-			if err := w.Offers.RememberMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, knownByID+"a", []byte("another")), nil); err != nil {
+			if err := w.Offers.RecordMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
 				return err
 			}
 		}
@@ -369,7 +369,7 @@ func TestAnIDThatIsTakenMeanwhileMakesADeadLetter(t *testing.T) {
 }
 
 // Without it commands wait for weeks, and nobody knows.
-func TestWhoRunsTheShopHearsThatASourceHasStopped(t *testing.T) {
+func TestStoppedSourceNotifiesAdmins(t *testing.T) {
 	q := new(inbox)
 	w, state := newInbox(t, q, 1)
 	w.Close()
@@ -377,20 +377,20 @@ func TestWhoRunsTheShopHearsThatASourceHasStopped(t *testing.T) {
 	w.begin(nil)
 	var open atomic.Bool
 	w.events.ActsAs = func(uint32, string) (core.Caller, bool) { return w.Call.Caller, open.Load() }
-	said := make(chan string, 1)
-	w.events.Tells = func(_ context.Context, template, page string, values map[string]string) {
-		said <- template + " " + page + " " + values["error"]
+	input := make(chan string, 1)
+	w.events.NotifyAdmins = func(_ context.Context, template, page string, values map[string]string) {
+		input <- template + " " + page + " " + values["error"]
 	}
 	w.events.CarryOut(func(context.Context, core.Caller, string, *wire.Command) error { return nil })
-	told := func(why string) {
+	notified := func(cause string) {
 		t.Helper()
-		await.Until(t, "the mail", func() bool { w.Advance(sinkPauseMost); return len(said) > 0 })
-		if got := <-said; got != mails.SourceStopped+" /console/queues "+why {
+		await.Until(t, "the mail", func() bool { w.Advance(sinkBackoffMax); return len(input) > 0 })
+		if got := <-input; got != mails.SourceStopped+" /console/queues "+cause {
 			t.Error(got)
 		}
 	}
 	q.put("a", "hello")
-	told("the source's API key is expired or revoked: assign another key")
+	notified("the source's API key is expired or revoked: assign another key")
 	source, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentSource, state().ID)
 	var filling sync.WaitGroup
 	for i := range deadLettersMax {
@@ -404,8 +404,8 @@ func TestWhoRunsTheShopHearsThatASourceHasStopped(t *testing.T) {
 	}
 	filling.Wait()
 	open.Store(true)
-	w.Advance(webhookTold)
-	told("1000 dead letters are pending: retry or discard them")
+	w.Advance(notifyInterval)
+	notified("1000 dead letters are pending: retry or discard them")
 }
 
 // Without it a customer is changed by an older message after a newer one, or redeems before she is in the segment.
@@ -413,12 +413,12 @@ func TestMessagesAboutOneCustomerKeepTheirOrder(t *testing.T) {
 	w, _ := newInbox(t, new(inbox), 1)
 	f := func(first, second string, want bool) {
 		t.Helper()
-		order := turns{map[string]*inMessage{}, map[string][]string{}}
+		order := dependencies{map[string]*inMessage{}, map[string][]string{}}
 		one := readMessage(&sinks.Received{ID: "1", Body: []byte(`{"type":"customer.put","body":` + first + `}`)})
 		other := readMessage(&sinks.Received{ID: "2", Body: []byte(`{"type":"redemption.create","body":{"customer":` + second + `}}`)})
-		w.OK(w.events.lookUp(t.Context(), w.Call.Caller.Project, []*inMessage{one, other}))
-		order.begin(one)
-		order.begin(other)
+		w.OK(w.events.resolveSubjects(t.Context(), w.Call.Caller.Project, []*inMessage{one, other}))
+		order.add(one)
+		order.add(other)
 		if got := slices.Contains(other.after, one); got != want {
 			t.Errorf("%s after %s: %v", second, first, got)
 		}

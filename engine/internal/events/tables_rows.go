@@ -17,7 +17,7 @@ import (
 
 // rowsOf reads the current rows of the touched objects.
 func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks.Batch, error) {
-	c := core.OwnCall(project)
+	c := core.SystemCall(project)
 	c.Stale = true // local state is as new as the local journals
 	r := &rowReader{e: e, c: &c, v: e.core.Catalog.View(), out: new(sinks.Batch), orders: map[coupon.ID]string{}, read: map[string]bool{}}
 	r.p = r.v.Project(project)
@@ -67,8 +67,8 @@ const (
 	momentMax = 253_402_300_799_999 // 9999-12-31T23:59:59.999Z
 )
 
-// moment converts Unix milliseconds to a column value. Unset and unbounded times become zero.
-func moment(ms int64) time.Time {
+// columnTime converts Unix milliseconds to a column value. Unset and unbounded times become zero.
+func columnTime(ms int64) time.Time {
 	if ms == 0 || ms == shard.AlwaysFrom || ms == shard.AlwaysUntil {
 		return time.Time{}
 	}
@@ -83,8 +83,8 @@ func (r *rowReader) campaign(ordinal uint32) {
 	if m.Deleted != 0 {
 		r.out.Ended = append(r.out.Ended, m.ID)
 	}
-	row := sinks.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: moment(m.Start), EndsAt: moment(m.End),
-		Metadata: m.Metadata, CreatedAt: moment(m.Created), Deleted: m.Deleted != 0}
+	row := sinks.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: columnTime(m.Start), EndsAt: columnTime(m.End),
+		Metadata: m.Metadata, CreatedAt: columnTime(m.Created), Deleted: m.Deleted != 0}
 	if gives, err := json.Marshal(r.e.offers.RenderCampaignVoucher(m)); err == nil && !offers.IsPromotion(m) {
 		row.Gives = gives
 	}
@@ -102,7 +102,7 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 			continue // deleted with its campaign
 		}
 		row := sinks.Code{ID: r.e.offers.VoucherID(place.Slot, place.Ordinal), Code: string(code.Code), Type: wire.VoucherDiscount, Active: !code.Disabled && !code.Deleted,
-			Uses: code.Used, CreatedAt: moment(code.Created), Deleted: code.Deleted}
+			Uses: code.Used, CreatedAt: columnTime(code.Created), Deleted: code.Deleted}
 		if m := r.v.Campaign(code.Campaign); m != nil {
 			row.CampaignID = m.ID
 		}
@@ -110,10 +110,10 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 			row.CustomerID = r.e.offers.CustomerID(code.Holder)
 		}
 		if code.Mask&shard.SpecFrom != 0 {
-			row.StartsAt = moment(code.From)
+			row.StartsAt = columnTime(code.From)
 		}
 		if code.Mask&shard.SpecUntil != 0 {
-			row.EndsAt = moment(code.Until)
+			row.EndsAt = columnTime(code.Until)
 		}
 		if len(code.Metadata) > 0 {
 			row.Metadata = append(json.RawMessage(nil), code.Metadata...)
@@ -144,7 +144,7 @@ func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
 	}
 	r.read[o.ID] = true
 	row := sinks.Order{ID: o.ID, SourceID: o.SourceID, CustomerID: string(o.CustomerID), Status: o.Status, Currency: cmp.Or(o.Currency, r.p.Currency), Amount: o.Amount,
-		DiscountAmount: o.TotalDiscountAmount, TotalAmount: o.TotalAmount, ReturnedAmount: o.ReturnedAmount.Or(0), Past: o.Past, CreatedAt: moment(int64(o.CreatedAt))}
+		DiscountAmount: o.TotalDiscountAmount, TotalAmount: o.TotalAmount, ReturnedAmount: o.ReturnedAmount.Or(0), Past: o.Past, CreatedAt: columnTime(int64(o.CreatedAt))}
 	if string(o.Metadata) != "{}" {
 		row.Metadata = json.RawMessage(o.Metadata)
 	}
@@ -155,7 +155,7 @@ func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
 func (r *rowReader) redemption(red *shard.Record) error {
 	about := r.e.offers.EventData(r.v, r.p, r.e.core.ShardOf(red.ID.Slot), red)
 	row := sinks.Redemption{ID: about.RedemptionID, OrderID: r.orders[red.OrderID()], CodeID: about.VoucherID, PromotionTierID: about.TierID, CampaignID: about.CampaignID,
-		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: moment(offers.HappenedAt(red))}
+		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: columnTime(offers.HappenedAt(red))}
 	taken := red.Applied
 	switch {
 	case red.Flags&shard.RecordIsGift == 0:
@@ -178,13 +178,13 @@ func (r *rowReader) redemption(red *shard.Record) error {
 }
 
 // entry adds a record's ledger row.
-func (r *rowReader) entry(m *moved, cards map[shard.CodePlace]*shard.CodeView) error {
-	said, ok := wire.Transaction{}, false
+func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.CodeView) error {
+	tx, ok := wire.Transaction{}, false
 	if m.issued == nil {
-		said, ok = r.e.offers.TransactionOf(m.g, m.rec)
+		tx, ok = r.e.offers.TransactionOf(m.g, m.rec)
 	} else if card := cards[*m.issued]; card != nil {
 		var err error
-		if said, err = r.e.offers.IssuedBy(r.c, m.rec, card); err != nil {
+		if tx, err = r.e.offers.OpeningTransaction(r.c, m.rec, card); err != nil {
 			return err
 		}
 		ok = true
@@ -192,10 +192,10 @@ func (r *rowReader) entry(m *moved, cards map[shard.CodePlace]*shard.CodeView) e
 	if !ok {
 		return nil
 	}
-	row := sinks.Entry{ID: said.ID, CodeID: said.VoucherID, CampaignID: string(said.CampaignID), Type: said.Type, Amount: said.Details.Balance.Amount, Balance: said.Details.Balance.Total,
-		SourceID: string(said.SourceID), Reason: string(said.Reason), HappenedAt: moment(int64(said.CreatedAt))}
-	if said.Details.Redemption != nil {
-		row.RedemptionID = said.Details.Redemption.ID
+	row := sinks.Entry{ID: tx.ID, CodeID: tx.VoucherID, CampaignID: string(tx.CampaignID), Type: tx.Type, Amount: tx.Details.Balance.Amount, Balance: tx.Details.Balance.Total,
+		SourceID: string(tx.SourceID), Reason: string(tx.Reason), HappenedAt: columnTime(int64(tx.CreatedAt))}
+	if tx.Details.Redemption != nil {
+		row.RedemptionID = tx.Details.Redemption.ID
 	}
 	if m.rec.Kind != shard.KindImport && m.rec.Currency != coupon.Points.Numeric() {
 		row.Currency = coupon.Currency(m.rec.Currency).String()
@@ -212,19 +212,19 @@ func (r *rowReader) customers(ctx context.Context, t *touched) error {
 		r.out.Customers = append(r.out.Customers, sinks.Customer{ID: r.e.offers.CustomerID(id), MergedInto: r.e.offers.CustomerID(now)})
 	}
 	for id := range t.customers {
-		who, err := r.e.offers.Customer(ctx, *r.c, r.e.offers.CustomerID(id))
+		customer, err := r.e.offers.Customer(ctx, *r.c, r.e.offers.CustomerID(id))
 		if core.IsKey(err, wire.KeyNotFound) {
 			continue // erased since
 		}
 		if err != nil {
 			return err
 		}
-		row := sinks.Customer{ID: r.e.offers.CustomerID(id), SourceID: who.SourceID, Name: who.Name, Email: who.Email, Phone: who.Phone, CreatedAt: moment(int64(who.CreatedAt))}
-		if who.Address != nil {
-			row.City, row.Country = who.Address.City, who.Address.Country
+		row := sinks.Customer{ID: r.e.offers.CustomerID(id), SourceID: customer.SourceID, Name: customer.Name, Email: customer.Email, Phone: customer.Phone, CreatedAt: columnTime(int64(customer.CreatedAt))}
+		if customer.Address != nil {
+			row.City, row.Country = customer.Address.City, customer.Address.Country
 		}
-		if string(who.Metadata) != "{}" {
-			row.Metadata = json.RawMessage(who.Metadata)
+		if string(customer.Metadata) != "{}" {
+			row.Metadata = json.RawMessage(customer.Metadata)
 		}
 		r.out.Customers = append(r.out.Customers, row)
 	}

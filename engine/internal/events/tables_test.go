@@ -155,7 +155,7 @@ func (w *warehouse) differs(of *world) string {
 
 // Without it a report in SQL says something else than Scrip: after a lost answer, a change of the leader, an order that was
 // changed or came back, and for a database that is new.
-func TestTablesHaveWhatThereIs(t *testing.T) {
+func TestTablesReflectCurrentState(t *testing.T) {
 	for _, shards := range basetest.LogCounts() {
 		rng := basetest.Seeded(t)
 		db := &warehouse{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
@@ -172,7 +172,7 @@ func TestTablesHaveWhatThereIs(t *testing.T) {
 				}
 			}()
 			await.Until(t, what, func() bool {
-				w.Advance(sinkPauseMost)
+				w.Advance(sinkBackoffMax)
 				says = db.differs(w)
 				return says == ""
 			})
@@ -184,8 +184,8 @@ func TestTablesHaveWhatThereIs(t *testing.T) {
 		for i := range 20 {
 			card := fmt.Sprint("CARD", i)
 			w.Create(card, `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
-			who := fmt.Sprintf(`,"customer":{"source_id":"c%d","name":"N %d"},"order":{"source_id":"o%d","items":[{"product_id":"a","quantity":3,"price":1000}]}`, i%5, i%5, i)
-			reds = append(reds, w.Redeem([]string{"TEN", "OFF", card}[rng.IntN(3)], who).ID)
+			customer := fmt.Sprintf(`,"customer":{"source_id":"c%d","name":"N %d"},"order":{"source_id":"o%d","items":[{"product_id":"a","quantity":3,"price":1000}]}`, i%5, i%5, i)
+			reds = append(reds, w.Redeem([]string{"TEN", "OFF", card}[rng.IntN(3)], customer).ID)
 			if i == 10 {
 				same("half of it")
 				w.reopen(nil)

@@ -19,11 +19,11 @@ type touched struct {
 	erased      map[coupon.ID]bool
 	orders      map[coupon.ID]bool // by record ID
 	redemptions map[coupon.ID]*shard.Record
-	moved       []moved
+	moved       []ledgerRecord
 }
 
-// moved is a record that changed a card's balance.
-type moved struct {
+// ledgerRecord is a record that changed a card's balance.
+type ledgerRecord struct {
 	g   *core.ShardGroup
 	rec *shard.Record
 	// issued identifies the card within an import record.
@@ -34,9 +34,9 @@ func (t *touched) rows() int {
 	return len(t.campaigns) + len(t.codes) + len(t.customers) + len(t.merged) + len(t.orders) + len(t.redemptions) + len(t.moved)
 }
 
-// touchedBehind scans the journals after a cursor and returns the affected objects and the next
+// touchedAfter scans the journals after a cursor and returns the affected objects and the next
 // cursor.
-func (e *Events) touchedBehind(project uint32, from offers.EventCursor) (*touched, offers.EventCursor, error) {
+func (e *Events) touchedAfter(project uint32, from offers.EventCursor) (*touched, offers.EventCursor, error) {
 	t := &touched{campaigns: map[uint32]bool{}, codes: map[shard.CodePlace]bool{}, customers: map[coupon.ID]bool{}, merged: map[coupon.ID]coupon.ID{},
 		erased: map[coupon.ID]bool{}, orders: map[coupon.ID]bool{}, redemptions: map[coupon.ID]*shard.Record{}}
 	at := append(offers.EventCursor(nil), from...)
@@ -47,7 +47,7 @@ func (e *Events) touchedBehind(project uint32, from offers.EventCursor) (*touche
 			t.catalog(v, r)
 		}
 	}
-	for looked := 0; t.rows() < tableRows && looked < eventLooksMax; {
+	for scanned := 0; t.rows() < tableRows && scanned < eventScanMax; {
 		read := 0
 		for i, g := range e.core.Shards {
 			rec := new(shard.Record)
@@ -66,7 +66,7 @@ func (e *Events) touchedBehind(project uint32, from offers.EventCursor) (*touche
 				}
 			}
 		}
-		if looked += read; read == 0 {
+		if scanned += read; read == 0 {
 			break
 		}
 	}
@@ -128,19 +128,19 @@ func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error 
 	}
 	t.codes[place] = true
 	if rec.Flags&shard.RecordIsGift != 0 || rec.Kind == shard.KindBalance || rec.Kind == shard.KindExpire {
-		t.moved = append(t.moved, moved{g: g, rec: rec})
+		t.moved = append(t.moved, ledgerRecord{g: g, rec: rec})
 	}
 	return nil
 }
 
 func (t *touched) customer(rec *shard.Record) {
-	who := rec.Customer
+	customer := rec.Customer
 	if rec.Flags&shard.RecordCreated != 0 {
-		who = rec.ID
+		customer = rec.ID
 	}
-	t.customers[who] = true
+	t.customers[customer] = true
 	for _, id := range shard.MergedInto(nil, rec) {
-		t.merged[id] = who
+		t.merged[id] = customer
 	}
 }
 
@@ -149,7 +149,7 @@ func (t *touched) imported(g *core.ShardGroup, rec *shard.Record) {
 		if slot, ordinal, ok := g.State.Place(rec.Ordinal + i); ok {
 			place := shard.CodePlace{Slot: slot, Ordinal: ordinal}
 			t.codes[place] = true
-			t.moved = append(t.moved, moved{g: g, rec: rec, issued: &place})
+			t.moved = append(t.moved, ledgerRecord{g: g, rec: rec, issued: &place})
 		}
 	}
 }

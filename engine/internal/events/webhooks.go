@@ -27,13 +27,13 @@ type webhookBody struct {
 	Redacted bool `json:"redacted,omitempty"`
 	// Former holds previous secrets that still sign, newest first.
 	Former []formerSecret `json:"former,omitempty"`
-	// From is the starting cursor. webhookBody.Why is set if the server disabled the webhook.
-	From string `json:"from"`
-	Why  string `json:"why,omitempty"`
+	// From is the starting cursor. webhookBody.DisabledReason is set if the server disabled the webhook.
+	From           string `json:"from"`
+	DisabledReason string `json:"why,omitempty"`
 }
 
 func (b *webhookBody) wants(event *wire.Event) bool {
-	return isFor(b.Events, b.Past, event)
+	return matchesTypes(b.Events, b.Past, event)
 }
 
 // webhooksMax is per project. Each webhook reads all events.
@@ -129,7 +129,7 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 		return core.Field(c, wire.KeyInvalidPayload, "target_url", err.Error())
 	}
 	if req.Events != nil {
-		body.Events = sortedOnce(req.Events)
+		body.Events = sortedUnique(req.Events)
 	}
 	if err := checkTypes(c, body.Events); err != nil {
 		return err
@@ -141,13 +141,13 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 	}
 	body.Past = req.Past.Or(body.Past)
 	on := body.Active
-	if active, said := req.Active.Get(); said {
+	if active, set := req.Active.Get(); set {
 		body.Active = active
 	}
 	if body.From != "" && (on || !body.Active) {
 		return nil
 	}
-	body.Why = ""
+	body.DisabledReason = ""
 	from, err := e.offers.EventsNow(ctx, *c)
 	body.From = from
 	return err
@@ -170,7 +170,7 @@ func (e *Events) renderWebhook(d *catalog.Document, secret string) *wire.Webhook
 	if !ok {
 		return out
 	}
-	out.TargetURL, out.Events, out.Active, out.Past, out.Error = body.URL, body.Events, body.Active, body.Past, body.Why
+	out.TargetURL, out.Events, out.Active, out.Past, out.Error = body.URL, body.Events, body.Active, body.Past, body.DisabledReason
 	out.Redacted = body.Redacted
 	for _, old := range body.formerAt(e.core.Clock.UnixMilli()) {
 		out.OldSecretUntil = max(out.OldSecretUntil, wire.Time(old.Until))
@@ -179,7 +179,7 @@ func (e *Events) renderWebhook(d *catalog.Document, secret string) *wire.Webhook
 		return out
 	}
 	state := e.webhookState(d, body)
-	count, since, next := state.refused()
+	count, since, next := state.retrySummary()
 	if state.Read == "" { // written by v1.1.0
 		since, next = state.Failing, state.Next
 	}
@@ -205,7 +205,7 @@ func (e *Events) WebhookDeliveries(ctx context.Context, c core.Call, id string) 
 	return out, nil
 }
 
-func (s *webhookSent) render() wire.WebhookDelivery {
+func (s *webhookAttempt) render() wire.WebhookDelivery {
 	return wire.WebhookDelivery{ID: s.ID, Type: s.Type, SentAt: wire.Time(s.At), Status: int64(s.Status), Millis: s.Millis, Error: s.Error, Object: "webhook_delivery"}
 }
 
@@ -223,13 +223,13 @@ func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event st
 		return nil, core.Fail(&c, wire.KeyNotSupported, "Webhooks are disabled on this server")
 	}
 	last := e.webhookState(d, body).Last
-	at := slices.IndexFunc(last, func(s webhookSent) bool { return s.ID == event })
+	at := slices.IndexFunc(last, func(s webhookAttempt) bool { return s.ID == event })
 	if at < 0 {
 		return nil, core.Missing(&c, "delivery", event)
 	}
-	again := e.testAgain(&last[at], d.Project)
+	again := e.rebuildTestEvent(&last[at], d.Project)
 	if again == nil {
-		page, err := e.Events(ctx, core.OwnCall(d.Project), last[at].Before, 1)
+		page, err := e.Events(ctx, core.SystemCall(d.Project), last[at].Before, 1)
 		if err != nil {
 			return nil, err
 		}
@@ -239,7 +239,7 @@ func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event st
 		again = &page.Data[0]
 	}
 	sent, _ := e.sendEvent(ctx, body, again, last[at].Before) // sent has the error, too
-	e.noteDelivery(ctx, d, body, sent)
+	e.recordDelivery(ctx, d, body, sent)
 	out := sent.render()
 	return &out, nil
 }

@@ -31,25 +31,25 @@ func (e *Events) changeSecrets(c *core.Call, body *webhookBody, req *wire.Webhoo
 	now := e.core.Clock.UnixMilli()
 	if req.NewSecret {
 		secret = webhooks.NewSecret()
-		body.renew(secret, now)
+		body.rotateSecret(secret, now)
 	}
-	if hours, said := req.OldSecretHours.Get(); said {
+	if hours, set := req.OldSecretHours.Get(); set {
 		if hours < 0 || hours > int64(webhookOverlapMax/time.Hour) {
 			return "", core.Field(c, wire.KeyInvalidPayload, "old_secret_hours", fmt.Sprintf("must be from 0 to %d", webhookOverlapMax/time.Hour))
 		}
-		body.endFormer(now, now+hours*time.Hour.Milliseconds())
+		body.setFormerExpiry(now, now+hours*time.Hour.Milliseconds())
 	}
 	return secret, nil
 }
 
-// renew replaces the secret, keeping the old one for webhookOverlap.
-func (b *webhookBody) renew(secret string, now int64) {
+// rotateSecret replaces the secret, keeping the old one for webhookOverlap.
+func (b *webhookBody) rotateSecret(secret string, now int64) {
 	former := append([]formerSecret{{b.Secret, now + webhookOverlap.Milliseconds()}}, b.formerAt(now)...)
 	b.Secret, b.Former = secret, former[:min(len(former), formerSecretsMax)]
 }
 
-// endFormer sets the expiry of the old secrets that have not yet expired.
-func (b *webhookBody) endFormer(now, until int64) {
+// setFormerExpiry sets the expiry of the old secrets that have not yet expired.
+func (b *webhookBody) setFormerExpiry(now, until int64) {
 	b.Former = b.formerAt(now)
 	for i := range b.Former {
 		b.Former[i].Until = until
@@ -67,7 +67,7 @@ func (b *webhookBody) formerAt(now int64) (all []formerSecret) {
 	return all
 }
 
-func (b *webhookBody) formerTexts(now int64) (secrets []string) {
+func (b *webhookBody) formerSecrets(now int64) (secrets []string) {
 	for _, old := range b.formerAt(now) {
 		secrets = append(secrets, old.Secret)
 	}

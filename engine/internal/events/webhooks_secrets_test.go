@@ -17,18 +17,18 @@ func TestOldSecretsSignForADay(t *testing.T) {
 	b := &webhookBody{Secret: "one"}
 	f := func(now int64, want ...string) {
 		t.Helper()
-		if got := b.formerTexts(now); !slices.Equal(got, want) {
+		if got := b.formerSecrets(now); !slices.Equal(got, want) {
 			t.Errorf("%q sign, want %q", got, want)
 		}
 	}
 	f(basetest.Epoch)
-	b.renew("two", basetest.Epoch)
-	b.renew("three", basetest.Epoch+1)
+	b.rotateSecret("two", basetest.Epoch)
+	b.rotateSecret("three", basetest.Epoch+1)
 	f(basetest.Epoch+day-1, "two", "one")
 	f(basetest.Epoch+day, "two")
 	f(basetest.Epoch + day + 1)
 	for i := range 10 {
-		b.renew(fmt.Sprint(i), basetest.Epoch)
+		b.rotateSecret(fmt.Sprint(i), basetest.Epoch)
 	}
 	if len(b.Former) != formerSecretsMax {
 		t.Errorf("%d are kept", len(b.Former))
@@ -89,9 +89,9 @@ func TestHowLongAnOldSecretSigns(t *testing.T) {
 	fourth := change(&wire.WebhookPut{NewSecret: true, OldSecretHours: wire.Some[int64](0)}, 0)
 	signs(fourth)
 
-	most := int64(webhookOverlapMax / time.Hour)
-	change(&wire.WebhookPut{NewSecret: true, OldSecretHours: wire.Some(most)}, webhookOverlapMax)
-	for _, hours := range []int64{-1, most + 1} {
+	limit := int64(webhookOverlapMax / time.Hour)
+	change(&wire.WebhookPut{NewSecret: true, OldSecretHours: wire.Some(limit)}, webhookOverlapMax)
+	for _, hours := range []int64{-1, limit + 1} {
 		_, err := w.events.UpdateWebhook(t.Context(), w.Call, hook.ID, &wire.WebhookPut{OldSecretHours: wire.Some(hours)})
 		w.Wants(err, wire.KeyInvalidPayload)
 	}

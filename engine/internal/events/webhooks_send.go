@@ -25,9 +25,9 @@ type WebhookSender interface {
 }
 
 const (
-	webhooksEvery = 200 * time.Millisecond
-	// webhookLast is the number of deliveries retained.
-	webhookLast = 25
+	pollInterval = 200 * time.Millisecond
+	// webhookHistoryMax is the number of deliveries retained.
+	webhookHistoryMax = 25
 )
 
 type webhookQueue struct {
@@ -49,18 +49,18 @@ func (e *Events) runWebhooks(ctx context.Context) {
 }
 
 // sendEvent makes one delivery attempt.
-func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.Event, before string) (webhookSent, error) {
-	sent := webhookSent{ID: event.ID, Type: event.Type, Before: before, At: e.core.Clock.UnixMilli()}
+func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.Event, before string) (webhookAttempt, error) {
+	sent := webhookAttempt{ID: event.ID, Type: event.Type, Before: before, At: e.core.Clock.UnixMilli()}
 	if body.Redacted {
 		event = redacted(event)
 	}
 	text, err := webhooks.Body(event)
 	if err == nil {
-		going, cancel := context.WithTimeout(context.WithoutCancel(ctx), webhooks.SendMax)
+		sendCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), webhooks.SendMax)
 		defer cancel()
 		defer context.AfterFunc(ctx, func() { time.AfterFunc(core.SendGrace, cancel) })()
 		began := time.Now()
-		sent.Status, err = e.webhookQueue.sender.Send(going, &webhooks.Message{URL: body.URL, Secret: body.Secret, Former: body.formerTexts(sent.At), ID: event.ID, Body: text, At: time.UnixMilli(sent.At)})
+		sent.Status, err = e.webhookQueue.sender.Send(sendCtx, &webhooks.Message{URL: body.URL, Secret: body.Secret, Former: body.formerSecrets(sent.At), ID: event.ID, Body: text, At: time.UnixMilli(sent.At)})
 		sent.Millis = time.Since(began).Milliseconds()
 	}
 	outcome := "sent"
@@ -71,21 +71,21 @@ func (e *Events) sendEvent(ctx context.Context, body *webhookBody, event *wire.E
 	return sent, err
 }
 
-// endWebhook disables a failing webhook and notifies the admins.
-func (e *Events) endWebhook(ctx context.Context, d *catalog.Document, body *webhookBody, why string) {
+// disableWebhook disables a failing webhook and notifies the admins.
+func (e *Events) disableWebhook(ctx context.Context, d *catalog.Document, body *webhookBody, cause string) {
 	ended := *body
-	ended.Active, ended.Why = false, "Disabled because the endpoint no longer accepts events: "+why
+	ended.Active, ended.DisabledReason = false, "Disabled because the endpoint no longer accepts events: "+cause
 	text, err := json.Marshal(&ended)
 	if err == nil {
-		err = e.core.ChangeSent(ctx, &catalog.PutDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Basis: d.Version, Body: text})
+		err = e.core.CommitDelivery(ctx, &catalog.PutDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Basis: d.Version, Body: text})
 	}
 	if err != nil {
 		e.core.Log.Debug("failed to disable a webhook", "webhook", d.ID, "error", err)
 		return
 	}
-	e.core.Log.Warn("webhook disabled", "webhook", d.ID, "error", why)
+	e.core.Log.Warn("webhook disabled", "webhook", d.ID, "error", cause)
 	e.webhookQueue.total.WithLabelValues("ended").Inc()
-	e.Tells(ctx, mails.WebhookEnded, "/console/webhooks", map[string]string{"address": body.URL, "error": why})
+	e.NotifyAdmins(ctx, mails.WebhookEnded, "/console/webhooks", map[string]string{"address": body.URL, "error": cause})
 }
 
 func newWebhooksTotal(reg prometheus.Registerer) *prometheus.CounterVec {

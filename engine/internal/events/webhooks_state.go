@@ -16,7 +16,7 @@ import (
 
 type webhookState struct {
 	From string `json:"from"` // the webhook's From when this state was created
-	// Read is the read cursor. Open encodes the undelivered events before it; see appendWaiting.
+	// Read is the read cursor. Open encodes the undelivered events before it; see appendPending.
 	Read string `json:"read,omitempty"`
 	Open []byte `json:"open,omitempty"`
 	// Cursor precedes the first undelivered event. A v1.1.0 leader ignores Read and Open and
@@ -29,18 +29,18 @@ type webhookState struct {
 	// Next is the end of the overload backoff, and Tries the number of consecutive backoffs.
 	Tries int   `json:"tries,omitempty"`
 	Next  int64 `json:"next,omitempty"`
-	// Error is the last delivery error. webhookState.Told is when admins were last emailed.
-	Error string        `json:"error,omitempty"`
-	Told  int64         `json:"told,omitempty"`
-	Last  []webhookSent `json:"last,omitempty"`
+	// Error is the last delivery error. webhookState.NotifiedAt is when admins were last emailed.
+	Error      string           `json:"error,omitempty"`
+	NotifiedAt int64            `json:"told,omitempty"`
+	Last       []webhookAttempt `json:"last,omitempty"`
 
 	version uint64 // of the document that it was read from
 	ordinal uint32
 }
 
-// webhookSent records a delivery attempt. Before is the cursor for rereading the event, or "" for a
+// webhookAttempt records a delivery attempt. Before is the cursor for rereading the event, or "" for a
 // test event.
-type webhookSent struct {
+type webhookAttempt struct {
 	ID     string `json:"id"`
 	Type   string `json:"type"`
 	Before string `json:"before"`
@@ -50,14 +50,14 @@ type webhookSent struct {
 	Error  string `json:"error,omitempty"`
 }
 
-// note adds a delivery, evicting the oldest.
-func (s *webhookState) note(sent webhookSent) {
+// addDelivery adds a delivery, evicting the oldest.
+func (s *webhookState) addDelivery(sent webhookAttempt) {
 	s.Last = append(s.Last, sent)
-	s.Last = slices.Clone(s.Last[max(0, len(s.Last)-webhookLast):])
+	s.Last = slices.Clone(s.Last[max(0, len(s.Last)-webhookHistoryMax):])
 }
 
-// text marshals the state, dropping old deliveries until it fits in a document.
-func (s *webhookState) text() (json.RawMessage, error) {
+// encode marshals the state, dropping old deliveries until it fits in a document.
+func (s *webhookState) encode() (json.RawMessage, error) {
 	for {
 		text, err := json.Marshal(s)
 		if err != nil || len(text) <= catalog.RawBytesMax || len(s.Last) == 0 {
@@ -67,8 +67,8 @@ func (s *webhookState) text() (json.RawMessage, error) {
 	}
 }
 
-// webhookWaiting is an event that was read but not yet delivered.
-type webhookWaiting struct {
+// pendingEvent is an event that was read but not yet delivered.
+type pendingEvent struct {
 	journal int // as in an EventCursor
 	seq     uint64
 	// since is the time of the first failure, or 0; next is the time of the next attempt.
@@ -77,13 +77,13 @@ type webhookWaiting struct {
 	passed      bool // others were delivered between its attempts
 
 	// Not persisted. event is nil if it must be reread.
-	event  *wire.Event
-	before string
-	going  bool
+	event    *wire.Event
+	before   string
+	inFlight bool
 }
 
-// appendWaiting encodes w in about 16 bytes.
-func appendWaiting(dst []byte, w *webhookWaiting) []byte {
+// appendPending encodes w in about 16 bytes.
+func appendPending(dst []byte, w *pendingEvent) []byte {
 	tries := uint64(w.tries) << 1
 	if w.passed {
 		tries |= 1
@@ -94,8 +94,8 @@ func appendWaiting(dst []byte, w *webhookWaiting) []byte {
 	return dst
 }
 
-// waiting decodes the output of appendWaiting.
-func (s *webhookState) waiting() (all []*webhookWaiting) {
+// pending decodes the output of appendPending.
+func (s *webhookState) pending() (all []*pendingEvent) {
 	for b := s.Open; len(b) > 0; {
 		var v [5]uint64
 		for i := range v {
@@ -105,7 +105,7 @@ func (s *webhookState) waiting() (all []*webhookWaiting) {
 			}
 			b = b[n:]
 		}
-		w := &webhookWaiting{journal: int(v[0]), seq: v[1], since: int64(v[2]), tries: int(v[3] >> 1), passed: v[3]&1 != 0}
+		w := &pendingEvent{journal: int(v[0]), seq: v[1], since: int64(v[2]), tries: int(v[3] >> 1), passed: v[3]&1 != 0}
 		if w.since != 0 {
 			w.next = w.since + int64(v[4])
 		}
@@ -114,9 +114,9 @@ func (s *webhookState) waiting() (all []*webhookWaiting) {
 	return all
 }
 
-// refused returns the number of events being retried, the earliest failure and the next attempt.
-func (s *webhookState) refused() (count, since, next int64) {
-	for _, w := range s.waiting() {
+// retrySummary returns the number of events being retried, the earliest failure and the next attempt.
+func (s *webhookState) retrySummary() (count, since, next int64) {
+	for _, w := range s.pending() {
 		if w.since == 0 {
 			continue
 		}
@@ -145,8 +145,8 @@ func (e *Events) webhookState(d *catalog.Document, body *webhookBody) *webhookSt
 	return state
 }
 
-// keepWebhookState stores the state, merging concurrent manual redeliveries.
-func (e *Events) keepWebhookState(ctx context.Context, d *catalog.Document, body *webhookBody, state *webhookState) {
+// saveWebhookState stores the state, merging concurrent manual redeliveries.
+func (e *Events) saveWebhookState(ctx context.Context, d *catalog.Document, body *webhookBody, state *webhookState) {
 	for range core.EditAttemptsMax {
 		err := e.putWebhookState(ctx, d, state)
 		if err == nil {
@@ -159,18 +159,18 @@ func (e *Events) keepWebhookState(ctx context.Context, d *catalog.Document, body
 		}
 		for _, sent := range now.Last {
 			if !slices.Contains(state.Last, sent) {
-				state.note(sent)
+				state.addDelivery(sent)
 			}
 		}
 		state.ordinal, state.version = now.ordinal, now.version
 	}
 }
 
-// noteDelivery records a manual delivery without moving the cursor.
-func (e *Events) noteDelivery(ctx context.Context, d *catalog.Document, body *webhookBody, sent webhookSent) {
+// recordDelivery records a manual delivery without moving the cursor.
+func (e *Events) recordDelivery(ctx context.Context, d *catalog.Document, body *webhookBody, sent webhookAttempt) {
 	for range core.EditAttemptsMax {
 		state := e.webhookState(d, body)
-		state.note(sent)
+		state.addDelivery(sent)
 		if err := e.putWebhookState(ctx, d, state); err == nil {
 			return
 		}
@@ -179,7 +179,7 @@ func (e *Events) noteDelivery(ctx context.Context, d *catalog.Document, body *we
 }
 
 func (e *Events) putWebhookState(ctx context.Context, d *catalog.Document, state *webhookState) error {
-	text, err := state.text()
+	text, err := state.encode()
 	if err != nil {
 		return err
 	}

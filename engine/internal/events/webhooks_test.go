@@ -99,7 +99,7 @@ func newWorld(t *testing.T, shards int, to WebhookSender) *world {
 func (w *world) begin(to WebhookSender) {
 	w.events = New(w.Core, w.Node, w.Offers, to)
 	w.events.Queues = w.queues
-	w.events.Tells = func(_ context.Context, template, _ string, _ map[string]string) {
+	w.events.NotifyAdmins = func(_ context.Context, template, _ string, _ map[string]string) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.told = append(w.told, template)
@@ -117,12 +117,12 @@ func (w *world) reopen(to WebhookSender) {
 
 // Without it events that go out beside each other tear the list of those that have arrived; only the race
 // detector sees it.
-func TestEventsGoOutBesideEachOther(t *testing.T) {
+func TestEventsAreSentConcurrently(t *testing.T) {
 	shop := &receiver{deaf: true}
 	w := newWorld(t, 1, shop)
 	hook, err := w.events.CreateWebhook(t.Context(), w.Call, &wire.WebhookPut{TargetURL: "https://shop.example", Events: []string{wire.EventVoucherCreated}})
 	w.OK(err)
-	const many = 4 * webhookAtOnce
+	const many = 4 * webhookConcurrency
 	for i := range many {
 		w.Create(fmt.Sprint("MANY-", i), `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100}}`)
 	}
@@ -190,7 +190,7 @@ func TestWebhooks(t *testing.T) {
 }
 
 // Without it a receiver that thanks customers for their orders thanks them for those of two years ago.
-func TestEventsOfThePastGoToWhoAsks(t *testing.T) {
+func TestHistoricalEventsAreOptIn(t *testing.T) {
 	f := func(past wire.Opt[bool], want ...string) {
 		t.Helper()
 		shop := &receiver{}
@@ -218,7 +218,7 @@ func TestEventsOfThePastGoToWhoAsks(t *testing.T) {
 }
 
 // Without it a receiver that is gone is asked for ever, and nobody knows that events are lost.
-func TestAWebhookEnds(t *testing.T) {
+func TestWebhookIsDisabled(t *testing.T) {
 	shop := &receiver{deaf: true}
 	w := newWorld(t, 1, shop)
 	hook, err := w.events.CreateWebhook(t.Context(), w.Call, &wire.WebhookPut{TargetURL: "https://shop.example", Events: []string{"*"}})
@@ -231,7 +231,7 @@ func TestAWebhookEnds(t *testing.T) {
 		return now
 	}
 	await.Until(t, "the webhook", func() bool { return state().FailingSince != 0 })
-	w.Advance(webhookLost)
+	w.Advance(webhookRetryPeriod)
 	await.Until(t, "the webhook", func() bool { return !state().Active })
 	if now := state(); !strings.Contains(now.Error, "returned 500") {
 		t.Errorf("%+v does not say why", now)

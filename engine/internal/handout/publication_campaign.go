@@ -12,44 +12,44 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// lasts checks that the campaign is active and computes the codes' lifetime in its time zone.
-func (n *Publishing) lasts() error {
-	c := n.campaign
+// setLifetime checks that the campaign is active and computes the codes' lifetime in its time zone.
+func (pub *Request) setLifetime() error {
+	c := pub.campaign
 	if c == nil {
 		return nil
 	}
-	now := n.Group.State.Now()
+	now := pub.Group.State.Now()
 	switch {
 	case !c.Active:
-		return core.Refused(n.C, coupon.VoucherDisabled, "The campaign is disabled")
+		return core.Declined(pub.C, coupon.VoucherDisabled, "The campaign is disabled")
 	case c.End != 0 && now >= c.End:
-		return core.Refused(n.C, coupon.VoucherExpired, "The campaign ended at "+coupon.FormatInstant(c.End))
+		return core.Declined(pub.C, coupon.VoucherExpired, "The campaign ended at "+coupon.FormatInstant(c.End))
 	case c.PublishedFor == "":
 		return nil
 	}
 	span, err := promo.ReadSpan("activity_duration_after_publishing", c.PublishedFor)
 	if err != nil {
-		return core.AsWire(n.C, err)
+		return core.AsWire(pub.C, err)
 	}
-	at := max(now, n.E.core.Clock.UnixMilli())
-	n.body.Lasts = span.After(time.UnixMilli(at).In(n.E.offers.ZoneOf(n.P, c)), 1).UnixMilli() - at
+	at := max(now, pub.Service.core.Clock.UnixMilli())
+	pub.body.Lasts = span.After(time.UnixMilli(at).In(pub.Service.offers.ZoneOf(pub.Project, c)), 1).UnixMilli() - at
 	return nil
 }
 
 // openPool selects the pool of free codes not reserved for exports.
-func (n *Publishing) openPool(kept shard.Spans) {
-	n.kept, n.pool = kept, n.E.offers.CodePools.Of(n.Group, n.campaign.Ordinal, n.body.Shared, kept)
+func (pub *Request) openPool(reserved shard.Spans) {
+	pub.reserved, pub.pool = reserved, pub.Service.offers.CodePools.Of(pub.Group, pub.campaign.Ordinal, pub.body.Shared, reserved)
 }
 
-// leaveKept rechecks export reservations in v, the view whose index the shard fences. again means
+// checkReserved rechecks export reservations in v, the view whose index the shard fences. again means
 // that new candidates are needed.
-func (n *Publishing) leaveKept(v catalog.View) (again bool, err error) {
-	switch kept := n.E.offers.KeptSpans(v, n.campaign); {
-	case n.pool == nil && kept.Has(n.issued):
-		return false, core.Fail(n.C, wire.KeyNoVoucherSuitableForPublishing, "The code is reserved for an export")
-	case n.pool != nil && !slices.Equal(kept, n.kept):
-		n.letGo()
-		n.openPool(kept)
+func (pub *Request) checkReserved(v catalog.View) (again bool, err error) {
+	switch reserved := pub.Service.offers.ReservedSpans(v, pub.campaign); {
+	case pub.pool == nil && reserved.Has(pub.issued):
+		return false, core.Fail(pub.C, wire.KeyNoVoucherSuitableForPublishing, "The code is reserved for an export")
+	case pub.pool != nil && !slices.Equal(reserved, pub.reserved):
+		pub.releaseCandidates()
+		pub.openPool(reserved)
 		return true, nil
 	}
 	return false, nil

@@ -17,34 +17,34 @@ import (
 
 // debit removes up to amount from a card through q, and returns the shortfall that can be recorded
 // as debt. Until a cluster upgrade is finalized, the shortfall is only logged.
-func (e *Loyalty) debit(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, q *shard.Balance) (shortfall int64, err error) {
-	free, err := e.freeOn(ctx, c, card, amount)
+func (ly *Loyalty) debit(ctx context.Context, c *core.Call, card *shard.CodeView, amount int64, q *shard.Balance) (shortfall int64, err error) {
+	free, err := ly.freeUpPoints(ctx, c, card, amount)
 	q.Amount = -min(amount, free)
 	if err != nil || free >= amount {
 		return 0, err
 	}
-	recorded, err := e.offers.RecordsDebt(ctx, c)
+	recorded, err := ly.offers.RecordsDebt(ctx, c)
 	if err != nil || recorded {
 		return amount - free, err
 	}
-	e.core.Log.Warn("debt is not recorded before scrip cluster finalize", "voucher", e.offers.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
+	ly.core.Log.Warn("debt is not recorded before scrip cluster finalize", "voucher", ly.offers.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
 	return 0, nil
 }
 
 // expiredUnspent returns how much of a shortfall is explained by points that expired rather than
 // being spent. Orders whose points expired at the same time share this allowance.
-func (e *Loyalty) expiredUnspent(ctx context.Context, by *earnedBy, shortfall int64) (int64, error) {
-	state := e.core.ShardOf(by.card.Slot).State
-	if shortfall <= 0 || by.until == 0 || by.until > max(state.Now(), e.core.Clock.UnixMilli()) {
+func (ly *Loyalty) expiredUnspent(ctx context.Context, by *ruleEarnings, shortfall int64) (int64, error) {
+	state := ly.core.ShardOf(by.card.Slot).State
+	if shortfall <= 0 || by.until == 0 || by.until > max(state.Now(), ly.core.Clock.UnixMilli()) {
 		return 0, nil
 	}
 	seen := state.LastSeq()
-	card := e.codeAt(by.card.Project, by.card.Slot, by.card.Ordinal)
-	if err := e.offers.AwaitViews(ctx); err != nil {
+	card := ly.codeAt(by.card.Project, by.card.Slot, by.card.Ordinal)
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return 0, err
 	}
 	expired := card.Ended // these have no ledger entry yet
-	err := e.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: by.until}, func(rec *shard.Record) bool {
+	err := ly.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: by.until}, func(rec *shard.Record) bool {
 		if entry, ok := rec.Earned(); ok && entry.ExpiredAt == by.until {
 			expired -= entry.Expired
 		}
@@ -61,13 +61,13 @@ func (e *Loyalty) expiredUnspent(ctx context.Context, by *earnedBy, shortfall in
 }
 
 // settleDebts applies what a journal record means for debts on other codes. An error is temporary.
-func (e *Loyalty) settleDebts(ctx context.Context, rec *shard.Record) error {
-	err := e.settleRefundedReward(ctx, rec)
+func (ly *Loyalty) settleDebts(ctx context.Context, rec *shard.Record) error {
+	err := ly.settleRefundedReward(ctx, rec)
 	if err == nil {
-		err = e.collectDebts(ctx, rec)
+		err = ly.collectDebts(ctx, rec)
 	}
-	if offers.IsForGood(err) {
-		e.core.Log.Warn("cannot settle a debt", "record", rec.Seq, "error", err)
+	if offers.IsPermanentError(err) {
+		ly.core.Log.Warn("cannot settle a debt", "record", rec.Seq, "error", err)
 		return nil
 	}
 	return err
@@ -75,25 +75,25 @@ func (e *Loyalty) settleDebts(ctx context.Context, rec *shard.Record) error {
 
 // collectDebts repays the debts of a merged customer's loyalty cards from their other cards in the
 // same program, after a record that merged the customer or credited one of the cards.
-func (e *Loyalty) collectDebts(ctx context.Context, rec *shard.Record) error {
+func (ly *Loyalty) collectDebts(ctx context.Context, rec *shard.Record) error {
 	var holder coupon.ID
 	switch {
 	case rec.Kind == shard.KindCustomer && shard.HasField(rec.Details, shard.TagMerged):
 		holder = shard.MergedInto(nil, rec)[0]
 	case (rec.Kind == shard.KindBalance || rec.Kind == shard.KindRollback) && rec.Currency == coupon.Points.Numeric() && rec.Gift > 0:
-		holder = e.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
+		holder = ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal).Holder
 	}
-	if len(e.identities(holder)) < 2 {
+	if len(ly.identities(holder)) < 2 {
 		return nil
 	}
-	cards, err := e.codesOf(rec.Project, rec.Campaign, holder)
+	cards, err := ly.codesOf(rec.Project, rec.Campaign, holder)
 	if err != nil {
 		return err
 	}
-	c := core.OwnCall(rec.Project)
+	c := core.SystemCall(rec.Project)
 	for _, card := range cards {
 		if card.Debt > 0 && card.InPoints() {
-			if err := e.offers.GatherPoints(ctx, &c, card, 0); err != nil {
+			if err := ly.offers.GatherPoints(ctx, &c, card, 0); err != nil {
 				return err
 			}
 		}
@@ -102,22 +102,22 @@ func (e *Loyalty) collectDebts(ctx context.Context, rec *shard.Record) error {
 }
 
 // identities returns the IDs of a customer and of all customers merged with them.
-func (e *Loyalty) identities(customer coupon.ID) []coupon.ID {
+func (ly *Loyalty) identities(customer coupon.ID) []coupon.ID {
 	if customer == (coupon.ID{}) || customer.Slot >= coupon.Slots {
 		return nil
 	}
-	return e.core.ShardOf(customer.Slot).State.Persons(e.offers.LeadingID(customer))
+	return ly.core.ShardOf(customer.Slot).State.Persons(ly.offers.CanonicalCustomerID(customer))
 }
 
 // codesOf returns a customer's most recent codes in a campaign, or in all campaigns for zero.
-func (e *Loyalty) codesOf(project, campaign uint32, holder coupon.ID) (codes []*shard.CodeView, err error) {
-	for _, id := range e.identities(holder) {
-		page, err := e.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: campaign, Holder: id, Descending: true, Limit: offers.LedgerLookMax})
+func (ly *Loyalty) codesOf(project, campaign uint32, holder coupon.ID) (codes []*shard.CodeView, err error) {
+	for _, id := range ly.identities(holder) {
+		page, err := ly.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: campaign, Holder: id, Descending: true, Limit: offers.LedgerScanMax})
 		if err != nil {
 			return nil, err
 		}
 		for _, ref := range page.Codes {
-			if code := e.codeAt(project, ref.Slot, ref.Ordinal); code.Found && !code.Deleted {
+			if code := ly.codeAt(project, ref.Slot, ref.Ordinal); code.Found && !code.Deleted {
 				codes = append(codes, code)
 			}
 		}
@@ -126,16 +126,16 @@ func (e *Loyalty) codesOf(project, campaign uint32, holder coupon.ID) (codes []*
 }
 
 // codeAt returns the current state of a code.
-func (e *Loyalty) codeAt(project uint32, slot uint16, ordinal uint32) *shard.CodeView {
+func (ly *Loyalty) codeAt(project uint32, slot uint16, ordinal uint32) *shard.CodeView {
 	l := new(shard.Look)
-	e.core.ShardOf(slot).State.Look(&shard.Query{Project: project, ByPlace: true, Slot: slot, Ordinal: ordinal, Clock: e.core.Clock.UnixMilli()}, l)
+	ly.core.ShardOf(slot).State.Look(&shard.Query{Project: project, ByPlace: true, Slot: slot, Ordinal: ordinal, Clock: ly.core.Clock.UnixMilli()}, l)
 	return &l.View
 }
 
 // record reads a journal record that must exist.
-func (e *Loyalty) record(id coupon.ID) (*shard.Record, error) {
+func (ly *Loyalty) record(id coupon.ID) (*shard.Record, error) {
 	rec := new(shard.Record)
-	if ok, err := offers.Event(e.core.ShardOf(id.Slot), id, rec); !ok {
+	if ok, err := offers.Event(ly.core.ShardOf(id.Slot), id, rec); !ok {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
 	return rec, nil

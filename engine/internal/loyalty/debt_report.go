@@ -28,56 +28,56 @@ func claimOn(card *shard.CodeView, amount int64) claim {
 	return claim{card: shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}, amount: amount}
 }
 
-// Debts satisfies offers.Above.
-func (e *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error) {
+// Debts satisfies offers.Hooks.
+func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error) {
 	var rec shard.Record
 	if ok, err := offers.Record(g, seq, &rec); !ok {
 		return nil, err
 	}
-	if _, earns := e.core.Catalog.View().DocumentByRef(rec.Project, catalog.DocumentEarnings, earningsKey); !earns {
+	if _, earns := ly.core.Catalog.View().DocumentByRef(rec.Project, catalog.DocumentEarnings, earningsKey); !earns {
 		return nil, nil
 	}
-	c := core.OwnCall(rec.Project)
+	c := core.SystemCall(rec.Project)
 	// A worker's write between reading a claim and its card would count twice, so a result is
 	// accepted only if its cards have not changed since the previous attempt.
 	var before []uint32
 	for range offers.AttemptsMax {
-		claims, err := e.claimsAfter(ctx, &c, g, &rec)
+		claims, err := ly.claimsAfter(ctx, &c, g, &rec)
 		if err != nil {
 			return nil, err
 		}
-		debts, versions, err := e.debtsOf(ctx, &c, claims)
+		debts, versions, err := ly.debtsOf(ctx, &c, claims)
 		if err != nil || len(debts) == 0 {
 			return nil, err
 		}
 		if slices.Equal(versions, before) {
-			if recorded, err := e.offers.RecordsDebt(ctx, &c); !recorded {
+			if recorded, err := ly.offers.RecordsDebt(ctx, &c); !recorded {
 				return nil, err
 			}
 			return debts, nil
 		}
 		before = versions
 	}
-	return nil, errEarnedMeanwhile
+	return nil, errEarningsConflict
 }
 
 // debtsOf returns the debts that remain after the claims, and the versions of the cards it read.
-func (e *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (debts []wire.Debt, versions []uint32, err error) {
+func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (debts []wire.Debt, versions []uint32, err error) {
 	owed := map[shard.CodePlace]int64{}
 	var places []shard.CodePlace
-	for _, one := range claims {
-		if _, listed := owed[one.card]; !listed {
-			places = append(places, one.card)
+	for _, item := range claims {
+		if _, listed := owed[item.card]; !listed {
+			places = append(places, item.card)
 		}
-		owed[one.card] += one.amount - one.expired
+		owed[item.card] += item.amount - item.expired
 	}
 	for _, place := range places {
-		card := e.codeAt(c.Caller.Project, place.Slot, place.Ordinal)
-		free, err := e.offers.PointsTogether(ctx, c, card)
+		card := ly.codeAt(c.Caller.Project, place.Slot, place.Ordinal)
+		free, err := ly.offers.PooledPoints(ctx, c, card)
 		if err != nil {
 			return nil, nil, err
 		}
-		debt := wire.Debt{VoucherID: e.offers.VoucherID(card.Slot, card.Ordinal), Type: wire.VoucherDiscount,
+		debt := wire.Debt{VoucherID: ly.offers.VoucherID(card.Slot, card.Ordinal), Type: wire.VoucherDiscount,
 			Amount: card.Debt + owed[place] - free - card.ReservedBalance}
 		if card.InPoints() {
 			debt.Type = wire.VoucherLoyalty
@@ -93,32 +93,32 @@ func (e *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (de
 }
 
 // claimsAfter returns the claims of the order or redemption that a record changed.
-func (e *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (claims []claim, err error) {
-	if err := e.offers.AwaitViews(ctx); err != nil {
+func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (claims []claim, err error) {
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
-	o, err := e.readEarning(ctx, c, g, rec)
+	o, err := ly.readEarning(ctx, c, g, rec)
 	redeemed := new(offers.ShopOrder)
 	switch {
 	case err != nil, o != nil && o.IsPast():
 		return nil, err
 	case o != nil:
 		redeemed = o.ShopOrder
-		if claims, err = e.claimsOnEarnings(ctx, c, o, rec); err != nil {
+		if claims, err = ly.claimsOnEarnings(ctx, c, o, rec); err != nil {
 			return nil, err
 		}
 	case rec.Kind == shard.KindRollback, rec.Kind == shard.KindOrderRollback:
-		red, err := e.record(rec.Ref)
+		red, err := ly.record(rec.Ref)
 		if err != nil {
 			return nil, err
 		}
-		redeemed.Redemptions = []offers.RedeemedOn{{G: g, Rec: *red}}
+		redeemed.Redemptions = []offers.RedeemedOn{{Group: g, Rec: *red}}
 	}
-	err = redeemed.EachCode(func(red *shard.Record, _ int64, stands bool) error {
-		if stands && (o == nil || o.stands()) {
+	err = redeemed.EachCode(func(red *shard.Record, _ int64, live bool) error {
+		if live && (o == nil || o.isActive()) {
 			return nil
 		}
-		more, err := e.claimsOnRewards(ctx, c, red, o != nil)
+		more, err := ly.claimsOnRewards(ctx, c, red, o != nil)
 		claims = append(claims, more...)
 		return err
 	})
@@ -126,71 +126,71 @@ func (e *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardGr
 }
 
 // claimsOnEarnings returns the claims on the points and credits that an order earned.
-func (e *Loyalty) claimsOnEarnings(ctx context.Context, c *core.Call, o *earningOrder, rec *shard.Record) (claims []claim, err error) {
-	turns, err := e.turnsOf(c, o, rec)
+func (ly *Loyalty) claimsOnEarnings(ctx context.Context, c *core.Call, o *earningOrder, rec *shard.Record) (claims []claim, err error) {
+	triggers, err := ly.triggersOf(c, o, rec)
 	if err != nil {
 		return nil, err
 	}
 	for _, by := range o.earned {
-		back, err := e.pendingReversal(ctx, c, o, by, turns, rec)
+		back, err := ly.pendingReversal(ctx, c, o, by, triggers, rec)
 		if err != nil {
 			return nil, err
 		}
-		one := claimOn(&by.card, back)
-		if one.expired, err = e.expiredUnspent(ctx, by, back); err != nil {
+		item := claimOn(&by.card, back)
+		if item.expired, err = ly.expiredUnspent(ctx, by, back); err != nil {
 			return nil, err
 		}
 		if back > 0 || by.indebted {
-			claims = append(claims, one)
+			claims = append(claims, item)
 		}
 	}
 	return claims, nil
 }
 
 // pendingReversal returns what the workers have yet to remove from a card's balance for one rule.
-func (e *Loyalty) pendingReversal(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, turns []turn, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pendingReversal(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, triggers []earnTrigger, rec *shard.Record) (int64, error) {
 	if rule := by.newest.Rule; isReferral(rule) {
-		if active, err := e.referralsOn(o, rule&^referralBit); len(active) == 0 || err != nil {
+		if active, err := ly.referralsOn(o, rule&^referralBit); len(active) == 0 || err != nil {
 			return min(by.newest.Stands, by.sum), err
 		}
 	}
-	if by.hasSettled(rec.ID) || by.waits.Amount > 0 {
+	if by.hasSettled(rec.ID) || by.pending.Amount > 0 {
 		return 0, nil
 	}
-	cause, err := e.followTurns(ctx, c, o, by, turns)
+	cause, err := ly.applyTriggers(ctx, c, o, by, triggers)
 	if err != nil {
 		return 0, err
 	}
-	points, _, err := e.adjustment(ctx, c, o, by, cmp.Or(cause, rec))
+	points, _, err := ly.adjustment(ctx, c, o, by, cmp.Or(cause, rec))
 	return -points, err
 }
 
 // claimsOnRewards returns the claims on what a reversed redemption bought or earned.
-func (e *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *shard.Record, hasOrder bool) (claims []claim, err error) {
+func (ly *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *shard.Record, hasOrder bool) (claims []claim, err error) {
 	add := func(ch *charge, err error) error {
 		if err == nil && ch != nil && ch.due > 0 {
 			claims = append(claims, claimOn(ch.card, ch.due-ch.charged))
 		}
 		return err
 	}
-	program := offers.ReferralShown(e.core.Catalog.View().Campaign(red.Campaign))
+	program := offers.ReferralProgramOf(ly.core.Catalog.View().Campaign(red.Campaign))
 	if program == nil {
-		err = add(e.chargeForPointsReward(ctx, red))
+		err = add(ly.chargeForPointsReward(ctx, red))
 		return claims, err
 	}
 	if program.RefereeReward != nil && !hasOrder {
-		err = add(e.chargeForFriendCredit(ctx, program.RefereeReward, red))
+		err = add(ly.chargeForFriendCredit(ctx, program.RefereeReward, red))
 	}
 	if err != nil || program.ReferrerReward == nil {
 		return claims, err
 	}
-	if red, err = e.original(red); err != nil {
+	if red, err = ly.original(red); err != nil {
 		return nil, err
 	}
-	switch reward := e.rewardCode(red.Project, program.ReferrerReward.Campaign, e.offers.RedemptionID(red.ID)); {
+	switch reward := ly.rewardCode(red.Project, program.ReferrerReward.Campaign, ly.offers.RedemptionID(red.ID)); {
 	case reward == nil:
 	case reward.IsGift:
-		err = add(e.chargeForReferrerCard(ctx, c, reward, red, true))
+		err = add(ly.chargeForReferrerCard(ctx, c, reward, red, true))
 	case reward.Used > 0:
 		claims = append(claims, claimOn(reward, 1))
 	}

@@ -88,7 +88,7 @@ func TestDebtOutlivesTheCancellationOfSpentPoints(t *testing.T) {
 		}
 	}
 	w.rollBack(spent.ID)
-	w.Refused(card, spends(1), wire.KeyPointsExceeded)
+	w.Declined(card, spends(1), wire.KeyPointsExceeded)
 	w.settleAll()
 	w.wantCard(card, 0, 0)
 	var got [][2]int64

@@ -30,7 +30,7 @@ func eventOfRule(c *core.Call, field, event string) (string, error) {
 }
 
 // checkEarnedFor rejects a calculation type that does not fit the trigger.
-func checkEarnedFor(event string, w *wire.EarnedPoints) (field, why string) {
+func checkEarnedFor(event string, w *wire.EarnedPoints) (field, reason string) {
 	byEvent := w.CalculationType == wire.EarnByEventMetadata
 	switch {
 	case w.Type != wire.EarnProportional || byEvent == (event != ""):
@@ -43,21 +43,21 @@ func checkEarnedFor(event string, w *wire.EarnedPoints) (field, why string) {
 
 // settleEvent credits the points of every rule for an event. Events from public keys earn nothing,
 // since anyone can repeat them.
-func (e *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Record) error {
-	v := e.core.Catalog.View()
+func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Record) error {
+	v := ly.core.Catalog.View()
 	if key := v.Key(rec.Actor); key != nil && key.Class == catalog.ClientKey {
 		return nil
 	}
-	for _, d := range e.rulesAt(v, rec, string(shard.DetailOf(rec.Details, shard.TagEvent))) {
+	for _, d := range ly.rulesAt(v, rec, string(shard.DetailOf(rec.Details, shard.TagEvent))) {
 		program := v.Campaign(d.Campaign)
-		card, err := e.cardOfEvent(rec, program)
+		card, err := ly.cardOfEvent(rec, program)
 		if err != nil {
 			return err
 		}
 		if _, named := rec.Card(); card == nil && (named || !program.AutoJoin) {
 			continue
 		}
-		if err := e.earnByEvent(ctx, c, program, d, card, rec); err != nil {
+		if err := ly.earnByEvent(ctx, c, program, d, card, rec); err != nil {
 			return err
 		}
 	}
@@ -65,61 +65,61 @@ func (e *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Reco
 }
 
 // cardOfEvent returns the card named by an event, or else the customer's card in the program.
-func (e *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*shard.CodeView, error) {
+func (ly *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*shard.CodeView, error) {
 	named, ok := rec.Card()
 	if !ok {
-		return e.memberOf(rec.Project, e.offers.LeadingID(rec.Customer), program, rec.Stamp)
+		return ly.memberOf(rec.Project, ly.offers.CanonicalCustomerID(rec.Customer), program, rec.Stamp)
 	}
 	var l shard.Look
-	e.core.ShardOf(named.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: named.Slot, Ordinal: named.Ordinal}, &l)
+	ly.core.ShardOf(named.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: named.Slot, Ordinal: named.Ordinal}, &l)
 	if !l.View.Found || l.View.Deleted || l.View.Campaign != program.Ordinal {
 		return nil, nil
 	}
 	return &l.View, nil
 }
 
-func (e *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalog.Campaign, d *catalog.Document, card *shard.CodeView, rec *shard.Record) error {
-	r, _ := e.offers.Earnings.Of(d)
-	points, err := e.pointsOfEvent(ctx, c, r, rec)
+func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalog.Campaign, d *catalog.Document, card *shard.CodeView, rec *shard.Record) error {
+	r, _ := ly.offers.Earnings.Of(d)
+	points, err := ly.pointsOfEvent(ctx, c, r, rec)
 	if err == nil && points > 0 && card == nil {
-		card, err = e.join(ctx, program, e.offers.LeadingID(rec.Customer))
+		card, err = ly.join(ctx, program, ly.offers.CanonicalCustomerID(rec.Customer))
 	}
 	if err == nil {
-		points, err = e.inTier(ctx, c, card, d, rec, points)
+		points, err = ly.applyTier(ctx, c, card, d, rec, points)
 	}
 	if err != nil || points == 0 || card == nil {
 		return err
 	}
 	entry := shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Stands: points}
-	if has, err := e.hasEarned(card, rec, &entry); has || err != nil {
+	if has, err := ly.hasEarned(card, rec, &entry); has || err != nil {
 		return err
 	}
-	key := binary.LittleEndian.AppendUint32([]byte(e.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)), d.Ordinal)
-	id := core.Identity{Key: e.core.KeyHash(rec.Project, core.OpEarn, string(key)), Fingerprint: e.core.FingerprintOf(core.OpEarn, key)}
-	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: e.offers.EndOfEarned(program, r, rec.Stamp),
+	key := binary.LittleEndian.AppendUint32([]byte(ly.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)), d.Ordinal)
+	id := core.Identity{Key: ly.core.KeyHash(rec.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
+	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: ly.offers.EarnedPointsExpiry(program, r, rec.Stamp),
 		Details: shard.AppendEarned(shard.AppendDetail(nil, shard.TagReason, shard.DetailOf(rec.Details, shard.TagEvent)), &entry)}
-	reply, err := e.offers.ProposeChange(ctx, c, e.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
-		return shard.AppendBalance(e.core.Command(c, shard.KindBalance, card.Slot, id, index), &q)
+	reply, err := ly.offers.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
+		return shard.AppendBalance(ly.core.Command(c, shard.KindBalance, card.Slot, id, index), &q)
 	})
 	if err == nil && reply.Outcome != coupon.OK && reply.Outcome != coupon.NotFound {
-		err = core.Refused(c, reply.Outcome, "")
+		err = core.Declined(c, reply.Outcome, "")
 	}
 	return err
 }
 
 // hasEarned reports whether a card was already credited for an event and rule.
-func (e *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shard.Earned) (bool, error) {
-	page, err := e.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: rec.Project, From: rec.Stamp, Limit: offers.LedgerLookMax,
+func (ly *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shard.Earned) (bool, error) {
+	page, err := ly.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: rec.Project, From: rec.Stamp, Limit: offers.LedgerScanMax,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
 	if err != nil {
 		return false, err
 	}
 	for _, ref := range page.Refs {
-		var one shard.Record
-		if ok, err := offers.Record(e.core.Shards[ref.Shard], ref.Seq, &one); !ok {
+		var item shard.Record
+		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &item); !ok {
 			return false, offers.HistoryError((&core.Call{}), err)
 		}
-		if earned, ok := one.Earned(); ok && earned.Cause == entry.Cause && earned.Rule == entry.Rule {
+		if earned, ok := item.Earned(); ok && earned.Cause == entry.Cause && earned.Rule == entry.Rule {
 			return true, nil
 		}
 	}
@@ -127,17 +127,17 @@ func (e *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shar
 }
 
 // pointsOfEvent returns 0 if the validation rule fails or is unreadable.
-func (e *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.EarningContent, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.EarningContent, rec *shard.Record) (int64, error) {
 	metadata := offers.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata))
 	if r.Rule != "" {
-		rule, _ := e.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
-		rules, ok := e.offers.Rules.Of(rule)
+		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
+		rules, ok := ly.offers.Rules.Of(rule)
 		if !ok {
-			e.offers.Metrics.RulesUnanswered.Inc()
+			ly.offers.Metrics.RulesUnanswered.Inc()
 			return 0, nil
 		}
-		sample := &offers.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: e.offers.CustomerID(rec.Customer)}}}
-		tried, err := e.offers.TryRule(ctx, *c, rule, rules, sample)
+		sample := &offers.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: ly.offers.CustomerID(rec.Customer)}}}
+		tried, err := ly.offers.TryRule(ctx, *c, rule, rules, sample)
 		if err != nil || !tried.Valid {
 			return 0, err
 		}
@@ -149,7 +149,7 @@ func (e *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.Ear
 	if rate == nil || rate.Every.Value <= 0 {
 		return 0, nil
 	}
-	times := wholeMember(metadata, rate.Property) / rate.Every.Value
+	times := metadataInt(metadata, rate.Property) / rate.Every.Value
 	if times > coupon.AmountMax/max(rate.Points.Value, 1) {
 		return coupon.AmountMax, nil
 	}
@@ -158,16 +158,16 @@ func (e *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.Ear
 
 // CardNamed returns the loyalty card that an event names, or nil. Public keys may name only the
 // customer's own cards.
-func (e *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.CodePlace, error) {
+func (ly *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.CodePlace, error) {
 	if req.Loyalty == nil || req.Loyalty.Code == "" {
 		return nil, nil
 	}
-	_, l, err := e.offers.FindCode(ctx, c, req.Loyalty.Code)
+	_, l, err := ly.offers.FindCode(ctx, c, req.Loyalty.Code)
 	missing := core.IsKey(err, wire.KeyNotFound)
 	switch {
 	case err != nil && !missing:
 		return nil, err
-	case core.AsShopper(c) != nil && (missing || l.View.Holder == coupon.ID{} || !e.offers.IsOnePerson(l.View.Holder, who)):
+	case core.AsShopper(c) != nil && (missing || l.View.Holder == coupon.ID{} || !ly.offers.IsSameCustomer(l.View.Holder, customer)):
 		return nil, nil
 	case missing:
 		return nil, core.MissingRef(c, "voucher", req.Loyalty.Code, "loyalty.code")

@@ -28,12 +28,12 @@ func newOrdersEarned(reg prometheus.Registerer) prometheus.Counter {
 }
 
 // earn credits the points of every rule that applied to the purchase. then is the order as of t.
-func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, t turn) error {
+func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder, t earnTrigger) error {
 	rec := t.rec
-	v := e.core.Catalog.View()
+	v := ly.core.Catalog.View()
 	cards := map[uint32]*shard.CodeView{}
-	for _, d := range e.rulesAt(v, t.purchase, "") {
-		r, _ := e.offers.Earnings.Of(d) // rulesAt has read it
+	for _, d := range ly.rulesAt(v, t.purchase, "") {
+		r, _ := ly.offers.Earnings.Of(d) // rulesAt has read it
 		program := v.Campaign(d.Campaign)
 		if o.has(d.Ordinal) {
 			continue
@@ -44,7 +44,7 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 		card, looked := cards[program.Ordinal]
 		if !looked {
 			var err error
-			if card, err = e.memberOf(rec.Project, o.customer, program, t.purchase.Stamp); err != nil {
+			if card, err = ly.memberOf(rec.Project, o.customer, program, t.purchase.Stamp); err != nil {
 				return err
 			}
 			cards[program.Ordinal] = card
@@ -52,13 +52,13 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 		if card == nil && !program.AutoJoin {
 			continue
 		}
-		points, err := e.pointsOfOrder(ctx, c, r, then, rec)
+		points, err := ly.pointsOfOrder(ctx, c, r, then, rec)
 		if err == nil && points > 0 && card == nil {
-			card, err = e.join(ctx, program, o.customer)
+			card, err = ly.join(ctx, program, o.customer)
 			cards[program.Ordinal] = card
 		}
 		if err == nil {
-			points, err = e.inTier(ctx, c, card, d, t.purchase, points)
+			points, err = ly.applyTier(ctx, c, card, d, t.purchase, points)
 		}
 		if err != nil {
 			return err
@@ -68,52 +68,52 @@ func (e *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder,
 		}
 		entry := &shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Of: then.amount}
 		entry.Stands = o.due(entry)
-		if e.reevaluates(c, o, entry) {
-			if entry.Stands, _, err = e.pointsKept(ctx, c, o, entry, rec); err != nil {
+		if ly.reevaluates(c, o, entry) {
+			if entry.Stands, _, err = ly.pointsKept(ctx, c, o, entry, rec); err != nil {
 				return err
 			}
 		}
 		if entry.Stands == 0 {
 			continue
 		}
-		from := e.comeAt(program, r, rec.Stamp)
-		if err := e.changeEarned(ctx, c, o, &earnedBy{card: *card, from: from, until: e.offers.EndOfEarned(program, r, max(from, rec.Stamp))}, entry.Stands, entry); err != nil {
+		from := ly.activationTime(program, r, rec.Stamp)
+		if err := ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, from: from, until: ly.offers.EarnedPointsExpiry(program, r, max(from, rec.Stamp))}, entry.Stands, entry); err != nil {
 			return err
 		}
-		e.ordersEarned.Inc()
+		ly.ordersEarned.Inc()
 	}
 	return nil
 }
 
 // rulesAt returns the earning rules active at rec's time for a custom event, or for orders if event
 // is "".
-func (e *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rules []*catalog.Document) {
+func (ly *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rules []*catalog.Document) {
 	at := rec.Stamp
 	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
-		r, ok := e.offers.Earnings.Of(d)
+		r, ok := ly.offers.Earnings.Of(d)
 		program := v.Campaign(d.Campaign)
-		if ok && r.Event == event && isOpen(r, d, at) && program != nil && program.Active && !program.Draft &&
-			at >= program.Start && (program.End == 0 || at < program.End) && e.isEarningTime(program, d, r, at) {
+		if ok && r.Event == event && isRuleActive(r, d, at) && program != nil && program.Active && !program.Draft &&
+			at >= program.Start && (program.End == 0 || at < program.End) && ly.isEarningTime(program, d, r, at) {
 			rules = append(rules, d)
 		}
 	})
 	return rules
 }
 
-// earnAnew recalculates the points of an order paid again with a different amount. Points from a
+// recalculate recalculates the points of an order paid again with a different amount. Points from a
 // deleted rule are kept.
-func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, o, then *earningOrder, by *earnedBy, t turn) error {
+func (ly *Loyalty) recalculate(ctx context.Context, c *core.Call, o, then *earningOrder, by *ruleEarnings, t earnTrigger) error {
 	rec := t.rec
-	d := e.core.Catalog.View().Document(by.newest.Rule)
+	d := ly.core.Catalog.View().Document(by.newest.Rule)
 	if d == nil {
 		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && offers.IsChange(rec) { // its reward does not depend on the amount
-			by.anew, by.newest.Of = true, then.amount
+			by.recalculated, by.newest.Of = true, then.amount
 		}
 		return nil
 	}
-	points, ok, err := e.pointsAtTurn(ctx, c, d, o, then, by, t)
+	points, ok, err := ly.pointsAtTrigger(ctx, c, d, o, then, by, t)
 	if ok && err == nil {
-		by.anew, by.newest.First, by.newest.Of = true, points, then.amount
+		by.recalculated, by.newest.First, by.newest.Of = true, points, then.amount
 		by.basis = rec.ID
 	}
 	return err
@@ -121,12 +121,12 @@ func (e *Loyalty) earnAnew(ctx context.Context, c *core.Call, o, then *earningOr
 
 // earnedBefore reports whether the order had a ledger entry before an instant.
 func (o *earningOrder) earnedBefore(at int64) bool {
-	return slices.ContainsFunc(o.earned, func(by *earnedBy) bool { return by.since < at })
+	return slices.ContainsFunc(o.earned, func(by *ruleEarnings) bool { return by.since < at })
 }
 
 func (o *earningOrder) has(rule uint32) bool { return o.earnedBy(rule) != nil }
 
-func (o *earningOrder) earnedBy(rule uint32) *earnedBy {
+func (o *earningOrder) earnedBy(rule uint32) *ruleEarnings {
 	for _, by := range o.earned {
 		if by.newest.Rule == rule {
 			return by
@@ -135,35 +135,35 @@ func (o *earningOrder) earnedBy(rule uint32) *earnedBy {
 	return nil
 }
 
-// isOpen reports whether a rule is enabled and was in effect at the given time.
-func isOpen(r *offers.EarningContent, d *catalog.Document, at int64) bool {
+// isRuleActive reports whether a rule is enabled and was in effect at the given time.
+func isRuleActive(r *offers.EarningContent, d *catalog.Document, at int64) bool {
 	return !r.Off && d.Created <= at && at >= r.Start && (r.End == 0 || at < r.End)
 }
 
 // isEarningTime reports whether a rule's schedule includes at. An unreadable schedule never does.
-func (e *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, r *offers.EarningContent, at int64) bool {
+func (ly *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, r *offers.EarningContent, at int64) bool {
 	schedule, err := offers.ReadSchedule(r.Schedule)
 	if schedule == nil || err != nil {
 		return err == nil
 	}
-	open, _ := schedule.At(at, cmp.Or(r.Start, d.Created), e.offers.ZoneOf(e.core.Catalog.View().Project(program.Project), program))
+	open, _ := schedule.At(at, cmp.Or(r.Start, d.Created), ly.offers.ZoneOf(ly.core.Catalog.View().Project(program.Project), program))
 	return open
 }
 
 // pointsOfOrder returns 0 if the validation rule fails or is unreadable.
-func (e *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
 	if r.Rule != "" {
-		rule, _ := e.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
-		rules, ok := e.offers.Rules.Of(rule)
+		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
+		rules, ok := ly.offers.Rules.Of(rule)
 		if !ok {
-			e.offers.Metrics.RulesUnanswered.Inc()
+			ly.offers.Metrics.RulesUnanswered.Inc()
 			return 0, nil
 		}
-		req := offers.AsRequested(c, &wire.Redemption{Order: o.shown, CustomerID: wire.Nullable(e.offers.CustomerID(o.customer)), Date: wire.Time(rec.Stamp)})
-		if o.said != nil {
-			req.Customer = o.said
+		req := offers.AsRequested(c, &wire.Redemption{Order: o.shown, CustomerID: wire.Nullable(ly.offers.CustomerID(o.customer)), Date: wire.Time(rec.Stamp)})
+		if o.requestCustomer != nil {
+			req.Customer = o.requestCustomer
 		}
-		tried, err := e.offers.TryRule(ctx, *c, rule, rules, &offers.RuleSample{Req: req})
+		tried, err := ly.offers.TryRule(ctx, *c, rule, rules, &offers.RuleSample{Req: req})
 		if err != nil || !tried.Valid {
 			return 0, err
 		}
@@ -175,17 +175,17 @@ func (e *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.Ear
 	if rate == nil || rate.Every.Value <= 0 {
 		return 0, nil
 	}
-	times := e.counted(r, rate, o, rec) / rate.Every.Value
+	times := ly.rateBase(r, rate, o, rec) / rate.Every.Value
 	if times > coupon.AmountMax/max(rate.Points.Value, 1) {
 		return coupon.AmountMax, nil
 	}
 	return times * rate.Points.Value, nil
 }
 
-// counted returns the quantity that a rate applies to. Foreign-currency amounts count as zero.
-func (e *Loyalty) counted(r *offers.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
+// rateBase returns the quantity that a rate applies to. Foreign-currency amounts count as zero.
+func (ly *Loyalty) rateBase(r *offers.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
 	kind := r.Loyalty.CalculationType
-	if home := e.core.Catalog.View().Project(rec.Project).Currency; o.shown.Currency != "" && o.shown.Currency != home &&
+	if home := ly.core.Catalog.View().Project(rec.Project).Currency; o.shown.Currency != "" && o.shown.Currency != home &&
 		kind != wire.EarnByOrderMetadata && kind != wire.EarnByItemsQuantity {
 		return 0
 	}
@@ -195,11 +195,11 @@ func (e *Loyalty) counted(r *offers.EarningContent, rate *wire.EarningRate, o *e
 	case wire.EarnByOrderTotal:
 		return o.shown.TotalAmount
 	case wire.EarnByOrderMetadata:
-		return wholeMember(o.shown.Metadata, rate.Property)
+		return metadataInt(o.shown.Metadata, rate.Property)
 	}
 	for i := range o.shown.Items {
 		it := &o.shown.Items[i]
-		if !e.isFor(rate, &it.OrderItem, rec) {
+		if !ly.rateCoversItem(rate, &it.OrderItem, rec) {
 			continue
 		}
 		switch kind {
@@ -214,8 +214,8 @@ func (e *Loyalty) counted(r *offers.EarningContent, rate *wire.EarningRate, o *e
 	return n
 }
 
-// wholeMember returns the integer part of a positive metadata number, or 0.
-func wholeMember(metadata wire.Raw, name string) int64 {
+// metadataInt returns the integer part of a positive metadata number, or 0.
+func metadataInt(metadata wire.Raw, name string) int64 {
 	var members map[string]json.RawMessage
 	var n float64
 	if json.Unmarshal(metadata, &members) != nil || json.Unmarshal(members[name], &n) != nil || !(n > 0) {
@@ -224,13 +224,13 @@ func wholeMember(metadata wire.Raw, name string) int64 {
 	return int64(math.Min(n, coupon.AmountMax))
 }
 
-// isFor reports whether a line is of the products that a rate names. From evaluation 3, lines
+// rateCoversItem reports whether a line is of the products that a rate names. From evaluation 3, lines
 // that are not goods count only if the rate names their product or SKU.
-func (e *Loyalty) isFor(rate *wire.EarningRate, item *wire.OrderItem, rec *shard.Record) bool {
+func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, rec *shard.Record) bool {
 	targets := targetsOf(rate)
-	it := e.offers.ItemAt(rec.Project, item, rec.Stamp)
-	project := e.core.Catalog.View().Project(rec.Project)
-	eligible := offers.EvaluationOf(project) < wire.Evaluation3 || e.offers.IsGoods(rec.Project, item)
+	it := ly.offers.ItemAt(rec.Project, item, rec.Stamp)
+	project := ly.core.Catalog.View().Project(rec.Project)
+	eligible := offers.EvaluationOf(project) < wire.Evaluation3 || ly.offers.IsMerchandise(rec.Project, item)
 	for _, t := range targets {
 		of := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
 		if of.Covers(&it) && (eligible || !of.Collection) {

@@ -20,8 +20,8 @@ var earningRuleKind = core.DocumentKind{Kind: catalog.DocumentEarningRule, Name:
 const earningRulesMax = 50
 
 // CreateEarningRules adds rules to a program. They apply to orders paid afterward.
-func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
+func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +33,7 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 	for i := range req {
 		q := &req[i]
 		start, end := q.StartDate, q.ExpirationDate
-		e.offers.SettleDaysOf(offers.ProjectOf(&c, e.core.Catalog.View()), found, &start, &end)
+		ly.offers.ResolveDates(offers.ProjectOf(&c, ly.core.Catalog.View()), found, &start, &end)
 		content := &offers.EarningContent{Rule: q.ValidationRuleID, Off: !q.Active.Or(true), Start: int64(start), End: int64(end), Metadata: q.Metadata}
 		if q.ExpirationRules.IsSet() {
 			content.Ends = q.ExpirationRules
@@ -41,8 +41,8 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		if content.Event, err = eventOfRule(&c, "["+strconv.Itoa(i)+"].event", q.Event); err != nil {
 			return nil, err
 		}
-		if field, why := checkPending(q.PendingPoints); why != "" {
-			return nil, core.Field(&c, wire.KeyInvalidPayload, "["+strconv.Itoa(i)+"].pending_points"+field, why)
+		if field, reason := checkPending(q.PendingPoints); reason != "" {
+			return nil, core.Field(&c, wire.KeyInvalidPayload, "["+strconv.Itoa(i)+"].pending_points"+field, reason)
 		}
 		content.Wait = q.PendingPoints.Days()
 		if content.Schedule, err = offers.CompileSchedule(&c, &q.Schedule); err != nil {
@@ -54,36 +54,36 @@ func (e *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program s
 		if q.Loyalty != nil {
 			content.Loyalty = *q.Loyalty
 		}
-		if bodies[i], err = e.earningBody(&c, "["+strconv.Itoa(i)+"].", content); err != nil {
+		if bodies[i], err = ly.earningBody(&c, "["+strconv.Itoa(i)+"].", content); err != nil {
 			return nil, err
 		}
-		if notices[i], err = e.offers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
+		if notices[i], err = ly.offers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
 			return nil, err
 		}
 	}
-	tooMany := e.countEarningRules(found.Ordinal)+len(req) > earningRulesMax
-	if err := e.followOrders(ctx, &c); err != nil {
+	tooMany := ly.countEarningRules(found.Ordinal)+len(req) > earningRulesMax
+	if err := ly.followOrders(ctx, &c); err != nil {
 		return nil, err
 	}
 	out := make([]wire.EarningRule, 0, len(req))
 	for i, body := range bodies {
-		one := callOfItem(c, i)
-		said := struct {
+		item := callOfItem(c, i)
+		input := struct {
 			Program string
 			wire.EarningRuleCreate
 		}{found.ID, req[i]}
 		put := &catalog.PutDocument{Project: found.Project, Kind: earningRuleKind.Kind, Campaign: found.Ordinal, Body: body}
 		if tooMany { // unless this is a retry
 			refusal := core.Fail(&c, wire.KeyInvalidPayload, "A program can have at most "+strconv.Itoa(earningRulesMax)+" earning rules")
-			if _, err := e.core.InsteadOf(ctx, refusal, &one, core.OpEarningRule, said, put); err != nil {
+			if _, err := ly.core.ReplayOrReject(ctx, refusal, &item, core.OpEarningRule, input, put); err != nil {
 				return nil, err
 			}
 		}
-		d, err := e.core.CreateDocument(ctx, &one, earningRuleKind, said, put)
+		d, err := ly.core.CreateDocument(ctx, &item, earningRuleKind, input, put)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, *e.offers.RenderEarningRule(e.core.Catalog.View(), d))
+		out = append(out, *ly.offers.RenderEarningRule(ly.core.Catalog.View(), d))
 		out[i].Notices = notices[i]
 	}
 	return out, nil
@@ -97,8 +97,8 @@ func callOfItem(c core.Call, i int) core.Call {
 	return c
 }
 
-func (e *Loyalty) countEarningRules(program uint32) (n int) {
-	for _, d := range e.core.Catalog.View().DocumentsOfCampaign(program) {
+func (ly *Loyalty) countEarningRules(program uint32) (n int) {
+	for _, d := range ly.core.Catalog.View().DocumentsOfCampaign(program) {
 		if d.Kind == catalog.DocumentEarningRule {
 			n++
 		}
@@ -107,40 +107,40 @@ func (e *Loyalty) countEarningRules(program uint32) (n int) {
 }
 
 // earningBody validates and encodes a rule. at is its field path.
-func (e *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent) (json.RawMessage, error) {
-	if field, why := checkEarned(&r.Loyalty); why != "" {
-		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, why)
+func (ly *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent) (json.RawMessage, error) {
+	if field, reason := checkEarned(&r.Loyalty); reason != "" {
+		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, reason)
 	}
 	if r.Event != "" && r.Wait > 0 {
 		return nil, core.Field(c, wire.KeyNotSupported, at+"pending_points", "is only for orders: points for events are credited immediately")
 	}
-	if field, why := checkEarnedFor(r.Event, &r.Loyalty); why != "" {
-		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, why)
+	if field, reason := checkEarnedFor(r.Event, &r.Loyalty); reason != "" {
+		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, reason)
 	}
 	if r.Start != 0 && r.End != 0 && r.End <= r.Start {
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"expiration_date", "must be after start_date")
 	}
 	if r.Rule != "" {
-		rule, ok := e.core.Catalog.View().ValidationRuleByID(c.Caller.Project, r.Rule)
+		rule, ok := ly.core.Catalog.View().ValidationRuleByID(c.Caller.Project, r.Rule)
 		if !ok {
 			return nil, core.MissingRef(c, "validation rule", r.Rule, at+"validation_rule_id")
 		}
-		if rules, ok := e.offers.Rules.Of(rule); !ok || len(rules.Limits()) > 0 {
+		if rules, ok := ly.offers.Rules.Of(rule); !ok || len(rules.Limits()) > 0 {
 			return nil, core.Field(c, wire.KeyNotSupported, at+"validation_rule_id", "refers to a rule that counts redemptions, which cannot be used to earn points")
 		}
 	}
-	if field, why := offers.CheckPointsEnd(r.Ends); why != "" {
-		return nil, core.Field(c, wire.KeyInvalidPayload, at+"expiration_rules"+field, why)
+	if field, reason := offers.CheckPointsExpiry(r.Ends); reason != "" {
+		return nil, core.Field(c, wire.KeyInvalidPayload, at+"expiration_rules"+field, reason)
 	}
 	if err := core.CheckBytes(c, wire.KeyInvalidPayload, at+"metadata", len(r.Metadata), coupon.MetadataBytesMax); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(r)
-	return text, offers.OrNil(c, err)
+	return text, offers.WireError(c, err)
 }
 
 // checkEarned returns the invalid field and the reason, if any.
-func checkEarned(w *wire.EarnedPoints) (field, why string) {
+func checkEarned(w *wire.EarnedPoints) (field, reason string) {
 	const points = "must be from 1 to 1,000,000,000"
 	valid := func(n wire.Opt[int64]) bool { return n.Set && !n.Null && n.Value >= 1 && n.Value <= 1_000_000_000 }
 	switch {
@@ -210,20 +210,20 @@ func targetsOf(r *wire.EarningRate) []wire.EarningTarget {
 }
 
 // EarningRule reads a rule of a program.
-func (e *Loyalty) EarningRule(ctx context.Context, c core.Call, program, id string) (*wire.EarningRule, error) {
-	d, err := e.findEarningRule(ctx, &c, program, id, core.RoleViewer)
+func (ly *Loyalty) EarningRule(ctx context.Context, c core.Call, program, id string) (*wire.EarningRule, error) {
+	d, err := ly.findEarningRule(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.RenderEarningRule(e.core.Catalog.View(), d), nil
+	return ly.offers.RenderEarningRule(ly.core.Catalog.View(), d), nil
 }
 
-func (e *Loyalty) findEarningRule(ctx context.Context, c *core.Call, program, id, role string) (*catalog.Document, error) {
-	found, err := e.offers.FindProgram(ctx, c, program, role)
+func (ly *Loyalty) findEarningRule(ctx context.Context, c *core.Call, program, id, role string) (*catalog.Document, error) {
+	found, err := ly.offers.FindProgram(ctx, c, program, role)
 	if err != nil {
 		return nil, err
 	}
-	d, err := e.core.FindDocument(ctx, c, earningRuleKind, id, role)
+	d, err := ly.core.FindDocument(ctx, c, earningRuleKind, id, role)
 	if err == nil && d.Campaign != found.Ordinal {
 		return nil, core.Missing(c, earningRuleKind.Name, id)
 	}
@@ -231,40 +231,40 @@ func (e *Loyalty) findEarningRule(ctx context.Context, c *core.Call, program, id
 }
 
 // EarningRules lists the rules of a program.
-func (e *Loyalty) EarningRules(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.EarningRule], error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+func (ly *Loyalty) EarningRules(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.EarningRule], error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, e.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal },
-		func(v catalog.View, d *catalog.Document) wire.EarningRule { return *e.offers.RenderEarningRule(v, d) })
+	return offers.ListDocuments(ctx, ly.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal },
+		func(v catalog.View, d *catalog.Document) wire.EarningRule { return *ly.offers.RenderEarningRule(v, d) })
 }
 
 // UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
-func (e *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
-	if field, why := checkPending(&req.PendingPoints.Value); why != "" {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "pending_points"+field, why)
+func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
+	if field, reason := checkPending(&req.PendingPoints.Value); reason != "" {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "pending_points"+field, reason)
 	}
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
-	old, err := e.EarningRule(ctx, c, program, id)
+	old, err := ly.EarningRule(ctx, c, program, id)
 	if err != nil {
 		return nil, err
 	}
 	if _, err := offers.CompileSchedule(&c, offers.PatchedSchedule(old.Schedule, &req.ScheduleUpdate)); err != nil {
 		return nil, err
 	}
-	notices, err := e.offers.ReviewEarningRuleUpdate(&c, found, old, req)
+	notices, err := ly.offers.ReviewEarningRuleUpdate(&c, found, old, req)
 	if err != nil {
 		return nil, err
 	}
 	start, end := req.StartDate.Value, req.ExpirationDate.Value
-	e.offers.SettleDaysOf(offers.ProjectOf(&c, e.core.Catalog.View()), found, &start, &end)
-	out, err := e.editEarningRule(ctx, &c, program, id, req, func(r *offers.EarningContent) {
-		if offers.SaysSchedule(&req.ScheduleUpdate) {
-			r.Schedule, _ = offers.CompileSchedule(&c, offers.PatchedSchedule(offers.ScheduleShown(r.Schedule), &req.ScheduleUpdate)) // checked above
+	ly.offers.ResolveDates(offers.ProjectOf(&c, ly.core.Catalog.View()), found, &start, &end)
+	out, err := ly.editEarningRule(ctx, &c, program, id, req, func(r *offers.EarningContent) {
+		if offers.UpdatesSchedule(&req.ScheduleUpdate) {
+			r.Schedule, _ = offers.CompileSchedule(&c, offers.PatchedSchedule(offers.RenderSchedule(r.Schedule), &req.ScheduleUpdate)) // checked above
 		}
 		if req.PendingPoints.Set {
 			r.Wait = req.PendingPoints.Value.Days()
@@ -296,35 +296,35 @@ func (e *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, i
 }
 
 // SetEarningRuleEnabled enables or disables a rule.
-func (e *Loyalty) SetEarningRuleEnabled(ctx context.Context, c core.Call, program, id string, on bool) (*wire.EarningRule, error) {
-	return e.editEarningRule(ctx, &c, program, id, struct{ Enabled bool }{on}, func(r *offers.EarningContent) { r.Off = !on })
+func (ly *Loyalty) SetEarningRuleEnabled(ctx context.Context, c core.Call, program, id string, on bool) (*wire.EarningRule, error) {
+	return ly.editEarningRule(ctx, &c, program, id, struct{ Enabled bool }{on}, func(r *offers.EarningContent) { r.Off = !on })
 }
 
-func (e *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, id string, said any, edit func(*offers.EarningContent)) (*wire.EarningRule, error) {
-	if _, err := e.findEarningRule(ctx, c, program, id, core.RoleUser); err != nil {
+func (ly *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, id string, input any, edit func(*offers.EarningContent)) (*wire.EarningRule, error) {
+	if _, err := ly.findEarningRule(ctx, c, program, id, core.RoleUser); err != nil {
 		return nil, err
 	}
-	d, err := e.core.EditDocument(ctx, c, earningRuleKind, id, said, func(old *catalog.Document) (string, json.RawMessage, error) {
-		now, ok := e.offers.Earnings.Of(old)
+	d, err := ly.core.EditDocument(ctx, c, earningRuleKind, id, input, func(old *catalog.Document) (string, json.RawMessage, error) {
+		now, ok := ly.offers.Earnings.Of(old)
 		if !ok {
 			return "", nil, core.Fail(c, wire.KeyNotSupported, "The earning rule was written by a newer version and cannot be read")
 		}
 		changed := *now
 		edit(&changed)
-		text, err := e.earningBody(c, "", &changed)
+		text, err := ly.earningBody(c, "", &changed)
 		return "", text, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.RenderEarningRule(e.core.Catalog.View(), d), nil
+	return ly.offers.RenderEarningRule(ly.core.Catalog.View(), d), nil
 }
 
 // DeleteEarningRule deletes a rule. Points already earned remain, and are still reversed with their
 // orders.
-func (e *Loyalty) DeleteEarningRule(ctx context.Context, c core.Call, program, id string) error {
-	if _, err := e.findEarningRule(ctx, &c, program, id, core.RoleUser); err != nil {
+func (ly *Loyalty) DeleteEarningRule(ctx context.Context, c core.Call, program, id string) error {
+	if _, err := ly.findEarningRule(ctx, &c, program, id, core.RoleUser); err != nil {
 		return err
 	}
-	return e.core.DeleteDocument(ctx, &c, earningRuleKind, id)
+	return ly.core.DeleteDocument(ctx, &c, earningRuleKind, id)
 }

@@ -25,23 +25,23 @@ import (
 // earningOrder is an order with the state that its points depend on.
 type earningOrder struct {
 	*offers.ShopOrder
-	shown    *wire.OrderCalculated
-	customer coupon.ID
-	said     *wire.Customer // for estimates; may not exist yet
-	until    offers.Moment  // as-of time; zero means now
-	counts   bool           // counts toward the customer's orders
-	amount   int64          // before discounts
-	returned int64          // value of returned items
-	emptied  bool           // all items returned, though shipping or fees may remain
-	earned   []*earnedBy
+	shown           *wire.OrderCalculated
+	customer        coupon.ID
+	requestCustomer *wire.Customer // for estimates; may not exist yet
+	until           offers.Moment  // as-of time; zero means now
+	counts          bool           // counts toward the customer's orders
+	amount          int64          // before discounts
+	returned        int64          // value of returned items
+	emptied         bool           // all items returned, though shipping or fees may remain
+	earned          []*ruleEarnings
 	// seen is the per-shard sequence up to which earned was read. wrote holds this settlement's
 	// later writes, by card.
 	seen  []uint64
 	wrote map[shard.CodePlace]uint64
 }
 
-// earnedBy holds an order's earnings under one rule.
-type earnedBy struct {
+// ruleEarnings holds an order's earnings under one rule.
+type ruleEarnings struct {
 	card   shard.CodeView
 	newest shard.Earned
 	sum    int64 // of the entries, minus the debt they created
@@ -49,11 +49,11 @@ type earnedBy struct {
 	since  int64 // when the first entry was made
 	until  int64 // expiry of the points; 0 means never
 	from   int64 // activation time of new points; 0 means immediately
-	// waits holds the currently pending points. earnedBy.waited is set if there ever were any.
-	waits  shard.Pending
-	waited bool
-	// anew means that newest.First and newest.Of were recalculated but not yet written.
-	anew bool
+	// pending holds the currently pending points. ruleEarnings.hadPending is set if there ever were any.
+	pending    shard.Pending
+	hadPending bool
+	// recalculated means that newest.First and newest.Of were recalculated but not yet written.
+	recalculated bool
 
 	basis    coupon.ID // the order's record for which newest.First was evaluated
 	canceled bool      // the newest entry reversed a cancelled order
@@ -63,18 +63,18 @@ type earnedBy struct {
 // settleOrder reconciles the ledgers with an order after one of its records. The initial points
 // come from its last trigger and the retained share from its current state, so the result is
 // independent of which intermediate states were seen.
-func (e *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
-	e.rewarding.RLock()
-	defer e.rewarding.RUnlock()
-	return e.again(ctx, c, func() error { return e.settleOnce(ctx, c, g, rec) })
+func (ly *Loyalty) settleOrder(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
+	ly.rewarding.RLock()
+	defer ly.rewarding.RUnlock()
+	return ly.retryOnConflict(ctx, c, func() error { return ly.settleOnce(ctx, c, g, rec) })
 }
 
-func (e *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
-	o, err := e.readEarning(ctx, c, g, rec)
+func (ly *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) error {
+	o, err := ly.readEarning(ctx, c, g, rec)
 	if o == nil || err != nil || o.IsPast() {
 		return err
 	}
-	turns, err := e.turnsOf(c, o, rec)
+	triggers, err := ly.triggersOf(c, o, rec)
 	if err != nil {
 		return err
 	}
@@ -82,35 +82,35 @@ func (e *Loyalty) settleOnce(ctx context.Context, c *core.Call, g *core.ShardGro
 		if by.hasSettled(rec.ID) {
 			continue
 		}
-		cause, err := e.followTurns(ctx, c, o, by, turns)
+		cause, err := ly.applyTriggers(ctx, c, o, by, triggers)
 		if err != nil {
 			return err
 		}
-		if err := e.adjust(ctx, c, o, by, cmp.Or(cause, rec)); err != nil {
+		if err := ly.adjust(ctx, c, o, by, cmp.Or(cause, rec)); err != nil {
 			return err
 		}
 	}
-	at := slices.IndexFunc(turns, func(t turn) bool { return t.rec.ID == rec.ID })
+	at := slices.IndexFunc(triggers, func(t earnTrigger) bool { return t.rec.ID == rec.ID })
 	if o.counts && at >= 0 {
-		then, err := e.orderAsOf(c, o, rec)
+		then, err := ly.orderAsOf(c, o, rec)
 		if err != nil {
 			return err
 		}
-		if err := e.earn(ctx, c, o, then, turns[at]); err != nil {
+		if err := ly.earn(ctx, c, o, then, triggers[at]); err != nil {
 			return err
 		}
 	}
-	return e.settleReferrers(ctx, c, o, at >= 0 && rec.Kind == shard.KindSale)
+	return ly.settleReferrers(ctx, c, o, at >= 0 && rec.Kind == shard.KindSale)
 }
 
 // hasSettled reports whether an entry was made after a record of the order, or by it.
-func (by *earnedBy) hasSettled(id coupon.ID) bool {
+func (by *ruleEarnings) hasSettled(id coupon.ID) bool {
 	return slices.ContainsFunc(by.causes, func(cause coupon.ID) bool { return cause.Slot == id.Slot && cause.Seq >= id.Seq })
 }
 
 // readEarning loads a record's order. It returns nil if there is no order or no customer.
-func (e *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (*earningOrder, error) {
-	begun := offers.RedeemedOn{G: g, Rec: *rec}
+func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (*earningOrder, error) {
+	begun := offers.RedeemedOn{Group: g, Rec: *rec}
 	for begun.Rec.Kind == shard.KindRollback || begun.Rec.Kind == shard.KindOrderRollback || begun.Rec.Kind == shard.KindReturn ||
 		begun.Rec.Kind == shard.KindRedeem && begun.Rec.Flags&shard.RecordChild != 0 {
 		of := begun.Rec.Ref
@@ -123,46 +123,46 @@ func (e *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGr
 	}
 	o := &earningOrder{ShopOrder: &offers.ShopOrder{Name: begun.Rec.OrderName()}}
 	// Read the earnings first, so that the order is at least as new as they are.
-	if err := e.readEarned(rec.Project, o); err != nil {
+	if err := ly.readEarned(rec.Project, o); err != nil {
 		return nil, err
 	}
-	if len(e.core.Shards) > 1 && len(o.earned) > 0 { // the view of one journal may be behind that of another
-		if err := e.offers.AwaitViews(ctx); err != nil {
+	if len(ly.core.Shards) > 1 && len(o.earned) > 0 { // the view of one journal may be behind that of another
+		if err := ly.offers.AwaitViews(ctx); err != nil {
 			return nil, err
 		}
 	}
-	if err := e.offers.ReadRecords(c, e.core.Catalog.View().Project(rec.Project), o.ShopOrder, &begun); err != nil {
+	if err := ly.offers.ReadRecords(c, ly.core.Catalog.View().Project(rec.Project), o.ShopOrder, &begun); err != nil {
 		return nil, err
 	}
-	if err := e.weighOrder(c, o); err != nil || o.customer == (coupon.ID{}) {
+	if err := ly.summarizeOrder(c, o); err != nil || o.customer == (coupon.ID{}) {
 		return nil, err
 	}
-	o.emptied = o.returned > 0 && e.allGoodsReturned(rec.Project, o.shown.Items)
+	o.emptied = o.returned > 0 && ly.allGoodsReturned(rec.Project, o.shown.Items)
 	return o, nil
 }
 
-// weighOrder derives an order's customer, status and returned amount.
-func (e *Loyalty) weighOrder(c *core.Call, o *earningOrder) (err error) {
-	if o.shown, err = e.offers.ShowOrder(o.AsRedeemed()); err != nil {
+// summarizeOrder derives an order's customer, status and returned amount.
+func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
+	if o.shown, err = ly.offers.RenderOrder(o.AsRedeemed()); err != nil {
 		return err
 	}
 	o.amount = o.shown.InitialAmount.Or(o.shown.Amount)
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
-		o.counts = o.counts || r.Over == offers.Moment{}
+		o.counts = o.counts || r.EndedAt == offers.Moment{}
 		if o.customer == (coupon.ID{}) {
 			o.customer = r.Rec.Customer
 		}
 		if r.Replaced { // its replacements count instead
 			continue
 		}
-		if before, err := e.isOfBefore(c, o.ShopOrder, r); before || err != nil {
+		if before, err := ly.isEarlierPlacement(c, o.ShopOrder, r); before || err != nil {
 			if err != nil {
 				return err
 			}
 			continue // from an earlier placement
 		}
-		back, err := goodsBack(r.G, &r.Rec, o.until)
+		back, err := returnedValue(r.Group, &r.Rec, o.until)
 		if err != nil {
 			return err
 		}
@@ -177,18 +177,18 @@ func (e *Loyalty) weighOrder(c *core.Call, o *earningOrder) (err error) {
 		}
 	}
 	if o.customer != (coupon.ID{}) {
-		o.customer = e.offers.LeadingID(o.customer)
+		o.customer = ly.offers.CanonicalCustomerID(o.customer)
 	}
 	return nil
 }
 
-// goodsBack returns the pre-discount value of a redemption's items returned by until.
-func goodsBack(g *core.ShardGroup, red *shard.Record, until offers.Moment) (value int64, err error) {
+// returnedValue returns the pre-discount value of a redemption's items returned by until.
+func returnedValue(g *core.ShardGroup, red *shard.Record, until offers.Moment) (value int64, err error) {
 	var back shard.Record
 	if ok, err := offers.NewestReversal(g, shard.KindReturn, red, &back); !ok {
 		return 0, err
 	}
-	done, err := offers.ReturnedBy(&back)
+	done, err := offers.DecodeReturn(&back)
 	for err == nil && until.IsBefore(&back) {
 		if done.Before == 0 {
 			return 0, nil
@@ -196,7 +196,7 @@ func goodsBack(g *core.ShardGroup, red *shard.Record, until offers.Moment) (valu
 		if ok, err := offers.Record(g, done.Before, &back); !ok {
 			return 0, errors.Join(node.ErrHistory, err)
 		}
-		done, err = offers.ReturnedBy(&back)
+		done, err = offers.DecodeReturn(&back)
 	}
 	if err != nil {
 		return 0, err
@@ -236,31 +236,31 @@ func shareOf(n, part, whole int64) int64 {
 }
 
 // readEarned loads the order's ledger entries.
-func (e *Loyalty) readEarned(project uint32, o *earningOrder) error {
-	for i := range e.core.Shards { // capture the watermarks before reading
-		seq, _ := e.offers.Views.Watermark(i)
+func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
+	for i := range ly.core.Shards { // capture the watermarks before reading
+		seq, _ := ly.offers.Views.Watermark(i)
 		o.seen = append(o.seen, seq)
 	}
-	found, err := e.offers.Views.Order(project, o.Name)
+	found, err := ly.offers.Views.Order(project, o.Name)
 	if err != nil {
 		return err
 	}
 	for _, ref := range found.Earned {
 		var rec shard.Record
-		if ok, err := offers.Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return offers.HistoryError((&core.Call{}), err)
 		}
 		entry, ok := rec.Earned()
 		if !ok {
 			continue
 		}
-		i := slices.IndexFunc(o.earned, func(by *earnedBy) bool { return by.newest.Rule == entry.Rule })
+		i := slices.IndexFunc(o.earned, func(by *ruleEarnings) bool { return by.newest.Rule == entry.Rule })
 		if i < 0 {
-			i, o.earned = len(o.earned), append(o.earned, &earnedBy{since: rec.Stamp, until: offers.EndOf(&rec)})
+			i, o.earned = len(o.earned), append(o.earned, &ruleEarnings{since: rec.Stamp, until: offers.ExpiryOf(&rec)})
 		}
 		by := o.earned[i]
 		by.card.Slot, by.card.Ordinal, by.card.Project = rec.ID.Slot, rec.Ordinal, rec.Project
-		by.notePending(&rec)
+		by.trackPending(&rec)
 		if entry.First != by.newest.First || entry.Of != by.newest.Of {
 			by.basis = entry.Cause
 		}
@@ -282,47 +282,47 @@ func (o *earningOrder) due(first *shard.Earned) int64 {
 }
 
 // adjust deducts or restores points to match the order.
-func (e *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) error {
-	points, entry, err := e.adjustment(ctx, c, o, by, cause)
+func (ly *Loyalty) adjust(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) error {
+	points, entry, err := ly.adjustment(ctx, c, o, by, cause)
 	if entry == nil || err != nil {
 		return err
 	}
 	// restart the pending period
-	if entry.Stands > by.newest.Stands && by.waits.Amount == 0 && by.waited && by.sum == 0 {
-		by.from, by.until = e.comeAgain(by.newest.Rule, cause.Stamp)
+	if entry.Stands > by.newest.Stands && by.pending.Amount == 0 && by.hadPending && by.sum == 0 {
+		by.from, by.until = ly.restoredValidity(by.newest.Rule, cause.Stamp)
 	}
-	return e.changeEarned(ctx, c, o, by, points, entry)
+	return ly.changeEarned(ctx, c, o, by, points, entry)
 }
 
 // adjustment returns the ledger entry that brings an order's points up to date, or nil if they are.
-func (e *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) (points int64, entry *shard.Earned, err error) {
-	due, err := e.pointsDue(ctx, c, o, by, cause)
+func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (points int64, entry *shard.Earned, err error) {
+	due, err := ly.pointsDue(ctx, c, o, by, cause)
 	last := &by.newest
 	entry = &shard.Earned{Rule: last.Rule, Cause: cause.ID, First: last.First, Of: last.Of, Stands: due}
 	switch {
 	case err != nil:
 		return 0, nil, err
-	case due == last.Stands && due > o.due(last) && cause.Kind == shard.KindReturn && by.waits.Amount == 0:
+	case due == last.Stands && due > o.due(last) && cause.Kind == shard.KindReturn && by.pending.Amount == 0:
 		return 0, entry, nil // marks the return as settled, in case it is replayed after the rule is deleted
-	case due == last.Stands && (!by.anew || by.waits.Amount > 0):
+	case due == last.Stands && (!by.recalculated || by.pending.Amount > 0):
 		return 0, nil, nil
-	case by.waits.Amount > 0:
-		return max(due-last.Stands, -by.waits.Amount), entry, nil
+	case by.pending.Amount > 0:
+		return max(due-last.Stands, -by.pending.Amount), entry, nil
 	case due > last.Stands:
 		return max(due-by.sum, 0), entry, nil
 	}
 	back := min(last.Stands-due, by.sum)
-	byHand, err := e.takenByHand(by, back)
+	byHand, err := ly.deductedManually(by, back)
 	if byHand {
 		back, entry.ByHand = 0, back
 	}
 	return -back, entry, err
 }
 
-// takenByHand reports whether the shop has manually deducted exactly these points since they were
+// deductedManually reports whether the shop has manually deducted exactly these points since they were
 // earned, to avoid deducting twice. Each manual entry matches one order.
-func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
-	page, err := e.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: by.card.Project, From: by.since, Limit: offers.LedgerLookMax,
+func (ly *Loyalty) deductedManually(by *ruleEarnings, points int64) (bool, error) {
+	page, err := ly.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: by.card.Project, From: by.since, Limit: offers.LedgerScanMax,
 		Code: &views.Place{Slot: by.card.Slot, Ordinal: by.card.Ordinal}})
 	if err != nil {
 		return false, err
@@ -330,7 +330,7 @@ func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
 	free := 0
 	for _, ref := range page.Refs {
 		var rec shard.Record
-		if ok, err := offers.Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return false, offers.HistoryError((&core.Call{}), err)
 		}
 		entry, earned := rec.Earned()
@@ -345,22 +345,22 @@ func (e *Loyalty) takenByHand(by *earnedBy, points int64) (bool, error) {
 	return points > 0 && free > 0, nil
 }
 
-// joinsWithin is how many milliseconds after an order a customer may join and still earn for it.
+// joinGraceMillis is how many milliseconds after an order a customer may join and still earn for it.
 // Shops do both in one step.
-const joinsWithin = 1000
+const joinGraceMillis = 1000
 
 // memberOf returns the customer's card in a program at the given time, preferring an enabled one.
-func (e *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog.Campaign, at int64) (card *shard.CodeView, err error) {
-	for _, person := range e.core.ShardOf(customer.Slot).State.Persons(customer) {
-		page, err := e.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: program.Ordinal, Holder: person, Limit: offers.LedgerLookMax})
+func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog.Campaign, at int64) (card *shard.CodeView, err error) {
+	for _, person := range ly.core.ShardOf(customer.Slot).State.Persons(customer) {
+		page, err := ly.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: program.Ordinal, Holder: person, Limit: offers.LedgerScanMax})
 		if err != nil {
 			return nil, err
 		}
 		for _, ref := range page.Codes {
 			var l shard.Look
-			e.offers.LookAt(e.core.Catalog.View().Project(project), ref, &l)
+			ly.offers.LookupRef(ly.core.Catalog.View().Project(project), ref, &l)
 			v := &l.View
-			if !v.Found || v.Deleted || !v.InPoints() || l.Now >= v.Until || v.Created > at+joinsWithin {
+			if !v.Found || v.Deleted || !v.InPoints() || l.Now >= v.Until || v.Created > at+joinGraceMillis {
 				continue
 			}
 			if !v.Disabled {

@@ -10,33 +10,33 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// pointsAtTurn evaluates a rule by which o has earned before for then, the order as of t. A change
+// pointsAtTrigger evaluates a rule by which o has earned before for then, the order as of t. A change
 // keeps the rate of the purchase: if the rule no longer yields the recorded points, they are
 // rescaled as for a return. ok is false if the rule no longer matches the original order.
-func (e *Loyalty) pointsAtTurn(ctx context.Context, c *core.Call, d *catalog.Document, o, then *earningOrder, by *earnedBy, t turn) (points int64, ok bool, err error) {
-	rule, ok := e.offers.Earnings.Of(d)
-	if !ok || !isOpen(rule, d, t.purchase.Stamp) {
+func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog.Document, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (points int64, ok bool, err error) {
+	rule, ok := ly.offers.Earnings.Of(d)
+	if !ok || !isRuleActive(rule, d, t.purchase.Stamp) {
 		return 0, false, nil
 	}
 	var card shard.Look
-	e.core.ShardOf(by.card.Slot).State.Look(&shard.Query{Project: t.rec.Project, ByPlace: true, Slot: by.card.Slot, Ordinal: by.card.Ordinal}, &card)
-	after, err := e.pointsOfOrder(ctx, c, rule, then, t.rec)
+	ly.core.ShardOf(by.card.Slot).State.Look(&shard.Query{Project: t.rec.Project, ByPlace: true, Slot: by.card.Slot, Ordinal: by.card.Ordinal}, &card)
+	after, err := ly.pointsOfOrder(ctx, c, rule, then, t.rec)
 	if err != nil {
 		return 0, false, err
 	}
-	points, err = e.inTier(ctx, c, &card.View, d, t.purchase, after)
+	points, err = ly.applyTier(ctx, c, &card.View, d, t.purchase, after)
 	if err != nil || !offers.IsChange(t.rec) {
 		return points, true, err
 	}
-	basis, err := e.record(by.basis)
+	basis, err := ly.record(by.basis)
 	if err != nil {
 		return 0, false, err
 	}
-	_, before, err := e.pointsAsOf(ctx, c, rule, o, basis)
+	_, before, err := ly.pointsAsOf(ctx, c, rule, o, basis)
 	if err != nil {
 		return 0, false, err
 	}
-	reproduced, err := e.inTier(ctx, c, &card.View, d, t.purchase, before)
+	reproduced, err := ly.applyTier(ctx, c, &card.View, d, t.purchase, before)
 	switch {
 	case err != nil || reproduced == by.newest.First:
 		return points, true, err
@@ -47,12 +47,12 @@ func (e *Loyalty) pointsAtTurn(ctx context.Context, c *core.Call, d *catalog.Doc
 }
 
 // pointsAsOf returns the order as of rec and the points that the current rule gives for it.
-func (e *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *offers.EarningContent, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
-	then, err := e.orderAsOf(c, o, rec)
+func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *offers.EarningContent, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
+	then, err := ly.orderAsOf(c, o, rec)
 	if err != nil {
 		return nil, 0, err
 	}
-	points, err := e.pointsOfOrder(ctx, c, rule, then, rec)
+	points, err := ly.pointsOfOrder(ctx, c, rule, then, rec)
 	return then, points, err
 }
 

@@ -186,7 +186,7 @@ func TestWhatEarningRulesCount(t *testing.T) {
 }
 
 // Without it who sends back a free gift loses the points of its price, which she never had.
-func TestAFreeGiftThatComesBackCostsNoPoints(t *testing.T) {
+func TestReturnedFreeGiftCostsNoPoints(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	w.Create("MUG", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}}`)
@@ -199,7 +199,7 @@ func TestAFreeGiftThatComesBackCostsNoPoints(t *testing.T) {
 }
 
 // Without it who reserves her points, and cancels the order that has earned them, keeps them.
-func TestReservedPointsGoBackWithTheirOrder(t *testing.T) {
+func TestReservedPointsAreReversedWithOrder(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(pointForEuro)
 	w.sell("o-1", `,"status":"PAID","amount":10000`)

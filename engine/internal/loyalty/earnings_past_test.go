@@ -11,7 +11,7 @@ import (
 
 // Without this a shop that brings its orders of two years along gives away points for all of them, or its customers are
 // new.
-func TestOrdersOfThePastEarnNothing(t *testing.T) {
+func TestHistoricalOrdersEarnNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	orders := func(count, amount int64) {
@@ -43,23 +43,23 @@ func TestOrdersOfThePastEarnNothing(t *testing.T) {
 		}
 	}
 
-	refuses := func(order, past string) {
+	checkID := func(order, past string) {
 		t.Helper()
 		_, err := w.Offers.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](w, `{"source_id":"`+order+`","past":`+past+`}`))
 		if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Key != wire.KeyInvalidOrder || e.Field != "past" {
 			t.Errorf("%s: %v", order, err)
 		}
 	}
-	refuses("new-1", "true")
-	refuses("old-1", "false")
+	checkID("new-1", "true")
+	checkID("old-1", "false")
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.placed("new-2", 1)
-	refuses("new-2", "true")
+	checkID("new-2", "true")
 }
 
 // Without this a shop that brings along what its codes were redeemed for gives away points, and rewards whoever referred its
 // customers, for orders of years ago.
-func TestRedemptionsOfThePastEarnNothing(t *testing.T) {
+func TestHistoricalRedemptionsEarnNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	code := w.referral("")

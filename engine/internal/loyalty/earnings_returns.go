@@ -12,22 +12,22 @@ import (
 
 // reevaluates reports whether the order's returns re-evaluate an earning rule. Before evaluation 3,
 // and for referral credits, a return removes points in proportion to its amount.
-func (e *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
-	project := offers.ProjectOf(c, e.core.Catalog.View())
+func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
+	project := offers.ProjectOf(c, ly.core.Catalog.View())
 	return o.returned > 0 && o.due(entry) > 0 && !isReferral(entry.Rule) && offers.EvaluationOf(project) >= wire.Evaluation3
 }
 
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
-func (e *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *earnedBy, cause *shard.Record) (int64, error) {
-	if !e.reevaluates(c, o, &by.newest) {
+func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, cause *shard.Record) (int64, error) {
+	if !ly.reevaluates(c, o, &by.newest) {
 		return o.due(&by.newest), nil
 	}
-	basis, err := e.record(by.basis)
+	basis, err := ly.record(by.basis)
 	if err != nil {
 		return 0, err
 	}
-	points, exact, err := e.pointsKept(ctx, c, o, &by.newest, basis)
-	if err != nil || exact || by.anew || by.canceled {
+	points, exact, err := ly.pointsKept(ctx, c, o, &by.newest, basis)
+	if err != nil || exact || by.recalculated || by.canceled {
 		return points, err
 	}
 	// An estimate must not overturn the result of an earlier return.
@@ -40,21 +40,21 @@ func (e *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder, 
 // pointsKept evaluates a rule for the goods that the customer keeps. It scales the points earned at
 // basis by the ratio of the rule's results with and without the returns, which preserves the tier
 // and rate of the purchase. exact is false if the original evaluation cannot be reproduced.
-func (e *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
-	d := e.core.Catalog.View().Document(entry.Rule)
-	rule, ok := e.offers.Earnings.Of(d)
+func (ly *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+	d := ly.core.Catalog.View().Document(entry.Rule)
+	rule, ok := ly.offers.Earnings.Of(d)
 	if !ok || o.amount != entry.Of {
 		return o.due(entry), false, nil
 	}
-	sold, whole, err := e.pointsAsOf(ctx, c, rule, o, basis)
+	sold, whole, err := ly.pointsAsOf(ctx, c, rule, o, basis)
 	if err != nil || whole == 0 {
 		return o.due(entry), false, err
 	}
-	total, err := e.earningTotal(c, o, basis)
+	total, err := ly.earningTotal(c, o, basis)
 	if err != nil {
 		return 0, false, err
 	}
-	kept, err := e.pointsOfOrder(ctx, c, rule, o.kept(sold, total), basis)
+	kept, err := ly.pointsOfOrder(ctx, c, rule, o.withoutReturns(sold, total), basis)
 	points = rescale(entry.First, min(kept, whole), whole)
 	switch {
 	case rule.Loyalty.Type == wire.EarnFixed && o.emptied: // shipping alone earns no bonus
@@ -67,13 +67,13 @@ func (e *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder,
 
 // earningTotal returns the order's total without the codes and cards of requests made after it
 // earned, which do not lower its points.
-func (e *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Record) (int64, error) {
-	turns, err := e.turnsOf(c, o, basis)
+func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Record) (int64, error) {
+	triggers, err := ly.triggersOf(c, o, basis)
 	if err != nil {
 		return 0, err
 	}
 	at := offers.MomentOf(basis)
-	for _, t := range turns { // a turn that earns the same points does not advance basis
+	for _, t := range triggers { // a turn that earns the same points does not advance basis
 		if (t.placed || t.rec.IsChanged()) && at.IsBefore(t.rec) {
 			at = offers.MomentOf(t.rec)
 		}
@@ -84,27 +84,27 @@ func (e *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Recor
 		return o.shown.TotalAmount, nil
 	}
 	earning.Redemptions = earning.Redemptions[:later]
-	shown, err := e.offers.ShowOrder(&earning)
+	shown, err := ly.offers.RenderOrder(&earning)
 	if err != nil {
 		return 0, err
 	}
 	return shown.TotalAmount, nil
 }
 
-// kept returns the order without its returns. sold is the order at the time of purchase, and total
+// withoutReturns returns the order without its returns. sold is the order at the time of purchase, and total
 // is the result of earningTotal.
-func (o *earningOrder) kept(sold *earningOrder, total int64) *earningOrder {
+func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningOrder {
 	kept, shown := *o, *o.shown
 	kept.amount, kept.shown = o.amount-o.returned, &shown
 	shown.Amount, shown.InitialAmount = kept.amount, wire.Some(kept.amount)
 	shown.TotalAmount = max(total-shown.ReturnedAmount.Or(0), 0)
-	shown.Items = offers.KeptLines(shown.Items, sold.shown.Items)
+	shown.Items = offers.UnreturnedLines(shown.Items, sold.shown.Items)
 	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
 	return &kept
 }
 
 // allGoodsReturned reports whether an order had goods and only shipping or fees remain.
-func (e *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
-	isGoods := func(line wire.OrderItemCalculated) bool { return e.offers.IsGoods(project, &line.OrderItem) }
-	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(offers.KeptLines(lines, nil), isGoods)
+func (ly *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
+	isGoods := func(line wire.OrderItemCalculated) bool { return ly.offers.IsMerchandise(project, &line.OrderItem) }
+	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(offers.UnreturnedLines(lines, nil), isGoods)
 }

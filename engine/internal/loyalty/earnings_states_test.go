@@ -23,25 +23,25 @@ func TestPointsDoNotDependOnWhenTheOrderIsLookedAt(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, uint64(time.Now().UnixNano())))
 	var run earningsRun
 	for order := range 12 {
-		id, said, stands, earned := fmt.Sprint("r-", order), "", int64(0), int64(0)
+		id, input, live, earned := fmt.Sprint("r-", order), "", int64(0), int64(0)
 		isPaid := false
 		for range 8 {
 			amount := int64(1+r.IntN(4)) * 1000
 			status := []string{"CREATED", "PAID", "FULFILLED", "CANCELED"}[r.IntN(4)]
 			counts := status == "PAID" || status == "FULFILLED"
 			if isPaid && counts {
-				amount = min(amount, stands) // goods come back
+				amount = min(amount, live) // goods come back
 			}
 			w.sell(id, fmt.Sprintf(`,"status":%q,"amount":%d`, status, amount))
-			said += fmt.Sprint(" ", status, " ", amount)
-			if isPaid, stands, earned = counts, amount, 0; counts {
+			input += fmt.Sprint(" ", status, " ", amount)
+			if isPaid, live, earned = counts, amount, 0; counts {
 				earned = amount / 100
 			}
 			if r.IntN(3) == 0 { // the worker comes by
 				w.OK(w.loyalty.settleOrders(t.Context(), &run))
 			}
 		}
-		t.Log(id, said)
+		t.Log(id, input)
 		w.points(10 + earned)
 		w.sell(id, `,"status":"CANCELED"`)
 		w.points(10)
@@ -87,7 +87,7 @@ func TestPointsForAmountsAreForTheProjectsCurrency(t *testing.T) {
 }
 
 // Without it whoever lost a card, and had it switched off, loses the points of the orders until it is on again.
-func TestACardThatIsSwitchedOffEarns(t *testing.T) {
+func TestDisabledCardEarns(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(pointForEuro)
 	_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, card, false)

@@ -17,16 +17,16 @@ import (
 // The earnings worker reads the journals and settles each order record. Settling is idempotent, so
 // its per-project checkpoint is written only occasionally.
 
-type earningsContent struct {
+type earningsCheckpoint struct {
 	After []uint64 `json:"after"` // last settled sequence, by shard
 }
 
 const (
-	earningsEvery = 200 * time.Millisecond
-	// earningsNoted bounds replay after a restart. earningsNotedEvery also bounds it in time: a
+	earningsPollInterval = 200 * time.Millisecond
+	// checkpointRecords bounds replay after a restart. checkpointInterval also bounds it in time: a
 	// reward's code is the only evidence that it was issued, and may later be deleted.
-	earningsNoted      = 10_000
-	earningsNotedEvery = time.Minute
+	checkpointRecords  = 10_000
+	checkpointInterval = time.Minute
 	// earningsKey is the key of a project's checkpoint.
 	earningsKey = "journal"
 )
@@ -40,24 +40,24 @@ func followedKinds() []shard.Kind {
 }
 
 // followOrders starts settling a project's orders from the current position.
-func (e *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
-	if _, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentEarnings, earningsKey); ok {
+func (ly *Loyalty) followOrders(ctx context.Context, c *core.Call) error {
+	if _, ok := ly.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentEarnings, earningsKey); ok {
 		return nil
 	}
-	var now earningsContent
-	for _, g := range e.core.Shards {
+	var now earningsCheckpoint
+	for _, g := range ly.core.Shards {
 		now.After = append(now.After, g.State.LastSeq())
 	}
 	own := *c
 	own.Key = "" // the caller's is for the rule
-	err := e.noteEarnings(ctx, &own, nil, &now)
+	err := ly.saveCheckpoint(ctx, &own, nil, &now)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
 		return nil // created concurrently
 	}
 	return err
 }
 
-func (e *Loyalty) noteEarnings(ctx context.Context, c *core.Call, d *catalog.Document, at *earningsContent) error {
+func (ly *Loyalty) saveCheckpoint(ctx context.Context, c *core.Call, d *catalog.Document, at *earningsCheckpoint) error {
 	text, err := json.Marshal(at)
 	if err != nil {
 		return err
@@ -66,7 +66,7 @@ func (e *Loyalty) noteEarnings(ctx context.Context, c *core.Call, d *catalog.Doc
 	if d != nil {
 		put.Document, put.Basis = d.Ordinal, d.Version
 	}
-	_, err = e.core.PutDocument(ctx, c, offers.EarningsKind, at, put)
+	_, err = ly.core.PutDocument(ctx, c, offers.EarningsKind, at, put)
 	return err
 }
 
@@ -74,9 +74,9 @@ func (e *Loyalty) noteEarnings(ctx context.Context, c *core.Call, d *catalog.Doc
 func Renumber(d *catalog.Document, now core.Sequences) (json.RawMessage, error) {
 	switch {
 	case d.Kind == catalog.DocumentEarnings && d.Key == earningsKey:
-		return core.Renumbered(d, func(at *earningsContent) { at.After = []uint64{now.After(at.After)} })
+		return core.Renumbered(d, func(at *earningsCheckpoint) { at.After = []uint64{now.After(at.After)} })
 	case d.Kind == catalog.DocumentReferral:
-		return core.Renumbered(d, func(at *referralContent) {
+		return core.Renumbered(d, func(at *referralCheckpoint) {
 			p, _ := views.ParsePosition(at.After)
 			p = p.Renumbered(now.Seq)
 			at.After = p[:]
@@ -94,8 +94,8 @@ type earningsRun struct {
 	notedAt  time.Time
 }
 
-func (e *Loyalty) runEarnings(ctx context.Context) {
-	t := time.NewTicker(earningsEvery)
+func (ly *Loyalty) runEarnings(ctx context.Context) {
+	t := time.NewTicker(earningsPollInterval)
 	defer t.Stop()
 	var run earningsRun
 	for {
@@ -104,30 +104,30 @@ func (e *Loyalty) runEarnings(ctx context.Context) {
 			return
 		case <-t.C:
 		}
-		if err := e.settleOrders(ctx, &run); err != nil && ctx.Err() == nil {
-			if _, due := e.core.Seldom.Due("earnings", time.Now()); due {
-				e.core.Log.Warn("order points delayed", "error", err)
+		if err := ly.settleOrders(ctx, &run); err != nil && ctx.Err() == nil {
+			if _, due := ly.core.LogLimiter.Due("earnings", time.Now()); due {
+				ly.core.Log.Warn("order points delayed", "error", err)
 			}
 		}
 	}
 }
 
 // settleOrders settles all new records. After an error, the next call resumes at the same record.
-func (e *Loyalty) settleOrders(ctx context.Context, run *earningsRun) error {
-	if v := e.core.Catalog.View(); v.Index() != run.seen {
+func (ly *Loyalty) settleOrders(ctx context.Context, run *earningsRun) error {
+	if v := ly.core.Catalog.View(); v.Index() != run.seen {
 		run.follow(v)
 	}
 	if len(run.projects) == 0 {
 		return nil
 	}
-	for _, g := range e.core.Shards {
+	for _, g := range ly.core.Shards {
 		for run.after[g.Index] < g.State.LastSeq() {
-			if err := e.settleSome(ctx, run, g); err != nil {
+			if err := ly.settleBatch(ctx, run, g); err != nil {
 				return err
 			}
 		}
 	}
-	return e.noteRun(ctx, run)
+	return ly.maybeCheckpoint(ctx, run)
 }
 
 // follow adds new earning projects, rewinding to their checkpoints if needed. Replay is safe.
@@ -138,7 +138,7 @@ func (run *earningsRun) follow(v catalog.View) {
 		if !ok || run.projects[p.Ordinal] {
 			continue
 		}
-		var at earningsContent
+		var at earningsCheckpoint
 		if json.Unmarshal(d.Body, &at) != nil {
 			continue
 		}
@@ -153,14 +153,14 @@ func (run *earningsRun) follow(v catalog.View) {
 	}
 }
 
-// settleSome settles the next records of a journal.
-func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.ShardGroup) error {
+// settleBatch settles the next records of a journal.
+func (ly *Loyalty) settleBatch(ctx context.Context, run *earningsRun, g *core.ShardGroup) error {
 	found, upTo, err := g.RecordsOf(run.after[g.Index], followedKinds()...)
 	if err != nil {
 		return err
 	}
 	if len(found) > 0 {
-		if err := e.offers.AwaitViews(ctx); err != nil {
+		if err := ly.offers.AwaitViews(ctx); err != nil {
 			return err
 		}
 	}
@@ -173,38 +173,38 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 		if !run.projects[rec.Project] {
 			continue
 		}
-		if err := e.settleDebts(ctx, &rec); err != nil {
+		if err := ly.settleDebts(ctx, &rec); err != nil {
 			return err
 		}
 		if !slices.Contains(orderKinds, rec.Kind) || rec.IsEarlierOrders() {
 			continue // imported cards already include points for earlier orders
 		}
 		if rec.Kind == shard.KindHappening {
-			c := core.OwnCall(rec.Project)
-			if err := e.settleEvent(ctx, &c, &rec); err != nil && !offers.IsForGood(err) {
+			c := core.SystemCall(rec.Project)
+			if err := ly.settleEvent(ctx, &c, &rec); err != nil && !offers.IsPermanentError(err) {
 				return err
 			}
 			run.after[g.Index] = seq
 			continue
 		}
-		if err := e.settleReward(ctx, g, &rec); err != nil && !offers.IsForGood(err) {
+		if err := ly.settleReward(ctx, g, &rec); err != nil && !offers.IsPermanentError(err) {
 			return err
 		}
 		if rec.Kind != shard.KindSale && rec.Flags&shard.RecordChild != 0 {
 			continue
 		}
 		if name := string(rec.OrderName()); settled[name] || rec.Kind != shard.KindSale && rec.Kind != shard.KindRedeem && rec.Kind != shard.KindOrder {
-			if err := e.offers.AwaitViews(ctx); err != nil { // include entries just written
+			if err := ly.offers.AwaitViews(ctx); err != nil { // include entries just written
 				return err
 			}
 		} else {
 			settled[name] = true
 		}
-		c := core.OwnCall(rec.Project)
-		if err := e.settleOrder(ctx, &c, g, &rec); err != nil && !offers.IsForGood(err) {
+		c := core.SystemCall(rec.Project)
+		if err := ly.settleOrder(ctx, &c, g, &rec); err != nil && !offers.IsPermanentError(err) {
 			return err
 		} else if err != nil {
-			e.core.Log.Warn("failed to credit points for an order", "record", rec.Seq, "error", err)
+			ly.core.Log.Warn("failed to credit points for an order", "record", rec.Seq, "error", err)
 		}
 		run.after[g.Index] = seq
 	}
@@ -212,20 +212,20 @@ func (e *Loyalty) settleSome(ctx context.Context, run *earningsRun, g *core.Shar
 	return nil
 }
 
-// noteRun stores the position when a checkpoint is due.
-func (e *Loyalty) noteRun(ctx context.Context, run *earningsRun) error {
+// maybeCheckpoint stores the position when a checkpoint is due.
+func (ly *Loyalty) maybeCheckpoint(ctx context.Context, run *earningsRun) error {
 	read := uint64(0)
 	for i := range run.after {
 		read += run.after[i] - run.noted[i]
 	}
-	if read == 0 || read < earningsNoted && time.Since(run.notedAt) < earningsNotedEvery {
+	if read == 0 || read < checkpointRecords && time.Since(run.notedAt) < checkpointInterval {
 		return nil
 	}
-	v := e.core.Catalog.View()
+	v := ly.core.Catalog.View()
 	for project := range run.projects {
 		if d, ok := v.DocumentByRef(project, catalog.DocumentEarnings, earningsKey); ok {
-			c := core.OwnCall(project)
-			if err := e.noteEarnings(ctx, &c, d, &earningsContent{run.after}); err != nil {
+			c := core.SystemCall(project)
+			if err := ly.saveCheckpoint(ctx, &c, d, &earningsCheckpoint{run.after}); err != nil {
 				return err
 			}
 		}

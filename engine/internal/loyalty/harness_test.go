@@ -12,7 +12,7 @@ import (
 type world struct {
 	*basetest.World
 	loyalty *Loyalty
-	handout *handout.Handout
+	handout *handout.Service
 }
 
 func newWorld(t testing.TB, shards int) *world {

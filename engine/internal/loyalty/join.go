@@ -15,17 +15,17 @@ const joinChannel = "AUTO_JOIN"
 
 // join idempotently assigns the customer a card. It returns nil if none is available, so that other
 // orders are not blocked.
-func (e *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
-	c := core.OwnCall(program.Project)
-	given, err := e.handout.PublishTo(ctx, &handout.Publishing{C: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
-		Customer: &wire.Customer{ID: e.offers.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
+func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
+	c := core.SystemCall(program.Project)
+	given, err := ly.handout.PublishTo(ctx, &handout.Request{C: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
+		Customer: &wire.Customer{ID: ly.offers.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
 	var card *shard.Look
 	if err == nil {
-		card, err = e.offers.FindMember(ctx, &c, program.ID, given.VouchersID[0])
+		card, err = ly.offers.FindMember(ctx, &c, program.ID, given.VouchersID[0])
 	}
 	switch {
-	case givesNone(err):
-		e.core.Log.Warn("failed to enroll a customer; no points credited", "program", program.ID, "error", err)
+	case isCodeUnavailable(err):
+		ly.core.Log.Warn("failed to enroll a customer; no points credited", "program", program.ID, "error", err)
 		return nil, nil
 	case err != nil || card.Now >= card.View.Until:
 		return nil, err

@@ -30,7 +30,7 @@ func (w *world) members(want int64) {
 }
 
 // Without it the first order of a customer earns nothing, or each order gives her another card.
-func TestWhoEarnsJoins(t *testing.T) {
+func TestAutoJoinOnEarning(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"club","type":"AUTO_UPDATE","auto_join":true,"voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":5}}}`)
 	w.earningRules("club", pointForEuro)
@@ -55,7 +55,7 @@ func TestWhoEarnsJoins(t *testing.T) {
 }
 
 // Without it a program that has run out of cards holds up the points of all others.
-func TestAProgramWithoutCardsHoldsNobodyUp(t *testing.T) {
+func TestProgramWithoutCardsDoesNotBlock(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"full","auto_join":true,"voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`)
 	w.earningRules("full", pointForEuro)

@@ -16,7 +16,7 @@ type Loyalty struct {
 	core    *core.Core
 	node    *node.Node
 	offers  *offers.Offers
-	handout *handout.Handout
+	handout *handout.Service
 
 	referrals    sync.Mutex // held while rewards are given
 	ordersEarned prometheus.Counter
@@ -28,6 +28,6 @@ type Loyalty struct {
 }
 
 // New returns the loyalty service.
-func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout) *Loyalty {
+func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Service) *Loyalty {
 	return &Loyalty{core: c, node: n, offers: o, handout: h, ordersEarned: newOrdersEarned(c.Registerer)}
 }

@@ -88,7 +88,7 @@ func TestPointsArePending(t *testing.T) {
 			t.Errorf("they have come: %+v", got)
 		}
 		for _, g := range w.Core.Shards {
-			w.OK(w.loyalty.noteEndedPoints(ctx, g))
+			w.OK(w.loyalty.recordExpiredPoints(ctx, g))
 		}
 		w.waiting(card)
 		w.Ledger(card, 105)

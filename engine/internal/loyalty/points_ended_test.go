@@ -14,7 +14,7 @@ func (w *world) stop(until int64) { w.Clock.Set(time.UnixMilli(until)) }
 
 // Without it points are shown or spent after their end on a server where nothing else happens, or
 // come back as if they had none.
-func TestPointsAreGoneWhenTheyEnd(t *testing.T) {
+func TestPointsExpire(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := t.Context()
 		w.Campaign(`{"name":"club","type":"AUTO_UPDATE","join_once":true,"voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":5,
@@ -69,7 +69,7 @@ func TestPointsAreGoneWhenTheyEnd(t *testing.T) {
 			t.Errorf("they had ended: %s", back.AppendJSON(nil))
 		}
 		for _, g := range w.Core.Shards {
-			w.OK(w.loyalty.noteEndedPoints(ctx, g))
+			w.OK(w.loyalty.recordExpiredPoints(ctx, g))
 		}
 		w.Ledger(card, 65)
 		w.sell("o-1", `,"status":"CANCELED"`) // takes what it had earned, and leaves what stays

@@ -21,7 +21,7 @@ func twoAccounts(t *testing.T) (w *world, first, second string) {
 	w.OK(err)
 	w.PutOrder(`{"source_id":"o-1","customer":{"source_id":"a.smith"},"status":"PAID","amount":1000}`)
 	w.points(100)
-	w.Refused(first, spends(250), wire.KeyPointsExceeded)
+	w.Declined(first, spends(250), wire.KeyPointsExceeded)
 	_, err = w.Offers.MergeCustomers(t.Context(), w.Call, "ann", &wire.CustomerMerge{From: "a.smith"})
 	w.OK(err)
 	return w, first, second
@@ -50,7 +50,7 @@ func TestPointsOfMergedCustomersCountTogether(t *testing.T) {
 	if !w.Validate(first, spends(300)).Valid || w.Validate(first, spends(301)).Valid {
 		t.Error("a validation does not count 300 points")
 	}
-	w.Refused(first, spends(301), wire.KeyPointsExceeded)
+	w.Declined(first, spends(301), wire.KeyPointsExceeded)
 	cards(100, 200)
 
 	for range 2 {
@@ -60,11 +60,11 @@ func TestPointsOfMergedCustomersCountTogether(t *testing.T) {
 	}
 	w.reopen()
 	cards(0, 50)
-	w.Refused(second, spends(51), wire.KeyPointsExceeded)
+	w.Declined(second, spends(51), wire.KeyPointsExceeded)
 }
 
 // Without it points lose their end on the way, or a customer keeps those of a cancelled order by moving them first.
-func TestPointsThatMovedKeepTheirEndAndTheirOrder(t *testing.T) {
+func TestMovedPointsKeepExpiryAndOrder(t *testing.T) {
 	w, first, second := twoAccounts(t)
 	_, err := w.Offers.Rollback(t.Context(), w.Call, w.Redeem(first, spends(300)).ID, &wire.RollbackRequest{})
 	w.OK(err)
@@ -89,12 +89,12 @@ func TestPointsThatCannotBeSpentDoNotMove(t *testing.T) {
 	if !w.Validate(second, spends(120)+`,"session":{"type":"LOCK","key":"cart"}`).Valid {
 		t.Fatal("not reserved")
 	}
-	w.Refused(first, spends(181), wire.KeyPointsExceeded)
+	w.Declined(first, spends(181), wire.KeyPointsExceeded)
 	w.Redeem(first, spends(150))
 	w.Ledger(second, 150)
 	_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, second, false)
 	w.OK(err)
-	w.Refused(first, spends(1), wire.KeyPointsExceeded)
+	w.Declined(first, spends(1), wire.KeyPointsExceeded)
 }
 
 // Without it two checkouts that take points from each other's card spend more than there is, or lose some.

@@ -14,7 +14,7 @@ import (
 // wrap the campaign and voucher operations with type checks.
 
 // CreateLoyaltyProgram creates a campaign of loyalty cards.
-func (e *Loyalty) CreateLoyaltyProgram(ctx context.Context, c core.Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
+func (ly *Loyalty) CreateLoyaltyProgram(ctx context.Context, c core.Call, req *wire.CampaignCreate) (*wire.Campaign, error) {
 	program := *req
 	if program.CampaignType = cmp.Or(req.CampaignType, wire.CampaignLoyaltyProgram); program.CampaignType != wire.CampaignLoyaltyProgram {
 		return nil, core.Field(&c, wire.KeyInvalidCampaignParams, "campaign_type", "must be "+wire.CampaignLoyaltyProgram+" or omitted")
@@ -23,84 +23,84 @@ func (e *Loyalty) CreateLoyaltyProgram(ctx context.Context, c core.Call, req *wi
 		card := *req.Voucher
 		card.Type, program.Voucher = wire.VoucherLoyalty, &card
 	}
-	return e.offers.CreateCampaign(ctx, c, &program)
+	return ly.offers.CreateCampaign(ctx, c, &program)
 }
 
 // LoyaltyProgram reads a program by name or id.
-func (e *Loyalty) LoyaltyProgram(ctx context.Context, c core.Call, ref string) (*wire.Campaign, error) {
-	program, err := e.offers.FindProgram(ctx, &c, ref, core.RoleViewer)
+func (ly *Loyalty) LoyaltyProgram(ctx context.Context, c core.Call, ref string) (*wire.Campaign, error) {
+	program, err := ly.offers.FindProgram(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.RenderCampaign(e.core.Catalog.View(), program), nil
+	return ly.offers.RenderCampaign(ly.core.Catalog.View(), program), nil
 }
 
 // UpdateLoyaltyProgram is UpdateCampaign for a program.
-func (e *Loyalty) UpdateLoyaltyProgram(ctx context.Context, c core.Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
-	if _, err := e.offers.FindProgram(ctx, &c, ref, core.RoleUser); err != nil {
+func (ly *Loyalty) UpdateLoyaltyProgram(ctx context.Context, c core.Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
+	if _, err := ly.offers.FindProgram(ctx, &c, ref, core.RoleUser); err != nil {
 		return nil, err
 	}
-	return e.offers.UpdateCampaign(ctx, c, ref, req)
+	return ly.offers.UpdateCampaign(ctx, c, ref, req)
 }
 
 // DeleteLoyaltyProgram is DeleteCampaign for a program.
-func (e *Loyalty) DeleteLoyaltyProgram(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
-	if _, err := e.offers.FindProgram(ctx, &c, ref, core.RoleUser); err != nil {
+func (ly *Loyalty) DeleteLoyaltyProgram(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
+	if _, err := ly.offers.FindProgram(ctx, &c, ref, core.RoleUser); err != nil {
 		return nil, err
 	}
-	return e.offers.DeleteCampaign(ctx, c, ref)
+	return ly.offers.DeleteCampaign(ctx, c, ref)
 }
 
 // Member returns a card by code or ID. It must belong to program, unless that is "".
-func (e *Loyalty) Member(ctx context.Context, c core.Call, program, ref string) (*wire.Voucher, error) {
-	if _, err := e.offers.FindMember(ctx, &c, program, ref); err != nil {
+func (ly *Loyalty) Member(ctx context.Context, c core.Call, program, ref string) (*wire.Voucher, error) {
+	if _, err := ly.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
 	}
-	return e.offers.Voucher(ctx, c, ref)
+	return ly.offers.Voucher(ctx, c, ref)
 }
 
 // Members lists the cards of a program.
-func (e *Loyalty) Members(ctx context.Context, c core.Call, program string, q offers.VoucherQuery) (*wire.List[wire.Voucher], error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+func (ly *Loyalty) Members(ctx context.Context, c core.Call, program string, q offers.VoucherQuery) (*wire.List[wire.Voucher], error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	q.Campaign = found.ID
-	return e.offers.Vouchers(ctx, c, q)
+	return ly.offers.Vouchers(ctx, c, q)
 }
 
 // AddMember assigns a customer the requested card, or any unassigned one.
-func (e *Loyalty) AddMember(ctx context.Context, c core.Call, program string, req *wire.PublicationCreate) (*wire.Voucher, error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
+func (ly *Loyalty) AddMember(ctx context.Context, c core.Call, program string, req *wire.PublicationCreate) (*wire.Voucher, error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
 	join := *req
 	join.Campaign = nil
 	if req.Voucher != nil && req.Voucher.Code != "" {
-		if _, err := e.offers.FindMember(ctx, &c, found.ID, req.Voucher.Code); err != nil {
+		if _, err := ly.offers.FindMember(ctx, &c, found.ID, req.Voucher.Code); err != nil {
 			return nil, err
 		}
 	} else {
 		join.Campaign = &wire.PublishedCampaign{ID: found.ID}
 	}
-	out, err := e.handout.PublishTo(ctx, &handout.Publishing{C: &c, Req: &join, Joins: found.Voucher.GiftAmount == 0 && found.Type == wire.CampaignAutoUpdate})
+	out, err := ly.handout.PublishTo(ctx, &handout.Request{C: &c, Req: &join, Joins: found.Voucher.GiftAmount == 0 && found.Type == wire.CampaignAutoUpdate})
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.Voucher(ctx, c, out.VouchersID[0])
+	return ly.offers.Voucher(ctx, c, out.VouchersID[0])
 }
 
 // ChangePoints credits or debits points.
-func (e *Loyalty) ChangePoints(ctx context.Context, c core.Call, program, ref string, req *wire.PointsChange) (*wire.PointsChanged, error) {
-	l, err := e.offers.FindMember(ctx, &c, program, ref)
+func (ly *Loyalty) ChangePoints(ctx context.Context, c core.Call, program, ref string, req *wire.PointsChange) (*wire.PointsChanged, error) {
+	l, err := ly.offers.FindMember(ctx, &c, program, ref)
 	if err != nil {
 		return nil, err
 	}
 	if n, ok := req.Points.Get(); !ok || n == 0 {
 		return nil, core.Field(&c, wire.KeyInvalidAddBalanceParams, "points", "is required and must not be 0")
 	}
-	done, err := e.offers.ChangeBalanceUntil(ctx, c, e.offers.VoucherID(l.View.Slot, l.View.Ordinal),
+	done, err := ly.offers.ChangeBalanceUntil(ctx, c, ly.offers.VoucherID(l.View.Slot, l.View.Ordinal),
 		&wire.BalanceChange{Amount: req.Points, SourceID: req.SourceID, Reason: req.Reason}, req)
 	if err != nil {
 		return nil, err
@@ -110,19 +110,19 @@ func (e *Loyalty) ChangePoints(ctx context.Context, c core.Call, program, ref st
 }
 
 // MemberTransactions lists the ledger of a card.
-func (e *Loyalty) MemberTransactions(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.Transaction], error) {
-	if _, err := e.offers.FindMember(ctx, &c, program, ref); err != nil {
+func (ly *Loyalty) MemberTransactions(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.Transaction], error) {
+	if _, err := ly.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
 	}
-	return e.offers.Transactions(ctx, c, ref, p)
+	return ly.offers.Transactions(ctx, c, ref, p)
 }
 
 // MemberActivity lists a card's events.
-func (e *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.Event], error) {
-	if _, err := e.offers.FindMember(ctx, &c, program, ref); err != nil {
+func (ly *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.Event], error) {
+	if _, err := ly.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
 	}
-	out, err := e.offers.MemberActivity(ctx, c, ref, p)
+	out, err := ly.offers.MemberActivity(ctx, c, ref, p)
 	if err != nil {
 		return nil, err
 	}
@@ -132,10 +132,10 @@ func (e *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref 
 
 // ProgramTransactions lists the ledger entries of all cards in a program. Imported opening balances
 // appear only in each card's own ledger.
-func (e *Loyalty) ProgramTransactions(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.Transaction], error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+func (ly *Loyalty) ProgramTransactions(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.Transaction], error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.LedgersOf(ctx, &c, found, p)
+	return ly.offers.LedgersOf(ctx, &c, found, p)
 }

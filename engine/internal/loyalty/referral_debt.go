@@ -17,41 +17,41 @@ import (
 
 // settleReferrerDebt records or cancels the debt for the reward of red, after the reward was
 // disabled or enabled.
-func (e *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaign string, red *shard.Record, revoked bool) error {
-	reward := e.rewardCode(red.Project, campaign, e.offers.RedemptionID(red.ID))
+func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaign string, red *shard.Record, revoked bool) error {
+	reward := ly.rewardCode(red.Project, campaign, ly.offers.RedemptionID(red.ID))
 	switch {
 	case reward == nil:
 		return nil
 	case reward.IsGift:
-		err := e.settleCharge(ctx, c, func() (*charge, error) { return e.chargeForReferrerCard(ctx, c, reward, red, revoked) })
+		err := ly.settleCharge(ctx, c, func() (*charge, error) { return ly.chargeForReferrerCard(ctx, c, reward, red, revoked) })
 		if err != nil || revoked {
 			return err
 		}
-		return e.repayFromReward(ctx, c, campaign, e.offers.RedemptionID(red.ID))
+		return ly.repayFromReward(ctx, c, campaign, ly.offers.RedemptionID(red.ID))
 	case revoked && reward.Used > 0:
-		if err := e.announceOwedReward(ctx, c, reward); err != nil {
+		if err := ly.announceOwedReward(ctx, c, reward); err != nil {
 			return err
 		}
 	}
-	return e.withholdRewards(ctx, c, reward, reward.Used > 0)
+	return ly.withholdRewards(ctx, c, reward, reward.Used > 0)
 }
 
 // repayFromReward settles a referrer's debts from the reward that was published under a name.
-func (e *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, name string) error {
-	reward := e.rewardCode(c.Caller.Project, campaign, name)
+func (ly *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, name string) error {
+	reward := ly.rewardCode(c.Caller.Project, campaign, name)
 	switch {
 	case reward == nil:
 		return nil
 	case !reward.IsGift:
-		return e.withholdRewards(ctx, c, reward, false)
+		return ly.withholdRewards(ctx, c, reward, false)
 	}
-	cards, err := e.codesOf(reward.Project, reward.Campaign, reward.Holder)
+	cards, err := ly.codesOf(reward.Project, reward.Campaign, reward.Holder)
 	if err != nil {
 		return err
 	}
 	for _, card := range cards {
 		if card.Debt > 0 {
-			if err := e.offers.RepayFrom(ctx, c, card, reward); err != nil {
+			if err := ly.offers.RepayFrom(ctx, c, card, reward); err != nil {
 				return err
 			}
 		}
@@ -60,15 +60,15 @@ func (e *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, n
 }
 
 // announceOwedReward emits one event for a discount code that was used before it was revoked.
-func (e *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *shard.CodeView) error {
-	if recorded, err := e.offers.RecordsDebt(ctx, c); !recorded {
+func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *shard.CodeView) error {
+	if recorded, err := ly.offers.RecordsDebt(ctx, c); !recorded {
 		return err
 	}
-	m := e.core.OwnMessage(reward.Project, "reward owed "+e.offers.VoucherID(reward.Slot, reward.Ordinal))
-	if found, err := e.offers.FindMessage(c, m, new(shard.Record)); found || err != nil {
+	m := ly.core.SystemMessage(reward.Project, "reward owed "+ly.offers.VoucherID(reward.Slot, reward.Ordinal))
+	if found, err := ly.offers.FindMessage(c, m, new(shard.Record)); found || err != nil {
 		return err
 	}
-	return e.offers.RememberMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
+	return ly.offers.RecordMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
 		Event: wire.EventRewardOwed, Customer: reward.Holder, Campaign: reward.Campaign,
 		Code: []shard.CodePlace{{Slot: reward.Slot, Ordinal: reward.Ordinal}},
 	}))
@@ -76,22 +76,22 @@ func (e *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *
 
 // withholdRewards keeps as many unused rewards of a code's holder disabled as they owe. mayOweLess
 // is set if the debt may have shrunk.
-func (e *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard.CodeView, mayOweLess bool) error {
-	e.withholding.Lock()
-	defer e.withholding.Unlock()
-	if err := e.offers.AwaitViews(ctx); err != nil {
+func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard.CodeView, mayOweLess bool) error {
+	ly.withholding.Lock()
+	defer ly.withholding.Unlock()
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return err
 	}
-	codes, err := e.codesOf(like.Project, like.Campaign, like.Holder)
+	codes, err := ly.codesOf(like.Project, like.Campaign, like.Holder)
 	mayOwe := slices.ContainsFunc(codes, func(code *shard.CodeView) bool { return code.Disabled && code.Used > 0 })
 	if err != nil || !mayOwe && !mayOweLess {
 		return err
 	}
-	owed, withheld, unused, err := e.classifyRewards(ctx, c, codes)
+	owed, withheld, unused, err := ly.classifyRewards(ctx, c, codes)
 	if err != nil || owed == len(withheld) {
 		return err
 	}
-	if recorded, err := e.offers.RecordsDebt(ctx, c); !recorded {
+	if recorded, err := ly.offers.RecordsDebt(ctx, c); !recorded {
 		return err
 	}
 	toggled := withheld[min(owed, len(withheld)):]
@@ -99,7 +99,7 @@ func (e *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard
 		toggled = unused[:min(owed-len(withheld), len(unused))]
 	}
 	for _, code := range toggled {
-		if _, err := e.offers.SetVoucherEnabled(ctx, *c, e.offers.VoucherID(code.Slot, code.Ordinal), code.Disabled); err != nil {
+		if _, err := ly.offers.SetVoucherEnabled(ctx, *c, ly.offers.VoucherID(code.Slot, code.Ordinal), code.Disabled); err != nil {
 			return err
 		}
 	}
@@ -107,15 +107,15 @@ func (e *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard
 }
 
 // classifyRewards sorts the referral rewards among a customer's discount codes.
-func (e *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*shard.CodeView) (owed int, withheld, unused []*shard.CodeView, err error) {
+func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*shard.CodeView) (owed int, withheld, unused []*shard.CodeView, err error) {
 	for _, code := range codes {
-		channel, red, err := e.originOf(code)
+		channel, red, err := ly.originOf(code)
 		reversed, byServer := false, false
 		if err == nil && channel == referralChannel && code.Disabled {
-			byServer, err = e.disabledByServer(c, code)
+			byServer, err = ly.disabledByServer(c, code)
 		}
 		if err == nil && byServer && red != nil {
-			reversed, err = e.isReversed(ctx, c, red)
+			reversed, err = ly.isReversed(ctx, c, red)
 		}
 		switch {
 		case err != nil:
@@ -125,7 +125,7 @@ func (e *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*sh
 		case reversed, code.Used > 0, channel != referralChannel:
 		case byServer:
 			withheld = append(withheld, code)
-		case !code.Disabled && code.Until > e.core.Clock.UnixMilli():
+		case !code.Disabled && code.Until > ly.core.Clock.UnixMilli():
 			unused = append(unused, code)
 		}
 	}
@@ -133,9 +133,9 @@ func (e *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*sh
 }
 
 // disabledByServer reports whether a worker, not a user or client, last disabled a code.
-func (e *Loyalty) disabledByServer(c *core.Call, code *shard.CodeView) (byServer bool, err error) {
-	err = e.offers.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *shard.Record) bool {
-		byServer = rec.Kind == shard.KindEnable && rec.Flags&shard.RecordOff != 0 && rec.Actor == e.core.Doer(c)
+func (ly *Loyalty) disabledByServer(c *core.Call, code *shard.CodeView) (byServer bool, err error) {
+	err = ly.offers.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *shard.Record) bool {
+		byServer = rec.Kind == shard.KindEnable && rec.Flags&shard.RecordOff != 0 && rec.Actor == ly.core.ShardActor(c)
 		return rec.Kind != shard.KindEnable
 	})
 	return byServer, err
@@ -143,27 +143,27 @@ func (e *Loyalty) disabledByServer(c *core.Call, code *shard.CodeView) (byServer
 
 // isReversed reports whether the redemption of a referral code was rolled back, or its order was
 // cancelled or returned.
-func (e *Loyalty) isReversed(ctx context.Context, c *core.Call, red *shard.Record) (bool, error) {
-	o, err := e.readEarning(ctx, c, e.core.ShardOf(red.ID.Slot), red)
+func (ly *Loyalty) isReversed(ctx context.Context, c *core.Call, red *shard.Record) (bool, error) {
+	o, err := ly.readEarning(ctx, c, ly.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return false, err
 	}
 	if o == nil {
-		back, err := e.finalRollback(red)
+		back, err := ly.finalRollback(red)
 		return back != nil, err
 	}
-	active, err := e.referralsOn(o, red.Campaign)
-	return !o.stands() || !slices.ContainsFunc(active, func(one *shard.Record) bool { return one.ID == red.ID }), err
+	active, err := ly.referralsOn(o, red.Campaign)
+	return !o.isActive() || !slices.ContainsFunc(active, func(item *shard.Record) bool { return item.ID == red.ID }), err
 }
 
 // referralsOn returns the redemptions by which a program's codes came to an order, except those
 // that were rolled back.
-func (e *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard.Record, err error) {
-	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
-		if !stands || red.Campaign != program {
+func (ly *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard.Record, err error) {
+	err = o.EachCode(func(red *shard.Record, _ int64, live bool) error {
+		if !live || red.Campaign != program {
 			return nil
 		}
-		first, err := e.original(red)
+		first, err := ly.original(red)
 		if err == nil {
 			active = append(active, first)
 		}
@@ -173,10 +173,10 @@ func (e *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard.
 }
 
 // original returns the redemption that red continues after order changes, or red itself.
-func (e *Loyalty) original(red *shard.Record) (*shard.Record, error) {
-	id, _, err := offers.FirstOf(e.core.ShardOf(red.ID.Slot), red)
+func (ly *Loyalty) original(red *shard.Record) (*shard.Record, error) {
+	id, _, err := offers.OriginalRedemption(ly.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return nil, err
 	}
-	return e.record(id)
+	return ly.record(id)
 }

@@ -13,18 +13,18 @@ import (
 
 // ReferredBy returns the referral that an event converts, or nil. For public keys an invalid code
 // is ignored, so as not to reveal whether it exists.
-func (e *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, who coupon.ID) (*shard.Referred, error) {
+func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.Referred, error) {
 	if req.Referral == nil || req.Referral.Code+req.Referral.ReferrerID == "" {
 		return nil, nil
 	}
-	l, refusal, err := e.referralCode(ctx, c, req)
+	l, refusal, err := ly.referralCode(ctx, c, req)
 	switch {
 	case err != nil:
 		return nil, err
-	case refusal == nil && e.offers.IsReferrer(&l.View, who, ""):
+	case refusal == nil && ly.offers.IsReferrer(&l.View, customer, ""):
 		refusal = core.Fail(c, wire.KeyReferrerNotPermittedToRedeem, "Customers cannot use their own referral code")
 	case refusal == nil:
-		refusal = e.isClosed(c, l)
+		refusal = ly.checkReferralActive(c, l)
 	}
 	if refusal != nil {
 		if core.AsShopper(c) != nil {
@@ -35,19 +35,19 @@ func (e *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custom
 		}
 		return nil, refusal
 	}
-	campaign := e.core.Catalog.View().Campaign(l.View.Campaign)
-	if campaign == nil || !offers.SucceedsBy(offers.ReferralShown(campaign), req.Event) {
+	campaign := ly.core.Catalog.View().Campaign(l.View.Campaign)
+	if campaign == nil || !offers.ConvertsOn(offers.ReferralProgramOf(campaign), req.Event) {
 		return nil, nil
 	}
 	return &shard.Referred{Campaign: campaign.Ordinal, Code: shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}}, nil
 }
 
 // referralCode finds an event's referral code, directly or through the referrer.
-func (e *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.CustomEvent) (l *shard.Look, refusal *wire.Error, err error) {
+func (ly *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.CustomEvent) (l *shard.Look, refusal *wire.Error, err error) {
 	if req.Referral.Code == "" {
-		return e.codeOfReferrer(ctx, c, req)
+		return ly.codeOfReferrer(ctx, c, req)
 	}
-	_, l, err = e.offers.FindCode(ctx, c, req.Referral.Code)
+	_, l, err = ly.offers.FindCode(ctx, c, req.Referral.Code)
 	switch {
 	case core.IsKey(err, wire.KeyNotFound):
 		return nil, core.MissingRef(c, "voucher", req.Referral.Code, "referral.code"), nil
@@ -60,37 +60,37 @@ func (e *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.Cust
 }
 
 // codeOfReferrer finds the referrer's code whose program converts on the event.
-func (e *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.CustomEvent) (*shard.Look, *wire.Error, error) {
-	who, err := e.offers.CurrentCustomer(ctx, c, req.Referral.ReferrerID, core.RoleUser)
+func (ly *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.CustomEvent) (*shard.Look, *wire.Error, error) {
+	customer, err := ly.offers.CurrentCustomer(ctx, c, req.Referral.ReferrerID, core.RoleUser)
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil, core.MissingRef(c, "customer", req.Referral.ReferrerID, "referral.referrer_id"), nil
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	v := e.core.Catalog.View()
+	v := ly.core.Catalog.View()
 	p := offers.ProjectOf(c, v)
-	page, err := e.offers.Views.Codes(views.CodeQuery{Project: p.Ordinal, Holder: who.ID, Limit: offers.LedgerLookMax})
+	page, err := ly.offers.Views.Codes(views.CodeQuery{Project: p.Ordinal, Holder: customer.ID, Limit: offers.LedgerScanMax})
 	if err != nil {
 		return nil, nil, offers.ViewError(c, err)
 	}
 	for _, ref := range page.Codes {
 		l := new(shard.Look)
-		if e.offers.LookAt(p, ref, l); l.View.Found && !l.View.Deleted && l.View.Referral && offers.SucceedsBy(offers.ReferralShown(v.Campaign(l.View.Campaign)), req.Event) {
+		if ly.offers.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && l.View.Referral && offers.ConvertsOn(offers.ReferralProgramOf(v.Campaign(l.View.Campaign)), req.Event) {
 			return l, nil, nil
 		}
 	}
 	return nil, core.Field(c, wire.KeyInvalidPayload, "referral.referrer_id", "has no code in a referral program with the conversion event "+req.Event), nil
 }
 
-// isClosed returns an error if the code or its campaign is disabled or expired.
-func (e *Loyalty) isClosed(c *core.Call, l *shard.Look) *wire.Error {
-	campaign := e.core.Catalog.View().Campaign(l.View.Campaign)
+// checkReferralActive returns an error if the code or its campaign is disabled or expired.
+func (ly *Loyalty) checkReferralActive(c *core.Call, l *shard.Look) *wire.Error {
+	campaign := ly.core.Catalog.View().Campaign(l.View.Campaign)
 	switch {
 	case l.View.Disabled || campaign != nil && !campaign.Active:
-		return core.Refused(c, coupon.VoucherDisabled, "")
+		return core.Declined(c, coupon.VoucherDisabled, "")
 	case l.Now >= l.View.Until || campaign != nil && campaign.End != 0 && l.Now >= campaign.End:
-		return core.Refused(c, coupon.VoucherExpired, "")
+		return core.Declined(c, coupon.VoucherExpired, "")
 	}
 	return nil
 }

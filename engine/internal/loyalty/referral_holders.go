@@ -35,14 +35,14 @@ type referee struct {
 	id       coupon.ID
 	since    int64
 	metadata wire.Raw
-	said     *catalog.Document // nil if derived from the journal
+	document *catalog.Document // nil if derived from the journal
 }
 
 // findReferral finds a referral code by text or ID. It must belong to program, unless that is "".
-func (e *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*shard.CodeView, error) {
+func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*shard.CodeView, error) {
 	of := uint32(0)
 	if program != "" {
-		found, err := e.offers.FindCampaign(ctx, c, program, role)
+		found, err := ly.offers.FindCampaign(ctx, c, program, role)
 		if err != nil {
 			return nil, err
 		}
@@ -50,10 +50,10 @@ func (e *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, 
 			return nil, core.Missing(c, "referral program", program)
 		}
 		of = found.Ordinal
-	} else if err := e.core.Admit(ctx, c, role); err != nil {
+	} else if err := ly.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
-	_, l, err := e.offers.FindCode(ctx, c, ref)
+	_, l, err := ly.offers.FindCode(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -64,21 +64,21 @@ func (e *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, 
 }
 
 // ReferralHolders lists a code's referrer and referees.
-func (e *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.ReferralHolder], error) {
-	code, err := e.findReferral(ctx, &c, program, ref, core.RoleViewer)
+func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.ReferralHolder], error) {
+	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	s := offers.ShapeOf[wire.ReferralHolder]("holder", wire.ListData)
-	w, err := e.offers.ReadFilters(&c, offers.ProjectOf(&c, e.core.Catalog.View()), s, p.Filters)
+	w, err := ly.offers.ReadFilters(&c, offers.ProjectOf(&c, ly.core.Catalog.View()), s, p.Filters)
 	if err != nil {
 		return nil, err
 	}
-	all, err := e.holdersOf(ctx, &c, code)
+	all, err := ly.holdersOf(ctx, &c, code)
 	if err != nil {
 		return nil, err
 	}
-	l := &offers.Listing[wire.ReferralHolder]{Shape: s, Cursor: offers.CursorCatalog, Wanted: w}
+	l := &offers.Listing[wire.ReferralHolder]{Shape: s, Cursor: offers.CursorCatalog, Filter: w}
 	l.Encode = func(dst []byte, o *wire.ReferralHolder) ([]byte, error) { return wire.AppendObject(dst, o) }
 	l.Read = func(after views.Position, limit int, descending bool) ([]offers.Entry[wire.ReferralHolder], views.PageInfo, error) {
 		found := slices.Clone(all)
@@ -94,7 +94,7 @@ func (e *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref
 		}
 		return found, info, nil
 	}
-	out, err := offers.SelectPage(e.offers, &c, p, l)
+	out, err := offers.SelectPage(ly.offers, &c, p, l)
 	if err != nil {
 		return nil, err
 	}
@@ -103,70 +103,70 @@ func (e *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref
 }
 
 // holdersOf returns a code's holders, oldest first.
-func (e *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []offers.Entry[wire.ReferralHolder], err error) {
-	referees, err := e.refereesOf(ctx, c, code)
+func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []offers.Entry[wire.ReferralHolder], err error) {
+	referees, err := ly.refereesOf(ctx, c, code)
 	if err != nil {
 		return nil, err
 	}
 	add := func(since int64, id coupon.ID, holder wire.ReferralHolder) {
-		one := offers.Entry[wire.ReferralHolder]{Object: holder}
-		binary.BigEndian.PutUint64(one.At[:], uint64(since))
-		binary.BigEndian.PutUint64(one.At[10:], offers.CustomerNumber(id)+1)
-		all = append(all, one)
+		item := offers.Entry[wire.ReferralHolder]{Object: holder}
+		binary.BigEndian.PutUint64(item.At[:], uint64(since))
+		binary.BigEndian.PutUint64(item.At[10:], offers.CustomerNumber(id)+1)
+		all = append(all, item)
 	}
 	if code.Holder != (coupon.ID{}) {
-		held := e.renderHolder(code, &referee{id: code.Holder, since: code.Created})
-		held.ID, held.HolderRole = e.core.Secret.FormatID(coupon.PrefixHolder, e.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal)), wire.HolderReferrer
+		held := ly.renderHolder(code, &referee{id: code.Holder, since: code.Created})
+		held.ID, held.HolderRole = ly.core.Secret.FormatID(coupon.PrefixHolder, ly.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal)), wire.HolderReferrer
 		add(code.Created, code.Holder, held)
 	}
 	for i := range referees {
-		add(referees[i].since, referees[i].id, e.renderHolder(code, &referees[i]))
+		add(referees[i].since, referees[i].id, ly.renderHolder(code, &referees[i]))
 	}
 	slices.SortFunc(all, func(a, b offers.Entry[wire.ReferralHolder]) int { return a.At.Compare(b.At) })
 	return all, nil
 }
 
-func (e *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralHolder {
-	out := wire.ReferralHolder{ID: e.core.Secret.FormatID(coupon.PrefixHolder, r.id), CreatedAt: wire.Time(r.since), RedeemableID: e.offers.VoucherID(code.Slot, code.Ordinal),
-		RedeemableObject: "voucher", CustomerID: e.offers.CustomerID(r.id), HolderRole: wire.HolderReferee, CampaignType: wire.CampaignReferralProgram,
+func (ly *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralHolder {
+	out := wire.ReferralHolder{ID: ly.core.Secret.FormatID(coupon.PrefixHolder, r.id), CreatedAt: wire.Time(r.since), RedeemableID: ly.offers.VoucherID(code.Slot, code.Ordinal),
+		RedeemableObject: "voucher", CustomerID: ly.offers.CustomerID(r.id), HolderRole: wire.HolderReferee, CampaignType: wire.CampaignReferralProgram,
 		VoucherType: wire.VoucherDiscount, Metadata: offers.MetadataOr(r.metadata), Object: "redeemable_holder"}
-	if campaign := e.core.Catalog.View().Campaign(code.Campaign); campaign != nil {
+	if campaign := ly.core.Catalog.View().Campaign(code.Campaign); campaign != nil {
 		out.CampaignID = campaign.ID
 	}
 	return out
 }
 
 // refereesOf returns a code's distinct referees, manually added ones first.
-func (e *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []referee, err error) {
-	seen := map[coupon.ID]bool{{}: true, e.offers.LeadingID(code.Holder): true}
+func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []referee, err error) {
+	seen := map[coupon.ID]bool{{}: true, ly.offers.CanonicalCustomerID(code.Holder): true}
 	add := func(r referee) {
-		if r.id = e.offers.LeadingID(r.id); !seen[r.id] {
+		if r.id = ly.offers.CanonicalCustomerID(r.id); !seen[r.id] {
 			seen[r.id], all = true, append(all, r)
 		}
 	}
-	for _, d := range e.refereeDocuments(code) {
-		var said refereesContent
-		if err := json.Unmarshal(d.Body, &said); err != nil {
+	for _, d := range ly.refereeDocuments(code) {
+		var input refereesContent
+		if err := json.Unmarshal(d.Body, &input); err != nil {
 			return nil, core.AsWire(c, err)
 		}
-		for _, n := range said.Customers {
-			add(referee{offers.CustomerOfNumber(n), d.Created, said.Metadata, d})
+		for _, n := range input.Customers {
+			add(referee{offers.CustomerOfNumber(n), d.Created, input.Metadata, d})
 		}
 	}
-	if err := e.offers.AwaitViews(ctx); err != nil {
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return nil, offers.ViewError(c, err)
 	}
 	place := &views.Place{Slot: code.Slot, Ordinal: code.Ordinal}
 	for _, q := range [...]views.ListQuery{{Kind: views.Redemptions, Status: views.Succeeded}, {Kind: views.Referred}} {
 		q.Project, q.Code, q.Limit = code.Project, place, refereesPageMax
 		for more := true; more && len(all) < offers.SelectMax; {
-			page, err := e.offers.Views.List(q)
+			page, err := ly.offers.Views.List(q)
 			if err != nil {
 				return nil, offers.ViewError(c, err)
 			}
 			for _, ref := range page.Refs {
 				var rec shard.Record
-				if ok, err := offers.Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+				if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 					return nil, offers.HistoryError(c, err)
 				}
 				add(referee{id: rec.Customer, since: rec.Stamp})
@@ -178,9 +178,9 @@ func (e *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.Code
 }
 
 // refereeDocuments returns the documents of a code's manually added referees.
-func (e *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Document) {
-	for _, d := range e.core.Catalog.View().DocumentsOfCampaign(code.Campaign) {
-		if d.Kind == catalog.DocumentReferee && strings.HasPrefix(d.Key, e.offers.VoucherID(code.Slot, code.Ordinal)+"/") {
+func (ly *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Document) {
+	for _, d := range ly.core.Catalog.View().DocumentsOfCampaign(code.Campaign) {
+		if d.Kind == catalog.DocumentReferee && strings.HasPrefix(d.Key, ly.offers.VoucherID(code.Slot, code.Ordinal)+"/") {
 			all = append(all, d)
 		}
 	}
@@ -188,8 +188,8 @@ func (e *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Documen
 }
 
 // AddReferees adds referees to a code, creating unknown customers.
-func (e *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error) {
-	code, err := e.findReferral(ctx, &c, program, ref, core.RoleUser)
+func (ly *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error) {
+	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -199,66 +199,66 @@ func (e *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref str
 	if err := core.CheckBytes(&c, wire.KeyInvalidPayload, "metadata", len(req.Metadata), coupon.MetadataBytesMax); err != nil {
 		return nil, err
 	}
-	ids, err := e.knowReferees(ctx, &c, code, req.Holders)
+	ids, err := ly.resolveReferees(ctx, &c, code, req.Holders)
 	if err != nil {
 		return nil, err
 	}
-	before, err := e.refereesOf(ctx, &c, code)
+	before, err := ly.refereesOf(ctx, &c, code)
 	if err != nil {
 		return nil, err
 	}
-	said := refereesContent{Metadata: req.Metadata}
+	input := refereesContent{Metadata: req.Metadata}
 	for _, id := range ids {
-		if !slices.ContainsFunc(before, func(r referee) bool { return r.id == id && r.said != nil }) {
-			said.Customers = append(said.Customers, offers.CustomerNumber(id))
+		if !slices.ContainsFunc(before, func(r referee) bool { return r.id == id && r.document != nil }) {
+			input.Customers = append(input.Customers, offers.CustomerNumber(id))
 		}
 	}
-	if slices.Sort(said.Customers); len(said.Customers) > 0 {
-		body, err := json.Marshal(&said)
+	if slices.Sort(input.Customers); len(input.Customers) > 0 {
+		body, err := json.Marshal(&input)
 		if err != nil {
 			return nil, core.AsWire(&c, err)
 		}
-		key := e.offers.VoucherID(code.Slot, code.Ordinal) + "/" + strconv.FormatUint(said.Customers[0], 36)
-		_, err = e.core.CreateDocument(ctx, &c, refereeKind, req, &catalog.PutDocument{Key: key, Campaign: code.Campaign, Body: body})
+		key := ly.offers.VoucherID(code.Slot, code.Ordinal) + "/" + strconv.FormatUint(input.Customers[0], 36)
+		_, err = ly.core.CreateDocument(ctx, &c, refereeKind, req, &catalog.PutDocument{Key: key, Campaign: code.Campaign, Body: body})
 		if err != nil && !core.IsKey(err, wire.KeyDuplicateFound) { // the same customer was added meanwhile
 			return nil, err
 		}
-		if before, err = e.refereesOf(ctx, &c, code); err != nil {
+		if before, err = ly.refereesOf(ctx, &c, code); err != nil {
 			return nil, err
 		}
 	}
 	out := &wire.ReferralHoldersAdded{Holders: []wire.ReferralHolder{}}
 	for _, id := range ids {
 		if at := slices.IndexFunc(before, func(r referee) bool { return r.id == id }); at >= 0 {
-			out.Holders = append(out.Holders, e.renderHolder(code, &before[at]))
+			out.Holders = append(out.Holders, ly.renderHolder(code, &before[at]))
 		}
 	}
 	return out, nil
 }
 
-// knowReferees validates all customers, then creates the missing ones.
-func (e *Loyalty) knowReferees(ctx context.Context, c *core.Call, code *shard.CodeView, said []wire.Customer) (ids []coupon.ID, err error) {
-	p := offers.ProjectOf(c, e.core.Catalog.View())
-	refs := make([]offers.CustomerRef, len(said))
-	for i := range said {
+// resolveReferees validates all customers, then creates the missing ones.
+func (ly *Loyalty) resolveReferees(ctx context.Context, c *core.Call, code *shard.CodeView, input []wire.Customer) (ids []coupon.ID, err error) {
+	p := offers.ProjectOf(c, ly.core.Catalog.View())
+	refs := make([]offers.CustomerRef, len(input))
+	for i := range input {
 		field := "holders[" + strconv.Itoa(i) + "]"
-		if refs[i], err = e.offers.IdentifyCustomer(c, p, &said[i]); err != nil {
+		if refs[i], err = ly.offers.IdentifyCustomer(c, p, &input[i]); err != nil {
 			return nil, err
 		}
 		switch r := &refs[i]; {
 		case r.Missing != nil:
-			return nil, core.MissingRef(c, "customer", said[i].ID, field+".id")
+			return nil, core.MissingRef(c, "customer", input[i].ID, field+".id")
 		case r.Source.IsZero():
 			return nil, core.Field(c, wire.KeyInvalidCustomer, field, "must have an id, a source_id, an email or a phone")
-		case code.Holder != (coupon.ID{}) && e.offers.IsReferrer(code, r.Who(), said[i].Email):
+		case code.Holder != (coupon.ID{}) && ly.offers.IsReferrer(code, r.EffectiveID(), input[i].Email):
 			return nil, core.Field(c, wire.KeyReferrerNotPermittedToRedeem, field, "is the code's owner: customers cannot refer themselves")
 		}
 	}
 	for i := range refs {
-		if err := e.offers.SettleCustomer(ctx, c, &refs[i], nil); err != nil {
+		if err := ly.offers.EnsureCustomer(ctx, c, &refs[i], nil); err != nil {
 			return nil, err
 		}
-		if id := e.offers.LeadingID(refs[i].ID); !slices.Contains(ids, id) {
+		if id := ly.offers.CanonicalCustomerID(refs[i].ID); !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}
@@ -266,30 +266,30 @@ func (e *Loyalty) knowReferees(ctx context.Context, c *core.Call, code *shard.Co
 }
 
 // RemoveReferee removes a manually added referee.
-func (e *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, holder string) error {
-	code, err := e.findReferral(ctx, &c, program, ref, core.RoleUser)
+func (ly *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, holder string) error {
+	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleUser)
 	if err != nil {
 		return err
 	}
-	id, ok := e.core.Secret.ParseID(coupon.PrefixHolder, holder)
+	id, ok := ly.core.Secret.ParseID(coupon.PrefixHolder, holder)
 	if !ok {
 		return core.Missing(&c, "holder", holder)
 	}
-	all, err := e.refereesOf(ctx, &c, code)
+	all, err := ly.refereesOf(ctx, &c, code)
 	if err != nil {
 		return err
 	}
-	at := slices.IndexFunc(all, func(r referee) bool { return r.id == e.offers.LeadingID(id) })
+	at := slices.IndexFunc(all, func(r referee) bool { return r.id == ly.offers.CanonicalCustomerID(id) })
 	switch {
-	case id == e.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal):
+	case id == ly.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal):
 		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "is the referrer who owns the code")
 	case at < 0:
 		return core.Missing(&c, "holder", holder)
-	case all[at].said == nil:
+	case all[at].document == nil:
 		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "has already redeemed the code: roll back the redemption instead")
 	}
 	for range core.EditAttemptsMax {
-		left, err := e.withoutReferee(ctx, &c, all[at].said, all[at].id)
+		left, err := ly.dropReferee(ctx, &c, all[at].document, all[at].id)
 		if left || err != nil {
 			return err
 		}
@@ -297,25 +297,25 @@ func (e *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, 
 	return core.Fail(&c, wire.KeyUnavailable, "The referees were modified concurrently; try again")
 }
 
-// withoutReferee removes a customer from a document. It returns false on conflict.
-func (e *Loyalty) withoutReferee(ctx context.Context, c *core.Call, d *catalog.Document, id coupon.ID) (done bool, err error) {
-	now := e.core.Catalog.View().Document(d.Ordinal)
+// dropReferee removes a customer from a document. It returns false on conflict.
+func (ly *Loyalty) dropReferee(ctx context.Context, c *core.Call, d *catalog.Document, id coupon.ID) (done bool, err error) {
+	now := ly.core.Catalog.View().Document(d.Ordinal)
 	if now == nil {
 		return true, nil
 	}
-	var said refereesContent
-	if err := json.Unmarshal(now.Body, &said); err != nil {
+	var input refereesContent
+	if err := json.Unmarshal(now.Body, &input); err != nil {
 		return false, core.AsWire(c, err)
 	}
-	said.Customers = slices.DeleteFunc(said.Customers, func(n uint64) bool { return e.offers.LeadingID(offers.CustomerOfNumber(n)) == id })
-	if len(said.Customers) == 0 {
-		return true, e.core.DeleteDocument(ctx, c, refereeKind, d.ID)
+	input.Customers = slices.DeleteFunc(input.Customers, func(n uint64) bool { return ly.offers.CanonicalCustomerID(offers.CustomerOfNumber(n)) == id })
+	if len(input.Customers) == 0 {
+		return true, ly.core.DeleteDocument(ctx, c, refereeKind, d.ID)
 	}
-	body, err := json.Marshal(&said)
+	body, err := json.Marshal(&input)
 	if err != nil {
 		return false, core.AsWire(c, err)
 	}
-	_, err = e.core.PutDocument(ctx, c, refereeKind, struct{ Remove uint64 }{offers.CustomerNumber(id)},
+	_, err = ly.core.PutDocument(ctx, c, refereeKind, struct{ Remove uint64 }{offers.CustomerNumber(id)},
 		&catalog.PutDocument{Document: now.Ordinal, Basis: now.Version, Key: now.Key, Body: body})
 	if core.IsReevaluate(err) {
 		return false, nil

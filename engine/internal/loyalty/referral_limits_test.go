@@ -54,7 +54,7 @@ func TestOneReferralAcrossConcurrentRequestsAndChanges(t *testing.T) {
 	}
 	w.changeOrder("o", `{"order":{"amount":400}}`)
 	w.changeOrder("o", `{"order":{"amount":500}}`)
-	w.Refused(other, orderOf("bob", "o"), wire.KeyQuantityExceeded)
+	w.Declined(other, orderOf("bob", "o"), wire.KeyQuantityExceeded)
 	w.changeOrder("o", `{"redeemables":[{"object":"voucher","id":"`+other+`"}]}`)
 	w.wantActiveRewards(1)
 }
@@ -76,7 +76,7 @@ func TestOneReferralPerOrderAndFriendInRandomSequences(t *testing.T) {
 			active = active[1:]
 		case slices.ContainsFunc(active, func(u use) bool { return u.code == next.code && u.order == next.order }): // a retry
 		case slices.ContainsFunc(active, func(u use) bool { return u.friend == next.friend || u.order == next.order }):
-			w.Refused(next.code, orderOf(next.friend, next.order), wire.KeyQuantityExceeded)
+			w.Declined(next.code, orderOf(next.friend, next.order), wire.KeyQuantityExceeded)
 		default:
 			next.id = w.Redeem(next.code, orderOf(next.friend, next.order)).ID
 			active = append(active, next)
@@ -93,5 +93,5 @@ func TestOneReferralForMergedFriends(t *testing.T) {
 	w.Customer(`{"source_id":"bob"}`)
 	_, err := w.Offers.MergeCustomers(t.Context(), w.Call, "bob", &wire.CustomerMerge{From: "guest"})
 	w.OK(err)
-	w.Refused(codes[1], orderOf("bob", "two"), wire.KeyQuantityExceeded)
+	w.Declined(codes[1], orderOf("bob", "two"), wire.KeyQuantityExceeded)
 }

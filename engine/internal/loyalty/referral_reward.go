@@ -27,8 +27,8 @@ func isReferral(rule uint32) bool { return rule&referralBit != 0 }
 const referralBit = 1 << 31
 
 // settleReferral issues or revokes the rewards of one referral.
-func (e *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *catalog.Campaign, g *core.ShardGroup, rec *shard.Record) error {
-	program := offers.ReferralShown(campaign)
+func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *catalog.Campaign, g *core.ShardGroup, rec *shard.Record) error {
+	program := offers.ReferralProgramOf(campaign)
 	byEvent := program.ConversionEventType == wire.EventOfCustomEvent
 	if by, ok := rec.Replaced(); ok && by.Next != (coupon.ID{}) || rec.GoesOnFrom() != (coupon.ID{}) {
 		return nil // the code carries over to the updated order
@@ -36,40 +36,40 @@ func (e *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *ca
 	switch {
 	case rec.Kind == shard.KindHappening:
 		by, _ := rec.Referred()
-		if first, err := e.isFirstReferral(campaign, rec); !first || err != nil {
+		if first, err := ly.isFirstReferral(campaign, rec); !first || err != nil {
 			return err
 		}
-		name := e.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)
-		if err := e.rewardReferrer(ctx, c, program, by.Code, name); err != nil {
+		name := ly.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)
+		if err := ly.rewardReferrer(ctx, c, program, by.Code, name); err != nil {
 			return err
 		}
-		return e.creditReferee(ctx, c, program, rec.Customer, name)
+		return ly.creditReferee(ctx, c, program, rec.Customer, name)
 	case byEvent:
 		return nil
 	case rec.IsPast(): // historical redemptions are not rewarded
 		return nil
 	case rec.Kind == shard.KindRedeem:
-		e.rewarding.Lock()
-		defer e.rewarding.Unlock()
-		err := e.again(ctx, c, func() error { return e.rewardRedemption(ctx, c, campaign, program, g, rec) })
-		return cmp.Or(err, e.offers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
+		ly.rewarding.Lock()
+		defer ly.rewarding.Unlock()
+		err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, program, g, rec) })
+		return cmp.Or(err, ly.offers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
 	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
-		return e.again(ctx, c, func() error { return e.takeRewardsBack(ctx, c, campaign, program, g, rec) })
+		return ly.retryOnConflict(ctx, c, func() error { return ly.revokeRewards(ctx, c, campaign, program, g, rec) })
 	}
 	return nil
 }
 
 // isFirstReferral reports whether rec is the customer's first referral in the program, across
 // merged IDs.
-func (e *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record) (bool, error) {
-	for _, person := range e.core.ShardOf(rec.Customer.Slot).State.Persons(rec.Customer) {
-		page, err := e.offers.Views.List(views.ListQuery{Kind: views.Referred, Project: campaign.Project, Campaign: campaign.Ordinal, Customer: person, Limit: 1})
+func (ly *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record) (bool, error) {
+	for _, person := range ly.core.ShardOf(rec.Customer.Slot).State.Persons(rec.Customer) {
+		page, err := ly.offers.Views.List(views.ListQuery{Kind: views.Referred, Project: campaign.Project, Campaign: campaign.Ordinal, Customer: person, Limit: 1})
 		if err != nil {
 			return false, err
 		}
 		for _, ref := range page.Refs {
 			var first shard.Record
-			if ok, err := offers.Record(e.core.Shards[ref.Shard], ref.Seq, &first); !ok {
+			if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &first); !ok {
 				return false, offers.HistoryError((&core.Call{}), err)
 			}
 			if first.Stamp < rec.Stamp || first.Stamp == rec.Stamp && first.Seq < rec.Seq {
@@ -82,9 +82,9 @@ func (e *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record)
 
 // rewardRedemption rewards both parties, unless the order or the redemption on it has been
 // reversed.
-func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
-	o, err := e.readEarning(ctx, c, g, rec)
-	if err != nil || o != nil && !o.stands() {
+func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
+	o, err := ly.readEarning(ctx, c, g, rec)
+	if err != nil || o != nil && !o.isActive() {
 		return err
 	}
 	var back shard.Record
@@ -92,17 +92,17 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 		return err // the order was placed again
 	}
 	if o != nil { // an older node accepts several referral codes on one order
-		active, err := e.referralsOn(o, campaign.Ordinal)
+		active, err := ly.referralsOn(o, campaign.Ordinal)
 		if err != nil || len(active) > 0 && active[0].ID != rec.ID {
 			return err
 		}
 	}
-	name := e.offers.RedemptionID(rec.ID)
-	if err := e.rewardReferrer(ctx, c, program, shard.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, name); err != nil {
+	name := ly.offers.RedemptionID(rec.ID)
+	if err := ly.rewardReferrer(ctx, c, program, shard.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, name); err != nil {
 		return err
 	}
 	if o == nil {
-		return e.creditReferee(ctx, c, program, rec.Customer, name)
+		return ly.creditReferee(ctx, c, program, rec.Customer, name)
 	}
 	reward, rule := program.RefereeReward, referralRule(campaign)
 	if reward == nil {
@@ -111,7 +111,7 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 	if by := o.earnedBy(rule); by != nil && (by.newest.Stands > 0 || by.hasSettled(rec.ID)) {
 		return nil // already credited for this placement
 	}
-	card, err := e.cardOfReferee(ctx, c, reward, rec.Customer)
+	card, err := ly.cardOfReferee(ctx, c, reward, rec.Customer)
 	if err != nil {
 		return err
 	}
@@ -119,158 +119,158 @@ func (e *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign *
 	if entry.Stands = o.due(entry); entry.Stands == 0 {
 		return nil
 	}
-	ends := e.offers.EndOfEarned(e.core.Catalog.View().Campaign(card.Campaign), nil, rec.Stamp)
-	return e.changeEarned(ctx, c, o, &earnedBy{card: *card, until: ends}, entry.Stands, entry)
+	ends := ly.offers.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, rec.Stamp)
+	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, until: ends}, entry.Stands, entry)
 }
 
-// stands reports whether the order is neither canceled nor fully returned.
-func (o *earningOrder) stands() bool {
+// isActive reports whether the order is neither canceled nor fully returned.
+func (o *earningOrder) isActive() bool {
 	return o.counts && !o.emptied && (o.amount == 0 || o.returned < o.amount)
 }
 
 // rewardReferrer assigns a reward code to the referral code's holder.
-func (e *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wire.ReferralProgram, code shard.CodePlace, name string) error {
+func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wire.ReferralProgram, code shard.CodePlace, name string) error {
 	if program.ReferrerReward == nil {
 		return nil
 	}
 	var l shard.Look
-	e.core.ShardOf(code.Slot).State.Look(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l)
+	ly.core.ShardOf(code.Slot).State.Look(&shard.Query{Project: c.Caller.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l)
 	if l.View.Holder == (coupon.ID{}) {
 		return nil
 	}
-	_, err := e.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: e.offers.CustomerID(l.View.Holder)},
+	_, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.offers.CustomerID(l.View.Holder)},
 		Campaign: &wire.PublishedCampaign{ID: program.ReferrerReward.Campaign}, SourceID: name, Channel: referralChannel})
 	if err != nil {
 		return err
 	}
-	return e.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
+	return ly.repayFromReward(ctx, c, program.ReferrerReward.Campaign, name)
 }
 
 // creditReferee credits the referee for a referral without an order.
-func (e *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, who coupon.ID, name string) error {
+func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wire.ReferralProgram, customer coupon.ID, name string) error {
 	reward := program.RefereeReward
 	if reward == nil {
 		return nil
 	}
-	card, err := e.cardOfReferee(ctx, c, reward, who)
+	card, err := ly.cardOfReferee(ctx, c, reward, customer)
 	if err != nil {
 		return err
 	}
-	_, err = e.offers.ChangeBalance(ctx, *c, e.offers.VoucherID(card.Slot, card.Ordinal), &wire.BalanceChange{Amount: reward.Amount, SourceID: name, Reason: "referral"})
+	_, err = ly.offers.ChangeBalance(ctx, *c, ly.offers.VoucherID(card.Slot, card.Ordinal), &wire.BalanceChange{Amount: reward.Amount, SourceID: name, Reason: "referral"})
 	return err
 }
 
 // cardOfReferee returns the customer's card in the reward campaign, assigning one if needed.
-func (e *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, who coupon.ID) (*shard.CodeView, error) {
-	v := e.core.Catalog.View()
+func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, customer coupon.ID) (*shard.CodeView, error) {
+	v := ly.core.Catalog.View()
 	p := offers.ProjectOf(c, v)
 	campaign, ok := v.CampaignByRef(p.Ordinal, reward.Parent.ID)
 	if !ok {
 		return nil, core.Missing(c, "campaign", reward.Parent.ID)
 	}
-	for _, person := range e.core.ShardOf(who.Slot).State.Persons(who) {
-		page, err := e.offers.Views.Codes(views.CodeQuery{Project: p.Ordinal, Campaign: campaign.Ordinal, Holder: person, Limit: offers.LedgerLookMax})
+	for _, person := range ly.core.ShardOf(customer.Slot).State.Persons(customer) {
+		page, err := ly.offers.Views.Codes(views.CodeQuery{Project: p.Ordinal, Campaign: campaign.Ordinal, Holder: person, Limit: offers.LedgerScanMax})
 		if err != nil {
 			return nil, err
 		}
 		for _, ref := range page.Codes {
 			l := new(shard.Look)
-			if e.offers.LookAt(p, ref, l); l.View.Found && !l.View.Deleted && !l.View.Disabled && l.Now < l.View.Until {
+			if ly.offers.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && !l.View.Disabled && l.Now < l.View.Until {
 				return &l.View, nil
 			}
 		}
 	}
-	given, err := e.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: e.offers.CustomerID(who)}, Campaign: &wire.PublishedCampaign{ID: campaign.ID},
+	given, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.offers.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: campaign.ID},
 		JoinOnce: true, Channel: referralChannel})
 	if err != nil {
 		return nil, err
 	}
-	_, l, err := e.offers.FindCode(ctx, c, given.VouchersID[0])
+	_, l, err := ly.offers.FindCode(ctx, c, given.VouchersID[0])
 	if err != nil {
 		return nil, err
 	}
 	return &l.View, nil
 }
 
-// takeRewardsBack revokes the rewards of a rolled back redemption.
-func (e *Loyalty) takeRewardsBack(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
+// revokeRewards revokes the rewards of a rolled back redemption.
+func (ly *Loyalty) revokeRewards(ctx context.Context, c *core.Call, campaign *catalog.Campaign, program *wire.ReferralProgram, g *core.ShardGroup, rec *shard.Record) error {
 	if program.ReferrerReward != nil {
-		if err := e.switchRewardOf(ctx, c, program, rec.Ref, false); err != nil {
+		if err := ly.setReferrerRewardEnabled(ctx, c, program, rec.Ref, false); err != nil {
 			return err
 		}
 	}
 	if program.RefereeReward == nil {
 		return nil
 	}
-	o, err := e.readEarning(ctx, c, g, rec)
+	o, err := ly.readEarning(ctx, c, g, rec)
 	if err != nil {
 		return err
 	}
 	if o == nil {
-		return e.debitReferee(ctx, c, program.RefereeReward, rec)
+		return ly.debitReferee(ctx, c, program.RefereeReward, rec)
 	}
 	by, refers := o.earnedBy(referralRule(campaign)), false
 	if by == nil || by.newest.Stands == 0 {
 		return nil
 	}
-	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
-		refers = refers || stands && red.Campaign == campaign.Ordinal
+	err = o.EachCode(func(red *shard.Record, _ int64, live bool) error {
+		refers = refers || live && red.Campaign == campaign.Ordinal
 		return nil
 	})
 	if refers || err != nil {
 		return err // the order was placed again with a code of the program
 	}
 	ended := shard.Earned{Rule: by.newest.Rule, Cause: rec.ID, Of: by.newest.Of}
-	return e.changeEarned(ctx, c, o, by, -min(by.newest.Stands, by.sum), &ended)
+	return ly.changeEarned(ctx, c, o, by, -min(by.newest.Stands, by.sum), &ended)
 }
 
 // debitReferee reverses creditReferee.
-func (e *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, rec *shard.Record) error {
-	red, err := e.record(rec.Ref)
+func (ly *Loyalty) debitReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, rec *shard.Record) error {
+	red, err := ly.record(rec.Ref)
 	if err != nil {
 		return err
 	}
-	return e.settleCharge(ctx, c, func() (*charge, error) { return e.chargeForFriendCredit(ctx, reward, red) })
+	return ly.settleCharge(ctx, c, func() (*charge, error) { return ly.chargeForFriendCredit(ctx, reward, red) })
 }
 
 // settleReferrers disables referrer rewards when an order is fully reversed, and enables them if it
 // is paid again.
-func (e *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningOrder, paid bool) error {
-	stands := o.stands()
-	if stands && !paid {
+func (ly *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earningOrder, paid bool) error {
+	live := o.isActive()
+	if live && !paid {
 		return nil
 	}
-	v := e.core.Catalog.View()
+	v := ly.core.Catalog.View()
 	return o.EachCode(func(red *shard.Record, _ int64, used bool) error {
-		program := offers.ReferralShown(v.Campaign(red.Campaign))
+		program := offers.ReferralProgramOf(v.Campaign(red.Campaign))
 		if program == nil || program.ReferrerReward == nil {
 			return nil
 		}
-		return e.switchRewardOf(ctx, c, program, red.ID, stands && used)
+		return ly.setReferrerRewardEnabled(ctx, c, program, red.ID, live && used)
 	})
 }
 
-// switchRewardOf enables or disables a referrer's reward, which is keyed by the order's original
+// setReferrerRewardEnabled enables or disables a referrer's reward, which is keyed by the order's original
 // redemption of the code.
-func (e *Loyalty) switchRewardOf(ctx context.Context, c *core.Call, program *wire.ReferralProgram, id coupon.ID, on bool) error {
-	red, err := e.record(id)
+func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, program *wire.ReferralProgram, id coupon.ID, on bool) error {
+	red, err := ly.record(id)
 	if err == nil {
-		red, err = e.original(red)
+		red, err = ly.original(red)
 	}
 	if err != nil {
 		return offers.HistoryError(c, err)
 	}
 	campaign := program.ReferrerReward.Campaign
-	if err := e.switchReward(ctx, c, campaign, e.offers.RedemptionID(red.ID), on); err != nil {
+	if err := ly.setRewardEnabled(ctx, c, campaign, ly.offers.RedemptionID(red.ID), on); err != nil {
 		return err
 	}
-	return e.settleReferrerDebt(ctx, c, campaign, red, !on)
+	return ly.settleReferrerDebt(ctx, c, campaign, red, !on)
 }
 
-// switchReward enables or disables the reward published for a redemption, if any.
-func (e *Loyalty) switchReward(ctx context.Context, c *core.Call, campaign, redemption string, on bool) error {
-	for _, g := range e.core.Shards { // source IDs are per shard
-		n := handout.Publishing{E: e.handout, C: c, P: offers.ProjectOf(c, e.core.Catalog.View()), Group: g}
+// setRewardEnabled enables or disables the reward published for a redemption, if any.
+func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign, redemption string, on bool) error {
+	for _, g := range ly.core.Shards { // source IDs are per shard
+		n := handout.Request{Service: ly.handout, C: c, Project: offers.ProjectOf(c, ly.core.Catalog.View()), Group: g}
 		id, ok := g.State.PublicationNamed(n.Source(campaign, redemption))
 		if !ok {
 			continue
@@ -285,7 +285,7 @@ func (e *Loyalty) switchReward(ctx context.Context, c *core.Call, campaign, rede
 			if !l.View.Found || l.View.Disabled != on {
 				continue
 			}
-			if _, err := e.offers.SetVoucherEnabled(ctx, *c, e.offers.VoucherID(code.Slot, code.Ordinal), on); err != nil {
+			if _, err := ly.offers.SetVoucherEnabled(ctx, *c, ly.offers.VoucherID(code.Slot, code.Ordinal), on); err != nil {
 				return err
 			}
 		}

@@ -113,9 +113,9 @@ func TestReferralHolders(t *testing.T) {
 		w.OK(err)
 		got := []string{}
 		for _, h := range list.Data {
-			who, err := w.Offers.Customer(ctx, w.Call, h.CustomerID)
+			customer, err := w.Offers.Customer(ctx, w.Call, h.CustomerID)
 			w.OK(err)
-			got, last = append(got, h.HolderRole+" "+who.SourceID), h
+			got, last = append(got, h.HolderRole+" "+customer.SourceID), h
 		}
 		if fmt.Sprint(got) != want {
 			t.Errorf("holders %v, want %s", got, want)
@@ -151,13 +151,13 @@ func TestReferralHolders(t *testing.T) {
 }
 
 // Without it a referrer puts a tag into her address and gets the discount and the reward of her own code.
-func TestNobodyRefersHerselfByATagInHerAddress(t *testing.T) {
+func TestSelfReferralByPlusAddressIsDeclined(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("Friends", `,"type":"AUTO_UPDATE","campaign_type":"REFERRAL_PROGRAM"`, `,"redemption":{"quantity":null}`)
 	code := w.publish(`{"customer":{"source_id":"ann","email":"ann.a@home.example"},"campaign":"Friends"}`).Voucher.Code
 	const order = `,"order":{"amount":5000},"customer":`
-	for _, who := range []string{`{"source_id":"ann"}`, `{"email":"ANN.A@home.example"}`, `{"email":"ann.a+1@home.example"}`, `{"source_id":"other","email":"Ann.A+shop@home.example"}`} {
-		w.Refused(code, order+who, wire.KeyReferrerNotPermittedToRedeem)
+	for _, customer := range []string{`{"source_id":"ann"}`, `{"email":"ANN.A@home.example"}`, `{"email":"ann.a+1@home.example"}`, `{"source_id":"other","email":"Ann.A+shop@home.example"}`} {
+		w.Declined(code, order+customer, wire.KeyReferrerNotPermittedToRedeem)
 	}
 	w.Redeem(code, order+`{"email":"anna@home.example"}`)
 	w.Redeem(code, order+`{"source_id":"bob"}`)

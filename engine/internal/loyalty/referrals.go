@@ -18,19 +18,19 @@ import (
 
 var referralKind = core.DocumentKind{Kind: catalog.DocumentReferral, Name: "referral", Op: core.OpReferral, Invalid: wire.KeyInvalidPayload}
 
-type referralContent struct {
+type referralCheckpoint struct {
 	After []byte `json:"after"` // views.Position of the last redemption or rollback that was settled
 }
 
 const (
-	referralsEvery = time.Second
-	// referralsAtOnce is the number of records per checkpoint.
-	referralsAtOnce = 100
-	referralChannel = "REFERRAL"
+	referralPollInterval = time.Second
+	// referralBatchSize is the number of records per checkpoint.
+	referralBatchSize = 100
+	referralChannel   = "REFERRAL"
 )
 
-func (e *Loyalty) runReferrals(ctx context.Context) {
-	t := time.NewTicker(referralsEvery)
+func (ly *Loyalty) runReferrals(ctx context.Context) {
+	t := time.NewTicker(referralPollInterval)
 	defer t.Stop()
 	for seen, programs := uint64(0), []*catalog.Campaign(nil); ; {
 		select {
@@ -38,13 +38,13 @@ func (e *Loyalty) runReferrals(ctx context.Context) {
 			return
 		case <-t.C:
 		}
-		if v := e.core.Catalog.View(); v.Index() != seen {
+		if v := ly.core.Catalog.View(); v.Index() != seen {
 			seen, programs = v.Index(), referralPrograms(v)
 		}
 		for _, c := range programs {
-			if err := e.settleReferrals(ctx, c); err != nil && ctx.Err() == nil {
-				if _, due := e.core.Seldom.Due("referral", time.Now()); due {
-					e.core.Log.Warn("referral rewards delayed", "campaign", c.ID, "error", err)
+			if err := ly.settleReferrals(ctx, c); err != nil && ctx.Err() == nil {
+				if _, due := ly.core.LogLimiter.Due("referral", time.Now()); due {
+					ly.core.Log.Warn("referral rewards delayed", "campaign", c.ID, "error", err)
 				}
 			}
 		}
@@ -55,7 +55,7 @@ func (e *Loyalty) runReferrals(ctx context.Context) {
 func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 	for _, p := range v.Projects() {
 		v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: p.Ordinal, Match: func(c *catalog.Campaign) bool {
-			if program := offers.ReferralShown(c); program != nil && (program.ReferrerReward != nil || program.RefereeReward != nil) {
+			if program := offers.ReferralProgramOf(c); program != nil && (program.ReferrerReward != nil || program.RefereeReward != nil) {
 				all = append(all, c)
 			}
 			return false // bypass the page limit
@@ -66,42 +66,42 @@ func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 
 // settleReferrals settles a campaign's referrals and rollbacks since its checkpoint. Errors are
 // retryable.
-func (e *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaign) error {
-	e.referrals.Lock()
-	defer e.referrals.Unlock()
-	c := core.OwnCall(campaign.Project)
-	if err := e.followOrders(ctx, &c); err != nil { // cancellations also revoke rewards
+func (ly *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaign) error {
+	ly.referrals.Lock()
+	defer ly.referrals.Unlock()
+	c := core.SystemCall(campaign.Project)
+	if err := ly.followOrders(ctx, &c); err != nil { // cancellations also revoke rewards
 		return err
 	}
 	for {
-		var at referralContent
-		d, ok := e.core.Catalog.View().DocumentByRef(campaign.Project, catalog.DocumentReferral, campaign.ID)
+		var at referralCheckpoint
+		d, ok := ly.core.Catalog.View().DocumentByRef(campaign.Project, catalog.DocumentReferral, campaign.ID)
 		if ok {
 			if err := json.Unmarshal(d.Body, &at); err != nil {
 				return err
 			}
 		}
-		q := views.ListQuery{Kind: views.Referrals, Project: campaign.Project, Campaign: campaign.Ordinal, Limit: referralsAtOnce}
+		q := views.ListQuery{Kind: views.Referrals, Project: campaign.Project, Campaign: campaign.Ordinal, Limit: referralBatchSize}
 		q.After, _ = views.ParsePosition(at.After)
-		page, err := e.offers.Views.List(q)
+		page, err := ly.offers.Views.List(q)
 		if err != nil || len(page.Refs) == 0 {
 			return err
 		}
 		settled := 0
 		for _, ref := range page.Refs {
-			g := e.core.Shards[ref.Shard]
+			g := ly.core.Shards[ref.Shard]
 			var rec shard.Record
 			if ok, err := offers.Record(g, ref.Seq, &rec); !ok {
 				return offers.HistoryError(&c, err)
 			}
-			if len(e.core.Shards) > 1 && rec.Stamp >= page.AsOf {
+			if len(ly.core.Shards) > 1 && rec.Stamp >= page.AsOf {
 				break // another shard may have earlier records
 			}
 			settled++
-			if err := e.settleReferral(ctx, &c, campaign, g, &rec); err != nil && !offers.IsForGood(err) {
+			if err := ly.settleReferral(ctx, &c, campaign, g, &rec); err != nil && !offers.IsPermanentError(err) {
 				return err
 			} else if err != nil {
-				e.core.Log.Warn("failed to issue a referral reward", "record", rec.Seq, "error", err)
+				ly.core.Log.Warn("failed to issue a referral reward", "record", rec.Seq, "error", err)
 			}
 		}
 		if settled == 0 {
@@ -115,7 +115,7 @@ func (e *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campaig
 		if body.Body, err = json.Marshal(&at); err != nil {
 			return err
 		}
-		if _, err := e.core.PutDocument(ctx, &c, referralKind, at, body); err != nil {
+		if _, err := ly.core.PutDocument(ctx, &c, referralKind, at, body); err != nil {
 			return err
 		}
 	}

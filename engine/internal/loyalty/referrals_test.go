@@ -26,8 +26,8 @@ func TestReferrals(t *testing.T) {
 	if !code.IsReferralCode || code.ReferrerID == "" || code.ReferrerID != code.HolderID {
 		t.Fatalf("the code is %+v", code)
 	}
-	for _, who := range []string{`{"source_id":"ann"}`, `{"email":"Ann@example.com"}`} {
-		_, err := w.Try("self"+who, code.Code, `,"customer":`+who)
+	for _, customer := range []string{`{"source_id":"ann"}`, `{"email":"Ann@example.com"}`} {
+		_, err := w.Try("self"+customer, code.Code, `,"customer":`+customer)
 		w.Wants(err, wire.KeyReferrerNotPermittedToRedeem)
 	}
 	_, err := w.Try("nobody", code.Code, "")
@@ -69,7 +69,7 @@ func TestReferrals(t *testing.T) {
 }
 
 // Without this a program is made that can reward nobody.
-func TestReferralProgramsThatMakeNoSense(t *testing.T) {
+func TestInvalidReferralPrograms(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("Fixed", "", "")
 	f := func(more, voucher, key string) {

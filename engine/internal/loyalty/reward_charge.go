@@ -25,12 +25,12 @@ type charge struct {
 }
 
 // readCharge reads what a card was charged under a source ID since the record that caused it.
-func (e *Loyalty) readCharge(ctx context.Context, card *shard.CodeView, cause *shard.Record, source, reason string) (*charge, error) {
-	ch := &charge{card: card, cause: cause.ID, source: source, reason: reason, seen: e.core.ShardOf(card.Slot).State.LastSeq()}
-	if err := e.offers.AwaitViews(ctx); err != nil {
+func (ly *Loyalty) readCharge(ctx context.Context, card *shard.CodeView, cause *shard.Record, source, reason string) (*charge, error) {
+	ch := &charge{card: card, cause: cause.ID, source: source, reason: reason, seen: ly.core.ShardOf(card.Slot).State.LastSeq()}
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
-	return ch, e.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *shard.Record) bool {
+	return ch, ly.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *shard.Record) bool {
 		if rec.Kind == shard.KindBalance && string(shard.DetailOf(rec.Details, shard.TagSource)) == source {
 			ch.charged -= offers.NetCredit(rec)
 		}
@@ -40,24 +40,24 @@ func (e *Loyalty) readCharge(ctx context.Context, card *shard.CodeView, cause *s
 
 // settleCharge writes the outstanding part of the charge that plan returns, if any. It plans again
 // if the card changes in between.
-func (e *Loyalty) settleCharge(ctx context.Context, c *core.Call, plan func() (*charge, error)) error {
-	return e.again(ctx, c, func() error {
+func (ly *Loyalty) settleCharge(ctx context.Context, c *core.Call, plan func() (*charge, error)) error {
+	return ly.retryOnConflict(ctx, c, func() error {
 		ch, err := plan()
 		if err != nil || ch == nil || ch.due == ch.charged {
 			return err
 		}
-		return e.writeCharge(ctx, c, ch)
+		return ly.writeCharge(ctx, c, ch)
 	})
 }
 
-func (e *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (err error) {
+func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (err error) {
 	card, reason := ch.card, ch.reason
 	q := shard.Balance{Ordinal: card.Ordinal, Project: card.Project, Amount: ch.charged - ch.due}
 	if q.Amount < 0 {
-		q.Debt, err = e.debit(ctx, c, card, -q.Amount, &q)
+		q.Debt, err = ly.debit(ctx, c, card, -q.Amount, &q)
 	} else {
 		reason = "the charge for a revoked reward was refunded"
-		q.Until = e.offers.EndOfEarned(e.core.Catalog.View().Campaign(card.Campaign), nil, e.core.Clock.UnixMilli())
+		q.Until = ly.offers.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, ly.core.Clock.UnixMilli())
 	}
 	if err != nil || q.Amount == 0 && q.Debt == 0 {
 		return err
@@ -66,36 +66,36 @@ func (e *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (er
 	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(ch.source))
 	// With this tag the shard rejects the entry if another was written since ch.seen.
 	q.Details = shard.AppendEarned(q.Details, &shard.Earned{Cause: ch.cause})
-	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
-	reply, err := e.offers.ProposeChange(ctx, c, e.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
-		return shard.AppendBalance(e.commandSeen(c, shard.KindBalance, card.Slot, id, index, ch.seen), &q)
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
+	reply, err := ly.offers.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
+		return shard.AppendBalance(ly.commandSeen(c, shard.KindBalance, card.Slot, id, index, ch.seen), &q)
 	})
 	switch outcome := reply.Outcome; {
 	case err != nil, outcome == coupon.OK, outcome == coupon.NotFound:
 		return err
 	case outcome == coupon.LookAgain, outcome == coupon.LockedBySession, outcome == coupon.InvalidAmount && q.Amount <= 0:
-		return errEarnedMeanwhile
+		return errEarningsConflict
 	}
-	return core.Refused(c, reply.Outcome, "")
+	return core.Declined(c, reply.Outcome, "")
 }
 
 // rewardCode returns the code that was published under a name, or nil.
-func (e *Loyalty) rewardCode(project uint32, campaign, name string) *shard.CodeView {
-	codes := e.offers.Rewarded(project, campaign, name)
+func (ly *Loyalty) rewardCode(project uint32, campaign, name string) *shard.CodeView {
+	codes := ly.offers.RewardCodes(project, campaign, name)
 	if len(codes) == 0 {
 		return nil
 	}
-	return e.codeAt(project, codes[0].Slot, codes[0].Ordinal)
+	return ly.codeAt(project, codes[0].Slot, codes[0].Ordinal)
 }
 
 // spentOf returns the initial value of a reward, and how much of it was redeemed or transferred and
 // is missing from the card. A discount code has the value 1.
-func (e *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err error) {
+func (ly *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err error) {
 	if !reward.IsGift {
 		return min(reward.Used, 1), 1, nil
 	}
 	var moved, balance int64
-	err = e.offers.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *shard.Record) bool {
+	err = ly.offers.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *shard.Record) bool {
 		credit := rec.Gift
 		switch {
 		case rec.Kind == shard.KindCreate, rec.Kind == shard.KindImport, rec.IsPast():
@@ -114,22 +114,22 @@ func (e *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err error
 
 // chargeForPointsReward charges the used share of a reward to the loyalty card that bought it, once
 // that redemption is rolled back.
-func (e *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record) (*charge, error) {
-	campaign := e.offers.RewardCampaign(e.core.Catalog.View(), red)
+func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record) (*charge, error) {
+	campaign := ly.offers.RewardCampaign(ly.core.Catalog.View(), red)
 	if campaign == "" {
 		return nil, nil
 	}
-	back, err := e.finalRollback(red)
-	reward := e.rewardCode(red.Project, campaign, e.offers.RedemptionID(red.ID))
+	back, err := ly.finalRollback(red)
+	reward := ly.rewardCode(red.Project, campaign, ly.offers.RedemptionID(red.ID))
 	if back == nil || reward == nil {
 		return nil, err
 	}
-	card := e.codeAt(red.Project, red.ID.Slot, red.Ordinal)
-	ch, err := e.readCharge(ctx, card, back, e.rollbackID(back), "the reward was used before its points were refunded")
+	card := ly.codeAt(red.Project, red.ID.Slot, red.Ordinal)
+	ch, err := ly.readCharge(ctx, card, back, ly.rollbackID(back), "the reward was used before its points were refunded")
 	if err != nil {
 		return nil, err
 	}
-	spent, value, err := e.spentOf(reward)
+	spent, value, err := ly.spentOf(reward)
 	if spent > 0 {
 		price := red.Gift - shareOf(red.Gift, value-spent, value)
 		ch.due = max(price-back.EndedAtOnce(), 0)
@@ -139,8 +139,8 @@ func (e *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record) 
 
 // chargeForReferrerCard charges a revoked reward card its whole value if any of it was spent. That
 // empties the card and leaves the spent part as debt.
-func (e *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, reward *shard.CodeView, red *shard.Record, revoked bool) (*charge, error) {
-	ch, err := e.readCharge(ctx, reward, red, e.offers.VoucherID(reward.Slot, reward.Ordinal), "the referral was reversed")
+func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, reward *shard.CodeView, red *shard.Record, revoked bool) (*charge, error) {
+	ch, err := ly.readCharge(ctx, reward, red, ly.offers.VoucherID(reward.Slot, reward.Ordinal), "the referral was reversed")
 	if err != nil || !revoked {
 		return ch, err
 	}
@@ -148,42 +148,42 @@ func (e *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, rewar
 		ch.due = ch.charged
 		return ch, nil
 	}
-	spent, _, err := e.spentOf(reward)
+	spent, _, err := ly.spentOf(reward)
 	if err != nil || spent == 0 {
 		return nil, err
 	}
 	// An older leader would enable the card again without refunding the charge.
-	if recorded, err := e.offers.RecordsDebt(ctx, c); !recorded {
+	if recorded, err := ly.offers.RecordsDebt(ctx, c); !recorded {
 		return nil, err
 	}
-	ch.due = e.codeAt(reward.Project, reward.Slot, reward.Ordinal).Balance + spent
+	ch.due = ly.codeAt(reward.Project, reward.Slot, reward.Ordinal).Balance + spent
 	return ch, nil
 }
 
 // chargeForFriendCredit reverses the credit that a friend received for a redemption without an
 // order, once it is rolled back.
-func (e *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.RefereeReward, red *shard.Record) (*charge, error) {
-	campaign, exists := e.core.Catalog.View().CampaignByRef(red.Project, reward.Parent.ID)
-	back, err := e.finalRollback(red)
+func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.RefereeReward, red *shard.Record) (*charge, error) {
+	campaign, exists := ly.core.Catalog.View().CampaignByRef(red.Project, reward.Parent.ID)
+	back, err := ly.finalRollback(red)
 	if back == nil || !exists {
 		return nil, err
 	}
-	if err := e.offers.AwaitViews(ctx); err != nil {
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
-	cards, err := e.codesOf(red.Project, campaign.Ordinal, red.Customer)
+	cards, err := ly.codesOf(red.Project, campaign.Ordinal, red.Customer)
 	if err != nil {
 		return nil, err
 	}
 	for _, card := range cards {
-		credit, err := e.readCharge(ctx, card, red, e.offers.RedemptionID(red.ID), "")
+		credit, err := ly.readCharge(ctx, card, red, ly.offers.RedemptionID(red.ID), "")
 		if err != nil {
 			return nil, err
 		}
 		if credit.charged >= 0 {
 			continue
 		}
-		ch, err := e.readCharge(ctx, card, back, e.rollbackID(back), "the referral was rolled back")
+		ch, err := ly.readCharge(ctx, card, back, ly.rollbackID(back), "the referral was rolled back")
 		if err == nil {
 			ch.due = -credit.charged
 		}
@@ -193,56 +193,56 @@ func (e *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refere
 }
 
 // finalRollback returns the rollback that left nothing of a redemption, or nil.
-func (e *Loyalty) finalRollback(red *shard.Record) (*shard.Record, error) {
+func (ly *Loyalty) finalRollback(red *shard.Record) (*shard.Record, error) {
 	back := new(shard.Record)
-	if ok, err := offers.NewestRollback(e.core.ShardOf(red.ID.Slot), red, back); !ok || back.Flags&shard.RecordEnd == 0 {
+	if ok, err := offers.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, back); !ok || back.Flags&shard.RecordEnd == 0 {
 		return nil, err
 	}
 	return back, nil
 }
 
-func (e *Loyalty) rollbackID(back *shard.Record) string {
-	return e.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
+func (ly *Loyalty) rollbackID(back *shard.Record) string {
+	return ly.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
 }
 
 // originOf returns the channel in which a code was published, and the redemption that earned or
 // bought it, if any.
-func (e *Loyalty) originOf(code *shard.CodeView) (channel string, red *shard.Record, err error) {
+func (ly *Loyalty) originOf(code *shard.CodeView) (channel string, red *shard.Record, err error) {
 	var name string
-	err = e.offers.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *shard.Record) bool {
+	err = ly.offers.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *shard.Record) bool {
 		channel = string(shard.DetailOf(rec.Details, shard.TagChannel))
 		name = string(shard.DetailOf(rec.Details, shard.TagTracking))
 		return false
 	})
-	id, ok := e.core.Secret.ParseID(coupon.PrefixRedemption, name)
+	id, ok := ly.core.Secret.ParseID(coupon.PrefixRedemption, name)
 	if err != nil || !ok {
 		return channel, nil, err
 	}
 	red = new(shard.Record)
 	// Clients can publish under any name, so it may not be a redemption of this project.
-	if ok, err := offers.Event(e.core.ShardOf(id.Slot), id, red); !ok || red.Kind != shard.KindRedeem || red.Project != code.Project {
+	if ok, err := offers.Event(ly.core.ShardOf(id.Slot), id, red); !ok || red.Kind != shard.KindRedeem || red.Project != code.Project {
 		return channel, nil, err
 	}
 	return channel, red, nil
 }
 
 // settleRefundedReward lowers the debt for a revoked reward after a use of it was rolled back.
-func (e *Loyalty) settleRefundedReward(ctx context.Context, rec *shard.Record) error {
+func (ly *Loyalty) settleRefundedReward(ctx context.Context, rec *shard.Record) error {
 	if rec.Kind != shard.KindRollback {
 		return nil
 	}
-	code := e.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal)
+	code := ly.codeAt(rec.Project, rec.ID.Slot, rec.Ordinal)
 	if !code.Disabled || code.Holder == (coupon.ID{}) {
 		return nil
 	}
-	c := core.OwnCall(rec.Project)
-	switch channel, red, err := e.originOf(code); {
+	c := core.SystemCall(rec.Project)
+	switch channel, red, err := ly.originOf(code); {
 	case red == nil:
 		return err
 	case channel == rewardChannel:
-		return e.settleCharge(ctx, &c, func() (*charge, error) { return e.chargeForPointsReward(ctx, red) })
+		return ly.settleCharge(ctx, &c, func() (*charge, error) { return ly.chargeForPointsReward(ctx, red) })
 	case channel == referralChannel && !code.IsGift:
-		return e.withholdRewards(ctx, &c, code, true)
+		return ly.withholdRewards(ctx, &c, code, true)
 	}
 	return nil
 }

@@ -24,20 +24,20 @@ func paysWithPoints(q *wire.RewardParameters) bool {
 
 // mayPayWithPoints requires coinSince, since older nodes would roll such redemptions back
 // differently.
-func (e *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
+func (ly *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire.RewardPut) error {
 	if !paysWithPoints(req.Parameters) {
 		return nil
 	}
-	if err := e.offers.MayEdit(ctx, c); err != nil {
+	if err := ly.offers.MayEdit(ctx, c); err != nil {
 		return err
 	}
-	if err := e.core.VersionFor(ctx, coinSince); err != nil {
+	if err := ly.core.VersionFor(ctx, coinSince); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil
 }
 
-func placeCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
+func setCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
 	worth, points := int64(q.Coin.ExchangeRatio.Value), q.Coin.PointsRatio.Or(1)
 	switch {
 	case q.Campaign != nil || q.Product != nil:
@@ -51,7 +51,7 @@ func placeCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) 
 	return nil
 }
 
-func (e *Loyalty) isCoin(reward *catalog.Document) bool {
-	r, ok := e.offers.Rewards.Of(reward)
+func (ly *Loyalty) isCoin(reward *catalog.Document) bool {
+	r, ok := ly.offers.Rewards.Of(reward)
 	return ok && r.Coin != nil
 }

@@ -49,14 +49,14 @@ func TestWhatPointsPay(t *testing.T) {
 		t.Helper()
 		out, err := p.pay(points, `,"order":`+order)
 		p.OK(err)
-		one := &out.Redemptions[0]
-		read, err := p.Offers.Redemption(p.Context(), p.Call, one.ID)
-		if p.OK(err); one.Amount.Value != spent || out.Order.TotalAmount != left || read.Redemption.Order.TotalAmount != left {
-			t.Errorf("%s: %d points, %d to pay; want %d and %d", order, one.Amount.Value, out.Order.TotalAmount, spent, left)
+		item := &out.Redemptions[0]
+		read, err := p.Offers.Redemption(p.Context(), p.Call, item.ID)
+		if p.OK(err); item.Amount.Value != spent || out.Order.TotalAmount != left || read.Redemption.Order.TotalAmount != left {
+			t.Errorf("%s: %d points, %d to pay; want %d and %d", order, item.Amount.Value, out.Order.TotalAmount, spent, left)
 		}
 		p.Ledger(p.card, 500-spent)
 		p.discounts(out.Order.Amount - left)
-		p.rollBack(one.ID)
+		p.rollBack(item.ID)
 		p.Ledger(p.card, 500)
 		p.discounts(0)
 	}
@@ -123,7 +123,7 @@ func TestPointsPayAmongOtherCodes(t *testing.T) {
 }
 
 // Without it the money of a return would be given back as points.
-func TestPointsThatPaidGoBackWhole(t *testing.T) {
+func TestPointsPaymentIsRefundedInFull(t *testing.T) {
 	p := newPayer(t)
 	out, err := p.pay(100, `,"order":{"source_id":"o-1","items":[{"product_id":"mug","price":2500,"quantity":2}]}`)
 	p.OK(err)

@@ -14,7 +14,7 @@ import (
 
 // Without it a member pays for a reward that never comes, gets it twice after a crash, or keeps it
 // together with the points.
-func TestRewardsAreGivenOnceAndGoBack(t *testing.T) {
+func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := t.Context()
 		thanks := w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "")
@@ -24,7 +24,7 @@ func TestRewardsAreGivenOnceAndGoBack(t *testing.T) {
 		w.OK(err)
 		body := `"customer":{"source_id":"ann"},"reward":{"id":"` + reward.ID + `"}`
 		for id, details := range map[string]string{reward.ID: "The reward is unavailable", "rew_x": "Cannot find reward with id rew_x"} {
-			e := w.Refused(card, `,"customer":{"source_id":"ann"},"reward":{"id":"`+id+`"}`, wire.KeyRedemptionRulesViolated)
+			e := w.Declined(card, `,"customer":{"source_id":"ann"},"reward":{"id":"`+id+`"}`, wire.KeyRedemptionRulesViolated)
 			if e.Field != "reward.id" || !strings.Contains(e.Details, details) {
 				t.Errorf("%s: %+v", id, e)
 			}
@@ -71,7 +71,7 @@ func TestRewardsAreGivenOnceAndGoBack(t *testing.T) {
 
 		_, err = w.Offers.SetCampaignEnabled(ctx, w.Call, "Thanks", false)
 		w.OK(err)
-		w.Refused(card, `,`+body, wire.KeyRedemptionRulesViolated)
+		w.Declined(card, `,`+body, wire.KeyRedemptionRulesViolated)
 		if left := w.Voucher(card).LoyaltyCard.Balance.Value; left != 70 {
 			t.Errorf("%d points are left", left)
 		}
@@ -145,7 +145,7 @@ func TestAnOrderBuysEachRewardOnce(t *testing.T) {
 	w.give(card, 100)
 	gives := `"parameters":{"campaign":{"id":"` + w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "").ID + `"}}`
 	const price = `"parameters":{"loyalty":{"points":30}}`
-	one, other := w.priced(gives, price), w.priced(gives, price)
+	item, other := w.priced(gives, price), w.priced(gives, price)
 	buy := func(key, reward string, left int64) (code string) {
 		t.Helper()
 		var req wire.RedeemRequest
@@ -157,8 +157,8 @@ func TestAnOrderBuysEachRewardOnce(t *testing.T) {
 		w.OK(json.Unmarshal(*out.Reward, &got))
 		return got.Voucher.Code
 	}
-	first, second := buy("a", one, 70), buy("b", other, 40)
-	if first == second || buy("c", one, 40) != first || buy("d", other, 40) != second {
+	first, second := buy("a", item, 70), buy("b", other, 40)
+	if first == second || buy("c", item, 40) != first || buy("d", other, 40) != second {
 		t.Error("under a new key a reward is another code than at first")
 	}
 }

@@ -14,16 +14,16 @@ import (
 )
 
 // WalletProgram returns a member's tier and currently available rewards for the customer portal.
-func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error) {
-	has, err := e.offers.PointsTogether(ctx, c, card)
+func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error) {
+	has, err := ly.offers.PooledPoints(ctx, c, card)
 	if err != nil {
 		return nil, err
 	}
-	ladder, err := e.ladderOf(ctx, c, card, nil)
+	ladder, err := ly.ladderOf(ctx, c, card, nil)
 	if err != nil {
 		return nil, err
 	}
-	v, out := e.core.Catalog.View(), &wire.WalletProgram{Rewards: []wire.WalletReward{}}
+	v, out := ly.core.Catalog.View(), &wire.WalletProgram{Rewards: []wire.WalletReward{}}
 	tier := ladder.After(0)
 	if tier != nil {
 		out.Tier = tier.Name
@@ -32,20 +32,20 @@ func (e *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.C
 		if d.Kind != catalog.DocumentAssignment {
 			continue
 		}
-		price, ok := e.offers.Rewards.Of(d)
-		reward, known := e.offers.Rewards.Of(v.Document(d.Parent))
+		price, ok := ly.offers.Rewards.Of(d)
+		reward, known := ly.offers.Rewards.Of(v.Document(d.Parent))
 		if !ok || !known {
 			continue
 		}
 		if home, err := coupon.ParseCurrency(v.Project(card.Project).Currency); err == nil && reward.Coin != nil {
-			out.Pays = wire.Some(max(out.Pays.Value, offers.WorthOfPoints(reward.Coin, home, has)))
+			out.Pays = wire.Some(max(out.Pays.Value, offers.PointsValue(reward.Coin, home, has)))
 		}
 		given, exists := v.CampaignByRef(card.Project, reward.Campaign)
-		if price.Points == 0 || reward.Campaign != "" && (!exists || !offers.GivesRewards(given, e.core.Clock.UnixMilli())) {
+		if price.Points == 0 || reward.Campaign != "" && (!exists || !offers.CanIssueRewards(given, ly.core.Clock.UnixMilli())) {
 			continue
 		}
 		costs := tier.Costs(v, d, price.Points)
-		out.Rewards = append(out.Rewards, wire.WalletReward{Name: e.offers.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
+		out.Rewards = append(out.Rewards, wire.WalletReward{Name: ly.offers.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
 			Missing: max(costs-has, 0), CampaignID: reward.Campaign, InTier: ladder.PriceAhead(v, d, price.Points, has)})
 	}
 	slices.SortStableFunc(out.Rewards, func(a, b wire.WalletReward) int { return cmp.Compare(a.Points, b.Points) })

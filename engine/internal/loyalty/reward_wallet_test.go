@@ -9,7 +9,7 @@ import (
 )
 
 // Without it her page says that 595 points are missing where 95 more bring her into a tier that halves the price.
-func TestHerPageCountsWithTheTierOnTheWay(t *testing.T) {
+func TestPortalPricesUpcomingTier(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(`[{"event":"review","loyalty":{"type":"FIXED","points":1}}]`)
 	gives := w.TenPercent("ten", `,"type":"AUTO_UPDATE"`, "")

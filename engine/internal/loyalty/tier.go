@@ -27,8 +27,8 @@ const (
 )
 
 // CreateLoyaltyTiers adds tiers to a program, effective immediately.
-func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleUser)
+func (ly *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -37,15 +37,15 @@ func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program s
 	}
 	contents := make([]*offers.LoyaltyTierContent, len(req))
 	for i := range req {
-		if contents[i], err = e.tierContent(&c, found, "["+strconv.Itoa(i)+"].", &req[i]); err != nil {
+		if contents[i], err = ly.tierContent(&c, found, "["+strconv.Itoa(i)+"].", &req[i]); err != nil {
 			return nil, err
 		}
 	}
-	clash := e.tiersClash(&c, found, contents)
+	clash := ly.checkTierConflicts(&c, found, contents)
 	out := make([]wire.LoyaltyTier, 0, len(req))
 	for i, content := range contents {
-		one := callOfItem(c, i)
-		said := struct {
+		item := callOfItem(c, i)
+		input := struct {
 			Program string
 			Tiers   []wire.LoyaltyTierCreate
 		}{found.ID, req}
@@ -55,31 +55,31 @@ func (e *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program s
 		}
 		put := &catalog.PutDocument{Project: found.Project, Kind: tierKind.Kind, Key: found.ID + "/" + content.Name, Campaign: found.Ordinal, Body: body}
 		if clash != nil && i == 0 { // unless this is a retry, which conflicts with its own tiers
-			if _, err := e.core.InsteadOf(ctx, clash, &one, tierKind.Op, said, put); err != nil {
+			if _, err := ly.core.ReplayOrReject(ctx, clash, &item, tierKind.Op, input, put); err != nil {
 				return nil, err
 			}
 		}
-		d, err := e.core.CreateDocument(ctx, &one, tierKind, said, put)
+		d, err := ly.core.CreateDocument(ctx, &item, tierKind, input, put)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, e.renderTier(e.core.Catalog.View(), d))
+		out = append(out, ly.renderTier(ly.core.Catalog.View(), d))
 	}
 	return out, nil
 }
 
 // tierContent validates one tier in isolation. at is its field path.
-func (e *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string, req *wire.LoyaltyTierCreate) (t *offers.LoyaltyTierContent, err error) {
+func (ly *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string, req *wire.LoyaltyTierCreate) (t *offers.LoyaltyTierContent, err error) {
 	t = &offers.LoyaltyTierContent{Name: req.Name, Points: req.Points, Metadata: req.Metadata}
-	switch from, said := req.Points.From.Get(); {
+	switch from, set := req.Points.From.Get(); {
 	case req.Name == "":
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"name", "is required")
-	case !said:
+	case !set:
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"points.from", "is required")
 	case req.Points.To.Or(from) < from:
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"points.to", "must not be below points.from")
 	}
-	v := e.core.Catalog.View()
+	v := ly.core.Catalog.View()
 	t.EarningRules, err = readMappings(c, at+"earning_rules", req.EarningRules, func(id string) string {
 		if d, ok := v.DocumentByRef(program.Project, catalog.DocumentEarningRule, id); !ok || d.Campaign != program.Ordinal {
 			return "is not an earning rule of the program"
@@ -89,15 +89,15 @@ func (e *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string
 	if err != nil {
 		return nil, err
 	}
-	if t.Rewards, err = readMappings(c, at+"rewards", req.Rewards, func(id string) string { return e.hasPrice(v, program, id) }); err != nil {
+	if t.Rewards, err = readMappings(c, at+"rewards", req.Rewards, func(id string) string { return ly.checkRewardID(v, program, id) }); err != nil {
 		return nil, err
 	}
 	return t, core.CheckBytes(c, wire.KeyInvalidPayload, at+"metadata", len(req.Metadata), coupon.MetadataBytesMax)
 }
 
-// hasPrice returns "" if id is a fixed-price reward or assignment of the program, otherwise the
+// checkRewardID returns "" if id is a fixed-price reward or assignment of the program, otherwise the
 // reason.
-func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string) string {
+func (ly *Loyalty) checkRewardID(v catalog.View, program *catalog.Campaign, id string) string {
 	d, ok := v.DocumentByRef(program.Project, catalog.DocumentAssignment, offers.AssignmentKey(id, program.ID))
 	if !ok {
 		d, ok = v.DocumentByRef(program.Project, catalog.DocumentAssignment, id)
@@ -106,43 +106,43 @@ func (e *Loyalty) hasPrice(v catalog.View, program *catalog.Campaign, id string)
 	if !ok || d.Campaign != program.Ordinal {
 		return "is not a reward of the program"
 	}
-	if e.isCoin(v.Document(d.Parent)) {
+	if ly.isCoin(v.Document(d.Parent)) {
 		return "is a pay-with-points reward, whose value cannot vary by tier"
 	}
 	return ""
 }
 
 // readMappings parses a tier's overrides. The callback returns the reason an ID is invalid, or "".
-func readMappings(c *core.Call, field string, said wire.Raw, refuses func(id string) string) (map[string]wire.TierMapping, error) {
+func readMappings(c *core.Call, field string, input wire.Raw, checkID func(id string) string) (map[string]wire.TierMapping, error) {
 	var members map[string]json.RawMessage
-	if len(said) > 0 && json.Unmarshal(said, &members) != nil {
+	if len(input) > 0 && json.Unmarshal(input, &members) != nil {
 		return nil, core.Field(c, wire.KeyInvalidPayload, field, "must be an object")
 	}
 	out := map[string]wire.TierMapping{}
 	for _, id := range slices.Sorted(maps.Keys(members)) {
 		var m wire.TierMapping
-		why := refuses(id)
+		reason := checkID(id)
 		switch err := wire.Decode(members[id], &m); {
-		case why != "":
+		case reason != "":
 		case err != nil:
-			why = "is not a valid mapping: " + err.Error()
+			reason = "is not a valid mapping: " + err.Error()
 		case m.Type == wire.MappingMultiply && m.Multiplier.Set && m.Multiplier.Value <= multiplierMax && !m.Points.Set:
 		case m.Type == wire.MappingCustom && m.Points.Set && coupon.CheckAmount(m.Points.Value) == nil && !m.Multiplier.Set:
 		default:
-			why = "must have the type MULTIPLY and a multiplier of 1,000 at most, or the type CUSTOM and points"
+			reason = "must have the type MULTIPLY and a multiplier of 1,000 at most, or the type CUSTOM and points"
 		}
-		if why != "" {
-			return nil, core.Field(c, wire.KeyInvalidPayload, field+"."+id, why)
+		if reason != "" {
+			return nil, core.Field(c, wire.KeyInvalidPayload, field+"."+id, reason)
 		}
 		out[id] = m
 	}
 	return out, nil
 }
 
-// tiersClash rejects excess tiers, duplicate names and overlapping ranges.
-func (e *Loyalty) tiersClash(c *core.Call, program *catalog.Campaign, fresh []*offers.LoyaltyTierContent) error {
+// checkTierConflicts rejects excess tiers, duplicate names and overlapping ranges.
+func (ly *Loyalty) checkTierConflicts(c *core.Call, program *catalog.Campaign, fresh []*offers.LoyaltyTierContent) error {
 	var all []*offers.LoyaltyTierContent
-	for _, t := range e.offers.TiersOf(e.core.Catalog.View(), program.Ordinal) {
+	for _, t := range ly.offers.LoyaltyTiersOf(ly.core.Catalog.View(), program.Ordinal) {
 		all = append(all, t.LoyaltyTierContent)
 	}
 	if len(all)+len(fresh) > tiersMax {
@@ -162,12 +162,12 @@ func (e *Loyalty) tiersClash(c *core.Call, program *catalog.Campaign, fresh []*o
 	return nil
 }
 
-func (e *Loyalty) findTier(ctx context.Context, c *core.Call, program, id, role string) (*offers.LoyaltyTier, error) {
-	found, err := e.offers.FindProgram(ctx, c, program, role)
+func (ly *Loyalty) findTier(ctx context.Context, c *core.Call, program, id, role string) (*offers.LoyaltyTier, error) {
+	found, err := ly.offers.FindProgram(ctx, c, program, role)
 	if err != nil {
 		return nil, err
 	}
-	for _, t := range e.offers.TiersOf(e.core.Catalog.View(), found.Ordinal) {
+	for _, t := range ly.offers.LoyaltyTiersOf(ly.core.Catalog.View(), found.Ordinal) {
 		if t.ID == id {
 			return t, nil
 		}
@@ -176,49 +176,49 @@ func (e *Loyalty) findTier(ctx context.Context, c *core.Call, program, id, role 
 }
 
 // LoyaltyTier reads a tier of a program.
-func (e *Loyalty) LoyaltyTier(ctx context.Context, c core.Call, program, id string) (*wire.LoyaltyTier, error) {
-	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
+func (ly *Loyalty) LoyaltyTier(ctx context.Context, c core.Call, program, id string) (*wire.LoyaltyTier, error) {
+	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderTier(e.core.Catalog.View(), t.Document)
+	out := ly.renderTier(ly.core.Catalog.View(), t.Document)
 	return &out, nil
 }
 
 // LoyaltyTiers lists the tiers of a program.
-func (e *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.LoyaltyTier], error) {
-	found, err := e.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+func (ly *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.LoyaltyTier], error) {
+	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, e.offers, &c, tierKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal }, e.renderTier)
+	return offers.ListDocuments(ctx, ly.offers, &c, tierKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal }, ly.renderTier)
 }
 
 // DeleteLoyaltyTier deletes a tier. Points already earned are unaffected.
-func (e *Loyalty) DeleteLoyaltyTier(ctx context.Context, c core.Call, program, id string) error {
-	if _, err := e.findTier(ctx, &c, program, id, core.RoleUser); err != nil {
+func (ly *Loyalty) DeleteLoyaltyTier(ctx context.Context, c core.Call, program, id string) error {
+	if _, err := ly.findTier(ctx, &c, program, id, core.RoleUser); err != nil {
 		return err
 	}
-	if err := offers.MayGiveCards(&c, true); err != nil { // its members may earn more without it
+	if err := offers.MayIssueCards(&c, true); err != nil { // its members may earn more without it
 		return err
 	}
-	return e.core.DeleteDocument(ctx, &c, tierKind, id)
+	return ly.core.DeleteDocument(ctx, &c, tierKind, id)
 }
 
-func (e *Loyalty) renderTier(v catalog.View, d *catalog.Document) wire.LoyaltyTier {
-	t, ok := e.offers.LoyaltyTiers.Of(d)
+func (ly *Loyalty) renderTier(v catalog.View, d *catalog.Document) wire.LoyaltyTier {
+	t, ok := ly.offers.LoyaltyTiers.Of(d)
 	if !ok {
 		t = new(offers.LoyaltyTierContent)
 	}
-	out := wire.LoyaltyTier{ID: d.ID, Name: t.Name, Points: t.Points, Config: wire.TierConfig{Points: t.Points}, EarningRules: showMappings(t.EarningRules),
-		Rewards: showMappings(t.Rewards), Metadata: offers.MetadataOr(t.Metadata), CreatedAt: wire.Time(d.Created), Object: "loyalty_tier"}
+	out := wire.LoyaltyTier{ID: d.ID, Name: t.Name, Points: t.Points, Config: wire.TierConfig{Points: t.Points}, EarningRules: renderMappings(t.EarningRules),
+		Rewards: renderMappings(t.Rewards), Metadata: offers.MetadataOr(t.Metadata), CreatedAt: wire.Time(d.Created), Object: "loyalty_tier"}
 	if program := v.Campaign(d.Campaign); program != nil {
 		out.CampaignID = program.ID
 	}
 	return out
 }
 
-func showMappings(mappings map[string]wire.TierMapping) wire.Raw {
+func renderMappings(mappings map[string]wire.TierMapping) wire.Raw {
 	if len(mappings) == 0 {
 		return offers.MetadataOr(nil)
 	}

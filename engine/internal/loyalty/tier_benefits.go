@@ -12,58 +12,58 @@ import (
 
 // tierOf returns a card's tier now, or just before cause, reflecting all acknowledged writes. A nil
 // card has none.
-func (e *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.LoyaltyTier, error) {
-	ladder, err := e.ladderOf(ctx, c, card, cause)
+func (ly *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.LoyaltyTier, error) {
+	ladder, err := ly.ladderOf(ctx, c, card, cause)
 	return ladder.After(0), err
 }
 
-func (e *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.Ladder, error) {
-	v := e.core.Catalog.View()
-	if card == nil || len(e.offers.TiersOf(v, card.Campaign)) == 0 {
+func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.Ladder, error) {
+	v := ly.core.Catalog.View()
+	if card == nil || len(ly.offers.LoyaltyTiersOf(v, card.Campaign)) == 0 {
 		return nil, nil
 	}
-	if err := e.offers.AwaitViews(ctx); err != nil {
+	if err := ly.offers.AwaitViews(ctx); err != nil {
 		return nil, offers.ViewError(c, err)
 	}
-	return e.offers.LadderOf(c, v, card, cause)
+	return ly.offers.LadderOf(c, v, card, cause)
 }
 
-// inTier applies the card's tier to a rule's points.
-func (e *Loyalty) inTier(ctx context.Context, c *core.Call, card *shard.CodeView, rule *catalog.Document, cause *shard.Record, points int64) (int64, error) {
+// applyTier applies the card's tier to a rule's points.
+func (ly *Loyalty) applyTier(ctx context.Context, c *core.Call, card *shard.CodeView, rule *catalog.Document, cause *shard.Record, points int64) (int64, error) {
 	if points == 0 {
 		return 0, nil
 	}
-	tier, err := e.tierOf(ctx, c, card, cause)
+	tier, err := ly.tierOf(ctx, c, card, cause)
 	return tier.Earns(rule, points), err
 }
 
 // MemberTiers lists the tier that a member is in, or none.
-func (e *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) (*wire.List[wire.LoyaltyTier], error) {
-	l, err := e.offers.FindMember(ctx, &c, "", member)
+func (ly *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) (*wire.List[wire.LoyaltyTier], error) {
+	l, err := ly.offers.FindMember(ctx, &c, "", member)
 	if err != nil {
 		return nil, err
 	}
-	tier, err := e.tierOf(ctx, &c, &l.View, nil)
+	tier, err := ly.tierOf(ctx, &c, &l.View, nil)
 	if err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.LoyaltyTier](wire.ListData)
 	if tier != nil {
-		out.Data, out.Total = append(out.Data, e.renderTier(e.core.Catalog.View(), tier.Document)), 1
+		out.Data, out.Total = append(out.Data, ly.renderTier(ly.core.Catalog.View(), tier.Document)), 1
 	}
 	return out, nil
 }
 
 // TierEarningRules lists a program's earning rules as they apply in a tier. Proportional rules keep
 // their rate, since the multiplier applies to the result.
-func (e *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.EarningRule], error) {
-	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
+func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.EarningRule], error) {
+	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, e.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
+	return offers.ListDocuments(ctx, ly.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
 		func(v catalog.View, d *catalog.Document) wire.EarningRule {
-			out := *e.offers.RenderEarningRule(v, d)
+			out := *ly.offers.RenderEarningRule(v, d)
 			if m, ok := t.EarningRules[d.ID]; ok {
 				out.TierMapping = &m
 				if m.Type == wire.MappingCustom || out.Loyalty.Type == wire.EarnFixed {
@@ -75,20 +75,20 @@ func (e *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id
 }
 
 // TierRewards lists a program's rewards at a tier's prices.
-func (e *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.MemberReward], error) {
-	t, err := e.findTier(ctx, &c, program, id, core.RoleViewer)
+func (ly *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.MemberReward], error) {
+	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, e.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
+	return offers.ListDocuments(ctx, ly.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
 		func(v catalog.View, d *catalog.Document) wire.MemberReward {
-			return e.rewardIn(v, t, d, "loyalty_tier_reward")
+			return ly.renderTierReward(v, t, d, "loyalty_tier_reward")
 		})
 }
 
-// rewardIn shows a reward with its price in a tier.
-func (e *Loyalty) rewardIn(v catalog.View, t *offers.LoyaltyTier, assignment *catalog.Document, object string) wire.MemberReward {
-	out := wire.MemberReward{Reward: *e.offers.RenderReward(v, v.Document(assignment.Parent)), Assignment: *e.renderAssignment(v, assignment), Object: object}
+// renderTierReward shows a reward with its price in a tier.
+func (ly *Loyalty) renderTierReward(v catalog.View, t *offers.LoyaltyTier, assignment *catalog.Document, object string) wire.MemberReward {
+	out := wire.MemberReward{Reward: *ly.offers.RenderReward(v, v.Document(assignment.Parent)), Assignment: *ly.renderAssignment(v, assignment), Object: object}
 	price := &out.Assignment.Parameters.Loyalty.Points
 	price.Value = t.Costs(v, assignment, price.Value)
 	return out

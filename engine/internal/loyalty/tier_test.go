@@ -158,7 +158,7 @@ func TestForHowLongATierIsKept(t *testing.T) {
 }
 
 // Without it a member is in two tiers, a benefit names nothing, or a retry is refused for what it has made itself.
-func TestWhichTiersAreRefused(t *testing.T) {
+func TestTierValidation(t *testing.T) {
 	w := newWorld(t, 1)
 	w.club(pointForEuro)
 	first := w.silverAndGold("")
@@ -179,9 +179,9 @@ func TestWhichTiersAreRefused(t *testing.T) {
 	f(`{"name":"Bronze","points":{"from":0,"to":9}},{"name":"Iron","points":{"from":9,"to":20}}`, wire.KeyInvalidPayload)
 	f(`{"name":"Bronze","points":{"from":0,"to":99}}`, "")
 
-	ends := func(said string) {
+	ends := func(input string) {
 		t.Helper()
-		_, err := w.loyalty.UpdateLoyaltyProgram(w.Context(), w.Call, "club", basetest.Decode[wire.CampaignUpdate](w, `{"loyalty_tiers_expiration":`+said+`}`))
+		_, err := w.loyalty.UpdateLoyaltyProgram(w.Context(), w.Call, "club", basetest.Decode[wire.CampaignUpdate](w, `{"loyalty_tiers_expiration":`+input+`}`))
 		w.Wants(err, wire.KeyInvalidCampaignParams)
 	}
 	ends(`{"qualification_type":"POINTS_IN_PERIOD","expiration_date":{"type":"END_OF_PERIOD"}}`)

@@ -5,6 +5,6 @@ import (
 )
 
 // Lead returns the leader's background tasks.
-func (e *Loyalty) Lead() []func(context.Context) {
-	return []func(context.Context){e.runReferrals, e.runEarnings, e.runEndedPoints}
+func (ly *Loyalty) Lead() []func(context.Context) {
+	return []func(context.Context){ly.runReferrals, ly.runEarnings, ly.runPointsExpiry}
 }

@@ -14,27 +14,27 @@ import (
 // (history.go). Archive commands then drop the records in small steps, to avoid delaying other
 // commands. After a crash in between, archiving resumes from the history.
 const (
-	archiveLookEvery = 10 * time.Second
+	archivePollInterval = 10 * time.Second
 	// archiveRecordsMin keeps a segment's fixed overhead, about 16 KiB, below one byte per record.
 	archiveRecordsMin = 1 << 16
 	// archivePart is the part of the records in memory that must be old besides. A day is
 	// in memory unless that is short, so this is how many segments a day usually has at most.
 	archivePart = 64
-	// archivePressedPart is the fraction that suffices under memory pressure, without a minimum
+	// archivePressurePart is the fraction that suffices under memory pressure, without a minimum
 	// count. It keeps segments hours apart.
-	archivePressedPart = 8
+	archivePressurePart = 8
 	// archiveShare defines memory pressure: the journal exceeds 1/4 of the budget.
 	archiveShare = 4
 )
 
 // RunArchiver archives periodically until ctx is done.
-func (e *Node) RunArchiver(ctx context.Context) {
-	t := time.NewTicker(archiveLookEvery)
+func (n *Node) RunArchiver(ctx context.Context) {
+	t := time.NewTicker(archivePollInterval)
 	defer t.Stop()
 	for {
-		kick := e.archiveKick
+		kick := n.archiveKick
 		var retry <-chan time.Time
-		if e.relievePressure(ctx) {
+		if n.relievePressure(ctx) {
 			kick, retry = nil, time.After(pressureRetry)
 		}
 		select {
@@ -43,47 +43,47 @@ func (e *Node) RunArchiver(ctx context.Context) {
 		case <-kick:
 		case <-retry:
 		case <-t.C:
-			e.ArchiveDue(ctx)
+			n.ArchiveDue(ctx)
 		}
 	}
 }
 
 // ArchiveDue archives the shards that are due. Failures are retried by the next call.
-func (e *Node) ArchiveDue(ctx context.Context) {
-	if e.KeepsJournal(time.Now()) {
+func (n *Node) ArchiveDue(ctx context.Context) {
+	if n.KeepsJournal(time.Now()) {
 		return
 	}
-	for _, g := range e.Shards {
-		if !e.dueToArchive(g) {
+	for _, g := range n.Shards {
+		if !n.dueToArchive(g) {
 			continue
 		}
-		if err := e.ArchiveOld(ctx, g); err != nil && ctx.Err() == nil {
-			e.noteArchiveFailure("the journal was not archived", g, err)
+		if err := n.ArchiveOld(ctx, g); err != nil && ctx.Err() == nil {
+			n.recordArchiveFailure("the journal was not archived", g, err)
 		}
 	}
 }
 
-func (e *Node) noteArchiveFailure(what string, g *core.ShardGroup, err error) {
-	e.Counters.archiveFailures.Inc()
-	if _, due := e.Seldom.Due("archive", time.Now()); due {
-		e.Log.Warn(what, "shard", g.Index, "error", err)
+func (n *Node) recordArchiveFailure(what string, g *core.ShardGroup, err error) {
+	n.Counters.archiveFailures.Inc()
+	if _, due := n.LogLimiter.Due("archive", time.Now()); due {
+		n.Log.Warn(what, "shard", g.Index, "error", err)
 	}
 }
 
 // dueToArchive reports whether enough records are archivable. On a low disk, only records already
 // in the history count.
-func (e *Node) dueToArchive(g *core.ShardGroup) bool {
+func (n *Node) dueToArchive(g *core.ShardGroup) bool {
 	archived, _ := g.State.Archived()
-	if e.Disk.Low.Load() {
+	if n.Disk.Low.Load() {
 		return g.History.Durable() > archived
 	}
-	upTo, _ := g.State.Archivable(e.Clock.UnixMilli())
+	upTo, _ := g.State.Archivable(n.Clock.UnixMilli())
 	old, inMemory := upTo-archived, g.State.LastSeq()-archived
-	return enoughToArchive(old, inMemory, e.shortOfMemory(g)) || g.History.Durable() > archived
+	return enoughToArchive(old, inMemory, n.shortOfMemory(g)) || g.History.Durable() > archived
 }
 
-func (e *Node) shortOfMemory(g *core.ShardGroup) bool {
-	_, bytes := g.State.Archivable(e.Clock.UnixMilli())
+func (n *Node) shortOfMemory(g *core.ShardGroup) bool {
+	_, bytes := g.State.Archivable(n.Clock.UnixMilli())
 	m := g.State.Memory()
 	return bytes > m.Budget/archiveShare || m.Logical > m.Budget-m.Budget/archiveShare
 }
@@ -91,34 +91,34 @@ func (e *Node) shortOfMemory(g *core.ShardGroup) bool {
 // enoughToArchive reports whether the old ones of the records in memory are worth a
 // segment.
 func enoughToArchive(old, inMemory uint64, pressed bool) bool {
-	return old >= max(archiveRecordsMin, inMemory/archivePart) || pressed && old > inMemory/archivePressedPart
+	return old >= max(archiveRecordsMin, inMemory/archivePart) || pressed && old > inMemory/archivePressurePart
 }
 
 // ArchiveOld archives everything that is old enough now.
-func (e *Node) ArchiveOld(ctx context.Context, g *core.ShardGroup) error {
+func (n *Node) ArchiveOld(ctx context.Context, g *core.ShardGroup) error {
 	began := time.Now()
-	upTo, _ := g.State.Archivable(e.Clock.UnixMilli())
+	upTo, _ := g.State.Archivable(n.Clock.UnixMilli())
 	for {
 		archived, _ := g.State.Archived()
 		if archived >= upTo {
 			return nil
 		}
 		if g.History.Durable() <= archived {
-			if e.Disk.Low.Load() {
+			if n.Disk.Low.Load() {
 				return nil // see dueToArchive
 			}
-			if err := e.WriteHistory(ctx, g, upTo); err != nil {
+			if err := n.WriteHistory(ctx, g, upTo); err != nil {
 				return err
 			}
 		}
-		written := e.writtenByAll(ctx, g, min(upTo, g.History.Durable()))
+		written := n.writtenByAll(ctx, g, min(upTo, g.History.Durable()))
 		if written <= archived {
 			return nil // wait for the other nodes
 		}
-		if err := e.archiveSteps(ctx, g, written); err != nil {
+		if err := n.archiveSteps(ctx, g, written); err != nil {
 			return err
 		}
-		e.Counters.archiving.Observe(time.Since(began).Seconds())
+		n.Counters.archiving.Observe(time.Since(began).Seconds())
 		began = time.Now()
 	}
 }
@@ -127,32 +127,32 @@ func (e *Node) ArchiveOld(ctx context.Context, g *core.ShardGroup) error {
 var errNotYet = errors.New("the records are not old enough yet")
 
 // archiveSteps drops records up to upTo, which the history must contain.
-func (e *Node) archiveSteps(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
+func (n *Node) archiveSteps(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
 	for {
 		archived, _ := g.State.Archived()
 		if archived >= upTo {
 			return nil
 		}
 		q := shard.Archive{Seq: g.State.ArchiveStep(upTo)}
-		if q.Seq < upTo && !g.State.IsOld(q.Seq, e.Clock.UnixMilli()) {
+		if q.Seq < upTo && !g.State.IsOld(q.Seq, n.Clock.UnixMilli()) {
 			q.Witness = upTo
 		}
-		if err := e.proposeArchive(ctx, g, &q); err != nil {
+		if err := n.proposeArchive(ctx, g, &q); err != nil {
 			return err
 		}
 	}
 }
 
-func (e *Node) proposeArchive(ctx context.Context, g *core.ShardGroup, q *shard.Archive) error {
-	cmd := shard.AppendArchive(e.Command(&core.Call{}, shard.KindArchive, core.FirstSlot(g.Index, len(e.Shards)), core.Identity{}, 0), q)
-	reply, err := e.Propose(ctx, g, cmd)
+func (n *Node) proposeArchive(ctx context.Context, g *core.ShardGroup, q *shard.Archive) error {
+	cmd := shard.AppendArchive(n.Command(&core.Call{}, shard.KindArchive, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), q)
+	reply, err := n.Propose(ctx, g, cmd)
 	switch {
 	case err != nil:
 		return err
 	case reply.Outcome == coupon.Reevaluate:
 		return errNotYet
 	case reply.Outcome != coupon.OK:
-		return &core.Refusal{Outcome: reply.Outcome}
+		return &core.OutcomeError{Outcome: reply.Outcome}
 	}
 	return nil
 }

@@ -24,19 +24,19 @@ const (
 )
 
 // WatchPressure runs after every entry of a shard, on the goroutine of Apply.
-func (e *Node) WatchPressure(g *core.ShardGroup) {
+func (n *Node) WatchPressure(g *core.ShardGroup) {
 	p := g.State.Pressure()
-	if e.UnderPressure(p) {
-		wake(e.archiveKick)
+	if n.UnderPressure(p) {
+		wake(n.archiveKick)
 	}
 	if early, _ := g.State.EarlyArchive(); early <= g.History.Durable() {
 		return
 	}
-	wake(e.historyKick)
+	wake(n.historyKick)
 	// A slow follower, or a restore that replays a whole sale, must pause to bound its memory.
 	if holdsTooMuch(p) {
-		if err := g.CompleteHistory(); err != nil && e.Running.Err() == nil {
-			e.noteArchiveFailure("the history was not written", g, err)
+		if err := g.CompleteHistory(); err != nil && n.Running.Err() == nil {
+			n.recordArchiveFailure("the history was not written", g, err)
 		}
 	}
 }
@@ -52,61 +52,61 @@ func wake(c chan<- struct{}) {
 func holdsTooMuch(p shard.Pressure) bool { return p.Unfreed > p.Budget/2 }
 
 // relievePressure archives where memory is short, and reports whether pressure persists.
-func (e *Node) relievePressure(ctx context.Context) (persists bool) {
-	for _, g := range e.Shards {
-		if e.UnderPressure(g.State.Pressure()) {
-			e.ArchiveDue(ctx) // old records may suffice, and need no format 4
+func (n *Node) relievePressure(ctx context.Context) (persists bool) {
+	for _, g := range n.Shards {
+		if n.UnderPressure(g.State.Pressure()) {
+			n.ArchiveDue(ctx) // old records may suffice, and need no format 4
 		}
-		if !e.UnderPressure(g.State.Pressure()) {
+		if !n.UnderPressure(g.State.Pressure()) {
 			continue
 		}
-		err := e.relieve(ctx, g)
+		err := n.relieve(ctx, g)
 		if err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
-			e.noteArchiveFailure("the journal was not archived", g, err)
+			n.recordArchiveFailure("the journal was not archived", g, err)
 		}
-		persists = persists || e.UnderPressure(g.State.Pressure())
+		persists = persists || n.UnderPressure(g.State.Pressure())
 	}
 	return persists
 }
 
-func (e *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
-	if e.Disk.Low.Load() || e.InRecovery() != "" || e.KeepsJournal(time.Now().Add(-refundGrace)) {
+func (n *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
+	if n.Disk.Low.Load() || n.InRecovery() != "" || n.KeepsJournal(time.Now().Add(-refundGrace)) {
 		return nil
 	}
 	archived, _ := g.State.Archived()
 	if holdsTooMuch(g.State.Pressure()) {
 		// Evicting more would admit records without freeing any. Memory is freed only when an entry
 		// is applied, and all writers may be waiting, so propose one that has no effect.
-		return e.proposeArchive(ctx, g, &shard.Archive{Seq: archived})
+		return n.proposeArchive(ctx, g, &shard.Archive{Seq: archived})
 	}
 	last := g.State.LastSeq()
-	return e.ArchiveEarly(ctx, g, last-(last-archived)/tailShare)
+	return n.ArchiveEarly(ctx, g, last-(last-archived)/tailShare)
 }
 
 // ArchiveEarly archives the records up to a sequence regardless of their age. It returns
 // core.ErrOlderNodes until every node checks idempotency keys against the archive.
-func (e *Node) ArchiveEarly(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
-	if err := e.VersionFor(ctx, catalog.Format4); err != nil {
+func (n *Node) ArchiveEarly(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
+	if err := n.VersionFor(ctx, catalog.Format4); err != nil {
 		return err
 	}
 	began := time.Now()
 	announce, cancel := context.WithTimeout(ctx, announceWait)
-	e.writtenByAll(announce, g, upTo) // followers write the segment in parallel, and are not awaited
+	n.writtenByAll(announce, g, upTo) // followers write the segment in parallel, and are not awaited
 	cancel()
 	for archived, _ := g.State.Archived(); archived < upTo; archived, _ = g.State.Archived() {
 		if g.History.Durable() <= archived {
-			if err := e.WriteHistory(ctx, g, upTo); err != nil {
+			if err := n.WriteHistory(ctx, g, upTo); err != nil {
 				return err
 			}
 		}
 		step := g.State.ArchiveStep(min(upTo, g.History.Durable()))
-		if err := e.proposeArchive(ctx, g, &shard.Archive{Seq: step, Early: true}); err != nil {
+		if err := n.proposeArchive(ctx, g, &shard.Archive{Seq: step, Early: true}); err != nil {
 			return err
 		}
 		if holdsTooMuch(g.State.Pressure()) {
 			break
 		}
 	}
-	e.Counters.archiving.Observe(time.Since(began).Seconds())
+	n.Counters.archiving.Observe(time.Since(began).Seconds())
 	return nil
 }

@@ -72,76 +72,76 @@ const (
 // s3://BUCKET/PREFIX. A standalone node pauses writes while taking snapshots, so that all groups
 // are consistent; reads and declines continue. The backup contains the cluster secret. An error is
 // a *wire.Error with the outcome not done.
-func (e *Node) Backup(ctx context.Context, dir string) (BackupInfo, error) {
+func (n *Node) Backup(ctx context.Context, dir string) (BackupInfo, error) {
 	began := time.Now()
-	write := e.backup
-	if e.inPlace(dir) {
-		write = e.backupOnce
+	write := n.backup
+	if n.usesContinuousFormat(dir) {
+		write = n.backupOnce
 	}
 	info, err := write(ctx, dir)
 	if err != nil {
-		e.Log.Error("backup failed", "dir", dir, "error", err)
-		err = e.giveRoomBack(dir, err)
-		return info, e.backupError(dir, err)
+		n.Log.Error("backup failed", "dir", dir, "error", err)
+		err = n.removePartialBackup(dir, err)
+		return info, n.backupError(dir, err)
 	}
-	e.Log.Info("backup written", "dir", dir, "at", info.At, "bytes", info.Bytes, "seconds", time.Since(began).Seconds())
-	e.noteBackup(ctx, &info)
+	n.Log.Info("backup written", "dir", dir, "at", info.At, "bytes", info.Bytes, "seconds", time.Since(began).Seconds())
+	n.recordBackup(ctx, &info)
 	return info, nil
 }
 
-func (e *Node) backup(ctx context.Context, dir string) (info BackupInfo, err error) {
-	switch _, err := e.Settings.FS.Stat(dir); {
+func (n *Node) backup(ctx context.Context, dir string) (info BackupInfo, err error) {
+	switch _, err := n.Settings.FS.Stat(dir); {
 	case err == nil:
-		return BackupInfo{}, errBackupThere
+		return BackupInfo{}, errBackupExists
 	case !errors.Is(err, fs.ErrNotExist):
 		return BackupInfo{}, err
 	}
-	if err := durable.MakeDir(e.Settings.FS, dir); err != nil {
+	if err := durable.MakeDir(n.Settings.FS, dir); err != nil {
 		return BackupInfo{}, err
 	}
-	if err := e.Gate.Close(ctx); err != nil {
+	if err := n.Gate.Close(ctx); err != nil {
 		return BackupInfo{}, err
 	}
-	open := sync.OnceFunc(e.Gate.Open)
+	open := sync.OnceFunc(n.Gate.Open)
 	defer open()
-	at := wire.Time(e.Clock.UnixMilli())
-	archived := e.archivedNow()
-	held, err := e.Uploads.Hold() // a job that ends after the snapshots removes its file
+	at := wire.Time(n.Clock.UnixMilli())
+	archived := n.archivedNow()
+	held, err := n.Uploads.Hold() // a job that ends after the snapshots removes its file
 	if err != nil {
 		return BackupInfo{}, err
 	}
 	defer func() { err = errors.Join(err, held.Close()) }()
-	use, err := e.askForBackup(dir)
+	use, err := n.requestBackupSpace(dir)
 	if err != nil {
 		return BackupInfo{}, err
 	}
-	to := use.FS(e.Settings.FS)
-	groups, err := e.Host.Backup(ctx, to, to.PathJoin(dir, ReplicaDir), open)
+	to := use.FS(n.Settings.FS)
+	groups, err := n.Host.Backup(ctx, to, to.PathJoin(dir, ReplicaDir), open)
 	if err != nil {
 		return BackupInfo{}, err
 	}
 	info = describe(dir, groups)
-	info.At, info.Cluster, info.Of = at, e.Host.ClusterID(), e.knownAs()
+	info.At, info.Cluster, info.Of = at, n.Host.ClusterID(), n.backupLabel()
 	if info.Spool, err = held.CopyTo(to, to.PathJoin(dir, SpoolDir)); err != nil {
 		return info, err
 	}
 	for _, f := range info.Spool {
 		info.Bytes += f.Bytes
 	}
-	if err := e.copyHistory(&info, to, dir, archived); err != nil {
+	if err := n.copyHistory(&info, to, dir, archived); err != nil {
 		return info, err
 	}
-	secret, err := durable.ReadFile(e.FS, e.FS.PathJoin(e.Settings.Dir, SecretFile))
+	secret, err := durable.ReadFile(n.FS, n.FS.PathJoin(n.Settings.Dir, SecretFile))
 	if err != nil {
 		return info, err
 	}
-	if err := durable.WritePrivateFile(e.Settings.FS, e.Settings.FS.PathJoin(dir, SecretFile), secret); err != nil {
+	if err := durable.WritePrivateFile(n.Settings.FS, n.Settings.FS.PathJoin(dir, SecretFile), secret); err != nil {
 		return info, err
 	}
-	if info.Erasures, err = e.Erasures.copyTo(e.Settings.FS, dir, e.Shards); err != nil {
+	if info.Erasures, err = n.Erasures.copyTo(n.Settings.FS, dir, n.Shards); err != nil {
 		return info, err
 	}
-	return info, writeJSON(e.Settings.FS, dir, manifestFile, &info)
+	return info, writeJSON(n.Settings.FS, dir, manifestFile, &info)
 }
 
 func describe(dir string, from raftstore.BackupInfo) BackupInfo {
@@ -175,8 +175,8 @@ func restore(ctx context.Context, cfg *RestoreConfig, last LastStep) (info Backu
 			err = errors.Join(err, undo())
 		}
 	}()
-	cfg.tell(&info)
-	if err := cfg.askForRoom(info.Bytes); err != nil {
+	cfg.notify(&info)
+	if err := cfg.checkSpace(info.Bytes); err != nil {
 		return info, err
 	}
 	// Write the marker first, so that a partial restore cannot serve.
@@ -221,12 +221,12 @@ func writeJSON(fsys vfs.FS, dir, name string, v any) error {
 }
 
 // OpenRecovery reads the marker of a restored directory.
-func (e *Node) OpenRecovery() error {
-	path := e.FS.PathJoin(e.Settings.Dir, recoveryFile)
-	b, err := durable.ReadFile(e.FS, path)
+func (n *Node) OpenRecovery() error {
+	path := n.FS.PathJoin(n.Settings.Dir, recoveryFile)
+	b, err := durable.ReadFile(n.FS, path)
 	if errors.Is(err, fs.ErrNotExist) {
-		if e.Settings.Reconcile {
-			return e.wasRestored()
+		if n.Settings.Reconcile {
+			return n.wasRestored()
 		}
 		return nil
 	}
@@ -237,16 +237,16 @@ func (e *Node) OpenRecovery() error {
 	if err := json.Unmarshal(b, info); err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	e.Recovery = info
-	if !e.Settings.EndRecovery {
-		e.Log.Warn("restored from a backup: writes are rejected until you leave recovery mode", "at", info.restoredTo())
+	n.Recovery = info
+	if !n.Settings.EndRecovery {
+		n.Log.Warn("restored from a backup: writes are rejected until you leave recovery mode", "at", info.restoredTo())
 	}
 	return nil
 }
 
 // wasRestored returns an error if the directory never was in recovery.
-func (e *Node) wasRestored() error {
-	_, err := e.FS.Stat(e.FS.PathJoin(e.Settings.Dir, restoredFile))
+func (n *Node) wasRestored() error {
+	_, err := n.FS.Stat(n.FS.PathJoin(n.Settings.Dir, restoredFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return errNotRestored
 	}
@@ -254,18 +254,18 @@ func (e *Node) wasRestored() error {
 }
 
 // EndRecovery clears the recovery marker. Call it only once lost IDs can no longer be reissued.
-func (e *Node) EndRecovery() error {
-	if e.Recovery == nil {
+func (n *Node) EndRecovery() error {
+	if n.Recovery == nil {
 		return nil
 	}
-	if e.Settings.Reconcile {
-		e.Recovery = nil // for this process only; the marker stays
+	if n.Settings.Reconcile {
+		n.Recovery = nil // for this process only; the marker stays
 		return nil
 	}
-	e.Log.Info("left recovery mode", "restored_to", e.Recovery.restoredTo())
-	if err := e.FS.Rename(e.FS.PathJoin(e.Settings.Dir, recoveryFile), e.FS.PathJoin(e.Settings.Dir, restoredFile)); err != nil {
+	n.Log.Info("left recovery mode", "restored_to", n.Recovery.restoredTo())
+	if err := n.FS.Rename(n.FS.PathJoin(n.Settings.Dir, recoveryFile), n.FS.PathJoin(n.Settings.Dir, restoredFile)); err != nil {
 		return err
 	}
-	e.Recovery = nil
-	return durable.SyncDir(e.FS, e.Settings.Dir)
+	n.Recovery = nil
+	return durable.SyncDir(n.FS, n.Settings.Dir)
 }

@@ -15,68 +15,68 @@ import (
 
 const (
 	backupCheckEvery = 24 * time.Hour
-	// backupCheckAgain is the interval after a failed verification.
-	backupCheckAgain = time.Hour
-	backupCheckLook  = 10 * time.Second
-	// troubleBytesMax limits the stored error text.
-	troubleBytesMax = 500
+	// backupRecheckInterval is the interval after a failed verification.
+	backupRecheckInterval   = time.Hour
+	backupCheckPollInterval = 10 * time.Second
+	// checkErrorBytesMax limits the stored error text.
+	checkErrorBytesMax = 500
 )
 
 // CheckBackups periodically verifies the continuous backup until ctx is done.
-func (e *Node) CheckBackups(ctx context.Context) {
+func (n *Node) CheckBackups(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(backupCheckLook):
+		case <-time.After(backupCheckPollInterval):
 		}
-		if e.Kept.CheckDue(e.Clock.UnixMilli()) {
-			e.CheckBackup(ctx)
+		if n.BackupState.CheckDue(n.Clock.UnixMilli()) {
+			n.CheckBackup(ctx)
 		}
 	}
 }
 
 func (e *Node) CheckBackup(ctx context.Context) {
-	store := e.Kept.Store
+	store := e.BackupState.Store
 	if w, ok := store.(*objects.Watched); ok {
 		store = w.Store // long reads must not count as an unresponsive destination
 	}
 	found, err := e.readBackup(ctx, store)
-	if ctx.Err() != nil || !e.Kept.isSound() {
+	if ctx.Err() != nil || !e.BackupState.isHealthy() {
 		return // verify again once the destination is back
 	}
-	until, trouble, gap := wire.Time(0), "", e.Kept.gap()
+	until, trouble, gap := wire.Time(0), "", e.BackupState.gap()
 	if err == nil {
 		until, gap = wire.Time(found.Until()), found.Gap
 		if n := len(found.Broken) + found.More; n > 0 {
 			err = fmt.Errorf("%d files are missing or damaged, such as %s: %w", n, found.Broken[0].Name, found.Broken[0].Err)
-			e.Kept.mend(found.Broken)
+			e.BackupState.queueRepair(found.Broken)
 		}
 	}
 	if err != nil {
 		trouble = err.Error()
-		trouble = trouble[:min(len(trouble), troubleBytesMax)]
+		trouble = trouble[:min(len(trouble), checkErrorBytesMax)]
 		e.Log.Error("backup verification failed; new snapshots will be written if files are damaged", "to", e.Settings.Backup.To, "error", err)
 	} else {
 		e.Log.Info("backup verified", "to", e.Settings.Backup.To, "everything_until", until, "bytes", found.Bytes)
 	}
-	e.Kept.checked(until, trouble, gap, e.Clock.UnixMilli())
+	e.BackupState.recordCheck(until, trouble, gap, e.Clock.UnixMilli())
 }
 
-func (e *Node) readBackup(ctx context.Context, store objects.Store) (*backups.Report, error) {
-	known, err := backups.ReadKnown(ctx, store, e.Clock.UnixMilli())
+func (n *Node) readBackup(ctx context.Context, store objects.Store) (*backups.Report, error) {
+	known, err := backups.ReadKnown(ctx, store, n.Clock.UnixMilli())
 	if err != nil {
 		return nil, err
 	}
-	found, err := backups.Verify(ctx, store, backups.Verifying{Newest: true, Gap: e.Kept.gap(), Known: known, Rest: gently(ctx)})
+	found, err := backups.Verify(ctx, store, backups.Verifying{Newest: true, Gap: n.BackupState.gap(), Known: known, Rest: throttleReads(ctx)})
 	if err != nil {
 		return nil, err
 	}
 	return found, known.Write(ctx, store)
 }
 
-// gently limits reading to a 25% duty cycle.
-func gently(ctx context.Context) func(int) {
+// throttleReads limits reading to a 25% duty cycle.
+func throttleReads(ctx context.Context) func(int) {
 	began, read := time.Now(), 0
 	return func(n int) {
 		if read += n; read < 1<<20 {
@@ -91,72 +91,72 @@ func gently(ctx context.Context) func(int) {
 }
 
 // CheckDue reports whether verification is due. It is false during a repair.
-func (k *BackupKeeper) CheckDue(now int64) bool {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+func (b *BackupTracker) CheckDue(now int64) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	every := backupCheckEvery
-	if k.note.Trouble != "" {
-		every = backupCheckAgain
-	} else if k.note.Checked == 0 {
+	if b.record.Trouble != "" {
+		every = backupRecheckInterval
+	} else if b.record.Checked == 0 {
 		every = 0
 	}
-	return k.runs && k.sound && (k.again || now-int64(k.note.CheckedAt) >= every.Milliseconds())
+	return b.running && b.healthy && (b.recheck || now-int64(b.record.CheckedAt) >= every.Milliseconds())
 }
 
-// checked records a verification result. until is 0 if unknown.
-func (k *BackupKeeper) checked(until wire.Time, trouble, gap string, now int64) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+// recordCheck records a verification result. until is 0 if unknown.
+func (b *BackupTracker) recordCheck(until wire.Time, trouble, gap string, now int64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	if until != 0 {
-		k.note.Checked = until
+		b.record.Checked = until
 	}
-	if trouble == "" && now-int64(k.note.From) >= backupCheckEvery.Milliseconds() {
-		k.note.forgetLost() // reported for long enough
+	if trouble == "" && now-int64(b.record.From) >= backupCheckEvery.Milliseconds() {
+		b.record.clearLosses() // reported for long enough
 	}
-	k.again = trouble != "" && k.note.Trouble == "" // only once; repeated damage may mean a bad disk
-	k.note.CheckedAt, k.note.Trouble, k.note.Gap, k.changed = wire.Time(now), trouble, gap, true
+	b.recheck = trouble != "" && b.record.Trouble == "" // only once; repeated damage may mean a bad disk
+	b.record.CheckedAt, b.record.Trouble, b.record.Gap, b.dirty = wire.Time(now), trouble, gap, true
 }
 
-func (k *BackupKeeper) isSound() bool {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.sound
+func (b *BackupTracker) isHealthy() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.healthy
 }
 
-func (k *BackupKeeper) gap() string {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.note.Gap
+func (b *BackupTracker) gap() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.record.Gap
 }
 
-// mend queues broken files for the writer to repair.
-func (k *BackupKeeper) mend(broken []backups.BrokenError) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.broken, k.sound = broken, false
+// queueRepair queues broken files for the writer to repair.
+func (b *BackupTracker) queueRepair(broken []backups.BrokenError) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.broken, b.healthy = broken, false
 }
 
-// toMend returns and clears the queued repairs.
-func (k *BackupKeeper) toMend() []backups.BrokenError {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	broken := k.broken
-	k.broken = nil
+// takeRepairs returns and clears the queued repairs.
+func (b *BackupTracker) takeRepairs() []backups.BrokenError {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	broken := b.broken
+	b.broken = nil
 	return broken
 }
 
-// owes requeues repairs that failed.
-func (k *BackupKeeper) owes(broken []backups.BrokenError) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if len(k.broken) == 0 {
-		k.broken = broken
+// requeueRepairs requeues repairs that failed.
+func (b *BackupTracker) requeueRepairs(broken []backups.BrokenError) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if len(b.broken) == 0 {
+		b.broken = broken
 	}
 }
 
-// needsMending reports whether repairs are queued, which requires reopening the backup.
-func (k *BackupKeeper) needsMending() bool {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return len(k.broken) > 0
+// needsRepair reports whether repairs are queued, which requires reopening the backup.
+func (b *BackupTracker) needsRepair() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.broken) > 0
 }

@@ -13,28 +13,28 @@ import (
 	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-func (e *Node) keeperConfig(store objects.Store) (cfg backups.Config, err error) {
-	secret, err := durable.ReadFile(e.FS, e.FS.PathJoin(e.Settings.Dir, SecretFile))
+func (n *Node) keeperConfig(store objects.Store) (cfg backups.Config, err error) {
+	secret, err := durable.ReadFile(n.FS, n.FS.PathJoin(n.Settings.Dir, SecretFile))
 	if err != nil {
 		return cfg, err
 	}
 	cfg = backups.Config{
-		Store: store, Host: e.Host, Secret: secret, Of: e.knownAs, Folders: e.backupFolders, Erasures: e.newErasures(), Keep: e.backupKeeps(), ListEvery: backupListEvery, Clock: e.Clock.UnixMilli, Log: e.Log,
+		Store: store, Host: n.Host, Secret: secret, Of: n.backupLabel, Folders: n.backupFolders, Erasures: n.newErasures(), Keep: n.backupRetention(), ListEvery: backupListEvery, Clock: n.Clock.UnixMilli, Log: n.Log,
 	}
 	if objects.IsBucket(store.String()) {
 		cfg.ListEvery = backupListBucketEvery
 	}
-	cfg.Groups = []backups.Group{{ID: CatalogGroup, Name: "catalog", ReadIndex: e.CatLog.ReadIndex, LastStamp: e.CatLog.LastStamp}}
-	for _, g := range e.Shards {
+	cfg.Groups = []backups.Group{{ID: CatalogGroup, Name: "catalog", ReadIndex: n.CatLog.ReadIndex, LastStamp: n.CatLog.LastStamp}}
+	for _, g := range n.Shards {
 		cfg.Groups = append(cfg.Groups, backups.Group{ID: FirstShardGroup + uint32(g.Index), Name: g.Name(), ReadIndex: g.Log.ReadIndex, LastStamp: g.Log.LastStamp})
 	}
 	return cfg, nil
 }
 
-// knownAs returns a human-readable description of this server for its backups.
-func (e *Node) knownAs() string {
+// backupLabel returns a human-readable description of this server for its backups.
+func (n *Node) backupLabel() string {
 	var names []string
-	for _, p := range e.Catalog.View().Projects() {
+	for _, p := range n.Catalog.View().Projects() {
 		names = append(names, p.Name)
 	}
 	text := "projects " + strings.Join(names[:min(len(names), projectsNamed)], ", ")
@@ -44,31 +44,31 @@ func (e *Node) knownAs() string {
 	if host, err := os.Hostname(); err == nil {
 		text += "; written by the machine " + host
 	}
-	return text + " from " + e.Settings.Dir
+	return text + " from " + n.Settings.Dir
 }
 
 const projectsNamed = 5
 
 // backupFolders lists history segments and the input files of unfinished jobs.
-func (e *Node) backupFolders() (all []backups.Folder, letGo func() error, err error) {
-	for _, g := range e.Shards {
-		dir := e.FS.PathJoin(e.Settings.Dir, HistoryDir, HistoryName(g))
+func (n *Node) backupFolders() (all []backups.Folder, release func() error, err error) {
+	for _, g := range n.Shards {
+		dir := n.FS.PathJoin(n.Settings.Dir, HistoryDir, HistoryName(g))
 		f := backups.Folder{Name: HistoryDir + "/" + HistoryName(g)}
 		for _, s := range g.History.Segments() {
 			f.Files = append(f.Files, backups.File{
 				Name: s.Name, Object: fmt.Sprintf("%s/%s-%016x", f.Name, s.Name, s.Digest), Stamp: s.LastStamp,
-				Open: func() (io.ReadCloser, error) { return e.FS.Open(e.FS.PathJoin(dir, s.Name), vfs.SequentialReadsOption) },
+				Open: func() (io.ReadCloser, error) { return n.FS.Open(n.FS.PathJoin(dir, s.Name), vfs.SequentialReadsOption) },
 			})
 		}
 		all = append(all, f)
 	}
-	held, err := e.Uploads.Hold()
+	held, err := n.Uploads.Hold()
 	if err != nil {
 		return nil, nil, err
 	}
 	f := backups.Folder{Name: SpoolDir}
 	held.Each(func(name string, size int64, open func() (io.ReadCloser, error)) {
-		f.Files = append(f.Files, backups.File{Name: name, Object: fmt.Sprintf("%s/%s-%s-%d", SpoolDir, e.Host.ClusterID(), name, size), Open: open})
+		f.Files = append(f.Files, backups.File{Name: name, Object: fmt.Sprintf("%s/%s-%s-%d", SpoolDir, n.Host.ClusterID(), name, size), Open: open})
 	})
 	return append(all, f), held.Close, nil
 }

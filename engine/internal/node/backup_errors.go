@@ -12,16 +12,16 @@ import (
 )
 
 var (
-	errBackupThere = errors.New("it already exists")
+	errBackupExists = errors.New("it already exists")
 )
 
 // backupError maps a backup failure to an API error. The outcome is always not done: no data
 // changed, and a partial backup has no manifest.
-func (e *Node) backupError(dir string, err error) *wire.Error {
+func (n *Node) backupError(dir string, err error) *wire.Error {
 	c := &core.Call{}
 	text := "backup into " + dir + ": " + err.Error()
 	switch {
-	case errors.Is(err, errBackupThere):
+	case errors.Is(err, errBackupExists):
 		out := core.Fail(c, wire.KeyDuplicateFound, text)
 		out.ResourceID, out.ResourceType = dir, "backup"
 		return out
@@ -31,7 +31,7 @@ func (e *Node) backupError(dir string, err error) *wire.Error {
 		return core.Fail(c, wire.KeyDiskFull, text)
 	case errors.Is(err, fs.ErrPermission), errors.Is(err, syscall.ENOTDIR), errors.Is(err, syscall.EROFS):
 		return core.Field(c, wire.KeyInvalidQueryParams, "to", text)
-	case errors.Is(err, context.Canceled) && e.Draining.Load():
+	case errors.Is(err, context.Canceled) && n.Draining.Load():
 		return core.Fail(c, wire.KeyDraining, text)
 	case errors.Is(err, raftstore.ErrCorrupt):
 		out := core.Fail(c, wire.KeyInternalError, text)

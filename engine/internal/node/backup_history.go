@@ -17,9 +17,9 @@ type BackupHistory struct {
 }
 
 // archivedNow returns each shard's archived position. The write gate must be closed.
-func (e *Node) archivedNow() []BackupHistory {
-	all := make([]BackupHistory, len(e.Shards))
-	for i, g := range e.Shards {
+func (n *Node) archivedNow() []BackupHistory {
+	all := make([]BackupHistory, len(n.Shards))
+	for i, g := range n.Shards {
 		all[i].Name = HistoryName(g)
 		all[i].Sealed, _ = g.State.Archived()
 	}
@@ -27,13 +27,13 @@ func (e *Node) archivedNow() []BackupHistory {
 }
 
 // copyHistory copies and verifies every segment up to what was archived.
-func (e *Node) copyHistory(info *BackupInfo, to vfs.FS, dir string, archived []BackupHistory) error {
+func (n *Node) copyHistory(info *BackupInfo, to vfs.FS, dir string, archived []BackupHistory) error {
 	for _, h := range archived {
 		if h.Sealed == 0 {
 			continue
 		}
 		var err error
-		h.Bytes, _, err = history.Copy(e.FS, e.FS.PathJoin(e.Settings.Dir, HistoryDir, h.Name),
+		h.Bytes, _, err = history.Copy(n.FS, n.FS.PathJoin(n.Settings.Dir, HistoryDir, h.Name),
 			to, to.PathJoin(dir, HistoryDir, h.Name), h.Sealed)
 		if err != nil {
 			return err

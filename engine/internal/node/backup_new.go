@@ -18,21 +18,21 @@ import (
 // Initializing it would decline all existing codes and sell cards that vanish when the disk
 // returns.
 
-// newSilence is how long an unresponsive backup destination can delay initialization.
-const newSilence = 5 * time.Second
+// initProbeTimeout is how long an unresponsive backup destination can delay initialization.
+const initProbeTimeout = 5 * time.Second
 
 // MayBegin returns ErrNotMounted if the data directory is new but a backup exists. It creates
-// nothing. A joining node checks only if it finds no cluster; see Nodes.enter.
-func (e *Node) MayBegin(ctx context.Context) error {
-	m := &e.Settings.Membership
-	if m.Joins != "" || e.Settings.Cluster != nil && len(e.Settings.Cluster.Join) > 0 {
+// nothing. A joining node checks only if it finds no cluster; see Nodes.joinOrBootstrap.
+func (n *Node) MayBegin(ctx context.Context) error {
+	m := &n.Settings.Membership
+	if m.Joins != "" || n.Settings.Cluster != nil && len(n.Settings.Cluster.Join) > 0 {
 		return nil
 	}
-	fresh, err := isNew(e.Settings.FS, e.Settings.Dir)
+	fresh, err := isNew(n.Settings.FS, n.Settings.Dir)
 	if err != nil || !fresh {
 		return err
 	}
-	return e.mayBegin(ctx)
+	return n.mayBegin(ctx)
 }
 
 // isNew reports whether a data directory is uninitialized.
@@ -45,17 +45,17 @@ func isNew(fsys vfs.FS, dir string) (bool, error) {
 	return raftstore.IsNew(fsys, fsys.PathJoin(dir, ReplicaDir))
 }
 
-func (e *Node) mayBegin(ctx context.Context) error {
-	if e.Kept.Store == nil {
+func (n *Node) mayBegin(ctx context.Context) error {
+	if n.BackupState.Store == nil {
 		return nil
 	}
 	var spans []backups.Span
-	err := whileAnswers(ctx, e.Kept.silent, newSilence, func(ctx context.Context) (err error) {
-		spans, err = backups.Spans(ctx, e.Kept.Store)
+	err := runWhileResponsive(ctx, n.BackupState.silent, initProbeTimeout, func(ctx context.Context) (err error) {
+		spans, err = backups.Spans(ctx, n.BackupState.Store)
 		return err
 	})
 	if err != nil {
-		e.Log.Warn("the data directory is new, and the backup destination cannot be read to check for an earlier backup", "to", e.Settings.Backup.To, "error", err)
+		n.Log.Warn("the data directory is new, and the backup destination cannot be read to check for an earlier backup", "to", n.Settings.Backup.To, "error", err)
 		return ctx.Err()
 	}
 	var newest backups.Span
@@ -69,7 +69,7 @@ func (e *Node) mayBegin(ctx context.Context) error {
 	}
 	return fmt.Errorf("%s is empty, but %s has the backup of the cluster %s up to %s: %w Nothing was changed. Mount the disk "+
 		"and restart. If it is lost, restore that backup; for a new installation, use a different --backup-to",
-		e.Settings.Dir, e.Settings.Backup.To, newest.ClusterID, wire.Time(newest.Until), ErrNotMounted)
+		n.Settings.Dir, n.Settings.Backup.To, newest.ClusterID, wire.Time(newest.Until), ErrNotMounted)
 }
 
 // ErrNotMounted means that the data directory is empty but its backup destination is not.

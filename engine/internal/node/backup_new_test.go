@@ -31,9 +31,9 @@ func (away) Each(ctx context.Context, _ string, _ func(objects.Object) error) er
 func TestANewDirectoryDoesNotWaitForItsBackup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := New(core.New(vfs.NewMem(), slog.New(slog.DiscardHandler), clock.System{}, nil), Config{Dir: "data", FS: vfs.NewMem()}, nil)
-		e.Kept.Store = objects.Watch(away{})
+		e.BackupState.Store = objects.Watch(away{})
 		began := time.Now()
-		if err := e.MayBegin(t.Context()); err != nil || time.Since(began) > 2*newSilence {
+		if err := e.MayBegin(t.Context()); err != nil || time.Since(began) > 2*initProbeTimeout {
 			t.Errorf("after %s: %v", time.Since(began), err)
 		}
 		stopped, stop := context.WithCancel(t.Context())

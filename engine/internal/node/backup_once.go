@@ -13,15 +13,15 @@ import (
 // restore point. The log aligns all groups' snapshots, so writes need not pause.
 
 // backupOnce writes a one-time backup to an empty destination.
-func (e *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err error) {
-	store, err := OpenPlace(e.Settings.FS, to, e.Settings.Backup.Bucket)
+func (n *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err error) {
+	store, err := OpenDestination(n.Settings.FS, to, n.Settings.Backup.Bucket)
 	if err != nil {
 		return info, err
 	}
 	if there, err := store.List(ctx, ""); err != nil || len(there) > 0 {
-		return info, errors.Join(errBackupThere, err)
+		return info, errors.Join(errBackupExists, err)
 	}
-	k, err := e.writeOnce(ctx, store)
+	k, err := n.writeOnce(ctx, store)
 	if k != nil {
 		err = errors.Join(err, k.Close())
 	}
@@ -32,15 +32,15 @@ func (e *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err 
 	if err != nil {
 		return info, err
 	}
-	info = BackupInfo{Dir: to, At: wire.Time(point.At), Bytes: point.Bytes, Erasures: e.Erasures.customers()}
+	info = BackupInfo{Dir: to, At: wire.Time(point.At), Bytes: point.Bytes, Erasures: n.Erasures.customers()}
 	for _, g := range k.Groups() {
 		info.Groups = append(info.Groups, BackupGroup{Name: g.Name, Index: g.Index, Time: wire.Time(g.Stamp)})
 	}
 	return info, nil
 }
 
-func (e *Node) writeOnce(ctx context.Context, store objects.Store) (*backups.Keeper, error) {
-	cfg, err := e.keeperConfig(store)
+func (n *Node) writeOnce(ctx context.Context, store objects.Store) (*backups.Keeper, error) {
+	cfg, err := n.keeperConfig(store)
 	if err != nil {
 		return nil, err
 	}
@@ -53,4 +53,4 @@ func (e *Node) writeOnce(ctx context.Context, store objects.Store) (*backups.Kee
 	return k, k.Round(ctx)
 }
 
-func (e *Node) inPlace(to string) bool { return objects.IsBucket(to) || !e.IsAlone() }
+func (n *Node) usesContinuousFormat(to string) bool { return objects.IsBucket(to) || !n.IsStandalone() }

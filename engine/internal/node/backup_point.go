@@ -48,14 +48,14 @@ type RestoreConfig struct {
 // LastStep post-processes a fully restored directory before it is finalized.
 type LastStep func(ctx context.Context, cfg *RestoreConfig, into *raftstore.Restoring, info *BackupInfo) error
 
-func (cfg *RestoreConfig) tell(info *BackupInfo) {
+func (cfg *RestoreConfig) notify(info *BackupInfo) {
 	if cfg.OnBackup != nil {
 		cfg.OnBackup(info)
 	}
 }
 
-// askForRoom checks for free space once Dir exists and is still empty.
-func (cfg *RestoreConfig) askForRoom(bytes int64) error {
+// checkSpace checks for free space once Dir exists and is still empty.
+func (cfg *RestoreConfig) checkSpace(bytes int64) error {
 	disk := diskspace.New(cfg.FS, cfg.Dir, restoreSpare, "")
 	if _, err := disk.Ask(bytes); err != nil || cfg.OnRoom == nil {
 		return err
@@ -79,11 +79,11 @@ type BackupSpan struct {
 func BackupSpans(ctx context.Context, cfg RestoreConfig) ([]BackupSpan, error) {
 	cfg = cfg.withDefaults()
 	var info BackupInfo
-	if cfg.isWhole() {
+	if cfg.isSnapshotBackup() {
 		err := readJSON(cfg.FS, cfg.From, manifestFile, &info)
 		return []BackupSpan{{From: info.At, Until: info.At}}, err
 	}
-	store, err := cfg.place()
+	store, err := cfg.openStore()
 	if err != nil {
 		return nil, err
 	}
@@ -109,8 +109,8 @@ func (cfg RestoreConfig) withDefaults() RestoreConfig {
 	return cfg
 }
 
-func (cfg *RestoreConfig) place() (objects.Store, error) {
-	store, err := OpenPlace(cfg.FS, cfg.From, cfg.Bucket)
+func (cfg *RestoreConfig) openStore() (objects.Store, error) {
+	store, err := OpenDestination(cfg.FS, cfg.From, cfg.Bucket)
 	if err != nil || objects.IsBucket(cfg.From) {
 		return store, err
 	}
@@ -124,8 +124,8 @@ func (cfg *RestoreConfig) place() (objects.Store, error) {
 	return store, err
 }
 
-// isWhole reports whether From is a snapshot-only backup, with one restore point.
-func (cfg *RestoreConfig) isWhole() bool {
+// isSnapshotBackup reports whether From is a snapshot-only backup, with one restore point.
+func (cfg *RestoreConfig) isSnapshotBackup() bool {
 	if objects.IsBucket(cfg.From) {
 		return false
 	}
@@ -137,8 +137,8 @@ func (cfg *RestoreConfig) isWhole() bool {
 // fails and leaves nothing or, if no time was requested, restores the latest point before the
 // damage.
 func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info BackupInfo, err error) {
-	if cfg = cfg.withDefaults(); cfg.isWhole() {
-		return restoreWhole(ctx, &cfg, last)
+	if cfg = cfg.withDefaults(); cfg.isSnapshotBackup() {
+		return restoreSnapshotBackup(ctx, &cfg, last)
 	}
 	if info, err = restorePoint(ctx, &cfg, last); err != nil {
 		return info, fmt.Errorf("restore %s into %s: %w", cfg.From, cfg.Dir, err)
@@ -146,7 +146,7 @@ func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info Back
 	return info, nil
 }
 
-func restoreWhole(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
+func restoreSnapshotBackup(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg.At != 0 {
 		if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
 			return info, err
@@ -162,7 +162,7 @@ func restoreWhole(ctx context.Context, cfg *RestoreConfig, last LastStep) (info 
 }
 
 func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info BackupInfo, err error) {
-	store, err := cfg.place()
+	store, err := cfg.openStore()
 	if err != nil {
 		return info, err
 	}
@@ -198,8 +198,8 @@ func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, poi
 	if point.Until > point.At {
 		info.Until = wire.Time(point.Until)
 	}
-	cfg.tell(&info)
-	if err := cfg.askForRoom(info.Bytes); err != nil {
+	cfg.notify(&info)
+	if err := cfg.checkSpace(info.Bytes); err != nil {
 		return info, err
 	}
 	// Write the marker first, so that a partial restore cannot serve.

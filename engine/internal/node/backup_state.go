@@ -35,227 +35,227 @@ type KeptBackup struct {
 
 // Backup warning reasons, used as metric labels.
 const (
-	warnSameDisk   = "same_disk"
-	warnOtherPlace = "other_place"
-	warnOther      = "other_server"
-	warnLost       = "lost_pieces"
-	warnBroken     = "check_failed"
-	warnNotKept    = "not_kept"
+	warnSameDisk         = "same_disk"
+	warnOtherDestination = "other_place"
+	warnOther            = "other_server"
+	warnLost             = "lost_pieces"
+	warnBroken           = "check_failed"
+	warnNotConfigured    = "not_kept"
 )
 
 // BackupWarnings lists all warning reasons.
-var BackupWarnings = [...]string{warnSameDisk, warnOtherPlace, warnOther, warnLost, warnBroken, warnNotKept}
+var BackupWarnings = [...]string{warnSameDisk, warnOtherDestination, warnOther, warnLost, warnBroken, warnNotConfigured}
 
 // silenceMax is how long the destination may be unresponsive before that is reported as an error.
 const silenceMax = 15 * time.Second
 
-// BackupKeeper tracks the status of the continuous backup.
-type BackupKeeper struct {
+// BackupTracker tracks the status of the continuous backup.
+type BackupTracker struct {
 	Store objects.Store // nil if disabled
 
-	mu       sync.Mutex // guards what follows
-	state    KeptBackup
-	runs     bool // this node runs the backup
-	note     keptNote
-	sameDisk bool
-	changed  bool                  // the record has unsaved changes
-	broken   []backups.BrokenError // found by verification, awaiting repair
-	again    bool                  // verify as soon as the backup is healthy
-	sound    bool                  // the writer considers everything restorable
-	here     string                // see backups.Found
-	anew     bool                  // nothing is restorable until the next snapshots
-	parted   bool                  // a gap precedes the next snapshots
-	other    otherServer
-	missed   *keptNote // expected but not configured; see MissBackup
+	mu            sync.Mutex // guards what follows
+	state         KeptBackup
+	running       bool // this node runs the backup
+	record        continuousRecord
+	sameDisk      bool
+	dirty         bool                  // the record has unsaved changes
+	broken        []backups.BrokenError // found by verification, awaiting repair
+	recheck       bool                  // verify as soon as the backup is healthy
+	healthy       bool                  // the writer considers everything restorable
+	destinationID string                // see backups.Found
+	empty         bool                  // nothing is restorable until the next snapshots
+	hasGap        bool                  // a gap precedes the next snapshots
+	other         otherServer
+	missed        *continuousRecord // expected but not configured; see WarnMissingBackup
 }
 
 // Begin loads the status from the catalog, since the destination may be down.
-func (k *BackupKeeper) Begin(noted *keptNote, now int64) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.runs, k.other, k.missed = true, otherServer{}, nil
-	if noted != nil && noted.To == k.state.To {
-		k.note, k.state.Until = *noted, max(noted.Until, k.state.Until)
+func (b *BackupTracker) Begin(saved *continuousRecord, now int64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.running, b.other, b.missed = true, otherServer{}, nil
+	if saved != nil && saved.To == b.state.To {
+		b.record, b.state.Until = *saved, max(saved.Until, b.state.Until)
 		return
 	}
-	k.note, k.changed = keptNote{To: k.state.To, Since: wire.Time(now)}, true
+	b.record, b.dirty = continuousRecord{To: b.state.To, Since: wire.Time(now)}, true
 }
 
-func (k *BackupKeeper) end() {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.runs = false
+func (b *BackupTracker) end() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.running = false
 }
 
-// Look returns the status, and whether this node runs or should run the backup.
-func (k *BackupKeeper) Look() (state KeptBackup, runs bool) {
-	silent := k.silent()
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.missed != nil {
-		return missedState(k.missed), true
+// Status returns the status, and whether this node runs or should run the backup.
+func (b *BackupTracker) Status() (state KeptBackup, runs bool) {
+	silent := b.silent()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.missed != nil {
+		return missedState(b.missed), true
 	}
-	state = k.state
-	state.From, state.Gone, state.GoneBefore, state.Checked = k.note.From, k.note.Gone, k.note.olderGone(), k.note.Checked
+	state = b.state
+	state.From, state.Gone, state.GoneBefore, state.Checked = b.record.From, b.record.Gone, b.record.olderGone(), b.record.Checked
 	if silent > silenceMax && state.Error == "" {
 		state.Error = fmt.Sprintf("the destination has not responded for %.0f s", silent.Seconds())
 	}
-	return state, k.runs
+	return state, b.running
 }
 
-// fails reports whether this node's last backup write or verification failed.
-func (k *BackupKeeper) fails() bool {
-	state, runs := k.Look()
-	return runs && (state.Error != "" || k.Warnings()[warnBroken] != "")
+// failing reports whether this node's last backup write or verification failed.
+func (b *BackupTracker) failing() bool {
+	state, runs := b.Status()
+	return runs && (state.Error != "" || b.Warnings()[warnBroken] != "")
 }
 
 // silent returns how long the destination has been unresponsive.
-func (k *BackupKeeper) silent() time.Duration {
-	if w, ok := k.Store.(*objects.Watched); ok {
-		return w.Silent()
+func (b *BackupTracker) silent() time.Duration {
+	if w, ok := b.Store.(*objects.Watched); ok {
+		return w.StalledFor()
 	}
 	return 0
 }
 
 // Behind returns the backup lag in ms. If nothing is restorable, it counts from when backups began.
-func (k *BackupKeeper) Behind(now int64) int64 {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if !k.runs {
+func (b *BackupTracker) Behind(now int64) int64 {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !b.running {
 		return 0
 	}
-	return max(0, now-int64(max(k.note.Since, k.state.Until)))
+	return max(0, now-int64(max(b.record.Since, b.state.Until)))
 }
 
-// tell records a round's progress (0 if unknown) and error. It returns the previous error and the
+// recordRound records a round's progress (0 if unknown) and error. It returns the previous error and the
 // new status.
-func (k *BackupKeeper) tell(until wire.Time, err error) (was string, now KeptBackup) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+func (b *BackupTracker) recordRound(until wire.Time, err error) (was string, now KeptBackup) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	if until != 0 {
-		k.state.Until = until
+		b.state.Until = until
 	}
-	was = k.state.Error
-	if k.state.Error = ""; err != nil {
-		k.state.Error = err.Error()
+	was = b.state.Error
+	if b.state.Error = ""; err != nil {
+		b.state.Error = err.Error()
 	}
-	return was, k.state
+	return was, b.state
 }
 
-// find records the state of a newly opened destination.
-func (k *BackupKeeper) find(f backups.Found, cluster string, now int64) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	before, n := k.note, &k.note
-	if k.anew = f.Until == 0; k.anew {
-		k.loseAllLocked(now)
+// recordOpen records the state of a newly opened destination.
+func (b *BackupTracker) recordOpen(f backups.Found, cluster string, now int64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	before, n := b.record, &b.record
+	if b.empty = f.Until == 0; b.empty {
+		b.loseAllLocked(now)
 	} else if f.Other || n.Away {
-		n.forgetLost() // those losses concerned another destination
+		n.clearLosses() // those losses concerned another destination
 	}
-	if k.parted = f.Begins && !k.anew; f.From != 0 {
+	if b.hasGap = f.Begins && !b.empty; f.From != 0 {
 		n.From = wire.Time(f.From)
 	}
-	k.state.Until, k.here, k.other, k.sound = wire.Time(f.Until), f.Place, otherServer{}, false
+	b.state.Until, b.destinationID, b.other, b.healthy = wire.Time(f.Until), f.Place, otherServer{}, false
 	n.Owner, n.Holder, n.Stranger, n.Writes, n.Away = cluster, "", false, false, false
-	k.again = k.again || f.Other || f.Lost || n.Other != 0 || n.Lost != 0
+	b.recheck = b.recheck || f.Other || f.Lost || n.Other != 0 || n.Lost != 0
 	if n.Other = 0; f.Other {
 		n.Other = wire.Time(now)
 	}
 	if n.Lost = 0; f.Lost {
 		n.Lost = wire.Time(now)
 	}
-	if n.Checked > k.state.Until {
+	if n.Checked > b.state.Until {
 		n.Checked = 0 // it is gone
 	}
-	k.changed = k.changed || k.note != before
+	b.dirty = b.dirty || b.record != before
 }
 
-// whole marks the backup as fully restorable. from is the time of the newest snapshots.
-func (k *BackupKeeper) whole(from wire.Time) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	before, n := k.note, &k.note
-	if k.parted || k.anew && n.From != 0 {
+// markHealthy marks the backup as fully restorable. from is the time of the newest snapshots.
+func (b *BackupTracker) markHealthy(from wire.Time) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	before, n := b.record, &b.record
+	if b.hasGap || b.empty && n.From != 0 {
 		n.From = from
 	}
-	k.anew, k.parted = false, false
-	n.Place, n.Other, n.Lost, k.sound = k.here, 0, 0, true
-	k.changed = k.changed || k.note != before
+	b.empty, b.hasGap = false, false
+	n.Place, n.Other, n.Lost, b.healthy = b.destinationID, 0, 0, true
+	b.dirty = b.dirty || b.record != before
 }
 
 // loseAllLocked records that nothing is restorable.
-func (k *BackupKeeper) loseAllLocked(now int64) {
-	if k.state.Until != 0 {
-		k.note.lose(k.state.Until, wire.Time(now))
+func (b *BackupTracker) loseAllLocked(now int64) {
+	if b.state.Until != 0 {
+		b.record.lose(b.state.Until, wire.Time(now))
 	}
-	k.state.Until = 0
+	b.state.Until = 0
 }
 
-// lost records missing files, which invalidates the last verification. If err names a file, new
+// recordLoss records missing files, which invalidates the last verification. If err names a file, new
 // snapshots follow.
-func (k *BackupKeeper) lost(err error, now int64) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if piece := new(backups.BrokenError); errors.As(err, &piece) {
-		k.broken = []backups.BrokenError{*piece}
+func (b *BackupTracker) recordLoss(err error, now int64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if file := new(backups.BrokenError); errors.As(err, &file) {
+		b.broken = []backups.BrokenError{*file}
 	}
-	k.changed = k.changed || k.note.Checked != 0
-	k.note.Checked = 0
-	if k.sound = false; k.note.Lost == 0 {
-		k.note.Lost, k.changed = wire.Time(now), true
+	b.dirty = b.dirty || b.record.Checked != 0
+	b.record.Checked = 0
+	if b.healthy = false; b.record.Lost == 0 {
+		b.record.Lost, b.dirty = wire.Time(now), true
 	}
 }
 
-// isLeft sets the latest restorable time after files were lost.
-func (k *BackupKeeper) isLeft(until wire.Time) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.state.Until, k.changed = until, true
+// setRestorable sets the latest restorable time after files were lost.
+func (b *BackupTracker) setRestorable(until wire.Time) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.state.Until, b.dirty = until, true
 }
 
-// toNote returns the record, and whether it is due to be saved.
-func (k *BackupKeeper) toNote() (note keptNote, due bool) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	due = k.changed || k.state.Until-k.note.Until > wire.Time(keptNoteEvery.Milliseconds())
+// pendingRecord returns the record, and whether it is due to be saved.
+func (b *BackupTracker) pendingRecord() (record continuousRecord, due bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	due = b.dirty || b.state.Until-b.record.Until > wire.Time(backupRecordInterval.Milliseconds())
 	if due {
-		k.note.Until, k.changed = k.state.Until, false
+		b.record.Until, b.dirty = b.state.Until, false
 	}
-	return k.note, due
+	return b.record, due
 }
 
-// noteAgain marks the record as unsaved after a failed save.
-func (k *BackupKeeper) noteAgain() {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.changed = true
+// markDirty marks the record as unsaved after a failed save.
+func (b *BackupTracker) markDirty() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.dirty = true
 }
 
 // Warnings returns the active warnings, keyed by reason.
-func (k *BackupKeeper) Warnings() map[string]string {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+func (b *BackupTracker) Warnings() map[string]string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	all := map[string]string{}
-	if k.missed != nil {
-		all[warnNotKept] = "it has not been updated since this server was started without --backup-to"
+	if b.missed != nil {
+		all[warnNotConfigured] = "it has not been updated since this server was started without --backup-to"
 	}
-	if !k.runs {
+	if !b.running {
 		return all
 	}
-	if k.sameDisk {
+	if b.sameDisk {
 		all[warnSameDisk] = "it is on the data disk and would be lost with it"
 	}
-	if at := k.note.Other; at != 0 {
-		all[warnOtherPlace] = fmt.Sprintf("on %s the destination was empty or replaced, and nothing new can be restored from it yet: is its disk mounted?", at)
+	if at := b.record.Other; at != 0 {
+		all[warnOtherDestination] = fmt.Sprintf("on %s the destination was empty or replaced, and nothing new can be restored from it yet: is its disk mounted?", at)
 	}
-	if k.other.writes {
-		all[warnOther] = k.other.Error() + ": use a separate destination for each. First check that this server's data disk is mounted: if it is not, that backup contains your data"
+	if b.other.writes {
+		all[warnOther] = b.other.Error() + ": use a separate destination for each. First check that this server's data disk is mounted: if it is not, that backup contains your data"
 	}
-	if at := k.note.Lost; at != 0 {
+	if at := b.record.Lost; at != 0 {
 		all[warnLost] = fmt.Sprintf("files have been missing since %s: check that the disk is mounted and that nothing else deletes from it", at)
 	}
-	if k.note.Trouble != "" {
-		all[warnBroken] = fmt.Sprintf("the check of %s failed: %s", k.note.CheckedAt, k.note.Trouble)
+	if b.record.Trouble != "" {
+		all[warnBroken] = fmt.Sprintf("the check of %s failed: %s", b.record.CheckedAt, b.record.Trouble)
 	}
 	return all
 }

@@ -25,30 +25,30 @@ func (hanging) Stat(ctx context.Context, _ string) (objects.Object, error) {
 
 // Without it: while the store hangs, the status of a server that was restarted says that there is no backup, or that
 // all is well; and a stop keeps the shop closed until the store answers.
-func TestAPlaceThatHangs(t *testing.T) {
+func TestUnresponsiveDestination(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := &Node{}
-		e.Kept.Store, e.Kept.state.To = objects.Watch(hanging{}), "s3://shop"
-		e.Kept.Begin(&keptNote{To: "s3://shop", Since: 1000, Until: 5000}, 60_000)
-		if s, _ := e.Kept.Look(); s.Until != 5000 || s.Error != "" || e.Kept.Behind(65_000) != 60_000 {
-			t.Errorf("at the start it is said to be %+v, %d ms behind", s, e.Kept.Behind(65_000))
+		e.BackupState.Store, e.BackupState.state.To = objects.Watch(hanging{}), "s3://shop"
+		e.BackupState.Begin(&continuousRecord{To: "s3://shop", Since: 1000, Until: 5000}, 60_000)
+		if s, _ := e.BackupState.Status(); s.Until != 5000 || s.Error != "" || e.BackupState.Behind(65_000) != 60_000 {
+			t.Errorf("at the start it is said to be %+v, %d ms behind", s, e.BackupState.Behind(65_000))
 		}
 		ctx, cancel := context.WithCancel(context.Background())
 		ended := make(chan error)
 		ask := func(ctx context.Context) error {
-			_, err := e.Kept.Store.Stat(ctx, "piece")
+			_, err := e.BackupState.Store.Stat(ctx, "piece")
 			return err
 		}
 		go func() { ended <- ask(ctx) }()
 		time.Sleep(20 * time.Second) // sleep: the time without an answer is the subject
-		if s, _ := e.Kept.Look(); s.Until != 5000 || !strings.Contains(s.Error, "not responded for 20 s") {
+		if s, _ := e.BackupState.Status(); s.Until != 5000 || !strings.Contains(s.Error, "not responded for 20 s") {
 			t.Errorf("after a while it is said to be %+v", s)
 		}
 		cancel()
 		<-ended
 
 		began := time.Now()
-		if err := e.whileItAnswers(context.Background(), ask); !errors.Is(err, errPlaceSlow) || time.Since(began) > 2*backupLastSilence {
+		if err := e.whileResponsive(context.Background(), ask); !errors.Is(err, errDestinationSlow) || time.Since(began) > 2*backupLastSilence {
 			t.Errorf("a stop waited for %s: %v", time.Since(began), err)
 		}
 	})
@@ -56,19 +56,19 @@ func TestAPlaceThatHangs(t *testing.T) {
 
 // Without it: an alert could not fire for a server that is restarted again and again.
 func TestABackupThatNeverCameAboutIsBehindSinceItsFirstStart(t *testing.T) {
-	k := BackupKeeper{state: KeptBackup{To: "kept"}}
+	k := BackupTracker{state: KeptBackup{To: "kept"}}
 	k.Begin(nil, 1000)
-	note, due := k.toNote()
-	if !due || note.Since != 1000 {
-		t.Errorf("it is noted as %+v, %v", note, due)
+	record, due := k.pendingRecord()
+	if !due || record.Since != 1000 {
+		t.Errorf("it is noted as %+v, %v", record, due)
 	}
-	next := BackupKeeper{state: KeptBackup{To: "kept"}}
-	next.Begin(&note, 50_000)
+	next := BackupTracker{state: KeptBackup{To: "kept"}}
+	next.Begin(&record, 50_000)
 	if got := next.Behind(61_000); got != 60_000 {
 		t.Errorf("%d ms behind", got)
 	}
-	other := BackupKeeper{state: KeptBackup{To: "elsewhere"}}
-	other.Begin(&keptNote{To: "kept", Until: wire.Time(9000)}, 50_000)
+	other := BackupTracker{state: KeptBackup{To: "elsewhere"}}
+	other.Begin(&continuousRecord{To: "kept", Until: wire.Time(9000)}, 50_000)
 	if got := other.Behind(51_000); got != 1000 {
 		t.Errorf("another place is %d ms behind", got)
 	}
@@ -76,13 +76,13 @@ func TestABackupThatNeverCameAboutIsBehindSinceItsFirstStart(t *testing.T) {
 
 // Without it: a disk with the backup of months is formatted, since another backup of some minutes was lost after it.
 func TestEveryBackupThatWasLostIsNamed(t *testing.T) {
-	k := BackupKeeper{state: KeptBackup{To: "kept"}}
+	k := BackupTracker{state: KeptBackup{To: "kept"}}
 	k.Begin(nil, 1000)
 	f := func(until wire.Time, before ...wire.Time) {
 		t.Helper()
 		k.state.Until = until
-		k.find(backups.Found{}, "c-1", int64(until)+1)
-		s, _ := k.Look()
+		k.recordOpen(backups.Found{}, "c-1", int64(until)+1)
+		s, _ := k.Status()
 		if s.Gone != until || (s.GoneBefore == nil) != (before == nil) || before != nil && !slices.Equal(*s.GoneBefore, before) {
 			t.Errorf("after the one up to %d it is said to be %+v", until, s)
 		}
@@ -92,19 +92,19 @@ func TestEveryBackupThatWasLostIsNamed(t *testing.T) {
 	f(7000, 5000, 6000)
 	f(8000, 5000, 6000, 7000)
 	f(9000, 5000, 6000, 7000) // P10
-	note, _ := k.toNote()
-	text, err := json.Marshal(&note)
-	next := BackupKeeper{state: KeptBackup{To: "kept"}}
-	var read keptNote
+	record, _ := k.pendingRecord()
+	text, err := json.Marshal(&record)
+	next := BackupTracker{state: KeptBackup{To: "kept"}}
+	var read continuousRecord
 	if err := errors.Join(err, json.Unmarshal(text, &read)); err != nil {
 		t.Fatal(err)
 	}
 	next.Begin(&read, 10_000)
-	if s, _ := next.Look(); s.GoneBefore == nil || len(*s.GoneBefore) != 3 {
+	if s, _ := next.Status(); s.GoneBefore == nil || len(*s.GoneBefore) != 3 {
 		t.Errorf("after a restart it is said to be %+v", s)
 	}
-	next.checked(9500, "", "", 9000+backupCheckEvery.Milliseconds()+1)
-	if s, _ := next.Look(); s.Gone != 0 || s.GoneBefore != nil {
+	next.recordCheck(9500, "", "", 9000+backupCheckEvery.Milliseconds()+1)
+	if s, _ := next.Status(); s.Gone != 0 || s.GoneBefore != nil {
 		t.Errorf("a day later it is said to be %+v", s)
 	}
 }

@@ -35,10 +35,10 @@ type BackupProblem struct {
 // the report; an error means that the backup could not be read.
 func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error) {
 	cfg = cfg.withDefaults()
-	if cfg.isWhole() {
-		return verifyWhole(&cfg)
+	if cfg.isSnapshotBackup() {
+		return verifySnapshotBackup(&cfg)
 	}
-	store, err := cfg.place()
+	store, err := cfg.openStore()
 	if err != nil {
 		return nil, err
 	}
@@ -57,16 +57,16 @@ func VerifyBackup(ctx context.Context, cfg RestoreConfig) (*BackupReport, error)
 	return out, nil
 }
 
-// verifyWhole verifies a snapshot-only backup, which any damage makes unrestorable.
-func verifyWhole(cfg *RestoreConfig) (*BackupReport, error) {
+// verifySnapshotBackup verifies a snapshot-only backup, which any damage makes unrestorable.
+func verifySnapshotBackup(cfg *RestoreConfig) (*BackupReport, error) {
 	var info BackupInfo
 	if err := readJSON(cfg.FS, cfg.From, manifestFile, &info); err != nil {
 		return nil, err
 	}
 	out := &BackupReport{Place: cfg.From, Bytes: info.Bytes, Spans: []BackupSpan{}, Problems: []BackupProblem{}}
-	check := func(piece string, err error) {
+	check := func(file string, err error) {
 		if err != nil {
-			out.Problems = append(out.Problems, BackupProblem{piece, err.Error()})
+			out.Problems = append(out.Problems, BackupProblem{file, err.Error()})
 		}
 	}
 	_, err := raftstore.ReadBackup(cfg.FS, cfg.FS.PathJoin(cfg.From, ReplicaDir))

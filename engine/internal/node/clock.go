@@ -38,55 +38,55 @@ const (
 	turnBackWait = 10 * time.Second
 )
 
-// clockNear is the tolerance for an operator-supplied time: loose enough for typing, tight enough
+// clockTolerance is the tolerance for an operator-supplied time: loose enough for typing, tight enough
 // to catch a jump.
-const clockNear = 2 * time.Minute
+const clockTolerance = 2 * time.Minute
 
-func (e *Node) ClockStatus() ClockStatus {
-	ahead, refused := e.Stamper.Look()
-	now, last, leapt := e.ReplicatedTime()
-	return ClockStatus{Now: wire.Time(now), AheadSeconds: ahead / 1000, Refused: refused,
+func (n *Node) ClockStatus() ClockStatus {
+	ahead, rejected := n.Stamper.Status()
+	now, last, leapt := n.ReplicatedTime()
+	return ClockStatus{Now: wire.Time(now), AheadSeconds: ahead / 1000, Refused: rejected,
 		Replicated: wire.Time(last), ReplicatedAheadSeconds: max(0, last-now) / 1000, LeaptSeconds: leapt / 1000}
 }
 
 // ReplicatedTime returns the clock, and the latest timestamp and largest startup jump of any group,
 // all in ms.
-func (e *Node) ReplicatedTime() (now, last, leapt int64) {
-	s := e.CatLog.Status()
+func (n *Node) ReplicatedTime() (now, last, leapt int64) {
+	s := n.CatLog.Status()
 	last, leapt = s.LastStamp, s.Leapt
-	for _, g := range e.Shards {
+	for _, g := range n.Shards {
 		s := g.Log.Status()
 		last, leapt = max(last, s.LastStamp), max(leapt, s.Leapt)
 	}
-	return e.Clock.UnixMilli(), last, leapt
+	return n.Clock.UnixMilli(), last, leapt
 }
 
-// NoteTime warns at startup if replicated time is ahead or has jumped. It does not block startup;
+// WarnOfTimeJump warns at startup if replicated time is ahead or has jumped. It does not block startup;
 // see stamper.
-func (e *Node) NoteTime() {
-	now, last, leapt := e.ReplicatedTime()
+func (n *Node) WarnOfTimeJump() {
+	now, last, leapt := n.ReplicatedTime()
 	if ahead := last - now; ahead > replicatedAheadMin.Milliseconds() {
-		e.Log.Warn("replicated time is ahead of the clock: dates and reservations use it until the clock catches up or an operator sets it back (docs/operations/runbooks.md)",
+		n.Log.Warn("replicated time is ahead of the clock: dates and reservations use it until the clock catches up or an operator sets it back (docs/operations/runbooks.md)",
 			"ahead_seconds", ahead/1000, "replicated", coupon.FormatInstant(last))
 	}
 	if leapt > leapMin.Milliseconds() {
-		e.Log.Warn("time jumped ahead at startup: expected after long downtime; otherwise check the clock (docs/operations/runbooks.md)",
+		n.Log.Warn("time jumped ahead at startup: expected after long downtime; otherwise check the clock (docs/operations/runbooks.md)",
 			"leapt_seconds", leapt/1000, "replicated", coupon.FormatInstant(last))
 	}
 }
 
 // turnBack pauses writes and rewinds every group's replicated time to the clock.
-func (e *Node) turnBack() error {
-	ctx, cancel := context.WithTimeout(e.Running, turnBackWait)
+func (n *Node) turnBack() error {
+	ctx, cancel := context.WithTimeout(n.Running, turnBackWait)
 	defer cancel()
-	if err := e.Gate.Close(ctx); err != nil {
+	if err := n.Gate.Close(ctx); err != nil {
 		return err
 	}
-	defer e.Gate.Open()
-	if err := e.CatLog.TurnBack(ctx); err != nil {
+	defer n.Gate.Open()
+	if err := n.CatLog.TurnBack(ctx); err != nil {
 		return err
 	}
-	for _, g := range e.Shards {
+	for _, g := range n.Shards {
 		if err := g.Log.TurnBack(ctx); err != nil {
 			return err
 		}
@@ -100,27 +100,27 @@ func (e *Node) turnBack() error {
 //
 // If replicated time is ahead because the clock was wrong at an earlier startup, it is rewound to
 // the clock.
-func (e *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
+func (n *Node) AcceptClock(at wire.Time) (ClockStatus, error) {
 	c := core.Call{}
 	near := func(ms int64) bool {
-		return time.Duration(max(ms-int64(at), int64(at)-ms))*time.Millisecond <= clockNear
+		return time.Duration(max(ms-int64(at), int64(at)-ms))*time.Millisecond <= clockTolerance
 	}
-	ms, accepted := e.Stamper.accept(near)
+	ms, accepted := n.Stamper.accept(near)
 	if !near(ms) {
 		return ClockStatus{}, core.Field(&c, wire.KeyInvalidQueryParams, "at",
 			"is not within two minutes of this node's clock ("+wire.Time(ms).String()+"): correct the clock, or send the current time")
 	}
-	_, last, _ := e.ReplicatedTime()
+	_, last, _ := n.ReplicatedTime()
 	if accepted || last-ms <= replicatedAheadMin.Milliseconds() {
-		s := e.ClockStatus()
+		s := n.ClockStatus()
 		s.Accepted = accepted
 		return s, nil
 	}
-	if err := e.turnBack(); err != nil {
+	if err := n.turnBack(); err != nil {
 		return ClockStatus{}, core.Replication(&c, err)
 	}
-	e.Log.Warn("an operator set replicated time back", "from", coupon.FormatInstant(last), "to", coupon.FormatInstant(ms))
-	s := e.ClockStatus()
+	n.Log.Warn("an operator set replicated time back", "from", coupon.FormatInstant(last), "to", coupon.FormatInstant(ms))
+	s := n.ClockStatus()
 	s.Accepted, s.TurnedBackSeconds = true, (last-ms)/1000
 	return s, nil
 }

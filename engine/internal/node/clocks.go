@@ -16,20 +16,20 @@ import (
 // timestamps (see stamper) and transfers leadership.
 
 const (
-	// clocksApartMax is far above NTP error, but too small to affect a shop.
-	clocksApartMax = time.Second
+	// clockSkewMax is far above NTP error, but too small to affect a shop.
+	clockSkewMax = time.Second
 	// compareEvery bounds a comparison's age at a term's first timestamp. Local jumps since then
 	// are accounted for.
 	compareEvery = time.Second
 	// compareWait discards responses too slow to be accurate.
 	compareWait = 500 * time.Millisecond
-	// comparisonHolds is how long a comparison stays valid without peer responses.
-	comparisonHolds = time.Minute
+	// comparisonTTL is how long a comparison stays valid without peer responses.
+	comparisonTTL = time.Minute
 )
 
 // Comparison is the result of polling all nodes' clocks and disks.
 type Comparison struct {
-	apart int64     // local offset from the median, ms
+	skew  int64     // local offset from the median, ms
 	base  int64     // local clock at the time
 	At    time.Time // with the monotonic reading
 	Wrong []string  // nodes with skewed clocks
@@ -40,7 +40,7 @@ type Comparison struct {
 	fullForJobs bool
 }
 
-type clockOf struct {
+type clockSample struct {
 	node       string
 	ahead      int64 // smallest offset from the local clock consistent with the round trip, ms
 	low        bool  // its disk is nearly full
@@ -48,113 +48,113 @@ type clockOf struct {
 	err        error
 }
 
-// AnswerNodes registers the RPC handlers needed from the start.
-func (e *Node) AnswerNodes() {
-	e.Host.Handle(core.AskClock, func(context.Context, string, []byte) ([]byte, error) {
-		answer := binary.LittleEndian.AppendUint64(nil, uint64(e.Clock.UnixMilli()))
-		for _, low := range [...]*atomic.Bool{&e.Disk.Low, &e.Disk.LowForJobs} {
-			said := byte(0)
+// RegisterNodeRPCs registers the RPC handlers needed from the start.
+func (n *Node) RegisterNodeRPCs() {
+	n.Host.Handle(core.RPCClock, func(context.Context, string, []byte) ([]byte, error) {
+		response := binary.LittleEndian.AppendUint64(nil, uint64(n.Clock.UnixMilli()))
+		for _, low := range [...]*atomic.Bool{&n.Disk.Low, &n.Disk.LowForJobs} {
+			value := byte(0)
 			if low.Load() {
-				said = 1
+				value = 1
 			}
-			answer = append(answer, said)
+			response = append(response, value)
 		}
-		return answer, nil
+		return response, nil
 	})
-	e.Host.Handle(core.AskMemory, e.answerMemory)
+	n.Host.Handle(core.RPCMemory, n.handleMemory)
 }
 
 // CompareClocks polls all nodes' clocks and disk status.
-func (e *Node) CompareClocks(ctx context.Context) {
+func (n *Node) CompareClocks(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, compareWait)
 	defer cancel()
-	nodes := e.Host.Nodes()
-	answers := make(chan clockOf, len(nodes))
+	nodes := n.Host.Nodes()
+	responses := make(chan clockSample, len(nodes))
 	for _, node := range nodes {
-		go func() { answers <- e.askClock(ctx, node) }()
+		go func() { responses <- n.sampleClock(ctx, node) }()
 	}
-	var all []clockOf
+	var all []clockSample
 	for range nodes {
-		if a := <-answers; a.err == nil {
+		if a := <-responses; a.err == nil {
 			all = append(all, a)
 		}
 	}
 	if len(all) < 2 {
 		return // keep the previous comparison
 	}
-	slices.SortFunc(all, func(a, b clockOf) int { return int(max(-1, min(1, a.ahead-b.ahead))) })
+	slices.SortFunc(all, func(a, b clockSample) int { return int(max(-1, min(1, a.ahead-b.ahead))) })
 	middle := all[(len(all)-1)/2].ahead
-	c := &Comparison{apart: -middle, base: e.Clock.UnixMilli(), At: e.Clock.Now()}
+	c := &Comparison{skew: -middle, base: n.Clock.UnixMilli(), At: n.Clock.Now()}
 	for _, a := range all {
-		if isApart(a.ahead - middle) {
+		if isSkewed(a.ahead - middle) {
 			c.Wrong = append(c.Wrong, a.node)
 		}
 		if a.low {
 			c.low = append(c.low, a.node)
 		}
 	}
-	c.full = len(c.low) > 0 && !e.goesOnWith(all, func(a *clockOf) bool { return a.low })
-	jobsStop := func(a *clockOf) bool { return a.low || a.lowForJobs }
-	c.fullForJobs = len(c.low) > 0 || slices.ContainsFunc(all, func(a clockOf) bool { return jobsStop(&a) }) && !e.goesOnWith(all, jobsStop)
-	e.Stamper.Compared.Store(c)
+	c.full = len(c.low) > 0 && !n.hasQuorumWithSpace(all, func(a *clockSample) bool { return a.low })
+	jobsStop := func(a *clockSample) bool { return a.low || a.lowForJobs }
+	c.fullForJobs = len(c.low) > 0 || slices.ContainsFunc(all, func(a clockSample) bool { return jobsStop(&a) }) && !n.hasQuorumWithSpace(all, jobsStop)
+	n.Stamper.Compared.Store(c)
 }
 
-func (e *Node) askClock(ctx context.Context, node string) clockOf {
-	if node == e.Host.NodeID() {
-		return clockOf{node: node, low: e.Disk.Low.Load(), lowForJobs: e.Disk.LowForJobs.Load()}
+func (n *Node) sampleClock(ctx context.Context, node string) clockSample {
+	if node == n.Host.NodeID() {
+		return clockSample{node: node, low: n.Disk.Low.Load(), lowForJobs: n.Disk.LowForJobs.Load()}
 	}
-	began := e.Clock.UnixMilli()
-	answer, err := e.Host.Ask(ctx, node, core.AskClock, nil)
-	ended := e.Clock.UnixMilli()
-	if err == nil && len(answer) < 8 {
+	began := n.Clock.UnixMilli()
+	response, err := n.Host.Ask(ctx, node, core.RPCClock, nil)
+	ended := n.Clock.UnixMilli()
+	if err == nil && len(response) < 8 {
 		err = errors.New("no time in the response")
 	}
 	if err != nil {
-		return clockOf{err: err}
+		return clockSample{err: err}
 	}
-	now := int64(binary.LittleEndian.Uint64(answer)) // read between began and ended
+	now := int64(binary.LittleEndian.Uint64(response)) // read between began and ended
 	// older versions omit these flags
-	says := func(at int) bool { return len(answer) > at && answer[at] != 0 }
-	return clockOf{node: node, ahead: max(now-ended, 0) + min(now-began, 0), low: says(8), lowForJobs: says(9)}
+	says := func(at int) bool { return len(response) > at && response[at] != 0 }
+	return clockSample{node: node, ahead: max(now-ended, 0) + min(now-began, 0), low: says(8), lowForJobs: says(9)}
 }
 
 // wrongClock returns a warning if node's clock is skewed, or "".
-func (e *Node) wrongClock(node string) string {
-	c := e.Stamper.Compared.Load()
-	if c == nil || e.Clock.Now().Sub(c.At) > comparisonHolds || !slices.Contains(c.Wrong, node) {
+func (n *Node) wrongClock(node string) string {
+	c := n.Stamper.Compared.Load()
+	if c == nil || n.Clock.Now().Sub(c.At) > comparisonTTL || !slices.Contains(c.Wrong, node) {
 		return ""
 	}
-	return "its clock differs from the others by more than " + clocksApartMax.String() + ", so it cannot be the leader"
+	return "its clock differs from the others by more than " + clockSkewMax.String() + ", so it cannot be the leader"
 }
 
-func isApart(millis int64) bool { return max(millis, -millis) > clocksApartMax.Milliseconds() }
+func isSkewed(millis int64) bool { return max(millis, -millis) > clockSkewMax.Milliseconds() }
 
 // WatchClocks periodically compares clocks, and transfers leadership if this node's clock is skewed
 // or its disk is low.
-func (e *Node) WatchClocks(ctx context.Context) {
+func (n *Node) WatchClocks(ctx context.Context) {
 	t := time.NewTicker(compareEvery)
 	defer t.Stop()
 	for {
-		e.CompareClocks(ctx)
-		if apart, known := e.Stamper.apart(); known && isApart(apart) {
-			e.letOthersLead(ctx, "this node's clock is wrong, but it is still the leader")
-		} else if known && e.Disk.Low.Load() && !e.IsFull() {
-			e.letOthersLead(ctx, "this node's disk is nearly full, but it is still the leader")
+		n.CompareClocks(ctx)
+		if skew, known := n.Stamper.skew(); known && isSkewed(skew) {
+			n.yieldLeadership(ctx, "this node's clock is wrong, but it is still the leader")
+		} else if known && n.Disk.Low.Load() && !n.IsFull() {
+			n.yieldLeadership(ctx, "this node's disk is nearly full, but it is still the leader")
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-		case <-e.Stamper.noticed:
+		case <-n.Stamper.noticed:
 		}
 	}
 }
 
-// letOthersLead transfers leadership to healthy nodes, logging the given message on failure.
-func (e *Node) letOthersLead(ctx context.Context, why string) {
-	c := e.Stamper.Compared.Load()
-	err := e.handOver(ctx, func(node string) bool { return !slices.Contains(c.Wrong, node) && !slices.Contains(c.low, node) })
-	if _, due := e.Seldom.Due(why, time.Now()); err != nil && due && ctx.Err() == nil {
-		e.Log.Warn(why, "error", err)
+// yieldLeadership transfers leadership to healthy nodes, logging the given message on failure.
+func (n *Node) yieldLeadership(ctx context.Context, reason string) {
+	c := n.Stamper.Compared.Load()
+	err := n.transferLeadership(ctx, func(node string) bool { return !slices.Contains(c.Wrong, node) && !slices.Contains(c.low, node) })
+	if _, due := n.LogLimiter.Due(reason, time.Now()); err != nil && due && ctx.Err() == nil {
+		n.Log.Warn(reason, "error", err)
 	}
 }

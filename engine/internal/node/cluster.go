@@ -37,7 +37,7 @@ type Cluster struct {
 // nodeNames matches names usable in host names, URLs and metric labels.
 var nodeNames = regexp.MustCompile(`^[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?$`)
 
-func Check(c *Cluster) error {
+func ValidateCluster(c *Cluster) error {
 	var errs []error
 	if !nodeNames.MatchString(c.Name) {
 		errs = append(errs, fmt.Errorf("invalid node name %q: use at most 63 lowercase letters, digits, dots and hyphens", c.Name))
@@ -65,40 +65,40 @@ func (c *Cluster) certificates() *network.Certificates {
 
 // Nodes manages cluster membership. A nil *Nodes represents a standalone node.
 type Nodes struct {
-	listens chan struct{} // closed once the listener is set; discovery may arrive earlier
-	e       *Node
-	door    door
-	wake    core.Signal
-	// Notes caches the known nodes.
-	Notes atomic.Pointer[[]Note]
+	listens  chan struct{} // closed once the listener is set; discovery may arrive earlier
+	node     *Node
+	listener lazyListener
+	wake     core.Signal
+	// Records caches the known nodes.
+	Records atomic.Pointer[[]MemberRecord]
 	// catalogOpen and Open track startup progress.
 	catalogOpen, Open atomic.Bool
 	removed           atomic.Bool // see leave
 
-	mu      sync.Mutex           // guards the fields below
-	trouble map[placeIn]string   // convergence errors in groups this node leads
-	waiting map[string]waiter    // rejected join requests, by node ID
-	asked   map[string]time.Time // last join request, by node ID
+	mu             sync.Mutex            // guards the fields below
+	convergeErrors map[replicaKey]string // convergence errors in groups this node leads
+	waiting        map[string]waiter     // rejected join requests, by node ID
+	joinRequests   map[string]time.Time  // last join request, by node ID
 }
 
-// door defers listening until the directory is locked, so that a second process reports the lock
+// lazyListener defers listening until the directory is locked, so that a second process reports the lock
 // rather than a busy port.
-type door struct {
+type lazyListener struct {
 	*network.TCP
 	n *Nodes
 }
 
 // Open implements network.Network. It checks for identity conflicts before announcing this node.
-func (d *door) Open(self network.Self, r network.Receiver) error {
-	if err := d.n.refuseForeign(d.n.e.Running, self); err != nil {
+func (l *lazyListener) Open(self network.Self, r network.Receiver) error {
+	if err := l.n.checkIdentity(l.n.node.Running, self); err != nil {
 		return err
 	}
-	for _, o := range *d.n.Notes.Load() {
-		if name := d.n.e.Settings.Cluster.Name; o.Node == self.Node && o.Name != name {
-			d.n.e.Log.Warn("the data directory has a different node name; renaming it to the configured name", "was", o.Name, "is", name)
+	for _, o := range *l.n.Records.Load() {
+		if name := l.n.node.Settings.Cluster.Name; o.Node == self.Node && o.Name != name {
+			l.n.node.Log.Warn("the data directory has a different node name; renaming it to the configured name", "was", o.Name, "is", name)
 		}
 	}
-	return d.TCP.Open(self, r)
+	return l.TCP.Open(self, r)
 }
 
 // newNodes returns nil for a standalone node.
@@ -107,56 +107,56 @@ func newNodes(e *Node) *Nodes {
 	if m.Network == nil && e.Settings.Cluster == nil {
 		return nil
 	}
-	n := &Nodes{e: e, listens: make(chan struct{}), trouble: make(map[placeIn]string), waiting: make(map[string]waiter), asked: make(map[string]time.Time)}
-	n.Notes.Store(new([]Note))
-	if n.door.n = n; e.Settings.Cluster != nil {
-		m.Network = &n.door
+	n := &Nodes{node: e, listens: make(chan struct{}), convergeErrors: make(map[replicaKey]string), waiting: make(map[string]waiter), joinRequests: make(map[string]time.Time)}
+	n.Records.Store(new([]MemberRecord))
+	if n.listener.n = n; e.Settings.Cluster != nil {
+		m.Network = &n.listener
 	}
 	return n
 }
 
 // Locked is called once the data directory is locked.
-func (e *Node) Locked() error {
-	if err := errors.Join(e.tidy(), e.forsake()); err != nil {
+func (n *Node) Locked() error {
+	if err := errors.Join(n.tidy(), n.forceNewCluster()); err != nil {
 		return err
 	}
-	return e.Nodes.listen()
+	return n.Nodes.listen()
 }
 
 func (n *Nodes) listen() error {
-	if n == nil || n.e.Settings.Cluster == nil {
+	if n == nil || n.node.Settings.Cluster == nil {
 		return nil
 	}
-	notes, err := n.load()
+	records, err := n.load()
 	if err != nil {
 		return err
 	}
-	n.Notes.Store(&notes)
-	c, peers := n.e.Settings.Cluster, make(map[string]string, len(notes))
-	for _, o := range notes {
-		if o.State != noteRemoved { // do not dial removed nodes
+	n.Records.Store(&records)
+	c, peers := n.node.Settings.Cluster, make(map[string]string, len(records))
+	for _, o := range records {
+		if o.State != memberRemoved { // do not dial removed nodes
 			peers[o.Node] = o.Address
 		}
 	}
-	n.door.TCP, err = network.NewTCP(network.TCPConfig{
+	n.listener.TCP, err = network.NewTCP(network.TCPConfig{
 		Name: c.Name, Listen: c.Listen, Advertise: c.Advertise, Peers: peers,
-		Certificates: c.certificates(), Insecure: c.Insecure, AnswerDiscovery: n.answerDiscovery, Logger: n.e.Log,
+		Certificates: c.certificates(), Insecure: c.Insecure, AnswerDiscovery: n.handleDiscovery, Logger: n.node.Log,
 	})
 	if err != nil {
 		return err
 	}
-	for _, o := range notes {
-		n.door.SetName(o.Node, o.Name)
+	for _, o := range records {
+		n.listener.SetName(o.Node, o.Name)
 	}
 	close(n.listens)
 	return nil
 }
 
 func (n *Nodes) Close() error {
-	if n == nil || n.door.TCP == nil {
+	if n == nil || n.listener.TCP == nil {
 		return nil
 	}
-	return n.door.TCP.Close() // the host may already have closed it
+	return n.listener.TCP.Close() // the host may already have closed it
 }
 
 // CatalogOpened is called while the engine opens.
@@ -167,36 +167,36 @@ func (n *Nodes) CatalogOpened() {
 }
 
 // CatalogChanged is called after every entry of the catalog.
-func (e *Node) CatalogChanged() {
-	e.KickFences()
-	if e.Nodes != nil {
-		e.Nodes.wake.Ring() // the node list may have changed
+func (n *Node) CatalogChanged() {
+	n.KickFences()
+	if n.Nodes != nil {
+		n.Nodes.wake.Notify() // the node list may have changed
 	}
 }
 
 // FollowNodes registers cluster RPC handlers and starts membership reconciliation.
-func (e *Node) FollowNodes() {
-	e.Host.Handle(core.AskReport, e.report)
-	e.Host.Handle(core.AskClusterChange, answerChange(e.changeCluster))
-	e.Host.Handle(core.AskGroupChange, answerChange(e.changeGroup))
-	if e.Nodes == nil || e.Recovery != nil || e.Settings.Reconcile { // a node in recovery mode stays alone
+func (n *Node) FollowNodes() {
+	n.Host.Handle(core.RPCReport, n.report)
+	n.Host.Handle(core.RPCClusterChange, changeHandler(n.changeCluster))
+	n.Host.Handle(core.RPCGroupChange, changeHandler(n.changeGroup))
+	if n.Nodes == nil || n.Recovery != nil || n.Settings.Reconcile { // a node in recovery mode stays alone
 		return
 	}
-	e.Nodes.Open.Store(true)
-	e.GoWork(e.Nodes.follow)
-	for _, g := range e.Groups() {
-		e.GoWork(func(ctx context.Context) { e.Nodes.converge(ctx, g) })
+	n.Nodes.Open.Store(true)
+	n.GoWork(n.Nodes.follow)
+	for _, g := range n.Groups() {
+		n.GoWork(func(ctx context.Context) { n.Nodes.converge(ctx, g) })
 	}
 }
 
 // Connections returns the number of connected peers and the cluster certificate's expiry in Unix
 // seconds.
 func (n *Nodes) Connections() (count int, ends int64) {
-	if n == nil || n.door.TCP == nil {
+	if n == nil || n.listener.TCP == nil {
 		return 0, 0
 	}
-	if at, ok := n.door.CertificateEnd(); ok {
+	if at, ok := n.listener.CertificateEnd(); ok {
 		ends = at.Unix()
 	}
-	return n.door.Connected(), ends
+	return n.listener.Connected(), ends
 }

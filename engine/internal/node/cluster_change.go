@@ -20,62 +20,62 @@ type groupChange struct {
 	Raise    uint32 `json:"raise,omitempty"`    // the active version
 }
 
-// changeAnswer carries a structured error across an RPC.
-type changeAnswer struct {
+// changeResponse carries a structured error across an RPC.
+type changeResponse struct {
 	Error *wire.Error `json:"error,omitempty"`
 }
 
-// leaderPatience is how long a cluster change is retried during an election.
-const leaderPatience = 10 * time.Second
+// leaderRetryTimeout is how long a cluster change is retried during an election.
+const leaderRetryTimeout = 10 * time.Second
 
 // ChangeCluster applies a change through the leader. Long changes continue in the background;
 // ClusterStatus reports their progress.
-func (e *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
-	if e.Nodes.isRemoved() {
+func (n *Node) ChangeCluster(ctx context.Context, change ClusterChange) error {
+	if n.Nodes.isRemoved() {
 		return core.Replication(new(core.Call), raftstore.ErrRemoved)
 	}
-	question, err := json.Marshal(change)
+	request, err := json.Marshal(change)
 	if err != nil {
 		return err
 	}
 	for began := time.Now(); ; {
-		err := e.askLeader(ctx, e.CatLog.Leader(), "the catalog", core.AskClusterChange, question)
-		if !core.IsKey(err, wire.KeyUnavailable) && !core.IsKey(err, wire.KeyOutcomeUnknown) || time.Since(began) > leaderPatience {
+		err := n.callLeader(ctx, n.CatLog.Leader(), "the catalog", core.RPCClusterChange, request)
+		if !core.IsKey(err, wire.KeyUnavailable) && !core.IsKey(err, wire.KeyOutcomeUnknown) || time.Since(began) > leaderRetryTimeout {
 			return err
 		}
 		select { // changes are idempotent
-		case <-time.After(discoveryPause):
+		case <-time.After(discoveryInterval):
 		case <-ctx.Done():
 			return err
 		}
 	}
 }
 
-// askLeader sends a change RPC to leader, which may be empty or stale.
-func (e *Node) askLeader(ctx context.Context, leader, of string, kind uint8, question []byte) error {
+// callLeader sends a change RPC to leader, which may be empty or stale.
+func (n *Node) callLeader(ctx context.Context, leader, of string, kind uint8, request []byte) error {
 	c := new(core.Call)
 	if leader == "" {
 		return core.Fail(c, wire.KeyUnavailable, "There is currently no leader for "+of)
 	}
-	answer, err := e.Host.Ask(ctx, leader, kind, question)
+	response, err := n.Host.Ask(ctx, leader, kind, request)
 	if err != nil {
 		return core.Fail(c, wire.KeyUnavailable, err.Error()) // changes are idempotent
 	}
-	var a changeAnswer
-	if err := json.Unmarshal(answer, &a); err != nil || a.Error == nil {
+	var a changeResponse
+	if err := json.Unmarshal(response, &a); err != nil || a.Error == nil {
 		return err
 	}
 	return a.Error
 }
 
-// answerChange adapts f into a handler for askLeader.
-func answerChange[T any](f func(context.Context, T) error) func(context.Context, string, []byte) ([]byte, error) {
-	return func(ctx context.Context, _ string, question []byte) ([]byte, error) {
+// changeHandler adapts f into a handler for callLeader.
+func changeHandler[T any](f func(context.Context, T) error) func(context.Context, string, []byte) ([]byte, error) {
+	return func(ctx context.Context, _ string, request []byte) ([]byte, error) {
 		var q T
-		if err := json.Unmarshal(question, &q); err != nil {
+		if err := json.Unmarshal(request, &q); err != nil {
 			return nil, err
 		}
-		c, a := new(core.Call), changeAnswer{}
+		c, a := new(core.Call), changeResponse{}
 		if err := f(ctx, q); err != nil {
 			a.Error = core.AsWire(c, err)
 		}
@@ -84,32 +84,32 @@ func answerChange[T any](f func(context.Context, T) error) func(context.Context,
 }
 
 // changeCluster is ChangeCluster at the leader of the catalog.
-func (e *Node) changeCluster(ctx context.Context, change ClusterChange) error {
+func (n *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 	c := new(core.Call)
-	if e.Nodes == nil {
+	if n.Nodes == nil {
 		return core.Fail(c, wire.KeyInvalidPayload, "This server is standalone: start it with --cluster-addr and --node-id to make it the first node of a cluster")
 	}
-	if e.CatLog.Leader() != e.Host.NodeID() {
+	if n.CatLog.Leader() != n.Host.NodeID() {
 		return core.Fail(c, wire.KeyUnavailable, "The leader has changed; retry the request")
 	}
 	if change.Do == clusterSignOff {
-		return e.Nodes.signedOff(ctx, change.Node)
+		return n.Nodes.signedOff(ctx, change.Node)
 	}
-	s, err := e.ClusterStatus(ctx)
+	s, err := n.ClusterStatus(ctx)
 	if err != nil {
 		return err
 	}
 	if change.Do == ClusterFinalize {
-		return e.finalize(ctx, &s)
+		return n.finalize(ctx, &s)
 	}
 	if change.Do == ClusterCopyRate {
-		return e.Nodes.setCopyRate(ctx, change.Bytes)
+		return n.Nodes.setCopyRate(ctx, change.Bytes)
 	}
 	if change.Do == ClusterBudget {
-		return e.setMemoryBudget(ctx, change.Bytes)
+		return n.setMemoryBudget(ctx, change.Bytes)
 	}
-	o, ok := e.Nodes.Named(change.Node)
-	if !ok && change.Do == ClusterReplace && e.Nodes.replaced(change.Node, change.New) {
+	o, ok := n.Nodes.Named(change.Node)
+	if !ok && change.Do == ClusterReplace && n.Nodes.replaced(change.Node, change.New) {
 		return nil
 	}
 	if !ok {
@@ -117,50 +117,50 @@ func (e *Node) changeCluster(ctx context.Context, change ClusterChange) error {
 	}
 	switch change.Do {
 	case ClusterJoin:
-		return e.Nodes.returnToService(ctx, o)
+		return n.Nodes.returnToService(ctx, o)
 	case ClusterTransfer:
-		return e.transferAll(ctx, &s, o)
+		return n.transferAll(ctx, &s, o)
 	case ClusterReplace:
-		return e.Nodes.replace(ctx, &s, o, change.New)
+		return n.Nodes.replace(ctx, &s, o, change.New)
 	case ClusterDrain, ClusterRemove:
-		if err := Without(&s, o.Name, change.Do == ClusterRemove); err != nil {
+		if err := CheckQuorumWithout(&s, o.Name, change.Do == ClusterRemove); err != nil {
 			return err
 		}
-		return e.Nodes.mark(ctx, o, map[string]string{ClusterDrain: noteDrained, ClusterRemove: noteLeaving}[change.Do])
+		return n.Nodes.mark(ctx, o, map[string]string{ClusterDrain: memberDrained, ClusterRemove: memberLeaving}[change.Do])
 	}
 	return core.Field(c, wire.KeyInvalidPayload, "do", "is not a cluster operation: "+change.Do)
 }
 
 // changeGroup applies a groupChange on the group's leader.
-func (e *Node) changeGroup(ctx context.Context, q groupChange) error {
+func (n *Node) changeGroup(ctx context.Context, q groupChange) error {
 	c := new(core.Call)
-	i := slices.IndexFunc(e.Groups(), func(g core.Grouped) bool { return g.Status().Name == q.Group })
+	i := slices.IndexFunc(n.Groups(), func(g core.RaftGroup) bool { return g.Status().Name == q.Group })
 	if i < 0 {
 		return core.Missing(c, "group", q.Group)
 	}
-	g := e.Groups()[i]
+	g := n.Groups()[i]
 	err := error(nil)
-	if q.Transfer != "" && q.Transfer != e.Host.NodeID() {
+	if q.Transfer != "" && q.Transfer != n.Host.NodeID() {
 		err = g.Transfer(ctx, q.Transfer)
 	}
 	if err == nil && q.Raise != 0 {
 		err = g.RaiseVersion(ctx, q.Raise)
 	}
 	if err != nil {
-		return core.Fail(c, wire.KeyUnavailable, e.Nodes.readable(err))
+		return core.Fail(c, wire.KeyUnavailable, n.Nodes.readable(err))
 	}
 	return nil
 }
 
 // eachLeader sends q to every group's leader.
-func (e *Node) eachLeader(ctx context.Context, q groupChange) error {
-	for _, g := range e.Groups() {
+func (n *Node) eachLeader(ctx context.Context, q groupChange) error {
+	for _, g := range n.Groups() {
 		q.Group = g.Status().Name
-		question, err := json.Marshal(q)
+		request, err := json.Marshal(q)
 		if err != nil {
 			return err
 		}
-		if err := e.askLeader(ctx, g.Leader(), q.Group, core.AskGroupChange, question); err != nil {
+		if err := n.callLeader(ctx, g.Leader(), q.Group, core.RPCGroupChange, request); err != nil {
 			return err
 		}
 	}
@@ -175,7 +175,7 @@ func notReady(format string, args ...any) error {
 	return err
 }
 
-func (e *Node) transferAll(ctx context.Context, s *ClusterStatus, to Note) error {
+func (n *Node) transferAll(ctx context.Context, s *ClusterStatus, to MemberRecord) error {
 	i := slices.IndexFunc(s.Nodes, func(n ClusterNode) bool { return n.ID == to.Node })
 	switch {
 	case i < 0 || !s.Nodes[i].Reached && s.Nodes[i].NoVote == "":
@@ -185,12 +185,12 @@ func (e *Node) transferAll(ctx context.Context, s *ClusterStatus, to Note) error
 	case to.State != "" || s.Nodes[i].State != NodeMember:
 		return notReady("Node %s cannot become the leader: it is %s", to.Name, s.Nodes[i].State)
 	}
-	return e.eachLeader(ctx, groupChange{Transfer: to.Node})
+	return n.eachLeader(ctx, groupChange{Transfer: to.Node})
 }
 
 // finalize activates the newest format that any node supports, or fails if another node lacks it.
-func (e *Node) finalize(ctx context.Context, s *ClusterStatus) error {
-	newest := e.Settings.Supports
+func (n *Node) finalize(ctx context.Context, s *ClusterStatus) error {
+	newest := n.Settings.Supports
 	for _, n := range s.Nodes {
 		newest = max(newest, n.Supports)
 	}
@@ -208,5 +208,5 @@ func (e *Node) finalize(ctx context.Context, s *ClusterStatus) error {
 	case len(outdated) > 0:
 		return notReady("Not all nodes support format %d: upgrade %s, then finalize again", newest, strings.Join(outdated, ", "))
 	}
-	return e.eachLeader(ctx, groupChange{Raise: newest})
+	return n.eachLeader(ctx, groupChange{Raise: newest})
 }

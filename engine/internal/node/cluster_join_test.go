@@ -8,15 +8,15 @@ import (
 )
 
 // Without it a restored node whose list has an address of the old cluster asks the leader of that one for its place, for ever.
-func TestNodesOfAnotherClusterSayNothingOfAPlace(t *testing.T) {
-	f := func(r reply, want int) {
+func TestRepliesFromOtherClustersAreIgnored(t *testing.T) {
+	f := func(r discoveryReply, want int) {
 		t.Helper()
-		if got := ofCluster("ours", []reply{r}); len(got) != want {
+		if got := ofCluster("ours", []discoveryReply{r}); len(got) != want {
 			t.Errorf("%+v: %d replies are left", r, len(got))
 		}
 	}
-	f(reply{who: network.Caller{Cluster: "ours"}}, 1)
-	f(reply{who: network.Caller{Cluster: "another"}, answer: discoveryAnswer{Leader: "127.0.0.1:1"}}, 0)
-	f(reply{}, 1) // it begins one with this node
-	f(reply{err: errors.New("no answer")}, 1)
+	f(discoveryReply{peer: network.Caller{Cluster: "ours"}}, 1)
+	f(discoveryReply{peer: network.Caller{Cluster: "another"}, response: discoveryResponse{Leader: "127.0.0.1:1"}}, 0)
+	f(discoveryReply{}, 1) // it begins one with this node
+	f(discoveryReply{err: errors.New("no answer")}, 1)
 }

@@ -17,13 +17,13 @@ import (
 // so a new leader can resume an interrupted change.
 
 const (
-	memberPause = time.Second
-	// memberPatience limits one step before it is reported as stuck.
-	memberPatience = 5 * time.Second
+	memberPollInterval = time.Second
+	// memberStepTimeout limits one step before it is reported as stuck.
+	memberStepTimeout = 5 * time.Second
 )
 
 // MemberIn looks up a node's membership in g.
-func MemberIn(g core.Grouped, node string) (is raftstore.Member, found bool) {
+func MemberIn(g core.RaftGroup, node string) (is raftstore.Member, found bool) {
 	all := g.Members().All
 	if i := slices.IndexFunc(all, func(m raftstore.Member) bool { return m.Node == node }); i >= 0 {
 		return all[i], true
@@ -32,17 +32,17 @@ func MemberIn(g core.Grouped, node string) (is raftstore.Member, found bool) {
 }
 
 // IsMember reports whether a node votes in every group.
-func (n *Nodes) IsMember(node string) bool { return n.hasPlace(Note{Node: node}) }
+func (n *Nodes) IsMember(node string) bool { return n.hasJoined(MemberRecord{Node: node}) }
 
 // IsGone reports whether a node is in no group.
 func (n *Nodes) IsGone(node string) bool {
-	_, in := MemberIn(n.e.CatLog, node)
+	_, in := MemberIn(n.node.CatLog, node)
 	return !in && !n.isInShards(node)
 }
 
 // isInShards reports whether a node is in another group than the catalog's.
 func (n *Nodes) isInShards(node string) bool {
-	return slices.ContainsFunc(n.e.Groups()[1:], func(g core.Grouped) bool {
+	return slices.ContainsFunc(n.node.Groups()[1:], func(g core.RaftGroup) bool {
 		_, in := MemberIn(g, node)
 		return in
 	})
@@ -50,133 +50,135 @@ func (n *Nodes) isInShards(node string) bool {
 
 // Admit records a node in the catalog if this node is its leader, and reports whether the node has
 // joined every group.
-func (n *Nodes) Admit(ctx context.Context, who Note) (member bool, err error) {
-	if n.e.CatLog.Leader() != n.e.Host.NodeID() {
+func (n *Nodes) Admit(ctx context.Context, peer MemberRecord) (member bool, err error) {
+	if n.node.CatLog.Leader() != n.node.Host.NodeID() {
 		return false, nil
 	}
 	all := n.Listed()
-	if !slices.ContainsFunc(all, func(o Note) bool { return o.Node == n.e.Host.NodeID() }) && who.Node != n.e.Host.NodeID() {
+	if !slices.ContainsFunc(all, func(o MemberRecord) bool { return o.Node == n.node.Host.NodeID() }) && peer.Node != n.node.Host.NodeID() {
 		return false, nil // a list without this node would look like a former cluster's
 	}
-	n.heard(who.Node, all)
-	named := slices.IndexFunc(all, func(o Note) bool { return o.Name == who.Name && o.Node != who.Node && o.State != noteRemoved })
-	known := slices.IndexFunc(all, func(o Note) bool { return o.Node == who.Node })
+	n.recordJoinRequest(peer.Node, all)
+	named := slices.IndexFunc(all, func(o MemberRecord) bool {
+		return o.Name == peer.Name && o.Node != peer.Node && o.State != memberRemoved
+	})
+	known := slices.IndexFunc(all, func(o MemberRecord) bool { return o.Node == peer.Node })
 	switch {
-	case known >= 0 && (all[known].State == noteLeaving || all[known].State == noteGone):
+	case known >= 0 && (all[known].State == memberLeaving || all[known].State == memberGone):
 		return false, nil // still being removed
-	case known >= 0 && all[known].State == noteRemoved:
+	case known >= 0 && all[known].State == memberRemoved:
 		err = errRemoved
-	case named >= 0 && known < 0 && n.makesWay(all[named]):
-		if err = n.mayJoin(ctx, who); err == nil {
+	case named >= 0 && known < 0 && n.isEvictable(all[named]):
+		if err = n.mayJoin(ctx, peer); err == nil {
 			old := all[named]
-			old.Name, old.State = old.Node, noteGone // the name is free
-			err = n.Write(ctx, old, who)
+			old.Name, old.State = old.Node, memberGone // the name is free
+			err = n.Write(ctx, old, peer)
 		}
 	case named >= 0:
 		err = fmt.Errorf("node %s already exists with another data directory. If it is running, give this node another name. "+
-			"If its disk is lost, so is its voting record: replace it with scrip cluster replace %s %s", who.Name, who.Name, who.Name)
+			"If its disk is lost, so is its voting record: replace it with scrip cluster replace %s %s", peer.Name, peer.Name, peer.Name)
 	case known < 0:
-		if err = n.mayJoin(ctx, who); err == nil {
-			err = n.Write(ctx, who)
+		if err = n.mayJoin(ctx, peer); err == nil {
+			err = n.Write(ctx, peer)
 		}
 	default:
 		o := all[known]
-		o.Name, o.Address, o.NoVote = who.Name, who.Address, who.NoVote && !n.votes(who.Node)
+		o.Name, o.Address, o.NoVote = peer.Name, peer.Address, peer.NoVote && !n.votes(peer.Node)
 		if o == all[known] {
 			break
 		}
 		if err = n.mayJoin(ctx, o); err == nil {
 			err = n.Write(ctx, o)
 		}
-		if err == nil && all[known].Name != who.Name {
-			n.e.Log.Warn("node renamed after starting with a different name", "was", all[known].Name, "is", who.Name, "node", who.Node)
+		if err == nil && all[known].Name != peer.Name {
+			n.node.Log.Warn("node renamed after starting with a different name", "was", all[known].Name, "is", peer.Name, "node", peer.Node)
 		}
 	}
 	if err != nil {
-		n.refuse(who, err)
+		n.recordRejection(peer, err)
 		return false, err
 	}
-	n.letIn(who.Node)
-	return n.hasPlace(Note{Node: who.Node, NoVote: who.NoVote}), nil
+	n.clearRejection(peer.Node)
+	return n.hasJoined(MemberRecord{Node: peer.Node, NoVote: peer.NoVote}), nil
 }
 
-// heard records the time of a join request.
-func (n *Nodes) heard(node string, listed []Note) {
+// recordJoinRequest records the time of a join request.
+func (n *Nodes) recordJoinRequest(node string, listed []MemberRecord) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	maps.DeleteFunc(n.asked, func(id string, _ time.Time) bool {
-		return !slices.ContainsFunc(listed, func(o Note) bool { return o.Node == id })
+	maps.DeleteFunc(n.joinRequests, func(id string, _ time.Time) bool {
+		return !slices.ContainsFunc(listed, func(o MemberRecord) bool { return o.Node == id })
 	})
-	n.asked[node] = time.Now()
+	n.joinRequests[node] = time.Now()
 }
 
 // follow syncs the nodes file and peer addresses with the catalog. On the catalog leader it also
 // records completed membership changes.
 func (n *Nodes) follow(ctx context.Context) {
-	self := n.e.ownNote()
-	var again retry
+	self := n.node.selfRecord()
+	var again backoff
 	left := false                    // already logged
-	silent := map[string]time.Time{} // see forgetSilent
+	silent := map[string]time.Time{} // see evictUnreachable
 	n.repeat(ctx, func() {
-		leads := n.e.CatLog.Leader() == self.Node
+		leads := n.node.CatLog.Leader() == self.Node
 		if !leads {
 			clear(silent)
 		}
 		if leads && again.due() {
-			err := errors.Join(n.forgetFormer(ctx), n.listOnce(ctx))
+			err := errors.Join(n.removeFormer(ctx), n.removeDuplicates(ctx))
 			if err == nil {
 				_, err = n.Admit(ctx, self)
 			}
-			err = errors.Join(err, n.forgetSilent(ctx, silent), n.finish(ctx))
-			if again.note(err); err != nil && ctx.Err() == nil {
-				n.e.Log.Warn("the list of nodes is not up to date", "error", n.readable(err), "tried_again_in", again.pause.String())
+			err = errors.Join(err, n.evictUnreachable(ctx, silent), n.finish(ctx))
+			if again.record(err); err != nil && ctx.Err() == nil {
+				n.node.Log.Warn("the list of nodes is not up to date", "error", n.readable(err), "tried_again_in", again.delay.String())
 			}
 		}
-		notes := n.Listed()
-		if !slices.Equal(notes, *n.Notes.Load()) {
-			n.adopt(notes)
+		records := n.Listed()
+		if !slices.Equal(records, *n.Records.Load()) {
+			n.adopt(records)
 		}
 		if !left && n.hasLeft() {
 			left = true
-			n.e.Log.Warn("this node is being removed from the cluster")
+			n.node.Log.Warn("this node is being removed from the cluster")
 		}
-		n.e.Host.SetCopyRate(cmp.Or(copyRateOf(notes), raftstore.CopyRate))
+		n.node.Host.SetCopyRate(cmp.Or(copyRateOf(records), raftstore.CopyRate))
 	})
 }
 
 // hasLeft reports whether this node is being or has been permanently removed.
 func (n *Nodes) hasLeft() bool {
-	return slices.ContainsFunc(n.Listed(), func(o Note) bool {
-		return o.Node == n.e.Host.NodeID() && (o.State == noteLeaving || o.State == noteRemoved)
+	return slices.ContainsFunc(n.Listed(), func(o MemberRecord) bool {
+		return o.Node == n.node.Host.NodeID() && (o.State == memberLeaving || o.State == memberRemoved)
 	})
 }
 
-// ownNote describes this node, even if standalone.
-func (e *Node) ownNote() Note {
-	self := Note{Node: e.Host.NodeID(), Name: e.Host.NodeID()}
-	if e.Nodes != nil && e.Nodes.door.TCP != nil {
-		self.Name, self.Address = e.Settings.Cluster.Name, e.Nodes.door.Address()
+// selfRecord describes this node, even if standalone.
+func (n *Node) selfRecord() MemberRecord {
+	self := MemberRecord{Node: n.Host.NodeID(), Name: n.Host.NodeID()}
+	if n.Nodes != nil && n.Nodes.listener.TCP != nil {
+		self.Name, self.Address = n.Settings.Cluster.Name, n.Nodes.listener.Address()
 	}
 	return self
 }
 
 // areFormer reports whether the records belong to the cluster that this single node was restored
 // from.
-func (n *Nodes) areFormer(notes []Note) bool {
-	self := n.e.Host.NodeID()
-	return len(n.e.CatLog.Members().All) <= 1 && !slices.ContainsFunc(notes, func(o Note) bool { return o.Node == self })
+func (n *Nodes) areFormer(records []MemberRecord) bool {
+	self := n.node.Host.NodeID()
+	return len(n.node.CatLog.Members().All) <= 1 && !slices.ContainsFunc(records, func(o MemberRecord) bool { return o.Node == self })
 }
 
-// forgetFormer marks nodes inherited from a backup as removed.
-func (n *Nodes) forgetFormer(ctx context.Context) error {
+// removeFormer marks nodes inherited from a backup as removed.
+func (n *Nodes) removeFormer(ctx context.Context) error {
 	all := n.Listed()
 	if !n.areFormer(all) {
 		return nil
 	}
 	for _, o := range all {
-		if o.State != noteRemoved {
+		if o.State != memberRemoved {
 			o.Name = o.Node // the name is free
-			if err := n.mark(ctx, o, noteRemoved); err != nil {
+			if err := n.mark(ctx, o, memberRemoved); err != nil {
 				return err
 			}
 		}
@@ -191,7 +193,7 @@ func (n *Nodes) repeat(ctx context.Context, f func()) {
 		f()
 		select {
 		case <-changed:
-		case <-time.After(memberPause):
+		case <-time.After(memberPollInterval):
 		case <-ctx.Done():
 			done()
 			return
@@ -210,17 +212,17 @@ func (n *Nodes) finish(ctx context.Context) error {
 		switch {
 		default:
 			continue
-		case o.State == noteGone && n.IsGone(o.Node):
-			err = n.strike(ctx, o.Node)
-		case o.State == noteLeaving && n.IsGone(o.Node):
+		case o.State == memberGone && n.IsGone(o.Node):
+			err = n.deleteRecord(ctx, o.Node)
+		case o.State == memberLeaving && n.IsGone(o.Node):
 			o.Name = o.Node // the name is free
-			err = n.mark(ctx, o, noteRemoved)
+			err = n.mark(ctx, o, memberRemoved)
 		case o.Replaces != "" && n.IsMember(o.Node):
-			changed := []Note{o}
+			changed := []MemberRecord{o}
 			changed[0].Replaces = ""
-			if i := slices.IndexFunc(all, func(old Note) bool { return old.Node == o.Replaces && old.Node != o.Node }); i >= 0 {
+			if i := slices.IndexFunc(all, func(old MemberRecord) bool { return old.Node == o.Replaces && old.Node != o.Node }); i >= 0 {
 				old := all[i]
-				old.State = noteLeaving
+				old.State = memberLeaving
 				changed = append(changed, old)
 			}
 			err = n.Write(ctx, changed...)
@@ -234,56 +236,56 @@ func (n *Nodes) finish(ctx context.Context) error {
 }
 
 // converge reconciles g's members with the catalog while this node leads g.
-func (n *Nodes) converge(ctx context.Context, g core.Grouped) {
-	var each eachNode
+func (n *Nodes) converge(ctx context.Context, g core.RaftGroup) {
+	var each nodeWorkers
 	defer each.wait()
 	n.repeat(ctx, func() {
-		var all []Note
+		var all []MemberRecord
 		// former nodes may still run as another cluster
-		if g.Leader() == n.e.Host.NodeID() && !n.areFormer(n.Listed()) {
+		if g.Leader() == n.node.Host.NodeID() && !n.areFormer(n.Listed()) {
 			all = n.present()
 			all = append(all, strays(g.Members().All, all)...)
 		}
-		each.list(ctx, all, func(ctx context.Context, o Note) { n.place(ctx, g, o) })
+		each.sync(ctx, all, func(ctx context.Context, o MemberRecord) { n.convergeNode(ctx, g, o) })
 	})
 }
 
-// place keeps one node's membership in g in line with its record.
-func (n *Nodes) place(ctx context.Context, g core.Grouped, o Note) {
-	defer n.note(g.Status().Name, o, nil) // the next leader reports its own errors
-	var again retry
+// convergeNode keeps one node's membership in g in line with its record.
+func (n *Nodes) convergeNode(ctx context.Context, g core.RaftGroup, o MemberRecord) {
+	defer n.recordError(g.Status().Name, o, nil) // the next leader reports its own errors
+	var again backoff
 	n.repeat(ctx, func() {
 		if !again.due() {
 			return
 		}
-		step, cancel := context.WithTimeout(ctx, memberPatience)
+		step, cancel := context.WithTimeout(ctx, memberStepTimeout)
 		err := n.step(step, g, o)
 		cancel()
-		again.note(err)
+		again.record(err)
 		if errors.Is(err, errNoVote) && o.Replaces == "" {
 			err = nil // intentionally non-voting
 		}
 		if ctx.Err() == nil {
-			n.note(g.Status().Name, o, err)
+			n.recordError(g.Status().Name, o, err)
 		}
 	})
 }
 
 // step moves a node toward its desired membership in g. It joins as a learner and is promoted once
 // caught up.
-func (n *Nodes) step(ctx context.Context, g core.Grouped, o Note) error {
+func (n *Nodes) step(ctx context.Context, g core.RaftGroup, o MemberRecord) error {
 	is, in := MemberIn(g, o.Node)
-	leaves := o.State == noteLeaving || o.State == noteGone
-	if o.State != "" && o.Node == n.e.Host.NodeID() {
-		return n.e.handOverOne(ctx, g, nil)
+	leaves := o.State == memberLeaving || o.State == memberGone
+	if o.State != "" && o.Node == n.node.Host.NodeID() {
+		return n.node.transferGroup(ctx, g, nil)
 	}
 	switch {
 	case leaves && in:
-		if g == core.Grouped(n.e.CatLog) && n.isInShards(o.Node) {
+		if g == core.RaftGroup(n.node.CatLog) && n.isInShards(o.Node) {
 			return nil // leave the catalog last, so the node can still learn to transfer leadership
 		}
 		return g.Remove(ctx, o.Node, 0)
-	case leaves || is.Voter && o.Replaces == "" || takenBy(n.present(), o.Node):
+	case leaves || is.Voter && o.Replaces == "" || isBeingReplaced(n.present(), o.Node):
 		return nil
 	case !in:
 		if err := g.AddLearner(ctx, o.Node, 0); err != nil {
@@ -306,23 +308,23 @@ func (n *Nodes) step(ctx context.Context, g core.Grouped, o Note) error {
 	return err
 }
 
-// takenBy reports whether another node is replacing node.
-func takenBy(notes []Note, node string) bool {
-	return slices.ContainsFunc(notes, func(o Note) bool { return o.Replaces == node && o.Node != node && o.State != noteLeaving })
+// isBeingReplaced reports whether another node is replacing node.
+func isBeingReplaced(records []MemberRecord, node string) bool {
+	return slices.ContainsFunc(records, func(o MemberRecord) bool { return o.Replaces == node && o.Node != node && o.State != memberLeaving })
 }
 
 // mayVote checks that a learner may be promoted, retrying while it is still starting.
-func (n *Nodes) mayVote(ctx context.Context, g core.Grouped, o Note) error {
+func (n *Nodes) mayVote(ctx context.Context, g core.RaftGroup, o MemberRecord) error {
 	if o.NoVote {
 		return whyNoVote(o, "", nil)
 	}
 	for {
-		r, err := n.e.reportOf(ctx, o.Node)
+		r, err := n.node.reportOf(ctx, o.Node)
 		if err == nil {
 			return whyNoVote(o, r.Lacks, g.Members().All)
 		}
 		select {
-		case <-time.After(ReadAgain):
+		case <-time.After(PollInterval):
 		case <-ctx.Done():
 			return fmt.Errorf("it does not vote yet: %w", err)
 		}

@@ -18,17 +18,17 @@ import (
 // A node started with Cluster.NoVote replicates everything but never counts toward quorum, so it
 // joins and leaves without an operator:
 //
-//   - On shutdown (SignOff), or when unreachable for forgetTime (forgetSilent), it is marked
-//     noteGone.
+//   - On shutdown (SignOff), or when unreachable for nonVoterTimeout (evictUnreachable), it is marked
+//     memberGone.
 //   - Once every group has removed it, its record is deleted (Nodes.finish).
-//   - If it is running, it rejoins (watchPlace, Admit).
+//   - If it is running, it rejoins (watchMembership, Admit).
 
 const (
 	// noVoteVersion is the first active version that supports non-voters. Older nodes would promote
 	// them.
 	noVoteVersion = catalog.OrdersVersion
-	// forgetTime outlasts a restart but keeps the node list current.
-	forgetTime = time.Minute
+	// nonVoterTimeout outlasts a restart but keeps the node list current.
+	nonVoterTimeout = time.Minute
 	// silentTime is the silence after which a node counts as unreachable: several heartbeats.
 	silentTime = 3 * time.Second
 	// signOffWait limits the time spent announcing a shutdown.
@@ -39,7 +39,7 @@ const (
 var errNoVote = errors.New("it gets all data and no vote")
 
 // whyNoVote returns the reason a learner should not be promoted, or nil.
-func whyNoVote(o Note, lacks string, members []raftstore.Member) error {
+func whyNoVote(o MemberRecord, lacks string, members []raftstore.Member) error {
 	voters := 0
 	for _, m := range members {
 		if m.Voter {
@@ -59,15 +59,15 @@ func whyNoVote(o Note, lacks string, members []raftstore.Member) error {
 
 // votes reports whether a node has a vote in any group.
 func (n *Nodes) votes(node string) bool {
-	return slices.ContainsFunc(n.e.Groups(), func(g core.Grouped) bool {
+	return slices.ContainsFunc(n.node.Groups(), func(g core.RaftGroup) bool {
 		m, _ := MemberIn(g, node)
 		return m.Voter
 	})
 }
 
-// hasPlace reports whether a node has its intended role in every group.
-func (n *Nodes) hasPlace(o Note) bool {
-	return !slices.ContainsFunc(n.e.Groups(), func(g core.Grouped) bool {
+// hasJoined reports whether a node has its intended role in every group.
+func (n *Nodes) hasJoined(o MemberRecord) bool {
+	return !slices.ContainsFunc(n.node.Groups(), func(g core.RaftGroup) bool {
 		m, in := MemberIn(g, o.Node)
 		return !in || !m.Voter && !o.NoVote
 	})
@@ -76,37 +76,37 @@ func (n *Nodes) hasPlace(o Note) bool {
 // isSilent reports whether a node is unreachable. It is valid only on the catalog leader.
 func (n *Nodes) isSilent(node string) bool {
 	n.mu.Lock()
-	asked := time.Since(n.asked[node]) < silentTime // still joining
+	asked := time.Since(n.joinRequests[node]) < silentTime // still joining
 	n.mu.Unlock()
-	return !asked && !slices.ContainsFunc(n.e.CatLog.Status().Members, func(m raftstore.MemberStatus) bool {
+	return !asked && !slices.ContainsFunc(n.node.CatLog.Status().Members, func(m raftstore.MemberStatus) bool {
 		return m.Node == node && m.Silent < silentTime
 	})
 }
 
-// makesWay reports whether old is an unreachable non-voter, whose name a new node may take.
-func (n *Nodes) makesWay(old Note) bool {
+// isEvictable reports whether old is an unreachable non-voter, whose name a new node may take.
+func (n *Nodes) isEvictable(old MemberRecord) bool {
 	return old.NoVote && !n.votes(old.Node) && n.isSilent(old.Node)
 }
 
-// forgetSilent removes non-voters that stay unreachable. since tracks when this leader first saw
+// evictUnreachable removes non-voters that stay unreachable. since tracks when this leader first saw
 // each go silent.
-func (n *Nodes) forgetSilent(ctx context.Context, since map[string]time.Time) error {
+func (n *Nodes) evictUnreachable(ctx context.Context, since map[string]time.Time) error {
 	var errs []error
 	for _, o := range n.present() {
-		if !o.NoVote || n.votes(o.Node) || o.State == noteGone || o.State == noteLeaving || !n.isSilent(o.Node) {
+		if !o.NoVote || n.votes(o.Node) || o.State == memberGone || o.State == memberLeaving || !n.isSilent(o.Node) {
 			delete(since, o.Node)
 			continue
 		}
 		if since[o.Node].IsZero() {
 			since[o.Node] = time.Now()
 		}
-		if time.Since(since[o.Node]) < cmp.Or(n.e.Settings.ForgetTime, forgetTime) {
+		if time.Since(since[o.Node]) < cmp.Or(n.node.Settings.NonVoterTimeout, nonVoterTimeout) {
 			continue
 		}
-		err := n.mark(ctx, o, noteGone)
+		err := n.mark(ctx, o, memberGone)
 		if errs = append(errs, err); err == nil {
 			delete(since, o.Node)
-			n.e.Log.Info("removing an unreachable non-voting node; it will rejoin when it returns", "node", o.Name)
+			n.node.Log.Info("removing an unreachable non-voting node; it will rejoin when it returns", "node", o.Name)
 		}
 	}
 	return errors.Join(errs...)
@@ -114,10 +114,10 @@ func (n *Nodes) forgetSilent(ctx context.Context, since map[string]time.Time) er
 
 // strays returns learners missing from the catalog, left when a removal raced with a group leader's
 // add. Running ones rejoin.
-func strays(members []raftstore.Member, listed []Note) (gone []Note) {
+func strays(members []raftstore.Member, listed []MemberRecord) (gone []MemberRecord) {
 	for _, m := range members {
-		if !m.Voter && !slices.ContainsFunc(listed, func(o Note) bool { return o.Node == m.Node }) {
-			gone = append(gone, Note{Node: m.Node, Name: m.Node, State: noteGone})
+		if !m.Voter && !slices.ContainsFunc(listed, func(o MemberRecord) bool { return o.Node == m.Node }) {
+			gone = append(gone, MemberRecord{Node: m.Node, Name: m.Node, State: memberGone})
 		}
 	}
 	return gone
@@ -127,55 +127,55 @@ func strays(members []raftstore.Member, listed []Note) (gone []Note) {
 const clusterSignOff = "sign-off"
 
 // SignOff announces a non-voter's shutdown, best effort.
-func (e *Node) SignOff() {
-	if e.Settings.Cluster == nil || !e.Settings.Cluster.NoVote || e.Nodes == nil || !e.Nodes.Open.Load() || e.Host.Status().Failed {
+func (n *Node) SignOff() {
+	if n.Settings.Cluster == nil || !n.Settings.Cluster.NoVote || n.Nodes == nil || !n.Nodes.Open.Load() || n.Host.Status().Failed {
 		return
 	}
-	e.Leaving.Store(true) // stops watchPlace from rejoining
-	ctx, cancel := context.WithTimeout(e.Running, signOffWait)
+	n.ShuttingDown.Store(true) // stops watchMembership from rejoining
+	ctx, cancel := context.WithTimeout(n.Running, signOffWait)
 	defer cancel()
-	question, err := json.Marshal(ClusterChange{Do: clusterSignOff, Node: e.Host.NodeID()})
+	request, err := json.Marshal(ClusterChange{Do: clusterSignOff, Node: n.Host.NodeID()})
 	if err == nil {
-		err = e.askLeader(ctx, e.CatLog.Leader(), "the catalog", core.AskClusterChange, question)
+		err = n.callLeader(ctx, n.CatLog.Leader(), "the catalog", core.RPCClusterChange, request)
 	}
 	if err != nil {
-		e.Log.Info("could not announce the shutdown; other nodes will detect it", "error", e.Nodes.readable(err))
+		n.Log.Info("could not announce the shutdown; other nodes will detect it", "error", n.Nodes.readable(err))
 	}
 }
 
 // signedOff handles SignOff on the catalog leader.
 func (n *Nodes) signedOff(ctx context.Context, node string) error {
 	all := n.present()
-	i := slices.IndexFunc(all, func(o Note) bool { return o.Node == node && o.NoVote })
-	if i < 0 || n.votes(node) || all[i].State == noteLeaving {
+	i := slices.IndexFunc(all, func(o MemberRecord) bool { return o.Node == node && o.NoVote })
+	if i < 0 || n.votes(node) || all[i].State == memberLeaving {
 		return nil
 	}
-	return n.mark(ctx, all[i], noteGone)
+	return n.mark(ctx, all[i], memberGone)
 }
 
 // mayJoin rejects a non-voter until the cluster supports them.
-func (n *Nodes) mayJoin(ctx context.Context, who Note) error {
-	if !who.NoVote {
+func (n *Nodes) mayJoin(ctx context.Context, peer MemberRecord) error {
+	if !peer.NoVote {
 		return nil
 	}
-	err := n.e.VersionFor(ctx, noVoteVersion)
+	err := n.node.VersionFor(ctx, noVoteVersion)
 	if errors.Is(err, core.ErrOlderNodes) {
 		return errors.New("the cluster does not support --no-vote yet: upgrade all nodes, then run scrip cluster finalize")
 	}
 	return err
 }
 
-// knowsNoVote checks that the peer supports non-voting joins. An older one would add a voter.
-func (n *Nodes) knowsNoVote(ctx context.Context, address string) error {
-	r := n.ask(ctx, address, &discoveryQuestion{First: n.first()})
-	if r.err == nil && !r.answer.NoVote {
+// checkNoVoteSupport checks that the peer supports non-voting joins. An older one would add a voter.
+func (n *Nodes) checkNoVoteSupport(ctx context.Context, address string) error {
+	r := n.query(ctx, address, &discoveryRequest{First: n.first()})
+	if r.err == nil && !r.response.NoVote {
 		r.err = errors.New("that node is too old to support --no-vote: upgrade it first")
 	}
 	return r.err
 }
 
 // withoutVote explains why a node is a non-voter, or returns "" for a current or future voter.
-func withoutVote(o Note, lacks string, groups []core.Grouped) string {
+func withoutVote(o MemberRecord, lacks string, groups []core.RaftGroup) string {
 	for _, g := range groups {
 		m, in := MemberIn(g, o.Node)
 		if !in || m.Voter {

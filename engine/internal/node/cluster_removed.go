@@ -14,18 +14,18 @@ var errRemoved = errors.New("this directory was removed from the cluster: to joi
 
 const removedReason = "removed from the cluster: stop this node; to join again it needs an empty directory"
 
-// watchPlace re-requests membership whenever this node is being removed or has no leader. A
+// watchMembership re-requests membership whenever this node is being removed or has no leader. A
 // non-voter is readmitted.
-func (n *Nodes) watchPlace(ctx context.Context) {
+func (n *Nodes) watchMembership(ctx context.Context) {
 	ctx, end := context.WithCancel(ctx)
 	defer end()
 	leader := ""
 	n.repeat(ctx, func() {
-		if n.e.Leaving.Load() || !n.mayBeRemoved() {
+		if n.node.ShuttingDown.Load() || !n.mayBeRemoved() {
 			return
 		}
-		answer, _, _ := n.askPlace(ctx, leader) // retried on the next pass
-		if leader = answer.Leader; answer.Removed {
+		response, _, _ := n.requestMembership(ctx, leader) // retried on the next pass
+		if leader = response.Leader; response.Removed {
 			n.leave()
 			end()
 		}
@@ -33,18 +33,18 @@ func (n *Nodes) watchPlace(ctx context.Context) {
 }
 
 func (n *Nodes) mayBeRemoved() bool {
-	return !n.Open.Load() || n.hasLeft() || slices.ContainsFunc(n.e.Groups(), func(g core.Grouped) bool { return g.Leader() == "" })
+	return !n.Open.Load() || n.hasLeft() || slices.ContainsFunc(n.node.Groups(), func(g core.RaftGroup) bool { return g.Leader() == "" })
 }
 
 // leave fails operations that wait for peers, and aborts an unfinished startup.
 func (n *Nodes) leave() {
 	n.removed.Store(true)
-	n.e.Host.Leave()
+	n.node.Host.Leave()
 	if !n.Open.Load() {
-		n.e.Stop()
+		n.node.Stop()
 		return
 	}
-	n.e.Log.Error("this node was removed from the cluster and rejects all requests: stop it. To rejoin, it needs an empty directory")
+	n.node.Log.Error("this node was removed from the cluster and rejects all requests: stop it. To rejoin, it needs an empty directory")
 }
 
 func (n *Nodes) isRemoved() bool { return n != nil && n.removed.Load() }
@@ -58,4 +58,4 @@ func (n *Nodes) StartError(err error) error {
 	return err
 }
 
-func (e *Node) IsRemoved() bool { return e.Nodes.isRemoved() || e.Disk.gone.Load() }
+func (n *Node) IsRemoved() bool { return n.Nodes.isRemoved() || n.Disk.gone.Load() }

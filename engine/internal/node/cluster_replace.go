@@ -14,7 +14,7 @@ import (
 
 // replace replaces old with the named node. A waiting node may reuse old's name, as after a lost
 // disk.
-func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name string) error {
+func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old MemberRecord, name string) error {
 	c := new(core.Call)
 	runs := slices.ContainsFunc(s.Nodes, func(o ClusterNode) bool { return o.ID == old.Node && o.Reached })
 	by, listed := n.Named(name)
@@ -25,9 +25,9 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 	case waits && listed && runs:
 		return notReady("Two nodes named %s are running, and the one at %s is a member. Give the new one another name", name, old.Address)
 	case waits:
-		by = Note{Node: w.ID, Name: name, Address: w.Address, NoVote: w.noVote}
+		by = MemberRecord{Node: w.ID, Name: name, Address: w.Address, NoVote: w.noVote}
 	case listed && by.Node != old.Node: // already joined
-	case listed && old.Replaces != "" && n.answers(ctx, old.Node, old.Address):
+	case listed && old.Replaces != "" && n.isRunning(ctx, old.Node, old.Address):
 		return nil // replacement in progress
 	case listed && runs && n.replaced(name, name):
 		return nil
@@ -41,7 +41,7 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 	}
 	by.Replaces = old.Node
 	if old.Replaces != "" && old.Replaces != by.Node { // old was itself an unfinished replacement
-		by.Replaces, old.Replaces, old.State = old.Replaces, "", noteLeaving
+		by.Replaces, old.Replaces, old.State = old.Replaces, "", memberLeaving
 	}
 	if old.Name == name {
 		old.Name = old.Node // the name is free
@@ -51,9 +51,9 @@ func (n *Nodes) replace(ctx context.Context, s *ClusterStatus, old Note, name st
 
 // returnToService ends a node's drain and cancels its pending replacement. The node that was to
 // replace it stays in the cluster.
-func (n *Nodes) returnToService(ctx context.Context, o Note) error {
+func (n *Nodes) returnToService(ctx context.Context, o MemberRecord) error {
 	o.State = ""
-	changed := []Note{o}
+	changed := []MemberRecord{o}
 	for _, by := range n.present() {
 		if by.Replaces != o.Node || by.Node == o.Node {
 			continue
@@ -70,9 +70,9 @@ func (n *Nodes) returnToService(ctx context.Context, o Note) error {
 // replaced reports whether the replacement is already complete.
 func (n *Nodes) replaced(old, name string) bool {
 	by, ok := n.Named(name)
-	return ok && n.IsMember(by.Node) && slices.ContainsFunc(n.Listed(), func(o Note) bool {
+	return ok && n.IsMember(by.Node) && slices.ContainsFunc(n.Listed(), func(o MemberRecord) bool {
 		end := strings.LastIndexByte(o.Node, '-') // an ID starts with the node's original name
-		return o.State == noteRemoved && end > 0 && o.Node[:end] == old
+		return o.State == memberRemoved && end > 0 && o.Node[:end] == old
 	})
 }
 
@@ -82,7 +82,7 @@ func (n *Nodes) waiter(ctx context.Context, name string) (waiter, bool) {
 	n.mu.Lock()
 	var all []waiter
 	for _, w := range n.waiting {
-		if w.Name == name && time.Since(w.at) <= waiterLife {
+		if w.Name == name && time.Since(w.at) <= waiterTTL {
 			all = append(all, w)
 		}
 	}
@@ -90,46 +90,46 @@ func (n *Nodes) waiter(ctx context.Context, name string) (waiter, bool) {
 	slices.SortFunc(all, func(a, b waiter) int { return cmp.Or(b.at.Compare(a.at), strings.Compare(a.ID, b.ID)) })
 	known := n.Listed()
 	for _, w := range all {
-		if !slices.ContainsFunc(known, func(o Note) bool { return o.Node == w.ID }) && n.answers(ctx, w.ID, w.Address) {
+		if !slices.ContainsFunc(known, func(o MemberRecord) bool { return o.Node == w.ID }) && n.isRunning(ctx, w.ID, w.Address) {
 			return w, true
 		}
 	}
 	return waiter{}, false
 }
 
-// answers reports whether a node, member or not, is running. It checks the ID, since addresses can
+// isRunning reports whether a node, member or not, is running. It checks the ID, since addresses can
 // be reused.
-func (n *Nodes) answers(ctx context.Context, node, address string) bool {
-	if n.door.TCP == nil {
-		_, err := n.e.reportOf(ctx, node)
+func (n *Nodes) isRunning(ctx context.Context, node, address string) bool {
+	if n.listener.TCP == nil {
+		_, err := n.node.reportOf(ctx, node)
 		return err == nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, reportWait)
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
-	return n.ask(ctx, address, new(discoveryQuestion)).who.Node == node
+	return n.query(ctx, address, new(discoveryRequest)).peer.Node == node
 }
 
 const (
-	// retryPauseMin and retryPauseMax bound background retries, and thus the delay after an
+	// backoffMin and backoffMax bound background retries, and thus the delay after an
 	// operator's fix.
-	retryPauseMin = 250 * time.Millisecond
-	retryPauseMax = 15 * time.Second
+	backoffMin = 250 * time.Millisecond
+	backoffMax = 15 * time.Second
 )
 
-// retry implements exponential backoff. Each rejected attempt is a log entry that triggers another,
+// backoff implements exponential backoff. Each rejected attempt is a log entry that triggers another,
 // so without it there would be hundreds per second.
-type retry struct {
-	pause time.Duration
+type backoff struct {
+	delay time.Duration
 	next  time.Time
 }
 
-func (r *retry) due() bool { return !time.Now().Before(r.next) }
+func (b *backoff) due() bool { return !time.Now().Before(b.next) }
 
-func (r *retry) note(err error) {
+func (b *backoff) record(err error) {
 	if err == nil {
-		*r = retry{}
+		*b = backoff{}
 		return
 	}
-	r.pause = min(max(2*r.pause, retryPauseMin), retryPauseMax)
-	r.next = time.Now().Add(r.pause)
+	b.delay = min(max(2*b.delay, backoffMin), backoffMax)
+	b.next = time.Now().Add(b.delay)
 }

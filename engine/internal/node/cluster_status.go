@@ -47,42 +47,42 @@ type groupReport struct {
 }
 
 const (
-	reportWait = 2 * time.Second
+	reportTimeout = 2 * time.Second
 	// replicaLagMax is the lag, in entries, that still counts as current.
 	replicaLagMax = 64
 )
 
 // report handles the status RPC.
-func (e *Node) report(context.Context, string, []byte) ([]byte, error) {
-	r := report{Version: e.Settings.Version, Supports: e.Settings.Supports, DiskFreeBytes: e.Disk.Free.Load(), Lacks: e.lacksMemory(e.MemoryBudget())}
-	r.Ready, r.Reasons = e.Ready()
-	r.Refuses, r.BackupFails = e.refusesForRoom(), e.Kept.fails()
-	for _, g := range e.Groups() {
+func (n *Node) report(context.Context, string, []byte) ([]byte, error) {
+	r := report{Version: n.Settings.Version, Supports: n.Settings.Supports, DiskFreeBytes: n.Disk.Free.Load(), Lacks: n.lacksMemory(n.MemoryBudget())}
+	r.Ready, r.Reasons = n.Ready()
+	r.Refuses, r.BackupFails = n.capacityRejection(), n.BackupState.failing()
+	for _, g := range n.Groups() {
 		s := g.Status()
 		r.Groups = append(r.Groups, groupReport{Name: s.Name, Leads: s.Ready, Term: s.Term, Commit: s.CommitIndex, Applied: s.Applied,
 			ActiveVersion: s.ActiveVersion, Members: g.Members().All})
 	}
-	r.Trouble, r.Waiting = e.Nodes.told()
-	r.Copies, r.Compared = e.Host.Copies(), e.compared.Load()
-	if e.Settings.Cluster != nil {
-		if end, ok := e.Nodes.door.CertificateEnd(); ok {
+	r.Trouble, r.Waiting = n.Nodes.problems()
+	r.Copies, r.Compared = n.Host.Copies(), n.compared.Load()
+	if n.Settings.Cluster != nil {
+		if end, ok := n.Nodes.listener.CertificateEnd(); ok {
 			r.CertificateEnds = &end
 		}
 	}
 	return json.Marshal(r)
 }
 
-// away returns membership-related reasons why this node is not ready.
-func (n *Nodes) away() []string {
+// notReadyReasons returns membership-related reasons why this node is not ready.
+func (n *Nodes) notReadyReasons() []string {
 	if n == nil {
 		return nil
 	}
 	for _, o := range n.Listed() {
 		switch {
-		case o.Node != n.e.Host.NodeID() || o.State == "":
-		case o.State == noteGone:
+		case o.Node != n.node.Host.NodeID() || o.State == "":
+		case o.State == memberGone:
 			return []string{"it was unavailable and is waiting to rejoin the cluster"}
-		case o.State == noteDrained:
+		case o.State == memberDrained:
 			return []string{"drained: scrip cluster join " + o.Name + " returns it to service"}
 		default:
 			return []string{removedReason}
@@ -91,75 +91,75 @@ func (n *Nodes) away() []string {
 	return nil
 }
 
-func (e *Node) reportOf(ctx context.Context, node string) (r report, err error) {
-	ctx, cancel := context.WithTimeout(ctx, reportWait)
+func (n *Node) reportOf(ctx context.Context, node string) (r report, err error) {
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
-	answer, err := e.Host.Ask(ctx, node, core.AskReport, nil)
+	response, err := n.Host.Ask(ctx, node, core.RPCReport, nil)
 	if err == nil {
-		err = json.Unmarshal(answer, &r)
+		err = json.Unmarshal(response, &r)
 	}
 	return r, err
 }
 
 // ClusterStatus queries all nodes. Reached is false for those that do not respond.
 func (e *Node) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
-	notes := e.Nodes.present()
+	records := e.Nodes.present()
 	if e.Nodes.isRemoved() { // the local list is stale
-		notes = slices.DeleteFunc(notes, func(o Note) bool { return o.Node == e.Host.NodeID() })
+		records = slices.DeleteFunc(records, func(o MemberRecord) bool { return o.Node == e.Host.NodeID() })
 	}
-	if len(notes) == 0 || e.Nodes.areFormer(notes) {
-		notes = []Note{e.ownNote()}
+	if len(records) == 0 || e.Nodes.areFormer(records) {
+		records = []MemberRecord{e.selfRecord()}
 	}
-	reports, errs := make([]report, len(notes)), make([]error, len(notes))
+	reports, errs := make([]report, len(records)), make([]error, len(records))
 	done := make(chan struct{})
-	for i, o := range notes {
+	for i, o := range records {
 		go func() {
 			reports[i], errs[i] = e.reportOf(ctx, o.Node)
 			done <- struct{}{}
 		}()
 	}
-	for range notes {
+	for range records {
 		<-done
 	}
 	s := ClusterStatus{ClusterID: e.Host.ClusterID()}
 	trouble := map[string]string{}
-	for i := range notes {
-		for node, why := range reports[i].Trouble {
-			trouble[node] = why
+	for i := range records {
+		for node, reason := range reports[i].Trouble {
+			trouble[node] = reason
 		}
 		s.Waiting = append(s.Waiting, reports[i].Waiting...)
 	}
 	for _, g := range e.Groups() {
-		s.Groups = append(s.Groups, summed(g.Status().Name, g.Members().All, notes, reports, errs))
+		s.Groups = append(s.Groups, summarizeGroup(g.Status().Name, g.Members().All, records, reports, errs))
 	}
 	low := e.lowDisks()
-	for i, o := range notes {
+	for i, o := range records {
 		r := &reports[i]
-		n := ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(notes, o.Replaces),
+		n := ClusterNode{Name: o.Name, ID: o.Node, Address: o.Address, Trouble: cmp.Or(trouble[o.Node], e.wrongClock(o.Node)), Replaces: nameOf(records, o.Replaces),
 			Reached: errs[i] == nil, Version: r.Version, Supports: r.Supports, Ready: r.Ready, Reasons: r.Reasons, DiskFreeBytes: r.DiskFreeBytes, CertificateEnds: r.CertificateEnds,
 			DiskLow: slices.Contains(low, o.Node), Refuses: r.Refuses, BackupFails: r.BackupFails}
 		if errs[i] != nil {
-			n.Reasons = []string{e.Nodes.whySilent(errs[i])}
+			n.Reasons = []string{e.Nodes.unreachableReason(errs[i])}
 		}
 		n.NoVote = withoutVote(o, r.Lacks, e.Groups())
-		n.State = s.stateOf(o, n.NoVote != "", takenBy(notes, o.Node))
+		n.State = s.stateOf(o, n.NoVote != "", isBeingReplaced(records, o.Node))
 		s.Nodes = append(s.Nodes, n)
 	}
-	if s.Copies = copiesOf(notes, reports); e.Nodes != nil {
-		s.CopyRateBytes = cmp.Or(copyRateOf(notes), raftstore.CopyRate)
+	if s.Copies = copiesOf(records, reports); e.Nodes != nil {
+		s.CopyRateBytes = cmp.Or(copyRateOf(records), raftstore.CopyRate)
 	}
-	addCompared(&s, notes, reports)
+	addCompared(&s, records, reports)
 	return s, nil
 }
 
-// whySilent explains a failed status RPC to operators.
-func (n *Nodes) whySilent(err error) string {
+// unreachableReason explains a failed status RPC to operators.
+func (n *Nodes) unreachableReason(err error) string {
 	switch text := n.readable(err); {
 	case strings.Contains(text, raftstore.Starting):
 		return "starting"
 	case errors.Is(err, network.ErrRefused):
-		_, why, _ := strings.Cut(text, network.ErrRefused.Error()+": ")
-		return "no connection: " + why
+		_, reason, _ := strings.Cut(text, network.ErrRefused.Error()+": ")
+		return "no connection: " + reason
 	case errors.Is(err, network.ErrUnreachable):
 		return "its address is unreachable"
 	case errors.Is(err, raftstore.ErrNoAnswer):
@@ -170,33 +170,33 @@ func (n *Nodes) whySilent(err error) string {
 }
 
 // nameOf is the name of a node, or its id where that has none.
-func nameOf(notes []Note, node string) string {
-	if i := slices.IndexFunc(notes, func(o Note) bool { return o.Node == node }); i >= 0 {
-		return notes[i].Name
+func nameOf(records []MemberRecord, node string) string {
+	if i := slices.IndexFunc(records, func(o MemberRecord) bool { return o.Node == node }); i >= 0 {
+		return records[i].Name
 	}
 	return node
 }
 
-// summed merges all nodes' reports on a group. The leader's member list overrides the local one.
-func summed(name string, asked []raftstore.Member, notes []Note, reports []report, errs []error) ClusterGroup {
+// summarizeGroup merges all nodes' reports on a group. The leader's member list overrides the local one.
+func summarizeGroup(name string, members []raftstore.Member, records []MemberRecord, reports []report, errs []error) ClusterGroup {
 	out := ClusterGroup{Name: name}
 	of := map[string]groupReport{}
 	var leads groupReport
-	for i, o := range notes {
+	for i, o := range records {
 		for _, g := range reports[i].Groups {
 			if errs[i] != nil || g.Name != name {
 				continue
 			}
 			of[o.Node] = g
 			if g.Leads && g.Term >= leads.Term { // a partitioned leader has an older term
-				leads, out.Leader, asked = g, o.Name, g.Members
+				leads, out.Leader, members = g, o.Name, g.Members
 			}
 		}
 	}
 	out.ActiveVersion = leads.ActiveVersion
-	for _, m := range asked {
+	for _, m := range members {
 		g, reached := of[m.Node]
-		r := GroupReplica{Node: nameOf(notes, m.Node), Voter: m.Voter, Behind: leads.Commit - min(leads.Commit, g.Applied)}
+		r := GroupReplica{Node: nameOf(records, m.Node), Voter: m.Voter, Behind: leads.Commit - min(leads.Commit, g.Applied)}
 		r.Current = reached && out.Leader != "" && g.Term == leads.Term && r.Behind <= replicaLagMax
 		out.Members = append(out.Members, r)
 	}
@@ -204,22 +204,22 @@ func summed(name string, asked []raftstore.Member, notes []Note, reports []repor
 }
 
 // stateOf derives a node's displayed state.
-func (s *ClusterStatus) stateOf(o Note, stays, taken bool) string {
+func (s *ClusterStatus) stateOf(o MemberRecord, nonVoter, replaced bool) string {
 	votes, leads := true, false
 	for _, g := range s.Groups {
 		votes = votes && slices.ContainsFunc(g.Members, func(r GroupReplica) bool { return r.Node == o.Name && r.Voter })
 		leads = leads || g.Leader == o.Name
 	}
 	switch {
-	case o.State == noteLeaving, o.State == noteGone, taken && !votes:
+	case o.State == memberLeaving, o.State == memberGone, replaced && !votes:
 		return NodeLeaving
-	case stays && o.State == "":
+	case nonVoter && o.State == "":
 		return NodeNoVote
-	case !votes && !stays:
+	case !votes && !nonVoter:
 		return NodeJoining
-	case o.State == noteDrained && leads:
+	case o.State == memberDrained && leads:
 		return NodeDraining
-	case o.State == noteDrained:
+	case o.State == memberDrained:
 		return NodeDrained
 	}
 	return NodeMember

@@ -7,13 +7,13 @@ import (
 )
 
 // Without it: nodes pass for equal that have come after all were compared.
-func TestWhoCameLaterWasNotCompared(t *testing.T) {
+func TestNewMemberIsNotCompared(t *testing.T) {
 	s := ClusterStatus{Groups: []ClusterGroup{{Name: "catalog", Members: []GroupReplica{{Node: "n1"}, {Node: "n2"}}}}}
 	known := &comparedNodes{Groups: []GroupDigests{{Group: "catalog", Equal: true, Nodes: []NodeDigest{{Node: "id1", Digest: "1"}}}}}
 	known.At = time.Unix(200, 0)
 	older := &comparedNodes{Groups: []GroupDigests{{Group: "catalog", Equal: true, Nodes: []NodeDigest{{Node: "id1", Digest: "1"}, {Node: "id2", Digest: "1"}}}}}
 	older.At = time.Unix(100, 0)
-	addCompared(&s, []Note{{Node: "id1", Name: "n1"}, {Node: "id2", Name: "n2"}}, []report{{Compared: older}, {Compared: known}, {Compared: older}})
+	addCompared(&s, []MemberRecord{{Node: "id1", Name: "n1"}, {Node: "id2", Name: "n2"}}, []report{{Compared: older}, {Compared: known}, {Compared: older}})
 	if got := s.Groups[0].Compared; !slices.Equal(got.NotCompared, []string{"n2"}) {
 		t.Errorf("%+v", got)
 	}

@@ -15,7 +15,7 @@ type Config struct {
 	Version string
 	Cluster *Cluster
 	Backup  BackupConfig
-	Waits   func(why string)
+	Waits   func(reason string)
 
 	MemoryBudgetBytes int64
 	DiskLowBytes      uint64
@@ -24,10 +24,10 @@ type Config struct {
 
 	// Memory is the process's memory limit.
 	Memory machine.Memory
-	// BudgetFollows means that MemoryBudgetBytes was derived from Memory.
-	BudgetFollows bool
-	// Test overrides for lookOutTime, twinTime and forgetTime.
-	LookOut, TwinWait, ForgetTime time.Duration
+	// BudgetDerived means that MemoryBudgetBytes was derived from Memory.
+	BudgetDerived bool
+	// Test overrides for bootstrapWait, duplicateWait and nonVoterTimeout.
+	BootstrapWait, DuplicateWait, NonVoterTimeout time.Duration
 	// Supports is the highest log version this node supports.
 	Supports uint32
 	// Logs is the number of logs in a new directory; 0 means one. Tests use more to mimic older

@@ -13,20 +13,20 @@ import (
 // read-only while missing orders are reconciled.
 
 // LossAccepter returns raftstore.Config.AcceptLoss, or nil unless AcceptDataLoss is set.
-func (e *Node) LossAccepter() func(until int64) error {
-	if !e.Settings.AcceptDataLoss {
+func (n *Node) LossAccepter() func(until int64) error {
+	if !n.Settings.AcceptDataLoss {
 		return nil
 	}
 	return func(until int64) error {
-		if e.Recovery != nil {
+		if n.Recovery != nil {
 			return nil // keep the earlier restore point
 		}
-		info := &BackupInfo{Dir: e.Settings.Dir, At: wire.Time(until)}
-		if err := writeJSON(e.Settings.FS, e.Settings.Dir, recoveryFile, info); err != nil {
+		info := &BackupInfo{Dir: n.Settings.Dir, At: wire.Time(until)}
+		if err := writeJSON(n.Settings.FS, n.Settings.Dir, recoveryFile, info); err != nil {
 			return err
 		}
-		e.Recovery = info
-		e.Log.Warn("loss of acknowledged writes accepted; the directory is in recovery mode", "whole_until", info.restoredTo())
+		n.Recovery = info
+		n.Log.Warn("loss of acknowledged writes accepted; the directory is in recovery mode", "whole_until", info.restoredTo())
 		return nil
 	}
 }
@@ -41,16 +41,16 @@ func (i *BackupInfo) restoredTo() string {
 }
 
 // WithRemedy adds recovery instructions to a data loss error, least lossy option first.
-func (e *Node) WithRemedy(err error) error {
+func (n *Node) WithRemedy(err error) error {
 	if !errors.Is(err, raftstore.ErrLost) && !errors.Is(err, raftstore.ErrRolledBack) {
 		return err
 	}
-	if c := e.Settings.Cluster; c != nil && e.Nodes.hasOthers() {
+	if c := n.Settings.Cluster; c != nil && n.Nodes.hasOthers() {
 		return fmt.Errorf("%w. The other nodes have the missing data. This disk has lost its voting record and cannot "+
 			"be reused, even with --accept-data-loss. Move the directory away, start with an empty "+
 			"one, and run: scrip cluster replace %s %s (docs/operations/high-availability.md)", err, c.Name, c.Name)
 	}
-	if e.Settings.Cluster != nil {
+	if n.Settings.Cluster != nil {
 		return fmt.Errorf("%w. This is the only node of its cluster: restore the newest backup into another directory. If the intact data here is "+
 			"newer, start once with --accept-data-loss and without --cluster-addr: see docs/operations/backup.md, Disk corruption", err)
 	}
@@ -58,9 +58,9 @@ func (e *Node) WithRemedy(err error) error {
 		"is newer, start once with --accept-data-loss: see docs/operations/backup.md, Disk corruption", err)
 }
 
-func (e *Node) InRecovery() string {
-	if e.Recovery == nil {
+func (n *Node) InRecovery() string {
+	if n.Recovery == nil {
 		return ""
 	}
-	return e.Recovery.restoredTo()
+	return n.Recovery.restoredTo()
 }

@@ -37,8 +37,8 @@ type NodeDigest struct {
 	Error  string `json:"error,omitempty"` // why there is none
 }
 
-// digestQuestion is the body of both digest RPCs. Marking ignores Index.
-type digestQuestion struct {
+// digestRequest is the body of both digest RPCs. Marking ignores Index.
+type digestRequest struct {
 	Group int    `json:"group"` // the catalog, then the shards
 	Index uint64 `json:"index,omitempty"`
 }
@@ -60,58 +60,58 @@ const (
 	digestTries = 3
 )
 
-func (e *Node) replicaOf(group int) (replica, string, error) {
+func (n *Node) replicaOf(group int) (replica, string, error) {
 	switch {
 	case group == 0:
-		return e.CatLog, "catalog", nil
-	case group > 0 && group <= len(e.Shards):
-		g := e.Shards[group-1]
+		return n.CatLog, "catalog", nil
+	case group > 0 && group <= len(n.Shards):
+		g := n.Shards[group-1]
 		return g.Log, g.Name(), nil
 	}
 	return nil, "", fmt.Errorf("no group %d", group)
 }
 
-// AnswerDigests registers the digest RPC handlers. All groups must be open.
-func (e *Node) AnswerDigests() {
-	for group := range len(e.Shards) + 1 {
-		if _, name, err := e.replicaOf(group); err == nil {
-			e.Counters.differing.WithLabelValues(name) // export the series from the start
+// RegisterDigestRPCs registers the digest RPC handlers. All groups must be open.
+func (n *Node) RegisterDigestRPCs() {
+	for group := range len(n.Shards) + 1 {
+		if _, name, err := n.replicaOf(group); err == nil {
+			n.Counters.differing.WithLabelValues(name) // export the series from the start
 		}
 	}
-	answer := func(kind uint8, f func(ctx context.Context, g replica, index uint64) (any, error)) {
-		e.Host.Handle(kind, func(ctx context.Context, _ string, question []byte) ([]byte, error) {
-			var q digestQuestion
-			if err := json.Unmarshal(question, &q); err != nil {
+	response := func(kind uint8, f func(ctx context.Context, g replica, index uint64) (any, error)) {
+		n.Host.Handle(kind, func(ctx context.Context, _ string, request []byte) ([]byte, error) {
+			var q digestRequest
+			if err := json.Unmarshal(request, &q); err != nil {
 				return nil, err
 			}
-			g, _, err := e.replicaOf(q.Group)
+			g, _, err := n.replicaOf(q.Group)
 			if err != nil {
 				return nil, err
 			}
-			said, err := f(ctx, g, q.Index)
+			value, err := f(ctx, g, q.Index)
 			if err != nil {
 				return nil, err
 			}
-			return json.Marshal(said)
+			return json.Marshal(value)
 		})
 	}
-	answer(core.AskMarkDigest, func(ctx context.Context, g replica, _ uint64) (any, error) { return g.MarkDigest(ctx) })
-	answer(core.AskDigest, func(ctx context.Context, g replica, index uint64) (any, error) {
+	response(core.RPCMarkDigest, func(ctx context.Context, g replica, _ uint64) (any, error) { return g.MarkDigest(ctx) })
+	response(core.RPCDigest, func(ctx context.Context, g replica, index uint64) (any, error) {
 		d, err := g.DigestAt(ctx, index)
 		return fmt.Sprintf("%016x-%d", d.Sum, d.Bytes), err
 	})
 }
 
 // Digests compares each group's state checksum across all nodes.
-func (e *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
+func (n *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
 	ctx, cancel := context.WithTimeout(ctx, digestWait)
 	defer cancel()
 	var all []GroupDigests
-	for group := range len(e.Shards) + 1 {
+	for group := range len(n.Shards) + 1 {
 		var d GroupDigests
 		var err error
 		for range digestTries {
-			if d, err = e.digestsOf(ctx, group); err != nil || !d.busy() {
+			if d, err = n.digestsOf(ctx, group); err != nil || !d.busy() {
 				break
 			}
 		}
@@ -120,7 +120,7 @@ func (e *Node) Digests(ctx context.Context) ([]GroupDigests, error) {
 		}
 		all = append(all, d)
 	}
-	e.compared.Store(&comparedNodes{Groups: all, ReplicasCompared: ReplicasCompared{At: time.Now().UTC()}})
+	n.compared.Store(&comparedNodes{Groups: all, ReplicasCompared: ReplicasCompared{At: time.Now().UTC()}})
 	return all, nil
 }
 
@@ -139,7 +139,7 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 		return d, fmt.Errorf("%w: %s", raftstore.ErrNotLeader, name)
 	}
 	d.Group = name
-	if err := e.askFor(ctx, leader, core.AskMarkDigest, digestQuestion{Group: group}, &d.Index); err != nil {
+	if err := e.callJSON(ctx, leader, core.RPCMarkDigest, digestRequest{Group: group}, &d.Index); err != nil {
 		return d, err
 	}
 	nodes := e.Host.Nodes()
@@ -149,62 +149,62 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 		over.Go(func() {
 			n := &d.Nodes[i]
 			n.Node = node
-			if err := e.askFor(ctx, node, core.AskDigest, digestQuestion{Group: group, Index: d.Index}, &n.Digest); err != nil {
+			if err := e.callJSON(ctx, node, core.RPCDigest, digestRequest{Group: group, Index: d.Index}, &n.Digest); err != nil {
 				n.Error = err.Error()
 			}
 		})
 	}
 	over.Wait()
-	judge(&d)
+	compareDigests(&d)
 	return d, nil
 }
 
-// judge sets Equal and NotCompared. An unreachable node does not count as divergent.
-func judge(d *GroupDigests) {
+// compareDigests sets Equal and NotCompared. An unreachable node does not count as divergent.
+func compareDigests(d *GroupDigests) {
 	for _, n := range d.Nodes {
 		if n.Error != "" {
 			d.NotCompared = append(d.NotCompared, n.Node)
 		}
 	}
-	d.Equal = len(d.NotCompared) < len(d.Nodes) && differ(d) == 0
+	d.Equal = len(d.NotCompared) < len(d.Nodes) && countDivergent(d) == 0
 }
 
-func (e *Node) askFor(ctx context.Context, node string, kind uint8, question, answer any) error {
-	asked, err := json.Marshal(question)
+func (n *Node) callJSON(ctx context.Context, node string, kind uint8, request, response any) error {
+	asked, err := json.Marshal(request)
 	if err != nil {
 		return err
 	}
-	said, err := e.Host.Ask(ctx, node, kind, asked)
+	value, err := n.Host.Ask(ctx, node, kind, asked)
 	if err != nil {
 		return err
 	}
-	return json.Unmarshal(said, answer)
+	return json.Unmarshal(value, response)
 }
 
-// differ counts responding nodes that differ from the most common digest.
-func differ(d *GroupDigests) int {
-	count, said, most := map[string]int{}, 0, 0
+// countDivergent counts responding nodes that differ from the most common digest.
+func countDivergent(d *GroupDigests) int {
+	count, responded, largest := map[string]int{}, 0, 0
 	for _, n := range d.Nodes {
 		if n.Error == "" {
-			said++
+			responded++
 			count[n.Digest]++
-			most = max(most, count[n.Digest])
+			largest = max(largest, count[n.Digest])
 		}
 	}
-	return said - most
+	return responded - largest
 }
 
-// odd returns the nodes that may have diverged. If no two agree, all are suspect.
-func odd(d *GroupDigests) (nodes []string) {
-	count, most := map[string]int{}, 0
+// divergentNodes returns the nodes that may have diverged. If no two agree, all are suspect.
+func divergentNodes(d *GroupDigests) (nodes []string) {
+	count, largest := map[string]int{}, 0
 	for _, n := range d.Nodes {
 		if n.Error == "" {
 			count[n.Digest]++
-			most = max(most, count[n.Digest])
+			largest = max(largest, count[n.Digest])
 		}
 	}
 	for _, n := range d.Nodes {
-		if n.Error == "" && len(count) > 1 && (count[n.Digest] < most || most == 1) {
+		if n.Error == "" && len(count) > 1 && (count[n.Digest] < largest || largest == 1) {
 			nodes = append(nodes, n.Node)
 		}
 	}
@@ -212,7 +212,7 @@ func odd(d *GroupDigests) (nodes []string) {
 }
 
 // CompareNodes periodically compares replicas. It runs on the leader.
-func (e *Node) CompareNodes(ctx context.Context) {
+func (n *Node) CompareNodes(ctx context.Context) {
 	t := time.NewTimer(digestsFirst)
 	defer t.Stop()
 	for {
@@ -220,7 +220,7 @@ func (e *Node) CompareNodes(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-			e.CompareOnce(ctx)
+			n.CompareOnce(ctx)
 			t.Reset(digestsEvery)
 		}
 	}
@@ -235,7 +235,7 @@ func (e *Node) CompareOnce(ctx context.Context) {
 		return
 	}
 	for _, d := range all {
-		n := differ(&d)
+		n := countDivergent(&d)
 		e.Counters.differing.WithLabelValues(d.Group).Set(float64(n))
 		if n > 0 {
 			e.Log.Error("replicas have diverged: replace the node that differs from the majority", "group", d.Group, "index", d.Index, "nodes", d.Nodes)

@@ -17,11 +17,11 @@ func TestWhichNodesDiffer(t *testing.T) {
 			}
 			d.Nodes = append(d.Nodes, n)
 		}
-		judge(&d)
-		if got := differ(&d); got != want || d.Equal != equal {
+		compareDigests(&d)
+		if got := countDivergent(&d); got != want || d.Equal != equal {
 			t.Errorf("%q: %d differ, equal %v, want %d and %v", digests, got, d.Equal, want, equal)
 		}
-		if odd := len(odd(&d)); odd < want || (odd > 0) != (want > 0) {
+		if odd := len(divergentNodes(&d)); odd < want || (odd > 0) != (want > 0) {
 			t.Errorf("%q: the status names %d nodes", digests, odd)
 		}
 		if silent := len(slices.DeleteFunc(digests, func(digest string) bool { return digest != "" })); len(d.NotCompared) != silent {

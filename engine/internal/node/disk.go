@@ -23,12 +23,12 @@ import (
 
 // diskWatch polls free disk space.
 type diskWatch struct {
-	Room *diskspace.Disk
-	Mark uint64
-	log  *slog.Logger
-	said loglimit.Lines
-	Low  atomic.Bool
-	Free atomic.Uint64
+	Space    *diskspace.Disk
+	Mark     uint64
+	log      *slog.Logger
+	logLimit loglimit.Lines
+	Low      atomic.Bool
+	Free     atomic.Uint64
 	// LowForJobs pauses jobs while redemptions continue.
 	LowForJobs atomic.Bool
 	// Known means that Free has been read at least once.
@@ -38,22 +38,22 @@ type diskWatch struct {
 	Scarce atomic.Bool
 }
 
-// diskLookEvery is far less than the time needed to consume the watermark at peak load.
-const diskLookEvery = time.Second
+// diskPollInterval is far less than the time needed to consume the watermark at peak load.
+const diskPollInterval = time.Second
 
 // reserveFile holds a part of the watermark for the log.
 const reserveFile = "reserve"
 
 func (d *diskWatch) Init(fs vfs.FS, dir string, mark uint64, log *slog.Logger) {
 	d.Mark, d.log = mark, log
-	d.Room = diskspace.New(fs, dir, mark, fs.PathJoin(dir, reserveFile))
-	d.Look()
+	d.Space = diskspace.New(fs, dir, mark, fs.PathJoin(dir, reserveFile))
+	d.Refresh()
 }
 
-func (d *diskWatch) Look() {
-	free, err := d.Room.Free()
+func (d *diskWatch) Refresh() {
+	free, err := d.Space.Free()
 	if err != nil {
-		if _, due := d.said.Due("unknown", time.Now()); due && !errors.Is(err, vfs.ErrUnsupported) {
+		if _, due := d.logLimit.Due("unknown", time.Now()); due && !errors.Is(err, vfs.ErrUnsupported) {
 			d.log.Warn("cannot determine free disk space", "error", err)
 		}
 		return
@@ -61,14 +61,14 @@ func (d *diskWatch) Look() {
 	d.Free.Store(free)
 	d.Known.Store(true)
 	d.Scarce.Store(free < d.Mark/2)
-	d.LowForJobs.Store(free < d.Room.JobsLeave())
+	d.LowForJobs.Store(free < d.Space.JobsLeave())
 	low := free < d.Mark
 	changed := low != d.Low.Swap(low)
 	switch {
 	case changed && !low:
 		d.log.Info("disk space recovered; accepting writes", "free_bytes", free, "watermark_bytes", d.Mark)
 	case low:
-		if _, due := d.said.Due("low", time.Now()); due {
+		if _, due := d.logLimit.Due("low", time.Now()); due {
 			d.log.Warn("the disk is nearly full: writes are rejected with disk_full unless enough other nodes have space",
 				"free_bytes", free, "watermark_bytes", d.Mark)
 		}
@@ -77,57 +77,57 @@ func (d *diskWatch) Look() {
 
 // IsFull reports whether writes are rejected for lack of disk space. In a cluster that depends on
 // whether the nodes with space form a quorum.
-func (e *Node) IsFull() bool {
-	if c := e.Stamper.Compared.Load(); c != nil {
+func (n *Node) IsFull() bool {
+	if c := n.Stamper.Compared.Load(); c != nil {
 		return c.full
 	}
-	return e.Disk.Low.Load()
+	return n.Disk.Low.Load()
 }
 
 // IsFullForJobs is IsFull for jobs, which leave space to redemptions.
-func (e *Node) IsFullForJobs() bool {
-	if c := e.Stamper.Compared.Load(); c != nil {
+func (n *Node) IsFullForJobs() bool {
+	if c := n.Stamper.Compared.Load(); c != nil {
 		return c.fullForJobs
 	}
-	return e.Disk.LowForJobs.Load()
+	return n.Disk.LowForJobs.Load()
 }
 
-// goesOnWith reports whether the nodes that are not low form a majority of voters.
-func (e *Node) goesOnWith(all []clockOf, low func(*clockOf) bool) bool {
-	if !e.Nodes.catalogOpen.Load() {
+// hasQuorumWithSpace reports whether the nodes that are not low form a majority of voters.
+func (n *Node) hasQuorumWithSpace(all []clockSample, low func(*clockSample) bool) bool {
+	if !n.Nodes.catalogOpen.Load() {
 		return true // no writes are served yet
 	}
-	missing := NewMajority(e.CatLog.Members().All)
+	missing := NewMajority(n.CatLog.Members().All)
 	for i := range all {
 		if !low(&all[i]) {
 			missing.Has(all[i].node)
 		}
 	}
-	return missing.None()
+	return missing.Reached()
 }
 
 // WatchDisk monitors free space and the data directory. If the directory vanishes, writes to open
 // files would succeed but be lost, so the node rejects all writes. It does not exit, because a
 // supervisor would restart it on an empty disk.
-func (e *Node) WatchDisk(ctx context.Context) {
-	e.Disk.watch(ctx, func() {
-		_, err := e.Settings.FS.Stat(e.Settings.FS.PathJoin(e.Settings.Dir, ReplicaDir))
-		if !errors.Is(err, fs.ErrNotExist) || ctx.Err() != nil || e.Disk.gone.Swap(true) {
+func (n *Node) WatchDisk(ctx context.Context) {
+	n.Disk.watch(ctx, func() {
+		_, err := n.Settings.FS.Stat(n.Settings.FS.PathJoin(n.Settings.Dir, ReplicaDir))
+		if !errors.Is(err, fs.ErrNotExist) || ctx.Err() != nil || n.Disk.gone.Swap(true) {
 			return
 		}
-		e.Log.Error(goneReason+": all writes are rejected. Stop this node and restore its data before restarting", "data", e.Settings.Dir)
-		e.Host.Leave()
+		n.Log.Error(goneReason+": all writes are rejected. Stop this node and restore its data before restarting", "data", n.Settings.Dir)
+		n.Host.Leave()
 	})
 }
 
 const goneReason = "the data directory was deleted, or its disk is not mounted any more"
 
-func (d *diskWatch) watch(ctx context.Context, look func()) {
-	t := time.NewTicker(diskLookEvery)
+func (d *diskWatch) watch(ctx context.Context, poll func()) {
+	t := time.NewTicker(diskPollInterval)
 	defer t.Stop()
 	for {
-		if err := d.Room.Hold(); err != nil {
-			if _, due := d.said.Due("reserve", time.Now()); due {
+		if err := d.Space.Hold(); err != nil {
+			if _, due := d.logLimit.Due("reserve", time.Now()); due {
 				d.log.Warn("cannot reserve disk space for the log", "error", err)
 			}
 		}
@@ -135,27 +135,27 @@ func (d *diskWatch) watch(ctx context.Context, look func()) {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-			d.Look()
-			look()
+			d.Refresh()
+			poll()
 		}
 	}
 }
 
 // tidy cleans up after the directory is locked and before it is opened.
-func (e *Node) tidy() error {
-	e.Log.Info("starting", "version", e.Settings.Version, "data", e.Settings.Dir)
-	err := e.removeUnfinished()
-	e.Disk.Look()
+func (n *Node) tidy() error {
+	n.Log.Info("starting", "version", n.Settings.Version, "data", n.Settings.Dir)
+	err := n.removeUnfinished()
+	n.Disk.Refresh()
 	return err
 }
 
 // removeUnfinished removes temporary files left by a crash, which could keep the log from opening
 // on a full disk.
-func (e *Node) removeUnfinished() error {
-	join := e.Settings.FS.PathJoin
-	dirs := []string{join(e.Settings.Dir, SpoolDir)}
-	shards := join(e.Settings.Dir, HistoryDir)
-	names, err := e.Settings.FS.List(shards)
+func (n *Node) removeUnfinished() error {
+	join := n.Settings.FS.PathJoin
+	dirs := []string{join(n.Settings.Dir, SpoolDir)}
+	shards := join(n.Settings.Dir, HistoryDir)
+	names, err := n.Settings.FS.List(shards)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -163,7 +163,7 @@ func (e *Node) removeUnfinished() error {
 		dirs = append(dirs, join(shards, name))
 	}
 	for _, dir := range dirs {
-		names, err := e.Settings.FS.List(dir)
+		names, err := n.Settings.FS.List(dir)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -171,36 +171,36 @@ func (e *Node) removeUnfinished() error {
 			if !strings.HasSuffix(name, ".part") && !strings.HasSuffix(name, ".new") {
 				continue
 			}
-			if err := e.Settings.FS.Remove(join(dir, name)); err != nil {
+			if err := n.Settings.FS.Remove(join(dir, name)); err != nil {
 				return err
 			}
-			e.Log.Info("removed incomplete files left by a crash", "file", join(dir, name))
+			n.Log.Info("removed incomplete files left by a crash", "file", join(dir, name))
 		}
 	}
 	return nil
 }
 
-// askForBackup requests space for a backup in the existing directory dir. Only the data disk has a
+// requestBackupSpace requests space for a backup in the existing directory dir. Only the data disk has a
 // watermark.
-func (e *Node) askForBackup(dir string) (*diskspace.Use, error) {
-	status := e.CatLog.Status()
+func (n *Node) requestBackupSpace(dir string) (*diskspace.Use, error) {
+	status := n.CatLog.Status()
 	bytes := snapshotAndLog(&status)
-	for _, g := range e.Shards {
+	for _, g := range n.Shards {
 		status := g.Log.Status()
 		bytes += snapshotAndLog(&status) + g.History.Stats().Bytes
 	}
-	ours, err := e.Settings.FS.Stat(e.Settings.Dir)
+	ours, err := n.Settings.FS.Stat(n.Settings.Dir)
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := e.Settings.FS.Stat(dir)
+	theirs, err := n.Settings.FS.Stat(dir)
 	if err != nil {
 		return nil, err
 	}
 	if ours.DeviceID() == theirs.DeviceID() {
-		return e.Disk.Room.Ask(bytes)
+		return n.Disk.Space.Ask(bytes)
 	}
-	return diskspace.New(e.Settings.FS, dir, 0, "").Ask(bytes)
+	return diskspace.New(n.Settings.FS, dir, 0, "").Ask(bytes)
 }
 
 // snapshotAndLog estimates the size of a group's next snapshot.
@@ -212,10 +212,10 @@ func snapshotAndLog(s *raftstore.GroupStatus) int64 {
 	return bytes
 }
 
-// giveRoomBack removes a partial backup if err means that the disk is full.
-func (e *Node) giveRoomBack(dir string, err error) error {
+// removePartialBackup removes a partial backup if err means that the disk is full.
+func (n *Node) removePartialBackup(dir string, err error) error {
 	if !diskspace.IsFull(err) || objects.IsBucket(dir) {
 		return err
 	}
-	return errors.Join(err, e.Settings.FS.RemoveAll(dir))
+	return errors.Join(err, n.Settings.FS.RemoveAll(dir))
 }

@@ -9,7 +9,7 @@
 //   - N4 Records leave the memory when every node that answers has them on disk: archive.go.
 //   - N5 Of who was erased nothing opens in the files of this node after the time that the docs name:
 //     erase.go.
-//   - N6 What a backup offers can be restored; a gap begins a new base: backup_keep.go.
+//   - N6 What a backup offers can be restored; a gap begins a new base: backup_continuous.go.
 //
 // It imports the core and no part above it. What it needs of them, such as whether mails are sent, is a
 // function in Node, which package engine fills.
@@ -28,8 +28,8 @@
 //
 // Disk and memory:
 //
-//	disk.go             when the disk is nearly full, and what is removed for room; what is refused then: MayChange in core/access.go
-//	room.go             says which node lacks room
+//	disk.go             when the disk is nearly full, and what is removed for room; what is refused then: CheckWritable in core/access.go
+//	capacity.go             says which node lacks room
 //	data_loss.go        whether a disk that has lost something is opened
 //	private_files.go    who may read the files
 //	memory_budget.go    how much memory the records may take, and who may change that
@@ -44,18 +44,18 @@
 //
 //	cluster.go          settings, names and network of a node in a cluster
 //	cluster_join.go     how a new node finds its cluster, or begins one
-//	cluster_place.go    how a node asks for its place, and tells a new address
+//	cluster_rejoin.go    how a node asks for its place, and tells a new address
 //	cluster_members.go  which node gets or loses a vote, one step after the other
 //	cluster_novote.go   nodes without a vote come and go by themselves
 //	cluster_replace.go  puts a node in the place of a lost one
 //	cluster_removed.go  how a node learns that it was removed
-//	cluster_without.go  whether the cluster goes on without one node
-//	cluster_alone.go    opens the directory of one of several nodes without the others
+//	cluster_quorum.go  whether the cluster goes on without one node
+//	cluster_standalone.go    opens the directory of one of several nodes without the others
 //	cluster_change.go   carries out what an operator asks of the cluster, at the node that leads
-//	cluster_notes.go    which nodes there are, as the catalog and a file have them
+//	cluster_records.go    which nodes there are, as the catalog and a file have them
 //	cluster_status.go   what an operator is told of each node
-//	cluster_copies.go   what nodes copy from each other, and how fast
-//	cluster_each.go     does something for every node, without waiting for a silent one
+//	cluster_transfers.go   what nodes copy from each other, and how fast
+//	cluster_workers.go     does something for every node, without waiting for a silent one
 //	members.go          waits for a log to have a leader; what a majority is
 //	handover.go         has others lead before this node stops
 //	digests.go          whether all nodes hold the same
@@ -73,11 +73,11 @@
 //
 //	backup.go           copies everything into a directory, and restores it
 //	backup_once.go      one backup into a bucket, or of a cluster
-//	backup_keep.go      the backup that is kept all the time: where, and for how long; which old copies are deleted: backups/prune.go
+//	backup_continuous.go      the backup that is kept all the time: where, and for how long; which old copies are deleted: backups/prune.go
 //	backup_content.go   what belongs to that
 //	backup_state.go     how far it is, and its warnings
-//	backup_note.go      what all nodes know of it
-//	backup_end.go       sends the last changes when the server stops
+//	backup_record.go      what all nodes know of it
+//	backup_flush.go       sends the last changes when the server stops
 //	backup_point.go     restores a moment
 //	backup_dir.go       which directory a restore may fill
 //	backup_history.go   the archive in a backup
@@ -85,7 +85,7 @@
 //	backup_verify.go    whether a backup is whole, on request
 //	backup_missed.go    warns of a server that was started without its backup
 //	backup_new.go       does not begin a new shop where a backup says that the disk is missing
-//	backup_other.go     a place that has the backup of another cluster
-//	backup_place.go     a place whose disk is not mounted, or is the same disk
+//	backup_takeover.go     a place that has the backup of another cluster
+//	backup_mount.go     a place whose disk is not mounted, or is the same disk
 //	backup_errors.go    what is answered when a backup fails
 package node

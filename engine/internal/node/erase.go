@@ -26,14 +26,14 @@ import (
 const (
 	// eraseAfter is the batching delay.
 	eraseAfter = 10 * time.Second
-	// eraseLookEvery is how often to check for erasures made through other nodes, and for old
+	// erasePollInterval is how often to check for erasures made through other nodes, and for old
 	// emails.
-	eraseLookEvery = 10 * time.Second
+	erasePollInterval = 10 * time.Second
 )
 
-// OwesErasure reports whether a snapshot or the log may still contain an erased customer's key. A
+// NeedsPurge reports whether a snapshot or the log may still contain an erased customer's key. A
 // snapshot with the same timestamp as the erasure may predate it.
-func OwesErasure(g *core.ShardGroup) bool {
+func NeedsPurge(g *core.ShardGroup) bool {
 	n := g.State.ForgottenCount()
 	if n == 0 {
 		return false
@@ -52,33 +52,33 @@ func reachesBack(s raftstore.GroupStatus, stamp int64) bool {
 		s.Spare.Bytes > 0 && s.Spare.Stamp <= stamp
 }
 
-func (e *Node) forgottenCount() (n int64) {
+func (e *Node) erasedCount() (n int64) {
 	for _, g := range e.Shards {
 		n += int64(g.State.ForgottenCount())
 	}
 	return n
 }
 
-func (e *Node) EraseSoon() {
+func (n *Node) EraseSoon() {
 	select {
-	case e.eraseKick <- struct{}{}:
+	case n.eraseKick <- struct{}{}:
 	default:
 	}
 }
 
 // DriveErasures purges erased data, including work left from before startup, until ctx is done.
-func (e *Node) DriveErasures(ctx context.Context) {
-	e.EraseSoon()
-	look := time.NewTicker(eraseLookEvery)
-	defer look.Stop()
+func (n *Node) DriveErasures(ctx context.Context) {
+	n.EraseSoon()
+	poll := time.NewTicker(erasePollInterval)
+	defer poll.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-e.eraseKick:
-		case <-look.C:
-			e.Uploads.PruneRejects()
-			if !e.OwesAnything() {
+		case <-n.eraseKick:
+		case <-poll.C:
+			n.Uploads.PruneRejects()
+			if !n.PurgePending() {
 				continue
 			}
 		}
@@ -87,79 +87,79 @@ func (e *Node) DriveErasures(ctx context.Context) {
 			return
 		case <-time.After(eraseAfter):
 		}
-		e.BeforeErasing(ctx)
-		e.PayErasures(ctx)
+		n.BeforeErasing(ctx)
+		n.PurgeErased(ctx)
 	}
 }
 
 // WaitsForOperator reports whether recovery mode suspends automatic writes.
-func (e *Node) WaitsForOperator() bool {
-	return e.Settings.Reconcile || e.Recovery != nil && !e.Settings.EndRecovery
+func (n *Node) WaitsForOperator() bool {
+	return n.Settings.Reconcile || n.Recovery != nil && !n.Settings.EndRecovery
 }
 
-// OwesAnything reports whether the erasure list or a purge is pending.
-func (e *Node) OwesAnything() bool {
-	for _, g := range e.Shards {
-		if OwesErasure(g) {
+// PurgePending reports whether the erasure list or a purge is pending.
+func (n *Node) PurgePending() bool {
+	for _, g := range n.Shards {
+		if NeedsPurge(g) {
 			return true
 		}
 	}
-	return e.owesMails() || e.logErased.Load() != e.forgottenCount() || !e.Erasures.has(e.Shards, e.allEnded())
+	return n.mailPurgePending() || n.logErased.Load() != n.erasedCount() || !n.Erasures.has(n.Shards, n.allRevocations())
 }
 
-// PayErasures runs pending purges and schedules retries. It also updates the erasure list, since an
+// PurgeErased runs pending purges and schedules retries. It also updates the erasure list, since an
 // erasure can commit after its caller has gone.
-func (e *Node) PayErasures(ctx context.Context) {
-	if err := errors.Join(e.Erasures.CatchUp(e.Shards), e.Erasures.end(e.allEnded())); err != nil && ctx.Err() == nil {
-		e.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
+func (n *Node) PurgeErased(ctx context.Context) {
+	if err := errors.Join(n.Erasures.CatchUp(n.Shards), n.Erasures.addRevocations(n.allRevocations())); err != nil && ctx.Err() == nil {
+		n.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
 	}
-	forgotten, failed := e.forgottenCount(), false
-	for _, g := range e.Shards {
-		if !OwesErasure(g) {
+	erased, failed := n.erasedCount(), false
+	for _, g := range n.Shards {
+		if !NeedsPurge(g) {
 			continue
 		}
-		if err := e.EraseTraces(ctx, g); err != nil && ctx.Err() == nil {
-			e.Log.Warn("an erased customer's data is not fully purged yet", "shard", g.Index, "error", err)
-			e.EraseSoon()
+		if err := n.EraseTraces(ctx, g); err != nil && ctx.Err() == nil {
+			n.Log.Warn("an erased customer's data is not fully purged yet", "shard", g.Index, "error", err)
+			n.EraseSoon()
 			failed = true
 		}
 	}
-	mailed := e.owesMails()
+	mailed := n.mailPurgePending()
 	if mailed {
-		if err := e.eraseMails(ctx); err != nil && ctx.Err() == nil {
-			e.Log.Warn("email addresses are not erased yet", "error", err)
-			e.EraseSoon()
+		if err := n.eraseMails(ctx); err != nil && ctx.Err() == nil {
+			n.Log.Warn("email addresses are not erased yet", "error", err)
+			n.EraseSoon()
 			failed = true
 		}
 	}
 	// logErased starts at zero, so a restart repeats a possibly interrupted purge.
-	if failed || ctx.Err() != nil || !mailed && e.logErased.Load() == forgotten {
+	if failed || ctx.Err() != nil || !mailed && n.logErased.Load() == erased {
 		return
 	}
-	if err := e.eraseLog(ctx); err != nil {
-		e.Log.Warn("log files may still contain an erased customer's data", "error", err)
-		e.EraseSoon()
+	if err := n.eraseLog(ctx); err != nil {
+		n.Log.Warn("log files may still contain an erased customer's data", "error", err)
+		n.EraseSoon()
 		return
 	}
-	e.logErased.Store(forgotten)
+	n.logErased.Store(erased)
 }
 
 // logEraseWait is far longer than rewriting the log takes.
 const logEraseWait = 5 * time.Minute
 
-func (e *Node) eraseLog(ctx context.Context) error {
+func (n *Node) eraseLog(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, logEraseWait)
 	defer cancel()
-	return e.Host.EraseLog(ctx)
+	return n.Host.EraseLog(ctx)
 }
 
 // EraseTraces replaces all of a shard's snapshot files.
-func (e *Node) EraseTraces(ctx context.Context, g *core.ShardGroup) error {
-	return e.renewSnapshots(ctx, g.Log, uint16(g.Index), func() error {
+func (n *Node) EraseTraces(ctx context.Context, g *core.ShardGroup) error {
+	return n.renewSnapshots(ctx, g.Log, uint16(g.Index), func() error {
 		c := core.Call{}
 		q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
-		cmd := shard.AppendFence(e.Command(&c, shard.KindFence, core.FirstSlot(g.Index, len(e.Shards)), core.Identity{}, 0), &q)
-		_, err := e.Propose(ctx, g, cmd)
+		cmd := shard.AppendFence(n.Command(&c, shard.KindFence, core.FirstSlot(g.Index, len(n.Shards)), core.Identity{}, 0), &q)
+		_, err := n.Propose(ctx, g, cmd)
 		return err
 	})
 }
@@ -174,15 +174,15 @@ type logFiles interface {
 // renewSnapshots overwrites every snapshot file. Before each snapshot, move appends an entry, which
 // forces a new snapshot with a later timestamp. Peers and the backup must catch up first, because
 // the log is then truncated.
-func (e *Node) renewSnapshots(ctx context.Context, log logFiles, index uint16, move func() error) error {
+func (n *Node) renewSnapshots(ctx context.Context, log logFiles, index uint16, move func() error) error {
 	for range raftstore.SnapshotFiles {
 		if err := move(); err != nil {
 			return err
 		}
-		if err := e.awaitOthers(ctx, index, log.Applied()); err != nil {
+		if err := n.awaitOthers(ctx, index, log.Applied()); err != nil {
 			return err
 		}
-		e.awaitBackup(ctx)
+		n.awaitBackup(ctx)
 		if _, err := log.Snapshot(ctx); err != nil {
 			return err
 		}
@@ -195,20 +195,20 @@ const othersWait = 30 * time.Second
 
 // awaitOthers waits until every reachable peer has applied a group's log up to applied. One that
 // misses truncated entries needs a snapshot and a restart.
-func (e *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) error {
+func (n *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, othersWait)
 	defer cancel()
-	for _, node := range e.Others() {
+	for _, node := range n.Others() {
 		for {
-			ask, end := context.WithTimeout(ctx, historyWait)
-			b, err := e.Host.Ask(ask, node, core.QuestionApplied, binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, index), 0))
+			ask, end := context.WithTimeout(ctx, historyRPCTimeout)
+			b, err := n.Host.Ask(ask, node, core.RPCApplied, binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, index), 0))
 			end()
 			r := binread.New(b)
 			if has := r.U64(); err != nil || has >= applied {
 				break // skip unreachable nodes
 			}
 			select {
-			case <-time.After(ReadAgain):
+			case <-time.After(PollInterval):
 			case <-ctx.Done():
 				return fmt.Errorf("node %s has not applied entry %d of shard %d yet: %w", node, applied, index, ctx.Err())
 			}
@@ -219,15 +219,15 @@ func (e *Node) awaitOthers(ctx context.Context, index uint16, applied uint64) er
 
 // awaitBackup waits for the continuous backup to catch up, so that truncation leaves no gap. It
 // does not wait for a failing backup.
-func (e *Node) awaitBackup(ctx context.Context) {
+func (n *Node) awaitBackup(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, othersWait)
 	defer cancel()
-	for now := wire.Time(e.Clock.UnixMilli()); ; {
-		if kept, runs := e.Kept.Look(); !runs || kept.Error != "" || kept.Until >= now {
+	for now := wire.Time(n.Clock.UnixMilli()); ; {
+		if backup, runs := n.BackupState.Status(); !runs || backup.Error != "" || backup.Until >= now {
 			return
 		}
 		select {
-		case <-time.After(ReadAgain):
+		case <-time.After(PollInterval):
 		case <-ctx.Done():
 			return
 		}
@@ -237,46 +237,46 @@ func (e *Node) awaitBackup(ctx context.Context) {
 // catalogIndex denotes the catalog in place of a shard index. Version 1.1.0 rejects it.
 const catalogIndex = 1<<16 - 1
 
-// answerApplied handles the RPC from awaitOthers.
-func (e *Node) answerApplied(_ context.Context, _ string, question []byte) ([]byte, error) {
-	if len(question) > 2 && binary.LittleEndian.Uint16(question) == catalogIndex {
-		return binary.LittleEndian.AppendUint64(nil, e.CatLog.Applied()), nil
+// handleApplied handles the RPC from awaitOthers.
+func (n *Node) handleApplied(_ context.Context, _ string, request []byte) ([]byte, error) {
+	if len(request) > 2 && binary.LittleEndian.Uint16(request) == catalogIndex {
+		return binary.LittleEndian.AppendUint64(nil, n.CatLog.Applied()), nil
 	}
-	g, _, err := e.readHistoryQuestion(question)
+	g, _, err := n.decodeHistoryRequest(request)
 	if err != nil {
 		return nil, err
 	}
 	return binary.LittleEndian.AppendUint64(nil, g.Log.Applied()), nil
 }
 
-// mailTraces is how long the catalog's files may retain sent emails.
-const mailTraces = 24 * time.Hour
+// mailRetention is how long the catalog's files may retain sent emails.
+const mailRetention = 24 * time.Hour
 
-// owesMails reports whether the catalog's files may contain an old email, or one to an erased
+// mailPurgePending reports whether the catalog's files may contain an old email, or one to an erased
 // customer.
-func (e *Node) owesMails() bool {
-	if e.WaitsForOperator() {
+func (n *Node) mailPurgePending() bool {
+	if n.WaitsForOperator() {
 		return false
 	}
 	since := int64(0)
-	for _, g := range e.Shards {
+	for _, g := range n.Shards {
 		if n := g.State.ForgottenCount(); n > 0 {
 			if f, ok := g.State.Forgotten(n - 1); ok {
 				since = max(since, f.Stamp)
 			}
 		}
 	}
-	if e.SendsMail() {
-		since = max(since, e.Clock.UnixMilli()-mailTraces.Milliseconds())
+	if n.SendsMail() {
+		since = max(since, n.Clock.UnixMilli()-mailRetention.Milliseconds())
 	}
-	return since > 0 && reachesBack(e.CatLog.Status(), since)
+	return since > 0 && reachesBack(n.CatLog.Status(), since)
 }
 
 // eraseMails replaces all of the catalog's snapshot files.
-func (e *Node) eraseMails(ctx context.Context) error {
-	return e.renewSnapshots(ctx, e.CatLog, catalogIndex, func() error {
+func (n *Node) eraseMails(ctx context.Context) error {
+	return n.renewSnapshots(ctx, n.CatLog, catalogIndex, func() error {
 		nothing := &catalog.FenceDone{Fence: catalog.Fence{Scope: catalog.ProjectFence, Ordinal: 1, Index: 1}}
-		_, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, nothing)
+		_, err := n.Change(ctx, catalog.Header{NotAfter: n.NotAfter()}, nothing)
 		return err
 	})
 }

@@ -123,7 +123,7 @@ func decodeErasure(b []byte) (f shard.Forgotten, before int, ok bool) {
 	f = shard.Forgotten{ID: coupon.ID{Slot: le.Uint16(b[8:]), Seq: le.Uint64(b)}, Stamp: int64(le.Uint64(b[12:]))}
 	const body = erasureBytes - 4
 	ok = crc32c.Sum(b[:body]) == le.Uint32(b[body:])
-	return f, int(le.Uint16(b[10:])), ok && (isErasure(f) || f.ID.Slot >= endedSecretSlot)
+	return f, int(le.Uint16(b[10:])), ok && (isErasure(f) || f.ID.Slot >= revokedSecretSlot)
 }
 
 // mergeErasures returns the union of the lists in time order.
@@ -160,12 +160,12 @@ type erasureList struct {
 	dir string
 	tag coupon.Hash
 
-	mu    sync.Mutex         // guards what follows, and orders the writes
-	file  vfs.File           // nil before the first erasure
-	count int                // entries of the file
-	seen  []uint32           // erasures already written, per shard
-	ended map[coupon.ID]bool // keys and secrets that are in the file
-	err   error
+	mu      sync.Mutex         // guards what follows, and orders the writes
+	file    vfs.File           // nil before the first erasure
+	count   int                // entries of the file
+	seen    []uint32           // erasures already written, per shard
+	revoked map[coupon.ID]bool // keys and secrets that are in the file
+	err     error
 }
 
 // CatchUp durably appends the shards' new erasures. Concurrent callers share one write. After a
@@ -237,8 +237,8 @@ func (l *erasureList) open() error {
 	return err
 }
 
-// Room reports whether the list has space for another customer and all their merged IDs.
-func (l *erasureList) Room() (bool, error) {
+// HasCapacity reports whether the list has space for another customer and all their merged IDs.
+func (l *erasureList) HasCapacity() (bool, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.count <= erasuresMax-shard.PersonsMax, l.err

@@ -15,10 +15,10 @@ import (
 // Backups also contain API keys revoked later and secrets since rotated out. The erasure list
 // records them under reserved slots, so a restore revokes them again.
 const (
-	// EndedKeySlot marks an API key. The sequence is the number in its ID.
-	EndedKeySlot = 0xffff
-	// endedSecretSlot marks a secret. The sequence is the Mark of its SHA-256.
-	endedSecretSlot = 0xfffe
+	// RevokedKeySlot marks an API key. The sequence is the number in its ID.
+	RevokedKeySlot = 0xffff
+	// revokedSecretSlot marks a secret. The sequence is the Mark of its SHA-256.
+	revokedSecretSlot = 0xfffe
 )
 
 // isErasure reports whether an entry of the list is a customer.
@@ -33,40 +33,40 @@ func countErasures(list []shard.Forgotten) (customers int) {
 	return customers
 }
 
-func endedSecret(token *catalog.Digest256) coupon.ID {
-	return coupon.ID{Slot: endedSecretSlot, Seq: uint64(token.Mark())}
+func revokedSecretID(token *catalog.Digest256) coupon.ID {
+	return coupon.ID{Slot: revokedSecretSlot, Seq: uint64(token.Mark())}
 }
 
-func (e *Node) endedKey(k *catalog.Key) coupon.ID {
-	number, ok := e.Secret.ParseCatalogID(coupon.PrefixKey, k.ID)
+func (n *Node) revokedKeyID(k *catalog.Key) coupon.ID {
+	number, ok := n.Secret.ParseCatalogID(coupon.PrefixKey, k.ID)
 	if !ok {
 		panic("C7: the key " + k.ID + " has an invalid ID")
 	}
-	return coupon.ID{Slot: EndedKeySlot, Seq: number}
+	return coupon.ID{Slot: RevokedKeySlot, Seq: number}
 }
 
-// endedOf returns the erasure list entries for k.
-func (e *Node) endedOf(k *catalog.Key) (list []shard.Forgotten) {
+// revocationsOf returns the erasure list entries for k.
+func (n *Node) revocationsOf(k *catalog.Key) (list []shard.Forgotten) {
 	if k.Revoked != 0 {
-		list = append(list, shard.Forgotten{ID: e.endedKey(k), Stamp: k.Revoked})
+		list = append(list, shard.Forgotten{ID: n.revokedKeyID(k), Stamp: k.Revoked})
 	}
 	if k.Ended != (catalog.Digest256{}) {
-		list = append(list, shard.Forgotten{ID: endedSecret(&k.Ended), Stamp: k.Updated})
+		list = append(list, shard.Forgotten{ID: revokedSecretID(&k.Ended), Stamp: k.Updated})
 	}
 	return list
 }
 
-// ListEnded adds a key's revocations to the erasure list. Call it before acknowledging the change.
-func (e *Node) ListEnded(c *core.Call, key uint32) error {
-	if err := e.Erasures.end(e.endedOf(e.Catalog.View().Key(key))); err != nil {
-		e.Log.Error("a revoked key is not on the erasure list yet", "error", err)
+// RecordRevocations adds a key's revocations to the erasure list. Call it before acknowledging the change.
+func (n *Node) RecordRevocations(c *core.Call, key uint32) error {
+	if err := n.Erasures.addRevocations(n.revocationsOf(n.Catalog.View().Key(key))); err != nil {
+		n.Log.Error("a revoked key is not on the erasure list yet", "error", err)
 		return core.Fail(c, wire.KeyOutcomeUnknown, "The key is revoked but not on the erasure list yet; retry the request")
 	}
 	return nil
 }
 
-func (e *Node) allEnded() (list []shard.Forgotten) {
-	e.eachKey(func(k *catalog.Key) { list = append(list, e.endedOf(k)...) })
+func (n *Node) allRevocations() (list []shard.Forgotten) {
+	n.eachKey(func(k *catalog.Key) { list = append(list, n.revocationsOf(k)...) })
 	return list
 }
 
@@ -79,11 +79,11 @@ func (l *erasureList) has(shards []*core.ShardGroup, ended []shard.Forgotten) bo
 			return false
 		}
 	}
-	return !slices.ContainsFunc(ended, func(f shard.Forgotten) bool { return !l.ended[f.ID] })
+	return !slices.ContainsFunc(ended, func(f shard.Forgotten) bool { return !l.revoked[f.ID] })
 }
 
-// end durably appends new revocations.
-func (l *erasureList) end(list []shard.Forgotten) error {
+// addRevocations durably appends new revocations.
+func (l *erasureList) addRevocations(list []shard.Forgotten) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.err != nil {
@@ -91,7 +91,7 @@ func (l *erasureList) end(list []shard.Forgotten) error {
 	}
 	var b []byte
 	for _, f := range list {
-		if !l.ended[f.ID] {
+		if !l.revoked[f.ID] {
 			b = appendErasure(b, f, len(b)/erasureBytes)
 		}
 	}
@@ -101,13 +101,13 @@ func (l *erasureList) end(list []shard.Forgotten) error {
 		}
 	}
 	for _, f := range list {
-		l.ended[f.ID] = true
+		l.revoked[f.ID] = true
 	}
 	return nil
 }
 
-// keysToEnd returns the listed revocations that the catalog lacks.
-func (e *Node) keysToEnd(listed []shard.Forgotten) (owed []*catalog.RevokeKey) {
+// keysToRevoke returns the listed revocations that the catalog lacks.
+func (n *Node) keysToRevoke(listed []shard.Forgotten) (pending []*catalog.RevokeKey) {
 	ended := map[coupon.ID]bool{}
 	for _, f := range listed {
 		if !isErasure(f) {
@@ -117,23 +117,23 @@ func (e *Node) keysToEnd(listed []shard.Forgotten) (owed []*catalog.RevokeKey) {
 	if len(ended) == 0 {
 		return nil
 	}
-	e.eachKey(func(k *catalog.Key) {
+	n.eachKey(func(k *catalog.Key) {
 		change := &catalog.RevokeKey{Project: k.Project, Key: k.Ordinal}
 		switch {
 		case k.Revoked != 0:
 		// the previous secret was revoked even earlier
-		case ended[e.endedKey(k)], ended[endedSecret(&k.Token)]:
-			owed = append(owed, change)
-		case k.PreviousUntil != 0 && ended[endedSecret(&k.Previous)]:
+		case ended[n.revokedKeyID(k)], ended[revokedSecretID(&k.Token)]:
+			pending = append(pending, change)
+		case k.PreviousUntil != 0 && ended[revokedSecretID(&k.Previous)]:
 			change.PreviousOnly = true
-			owed = append(owed, change)
+			pending = append(pending, change)
 		}
 	})
-	return owed
+	return pending
 }
 
-func (e *Node) eachKey(visit func(*catalog.Key)) {
-	v := e.Catalog.View()
+func (n *Node) eachKey(visit func(*catalog.Key)) {
+	v := n.Catalog.View()
 	for _, p := range v.Projects() {
 		for _, k := range v.Keys(p.Ordinal) {
 			visit(k)
@@ -141,22 +141,24 @@ func (e *Node) eachKey(visit func(*catalog.Key)) {
 	}
 }
 
-// endKeys reapplies revocations. Their fences are raised once the node accepts writes.
-func (e *Node) endKeys(ctx context.Context, owed []*catalog.RevokeKey) error {
-	for _, change := range owed {
-		if _, err := e.Change(ctx, catalog.Header{NotAfter: e.NotAfter()}, change); err != nil {
+// revokeKeys reapplies revocations. Their fences are raised once the node accepts writes.
+func (n *Node) revokeKeys(ctx context.Context, pending []*catalog.RevokeKey) error {
+	for _, change := range pending {
+		if _, err := n.Change(ctx, catalog.Header{NotAfter: n.NotAfter()}, change); err != nil {
 			return fmt.Errorf("key %d: %w", change.Key, err)
 		}
 	}
 	return nil
 }
 
-// warnIfShutOut explains how to regain access if there is no valid ADMIN key.
-func (e *Node) warnIfShutOut() {
+// warnIfLockedOut explains how to regain access if there is no valid ADMIN key.
+func (n *Node) warnIfLockedOut() {
 	found := false
-	e.eachKey(func(k *catalog.Key) { found = found || k.Role == core.RoleAdmin && k.Open(e.DayOf(e.Catalog.View())) })
+	n.eachKey(func(k *catalog.Key) {
+		found = found || k.Role == core.RoleAdmin && k.Open(n.ExpiryTime(n.Catalog.View()))
+	})
 	if !found {
-		e.Log.Warn("this data directory has no valid ADMIN key; stop the server and run: scrip keys create --offline --role ADMIN --data DIR",
-			"data", e.Settings.Dir)
+		n.Log.Warn("this data directory has no valid ADMIN key; stop the server and run: scrip keys create --offline --role ADMIN --data DIR",
+			"data", n.Settings.Dir)
 	}
 }

@@ -19,17 +19,17 @@ import (
 
 // OpenErasures reconciles the erasure list with the shards before serving. It reapplies listed
 // erasures, as after a restore, and lists journaled ones, as after a crash.
-func (e *Node) OpenErasures(ctx context.Context) error {
-	l := &erasureList{fs: e.FS, dir: e.Settings.Dir, tag: ErasureTag(e.Secret), seen: make([]uint32, len(e.Shards)),
-		ended: map[coupon.ID]bool{}}
+func (n *Node) OpenErasures(ctx context.Context) error {
+	l := &erasureList{fs: n.FS, dir: n.Settings.Dir, tag: ErasureTag(n.Secret), seen: make([]uint32, len(n.Shards)),
+		revoked: map[coupon.ID]bool{}}
 	listed, torn, err := ReadErasures(l.fs, l.fs.PathJoin(l.dir, erasuresFile), l.tag)
 	if err != nil {
 		return err
 	}
-	if err := e.eraseAgain(ctx, listed); err != nil {
+	if err := n.reapplyErasures(ctx, listed); err != nil {
 		return fmt.Errorf("apply the erasure list: %w", err)
 	}
-	all, err := e.allErasures(listed, l.seen)
+	all, err := n.allErasures(listed, l.seen)
 	if err != nil {
 		return err
 	}
@@ -41,18 +41,18 @@ func (e *Node) OpenErasures(ctx context.Context) error {
 	l.count = len(all)
 	for _, f := range all {
 		if !isErasure(f) {
-			l.ended[f.ID] = true
+			l.revoked[f.ID] = true
 		}
 	}
-	e.Erasures = l
-	e.warnIfShutOut()
+	n.Erasures = l
+	n.warnIfLockedOut()
 	return nil
 }
 
 // allErasures merges the list with the journals' erasures and stores per-shard counts in seen.
-func (e *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.Forgotten, error) {
+func (n *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.Forgotten, error) {
 	var known []shard.Forgotten
-	for i, g := range e.Shards {
+	for i, g := range n.Shards {
 		for n := g.State.ForgottenCount(); seen[i] < n; seen[i]++ {
 			f, ok := g.State.Forgotten(seen[i])
 			if !ok {
@@ -61,7 +61,7 @@ func (e *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.For
 			known = append(known, f)
 		}
 	}
-	all := mergeErasures(listed, known, e.allEnded())
+	all := mergeErasures(listed, known, n.allRevocations())
 	if len(all) > erasuresMax {
 		return nil, fmt.Errorf("%w: %d", errErasuresFull, len(all))
 	}
@@ -71,39 +71,39 @@ func (e *Node) allErasures(listed []shard.Forgotten, seen []uint32) ([]shard.For
 // EraseBatch limits the erasures per proposal.
 const EraseBatch = 500
 
-// eraseAgain reapplies listed erasures and revocations. It runs even in recovery mode, so that a
+// reapplyErasures reapplies listed erasures and revocations. It runs even in recovery mode, so that a
 // restore neither exposes erased data nor accepts revoked keys.
-func (e *Node) eraseAgain(ctx context.Context, listed []shard.Forgotten) error {
-	owed := make([][]shard.Forget, len(e.Shards))
+func (n *Node) reapplyErasures(ctx context.Context, listed []shard.Forgotten) error {
+	pending := make([][]shard.Forget, len(n.Shards))
 	count := 0
 	for _, f := range listed {
 		if !isErasure(f) {
 			continue
 		}
-		g := e.ShardOf(f.ID.Slot)
+		g := n.ShardOf(f.ID.Slot)
 		if project, ok := g.State.CustomerProject(f.ID); ok {
-			owed[g.Index] = append(owed[g.Index], shard.Forget{Project: project, ID: f.ID})
+			pending[g.Index] = append(pending[g.Index], shard.Forget{Project: project, ID: f.ID})
 			count++
 		}
 	}
-	keys := e.keysToEnd(listed)
+	keys := n.keysToRevoke(listed)
 	if count == 0 && len(keys) == 0 {
 		return nil
 	}
-	e.Log.Info("reapplying customer erasures and key revocations made after the restore point",
+	n.Log.Info("reapplying customer erasures and key revocations made after the restore point",
 		"customers", count, "keys", len(keys))
-	if e.Recovery != nil && !e.Settings.EndRecovery {
+	if n.Recovery != nil && !n.Settings.EndRecovery {
 		// The new records must not reuse lost IDs.
-		if err := e.ProposeSettings(ctx, true); err != nil {
+		if err := n.ProposeSettings(ctx, true); err != nil {
 			return err
 		}
 	}
-	if err := e.endKeys(ctx, keys); err != nil {
+	if err := n.revokeKeys(ctx, keys); err != nil {
 		return err
 	}
-	for i, g := range e.Shards {
-		for q := owed[i]; len(q) > 0; q = q[min(len(q), EraseBatch):] {
-			if err := e.ForgetAll(ctx, g, q[:min(len(q), EraseBatch)]); err != nil {
+	for i, g := range n.Shards {
+		for q := pending[i]; len(q) > 0; q = q[min(len(q), EraseBatch):] {
+			if err := n.EraseAll(ctx, g, q[:min(len(q), EraseBatch)]); err != nil {
 				return fmt.Errorf("shard %d: %w", i, err)
 			}
 		}
@@ -111,19 +111,19 @@ func (e *Node) eraseAgain(ctx context.Context, listed []shard.Forgotten) error {
 	return nil
 }
 
-func (e *Node) ForgetAll(ctx context.Context, g *core.ShardGroup, q []shard.Forget) error {
+func (n *Node) EraseAll(ctx context.Context, g *core.ShardGroup, q []shard.Forget) error {
 	cmds := make([][]byte, len(q))
 	for i := range q {
-		cmds[i] = shard.AppendForget(e.Command(&core.Call{}, shard.KindForget, q[i].ID.Slot, core.Identity{}, e.Catalog.View().Index()), &q[i])
+		cmds[i] = shard.AppendForget(n.Command(&core.Call{}, shard.KindForget, q[i].ID.Slot, core.Identity{}, n.Catalog.View().Index()), &q[i])
 	}
 	replies := make([]shard.Reply, len(q))
-	if _, err := e.ProposeAll(ctx, g, cmds, replies); err != nil {
+	if _, err := n.ProposeAll(ctx, g, cmds, replies); err != nil {
 		return err
 	}
 	for i := range replies {
 		// NotFound means that the customer was erased under another of their IDs.
 		if o := replies[i].Outcome; o != coupon.OK && o != coupon.NotFound {
-			return &core.Refusal{Outcome: o}
+			return &core.OutcomeError{Outcome: o}
 		}
 	}
 	return nil
@@ -164,7 +164,7 @@ func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten
 		dir := path
 		path = fsys.PathJoin(path, erasuresFile)
 		if _, err = fsys.Stat(path); errors.Is(err, fs.ErrNotExist) {
-			return nil, forgotNobody(fsys, dir, tag, err)
+			return nil, checkNoErasures(fsys, dir, tag, err)
 		}
 	}
 	if err != nil {
@@ -174,9 +174,9 @@ func givenErasures(fsys vfs.FS, path string, tag coupon.Hash) ([]shard.Forgotten
 	return list, err
 }
 
-// forgotNobody returns nil if dir belongs to this cluster and needs no list. Data directories
+// checkNoErasures returns nil if dir belongs to this cluster and needs no list. Data directories
 // create one at the first erasure, and backups record the count in their manifest.
-func forgotNobody(fsys vfs.FS, dir string, tag coupon.Hash, missing error) error {
+func checkNoErasures(fsys vfs.FS, dir string, tag coupon.Hash, missing error) error {
 	secret, err := durable.ReadFile(fsys, fsys.PathJoin(dir, SecretFile))
 	if err != nil {
 		return missing

@@ -55,7 +55,7 @@ func TestTornAppendsWithHoles(t *testing.T) {
 
 // A list that is damaged in its middle, or another cluster's, must not be taken
 // for what it is not: it would forget nobody, or strangers.
-func TestDamagedListsAreRefused(t *testing.T) {
+func TestDamagedListsAreRejected(t *testing.T) {
 	tag := coupon.Hash{Hi: 1, Lo: 2}
 	list := []shard.Forgotten{{ID: coupon.ID{Slot: 3, Seq: 1<<40 | 4}, Stamp: 5}, {ID: coupon.ID{Slot: coupon.Slots - 1, Seq: 6}, Stamp: 7}, {ID: coupon.ID{Slot: 0, Seq: 8}, Stamp: 9}}
 	whole := EncodeErasures(tag, list)

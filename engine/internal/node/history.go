@@ -26,18 +26,18 @@ import (
 // So a snapshot's history is always on the same disk.
 
 // WriteHistory writes one segment of in-memory records up to upTo, unless they are already durable.
-func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
+func (n *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64) error {
 	g.Writing.Lock()
 	defer g.Writing.Unlock()
 	if g.History.Durable() >= upTo {
 		return nil
 	}
-	_, bytes := g.State.Archivable(e.Clock.UnixMilli())
-	if _, err := e.Disk.Room.Ask(min(bytes+bytes/4, history.SegmentBytesMax)); err != nil {
+	_, bytes := g.State.Archivable(n.Clock.UnixMilli())
+	if _, err := n.Disk.Space.Ask(min(bytes+bytes/4, history.SegmentBytesMax)); err != nil {
 		return err // the extra quarter is for indexes
 	}
 	var b []byte
-	ways := WaysTo(e.Core, g.History)
+	ways := HistoryIndexer(n.Core, g.History)
 	return g.History.Write(upTo, func(seq uint64, out *history.Entry) error {
 		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
 			return fmt.Errorf("record %d is not in memory", seq)
@@ -47,9 +47,9 @@ func (e *Node) WriteHistory(ctx context.Context, g *core.ShardGroup, upTo uint64
 	})
 }
 
-// WaysTo returns a function that computes index entries for records appended to h. It uses only the
+// HistoryIndexer returns a function that computes index entries for records appended to h. It uses only the
 // core's secret.
-func WaysTo(e *core.Core, h *history.Store) func(record []byte, out *history.Entry) error {
+func HistoryIndexer(e *core.Core, h *history.Store) func(record []byte, out *history.Entry) error {
 	_, chain := h.End()
 	return func(b []byte, out *history.Entry) error {
 		t, traces, err := e.TracesOf(b)
@@ -61,22 +61,22 @@ func WaysTo(e *core.Core, h *history.Store) func(record []byte, out *history.Ent
 
 // CatchUpHistory writes archived records that the local history lacks. It includes all archivable
 // ones, to produce fewer segments.
-func (e *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
+func (n *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 	for {
 		archived := g.Evicted()
 		if g.History.Durable() >= archived {
 			return nil
 		}
-		old, _ := g.State.Archivable(e.Clock.UnixMilli())
+		old, _ := g.State.Archivable(n.Clock.UnixMilli())
 		asked := min(g.HistoryAsked.Load(), g.State.LastSeq())
-		if err := e.WriteHistory(ctx, g, max(archived, old, asked)); err != nil {
+		if err := n.WriteHistory(ctx, g, max(archived, old, asked)); err != nil {
 			return fmt.Errorf("write archived records: %w", err)
 		}
 	}
 }
 
-// Past returns the history once it contains every archived record.
-func Past(g *core.ShardGroup) (*history.Store, error) {
+// CaughtUpHistory returns the history once it contains every archived record.
+func CaughtUpHistory(g *core.ShardGroup) (*history.Store, error) {
 	if err := g.CompleteHistory(); err != nil {
 		return nil, err
 	}
@@ -91,149 +91,149 @@ type shardSnapshot struct {
 
 // WriteTo satisfies raftstore.Snapshot.
 func (s *shardSnapshot) WriteTo(w io.Writer) (int64, error) {
-	if _, err := Past(s.g); err != nil {
+	if _, err := CaughtUpHistory(s.g); err != nil {
 		return 0, err
 	}
 	return s.Snapshot.WriteTo(w)
 }
 
 // ShareHistory starts history replication, which a standalone node does not need.
-func (e *Node) ShareHistory() {
-	if !e.IsAlone() {
-		e.Host.Handle(core.QuestionWriteHistory, e.answerWriteHistory)
-		e.Host.Handle(core.QuestionApplied, e.answerApplied)
-		e.GoWork(e.runHistory)
+func (n *Node) ShareHistory() {
+	if !n.IsStandalone() {
+		n.Host.Handle(core.RPCWriteHistory, n.handleWriteHistory)
+		n.Host.Handle(core.RPCApplied, n.handleApplied)
+		n.GoWork(n.runHistory)
 	}
 }
 
 // runHistory writes records that the leader is about to archive or has already archived.
-func (e *Node) runHistory(ctx context.Context) {
-	t := time.NewTicker(archiveLookEvery)
+func (n *Node) runHistory(ctx context.Context) {
+	t := time.NewTicker(archivePollInterval)
 	defer t.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-		case <-e.historyKick:
+		case <-n.historyKick:
 		}
-		for _, g := range e.Shards {
-			if err := errors.Join(e.CatchUpHistory(ctx, g), e.writeAsked(ctx, g)); err != nil && ctx.Err() == nil {
-				e.noteArchiveFailure("the history was not written", g, err)
+		for _, g := range n.Shards {
+			if err := errors.Join(n.CatchUpHistory(ctx, g), n.writeRequested(ctx, g)); err != nil && ctx.Err() == nil {
+				n.recordArchiveFailure("the history was not written", g, err)
 			}
 		}
 	}
 }
 
-// writeAsked writes up to the leader's requested position, unless the disk is low.
-func (e *Node) writeAsked(ctx context.Context, g *core.ShardGroup) error {
+// writeRequested writes up to the leader's requested position, unless the disk is low.
+func (n *Node) writeRequested(ctx context.Context, g *core.ShardGroup) error {
 	upTo := g.HistoryAsked.Load()
-	for upTo <= g.State.LastSeq() && g.History.Durable() < upTo && !e.Disk.Low.Load() {
-		if err := e.WriteHistory(ctx, g, upTo); err != nil {
+	for upTo <= g.State.LastSeq() && g.History.Durable() < upTo && !n.Disk.Low.Load() {
+		if err := n.WriteHistory(ctx, g, upTo); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-const historyWait = 2 * time.Second
+const historyRPCTimeout = 2 * time.Second
 
 // writtenByAll requests that peers write the history up to upTo, and returns the lowest position of
 // those that respond. Slow peers delay archiving only until memory is short.
-func (e *Node) writtenByAll(ctx context.Context, g *core.ShardGroup, upTo uint64) uint64 {
-	ctx, cancel := context.WithTimeout(ctx, historyWait)
+func (n *Node) writtenByAll(ctx context.Context, g *core.ShardGroup, upTo uint64) uint64 {
+	ctx, cancel := context.WithTimeout(ctx, historyRPCTimeout)
 	defer cancel()
-	nodes := e.Host.Nodes()
-	answers := make(chan uint64, len(nodes))
+	nodes := n.Host.Nodes()
+	responses := make(chan uint64, len(nodes))
 	for _, node := range nodes {
-		if node == e.Host.NodeID() {
-			answers <- upTo
+		if node == n.Host.NodeID() {
+			responses <- upTo
 			continue
 		}
 		go func() {
-			b, err := e.Host.Ask(ctx, node, core.QuestionWriteHistory, historyQuestion(g, upTo))
+			b, err := n.Host.Ask(ctx, node, core.RPCWriteHistory, historyRequest(g, upTo))
 			r := binread.New(b)
 			if end := r.U64(); err == nil && r.Ok() {
-				answers <- end
+				responses <- end
 				return
 			}
-			answers <- upTo // unreachable; it catches up later
+			responses <- upTo // unreachable; it catches up later
 		}()
 	}
 	written := upTo
 	for range nodes {
-		written = min(written, <-answers)
+		written = min(written, <-responses)
 	}
-	if written < upTo && e.shortOfMemory(g) {
+	if written < upTo && n.shortOfMemory(g) {
 		return upTo
 	}
 	return written
 }
 
-// historyQuestion encodes a shard index and sequence number.
-func historyQuestion(g *core.ShardGroup, seq uint64) []byte {
+// historyRequest encodes a shard index and sequence number.
+func historyRequest(g *core.ShardGroup, seq uint64) []byte {
 	return binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint16(nil, uint16(g.Index)), seq)
 }
 
-func (e *Node) readHistoryQuestion(question []byte) (g *core.ShardGroup, seq uint64, err error) {
-	r := binread.New(question)
+func (n *Node) decodeHistoryRequest(request []byte) (g *core.ShardGroup, seq uint64, err error) {
+	r := binread.New(request)
 	index, seq := r.U16(), r.U64()
-	if !r.Ok() || int(index) >= len(e.Shards) {
+	if !r.Ok() || int(index) >= len(n.Shards) {
 		return nil, 0, errors.New("invalid history request")
 	}
-	return e.Shards[index], seq, nil
+	return n.Shards[index], seq, nil
 }
 
-// answerWriteHistory handles the RPC from writtenByAll. It writes asynchronously, since a segment
+// handleWriteHistory handles the RPC from writtenByAll. It writes asynchronously, since a segment
 // can outlast the timeout.
-func (e *Node) answerWriteHistory(_ context.Context, _ string, question []byte) ([]byte, error) {
-	g, upTo, err := e.readHistoryQuestion(question)
+func (n *Node) handleWriteHistory(_ context.Context, _ string, request []byte) ([]byte, error) {
+	g, upTo, err := n.decodeHistoryRequest(request)
 	if err != nil {
 		return nil, err
 	}
 	end := g.History.Durable()
 	if end < upTo {
 		g.HistoryAsked.Store(upTo)
-		wake(e.historyKick)
+		wake(n.historyKick)
 	}
 	return binary.LittleEndian.AppendUint64(nil, end), nil
 }
 
 // SendHistory serves FetchHistory.
-func (e *Node) SendHistory(ctx context.Context, node string, question []byte, w io.Writer) error {
-	g, after, err := e.readHistoryQuestion(question)
+func (n *Node) SendHistory(ctx context.Context, node string, request []byte, w io.Writer) error {
+	g, after, err := n.decodeHistoryRequest(request)
 	if err != nil {
 		return err
 	}
-	w, done := e.Host.Slowly(ctx, node, "the history of "+g.Name(), w)
+	w, done := n.Host.Slowly(ctx, node, "the history of "+g.Name(), w)
 	defer done()
 	return g.History.Send(w, after)
 }
 
 // FetchHistory copies missing segments from node. Completed segments survive an interruption.
-func (e *Node) FetchHistory(ctx context.Context, g *core.ShardGroup, node string) error {
+func (n *Node) FetchHistory(ctx context.Context, g *core.ShardGroup, node string) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(e.Running, cancel)()
+	defer context.AfterFunc(n.Running, cancel)()
 	for {
-		more, err := e.fetchSegment(ctx, g, node)
+		more, err := n.fetchSegment(ctx, g, node)
 		if err != nil {
 			return fmt.Errorf("copy the history of shard %d after record %d: %w", g.Index, g.History.Durable(), err)
 		}
 		if !more {
 			return nil
 		}
-		e.Log.Info("copied a part of the history", "shard", g.Index, "from", node, "up_to", g.History.Durable())
+		n.Log.Info("copied a part of the history", "shard", g.Index, "from", node, "up_to", g.History.Durable())
 	}
 }
 
-func (e *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, node string) (more bool, err error) {
+func (n *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, node string) (more bool, err error) {
 	g.Writing.Lock()
 	defer g.Writing.Unlock()
 	r, w := io.Pipe()
 	fetched := make(chan error, 1)
 	go func() {
-		err := e.Host.Fetch(ctx, node, core.QuestionHistory, historyQuestion(g, g.History.Durable()), w)
+		err := n.Host.Fetch(ctx, node, core.RPCHistory, historyRequest(g, g.History.Durable()), w)
 		_ = w.CloseWithError(err) // never fails
 		fetched <- err
 	}()
@@ -245,10 +245,10 @@ func (e *Node) fetchSegment(ctx context.Context, g *core.ShardGroup, node string
 	if err != nil || o.Last <= g.History.Durable() {
 		return false, err
 	}
-	if _, err := e.Disk.Room.Ask(o.Bytes + o.Bytes/4); err != nil {
+	if _, err := n.Disk.Space.Ask(o.Bytes + o.Bytes/4); err != nil {
 		return false, err
 	}
-	return true, g.History.Receive(r, o, WaysTo(e.Core, g.History))
+	return true, g.History.Receive(r, o, HistoryIndexer(n.Core, g.History))
 }
 
 // HistoryDir holds the histories of the shards, in a data directory and in a backup.

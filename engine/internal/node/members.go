@@ -24,8 +24,8 @@ type Membership struct {
 // member treats a clustered group as ready once it is readable locally, whichever node leads.
 type member struct{ core.Readable }
 
-// ReadAgain is the delay between polls for a leader or a peer's progress.
-const ReadAgain = 20 * time.Millisecond
+// PollInterval is the delay between polls for a leader or a peer's progress.
+const PollInterval = 20 * time.Millisecond
 
 // WaitReady satisfies replayed.
 func (m member) WaitReady(ctx context.Context) error {
@@ -35,45 +35,45 @@ func (m member) WaitReady(ctx context.Context) error {
 			return err
 		}
 		select {
-		case <-time.After(ReadAgain):
+		case <-time.After(PollInterval):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
 	}
 }
 
-// waits passes the reason startup is waiting to Config.Waits.
-func (e *Node) waits(why string) {
-	if e.Settings.Waits != nil {
-		e.Settings.Waits(why)
+// reportWaiting passes the reason startup is waiting to Config.Waits.
+func (n *Node) reportWaiting(reason string) {
+	if n.Settings.Waits != nil {
+		n.Settings.Waits(reason)
 	}
 }
 
 // AwaitGroup waits until a group is readable locally, which for a standalone node means leading it.
-func (e *Node) AwaitGroup(s raftstore.GroupStatus, log interface {
+func (n *Node) AwaitGroup(s raftstore.GroupStatus, log interface {
 	replayed
 	core.Readable
 }) error {
-	if e.Settings.Membership.Network == nil {
-		return e.awaitLog(s, log)
+	if n.Settings.Membership.Network == nil {
+		return n.awaitLog(s, log)
 	}
 	for { // the others may start much later
-		err := e.awaitLog(s, member{log})
+		err := n.awaitLog(s, member{log})
 		if !errors.Is(err, context.DeadlineExceeded) {
 			return err
 		}
-		e.waits("other nodes: no leader has been found for " + s.Name)
-		e.Log.Warn("waiting for other nodes: no leader has been found", "group", s.Name)
+		n.reportWaiting("other nodes: no leader has been found for " + s.Name)
+		n.Log.Warn("waiting for other nodes: no leader has been found", "group", s.Name)
 	}
 }
 
 // StartWait returns the context for startup proposals. A cluster member waits indefinitely, since
 // exiting would make a quorum harder to reach.
-func (e *Node) StartWait() (context.Context, context.CancelFunc) {
-	if e.IsAlone() {
-		return context.WithTimeout(e.Running, readyWait)
+func (n *Node) StartWait() (context.Context, context.CancelFunc) {
+	if n.IsStandalone() {
+		return context.WithTimeout(n.Running, readyWait)
 	}
-	return context.WithCancel(e.Running)
+	return context.WithCancel(n.Running)
 }
 
 // leads reports whether this node leads g. Only the leader makes startup proposals.
@@ -82,14 +82,14 @@ func leads(g *core.ShardGroup, e *Node) bool {
 }
 
 // AddVoter admits a joining node and waits until it votes in every group.
-func (e *Node) AddVoter(ctx context.Context, node string) error {
+func (n *Node) AddVoter(ctx context.Context, node string) error {
 	for {
-		member, err := e.Nodes.Admit(ctx, Note{Node: node, Name: node})
+		member, err := n.Nodes.Admit(ctx, MemberRecord{Node: node, Name: node})
 		if member || err != nil {
 			return err
 		}
 		select {
-		case <-time.After(ReadAgain):
+		case <-time.After(PollInterval):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -97,8 +97,8 @@ func (e *Node) AddVoter(ctx context.Context, node string) error {
 }
 
 // Others returns the peers' IDs.
-func (e *Node) Others() []string {
-	return slices.DeleteFunc(e.Host.Nodes(), func(node string) bool { return node == e.Host.NodeID() })
+func (n *Node) Others() []string {
+	return slices.DeleteFunc(n.Host.Nodes(), func(node string) bool { return node == n.Host.NodeID() })
 }
 
 // majority counts down the voters needed for a quorum.
@@ -125,4 +125,4 @@ func (m *majority) Has(node string) {
 	}
 }
 
-func (m *majority) None() bool { return m.missing <= 0 }
+func (m *majority) Reached() bool { return m.missing <= 0 }

@@ -19,13 +19,13 @@ type Node struct {
 	Counters *Metrics
 	Opened   time.Time
 
-	Nodes    *Nodes // nil if standalone
-	Disk     diskWatch
-	Stamper  *stamper
-	Kept     BackupKeeper
-	Erasures *erasureList
-	Recovery *BackupInfo  // set in recovery mode
-	Uploads  *jobs.Runner // owns import files, which backups include
+	Nodes       *Nodes // nil if standalone
+	Disk        diskWatch
+	Stamper     *stamper
+	BackupState BackupTracker
+	Erasures    *erasureList
+	Recovery    *BackupInfo  // set in recovery mode
+	Uploads     *jobs.Runner // owns import files, which backups include
 
 	// KeepsJournal reports whether archiving must be postponed.
 	KeepsJournal func(now time.Time) bool
@@ -47,6 +47,6 @@ func New(c *core.Core, cfg Config, reg prometheus.Registerer) *Node {
 		archiveKick: make(chan struct{}, 1), eraseKick: make(chan struct{}, 1), historyKick: make(chan struct{}, 1)}
 	n.Nodes = newNodes(n)
 	c.ArchiveAboveBytes = cmp.Or(cfg.ArchiveAboveBytes, forcedArchiveThreshold())
-	c.Condition, c.Supports, c.Alone = n, cfg.Supports, n.Settings.Membership.Network == nil
+	c.Condition, c.MaxLogVersion, c.Standalone = n, cfg.Supports, n.Settings.Membership.Network == nil
 	return n
 }

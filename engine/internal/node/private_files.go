@@ -13,12 +13,12 @@ import (
 
 // KeepPrivate tightens the permissions of files written by older versions. Failures are only
 // logged.
-func (e *Node) KeepPrivate() {
-	if !durable.OnDisk(e.FS) {
+func (n *Node) KeepPrivate() {
+	if !durable.OnDisk(n.FS) {
 		return
 	}
 	for _, name := range []string{SecretFile, erasuresFile, recoveryFile, restoredFile} {
-		path := e.FS.PathJoin(e.Settings.Dir, name)
+		path := n.FS.PathJoin(n.Settings.Dir, name)
 		info, err := os.Stat(path)
 		if errors.Is(err, fs.ErrNotExist) || err == nil && info.Mode().Perm()&^durable.PrivateMode == 0 {
 			continue
@@ -27,9 +27,9 @@ func (e *Node) KeepPrivate() {
 			err = os.Chmod(path, durable.PrivateMode)
 		}
 		if err != nil {
-			e.Log.Warn("a private file may be readable by other users", "file", path, "error", err)
+			n.Log.Warn("a private file may be readable by other users", "file", path, "error", err)
 			continue
 		}
-		e.Log.Warn("a private file was readable by other users; permissions corrected", "file", path, "mode", info.Mode().String())
+		n.Log.Warn("a private file was readable by other users; permissions corrected", "file", path, "mode", info.Mode().String())
 	}
 }

@@ -16,14 +16,14 @@ type replayed interface {
 }
 
 // awaitLog waits until a group is ready and logs how much it replayed.
-func (e *Node) awaitLog(opened raftstore.GroupStatus, log replayed) error {
+func (n *Node) awaitLog(opened raftstore.GroupStatus, log replayed) error {
 	began, first := time.Now(), uint64(0)
 	if len(opened.Snapshots) > 0 {
 		first = opened.Snapshots[0].Index
 	}
-	err := awaitReplay(e.Running, log, readyWait)
+	err := awaitReplay(n.Running, log, readyWait)
 	if err == nil && opened.LastIndex > 1 { // a new log has only its configuration entry
-		e.Log.Info("replaying log since last snapshot", "group", opened.Name,
+		n.Log.Info("replaying log since last snapshot", "group", opened.Name,
 			"entries", log.Applied()-first, "seconds", time.Since(began).Seconds())
 	}
 	return err
@@ -53,30 +53,30 @@ const (
 const readyWait = 30 * time.Second
 
 // Ready reports whether this node, leader or follower, can serve requests, and the reasons if not.
-func (e *Node) Ready() (bool, []string) {
-	if e.Nodes.isRemoved() {
+func (n *Node) Ready() (bool, []string) {
+	if n.Nodes.isRemoved() {
 		return false, []string{removedReason}
 	}
-	if e.Disk.gone.Load() {
+	if n.Disk.gone.Load() {
 		return false, []string{goneReason}
 	}
-	var why []string
-	if e.Leaving.Load() {
-		why = append(why, "draining")
+	var reason []string
+	if n.ShuttingDown.Load() {
+		reason = append(reason, "draining")
 	}
-	if e.Recovery != nil {
-		why = append(why, "in recovery: restored to "+e.Recovery.restoredTo())
+	if n.Recovery != nil {
+		reason = append(reason, "in recovery: restored to "+n.Recovery.restoredTo())
 	}
-	why = append(why, e.Nodes.away()...)
-	for _, g := range e.Host.Status().Groups {
+	reason = append(reason, n.Nodes.notReadyReasons()...)
+	for _, g := range n.Host.Status().Groups {
 		if !g.Serves {
-			why = append(why, g.Name+": "+whyNot(&g))
+			reason = append(reason, g.Name+": "+notServingReason(&g))
 		}
 	}
-	return len(why) == 0, why
+	return len(reason) == 0, reason
 }
 
-func whyNot(g *raftstore.GroupStatus) string {
+func notServingReason(g *raftstore.GroupStatus) string {
 	switch {
 	case g.Leader == "":
 		return "no known leader"
@@ -89,4 +89,4 @@ func whyNot(g *raftstore.GroupStatus) string {
 }
 
 // Live reports whether the node has not fail-stopped.
-func (e *Node) Live() bool { return !e.Host.Status().Failed }
+func (n *Node) Live() bool { return !n.Host.Status().Failed }

@@ -31,9 +31,9 @@ type stamper struct {
 	// noticed wakes WatchClocks after a rejection, to transfer leadership immediately.
 	noticed chan struct{}
 
-	mu       sync.Mutex // guards the fields below
-	groups   map[string]*stampState
-	refusing bool // last logged state
+	mu        sync.Mutex // guards the fields below
+	groups    map[string]*stampState
+	rejecting bool // last logged state
 }
 
 type stampState struct {
@@ -52,13 +52,13 @@ func (s *stamper) Stamp(group string, last int64) (int64, error) {
 		s.first.Do(s.Compare)
 	}
 	now, ms := s.clock.Now(), s.clock.UnixMilli()
-	apart, compared := s.apart()
+	skew, compared := s.skew()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	g := s.groups[group]
-	if compared && isApart(apart) {
+	if compared && isSkewed(skew) {
 		s.metrics.clockRefused.Inc()
-		s.noteLocked(true, apart)
+		s.logStateLocked(true, skew)
 		return 0, raftstore.ErrClockJump
 	}
 	if compared && g != nil { // the peers agree, so any jump was legitimate
@@ -71,44 +71,44 @@ func (s *stamper) Stamp(group string, last int64) (int64, error) {
 	g.last = max(g.last, last)
 	if g.jumped(now, ms) {
 		s.metrics.clockRefused.Inc()
-		s.noteLocked(true, g.ahead(now, ms))
+		s.logStateLocked(true, g.ahead(now, ms))
 		return 0, raftstore.ErrClockJump
 	}
-	s.noteLocked(false, 0)
+	s.logStateLocked(false, 0)
 	g.last = max(g.last, ms)
 	return max(ms, last), nil
 }
 
-// apart returns the offset from the median clock, including local jumps since the comparison. known
+// skew returns the offset from the median clock, including local jumps since the comparison. known
 // is false without a recent one.
-func (s *stamper) apart() (millis int64, known bool) {
+func (s *stamper) skew() (millis int64, known bool) {
 	c := s.Compared.Load()
 	if c == nil {
 		return 0, false
 	}
-	lived := s.clock.Now().Sub(c.At)
-	if lived > comparisonHolds {
+	elapsed := s.clock.Now().Sub(c.At)
+	if elapsed > comparisonTTL {
 		return 0, false
 	}
-	return c.apart + s.clock.UnixMilli() - c.base - lived.Milliseconds(), true
+	return c.skew + s.clock.UnixMilli() - c.base - elapsed.Milliseconds(), true
 }
 
 // ahead returns the wall clock's lead over elapsed monotonic time.
-func (g *stampState) ahead(now time.Time, ms int64) int64 {
-	return ms - g.base - now.Sub(g.at).Milliseconds()
+func (s *stampState) ahead(now time.Time, ms int64) int64 {
+	return ms - s.base - now.Sub(s.at).Milliseconds()
 }
 
-func (g *stampState) jumped(now time.Time, ms int64) bool {
-	return g.ahead(now, ms) > coupon.StampJumpMillisMax && ms > g.last+coupon.StampJumpMillisMax
+func (s *stampState) jumped(now time.Time, ms int64) bool {
+	return s.ahead(now, ms) > coupon.StampJumpMillisMax && ms > s.last+coupon.StampJumpMillisMax
 }
 
-// noteLocked logs transitions between accepting and rejecting timestamps.
-func (s *stamper) noteLocked(refusing bool, ahead int64) {
-	if refusing == s.refusing {
+// logStateLocked logs transitions between accepting and rejecting timestamps.
+func (s *stamper) logStateLocked(rejecting bool, ahead int64) {
+	if rejecting == s.rejecting {
 		return
 	}
-	s.refusing = refusing
-	if refusing && s.Compared.Load() != nil {
+	s.rejecting = rejecting
+	if rejecting && s.Compared.Load() != nil {
 		select {
 		case s.noticed <- struct{}{}:
 		default:
@@ -117,7 +117,7 @@ func (s *stamper) noteLocked(refusing bool, ahead int64) {
 			"ahead_seconds", float64(ahead)/1000)
 		return
 	}
-	if refusing {
+	if rejecting {
 		s.log.Error("the clock jumped ahead: writes are rejected with clock_jump until it is corrected or accepted (docs/operations/runbooks.md)",
 			"ahead_seconds", ahead/1000)
 		return
@@ -125,24 +125,24 @@ func (s *stamper) noteLocked(refusing bool, ahead int64) {
 	s.log.Info("clock corrected; accepting writes")
 }
 
-// Look returns the clock's offset from its peers, or else the worst group's, and whether timestamps
+// Status returns the clock's offset from its peers, or else the worst group's, and whether timestamps
 // are rejected.
-func (s *stamper) Look() (ahead int64, refused bool) {
-	if apart, known := s.apart(); known {
-		return apart, isApart(apart)
+func (s *stamper) Status() (ahead int64, rejected bool) {
+	if skew, known := s.skew(); known {
+		return skew, isSkewed(skew)
 	}
 	now, ms := s.clock.Now(), s.clock.UnixMilli()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.lookLocked(now, ms)
+	return s.statusLocked(now, ms)
 }
 
-func (s *stamper) lookLocked(now time.Time, ms int64) (ahead int64, refused bool) {
+func (s *stamper) statusLocked(now time.Time, ms int64) (ahead int64, rejected bool) {
 	for _, g := range s.groups { // order: max and or are commutative
 		ahead = max(ahead, g.ahead(now, ms))
-		refused = refused || g.jumped(now, ms)
+		rejected = rejected || g.jumped(now, ms)
 	}
-	return ahead, refused
+	return ahead, rejected
 }
 
 // accept makes the current clock the baseline, so later jumps are still detected. It does nothing
@@ -151,14 +151,14 @@ func (s *stamper) accept(near func(ms int64) bool) (ms int64, accepted bool) {
 	now, ms := s.clock.Now(), s.clock.UnixMilli()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	ahead, refused := s.lookLocked(now, ms)
-	if !refused || !near(ms) {
+	ahead, rejected := s.statusLocked(now, ms)
+	if !rejected || !near(ms) {
 		return ms, false
 	}
 	for _, g := range s.groups { // order: updates are independent
 		g.base, g.at = ms, now
 	}
-	s.refusing = false
+	s.rejecting = false
 	s.metrics.clockAccepted.Inc()
 	s.log.Warn("an operator accepted the clock jump; advancing replicated time", "to", coupon.FormatInstant(ms), "ahead_seconds", ahead/1000)
 	return ms, true

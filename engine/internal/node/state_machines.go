@@ -40,16 +40,16 @@ func (m *ShardMachine) Snapshot() (raftstore.Snapshot, error) {
 	return &shardSnapshot{s, m.G}, nil
 }
 
-// errStartAgain exits a serving process that receives a snapshot: readers still use the old state,
+// errRestartRequired exits a serving process that receives a snapshot: readers still use the old state,
 // and memory cannot hold both. The snapshot is already durable.
-var errStartAgain = errors.New("this node fell behind while serving and received a snapshot from the leader: " + raftstore.StartAgain)
+var errRestartRequired = errors.New("this node fell behind while serving and received a snapshot from the leader: " + raftstore.StartAgain)
 
 // Restore satisfies raftstore.Machine.
 func (m *ShardMachine) Restore(r io.Reader) error {
 	m.G.Loading.Lock()
 	defer m.G.Loading.Unlock()
 	if m.G.Read {
-		return errStartAgain
+		return errRestartRequired
 	}
 	return m.S.Restore(r)
 }

@@ -27,7 +27,7 @@ func TestEarlyArchiveKeepsRecentOrdersWhileViewsLag(t *testing.T) {
 	current := w.Offers.Views
 	w.Offers.Views = stalled
 	w.wantTotal(wire.KeyUnavailable, "TEN", cartOf("a", 10000))
-	w.Refused("DOLLARS", `,"order":{"source_id":"euros","amount":6500}`, wire.KeyCurrencyMismatch)
+	w.Declined("DOLLARS", `,"order":{"source_id":"euros","amount":6500}`, wire.KeyCurrencyMismatch)
 	w.Offers.Views = current
 	w.OK(stalled.Close())
 	w.wantTotal(notStackable, "TEN", cartOf("a", 10000))

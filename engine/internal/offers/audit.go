@@ -19,55 +19,55 @@ import (
 // between, the leader backfills the entry from the journal, which records the actor.
 
 const (
-	// auditEvery is the interval between backfill scans.
-	auditEvery = time.Second
-	// auditLate is the age by which the originating node has written its entry or its command has
+	// auditInterval is the interval between backfill scans.
+	auditInterval = time.Second
+	// auditBackfillDelay is the age by which the originating node has written its entry or its command has
 	// expired.
-	auditLate = 2 * notedWithin
-	// notedWithin bounds the write of an audit entry.
-	notedWithin = 10 * time.Second
+	auditBackfillDelay = 2 * auditTimeout
+	// auditTimeout bounds the write of an audit entry.
+	auditTimeout = 10 * time.Second
 )
 
 // appendActor adds the caller to a record's details, once every node supports the audit log.
-func (e *Offers) appendActor(details []byte, c *core.Call) []byte {
-	if e.core.CatLog.Status().ActiveVersion < catalog.AuditVersion {
+func (svc *Offers) appendActor(details []byte, c *core.Call) []byte {
+	if svc.core.CatLog.Status().ActiveVersion < catalog.AuditVersion {
 		return details
 	}
-	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, e.core.Actor(c)))
+	return shard.AppendDetail(details, shard.TagActor, binary.LittleEndian.AppendUint32(nil, svc.core.Actor(c)))
 }
 
-// noteBalance audits a balance change, idempotently by transaction ID.
-func (e *Offers) noteBalance(ctx context.Context, c *core.Call, actor uint32, of coupon.ID, out *wire.BalanceResponse) error {
-	id := e.core.Secret.FormatID(coupon.PrefixTransaction, of)
+// auditBalance audits a balance change, idempotently by transaction ID.
+func (svc *Offers) auditBalance(ctx context.Context, c *core.Call, actor uint32, of coupon.ID, out *wire.BalanceResponse) error {
+	id := svc.core.Secret.FormatID(coupon.PrefixTransaction, of)
 	body := &catalog.Note{Project: c.Caller.Project, Event: "voucher.balance_changed", Object: out.RelatedObject.ID, Of: id,
-		Changes: []catalog.Change{{Field: BalanceField, Before: JsonNumber(out.Balance - out.Amount), After: JsonNumber(out.Balance)}}}
-	return e.NoteOnce(ctx, c, actor, body)
+		Changes: []catalog.Change{{Field: BalanceField, Before: JSONNumber(out.Balance - out.Amount), After: JSONNumber(out.Balance)}}}
+	return svc.AuditOnce(ctx, c, actor, body)
 }
 
-// noteOwn audits the caller's balance change. The leader backfills it on failure.
-func (e *Offers) noteOwn(ctx context.Context, c *core.Call, of coupon.ID, out *wire.BalanceResponse) {
-	if err := e.noteBalance(ctx, c, e.core.Actor(c), of, out); err != nil {
-		e.notedLater(err)
+// auditOwnBalanceChange audits the caller's balance change. The leader backfills it on failure.
+func (svc *Offers) auditOwnBalanceChange(ctx context.Context, c *core.Call, of coupon.ID, out *wire.BalanceResponse) {
+	if err := svc.auditBalance(ctx, c, svc.core.Actor(c), of, out); err != nil {
+		svc.logAuditDeferred(err)
 	}
 }
 
-func (e *Offers) notedLater(why error) {
-	e.core.Log.Debug("audit entry for a balance change deferred", "error", why)
+func (svc *Offers) logAuditDeferred(err error) {
+	svc.core.Log.Debug("audit entry for a balance change deferred", "error", err)
 }
 
-func JsonNumber(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }
+func JSONNumber(n int64) json.RawMessage { return strconv.AppendInt(nil, n, 10) }
 
 // runAudit backfills audit entries until ctx is done.
-func (e *Offers) runAudit(ctx context.Context) {
-	t := time.NewTicker(auditEvery)
+func (svc *Offers) runAudit(ctx context.Context) {
+	t := time.NewTicker(auditInterval)
 	defer t.Stop()
-	after := make([]uint64, len(e.core.Shards))
+	after := make([]uint64, len(svc.core.Shards))
 	for {
-		for _, g := range e.core.Shards {
+		for _, g := range svc.core.Shards {
 			var err error
-			if after[g.Index], err = e.NoteMissing(ctx, g, after[g.Index]); err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
-				if _, due := e.core.Seldom.Due("audit", time.Now()); due {
-					e.core.Log.Warn("failed to record a balance change in the audit log", "error", err)
+			if after[g.Index], err = svc.BackfillAudit(ctx, g, after[g.Index]); err != nil && !errors.Is(err, core.ErrOlderNodes) && ctx.Err() == nil {
+				if _, due := svc.core.LogLimiter.Due("audit", time.Now()); due {
+					svc.core.Log.Warn("failed to record a balance change in the audit log", "error", err)
 				}
 			}
 		}
@@ -79,10 +79,10 @@ func (e *Offers) runAudit(ctx context.Context) {
 	}
 }
 
-// NoteMissing writes missing audit entries for balance changes and issued cards after a journal
+// BackfillAudit writes missing audit entries for balance changes and issued cards after a journal
 // position. It returns the position reached.
-func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint64) (uint64, error) {
-	late, written := e.core.Clock.UnixMilli()-auditLate.Milliseconds(), (*notes)(nil)
+func (svc *Offers) BackfillAudit(ctx context.Context, g *core.ShardGroup, after uint64) (uint64, error) {
+	late, written := svc.core.Clock.UnixMilli()-auditBackfillDelay.Milliseconds(), (*auditedSet)(nil)
 	if after == 0 {
 		after = g.RecentStart()
 	}
@@ -96,7 +96,7 @@ func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint
 			if ok, err := Record(g, seq, &rec); !ok {
 				return after, HistoryError((&core.Call{}), err)
 			}
-			by, ok := notedActor(&rec)
+			by, ok := auditedActor(&rec)
 			if !ok {
 				continue
 			}
@@ -104,9 +104,9 @@ func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint
 				return seq - 1, nil
 			}
 			if written == nil {
-				written = e.notesSince(rec.Stamp)
+				written = svc.auditedSince(rec.Stamp)
 			}
-			if err := e.noteLate(ctx, g, &rec, by, written); err != nil {
+			if err := svc.backfillAuditEntry(ctx, g, &rec, by, written); err != nil {
 				return seq - 1, err
 			}
 		}
@@ -115,47 +115,47 @@ func (e *Offers) NoteMissing(ctx context.Context, g *core.ShardGroup, after uint
 	return after, nil
 }
 
-// noteLate audits rec unless it already has an entry.
-func (e *Offers) noteLate(ctx context.Context, g *core.ShardGroup, rec *shard.Record, by uint32, written *notes) error {
-	c := core.OwnCall(rec.Project)
+// backfillAuditEntry audits rec unless it already has an entry.
+func (svc *Offers) backfillAuditEntry(ctx context.Context, g *core.ShardGroup, rec *shard.Record, by uint32, written *auditedSet) error {
+	c := core.SystemCall(rec.Project)
 	if rec.Kind != shard.KindBalance {
-		body := e.noteOfCards(rec)
+		body := svc.cardsAuditEntry(rec)
 		if body == nil || written.has(body.Of, rec.Stamp) {
 			return nil
 		}
-		return e.NoteOnce(ctx, &c, by, body)
+		return svc.AuditOnce(ctx, &c, by, body)
 	}
-	if written.has(e.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID), rec.Stamp) {
+	if written.has(svc.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID), rec.Stamp) {
 		return nil
 	}
-	out, of, err := e.renderBalance(&c, g, rec.Seq)
+	out, of, err := svc.renderBalance(&c, g, rec.Seq)
 	if err != nil {
 		return err
 	}
-	return e.noteBalance(ctx, &c, by, of, out)
+	return svc.auditBalance(ctx, &c, by, of, out)
 }
 
-// notes is the set of shard changes audited since a given time.
-type notes struct {
+// auditedSet is the set of shard changes audited since a given time.
+type auditedSet struct {
 	of     map[string]bool
 	oldest int64 // older changes count as audited
 }
 
-func (n *notes) has(change string, at int64) bool { return n.of[change] || at < n.oldest }
+func (n *auditedSet) has(change string, at int64) bool { return n.of[change] || at < n.oldest }
 
-// notesSince scans the audit log backward. An entry follows its change, except for clock skew.
-func (e *Offers) notesSince(at int64) *notes {
-	n := &notes{of: make(map[string]bool)}
-	e.core.Catalog.View().JournalBefore(0, func(r *catalog.Record) bool {
-		var said struct{ Of string }
-		if json.Unmarshal(r.Summary, &said) == nil && said.Of != "" {
-			n.of[said.Of] = true
+// auditedSince scans the audit log backward. An entry follows its change, except for clock skew.
+func (svc *Offers) auditedSince(at int64) *auditedSet {
+	n := &auditedSet{of: make(map[string]bool)}
+	svc.core.Catalog.View().JournalBefore(0, func(r *catalog.Record) bool {
+		var summary struct{ Of string }
+		if json.Unmarshal(r.Summary, &summary) == nil && summary.Of != "" {
+			n.of[summary.Of] = true
 		}
 		n.oldest = r.Stamp
-		return r.Stamp >= at-clocksDiffer.Milliseconds()
+		return r.Stamp >= at-clockSkewMax.Milliseconds()
 	})
 	return n
 }
 
-// clocksDiffer exceeds the tolerated skew between nodes.
-const clocksDiffer = 10 * time.Minute
+// clockSkewMax exceeds the tolerated skew between nodes.
+const clockSkewMax = 10 * time.Minute

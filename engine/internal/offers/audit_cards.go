@@ -23,25 +23,25 @@ import (
 // auditedKinds are the shard records that are audited individually.
 var auditedKinds = []shard.Kind{shard.KindBalance, shard.KindCreate, shard.KindPublish}
 
-// notedActor returns the actor to audit, where 0 is the operator. If ok is false, rec is not
+// auditedActor returns the actor to audit, where 0 is the operator. If ok is false, rec is not
 // audited.
-func notedActor(rec *shard.Record) (by uint32, ok bool) {
+func auditedActor(rec *shard.Record) (by uint32, ok bool) {
 	if rec.Kind != shard.KindBalance {
 		return rec.Actor, rec.Actor&catalog.ActorStaff != 0
 	}
-	said := shard.DetailOf(rec.Details, shard.TagActor)
-	if len(said) != 4 { // points earned by an order
+	actor := shard.DetailOf(rec.Details, shard.TagActor)
+	if len(actor) != 4 { // points earned by an order
 		return 0, false
 	}
-	return binary.LittleEndian.Uint32(said), true
+	return binary.LittleEndian.Uint32(actor), true
 }
 
-// noteOfCards returns the audit entry for created or published cards, or nil if they are empty.
-func (e *Offers) noteOfCards(rec *shard.Record) *catalog.Note {
-	n := &catalog.Note{Project: rec.Project, Of: e.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)}
+// cardsAuditEntry returns the audit entry for created or published cards, or nil if they are empty.
+func (svc *Offers) cardsAuditEntry(rec *shard.Record) *catalog.Note {
+	n := &catalog.Note{Project: rec.Project, Of: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)}
 	given := map[string]int64{}
 	if rec.Kind == shard.KindCreate {
-		n.Event, n.Object = "voucher.created", e.VoucherID(rec.ID.Slot, rec.Ordinal)
+		n.Event, n.Object = "voucher.created", svc.VoucherID(rec.ID.Slot, rec.Ordinal)
 		if rec.Flags&shard.RecordIsGift != 0 {
 			given[coupon.Currency(rec.Currency).String()] = rec.Gift
 		}
@@ -49,66 +49,66 @@ func (e *Offers) noteOfCards(rec *shard.Record) *catalog.Note {
 		codes := shard.Published(nil, rec)
 		for _, place := range codes {
 			var l shard.Look
-			e.core.ShardOf(place.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
+			svc.core.ShardOf(place.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
 			if l.View.Found && l.View.IsGift {
 				given[coupon.Currency(l.View.Currency).String()] += l.View.Balance
 			}
-			n.Event, n.Object = "voucher.published", e.VoucherID(place.Slot, place.Ordinal)
+			n.Event, n.Object = "voucher.published", svc.VoucherID(place.Slot, place.Ordinal)
 		}
 		if len(codes) > 1 {
-			n.Event, n.Object = "vouchers.published", e.core.Secret.FormatID(coupon.PrefixPublication, rec.ID)
-			n.Changes = append(n.Changes, catalog.Change{Field: "codes", After: JsonNumber(int64(len(codes)))})
+			n.Event, n.Object = "vouchers.published", svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID)
+			n.Changes = append(n.Changes, catalog.Change{Field: "codes", After: JSONNumber(int64(len(codes)))})
 		}
 	}
-	changes := givenChanges(given)
+	changes := issuedBalanceChanges(given)
 	if len(changes) == 0 {
 		return nil
 	}
 	n.Changes = append(n.Changes, changes...)
 	if rec.Customer != (coupon.ID{}) {
-		n.Changes = append(n.Changes, catalog.NewChange("holder_id", nil, json.RawMessage(`"`+e.CustomerID(rec.Customer)+`"`)))
+		n.Changes = append(n.Changes, catalog.NewChange("holder_id", nil, json.RawMessage(`"`+svc.CustomerID(rec.Customer)+`"`)))
 	}
 	return n
 }
 
-// givenChanges lists the balances of new cards by currency.
-func givenChanges(given map[string]int64) (changes []catalog.Change) {
+// issuedBalanceChanges lists the balances of new cards by currency.
+func issuedBalanceChanges(given map[string]int64) (changes []catalog.Change) {
 	for _, currency := range slices.Sorted(maps.Keys(given)) {
 		field := BalanceField + "." + currency
 		if currency == "" {
 			field = "points"
 		}
 		if given[currency] != 0 {
-			changes = append(changes, catalog.Change{Field: field, After: JsonNumber(given[currency])})
+			changes = append(changes, catalog.Change{Field: field, After: JSONNumber(given[currency])})
 		}
 	}
 	return changes
 }
 
-// NoteGiven audits cards that the caller issued. The leader backfills the entry on failure.
-func (e *Offers) NoteGiven(ctx context.Context, c *core.Call, rec *shard.Record) {
-	by, ok := notedActor(rec)
+// AuditIssuedCards audits cards that the caller issued. The leader backfills the entry on failure.
+func (svc *Offers) AuditIssuedCards(ctx context.Context, c *core.Call, rec *shard.Record) {
+	by, ok := auditedActor(rec)
 	if !ok {
 		return
 	}
-	body := e.noteOfCards(rec)
+	body := svc.cardsAuditEntry(rec)
 	if body == nil {
 		return
 	}
-	if err := e.NoteOnce(ctx, c, by, body); err != nil {
-		e.core.Log.Debug("audit entry for an issued card deferred", "error", err)
+	if err := svc.AuditOnce(ctx, c, by, body); err != nil {
+		svc.core.Log.Debug("audit entry for an issued card deferred", "error", err)
 	}
 }
 
-// NoteIssued audits the total balance of the cards that a job created.
-func (e *Offers) NoteIssued(ctx context.Context, f *catalog.JobFinish) error {
-	v := e.core.Catalog.View()
+// AuditJobCards audits the total balance of the cards that a job created.
+func (svc *Offers) AuditJobCards(ctx context.Context, f *catalog.JobFinish) error {
+	v := svc.core.Catalog.View()
 	job := v.Job(f.Job)
 	if job == nil || f.Created == 0 || job.Kind != wire.AsyncGenerate && job.Kind != wire.AsyncVoucherImport && job.Kind != wire.AsyncCampaignImport {
 		return nil
 	}
 	given := map[string]int64{}
-	for _, g := range e.core.Shards {
+	for _, g := range svc.core.Shards {
 		if _, err := g.Log.ReadIndex(ctx); err != nil {
 			return err
 		}
@@ -116,12 +116,12 @@ func (e *Offers) NoteIssued(ctx context.Context, f *catalog.JobFinish) error {
 			return err
 		}
 	}
-	changes := givenChanges(given)
+	changes := issuedBalanceChanges(given)
 	if len(changes) == 0 {
 		return nil
 	}
 	body := &catalog.Note{Project: job.Project, Event: "vouchers.created", Object: job.ID, Of: "issued " + job.ID,
-		Changes: append([]catalog.Change{{Field: "codes", After: JsonNumber(f.Created)}}, changes...)}
+		Changes: append([]catalog.Change{{Field: "codes", After: JSONNumber(f.Created)}}, changes...)}
 	if m := v.Campaign(job.Campaign); m != nil {
 		name, err := json.Marshal(m.Name)
 		if err != nil {
@@ -130,8 +130,8 @@ func (e *Offers) NoteIssued(ctx context.Context, f *catalog.JobFinish) error {
 		body.Object = m.ID
 		body.Changes = append(body.Changes, catalog.NewChange(NameField, nil, name))
 	}
-	c := core.OwnCall(job.Project)
-	if err := e.NoteOnce(ctx, &c, StarterOf(v, job.Ordinal), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	c := core.SystemCall(job.Project)
+	if err := svc.AuditOnce(ctx, &c, JobCreator(v, job.Ordinal), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
 		return err
 	}
 	return nil
@@ -144,7 +144,7 @@ func addIssued(given map[string]int64, g *core.ShardGroup, job *catalog.Job) err
 		var rec shard.Record
 		found, err := storedRecord(g, uint64(i)+1, &rec)
 		// An unreadable record counts as recent, so that the scan below reports the error.
-		return err != nil || found && rec.Stamp >= job.EnqueuedAt-clocksDiffer.Milliseconds()
+		return err != nil || found && rec.Stamp >= job.EnqueuedAt-clockSkewMax.Milliseconds()
 	}))
 	for after < last {
 		found, upTo, err := g.RecordsOf(after, shard.KindImport)

@@ -14,22 +14,22 @@ import (
 
 // ChangeBalance credits or debits a gift or loyalty card. A source ID takes precedence over the
 // idempotency header, so a retry with a fresh header does not move the money twice (P3).
-func (e *Offers) ChangeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
-	return e.ChangeBalanceUntil(ctx, c, ref, req, new(wire.PointsChange))
+func (svc *Offers) ChangeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
+	return svc.ChangeBalanceUntil(ctx, c, ref, req, new(wire.PointsChange))
 }
 
 // ChangeBalanceUntil is ChangeBalance with an expiration for added points.
-func (e *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange) (*wire.BalanceResponse, error) {
-	return e.changeBalance(ctx, c, ref, req, ends, coupon.ID{})
+func (svc *Offers) ChangeBalanceUntil(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange) (*wire.BalanceResponse, error) {
+	return svc.changeBalance(ctx, c, ref, req, ends, coupon.ID{})
 }
 
 // ChangeSoldBalance is ChangeBalance for the sale of a card by an order, or its cancellation.
-func (e *Offers) ChangeSoldBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, order coupon.ID) (*wire.BalanceResponse, error) {
-	return e.changeBalance(ctx, c, ref, req, new(wire.PointsChange), order)
+func (svc *Offers) ChangeSoldBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, order coupon.ID) (*wire.BalanceResponse, error) {
+	return svc.changeBalance(ctx, c, ref, req, new(wire.PointsChange), order)
 }
 
-func (e *Offers) changeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, ends *wire.PointsChange, soldBy coupon.ID) (*wire.BalanceResponse, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (svc *Offers) changeBalance(ctx context.Context, c core.Call, ref string, req *wire.BalanceChange, expiry *wire.PointsChange, soldBy coupon.ID) (*wire.BalanceResponse, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
 	amount := req.Amount.Value
@@ -37,60 +37,60 @@ func (e *Offers) changeBalance(ctx context.Context, c core.Call, ref string, req
 		return nil, err
 	}
 	whole := binary.LittleEndian.AppendUint64(nil, uint64(amount))
-	if ends.ExpirationDate != 0 {
-		whole = binary.LittleEndian.AppendUint64(whole, uint64(ends.ExpirationDate))
+	if expiry.ExpirationDate != 0 {
+		whole = binary.LittleEndian.AppendUint64(whole, uint64(expiry.ExpirationDate))
 	}
 	source := req.SourceID
-	if listed := core.Proof(&c.Caller).Listed; listed != nil && listed.ByKey {
+	if listed := core.CallerState(&c.Caller).Reconciled; listed != nil && listed.ByKey {
 		source = ""
 	}
-	said := e.core.FingerprintOf(core.OpBalance, whole, []byte(source))
-	id := e.core.Identify(&c, core.OpBalance, said)
+	fingerprint := svc.core.FingerprintOf(core.OpBalance, whole, []byte(source))
+	id := svc.core.Identify(&c, core.OpBalance, fingerprint)
 	if !wire.Unnamed(source) {
-		id = core.Identity{Key: e.core.KeyHash(c.Caller.Project, core.OpBalance, "\x00source_id\x00"+req.SourceID), Fingerprint: said}
+		id = core.Identity{Key: svc.core.KeyHash(c.Caller.Project, core.OpBalance, "\x00source_id\x00"+req.SourceID), Fingerprint: fingerprint}
 	}
-	r, l, err := e.FindToChange(ctx, &c, ref, shard.KindBalance, id.Key)
+	r, l, err := svc.FindToChange(ctx, &c, ref, shard.KindBalance, id.Key)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.mayChangeBalance(&c, l, req); err != nil {
+	if err := svc.mayChangeBalance(&c, l, req); err != nil {
 		return nil, err
 	}
-	cause, err := e.causeOf(ctx, &c, &l.View, req, soldBy)
+	cause, err := svc.causeOf(ctx, &c, &l.View, req, soldBy)
 	if err != nil {
 		return nil, err
 	}
-	back, err := e.Above.Goodwill(ctx, &c, &l.View, amount, req.Reason, id)
+	undoGoodwill, err := svc.Above.Goodwill(ctx, &c, &l.View, amount, req.Reason, id)
 	if err != nil {
 		return nil, err
 	}
 	q := shard.Balance{Ordinal: l.View.Ordinal, Project: l.View.Project, Amount: amount}
 	if l.View.InPoints() && amount > 0 {
-		if q.Until, err = e.endOfAdded(&c, l, ends); err != nil {
+		if q.Until, err = svc.addedPointsExpiry(&c, l, expiry); err != nil {
 			return nil, err
 		}
 	}
 	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
 	q.Details = shard.AppendDetail(q.Details, shard.TagSource, []byte(req.SourceID))
-	e.core.BeginAudit(ctx)
-	q.Details = shard.AppendCause(withFormer(&c, e.appendActor(q.Details, &c)), cause, soldBy)
-	reply, err := e.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
-		return shard.AppendBalance(e.core.Command(&c, shard.KindBalance, l.View.Slot, id, index), &q)
+	svc.core.BeginAudit(ctx)
+	q.Details = shard.AppendCause(withFormer(&c, svc.appendActor(q.Details, &c)), cause, soldBy)
+	reply, err := svc.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
+		return shard.AppendBalance(svc.core.Command(&c, shard.KindBalance, l.View.Slot, id, index), &q)
 	})
 	if err != nil {
 		return nil, err
 	}
 	if reply.Outcome != coupon.OK {
-		back()
-		return nil, core.Refused(&c, reply.Outcome, e.leftOn(&c, r.Group, &l.View, reply.Outcome))
+		undoGoodwill()
+		return nil, core.Declined(&c, reply.Outcome, svc.describeBalance(&c, r.Group, &l.View, reply.Outcome))
 	}
-	out, of, err := e.renderBalance(&c, r.Group, reply.Seq)
+	out, of, err := svc.renderBalance(&c, r.Group, reply.Seq)
 	if err == nil {
 		if out.Replayed = reply.Replayed; amount > 0 {
-			out.Notice = sentences(inParts(coupon.Currency(l.View.Currency), amount), e.notSpendable(&l.View))
+			out.Notice = joinSentences(minorUnitNotice(coupon.Currency(l.View.Currency), amount), svc.unspendableNotice(&l.View))
 		}
 		if !out.Replayed {
-			e.noteOwn(ctx, &c, of, out)
+			svc.auditOwnBalanceChange(ctx, &c, of, out)
 		}
 	}
 	return out, err
@@ -110,22 +110,22 @@ func checkBalanceChange(c *core.Call, req *wire.BalanceChange) error {
 
 // mayChangeBalance rejects codes without a balance, currency mismatches and top-ups that need
 // approval.
-func (e *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
+func (svc *Offers) mayChangeBalance(c *core.Call, l *shard.Look, req *wire.BalanceChange) error {
 	if !l.View.IsGift {
 		return core.Field(c, wire.KeyInvalidAddBalanceParams, "", "The voucher is not a gift or loyalty card, so it has no balance")
 	}
-	if err := inCurrency(c, wire.KeyInvalidAddBalanceParams, "currency", req.Currency, l.View.Currency); err != nil {
+	if err := checkCurrency(c, wire.KeyInvalidAddBalanceParams, "currency", req.Currency, l.View.Currency); err != nil {
 		return err
 	}
-	return e.mayTopUp(c, l, req)
+	return svc.checkTopUpApproval(c, l, req)
 }
 
-// leftOn describes a card's balance after a debit exceeded it.
-func (e *Offers) leftOn(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o coupon.Outcome) string {
+// describeBalance describes a card's balance after a debit exceeded it.
+func (svc *Offers) describeBalance(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o coupon.Outcome) string {
 	if o.Key() != wire.KeyInvalidAmount {
 		return ""
 	}
-	card, err := e.voucherAt(c, g, v.Slot, v.Ordinal)
+	card, err := svc.voucherAt(c, g, v.Slot, v.Ordinal)
 	if err != nil {
 		return ""
 	}
@@ -141,33 +141,33 @@ func (e *Offers) leftOn(c *core.Call, g *core.ShardGroup, v *shard.CodeView, o c
 	return fmt.Sprintf("The card has %s, of which %s are reserved", wire.Money(left, currency), wire.Money(locked, currency))
 }
 
-// notSpendable explains why a card's balance cannot currently be spent, or returns "".
-func (e *Offers) notSpendable(v *shard.CodeView) string {
-	var why, until []string
-	stands := func(is bool, against, remedy string) {
+// unspendableNotice explains why a card's balance cannot currently be spent, or returns "".
+func (svc *Offers) unspendableNotice(v *shard.CodeView) string {
+	var reasons, remedies []string
+	addIf := func(is bool, against, remedy string) {
 		if is {
-			why, until = append(why, against), append(until, remedy)
+			reasons, remedies = append(reasons, against), append(remedies, remedy)
 		}
 	}
-	now := e.core.Clock.UnixMilli()
-	stands(v.Disabled, "it is disabled", "it is enabled")
-	stands(v.Until <= now, "it expired at "+coupon.FormatInstant(v.Until), "its expiration date is extended")
-	stands(v.Limit != shard.Unlimited && v.Used >= v.Limit, "it was redeemed "+times(v.Used)+" and can be redeemed only "+times(v.Limit), "its limit is raised")
-	m := e.core.Catalog.View().Campaign(v.Campaign)
+	now := svc.core.Clock.UnixMilli()
+	addIf(v.Disabled, "it is disabled", "it is enabled")
+	addIf(v.Until <= now, "it expired at "+coupon.FormatInstant(v.Until), "its expiration date is extended")
+	addIf(v.Limit != shard.Unlimited && v.Used >= v.Limit, "it was redeemed "+formatTimes(v.Used)+" and can be redeemed only "+formatTimes(v.Limit), "its limit is raised")
+	m := svc.core.Catalog.View().Campaign(v.Campaign)
 	forHolder := v.Mask&shard.SpecHolderOnly != 0 || m != nil && m.Voucher.HolderOnly
-	stands(forHolder && v.Holder == (coupon.ID{}), "it is restricted to its owner but has none", "it is assigned to a customer")
+	addIf(forHolder && v.Holder == (coupon.ID{}), "it is restricted to its owner but has none", "it is assigned to a customer")
 	if m != nil {
-		stands(!m.Active, "its campaign is disabled", "the campaign is enabled")
-		stands(m.End != 0 && m.End <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign is extended")
+		addIf(!m.Active, "its campaign is disabled", "the campaign is enabled")
+		addIf(m.End != 0 && m.End <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign is extended")
 	}
-	if len(why) == 0 {
+	if len(reasons) == 0 {
 		return ""
 	}
-	return "The balance cannot be spent: " + strings.Join(why, ", and ") + ". It becomes available once " + strings.Join(until, " and ") + "."
+	return "The balance cannot be spent: " + strings.Join(reasons, ", and ") + ". It becomes available once " + strings.Join(remedies, " and ") + "."
 }
 
-// backOnCard is notSpendable for a card credited by a rollback or return.
-func (e *Offers) backOnCard(g *core.ShardGroup, rec *shard.Record) string {
+// refundNotice is unspendableNotice for a card credited by a rollback or return.
+func (svc *Offers) refundNotice(g *core.ShardGroup, rec *shard.Record) string {
 	if rec.Gift == 0 {
 		return ""
 	}
@@ -176,10 +176,10 @@ func (e *Offers) backOnCard(g *core.ShardGroup, rec *shard.Record) string {
 	if !l.View.Found || l.View.Deleted {
 		return "The balance cannot be spent: the card was deleted."
 	}
-	return sentences(e.canceledCardNotice(rec), e.notSpendable(&l.View))
+	return joinSentences(svc.canceledCardNotice(rec), svc.unspendableNotice(&l.View))
 }
 
-func (e *Offers) renderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*wire.BalanceResponse, coupon.ID, error) {
+func (svc *Offers) renderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*wire.BalanceResponse, coupon.ID, error) {
 	var rec shard.Record
 	if ok, err := Record(g, seq, &rec); !ok {
 		return nil, coupon.ID{}, HistoryError(c, err)
@@ -187,7 +187,7 @@ func (e *Offers) renderBalance(c *core.Call, g *core.ShardGroup, seq uint64) (*w
 	balance, debt := netBalance(&rec)
 	return &wire.BalanceResponse{Amount: rec.Gift, Total: balance, Balance: balance, Debt: debt,
 		Type: balanceType(&rec), Object: "balance", OperationType: "MANUAL",
-		RelatedObject: wire.ObjectRef{Type: "voucher", ID: e.VoucherID(rec.ID.Slot, rec.Ordinal)}}, rec.ID, nil
+		RelatedObject: wire.ObjectRef{Type: "voucher", ID: svc.VoucherID(rec.ID.Slot, rec.Ordinal)}}, rec.ID, nil
 }
 
 // creditsOf returns the signed balance change of a ledger entry.
@@ -199,15 +199,15 @@ func creditsOf(rec *shard.Record) int64 {
 }
 
 // TransactionOf renders a ledger entry. It returns false if rec moves no credits.
-func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Transaction, bool) {
+func (svc *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Transaction, bool) {
 	out := wire.Transaction{
-		ID:        e.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID),
+		ID:        svc.core.Secret.FormatID(coupon.PrefixTransaction, rec.ID),
 		SourceID:  wire.Nullable(shard.DetailOf(rec.Details, shard.TagSource)),
-		VoucherID: e.VoucherID(rec.ID.Slot, rec.Ordinal), Source: "API",
+		VoucherID: svc.VoucherID(rec.ID.Slot, rec.Ordinal), Source: "API",
 		Reason: wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)), CreatedAt: wire.Time(rec.Stamp),
 	}
 	operation := "MANUAL"
-	if e.nameCause(rec, &out.Details); rec.IsTransfer() && out.Details.Cause == "" {
+	if svc.renderCause(rec, &out.Details); rec.IsTransfer() && out.Details.Cause == "" {
 		operation, out.Reason = "AUTOMATIC", "moved between the cards of one customer"
 	}
 	if IsRepayment(rec) {
@@ -226,16 +226,16 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 		return out, false // an order change left the payment as it was
 	case rec.Kind == shard.KindRedeem:
 		out.Type, operation = wire.CreditsRedemption, "AUTOMATIC"
-		out.Details.Redemption = &wire.IDRef{ID: e.knownID(rec)}
+		out.Details.Redemption = &wire.IDRef{ID: svc.publicID(rec)}
 	case rec.Kind == shard.KindRollback:
 		out.Type, operation = wire.CreditsRefund, "AUTOMATIC"
-		out.Details.Redemption = &wire.IDRef{ID: e.backOf(rec)}
-		out.Details.Rollback = &wire.IDRef{ID: e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
-		out.RelatedTransactionID = wire.Nullable(e.core.Secret.FormatID(coupon.PrefixTransaction, rec.Ref))
+		out.Details.Redemption = &wire.IDRef{ID: svc.reversedID(rec)}
+		out.Details.Rollback = &wire.IDRef{ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
+		out.RelatedTransactionID = wire.Nullable(svc.core.Secret.FormatID(coupon.PrefixTransaction, rec.Ref))
 	default:
 		return out, false
 	}
-	if c := e.core.Catalog.View().Campaign(rec.Campaign); c != nil {
+	if c := svc.core.Catalog.View().Campaign(rec.Campaign); c != nil {
 		out.CampaignID = wire.Nullable(c.ID)
 	}
 	out.Details.Balance = wire.TransactionBalance{Type: balanceType(rec), Total: rec.Balance, Amount: creditsOf(rec), Object: "balance",
@@ -246,7 +246,7 @@ func (e *Offers) TransactionOf(g *core.ShardGroup, rec *shard.Record) (wire.Tran
 		out.Details.Balance.Points = wire.Some(out.Details.Balance.Amount)
 	}
 	if entry, ok := rec.Earned(); ok {
-		e.nameEarned(rec, &entry, &out)
+		svc.renderEarningSource(rec, &entry, &out)
 	}
 	return out, true
 }

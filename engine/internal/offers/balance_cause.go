@@ -14,7 +14,7 @@ import (
 
 // causeOf classifies a balance change. While the cluster has older nodes, the change proceeds
 // without a cause.
-func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) (shard.Cause, error) {
+func (svc *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) (shard.Cause, error) {
 	var cause shard.Cause
 	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
 	case card.InPoints():
@@ -28,7 +28,7 @@ func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView
 	default:
 		return shard.CauseUnsaid, nil
 	}
-	switch err := e.core.VersionFor(ctx, shard.CauseVersion); {
+	switch err := svc.core.VersionFor(ctx, shard.CauseVersion); {
 	case errors.Is(err, core.ErrOlderNodes):
 		return shard.CauseUnsaid, nil
 	case err != nil:
@@ -40,16 +40,16 @@ func (e *Offers) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView
 var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,
 	shard.CauseGoodwill: wire.CauseGoodwill, shard.CauseReplacement: wire.CauseReplacement}
 
-// nameSale extends nameCause with the order that sold the card. The card's owner does not see the
+// renderSaleCause extends renderCause with the order that sold the card. The card's owner does not see the
 // buyer's order.
-func (e *Offers) nameSale(c *core.Call, g *core.ShardGroup, rec *shard.Record, d *wire.TransactionDetails) error {
+func (svc *Offers) renderSaleCause(c *core.Call, g *core.ShardGroup, rec *shard.Record, d *wire.TransactionDetails) error {
 	if core.AsShopper(c) != nil {
 		return nil
 	}
 	_, of := rec.Cause()
 	if rec.Kind == shard.KindCreate {
 		var err error
-		if of, err = saleThatMade(g, rec); err != nil {
+		if of, err = issuingSale(g, rec); err != nil {
 			return err
 		}
 	}
@@ -57,18 +57,18 @@ func (e *Offers) nameSale(c *core.Call, g *core.ShardGroup, rec *shard.Record, d
 		return nil
 	}
 	var sale shard.Record
-	if ok, err := Event(e.core.ShardOf(of.Slot), of, &sale); !ok {
+	if ok, err := Event(svc.core.ShardOf(of.Slot), of, &sale); !ok {
 		return err
 	}
 	d.Cause = cmp.Or(d.Cause, wire.CauseSale)
-	d.Order = &wire.OrderRef{ID: e.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()),
+	d.Order = &wire.OrderRef{ID: svc.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()),
 		SourceID: wire.Nullable(shard.DetailOf(sale.Details, shard.TagOrderSource))}
 	return nil
 }
 
-// saleThatMade returns a record of the order that sold a new card, or zero. It is named only by the
+// issuingSale returns a record of the order that sold a new card, or zero. It is named only by the
 // action record that the same command writes right after the card's (S15).
-func saleThatMade(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
+func issuingSale(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
 	var next shard.Record
 	if ok, err := Record(g, made.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != made.ID {
 		return coupon.ID{}, err
@@ -79,28 +79,28 @@ func saleThatMade(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
 	return coupon.ID{}, nil
 }
 
-// nameCause sets the cause of a ledger entry.
-func (e *Offers) nameCause(rec *shard.Record, d *wire.TransactionDetails) {
+// renderCause sets the cause of a ledger entry.
+func (svc *Offers) renderCause(rec *shard.Record, d *wire.TransactionDetails) {
 	cause, order := rec.Cause()
 	if d.Cause = causeNames[cause]; order != (coupon.ID{}) {
-		d.Order = &wire.OrderRef{ID: e.core.Secret.FormatID(coupon.PrefixOrder, order)}
+		d.Order = &wire.OrderRef{ID: svc.core.Secret.FormatID(coupon.PrefixOrder, order)}
 	}
 	if other, ok := rec.OtherCard(); ok {
-		d.OtherVoucher = &wire.IDRef{ID: e.VoucherID(other.Slot, other.Ordinal)}
+		d.OtherVoucher = &wire.IDRef{ID: svc.VoucherID(other.Slot, other.Ordinal)}
 	}
 }
 
-// WhyChanged returns the cause and reason of a transaction, or empty strings if it is unknown. The
+// BalanceChangeReason returns the cause and reason of a transaction, or empty strings if it is unknown. The
 // audit log stores neither, because a reason may contain personal data.
-func (e *Offers) WhyChanged(transaction string) (cause, reason string, err error) {
-	id, ok := e.core.Secret.ParseID(coupon.PrefixTransaction, transaction)
+func (svc *Offers) BalanceChangeReason(transaction string) (cause, reason string, err error) {
+	id, ok := svc.core.Secret.ParseID(coupon.PrefixTransaction, transaction)
 	if !ok {
 		return "", "", nil
 	}
 	var rec shard.Record
-	if ok, err := Event(e.core.ShardOf(id.Slot), id, &rec); !ok {
+	if ok, err := Event(svc.core.ShardOf(id.Slot), id, &rec); !ok {
 		return "", "", err
 	}
-	said, _ := rec.Cause()
-	return causeNames[said], string(shard.DetailOf(rec.Details, shard.TagReason)), nil
+	stored, _ := rec.Cause()
+	return causeNames[stored], string(shard.DetailOf(rec.Details, shard.TagReason)), nil
 }

@@ -22,28 +22,28 @@ var (
 )
 
 const (
-	// spotsMax bounds a project's stores and its registers, because their index is rebuilt after
+	// locationsMax bounds a project's stores and its registers, because their index is rebuilt after
 	// each catalog change.
-	spotsMax = 5000
+	locationsMax = 5000
 	// tillCallersMax bounds a register's keys and its cashiers.
 	tillCallersMax = 100
 )
 
 // PutBranch updates the store named by ref. Without ref it upserts by source ID.
-func (e *Offers) PutBranch(ctx context.Context, c core.Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
-	d, err := e.putSpot(ctx, &c, branchKind, Upsert{ref: ref, Key: req.SourceID, Said: req}, req.Name, req.Active, nil)
+func (svc *Offers) PutBranch(ctx context.Context, c core.Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
+	d, err := svc.putLocation(ctx, &c, branchKind, Upsert{ref: ref, Key: req.SourceID, Request: req}, req.Name, req.Active, nil)
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderBranch(catalog.View{}, d)
+	out := svc.renderBranch(catalog.View{}, d)
 	return &out, nil
 }
 
 // PutTill is PutBranch for a register.
-func (e *Offers) PutTill(ctx context.Context, c core.Call, ref string, req *wire.TillPut) (*wire.Till, error) {
-	u := Upsert{ref: ref, Key: req.SourceID, Said: req}
-	d, err := e.putSpot(ctx, &c, tillKind, u, req.Name, req.Active, func(till *core.SpotContent) (err error) {
-		v := e.core.Catalog.View()
+func (svc *Offers) PutTill(ctx context.Context, c core.Call, ref string, req *wire.TillPut) (*wire.Till, error) {
+	u := Upsert{ref: ref, Key: req.SourceID, Request: req}
+	d, err := svc.putLocation(ctx, &c, tillKind, u, req.Name, req.Active, func(till *core.LocationContent) (err error) {
+		v := svc.core.Catalog.View()
 		if req.BranchID == "" && till.Branch == "" {
 			return core.Field(&c, wire.KeyInvalidPayload, "branch_id", "is required")
 		}
@@ -52,25 +52,25 @@ func (e *Offers) PutTill(ctx context.Context, c core.Call, ref string, req *wire
 			return core.MissingRef(&c, "branch", req.BranchID, "branch_id")
 		}
 		till.Branch = branch.ID
-		if till.Keys, err = e.callersOfTill(&c, v, "key_ids", till.Keys, req.KeyIDs); err == nil {
-			till.Members, err = e.callersOfTill(&c, v, "member_ids", till.Members, req.MemberIDs)
+		if till.Keys, err = svc.checkTillCallers(&c, v, "key_ids", till.Keys, req.KeyIDs); err == nil {
+			till.Members, err = svc.checkTillCallers(&c, v, "member_ids", till.Members, req.MemberIDs)
 		}
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderTill(catalog.View{}, d)
+	out := svc.renderTill(catalog.View{}, d)
 	return &out, nil
 }
 
-// putSpot writes the fields common to stores and registers. more sets the rest.
-func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind, u Upsert, name string, active wire.Opt[bool], more func(*core.SpotContent) error) (*catalog.Document, error) {
-	if err := e.core.Admit(ctx, c, core.RoleAdmin); err != nil {
+// putLocation writes the fields common to stores and registers. more sets the rest.
+func (svc *Offers) putLocation(ctx context.Context, c *core.Call, k core.DocumentKind, u Upsert, name string, active wire.Opt[bool], more func(*core.LocationContent) error) (*catalog.Document, error) {
+	if err := svc.core.Admit(ctx, c, core.RoleAdmin); err != nil {
 		return nil, err
 	}
 	u.Edit = func(body []byte) ([]byte, error) {
-		var content core.SpotContent
+		var content core.LocationContent
 		if err := ReadContent(body, &content); err != nil {
 			return nil, err
 		}
@@ -78,8 +78,8 @@ func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind,
 		switch {
 		case content.Name == "":
 			return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
-		case len(body) == 0 && e.core.Catalog.View().CountDocuments(c.Caller.Project, k.Kind) >= spotsMax:
-			return nil, core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d stores and the same number of registers", spotsMax))
+		case len(body) == 0 && svc.core.Catalog.View().CountDocuments(c.Caller.Project, k.Kind) >= locationsMax:
+			return nil, core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d stores and the same number of registers", locationsMax))
 		case more != nil:
 			if err := more(&content); err != nil {
 				return nil, err
@@ -87,15 +87,15 @@ func (e *Offers) putSpot(ctx context.Context, c *core.Call, k core.DocumentKind,
 		}
 		return json.Marshal(&content)
 	}
-	return e.UpsertDocument(ctx, c, k, u)
+	return svc.UpsertDocument(ctx, c, k, u)
 }
 
-// callersOfTill verifies that each added caller exists and belongs to no other register.
-func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had []string, said wire.Opt[[]string]) ([]string, error) {
-	if !said.Set {
+// checkTillCallers verifies that each added caller exists and belongs to no other register.
+func (svc *Offers) checkTillCallers(c *core.Call, v catalog.View, field string, had []string, requested wire.Opt[[]string]) ([]string, error) {
+	if !requested.Set {
 		return had, nil
 	}
-	ids := slices.Compact(slices.Sorted(slices.Values(said.Value)))
+	ids := slices.Compact(slices.Sorted(slices.Values(requested.Value)))
 	if len(ids) > tillCallersMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, field, fmt.Sprintf("has more than %d entries", tillCallersMax))
 	}
@@ -111,56 +111,56 @@ func (e *Offers) callersOfTill(c *core.Call, v catalog.View, field string, had [
 		} else if d, ok := v.DocumentByRef(team.Ordinal, catalog.DocumentStaff, id); !ok || d.ID != id {
 			return nil, core.MissingRef(c, "member", id, field)
 		}
-		if other := e.core.TillOf(v, c.Caller.Project, id); other != nil {
-			return nil, core.Field(c, wire.KeyInvalidPayload, field, "contains a user or key that must first be removed from another register: "+e.core.SpotContent(other).Name)
+		if other := svc.core.RegisterOf(v, c.Caller.Project, id); other != nil {
+			return nil, core.Field(c, wire.KeyInvalidPayload, field, "contains a user or key that must first be removed from another register: "+svc.core.LocationContent(other).Name)
 		}
 	}
 	return ids, nil
 }
 
 // Branch returns a store by ID or source ID.
-func (e *Offers) Branch(ctx context.Context, c core.Call, ref string) (*wire.Branch, error) {
-	d, err := e.core.FindDocument(ctx, &c, branchKind, ref, core.RoleViewer)
+func (svc *Offers) Branch(ctx context.Context, c core.Call, ref string) (*wire.Branch, error) {
+	d, err := svc.core.FindDocument(ctx, &c, branchKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderBranch(catalog.View{}, d)
+	out := svc.renderBranch(catalog.View{}, d)
 	return &out, nil
 }
 
 // Branches lists stores, including closed ones.
-func (e *Offers) Branches(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Branch], error) {
-	return ListDocuments(ctx, e, &c, branchKind, p, wire.ListData, nil, e.renderBranch)
+func (svc *Offers) Branches(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Branch], error) {
+	return ListDocuments(ctx, svc, &c, branchKind, p, wire.ListData, nil, svc.renderBranch)
 }
 
 // Till returns a register by ID or source ID.
-func (e *Offers) Till(ctx context.Context, c core.Call, ref string) (*wire.Till, error) {
-	d, err := e.core.FindDocument(ctx, &c, tillKind, ref, core.RoleViewer)
+func (svc *Offers) Till(ctx context.Context, c core.Call, ref string) (*wire.Till, error) {
+	d, err := svc.core.FindDocument(ctx, &c, tillKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderTill(catalog.View{}, d)
+	out := svc.renderTill(catalog.View{}, d)
 	return &out, nil
 }
 
 // Tills lists registers, including closed ones.
-func (e *Offers) Tills(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Till], error) {
-	return ListDocuments(ctx, e, &c, tillKind, p, wire.ListData, nil, e.renderTill)
+func (svc *Offers) Tills(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Till], error) {
+	return ListDocuments(ctx, svc, &c, tillKind, p, wire.ListData, nil, svc.renderTill)
 }
 
-func (e *Offers) renderBranch(_ catalog.View, d *catalog.Document) wire.Branch {
-	content := e.core.SpotContent(d)
+func (svc *Offers) renderBranch(_ catalog.View, d *catalog.Document) wire.Branch {
+	content := svc.core.LocationContent(d)
 	return wire.Branch{ID: d.ID, Object: "branch", SourceID: d.Key, Name: content.Name, Active: !content.Closed, CreatedAt: wire.Time(d.Created)}
 }
 
-func (e *Offers) renderTill(_ catalog.View, d *catalog.Document) wire.Till {
-	content := e.core.SpotContent(d)
+func (svc *Offers) renderTill(_ catalog.View, d *catalog.Document) wire.Till {
+	content := svc.core.LocationContent(d)
 	return wire.Till{ID: d.ID, Object: "till", SourceID: d.Key, Name: content.Name, BranchID: content.Branch, KeyIDs: append([]string{}, content.Keys...),
 		MemberIDs: append([]string{}, content.Members...), Active: !content.Closed, CreatedAt: wire.Time(d.Created)}
 }
 
-// spotIDs returns the store and register IDs of a location; "" means none.
-func spotIDs(v catalog.View, at shard.Spot) (branch, till string) {
+// locationIDs returns the store and register IDs of a location; "" means none.
+func locationIDs(v catalog.View, at shard.Spot) (branch, till string) {
 	if at.Branch == 0 {
 		return "", ""
 	}

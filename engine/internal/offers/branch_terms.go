@@ -25,11 +25,11 @@ const (
 )
 
 // compileBranches resolves store IDs and source IDs to IDs.
-func (e *Offers) compileBranches(c *core.Call, refs []string) (ids []string, err error) {
+func (svc *Offers) compileBranches(c *core.Call, refs []string) (ids []string, err error) {
 	if len(refs) > campaignBranchesMax {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "branch_ids", fmt.Sprintf("has more than %d entries", campaignBranchesMax))
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	for _, ref := range refs {
 		d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentBranch, ref)
 		if !ok {
@@ -44,14 +44,14 @@ func (e *Offers) compileBranches(c *core.Call, refs []string) (ids []string, err
 
 // patchBranches returns the patch for a campaign's stores. It is unset if the list stays empty, so
 // that older nodes can decode the command.
-func (e *Offers) patchBranches(c *core.Call, m *catalog.Campaign, said wire.Opt[[]string]) (catalog.Patch[[]string], error) {
-	ids, err := e.compileBranches(c, said.Value)
-	return PatchOf(wire.Opt[[]string]{Value: ids, Set: said.Set && len(ids)+len(m.Branches) > 0, Null: len(ids) == 0}), err
+func (svc *Offers) patchBranches(c *core.Call, m *catalog.Campaign, requested wire.Opt[[]string]) (catalog.Patch[[]string], error) {
+	ids, err := svc.compileBranches(c, requested.Value)
+	return PatchOf(wire.Opt[[]string]{Value: ids, Set: requested.Set && len(ids)+len(m.Branches) > 0, Null: len(ids) == 0}), err
 }
 
 // compileBranchLimit stores a limit's store ID as its identifier.
-func (e *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignLimit, l *catalog.Limit) error {
-	v := e.core.Catalog.View()
+func (svc *Offers) compileBranchLimit(c *core.Call, path string, w *wire.CampaignLimit, l *catalog.Limit) error {
+	v := svc.core.Catalog.View()
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentBranch, w.BranchID)
 	switch {
 	case w.Scope != wire.ScopePerBranch && w.BranchID != "":
@@ -84,20 +84,20 @@ func limitOfBranch(all []catalog.Limit, l *catalog.Limit, branch string) *catalo
 	return &counted
 }
 
-// findSpot resolves the caller's location in the loaded catalog version.
-func (ld *loader) findSpot() (err error) {
-	ld.at, err = ld.E.core.SpotOf(ld.C, ld.View)
-	ld.branch, _ = spotIDs(ld.View, ld.at)
+// loadLocation resolves the caller's location in the loaded catalog version.
+func (ld *loader) loadLocation() (err error) {
+	ld.location, err = ld.E.core.LocationOf(ld.C, ld.View)
+	ld.branch, _ = locationIDs(ld.View, ld.location)
 	return err
 }
 
-// isElsewhere reports whether the code is invalid at the caller's store. Portal lookups and
+// isWrongStore reports whether the code is invalid at the caller's store. Portal lookups and
 // preflight checks have no location. Imported and reconciled redemptions have already happened.
-func (ld *loader) isElsewhere(p *redeemable) bool {
-	if p.campaign == nil || len(p.campaign.Branches) == 0 || ld.assume.Campaign != nil || ld.req.Past || ld.listed() != nil {
+func (ld *loader) isWrongStore(p *redeemable) bool {
+	if p.campaign == nil || len(p.campaign.Branches) == 0 || ld.assume.Campaign != nil || ld.req.Past || ld.reconciled() != nil {
 		return false
 	}
-	if shopper := core.AsShopper(ld.C); shopper != nil && shopper.Entered && ld.readOnly {
+	if shopper := core.AsShopper(ld.C); shopper != nil && shopper.InPortal && ld.readOnly {
 		return false
 	}
 	if ld.assume.AnyChannel {
@@ -110,7 +110,7 @@ func (ld *loader) isElsewhere(p *redeemable) bool {
 func (in *input) branchNames(m *catalog.Campaign) (open, closed []string) {
 	for _, id := range m.Branches {
 		d, _ := in.View.DocumentByRef(m.Project, catalog.DocumentBranch, id)
-		if branch := in.E.core.SpotContent(d); branch.Closed {
+		if branch := in.E.core.LocationContent(d); branch.Closed {
 			closed = append(closed, branch.Name)
 		} else {
 			open = append(open, branch.Name)
@@ -119,7 +119,7 @@ func (in *input) branchNames(m *catalog.Campaign) (open, closed []string) {
 	return open, closed
 }
 
-func (in *input) whereItHolds(m *catalog.Campaign) string {
+func (in *input) validStoresMessage(m *catalog.Campaign) string {
 	names, _ := in.branchNames(m)
 	if len(names) == 0 {
 		return "This code is only valid at stores that are closed"
@@ -131,28 +131,28 @@ func (in *input) whereItHolds(m *catalog.Campaign) string {
 }
 
 // BranchBudgets lists the open stores where a campaign is valid, with their limit usage.
-func (e *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.BranchBudget], error) {
-	m, err := e.FindCampaign(ctx, &c, campaign, core.RoleViewer)
+func (svc *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.BranchBudget], error) {
+	m, err := svc.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	v, g := e.core.Catalog.View(), e.core.Shards[0] // these limits require a single shard
-	if err := e.core.Current(ctx, &c, g.Log); err != nil {
+	v, g := svc.core.Catalog.View(), svc.core.Shards[0] // these limits require a single shard
+	if err := svc.core.AwaitReadIndex(ctx, &c, g.Log); err != nil {
 		return nil, err
 	}
-	zone, out := e.ZoneOf(ProjectOf(&c, v), m), EmptyList[wire.BranchBudget](wire.ListData)
-	e.passPeriods(ctx, &c, g, m, zone)
+	zone, out := svc.ZoneOf(ProjectOf(&c, v), m), EmptyList[wire.BranchBudget](wire.ListData)
+	svc.advancePeriods(ctx, &c, g, m, zone)
 	add := func(id, name string) {
 		row := wire.BranchBudget{BranchID: id, Branch: name, Limits: []wire.LimitUsage{}}
 		for i := range m.Limits {
 			if l := limitOfBranch(m.Limits, &m.Limits[i], id); l != nil && l.Scope == wire.ScopePerBranch {
-				row.Limits = append(row.Limits, e.usageOf(m, LimitAt(l, g.State.Now(), zone), id))
+				row.Limits = append(row.Limits, svc.renderLimitUsage(m, LimitAt(l, g.State.Now(), zone), id))
 			}
 		}
 		out.Data = append(out.Data, row)
 	}
 	v.EachDocument(m.Project, catalog.DocumentBranch, func(d *catalog.Document) {
-		if branch := e.core.SpotContent(d); !branch.Closed && (len(m.Branches) == 0 || slices.Contains(m.Branches, d.ID)) {
+		if branch := svc.core.LocationContent(d); !branch.Closed && (len(m.Branches) == 0 || slices.Contains(m.Branches, d.ID)) {
 			add(d.ID, branch.Name)
 		}
 	})
@@ -163,9 +163,9 @@ func (e *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string
 	return out, nil
 }
 
-func (e *Offers) usageOf(c *catalog.Campaign, l *limit, subject string) wire.LimitUsage {
-	take := e.TakeOf(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
-	m := e.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
+func (svc *Offers) renderLimitUsage(c *catalog.Campaign, l *limit, subject string) wire.LimitUsage {
+	take := svc.UsageFor(l, &shard.CodeView{Campaign: c.Ordinal}, subject)
+	m := svc.core.Shards[0].State.LookTakes(nil, c.Ordinal, []shard.Take{take}, coupon.ID{}, coupon.Hash{})[0]
 	out := wire.LimitUsage{CampaignLimit: renderLimit(l.Limit), Used: m.Used, Locked: m.Reserved, UsedUp: isUsedUp(c, l.Measure, l.Most, m.Used)}
 	out.AllReserved = !out.UsedUp && isUsedUp(c, l.Measure, l.Most, m.Used+m.Reserved)
 	if l.within.Until != coupon.ForEver {

@@ -13,19 +13,19 @@ import (
 )
 
 // Campaign returns a campaign by name or ID. The read is linearizable.
-func (e *Offers) Campaign(ctx context.Context, c core.Call, ref string) (*wire.Campaign, error) {
-	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
+func (svc *Offers) Campaign(ctx context.Context, c core.Call, ref string) (*wire.Campaign, error) {
+	campaign, err := svc.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.RenderCampaign(e.core.Catalog.View(), campaign), nil
+	return svc.RenderCampaign(svc.core.Catalog.View(), campaign), nil
 }
 
-func (e *Offers) FindCampaign(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
-	if err := e.core.Admit(ctx, c, role); err != nil {
+func (svc *Offers) FindCampaign(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
+	if err := svc.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return nil, err
 	}
@@ -36,10 +36,10 @@ func (e *Offers) FindCampaign(ctx context.Context, c *core.Call, ref, role strin
 	return campaign, nil
 }
 
-// findToSwitch is FindCampaign for an idempotent change. If the call has a key and the campaign is
+// findCampaignForChange is FindCampaign for an idempotent change. If the call has a key and the campaign is
 // gone, it returns a placeholder, so that the catalog can still replay the receipt (P3).
-func (e *Offers) findToSwitch(ctx context.Context, c *core.Call, ref string) (*catalog.Campaign, error) {
-	campaign, err := e.FindCampaign(ctx, c, ref, core.RoleUser)
+func (svc *Offers) findCampaignForChange(ctx context.Context, c *core.Call, ref string) (*catalog.Campaign, error) {
+	campaign, err := svc.FindCampaign(ctx, c, ref, core.RoleUser)
 	if c.Key != "" && core.IsKey(err, wire.KeyNotFound) {
 		return &catalog.Campaign{Project: c.Caller.Project, Ordinal: noCampaign}, nil
 	}
@@ -51,51 +51,51 @@ const noCampaign = math.MaxUint32
 
 // UpdateCampaign applies a partial update. When it returns, the update is in effect on every node
 // (P7).
-func (e *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
+func (svc *Offers) UpdateCampaign(ctx context.Context, c core.Call, ref string, req *wire.CampaignUpdate) (*wire.Campaign, error) {
 	plain := *req // the copy's timestamps are not part of the fingerprint
 	plain.UpdatedAt, plain.CreatedAt = wire.Opt[wire.Time]{}, wire.Opt[wire.Time]{}
-	said := struct {
+	requested := struct {
 		Ref string
 		*wire.CampaignUpdate
 	}{ref, &plain}
 	for range core.EditAttemptsMax {
-		campaign, err := e.findToSwitch(ctx, &c, ref)
+		campaign, err := svc.findCampaignForChange(ctx, &c, ref)
 		if err != nil {
 			return nil, err
 		}
-		body, err := e.updateOf(&c, campaign, req)
-		review := e.reviewCampaignUpdate(&c, campaign, req)
+		body, err := svc.compileCampaignUpdate(&c, campaign, req)
+		review := svc.reviewCampaignUpdate(&c, campaign, req)
 		if err == nil {
 			err = review.err
 		}
 		var reply catalog.Reply
 		if err != nil {
-			reply, err = e.core.InsteadOf(ctx, err, &c, core.OpCampaign, said, body)
-			return e.campaignChanged(ctx, &c, ref, reply, err)
+			reply, err = svc.core.ReplayOrReject(ctx, err, &c, core.OpCampaign, requested, body)
+			return svc.campaignChanged(ctx, &c, ref, reply, err)
 		}
-		reply, err = e.core.ChangeCatalog(ctx, &c, core.OpCampaign, said, body)
+		reply, err = svc.core.ChangeCatalog(ctx, &c, core.OpCampaign, requested, body)
 		if core.IsReevaluate(err) {
 			continue
 		}
-		out, err := e.campaignChanged(ctx, &c, ref, reply, err)
+		out, err := svc.campaignChanged(ctx, &c, ref, reply, err)
 		if err == nil {
-			out.Notices = append(e.campaignNotices(ctx, &c, campaign, reply.Ordinal, body), review.notices...)
-			e.RecentEdits.Note(&c, e.editOf(campaign), out.UpdatedAt)
+			out.Notices = append(svc.campaignNotices(ctx, &c, campaign, reply.Ordinal, body), review.notices...)
+			svc.RecentEdits.Record(&c, svc.beginCampaignEdit(campaign), out.UpdatedAt)
 		}
 		return out, err
 	}
 	return nil, core.Fail(&c, wire.KeyUnavailable, "The campaign was modified concurrently; try again")
 }
 
-// updateOf converts an update to a catalog command. Even on error, the command identifies the
+// compileCampaignUpdate converts an update to a catalog command. Even on error, the command identifies the
 // campaign.
-func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) (*catalog.UpdateCampaign, error) {
+func (svc *Offers) compileCampaignUpdate(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) (*catalog.UpdateCampaign, error) {
 	zoned := &catalog.Campaign{TimeZone: req.TimeZone.Or(campaign.TimeZone)}
-	e.SettleDaysOf(ProjectOf(c, e.core.Catalog.View()), zoned, &req.StartDate.Value, &req.ExpirationDate.Value)
+	svc.ResolveDates(ProjectOf(c, svc.core.Catalog.View()), zoned, &req.StartDate.Value, &req.ExpirationDate.Value)
 	if v := req.Voucher; v != nil {
-		e.SettleDaysOf(ProjectOf(c, e.core.Catalog.View()), zoned, &v.StartDate, &v.ExpirationDate)
+		svc.ResolveDates(ProjectOf(c, svc.core.Catalog.View()), zoned, &v.StartDate, &v.ExpirationDate)
 	}
-	category, err := e.categoryEdited(c, campaign.Category, req.Category, req.CategoryID)
+	category, err := svc.patchCategory(c, campaign.Category, req.Category, req.CategoryID)
 	body := &catalog.UpdateCampaign{Project: campaign.Project, Campaign: campaign.Ordinal, Basis: campaign.Version, Dated: true,
 		Description: PatchOf(req.Description), Category: PatchOf(category),
 		Start: patchTimeOf(req.StartDate), End: patchTimeOf(req.ExpirationDate),
@@ -105,19 +105,19 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	}
 	body.Type, body.AskPIN = patchUnlessEmpty(req.Type), patchUnlessEmpty(req.AskPIN)
 	body.Exclusive = PatchOf(req.Exclusive)
-	if body.Branches, err = e.patchBranches(c, campaign, req.BranchIDs); err != nil {
+	if body.Branches, err = svc.patchBranches(c, campaign, req.BranchIDs); err != nil {
 		return body, err
 	}
 	if err := patchDisplayNames(c, req, body); err != nil {
 		return body, err
 	}
-	if err := e.patchCampaignMetadata(c, campaign, req, body); err != nil {
+	if err := svc.patchCampaignMetadata(c, campaign, req, body); err != nil {
 		return body, err
 	}
 	if err := checkDates(c, campaign, req); err != nil {
 		return body, err
 	}
-	if err := e.keepsCampaign(c, campaign, req); err != nil {
+	if err := svc.checkImmutableCampaign(c, campaign, req); err != nil {
 		return body, err
 	}
 	if req.Name != "" && req.Name != campaign.Name && campaign.Ordinal != noCampaign {
@@ -128,12 +128,12 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	}
 	voucher, err := patchProgram(c, campaign, req, body)
 	if err == nil {
-		body.Voucher, err = e.compileVoucherPatch(c, campaign, voucher)
+		body.Voucher, err = svc.compileVoucherPatch(c, campaign, voucher)
 	}
 	if err != nil {
 		return body, err
 	}
-	limits, err := e.compileTerms(c, campaign.Voucher.Type, &wire.CampaignTerms{
+	limits, err := svc.compileTerms(c, campaign.Voucher.Type, &wire.CampaignTerms{
 		Limits: req.Limits.Value, TimeZone: req.TimeZone.Value, SessionTTLMax: req.SessionTTLMax})
 	if err != nil {
 		return body, err
@@ -152,14 +152,14 @@ func (e *Offers) updateOf(c *core.Call, campaign *catalog.Campaign, req *wire.Ca
 	if body.Schedule, err = patchSchedule(c, campaign, req); err != nil {
 		return body, err
 	}
-	if err := e.guardCampaign(c, campaign, req, body); err != nil {
+	if err := svc.guardCampaign(c, campaign, req, body); err != nil {
 		return body, err
 	}
-	body.Rules, err = e.rulesOfUpdate(c, req)
+	body.Rules, err = svc.rulesOfUpdate(c, req)
 	return body, err
 }
 
-func (e *Offers) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
+func (svc *Offers) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
 	if req.Metadata.Null {
 		body.Metadata = catalog.Clear[json.RawMessage]()
 	}
@@ -171,7 +171,7 @@ func (e *Offers) patchCampaignMetadata(c *core.Call, campaign *catalog.Campaign,
 	if err := core.CheckBytes(c, wire.KeyInvalidCampaignParams, "metadata", len(merged), coupon.MetadataBytesMax); err != nil {
 		return err
 	}
-	return e.CheckMetadata(c, schemaOfCampaign(campaign.Voucher.SharesSchema), "metadata", merged)
+	return svc.CheckMetadata(c, schemaOfCampaign(campaign.Voucher.SharesSchema), "metadata", merged)
 }
 
 func checkDates(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) error {
@@ -198,8 +198,8 @@ func PatchOf[T any](w wire.Opt[T]) catalog.Patch[T] {
 	return catalog.Patch[T]{}
 }
 
-func patchUnlessEmpty(said string) catalog.Patch[string] {
-	return PatchOf(wire.Opt[string]{Value: said, Set: said != ""})
+func patchUnlessEmpty(requested string) catalog.Patch[string] {
+	return PatchOf(wire.Opt[string]{Value: requested, Set: requested != ""})
 }
 
 func patchTimeOf(w wire.Opt[wire.Time]) catalog.Patch[int64] {
@@ -208,40 +208,40 @@ func patchTimeOf(w wire.Opt[wire.Time]) catalog.Patch[int64] {
 
 // campaignChanged raises a change's fence and renders the campaign, which on a retry may have been
 // deleted.
-func (e *Offers) campaignChanged(ctx context.Context, c *core.Call, ref string, reply catalog.Reply, err error) (*wire.Campaign, error) {
-	var said *wire.Error
+func (svc *Offers) campaignChanged(ctx context.Context, c *core.Call, ref string, reply catalog.Reply, err error) (*wire.Campaign, error) {
+	var wireErr *wire.Error
 	// otherwise err names the missing object
-	if errors.As(err, &said) && said.Key == wire.KeyResourceNotFound && said.ResourceID == "" {
+	if errors.As(err, &wireErr) && wireErr.Key == wire.KeyResourceNotFound && wireErr.ResourceID == "" {
 		return nil, core.Missing(c, "campaign", ref)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := e.core.Raise(ctx, c, reply.Fence); err != nil {
+	if err := svc.core.RaiseFence(ctx, c, reply.Fence); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
-	return e.RenderCampaign(v, v.Campaign(reply.Ordinal)), nil
+	v := svc.core.Catalog.View()
+	return svc.RenderCampaign(v, v.Campaign(reply.Ordinal)), nil
 }
 
 // SetCampaignEnabled enables or disables a campaign. Once a disable returns, no node redeems its
 // codes (P7).
-func (e *Offers) SetCampaignEnabled(ctx context.Context, c core.Call, ref string, on bool) (*wire.Campaign, error) {
-	campaign, err := e.findToSwitch(ctx, &c, ref)
+func (svc *Offers) SetCampaignEnabled(ctx context.Context, c core.Call, ref string, on bool) (*wire.Campaign, error) {
+	campaign, err := svc.findCampaignForChange(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
 	body := &catalog.SetCampaignEnabled{Project: campaign.Project, Campaign: campaign.Ordinal, Enabled: on}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpEnable, struct{ Switch string }{ref}, body)
-	return e.campaignChanged(ctx, &c, ref, reply, err)
+	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpEnable, struct{ Switch string }{ref}, body)
+	return svc.campaignChanged(ctx, &c, ref, reply, err)
 }
 
-// CodesOf counts the codes that a campaign has.
-func (e *Offers) CodesOf(campaign *catalog.Campaign) (n int64) {
+// CountCodes counts the codes that a campaign has.
+func (svc *Offers) CountCodes(campaign *catalog.Campaign) (n int64) {
 	if campaign == nil {
 		return 0
 	}
-	for _, g := range e.core.Shards {
+	for _, g := range svc.core.Shards {
 		info, _ := g.State.Campaign(campaign.Ordinal)
 		n += info.Codes
 	}

@@ -12,52 +12,52 @@ import (
 
 // DeleteCampaign deletes a campaign and its codes but not their redemptions. The returned job does
 // the work that remains after the fences are raised.
-func (e *Offers) DeleteCampaign(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
-	campaign, err := e.findToSwitch(ctx, &c, ref)
+func (svc *Offers) DeleteCampaign(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
+	campaign, err := svc.findCampaignForChange(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
 	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal,
 		Job: &catalog.NewJob{Kind: wire.AsyncCampaignDelete}}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Delete string }{ref}, body)
+	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Delete string }{ref}, body)
 	if core.IsKey(err, wire.KeyResourceNotFound) {
 		return nil, core.Missing(&c, "campaign", ref)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := e.core.Raise(ctx, &c, reply.Fence); err != nil {
+	if err := svc.core.RaiseFence(ctx, &c, reply.Fence); err != nil {
 		return nil, err
 	}
-	if err := e.endCampaign(ctx, &c, reply.Job); err != nil {
-		e.core.KickFences() // the job will be resumed
+	if err := svc.finishCampaignDelete(ctx, &c, reply.Job); err != nil {
+		svc.core.KickFences() // the job will be resumed
 	}
 	return &wire.Accepted{AsyncActionID: reply.JobID}, nil
 }
 
-// endCampaign propagates a deletion to every shard and finishes its job. It is repeated after a
+// finishCampaignDelete propagates a deletion to every shard and finishes its job. It is repeated after a
 // crash.
-func (e *Offers) endCampaign(ctx context.Context, c *core.Call, ordinal uint32) error {
-	job := e.core.Catalog.View().Job(ordinal)
+func (svc *Offers) finishCampaignDelete(ctx context.Context, c *core.Call, ordinal uint32) error {
+	job := svc.core.Catalog.View().Job(ordinal)
 	if job == nil || job.Status.Finished() {
 		return nil
 	}
-	campaign := e.core.Catalog.View().Campaign(job.Campaign)
-	if err := e.noteMoneyEnded(ctx, c, job, campaign); err != nil {
+	campaign := svc.core.Catalog.View().Campaign(job.Campaign)
+	if err := svc.auditForfeitedBalances(ctx, c, job, campaign); err != nil {
 		return err
 	}
 	var codes int64
-	for _, g := range e.core.Shards {
-		if err := e.core.Introduce(ctx, c, g, campaign); err != nil {
+	for _, g := range svc.core.Shards {
+		if err := svc.core.RegisterCampaign(ctx, c, g, campaign); err != nil {
 			return err
 		}
-		if err := e.releaseReserved(ctx, c, g, campaign.Ordinal, 0, shard.NoCode); err != nil {
+		if err := svc.releaseReserved(ctx, c, g, campaign.Ordinal, 0, shard.NoCode); err != nil {
 			return err
 		}
 		info, _ := g.State.Campaign(campaign.Ordinal)
 		codes += info.Codes
 	}
-	_, err := e.core.Change(ctx, catalog.Header{NotAfter: e.core.NotAfter()},
+	_, err := svc.core.Change(ctx, catalog.Header{NotAfter: svc.core.NotAfter()},
 		&catalog.JobFinish{Project: job.Project, Job: ordinal, Status: catalog.JobDone, Total: codes, Created: codes})
 	if err != nil {
 		return core.CatalogError(c, err)
@@ -65,13 +65,13 @@ func (e *Offers) endCampaign(ctx context.Context, c *core.Call, ordinal uint32) 
 	return nil
 }
 
-func (e *Offers) endCampaigns(ctx context.Context) {
-	for _, j := range e.core.Catalog.View().ActiveJobs() {
+func (svc *Offers) resumeCampaignDeletes(ctx context.Context) {
+	for _, j := range svc.core.Catalog.View().ActiveJobs() {
 		if j.Kind != wire.AsyncCampaignDelete {
 			continue
 		}
-		if err := e.endCampaign(ctx, &core.Call{}, j.Ordinal); err != nil && !errors.Is(err, context.Canceled) {
-			e.core.Log.Warn("campaign not ended yet", "job", j.ID, "error", err)
+		if err := svc.finishCampaignDelete(ctx, &core.Call{}, j.Ordinal); err != nil && !errors.Is(err, context.Canceled) {
+			svc.core.Log.Warn("campaign not ended yet", "job", j.ID, "error", err)
 		}
 	}
 }

@@ -12,8 +12,8 @@ import (
 
 // compileTerms validates a campaign's limits and reservation settings. It rejects measures that
 // codes of voucherType never consume.
-func (e *Offers) compileTerms(c *core.Call, voucherType string, t *wire.CampaignTerms) ([]catalog.Limit, error) {
-	if err := e.CheckZone(c, wire.KeyInvalidCampaignParams, "time_zone", t.TimeZone); err != nil {
+func (svc *Offers) compileTerms(c *core.Call, voucherType string, t *wire.CampaignTerms) ([]catalog.Limit, error) {
+	if err := svc.CheckZone(c, wire.KeyInvalidCampaignParams, "time_zone", t.TimeZone); err != nil {
 		return nil, err
 	}
 	if seconds, ok := t.SessionTTLMax.Get(); ok && (seconds < 1 || seconds > coupon.SessionSecondsMax) {
@@ -26,7 +26,7 @@ func (e *Offers) compileTerms(c *core.Call, voucherType string, t *wire.Campaign
 	var out []catalog.Limit
 	for i := range t.Limits {
 		path := fmt.Sprintf("limits[%d]", i)
-		l, err := e.compileLimit(c, voucherType, path, &t.Limits[i])
+		l, err := svc.compileLimit(c, voucherType, path, &t.Limits[i])
 		if err != nil {
 			return nil, err
 		}
@@ -39,20 +39,20 @@ func (e *Offers) compileTerms(c *core.Call, voucherType string, t *wire.Campaign
 	return out, nil
 }
 
-func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.CampaignLimit) (catalog.Limit, error) {
+func (svc *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.CampaignLimit) (catalog.Limit, error) {
 	out := catalog.Limit{Scope: w.Scope, Identifier: w.Identifier, Period: w.Period}
 	bad := func(field, details string) (catalog.Limit, error) {
 		return out, core.Field(c, wire.KeyInvalidCampaignParams, path+field, details)
 	}
 	for _, m := range limitMeasures(w) {
-		switch most, ok := m.most.Get(); {
+		switch maximum, ok := m.most.Get(); {
 		case !ok:
 		case out.Measure != "":
 			return bad("."+m.name, "is a second measure; use a separate limit for each")
-		case most < 1 || most > coupon.AmountMax:
+		case maximum < 1 || maximum > coupon.AmountMax:
 			return bad("."+m.name, "must be at least 1")
 		default:
-			out.Measure, out.Most = m.name, most
+			out.Measure, out.Most = m.name, maximum
 		}
 	}
 	switch {
@@ -69,11 +69,11 @@ func (e *Offers) compileLimit(c *core.Call, voucherType, path string, w *wire.Ca
 		out.Measure == wire.MeasureOrderAmount && voucherType == wire.VoucherLoyalty:
 		return bad("."+out.Measure, "does not apply to codes of type "+voucherType)
 	}
-	if err := e.compileBranchLimit(c, path, w, &out); err != nil {
+	if err := svc.compileBranchLimit(c, path, w, &out); err != nil {
 		return out, err
 	}
 	perCode := w.Scope == wire.ScopePerCode || w.Scope == wire.ScopePerCustomerPerCode
-	if len(e.core.Shards) > 1 && !perCode {
+	if len(svc.core.Shards) > 1 && !perCode {
 		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
 			"cannot span shards: with several shards, limits must be per code or per customer and code")
 	}

@@ -49,7 +49,7 @@ func TestTermsOfCampaigns(t *testing.T) {
 
 // A limit that counts nothing, or two that are one, would be found out when the money
 // is gone.
-func TestTermsThatMeanNothingAreRefused(t *testing.T) {
+func TestInvalidTermsAreRejected(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.Campaign(`{"name":"Plain",` + limitedVoucher + `}`)
 		bad := func(terms, key, field string) {

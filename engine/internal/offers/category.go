@@ -21,14 +21,14 @@ type categoryContent struct {
 }
 
 // PutCategory updates the category named by ref. Without ref it upserts by name.
-func (e *Offers) PutCategory(ctx context.Context, c core.Call, ref string, req *wire.CategoryPut) (*wire.Category, error) {
+func (svc *Offers) PutCategory(ctx context.Context, c core.Call, ref string, req *wire.CategoryPut) (*wire.Category, error) {
 	if ref == "" && req.Name.Value == "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "is required")
 	}
-	if err := e.mayRename(&c, ref, req); err != nil {
+	if err := svc.mayRename(&c, ref, req); err != nil {
 		return nil, err
 	}
-	d, err := e.UpsertDocument(ctx, &c, categoryKind, Upsert{ref: ref, Key: req.Name.Value, Said: req,
+	d, err := svc.UpsertDocument(ctx, &c, categoryKind, Upsert{ref: ref, Key: req.Name.Value, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
 			var content categoryContent
 			if err := ReadContent(body, &content); err != nil {
@@ -45,8 +45,8 @@ func (e *Offers) PutCategory(ctx context.Context, c core.Call, ref string, req *
 
 // mayRename rejects renaming a category that campaigns or stacking rules use, because they refer to
 // it by name.
-func (e *Offers) mayRename(c *core.Call, ref string, req *wire.CategoryPut) error {
-	v := e.core.Catalog.View()
+func (svc *Offers) mayRename(c *core.Call, ref string, req *wire.CategoryPut) error {
+	v := svc.core.Catalog.View()
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentCategory, ref)
 	if !ok || req.Name.Value == "" || req.Name.Value == d.Key {
 		return nil
@@ -86,29 +86,29 @@ func CategoriesOf(v catalog.View, project uint32, name string) []wire.Category {
 	return []wire.Category{}
 }
 
-// categoryNamed returns the category name for a new object.
-func (e *Offers) categoryNamed(c *core.Call, name, id string) (string, error) {
+// resolveCategory returns the category name for a new object.
+func (svc *Offers) resolveCategory(c *core.Call, name, id string) (string, error) {
 	if id == "" {
 		return name, nil
 	}
-	d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCategory, id)
+	d, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentCategory, id)
 	if !ok {
 		return "", core.MissingRef(c, "category", id, "category_id")
 	}
 	return d.Key, nil
 }
 
-// categoryEdited returns the patch for a category whose current name is now. If a request has both
+// patchCategory returns the patch for a category whose current name is now. If a request has both
 // name and ID, the changed one wins.
-func (e *Offers) categoryEdited(c *core.Call, now string, name, id wire.Opt[string]) (wire.Opt[string], error) {
-	asShown := id.Null && name.Set && categoryID(e.core.Catalog.View(), c.Caller.Project, now) == ""
+func (svc *Offers) patchCategory(c *core.Call, now string, name, id wire.Opt[string]) (wire.Opt[string], error) {
+	asShown := id.Null && name.Set && categoryID(svc.core.Catalog.View(), c.Caller.Project, now) == ""
 	if !id.Set || name.Set && name.Value != now || asShown {
 		return name, nil
 	}
 	if id.Null || id.Value == "" {
 		return wire.Cleared[string](), nil
 	}
-	category, err := e.categoryNamed(c, now, id.Value)
+	category, err := svc.resolveCategory(c, now, id.Value)
 	return wire.Some(category), err
 }
 
@@ -126,9 +126,9 @@ func categoryNames(c *core.Call, v catalog.View, list wire.Opt[[]string]) wire.O
 	return list
 }
 
-// placeOf returns a category's sort key: the project's hierarchy first, then stored categories by
+// categoryRank returns a category's sort key: the project's hierarchy first, then stored categories by
 // their own hierarchy, then the rest.
-func (in *input) placeOf(category string) int64 {
+func (in *input) categoryRank(category string) int64 {
 	order := in.rules.CategoryHierarchy
 	if i := slices.Index(order, category); i >= 0 {
 		return int64(i)
@@ -142,8 +142,8 @@ func (in *input) placeOf(category string) int64 {
 }
 
 // Category returns a category by ID or name.
-func (e *Offers) Category(ctx context.Context, c core.Call, ref string) (*wire.Category, error) {
-	d, err := e.core.FindDocument(ctx, &c, categoryKind, ref, core.RoleViewer)
+func (svc *Offers) Category(ctx context.Context, c core.Call, ref string) (*wire.Category, error) {
+	d, err := svc.core.FindDocument(ctx, &c, categoryKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
@@ -151,14 +151,14 @@ func (e *Offers) Category(ctx context.Context, c core.Call, ref string) (*wire.C
 }
 
 // Categories lists categories.
-func (e *Offers) Categories(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Category], error) {
-	return ListDocuments(ctx, e, &c, categoryKind, p, wire.ListData, nil,
+func (svc *Offers) Categories(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Category], error) {
+	return ListDocuments(ctx, svc, &c, categoryKind, p, wire.ListData, nil,
 		func(_ catalog.View, d *catalog.Document) wire.Category { return *renderCategory(d) })
 }
 
 // DeleteCategory deletes a category. Codes and campaigns keep its name.
-func (e *Offers) DeleteCategory(ctx context.Context, c core.Call, ref string) error {
-	return e.core.DeleteDocument(ctx, &c, categoryKind, ref)
+func (svc *Offers) DeleteCategory(ctx context.Context, c core.Call, ref string) error {
+	return svc.core.DeleteDocument(ctx, &c, categoryKind, ref)
 }
 
 func renderCategory(d *catalog.Document) *wire.Category {

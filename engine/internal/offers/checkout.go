@@ -55,15 +55,15 @@ type checkout struct {
 	ev     *Evaluation // of the last attempt; nil before it, and while an asynchronous commit waits
 	blamed *part       // the code that a decline refers to
 
-	shares      bool             // see shareOrder
+	sharesOrder bool             // see shareOrder
 	storedLines []wire.OrderItem // the order lines in the last command
 	proposed    time.Time        // start of the last commit
 	committing  time.Duration    // total of all commits
 }
 
-func (e *Offers) newCheckout(c *core.Call, req *wire.RedeemRequest) *checkout {
-	co := fromPool[checkout](&e.checkouts)
-	co.init(e, c, req)
+func (svc *Offers) newCheckout(c *core.Call, req *wire.RedeemRequest) *checkout {
+	co := fromPool[checkout](&svc.checkouts)
+	co.init(svc, c, req)
 	return co
 }
 
@@ -121,7 +121,7 @@ func (co *checkout) decide(ctx context.Context, op operation) (reply shard.Reply
 				return reply, true, err
 			}
 		case action == actionDecline:
-			check, _ := co.ev.refused()
+			check, _ := co.ev.declined()
 			return shard.Reply{Outcome: check.Outcome}, true, nil
 		default:
 			return reply, action == actionReport, nil
@@ -137,7 +137,7 @@ func (co *checkout) errContended() error {
 // evaluateInput evaluates what was loaded. The customer's order history is loaded only after a
 // rule has asked for it.
 func (co *checkout) evaluateInput(ctx context.Context) error {
-	if err := co.lendPoints(ctx); err != nil {
+	if err := co.loadPooledPoints(ctx); err != nil {
 		return err
 	}
 	co.setEvaluation(evaluate(&co.input))
@@ -151,15 +151,15 @@ func (co *checkout) conclude(ctx context.Context) (Action, error) {
 		return 0, err
 	}
 	action := ActionCommit
-	switch check, _ := co.ev.refused(); {
+	switch check, _ := co.ev.declined(); {
 	case check != nil:
 		action = actionDecline
-	case co.readOnly, co.quote && !slices.ContainsFunc(co.ev.chosen, (*part).takesMore):
+	case co.readOnly, co.quote && !slices.ContainsFunc(co.ev.chosen, (*part).needsCommit):
 		action = actionReport
-	case !co.ev.someLeftOut():
+	case !co.ev.anyOmitted():
 		return ActionCommit, nil
 	}
-	if co.onlyByTheClock() {
+	if co.needsClockTick() {
 		return 0, cmp.Or(co.tick(ctx), errReload)
 	}
 	if err := co.confirm(ctx); err != nil {
@@ -176,8 +176,8 @@ func (co *checkout) declineError(reply *shard.Reply, err error) error {
 	if err != nil || reply.Outcome == coupon.OK {
 		return err
 	}
-	_, co.blamed = co.ev.refused()
-	return co.ev.Refusal()
+	_, co.blamed = co.ev.declined()
+	return co.ev.DeclineError()
 }
 
 // blamedPart returns the code that an error refers to, or nil if no code was resolved.
@@ -188,25 +188,25 @@ func (co *checkout) blamedPart() *part {
 	return &part{redeemable: co.Codes[0]}
 }
 
-// onlyByTheClock reports whether a decline depends on a deadline that the local clock has passed
+// needsClockTick reports whether a decline depends on a deadline that the local clock has passed
 // but replicated time has not. The caller must advance replicated time to make it final (P9).
-func (co *checkout) onlyByTheClock() bool {
+func (co *checkout) needsClockTick() bool {
 	if co.req.Now != 0 {
 		return false
 	}
 	for i := range co.ev.Parts {
 		p := &co.ev.Parts[i]
-		opened := (p.check.Outcome == coupon.VoucherNotActiveNow || p.check.Outcome == p.broken.refusal) && p.Look.Now < p.from
+		opened := (p.check.Outcome == coupon.VoucherNotActiveNow || p.check.Outcome == p.violation.outcome) && p.Look.Now < p.from
 		ended := p.check.Outcome == coupon.PointsExceeded && p.Look.View.EndedByClock
-		if p.check.Refuses && (opened || ended || co.endsByTheClock(&p.check, p.Look.Now)) {
+		if p.check.Refuses && (opened || ended || co.expiredLocally(&p.check, p.Look.Now)) {
 			return true
 		}
 	}
-	return co.ev.full != nil && co.endsByTheClock(co.ev.full, co.ev.Parts[0].Look.Now)
+	return co.ev.sessionLimit != nil && co.expiredLocally(co.ev.sessionLimit, co.ev.Parts[0].Look.Now)
 }
 
-// endsByTheClock is onlyByTheClock for an expired code or reservation.
-func (co *checkout) endsByTheClock(c *shard.Check, replicated int64) bool {
+// expiredLocally is needsClockTick for an expired code or reservation.
+func (co *checkout) expiredLocally(c *shard.Check, replicated int64) bool {
 	switch c.Outcome {
 	case coupon.VoucherExpired:
 		return replicated < c.Wanted

@@ -13,10 +13,10 @@ func TestACopiedCodeBeginsWithNoUse(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("FAIR25", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":3,"per_customer":1}}`)
 	w.Redeem("FAIR25", `,"customer":{"source_id":"ann"}`)
-	said := strings.Replace(jsonOf(t, w.Voucher("FAIR25")), `"code":"FAIR25"`, `"code":""`, 1)
+	requested := strings.Replace(jsonOf(t, w.Voucher("FAIR25")), `"code":"FAIR25"`, `"code":""`, 1)
 	f := func(code, of string, uses int64, notice string) {
 		t.Helper()
-		req := basetest.Decode[wire.VoucherCreate](t, said)
+		req := basetest.Decode[wire.VoucherCreate](t, requested)
 		req.CopyOf = of
 		made, err := w.Offers.CreateVoucher(t.Context(), w.Call, code, req)
 		w.OK(err)
@@ -24,7 +24,7 @@ func TestACopiedCodeBeginsWithNoUse(t *testing.T) {
 			t.Errorf("%s: %d uses, %q", code, got, made.Notices)
 		}
 	}
-	id := wire.IDOf([]byte(said))
+	id := wire.IDOf([]byte(requested))
 	f("FAIR26", id, 0, "is a copy of FAIR25 and starts unused")
 	f("MOVED", "v_8Jm3mQe5wyFhCgVKPxNGvQg2", 1, "starts as already used once")
 	f("MADE", "", 1, "starts as already used once")

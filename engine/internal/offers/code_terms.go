@@ -26,17 +26,17 @@ type codeTerms struct {
 	Schedule json.RawMessage `json:"schedule,omitempty"` // in API format
 }
 
-type ownTerms struct {
+type compiledTerms struct {
 	codeTerms
 	schedule *promo.Schedule // nil: always open
 }
 
 type termsCache struct {
-	core.Decoded[catalog.Document, ownTerms]
+	core.Decoded[catalog.Document, compiledTerms]
 }
 
-func (k *termsCache) of(d *catalog.Document) (*ownTerms, bool) {
-	return k.Find(d, func() (t ownTerms, err error) {
+func (k *termsCache) of(d *catalog.Document) (*compiledTerms, bool) {
+	return k.Find(d, func() (t compiledTerms, err error) {
 		if err := json.Unmarshal(d.Body, &t.codeTerms); err != nil || len(t.Schedule) == 0 {
 			return t, err
 		}
@@ -57,24 +57,24 @@ func termsKind() core.DocumentKind {
 }
 
 // termsKey returns the document key for a code's text as issued.
-func (e *Offers) termsKey(p *catalog.Project, issued []byte) string {
-	h := e.core.Secret.Hash(p.ID, coupon.DomainCode, issued)
+func (svc *Offers) termsKey(p *catalog.Project, issued []byte) string {
+	h := svc.core.Secret.Hash(p.ID, coupon.DomainCode, issued)
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
 }
 
 // TermsOf returns a code's terms document, or nil.
-func (e *Offers) TermsOf(v catalog.View, p *catalog.Project, issued []byte) *catalog.Document {
+func (svc *Offers) TermsOf(v catalog.View, p *catalog.Project, issued []byte) *catalog.Document {
 	if !v.HasDocuments() || v.CountDocuments(p.Ordinal, catalog.DocumentTerms) == 0 {
 		return nil
 	}
-	d, _ := v.DocumentByRef(p.Ordinal, catalog.DocumentTerms, e.termsKey(p, issued))
+	d, _ := v.DocumentByRef(p.Ordinal, catalog.DocumentTerms, svc.termsKey(p, issued))
 	return d
 }
 
 // RulesOfCode returns the validation rules of a code and its campaign.
-func (e *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) (rules []*catalog.ValidationRule) {
-	if d := e.TermsOf(v, p, code.Code); d != nil {
-		if t, ok := e.terms.of(d); ok && t.Rule != "" {
+func (svc *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) (rules []*catalog.ValidationRule) {
+	if d := svc.TermsOf(v, p, code.Code); d != nil {
+		if t, ok := svc.terms.of(d); ok && t.Rule != "" {
 			own, _ := v.ValidationRuleByID(p.Ordinal, t.Rule)
 			rules = append(rules, own)
 		}
@@ -88,9 +88,9 @@ func (e *Offers) RulesOfCode(v catalog.View, p *catalog.Project, code *shard.Cod
 }
 
 // ScheduleOfCode returns a code's own stored schedule, or nil.
-func (e *Offers) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) json.RawMessage {
-	if d := e.TermsOf(v, p, code.Code); d != nil {
-		if t, ok := e.terms.of(d); ok {
+func (svc *Offers) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.CodeView) json.RawMessage {
+	if d := svc.TermsOf(v, p, code.Code); d != nil {
+		if t, ok := svc.terms.of(d); ok {
 			return t.Schedule
 		}
 	}
@@ -99,14 +99,14 @@ func (e *Offers) ScheduleOfCode(v catalog.View, p *catalog.Project, code *shard.
 
 // changeTerms edits a code's terms, retrying on conflict, and deletes them if empty. When it
 // returns, they apply to every redemption (P7).
-func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, campaign uint32, edit func(*codeTerms) error) (*catalog.Document, error) {
+func (svc *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, campaign uint32, edit func(*codeTerms) error) (*catalog.Document, error) {
 	quiet := *c
 	quiet.Key = "" // the key belongs to the enclosing operation
 	for range core.EditAttemptsMax {
-		v := e.core.Catalog.View()
+		v := svc.core.Catalog.View()
 		p := ProjectOf(c, v)
-		old := e.TermsOf(v, p, []byte(issued))
-		put := &catalog.PutDocument{Key: e.termsKey(p, []byte(issued)), Campaign: campaign}
+		old := svc.TermsOf(v, p, []byte(issued))
+		put := &catalog.PutDocument{Key: svc.termsKey(p, []byte(issued)), Campaign: campaign}
 		terms := codeTerms{Code: issued}
 		if old != nil {
 			put.Document, put.Basis, put.Campaign = old.Ordinal, old.Version, 0
@@ -118,20 +118,20 @@ func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, c
 		if err := edit(&terms); err != nil {
 			return nil, err
 		}
-		err := e.mayChangeTerms(c, p, &was, &terms)
+		err := svc.mayChangeTerms(c, p, &was, &terms)
 		switch empty := terms.Rule == "" && len(terms.Schedule) == 0; {
 		case err != nil:
 			return nil, err
 		case reflect.DeepEqual(was, terms):
 			return old, nil
 		case empty:
-			return nil, e.DropTerms(ctx, &quiet, old)
+			return nil, svc.DropTerms(ctx, &quiet, old)
 		default:
 			if put.Body, err = json.Marshal(terms); err != nil {
 				return nil, core.AsWire(c, err)
 			}
 		}
-		d, err := e.core.PutDocument(ctx, &quiet, termsKind(), terms, put)
+		d, err := svc.core.PutDocument(ctx, &quiet, termsKind(), terms, put)
 		if core.IsReevaluate(err) || old == nil && core.IsKey(err, wire.KeyDuplicateFound) { // created concurrently
 			continue
 		}
@@ -141,12 +141,12 @@ func (e *Offers) changeTerms(ctx context.Context, c *core.Call, issued string, c
 }
 
 // DropTerms deletes a terms document if it still exists.
-func (e *Offers) DropTerms(ctx context.Context, c *core.Call, d *catalog.Document) error {
+func (svc *Offers) DropTerms(ctx context.Context, c *core.Call, d *catalog.Document) error {
 	if d == nil {
 		return nil
 	}
 	k := termsKind()
-	reply, err := e.core.ChangeCatalog(ctx, c, k.Op, struct{ Delete string }{d.ID},
+	reply, err := svc.core.ChangeCatalog(ctx, c, k.Op, struct{ Delete string }{d.ID},
 		&catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Fence: k.Fence})
 	if core.IsKey(err, wire.KeyResourceNotFound) {
 		return nil
@@ -154,26 +154,26 @@ func (e *Offers) DropTerms(ctx context.Context, c *core.Call, d *catalog.Documen
 	if err != nil {
 		return err
 	}
-	return e.core.Raise(ctx, c, reply.Fence)
+	return svc.core.RaiseFence(ctx, c, reply.Fence)
 }
 
 // setCodeRule assigns a validation rule to a code or tier; "" removes it. issued is the code's text
 // or the tier's ID.
-func (e *Offers) setCodeRule(ctx context.Context, c *core.Call, issued string, campaign uint32, rule string) error {
-	_, err := e.changeTerms(ctx, c, issued, campaign, func(t *codeTerms) error { return e.nameRule(c, t, rule) })
+func (svc *Offers) setCodeRule(ctx context.Context, c *core.Call, issued string, campaign uint32, rule string) error {
+	_, err := svc.changeTerms(ctx, c, issued, campaign, func(t *codeTerms) error { return svc.setTermsRule(c, t, rule) })
 	return err
 }
 
-func (e *Offers) nameRule(c *core.Call, t *codeTerms, rule string) error {
+func (svc *Offers) setTermsRule(c *core.Call, t *codeTerms, rule string) error {
 	if rule == t.Rule {
 		return nil
 	}
 	if rule != "" {
-		if _, ok := e.core.Catalog.View().ValidationRuleByID(c.Caller.Project, rule); !ok {
+		if _, ok := svc.core.Catalog.View().ValidationRuleByID(c.Caller.Project, rule); !ok {
 			return core.Missing(c, "validation rule", rule)
 		}
 	}
-	if t.Rule, t.Assigned = rule, e.core.Clock.UnixMilli(); rule == "" {
+	if t.Rule, t.Assigned = rule, svc.core.Clock.UnixMilli(); rule == "" {
 		t.Assigned = 0
 	}
 	return nil
@@ -191,15 +191,15 @@ func oneRule(c *core.Call, rules []string) (string, error) {
 }
 
 // renderOwnTerms renders a code's validation rule and its own or inherited schedule.
-func (e *Offers) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.CodeView, campaign *catalog.Campaign) {
+func (svc *Offers) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.CodeView, campaign *catalog.Campaign) {
 	if campaign != nil {
-		out.Schedule = ScheduleShown(campaign.Schedule)
+		out.Schedule = RenderSchedule(campaign.Schedule)
 	}
-	d := e.TermsOf(v, v.Project(code.Project), code.Code)
+	d := svc.TermsOf(v, v.Project(code.Project), code.Code)
 	if d == nil {
 		return
 	}
-	terms, ok := e.terms.of(d)
+	terms, ok := svc.terms.of(d)
 	if !ok {
 		return
 	}
@@ -216,18 +216,18 @@ func (e *Offers) renderOwnTerms(v catalog.View, out *wire.Voucher, code *shard.C
 }
 
 // assignmentOfCode renders the rule assignment of a code or tier, which shares the ID of its terms.
-func assignmentOfCode(d *catalog.Document, t *ownTerms, object, id string) *wire.RuleAssignment {
+func assignmentOfCode(d *catalog.Document, t *compiledTerms, object, id string) *wire.RuleAssignment {
 	return &wire.RuleAssignment{ID: d.ID, RuleID: t.Rule, RelatedObjectID: id, RelatedObjectType: object,
 		CreatedAt: wire.Time(t.Assigned), Object: "validation_rules_assignment"}
 }
 
 // CreateTerms writes a new code's terms before the code is created. It does nothing if the text is
 // taken, even by a deleted code, because the request will be rejected.
-func (e *Offers) CreateTerms(ctx context.Context, c *core.Call, ref *codeRef, issued string, campaign *catalog.Campaign, w *wire.VoucherCreate) error {
+func (svc *Offers) CreateTerms(ctx context.Context, c *core.Call, ref *codeRef, issued string, campaign *catalog.Campaign, w *wire.VoucherCreate) error {
 	if len(w.ValidationRules) == 0 && w.Schedule.Empty() {
 		return nil
 	}
-	said, err := compileOwnTerms(c, w)
+	requested, err := compileOwnTerms(c, w)
 	if err != nil {
 		return err
 	}
@@ -239,9 +239,9 @@ func (e *Offers) CreateTerms(ctx context.Context, c *core.Call, ref *codeRef, is
 	if campaign != nil {
 		of = campaign.Ordinal
 	}
-	_, err = e.changeTerms(ctx, c, issued, of, func(t *codeTerms) error {
-		t.Schedule = said.Schedule
-		return e.nameRule(c, t, said.Rule)
+	_, err = svc.changeTerms(ctx, c, issued, of, func(t *codeTerms) error {
+		t.Schedule = requested.Schedule
+		return svc.setTermsRule(c, t, requested.Rule)
 	})
 	return err
 }
@@ -254,16 +254,16 @@ func compileOwnTerms(c *core.Call, w *wire.VoucherCreate) (t codeTerms, err erro
 }
 
 // CheckOwnTerms validates a new code's terms without writing anything.
-func (e *Offers) CheckOwnTerms(c *core.Call, w *wire.VoucherCreate) error {
-	said, err := compileOwnTerms(c, w)
+func (svc *Offers) CheckOwnTerms(c *core.Call, w *wire.VoucherCreate) error {
+	requested, err := compileOwnTerms(c, w)
 	if err != nil {
 		return err
 	}
-	return e.nameRule(c, new(codeTerms), said.Rule)
+	return svc.setTermsRule(c, new(codeTerms), requested.Rule)
 }
 
 // checkTermsUpdate runs the validation of updateTerms.
-func (e *Offers) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate) error {
+func (svc *Offers) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate) error {
 	if _, err := CompileSchedule(c, PatchedSchedule(now.Schedule, &req.ScheduleUpdate)); err != nil {
 		return err
 	}
@@ -271,11 +271,11 @@ func (e *Offers) checkTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.Vou
 	if err != nil {
 		return err
 	}
-	return e.nameRule(c, new(codeTerms), rule)
+	return svc.setTermsRule(c, new(codeTerms), rule)
 }
 
 // updateTerms applies a partial update. A request may echo values inherited from the campaign.
-func (e *Offers) updateTerms(ctx context.Context, c *core.Call, code *shard.CodeView, now *wire.Voucher, req *wire.VoucherUpdate) error {
+func (svc *Offers) updateTerms(ctx context.Context, c *core.Call, code *shard.CodeView, now *wire.Voucher, req *wire.VoucherUpdate) error {
 	schedule := PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
 	same := reflect.DeepEqual(*schedule, now.Schedule)
 	if same && !req.ValidationRules.Set {
@@ -289,14 +289,14 @@ func (e *Offers) updateTerms(ctx context.Context, c *core.Call, code *shard.Code
 	if err != nil {
 		return err
 	}
-	_, err = e.changeTerms(ctx, c, string(code.Code), code.Campaign, func(t *codeTerms) error {
+	_, err = svc.changeTerms(ctx, c, string(code.Code), code.Campaign, func(t *codeTerms) error {
 		if !same {
 			t.Schedule = text
 		}
 		if !req.ValidationRules.Set {
 			return nil
 		}
-		return e.nameRule(c, t, rule)
+		return svc.setTermsRule(c, t, rule)
 	})
 	return err
 }

@@ -27,7 +27,7 @@ func GuessWarning(pattern *coupon.CodePattern, count int64) string {
 }
 
 // codesWarning is GuessWarning for a campaign. It returns "" for the default pattern.
-func (e *Offers) codesWarning(p *catalog.Project, m *catalog.Campaign, count int64) string {
+func (svc *Offers) codesWarning(p *catalog.Project, m *catalog.Campaign, count int64) string {
 	if pattern := patternOf(p, m); pattern != nil {
 		return GuessWarning(pattern, count)
 	}
@@ -50,8 +50,8 @@ func patternOf(p *catalog.Project, m *catalog.Campaign) *coupon.CodePattern {
 	return pattern
 }
 
-// typos caches each project's patterns that have a check character.
-type typos struct {
+// typoDetector caches each project's patterns that have a check character.
+type typoDetector struct {
 	mu    sync.Mutex
 	lists map[uint32]typoList // guarded by mu; by project
 }
@@ -61,9 +61,9 @@ type typoList struct {
 	patterns []*coupon.CodePattern
 }
 
-// of reports whether text fits a campaign's pattern but fails its check character. It looks up no
+// isMistyped reports whether text fits a campaign's pattern but fails its check character. It looks up no
 // codes and so reveals none.
-func (k *typos) of(v catalog.View, p *catalog.Project, text string) bool {
+func (k *typoDetector) isMistyped(v catalog.View, p *catalog.Project, text string) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	l, ok := k.lists[p.Ordinal]
@@ -90,4 +90,4 @@ func (k *typos) of(v catalog.View, p *catalog.Project, text string) bool {
 	return false
 }
 
-const typingError = "The code contains a typo: its check character does not match"
+const typoMessage = "The code contains a typo: its check character does not match"

@@ -17,8 +17,8 @@ var collectionKind = core.DocumentKind{Kind: catalog.DocumentCollection, Name: "
 	Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 
 // CreateProductCollection creates a static or filter-based collection of products and SKUs.
-func (e *Offers) CreateProductCollection(ctx context.Context, c core.Call, req *wire.ProductCollectionCreate) (*wire.ProductCollection, error) {
-	if err := e.MayEdit(ctx, &c); err != nil {
+func (svc *Offers) CreateProductCollection(ctx context.Context, c core.Call, req *wire.ProductCollectionCreate) (*wire.ProductCollection, error) {
+	if err := svc.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	if req.Name == "" {
@@ -37,20 +37,20 @@ func (e *Offers) CreateProductCollection(ctx context.Context, c core.Call, req *
 	case len(req.Filter) > 0:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for collections of type AUTO_UPDATE; this one lists its products")
 	default:
-		list, err = e.goodsNamed(&c, req.Products)
+		list, err = svc.resolveProducts(&c, req.Products)
 	}
 	if err != nil {
 		return nil, err
 	}
-	d, err := e.createSet(ctx, &c, collectionKind, req, req.Name, &content, list)
+	d, err := svc.createSet(ctx, &c, collectionKind, req, req.Name, &content, list)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderCollection(e.core.Catalog.View(), d), nil
+	return svc.renderCollection(svc.core.Catalog.View(), d), nil
 }
 
-func (e *Offers) goodsNamed(c *core.Call, items []wire.CollectionItem) (list members, err error) {
-	v := e.core.Catalog.View()
+func (svc *Offers) resolveProducts(c *core.Call, items []wire.CollectionItem) (list members, err error) {
+	v := svc.core.Catalog.View()
 	for i := range items {
 		it, k := &items[i], productKind
 		if it.Object == wire.ObjectSKU {
@@ -66,42 +66,42 @@ func (e *Offers) goodsNamed(c *core.Call, items []wire.CollectionItem) (list mem
 }
 
 // ProductCollection returns a collection by ID or name.
-func (e *Offers) ProductCollection(ctx context.Context, c core.Call, ref string) (*wire.ProductCollection, error) {
-	d, err := e.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
+func (svc *Offers) ProductCollection(ctx context.Context, c core.Call, ref string) (*wire.ProductCollection, error) {
+	d, err := svc.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderCollection(e.core.Catalog.View(), d), nil
+	return svc.renderCollection(svc.core.Catalog.View(), d), nil
 }
 
 // ProductCollections lists collections.
-func (e *Offers) ProductCollections(ctx context.Context, c core.Call, p Page) (*wire.List[wire.ProductCollection], error) {
-	return ListDocuments(ctx, e, &c, collectionKind, p, wire.ListData, nil,
-		func(v catalog.View, d *catalog.Document) wire.ProductCollection { return *e.renderCollection(v, d) })
+func (svc *Offers) ProductCollections(ctx context.Context, c core.Call, p Page) (*wire.List[wire.ProductCollection], error) {
+	return ListDocuments(ctx, svc, &c, collectionKind, p, wire.ListData, nil,
+		func(v catalog.View, d *catalog.Document) wire.ProductCollection { return *svc.renderCollection(v, d) })
 }
 
-// formerKind stores former collection names. A rule that still uses one would otherwise treat it as
+// formerNameKind stores former collection names. A rule that still uses one would otherwise treat it as
 // an unknown product, and a "none of" condition would pass every order.
-var formerKind = core.DocumentKind{Kind: catalog.DocumentFormer, Name: "name of a product collection", Op: core.OpCollection, Invalid: wire.KeyInvalidPayload}
+var formerNameKind = core.DocumentKind{Kind: catalog.DocumentFormer, Name: "name of a product collection", Op: core.OpCollection, Invalid: wire.KeyInvalidPayload}
 
 // DeleteProductCollection deletes a collection but not its products.
-func (e *Offers) DeleteProductCollection(ctx context.Context, c core.Call, ref string) error {
-	d, err := e.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleUser)
+func (svc *Offers) DeleteProductCollection(ctx context.Context, c core.Call, ref string) error {
+	d, err := svc.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleUser)
 	if err != nil {
 		return err
 	}
-	if err := e.keepFormerName(ctx, &c, d); err != nil {
+	if err := svc.storeFormerName(ctx, &c, d); err != nil {
 		return err
 	}
-	return e.core.DeleteDocument(ctx, &c, collectionKind, ref)
+	return svc.core.DeleteDocument(ctx, &c, collectionKind, ref)
 }
 
-func (e *Offers) keepFormerName(ctx context.Context, c *core.Call, d *catalog.Document) error {
-	if _, known := e.core.Catalog.View().DocumentByRef(d.Project, formerKind.Kind, d.Key); known || d.Key == "" {
+func (svc *Offers) storeFormerName(ctx context.Context, c *core.Call, d *catalog.Document) error {
+	if _, known := svc.core.Catalog.View().DocumentByRef(d.Project, formerNameKind.Kind, d.Key); known || d.Key == "" {
 		return nil
 	}
 	own := core.Call{Caller: c.Caller, RequestID: c.RequestID}
-	_, err := e.core.PutDocument(ctx, &own, formerKind, struct{ Former string }{d.Key}, &catalog.PutDocument{Key: d.Key, Body: []byte("{}")})
+	_, err := svc.core.PutDocument(ctx, &own, formerNameKind, struct{ Former string }{d.Key}, &catalog.PutDocument{Key: d.Key, Body: []byte("{}")})
 	if core.IsKey(err, wire.KeyDuplicateFound) {
 		return nil
 	}
@@ -110,9 +110,9 @@ func (e *Offers) keepFormerName(ctx context.Context, c *core.Call, d *catalog.Do
 
 // UpdateProductCollection changes a collection's name or filter. The change is in effect when it
 // returns.
-func (e *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
-	d, err := e.core.EditDocument(ctx, &c, collectionKind, ref, req, func(old *catalog.Document) (name string, body json.RawMessage, err error) {
-		now := e.renderCollection(e.core.Catalog.View(), old)
+func (svc *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
+	d, err := svc.core.EditDocument(ctx, &c, collectionKind, ref, req, func(old *catalog.Document) (name string, body json.RawMessage, err error) {
+		now := svc.renderCollection(svc.core.Catalog.View(), old)
 		name, body = cmp.Or(req.Name, old.Key), old.Body
 		switch same := func(a, b wire.CollectionItem) bool { return a.ID == b.ID }; {
 		case req.Type != "" && req.Type != now.Type:
@@ -122,63 +122,63 @@ func (e *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref s
 		case len(req.Filter) > 0 && now.Type != wire.CollectionAutoUpdate:
 			err = core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for collections of type AUTO_UPDATE; this one lists its products")
 		case len(req.Filter) > 0:
-			body = json.RawMessage(textOf(&setContent{Type: now.Type, Filter: req.Filter}))
+			body = json.RawMessage(mustJSON(&setContent{Type: now.Type, Filter: req.Filter}))
 			err = cmp.Or(productFilter(&c, req.Filter), core.CheckBytes(&c, wire.KeyInvalidPayload, "filter", len(body), catalog.RawBytesMax))
 		}
 		if err == nil && name != old.Key {
-			err = e.keepFormerName(ctx, &c, old)
+			err = svc.storeFormerName(ctx, &c, old)
 		}
 		return name, body, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return e.renderCollection(e.core.Catalog.View(), d), nil
+	return svc.renderCollection(svc.core.Catalog.View(), d), nil
 }
 
 // CollectionProducts lists a collection's current products and SKUs.
-func (e *Offers) CollectionProducts(ctx context.Context, c core.Call, ref string, p Page) (*wire.List[wire.CollectionProduct], error) {
-	d, err := e.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
+func (svc *Offers) CollectionProducts(ctx context.Context, c core.Call, ref string, p Page) (*wire.List[wire.CollectionProduct], error) {
+	d, err := svc.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
-	set, ok := e.sets.of(v, d)
+	v := svc.core.Catalog.View()
+	set, ok := svc.sets.of(v, d)
 	if !ok {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "The collection's filter was written by a newer version and cannot be read")
 	}
-	project, now := ProjectOf(&c, v), e.core.Clock.UnixMilli()
+	project, now := ProjectOf(&c, v), svc.core.Clock.UnixMilli()
 	has := func(d *catalog.Document) bool {
 		if set.filter == nil {
 			return set.members.has(uint64(d.Ordinal))
 		}
-		g := goods{Product: d}
+		g := catalogItem{Product: d}
 		if d.Kind == catalog.DocumentSKU {
-			g = goods{Product: v.Document(d.Parent), Sku: d}
+			g = catalogItem{Product: v.Document(d.Parent), Sku: d}
 		}
-		g = e.readGoods(g)
-		return e.inSet(project, set, &g, now)
+		g = svc.decodeProduct(g)
+		return svc.inSet(project, set, &g, now)
 	}
-	return e.listGoods(&c, p, v, has)
+	return svc.listProducts(&c, p, v, has)
 }
 
-// anyGoods has the filterable fields of both products and SKUs.
-type anyGoods struct {
+// productOrSKU has the filterable fields of both products and SKUs.
+type productOrSKU struct {
 	wire.SKU
 	Name string `json:"name"`
 }
 
-// listGoods lists matching products and SKUs in creation order.
-func (e *Offers) listGoods(c *core.Call, p Page, v catalog.View, has func(*catalog.Document) bool) (*wire.List[wire.CollectionProduct], error) {
-	shape := ShapeOf[anyGoods]("product", wire.ListData)
-	return ListCatalog(e, c, ProjectOf(c, v), p, &CatalogList[catalog.Document, wire.CollectionProduct]{Shape: shape,
+// listProducts lists matching products and SKUs in creation order.
+func (svc *Offers) listProducts(c *core.Call, p Page, v catalog.View, has func(*catalog.Document) bool) (*wire.List[wire.CollectionProduct], error) {
+	shape := ShapeOf[productOrSKU]("product", wire.ListData)
+	return ListCatalog(svc, c, ProjectOf(c, v), p, &CatalogList[catalog.Document, wire.CollectionProduct]{Shape: shape,
 		Query:   catalog.Query[catalog.Document]{Project: c.Caller.Project, Match: has},
-		List:    func(q catalog.Query[catalog.Document]) catalog.Page[catalog.Document] { return pageOfGoods(v, &q) },
+		List:    func(q catalog.Query[catalog.Document]) catalog.Page[catalog.Document] { return pageOfProducts(v, &q) },
 		Ordinal: func(d *catalog.Document) uint32 { return d.Ordinal },
-		Show:    func(d *catalog.Document) wire.CollectionProduct { return e.renderGoods(v, d) }})
+		Render:  func(d *catalog.Document) wire.CollectionProduct { return svc.renderCollectionProduct(v, d) }})
 }
 
-func pageOfGoods(v catalog.View, q *catalog.Query[catalog.Document]) (page catalog.Page[catalog.Document]) {
+func pageOfProducts(v catalog.View, q *catalog.Query[catalog.Document]) (page catalog.Page[catalog.Document]) {
 	var found []*catalog.Document
 	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
 		v.EachDocument(q.Project, kind, func(d *catalog.Document) {
@@ -203,18 +203,18 @@ func pageOfGoods(v catalog.View, q *catalog.Query[catalog.Document]) (page catal
 	return page
 }
 
-func (e *Offers) renderGoods(v catalog.View, d *catalog.Document) wire.CollectionProduct {
+func (svc *Offers) renderCollectionProduct(v catalog.View, d *catalog.Document) wire.CollectionProduct {
 	if d.Kind == catalog.DocumentProduct {
-		return wire.CollectionProduct{Product: e.renderProduct(v, d, false)}
+		return wire.CollectionProduct{Product: svc.renderProduct(v, d, false)}
 	}
-	sku := e.RenderSKU(v, d)
+	sku := svc.RenderSKU(v, d)
 	if parent := v.Document(d.Parent); parent != nil {
-		sku.Product = e.renderProduct(v, parent, false)
+		sku.Product = svc.renderProduct(v, parent, false)
 	}
 	return wire.CollectionProduct{SKU: sku}
 }
 
-func (e *Offers) renderCollection(v catalog.View, d *catalog.Document) *wire.ProductCollection {
+func (svc *Offers) renderCollection(v catalog.View, d *catalog.Document) *wire.ProductCollection {
 	out := &wire.ProductCollection{ID: d.ID, Name: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "products_collection"}
 	var content setContent
 	if err := ReadContent(d.Body, &content); err != nil {
@@ -224,7 +224,7 @@ func (e *Offers) renderCollection(v catalog.View, d *catalog.Document) *wire.Pro
 	if out.Type != wire.CollectionStatic {
 		return out
 	}
-	set, _ := e.sets.of(v, d)
+	set, _ := svc.sets.of(v, d)
 	for _, n := range set.members {
 		one := v.Document(uint32(n))
 		if one == nil {

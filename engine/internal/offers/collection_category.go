@@ -21,14 +21,14 @@ type ProductCategory struct {
 const categoryKeysMax = 16
 
 // ProductCategories searches product metadata for names, ignoring case.
-func (e *Offers) ProductCategories(project uint32, names []string) []ProductCategory {
+func (svc *Offers) ProductCategories(project uint32, names []string) []ProductCategory {
 	all := make([]ProductCategory, len(names))
 	spelt := make([]map[string][]string, len(names)) // by key
 	for i := range names {
 		spelt[i] = map[string][]string{}
 	}
-	e.core.Catalog.View().EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
-		g := e.readGoods(goods{Product: d})
+	svc.core.Catalog.View().EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
+		g := svc.decodeProduct(catalogItem{Product: d})
 		var metadata map[string]any
 		if json.Unmarshal(g.metadata(), &metadata) != nil { // no metadata
 			return
@@ -71,5 +71,5 @@ func namedFilter(name string, spelt map[string][]string, keys ...string) wire.Ra
 		slices.Sort(texts)
 		filter[metadataField+key] = map[string]any{"conditions": map[string]any{"$in": slices.Compact(texts)}}
 	}
-	return wire.Raw(textOf(filter))
+	return wire.Raw(mustJSON(filter))
 }

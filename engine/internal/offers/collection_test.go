@@ -24,9 +24,9 @@ func TestACollectionChanges(t *testing.T) {
 	const wine = `,"order":{"items":[{"product_id":"wine"}]}`
 	w.Redeem("CHEAP", wine)
 	update(`{"filter":{"price":{"conditions":{"$more_than":[5000]}}}}`, "")
-	w.Refused("CHEAP", wine, wire.KeyOrderRulesViolated)
+	w.Declined("CHEAP", wine, wire.KeyOrderRulesViolated)
 	update(`{"name":"Fine"}`, "")
-	w.Refused("CHEAP", wine, wire.KeyOrderRulesViolated)
+	w.Declined("CHEAP", wine, wire.KeyOrderRulesViolated)
 	update(`{"type":"STATIC"}`, wire.KeyNotSupported)
 	update(`{"products":[{"id":"wine","object":"product"}]}`, wire.KeyNotSupported)
 }

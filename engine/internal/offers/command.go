@@ -40,18 +40,18 @@ func (co *checkout) commandHeader(q *shard.Order) shard.Header {
 		id = core.Identity{} // reservations are idempotent by themselves
 	}
 	h := co.E.core.Header(co.C, shard.KindOrder, co.anchor.slot, id, co.View.Index())
-	h.Seen, h.At = co.seen, co.at
-	h.Flags |= co.pastFlag()
-	co.markListed(&h)
+	h.Seen, h.At = co.journalPos, co.location
+	h.Flags |= co.historyFlag()
+	co.markReconciled(&h)
 	if co.ev.cart.isForeign() {
 		h.Flags |= shard.FlagForeign
 	}
 	if co.paid.stack.checked {
 		h.Flags |= shard.FlagPaid
 	}
-	if co.paid.asked || co.known.asked || co.spendsOnce() {
+	if co.paid.checked || co.priorOrder.checked || co.spendsOnce() {
 		h.Flags |= shard.FlagPaid
-		if h.Flags&shard.FlagDerived == 0 && co.namesCard() { // indexes the payment for paidUnseen
+		if h.Flags&shard.FlagDerived == 0 && co.hasGiftCard() { // indexes the payment for checkUnindexedPayment
 			h.Flags |= shard.FlagOrder
 		}
 	}
@@ -80,8 +80,8 @@ func (co *checkout) commandBody() (*shard.Order, error) {
 	if err != nil {
 		return nil, err
 	}
-	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.shares
-	co.ev.encryptTexts(q)
+	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
+	co.ev.encryptMetadata(q)
 	co.storedLines = co.ev.storedLines
 	return q, nil
 }
@@ -92,7 +92,7 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 	q := &ev.body
 	*q = shard.Order{Project: ev.project.Ordinal, Customer: ev.customer.ID, NewCustomer: ev.customer.Create, Session: ev.session.name, Parts: q.Parts[:0]}
 	if ev.session.reserves() {
-		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.lasts(), uint32(ev.session.most), ev.session.paying
+		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.sessionTTL(), uint32(ev.session.maxOpen), ev.session.paying
 	}
 	result, err := ev.ownResult()
 	if err != nil {
@@ -101,19 +101,19 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 	if result.HasOrder {
 		q.Amount, q.Currency = result.InitialAmount, ev.cart.currency.Numeric()
 	}
-	if !ev.several() {
+	if !ev.isStacked() {
 		p := ev.chosen[0]
 		q.Amount = result.Amount
-		if !p.Look.View.IsGift || p.pays() {
+		if !p.Look.View.IsGift || p.paysWithPoints() {
 			p.use.Lines = ev.lineShares(result)
 		}
-		p.use.Details = ev.withPast(withFormer(ev.C, ev.withTaken(p.withReward(ev.withTier(ev.withDiscount(ev.detailsOf(result), p, result), p)))))
+		p.use.Details = ev.withImportMark(withFormer(ev.C, ev.withPriorDeduction(p.withReward(ev.withTier(ev.withDiscount(ev.encodeDetails(result), p, result), p)))))
 		p.use.Details = ev.withAdded(p, result)
 	} else if err := ev.recordSteps(q); err != nil {
 		return nil, err
 	}
 	for _, p := range ev.chosen {
-		if p.takesMore() {
+		if p.needsCommit() {
 			q.Parts = append(q.Parts, p.proposed())
 		}
 	}
@@ -122,17 +122,17 @@ func (ev *Evaluation) proposal() (*shard.Order, error) {
 
 func (ev *Evaluation) recordSteps(q *shard.Order) error {
 	// Store the undiscounted lines; the steps hold the discounts.
-	if refusal := promo.Replay(ev.cart.orNil(), nil, &ev.cart.plain); refusal != coupon.OK {
-		return core.Refused(ev.C, refusal, "")
+	if decline := promo.Replay(ev.cart.orNil(), nil, &ev.cart.undiscounted); decline != coupon.OK {
+		return core.Declined(ev.C, decline, "")
 	}
-	q.Details = ev.withChange(ev.withPlaces(ev.withTaken(ev.appendLeftOut(ev.detailsOf(&ev.cart.plain)))))
+	q.Details = ev.withChange(ev.withResponseOrder(ev.withPriorDeduction(ev.appendOmitted(ev.encodeDetails(&ev.cart.undiscounted)))))
 	steps := ev.ownSteps()
 	for i, p := range ev.chosen {
 		p.use.Details = nil
 		if ev.req.Order != nil { // for lookup by order
 			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
 		}
-		p.use.Details = p.keepPast(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
+		p.use.Details = p.withImportMark(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
 	}
 	return nil
 }

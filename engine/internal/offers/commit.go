@@ -22,19 +22,19 @@ func (co *checkout) propose(ctx context.Context, op operation) (shard.Reply, err
 
 // prepare performs the writes that op's command depends on, and encodes the command.
 func (co *checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
-	if err := co.E.core.MayChange(co.C); err != nil {
+	if err := co.E.core.CheckWritable(co.C); err != nil {
 		return nil, err
 	}
-	if err := co.notePaying(ctx); err != nil {
+	if err := co.markPaying(ctx); err != nil {
 		return nil, err
 	}
 	if err := co.shareOrder(ctx); err != nil {
 		return nil, err
 	}
-	if err := co.bringPoints(ctx); err != nil {
+	if err := co.transferPooledPoints(ctx); err != nil {
 		return nil, err
 	}
-	if err := co.E.SettleCustomer(ctx, co.C, &co.customer, co.group); err != nil {
+	if err := co.E.EnsureCustomer(ctx, co.C, &co.customer, co.group); err != nil {
 		return nil, err
 	}
 	cmd, err := op.Command()
@@ -81,23 +81,23 @@ func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	ev := co.ev
 	check := shard.Check{Outcome: reply.Outcome, Scope: reply.Scope, Refuses: true}
 	switch {
-	case ofRequest(reply.Outcome):
-		return true, ev.refusalOfCode(&ev.Parts[0], &check)
+	case isRequestOutcome(reply.Outcome):
+		return true, ev.renderCodeDecline(&ev.Parts[0], &check)
 	case co.partial || !ev.Applies():
 		return false, nil // the next attempt sees the cause, and omits the code or declines
 	case reply.Scope == shard.ScopeSessions:
-		ev.full = &check
+		ev.sessionLimit = &check
 		return true, nil
 	}
 	p := ev.proposedAt(reply.Part)
-	if p.ofRule(reply.Take) {
+	if p.isRuleLimit(reply.Take) {
 		return false, nil // another branch of the rule may still allow the code
 	}
-	p.check, p.take = check, reply.Take
+	p.check, p.failedLimit = check, reply.Take
 	return true, nil
 }
 
-// ofRequest reports whether o concerns the request instead of one of its codes.
-func ofRequest(o coupon.Outcome) bool {
+// isRequestOutcome reports whether o concerns the request instead of one of its codes.
+func isRequestOutcome(o coupon.Outcome) bool {
 	return o == coupon.KeyConflict || o == coupon.CapacityExceeded || o.Internal()
 }

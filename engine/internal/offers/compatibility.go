@@ -16,8 +16,8 @@ const pinIgnoredNotice = "The field pin was ignored because the project's compat
 
 // paysPerRequest reports whether gift card payments for one order are independent of each other.
 // The idempotency source "order" did not exist in v1.1.0 and asks for the opposite.
-func (e *Offers) paysPerRequest(p *catalog.Project) bool {
-	return p.IdempotencySource != core.SourceOrder && e.core.IsLegacy(p)
+func (svc *Offers) paysPerRequest(p *catalog.Project) bool {
+	return p.IdempotencySource != core.SourceOrder && svc.core.IsLegacy(p)
 }
 
 func (in *input) paysPerRequest() bool { return in.E.paysPerRequest(in.project) }
@@ -25,21 +25,21 @@ func (in *input) paysPerRequest() bool { return in.E.paysPerRequest(in.project) 
 // areParcels reports whether the card payments of an order were for separate parts of it: they
 // have different lines, or together exceed the largest order amount. Each is then returned on its
 // own; joined into one sale, the return of one parcel would refund all of them.
-func areParcels(all []*soldOnOrder) bool {
+func areParcels(all []*orderRequest) bool {
 	var paid, largest int64
 	var lines []promo.Item
 	differ := false
 	for _, s := range all {
-		if slices.ContainsFunc(s.with, func(u paidUse) bool { return s.indexOf(u.id) < 0 }) {
+		if slices.ContainsFunc(s.returnBasis, func(u paidUse) bool { return s.indexOf(u.id) < 0 }) {
 			return false // an earlier return has joined them
 		}
-		if s.isReplaced() || !s.stands() && s.back == nil {
+		if s.isReplaced() || !s.isActive() && s.lastReturn == nil {
 			continue
 		}
 		largest = max(largest, s.Order.Amount)
 		var byCards int64
 		for i := range s.children {
-			if s.over[i] == (Moment{}) || s.back != nil {
+			if s.rolledBackAt[i] == (Moment{}) || s.lastReturn != nil {
 				byCards += s.children[i].Money()
 			}
 		}
@@ -54,30 +54,30 @@ func areParcels(all []*soldOnOrder) bool {
 
 // ignoresPIN reports whether the field pin of a request has no effect. Only an API client can have
 // sent it to v1.1.0: the console and the Go types had no such field.
-func (e *Offers) ignoresPIN(c *core.Call) bool {
-	return c.Caller.Key != 0 && c.Caller.Staff == 0 && e.core.IsLegacy(ProjectOf(c, e.core.Catalog.View()))
+func (svc *Offers) ignoresPIN(c *core.Call) bool {
+	return c.Caller.Key != 0 && c.Caller.Staff == 0 && svc.core.IsLegacy(ProjectOf(c, svc.core.Catalog.View()))
 }
 
 // queriesInUTC reports whether a date without a time in a query means a UTC day. The console
 // displays the project's days, so staff sessions always use those.
-func (e *Offers) queriesInUTC(c *core.Call, p *catalog.Project) bool {
-	return c.Caller.Staff == 0 && e.core.IsLegacy(p)
+func (svc *Offers) queriesInUTC(c *core.Call, p *catalog.Project) bool {
+	return c.Caller.Staff == 0 && svc.core.IsLegacy(p)
 }
 
 // QueryZone returns the time zone of dates without a time in the caller's queries.
-func (e *Offers) QueryZone(c *core.Call) *time.Location {
-	p := ProjectOf(c, e.core.Catalog.View())
-	if e.queriesInUTC(c, p) {
+func (svc *Offers) QueryZone(c *core.Call) *time.Location {
+	p := ProjectOf(c, svc.core.Catalog.View())
+	if svc.queriesInUTC(c, p) {
 		return time.UTC
 	}
-	return e.ZoneOf(p, new(catalog.Campaign))
+	return svc.ZoneOf(p, new(catalog.Campaign))
 }
 
 // meetsFilter evaluates the filter of a segment or product collection.
-func (e *Offers) meetsFilter(p *catalog.Project, stored *promo.Filter, now int64, field func(string) []byte) bool {
+func (svc *Offers) meetsFilter(p *catalog.Project, stored *promo.Filter, now int64, field func(string) []byte) bool {
 	filter := *stored
-	filter.UTCBounds = e.core.IsLegacy(p)
-	return filter.Meets(now, e.ZoneOf(p, new(catalog.Campaign)), field)
+	filter.UTCBounds = svc.core.IsLegacy(p)
+	return filter.Meets(now, svc.ZoneOf(p, new(catalog.Campaign)), field)
 }
 
 // mayUpdateCard rejects an update that makes a card easier to spend, unless the caller may change
@@ -86,7 +86,7 @@ func mayUpdateCard(c *core.Call, v *shard.CodeView, q *shard.Update) error {
 	if c.Caller.LegacyRights && !changesPIN(q) {
 		return nil
 	}
-	return mayGive(c, cardGives(v, &shard.Update{}), cardGives(v, q))
+	return authorizeGrant(c, cardGrant(v, &shard.Update{}), cardGrant(v, q))
 }
 
 // legacyRightsCover reports whether v1.1.0 accepted a command without the scope balances. It
@@ -96,7 +96,7 @@ func legacyRightsCover(v catalog.View, body catalog.Body) bool {
 	case *catalog.SetCampaignEnabled, *catalog.DeleteCampaign, *catalog.UnassignRule, *catalog.UpdateRule, *catalog.DeleteRule:
 		return true
 	case *catalog.CreateCampaign:
-		return !IsOfCards(&catalog.Campaign{Voucher: b.Voucher})
+		return !IsCardCampaign(&catalog.Campaign{Voucher: b.Voucher})
 	case *catalog.UpdateCampaign:
 		old := v.Campaign(b.Campaign)
 		return old != nil && protectedTerms(old) == protectedTerms(b.On(old))
@@ -123,7 +123,7 @@ func legacyRightsCover(v catalog.View, body catalog.Body) bool {
 
 // protectedTerms encodes the campaign fields that legacy rights cannot change.
 func protectedTerms(m *catalog.Campaign) string {
-	return textOf([]any{m.Voucher.GiftAmount, m.Voucher.GiftEffect, m.Voucher.Currency, m.Voucher.PointsEnd, m.AskPIN, m.Branches, m.AutoJoin, m.Tiers})
+	return mustJSON([]any{m.Voucher.GiftAmount, m.Voucher.GiftEffect, m.Voucher.Currency, m.Voucher.PointsEnd, m.AskPIN, m.Branches, m.AutoJoin, m.Tiers})
 }
 
 // isLegacyReward excludes paying with points, which v1.2.0 introduced.

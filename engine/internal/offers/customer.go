@@ -15,28 +15,28 @@ import (
 
 // PutCustomer creates a customer, or updates the one with the request's ID or source ID. Without
 // either, the idempotency key identifies the new customer.
-func (e *Offers) PutCustomer(ctx context.Context, c core.Call, req *wire.Customer) (*wire.CustomerAnswer, error) {
-	id, err := e.StoreCustomer(ctx, &c, req)
+func (svc *Offers) PutCustomer(ctx context.Context, c core.Call, req *wire.Customer) (*wire.CustomerAnswer, error) {
+	id, err := svc.StoreCustomer(ctx, &c, req)
 	if err != nil {
 		return nil, err
 	}
-	e.noteCustomer(ctx, &c, "customer.updated", e.CustomerID(id), req)
-	return e.changedCustomer(&c, id)
+	svc.auditCustomer(ctx, &c, "customer.updated", svc.CustomerID(id), req)
+	return svc.changedCustomer(&c, id)
 }
 
 // StoreCustomer is PutCustomer, returning only the ID.
-func (e *Offers) StoreCustomer(ctx context.Context, c *core.Call, req *wire.Customer) (coupon.ID, error) {
-	if err := e.MayEdit(ctx, c); err != nil {
+func (svc *Offers) StoreCustomer(ctx context.Context, c *core.Call, req *wire.Customer) (coupon.ID, error) {
+	if err := svc.MayEdit(ctx, c); err != nil {
 		return coupon.ID{}, err
 	}
-	req = e.AsKnownHere(req)
-	ch := customerChange{e: e, c: c, create: req, said: req, edit: func(now *wire.Customer) { merge(now, req) }}
-	if err := ch.nameAfter(req); err != nil {
+	req = svc.WithoutForeignID(req)
+	ch := customerChange{e: svc, c: c, create: req, requested: req, edit: func(now *wire.Customer) { mergeProfile(now, req) }}
+	if err := ch.chooseName(req); err != nil {
 		return coupon.ID{}, err
 	}
-	ch.id = e.identifyCustomerChange(c, core.OpCustomer, ch.name, []byte(req.ID), []byte(req.SourceID), req.AppendProfile(nil))
-	if ch.drawn && c.Key != "" {
-		ch.drawName()
+	ch.id = svc.identifyCustomerChange(c, core.OpCustomer, ch.name, []byte(req.ID), []byte(req.SourceID), req.AppendProfile(nil))
+	if ch.synthetic && c.Key != "" {
+		ch.randomizeName()
 	}
 	if ch.name.ID != (coupon.ID{}) {
 		ch.create = nil
@@ -51,10 +51,10 @@ func (e *Offers) StoreCustomer(ctx context.Context, c *core.Call, req *wire.Cust
 	return id, err
 }
 
-// AsKnownHere drops an ID issued by another server if the request has other identifying fields, so
+// WithoutForeignID drops an ID issued by another server if the request has other identifying fields, so
 // that exported customers can be sent unchanged.
-func (e *Offers) AsKnownHere(req *wire.Customer) *wire.Customer {
-	if _, ours := e.core.Secret.ParseID(coupon.PrefixCustomer, req.ID); ours || req.SourceID+req.Email+req.Phone+req.Name == "" {
+func (svc *Offers) WithoutForeignID(req *wire.Customer) *wire.Customer {
+	if _, ours := svc.core.Secret.ParseID(coupon.PrefixCustomer, req.ID); ours || req.SourceID+req.Email+req.Phone+req.Name == "" {
 		return req
 	}
 	here := *req
@@ -62,12 +62,12 @@ func (e *Offers) AsKnownHere(req *wire.Customer) *wire.Customer {
 	return &here
 }
 
-// nameAfter chooses the customer's lookup name, in order of preference: ID, source ID, email or
+// chooseName chooses the customer's lookup name, in order of preference: ID, source ID, email or
 // phone, idempotency key (so that a retry finds its slot and receipt, P3), or a random value.
-func (ch *customerChange) nameAfter(req *wire.Customer) error {
+func (ch *customerChange) chooseName(req *wire.Customer) error {
 	e, c := ch.e, ch.c
 	p := ProjectOf(c, e.core.Catalog.View())
-	names, source := e.SaidNames(nil, p, req), []byte(req.SourceID)
+	names, source := e.RequestIdentifiers(nil, p, req), []byte(req.SourceID)
 	switch {
 	case req.ID != "":
 		id, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, req.ID)
@@ -81,9 +81,9 @@ func (ch *customerChange) nameAfter(req *wire.Customer) error {
 		ch.name = CustomerName{source: names[0].Hash}
 		return nil
 	case c.Key != "":
-		ch.drawn, source = true, []byte("\x00key\x00"+c.Key)
+		ch.synthetic, source = true, []byte("\x00key\x00"+c.Key)
 	case req.HasProfile():
-		ch.drawn, source = true, make([]byte, 16)
+		ch.synthetic, source = true, make([]byte, 16)
 		rand.Read(source) // never fails
 	default:
 		return core.Field(c, wire.KeyInvalidCustomer, "source_id", "contains no customer data")
@@ -92,101 +92,101 @@ func (ch *customerChange) nameAfter(req *wire.Customer) error {
 	return nil
 }
 
-// drawName replaces a key-derived name with a random one in the same slot. Retries then find the
+// randomizeName replaces a key-derived name with a random one in the same slot. Retries then find the
 // same receipt, and a key reused after its receipt expires matches no customer.
-func (ch *customerChange) drawName() {
+func (ch *customerChange) randomizeName() {
 	var b [16]byte
 	rand.Read(b[:]) // never fails
 	le := binary.LittleEndian
 	ch.name.source = inSlot(coupon.Hash{Hi: le.Uint64(b[:]), Lo: le.Uint64(b[8:])}, ch.name.Slot())
 }
 
-func (e *Offers) MayEdit(ctx context.Context, c *core.Call) error {
-	if err := e.core.Admit(ctx, c, core.RoleUser); err != nil {
+func (svc *Offers) MayEdit(ctx context.Context, c *core.Call) error {
+	if err := svc.core.Admit(ctx, c, core.RoleUser); err != nil {
 		return err
 	}
-	return core.StillAllowed(c, e.core.Catalog.View())
+	return core.StillAllowed(c, svc.core.Catalog.View())
 }
 
 // Customer returns a customer by ID or source ID. The read is linearizable.
-func (e *Offers) Customer(ctx context.Context, c core.Call, ref string) (*wire.CustomerAnswer, error) {
-	v, err := e.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
+func (svc *Offers) Customer(ctx context.Context, c core.Call, ref string) (*wire.CustomerAnswer, error) {
+	v, err := svc.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.countedCustomer(ctx, &c, v.ID)
+	return svc.customerWithSummary(ctx, &c, v.ID)
 }
 
 // CurrentCustomer reads a customer by ID or source ID after a read index.
-func (e *Offers) CurrentCustomer(ctx context.Context, c *core.Call, ref, role string) (*shard.CustomerView, error) {
-	if err := e.core.Admit(ctx, c, role); err != nil {
+func (svc *Offers) CurrentCustomer(ctx context.Context, c *core.Call, ref, role string) (*shard.CustomerView, error) {
+	if err := svc.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
-	view := e.core.Catalog.View()
+	view := svc.core.Catalog.View()
 	if err := core.StillAllowed(c, view); err != nil {
 		return nil, err
 	}
 	p := ProjectOf(c, view)
-	if err := e.core.Current(ctx, c, e.core.ShardOf(e.CustomerName(p, ref).Slot()).Log); err != nil {
+	if err := svc.core.AwaitReadIndex(ctx, c, svc.core.ShardOf(svc.CustomerName(p, ref).Slot()).Log); err != nil {
 		return nil, err
 	}
 	v := new(shard.CustomerView)
-	if !e.FindCustomer(p, ref, v) {
+	if !svc.FindCustomer(p, ref, v) {
 		return nil, core.Missing(c, "customer", ref)
 	}
 	return v, nil
 }
 
 // readCustomer renders a customer. uncounted is the error that prevented a summary.
-func (e *Offers) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAnswer, uncounted, err error) {
+func (svc *Offers) readCustomer(c *core.Call, id coupon.ID) (out *wire.CustomerAnswer, uncounted, err error) {
 	var v shard.CustomerView
-	var said wire.Customer
-	if !e.core.ShardOf(id.Slot).State.Customer(c.Caller.Project, id, &v) {
-		return nil, nil, core.Missing(c, "customer", e.CustomerID(id))
+	var requested wire.Customer
+	if !svc.core.ShardOf(id.Slot).State.Customer(c.Caller.Project, id, &v) {
+		return nil, nil, core.Missing(c, "customer", svc.CustomerID(id))
 	}
-	if err := DecryptProfile(&v, &said); err != nil {
+	if err := DecryptProfile(&v, &requested); err != nil {
 		return nil, nil, core.AsWire(c, err)
 	}
-	out = e.customerAnswer(v.ID, &said, v.Created, v.Updated)
-	return out, e.customerCounts(c, v.ID, out), nil
+	out = svc.customerResponse(v.ID, &requested, v.Created, v.Updated)
+	return out, svc.customerCounts(c, v.ID, out), nil
 }
 
 // changedCustomer renders a customer after a change. If they were erased before a retry, it returns
 // their ID without a profile.
-func (e *Offers) changedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
-	out, uncounted, err := e.readCustomer(c, id)
+func (svc *Offers) changedCustomer(c *core.Call, id coupon.ID) (*wire.CustomerAnswer, error) {
+	out, uncounted, err := svc.readCustomer(c, id)
 	if uncounted != nil { // the change itself succeeded
-		e.core.Log.Info("returning an updated customer without a summary", "reason", uncounted)
+		svc.core.Log.Info("returning an updated customer without a summary", "reason", uncounted)
 	}
 	if !core.IsKey(err, wire.KeyNotFound) {
 		return out, err
 	}
 	var rec shard.Record
-	switch ok, unread := Event(e.core.ShardOf(id.Slot), id, &rec); {
+	switch ok, unread := Event(svc.core.ShardOf(id.Slot), id, &rec); {
 	case unread != nil:
 		return nil, HistoryError(c, unread)
 	case !ok:
 		return nil, err
 	}
-	out = e.customerAnswer(id, &wire.Customer{}, rec.Stamp, rec.Stamp)
+	out = svc.customerResponse(id, &wire.Customer{}, rec.Stamp, rec.Stamp)
 	out.Deleted = true
 	return out, nil
 }
 
 // UpdateCustomer applies a partial update; null clears a field. Metadata is merged by key, and the
 // address is replaced as a whole.
-func (e *Offers) UpdateCustomer(ctx context.Context, c core.Call, ref string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
-	if err := e.MayEdit(ctx, &c); err != nil {
+func (svc *Offers) UpdateCustomer(ctx context.Context, c core.Call, ref string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
+	if err := svc.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
-	said, err := json.Marshal(req)
+	requested, err := json.Marshal(req)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	ch := customerChange{e: e, c: &c, name: e.CustomerName(ProjectOf(&c, e.core.Catalog.View()), ref),
-		said: &wire.Customer{ID: ref, Email: req.Email.Value, Phone: req.Phone.Value},
-		edit: func(now *wire.Customer) { patchCustomer(now, req) }}
-	ch.id = e.identifyCustomerChange(&c, core.OpPatch, ch.name, said)
+	ch := customerChange{e: svc, c: &c, name: svc.CustomerName(ProjectOf(&c, svc.core.Catalog.View()), ref),
+		requested: &wire.Customer{ID: ref, Email: req.Email.Value, Phone: req.Phone.Value},
+		edit:      func(now *wire.Customer) { patchCustomer(now, req) }}
+	ch.id = svc.identifyCustomerChange(&c, core.OpPatch, ch.name, requested)
 	if _, err := ch.group().Log.ReadIndex(ctx); err != nil {
 		return nil, core.Replication(&c, err)
 	}
@@ -197,8 +197,8 @@ func (e *Offers) UpdateCustomer(ctx context.Context, c core.Call, ref string, re
 	if err != nil {
 		return nil, err
 	}
-	e.noteCustomer(ctx, &c, "customer.updated", e.CustomerID(id), req)
-	return e.changedCustomer(&c, id)
+	svc.auditCustomer(ctx, &c, "customer.updated", svc.CustomerID(id), req)
+	return svc.changedCustomer(&c, id)
 }
 
 func patchCustomer(now *wire.Customer, req *wire.CustomerUpdate) {
@@ -224,54 +224,54 @@ func patchCustomer(now *wire.Customer, req *wire.CustomerUpdate) {
 
 // DeleteCustomer erases a customer by destroying their profile key, which is soon purged from the
 // log and snapshots too. Earlier backups still contain it. Redemptions retain an anonymous ID.
-func (e *Offers) DeleteCustomer(ctx context.Context, c core.Call, ref string) error {
-	id, err := e.forget(ctx, &c, ref)
+func (svc *Offers) DeleteCustomer(ctx context.Context, c core.Call, ref string) error {
+	id, err := svc.eraseCustomer(ctx, &c, ref)
 	if err == nil {
-		e.noteCustomer(ctx, &c, "customer.deleted", e.CustomerID(id), nil)
+		svc.auditCustomer(ctx, &c, "customer.deleted", svc.CustomerID(id), nil)
 	}
 	return err
 }
 
 // DeleteCustomerPermanently is DeleteCustomer with the response of the legacy endpoint.
-func (e *Offers) DeleteCustomerPermanently(ctx context.Context, c core.Call, ref string) (*wire.PermanentDeletion, error) {
-	id, err := e.forget(ctx, &c, ref)
+func (svc *Offers) DeleteCustomerPermanently(ctx context.Context, c core.Call, ref string) (*wire.PermanentDeletion, error) {
+	id, err := svc.eraseCustomer(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
-	customer := e.CustomerID(id)
-	return &wire.PermanentDeletion{ID: "rtf_" + strings.TrimPrefix(customer, coupon.PrefixCustomer), CreatedAt: wire.Time(e.core.Clock.UnixMilli()),
+	customer := svc.CustomerID(id)
+	return &wire.PermanentDeletion{ID: "rtf_" + strings.TrimPrefix(customer, coupon.PrefixCustomer), CreatedAt: wire.Time(svc.core.Clock.UnixMilli()),
 		RelatedObjectID: customer, RelatedObject: "customer", Status: wire.AsyncDone, Data: wire.DeletedData{Customer: 1}, Object: "pernament_deletion"}, nil
 }
 
-// forget erases a customer and returns their ID.
-func (e *Offers) forget(ctx context.Context, c *core.Call, ref string) (coupon.ID, error) {
+// eraseCustomer erases a customer and returns their ID.
+func (svc *Offers) eraseCustomer(ctx context.Context, c *core.Call, ref string) (coupon.ID, error) {
 	var nobody coupon.ID
-	if err := e.MayEdit(ctx, c); err != nil {
+	if err := svc.MayEdit(ctx, c); err != nil {
 		return nobody, err
 	}
-	name := e.CustomerName(ProjectOf(c, e.core.Catalog.View()), ref)
-	id := e.identifyCustomerChange(c, core.OpForget, name)
-	g := e.core.ShardOf(name.Slot())
+	name := svc.CustomerName(ProjectOf(c, svc.core.Catalog.View()), ref)
+	id := svc.identifyCustomerChange(c, core.OpErase, name)
+	g := svc.core.ShardOf(name.Slot())
 	if _, err := g.Log.ReadIndex(ctx); err != nil {
 		return nobody, core.Replication(c, err)
 	}
-	if who, done, err := e.storedCustomer(c, name, shard.KindForget, id); done {
+	if who, done, err := svc.replayCustomerChange(c, name, shard.KindForget, id); done {
 		if err != nil {
 			return nobody, err
 		}
-		return who, e.listErasure(c)
+		return who, svc.recordErasure(c)
 	}
 	customer, ok := name.find(g.State, c.Caller.Project)
 	if !ok {
 		return nobody, core.Missing(c, "customer", ref)
 	}
-	if err := e.mayForget(c); err != nil {
+	if err := svc.checkErasable(c); err != nil {
 		return nobody, err
 	}
-	defer e.node.EraseSoon() // even if the outcome is unknown
-	e.Above.DropMailsTo(c.Caller.Project, customer)
-	cmd := e.core.Command(c, shard.KindForget, name.Slot(), id, e.core.Catalog.View().Index())
-	reply, err := e.core.Propose(ctx, g, shard.AppendForget(cmd, &shard.Forget{Project: c.Caller.Project, ID: customer}))
+	defer svc.node.EraseSoon() // even if the outcome is unknown
+	svc.Above.DropMailsTo(c.Caller.Project, customer)
+	cmd := svc.core.Command(c, shard.KindForget, name.Slot(), id, svc.core.Catalog.View().Index())
+	reply, err := svc.core.Propose(ctx, g, shard.AppendForget(cmd, &shard.Forget{Project: c.Caller.Project, ID: customer}))
 	if err != nil {
 		return nobody, core.Replication(c, err)
 	}
@@ -279,17 +279,17 @@ func (e *Offers) forget(ctx context.Context, c *core.Call, ref string) (coupon.I
 		return nobody, core.Missing(c, "customer", ref)
 	}
 	if reply.Outcome != coupon.OK {
-		return nobody, core.Refused(c, reply.Outcome, "")
+		return nobody, core.Declined(c, reply.Outcome, "")
 	}
-	return customer, e.listErasure(c)
+	return customer, svc.recordErasure(c)
 }
 
-// mayForget is MayChange plus a capacity check of the erasure list.
-func (e *Offers) mayForget(c *core.Call) error {
-	if err := e.core.MayChange(c); err != nil {
+// checkErasable is CheckWritable plus a capacity check of the erasure list.
+func (svc *Offers) checkErasable(c *core.Call) error {
+	if err := svc.core.CheckWritable(c); err != nil {
 		return err
 	}
-	switch room, err := e.node.Erasures.Room(); {
+	switch room, err := svc.node.Erasures.HasCapacity(); {
 	case err != nil:
 		return core.Fail(c, wire.KeyUnavailable, "The erasure list cannot be written; restart the server")
 	case !room:
@@ -298,10 +298,10 @@ func (e *Offers) mayForget(c *core.Call) error {
 	return nil
 }
 
-// listErasure updates the erasure list. It must precede the acknowledgment.
-func (e *Offers) listErasure(c *core.Call) error {
-	if err := e.node.Erasures.CatchUp(e.core.Shards); err != nil {
-		e.core.Log.Error("failed to add a customer to the erasure list", "error", err)
+// recordErasure updates the erasure list. It must precede the acknowledgment.
+func (svc *Offers) recordErasure(c *core.Call) error {
+	if err := svc.node.Erasures.CatchUp(svc.core.Shards); err != nil {
+		svc.core.Log.Error("failed to add a customer to the erasure list", "error", err)
 		return core.Fail(c, wire.KeyOutcomeUnknown, "The customer was erased but is not on the erasure list yet; retry the request")
 	}
 	return nil

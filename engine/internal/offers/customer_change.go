@@ -20,11 +20,11 @@ type CustomerName struct {
 	source coupon.Hash
 }
 
-func (e *Offers) CustomerName(p *catalog.Project, ref string) CustomerName {
-	if id, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, ref); ok {
+func (svc *Offers) CustomerName(p *catalog.Project, ref string) CustomerName {
+	if id, ok := svc.core.Secret.ParseID(coupon.PrefixCustomer, ref); ok {
 		return CustomerName{ID: id}
 	}
-	return CustomerName{source: e.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(ref))}
+	return CustomerName{source: svc.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(ref))}
 }
 
 // Mark returns a value that is stable before creation and after erasure. Source hashes have 128
@@ -54,12 +54,12 @@ func (n CustomerName) find(state *shard.Shard, project uint32) (coupon.ID, bool)
 
 // identifyCustomerChange returns the idempotency identity of a change. The key is anchored to the
 // requested name, which a retry repeats even after the customer is erased (P3).
-func (e *Offers) identifyCustomerChange(c *core.Call, op core.Operation, name CustomerName, said ...[]byte) core.Identity {
-	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted, Fingerprint: e.core.FingerprintOf(op, said...)}
+func (svc *Offers) identifyCustomerChange(c *core.Call, op core.Operation, name CustomerName, requested ...[]byte) core.Identity {
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted, Fingerprint: svc.core.FingerprintOf(op, requested...)}
 	if c.Key != "" {
 		mark := name.Mark()
 		anchor := binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, mark.Hi), mark.Lo)
-		id.Key, id.Flags = e.core.KeyHash(c.Caller.Project, op, string(anchor)+c.Key), 0
+		id.Key, id.Flags = svc.core.KeyHash(c.Caller.Project, op, string(anchor)+c.Key), 0
 	}
 	return id
 }
@@ -70,13 +70,13 @@ type customerChange struct {
 	name CustomerName
 	id   core.Identity // zero if part of another operation
 	// create is the profile of a new customer; nil if the customer must exist.
-	create *wire.Customer
-	drawn  bool           // name is synthetic
-	said   *wire.Customer // supplies the identifiers; may be nil
-	// from is a customer to merge into this one.
-	from      CustomerName
+	create    *wire.Customer
+	synthetic bool           // name is synthetic
+	requested *wire.Customer // supplies the identifiers; may be nil
+	// mergeFrom is a customer to merge into this one.
+	mergeFrom CustomerName
 	edit      func(now *wire.Customer)
-	former    formerKeys       // of merged customers
+	former    mergedKeys       // of merged customers
 	unchanged decryptedProfile // the stored profile, if the change left it as it was
 }
 
@@ -86,10 +86,10 @@ func (ch *customerChange) group() *core.ShardGroup { return ch.e.core.ShardOf(ch
 // not_found error.
 func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 	for range core.EditAttemptsMax {
-		if id, done, err := ch.e.storedCustomer(ch.c, ch.name, shard.KindCustomer, ch.id); done {
+		if id, done, err := ch.e.replayCustomerChange(ch.c, ch.name, shard.KindCustomer, ch.id); done {
 			return id, err
 		}
-		who, err := ch.recognise()
+		who, err := ch.resolveIdentity()
 		id := who.id
 		if err != nil {
 			return id, err
@@ -111,14 +111,14 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 	return coupon.ID{}, core.Fail(ch.c, wire.KeyUnavailable, "The customer was modified concurrently; try again")
 }
 
-// storedCustomer returns the result stored under the idempotency key, or a key conflict.
-func (e *Offers) storedCustomer(c *core.Call, name CustomerName, kind shard.Kind, id core.Identity) (of coupon.ID, done bool, err error) {
+// replayCustomerChange returns the result stored under the idempotency key, or a key conflict.
+func (svc *Offers) replayCustomerChange(c *core.Call, name CustomerName, kind shard.Kind, id core.Identity) (of coupon.ID, done bool, err error) {
 	var rec shard.Record
-	if found, err := e.core.ShardOf(name.Slot()).Receipt(shard.KeyRef{Kind: kind, Slot: name.Slot(), Key: id.Key}, &rec); !found {
-		return coupon.ID{}, err != nil, OrNil(c, err)
+	if found, err := svc.core.ShardOf(name.Slot()).Receipt(shard.KeyRef{Kind: kind, Slot: name.Slot(), Key: id.Key}, &rec); !found {
+		return coupon.ID{}, err != nil, WireError(c, err)
 	}
 	if rec.FPVersion == coupon.FingerprintVersion && rec.Fingerprint != id.Fingerprint {
-		return coupon.ID{}, true, core.Refused(c, coupon.KeyConflict, "")
+		return coupon.ID{}, true, core.Declined(c, coupon.KeyConflict, "")
 	}
 	if rec.Flags&shard.RecordCreated != 0 {
 		return rec.ID, true, nil
@@ -126,8 +126,8 @@ func (e *Offers) storedCustomer(c *core.Call, name CustomerName, kind shard.Kind
 	return rec.Customer, true, nil
 }
 
-// recognise finds the customer and any duplicates to merge.
-func (ch *customerChange) recognise() (who person, err error) {
+// resolveIdentity finds the customer and any duplicates to merge.
+func (ch *customerChange) resolveIdentity() (who identityMatch, err error) {
 	id := coupon.ID{}
 	if ch.create == nil {
 		known := false
@@ -137,22 +137,22 @@ func (ch *customerChange) recognise() (who person, err error) {
 	}
 	var names []shard.Name
 	switch {
-	case ch.drawn:
+	case ch.synthetic:
 		names = []shard.Name{{Hash: ch.name.source}}
-	case ch.said != nil:
-		names = ch.e.SaidNames(nil, ProjectOf(ch.c, ch.e.core.Catalog.View()), ch.said)
+	case ch.requested != nil:
+		names = ch.e.RequestIdentifiers(nil, ProjectOf(ch.c, ch.e.core.Catalog.View()), ch.requested)
 	}
-	return ch.e.recognise(id, names), nil
+	return ch.e.resolveIdentity(id, names), nil
 }
 
 // compose returns the updated customer and its base version, or nil for a no-op without an
 // idempotency key.
-func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32, err error) {
+func (ch *customerChange) compose(who *identityMatch) (q *shard.Customer, basis uint32, err error) {
 	if who.id == (coupon.ID{}) {
 		if err := ch.e.CheckMetadata(ch.c, SchemaCustomer, "metadata", ch.create.Metadata); err != nil {
 			return nil, 0, err
 		}
-		r := CustomerRef{Source: ch.name.source, Said: ch.create}
+		r := CustomerRef{Source: ch.name.source, Requested: ch.create}
 		if err = r.NewCustomer(ch.c, who.names()); err == nil {
 			r.Create.Fresh = true // do not overwrite a concurrent creation
 		}
@@ -163,16 +163,16 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 	if !ch.group().State.Customer(ch.c.Caller.Project, who.id, &v) {
 		return nil, 0, core.Missing(ch.c, "customer", ch.e.CustomerID(who.id)) // erased concurrently
 	}
-	if ch.former, err = decryptWhole(&v, &now); err != nil {
+	if ch.former, err = decryptProfileAndKeys(&v, &now); err != nil {
 		return nil, 0, core.AsWire(ch.c, err)
 	}
 	before, metadata := string(now.AppendProfile(nil)), now.Metadata
 	ch.edit(&now)
-	if err := ch.e.checkChanged(ch.c, SchemaCustomer, metadata, now.Metadata); err != nil {
+	if err := ch.e.checkChangedMetadata(ch.c, SchemaCustomer, metadata, now.Metadata); err != nil {
 		return nil, 0, err
 	}
 	q = &shard.Customer{Project: ch.c.Caller.Project, ID: v.ID, DataKey: v.DataKey}
-	if err := ch.unite(q, who, &v, &now); err != nil {
+	if err := ch.addMerges(q, who, &v, &now); err != nil {
 		return nil, 0, err
 	}
 	if len(q.Names)+len(q.Merged) == 0 && string(now.AppendProfile(nil)) == before && (ch.c.Key == "" || ch.id.Key.IsZero()) {
@@ -185,7 +185,7 @@ func (ch *customerChange) compose(who *person) (q *shard.Customer, basis uint32,
 
 func (ch *customerChange) propose(ctx context.Context, q *shard.Customer, basis uint32) (shard.Reply, error) {
 	e := ch.e
-	if err := e.core.MayChange(ch.c); err != nil {
+	if err := e.core.CheckWritable(ch.c); err != nil {
 		return shard.Reply{}, err
 	}
 	h := e.core.Header(ch.c, shard.KindCustomer, ch.name.Slot(), ch.id, e.core.Catalog.View().Index())
@@ -193,7 +193,7 @@ func (ch *customerChange) propose(ctx context.Context, q *shard.Customer, basis 
 		h.BasisMask, h.BasisVersion = 1, basis
 	}
 	cmd := shard.AppendCustomer(core.StartCommand(&h), q)
-	if core.Proof(&ch.c.Caller).Tries {
+	if core.CallerState(&ch.c.Caller).DryRun {
 		return shard.Reply{}, e.core.EndDryRun(ch.c, shard.Since(cmd))
 	}
 	reply, err := e.core.Propose(ctx, ch.group(), cmd)

@@ -23,18 +23,18 @@ import (
 // After a merge, the plaintext is prefixed with the merged customers' keys, which their metadata
 // strings still need:
 //
-//	uvarint formerKeysMark | uvarint count | 32 bytes per key
+//	uvarint mergedKeysMark | uvarint count | 32 bytes per key
 
-// formerKeysMark exceeds the length of any source ID.
-const formerKeysMark = 1 << 14
+// mergedKeysMark exceeds the length of any source ID.
+const mergedKeysMark = 1 << 14
 
-// formerKeys are the data keys of merged customers.
-type formerKeys [][shard.DataKeyBytes]byte
+// mergedKeys are the data keys of merged customers.
+type mergedKeys [][shard.DataKeyBytes]byte
 
 var errProfile = errors.New("failed to decrypt a customer profile")
 
 // encryptProfile encrypts a profile, reusing the memory of buf.
-func encryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former formerKeys) ([]byte, error) {
+func encryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former mergedKeys) ([]byte, error) {
 	gcm, err := newGCM(key)
 	if err != nil {
 		return nil, err
@@ -66,12 +66,12 @@ func (p decryptedProfile) orDecrypt(v *shard.CustomerView) (*wire.Customer, erro
 
 // DecryptProfile reverses encryptProfile. c owns its strings.
 func DecryptProfile(v *shard.CustomerView, c *wire.Customer) error {
-	_, err := decryptWhole(v, c)
+	_, err := decryptProfileAndKeys(v, c)
 	return err
 }
 
-// decryptWhole is DecryptProfile that also returns the keys of merged customers.
-func decryptWhole(v *shard.CustomerView, c *wire.Customer) (former formerKeys, err error) {
+// decryptProfileAndKeys is DecryptProfile that also returns the keys of merged customers.
+func decryptProfileAndKeys(v *shard.CustomerView, c *wire.Customer) (former mergedKeys, err error) {
 	gcm, err := newGCM(&v.DataKey)
 	if err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func decryptWhole(v *shard.CustomerView, c *wire.Customer) (former formerKeys, e
 	if err != nil {
 		return nil, errProfile
 	}
-	if former, plain, err = readFormerKeys(plain); err != nil {
+	if former, plain, err = readMergedKeys(plain); err != nil {
 		return nil, err
 	}
 	n, k := binary.Uvarint(plain)
@@ -97,20 +97,20 @@ func decryptWhole(v *shard.CustomerView, c *wire.Customer) (former formerKeys, e
 	return former, nil
 }
 
-func (f formerKeys) append(dst []byte) []byte {
+func (f mergedKeys) append(dst []byte) []byte {
 	if len(f) == 0 {
 		return dst
 	}
-	dst = binary.AppendUvarint(binary.AppendUvarint(dst, formerKeysMark), uint64(len(f)))
+	dst = binary.AppendUvarint(binary.AppendUvarint(dst, mergedKeysMark), uint64(len(f)))
 	for i := range f {
 		dst = append(dst, f[i][:]...)
 	}
 	return dst
 }
 
-func readFormerKeys(plain []byte) (former formerKeys, rest []byte, err error) {
+func readMergedKeys(plain []byte) (former mergedKeys, rest []byte, err error) {
 	mark, k := binary.Uvarint(plain)
-	if k <= 0 || mark != formerKeysMark {
+	if k <= 0 || mark != mergedKeysMark {
 		return nil, plain, nil
 	}
 	plain = plain[k:]

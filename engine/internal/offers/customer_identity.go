@@ -32,52 +32,52 @@ const (
 	emailMailbox = "mailbox"
 )
 
-// SaidNames appends a request's customer identifiers other than the ID, strongest first.
-func (e *Offers) SaidNames(names []shard.Name, p *catalog.Project, said *wire.Customer) []shard.Name {
-	if said.ID == "" && said.SourceID != "" {
-		names = append(names, shard.Name{Hash: e.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(said.SourceID)), Kind: shard.NameSource})
+// RequestIdentifiers appends a request's customer identifiers other than the ID, strongest first.
+func (svc *Offers) RequestIdentifiers(names []shard.Name, p *catalog.Project, requested *wire.Customer) []shard.Name {
+	if requested.ID == "" && requested.SourceID != "" {
+		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainCustomer, []byte(requested.SourceID)), Kind: shard.NameSource})
 	}
-	several := len(e.core.Shards) > 1
-	if several && (len(names) > 0 || said.ID != "") {
+	several := len(svc.core.Shards) > 1
+	if several && (len(names) > 0 || requested.ID != "") {
 		return names
 	}
-	if mail := coupon.EmailName(said.Email, p.EmailIdentity == emailMailbox); mail != "" {
-		names = append(names, shard.Name{Hash: e.core.Secret.Hash(p.ID, coupon.DomainEmail, []byte(mail)), Kind: shard.NameEmail})
+	if mail := coupon.EmailName(requested.Email, p.EmailIdentity == emailMailbox); mail != "" {
+		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainEmail, []byte(mail)), Kind: shard.NameEmail})
 	}
-	if phone := coupon.PhoneName(said.Phone); phone != "" && !(several && len(names) > 0) {
-		names = append(names, shard.Name{Hash: e.core.Secret.Hash(p.ID, coupon.DomainPhone, []byte(phone))})
+	if phone := coupon.PhoneName(requested.Phone); phone != "" && !(several && len(names) > 0) {
+		names = append(names, shard.Name{Hash: svc.core.Secret.Hash(p.ID, coupon.DomainPhone, []byte(phone))})
 	}
 	return names
 }
 
-// NamesSaidMax is the maximum number of identifiers in a request.
-const NamesSaidMax = 3
+// RequestIdentifiersMax is the maximum number of identifiers in a request.
+const RequestIdentifiersMax = 3
 
-// person is the result of identity resolution.
-type person struct {
+// identityMatch is the result of identity resolution.
+type identityMatch struct {
 	id     coupon.ID   // zero for a new customer
 	guests []coupon.ID // to merge into the customer
 
-	unclaimed [NamesSaidMax]shard.Name // see names
+	unclaimed [RequestIdentifiersMax]shard.Name // see names
 	count     int
 }
 
 // names returns the request's names that belong to no customer yet.
-func (p *person) names() []shard.Name { return p.unclaimed[:p.count] }
+func (p *identityMatch) names() []shard.Name { return p.unclaimed[:p.count] }
 
-// recognise applies the rules to names. id is that of the request,
+// resolveIdentity applies the rules to names. id is that of the request,
 // or zero. It reads and changes nothing; the shard refuses what was otherwise by then.
-func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
-	var who person
+func (svc *Offers) resolveIdentity(id coupon.ID, names []shard.Name) identityMatch {
+	var who identityMatch
 	guest, email := false, false // properties of the match so far
 	if id != (coupon.ID{}) {
-		state := e.core.ShardOf(id.Slot).State
+		state := svc.core.ShardOf(id.Slot).State
 		who.id, email = state.Lead(id), state.Known(id).Email
 	}
 	// An ID or source ID rules out other accounts.
 	settled := id != (coupon.ID{}) || len(names) > 0 && names[0].Kind == shard.NameSource
 	for _, n := range names {
-		k := e.core.ShardOf(n.Hash.Slot()).State.Named(n.Hash)
+		k := svc.core.ShardOf(n.Hash.Slot()).State.Named(n.Hash)
 		email = email || n.Kind == shard.NameEmail
 		switch {
 		case k.ID == (coupon.ID{}):
@@ -99,10 +99,12 @@ func (e *Offers) recognise(id coupon.ID, names []shard.Name) person {
 	return who
 }
 
-func (e *Offers) LeadingID(id coupon.ID) coupon.ID { return e.core.ShardOf(id.Slot).State.Lead(id) }
+func (svc *Offers) CanonicalCustomerID(id coupon.ID) coupon.ID {
+	return svc.core.ShardOf(id.Slot).State.Lead(id)
+}
 
-// IsOnePerson reports whether two IDs are the same customer. A customer not yet created matches no
+// IsSameCustomer reports whether two IDs are the same customer. A customer not yet created matches no
 // other.
-func (e *Offers) IsOnePerson(a, b coupon.ID) bool {
-	return a == b || a.Slot < coupon.Slots && e.LeadingID(a) == e.LeadingID(b)
+func (svc *Offers) IsSameCustomer(a, b coupon.ID) bool {
+	return a == b || a.Slot < coupon.Slots && svc.CanonicalCustomerID(a) == svc.CanonicalCustomerID(b)
 }

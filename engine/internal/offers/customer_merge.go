@@ -12,19 +12,19 @@ import (
 
 // MergeCustomers irreversibly merges the request's customer into ref, which takes over their IDs,
 // identifiers and codes. Limit usage is summed, and empty profile fields are filled in.
-func (e *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error) {
-	if err := e.MayEdit(ctx, &c); err != nil {
+func (svc *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error) {
+	if err := svc.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
-	if len(e.core.Shards) > 1 {
+	if len(svc.core.Shards) > 1 {
 		return nil, core.Fail(&c, wire.KeyNotSupported, "Customers cannot be merged across shards")
 	}
 	if req.From == "" {
 		return nil, core.Field(&c, wire.KeyInvalidCustomer, "from", "must identify the customer to merge into this one")
 	}
-	p := ProjectOf(&c, e.core.Catalog.View())
-	ch := customerChange{e: e, c: &c, name: e.CustomerName(p, ref), from: e.CustomerName(p, req.From), edit: func(*wire.Customer) {}}
-	ch.id = e.identifyCustomerChange(&c, core.OpMerge, ch.name, []byte(req.From))
+	p := ProjectOf(&c, svc.core.Catalog.View())
+	ch := customerChange{e: svc, c: &c, name: svc.CustomerName(p, ref), mergeFrom: svc.CustomerName(p, req.From), edit: func(*wire.Customer) {}}
+	ch.id = svc.identifyCustomerChange(&c, core.OpMerge, ch.name, []byte(req.From))
 	if _, err := ch.group().Log.ReadIndex(ctx); err != nil {
 		return nil, core.Replication(&c, err)
 	}
@@ -37,18 +37,18 @@ func (e *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, re
 	case err != nil:
 		return nil, err
 	}
-	return e.changedCustomer(&c, id)
+	return svc.changedCustomer(&c, id)
 }
 
-// unite adds new identifiers and merged customers to q. Those beyond the shard's limits are
+// addMerges adds new identifiers and merged customers to q. Those beyond the shard's limits are
 // skipped, so that a redemption does not fail. An explicit merge returns an error instead.
-func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.CustomerView, now *wire.Customer) error {
+func (ch *customerChange) addMerges(q *shard.Customer, who *identityMatch, v *shard.CustomerView, now *wire.Customer) error {
 	if v.Names+len(who.names()) <= shard.NamesMax {
 		q.Names = who.names()
 	}
 	for _, n := range q.Names {
 		if n.Kind == shard.NameSource && now.SourceID == "" {
-			now.SourceID = ch.said.SourceID
+			now.SourceID = ch.requested.SourceID
 		}
 	}
 	state := ch.group().State
@@ -61,15 +61,15 @@ func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.Custome
 		if !state.Customer(q.Project, guest, &other) || other.ID != guest {
 			continue // erased or merged concurrently
 		}
-		if err := ch.adopt(q, &other, now); err != nil {
+		if err := ch.mergeCustomer(q, &other, now); err != nil {
 			return err
 		}
 	}
-	if ch.from == (CustomerName{}) {
+	if ch.mergeFrom == (CustomerName{}) {
 		return nil
 	}
 	// Follow earlier merges, so that an acknowledged merge always takes effect.
-	from, known := ch.from.find(state, q.Project)
+	from, known := ch.mergeFrom.find(state, q.Project)
 	switch {
 	case !known || !state.Customer(q.Project, from, &other):
 		return core.MissingRef(ch.c, "customer", "", "from")
@@ -79,30 +79,30 @@ func (ch *customerChange) unite(q *shard.Customer, who *person, v *shard.Custome
 		return core.Field(ch.c, wire.KeyInvalidCustomer, "from", fmt.Sprintf("would exceed the limit of %d IDs per customer", shard.PersonsMax))
 	}
 	q.Accounts = true
-	return ch.adopt(q, &other, now)
+	return ch.mergeCustomer(q, &other, now)
 }
 
 // profileBytesMax leaves space for the source ID and encryption overhead.
 const profileBytesMax = encryptedBytesMax - wire.IDBytesMax - 64
 
-// adopt merges another customer into q and fills in missing profile fields.
-func (ch *customerChange) adopt(q *shard.Customer, v *shard.CustomerView, now *wire.Customer) error {
+// mergeCustomer merges another customer into q and fills in missing profile fields.
+func (ch *customerChange) mergeCustomer(q *shard.Customer, v *shard.CustomerView, now *wire.Customer) error {
 	var other wire.Customer
-	keys, err := decryptWhole(v, &other)
+	keys, err := decryptProfileAndKeys(v, &other)
 	if err != nil {
 		return core.AsWire(ch.c, err)
 	}
-	if keys = slices.Concat(ch.former, keys, formerKeys{v.DataKey}); !ch.e.encryptsTexts() {
+	if keys = slices.Concat(ch.former, keys, mergedKeys{v.DataKey}); !ch.e.encryptsMetadata() {
 		keys = nil // not needed
 	}
-	said, room := *now, profileBytesMax-len(keys)*shard.DataKeyBytes
+	requested, room := *now, profileBytesMax-len(keys)*shard.DataKeyBytes
 	*now = other
-	merge(now, &said)
-	if said.SourceID != "" {
-		now.SourceID = said.SourceID
+	mergeProfile(now, &requested)
+	if requested.SourceID != "" {
+		now.SourceID = requested.SourceID
 	}
 	if len(now.AppendProfile(nil)) > room {
-		*now = said // the merged profile is too large
+		*now = requested // the merged profile is too large
 	}
 	if len(now.AppendProfile(nil)) > room && !q.Accounts {
 		return nil // leave the guest unmerged; an explicit merge fails later

@@ -12,8 +12,8 @@ import (
 
 // compileDiscount validates and encodes a discount. Errors use key, and field prefixes their path.
 // The evaluation version defaults to the project's.
-func (e *Offers) compileDiscount(c *core.Call, w *wire.Discount, field, key string) ([]byte, error) {
-	ofProject := EvaluationOf(ProjectOf(c, e.core.Catalog.View()))
+func (svc *Offers) compileDiscount(c *core.Call, w *wire.Discount, field, key string) ([]byte, error) {
+	ofProject := EvaluationOf(ProjectOf(c, svc.core.Catalog.View()))
 	if evaluation := w.Evaluation.Or(ofProject); !w.Evaluation.Set {
 		own := *w
 		own.Evaluation = wire.Some(evaluation)

@@ -23,8 +23,8 @@ func TestCommonErrorsNameTheFieldToChange(t *testing.T) {
 	}
 	for field, e := range map[string]*wire.Error{
 		"code":        duplicate,
-		"source_id":   w.Refused("PERSONAL", anOrder, wire.KeyMissingCustomer),
-		"session.key": w.Refused("RESERVED", anOrder, wire.KeyLockedBySession),
+		"source_id":   w.Declined("PERSONAL", anOrder, wire.KeyMissingCustomer),
+		"session.key": w.Declined("RESERVED", anOrder, wire.KeyLockedBySession),
 	} {
 		if !strings.Contains(e.Details, field) {
 			t.Errorf("%s: details %q do not name %s", e.Key, e.Details, field)

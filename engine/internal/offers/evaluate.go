@@ -13,56 +13,56 @@ import (
 // no counters and writes no state; the shard repeats the limit checks when it applies the command.
 func evaluate(in *input) *Evaluation {
 	ev := newEvaluation(in)
-	ev.cart.order.Expected = in.known.kept
-	ev.countGiftLines()
-	ev.lendLines()
-	if in.session.reserves() && in.open >= in.session.most {
-		ev.full = &shard.Check{Outcome: coupon.LockedBySession, Scope: shard.ScopeSessions, Refuses: true,
-			Actual: in.open, Wanted: in.session.most}
+	ev.cart.order.Expected = in.priorOrder.fixedCurrency
+	ev.normalizeFreeItemLines()
+	ev.attachProducts()
+	if in.session.reserves() && in.openReservations >= in.session.maxOpen {
+		ev.sessionLimit = &shard.Check{Outcome: coupon.LockedBySession, Scope: shard.ScopeSessions, Refuses: true,
+			Actual: in.openReservations, Wanted: in.session.maxOpen}
 	}
-	ev.keepBeyond()
-	ev.sort()
-	for !ev.pass(false) {
+	ev.repeatOverLimitDeclines()
+	ev.sortParts()
+	for !ev.evaluatePass(false) {
 	}
-	if len(ev.sorted) > 1 && slices.ContainsFunc(ev.sorted, func(p *part) bool { return p.check.Refuses && !ev.isLeftOut(p) }) {
-		ev.pass(true)
+	if len(ev.sorted) > 1 && slices.ContainsFunc(ev.sorted, func(p *part) bool { return p.check.Refuses && !ev.isOmitted(p) }) {
+		ev.evaluatePass(true)
 	}
 	return ev
 }
 
-// pass evaluates each code once. It returns false after omitting a declined or ineffective code;
+// evaluatePass evaluates each code once. It returns false after omitting a declined or ineffective code;
 // the others must then be evaluated again.
 //
 // A code without effect is omitted even if it is exhausted, because it never reaches the log. To
 // find such codes, a pass continues after a decline. Only the final pass skips the remaining codes,
 // whose result is undetermined.
-func (ev *Evaluation) pass(stops bool) (done bool) {
-	ev.countGiven()
+func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
+	ev.countFreeUnits()
 	ev.price()
-	ev.repeatSteps()
+	ev.replayPriorSteps()
 	ev.chosen = ev.chosen[:0]
-	clear(ev.asked)
+	clear(ev.pendingUsage)
 	rules := ev.newFilter()
 	failed := false
 	for _, p := range ev.sorted {
-		if ev.isLeftOut(p) {
+		if ev.isOmitted(p) {
 			continue // by an earlier pass
 		}
 		p.skip = ""
 		if !ev.isOnOrder(p) {
 			p.skip = rules.skip(p)
 		}
-		if failed && p.skip == "" && p.was == nil {
+		if failed && p.skip == "" && p.previous == nil {
 			p.skip = wire.SkipAfterRefusal
 		}
 		if p.skip != "" {
 			p.check = shard.Check{}
 			if len(ev.Parts) == 1 {
-				ev.beforeCode(p) // the response may still describe its rules
+				ev.captureOrder(p) // the response may still describe its rules
 			}
 			continue
 		}
-		ev.apply(p)
+		ev.evaluateCode(p)
 		switch {
 		case !p.check.Refuses:
 			ev.chosen = append(ev.chosen, p)
@@ -72,100 +72,100 @@ func (ev *Evaluation) pass(stops bool) (done bool) {
 		case ev.partial:
 			return false
 		case p.check.Outcome != coupon.LockedBySession:
-			failed = stops // continue after a locked code, to find permanent declines
+			failed = stopAtDecline // continue after a locked code, to find permanent declines
 		}
 	}
 	return true
 }
 
-func (ev *Evaluation) isLeftOut(p *part) bool {
+func (ev *Evaluation) isOmitted(p *part) bool {
 	return p.check.Refuses && (ev.partial || p.check.Outcome == coupon.NoEffect)
 }
 
-// apply computes the code's effect on the order and runs the shard's checks.
-func (ev *Evaluation) apply(p *part) {
+// evaluateCode computes the code's effect on the order and runs the shard's checks.
+func (ev *Evaluation) evaluateCode(p *part) {
 	v, f := &p.Look.View, &p.facts
-	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: p.takes}
+	p.use = shard.Part{Slot: v.Slot, Ordinal: v.Ordinal, Campaign: v.Campaign, Takes: p.usages}
 	p.use.BasisMask, p.use.BasisVersion = p.basis(DefaultsOf(ev.project))
 	p.converted = false
-	if p.was != nil {
-		ev.applyAgain(p)
+	if p.previous != nil {
+		ev.evaluateRetained(p)
 		return
 	}
 	idle := false
-	if p.there {
-		ev.lendGiven(p)
-		ev.beforeCode(p)
+	if p.exists {
+		ev.markFreeUnits(p)
+		ev.captureOrder(p)
 		switch {
 		case v.InPoints():
-			f.Evaluated = ev.payPoints(p)
+			f.Evaluated = ev.applyLoyaltyCard(p)
 		case v.IsGift:
-			f.Evaluated = ev.payCredits(p)
+			f.Evaluated = ev.applyGiftCard(p)
 		default:
-			f.Evaluated = ev.discount(p)
+			f.Evaluated = ev.applyDiscount(p)
 		}
 		if f.Evaluated == coupon.OK && p.countsOrder(true) {
-			f.Evaluated = ev.unpriced()
+			f.Evaluated = ev.checkPriced()
 		}
-		if ev.assume.AnyOrder && aboutOrder(f.Evaluated) {
+		if ev.assume.AnyOrder && dependsOnOrder(f.Evaluated) {
 			f.Evaluated = coupon.OK
-		} else if f.Evaluated == coupon.OK && p.use.Applied == 0 && p.use.GiftMax == 0 && ev.isIdle(p) {
+		} else if f.Evaluated == coupon.OK && p.use.Applied == 0 && p.use.GiftMax == 0 && ev.skipsNoEffect(p) {
 			f.Evaluated, p.use.GiftAsked = coupon.NoEffect, 0 // the card is not needed
 			idle = true
 		}
 		ev.checkEligibility(p)
 		if f.PIN != coupon.OK {
-			ev.spareReserved(p)
+			ev.waivePINIfReserved(p)
 		}
 	}
-	if ev.countOrder(p); ev.assume.AnyChannel && p.there {
-		ev.supposeCost(p, &p.use)
+	if ev.countOrder(p); ev.assume.AnyChannel && p.exists {
+		ev.assumeMinCost(p, &p.use)
 	}
 	p.choosePeriods()
-	ev.countOnce(p)
-	p.found = append(p.found[:0], p.meters...)
-	for i := range p.takes {
-		p.found[i].Used += ev.asked[p.takes[i].MeterKey(v.Campaign, f.Customer)]
+	ev.countOrderOnce(p)
+	p.adjustedCounters = append(p.adjustedCounters[:0], p.counters...)
+	for i := range p.usages {
+		p.adjustedCounters[i].Used += ev.pendingUsage[p.usages[i].MeterKey(v.Campaign, f.Customer)]
 	}
 	if len(p.rules) > 0 {
-		if ev.followRules(p); p.broken.refusal != coupon.OK {
-			p.breaks(p.broken.refusal)
+		if ev.evaluateRules(p); p.violation.outcome != coupon.OK {
+			p.recordFailure(p.violation.outcome)
 		}
 	}
-	p.check, p.take = shard.ExaminePart(v, f, &p.use, p.found, nil)
+	p.check, p.failedLimit = shard.ExaminePart(v, f, &p.use, p.adjustedCounters, nil)
 	if idle && len(ev.Parts) > 1 {
 		// This overrides other declines: an omitted code never reaches the log, so the shard cannot
 		// recheck them.
 		p.check = shard.Check{Outcome: coupon.NoEffect, Refuses: true}
 	}
-	for i := range p.takes {
-		ev.ask(p.takes[i].MeterKey(v.Campaign, f.Customer), p.takes[i].Cost(&p.use))
+	for i := range p.usages {
+		ev.addUsage(p.usages[i].MeterKey(v.Campaign, f.Customer), p.usages[i].Cost(&p.use))
 	}
 }
 
 // checkEligibility records the reasons to decline a code that do not depend on its amount.
 func (ev *Evaluation) checkEligibility(p *part) {
 	if p.closed {
-		p.breaks(coupon.VoucherNotActiveNow)
+		p.recordFailure(coupon.VoucherNotActiveNow)
 	}
-	if p.lacks != "" || p.elsewhere || !p.pointsFit() {
-		p.breaks(coupon.RedemptionRules)
+	if p.missingIdentifier != "" || p.wrongStore || !p.pointsFit() {
+		p.recordFailure(coupon.RedemptionRules)
 	}
 	if ev.isCancelled() || ev.paid.isLess {
-		p.breaks(coupon.OrderRules)
+		p.recordFailure(coupon.OrderRules)
 	}
 	if p.Look.View.Referral && ev.isSecondReferral(p) {
-		p.breaks(coupon.QuantityExceeded)
+		p.recordFailure(coupon.QuantityExceeded)
 	}
-	if ev.refersItself(p) {
-		p.breaks(coupon.ReferrerRedeems)
+	if ev.isSelfReferral(p) {
+		p.recordFailure(coupon.ReferrerRedeems)
 	}
 }
 
-// isIdle reports whether the project omits a code that deducted nothing from a priced order. A free
+// skipsNoEffect reports whether the project omits a code that deducted nothing from a priced order. A free
 // item has an effect at any price.
-func (ev *Evaluation) isIdle(p *part) bool {
-	if ev.rules.NoEffectRule != wire.NoEffectSkip || ev.assume.AnyOrder || !ev.cart.has || ev.priced != coupon.OK || p.Look.View.InPoints() {
+func (ev *Evaluation) skipsNoEffect(p *part) bool {
+	if ev.rules.NoEffectRule != wire.NoEffectSkip || ev.assume.AnyOrder || !ev.cart.hasOrder || ev.priced != coupon.OK || p.Look.View.InPoints() {
 		return false
 	}
 	if ev.req.Sold && !p.Look.View.IsGift {
@@ -175,107 +175,107 @@ func (ev *Evaluation) isIdle(p *part) bool {
 	return !ok || d.Kind != promo.Unit || ev.lacksShipping(p, ev.lastStep()) && !ev.quote
 }
 
-func aboutOrder(o coupon.Outcome) bool {
+func dependsOnOrder(o coupon.Outcome) bool {
 	return o == coupon.MissingOrder || o == coupon.MissingAmount || o == coupon.OrderRules || o == coupon.CurrencyMismatch
 }
 
-// ask records a code's usage of a limit for the codes that follow.
-func (ev *Evaluation) ask(meter coupon.Hash, cost int64) {
-	if ev.asked == nil {
-		ev.asked = map[coupon.Hash]int64{}
+// addUsage records a code's usage of a limit for the codes that follow.
+func (ev *Evaluation) addUsage(meter coupon.Hash, cost int64) {
+	if ev.pendingUsage == nil {
+		ev.pendingUsage = map[coupon.Hash]int64{}
 	}
-	ev.asked[meter] += cost
+	ev.pendingUsage[meter] += cost
 }
 
-func (ev *Evaluation) discount(p *part) coupon.Outcome {
+func (ev *Evaluation) applyDiscount(p *part) coupon.Outcome {
 	d, ok := ev.discountOf(p)
 	switch {
 	case !ok: // unknown discount: decline instead of consuming the code
 		return coupon.ResourceNotFound
 	case ev.priced != coupon.OK:
 		return ev.priced
-	case ev.cart.has && (ev.cart.isForeign() || d.Currency != coupon.NoCurrency):
-		if d, ok = ev.inItsCurrency(p, d); !ok {
+	case ev.cart.hasOrder && (ev.cart.isForeign() || d.Currency != coupon.NoCurrency):
+		if d, ok = ev.discountInOrderCurrency(p, d); !ok {
 			return coupon.CurrencyMismatch
 		}
 	}
-	refusal := ev.stack.Discount(d)
-	if refusal == coupon.OK && ev.req.Sold {
-		refusal = ev.asGiven(p)
+	decline := ev.stack.Discount(d)
+	if decline == coupon.OK && ev.req.Sold {
+		decline = ev.applyReportedAmount(p)
 	}
-	if refusal == coupon.OK {
+	if decline == coupon.OK {
 		step := ev.lastStep()
 		p.use.Discount, p.use.Applied = step.Order, step.Taken()
 	}
-	return refusal
+	return decline
 }
 
-// inItsCurrency returns the discount in the order's currency. It returns false if there is no such
+// discountInOrderCurrency returns the discount in the order's currency. It returns false if there is no such
 // amount, or if a budget in the project's currency would have to count it.
-func (ev *Evaluation) inItsCurrency(p *part, d *promo.Discount) (*promo.Discount, bool) {
+func (ev *Evaluation) discountInOrderCurrency(p *part, d *promo.Discount) (*promo.Discount, bool) {
 	one, ok := d.In(ev.cart.currency, ev.cart.home)
 	if !ok || ev.cart.currency == unknownCurrency {
 		return nil, false
 	}
 	p.converted, p.use.Foreign = one != d, ev.cart.isForeign()
-	for i := range p.takes {
-		if p.use.Foreign && p.takes[i].Measure == shard.MeasureDiscount && p.limits[i].Most != boundless {
+	for i := range p.usages {
+		if p.use.Foreign && p.usages[i].Measure == shard.MeasureDiscount && p.limits[i].Most != countOnly {
 			return nil, false
 		}
 	}
 	return one, true
 }
 
-// payCredits pays from a gift card's unreserved balance. The shard decides whether that suffices.
-func (ev *Evaluation) payCredits(p *part) coupon.Outcome {
+// applyGiftCard pays from a gift card's unreserved balance. The shard decides whether that suffices.
+func (ev *Evaluation) applyGiftCard(p *part) coupon.Outcome {
 	v, f := &p.Look.View, &p.facts
-	if said := p.asked.Gift.Currency; said != "" && said != coupon.Currency(v.Currency).String() || ev.exceedsCurrency(p) {
+	if currency := p.requested.Gift.Currency; currency != "" && currency != coupon.Currency(v.Currency).String() || ev.mismatchesBudgetCurrency(p) {
 		return coupon.CurrencyMismatch
 	}
-	if ev.takesNoCard() {
+	if ev.forbidsCardPayment() {
 		return coupon.OrderRules
 	}
 	g := promo.Gift{Balance: v.Balance - v.ReservedBalance}
-	g.Credits, g.HasCredits = p.asked.Gift.Credits.Get()
+	g.Credits, g.HasCredits = p.requested.Gift.Credits.Get()
 	if ev.req.Sold {
-		g.Credits, g.HasCredits = p.soldCredits(), true
+		g.Credits, g.HasCredits = p.offlineCredits(), true
 	}
-	asked := g.Credits
-	if coupon.CheckAmount(asked) == nil {
+	requested := g.Credits
+	if coupon.CheckAmount(requested) == nil {
 		// the excess need not be available; see shard.Facts.Needs
-		g.Credits = min(asked, ev.stack.GiftMaximum(g))
+		g.Credits = min(requested, ev.stack.GiftMaximum(g))
 	}
-	if ev.cart.has {
+	if ev.cart.hasOrder {
 		f.Currency = ev.cart.currency.Numeric()
 	}
-	most := ev.promised(p, &g)
-	if p.left = ev.leftToPay(); p.left < ev.stack.GiftMaximum(g) {
-		if g.HasCredits || p.left == 0 {
-			g.Credits, g.HasCredits = p.left, true
+	maximum := ev.capAtReserved(p, &g)
+	if p.maxPayment = ev.balanceDue(); p.maxPayment < ev.stack.GiftMaximum(g) {
+		if g.HasCredits || p.maxPayment == 0 {
+			g.Credits, g.HasCredits = p.maxPayment, true
 		} else {
-			g.Balance = min(g.Balance, p.left)
+			g.Balance = min(g.Balance, p.maxPayment)
 		}
 	}
-	most = min(most, p.left)
-	refusal := ev.stack.Gift(g)
-	switch refusal {
+	maximum = min(maximum, p.maxPayment)
+	decline := ev.stack.Gift(g)
+	switch decline {
 	case coupon.OK:
 		p.use.Gift = ev.lastStep().Taken()
 	case coupon.GiftAmountExceeded:
 	default:
-		return refusal
+		return decline
 	}
-	p.use.GiftMax, p.use.GiftAsked = ev.stack.GiftMaximum(g), asked
-	if refusal == coupon.OK {
-		p.use.GiftMax = min(ev.lastStep().GiftMaximum, most)
+	p.use.GiftMax, p.use.GiftAsked = ev.stack.GiftMaximum(g), requested
+	if decline == coupon.OK {
+		p.use.GiftMax = min(ev.lastStep().GiftMaximum, maximum)
 	}
 	return coupon.OK
 }
 
-// promised caps a card's payment at the amount that the session reserved, and returns the cap. The
+// capAtReserved caps a card's payment at the amount that the session reserved, and returns the cap. The
 // customer has already been charged the rest by other means. Order changes use difference_due
 // instead.
-func (ev *Evaluation) promised(p *part, g *promo.Gift) int64 {
+func (ev *Evaluation) capAtReserved(p *part, g *promo.Gift) int64 {
 	v := &p.Look.View
 	if ev.quote || ev.replaces != nil || g.HasCredits || v.OwnReservedBalance == 0 {
 		return coupon.AmountMax
@@ -289,12 +289,12 @@ func (ev *Evaluation) lastStep() *promo.Step {
 	return &steps[len(steps)-1]
 }
 
-// refused returns the check and code that decline the whole request, or nil. A lock by another
+// declined returns the check and code that decline the whole request, or nil. A lock by another
 // session has the lowest priority, so that callers do not wait for a request that cannot succeed
 // (P6).
-func (ev *Evaluation) refused() (*shard.Check, *part) {
+func (ev *Evaluation) declined() (*shard.Check, *part) {
 	if ev.req.Sold {
-		if check, p := ev.stopsSale(); check != nil || ev.replaces != nil { // a change may leave the order without codes
+		if check, p := ev.offlineSaleDecline(); check != nil || ev.replaces != nil { // a change may leave the order without codes
 			return check, p
 		}
 	}
@@ -315,15 +315,15 @@ func (ev *Evaluation) refused() (*shard.Check, *part) {
 		return &worst.check, worst
 	case idle != nil && len(ev.chosen) == 0:
 		return &idle.check, idle
-	case ev.full != nil:
-		return ev.full, ev.sorted[0]
+	case ev.sessionLimit != nil:
+		return ev.sessionLimit, ev.sorted[0]
 	case len(ev.chosen) == 0: // the stacking rules exclude every code
 		return &shard.Check{Outcome: coupon.RedemptionRules, Refuses: true}, ev.sorted[0]
 	}
 	return nil, nil
 }
 
-func (ev *Evaluation) someLeftOut() bool {
+func (ev *Evaluation) anyOmitted() bool {
 	for _, p := range ev.sorted {
 		if p.check.Refuses {
 			return true

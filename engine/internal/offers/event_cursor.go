@@ -12,43 +12,43 @@ import (
 )
 
 // EventsNow returns the cursor after every event acknowledged before the call.
-func (e *Offers) EventsNow(ctx context.Context, c core.Call) (string, error) {
-	v, _, err := e.BeginList(ctx, &c)
+func (svc *Offers) EventsNow(ctx context.Context, c core.Call) (string, error) {
+	v, _, err := svc.BeginList(ctx, &c)
 	if err != nil {
 		return "", err
 	}
-	at := make(EventCursor, 1+len(e.core.Shards))
+	at := make(EventCursor, 1+len(svc.core.Shards))
 	at[0] = v.JournalLast()
-	for i, g := range e.core.Shards {
+	for i, g := range svc.core.Shards {
 		at[i+1] = g.State.LastSeq()
 	}
-	return e.EventCursorText(at), nil
+	return svc.EventCursorText(at), nil
 }
 
 // EventsFrom returns the cursor before the first event at or after a time.
-func (e *Offers) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (string, error) {
-	v, _, err := e.BeginList(ctx, &c)
+func (svc *Offers) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (string, error) {
+	v, _, err := svc.BeginList(ctx, &c)
 	if err != nil {
 		return "", err
 	}
-	cursor := make(EventCursor, 1+len(e.core.Shards))
+	cursor := make(EventCursor, 1+len(svc.core.Shards))
 	cursor[0] = catalogUpTo(v, int64(at)-1)
-	for i, g := range e.core.Shards {
+	for i, g := range svc.core.Shards {
 		cursor[i+1] = journalUpTo(g, int64(at)-1)
 	}
-	return e.EventCursorText(cursor), nil
+	return svc.EventCursorText(cursor), nil
 }
 
 // cursorAfter returns the cursor just after rec.
-func (e *Offers) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
-	return e.CursorAt(g.Index+1, rec.Seq, rec.Stamp)
+func (svc *Offers) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
+	return svc.CursorAt(g.Index+1, rec.Seq, rec.Stamp)
 }
 
 // CursorAt returns a cursor with one journal at seq and the others at stamp. Like the stream, it
 // orders events by time, then by journal. Records appended later follow the cursor whatever their
 // stamp.
-func (e *Offers) CursorAt(journal int, seq uint64, stamp int64) string {
-	at := make(EventCursor, 1+len(e.core.Shards))
+func (svc *Offers) CursorAt(journal int, seq uint64, stamp int64) string {
+	at := make(EventCursor, 1+len(svc.core.Shards))
 	for i := range at {
 		upTo := stamp // earlier journals win ties
 		if i > journal {
@@ -58,12 +58,12 @@ func (e *Offers) CursorAt(journal int, seq uint64, stamp int64) string {
 		case journal:
 			at[i] = seq
 		case 0:
-			at[i] = catalogUpTo(e.core.Catalog.View(), upTo)
+			at[i] = catalogUpTo(svc.core.Catalog.View(), upTo)
 		default:
-			at[i] = journalUpTo(e.core.Shards[i-1], upTo)
+			at[i] = journalUpTo(svc.core.Shards[i-1], upTo)
 		}
 	}
-	return e.EventCursorText(at)
+	return svc.EventCursorText(at)
 }
 
 // journalUpTo returns the sequence number of the last record at or before stamp. Stamps are
@@ -87,17 +87,17 @@ func catalogUpTo(v catalog.View, stamp int64) uint64 {
 // EventCursor holds the last sequence number seen in the catalog's journal, then in each shard's.
 type EventCursor []uint64
 
-func (e *Offers) EventCursorText(at EventCursor) string {
-	b := binary.AppendUvarint(nil, e.Generations())
+func (svc *Offers) EventCursorText(at EventCursor) string {
+	b := binary.AppendUvarint(nil, svc.Generations())
 	for _, v := range at {
 		b = binary.AppendUvarint(b, v)
 	}
-	return e.SignCursor(CursorEvents, b)
+	return svc.SignCursor(CursorEvents, b)
 }
 
 // Generations hashes the shard generations. The value changes with a restore.
-func (e *Offers) Generations() (mark uint64) {
-	for _, g := range e.core.Shards {
+func (svc *Offers) Generations() (mark uint64) {
+	for _, g := range svc.core.Shards {
 		mark = mark*31 + uint64(g.State.Generation())
 	}
 	return mark

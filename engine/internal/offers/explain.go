@@ -13,35 +13,35 @@ import (
 
 // Explain traces every check of a redemption with its actual and expected values, at the current or
 // requested time. It writes nothing.
-func (e *Offers) Explain(ctx context.Context, c core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
-	out, err := e.explain(ctx, &c, req)
+func (svc *Offers) Explain(ctx context.Context, c core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
+	out, err := svc.explain(ctx, &c, req)
 	if err == nil && out.Key == wire.KeyNotFound {
-		e.Above.UnknownCode(&c)
+		svc.Above.UnknownCode(&c)
 	}
 	return out, err
 }
 
 // explain lists the checks per code. Those of a single code are returned at the top level.
-func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
-	val := e.newValidation(c, req)
+func (svc *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
+	val := svc.newValidation(c, req)
 	defer val.Release()
 	val.assume.Simulation = true
-	if err := val.assess(ctx); err != nil {
+	if err := val.validate(ctx); err != nil {
 		return nil, err
 	}
 	ev := val.ev
-	check, worst := ev.refused()
+	check, worst := ev.declined()
 	out := &wire.ExplainResponse{Object: "explanation", Valid: check == nil, Now: wire.Time(ev.Now), Checks: []wire.ExplainCheck{}}
 	if check != nil {
 		out.Key = check.Outcome.Key()
 	} else {
-		order, err := ev.steps().Whole()
+		order, err := ev.steps().RenderFinal()
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}
 		out.Order = order
 	}
-	for _, p := range inRequest(ev.sorted, ev.sorted) {
+	for _, p := range inResponseOrder(ev.sorted, ev.sorted) {
 		out.Redeemables = append(out.Redeemables, ev.explainCode(p))
 	}
 	if len(ev.sorted) == 1 {
@@ -49,48 +49,48 @@ func (e *Offers) explain(ctx context.Context, c *core.Call, req *wire.ExplainReq
 		out.Code, out.Checks, out.Gift, out.LoyaltyCard, out.Redeemables = one.Code, append(out.Checks, one.Checks...), one.Gift, one.LoyaltyCard, nil
 		out.Lacks, out.Terms = one.Lacks, one.Terms
 	} else if worst != nil {
-		out.Code = worst.asked.ID
+		out.Code = worst.requested.ID
 	}
 	return out, nil
 }
 
 func (ev *Evaluation) explainCode(p *part) wire.ExplainedRedeemable {
-	out := wire.ExplainedRedeemable{Code: p.asked.ID, Valid: p.skip == "" && !p.check.Refuses, Key: p.skip, Terms: ev.termsOf(p)}
+	out := wire.ExplainedRedeemable{Code: p.requested.ID, Valid: p.skip == "" && !p.check.Refuses, Key: p.skip, Terms: ev.renderTerms(p)}
 	if p.skip != "" && !p.check.Refuses {
 		return out
 	}
 	var checks []shard.Check
-	shard.ExaminePart(&p.Look.View, &p.facts, &p.use, p.found, func(c shard.Check) { checks = append(checks, c) })
-	own := len(checks) - len(p.takes)
+	shard.ExaminePart(&p.Look.View, &p.facts, &p.use, p.adjustedCounters, func(c shard.Check) { checks = append(checks, c) })
+	own := len(checks) - len(p.usages)
 	for i := range checks {
 		if i > 0 && checks[i-1].Outcome == coupon.RedemptionRules {
 			out.Checks = ev.explainRules(p, out.Checks)
 		}
 		one := explainCheck(&checks[i])
 		if checks[i].Outcome == coupon.CurrencyMismatch && checks[i].Refuses {
-			one.Actual = ev.currencies(p)
+			one.Actual = ev.currencyMismatchDetails(p)
 		}
-		if checks[i].Outcome == coupon.RedemptionRules && p.elsewhere {
-			one.Name, one.Wanted = "branch", ev.whereItHolds(p.campaign)
+		if checks[i].Outcome == coupon.RedemptionRules && p.wrongStore {
+			one.Name, one.Wanted = "branch", ev.validStoresMessage(p.campaign)
 		}
 		if i >= own {
 			l := p.limits[i-own]
-			if l.Most == boundless {
+			if l.Most == countOnly {
 				continue // reported with its rule
 			}
 			one.Name = checks[i].Outcome.String() + "_" + strings.Trim(l.Scope+"_"+l.Period, "_")
 			if l.Measure != wire.MeasureRedemptions {
 				one.Actual = strconv.FormatInt(checks[i].Actual, 10) + " taken"
 				one.Unit, one.ActualNumber, one.WantedNumber = wire.UnitAmount, wire.Some(checks[i].Actual), wire.Some(l.Most)
-				one.Wanted = "at most " + strconv.FormatInt(l.Most, 10) + " with " + strconv.FormatInt(p.takes[i-own].Cost(&p.use), 10) + " more"
+				one.Wanted = "at most " + strconv.FormatInt(l.Most, 10) + " with " + strconv.FormatInt(p.usages[i-own].Cost(&p.use), 10) + " more"
 			}
 		}
 		out.Checks = append(out.Checks, one)
 	}
 	if p.check.Refuses {
-		out.Key, out.Lacks = p.check.Outcome.Key(), ev.lacksOf(p, p.check.Outcome)
+		out.Key, out.Lacks = p.check.Outcome.Key(), ev.unmetRequirements(p, p.check.Outcome)
 	} else {
-		offer := ev.offer(p)
+		offer := ev.renderResult(p)
 		out.Gift, out.LoyaltyCard, out.Amount = offer.Gift, offer.LoyaltyCard, p.use.Applied
 		if offer.Gift != nil {
 			out.Amount = offer.Gift.Credits
@@ -109,10 +109,10 @@ func explainCheck(c *shard.Check) wire.ExplainCheck {
 	}
 	switch c.Outcome {
 	case coupon.VoucherNotActive, coupon.VoucherExpired:
-		out.Actual, out.Wanted = instantWords(c.Actual), instantWords(c.Wanted)
+		out.Actual, out.Wanted = formatInstant(c.Actual), formatInstant(c.Wanted)
 		count(wire.UnitTime, c.Wanted == shard.AlwaysFrom || c.Wanted == shard.AlwaysUntil)
 	case coupon.QuantityExceeded:
-		out.Actual, out.Wanted = strconv.FormatInt(c.Actual, 10)+" used", limitWords(c)
+		out.Actual, out.Wanted = strconv.FormatInt(c.Actual, 10)+" used", formatLimit(c)
 		// counted only under a limit
 		if count(wire.UnitUses, isUnlimited(c)); isUnlimited(c) && c.Scope == shard.ScopeCustomer {
 			out.Actual, out.ActualNumber = "not counted", wire.Opt[int64]{}
@@ -145,14 +145,14 @@ func isUnlimited(c *shard.Check) bool {
 	return c.Wanted == shard.Unlimited || c.Scope == shard.ScopeCustomer && c.Wanted == 0
 }
 
-func limitWords(c *shard.Check) string {
+func formatLimit(c *shard.Check) string {
 	if isUnlimited(c) {
 		return "unlimited"
 	}
 	return "fewer than " + strconv.FormatInt(c.Wanted, 10)
 }
 
-func instantWords(ms int64) string {
+func formatInstant(ms int64) string {
 	if ms == shard.AlwaysFrom || ms == shard.AlwaysUntil {
 		return "any time"
 	}

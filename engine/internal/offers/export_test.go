@@ -15,15 +15,15 @@ import (
 const FoundMax = foundMax
 
 // Drawing is a request for a drawn code that says nothing but its campaign.
-type Drawing struct{ n *creation }
+type Drawing struct{ n *voucherCreation }
 
-func (e *Offers) Drawing(c *core.Call, campaign string) Drawing {
-	return Drawing{&creation{e: e, c: c, p: ProjectOf(c, e.core.Catalog.View()), ref: campaign, req: &wire.VoucherCreate{},
-		id: e.core.Identify(c, core.OpCreate, e.core.FingerprintOf(core.OpCreate, []byte(`{}`), []byte(campaign)))}}
+func (svc *Offers) Drawing(c *core.Call, campaign string) Drawing {
+	return Drawing{&voucherCreation{e: svc, c: c, p: ProjectOf(c, svc.core.Catalog.View()), ref: campaign, req: &wire.VoucherCreate{},
+		id: svc.core.Identify(c, core.OpCreate, svc.core.FingerprintOf(core.OpCreate, []byte(`{}`), []byte(campaign)))}}
 }
 
 // Draw makes the code, as who looked before a first attempt was answered.
-func (d Drawing) Draw(ctx context.Context) (*wire.Voucher, error) { return d.n.draw(ctx) }
+func (d Drawing) Draw(ctx context.Context) (*wire.Voucher, error) { return d.n.generate(ctx) }
 
 // Claim does the first half of Draw.
 func (d Drawing) Claim(ctx context.Context) error {
@@ -52,17 +52,17 @@ func (d Drawing) Former(ctx context.Context, word string) (made, again *wire.Vou
 	if made, err = d.n.create(ctx, &text); err != nil {
 		return nil, nil, err
 	}
-	again, err = d.n.named(ctx, word)
+	again, err = d.n.issueNamed(ctx, word)
 	return made, again, err
 }
 
 // DrawnBy lists the first texts that a key draws by the default pattern.
-func (e *Offers) DrawnBy(c core.Call, n int) (texts []string, _ error) {
-	pattern, err := coupon.CodeConfig{}.Compile(RulesOf(ProjectOf(&c, e.core.Catalog.View())))
+func (svc *Offers) DrawnBy(c core.Call, n int) (texts []string, _ error) {
+	pattern, err := coupon.CodeConfig{}.Compile(RulesOf(ProjectOf(&c, svc.core.Catalog.View())))
 	if err != nil {
 		return nil, err
 	}
-	random := NewDraw(e.core.Secret, e.callersKey(&c, core.OpCreate), true)
+	random := NewCodeRand(svc.core.Secret, svc.callersKey(&c, core.OpCreate), true)
 	for range n {
 		text, err := pattern.Draw(random, nil)
 		if err != nil {
@@ -80,13 +80,13 @@ func (r *Redemption) InSegment(segment string) (in, known bool)  { return r.inSe
 func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.ev.productOf(line) }
 
 // BeginChange reads the order as ChangeOrder does, and finds no answer for the request. finish does the rest.
-func (e *Offers) BeginChange(ctx context.Context, c core.Call, ref string, req *wire.OrderChange) (finish func(*wire.RedeemResponse) error, err error) {
-	x, err := e.beginReplacement(ctx, &c, ref, req)
+func (svc *Offers) BeginChange(ctx context.Context, c core.Call, ref string, req *wire.OrderChange) (finish func(*wire.RedeemResponse) error, err error) {
+	x, err := svc.beginReplacement(ctx, &c, ref, req)
 	return func(out *wire.RedeemResponse) error {
-		if done, err := x.runUntold(ctx, e, &c, out); done || err != nil {
+		if done, err := x.runFresh(ctx, svc, &c, out); done || err != nil {
 			return err
 		}
-		return e.ChangeOrder(ctx, c, ref, req, out)
+		return svc.ChangeOrder(ctx, c, ref, req, out)
 	}, err
 }
 

@@ -22,16 +22,16 @@ import (
 const HistoryFiltersMax = history.DefaultFilterBytes
 
 // OpenHistory opens a shard's archive. It must run before log replay.
-func (e *Offers) OpenHistory(g *core.ShardGroup) error {
-	h, err := history.Open(history.Config{FS: e.core.FS, Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
-		FilterBytes: HistoryFiltersMax / int64(e.core.Catalog.View().Cluster().Shards),
-		Dir:         e.core.FS.PathJoin(e.node.Settings.Dir, node.HistoryDir, node.HistoryName(g))})
+func (svc *Offers) OpenHistory(g *core.ShardGroup) error {
+	h, err := history.Open(history.Config{FS: svc.core.FS, Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
+		FilterBytes: HistoryFiltersMax / int64(svc.core.Catalog.View().Cluster().Shards),
+		Dir:         svc.core.FS.PathJoin(svc.node.Settings.Dir, node.HistoryDir, node.HistoryName(g))})
 	if err != nil {
 		return fmt.Errorf("history of shard %d: %w", g.Index, err)
 	}
 	g.History = h
-	g.CatchUp = func() error { return e.node.CatchUpHistory(e.core.Running, g) }
-	g.Show = e.showTexts
+	g.CatchUp = func() error { return svc.node.CatchUpHistory(svc.core.Running, g) }
+	g.Show = svc.decryptOrRedact
 	return nil
 }
 
@@ -66,7 +66,7 @@ func CheckHistory(g *core.ShardGroup) error {
 	return nil
 }
 
-func old(b []byte, err error, rec *shard.Record) (bool, error) {
+func decodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
 	switch {
 	case errors.Is(err, history.ErrNotFound):
 		return false, nil
@@ -105,12 +105,12 @@ func storedRecord(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, erro
 	if archived, _ := g.State.Archived(); seq == 0 || seq > archived {
 		return false, nil
 	}
-	past, err := node.Past(g)
+	past, err := node.CaughtUpHistory(g)
 	if err != nil {
 		return false, err
 	}
 	b, err := past.Record(nil, seq)
-	return old(b, err, rec)
+	return decodeArchived(b, err, rec)
 }
 
 func storedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
@@ -124,12 +124,12 @@ func archivedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, e
 	if !g.State.IsArchived(id) {
 		return false, nil
 	}
-	past, err := node.Past(g)
+	past, err := node.CaughtUpHistory(g)
 	if err != nil {
 		return false, err
 	}
 	b, err := past.ByID(nil, id.Slot, uint32(id.Seq))
-	found, err := old(b, err, rec)
+	found, err := decodeArchived(b, err, rec)
 	return found && rec.ID == id, err
 }
 
@@ -181,15 +181,15 @@ var _ views.Source = (*WholeJournal)(nil)
 
 // Record implements views.Source. An unreadable record halts the view.
 func (w *WholeJournal) Record(seq uint64, rec *shard.Record) bool {
-	return w.said(storedRecord(w.G, seq, rec)) // views store no metadata, so skip decryption
+	return w.logError(storedRecord(w.G, seq, rec)) // views store no metadata, so skip decryption
 }
 
 // Event satisfies views.Source.
 func (w *WholeJournal) Event(id coupon.ID, rec *shard.Record) bool {
-	return w.said(storedEvent(w.G, id, rec))
+	return w.logError(storedEvent(w.G, id, rec))
 }
 
-func (w *WholeJournal) said(found bool, err error) bool {
+func (w *WholeJournal) logError(found bool, err error) bool {
 	if err != nil {
 		w.Log.Error("an archived record", "shard", w.G.Index, "error", err)
 	}

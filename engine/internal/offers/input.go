@@ -24,19 +24,19 @@ type input struct {
 	Now     int64 // Unix milliseconds
 
 	Codes   []redeemable // in request order
-	stacked coupon.Hash  // of the request's first promotion stack, if any
+	stackID coupon.Hash  // of the request's first promotion stack, if any
 
-	customer CustomerRef
-	profile  *profileCache // decrypted when a rule first needs it
-	earlier  earlier       // the customer's order history
-	session  session
-	open     int64 // the customer's other reservations
+	customer         CustomerRef
+	profile          *profileCache   // decrypted when a rule first needs it
+	orderHistory     customerHistory // the customer's order history
+	session          session
+	openReservations int64 // the customer's other reservations
 
-	orderBytes int          // size of the request's order as JSON
-	known      knownOrder   // the stored order
-	paid       paidBefore   // earlier redemptions on the order
-	cancelled  bool         // the stored order is cancelled
-	replaces   *replacement // the redemptions that an order change replaces, or nil
+	orderBytes int              // size of the request's order as JSON
+	priorOrder storedOrderState // the stored order
+	paid       priorPayments    // earlier redemptions on the order
+	cancelled  bool             // the stored order is cancelled
+	replaces   *replacement     // the redemptions that an order change replaces, or nil
 }
 
 // Assumptions replace facts that a hypothetical request does not have. Real redemptions use the
@@ -50,9 +50,9 @@ type Assumptions struct {
 	FirstOrder  wire.Opt[bool]    // whether this is the customer's first order
 }
 
-// simulatedFor returns the time at which a dry run is evaluated, or 0 for the present. A date means
+// simulatedTime returns the time at which a dry run is evaluated, or 0 for the present. A date means
 // the start of that day.
-func (in *input) simulatedFor() int64 {
+func (in *input) simulatedTime() int64 {
 	if !in.req.Now.IsDay() {
 		return int64(in.req.Now)
 	}

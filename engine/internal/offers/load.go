@@ -18,16 +18,16 @@ type loader struct {
 	call     core.Call
 	readOnly bool // nothing will be committed
 
-	wanted []wire.Redeemable // the request's redeemables, with promotion stacks expanded
-	group  *core.ShardGroup  // owns all codes; nil if none of them can exist
-	at     shard.Spot        // the caller's store and register
-	branch string            // the ID of that store
+	requested []wire.Redeemable // the request's redeemables, with promotion stacks expanded
+	group     *core.ShardGroup  // owns all codes; nil if none of them can exist
+	location  shard.Spot        // the caller's store and register
+	branch    string            // the ID of that store
 
 	id      core.Identity // idempotency key and fingerprint
 	anchor  anchor        // where the key is stored
 	receipt *shard.Record // the result of an earlier request with the same key
 
-	seen       uint64 // journal position before the load
+	journalPos uint64 // journal position before the load
 	applied    uint64 // log index before the load
 	consistent bool   // no entry was applied while the codes were read
 	Confirmed  bool   // leadership was confirmed after the request arrived
@@ -47,7 +47,7 @@ func (ld *loader) useView(v catalog.View) {
 	ld.View = v
 	if p := ProjectOf(ld.C, v); p != ld.project {
 		ld.project = p
-		ld.readRules()
+		ld.loadStackingRules()
 	}
 }
 
@@ -57,21 +57,21 @@ func (ld *loader) resolve(ctx context.Context, role string) error {
 		return err
 	}
 	if len(ld.req.Redeemables) == 0 {
-		return core.NamesNothing(ld.C)
+		return core.NoRedeemablesError(ld.C)
 	}
 	ld.View = ld.E.core.Catalog.View()
 	if err := core.StillAllowed(ld.C, ld.View); err != nil {
 		return err
 	}
 	ld.useView(ld.View)
-	if err := ld.findCodes(); err != nil {
+	if err := ld.resolveCodes(); err != nil {
 		return err
 	}
-	ld.Codes[0].Ref.expect()
+	ld.Codes[0].Ref.prefetch()
 	return nil
 }
 
-func (ld *loader) findCustomer() error {
+func (ld *loader) resolveCustomer() error {
 	customer, err := ld.E.IdentifyCustomer(ld.C, ld.project, ld.req.Customer)
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (ld *loader) findCustomer() error {
 	ld.customer = customer
 	ld.customer.spare = &ld.buf.customer
 	if ld.group != nil {
-		ld.customer.createdWith(ld.E, ld.group)
+		ld.customer.colocate(ld.E, ld.group)
 	}
 	return nil
 }
@@ -91,12 +91,12 @@ func (ld *loader) loadCatalog() error {
 	if err := core.StillAllowed(ld.C, v); err != nil {
 		return err
 	}
-	restack := !ld.stacked.IsZero() && v.Index() != ld.View.Index()
+	restack := !ld.stackID.IsZero() && v.Index() != ld.View.Index()
 	ld.useView(v)
-	if err := ld.findSpot(); err != nil || !restack {
+	if err := ld.loadLocation(); err != nil || !restack {
 		return err
 	}
-	if err := ld.findCodes(); err != nil {
+	if err := ld.resolveCodes(); err != nil {
 		return err
 	}
 	ld.queryCodes()
@@ -111,18 +111,18 @@ func (ld *loader) load(ctx context.Context) error {
 	if ld.group != nil {
 		ld.applied = ld.group.Log.Applied()
 	}
-	ld.beginLook()
-	if err := ld.readPast(ctx); err != nil {
+	ld.markJournalPos()
+	if err := ld.loadOrderHistory(ctx); err != nil {
 		return err
 	}
-	if err := ld.readCancelled(ctx); err != nil {
+	if err := ld.loadCancellation(ctx); err != nil {
 		return err
 	}
-	if err := ld.readKnownCurrency(ctx); err != nil {
+	if err := ld.loadStoredOrder(ctx); err != nil {
 		return err
 	}
-	ld.consistent = ld.look()
-	return reloadIf(ld.makeTierCodes(ctx))
+	ld.consistent = ld.loadConsistent()
+	return reloadIf(ld.ensureTierCodes(ctx))
 }
 
 // reloadIf returns errReload after a step that changed the state.
@@ -135,13 +135,13 @@ func reloadIf(changed bool, err error) error {
 
 // loadEarlierRedemptions reads what other requests redeemed on the same order.
 func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
-	if err := ld.readPaid(ctx); err != nil {
+	if err := ld.loadPriorPayments(ctx); err != nil {
 		return err
 	}
-	if err := ld.readOrderStack(ctx); err != nil {
+	if err := ld.loadOrderStack(ctx); err != nil {
 		return err
 	}
-	if ld.paid.isNews() || len(ld.paid.stack.codes) > 0 {
+	if ld.paid.affectsResult() || len(ld.paid.stack.codes) > 0 {
 		return ld.confirm(ctx) // another node may have rolled some of them back
 	}
 	return nil
@@ -151,7 +151,7 @@ func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
 // least as recent as the codes, and no code occurs twice.
 func (ld *loader) checkLoaded(ctx context.Context) error {
 	if ld.customer.Missing != nil {
-		return ld.refuseMissing(ctx)
+		return ld.rejectMissingCustomer(ctx)
 	}
 	if need := ld.catalogIndex(); ld.View.Index() < need {
 		if err := ld.E.core.CatLog.WaitApplied(ctx, need); err != nil {
@@ -159,7 +159,7 @@ func (ld *loader) checkLoaded(ctx context.Context) error {
 		}
 		return errReload
 	}
-	if err := reloadIf(ld.raiseOwed(ctx)); err != nil {
+	if err := reloadIf(ld.raisePendingFences(ctx)); err != nil {
 		return err
 	}
 	return ld.checkCount()
@@ -171,7 +171,7 @@ func (ld *loader) confirm(ctx context.Context) error {
 	if ld.Confirmed {
 		return nil
 	}
-	if err := ld.prove(ctx); err != nil {
+	if err := ld.confirmLeadership(ctx); err != nil {
 		return err
 	}
 	if ld.E.core.Catalog.View().Index() != ld.View.Index() || ld.group != nil && ld.group.Log.Applied() != ld.applied {
@@ -180,11 +180,11 @@ func (ld *loader) confirm(ctx context.Context) error {
 	return nil
 }
 
-// prove waits for the read index, so that later reads are at least as recent as the request.
-func (ld *loader) prove(ctx context.Context) error {
+// confirmLeadership waits for the read index, so that later reads are at least as recent as the request.
+func (ld *loader) confirmLeadership(ctx context.Context) error {
 	ld.Confirmed = true
-	if !ld.E.core.IsAlone() {
-		if err := ld.E.core.Current(ctx, ld.C, ld.E.core.CatLog); err != nil {
+	if !ld.E.core.IsStandalone() {
+		if err := ld.E.core.AwaitReadIndex(ctx, ld.C, ld.E.core.CatLog); err != nil {
 			return err
 		}
 	}
@@ -207,18 +207,18 @@ func (ld *loader) tick(ctx context.Context) error {
 	return nil
 }
 
-// looksMax bounds the optimistic reads before a load blocks the apply loop.
-const looksMax = 8
+// optimisticReadsMax bounds the optimistic reads before a load blocks the apply loop.
+const optimisticReadsMax = 8
 
-// look reads codes, limits and sessions, and reports whether they come from a single state. It
+// loadConsistent reads codes, limits and sessions, and reports whether they come from a single state. It
 // retries only once leadership is confirmed, because no response relies on an earlier read.
-func (ld *loader) look() (steady bool) {
+func (ld *loader) loadConsistent() (consistent bool) {
 	if ld.group == nil {
-		ld.read()
+		ld.loadCodes()
 		return true
 	}
-	for range looksMax {
-		if ld.group.State.OneState(ld.read) || ld.isOneRead() {
+	for range optimisticReadsMax {
+		if ld.group.State.OneState(ld.loadCodes) || ld.isAtomicRead() {
 			return true
 		}
 		if !ld.Confirmed {
@@ -226,37 +226,37 @@ func (ld *loader) look() (steady bool) {
 		}
 		runtime.Gosched()
 	}
-	ld.group.State.BetweenEntries(ld.read)
+	ld.group.State.BetweenEntries(ld.loadCodes)
 	return true
 }
 
-// isOneRead reports whether only one code's counters were read, which is atomic.
-func (ld *loader) isOneRead() bool {
-	return len(ld.Codes) == 1 && len(ld.Codes[0].takes) == 0 && ld.session.name.IsZero()
+// isAtomicRead reports whether only one code's counters were read, which is atomic.
+func (ld *loader) isAtomicRead() bool {
+	return len(ld.Codes) == 1 && len(ld.Codes[0].usages) == 0 && ld.session.name.IsZero()
 }
 
-func (ld *loader) read() {
+func (ld *loader) loadCodes() {
 	ld.Now, ld.profile = ld.E.core.Clock.UnixMilli(), nil
-	clock := cmp.Or(ld.simulatedFor(), ld.Now)
+	clock := cmp.Or(ld.simulatedTime(), ld.Now)
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
 		p.Ref.Query.Clock = clock // for point expiration
 		// The customer may have been created or resolved since the last read.
 		p.Ref.Query.Customer, p.Ref.Query.Guests = ld.customer.ID, ld.customer.guests
-		p.Ref.Look(p.Look)
+		p.Ref.Lookup(p.Look)
 		ld.Now = max(ld.Now, p.Look.Now)
 	}
-	ld.Now = cmp.Or(ld.simulatedFor(), ld.Now)
+	ld.Now = cmp.Or(ld.simulatedTime(), ld.Now)
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
-		p.there = p.findFacts(ld)
-		ld.findRules(p)
-		ld.readDiscount(p)
-		ld.readLimits(p)
+		p.exists = p.loadFacts(ld)
+		ld.loadRules(p)
+		ld.loadDiscount(p)
+		ld.loadLimits(p)
 	}
-	ld.readReceipt()
+	ld.loadReceipt()
 	if ld.session.reserves() && ld.group != nil {
-		ld.open = ld.group.State.OpenReservations(ld.customer.ID, ld.session.name)
+		ld.openReservations = ld.group.State.OpenReservations(ld.customer.ID, ld.session.name)
 	}
 }
 
@@ -269,11 +269,11 @@ func (ld *loader) catalogIndex() (need uint64) {
 	return need
 }
 
-// raiseOwed raises the fences of catalog changes that this node has applied and others may not
+// raisePendingFences raises the fences of catalog changes that this node has applied and others may not
 // have. Otherwise one node could report a campaign as disabled and another then redeem its code
 // (P1).
-func (ld *loader) raiseOwed(ctx context.Context) (raised bool, err error) {
-	if ld.E.core.IsAlone() {
+func (ld *loader) raisePendingFences(ctx context.Context) (raised bool, err error) {
+	if ld.E.core.IsStandalone() {
 		return false, nil
 	}
 	for i := range ld.Codes {

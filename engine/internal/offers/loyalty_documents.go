@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// nameEarned adds the originating order and earning rule to a ledger entry.
-func (e *Offers) nameEarned(rec *shard.Record, entry *shard.Earned, out *wire.Transaction) {
+// renderEarningSource adds the originating order and earning rule to a ledger entry.
+func (svc *Offers) renderEarningSource(rec *shard.Record, entry *shard.Earned, out *wire.Transaction) {
 	out.Details.Balance.OperationType = "AUTOMATIC"
 	switch points := rec.Currency == coupon.Points.Numeric(); {
 	case points && rec.Gift > 0:
@@ -25,7 +25,7 @@ func (e *Offers) nameEarned(rec *shard.Record, entry *shard.Earned, out *wire.Tr
 	if order := shard.DetailOf(rec.Details, shard.TagOrderID); order != nil {
 		out.Details.Order = &wire.OrderRef{ID: string(order), SourceID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagOrderSource))}
 	}
-	if rule := e.core.Catalog.View().Document(entry.Rule); rule != nil {
+	if rule := svc.core.Catalog.View().Document(entry.Rule); rule != nil {
 		out.Details.EarningRule = &wire.IDRef{ID: rule.ID}
 	}
 }
@@ -48,8 +48,8 @@ type EarningContent struct {
 	Wait int64 `json:"wait,omitempty"`
 }
 
-// LedgerLookMax bounds a scan of a card's ledger.
-const LedgerLookMax = 1000
+// LedgerScanMax bounds a scan of a card's ledger.
+const LedgerScanMax = 1000
 
 // EarningCopy is an earning rule in a program export.
 type EarningCopy struct {
@@ -76,8 +76,8 @@ type RewardContent struct {
 	Points     int64                 `json:"points,omitempty"`
 }
 
-func (e *Offers) RenderReward(v catalog.View, d *catalog.Document) *wire.Reward {
-	r, ok := e.Rewards.Of(d)
+func (svc *Offers) RenderReward(v catalog.View, d *catalog.Document) *wire.Reward {
+	r, ok := svc.Rewards.Of(d)
 	if !ok {
 		r = new(RewardContent)
 	}
@@ -101,20 +101,20 @@ func (e *Offers) RenderReward(v catalog.View, d *catalog.Document) *wire.Reward 
 // AssignmentKey returns an assignment's document key. A reward has one price per program.
 func AssignmentKey(reward, program string) string { return reward + "/" + program }
 
-// IsForGood reports whether a retry would fail in the same way.
-func IsForGood(err error) bool {
+// IsPermanentError reports whether a retry would fail in the same way.
+func IsPermanentError(err error) bool {
 	var e *wire.Error
 	return errors.As(err, &e) && e.Outcome == wire.NotDone && e.Code < 500 && e.Code != 429 && e.Key != wire.KeyVoucherDisabled
 }
 
-func (e *Offers) RenderEarningRule(v catalog.View, d *catalog.Document) *wire.EarningRule {
-	r, ok := e.Earnings.Of(d)
+func (svc *Offers) RenderEarningRule(v catalog.View, d *catalog.Document) *wire.EarningRule {
+	r, ok := svc.Earnings.Of(d)
 	if !ok {
 		r = &EarningContent{Off: true}
 	}
 	out := &wire.EarningRule{ID: d.ID, AutomationID: d.ID, ValidationRuleID: wire.Nullable(r.Rule), Loyalty: r.Loyalty, Event: cmp.Or(r.Event, wire.EventOrderPaid),
 		Source: wire.EarningSource{Banner: r.Banner, ObjectType: wire.ObjectCampaign}, Active: !r.Off, StartDate: wire.Time(r.Start), ExpirationDate: wire.Time(r.End),
-		ExpirationRules: r.Ends, Schedule: ScheduleShown(r.Schedule), Metadata: MetadataOr(r.Metadata), CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "earning_rule"}
+		ExpirationRules: r.Ends, Schedule: RenderSchedule(r.Schedule), Metadata: MetadataOr(r.Metadata), CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "earning_rule"}
 	if r.Wait > 0 {
 		out.PendingPoints = &wire.PendingPeriod{PeriodType: DayPeriod, PeriodValue: wire.Some(r.Wait)}
 	}

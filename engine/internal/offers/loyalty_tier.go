@@ -42,7 +42,7 @@ func (t *LoyaltyTier) Earns(rule *catalog.Document, points int64) int64 {
 	if t == nil || points == 0 {
 		return points
 	}
-	return mapped(t.EarningRules[rule.ID], points)
+	return applyTierMapping(t.EarningRules[rule.ID], points)
 }
 
 // Costs applies the tier's mapping to a reward's price. A paid reward costs at least one point.
@@ -51,10 +51,10 @@ func (t *LoyaltyTier) Costs(v catalog.View, assignment *catalog.Document, price 
 	if t == nil || reward == nil || price == 0 {
 		return price
 	}
-	return max(mapped(cmp.Or(t.Rewards[assignment.ID], t.Rewards[reward.ID]), price), 1)
+	return max(applyTierMapping(cmp.Or(t.Rewards[assignment.ID], t.Rewards[reward.ID]), price), 1)
 }
 
-func mapped(m wire.TierMapping, points int64) int64 {
+func applyTierMapping(m wire.TierMapping, points int64) int64 {
 	switch m.Type {
 	case wire.MappingCustom:
 		return m.Points.Value
@@ -76,13 +76,13 @@ func mulDiv(a, b, c int64) (n int64, fraction bool) {
 	return int64(min(quotient, coupon.AmountMax)), rest != 0
 }
 
-// TiersOf returns a program's tiers, highest first.
-func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) {
+// LoyaltyTiersOf returns a program's tiers, highest first.
+func (svc *Offers) LoyaltyTiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) {
 	for _, d := range v.DocumentsOfCampaign(program) {
 		if d.Kind != catalog.DocumentLoyaltyTier {
 			continue
 		}
-		if content, ok := e.LoyaltyTiers.Of(d); ok {
+		if content, ok := svc.LoyaltyTiers.Of(d); ok {
 			tiers = append(tiers, &LoyaltyTier{d, content})
 		}
 	}
@@ -92,18 +92,18 @@ func (e *Offers) TiersOf(v catalog.View, program uint32) (tiers []*LoyaltyTier) 
 
 // tierOfCard returns a card's current tier, or its tier just before cause. The latter requires
 // up-to-date views.
-func (e *Offers) tierOfCard(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
-	ladder, err := e.LadderOf(c, v, card, cause)
+func (svc *Offers) tierOfCard(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*LoyaltyTier, error) {
+	ladder, err := svc.LadderOf(c, v, card, cause)
 	return ladder.After(0), err
 }
 
 // Ladder is a card's position among its program's tiers. It is nil if there are none.
 type Ladder struct {
 	tiers []*LoyaltyTier // highest first
-	// counts grows as the member earns. The next field holds earlier totals whose tiers have not
+	// qualifying grows as the member earns. The next field holds earlier totals whose tiers have not
 	// expired.
-	counts int64
-	kept   []int64
+	qualifying int64
+	retained   []int64
 }
 
 // After returns the card's tier after earning more points.
@@ -112,7 +112,7 @@ func (l *Ladder) After(more int64) *LoyaltyTier {
 		return nil
 	}
 	for _, t := range l.tiers {
-		if t.Has(l.counts+more) || slices.ContainsFunc(l.kept, t.Has) {
+		if t.Has(l.qualifying+more) || slices.ContainsFunc(l.retained, t.Has) {
 			return t
 		}
 	}
@@ -128,7 +128,7 @@ func (l *Ladder) PriceAhead(v catalog.View, assignment *catalog.Document, price,
 	today := l.After(0).Costs(v, assignment, price)
 	steps := []int64{0, price - has}
 	for _, t := range l.tiers {
-		steps = append(steps, t.Points.From.Value-l.counts, t.Costs(v, assignment, price)-has)
+		steps = append(steps, t.Points.From.Value-l.qualifying, t.Costs(v, assignment, price)-has)
 	}
 	slices.Sort(steps)
 	for _, more := range steps {
@@ -138,63 +138,63 @@ func (l *Ladder) PriceAhead(v catalog.View, assignment *catalog.Document, price,
 		case t == nil || costs == today:
 			return nil
 		default:
-			return &wire.WalletTierPrice{Tier: t.Name, Points: costs, ToTier: t.Points.From.Value - l.counts, Missing: more}
+			return &wire.WalletTierPrice{Tier: t.Name, Points: costs, ToTier: t.Points.From.Value - l.qualifying, Missing: more}
 		}
 	}
 	return nil
 }
 
 // LadderOf returns a card's current position, or its position just before cause.
-func (e *Offers) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*Ladder, error) {
+func (svc *Offers) LadderOf(c *core.Call, v catalog.View, card *shard.CodeView, cause *shard.Record) (*Ladder, error) {
 	program := v.Campaign(card.Campaign)
 	if program == nil {
 		return nil, nil
 	}
-	tiers := e.TiersOf(v, program.Ordinal)
+	tiers := svc.LoyaltyTiersOf(v, program.Ordinal)
 	if cause != nil {
 		tiers = slices.DeleteFunc(tiers, func(t *LoyaltyTier) bool { return t.Created > cause.Stamp })
 	}
 	if len(tiers) == 0 {
 		return nil, nil
 	}
-	s := &standing{clock: e.tierClockOf(v, program), cause: cause, at: max(e.core.Clock.UnixMilli(), v.Time()), balance: card.Balance}
+	s := &tierHistory{clock: svc.tierClockOf(v, program), cause: cause, at: max(svc.core.Clock.UnixMilli(), v.Time()), balance: card.Balance}
 	if cause != nil {
 		s.at = cause.Stamp
 	}
 	if s.clock != nil || cause != nil {
-		if err := e.readStanding(c, card, s); err != nil {
+		if err := svc.loadTierHistory(c, card, s); err != nil {
 			return nil, err
 		}
 	}
-	counts, kept := s.points()
-	return &Ladder{tiers, counts, kept}, nil
+	counts, retained := s.points()
+	return &Ladder{tiers, counts, retained}, nil
 }
 
-// standing holds the ledger totals that determine a card's tier at a given time.
-type standing struct {
-	clock   *tierClock
-	cause   *shard.Record
-	at      int64
-	balance int64
-	kept    []int64         // earlier balances whose tiers have not expired
-	sums    map[int64]int64 // points earned per period whose tier has not expired
+// tierHistory holds the ledger totals that determine a card's tier at a given time.
+type tierHistory struct {
+	clock    *tierClock
+	cause    *shard.Record
+	at       int64
+	balance  int64
+	retained []int64         // earlier balances whose tiers have not expired
+	sums     map[int64]int64 // points earned per period whose tier has not expired
 }
 
 // points returns the current and the retained qualifying totals.
-func (s *standing) points() (counts int64, kept []int64) {
+func (s *tierHistory) points() (counts int64, retained []int64) {
 	if s.clock == nil || s.clock.months == 0 {
-		return s.balance, s.kept
+		return s.balance, s.retained
 	}
-	kept = []int64{0}
+	retained = []int64{0}
 	for _, sum := range s.sums {
-		kept = append(kept, sum)
+		retained = append(retained, sum)
 	}
-	return s.sums[s.clock.periodOf(s.at)], kept
+	return s.sums[s.clock.periodOf(s.at)], retained
 }
 
-// readStanding scans the ledger backward as far as it affects the tier.
-func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) error {
-	page, err := e.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project, Descending: true, Limit: LedgerLookMax,
+// loadTierHistory scans the ledger backward as far as it affects the tier.
+func (svc *Offers) loadTierHistory(c *core.Call, card *shard.CodeView, s *tierHistory) error {
+	page, err := svc.Views.List(views.ListQuery{Kind: views.Transactions, Project: card.Project, Descending: true, Limit: LedgerScanMax,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
 	if err != nil {
 		return ViewError(c, err)
@@ -202,7 +202,7 @@ func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) e
 	s.sums = map[int64]int64{}
 	for i, ref := range page.Refs {
 		var rec shard.Record
-		if ok, err := Record(e.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+		if ok, err := Record(svc.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 			return HistoryError(c, err)
 		}
 		if rec.Kind == shard.KindImport || rec.Kind == shard.KindCreate { // the initial balance counts from the start
@@ -211,7 +211,7 @@ func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) e
 		if i == 0 && s.cause != nil { // the card may be ahead of the views
 			s.balance = rec.Balance
 		}
-		switch later, err := e.isLater(&rec, s.cause); {
+		switch later, err := svc.isLater(&rec, s.cause); {
 		case err != nil:
 			return HistoryError(c, err)
 		case later:
@@ -226,13 +226,13 @@ func (e *Offers) readStanding(c *core.Call, card *shard.CodeView, s *standing) e
 
 // isLater reports whether entry belongs to cause or follows it. Points of an earlier order do not,
 // even if they were written later.
-func (e *Offers) isLater(entry, cause *shard.Record) (bool, error) {
+func (svc *Offers) isLater(entry, cause *shard.Record) (bool, error) {
 	if cause == nil {
 		return false, nil
 	}
 	if earned, ok := entry.Earned(); ok && MomentOf(cause).IsBefore(entry) {
 		var by shard.Record
-		if ok, err := Event(e.core.ShardOf(earned.Cause.Slot), earned.Cause, &by); !ok {
+		if ok, err := Event(svc.core.ShardOf(earned.Cause.Slot), earned.Cause, &by); !ok {
 			return true, err
 		}
 		return !MomentOf(&by).IsBefore(cause), nil
@@ -241,7 +241,7 @@ func (e *Offers) isLater(entry, cause *shard.Record) (bool, error) {
 }
 
 // add accumulates an entry and reports whether older ones may matter.
-func (s *standing) add(rec *shard.Record) bool {
+func (s *tierHistory) add(rec *shard.Record) bool {
 	_, debt := rec.Debt()
 	switch entry, earned := rec.Earned(); {
 	case s.clock == nil:
@@ -250,7 +250,7 @@ func (s *standing) add(rec *shard.Record) bool {
 		return false
 	case IsRepayment(rec): // the balance before it was never available
 	case s.clock.months == 0:
-		s.kept = append(s.kept, max(rec.Balance-debt, 0), rec.Balance-creditsOf(rec))
+		s.retained = append(s.retained, max(rec.Balance-debt, 0), rec.Balance-creditsOf(rec))
 	case earned && entry.Rule == 0: // a charge for a reward is spending
 	case rec.Kind == shard.KindPending, rec.Kind == shard.KindBalance && !rec.IsTransfer() && (earned || rec.Gift > 0):
 		s.sums[s.clock.periodOf(min(rec.Stamp, s.at))] += NetCredit(rec)
@@ -259,7 +259,7 @@ func (s *standing) add(rec *shard.Record) bool {
 }
 
 func (ld *loader) priceByTier(p *redeemable) error {
-	if p.reward == nil || p.pays() {
+	if p.reward == nil || p.paysWithPoints() {
 		return nil
 	}
 	tier, err := ld.E.tierOfCard(ld.C, ld.View, &p.Look.View, nil)

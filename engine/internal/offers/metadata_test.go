@@ -55,7 +55,7 @@ func newEditedWorld(t *testing.T) *world {
 
 // Without it a shop that notes one thing about a code, a campaign or a customer loses all
 // that others have noted.
-func TestAPutLeavesWhatItDoesNotName(t *testing.T) {
+func TestPutPreservesOmittedFields(t *testing.T) {
 	w := newEditedWorld(t)
 	for _, of := range whatIsEdited() {
 		f := func(key, body, want string) {
@@ -115,7 +115,7 @@ func TestNullInAPostIsAbsent(t *testing.T) {
 
 // Without it one of two people who change different keys at one instant loses the change,
 // and a code that is redeemed all the time can never be changed.
-func TestPutsAtOneInstantAllHold(t *testing.T) {
+func TestConcurrentPutsAllApply(t *testing.T) {
 	w := newEditedWorld(t)
 	const writers = 12
 	var all sync.WaitGroup

@@ -76,8 +76,8 @@ func (m *metrics) stages(r *Redemption, decided time.Time) {
 // replied records rendering latency.
 func (m *metrics) replied(decided time.Time) { m.reply.Observe(time.Since(decided).Seconds()) }
 
-// refused counts an error and returns it.
-func (m *metrics) refused(err error) error {
+// countError counts an error and returns it.
+func (m *metrics) countError(err error) error {
 	if e, ok := errors.AsType[*wire.Error](err); ok {
 		if c := m.ByKey[e.Key]; c != nil {
 			c.Inc()

@@ -11,11 +11,11 @@ import (
 
 // Nodes returns each node's health and whether the cluster can do without it. It works without a
 // leader.
-func (e *Offers) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Node], error) {
-	if err := e.core.Allow(&c, core.RoleAdmin); err != nil {
+func (svc *Offers) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Node], error) {
+	if err := svc.core.Allow(&c, core.RoleAdmin); err != nil {
 		return nil, err
 	}
-	s, err := e.node.ClusterStatus(ctx)
+	s, err := svc.node.ClusterStatus(ctx)
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
@@ -27,7 +27,7 @@ func (e *Offers) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Node],
 		if n.CertificateEnds != nil {
 			one.CertificateEnds = wire.Time(n.CertificateEnds.UnixMilli())
 		}
-		if err := node.Without(&s, n.Name, false); err != nil {
+		if err := node.CheckQuorumWithout(&s, n.Name, false); err != nil {
 			one.Needed = core.AsWire(&c, err).Details
 		}
 		out.Data = append(out.Data, one)

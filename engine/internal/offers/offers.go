@@ -19,7 +19,7 @@ import (
 type Offers struct {
 	core  *core.Core
 	node  *node.Node
-	Above Above
+	Above Hooks
 
 	PublicURL string // base URL of code images; see engine.Config
 	Views     *views.Views
@@ -39,39 +39,39 @@ type Offers struct {
 	terms        termsCache
 	sets         setCache
 	Schemas      schemaCache
-	goods        core.DocumentCache[goodsContent]
+	products     core.DocumentCache[productContent]
 	Earnings     core.DocumentCache[EarningContent]
 	Rewards      core.DocumentCache[RewardContent]
 	LoyaltyTiers core.DocumentCache[LoyaltyTierContent]
 
 	CodePools                                          codePools
-	kept                                               core.DocumentCache[keptContent]
+	reservedCodes                                      core.DocumentCache[reservedCodesContent]
 	Zones                                              zones
 	checkouts, redemptions, evaluations, renderBuffers sync.Pool
 	liveViews                                          liveViews
 	codeSums                                           codeSums
-	typos                                              typos
+	typos                                              typoDetector
 	shopperLanguages                                   map[string]*shopperLanguage
-	GiveBacks                                          giveBacks
+	GiveBacks                                          pendingRollbacks
 	RecentEdits                                        recentEdits
-	sparing                                            atomic.Bool // see sparesOrders
+	ordersSupported                                    atomic.Bool // see ordersEnabled
 	exclusives                                         exclusiveCampaigns
 }
 
 // New returns an Offers whose views and histories are not open yet.
 func New(c *core.Core, n *node.Node, publicURL string) *Offers {
-	e := &Offers{core: c, node: n, Above: alone, PublicURL: publicURL, Metrics: newMetrics(c.Registerer)}
-	e.shopperLanguages = withAdded(c.Languages)
+	e := &Offers{core: c, node: n, Above: defaultHooks, PublicURL: publicURL, Metrics: newMetrics(c.Registerer)}
+	e.shopperLanguages = mergeLanguages(c.Languages)
 	e.Rules.Most, e.sets.Most = rulesDecodedMax, setsDecodedMax
-	c.Allows, c.Releases, c.Owed = e.MayGiveBy, e.mayWithoutReleaseBy, append(c.Owed, e.endCampaigns)
-	n.KeepsJournal, n.BeforeErasing = e.GiveBacks.stuck, e.beginTexts
+	c.AuthorizeChange, c.RequireApproval, c.FollowUps = e.AuthorizeCatalogGrant, e.checkCatalogApproval, append(c.FollowUps, e.resumeCampaignDeletes)
+	n.KeepsJournal, n.BeforeErasing = e.GiveBacks.stuck, e.enableMetadataEncryption
 	return e
 }
 
-var alone = Above{
+var defaultHooks = Hooks{
 	UnknownCode: func(*core.Call) {},
 	Deciders:    func() int { return 0 },
-	SentAgain:   func(*core.Call, *core.Need) bool { return false },
+	SentAgain:   func(*core.Call, *core.PendingChange) bool { return false },
 	JobBegun:    func(context.Context, *core.Call, string) {},
 	WrongGuess:  func(*core.Call, uint64) {},
 	Goodwill: func(context.Context, *core.Call, *shard.CodeView, int64, string, core.Identity) (func(), error) {

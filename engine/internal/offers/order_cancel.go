@@ -18,10 +18,10 @@ import (
 // back once at most, so nothing comes back twice, however often this runs.
 
 const (
-	giveBackAgainEvery = 5 * time.Second
-	// giveBackHolds is how long an order may wait for its rollbacks before the archiver waits,
+	rollbackRetryInterval = 5 * time.Second
+	// rollbackStallThreshold is how long an order may wait for its rollbacks before the archiver waits,
 	// too: the next start reads only the last day of records.
-	giveBackHolds = time.Hour
+	rollbackStallThreshold = time.Hour
 )
 
 // cancelledOrder locates a cancellation record that requires rollbacks.
@@ -30,13 +30,13 @@ type cancelledOrder struct {
 	seq   uint64
 }
 
-// giveBacks tracks cancelled orders with unfinished rollbacks.
-type giveBacks struct {
+// pendingRollbacks tracks cancelled orders with unfinished rollbacks.
+type pendingRollbacks struct {
 	mu   sync.Mutex
 	open map[cancelledOrder]time.Time // start times; guarded by mu
 }
 
-func (b *giveBacks) begin(o cancelledOrder) {
+func (b *pendingRollbacks) begin(o cancelledOrder) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.open == nil {
@@ -47,13 +47,13 @@ func (b *giveBacks) begin(o cancelledOrder) {
 	}
 }
 
-func (b *giveBacks) end(o cancelledOrder) {
+func (b *pendingRollbacks) end(o cancelledOrder) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	delete(b.open, o)
 }
 
-func (b *giveBacks) List() (all []cancelledOrder) {
+func (b *pendingRollbacks) List() (all []cancelledOrder) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for o := range b.open {
@@ -63,45 +63,45 @@ func (b *giveBacks) List() (all []cancelledOrder) {
 }
 
 // stuck reports whether archiving must pause.
-func (b *giveBacks) stuck(now time.Time) bool {
+func (b *pendingRollbacks) stuck(now time.Time) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, since := range b.open {
-		if now.Sub(since) > giveBackHolds {
+		if now.Sub(since) > rollbackStallThreshold {
 			return true
 		}
 	}
 	return false
 }
 
-// giveBack rolls back a cancelled order's redemptions. runGiveBacks retries failures.
-func (e *Offers) giveBack(ctx context.Context, o cancelledOrder) {
-	e.GiveBacks.begin(o)
-	if err := e.rollBackOrder(ctx, o); err != nil {
-		e.core.Log.Warn("rollback of a canceled order is incomplete", "shard", o.shard, "record", o.seq, "error", err)
+// rollBackCancelled rolls back a cancelled order's redemptions. runPendingRollbacks retries failures.
+func (svc *Offers) rollBackCancelled(ctx context.Context, o cancelledOrder) {
+	svc.GiveBacks.begin(o)
+	if err := svc.rollBackOrder(ctx, o); err != nil {
+		svc.core.Log.Warn("rollback of a canceled order is incomplete", "shard", o.shard, "record", o.seq, "error", err)
 		return
 	}
-	e.GiveBacks.end(o)
+	svc.GiveBacks.end(o)
 }
 
-// runGiveBacks retries failed rollbacks and resumes those of earlier runs and other nodes.
-func (e *Offers) runGiveBacks(ctx context.Context) {
-	read, last := make([]uint64, len(e.core.Shards)), make([]uint64, len(e.core.Shards))
-	for i, g := range e.core.Shards {
+// runPendingRollbacks retries failed rollbacks and resumes those of earlier runs and other nodes.
+func (svc *Offers) runPendingRollbacks(ctx context.Context) {
+	read, last := make([]uint64, len(svc.core.Shards)), make([]uint64, len(svc.core.Shards))
+	for i, g := range svc.core.Shards {
 		last[i] = g.State.LastSeq()
 	}
-	t := time.NewTicker(giveBackAgainEvery)
+	t := time.NewTicker(rollbackRetryInterval)
 	defer t.Stop()
 	for {
-		for i, g := range e.core.Shards {
-			read[i] = e.FindGiveBacks(ctx, i, read[i], last[i])
-			if !e.core.IsAlone() {
+		for i, g := range svc.core.Shards {
+			read[i] = svc.FindPendingRollbacks(ctx, i, read[i], last[i])
+			if !svc.core.IsStandalone() {
 				last[i] = g.State.LastSeq() // in-flight cancellations get one interval to finish
 			}
 		}
-		for _, o := range e.GiveBacks.List() {
+		for _, o := range svc.GiveBacks.List() {
 			if ctx.Err() == nil {
-				e.giveBack(ctx, o)
+				svc.rollBackCancelled(ctx, o)
 			}
 		}
 		select {
@@ -112,10 +112,10 @@ func (e *Offers) runGiveBacks(ctx context.Context) {
 	}
 }
 
-// FindGiveBacks finds the orders that are to give something back among the records after one and
+// FindPendingRollbacks finds the orders that are to give something back among the records after one and
 // up to another, and returns how far it has read. With after 0 it starts at the recent records.
-func (e *Offers) FindGiveBacks(ctx context.Context, index int, after, upTo uint64) uint64 {
-	g := e.core.Shards[index]
+func (svc *Offers) FindPendingRollbacks(ctx context.Context, index int, after, upTo uint64) uint64 {
+	g := svc.core.Shards[index]
 	if after == 0 {
 		after = g.RecentStart()
 	}
@@ -124,11 +124,11 @@ func (e *Offers) FindGiveBacks(ctx context.Context, index int, after, upTo uint6
 		for i := 0; i < len(found) && err == nil; i++ {
 			var rec shard.Record
 			if _, err = storedRecord(g, found[i], &rec); err == nil && rec.GivesBack() {
-				e.GiveBacks.begin(cancelledOrder{index, found[i]})
+				svc.GiveBacks.begin(cancelledOrder{index, found[i]})
 			}
 		}
 		if err != nil {
-			e.core.Log.Warn("failed to search for canceled orders; retrying", "shard", index, "error", err)
+			svc.core.Log.Warn("failed to search for canceled orders; retrying", "shard", index, "error", err)
 			break
 		}
 		after = next
@@ -137,35 +137,35 @@ func (e *Offers) FindGiveBacks(ctx context.Context, index int, after, upTo uint6
 }
 
 // rollBackOrder rolls back the active redemptions that precede a cancellation.
-func (e *Offers) rollBackOrder(ctx context.Context, at cancelledOrder) error {
+func (svc *Offers) rollBackOrder(ctx context.Context, at cancelledOrder) error {
 	var sale shard.Record
-	if ok, err := Record(e.core.Shards[at.shard], at.seq, &sale); !ok {
+	if ok, err := Record(svc.core.Shards[at.shard], at.seq, &sale); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
-	c := core.OwnCall(sale.Project)
-	if err := e.AwaitViews(ctx); err != nil {
+	c := core.SystemCall(sale.Project)
+	if err := svc.AwaitViews(ctx); err != nil {
 		return err
 	}
 	o := &ShopOrder{Name: sale.OrderName()}
-	if err := e.ReadRecords(&c, e.core.Catalog.View().Project(sale.Project), o, &RedeemedOn{}); err != nil {
+	if err := svc.ReadRecords(&c, svc.core.Catalog.View().Project(sale.Project), o, &RedeemedOn{}); err != nil {
 		return err
 	}
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
-		if r.G.Index == at.shard && r.Rec.Seq > at.seq || r.Rec.Stamp > sale.Stamp {
+		if r.Group.Index == at.shard && r.Rec.Seq > at.seq || r.Rec.Stamp > sale.Stamp {
 			continue // the order was reopened
 		}
-		if err := e.rollBackFor(ctx, &c, r); err != nil {
+		if err := svc.rollBackFor(ctx, &c, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// staysCharged warns that a cancelled order's card payments were not refunded.
-func (o *ShopOrder) staysCharged() (notice string, err error) {
-	err = o.EachCode(func(red *shard.Record, _ int64, stands bool) error {
-		if stands && red.Gift != 0 {
+// notRefundedNotice warns that a cancelled order's card payments were not refunded.
+func (o *ShopOrder) notRefundedNotice() (notice string, err error) {
+	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		if active && red.Gift != 0 {
 			notice = "Card payments for this order were not refunded. To refund one, use POST /v1/redemptions/{id}/rollback. " +
 				"Set cancel_rolls_back in the project to do this automatically."
 		}
@@ -175,28 +175,28 @@ func (o *ShopOrder) staysCharged() (notice string, err error) {
 }
 
 // rollBackFor rolls back one redemption of a cancelled order.
-func (e *Offers) rollBackFor(ctx context.Context, c *core.Call, r *RedeemedOn) error {
-	listed, _, err := e.redeemedOnOrder(r)
+func (svc *Offers) rollBackFor(ctx context.Context, c *core.Call, r *RedeemedOn) error {
+	listed, _, err := svc.redeemedOnOrder(r)
 	if err != nil || listed.RollbackDate != 0 && len(listed.RollbackStacked) == len(listed.Stacked) {
 		return err
 	}
 	q := shard.Rollback{Redemption: r.Rec.ID, Project: r.Rec.Project, Amount: shard.RollbackAll,
 		Details: shard.AppendDetail(nil, shard.TagReason, []byte("order cancelled"))}
-	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
 	resolve := func() (coupon.ID, error) { return r.Rec.ID, nil } // a cancelled order cannot change
-	reply, err := onCurrentRedemption(ctx, c, r.G, resolve, func(_ coupon.ID, seen uint64) (*shard.Reply, error) {
-		reply, err := e.proposeRollback(ctx, c, r.G, id, &r.Rec, &q, seen)
+	reply, err := onCurrentRedemption(ctx, c, r.Group, resolve, func(_ coupon.ID, seen uint64) (*shard.Reply, error) {
+		reply, err := svc.proposeRollback(ctx, c, r.Group, id, &r.Rec, &q, seen)
 		return &reply, err
 	})
 	switch {
 	case err != nil:
 		return err
 	case reply.Outcome == coupon.OK:
-		e.Metrics.rollbacks.Inc()
+		svc.Metrics.rollbacks.Inc()
 	case reply.Outcome.Internal() || reply.Outcome == coupon.CapacityExceeded:
-		return &core.Refusal{Outcome: reply.Outcome}
+		return &core.OutcomeError{Outcome: reply.Outcome}
 	case reply.Outcome != coupon.AlreadyRolledBack: // permanent, such as an expired rollback window
-		e.core.Log.Warn("failed to roll back a redemption of a canceled order", "redemption", e.RedemptionID(r.Rec.ID), "reason", reply.Outcome.String())
+		svc.core.Log.Warn("failed to roll back a redemption of a canceled order", "redemption", svc.RedemptionID(r.Rec.ID), "reason", reply.Outcome.String())
 	}
 	return nil
 }

@@ -17,92 +17,92 @@ import (
 // The base of an order change is the order's latest version, net of returns, with its active
 // redemptions.
 
-type usedCode struct {
-	rec      shard.Record
-	first    coupon.ID       // the code's original redemption on this order
-	since    int64           // time of first
-	discount *promo.Discount // original terms; nil for cards or if not stored
-	left     int64           // credits or discount not rolled back
-	lines    []lineOff
-	ofOrder  bool // a limit counts the order amount, so budgets are checked again
-	bound    bool // the original terms are unknown, so the amount cannot grow
-	past     bool // so are all of the order's redemptions of this code
+type activeRedemption struct {
+	rec         shard.Record
+	first       coupon.ID       // the code's original redemption on this order
+	since       int64           // time of first
+	discount    *promo.Discount // original terms; nil for cards or if not stored
+	remaining   int64           // credits or discount not rolled back
+	lines       []lineDiscount
+	countsOrder bool // a limit counts the order amount, so budgets are checked again
+	capped      bool // the original terms are unknown, so the amount cannot grow
+	imported    bool // so are all of the order's redemptions of this code
 }
 
-type lineOff struct {
+type lineDiscount struct {
 	of  *promo.Item
 	at  int
 	off int64
 }
 
-func linesOff(s *storedOrder, step int) (lines []lineOff) {
+func lineDiscounts(s *storedOrder, step int) (lines []lineDiscount) {
 	for i, off := range s.Steps[step].Lines {
 		if i < len(s.Order.Items) && off > 0 {
-			lines = append(lines, lineOff{&s.Order.Items[i], i, off})
+			lines = append(lines, lineDiscount{&s.Order.Items[i], i, off})
 		}
 	}
 	return lines
 }
 
-func (w *usedCode) isCard() bool { return w.rec.Flags&shard.RecordIsGift != 0 }
+func (w *activeRedemption) isCard() bool { return w.rec.Flags&shard.RecordIsGift != 0 }
 
-// readUsed loads the order's active redemptions, except those of points, which stay spent.
-func (x *replacement) readUsed(e *Offers, c *core.Call) error {
-	for i := range x.order.Redemptions {
-		on := &x.order.Redemptions[i]
-		s, err := SaleOf(on.G, on.Rec.ID, x.p.Ordinal)
+// loadActive loads the order's active redemptions, except those of points, which stay spent.
+func (rep *replacement) loadActive(e *Offers, c *core.Call) error {
+	for i := range rep.order.Redemptions {
+		on := &rep.order.Redemptions[i]
+		s, err := SaleOf(on.Group, on.Rec.ID, rep.project.Ordinal)
 		if err != nil || s == nil {
 			return HistoryError(c, err)
 		}
 		if s.isPaidWithPoints() {
 			return errPaidWithPoints(c)
 		}
-		sold, err := readSold(on.G, s)
+		sold, err := readOrderRequest(on.Group, s)
 		if err != nil {
 			return HistoryError(c, err)
 		}
-		x.sold = append(x.sold, sold)
-		if len(x.was) == 0 {
-			x.g = on.G
+		rep.sales = append(rep.sales, sold)
+		if len(rep.previous) == 0 {
+			rep.group = on.Group
 		}
 		for k := range s.children {
-			one := usedCode{rec: s.children[k], discount: s.Steps[k].Discount, lines: linesOff(s, k)}
-			if sold.over[k] != (Moment{}) || one.rec.Currency == coupon.Points.Numeric() {
+			one := activeRedemption{rec: s.children[k], discount: s.Steps[k].Discount, lines: lineDiscounts(s, k)}
+			if sold.rolledBackAt[k] != (Moment{}) || one.rec.Currency == coupon.Points.Numeric() {
 				continue
 			}
-			if x.g != on.G {
+			if rep.group != on.Group {
 				return core.Fail(c, wire.KeyNotSupported, "The order has redemptions on several shards, which cannot be changed together")
 			}
-			one.ofOrder, one.past = one.rec.CountsOrder(), one.rec.IsPast()
-			one.left = sold.left[k]
-			if one.first, one.since, err = FirstOf(on.G, &one.rec); err != nil {
+			one.countsOrder, one.imported = one.rec.CountsOrder(), one.rec.IsPast()
+			one.remaining = sold.remaining[k]
+			if one.first, one.since, err = OriginalRedemption(on.Group, &one.rec); err != nil {
 				return HistoryError(c, err)
 			}
-			if x.was = append(x.was, one); one.isCard() {
-				x.cards += one.left
+			if rep.previous = append(rep.previous, one); one.isCard() {
+				rep.cardsPaid += one.remaining
 			}
 		}
 	}
-	if x.g == nil {
-		return core.Refused(c, coupon.OrderRules, nothingStands)
+	if rep.group == nil {
+		return core.Declined(c, coupon.OrderRules, noActiveRedemptions)
 	}
 	return nil
 }
 
-const nothingStands = "The order has no active redemptions: redeem a code with POST /v1/redemptions, or update its items with PUT /v1/orders/{id}"
+const noActiveRedemptions = "The order has no active redemptions: redeem a code with POST /v1/redemptions, or update its items with PUT /v1/orders/{id}"
 
 // customer returns the order's customer, or zero if they were erased.
-func (x *replacement) customer(e *Offers) (who coupon.ID) {
-	for i := range x.was {
+func (rep *replacement) customer(e *Offers) (who coupon.ID) {
+	for i := range rep.previous {
 		if who == (coupon.ID{}) {
-			who = x.was[i].rec.Customer
+			who = rep.previous[i].rec.Customer
 		}
 	}
 	if who == (coupon.ID{}) {
 		return who
 	}
-	if who = e.LeadingID(who); who != (coupon.ID{}) {
-		if _, isThere := e.core.ShardOf(who.Slot).State.CustomerProject(who); !isThere {
+	if who = e.CanonicalCustomerID(who); who != (coupon.ID{}) {
+		if _, exists := e.core.ShardOf(who.Slot).State.CustomerProject(who); !exists {
 			return coupon.ID{}
 		}
 	}
@@ -110,86 +110,86 @@ func (x *replacement) customer(e *Offers) (who coupon.ID) {
 }
 
 // redeemables returns the order's codes after the change.
-func (x *replacement) redeemables(e *Offers) (all []wire.Redeemable) {
-	if x.req.Redeemables.Set {
-		return x.req.Redeemables.Value
+func (rep *replacement) redeemables(e *Offers) (all []wire.Redeemable) {
+	if rep.req.Redeemables.Set {
+		return rep.req.Redeemables.Value
 	}
-	for i := range x.was {
-		rec := &x.was[i].rec
-		if slices.ContainsFunc(x.was[:i], func(w usedCode) bool { return w.isOf(rec.ID.Slot, rec.Ordinal) }) {
+	for i := range rep.previous {
+		rec := &rep.previous[i].rec
+		if slices.ContainsFunc(rep.previous[:i], func(w activeRedemption) bool { return w.isOf(rec.ID.Slot, rec.Ordinal) }) {
 			continue // redeemed by several requests
 		}
 		one := wire.Redeemable{Object: wire.ObjectVoucher, ID: e.VoucherID(rec.ID.Slot, rec.Ordinal)}
 		if IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
-			one = wire.Redeemable{Object: wire.ObjectPromotionTier, ID: e.tierID(x.g, rec)}
+			one = wire.Redeemable{Object: wire.ObjectPromotionTier, ID: e.tierID(rep.group, rec)}
 		}
 		all = append(all, one)
 	}
 	return all
 }
 
-func (w *usedCode) isOf(slot uint16, ordinal uint32) bool {
+func (w *activeRedemption) isOf(slot uint16, ordinal uint32) bool {
 	return w.rec.ID.Slot == slot && w.rec.Ordinal == ordinal
 }
 
 // compose computes the new order and the amount paid for the old one.
-func (x *replacement) compose(e *Offers, c *core.Call) error {
-	shown, err := e.ShowOrder(x.order)
+func (rep *replacement) compose(e *Offers, c *core.Call) error {
+	shown, err := e.RenderOrder(rep.order)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	rolledBack, err := x.rolledBack(e, shown.Items)
+	rolledBack, err := rep.rolledBack(e, shown.Items)
 	if err != nil {
 		return HistoryError(c, err)
 	}
-	_, gifts, err := x.order.returnedBeside(shown.Items)
+	_, gifts, err := rep.order.unlistedReturns(shown.Items)
 	if err != nil {
 		return HistoryError(c, err)
 	}
-	if x.returned, _, err = returnedLines(x.order); err != nil {
+	if rep.returned, _, err = returnedLines(rep.order); err != nil {
 		return HistoryError(c, err)
 	}
-	told, untold, err := x.toldOfThePast(e, c)
+	recorded, unrecorded, err := rep.importedOrder(e, c)
 	if err != nil {
 		return err
 	}
-	x.paid = max(shown.TotalAmount-untold-shown.ReturnedAmount.Or(0)-rolledBack, 0)
-	was, err := x.base(told, shown.ReturnedAmount.Or(0)+saidAmount(&wire.Order{Items: gifts}))
+	rep.paid = max(shown.TotalAmount-unrecorded-shown.ReturnedAmount.Or(0)-rolledBack, 0)
+	was, err := rep.base(recorded, shown.ReturnedAmount.Or(0)+orderAmount(&wire.Order{Items: gifts}))
 	if err != nil {
 		return HistoryError(c, err)
 	}
-	x.before = priced{was.Amount.Value, saidAmount(&wire.Order{Items: was.Items})}
-	if !x.order.IsNumbered() { // so that responses still identify the order
-		was.ID = e.core.Secret.FormatID(coupon.PrefixOrder, x.order.ID)
+	rep.before = orderTotals{was.Amount.Value, orderAmount(&wire.Order{Items: was.Items})}
+	if !rep.order.HasSourceID() { // so that responses still identify the order
+		was.ID = e.core.Secret.FormatID(coupon.PrefixOrder, rep.order.ID)
 	}
-	x.now = was
-	if said := x.req.Order; said != nil {
-		if err := x.edit(e, c, notAsRead(said, shown)); err != nil {
+	rep.target = was
+	if requested := rep.req.Order; requested != nil {
+		if err := rep.edit(e, c, withoutEchoedAmount(requested, shown)); err != nil {
 			return err
 		}
 	}
-	x.keepGifts(gifts)
-	if x.order.Sale == nil && len(x.redeemables(e)) > 0 {
+	rep.addChargedFreeItems(gifts)
+	if rep.order.Sale == nil && len(rep.redeemables(e)) > 0 {
 		return nil
 	}
-	return x.composeSale(e, c)
+	return rep.composeSale(e, c)
 }
 
-// notAsRead drops an amount that was merely echoed from a response, because it includes returned
+// withoutEchoedAmount drops an amount that was merely echoed from a response, because it includes returned
 // items.
-func notAsRead(said *wire.Order, shown *wire.OrderCalculated) *wire.Order {
-	isCopy := said.ID != "" || slices.ContainsFunc(said.Items, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
-	if !isCopy || !shown.ReturnedAmount.Set || said.Amount.Value != shown.Amount {
-		return said
+func withoutEchoedAmount(requested *wire.Order, shown *wire.OrderCalculated) *wire.Order {
+	isCopy := requested.ID != "" || slices.ContainsFunc(requested.Items, func(it wire.OrderItem) bool { return it.ReturnedQuantity.Or(0) > 0 })
+	if !isCopy || !shown.ReturnedAmount.Set || requested.Amount.Value != shown.Amount {
+		return requested
 	}
-	own := *said
+	own := *requested
 	own.Amount = wire.Opt[int64]{}
 	return &own
 }
 
-// keepGifts adds formerly free items that the customer has since been charged for.
-func (x *replacement) keepGifts(gifts []wire.OrderItem) {
-	o := x.now
+// addChargedFreeItems adds formerly free items that the customer has since been charged for.
+func (rep *replacement) addChargedFreeItems(gifts []wire.OrderItem) {
+	o := rep.target
 	for _, gift := range gifts {
 		one := toItem(&gift)
 		if slices.ContainsFunc(o.Items, func(line wire.OrderItem) bool { it := toItem(&line); return it.IsSame(&one) }) {
@@ -204,22 +204,22 @@ func (x *replacement) keepGifts(gifts []wire.OrderItem) {
 // rolledBack returns the amount rolled back since payment, excluding returns and free items. A
 // rollback charges nothing, so the next change must, or the shop would refund money it never
 // received.
-func (x *replacement) rolledBack(e *Offers, lines []wire.OrderItemCalculated) (sum int64, err error) {
-	last := lastReturn(x.sold, nil)
-	p, err := e.paymentOf(x.p.Ordinal, x.order.Name, x.sold, last)
+func (rep *replacement) rolledBack(e *Offers, lines []wire.OrderItemCalculated) (sum int64, err error) {
+	last := lastReturn(rep.sales, nil)
+	p, err := e.paymentOf(rep.project.Ordinal, rep.order.Name, rep.sales, last)
 	if err != nil {
 		return 0, err
 	}
-	with, err := e.paidWith(p, x.sold, last)
+	with, err := e.paidWith(p, rep.sales, last)
 	if err != nil {
 		return 0, err
 	}
-	gone, err := rolledBackSince(with, x.sold, last)
+	gone, err := rolledBackSince(with, rep.sales, last)
 	for i := range gone {
-		for _, s := range x.sold {
+		for _, s := range rep.sales {
 			if k := s.indexOf(with[i].id); k >= 0 {
 				sum += gone[i] - min(gone[i], s.costOfAdded(k, lines, true))
-				x.back += gone[i] - min(gone[i], s.costOfAdded(k, nil, false))
+				rep.rolledBackAmount += gone[i] - min(gone[i], s.costOfAdded(k, nil, false))
 			}
 		}
 	}
@@ -228,45 +228,45 @@ func (x *replacement) rolledBack(e *Offers, lines []wire.OrderItemCalculated) (s
 
 // base returns the current order in request form, net of returns. A non-nil first argument
 // overrides its lines and amount.
-func (x *replacement) base(told *storedOrder, returned int64) (*wire.Order, error) {
+func (rep *replacement) base(recorded *storedOrder, returned int64) (*wire.Order, error) {
 	var newest *storedOrder
-	for i := range x.order.Redemptions {
-		on := &x.order.Redemptions[i]
-		if on.Over != (Moment{}) {
+	for i := range rep.order.Redemptions {
+		on := &rep.order.Redemptions[i]
+		if on.EndedAt != (Moment{}) {
 			continue
 		}
-		s, err := SaleOf(on.G, on.Rec.ID, x.p.Ordinal)
+		s, err := SaleOf(on.Group, on.Rec.ID, rep.project.Ordinal)
 		if err != nil || s == nil {
 			return nil, errors.Join(node.ErrHistory, err)
 		}
-		if s.has && (newest == nil || compareSales(&soldOnOrder{storedOrder: s}, &soldOnOrder{storedOrder: newest}) >= 0) {
+		if s.hasOrder && (newest == nil || compareSales(&orderRequest{storedOrder: s}, &orderRequest{storedOrder: newest}) >= 0) {
 			newest = s
 		}
 	}
-	out := &wire.Order{SourceID: string(x.order.Name), Status: orderCreated}
-	if !x.order.IsNumbered() {
+	out := &wire.Order{SourceID: string(rep.order.Name), Status: orderCreated}
+	if !rep.order.HasSourceID() {
 		out.SourceID = ""
 	}
 	if newest != nil {
-		out = newest.asked()
-		out.Items, out.Amount = newest.bought(), wire.Some(newest.Order.Amount)
+		out = newest.asRequest()
+		out.Items, out.Amount = newest.purchasedLines(), wire.Some(newest.Order.Amount)
 	}
-	if sale := x.order.Sale; sale != nil {
+	if sale := rep.order.Sale; sale != nil {
 		head, _ := orderHead(nil, sale)
-		items, amount, err := x.order.written()
+		items, amount, err := rep.order.storedLines()
 		if err != nil {
 			return nil, err
 		}
 		out.Status, out.Currency, out.Metadata, out.Items, out.Amount = head.Status, head.Currency, head.Metadata, items, wire.Some(amount)
 	}
-	if told != nil {
-		out.Items, out.Amount = told.bought(), wire.Some(told.Order.Amount)
+	if recorded != nil {
+		out.Items, out.Amount = recorded.purchasedLines(), wire.Some(recorded.Order.Amount)
 	}
-	return out, x.order.leaveReturned(out, returned)
+	return out, rep.order.subtractReturned(out, returned)
 }
 
-// bought returns the lines without discounts or free units.
-func (s *storedOrder) bought() []wire.OrderItem {
+// purchasedLines returns the lines without discounts or free units.
+func (s *storedOrder) purchasedLines() []wire.OrderItem {
 	items := withoutDiscounts(slices.Clone(s.items))
 	for i := range items {
 		it := &s.Order.Items[i]
@@ -280,15 +280,15 @@ func (s *storedOrder) bought() []wire.OrderItem {
 	return items
 }
 
-// leaveReturned removes returned items and their cost from o. If the lines have no prices, it
+// subtractReturned removes returned items and their cost from o. If the lines have no prices, it
 // subtracts the refund instead.
-func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
+func (on *ShopOrder) subtractReturned(o *wire.Order, givenBack int64) error {
 	returned, rest, err := returnedLines(on)
 	if err != nil {
 		return err
 	}
 	o.Items = slices.Clone(o.Items)
-	before, known := saidAmount(&wire.Order{Items: o.Items}), len(o.Items) > 0
+	before, known := orderAmount(&wire.Order{Items: o.Items}), len(o.Items) > 0
 	beside := max(o.Amount.Value-before, 0)
 	for i := range returned {
 		r := &returned[i]
@@ -304,7 +304,7 @@ func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 		}
 	}
 	if known {
-		givenBack = before - saidAmount(&wire.Order{Items: o.Items})
+		givenBack = before - orderAmount(&wire.Order{Items: o.Items})
 		if o.Amount.Value < before { // prorate the shop's own discount
 			givenBack, _ = coupon.MulDivHalfUp(givenBack, o.Amount.Value, before)
 		}
@@ -318,33 +318,33 @@ func (on *ShopOrder) leaveReturned(o *wire.Order, givenBack int64) error {
 
 // edit applies the request to the order. Charges outside the lines are preserved unless the request
 // sets the amount.
-func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
-	o := x.now
+func (rep *replacement) edit(e *Offers, c *core.Call, requested *wire.Order) error {
+	o := rep.target
 	switch {
-	case said.SourceID != "" && said.SourceID != o.SourceID:
+	case requested.SourceID != "" && requested.SourceID != o.SourceID:
 		return core.Field(c, wire.KeyInvalidOrder, "order.source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
-	case said.Currency != "" && said.Currency != o.Currency && (o.Currency != "" || said.Currency != x.p.Currency):
-		return core.Refused(c, coupon.CurrencyMismatch, "The order is in "+o.Currency)
+	case requested.Currency != "" && requested.Currency != o.Currency && (o.Currency != "" || requested.Currency != rep.project.Currency):
+		return core.Declined(c, coupon.CurrencyMismatch, "The order is in "+o.Currency)
 	}
-	for i := range said.Items {
-		it := &said.Items[i]
-		if back, most := it.ReturnedQuantity.Or(0), max(it.Quantity.Or(1), 1); back < 0 || back > most {
-			return core.Field(c, wire.KeyInvalidOrder, fmt.Sprintf("order.items[%d].returned_quantity", i), fmt.Sprintf("must be from 0 to %d, the quantity of the line", most))
+	for i := range requested.Items {
+		it := &requested.Items[i]
+		if back, maximum := it.ReturnedQuantity.Or(0), max(it.Quantity.Or(1), 1); back < 0 || back > maximum {
+			return core.Field(c, wire.KeyInvalidOrder, fmt.Sprintf("order.items[%d].returned_quantity", i), fmt.Sprintf("must be from 0 to %d, the quantity of the line", maximum))
 		}
 	}
-	if said.Status != "" {
-		o.Status = said.Status
+	if requested.Status != "" {
+		o.Status = requested.Status
 	}
-	o.Metadata = o.Metadata.Patch(said.Metadata)
-	if len(said.Items) > 0 {
-		before := saidAmount(&wire.Order{Items: o.Items})
+	o.Metadata = o.Metadata.Patch(requested.Metadata)
+	if len(requested.Items) > 0 {
+		before := orderAmount(&wire.Order{Items: o.Items})
 		beside := o.Amount.Value - before
 		if len(o.Items) == 0 {
 			beside = 0
 		}
-		o.Items = e.atPricesOf(x.p, withoutReturned(said.Items), o.Items, true)
-		priced := e.pricedItems(x.p, withoutDiscounts(o.Items), cmp.Or(o.Currency, x.p.Currency))
-		now := saidAmount(&wire.Order{Items: priced})
+		o.Items = e.atPricesOf(rep.project, withoutReturned(requested.Items), o.Items, true)
+		priced := e.pricedItems(rep.project, withoutDiscounts(o.Items), cmp.Or(o.Currency, rep.project.Currency))
+		now := orderAmount(&wire.Order{Items: priced})
 		if beside < 0 && now < before { // prorate the shop's own discount
 			off, _ := coupon.MulDivHalfUp(-beside, now, before)
 			beside = -off
@@ -354,23 +354,23 @@ func (x *replacement) edit(e *Offers, c *core.Call, said *wire.Order) error {
 			o.Amount = wire.Opt[int64]{} // declined unless the request sets the amount
 		}
 	}
-	if said.Amount.Set {
-		o.Amount = said.Amount
+	if requested.Amount.Set {
+		o.Amount = requested.Amount
 	}
 	return nil
 }
 
 // composeSale builds the updated order record. If no redemptions remain, it is the order's only
 // record.
-func (x *replacement) composeSale(e *Offers, c *core.Call) error {
-	ch := &OrderChange{Ref: string(x.order.Name), Req: &wire.OrderPut{Order: wire.Order{Status: x.now.Status, Items: x.now.Items, Amount: x.now.Amount, Metadata: x.now.Metadata}}, ID: x.id, anew: true}
+func (rep *replacement) composeSale(e *Offers, c *core.Call) error {
+	ch := &OrderWrite{Ref: string(rep.order.Name), Req: &wire.OrderPut{Order: wire.Order{Status: rep.target.Status, Items: rep.target.Items, Amount: rep.target.Amount, Metadata: rep.target.Metadata}}, ID: rep.id, redeemsAgain: true}
 	var err error
-	if x.sale, err = e.ComposeSale(c, x.p, ch, x.order); err != nil {
+	if rep.sale, err = e.ComposeSale(c, rep.project, ch, rep.order); err != nil {
 		return err
 	}
-	x.writes, x.sale.Details = ch, x.order.keepPast(shard.AppendChanged(x.sale.Details))
-	if x.slot = e.SlotOfOrder(x.p, ch, x.order); e.core.ShardOf(x.slot) != x.g {
+	rep.writes, rep.sale.Details = ch, rep.order.withImportMark(shard.AppendChanged(rep.sale.Details))
+	if rep.slot = e.SlotOfOrder(rep.project, ch, rep.order); e.core.ShardOf(rep.slot) != rep.group {
 		return core.Fail(c, wire.KeyNotSupported, "The order and its redemptions are on different shards and cannot be changed together")
 	}
-	return x.readSpent(e, c)
+	return rep.readSpent(e, c)
 }

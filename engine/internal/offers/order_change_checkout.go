@@ -15,9 +15,9 @@ import (
 type changeCheckout struct{ *checkout }
 
 // newCheckout builds the redemption request for the changed order. The caller must release it.
-func (x *replacement) newCheckout(e *Offers, c *core.Call) (changeCheckout, error) {
-	req := &wire.RedeemRequest{Order: x.now, Redeemables: x.redeemables(e), Session: x.req.Session, TrackingID: x.req.TrackingID, Metadata: x.req.Metadata, Sold: x.req.Sold}
-	if who := x.customer(e); who != (coupon.ID{}) {
+func (rep *replacement) newCheckout(e *Offers, c *core.Call) (changeCheckout, error) {
+	req := &wire.RedeemRequest{Order: rep.target, Redeemables: rep.redeemables(e), Session: rep.req.Session, TrackingID: rep.req.TrackingID, Metadata: rep.req.Metadata, Sold: rep.req.Sold}
+	if who := rep.customer(e); who != (coupon.ID{}) {
 		req.Customer = &wire.Customer{ID: e.CustomerID(who)}
 	}
 	for i := range req.Redeemables {
@@ -26,8 +26,8 @@ func (x *replacement) newCheckout(e *Offers, c *core.Call) (changeCheckout, erro
 		}
 	}
 	ch := changeCheckout{e.newCheckout(c, req)}
-	ch.replaces, ch.id, ch.readOnly = x, x.id, x.req.Dry
-	ch.Confirmed, ch.known.held = true, true // by beginReplacement
+	ch.replaces, ch.id, ch.readOnly = rep, rep.id, rep.req.Dry
+	ch.Confirmed, ch.priorOrder.cached = true, true // by beginReplacement
 	if err := ch.begin(); err != nil {
 		ch.Release()
 		return changeCheckout{}, err
@@ -37,22 +37,22 @@ func (x *replacement) newCheckout(e *Offers, c *core.Call) (changeCheckout, erro
 
 func (ch changeCheckout) begin() error {
 	ch.useView(ch.E.core.Catalog.View())
-	if err := ch.checkSold(); err != nil {
+	if err := ch.checkOfflineSale(); err != nil {
 		return err
 	}
-	if err := ch.findCodes(); err != nil {
+	if err := ch.resolveCodes(); err != nil {
 		return err
 	}
-	if ch.group != nil && ch.group != ch.replaces.g {
+	if ch.group != nil && ch.group != ch.replaces.group {
 		return core.Field(ch.C, wire.KeyNotSupported, "redeemables", "is on a different shard than the order's redemptions; stacking across shards is not supported")
 	}
-	ch.group = ch.replaces.g
-	if err := ch.findCustomer(); err != nil {
+	ch.group = ch.replaces.group
+	if err := ch.resolveCustomer(); err != nil {
 		return err
 	}
-	ch.readOrder()
+	ch.encodeOrder()
 	ch.prepareQueries()
-	return errors.Join(ch.checkSchemas(), ch.checkKept())
+	return errors.Join(ch.checkSchemas(), ch.checkStoredSize())
 }
 
 // evaluateOrder prices the changed order. A decline is returned as an error.
@@ -61,7 +61,7 @@ func (ch changeCheckout) evaluateOrder(ctx context.Context) error {
 		ch.Now = max(ch.E.core.Clock.UnixMilli(), ch.group.State.Now())
 		ch.setEvaluation(newEvaluation(&ch.input))
 		if outcome := ch.ev.price(); outcome != coupon.OK {
-			return core.Refused(ch.C, outcome, "")
+			return core.Declined(ch.C, outcome, "")
 		}
 		return nil
 	}
@@ -83,7 +83,7 @@ func (ch changeCheckout) Attempt(ctx context.Context) (Action, error) {
 	if err := reloadIf(ch.checkPINs(ctx)); err != nil {
 		return 0, err
 	}
-	ch.leaveReplaced()
+	ch.excludeReplacedUsage()
 	if err := ch.evaluateInput(ctx); err != nil {
 		return 0, err
 	}
@@ -98,9 +98,9 @@ func (ch changeCheckout) Command() ([]byte, error) {
 		return nil, err
 	}
 	h := ch.commandHeader(q)
-	h.Kind, h.Seen = shard.KindReplace, x.seen
+	h.Kind, h.Seen = shard.KindReplace, x.journalPos
 	h.Flags |= x.guard
-	if x.order.IsNumbered() {
+	if x.order.HasSourceID() {
 		h.Flags |= shard.FlagOrder // indexes the result by order
 	}
 	body, err := x.command(ch.C, q)
@@ -110,12 +110,12 @@ func (ch changeCheckout) Command() ([]byte, error) {
 	return ch.setCommand(shard.AppendReplace(shard.AppendHeader(ch.buf.command[:0], &h), body))
 }
 
-func (x *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
-	out := &shard.Replace{Order: *q, BackUntil: x.until, Sale: x.sale, SaleSlot: x.slot}
-	for i := range x.was {
-		one := shard.Rollback{Redemption: x.was[i].rec.ID, Project: x.p.Ordinal, Amount: shard.RollbackAll,
+func (rep *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
+	out := &shard.Replace{Order: *q, BackUntil: rep.until, Sale: rep.sale, SaleSlot: rep.slot}
+	for i := range rep.previous {
+		one := shard.Rollback{Redemption: rep.previous[i].rec.ID, Project: rep.project.Ordinal, Amount: shard.RollbackAll,
 			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
-		if err := lookBack(x.g, &one); err != nil {
+		if err := attachArchived(rep.group, &one); err != nil {
 			return nil, HistoryError(c, err)
 		}
 		out.Was = append(out.Was, one)

@@ -14,11 +14,11 @@ import (
 // product has left its collection. Additional items, and items already on the order, are not
 // exchanges.
 func (ev *Evaluation) followExchanges(p *part) {
-	for i := 0; p.was.discount != nil && i < len(ev.cart.order.Items); i++ {
+	for i := 0; p.previous.discount != nil && i < len(ev.cart.order.Items); i++ {
 		it := &ev.cart.order.Items[i]
-		if slices.ContainsFunc(p.was.lines, func(had lineOff) bool {
-			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && isSizeOf(it, had.of) && unitsOf(had.of, ev.cart.order.Items) < had.of.Quantity
-		}) && !slices.ContainsFunc(ev.replaces.sold, func(s *soldOnOrder) bool { return s.stands() && unitsOf(it, s.Order.Items) > 0 }) {
+		if slices.ContainsFunc(p.previous.lines, func(had lineDiscount) bool {
+			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && isVariantOf(it, had.of) && unitsOf(had.of, ev.cart.order.Items) < had.of.Quantity
+		}) && !slices.ContainsFunc(ev.replaces.sales, func(s *orderRequest) bool { return s.isActive() && unitsOf(it, s.Order.Items) > 0 }) {
 			p.discount = p.discount.AlsoFor(it)
 		}
 	}
@@ -33,30 +33,30 @@ func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
 	return units
 }
 
-// spareAdded keeps the discount off a line outside its collection that shares a name with a line
+// excludeAddedLines keeps the discount off a line outside its collection that shares a name with a line
 // inside.
-func (ev *Evaluation) spareAdded(p *part) {
-	if p.was.discount == nil {
+func (ev *Evaluation) excludeAddedLines(p *part) {
+	if p.previous.discount == nil {
 		return
 	}
 	var today *promo.Discount
-	if p.there && p.declared != nil {
+	if p.exists && p.declared != nil {
 		today = p.scoped(p.declared)
 	}
 	p.discount = p.discount.ByLine(ev.cart.order.Items, today)
 }
 
-// offBefore maps the code's previous line discounts to the same lines or their replacements.
-func (ev *Evaluation) offBefore(p *part) []int64 {
+// previousLineDiscounts maps the code's previous line discounts to the same lines or their replacements.
+func (ev *Evaluation) previousLineDiscounts(p *part) []int64 {
 	o := ev.cart.orNil()
 	if o == nil {
 		return nil
 	}
 	had := make([]int64, len(o.Items))
 	taken := make([]bool, len(o.Items)) // already matched
-	gone := ev.replaces.goneOf(p.was.lines, o.Items)
-	for k, line := range p.was.lines {
-		i, ok := lineLike(line.of, len(o.Items), func(i int) promo.Item {
+	gone := ev.replaces.removedUnits(p.previous.lines, o.Items)
+	for k, line := range p.previous.lines {
+		i, ok := closestLine(line.of, len(o.Items), func(i int) promo.Item {
 			if taken[i] {
 				return promo.Item{}
 			}
@@ -66,36 +66,36 @@ func (ev *Evaluation) offBefore(p *part) []int64 {
 			had[i], taken[i], gone[k].line = line.off, true, i
 		}
 	}
-	if slices.ContainsFunc(gone, func(g goneUnits) bool { return g.units > 0 }) {
-		came := ev.replaces.cameOf(o.Items)
-		passOn(gone, came, had, func(of *promo.Item, i int) bool { return isSizeOf(&o.Items[i], of) })
-		passOn(gone, came, had, func(_ *promo.Item, i int) bool { return o.Items[i].IsGoods() })
+	if slices.ContainsFunc(gone, func(g removedUnits) bool { return g.units > 0 }) {
+		came := ev.replaces.addedUnits(o.Items)
+		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&o.Items[i], of) })
+		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return o.Items[i].IsGoods() })
 	}
 	return had
 }
 
-func isSizeOf(it, of *promo.Item) bool {
+func isVariantOf(it, of *promo.Item) bool {
 	return it.ProductID != "" && (of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, of.ProductID))
 }
 
-// goneUnits are units that a change removes from a line, with their discount.
-type goneUnits struct {
+// removedUnits are units that a change removes from a line, with their discount.
+type removedUnits struct {
 	of         *promo.Item
 	units, off int64
 	line       int // of the remaining units, or -1
 }
 
-// goneOf returns the removed units of each discounted line.
-func (x *replacement) goneOf(lines []lineOff, now []promo.Item) []goneUnits {
-	gone := make([]goneUnits, len(lines))
+// removedUnits returns the removed units of each discounted line.
+func (rep *replacement) removedUnits(lines []lineDiscount, now []promo.Item) []removedUnits {
+	gone := make([]removedUnits, len(lines))
 	for k, line := range lines {
-		units := x.unitsBefore(line.of) - unitsOf(line.of, now)
+		units := rep.unitsBefore(line.of) - unitsOf(line.of, now)
 		for _, other := range gone[:k] {
 			if other.of.IsSame(line.of) {
 				units -= other.units
 			}
 		}
-		gone[k] = goneUnits{of: line.of, units: max(min(units, line.of.Quantity), 0), line: -1}
+		gone[k] = removedUnits{of: line.of, units: max(min(units, line.of.Quantity), 0), line: -1}
 		if gone[k].units > 0 {
 			gone[k].off, _ = coupon.MulDivHalfUp(line.off, gone[k].units, line.of.Quantity) // cannot overflow
 		}
@@ -103,22 +103,22 @@ func (x *replacement) goneOf(lines []lineOff, now []promo.Item) []goneUnits {
 	return gone
 }
 
-func (x *replacement) cameOf(now []promo.Item) []int64 {
+func (rep *replacement) addedUnits(now []promo.Item) []int64 {
 	came := make([]int64, len(now))
 	for i := range now {
-		came[i] = max(min(unitsOf(&now[i], now[:i+1])-x.unitsBefore(&now[i]), now[i].Quantity), 0)
+		came[i] = max(min(unitsOf(&now[i], now[:i+1])-rep.unitsBefore(&now[i]), now[i].Quantity), 0)
 	}
 	return came
 }
 
 // unitsBefore counts an item's units before the change, net of returns.
-func (x *replacement) unitsBefore(thing *promo.Item) (units int64) {
-	for _, s := range x.sold {
-		if s.stands() {
+func (rep *replacement) unitsBefore(thing *promo.Item) (units int64) {
+	for _, s := range rep.sales {
+		if s.isActive() {
 			units = max(units, unitsOf(thing, s.Order.Items))
 		}
 	}
-	for _, back := range x.returned {
+	for _, back := range rep.returned {
 		if back.of.IsSame(thing) {
 			units -= back.units
 		}
@@ -126,8 +126,8 @@ func (x *replacement) unitsBefore(thing *promo.Item) (units int64) {
 	return max(units, 0)
 }
 
-// passOn moves the discount of removed units to matching added units, one for one.
-func passOn(gone []goneUnits, came, had []int64, fits func(of *promo.Item, line int) bool) {
+// transferDiscount moves the discount of removed units to matching added units, one for one.
+func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *promo.Item, line int) bool) {
 	for k := range gone {
 		g := &gone[k]
 		for i := range came {

@@ -54,7 +54,7 @@ func TestAChangeNamesACardThatHasTooLittle(t *testing.T) {
 
 // Without this a change is refused for what its own first attempt, or another request for its order, has taken between the
 // look at the order and that at the codes. The shop is told that nothing was done (P3, P5).
-func TestAChangeThatIsOvertakenLooksAgain(t *testing.T) {
+func TestStaleOrderChangeRetries(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	const card, once = `{"type":"GIFT_VOUCHER","gift":{"amount":2000}}`, `{"discount":{"type":"AMOUNT","amount_off":2000},"redemption":{"quantity":1}}`
@@ -99,7 +99,7 @@ func wearing(number string, lines ...string) string {
 }
 
 // Without this an exchange moves a discount that has ended to a coat that she paid in full, and a return of that refunds too little.
-func TestACappedDiscountStaysWithWhatItWasGivenFor(t *testing.T) {
+func TestCappedDiscountFollowsItsItems(t *testing.T) {
 	w := newWorld(t, 1)
 	const coat = "coat-M 1 30000"
 	for _, effect := range []string{"APPLY_TO_ITEMS", "APPLY_TO_ORDER"} {
@@ -158,7 +158,7 @@ func TestALineThatAChangeAddsDecidesByItsOwnMetadata(t *testing.T) {
 }
 
 // Without this a slip in returned_quantity takes a line out of the order, and refunds it.
-func TestAChangeRefusesMoreReturnedThanBought(t *testing.T) {
+func TestChangeRejectsExcessReturnedQuantity(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	w.mustRedeem(naming("TEN"), wearing("1", "coat-M 2 5000"))

@@ -15,35 +15,35 @@ import (
 )
 
 // ComposeSale builds the order record that results from a write.
-func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, was *ShopOrder) (*shard.Sale, error) {
-	now, customer, err := was.said()
+func (svc *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder) (*shard.Sale, error) {
+	now, customer, err := was.currentState()
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
 	before, lines, in := now.Metadata, now.Items, now.Currency
 	// everything was returned
-	if ch.anew && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) {
+	if ch.redeemsAgain && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) {
 		now.Items = nil
 	}
 	redeemed, err := was.isRedeemed()
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	if err := e.editOrder(c, p, now, ch.Req, redeemed || isPaid(now.Status)); err != nil {
+	if err := svc.editOrder(c, p, now, ch.Req, redeemed || isPaid(now.Status)); err != nil {
 		return nil, err
 	}
-	if err := was.keepsCurrency(c, in, now.Currency); err != nil {
+	if err := was.checkCurrencyChange(c, in, now.Currency); err != nil {
 		return nil, err
 	}
-	if err := e.checkChanged(c, schemaOrder, before, now.Metadata); err != nil {
+	if err := svc.checkChangedMetadata(c, schemaOrder, before, now.Metadata); err != nil {
 		return nil, err
 	}
-	if err := e.orderMeetsSchemas(e.core.Catalog.View(), c, &wire.Order{Items: newMetadata(ch.Req.Items, lines)}, ""); err != nil {
+	if err := svc.checkOrderSchemas(svc.core.Catalog.View(), c, &wire.Order{Items: newMetadata(ch.Req.Items, lines)}, ""); err != nil {
 		return nil, err
 	}
 	if who := ch.customer.ID; who != (coupon.ID{}) {
-		if customer != (coupon.ID{}) && e.LeadingID(customer) != e.LeadingID(who) {
-			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order belongs to another customer, "+e.CustomerID(e.LeadingID(customer)))
+		if customer != (coupon.ID{}) && svc.CanonicalCustomerID(customer) != svc.CanonicalCustomerID(who) {
+			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order belongs to another customer, "+svc.CustomerID(svc.CanonicalCustomerID(customer)))
 		}
 		customer = who
 	}
@@ -61,27 +61,27 @@ func (e *Offers) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderChange, 
 	// the previous system refunded it
 	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled()
 	sale.GivesBack = sale.Over && p.CancelRollsBack && !cancelledBeforeTheMove
-	cards, err := e.sellCards(c, p, ch, was, lines, now, sale)
+	cards, err := svc.sellCards(c, p, ch, was, lines, now, sale)
 	if err != nil {
 		return nil, err
 	}
 	if sale.Details, err = detailsOfSale(c, now); err != nil {
 		return nil, err
 	}
-	if orderHasText(now) {
-		sale.Details = e.EncryptTexts(shard.KindSale, p.Ordinal, customer, sale.Details, textsBytesMax)
+	if orderHasStrings(now) {
+		sale.Details = svc.EncryptMetadata(shard.KindSale, p.Ordinal, customer, sale.Details, encryptedDetailsBytesMax)
 	}
 	if was.Sale != nil {
 		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
 	}
-	sale.Details, err = e.appendCameBack(shard.AppendCards(sale.Details, cards), was)
-	return sale, OrNil(c, err)
+	sale.Details, err = svc.appendReturnedCards(shard.AppendCards(sale.Details, cards), was)
+	return sale, WireError(c, err)
 }
 
 // newMetadata strips metadata that the order's lines already had, so that a newer schema does not
 // reject a resent order.
-func newMetadata(said, before []wire.OrderItem) []wire.OrderItem {
-	out := slices.Clone(said)
+func newMetadata(requested, before []wire.OrderItem) []wire.OrderItem {
+	out := slices.Clone(requested)
 	for i := range out {
 		had := func(line wire.OrderItem) bool { return bytes.Equal(line.Metadata, out[i].Metadata) }
 		if slices.ContainsFunc(before, had) {
@@ -91,39 +91,39 @@ func newMetadata(said, before []wire.OrderItem) []wire.OrderItem {
 	return out
 }
 
-// said returns the order and its customer, from the order record or else its redemptions.
-func (o *ShopOrder) said() (*wire.Order, coupon.ID, error) {
+// currentState returns the order and its customer, from the order record or else its redemptions.
+func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
 	if o.Sale == nil {
 		if len(o.Redemptions) == 0 {
 			return &wire.Order{SourceID: string(o.Name), Status: orderCreated}, coupon.ID{}, nil
 		}
-		return o.saidRedeeming()
+		return o.stateFromRedemptions()
 	}
 	head, _ := orderHead(nil, o.Sale)
-	items, amount, err := o.written()
+	items, amount, err := o.storedLines()
 	return &wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Items: items, Metadata: head.Metadata,
 		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
 }
 
-// saidRedeeming derives the order from its redemptions, without free items.
-func (o *ShopOrder) saidRedeeming() (*wire.Order, coupon.ID, error) {
-	b, err := o.bought()
+// stateFromRedemptions derives the order from its redemptions, without free items.
+func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
+	b, err := o.purchase()
 	if err != nil {
 		return nil, coupon.ID{}, err
 	}
-	s, err := SaleOf(b.on.G, b.on.Rec.ID, b.on.Rec.Project)
+	s, err := SaleOf(b.on.Group, b.on.Rec.ID, b.on.Rec.Project)
 	if err != nil || s == nil {
 		return nil, coupon.ID{}, errors.Join(node.ErrHistory, err)
 	}
 	now := &wire.Order{SourceID: s.head.SourceID, Status: s.head.Status, Currency: s.head.Currency, Metadata: s.head.Metadata, Amount: wire.Some(s.Order.Amount)}
-	if s.has {
-		now.Items = s.bought()
+	if s.hasOrder {
+		now.Items = s.purchasedLines()
 	}
 	return now, b.on.Rec.Customer, nil
 }
 
 // editOrder applies req to an order.
-func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
+func (svc *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
 	if req.SourceID != "" && now.SourceID != req.SourceID {
 		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
 	}
@@ -135,11 +135,11 @@ func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, re
 	}
 	if req.HasItems() {
 		currency := cmp.Or(now.Currency, p.Currency)
-		now.Items = e.pricedItems(p, e.atPricesOf(p, withoutDiscounts(withoutAdded(req.Items)), now.Items, isSold), currency)
-		if err := e.checkPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
+		now.Items = svc.pricedItems(p, svc.atPricesOf(p, withoutDiscounts(withoutAdded(req.Items)), now.Items, isSold), currency)
+		if err := svc.checkPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
 			return err
 		}
-		now.Amount = wire.Some(saidAmount(&wire.Order{Items: now.Items}))
+		now.Amount = wire.Some(orderAmount(&wire.Order{Items: now.Items}))
 	}
 	if req.Amount.Set {
 		now.Amount = wire.Some(amountWithoutAdded(&req.Order))
@@ -157,7 +157,7 @@ func (e *Offers) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, re
 
 // withoutDiscounts clears the response-only fields of lines. Discounts are stored with redemptions.
 func withoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
-	if !discountsSaid(items) {
+	if !hasResponseFields(items) {
 		return items
 	}
 	plain := append([]wire.OrderItem(nil), items...)

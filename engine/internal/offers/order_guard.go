@@ -20,8 +20,8 @@ import (
 var errConflict = errors.New("order modified concurrently")
 
 // orderGuard returns shard.FlagOrderGuard, or zero while some node would ignore the flag.
-func (e *Offers) orderGuard(ctx context.Context, c *core.Call) (uint16, error) {
-	if active, err := e.core.HasVersion(ctx, c, catalog.Format4); !active {
+func (svc *Offers) orderGuard(ctx context.Context, c *core.Call) (uint16, error) {
+	if active, err := svc.core.HasVersion(ctx, c, catalog.Format4); !active {
 		return 0, err
 	}
 	return shard.FlagOrderGuard, nil
@@ -59,17 +59,17 @@ func onCurrentRedemption[T any](ctx context.Context, c *core.Call, g *core.Shard
 
 // proposeReversal proposes a rollback or return whose reads are current as of the journal position
 // seen. It returns errConflict if they no longer are.
-func (e *Offers) proposeReversal(ctx context.Context, c *core.Call, g *core.ShardGroup, r reversal) (shard.Reply, error) {
-	guard, err := e.orderGuard(ctx, c)
+func (svc *Offers) proposeReversal(ctx context.Context, c *core.Call, g *core.ShardGroup, r reversal) (shard.Reply, error) {
+	guard, err := svc.orderGuard(ctx, c)
 	if err != nil {
 		return shard.Reply{}, err
 	}
-	until, err := e.rollbackUntil(c, g, r.redemption)
+	until, err := svc.rollbackUntil(c, g, r.redemption)
 	if err != nil {
 		return shard.Reply{}, HistoryError(c, err)
 	}
-	reply, err := e.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
-		h := e.core.Header(c, r.kind, r.redemption.Slot, r.id, index)
+	reply, err := svc.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
+		h := svc.core.Header(c, r.kind, r.redemption.Slot, r.id, index)
 		h.ValidUntil, h.Seen = until, r.seen
 		h.Flags |= r.flags | guard
 		return append(core.StartCommand(&h), r.body...)

@@ -11,13 +11,13 @@ import (
 )
 
 // Orders lists orders, whether written by the shop or created by a redemption.
-func (e *Offers) Orders(ctx context.Context, c core.Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
-	_, p, err := e.BeginList(ctx, &c)
+func (svc *Offers) Orders(ctx context.Context, c core.Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
+	_, p, err := svc.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
 	s := OrderShape()
-	w, err := e.ReadFilters(&c, p, s, q.Filters)
+	w, err := svc.ReadFilters(&c, p, s, q.Filters)
 	if err != nil {
 		return nil, err
 	}
@@ -25,26 +25,26 @@ func (e *Offers) Orders(ctx context.Context, c core.Call, q OrderQuery) (*wire.L
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
 	if q.Customer != "" {
 		var cv shard.CustomerView
-		if !e.FindCustomer(p, q.Customer, &cv) {
+		if !svc.FindCustomer(p, q.Customer, &cv) {
 			return EmptyList[wire.OrderCalculated](wire.ListOrders), nil
 		}
 		lq.Customer = cv.ID
 	}
-	return ListRecords(e, &c, &lq, q.Page, s, w, func(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
-		return e.listedOrder(&c, p, g, rec)
+	return ListRecords(svc, &c, &lq, q.Page, s, w, func(g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
+		return svc.listedOrder(&c, p, g, rec)
 	})
 }
 
 // listedOrder renders an order from its list record.
-func (e *Offers) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
+func (svc *Offers) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
 	o := &ShopOrder{Name: rec.OrderName()}
-	begun := RedeemedOn{G: g}
+	begun := RedeemedOn{Group: g}
 	if ok, err := Event(g, rec.OrderID(), &begun.Rec); !ok {
 		return nil, HistoryError(c, err)
 	}
-	if err := e.ReadRecords(c, p, o, &begun); err != nil {
+	if err := svc.ReadRecords(c, p, o, &begun); err != nil {
 		return nil, err
 	}
-	shown, err := e.ShowOrder(o)
-	return shown, OrNil(c, err)
+	shown, err := svc.RenderOrder(o)
+	return shown, WireError(c, err)
 }

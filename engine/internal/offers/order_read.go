@@ -31,10 +31,10 @@ type ShopOrder struct {
 
 // RedeemedOn is a single or stacked redemption on an order. redeemedOnOrder fills in its status.
 type RedeemedOn struct {
-	G   *core.ShardGroup
-	Rec shard.Record
-	// Over is when it was fully rolled back or replaced; zero while active.
-	Over Moment
+	Group *core.ShardGroup
+	Rec   shard.Record
+	// EndedAt is when it was fully rolled back or replaced; zero while active.
+	EndedAt Moment
 	// Reversed is set if any part was rolled back.
 	Reversed bool
 	// Replaced is set if an order change superseded it.
@@ -45,41 +45,41 @@ type RedeemedOn struct {
 }
 
 // Order returns an order by ID or source ID.
-func (e *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.OrderCalculated, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (svc *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.OrderCalculated, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	o, err := e.FindOrder(ctx, &c, ProjectOf(&c, v), ref)
+	o, err := svc.FindOrder(ctx, &c, ProjectOf(&c, v), ref)
 	if err != nil {
 		return nil, err
 	}
 	if o.ID == (coupon.ID{}) {
 		return nil, core.Missing(&c, "order", ref)
 	}
-	out, err := e.ShowOrder(o)
-	return out, OrNil(&c, err)
+	out, err := svc.RenderOrder(o)
+	return out, WireError(&c, err)
 }
 
 // hasOrder reports to team members whether a source ID has an order. It only logs errors, because
 // its callers work without the views.
-func (e *Offers) hasOrder(c *core.Call, number string) bool {
+func (svc *Offers) hasOrder(c *core.Call, number string) bool {
 	if c.Caller.Staff == 0 || number == "" {
 		return false
 	}
-	found, err := e.Views.Order(c.Caller.Project, []byte(number))
+	found, err := svc.Views.Order(c.Caller.Project, []byte(number))
 	if err != nil {
-		e.core.WarnSeldom("has_order", "failed to read orders; omitting them from a list", "error", err)
+		svc.core.WarnThrottled("has_order", "failed to read orders; omitting them from a list", "error", err)
 		return false
 	}
 	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0
 }
 
-// OrNil is core.AsWire that passes nil through.
-func OrNil(c *core.Call, err error) error {
+// WireError is core.AsWire that passes nil through.
+func WireError(c *core.Call, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -88,12 +88,12 @@ func OrNil(c *core.Call, err error) error {
 
 // FindOrder reads an order by ID or source ID, including all acknowledged writes. A missing order
 // has a zero ID.
-func (e *Offers) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
+func (svc *Offers) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
 	o := &ShopOrder{Name: []byte(ref)}
 	var begun RedeemedOn
-	if id, ok := e.core.Secret.ParseID(coupon.PrefixOrder, ref); ok {
-		begun.G = e.core.ShardOf(id.Slot)
-		switch ok, err := Event(begun.G, id, &begun.Rec); {
+	if id, ok := svc.core.Secret.ParseID(coupon.PrefixOrder, ref); ok {
+		begun.Group = svc.core.ShardOf(id.Slot)
+		switch ok, err := Event(begun.Group, id, &begun.Rec); {
 		case err != nil:
 			return nil, HistoryError(c, err)
 		case !ok || begun.Rec.Project != p.Ordinal || begun.Rec.OrderID() != id:
@@ -101,22 +101,22 @@ func (e *Offers) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project
 		}
 		o.Name = begun.Rec.OrderName()
 	}
-	if err := e.AwaitViews(ctx); err != nil {
+	if err := svc.AwaitViews(ctx); err != nil {
 		return nil, ViewError(c, err)
 	}
-	return o, e.ReadRecords(c, p, o, &begun)
+	return o, svc.ReadRecords(c, p, o, &begun)
 }
 
 // ReadRecords loads an order's records, redemptions oldest first. begun is a record that is already
 // known.
-func (e *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, begun *RedeemedOn) error {
-	found, err := e.Views.Order(p.Ordinal, o.Name)
+func (svc *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, begun *RedeemedOn) error {
+	found, err := svc.Views.Order(p.Ordinal, o.Name)
 	if err != nil {
 		return ViewError(c, err)
 	}
 	if found.Sale != (views.Ref{}) {
 		o.Sale = new(shard.Record)
-		if ok, err := Record(e.core.Shards[found.Sale.Shard], found.Sale.Seq, o.Sale); !ok {
+		if ok, err := Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, o.Sale); !ok {
 			return HistoryError(c, err)
 		}
 		o.ID = o.Sale.OrderID()
@@ -124,13 +124,13 @@ func (e *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, beg
 	seen := map[coupon.ID]bool{}
 	if k := begun.Rec.Kind; k == shard.KindRedeem || k == shard.KindOrder {
 		o.Redemptions, seen[begun.Rec.ID] = append(o.Redemptions, *begun), true
-	} else if o.Sale != nil && !o.hasNumber() {
-		if err := e.addBeginning(o, seen); err != nil {
+	} else if o.Sale != nil && !o.saleHasSourceID() {
+		if err := svc.addFirstRedemption(o, seen); err != nil {
 			return core.AsWire(c, err)
 		}
 	}
 	for _, ref := range found.Redemptions {
-		if err := e.addRedeemed(o, ref, seen); err != nil {
+		if err := svc.addRedeemed(o, ref, seen); err != nil {
 			return core.AsWire(c, err)
 		}
 	}
@@ -138,15 +138,17 @@ func (e *Offers) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, beg
 	if o.ID == (coupon.ID{}) && len(o.Redemptions) > 0 {
 		o.ID = o.Redemptions[0].Rec.ID
 	}
-	return OrNil(c, errors.Join(o.settleCurrency(p), e.readNewerCart(p, o)))
+	return WireError(c, errors.Join(o.settleCurrency(p), svc.readNewerCart(p, o)))
 }
 
-func (o *ShopOrder) hasNumber() bool { return shard.HasField(o.Sale.Details, shard.TagOrderSource) }
+func (o *ShopOrder) saleHasSourceID() bool {
+	return shard.HasField(o.Sale.Details, shard.TagOrderSource)
+}
 
-// addBeginning adds the redemption, if any, that created an order without a source ID.
-func (e *Offers) addBeginning(o *ShopOrder, seen map[coupon.ID]bool) error {
-	r := RedeemedOn{G: e.core.ShardOf(o.ID.Slot)}
-	ok, err := Event(r.G, o.ID, &r.Rec)
+// addFirstRedemption adds the redemption, if any, that created an order without a source ID.
+func (svc *Offers) addFirstRedemption(o *ShopOrder, seen map[coupon.ID]bool) error {
+	r := RedeemedOn{Group: svc.core.ShardOf(o.ID.Slot)}
+	ok, err := Event(r.Group, o.ID, &r.Rec)
 	if !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
@@ -157,13 +159,13 @@ func (e *Offers) addBeginning(o *ShopOrder, seen map[coupon.ID]bool) error {
 }
 
 // addRedeemed adds a redemption, or its parent, once.
-func (e *Offers) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]bool) error {
-	r := RedeemedOn{G: e.core.Shards[ref.Shard]}
-	if ok, err := Record(r.G, ref.Seq, &r.Rec); !ok {
+func (svc *Offers) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]bool) error {
+	r := RedeemedOn{Group: svc.core.Shards[ref.Shard]}
+	if ok, err := Record(r.Group, ref.Seq, &r.Rec); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
 	if id := r.Rec.OrderID(); id != r.Rec.ID && !seen[id] {
-		if ok, err := Event(r.G, id, &r.Rec); !ok {
+		if ok, err := Event(r.Group, id, &r.Rec); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
 	}
@@ -173,19 +175,19 @@ func (e *Offers) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]boo
 	return nil
 }
 
-// ShowOrder renders an order with its deductions, net of rollbacks.
-func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
+// RenderOrder renders an order with its deductions, net of rollbacks.
+func (svc *Offers) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 	out := &wire.OrderCalculated{Metadata: MetadataOr(nil), Object: "order"}
 	var off int64
-	stands := false
+	active := false
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
-		listed, left, err := e.redeemedOnOrder(r)
+		listed, left, err := svc.redeemedOnOrder(r)
 		if err != nil {
 			return nil, err
 		}
 		off += left
-		stands = stands || r.Over == Moment{}
+		active = active || r.EndedAt == Moment{}
 		if r.Replaced {
 			continue // its replacement is listed
 		}
@@ -194,35 +196,35 @@ func (e *Offers) ShowOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
 		}
 		out.Redemptions[listed.RelatedObjectID] = listed
 	}
-	if err := o.fillShown(out, off, stands); err != nil {
+	if err := o.renderAmounts(out, off, active); err != nil {
 		return nil, err
 	}
-	returned, err := returnedGoods(o)
+	returned, err := returnedCost(o)
 	if err != nil {
 		return nil, err
 	}
 	if returned > 0 {
-		beside, charged, err := o.returnedBeside(out.Items)
+		beside, charged, err := o.unlistedReturns(out.Items)
 		if err != nil {
 			return nil, err
 		}
-		out.ReturnedAmount = wire.Some(returned - beside - saidAmount(&wire.Order{Items: charged}))
-		if err := showReturned(o, out.Items); err != nil {
+		out.ReturnedAmount = wire.Some(returned - beside - orderAmount(&wire.Order{Items: charged}))
+		if err := renderReturnedUnits(o, out.Items); err != nil {
 			return nil, err
 		}
 	}
-	return out, e.nameOrder(o, out)
+	return out, svc.renderOrderIdentity(o, out)
 }
 
-// fillShown fills in lines and amounts. off is the net deduction of all discounts and cards.
-func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool) error {
+// renderAmounts fills in lines and amounts. off is the net deduction of all discounts and cards.
+func (o *ShopOrder) renderAmounts(out *wire.OrderCalculated, off int64, active bool) error {
 	redemptions := out.Redemptions
 	if o.Sale == nil {
-		b, err := o.bought()
+		b, err := o.purchase()
 		if err != nil {
 			return err
 		}
-		order, _, err := orderFor(nil, b.on.G, &b.on.Rec)
+		order, _, err := orderFor(nil, b.on.Group, &b.on.Rec)
 		if err != nil {
 			return err
 		}
@@ -230,13 +232,13 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 			return fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
 		}
 		*out = *order
-		if err := o.showAdded(out, b.on); err != nil {
+		if err := o.renderAddedUnits(out, b.on); err != nil {
 			return err
 		}
 	} else {
 		head, _ := orderHead(nil, o.Sale)
 		*out = head
-		items, amount, err := o.written()
+		items, amount, err := o.storedLines()
 		if err != nil {
 			return err
 		}
@@ -258,12 +260,12 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 		return nil // unchanged since its only redemption
 	}
 	if o.Sale == nil {
-		undiscount(out, !stands)
+		undiscount(out, !active)
 	}
-	if as, err := o.sharesOf(out, off); as || err != nil {
+	if as, err := o.renderLineShares(out, off); as || err != nil {
 		return err
 	}
-	beside, err := o.takenBeside(out.Items)
+	beside, err := o.unlistedDiscount(out.Items)
 	if err != nil {
 		return err
 	}
@@ -276,16 +278,16 @@ func (o *ShopOrder) fillShown(out *wire.OrderCalculated, off int64, stands bool)
 	for i := range o.Redemptions {
 		paid += o.Redemptions[i].paid
 	}
-	out.AppliedPaymentAmount = shownPayment(min(max(paid-beyond, 0), off))
+	out.AppliedPaymentAmount = optionalPayment(min(max(paid-beyond, 0), off))
 	return nil
 }
 
 // undiscount clears per-line discounts, so that they can be shown as an order total. If no
 // redemption is active, it removes free units too.
-func undiscount(out *wire.OrderCalculated, nothingStands bool) {
+func undiscount(out *wire.OrderCalculated, noneActive bool) {
 	absent, lines := wire.Opt[int64]{}, out.Items[:0]
 	for _, l := range out.Items {
-		if nothingStands && l.InitialQuantity.Set {
+		if noneActive && l.InitialQuantity.Set {
 			l.Quantity, l.Amount = l.InitialQuantity, l.InitialAmount
 		}
 		l.DiscountQuantity, l.DiscountAmount, l.AppliedPaymentAmount = absent, absent, absent
@@ -294,19 +296,19 @@ func undiscount(out *wire.OrderCalculated, nothingStands bool) {
 			l.InitialQuantity, l.InitialAmount = absent, absent
 		}
 		l.AppliedDiscountAmount, l.TotalAppliedDiscountAmount, l.SubtotalAmount = wire.Some[int64](0), wire.Some[int64](0), l.Amount
-		if !nothingStands || l.Quantity.Value != 0 {
+		if !noneActive || l.Quantity.Value != 0 {
 			lines = append(lines, l)
 		}
 	}
-	if out.Items = lines; nothingStands {
+	if out.Items = lines; noneActive {
 		out.Amount = out.InitialAmount.Or(out.Amount)
 	}
 }
 
-func (e *Offers) nameOrder(o *ShopOrder, out *wire.OrderCalculated) error {
-	out.ID = e.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
+func (svc *Offers) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated) error {
+	out.ID = svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
 	var begun shard.Record
-	if ok, err := Event(e.core.ShardOf(o.ID.Slot), o.ID, &begun); !ok {
+	if ok, err := Event(svc.core.ShardOf(o.ID.Slot), o.ID, &begun); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
 	// a change's record does not carry the import mark
@@ -326,14 +328,14 @@ func (e *Offers) nameOrder(o *ShopOrder, out *wire.OrderCalculated) error {
 		}
 	}
 	if customer != (coupon.ID{}) {
-		e.nameCustomer(out, e.core.ShardOf(customer.Slot).State.Lead(customer))
+		svc.setOrderCustomer(out, svc.core.ShardOf(customer.Slot).State.Lead(customer))
 	}
 	return nil
 }
 
 // redeemedOnOrder updates r's status and returns its list entry and net deduction.
-func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
-	out = wire.OrderRedemption{Date: wire.Time(HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: e.knownID(&r.Rec)}
+func (svc *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
+	out = wire.OrderRedemption{Date: wire.Time(HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.publicID(&r.Rec)}
 	codes := []coupon.ID{r.Rec.ID}
 	if r.Rec.Kind == shard.KindOrder {
 		codes = shard.Children(nil, &r.Rec)
@@ -342,13 +344,13 @@ func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left 
 	back, ended, over := shard.Record{}, 0, Moment{}
 	for _, id := range codes {
 		var one shard.Record
-		if ok, err := Event(r.G, id, &one); !ok {
+		if ok, err := Event(r.Group, id, &one); !ok {
 			return out, 0, errors.Join(node.ErrHistory, err)
 		}
 		took := one.Applied + one.Money()
-		returned, err := NewestRollback(r.G, &one, &back)
+		returned, err := NewestRollback(r.Group, &one, &back)
 		if returned && r.Until.IsBefore(&back) {
-			returned, err = e.rollbackAsOf(&one, r.Until, &back)
+			returned, err = svc.rollbackAsOf(&one, r.Until, &back)
 		}
 		if err != nil {
 			return out, 0, err
@@ -369,17 +371,17 @@ func (e *Offers) redeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left 
 		}
 		if r.Rec.Kind != shard.KindOrder {
 			if out.RollbackDate != 0 {
-				out.RollbackID = e.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
+				out.RollbackID = svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
 			}
 			continue
 		}
-		out.Stacked = append(out.Stacked, e.RedemptionID(id))
+		out.Stacked = append(out.Stacked, svc.RedemptionID(id))
 		if returned && back.Flags&shard.RecordEnd != 0 {
-			out.RollbackStacked = append(out.RollbackStacked, e.core.Secret.FormatID(coupon.PrefixRollback, back.ID))
+			out.RollbackStacked = append(out.RollbackStacked, svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID))
 		}
 	}
 	if ended == len(codes) || r.Replaced {
-		r.Over = over
+		r.EndedAt = over
 	}
 	return out, left, nil
 }

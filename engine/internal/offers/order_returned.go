@@ -13,14 +13,14 @@ import (
 )
 
 // eachReturn visits the latest return of each current redemption, with its cumulative totals.
-func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record, done *returned) error) error {
+func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record, done *returnTotals) error) error {
 	bare := coupon.ID{}
 	for i := range o.Redemptions {
 		on := &o.Redemptions[i]
-		if o.isGivenUp(i) {
+		if o.isAbandoned(i) {
 			continue
 		}
-		sold, err := on.soldNow()
+		sold, err := on.currentSale()
 		if err != nil {
 			return err
 		}
@@ -31,14 +31,14 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 			bare = sold.ID
 		}
 		var back shard.Record
-		if found, err := NewestReversal(on.G, shard.KindReturn, sold, &back); err != nil {
+		if found, err := NewestReversal(on.Group, shard.KindReturn, sold, &back); err != nil {
 			return err
 		} else if !found || o.isChangedSince(&back) {
 			continue
 		}
-		done, err := ReturnedBy(&back)
+		done, err := DecodeReturn(&back)
 		if err == nil {
-			err = show(on.G, &back, &done)
+			err = show(on.Group, &back, &done)
 		}
 		if err != nil {
 			return err
@@ -47,11 +47,11 @@ func (o *ShopOrder) eachReturn(show func(g *core.ShardGroup, back *shard.Record,
 	return nil
 }
 
-// isGivenUp reports whether a redemption was rolled back before the order was placed again. Its
+// isAbandoned reports whether a redemption was rolled back before the order was placed again. Its
 // returns then no longer count.
-func (o *ShopOrder) isGivenUp(at int) bool {
+func (o *ShopOrder) isAbandoned(at int) bool {
 	on := &o.Redemptions[at]
-	return on.Over != (Moment{}) && !on.Replaced && slices.ContainsFunc(o.Redemptions[at+1:], func(next RedeemedOn) bool {
+	return on.EndedAt != (Moment{}) && !on.Replaced && slices.ContainsFunc(o.Redemptions[at+1:], func(next RedeemedOn) bool {
 		return !IsChange(&next.Rec) && o.IsPlacedAgain(&next.Rec)
 	})
 }
@@ -62,18 +62,18 @@ func (o *ShopOrder) isChangedSince(back *shard.Record) bool {
 	return slices.ContainsFunc(o.Redemptions, func(next RedeemedOn) bool { return IsChange(&next.Rec) && MomentOf(back).IsBefore(&next.Rec) })
 }
 
-// soldNow returns the record that returns refer to: the redemption, or a change that removed all
+// currentSale returns the record that returns refer to: the redemption, or a change that removed all
 // codes. It returns nil if another redemption replaced r.
-func (r *RedeemedOn) soldNow() (*shard.Record, error) {
+func (r *RedeemedOn) currentSale() (*shard.Record, error) {
 	if r.read && !r.Replaced {
 		return &r.Rec, nil
 	}
-	next, err := nextOf(r.G, r.Rec.ID, true)
+	next, err := nextReplacement(r.Group, r.Rec.ID, true)
 	if err != nil || next == (coupon.ID{}) {
 		return &r.Rec, err
 	}
 	rec := new(shard.Record)
-	if ok, err := Event(r.G, next, rec); !ok {
+	if ok, err := Event(r.Group, next, rec); !ok {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
 	if rec.Kind != shard.KindOrder || len(shard.Children(nil, rec)) > 0 {
@@ -82,10 +82,10 @@ func (r *RedeemedOn) soldNow() (*shard.Record, error) {
 	return rec, nil
 }
 
-// returnedGoods returns the cost of the returned items: refunds plus their share of discounts and
+// returnedCost returns the cost of the returned items: refunds plus their share of discounts and
 // card payments.
-func returnedGoods(o *ShopOrder) (cost int64, err error) {
-	err = o.eachReturn(func(_ *core.ShardGroup, _ *shard.Record, done *returned) error {
+func returnedCost(o *ShopOrder) (cost int64, err error) {
+	err = o.eachReturn(func(_ *core.ShardGroup, _ *shard.Record, done *returnTotals) error {
 		cost += done.Sum.Total()
 		for _, off := range done.Sum.Steps {
 			cost += off
@@ -105,7 +105,7 @@ type returnedUnits struct {
 // returnedLines lists the current order's returned units. rest reports that charges outside the
 // lines were returned too.
 func returnedLines(o *ShopOrder) (lines []returnedUnits, rest bool, err error) {
-	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *returned) error {
+	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *returnTotals) error {
 		s, err := saleOfReturn(g, back)
 		if err != nil || s == nil {
 			return errors.Join(node.ErrHistory, err)
@@ -123,12 +123,12 @@ func returnedLines(o *ShopOrder) (lines []returnedUnits, rest bool, err error) {
 
 // from finds the line of the returned units. It returns false for free units.
 func (r *returnedUnits) from(lines int, line func(i int) *wire.OrderItem) (found int, ok bool) {
-	return lineLike(r.of, lines, func(i int) promo.Item { return toItem(line(i)) })
+	return closestLine(r.of, lines, func(i int) promo.Item { return toItem(line(i)) })
 }
 
-// lineLike finds the line of the same product that best matches was: an identical one, then one at
+// closestLine finds the line of the same product that best matches was: an identical one, then one at
 // the same price, then the first.
-func lineLike(was *promo.Item, lines int, line func(i int) promo.Item) (found int, ok bool) {
+func closestLine(was *promo.Item, lines int, line func(i int) promo.Item) (found int, ok bool) {
 	found = -1
 	best := 0
 	for i := range lines {
@@ -149,7 +149,7 @@ func lineLike(was *promo.Item, lines int, line func(i int) promo.Item) (found in
 	return found, found >= 0
 }
 
-func showReturned(o *ShopOrder, lines []wire.OrderItemCalculated) error {
+func renderReturnedUnits(o *ShopOrder, lines []wire.OrderItemCalculated) error {
 	returned, _, err := returnedLines(o)
 	for i := range returned {
 		r := &returned[i]
@@ -191,7 +191,7 @@ func lessUnits(line wire.OrderItem, gone int64) (wire.OrderItem, bool) {
 }
 
 // EachCode visits each code's redemption with its rolled back amount and whether it is active.
-func (o *ShopOrder) EachCode(show func(red *shard.Record, back int64, stands bool) error) error {
+func (o *ShopOrder) EachCode(show func(red *shard.Record, back int64, active bool) error) error {
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
 		codes := []coupon.ID{r.Rec.ID}
@@ -200,10 +200,10 @@ func (o *ShopOrder) EachCode(show func(red *shard.Record, back int64, stands boo
 		}
 		for _, id := range codes {
 			var red, back shard.Record
-			if ok, err := Event(r.G, id, &red); !ok {
+			if ok, err := Event(r.Group, id, &red); !ok {
 				return errors.Join(node.ErrHistory, err)
 			}
-			if _, err := NewestRollback(r.G, &red, &back); err != nil {
+			if _, err := NewestRollback(r.Group, &red, &back); err != nil {
 				return err
 			}
 			if by, ok := back.Replaced(); ok && by.Next != (coupon.ID{}) {

@@ -9,7 +9,7 @@ import (
 
 // Without this goods that came back are taken off twice, once a change has left them out: the card that paid first is rolled back,
 // so the change does not replace it.
-func TestAChangeLeavesOutWhatCameBackBeforeIt(t *testing.T) {
+func TestChangeExcludesReturnedItems(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", tenPercent+`}`)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":1800}}`)

@@ -14,23 +14,23 @@ import (
 // asRedeemed combines the active redemptions into one order, or returns nil if they do not fit
 // together.
 func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
-	standing := slices.DeleteFunc(slices.Clone(o.Redemptions), func(r RedeemedOn) bool { return r.Over != Moment{} })
-	switch len(standing) {
+	active := slices.DeleteFunc(slices.Clone(o.Redemptions), func(r RedeemedOn) bool { return r.EndedAt != Moment{} })
+	switch len(active) {
 	case 0:
 		return nil, nil
 	case 1:
-		then, _, err := orderFor(nil, standing[0].G, &standing[0].Rec)
+		then, _, err := orderFor(nil, active[0].Group, &active[0].Rec)
 		return then, err
 	}
-	var base *soldOnOrder
+	var base *orderRequest
 	var with, cards []paidUse
-	for i := range standing {
-		on := &standing[i]
-		s, err := SaleOf(on.G, on.Rec.ID, on.Rec.Project)
-		if err != nil || s == nil || !s.has || on.Reversed || on.G != standing[0].G {
+	for i := range active {
+		on := &active[i]
+		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		if err != nil || s == nil || !s.hasOrder || on.Reversed || on.Group != active[0].Group {
 			return nil, err
 		}
-		if one := (&soldOnOrder{storedOrder: s}); base == nil || compareSales(one, base) > 0 {
+		if one := (&orderRequest{storedOrder: s}); base == nil || compareSales(one, base) > 0 {
 			base = one
 		}
 		for k, use := range s.uses() {
@@ -44,7 +44,7 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 	if len(with)+len(cards) > coupon.RedeemablesMax {
 		return nil, nil
 	}
-	whole, err := joinSales(standing[0].G, base.storedOrder, with)
+	whole, err := joinSales(active[0].Group, base.storedOrder, with)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 	if !whole.payLast(cards) {
 		return nil, nil
 	}
-	return whole.Whole()
+	return whole.RenderFinal()
 }
 
 // payLast applies card payments after the steps, in whole coins. It returns false if too little is
@@ -68,7 +68,7 @@ func (s *orderSteps) payLast(cards []paidUse) bool {
 	}
 	for _, card := range cards {
 		s.pays |= 1 << len(again.Steps())
-		if again.Gift(promo.Gift{Balance: card.took, Credits: card.took, HasCredits: true}) != coupon.OK {
+		if again.Gift(promo.Gift{Balance: card.amount, Credits: card.amount, HasCredits: true}) != coupon.OK {
 			return false
 		}
 	}
@@ -76,8 +76,8 @@ func (s *orderSteps) payLast(cards []paidUse) bool {
 	return true
 }
 
-// sharesOf fills in per-line discounts that add up to off. It returns false if they are unknown.
-func (o *ShopOrder) sharesOf(out *wire.OrderCalculated, off int64) (bool, error) {
+// renderLineShares fills in per-line discounts that add up to off. It returns false if they are unknown.
+func (o *ShopOrder) renderLineShares(out *wire.OrderCalculated, off int64) (bool, error) {
 	if off == 0 {
 		return false, nil
 	}

@@ -87,10 +87,10 @@ func TestEachLineHasItsDiscountApartFromPayments(t *testing.T) {
 		w.OK(err)
 		return out
 	}
-	asked := w.validateAll(naming(card, "TEN"), cartOf("1", 4000, 2000))
-	w.shares(asked.Order, "400+2000 200+1000")
-	w.shares(asked.Redeemables[0].Order, "0+2000 0+1000")
-	w.shares(asked.Redeemables[1].Order, "400+0 200+0")
+	requested := w.validateAll(naming(card, "TEN"), cartOf("1", 4000, 2000))
+	w.shares(requested.Order, "400+2000 200+1000")
+	w.shares(requested.Redeemables[0].Order, "0+2000 0+1000")
+	w.shares(requested.Redeemables[1].Order, "400+0 200+0")
 
 	for _, number := range []string{"1", "written down"} {
 		if number != "1" {

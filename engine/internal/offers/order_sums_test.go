@@ -11,7 +11,7 @@ import (
 )
 
 // Without it a customer's sum of orders mixes currencies, or loses an order that was never in it.
-func TestSumsOfOrdersAreWhatStands(t *testing.T) {
+func TestOrderTotalsCountActiveRedemptions(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":900000,"currency":"EUR"}}`)
@@ -23,7 +23,7 @@ func TestSumsOfOrdersAreWhatStands(t *testing.T) {
 		card          string // the redemption that paid what was left
 	}
 	r := rand.New(rand.NewPCG(2, uint64(time.Now().UnixNano())))
-	orders, said := make([]order, 8), ""
+	orders, requested := make([]order, 8), ""
 	for i := range orders {
 		orders[i] = order{amount: int64(1000 << i), currency: []string{"USD", "EUR"}[i%2]}
 	}
@@ -39,7 +39,7 @@ func TestSumsOfOrdersAreWhatStands(t *testing.T) {
 				code = "CARD"
 			}
 			request := `,"customer":{"source_id":"ann"},"order":{` + body + `}`
-			made, err := w.Try(fmt.Sprint("k-", len(said)), code, request)
+			made, err := w.Try(fmt.Sprint("k-", len(requested)), code, request)
 			if o.card != "" && err != nil { // nothing is left to pay
 				w.Wants(err, wire.KeyNoEffect)
 				continue
@@ -66,7 +66,7 @@ func TestSumsOfOrdersAreWhatStands(t *testing.T) {
 		default:
 			continue
 		}
-		said += fmt.Sprint(" ", step, ":", i)
+		requested += fmt.Sprint(" ", step, ":", i)
 		count, sum := int64(0), int64(0)
 		for _, o := range orders {
 			n := min(1, int64(len(o.redeemed))) // several requests redeem on one order
@@ -84,7 +84,7 @@ func TestSumsOfOrdersAreWhatStands(t *testing.T) {
 		ann, err := w.Offers.Customer(t.Context(), w.Call, "ann")
 		w.OK(err)
 		if got := ann.Summary.Orders; got.TotalCount != count || got.TotalAmount != sum {
-			t.Fatalf("%d orders of %d, want %d of %d after%s", got.TotalCount, got.TotalAmount, count, sum, said)
+			t.Fatalf("%d orders of %d, want %d of %d after%s", got.TotalCount, got.TotalAmount, count, sum, requested)
 		}
 	}
 }

@@ -22,22 +22,22 @@ type triedPIN struct {
 
 // checkPINs verifies each code's PIN. If it returns true, it wrote to the shard and the input must
 // be reloaded.
-func (ld *loader) checkPINs(ctx context.Context) (asked bool, err error) {
+func (ld *loader) checkPINs(ctx context.Context) (changed bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
-		if p.Look.View.PIN.IsZero() || !p.there || !ld.needsPIN(p) {
+		if p.Look.View.PIN.IsZero() || !p.exists || !ld.needsPIN(p) {
 			continue
 		}
-		outcome, known := ld.pinKnown(p)
+		outcome, known := ld.localPINResult(p)
 		if p.facts.PIN = outcome; known {
 			continue
 		}
-		if err := ld.E.tryPIN(ctx, ld.C, &p.Look.View, p.asked.PIN, &p.pin); err != nil {
+		if err := ld.E.tryPIN(ctx, ld.C, &p.Look.View, p.requested.PIN, &p.pin); err != nil {
 			return false, err
 		}
-		asked = true
+		changed = true
 	}
-	return asked, nil
+	return changed, nil
 }
 
 func (ld *loader) needsPIN(p *redeemable) bool {
@@ -46,39 +46,39 @@ func (ld *loader) needsPIN(p *redeemable) bool {
 		ask = p.campaign.AskPIN
 	}
 	switch {
-	case ld.listed() != nil: // reconciliation has no PIN
+	case ld.reconciled() != nil: // reconciliation has no PIN
 		return false
 	case ask == wire.AskPINTyped:
 		// a browser's claim to have scanned is not trusted
-		return !p.asked.Scanned && !ld.req.Sold || core.AsShopper(ld.C) != nil
+		return !p.requested.Scanned && !ld.req.Sold || core.AsShopper(ld.C) != nil
 	}
 	return ask == wire.AskPINAlways
 }
 
-// pinKnown returns the PIN result if it needs no log entry.
-func (ld *loader) pinKnown(p *redeemable) (outcome coupon.Outcome, known bool) {
+// localPINResult returns the PIN result if it needs no log entry.
+func (ld *loader) localPINResult(p *redeemable) (outcome coupon.Outcome, known bool) {
 	v := &p.Look.View
 	switch {
-	case strings.TrimSpace(p.asked.PIN) == "":
+	case strings.TrimSpace(p.requested.PIN) == "":
 		return coupon.PINRequired, true
 	case !p.pin.typed.IsZero() && p.pin.typed.Salt == v.PIN.Salt: // otherwise the PIN has changed
 		return p.pin.outcome, true
-	case ld.E.pinWaits(v):
+	case ld.E.isPINLocked(v):
 		return coupon.PINWait, true
 	}
 	return coupon.OK, false
 }
 
-// pinWaits reports whether a card is locked out after wrong PINs.
-func (e *Offers) pinWaits(v *shard.CodeView) bool {
-	return v.PINWait != 0 && v.PINWait > max(e.core.Clock.UnixMilli(), e.core.ShardOf(v.Slot).State.Now())
+// isPINLocked reports whether a card is locked out after wrong PINs.
+func (svc *Offers) isPINLocked(v *shard.CodeView) bool {
+	return v.PINWait != 0 && v.PINWait > max(svc.core.Clock.UnixMilli(), svc.core.ShardOf(v.Slot).State.Now())
 }
 
 // tryPIN has the shard verify a PIN. tried is left unchanged if the PIN changed concurrently.
-func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pin string, tried *triedPIN) error {
-	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: e.core.Secret.TypedPIN(AsSaid(pin), v.PIN.Salt)}
-	reply, err := e.ProposeChange(ctx, c, e.core.ShardOf(v.Slot), nil, func(index uint64) []byte {
-		return shard.AppendTryPIN(e.core.Command(c, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
+func (svc *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pin string, tried *triedPIN) error {
+	q := shard.TryPIN{Ordinal: v.Ordinal, Project: v.Project, Typed: svc.core.Secret.TypedPIN(NormalizeTyped(pin), v.PIN.Salt)}
+	reply, err := svc.ProposeChange(ctx, c, svc.core.ShardOf(v.Slot), nil, func(index uint64) []byte {
+		return shard.AppendTryPIN(svc.core.Command(c, shard.KindTryPIN, v.Slot, core.Identity{}, index), &q)
 	})
 	switch {
 	case core.IsKey(err, wire.KeyOutcomeUnknown): // safe to retry, since the attempt counts once
@@ -94,29 +94,29 @@ func (e *Offers) tryPIN(ctx context.Context, c *core.Call, v *shard.CodeView, pi
 	return nil
 }
 
-// spareReserved lets a server redeem up to its session's reservation without the PIN, so that shops
+// waivePINIfReserved lets a server redeem up to its session's reservation without the PIN, so that shops
 // need not store it.
-func (ev *Evaluation) spareReserved(p *part) {
+func (ev *Evaluation) waivePINIfReserved(p *part) {
 	v := &p.Look.View
 	if !ev.quote && core.AsShopper(ev.C) == nil && v.OwnReserved > 0 && max(p.use.GiftMax, p.use.Gift) <= v.OwnReservedBalance {
 		p.facts.PIN = coupon.OK
 	}
 }
 
-// guess identifies a guess by code and PIN, whether or not the code exists. Otherwise the rate
+// guessKey identifies a guess by code and PIN, whether or not the code exists. Otherwise the rate
 // limit would reveal which cards do.
-func (e *Offers) guess(code *codeRef, pin string) uint64 {
+func (svc *Offers) guessKey(code *codeRef, pin string) uint64 {
 	if pin == "" {
 		return code.Query.Hash.Lo
 	}
-	return code.Query.Hash.Lo ^ e.core.Secret.TypedPIN(AsSaid(pin), 0).Hash
+	return code.Query.Hash.Lo ^ svc.core.Secret.TypedPIN(NormalizeTyped(pin), 0).Hash
 }
 
-func (ev *Evaluation) pinDetails(p *part, refusal coupon.Outcome) string {
+func (ev *Evaluation) pinDetails(p *part, decline coupon.Outcome) string {
 	switch v := &p.Look.View; {
-	case refusal == coupon.PINRequired:
+	case decline == coupon.PINRequired:
 		return "Send it as pin with the code"
-	case ev.E.pinWaits(v):
+	case ev.E.isPINLocked(v):
 		return "The card is locked until " + coupon.FormatInstant(v.PINWait)
 	}
 	return ""

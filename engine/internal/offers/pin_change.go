@@ -10,10 +10,10 @@ import (
 )
 
 // compilePIN returns the stored form of a new code's PIN. The caller handles generated PINs.
-func (e *Offers) compilePIN(c *core.Call, w *wire.VoucherCreate) (coupon.PIN, error) {
+func (svc *Offers) compilePIN(c *core.Call, w *wire.VoucherCreate) (coupon.PIN, error) {
 	switch {
 	case w.PIN != "":
-		return e.givenPIN(c, w.PIN, w.DrawPIN)
+		return svc.givenPIN(c, w.PIN, w.DrawPIN)
 	case w.HasPIN && !w.DrawPIN:
 		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "pin",
 			"is missing, but has_pin is set. PINs are not exported: add the PIN, or omit has_pin to create the card without one")
@@ -21,24 +21,24 @@ func (e *Offers) compilePIN(c *core.Call, w *wire.VoucherCreate) (coupon.PIN, er
 	return coupon.PIN{}, nil
 }
 
-func (e *Offers) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN, error) {
+func (svc *Offers) givenPIN(c *core.Call, text string, draws bool) (coupon.PIN, error) {
 	if draws {
 		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "draw_pin", "cannot be combined with pin: either provide a PIN or generate one")
 	}
 	if err := coupon.CheckPIN(text); err != nil {
 		return coupon.PIN{}, core.Field(c, wire.KeyInvalidVoucher, "pin", err.Error())
 	}
-	return e.core.Secret.NewPIN(text), nil
+	return svc.core.Secret.NewPIN(text), nil
 }
 
 // compilePINUpdate compiles a PIN change. by seeds a generated PIN.
-func (e *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
+func (svc *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.VoucherUpdate, by coupon.Hash, q *shard.Update) (err error) {
 	switch {
-	case w.PIN.Set && !w.DrawPIN && v.PIN.IsZero() && e.ignoresPIN(c):
+	case w.PIN.Set && !w.DrawPIN && v.PIN.IsZero() && svc.ignoresPIN(c):
 	case w.PIN.Set && (!w.PIN.Null || w.DrawPIN):
-		q.Set.PIN, err = e.givenPIN(c, w.PIN.Value, w.DrawPIN)
+		q.Set.PIN, err = svc.givenPIN(c, w.PIN.Value, w.DrawPIN)
 	case w.DrawPIN:
-		q.Set.PIN = e.core.Secret.DrawPIN(by)
+		q.Set.PIN = svc.core.Secret.DrawPIN(by)
 	case w.PIN.Null:
 		q.DropsPIN = !v.PIN.IsZero()
 	}
@@ -48,54 +48,54 @@ func (e *Offers) compilePINUpdate(c *core.Call, v *shard.CodeView, w *wire.Vouch
 func changesPIN(q *shard.Update) bool { return !q.Set.PIN.IsZero() || q.DropsPIN }
 
 // MayWritePIN verifies that every node supports PINs, if has is set.
-func (e *Offers) MayWritePIN(ctx context.Context, c *core.Call, has bool) error {
+func (svc *Offers) MayWritePIN(ctx context.Context, c *core.Call, has bool) error {
 	if !has {
 		return nil
 	}
-	if err := e.core.RequireVersion(ctx, c, shard.PINVersion); err != nil {
+	if err := svc.core.RequireVersion(ctx, c, shard.PINVersion); err != nil {
 		return core.Replication(c, err)
 	}
 	return nil
 }
 
-// showDrawn adds the PIN that this request generated, unless it has changed since.
-func (e *Offers) showDrawn(c *core.Call, out *wire.Voucher, by coupon.Hash) {
+// renderGeneratedPIN adds the PIN that this request generated, unless it has changed since.
+func (svc *Offers) renderGeneratedPIN(c *core.Call, out *wire.Voucher, by coupon.Hash) {
 	var l shard.Look
-	r := e.ResolveText(ProjectOf(c, e.core.Catalog.View()), out.ID, nil)
-	r.Look(&l)
-	if pin, drawn := e.core.Secret.DrawnPIN(by, l.View.PIN); drawn {
+	r := svc.ResolveText(ProjectOf(c, svc.core.Catalog.View()), out.ID, nil)
+	r.Lookup(&l)
+	if pin, drawn := svc.core.Secret.DrawnPIN(by, l.View.PIN); drawn {
 		out.PIN = &pin
 	}
 }
 
 // EndPINWait lifts a card's PIN lockout and resets its failure count.
-func (e *Offers) EndPINWait(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (svc *Offers) EndPINWait(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	r, l, err := e.FindCode(ctx, &c, ref)
+	r, l, err := svc.FindCode(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
-	if !e.pinWaits(&l.View) {
-		return e.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal)
+	if !svc.isPINLocked(&l.View) {
+		return svc.voucherAt(&c, r.Group, l.View.Slot, l.View.Ordinal)
 	}
 	q := shard.Update{Ordinal: l.View.Ordinal, Project: l.View.Project, EndsPINWait: true}
-	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
-	out, err := e.changeCode(ctx, &c, &r, l, shard.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
+	out, err := svc.changeCode(ctx, &c, &r, l, shard.KindUpdate, id, func(cmd []byte) []byte { return shard.AppendUpdate(cmd, &q) })
 	if err == nil {
-		e.Note(ctx, &c, "voucher.pin_wait_ended", out.ID)
+		svc.Audit(ctx, &c, "voucher.pin_wait_ended", out.ID)
 	}
 	return out, err
 }
 
-// notePIN audits setting or removing a PIN.
-func (e *Offers) notePIN(ctx context.Context, c *core.Call, id string, q *shard.Update) {
+// auditPIN audits setting or removing a PIN.
+func (svc *Offers) auditPIN(ctx context.Context, c *core.Call, id string, q *shard.Update) {
 	switch {
-	case c.Caller.Staff == 0: // as noteVoucher
+	case c.Caller.Staff == 0: // as auditVoucher
 	case q.DropsPIN:
-		e.Note(ctx, c, "voucher.pin_removed", id)
+		svc.Audit(ctx, c, "voucher.pin_removed", id)
 	case changesPIN(q):
-		e.Note(ctx, c, "voucher.pin_set", id)
+		svc.Audit(ctx, c, "voucher.pin_set", id)
 	}
 }

@@ -73,7 +73,7 @@ func waysToPay(w *world) map[string]func(req *wire.RedeemRequest) string {
 }
 
 // Without it one of the ways pays with the number alone, or lets a guesser try for free.
-func TestEveryWayAsksForThePINAndCounts(t *testing.T) {
+func TestEveryOperationChecksPIN(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("BESIDE", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	for name, way := range waysToPay(w) {
@@ -100,7 +100,7 @@ func TestEveryWayAsksForThePINAndCounts(t *testing.T) {
 }
 
 // Without it all PINs that are sent at once are compared before the first wrong one is counted.
-func TestGuessesAtOnceGetThreeAnswers(t *testing.T) {
+func TestConcurrentPINGuessesAreLimited(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("CARD", cardWithPIN)
 	var all sync.WaitGroup
@@ -117,7 +117,7 @@ func TestGuessesAtOnceGetThreeAnswers(t *testing.T) {
 		t.Error(told)
 	}
 	w.reopen()
-	w.Refused("CARD", forTen+withPIN(4711), wire.KeyPINAttemptsExceeded)
+	w.Declined("CARD", forTen+withPIN(4711), wire.KeyPINAttemptsExceeded)
 	if until := w.Voucher("CARD").PINWaitUntil; until != wire.Time(basetest.Epoch+600_000) {
 		t.Errorf("the card waits until %v", until)
 	}
@@ -137,12 +137,12 @@ func TestPINsAreCountedAtAllNodes(t *testing.T) {
 	first.OK(err)
 	for i := range c.Nodes {
 		w := c.Nodes[len(c.Nodes)-1-i]
-		w.Refused("CARD", forTen, wire.KeyPINRequired)
+		w.Declined("CARD", forTen, wire.KeyPINRequired)
 		_, err := w.Try(fmt.Sprint("guess", i), "CARD", forTen+withPIN(1000+i))
 		w.Wants(err, wire.KeyWrongPIN)
 	}
 	for _, w := range c.Nodes {
-		w.Refused("CARD", forTen+withPIN(4711), wire.KeyPINAttemptsExceeded)
+		w.Declined("CARD", forTen+withPIN(4711), wire.KeyPINAttemptsExceeded)
 	}
 	_, err = c.Nodes[1].Offers.EndPINWait(t.Context(), c.Nodes[1].Call, "CARD")
 	first.OK(err)
@@ -150,7 +150,7 @@ func TestPINsAreCountedAtAllNodes(t *testing.T) {
 }
 
 // Without it a campaign asks for the PIN at other times than it says, or a refusal tells a stranger about the card.
-func TestTheCampaignSaysWhenAPINIsAskedFor(t *testing.T) {
+func TestCampaignPINPolicy(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Campaign(`{"name":"cards","ask_pin":"ALWAYS","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":9000}}}`)
 	w.Add("cards", "CARD", `{"pin":"ab12"}`)
@@ -163,27 +163,27 @@ func TestTheCampaignSaysWhenAPINIsAskedFor(t *testing.T) {
 			t.Errorf("the campaign asks %q", now.AskPIN)
 		}
 	}
-	w.Refused("CARD", forTen+wasScanned, wire.KeyPINRequired)
+	w.Declined("CARD", forTen+wasScanned, wire.KeyPINRequired)
 	w.Redeem("CARD", forTen+wasScanned+withPIN("AB12"))
 	w.Redeem("PLAIN", forTen+withPIN("any"))
-	w.Refused("OFF", forTen, wire.KeyPINRequired)
-	w.Refused("OFF", forTen+withPIN("ab12"), wire.KeyVoucherDisabled)
+	w.Declined("OFF", forTen, wire.KeyPINRequired)
+	w.Declined("OFF", forTen+withPIN("ab12"), wire.KeyVoucherDisabled)
 	asks(wire.AskPINNever)
 	w.Redeem("CARD", forTen)
 	asks(wire.AskPINTyped)
-	w.Refused("CARD", forTen, wire.KeyPINRequired)
+	w.Declined("CARD", forTen, wire.KeyPINRequired)
 	w.Redeem("CARD", forTen+wasScanned)
 }
 
 // Without it a shop has to keep PINs, or what was paid with the PIN opens the rest of the card.
-func TestWhatWasPaidWithThePINNeedsItNoMore(t *testing.T) {
+func TestPINIsNotRequiredAgainAfterPayment(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("CARD", cardWithPIN)
 	const cart, order = `,"session":{"type":"LOCK","key":"cart"}`, `,"order":{"source_id":"17","amount":3000}`
 	if !w.Validate("CARD", forTen+cart+withPIN(4711)).Valid || w.Validate("CARD", forTen+cart).Valid {
 		t.Error("a session begins with the PIN, and goes on with it")
 	}
-	w.Refused("CARD", order+cart+paidBy(1001), wire.KeyPINRequired)
+	w.Declined("CARD", order+cart+paidBy(1001), wire.KeyPINRequired)
 	paid, err := w.Try("once", "CARD", order+cart)
 	w.OK(err)
 	again, err := w.Try("once", "CARD", order+cart+withPIN(1111))
@@ -203,7 +203,7 @@ func TestWhatWasPaidWithThePINNeedsItNoMore(t *testing.T) {
 }
 
 // Without it a drawn PIN is lost with its answer, is told to others, or somebody who may not give money opens a card.
-func TestPINsAreDrawnChangedAndTakenAway(t *testing.T) {
+func TestPINGenerateChangeRemove(t *testing.T) {
 	w := newWorld(t, 1)
 	create := func(code string) *wire.Voucher {
 		t.Helper()
@@ -216,8 +216,8 @@ func TestPINsAreDrawnChangedAndTakenAway(t *testing.T) {
 		if again := create(code); len(*made.PIN) != 6 || *again.PIN != *made.PIN || !made.HasPIN || w.Voucher(made.Code).PIN != nil {
 			t.Fatalf("%s, then %s", jsonOf(t, made), jsonOf(t, again))
 		}
-		if said := jsonOf(t, w.Redeem(made.Code, forTen+withPIN(*made.PIN))); strings.Contains(said, `"pin"`) || !strings.Contains(said, `"has_pin":true`) {
-			t.Error(said)
+		if requested := jsonOf(t, w.Redeem(made.Code, forTen+withPIN(*made.PIN))); strings.Contains(requested, `"pin"`) || !strings.Contains(requested, `"has_pin":true`) {
+			t.Error(requested)
 		}
 	}
 	draw := func() string {

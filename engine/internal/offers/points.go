@@ -15,20 +15,20 @@ import (
 
 // pointsFit reports whether the request names points exactly if the code is a loyalty card.
 func (p *redeemable) pointsFit() bool {
-	return p.Look.View.InPoints() == (p.points() > 0 || p.pays()) && (p.reward != nil || p.asked.Reward.ID == "")
+	return p.Look.View.InPoints() == (p.points() > 0 || p.paysWithPoints()) && (p.reward != nil || p.requested.Reward.ID == "")
 }
 
 // points returns the reward's price, or else the requested points.
 func (p *redeemable) points() int64 {
-	if p.reward != nil && !p.pays() {
+	if p.reward != nil && !p.paysWithPoints() {
 		return p.reward.points
 	}
-	return p.asked.Reward.Points.Or(0)
+	return p.requested.Reward.Points.Or(0)
 }
 
-// pointsDemand explains why pointsFit is false.
-func (ev *Evaluation) pointsDemand(p *part) (field, details string) {
-	id := p.asked.Reward.ID
+// pointsErrorDetails explains why pointsFit is false.
+func (ev *Evaluation) pointsErrorDetails(p *part) (field, details string) {
+	id := p.requested.Reward.ID
 	switch {
 	case !p.Look.View.InPoints():
 		return "reward.points", "Points can only be spent from a loyalty card"
@@ -45,9 +45,9 @@ func (ev *Evaluation) pointsDemand(p *part) (field, details string) {
 	return "reward.id", "The reward is unavailable: it is not assigned to the card's program, its campaign has ended, or the card has no owner"
 }
 
-// payPoints spends the requested points. In the order's arithmetic this is a card payment of zero.
-func (ev *Evaluation) payPoints(p *part) coupon.Outcome {
-	if p.pays() {
+// applyLoyaltyCard spends the requested points. In the order's arithmetic this is a card payment of zero.
+func (ev *Evaluation) applyLoyaltyCard(p *part) coupon.Outcome {
+	if p.paysWithPoints() {
 		return ev.payWithPoints(p)
 	}
 	points := p.points()
@@ -79,17 +79,17 @@ func compilePoints(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCrea
 		return core.Field(c, wire.KeyNotSupported, "loyalty_card.expiration_rules", "are set on the loyalty program, or per credit with POST /v1/loyalties/members/{code}/balance")
 	}
 	card, err := cardOf(c, l.Points, l.Balance, w.Redemption.RedeemedPoints, wire.KeyInvalidVoucher, "loyalty_card.points", "loyalty_card.balance")
-	if err != nil || !card.said && campaign != nil {
+	if err != nil || !card.set && campaign != nil {
 		return err // if nil, the campaign's points apply
 	}
-	if _, err := pointsOf(c, &wire.LoyaltyCard{Points: wire.Opt[int64]{Value: card.first, Set: card.said}}, wire.KeyInvalidVoucher, "loyalty_card"); err != nil {
+	if _, err := pointsOf(c, &wire.LoyaltyCard{Points: wire.Opt[int64]{Value: card.initial, Set: card.set}}, wire.KeyInvalidVoucher, "loyalty_card"); err != nil {
 		return err
 	}
 	card.fill(sp, coupon.Points.Numeric())
 	return nil
 }
 
-func (e *Offers) loyaltyCardOf(v catalog.View, code *shard.CodeView) *wire.LoyaltyCard {
+func (svc *Offers) renderLoyaltyCard(v catalog.View, code *shard.CodeView) *wire.LoyaltyCard {
 	out := &wire.LoyaltyCard{Points: wire.Some(code.Issued), Balance: wire.Some(code.Balance), LockedBalance: wire.Some(code.ReservedBalance), Debt: code.Debt}
 	pending := int64(0)
 	if code.EachPending(func(p shard.Pending) { pending += p.Amount }); pending > 0 {
@@ -97,7 +97,7 @@ func (e *Offers) loyaltyCardOf(v catalog.View, code *shard.CodeView) *wire.Loyal
 	}
 	code.EachEnd(func(until, points int64) {
 		if out.NextExpirationDate == "" {
-			out.NextExpirationDate, out.NextExpirationPoints = lastDay(until, e.ZoneOfCode(v, code)), wire.Some(points)
+			out.NextExpirationDate, out.NextExpirationPoints = lastDay(until, svc.ZoneOfCode(v, code)), wire.Some(points)
 		}
 	})
 	return out

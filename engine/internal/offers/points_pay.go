@@ -14,15 +14,15 @@ import (
 // (shard.Record.PaysWithPoints). A partial refund would not be a whole number of points, so only
 // full rollbacks are allowed.
 
-// pays reports whether the reward has an exchange rate.
-func (p *redeemable) pays() bool { return p.reward != nil && p.reward.coin != nil }
+// paysWithPoints reports whether the reward has an exchange rate.
+func (p *redeemable) paysWithPoints() bool { return p.reward != nil && p.reward.coin != nil }
 
 // payWithPoints deducts the value of the requested points, or of all available ones. It spends only
 // as many as the order needs, rounded up.
 func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 	v, coin := &p.Look.View, p.reward.coin
 	switch {
-	case !ev.cart.has:
+	case !ev.cart.hasOrder:
 		return coupon.MissingOrder
 	case ev.cart.isForeign():
 		return coupon.CurrencyMismatch
@@ -34,8 +34,8 @@ func (ev *Evaluation) payWithPoints(p *part) coupon.Outcome {
 	}
 	worth, _ := mulDiv(offered, money, points)
 	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(worth, 1), OfGoods: true}
-	if refusal := ev.stack.Discount(d); refusal != coupon.OK {
-		return refusal
+	if decline := ev.stack.Discount(d); decline != coupon.OK {
+		return decline
 	}
 	step := ev.lastStep()
 	// points are never spent for nothing, whatever the stacking rules
@@ -62,8 +62,8 @@ func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int6
 	return money, points
 }
 
-// WorthOfPoints returns the maximum discount that a number of points buys.
-func WorthOfPoints(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
+// PointsValue returns the maximum discount that a number of points buys.
+func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int64 {
 	money, points := rateOf(coin, currency)
 	worth, _ := mulDiv(has, money, points)
 	return worth

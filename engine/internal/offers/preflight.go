@@ -14,49 +14,49 @@ import (
 const (
 	// preflightSamples is the number of recent redemptions sampled for carts.
 	preflightSamples = 100
-	// preflightMeetings bounds the other offers shown per cart.
-	preflightMeetings = 5
+	// preflightOverlaps bounds the other offers shown per cart.
+	preflightOverlaps = 5
 )
 
 // Preflight previews a campaign or a change to it: its maximum cost, how guessable its codes are,
 // and which offers overlap. Sample carts are evaluated at the campaign's start. It writes nothing.
-func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
-	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
+func (svc *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
+	campaign, err := svc.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	stored := campaign
 	if req.Changes != nil {
-		body, err := e.updateOf(&c, campaign, req.Changes)
+		body, err := svc.compileCampaignUpdate(&c, campaign, req.Changes)
 		if err != nil {
 			return nil, fieldWithin(err, "changes.")
 		}
 		campaign = afterUpdate(campaign, body)
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	p := ProjectOf(&c, v)
-	counts, asOf, err := e.Views.CampaignCounts(campaign.Project, campaign.Ordinal)
+	counts, asOf, err := svc.Views.CampaignCounts(campaign.Project, campaign.Ordinal)
 	if err != nil {
 		return nil, ViewError(&c, err)
 	}
 	if n := req.VouchersCount.Or(0); n < 0 || n > coupon.GenerateCountMax {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "vouchers_count", "is outside the allowed range for a campaign")
 	}
-	codes := req.VouchersCount.Or(e.CodesOf(campaign))
-	out := &wire.Preflight{Object: "campaign_preflight", CampaignID: campaign.ID, Cost: e.costOf(v, p, campaign, codes),
-		Codes:     wire.PreflightCodes{Count: e.CodesOf(campaign), Held: counts.Held},
-		StartDate: wire.Time(campaign.Start), ExpirationDate: wire.Time(campaign.End), TimeZone: e.ZoneOf(p, new(catalog.Campaign)).String(),
+	codes := req.VouchersCount.Or(svc.CountCodes(campaign))
+	out := &wire.Preflight{Object: "campaign_preflight", CampaignID: campaign.ID, Cost: svc.costOf(v, p, campaign, codes),
+		Codes:     wire.PreflightCodes{Count: svc.CountCodes(campaign), Held: counts.Held},
+		StartDate: wire.Time(campaign.Start), ExpirationDate: wire.Time(campaign.End), TimeZone: svc.ZoneOf(p, new(catalog.Campaign)).String(),
 		Carts: []wire.PreflightCart{}, AsOf: wire.Time(asOf)}
 	if !IsPromotion(campaign) && codes > 0 {
-		e.guessesOf(p, campaign, codes, &out.Codes)
+		svc.guessesOf(p, campaign, codes, &out.Codes)
 	}
-	s := &survey{e: e, c: &c, p: p, now: e.core.Clock.UnixMilli()}
-	if err := s.foreseeChange(ctx, stored, campaign, &counts, out); err != nil {
+	s := &overviewBuilder{e: svc, c: &c, p: p, now: svc.core.Clock.UnixMilli()}
+	if err := s.forecastChange(ctx, stored, campaign, &counts, out); err != nil {
 		return nil, err
 	}
 	orders := req.Orders
 	if len(orders) == 0 {
-		if orders, err = e.sampleOrders(ctx, c, p); err != nil {
+		if orders, err = svc.sampleOrders(ctx, c, p); err != nil {
 			return nil, err
 		}
 	}
@@ -66,9 +66,9 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 	begun := *campaign
 	begun.Active, begun.Draft, begun.Schedule, begun.Voucher.HolderOnly = true, false, nil, false
 	for i := range orders {
-		cart, err := e.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
-		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && e.withGoods(p, &orders[i], cart.Lacks, i) {
-			cart, err = e.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
+		cart, err := svc.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
+		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && svc.addRequiredItems(p, &orders[i], cart.Lacks, i) {
+			cart, err = svc.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
 		}
 		if err != nil {
 			return nil, err
@@ -82,7 +82,7 @@ func (e *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wi
 }
 
 // guessesOf estimates the guesses needed to find one code.
-func (e *Offers) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes int64, out *wire.PreflightCodes) {
+func (svc *Offers) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes int64, out *wire.PreflightCodes) {
 	pattern := patternOf(p, campaign)
 	if pattern == nil {
 		var err error
@@ -97,8 +97,8 @@ func (e *Offers) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes
 
 // sampleOrders returns recent orders of varied amounts, smallest first. If none has lines, it
 // builds carts from products. The last resort is round amounts.
-func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
-	list, err := e.Redemptions(ctx, c, RedemptionQuery{Page: Page{Limit: preflightSamples}})
+func (svc *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
+	list, err := svc.Redemptions(ctx, c, RedemptionQuery{Page: Page{Limit: preflightSamples}})
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Proje
 		found = append(found, o)
 	}
 	if !slices.ContainsFunc(found, func(o wire.Order) bool { return len(o.Items) > 0 }) {
-		if carts := e.productCarts(p); len(carts) > 0 {
+		if carts := svc.productCarts(p); len(carts) > 0 {
 			return carts, nil
 		}
 	}
@@ -128,11 +128,11 @@ func (e *Offers) sampleOrders(ctx context.Context, c core.Call, p *catalog.Proje
 			found = append(found, wire.Order{Amount: wire.Some(units * minorOf(p))})
 		}
 	}
-	if most := wire.PreflightOrdersMax; len(found) > most {
-		for i := range most {
-			found[i] = found[i*(len(found)-1)/(most-1)]
+	if maximum := wire.PreflightOrdersMax; len(found) > maximum {
+		for i := range maximum {
+			found[i] = found[i*(len(found)-1)/(maximum-1)]
 		}
-		found = found[:most]
+		found = found[:maximum]
 	}
 	return found, nil
 }
@@ -151,17 +151,17 @@ func minorOf(p *catalog.Project) int64 {
 
 // tryCart evaluates the campaign on an order for an unknown customer and finds overlapping offers.
 // It returns nil if the campaign has no discount.
-func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
+func (svc *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
 	req := &wire.RedeemRequest{Order: order}
-	if now := e.core.Clock.UnixMilli(); campaign.Start > now {
+	if now := svc.core.Clock.UnixMilli(); campaign.Start > now {
 		req.Now = wire.Time(campaign.Start)
 	}
-	q, err := e.NewQualifier(ctx, c, req, Assumptions{AnyCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first})
+	q, err := svc.NewQualifier(ctx, c, req, Assumptions{AnyCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first})
 	if err != nil {
 		return nil, err
 	}
 	defer q.Release()
-	own := slices.DeleteFunc(e.appendOffers(nil, q.View, q.project, campaign), func(o Offer) bool { return o.stack != nil })
+	own := slices.DeleteFunc(svc.appendOffers(nil, q.View, q.project, campaign), func(o Offer) bool { return o.stack != nil })
 	if len(own) == 0 {
 		return nil, nil
 	}
@@ -172,22 +172,22 @@ func (e *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Ca
 		if err != nil {
 			return nil, err
 		}
-		if check, p := ev.refused(); check != nil && best < 0 {
-			out.Key, out.Lacks = check.Outcome.Key(), ev.lacksOf(p, check.Outcome)
+		if check, p := ev.declined(); check != nil && best < 0 {
+			out.Key, out.Lacks = check.Outcome.Key(), ev.unmetRequirements(p, check.Outcome)
 		}
-		if gain := ev.gain(); ev.Applies() && (best < 0 || gain > out.DiscountAmount) {
+		if gain := ev.totalDiscount(); ev.Applies() && (best < 0 || gain > out.DiscountAmount) {
 			best, out.DiscountAmount, out.Key, out.Lacks = i, gain, "", nil
 		}
 	}
-	out.Amount, out.Lines = q.ev.stack.Result().Amount, q.ev.linesOf()
+	out.Amount, out.Lines = q.ev.stack.Result().Amount, q.ev.renderPreflightLines()
 	if best < 0 {
 		return out, nil
 	}
-	return out, q.findMeetings(ctx, &own[best], out)
+	return out, q.findOverlaps(ctx, &own[best], out)
 }
 
-// findMeetings finds other applicable offers and whether they stack with own.
-func (q Qualifier) findMeetings(ctx context.Context, own *Offer, out *wire.PreflightCart) error {
+// findOverlaps finds other applicable offers and whether they stack with own.
+func (q Qualifier) findOverlaps(ctx context.Context, own *Offer, out *wire.PreflightCart) error {
 	type found struct {
 		of   *Offer
 		gain int64
@@ -202,12 +202,12 @@ func (q Qualifier) findMeetings(ctx context.Context, own *Offer, out *wire.Prefl
 		if err != nil {
 			return err
 		}
-		if gain := ev.gain(); ev.Applies() && gain > 0 {
+		if gain := ev.totalDiscount(); ev.Applies() && gain > 0 {
 			others = append(others, found{&all[i], gain})
 		}
 	}
 	slices.SortStableFunc(others, func(a, b found) int { return cmp.Compare(b.gain, a.gain) })
-	for _, one := range others[:min(len(others), preflightMeetings)] {
+	for _, one := range others[:min(len(others), preflightOverlaps)] {
 		m := wire.PreflightMeeting{DiscountAmount: one.gain}
 		if c := q.View.Campaign(one.of.Campaign); c != nil {
 			m.CampaignID, m.Name = c.ID, c.Name
@@ -226,12 +226,12 @@ func (q Qualifier) findMeetings(ctx context.Context, own *Offer, out *wire.Prefl
 
 // tryBoth evaluates two offers on one order, and reports whether the stacking rules allow both.
 func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer) (sum int64, fit bool, err error) {
-	if q.setOffers([]wire.Redeemable{a.asked[0], b.asked[0]}, a, b) != nil {
+	if q.setOffers([]wire.Redeemable{a.requested[0], b.requested[0]}, a, b) != nil {
 		return 0, false, nil //nolint:nilerr // codes on different shards cannot be redeemed together
 	}
 	ev, err := q.evaluateOffers(ctx)
 	if err != nil {
 		return 0, false, err
 	}
-	return ev.gain(), ev.Applies() && len(ev.chosen) == 2, nil
+	return ev.totalDiscount(), ev.Applies() && len(ev.chosen) == 2, nil
 }

@@ -13,9 +13,9 @@ const preflightProducts = 100
 
 // pricedProducts returns one-unit lines for the first matching products with a price, cheapest
 // first.
-func (e *Offers) pricedProducts(p *catalog.Project, is func(*goods) bool) (lines []wire.OrderItem) {
-	v := e.core.Catalog.View()
-	if !e.hasProducts(v, p.Ordinal) {
+func (svc *Offers) pricedProducts(p *catalog.Project, is func(*catalogItem) bool) (lines []wire.OrderItem) {
+	v := svc.core.Catalog.View()
+	if !svc.hasProducts(v, p.Ordinal) {
 		return nil
 	}
 	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
@@ -23,11 +23,11 @@ func (e *Offers) pricedProducts(p *catalog.Project, is func(*goods) bool) (lines
 			if len(lines) == preflightProducts {
 				return
 			}
-			g := goods{Product: d}
+			g := catalogItem{Product: d}
 			if kind == catalog.DocumentSKU {
-				g = goods{Product: v.Document(d.Parent), Sku: d}
+				g = catalogItem{Product: v.Document(d.Parent), Sku: d}
 			}
-			g = e.readGoods(g)
+			g = svc.decodeProduct(g)
 			if price, ok := g.price(p, p.Currency); ok && price > 0 && !g.isCard() && is(&g) {
 				line := wire.OrderItem{Quantity: wire.Some[int64](1), Price: wire.Some(price)}
 				g.fillIDs(&line)
@@ -40,8 +40,8 @@ func (e *Offers) pricedProducts(p *catalog.Project, is func(*goods) bool) (lines
 }
 
 // productCarts returns carts of increasing size across the price range.
-func (e *Offers) productCarts(p *catalog.Project) (carts []wire.Order) {
-	lines := e.pricedProducts(p, func(*goods) bool { return true })
+func (svc *Offers) productCarts(p *catalog.Project) (carts []wire.Order) {
+	lines := svc.pricedProducts(p, func(*catalogItem) bool { return true })
 	for n := 1; n <= min(len(lines), wire.PreflightOrdersMax); n++ {
 		var o wire.Order
 		for i := range n {
@@ -52,9 +52,9 @@ func (e *Offers) productCarts(p *catalog.Project) (carts []wire.Order) {
 	return carts
 }
 
-// withGoods adds the products that a campaign requires to the n-th sample, and reports whether it
+// addRequiredItems adds the products that a campaign requires to the n-th sample, and reports whether it
 // did.
-func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks, n int) (added bool) {
+func (svc *Offers) addRequiredItems(p *catalog.Project, o *wire.Order, lacks *wire.Lacks, n int) (added bool) {
 	if lacks == nil || !lacks.NotYet {
 		return false
 	}
@@ -62,7 +62,7 @@ func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks,
 		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
 			continue
 		}
-		lines := e.pricedProducts(p, func(g *goods) bool { return e.isOneOf(p, g, need.Of) })
+		lines := svc.pricedProducts(p, func(g *catalogItem) bool { return svc.isOneOf(p, g, need.Of) })
 		if len(lines) == 0 {
 			continue
 		}
@@ -76,8 +76,8 @@ func (e *Offers) withGoods(p *catalog.Project, o *wire.Order, lacks *wire.Lacks,
 	return added
 }
 
-func (e *Offers) isOneOf(p *catalog.Project, g *goods, named []wire.NamedGoods) bool {
-	v := e.core.Catalog.View()
+func (svc *Offers) isOneOf(p *catalog.Project, g *catalogItem, named []wire.NamedGoods) bool {
+	v := svc.core.Catalog.View()
 	return slices.ContainsFunc(named, func(one wire.NamedGoods) bool {
 		if one.Object != objectCollection {
 			return g.Product != nil && g.Product.ID == one.ID || g.Sku != nil && g.Sku.ID == one.ID
@@ -86,12 +86,12 @@ func (e *Offers) isOneOf(p *catalog.Project, g *goods, named []wire.NamedGoods) 
 		if !ok {
 			return false
 		}
-		set, ok := e.sets.of(v, d)
-		return ok && e.inSet(p, set, g, e.core.Clock.UnixMilli())
+		set, ok := svc.sets.of(v, d)
+		return ok && svc.inSet(p, set, g, svc.core.Clock.UnixMilli())
 	})
 }
 
-func (ev *Evaluation) linesOf() (lines []wire.PreflightLine) {
+func (ev *Evaluation) renderPreflightLines() (lines []wire.PreflightLine) {
 	for i := range ev.order.Items {
 		it := &ev.order.Items[i]
 		lines = append(lines, wire.PreflightLine{Name: cmp.Or(it.Product.Name, it.SKU.SKU, it.SourceID, it.SKUID, it.ProductID), Quantity: it.Quantity.Or(1)})

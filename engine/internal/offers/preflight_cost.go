@@ -12,13 +12,13 @@ import (
 
 // bound is an upper bound, unlimited if not set.
 type bound struct {
-	most int64
-	set  bool
+	value int64
+	set   bool
 }
 
-func (b *bound) lower(most int64) {
-	if !b.set || most < b.most {
-		b.most, b.set = most, true
+func (b *bound) lower(maximum int64) {
+	if !b.set || maximum < b.value {
+		b.value, b.set = maximum, true
 	}
 }
 
@@ -26,23 +26,23 @@ func (b bound) opt() wire.Opt[int64] {
 	if !b.set {
 		return wire.Opt[int64]{}
 	}
-	return wire.Some(b.most)
+	return wire.Some(b.value)
 }
 
 // costOf returns a campaign's maximum cost with a number of codes. Existing codes count with their
 // own terms.
-func (e *Offers) costOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign, codes int64) wire.PreflightCost {
-	w := e.worthOf(v, p, campaign, codes, nil)
+func (svc *Offers) costOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign, codes int64) wire.PreflightCost {
+	w := svc.valueOf(v, p, campaign, codes, nil)
 	if campaign.Voucher.Type != wire.VoucherGift && (IsPromotion(campaign) || campaign.Type == wire.CampaignAutoUpdate) {
-		w.add(bound{}, e.eachOf(v, p, campaign))
+		w.add(bound{}, svc.maxPerUse(v, p, campaign))
 	}
-	return e.withinLimits(p, campaign, w)
+	return svc.withinLimits(p, campaign, w)
 }
 
 // withinLimits caps w by the campaign's limits.
-func (e *Offers) withinLimits(p *catalog.Project, campaign *catalog.Campaign, w *worth) wire.PreflightCost {
+func (svc *Offers) withinLimits(p *catalog.Project, campaign *catalog.Campaign, w *codeValue) wire.PreflightCost {
 	out := wire.PreflightCost{Currency: p.Currency}
-	for _, g := range e.core.Shards {
+	for _, g := range svc.core.Shards {
 		info, _ := g.State.Campaign(campaign.Ordinal)
 		out.Spent += info.Applied - info.AppliedBack
 	}
@@ -51,65 +51,65 @@ func (e *Offers) withinLimits(p *catalog.Project, campaign *catalog.Campaign, w 
 	if isCard {
 		out.Currency = campaign.Voucher.Currency
 	}
-	zone := e.ZoneOf(p, campaign)
+	zone := svc.ZoneOf(p, campaign)
 	for i := range campaign.Limits {
 		l := &campaign.Limits[i]
-		periods, ok := e.periodsOf(l.Period, campaign, zone)
+		periods, ok := svc.periodsOf(l.Period, campaign, zone)
 		if l.Scope != wire.ScopePerCampaign || !ok || isCard {
 			continue
 		}
 		switch l.Measure {
 		case wire.MeasureRedemptions:
-			uses.lower(times64(l.Most, periods))
+			uses.lower(saturatingMul(l.Most, periods))
 		case wire.MeasureDiscountAmount:
-			budget.lower(times64(l.Most, periods))
+			budget.lower(saturatingMul(l.Most, periods))
 		}
 	}
 	if each.set && uses.set {
-		all.lower(times64(each.most, uses.most))
+		all.lower(saturatingMul(each.value, uses.value))
 	}
-	most := budget
-	if out.Bound = wire.BoundBudget; all.set && (!budget.set || all.most < budget.most) {
-		most, out.Bound = all, wire.BoundUses
+	maximum := budget
+	if out.Bound = wire.BoundBudget; all.set && (!budget.set || all.value < budget.value) {
+		maximum, out.Bound = all, wire.BoundUses
 	}
-	if !most.set {
+	if !maximum.set {
 		out.Bound = ""
 	}
-	out.Most, out.Uses, out.Each = most.opt(), uses.opt(), each.opt()
+	out.Most, out.Uses, out.Each = maximum.opt(), uses.opt(), each.opt()
 	return out
 }
 
-// eachOf returns the maximum discount per use, or a card's initial balance.
-func (e *Offers) eachOf(v catalog.View, p *catalog.Project, campaign *catalog.Campaign) (each bound) {
+// maxPerUse returns the maximum discount per use, or a card's initial balance.
+func (svc *Offers) maxPerUse(v catalog.View, p *catalog.Project, campaign *catalog.Campaign) (each bound) {
 	home, err := coupon.ParseCurrency(p.Currency)
 	if err != nil {
 		return each
 	}
 	if IsPromotion(campaign) {
-		for _, d := range e.tiersOf(v, campaign.Ordinal) {
-			t, ok := e.tiers.of(d)
+		for _, d := range svc.tiersOf(v, campaign.Ordinal) {
+			t, ok := svc.tiers.of(d)
 			if !ok || t.Off {
 				continue
 			}
-			most, bounded := t.discount.Most(home)
+			maximum, bounded := t.discount.Most(home)
 			if !bounded {
 				return bound{}
 			}
-			each = bound{max(each.most, most), true}
+			each = bound{max(each.value, maximum), true}
 		}
 		return each
 	}
 	if campaign.Voucher.Type == wire.VoucherGift {
 		return bound{campaign.Voucher.GiftAmount, true}
 	}
-	return mostOff(campaign.Voucher.Discount, p)
+	return maxDiscount(campaign.Voucher.Discount, p)
 }
 
-// mostOff returns the maximum of an encoded discount on one order.
-func mostOff(discount []byte, p *catalog.Project) (each bound) {
+// maxDiscount returns the maximum of an encoded discount on one order.
+func maxDiscount(discount []byte, p *catalog.Project) (each bound) {
 	home, unknown := coupon.ParseCurrency(p.Currency)
 	if d, _, err := promo.DecodeDiscount(discount); err == nil && unknown == nil && len(discount) > 0 {
-		each.most, each.set = d.Most(home)
+		each.value, each.set = d.Most(home)
 	}
 	return each
 }
@@ -118,7 +118,7 @@ func mostOff(discount []byte, p *catalog.Project) (each bound) {
 const periodsMax = 3660
 
 // periodsOf counts the limit periods in a campaign's run. It returns false if they are unbounded.
-func (e *Offers) periodsOf(period string, campaign *catalog.Campaign, zone *time.Location) (n int64, ok bool) {
+func (svc *Offers) periodsOf(period string, campaign *catalog.Campaign, zone *time.Location) (n int64, ok bool) {
 	if period == "" {
 		return 1, true
 	}
@@ -135,8 +135,8 @@ func (e *Offers) periodsOf(period string, campaign *catalog.Campaign, zone *time
 	return max(n, 1), true
 }
 
-// times64 returns a*b, capped at coupon.IntMax.
-func times64(a, b int64) int64 {
+// saturatingMul returns a*b, capped at coupon.IntMax.
+func saturatingMul(a, b int64) int64 {
 	if hi, lo := bits.Mul64(uint64(max(a, 0)), uint64(max(b, 0))); hi == 0 && lo < coupon.IntMax {
 		return int64(lo)
 	}

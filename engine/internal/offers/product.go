@@ -18,8 +18,8 @@ var (
 	SkuKind     = core.DocumentKind{Kind: catalog.DocumentSKU, Name: "sku", Op: core.OpSKU, Invalid: wire.KeyInvalidPayload}
 )
 
-// goodsContent is a stored product or SKU. Its source ID is the document key.
-type goodsContent struct {
+// productContent is a stored product or SKU. Its source ID is the document key.
+type productContent struct {
 	Name       string                `json:"name,omitempty"`
 	SKU        string                `json:"sku,omitempty"`
 	Price      *int64                `json:"price,omitempty"`
@@ -30,7 +30,7 @@ type goodsContent struct {
 	GiftCard   *wire.ProductGiftCard `json:"gift_card,omitempty"`
 }
 
-func (g *goodsContent) price() []byte {
+func (g *productContent) price() []byte {
 	if g.Price == nil {
 		return nil
 	}
@@ -38,63 +38,63 @@ func (g *goodsContent) price() []byte {
 }
 
 // price returns the SKU's unit price, or else the product's. It returns false for another currency.
-func (g *goods) price(p *catalog.Project, currency string) (int64, bool) {
-	if g.Sku != nil && g.own.Price != nil {
-		return *g.own.Price, cmp.Or(g.own.Currency, p.Currency) == currency
+func (g *catalogItem) price(p *catalog.Project, currency string) (int64, bool) {
+	if g.Sku != nil && g.sku.Price != nil {
+		return *g.sku.Price, cmp.Or(g.sku.Currency, p.Currency) == currency
 	}
-	if g.Product != nil && g.of.Price != nil {
-		return *g.of.Price, p.Currency == currency
+	if g.Product != nil && g.product.Price != nil {
+		return *g.product.Price, p.Currency == currency
 	}
 	return 0, false
 }
 
 // metadata overlays the SKU's metadata on the product's.
-func (g *goods) metadata() wire.Raw {
+func (g *catalogItem) metadata() wire.Raw {
 	switch {
 	case g.Product == nil && g.Sku == nil:
 		return nil
 	case g.Sku == nil:
-		return g.of.Metadata
-	case g.Product == nil || len(g.of.Metadata) == 0:
-		return g.own.Metadata
+		return g.product.Metadata
+	case g.Product == nil || len(g.product.Metadata) == 0:
+		return g.sku.Metadata
 	}
-	return g.of.Metadata.Fill(g.own.Metadata)
+	return g.product.Metadata.Fill(g.sku.Metadata)
 }
 
 // EditedText applies an optional update to a string.
-func EditedText(now string, said *wire.Opt[string]) string {
-	if said.Set {
-		return said.Value
+func EditedText(now string, requested *wire.Opt[string]) string {
+	if requested.Set {
+		return requested.Value
 	}
 	return now
 }
 
-func editedPrice(now *int64, said *wire.Opt[int64]) *int64 {
-	switch price, ok := said.Get(); {
+func editedPrice(now *int64, requested *wire.Opt[int64]) *int64 {
+	switch price, ok := requested.Get(); {
 	case ok:
 		return &price
-	case said.Set:
+	case requested.Set:
 		return nil
 	}
 	return now
 }
 
-func EditedMetadata(now wire.Raw, said *wire.Opt[wire.Raw]) wire.Raw {
-	if said.Null {
+func EditedMetadata(now wire.Raw, requested *wire.Opt[wire.Raw]) wire.Raw {
+	if requested.Null {
 		return nil
 	}
-	return now.Patch(said.Value)
+	return now.Patch(requested.Value)
 }
 
 // PutProduct updates the product named by ref. Without ref it upserts by ID or source ID.
-func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
-	card, err := e.cardOfProduct(ctx, &c, &req.GiftCard)
+func (svc *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
+	card, err := svc.cardOfProduct(ctx, &c, &req.GiftCard)
 	if err != nil {
 		return nil, err
 	}
-	d, err := e.UpsertDocument(ctx, &c, productKind, Upsert{ref: ref, id: req.ID, Key: req.SourceID, Said: req,
+	d, err := svc.UpsertDocument(ctx, &c, productKind, Upsert{ref: ref, id: req.ID, Key: req.SourceID, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
-			var g goodsContent
+			var g productContent
 			if err := ReadContent(body, &g); err != nil {
 				return nil, err
 			}
@@ -105,11 +105,11 @@ func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *w
 				g.GiftCard = card
 			}
 			if g.Price != nil {
-				if err := PricedHere(&c, req.Currency, ProjectOf(&c, e.core.Catalog.View()).Currency); err != nil {
+				if err := CheckPriceCurrency(&c, req.Currency, ProjectOf(&c, svc.core.Catalog.View()).Currency); err != nil {
 					return nil, err
 				}
 			}
-			if err := e.checkGoods(&c, SchemaProduct, before, &g); err != nil {
+			if err := svc.checkProduct(&c, SchemaProduct, before, &g); err != nil {
 				return nil, err
 			}
 			if req.Attributes.Set {
@@ -124,11 +124,11 @@ func (e *Offers) PutProduct(ctx context.Context, c core.Call, ref string, req *w
 	if err != nil {
 		return nil, err
 	}
-	return e.renderProduct(e.core.Catalog.View(), d, true), nil
+	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
 }
 
-// PricedHere rejects a product price that is not in the project's currency, home.
-func PricedHere(c *core.Call, currency, home string) error {
+// CheckPriceCurrency rejects a product price that is not in the project's currency, home.
+func CheckPriceCurrency(c *core.Call, currency, home string) error {
 	if currency == "" || wire.CurrencyOf(currency) == home {
 		return nil
 	}
@@ -136,21 +136,21 @@ func PricedHere(c *core.Call, currency, home string) error {
 }
 
 // PutSKU is PutProduct for a variant of a product.
-func (e *Offers) PutSKU(ctx context.Context, c core.Call, product, ref string, req *wire.SKUPut) (*wire.SKU, error) {
-	parent, err := e.core.FindDocument(ctx, &c, productKind, product, core.RoleUser)
+func (svc *Offers) PutSKU(ctx context.Context, c core.Call, product, ref string, req *wire.SKUPut) (*wire.SKU, error) {
+	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
-	d, err := e.UpsertDocument(ctx, &c, SkuKind, Upsert{ref: ref, id: req.ID, Key: req.SourceID, parent: parent, Said: req,
+	d, err := svc.UpsertDocument(ctx, &c, SkuKind, Upsert{ref: ref, id: req.ID, Key: req.SourceID, parent: parent, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
-			var g goodsContent
+			var g productContent
 			if err := ReadContent(body, &g); err != nil {
 				return nil, err
 			}
 			before := g.Metadata
 			g.SKU, g.ImageURL, g.Currency = EditedText(g.SKU, &req.SKU), EditedText(g.ImageURL, &req.ImageURL), EditedText(g.Currency, &req.Currency)
 			g.Price, g.Metadata = editedPrice(g.Price, &req.Price), EditedMetadata(g.Metadata, &req.Metadata)
-			if err := e.checkGoods(&c, SchemaSKU, before, &g); err != nil {
+			if err := svc.checkProduct(&c, SchemaSKU, before, &g); err != nil {
 				return nil, err
 			}
 			if req.Attributes.Set {
@@ -166,14 +166,14 @@ func (e *Offers) PutSKU(ctx context.Context, c core.Call, product, ref string, r
 	if err != nil {
 		return nil, err
 	}
-	return e.RenderSKU(e.core.Catalog.View(), d), nil
+	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
 }
 
-func (e *Offers) checkGoods(c *core.Call, object string, before wire.Raw, g *goodsContent) error {
+func (svc *Offers) checkProduct(c *core.Call, object string, before wire.Raw, g *productContent) error {
 	if err := core.CheckBytes(c, wire.KeyInvalidPayload, "metadata", len(g.Metadata), coupon.MetadataBytesMax); err != nil {
 		return err
 	}
-	return e.checkChanged(c, object, before, g.Metadata)
+	return svc.checkChangedMetadata(c, object, before, g.Metadata)
 }
 
 // ReadContent decodes a document body, which is empty for a new one.
@@ -185,69 +185,69 @@ func ReadContent(body []byte, into any) error {
 }
 
 // Product returns a product by ID or source ID.
-func (e *Offers) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
-	d, err := e.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
+func (svc *Offers) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
+	d, err := svc.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
 	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
-		made := ProjectOf(&c, e.core.Catalog.View()).Created
-		return e.renderProduct(e.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: made, Updated: made,
+		made := ProjectOf(&c, svc.core.Catalog.View()).Created
+		return svc.renderProduct(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: made, Updated: made,
 			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + promo.ShippingName + `"}`)}, true), nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	return e.renderProduct(e.core.Catalog.View(), d, true), nil
+	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
 }
 
 // Products lists products.
-func (e *Offers) Products(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Product], error) {
-	return ListDocuments(ctx, e, &c, productKind, p, wire.ListProducts, nil,
-		func(v catalog.View, d *catalog.Document) wire.Product { return *e.renderProduct(v, d, true) })
+func (svc *Offers) Products(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Product], error) {
+	return ListDocuments(ctx, svc, &c, productKind, p, wire.ListProducts, nil,
+		func(v catalog.View, d *catalog.Document) wire.Product { return *svc.renderProduct(v, d, true) })
 }
 
 // DeleteProduct deletes a product with its SKUs.
-func (e *Offers) DeleteProduct(ctx context.Context, c core.Call, ref string) error {
-	return e.core.DeleteDocument(ctx, &c, productKind, ref)
+func (svc *Offers) DeleteProduct(ctx context.Context, c core.Call, ref string) error {
+	return svc.core.DeleteDocument(ctx, &c, productKind, ref)
 }
 
 // SKU returns a SKU by ID or source ID.
-func (e *Offers) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU, error) {
-	d, err := e.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleViewer)
+func (svc *Offers) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU, error) {
+	d, err := svc.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.RenderSKU(e.core.Catalog.View(), d), nil
+	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
 }
 
 // SKUs lists the SKUs of a product.
-func (e *Offers) SKUs(ctx context.Context, c core.Call, product string, p Page) (*wire.List[wire.SKU], error) {
-	parent, err := e.core.FindDocument(ctx, &c, productKind, product, core.RoleViewer)
+func (svc *Offers) SKUs(ctx context.Context, c core.Call, product string, p Page) (*wire.List[wire.SKU], error) {
+	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return ListDocuments(ctx, e, &c, SkuKind, p, wire.ListSKUs, func(d *catalog.Document) bool { return d.Parent == parent.Ordinal },
-		func(v catalog.View, d *catalog.Document) wire.SKU { return *e.RenderSKU(v, d) })
+	return ListDocuments(ctx, svc, &c, SkuKind, p, wire.ListSKUs, func(d *catalog.Document) bool { return d.Parent == parent.Ordinal },
+		func(v catalog.View, d *catalog.Document) wire.SKU { return *svc.RenderSKU(v, d) })
 }
 
 // DeleteSKU deletes a SKU of a product.
-func (e *Offers) DeleteSKU(ctx context.Context, c core.Call, product, ref string) error {
-	d, err := e.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleUser)
+func (svc *Offers) DeleteSKU(ctx context.Context, c core.Call, product, ref string) error {
+	d, err := svc.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleUser)
 	if err != nil {
 		return err
 	}
-	parent, err := e.core.FindDocument(ctx, &c, productKind, product, core.RoleUser)
+	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleUser)
 	if err != nil {
 		return err
 	}
 	if d.Parent != parent.Ordinal {
 		return core.Missing(&c, SkuKind.Name, ref)
 	}
-	return e.core.DeleteDocument(ctx, &c, SkuKind, d.ID)
+	return svc.core.DeleteDocument(ctx, &c, SkuKind, d.ID)
 }
 
-func (e *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *wire.Product {
-	g, ok := e.goods.Of(d)
+func (svc *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *wire.Product {
+	g, ok := svc.products.Of(d)
 	if !ok { // written by a newer version
-		g = new(goodsContent)
+		g = new(productContent)
 	}
 	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
 		Metadata: MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct, GiftCard: g.card()}
@@ -262,7 +262,7 @@ func (e *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *
 	for _, child := range v.DocumentsOfParent(d.Ordinal) {
 		out.SKUs.Total++
 		if len(out.SKUs.Data) < skusShown {
-			out.SKUs.Data = append(out.SKUs.Data, *e.RenderSKU(v, child))
+			out.SKUs.Data = append(out.SKUs.Data, *svc.RenderSKU(v, child))
 		}
 	}
 	return out
@@ -271,16 +271,16 @@ func (e *Offers) renderProduct(v catalog.View, d *catalog.Document, skus bool) *
 // skusShown bounds the SKUs embedded in a product.
 const skusShown = 500
 
-func (e *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
-	g, ok := e.goods.Of(d)
+func (svc *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
+	g, ok := svc.products.Of(d)
 	if !ok {
-		g = new(goodsContent)
+		g = new(productContent)
 	}
 	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
 		Attributes: MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: MetadataOr(g.Metadata),
 		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
 	// Scrip's released format always has updated_at
-	if DefaultsOf(v.Project(d.Project)).TheirShapes {
+	if DefaultsOf(v.Project(d.Project)).VoucherifyFormat {
 		out.UpdatedAt = ChangedAt(d)
 	}
 	if parent := v.Document(d.Parent); parent != nil {
@@ -289,7 +289,7 @@ func (e *Offers) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
 	return out
 }
 
-func optPrice(g *goodsContent) wire.Opt[int64] {
+func optPrice(g *productContent) wire.Opt[int64] {
 	if g.Price == nil {
 		return wire.Opt[int64]{}
 	}

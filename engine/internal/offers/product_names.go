@@ -15,12 +15,12 @@ type ProductNames struct {
 }
 
 // ProductNames builds the name index of a project.
-func (e *Offers) ProductNames(project uint32) ProductNames {
-	n, v := ProductNames{ids: map[string]bool{}, byName: map[string][]string{}}, e.core.Catalog.View()
+func (svc *Offers) ProductNames(project uint32) ProductNames {
+	n, v := ProductNames{ids: map[string]bool{}, byName: map[string][]string{}}, svc.core.Catalog.View()
 	v.EachDocument(project, catalog.DocumentSKU, func(d *catalog.Document) { n.ids[d.ID], n.ids[d.Key] = true, true })
 	v.EachDocument(project, catalog.DocumentProduct, func(d *catalog.Document) {
 		n.ids[d.ID], n.ids[d.Key] = true, true
-		name, g := "", e.readGoods(goods{Product: d})
+		name, g := "", svc.decodeProduct(catalogItem{Product: d})
 		if g.Product != nil && d.Key != "" && json.Unmarshal(g.field("name"), &name) == nil {
 			n.byName[plainName(name)] = append(n.byName[plainName(name)], d.Key)
 		}
@@ -30,17 +30,19 @@ func (e *Offers) ProductNames(project uint32) ProductNames {
 
 // Find returns the source IDs of the products with a name. isID reports that the argument is itself
 // an ID.
-func (n ProductNames) Find(said string) (ids []string, isID bool) {
-	if n.ids[said] || said == promo.ShippingUnit || said == promo.ShippingSource {
+func (n ProductNames) Find(requested string) (ids []string, isID bool) {
+	if n.ids[requested] || requested == promo.ShippingUnit || requested == promo.ShippingSource {
 		return nil, true
 	}
-	return n.byName[plainName(said)], false
+	return n.byName[plainName(requested)], false
 }
 
 // None reports whether the project has no products.
 func (n ProductNames) None() bool { return len(n.ids) == 0 }
 
 // Has reports whether the argument is a product's ID or name.
-func (n ProductNames) Has(said string) bool { return n.ids[said] || len(n.byName[plainName(said)]) > 0 }
+func (n ProductNames) Has(requested string) bool {
+	return n.ids[requested] || len(n.byName[plainName(requested)]) > 0
+}
 
 func plainName(name string) string { return strings.ToLower(strings.Join(strings.Fields(name), " ")) }

@@ -24,11 +24,11 @@ const (
 	projectTiersMax = 5_000
 	// tierLimitsMax leaves capacity for the campaign's limits, which also apply.
 	tierLimitsMax      = 6
-	promotionLimitsMax = shard.TakesMax - len(everyTierCounts) - tierLimitsMax
+	promotionLimitsMax = shard.TakesMax - len(tierCounters) - tierLimitsMax
 )
 
-func (e *Offers) findPromotion(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
-	campaign, err := e.FindCampaign(ctx, c, ref, role)
+func (svc *Offers) findPromotion(ctx context.Context, c *core.Call, ref, role string) (*catalog.Campaign, error) {
+	campaign, err := svc.FindCampaign(ctx, c, ref, role)
 	if err == nil && !IsPromotion(campaign) {
 		return nil, core.Fail(c, wire.KeyInvalidPayload, "Only campaigns of the type "+wire.CampaignPromotion+" have tiers; "+campaign.Name+" has vouchers")
 	}
@@ -37,39 +37,39 @@ func (e *Offers) findPromotion(ctx context.Context, c *core.Call, ref, role stri
 
 // CreatePromotionTier adds a tier to a campaign of the type PROMOTION. When it returns, the tier
 // can be redeemed (P8).
-func (e *Offers) CreatePromotionTier(ctx context.Context, c core.Call, campaign string, req *wire.PromotionTierCreate) (*wire.PromotionTier, error) {
-	found, err := e.findPromotion(ctx, &c, campaign, core.RoleUser)
+func (svc *Offers) CreatePromotionTier(ctx context.Context, c core.Call, campaign string, req *wire.PromotionTierCreate) (*wire.PromotionTier, error) {
+	found, err := svc.findPromotion(ctx, &c, campaign, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
-	review := e.newReview(&c, req.IgnoredLimit)
+	review := svc.newReview(&c, req.IgnoredLimit)
 	review.tier("", found, req)
 	if review.err != nil {
 		return nil, review.err
 	}
-	d, err := e.createTier(ctx, &c, found, req)
+	d, err := svc.createTier(ctx, &c, found, req)
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderTier(e.core.Catalog.View(), d)
+	out := svc.renderTier(svc.core.Catalog.View(), d)
 	out.Notices = review.notices
 	return out, nil
 }
 
-func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.PromotionTierCreate) (*catalog.Document, error) {
-	e.SettleDaysOf(ProjectOf(c, e.core.Catalog.View()), campaign, &req.StartDate, &req.ExpirationDate)
-	t, err := e.compileTier(c, req)
+func (svc *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.PromotionTierCreate) (*catalog.Document, error) {
+	svc.ResolveDates(ProjectOf(c, svc.core.Catalog.View()), campaign, &req.StartDate, &req.ExpirationDate)
+	t, err := svc.compileTier(c, req)
 	if err != nil {
 		return nil, err
 	}
-	others := e.tiersOf(e.core.Catalog.View(), campaign.Ordinal)
-	rule, refusal := e.ruleOfNewTier(ctx, c, req.ValidationRules)
-	if refusal == nil {
-		refusal = e.roomForTiers(c, len(others), 1)
+	others := svc.tiersOf(svc.core.Catalog.View(), campaign.Ordinal)
+	rule, rejection := svc.ruleOfNewTier(ctx, c, req.ValidationRules)
+	if rejection == nil {
+		rejection = svc.checkTierCapacity(c, len(others), 1)
 	}
 	if t.Hierarchy == 0 {
 		for _, d := range others {
-			if other, ok := e.tiers.of(d); ok {
+			if other, ok := svc.tiers.of(d); ok {
 				t.Hierarchy = max(t.Hierarchy, other.Hierarchy)
 			}
 		}
@@ -81,48 +81,48 @@ func (e *Offers) createTier(ctx context.Context, c *core.Call, campaign *catalog
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
-	said := struct {
+	requested := struct {
 		Campaign string
 		*wire.PromotionTierCreate
 	}{campaign.ID, req}
 	put := &catalog.PutDocument{Project: c.Caller.Project, Kind: tierKind.Kind, Campaign: campaign.Ordinal, Body: text}
 	var d *catalog.Document
-	if refusal == nil { // validation is complete
-		d, err = e.core.CreateDocument(ctx, c, tierKind, said, put)
+	if rejection == nil { // validation is complete
+		d, err = svc.core.CreateDocument(ctx, c, tierKind, requested, put)
 	} else { // an earlier attempt may have created it
-		reply, refusal := e.core.InsteadOf(ctx, refusal, c, tierKind.Op, said, put)
-		d, err = e.core.DocumentOf(ctx, c, tierKind, "", &reply, refusal)
+		reply, rejection := svc.core.ReplayOrReject(ctx, rejection, c, tierKind.Op, requested, put)
+		d, err = svc.core.DocumentOf(ctx, c, tierKind, "", &reply, rejection)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if err := e.makeTierCode(ctx, c, ProjectOf(c, e.core.Catalog.View()), d); err != nil {
+	if err := svc.makeTierCode(ctx, c, ProjectOf(c, svc.core.Catalog.View()), d); err != nil {
 		return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but its usage counter was not created yet: "+err.Error())
 	}
-	if rule == "" || e.TermsOf(e.core.Catalog.View(), ProjectOf(c, e.core.Catalog.View()), []byte(d.ID)) != nil {
+	if rule == "" || svc.TermsOf(svc.core.Catalog.View(), ProjectOf(c, svc.core.Catalog.View()), []byte(d.ID)) != nil {
 		return d, nil // no rule, or an earlier attempt assigned it
 	}
-	return e.RuleOfTier(ctx, c, d, rule, live)
+	return svc.AssignTierRule(ctx, c, d, rule, live)
 }
 
-// roomForTiers enforces the tier limits of the campaign and project.
-func (e *Offers) roomForTiers(c *core.Call, has, more int) error {
+// checkTierCapacity enforces the tier limits of the campaign and project.
+func (svc *Offers) checkTierCapacity(c *core.Call, has, more int) error {
 	if has+more > tiersMax {
 		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d tiers", tiersMax))
 	}
-	if int(e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentTier))+more > projectTiersMax {
+	if int(svc.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentTier))+more > projectTiersMax {
 		return core.Fail(c, wire.KeyInvalidPayload, fmt.Sprintf("A project can have at most %d tiers; delete expired ones", projectTiersMax))
 	}
 	return nil
 }
 
-// RuleOfTier assigns a validation rule to a new tier, then enables it if live is set.
-func (e *Offers) RuleOfTier(ctx context.Context, c *core.Call, d *catalog.Document, rule string, live bool) (*catalog.Document, error) {
-	err := e.setCodeRule(ctx, c, d.ID, d.Campaign, rule)
+// AssignTierRule assigns a validation rule to a new tier, then enables it if live is set.
+func (svc *Offers) AssignTierRule(ctx context.Context, c *core.Call, d *catalog.Document, rule string, live bool) (*catalog.Document, error) {
+	err := svc.setCodeRule(ctx, c, d.ID, d.Campaign, rule)
 	if core.IsKey(err, wire.KeyNotFound) { // the rule was just deleted, so the tier could never be enabled
 		quiet := *c
 		quiet.Key = ""
-		if err := e.DeletePromotionTier(ctx, quiet, d.ID); err != nil && !core.IsKey(err, wire.KeyNotFound) {
+		if err := svc.DeletePromotionTier(ctx, quiet, d.ID); err != nil && !core.IsKey(err, wire.KeyNotFound) {
 			return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The validation rule was deleted, but its tier could not be removed: "+err.Error())
 		}
 		return nil, core.MissingRef(c, "validation rule", rule, "validation_rules[0]")
@@ -133,15 +133,15 @@ func (e *Offers) RuleOfTier(ctx context.Context, c *core.Call, d *catalog.Docume
 	if live {
 		quiet := *c
 		quiet.Key = ""
-		if _, err := e.SetPromotionTierEnabled(ctx, quiet, d.ID, true); err != nil {
+		if _, err := svc.SetPromotionTierEnabled(ctx, quiet, d.ID, true); err != nil {
 			return nil, core.Fail(c, wire.KeyOutcomeUnknown, "The tier was saved, but is not enabled yet: "+err.Error())
 		}
 	}
-	return e.core.FindDocument(ctx, c, tierKind, d.ID, core.RoleUser)
+	return svc.core.FindDocument(ctx, c, tierKind, d.ID, core.RoleUser)
 }
 
 // compileTier validates a tier and returns its stored form.
-func (e *Offers) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*tierBody, error) {
+func (svc *Offers) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*tierBody, error) {
 	t := &tierBody{Name: req.Name, Banner: req.Banner, Metadata: json.RawMessage(req.Metadata), Hierarchy: req.Hierarchy.Or(0),
 		Off: !req.Active.Or(true), Start: int64(req.StartDate), End: int64(req.ExpirationDate)}
 	switch {
@@ -151,23 +151,23 @@ func (e *Offers) compileTier(c *core.Call, req *wire.PromotionTierCreate) (*tier
 		return nil, core.Field(c, wire.KeyInvalidPayload, "action.discount", "is required: the tier's discount")
 	}
 	var err error
-	if t.Category, err = e.categoryNamed(c, req.Category, req.CategoryID); err != nil {
+	if t.Category, err = svc.resolveCategory(c, req.Category, req.CategoryID); err != nil {
 		return nil, err
 	}
-	if t.Discount, err = e.compileDiscount(c, req.Action.Discount, "action.", wire.KeyInvalidPayload); err != nil {
+	if t.Discount, err = svc.compileDiscount(c, req.Action.Discount, "action.", wire.KeyInvalidPayload); err != nil {
 		return nil, err
 	}
 	if t.Schedule, err = CompileSchedule(c, &req.Schedule); err != nil {
 		return nil, err
 	}
-	if t.Limits, err = e.compileTierLimits(c, req.Limits); err != nil {
+	if t.Limits, err = svc.compileTierLimits(c, req.Limits); err != nil {
 		return nil, err
 	}
-	return t, e.checkTier(c, nil, t)
+	return t, svc.checkTier(c, nil, t)
 }
 
-func (e *Offers) checkTier(c *core.Call, before json.RawMessage, t *tierBody) error {
-	if err := e.checkChanged(c, wire.ObjectPromotionTier, before, t.Metadata); err != nil {
+func (svc *Offers) checkTier(c *core.Call, before json.RawMessage, t *tierBody) error {
+	if err := svc.checkChangedMetadata(c, wire.ObjectPromotionTier, before, t.Metadata); err != nil {
 		return err
 	}
 	switch {
@@ -179,7 +179,7 @@ func (e *Offers) checkTier(c *core.Call, before json.RawMessage, t *tierBody) er
 	return nil
 }
 
-func (e *Offers) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([]catalog.Limit, error) {
+func (svc *Offers) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([]catalog.Limit, error) {
 	if len(limits) > tierLimitsMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "limits", fmt.Sprintf("has more than %d limits", tierLimitsMax))
 	}
@@ -189,55 +189,55 @@ func (e *Offers) compileTierLimits(c *core.Call, limits []wire.CampaignLimit) ([
 				"must be "+wire.ScopePerCode+" or "+wire.ScopePerCustomerPerCode+" for a tier; set other limits on the campaign")
 		}
 	}
-	return e.compileTerms(c, wire.VoucherDiscount, &wire.CampaignTerms{Limits: limits})
+	return svc.compileTerms(c, wire.VoucherDiscount, &wire.CampaignTerms{Limits: limits})
 }
 
 // tiersOf returns a campaign's tiers in hierarchy order.
-func (e *Offers) tiersOf(v catalog.View, campaign uint32) []*catalog.Document {
+func (svc *Offers) tiersOf(v catalog.View, campaign uint32) []*catalog.Document {
 	tiers := slices.DeleteFunc(v.DocumentsOfCampaign(campaign), func(d *catalog.Document) bool { return d.Kind != catalog.DocumentTier })
-	slices.SortStableFunc(tiers, func(a, b *catalog.Document) int { return cmp.Compare(e.hierarchyOf(a), e.hierarchyOf(b)) })
+	slices.SortStableFunc(tiers, func(a, b *catalog.Document) int { return cmp.Compare(svc.hierarchyOf(a), svc.hierarchyOf(b)) })
 	return tiers
 }
 
-func (e *Offers) hierarchyOf(d *catalog.Document) int64 {
-	if t, ok := e.tiers.of(d); ok {
+func (svc *Offers) hierarchyOf(d *catalog.Document) int64 {
+	if t, ok := svc.tiers.of(d); ok {
 		return t.Hierarchy
 	}
 	return 0
 }
 
 // PromotionTier returns a tier by ID. The read is linearizable.
-func (e *Offers) PromotionTier(ctx context.Context, c core.Call, id string) (*wire.PromotionTier, error) {
-	d, err := e.core.FindDocument(ctx, &c, tierKind, id, core.RoleViewer)
+func (svc *Offers) PromotionTier(ctx context.Context, c core.Call, id string) (*wire.PromotionTier, error) {
+	d, err := svc.core.FindDocument(ctx, &c, tierKind, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderTier(e.core.Catalog.View(), d), nil
+	return svc.renderTier(svc.core.Catalog.View(), d), nil
 }
 
 // editTier edits a tier. The change applies to every redemption once it returns (P7).
-func (e *Offers) editTier(ctx context.Context, c *core.Call, id string, said any, copied wire.Copied, edit func(*tierBody) error) (*wire.PromotionTier, error) {
+func (svc *Offers) editTier(ctx context.Context, c *core.Call, id string, requested any, copied wire.Copied, edit func(*tierBody) error) (*wire.PromotionTier, error) {
 	var saved *Edit
-	d, err := e.core.EditDocument(ctx, c, tierKind, id, said, func(old *catalog.Document) (string, json.RawMessage, error) {
-		changed, s, err := e.editedTier(c, old, &copied, edit)
+	d, err := svc.core.EditDocument(ctx, c, tierKind, id, requested, func(old *catalog.Document) (string, json.RawMessage, error) {
+		changed, s, err := svc.editedTier(c, old, &copied, edit)
 		saved = s
 		if err != nil {
 			return "", nil, err
 		}
 		text, err := json.Marshal(changed)
-		return "", text, OrNil(c, err)
+		return "", text, WireError(c, err)
 	})
 	if err != nil {
 		return nil, err
 	}
 	if saved != nil {
-		e.RecentEdits.Note(c, saved, ChangedAt(d))
+		svc.RecentEdits.Record(c, saved, ChangedAt(d))
 	}
-	return e.renderTier(e.core.Catalog.View(), d), nil
+	return svc.renderTier(svc.core.Catalog.View(), d), nil
 }
 
-func (e *Offers) editedTier(c *core.Call, old *catalog.Document, copied *wire.Copied, edit func(*tierBody) error) (*tierBody, *Edit, error) {
-	now, ok := e.tiers.of(old)
+func (svc *Offers) editedTier(c *core.Call, old *catalog.Document, copied *wire.Copied, edit func(*tierBody) error) (*tierBody, *Edit, error) {
+	now, ok := svc.tiers.of(old)
 	if !ok {
 		return nil, nil, core.Fail(c, wire.KeyNotSupported, "The tier was written by a newer version and cannot be read")
 	}
@@ -245,49 +245,49 @@ func (e *Offers) editedTier(c *core.Call, old *catalog.Document, copied *wire.Co
 	if err := edit(&changed); err != nil {
 		return nil, nil, err
 	}
-	saved := &Edit{Kind: tierKind.Name, ID: old.ID, Updated: ChangedAt(old), Was: now.decisive()}
-	if err := e.GuardCopy(c, saved, copied, changed.decisive()); err != nil {
+	saved := &Edit{Kind: tierKind.Name, ID: old.ID, Updated: ChangedAt(old), Was: now.redemptionTerms()}
+	if err := svc.CheckStaleCopy(c, saved, copied, changed.redemptionTerms()); err != nil {
 		return nil, nil, err
 	}
-	return &changed, saved, e.checkTier(c, now.Metadata, &changed)
+	return &changed, saved, svc.checkTier(c, now.Metadata, &changed)
 }
 
 // SetPromotionTierEnabled enables or disables a tier. Once a disable returns, no node redeems it
 // (P7).
-func (e *Offers) SetPromotionTierEnabled(ctx context.Context, c core.Call, id string, on bool) (*wire.PromotionTier, error) {
-	return e.editTier(ctx, &c, id, struct{ Enabled bool }{on}, wire.Copied{}, func(t *tierBody) error {
+func (svc *Offers) SetPromotionTierEnabled(ctx context.Context, c core.Call, id string, on bool) (*wire.PromotionTier, error) {
+	return svc.editTier(ctx, &c, id, struct{ Enabled bool }{on}, wire.Copied{}, func(t *tierBody) error {
 		t.Off = !on
 		return nil
 	})
 }
 
 // UpdatePromotionTier applies a partial update.
-func (e *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
+func (svc *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
 	if req.StartDate.Value.IsDay() || req.ExpirationDate.Value.IsDay() {
-		d, err := e.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
+		d, err := svc.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
 		if err != nil {
 			return nil, err
 		}
-		v := e.core.Catalog.View()
-		e.SettleDaysOf(ProjectOf(&c, v), v.Campaign(d.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
+		v := svc.core.Catalog.View()
+		svc.ResolveDates(ProjectOf(&c, v), v.Campaign(d.Campaign), &req.StartDate.Value, &req.ExpirationDate.Value)
 	}
 	var notices []string
 	edit := func(t *tierBody) error {
-		review := e.reviewTierUpdate(&c, id, t, req)
+		review := svc.reviewTierUpdate(&c, id, t, req)
 		notices = review.notices
-		return cmp.Or(e.patchTier(&c, t, req), review.err)
+		return cmp.Or(svc.patchTier(&c, t, req), review.err)
 	}
 	if req.ValidationRules.Set {
-		d, err := e.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
+		d, err := svc.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
 		if err != nil {
 			return nil, err
 		}
-		rule, err := e.ruleOfNewTier(ctx, &c, req.ValidationRules.Value)
+		rule, err := svc.ruleOfNewTier(ctx, &c, req.ValidationRules.Value)
 		if err == nil {
-			_, _, err = e.editedTier(&c, d, &req.Copied, edit) // before the rule changes
+			_, _, err = svc.editedTier(&c, d, &req.Copied, edit) // before the rule changes
 		}
 		if err == nil {
-			err = e.setCodeRule(ctx, &c, d.ID, d.Campaign, rule)
+			err = svc.setCodeRule(ctx, &c, d.ID, d.Campaign, rule)
 		}
 		if err != nil {
 			return nil, err
@@ -295,21 +295,21 @@ func (e *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string
 	}
 	plain := *req // the copy's timestamps are not part of the fingerprint
 	plain.Copied = wire.Copied{}
-	out, err := e.editTier(ctx, &c, id, &plain, req.Copied, edit)
+	out, err := svc.editTier(ctx, &c, id, &plain, req.Copied, edit)
 	if err == nil {
 		out.Notices = notices
 	}
 	return out, err
 }
 
-func (e *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpdate) (err error) {
+func (svc *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpdate) (err error) {
 	if req.Name.Set {
 		if t.Name = req.Name.Value; t.Name == "" {
 			return core.Field(c, wire.KeyInvalidPayload, "name", "is required")
 		}
 	}
 	patchField(&t.Banner, req.Banner)
-	category, err := e.categoryEdited(c, t.Category, req.Category, req.CategoryID)
+	category, err := svc.patchCategory(c, t.Category, req.Category, req.CategoryID)
 	if err != nil {
 		return err
 	}
@@ -333,7 +333,7 @@ func (e *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpd
 		if err != nil {
 			return core.AsWire(c, err)
 		}
-		b, err := e.patchDiscount(c, now.Shown(), req.Action.Discount, "action.", wire.KeyInvalidPayload)
+		b, err := svc.patchDiscount(c, now.Shown(), req.Action.Discount, "action.", wire.KeyInvalidPayload)
 		if err != nil {
 			return err
 		}
@@ -342,7 +342,7 @@ func (e *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpd
 		}
 	}
 	if req.Limits.Set {
-		if t.Limits, err = e.compileTierLimits(c, req.Limits.Value); err != nil {
+		if t.Limits, err = svc.compileTierLimits(c, req.Limits.Value); err != nil {
 			return err
 		}
 	}
@@ -353,19 +353,19 @@ func (e *Offers) patchTier(c *core.Call, t *tierBody, req *wire.PromotionTierUpd
 }
 
 // patchField applies an optional update; null clears the field.
-func patchField[T any](field *T, said wire.Opt[T]) {
-	if said.Set {
-		*field = said.Value
+func patchField[T any](field *T, requested wire.Opt[T]) {
+	if requested.Set {
+		*field = requested.Value
 	}
 }
 
 // DeletePromotionTier deletes a tier. Its redemptions can still be rolled back.
-func (e *Offers) DeletePromotionTier(ctx context.Context, c core.Call, id string) error {
-	if err := e.core.DeleteDocument(ctx, &c, tierKind, id); err != nil {
+func (svc *Offers) DeletePromotionTier(ctx context.Context, c core.Call, id string) error {
+	if err := svc.core.DeleteDocument(ctx, &c, tierKind, id); err != nil {
 		return err
 	}
-	v := e.core.Catalog.View()
-	return e.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, e.TermsOf(v, ProjectOf(&c, v), []byte(id)))
+	v := svc.core.Catalog.View()
+	return svc.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, svc.TermsOf(v, ProjectOf(&c, v), []byte(id)))
 }
 
 // TierQuery filters promotion tiers. Empty fields filter nothing.
@@ -376,33 +376,33 @@ type TierQuery struct {
 }
 
 // PromotionTiers lists the tiers of all campaigns in the order of creation.
-func (e *Offers) PromotionTiers(ctx context.Context, c core.Call, q TierQuery) (*wire.List[wire.PromotionTier], error) {
+func (svc *Offers) PromotionTiers(ctx context.Context, c core.Call, q TierQuery) (*wire.List[wire.PromotionTier], error) {
 	var match func(*catalog.Document) bool
 	if want, ok := q.Available.Get(); ok {
-		v, now := e.core.Catalog.View(), e.core.Clock.UnixMilli()
-		match = func(d *catalog.Document) bool { return e.isAvailable(v, d, now) == want }
+		v, now := svc.core.Catalog.View(), svc.core.Clock.UnixMilli()
+		match = func(d *catalog.Document) bool { return svc.isAvailable(v, d, now) == want }
 	}
-	return ListDocuments(ctx, e, &c, tierKind, q.Page, wire.ListTiers, match,
-		func(v catalog.View, d *catalog.Document) wire.PromotionTier { return *e.renderTier(v, d) })
+	return ListDocuments(ctx, svc, &c, tierKind, q.Page, wire.ListTiers, match,
+		func(v catalog.View, d *catalog.Document) wire.PromotionTier { return *svc.renderTier(v, d) })
 }
 
-func (e *Offers) isAvailable(v catalog.View, d *catalog.Document, now int64) bool {
+func (svc *Offers) isAvailable(v catalog.View, d *catalog.Document, now int64) bool {
 	within := func(start, end int64) bool { return start <= now && (end == 0 || now < end) }
-	t, ok := e.tiers.of(d)
+	t, ok := svc.tiers.of(d)
 	campaign := v.Campaign(d.Campaign)
 	return ok && !t.Off && within(t.Start, t.End) && campaign != nil && campaign.Active && within(campaign.Start, campaign.End)
 }
 
 // CampaignTiers lists a campaign's tiers in hierarchy order.
-func (e *Offers) CampaignTiers(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.PromotionTier], error) {
-	found, err := e.findPromotion(ctx, &c, campaign, core.RoleViewer)
+func (svc *Offers) CampaignTiers(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.PromotionTier], error) {
+	found, err := svc.findPromotion(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	out := EmptyList[wire.PromotionTier](wire.ListTiers)
-	v := e.core.Catalog.View()
-	for _, d := range e.tiersOf(v, found.Ordinal) {
-		out.Data = append(out.Data, *e.renderTier(v, d))
+	v := svc.core.Catalog.View()
+	for _, d := range svc.tiersOf(v, found.Ordinal) {
+		out.Data = append(out.Data, *svc.renderTier(v, d))
 	}
 	out.Total = int64(len(out.Data))
 	return out, nil

@@ -14,7 +14,7 @@ import (
 
 // compilePromotion validates a new PROMOTION campaign. Its tiers are checked up front, because they
 // are written after it.
-func (e *Offers) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*catalog.VoucherSpec, error) {
+func (svc *Offers) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*catalog.VoucherSpec, error) {
 	switch {
 	case req.Voucher != nil:
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "is not allowed in a promotion, which uses tiers")
@@ -28,7 +28,7 @@ func (e *Offers) compilePromotion(c *core.Call, req *wire.CampaignCreate) (*cata
 			return nil, core.Field(c, wire.KeyInvalidCampaignParams, "promotion.tiers", fmt.Sprintf("has more than %d tiers", tiersMax))
 		}
 		for i := range req.Promotion.Tiers {
-			t, err := e.compileTier(c, &req.Promotion.Tiers[i])
+			t, err := svc.compileTier(c, &req.Promotion.Tiers[i])
 			if err == nil {
 				err = checkTierBytes(c, t)
 			}
@@ -52,20 +52,20 @@ func checkTierBytes(c *core.Call, t *tierBody) error {
 }
 
 // checkFirstTiers checks the initial tiers' rules and count before anything is written.
-func (e *Offers) checkFirstTiers(ctx context.Context, c *core.Call, req *wire.CampaignCreate) error {
+func (svc *Offers) checkFirstTiers(ctx context.Context, c *core.Call, req *wire.CampaignCreate) error {
 	if req.Promotion == nil || len(req.Promotion.Tiers) == 0 {
 		return nil
 	}
 	for i := range req.Promotion.Tiers {
-		if _, err := e.ruleOfNewTier(ctx, c, req.Promotion.Tiers[i].ValidationRules); err != nil {
+		if _, err := svc.ruleOfNewTier(ctx, c, req.Promotion.Tiers[i].ValidationRules); err != nil {
 			return fieldWithin(err, fmt.Sprintf("promotion.tiers[%d].", i))
 		}
 	}
-	return e.roomForTiers(c, 0, len(req.Promotion.Tiers))
+	return svc.checkTierCapacity(c, 0, len(req.Promotion.Tiers))
 }
 
-// NoVouchers returns the error for adding codes to a promotion.
-func NoVouchers(c *core.Call) *wire.Error {
+// ErrPromotionHasNoCodes returns the error for adding codes to a promotion.
+func ErrPromotionHasNoCodes(c *core.Call) *wire.Error {
 	return core.Field(c, wire.KeyInvalidVoucher, "campaign", "is a promotion, which has tiers and no vouchers")
 }
 
@@ -89,9 +89,9 @@ func checkPromotionLimits(c *core.Call, n int) error {
 	return nil
 }
 
-// firstTiers creates a new campaign's tiers, each with its own idempotency key so that a retry
+// createInitialTiers creates a new campaign's tiers, each with its own idempotency key so that a retry
 // resumes.
-func (e *Offers) firstTiers(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.CampaignCreate) error {
+func (svc *Offers) createInitialTiers(ctx context.Context, c *core.Call, campaign *catalog.Campaign, req *wire.CampaignCreate) error {
 	if req.Promotion == nil {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (e *Offers) firstTiers(ctx context.Context, c *core.Call, campaign *catalog
 		if !tier.Hierarchy.Set {
 			tier.Hierarchy = wire.Some(int64(i + 1))
 		}
-		if _, err := e.createTier(ctx, &one, campaign, &tier); err != nil {
+		if _, err := svc.createTier(ctx, &one, campaign, &tier); err != nil {
 			return err
 		}
 	}

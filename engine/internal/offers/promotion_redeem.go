@@ -35,9 +35,9 @@ type tierBody struct {
 	Limits    []catalog.Limit `json:"limits,omitempty"`
 }
 
-// decisive returns the fields that affect redemption.
-func (t tierBody) decisive() any {
-	discount := discountSaid(t.Discount)
+// redemptionTerms returns the fields that affect redemption.
+func (t tierBody) redemptionTerms() any {
+	discount := decodedDiscount(t.Discount)
 	t.Name, t.Banner, t.Category, t.Metadata, t.Discount = "", "", "", nil, nil
 	return struct{ Discount, Tier any }{discount, t}
 }
@@ -47,7 +47,7 @@ type tier struct {
 	tierBody
 	discount promo.Discount
 	schedule *promo.Schedule
-	counted  []catalog.Limit // Limits plus everyTierCounts
+	counted  []catalog.Limit // Limits plus tierCounters
 }
 
 type tierCache struct {
@@ -64,7 +64,7 @@ func (k *tierCache) of(d *catalog.Document) (*tier, bool) {
 			return t, err
 		}
 		t.schedule, err = ReadSchedule(t.Schedule)
-		t.counted = joinLimits(everyTierCounts[:], t.Limits)
+		t.counted = joinLimits(tierCounters[:], t.Limits)
 		return t, err
 	})
 }
@@ -81,9 +81,9 @@ func ReadSchedule(text json.RawMessage) (*promo.Schedule, error) {
 	return &schedule, err
 }
 
-// everyTierCounts are unreachable limits that count every tier's usage from its creation, for
+// tierCounters are unreachable limits that count every tier's usage from its creation, for
 // reports and for limits added later.
-var everyTierCounts = [...]catalog.Limit{
+var tierCounters = [...]catalog.Limit{
 	{Scope: wire.ScopePerCode, Measure: wire.MeasureRedemptions, Most: coupon.AmountMax},
 	{Scope: wire.ScopePerCode, Measure: wire.MeasureDiscountAmount, Most: coupon.AmountMax},
 }
@@ -104,7 +104,7 @@ func joinLimits(some, more []catalog.Limit) []catalog.Limit {
 	return out
 }
 
-// limitsOf returns the limits that apply to the code. Read-only requests can skip everyTierCounts.
+// limitsOf returns the limits that apply to the code. Read-only requests can skip tierCounters.
 func (p *redeemable) limitsOf(reads bool) []catalog.Limit {
 	switch {
 	case p.campaign == nil:
@@ -118,25 +118,25 @@ func (p *redeemable) limitsOf(reads bool) []catalog.Limit {
 }
 
 func (p *redeemable) isTier() bool {
-	return p.asked != nil && p.asked.Object == wire.ObjectPromotionTier
+	return p.requested != nil && p.requested.Object == wire.ObjectPromotionTier
 }
 
 func (p *redeemable) object() string {
-	return cmp.Or(p.asked.Object, wire.ObjectVoucher)
+	return cmp.Or(p.requested.Object, wire.ObjectVoucher)
 }
 
-// foreign is like object, but returns "" for a voucher.
-func (p *redeemable) foreign() string {
+// nonVoucherObject is like object, but returns "" for a voucher.
+func (p *redeemable) nonVoucherObject() string {
 	if object := p.object(); object != wire.ObjectVoucher {
 		return object
 	}
 	return ""
 }
 
-// findTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
+// loadTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
 // unreadable.
-func (p *redeemable) findTier(ld *loader) bool {
-	d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.asked.ID)
+func (p *redeemable) loadTier(ld *loader) bool {
+	d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.requested.ID)
 	if !ok || p.campaign == nil || d.Campaign != p.campaign.Ordinal {
 		return false
 	}
@@ -154,49 +154,49 @@ func (p *redeemable) findTier(ld *loader) bool {
 		f.CampaignUntil, p.until = min(f.CampaignUntil, t.End), min(p.until, t.End)
 	}
 	if t.schedule != nil {
-		p.follow(ld, window{t.schedule, cmp.Or(t.Start, d.Created)})
+		p.addWindow(ld, window{t.schedule, cmp.Or(t.Start, d.Created)})
 	}
 	return true
 }
 
 // refOf resolves a redeemable to its code. Tiers resolve only by ID, and tier IDs only to tiers.
-func (e *Offers) refOf(p *catalog.Project, asked *wire.Redeemable, folded []byte) codeRef {
+func (svc *Offers) refOf(p *catalog.Project, requested *wire.Redeemable, folded []byte) codeRef {
 	ours := false
-	switch asked.Object {
+	switch requested.Object {
 	case wire.ObjectPromotionTier:
-		ours = e.isTierID(asked.ID)
+		ours = svc.isTierID(requested.ID)
 	case wire.ObjectPromotionStack: // deleted, but it may have a receipt
-		_, ours = e.core.Secret.ParseCatalogID(coupon.PrefixStack, asked.ID)
+		_, ours = svc.core.Secret.ParseCatalogID(coupon.PrefixStack, requested.ID)
 	default:
-		return e.Resolve(p, asked.ID, folded)
+		return svc.Resolve(p, requested.ID, folded)
 	}
 	if !ours {
 		return codeRef{}
 	}
-	return e.Hashed(p, []byte(asked.ID))
+	return svc.RefByText(p, []byte(requested.ID))
 }
 
 // isTierID reports whether text is a promotion tier's ID, and thus its hidden code.
-func (e *Offers) isTierID(text string) bool {
-	_, ok := e.core.Secret.ParseCatalogID(coupon.PrefixTier, text)
+func (svc *Offers) isTierID(text string) bool {
+	_, ok := svc.core.Secret.ParseCatalogID(coupon.PrefixTier, text)
 	return ok
 }
 
-// Hashed returns the ref of a text that needs no normalization.
-func (e *Offers) Hashed(p *catalog.Project, text []byte) codeRef {
-	h := e.core.Secret.Hash(p.ID, coupon.DomainCode, text)
-	return codeRef{Known: true, Group: e.core.ShardOf(h.Slot()),
+// RefByText returns the ref of a text that needs no normalization.
+func (svc *Offers) RefByText(p *catalog.Project, text []byte) codeRef {
+	h := svc.core.Secret.Hash(p.ID, coupon.DomainCode, text)
+	return codeRef{Known: true, Group: svc.core.ShardOf(h.Slot()),
 		Query: shard.Query{Project: p.Ordinal, Rules: RulesOf(p), Hash: h, Folded: text}}
 }
 
-// makeTierCodes creates missing tier codes and reports whether there were any.
-func (ld *loader) makeTierCodes(ctx context.Context) (made bool, err error) {
+// ensureTierCodes creates missing tier codes and reports whether there were any.
+func (ld *loader) ensureTierCodes(ctx context.Context) (made bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
 		if !p.isTier() || !p.Ref.Known || p.Look.View.Found {
 			continue
 		}
-		d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.asked.ID)
+		d, ok := ld.View.DocumentByRef(ld.project.Ordinal, catalog.DocumentTier, p.requested.ID)
 		if !ok {
 			continue
 		}
@@ -209,22 +209,22 @@ func (ld *loader) makeTierCodes(ctx context.Context) (made bool, err error) {
 }
 
 // makeTierCode creates a tier's hidden code. Nodes may race, so a duplicate is not an error.
-func (e *Offers) makeTierCode(ctx context.Context, c *core.Call, p *catalog.Project, d *catalog.Document) error {
-	campaign := e.core.Catalog.View().Campaign(d.Campaign)
-	ref := e.Hashed(p, []byte(d.ID))
+func (svc *Offers) makeTierCode(ctx context.Context, c *core.Call, p *catalog.Project, d *catalog.Document) error {
+	campaign := svc.core.Catalog.View().Campaign(d.Campaign)
+	ref := svc.RefByText(p, []byte(d.ID))
 	q := shard.Create{Project: p.Ordinal, Campaign: d.Campaign, Rules: ref.Query.Rules,
 		Code:    shard.NewCode{Hash: ref.Query.Hash, Issued: ref.Query.Folded},
 		Details: shard.AppendDetail(nil, shard.TagTier, []byte{1})}
-	id := core.Identity{Key: core.Mint(), Flags: shard.FlagMinted}
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
 	slot := ref.Query.Hash.Slot()
-	reply, err := e.ProposeChange(ctx, c, ref.Group, campaign, func(index uint64) []byte {
-		return shard.AppendCreate(e.core.Command(c, shard.KindCreate, slot, id, index), &q)
+	reply, err := svc.ProposeChange(ctx, c, ref.Group, campaign, func(index uint64) []byte {
+		return shard.AppendCreate(svc.core.Command(c, shard.KindCreate, slot, id, index), &q)
 	})
 	switch {
 	case err != nil:
 		return err
 	case reply.Outcome != coupon.OK && reply.Outcome != coupon.DuplicateFound:
-		return core.Refused(c, reply.Outcome, "")
+		return core.Declined(c, reply.Outcome, "")
 	}
 	return nil
 }

@@ -22,41 +22,41 @@ const stackTiersMin = 2
 const stacksMax = 200
 
 // CreatePromotionStack groups tiers of a campaign under one ID.
-func (e *Offers) CreatePromotionStack(ctx context.Context, c core.Call, campaign string, req *wire.PromotionStackCreate) (*wire.PromotionStack, error) {
-	found, err := e.findPromotion(ctx, &c, campaign, core.RoleUser)
+func (svc *Offers) CreatePromotionStack(ctx context.Context, c core.Call, campaign string, req *wire.PromotionStackCreate) (*wire.PromotionStack, error) {
+	found, err := svc.findPromotion(ctx, &c, campaign, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
-	if len(e.stacksOf(e.core.Catalog.View(), found.Ordinal)) >= stacksMax {
+	if len(svc.stacksOf(svc.core.Catalog.View(), found.Ordinal)) >= stacksMax {
 		return nil, core.Fail(&c, wire.KeyInvalidPayload, fmt.Sprintf("A campaign can have at most %d stacks", stacksMax))
 	}
 	body := &stackBody{Name: req.Name}
 	if req.Tiers != nil {
 		body.Tiers = req.Tiers.IDs
 	}
-	text, err := e.compileStack(&c, found.Ordinal, body)
+	text, err := svc.compileStack(&c, found.Ordinal, body)
 	if err != nil {
 		return nil, err
 	}
-	said := struct {
+	requested := struct {
 		Campaign string
 		*wire.PromotionStackCreate
 	}{found.ID, req}
-	d, err := e.core.CreateDocument(ctx, &c, stackKind, said, &catalog.PutDocument{Campaign: found.Ordinal, Body: text})
+	d, err := svc.core.CreateDocument(ctx, &c, stackKind, requested, &catalog.PutDocument{Campaign: found.Ordinal, Body: text})
 	if err != nil {
 		return nil, err
 	}
-	return e.renderStack(e.core.Catalog.View(), d), nil
+	return svc.renderStack(svc.core.Catalog.View(), d), nil
 }
 
-func (e *Offers) compileStack(c *core.Call, campaign uint32, body *stackBody) (json.RawMessage, error) {
+func (svc *Offers) compileStack(c *core.Call, campaign uint32, body *stackBody) (json.RawMessage, error) {
 	switch n := len(body.Tiers); {
 	case body.Name == "":
 		return nil, core.Field(c, wire.KeyInvalidPayload, "name", "is required")
 	case n < stackTiersMin || n > wire.RedeemablesMax:
 		return nil, core.Field(c, wire.KeyInvalidPayload, "tiers.ids", fmt.Sprintf("must have from %d to %d ids", stackTiersMin, wire.RedeemablesMax))
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	for i, id := range body.Tiers {
 		field := fmt.Sprintf("tiers.ids[%d]", i)
 		if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentTier, id); !ok || d.Campaign != campaign {
@@ -74,16 +74,16 @@ func (e *Offers) compileStack(c *core.Call, campaign uint32, body *stackBody) (j
 }
 
 // stacksOf returns the stacks of a campaign in the order of creation.
-func (e *Offers) stacksOf(v catalog.View, campaign uint32) []*catalog.Document {
+func (svc *Offers) stacksOf(v catalog.View, campaign uint32) []*catalog.Document {
 	return slices.DeleteFunc(v.DocumentsOfCampaign(campaign), func(d *catalog.Document) bool { return d.Kind != catalog.DocumentStack })
 }
 
-func (e *Offers) findStack(ctx context.Context, c *core.Call, campaign, id, role string) (*catalog.Document, error) {
-	found, err := e.findPromotion(ctx, c, campaign, role)
+func (svc *Offers) findStack(ctx context.Context, c *core.Call, campaign, id, role string) (*catalog.Document, error) {
+	found, err := svc.findPromotion(ctx, c, campaign, role)
 	if err != nil {
 		return nil, err
 	}
-	d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStack, id)
+	d, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStack, id)
 	if !ok || d.Campaign != found.Ordinal {
 		return nil, core.Missing(c, stackKind.Name, id)
 	}
@@ -91,21 +91,21 @@ func (e *Offers) findStack(ctx context.Context, c *core.Call, campaign, id, role
 }
 
 // PromotionStack returns a stack. The read is linearizable.
-func (e *Offers) PromotionStack(ctx context.Context, c core.Call, campaign, id string) (*wire.PromotionStack, error) {
-	d, err := e.findStack(ctx, &c, campaign, id, core.RoleViewer)
+func (svc *Offers) PromotionStack(ctx context.Context, c core.Call, campaign, id string) (*wire.PromotionStack, error) {
+	d, err := svc.findStack(ctx, &c, campaign, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderStack(e.core.Catalog.View(), d), nil
+	return svc.renderStack(svc.core.Catalog.View(), d), nil
 }
 
 // UpdatePromotionStack applies a partial update, which is in effect when it returns (P7).
-func (e *Offers) UpdatePromotionStack(ctx context.Context, c core.Call, campaign, id string, req *wire.PromotionStackUpdate) (*wire.PromotionStack, error) {
-	if _, err := e.findStack(ctx, &c, campaign, id, core.RoleUser); err != nil {
+func (svc *Offers) UpdatePromotionStack(ctx context.Context, c core.Call, campaign, id string, req *wire.PromotionStackUpdate) (*wire.PromotionStack, error) {
+	if _, err := svc.findStack(ctx, &c, campaign, id, core.RoleUser); err != nil {
 		return nil, err
 	}
-	d, err := e.core.EditDocument(ctx, &c, stackKind, id, req, func(old *catalog.Document) (string, json.RawMessage, error) {
-		now, ok := e.stacks.Of(old)
+	d, err := svc.core.EditDocument(ctx, &c, stackKind, id, req, func(old *catalog.Document) (string, json.RawMessage, error) {
+		now, ok := svc.stacks.Of(old)
 		if !ok {
 			return "", nil, core.Fail(&c, wire.KeyNotSupported, "The stack was written by a newer version and cannot be read")
 		}
@@ -114,45 +114,45 @@ func (e *Offers) UpdatePromotionStack(ctx context.Context, c core.Call, campaign
 		if req.Tiers != nil {
 			changed.Tiers = req.Tiers.IDs
 		}
-		text, err := e.compileStack(&c, old.Campaign, &changed)
+		text, err := svc.compileStack(&c, old.Campaign, &changed)
 		return "", text, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	return e.renderStack(e.core.Catalog.View(), d), nil
+	return svc.renderStack(svc.core.Catalog.View(), d), nil
 }
 
 // DeletePromotionStack deletes a stack but not its tiers.
-func (e *Offers) DeletePromotionStack(ctx context.Context, c core.Call, campaign, id string) error {
-	if _, err := e.findStack(ctx, &c, campaign, id, core.RoleUser); err != nil {
+func (svc *Offers) DeletePromotionStack(ctx context.Context, c core.Call, campaign, id string) error {
+	if _, err := svc.findStack(ctx, &c, campaign, id, core.RoleUser); err != nil {
 		return err
 	}
-	return e.core.DeleteDocument(ctx, &c, stackKind, id)
+	return svc.core.DeleteDocument(ctx, &c, stackKind, id)
 }
 
 // PromotionStacks lists the stacks of all campaigns in the order of creation.
-func (e *Offers) PromotionStacks(ctx context.Context, c core.Call, p Page) (*wire.List[wire.PromotionStack], error) {
-	return ListDocuments(ctx, e, &c, stackKind, p, wire.ListData, nil,
-		func(v catalog.View, d *catalog.Document) wire.PromotionStack { return *e.renderStack(v, d) })
+func (svc *Offers) PromotionStacks(ctx context.Context, c core.Call, p Page) (*wire.List[wire.PromotionStack], error) {
+	return ListDocuments(ctx, svc, &c, stackKind, p, wire.ListData, nil,
+		func(v catalog.View, d *catalog.Document) wire.PromotionStack { return *svc.renderStack(v, d) })
 }
 
 // CampaignStacks lists all stacks of a campaign.
-func (e *Offers) CampaignStacks(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.PromotionStack], error) {
-	found, err := e.findPromotion(ctx, &c, campaign, core.RoleViewer)
+func (svc *Offers) CampaignStacks(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.PromotionStack], error) {
+	found, err := svc.findPromotion(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	out := EmptyList[wire.PromotionStack](wire.ListData)
-	v := e.core.Catalog.View()
-	for _, d := range e.stacksOf(v, found.Ordinal) {
-		out.Data = append(out.Data, *e.renderStack(v, d))
+	v := svc.core.Catalog.View()
+	for _, d := range svc.stacksOf(v, found.Ordinal) {
+		out.Data = append(out.Data, *svc.renderStack(v, d))
 	}
 	out.Total = int64(len(out.Data))
 	return out, nil
 }
 
-func (e *Offers) renderStack(v catalog.View, d *catalog.Document) *wire.PromotionStack {
+func (svc *Offers) renderStack(v catalog.View, d *catalog.Document) *wire.PromotionStack {
 	out := &wire.PromotionStack{ID: d.ID, Categories: []wire.Category{}, CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionStack,
 		Tiers: wire.StackTiers{IDs: []string{}, HierarchyMode: wire.HierarchyManual}}
 	if d.Updated != d.Created {
@@ -161,7 +161,7 @@ func (e *Offers) renderStack(v catalog.View, d *catalog.Document) *wire.Promotio
 	if c := v.Campaign(d.Campaign); c != nil {
 		out.CampaignID = c.ID
 	}
-	if stack, ok := e.stacks.Of(d); ok {
+	if stack, ok := svc.stacks.Of(d); ok {
 		out.Name, out.Tiers.IDs = stack.Name, stack.Tiers
 	}
 	return out

@@ -8,15 +8,15 @@ import (
 )
 
 // ValidateTier is Validate for one tier, in the legacy format of /promotions/tiers/{id}/validation.
-func (e *Offers) ValidateTier(ctx context.Context, c core.Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
-	t, err := e.PromotionTier(ctx, c, id)
+func (svc *Offers) ValidateTier(ctx context.Context, c core.Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
+	t, err := svc.PromotionTier(ctx, c, id)
 	if err != nil {
 		return nil, err
 	}
 	named := *req
 	named.Redeemables = []wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: t.ID}}
 	var whole wire.ValidationResponse
-	if err := e.Validate(ctx, c, &named, &whole); err != nil {
+	if err := svc.Validate(ctx, c, &named, &whole); err != nil {
 		return nil, err
 	}
 	verdict := &whole.Redeemables[0]

@@ -13,14 +13,14 @@ import (
 // concurrent publications different codes; the shard decides.
 type codePools struct {
 	mu    sync.Mutex
-	pools map[poolName]*CodePool // guarded by mu
+	pools map[poolKey]*CodePool // guarded by mu
 }
 
-type poolName struct {
+type poolKey struct {
 	shard    int
 	campaign uint32
 	shared   bool
-	kept     string // spans reserved for exports
+	reserved string // spans reserved for exports
 }
 
 const (
@@ -30,16 +30,16 @@ const (
 	poolCodesMax = 256
 )
 
-func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, kept shard.Spans) *CodePool {
+func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) *CodePool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	name := poolName{g.Index, campaign, shared, kept.String()}
+	name := poolKey{g.Index, campaign, shared, reserved.String()}
 	pool := p.pools[name]
 	if pool == nil {
 		if p.pools == nil || len(p.pools) >= poolsMax {
-			p.pools = map[poolName]*CodePool{}
+			p.pools = map[poolKey]*CodePool{}
 		}
-		pool = &CodePool{search: shard.FreeCodes{Campaign: campaign, Shared: shared, Among: kept.Lacks}, changed: make(chan struct{})}
+		pool = &CodePool{search: shard.FreeCodes{Campaign: campaign, Shared: shared, Among: reserved.Lacks}, changed: make(chan struct{})}
 		p.pools[name] = pool
 	}
 	return pool
@@ -47,23 +47,23 @@ func (p *codePools) Of(g *core.ShardGroup, campaign uint32, shared bool, kept sh
 
 // hasFree reports whether a campaign has a free code on a shard. With a full cache it assumes so,
 // to avoid a scan per request.
-func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool, kept shard.Spans) bool {
+func (p *codePools) hasFree(g *core.ShardGroup, campaign uint32, shared bool, reserved shard.Spans) bool {
 	p.mu.Lock()
-	unknown := len(p.pools) >= poolsMax && p.pools[poolName{g.Index, campaign, shared, kept.String()}] == nil
+	unknown := len(p.pools) >= poolsMax && p.pools[poolKey{g.Index, campaign, shared, reserved.String()}] == nil
 	p.mu.Unlock()
-	return unknown || p.Of(g, campaign, shared, kept).hasFree(g.State)
+	return unknown || p.Of(g, campaign, shared, reserved).hasFree(g.State)
 }
 
 // CodePool holds free codes of one campaign on one shard.
 type CodePool struct {
-	mu     sync.Mutex
-	search shard.FreeCodes   // guarded by mu
-	free   []shard.CodePlace // guarded by mu; not yet offered, next one last
-	out    int               // guarded by mu; offered and undecided
+	mu      sync.Mutex
+	search  shard.FreeCodes   // guarded by mu
+	free    []shard.CodePlace // guarded by mu; not yet offered, next one last
+	offered int               // guarded by mu; offered and undecided
 	// since is the journal position when the scan began. again is set if scanned codes may have
 	// become free.
 	since   uint64        // guarded by mu
-	again   bool          // guarded by mu
+	rescan  bool          // guarded by mu
 	changed chan struct{} // guarded by mu; closed when a code is decided
 }
 
@@ -74,18 +74,18 @@ func (p *CodePool) Take(ctx context.Context, s *shard.Shard, codes *[]shard.Code
 		p.mu.Lock()
 		p.find(s, want-len(*codes))
 		n := min(want-len(*codes), len(p.free))
-		if n == want-len(*codes) || p.out == len(*codes) || !wait {
+		if n == want-len(*codes) || p.offered == len(*codes) || !wait {
 			*codes = append(*codes, p.free[len(p.free)-n:]...)
 			if !p.search.Shared {
-				p.free, p.out = p.free[:len(p.free)-n], p.out+n
+				p.free, p.offered = p.free[:len(p.free)-n], p.offered+n
 			}
 			p.mu.Unlock()
 			return nil
 		}
 		// Return the partial set first, or two waiters could deadlock.
-		p.free, p.out = append(p.free, *codes...), p.out-len(*codes)
+		p.free, p.offered = append(p.free, *codes...), p.offered-len(*codes)
 		if len(*codes) > 0 {
-			p.tell()
+			p.notifyLocked()
 		}
 		*codes = nil
 		changed := p.changed
@@ -109,11 +109,11 @@ func (p *CodePool) find(s *shard.Shard, n int) {
 		if !done || len(p.free) >= n {
 			continue
 		}
-		if p.out > 0 || !p.again && s.Reopened(p.search.Campaign) <= p.since {
+		if p.offered > 0 || !p.rescan && s.Reopened(p.search.Campaign) <= p.since {
 			return
 		}
 		p.search = shard.FreeCodes{Campaign: p.search.Campaign, Shared: p.search.Shared, Among: p.search.Among}
-		p.free, p.again, p.since = nil, false, s.LastSeq()
+		p.free, p.rescan, p.since = nil, false, s.LastSeq()
 	}
 }
 
@@ -127,19 +127,19 @@ func (p *CodePool) hasFree(s *shard.Shard) bool {
 		if last < 0 || s.IsFree(p.free[last], p.search.Shared) {
 			return last >= 0
 		}
-		p.free, p.again = p.free[:last], true
+		p.free, p.rescan = p.free[:last], true
 	}
 }
 
-// Used reports that the codes were assigned.
-func (p *CodePool) Used(codes *[]shard.CodePlace) {
+// MarkUsed reports that the codes were assigned.
+func (p *CodePool) MarkUsed(codes *[]shard.CodePlace) {
 	if p != nil {
 		p.settle(codes, nil)
 	}
 }
 
-// GiveBack returns unused codes. An unknown outcome is safe, because the shard checks them again.
-func (p *CodePool) GiveBack(codes *[]shard.CodePlace) { p.settle(codes, *codes) }
+// Return returns unused codes. An unknown outcome is safe, because the shard checks them again.
+func (p *CodePool) Return(codes *[]shard.CodePlace) { p.settle(codes, *codes) }
 
 func (p *CodePool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
 	if len(*codes) == 0 {
@@ -148,29 +148,29 @@ func (p *CodePool) settle(codes *[]shard.CodePlace, back []shard.CodePlace) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if !p.search.Shared {
-		p.out -= len(*codes)
+		p.offered -= len(*codes)
 		p.free = append(p.free, back...)
 	}
-	p.tell()
+	p.notifyLocked()
 	*codes = nil
 }
 
-// Refused reports that code is not free.
-func (p *CodePool) Refused(codes *[]shard.CodePlace, code shard.CodePlace) {
+// MarkTaken reports that code is not free.
+func (p *CodePool) MarkTaken(codes *[]shard.CodePlace, code shard.CodePlace) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.again = true // its reservation may expire
+	p.rescan = true // its reservation may expire
 	*codes = slices.DeleteFunc(slices.Clone(*codes), func(c shard.CodePlace) bool { return c == code })
 	if p.search.Shared {
 		p.free = nil
 		return
 	}
-	p.out--
-	p.tell()
+	p.offered--
+	p.notifyLocked()
 }
 
-// tell wakes waiters. mu must be held.
-func (p *CodePool) tell() {
+// notifyLocked wakes waiters. mu must be held.
+func (p *CodePool) notifyLocked() {
 	close(p.changed)
 	p.changed = make(chan struct{})
 }

@@ -17,19 +17,19 @@ import (
 // Scenario selects the offers and conditions that a qualification considers.
 type Scenario struct {
 	Wallet, Campaigns, tiers, stacks bool
-	LeavesOrder, leavesCustomer      bool // skip these conditions
-	aboutLines, takesOffLines        bool // product offers only
+	IgnoresOrder, ignoresCustomer    bool // skip these conditions
+	aboutLines, discountsLines       bool // product offers only
 }
 
 var scenarios = map[string]Scenario{
 	"":                              {Wallet: true, Campaigns: true, tiers: true, stacks: true},
 	wire.ScenarioAll:                {Wallet: true, Campaigns: true, tiers: true, stacks: true},
 	wire.ScenarioWallet:             {Wallet: true},
-	wire.ScenarioAudience:           {Wallet: true, Campaigns: true, tiers: true, LeavesOrder: true},
-	wire.ScenarioProducts:           {Campaigns: true, tiers: true, leavesCustomer: true, aboutLines: true},
-	wire.ScenarioProductsDiscount:   {Campaigns: true, tiers: true, leavesCustomer: true, takesOffLines: true},
+	wire.ScenarioAudience:           {Wallet: true, Campaigns: true, tiers: true, IgnoresOrder: true},
+	wire.ScenarioProducts:           {Campaigns: true, tiers: true, ignoresCustomer: true, aboutLines: true},
+	wire.ScenarioProductsDiscount:   {Campaigns: true, tiers: true, ignoresCustomer: true, discountsLines: true},
 	wire.ScenarioProductsCustomer:   {Wallet: true, Campaigns: true, tiers: true, aboutLines: true},
-	wire.ScenarioDiscountByCustomer: {Wallet: true, Campaigns: true, tiers: true, takesOffLines: true},
+	wire.ScenarioDiscountByCustomer: {Wallet: true, Campaigns: true, tiers: true, discountsLines: true},
 	wire.ScenarioCampaigns:          {Campaigns: true},
 	wire.ScenarioStacks:             {stacks: true},
 }
@@ -38,9 +38,9 @@ const (
 	// walletMax bounds the customer's codes and the standalone codes that one qualification
 	// evaluates, newest first.
 	walletMax = 100
-	// The customer portal adds up to olderMax usable codes from the newest ownLookMax. At about 5
+	// The customer portal adds up to olderMax usable codes from the newest portalScanMax. At about 5
 	// KB each with images, they fit in a browser's 5 MB of storage.
-	olderMax, ownLookMax = 200, 1000
+	olderMax, portalScanMax = 200, 1000
 	// nearMax bounds the near misses shown.
 	nearMax = 5
 )
@@ -50,32 +50,32 @@ type Qualification struct {
 	Qualifier
 	Scenario
 	found []qualified
-	// heldUntil is the time of the views if the customer's newest codes may be missing, or 0.
-	heldUntil wire.Time
-	// LeftOut is set if older codes were omitted from the candidates.
-	LeftOut bool
+	// walletAsOf is the time of the views if the customer's newest codes may be missing, or 0.
+	walletAsOf wire.Time
+	// Truncated is set if older codes were omitted from the candidates.
+	Truncated bool
 }
 
 type qualified struct {
 	*Offer
-	fits bool
-	gain int64 // discount on the order
-	more int64 // additional order amount needed; 0 if that would not help
+	fits          bool
+	discount      int64 // discount on the order
+	missingAmount int64 // additional order amount needed; 0 if that would not help
 	// shown is rendered eagerly if all offers fit on one page.
 	shown *wire.Qualified
 }
 
 // Qualify returns the offers that a customer can use on an order, best first. Each is evaluated
 // alone, with the checks of a redemption.
-func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
+func (svc *Offers) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	scenario := scenarios[req.Scenario]
-	r, err := e.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.LeavesOrder, AnyCustomer: scenario.leavesCustomer})
+	r, err := svc.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
 	if err != nil {
 		return nil, err
 	}
 	defer r.Release()
 	q := &Qualification{Qualifier: r, Scenario: scenario}
-	if q.leavesCustomer {
+	if q.ignoresCustomer {
 		r.customer = CustomerRef{}
 	}
 	offers, err := q.Candidates(&req.Options)
@@ -86,17 +86,17 @@ func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.Qualificati
 	for i := range offers {
 		one := qualified{Offer: &offers[i]}
 		ev, err := q.Try(ctx, one.Offer)
-		if one.stack != nil && notTogether(err) {
+		if one.stack != nil && isStackingError(err) {
 			q.found = append(q.found, one)
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		one.gain, one.fits = ev.gain(), ev.Applies() && q.isAbout()
+		one.discount, one.fits = ev.totalDiscount(), ev.Applies() && q.matchesScenario()
 		switch {
 		case !one.fits:
-			one.more = ev.lacking()
+			one.missingAmount = ev.missingAmount()
 		case len(offers) <= wire.QualificationsDefault:
 			if one.shown, err = q.render(one.Offer); err != nil {
 				return nil, core.AsWire(&c, err)
@@ -105,12 +105,12 @@ func (e *Offers) Qualify(ctx context.Context, c core.Call, req *wire.Qualificati
 		q.found = append(q.found, one)
 	}
 	q.sort(req.Options.SortingRule)
-	return q.answer(ctx, &req.Options)
+	return q.respond(ctx, &req.Options)
 }
 
-// isAbout reports whether the last evaluated offer matches the scenario.
-func (q *Qualification) isAbout() bool {
-	if !q.aboutLines && !q.takesOffLines {
+// matchesScenario reports whether the last evaluated offer matches the scenario.
+func (q *Qualification) matchesScenario() bool {
+	if !q.aboutLines && !q.discountsLines {
 		return true
 	}
 	for _, step := range q.ev.ownSteps() {
@@ -121,24 +121,24 @@ func (q *Qualification) isAbout() bool {
 	return q.aboutLines && slices.ContainsFunc(q.ev.Parts[0].rules, func(one partRule) bool { return one.rules != nil && one.rules.AboutLines() })
 }
 
-// gain returns the total discount, excluding gift card payments.
-func (ev *Evaluation) gain() (sum int64) {
+// totalDiscount returns the total discount, excluding gift card payments.
+func (ev *Evaluation) totalDiscount() (sum int64) {
 	for _, p := range ev.chosen {
 		sum += p.use.Applied
 	}
 	return sum
 }
 
-// lacking returns the additional order amount that the offer needs, or 0 if anything else prevents
+// missingAmount returns the additional order amount that the offer needs, or 0 if anything else prevents
 // it.
-func (ev *Evaluation) lacking() (more int64) {
+func (ev *Evaluation) missingAmount() (more int64) {
 	p := &ev.Parts[0]
-	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.broken.refusal != coupon.OrderRules || p.closed || p.lacks != "" || p.elsewhere {
+	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.violation.outcome != coupon.OrderRules || p.closed || p.missingIdentifier != "" || p.wrongStore {
 		return 0
 	}
 	facts := p.facts
 	facts.Evaluated = coupon.OK
-	if check, _ := shard.ExaminePart(&p.Look.View, &facts, &p.use, p.found, nil); check.Refuses {
+	if check, _ := shard.ExaminePart(&p.Look.View, &facts, &p.use, p.adjustedCounters, nil); check.Refuses {
 		return 0
 	}
 	for i := range p.rules {
@@ -158,21 +158,21 @@ func (ev *Evaluation) lacking() (more int64) {
 // sort orders the offers by rule, which defaults to best deal first.
 func (q *Qualification) sort(rule string) {
 	slices.SortStableFunc(q.found, func(a, b qualified) int {
-		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.asked[0].ID, b.asked[0].ID))
+		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.requested[0].ID, b.requested[0].ID))
 		switch rule {
 		case wire.SortNewest:
 			return newest
 		case wire.SortLeastDeal:
-			return cmp.Or(cmp.Compare(a.gain, b.gain), newest)
+			return cmp.Or(cmp.Compare(a.discount, b.discount), newest)
 		}
-		return cmp.Or(cmp.Compare(b.gain, a.gain), newest)
+		return cmp.Or(cmp.Compare(b.discount, a.discount), newest)
 	})
 }
 
-// answer renders the requested page.
-func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions) (*wire.Qualification, error) {
+// respond renders the requested page.
+func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOptions) (*wire.Qualification, error) {
 	out := &wire.Qualification{Redeemables: wire.QualifiedList{Object: "list", DataRef: wire.ListData, Data: []wire.Qualified{}},
-		TrackingID: q.trackingID(), StackingRules: StackingRules(q.project), Near: q.near()}
+		TrackingID: q.trackingID(), StackingRules: StackingRules(q.project), Near: q.nearMisses()}
 	list, limit := &out.Redeemables, int(min(max(o.Limit.Or(0), 0), wire.QualificationsMax))
 	limit = cmp.Or(limit, wire.QualificationsDefault)
 	from, err := q.after(o)
@@ -193,7 +193,7 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 		}
 		if one.shown == nil {
 			ev, err := q.Try(ctx, one.Offer)
-			if err != nil && !notTogether(err) {
+			if err != nil && !isStackingError(err) {
 				return nil, err
 			}
 			if err != nil || !ev.Applies() {
@@ -210,17 +210,17 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 	if !list.HasMore {
 		list.MoreStartingAfter = ""
 	}
-	if out.AsOf = q.heldUntil; out.AsOf == 0 {
+	if out.AsOf = q.walletAsOf; out.AsOf == 0 {
 		out.AsOf = wire.Time(max(q.Now, q.E.core.Clock.UnixMilli()))
 	}
 	if q.ev == nil { // no offer was tried
 		q.setEvaluation(newEvaluation(&q.input))
-		q.ev.order = q.orderSaid()
+		q.ev.order = q.effectiveOrder()
 	}
 	q.ev.cart.fill(q.project, q.ev.order)
 	q.ev.price()
-	q.ev.repeatSteps()
-	if out.Order, err = q.ev.steps().Whole(); err != nil {
+	q.ev.replayPriorSteps()
+	if out.Order, err = q.ev.steps().RenderFinal(); err != nil {
 		return nil, core.AsWire(q.C, err)
 	}
 	return out, nil
@@ -229,7 +229,7 @@ func (q *Qualification) answer(ctx context.Context, o *wire.QualificationOptions
 // cursor returns the offer's creation time, which clients expect. The sub-millisecond digits break
 // ties.
 func (o *Offer) cursor() string {
-	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.asked[0].ID))%999_999))
+	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.requested[0].ID))%999_999))
 	return at.Format("2006-01-02T15:04:05.000000000Z07:00")
 }
 
@@ -256,19 +256,19 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	return 0, core.Field(q.C, wire.KeyInvalidPayload, "options.starting_after", "refers to an offer that no longer exists; start from the first page")
 }
 
-// near lists the offers that a larger order would get.
-func (q *Qualification) near() (out []wire.NearRedeemable) {
+// nearMisses lists the offers that a larger order would get.
+func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
 	var nearest []qualified
 	for _, one := range q.found {
-		if one.more > 0 {
+		if one.missingAmount > 0 {
 			nearest = append(nearest, one)
 		}
 	}
-	slices.SortStableFunc(nearest, func(a, b qualified) int { return cmp.Compare(a.more, b.more) })
+	slices.SortStableFunc(nearest, func(a, b qualified) int { return cmp.Compare(a.missingAmount, b.missingAmount) })
 	for _, one := range nearest[:min(len(nearest), nearMax)] {
 		shown := q.describe(one.Offer)
 		near := wire.NearRedeemable{ID: shown.ID, Object: shown.Object, Name: shown.Name, Banner: shown.Banner, CampaignID: shown.CampaignID,
-			MissingAmount: one.more, Message: q.ev.cart.currency.Decimal(one.more) + " more"}
+			MissingAmount: one.missingAmount, Message: q.ev.cart.currency.Decimal(one.missingAmount) + " more"}
 		if one.tier != nil {
 			if t, ok := q.E.tiers.of(one.tier); ok {
 				near.Discount = t.discount.Shown()

@@ -18,19 +18,19 @@ import (
 
 func (q *Qualification) render(o *Offer) (*wire.Qualified, error) {
 	out := q.describe(o)
-	order, err := q.ev.steps().Whole()
+	order, err := q.ev.steps().RenderFinal()
 	if err != nil {
 		return nil, err
 	}
 	if out.Order = order; len(q.ev.Parts) == 1 {
-		out.Result = q.ev.offer(&q.ev.Parts[0])
+		out.Result = q.ev.renderResult(&q.ev.Parts[0])
 	}
 	return &out, nil
 }
 
 // describe renders an offer without its effect on the order.
 func (q *Qualification) describe(o *Offer) wire.Qualified {
-	out := wire.Qualified{ID: o.asked[0].ID, Object: o.asked[0].Object, CreatedAt: wire.Time(o.created), Metadata: MetadataOr(nil),
+	out := wire.Qualified{ID: o.requested[0].ID, Object: o.requested[0].Object, CreatedAt: wire.Time(o.created), Metadata: MetadataOr(nil),
 		Assignments: wire.NoAssignments()}
 	if c := q.View.Campaign(o.Campaign); c != nil {
 		out.CampaignID, out.CampaignName, out.Category, out.Assignments = c.ID, c.Name, c.Category, renderAssignments(q.View, c)
@@ -47,7 +47,7 @@ func (q *Qualification) describe(o *Offer) wire.Qualified {
 		out.Name = q.E.renderStack(q.View, o.stack).Name
 	case o.Object() == wire.ObjectVoucher:
 		var l shard.Look
-		if o.Ref.Look(&l); l.View.Found {
+		if o.Ref.Lookup(&l); l.View.Found {
 			v := q.E.RenderVoucher(q.View, &l.View)
 			out.Code, out.Metadata, out.Category = v.Code, v.Metadata, cmp.Or(v.Category, out.Category)
 			out.Assignments = withOwn(v.ValidationAssignment, out.Assignments)
@@ -80,7 +80,7 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 	var wallet []Offer
 	if q.Wallet {
 		var err error
-		if wallet, err = q.held(); err != nil {
+		if wallet, err = q.ownedCodes(); err != nil {
 			return nil, err
 		}
 	}
@@ -91,7 +91,7 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 	out := slices.Concat(wallet, open)
 	for _, one := range q.E.offers.of(q.E, q.View, q.project) {
 		object := one.Object()
-		if object == wire.ObjectCampaign && q.canGive(one.Campaign) || object == wire.ObjectPromotionTier && q.tiers || object == wire.ObjectPromotionStack && q.stacks {
+		if object == wire.ObjectCampaign && q.canIssue(one.Campaign) || object == wire.ObjectPromotionTier && q.tiers || object == wire.ObjectPromotionStack && q.stacks {
 			out = append(out, one)
 		}
 	}
@@ -103,19 +103,19 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 	return out, nil
 }
 
-// canGive reports whether a campaign generates codes on demand or has a free one on the customer's
+// canIssue reports whether a campaign generates codes on demand or has a free one on the customer's
 // shard.
-func (q *Qualification) canGive(campaign uint32) bool {
+func (q *Qualification) canIssue(campaign uint32) bool {
 	c := q.View.Campaign(campaign)
 	if !q.Campaigns || c == nil || !MayJoin(q.C, q.project, c) {
 		return false
 	}
-	if who := core.AsShopper(q.C); c.Voucher.Type != wire.VoucherDiscount && (who == nil || !who.Entered) {
+	if who := core.AsShopper(q.C); c.Voucher.Type != wire.VoucherDiscount && (who == nil || !who.InPortal) {
 		return false // cards are claimed only in the customer portal
 	}
-	home := q.customer.Home(q.E)
-	return c.Type == wire.CampaignAutoUpdate || q.E.CodesOf(c) > 0 && slices.ContainsFunc(q.E.core.Shards, func(g *core.ShardGroup) bool {
-		return (home == nil || g == home) && q.E.CodePools.hasFree(g, campaign, IsShared(c), q.E.KeptSpans(q.View, c))
+	home := q.customer.Shard(q.E)
+	return c.Type == wire.CampaignAutoUpdate || q.E.CountCodes(c) > 0 && slices.ContainsFunc(q.E.core.Shards, func(g *core.ShardGroup) bool {
+		return (home == nil || g == home) && q.E.CodePools.hasFree(g, campaign, IsShared(c), q.E.ReservedSpans(q.View, c))
 	})
 }
 
@@ -130,7 +130,7 @@ func (q *Qualification) field(o *Offer, name string) []byte {
 	case name == "resource_type":
 		value = o.Object()
 	case name == "resource_id", name == "code" && o.Object() == wire.ObjectVoucher:
-		value = o.asked[0].ID
+		value = o.requested[0].ID
 	case name == "category":
 		value = q.describe(o).Category
 	case name == "category_id":
@@ -139,7 +139,7 @@ func (q *Qualification) field(o *Offer, name string) []byte {
 		value = q.roleOf(o)
 	case name == "voucher_type" && o.Object() == wire.ObjectVoucher:
 		var l shard.Look
-		if o.Ref.Look(&l); l.View.Found {
+		if o.Ref.Lookup(&l); l.View.Found {
 			value = q.E.RenderVoucher(q.View, &l.View).Type
 		}
 	case c == nil:
@@ -163,7 +163,7 @@ func (q *Qualification) field(o *Offer, name string) []byte {
 // roleOf returns the customer's holder_role for a code.
 func (q *Qualification) roleOf(o *Offer) string {
 	var l shard.Look
-	switch o.Ref.Look(&l); {
+	switch o.Ref.Lookup(&l); {
 	case l.View.Holder == coupon.ID{}:
 		return ""
 	case l.View.Referral:
@@ -172,18 +172,18 @@ func (q *Qualification) roleOf(o *Offer) string {
 	return wire.HolderOwner
 }
 
-// held returns the customer's codes.
-func (q *Qualification) held() ([]Offer, error) {
-	if q.customer.ID == (coupon.ID{}) || IsStranger(q.C) {
+// ownedCodes returns the customer's codes.
+func (q *Qualification) ownedCodes() ([]Offer, error) {
+	if q.customer.ID == (coupon.ID{}) || IsAnonymous(q.C) {
 		return nil, nil
 	}
-	if who := core.AsShopper(q.C); who == nil || !who.Entered {
+	if who := core.AsShopper(q.C); who == nil || !who.InPortal {
 		return q.newest(views.CodeQuery{Holder: q.customer.ID, Limit: walletMax}, func(*shard.CodeView) bool { return true })
 	}
 	taken := 0
-	return q.newest(views.CodeQuery{Holder: q.customer.ID, Limit: ownLookMax}, func(v *shard.CodeView) bool {
+	return q.newest(views.CodeQuery{Holder: q.customer.ID, Limit: portalScanMax}, func(v *shard.CodeView) bool {
 		if taken >= walletMax+olderMax || taken >= walletMax && q.isSpent(v) {
-			q.LeftOut = true
+			q.Truncated = true
 			return false
 		}
 		taken++
@@ -217,16 +217,16 @@ func (q *Qualification) newest(list views.CodeQuery, wanted func(*shard.CodeView
 	if err != nil {
 		return nil, ViewError(q.C, err)
 	}
-	if q.LeftOut = q.LeftOut || page.More; page.Behind {
-		q.heldUntil = wire.Time(page.AsOf)
+	if q.Truncated = q.Truncated || page.More; page.Behind {
+		q.walletAsOf = wire.Time(page.AsOf)
 	}
 	var l shard.Look
 	for _, ref := range page.Codes {
-		if q.E.LookAt(q.project, ref, &l); !l.View.Found || l.View.Deleted || !wanted(&l.View) {
+		if q.E.LookupRef(q.project, ref, &l); !l.View.Found || l.View.Deleted || !wanted(&l.View) {
 			continue
 		}
 		code := string(l.View.Code)
-		out = append(out, Offer{asked: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}}, Ref: q.E.ResolveText(q.project, code, nil),
+		out = append(out, Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}}, Ref: q.E.ResolveText(q.project, code, nil),
 			Campaign: l.View.Campaign, created: l.View.Created})
 	}
 	return out, nil

@@ -4,7 +4,7 @@ import "github.com/scrip-engine/scrip/shard"
 
 // lookWithReceipt is Look for callers that need the receipt of r.Query.Key wherever it is.
 func (r *codeRef) lookWithReceipt(l *shard.Look) error {
-	r.Look(l)
+	r.Lookup(l)
 	return r.addArchivedReceipt(l)
 }
 
@@ -23,7 +23,7 @@ func (r *codeRef) addArchivedReceipt(l *shard.Look) error {
 	return err
 }
 
-// readArchivedReceipt completes readReceipt, and must precede every decline: the first attempt of
+// readArchivedReceipt completes loadReceipt, and must precede every decline: the first attempt of
 // a retried request may have used up the code.
 func (ld *loader) readArchivedReceipt() error {
 	a := &ld.anchor
@@ -45,6 +45,6 @@ func (ld *loader) readArchivedReceipt() error {
 			return err
 		}
 	}
-	ld.readReceipt()
+	ld.loadReceipt()
 	return nil
 }

@@ -17,9 +17,9 @@ type Redemption struct {
 }
 
 // NewRedemption returns a redemption that the caller must release.
-func (e *Offers) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemption {
-	r := fromPool[Redemption](&e.redemptions)
-	r.init(e, c, req)
+func (svc *Offers) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemption {
+	r := fromPool[Redemption](&svc.redemptions)
+	r.init(svc, c, req)
 	r.began = time.Now()
 	return r
 }
@@ -33,14 +33,14 @@ func (r *Redemption) Release() {
 }
 
 // Redeem redeems the codes of a request atomically and durably. It fills out on success.
-func (e *Offers) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+func (svc *Offers) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	if req.Dry || req.Now != 0 {
-		return e.dryRun(ctx, &c, req, out)
+		return svc.dryRun(ctx, &c, req, out)
 	}
 	if req.Sold {
-		return e.redeemSold(ctx, &c, req, out)
+		return svc.redeemOffline(ctx, &c, req, out)
 	}
-	r := e.NewRedemption(&c, req)
+	r := svc.NewRedemption(&c, req)
 	defer r.Release()
 	if err := r.Begin(ctx); err != nil {
 		return r.failed(err)
@@ -52,7 +52,7 @@ func (e *Offers) Redeem(ctx context.Context, c core.Call, req *wire.RedeemReques
 // Begin resolves the codes, the customer and the idempotency key.
 func (r *Redemption) Begin(ctx context.Context) error {
 	err := r.begin(ctx)
-	if err != nil && r.E.core.KnowsMore(ctx, r.View) {
+	if err != nil && r.E.core.CatalogAdvanced(ctx, r.View) {
 		return r.begin(ctx)
 	}
 	return err
@@ -67,28 +67,28 @@ func (r *Redemption) begin(ctx context.Context) error {
 
 // identify validates the request and determines its customer and idempotency key.
 func (r *Redemption) identify() error {
-	if err := r.checkSold(); err != nil {
+	if err := r.checkOfflineSale(); err != nil {
 		return err
 	}
 	if r.req.Past {
-		if err := r.mayTellPast(); err != nil {
+		if err := r.checkImport(); err != nil {
 			return err
 		}
 	}
 	if r.req.Order != nil && r.group != nil {
-		r.group.State.PrefetchOrder(r.project.Ordinal, r.orderNumber())
+		r.group.State.PrefetchOrder(r.project.Ordinal, r.orderSourceID())
 	}
-	if err := r.findCustomer(); err != nil {
+	if err := r.resolveCustomer(); err != nil {
 		return err
 	}
-	r.readOrder()
+	r.encodeOrder()
 	r.id = r.E.identifyRedemption(r.C, r.project, r.req)
-	r.id.Fingerprint = r.saidOf(r.customer.Mark())
+	r.id.Fingerprint = r.identityFingerprint(r.customer.Mark())
 	r.prepareQueries()
 	if err := r.checkSchemas(); err != nil {
 		return err
 	}
-	return r.checkKept()
+	return r.checkStoredSize()
 }
 
 // Attempt loads and evaluates the request once. A stored result is replayed only from confirmed
@@ -97,14 +97,14 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.load(ctx); err != nil {
 		return 0, err
 	}
-	if err := r.lookBack(ctx); err != nil {
+	if err := r.loadOlderReceipts(ctx); err != nil {
 		return 0, err
 	}
 	if r.hasReceipt() {
 		return actionReplay, r.confirm(ctx)
 	}
 	if r.req.Past {
-		return ActionCommit, r.attemptPast(ctx)
+		return ActionCommit, r.attemptImport(ctx)
 	}
 	if err := r.loadEarlierRedemptions(ctx); err != nil {
 		return 0, err
@@ -118,7 +118,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	if err := r.evaluateInput(ctx); err != nil {
 		return 0, err
 	}
-	r.receipt = r.ev.repeats()
+	r.receipt = r.ev.duplicatePayment()
 	if r.hasReceipt() {
 		r.paid.repeated = true
 		return actionReplay, r.confirm(ctx)
@@ -126,7 +126,7 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	return r.conclude(ctx)
 }
 
-func (r *Redemption) hasReceipt() bool { return r.receipt != nil && !r.isOverFor(r.receipt) }
+func (r *Redemption) hasReceipt() bool { return r.receipt != nil && !r.isObsoleteReceipt(r.receipt) }
 
 // Run decides the request, committing it if necessary. A decline is returned as an error.
 func (r *Redemption) Run(ctx context.Context) (shard.Reply, error) {
@@ -167,7 +167,7 @@ func (r *Redemption) finish(b *renderBuffer, reply *shard.Reply, err error, out 
 	}
 	r.E.Metrics.redeemed(reply.Replayed)
 	if b != nil {
-		err = r.lend(b, reply, out)
+		err = r.borrowedResponse(b, reply, out)
 	} else {
 		err = r.Answer(reply, out)
 	}

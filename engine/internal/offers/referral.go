@@ -15,7 +15,7 @@ import (
 // Package loyalty grants the rewards.
 
 // compileReferral validates and encodes a referral program. It returns nil for other campaigns.
-func (e *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.CampaignCreate) (json.RawMessage, error) {
+func (svc *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.CampaignCreate) (json.RawMessage, error) {
 	program := req.ReferralProgram
 	if req.CampaignType != wire.CampaignReferralProgram {
 		if program != nil {
@@ -29,14 +29,14 @@ func (e *Offers) compileReferral(c *core.Call, p *catalog.Project, req *wire.Cam
 	if req.Voucher.Type != wire.VoucherDiscount || req.Voucher.HolderOnly.Or(false) {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "voucher", "must be a DISCOUNT_VOUCHER that is not restricted to its owner, because referred customers redeem it")
 	}
-	kept := wire.ReferralProgram{ConversionEventType: wire.EventRedemption}
+	stored := wire.ReferralProgram{ConversionEventType: wire.EventRedemption}
 	if program != nil {
 		var err error
-		if kept, err = e.compileProgram(c, p, program); err != nil {
+		if stored, err = svc.compileReferralProgram(c, p, program); err != nil {
 			return nil, err
 		}
 	}
-	text, err := json.Marshal(&referralContent{kept, true})
+	text, err := json.Marshal(&referralContent{stored, true})
 	if err != nil {
 		return nil, core.AsWire(c, err)
 	}
@@ -51,32 +51,32 @@ type referralContent struct {
 	Mailbox bool `json:"mailbox,omitempty"`
 }
 
-// refersItself reports whether the customer shares the referrer's mailbox. The shard checks for the
+// isSelfReferral reports whether the customer shares the referrer's mailbox. The shard checks for the
 // same customer.
-func (ev *Evaluation) refersItself(p *part) bool {
+func (ev *Evaluation) isSelfReferral(p *part) bool {
 	v := &p.Look.View
 	if !v.Referral || v.Holder == (coupon.ID{}) {
 		return false
 	}
-	who := ev.who()
-	return who != nil && ev.E.hasMailbox(p.campaign, v.Holder, who.said.Email)
+	who := ev.customerProfile()
+	return who != nil && ev.E.hasMailbox(p.campaign, v.Holder, who.customer.Email)
 }
 
 // IsReferrer reports whether a customer, or a new one with that email address, owns the referral
 // code.
-func (e *Offers) IsReferrer(v *shard.CodeView, who coupon.ID, email string) bool {
-	if e.IsOnePerson(who, v.Holder) {
+func (svc *Offers) IsReferrer(v *shard.CodeView, who coupon.ID, email string) bool {
+	if svc.IsSameCustomer(who, v.Holder) {
 		return true
 	}
 	var known wire.Customer
-	if email == "" && who != (coupon.ID{}) && who.Slot < coupon.Slots && e.profileOf(v.Project, who, new(shard.CustomerView), &known) {
+	if email == "" && who != (coupon.ID{}) && who.Slot < coupon.Slots && svc.profileOf(v.Project, who, new(shard.CustomerView), &known) {
 		email = known.Email
 	}
-	return e.hasMailbox(e.core.Catalog.View().Campaign(v.Campaign), v.Holder, email)
+	return svc.hasMailbox(svc.core.Catalog.View().Campaign(v.Campaign), v.Holder, email)
 }
 
 // hasMailbox reports whether email belongs to the referrer's mailbox.
-func (e *Offers) hasMailbox(campaign *catalog.Campaign, referrer coupon.ID, email string) bool {
+func (svc *Offers) hasMailbox(campaign *catalog.Campaign, referrer coupon.ID, email string) bool {
 	var program referralContent
 	mailbox := coupon.EmailName(email, true)
 	if mailbox == "" || campaign == nil || referrer.Slot >= coupon.Slots || json.Unmarshal(campaign.Referral, &program) != nil || !program.Mailbox {
@@ -84,32 +84,32 @@ func (e *Offers) hasMailbox(campaign *catalog.Campaign, referrer coupon.ID, emai
 	}
 	var v shard.CustomerView
 	var c wire.Customer
-	return e.profileOf(campaign.Project, referrer, &v, &c) && mailbox == coupon.EmailName(c.Email, true)
+	return svc.profileOf(campaign.Project, referrer, &v, &c) && mailbox == coupon.EmailName(c.Email, true)
 }
 
-// compileProgram validates the conversion event and rewards.
-func (e *Offers) compileProgram(c *core.Call, p *catalog.Project, w *wire.ReferralProgram) (kept wire.ReferralProgram, err error) {
-	kept.ConversionEventType = cmp.Or(w.ConversionEventType, wire.EventRedemption)
-	switch byEvent := kept.ConversionEventType == wire.EventOfCustomEvent; {
+// compileReferralProgram validates the conversion event and rewards.
+func (svc *Offers) compileReferralProgram(c *core.Call, p *catalog.Project, w *wire.ReferralProgram) (stored wire.ReferralProgram, err error) {
+	stored.ConversionEventType = cmp.Or(w.ConversionEventType, wire.EventRedemption)
+	switch byEvent := stored.ConversionEventType == wire.EventOfCustomEvent; {
 	case byEvent && (w.CustomEvent == nil || w.CustomEvent.Name == ""):
-		return kept, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event.name", "is required: the event that completes a referral")
+		return stored, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event.name", "is required: the event that completes a referral")
 	case byEvent:
-		kept.CustomEvent = w.CustomEvent
+		stored.CustomEvent = w.CustomEvent
 	case w.CustomEvent != nil && w.CustomEvent.Name != "":
-		return kept, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event", "is only allowed with the conversion_event_type "+wire.EventOfCustomEvent)
+		return stored, core.Field(c, wire.KeyInvalidCampaignParams, "referral_program.custom_event", "is only allowed with the conversion_event_type "+wire.EventOfCustomEvent)
 	}
 	if w.ReferrerReward != nil {
-		reward, err := e.campaignOfReward(c, p, w.ReferrerReward.Campaign, "referral_program.referrer_reward.campaign")
+		reward, err := svc.campaignOfReward(c, p, w.ReferrerReward.Campaign, "referral_program.referrer_reward.campaign")
 		if err != nil {
-			return kept, err
+			return stored, err
 		}
-		kept.ReferrerReward = &wire.ReferrerReward{Campaign: reward.ID}
+		stored.ReferrerReward = &wire.ReferrerReward{Campaign: reward.ID}
 	}
-	kept.RefereeReward, err = e.compileRefereeReward(c, p, w.RefereeReward)
-	return kept, err
+	stored.RefereeReward, err = svc.compileRefereeReward(c, p, w.RefereeReward)
+	return stored, err
 }
 
-func (e *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.RefereeReward) (*wire.RefereeReward, error) {
+func (svc *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.RefereeReward) (*wire.RefereeReward, error) {
 	const field = "referral_program.referee_reward"
 	if w == nil || *w == (wire.RefereeReward{}) {
 		return nil, nil
@@ -117,7 +117,7 @@ func (e *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.
 	if w.Parent == nil || w.Parent.ID+w.Parent.Name == "" {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, field+".related_object_parent.id", "is required: the campaign of the cards")
 	}
-	reward, err := e.campaignOfReward(c, p, cmp.Or(w.Parent.ID, w.Parent.Name), field+".related_object_parent.id")
+	reward, err := svc.campaignOfReward(c, p, cmp.Or(w.Parent.ID, w.Parent.Name), field+".related_object_parent.id")
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (e *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.
 				return nil, core.AsWire(c, err)
 			}
 		}
-		if err := inCurrency(c, wire.KeyInvalidCampaignParams, field+".currency", w.Currency, own.Numeric()); err != nil {
+		if err := checkCurrency(c, wire.KeyInvalidCampaignParams, field+".currency", w.Currency, own.Numeric()); err != nil {
 			return nil, err
 		}
 		return &wire.RefereeReward{Type: kind, Amount: w.Amount, Parent: &wire.CardsSource{ID: reward.ID, Name: reward.Name, Object: "CAMPAIGN"}}, nil
@@ -144,8 +144,8 @@ func (e *Offers) compileRefereeReward(c *core.Call, p *catalog.Project, w *wire.
 }
 
 // campaignOfReward finds a reward campaign, which must generate codes on demand.
-func (e *Offers) campaignOfReward(c *core.Call, p *catalog.Project, ref, field string) (*catalog.Campaign, error) {
-	reward, ok := e.core.Catalog.View().CampaignByRef(p.Ordinal, ref)
+func (svc *Offers) campaignOfReward(c *core.Call, p *catalog.Project, ref, field string) (*catalog.Campaign, error) {
+	reward, ok := svc.core.Catalog.View().CampaignByRef(p.Ordinal, ref)
 	switch {
 	case !ok:
 		return nil, core.MissingRef(c, "campaign", ref, field)
@@ -155,8 +155,8 @@ func (e *Offers) campaignOfReward(c *core.Call, p *catalog.Project, ref, field s
 	return reward, nil
 }
 
-// ReferralShown returns a campaign's referral program, or nil.
-func ReferralShown(c *catalog.Campaign) *wire.ReferralProgram {
+// ReferralProgramOf returns a campaign's referral program, or nil.
+func ReferralProgramOf(c *catalog.Campaign) *wire.ReferralProgram {
 	out := new(wire.ReferralProgram)
 	if c == nil || len(c.Referral) == 0 || json.Unmarshal(c.Referral, out) != nil {
 		return nil
@@ -164,7 +164,7 @@ func ReferralShown(c *catalog.Campaign) *wire.ReferralProgram {
 	return out
 }
 
-// SucceedsBy reports whether a referred customer's event completes the referral.
-func SucceedsBy(program *wire.ReferralProgram, event string) bool {
+// ConvertsOn reports whether a referred customer's event completes the referral.
+func ConvertsOn(program *wire.ReferralProgram, event string) bool {
 	return program != nil && program.CustomEvent != nil && program.CustomEvent.Name == event
 }

@@ -25,41 +25,41 @@ func (ld *loader) addReferralLimits(p *redeemable) {
 		return
 	}
 	// A friend can collect any number of codes, so per_customer counts the whole program.
-	if most := p.Look.View.PerCustomer; most > 0 && !ld.assume.AnyCustomer {
-		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: most}
+	if maximum := p.Look.View.PerCustomer; maximum > 0 && !ld.assume.AnyCustomer {
+		perFriend := &catalog.Limit{Scope: wire.ScopePerCustomerPerCampaign, Measure: wire.MeasureRedemptions, Most: maximum}
 		l := LimitAt(perFriend, ld.countsAt(), ld.zoneOf(p.campaign))
-		p.addImplicitLimit(l, ld.E.TakeOf(l, &p.Look.View, ""))
+		p.addImplicitLimit(l, ld.E.UsageFor(l, &p.Look.View, ""))
 	}
 	if o := ld.req.Order; o != nil && !wire.Unnamed(o.SourceID) {
 		l := LimitAt(referralsPerOrder(), ld.countsAt(), ld.zoneOf(p.campaign))
-		take := ld.E.TakeOf(l, &p.Look.View, "")
-		take.Meter = ld.referralMeter()
+		take := ld.E.UsageFor(l, &p.Look.View, "")
+		take.Meter = ld.referralCounter()
 		p.addImplicitLimit(l, take)
 	}
 }
 
-// referralMeter names the counter of referral codes on the request's order.
-func (in *input) referralMeter() coupon.Hash {
+// referralCounter names the counter of referral codes on the request's order.
+func (in *input) referralCounter() coupon.Hash {
 	return in.E.core.Secret.Hash(in.project.ID, coupon.DomainName, []byte("referred order\x00"+in.req.Order.SourceID))
 }
 
 // addImplicitLimit adds a limit unless the campaign or a rule already uses its counter.
 func (p *redeemable) addImplicitLimit(l *limit, take shard.Take) {
-	if len(p.takes) < shard.TakesMax && !take.IsAmong(p.takes) {
+	if len(p.usages) < shard.TakesMax && !take.IsAmong(p.usages) {
 		p.limits = append(p.limits, l)
-		p.takes = append(p.takes, take)
+		p.usages = append(p.usages, take)
 	}
 }
 
 // exceedsReferrals reports whether a code was declined because its order has another referral code.
 func (ev *Evaluation) exceedsReferrals(p *part) bool {
-	return ev.isSecondReferral(p) || p.take > 0 && ev.req.Order != nil && p.takes[p.take-1].Meter == ev.referralMeter()
+	return ev.isSecondReferral(p) || p.failedLimit > 0 && ev.req.Order != nil && p.usages[p.failedLimit-1].Meter == ev.referralCounter()
 }
 
 // isSecondReferral reports whether the request already applies or retains another referral code.
 // This also covers orders without a source ID, which have no counter.
 func (ev *Evaluation) isSecondReferral(p *part) bool {
 	return p.Look.View.Referral && slices.ContainsFunc(ev.sorted, func(other *part) bool {
-		return other != p && other.Look.View.Referral && (other.was != nil || slices.Contains(ev.chosen, other))
+		return other != p && other.Look.View.Referral && (other.previous != nil || slices.Contains(ev.chosen, other))
 	})
 }

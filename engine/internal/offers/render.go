@@ -15,40 +15,40 @@ import (
 // Responses are rendered from journal records instead of requests, so a retry returns the same
 // result.
 
-// redemptionOf renders the redemption of a record.
-func (e *Offers) redemptionOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Redemption, error) {
+// renderRedemption renders the redemption of a record.
+func (svc *Offers) renderRedemption(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Redemption, error) {
 	out := new(wire.Redemption)
-	return out, e.fillRedemption(out, c, g, rec, new(shard.Look))
+	return out, svc.renderRedemptionInto(out, c, g, rec, new(shard.Look))
 }
 
-// fillRedemption renders into out. look is scratch space.
-func (e *Offers) fillRedemption(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, look *shard.Look) error {
-	order, said, err := orderFor(nil, g, rec)
+// renderRedemptionInto renders into out. look is scratch space.
+func (svc *Offers) renderRedemptionInto(out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, look *shard.Look) error {
+	order, details, err := orderFor(nil, g, rec)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	return e.fillFrom(nil, out, c, g, rec, said, order, look)
+	return svc.renderFull(nil, out, c, g, rec, details, order, look)
 }
 
-// fillFrom renders a redemption from its record, request details and order.
-func (e *Offers) fillFrom(b *renderBuffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, said []byte, order *wire.OrderCalculated, look *shard.Look) error {
-	v := e.core.Catalog.View()
+// renderFull renders a redemption from its record, request details and order.
+func (svc *Offers) renderFull(b *renderBuffer, out *wire.Redemption, c *core.Call, g *core.ShardGroup, rec *shard.Record, details []byte, order *wire.OrderCalculated, look *shard.Look) error {
+	v := svc.core.Catalog.View()
 	*out = wire.Redemption{
-		ID: e.idAndOrder(b, rec, order), Object: "redemption", Date: wire.Time(HappenedAt(rec)), Past: rec.IsPast(),
-		TrackingID: wire.Nullable(b.string(shard.DetailOf(said, shard.TagTracking))),
-		Metadata:   b.metadata(shard.DetailOf(said, shard.TagMetadata)),
-		Parent:     wire.Nullable(b.id(e, coupon.PrefixRedemption, rec.Ref)),
+		ID: svc.idAndOrder(b, rec, order), Object: "redemption", Date: wire.Time(HappenedAt(rec)), Past: rec.IsPast(),
+		TrackingID: wire.Nullable(b.string(shard.DetailOf(details, shard.TagTracking))),
+		Metadata:   b.metadata(shard.DetailOf(details, shard.TagMetadata)),
+		Parent:     wire.Nullable(b.id(svc, coupon.PrefixRedemption, rec.Ref)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
-		Channel: e.Channel(c, v, rec.Actor),
+		Channel: svc.Channel(c, v, rec.Actor),
 		Order:   order,
 	}
-	out.BranchID, out.TillID = spotIDs(v, rec.Spot())
+	out.BranchID, out.TillID = locationIDs(v, rec.Spot())
 	fillAmount(out, rec)
-	if err := e.rolledBack(g, rec, out); err != nil {
+	if err := svc.renderRollbackStatus(g, rec, out); err != nil {
 		return HistoryError(c, err)
 	}
 	if rec.Customer != (coupon.ID{}) {
-		out.Customer = e.renderCustomer(b, rec.Project, rec.Customer)
+		out.Customer = svc.renderCustomer(b, rec.Project, rec.Customer)
 		out.CustomerID = wire.Nullable(out.Customer.ID)
 		if order != nil {
 			order.CustomerID = out.CustomerID
@@ -58,27 +58,27 @@ func (e *Offers) fillFrom(b *renderBuffer, out *wire.Redemption, c *core.Call, g
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.ID
 		return nil
 	}
-	if out.PromotionTier = e.tierThen(v, g, rec); out.PromotionTier != nil {
+	if out.PromotionTier = svc.renderTierAsOf(v, g, rec); out.PromotionTier != nil {
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 		return nil
 	}
 	out.RelatedObjectType = "voucher"
-	out.Voucher = e.voucherThen(b, v, g, rec, look)
+	out.Voucher = svc.renderVoucherAsOf(b, v, g, rec, look)
 	if out.Voucher != nil {
 		out.RelatedObjectID = out.Voucher.ID
 	}
 	if out.LoyaltyCard != nil && shard.HasField(rec.Details, shard.TagReward) {
-		out.Reward = e.RewardOf(v, rec)
+		out.Reward = svc.RewardOf(v, rec)
 	}
 	return nil
 }
 
 // idAndOrder returns the public ID of a redemption, and sets its order's unless the caller gave one.
-func (e *Offers) idAndOrder(b *renderBuffer, rec *shard.Record, order *wire.OrderCalculated) string {
+func (svc *Offers) idAndOrder(b *renderBuffer, rec *shard.Record, order *wire.OrderCalculated) string {
 	if order != nil && order.ID == "" && rec.ID.Seq != 0 {
-		order.ID = b.id(e, coupon.PrefixOrder, rec.OrderID())
+		order.ID = b.id(svc, coupon.PrefixOrder, rec.OrderID())
 	}
-	return b.id(e, coupon.PrefixRedemption, formerID(rec, rec.ID))
+	return b.id(svc, coupon.PrefixRedemption, formerID(rec, rec.ID))
 }
 
 // fillAmount sets the amount charged to a card. A discount has none, because it appears in the
@@ -90,8 +90,8 @@ func fillAmount(out *wire.Redemption, rec *shard.Record) {
 	}
 }
 
-// rolledBack adds the effect of later rollbacks.
-func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Redemption) error {
+// renderRollbackStatus adds the effect of later rollbacks.
+func (svc *Offers) renderRollbackStatus(g *core.ShardGroup, rec *shard.Record, out *wire.Redemption) error {
 	if rec.ID.Seq == 0 {
 		return nil // a dry run
 	}
@@ -111,7 +111,7 @@ func (e *Offers) rolledBack(g *core.ShardGroup, rec *shard.Record, out *wire.Red
 		if by.Next == (coupon.ID{}) {
 			by.Next = by.By // the code has left the order
 		}
-		out.ReplacedBy = e.RedemptionID(by.Next)
+		out.ReplacedBy = svc.RedemptionID(by.Next)
 	}
 	return nil
 }
@@ -125,30 +125,30 @@ func MetadataOr(raw []byte) wire.Raw {
 }
 
 // Channel identifies the API key or team member behind a redemption or rollback.
-func (e *Offers) Channel(c *core.Call, v catalog.View, actor uint32) wire.Channel {
+func (svc *Offers) Channel(c *core.Call, v catalog.View, actor uint32) wire.Channel {
 	ch := wire.Channel{ID: "embedded", Type: "API"}
 	if k := v.Key(actor); k != nil {
 		ch.ID = k.AppID
 	} else if actor&catalog.ActorStaff != 0 && core.AsShopper(c) == nil {
-		id, _ := e.colleague(v, actor&^catalog.ActorStaff)
+		id, _ := svc.lookupTeamMember(v, actor&^catalog.ActorStaff)
 		ch.ID = cmp.Or(id, ch.ID)
 	}
 	return ch
 }
 
 // SimpleCustomer renders the summary of a customer. An erased customer has only an ID.
-func (e *Offers) SimpleCustomer(project uint32, id coupon.ID) *wire.SimpleCustomer {
-	return e.renderCustomer(nil, project, id)
+func (svc *Offers) SimpleCustomer(project uint32, id coupon.ID) *wire.SimpleCustomer {
+	return svc.renderCustomer(nil, project, id)
 }
 
-func (e *Offers) renderCustomer(b *renderBuffer, project uint32, id coupon.ID) *wire.SimpleCustomer {
+func (svc *Offers) renderCustomer(b *renderBuffer, project uint32, id coupon.ID) *wire.SimpleCustomer {
 	out, v := b.newCustomer()
-	*out = wire.SimpleCustomer{ID: b.id(e, coupon.PrefixCustomer, id), Object: "customer"}
+	*out = wire.SimpleCustomer{ID: b.id(svc, coupon.PrefixCustomer, id), Object: "customer"}
 	var known decryptedProfile
 	if b != nil {
 		known = b.profile
 	}
-	if !known.committed && !e.core.ShardOf(id.Slot).State.Customer(project, id, v) {
+	if !known.committed && !svc.core.ShardOf(id.Slot).State.Customer(project, id, v) {
 		return out
 	}
 	if c, err := known.orDecrypt(v); err == nil {
@@ -177,15 +177,15 @@ func renderOrder(b *renderBuffer, rec *shard.Record) (*wire.OrderCalculated, err
 		giftLines(rec, items, res)
 	}
 	fillOrder(out, res)
-	takeOff(out, takenBefore(rec))
+	applyPriorDeduction(out, priorDeduction(rec))
 	out.Items = b.newItems(len(items))
 	for i := range items {
 		fillItem(&out.Items[i], &items[i], &res.Lines[i])
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
-		out.AppliedPaymentAmount = shownPayment(out.TotalAppliedDiscountAmount)
+		out.AppliedPaymentAmount = optionalPayment(out.TotalAppliedDiscountAmount)
 		for i := range out.Items {
-			out.Items[i].AppliedPaymentAmount = shownPayment(out.Items[i].TotalAppliedDiscountAmount.Value)
+			out.Items[i].AppliedPaymentAmount = optionalPayment(out.Items[i].TotalAppliedDiscountAmount.Value)
 		}
 	}
 	return out, nil
@@ -197,7 +197,7 @@ func orderHead(b *renderBuffer, rec *shard.Record) (wire.OrderCalculated, bool) 
 	return wire.OrderCalculated{
 		ID:       b.string(shard.DetailOf(rec.Details, shard.TagOrderID)),
 		SourceID: b.string(shard.DetailOf(rec.Details, shard.TagOrderSource)), Status: b.string(status),
-		Currency: currencyShown(rec),
+		Currency: recordCurrency(rec),
 		Metadata: b.metadata(shard.DetailOf(rec.Details, shard.TagOrderMetadata)),
 		Past:     rec.IsPast(), Object: "order",
 	}, status != nil

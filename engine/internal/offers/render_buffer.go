@@ -61,14 +61,14 @@ func (s *slab[T]) make(n int) []T {
 const pooledItemsMax = 512
 
 // recycle returns b to its pool, which invalidates the response that was rendered into it.
-func (e *Offers) recycle(b *renderBuffer) {
+func (svc *Offers) recycle(b *renderBuffer) {
 	if cap(b.items) > pooledItemsMax || cap(b.text)+cap(b.encoded) > 2*bufferBytesMax {
 		return
 	}
 	b.text, b.orders, b.items = b.text[:0], b.orders[:0], b.items[:0]
 	b.vouchers, b.lists, b.customers = b.vouchers[:0], b.lists[:0], b.customers[:0]
 	b.lines, b.profile = nil, decryptedProfile{}
-	e.renderBuffers.Put(b)
+	svc.renderBuffers.Put(b)
 }
 
 func (b *renderBuffer) newOrder() *wire.OrderCalculated {

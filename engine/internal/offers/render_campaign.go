@@ -10,14 +10,14 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campaign {
+func (svc *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campaign {
 	out := &wire.Campaign{
 		ID: c.ID, Name: c.Name, Description: c.Description, CampaignType: c.CampaignType, Type: c.Type,
 		Category: c.Category, CategoryID: wire.Nullable(categoryID(v, c.Project, c.Category)), StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Active: c.Active,
-		Metadata: MetadataOr(c.Metadata), Voucher: e.RenderCampaignVoucher(c), Protected: c.Protected, UseVoucherMetadataSchema: c.Voucher.SharesSchema,
+		Metadata: MetadataOr(c.Metadata), Voucher: svc.RenderCampaignVoucher(c), Protected: c.Protected, UseVoucherMetadataSchema: c.Voucher.SharesSchema,
 		CreationStatus: wire.GenerationDone, VouchersGenerationStatus: wire.GenerationDone,
-		ValidationAssignment: renderAssignments(v, c), CampaignTerms: renderTerms(c), Schedule: ScheduleShown(c.Schedule),
-		AutoJoin: c.AutoJoin, TiersExpiration: readTiersExpiration(c), JoinOnce: c.JoinOnce, ActivityDurationAfterPublishing: c.PublishedFor, ReferralProgram: ReferralShown(c),
+		ValidationAssignment: renderAssignments(v, c), CampaignTerms: renderTerms(c), Schedule: RenderSchedule(c.Schedule),
+		AutoJoin: c.AutoJoin, TiersExpiration: readTiersExpiration(c), JoinOnce: c.JoinOnce, ActivityDurationAfterPublishing: c.PublishedFor, ReferralProgram: ReferralProgramOf(c),
 		Categories: CategoriesOf(v, c.Project, c.Category), CreatedAt: wire.Time(c.Created), UpdatedAt: wire.Time(c.Updated), Object: "campaign",
 	}
 	if c.Draft {
@@ -27,16 +27,16 @@ func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campa
 		out.UpdatedAt = 0
 	}
 	if IsPromotion(c) {
-		out.Voucher, out.Promotion = nil, e.renderTiers(v, c)
+		out.Voucher, out.Promotion = nil, svc.renderTiers(v, c)
 		return out
 	}
-	withoutUnsaid(c, out.Voucher.Discount)
+	omitImplicitEffect(c, out.Voucher.Discount)
 	out.Voucher.IsReferralCode = wire.Some(len(c.Referral) > 0)
-	for _, g := range e.core.Shards {
+	for _, g := range svc.core.Shards {
 		info, _ := g.State.Campaign(c.Ordinal)
 		out.VouchersCount += info.Codes
 	}
-	out.CodesWarning = e.codesWarning(v.Project(c.Project), c, out.VouchersCount)
+	out.CodesWarning = svc.codesWarning(v.Project(c.Project), c, out.VouchersCount)
 	for _, j := range v.ActiveJobs() {
 		if j.Campaign == c.Ordinal && j.Kind == wire.AsyncGenerate {
 			out.VouchersGenerationStatus, out.AsyncActionID = wire.GenerationInProgress, j.ID
@@ -45,7 +45,7 @@ func (e *Offers) RenderCampaign(v catalog.View, c *catalog.Campaign) *wire.Campa
 	return out
 }
 
-func (e *Offers) RenderCampaignVoucher(c *catalog.Campaign) *wire.CampaignVoucher {
+func (svc *Offers) RenderCampaignVoucher(c *catalog.Campaign) *wire.CampaignVoucher {
 	s := &c.Voucher
 	out := &wire.CampaignVoucher{Type: s.Type, Redemption: wire.RedemptionLimit{Quantity: wire.Cleared[int64]()}}
 	if s.Quantity != catalog.Unlimited {
@@ -66,15 +66,15 @@ func (e *Offers) RenderCampaignVoucher(c *catalog.Campaign) *wire.CampaignVouche
 		out.Gift = &wire.Gift{Amount: wire.Some(s.GiftAmount), Balance: wire.Some(s.GiftAmount), Effect: wire.EffectApplyToOrder, Currency: s.Currency}
 	}
 	if s.Type == wire.VoucherLoyalty {
-		out.LoyaltyCard = &wire.LoyaltyCard{Points: wire.Some(s.GiftAmount), ExpirationRules: readPointsEnd(s.PointsEnd)}
+		out.LoyaltyCard = &wire.LoyaltyCard{Points: wire.Some(s.GiftAmount), ExpirationRules: readPointsExpiry(s.PointsEnd)}
 	}
-	out.CodeConfig = shownCodeConfig(s.CodeConfig)
+	out.CodeConfig = renderCodeConfig(s.CodeConfig)
 	return out
 }
 
-// shownCodeConfig returns a code format with defaults filled in. Strict clients require length,
+// renderCodeConfig returns a code format with defaults filled in. Strict clients require length,
 // charset and pattern.
-func shownCodeConfig(stored []byte) *wire.CodeConfig {
+func renderCodeConfig(stored []byte) *wire.CodeConfig {
 	out := new(wire.CodeConfig)
 	if len(stored) > 0 && json.Unmarshal(stored, out) != nil {
 		out = new(wire.CodeConfig)
@@ -93,8 +93,8 @@ func shownCodeConfig(stored []byte) *wire.CodeConfig {
 	return out
 }
 
-func (e *Offers) customerAnswer(id coupon.ID, c *wire.Customer, created, updated int64) *wire.CustomerAnswer {
-	out := &wire.CustomerAnswer{ID: e.CustomerID(id), SourceID: c.SourceID, Name: c.Name, Description: c.Description,
+func (svc *Offers) customerResponse(id coupon.ID, c *wire.Customer, created, updated int64) *wire.CustomerAnswer {
+	out := &wire.CustomerAnswer{ID: svc.CustomerID(id), SourceID: c.SourceID, Name: c.Name, Description: c.Description,
 		Email: c.Email, Phone: c.Phone, Birthdate: c.Birthdate, Birthday: c.Birthday,
 		Metadata: MetadataOr(c.Metadata), Referrals: wire.CustomerReferrals{Campaigns: []struct{}{}},
 		Loyalty:   wire.CustomerLoyalty{Programs: &map[string]wire.ProgramPoints{}},
@@ -107,7 +107,7 @@ func (e *Offers) customerAnswer(id coupon.ID, c *wire.Customer, created, updated
 	return out
 }
 
-func (e *Offers) nameCustomer(out *wire.OrderCalculated, customer coupon.ID) {
-	out.CustomerID = wire.Nullable(e.CustomerID(customer))
+func (svc *Offers) setOrderCustomer(out *wire.OrderCalculated, customer coupon.ID) {
+	out.CustomerID = wire.Nullable(svc.CustomerID(customer))
 	out.Customer = &wire.OrderCustomer{ID: string(out.CustomerID), Object: "customer"}
 }

@@ -15,34 +15,34 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (e *Offers) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record) (wire.Event, bool) {
+func (svc *Offers) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record) (wire.Event, bool) {
 	// others appear only in the audit log
 	if !strings.HasPrefix(r.Kind, "campaign.") || !slices.Contains(wire.EventTypes(), r.Kind) {
 		return wire.Event{}, false
 	}
 	p := v.Project(r.Project)
-	return wire.Event{ID: e.core.Secret.FormatCatalogID(coupon.PrefixCatalogEvent, r.Number()), Object: "event", ProjectID: p.ID, Type: r.Kind, Source: "API",
-		By: e.whoDid(c, v, cmp.Or(r.Actor, core.ActorServer)), CreatedAt: wire.Time(r.Stamp), Data: wire.EventData{CampaignID: r.Object}}, true
+	return wire.Event{ID: svc.core.Secret.FormatCatalogID(coupon.PrefixCatalogEvent, r.Number()), Object: "event", ProjectID: p.ID, Type: r.Kind, Source: "API",
+		By: svc.renderActor(c, v, cmp.Or(r.Actor, core.ActorServer)), CreatedAt: wire.Time(r.Stamp), Data: wire.EventData{CampaignID: r.Object}}, true
 }
 
 // EventOf renders a journal record, or returns false if it is not an event.
-func (e *Offers) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
+func (svc *Offers) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
 	kind, ok := eventType(rec)
 	if !ok {
 		return wire.Event{}, false
 	}
-	return e.eventAs(c, g, rec, kind)
+	return svc.eventAs(c, g, rec, kind)
 }
 
 // eventAs renders rec with a given type. It returns false if the project is gone.
-func (e *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool) {
-	v := e.core.Catalog.View()
+func (svc *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool) {
+	v := svc.core.Catalog.View()
 	p := v.Project(rec.Project)
 	if p == nil {
 		return wire.Event{}, false
 	}
-	ev := wire.Event{ID: e.core.Secret.FormatID(coupon.PrefixEvent, rec.ID), Object: "event", ProjectID: p.ID, Type: kind, Source: "API",
-		By: e.whoRecorded(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: e.EventData(v, p, g, rec)}
+	ev := wire.Event{ID: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID), Object: "event", ProjectID: p.ID, Type: kind, Source: "API",
+		By: svc.renderRecordActor(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: svc.EventData(v, p, g, rec)}
 	if rec.Kind == shard.KindImport && shard.HasField(rec.Details, shard.TagJob) {
 		ev.Source = "JOB"
 	}
@@ -50,40 +50,40 @@ func (e *Offers) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, ki
 }
 
 // EventData returns the IDs and amounts of a record's event.
-func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData) {
+func (svc *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData) {
 	if m := v.Campaign(rec.Campaign); m != nil {
 		d.CampaignID = m.ID
 	}
 	if rec.Customer != (coupon.ID{}) {
-		d.CustomerID = e.CustomerID(rec.Customer)
+		d.CustomerID = svc.CustomerID(rec.Customer)
 	}
-	e.eventVoucher(g, rec, &d)
+	svc.eventVoucher(g, rec, &d)
 	d.Past = rec.IsPast()
 	switch rec.Kind {
 	case shard.KindRedeem, shard.KindOrder:
-		d.RedemptionID, d.OrderID = e.knownID(rec), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
+		d.RedemptionID, d.OrderID = svc.publicID(rec), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
 		d.Amount = amountOfEvent(rec, rec.Applied)
 	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
-		d.RollbackID, d.RedemptionID = e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), e.backOf(rec)
+		d.RollbackID, d.RedemptionID = svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), svc.reversedID(rec)
 		d.Amount = amountOfEvent(rec, rec.Discount)
 	case shard.KindCustomer:
 		who := rec.Customer
 		if rec.Flags&shard.RecordCreated != 0 {
 			who = rec.ID
 		}
-		d.CustomerID, d.SourceID = e.CustomerID(who), e.SimpleCustomer(rec.Project, who).SourceID
+		d.CustomerID, d.SourceID = svc.CustomerID(who), svc.SimpleCustomer(rec.Project, who).SourceID
 		for _, id := range shard.MergedInto(nil, rec) {
-			d.MergedIDs = append(d.MergedIDs, e.CustomerID(id))
+			d.MergedIDs = append(d.MergedIDs, svc.CustomerID(id))
 		}
 	case shard.KindSale:
-		d.OrderID, d.Amount = e.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()), wire.Some(rec.Order)
+		d.OrderID, d.Amount = svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()), wire.Some(rec.Order)
 	case shard.KindHappening:
 		d.Event = string(shard.DetailOf(rec.Details, shard.TagEvent))
 		d.Metadata = append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
 	case shard.KindMessage:
 		if deed, ok := rec.Deed(); ok {
-			if err := e.deedData(rec, &deed, &d); err != nil {
-				e.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+			if err := svc.actionEventData(rec, &deed, &d); err != nil {
+				svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
 			}
 			break
 		}
@@ -106,7 +106,7 @@ func (e *Offers) EventData(v catalog.View, p *catalog.Project, g *core.ShardGrou
 		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
 	}
 	if err := moneyOfOrder(g, rec, &d); err != nil {
-		e.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
 		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
@@ -151,30 +151,30 @@ func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
 
 // eventVoucher adds an event's code. Order-level events, which precede those of their codes, have
 // none.
-func (e *Offers) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) {
+func (svc *Offers) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) {
 	switch rec.Kind {
 	case shard.KindImport, shard.KindCustomer, shard.KindForget, shard.KindOrder, shard.KindOrderRollback, shard.KindReturn,
 		shard.KindSale, shard.KindHappening, shard.KindMessage:
 		return
 	case shard.KindPublish:
-		e.eventPublished(rec, d)
+		svc.eventPublished(rec, d)
 		return
 	}
-	if IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
-		d.TierID = e.tierID(g, rec)
+	if IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+		d.TierID = svc.tierID(g, rec)
 		return
 	}
-	d.VoucherID, d.Code = e.voucherOf(g, rec)
+	d.VoucherID, d.Code = svc.voucherOf(g, rec)
 }
 
 // voucherOf returns the ID and text of rec's code. A purged code has only an ID.
-func (e *Offers) voucherOf(g *core.ShardGroup, rec *shard.Record) (id, code string) {
+func (svc *Offers) voucherOf(g *core.ShardGroup, rec *shard.Record) (id, code string) {
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
 	if l.View.Found {
 		code = string(l.View.Code)
 	}
-	return e.VoucherID(rec.ID.Slot, rec.Ordinal), code
+	return svc.VoucherID(rec.ID.Slot, rec.Ordinal), code
 }
 
 func eventType(rec *shard.Record) (string, bool) {

@@ -16,18 +16,18 @@ func IsPromotion(c *catalog.Campaign) bool {
 }
 
 // renderTier renders a tier with its usage.
-func (e *Offers) renderTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
-	out := e.describeTier(v, d)
-	out.Summary = e.tierSummary(v, d)
+func (svc *Offers) renderTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
+	out := svc.describeTier(v, d)
+	out.Summary = svc.tierSummary(v, d)
 	return out
 }
 
 // describeTier renders a tier without usage. An unreadable one has no content.
-func (e *Offers) describeTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
+func (svc *Offers) describeTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
 	out := &wire.PromotionTier{ID: d.ID, Metadata: MetadataOr(nil), CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionTier,
 		ValidationAssignment: wire.NoAssignments()}
-	if of := e.TermsOf(v, v.Project(d.Project), []byte(d.ID)); of != nil {
-		if terms, ok := e.terms.of(of); ok && terms.Rule != "" {
+	if of := svc.TermsOf(v, v.Project(d.Project), []byte(d.ID)); of != nil {
+		if terms, ok := svc.terms.of(of); ok && terms.Rule != "" {
 			out.ValidationAssignment.Data = append(out.ValidationAssignment.Data, assignmentText(assignmentOfCode(of, terms, wire.ObjectPromotionTier, d.ID)))
 			out.ValidationAssignment.Total = 1
 		}
@@ -38,32 +38,32 @@ func (e *Offers) describeTier(v catalog.View, d *catalog.Document) *wire.Promoti
 	if c := v.Campaign(d.Campaign); c != nil {
 		out.CampaignID = c.ID
 		out.Campaign = &wire.PromotionCampaign{ID: c.ID, StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End),
-			Active: c.Active, Schedule: ScheduleShown(c.Schedule), Object: wire.ObjectCampaign}
+			Active: c.Active, Schedule: RenderSchedule(c.Schedule), Object: wire.ObjectCampaign}
 	}
-	t, ok := e.tiers.of(d)
+	t, ok := svc.tiers.of(d)
 	if !ok {
 		return out
 	}
 	out.Name, out.Banner, out.Hierarchy, out.Category, out.Active = t.Name, t.Banner, t.Hierarchy, t.Category, !t.Off
 	out.CategoryID, out.Categories = wire.Nullable(categoryID(v, d.Project, t.Category)), CategoriesOf(v, d.Project, t.Category)
 	out.Action.Discount, out.Metadata = t.discount.Shown(), MetadataOr(t.Metadata)
-	out.StartDate, out.ExpirationDate, out.Schedule = wire.Time(t.Start), wire.Time(t.End), ScheduleShown(t.Schedule)
+	out.StartDate, out.ExpirationDate, out.Schedule = wire.Time(t.Start), wire.Time(t.End), RenderSchedule(t.Schedule)
 	for i := range t.Limits {
 		out.Limits = append(out.Limits, renderLimit(&t.Limits[i]))
 	}
 	return out
 }
 
-func (e *Offers) tierSummary(v catalog.View, d *catalog.Document) *wire.PromotionSummary {
+func (svc *Offers) tierSummary(v catalog.View, d *catalog.Document) *wire.PromotionSummary {
 	out := new(wire.PromotionSummary)
-	ref := e.Hashed(v.Project(d.Project), []byte(d.ID))
+	ref := svc.RefByText(v.Project(d.Project), []byte(d.ID))
 	var l shard.Look
-	if ref.Look(&l); !l.View.Found {
+	if ref.Lookup(&l); !l.View.Found {
 		return out
 	}
-	takes := make([]shard.Take, len(everyTierCounts))
-	for i := range everyTierCounts {
-		takes[i] = e.TakeOf(LimitAt(&everyTierCounts[i], l.Now, time.UTC), &l.View, "")
+	takes := make([]shard.Take, len(tierCounters))
+	for i := range tierCounters {
+		takes[i] = svc.UsageFor(LimitAt(&tierCounters[i], l.Now, time.UTC), &l.View, "")
 	}
 	meters := ref.Group.State.LookTakes(nil, l.View.Campaign, takes, coupon.ID{}, coupon.Hash{})
 	out.Redemptions.Total = l.View.Used
@@ -71,10 +71,10 @@ func (e *Offers) tierSummary(v catalog.View, d *catalog.Document) *wire.Promotio
 	return out
 }
 
-func (e *Offers) renderTiers(v catalog.View, c *catalog.Campaign) *wire.CampaignTiers {
+func (svc *Offers) renderTiers(v catalog.View, c *catalog.Campaign) *wire.CampaignTiers {
 	out := &wire.CampaignTiers{Object: "list", DataRef: wire.ListTiers, Tiers: []wire.PromotionTier{}}
-	for _, d := range e.tiersOf(v, c.Ordinal) {
-		out.Tiers = append(out.Tiers, *e.renderTier(v, d))
+	for _, d := range svc.tiersOf(v, c.Ordinal) {
+		out.Tiers = append(out.Tiers, *svc.renderTier(v, d))
 	}
 	out.Total = int64(len(out.Tiers))
 	return out
@@ -88,15 +88,15 @@ func (ev *Evaluation) withTier(details []byte, p *part) []byte {
 	return shard.AppendDetail(details, shard.TagTier, append([]byte{1}, p.promotion.Name...))
 }
 
-// tierThen renders rec's tier as far as it is known, or nil for a voucher.
-func (e *Offers) tierThen(v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+// renderTierAsOf renders rec's tier as far as it is known, or nil for a voucher.
+func (svc *Offers) renderTierAsOf(v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
 	campaign := v.Campaign(rec.Campaign)
 	if !IsPromotion(campaign) {
 		return nil
 	}
-	out := &wire.PromotionTier{ID: e.tierID(g, rec), CampaignID: campaign.ID, Metadata: MetadataOr(nil), Object: wire.ObjectPromotionTier}
+	out := &wire.PromotionTier{ID: svc.tierID(g, rec), CampaignID: campaign.ID, Metadata: MetadataOr(nil), Object: wire.ObjectPromotionTier}
 	if d, ok := v.DocumentByRef(rec.Project, catalog.DocumentTier, out.ID); ok {
-		out = e.describeTier(v, d)
+		out = svc.describeTier(v, d)
 	}
 	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
 		out.Name = string(named[1:])
@@ -108,7 +108,7 @@ func (e *Offers) tierThen(v catalog.View, g *core.ShardGroup, rec *shard.Record)
 }
 
 // tierID returns the ID of rec's tier, which is the text of its code.
-func (e *Offers) tierID(g *core.ShardGroup, rec *shard.Record) string {
+func (svc *Offers) tierID(g *core.ShardGroup, rec *shard.Record) string {
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
 	return string(l.View.Code)

@@ -8,10 +8,10 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// voucherThen renders rec's voucher with its counters, discount and limits as of rec, so that a
+// renderVoucherAsOf renders rec's voucher with its counters, discount and limits as of rec, so that a
 // retry matches the first response. Metadata, dates, category, info and owner are current, since
 // records do not store them. l is scratch space.
-func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) *wire.Voucher {
+func (svc *Offers) renderVoucherAsOf(b *renderBuffer, v catalog.View, g *core.ShardGroup, rec *shard.Record, l *shard.Look) *wire.Voucher {
 	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, l)
 	if !l.View.Found {
 		return nil
@@ -24,8 +24,8 @@ func (e *Offers) voucherThen(b *renderBuffer, v catalog.View, g *core.ShardGroup
 	case rec.Flags&shard.RecordShown != 0:
 		l.View.Disabled, l.View.Deleted = rec.Flags&shard.RecordOff != 0, rec.Flags&shard.RecordGone != 0
 	}
-	termsThen(v.Campaign(l.View.Campaign), rec, &l.View)
-	out := e.renderVoucher(b, v, &l.View)
+	rewindTerms(v.Campaign(l.View.Campaign), rec, &l.View)
+	out := svc.renderVoucher(b, v, &l.View)
 	if int64(out.UpdatedAt) > rec.Stamp {
 		out.UpdatedAt = 0
 	}
@@ -58,12 +58,12 @@ func withoutSums(out *wire.Voucher) {
 }
 
 // RenderVoucher renders a code. The result does not alias it.
-func (e *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
-	return e.renderVoucher(nil, v, code)
+func (svc *Offers) RenderVoucher(v catalog.View, code *shard.CodeView) *wire.Voucher {
+	return svc.renderVoucher(nil, v, code)
 }
 
-func (e *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.CodeView) *wire.Voucher {
-	id := b.id(e, coupon.PrefixVoucher, e.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal))
+func (svc *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.CodeView) *wire.Voucher {
+	id := b.id(svc, coupon.PrefixVoucher, svc.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal))
 	lists := b.newVoucherLists()
 	lists.assignments = *wire.NoAssignments()
 	lists.publish = wire.PublishSummary{Object: "list", URL: b.voucherURL(id, "/publications?page=1&limit=10")}
@@ -77,7 +77,7 @@ func (e *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.Code
 		ValidationAssignment: &lists.assignments, Publish: &lists.publish, Redemption: &lists.redemption, Object: "voucher",
 	}
 	if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
-		out.HolderID = e.CustomerID(code.Holder)
+		out.HolderID = svc.CustomerID(code.Holder)
 		if code.Referral {
 			out.ReferrerID = out.HolderID
 		}
@@ -92,9 +92,9 @@ func (e *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.Code
 		}
 	}
 	out.CategoryID = categoryID(v, code.Project, out.Category)
-	e.renderOwnTerms(v, out, code, c)
+	svc.renderOwnTerms(v, out, code, c)
 	if code.InPoints() {
-		out.Type, out.LoyaltyCard = wire.VoucherLoyalty, e.loyaltyCardOf(v, code)
+		out.Type, out.LoyaltyCard = wire.VoucherLoyalty, svc.renderLoyaltyCard(v, code)
 		out.Redemption.RedeemedPoints = wire.Some(code.Issued - code.Balance)
 		return out
 	}
@@ -104,7 +104,7 @@ func (e *Offers) renderVoucher(b *renderBuffer, v catalog.View, code *shard.Code
 		out.Redemption.RedeemedAmount = out.Gift.SubtractedAmount
 		return out
 	}
-	if d, ok := e.discounts.of(c, code); ok {
+	if d, ok := svc.discounts.of(c, code); ok {
 		out.Discount = b.showDiscount(d)
 	}
 	return out
@@ -142,7 +142,7 @@ func giftOf(code *shard.CodeView, c *catalog.Campaign) *wire.Gift {
 	out := &wire.Gift{
 		Amount: wire.Some(issued), Balance: wire.Some(code.Balance), Debt: code.Debt,
 		SubtractedAmount: wire.Some(issued - code.Balance), LockedBalance: wire.Some(code.ReservedBalance),
-		Effect: "APPLY_TO_ORDER", Currency: coupon.Currency(code.Currency).String(), Origin: originShown(code.Mask),
+		Effect: "APPLY_TO_ORDER", Currency: coupon.Currency(code.Currency).String(), Origin: originName(code.Mask),
 	}
 	if c != nil && c.Voucher.GiftEffect != "" {
 		out.Effect = c.Voucher.GiftEffect

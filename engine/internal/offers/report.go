@@ -22,27 +22,27 @@ const reportDays = 30
 type ReportQuery struct{ From, To string }
 
 // CampaignReport totals a campaign by day, including all writes acknowledged before the call.
-func (e *Offers) CampaignReport(ctx context.Context, c core.Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
-	campaign, err := e.FindCampaign(ctx, &c, ref, core.RoleViewer)
+func (svc *Offers) CampaignReport(ctx context.Context, c core.Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
+	campaign, err := svc.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	p := ProjectOf(&c, e.core.Catalog.View())
-	zone := e.ZoneOf(p, new(catalog.Campaign)) // the project's, even if the campaign has its own
-	edges, err := e.daysOf(&c, &q, zone)
+	p := ProjectOf(&c, svc.core.Catalog.View())
+	zone := svc.ZoneOf(p, new(catalog.Campaign)) // the project's, even if the campaign has its own
+	edges, err := svc.daysOf(&c, &q, zone)
 	if err != nil {
 		return nil, err
 	}
-	for _, g := range e.core.Shards {
-		if _, err := e.passed(ctx, &c, g, 0); err != nil {
+	for _, g := range svc.core.Shards {
+		if _, err := svc.awaitViewsUntil(ctx, &c, g, 0); err != nil {
 			return nil, err
 		}
 	}
-	days, asOf, err := e.Views.Spans(campaign.Project, campaign.Ordinal, edges)
+	days, asOf, err := svc.Views.Spans(campaign.Project, campaign.Ordinal, edges)
 	if err != nil {
 		return nil, ViewError(&c, err)
 	}
-	gifts, err := e.campaignGifts(&c, campaign, edges)
+	gifts, err := svc.campaignGifts(&c, campaign, edges)
 	if err != nil {
 		return nil, err
 	}
@@ -53,14 +53,14 @@ func (e *Offers) CampaignReport(ctx context.Context, c core.Call, ref string, q 
 	}
 	for i := range days {
 		d := &days[i]
-		if gifts.several() {
+		if gifts.isMultiCurrency() {
 			d.Gift, d.GiftBack = gifts.own[i].Redeemed, gifts.own[i].Refunded
 		}
 		out.Days[i] = wire.ReportDay{Date: dateOf(edges[i], zone), ReportSums: wire.ReportSums{Issued: d.Issued, HandedOut: d.HandedOut,
 			Redeemed: d.Redemptions, RolledBack: d.RolledBack, DiscountAmount: d.Discount, DiscountReturned: d.DiscountBack,
 			GiftAmount: d.Gift, GiftReturned: d.GiftBack, OrderAmount: d.Order, OrderReturned: d.OrderBack}}
 	}
-	if err := e.addRefusals(ctx, &c, campaign, edges, out); err != nil {
+	if err := svc.addDeclines(ctx, &c, campaign, edges, out); err != nil {
 		return nil, err
 	}
 	for i := range out.Days {
@@ -74,13 +74,13 @@ func dateOf(at int64, zone *time.Location) string {
 }
 
 // daysOf fills in q's defaults and returns the boundaries of its days.
-func (e *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]int64, error) {
-	last, err := e.dayNamed(c, "to", q.To, zone, e.core.Clock.UnixMilli())
+func (svc *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]int64, error) {
+	last, err := svc.parseDay(c, "to", q.To, zone, svc.core.Clock.UnixMilli())
 	if err != nil {
 		return nil, err
 	}
 	noon := time.UnixMilli(last.From).In(zone).AddDate(0, 0, 1-reportDays)
-	first, err := e.dayNamed(c, "from", q.From, zone, noon.UnixMilli())
+	first, err := svc.parseDay(c, "from", q.From, zone, noon.UnixMilli())
 	if err != nil {
 		return nil, err
 	}
@@ -100,8 +100,8 @@ func (e *Offers) daysOf(c *core.Call, q *ReportQuery, zone *time.Location) ([]in
 	return edges, nil
 }
 
-// dayNamed parses a date. An empty name yields the day of the fallback time.
-func (e *Offers) dayNamed(c *core.Call, field, name string, zone *time.Location, or int64) (promo.Interval, error) {
+// parseDay parses a date. An empty name yields the day of the fallback time.
+func (svc *Offers) parseDay(c *core.Call, field, name string, zone *time.Location, or int64) (promo.Interval, error) {
 	if name != "" {
 		day, err := time.ParseInLocation(time.DateOnly, name, zone)
 		if err != nil || day.Year() < 1971 || day.Year() > 9000 {
@@ -113,29 +113,29 @@ func (e *Offers) dayNamed(c *core.Call, field, name string, zone *time.Location,
 	return day, nil
 }
 
-// refusalRowsDays bounds the days per hourly query, so that 30 reasons and two operations fit the
+// declineQueryDays bounds the days per hourly query, so that 30 reasons and two operations fit the
 // row limit.
-const refusalRowsDays = 6
+const declineQueryDays = 6
 
-// addRefusals counts each day's declines. It uses hourly steps, or shorter ones if local midnight
+// addDeclines counts each day's declines. It uses hourly steps, or shorter ones if local midnight
 // is not on the hour.
-func (e *Offers) addRefusals(ctx context.Context, c *core.Call, campaign *catalog.Campaign, edges []int64, out *wire.CampaignReport) error {
+func (svc *Offers) addDeclines(ctx context.Context, c *core.Call, campaign *catalog.Campaign, edges []int64, out *wire.CampaignReport) error {
 	step := int64(60)
 	for _, at := range edges {
 		for at/60_000%step != 0 {
 			step = max(1, step/2)
 		}
 	}
-	now := e.core.Clock.UnixMilli()
-	kept := now - refusals.RetentionDays*24*time.Hour.Milliseconds()
-	out.RefusalsSince = wire.Time(kept)
-	chunk := max(1, int(refusalRowsDays*step/60))
+	now := svc.core.Clock.UnixMilli()
+	retainedSince := now - refusals.RetentionDays*24*time.Hour.Milliseconds()
+	out.RefusalsSince = wire.Time(retainedSince)
+	chunk := max(1, int(declineQueryDays*step/60))
 	for i := 0; i < len(edges)-1; i += chunk {
 		until := min(i+chunk, len(edges)-1)
-		if edges[until] < kept || edges[i] > now {
+		if edges[until] < retainedSince || edges[i] > now {
 			continue
 		}
-		found, missing, err := e.countsOfAll(ctx, &refusals.CountQuery{Project: campaign.Project, Campaign: campaign.Ordinal, ByCampaign: true,
+		found, missing, err := svc.clusterDeclineCounts(ctx, &refusals.CountQuery{Project: campaign.Project, Campaign: campaign.Ordinal, ByCampaign: true,
 			StepMinutes: uint32(step), From: edges[i], Until: edges[until]})
 		switch {
 		case errors.Is(err, refusals.ErrTooManyRows):

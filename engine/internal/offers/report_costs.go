@@ -12,18 +12,18 @@ import (
 
 // DiscountCosts totals discount costs by campaign, including all writes acknowledged before the
 // call.
-func (e *Offers) DiscountCosts(ctx context.Context, c core.Call, q ReportQuery) (*wire.DiscountCosts, error) {
-	v, p, err := e.BeginList(ctx, &c)
+func (svc *Offers) DiscountCosts(ctx context.Context, c core.Call, q ReportQuery) (*wire.DiscountCosts, error) {
+	v, p, err := svc.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
-	zone := e.ZoneOf(p, new(catalog.Campaign))
-	edges, err := e.daysOf(&c, &q, zone)
+	zone := svc.ZoneOf(p, new(catalog.Campaign))
+	edges, err := svc.daysOf(&c, &q, zone)
 	if err != nil {
 		return nil, err
 	}
-	for _, g := range e.core.Shards {
-		if _, err := e.passed(ctx, &c, g, 0); err != nil {
+	for _, g := range svc.core.Shards {
+		if _, err := svc.awaitViewsUntil(ctx, &c, g, 0); err != nil {
 			return nil, err
 		}
 	}
@@ -31,7 +31,7 @@ func (e *Offers) DiscountCosts(ctx context.Context, c core.Call, q ReportQuery) 
 	for m := range v.Campaigns(p.Ordinal) {
 		ordinals = append(ordinals, m.Ordinal)
 	}
-	rest, each, asOf, err := e.Views.ByCampaign(p.Ordinal, ordinals, edges[0], edges[len(edges)-1])
+	rest, each, asOf, err := svc.Views.ByCampaign(p.Ordinal, ordinals, edges[0], edges[len(edges)-1])
 	if err != nil {
 		return nil, ViewError(&c, err)
 	}

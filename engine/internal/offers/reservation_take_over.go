@@ -16,20 +16,20 @@ import (
 
 // takeOver takes over a blocking reservation and then returns errReload.
 func (co *checkout) takeOver(ctx context.Context) error {
-	if co.session.name.IsZero() || co.readOnly || co.ev.full != nil || !co.project.SessionsTakeOver || co.customer.ID == (coupon.ID{}) || IsStranger(co.C) {
+	if co.session.name.IsZero() || co.readOnly || co.ev.sessionLimit != nil || !co.project.SessionsTakeOver || co.customer.ID == (coupon.ID{}) || IsAnonymous(co.C) {
 		return nil
 	}
-	if check, _ := co.ev.refused(); check != nil && check.Outcome != coupon.LockedBySession && !co.partial {
+	if check, _ := co.ev.declined(); check != nil && check.Outcome != coupon.LockedBySession && !co.partial {
 		return nil // declined regardless
 	}
 	for i := range co.ev.Parts {
 		p := &co.ev.Parts[i]
-		if co.session.tookOver&(1<<i) != 0 || !co.ev.isHeldUp(p) {
+		if co.session.tookOver&(1<<i) != 0 || !co.ev.isBlockedByReservation(p) {
 			continue
 		}
 		v := &p.Look.View
 		q := shard.TakeOver{Project: v.Project, Ordinal: v.Ordinal, Session: co.session.name, Customer: co.customer.ID}
-		if p.check.Refuses && p.take > 0 { // a campaign limit, shared with its other codes
+		if p.check.Refuses && p.failedLimit > 0 { // a campaign limit, shared with its other codes
 			q.Campaign = v.Campaign
 		}
 		if !co.group.State.CanTakeOver(v.Slot, &q) {
@@ -47,19 +47,19 @@ func (co *checkout) takeOver(ctx context.Context) error {
 	return nil
 }
 
-// isHeldUp reports whether reservations block a code or leave a card too little for the order.
-func (ev *Evaluation) isHeldUp(p *part) bool {
+// isBlockedByReservation reports whether reservations block a code or leave a card too little for the order.
+func (ev *Evaluation) isBlockedByReservation(p *part) bool {
 	if p.check.Refuses {
 		return p.check.Outcome == coupon.LockedBySession
 	}
 	return ev.quote && p.skip == "" && p.Look.View.ReservedBalance > 0 && p.use.Gift < p.use.GiftMax
 }
 
-// notePaying marks the reservation as being paid. No takeovers happen until every node supports
+// markPaying marks the reservation as being paid. No takeovers happen until every node supports
 // that mark.
-func (co *checkout) notePaying(ctx context.Context) (err error) {
-	if co.session.reserves() && co.session.ask.Paying && !IsStranger(co.C) {
-		co.session.paying, err = co.E.sparesOrders(ctx)
+func (co *checkout) markPaying(ctx context.Context) (err error) {
+	if co.session.reserves() && co.session.requested.Paying && !IsAnonymous(co.C) {
+		co.session.paying, err = co.E.ordersEnabled(ctx)
 	}
-	return OrNil(co.C, err)
+	return WireError(co.C, err)
 }

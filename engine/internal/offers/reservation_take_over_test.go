@@ -21,8 +21,8 @@ const paying = `,"paying":true`
 func (w *world) reserves(code, cart, want string) *wire.ValidationResponse {
 	w.Helper()
 	v, got := w.Validate(code, cart), ""
-	if why := v.Redeemables[0].Result.Error; why != nil {
-		got = why.Key
+	if reason := v.Redeemables[0].Result.Error; reason != nil {
+		got = reason.Key
 	}
 	if got != want {
 		w.Errorf("%s%s: %q, want %q", code, cart, got, want)
@@ -84,14 +84,14 @@ func TestCardsAndLimitsAreTakenOver(t *testing.T) {
 }
 
 // Without this whoever knows her address takes her reservation, and checkouts of older projects lose theirs while they pay.
-func TestWhoTakesNoReservationOver(t *testing.T) {
+func TestTakeoverRestrictions(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("open", `,"public_codes":true`, "")
 	w.Add("open", "ONCE", `{}`)
 	server := w.Call
 	page := func(proven coupon.ID) {
 		w.Call = server
-		core.Proof(&w.Call.Caller).Shopper = &core.CheckedShopper{Customer: proven}
+		core.CallerState(&w.Call.Caller).Shopper = &core.CheckedShopper{Customer: proven}
 	}
 	page(coupon.ID{})
 	w.reserves("ONCE", inCart("ann", "claimed", paying), "")
@@ -110,7 +110,7 @@ func TestWhoTakesNoReservationOver(t *testing.T) {
 }
 
 // Without this a cart that was deleted keeps the last use of a promotion, which no code names.
-func TestASessionEndsWithAllThatItHas(t *testing.T) {
+func TestEndSessionReleasesEverything(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("ONCE", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	sale := w.Campaign(`{"name":"sale","campaign_type":"PROMOTION","limits":[{"scope":"per_campaign","redemptions":1}]}`)

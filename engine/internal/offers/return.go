@@ -19,34 +19,34 @@ import (
 // and nothing is refunded twice.
 //
 // The shard accepts the command only if no other return came in between.
-func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (svc *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
+	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	red, ok := e.core.Secret.ParseID(coupon.PrefixRedemption, id)
+	red, ok := svc.core.Secret.ParseID(coupon.PrefixRedemption, id)
 	if !ok {
 		return nil, core.Missing(&c, "redemption", id)
 	}
-	review := e.newReview(&c, req.IgnoredLimit)
+	review := svc.newReview(&c, req.IgnoredLimit)
 	if review.err != nil {
 		return nil, review.err
 	}
 	if len(req.Items) == 0 && !req.Rest {
 		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
 	}
-	g := e.core.ShardOf(red.Slot)
+	g := svc.core.ShardOf(red.Slot)
 	if _, err := g.Log.ReadIndex(ctx); err != nil { // makes the following reads linearizable
 		return nil, core.Replication(&c, err)
 	}
-	named, err := e.nowKnownAs(ctx, &c, red)
+	named, err := svc.currentID(ctx, &c, red)
 	if err != nil {
 		return nil, err
 	}
-	rid := e.core.Identify(&c, core.OpReturn, e.fingerprintOfReturn(req))
-	resolve := func() (coupon.ID, error) { return saleNow(g, named) }
+	rid := svc.core.Identify(&c, core.OpReturn, svc.fingerprintOfReturn(req))
+	resolve := func() (coupon.ID, error) { return currentSale(g, named) }
 	return onCurrentRedemption(ctx, &c, g, resolve, func(current coupon.ID, seen uint64) (*wire.Return, error) {
 		s, err := SaleOf(g, current, c.Caller.Project)
 		switch {
@@ -55,7 +55,7 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 		case s == nil:
 			return nil, core.Missing(&c, "redemption", id)
 		}
-		r := &GoodsReturn{E: e, C: &c, G: g, Sold: s, named: s, Req: req, id: rid}
+		r := &ItemReturn{Offers: svc, C: &c, Group: g, Sold: s, named: s, Req: req, id: rid}
 		out, err := r.attempt(ctx, id, named, seen)
 		if err == nil {
 			out.Notices = review.notices
@@ -65,52 +65,52 @@ func (e *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.R
 }
 
 // attempt makes the return once. named is the redemption in the request, and id its public form.
-func (r *GoodsReturn) attempt(ctx context.Context, id string, named coupon.ID, seen uint64) (*wire.Return, error) {
-	e, c, g := r.E, r.C, r.G
+func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, seen uint64) (*wire.Return, error) {
+	e, c, g := r.Offers, r.C, r.Group
 	if r.Req.Dry {
 		out, err := r.dryRun(ctx, id, named)
 		if err != nil {
 			return nil, err
 		}
-		return out, r.tellSpent(ctx, out)
+		return out, r.cancelReturnedCards(ctx, out)
 	}
 	reply, err := r.propose(ctx, named, seen)
 	if err != nil {
 		return nil, err
 	}
 	if reply.Outcome != coupon.OK {
-		return nil, rollbackRefused(c, reply.Outcome, id, true)
+		return nil, rollbackError(c, reply.Outcome, id, true)
 	}
 	var rec shard.Record
 	if ok, err := Record(g, reply.Seq, &rec); !ok {
 		return nil, HistoryError(c, err)
 	}
-	out, err := e.returnOf(c, g, &rec)
+	out, err := e.loadReturn(c, g, &rec)
 	if err != nil {
 		return nil, err
 	}
 	out.Replayed = reply.Replayed
 	out.Debts = e.debtsAfter(ctx, g, rec.Seq)
 	e.Metrics.returns.Inc()
-	if err := r.tellSpent(ctx, out); err != nil {
-		return nil, cardsUnknown(c, err)
+	if err := r.cancelReturnedCards(ctx, out); err != nil {
+		return nil, errCardsPending(c, err)
 	}
 	return out, nil
 }
 
-func (e *Offers) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {
-	said := []byte{byte(policyOf(req))}
+func (svc *Offers) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {
+	requested := []byte{byte(policyOf(req))}
 	if req.Rest {
-		said = append(said, 1)
+		requested = append(requested, 1)
 	}
-	parts := [][]byte{said, []byte(req.Reason), req.Metadata}
+	parts := [][]byte{requested, []byte(req.Reason), req.Metadata}
 	for i := range req.Items {
 		it := &req.Items[i]
 		n := binary.LittleEndian.AppendUint64(nil, uint64(it.Quantity.Or(1)))
 		parts = append(parts, []byte(it.SourceID), []byte(it.ProductID), []byte(it.SKUID),
 			binary.LittleEndian.AppendUint64(n, uint64(it.Line.Or(-1))))
 	}
-	return e.core.FingerprintOf(core.OpReturn, parts...)
+	return svc.core.FingerprintOf(core.OpReturn, parts...)
 }
 
 func policyOf(req *wire.ReturnRequest) promo.Policy {
@@ -120,13 +120,13 @@ func policyOf(req *wire.ReturnRequest) promo.Policy {
 	return promo.Keep
 }
 
-// GoodsReturn holds the state of one attempt at a return.
-type GoodsReturn struct {
-	E    *Offers
-	C    *core.Call
-	G    *core.ShardGroup
-	Sold *storedOrder // all redemptions on the order; see wholeSale
-	Req  *wire.ReturnRequest
+// ItemReturn holds the state of one attempt at a return.
+type ItemReturn struct {
+	Offers *Offers
+	C      *core.Call
+	Group  *core.ShardGroup
+	Sold   *storedOrder // all redemptions on the order; see loadJoinedSale
+	Req    *wire.ReturnRequest
 	// named is the redemption that the request names.
 	named *storedOrder
 	order *ShopOrder // nil if named suffices
@@ -134,43 +134,43 @@ type GoodsReturn struct {
 }
 
 // propose computes the refund and proposes it, unless the idempotency key already has a result.
-func (r *GoodsReturn) propose(ctx context.Context, named coupon.ID, seen uint64) (shard.Reply, error) {
-	switch told, err := r.answeredBefore(ctx, named); {
+func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) (shard.Reply, error) {
+	switch receipt, err := r.receiptBeforeChange(ctx, named); {
 	case err != nil:
 		return shard.Reply{}, err
-	case told != nil:
-		return shard.Reply{Outcome: coupon.OK, Seq: told.Seq, Replayed: true}, SameRequest(r.C, told, r.id.Fingerprint)
+	case receipt != nil:
+		return shard.Reply{Outcome: coupon.OK, Seq: receipt.Seq, Replayed: true}, SameRequest(r.C, receipt, r.id.Fingerprint)
 	}
-	if err := r.wholeSale(ctx); err != nil {
+	if err := r.loadJoinedSale(ctx); err != nil {
 		return shard.Reply{}, err
 	}
 	q, err := r.Command()
 	if err != nil {
-		return r.insteadOf(err)
+		return r.replayOr(err)
 	}
 	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q)}
-	if r.Sold.isWhole {
+	if r.Sold.isJoined {
 		cmd.flags = shard.FlagWhole
 	}
-	return r.E.proposeReversal(ctx, r.C, r.G, cmd)
+	return r.Offers.proposeReversal(ctx, r.C, r.Group, cmd)
 }
 
-// insteadOf replays the key's receipt, if any, in place of an error that the first attempt may have
+// replayOr replays the key's receipt, if any, in place of an error that the first attempt may have
 // caused (P3).
-func (r *GoodsReturn) insteadOf(refusal error) (shard.Reply, error) {
-	rec, err := reversalReceipt(r.G, shard.KindReturn, r.Sold.parent.ID, r.id.Key)
+func (r *ItemReturn) replayOr(rejection error) (shard.Reply, error) {
+	rec, err := reversalReceipt(r.Group, shard.KindReturn, r.Sold.parent.ID, r.id.Key)
 	if err != nil {
 		return shard.Reply{}, HistoryError(r.C, err)
 	}
 	if rec == nil {
-		return shard.Reply{}, refusal
+		return shard.Reply{}, rejection
 	}
 	return shard.Reply{Outcome: coupon.OK, Seq: rec.Seq, Replayed: true}, SameRequest(r.C, rec, r.id.Fingerprint)
 }
 
 // coin returns the smallest refundable amount, which is 1 in older projects.
-func (r *GoodsReturn) coin() int64 {
-	p := ProjectOf(r.C, r.E.core.Catalog.View())
+func (r *ItemReturn) coin() int64 {
+	p := ProjectOf(r.C, r.Offers.core.Catalog.View())
 	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.head.Currency, p.Currency))
 	if err != nil || EvaluationOf(p) < wire.EvaluationOfGoods {
 		return 1
@@ -179,30 +179,30 @@ func (r *GoodsReturn) coin() int64 {
 }
 
 // Command computes the refund, taking earlier returns into account.
-func (r *GoodsReturn) Command() (*shard.Reversal, error) {
+func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	s, c := r.Sold, r.C
 	if s.isPaidWithPoints() {
 		return nil, errPaidWithPoints(c)
 	}
-	before, sum, err := returnedBefore(r.G, s)
+	before, sum, err := returnedBefore(r.Group, s)
 	if err != nil {
 		return nil, HistoryError(c, err)
 	}
 	policy := policyOf(r.Req)
-	if policy == promo.Recompute && s.forgotten() {
+	if policy == promo.Recompute && s.lacksDiscount() {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not stored with this redemption; use KEEP to refund the amount paid")
 	}
 	units, err := r.units(&sum)
 	if err == nil {
-		err = r.knowsCards(units)
+		err = r.checkCardsCancellable(units)
 	}
 	if err != nil {
 		return nil, err
 	}
 	s.Order.Coin = r.coin()
 	sale := promo.Sale{Order: s.orderOrNil(), Steps: s.Steps, Refunded: sum, Meets: r.rules()}
-	back, refusal := sale.Refund(units, r.Req.Rest, policy)
-	switch refusal {
+	back, decline := sale.Refund(units, r.Req.Rest, policy)
+	switch decline {
 	case coupon.OK:
 	case coupon.InvalidRollback: // the lines are already validated
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "rest", "was already returned")
@@ -210,7 +210,7 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 		return nil, HistoryError(c, errSteps)
 	}
 	sum.Add(&back)
-	if err := s.giveBackAll(&sum, back.Steps); err != nil {
+	if err := s.refundRemainder(&sum, back.Steps); err != nil {
 		return nil, HistoryError(c, err)
 	}
 	q := &shard.Reversal{Parent: s.parent.ID, Project: c.Caller.Project, Goods: true, Before: before}
@@ -220,25 +220,25 @@ func (r *GoodsReturn) Command() (*shard.Reversal, error) {
 	if len(q.Details) > coupon.TailBytesMax {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
 	}
-	if HasText(r.Req.Metadata) {
-		q.Details = r.E.EncryptTexts(shard.KindReturn, q.Project, s.parent.Customer, q.Details, coupon.TailBytesMax)
+	if HasStrings(r.Req.Metadata) {
+		q.Details = r.Offers.EncryptMetadata(shard.KindReturn, q.Project, s.parent.Customer, q.Details, coupon.TailBytesMax)
 	}
-	cards, err := r.cardsBack(units)
+	cards, err := r.returnedCards(units)
 	if err != nil {
 		return nil, HistoryError(c, err)
 	}
-	q.Details = shard.AppendCardsBack(s.appendWhole((&returned{policy, before, sum}).append(q.Details)), cards)
-	return q, r.lookBack(q, back.Steps)
+	q.Details = shard.AppendCardsBack(s.appendJoined((&returnTotals{policy, before, sum}).append(q.Details)), cards)
+	return q, r.attachArchived(q, back.Steps)
 }
 
-// lookBack adds the child rollbacks, with any archived records that the shard needs.
-func (r *GoodsReturn) lookBack(q *shard.Reversal, amounts []int64) error {
-	if r.Sold.parent.Kind == shard.KindOrder && r.G.State.IsArchived(q.Parent) {
+// attachArchived adds the child rollbacks, with any archived records that the shard needs.
+func (r *ItemReturn) attachArchived(q *shard.Reversal, amounts []int64) error {
+	if r.Sold.parent.Kind == shard.KindOrder && r.Group.State.IsArchived(q.Parent) {
 		q.Archived = shard.AppendArchived(nil, r.Sold.parent)
 	}
 	for i := range r.Sold.children {
 		one := shard.Rollback{Redemption: r.Sold.children[i].ID, Project: q.Project, Amount: amounts[i]}
-		if err := lookBack(r.G, &one); err != nil {
+		if err := attachArchived(r.Group, &one); err != nil {
 			return HistoryError(r.C, err)
 		}
 		q.Children = append(q.Children, one)
@@ -247,25 +247,25 @@ func (r *GoodsReturn) lookBack(q *shard.Reversal, amounts []int64) error {
 }
 
 // units resolves the requested lines and rejects more units than remain.
-func (r *GoodsReturn) units(done *promo.Refund) ([]int64, error) {
+func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
 	res, err := r.Sold.Replay()
 	if err != nil {
 		return nil, HistoryError(r.C, err)
 	}
 	items, units := r.Sold.linesOf(res), make([]int64, len(res.Lines))
 	for i := range r.Req.Items {
-		asked, field := &r.Req.Items[i], fmt.Sprintf("items[%d]", i)
-		line, why := r.findLine(items, asked)
-		if why != "" {
-			return nil, core.Field(r.C, wire.KeyInvalidRollbackParams, field, why)
+		requested, field := &r.Req.Items[i], fmt.Sprintf("items[%d]", i)
+		line, reason := r.findLine(items, requested)
+		if reason != "" {
+			return nil, core.Field(r.C, wire.KeyInvalidRollbackParams, field, reason)
 		}
-		n, left := asked.Quantity.Or(1), done.Left(res, line)-units[line]
+		n, left := requested.Quantity.Or(1), done.Left(res, line)-units[line]
 		if n < 1 || n > left {
-			why := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
+			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
 			if left == 0 {
-				why = "is too large: all units were already returned"
+				reason = "is too large: all units were already returned"
 			}
-			return nil, core.Field(r.C, wire.KeyInvalidRollbackParams, field+".quantity", why)
+			return nil, core.Field(r.C, wire.KeyInvalidRollbackParams, field+".quantity", reason)
 		}
 		units[line] += n
 	}
@@ -275,11 +275,11 @@ func (r *GoodsReturn) units(done *promo.Refund) ([]int64, error) {
 // findLine finds the single requested line, or explains why there is none. If no line matches field
 // by field, any of its IDs may match, since the order and request can mix Scrip's IDs and source
 // IDs.
-func (r *GoodsReturn) findLine(items []promo.Item, asked *wire.ReturnItem) (line int, why string) {
+func (r *ItemReturn) findLine(items []promo.Item, requested *wire.ReturnItem) (line int, reason string) {
 	exact := func(i int) bool {
 		it := &items[i]
-		return (asked.SourceID == "" || asked.SourceID == it.SourceID) && (asked.ProductID == "" || asked.ProductID == it.ProductID) &&
-			(asked.SKUID == "" || asked.SKUID == it.SKUID)
+		return (requested.SourceID == "" || requested.SourceID == it.SourceID) && (requested.ProductID == "" || requested.ProductID == it.ProductID) &&
+			(requested.SKUID == "" || requested.SKUID == it.SKUID)
 	}
 	called := func(i int) bool {
 		names := []string{"", items[i].SourceID, items[i].ProductID, items[i].SKUID}
@@ -287,19 +287,19 @@ func (r *GoodsReturn) findLine(items []promo.Item, asked *wire.ReturnItem) (line
 			known := &r.Sold.items[i]
 			names = append(names, known.Product.ID, known.Product.SourceID, known.SKU.ID, known.SKU.SourceID)
 		}
-		return slices.Contains(names, asked.SourceID) && slices.Contains(names, asked.ProductID) && slices.Contains(names, asked.SKUID)
+		return slices.Contains(names, requested.SourceID) && slices.Contains(names, requested.ProductID) && slices.Contains(names, requested.SKUID)
 	}
-	if line, why = onlyLine(items, asked, exact); line < 0 {
-		line, why = onlyLine(items, asked, called)
+	if line, reason = onlyLine(items, requested, exact); line < 0 {
+		line, reason = onlyLine(items, requested, called)
 	}
-	return line, why
+	return line, reason
 }
 
 // onlyLine returns the single matching line, or -1 if there is none.
-func onlyLine(items []promo.Item, asked *wire.ReturnItem, meant func(i int) bool) (line int, why string) {
+func onlyLine(items []promo.Item, requested *wire.ReturnItem, meant func(i int) bool) (line int, reason string) {
 	line = -1
 	for i := range items {
-		if n, ok := asked.Line.Get(); ok && n != int64(i) || !meant(i) {
+		if n, ok := requested.Line.Get(); ok && n != int64(i) || !meant(i) {
 			continue
 		}
 		if line >= 0 {

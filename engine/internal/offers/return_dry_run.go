@@ -10,34 +10,34 @@ import (
 )
 
 // dryRun simulates a return. A known idempotency key is replayed, as for a real one.
-func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*wire.Return, error) {
-	g, c := r.G, r.C
-	switch stored, err := r.answeredBefore(ctx, named); {
+func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*wire.Return, error) {
+	g, c := r.Group, r.C
+	switch stored, err := r.receiptBeforeChange(ctx, named); {
 	case err != nil:
 		return nil, err
 	case stored != nil:
 		return r.replay(stored)
 	}
-	if err := r.wholeSale(ctx); err != nil {
+	if err := r.loadJoinedSale(ctx); err != nil {
 		return nil, err
 	}
-	var told shard.Record
-	switch found, err := g.Receipt(shard.KeyRef{Kind: shard.KindReturn, Of: r.Sold.parent.ID, Key: r.id.Key}, &told); {
+	var receipt shard.Record
+	switch found, err := g.Receipt(shard.KeyRef{Kind: shard.KindReturn, Of: r.Sold.parent.ID, Key: r.id.Key}, &receipt); {
 	case err != nil:
 		return nil, HistoryError(c, err)
 	case found:
-		return r.replay(&told)
+		return r.replay(&receipt)
 	}
 	for range AttemptsMax {
 		q, err := r.Command()
 		if err != nil {
 			return nil, err
 		}
-		header := r.E.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
-		if err := r.E.core.CheckWrite(c, shard.Since(header)); err != nil {
+		header := r.Offers.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
+		if err := r.Offers.core.CheckWrite(c, shard.Since(header)); err != nil {
 			return nil, err
 		}
-		out, refusal, err := r.foretell(q)
+		out, decline, err := r.simulate(q)
 		if err != nil {
 			return nil, HistoryError(c, err)
 		}
@@ -45,8 +45,8 @@ func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*
 		case err != nil:
 			return nil, HistoryError(c, err)
 		case before != q.Before: // a concurrent return
-		case refusal != coupon.OK:
-			return nil, rollbackRefused(c, refusal, id, true)
+		case decline != coupon.OK:
+			return nil, rollbackError(c, decline, id, true)
 		default:
 			return out, nil
 		}
@@ -55,65 +55,65 @@ func (r *GoodsReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*
 }
 
 // replay renders the return that is stored under the request's idempotency key.
-func (r *GoodsReturn) replay(stored *shard.Record) (*wire.Return, error) {
+func (r *ItemReturn) replay(stored *shard.Record) (*wire.Return, error) {
 	if err := SameRequest(r.C, stored, r.id.Fingerprint); err != nil {
 		return nil, err
 	}
 	var rec shard.Record
-	if ok, err := Record(r.G, stored.Seq, &rec); !ok {
+	if ok, err := Record(r.Group, stored.Seq, &rec); !ok {
 		return nil, HistoryError(r.C, err)
 	}
-	out, err := r.E.returnOf(r.C, r.G, &rec)
+	out, err := r.Offers.loadReturn(r.C, r.Group, &rec)
 	if err == nil {
 		out.Replayed = true
 	}
 	return out, err
 }
 
-// foretell mirrors shard.applyReversal and renders the record that it would write.
-func (r *GoodsReturn) foretell(q *shard.Reversal) (*wire.Return, coupon.Outcome, error) {
-	parent, now := r.Sold.parent, max(r.E.core.Clock.UnixMilli(), r.G.State.Now())
-	until, err := r.E.rollbackUntil(r.C, r.G, parent.ID)
+// simulate mirrors shard.applyReversal and renders the record that it would write.
+func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, error) {
+	parent, now := r.Sold.parent, max(r.Offers.core.Clock.UnixMilli(), r.Group.State.Now())
+	until, err := r.Offers.rollbackUntil(r.C, r.Group, parent.ID)
 	if err != nil {
 		return nil, 0, err
 	}
 	whole := shard.Record{Kind: shard.KindReturn, Stamp: now, Project: q.Project, Customer: parent.Customer, Ref: parent.ID, Details: q.Details}
-	said, back, err := readReturn(r.G, &whole)
+	totals, back, err := readReturn(r.Group, &whole)
 	if err != nil {
 		return nil, 0, err
 	}
-	out, err := r.E.renderReturn(r.Sold, &whole, &said, &back)
+	out, err := r.Offers.renderReturn(r.Sold, &whole, &totals, &back)
 	if err != nil {
 		return nil, 0, err
 	}
 	out.ID, out.Dry = "", true
-	refusal := coupon.AlreadyRolledBack
+	decline := coupon.AlreadyRolledBack
 	if len(q.Children) == 0 { // a change removed all codes
-		refusal = coupon.OK
+		decline = coupon.OK
 	}
 	for i := range q.Children {
-		amount, over, err := leftOf(r.G, &r.Sold.children[i], q.Children[i].Amount)
+		amount, over, err := refundable(r.Group, &r.Sold.children[i], q.Children[i].Amount)
 		if err != nil {
 			return nil, 0, err
 		}
 		if over {
 			continue
 		}
-		if refusal = coupon.OK; amount > 0 {
-			use := r.E.returnedUse(r.G, foretoldRollback(&r.Sold.children[i], amount))
+		if decline = coupon.OK; amount > 0 {
+			use := r.Offers.returnedUse(r.Group, simulatedRollback(&r.Sold.children[i], amount))
 			use.Rollback = ""
 			out.Redemptions = append(out.Redemptions, use)
 		}
 	}
-	if refusal == coupon.OK && now >= until {
-		refusal = coupon.InvalidRollback
+	if decline == coupon.OK && now >= until {
+		decline = coupon.InvalidRollback
 	}
-	return out, refusal, nil
+	return out, decline, nil
 }
 
-// leftOf returns how much of amount a redemption can still refund, and whether it is fully rolled
+// refundable returns how much of amount a redemption can still refund, and whether it is fully rolled
 // back.
-func leftOf(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, over bool, err error) {
+func refundable(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, over bool, err error) {
 	var last shard.Record
 	found, err := NewestRollback(g, red, &last)
 	if err != nil || found && last.Flags&shard.RecordEnd != 0 {
@@ -129,8 +129,8 @@ func leftOf(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, ov
 	return min(amount, taken), false, nil
 }
 
-// foretoldRollback returns one code's simulated rollback record, without an ID.
-func foretoldRollback(red *shard.Record, amount int64) *shard.Record {
+// simulatedRollback returns one code's simulated rollback record, without an ID.
+func simulatedRollback(red *shard.Record, amount int64) *shard.Record {
 	rec := &shard.Record{Kind: shard.KindRollback, ID: coupon.ID{Slot: red.ID.Slot}, Ref: red.ID, Project: red.Project, Campaign: red.Campaign, Ordinal: red.Ordinal,
 		Flags: red.Flags & shard.RecordIsGift}
 	if rec.Flags != 0 {

@@ -8,8 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// returnOf renders a return from its record, the previous return and the order.
-func (e *Offers) returnOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Return, error) {
+// loadReturn renders a return from its record, the previous return and the order.
+func (svc *Offers) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Return, error) {
 	s, err := saleOfReturn(g, rec)
 	if err != nil || s == nil {
 		return nil, HistoryError(c, err)
@@ -18,7 +18,7 @@ func (e *Offers) returnOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (
 	if err != nil {
 		return nil, HistoryError(c, err)
 	}
-	out, err := e.renderReturn(s, rec, &r, &back)
+	out, err := svc.renderReturn(s, rec, &r, &back)
 	if err != nil {
 		return nil, HistoryError(c, err)
 	}
@@ -27,32 +27,32 @@ func (e *Offers) returnOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (
 		if ok, err := Event(g, id, &child); !ok {
 			return nil, HistoryError(c, err)
 		}
-		out.Redemptions = append(out.Redemptions, e.returnedUse(g, &child))
+		out.Redemptions = append(out.Redemptions, svc.returnedUse(g, &child))
 	}
 	return out, nil
 }
 
 // renderReturn renders a return without its per-code refunds.
-func (e *Offers) renderReturn(s *storedOrder, rec *shard.Record, r *returned, back *promo.Refund) (*wire.Return, error) {
+func (svc *Offers) renderReturn(s *storedOrder, rec *shard.Record, r *returnTotals, back *promo.Refund) (*wire.Return, error) {
 	res, err := s.Replay()
 	if err != nil {
 		return nil, err
 	}
 	out := &wire.Return{
-		ID: e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "return", Date: wire.Time(rec.Stamp),
-		Redemption: e.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.head.Currency,
+		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "return", Date: wire.Time(rec.Stamp),
+		Redemption: svc.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.head.Currency,
 		Amount: back.Total(), RefundableAmount: res.TotalAmount - r.Sum.Total(),
 		Items: []wire.ReturnedItem{}, Redemptions: []wire.ReturnedUse{},
 		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
 		Metadata:   MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
 	}
-	out.BranchID, out.TillID = spotIDs(e.core.Catalog.View(), rec.Spot())
+	out.BranchID, out.TillID = locationIDs(svc.core.Catalog.View(), rec.Spot())
 	if r.Policy == promo.Recompute {
 		out.Policy = wire.PolicyRecompute
 	}
 	if rec.Customer != (coupon.ID{}) {
-		out.CustomerID = wire.Nullable(e.CustomerID(rec.Customer))
+		out.CustomerID = wire.Nullable(svc.CustomerID(rec.Customer))
 	}
 	for i, it := range s.linesOf(res) {
 		if back.Units[i] != 0 || back.Lines[i] != 0 {
@@ -64,15 +64,15 @@ func (e *Offers) renderReturn(s *storedOrder, rec *shard.Record, r *returned, ba
 	return out, nil
 }
 
-func (e *Offers) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.ReturnedUse {
-	out := wire.ReturnedUse{Redemption: e.RedemptionID(rec.Ref), Rollback: e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
-	if IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
-		out.TierID = e.tierID(g, rec)
+func (svc *Offers) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.ReturnedUse {
+	out := wire.ReturnedUse{Redemption: svc.RedemptionID(rec.Ref), Rollback: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
+	if IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+		out.TierID = svc.tierID(g, rec)
 	} else {
-		out.VoucherID, out.Code = e.voucherOf(g, rec)
+		out.VoucherID, out.Code = svc.voucherOf(g, rec)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
-		out.Gift, out.Notice = &wire.GiftTaken{Amount: rec.Gift}, e.backOnCard(g, rec)
+		out.Gift, out.Notice = &wire.GiftTaken{Amount: rec.Gift}, svc.refundNotice(g, rec)
 	} else {
 		out.DiscountAmount = wire.Some(rec.Discount)
 	}
@@ -81,15 +81,15 @@ func (e *Offers) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.Returne
 
 // readReturn decodes a return's cumulative totals and its own refund, the difference from the
 // previous one.
-func readReturn(g *core.ShardGroup, rec *shard.Record) (r returned, back promo.Refund, err error) {
-	if r, err = ReturnedBy(rec); err != nil || r.Before == 0 {
+func readReturn(g *core.ShardGroup, rec *shard.Record) (r returnTotals, back promo.Refund, err error) {
+	if r, err = DecodeReturn(rec); err != nil || r.Before == 0 {
 		return r, r.Sum, err
 	}
 	var earlier shard.Record
 	if ok, err := Record(g, r.Before, &earlier); !ok {
 		return r, back, err
 	}
-	last, err := ReturnedBy(&earlier)
+	last, err := DecodeReturn(&earlier)
 	return r, r.Sum.Since(&last.Sum), err
 }
 

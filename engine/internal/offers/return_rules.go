@@ -15,70 +15,70 @@ import (
 // Rules apply as they were at the sale; later changes and assignments are ignored.
 
 // rules returns that check, or nil if no eligible discount has rules.
-func (r *GoodsReturn) rules() func(step int, kept *promo.Goods) bool {
+func (r *ItemReturn) rules() func(step int, remaining *promo.Goods) bool {
 	s := r.Sold
 	if policyOf(r.Req) != promo.Recompute || !slices.ContainsFunc(s.Steps, func(st promo.Step) bool { return st.Discount != nil && st.Discount.OfGoods }) {
 		return nil
 	}
-	q := r.again()
+	q := r.originalCheckout()
 	defer q.Release()
 	parts := make([]*part, len(s.children))
 	some := false
 	for i := range s.children {
 		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
-			parts[i] = &part{redeemable: *q.soldBy(&s.children[i])}
+			parts[i] = &part{redeemable: *q.loadCodeAsOf(&s.children[i])}
 			some = some || len(parts[i].rules) > 0
 		}
 	}
 	if !some {
 		return nil
 	}
-	return func(step int, kept *promo.Goods) bool {
-		return parts[step] == nil || r.meets(parts[step], kept)
+	return func(step int, remaining *promo.Goods) bool {
+		return parts[step] == nil || r.meets(parts[step], remaining)
 	}
 }
 
-// again returns the request of the sale, as of the time of the sale.
-func (r *GoodsReturn) again() *checkout {
-	co := r.E.newCheckout(r.C, &wire.RedeemRequest{Order: r.Sold.asked()})
-	co.useView(r.E.core.Catalog.View())
-	co.group, co.Now = r.G, r.Sold.parent.Stamp
+// originalCheckout returns the request of the sale, as of the time of the sale.
+func (r *ItemReturn) originalCheckout() *checkout {
+	co := r.Offers.newCheckout(r.C, &wire.RedeemRequest{Order: r.Sold.asRequest()})
+	co.useView(r.Offers.core.Catalog.View())
+	co.group, co.Now = r.Group, r.Sold.parent.Stamp
 	return co
 }
 
-// asked returns the order in request form.
-func (s *storedOrder) asked() *wire.Order {
-	if !s.has {
+// asRequest returns the order in request form.
+func (s *storedOrder) asRequest() *wire.Order {
+	if !s.hasOrder {
 		return nil
 	}
 	return &wire.Order{ID: s.head.ID, SourceID: s.head.SourceID, Status: s.head.Status, Currency: s.head.Currency, Metadata: s.head.Metadata, Items: s.items}
 }
 
-// soldBy loads a redemption's code with the rules in effect at the time.
-func (ld *loader) soldBy(rec *shard.Record) *redeemable {
-	p := &redeemable{asked: new(wire.Redeemable)}
+// loadCodeAsOf loads a redemption's code with the rules in effect at the time.
+func (ld *loader) loadCodeAsOf(rec *shard.Record) *redeemable {
+	p := &redeemable{requested: new(wire.Redeemable)}
 	p.Look = new(shard.Look)
 	ld.group.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, p.Look)
-	p.there = p.findFacts(ld)
-	ld.findRules(p)
+	p.exists = p.loadFacts(ld)
+	ld.loadRules(p)
 	for i := range p.rules {
-		p.rules[i].rules = p.ruleOfThen(ld.E, &p.rules[i], rec.Stamp)
+		p.rules[i].rules = p.ruleAsOf(ld.E, &p.rules[i], rec.Stamp)
 	}
 	p.rules = slices.DeleteFunc(p.rules, func(one partRule) bool { return one.rules == nil })
 	return p
 }
 
-// ruleOfThen returns a rule as of the sale, or nil if it was not assigned then or is unknown.
-func (p *redeemable) ruleOfThen(e *Offers, one *partRule, sold int64) *promo.Rules {
-	if one.ValidationRule == nil || p.assigned(one.ValidationRule) > sold {
+// ruleAsOf returns a rule as of the sale, or nil if it was not assigned then or is unknown.
+func (p *redeemable) ruleAsOf(e *Offers, one *partRule, sold int64) *promo.Rules {
+	if one.ValidationRule == nil || p.assignedAt(one.ValidationRule) > sold {
 		return nil
 	}
 	rules, _ := e.Rules.Of(one.AsOf(sold))
 	return rules
 }
 
-// assigned returns when the rule was assigned.
-func (p *redeemable) assigned(rule *catalog.ValidationRule) int64 {
+// assignedAt returns when the rule was assigned.
+func (p *redeemable) assignedAt(rule *catalog.ValidationRule) int64 {
 	if p.terms != nil && p.terms.Rule == rule.ID {
 		return p.terms.Assigned
 	}
@@ -91,20 +91,20 @@ func (p *redeemable) assigned(rule *catalog.ValidationRule) int64 {
 }
 
 // meets checks a code's rules against the remaining items.
-func (r *GoodsReturn) meets(p *part, kept *promo.Goods) bool {
-	co := r.again()
+func (r *ItemReturn) meets(p *part, remaining *promo.Goods) bool {
+	co := r.originalCheckout()
 	defer co.Release()
 	q := newEvaluation(&co.input)
 	defer q.release()
-	q.ofGoods = true
-	q.lendLines()
-	for i := range kept.Items {
-		kept.Items[i].Known = q.cart.order.Items[i].Known
+	q.purchasedOnly = true
+	q.attachProducts()
+	for i := range remaining.Items {
+		remaining.Items[i].Known = q.cart.order.Items[i].Known
 	}
 	for i := range p.rules {
-		asked := promo.RuleRequest{Order: q.order, Items: kept.Items, Amount: kept.Amount, InitialAmount: kept.Amount, TotalAmount: kept.Left,
+		req := promo.RuleRequest{Order: q.order, Items: remaining.Items, Amount: remaining.Amount, InitialAmount: remaining.Amount, TotalAmount: remaining.Left,
 			Now: q.Now, Zone: q.zoneOf(p.campaign), UTCBounds: q.E.core.IsLegacy(q.project), Context: &ruleContext{q, p}, OfGoods: true, OrderAlone: true}
-		if refusal, _ := p.rules[i].rules.Check(&asked); refusal != coupon.OK {
+		if decline, _ := p.rules[i].rules.Check(&req); decline != coupon.OK {
 			return false
 		}
 	}

@@ -27,31 +27,31 @@ func SaleOf(g *core.ShardGroup, id coupon.ID, project uint32) (*storedOrder, err
 	case !ok || rec.Project != project:
 		return nil, err
 	case rec.Kind == shard.KindOrder:
-		return readOrder(nil, g, rec)
+		return readStoredOrder(nil, g, rec)
 	case rec.Kind == shard.KindRedeem:
 		s := &storedOrder{parent: rec, children: []shard.Record{*rec}}
-		s.orderSteps, err = ReadAlone(rec)
+		s.orderSteps, err = ReadSingleSteps(rec)
 		return s, err
 	}
 	return nil, nil
 }
 
-// ReadAlone is readSteps for a single-code redemption.
-func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
-	s.head, s.has = orderHead(nil, rec)
-	s.before, s.pays = takenBefore(rec), paymentsOf([]shard.Record{*rec})
+// ReadSingleSteps is readSteps for a single-code redemption.
+func ReadSingleSteps(rec *shard.Record) (s orderSteps, err error) {
+	s.head, s.hasOrder = orderHead(nil, rec)
+	s.before, s.pays = priorDeduction(rec), paymentsOf([]shard.Record{*rec})
 	if s.items, err = storedItems(rec); err != nil {
 		return s, err
 	}
 	step := promo.Step{Order: rec.Money()} // zero for points
-	if s.has {
+	if s.hasOrder {
 		var res promo.Result
 		if rec.IsDiscount() {
 			discountLines(rec, s.items, &res)
 		} else {
 			giftLines(rec, s.items, &res)
 		}
-		step = s.beforeAlone(&res)
+		step = s.reconstructStep(&res)
 	}
 	if raw := shard.DetailOf(rec.Details, shard.TagDiscount); raw != nil {
 		d, _, err := promo.DecodeDiscount(raw)
@@ -64,8 +64,8 @@ func ReadAlone(rec *shard.Record) (s orderSteps, err error) {
 	return s, nil
 }
 
-// beforeAlone reconstructs the original order and the step of its only code.
-func (s *orderSteps) beforeAlone(res *promo.Result) promo.Step {
+// reconstructStep reconstructs the original order and the step of its only code.
+func (s *orderSteps) reconstructStep(res *promo.Result) promo.Step {
 	step := promo.Step{Base: res.InitialAmount, Order: res.AppliedDiscountAmount, Items: res.ItemsAppliedDiscountAmount}
 	s.Order = promo.Order{Amount: res.InitialAmount, HasAmount: true}
 	ordered := len(s.items)
@@ -95,9 +95,9 @@ func isAdded(l *promo.Line) bool {
 	return l.DiscountQuantity != 0 && l.InitialQuantity == 0 && l.InitialAmount == 0
 }
 
-// forgotten reports whether a code's discount is unknown. Older single-code records stored it only
+// lacksDiscount reports whether a code's discount is unknown. Older single-code records stored it only
 // if it fit.
-func (s *storedOrder) forgotten() bool {
+func (s *storedOrder) lacksDiscount() bool {
 	for i := range s.children {
 		if s.Steps[i].Discount == nil && s.children[i].Flags&shard.RecordIsGift == 0 && len(s.Order.Items) > 0 {
 			return true
@@ -116,21 +116,21 @@ func (s *storedOrder) Replay() (*promo.Result, error) {
 }
 
 func (s *storedOrder) orderOrNil() *promo.Order {
-	if !s.has {
+	if !s.hasOrder {
 		return nil
 	}
 	return &s.Order
 }
 
-// returned is the content of TagReturn: the policy, the previous return's sequence number or 0, and
+// returnTotals is the content of TagReturn: the policy, the previous return's sequence number or 0, and
 // the cumulative refund.
-type returned struct {
+type returnTotals struct {
 	Policy promo.Policy
 	Before uint64
 	Sum    promo.Refund
 }
 
-func (r *returned) append(details []byte) []byte {
+func (r *returnTotals) append(details []byte) []byte {
 	b := binary.AppendUvarint([]byte{byte(r.Policy)}, r.Before)
 	return shard.AppendLong(details, shard.TagReturn, promo.AppendRefund(b, &r.Sum))
 }
@@ -140,7 +140,7 @@ func RenumberRecord(rec *shard.Record, seqOf func(uint64) uint64) error {
 	if rec.Kind != shard.KindReturn || !shard.HasField(rec.Details, shard.TagReturn) {
 		return nil
 	}
-	r, err := ReturnedBy(rec)
+	r, err := DecodeReturn(rec)
 	if err == nil && r.Before != 0 {
 		r.Before = seqOf(r.Before)
 		rec.Details = shard.WithField(rec.Details, r.append(nil))
@@ -148,7 +148,7 @@ func RenumberRecord(rec *shard.Record, seqOf func(uint64) uint64) error {
 	return err
 }
 
-func ReturnedBy(rec *shard.Record) (r returned, err error) {
+func DecodeReturn(rec *shard.Record) (r returnTotals, err error) {
 	b := shard.DetailOf(rec.Details, shard.TagReturn)
 	if len(b) == 0 {
 		return r, fmt.Errorf("a return without goods: %w", node.ErrHistory)
@@ -168,6 +168,6 @@ func returnedBefore(g *core.ShardGroup, s *storedOrder) (before uint64, sum prom
 	if ok, err := NewestReversal(g, shard.KindReturn, s.parent, &rec); !ok {
 		return 0, sum, err
 	}
-	r, err := ReturnedBy(&rec)
+	r, err := DecodeReturn(&rec)
 	return rec.Seq, r.Sum, err
 }

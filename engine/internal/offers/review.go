@@ -24,8 +24,8 @@ type review struct {
 }
 
 // newReview starts a review. ignoredLimit is the request's field of that name.
-func (e *Offers) newReview(c *core.Call, ignoredLimit string) *review {
-	v := &review{e: e, c: c, project: ProjectOf(c, e.core.Catalog.View())}
+func (svc *Offers) newReview(c *core.Call, ignoredLimit string) *review {
+	v := &review{e: svc, c: c, project: ProjectOf(c, svc.core.Catalog.View())}
 	if ignoredLimit != "" {
 		v.defect(wire.KeyNotSupported, ignoredLimit, "is not supported and has no effect: remove it, or move it to metadata")
 	}
@@ -56,7 +56,7 @@ func (v *review) validity(path string, campaign *catalog.Campaign, start, end wi
 	if campaign == nil {
 		campaign = new(catalog.Campaign)
 	}
-	v.e.SettleDaysOf(v.project, campaign, &start, &end)
+	v.e.ResolveDates(v.project, campaign, &start, &end)
 	from, until := max(int64(start), campaign.Start), cmp.Or(int64(end), campaign.End)
 	if campaign.End != 0 {
 		until = min(until, campaign.End)
@@ -97,9 +97,9 @@ func (v *review) tier(path string, campaign *catalog.Campaign, req *wire.Promoti
 	}
 }
 
-func (e *Offers) reviewVoucher(c *core.Call, campaignRef string, req *wire.VoucherCreate) *review {
-	v := e.newReview(c, req.IgnoredLimit)
-	campaign, _ := e.core.Catalog.View().CampaignByRef(c.Caller.Project, campaignRef)
+func (svc *Offers) reviewVoucher(c *core.Call, campaignRef string, req *wire.VoucherCreate) *review {
+	v := svc.newReview(c, req.IgnoredLimit)
+	campaign, _ := svc.core.Catalog.View().CampaignByRef(c.Caller.Project, campaignRef)
 	if VoucherKind(campaign, req) == wire.VoucherDiscount { // a card holds money, whatever its dates
 		v.validity("", campaign, req.StartDate, req.ExpirationDate, &req.Schedule)
 	}
@@ -109,8 +109,8 @@ func (e *Offers) reviewVoucher(c *core.Call, campaignRef string, req *wire.Vouch
 
 // reviewVoucherUpdate checks the dates only together with a new schedule: moving them is a
 // legitimate way to end an offer. The same holds for campaigns and tiers.
-func (e *Offers) reviewVoucherUpdate(c *core.Call, campaign *catalog.Campaign, now *wire.Voucher, req *wire.VoucherUpdate) *review {
-	v := e.newReview(c, req.IgnoredLimit)
+func (svc *Offers) reviewVoucherUpdate(c *core.Call, campaign *catalog.Campaign, now *wire.Voucher, req *wire.VoucherUpdate) *review {
+	v := svc.newReview(c, req.IgnoredLimit)
 	v.rescheduled(campaign, patchedTime(now.StartDate, req.StartDate), patchedTime(now.ExpirationDate, req.ExpirationDate), now.Schedule, &req.ScheduleUpdate)
 	v.discount(req.Discount)
 	return v
@@ -129,10 +129,10 @@ func patchedTime(now wire.Time, patch wire.Opt[wire.Time]) wire.Time {
 	return now
 }
 
-func (e *Offers) reviewCampaign(c *core.Call, req *wire.CampaignCreate) *review {
-	v := e.newReview(c, req.IgnoredLimit)
+func (svc *Offers) reviewCampaign(c *core.Call, req *wire.CampaignCreate) *review {
+	v := svc.newReview(c, req.IgnoredLimit)
 	campaign, start, end := &catalog.Campaign{TimeZone: req.TimeZone}, req.StartDate, req.ExpirationDate
-	e.SettleDaysOf(v.project, campaign, &start, &end)
+	svc.ResolveDates(v.project, campaign, &start, &end)
 	v.validity("", campaign, start, end, &req.Schedule)
 	if req.Voucher != nil {
 		v.discount(req.Voucher.Discount)
@@ -146,10 +146,10 @@ func (e *Offers) reviewCampaign(c *core.Call, req *wire.CampaignCreate) *review 
 	return v
 }
 
-func (e *Offers) reviewCampaignUpdate(c *core.Call, now *catalog.Campaign, req *wire.CampaignUpdate) *review {
-	v := e.newReview(c, req.IgnoredLimit)
+func (svc *Offers) reviewCampaignUpdate(c *core.Call, now *catalog.Campaign, req *wire.CampaignUpdate) *review {
+	v := svc.newReview(c, req.IgnoredLimit)
 	v.rescheduled(&catalog.Campaign{TimeZone: req.TimeZone.Or(now.TimeZone)},
-		patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), ScheduleShown(now.Schedule),
+		patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), RenderSchedule(now.Schedule),
 		&wire.ScheduleUpdate{ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours})
 	if req.Voucher != nil {
 		v.discount(req.Voucher.Discount)
@@ -157,11 +157,11 @@ func (e *Offers) reviewCampaignUpdate(c *core.Call, now *catalog.Campaign, req *
 	return v
 }
 
-func (e *Offers) reviewTierUpdate(c *core.Call, id string, now *tierBody, req *wire.PromotionTierUpdate) *review {
-	v, view := e.newReview(c, req.IgnoredLimit), e.core.Catalog.View()
+func (svc *Offers) reviewTierUpdate(c *core.Call, id string, now *tierBody, req *wire.PromotionTierUpdate) *review {
+	v, view := svc.newReview(c, req.IgnoredLimit), svc.core.Catalog.View()
 	if d, ok := view.DocumentByRef(c.Caller.Project, catalog.DocumentTier, id); ok {
 		v.rescheduled(view.Campaign(d.Campaign),
-			patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), ScheduleShown(now.Schedule),
+			patchedTime(wire.Time(now.Start), req.StartDate), patchedTime(wire.Time(now.End), req.ExpirationDate), RenderSchedule(now.Schedule),
 			&wire.ScheduleUpdate{ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours})
 	}
 	if req.Action != nil {
@@ -171,39 +171,39 @@ func (e *Offers) reviewTierUpdate(c *core.Call, id string, now *tierBody, req *w
 }
 
 // ReviewGeneration reviews the terms that generated codes share.
-func (e *Offers) ReviewGeneration(c *core.Call, campaign *catalog.Campaign, req *wire.GenerateRequest) (notices []string, err error) {
-	v := e.reviewVoucher(c, campaign.ID, &wire.VoucherCreate{StartDate: req.StartDate, ExpirationDate: req.ExpirationDate, IgnoredLimit: req.IgnoredLimit})
+func (svc *Offers) ReviewGeneration(c *core.Call, campaign *catalog.Campaign, req *wire.GenerateRequest) (notices []string, err error) {
+	v := svc.reviewVoucher(c, campaign.ID, &wire.VoucherCreate{StartDate: req.StartDate, ExpirationDate: req.ExpirationDate, IgnoredLimit: req.IgnoredLimit})
 	return v.notices, v.err
 }
 
 // ReviewImportRow checks a row for an ignored limit. Its dates are not checked: an import also
 // carries the history of codes that can no longer apply.
-func (e *Offers) ReviewImportRow(c *core.Call, row *wire.VoucherImport) error {
+func (svc *Offers) ReviewImportRow(c *core.Call, row *wire.VoucherImport) error {
 	if row.IgnoredLimit == "" {
 		return nil
 	}
-	return e.newReview(c, row.IgnoredLimit).err
+	return svc.newReview(c, row.IgnoredLimit).err
 }
 
 // ReviewEarningRule reviews a new rule at path. It disregards the program's dates, so that a
 // program that was ended early can be copied or imported with all its rules.
-func (e *Offers) ReviewEarningRule(c *core.Call, path string, program *catalog.Campaign, req *wire.EarningRuleCreate) (notices []string, err error) {
-	v := e.newReview(c, req.IgnoredLimit)
+func (svc *Offers) ReviewEarningRule(c *core.Call, path string, program *catalog.Campaign, req *wire.EarningRuleCreate) (notices []string, err error) {
+	v := svc.newReview(c, req.IgnoredLimit)
 	v.validity(path, &catalog.Campaign{TimeZone: program.TimeZone}, req.StartDate, req.ExpirationDate, &req.Schedule)
 	return v.notices, v.err
 }
 
 // ReviewEarningRuleUpdate is ReviewEarningRule for an update of the rule now.
-func (e *Offers) ReviewEarningRuleUpdate(c *core.Call, program *catalog.Campaign, now *wire.EarningRule, req *wire.EarningRuleUpdate) (notices []string, err error) {
-	v := e.newReview(c, req.IgnoredLimit)
+func (svc *Offers) ReviewEarningRuleUpdate(c *core.Call, program *catalog.Campaign, now *wire.EarningRule, req *wire.EarningRuleUpdate) (notices []string, err error) {
+	v := svc.newReview(c, req.IgnoredLimit)
 	v.rescheduled(&catalog.Campaign{TimeZone: program.TimeZone},
 		patchedTime(now.StartDate, req.StartDate), patchedTime(now.ExpirationDate, req.ExpirationDate), now.Schedule, &req.ScheduleUpdate)
 	return v.notices, v.err
 }
 
 // reviewRules checks the conditions of a validation rule. EncodeRule reports malformed ones.
-func (e *Offers) reviewRules(c *core.Call, text wire.Raw) *review {
-	v := e.newReview(c, "")
+func (svc *Offers) reviewRules(c *core.Call, text wire.Raw) *review {
+	v := svc.newReview(c, "")
 	if rules, err := promo.ReadRules(text, promo.Message{}); err == nil {
 		if name := rules.Contradiction(); name != "" {
 			v.defect(wire.KeyInvalidValidationRules, "rules", "can never be met: correct the contradictory conditions on "+name)

@@ -13,8 +13,8 @@ import (
 
 // Rollback reverses a redemption's usage and refunds all or part of its credits. For a parent it
 // rolls back every child. Without an idempotency key, a repeat fails with already_rolled_back.
-func (e *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
-	all, err := e.Rollbacks(ctx, c, id, req)
+func (svc *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
+	all, err := svc.Rollbacks(ctx, c, id, req)
 	switch {
 	case err != nil:
 		return nil, err
@@ -25,31 +25,31 @@ func (e *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wire
 }
 
 // Rollbacks is Rollback with a result per redemption.
-func (e *Offers) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (svc *Offers) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	red, ok := e.core.Secret.ParseID(coupon.PrefixRedemption, id)
+	red, ok := svc.core.Secret.ParseID(coupon.PrefixRedemption, id)
 	if !ok {
 		return nil, core.Missing(&c, "redemption", id)
 	}
-	switch again, err := e.formerly(ctx, &c, red); {
+	switch again, err := svc.reconciledRecords(ctx, &c, red); {
 	case err != nil:
 		return nil, err
 	case len(again) > 1:
-		return e.rollbackEach(ctx, &c, again, req)
+		return svc.rollbackEach(ctx, &c, again, req)
 	case len(again) == 1:
 		red = again[0].ID
 	}
-	return e.rollback(ctx, &c, id, red, req)
+	return svc.rollback(ctx, &c, id, red, req)
 }
 
 // rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
-func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+func (svc *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	if req.Amount.Set {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: partially roll back one of the order's redemptions")
 	}
@@ -59,7 +59,7 @@ func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.R
 		if i == len(again)-1 { // only the last step completes a queue message
 			of = c
 		}
-		one, err := e.rollback(ctx, of, e.RedemptionID(again[i].ID), again[i].ID, req)
+		one, err := svc.rollback(ctx, of, svc.RedemptionID(again[i].ID), again[i].ID, req)
 		switch {
 		case core.IsKey(err, wire.KeyAlreadyRolledBack):
 			before = err
@@ -76,46 +76,46 @@ func (e *Offers) rollbackEach(ctx context.Context, c *core.Call, again []shard.R
 }
 
 // rollback rolls back the redemption red, or its replacement. id names it in errors.
-func (e *Offers) rollback(ctx context.Context, c *core.Call, id string, red coupon.ID, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+func (svc *Offers) rollback(ctx context.Context, c *core.Call, id string, red coupon.ID, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	requested := shard.Rollback{Project: c.Caller.Project, Amount: shard.RollbackAll}
 	if err := fillRollback(c, &requested, req); err != nil {
 		return nil, err
 	}
-	fingerprint := e.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(requested.Amount)), []byte(req.Reason), req.Metadata)
-	rid := e.core.Identify(c, core.OpRollback, fingerprint)
-	g := e.core.ShardOf(red.Slot)
+	fingerprint := svc.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(requested.Amount)), []byte(req.Reason), req.Metadata)
+	rid := svc.core.Identify(c, core.OpRollback, fingerprint)
+	g := svc.core.ShardOf(red.Slot)
 	var points []wire.Rollback
-	resolve := func() (coupon.ID, error) { return nowOf(g, red) }
+	resolve := func() (coupon.ID, error) { return currentRedemption(g, red) }
 	out, err := onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.RollbacksResponse, error) {
-		switch receipt, err := answeredBefore(g, red, rid.Key, false); {
+		switch receipt, err := receiptBeforeChange(g, red, rid.Key, false); {
 		case err != nil:
 			return nil, HistoryError(c, err)
 		case receipt != nil && receipt.Project == c.Caller.Project:
 			if err := SameRequest(c, receipt, fingerprint); err != nil {
 				return nil, err
 			}
-			return e.renderRollbacks(ctx, c, g, &shard.Reply{Seq: receipt.Seq, Replayed: true})
+			return svc.renderRollbacks(ctx, c, g, &shard.Reply{Seq: receipt.Seq, Replayed: true})
 		}
 		q := requested
 		q.Redemption = current
-		rec, err := e.prepareRollback(ctx, c, g, &q, req)
+		rec, err := svc.prepareRollback(ctx, c, g, &q, req)
 		if err != nil {
 			return nil, err
 		}
 		if len(points) == 0 {
-			if points, err = e.rollbackPoints(ctx, c, g, rec, req); err != nil {
+			if points, err = svc.rollbackPoints(ctx, c, g, rec, req); err != nil {
 				return nil, err
 			}
 		}
-		reply, err := e.proposeRollback(ctx, c, g, rid, rec, &q, seen)
+		reply, err := svc.proposeRollback(ctx, c, g, rid, rec, &q, seen)
 		if err != nil {
 			return nil, err
 		}
 		if reply.Outcome != coupon.OK {
-			return nil, rollbackRefused(c, reply.Outcome, id, false)
+			return nil, rollbackError(c, reply.Outcome, id, false)
 		}
-		e.Metrics.rollbacks.Inc()
-		return e.renderRollbacks(ctx, c, g, &reply)
+		svc.Metrics.rollbacks.Inc()
+		return svc.renderRollbacks(ctx, c, g, &reply)
 	})
 	if core.IsKey(err, wire.KeyAlreadyRolledBack) && len(points) > 0 {
 		return &wire.RollbacksResponse{Rollbacks: points}, nil
@@ -129,7 +129,7 @@ func (e *Offers) rollback(ctx context.Context, c *core.Call, id string, red coup
 
 // prepareRollback reads the redemption, validates the request against it and completes the details
 // of q. The record of an unknown redemption is empty.
-func (e *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
+func (svc *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
 	rec := new(shard.Record)
 	found, err := Event(g, q.Redemption, rec)
 	if err == nil && !found { // a follower may not have applied it yet
@@ -142,19 +142,19 @@ func (e *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.Shar
 		return nil, HistoryError(c, err)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 && rec.Project == c.Caller.Project {
-		if err := inCurrency(c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
+		if err := checkCurrency(c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
 			return nil, err
 		}
 	}
 	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
 		return nil, errPaidWithPoints(c)
 	}
-	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && e.isIndivisibleReward(c, rec) {
+	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && svc.isIndivisibleReward(c, rec) {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must cover all points of a reward: omit it to roll back the whole purchase")
 	}
 	q.Details = slices.Clone(q.Details) // the next attempt starts from the original
-	if HasText(req.Metadata) {
-		q.Details = e.EncryptTexts(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
+	if HasStrings(req.Metadata) {
+		q.Details = svc.EncryptMetadata(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
 	}
 	if ids, n := rec.Former(); n > 0 {
 		q.Details = shard.AppendFormer(q.Details, ids[0])
@@ -164,9 +164,9 @@ func (e *Offers) prepareRollback(ctx context.Context, c *core.Call, g *core.Shar
 
 // isIndivisibleReward reports whether a redemption bought a code that a partial refund would leave
 // valid. Projects before evaluation 3 accept such refunds.
-func (e *Offers) isIndivisibleReward(c *core.Call, red *shard.Record) bool {
-	v := e.core.Catalog.View()
-	return shard.HasField(red.Details, shard.TagReward) && e.RewardCampaign(v, red) != "" && EvaluationOf(ProjectOf(c, v)) >= wire.Evaluation3
+func (svc *Offers) isIndivisibleReward(c *core.Call, red *shard.Record) bool {
+	v := svc.core.Catalog.View()
+	return shard.HasField(red.Details, shard.TagReward) && svc.RewardCampaign(v, red) != "" && EvaluationOf(ProjectOf(c, v)) >= wire.Evaluation3
 }
 
 func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) error {
@@ -186,19 +186,19 @@ func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) er
 }
 
 // proposeRollback proposes the rollback q of rec, which is one redemption or the parent of several.
-func (e *Offers) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, rec *shard.Record, q *shard.Rollback, seen uint64) (shard.Reply, error) {
+func (svc *Offers) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, rec *shard.Record, q *shard.Rollback, seen uint64) (shard.Reply, error) {
 	if rec.Kind == shard.KindOrder {
-		return e.proposeOrderRollback(ctx, c, g, id, rec, q, seen)
+		return svc.proposeOrderRollback(ctx, c, g, id, rec, q, seen)
 	}
-	if err := lookBack(g, q); err != nil {
+	if err := attachArchived(g, q); err != nil {
 		return shard.Reply{}, HistoryError(c, err)
 	}
-	return e.proposeReversal(ctx, c, g, reversal{kind: shard.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
+	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
 }
 
-// lookBack attaches an archived redemption and its newest rollback to q. An ID that is missing from
+// attachArchived attaches an archived redemption and its newest rollback to q. An ID that is missing from
 // the archive gets a record without a project, which the shard treats as not found.
-func lookBack(g *core.ShardGroup, q *shard.Rollback) error {
+func attachArchived(g *core.ShardGroup, q *shard.Rollback) error {
 	q.Archived, q.Back = nil, nil
 	if !g.State.IsArchived(q.Redemption) {
 		return nil
@@ -219,29 +219,29 @@ func lookBack(g *core.ShardGroup, q *shard.Rollback) error {
 	return err
 }
 
-// rollbackRefused returns the error for a declined rollback or return.
-func rollbackRefused(c *core.Call, o coupon.Outcome, id string, goods bool) *wire.Error {
+// rollbackError returns the error for a declined rollback or return.
+func rollbackError(c *core.Call, o coupon.Outcome, id string, isReturn bool) *wire.Error {
 	if o == coupon.NotFound {
 		return core.Missing(c, "redemption", id)
 	}
 	details := ""
-	if o == coupon.AlreadyRolledBack && goods {
+	if o == coupon.AlreadyRolledBack && isReturn {
 		details = "All redemptions of the order were rolled back, so Scrip calculates no refund. Refund the customer's payment in your own system"
 	}
 	if o == coupon.InvalidRollback {
 		details = "The amount exceeds the refundable amount or is part of a discount, or the project's rollback_window_seconds has passed"
 	}
-	e := core.Refused(c, o, details)
+	e := core.Declined(c, o, details)
 	e.ResourceID, e.ResourceType = id, "redemption"
 	return e
 }
 
 // rollbackUntil returns the end of a redemption's rollback window. The shard compares it with
 // replicated time after checking for a receipt (P3, P9).
-func (e *Offers) rollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.ID) (int64, error) {
-	window := ProjectOf(c, e.core.Catalog.View()).RollbackWindow
+func (svc *Offers) rollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.ID) (int64, error) {
+	window := ProjectOf(c, svc.core.Catalog.View()).RollbackWindow
 	var rec shard.Record
-	if window == 0 || core.Proof(&c.Caller).Listed != nil {
+	if window == 0 || core.CallerState(&c.Caller).Reconciled != nil {
 		return shard.AlwaysUntil, nil
 	}
 	if ok, err := Event(g, red, &rec); !ok {
@@ -250,28 +250,28 @@ func (e *Offers) rollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.ID) 
 	return HappenedAt(&rec) + window, nil
 }
 
-func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Rollback, error) {
-	v := e.core.Catalog.View()
+func (svc *Offers) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Rollback, error) {
+	v := svc.core.Catalog.View()
 	out := &wire.Rollback{
-		ID: e.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "redemption_rollback", Date: wire.Time(rec.Stamp),
-		Redemption: e.backOf(rec),
+		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "redemption_rollback", Date: wire.Time(rec.Stamp),
+		Redemption: svc.reversedID(rec),
 		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
 		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
 		Metadata:   MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
 		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
-		Channel: e.Channel(c, v, rec.Actor),
+		Channel: svc.Channel(c, v, rec.Actor),
 	}
 	if err := inheritReason(c, g, rec, &out.Reason); err != nil {
 		return nil, err
 	}
-	out.BranchID, out.TillID = spotIDs(v, rec.Spot())
+	out.BranchID, out.TillID = locationIDs(v, rec.Spot())
 	if rec.Kind == shard.KindOrderRollback {
 		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.Redemption
-	} else if out.PromotionTier = e.tierThen(v, g, rec); out.PromotionTier != nil {
+	} else if out.PromotionTier = svc.renderTierAsOf(v, g, rec); out.PromotionTier != nil {
 		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
 	} else {
-		out.RelatedObjectType, out.RelatedObjectID = "voucher", e.VoucherID(rec.ID.Slot, rec.Ordinal)
-		out.Voucher = e.voucherThen(nil, v, g, rec, new(shard.Look))
+		out.RelatedObjectType, out.RelatedObjectID = "voucher", svc.VoucherID(rec.ID.Slot, rec.Ordinal)
+		out.Voucher = svc.renderVoucherAsOf(nil, v, g, rec, new(shard.Look))
 	}
 	var red shard.Record
 	switch ok, err := Event(g, rec.Ref, &red); {
@@ -290,7 +290,7 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 	if rec.Flags&shard.RecordIsGift != 0 {
 		out.Amount = wire.Some(rec.Gift)
 		out.Gift, out.LoyaltyCard = credits(rec)
-		out.Notice = e.backOnCard(g, rec)
+		out.Notice = svc.refundNotice(g, rec)
 		if ended := rec.EndedAtOnce(); ended > 0 {
 			out.LoyaltyCard.ExpiredPoints = wire.Some(ended)
 		}
@@ -298,8 +298,8 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 		out.Amount = wire.Some(rec.Discount)
 	}
 	if rec.Customer != (coupon.ID{}) {
-		out.CustomerID = wire.Nullable(e.CustomerID(rec.Customer))
-		out.Customer = e.SimpleCustomer(rec.Project, rec.Customer)
+		out.CustomerID = wire.Nullable(svc.CustomerID(rec.Customer))
+		out.Customer = svc.SimpleCustomer(rec.Project, rec.Customer)
 		if out.Order != nil {
 			out.Order.CustomerID = out.CustomerID
 		}
@@ -308,20 +308,20 @@ func (e *Offers) rollbackOf(c *core.Call, g *core.ShardGroup, rec *shard.Record)
 }
 
 // Redemption returns a redemption, rollback or return by ID. The read is linearizable.
-func (e *Offers) Redemption(ctx context.Context, c core.Call, id string) (*wire.RedemptionEntry, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (svc *Offers) Redemption(ctx context.Context, c core.Call, id string) (*wire.RedemptionEntry, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
 	for _, prefix := range [...]string{coupon.PrefixRedemption, coupon.PrefixRollback} {
-		at, ok := e.core.Secret.ParseID(prefix, id)
+		at, ok := svc.core.Secret.ParseID(prefix, id)
 		if !ok {
 			continue
 		}
-		g := e.core.ShardOf(at.Slot)
-		if err := e.core.Current(ctx, &c, g.Log); err != nil {
+		g := svc.core.ShardOf(at.Slot)
+		if err := svc.core.AwaitReadIndex(ctx, &c, g.Log); err != nil {
 			return nil, err
 		}
-		at, err := e.nowKnownAs(ctx, &c, at)
+		at, err := svc.currentID(ctx, &c, at)
 		if err != nil {
 			return nil, err
 		}
@@ -331,29 +331,29 @@ func (e *Offers) Redemption(ctx context.Context, c core.Call, id string) (*wire.
 			return nil, HistoryError(&c, err)
 		}
 		if ok && rec.Project == c.Caller.Project {
-			return e.entry(&c, g, &rec)
+			return svc.renderEntry(&c, g, &rec)
 		}
 	}
 	return nil, core.Missing(&c, "redemption", id)
 }
 
-// entry renders a record of a list: a redemption or a rollback.
-func (e *Offers) entry(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.RedemptionEntry, error) {
+// renderEntry renders a record of a list: a redemption or a rollback.
+func (svc *Offers) renderEntry(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.RedemptionEntry, error) {
 	switch rec.Kind {
 	case shard.KindRollback, shard.KindOrderRollback:
-		b, err := e.rollbackOf(c, g, rec)
+		b, err := svc.renderRollback(c, g, rec)
 		return &wire.RedemptionEntry{Rollback: b}, err
 	case shard.KindReturn:
-		r, err := e.returnOf(c, g, rec)
+		r, err := svc.loadReturn(c, g, rec)
 		return &wire.RedemptionEntry{Return: r}, err
 	case shard.KindOrder:
-		s, err := readOrder(nil, g, rec)
+		s, err := readStoredOrder(nil, g, rec)
 		if err != nil {
 			return nil, HistoryError(c, err)
 		}
-		r, err := e.parentOf(nil, c, g, s, true)
+		r, err := svc.renderParent(nil, c, g, s, true)
 		return &wire.RedemptionEntry{Redemption: r}, err
 	}
-	r, err := e.redemptionOf(c, g, rec)
+	r, err := svc.renderRedemption(c, g, rec)
 	return &wire.RedemptionEntry{Redemption: r}, err
 }

@@ -10,39 +10,39 @@ import (
 )
 
 // proposeOrderRollback atomically rolls back the remaining children of a stacked redemption.
-func (e *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, asked *shard.Rollback, seen uint64) (shard.Reply, error) {
-	if asked.Amount != shard.RollbackAll {
+func (svc *Offers) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, requested *shard.Rollback, seen uint64) (shard.Reply, error) {
+	if requested.Amount != shard.RollbackAll {
 		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher's redemption: use its ID instead of the parent's")
 	}
 	if len(shard.Children(nil, order)) == 0 { // a change removed all codes
 		return shard.Reply{Outcome: coupon.AlreadyRolledBack}, nil
 	}
-	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: asked.Details}
+	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: requested.Details}
 	if g.State.IsArchived(order.ID) {
 		q.Archived = shard.AppendArchived(nil, order)
 	}
 	for _, child := range shard.Children(nil, order) {
 		one := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
-		if err := lookBack(g, &one); err != nil {
+		if err := attachArchived(g, &one); err != nil {
 			return shard.Reply{}, HistoryError(c, err)
 		}
 		q.Children = append(q.Children, one)
 	}
-	return e.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
+	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
 }
 
 // renderRollbacks renders a single rollback, or a parent with its children.
-func (e *Offers) renderRollbacks(ctx context.Context, c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
+func (svc *Offers) renderRollbacks(ctx context.Context, c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
 	var rec shard.Record
 	if ok, err := Record(g, reply.Seq, &rec); !ok {
 		return nil, HistoryError(c, err)
 	}
-	whole, err := e.rollbackOf(c, g, &rec)
+	whole, err := svc.renderRollback(c, g, &rec)
 	if err != nil {
 		return nil, err
 	}
 	whole.Replayed = reply.Replayed
-	whole.Debts = e.debtsAfter(ctx, g, rec.Seq)
+	whole.Debts = svc.debtsAfter(ctx, g, rec.Seq)
 	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order}
 	if rec.Kind == shard.KindRollback {
 		out.Rollbacks = append(out.Rollbacks, *whole)
@@ -55,7 +55,7 @@ func (e *Offers) renderRollbacks(ctx context.Context, c *core.Call, g *core.Shar
 		if ok, err := Event(g, id, &child); !ok {
 			return nil, HistoryError(c, err)
 		}
-		one, err := e.rollbackOf(c, g, &child)
+		one, err := svc.renderRollback(c, g, &child)
 		if err != nil {
 			return nil, err
 		}

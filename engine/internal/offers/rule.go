@@ -56,45 +56,45 @@ func EncodeRule(c *core.Call, d *RuleDefinition) (json.RawMessage, error) {
 }
 
 // CreateValidationRule creates an unassigned validation rule.
-func (e *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wire.ValidationRuleCreate) (*wire.ValidationRule, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (svc *Offers) CreateValidationRule(ctx context.Context, c core.Call, req *wire.ValidationRuleCreate) (*wire.ValidationRule, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	if err := core.StillAllowed(&c, e.core.Catalog.View()); err != nil {
+	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {
 		return nil, err
 	}
-	text, err := e.DefineRule(ctx, &c, req)
+	text, err := svc.DefineRule(ctx, &c, req)
 	if err != nil {
 		return nil, err
 	}
-	review := e.reviewRules(&c, req.Rules)
+	review := svc.reviewRules(&c, req.Rules)
 	if review.err != nil {
 		return nil, review.err
 	}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpRule, req, &catalog.CreateRule{Project: c.Caller.Project, Name: req.Name, Definition: text})
+	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpRule, req, &catalog.CreateRule{Project: c.Caller.Project, Name: req.Name, Definition: text})
 	if err != nil {
 		return nil, err
 	}
-	out := e.showRule(reply.Ordinal)
+	out := svc.ruleResponse(reply.Ordinal)
 	out.Notices = review.notices
 	return out, nil
 }
 
 // DefineRule returns the stored form of a new rule.
-func (e *Offers) DefineRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) ([]byte, error) {
-	rules, err := e.joinRules(ctx, c, req.Rules, req.ApplicableTo)
+func (svc *Offers) DefineRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) ([]byte, error) {
+	rules, err := svc.joinRules(ctx, c, req.Rules, req.ApplicableTo)
 	if err != nil {
 		return nil, err
 	}
-	return EncodeRule(c, &RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: typeKept(req.Type)})
+	return EncodeRule(c, &RuleDefinition{Rules: rules, Error: req.Error, ContextType: req.ContextType, Type: storedRuleType(req.Type)})
 }
 
 // findRule reads a validation rule, linearizably.
-func (e *Offers) findRule(ctx context.Context, c *core.Call, id, role string) (*catalog.ValidationRule, error) {
-	if err := e.core.Admit(ctx, c, role); err != nil {
+func (svc *Offers) findRule(ctx context.Context, c *core.Call, id, role string) (*catalog.ValidationRule, error) {
+	if err := svc.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return nil, err
 	}
@@ -106,93 +106,93 @@ func (e *Offers) findRule(ctx context.Context, c *core.Call, id, role string) (*
 }
 
 // ValidationRule returns a validation rule by ID.
-func (e *Offers) ValidationRule(ctx context.Context, c core.Call, id string) (*wire.ValidationRule, error) {
-	rule, err := e.findRule(ctx, &c, id, core.RoleViewer)
+func (svc *Offers) ValidationRule(ctx context.Context, c core.Call, id string) (*wire.ValidationRule, error) {
+	rule, err := svc.findRule(ctx, &c, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.showRule(rule.Ordinal), nil
+	return svc.ruleResponse(rule.Ordinal), nil
 }
 
 // UpdateValidationRule applies a partial update. When it returns, every redemption uses the new
 // rule (P7).
-func (e *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error) {
+func (svc *Offers) UpdateValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleUpdate) (*wire.ValidationRule, error) {
 	plain := *req // the copy's timestamps are not part of the fingerprint
 	plain.Copied = wire.Copied{}
-	said := struct {
+	requested := struct {
 		Rule string
 		*wire.ValidationRuleUpdate
 	}{id, &plain}
 	for range core.EditAttemptsMax {
-		rule, err := e.findRule(ctx, &c, id, core.RoleUser)
+		rule, err := svc.findRule(ctx, &c, id, core.RoleUser)
 		if err != nil {
 			return nil, err
 		}
 		body := &catalog.UpdateRule{Project: rule.Project, Rule: rule.Ordinal, Basis: rule.Version, Name: rule.Name}
-		if body.Definition, err = e.editRule(ctx, &c, rule, req); err != nil {
+		if body.Definition, err = svc.editRule(ctx, &c, rule, req); err != nil {
 			return nil, err
 		}
-		review := e.reviewRules(&c, req.Rules.Value)
+		review := svc.reviewRules(&c, req.Rules.Value)
 		if review.err != nil {
 			return nil, review.err
 		}
-		if body.Keep, err = e.sparesOrders(ctx); err != nil {
+		if body.Keep, err = svc.ordersEnabled(ctx); err != nil {
 			return nil, err
 		}
 		reply := catalog.Reply{Ordinal: rule.Ordinal}
 		if req.Name.Set {
 			body.Name = req.Name.Value
 		}
-		saved := &Edit{Kind: "validation rule", ID: rule.ID, Updated: ruleChanged(rule), Was: rule.Definition}
-		switch err = e.GuardCopy(&c, saved, &req.Copied, body.Definition); {
+		saved := &Edit{Kind: "validation rule", ID: rule.ID, Updated: ruleUpdatedAt(rule), Was: rule.Definition}
+		switch err = svc.CheckStaleCopy(&c, saved, &req.Copied, body.Definition); {
 		case err != nil: // the first attempt may have succeeded
-			reply, err = e.core.InsteadOf(ctx, err, &c, core.OpRule, said, body)
+			reply, err = svc.core.ReplayOrReject(ctx, err, &c, core.OpRule, requested, body)
 		// a no-op must not make the caller's copy stale
 		case c.Key == "" && body.Name == rule.Name && bytes.Equal(body.Definition, rule.Definition):
 			reply.Fence = catalog.Fence{Scope: catalog.ProjectFence, Ordinal: rule.Project, Index: rule.Version}
 		default:
-			reply, err = e.core.ChangeCatalog(ctx, &c, core.OpRule, said, body)
+			reply, err = svc.core.ChangeCatalog(ctx, &c, core.OpRule, requested, body)
 		}
 		if core.IsReevaluate(err) {
 			continue
 		}
 		if err == nil {
-			err = e.core.Raise(ctx, &c, reply.Fence)
+			err = svc.core.RaiseFence(ctx, &c, reply.Fence)
 		}
 		if err != nil {
 			return nil, err
 		}
-		out := e.showRule(reply.Ordinal)
+		out := svc.ruleResponse(reply.Ordinal)
 		out.Notices = review.notices
-		e.RecentEdits.Note(&c, saved, out.UpdatedAt)
+		svc.RecentEdits.Record(&c, saved, out.UpdatedAt)
 		return out, nil
 	}
-	return nil, ruleKeepsChanging(&c)
+	return nil, errRuleContended(&c)
 }
 
-func ruleKeepsChanging(c *core.Call) error {
+func errRuleContended(c *core.Call) error {
 	return core.Fail(c, wire.KeyUnavailable, "The validation rule was modified concurrently; try again")
 }
 
-// typeKept omits the default type, so that saving an unchanged rule is a no-op.
-func typeKept(said string) string {
-	if said == wire.RuleExpression {
+// storedRuleType omits the default type, so that saving an unchanged rule is a no-op.
+func storedRuleType(requested string) string {
+	if requested == wire.RuleExpression {
 		return ""
 	}
-	return said
+	return requested
 }
 
-func (e *Offers) editRule(ctx context.Context, c *core.Call, rule *catalog.ValidationRule, req *wire.ValidationRuleUpdate) (_ json.RawMessage, err error) {
+func (svc *Offers) editRule(ctx context.Context, c *core.Call, rule *catalog.ValidationRule, req *wire.ValidationRuleUpdate) (_ json.RawMessage, err error) {
 	d := ReadDefinition(rule)
 	rules, scope := splitRules(d.Rules)
 	if req.Rules.Set {
 		rules = req.Rules.Value
 	}
-	if d.Rules, err = e.joinRules(ctx, c, rules, cmp.Or(req.ApplicableTo, scope)); err != nil {
+	if d.Rules, err = svc.joinRules(ctx, c, rules, cmp.Or(req.ApplicableTo, scope)); err != nil {
 		return nil, err
 	}
 	if req.Type != "" {
-		d.Type = typeKept(req.Type)
+		d.Type = storedRuleType(req.Type)
 	}
 	if req.Error.Set {
 		if d.Error = &req.Error.Value; req.Error.Null || d.Error.Message == "" && len(d.Error.Messages) == 0 {
@@ -206,40 +206,40 @@ func (e *Offers) editRule(ctx context.Context, c *core.Call, rule *catalog.Valid
 }
 
 // DeleteValidationRule deletes a rule that has no assignments.
-func (e *Offers) DeleteValidationRule(ctx context.Context, c core.Call, id string) error {
+func (svc *Offers) DeleteValidationRule(ctx context.Context, c core.Call, id string) error {
 	for range core.EditAttemptsMax {
-		rule, err := e.findRule(ctx, &c, id, core.RoleUser)
+		rule, err := svc.findRule(ctx, &c, id, core.RoleUser)
 		if err != nil {
 			return err
 		}
-		v := e.core.Catalog.View()
+		v := svc.core.Catalog.View()
 		if n := v.AssignmentsOf(rule.Ordinal) + codesByRule(v, rule.Project)[rule.ID]; n > 0 {
 			return core.Fail(&c, wire.KeyInvalidValidationRules, "Campaigns, vouchers and tiers that use this rule: "+strconv.Itoa(n)+
 				". Delete its assignments first")
 		}
-		_, err = e.core.ChangeCatalog(ctx, &c, core.OpRule, struct{ Delete string }{id}, &catalog.DeleteRule{Project: rule.Project, Rule: rule.Ordinal})
+		_, err = svc.core.ChangeCatalog(ctx, &c, core.OpRule, struct{ Delete string }{id}, &catalog.DeleteRule{Project: rule.Project, Rule: rule.Ordinal})
 		if !core.IsReevaluate(err) {
 			return err
 		}
 	}
-	return ruleKeepsChanging(&c)
+	return errRuleContended(&c)
 }
 
 // ValidationRules lists validation rules.
-func (e *Offers) ValidationRules(ctx context.Context, c core.Call, p Page) (*wire.List[wire.ValidationRule], error) {
-	v, project, err := e.BeginList(ctx, &c)
+func (svc *Offers) ValidationRules(ctx context.Context, c core.Call, p Page) (*wire.List[wire.ValidationRule], error) {
+	v, project, err := svc.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
 	codes := codesByRule(v, project.Ordinal)
-	return ListCatalog(e, &c, project, p, &CatalogList[catalog.ValidationRule, wire.ValidationRule]{
+	return ListCatalog(svc, &c, project, p, &CatalogList[catalog.ValidationRule, wire.ValidationRule]{
 		Shape: ShapeOf[wire.ValidationRule]("validation rule", wire.ListData), Query: catalog.Query[catalog.ValidationRule]{Project: project.Ordinal},
 		List: v.ListValidationRules, Ordinal: func(o *catalog.ValidationRule) uint32 { return o.Ordinal },
-		Show: func(o *catalog.ValidationRule) wire.ValidationRule { return *renderRule(v, o.Ordinal, codes) }})
+		Render: func(o *catalog.ValidationRule) wire.ValidationRule { return *renderRule(v, o.Ordinal, codes) }})
 }
 
-func (e *Offers) showRule(ordinal uint32) *wire.ValidationRule {
-	v := e.core.Catalog.View()
+func (svc *Offers) ruleResponse(ordinal uint32) *wire.ValidationRule {
+	v := svc.core.Catalog.View()
 	return renderRule(v, ordinal, codesByRule(v, v.ValidationRule(ordinal).Project))
 }
 
@@ -250,15 +250,15 @@ func renderRule(v catalog.View, ordinal uint32, codes map[string]int) *wire.Vali
 	rules, scope := splitRules(d.Rules)
 	out := &wire.ValidationRule{ID: rule.ID, Name: wire.Nullable(rule.Name), Rules: MetadataOr(rules), Error: d.Error, ApplicableTo: renderScope(scope),
 		Type: cmp.Or(d.Type, wire.RuleExpression), ContextType: d.ContextType, AssignmentsCount: int64(v.AssignmentsOf(ordinal) + codes[rule.ID]),
-		CreatedAt: wire.Time(rule.Created), UpdatedAt: ruleChanged(rule), Object: "validation_rules"}
+		CreatedAt: wire.Time(rule.Created), UpdatedAt: ruleUpdatedAt(rule), Object: "validation_rules"}
 	if out.ContextType == "" {
 		out.ContextType = wire.RuleContextGlobal
 	}
 	return out
 }
 
-// ruleChanged returns a rule's update time, or zero if it was never updated.
-func ruleChanged(rule *catalog.ValidationRule) wire.Time {
+// ruleUpdatedAt returns a rule's update time, or zero if it was never updated.
+func ruleUpdatedAt(rule *catalog.ValidationRule) wire.Time {
 	if rule.Updated == rule.Created {
 		return 0
 	}

@@ -13,34 +13,34 @@ import (
 
 // AssignValidationRule assigns a rule to a campaign, voucher or promotion tier. It is in effect
 // when the call returns (P7).
-func (e *Offers) AssignValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
+func (svc *Offers) AssignValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
 	req, err := assignee(&c, req)
 	if err != nil {
 		return nil, err
 	}
 	if req.RelatedObjectType != wire.ObjectCampaign {
-		return e.assignToCode(ctx, &c, id, req)
+		return svc.assignToCode(ctx, &c, id, req)
 	}
-	said := struct {
+	requested := struct {
 		Rule string
 		*wire.ValidationRuleAssign
 	}{id, req}
-	body, err := e.assignment(ctx, &c, id, req)
+	body, err := svc.assignment(ctx, &c, id, req)
 	var reply catalog.Reply
 	switch {
 	case err == nil:
-		reply, err = e.core.ChangeCatalog(ctx, &c, core.OpRule, said, body)
+		reply, err = svc.core.ChangeCatalog(ctx, &c, core.OpRule, requested, body)
 	// the first attempt may have succeeded
 	case core.IsKey(err, wire.KeyNotFound), core.IsKey(err, wire.KeyInvalidValidationRules):
-		reply, err = e.core.InsteadOf(ctx, err, &c, core.OpRule, said, body)
+		reply, err = svc.core.ReplayOrReject(ctx, err, &c, core.OpRule, requested, body)
 	}
 	if err == nil {
-		err = e.core.Raise(ctx, &c, reply.Fence)
+		err = svc.core.RaiseFence(ctx, &c, reply.Fence)
 	}
 	if err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	campaign := v.Campaign(reply.Ordinal)
 	for i := range campaign.Rules {
 		if campaign.Rules[i].ID == reply.ID {
@@ -55,15 +55,15 @@ func (e *Offers) AssignValidationRule(ctx context.Context, c core.Call, id strin
 // assignee normalizes the target to related_object_type and related_object_id.
 func assignee(c *core.Call, req *wire.ValidationRuleAssign) (*wire.ValidationRuleAssign, error) {
 	out := &wire.ValidationRuleAssign{RelatedObjectType: req.RelatedObjectType, RelatedObjectID: req.RelatedObjectID}
-	for _, said := range [...]struct{ object, id string }{
+	for _, requested := range [...]struct{ object, id string }{
 		{wire.ObjectVoucher, req.Voucher}, {wire.ObjectCampaign, req.Campaign}, {wire.ObjectPromotionTier, req.PromotionTier},
 	} {
 		switch {
-		case said.id == "":
-		case out.RelatedObjectID != "" || out.RelatedObjectType != "" && out.RelatedObjectType != said.object:
-			return nil, core.Field(c, wire.KeyInvalidPayload, said.object, "is a second target: assign the rule to one object per request")
+		case requested.id == "":
+		case out.RelatedObjectID != "" || out.RelatedObjectType != "" && out.RelatedObjectType != requested.object:
+			return nil, core.Field(c, wire.KeyInvalidPayload, requested.object, "is a second target: assign the rule to one object per request")
 		default:
-			out.RelatedObjectType, out.RelatedObjectID = said.object, said.id
+			out.RelatedObjectType, out.RelatedObjectID = requested.object, requested.id
 		}
 	}
 	if out.RelatedObjectID == "" {
@@ -73,21 +73,21 @@ func assignee(c *core.Call, req *wire.ValidationRuleAssign) (*wire.ValidationRul
 }
 
 // assignment builds the command. Even on error, it identifies the project.
-func (e *Offers) assignment(ctx context.Context, c *core.Call, id string, req *wire.ValidationRuleAssign) (*catalog.AssignRule, error) {
+func (svc *Offers) assignment(ctx context.Context, c *core.Call, id string, req *wire.ValidationRuleAssign) (*catalog.AssignRule, error) {
 	body := &catalog.AssignRule{Project: c.Caller.Project}
-	rule, err := e.findRule(ctx, c, id, core.RoleUser)
+	rule, err := svc.findRule(ctx, c, id, core.RoleUser)
 	if err != nil {
 		return body, err
 	}
-	campaign, ok := e.core.Catalog.View().CampaignByRef(c.Caller.Project, req.RelatedObjectID)
+	campaign, ok := svc.core.Catalog.View().CampaignByRef(c.Caller.Project, req.RelatedObjectID)
 	if !ok {
 		return body, core.Missing(c, "campaign", req.RelatedObjectID)
 	}
-	there := false
+	exists := false
 	for i := range campaign.Rules {
-		there = there || campaign.Rules[i].Rule == rule.Ordinal
+		exists = exists || campaign.Rules[i].Rule == rule.Ordinal
 	}
-	if !there && len(campaign.Rules) >= catalog.CampaignRulesMax {
+	if !exists && len(campaign.Rules) >= catalog.CampaignRulesMax {
 		return body, TooManyRules(c)
 	}
 	body.Rule, body.Campaign = rule.Ordinal, campaign.Ordinal
@@ -100,8 +100,8 @@ func TooManyRules(c *core.Call) error {
 }
 
 // assignToCode assigns a rule to a voucher or tier, which can have only one.
-func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
-	rule, err := e.findRule(ctx, c, id, core.RoleUser)
+func (svc *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req *wire.ValidationRuleAssign) (*wire.RuleAssignment, error) {
+	rule, err := svc.findRule(ctx, c, id, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -109,28 +109,28 @@ func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req 
 	var issued string
 	var campaign uint32
 	if req.RelatedObjectType == wire.ObjectPromotionTier {
-		tier, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTier, related)
+		tier, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTier, related)
 		if !ok {
 			return nil, core.Missing(c, "promotion tier", related)
 		}
 		object, issued, campaign = wire.ObjectPromotionTier, tier.ID, tier.Campaign
 	} else {
-		_, l, err := e.FindCode(ctx, c, related)
+		_, l, err := svc.FindCode(ctx, c, related)
 		if err != nil {
 			return nil, err
 		}
-		issued, campaign, related = string(l.View.Code), l.View.Campaign, e.VoucherID(l.View.Slot, l.View.Ordinal)
+		issued, campaign, related = string(l.View.Code), l.View.Campaign, svc.VoucherID(l.View.Slot, l.View.Ordinal)
 	}
-	d, err := e.changeTerms(ctx, c, issued, campaign, func(t *codeTerms) error {
+	d, err := svc.changeTerms(ctx, c, issued, campaign, func(t *codeTerms) error {
 		if t.Rule != "" && t.Rule != rule.ID {
 			return core.Fail(c, wire.KeyInvalidValidationRules, "The validation rule "+t.Rule+" is already assigned. Delete that assignment first, or combine both rules")
 		}
-		return e.nameRule(c, t, rule.ID)
+		return svc.setTermsRule(c, t, rule.ID)
 	})
 	if err != nil {
 		return nil, err
 	}
-	terms, ok := e.terms.of(d)
+	terms, ok := svc.terms.of(d)
 	if !ok {
 		return nil, core.Fail(c, wire.KeyInternalError, "the stored terms cannot be read")
 	}
@@ -138,15 +138,15 @@ func (e *Offers) assignToCode(ctx context.Context, c *core.Call, id string, req 
 }
 
 // UnassignValidationRule removes an assignment. The rule no longer applies once it returns.
-func (e *Offers) UnassignValidationRule(ctx context.Context, c core.Call, id, assignment string) error {
-	rule, err := e.findRule(ctx, &c, id, core.RoleUser)
+func (svc *Offers) UnassignValidationRule(ctx context.Context, c core.Call, id, assignment string) error {
+	rule, err := svc.findRule(ctx, &c, id, core.RoleUser)
 	if err != nil {
 		return err
 	}
-	if d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTerms, assignment); ok {
-		return e.unassignCode(ctx, &c, rule, d)
+	if d, ok := svc.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentTerms, assignment); ok {
+		return svc.unassignCode(ctx, &c, rule, d)
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	found, ok := v.Assignment(rule.Ordinal, assignment)
 	if !ok {
 		return core.Missing(&c, "validation rules assignment", assignment)
@@ -157,25 +157,25 @@ func (e *Offers) UnassignValidationRule(ctx context.Context, c core.Call, id, as
 			cmd.Rule = found.Rule // needs format 4, so it is set only for a shared ID
 		}
 	}
-	said := struct{ Rule, Unassign string }{id, assignment}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpRule, said, cmd)
+	requested := struct{ Rule, Unassign string }{id, assignment}
+	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpRule, requested, cmd)
 	if core.IsKey(err, wire.KeyResourceNotFound) {
 		return core.Missing(&c, "validation rules assignment", assignment)
 	}
 	if err != nil {
 		return err
 	}
-	return e.core.Raise(ctx, &c, reply.Fence)
+	return svc.core.RaiseFence(ctx, &c, reply.Fence)
 }
 
-func (e *Offers) unassignCode(ctx context.Context, c *core.Call, rule *catalog.ValidationRule, d *catalog.Document) error {
-	terms, ok := e.terms.of(d)
+func (svc *Offers) unassignCode(ctx context.Context, c *core.Call, rule *catalog.ValidationRule, d *catalog.Document) error {
+	terms, ok := svc.terms.of(d)
 	if !ok || terms.Rule != rule.ID {
 		return core.Missing(c, "validation rules assignment", d.ID)
 	}
-	_, err := e.changeTerms(ctx, c, terms.Code, d.Campaign, func(t *codeTerms) error {
+	_, err := svc.changeTerms(ctx, c, terms.Code, d.Campaign, func(t *codeTerms) error {
 		if t.Rule == rule.ID { // otherwise reassigned concurrently
-			return e.nameRule(c, t, "")
+			return svc.setTermsRule(c, t, "")
 		}
 		return nil
 	})
@@ -208,13 +208,13 @@ func assignmentText(a *wire.RuleAssignment) wire.Raw {
 	return text
 }
 
-func (e *Offers) rulesOfUpdate(c *core.Call, req *wire.CampaignUpdate) (patch catalog.Patch[[]uint32], err error) {
+func (svc *Offers) rulesOfUpdate(c *core.Call, req *wire.CampaignUpdate) (patch catalog.Patch[[]uint32], err error) {
 	if !req.ValidationRules.Set {
 		return patch, nil
 	}
 	var rules []uint32
 	for i, id := range req.ValidationRules.Value {
-		rule, ok := e.core.Catalog.View().ValidationRuleByID(c.Caller.Project, id)
+		rule, ok := svc.core.Catalog.View().ValidationRuleByID(c.Caller.Project, id)
 		if !ok {
 			return patch, core.MissingRef(c, "validation rule", id, "validation_rules["+strconv.Itoa(i)+"]")
 		}
@@ -231,8 +231,8 @@ func (e *Offers) rulesOfUpdate(c *core.Call, req *wire.CampaignUpdate) (patch ca
 	return catalog.Set(rules), nil
 }
 
-// RuleOfNew resolves a new campaign's validation rule into body.
-func (e *Offers) RuleOfNew(ctx context.Context, c *core.Call, req *wire.CampaignCreate, body *catalog.CreateCampaign) error {
+// ResolveCampaignRule resolves a new campaign's validation rule into body.
+func (svc *Offers) ResolveCampaignRule(ctx context.Context, c *core.Call, req *wire.CampaignCreate, body *catalog.CreateCampaign) error {
 	switch len(req.ValidationRules) {
 	case 0:
 		return nil
@@ -240,7 +240,7 @@ func (e *Offers) RuleOfNew(ctx context.Context, c *core.Call, req *wire.Campaign
 	default:
 		return core.Field(c, wire.KeyInvalidCampaignParams, "validation_rules", "can have at most one ID; assign further rules after creating the campaign")
 	}
-	rule, err := e.firstRule(ctx, c, req.ValidationRules)
+	rule, err := svc.firstRule(ctx, c, req.ValidationRules)
 	if err != nil {
 		return err
 	}
@@ -249,19 +249,19 @@ func (e *Offers) RuleOfNew(ctx context.Context, c *core.Call, req *wire.Campaign
 }
 
 // ruleOfNewTier verifies a tier's rule before the tier is written, and returns its ID or "".
-func (e *Offers) ruleOfNewTier(ctx context.Context, c *core.Call, rules []string) (string, error) {
+func (svc *Offers) ruleOfNewTier(ctx context.Context, c *core.Call, rules []string) (string, error) {
 	id, err := oneRule(c, rules)
 	if err != nil || id == "" {
 		return "", err
 	}
-	if _, err = e.firstRule(ctx, c, rules); err != nil {
+	if _, err = svc.firstRule(ctx, c, rules); err != nil {
 		return "", err
 	}
 	return id, nil
 }
 
-func (e *Offers) firstRule(ctx context.Context, c *core.Call, rules []string) (*catalog.ValidationRule, error) {
-	rule, err := e.findRule(ctx, c, rules[0], core.RoleUser)
+func (svc *Offers) firstRule(ctx context.Context, c *core.Call, rules []string) (*catalog.ValidationRule, error) {
+	rule, err := svc.findRule(ctx, c, rules[0], core.RoleUser)
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil, core.MissingRef(c, "validation rule", rules[0], "validation_rules[0]")
 	}

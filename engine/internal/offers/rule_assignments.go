@@ -19,8 +19,8 @@ type AssignmentQuery struct {
 	Related string // campaign, voucher or promotion tier ID
 }
 
-// assigned is an assignment to a campaign or, through its terms, to a code or tier.
-type assigned struct {
+// assignmentEntry is an assignment to a campaign or, through its terms, to a code or tier.
+type assignmentEntry struct {
 	created  int64
 	id       string
 	campaign *catalog.RuleAssignment
@@ -29,31 +29,33 @@ type assigned struct {
 }
 
 // ValidationRuleAssignments lists a rule's assignments. An unknown rule has none.
-func (e *Offers) ValidationRuleAssignments(ctx context.Context, c core.Call, id string, p Page) (*wire.List[wire.RuleAssignment], error) {
-	return e.RuleAssignments(ctx, c, AssignmentQuery{Page: p, Rule: id})
+func (svc *Offers) ValidationRuleAssignments(ctx context.Context, c core.Call, id string, p Page) (*wire.List[wire.RuleAssignment], error) {
+	return svc.RuleAssignments(ctx, c, AssignmentQuery{Page: p, Rule: id})
 }
 
 // RuleAssignments lists the assignments that match query.
-func (e *Offers) RuleAssignments(ctx context.Context, c core.Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
-	v, project, err := e.BeginList(ctx, &c)
+func (svc *Offers) RuleAssignments(ctx context.Context, c core.Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
+	v, project, err := svc.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
-	all := e.allAssigned(v, project, query.Rule)
+	all := svc.allAssigned(v, project, query.Rule)
 	if query.Related != "" {
-		all = slices.DeleteFunc(all, func(a *assigned) bool { return e.renderAssigned(v, project, a).RelatedObjectID != query.Related })
+		all = slices.DeleteFunc(all, func(a *assignmentEntry) bool {
+			return svc.renderAssigned(v, project, a).RelatedObjectID != query.Related
+		})
 	}
 	for i, a := range all {
 		a.place = uint32(i + 1)
 	}
-	return ListCatalog(e, &c, project, query.Page, &CatalogList[assigned, wire.RuleAssignment]{
-		Shape: ShapeOf[wire.RuleAssignment]("assignment", wire.ListData), Ordinal: func(a *assigned) uint32 { return a.place },
-		List: func(q catalog.Query[assigned]) catalog.Page[assigned] { return pageOf(all, q) },
-		Show: func(a *assigned) wire.RuleAssignment { return *e.renderAssigned(v, project, a) }})
+	return ListCatalog(svc, &c, project, query.Page, &CatalogList[assignmentEntry, wire.RuleAssignment]{
+		Shape: ShapeOf[wire.RuleAssignment]("assignment", wire.ListData), Ordinal: func(a *assignmentEntry) uint32 { return a.place },
+		List:   func(q catalog.Query[assignmentEntry]) catalog.Page[assignmentEntry] { return pageOf(all, q) },
+		Render: func(a *assignmentEntry) wire.RuleAssignment { return *svc.renderAssigned(v, project, a) }})
 }
 
 // pageOf paginates an in-memory list by position.
-func pageOf(all []*assigned, q catalog.Query[assigned]) catalog.Page[assigned] {
+func pageOf(all []*assignmentEntry, q catalog.Query[assignmentEntry]) catalog.Page[assignmentEntry] {
 	first := int(q.After)
 	if q.Descending {
 		all = slices.Clone(all)
@@ -64,13 +66,13 @@ func pageOf(all []*assigned, q catalog.Query[assigned]) catalog.Page[assigned] {
 	}
 	first = min(max(first+q.Offset, 0), len(all))
 	last := min(first+q.Limit, len(all))
-	return catalog.Page[assigned]{Items: all[first:last], Total: len(all), More: last < len(all)}
+	return catalog.Page[assignmentEntry]{Items: all[first:last], Total: len(all), More: last < len(all)}
 }
 
 // allAssigned lists the assignments of a rule, or of all if it is "", oldest first.
-func (e *Offers) allAssigned(v catalog.View, p *catalog.Project, rule string) (all []*assigned) {
+func (svc *Offers) allAssigned(v catalog.View, p *catalog.Project, rule string) (all []*assignmentEntry) {
 	add := func(a *catalog.RuleAssignment) {
-		all = append(all, &assigned{created: a.Created, id: a.ID, campaign: a})
+		all = append(all, &assignmentEntry{created: a.Created, id: a.ID, campaign: a})
 	}
 	if rule != "" {
 		if found, ok := v.ValidationRuleByID(p.Ordinal, rule); ok {
@@ -81,18 +83,20 @@ func (e *Offers) allAssigned(v catalog.View, p *catalog.Project, rule string) (a
 	}
 	v.EachDocument(p.Ordinal, catalog.DocumentTerms, func(d *catalog.Document) {
 		if of := ruleOfTerms(d); of != "" && (rule == "" || of == rule) {
-			all = append(all, &assigned{created: d.Created, id: d.ID, terms: d})
+			all = append(all, &assignmentEntry{created: d.Created, id: d.ID, terms: d})
 		}
 	})
-	slices.SortFunc(all, func(a, b *assigned) int { return cmp.Or(cmp.Compare(a.created, b.created), cmp.Compare(a.id, b.id)) })
+	slices.SortFunc(all, func(a, b *assignmentEntry) int {
+		return cmp.Or(cmp.Compare(a.created, b.created), cmp.Compare(a.id, b.id))
+	})
 	return all
 }
 
-func (e *Offers) renderAssigned(v catalog.View, p *catalog.Project, a *assigned) *wire.RuleAssignment {
+func (svc *Offers) renderAssigned(v catalog.View, p *catalog.Project, a *assignmentEntry) *wire.RuleAssignment {
 	if a.campaign != nil {
 		return renderAssignment(v, a.campaign)
 	}
-	terms, ok := e.terms.of(a.terms)
+	terms, ok := svc.terms.of(a.terms)
 	if !ok {
 		return &wire.RuleAssignment{ID: a.id, RuleID: ruleOfTerms(a.terms), Object: "validation_rules_assignment"}
 	}
@@ -101,9 +105,9 @@ func (e *Offers) renderAssigned(v catalog.View, p *catalog.Project, a *assigned)
 	}
 	id := ""
 	var l shard.Look
-	ref := e.ResolveText(p, terms.Code, nil)
-	if ref.Look(&l); l.View.Found {
-		id = e.VoucherID(l.View.Slot, l.View.Ordinal)
+	ref := svc.ResolveText(p, terms.Code, nil)
+	if ref.Lookup(&l); l.View.Found {
+		id = svc.VoucherID(l.View.Slot, l.View.Ordinal)
 	}
 	return assignmentOfCode(a.terms, terms, wire.ObjectVoucher, id)
 }

@@ -19,30 +19,30 @@ import (
 const scopeSince = 3
 
 // splitRules separates stored rules from their scope, if any.
-func splitRules(kept wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
+func splitRules(stored wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) {
 	var members map[string]json.RawMessage
 	scope = new(wire.RuleTargetsAsked)
-	if json.Unmarshal(kept, &members) != nil || members[promo.ScopeKey] == nil || wire.Decode(members[promo.ScopeKey], scope) != nil {
-		return kept, nil
+	if json.Unmarshal(stored, &members) != nil || members[promo.ScopeKey] == nil || wire.Decode(members[promo.ScopeKey], scope) != nil {
+		return stored, nil
 	}
 	delete(members, promo.ScopeKey)
-	return wire.Raw(textOf(members)), scope
+	return wire.Raw(mustJSON(members)), scope
 }
 
 // joinRules reverses splitRules. A scope requires support on every node.
-func (e *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
+func (svc *Offers) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
 	}
-	if err := e.core.RequireVersion(ctx, c, scopeSince); err != nil {
+	if err := svc.core.RequireVersion(ctx, c, scopeSince); err != nil {
 		return nil, core.Replication(c, err)
 	}
 	members := map[string]json.RawMessage{}
 	if len(rules) > 0 && json.Unmarshal(rules, &members) != nil {
 		return nil, core.Field(c, wire.KeyInvalidValidationRules, "rules", "must be an object of rules")
 	}
-	members[promo.ScopeKey] = json.RawMessage(textOf(scope))
-	return wire.Raw(textOf(members)), nil
+	members[promo.ScopeKey] = json.RawMessage(mustJSON(scope))
+	return wire.Raw(mustJSON(members)), nil
 }
 
 // renderScope renders a scope with the defaults that strict clients require.
@@ -54,7 +54,7 @@ func renderScope(scope *wire.RuleTargetsAsked) wire.RuleTargets {
 		out := []wire.Raw{}
 		for _, t := range wire.Elements(targets) {
 			t.Object, t.Effect, t.Strict = cmp.Or(t.Object, "product"), cmp.Or(t.Effect, wire.EffectApplyToEvery), wire.Some(t.Strict.Value)
-			out = append(out, wire.Raw(textOf(&t)))
+			out = append(out, wire.Raw(mustJSON(&t)))
 		}
 		return out
 	}
@@ -85,21 +85,21 @@ func (one *partRule) scope() *promo.Scope {
 	return one.rules.Scope()
 }
 
-// scopeOfCard declines a card whose rule has a scope, since a card pays for all items.
-func (p *part) scopeOfCard(one *partRule) (broken brokenRule) {
+// checkCardScope declines a card whose rule has a scope, since a card pays for all items.
+func (p *part) checkCardScope(one *partRule) (broken ruleViolation) {
 	if !p.Look.View.IsGift || one.scope() == nil {
 		return broken
 	}
-	return brokenRule{refusal: coupon.OrderRules, rule: one.ValidationRule,
+	return ruleViolation{outcome: coupon.OrderRules, rule: one.ValidationRule,
 		details: "The validation rule has applicable_to, which cards do not support: they pay for the whole order"}
 }
 
-func (p *part) paysNoOrder() bool {
-	return slices.ContainsFunc(p.rules, func(one partRule) bool { return p.scopeOfCard(&one).refusal != coupon.OK })
+func (p *part) isScopedCard() bool {
+	return slices.ContainsFunc(p.rules, func(one partRule) bool { return p.checkCardScope(&one).outcome != coupon.OK })
 }
 
-// targetsOf returns the lines that a discount includes and excludes.
-func (ev *Evaluation) targetsOf(p *part, step *promo.Step) (to, notTo wire.DiscountTargets) {
+// renderTargets returns the lines that a discount includes and excludes.
+func (ev *Evaluation) renderTargets(p *part, step *promo.Step) (to, notTo wire.DiscountTargets) {
 	var included, excluded []wire.DiscountTarget
 	if d, ok := ev.discountOf(p); ok && len(d.ApplicableTo)+len(d.Scopes) > 0 {
 		included, excluded = d.ShownLines(ev.cart.order.Items, step)

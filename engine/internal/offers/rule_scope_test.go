@@ -14,7 +14,7 @@ import (
 const cheeseAndWine = `"items":[{"product_id":"cheese","price":2000,"quantity":2},{"product_id":"wine","price":6000}]`
 
 // Without it a discount forgets what its rule excludes: when the rule is saved, the collection changes, or the order does.
-func TestARuleSaysWhichItemsAreDiscounted(t *testing.T) {
+func TestRuleScopeSelectsItems(t *testing.T) {
 	w := basetest.New(t, 1)
 	w.Product(`{"source_id":"wine","metadata":{"kind":"drink"}}`)
 	drinks, err := w.Collection(`{"name":"Drinks","type":"AUTO_UPDATE","filter":{"metadata.kind":{"conditions":{"$is":["drink"]}}}}`)
@@ -42,8 +42,8 @@ func TestARuleSaysWhichItemsAreDiscounted(t *testing.T) {
 		got.Data[0].OrderItemIndices == nil || !slices.Equal(*got.Data[0].OrderItemIndices, []int64{1}) {
 		t.Errorf("inapplicable_to: %+v", got)
 	}
-	w.Refused("DELI", `,"order":{"items":[{"product_id":"wine","price":6000}]}`, wire.KeyNoEffect)
-	w.Refused("DELI", `,"order":{"amount":10000}`, wire.KeyNoEffect)
+	w.Declined("DELI", `,"order":{"items":[{"product_id":"wine","price":6000}]}`, wire.KeyNoEffect)
+	w.Declined("DELI", `,"order":{"amount":10000}`, wire.KeyNoEffect)
 
 	read, err := json.Marshal(rule)
 	w.OK(err)
@@ -73,7 +73,7 @@ func TestARuleSaysWhichItemsAreDiscounted(t *testing.T) {
 }
 
 // Without it a card that is meant for books pays for everything, or a limit that is not built is passed over.
-func TestWhatARuleCannotSayOfItemsIsRefused(t *testing.T) {
+func TestUnsupportedRuleScopeIsRejected(t *testing.T) {
 	w := basetest.New(t, 1)
 	create := func(targets string) (*wire.ValidationRule, error) {
 		var req wire.ValidationRuleCreate
@@ -99,7 +99,7 @@ func TestWhatARuleCannotSayOfItemsIsRefused(t *testing.T) {
 	rule, err := create(`{"included":[{"id":"cheese","repeat":1,"skip_initially":0,"target":"ITEM","strict":false,"product_id":null}]}`)
 	w.OK(err)
 	w.Add(w.Campaign(`{"name":"Cards","validation_rules":["`+rule.ID+`"],"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":9000}}}`).ID, "CARD", `{}`)
-	w.Refused("CARD", `,"order":{`+cheeseAndWine+`}`, wire.KeyOrderRulesViolated)
+	w.Declined("CARD", `,"order":{`+cheeseAndWine+`}`, wire.KeyOrderRulesViolated)
 	w.Ledger("CARD", 9000)
 }
 

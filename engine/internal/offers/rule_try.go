@@ -21,8 +21,8 @@ type RuleSample struct {
 
 // TestValidationRule evaluates a rule or a draft of it on sample or recent orders. It writes
 // nothing and treats limits as unused.
-func (e *Offers) TestValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
-	rule, err := e.findRule(ctx, &c, id, core.RoleViewer)
+func (svc *Offers) TestValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
+	rule, err := svc.findRule(ctx, &c, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
@@ -37,13 +37,13 @@ func (e *Offers) TestValidationRule(ctx context.Context, c core.Call, id string,
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	samples, err := e.ruleSamples(ctx, &c, req)
+	samples, err := svc.ruleSamples(ctx, &c, req)
 	if err != nil {
 		return nil, err
 	}
 	out := &wire.ValidationRuleTested{Object: "validation_rule_test", Total: int64(len(samples)), Data: []wire.RuleTestResult{}}
 	for i := range samples {
-		one, err := e.TryRule(ctx, c, rule, rules, &samples[i])
+		one, err := svc.TryRule(ctx, c, rule, rules, &samples[i])
 		if err != nil {
 			return nil, err
 		}
@@ -56,7 +56,7 @@ func (e *Offers) TestValidationRule(ctx context.Context, c core.Call, id string,
 }
 
 // ruleSamples returns the request's samples, then recent redemptions.
-func (e *Offers) ruleSamples(ctx context.Context, c *core.Call, req *wire.ValidationRuleTest) ([]RuleSample, error) {
+func (svc *Offers) ruleSamples(ctx context.Context, c *core.Call, req *wire.ValidationRuleTest) ([]RuleSample, error) {
 	last := req.Last.Or(0)
 	if len(req.Samples)+int(min(last, wire.RuleSamplesMax)) == 0 {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "samples", "is required unless last is set: the orders to test the rule on")
@@ -72,7 +72,7 @@ func (e *Offers) ruleSamples(ctx context.Context, c *core.Call, req *wire.Valida
 	if last == 0 {
 		return samples, nil
 	}
-	list, err := e.Redemptions(ctx, *c, RedemptionQuery{Page: Page{Limit: int(last)}})
+	list, err := svc.Redemptions(ctx, *c, RedemptionQuery{Page: Page{Limit: int(last)}})
 	if err != nil {
 		return nil, err
 	}
@@ -112,25 +112,25 @@ func AsRequested(c *core.Call, r *wire.Redemption) (req wire.RedeemRequest) {
 }
 
 // TryRule evaluates a rule for one order, without a code.
-func (e *Offers) TryRule(ctx context.Context, c core.Call, rule *catalog.ValidationRule, rules *promo.Rules, s *RuleSample) (*wire.RuleTestResult, error) {
-	r, err := e.NewQualifier(ctx, &c, &s.Req, Assumptions{})
+func (svc *Offers) TryRule(ctx context.Context, c core.Call, rule *catalog.ValidationRule, rules *promo.Rules, s *RuleSample) (*wire.RuleTestResult, error) {
+	r, err := svc.NewQualifier(ctx, &c, &s.Req, Assumptions{})
 	if err != nil {
 		return nil, err
 	}
 	defer r.Release()
 	if r.group = r.customer.group; r.group == nil {
-		r.group = e.core.Shards[0]
+		r.group = svc.core.Shards[0]
 	}
-	r.Now = cmp.Or(r.simulatedFor(), e.core.Clock.UnixMilli())
+	r.Now = cmp.Or(r.simulatedTime(), svc.core.Clock.UnixMilli())
 	ev := newEvaluation(&r.input)
 	defer ev.release()
-	ev.lendLines()
+	ev.attachProducts()
 	ev.price()
 	p, one := new(part), partRule{ValidationRule: rule, rules: rules}
 	p.Look, p.rules = new(shard.Look), []partRule{one}
-	ev.beforeCode(p)
+	ev.captureOrder(p)
 	for range rules.Limits() {
-		one.takes = append(one.takes, -1)
+		one.limitIndexes = append(one.limitIndexes, -1)
 	}
 	ask := func() promo.RuleRequest {
 		q := ev.ruleRequest(p, &one)
@@ -142,15 +142,15 @@ func (e *Offers) TryRule(ctx context.Context, c core.Call, rule *catalog.Validat
 	}
 	q := ask()
 	rules.Explain(&q, func(promo.RuleCheck) {})
-	if err := r.readPast(ctx); err != nil { // the pass above determined whether it is needed
+	if err := r.loadOrderHistory(ctx); err != nil { // the pass above determined whether it is needed
 		return nil, err
 	}
 	q = ask()
-	refusal, details := rules.Check(&q)
-	out := &wire.RuleTestResult{RedemptionID: s.redemption, Valid: refusal == coupon.OK, Details: details, RuleKey: q.Broken(), Checks: []wire.ExplainCheck{}}
-	if refusal != coupon.OK {
-		out.Key = refusal.Key()
+	decline, details := rules.Check(&q)
+	out := &wire.RuleTestResult{RedemptionID: s.redemption, Valid: decline == coupon.OK, Details: details, RuleKey: q.Broken(), Checks: []wire.ExplainCheck{}}
+	if decline != coupon.OK {
+		out.Key = decline.Key()
 	}
-	rules.Explain(&q, func(check promo.RuleCheck) { out.Checks = append(out.Checks, shownCheck(check, refusal)) })
+	rules.Explain(&q, func(check promo.RuleCheck) { out.Checks = append(out.Checks, renderRuleCheck(check, decline)) })
 	return out, nil
 }

@@ -33,15 +33,15 @@ type window struct {
 	start int64
 }
 
-// follow adds a window and narrows the interval in which the open state is valid.
-func (p *redeemable) follow(ld *loader, w window) {
+// addWindow adds a window and narrows the interval in which the open state is valid.
+func (p *redeemable) addWindow(ld *loader, w window) {
 	p.windows = append(p.windows, w)
 	open, same := w.At(ld.Now, w.start, ld.zoneOf(p.campaign))
 	p.closed, p.from, p.until = p.closed || !open, max(p.from, same.From), min(p.until, same.Until)
 }
 
-// followTerms loads the code's own terms. Unreadable ones, from a newer version, fail closed.
-func (p *redeemable) followTerms(ld *loader) {
+// loadTerms loads the code's own terms. Unreadable ones, from a newer version, fail closed.
+func (p *redeemable) loadTerms(ld *loader) {
 	p.terms = nil
 	d := ld.E.TermsOf(ld.View, ld.project, p.Look.View.Code)
 	if d == nil {
@@ -58,23 +58,23 @@ func (p *redeemable) followTerms(ld *loader) {
 	if p.Look.View.Mask&shard.SpecFrom != 0 {
 		start = p.Look.View.From
 	}
-	p.follow(ld, window{terms.schedule, start})
+	p.addWindow(ld, window{terms.schedule, start})
 }
 
-// followSchedule loads the campaign's schedule. An unreadable one, from a newer version, fails
+// loadSchedule loads the campaign's schedule. An unreadable one, from a newer version, fails
 // closed.
-func (p *redeemable) followSchedule(ld *loader) {
+func (p *redeemable) loadSchedule(ld *loader) {
 	if len(p.campaign.Schedule) == 0 {
 		return
 	}
 	schedule, ok := ld.E.schedules.of(p.campaign)
 	if p.closed = !ok; ok {
-		p.follow(ld, window{schedule, scheduleStart(p.campaign)})
+		p.addWindow(ld, window{schedule, scheduleStart(p.campaign)})
 	}
 }
 
-// ScheduleShown decodes a stored schedule.
-func ScheduleShown(text json.RawMessage) wire.Schedule {
+// RenderSchedule decodes a stored schedule.
+func RenderSchedule(text json.RawMessage) wire.Schedule {
 	if len(text) == 0 {
 		return wire.Schedule{}
 	}
@@ -104,18 +104,18 @@ func CompileSchedule(c *core.Call, w *wire.Schedule) (json.RawMessage, error) {
 }
 
 func patchSchedule(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate) (patch catalog.Patch[json.RawMessage], err error) {
-	said := wire.ScheduleUpdate{ValidityTimeframe: req.ValidityTimeframe, ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours}
-	if !SaysSchedule(&said) {
+	requested := wire.ScheduleUpdate{ValidityTimeframe: req.ValidityTimeframe, ValidityDayOfWeek: req.ValidityDayOfWeek, ValidityHours: req.ValidityHours}
+	if !UpdatesSchedule(&requested) {
 		return patch, nil
 	}
-	text, err := CompileSchedule(c, PatchedSchedule(ScheduleShown(campaign.Schedule), &said))
+	text, err := CompileSchedule(c, PatchedSchedule(RenderSchedule(campaign.Schedule), &requested))
 	if text == nil {
 		return catalog.Clear[json.RawMessage](), err
 	}
 	return catalog.Set(text), err
 }
 
-func SaysSchedule(req *wire.ScheduleUpdate) bool {
+func UpdatesSchedule(req *wire.ScheduleUpdate) bool {
 	return req.ValidityTimeframe.Set || req.ValidityDayOfWeek.Set || req.ValidityHours.Set
 }
 
@@ -137,8 +137,8 @@ func PatchedSchedule(w wire.Schedule, req *wire.ScheduleUpdate) *wire.Schedule {
 	return &w
 }
 
-// opensAgain describes when the code is next active.
-func (ev *Evaluation) opensAgain(p *part) string {
+// nextOpenDetails describes when the code is next active.
+func (ev *Evaluation) nextOpenDetails(p *part) string {
 	if len(p.windows) == 0 {
 		return "" // the schedule is unreadable
 	}

@@ -53,35 +53,35 @@ const (
 // CheckMetadata validates metadata against the project's schema for an object type. field is its
 // path in the request. Every write must call it with the resulting metadata. Empty metadata skips
 // required properties, so that clients that send none keep working.
-func (e *Offers) CheckMetadata(c *core.Call, object, field string, metadata []byte) error {
-	return e.metadataMeets(e.core.Catalog.View(), c, object, field, metadata)
+func (svc *Offers) CheckMetadata(c *core.Call, object, field string, metadata []byte) error {
+	return svc.checkSchema(svc.core.Catalog.View(), c, object, field, metadata)
 }
 
-// checkChanged is CheckMetadata for an update. Unchanged metadata is skipped, so that a new schema
+// checkChangedMetadata is CheckMetadata for an update. Unchanged metadata is skipped, so that a new schema
 // does not block other changes.
-func (e *Offers) checkChanged(c *core.Call, object string, before, now []byte) error {
+func (svc *Offers) checkChangedMetadata(c *core.Call, object string, before, now []byte) error {
 	if bytes.Equal(before, now) {
 		return nil
 	}
-	return e.CheckMetadata(c, object, "metadata", now)
+	return svc.CheckMetadata(c, object, "metadata", now)
 }
 
 // schemaOf returns nil if there is no schema.
-func (e *Offers) schemaOf(v catalog.View, project uint32, name string) *promo.Schema {
+func (svc *Offers) schemaOf(v catalog.View, project uint32, name string) *promo.Schema {
 	d, ok := v.DocumentByRef(project, catalog.DocumentSchema, name)
 	if !ok {
 		return nil
 	}
 	// A schema from a newer version is not enforced, since it would block all writes.
-	schema, _ := e.Schemas.Of(d)
+	schema, _ := svc.Schemas.Of(d)
 	return schema
 }
 
-func (e *Offers) metadataMeets(v catalog.View, c *core.Call, object, field string, metadata []byte) error {
+func (svc *Offers) checkSchema(v catalog.View, c *core.Call, object, field string, metadata []byte) error {
 	if len(metadata) <= len("{}") || !v.HasDocuments() {
 		return nil
 	}
-	named := func(name string) *promo.Schema { return e.schemaOf(v, c.Caller.Project, name) }
+	named := func(name string) *promo.Schema { return svc.schemaOf(v, c.Caller.Project, name) }
 	schema := named(object)
 	if schema == nil {
 		return nil
@@ -95,8 +95,8 @@ func (e *Offers) metadataMeets(v catalog.View, c *core.Call, object, field strin
 }
 
 // OwnProject verifies that the project in a management API path is the caller's.
-func (e *Offers) OwnProject(_ context.Context, c core.Call, project string) error {
-	if p := ProjectOf(&c, e.core.Catalog.View()); p == nil || p.ID != project {
+func (svc *Offers) OwnProject(_ context.Context, c core.Call, project string) error {
+	if p := ProjectOf(&c, svc.core.Catalog.View()); p == nil || p.ID != project {
 		return core.Missing(&c, "project", project)
 	}
 	return nil
@@ -104,17 +104,17 @@ func (e *Offers) OwnProject(_ context.Context, c core.Call, project string) erro
 
 // PutMetadataSchema updates the schema named by ref. Without ref it upserts by object type. It
 // applies to later writes only.
-func (e *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
+func (svc *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return nil, err
 	}
 	if ref == "" && req.RelatedObject == "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "related_object", "is required: the object type that the schema applies to")
 	}
-	if err := e.checkConsentNames(ctx, &c, req.Properties); err != nil {
+	if err := svc.checkConsentNames(ctx, &c, req.Properties); err != nil {
 		return nil, err
 	}
-	d, err := e.UpsertDocument(ctx, &c, schemaKind, Upsert{ref: ref, Key: req.RelatedObject, Said: req,
+	d, err := svc.UpsertDocument(ctx, &c, schemaKind, Upsert{ref: ref, Key: req.RelatedObject, Request: req,
 		Edit: func(body []byte) ([]byte, error) {
 			var s schemaContent
 			if err := ReadContent(body, &s); err != nil {
@@ -133,8 +133,8 @@ func (e *Offers) PutMetadataSchema(ctx context.Context, c core.Call, ref string,
 }
 
 // MetadataSchema returns a schema by ID or object type.
-func (e *Offers) MetadataSchema(ctx context.Context, c core.Call, ref string) (*wire.MetadataSchema, error) {
-	d, err := e.core.FindDocument(ctx, &c, schemaKind, ref, core.RoleViewer)
+func (svc *Offers) MetadataSchema(ctx context.Context, c core.Call, ref string) (*wire.MetadataSchema, error) {
+	d, err := svc.core.FindDocument(ctx, &c, schemaKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
@@ -142,17 +142,17 @@ func (e *Offers) MetadataSchema(ctx context.Context, c core.Call, ref string) (*
 }
 
 // MetadataSchemas lists the schemas that match filters (see Page). ref is the list's data field.
-func (e *Offers) MetadataSchemas(ctx context.Context, c core.Call, ref, filters string) (*wire.List[wire.MetadataSchema], error) {
-	return ListDocuments(ctx, e, &c, schemaKind, Page{Limit: catalog.PageMax, Filters: filters}, ref, nil,
+func (svc *Offers) MetadataSchemas(ctx context.Context, c core.Call, ref, filters string) (*wire.List[wire.MetadataSchema], error) {
+	return ListDocuments(ctx, svc, &c, schemaKind, Page{Limit: catalog.PageMax, Filters: filters}, ref, nil,
 		func(_ catalog.View, d *catalog.Document) wire.MetadataSchema { return *renderSchema(d) })
 }
 
 // DeleteMetadataSchema deletes a schema, allowing any metadata.
-func (e *Offers) DeleteMetadataSchema(ctx context.Context, c core.Call, ref string) error {
-	if err := e.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
+func (svc *Offers) DeleteMetadataSchema(ctx context.Context, c core.Call, ref string) error {
+	if err := svc.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return err
 	}
-	return e.core.DeleteDocument(ctx, &c, schemaKind, ref)
+	return svc.core.DeleteDocument(ctx, &c, schemaKind, ref)
 }
 
 func renderSchema(d *catalog.Document) *wire.MetadataSchema {

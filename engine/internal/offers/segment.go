@@ -15,8 +15,8 @@ import (
 var segmentKind = core.DocumentKind{Kind: catalog.DocumentSegment, Name: "segment", Op: core.OpSegment, Invalid: wire.KeyInvalidPayload, Fence: catalog.ProjectFence}
 
 // CreateSegment creates a static or filter-based customer segment.
-func (e *Offers) CreateSegment(ctx context.Context, c core.Call, req *wire.SegmentCreate) (*wire.Segment, error) {
-	if err := e.MayEdit(ctx, &c); err != nil {
+func (svc *Offers) CreateSegment(ctx context.Context, c core.Call, req *wire.SegmentCreate) (*wire.Segment, error) {
+	if err := svc.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	if req.Name == "" {
@@ -35,23 +35,23 @@ func (e *Offers) CreateSegment(ctx context.Context, c core.Call, req *wire.Segme
 	case len(req.Filter) > 0:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "filter", "is only for segments of type auto-update or passive; this one lists its customers")
 	default:
-		list, err = e.customersNamed(&c, req.Customers)
+		list, err = svc.resolveCustomers(&c, req.Customers)
 	}
 	if err != nil {
 		return nil, err
 	}
-	d, err := e.createSet(ctx, &c, segmentKind, req, req.Name, &content, list)
+	d, err := svc.createSet(ctx, &c, segmentKind, req, req.Name, &content, list)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderSegment(e.core.Catalog.View(), d), nil
+	return svc.renderSegment(svc.core.Catalog.View(), d), nil
 }
 
-func (e *Offers) customersNamed(c *core.Call, refs []string) (list members, err error) {
-	p := ProjectOf(c, e.core.Catalog.View())
+func (svc *Offers) resolveCustomers(c *core.Call, refs []string) (list members, err error) {
+	p := ProjectOf(c, svc.core.Catalog.View())
 	var v shard.CustomerView
 	for i, ref := range refs {
-		if !e.FindCustomer(p, ref, &v) {
+		if !svc.FindCustomer(p, ref, &v) {
 			return nil, core.MissingRef(c, "customer", ref, "customers["+strconv.Itoa(i)+"]")
 		}
 		list = append(list, CustomerNumber(v.ID))
@@ -60,40 +60,40 @@ func (e *Offers) customersNamed(c *core.Call, refs []string) (list members, err 
 }
 
 // Segment returns a segment by ID or name.
-func (e *Offers) Segment(ctx context.Context, c core.Call, ref string) (*wire.Segment, error) {
-	d, err := e.core.FindDocument(ctx, &c, segmentKind, ref, core.RoleViewer)
+func (svc *Offers) Segment(ctx context.Context, c core.Call, ref string) (*wire.Segment, error) {
+	d, err := svc.core.FindDocument(ctx, &c, segmentKind, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return e.renderSegment(e.core.Catalog.View(), d), nil
+	return svc.renderSegment(svc.core.Catalog.View(), d), nil
 }
 
 // Segments lists segments.
-func (e *Offers) Segments(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Segment], error) {
-	return ListDocuments(ctx, e, &c, segmentKind, p, wire.ListData, nil,
-		func(v catalog.View, d *catalog.Document) wire.Segment { return *e.renderSegment(v, d) })
+func (svc *Offers) Segments(ctx context.Context, c core.Call, p Page) (*wire.List[wire.Segment], error) {
+	return ListDocuments(ctx, svc, &c, segmentKind, p, wire.ListData, nil,
+		func(v catalog.View, d *catalog.Document) wire.Segment { return *svc.renderSegment(v, d) })
 }
 
 // DeleteSegment deletes a segment. Conditions on it then evaluate to unknown.
-func (e *Offers) DeleteSegment(ctx context.Context, c core.Call, ref string) error {
-	return e.core.DeleteDocument(ctx, &c, segmentKind, ref)
+func (svc *Offers) DeleteSegment(ctx context.Context, c core.Call, ref string) error {
+	return svc.core.DeleteDocument(ctx, &c, segmentKind, ref)
 }
 
 // CustomerSegments lists the segments that a customer is in.
-func (e *Offers) CustomerSegments(ctx context.Context, c core.Call, ref string) (*wire.List[wire.SegmentName], error) {
-	who, err := e.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
+func (svc *Offers) CustomerSegments(ctx context.Context, c core.Call, ref string) (*wire.List[wire.SegmentName], error) {
+	who, err := svc.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	p := profile{id: who.ID, created: who.Created, updated: who.Updated, now: e.core.Clock.UnixMilli()}
-	if err := DecryptProfile(who, &p.said); err != nil {
+	p := profile{id: who.ID, created: who.Created, updated: who.Updated, now: svc.core.Clock.UnixMilli()}
+	if err := DecryptProfile(who, &p.customer); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	v := e.core.Catalog.View()
+	v := svc.core.Catalog.View()
 	project := ProjectOf(&c, v)
 	out := EmptyList[wire.SegmentName](wire.ListData)
 	v.EachDocument(project.Ordinal, catalog.DocumentSegment, func(d *catalog.Document) {
-		if in, _ := e.inSegment(v, project, d, &p, nil); in {
+		if in, _ := svc.inSegment(v, project, d, &p, nil); in {
 			out.Data = append(out.Data, wire.SegmentName{ID: d.ID, Name: d.Key, Object: "segment"})
 		}
 	})
@@ -102,22 +102,22 @@ func (e *Offers) CustomerSegments(ctx context.Context, c core.Call, ref string) 
 }
 
 // isInSegment tests a customer by ID. An erased customer is in no segment.
-func (e *Offers) isInSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, id coupon.ID) bool {
+func (svc *Offers) isInSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, id coupon.ID) bool {
 	var who shard.CustomerView
-	if !e.core.ShardOf(id.Slot).State.Customer(p.Ordinal, id, &who) {
+	if !svc.core.ShardOf(id.Slot).State.Customer(p.Ordinal, id, &who) {
 		return false
 	}
-	facts := profile{id: who.ID, created: who.Created, updated: who.Updated, now: e.core.Clock.UnixMilli()}
-	if DecryptProfile(&who, &facts.said) != nil {
+	facts := profile{id: who.ID, created: who.Created, updated: who.Updated, now: svc.core.Clock.UnixMilli()}
+	if DecryptProfile(&who, &facts.customer) != nil {
 		return false
 	}
-	in, _ := e.inSegment(v, p, segment, &facts, nil)
+	in, _ := svc.inSegment(v, p, segment, &facts, nil)
 	return in
 }
 
 // segmentCustomers returns the customers of a static segment.
-func (e *Offers) segmentCustomers(v catalog.View, d *catalog.Document) (ids []coupon.ID) {
-	set, ok := e.sets.of(v, d)
+func (svc *Offers) segmentCustomers(v catalog.View, d *catalog.Document) (ids []coupon.ID) {
+	set, ok := svc.sets.of(v, d)
 	if !ok {
 		return nil
 	}
@@ -127,14 +127,14 @@ func (e *Offers) segmentCustomers(v catalog.View, d *catalog.Document) (ids []co
 	return ids
 }
 
-func (e *Offers) renderSegment(v catalog.View, d *catalog.Document) *wire.Segment {
+func (svc *Offers) renderSegment(v catalog.View, d *catalog.Document) *wire.Segment {
 	out := &wire.Segment{ID: d.ID, Name: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: ChangedAt(d), Object: "segment"}
 	var content setContent
 	if err := ReadContent(d.Body, &content); err != nil {
 		return out // written by a newer version
 	}
 	if out.Type, out.Filter = content.Type, content.Filter; out.Type == wire.SegmentStatic {
-		out.CustomersCount = wire.Some(int64(len(e.segmentCustomers(v, d))))
+		out.CustomersCount = wire.Some(int64(len(svc.segmentCustomers(v, d))))
 	}
 	return out
 }

@@ -22,19 +22,19 @@ const (
 
 // customerSegmentFields are the fields other than metadata and summary.
 var customerSegmentFields = map[string]func(*profile) string{
-	"source_id":           func(p *profile) string { return p.said.SourceID },
-	"name":                func(p *profile) string { return p.said.Name },
-	"description":         func(p *profile) string { return p.said.Description },
-	"email":               func(p *profile) string { return p.said.Email },
-	"phone":               func(p *profile) string { return p.said.Phone },
-	"birthdate":           func(p *profile) string { return p.said.Born() },
-	"birthday":            func(p *profile) string { return p.said.Born() },
-	"address.city":        func(p *profile) string { return p.said.Address.City },
-	"address.country":     func(p *profile) string { return p.said.Address.Country },
-	"address.line_1":      func(p *profile) string { return p.said.Address.Line1 },
-	"address.line_2":      func(p *profile) string { return p.said.Address.Line2 },
-	"address.postal_code": func(p *profile) string { return p.said.Address.PostalCode },
-	"address.state":       func(p *profile) string { return p.said.Address.State },
+	"source_id":           func(p *profile) string { return p.customer.SourceID },
+	"name":                func(p *profile) string { return p.customer.Name },
+	"description":         func(p *profile) string { return p.customer.Description },
+	"email":               func(p *profile) string { return p.customer.Email },
+	"phone":               func(p *profile) string { return p.customer.Phone },
+	"birthdate":           func(p *profile) string { return p.customer.Born() },
+	"birthday":            func(p *profile) string { return p.customer.Born() },
+	"address.city":        func(p *profile) string { return p.customer.Address.City },
+	"address.country":     func(p *profile) string { return p.customer.Address.Country },
+	"address.line_1":      func(p *profile) string { return p.customer.Address.Line1 },
+	"address.line_2":      func(p *profile) string { return p.customer.Address.Line2 },
+	"address.postal_code": func(p *profile) string { return p.customer.Address.PostalCode },
+	"address.state":       func(p *profile) string { return p.customer.Address.State },
 	"created_at":          func(p *profile) string { return instantOrNone(p.created) },
 	"updated_at":          func(p *profile) string { return instantOrNone(p.updated) },
 }
@@ -54,7 +54,7 @@ type customerFacts struct {
 
 func (f *customerFacts) field(name string) []byte {
 	if key, ok := strings.CutPrefix(name, metadataField); ok {
-		value, _ := f.said.Metadata.Field(key)
+		value, _ := f.customer.Metadata.Field(key)
 		return value
 	}
 	if path, ok := strings.CutPrefix(name, summaryField); ok {
@@ -114,7 +114,7 @@ func checkFilter(c *core.Call, text wire.Raw, known func(field string) bool) err
 	return nil
 }
 
-// productFields are the fields of goodsField other than metadata.
+// productFields are the fields of productField other than metadata.
 var productFields = []string{"attributes", "created_at", "currency", "id", "image_url", "name", "object", "price", "product_id",
 	"sku", "source_id", "updated_at"}
 
@@ -124,24 +124,24 @@ func productFilter(c *core.Call, text wire.Raw) error {
 	})
 }
 
-// goods is a catalog product or SKU. A SKU inherits missing fields from its product.
-type goods struct {
+// catalogItem is a catalog product or SKU. A SKU inherits missing fields from its product.
+type catalogItem struct {
 	Product, Sku *catalog.Document // either may be nil
-	of           *goodsContent
-	own          *goodsContent
+	product      *productContent
+	sku          *productContent
 }
 
-func (g *goods) field(name string) []byte {
+func (g *catalogItem) field(name string) []byte {
 	if g.Sku == nil {
-		return goodsField(g.Product, g.of, name)
+		return productField(g.Product, g.product, name)
 	}
-	if value := goodsField(g.Sku, g.own, name); len(value) > 0 || g.Product == nil {
+	if value := productField(g.Sku, g.sku, name); len(value) > 0 || g.Product == nil {
 		return value
 	}
-	return goodsField(g.Product, g.of, name)
+	return productField(g.Product, g.product, name)
 }
 
-func goodsField(d *catalog.Document, content *goodsContent, name string) []byte {
+func productField(d *catalog.Document, content *productContent, name string) []byte {
 	if key, ok := strings.CutPrefix(name, metadataField); ok {
 		value, _ := content.Metadata.Field(key)
 		return value

@@ -13,11 +13,11 @@ import (
 // enclosing one.
 func StackingRules(p *catalog.Project) wire.StackingRules {
 	s, out, defaults := &p.Stacking, wire.DefaultStackingRules(), DefaultsOf(p)
-	within := func(said, byDefault, whole int64) int64 {
-		if said == 0 {
-			said = byDefault
+	within := func(requested, byDefault, whole int64) int64 {
+		if requested == 0 {
+			requested = byDefault
 		}
-		return min(said, whole)
+		return min(requested, whole)
 	}
 	out.RedeemablesLimit = within(s.Redeemables, out.RedeemablesLimit, wire.RedeemablesMax)
 	out.ApplicableLimit = within(s.Applicable, defaults.applicable, out.RedeemablesLimit)
@@ -39,9 +39,9 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 }
 
 // PatchStacking validates an update and converts it to a catalog patch. null resets all rules.
-func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, said wire.Opt[wire.StackingRulesUpdate]) (catalog.StackingPatch, error) {
-	w := said.Value
-	if said.Null {
+func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested wire.Opt[wire.StackingRulesUpdate]) (catalog.StackingPatch, error) {
+	w := requested.Value
+	if requested.Null {
 		w = noStackingRules()
 		if p.Stacking.NoEffect == "" { // older projects keep their default until it is set
 			w.NoEffectRule = wire.Opt[string]{}
@@ -102,7 +102,7 @@ func checkCategories(c *core.Call, p *catalog.Project, w *wire.StackingRulesUpda
 		{Field: "joint_categories", Names: joint, Others: exclusive, As: "exclusive"},
 		{Field: "category_hierarchy", Names: w.CategoryHierarchy.Value},
 	} {
-		l.Field, l.Most = "stacking_rules."+l.Field, catalog.CategoriesMax
+		l.Field, l.Max = "stacking_rules."+l.Field, catalog.CategoriesMax
 		if err := l.Check(c); err != nil {
 			return err
 		}

@@ -13,14 +13,14 @@ import (
 // Stacking rules determine the order and allowed combinations of codes. An excluded code is skipped
 // instead of declined, since it might apply alone.
 
-// readRules loads the project's stacking rules.
-func (ld *loader) readRules() {
+// loadStackingRules loads the project's stacking rules.
+func (ld *loader) loadStackingRules() {
 	ld.rules, _ = ld.E.stacking.Find(ld.project, func() (wire.StackingRules, error) { return StackingRules(ld.project), nil })
 	ld.partial = ld.req.Sold || IsPartial(ld.req, ld.rules)
 }
 
-// sort arranges the codes in order of application.
-func (ev *Evaluation) sort() {
+// sortParts arranges the codes in order of application.
+func (ev *Evaluation) sortParts() {
 	rules := ev.rules
 	ev.sorted = ev.sorted[:0]
 	for i := range ev.Parts {
@@ -30,55 +30,55 @@ func (ev *Evaluation) sort() {
 		return
 	}
 	if rules.SortingRule == wire.SortCategory {
-		slices.SortStableFunc(ev.sorted, func(a, b *part) int { return cmp.Compare(ev.placeOf(a.category()), ev.placeOf(b.category())) })
+		slices.SortStableFunc(ev.sorted, func(a, b *part) int { return cmp.Compare(ev.categoryRank(a.category()), ev.categoryRank(b.category())) })
 	}
 	for i, p := range ev.sorted {
-		p.place = i
+		p.responseIndex = i
 	}
 	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
-		slices.SortStableFunc(ev.sorted, func(a, b *part) int { return cmp.Compare(a.paysOnOrder(), b.paysOnOrder()) })
+		slices.SortStableFunc(ev.sorted, func(a, b *part) int { return cmp.Compare(a.paymentRank(), b.paymentRank()) })
 	}
 }
 
-// paysOnOrder returns 0 for a discount, 1 for a payment with points and 2 for a gift card.
-func (p *redeemable) paysOnOrder() int {
+// paymentRank returns 0 for a discount, 1 for a payment with points and 2 for a gift card.
+func (p *redeemable) paymentRank() int {
 	if v := &p.Look.View; v.Found && v.IsGift && !v.InPoints() {
 		return 2
 	}
-	if p.pays() {
+	if p.paysWithPoints() {
 		return 1
 	}
 	return 0
 }
 
-// inRequest reorders per-part values for the response, where cards keep their position even if they
+// inResponseOrder reorders per-part values for the response, where cards keep their position even if they
 // paid last.
-func inRequest[T any](of []T, parts []*part) []T {
-	if slices.IsSortedFunc(parts, comparePlaces) {
+func inResponseOrder[T any](of []T, parts []*part) []T {
+	if slices.IsSortedFunc(parts, compareResponseIndex) {
 		return of
 	}
 	out := make([]T, 0, len(of))
-	for _, p := range slices.SortedStableFunc(slices.Values(parts), comparePlaces) {
+	for _, p := range slices.SortedStableFunc(slices.Values(parts), compareResponseIndex) {
 		out = append(out, of[slices.Index(parts, p)])
 	}
 	return out
 }
 
-func comparePlaces(a, b *part) int { return cmp.Compare(a.place, b.place) }
+func compareResponseIndex(a, b *part) int { return cmp.Compare(a.responseIndex, b.responseIndex) }
 
 // checkCount rejects too many codes and duplicates.
 func (in *input) checkCount() error {
-	if most := in.rules.RedeemablesLimit; int64(len(in.Codes)) > most {
-		return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", most))
+	if maximum := in.rules.RedeemablesLimit; int64(len(in.Codes)) > maximum {
+		return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", maximum))
 	}
 	for i := range in.Codes {
 		v := &in.Codes[i].Look.View
 		for k := range i {
 			if w := &in.Codes[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != shard.NoCode {
-				if !in.stacked.IsZero() {
-					return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", "has "+in.Codes[i].asked.ID+" twice")
+				if !in.stackID.IsZero() {
+					return core.Field(in.C, wire.KeyInvalidPayload, "redeemables", "has "+in.Codes[i].requested.ID+" twice")
 				}
-				return core.Field(in.C, wire.KeyInvalidPayload, in.place(i), "is the same as "+in.place(k))
+				return core.Field(in.C, wire.KeyInvalidPayload, in.fieldPath(i), "is the same as "+in.fieldPath(k))
 			}
 		}
 	}
@@ -100,12 +100,12 @@ type stackingFilter struct {
 // with them, or that an earlier pass left out, excludes no other. The only code of an order is
 // always applied, since every limit allows one.
 func (ev *Evaluation) newFilter() (f stackingFilter) {
-	if len(ev.Parts) == 1 && (len(ev.paid.stack.codes) == 0 || !ev.Parts[0].there) {
+	if len(ev.Parts) == 1 && (len(ev.paid.stack.codes) == 0 || !ev.Parts[0].exists) {
 		return f
 	}
 	f = stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
 	for _, p := range ev.sorted {
-		if p.was != nil && !ev.isLeftOut(p) {
+		if p.previous != nil && !ev.isOmitted(p) {
 			f.onOrder = append(f.onOrder, p.stackedCode())
 		}
 	}
@@ -113,7 +113,7 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 		f.count(code.category)
 	}
 	competes := func(p *part) bool {
-		return !ev.isLeftOut(p) && !ev.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
+		return !ev.isOmitted(p) && !ev.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
 	}
 	if i := slices.IndexFunc(ev.sorted, func(p *part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
 		f.alone = ev.sorted[i]
@@ -126,7 +126,7 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 
 // yieldsToAlone reports whether an exclusive campaign in the same request displaces the code.
 func (f *stackingFilter) yieldsToAlone(p *part) bool {
-	return f.alone != nil && p != f.alone && p.paysOnOrder() == 0
+	return f.alone != nil && p != f.alone && p.paymentRank() == 0
 }
 
 // conflictsWithOrder reports whether the code excludes one on the order, or is excluded by one.

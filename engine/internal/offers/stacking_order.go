@@ -32,12 +32,12 @@ type stackedCode struct {
 }
 
 func (p *redeemable) stackedCode() stackedCode {
-	discount := p.paysOnOrder() == 0
+	discount := p.paymentRank() == 0
 	return stackedCode{p.category(), discount, discount && p.campaign != nil && p.campaign.Exclusive}
 }
 
-// readOrderStack fills ld.paid.stack. It follows readPaid and reuses the order that it read.
-func (ld *loader) readOrderStack(ctx context.Context) error {
+// loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.
+func (ld *loader) loadOrderStack(ctx context.Context) error {
 	if ld.assume.AnyOrder || ld.group == nil || ld.req.Order == nil {
 		return nil
 	}
@@ -46,26 +46,26 @@ func (ld *loader) readOrderStack(ctx context.Context) error {
 		if wire.Unnamed(ld.req.Order.SourceID) || !ld.restrictsStacking() {
 			return nil
 		}
-		known, err := ld.E.sparesOrders(ctx)
+		known, err := ld.E.ordersEnabled(ctx)
 		if !known {
-			return OrNil(ld.C, err)
+			return WireError(ld.C, err)
 		}
-		o, err = ld.E.redeemedOnNumber(ctx, ld.C, ld.project, ld.orderNumber())
+		o, err = ld.E.redemptionsBySourceID(ctx, ld.C, ld.project, ld.orderSourceID())
 		if errors.Is(err, errViewsBehind) {
 			err = ld.checkUnindexedStack()
 		}
 		if err != nil {
-			return OrNil(ld.C, err)
+			return WireError(ld.C, err)
 		}
 	}
 	s := &ld.paid.stack
 	s.checked = !ld.quote
-	if o == nil || ld.listed() != nil || ld.quote && !ld.sees(o) {
+	if o == nil || ld.reconciled() != nil || ld.quote && !ld.canSeeOrder(o) {
 		return nil
 	}
 	counted := map[[2]uint32]bool{}
-	return OrNil(ld.C, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
-		own, code := ld.named(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}
+	return WireError(ld.C, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		own, code := ld.codeFor(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}
 		if !active || counted[code] || own != nil && ld.quote { // a validation evaluates its codes afresh
 			return nil
 		}
@@ -99,7 +99,7 @@ func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
 // rules decide about those.
 func (ev *Evaluation) isOnOrder(p *part) bool {
 	named := ev.paid.stack.named
-	return p.was != nil || slices.Contains(named, p.index) && (len(named) == len(ev.Parts) || p.Look.View.IsGift || ev.namesCard())
+	return p.previous != nil || slices.Contains(named, p.index) && (len(named) == len(ev.Parts) || p.Look.View.IsGift || ev.hasGiftCard())
 }
 
 // checkUnindexedStack is the fallback while the views are behind. A first redemption on an order
@@ -110,7 +110,7 @@ func (ld *loader) checkUnindexedStack() error {
 		return nil
 	}
 	var last shard.Record
-	number, state := ld.orderNumber(), ld.group.State
+	number, state := ld.orderSourceID(), ld.group.State
 	found, err := storedRecord(ld.group, state.Paid(ld.project.Ordinal, number), &last)
 	if err != nil {
 		return HistoryError(ld.C, err)

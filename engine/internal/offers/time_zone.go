@@ -42,8 +42,8 @@ func IsZone(name string) error {
 }
 
 // CheckZone rejects an unknown time zone.
-func (e *Offers) CheckZone(c *core.Call, key, field, name string) error {
-	if _, err := e.Zones.Find(name); err != nil {
+func (svc *Offers) CheckZone(c *core.Call, key, field, name string) error {
+	if _, err := svc.Zones.Find(name); err != nil {
 		return core.Field(c, key, field, err.Error())
 	}
 	return nil
@@ -51,8 +51,8 @@ func (e *Offers) CheckZone(c *core.Call, key, field, name string) error {
 
 // ZoneOf returns the campaign's time zone, or else the project's. A zone unknown to this node falls
 // back to UTC.
-func (e *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
-	zone, err := e.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
+func (svc *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
+	zone, err := svc.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
 	if err != nil {
 		return time.UTC
 	}
@@ -60,12 +60,12 @@ func (e *Offers) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location 
 }
 
 // projectZone returns the time zone of the caller's project.
-func (e *Offers) projectZone(c core.Call) *time.Location {
-	return e.ZoneOf(ProjectOf(&c, e.core.Catalog.View()), new(catalog.Campaign))
+func (svc *Offers) projectZone(c core.Call) *time.Location {
+	return svc.ZoneOf(ProjectOf(&c, svc.core.Catalog.View()), new(catalog.Campaign))
 }
 
-// ZoneShown returns a zone's name in responses.
-func ZoneShown(name string) string {
+// ZoneName returns a zone's name in responses.
+func ZoneName(name string) string {
 	if name == "" {
 		return time.UTC.String()
 	}

@@ -6,7 +6,7 @@ import "testing"
 func TestZones(t *testing.T) {
 	var z zones
 	for _, name := range []string{"", "UTC", "Europe/Berlin", "Pacific/Kiritimati", "Etc/GMT+12", "Europe/Berlin"} {
-		if zone, err := z.Find(name); err != nil || zone.String() != ZoneShown(name) {
+		if zone, err := z.Find(name); err != nil || zone.String() != ZoneName(name) {
 			t.Errorf("%q: %v, %v", name, zone, err)
 		}
 	}

@@ -15,8 +15,8 @@ import (
 
 // Validate returns the result that redeeming the request would have at this moment. It writes and
 // guarantees nothing, unless a session reserves the applicable codes.
-func (e *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
-	val := e.newValidation(&c, req)
+func (svc *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	val := svc.newValidation(&c, req)
 	defer val.Release()
 	if err := val.respond(ctx, out); err != nil || !val.partial {
 		return err
@@ -31,13 +31,13 @@ func (e *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequ
 func isApplicable(v wire.RedeemableResult) bool { return v.Status == wire.Applicable }
 
 // ValidateVoucher is Validate in the legacy format of /vouchers/{code}/validate.
-func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
+func (svc *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
 	if len(req.Redeemables) == 0 {
 		named := *req
 		named.Redeemables = []wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}}
 		req = &named
 	}
-	val := e.newValidation(&c, req)
+	val := svc.newValidation(&c, req)
 	defer val.Release()
 	var whole wire.ValidationResponse
 	if err := val.respond(ctx, &whole); err != nil {
@@ -50,7 +50,7 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 		out.Reason = out.Error.Message
 	}
 	if v := &val.ev.Parts[0].Look.View; v.Found && !v.Deleted && !val.ev.Parts[0].check.Outcome.OfPIN() {
-		voucher := e.RenderVoucher(val.View, v)
+		voucher := svc.RenderVoucher(val.View, v)
 		out.Code, out.Campaign, out.CampaignID = voucher.Code, voucher.Campaign, voucher.CampaignID
 		out.Discount, out.Gift, out.LoyaltyCard, out.Metadata = voucher.Discount, voucher.Gift, voucher.LoyaltyCard, voucher.Metadata
 		if d, ok := val.ev.discountOf(&val.ev.Parts[0]); ok && out.Discount != nil {
@@ -64,32 +64,32 @@ func (e *Offers) ValidateVoucher(ctx context.Context, c core.Call, code string, 
 // validation quotes a request. With a session it also reserves the applicable codes.
 type validation struct{ *checkout }
 
-func (e *Offers) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
-	val := validation{e.newCheckout(c, req)}
+func (svc *Offers) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
+	val := validation{svc.newCheckout(c, req)}
 	val.quote = true
 	return val
 }
 
 // respond runs the validation and renders its result.
 func (val validation) respond(ctx context.Context, out *wire.ValidationResponse) error {
-	if err := val.assess(ctx); err != nil {
-		val.note(refusals.Validation, err)
+	if err := val.validate(ctx); err != nil {
+		val.logDecline(refusals.Validation, err)
 		return err
 	}
-	return val.fillValidation(out)
+	return val.render(out)
 }
 
-// assess runs the validation. Its result is linearizable, like a redemption's.
-func (val validation) assess(ctx context.Context) error {
+// validate runs the validation. Its result is linearizable, like a redemption's.
+func (val validation) validate(ctx context.Context) error {
 	val.readOnly = val.req.Session == nil || val.assume.Simulation
 	if val.req.Past {
-		return val.mayTellPast()
+		return val.checkImport()
 	}
-	if err := val.checkSold(); err != nil {
+	if err := val.checkOfflineSale(); err != nil {
 		return err
 	}
 	err := val.begin(ctx)
-	if err != nil && val.E.core.KnowsMore(ctx, val.View) {
+	if err != nil && val.E.core.CatalogAdvanced(ctx, val.View) {
 		err = val.begin(ctx)
 	}
 	if err != nil {
@@ -97,13 +97,13 @@ func (val validation) assess(ctx context.Context) error {
 	}
 	if !val.readOnly {
 		val.reserve()
-	} else if err := val.prove(ctx); err != nil {
+	} else if err := val.confirmLeadership(ctx); err != nil {
 		return err
 	}
 	reply, err := val.run(ctx, val)
 	val.session.until = reply.ReservedUntil
 	if err == nil && val.session.reserves() && val.session.until == 0 { // the order has already redeemed it all
-		val.session.until = val.Now + val.ev.lasts()
+		val.session.until = val.Now + val.ev.sessionTTL()
 	}
 	return err
 }
@@ -117,12 +117,12 @@ func (val validation) begin(ctx context.Context) error {
 	if err := val.resolve(ctx, role); err != nil {
 		return err
 	}
-	if err := val.findCustomer(); err != nil {
+	if err := val.resolveCustomer(); err != nil {
 		return err
 	}
-	val.readOrder()
+	val.encodeOrder()
 	val.prepareQueries()
-	return val.checkKept()
+	return val.checkStoredSize()
 }
 
 // Attempt loads and evaluates the request once.
@@ -142,81 +142,81 @@ func (val validation) Attempt(ctx context.Context) (Action, error) {
 	return val.quoteInput(ctx)
 }
 
-// fillValidation renders each code's result and the order.
-func (val validation) fillValidation(out *wire.ValidationResponse) error {
-	check, worst := val.ev.refused()
+// render renders each code's result and the order.
+func (val validation) render(out *wire.ValidationResponse) error {
+	check, worst := val.ev.declined()
 	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules}
 	s := val.ev.steps()
 	applied, failed := 0, false
 	for _, p := range val.ev.sorted {
 		switch {
 		case p.check.Refuses && p.skip == "" || p == worst:
-			why := &p.check
-			if !why.Refuses {
-				why = check
+			reason := &p.check
+			if !reason.Refuses {
+				reason = check
 			}
-			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.asked.ID, val.ev.told(p, val.noted(p, val.ev.refusalOf(p, why)))).Of(p.object()))
+			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.requested.ID, val.ev.redactDecline(p, val.logCodeDecline(p, val.ev.renderDecline(p, reason)))).Of(p.object()))
 			failed = !val.partial
 		case p.skip != "":
-			out.Redeemables = append(out.Redeemables, val.E.Skipped(val.C, p.asked.ID, p.skip, p.object()))
+			out.Redeemables = append(out.Redeemables, val.E.Skipped(val.C, p.requested.ID, p.skip, p.object()))
 		case failed:
-			out.Redeemables = append(out.Redeemables, val.E.Skipped(val.C, p.asked.ID, wire.SkipAfterRefusal, p.object()))
+			out.Redeemables = append(out.Redeemables, val.E.Skipped(val.C, p.requested.ID, wire.SkipAfterRefusal, p.object()))
 		default:
 			applied++
-			order, err := s.after(applied)
+			order, err := s.renderAfter(applied)
 			if err != nil {
 				return core.AsWire(val.C, err)
 			}
-			val.nameKnown(order)
-			verdict := wire.RedeemableResult{Status: wire.Applicable, ID: p.asked.ID,
-				Object: p.object(), Order: order, Result: val.ev.offer(p), Metadata: val.ev.metadataShown(p)}
+			val.renderOrderCustomer(order)
+			verdict := wire.RedeemableResult{Status: wire.Applicable, ID: p.requested.ID,
+				Object: p.object(), Order: order, Result: val.ev.renderResult(p), Metadata: val.ev.renderMetadata(p)}
 			if val.ev.lacksShipping(p, &s.Steps[applied-1]) {
 				verdict.Notice = noShippingLine
 			} else if val.ev.leavesParcel(p) {
 				verdict.Notice = parcelCharged
 			}
-			verdict.ApplicableTo, verdict.InapplicableTo = val.ev.targetsOf(p, &s.Steps[applied-1])
+			verdict.ApplicableTo, verdict.InapplicableTo = val.ev.renderTargets(p, &s.Steps[applied-1])
 			out.Redeemables = append(out.Redeemables, verdict)
 		}
 	}
-	out.Redeemables = inRequest(out.Redeemables, val.ev.sorted)
-	ListLeftOut(out, val.project, val.partial)
+	out.Redeemables = inResponseOrder(out.Redeemables, val.ev.sorted)
+	ListOmitted(out, val.project, val.partial)
 	if check != nil {
 		return nil
 	}
 	if val.session.until != 0 {
-		out.Session = val.session.ask.Granted(val.session.key, val.ev.lasts(), wire.Time(val.session.until))
+		out.Session = val.session.requested.Granted(val.session.key, val.ev.sessionTTL(), wire.Time(val.session.until))
 	}
 	var err error
-	if out.Order, err = s.Whole(); err != nil {
+	if out.Order, err = s.RenderFinal(); err != nil {
 		return core.AsWire(val.C, err)
 	}
-	val.nameKnown(out.Order)
+	val.renderOrderCustomer(out.Order)
 	return nil
 }
 
-// metadataShown returns a code's metadata in Voucherify's format. It may identify the owner, so the
+// renderMetadata returns a code's metadata in Voucherify's format. It may identify the owner, so the
 // caller must be able to read codes and customers.
-func (ev *Evaluation) metadataShown(p *part) wire.Raw {
+func (ev *Evaluation) renderMetadata(p *part) wire.Raw {
 	c := &ev.C.Caller
-	if !DefaultsOf(ev.project).TheirShapes || p.object() != wire.ObjectVoucher || core.AsShopper(ev.C) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
+	if !DefaultsOf(ev.project).VoucherifyFormat || p.object() != wire.ObjectVoucher || core.AsShopper(ev.C) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
 		return nil
 	}
 	return MetadataOr(p.Look.View.Metadata)
 }
 
-// nameKnown adds an existing customer to the order in Voucherify's format.
-func (in *input) nameKnown(order *wire.OrderCalculated) {
-	if order != nil && DefaultsOf(in.project).TheirShapes && in.customer.ID != (coupon.ID{}) && in.customer.Create == nil && core.AsShopper(in.C) == nil {
-		in.E.nameCustomer(order, in.customer.ID)
+// renderOrderCustomer adds an existing customer to the order in Voucherify's format.
+func (in *input) renderOrderCustomer(order *wire.OrderCalculated) {
+	if order != nil && DefaultsOf(in.project).VoucherifyFormat && in.customer.ID != (coupon.ID{}) && in.customer.Create == nil && core.AsShopper(in.C) == nil {
+		in.E.setOrderCustomer(order, in.customer.ID)
 	}
 }
 
-// ListLeftOut fills in the inapplicable and skipped lists. Scrip's clients take the former to mean
+// ListOmitted fills in the inapplicable and skipped lists. Scrip's clients take the former to mean
 // that the rest was evaluated without those codes, so they get it only with PARTIAL. Voucherify's
 // always do.
-func ListLeftOut(out *wire.ValidationResponse, p *catalog.Project, partial bool) {
-	if out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables); !partial && !DefaultsOf(p).TheirShapes {
+func ListOmitted(out *wire.ValidationResponse, p *catalog.Project, partial bool) {
+	if out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables); !partial && !DefaultsOf(p).VoucherifyFormat {
 		out.Inapplicable = nil
 	}
 }
@@ -225,38 +225,38 @@ func ListLeftOut(out *wire.ValidationResponse, p *catalog.Project, partial bool)
 // customer's identifier, unless it serves as the idempotency key: clients echo it, so the customer
 // could redeem only once.
 func (in *input) trackingID() string {
-	said := in.req.Customer
-	if in.req.TrackingID != "" || said == nil || !DefaultsOf(in.project).TheirShapes || in.project.IdempotencySource == core.SourceTracking {
+	requested := in.req.Customer
+	if in.req.TrackingID != "" || requested == nil || !DefaultsOf(in.project).VoucherifyFormat || in.project.IdempotencySource == core.SourceTracking {
 		return in.req.TrackingID
 	}
-	return cmp.Or(said.SourceID, said.ID)
+	return cmp.Or(requested.SourceID, requested.ID)
 }
 
-// noted logs a code's decline, except for simulations and cashier prompts.
-func (val validation) noted(p *part, why *wire.Error) *wire.Error {
-	if !val.assume.Simulation && !val.asksOn(why) {
+// logCodeDecline logs a code's decline, except for simulations and cashier prompts.
+func (val validation) logCodeDecline(p *part, reason *wire.Error) *wire.Error {
+	if !val.assume.Simulation && !val.isCashierPrompt(reason) {
 		val.blamed = p
-		val.note(refusals.Validation, why)
+		val.logDecline(refusals.Validation, reason)
 	}
-	return why
+	return reason
 }
 
 // steps returns the evaluated order.
 func (ev *Evaluation) steps() *orderSteps {
-	s := &orderSteps{has: ev.cart.has && ev.priced == coupon.OK, Order: ev.cart.order, Steps: ev.ownSteps(), before: ev.takenBefore()}
+	s := &orderSteps{hasOrder: ev.cart.hasOrder && ev.priced == coupon.OK, Order: ev.cart.order, Steps: ev.ownSteps(), before: ev.priorDeduction()}
 	for i, p := range ev.chosen {
 		if p.Look.View.IsGift {
 			s.pays |= 1 << i
 		}
 	}
-	if asked := ev.order; asked != nil {
-		s.items, s.head = asked.Items, ev.cart.headOf(asked)
+	if requested := ev.order; requested != nil {
+		s.items, s.head = requested.Items, ev.cart.orderHeader(requested)
 	}
 	return s
 }
 
-// offer renders an applicable code's discount or payment.
-func (ev *Evaluation) offer(p *part) wire.ResultDetails {
+// renderResult renders an applicable code's discount or payment.
+func (ev *Evaluation) renderResult(p *part) wire.ResultDetails {
 	v := &p.Look.View
 	if v.IsGift {
 		gift := &wire.GiftOffer{Credits: min(p.use.Gift, v.Balance-v.ReservedBalance), Balance: wire.Some(v.Balance)}

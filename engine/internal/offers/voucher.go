@@ -11,98 +11,98 @@ import (
 )
 
 // Voucher returns a code by text or ID. The read is linearizable.
-func (e *Offers) Voucher(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (svc *Offers) Voucher(ctx context.Context, c core.Call, ref string) (*wire.Voucher, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
 	if !c.Stale {
-		e.endReservations(ctx, &c)
+		svc.expireReservations(ctx, &c)
 	}
-	_, l, err := e.FindCode(ctx, &c, ref)
+	_, l, err := svc.FindCode(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
-	out := e.showVoucher(e.core.Catalog.View(), &l.View)
-	e.CountPublications(&l.View, out)
+	out := svc.renderFullVoucher(svc.core.Catalog.View(), &l.View)
+	svc.CountPublications(&l.View, out)
 	return out, nil
 }
 
 // FindCode reads an existing code after a read index.
-func (e *Offers) FindCode(ctx context.Context, c *core.Call, ref string) (codeRef, *shard.Look, error) {
-	return e.FindToChange(ctx, c, ref, 0, coupon.Hash{})
+func (svc *Offers) FindCode(ctx context.Context, c *core.Call, ref string) (codeRef, *shard.Look, error) {
+	return svc.FindToChange(ctx, c, ref, 0, coupon.Hash{})
 }
 
 // callersKey returns the hash of the caller's idempotency key, or zero.
-func (e *Offers) callersKey(c *core.Call, op core.Operation) coupon.Hash {
+func (svc *Offers) callersKey(c *core.Call, op core.Operation) coupon.Hash {
 	if c.Key == "" {
 		return coupon.Hash{}
 	}
-	return e.core.KeyHash(c.Caller.Project, op, c.Key)
+	return svc.core.KeyHash(c.Caller.Project, op, c.Key)
 }
 
 // FindToChange is FindCode for a keyed change. It also returns a deleted code that has the key's
 // receipt (P3).
-func (e *Offers) FindToChange(ctx context.Context, c *core.Call, ref string, kind shard.Kind, key coupon.Hash) (codeRef, *shard.Look, error) {
-	v := e.core.Catalog.View()
+func (svc *Offers) FindToChange(ctx context.Context, c *core.Call, ref string, kind shard.Kind, key coupon.Hash) (codeRef, *shard.Look, error) {
+	v := svc.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return codeRef{}, nil, err
 	}
-	r := e.ResolveText(ProjectOf(c, v), ref, nil)
+	r := svc.ResolveText(ProjectOf(c, v), ref, nil)
 	if !isPlain(ref) {
 		_, grouped := coupon.Ungrouped(coupon.AsTyped(ref))
 		// a write must not hit a code that differs by a space
-		r = e.orLooksLike(ProjectOf(c, v), ref, r, kind == 0 || grouped)
+		r = svc.resolveLookalike(ProjectOf(c, v), ref, r, kind == 0 || grouped)
 	}
 	r.Query.Kind, r.Query.Key = kind, key
 	l := new(shard.Look)
 	if c.Stale {
-		r.Look(l)
-	} else if err := e.lookCurrent(ctx, &r, l); err != nil {
+		r.Lookup(l)
+	} else if err := svc.lookupLinearizable(ctx, &r, l); err != nil {
 		return r, l, core.Replication(c, err)
 	}
-	if err := e.catchUp(ctx, c, &l.View); err != nil {
+	if err := svc.catchUp(ctx, c, &l.View); err != nil {
 		return r, l, err
 	}
-	if l.View.Found && e.Gone(&l.View) && !l.HasReceipt && !key.IsZero() {
+	if l.View.Found && svc.IsDeleted(&l.View) && !l.HasReceipt && !key.IsZero() {
 		// A concurrent duplicate may have succeeded just before the campaign was deleted.
-		if err := e.lookCurrent(ctx, &r, l); err != nil {
+		if err := svc.lookupLinearizable(ctx, &r, l); err != nil {
 			return r, l, core.Replication(c, err)
 		}
 	}
-	if !l.View.Found || l.View.Project != c.Caller.Project || e.Gone(&l.View) && !l.HasReceipt {
-		e.Above.UnknownCode(c)
+	if !l.View.Found || l.View.Project != c.Caller.Project || svc.IsDeleted(&l.View) && !l.HasReceipt {
+		svc.Above.UnknownCode(c)
 		return r, l, core.Missing(c, "voucher", ref)
 	}
 	return r, l, nil
 }
 
 // catchUp waits until the catalog has everything that the code refers to.
-func (e *Offers) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView) error {
-	if need := max(v.CampaignCreatedIndex, v.Fence); need > e.core.Catalog.View().Index() {
-		if err := e.core.CatLog.WaitApplied(ctx, need); err != nil {
+func (svc *Offers) catchUp(ctx context.Context, c *core.Call, v *shard.CodeView) error {
+	if need := max(v.CampaignCreatedIndex, v.Fence); need > svc.core.Catalog.View().Index() {
+		if err := svc.core.CatLog.WaitApplied(ctx, need); err != nil {
 			return core.Replication(c, err)
 		}
 	}
 	return nil
 }
 
-// Gone reports whether the code or its campaign was deleted.
-func (e *Offers) Gone(v *shard.CodeView) bool {
+// IsDeleted reports whether the code or its campaign was deleted.
+func (svc *Offers) IsDeleted(v *shard.CodeView) bool {
 	if v.Deleted {
 		return true
 	}
-	campaign := e.core.Catalog.View().Campaign(v.Campaign)
+	campaign := svc.core.Catalog.View().Campaign(v.Campaign)
 	return v.Campaign != 0 && (campaign == nil || campaign.Deleted != 0)
 }
 
 // ProposeChange proposes the command that build returns for a catalog index, and retries if that
 // index was stale.
-func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardGroup, campaign *catalog.Campaign, build func(index uint64) []byte) (shard.Reply, error) {
+func (svc *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardGroup, campaign *catalog.Campaign, build func(index uint64) []byte) (shard.Reply, error) {
 	for range AttemptsMax {
-		if err := e.core.MayChange(c); err != nil {
+		if err := svc.core.CheckWritable(c); err != nil {
 			return shard.Reply{}, err
 		}
-		v := e.core.Catalog.View()
+		v := svc.core.Catalog.View()
 		if err := core.StillAllowed(c, v); err != nil {
 			return shard.Reply{}, err
 		}
@@ -111,12 +111,12 @@ func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardG
 				return shard.Reply{}, core.Missing(c, "campaign", campaign.ID)
 			}
 		}
-		reply, err := e.ProposeOnce(ctx, c, g, build(v.Index()))
+		reply, err := svc.ProposeOnce(ctx, c, g, build(v.Index()))
 		switch {
 		case err != nil:
 			return reply, err
 		case reply.Outcome == coupon.ResourceNotFound && campaign != nil:
-			if err := e.core.Introduce(ctx, c, g, v.Campaign(campaign.Ordinal)); err != nil {
+			if err := svc.core.RegisterCampaign(ctx, c, g, v.Campaign(campaign.Ordinal)); err != nil {
 				return reply, err
 			}
 		case reply.Outcome == coupon.Stale, reply.Outcome == coupon.Reevaluate:
@@ -128,16 +128,16 @@ func (e *Offers) ProposeChange(ctx context.Context, c *core.Call, g *core.ShardG
 }
 
 // ProposeOnce proposes a command. On coupon.Stale it waits for the catalog to catch up.
-func (e *Offers) ProposeOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, cmd []byte) (shard.Reply, error) {
-	if core.Proof(&c.Caller).Tries {
-		return shard.Reply{}, e.core.EndDryRun(c, shard.Since(cmd))
+func (svc *Offers) ProposeOnce(ctx context.Context, c *core.Call, g *core.ShardGroup, cmd []byte) (shard.Reply, error) {
+	if core.CallerState(&c.Caller).DryRun {
+		return shard.Reply{}, svc.core.EndDryRun(c, shard.Since(cmd))
 	}
-	if err := e.core.IsFormer(ctx); err != nil {
+	if err := svc.core.CheckLeaderTerm(ctx); err != nil {
 		return shard.Reply{}, core.Replication(c, err)
 	}
-	reply, err := e.core.Propose(ctx, g, cmd)
+	reply, err := svc.core.Propose(ctx, g, cmd)
 	if err == nil && reply.Outcome == coupon.Stale {
-		err = e.core.CatLog.WaitApplied(ctx, reply.CatalogIndex)
+		err = svc.core.CatLog.WaitApplied(ctx, reply.CatalogIndex)
 	}
 	if err != nil {
 		return reply, core.Replication(c, err)

@@ -13,12 +13,12 @@ import (
 
 // CompileSpec converts a new code's request to the fields that override its campaign. The currency
 // defaults to the project's.
-func (e *Offers) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate) (shard.Spec, error) {
+func (svc *Offers) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate) (shard.Spec, error) {
 	var sp shard.Spec
 	if IsPromotion(campaign) {
-		return sp, NoVouchers(c)
+		return sp, ErrPromotionHasNoCodes(c)
 	}
-	e.SettleDaysOf(p, campaign, &w.StartDate, &w.ExpirationDate)
+	svc.ResolveDates(p, campaign, &w.StartDate, &w.ExpirationDate)
 	if w.StartDate != 0 {
 		sp.Mask |= shard.SpecFrom
 		sp.From = int64(w.StartDate)
@@ -36,21 +36,21 @@ func (e *Offers) CompileSpec(c *core.Call, p *catalog.Project, campaign *catalog
 	if w.HolderOnly.Or(false) {
 		sp.Mask |= shard.SpecHolderOnly
 	}
-	if err := e.CheckMetadata(c, schemaVoucher, "metadata", w.Metadata); err != nil {
+	if err := svc.CheckMetadata(c, schemaVoucher, "metadata", w.Metadata); err != nil {
 		return sp, err
 	}
-	category, err := e.categoryNamed(c, w.Category, w.CategoryID)
+	category, err := svc.resolveCategory(c, w.Category, w.CategoryID)
 	if err != nil {
 		return sp, err
 	}
 	setBytes(&sp, w, category)
-	if sp.PIN, err = e.compilePIN(c, w); err != nil {
+	if sp.PIN, err = svc.compilePIN(c, w); err != nil {
 		return sp, err
 	}
-	if err := e.compileValue(c, p, campaign, w, &sp); err != nil {
+	if err := svc.compileValue(c, p, campaign, w, &sp); err != nil {
 		return sp, err
 	}
-	if err := e.compileLimits(c, campaign, w, &sp); err != nil {
+	if err := svc.compileLimits(c, campaign, w, &sp); err != nil {
 		return sp, err
 	}
 	return sp, checkSpec(c, &sp)
@@ -73,7 +73,7 @@ func setBytes(sp *shard.Spec, w *wire.VoucherCreate, category string) {
 }
 
 // compileValue compiles the code's discount or balance.
-func (e *Offers) compileValue(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Offers) compileValue(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	kind := VoucherKind(campaign, w)
 	if campaign != nil && kind != campaign.Voucher.Type {
 		return core.Field(c, wire.KeyInvalidVoucher, "type", "does not match the campaign, which issues "+campaign.Voucher.Type)
@@ -86,11 +86,11 @@ func (e *Offers) compileValue(c *core.Call, p *catalog.Project, campaign *catalo
 	case w.Discount != nil && kind != wire.VoucherDiscount:
 		return core.Field(c, wire.KeyInvalidVoucher, "discount", "is not allowed for a "+kind)
 	case kind == wire.VoucherGift:
-		return e.compileGift(c, p, campaign, w, sp)
+		return svc.compileGift(c, p, campaign, w, sp)
 	case kind == wire.VoucherLoyalty:
 		return compilePoints(c, campaign, w, sp)
 	case w.Discount != nil:
-		b, err := e.compileDiscount(c, w.Discount, "", wire.KeyInvalidVoucher)
+		b, err := svc.compileDiscount(c, w.Discount, "", wire.KeyInvalidVoucher)
 		if err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func VoucherKind(campaign *catalog.Campaign, w *wire.VoucherCreate) string {
 	return wire.VoucherDiscount
 }
 
-func (e *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	g := w.Gift
 	if g == nil {
 		g = new(wire.Gift)
@@ -126,7 +126,7 @@ func (e *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog
 		return err
 	}
 	sp.Mask |= originMasks[g.Origin]
-	if !card.said {
+	if !card.set {
 		if campaign == nil || g.Origin == wire.OriginBrought {
 			return core.Field(c, wire.KeyInvalidGift, "gift.amount", "is required")
 		}
@@ -143,7 +143,7 @@ func (e *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog
 	if err != nil {
 		return core.Field(c, wire.KeyInvalidGift, "gift.currency", "is not an ISO 4217 currency code")
 	}
-	if err := coupon.CheckAmount(card.first); err != nil {
+	if err := coupon.CheckAmount(card.initial); err != nil {
 		return core.Field(c, wire.KeyInvalidGift, "gift.amount", "is outside the allowed range for amounts")
 	}
 	card.opens = card.opens || g.Origin == wire.OriginBrought
@@ -153,7 +153,7 @@ func (e *Offers) compileGift(c *core.Call, p *catalog.Project, campaign *catalog
 
 // compileLimits compiles redemption limits; null is unlimited. Without a campaign, the default is
 // one use for a discount and unlimited for a card.
-func (e *Offers) compileLimits(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
+func (svc *Offers) compileLimits(c *core.Call, campaign *catalog.Campaign, w *wire.VoucherCreate, sp *shard.Spec) error {
 	limit, set := limitOf(&w.Redemption)
 	switch {
 	case set:
@@ -190,18 +190,18 @@ func limitOf(r *wire.RedemptionLimit) (limit int64, set bool) {
 }
 
 // findHolder resolves an ID or source ID without creating a customer.
-func (e *Offers) findHolder(c *core.Call, p *catalog.Project, ref string) (CustomerRef, error) {
-	said := &wire.Customer{SourceID: ref}
-	if _, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, ref); ok {
-		said = &wire.Customer{ID: ref}
+func (svc *Offers) findHolder(c *core.Call, p *catalog.Project, ref string) (CustomerRef, error) {
+	requested := &wire.Customer{SourceID: ref}
+	if _, ok := svc.core.Secret.ParseID(coupon.PrefixCustomer, ref); ok {
+		requested = &wire.Customer{ID: ref}
 	} else if coupon.HasIDForm(coupon.PrefixCustomer, ref) {
 		return CustomerRef{}, foreignHolder(c, ref)
 	}
-	who, err := e.IdentifyCustomer(c, p, said)
+	who, err := svc.IdentifyCustomer(c, p, requested)
 	if err == nil && who.Missing != nil {
 		err = who.Missing
 	}
-	if err == nil && who.ID == (coupon.ID{}) && said.SourceID != "" && strings.HasPrefix(ref, coupon.PrefixCustomer) {
+	if err == nil && who.ID == (coupon.ID{}) && requested.SourceID != "" && strings.HasPrefix(ref, coupon.PrefixCustomer) {
 		return CustomerRef{}, foreignHolder(c, ref) // includes Voucherify's longer IDs
 	}
 	return who, err

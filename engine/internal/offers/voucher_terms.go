@@ -14,16 +14,16 @@ import (
 // Clients send whole codes back, so a stale copy could silently undo another change. A request with
 // updated_at or created_at counts as a copy, and a stale one cannot change the terms of redemption.
 
-// decisive are those terms. Descriptive fields can be updated from a copy of any age.
-const decisive = shard.Terms | shard.SpecFrom | shard.SpecUntil | shard.SpecHolder | shard.SpecHolderOnly | shard.SpecDisabled
+// guardedFields are those terms. Descriptive fields can be updated from a copy of any age.
+const guardedFields = shard.Terms | shard.SpecFrom | shard.SpecUntil | shard.SpecHolder | shard.SpecHolderOnly | shard.SpecDisabled
 
 // compileTermsUpdate compiles changes to a code's discount and limits.
-func (e *Offers) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate, q *shard.Update) error {
+func (svc *Offers) compileTermsUpdate(c *core.Call, now *wire.Voucher, req *wire.VoucherUpdate, q *shard.Update) error {
 	if d := req.Discount; d != nil {
-		if now.Type != wire.VoucherDiscount && !has(now.Discount, d) {
+		if now.Type != wire.VoucherDiscount && !jsonContains(now.Discount, d) {
 			return core.Field(c, wire.KeyInvalidVoucher, "discount", "is not allowed for a "+now.Type)
 		}
-		b, err := e.patchDiscount(c, now.Discount, d, "", wire.KeyInvalidVoucher)
+		b, err := svc.patchDiscount(c, now.Discount, d, "", wire.KeyInvalidVoucher)
 		if err != nil {
 			return err
 		}
@@ -92,16 +92,16 @@ type voucherTerms struct {
 	HolderOnly, Active                        bool
 }
 
-func termsShown(v *wire.Voucher) voucherTerms {
+func currentTerms(v *wire.Voucher) voucherTerms {
 	return voucherTerms{v.Discount, v.Redemption.Quantity, v.Redemption.PerCustomer, v.Schedule, v.StartDate, v.ExpirationDate, v.HolderID, v.HolderOnly, v.Active}
 }
 
 func termsAfter(now *wire.Voucher, changed shard.SpecMask, req *wire.VoucherUpdate, q *shard.Update) voucherTerms {
-	t := termsShown(now)
+	t := currentTerms(now)
 	t.Schedule = *PatchedSchedule(now.Schedule, &req.ScheduleUpdate)
 	is := func(bit shard.SpecMask) bool { return changed&bit != 0 }
 	if is(shard.SpecDiscount) {
-		t.Discount = discountSaid(q.Set.Discount)
+		t.Discount = decodedDiscount(q.Set.Discount)
 	}
 	if is(shard.SpecLimit) {
 		t.Quantity = req.Redemption.Quantity
@@ -128,12 +128,12 @@ func termsAfter(now *wire.Voucher, changed shard.SpecMask, req *wire.VoucherUpda
 }
 
 // guardVoucher rejects a stale copy, and makes the shard reject concurrent changes.
-func (e *Offers) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) (*Edit, error) {
+func (svc *Offers) guardVoucher(c *core.Call, now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUpdate, q *shard.Update) (*Edit, error) {
 	changed := changesOf(q, code)
-	s := &Edit{Kind: "voucher", ID: now.ID, Updated: now.UpdatedAt, Was: termsShown(now)}
-	if changed&decisive != 0 || !reflect.DeepEqual(*PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule) {
+	s := &Edit{Kind: "voucher", ID: now.ID, Updated: now.UpdatedAt, Was: currentTerms(now)}
+	if changed&guardedFields != 0 || !reflect.DeepEqual(*PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule) {
 		copied := wire.Copied{UpdatedAt: req.UpdatedAt, CreatedAt: req.CreatedAt}
-		if err := e.GuardCopy(c, s, &copied, termsAfter(now, changed, req, q)); err != nil {
+		if err := svc.CheckStaleCopy(c, s, &copied, termsAfter(now, changed, req, q)); err != nil {
 			return nil, err
 		}
 	}
@@ -149,15 +149,15 @@ func changesNothing(now *wire.Voucher, code *shard.CodeView, req *wire.VoucherUp
 	return changesOf(q, code) == 0 && !changesPIN(q) && !req.ValidationRules.Set && reflect.DeepEqual(*PatchedSchedule(now.Schedule, &req.ScheduleUpdate), now.Schedule)
 }
 
-func outdated(c *core.Call, kind string, changed wire.Time) error {
+func errStaleCopy(c *core.Call, kind string, changed wire.Time) error {
 	return core.Field(c, wire.KeyOutdatedCopy, "updated_at", "is older than the last change to the "+kind+", at "+changed.String()+
 		". Fetch it again, or send only the fields to change")
 }
 
-// noticesOf describes how new limits interact with earlier redemptions.
-func noticesOf(changed shard.SpecMask, now *wire.Voucher) (out []string) {
-	if changed&shard.SpecLimit != 0 && !now.Active { // otherwise reported by closedNotices
-		out = append(out, usedUp(now)...)
+// limitNotices describes how new limits interact with earlier redemptions.
+func limitNotices(changed shard.SpecMask, now *wire.Voucher) (out []string) {
+	if changed&shard.SpecLimit != 0 && !now.Active { // otherwise reported by unredeemableNotices
+		out = append(out, exhaustedNotices(now)...)
 	}
 	if _, limited := now.Redemption.PerCustomer.Get(); limited && changed&shard.SpecPerCustomer != 0 && now.Redemption.RedeemedQuantity > 0 {
 		out = append(out, "Earlier uses of the code do not count toward the new per-customer limit.")
@@ -165,24 +165,24 @@ func noticesOf(changed shard.SpecMask, now *wire.Voucher) (out []string) {
 	return out
 }
 
-// usedUp returns a notice if a code has no uses left.
-func usedUp(now *wire.Voucher) []string {
+// exhaustedNotices returns a notice if a code has no uses left.
+func exhaustedNotices(now *wire.Voucher) []string {
 	used := now.Redemption.RedeemedQuantity
 	if limit, limited := now.Redemption.Quantity.Get(); limited && used >= limit {
-		return []string{fmt.Sprintf("The code was redeemed %s and can be redeemed only %s: it has no uses left.", times(used), times(limit))}
+		return []string{fmt.Sprintf("The code was redeemed %s and can be redeemed only %s: it has no uses left.", formatTimes(used), formatTimes(limit))}
 	}
 	return nil
 }
 
-func times(n int64) string {
+func formatTimes(n int64) string {
 	if n == 1 {
 		return "once"
 	}
 	return fmt.Sprintf("%d times", n)
 }
 
-// termsThen rewinds a code's discount and limits to the time of rec.
-func termsThen(c *catalog.Campaign, rec *shard.Record, code *shard.CodeView) {
+// rewindTerms rewinds a code's discount and limits to the time of rec.
+func rewindTerms(c *catalog.Campaign, rec *shard.Record, code *shard.CodeView) {
 	if rec.Seq == 0 { // a dry run uses the current terms
 		return
 	}

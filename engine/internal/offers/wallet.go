@@ -12,68 +12,68 @@ import (
 
 // This file describes an offer, evaluated without an order, for the customer portal.
 
-// RefusalOfAnyOrder returns why the code would be declined for every order, or nil. Permanent
+// DeclineForAnyOrder returns why the code would be declined for every order, or nil. Permanent
 // reasons take precedence, so that a customer does not wait for an exhausted code.
-func (ev *Evaluation) RefusalOfAnyOrder() *wire.Error {
+func (ev *Evaluation) DeclineForAnyOrder() *wire.Error {
 	p := &ev.Parts[0]
 	found := p.facts.Evaluated
-	if found != coupon.VoucherNotActiveNow && found != coupon.RedemptionRules && !aboutOrder(found) {
-		return ev.refusalWith(p, found)
+	if found != coupon.VoucherNotActiveNow && found != coupon.RedemptionRules && !dependsOnOrder(found) {
+		return ev.declineForMinUse(p, found)
 	}
 	lasting := coupon.OK
-	if p.broken.refusal == coupon.CustomerRules {
+	if p.violation.outcome == coupon.CustomerRules {
 		lasting = coupon.CustomerRules
 	}
 	// Without a rule, RedemptionRules only lacks checkout input, such as a reward or device.
-	if refusal := ev.refusalWith(p, lasting); refusal != nil || found == coupon.RedemptionRules && p.broken.refusal == coupon.OK {
-		return refusal
+	if decline := ev.declineForMinUse(p, lasting); decline != nil || found == coupon.RedemptionRules && p.violation.outcome == coupon.OK {
+		return decline
 	}
-	return ev.refusalWith(p, found)
+	return ev.declineForMinUse(p, found)
 }
 
-// refusalWith runs the shard's checks for a minimal nonzero use, since a free one would fit an
+// declineForMinUse runs the shard's checks for a minimal nonzero use, since a free one would fit an
 // exhausted budget.
-func (ev *Evaluation) refusalWith(p *part, evaluated coupon.Outcome) *wire.Error {
+func (ev *Evaluation) declineForMinUse(p *part, evaluated coupon.Outcome) *wire.Error {
 	facts, least := p.facts, p.use
 	facts.Evaluated = evaluated
-	if ev.supposeCost(p, &least); p.Look.View.IsGift {
+	if ev.assumeMinCost(p, &least); p.Look.View.IsGift {
 		least.Gift = 1
 	} else {
 		least.Applied = max(least.Applied, 1) // includes paying with points
 	}
-	if p.check, p.take = shard.ExaminePart(&p.Look.View, &facts, &least, p.found, nil); !p.check.Refuses {
+	if p.check, p.failedLimit = shard.ExaminePart(&p.Look.View, &facts, &least, p.adjustedCounters, nil); !p.check.Refuses {
 		return nil
 	}
-	return ev.refusalOf(p, &p.check)
+	return ev.renderDecline(p, &p.check)
 }
 
 // UnmetForShopper lists all rules and limits behind a decline. The decline itself has only the
 // first, which an order might satisfy.
-func (ev *Evaluation) UnmetForShopper(refusal *wire.Error) *[]wire.UnmetCondition {
-	if all := ev.unmet(refusal); len(all) > 0 {
+func (ev *Evaluation) UnmetForShopper(decline *wire.Error) *[]wire.UnmetCondition {
+	if all := ev.unmet(decline); len(all) > 0 {
 		return &all
 	}
 	return nil
 }
 
-func (ev *Evaluation) unmet(refusal *wire.Error) (all []wire.UnmetCondition) {
+func (ev *Evaluation) unmet(decline *wire.Error) (all []wire.UnmetCondition) {
 	p := &ev.Parts[0]
-	if refusal == nil || refusal.Key == wire.KeyLockedBySession {
+	if decline == nil || decline.Key == wire.KeyLockedBySession {
 		return nil
 	}
-	if p.paysNoOrder() && aboutOrder(p.check.Outcome) {
+	if p.isScopedCard() && dependsOnOrder(p.check.Outcome) {
 		return []wire.UnmetCondition{{Kind: wire.UnmetNoOrder}}
 	}
 	early := p.check.Outcome == coupon.VoucherNotActive
-	if refusal.LimitPeriod != "" {
-		all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: refusal.LimitScope, LimitPeriod: refusal.LimitPeriod})
-	} else if o := p.check.Outcome; !early && o != coupon.VoucherNotActiveNow && o != coupon.RedemptionRules && o != coupon.CustomerRules && !aboutOrder(o) {
+	if decline.LimitPeriod != "" {
+		all = append(all, wire.UnmetCondition{Kind: wire.UnmetLimit, LimitScope: decline.LimitScope, LimitPeriod: decline.LimitPeriod})
+	} else if o := p.check.Outcome; !early && o != coupon.VoucherNotActiveNow && o != coupon.RedemptionRules && o != coupon.CustomerRules && !dependsOnOrder(o) {
 		return nil
 	}
 	for q, rules := range ev.readableRules(p) {
 		all = append(all, rules.Unmet(q)...)
 	}
-	for _, spent := range ev.spentForGood(p) {
+	for _, spent := range ev.exhaustedLimits(p) {
 		if !slices.ContainsFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == spent.Kind && u.LimitPeriod == "" }) {
 			all = append(all, spent)
 		}
@@ -110,15 +110,15 @@ func (ev *Evaluation) readableRules(p *part) iter.Seq2[*promo.RuleRequest, *prom
 	}
 }
 
-// asksMore reports whether a rule has conditions that the portal cannot describe, such as an end
+// hasOpaqueConditions reports whether a rule has conditions that the portal cannot describe, such as an end
 // date on a loyalty card.
-func (ev *Evaluation) asksMore(p *part) bool {
+func (ev *Evaluation) hasOpaqueConditions(p *part) bool {
 	for q, rules := range ev.readableRules(p) {
 		if rules.AsksMore(q) {
 			return true
 		}
 	}
-	return p.Look.View.InPoints() && ev.EndForShopper(0) != 0
+	return p.Look.View.InPoints() && ev.ExpiryForShopper(0) != 0
 }
 
 // opensByRules is nextOpen including the rules' time conditions.
@@ -146,10 +146,10 @@ func (ev *Evaluation) TimesForShopper() *wire.WalletTimes {
 	p := &ev.Parts[0]
 	out := &wire.WalletTimes{TimeZone: ev.zoneOf(p.campaign).String()}
 	if p.campaign != nil && len(p.campaign.Schedule) > 0 {
-		out.Schedules = append(out.Schedules, ScheduleShown(p.campaign.Schedule))
+		out.Schedules = append(out.Schedules, RenderSchedule(p.campaign.Schedule))
 	}
 	if p.terms != nil && p.terms.schedule != nil {
-		out.Schedules = append(out.Schedules, ScheduleShown(p.terms.Schedule))
+		out.Schedules = append(out.Schedules, RenderSchedule(p.terms.Schedule))
 	}
 	for q, rules := range ev.readableRules(p) {
 		named, _ := rules.Times(q.Zone)
@@ -164,8 +164,8 @@ func (ev *Evaluation) TimesForShopper() *wire.WalletTimes {
 	return out
 }
 
-// EndForShopper returns end or an earlier date set by a rule; 0 means none.
-func (ev *Evaluation) EndForShopper(end wire.Time) wire.Time {
+// ExpiryForShopper returns end or an earlier date set by a rule; 0 means none.
+func (ev *Evaluation) ExpiryForShopper(end wire.Time) wire.Time {
 	for q, rules := range ev.readableRules(&ev.Parts[0]) {
 		if _, until := rules.Times(q.Zone); until != coupon.ForEver && (end == 0 || wire.Time(until) < end) {
 			end = wire.Time(until)
@@ -177,7 +177,7 @@ func (ev *Evaluation) EndForShopper(end wire.Time) wire.Time {
 // UsesLeft returns the customer's remaining uses under per-code and per-customer lifetime limits.
 func (ev *Evaluation) UsesLeft() (left wire.Opt[int64]) {
 	p := &ev.Parts[0]
-	within := func(most, used int64) { left = wire.Some(max(0, min(most-used, left.Or(most)))) }
+	within := func(maximum, used int64) { left = wire.Some(max(0, min(maximum-used, left.Or(maximum)))) }
 	v := &p.Look.View
 	if v.Limit != shard.Unlimited {
 		within(v.Limit, v.Used)
@@ -187,19 +187,19 @@ func (ev *Evaluation) UsesLeft() (left wire.Opt[int64]) {
 	}
 	own := []string{wire.ScopePerCode, wire.ScopePerCustomerPerCode, wire.ScopePerCustomerPerCampaign}
 	for i, l := range p.limits {
-		if l.Measure == wire.MeasureRedemptions && l.Period == "" && slices.Contains(own, l.Scope) && p.takes[i].Limit != boundless {
-			within(p.takes[i].Limit, p.found[i].Used)
+		if l.Measure == wire.MeasureRedemptions && l.Period == "" && slices.Contains(own, l.Scope) && p.usages[i].Limit != countOnly {
+			within(p.usages[i].Limit, p.adjustedCounters[i].Used)
 		}
 	}
 	return left
 }
 
 // ReservedUntil returns when a code's last reservation expires, or 0.
-func (e *Offers) ReservedUntil(code *shard.CodeView) (until int64) {
+func (svc *Offers) ReservedUntil(code *shard.CodeView) (until int64) {
 	if code.Reserved == 0 && code.ReservedBalance == 0 {
 		return 0
 	}
-	state := e.core.ShardOf(code.Slot).State
+	state := svc.core.ShardOf(code.Slot).State
 	var one shard.ReservationView
 	for _, held := range state.ReservedCodes(nil, 0, code.Slot, code.Ordinal) {
 		if state.Reservation(held.Session, &one) {

@@ -10,12 +10,12 @@ import (
 
 // limitsForShopper returns the campaign's and rules' limits, and whether others cannot be
 // described.
-func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold bool) {
+func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, opaque bool) {
 	v := &p.Look.View
 	add := func(l wire.TermsLimit) {
 		switch {
 		case l.Measure == wire.MeasureGiftAmount && v.InPoints():
-			untold = true
+			opaque = true
 		// not consumed by this code
 		case l.Measure == wire.MeasureGiftAmount && !v.IsGift, l.Measure == wire.MeasureDiscountAmount && v.IsGift && !v.InPoints():
 		case !slices.Contains(all, l):
@@ -23,12 +23,12 @@ func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold b
 		}
 	}
 	for i, l := range p.limits {
-		if l.Most != boundless && l.Scope != wire.ScopePerIdentifier && l.Scope != wire.ScopePerBranch {
+		if l.Most != countOnly && l.Scope != wire.ScopePerIdentifier && l.Scope != wire.ScopePerBranch {
 			add(p.limitForShopper(i, l.Most))
 		}
 	}
 	for _, l := range p.limitsOf(true) { // the portal has no device or store
-		if untold = untold || l.Scope == wire.ScopePerIdentifier; l.Scope == wire.ScopePerBranch {
+		if opaque = opaque || l.Scope == wire.ScopePerIdentifier; l.Scope == wire.ScopePerBranch {
 			add(wire.TermsLimit{Scope: l.Scope, Measure: l.Measure, Period: l.Period})
 		}
 	}
@@ -37,34 +37,34 @@ func (ev *Evaluation) limitsForShopper(p *part) (all []wire.TermsLimit, untold b
 			continue
 		}
 		for _, k := range one.rules.FirmLimits() {
-			if l := one.rules.Limits()[k]; one.takes[k] < 0 || l.Scope == wire.ScopePerIdentifier {
-				untold = true
+			if l := one.rules.Limits()[k]; one.limitIndexes[k] < 0 || l.Scope == wire.ScopePerIdentifier {
+				opaque = true
 			} else {
-				add(p.limitForShopper(one.takes[k], l.Most))
+				add(p.limitForShopper(one.limitIndexes[k], l.Most))
 			}
 		}
 	}
-	return all, untold
+	return all, opaque
 }
 
 // limitForShopper renders one limit with the maximum set by its campaign or rule.
-func (p *part) limitForShopper(at int, most int64) wire.TermsLimit {
+func (p *part) limitForShopper(at int, maximum int64) wire.TermsLimit {
 	l := p.limits[at]
 	out := wire.TermsLimit{Scope: l.Scope, Measure: l.Measure, Period: l.Period}
-	isTold := func(n int64) bool {
+	isVisible := func(n int64) bool {
 		return l.Scope != wire.ScopePerCampaign || l.Measure == wire.MeasureGiftAmount && n < p.Look.View.Balance
 	}
-	if isTold(most) {
-		out.Most = wire.Some(most)
+	if isVisible(maximum) {
+		out.Most = wire.Some(maximum)
 	}
-	if left := max(0, most-p.meters[at].Used); left == 0 || left < most && isTold(left) {
+	if left := max(0, maximum-p.counters[at].Used); left == 0 || left < maximum && isVisible(left) {
 		out.Left = wire.Some(left)
 	}
 	return out
 }
 
-// spentForGood lists exhausted lifetime limits, which a temporary decline would hide.
-func (ev *Evaluation) spentForGood(p *part) (all []wire.UnmetCondition) {
+// exhaustedLimits lists exhausted lifetime limits, which a temporary decline would hide.
+func (ev *Evaluation) exhaustedLimits(p *part) (all []wire.UnmetCondition) {
 	limits, _ := ev.limitsForShopper(p)
 	for _, l := range limits {
 		if l.Period == "" && l.Left.Set && l.Left.Value == 0 {

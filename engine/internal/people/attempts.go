@@ -20,8 +20,8 @@ import (
 // that operators notice them.
 
 const (
-	// attemptsEvery is the logging interval, which bounds log volume.
-	attemptsEvery = time.Minute
+	// attemptLogInterval is the logging interval, which bounds log volume.
+	attemptLogInterval = time.Minute
 	// attemptersMax bounds the sources tracked per interval; others count only in the total.
 	attemptersMax = 1000
 	// attemptersShown is the number of top sources per log line.
@@ -31,12 +31,12 @@ const (
 )
 
 type attempts struct {
-	unauthorized, forbidden, unknownCodes attempt
+	unauthorized, forbidden, unknownCodes attemptCounter
 	Keys                                  guessers
 }
 
-// attempt counts one kind of failed attempt.
-type attempt struct {
+// attemptCounter counts one kind of failed attempt.
+type attemptCounter struct {
 	total prometheus.Counter
 
 	mu    sync.Mutex
@@ -48,10 +48,10 @@ func newAttempts(reg prometheus.Registerer) *attempts {
 	if reg == nil {
 		reg = prometheus.NewRegistry()
 	}
-	counter := func(name, help string) attempt {
+	counter := func(name, help string) attemptCounter {
 		c := prometheus.NewCounter(prometheus.CounterOpts{Name: "scrip_engine_" + name, Help: help})
 		reg.MustRegister(c)
-		return attempt{total: c, by: map[string]uint64{}}
+		return attemptCounter{total: c, by: map[string]uint64{}}
 	}
 	return &attempts{
 		unauthorized: counter("unauthorized_total", "Unauthorized requests: their credentials were missing or not valid."),
@@ -61,19 +61,19 @@ func newAttempts(reg prometheus.Registerer) *attempts {
 	}
 }
 
-func (a *attempt) note(name string) {
+func (a *attemptCounter) record(name string) {
 	a.total.Inc()
 	name = name[:min(len(name), attempterBytesMax)]
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.count++
-	if _, known := a.by[name]; known || len(a.by) < attemptersMax {
+	if _, tracked := a.by[name]; tracked || len(a.by) < attemptersMax {
 		a.by[name]++
 	}
 }
 
-// take returns and resets the count and the top sources.
-func (a *attempt) take() (count uint64, most string) {
+// drain returns and resets the count and the top sources.
+func (a *attemptCounter) drain() (count uint64, top string) {
 	a.mu.Lock()
 	count, by := a.count, a.by
 	if count > 0 {
@@ -86,37 +86,37 @@ func (a *attempt) take() (count uint64, most string) {
 	names := slices.SortedFunc(maps.Keys(by), func(x, y string) int {
 		return cmp.Or(cmp.Compare(by[y], by[x]), cmp.Compare(x, y))
 	})
-	var said []string
+	var parts []string
 	for _, name := range names[:min(len(names), attemptersShown)] {
-		said = append(said, strconv.QuoteToASCII(name)+" "+strconv.FormatUint(by[name], 10))
+		parts = append(parts, strconv.QuoteToASCII(name)+" "+strconv.FormatUint(by[name], 10))
 	}
-	return count, strings.Join(said, ", ")
+	return count, strings.Join(parts, ", ")
 }
 
-// say logs and resets the counts. An empty name means no app ID.
-func (a *attempts) say(log *slog.Logger) {
-	if n, by := a.unauthorized.take(); n > 0 {
+// flushLog logs and resets the counts. An empty name means no app ID.
+func (a *attempts) flushLog(log *slog.Logger) {
+	if n, by := a.unauthorized.drain(); n > 0 {
 		log.Warn("rejected requests without valid credentials", "count", n, "app_ids", by)
 	}
-	if n, by := a.forbidden.take(); n > 0 {
+	if n, by := a.forbidden.drain(); n > 0 {
 		log.Warn("rejected requests not allowed for the key's role", "count", n, "keys", by)
 	}
-	if n, by := a.unknownCodes.take(); n > 0 {
+	if n, by := a.unknownCodes.drain(); n > 0 {
 		log.Info("received requests for unknown codes", "count", n, "keys", by)
 	}
 }
 
-// tellAttempts logs the counts every minute and on shutdown.
-func (e *People) tellAttempts(ctx context.Context) {
-	t := time.NewTicker(attemptsEvery)
+// logAttempts logs the counts every minute and on shutdown.
+func (p *People) logAttempts(ctx context.Context) {
+	t := time.NewTicker(attemptLogInterval)
 	defer t.Stop()
-	defer e.Attempts.say(e.core.Log)
+	defer p.Attempts.flushLog(p.core.Log)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-			e.Attempts.say(e.core.Log)
+			p.Attempts.flushLog(p.core.Log)
 		}
 	}
 }
@@ -126,18 +126,18 @@ const unknownAppID = "unknown"
 
 // Denied counts a request rejected before it reached the engine: unauthorized if caller is zero,
 // otherwise forbidden. It does not retain appID.
-func (e *People) Denied(appID []byte, caller core.Caller) {
+func (p *People) Denied(appID []byte, caller core.Caller) {
 	if caller == (core.Caller{}) {
-		e.Attempts.unauthorized.note(e.knownAppID(appID))
+		p.Attempts.unauthorized.record(p.knownAppID(appID))
 		return
 	}
-	e.Attempts.forbidden.note(e.keyName(caller))
+	p.Attempts.forbidden.record(p.keyName(caller))
 }
 
 // knownAppID returns an app ID that is safe to log. An unknown one may be a secret sent in the
 // wrong header.
-func (e *People) knownAppID(appID []byte) string {
-	if k, ok := e.core.Catalog.View().KeyByAppID(appID); ok {
+func (p *People) knownAppID(appID []byte) string {
+	if k, ok := p.core.Catalog.View().KeyByAppID(appID); ok {
 		return k.AppID
 	}
 	if len(appID) == 0 {
@@ -147,21 +147,21 @@ func (e *People) knownAppID(appID []byte) string {
 }
 
 // RedemptionRefused counts, by error key, a redemption rejected before it reached the engine.
-func (e *People) RedemptionRefused(key string) {
-	if c := e.offers.Metrics.ByKey[key]; c != nil {
+func (p *People) RedemptionRefused(key string) {
+	if c := p.offers.Metrics.ByKey[key]; c != nil {
 		c.Inc()
 	}
 }
 
 // UnknownCode counts a request for a nonexistent code.
-func (e *People) UnknownCode(c *core.Call) {
-	key := e.keyName(c.Caller)
-	e.Attempts.unknownCodes.note(key)
-	e.Attempts.Keys.note(key)
+func (p *People) UnknownCode(c *core.Call) {
+	key := p.keyName(c.Caller)
+	p.Attempts.unknownCodes.record(key)
+	p.Attempts.Keys.record(key)
 }
 
-func (e *People) keyName(c core.Caller) string {
-	if k := e.core.Catalog.View().Key(c.Key); k != nil {
+func (p *People) keyName(c core.Caller) string {
+	if k := p.core.Catalog.View().Key(c.Key); k != nil {
 		return k.ID
 	}
 	return "" // the embedding program
@@ -173,10 +173,10 @@ type guessers struct {
 	by map[string]uint64 // guarded by mu; at most attemptersMax
 }
 
-func (g *guessers) note(key string) {
+func (g *guessers) record(key string) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if _, known := g.by[key]; known || len(g.by) < attemptersMax {
+	if _, tracked := g.by[key]; tracked || len(g.by) < attemptersMax {
 		if g.by == nil {
 			g.by = map[string]uint64{}
 		}
@@ -184,8 +184,8 @@ func (g *guessers) note(key string) {
 	}
 }
 
-// Most returns the keys with the highest counts, or one unnamed entry if there are none.
-func (g *guessers) Most() map[string]uint64 {
+// Top returns the keys with the highest counts, or one unnamed entry if there are none.
+func (g *guessers) Top() map[string]uint64 {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if len(g.by) == 0 {
@@ -193,11 +193,11 @@ func (g *guessers) Most() map[string]uint64 {
 	}
 	keys := slices.SortedFunc(maps.Keys(g.by), func(a, b string) int { return cmp.Or(cmp.Compare(g.by[b], g.by[a]), cmp.Compare(a, b)) })
 	out := map[string]uint64{}
-	for _, key := range keys[:min(len(keys), ShownMost)] {
+	for _, key := range keys[:min(len(keys), TopSeriesMax)] {
 		out[key] = g.by[key]
 	}
 	return out
 }
 
-// ShownMost bounds the per-key and per-campaign metric series.
-const ShownMost = 20
+// TopSeriesMax bounds the per-key and per-campaign metric series.
+const TopSeriesMax = 20

@@ -17,8 +17,8 @@ import (
 
 // Somebody who tries 250,000 codes a second, or keys, was seen by nobody: no metric had it,
 // and no line of the log. A line a minute must not be one that the guesser writes.
-func TestAttemptsAreCountedAndSaid(t *testing.T) {
-	var said bytes.Buffer
+func TestAttemptsAreCountedAndLogged(t *testing.T) {
+	var input bytes.Buffer
 	reg := prometheus.NewRegistry()
 	w := newWorld(t, 1, func(c *config) { c.Registerer = reg })
 	ctx := context.Background()
@@ -40,8 +40,8 @@ func TestAttemptsAreCountedAndSaid(t *testing.T) {
 		"read": func() { _, err := w.Offers.Voucher(ctx, c, "GUESS-4"); w.Wants(err, wire.KeyNotFound) },
 		"list": func() { _, err := w.Offers.Vouchers(ctx, c, offers.VoucherQuery{Code: "GUESS-5"}); w.OK(err) },
 		"batch": func() {
-			one := *basetest.Request(t, "GUESS-6", "")
-			w.OK(w.Offers.RedeemBatch(ctx, c, &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: one}}}, new(wire.BatchResponse)))
+			item := *basetest.Request(t, "GUESS-6", "")
+			w.OK(w.Offers.RedeemBatch(ctx, c, &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: item}}}, new(wire.BatchResponse)))
 		},
 	} {
 		before := basetest.Gathered(t, reg, "scrip_engine_unknown_codes_total")[""]
@@ -54,16 +54,16 @@ func TestAttemptsAreCountedAndSaid(t *testing.T) {
 	w.people.Denied([]byte(k.Secret), core.Caller{}) // the two headers were swapped
 	w.people.Denied([]byte(k.AppID), core.Caller{})
 	w.people.Denied(nil, caller)
-	log := slog.New(slog.NewTextHandler(&said, nil))
-	w.people.Attempts.say(log)
-	lines := strings.Split(strings.TrimSpace(said.String()), "\n")
+	log := slog.New(slog.NewTextHandler(&input, nil))
+	w.people.Attempts.flushLog(log)
+	lines := strings.Split(strings.TrimSpace(input.String()), "\n")
 	if len(lines) != 3 || !strings.Contains(lines[0], "count=3") || !strings.Contains(lines[0], `\"unknown\" 2, \"`+k.AppID+`\" 1`) ||
 		!strings.Contains(lines[1], k.ID) || !strings.Contains(lines[2], "count=6") || !strings.Contains(lines[2], k.ID) {
-		t.Errorf("the log says:\n%s", said.String())
+		t.Errorf("the log says:\n%s", input.String())
 	}
-	said.Reset()
-	if w.people.Attempts.say(log); said.Len() > 0 {
-		t.Errorf("it says again:\n%s", said.String())
+	input.Reset()
+	if w.people.Attempts.flushLog(log); input.Len() > 0 {
+		t.Errorf("it says again:\n%s", input.String())
 	}
 	w.people.RedemptionRefused(wire.KeyUnauthorized)
 	if got := basetest.Gathered(t, reg, "scrip_engine_redemptions_total")[wire.KeyUnauthorized]; got != 1 {

@@ -30,8 +30,8 @@ type AuditQuery struct {
 }
 
 // Audit lists audit entries, newest first. Some roles see only their own.
-func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	before, err := strconv.ParseUint("0"+q.Cursor, 10, 64)
@@ -39,22 +39,22 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor from a previous response")
 	}
 	own := c.Caller.Staff != 0 && !c.Caller.Staff.May(staff.Audit, staff.Read)
-	me, limit := e.core.Actor(&c), offers.SizeOf(offers.Page{Limit: q.Limit})
+	me, limit := p.core.Actor(&c), offers.SizeOf(offers.Page{Limit: q.Limit})
 	out := offers.EmptyList[wire.AuditEntry](wire.ListData)
-	v, releasers := e.core.Catalog.View(), e.releasers(&c)
-	isBy := e.madeBy(v, q.By)
-	legacy := !q.Readable && e.core.IsLegacy(offers.ProjectOf(&c, v))
+	v, releasers := p.core.Catalog.View(), p.listAppliedApprovals(&c)
+	isBy := p.actorFilter(v, q.By)
+	legacy := !q.Readable && p.core.IsLegacy(offers.ProjectOf(&c, v))
 	v.JournalBefore(before, func(r *catalog.Record) bool {
-		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.wants(r) || !isBy(r) || q.Readable && onlyCounts(r) {
+		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || q.Readable && isBookkeeping(r) {
 			return true
 		}
 		out.Total++
 		if len(out.Data) < limit {
-			entry := e.renderAudit(v, r)
+			entry := p.renderAudit(v, r)
 			if legacy {
-				entry.Changes = e.legacyChanges(v, r)
+				entry.Changes = p.legacyChanges(v, r)
 			} else {
-				entry.Changes = append(append(e.shownChanges(v, r), e.whyChanged(r)...), releasers.of(r)...)
+				entry.Changes = append(append(p.formatChanges(v, r), p.balanceChangeReason(r)...), releasers.of(r)...)
 			}
 			out.Data = append(out.Data, entry)
 			out.NextCursor = strconv.FormatUint(r.Seq, 10)
@@ -67,15 +67,15 @@ func (e *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 	return out, nil
 }
 
-func (q *AuditQuery) wants(r *catalog.Record) bool {
+func (q *AuditQuery) matches(r *catalog.Record) bool {
 	at := wire.Time(r.Stamp)
 	return (q.Event == "" || r.Kind == q.Event || strings.HasPrefix(r.Kind, q.Event+".")) &&
 		(q.Resource == "" || r.Object == q.Resource) &&
 		(q.After == 0 || at >= q.After) && (q.Before == 0 || at < q.Before)
 }
 
-// madeBy matches records whose actor's email or current name contains text.
-func (e *People) madeBy(v catalog.View, text string) func(*catalog.Record) bool {
+// actorFilter matches records whose actor's email or current name contains text.
+func (p *People) actorFilter(v catalog.View, text string) func(*catalog.Record) bool {
 	text = strings.ToLower(strings.TrimSpace(text))
 	return func(r *catalog.Record) bool {
 		if text == "" || strings.Contains(strings.ToLower(r.By), text) {
@@ -84,12 +84,12 @@ func (e *People) madeBy(v catalog.View, text string) func(*catalog.Record) bool 
 		if r.Actor&catalog.ActorStaff == 0 {
 			return false
 		}
-		member, ok := e.staffMembers.Of(v.Document(r.Actor &^ catalog.ActorStaff))
+		member, ok := p.staffMembers.Of(v.Document(r.Actor &^ catalog.ActorStaff))
 		return ok && strings.Contains(strings.ToLower(member.Name), text)
 	}
 }
 
-func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry {
+func (p *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry {
 	out := wire.AuditEntry{ID: strconv.FormatUint(r.Seq, 10), CreatedAt: wire.Time(r.Stamp), By: r.By, ByType: wire.AuditByServer,
 		Event: r.Kind, ResourceID: r.Object, Object: "audit_entry"}
 	switch {
@@ -98,14 +98,14 @@ func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry 
 	case r.Actor != 0:
 		out.ByType = wire.AuditByKey
 	}
-	var said struct{ Name string }
-	if json.Unmarshal(r.Summary, &said) == nil {
-		out.ResourceName = said.Name
+	var input struct{ Name string }
+	if json.Unmarshal(r.Summary, &input) == nil {
+		out.ResourceName = input.Name
 	}
 	if out.ResourceName == "" { // notes store the name among their changes
 		out.ResourceName = nameIn(r.Changes)
 	}
-	if name, ok := e.nameOfObject(v, r); ok && (out.ResourceName == "" || !strings.HasPrefix(r.Kind, "voucher.")) {
+	if name, ok := p.nameOfObject(v, r); ok && (out.ResourceName == "" || !strings.HasPrefix(r.Kind, "voucher.")) {
 		out.ResourceName = name
 	}
 	return out
@@ -113,11 +113,11 @@ func (e *People) renderAudit(v catalog.View, r *catalog.Record) wire.AuditEntry 
 
 func nameIn(changes []catalog.Change) (name string) {
 	for i := range changes {
-		said := changes[i].Before
-		if len(said) == 0 {
-			said = changes[i].After
+		input := changes[i].Before
+		if len(input) == 0 {
+			input = changes[i].After
 		}
-		if changes[i].Field == offers.NameField && json.Unmarshal(said, &name) == nil {
+		if changes[i].Field == offers.NameField && json.Unmarshal(input, &name) == nil {
 			return name
 		}
 	}
@@ -128,12 +128,12 @@ func nameIn(changes []catalog.Change) (name string) {
 const auditLinesMax = 200
 
 // AuditRecords returns the chained records after a sequence number, for external archiving.
-func (e *People) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
-	c := e.offers.Default()
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
+	c := p.offers.Default()
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	records, _ := e.core.Catalog.View().JournalAfter(after, auditLinesMax)
+	records, _ := p.core.Catalog.View().JournalAfter(after, auditLinesMax)
 	for _, r := range records {
 		lines = append(lines, r.Text())
 	}

@@ -17,24 +17,24 @@ import (
 // The audit log stores IDs, which are resolved to current names on read.
 
 // nameOfObject returns false if the name in the record should be used.
-func (e *People) nameOfObject(v catalog.View, r *catalog.Record) (string, bool) {
+func (p *People) nameOfObject(v catalog.View, r *catalog.Record) (string, bool) {
 	switch area, _, _ := strings.Cut(r.Kind, "."); area {
 	case requestKind.Name: // its key is a hash
 		if d, ok := v.DocumentByRef(r.Project, requestKind.Kind, r.Object); ok {
-			if body, ok := e.requests.Of(d); ok {
+			if body, ok := p.requests.Of(d); ok {
 				return body.Need.About.Name, true
 			}
 		}
 		return "", true
 	case "branch", "till":
-		name := e.nameOfID(v, r.Project, r.Object)
+		name := p.nameOfID(v, r.Project, r.Object)
 		return name, name != r.Object
 	case "staff_session":
-		return whoseSession(v, r), true
+		return sessionOwner(v, r), true
 	case "kept_codes": // its key is its campaign
-		var said struct{ Name string }
-		if json.Unmarshal(r.Summary, &said) == nil {
-			return e.nameOfID(v, r.Project, said.Name), true
+		var input struct{ Name string }
+		if json.Unmarshal(r.Summary, &input) == nil {
+			return p.nameOfID(v, r.Project, input.Name), true
 		}
 	case "export":
 		var of struct {
@@ -48,15 +48,15 @@ func (e *People) nameOfObject(v catalog.View, r *catalog.Record) (string, bool) 
 			return m.Name, true
 		}
 	case "voucher":
-		if tail := refusals.TailOf(string(e.codeOfRecord(v, r).Code)); tail != "" {
+		if tail := refusals.TailOf(string(p.codeOfRecord(v, r).Code)); tail != "" {
 			return "…" + tail, true
 		}
 	}
 	return "", false
 }
 
-// whoseSession returns the email of a session's owner, who may not be the actor that ended it.
-func whoseSession(v catalog.View, r *catalog.Record) (address string) {
+// sessionOwner returns the email of a session's owner, who may not be the actor that ended it.
+func sessionOwner(v catalog.View, r *catalog.Record) (address string) {
 	v.JournalBefore(r.Seq+1, func(earlier *catalog.Record) bool {
 		if earlier.Object == r.Object && earlier.Kind == "staff_session.created" {
 			address = earlier.By
@@ -66,30 +66,30 @@ func whoseSession(v catalog.View, r *catalog.Record) (address string) {
 	return address
 }
 
-// whyChanged returns the cause and reason of a balance change.
-func (e *People) whyChanged(r *catalog.Record) (why []wire.AuditChange) {
-	var said struct{ Of string }
-	if r.Kind != "voucher.balance_changed" || json.Unmarshal(r.Summary, &said) != nil {
+// balanceChangeReason returns the cause and reason of a balance change.
+func (p *People) balanceChangeReason(r *catalog.Record) (why []wire.AuditChange) {
+	var input struct{ Of string }
+	if r.Kind != "voucher.balance_changed" || json.Unmarshal(r.Summary, &input) != nil {
 		return nil
 	}
-	cause, reason, err := e.offers.WhyChanged(said.Of)
+	cause, reason, err := p.offers.BalanceChangeReason(input.Of)
 	if err != nil { // the reason is optional
-		e.core.Log.Warn("failed to read the reason for a balance change in the audit log", "error", err)
+		p.core.Log.Warn("failed to read the reason for a balance change in the audit log", "error", err)
 	}
-	for _, one := range [...][2]string{{"cause", cause}, {"reason", reason}} {
-		if text, err := json.Marshal(one[1]); err == nil && one[1] != "" {
-			why = append(why, wire.AuditChange{Field: one[0], After: text})
+	for _, item := range [...][2]string{{"cause", cause}, {"reason", reason}} {
+		if text, err := json.Marshal(item[1]); err == nil && item[1] != "" {
+			why = append(why, wire.AuditChange{Field: item[0], After: text})
 		}
 	}
 	return why
 }
 
 // codeOfRecord returns an empty view if the record is not about a code.
-func (e *People) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView {
+func (p *People) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView {
 	var l shard.Look
-	if id, ok := e.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && v.Project(r.Project) != nil {
-		if ref := e.offers.Place(v.Project(r.Project), id); ref.Known {
-			ref.Look(&l)
+	if id, ok := p.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && v.Project(r.Project) != nil {
+		if ref := p.offers.RefByID(v.Project(r.Project), id); ref.Known {
+			ref.Lookup(&l)
 		}
 	}
 	return &l.View
@@ -104,7 +104,7 @@ var namedKinds = [...]catalog.DocumentKind{catalog.DocumentBranch, catalog.Docum
 	catalog.DocumentCollection, catalog.DocumentSegment, catalog.DocumentCategory, catalog.DocumentTier}
 
 // nameOfID falls back to the ID for deleted objects.
-func (e *People) nameOfID(v catalog.View, project uint32, id string) string {
+func (p *People) nameOfID(v catalog.View, project uint32, id string) string {
 	for _, kind := range namedKinds {
 		var body struct{ Name string }
 		if d, ok := v.DocumentByRef(project, kind, id); ok && d.ID == id && json.Unmarshal(d.Body, &body) == nil {
@@ -117,8 +117,8 @@ func (e *People) nameOfID(v catalog.View, project uint32, id string) string {
 	if rule, ok := v.ValidationRuleByID(project, id); ok {
 		return cmp.Or(rule.Name, id)
 	}
-	if d, ok := v.DocumentByRef(e.offers.Default().Caller.Project, catalog.DocumentStaff, id); ok {
-		return cmp.Or(e.renderMember(d).Name, d.Key)
+	if d, ok := v.DocumentByRef(p.offers.Default().Caller.Project, catalog.DocumentStaff, id); ok {
+		return cmp.Or(p.renderMember(d).Name, d.Key)
 	}
 	if k, ok := v.KeyByID(id); ok {
 		return cmp.Or(k.Name, id)
@@ -137,37 +137,37 @@ func isShown(r *catalog.Record, field string) bool {
 	return !ok || slices.Contains(only, field)
 }
 
-// onlyCounts reports whether a record only tracks export progress, a console language or a daily
+// isBookkeeping reports whether a record only tracks export progress, a console language or a daily
 // goodwill total.
-func onlyCounts(r *catalog.Record) bool {
+func isBookkeeping(r *catalog.Record) bool {
 	return r.Kind == "export.updated" || r.Kind == "staff_member.updated" && len(r.Changes) > 0 &&
 		!slices.ContainsFunc(r.Changes, func(c catalog.Change) bool { return c.Field != "language" && !strings.HasPrefix(c.Field, "goodwill") })
 }
 
-// release is an approved request, applied between its decision and until.
-type release struct {
-	body  *requestBody
+// appliedApproval is an approved request, applied between its decision and until.
+type appliedApproval struct {
+	body  *approvalRequest
 	until int64
 	by    json.RawMessage
 }
 
-type releasers []release
+type appliedApprovals []appliedApproval
 
-// releasers returns the completed approval requests that are still retained.
-func (e *People) releasers(c *core.Call) (all releasers) {
-	e.eachRequest(c.Caller.Project, func(d *catalog.Document, body *requestBody) {
-		if by, err := json.Marshal(e.named(c, body.Decider).Name); err == nil && body.Status == wire.RequestDone {
-			all = append(all, release{body, d.Updated, by})
+// listAppliedApprovals returns the completed approval requests that are still retained.
+func (p *People) listAppliedApprovals(c *core.Call) (all appliedApprovals) {
+	p.eachRequest(c.Caller.Project, func(d *catalog.Document, body *approvalRequest) {
+		if by, err := json.Marshal(p.renderActor(c, body.Decider).Name); err == nil && body.Status == wire.RequestDone {
+			all = append(all, appliedApproval{body, d.Updated, by})
 		}
 	})
 	return all
 }
 
 // of returns the approver of a record's change, if any.
-func (all releasers) of(r *catalog.Record) []wire.AuditChange {
-	for _, one := range all {
-		if b := one.body; b.Asker == r.Actor && b.DecidedAt <= r.Stamp && r.Stamp <= one.until && (r.Object == b.Need.About.ID || r.Object == b.Result) {
-			return []wire.AuditChange{{Field: "released_by", After: one.by}}
+func (all appliedApprovals) of(r *catalog.Record) []wire.AuditChange {
+	for _, item := range all {
+		if b := item.body; b.Requester == r.Actor && b.DecidedAt <= r.Stamp && r.Stamp <= item.until && (r.Object == b.Need.About.ID || r.Object == b.Result) {
+			return []wire.AuditChange{{Field: "released_by", After: item.by}}
 		}
 	}
 	return nil

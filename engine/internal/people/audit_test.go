@@ -99,7 +99,7 @@ func TestPagesOfTheAuditLog(t *testing.T) {
 }
 
 // Without it an owner seems to have signed out herself when she changes a role, and goodwill looks like any other change of a balance.
-func TestEntriesSayWhomTheyConcernAndWhy(t *testing.T) {
+func TestAuditEntriesShowSubjectAndReason(t *testing.T) {
 	w := newCrew(t)
 	owner := w.owner()
 	sam := w.as(w.invited(owner, "sam@shop.example", "support"))

@@ -12,18 +12,18 @@ import (
 )
 
 // Authenticate returns the caller for an app ID and token. It does not allocate.
-func (e *People) Authenticate(appID, token []byte) (core.Caller, bool) {
-	return e.authenticate(appID, token, catalog.ServerKey)
+func (p *People) Authenticate(appID, token []byte) (core.Caller, bool) {
+	return p.authenticate(appID, token, catalog.ServerKey)
 }
 
-func (e *People) authenticate(appID, token []byte, class catalog.KeyClass) (core.Caller, bool) {
-	v := e.core.Catalog.View()
-	caller, ok := e.opens(v, appID, token, class)
-	if !ok && e.heardMore(v) {
-		caller, ok = e.opens(e.core.Catalog.View(), appID, token, class)
+func (p *People) authenticate(appID, token []byte, class catalog.KeyClass) (core.Caller, bool) {
+	v := p.core.Catalog.View()
+	caller, ok := p.verifyKey(v, appID, token, class)
+	if !ok && p.catchUp(v) {
+		caller, ok = p.verifyKey(p.core.Catalog.View(), appID, token, class)
 	}
 	if ok {
-		e.keyUses.note(caller.Key, e.core.Clock.UnixMilli())
+		p.keyUses.record(caller.Key, p.core.Clock.UnixMilli())
 	}
 	return caller, ok
 }
@@ -31,22 +31,22 @@ func (e *People) authenticate(appID, token []byte, class catalog.KeyClass) (core
 // keyWait bounds the wait for an unknown key, which another node may have just created.
 const keyWait = 250 * time.Millisecond
 
-// heardMore calls KnowsMore with a timeout of keyWait.
-func (e *People) heardMore(v catalog.View) bool {
-	if e.core.IsAlone() {
+// catchUp calls CatalogAdvanced with a timeout of keyWait.
+func (p *People) catchUp(v catalog.View) bool {
+	if p.core.IsStandalone() {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(e.core.Running, keyWait)
+	ctx, cancel := context.WithTimeout(p.core.Running, keyWait)
 	defer cancel()
-	return e.core.KnowsMore(ctx, v)
+	return p.core.CatalogAdvanced(ctx, v)
 }
 
 // AuthenticateManagement returns the caller for a management key.
-func (e *People) AuthenticateManagement(id, token []byte) (core.Caller, bool) {
-	return e.authenticate(id, token, catalog.ManagementKey)
+func (p *People) AuthenticateManagement(id, token []byte) (core.Caller, bool) {
+	return p.authenticate(id, token, catalog.ManagementKey)
 }
 
-func (e *People) opens(v catalog.View, appID, token []byte, class catalog.KeyClass) (core.Caller, bool) {
+func (p *People) verifyKey(v catalog.View, appID, token []byte, class catalog.KeyClass) (core.Caller, bool) {
 	digest := catalog.Digest256(sha256.Sum256(token))
 	k, ok := v.KeyByAppID(appID)
 	if !ok {
@@ -55,10 +55,10 @@ func (e *People) opens(v catalog.View, appID, token []byte, class catalog.KeyCla
 		none.Accepts(&digest, v.Time())
 		return core.Caller{}, false
 	}
-	if !k.Accepts(&digest, e.core.DayOf(v)) {
+	if !k.Accepts(&digest, p.core.ExpiryTime(v)) {
 		return core.Caller{}, false
 	}
-	return e.caller(v, k, &digest, class)
+	return p.caller(v, k, &digest, class)
 }
 
 // caller returns the caller for k, which must be of the given class.
@@ -68,7 +68,7 @@ func (e *People) caller(v catalog.View, k *catalog.Key, token *catalog.Digest256
 		return core.Caller{}, false
 	}
 	caller := core.Caller{Project: k.Project, Key: k.Ordinal, Role: k.Role}
-	core.Proof(&caller).Token = token.Mark()
+	core.CallerState(&caller).Token = token.Mark()
 	if tableRole(k.Role) != 0 || len(k.Scopes)+len(k.Networks) > 0 {
 		caller.Limits, caller.Bound = limitsOf(k), len(k.Networks) > 0
 		caller.LegacyRights = e.core.HasLegacyRights(p, k)
@@ -81,17 +81,17 @@ func (e *People) caller(v catalog.View, k *catalog.Key, token *catalog.Digest256
 
 // ActsAs returns a caller with the permissions of an active API key, for work the server does on
 // the project's behalf. Token and network checks do not apply.
-func (e *People) ActsAs(project uint32, key string) (core.Caller, bool) {
-	v := e.core.Catalog.View()
+func (p *People) ActsAs(project uint32, key string) (core.Caller, bool) {
+	v := p.core.Catalog.View()
 	k, ok := v.KeyByID(key)
-	if !ok || k.Project != project || !k.Open(e.core.DayOf(v)) {
+	if !ok || k.Project != project || !k.Open(p.core.ExpiryTime(v)) {
 		return core.Caller{}, false
 	}
-	caller, ok := e.caller(v, k, new(catalog.Digest256), catalog.ServerKey)
-	core.Proof(&caller).Token, caller.Bound = 0, false
+	caller, ok := p.caller(v, k, new(catalog.Digest256), catalog.ServerKey)
+	core.CallerState(&caller).Token, caller.Bound = 0, false
 	caller.LegacyRights = false // v1.1.0 had no queue sources
 	if ok {
-		e.keyUses.note(k.Ordinal, e.core.Clock.UnixMilli())
+		p.keyUses.record(k.Ordinal, p.core.Clock.UnixMilli())
 	}
 	return caller, ok
 }
@@ -110,8 +110,8 @@ func tableRole(role string) staff.Role {
 }
 
 // OpensFrom reports whether a Bound caller's key may be used from addr.
-func (e *People) OpensFrom(c core.Caller, addr netip.Addr) bool {
-	k := e.core.Catalog.View().Key(c.Key)
+func (p *People) OpensFrom(c core.Caller, addr netip.Addr) bool {
+	k := p.core.Catalog.View().Key(c.Key)
 	if k == nil {
 		return false
 	}
@@ -126,8 +126,8 @@ func (e *People) OpensFrom(c core.Caller, addr netip.Addr) bool {
 // MayDeny returns an error if this node's catalog may be too stale to reject an unknown key. Call
 // it after Authenticate, which tries to catch up.
 func (e *People) MayDeny() error {
-	if p := e.core.Proof; p != nil && time.Since(p.Began)-time.Duration(p.At.Load()) > 2*keyWait {
-		return e.core.HearsNothing(new(core.Call))
+	if p := e.core.Freshness; p != nil && time.Since(p.Began)-time.Duration(p.ConfirmedAt.Load()) > 2*keyWait {
+		return e.core.NoQuorumError(new(core.Call))
 	}
 	return nil
 }

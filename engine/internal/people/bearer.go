@@ -27,26 +27,26 @@ import (
 const (
 	bearerPrefix = "sat_"
 
-	bearerSaid      = 4 + 8
-	bearerBytes     = bearerSaid + sha256.Size
-	bearerSaidFirst = 4 + 8 + 8
-	bearerBytes1    = bearerSaidFirst + sha256.Size
+	bearerPayloadBytes   = 4 + 8
+	bearerBytes          = bearerPayloadBytes + sha256.Size
+	bearerV1PayloadBytes = 4 + 8 + 8
+	bearerV1Bytes        = bearerV1PayloadBytes + sha256.Size
 )
 
 // OAuthToken exchanges an app id and token for a bearer token.
-func (e *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
-	caller, ok := e.Authenticate(appID, token)
+func (p *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
+	caller, ok := p.Authenticate(appID, token)
 	if !ok {
 		return wire.OAuthToken{}, core.Fail((&core.Call{}), wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
 	}
-	if err := e.core.Allow(&core.Call{Caller: caller}, core.RoleViewer); err != nil {
+	if err := p.core.Allow(&core.Call{Caller: caller}, core.RoleViewer); err != nil {
 		return wire.OAuthToken{}, err
 	}
 	b := binary.LittleEndian.AppendUint32(nil, caller.Key)
-	until := e.core.Clock.UnixMilli() + core.BearerSeconds*1000
+	until := p.core.Clock.UnixMilli() + core.BearerSeconds*1000
 	b = binary.LittleEndian.AppendUint64(b, uint64(until))
 	secret := sha256.Sum256(token)
-	b = append(b, signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/2/bearer", b, secret[:])...)
+	b = append(b, computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/2/bearer", b, secret[:])...)
 	return wire.OAuthToken{
 		AccessToken: bearerPrefix + base64.RawURLEncoding.EncodeToString(b),
 		TokenType:   "Bearer", ExpiresIn: core.BearerSeconds, ExpiresAt: until / 1000, ClientID: string(appID), Scope: "api",
@@ -54,21 +54,21 @@ func (e *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
 }
 
 // AuthenticateBearer returns the caller for a bearer token.
-func (e *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
-	b := bearerOf(string(token))
+func (p *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
+	b := decodeBearer(string(token))
 	if b == nil {
 		return core.Caller{}, false
 	}
-	v := e.core.Catalog.View()
-	caller, ok := e.opensBearer(v, b)
-	if !ok && e.heardMore(v) {
-		return e.opensBearer(e.core.Catalog.View(), b)
+	v := p.core.Catalog.View()
+	caller, ok := p.bearerCaller(v, b)
+	if !ok && p.catchUp(v) {
+		return p.bearerCaller(p.core.Catalog.View(), b)
 	}
 	return caller, ok
 }
 
-// bearerOf returns nil for a malformed token.
-func bearerOf(token string) []byte {
+// decodeBearer returns nil for a malformed token.
+func decodeBearer(token string) []byte {
 	text, ok := strings.CutPrefix(token, bearerPrefix)
 	b, err := base64.RawURLEncoding.DecodeString(text)
 	if !ok || err != nil {
@@ -77,53 +77,53 @@ func bearerOf(token string) []byte {
 	return b
 }
 
-func (e *People) opensBearer(v catalog.View, b []byte) (core.Caller, bool) {
+func (p *People) bearerCaller(v catalog.View, b []byte) (core.Caller, bool) {
 	var k *catalog.Key
 	var secret *catalog.Digest256
 	switch len(b) {
 	case bearerBytes:
-		k, secret = e.openBearer(v, b)
-	case bearerBytes1:
-		k, secret = e.openFirstBearer(v, b)
+		k, secret = p.verifyBearer(v, b)
+	case bearerV1Bytes:
+		k, secret = p.verifyBearerV1(v, b)
 	}
-	if k == nil || e.isRevoked(v, k.Project, b) {
+	if k == nil || p.isRevoked(v, k.Project, b) {
 		return core.Caller{}, false
 	}
-	return e.caller(v, k, secret, catalog.ServerKey)
+	return p.caller(v, k, secret, catalog.ServerKey)
 }
 
-// openBearer returns a valid token's key and issuing secret, or nil.
-func (e *People) openBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
-	said, sum := b[:bearerSaid], b[bearerSaid:]
-	k := v.Key(binary.LittleEndian.Uint32(said))
-	if k == nil || e.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(said[4:])) {
+// verifyBearer returns a valid token's key and issuing secret, or nil.
+func (p *People) verifyBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
+	payload, sum := b[:bearerPayloadBytes], b[bearerPayloadBytes:]
+	k := v.Key(binary.LittleEndian.Uint32(payload))
+	if k == nil || p.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(payload[4:])) {
 		return nil, nil
 	}
 	for _, secret := range []*catalog.Digest256{&k.Token, &k.Previous} {
-		if k.Holds(secret.Mark(), e.core.DayOf(v)) &&
-			hmac.Equal(sum, signed(&v.Cluster().SigningKey, "scrip/2/bearer", said, secret[:])) {
+		if k.Holds(secret.Mark(), p.core.ExpiryTime(v)) &&
+			hmac.Equal(sum, computeMAC(&v.Cluster().SigningKey, "scrip/2/bearer", payload, secret[:])) {
 			return k, secret
 		}
 	}
 	return nil, nil
 }
 
-// openFirstBearer is openBearer for v1.0.0 tokens.
-func (e *People) openFirstBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
-	said, sum := b[:bearerSaidFirst], b[bearerSaidFirst:]
-	if e.core.DayOf(v) >= v.Cluster().SecretSignsUntil || !hmac.Equal(sum, signed(&v.Cluster().Secret, "scrip/1/bearer", said)) {
+// verifyBearerV1 is verifyBearer for v1.0.0 tokens.
+func (p *People) verifyBearerV1(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
+	payload, sum := b[:bearerV1PayloadBytes], b[bearerV1PayloadBytes:]
+	if p.core.ExpiryTime(v) >= v.Cluster().SecretSignsUntil || !hmac.Equal(sum, computeMAC(&v.Cluster().Secret, "scrip/1/bearer", payload)) {
 		return nil, nil
 	}
-	k := v.Key(binary.LittleEndian.Uint32(said))
-	if k == nil || !k.Open(e.core.DayOf(v)) || k.Version != binary.LittleEndian.Uint64(said[4:]) ||
-		e.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(said[12:])) {
+	k := v.Key(binary.LittleEndian.Uint32(payload))
+	if k == nil || !k.Open(p.core.ExpiryTime(v)) || k.Version != binary.LittleEndian.Uint64(payload[4:]) ||
+		p.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(payload[12:])) {
 		return nil, nil
 	}
 	return k, &k.Token
 }
 
-// signed returns the MAC of parts, which must have fixed lengths.
-func signed(key *catalog.Secret, use string, parts ...[]byte) []byte {
+// computeMAC returns the MAC of parts, which must have fixed lengths.
+func computeMAC(key *catalog.Secret, use string, parts ...[]byte) []byte {
 	m := hmac.New(sha256.New, key[:])
 	m.Write([]byte(use))
 	for _, p := range parts {
@@ -134,14 +134,14 @@ func signed(key *catalog.Secret, use string, parts ...[]byte) []byte {
 
 // ChangeSigningKey revokes all bearer tokens. Use it after a leak of the data directory, a backup
 // or cluster.secret. API keys remain valid.
-func (e *People) ChangeSigningKey(ctx context.Context) error {
+func (p *People) ChangeSigningKey(ctx context.Context) error {
 	c := core.Call{}
-	if err := e.core.MayChange(&c); err != nil {
+	if err := p.core.CheckWritable(&c); err != nil {
 		return err
 	}
-	if err := e.core.SignAnew(ctx, 0); err != nil {
+	if err := p.core.RotateSigningKey(ctx, 0); err != nil {
 		return core.CatalogError(&c, err)
 	}
-	e.core.Log.Info("bearer token signing key rotated; earlier tokens are revoked")
+	p.core.Log.Info("bearer token signing key rotated; earlier tokens are revoked")
 	return nil
 }

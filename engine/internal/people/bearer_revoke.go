@@ -19,64 +19,64 @@ const revokeSince = 3
 
 // IntrospectToken returns the state of a bearer token. Tokens of other keys are reported as
 // inactive.
-func (e *People) IntrospectToken(ctx context.Context, c core.Call, token string) (*wire.OAuthTokenState, error) {
-	b, err := e.ownBearer(ctx, &c, token)
+func (p *People) IntrospectToken(ctx context.Context, c core.Call, token string) (*wire.OAuthTokenState, error) {
+	b, err := p.ownBearer(ctx, &c, token)
 	if b == nil || err != nil {
 		return new(wire.OAuthTokenState), err
 	}
-	until := endOfBearer(b)
-	return &wire.OAuthTokenState{Active: true, AccessToken: token, TokenType: "Bearer", ExpiresAt: until / 1000, ExpiresIn: (until - e.core.Clock.UnixMilli()) / 1000,
-		ClientID: e.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: "api"}, nil
+	until := bearerExpiry(b)
+	return &wire.OAuthTokenState{Active: true, AccessToken: token, TokenType: "Bearer", ExpiresAt: until / 1000, ExpiresIn: (until - p.core.Clock.UnixMilli()) / 1000,
+		ClientID: p.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: "api"}, nil
 }
 
 // RevokeToken revokes a bearer token of the caller's key. Invalid tokens are ignored.
-func (e *People) RevokeToken(ctx context.Context, c core.Call, token string) error {
-	b, err := e.ownBearer(ctx, &c, token)
+func (p *People) RevokeToken(ctx context.Context, c core.Call, token string) error {
+	b, err := p.ownBearer(ctx, &c, token)
 	if err != nil {
 		return err
 	}
 	if b == nil {
-		if _, opens := e.AuthenticateBearer([]byte(token)); opens {
+		if _, opens := p.AuthenticateBearer([]byte(token)); opens {
 			return core.Field(&c, wire.KeyForbidden, "access_token", "can only be revoked by the key that it was issued to")
 		}
 		return nil
 	}
-	if err := e.core.VersionFor(ctx, revokeSince); err != nil { // older nodes would still accept it
+	if err := p.core.VersionFor(ctx, revokeSince); err != nil { // older nodes would still accept it
 		return core.Replication(&c, err)
 	}
-	mark := markOfBearer(b)
-	return e.changeEnds(ctx, &c, mark, func(ends *portalEndsBody) error {
-		ends.Marks[mark] = endOfBearer(b)
+	mark := bearerFingerprint(b)
+	return p.updateRevocations(ctx, &c, mark, func(ends *revocationBucket) error {
+		ends.Marks[mark] = bearerExpiry(b)
 		return nil
 	})
 }
 
 // ownBearer decodes a valid token of the caller's key, or returns nil.
-func (e *People) ownBearer(ctx context.Context, c *core.Call, token string) ([]byte, error) {
-	if err := e.core.Admit(ctx, c, core.RoleViewer); err != nil {
+func (p *People) ownBearer(ctx context.Context, c *core.Call, token string) ([]byte, error) {
+	if err := p.core.Admit(ctx, c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	b := bearerOf(token)
-	if of, ok := e.opensBearer(e.core.Catalog.View(), b); !ok || of.Key != c.Caller.Key {
+	b := decodeBearer(token)
+	if of, ok := p.bearerCaller(p.core.Catalog.View(), b); !ok || of.Key != c.Caller.Key {
 		return nil, nil
 	}
 	return b, nil
 }
 
-func (e *People) isRevoked(v catalog.View, project uint32, b []byte) bool {
-	mark := markOfBearer(b)
-	_, ends := e.endsAt(v, project, mark)
+func (p *People) isRevoked(v catalog.View, project uint32, b []byte) bool {
+	mark := bearerFingerprint(b)
+	_, ends := p.loadRevocations(v, project, mark)
 	_, ended := ends.Marks[mark]
 	return ended
 }
 
-// markOfBearer identifies a token without revealing it.
-func markOfBearer(b []byte) string {
+// bearerFingerprint identifies a token without revealing it.
+func bearerFingerprint(b []byte) string {
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:8])
 }
 
-// endOfBearer reads the expiry, which precedes the signature in both formats.
-func endOfBearer(b []byte) int64 {
+// bearerExpiry reads the expiry, which precedes the signature in both formats.
+func bearerExpiry(b []byte) int64 {
 	return int64(binary.LittleEndian.Uint64(b[len(b)-sha256.Size-8:]))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // Without it a token that has leaked opens again after a restart, or one key ends the tokens of another.
-func TestAKeyEndsItsOwnTokens(t *testing.T) {
+func TestKeyRevokesItsOwnTokens(t *testing.T) {
 	w := newWorld(t, 1)
 	key := func(role string) (core.Call, func() string) {
 		k, err := w.people.CreateKey(w.Context(), w.Call, &wire.APIKeyCreate{Role: role})

@@ -12,13 +12,13 @@ import (
 
 // patchCompatibility adds a changed compatibility setting to body. An unchanged value is omitted:
 // clients send back what they read, and older nodes cannot decode the field.
-func (e *People) patchCompatibility(c *core.Call, release string, body *catalog.UpdateProject) error {
+func (p *People) patchCompatibility(c *core.Call, release string, body *catalog.UpdateProject) error {
 	switch {
-	case release == "" || release == e.core.CompatibilityOf(offers.ProjectOf(c, e.core.Catalog.View())):
+	case release == "" || release == p.core.CompatibilityOf(offers.ProjectOf(c, p.core.Catalog.View())):
 		return nil
 	case release != core.CompatibilityLegacy && release != core.CompatibilityCurrent:
 		return core.Field(c, wire.KeyInvalidPayload, "compatibility", "must be v1.1.0 or v1.2.0")
-	case c.Caller.Limits != 0 || !offers.GivesFreely(c):
+	case c.Caller.Limits != 0 || !offers.CanGrantValue(c):
 		return core.Field(c, wire.KeyForbidden, "compatibility", "changes the rights of keys, so it requires an ADMIN key without scopes")
 	}
 	body.Compatibility = catalog.Set(release)
@@ -31,10 +31,10 @@ var auditAreasSinceV120 = [...]string{"sink", "source", "automations", "loyalty_
 
 // legacyChanges returns the changes of an audit record with their stored names and types, as
 // v1.1.0 listed them. Codes stay masked and former webhook secrets stay hidden.
-func (e *People) legacyChanges(v catalog.View, r *catalog.Record) []wire.AuditChange {
+func (p *People) legacyChanges(v catalog.View, r *catalog.Record) []wire.AuditChange {
 	area, _, _ := strings.Cut(r.Kind, ".")
 	if slices.Contains(auditAreasSinceV120[:], area) {
-		return e.shownChanges(v, r)
+		return p.formatChanges(v, r)
 	}
 	out := []wire.AuditChange{}
 	for i, change := range r.Changes {
@@ -43,7 +43,7 @@ func (e *People) legacyChanges(v catalog.View, r *catalog.Record) []wire.AuditCh
 		case change.Field == "code":
 			codeOnly := *r
 			codeOnly.Changes = r.Changes[i : i+1]
-			out = append(out, e.shownChanges(v, &codeOnly)...)
+			out = append(out, p.formatChanges(v, &codeOnly)...)
 		default:
 			out = append(out, wire.AuditChange{Field: change.Field, Before: change.Before, After: change.After})
 		}

@@ -15,30 +15,30 @@ import (
 
 // DropMailsTo deletes the queued and abandoned emails to a customer about to be erased, and those
 // with gift cards they bought.
-func (e *People) DropMailsTo(project uint32, id coupon.ID) {
+func (p *People) DropMailsTo(project uint32, id coupon.ID) {
 	var v shard.CustomerView
 	var who wire.Customer
-	if !e.core.ShardOf(id.Slot).State.Customer(project, id, &v) || offers.DecryptProfile(&v, &who) != nil {
+	if !p.core.ShardOf(id.Slot).State.Customer(project, id, &v) || offers.DecryptProfile(&v, &who) != nil {
 		return
 	}
-	persons := e.core.ShardOf(id.Slot).State.Persons(id)
-	var hers []*catalog.Document
-	e.core.Catalog.View().EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
-		if body, ok := e.mailQueue.bodies.Of(d); ok && (foldEmail(body.To) == foldEmail(who.Email) || slices.Contains(persons, body.Customer)) {
-			hers = append(hers, d)
+	persons := p.core.ShardOf(id.Slot).State.Persons(id)
+	var owned []*catalog.Document
+	p.core.Catalog.View().EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
+		if body, ok := p.mailQueue.bodies.Of(d); ok && (foldEmail(body.To) == foldEmail(who.Email) || slices.Contains(persons, body.Customer)) {
+			owned = append(owned, d)
 		}
 	})
-	for _, d := range hers {
-		e.forgetMail(d)
+	for _, d := range owned {
+		p.removeMail(d)
 	}
 }
 
-// isOfErased detects an email queued concurrently with its customer's erasure.
-func (e *People) isOfErased(body *mailBody) bool {
+// isForErasedCustomer detects an email queued concurrently with its customer's erasure.
+func (p *People) isForErasedCustomer(body *mailBody) bool {
 	if body.Customer == (coupon.ID{}) {
 		return false
 	}
-	state := e.core.ShardOf(body.Customer.Slot).State
+	state := p.core.ShardOf(body.Customer.Slot).State
 	_, isThere := state.CustomerProject(state.Lead(body.Customer))
 	return !isThere
 }

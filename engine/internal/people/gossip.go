@@ -16,15 +16,15 @@ import (
 // several nodes gains an attacker only one gossip interval. An unreachable node counts alone.
 
 const (
-	gossipEvery = 100 * time.Millisecond
+	gossipInterval = 100 * time.Millisecond
 	// gossipMax bounds the outgoing queue. At higher rates each node's local limits take effect.
 	gossipMax = 4096
-	// gossipWait is the RPC timeout.
-	gossipWait = 2 * time.Second
+	// gossipTimeout is the RPC timeout.
+	gossipTimeout = 2 * time.Second
 )
 
-// gossipAct is a public key action, a sign-in attempt or an operator's unblock.
-type gossipAct struct {
+// gossipEvent is a public key action, a sign-in attempt or an operator's unblock.
+type gossipEvent struct {
 	Project  uint32       `json:"project"`
 	Network  netip.Prefix `json:"network,omitzero"`
 	Customer coupon.ID    `json:"customer,omitzero"`
@@ -40,10 +40,10 @@ type gossipAct struct {
 // gossip is the outgoing queue. It is nil on a standalone node.
 type gossip struct {
 	mu  sync.Mutex
-	all []gossipAct // guarded by mu
+	all []gossipEvent // guarded by mu
 }
 
-func (g *gossip) add(t gossipAct) {
+func (g *gossip) add(t gossipEvent) {
 	if g == nil {
 		return
 	}
@@ -54,15 +54,15 @@ func (g *gossip) add(t gossipAct) {
 	}
 }
 
-func (g *gossip) take() (all []gossipAct) {
+func (g *gossip) drain() (all []gossipEvent) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	all, g.all = g.all, nil
 	return all
 }
 
-func (e *People) runGossip(ctx context.Context) {
-	t := time.NewTicker(gossipEvery)
+func (p *People) runGossip(ctx context.Context) {
+	t := time.NewTicker(gossipInterval)
 	defer t.Stop()
 	for {
 		select {
@@ -70,58 +70,58 @@ func (e *People) runGossip(ctx context.Context) {
 			return
 		case <-t.C:
 		}
-		e.sendGossip(ctx)
+		p.sendGossip(ctx)
 	}
 }
 
-func (e *People) sendGossip(ctx context.Context) {
-	all := e.gossip.take()
+func (p *People) sendGossip(ctx context.Context) {
+	all := p.gossip.drain()
 	if len(all) == 0 {
 		return
 	}
 	text, err := json.Marshal(all)
 	if err != nil {
-		e.core.Log.Error("failed to share brute-force state with other nodes", "error", err)
+		p.core.Log.Error("failed to share brute-force state with other nodes", "error", err)
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, gossipWait)
+	ctx, cancel := context.WithTimeout(ctx, gossipTimeout)
 	defer cancel()
 	var asked sync.WaitGroup
-	for _, node := range e.core.Host.Nodes() {
-		if node == e.core.Host.NodeID() {
+	for _, node := range p.core.Host.Nodes() {
+		if node == p.core.Host.NodeID() {
 			continue
 		}
 		asked.Go(func() {
-			if _, err := e.core.Host.Ask(ctx, node, core.AskGossip, append([]byte(nil), text...)); err != nil {
-				e.core.Log.Debug("failed to send brute-force state to a node", "node", node, "error", err)
+			if _, err := p.core.Host.Ask(ctx, node, core.RPCGossip, append([]byte(nil), text...)); err != nil {
+				p.core.Log.Debug("failed to send brute-force state to a node", "node", node, "error", err)
 			}
 		})
 	}
 	asked.Wait()
 }
 
-// HearGossip applies the counts sent by another node.
-func (e *People) HearGossip(_ context.Context, _ string, text []byte) ([]byte, error) {
-	var all []gossipAct
+// HandleGossip applies the counts sent by another node.
+func (p *People) HandleGossip(_ context.Context, _ string, text []byte) ([]byte, error) {
+	var all []gossipEvent
 	if err := json.Unmarshal(text, &all); err != nil {
 		return nil, fmt.Errorf("brute-force state: %w", err)
 	}
-	if e.node.Nodes == nil || !e.node.Nodes.Open.Load() {
+	if p.node.Nodes == nil || !p.node.Nodes.Open.Load() {
 		return nil, nil // still starting
 	}
-	now := e.core.Clock.UnixMilli()
+	now := p.core.Clock.UnixMilli()
 	for _, t := range all[:min(len(all), gossipMax)] {
-		switch who := e.signIns.of(t.Member, t.Network, t.Device); {
+		switch who := p.signIns.attempt(t.Member, t.Network, t.Device); {
 		case t.Passed:
-			who.forget()
+			who.reset()
 		case t.Member != "":
 			who.count()
 		case t.Forget != "":
-			e.guesses.forget(e, e.core.Catalog.View(), t.Project, t.Forget)
+			p.guesses.reset(p, p.core.Catalog.View(), t.Project, t.Forget)
 		case !t.Actor.IsZero():
-			e.publicActs.note(t.Project, t.Actor, t.Network, now)
+			p.publicActs.recordRemote(t.Project, t.Actor, t.Network, now)
 		default:
-			e.guesses.hear(core.GuesserKey{Project: t.Project, Customer: t.Customer, Network: t.Network}, t.Guess, now)
+			p.guesses.recordRemote(core.BruteForceKey{Project: t.Project, Customer: t.Customer, Network: t.Network}, t.Guess, now)
 		}
 	}
 	return nil, nil

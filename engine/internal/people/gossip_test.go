@@ -32,8 +32,8 @@ func TestGuessesAtAllNodesAreCountedTogether(t *testing.T) {
 	who := coupon.Hash{Lo: 7}
 	for i := range customerActsMax {
 		call := pages[i%len(pages)].call
-		core.Proof(&call.Caller).Shopper = &core.CheckedShopper{}
-		a.OK(pages[i%len(pages)].people.publicActs.act(&call, who, basetest.Epoch))
+		core.CallerState(&call.Caller).Shopper = &core.CheckedShopper{}
+		a.OK(pages[i%len(pages)].people.publicActs.admit(&call, who, basetest.Epoch))
 	}
 	for _, p := range pages {
 		await.Until(t, "the network is stopped here", func() bool { return basetest.KeyOf(ask(p, "GUESS-0")) == wire.KeyTooManyRequests })
@@ -44,17 +44,17 @@ func TestGuessesAtAllNodesAreCountedTogether(t *testing.T) {
 		})
 	}
 	for i := range wrongPasswordsMax {
-		tries := pages[i%len(pages)].people.signIns.of("ann@example.com", pages[0].who.Network, "")
+		tries := pages[i%len(pages)].people.signIns.attempt("ann@example.com", pages[0].who.Network, "")
 		tries.failed()
 	}
 	opens := func(p *page) bool {
-		tries := p.people.signIns.of("ann@example.com", pages[0].who.Network, "")
+		tries := p.people.signIns.attempt("ann@example.com", pages[0].who.Network, "")
 		return tries.admit(&core.Call{}) == nil
 	}
 	for _, p := range pages {
 		await.Until(t, "wrong passwords are counted here", func() bool { return !opens(p) })
 	}
-	right := a.people.signIns.of("ann@example.com", pages[0].who.Network, "")
+	right := a.people.signIns.attempt("ann@example.com", pages[0].who.Network, "")
 	right.passed()
 	for _, p := range pages {
 		await.Until(t, "the right one is known here", func() bool { return opens(p) })
@@ -65,6 +65,6 @@ func TestGuessesAtAllNodesAreCountedTogether(t *testing.T) {
 	}
 	c.Advance(time.Hour)
 	nobody := core.Call{}
-	core.Proof(&nobody.Caller).Shopper = &core.CheckedShopper{}
-	a.OK(pages[1].people.publicActs.act(&nobody, who, a.Clock.UnixMilli()))
+	core.CallerState(&nobody.Caller).Shopper = &core.CheckedShopper{}
+	a.OK(pages[1].people.publicActs.admit(&nobody, who, a.Clock.UnixMilli()))
 }

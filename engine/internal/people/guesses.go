@@ -27,22 +27,22 @@ import (
 // Counts are shared between nodes; see gossip.go.
 
 const (
-	guessesWithin  = 10 * time.Minute
-	guesserStopped = 10 * time.Minute
+	guessWindow          = 10 * time.Minute
+	guesserBlockDuration = 10 * time.Minute
 	// guessersMax bounds the tracked guessers, at 250 bytes each.
 	guessersMax = 16_384
-	// guessersLooked is the sample size for eviction.
-	guessersLooked = 16
-	// keyGuessesMax is the alarm threshold per key and guessesWithin. It allows for thousands of
+	// evictionSampleSize is the sample size for eviction.
+	evictionSampleSize = 16
+	// keyGuessesMax is the alarm threshold per key and guessWindow. It allows for thousands of
 	// typos during a sale.
 	keyGuessesMax = 5000
 )
 
 type guesser struct {
-	codes   [offers.WrongGuessesMax]uint64 // hashes
-	count   int
-	since   int64 // time of the first guess
-	stopped int64 // blocked until; 0 if not blocked
+	codes        [offers.WrongGuessesMax]uint64 // hashes
+	count        int
+	since        int64 // time of the first guess
+	blockedUntil int64 // blocked until; 0 if not blocked
 }
 
 type keyGuesses struct {
@@ -60,8 +60,8 @@ type guesses struct {
 	alarms  prometheus.Counter
 
 	mu       sync.Mutex
-	guessers map[core.GuesserKey]*guesser // guarded by mu
-	keys     map[uint32]*keyGuesses       // guarded by mu; no more than there are keys
+	guessers map[core.BruteForceKey]*guesser // guarded by mu
+	keys     map[uint32]*keyGuesses          // guarded by mu; no more than there are keys
 }
 
 func newGuesses(reg prometheus.Registerer, log *slog.Logger, now func() int64) *guesses {
@@ -73,22 +73,22 @@ func newGuesses(reg prometheus.Registerer, log *slog.Logger, now func() int64) *
 		reg.MustRegister(c)
 		return c
 	}
-	g := &guesses{log: log, now: now, guessers: map[core.GuesserKey]*guesser{}, keys: map[uint32]*keyGuesses{},
+	g := &guesses{log: log, now: now, guessers: map[core.BruteForceKey]*guesser{}, keys: map[uint32]*keyGuesses{},
 		wrong:   counter("wrong_guesses_total", "Wrong guesses: codes tried with public keys and declined without a reason."),
 		refused: counter("guessers_refused_total", "Requests with public keys refused by brute-force protection."),
 		alarms:  counter("guess_alarms_total", "Alarms raised for a high rate of wrong guesses through one public key."),
 	}
 	reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "scrip_engine_guessers_stopped",
-		Help: "Networks and customers currently stopped by brute-force protection."}, g.stoppedNow))
+		Help: "Networks and customers currently stopped by brute-force protection."}, g.blockedCount))
 	return g
 }
 
-func (g *guesses) stoppedNow() float64 {
+func (g *guesses) blockedCount() float64 {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	n, now := 0.0, g.now()
 	for _, who := range g.guessers {
-		if now < who.stopped {
+		if now < who.blockedUntil {
 			n++
 		}
 	}
@@ -97,85 +97,87 @@ func (g *guesses) stoppedNow() float64 {
 
 // admit rejects a blocked client before any code lookup.
 func (g *guesses) admit(c *core.Call) error {
-	key := core.AsShopper(c).Guesser
+	key := core.AsShopper(c).BruteForceKey
 	if !key.Known() {
 		return nil
 	}
 	left := int64(0)
 	g.mu.Lock()
 	if who := g.guessers[key]; who != nil {
-		left = who.stopped - g.now()
+		left = who.blockedUntil - g.now()
 	}
 	g.mu.Unlock()
 	if left <= 0 {
 		return nil
 	}
 	g.refused.Inc()
-	return tooManyFor(c, left, "Too many attempts with invalid codes")
+	return rateLimitError(c, left, "Too many attempts with invalid codes")
 }
 
-// tooManyFor returns a rate limit error with a retry delay.
-func tooManyFor(c *core.Call, millis int64, details string) *wire.Error {
+// rateLimitError returns a rate limit error with a retry delay.
+func rateLimitError(c *core.Call, millis int64, details string) *wire.Error {
 	e := core.Fail(c, wire.KeyTooManyRequests, details)
 	e.RetryAfter = (millis + 999) / 1000
 	return e
 }
 
 // WrongGuess counts a wrong guess, given the code's hash.
-func (e *People) WrongGuess(c *core.Call, code uint64) { e.guesses.note(c, e.keyName(c.Caller), code) }
+func (p *People) WrongGuess(c *core.Call, code uint64) {
+	p.guesses.record(c, p.keyName(c.Caller), code)
+}
 
-func (g *guesses) note(c *core.Call, keyID string, code uint64) {
+func (g *guesses) record(c *core.Call, keyID string, code uint64) {
 	g.wrong.Inc()
 	now := g.now()
 	g.mu.Lock()
-	alarm := g.noteKey(c.Caller.Key, now)
-	who := core.AsShopper(c).Guesser
-	stops := who.Known() && g.noteGuesser(who, code, now)
+	alarm := g.recordKey(c.Caller.Key, now)
+	who := core.AsShopper(c).BruteForceKey
+	stops := who.Known() && g.recordGuesser(who, code, now)
 	g.mu.Unlock()
 	if who.Known() {
-		g.gossip.add(gossipAct{Project: who.Project, Customer: who.Customer, Network: who.Network, Guess: code})
+		g.gossip.add(gossipEvent{Project: who.Project, Customer: who.Customer, Network: who.Network, Guess: code})
 	}
 	if alarm {
 		g.alarms.Inc()
-		g.log.Warn("high rate of invalid codes through a public key", "key", keyID, "more_than", keyGuessesMax, "within", guessesWithin)
+		g.log.Warn("high rate of invalid codes through a public key", "key", keyID, "more_than", keyGuessesMax, "within", guessWindow)
 	}
 	if stops {
-		g.log.Warn("client blocked for guessing codes", "key", keyID, "network", core.AsShopper(c).Guesser.Network, "for", guesserStopped)
+		g.log.Warn("client blocked for guessing codes", "key", keyID, "network", core.AsShopper(c).BruteForceKey.Network, "for", guesserBlockDuration)
 	}
 }
 
-// hear counts a wrong guess made on another node.
-func (g *guesses) hear(who core.GuesserKey, code uint64, now int64) {
+// recordRemote counts a wrong guess made on another node.
+func (g *guesses) recordRemote(who core.BruteForceKey, code uint64, now int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if who.Known() {
-		g.noteGuesser(who, code, now)
+		g.recordGuesser(who, code, now)
 	}
 }
 
-// noteKey returns true once per window, when the key reaches the threshold. The caller holds mu.
-func (g *guesses) noteKey(key uint32, now int64) (alarm bool) {
+// recordKey returns true once per window, when the key reaches the threshold. The caller holds mu.
+func (g *guesses) recordKey(key uint32, now int64) (alarm bool) {
 	k := g.keys[key]
 	if k == nil {
 		k = new(keyGuesses)
 		g.keys[key] = k
 	}
-	if now-k.since >= guessesWithin.Milliseconds() {
+	if now-k.since >= guessWindow.Milliseconds() {
 		*k = keyGuesses{since: now}
 	}
 	k.count++
 	return k.count == keyGuessesMax
 }
 
-// noteGuesser reports whether this guess triggers a block. The caller holds mu.
-func (g *guesses) noteGuesser(key core.GuesserKey, code uint64, now int64) (stops bool) {
+// recordGuesser reports whether this guess triggers a block. The caller holds mu.
+func (g *guesses) recordGuesser(key core.BruteForceKey, code uint64, now int64) (stops bool) {
 	who := g.guessers[key]
 	switch {
 	case who == nil:
-		g.makeRoom(now)
+		g.evict(now)
 		who = &guesser{since: now}
 		g.guessers[key] = who
-	case who.isOver(now):
+	case who.expired(now):
 		*who = guesser{since: now}
 	}
 	if who.count == offers.WrongGuessesMax || slices.Contains(who.codes[:who.count], code) {
@@ -184,36 +186,36 @@ func (g *guesses) noteGuesser(key core.GuesserKey, code uint64, now int64) (stop
 	who.codes[who.count] = code
 	who.count++
 	if who.count == offers.WrongGuessesMax {
-		who.stopped = now + guesserStopped.Milliseconds()
+		who.blockedUntil = now + guesserBlockDuration.Milliseconds()
 	}
-	return who.stopped != 0
+	return who.blockedUntil != 0
 }
 
-// isOver reports whether the block or counting window has expired.
-func (w *guesser) isOver(now int64) bool {
-	if w.stopped != 0 {
-		return now >= w.stopped
+// expired reports whether the block or counting window has expired.
+func (g *guesser) expired(now int64) bool {
+	if g.blockedUntil != 0 {
+		return now >= g.blockedUntil
 	}
-	return now-w.since >= guessesWithin.Milliseconds()
+	return now-g.since >= guessWindow.Milliseconds()
 }
 
-// makeRoom evicts the sampled guesser with the fewest guesses if the table is full. The caller
+// evict evicts the sampled guesser with the fewest guesses if the table is full. The caller
 // holds mu.
-func (g *guesses) makeRoom(now int64) {
+func (g *guesses) evict(now int64) {
 	if len(g.guessers) < guessersMax {
 		return
 	}
-	var least core.GuesserKey
+	var least core.BruteForceKey
 	fewest, looked := offers.WrongGuessesMax+1, 0
 	for key, who := range g.guessers { // random sample
-		if who.isOver(now) {
+		if who.expired(now) {
 			least = key
 			break
 		}
 		if who.count < fewest {
 			least, fewest = key, who.count
 		}
-		if looked++; looked == guessersLooked {
+		if looked++; looked == evictionSampleSize {
 			break
 		}
 	}
@@ -221,28 +223,28 @@ func (g *guesses) makeRoom(now int64) {
 }
 
 // Guessers lists the sources of wrong guesses through public keys, highest count first.
-func (e *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Guesser], error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (p *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Guesser], error) {
+	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := p.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	all := e.guesses.list(e, v, c.Caller.Project)
+	all := p.guesses.list(p, v, c.Caller.Project)
 	out := &wire.List[wire.Guesser]{DataRef: wire.ListData, Data: all[:min(len(all), coupon.ListLimitMax)], Total: int64(len(all))}
 	return out, nil
 }
 
 // ForgetGuesser unblocks a guesser.
-func (e *People) ForgetGuesser(ctx context.Context, c core.Call, id string) error {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) ForgetGuesser(ctx context.Context, c core.Call, id string) error {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
-	if !e.guesses.forget(e, e.core.Catalog.View(), c.Caller.Project, id) {
+	if !p.guesses.reset(p, p.core.Catalog.View(), c.Caller.Project, id) {
 		return core.Missing(&c, "guesser", id)
 	}
-	e.gossip.add(gossipAct{Project: c.Caller.Project, Forget: id})
+	p.gossip.add(gossipEvent{Project: c.Caller.Project, Forget: id})
 	return nil
 }
 
@@ -252,20 +254,20 @@ func (g *guesses) list(e *People, v catalog.View, project uint32) []wire.Guesser
 	defer g.mu.Unlock()
 	now, out := g.now(), []wire.Guesser{}
 	for key, who := range g.guessers {
-		if key.Project != project || who.isOver(now) {
+		if key.Project != project || who.expired(now) {
 			continue
 		}
-		one := wire.Guesser{WrongGuesses: int64(who.count), Since: wire.Time(who.since), StoppedUntil: wire.Time(who.stopped), Object: "guesser"}
+		item := wire.Guesser{WrongGuesses: int64(who.count), Since: wire.Time(who.since), StoppedUntil: wire.Time(who.blockedUntil), Object: "guesser"}
 		if key.Network.IsValid() {
-			one.ID, one.Network = key.Network.Addr().String(), key.Network.String()
+			item.ID, item.Network = key.Network.Addr().String(), key.Network.String()
 		} else {
-			one.ID = e.offers.CustomerID(key.Customer)
-			one.CustomerID = one.ID
+			item.ID = e.offers.CustomerID(key.Customer)
+			item.CustomerID = item.ID
 		}
-		out = append(out, one)
+		out = append(out, item)
 	}
 	for ordinal, k := range g.keys {
-		if key := v.Key(ordinal); key != nil && key.Project == project && now-k.since < guessesWithin.Milliseconds() {
+		if key := v.Key(ordinal); key != nil && key.Project == project && now-k.since < guessWindow.Milliseconds() {
 			out = append(out, wire.Guesser{ID: key.ID, KeyID: key.ID, WrongGuesses: int64(k.count), Since: wire.Time(k.since), Object: "guesser"})
 		}
 	}
@@ -278,8 +280,8 @@ func (g *guesses) list(e *People, v catalog.View, project uint32) []wire.Guesser
 	return out
 }
 
-// forget resets a guesser, given its listed ID or any address in its network.
-func (g *guesses) forget(e *People, v catalog.View, project uint32, id string) bool {
+// reset resets a guesser, given its listed ID or any address in its network.
+func (g *guesses) reset(e *People, v catalog.View, project uint32, id string) bool {
 	addr, err := netip.ParseAddr(id)
 	customer, isCustomer := e.core.Secret.ParseID(coupon.PrefixCustomer, id)
 	apiKey, _ := v.KeyByID(id)

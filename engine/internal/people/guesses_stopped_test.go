@@ -15,7 +15,7 @@ import (
 
 // Without this somebody tries codes through a shop's page until one fits; or stops everybody
 // else by doing so.
-func TestWhoGuessesIsStoppedAndNobodyElse(t *testing.T) {
+func TestOnlyGuesserIsBlocked(t *testing.T) {
 	reg := prometheus.NewRegistry()
 	w := newWorld(t, 1, func(c *config) { c.Registerer = reg })
 	ctx := context.Background()
@@ -32,9 +32,9 @@ func TestWhoGuessesIsStoppedAndNobodyElse(t *testing.T) {
 		w.OK(ask(home, fmt.Sprint("GUESS-", i)))
 	}
 	w.Wants(ask(home, "RIGHT"), wire.KeyTooManyRequests)
-	w.Clock.Advance(guesserStopped / 2)
+	w.Clock.Advance(guesserBlockDuration / 2)
 	var stopped *wire.Error
-	if err := ask(home, "RIGHT"); !errors.As(err, &stopped) || stopped.RetryAfter != int64(guesserStopped.Seconds())/2 {
+	if err := ask(home, "RIGHT"); !errors.As(err, &stopped) || stopped.RetryAfter != int64(guesserBlockDuration.Seconds())/2 {
 		t.Errorf("is told to come back after %+v", err)
 	}
 	w.OK(ask(other, "RIGHT"))
@@ -57,7 +57,7 @@ func TestWhoGuessesIsStoppedAndNobodyElse(t *testing.T) {
 		w.OK(ask(home, fmt.Sprint("AGAIN-", i)))
 	}
 	w.Wants(ask(home, "RIGHT"), wire.KeyTooManyRequests)
-	w.Clock.Advance(guesserStopped)
+	w.Clock.Advance(guesserBlockDuration)
 	w.OK(ask(home, "RIGHT"))
 	// A server key may try whatever it likes.
 	for i := range 3 * offers.WrongGuessesMax {

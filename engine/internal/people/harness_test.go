@@ -79,7 +79,7 @@ func (w *world) begin() {
 		}
 		return &wire.CustomEventAnswer{Type: req.Event, Customer: wire.CustomEventPerson{ID: who.ID, SourceID: who.SourceID}}, nil
 	}
-	w.Core.Host.Handle(core.AskGossip, w.people.HearGossip)
+	w.Core.Host.Handle(core.RPCGossip, w.people.HandleGossip)
 	w.Lead(w.people.Lead())
 	w.people.Begin()
 }

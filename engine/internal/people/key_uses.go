@@ -17,15 +17,15 @@ import (
 
 var keyUseKind = core.DocumentKind{Kind: catalog.DocumentKeyUse, Name: "key use", Op: core.OpKeyUse, Invalid: wire.KeyInvalidPayload}
 
-// keyUsesEvery is the flush interval, and the most a crash can lose.
-const keyUsesEvery = 10 * time.Minute
+// keyUseFlushInterval is the flush interval, and the most a crash can lose.
+const keyUseFlushInterval = 10 * time.Minute
 
 // keyUses holds the Unix hour of last use by key ordinal; 0 means unknown on this node.
 type keyUses [catalog.KeysMax + 1]atomic.Uint32
 
 func hourOf(millis int64) uint32 { return uint32(millis / time.Hour.Milliseconds()) }
 
-func (u *keyUses) note(key uint32, now int64) {
+func (u *keyUses) record(key uint32, now int64) {
 	if int(key) >= len(u) {
 		return
 	}
@@ -38,7 +38,7 @@ type keyUse struct {
 	Hour uint32 `json:"hour"`
 }
 
-func usedBefore(v catalog.View, k *catalog.Key) uint32 {
+func storedUseHour(v catalog.View, k *catalog.Key) uint32 {
 	var use keyUse
 	if d, ok := v.DocumentByRef(k.Project, keyUseKind.Kind, k.ID); ok && offers.ReadContent(d.Body, &use) != nil {
 		return 0
@@ -47,16 +47,16 @@ func usedBefore(v catalog.View, k *catalog.Key) uint32 {
 }
 
 // lastUsed returns the start of the hour of last use, or zero.
-func (e *People) lastUsed(v catalog.View, k *catalog.Key) wire.Time {
-	hour := usedBefore(v, k)
-	if int(k.Ordinal) < len(e.keyUses) {
-		hour = max(hour, e.keyUses[k.Ordinal].Load())
+func (p *People) lastUsed(v catalog.View, k *catalog.Key) wire.Time {
+	hour := storedUseHour(v, k)
+	if int(k.Ordinal) < len(p.keyUses) {
+		hour = max(hour, p.keyUses[k.Ordinal].Load())
 	}
 	return wire.Time(int64(hour) * time.Hour.Milliseconds())
 }
 
-func (e *People) writeKeyUses(ctx context.Context) {
-	t := time.NewTicker(keyUsesEvery)
+func (p *People) writeKeyUses(ctx context.Context) {
+	t := time.NewTicker(keyUseFlushInterval)
 	defer t.Stop()
 	for {
 		select {
@@ -64,25 +64,25 @@ func (e *People) writeKeyUses(ctx context.Context) {
 			return
 		case <-t.C:
 		}
-		if err := e.storeKeyUses(ctx); err != nil && ctx.Err() == nil {
-			e.core.Log.Info("failed to store key usage times; retrying later", "error", err)
+		if err := p.storeKeyUses(ctx); err != nil && ctx.Err() == nil {
+			p.core.Log.Info("failed to store key usage times; retrying later", "error", err)
 		}
 	}
 }
 
-func (e *People) storeKeyUses(ctx context.Context) error {
-	v := e.core.Catalog.View()
-	for ordinal := range e.keyUses {
-		hour := e.keyUses[ordinal].Load()
+func (p *People) storeKeyUses(ctx context.Context) error {
+	v := p.core.Catalog.View()
+	for ordinal := range p.keyUses {
+		hour := p.keyUses[ordinal].Load()
 		if hour == 0 {
 			continue
 		}
 		k := v.Key(uint32(ordinal))
-		if k == nil || usedBefore(v, k) >= hour {
+		if k == nil || storedUseHour(v, k) >= hour {
 			continue
 		}
-		c := core.OwnCall(k.Project)
-		_, err := e.offers.UpsertDocument(ctx, &c, keyUseKind, offers.Upsert{Key: k.ID, Said: hour, Edit: func(old []byte) ([]byte, error) {
+		c := core.SystemCall(k.Project)
+		_, err := p.offers.UpsertDocument(ctx, &c, keyUseKind, offers.Upsert{Key: k.ID, Request: hour, Edit: func(old []byte) ([]byte, error) {
 			var there keyUse
 			if err := offers.ReadContent(old, &there); err != nil {
 				return nil, err

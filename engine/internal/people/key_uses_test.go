@@ -49,7 +49,7 @@ func TestWhenAKeyWasUsedLast(t *testing.T) {
 }
 
 // Without it somebody revokes a key that nobody seems to use, and the commands of a queue stop.
-func TestAKeyIsUsedByWhoActsForIt(t *testing.T) {
+func TestActsAsRecordsKeyUse(t *testing.T) {
 	w := newCluster(t, 1).nodes[0]
 	key, err := w.people.CreateKey(t.Context(), w.Call, &wire.APIKeyCreate{Name: "queue"})
 	w.OK(err)

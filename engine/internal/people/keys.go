@@ -22,13 +22,13 @@ const shopsSince = 3
 
 // CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
 // the secret.
-func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	own := *req
 	req = &own
-	e.offers.SettleDaysOf(offers.ProjectOf(&c, e.core.Catalog.View()), nil, new(wire.Time), &req.ExpiresAt)
+	p.offers.ResolveDates(offers.ProjectOf(&c, p.core.Catalog.View()), nil, new(wire.Time), &req.ExpiresAt)
 	token := core.RandomText(core.TokenBytes)
 	role := req.Role
 	if role == "" {
@@ -43,44 +43,44 @@ func (e *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCre
 	case core.RoleManagement:
 		class = catalog.ManagementKey
 	case core.RoleShop:
-		if err := e.core.VersionFor(ctx, shopsSince); err != nil {
+		if err := p.core.VersionFor(ctx, shopsSince); err != nil {
 			return nil, core.Replication(&c, err)
 		}
 	}
-	networks, err := networksOf(&c, wire.Elements(req.Networks))
+	networks, err := parseNetworks(&c, wire.Elements(req.Networks))
 	body := &catalog.CreateKey{Project: c.Caller.Project, Name: req.Name, Class: class, Role: role,
 		Scopes: wire.Elements(req.Scopes), Networks: networks, Token: sha256.Sum256([]byte(token)), Expires: int64(req.ExpiresAt)}
 	var reply catalog.Reply
 	if err == nil {
-		err = e.mayMakeKey(&c, req)
+		err = p.validateNewKey(&c, req)
 	}
 	if err == nil {
-		body.Maker, err = e.makerOf(ctx, &c)
+		body.Maker, err = p.keyCreator(ctx, &c)
 	}
 	if err != nil {
-		reply, err = e.core.InsteadOf(ctx, err, &c, core.OpCreate, req, body)
+		reply, err = p.core.ReplayOrReject(ctx, err, &c, core.OpCreate, req, body)
 	} else {
-		reply, err = e.core.ChangeCatalog(ctx, &c, core.OpCreate, req, body)
+		reply, err = p.core.ChangeCatalog(ctx, &c, core.OpCreate, req, body)
 	}
 	if err != nil {
 		return nil, err
 	}
-	out := renderKey(e.core.Catalog.View().Key(reply.Ordinal))
+	out := renderKey(p.core.Catalog.View().Key(reply.Ordinal))
 	if !reply.Replayed {
 		out.Secret = token
 	}
 	return out, nil
 }
 
-// mayMakeKey rejects a key that would be unusable.
-func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
-	if on, said := req.Active.Get(); said && !on {
+// validateNewKey rejects a key that would be unusable.
+func (p *People) validateNewKey(c *core.Call, req *wire.APIKeyCreate) error {
+	if on, set := req.Active.Get(); set && !on {
 		return core.Field(c, wire.KeyNotSupported, "active", "New keys are always active; revoke a key to disable it")
 	}
 	if strings.ContainsFunc(req.Name, unicode.IsControl) {
 		return core.Field(c, wire.KeyInvalidPayload, "name", "must not contain control characters")
 	}
-	if req.ExpiresAt != 0 && int64(req.ExpiresAt) <= e.core.DayOf(e.core.Catalog.View()) {
+	if req.ExpiresAt != 0 && int64(req.ExpiresAt) <= p.core.ExpiryTime(p.core.Catalog.View()) {
 		return core.Field(c, wire.KeyInvalidPayload, "expires_at", "must be in the future")
 	}
 	for i, scope := range wire.Elements(req.Scopes) {
@@ -92,7 +92,7 @@ func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
 			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("scopes[%d]", i), err.Error())
 		}
 	}
-	if req.Role == core.RoleManagement && (len(wire.Elements(req.Scopes)) > 0 || !e.governs(e.core.Catalog.View(), &c.Caller) || offers.ProjectOf(c, e.core.Catalog.View()).Name != offers.DefaultProject) {
+	if req.Role == core.RoleManagement && (len(wire.Elements(req.Scopes)) > 0 || !p.hasGlobalAccess(p.core.Catalog.View(), &c.Caller) || offers.ProjectOf(c, p.core.Catalog.View()).Name != offers.DefaultProject) {
 		return core.Field(c, wire.KeyInvalidPayload, "role", "MANAGEMENT is only for keys of the project "+offers.DefaultProject+", without scopes")
 	}
 	if req.Role == core.RoleClient && len(wire.Elements(req.Scopes))+len(wire.Elements(req.Networks)) > 0 {
@@ -101,8 +101,8 @@ func (e *People) mayMakeKey(c *core.Call, req *wire.APIKeyCreate) error {
 	return nil
 }
 
-// networksOf parses a key's network allowlist. A bare address is a single-host network.
-func networksOf(c *core.Call, texts []string) (networks []string, err error) {
+// parseNetworks parses a key's network allowlist. A bare address is a single-host network.
+func parseNetworks(c *core.Call, texts []string) (networks []string, err error) {
 	for i, text := range texts {
 		network, err := netip.ParsePrefix(text)
 		if addr, wrong := netip.ParseAddr(text); wrong == nil && addr.Zone() == "" {
@@ -123,33 +123,33 @@ func networksOf(c *core.Call, texts []string) (networks []string, err error) {
 }
 
 // Keys lists the project's keys, revoked ones too.
-func (e *People) Keys(ctx context.Context, c core.Call) (*wire.List[wire.APIKey], error) {
-	return e.FilteredKeys(ctx, c, "")
+func (p *People) Keys(ctx context.Context, c core.Call) (*wire.List[wire.APIKey], error) {
+	return p.FilteredKeys(ctx, c, "")
 }
 
 // FilteredKeys lists the keys that match filters, which has the syntax used in Page.
-func (e *People) FilteredKeys(ctx context.Context, c core.Call, filters string) (*wire.List[wire.APIKey], error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) FilteredKeys(ctx context.Context, c core.Call, filters string) (*wire.List[wire.APIKey], error) {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
-	w, err := e.offers.ReadFilters(&c, offers.ProjectOf(&c, v), offers.ShapeOf[wire.APIKey]("key", wire.ListData), filters)
+	v := p.core.Catalog.View()
+	w, err := p.offers.ReadFilters(&c, offers.ProjectOf(&c, v), offers.ShapeOf[wire.APIKey]("key", wire.ListData), filters)
 	if err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.APIKey](wire.ListData)
 	for _, k := range v.Keys(c.Caller.Project) {
 		shown := renderKey(k)
-		shown.LastUsedAt = e.lastUsed(v, k)
-		shown.LegacyRights = e.core.HasLegacyRights(v.Project(k.Project), k)
+		shown.LastUsedAt = p.lastUsed(v, k)
+		shown.LegacyRights = p.core.HasLegacyRights(v.Project(k.Project), k)
 		if k.Maker != 0 {
-			shown.MakerID = e.named(&c, k.Maker|catalog.ActorStaff).ID
+			shown.MakerID = p.renderActor(&c, k.Maker|catalog.ActorStaff).ID
 		}
 		object, err := wire.AppendObject(nil, shown)
 		if err != nil {
 			return nil, core.AsWire(&c, err)
 		}
-		if w.Takes(object) {
+		if w.Matches(object) {
 			out.Data = append(out.Data, *shown)
 		}
 	}
@@ -159,25 +159,25 @@ func (e *People) FilteredKeys(ctx context.Context, c core.Call, filters string) 
 
 // RotateKey issues a new secret. The previous one stays valid until the next rotation, so clients
 // can switch without downtime.
-func (e *People) RotateKey(ctx context.Context, c core.Call, id string) (*wire.APIKey, error) {
-	k, err := e.findKey(ctx, &c, id)
+func (p *People) RotateKey(ctx context.Context, c core.Call, id string) (*wire.APIKey, error) {
+	k, err := p.findKey(ctx, &c, id)
 	if err != nil {
 		return nil, err
 	}
 	token := core.RandomText(core.TokenBytes)
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpUpdate, struct{ Rotate string }{id}, &catalog.RotateKey{
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpUpdate, struct{ Rotate string }{id}, &catalog.RotateKey{
 		Project: k.Project, Key: k.Ordinal, Token: sha256.Sum256([]byte(token)), PreviousUntil: math.MaxInt64, NoteEnded: true,
-		Unmade: k.Maker != 0 && k.Maker != personOf(e.core.Catalog.View(), e.core.Actor(&c))})
+		Unmade: k.Maker != 0 && k.Maker != personOf(p.core.Catalog.View(), p.core.Actor(&c))})
 	if err != nil {
 		return nil, err
 	}
-	if err := e.node.ListEnded(&c, k.Ordinal); err != nil {
+	if err := p.node.RecordRevocations(&c, k.Ordinal); err != nil {
 		return nil, err
 	}
-	if err := e.core.Raise(ctx, &c, reply.Fence); err != nil {
+	if err := p.core.RaiseFence(ctx, &c, reply.Fence); err != nil {
 		return nil, err
 	}
-	out := renderKey(e.core.Catalog.View().Key(k.Ordinal))
+	out := renderKey(p.core.Catalog.View().Key(k.Ordinal))
 	if !reply.Replayed {
 		out.Secret = token
 	}
@@ -186,27 +186,27 @@ func (e *People) RotateKey(ctx context.Context, c core.Call, id string) (*wire.A
 
 // RevokeKey permanently revokes a key; no later request with it succeeds (P7). A project's last
 // non-expiring admin key cannot be revoked.
-func (e *People) RevokeKey(ctx context.Context, c core.Call, id string) error {
-	k, err := e.findKey(ctx, &c, id)
+func (p *People) RevokeKey(ctx context.Context, c core.Call, id string) error {
+	k, err := p.findKey(ctx, &c, id)
 	if err != nil {
 		return err
 	}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Revoke string }{id},
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Revoke string }{id},
 		&catalog.RevokeKey{Project: k.Project, Key: k.Ordinal, LeaveOne: core.RoleAdmin})
 	if err != nil {
 		return err
 	}
-	if err := e.node.ListEnded(&c, k.Ordinal); err != nil {
+	if err := p.node.RecordRevocations(&c, k.Ordinal); err != nil {
 		return err
 	}
-	return e.core.Raise(ctx, &c, reply.Fence)
+	return p.core.RaiseFence(ctx, &c, reply.Fence)
 }
 
-func (e *People) findKey(ctx context.Context, c *core.Call, id string) (*catalog.Key, error) {
-	if err := e.offers.MayAdminister(ctx, c); err != nil {
+func (p *People) findKey(ctx context.Context, c *core.Call, id string) (*catalog.Key, error) {
+	if err := p.offers.MayAdminister(ctx, c); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := p.core.Catalog.View()
 	k, ok := v.KeyByID(id)
 	if !ok {
 		k, ok = v.KeyByAppID([]byte(id))

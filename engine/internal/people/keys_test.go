@@ -168,15 +168,15 @@ func TestBearerTokensLiveWithTheirSecret(t *testing.T) {
 // Whoever has read cluster.secret could make a token of any key for ever. What signs is
 // a key of its own, can be changed, and does not come back from a backup; the tokens
 // that an older version gave out go on for as long as one lasts.
-func TestWhatSignsBearerTokensCanBeChanged(t *testing.T) {
+func TestSigningKeyRotation(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	k := w.key(`{"role":"ADMIN"}`)
-	said := binary.LittleEndian.AppendUint32(nil, w.Core.Catalog.View().Key(2).Ordinal)
-	said = binary.LittleEndian.AppendUint64(said, w.Core.Catalog.View().Key(2).Version)
-	said = binary.LittleEndian.AppendUint64(said, uint64(w.Clock.UnixMilli()+10*core.BearerSeconds*1000))
+	input := binary.LittleEndian.AppendUint32(nil, w.Core.Catalog.View().Key(2).Ordinal)
+	input = binary.LittleEndian.AppendUint64(input, w.Core.Catalog.View().Key(2).Version)
+	input = binary.LittleEndian.AppendUint64(input, uint64(w.Clock.UnixMilli()+10*core.BearerSeconds*1000))
 	secret := w.Core.Catalog.View().Cluster().Secret
-	forged := []byte(bearerPrefix + base64.RawURLEncoding.EncodeToString(append(said, signed(&secret, "scrip/1/bearer", said)...)))
+	forged := []byte(bearerPrefix + base64.RawURLEncoding.EncodeToString(append(input, computeMAC(&secret, "scrip/1/bearer", input)...)))
 	if w.passes(forged) {
 		t.Fatal("the cluster's secret signs tokens")
 	}
@@ -187,7 +187,7 @@ func TestWhatSignsBearerTokensCanBeChanged(t *testing.T) {
 	}
 	// A directory of v1.0.0 has no key for it.
 	cluster := *w.Core.Catalog.View().Cluster()
-	w.OK(w.Core.SignAnew(ctx, w.Clock.UnixMilli()+core.BearerSeconds*1000))
+	w.OK(w.Core.RotateSigningKey(ctx, w.Clock.UnixMilli()+core.BearerSeconds*1000))
 	if !w.passes(forged) {
 		t.Error("a token from before the upgrade ended with it")
 	}

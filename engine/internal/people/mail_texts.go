@@ -17,28 +17,28 @@ import (
 
 // Projects can override email templates and add languages.
 
-// mailTextMark separates template name and language: sign_in_code.de.
-const mailTextMark = "."
+// mailTextSeparator separates template name and language: sign_in_code.de.
+const mailTextSeparator = "."
 
 var mailTextKind = core.DocumentKind{Kind: catalog.DocumentMailText, Name: "mail text", Op: core.OpMailText, Invalid: wire.KeyInvalidPayload}
 
 // MailTexts lists a project's email templates in every available language.
-func (e *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.MailText], error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (p *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.MailText], error) {
+	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := p.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.MailText](wire.ListData)
 	for _, kind := range mails.Kinds() {
 		tags := []string{}
-		for tag := range e.core.Languages.Mail(&kind) {
+		for tag := range p.core.Languages.Mail(&kind) {
 			tags = append(tags, tag)
 		}
 		v.EachDocument(c.Caller.Project, catalog.DocumentMailText, func(d *catalog.Document) {
-			if name, tag, _ := strings.Cut(d.Key, mailTextMark); name == kind.Name && !slices.Contains(tags, tag) {
+			if name, tag, _ := strings.Cut(d.Key, mailTextSeparator); name == kind.Name && !slices.Contains(tags, tag) {
 				tags = append(tags, tag)
 			}
 		})
@@ -46,27 +46,27 @@ func (e *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.Ma
 		first := func(tag string) string { return strings.TrimSuffix(tag, mails.English) }
 		slices.SortFunc(tags, func(a, b string) int { return strings.Compare(first(a), first(b)) })
 		for _, tag := range tags {
-			out.Data = append(out.Data, e.renderMailText(v, c.Caller.Project, &kind, tag))
+			out.Data = append(out.Data, p.renderMailText(v, c.Caller.Project, &kind, tag))
 		}
 	}
 	out.Total = int64(len(out.Data))
 	return out, nil
 }
 
-func (e *People) renderMailText(v catalog.View, project uint32, kind *mails.Kind, tag string) wire.MailText {
-	id := kind.Name + mailTextMark + tag
-	text := e.mailText(v, project, kind, tag)
+func (p *People) renderMailText(v catalog.View, project uint32, kind *mails.Kind, tag string) wire.MailText {
+	id := kind.Name + mailTextSeparator + tag
+	text := p.mailText(v, project, kind, tag)
 	_, own := v.DocumentByRef(project, catalog.DocumentMailText, id)
 	return wire.MailText{ID: id, Template: kind.Name, Language: tag, Subject: text.Subject, Body: text.Body, Own: own,
 		Fields: kind.Fields, Needs: kind.Need, Object: "mail_text"}
 }
 
 // PutMailText overrides a template for the project. ref is NAME.LANGUAGE.
-func (e *People) PutMailText(ctx context.Context, c core.Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) PutMailText(ctx context.Context, c core.Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	name, tag, _ := strings.Cut(ref, mailTextMark)
+	name, tag, _ := strings.Cut(ref, mailTextSeparator)
 	kind, err := mails.Find(name)
 	if err != nil {
 		return nil, core.Fail(&c, wire.KeyNotFound, err.Error())
@@ -82,18 +82,18 @@ func (e *People) PutMailText(ctx context.Context, c core.Call, ref string, req *
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	id := kind.Name + mailTextMark + tag
-	if _, err := e.offers.UpsertDocument(ctx, &c, mailTextKind, offers.Upsert{Key: id, Said: req, Edit: func([]byte) ([]byte, error) { return body, nil }}); err != nil {
+	id := kind.Name + mailTextSeparator + tag
+	if _, err := p.offers.UpsertDocument(ctx, &c, mailTextKind, offers.Upsert{Key: id, Request: req, Edit: func([]byte) ([]byte, error) { return body, nil }}); err != nil {
 		return nil, err
 	}
-	out := e.renderMailText(e.core.Catalog.View(), c.Caller.Project, kind, tag)
+	out := p.renderMailText(p.core.Catalog.View(), c.Caller.Project, kind, tag)
 	return &out, nil
 }
 
 // DeleteMailText removes an override, restoring the built-in template if there is one.
-func (e *People) DeleteMailText(ctx context.Context, c core.Call, ref string) error {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) DeleteMailText(ctx context.Context, c core.Call, ref string) error {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
-	return e.core.DeleteDocument(ctx, &c, mailTextKind, ref)
+	return p.core.DeleteDocument(ctx, &c, mailTextKind, ref)
 }

@@ -49,40 +49,40 @@ type mailBody struct {
 	Next  int64  `json:"next,omitempty"`
 	Tries int    `json:"tries,omitempty"`
 	Error string `json:"error,omitempty"`
-	// State is wire.MailWaiting or a later state. The document is deleted at mailBody.Forget.
-	State  string `json:"state"`
-	Forget int64  `json:"forget,omitempty"`
+	// State is wire.MailWaiting or a later state. The document is deleted at mailBody.DeleteAt.
+	State    string `json:"state"`
+	DeleteAt int64  `json:"forget,omitempty"`
 }
 
 const (
 	// mailsMax bounds a project's queue, at about 500 bytes each: an hour's outage at three
 	// sign-ins per second.
 	mailsMax = 10_000
-	// mailLasts is the default retry period.
-	mailLasts = 3 * 24 * time.Hour
-	// mailsKept applies to abandoned and demo emails.
-	mailsKept = 7 * 24 * time.Hour
+	// mailTTL is the default retry period.
+	mailTTL = 3 * 24 * time.Hour
+	// mailRetention applies to abandoned and demo emails.
+	mailRetention = 7 * 24 * time.Hour
 )
 
 // SendsMail reports whether email is available. If not, features that need it should be hidden.
-func (e *People) SendsMail() bool { return e.mailQueue.mailer() != nil || e.mailQueue.shown }
+func (p *People) SendsMail() bool { return p.mailQueue.mailer() != nil || p.mailQueue.shown }
 
 // ServesAt sets the base URL to use when Config.PublicURL is empty.
-func (e *People) ServesAt(url string) { e.mailQueue.address.Store(&url) }
+func (p *People) ServesAt(url string) { p.mailQueue.address.Store(&url) }
 
 // PublicAddress returns the absolute URL of path.
-func (e *People) PublicAddress(path string) string {
-	base := e.offers.PublicURL
-	if known := e.mailQueue.address.Load(); base == "" && known != nil {
-		base = *known
+func (p *People) PublicAddress(path string) string {
+	base := p.offers.PublicURL
+	if stored := p.mailQueue.address.Load(); base == "" && stored != nil {
+		base = *stored
 	}
 	return strings.TrimSuffix(base, "/") + path
 }
 
 // SendMail durably queues an email; delivery failures appear in the email list. Callers must rate
 // limit unauthenticated use.
-func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
-	if !e.SendsMail() {
+func (p *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
+	if !p.SendsMail() {
 		return core.Fail(c, wire.KeyNotSupported, "No mail server is configured: set --mail-server")
 	}
 	kind, err := mails.Find(m.Template)
@@ -92,52 +92,52 @@ func (e *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	if err := checkMember(c, m.To, ""); err != nil {
 		return err
 	}
-	v, now := e.core.Catalog.View(), e.core.Clock.UnixMilli()
+	v, now := p.core.Catalog.View(), p.core.Clock.UnixMilli()
 	if v.CountDocuments(c.Caller.Project, catalog.DocumentMail) >= mailsMax {
 		return core.Fail(c, wire.KeyCapacity, "The email queue is full: check the mail server")
 	}
 	asked := core.Call{Languages: m.Languages}
-	body := mailBody{To: m.To, Template: m.Template, Language: e.mailLanguage(v, c.Caller.Project, kind, offers.Languages(&asked)),
+	body := mailBody{To: m.To, Template: m.Template, Language: p.mailLanguage(v, c.Caller.Project, kind, offers.Languages(&asked)),
 		Values: map[string]string{}, Until: m.Until}
 	if body.Until == 0 {
-		body.Until = now + mailLasts.Milliseconds()
+		body.Until = now + mailTTL.Milliseconds()
 	}
 	for name, value := range m.Values {
 		body.Values[name] = value
 	}
-	if _, said := body.Values[mails.Minutes]; !said {
+	if _, set := body.Values[mails.Minutes]; !set {
 		body.Values[mails.Minutes] = strconv.FormatInt((body.Until-now)/time.Minute.Milliseconds(), 10)
 	}
-	text, err := e.queued(&body)
+	text, err := p.encodeNewMail(&body)
 	if err != nil {
 		return core.AsWire(c, err)
 	}
 	put := &catalog.PutDocument{Project: c.Caller.Project, Kind: catalog.DocumentMail, Body: text}
 	own := *c
 	own.Key = "" // belongs to the triggering change
-	if _, err := e.core.ChangeCatalog(ctx, &own, core.OpMail, put, put); err != nil {
+	if _, err := p.core.ChangeCatalog(ctx, &own, core.OpMail, put, put); err != nil {
 		return err
 	}
-	e.mailQueue.wake()
+	p.mailQueue.wake()
 	return nil
 }
 
-func (e *People) queued(body *mailBody) ([]byte, error) {
-	body.Next, body.State = e.core.Clock.UnixMilli(), wire.MailWaiting
-	if e.mailQueue.shown {
-		body.State, body.Forget = wire.MailShown, body.Next+mailsKept.Milliseconds()
+func (p *People) encodeNewMail(body *mailBody) ([]byte, error) {
+	body.Next, body.State = p.core.Clock.UnixMilli(), wire.MailWaiting
+	if p.mailQueue.shown {
+		body.State, body.DeleteAt = wire.MailShown, body.Next+mailRetention.Milliseconds()
 	}
 	return json.Marshal(body)
 }
 
 // mailLanguage returns the first wanted language that has a template.
-func (e *People) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, wanted []string) string {
+func (p *People) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, wanted []string) string {
 	there := promo.Message{Text: mails.English, In: map[string]string{}}
-	for tag := range e.core.Languages.Mail(kind) {
+	for tag := range p.core.Languages.Mail(kind) {
 		there.In[tag] = tag
 	}
 	v.EachDocument(project, catalog.DocumentMailText, func(d *catalog.Document) {
-		if name, tag, _ := strings.Cut(d.Key, mailTextMark); name == kind.Name {
+		if name, tag, _ := strings.Cut(d.Key, mailTextSeparator); name == kind.Name {
 			there.In[tag] = tag
 		}
 	})
@@ -145,19 +145,19 @@ func (e *People) mailLanguage(v catalog.View, project uint32, kind *mails.Kind, 
 }
 
 // mailText returns the project's override or the built-in template.
-func (e *People) mailText(v catalog.View, project uint32, kind *mails.Kind, language string) mails.Text {
-	if d, ok := v.DocumentByRef(project, catalog.DocumentMailText, kind.Name+mailTextMark+language); ok {
-		if own, readable := e.mailQueue.texts.Of(d); readable {
+func (p *People) mailText(v catalog.View, project uint32, kind *mails.Kind, language string) mails.Text {
+	if d, ok := v.DocumentByRef(project, catalog.DocumentMailText, kind.Name+mailTextSeparator+language); ok {
+		if own, readable := p.mailQueue.texts.Of(d); readable {
 			return *own
 		}
 	}
-	if text, ok := e.core.Languages.Mail(kind)[language]; ok {
+	if text, ok := p.core.Languages.Mail(kind)[language]; ok {
 		return text
 	}
 	return kind.In[mails.English] // the project's text was deleted meanwhile
 }
 
-func (e *People) writeMail(v catalog.View, d *catalog.Document, body *mailBody) (*mails.Message, error) {
+func (e *People) composeMail(v catalog.View, d *catalog.Document, body *mailBody) (*mails.Message, error) {
 	kind, err := mails.Find(body.Template)
 	if err != nil {
 		return nil, err // template from a newer version
@@ -178,11 +178,11 @@ func (e *People) writeMail(v catalog.View, d *catalog.Document, body *mailBody) 
 }
 
 func (e *People) shopName(p *catalog.Project) string {
-	return cmp.Or(e.givenName(p), authenticatorIssuer)
+	return cmp.Or(e.configuredShopName(p), authenticatorIssuer)
 }
 
-// givenName returns "" if no shop name is configured.
-func (e *People) givenName(p *catalog.Project) string {
+// configuredShopName returns "" if no shop name is configured.
+func (e *People) configuredShopName(p *catalog.Project) string {
 	if p.DisplayName != "" {
 		return p.DisplayName
 	}
@@ -197,25 +197,25 @@ func (e *People) givenName(p *catalog.Project) string {
 
 // Mails lists queued and abandoned emails, newest first. Demo email content includes credentials,
 // so reading it requires permission to manage the team.
-func (e *People) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail], error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail], error) {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	v, out := e.core.Catalog.View(), offers.EmptyList[wire.Mail](wire.ListData)
-	whole := e.mailQueue.shown && c.Caller.May(staff.Access, staff.Change)
-	all := v.ListDocuments(catalog.DocumentMail, catalog.Query[catalog.Document]{Project: c.Caller.Project, Limit: mailsListed, Descending: true})
+	v, out := p.core.Catalog.View(), offers.EmptyList[wire.Mail](wire.ListData)
+	whole := p.mailQueue.shown && c.Caller.May(staff.Access, staff.Change)
+	all := v.ListDocuments(catalog.DocumentMail, catalog.Query[catalog.Document]{Project: c.Caller.Project, Limit: mailListLimit, Descending: true})
 	for _, d := range all.Items {
-		out.Data = append(out.Data, e.renderMail(v, d, whole))
+		out.Data = append(out.Data, p.renderMail(v, d, whole))
 	}
 	out.Total, out.HasMore = int64(all.Total), all.Total > len(out.Data)
 	return out, nil
 }
 
-const mailsListed = 100
+const mailListLimit = 100
 
-func (e *People) renderMail(v catalog.View, d *catalog.Document, whole bool) wire.Mail {
+func (p *People) renderMail(v catalog.View, d *catalog.Document, whole bool) wire.Mail {
 	out := wire.Mail{ID: d.ID, State: wire.MailWaiting, CreatedAt: wire.Time(d.Created), Object: "mail"}
-	body, ok := e.mailQueue.bodies.Of(d)
+	body, ok := p.mailQueue.bodies.Of(d)
 	if !ok {
 		return out
 	}
@@ -226,15 +226,15 @@ func (e *People) renderMail(v catalog.View, d *catalog.Document, whole bool) wir
 	if !whole || body.State != wire.MailShown {
 		return out
 	}
-	if m, err := e.writeMail(v, d, body); err == nil {
+	if m, err := p.composeMail(v, d, body); err == nil {
 		out.Subject, out.Text = m.Subject, m.Text
 	}
 	return out
 }
 
 // DeleteMail deletes an email, canceling it if still queued.
-func (e *People) DeleteMail(ctx context.Context, c core.Call, id string) error {
-	return e.core.DeleteDocument(ctx, &c, mailKind, id)
+func (p *People) DeleteMail(ctx context.Context, c core.Call, id string) error {
+	return p.core.DeleteDocument(ctx, &c, mailKind, id)
 }
 
 var mailKind = core.DocumentKind{Kind: catalog.DocumentMail, Name: "mail", Op: core.OpMail, Invalid: wire.KeyInvalidPayload}

@@ -8,24 +8,24 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// TellAdmins emails owners and admins a link to a console page, if email is available.
-func (e *People) TellAdmins(ctx context.Context, template, page string, values map[string]string) {
-	c := e.offers.Default()
-	if !e.SendsMail() {
+// NotifyAdmins emails owners and admins a link to a console page, if email is available.
+func (p *People) NotifyAdmins(ctx context.Context, template, page string, values map[string]string) {
+	c := p.offers.Default()
+	if !p.SendsMail() {
 		return
 	}
-	values["link"] = e.PublicAddress(page)
-	for _, m := range e.Admins() {
-		if err := e.mailMember(ctx, &c, &m, Mail{Template: template, Values: values}); err != nil {
-			e.core.WarnSeldom("mails-tell", "failed to queue an email to an admin", "member", m.ID, "error", err)
+	values["link"] = p.PublicAddress(page)
+	for _, m := range p.Admins() {
+		if err := p.mailMember(ctx, &c, &m, Mail{Template: template, Values: values}); err != nil {
+			p.core.WarnThrottled("mails-tell", "failed to queue an email to an admin", "member", m.ID, "error", err)
 		}
 	}
 }
 
 // Admins returns the active owners and admins. All projects share one team.
-func (e *People) Admins() (all []wire.StaffMember) {
-	e.core.Catalog.View().EachDocument(e.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		if m := e.renderMember(d); m.State == wire.StaffActive && (m.Role == staff.Owner.String() || m.Role == staff.Admin.String()) {
+func (p *People) Admins() (all []wire.StaffMember) {
+	p.core.Catalog.View().EachDocument(p.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+		if m := p.renderMember(d); m.State == wire.StaffActive && (m.Role == staff.Owner.String() || m.Role == staff.Admin.String()) {
 			all = append(all, m)
 		}
 	})

@@ -23,20 +23,20 @@ func (m *mailBody) card() string {
 		return m.Card
 	}
 	link := m.Values["link"]
-	page, signature := strings.LastIndex(link, offers.CardPagesAt), strings.LastIndexByte(link, '_')
+	page, signature := strings.LastIndex(link, offers.CardPagePrefix), strings.LastIndexByte(link, '_')
 	if page < 0 || signature < page {
 		return ""
 	}
-	return link[page+len(offers.CardPagesAt) : signature]
+	return link[page+len(offers.CardPagePrefix) : signature]
 }
 
 // checkCardMail returns errCardChanged if the email's recipient is no longer entitled to its card.
-func (e *People) checkCardMail(ctx context.Context, project uint32, body *mailBody) error {
+func (p *People) checkCardMail(ctx context.Context, project uint32, body *mailBody) error {
 	card := body.card()
 	if card == "" {
 		return nil
 	}
-	recipient, err := e.CardRecipient(ctx, project, card)
+	recipient, err := p.CardRecipient(ctx, project, card)
 	if err == nil && foldEmail(recipient) != foldEmail(body.To) {
 		return errCardChanged
 	}
@@ -44,32 +44,32 @@ func (e *People) checkCardMail(ctx context.Context, project uint32, body *mailBo
 }
 
 // eachCardMail visits the queued and undelivered gift card emails of a project, oldest first.
-func (e *People) eachCardMail(project uint32, visit func(*catalog.Document, *mailBody)) {
-	e.core.Catalog.View().EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
-		if body, ok := e.mailQueue.bodies.Of(d); ok && body.Template == mails.GiftCard {
+func (p *People) eachCardMail(project uint32, visit func(*catalog.Document, *mailBody)) {
+	p.core.Catalog.View().EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
+		if body, ok := p.mailQueue.bodies.Of(d); ok && body.Template == mails.GiftCard {
 			visit(d, body)
 		}
 	})
 }
 
-// forgetSupersededMails deletes the earlier failed or misaddressed emails of a card that has now
+// removeSupersededMails deletes the earlier failed or misaddressed emails of a card that has now
 // been delivered.
-func (e *People) forgetSupersededMails(sent *catalog.Document, body *mailBody) {
+func (p *People) removeSupersededMails(sent *catalog.Document, body *mailBody) {
 	card := body.card()
 	if card == "" {
 		return
 	}
-	e.eachCardMail(sent.Project, func(d *catalog.Document, other *mailBody) {
+	p.eachCardMail(sent.Project, func(d *catalog.Document, other *mailBody) {
 		if d.Ordinal < sent.Ordinal && (other.Error != "" || other.To != body.To) && other.card() == card {
-			e.forgetMail(d)
+			p.removeMail(d)
 		}
 	})
 }
 
 // CardMailErrors returns, by card, why its latest failed email has not been delivered.
-func (e *People) CardMailErrors(project uint32) map[string]string {
+func (p *People) CardMailErrors(project uint32) map[string]string {
 	failures := map[string]string{}
-	e.eachCardMail(project, func(_ *catalog.Document, body *mailBody) {
+	p.eachCardMail(project, func(_ *catalog.Document, body *mailBody) {
 		if body.Error != "" {
 			failures[body.card()] = body.Error
 		}

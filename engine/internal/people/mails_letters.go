@@ -19,11 +19,11 @@ const (
 	lettersQueueMax = mailsMax - mailsMax/10
 )
 
-// RoomForLetters returns how many more automated emails a project's queue accepts.
-func (e *People) RoomForLetters(project uint32) int {
-	v, now, ready := e.core.Catalog.View(), e.core.Clock.UnixMilli(), 0
+// MailCapacity returns how many more automated emails a project's queue accepts.
+func (p *People) MailCapacity(project uint32) int {
+	v, now, ready := p.core.Catalog.View(), p.core.Clock.UnixMilli(), 0
 	v.EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
-		if body, ok := e.mailQueue.bodies.Of(d); ok && body.State == wire.MailWaiting && body.Next <= now {
+		if body, ok := p.mailQueue.bodies.Of(d); ok && body.State == wire.MailWaiting && body.Next <= now {
 			ready++
 		}
 	})
@@ -31,19 +31,19 @@ func (e *People) RoomForLetters(project uint32) int {
 }
 
 // Envelope encodes l as a queue document. Storing it in the catalog queues it.
-func (e *People) Envelope(l *core.Letter) (catalog.DocumentEntry, error) {
-	text, err := e.queued(&mailBody{To: l.To, Template: l.Template, Language: l.Language, Values: l.Values, Customer: l.Customer,
-		Until: e.core.Clock.UnixMilli() + mailLasts.Milliseconds()})
+func (p *People) Envelope(l *core.Email) (catalog.DocumentEntry, error) {
+	text, err := p.encodeNewMail(&mailBody{To: l.To, Template: l.Template, Language: l.Language, Values: l.Values, Customer: l.Customer,
+		Until: p.core.Clock.UnixMilli() + mailTTL.Milliseconds()})
 	return catalog.DocumentEntry{Kind: catalog.DocumentMail, Body: text}, err
 }
 
-// Wording returns the template, language and shop name for an Accept-Language value.
-func (e *People) Wording(project uint32, template, languages string) (text mails.Text, language, shop string, err error) {
+// LocalizedTemplate returns the template, language and shop name for an Accept-Language value.
+func (p *People) LocalizedTemplate(project uint32, template, languages string) (text mails.Text, language, shop string, err error) {
 	kind, err := mails.Find(template)
 	if err != nil {
 		return text, "", "", err
 	}
-	v := e.core.Catalog.View()
-	language = e.mailLanguage(v, project, kind, offers.Languages(&core.Call{Languages: languages}))
-	return e.mailText(v, project, kind, language), language, e.shopName(v.Project(project)), nil
+	v := p.core.Catalog.View()
+	language = p.mailLanguage(v, project, kind, offers.Languages(&core.Call{Languages: languages}))
+	return p.mailText(v, project, kind, language), language, p.shopName(v.Project(project)), nil
 }

@@ -30,12 +30,12 @@ type Mailer interface {
 }
 
 const (
-	// mailsEvery is the polling interval for retries and emails queued by other nodes.
-	mailsEvery = time.Second
-	// mailsAtOnce bounds connections; mail servers allow about ten per client.
-	mailsAtOnce = 8
-	// mailClaim must exceed the send timeout.
-	mailClaim = mails.SendMax + time.Minute
+	// mailPollInterval is the polling interval for retries and emails queued by other nodes.
+	mailPollInterval = time.Second
+	// mailConcurrency bounds connections; mail servers allow about ten per client.
+	mailConcurrency = 8
+	// mailLease must exceed the send timeout.
+	mailLease = mails.SendMax + time.Minute
 )
 
 // mailQueue is the node-local state of the email queue.
@@ -55,9 +55,9 @@ type mailQueue struct {
 }
 
 // UseMailer replaces the mailer set by Config.Mail. In-flight emails use the previous one.
-func (e *People) UseMailer(m Mailer) {
-	e.mailQueue.server.Store(&m)
-	e.mailQueue.wake()
+func (p *People) UseMailer(m Mailer) {
+	p.mailQueue.server.Store(&m)
+	p.mailQueue.wake()
 }
 
 // mailer is nil without a mail server.
@@ -81,7 +81,7 @@ func (q *mailQueue) wasSent(ordinal uint32) bool {
 	return q.sent[ordinal]
 }
 
-func (q *mailQueue) note(ordinal uint32, sent bool) {
+func (q *mailQueue) setSent(ordinal uint32, sent bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if !sent {
@@ -99,8 +99,8 @@ func (e *People) runMails(ctx context.Context) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	defer e.mailQueue.lag.Set(0)
-	free := make(chan struct{}, mailsAtOnce)
-	t := time.NewTicker(mailsEvery)
+	free := make(chan struct{}, mailConcurrency)
+	t := time.NewTicker(mailPollInterval)
 	defer t.Stop()
 	for {
 		for _, p := range e.core.Catalog.View().Projects() {
@@ -130,14 +130,14 @@ func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan stru
 		switch {
 		case ctx.Err() != nil:
 			return
-		case body.State != wire.MailWaiting || e.mailQueue.wasSent(d.Ordinal) || e.isOfErased(body):
-			e.forgetMail(d)
+		case body.State != wire.MailWaiting || e.mailQueue.wasSent(d.Ordinal) || e.isForErasedCustomer(body):
+			e.removeMail(d)
 			continue
 		case body.Until <= now:
-			e.giveUpMail(d, *body, "Expired before delivery. "+body.Error)
+			e.abandonMail(d, *body, "Expired before delivery. "+body.Error)
 			continue
 		case by == nil:
-			e.core.WarnSeldom("mails-no-server", "emails are queued but this node has no mail server: use the same settings on all nodes")
+			e.core.WarnThrottled("mails-no-server", "emails are queued but this node has no mail server: use the same settings on all nodes")
 			continue
 		}
 		select {
@@ -146,7 +146,7 @@ func (e *People) sendDue(ctx context.Context, p *catalog.Project, free chan stru
 			return // a finishing sender wakes the loop
 		}
 		claimed := *body
-		claimed.Next, claimed.Tries = now+mailClaim.Milliseconds(), body.Tries+1
+		claimed.Next, claimed.Tries = now+mailLease.Milliseconds(), body.Tries+1
 		mine, ok := e.putMail(ctx, d, &claimed)
 		if !ok { // leased by another node, or the write failed
 			<-free
@@ -165,80 +165,80 @@ func (m *mailBody) dueAt() int64 {
 	if m.State == wire.MailWaiting {
 		return m.Next
 	}
-	return m.Forget
+	return m.DeleteAt
 }
 
 // sendMail delivers an email and records the outcome.
-func (e *People) sendMail(ctx context.Context, by Mailer, d *catalog.Document, body mailBody) {
+func (p *People) sendMail(ctx context.Context, mailer Mailer, d *catalog.Document, body mailBody) {
 	sending, cancel := context.WithTimeout(context.WithoutCancel(ctx), mails.SendMax)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(core.SendGrace, cancel) })()
-	m, err := e.writeMail(e.core.Catalog.View(), d, &body)
+	m, err := p.composeMail(p.core.Catalog.View(), d, &body)
 	if err == nil {
-		err = e.checkCardMail(sending, d.Project, &body)
+		err = p.checkCardMail(sending, d.Project, &body)
 	}
 	if errors.Is(err, errCardChanged) {
-		e.closeMail(d, body, err.Error())
+		p.closeMail(d, body, err.Error())
 		return
 	}
 	if err == nil {
-		err = by.Send(sending, m)
+		err = mailer.Send(sending, m)
 	}
 	if err == nil {
-		e.mailQueue.total.WithLabelValues("sent").Inc()
-		e.mailQueue.note(d.Ordinal, true)
-		e.forgetSupersededMails(d, &body)
-		e.forgetMail(d)
+		p.mailQueue.total.WithLabelValues("sent").Inc()
+		p.mailQueue.setSent(d.Ordinal, true)
+		p.removeSupersededMails(d, &body)
+		p.removeMail(d)
 		return
 	}
-	said := strings.ReplaceAll(err.Error(), body.To, "the address")
+	message := strings.ReplaceAll(err.Error(), body.To, "the address")
 	if mails.Refused(err) {
-		e.giveUpMail(d, body, said)
+		p.abandonMail(d, body, message)
 		return
 	}
-	e.mailQueue.total.WithLabelValues("failed").Inc()
-	e.core.WarnSeldom("mails-failed", "failed to send an email; retrying", "mail", d.ID, "tries", body.Tries, "error", said)
-	body.Error, body.Next = core.SendError(said), min(e.core.Clock.UnixMilli()+core.SendPause(body.Tries).Milliseconds(), body.Until)
-	e.putMail(context.WithoutCancel(ctx), d, &body)
+	p.mailQueue.total.WithLabelValues("failed").Inc()
+	p.core.WarnThrottled("mails-failed", "failed to send an email; retrying", "mail", d.ID, "tries", body.Tries, "error", message)
+	body.Error, body.Next = core.SendError(message), min(p.core.Clock.UnixMilli()+core.SendBackoff(body.Tries).Milliseconds(), body.Until)
+	p.putMail(context.WithoutCancel(ctx), d, &body)
 }
 
-// giveUpMail reports an undeliverable email and closes it.
-func (e *People) giveUpMail(d *catalog.Document, body mailBody, why string) {
-	e.mailQueue.total.WithLabelValues("given_up").Inc()
-	e.core.WarnSeldom("mails-given-up", "email delivery abandoned", "mail", d.ID, "template", body.Template, "tries", body.Tries, "error", why)
-	e.closeMail(d, body, why)
+// abandonMail reports an undeliverable email and closes it.
+func (p *People) abandonMail(d *catalog.Document, body mailBody, reason string) {
+	p.mailQueue.total.WithLabelValues("given_up").Inc()
+	p.core.WarnThrottled("mails-given-up", "email delivery abandoned", "mail", d.ID, "template", body.Template, "tries", body.Tries, "error", reason)
+	p.closeMail(d, body, reason)
 }
 
 // closeMail stops all attempts. It keeps the recipient and the reason, and drops the content.
-func (e *People) closeMail(d *catalog.Document, body mailBody, why string) {
+func (p *People) closeMail(d *catalog.Document, body mailBody, reason string) {
 	body.Card = body.card()
-	body.State, body.Values, body.Error = wire.MailGivenUp, nil, core.SendError(strings.TrimSpace(why))
-	body.Next, body.Forget = 0, e.core.Clock.UnixMilli()+mailsKept.Milliseconds()
-	e.putMail(context.Background(), d, &body)
+	body.State, body.Values, body.Error = wire.MailGivenUp, nil, core.SendError(strings.TrimSpace(reason))
+	body.Next, body.DeleteAt = 0, p.core.Clock.UnixMilli()+mailRetention.Milliseconds()
+	p.putMail(context.Background(), d, &body)
 }
 
 // putMail updates an email unless it was modified concurrently.
-func (e *People) putMail(ctx context.Context, d *catalog.Document, body *mailBody) (*catalog.Document, bool) {
+func (p *People) putMail(ctx context.Context, d *catalog.Document, body *mailBody) (*catalog.Document, bool) {
 	text, err := json.Marshal(body)
 	if err == nil {
-		err = e.core.ChangeSent(ctx, &catalog.PutDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Basis: d.Version, Body: text})
+		err = p.core.CommitDelivery(ctx, &catalog.PutDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Basis: d.Version, Body: text})
 	}
 	if err != nil {
-		e.core.WarnSeldom("mails-write", "failed to update a queued email", "mail", d.ID, "error", err)
+		p.core.WarnThrottled("mails-write", "failed to update a queued email", "mail", d.ID, "error", err)
 		return nil, false
 	}
-	mine := e.core.Catalog.View().Document(d.Ordinal)
+	mine := p.core.Catalog.View().Document(d.Ordinal)
 	return mine, mine != nil
 }
 
-// forgetMail deletes an email. The next pass retries failures.
-func (e *People) forgetMail(d *catalog.Document) {
-	err := e.core.ChangeSent(context.Background(), &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal})
-	if err != nil && e.core.Catalog.View().Document(d.Ordinal) != nil {
-		e.core.WarnSeldom("mails-write", "failed to delete a queued email", "mail", d.ID, "error", err)
+// removeMail deletes an email. The next pass retries failures.
+func (p *People) removeMail(d *catalog.Document) {
+	err := p.core.CommitDelivery(context.Background(), &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal})
+	if err != nil && p.core.Catalog.View().Document(d.Ordinal) != nil {
+		p.core.WarnThrottled("mails-write", "failed to delete a queued email", "mail", d.ID, "error", err)
 		return
 	}
-	e.mailQueue.note(d.Ordinal, false)
+	p.mailQueue.setSent(d.Ordinal, false)
 }
 
 func newMailsTotal(reg prometheus.Registerer) *prometheus.CounterVec {

@@ -56,25 +56,25 @@ func (p *post) all() (sent []mails.Message, asked int) {
 func (p *post) config(c *config) { c.Mail, c.PublicURL = p, "https://shop.example/codes/" }
 
 // waits until is says yes.
-func (w *crew) waits(what string, is func() bool) {
-	w.Helper()
-	await.Until(w, what, func() bool {
-		w.people.mailQueue.wake()
+func (c *crew) waits(what string, is func() bool) {
+	c.Helper()
+	await.Until(c, what, func() bool {
+		c.people.mailQueue.wake()
 		return is()
 	})
 }
 
-func (w *crew) queued() int {
-	return w.Core.Catalog.View().CountDocuments(w.Call.Caller.Project, catalog.DocumentMail)
+func (c *crew) queued() int {
+	return c.Core.Catalog.View().CountDocuments(c.Call.Caller.Project, catalog.DocumentMail)
 }
 
-func (w *crew) mail(until int64) {
-	w.Helper()
-	w.OK(w.people.SendMail(w.ctx, &w.Call, &Mail{To: "ann@example.com", Template: mails.SignInCode, Languages: "fr, de-AT;q=0.8", Until: until, Values: map[string]string{"code": "123456"}}))
+func (c *crew) mail(until int64) {
+	c.Helper()
+	c.OK(c.people.SendMail(c.ctx, &c.Call, &Mail{To: "ann@example.com", Template: mails.SignInCode, Languages: "fr, de-AT;q=0.8", Until: until, Values: map[string]string{"code": "123456"}}))
 }
 
 // Without it a customer waits for a code that the server has promised, or gets it twice.
-func TestMailsAreSentOnceAndForgotten(t *testing.T) {
+func TestMailsAreSentOnceAndDeleted(t *testing.T) {
 	p := new(post)
 	w := newCrew(t, p.config)
 	journal := w.Core.Catalog.View().JournalLast()
@@ -113,7 +113,7 @@ func TestAnotherMailServerWhileTheServerRuns(t *testing.T) {
 
 // Without it a mail server that is down for a minute loses mails, or is asked without a pause; and the code of a
 // mail that nobody gets lies about.
-func TestMailsAreTriedAgainAndGivenUp(t *testing.T) {
+func TestMailsAreRetriedThenAbandoned(t *testing.T) {
 	p := &post{fails: errors.New("421 come back later, ann@example.com")}
 	w := newCrew(t, p.config)
 	asked := func(n int) {
@@ -123,7 +123,7 @@ func TestMailsAreTriedAgainAndGivenUp(t *testing.T) {
 			w.OK(err)
 			_, asked := p.all()
 			// While it is claimed, what came of the try is still to be written, and a step of the clock would make that too late.
-			claimed := int64(list.Data[0].NextAt) == w.Clock.UnixMilli()+mailClaim.Milliseconds()
+			claimed := int64(list.Data[0].NextAt) == w.Clock.UnixMilli()+mailLease.Milliseconds()
 			return asked == n && list.Data[0].Tries == n && !claimed
 		})
 	}
@@ -149,7 +149,7 @@ func TestMailsAreTriedAgainAndGivenUp(t *testing.T) {
 	if strings.Contains(stored, "123456") {
 		t.Errorf("the code is kept: %s", stored)
 	}
-	w.Clock.Advance(mailsKept)
+	w.Clock.Advance(mailRetention)
 	w.waits("it is forgotten", func() bool { return w.queued() == 0 })
 	if _, n := p.all(); n != 3 {
 		t.Errorf("tried %d times", n)
@@ -219,7 +219,7 @@ func TestLinksGoByMail(t *testing.T) {
 	w.Wants(forgotten("olga@shop.example"), wire.KeyTooManyRequests)
 	w.OK(forgotten("tim@shop.example")) // others are not refused for her
 	last(4)
-	w.Clock.Advance(triesWithin)
+	w.Clock.Advance(attemptWindow)
 	w.OK(forgotten("olga@shop.example"))
 	last(5)
 }

@@ -15,81 +15,81 @@ import (
 // Voucherify-compatible management API for users and stacking rules.
 
 // ManagedUsers lists the team.
-func (e *People) ManagedUsers(ctx context.Context, c core.Call) (*wire.List[wire.ManagedUser], error) {
-	members, err := e.StaffMembers(ctx, c)
+func (p *People) ManagedUsers(ctx context.Context, c core.Call) (*wire.List[wire.ManagedUser], error) {
+	members, err := p.StaffMembers(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.ManagedUser](wire.ListData)
 	for i := range members.Data {
-		out.Data = append(out.Data, *e.manageUser(&members.Data[i]))
+		out.Data = append(out.Data, *p.renderManagedUser(&members.Data[i]))
 	}
 	out.Total = members.Total
 	return out, nil
 }
 
 // ManagedUser reads a member by id or e-mail address.
-func (e *People) ManagedUser(ctx context.Context, c core.Call, ref string) (*wire.ManagedUser, error) {
-	members, err := e.StaffMembers(ctx, c)
+func (p *People) ManagedUser(ctx context.Context, c core.Call, ref string) (*wire.ManagedUser, error) {
+	members, err := p.StaffMembers(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 	for i := range members.Data {
 		if m := &members.Data[i]; m.ID == ref || m.Email == foldEmail(ref) {
-			return e.manageUser(m), nil
+			return p.renderManagedUser(m), nil
 		}
 	}
 	return nil, core.Missing(&c, "user", ref)
 }
 
 // UpdateManagedUser gives a member another role.
-func (e *People) UpdateManagedUser(ctx context.Context, c core.Call, ref string, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
-	u, err := e.ManagedUser(ctx, c, ref)
+func (p *People) UpdateManagedUser(ctx context.Context, c core.Call, ref string, req *wire.ManagedUserPut) (*wire.ManagedUser, error) {
+	u, err := p.ManagedUser(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
-	m, err := e.UpdateStaff(ctx, c, u.ID, &wire.StaffMemberUpdate{Role: wire.Some(roleMeant(req.Role))})
+	m, err := p.UpdateStaff(ctx, c, u.ID, &wire.StaffMemberUpdate{Role: wire.Some(mapRole(req.Role))})
 	if err != nil {
 		return nil, err
 	}
-	return e.manageUser(m), nil
+	return p.renderManagedUser(m), nil
 }
 
 // InviteManagedUser invites a team member, with one role across all projects.
-func (e *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.ManagedUserInvite) error {
+func (p *People) InviteManagedUser(ctx context.Context, c core.Call, req *wire.ManagedUserInvite) error {
 	roles := map[string]string{}
 	if len(req.Projects) > 0 && json.Unmarshal(req.Projects, &roles) != nil {
 		return core.Field(&c, wire.KeyInvalidPayload, "projects", "must map each project ID to a role")
 	}
 	role := ""
-	for project, said := range roles {
-		if _, ok := e.core.Catalog.View().ProjectByRef(project); !ok {
+	for project, input := range roles {
+		if _, ok := p.core.Catalog.View().ProjectByRef(project); !ok {
 			return core.MissingRef(&c, "project", project, "projects")
 		}
-		if said = roleMeant(said); role != "" && role != said {
+		if input = mapRole(input); role != "" && role != input {
 			return core.Field(&c, wire.KeyNotSupported, "projects", "must use a single role, which applies to all projects")
 		}
-		role = said
+		role = input
 	}
-	_, err := e.InviteStaff(ctx, c, &wire.StaffMemberCreate{Email: req.Email, Name: strings.TrimSpace(req.FirstName + " " + req.LastName), Role: role})
+	_, err := p.InviteStaff(ctx, c, &wire.StaffMemberCreate{Email: req.Email, Name: strings.TrimSpace(req.FirstName + " " + req.LastName), Role: role})
 	return err
 }
 
-// theirRoles maps Voucherify roles to roles with no greater permissions.
-var theirRoles = map[string]staff.Role{"user": staff.Marketer, "viewer": staff.Analyst, "merchant": staff.Till}
+// voucherifyRoles maps Voucherify roles to roles with no greater permissions.
+var voucherifyRoles = map[string]staff.Role{"user": staff.Marketer, "viewer": staff.Analyst, "merchant": staff.Till}
 
-func roleMeant(said string) string {
-	said = strings.ToLower(said)
-	if role, ok := theirRoles[said]; ok {
+func mapRole(input string) string {
+	input = strings.ToLower(input)
+	if role, ok := voucherifyRoles[input]; ok {
 		return role.String()
 	}
-	return said
+	return input
 }
 
-func (e *People) manageUser(m *wire.StaffMember) *wire.ManagedUser {
+func (p *People) renderManagedUser(m *wire.StaffMember) *wire.ManagedUser {
 	first, last, _ := strings.Cut(m.Name, " ")
 	out := &wire.ManagedUser{ID: m.ID, Login: m.Email, Email: m.Email, FirstName: first, LastName: last, Projects: map[string]string{}, IsOwner: m.Role == staff.Owner.String()}
-	for _, p := range e.core.Catalog.View().Projects() {
+	for _, p := range p.core.Catalog.View().Projects() {
 		out.Projects[p.ID] = m.Role
 	}
 	return out
@@ -101,7 +101,7 @@ func (e *People) ManagedStacking(ctx context.Context, c core.Call) (*wire.Manage
 	if err != nil {
 		return nil, err
 	}
-	return manageStacking(p), nil
+	return renderManagedStacking(p), nil
 }
 
 // UpdateManagedStacking updates the stacking rules. A nil req restores the defaults.
@@ -114,9 +114,9 @@ func (e *People) UpdateManagedStacking(ctx context.Context, c core.Call, req *wi
 	if err != nil {
 		return nil, err
 	}
-	return manageStacking(p), nil
+	return renderManagedStacking(p), nil
 }
 
-func manageStacking(p *wire.Project) *wire.ManagedStacking {
+func renderManagedStacking(p *wire.Project) *wire.ManagedStacking {
 	return &wire.ManagedStacking{ID: "stack_" + strings.TrimPrefix(p.ID, coupon.PrefixProject), StackingRules: p.StackingRules, CreatedAt: p.CreatedAt, UpdatedAt: p.UpdatedAt}
 }

@@ -17,7 +17,7 @@ type People struct {
 	core    *core.Core
 	node    *node.Node
 	offers  *offers.Offers
-	handout *handout.Handout
+	handout *handout.Service
 
 	// Track records a custom event.
 	Track func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
@@ -30,7 +30,7 @@ type People struct {
 	CardRecipient func(ctx context.Context, project uint32, card string) (string, error)
 
 	guesses    *guesses
-	publicActs actCounts
+	publicActs actionLimiter
 	gossip     *gossip // nil on a standalone node
 	Attempts   *attempts
 
@@ -39,18 +39,18 @@ type People struct {
 	staffSessions core.DocumentCache[sessionBody]
 	keyUses       keyUses
 	mailQueue     mailQueue
-	lateMails     chan *lateMail
-	portalEnds    core.DocumentCache[portalEndsBody]
-	requests      core.DocumentCache[requestBody]
+	deferredMails chan *deferredMail
+	revocations   core.DocumentCache[revocationBucket]
+	requests      core.DocumentCache[approvalRequest]
 	repeater      atomic.Pointer[Repeater] // nil until there is a server
 }
 
 // New returns the service. The Mailer is nil without a mail server. If shown is set, emails appear
 // in the console instead of being sent.
-func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Handout, by Mailer, shown bool) *People {
+func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Service, by Mailer, shown bool) *People {
 	e := &People{core: c, node: n, offers: o, handout: h, Attempts: newAttempts(c.Registerer),
 		guesses: newGuesses(c.Registerer, c.Log, c.Clock.UnixMilli), signIns: newSignInGuard(c.Clock.UnixMilli),
-		lateMails: make(chan *lateMail, lateMailsMax)}
+		deferredMails: make(chan *deferredMail, deferredMailsMax)}
 	e.mailQueue.total, e.mailQueue.shown, e.mailQueue.kick = newMailsTotal(c.Registerer), shown, make(chan struct{}, 1)
 	e.mailQueue.lag = newMailLag(c.Registerer)
 	if by != nil {

@@ -30,144 +30,144 @@ import (
 //
 //	kind u8 | project u32 | issued i64 | expiry i64 | nonce 8 bytes | customer ID, 21 characters | HMAC-SHA-256 32 bytes
 const (
-	portalTokenPrefix = "sce_"
-	portalSaid        = 1 + 4 + 8 + 8 + len(core.PortalMark{}) + portalIDBytes
-	portalIDBytes     = len(coupon.PrefixCustomer) + 16
+	portalTokenPrefix  = "sce_"
+	portalPayloadBytes = 1 + 4 + 8 + 8 + len(core.PortalTokenID{}) + portalIDBytes
+	portalIDBytes      = len(coupon.PrefixCustomer) + 16
 
 	portalIsLink    = 1
 	portalIsSession = 2
 
-	// portalLinkLasts is the default, enough for one visit to an embedded portal.
-	portalLinkLasts    = 15 * time.Minute
-	portalLinkLastsMax = time.Hour
-	// portalSessionLasts is long so that customers need not sign in again at the register.
-	portalSessionLasts = 30 * 24 * time.Hour
+	// portalLinkTTL is the default, enough for one visit to an embedded portal.
+	portalLinkTTL    = 15 * time.Minute
+	portalLinkTTLMax = time.Hour
+	// portalSessionTTL is long so that customers need not sign in again at the register.
+	portalSessionTTL = 30 * 24 * time.Hour
 )
 
-func (e *People) portalToken(kind uint8, project uint32, customer string, lasts time.Duration) (token string, ends int64) {
-	now := e.core.Clock.UnixMilli()
-	ends = now + lasts.Milliseconds()
+func (p *People) portalToken(kind uint8, project uint32, customer string, ttl time.Duration) (token string, ends int64) {
+	now := p.core.Clock.UnixMilli()
+	ends = now + ttl.Milliseconds()
 	b := binary.LittleEndian.AppendUint32([]byte{kind}, project)
 	b = binary.LittleEndian.AppendUint64(b, uint64(now))
 	b = binary.LittleEndian.AppendUint64(b, uint64(ends))
-	var mark core.PortalMark
+	var mark core.PortalTokenID
 	rand.Read(mark[:]) // never fails
 	b = append(append(b, mark[:]...), customer...)
-	b = append(b, signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/1/portal", b)...)
+	b = append(b, computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/1/portal", b)...)
 	return portalTokenPrefix + base64.RawURLEncoding.EncodeToString(b), ends
 }
 
-// openPortal returns nil for an invalid or expired token.
-func (e *People) openPortal(token string) *core.PortalEntry {
+// verifyPortalToken returns nil for an invalid or expired token.
+func (p *People) verifyPortalToken(token string) *core.PortalClaims {
 	text, ours := strings.CutPrefix(token, portalTokenPrefix)
 	b, err := base64.RawURLEncoding.DecodeString(text)
-	if !ours || err != nil || len(b) <= portalSaid {
+	if !ours || err != nil || len(b) <= portalPayloadBytes {
 		return nil
 	}
-	said, sum := b[:portalSaid], b[portalSaid:]
-	if !hmac.Equal(sum, signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/1/portal", said)) {
+	payload, sum := b[:portalPayloadBytes], b[portalPayloadBytes:]
+	if !hmac.Equal(sum, computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/1/portal", payload)) {
 		return nil
 	}
-	in := &core.PortalEntry{Kind: said[0], Project: binary.LittleEndian.Uint32(said[1:]), Began: int64(binary.LittleEndian.Uint64(said[5:])),
-		Ends: int64(binary.LittleEndian.Uint64(said[13:])), Mark: core.PortalMark(said[21:29]), ID: string(said[29:])}
+	in := &core.PortalClaims{Kind: payload[0], Project: binary.LittleEndian.Uint32(payload[1:]), Began: int64(binary.LittleEndian.Uint64(payload[5:])),
+		ExpiresAt: int64(binary.LittleEndian.Uint64(payload[13:])), Mark: core.PortalTokenID(payload[21:29]), ID: string(payload[29:])}
 	var ok bool
-	if in.Customer, ok = e.core.Secret.ParseID(coupon.PrefixCustomer, in.ID); !ok || e.core.Clock.UnixMilli() >= in.Ends {
+	if in.Customer, ok = p.core.Secret.ParseID(coupon.PrefixCustomer, in.ID); !ok || p.core.Clock.UnixMilli() >= in.ExpiresAt {
 		return nil
 	}
 	return in
 }
 
 // PortalLink creates a portal link for a customer that the shop has authenticated.
-func (e *People) PortalLink(ctx context.Context, c core.Call, ref string, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (p *People) PortalLink(ctx context.Context, c core.Call, ref string, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
+	if err := p.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	lasts := time.Duration(req.TTL.Or(int64(portalLinkLasts/time.Second))) * time.Second
-	if lasts < time.Second || lasts > portalLinkLastsMax {
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "ttl", fmt.Sprintf("must be from 1 to %d seconds", int(portalLinkLastsMax/time.Second)))
+	ttl := time.Duration(req.TTL.Or(int64(portalLinkTTL/time.Second))) * time.Second
+	if ttl < time.Second || ttl > portalLinkTTLMax {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "ttl", fmt.Sprintf("must be from 1 to %d seconds", int(portalLinkTTLMax/time.Second)))
 	}
-	customer, err := e.offers.Customer(ctx, c, ref)
+	customer, err := p.offers.Customer(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
-	e.offers.NoteEntry(ctx, &c, "customer.page_link_created", customer.ID)
-	token, ends := e.portalToken(portalIsLink, c.Caller.Project, customer.ID, lasts)
+	p.offers.AuditImpersonation(ctx, &c, "customer.page_link_created", customer.ID)
+	token, ends := p.portalToken(portalIsLink, c.Caller.Project, customer.ID, ttl)
 	return &wire.PortalLink{Path: "/my/#" + token, Token: token, CustomerID: customer.ID, ExpiresAt: wire.Time(ends), Object: "portal_link"}, nil
 }
 
-func customerCaller(in *core.PortalEntry) core.Caller {
+func customerCaller(in *core.PortalClaims) core.Caller {
 	c := core.Caller{Project: in.Project, Role: core.RoleCustomer}
-	core.Proof(&c).Entry = in
+	core.CallerState(&c).Portal = in
 	return c
 }
 
 // PortalCaller returns the caller for a portal token. Each operation checks revocation itself.
-func (e *People) PortalCaller(token []byte) (core.Caller, bool) {
-	in := e.openPortal(string(token))
+func (p *People) PortalCaller(token []byte) (core.Caller, bool) {
+	in := p.verifyPortalToken(string(token))
 	if in == nil {
 		return core.Caller{}, false
 	}
 	return customerCaller(in), true
 }
 
-// asEntered returns the internal call that executes a portal request.
-func (e *People) asEntered(c *core.Call, s *Shopper) (*core.Call, error) {
-	in, v := core.Proof(&c.Caller).Entry, e.core.Catalog.View()
+// portalCall returns the internal call that executes a portal request.
+func (p *People) portalCall(c *core.Call, s *Shopper) (*core.Call, error) {
+	in, v := core.CallerState(&c.Caller).Portal, p.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return nil, err
 	}
-	if e.hasEnded(v, in) {
+	if p.isPortalTokenRevoked(v, in) {
 		return nil, core.Fail(c, wire.KeyUnauthorized, "The session has ended")
 	}
 	own := *c
 	own.Caller.Role = core.RoleUser
-	core.Proof(&own.Caller).Shopper = &core.CheckedShopper{Customer: in.Customer, ID: in.ID, Network: s.Network, Guesser: core.GuesserOf(in.Project, s.Network, in.Customer), Entered: true}
-	return &own, e.guesses.admit(&own)
+	core.CallerState(&own.Caller).Shopper = &core.CheckedShopper{Customer: in.Customer, ID: in.ID, Network: s.Network, BruteForceKey: core.BruteForceKeyOf(in.Project, s.Network, in.Customer), InPortal: true}
+	return &own, p.guesses.admit(&own)
 }
 
-// entered is asEntered after catching up on revocations from other nodes.
-func (e *People) entered(ctx context.Context, c *core.Call, s *Shopper) (*core.Call, error) {
-	if core.Proof(&c.Caller).Entry == nil {
+// admitPortal is portalCall after catching up on revocations from other nodes.
+func (p *People) admitPortal(ctx context.Context, c *core.Call, s *Shopper) (*core.Call, error) {
+	if core.CallerState(&c.Caller).Portal == nil {
 		return nil, core.Fail(c, wire.KeyForbidden, "This requires a customer portal session")
 	}
-	if e.core.Host.Failed() {
+	if p.core.Host.Failed() {
 		return nil, core.Fail(c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
-	if err := e.core.Current(ctx, c, e.core.CatLog); err != nil {
+	if err := p.core.AwaitReadIndex(ctx, c, p.core.CatLog); err != nil {
 		return nil, err
 	}
-	return e.asEntered(c, s)
+	return p.portalCall(c, s)
 }
 
 // EnterPortal exchanges a link or emailed code for a session token.
-func (e *People) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
+func (p *People) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	link := req.Token
 	if req.Ticket != "" {
-		if link, err = e.enterByCode(ctx, c, s, req.Ticket, req.Code); err != nil {
+		if link, err = p.signInByCode(ctx, c, s, req.Ticket, req.Code); err != nil {
 			return "", nil, err
 		}
 	}
-	in := e.openPortal(link)
+	in := p.verifyPortalToken(link)
 	if in == nil || in.Kind != portalIsLink {
 		return "", nil, core.Fail(&c, wire.KeyUnauthorized, "The link is no longer valid")
 	}
 	c.Caller = customerCaller(in)
-	call, err := e.entered(ctx, &c, &s)
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return "", nil, err
 	}
-	if err := e.endMark(ctx, call, in); err != nil {
+	if err := p.revokePortalToken(ctx, call, in); err != nil {
 		return "", nil, err
 	}
-	token, _ = e.portalToken(portalIsSession, in.Project, in.ID, portalSessionLasts)
-	core.Proof(&c.Caller).Entry = e.openPortal(token)
-	session, err = e.PortalSession(ctx, c, s)
+	token, _ = p.portalToken(portalIsSession, in.Project, in.ID, portalSessionTTL)
+	core.CallerState(&c.Caller).Portal = p.verifyPortalToken(token)
+	session, err = p.PortalSession(ctx, c, s)
 	return token, session, err
 }
 
 // PortalSession returns the signed-in customer's session.
 func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wire.PortalSession, error) {
-	call, err := e.entered(ctx, &c, &s)
+	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
@@ -183,18 +183,18 @@ func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wi
 		return nil, core.AsWire(&c, err)
 	}
 	p := offers.ProjectOf(&c, e.core.Catalog.View())
-	return &wire.PortalSession{CustomerID: customer.ID, Name: customer.Name, Email: customer.Email, Shop: e.givenName(p), ProjectID: p.ID, Currency: p.Currency,
-		TimeZone: e.offers.ZoneOf(p, new(catalog.Campaign)).String(), ExpiresAt: wire.Time(core.Proof(&c.Caller).Entry.Ends), CustomerQR: string(drawn.SVG()), Object: "portal_session"}, nil
+	return &wire.PortalSession{CustomerID: customer.ID, Name: customer.Name, Email: customer.Email, Shop: e.configuredShopName(p), ProjectID: p.ID, Currency: p.Currency,
+		TimeZone: e.offers.ZoneOf(p, new(catalog.Campaign)).String(), ExpiresAt: wire.Time(core.CallerState(&c.Caller).Portal.ExpiresAt), CustomerQR: string(drawn.SVG()), Object: "portal_session"}, nil
 }
 
 // LeavePortal ends the session, or all of the customer's.
-func (e *People) LeavePortal(ctx context.Context, c core.Call, s Shopper, everywhere bool) error {
-	call, err := e.entered(ctx, &c, &s)
+func (p *People) LeavePortal(ctx context.Context, c core.Call, s Shopper, everywhere bool) error {
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return err
 	}
 	if everywhere {
-		return e.endAll(ctx, call, core.Proof(&c.Caller).Entry)
+		return p.revokeCustomerTokens(ctx, call, core.CallerState(&c.Caller).Portal)
 	}
-	return e.endMark(ctx, call, core.Proof(&c.Caller).Entry)
+	return p.revokePortalToken(ctx, call, core.CallerState(&c.Caller).Portal)
 }

@@ -15,7 +15,7 @@ func (v *visitor) adds(code, pin string) error {
 }
 
 // Without it a customer takes a card that is another's, or that she could not spend, or learns why she gets none.
-func TestACustomerAddsACardThatSheWasGiven(t *testing.T) {
+func TestPortalAddsGiftedCard(t *testing.T) {
 	w := newPortal(t)
 	ann, bob := w.enters("ann"), w.enters("bob")
 	w.Campaign(`{"name":"Short","activity_duration_after_publishing":"P1D","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1000}}}`)
@@ -47,15 +47,15 @@ func TestACustomerAddsACardThatSheWasGiven(t *testing.T) {
 	}
 	refused(bob, "GIVEN", "1234")
 	refused(bob, "PIN", "4711")
-	if hers, his := ann.wallet().Codes, bob.wallet().Codes; len(hers) != 2 || len(his) != 1 || his[0].Voucher.Code != "HIS" {
-		t.Errorf("she has %+v, he has %+v", hers, his)
+	if owned, his := ann.wallet().Codes, bob.wallet().Codes; len(owned) != 2 || len(his) != 1 || his[0].Voucher.Code != "HIS" {
+		t.Errorf("she has %+v, he has %+v", owned, his)
 	}
 
 	// She may have stolen it: the card for who has lost it is not on her page.
 	for code, holder := range map[string]string{"GIVEN": "", "HIS": w.Voucher("HIS").HolderID} {
 		_, l, err := w.Offers.FindCode(t.Context(), &w.Call, code)
 		w.OK(err)
-		next, err := w.Offers.EmptyCopyOf(&l.View)
+		next, err := w.Offers.ReplacementCardRequest(&l.View)
 		if w.OK(err); next.HolderID != holder {
 			t.Errorf("the card in the place of %s is for %q", code, next.HolderID)
 		}
@@ -75,25 +75,25 @@ func TestACardIsAddedAsPeopleTypeIt(t *testing.T) {
 	w.Wants(ann.adds("oma 5521 xkpd", "482 914"), wire.KeyNotApplicable)
 	w.Wants(ann.adds("ABCDEFGH", "482913"), wire.KeyNotApplicable)
 	w.OK(ann.adds("AB-CDEFGH", "482913"))
-	if hers := ann.wallet().Codes; len(hers) != 3 {
-		t.Errorf("she has %+v", hers)
+	if owned := ann.wallet().Codes; len(owned) != 3 {
+		t.Errorf("she has %+v", owned)
 	}
 }
 
 // Without it her page promises days on which a till refuses the code.
-func TestHerCodeHasNoDatesBeyondItsCampaign(t *testing.T) {
+func TestPortalClampsDatesToCampaign(t *testing.T) {
 	w := newPortal(t)
 	w.Campaign(`{"name":"Short","start_date":"2090-02-01T00:00:00Z","expiration_date":"2090-03-01T00:00:00Z","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1000}}}`)
 	w.Add("Short", "LONG", `{"holder_id":"ann","start_date":"2090-01-01T00:00:00Z","expiration_date":"2091-01-01T00:00:00Z"}`)
-	hers := w.enters("ann").wallet().Codes[0].Voucher
+	owned := w.enters("ann").wallet().Codes[0].Voucher
 	from, until := time.Date(2090, 2, 1, 0, 0, 0, 0, time.UTC), time.Date(2090, 3, 1, 0, 0, 0, 0, time.UTC)
-	if int64(hers.StartDate) != from.UnixMilli() || int64(hers.ExpirationDate) != until.UnixMilli() {
-		t.Errorf("she has %+v", hers)
+	if int64(owned.StartDate) != from.UnixMilli() || int64(owned.ExpirationDate) != until.UnixMilli() {
+		t.Errorf("she has %+v", owned)
 	}
 }
 
 // Without it a customer tries numbers and PINs until one fits.
-func TestWhoGuessesCardsIsStopped(t *testing.T) {
+func TestCardGuesserIsBlocked(t *testing.T) {
 	w := newPortal(t)
 	w.Create("PIN", `{"gift":{"amount":1000},"pin":"4711"}`)
 	w.Create("GIVEN", `{"gift":{"amount":1000},"pin":"1234"}`)

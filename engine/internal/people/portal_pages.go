@@ -14,46 +14,46 @@ import (
 
 // Wallet lists the customer's codes and claimable offers. Each is evaluated like a redemption, so
 // the portal agrees with checkout.
-func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wallet, error) {
-	call, err := e.entered(ctx, &c, &s)
+func (p *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wallet, error) {
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
-	r, err := e.offers.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, offers.Assumptions{AnyOrder: true})
+	r, err := p.offers.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, offers.Assumptions{AnyOrder: true})
 	if err != nil {
 		return nil, err
 	}
 	defer r.Release()
-	if err := e.offers.AwaitViews(ctx); err != nil { // include codes just claimed
+	if err := p.offers.AwaitViews(ctx); err != nil { // include codes just claimed
 		return nil, offers.ViewError(&c, err)
 	}
-	q := &offers.Qualification{Qualifier: r, Scenario: offers.Scenario{Wallet: true, Campaigns: true, LeavesOrder: true}}
+	q := &offers.Qualification{Qualifier: r, Scenario: offers.Scenario{Wallet: true, Campaigns: true, IgnoresOrder: true}}
 	all, err := q.Candidates(new(wire.QualificationOptions))
 	if err != nil {
 		return nil, err
 	}
-	out := &wire.Wallet{Offers: []wire.WalletOffer{}, Codes: []wire.WalletCode{}, AsOf: wire.Time(max(q.Now, e.core.Clock.UnixMilli())), Object: "wallet", HasMore: q.LeftOut}
+	out := &wire.Wallet{Offers: []wire.WalletOffer{}, Codes: []wire.WalletCode{}, AsOf: wire.Time(max(q.Now, p.core.Clock.UnixMilli())), Object: "wallet", HasMore: q.Truncated}
 	has := map[uint32]bool{}
 	for i := range all {
-		one := &all[i]
-		isCode := one.Object() == wire.ObjectVoucher
-		if !isCode && (one.Object() != wire.ObjectCampaign || has[one.Campaign]) {
+		item := &all[i]
+		isCode := item.Object() == wire.ObjectVoucher
+		if !isCode && (item.Object() != wire.ObjectCampaign || has[item.Campaign]) {
 			continue
 		}
-		ev, err := r.Try(ctx, one)
+		ev, err := r.Try(ctx, item)
 		if err != nil {
 			return nil, err
 		}
 		if !isCode {
-			out.Offers = append(out.Offers, walletOffer(ev, one, ev.Refusal()))
+			out.Offers = append(out.Offers, walletOffer(ev, item, ev.DeclineError()))
 			continue
 		}
-		has[one.Campaign] = one.Campaign != 0
-		code, err := e.walletCode(ctx, ev, one)
+		has[item.Campaign] = item.Campaign != 0
+		code, err := p.walletCode(ctx, ev, item)
 		if err != nil {
 			return nil, err
 		}
-		if err := tellOfRewards(ctx, r, code.Program); err != nil {
+		if err := addRewardTerms(ctx, r, code.Program); err != nil {
 			return nil, err
 		}
 		out.Codes = append(out.Codes, code)
@@ -61,8 +61,8 @@ func (e *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 	return out, nil
 }
 
-// tellOfRewards adds each reward's terms, for the customer to read before spending points.
-func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.WalletProgram) error {
+// addRewardTerms adds each reward's terms, for the customer to read before spending points.
+func addRewardTerms(ctx context.Context, r offers.Qualifier, program *wire.WalletProgram) error {
 	for i := 0; program != nil && i < len(program.Rewards); i++ {
 		out := &program.Rewards[i]
 		c, ok := r.View.CampaignByRef(r.C.Caller.Project, out.CampaignID)
@@ -78,10 +78,10 @@ func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.Wallet
 		if err != nil {
 			return err
 		}
-		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), ev.RefusalOfAnyOrder()
+		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), ev.DeclineForAnyOrder()
 		out.Voucher.CodeConfig = nil // would help to guess codes
 		out.Terms, out.Times, out.Unmet = ev.TermsForShopper(), ev.TimesForShopper(), ev.UnmetForShopper(out.Refusal)
-		out.ExpirationDate = ev.EndForShopper(out.ExpirationDate)
+		out.ExpirationDate = ev.ExpiryForShopper(out.ExpirationDate)
 	}
 	return nil
 }
@@ -89,30 +89,30 @@ func tellOfRewards(ctx context.Context, r offers.Qualifier, program *wire.Wallet
 func walletOffer(ev *offers.Evaluation, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
 	c := ev.View.Campaign(o.Campaign)
 	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: ev.E.RenderCampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: ev.EndForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: offers.DisplayName(ev.C, c), Terms: ev.TermsForShopper(),
+		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: offers.DisplayName(ev.C, c), Terms: ev.TermsForShopper(),
 		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(refusal)}
 }
 
-func (e *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offers.Offer) (out wire.WalletCode, err error) {
+func (p *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offers.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
-	o.Ref.Look(&l)
-	out = wire.WalletCode{Voucher: ev.E.RenderVoucher(ev.View, &l.View), Refusal: ev.RefusalOfAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
-	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(e.offers.ReservedUntil(&l.View))
+	o.Ref.Lookup(&l)
+	out = wire.WalletCode{Voucher: ev.E.RenderVoucher(ev.View, &l.View), Refusal: ev.DeclineForAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
+	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(p.offers.ReservedUntil(&l.View))
 	if c := ev.View.Campaign(o.Campaign); c != nil {
 		out.Description, out.DisplayName = c.Description, offers.DisplayName(ev.C, c)
-		withinCampaign(out.Voucher, c)
+		clampToCampaign(out.Voucher, c)
 	}
 	if l.View.InPoints() {
-		out.TimeZone = e.offers.ZoneOfCode(ev.View, &l.View).String()
+		out.TimeZone = p.offers.ZoneOfCode(ev.View, &l.View).String()
 		var pending []wire.WalletPending
 		l.View.EachPending(func(p shard.Pending) {
 			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
 			out.Pending = &pending
 		})
-		out.Program, err = e.Program(ctx, ev.C, &l.View)
+		out.Program, err = p.Program(ctx, ev.C, &l.View)
 	} else { // rules do not expire a loyalty card
-		out.Voucher.ExpirationDate = ev.EndForShopper(out.Voucher.ExpirationDate)
-		out.ReplacedBy, err = e.replacedBy(ctx, ev.C, out.Voucher)
+		out.Voucher.ExpirationDate = ev.ExpiryForShopper(out.Voucher.ExpirationDate)
+		out.ReplacedBy, err = p.replacedBy(ctx, ev.C, out.Voucher)
 	}
 	if err != nil {
 		return out, err
@@ -132,11 +132,11 @@ func (e *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offer
 }
 
 // replacedBy returns the ID of the card that replaced a lost one, or "".
-func (e *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) (string, error) {
+func (p *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) (string, error) {
 	if v.Gift == nil || v.Active || v.Gift.Balance.Value > 0 {
 		return "", nil
 	}
-	last, err := e.offers.Transactions(ctx, *c, v.ID, offers.Page{Limit: 1})
+	last, err := p.offers.Transactions(ctx, *c, v.ID, offers.Page{Limit: 1})
 	if err != nil || len(last.Data) == 0 {
 		return "", err
 	}
@@ -146,8 +146,8 @@ func (e *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) 
 	return "", nil
 }
 
-// withinCampaign clamps a code's dates to its campaign's.
-func withinCampaign(v *wire.Voucher, c *catalog.Campaign) {
+// clampToCampaign clamps a code's dates to its campaign's.
+func clampToCampaign(v *wire.Voucher, c *catalog.Campaign) {
 	if start := wire.Time(c.Start); start != 0 && start > v.StartDate {
 		v.StartDate = start
 	}
@@ -157,46 +157,46 @@ func withinCampaign(v *wire.Voucher, c *catalog.Campaign) {
 }
 
 // Claim assigns the customer a code from a claimable campaign. Repeating it returns the same code.
-func (e *People) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
-	if _, err := e.entered(ctx, &c, &s); err != nil {
+func (p *People) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
+	if _, err := p.admitPortal(ctx, &c, &s); err != nil {
 		return nil, err
 	}
-	return e.PublicPublish(ctx, c, s, req.CampaignID, new(wire.PublicationCreate))
+	return p.PublicPublish(ctx, c, s, req.CampaignID, new(wire.PublicationCreate))
 }
 
 // AddCard assigns a gift card to the customer who enters its code. The shard rejects cards with
 // another owner.
-func (e *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
-	call, err := e.entered(ctx, &c, &s)
+func (p *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
-	card, err := e.offers.CardToAdd(ctx, call, req)
+	card, err := p.offers.CardToAdd(ctx, call, req)
 	if err != nil {
 		return nil, err
 	}
-	id := e.offers.VoucherID(card.Slot, card.Ordinal)
+	id := p.offers.VoucherID(card.Slot, card.Ordinal)
 	if card.Holder == (coupon.ID{}) {
-		_, err = e.handout.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
-			Voucher: &wire.PublishedVoucher{Code: id}, SourceID: e.offers.AddedName(card)})
+		_, err = p.handout.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
+			Voucher: &wire.PublishedVoucher{Code: id}, SourceID: p.offers.CardAddSourceID(card)})
 	}
 	switch {
-	case offers.IsPublishingRefused(err) || core.IsKey(err, wire.KeyNotSupported):
-		return nil, e.offers.RefuseToAdd(call, req)
+	case offers.IsPublicationDeclined(err) || core.IsKey(err, wire.KeyNotSupported):
+		return nil, p.offers.DeclineCardAdd(call, req)
 	case err != nil:
 		return nil, err
 	}
 	return &wire.IDRef{ID: id}, nil
 }
 
-// heldBy returns the customer's code by ID. Other customers' codes are reported as not found.
-func (e *People) heldBy(ctx context.Context, c *core.Call, id string) (*wire.Voucher, error) {
-	v, err := e.offers.Voucher(ctx, *c, id)
+// ownedVoucher returns the customer's code by ID. Other customers' codes are reported as not found.
+func (p *People) ownedVoucher(ctx context.Context, c *core.Call, id string) (*wire.Voucher, error) {
+	v, err := p.offers.Voucher(ctx, *c, id)
 	if err != nil || v.ID != id || v.HolderID == "" {
 		return nil, core.Missing(c, "voucher", id)
 	}
-	holder, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, v.HolderID)
-	if !ok || !e.offers.IsOnePerson(holder, core.AsShopper(c).Customer) {
+	holder, ok := p.core.Secret.ParseID(coupon.PrefixCustomer, v.HolderID)
+	if !ok || !p.offers.IsSameCustomer(holder, core.AsShopper(c).Customer) {
 		return nil, core.Missing(c, "voucher", id)
 	}
 	return v, nil
@@ -204,11 +204,11 @@ func (e *People) heldBy(ctx context.Context, c *core.Call, id string) (*wire.Vou
 
 // PortalHistory lists the transactions of one of the customer's cards.
 func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id string, p offers.Page) (*wire.List[wire.Transaction], error) {
-	call, err := e.entered(ctx, &c, &s)
+	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := e.heldBy(ctx, call, id); err != nil {
+	if _, err := e.ownedVoucher(ctx, call, id); err != nil {
 		return nil, err
 	}
 	return e.offers.Transactions(ctx, *call, id, p)
@@ -216,7 +216,7 @@ func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id s
 
 // PortalRedemptions lists the customer's redemptions, newest first.
 func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, p offers.Page) (*wire.List[wire.RedemptionEntry], error) {
-	call, err := e.entered(ctx, &c, &s)
+	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
@@ -227,38 +227,38 @@ func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, 
 }
 
 // PortalProfile returns the customer's profile.
-func (e *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wire.CustomerAnswer, error) {
-	call, err := e.entered(ctx, &c, &s)
+func (p *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wire.CustomerAnswer, error) {
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.Customer(ctx, *call, core.AsShopper(call).ID)
+	return p.offers.Customer(ctx, *call, core.AsShopper(call).ID)
 }
 
 // PortalConsents updates the customer's consents.
-func (e *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, said map[string]bool) error {
-	call, err := e.entered(ctx, &c, &s)
+func (p *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, input map[string]bool) error {
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return err
 	}
-	return e.offers.UpdateConsents(ctx, *call, core.AsShopper(call).ID, said)
+	return p.offers.UpdateConsents(ctx, *call, core.AsShopper(call).ID, input)
 }
 
 // DeletePortalCustomer erases the customer at their own request.
-func (e *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shopper) error {
-	call, err := e.entered(ctx, &c, &s)
+func (p *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shopper) error {
+	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return err
 	}
-	if err := e.offers.DeleteCustomer(ctx, *call, core.AsShopper(call).ID); err != nil {
+	if err := p.offers.DeleteCustomer(ctx, *call, core.AsShopper(call).ID); err != nil {
 		return err
 	}
-	return e.endAll(ctx, call, core.Proof(&c.Caller).Entry)
+	return p.revokeCustomerTokens(ctx, call, core.CallerState(&c.Caller).Portal)
 }
 
 // PortalExport exports the customer's personal data.
 func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wire.PortalExport, error) {
-	call, err := e.entered(ctx, &c, &s)
+	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
@@ -271,17 +271,17 @@ func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wir
 	if out.Customer, err = e.offers.Customer(ctx, *call, who); err != nil {
 		return nil, err
 	}
-	if err = wholeOf(&out.Codes, func(p offers.Page) (*wire.List[wire.Voucher], error) {
+	if err = collectPages(&out.Codes, func(p offers.Page) (*wire.List[wire.Voucher], error) {
 		return e.offers.Vouchers(ctx, *call, offers.VoucherQuery{Page: p, Customer: who})
 	}); err != nil {
 		return nil, err
 	}
-	if err = wholeOf(&out.Redemptions, func(p offers.Page) (*wire.List[wire.RedemptionEntry], error) {
+	if err = collectPages(&out.Redemptions, func(p offers.Page) (*wire.List[wire.RedemptionEntry], error) {
 		return e.offers.Redemptions(ctx, *call, offers.RedemptionQuery{Page: p, Customer: who})
 	}); err != nil {
 		return nil, err
 	}
-	return out, wholeOf(&out.Orders, func(p offers.Page) (*wire.List[wire.OrderCalculated], error) {
+	return out, collectPages(&out.Orders, func(p offers.Page) (*wire.List[wire.OrderCalculated], error) {
 		return e.offers.Orders(ctx, *call, offers.OrderQuery{Page: p, Customer: who})
 	})
 }
@@ -289,7 +289,7 @@ func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wir
 // exportPagesMax limits an export to 10,000 entries per kind.
 const exportPagesMax = 100
 
-func wholeOf[T any](all *[]T, list func(offers.Page) (*wire.List[T], error)) error {
+func collectPages[T any](all *[]T, list func(offers.Page) (*wire.List[T], error)) error {
 	p := offers.Page{Limit: coupon.ListLimitMax}
 	for range exportPagesMax {
 		page, err := list(p)

@@ -20,21 +20,21 @@ func (v *visitor) sees(code string) wire.WalletCode {
 }
 
 // Without it her page shows as good what a till refuses, or has her come back on another day with a code that is used up.
-func TestHerPageTellsWhatLasts(t *testing.T) {
+func TestPortalShowsPersistentDeclines(t *testing.T) {
 	w := newPortal(t)
-	const hers, order = `{"holder_id":"ann"}`, `,"customer":{"source_id":"ann"},"order":{"amount":1000}`
+	const owned, order = `{"holder_id":"ann"}`, `,"customer":{"source_id":"ann"},"order":{"amount":1000}`
 	w.TenPercent("Budget", `,"limits":[{"scope":"per_campaign","discount_amount":100}]`, `,"redemption":{"quantity":5}`)
-	w.Add("Budget", "SPENT", hers)
+	w.Add("Budget", "SPENT", owned)
 	w.Campaign(`{"name":"Rest","limits":[{"scope":"per_campaign","discount_amount":700}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":500},"redemption":{"quantity":5}}}`)
-	w.Add("Rest", "SHORT", hers)
+	w.Add("Rest", "SHORT", owned)
 	w.Campaign(`{"name":"Cards","limits":[{"scope":"per_code","period":"month","gift_amount":1000}],"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
-	w.Add("Cards", "MONTH", hers)
+	w.Add("Cards", "MONTH", owned)
 	w.Campaign(`{"name":"Club","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":50},"redemption":{"quantity":1}}}`)
-	w.Add("Club", "POINTS", hers)
+	w.Add("Club", "POINTS", owned)
 	today := int(w.Clock.Now().UTC().Weekday())
 	w.TenPercent("Today", fmt.Sprintf(`,"validity_day_of_week":[%d]`, today), `,"redemption":{"quantity":1}`)
-	w.Add("Today", "USED", hers)
-	w.Add("Today", "FRESH", hers)
+	w.Add("Today", "USED", owned)
+	w.Add("Today", "FRESH", owned)
 	f := func(code, want string) {
 		t.Helper()
 		got := ""

@@ -34,7 +34,7 @@ func (w *world) asJSON(v any) string {
 const annBuys = `,"customer":{"source_id":"ann"},"order":{"amount":1000}`
 
 // Without it she reads "for certain customers only" where one more order would do, or learns what a rule wants of her address.
-func TestHerPageTellsWhatRulesAsk(t *testing.T) {
+func TestPortalShowsRuleRequirements(t *testing.T) {
 	w := newPortal(t)
 	w.Create("PLAIN", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	w.Redeem("PLAIN", annBuys)
@@ -69,7 +69,7 @@ func TestHerPageTellsWhatRulesAsk(t *testing.T) {
 }
 
 // Without it she is sent to the shop to ask about what passes tomorrow, or reads "No end" on a card that a rule ends.
-func TestHerPageTellsWhenRulesAreMet(t *testing.T) {
+func TestPortalShowsWhenRulesAreMet(t *testing.T) {
 	w := newPortal(t)
 	today := w.Clock.Now().UTC().Truncate(24 * time.Hour)
 	f := func(code, kind string, until time.Time) wire.WalletCode {
@@ -97,7 +97,7 @@ func TestHerPageTellsWhenRulesAreMet(t *testing.T) {
 }
 
 // Without it she believes that the rest stays on a card which a rule lets pay once, and waits for an open order without knowing how long.
-func TestHerPageTellsUsesAndReservations(t *testing.T) {
+func TestPortalShowsUsesAndReservations(t *testing.T) {
 	w := newPortal(t)
 	w.Redeem(w.ruled("TWICE", condition("1", "redemption.count", "$less_than_or_equal", "2")), annBuys)
 	if left := w.enters("ann").sees("TWICE").UsesLeft; left != wire.Some[int64](1) {
@@ -106,13 +106,13 @@ func TestHerPageTellsUsesAndReservations(t *testing.T) {
 	w.Create("HELD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"holder_id":"ann"}`)
 	w.Validate("HELD", annBuys+`,"session":{"type":"LOCK","ttl":10,"ttl_unit":"MINUTES"}`)
 	seen := w.enters("ann").sees("HELD")
-	if lasts := time.UnixMilli(int64(seen.ReservedUntil)).Sub(w.Clock.Now()); lasts.Round(time.Minute) != 10*time.Minute || seen.UsesLeft.Set {
-		t.Errorf("it is reserved for %v, with uses %+v", lasts, seen.UsesLeft)
+	if ttl := time.UnixMilli(int64(seen.ReservedUntil)).Sub(w.Clock.Now()); ttl.Round(time.Minute) != 10*time.Minute || seen.UsesLeft.Set {
+		t.Errorf("it is reserved for %v, with uses %+v", ttl, seen.UsesLeft)
 	}
 }
 
 // Without it a hundred newer codes push a card with money off her page, and out of her sum.
-func TestHerPageKeepsOldMoney(t *testing.T) {
+func TestPortalKeepsOldBalances(t *testing.T) {
 	w := newPortal(t)
 	const once = `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":1},"holder_id":"ann"}`
 	w.Create("MONEY", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"holder_id":"ann"}`)

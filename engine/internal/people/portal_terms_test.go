@@ -13,11 +13,11 @@ import (
 )
 
 // Without it a card looks as if it paid all of its money anywhere and for ever, or she learns the budget of the shop.
-func TestHerPageShowsNoRestrictedCardAsFree(t *testing.T) {
+func TestPortalShowsCardRestrictions(t *testing.T) {
 	w := newPortal(t)
 	w.Create("PLAIN", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	w.Redeem("PLAIN", annBuys)
-	told := func(code, want string) {
+	apiErr := func(code, want string) {
 		t.Helper()
 		if seen := w.enters("ann").sees(code); w.asJSON(seen.Terms) != want || seen.Refusal != nil {
 			t.Errorf("she is told %s, want %s; refused: %v", w.asJSON(seen.Terms), want, seen.Refusal)
@@ -28,13 +28,13 @@ func TestHerPageShowsNoRestrictedCardAsFree(t *testing.T) {
 		t.Helper()
 		n++
 		code := w.ruled(fmt.Sprint("CARD-", n), rules)
-		told(code, want)
+		apiErr(code, want)
 		return code
 	}
 	const general, atMost = `{"needs":[{"kind":"other"}]}`, "$less_than_or_equal"
 	daily := f(condition("1", "redemption.gift.amount.daily", atMost, "3000"), `{"limits":[{"scope":"per_campaign","measure":"gift_amount","period":"day","most":3000}]}`)
 	w.Redeem(daily, annBuys)
-	told(daily, `{"limits":[{"scope":"per_campaign","measure":"gift_amount","period":"day","most":3000,"left":2000}]}`)
+	apiErr(daily, `{"limits":[{"scope":"per_campaign","measure":"gift_amount","period":"day","most":3000,"left":2000}]}`)
 	f(condition("1", "redemption.gift.amount", atMost, "900000"), `{"limits":[{"scope":"per_campaign","measure":"gift_amount"}]}`)
 	f(condition("1", "campaign.orders.amount.monthly", atMost, "100"), `{"limits":[{"scope":"per_campaign","measure":"order_amount","period":"month"}]}`)
 	f(condition("1", "redemption.count.per_customer.weekly", atMost, "2"), `{"limits":[{"scope":"per_customer_per_code","measure":"redemptions","period":"week","most":2}]}`)
@@ -52,11 +52,11 @@ func TestHerPageShowsNoRestrictedCardAsFree(t *testing.T) {
 	w.Campaign(`{"name":"Own","limits":[{"scope":"per_code","period":"month","gift_amount":9000},{"scope":"per_branch","redemptions":9}],
 		"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Add("Own", "OWN", `{"holder_id":"ann"}`)
-	told("OWN", `{"limits":[{"scope":"per_code","measure":"gift_amount","period":"month","most":9000},{"scope":"per_branch","measure":"redemptions"}]}`)
+	apiErr("OWN", `{"limits":[{"scope":"per_code","measure":"gift_amount","period":"month","most":9000},{"scope":"per_branch","measure":"redemptions"}]}`)
 }
 
 // Without it she spends points on a code that she cannot use, or not for two months.
-func TestARewardSaysWhatItsCodeWould(t *testing.T) {
+func TestRewardShowsCodeTerms(t *testing.T) {
 	w := newPortal(t)
 	w.Campaign(`{"name":"Club","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":50}}}`)
 	w.Add("Club", "POINTS", `{"holder_id":"ann"}`)
@@ -98,7 +98,7 @@ func TestARewardSaysWhatItsCodeWould(t *testing.T) {
 }
 
 // Without it she buys four where two are discounted, cannot tell what is free, or counts on a card that no till takes.
-func TestHerPageCountsTheArticlesOfACode(t *testing.T) {
+func TestPortalCountsCodeProducts(t *testing.T) {
 	w := newPortal(t)
 	n := 0
 	sees := func(voucher, scope string) wire.WalletCode {

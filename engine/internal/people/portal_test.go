@@ -68,7 +68,7 @@ func newPortal(t *testing.T) *world {
 }
 
 // Without it one customer sees or takes what is another's, or a key of a page opens all.
-func TestACustomerSeesHerOwn(t *testing.T) {
+func TestPortalShowsOnlyOwnData(t *testing.T) {
 	w := newPortal(t)
 	w.Create("HERS", `{"type":"GIFT_VOUCHER","gift":{"amount":1000},"holder_id":"ann"}`)
 	w.Create("HIS", `{"type":"GIFT_VOUCHER","gift":{"amount":2000},"holder_id":"bob"}`)
@@ -135,24 +135,24 @@ func TestACustomerClaims(t *testing.T) {
 }
 
 // Without it what is over vanishes, and nobody knows why the till refuses it.
-func TestWhatIsOverStays(t *testing.T) {
+func TestPortalKeepsInactiveCodes(t *testing.T) {
 	w := newPortal(t)
 	w.Create("ENDED", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"holder_id":"ann","expiration_date":"2020-01-01T00:00:00Z"}`)
 	w.Create("USED", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100},"holder_id":"ann","redemption":{"quantity":1}}`)
 	w.Redeem("USED", `,"customer":{"source_id":"ann"},"order":{"amount":1000}`)
-	why := map[string]string{}
+	reason := map[string]string{}
 	for _, c := range w.enters("ann").wallet().Codes {
 		if c.Refusal != nil {
-			why[c.Voucher.Code] = c.Refusal.Key
+			reason[c.Voucher.Code] = c.Refusal.Key
 		}
 	}
-	if why["ENDED"] != wire.KeyVoucherExpired || why["USED"] != wire.KeyQuantityExceeded {
-		t.Errorf("%v", why)
+	if reason["ENDED"] != wire.KeyVoucherExpired || reason["USED"] != wire.KeyQuantityExceeded {
+		t.Errorf("%v", reason)
 	}
 }
 
 // Without it a link in somebody's history, or a phone that was lost, opens for ever.
-func TestLinksAndSessionsOfCustomersEnd(t *testing.T) {
+func TestPortalTokenInvalidation(t *testing.T) {
 	w := newPortal(t)
 	link := w.linked("ann")
 	enter := func(link string) error {
@@ -186,7 +186,7 @@ func TestLinksAndSessionsOfCustomersEnd(t *testing.T) {
 	w.OK(w.people.LeavePortal(w.Context(), laptop.call(), Shopper{}, true))
 	ended(laptop)
 	bob.wallet()
-	w.Clock.Advance(portalLinkLasts)
+	w.Clock.Advance(portalLinkTTL)
 	w.Wants(enter(late), wire.KeyUnauthorized)
 	if _, ok := w.people.PortalCaller([]byte(frame)); ok {
 		t.Error("a frame goes on when its link has ended")
@@ -194,7 +194,7 @@ func TestLinksAndSessionsOfCustomersEnd(t *testing.T) {
 	ann := w.enters("ann")
 	w.OK(w.people.DeletePortalCustomer(ann.ctx, ann.call(), Shopper{}))
 	ended(ann)
-	w.Clock.Advance(portalSessionLasts - time.Hour)
+	w.Clock.Advance(portalSessionTTL - time.Hour)
 	bob.wallet()
 	w.Clock.Advance(time.Hour)
 	if _, ok := w.people.PortalCaller([]byte(bob.token)); ok {
@@ -203,7 +203,7 @@ func TestLinksAndSessionsOfCustomersEnd(t *testing.T) {
 }
 
 // Without it the customers of a shop without accounts cannot enter, or whoever guesses six digits can.
-func TestACustomerEntersByMail(t *testing.T) {
+func TestPortalSignInByEmail(t *testing.T) {
 	w := newCrew(t, func(c *config) { c.ShowMails = true })
 	ctx := t.Context()
 	send := func() *wire.PortalTicket {
@@ -242,7 +242,7 @@ func TestACustomerEntersByMail(t *testing.T) {
 	}
 	_, err = enter(other, sent())
 	w.Wants(err, wire.KeyTooManyRequests)
-	w.Clock.Advance(triesWithin)
+	w.Clock.Advance(attemptWindow)
 	_, err = enter(other, sent())
 	w.Wants(err, wire.KeyUnauthorized) // its time is over
 	last := send()
@@ -270,7 +270,7 @@ func TestACustomerEntersByMail(t *testing.T) {
 }
 
 // Without it she takes a code to a branch that refuses it, does not know what "Shoes" are, or where her money went.
-func TestHerPageSaysWhereAndForWhat(t *testing.T) {
+func TestPortalShowsLocationAndPurpose(t *testing.T) {
 	w := newPortal(t)
 	harbour, err := w.Offers.PutBranch(w.Context(), w.Call, "", &wire.BranchPut{Name: "Harbour"})
 	w.OK(err)
@@ -299,8 +299,8 @@ func TestHerPageSaysWhereAndForWhat(t *testing.T) {
 	list, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, card.ID, offers.Page{})
 	w.OK(err)
 	got := ""
-	for _, one := range list.Data {
-		if d := one.Details; d.Order != nil {
+	for _, item := range list.Data {
+		if d := item.Details; d.Order != nil {
 			got += fmt.Sprintf("%d %s %s;", d.Balance.Amount, d.Order.SourceID, d.Branch)
 		}
 	}

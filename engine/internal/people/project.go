@@ -15,28 +15,28 @@ import (
 )
 
 // Project reads the caller's project.
-func (e *People) Project(ctx context.Context, c core.Call) (*wire.Project, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (p *People) Project(ctx context.Context, c core.Call) (*wire.Project, error) {
+	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := p.core.Catalog.View()
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	return e.renderProject(offers.ProjectOf(&c, v)), nil
+	return p.renderProject(offers.ProjectOf(&c, v)), nil
 }
 
 // UpdateProject updates the project's settings. They apply to redemptions once it returns.
-func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+func (p *People) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
+	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	if err := checkFixed(&c, offers.ProjectOf(&c, e.core.Catalog.View()), req); err != nil {
+	if err := checkFixed(&c, offers.ProjectOf(&c, p.core.Catalog.View()), req); err != nil {
 		return nil, err
 	}
 	body := &catalog.UpdateProject{Project: c.Caller.Project}
 	if req.IdempotencySource == core.SourceOrder {
-		if err := e.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
+		if err := p.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
 			return nil, core.Replication(&c, err)
 		}
 	}
@@ -55,26 +55,26 @@ func (e *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	case window.Set:
 		body.RollbackWindow = catalog.Set(window.Value * 1000)
 	}
-	if err := e.patchSettings(&c, req, body); err != nil {
+	if err := p.patchSettings(&c, req, body); err != nil {
 		return nil, err
 	}
-	if err := e.patchCompatibility(&c, req.Compatibility, body); err != nil {
+	if err := p.patchCompatibility(&c, req.Compatibility, body); err != nil {
 		return nil, err
 	}
-	if err := e.patchReleases(&c, req.Releases, body); err != nil {
+	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
-	if err := e.patchEvaluation(ctx, &c, offers.ProjectOf(&c, e.core.Catalog.View()), req, body); err != nil {
+	if err := p.patchEvaluation(ctx, &c, offers.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
 		return nil, err
 	}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.core.Raise(ctx, &c, reply.Fence); err != nil {
+	if err := p.core.RaiseFence(ctx, &c, reply.Fence); err != nil {
 		return nil, err
 	}
-	return e.renderProject(e.core.Catalog.View().Project(c.Caller.Project)), nil
+	return p.renderProject(p.core.Catalog.View().Project(c.Caller.Project)), nil
 }
 
 // checkFixed rejects changes to settings that are fixed at creation.
@@ -123,7 +123,7 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	p := *offers.ProjectOf(c, e.core.Catalog.View())
 	patchDefaults(&p, req.Defaults, body)
 	rules, err := offers.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
-	if _, said := rules.NoEffect.Get(); !said {
+	if _, set := rules.NoEffect.Get(); !set {
 		rules.NoEffect = body.Stacking.NoEffect
 	}
 	body.Stacking = rules
@@ -132,11 +132,11 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 
 // patchDefaults applies a change of defaults to body and p. An unchanged value is omitted: clients
 // echo it, and older nodes cannot decode it.
-func patchDefaults(p *catalog.Project, said string, body *catalog.UpdateProject) {
-	if said == "" || said == offers.DefaultsShown(p) {
+func patchDefaults(p *catalog.Project, input string, body *catalog.UpdateProject) {
+	if input == "" || input == offers.DefaultsName(p) {
 		return
 	}
-	if p.Defaults, body.Defaults = offers.DefaultsKept(said), catalog.Set(said); p.Defaults == "" {
+	if p.Defaults, body.Defaults = offers.StoredDefaults(input), catalog.Set(input); p.Defaults == "" {
 		body.Defaults = catalog.Clear[string]()
 	}
 	body.Stacking.NoEffect = catalog.Set(offers.DefaultsOf(p).NoEffect)
@@ -150,16 +150,16 @@ func sessionsPerCustomer(p *catalog.Project) int64 {
 }
 
 func (e *People) renderProject(p *catalog.Project) *wire.Project {
-	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: offers.DefaultsShown(p),
+	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: offers.DefaultsName(p),
 		EmailIdentity:     cmp.Or(p.EmailIdentity, offers.EmailAddress),
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
-		TimeZone: offers.ZoneShown(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: offers.StackingRules(p),
+		TimeZone: offers.ZoneName(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: offers.StackingRules(p),
 		CancelRollsBack: p.CancelRollsBack, GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
 		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: offers.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
-	out.Releases, out.DisplayName = offers.ReleasesShown(p.Releases), p.DisplayName
+	out.Releases, out.DisplayName = offers.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Compatibility = e.core.CompatibilityOf(p)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)

@@ -44,7 +44,7 @@ func (w *world) together(order string, codes []string, redeemed int, left int64)
 }
 
 // Without it a shop that moves over gives eight discounts where it gave five, or one that stays loses its own limits.
-func TestHowManyCodesCountByWhoseDefaults(t *testing.T) {
+func TestCodeCountFollowsDefaults(t *testing.T) {
 	w := newWorld(t, 1)
 	var codes []string
 	for i := range 8 {
@@ -70,7 +70,7 @@ func TestHowManyCodesCountByWhoseDefaults(t *testing.T) {
 }
 
 // Without it a campaign is dead after one order, or the switch makes single codes good for ever.
-func TestHowManyUsesByWhoseDefaults(t *testing.T) {
+func TestUsageLimitFollowsDefaults(t *testing.T) {
 	w := newWorld(t, 1)
 	issue := func(name, limit string) []string {
 		w.Add(w.Campaign(`{"name":"`+name+`","voucher":{"type":"DISCOUNT_VOUCHER",`+tenOff+limit+`}}`).ID, name+"-OF", `{}`)
@@ -83,7 +83,7 @@ func TestHowManyUsesByWhoseDefaults(t *testing.T) {
 	w.Add("SAID", "SAID-LATER", `{}`)
 	for _, code := range append(once, "SAID-LATER") {
 		w.Redeem(code, byAnn)
-		w.Refused(code, byFriend, wire.KeyQuantityExceeded)
+		w.Declined(code, byFriend, wire.KeyQuantityExceeded)
 	}
 	for _, code := range issue("SILENT", "") {
 		w.Redeem(code, byAnn)
@@ -106,7 +106,7 @@ func TestWhoMayRedeemAPublishedCode(t *testing.T) {
 		_, err := handout.New(w.Core, w.Node, w.Offers).Publish(w.Context(), w.Call, basetest.Decode[wire.PublicationCreate](w, `{"voucher":"`+code+`","customer":{"source_id":"ann"}}`))
 		w.OK(err)
 	}
-	w.Refused("FREE", byFriend, wire.KeyCustomerRulesViolated)
+	w.Declined("FREE", byFriend, wire.KeyCustomerRulesViolated)
 
 	w.setProject(theirDefaults)
 	w.Redeem("FREE", byFriend)
@@ -128,17 +128,17 @@ func TestWhoMayRedeemAPublishedCode(t *testing.T) {
 	w.Ledger("FREE", 840000) // the log is decided in the same way once more
 
 	w.setProject(`{"defaults":"scrip"}`)
-	w.Refused("FREE", byFriend, wire.KeyCustomerRulesViolated)
-	w.Refused("FREE", anOrder, wire.KeyMissingCustomer)
+	w.Declined("FREE", byFriend, wire.KeyCustomerRulesViolated)
+	w.Declined("FREE", anOrder, wire.KeyMissingCustomer)
 }
 
 // Without it the switch forgets codes without effect, or takes with it what keeps an order from paying twice.
-func TestCodesWithoutEffectAndCardsByWhoseDefaults(t *testing.T) {
+func TestNoEffectCodesAndCardsFollowDefaults(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{`+tenOff+`,"redemption":{"quantity":null}}`)
 	w.Create("CARD", `{"gift":{"amount":50000}}`)
 	const nothing = `,"order":{"amount":0}`
-	w.Refused("TEN", nothing, wire.KeyNoEffect)
+	w.Declined("TEN", nothing, wire.KeyNoEffect)
 	w.setProject(theirDefaults)
 	w.Redeem("TEN", nothing)
 
@@ -182,7 +182,7 @@ func TestNewProjectsHaveTheDefaultsOfTheFirst(t *testing.T) {
 }
 
 // Without it a client of Voucherify never offers a code for everybody, or a till learns codes that it may not list.
-func TestWhoIsOfferedCodesOfNobody(t *testing.T) {
+func TestUnassignedCodeQualification(t *testing.T) {
 	w := newWorld(t, 2)
 	ann := w.Customer(`{"source_id":"ann"}`)
 	for _, code := range []string{"OPEN", "GONE"} {
@@ -200,9 +200,9 @@ func TestWhoIsOfferedCodesOfNobody(t *testing.T) {
 		found, err := w.Offers.Qualify(t.Context(), c, &req)
 		w.OK(err)
 		var got []string
-		for _, one := range found.Redeemables.Data {
-			if one.Object == wire.ObjectVoucher {
-				got = append(got, one.ID)
+		for _, item := range found.Redeemables.Data {
+			if item.Object == wire.ObjectVoucher {
+				got = append(got, item.ID)
 			}
 		}
 		if slices.Sort(got); !slices.Equal(got, want) {
@@ -220,7 +220,7 @@ func TestWhoIsOfferedCodesOfNobody(t *testing.T) {
 }
 
 // Without this a shop believes that its project counts in euros now, and its amounts are taken for dollars.
-func TestWhatAProjectWasMadeWithStays(t *testing.T) {
+func TestProjectCreationSettingsAreFixed(t *testing.T) {
 	w := newWorld(t, 1)
 	was := w.setProject(`{}`)
 	w.setProject(`{"currency":"` + was.Currency + `","case_sensitive":false}`)

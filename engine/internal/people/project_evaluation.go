@@ -39,10 +39,10 @@ func (e *People) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.P
 	if !slices.Equal(fees, p.Fees) {
 		body.Fees = catalog.Set(fees)
 	}
-	if err := (&offers.NameList{Field: "not_goods.shipping", Names: shipping, Most: catalog.NotGoodsMax}).Check(c); err != nil {
+	if err := (&offers.NameList{Field: "not_goods.shipping", Names: shipping, Max: catalog.NotGoodsMax}).Check(c); err != nil {
 		return err
 	}
-	return (&offers.NameList{Field: "not_goods.fees", Names: fees, Most: catalog.NotGoodsMax, Others: shipping, As: "shipping"}).Check(c)
+	return (&offers.NameList{Field: "not_goods.fees", Names: fees, Max: catalog.NotGoodsMax, Others: shipping, As: "shipping"}).Check(c)
 }
 
 func orEmpty(names []string) []string {

@@ -17,8 +17,8 @@ import (
 // Projects share only the cluster and the team. Signed-in members, management keys and ADMIN keys
 // of the first project have cross-project access.
 
-// governs reports whether a caller has cross-project access.
-func (e *People) governs(v catalog.View, c *core.Caller) bool {
+// hasGlobalAccess reports whether a caller has cross-project access.
+func (p *People) hasGlobalAccess(v catalog.View, c *core.Caller) bool {
 	if c.Staff != 0 || c.Key == 0 {
 		return true
 	}
@@ -27,14 +27,14 @@ func (e *People) governs(v catalog.View, c *core.Caller) bool {
 	return k != nil && ok && k.Project == first.Ordinal && c.Role == core.RoleAdmin && c.Limits == 0
 }
 
-// mayGovern is MayAdminister for shared resources. It switches c to the first project, which stores
+// requireGlobalAccess is MayAdminister for shared resources. It switches c to the first project, which stores
 // them.
-func (e *People) mayGovern(ctx context.Context, c *core.Call) error {
-	if err := e.offers.MayAdminister(ctx, c); err != nil {
+func (p *People) requireGlobalAccess(ctx context.Context, c *core.Call) error {
+	if err := p.offers.MayAdminister(ctx, c); err != nil {
 		return err
 	}
-	v := e.core.Catalog.View()
-	if !e.governs(v, &c.Caller) {
+	v := p.core.Catalog.View()
+	if !p.hasGlobalAccess(v, &c.Caller) {
 		return core.Fail(c, wire.KeyForbidden, "This affects all projects: use a key of the project "+offers.DefaultProject)
 	}
 	first, _ := v.ProjectByRef(offers.DefaultProject)
@@ -46,11 +46,11 @@ func (e *People) mayGovern(ctx context.Context, c *core.Call) error {
 func (e *People) InProject(c core.Caller, ref string) (core.Caller, bool) {
 	v := e.core.Catalog.View()
 	p, ok := v.ProjectByRef(ref)
-	if !ok && e.heardMore(v) {
+	if !ok && e.catchUp(v) {
 		v = e.core.Catalog.View()
 		p, ok = v.ProjectByRef(ref)
 	}
-	if !ok || !p.Active || p.Ordinal != c.Project && !e.governs(v, &c) {
+	if !ok || !p.Active || p.Ordinal != c.Project && !e.hasGlobalAccess(v, &c) {
 		return core.Caller{}, false
 	}
 	c.Project = p.Ordinal
@@ -67,8 +67,8 @@ func (e *People) Projects(ctx context.Context, c core.Call) (*wire.List[wire.Man
 		return nil, err
 	}
 	for _, p := range v.Projects() {
-		if p.Active && (p.Ordinal == c.Caller.Project || e.governs(v, &c.Caller)) {
-			out.Data = append(out.Data, *manageProject(p))
+		if p.Active && (p.Ordinal == c.Caller.Project || e.hasGlobalAccess(v, &c.Caller)) {
+			out.Data = append(out.Data, *renderManagedProject(p))
 		}
 	}
 	out.Total = int64(len(out.Data))
@@ -76,19 +76,19 @@ func (e *People) Projects(ctx context.Context, c core.Call) (*wire.List[wire.Man
 }
 
 // ManagedProject reads the caller's project.
-func (e *People) ManagedProject(ctx context.Context, c core.Call) (*wire.ManagedProject, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+func (p *People) ManagedProject(ctx context.Context, c core.Call) (*wire.ManagedProject, error) {
+	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	return manageProject(offers.ProjectOf(&c, e.core.Catalog.View())), nil
+	return renderManagedProject(offers.ProjectOf(&c, p.core.Catalog.View())), nil
 }
 
 // CreateProject creates a project and its first ADMIN key. Only this response contains the secret.
-func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
-	if err := e.mayGovern(ctx, &c); err != nil {
+func (p *People) CreateProject(ctx context.Context, c core.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
+	if err := p.requireGlobalAccess(ctx, &c); err != nil {
 		return nil, err
 	}
-	v := e.core.Catalog.View()
+	v := p.core.Catalog.View()
 	name, currency := strings.TrimSpace(req.Name), cmp.Or(req.Currency, v.Cluster().Currency)
 	if err := checkProjectName(&c, name); err != nil {
 		return nil, err
@@ -97,16 +97,16 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", err.Error())
 	}
 	// validate before creating the project
-	settings, err := e.projectSettings(&c, &catalog.Project{}, req)
+	settings, err := p.projectSettings(&c, &catalog.Project{}, req)
 	if err != nil {
 		return nil, err
 	}
 	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value,
 		Defaults: cmp.Or(req.Defaults, offers.ProjectOf(&c, v).Defaults)}
-	if err := e.offers.NewProject(ctx, project); err != nil {
+	if err := p.offers.NewProject(ctx, project); err != nil {
 		return nil, core.Replication(&c, err)
 	}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
 		return nil, core.Field(&c, wire.KeyDuplicateFound, "name", "is already used by another project")
 	}
@@ -115,18 +115,18 @@ func (e *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 	}
 	inside := c
 	inside.Caller.Project, inside.Key = reply.Ordinal, ""
-	if len(e.core.Catalog.View().Keys(reply.Ordinal)) > 0 { // retry: the key was already issued
-		return manageProject(e.core.Catalog.View().Project(reply.Ordinal)), nil
+	if len(p.core.Catalog.View().Keys(reply.Ordinal)) > 0 { // retry: the key was already issued
+		return renderManagedProject(p.core.Catalog.View().Project(reply.Ordinal)), nil
 	}
 	settings.Project = reply.Ordinal
-	if _, err := e.putSettings(ctx, &inside, settings); err != nil {
+	if _, err := p.putSettings(ctx, &inside, settings); err != nil {
 		return nil, err
 	}
-	key, err := e.CreateKey(ctx, inside, &wire.APIKeyCreate{Name: "first key", Role: core.RoleAdmin})
+	key, err := p.CreateKey(ctx, inside, &wire.APIKeyCreate{Name: "first key", Role: core.RoleAdmin})
 	if err != nil {
 		return nil, err
 	}
-	out := manageProject(e.core.Catalog.View().Project(reply.Ordinal))
+	out := renderManagedProject(p.core.Catalog.View().Project(reply.Ordinal))
 	out.ServerSideKey = &wire.KeyPair{AppID: key.AppID, AppToken: key.Secret}
 	return out, nil
 }
@@ -144,10 +144,10 @@ func (e *People) UpdateManagedProject(ctx context.Context, c core.Call, req *wir
 		return nil, err
 	}
 	p := offers.ProjectOf(&c, e.core.Catalog.View())
-	switch sensitive, said := req.CaseSensitiveCodes.Get(); {
+	switch sensitive, set := req.CaseSensitiveCodes.Get(); {
 	case req.Currency != "" && req.Currency != p.Currency:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is fixed when the project is created")
-	case said && sensitive != p.CaseSensitive:
+	case set && sensitive != p.CaseSensitive:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "case_sensitive_codes", "is fixed when the project is created")
 	case req.Name != "" && req.Name != p.Name && p.Name == offers.DefaultProject:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "must remain "+offers.DefaultProject+" for the first project")
@@ -167,15 +167,15 @@ func (e *People) UpdateManagedProject(ctx context.Context, c core.Call, req *wir
 	return e.putSettings(ctx, &c, body)
 }
 
-func (e *People) putSettings(ctx context.Context, c *core.Call, body *catalog.UpdateProject) (*wire.ManagedProject, error) {
-	reply, err := e.core.ChangeCatalog(ctx, c, core.OpUpdate, body, body)
+func (p *People) putSettings(ctx context.Context, c *core.Call, body *catalog.UpdateProject) (*wire.ManagedProject, error) {
+	reply, err := p.core.ChangeCatalog(ctx, c, core.OpUpdate, body, body)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.core.Raise(ctx, c, reply.Fence); err != nil {
+	if err := p.core.RaiseFence(ctx, c, reply.Fence); err != nil {
 		return nil, err
 	}
-	return manageProject(e.core.Catalog.View().Project(body.Project)), nil
+	return renderManagedProject(p.core.Catalog.View().Project(body.Project)), nil
 }
 
 // managedActs lists public key permissions in the order of the request's fields.
@@ -187,11 +187,11 @@ func (e *People) projectSettings(c *core.Call, p *catalog.Project, req *wire.Man
 		return nil, err
 	}
 	body := &catalog.UpdateProject{Project: p.Ordinal, TimeZone: offers.PatchOf(req.Timezone)}
-	said, allow := wire.PublicKeysUpdate{Origins: req.ClientTrustedDomains}, slices.Clone(p.PublicKeys.Allow)
-	said.Origins.Value = slices.Clone(said.Origins.Value)
-	for i, domain := range said.Origins.Value {
+	input, allow := wire.PublicKeysUpdate{Origins: req.ClientTrustedDomains}, slices.Clone(p.PublicKeys.Allow)
+	input.Origins.Value = slices.Clone(input.Origins.Value)
+	for i, domain := range input.Origins.Value {
 		if !strings.Contains(domain, "://") {
-			said.Origins.Value[i] = "https://" + domain
+			input.Origins.Value[i] = "https://" + domain
 		}
 	}
 	for i, on := range [...]wire.Opt[bool]{req.ClientRedeemEnabled, req.ClientPublishEnabled, req.ClientCreateCustomerEnabled, req.ClientLoyaltyEventsEnabled} {
@@ -202,17 +202,17 @@ func (e *People) projectSettings(c *core.Call, p *catalog.Project, req *wire.Man
 		if on.Value {
 			allow = append(allow, managedActs[i])
 		}
-		said.Allow = wire.Some(allow)
+		input.Allow = wire.Some(allow)
 	}
 	var err error
-	body.PublicKeys, err = patchPublicKeys(c, wire.Some(said))
+	body.PublicKeys, err = patchPublicKeys(c, wire.Some(input))
 	return body, err
 }
 
-func manageProject(p *catalog.Project) *wire.ManagedProject {
+func renderManagedProject(p *catalog.Project) *wire.ManagedProject {
 	may := func(act string) bool { return slices.Contains(p.PublicKeys.Allow, act) }
-	return &wire.ManagedProject{ID: p.ID, Name: p.Name, Timezone: offers.ZoneShown(p.TimeZone), Currency: p.Currency, CaseSensitiveCodes: p.CaseSensitive,
+	return &wire.ManagedProject{ID: p.ID, Name: p.Name, Timezone: offers.ZoneName(p.TimeZone), Currency: p.Currency, CaseSensitiveCodes: p.CaseSensitive,
 		ClientTrustedDomains: renderPublicKeys(&p.PublicKeys).Origins, ClientRedeemEnabled: may(offers.AllowRedeem), ClientPublishEnabled: may(offers.AllowPublish),
 		ClientCreateCustomerEnabled: may(offers.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: may(offers.AllowTrack), CreatedAt: wire.Time(p.Created),
-		Defaults: offers.DefaultsShown(p)}
+		Defaults: offers.DefaultsName(p)}
 }

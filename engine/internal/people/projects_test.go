@@ -106,10 +106,10 @@ func TestManagement(t *testing.T) {
 	if u.FirstName != "Mia" || u.LastName != "van M" || u.Projects[p.ID] != staff.Marketer.String() || u.IsOwner {
 		t.Errorf("%+v", u)
 	}
-	for said, want := range map[string]staff.Role{"VIEWER": staff.Analyst, "USER": staff.Marketer, "MERCHANT": staff.Till} {
-		u, err := w.people.UpdateManagedUser(t.Context(), c, "mia@shop.example", &wire.ManagedUserPut{Role: said})
+	for input, want := range map[string]staff.Role{"VIEWER": staff.Analyst, "USER": staff.Marketer, "MERCHANT": staff.Till} {
+		u, err := w.people.UpdateManagedUser(t.Context(), c, "mia@shop.example", &wire.ManagedUserPut{Role: input})
 		if w.OK(err); u.Projects[p.ID] != want.String() {
-			t.Errorf("%s is %s here, want %s", said, u.Projects[p.ID], want)
+			t.Errorf("%s is %s here, want %s", input, u.Projects[p.ID], want)
 		}
 	}
 }

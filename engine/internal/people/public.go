@@ -37,14 +37,14 @@ type Shopper struct {
 }
 
 // AuthenticatePublic returns the caller for a public key.
-func (e *People) AuthenticatePublic(appID, token []byte) (core.Caller, bool) {
-	return e.authenticate(appID, token, catalog.ClientKey)
+func (p *People) AuthenticatePublic(appID, token []byte) (core.Caller, bool) {
+	return p.authenticate(appID, token, catalog.ClientKey)
 }
 
 // OriginAllowed reports whether a project allows public keys from origin. Project 0 matches any,
 // for CORS preflights, which carry no key.
-func (e *People) OriginAllowed(project uint32, origin []byte) bool {
-	v := e.core.Catalog.View()
+func (p *People) OriginAllowed(project uint32, origin []byte) bool {
+	v := p.core.Catalog.View()
 	if project != 0 {
 		p := v.Project(project)
 		return p != nil && slices.Contains(p.PublicKeys.Origins, string(origin))
@@ -58,8 +58,8 @@ func (e *People) OriginAllowed(project uint32, origin []byte) bool {
 }
 
 // PublicOrigins returns the allowed origins of all active projects.
-func (e *People) PublicOrigins() (all []string) {
-	for _, p := range e.core.Catalog.View().Projects() {
+func (p *People) PublicOrigins() (all []string) {
+	for _, p := range p.core.Catalog.View().Projects() {
 		if p.Active {
 			all = append(all, p.PublicKeys.Origins...)
 		}
@@ -69,31 +69,31 @@ func (e *People) PublicOrigins() (all []string) {
 
 // asShopper returns the internal call that executes a public key request. act is the required
 // permission, or "" for none.
-func (e *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, error) {
-	if core.Proof(&c.Caller).Entry != nil {
-		return e.asEntered(c, s)
+func (p *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, error) {
+	if core.CallerState(&c.Caller).Portal != nil {
+		return p.portalCall(c, s)
 	}
 	if c.Caller.Role != core.RoleClient {
 		return nil, core.Fail(c, wire.KeyForbidden, "This requires a public key")
 	}
-	v := e.core.Catalog.View()
+	v := p.core.Catalog.View()
 	if err := core.StillAllowed(c, v); err != nil {
 		return nil, err
 	}
 	if act != "" && !offers.ProjectOf(c, v).PublicKeys.Allows(act) {
 		return nil, core.Fail(c, wire.KeyForbidden, "The project does not allow public keys to "+act)
 	}
-	proven, err := e.openCustomerToken(c, v, s.Token)
+	proven, err := p.verifyCustomerToken(c, v, s.Token)
 	if err != nil {
 		return nil, err
 	}
 	own := *c
-	core.Proof(&own.Caller).Shopper = &core.CheckedShopper{Customer: proven, Network: s.Network, Guesser: core.GuesserOf(c.Caller.Project, s.Network, proven)}
+	core.CallerState(&own.Caller).Shopper = &core.CheckedShopper{Customer: proven, Network: s.Network, BruteForceKey: core.BruteForceKeyOf(c.Caller.Project, s.Network, proven)}
 	if proven != (coupon.ID{}) {
-		core.AsShopper(&own).ID = e.offers.CustomerID(proven)
+		core.AsShopper(&own).ID = p.offers.CustomerID(proven)
 	}
 	own.Caller.Role = core.RoleUser
-	if err := e.guesses.admit(&own); err != nil {
+	if err := p.guesses.admit(&own); err != nil {
 		return nil, err
 	}
 	return &own, nil
@@ -103,8 +103,8 @@ func (e *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, er
 //
 //	customer ID, 21 characters | project u32 | expiry i64 | HMAC-SHA-256 32 bytes
 const (
-	customerTokenPrefix = "sct_"
-	customerTokenSaid   = len(coupon.PrefixCustomer) + 16 + 4 + 8
+	customerTokenPrefix       = "sct_"
+	customerTokenPayloadBytes = len(coupon.PrefixCustomer) + 16 + 4 + 8
 	// customerTokenSeconds is the default lifetime.
 	customerTokenSeconds    = core.BearerSeconds
 	customerTokenSecondsMax = 24 * 3600
@@ -112,45 +112,45 @@ const (
 
 // CustomerToken issues a token that authenticates a customer in public key requests. The shop's
 // server requests it after login.
-func (e *People) CustomerToken(ctx context.Context, c core.Call, ref string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
-	if err := e.core.Admit(ctx, &c, core.RoleUser); err != nil {
+func (p *People) CustomerToken(ctx context.Context, c core.Call, ref string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
+	if err := p.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
 	}
 	seconds := req.TTL.Or(customerTokenSeconds)
 	if seconds < 1 || seconds > customerTokenSecondsMax {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "ttl", fmt.Sprintf("must be from 1 to %d seconds", customerTokenSecondsMax))
 	}
-	customer, err := e.offers.Customer(ctx, c, ref)
+	customer, err := p.offers.Customer(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
-	e.offers.NoteEntry(ctx, &c, "customer.token_created", customer.ID)
-	expires := e.core.Clock.UnixMilli() + seconds*1000
+	p.offers.AuditImpersonation(ctx, &c, "customer.token_created", customer.ID)
+	expires := p.core.Clock.UnixMilli() + seconds*1000
 	b := binary.LittleEndian.AppendUint32([]byte(customer.ID), c.Caller.Project)
 	b = binary.LittleEndian.AppendUint64(b, uint64(expires))
-	b = append(b, signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/1/customer", b)...)
+	b = append(b, computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/1/customer", b)...)
 	return &wire.CustomerToken{Token: customerTokenPrefix + base64.RawURLEncoding.EncodeToString(b),
 		CustomerID: customer.ID, ExpiresAt: wire.Time(expires), Object: "customer_token"}, nil
 }
 
-// openCustomerToken returns the token's customer. An invalid token is an error, so that the page
+// verifyCustomerToken returns the token's customer. An invalid token is an error, so that the page
 // fetches a new one.
-func (e *People) openCustomerToken(c *core.Call, v catalog.View, token string) (coupon.ID, error) {
+func (p *People) verifyCustomerToken(c *core.Call, v catalog.View, token string) (coupon.ID, error) {
 	if token == "" {
 		return coupon.ID{}, nil
 	}
 	text, _ := strings.CutPrefix(token, customerTokenPrefix)
 	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err != nil || len(b) <= customerTokenSaid {
+	if err != nil || len(b) <= customerTokenPayloadBytes {
 		return coupon.ID{}, core.Fail(c, wire.KeyUnauthorized, "The customer token is not valid")
 	}
-	said, sum := b[:customerTokenSaid], b[customerTokenSaid:]
-	id, ok := e.core.Secret.ParseID(coupon.PrefixCustomer, string(said[:customerTokenSaid-12]))
-	project, expires := binary.LittleEndian.Uint32(said[customerTokenSaid-12:]), int64(binary.LittleEndian.Uint64(said[customerTokenSaid-8:]))
-	if !hmac.Equal(sum, signed(&v.Cluster().SigningKey, "scrip/1/customer", said)) || !ok || project != c.Caller.Project {
+	payload, sum := b[:customerTokenPayloadBytes], b[customerTokenPayloadBytes:]
+	id, ok := p.core.Secret.ParseID(coupon.PrefixCustomer, string(payload[:customerTokenPayloadBytes-12]))
+	project, expires := binary.LittleEndian.Uint32(payload[customerTokenPayloadBytes-12:]), int64(binary.LittleEndian.Uint64(payload[customerTokenPayloadBytes-8:]))
+	if !hmac.Equal(sum, computeMAC(&v.Cluster().SigningKey, "scrip/1/customer", payload)) || !ok || project != c.Caller.Project {
 		return coupon.ID{}, core.Fail(c, wire.KeyUnauthorized, "The customer token is not valid")
 	}
-	if e.core.Clock.UnixMilli() >= expires {
+	if p.core.Clock.UnixMilli() >= expires {
 		return coupon.ID{}, core.Fail(c, wire.KeyUnauthorized, "The customer token has expired")
 	}
 	return id, nil

@@ -12,32 +12,32 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func patchPublicKeys(c *core.Call, said wire.Opt[wire.PublicKeysUpdate]) (out catalog.PublicKeysPatch, err error) {
-	if said.Null {
+func patchPublicKeys(c *core.Call, input wire.Opt[wire.PublicKeysUpdate]) (out catalog.PublicKeysPatch, err error) {
+	if input.Null {
 		return catalog.PublicKeysPatch{Origins: catalog.Clear[[]string](), Allow: catalog.Clear[[]string]()}, nil
 	}
-	origins, allow := said.Value.Origins, said.Value.Allow
+	origins, allow := input.Value.Origins, input.Value.Allow
 	origins.Value = slices.Clone(origins.Value)
 	if len(origins.Value) > catalog.OriginsMax {
 		return out, core.Field(c, wire.KeyInvalidPayload, "public_keys.origins", fmt.Sprintf("has more than %d origins", catalog.OriginsMax))
 	}
 	for i, origin := range origins.Value {
-		if origins.Value[i] = originOf(origin); origins.Value[i] == "" {
+		if origins.Value[i] = normalizeOrigin(origin); origins.Value[i] == "" {
 			return out, core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("public_keys.origins[%d]", i),
 				"must be an origin without a path, such as https://shop.example")
 		}
 	}
 	for i, act := range allow.Value {
-		if !slices.Contains(offers.PublicActs, act) {
+		if !slices.Contains(offers.PublicActions, act) {
 			return out, core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("public_keys.allow[%d]", i),
-				"must be one of "+strings.Join(offers.PublicActs, ", "))
+				"must be one of "+strings.Join(offers.PublicActions, ", "))
 		}
 	}
 	return catalog.PublicKeysPatch{Origins: offers.PatchOf(origins), Allow: offers.PatchOf(allow)}, nil
 }
 
-// originOf returns the origin with a lowercase host and no default port, or "" if it is invalid.
-func originOf(text string) string {
+// normalizeOrigin returns the origin with a lowercase host and no default port, or "" if it is invalid.
+func normalizeOrigin(text string) string {
 	u, err := url.Parse(strings.TrimSuffix(text, "/"))
 	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || strings.ContainsAny(u.Host, "* ") ||
 		u.User != nil || u.Path != "" || u.RawQuery != "" || u.Fragment != "" || len(text) > catalog.RefBytesMax {

@@ -16,22 +16,22 @@ func TestAPageSeesOnlyOrdersOfItsCustomer(t *testing.T) {
 	w.Create("POSTER", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.Customer(`{"source_id":"bob"}`)
 	w.Redeem("ONCE", `,"customer":{"source_id":"ann"},"order":{"source_id":"17","items":[{"product_id":"wig","price":7777}]}`)
-	validates := func(p *page, code, more string) (valid bool, said string) {
+	validates := func(p *page, code, more string) (valid bool, input string) {
 		var out wire.ValidationResponse
 		w.OK(p.people.PublicValidate(t.Context(), p.call, p.who, basetest.Request(p, code, more), &out))
 		return out.Valid, string(out.AppendJSON(nil))
 	}
 	const order = `,"customer":{"source_id":"ann"},"order":{"source_id":"17"}`
 	const priced = `,"customer":{"source_id":"ann"},"order":{"source_id":"17","amount":9000}`
-	if valid, said := validates(p.as("ann"), "POSTER", order); !valid || !strings.Contains(said, "wig") {
-		t.Errorf("Ann does not see her order: %s", said)
+	if valid, input := validates(p.as("ann"), "POSTER", order); !valid || !strings.Contains(input, "wig") {
+		t.Errorf("Ann does not see her order: %s", input)
 	}
-	if valid, said := validates(p.as("ann"), "ONCE", priced); !valid {
-		t.Errorf("her order is in its own way: %s", said)
+	if valid, input := validates(p.as("ann"), "ONCE", priced); !valid {
+		t.Errorf("her order is in its own way: %s", input)
 	}
 	for name, stranger := range map[string]*page{"nobody": p, "Bob": p.as("bob")} {
-		if valid, said := validates(stranger, "ONCE", priced); valid {
-			t.Errorf("%s learns which code the order has: %s", name, said)
+		if valid, input := validates(stranger, "ONCE", priced); valid {
+			t.Errorf("%s learns which code the order has: %s", name, input)
 		}
 		for _, more := range []string{order, priced} {
 			_, reserved := validates(stranger, "POSTER", more+`,"session":{"type":"LOCK"}`)
@@ -40,8 +40,8 @@ func TestAPageSeesOnlyOrdersOfItsCustomer(t *testing.T) {
 				_, err = w.Offers.Rollback(t.Context(), w.Call, done.Redemptions[0].ID, &wire.RollbackRequest{})
 				w.OK(err)
 			}
-			if said := reserved + string(done.AppendJSON(nil)); strings.Contains(said, `"wig"`) || strings.Contains(said, ":7777") || strings.Contains(said, ":1000,") {
-				t.Errorf("%s learns what Ann has bought: %s", name, said)
+			if input := reserved + string(done.AppendJSON(nil)); strings.Contains(input, `"wig"`) || strings.Contains(input, ":7777") || strings.Contains(input, ":1000,") {
+				t.Errorf("%s learns what Ann has bought: %s", name, input)
 			}
 		}
 	}

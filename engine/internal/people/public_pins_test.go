@@ -46,7 +46,7 @@ func TestAPageGivesThePINAndItsWrongOnesAreGuesses(t *testing.T) {
 }
 
 // Without it a customer finds her own card refused among what she can use.
-func TestHerOwnCardIsOfferedWithoutItsPIN(t *testing.T) {
+func TestOwnCardIsOfferedWithoutPIN(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("CARD", `{"gift":{"amount":5000},"pin":"4711","holder_id":"ann"}`)
 	w.OK(w.Offers.AwaitViews(t.Context()))

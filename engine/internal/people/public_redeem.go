@@ -11,47 +11,47 @@ import (
 )
 
 // PublicValidate is Validate for public keys.
-func (e *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
-	call, err := e.shopperAsks(&c, &s, req, reserveIf(req))
+func (p *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	call, err := p.admitPublicRequest(&c, &s, req, reserveIf(req))
 	if err != nil {
 		return err
 	}
-	alone, rest, err := offers.TryAlone(call, ctx, e.offers, req)
+	alone, rest, err := offers.ValidateEach(call, ctx, p.offers, req)
 	if err != nil {
 		return err
 	}
 	if len(rest) == len(req.Redeemables) {
-		return e.offers.ValidatePublic(ctx, call, req, out)
+		return p.offers.ValidatePublic(ctx, call, req, out)
 	}
 	partial := offers.IsPartial(req, &alone[0].Rules)
-	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(e.core.Clock.UnixMilli()), StackingRules: alone[0].Rules}
+	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: alone[0].Rules}
 	if partial && len(rest) > 0 {
 		some := *req
 		some.Redeemables = rest
-		if err := e.offers.ValidatePublic(ctx, call, &some, out); err != nil {
+		if err := p.offers.ValidatePublic(ctx, call, &some, out); err != nil {
 			return err
 		}
 	}
 	for i := range alone {
 		object := cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)
-		switch one := &alone[i]; {
-		case one.Refused != nil:
-			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, one.Refused).Of(object))
+		switch item := &alone[i]; {
+		case item.Declined != nil:
+			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
 		case !partial:
-			out.Redeemables = append(out.Redeemables, e.offers.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
+			out.Redeemables = append(out.Redeemables, p.offers.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
 		}
 	}
-	offers.ListLeftOut(out, offers.ProjectOf(call, e.core.Catalog.View()), partial)
+	offers.ListOmitted(out, offers.ProjectOf(call, p.core.Catalog.View()), partial)
 	return nil
 }
 
 // PublicValidateVoucher is ValidateVoucher for public keys.
-func (e *People) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
-	call, err := e.shopperAsks(&c, &s, req, reserveIf(req))
+func (p *People) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
+	call, err := p.admitPublicRequest(&c, &s, req, reserveIf(req))
 	if err != nil {
 		return nil, err
 	}
-	out, err := e.offers.ValidateVoucher(ctx, *call, code, req)
+	out, err := p.offers.ValidateVoucher(ctx, *call, code, req)
 	if err != nil {
 		return nil, err
 	}
@@ -62,46 +62,46 @@ func (e *People) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopp
 }
 
 // PublicValidatePromotions is ValidatePromotions for public keys. Promotions are not secret.
-func (e *People) PublicValidatePromotions(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
-	call, err := e.shopperAsks(&c, &s, req, "")
+func (p *People) PublicValidatePromotions(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	call, err := p.admitPublicRequest(&c, &s, req, "")
 	if err != nil {
 		return nil, err
 	}
-	return e.offers.ValidatePromotions(ctx, *call, req)
+	return p.offers.ValidatePromotions(ctx, *call, req)
 }
 
 // PublicRedeem is Redeem for public keys.
-func (e *People) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	call, err := e.shopperAsks(&c, &s, req, offers.AllowRedeem)
+func (p *People) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	call, err := p.admitPublicRequest(&c, &s, req, offers.AllowRedeem)
 	if err != nil {
 		return err
 	}
-	alone, rest, err := offers.TryAlone(call, ctx, e.offers, req)
+	alone, rest, err := offers.ValidateEach(call, ctx, p.offers, req)
 	if err != nil {
 		return err
 	}
 	some := *req
 	if len(rest) < len(req.Redeemables) {
 		if len(rest) == 0 || !offers.IsPartial(req, &alone[0].Rules) {
-			return offers.FirstRefusal(alone)
+			return offers.FirstDecline(alone)
 		}
 		some.Redeemables = rest
 	}
-	if err := e.offers.Redeem(ctx, *call, &some, out); err != nil {
+	if err := p.offers.Redeem(ctx, *call, &some, out); err != nil {
 		return err
 	}
 	for i := range alone {
-		if why := alone[i].Refused; why != nil {
-			out.Inapplicable = append(out.Inapplicable, wire.RefusedWith(req.Redeemables[i].ID, why).Of(cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)))
+		if reason := alone[i].Declined; reason != nil {
+			out.Inapplicable = append(out.Inapplicable, wire.RefusedWith(req.Redeemables[i].ID, reason).Of(cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)))
 		}
 	}
-	offers.HideCustomer(call, out)
+	offers.RedactCustomer(call, out)
 	return nil
 }
 
-// shopperAsks authorizes a public key request and strips its unverifiable customer data.
-func (e *People) shopperAsks(c *core.Call, s *Shopper, req *wire.RedeemRequest, act string) (*core.Call, error) {
-	call, err := e.asShopper(c, s, act)
+// admitPublicRequest authorizes a public key request and strips its unverifiable customer data.
+func (p *People) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemRequest, act string) (*core.Call, error) {
+	call, err := p.asShopper(c, s, act)
 	switch {
 	case err != nil:
 		return nil, err
@@ -112,14 +112,14 @@ func (e *People) shopperAsks(c *core.Call, s *Shopper, req *wire.RedeemRequest, 
 	case req.Past:
 		return nil, core.Field(c, wire.KeyForbidden, "past", "Public keys cannot record past redemptions")
 	}
-	req.Customer = offers.Claimed(call, req.Customer)
+	req.Customer = offers.PublicCustomer(call, req.Customer)
 	if req.Customer != nil {
-		core.AsShopper(call).Named, _ = e.core.Secret.ParseID(coupon.PrefixCustomer, req.Customer.ID)
+		core.AsShopper(call).Named, _ = p.core.Secret.ParseID(coupon.PrefixCustomer, req.Customer.ID)
 	}
 	if act != "" {
-		customer, err := e.offers.IdentifyCustomer(call, offers.ProjectOf(call, e.core.Catalog.View()), req.Customer)
+		customer, err := p.offers.IdentifyCustomer(call, offers.ProjectOf(call, p.core.Catalog.View()), req.Customer)
 		if err == nil {
-			err = e.publicActs.act(call, customer.Mark(), e.core.Clock.UnixMilli())
+			err = p.publicActs.admit(call, customer.Mark(), p.core.Clock.UnixMilli())
 		}
 		if err != nil {
 			return nil, err

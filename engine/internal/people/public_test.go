@@ -55,7 +55,7 @@ func (p *page) as(customer string) *page {
 }
 
 // asks returns all that a validation and a redemption say, with the code taken out.
-func (p *page) asks(code, more string) (said string, key string) {
+func (p *page) asks(code, more string) (input string, key string) {
 	p.Helper()
 	ctx := context.Background()
 	var out wire.ValidationResponse
@@ -67,16 +67,16 @@ func (p *page) asks(code, more string) (said string, key string) {
 	if out.Valid != older.Valid || out.Valid != (err == nil) {
 		p.Errorf("%s: %s, then %s, then %v", code, out.AppendJSON(nil), older.AppendJSON(nil), err)
 	}
-	said = string(out.AppendJSON(nil)) + string(older.AppendJSON(nil)) + fmt.Sprintf("%#v", err)
+	input = string(out.AppendJSON(nil)) + string(older.AppendJSON(nil)) + fmt.Sprintf("%#v", err)
 	if err != nil {
-		said = strings.ReplaceAll(said, fmt.Sprintf("%p", err), "")
+		input = strings.ReplaceAll(input, fmt.Sprintf("%p", err), "")
 	}
-	return strings.ReplaceAll(said, code, "CODE"), basetest.KeyOf(err)
+	return strings.ReplaceAll(input, code, "CODE"), basetest.KeyOf(err)
 }
 
 // Without this anybody finds codes through a shop's page: an answer that differs in a field
 // tells a code that is used up, or not yet valid, from one that never was.
-func TestRefusalsOfPublicKeysAreAllTheSame(t *testing.T) {
+func TestPublicKeyDeclinesAreUniform(t *testing.T) {
 	w := newWorld(t, 1)
 	p := w.page(`"redeem","reserve"`)
 	w.Create("USED-UP", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`)
@@ -147,7 +147,7 @@ func TestPublicKeysWithSeveralCodes(t *testing.T) {
 
 // Without this a shopper never learns that her own card is empty, or that yesterday was the
 // last day of the code on the poster.
-func TestWhoMayKnowACodeLearnsWhyItIsRefused(t *testing.T) {
+func TestEntitledCallerSeesDeclineReason(t *testing.T) {
 	w := newWorld(t, 1)
 	p := w.page(`"redeem"`)
 	const order = `,"order":{"amount":1000},"customer":{"source_id":"somebody"}`
@@ -219,13 +219,13 @@ func TestWhatAPublicKeyChanges(t *testing.T) {
 	}
 	w.Wants(redeem(p, order), wire.KeyTooManyRequests)
 	w.OK(redeem(p, `,"order":{"amount":1000},"customer":{"source_id":"eve"}`))
-	w.Clock.Advance(publicActsWithin)
+	w.Clock.Advance(publicActionWindow)
 	w.OK(redeem(p, order))
 	home := p.from("192.0.2.1")
 	call := home.call
-	core.Proof(&call.Caller).Shopper = &core.CheckedShopper{Network: home.who.Network}
+	core.CallerState(&call.Caller).Shopper = &core.CheckedShopper{Network: home.who.Network}
 	for i := range networkActsMax {
-		w.OK(w.people.publicActs.act(&call, coupon.Hash{Lo: uint64(i) + 1}, w.Clock.UnixMilli()))
+		w.OK(w.people.publicActs.admit(&call, coupon.Hash{Lo: uint64(i) + 1}, w.Clock.UnixMilli()))
 	}
 	w.Wants(redeem(home, order), wire.KeyTooManyRequests)
 	w.OK(redeem(p.from("192.0.2.2"), order))
@@ -233,7 +233,7 @@ func TestWhatAPublicKeyChanges(t *testing.T) {
 
 // Without this somebody who mistyped a code hears that it cannot be applied and tries it again;
 // or learns from the hint which codes there are.
-func TestTypingErrorsAreTold(t *testing.T) {
+func TestTyposAreReported(t *testing.T) {
 	w := newWorld(t, 1)
 	p := w.page("")
 	made := w.TenPercent("Checked", "", `,"code_config":{"pattern":"CHK-####","charset":"0123456789","check_character":true}`)

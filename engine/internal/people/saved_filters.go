@@ -30,13 +30,13 @@ type savedFilter struct {
 	Query   string `json:"query,omitempty"`
 }
 
-func (f *savedFilter) isOf(member *catalog.Document) bool {
+func (f *savedFilter) visibleTo(member *catalog.Document) bool {
 	return f.Shared || f.Member == member.Ordinal
 }
 
 // SavedFilters lists a project's filters visible to the caller, their own first.
 func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*wire.List[wire.SavedFilter], error) {
-	_, member, err := e.ofStaff(&c)
+	_, member, err := e.currentStaff(&c)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*
 	e.core.Catalog.View().EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
 		var f savedFilter
 		switch {
-		case offers.ReadContent(d.Body, &f) != nil || f.Project != p.Ordinal || !f.isOf(member):
+		case offers.ReadContent(d.Body, &f) != nil || f.Project != p.Ordinal || !f.visibleTo(member):
 		case f.Member == member.Ordinal:
 			out.Data = append(out.Data, *renderSavedFilter(d, &f, member))
 		default:
@@ -75,11 +75,11 @@ func (e *People) projectOfFilter(c *core.Call, id string) (*catalog.Project, err
 
 // PutSavedFilter saves a filter, replacing any with the same list and name.
 func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.SavedFilterPut) (*wire.SavedFilter, error) {
-	_, member, err := e.ofStaff(&c)
+	_, member, err := e.currentStaff(&c)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.core.MayChange(&c); err != nil {
+	if err := e.core.CheckWritable(&c); err != nil {
 		return nil, err
 	}
 	p, err := e.projectOfFilter(&c, req.Project)
@@ -101,14 +101,14 @@ func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Save
 	v, count := e.core.Catalog.View(), 0
 	v.EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
 		var other savedFilter
-		if offers.ReadContent(d.Body, &other) == nil && d.Key != key && other.Shared == f.Shared && other.isOf(member) {
+		if offers.ReadContent(d.Body, &other) == nil && d.Key != key && other.Shared == f.Shared && other.visibleTo(member) {
 			count++
 		}
 	})
 	if count >= savedFiltersMax {
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d saved filters; delete some", count))
 	}
-	d, err := e.offers.UpsertDocument(ctx, &c, savedFilterKind, offers.Upsert{Key: key, Said: req, Edit: func(old []byte) ([]byte, error) {
+	d, err := e.offers.UpsertDocument(ctx, &c, savedFilterKind, offers.Upsert{Key: key, Request: req, Edit: func(old []byte) ([]byte, error) {
 		var was savedFilter
 		if len(old) > 0 && offers.ReadContent(old, &was) == nil && was.Member != f.Member {
 			return nil, &wire.FieldError{Key: wire.KeyDuplicateFound, Field: "name", Message: "is already used by another user's shared filter"}
@@ -122,26 +122,26 @@ func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Save
 }
 
 // DeleteSavedFilter deletes a filter. Owners and admins may delete other members' shared filters.
-func (e *People) DeleteSavedFilter(ctx context.Context, c core.Call, id string) error {
-	_, member, err := e.ofStaff(&c)
+func (p *People) DeleteSavedFilter(ctx context.Context, c core.Call, id string) error {
+	_, member, err := p.currentStaff(&c)
 	if err != nil {
 		return err
 	}
-	d, ok := e.core.Catalog.View().DocumentByRef(member.Project, savedFilterKind.Kind, id)
+	d, ok := p.core.Catalog.View().DocumentByRef(member.Project, savedFilterKind.Kind, id)
 	var f savedFilter
-	if !ok || offers.ReadContent(d.Body, &f) != nil || !f.isOf(member) {
+	if !ok || offers.ReadContent(d.Body, &f) != nil || !f.visibleTo(member) {
 		return core.Missing(&c, savedFilterKind.Name, id)
 	}
 	if f.Member != member.Ordinal && !c.Caller.May(staff.Access, staff.Change) {
 		return core.Fail(&c, wire.KeyForbidden, "The filter is shared by another user")
 	}
-	return e.core.DeleteDocument(ctx, &c, savedFilterKind, d.ID)
+	return p.core.DeleteDocument(ctx, &c, savedFilterKind, d.ID)
 }
 
 // dropSavedFilters deletes a removed member's private filters.
-func (e *People) dropSavedFilters(ctx context.Context, c *core.Call, member *catalog.Document) error {
+func (p *People) dropSavedFilters(ctx context.Context, c *core.Call, member *catalog.Document) error {
 	var alone []string
-	e.core.Catalog.View().EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
+	p.core.Catalog.View().EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
 		var f savedFilter
 		if offers.ReadContent(d.Body, &f) == nil && f.Member == member.Ordinal && !f.Shared {
 			alone = append(alone, d.ID)
@@ -149,7 +149,7 @@ func (e *People) dropSavedFilters(ctx context.Context, c *core.Call, member *cat
 	})
 	own := core.Call{Caller: c.Caller, RequestID: c.RequestID}
 	for _, id := range alone {
-		if err := e.core.DeleteDocument(ctx, &own, savedFilterKind, id); err != nil && !core.IsKey(err, wire.KeyNotFound) {
+		if err := p.core.DeleteDocument(ctx, &own, savedFilterKind, id); err != nil && !core.IsKey(err, wire.KeyNotFound) {
 			return err
 		}
 	}

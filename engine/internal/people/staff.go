@@ -33,7 +33,7 @@ type staffBody struct {
 	Language string `json:"language,omitempty"`
 
 	// Account is the single sign-on identity.
-	Account providedAccount `json:"account,omitzero"`
+	Account ssoAccount `json:"account,omitzero"`
 
 	// Second factor: the secret, the last accepted time step and the unused backup codes.
 	Factor string   `json:"factor,omitempty"`
@@ -45,13 +45,13 @@ type staffBody struct {
 
 // staffSecret is the hash of an expiring secret.
 type staffSecret struct {
-	Digest catalog.Digest256 `json:"digest"`
-	Ends   int64             `json:"ends"`
+	Digest  catalog.Digest256 `json:"digest"`
+	Expires int64             `json:"ends"`
 }
 
-func (s *staffSecret) opens(token string, now int64) bool {
+func (s *staffSecret) verify(token string, now int64) bool {
 	digest := sha256.Sum256([]byte(token))
-	return hmac.Equal(digest[:], s.Digest[:]) && now < s.Ends
+	return hmac.Equal(digest[:], s.Digest[:]) && now < s.Expires
 }
 
 type sessionBody struct {
@@ -61,13 +61,13 @@ type sessionBody struct {
 	Agent   string `json:"agent,omitempty"`
 }
 
-// hidden separates the document ID from the secret in a token.
-const hidden = "."
+// tokenSeparator separates the document ID from the secret in a token.
+const tokenSeparator = "."
 
 // StaffCaller returns the caller for a session token. Its staff.Role permissions must be checked
 // before calling methods with it.
 func (e *People) StaffCaller(token []byte) (core.Caller, bool) {
-	id, secret, _ := strings.Cut(string(token), hidden)
+	id, secret, _ := strings.Cut(string(token), tokenSeparator)
 	v := e.core.Catalog.View()
 	p, _ := v.ProjectByRef(offers.DefaultProject)
 	if p == nil || !p.Active {
@@ -78,7 +78,7 @@ func (e *People) StaffCaller(token []byte) (core.Caller, bool) {
 		return core.Caller{}, false
 	}
 	session, ok := e.staffSessions.Of(d)
-	if !ok || !session.opens(secret, e.core.DayOf(v)) {
+	if !ok || !session.verify(secret, e.core.ExpiryTime(v)) {
 		return core.Caller{}, false
 	}
 	member, ok := e.staffMembers.Of(v.Document(d.Parent))
@@ -87,14 +87,14 @@ func (e *People) StaffCaller(token []byte) (core.Caller, bool) {
 	}
 	role, err := staff.ParseRole(member.Role)
 	caller := core.Caller{Project: p.Ordinal, Role: core.RoleAdmin, Staff: role}
-	core.Proof(&caller).Session = d.Ordinal
+	core.CallerState(&caller).Session = d.Ordinal
 	return caller, err == nil
 }
 
-func (e *People) ofStaff(c *core.Call) (session, member *catalog.Document, err error) {
-	v := e.core.Catalog.View()
-	if core.Proof(&c.Caller).Session != 0 {
-		session = v.Document(core.Proof(&c.Caller).Session)
+func (p *People) currentStaff(c *core.Call) (session, member *catalog.Document, err error) {
+	v := p.core.Catalog.View()
+	if core.CallerState(&c.Caller).Session != 0 {
+		session = v.Document(core.CallerState(&c.Caller).Session)
 	}
 	if session == nil {
 		return nil, nil, core.Fail(c, wire.KeyUnauthorized, "You are not signed in")
@@ -102,15 +102,15 @@ func (e *People) ofStaff(c *core.Call) (session, member *catalog.Document, err e
 	return session, v.Document(session.Parent), nil
 }
 
-// anybody gives an unauthenticated call the default caller's permissions. The calling code must
+// withDefaultCaller gives an unauthenticated call the default caller's permissions. The calling code must
 // authorize any change.
-func (e *People) anybody(c core.Call) core.Call {
-	c.Caller = e.offers.Default().Caller
+func (p *People) withDefaultCaller(c core.Call) core.Call {
+	c.Caller = p.offers.Default().Caller
 	return c
 }
 
 // putMember stores a member. On conflict the error satisfies IsReevaluate.
-func (e *People) putMember(ctx context.Context, c *core.Call, d *catalog.Document, key string, body *staffBody) (*catalog.Document, error) {
+func (p *People) putMember(ctx context.Context, c *core.Call, d *catalog.Document, key string, body *staffBody) (*catalog.Document, error) {
 	text, err := json.Marshal(body)
 	if err != nil {
 		return nil, core.AsWire(c, err)
@@ -119,30 +119,30 @@ func (e *People) putMember(ctx context.Context, c *core.Call, d *catalog.Documen
 	if d != nil {
 		put.Document, put.Basis = d.Ordinal, d.Version
 	}
-	reply, err := e.core.ChangeCatalog(ctx, c, core.OpStaff, put, put)
+	reply, err := p.core.ChangeCatalog(ctx, c, core.OpStaff, put, put)
 	if core.IsKey(err, wire.KeyDuplicateFound) {
-		return nil, core.Refused(c, coupon.DuplicateFound, "A team member with the email address "+key+" already exists")
+		return nil, core.Declined(c, coupon.DuplicateFound, "A team member with the email address "+key+" already exists")
 	}
 	if err != nil {
 		return nil, err
 	}
-	return e.core.Catalog.View().Document(reply.Ordinal), nil
+	return p.core.Catalog.View().Document(reply.Ordinal), nil
 }
 
 // editMember updates a member, rerunning edit on conflict.
-func (e *People) editMember(ctx context.Context, c *core.Call, ordinal uint32, edit func(d *catalog.Document, body *staffBody) error) (*catalog.Document, error) {
+func (p *People) editMember(ctx context.Context, c *core.Call, ordinal uint32, edit func(d *catalog.Document, body *staffBody) error) (*catalog.Document, error) {
 	for range core.EditAttemptsMax {
-		d := e.core.Catalog.View().Document(ordinal)
-		known, ok := e.staffMembers.Of(d)
+		d := p.core.Catalog.View().Document(ordinal)
+		stored, ok := p.staffMembers.Of(d)
 		if !ok {
 			return nil, core.Fail(c, wire.KeyNotFound, "The member was deleted")
 		}
-		body := *known
+		body := *stored
 		body.Backup = slices.Clone(body.Backup)
 		if err := edit(d, &body); err != nil {
 			return nil, err
 		}
-		changed, err := e.putMember(ctx, c, d, d.Key, &body)
+		changed, err := p.putMember(ctx, c, d, d.Key, &body)
 		if !core.IsReevaluate(err) {
 			return changed, err
 		}
@@ -150,35 +150,35 @@ func (e *People) editMember(ctx context.Context, c *core.Call, ordinal uint32, e
 	return nil, core.Fail(c, wire.KeyUnavailable, "The member was modified concurrently; try again")
 }
 
-// endSession revokes a session and fences redemptions already evaluated for it (P7).
-func (e *People) endSession(ctx context.Context, c *core.Call, d *catalog.Document) error {
+// revokeSession revokes a session and fences redemptions already evaluated for it (P7).
+func (p *People) revokeSession(ctx context.Context, c *core.Call, d *catalog.Document) error {
 	body := &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Fence: catalog.ProjectFence}
-	reply, err := e.core.ChangeCatalog(ctx, c, core.OpStaffSession, body, body)
+	reply, err := p.core.ChangeCatalog(ctx, c, core.OpStaffSession, body, body)
 	if core.IsKey(err, wire.KeyResourceNotFound) {
 		return nil // already revoked
 	}
 	if err != nil {
 		return err
 	}
-	return e.core.Raise(ctx, c, reply.Fence)
+	return p.core.RaiseFence(ctx, c, reply.Fence)
 }
 
-// endSessions ends a member's sessions but one.
-func (e *People) endSessions(ctx context.Context, c *core.Call, member, but uint32) error {
-	for _, d := range e.core.Catalog.View().DocumentsOfParent(member) {
-		if d.Ordinal == but || d.Kind != catalog.DocumentStaffSession {
+// revokeSessions ends a member's sessions but one.
+func (p *People) revokeSessions(ctx context.Context, c *core.Call, member, except uint32) error {
+	for _, d := range p.core.Catalog.View().DocumentsOfParent(member) {
+		if d.Ordinal == except || d.Kind != catalog.DocumentStaffSession {
 			continue
 		}
-		if err := e.endSession(ctx, c, d); err != nil {
+		if err := p.revokeSession(ctx, c, d); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (e *People) renderMember(d *catalog.Document) wire.StaffMember {
+func (p *People) renderMember(d *catalog.Document) wire.StaffMember {
 	out := wire.StaffMember{ID: d.ID, Email: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: offers.ChangedAt(d), State: wire.StaffInvited, Object: "staff_member"}
-	body, ok := e.staffMembers.Of(d)
+	body, ok := p.staffMembers.Of(d)
 	if !ok {
 		return out
 	}
@@ -192,13 +192,13 @@ func (e *People) renderMember(d *catalog.Document) wire.StaffMember {
 	return out
 }
 
-func (e *People) renderSession(c *core.Call, d *catalog.Document) wire.StaffSession {
-	out := wire.StaffSession{ID: d.ID, Current: d.Ordinal == core.Proof(&c.Caller).Session, CreatedAt: wire.Time(d.Created), Rights: map[string]string{}, Object: "staff_session"}
-	if body, ok := e.staffSessions.Of(d); ok {
-		out.Network, out.Agent, out.ExpiresAt = body.Network, body.Agent, wire.Time(body.Ends)
+func (p *People) renderSession(c *core.Call, d *catalog.Document) wire.StaffSession {
+	out := wire.StaffSession{ID: d.ID, Current: d.Ordinal == core.CallerState(&c.Caller).Session, CreatedAt: wire.Time(d.Created), Rights: map[string]string{}, Object: "staff_session"}
+	if body, ok := p.staffSessions.Of(d); ok {
+		out.Network, out.Agent, out.ExpiresAt = body.Network, body.Agent, wire.Time(body.Expires)
 	}
-	if member := e.core.Catalog.View().Document(d.Parent); member != nil {
-		out.Member = e.renderMember(member)
+	if member := p.core.Catalog.View().Document(d.Parent); member != nil {
+		out.Member = p.renderMember(member)
 	}
 	if role, err := staff.ParseRole(out.Member.Role); err == nil {
 		out.SeesCodes = role.SeesCodes()

@@ -15,26 +15,26 @@ import (
 // attacker cannot lock a member out. Counts are shared between nodes; see gossip.go.
 
 const (
-	// wrongPasswordsMax is the limit per triesWithin.
+	// wrongPasswordsMax is the limit per attemptWindow.
 	wrongPasswordsMax = 10
 	// wrongOfNetworkMax allows for an office behind one address.
 	wrongOfNetworkMax = 50
-	triesWithin       = 15 * time.Minute
-	// triesMax is the number of counters, about 100 bytes each, at which eviction starts.
-	triesMax = 16_384
-	// passwordsAtOnce bounds the CPU and memory (19 MiB each) used for hashing.
-	passwordsAtOnce = 2
-	// passwordsWaiting bounds the hashing queue to under two seconds.
-	passwordsWaiting = 64
+	attemptWindow     = 15 * time.Minute
+	// attemptCountersMax is the number of counters, about 100 bytes each, at which eviction starts.
+	attemptCountersMax = 16_384
+	// hashConcurrency bounds the CPU and memory (19 MiB each) used for hashing.
+	hashConcurrency = 2
+	// hashQueueMax bounds the hashing queue to under two seconds.
+	hashQueueMax = 64
 )
 
-// tried identifies a counter: a member with an optional device, or a network.
-type tried struct {
+// attemptKey identifies a counter: a member with an optional device, or a network.
+type attemptKey struct {
 	email, device string
 	network       netip.Prefix
 }
 
-type triedCount struct {
+type failureCount struct {
 	wrong int
 	since int64
 }
@@ -47,19 +47,19 @@ type signInGuard struct {
 	waiting chan struct{}
 
 	mu     sync.Mutex
-	counts map[tried]triedCount // guarded by mu
+	counts map[attemptKey]failureCount // guarded by mu
 }
 
 func newSignInGuard(now func() int64) *signInGuard {
-	return &signInGuard{now: now, working: make(chan struct{}, passwordsAtOnce), waiting: make(chan struct{}, passwordsWaiting), counts: map[tried]triedCount{}}
+	return &signInGuard{now: now, working: make(chan struct{}, hashConcurrency), waiting: make(chan struct{}, hashQueueMax), counts: map[attemptKey]failureCount{}}
 }
 
-// work acquires a password hashing slot. The caller must call done.
-func (g *signInGuard) work(ctx context.Context, c *core.Call) (done func(), err error) {
+// acquire acquires a password hashing slot. The caller must call done.
+func (g *signInGuard) acquire(ctx context.Context, c *core.Call) (done func(), err error) {
 	select {
 	case g.waiting <- struct{}{}:
 	default:
-		return nil, tooManyFor(c, 1000, "Sign-in is busy; try again shortly")
+		return nil, rateLimitError(c, 1000, "Sign-in is busy; try again shortly")
 	}
 	defer func() { <-g.waiting }()
 	select {
@@ -70,71 +70,71 @@ func (g *signInGuard) work(ctx context.Context, c *core.Call) (done func(), err 
 	}
 }
 
-// tries refers to the counters for one attempt.
-type tries struct {
+// signInAttempt refers to the counters for one attempt.
+type signInAttempt struct {
 	guard   *signInGuard
-	member  tried
-	network tried
-	most    int // for the member
+	member  attemptKey
+	network attemptKey
+	limit   int // for the member
 }
 
-func (g *signInGuard) of(email string, network netip.Prefix, device string) tries {
-	return tries{g, tried{email: email, device: device}, tried{network: network}, wrongPasswordsMax}
+func (g *signInGuard) attempt(email string, network netip.Prefix, device string) signInAttempt {
+	return signInAttempt{g, attemptKey{email: email, device: device}, attemptKey{network: network}, wrongPasswordsMax}
 }
 
-func (t *tries) admit(c *core.Call) error {
-	if left := t.left(); left > 0 {
-		return tooManyFor(c, left, "Too many incorrect passwords. Try again later, or ask an admin for a sign-in link")
+func (s *signInAttempt) admit(c *core.Call) error {
+	if left := s.lockoutMillis(); left > 0 {
+		return rateLimitError(c, left, "Too many incorrect passwords. Try again later, or ask an admin for a sign-in link")
 	}
 	return nil
 }
 
-// left returns the remaining lockout in milliseconds.
-func (t *tries) left() int64 {
-	g := t.guard
+// lockoutMillis returns the remaining lockout in milliseconds.
+func (s *signInAttempt) lockoutMillis() int64 {
+	g := s.guard
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	left := g.left(t.member, t.most)
-	if t.member.device == "" && t.network.network.IsValid() {
-		left = max(left, g.left(t.network, wrongOfNetworkMax))
+	left := g.lockoutMillis(s.member, s.limit)
+	if s.member.device == "" && s.network.network.IsValid() {
+		left = max(left, g.lockoutMillis(s.network, wrongOfNetworkMax))
 	}
 	return left
 }
 
-// left returns the remaining lockout in milliseconds. The caller holds mu.
-func (g *signInGuard) left(who tried, most int) int64 {
+// lockoutMillis returns the remaining lockout in milliseconds. The caller holds mu.
+func (g *signInGuard) lockoutMillis(who attemptKey, limit int) int64 {
 	n, ok := g.counts[who]
-	if !ok || n.wrong < most {
+	if !ok || n.wrong < limit {
 		return 0
 	}
-	return n.since + triesWithin.Milliseconds() - g.now()
+	return n.since + attemptWindow.Milliseconds() - g.now()
 }
 
-func (t *tries) failed() {
-	t.count()
-	t.guard.gossip.add(gossipAct{Member: t.member.email, Device: t.member.device, Network: t.network.network})
+func (s *signInAttempt) failed() {
+	s.count()
+	s.guard.gossip.add(gossipEvent{Member: s.member.email, Device: s.member.device, Network: s.network.network})
 }
 
-func (t *tries) count() {
-	g := t.guard
+func (s *signInAttempt) count() {
+	g := s.guard
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.add(t.member)
-	if t.network.network.IsValid() {
-		g.add(t.network)
+	g.add(s.member)
+	if s.network.network.IsValid() {
+		g.add(s.network)
 	}
 }
 
 // add counts a failure. The caller holds mu.
-func (g *signInGuard) add(who tried) {
+func (g *signInGuard) add(who attemptKey) {
 	now := g.now()
 	n, ok := g.counts[who]
-	if !ok && len(g.counts) >= triesMax {
+	if !ok && len(g.counts) >= attemptCountersMax {
 		// If every entry is locked out, evict the lockout that expires first.
-		var evict tried
+		var evict attemptKey
 		oldest := int64(math.MaxInt64)
 		for old, m := range g.counts { // random order
-			if now-m.since >= triesWithin.Milliseconds() || m.wrong < wrongPasswordsMax {
+			if now-m.since >= attemptWindow.Milliseconds() || m.wrong < wrongPasswordsMax {
 				evict = old
 				break
 			}
@@ -144,21 +144,21 @@ func (g *signInGuard) add(who tried) {
 		}
 		delete(g.counts, evict)
 	}
-	if now-n.since >= triesWithin.Milliseconds() {
-		n = triedCount{since: now}
+	if now-n.since >= attemptWindow.Milliseconds() {
+		n = failureCount{since: now}
 	}
 	n.wrong++
 	g.counts[who] = n
 }
 
 // passed resets the member's counter on all nodes.
-func (t *tries) passed() {
-	t.forget()
-	t.guard.gossip.add(gossipAct{Member: t.member.email, Device: t.member.device, Passed: true})
+func (s *signInAttempt) passed() {
+	s.reset()
+	s.guard.gossip.add(gossipEvent{Member: s.member.email, Device: s.member.device, Passed: true})
 }
 
-func (t *tries) forget() {
-	t.guard.mu.Lock()
-	defer t.guard.mu.Unlock()
-	delete(t.guard.counts, t.member)
+func (s *signInAttempt) reset() {
+	s.guard.mu.Lock()
+	defer s.guard.mu.Unlock()
+	delete(s.guard.counts, s.member)
 }

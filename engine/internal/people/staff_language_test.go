@@ -41,7 +41,7 @@ func TestMailsToTheTeamAreInTheLanguageOfTheReader(t *testing.T) {
 
 	asked, err := w.people.AskForFile(w.ctx, ravi, w.withFreeCode())
 	f(err, "olga@de")
-	w.people.TellAdmins(w.ctx, mails.WebhookRefused, "/console/webhooks", map[string]string{})
+	w.people.NotifyAdmins(w.ctx, mails.WebhookRefused, "/console/webhooks", map[string]string{})
 	f(nil, "olga@de ravi@en")
 	_, err = w.people.InviteStaff(w.ctx, olga, &wire.StaffMemberCreate{Email: "mia@shop.example", Role: "marketer"})
 	f(err, "mia@de")

@@ -14,37 +14,37 @@ import (
 // reset nor its timing reveals whether the address is a member's.
 
 const (
-	// mailsToOneMax limits unauthenticated emails per address and triesWithin.
-	mailsToOneMax = 3
-	// lateMailsMax bounds the deferred queue; each entry takes a few milliseconds.
-	lateMailsMax = 64
-	// mailMark separates email counters from password counters.
-	mailMark = "mail to "
+	// mailsPerAddressMax limits unauthenticated emails per address and attemptWindow.
+	mailsPerAddressMax = 3
+	// deferredMailsMax bounds the deferred queue; each entry takes a few milliseconds.
+	deferredMailsMax = 64
+	// mailCounterPrefix separates email counters from password counters.
+	mailCounterPrefix = "mail to "
 )
 
 // mayMailTo counts and rate limits unauthenticated emails per address and network. A known device
 // has its own counter.
-func (e *People) mayMailTo(c *core.Call, to string, from *Visitor) error {
-	tries := e.signIns.of(mailMark+to, from.Network, e.knownDevice(to, from.Device))
-	tries.most = mailsToOneMax
-	if left := tries.left(); left > 0 {
-		return tooManyFor(c, left, "Several emails were already sent. Wait a few minutes and check your spam folder")
+func (p *People) mayMailTo(c *core.Call, to string, from *Visitor) error {
+	tries := p.signIns.attempt(mailCounterPrefix+to, from.Network, p.knownDevice(to, from.Device))
+	tries.limit = mailsPerAddressMax
+	if left := tries.lockoutMillis(); left > 0 {
+		return rateLimitError(c, left, "Several emails were already sent. Wait a few minutes and check your spam folder")
 	}
 	tries.failed()
 	return nil
 }
 
-// lateMail is queued asynchronously, so response timing does not reveal whether an email is sent.
-type lateMail struct {
+// deferredMail is queued asynchronously, so response timing does not reveal whether an email is sent.
+type deferredMail struct {
 	c      core.Call
 	member uint32 // for a password reset
 	mail   *Mail  // otherwise
 }
 
 // mailLater returns false if the queue is full.
-func (e *People) mailLater(m *lateMail) bool {
+func (p *People) mailLater(m *deferredMail) bool {
 	select {
-	case e.lateMails <- m:
+	case p.deferredMails <- m:
 		return true
 	default:
 		return false
@@ -52,56 +52,56 @@ func (e *People) mailLater(m *lateMail) bool {
 }
 
 // ResetStaffPassword emails a reset link without revealing whether the address is a member's.
-func (e *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor, req *wire.StaffReset) error {
-	if !e.SendsMail() {
+func (p *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor, req *wire.StaffReset) error {
+	if !p.SendsMail() {
 		return core.Fail(&c, wire.KeyNotSupported, "This server cannot send email. Ask an admin for a sign-in link")
 	}
-	c = e.anybody(c)
+	c = p.withDefaultCaller(c)
 	email := foldEmail(req.Email)
 	if err := checkMember(&c, email, ""); err != nil {
 		return err
 	}
-	if err := e.mayMailTo(&c, email, &from); err != nil {
+	if err := p.mayMailTo(&c, email, &from); err != nil {
 		return err
 	}
 	// Every request is queued, so that a full queue does not reveal membership.
-	m := &lateMail{c: c}
-	if d, ok := e.staffByEmail(&c, email); ok && e.renderMember(d).State == wire.StaffActive {
+	m := &deferredMail{c: c}
+	if d, ok := p.staffByEmail(&c, email); ok && p.renderMember(d).State == wire.StaffActive {
 		m.member = d.Ordinal
 	}
-	if !e.mailLater(m) {
-		return tooManyFor(&c, 1000, "Too many password reset requests; try again shortly")
+	if !p.mailLater(m) {
+		return rateLimitError(&c, 1000, "Too many password reset requests; try again shortly")
 	}
 	return nil
 }
 
 // staffByEmail finds a member by the e-mail address, as foldEmail returns it.
-func (e *People) staffByEmail(c *core.Call, email string) (*catalog.Document, bool) {
-	d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStaff, email)
+func (p *People) staffByEmail(c *core.Call, email string) (*catalog.Document, bool) {
+	d, ok := p.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStaff, email)
 	return d, ok && d.Key == email // reject a match by ID
 }
 
-func (e *People) sendLateMails(ctx context.Context) {
+func (p *People) sendDeferredMails(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case r := <-e.lateMails:
+		case r := <-p.deferredMails:
 			if r.mail != nil {
-				if err := e.SendMail(ctx, &r.c, r.mail); err != nil {
-					e.core.WarnSeldom("mails-late", "failed to issue a code to a customer", "error", err)
+				if err := p.SendMail(ctx, &r.c, r.mail); err != nil {
+					p.core.WarnThrottled("mails-late", "failed to issue a code to a customer", "error", err)
 				}
 				continue
 			}
 			if r.member == 0 {
 				continue
 			}
-			d := e.core.Catalog.View().Document(r.member)
+			d := p.core.Catalog.View().Document(r.member)
 			if d == nil {
 				continue
 			}
-			if _, err := e.linkOf(ctx, &r.c, d); err != nil {
-				e.core.WarnSeldom("mails-reset", "failed to send a password reset link", "member", d.ID, "error", err)
+			if _, err := p.issueLink(ctx, &r.c, d); err != nil {
+				p.core.WarnThrottled("mails-reset", "failed to send a password reset link", "member", d.ID, "error", err)
 			}
 		}
 	}
@@ -109,17 +109,17 @@ func (e *People) sendLateMails(ctx context.Context) {
 
 // mailLink reports whether it queued an email with the link. If not, the link must be shared
 // manually.
-func (e *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLink) bool {
-	if !e.SendsMail() || link.Member.Email == "" {
+func (p *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLink) bool {
+	if !p.SendsMail() || link.Member.Email == "" {
 		return false
 	}
-	m := Mail{Template: mails.Reset, Languages: e.languagesOfCaller(c), Until: int64(link.ExpiresAt),
-		Values: map[string]string{"link": e.PublicAddress(welcomePath + link.Token)}}
+	m := Mail{Template: mails.Reset, Languages: p.languagesOfCaller(c), Until: int64(link.ExpiresAt),
+		Values: map[string]string{"link": p.PublicAddress(welcomePath + link.Token)}}
 	if link.Member.State != wire.StaffActive {
-		m.Template, m.Values["name"], m.Values["inviter"] = mails.Invitation, link.Member.Name, e.inviter(c)
+		m.Template, m.Values["name"], m.Values["inviter"] = mails.Invitation, link.Member.Name, p.inviter(c)
 	}
-	if err := e.mailMember(ctx, c, &link.Member, m); err != nil {
-		e.core.WarnSeldom("mails-link", "failed to email a sign-in link", "member", link.Member.ID, "error", err)
+	if err := p.mailMember(ctx, c, &link.Member, m); err != nil {
+		p.core.WarnThrottled("mails-link", "failed to email a sign-in link", "member", link.Member.ID, "error", err)
 		return false
 	}
 	return true
@@ -129,10 +129,10 @@ func (e *People) mailLink(ctx context.Context, c *core.Call, link *wire.StaffLin
 // not send.
 const welcomePath = "/console/welcome#"
 
-func (e *People) inviter(c *core.Call) string {
-	if _, d, err := e.ofStaff(c); err == nil {
-		m := e.renderMember(d)
+func (p *People) inviter(c *core.Call) string {
+	if _, d, err := p.currentStaff(c); err == nil {
+		m := p.renderMember(d)
 		return cmp.Or(m.Name, m.Email)
 	}
-	return e.shopName(e.core.Catalog.View().Project(c.Caller.Project))
+	return p.shopName(p.core.Catalog.View().Project(c.Caller.Project))
 }

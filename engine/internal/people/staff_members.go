@@ -13,29 +13,29 @@ import (
 )
 
 // StaffSession returns the caller's session.
-func (e *People) StaffSession(_ context.Context, c core.Call) (*wire.StaffSession, error) {
-	session, member, err := e.ofStaff(&c)
+func (p *People) StaffSession(_ context.Context, c core.Call) (*wire.StaffSession, error) {
+	session, member, err := p.currentStaff(&c)
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderSession(&c, session)
-	if body, ok := e.staffMembers.Of(member); ok {
-		out.GoodwillLeft = e.goodwillLeft(offers.ProjectOf(&c, e.core.Catalog.View()), c.Caller.Staff, body)
+	out := p.renderSession(&c, session)
+	if body, ok := p.staffMembers.Of(member); ok {
+		out.GoodwillLeft = p.goodwillLeft(offers.ProjectOf(&c, p.core.Catalog.View()), c.Caller.Staff, body)
 	}
 	return &out, nil
 }
 
 // StaffSessions lists the caller's sessions, newest first.
-func (e *People) StaffSessions(_ context.Context, c core.Call) (*wire.List[wire.StaffSession], error) {
-	_, member, err := e.ofStaff(&c)
+func (p *People) StaffSessions(_ context.Context, c core.Call) (*wire.List[wire.StaffSession], error) {
+	_, member, err := p.currentStaff(&c)
 	if err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.StaffSession](wire.ListData)
-	all := e.core.Catalog.View().DocumentsOfParent(member.Ordinal)
+	all := p.core.Catalog.View().DocumentsOfParent(member.Ordinal)
 	for i := len(all) - 1; i >= 0; i-- {
-		if s, ok := e.staffSessions.Of(all[i]); ok && e.core.DayOf(e.core.Catalog.View()) < s.Ends {
-			out.Data = append(out.Data, e.renderSession(&c, all[i]))
+		if s, ok := p.staffSessions.Of(all[i]); ok && p.core.ExpiryTime(p.core.Catalog.View()) < s.Expires {
+			out.Data = append(out.Data, p.renderSession(&c, all[i]))
 		}
 	}
 	out.Total = int64(len(out.Data))
@@ -43,34 +43,34 @@ func (e *People) StaffSessions(_ context.Context, c core.Call) (*wire.List[wire.
 }
 
 // EndStaffSession revokes one of the caller's sessions.
-func (e *People) EndStaffSession(ctx context.Context, c core.Call, id string) error {
-	_, member, err := e.ofStaff(&c)
+func (p *People) EndStaffSession(ctx context.Context, c core.Call, id string) error {
+	_, member, err := p.currentStaff(&c)
 	if err != nil {
 		return err
 	}
-	d, ok := e.core.Catalog.View().DocumentByRef(member.Project, catalog.DocumentStaffSession, id)
+	d, ok := p.core.Catalog.View().DocumentByRef(member.Project, catalog.DocumentStaffSession, id)
 	if !ok || d.Parent != member.Ordinal {
 		return core.Missing(&c, "session", id)
 	}
-	return e.endSession(ctx, &c, d)
+	return p.revokeSession(ctx, &c, d)
 }
 
 // StaffMembers lists the team.
-func (e *People) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wire.StaffMember], error) {
-	if err := e.mayGovern(ctx, &c); err != nil {
+func (p *People) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wire.StaffMember], error) {
+	if err := p.requireGlobalAccess(ctx, &c); err != nil {
 		return nil, err
 	}
 	out := offers.EmptyList[wire.StaffMember](wire.ListData)
-	e.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		out.Data = append(out.Data, e.renderMember(d))
+	p.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+		out.Data = append(out.Data, p.renderMember(d))
 	})
 	out.Total = int64(len(out.Data))
 	return out, nil
 }
 
 // InviteStaff creates a member and returns a link for setting their password.
-func (e *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
-	if err := e.mayGovern(ctx, &c); err != nil {
+func (p *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
+	if err := p.requireGlobalAccess(ctx, &c); err != nil {
 		return nil, err
 	}
 	email, name := foldEmail(req.Email), strings.TrimSpace(req.Name)
@@ -81,39 +81,39 @@ func (e *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMe
 	if err != nil {
 		return nil, err
 	}
-	d, err := e.putMember(ctx, &c, nil, email, &staffBody{Name: name, Role: role.String()})
+	d, err := p.putMember(ctx, &c, nil, email, &staffBody{Name: name, Role: role.String()})
 	if err != nil {
 		return nil, err
 	}
-	return e.linkOf(ctx, &c, d)
+	return p.issueLink(ctx, &c, d)
 }
 
 // LinkStaff issues a new invitation or password reset link.
-func (e *People) LinkStaff(ctx context.Context, c core.Call, id string) (*wire.StaffLink, error) {
-	d, err := e.staffMember(ctx, &c, id)
+func (p *People) LinkStaff(ctx context.Context, c core.Call, id string) (*wire.StaffLink, error) {
+	d, err := p.staffMember(ctx, &c, id)
 	if err != nil {
 		return nil, err
 	}
-	return e.linkOf(ctx, &c, d)
+	return p.issueLink(ctx, &c, d)
 }
 
-func (e *People) linkOf(ctx context.Context, c *core.Call, d *catalog.Document) (*wire.StaffLink, error) {
-	lasts := inviteLasts
-	if e.renderMember(d).State == wire.StaffActive {
-		lasts = resetLasts
+func (p *People) issueLink(ctx context.Context, c *core.Call, d *catalog.Document) (*wire.StaffLink, error) {
+	ttl := inviteTTL
+	if p.renderMember(d).State == wire.StaffActive {
+		ttl = resetTTL
 	}
 	c.Key = "" // used by the preceding change
-	token, err := e.newLink(ctx, c, d, lasts)
+	token, err := p.newLink(ctx, c, d, ttl)
 	if err != nil {
 		return nil, err
 	}
-	d = e.core.Catalog.View().Document(d.Ordinal)
-	body, ok := e.staffMembers.Of(d)
+	d = p.core.Catalog.View().Document(d.Ordinal)
+	body, ok := p.staffMembers.Of(d)
 	if !ok {
 		return nil, core.Fail(c, wire.KeyNotFound, "The member was deleted")
 	}
-	link := &wire.StaffLink{Token: token, ExpiresAt: wire.Time(body.Link.Ends), Member: e.renderMember(d), Object: "staff_link"}
-	link.Mailed = e.mailLink(ctx, c, link)
+	link := &wire.StaffLink{Token: token, ExpiresAt: wire.Time(body.Link.Expires), Member: p.renderMember(d), Object: "staff_link"}
+	link.Mailed = p.mailLink(ctx, c, link)
 	return link, nil
 }
 
@@ -122,7 +122,7 @@ func checkMember(c *core.Call, email, name string) error {
 	at := strings.LastIndexByte(email, '@')
 	box, domain := email[:max(0, at)], email[at+1:]
 	if box == "" || domain == "" || len(email) > catalog.RefBytesMax || strings.ContainsFunc(email, unusable) ||
-		box[0] != '"' && strings.ContainsAny(box, manyAddresses) || strings.ContainsAny(domain, manyAddresses) {
+		box[0] != '"' && strings.ContainsAny(box, addressDelimiters) || strings.ContainsAny(domain, addressDelimiters) {
 		return core.Field(c, wire.KeyInvalidPayload, "email", "must be an email address")
 	}
 	if len(name) > catalog.RefBytesMax || strings.ContainsFunc(name, unicode.IsControl) {
@@ -131,8 +131,8 @@ func checkMember(c *core.Call, email, name string) error {
 	return nil
 }
 
-// manyAddresses separate or enclose addresses; mail servers reject them within one.
-const manyAddresses = `,;<>()"@`
+// addressDelimiters separate or enclose addresses; mail servers reject them within one.
+const addressDelimiters = `,;<>()"@`
 
 func unusable(r rune) bool { return unicode.IsControl(r) || unicode.IsSpace(r) }
 
@@ -142,35 +142,35 @@ func mayGrant(c *core.Call, name string) (staff.Role, error) {
 	if err != nil {
 		return 0, core.Field(c, wire.KeyInvalidPayload, "role", err.Error())
 	}
-	if role == staff.Owner && !ownerAsks(c) {
+	if role == staff.Owner && !isOwnerCall(c) {
 		return 0, core.Field(c, wire.KeyForbidden, "role", "can only be set to owner by an owner")
 	}
 	return role, nil
 }
 
-// ownerAsks reports whether the caller is an owner or the node itself.
-func ownerAsks(c *core.Call) bool {
-	return c.Caller.Staff == staff.Owner || c.Caller.Key == 0 && core.Proof(&c.Caller).Session == 0
+// isOwnerCall reports whether the caller is an owner or the node itself.
+func isOwnerCall(c *core.Call) bool {
+	return c.Caller.Staff == staff.Owner || c.Caller.Key == 0 && core.CallerState(&c.Caller).Session == 0
 }
 
 // staffMember finds the member to modify. Only owners may modify owners.
-func (e *People) staffMember(ctx context.Context, c *core.Call, id string) (*catalog.Document, error) {
-	if err := e.mayGovern(ctx, c); err != nil {
+func (p *People) staffMember(ctx context.Context, c *core.Call, id string) (*catalog.Document, error) {
+	if err := p.requireGlobalAccess(ctx, c); err != nil {
 		return nil, err
 	}
-	d, ok := e.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStaff, id)
+	d, ok := p.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentStaff, id)
 	if !ok {
 		return nil, core.Missing(c, "member", id)
 	}
-	if e.renderMember(d).Role == staff.Owner.String() && !ownerAsks(c) {
+	if p.renderMember(d).Role == staff.Owner.String() && !isOwnerCall(c) {
 		return nil, core.Fail(c, wire.KeyForbidden, "Only an owner can change an owner's account")
 	}
 	return d, nil
 }
 
 // UpdateStaff updates a member. Changing their role or state revokes their sessions.
-func (e *People) UpdateStaff(ctx context.Context, c core.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
-	d, err := e.staffMember(ctx, &c, id)
+func (p *People) UpdateStaff(ctx context.Context, c core.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
+	d, err := p.staffMember(ctx, &c, id)
 	if err != nil {
 		return nil, err
 	}
@@ -182,34 +182,34 @@ func (e *People) UpdateStaff(ctx context.Context, c core.Call, id string, req *w
 	if err := checkMember(&c, "a@b", req.Name.Value); err != nil {
 		return nil, err
 	}
-	before := e.renderMember(d)
-	d, err = e.editMember(ctx, &c, d.Ordinal, func(d *catalog.Document, body *staffBody) error {
+	before := p.renderMember(d)
+	d, err = p.editMember(ctx, &c, d.Ordinal, func(d *catalog.Document, body *staffBody) error {
 		was := *body
 		body.Name, body.Role, body.Disabled = req.Name.Or(body.Name), req.Role.Or(body.Role), req.Disabled.Or(body.Disabled)
 		if was.Role == staff.Owner.String() && (body.Role != was.Role || body.Disabled) {
-			return e.keepsAnOwner(&c, d)
+			return p.requireOtherOwner(&c, d)
 		}
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	out := e.renderMember(d)
+	out := p.renderMember(d)
 	if out.Role != before.Role || out.State != before.State {
 		c.Key = ""
-		if err := e.endSessions(ctx, &c, d.Ordinal, 0); err != nil {
+		if err := p.revokeSessions(ctx, &c, d.Ordinal, 0); err != nil {
 			return nil, err
 		}
 	}
 	return &out, nil
 }
 
-// keepsAnOwner returns an error unless another active owner exists.
-func (e *People) keepsAnOwner(c *core.Call, but *catalog.Document) error {
+// requireOtherOwner returns an error unless another active owner exists.
+func (p *People) requireOtherOwner(c *core.Call, except *catalog.Document) error {
 	another := false
-	e.core.Catalog.View().EachDocument(but.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		m := e.renderMember(d)
-		another = another || d.Ordinal != but.Ordinal && m.Role == staff.Owner.String() && m.State == wire.StaffActive
+	p.core.Catalog.View().EachDocument(except.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+		m := p.renderMember(d)
+		another = another || d.Ordinal != except.Ordinal && m.Role == staff.Owner.String() && m.State == wire.StaffActive
 	})
 	if !another {
 		return core.Fail(c, wire.KeyForbidden, "The team needs at least one owner. Make another member an owner first")
@@ -218,26 +218,26 @@ func (e *People) keepsAnOwner(c *core.Call, but *catalog.Document) error {
 }
 
 // DeleteStaff deletes a member with all sessions.
-func (e *People) DeleteStaff(ctx context.Context, c core.Call, id string) error {
-	d, err := e.staffMember(ctx, &c, id)
+func (p *People) DeleteStaff(ctx context.Context, c core.Call, id string) error {
+	d, err := p.staffMember(ctx, &c, id)
 	if err != nil {
 		return err
 	}
-	if e.renderMember(d).Role == staff.Owner.String() {
-		if err := e.keepsAnOwner(&c, d); err != nil {
+	if p.renderMember(d).Role == staff.Owner.String() {
+		if err := p.requireOtherOwner(&c, d); err != nil {
 			return err
 		}
 	}
 	body := &catalog.DeleteDocument{Project: d.Project, Kind: d.Kind, Document: d.Ordinal, Fence: catalog.ProjectFence}
-	if err := e.dropSavedFilters(ctx, &c, d); err != nil {
+	if err := p.dropSavedFilters(ctx, &c, d); err != nil {
 		return err
 	}
-	if err := e.offers.RememberMember(ctx, &c, d); err != nil {
+	if err := p.offers.ArchiveTeamMember(ctx, &c, d); err != nil {
 		return err
 	}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpStaff, body, body)
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpStaff, body, body)
 	if err != nil {
 		return err
 	}
-	return e.core.Raise(ctx, &c, reply.Fence)
+	return p.core.RaiseFence(ctx, &c, reply.Fence)
 }

@@ -12,18 +12,18 @@ import (
 // authenticatorIssuer is the name shown in authenticator apps.
 const authenticatorIssuer = "Scrip"
 
-// prove verifies the signed-in member's password.
-func (e *People) prove(ctx context.Context, c *core.Call, field, password string) (*catalog.Document, error) {
-	_, d, err := e.ofStaff(c)
+// reauthenticate verifies the signed-in member's password.
+func (p *People) reauthenticate(ctx context.Context, c *core.Call, field, password string) (*catalog.Document, error) {
+	_, d, err := p.currentStaff(c)
 	if err != nil {
 		return nil, err
 	}
-	member, _ := e.staffMembers.Of(d)
-	tries := e.signIns.of(d.ID, Visitor{}.Network, "")
+	member, _ := p.staffMembers.Of(d)
+	tries := p.signIns.attempt(d.ID, Visitor{}.Network, "")
 	if err := tries.admit(c); err != nil {
 		return nil, err
 	}
-	done, err := e.signIns.work(ctx, c)
+	done, err := p.signIns.acquire(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -37,34 +37,34 @@ func (e *People) prove(ctx context.Context, c *core.Call, field, password string
 }
 
 // ChangeStaffPassword sets another password, and ends the member's other sessions.
-func (e *People) ChangeStaffPassword(ctx context.Context, c core.Call, req *wire.StaffPassword) error {
-	d, err := e.prove(ctx, &c, "current", req.Current)
+func (p *People) ChangeStaffPassword(ctx context.Context, c core.Call, req *wire.StaffPassword) error {
+	d, err := p.reauthenticate(ctx, &c, "current", req.Current)
 	if err != nil {
 		return err
 	}
-	known, _ := e.staffMembers.Of(d)
-	if err := staff.CheckPassword(req.Password, d.Key, known.Name); err != nil {
+	stored, _ := p.staffMembers.Of(d)
+	if err := staff.CheckPassword(req.Password, d.Key, stored.Name); err != nil {
 		return core.Field(&c, wire.KeyInvalidPayload, "password", err.Error())
 	}
 	hash := staff.HashPassword(req.Password)
-	if _, err := e.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
+	if _, err := p.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
 		body.Password = hash
 		return nil
 	}); err != nil {
 		return err
 	}
-	return e.endSessions(ctx, &c, d.Ordinal, core.Proof(&c.Caller).Session)
+	return p.revokeSessions(ctx, &c, d.Ordinal, core.CallerState(&c.Caller).Session)
 }
 
 // BeginSecondFactor returns the setup data for an authenticator app, or removes the second factor
 // and returns nil. Setup takes effect with ConfirmSecondFactor.
-func (e *People) BeginSecondFactor(ctx context.Context, c core.Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error) {
-	d, err := e.prove(ctx, &c, "password", req.Password)
+func (p *People) BeginSecondFactor(ctx context.Context, c core.Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error) {
+	d, err := p.reauthenticate(ctx, &c, "password", req.Password)
 	if err != nil {
 		return nil, err
 	}
 	if req.Remove {
-		_, err := e.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
+		_, err := p.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
 			body.Factor, body.Step, body.Backup = "", 0, nil
 			return nil
 		})
@@ -76,17 +76,17 @@ func (e *People) BeginSecondFactor(ctx context.Context, c core.Call, req *wire.S
 
 // ConfirmSecondFactor enables the second factor and returns the backup codes, which are shown only
 // once.
-func (e *People) ConfirmSecondFactor(ctx context.Context, c core.Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error) {
-	d, err := e.prove(ctx, &c, "password", req.Password)
+func (p *People) ConfirmSecondFactor(ctx context.Context, c core.Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error) {
+	d, err := p.reauthenticate(ctx, &c, "password", req.Password)
 	if err != nil {
 		return nil, err
 	}
-	step, ok := staff.AuthenticatorStep(req.Secret, req.Code, e.core.Clock.UnixMilli(), 0)
+	step, ok := staff.AuthenticatorStep(req.Secret, req.Code, p.core.Clock.UnixMilli(), 0)
 	if !ok {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "code", "does not match the authenticator app. Check the clocks of your phone and the server")
 	}
 	shown, stored := staff.NewBackupCodes()
-	if _, err := e.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
+	if _, err := p.editMember(ctx, &c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
 		body.Factor, body.Step, body.Backup = req.Secret, step, stored
 		return nil
 	}); err != nil {

@@ -17,12 +17,12 @@ import (
 )
 
 const (
-	// sessionLasts is a working day.
-	sessionLasts = 12 * time.Hour
+	// sessionTTL is a working day.
+	sessionTTL = 12 * time.Hour
 	// sessionsMax is per member.
 	sessionsMax   = 20
-	inviteLasts   = 7 * 24 * time.Hour
-	resetLasts    = time.Hour
+	inviteTTL     = 7 * 24 * time.Hour
+	resetTTL      = time.Hour
 	agentCharsMax = 200
 )
 
@@ -43,24 +43,24 @@ type Entry struct {
 }
 
 // SignIn verifies a member's credentials and starts a session.
-func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
-	if e.core.Host.Failed() {
+func (p *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
+	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
-	c = e.anybody(c)
+	c = p.withDefaultCaller(c)
 	email := foldEmail(req.Email)
-	tries := e.signIns.of(email, from.Network, e.knownDevice(email, from.Device))
+	tries := p.signIns.attempt(email, from.Network, p.knownDevice(email, from.Device))
 	if err := tries.admit(&c); err != nil {
 		return nil, err
 	}
-	done, err := e.signIns.work(ctx, &c)
+	done, err := p.signIns.acquire(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
-	d, ok := e.staffByEmail(&c, email)
+	d, ok := p.staffByEmail(&c, email)
 	member := new(staffBody)
-	if known, readable := e.staffMembers.Of(d); ok && readable {
-		member = known
+	if stored, readable := p.staffMembers.Of(d); ok && readable {
+		member = stored
 	}
 	proven := staff.VerifyPassword(member.Password, req.Password)
 	done()
@@ -75,12 +75,12 @@ func (e *People) SignIn(ctx context.Context, c core.Call, from Visitor, req *wir
 	if member.Factor != "" && req.Code == "" {
 		return nil, core.Field(&c, wire.KeyUnauthorized, "code", "is required: enter an authenticator code or a backup code")
 	}
-	if err := e.useFactor(ctx, &c, d.Ordinal, req.Code); err != nil {
+	if err := p.useFactor(ctx, &c, d.Ordinal, req.Code); err != nil {
 		tries.failed()
 		return nil, err
 	}
 	tries.passed()
-	return e.beginSession(ctx, c, from, d)
+	return p.beginSession(ctx, c, from, d)
 }
 
 // foldEmail normalizes an address for storage.
@@ -88,12 +88,12 @@ func foldEmail(email string) string { return strings.ToLower(strings.TrimSpace(e
 
 // useFactor consumes a code if the member has a second factor. Each code is single-use across the
 // cluster.
-func (e *People) useFactor(ctx context.Context, c *core.Call, ordinal uint32, code string) error {
-	if known, ok := e.staffMembers.Of(e.core.Catalog.View().Document(ordinal)); !ok || known.Factor == "" {
+func (p *People) useFactor(ctx context.Context, c *core.Call, ordinal uint32, code string) error {
+	if stored, ok := p.staffMembers.Of(p.core.Catalog.View().Document(ordinal)); !ok || stored.Factor == "" {
 		return nil
 	}
-	_, err := e.editMember(ctx, c, ordinal, func(_ *catalog.Document, body *staffBody) error {
-		if step, ok := staff.AuthenticatorStep(body.Factor, code, e.core.Clock.UnixMilli(), body.Step); ok {
+	_, err := p.editMember(ctx, c, ordinal, func(_ *catalog.Document, body *staffBody) error {
+		if step, ok := staff.AuthenticatorStep(body.Factor, code, p.core.Clock.UnixMilli(), body.Step); ok {
 			body.Step = step
 			return nil
 		}
@@ -108,25 +108,25 @@ func (e *People) useFactor(ctx context.Context, c *core.Call, ordinal uint32, co
 }
 
 // beginSession stores a new session and deletes expired ones.
-func (e *People) beginSession(ctx context.Context, c core.Call, from Visitor, member *catalog.Document) (*Entry, error) {
-	v := e.core.Catalog.View()
-	now, open := e.core.DayOf(v), []*catalog.Document{}
+func (p *People) beginSession(ctx context.Context, c core.Call, from Visitor, member *catalog.Document) (*Entry, error) {
+	v := p.core.Catalog.View()
+	now, open := p.core.ExpiryTime(v), []*catalog.Document{}
 	for _, d := range v.DocumentsOfParent(member.Ordinal) {
-		if s, ok := e.staffSessions.Of(d); ok && now < s.Ends {
+		if s, ok := p.staffSessions.Of(d); ok && now < s.Expires {
 			open = append(open, d)
 			continue
 		}
-		if err := e.endSession(ctx, &c, d); err != nil {
+		if err := p.revokeSession(ctx, &c, d); err != nil {
 			return nil, err
 		}
 	}
 	if len(open) >= sessionsMax {
-		if err := e.endSession(ctx, &c, open[0]); err != nil {
+		if err := p.revokeSession(ctx, &c, open[0]); err != nil {
 			return nil, err
 		}
 	}
 	secret := core.RandomText(core.TokenBytes)
-	body := sessionBody{staffSecret: staffSecret{Digest: sha256.Sum256([]byte(secret)), Ends: now + sessionLasts.Milliseconds()}, Agent: from.Agent}
+	body := sessionBody{staffSecret: staffSecret{Digest: sha256.Sum256([]byte(secret)), Expires: now + sessionTTL.Milliseconds()}, Agent: from.Agent}
 	if from.Network.IsValid() {
 		body.Network = from.Network.String()
 	}
@@ -138,34 +138,34 @@ func (e *People) beginSession(ctx context.Context, c core.Call, from Visitor, me
 		return nil, core.AsWire(&c, err)
 	}
 	put := &catalog.PutDocument{Project: member.Project, Kind: catalog.DocumentStaffSession, Parent: member.Ordinal, Body: text}
-	reply, err := e.core.ChangeCatalog(ctx, &c, core.OpStaffSession, put, put)
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpStaffSession, put, put)
 	if err != nil {
 		return nil, err
 	}
-	d := e.core.Catalog.View().Document(reply.Ordinal)
+	d := p.core.Catalog.View().Document(reply.Ordinal)
 	if d == nil {
 		return nil, core.Fail(&c, wire.KeyUnauthorized, "The session was revoked during sign-in")
 	}
-	core.Proof(&c.Caller).Session = d.Ordinal
-	return &Entry{Session: e.renderSession(&c, d), Token: d.ID + hidden + secret, Device: e.newDevice(member.Key)}, nil
+	core.CallerState(&c.Caller).Session = d.Ordinal
+	return &Entry{Session: p.renderSession(&c, d), Token: d.ID + tokenSeparator + secret, Device: p.newDevice(member.Key)}, nil
 }
 
 // newDevice returns a random device token signed for email.
 
-func (e *People) newDevice(email string) string {
+func (p *People) newDevice(email string) string {
 	text := core.RandomText(10)
-	return text + hidden + e.signDevice(email, text)
+	return text + tokenSeparator + p.signDevice(email, text)
 }
 
-func (e *People) signDevice(email, text string) string {
+func (p *People) signDevice(email, text string) string {
 	address := sha256.Sum256([]byte(email))
-	return base64.RawURLEncoding.EncodeToString(signed(&e.core.Catalog.View().Cluster().SigningKey, "scrip/2/device", address[:], []byte(text)))
+	return base64.RawURLEncoding.EncodeToString(computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/2/device", address[:], []byte(text)))
 }
 
 // knownDevice returns the ID in a device token issued for email, or "".
-func (e *People) knownDevice(email, device string) string {
-	text, sum, ok := strings.Cut(device, hidden)
-	if !ok || len(text) != 16 || !hmac.Equal([]byte(e.signDevice(email, text)), []byte(sum)) {
+func (p *People) knownDevice(email, device string) string {
+	text, sum, ok := strings.Cut(device, tokenSeparator)
+	if !ok || len(text) != 16 || !hmac.Equal([]byte(p.signDevice(email, text)), []byte(sum)) {
 		return ""
 	}
 	return text
@@ -173,17 +173,17 @@ func (e *People) knownDevice(email, device string) string {
 
 // UseStaffLink sets a password through a single-use link and starts a session. Without a password
 // it only returns the link's member.
-func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
-	if e.core.Host.Failed() {
+func (p *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
+	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
-	c = e.anybody(c)
-	d, err := e.linked(&c, req.Token)
+	c = p.withDefaultCaller(c)
+	d, err := p.memberByLink(&c, req.Token)
 	if err != nil {
 		return nil, err
 	}
 	if req.Password == "" {
-		return &Entry{Session: wire.StaffSession{Member: e.renderMember(d), Rights: map[string]string{}, Object: "staff_session"}}, nil
+		return &Entry{Session: wire.StaffSession{Member: p.renderMember(d), Rights: map[string]string{}, Object: "staff_session"}}, nil
 	}
 	key, name := d.Key, strings.TrimSpace(req.Name)
 	if key == "" {
@@ -195,45 +195,45 @@ func (e *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, re
 	if err := staff.CheckPassword(req.Password, key, name); err != nil {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "password", err.Error())
 	}
-	if err := e.useFactor(ctx, &c, d.Ordinal, req.Code); err != nil {
+	if err := p.useFactor(ctx, &c, d.Ordinal, req.Code); err != nil {
 		return nil, err
 	}
-	done, err := e.signIns.work(ctx, &c)
+	done, err := p.signIns.acquire(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
 	hash := staff.HashPassword(req.Password)
 	done()
 	// reload: useFactor may have updated the member
-	if d, err = e.linked(&c, req.Token); err != nil {
+	if d, err = p.memberByLink(&c, req.Token); err != nil {
 		return nil, err
 	}
-	known, _ := e.staffMembers.Of(d)
-	body := *known
+	stored, _ := p.staffMembers.Of(d)
+	body := *stored
 	body.Password, body.Link = hash, staffSecret{}
 	if name != "" {
 		body.Name = name
 	}
-	if d, err = e.putMember(ctx, &c, d, key, &body); err != nil {
+	if d, err = p.putMember(ctx, &c, d, key, &body); err != nil {
 		if core.IsReevaluate(err) {
 			err = core.Fail(&c, wire.KeyUnauthorized, errLinkUsed)
 		}
 		return nil, err
 	}
-	if err := e.endSessions(ctx, &c, d.Ordinal, 0); err != nil {
+	if err := p.revokeSessions(ctx, &c, d.Ordinal, 0); err != nil {
 		return nil, err
 	}
-	return e.beginSession(ctx, c, from, d)
+	return p.beginSession(ctx, c, from, d)
 }
 
 const errLinkUsed = "The link has expired or was already used. Request a new one"
 
-func (e *People) linked(c *core.Call, token string) (*catalog.Document, error) {
-	id, secret, _ := strings.Cut(token, hidden)
-	v := e.core.Catalog.View()
+func (p *People) memberByLink(c *core.Call, token string) (*catalog.Document, error) {
+	id, secret, _ := strings.Cut(token, tokenSeparator)
+	v := p.core.Catalog.View()
 	d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentStaff, id)
 	if ok && d.ID == id {
-		if body, readable := e.staffMembers.Of(d); readable && !body.Disabled && body.Link.opens(secret, e.core.DayOf(v)) {
+		if body, readable := p.staffMembers.Of(d); readable && !body.Disabled && body.Link.verify(secret, p.core.ExpiryTime(v)) {
 			return d, nil
 		}
 	}
@@ -241,53 +241,53 @@ func (e *People) linked(c *core.Call, token string) (*catalog.Document, error) {
 }
 
 // SignOut revokes the caller's session.
-func (e *People) SignOut(ctx context.Context, c core.Call) error {
-	session, _, err := e.ofStaff(&c)
+func (p *People) SignOut(ctx context.Context, c core.Call) error {
+	session, _, err := p.currentStaff(&c)
 	if err != nil {
 		return err
 	}
-	return e.endSession(ctx, &c, session)
+	return p.revokeSession(ctx, &c, session)
 }
 
 // FirstStaffLink returns a link token for the first owner if no member can sign in.
-func (e *People) FirstStaffLink(ctx context.Context) (token string, err error) {
-	c := e.offers.Default()
-	v, first, anybody := e.core.Catalog.View(), (*catalog.Document)(nil), false
+func (p *People) FirstStaffLink(ctx context.Context) (token string, err error) {
+	c := p.offers.Default()
+	v, first, anybody := p.core.Catalog.View(), (*catalog.Document)(nil), false
 	v.EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
-		body, ok := e.staffMembers.Of(d)
+		body, ok := p.staffMembers.Of(d)
 		anybody = anybody || !ok || (body.Password != "" || body.Provided) && !body.Disabled
 		if d.Key == "" {
 			first = d
 		}
 	})
-	if anybody || e.node.Recovery != nil {
+	if anybody || p.node.Recovery != nil {
 		return "", nil
 	}
 	if first == nil {
-		if first, err = e.putMember(ctx, &c, nil, "", &staffBody{Role: staff.Owner.String()}); err != nil {
+		if first, err = p.putMember(ctx, &c, nil, "", &staffBody{Role: staff.Owner.String()}); err != nil {
 			return "", err
 		}
 	}
-	return e.newLink(ctx, &c, first, inviteLasts)
+	return p.newLink(ctx, &c, first, inviteTTL)
 }
 
 // StaffLink lets an operator recover access. It returns a link for a member or, with create, for a
 // new owner.
-func (e *People) StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error) {
-	c := e.offers.Default()
+func (p *People) StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error) {
+	c := p.offers.Default()
 	if create {
-		return e.InviteStaff(ctx, c, &wire.StaffMemberCreate{Email: email, Role: staff.Owner.String()})
+		return p.InviteStaff(ctx, c, &wire.StaffMemberCreate{Email: email, Role: staff.Owner.String()})
 	}
-	return e.LinkStaff(ctx, c, foldEmail(email))
+	return p.LinkStaff(ctx, c, foldEmail(email))
 }
 
 // newLink issues a link, invalidating the member's previous one.
-func (e *People) newLink(ctx context.Context, c *core.Call, d *catalog.Document, lasts time.Duration) (token string, err error) {
+func (p *People) newLink(ctx context.Context, c *core.Call, d *catalog.Document, ttl time.Duration) (token string, err error) {
 	secret := core.RandomText(core.TokenBytes)
-	link := staffSecret{Digest: sha256.Sum256([]byte(secret)), Ends: e.core.DayOf(e.core.Catalog.View()) + lasts.Milliseconds()}
-	_, err = e.editMember(ctx, c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
+	link := staffSecret{Digest: sha256.Sum256([]byte(secret)), Expires: p.core.ExpiryTime(p.core.Catalog.View()) + ttl.Milliseconds()}
+	_, err = p.editMember(ctx, c, d.Ordinal, func(_ *catalog.Document, body *staffBody) error {
 		body.Link = link
 		return nil
 	})
-	return d.ID + hidden + secret, err
+	return d.ID + tokenSeparator + secret, err
 }

@@ -27,41 +27,41 @@ func newCrew(t *testing.T, change ...func(*config)) *crew {
 }
 
 // owner takes the first link, as whoever starts a server does.
-func (w *crew) owner() *Entry {
-	w.Helper()
-	token, err := w.people.FirstStaffLink(w.ctx)
-	w.OK(err)
-	in, err := w.people.UseStaffLink(w.ctx, core.Call{}, w.from, &wire.StaffLinkUse{Token: token, Email: " Olga@Shop.example", Name: "Olga", Password: goodPassword})
-	w.OK(err)
+func (c *crew) owner() *Entry {
+	c.Helper()
+	token, err := c.people.FirstStaffLink(c.ctx)
+	c.OK(err)
+	in, err := c.people.UseStaffLink(c.ctx, core.Call{}, c.from, &wire.StaffLinkUse{Token: token, Email: " Olga@Shop.example", Name: "Olga", Password: goodPassword})
+	c.OK(err)
 	return in
 }
 
 // as is a call of somebody who has signed in.
-func (w *crew) as(in *Entry) core.Call {
-	w.Helper()
-	caller, ok := w.people.StaffCaller([]byte(in.Token))
+func (c *crew) as(in *Entry) core.Call {
+	c.Helper()
+	caller, ok := c.people.StaffCaller([]byte(in.Token))
 	if !ok {
-		w.Fatal("the session does not open")
+		c.Fatal("the session does not open")
 	}
 	return core.Call{Caller: caller}
 }
 
-func (w *crew) opens(in *Entry) bool {
-	_, ok := w.people.StaffCaller([]byte(in.Token))
+func (c *crew) opens(in *Entry) bool {
+	_, ok := c.people.StaffCaller([]byte(in.Token))
 	return ok
 }
 
-func (w *crew) signIn(email, password, code string) (*Entry, error) {
-	return w.people.SignIn(w.ctx, core.Call{}, w.from, &wire.StaffSignIn{Email: email, Password: password, Code: code})
+func (c *crew) signIn(email, password, code string) (*Entry, error) {
+	return c.people.SignIn(c.ctx, core.Call{}, c.from, &wire.StaffSignIn{Email: email, Password: password, Code: code})
 }
 
 // invited is a member with a password.
-func (w *crew) invited(by *Entry, email, role string) *Entry {
-	w.Helper()
-	link, err := w.people.InviteStaff(w.ctx, w.as(by), &wire.StaffMemberCreate{Email: email, Role: role})
-	w.OK(err)
-	in, err := w.people.UseStaffLink(w.ctx, core.Call{}, w.from, &wire.StaffLinkUse{Token: link.Token, Password: goodPassword})
-	w.OK(err)
+func (c *crew) invited(by *Entry, email, role string) *Entry {
+	c.Helper()
+	link, err := c.people.InviteStaff(c.ctx, c.as(by), &wire.StaffMemberCreate{Email: email, Role: role})
+	c.OK(err)
+	in, err := c.people.UseStaffLink(c.ctx, core.Call{}, c.from, &wire.StaffLinkUse{Token: link.Token, Password: goodPassword})
+	c.OK(err)
 	return in
 }
 
@@ -88,7 +88,7 @@ func TestTheFirstOwner(t *testing.T) {
 	if !w.opens(in) {
 		t.Error("a restart has ended the session")
 	}
-	w.Clock.Advance(sessionLasts)
+	w.Clock.Advance(sessionTTL)
 	if w.opens(in) {
 		t.Error("the session lasts for ever")
 	}
@@ -97,7 +97,7 @@ func TestTheFirstOwner(t *testing.T) {
 }
 
 // Without it somebody who has left the shop goes on with her session.
-func TestWhoeverIsDisabledIsOut(t *testing.T) {
+func TestDisabledMemberLosesAccess(t *testing.T) {
 	w := newCrew(t)
 	owner := w.owner()
 	mia := w.invited(owner, "mia@shop.example", "marketer")
@@ -123,10 +123,10 @@ func TestWhoeverIsDisabledIsOut(t *testing.T) {
 		t.Fatal(err)
 	}
 	f(&wire.StaffMemberUpdate{Disabled: wire.Some(true)})
-	for password, told := range map[string]bool{goodPassword: true, "a stranger's guess": false} {
+	for password, apiErr := range map[string]bool{goodPassword: true, "a stranger's guess": false} {
 		_, err = w.signIn("mia@shop.example", password, "")
 		w.Wants(err, wire.KeyUnauthorized)
-		if strings.Contains(err.Error(), "disabled") != told {
+		if strings.Contains(err.Error(), "disabled") != apiErr {
 			t.Errorf("with %q she hears: %v", password, err)
 		}
 	}
@@ -172,7 +172,7 @@ func TestGuessesOfPasswords(t *testing.T) {
 	w.from.Device = strings.Replace(owner.Device, ".", "x.", 1)
 	_, err = w.signIn("olga@shop.example", goodPassword, "")
 	w.Wants(err, wire.KeyTooManyRequests)
-	w.Clock.Advance(triesWithin)
+	w.Clock.Advance(attemptWindow)
 	_, err = w.signIn("olga@shop.example", goodPassword, "")
 	w.OK(err)
 }

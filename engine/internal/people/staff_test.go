@@ -14,8 +14,8 @@ func TestOneAddressIsOneAddress(t *testing.T) {
 			t.Errorf("%q: %v", email, err)
 		}
 	}
-	for _, one := range []string{"a@mail.example", "a+b.c'd@mail.example", "info@bücher.example", `"a,b"@mail.example`, "a@[192.0.2.1]"} {
-		f(one, true)
+	for _, item := range []string{"a@mail.example", "a+b.c'd@mail.example", "info@bücher.example", `"a,b"@mail.example`, "a@[192.0.2.1]"} {
+		f(item, true)
 	}
 	for _, other := range []string{"", "a", "@mail.example", "a@", "a@mail.example,b@mail.example", "a@mail.example;b@mail.example", "a@b@mail.example",
 		"<a@mail.example>", "Ann<a@mail.example>", "a@mail.example(Ann)", "a b@mail.example", "a,b@mail.example", "a@mail.example,"} {

@@ -5,16 +5,16 @@ import (
 )
 
 // Lead returns the leader's background tasks.
-func (e *People) Lead() []func(context.Context) {
-	return []func(context.Context){e.runMails, e.runRequests}
+func (p *People) Lead() []func(context.Context) {
+	return []func(context.Context){p.runMails, p.runRequests}
 }
 
 // Begin starts the background tasks that run on every node.
-func (e *People) Begin() {
-	e.core.GoWork(e.tellAttempts)
-	e.core.GoWork(e.sendLateMails)
-	e.core.GoWork(e.writeKeyUses)
-	if !e.core.IsAlone() {
-		e.core.GoWork(e.runGossip)
+func (p *People) Begin() {
+	p.core.GoWork(p.logAttempts)
+	p.core.GoWork(p.sendDeferredMails)
+	p.core.GoWork(p.writeKeyUses)
+	if !p.core.IsStandalone() {
+		p.core.GoWork(p.runGossip)
 	}
 }

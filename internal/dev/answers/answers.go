@@ -15,8 +15,8 @@ import (
 	"strings"
 )
 
-// Question is a recorded request and its response.
-type Question struct {
+// Exchange is a recorded request and its response.
+type Exchange struct {
 	Method string          `json:"method"`
 	Path   string          `json:"path"`
 	Key    string          `json:"key,omitempty"` // Idempotency-Key
@@ -25,22 +25,22 @@ type Question struct {
 	Answer json.RawMessage `json:"answer,omitempty"`
 }
 
-const packed = ".gz"
+const gzipSuffix = ".gz"
 
 // Read loads exchanges from a JSON Lines file.
-func Read(file string) (all []Question, err error) {
+func Read(file string) (all []Exchange, err error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
 	var lines io.Reader = bytes.NewReader(text)
-	if strings.HasSuffix(file, packed) {
+	if strings.HasSuffix(file, gzipSuffix) {
 		if lines, err = gzip.NewReader(lines); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
 	}
 	for in := json.NewDecoder(lines); in.More(); {
-		var q Question
+		var q Exchange
 		if err := in.Decode(&q); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
@@ -50,7 +50,7 @@ func Read(file string) (all []Question, err error) {
 }
 
 // Write stores exchanges as JSON Lines, compressed if the name ends in .gz.
-func Write(file string, all []Question) error {
+func Write(file string, all []Exchange) error {
 	var text bytes.Buffer
 	for i := range all {
 		line, err := json.Marshal(&all[i])
@@ -59,7 +59,7 @@ func Write(file string, all []Question) error {
 		}
 		text.Write(append(line, '\n'))
 	}
-	if !strings.HasSuffix(file, packed) {
+	if !strings.HasSuffix(file, gzipSuffix) {
 		return os.WriteFile(file, text.Bytes(), 0o644)
 	}
 	var small bytes.Buffer
@@ -82,8 +82,8 @@ type Server struct {
 	HTTP                 *http.Client
 }
 
-// Ask sends q's request and returns a copy with the new response.
-func (s *Server) Ask(ctx context.Context, q *Question) (*Question, error) {
+// Send sends q's request and returns a copy with the new response.
+func (s *Server) Send(ctx context.Context, q *Exchange) (*Exchange, error) {
 	req, err := http.NewRequestWithContext(ctx, q.Method, s.URL+q.Path, bytes.NewReader(q.Body))
 	if err != nil {
 		return nil, err
@@ -105,8 +105,8 @@ func (s *Server) Ask(ctx context.Context, q *Question) (*Question, error) {
 	return &now, err
 }
 
-// Differs returns the JSON paths of values in was that are missing or changed in q.
-func (q *Question) Differs(was *Question) []string {
+// Diff returns the JSON paths of values in was that are missing or changed in q.
+func (q *Exchange) Diff(was *Exchange) []string {
 	if q.Status != was.Status {
 		return []string{"status"}
 	}
@@ -120,47 +120,47 @@ func (q *Question) Differs(was *Question) []string {
 	return missing(nil, "", then, now)
 }
 
-func missing(found []string, place string, then, now any) []string {
+func missing(found []string, path string, then, now any) []string {
 	switch t := then.(type) {
 	case map[string]any:
 		n, ok := now.(map[string]any)
 		if !ok {
-			return append(found, place)
+			return append(found, path)
 		}
 		for _, name := range slices.Sorted(maps.Keys(t)) {
 			if _, ok := n[name]; !ok && t[name] != nil {
-				found = append(found, place+"."+name+" is gone")
+				found = append(found, path+"."+name+" is gone")
 				continue
 			}
-			found = missing(found, place+"."+name, t[name], n[name])
+			found = missing(found, path+"."+name, t[name], n[name])
 		}
 		return found
 	case []any:
 		n, ok := now.([]any)
 		if !ok || len(n) != len(t) {
-			return append(found, place+" length")
+			return append(found, path+" length")
 		}
 		for i := range t {
-			found = missing(found, fmt.Sprintf("%s[%d]", place, i), t[i], n[i])
+			found = missing(found, fmt.Sprintf("%s[%d]", path, i), t[i], n[i])
 		}
 		return found
 	}
 	if !reflect.DeepEqual(then, now) {
-		return append(found, place)
+		return append(found, path)
 	}
 	return found
 }
 
-var passing = []string{"as_of", "request_id", "next_cursor", "cursor", "message", "details", "warning", "processing_time"}
+var volatileFields = []string{"as_of", "request_id", "next_cursor", "cursor", "message", "details", "warning", "processing_time"}
 
-// Lasting removes volatile fields, and those matched by drop, from a response.
-func Lasting(answer []byte, drop func(value any) bool) (json.RawMessage, error) {
-	if len(answer) == 0 {
+// Normalize removes volatile fields, and those matched by drop, from a response.
+func Normalize(response []byte, drop func(value any) bool) (json.RawMessage, error) {
+	if len(response) == 0 {
 		return nil, nil
 	}
 	var v any
-	if err := json.Unmarshal(answer, &v); err != nil {
-		return nil, fmt.Errorf("%w: %s", err, answer)
+	if err := json.Unmarshal(response, &v); err != nil {
+		return nil, fmt.Errorf("%w: %s", err, response)
 	}
 	clean(v, drop)
 	return json.Marshal(v)
@@ -170,7 +170,7 @@ func clean(v any, drop func(any) bool) {
 	switch v := v.(type) {
 	case map[string]any:
 		for name, member := range v {
-			if slices.Contains(passing, name) || drop(member) {
+			if slices.Contains(volatileFields, name) || drop(member) {
 				delete(v, name)
 				continue
 			}

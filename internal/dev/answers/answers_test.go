@@ -11,8 +11,8 @@ import (
 func TestDiffers(t *testing.T) {
 	f := func(then, now, want string) {
 		t.Helper()
-		a, b := &Question{Status: 200, Answer: json.RawMessage(then)}, &Question{Status: 200, Answer: json.RawMessage(now)}
-		if got := strings.Join(b.Differs(a), " "); got != want {
+		a, b := &Exchange{Status: 200, Answer: json.RawMessage(then)}, &Exchange{Status: 200, Answer: json.RawMessage(now)}
+		if got := strings.Join(b.Diff(a), " "); got != want {
 			t.Errorf("%s, now %s: %q, want %q", then, now, got, want)
 		}
 	}
@@ -23,13 +23,13 @@ func TestDiffers(t *testing.T) {
 	f(`{"a":{}}`, `{"a":1}`, ".a")
 	f(`{"a":1,"b":2,"c":3}`, `{"b":2}`, ".a is gone .c is gone")
 	f(`{"a":1}`, `a`, "no JSON")
-	if got := (&Question{Status: 404}).Differs(&Question{Status: 200}); len(got) != 1 {
+	if got := (&Exchange{Status: 404}).Diff(&Exchange{Status: 200}); len(got) != 1 {
 		t.Errorf("another status: %q", got)
 	}
 }
 
 func TestLasting(t *testing.T) {
-	got, err := Lasting([]byte(`{"as_of":1,"a":[{"message":2,"id":"x_1"}],"b":"x_1"}`), func(v any) bool { return v == "x_1" })
+	got, err := Normalize([]byte(`{"as_of":1,"a":[{"message":2,"id":"x_1"}],"b":"x_1"}`), func(v any) bool { return v == "x_1" })
 	if err != nil || string(got) != `{"a":[{}]}` {
 		t.Errorf("%s, %v", got, err)
 	}

@@ -7,28 +7,28 @@ import (
 )
 
 const (
-	// hangs is far longer than any wait on a loaded machine.
-	hangs     = 5 * time.Minute
-	lookAgain = 10 * time.Millisecond
+	// defaultTimeout is far longer than any wait on a loaded machine.
+	defaultTimeout = 5 * time.Minute
+	pollInterval   = 10 * time.Millisecond
 )
 
 // Max returns the wait timeout. SCRIP_WAIT_MAX overrides it, as in mutation tests.
 func Max() time.Duration {
-	if most, err := time.ParseDuration(os.Getenv("SCRIP_WAIT_MAX")); err == nil {
-		return most
+	if timeout, err := time.ParseDuration(os.Getenv("SCRIP_WAIT_MAX")); err == nil {
+		return timeout
 	}
-	return hangs
+	return defaultTimeout
 }
 
 // Until polls until the condition is true. It must be called from the test's goroutine.
-func Until(t testing.TB, what string, holds func() bool) {
+func Until(t testing.TB, what string, cond func() bool) {
 	t.Helper()
-	over, tick := time.After(Max()), time.NewTicker(lookAgain)
+	deadline, tick := time.After(Max()), time.NewTicker(pollInterval)
 	defer tick.Stop()
-	for !holds() {
+	for !cond() {
 		select {
 		case <-tick.C:
-		case <-over:
+		case <-deadline:
 			t.Fatalf("waited in vain for %s", what)
 		}
 	}

@@ -35,7 +35,7 @@ func TestCompare(t *testing.T) {
 	}
 }
 
-func TestReadsWhatGoPrints(t *testing.T) {
+func TestParseBenchmarkOutput(t *testing.T) {
 	r := row{name: "BenchmarkStageRender"}
 	if err := r.read([]byte("goos: linux\nBenchmarkStageRender-2   \t   20000\t      1910 ns/op\t     629 B/op\t       2 allocs/op\nPASS\n")); err == nil {
 		t.Error("another name was taken") // under GOMAXPROCS=1 there is no suffix

@@ -18,8 +18,8 @@ import (
 //go:embed operations.txt
 var operations string
 
-// older is the group of paths that are not in Voucherify's description.
-const older = "Older paths"
+// legacyGroup is the group of paths that are not in Voucherify's description.
+const legacyGroup = "Older paths"
 
 // group is a heading of operations.txt with the operations below it.
 type group struct {
@@ -50,10 +50,10 @@ func write(page string) error {
 	}
 	groups, err := read(operations, httpapi.Operations())
 	if err == nil {
-		text, err = replace(text, "count", countText(groups))
+		text, err = replaceSection(text, "count", countText(groups))
 	}
 	if err == nil {
-		text, err = replace(text, "paths", differences(groups))
+		text, err = replaceSection(text, "paths", differences(groups))
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", page, err)
@@ -118,7 +118,7 @@ func (g group) count() (served int) {
 func countText(groups []group) []byte {
 	served, all := 0, 0
 	for _, g := range groups {
-		if g.name != older {
+		if g.name != legacyGroup {
 			served, all = served+g.count(), all+len(g.ops)
 		}
 	}
@@ -132,14 +132,14 @@ func (op operation) differs() bool { return op.served != "yes" }
 func differences(groups []group) []byte {
 	var b bytes.Buffer
 	for _, g := range groups {
-		if g.name != older && !slices.ContainsFunc(g.ops, operation.differs) {
+		if g.name != legacyGroup && !slices.ContainsFunc(g.ops, operation.differs) {
 			continue
 		}
 		fmt.Fprintf(&b, "\n### %s\n", g.name)
 		if partly := g.rows(); partly != "" {
 			fmt.Fprintf(&b, "\n| Operation | Difference |\n|---|---|\n%s", partly)
 		}
-		if g.name == older {
+		if g.name == legacyGroup {
 			g.list(&b, "As documented", "yes")
 		}
 		g.list(&b, "Not supported", "no")
@@ -182,7 +182,7 @@ func (g group) list(b *bytes.Buffer, title, served string) {
 	}
 }
 
-func replace(page []byte, name string, table []byte) ([]byte, error) {
+func replaceSection(page []byte, name string, table []byte) ([]byte, error) {
 	begin := []byte("<!-- " + name + ": written by internal/dev/compatdoc -->\n")
 	end := []byte("<!-- /" + name + " -->\n")
 	head, rest, found := bytes.Cut(page, begin)

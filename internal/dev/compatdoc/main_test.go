@@ -14,7 +14,7 @@ func TestTheListHasEveryOperationOnce(t *testing.T) {
 	}
 	seen, published := map[string]bool{}, 0
 	for _, g := range groups {
-		if g.name != older {
+		if g.name != legacyGroup {
 			published += len(g.ops)
 		}
 		for _, op := range g.ops {
@@ -31,7 +31,7 @@ func TestTheListHasEveryOperationOnce(t *testing.T) {
 }
 
 // Without this a restriction without a route, or a route without an effect, counts as served.
-func TestWhatCounts(t *testing.T) {
+func TestSupportedCount(t *testing.T) {
 	groups, err := read("# words\n\n## A\nGET /a/{id}\nPUT /a/{id} no name\nPOST /a answered: nothing\nGET /b soon\n",
 		[]string{"GET /a/{other}", "PUT /a/{other}", "POST /a"})
 	if err != nil || len(groups) != 1 || groups[0].count() != 2 {
@@ -42,7 +42,7 @@ func TestWhatCounts(t *testing.T) {
 	if got := string(differences(groups)); got != want {
 		t.Errorf("got %s", got)
 	}
-	groups, err = read("## Whole\nGET /a\n\n## "+older+"\nGET /b\nPUT /b\nGET /c\n", []string{"GET /a", "GET /b", "PUT /b"})
+	groups, err = read("## Whole\nGET /a\n\n## "+legacyGroup+"\nGET /b\nPUT /b\nGET /c\n", []string{"GET /a", "GET /b", "PUT /b"})
 	want = "\n### Older paths\n\nAs documented:\n\n- `GET, PUT /b`\n\nNot supported:\n\n- `GET /c`\n\n"
 	if got := string(differences(groups)); err != nil || got != want {
 		t.Errorf("%v: got %s", err, got)

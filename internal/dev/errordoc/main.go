@@ -17,8 +17,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// unanswered begins the page of a key that this version never returns.
-const unanswered = "\n\nThis version never returns this key"
+// unusedKeyMarker begins the page of a key that this version never returns.
+const unusedKeyMarker = "\n\nThis version never returns this key"
 
 func main() {
 	log.SetFlags(0)
@@ -41,10 +41,10 @@ func write(docs string) error {
 	page := filepath.Join(docs, "README.md")
 	text, err := os.ReadFile(page)
 	if err == nil {
-		text, err = replace(text, "precedence", precedenceTable(reasons))
+		text, err = replaceSection(text, "precedence", precedenceTable(reasons))
 	}
 	if err == nil {
-		text, err = replace(text, "keys", keys)
+		text, err = replaceSection(text, "keys", keys)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", page, err)
@@ -52,7 +52,7 @@ func write(docs string) error {
 	return os.WriteFile(page, text, 0o644)
 }
 
-func replace(page []byte, name string, table []byte) ([]byte, error) {
+func replaceSection(page []byte, name string, table []byte) ([]byte, error) {
 	begin := []byte("<!-- " + name + ": written by internal/dev/errordoc -->\n")
 	end := []byte("<!-- /" + name + " -->\n")
 	head, rest, found := bytes.Cut(page, begin)
@@ -81,8 +81,8 @@ func readReasons(path string) (map[string]string, error) {
 	return reasons, nil
 }
 
-// notOfARedemption are unused or apply only to other operations.
-var notOfARedemption = []coupon.Outcome{
+// nonRedemptionOutcomes are unused or apply only to other operations.
+var nonRedemptionOutcomes = []coupon.Outcome{
 	coupon.DuplicateFound, coupon.CodeBlocked, coupon.LastKey, coupon.AlreadyRolledBack, coupon.InvalidRollback, coupon.InvalidAmount,
 	coupon.CustomerRules,
 }
@@ -92,7 +92,7 @@ func precedenceTable(reasons map[string]string) []byte {
 	b.WriteString("\n| | key | reason |\n|---|---|---|\n")
 	n := 0
 	for _, o := range coupon.Precedence() {
-		if slices.Contains(notOfARedemption, o) {
+		if slices.Contains(nonRedemptionOutcomes, o) {
 			continue
 		}
 		n++
@@ -111,7 +111,7 @@ func keyTable(docs string) ([]byte, error) {
 			return nil, err
 		}
 		note := ""
-		if bytes.Contains(page, []byte(unanswered)) {
+		if bytes.Contains(page, []byte(unusedKeyMarker)) {
 			note = " (not returned by this version)"
 		}
 		fmt.Fprintf(&b, "| [%s](%s.md) | %d | %s | %s%s |\n", k.Key, k.Key, k.Status, k.Family, k.Message, note)

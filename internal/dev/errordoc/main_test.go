@@ -24,10 +24,10 @@ func TestTheTablesAreWhole(t *testing.T) {
 		t.Errorf("%s", table)
 	}
 	const page = "a\n<!-- keys: written by internal/dev/errordoc -->\n%s<!-- /keys -->\nb\n"
-	if got, err := replace(fmt.Appendf(nil, page, "old\n"), "keys", []byte("new\n")); err != nil || string(got) != fmt.Sprintf(page, "new\n") {
+	if got, err := replaceSection(fmt.Appendf(nil, page, "old\n"), "keys", []byte("new\n")); err != nil || string(got) != fmt.Sprintf(page, "new\n") {
 		t.Errorf("%q, %v", got, err)
 	}
-	if _, err := replace([]byte("a\n<!-- keys: written by internal/dev/errordoc -->\n"), "keys", nil); err == nil {
+	if _, err := replaceSection([]byte("a\n<!-- keys: written by internal/dev/errordoc -->\n"), "keys", nil); err == nil {
 		t.Error("a page without an end was written")
 	}
 }

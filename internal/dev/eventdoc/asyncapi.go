@@ -10,17 +10,17 @@ import (
 
 type object map[string]any
 
-type way struct {
+type transport struct {
 	name    string
 	server  object // nil for webhooks
 	channel object
 }
 
-// ways returns the transports that docs/guides/webhooks.md describes.
-func ways() []way {
+// transports returns the transports that docs/guides/webhooks.md describes.
+func transports() []transport {
 	kind := object{"description": "The event type.", "enum": wire.EventTypes()}
 	subject := object{"description": "The sink's subject setting.", "default": sinks.DefaultSubject}
-	return []way{
+	return []transport{
 		{"webhooks", nil, object{
 			"address":     nil,
 			"title":       "Webhooks",
@@ -62,7 +62,7 @@ func asyncAPI() object {
 			"examples": []any{object{"payload": example}},
 		}
 	}
-	for _, w := range ways() {
+	for _, w := range transports() {
 		refs, sent := object{}, []any{}
 		for _, name := range wire.EventTypes() {
 			refs[name] = object{"$ref": "#/components/messages/" + name}
@@ -89,15 +89,15 @@ func asyncAPI() object {
 		"channels":           channels,
 		"operations":         operations,
 		"components": object{"messages": messages, "messageBindings": object{"event": object{
-			"http": object{"bindingVersion": "0.3.0", "headers": headers()},
+			"http": object{"bindingVersion": "0.3.0", "headers": webhookHeaders()},
 			"kafka": object{"bindingVersion": "0.5.0",
 				"key": object{"type": "string", "description": "The voucher ID, or else the order, customer or campaign ID. Events with the same key are ordered."}},
 		}}},
 	}
 }
 
-func headers() object {
-	text := func(said string) object { return object{"type": "string", "description": said} }
+func webhookHeaders() object {
+	text := func(description string) object { return object{"type": "string", "description": description} }
 	return object{"type": "object", "properties": object{
 		"Webhook-Id":             text("The event ID."),
 		"Webhook-Timestamp":      text("The delivery time, in Unix seconds."),

@@ -112,7 +112,7 @@ func TestTheReferencesOfTheAsyncAPIDocumentLeadSomewhere(t *testing.T) {
 		}
 	}
 	for _, name := range wire.EventTypes() {
-		for _, way := range ways() {
+		for _, way := range transports() {
 			if refs["#/channels/"+way.name+"/messages/"+name] != 1 {
 				t.Errorf("%s are not sent %s", way.name, name)
 			}

@@ -20,11 +20,11 @@ func main() {
 }
 
 func write(docs, source string) error {
-	said, err := readComments(filepath.Join(source, "event.go"))
+	descriptions, err := readComments(filepath.Join(source, "event.go"))
 	if err != nil {
 		return err
 	}
-	schemas, err := eventSchemas(said)
+	schemas, err := eventSchemas(descriptions)
 	if err != nil {
 		return err
 	}

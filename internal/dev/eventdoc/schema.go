@@ -46,7 +46,7 @@ func readComments(path string) (comments, error) {
 	if err != nil {
 		return nil, err
 	}
-	said := comments{}
+	descriptions := comments{}
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.TypeSpec)
 		if !ok {
@@ -59,12 +59,12 @@ func readComments(path string) (comments, error) {
 		for _, f := range object.Fields.List {
 			for _, name := range f.Names {
 				text := strings.TrimSpace(f.Doc.Text() + f.Comment.Text())
-				said[spec.Name.Name+"."+name.Name] = sentence(strings.TrimPrefix(text, name.Name+" is "))
+				descriptions[spec.Name.Name+"."+name.Name] = sentence(strings.TrimPrefix(text, name.Name+" is "))
 			}
 		}
 		return false
 	})
-	return said, nil
+	return descriptions, nil
 }
 
 func sentence(text string) string {
@@ -76,15 +76,15 @@ func sentence(text string) string {
 }
 
 // eventSchemas returns a schema that matches any event, with one definition per type.
-func eventSchemas(said comments) (*schema, error) {
+func eventSchemas(descriptions comments) (*schema, error) {
 	all := &schema{Schema: draft, Title: "Scrip events", Defs: properties{},
 		Description: "An event of any type. Each type has its own schema in $defs. Ignore unknown fields and types, which later versions may add."}
 	for _, t := range eventtypes.All() {
-		one, err := said.object(reflect.TypeFor[wire.Event](), nil)
+		one, err := descriptions.object(reflect.TypeFor[wire.Event](), nil)
 		if err != nil {
 			return nil, err
 		}
-		data, err := said.object(reflect.TypeFor[wire.EventData](), slices.Concat(t.Always, t.Sometimes))
+		data, err := descriptions.object(reflect.TypeFor[wire.EventData](), slices.Concat(t.Always, t.Sometimes))
 		if err != nil {
 			return nil, err
 		}

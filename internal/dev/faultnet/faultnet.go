@@ -24,7 +24,7 @@ type Faults struct {
 
 // Net is a simulated network. It is safe for concurrent use.
 type Net struct {
-	late sync.WaitGroup // in-flight frames and snapshots
+	inFlight sync.WaitGroup // in-flight frames and snapshots
 
 	mu     sync.Mutex // guards the fields below
 	rng    *rand.Rand
@@ -79,7 +79,7 @@ func (n *Net) Heal() {
 }
 
 // Wait blocks until no frames are in flight.
-func (n *Net) Wait() { n.late.Wait() }
+func (n *Net) Wait() { n.inFlight.Wait() }
 
 // Node is the network.Network of one node.
 type Node struct {
@@ -141,8 +141,8 @@ func (d *Node) receive(f func(network.Receiver)) bool {
 	return true
 }
 
-// fate returns the delay for each copy of a frame, or none to drop it.
-func (n *Net) fate(from, to string, kind uint8) (target *Node, copies []time.Duration) {
+// planDelivery returns the delay for each copy of a frame, or none to drop it.
+func (n *Net) planDelivery(from, to string, kind uint8) (target *Node, copies []time.Duration) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	target = n.nodes[to]
@@ -168,7 +168,7 @@ func (d *Node) Send(node string, f network.Frame) error {
 	if d.closed.Load() {
 		return network.ErrClosed
 	}
-	target, copies := d.net.fate(d.self, node, f.Kind)
+	target, copies := d.net.planDelivery(d.self, node, f.Kind)
 	if target == nil {
 		return network.ErrUnreachable
 	}
@@ -187,9 +187,9 @@ func (d *Node) Send(node string, f network.Frame) error {
 
 // later calls f asynchronously, so that Send never waits for the receiver.
 func (n *Net) later(after time.Duration, f func()) {
-	n.late.Add(1)
+	n.inFlight.Add(1)
 	time.AfterFunc(after, func() {
-		defer n.late.Done()
+		defer n.inFlight.Done()
 		f()
 	})
 }
@@ -198,7 +198,7 @@ var errCut = errors.New("cut off")
 
 // Stream implements network.Network.
 func (d *Node) Stream(ctx context.Context, node string, f network.Frame, body io.Reader) (network.Frame, error) {
-	target, copies := d.net.fate(d.self, node, f.Kind)
+	target, copies := d.net.planDelivery(d.self, node, f.Kind)
 	if target == nil || len(copies) == 0 {
 		return network.Frame{}, network.ErrUnreachable
 	}
@@ -209,11 +209,11 @@ func (d *Node) Stream(ctx context.Context, node string, f network.Frame, body io
 	for _, after := range copies[1:] {
 		d.net.later(after, func() { target.stream(context.Background(), d.self, f, all) })
 	}
-	answer, ok := target.stream(ctx, d.self, f, all)
-	if _, back := d.net.fate(node, d.self, f.Kind); !ok || len(back) == 0 {
+	response, ok := target.stream(ctx, d.self, f, all)
+	if _, back := d.net.planDelivery(node, d.self, f.Kind); !ok || len(back) == 0 {
 		return network.Frame{}, errCut
 	}
-	return answer, nil
+	return response, nil
 }
 
 // stream holds no lock while a snapshot loads, to avoid blocking Close.

@@ -24,15 +24,15 @@ func told(pairs ...any) *History {
 
 // A checker that accepts everything looks exactly like an engine without bugs. So
 // each bug that it is there for is shown to it.
-func TestDoctoredHistoriesAreRefused(t *testing.T) {
+func TestDoctoredHistoriesAreRejected(t *testing.T) {
 	create := Input{Kind: Create, Code: "c", Limit: 1}
 	redeem := func(key string) Input { return Input{Kind: Redeem, Code: "c", Key: key} }
 	give := func(id string) Output { return Output{Redemption: id} }
 	replay := func(id string) Output { return Output{Redemption: id, Replayed: true} }
 	back := func(id string) Input { return Input{Kind: Rollback, Code: "c", Redemption: id} }
-	off, on := Input{Kind: Switch, Code: "c"}, Input{Kind: Switch, Code: "c", On: true}
+	off, on := Input{Kind: SetEnabled, Code: "c"}, Input{Kind: SetEnabled, Code: "c", On: true}
 	get, validate := Input{Kind: Get, Code: "c"}, Input{Kind: Validate, Code: "c"}
-	say := func(r Refusal) Output { return Output{Refusal: r} }
+	say := func(r Outcome) Output { return Output{Refusal: r} }
 	ok, lost := Output{}, "no answer"
 	for _, c := range []struct {
 		name  string

@@ -13,12 +13,12 @@ type Kind uint8
 
 // Kinds of operations on a code.
 const (
-	Create   Kind = iota // with Limit
-	Redeem               // with Key
-	Rollback             // of Redemption
-	Switch               // to On
-	Get                  // reads everything
-	Validate             // dry run of Redeem
+	Create     Kind = iota // with Limit
+	Redeem                 // with Key
+	Rollback               // of Redemption
+	SetEnabled             // to On
+	Get                    // reads everything
+	Validate               // dry run of Redeem
 )
 
 // Unlimited is the limit of a code that never runs out.
@@ -34,12 +34,12 @@ type Input struct {
 	Limit      int64  // of a Create
 }
 
-// Refusal is OK or a decline reason.
-type Refusal uint8
+// Outcome is OK or a decline reason.
+type Outcome uint8
 
 // Operation outcomes.
 const (
-	OK Refusal = iota
+	OK Outcome = iota
 	NotFound
 	Disabled
 	Exhausted
@@ -50,7 +50,7 @@ const (
 
 // Output is the response to an Input.
 type Output struct {
-	Refusal    Refusal
+	Refusal    Outcome
 	Redemption string // of a Redeem that succeeded
 	Replayed   bool   // idempotent replay
 	Used       int64  // of a Get that succeeded
@@ -69,7 +69,7 @@ type state struct {
 
 type use struct {
 	key, redemption string // redemption is empty until a client observes it
-	back            bool
+	rolledBack      bool
 }
 
 func (s *state) each() []use {
@@ -86,7 +86,7 @@ func (s *state) set(uses []use) {
 	var b strings.Builder
 	for _, u := range uses {
 		back := ""
-		if u.back {
+		if u.rolledBack {
 			back = "r"
 		}
 		fmt.Fprintf(&b, "%s\t%s\t%s\n", u.key, u.redemption, back)
@@ -94,8 +94,8 @@ func (s *state) set(uses []use) {
 	s.uses = b.String()
 }
 
-// refuses returns the outcome of a new redemption, by precedence.
-func (s *state) refuses() Refusal {
+// outcome returns the outcome of a new redemption, by precedence.
+func (s *state) outcome() Outcome {
 	switch {
 	case !s.exists:
 		return NotFound
@@ -113,7 +113,7 @@ func model() porcupine.Model {
 		Step: func(st, in, out any) []any {
 			s, i := st.(state), in.(Input)
 			if _, open := out.(unknown); open {
-				return append(maybe(s, &i), s) // it happened now, or it did not (L6)
+				return append(stepUnknown(s, &i), s) // it happened now, or it did not (L6)
 			}
 			o := out.(Output)
 			if next, ok := step(s, &i, &o); ok {
@@ -138,7 +138,7 @@ func step(s state, i *Input, o *Output) (state, bool) {
 		return stepRedeem(s, i, o)
 	case Rollback:
 		return stepRollback(s, i, o)
-	case Switch:
+	case SetEnabled:
 		if o.Refusal != OK {
 			return s, o.Refusal == NotFound && !s.exists
 		}
@@ -151,7 +151,7 @@ func step(s state, i *Input, o *Output) (state, bool) {
 		}
 		return s, s.exists && o.Used == s.used && o.On == s.on
 	case Validate:
-		return s, o.Refusal == s.refuses()
+		return s, o.Refusal == s.outcome()
 	}
 	return s, false
 }
@@ -163,7 +163,7 @@ func stepRedeem(s state, i *Input, o *Output) (state, bool) {
 	at := slices.IndexFunc(uses, func(u use) bool { return u.key == i.Key })
 	if at >= 0 { // replay (L3)
 		known := uses[at].redemption
-		if uses[at].back {
+		if uses[at].rolledBack {
 			return s, o.Refusal == RolledBack
 		}
 		if o.Refusal != OK || !o.Replayed || known != "" && known != o.Redemption {
@@ -174,10 +174,10 @@ func stepRedeem(s state, i *Input, o *Output) (state, bool) {
 		return s, true
 	}
 	if o.Refusal != OK {
-		return s, o.Refusal == s.refuses()
+		return s, o.Refusal == s.outcome()
 	}
 	taken := slices.ContainsFunc(uses, func(u use) bool { return u.redemption == o.Redemption })
-	if o.Replayed || taken || s.refuses() != OK {
+	if o.Replayed || taken || s.outcome() != OK {
 		return s, false
 	}
 	s.used++
@@ -189,26 +189,26 @@ func stepRollback(s state, i *Input, o *Output) (state, bool) {
 	uses := s.each()
 	at := slices.IndexFunc(uses, func(u use) bool { return u.redemption == i.Redemption })
 	switch {
-	case o.Refusal == OK && at >= 0 && !uses[at].back:
-		uses[at].back = true
+	case o.Refusal == OK && at >= 0 && !uses[at].rolledBack:
+		uses[at].rolledBack = true
 		s.used--
 		s.set(uses)
 		return s, true
 	case o.Refusal == RolledBack:
-		return s, at >= 0 && uses[at].back
+		return s, at >= 0 && uses[at].rolledBack
 	case o.Refusal == NotFound:
 		return s, at < 0
 	}
 	return s, false
 }
 
-// maybe returns the states that result if an open operation takes effect here.
-func maybe(s state, i *Input) []any {
+// stepUnknown returns the states that result if an open operation takes effect here.
+func stepUnknown(s state, i *Input) []any {
 	o := Output{}
 	switch i.Kind {
 	case Redeem:
 		uses := s.each()
-		if s.refuses() != OK || slices.ContainsFunc(uses, func(u use) bool { return u.key == i.Key }) {
+		if s.outcome() != OK || slices.ContainsFunc(uses, func(u use) bool { return u.key == i.Key }) {
 			return nil
 		}
 		s.used++

@@ -12,11 +12,11 @@ type OrderKind uint8
 
 // Kinds of operations on several codes.
 const (
-	UseAll    OrderKind = iota // redeem Codes with Key, and use up Session
-	ReturnAll                  // roll back Order
-	Hold                       // reserve Codes for Session
-	LetGo                      // release the one code in Codes from Session
-	Count                      // read the one code in Codes
+	RedeemAll   OrderKind = iota // redeem Codes with Key, and use up Session
+	RollbackAll                  // roll back Order
+	Reserve                      // reserve Codes for Session
+	Release                      // release the one code in Codes from Session
+	Count                        // read the one code in Codes
 )
 
 // OrderUses is how often each code of an order's history may be used.
@@ -29,13 +29,13 @@ type OrderInput struct {
 	Codes   string
 	Key     string
 	Session string
-	Order   string // of a ReturnAll: the id that the order got
+	Order   string // of a RollbackAll: the id that the order got
 }
 
 // OrderOutput is the response to an OrderInput.
 type OrderOutput struct {
-	Refusal    Refusal
-	Order      string // of a UseAll that succeeded
+	Refusal    Outcome
+	Order      string // of a RedeemAll that succeeded
 	Replayed   bool
 	Used, Held int64 // of a Count
 }
@@ -62,20 +62,20 @@ func orderModel() porcupine.Model {
 // step applies an operation and reports whether its response is legal.
 func (s *orderState) step(i *OrderInput, o *OrderOutput) bool {
 	switch i.Kind {
-	case UseAll:
+	case RedeemAll:
 		if line := find(s.orders, 0, i.Key); line != nil {
 			if line[3] == "r" {
 				return o.Refusal == RolledBack
 			}
 			return o.Replayed && o.Refusal == OK && line[1] == o.Order
 		}
-		if o.Refusal != OK || o.Replayed || s.refuses(i) != OK {
-			return !o.Replayed && o.Refusal != OK && o.Refusal == s.refuses(i)
+		if o.Refusal != OK || o.Replayed || s.outcome(i) != OK {
+			return !o.Replayed && o.Refusal != OK && o.Refusal == s.outcome(i)
 		}
 		s.count(i.Codes, 1)
 		s.orders += i.Key + "\t" + o.Order + "\t" + i.Codes + "\t\n"
 		s.holds = without(s.holds, i.Session)
-	case ReturnAll:
+	case RollbackAll:
 		line := find(s.orders, 1, i.Order)
 		if line == nil || line[3] == "r" {
 			return line != nil && o.Refusal == RolledBack
@@ -84,12 +84,12 @@ func (s *orderState) step(i *OrderInput, o *OrderOutput) bool {
 		whole := strings.Join(line, "\t") + "\n"
 		s.orders = strings.Replace(s.orders, whole, strings.TrimSuffix(whole, "\n")+"r\n", 1)
 		return o.Refusal == OK
-	case Hold:
-		if refusal := s.refuses(i); refusal != OK || o.Refusal != OK {
-			return o.Refusal == refusal
+	case Reserve:
+		if outcome := s.outcome(i); outcome != OK || o.Refusal != OK {
+			return o.Refusal == outcome
 		}
 		s.holds = without(s.holds, i.Session) + i.Session + "\t" + i.Codes + "\n"
-	case LetGo:
+	case Release:
 		if f := find(s.holds, 0, i.Session); f != nil {
 			s.holds = without(s.holds, i.Session)
 			if rest := strings.Replace(f[1], i.Codes, "", 1); rest != "" {
@@ -102,8 +102,8 @@ func (s *orderState) step(i *OrderInput, o *OrderOutput) bool {
 	return o.Refusal == OK
 }
 
-// refuses gives Exhausted precedence over Locked.
-func (s *orderState) refuses(i *OrderInput) Refusal {
+// outcome gives Exhausted precedence over Locked.
+func (s *orderState) outcome(i *OrderInput) Outcome {
 	locked := OK
 	for _, c := range []byte(i.Codes) {
 		switch used := s.used[c-'a']; {

@@ -3,12 +3,14 @@ package linear
 import "testing"
 
 // Each bug that the model of orders is there for is shown to it.
-func TestDoctoredOrdersAreRefused(t *testing.T) {
-	use := func(key, codes string) OrderInput { return OrderInput{Kind: UseAll, Key: key, Codes: codes} }
+func TestDoctoredOrdersAreRejected(t *testing.T) {
+	use := func(key, codes string) OrderInput { return OrderInput{Kind: RedeemAll, Key: key, Codes: codes} }
 	give := func(order string) OrderOutput { return OrderOutput{Order: order} }
-	hold := func(session, codes string) OrderInput { return OrderInput{Kind: Hold, Session: session, Codes: codes} }
+	hold := func(session, codes string) OrderInput {
+		return OrderInput{Kind: Reserve, Session: session, Codes: codes}
+	}
 	count := func(code string) OrderInput { return OrderInput{Kind: Count, Codes: code} }
-	say := func(r Refusal) OrderOutput { return OrderOutput{Refusal: r} }
+	say := func(r Outcome) OrderOutput { return OrderOutput{Refusal: r} }
 	f := func(name string, sound bool, pairs ...any) {
 		t.Helper()
 		h := new(History)
@@ -28,9 +30,9 @@ func TestDoctoredOrdersAreRefused(t *testing.T) {
 	f("held, not gone", true, hold("s", "a"), ok, hold("t", "a"), ok, use("1", "ab"), say(Locked), count("a"), OrderOutput{Held: 2})
 	f("held, and told to be gone", false, hold("s", "a"), ok, hold("t", "a"), ok, use("1", "ab"), say(Exhausted))
 	f("held, and sold to somebody else", false, hold("s", "a"), ok, hold("t", "a"), ok, use("1", "a"), give("x"))
-	f("its own session", true, hold("s", "a"), ok, hold("t", "a"), ok, OrderInput{Kind: UseAll, Key: "1", Codes: "a", Session: "s"}, give("x"), count("a"), OrderOutput{Used: 1, Held: 1})
-	f("let go", true, hold("s", "a"), ok, OrderInput{Kind: LetGo, Session: "s", Codes: "a"}, ok, count("a"), ok)
-	back := OrderInput{Kind: ReturnAll, Order: "x"}
+	f("its own session", true, hold("s", "a"), ok, hold("t", "a"), ok, OrderInput{Kind: RedeemAll, Key: "1", Codes: "a", Session: "s"}, give("x"), count("a"), OrderOutput{Used: 1, Held: 1})
+	f("let go", true, hold("s", "a"), ok, OrderInput{Kind: Release, Session: "s", Codes: "a"}, ok, count("a"), ok)
+	back := OrderInput{Kind: RollbackAll, Order: "x"}
 	f("given back", true, use("1", "ab"), give("x"), back, ok, back, say(RolledBack), count("b"), ok)
 	f("given back, and asked for again", true, use("1", "ab"), give("x"), back, ok, use("1", "ab"), say(RolledBack))
 	f("given back, and told to be a success", false, use("1", "ab"), give("x"), back, ok, use("1", "ab"), OrderOutput{Order: "x", Replayed: true})

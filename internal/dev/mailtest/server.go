@@ -26,7 +26,7 @@ type Server struct {
 
 	mu      sync.Mutex
 	mails   []Mail            // guarded by mu
-	answers map[string]string // guarded by mu: by command
+	replies map[string]string // guarded by mu: by command
 	logins  []string          // guarded by mu
 	hello   string            // guarded by mu
 	auth    string            // guarded by mu
@@ -41,7 +41,7 @@ func Start(t testing.TB, secured *tls.Config) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &Server{Addr: ln.Addr().String(), t: t, tls: secured, answers: map[string]string{}}
+	s := &Server{Addr: ln.Addr().String(), t: t, tls: secured, replies: map[string]string{}}
 	s.all.Go(func() {
 		for {
 			conn, err := ln.Accept()
@@ -112,7 +112,7 @@ func (s *Server) greeted(name string) (features string) {
 	return features + "250-AUTH " + cmp.Or(s.auth, "PLAIN") + "\r\n"
 }
 
-func (s *Server) note(login string) {
+func (s *Server) recordLogin(login string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.logins = append(s.logins, login)
@@ -124,20 +124,20 @@ func (s *Server) Answer(command, line string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if line == "ok" {
-		delete(s.answers, command)
+		delete(s.replies, command)
 		return
 	}
-	s.answers[command] = line
+	s.replies[command] = line
 }
 
 // reply returns the reply to a command and whether it is the default.
-func (s *Server) reply(command, yes string) (string, bool) {
+func (s *Server) reply(command, success string) (string, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if line, ok := s.answers[command]; ok {
+	if line, ok := s.replies[command]; ok {
 		return line, false
 	}
-	return yes, true
+	return success, true
 }
 
 type session struct {
@@ -150,7 +150,7 @@ type session struct {
 func (s *Server) serve(conn net.Conn) {
 	c := &session{conn: conn, in: bufio.NewReader(conn)}
 	defer func() { _ = c.conn.Close() }() // the client may have gone
-	if !c.say("220 mail.example") {
+	if !c.writeLine("220 mail.example") {
 		return
 	}
 	for {
@@ -160,51 +160,51 @@ func (s *Server) serve(conn net.Conn) {
 		}
 		line = strings.TrimRight(line, "\r\n")
 		word, rest, _ := strings.Cut(line, " ")
-		if !s.take(c, strings.ToUpper(word), rest) {
+		if !s.handleCommand(c, strings.ToUpper(word), rest) {
 			return
 		}
 	}
 }
 
-// take returns false to end the session.
-func (s *Server) take(c *session, word, rest string) bool {
-	yes := "250 OK"
+// handleCommand returns false to end the session.
+func (s *Server) handleCommand(c *session, word, rest string) bool {
+	success := "250 OK"
 	switch word {
 	case "EHLO":
 		features := "250-mail.example\r\n"
 		if s.tls != nil && !c.secured {
 			features += "250-STARTTLS\r\n"
 		}
-		yes = features + s.greeted(rest) + "250 8BITMIME"
+		success = features + s.greeted(rest) + "250 8BITMIME"
 	case "DATA":
-		yes = "354 go on"
+		success = "354 go on"
 	case "QUIT":
-		c.say("221 bye")
+		c.writeLine("221 bye")
 		return false
 	case "STARTTLS":
-		if !c.say("220 go on") {
+		if !c.writeLine("220 go on") {
 			return false
 		}
 		secured := tls.Server(c.conn, s.tls)
 		c.conn, c.in, c.secured = secured, bufio.NewReader(secured), true
 		return true
 	case "AUTH":
-		how, said, _ := strings.Cut(rest, " ")
+		how, encoded, _ := strings.Cut(rest, " ")
 		if how == "LOGIN" {
-			user, password := c.ask("VXNlcm5hbWU6"), c.ask("UGFzc3dvcmQ6") // "Username:", "Password:"
-			s.note(user + " " + password)
-			yes = "235 OK"
+			user, password := c.challenge("VXNlcm5hbWU6"), c.challenge("UGFzc3dvcmQ6") // "Username:", "Password:"
+			s.recordLogin(user + " " + password)
+			success = "235 OK"
 			break
 		}
-		plain, err := base64.StdEncoding.DecodeString(said)
+		plain, err := base64.StdEncoding.DecodeString(encoded)
 		if err != nil {
 			s.t.Errorf("AUTH %s: %v", rest, err)
 		}
-		s.note(strings.ReplaceAll(strings.Trim(string(plain), "\x00"), "\x00", " "))
-		yes = "235 OK"
+		s.recordLogin(strings.ReplaceAll(strings.Trim(string(plain), "\x00"), "\x00", " "))
+		success = "235 OK"
 	}
-	line, ok := s.reply(word, yes)
-	if line == "" || !c.say(line) {
+	line, ok := s.reply(word, success)
+	if line == "" || !c.writeLine(line) {
 		return false
 	}
 	if !ok {
@@ -234,18 +234,18 @@ func (s *Server) read(c *session) bool {
 		}
 		c.mail.Data += strings.TrimPrefix(line, ".")
 	}
-	answer, ok := s.reply(".", "250 taken")
+	response, ok := s.reply(".", "250 taken")
 	if ok {
 		s.mu.Lock()
 		s.mails = append(s.mails, c.mail)
 		s.mu.Unlock()
 	}
-	return answer != "" && c.say(answer)
+	return response != "" && c.writeLine(response)
 }
 
-// ask sends an AUTH challenge and decodes the response.
-func (c *session) ask(question string) string {
-	if !c.say("334 " + question) {
+// challenge sends an AUTH challenge and decodes the response.
+func (c *session) challenge(prompt string) string {
+	if !c.writeLine("334 " + prompt) {
 		return ""
 	}
 	line, err := c.in.ReadString('\n')
@@ -259,7 +259,7 @@ func (c *session) ask(question string) string {
 	return string(text)
 }
 
-func (c *session) say(line string) bool {
+func (c *session) writeLine(line string) bool {
 	_, err := c.conn.Write([]byte(line + "\r\n"))
 	return err == nil
 }

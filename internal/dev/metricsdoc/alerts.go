@@ -47,12 +47,12 @@ var alertValue = regexp.MustCompile(`\{\{[^}]*\}\}`)
 
 var metricName = regexp.MustCompile(`scrip_\w+`)
 
-// judgeAlerts reports unregistered metrics used by alerts or the dashboard. Such alerts would never
+// validateAlerts reports unregistered metrics used by alerts or the dashboard. Such alerts would never
 // fire.
-func judgeAlerts(families []family) (errs []error) {
-	asked := metricName.FindAllString(string(monitoring.Alerts)+string(monitoring.Dashboard), -1)
-	slices.Sort(asked)
-	for _, name := range slices.Compact(asked) {
+func validateAlerts(families []family) (errs []error) {
+	referenced := metricName.FindAllString(string(monitoring.Alerts)+string(monitoring.Dashboard), -1)
+	slices.Sort(referenced)
+	for _, name := range slices.Compact(referenced) {
 		registered := func(f family) bool {
 			return f.name == name || f.kind == "histogram" && slices.Contains([]string{f.name + "_bucket", f.name + "_sum", f.name + "_count"}, name)
 		}

@@ -21,7 +21,7 @@ func run(out string) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(append(judge(families), judgeAlerts(families)...)...); err != nil {
+	if err := errors.Join(append(validate(families), validateAlerts(families)...)...); err != nil {
 		return err
 	}
 	page, err := render(families)

@@ -23,7 +23,7 @@ func TestThePageIsTheRegistry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(append(judge(families), judgeAlerts(families)...)...); err != nil {
+	if err := errors.Join(append(validate(families), validateAlerts(families)...)...); err != nil {
 		t.Error(err)
 	}
 	want, err := render(families)
@@ -49,7 +49,7 @@ func lines(a, b []byte) string {
 }
 
 // Without this what the operators' page promises is not measured.
-func TestWhatMustBeMeasuredIs(t *testing.T) {
+func TestRequiredMetricsExist(t *testing.T) {
 	families, err := registered()
 	if err != nil {
 		t.Fatal(err)
@@ -76,7 +76,7 @@ func TestWhatMustBeMeasuredIs(t *testing.T) {
 func TestJudge(t *testing.T) {
 	f := func(m family, want string) {
 		t.Helper()
-		err := errors.Join(judge([]family{m})...)
+		err := errors.Join(validate([]family{m})...)
 		if (want == "") != (err == nil) || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: %v, want %q", m, err, want)
 		}
@@ -92,8 +92,8 @@ func TestJudge(t *testing.T) {
 }
 
 // Without this an alert on a metric that was renamed stays silent.
-func TestAlertsAskForWhatIsThere(t *testing.T) {
-	if errs := judgeAlerts(nil); len(errs) < 20 {
+func TestAlertsUseRegisteredMetrics(t *testing.T) {
+	if errs := validateAlerts(nil); len(errs) < 20 {
 		t.Errorf("%d metrics are missed, want each that is asked for: %v", len(errs), errs)
 	}
 }

@@ -37,13 +37,13 @@ func render(families []family) ([]byte, error) {
 	var b bytes.Buffer
 	b.WriteString(intro + alerts + labelsHeading)
 	for _, name := range labelNames(families) {
-		fmt.Fprintf(&b, "| `%s` | %s |\n", name, finite[name])
+		fmt.Fprintf(&b, "| `%s` | %s |\n", name, allowedLabels[name])
 	}
-	room := ""
+	subsystem := ""
 	for _, f := range families {
-		if r := strings.Split(f.name, "_")[1]; r != room {
-			room = r
-			fmt.Fprintf(&b, "\n## %s\n\n| name | type | unit | labels | meaning |\n| --- | --- | --- | --- | --- |\n", room)
+		if r := strings.Split(f.name, "_")[1]; r != subsystem {
+			subsystem = r
+			fmt.Fprintf(&b, "\n## %s\n\n| name | type | unit | labels | meaning |\n| --- | --- | --- | --- | --- |\n", subsystem)
 		}
 		labels := ""
 		if len(f.labels) > 0 {

@@ -12,8 +12,8 @@ import (
 	"strings"
 )
 
-// wakes selects the active mutant in a test binary.
-const wakes = "SCRIP_MUTANT"
+// mutantEnv selects the active mutant in a test binary.
+const mutantEnv = "SCRIP_MUTANT"
 
 // Building takes longer than running, and inlining is about half of it. Without inlining some code
 // allocates more, so a test that counts allocations cannot be a mutant's test.
@@ -25,9 +25,9 @@ const (
 // binaries holds test binaries with all compatible mutants compiled in. Separate builds would take
 // almost an hour and tens of gigabytes of cache.
 type binaries struct {
-	tests   map[string]testBinary // by the package as the list names it
-	asleep  map[string]bool       // compiled-in mutants, by name
-	refused map[string]verdict    // mutants that are stale or do not compile
+	tests    map[string]testBinary // by the package as the list names it
+	embedded map[string]bool       // compiled-in mutants, by name
+	rejected map[string]verdict    // mutants that are stale or do not compile
 }
 
 type testBinary struct {
@@ -37,7 +37,7 @@ type testBinary struct {
 
 // build weaves the mutants into the tests and builds them, into scratch.
 func (r runner) build(ctx context.Context, scratch string, list []mutant) (*binaries, error) {
-	b := &binaries{tests: map[string]testBinary{}, asleep: map[string]bool{}, refused: map[string]verdict{}}
+	b := &binaries{tests: map[string]testBinary{}, embedded: map[string]bool{}, rejected: map[string]verdict{}}
 	for {
 		packages, overlay, err := r.weaveAll(scratch, list, b)
 		if err != nil || len(packages) == 0 {
@@ -52,13 +52,13 @@ func (r runner) build(ctx context.Context, scratch string, list []mutant) (*bina
 			return b, r.find(ctx, scratch, packages, b)
 		}
 		// An error in a mutant's lines names the mutant in place of the file.
-		before := len(b.refused)
-		for name := range b.asleep {
+		before := len(b.rejected)
+		for name := range b.embedded {
 			if strings.Contains(stderr.String(), "/"+name+mutantLines+":") || strings.Contains(stderr.String(), "\n"+name+mutantLines+":") {
-				b.refused[name] = verdict{why: "does not compile", output: stderr.String()}
+				b.rejected[name] = verdict{reason: "does not compile", output: stderr.String()}
 			}
 		}
-		if len(b.refused) == before {
+		if len(b.rejected) == before {
 			return nil, fmt.Errorf("build the tests: %w\n%s", err, stderr)
 		}
 	}
@@ -67,10 +67,10 @@ func (r runner) build(ctx context.Context, scratch string, list []mutant) (*bina
 // weaveAll writes an overlay of all valid mutants. It returns the packages to build and the
 // overlay's path.
 func (r runner) weaveAll(scratch string, list []mutant, b *binaries) (packages []string, overlay string, err error) {
-	clear(b.asleep)
+	clear(b.embedded)
 	byFile := map[string][]mutant{}
 	for _, m := range list {
-		if _, refused := b.refused[m.name]; !refused {
+		if _, rejected := b.rejected[m.name]; !rejected {
 			byFile[m.file] = append(byFile[m.file], m)
 		}
 	}
@@ -79,7 +79,7 @@ func (r runner) weaveAll(scratch string, list []mutant, b *binaries) (packages [
 		content, err := os.ReadFile(filepath.Join(r.root, filepath.FromSlash(file)))
 		if errors.Is(err, os.ErrNotExist) {
 			for _, m := range mutants {
-				b.refused[m.name] = verdict{why: "stale: there is no " + file}
+				b.rejected[m.name] = verdict{reason: "stale: there is no " + file}
 			}
 			continue
 		}
@@ -91,22 +91,22 @@ func (r runner) weaveAll(scratch string, list []mutant, b *binaries) (packages [
 			return nil, "", err
 		}
 		for _, m := range mutants {
-			broken, err := m.apply(string(content))
+			mutated, err := m.apply(string(content))
 			if err != nil {
-				b.refused[m.name] = verdict{why: err.Error()}
+				b.rejected[m.name] = verdict{reason: err.Error()}
 				continue
 			}
-			if m.needsOwnBuild() || !w.add(m.name, broken) {
+			if m.needsOwnBuild() || !w.add(m.name, mutated) {
 				continue
 			}
-			b.asleep[m.name] = true
+			b.embedded[m.name] = true
 			if !slices.Contains(packages, m.test[0]) {
 				packages = append(packages, m.test[0])
 			}
 		}
 		files[file] = w.text()
 		files[path.Join(path.Dir(file), "mutantawake.go")] = "package " + w.packageName() +
-			"\n\nimport \"os\"\n\nvar mutantAwake = os.Getenv(\"" + wakes + "\")\n"
+			"\n\nimport \"os\"\n\nvar mutantAwake = os.Getenv(\"" + mutantEnv + "\")\n"
 	}
 	overlay, err = r.writeOverlay(scratch, files)
 	return packages, overlay, err

@@ -13,7 +13,7 @@ type verdict struct {
 	caught bool
 	passed bool     // the test ran and passed despite the mutant
 	tests  []string // failed tests, in order
-	why    string   // set if not caught
+	reason string   // set if not caught
 	output string   // go test output, if not caught
 }
 
@@ -49,13 +49,13 @@ func readEvents(r io.Reader) ([]event, error) {
 func judge(events []event) verdict {
 	var output strings.Builder
 	var failed, unfinished []string
-	ran, broken, timedOut, packageFailed := false, false, false, false
+	ran, buildFailed, timedOut, packageFailed := false, false, false, false
 	for _, e := range events {
 		output.WriteString(e.Output)
 		top, _, _ := strings.Cut(e.Test, "/")
 		switch {
 		case e.Action == "build-fail" || e.FailedBuild != "":
-			broken = true
+			buildFailed = true
 		case e.Action == "output" && strings.HasPrefix(e.Output, "panic: test timed out after "):
 			timedOut = true
 		case e.Action == "run":
@@ -78,17 +78,17 @@ func judge(events []event) verdict {
 	}
 	v := verdict{tests: failed, output: output.String()}
 	switch {
-	case broken:
-		v.why = "does not compile"
+	case buildFailed:
+		v.reason = "does not compile"
 	case timedOut:
-		v.why = "out of time, which a slow machine is too"
+		v.reason = "out of time, which a slow machine is too"
 	case !ran:
-		v.why = "no test ran: its -run matches none"
+		v.reason = "no test ran: its -run matches none"
 	case len(failed) == 0 && packageFailed:
-		v.why = "the package failed, but none of its tests did"
+		v.reason = "the package failed, but none of its tests did"
 	case len(failed) == 0:
 		v.passed = true
-		v.why = "MISSED: the test passes with the code broken"
+		v.reason = "MISSED: the test passes with the code broken"
 	default:
 		return verdict{caught: true, tests: failed}
 	}

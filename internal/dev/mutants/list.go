@@ -18,8 +18,8 @@ type mutant struct {
 	line   int // where the entry begins in the list
 }
 
-// promise is the first word of what the mutant breaks: "P4".
-func (m mutant) promise() string {
+// invariant is the first word of what the mutant breaks: "P4".
+func (m mutant) invariant() string {
 	return strings.TrimSuffix(strings.Fields(m.breaks)[0], ":")
 }
 
@@ -45,7 +45,7 @@ func parse(text string) ([]mutant, error) {
 			list = append(list, mutant{line: i + 1})
 			entry = &list[len(list)-1]
 		}
-		if err := entry.take(line); err != nil {
+		if err := entry.parseLine(line); err != nil {
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
 	}
@@ -62,8 +62,8 @@ func parse(text string) ([]mutant, error) {
 	return list, nil
 }
 
-// take parses a field or a diff line.
-func (m *mutant) take(line string) error {
+// parseLine parses a field or a diff line.
+func (m *mutant) parseLine(line string) error {
 	switch code := line[1:] + "\n"; line[0] {
 	case '-':
 		m.old += code

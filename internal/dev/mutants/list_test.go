@@ -33,13 +33,13 @@ func TestParse(t *testing.T) {
 	if want := "for i := range 3 {\n\tsum++\n}\n"; m.new != want {
 		t.Errorf("new %q, want %q", m.new, want)
 	}
-	if m.promise() != "P2" || m.file != "sum.go" || strings.Join(m.test, " ") != ". -run ^TestSum$" {
+	if m.invariant() != "P2" || m.file != "sum.go" || strings.Join(m.test, " ") != ". -run ^TestSum$" {
 		t.Errorf("parsed %+v", m)
 	}
 }
 
 // An entry that says too little would be skipped or always caught.
-func TestParseRefuses(t *testing.T) {
+func TestParseErrors(t *testing.T) {
 	f := func(old, new, want string) {
 		t.Helper()
 		text := strings.Replace(entry, old, new, 1)

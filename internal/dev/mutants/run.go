@@ -60,12 +60,12 @@ func (r runner) runAll(ctx context.Context, list []mutant, built *binaries) iter
 	}
 }
 
-// inVain shortens package await's timeout, which mutants often reach.
-const inVain = "SCRIP_WAIT_MAX=20s"
+// shortWaitEnv shortens package await's timeout, which mutants often reach.
+const shortWaitEnv = "SCRIP_WAIT_MAX=20s"
 
 // run tests one mutant. An error means that the runner itself failed.
 func (r runner) run(ctx context.Context, m mutant, built *binaries) (verdict, error) {
-	if v, ok := built.refused[m.name]; ok {
+	if v, ok := built.rejected[m.name]; ok {
 		return v, nil
 	}
 	// Most mutants fail the quick size of their test. A few need four logs or more crash points.
@@ -79,11 +79,11 @@ func (r runner) run(ctx context.Context, m mutant, built *binaries) (verdict, er
 // runAtSize runs the mutant's test at one of the sizes of internal/dev/suite.
 func (r runner) runAtSize(ctx context.Context, m mutant, built *binaries, size string) (verdict, error) {
 	// The failure is expected, so rapid need neither minimize it (up to 30 s) nor save it in the tree.
-	env := append(os.Environ(), inVain, "SCRIP_TEST_SIZE="+size, "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true")
-	if test, ok := built.tests[m.test[0]]; ok && built.asleep[m.name] {
+	env := append(os.Environ(), shortWaitEnv, "SCRIP_TEST_SIZE="+size, "RAPID_SHRINKTIME=0s", "RAPID_NOFAILFILE=true")
+	if test, ok := built.tests[m.test[0]]; ok && built.embedded[m.name] {
 		args := append([]string{"tool", "test2json", "-p", test.ImportPath, "-t", test.binary,
 			"-test.v=test2json", "-test.failfast", "-test.timeout=" + testTimeout}, binaryFlags(m.test[1:])...)
-		return r.judge(ctx, test.Dir, append(env, wakes+"="+m.name), args)
+		return r.judge(ctx, test.Dir, append(env, mutantEnv+"="+m.name), args)
 	}
 	return r.runAlone(ctx, m, env)
 }
@@ -106,16 +106,16 @@ func (r runner) runAlone(ctx context.Context, m mutant, env []string) (verdict, 
 	if err != nil {
 		return verdict{}, err
 	}
-	broken, err := m.apply(string(content))
+	mutated, err := m.apply(string(content))
 	if err != nil {
-		return verdict{why: err.Error()}, nil
+		return verdict{reason: err.Error()}, nil
 	}
 	scratch, err := os.MkdirTemp("", "mutant-")
 	if err != nil {
 		return verdict{}, err
 	}
 	defer os.RemoveAll(scratch)
-	overlay, err := r.writeOverlay(scratch, map[string]string{m.file: broken})
+	overlay, err := r.writeOverlay(scratch, map[string]string{m.file: mutated})
 	if err != nil {
 		return verdict{}, err
 	}
@@ -131,7 +131,7 @@ func (r runner) judge(ctx context.Context, dir string, env, args []string) (verd
 	defer cancel()
 	stdout, stderr, err := runGo(ctx, dir, env, args)
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return verdict{why: fmt.Sprintf("out of time after %v, which a slow machine is too", r.timeout), output: stdout.String()}, nil
+		return verdict{reason: fmt.Sprintf("out of time after %v, which a slow machine is too", r.timeout), output: stdout.String()}, nil
 	}
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {

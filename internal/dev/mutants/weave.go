@@ -20,28 +20,28 @@ const mutantLines = ".mutant"
 //	    (original body)
 //	}
 type weaver struct {
-	file   string
-	sound  *source
-	bodies [][]string // mutated bodies, by declaration
+	file     string
+	original *source
+	bodies   [][]string // mutated bodies, by declaration
 }
 
 func newWeaver(file, content string) (*weaver, error) {
-	sound, err := parseSource(content)
+	original, err := parseSource(content)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
-	return &weaver{file: file, sound: sound, bodies: make([][]string, len(sound.decls))}, nil
+	return &weaver{file: file, original: original, bodies: make([][]string, len(original.decls))}, nil
 }
 
 // add puts a mutant in, unless it changes more than the bodies of functions.
 func (w *weaver) add(name, content string) bool {
-	broken, err := parseSource(content)
-	if err != nil || len(broken.decls) != len(w.sound.decls) {
+	mutated, err := parseSource(content)
+	if err != nil || len(mutated.decls) != len(w.original.decls) {
 		return false
 	}
 	var changed []int
-	for i, d := range broken.decls {
-		switch was := w.sound.decls[i]; {
+	for i, d := range mutated.decls {
+		switch was := w.original.decls[i]; {
 		case d.head != was.head || d.labels || was.labels:
 			return false
 		case d.body != was.body:
@@ -49,7 +49,7 @@ func (w *weaver) add(name, content string) bool {
 		}
 	}
 	for _, i := range changed {
-		d := broken.decls[i]
+		d := mutated.decls[i]
 		text := fmt.Sprintf("\nif mutantAwake == %q {\n//line %s%s:%d\n%s\n", name, name, mutantLines, d.line, d.body)
 		if !d.results {
 			text += "return\n"
@@ -59,7 +59,7 @@ func (w *weaver) add(name, content string) bool {
 	return true
 }
 
-func (w *weaver) packageName() string { return w.sound.packageName }
+func (w *weaver) packageName() string { return w.original.packageName }
 
 func (w *weaver) text() string {
 	var b strings.Builder
@@ -68,13 +68,13 @@ func (w *weaver) text() string {
 		if len(bodies) == 0 {
 			continue
 		}
-		d := w.sound.decls[i]
-		b.WriteString(w.sound.content[done:d.start])
+		d := w.original.decls[i]
+		b.WriteString(w.original.content[done:d.start])
 		b.WriteString(strings.Join(bodies, ""))
 		fmt.Fprintf(&b, "\n//line %s:%d\n", w.file, d.line)
 		done = d.start
 	}
-	b.WriteString(w.sound.content[done:])
+	b.WriteString(w.original.content[done:])
 	return b.String()
 }
 

@@ -33,10 +33,10 @@ type Provider struct {
 	t   testing.TB
 	key *rsa.PrivateKey
 
-	mu     sync.Mutex
-	claims map[string]any // guarded by mu, like those below
-	info   map[string]any
-	asked  url.Values
+	mu          sync.Mutex
+	claims      map[string]any // guarded by mu, like those below
+	info        map[string]any
+	authRequest url.Values
 }
 
 // New starts a provider until the test ends.
@@ -48,11 +48,11 @@ func New(t testing.TB) *Provider {
 	p := &Provider{t: t, key: key}
 	mux := http.NewServeMux()
 	mux.HandleFunc("/.well-known/openid-configuration", func(w http.ResponseWriter, _ *http.Request) {
-		p.answer(w, map[string]any{"issuer": p.URL, "authorization_endpoint": p.URL + "/in", "token_endpoint": p.URL + "/token",
+		p.writeJSON(w, map[string]any{"issuer": p.URL, "authorization_endpoint": p.URL + "/in", "token_endpoint": p.URL + "/token",
 			"userinfo_endpoint": p.URL + "/userinfo", "jwks_uri": p.URL + "/keys", "id_token_signing_alg_values_supported": []string{"RS256"}})
 	})
 	mux.HandleFunc("/keys", func(w http.ResponseWriter, _ *http.Request) {
-		p.answer(w, jose.JSONWebKeySet{Keys: []jose.JSONWebKey{{Key: &key.PublicKey, KeyID: "1", Algorithm: "RS256", Use: "sig"}}})
+		p.writeJSON(w, jose.JSONWebKeySet{Keys: []jose.JSONWebKey{{Key: &key.PublicKey, KeyID: "1", Algorithm: "RS256", Use: "sig"}}})
 	})
 	mux.HandleFunc("/in", p.signIn)
 	mux.HandleFunc("/token", p.token)
@@ -63,22 +63,22 @@ func New(t testing.TB) *Provider {
 	return p
 }
 
-// Says sets claim overrides for subsequent ID tokens.
-func (p *Provider) Says(claims map[string]any) {
+// SetClaims sets claim overrides for subsequent ID tokens.
+func (p *Provider) SetClaims(claims map[string]any) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.claims = claims
 }
 
-// SaysAlso sets additional claims for the userinfo endpoint.
-func (p *Provider) SaysAlso(claims map[string]any) {
+// SetUserInfo sets additional claims for the userinfo endpoint.
+func (p *Provider) SetUserInfo(claims map[string]any) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.info = claims
 }
 
-// Enter requests an authorization URL and returns its redirect target.
-func (p *Provider) Enter(page string) *url.URL {
+// Authorize requests an authorization URL and returns its redirect target.
+func (p *Provider) Authorize(page string) *url.URL {
 	p.t.Helper()
 	client := &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	res, err := client.Get(page)
@@ -96,20 +96,20 @@ func (p *Provider) Enter(page string) *url.URL {
 func (p *Provider) signIn(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.asked = r.URL.Query()
-	if p.asked.Get("client_id") != ClientID || p.asked.Get("response_type") != "code" || p.asked.Get("code_challenge_method") != "S256" {
+	p.authRequest = r.URL.Query()
+	if p.authRequest.Get("client_id") != ClientID || p.authRequest.Get("response_type") != "code" || p.authRequest.Get("code_challenge_method") != "S256" {
 		http.Error(w, "no such program, or without PKCE", http.StatusBadRequest)
 		return
 	}
-	back := url.Values{"code": {"good"}, "state": {p.asked.Get("state")}}
-	http.Redirect(w, r, p.asked.Get("redirect_uri")+"?"+back.Encode(), http.StatusFound)
+	back := url.Values{"code": {"good"}, "state": {p.authRequest.Get("state")}}
+	http.Redirect(w, r, p.authRequest.Get("redirect_uri")+"?"+back.Encode(), http.StatusFound)
 }
 
 func (p *Provider) token(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	sum := sha256.Sum256([]byte(r.FormValue("code_verifier")))
-	if r.FormValue("code") != "good" || base64.RawURLEncoding.EncodeToString(sum[:]) != p.asked.Get("code_challenge") {
+	if r.FormValue("code") != "good" || base64.RawURLEncoding.EncodeToString(sum[:]) != p.authRequest.Get("code_challenge") {
 		http.Error(w, `{"error":"invalid_grant"}`, http.StatusBadRequest)
 		return
 	}
@@ -118,13 +118,13 @@ func (p *Provider) token(w http.ResponseWriter, r *http.Request) {
 		p.t.Error(err)
 		return
 	}
-	claims := map[string]any{"iss": p.URL, "aud": ClientID, "sub": subject, "nonce": p.asked.Get("nonce"), "iat": time.Now().Unix(), "exp": time.Now().Add(time.Hour).Unix()}
+	claims := map[string]any{"iss": p.URL, "aud": ClientID, "sub": subject, "nonce": p.authRequest.Get("nonce"), "iat": time.Now().Unix(), "exp": time.Now().Add(time.Hour).Unix()}
 	maps.Copy(claims, p.claims)
 	id, err := jwt.Signed(signer).Claims(claims).Serialize()
 	if err != nil {
 		p.t.Error(err)
 	}
-	p.answer(w, map[string]any{"access_token": accessToken, "token_type": "Bearer", "id_token": id})
+	p.writeJSON(w, map[string]any{"access_token": accessToken, "token_type": "Bearer", "id_token": id})
 }
 
 func (p *Provider) userInfo(w http.ResponseWriter, r *http.Request) {
@@ -136,10 +136,10 @@ func (p *Provider) userInfo(w http.ResponseWriter, r *http.Request) {
 	}
 	claims := map[string]any{"sub": subject}
 	maps.Copy(claims, p.info)
-	p.answer(w, claims)
+	p.writeJSON(w, claims)
 }
 
-func (p *Provider) answer(w http.ResponseWriter, v any) {
+func (p *Provider) writeJSON(w http.ResponseWriter, v any) {
 	w.Header().Set("Content-Type", "application/json")
 	if err := json.NewEncoder(w).Encode(v); err != nil {
 		p.t.Error(err)

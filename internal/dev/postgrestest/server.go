@@ -23,7 +23,7 @@ type Server struct {
 // Start serves until the test ends.
 func Start(t testing.TB) *Server {
 	t.Helper()
-	s := &Server{Addr: suite.FreeAddress(t), t: t, dir: t.TempDir(), bin: programs(t)}
+	s := &Server{Addr: suite.FreeAddress(t), t: t, dir: t.TempDir(), bin: findBinDir(t)}
 	password := filepath.Join(s.dir, "password")
 	if err := os.WriteFile(password, []byte("secret\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -89,7 +89,7 @@ func (s *Server) command(program string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-func programs(t testing.TB) string {
+func findBinDir(t testing.TB) string {
 	t.Helper()
 	found, err := filepath.Glob("/usr/lib/postgresql/*/bin")
 	if err != nil || len(found) == 0 {

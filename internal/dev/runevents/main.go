@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	startMax = 2 * time.Minute
-	code     = "HELLO-10"
+	startTimeout = 2 * time.Minute
+	code         = "HELLO-10"
 )
 
 func main() {
@@ -44,13 +44,13 @@ func run(ctx context.Context, out io.Writer, program string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	came := make(chan arrival)
-	queue, err := startQueue(ctx, filepath.Join(dir, "queue"), came)
+	arrivals := make(chan arrival)
+	queue, err := startQueue(ctx, filepath.Join(dir, "queue"), arrivals)
 	if err != nil {
 		return fmt.Errorf("the queue: %w", err)
 	}
 	defer queue.close()
-	hooks, err := startReceiver(ctx, came)
+	hooks, err := startReceiver(ctx, arrivals)
 	if err != nil {
 		return fmt.Errorf("the receiver: %w", err)
 	}
@@ -65,7 +65,7 @@ func run(ctx context.Context, out io.Writer, program string) (err error) {
 	}
 	err = scrip.redeem(ctx, queue.address, hooks.address)
 	if err == nil {
-		err = show(ctx, out, came, scrip)
+		err = show(ctx, out, arrivals, scrip)
 	}
 	if ctx.Err() != nil {
 		return nil // interrupted
@@ -78,13 +78,13 @@ type arrival struct {
 	event wire.Event
 }
 
-func tell(ctx context.Context, came chan<- arrival, at string, body []byte) error {
+func forwardEvent(ctx context.Context, arrivals chan<- arrival, at string, body []byte) error {
 	a := arrival{at: at}
 	if err := json.Unmarshal(body, &a.event); err != nil {
 		return err
 	}
 	select {
-	case came <- a:
+	case arrivals <- a:
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -125,12 +125,12 @@ func demoVoucher() *wire.VoucherCreate {
 }
 
 // show prints events, and a hint once both transports have delivered the redemption.
-func show(ctx context.Context, out io.Writer, came <-chan arrival, s *server) error {
+func show(ctx context.Context, out io.Writer, arrivals <-chan arrival, s *server) error {
 	redeemed := map[string]bool{}
 	for {
 		var a arrival
 		select {
-		case a = <-came:
+		case a = <-arrivals:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -158,11 +158,11 @@ type receiver struct {
 
 func (r *receiver) close() { _ = r.server.Close() }
 
-func take(ctx context.Context, came chan<- arrival) http.HandlerFunc {
+func webhookHandler(ctx context.Context, arrivals chan<- arrival) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
 		if err == nil {
-			err = tell(ctx, came, "webhook", body)
+			err = forwardEvent(ctx, arrivals, "webhook", body)
 		}
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusServiceUnavailable)
@@ -170,9 +170,9 @@ func take(ctx context.Context, came chan<- arrival) http.HandlerFunc {
 	}
 }
 
-func takeFrom(ctx context.Context, came chan<- arrival) jetstream.MessageHandler {
+func queueHandler(ctx context.Context, arrivals chan<- arrival) jetstream.MessageHandler {
 	return func(m jetstream.Msg) {
-		if err := tell(ctx, came, "queue", m.Data()); err == nil {
+		if err := forwardEvent(ctx, arrivals, "queue", m.Data()); err == nil {
 			_ = m.Ack() // redelivered on failure
 		}
 	}

@@ -22,9 +22,9 @@ func TestRunEvents(t *testing.T) {
 		_ = in.CloseWithError(io.EOF)
 		done <- err
 	}()
-	var said strings.Builder
+	var respBody strings.Builder
 	for lines := bufio.NewScanner(out); lines.Scan(); {
-		said.WriteString(lines.Text() + "\n")
+		respBody.WriteString(lines.Text() + "\n")
 		if strings.HasPrefix(lines.Text(), "Ctrl-C") {
 			cancel()
 		}
@@ -33,8 +33,8 @@ func TestRunEvents(t *testing.T) {
 		t.Errorf("it ended with %v", err)
 	}
 	for _, at := range []string{"queue     redemption.succeeded   HELLO-10", "webhook   redemption.succeeded   HELLO-10"} {
-		if !strings.Contains(said.String(), at) {
-			t.Errorf("no line begins with %q:\n%s", at, said.String())
+		if !strings.Contains(respBody.String(), at) {
+			t.Errorf("no line begins with %q:\n%s", at, respBody.String())
 		}
 	}
 }

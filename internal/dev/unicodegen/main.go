@@ -36,14 +36,14 @@ func run(dir, pages string, check bool, notes io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := place(filepath.Join(dir, "currency_table.go"), currencies, check); err != nil {
+	if err := writeOrCheck(filepath.Join(dir, "currency_table.go"), currencies, check); err != nil {
 		return err
 	}
 	digits, err := pagesSource()
 	if err != nil {
 		return err
 	}
-	if err := place(filepath.Join(pages, "currency-digits.ts"), digits, check); err != nil {
+	if err := writeOrCheck(filepath.Join(pages, "currency-digits.ts"), digits, check); err != nil {
 		return err
 	}
 	if err := checkEdition(unicode.Version, norm.Version, cases.UnicodeVersion); err != nil {
@@ -58,7 +58,7 @@ func run(dir, pages string, check bool, notes io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return place(filepath.Join(dir, "unicode_tables.go"), tables, check)
+	return writeOrCheck(filepath.Join(dir, "unicode_tables.go"), tables, check)
 }
 
 // checkEdition enforces U2.
@@ -71,7 +71,7 @@ func checkEdition(editions ...string) error {
 	return nil
 }
 
-func place(path string, want []byte, check bool) error {
+func writeOrCheck(path string, want []byte, check bool) error {
 	if !check {
 		return os.WriteFile(path, want, 0o644)
 	}

@@ -46,7 +46,7 @@ const (
 // collect reads every code point from the sources.
 func collect() (*tables, error) {
 	t := &tables{
-		refused:    ranges(refusal),
+		refused:    ranges(rejectReason),
 		whiteSpace: ranges(whiteSpace),
 		combining:  ranges(combiningClass),
 	}
@@ -141,9 +141,9 @@ func ranges(value func(rune) string) []textRange {
 	return all
 }
 
-// refusal returns why a code point is invalid in codes. Line and paragraph separators count as
+// rejectReason returns why a code point is invalid in codes. Line and paragraph separators count as
 // control characters because they break line-based files.
-func refusal(point rune) string {
+func rejectReason(point rune) string {
 	switch {
 	case unicode.In(point, unicode.Cc, unicode.Zl, unicode.Zp):
 		return refusedControl

@@ -33,22 +33,22 @@ func TestCheckSeesADifference(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := place(path, rows, true); !errors.Is(err, os.ErrNotExist) {
+	if err := writeOrCheck(path, rows, true); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("no file: %v", err)
 	}
-	if err := place(path, rows, false); err != nil {
+	if err := writeOrCheck(path, rows, false); err != nil {
 		t.Fatal(err)
 	}
-	if err := place(path, rows, true); err != nil {
+	if err := writeOrCheck(path, rows, true); err != nil {
 		t.Errorf("just written: %v", err)
 	}
-	if err := place(path, append(rows, '\n'), true); err == nil || !strings.Contains(err.Error(), "currency_table.go") {
+	if err := writeOrCheck(path, append(rows, '\n'), true); err == nil || !strings.Contains(err.Error(), "currency_table.go") {
 		t.Errorf("one byte more: %v", err)
 	}
 }
 
 // U2: a newer Go must not bring its Unicode along.
-func TestOtherEditionIsRefused(t *testing.T) {
+func TestOtherUnicodeVersionIsRejected(t *testing.T) {
 	if err := checkEdition(frozenUnicode, "17.0.0", frozenUnicode); !errors.Is(err, errOtherUnicode) {
 		t.Errorf("an edition that is not the frozen one: %v", err)
 	}

@@ -24,7 +24,7 @@ const (
 func (r *Reader) readRow() (bad string, err error) {
 	state, size := cellStart, 0
 	for {
-		if r.at == r.end && r.ended() {
+		if r.at == r.end && r.exhausted() {
 			switch {
 			case !errors.Is(r.err, io.EOF):
 				return "", r.err
@@ -44,11 +44,11 @@ func (r *Reader) readRow() (bad string, err error) {
 				return r.unclosed(), nil
 			}
 		}
-		if c == '\n' || c == '\r' && r.cr && r.alone() {
+		if c == '\n' || c == '\r' && r.cr && r.isBareCR() {
 			r.next++
 			if state != cellQuoted || bad != "" {
 				if state == cellQuoted {
-					r.lost = r.line
+					r.unclosedLine = r.line
 				}
 				return r.endRow(state, bad), nil
 			}
@@ -62,14 +62,14 @@ func (r *Reader) readRow() (bad string, err error) {
 	}
 }
 
-func (r *Reader) alone() bool { return r.ended() || r.buf[r.at] != '\n' }
+func (r *Reader) isBareCR() bool { return r.exhausted() || r.buf[r.at] != '\n' }
 
 // unclosed rewinds to a malformed row's second line.
 func (r *Reader) unclosed() string {
 	if r.second >= 0 {
 		r.at, r.next = r.second, r.line+1
 	}
-	r.lost = r.line
+	r.unclosedLine = r.line
 	return "a quote is not closed, or one inside a quoted cell is not doubled; resumed at the next line"
 }
 
@@ -132,26 +132,26 @@ func (r *Reader) endRow(state int, bad string) string {
 	return either(bad, r.check())
 }
 
-// swallowed detects rows merged into a multi-line cell by two stray quotes, by comparing each
+// hasMergedRows detects rows merged into a multi-line cell by two stray quotes, by comparing each
 // line's key and width with the row's.
-func (r *Reader) swallowed(cells []string) bool {
+func (r *Reader) hasMergedRows(cells []string) bool {
 	own, width := "", r.widths[0]
 	if r.key < len(cells) {
 		own = cells[r.key]
 	}
-	if strings.Contains(strings.TrimSpace(r.lines(own)), "\n") {
+	if strings.Contains(strings.TrimSpace(r.normalizeNewlines(own)), "\n") {
 		return true // keys are single-line
 	}
 	own, _, _ = strings.Cut(own, string(rune(r.comma))) // a stray quote can merge the key with the next cell
 	ragged := len(cells) != width
 	for i, cell := range cells {
 		alike, whole := false, true
-		for _, parts := range r.others(cells, i, strings.Split(r.lines(cell), "\n")) {
+		for _, parts := range r.embeddedRows(cells, i, strings.Split(r.normalizeNewlines(cell), "\n")) {
 			if r.key >= len(parts) {
 				whole = false
 				continue
 			}
-			if len(parts) > 1 && numbered(parts[r.key], own) {
+			if len(parts) > 1 && sameSeries(parts[r.key], own) {
 				return true
 			}
 			fits := len(parts) == width || !ragged && len(parts) == len(cells)
@@ -165,9 +165,9 @@ func (r *Reader) swallowed(cells []string) bool {
 	return false
 }
 
-// others splits a cell's lines into candidate rows, including adjacent cells and excluding the line
+// embeddedRows splits a cell's lines into candidate rows, including adjacent cells and excluding the line
 // with the row's own key.
-func (r *Reader) others(cells []string, cell int, lines []string) [][]string {
+func (r *Reader) embeddedRows(cells []string, cell int, lines []string) [][]string {
 	rows := make([][]string, len(lines))
 	for n, line := range lines {
 		rows[n] = strings.Split(strings.TrimSuffix(line, "\r"), string(rune(r.comma)))
@@ -181,7 +181,7 @@ func (r *Reader) others(cells []string, cell int, lines []string) [][]string {
 	return rows[1:]
 }
 
-func (r *Reader) lines(cell string) string {
+func (r *Reader) normalizeNewlines(cell string) string {
 	if !r.cr {
 		return cell
 	}
@@ -190,8 +190,8 @@ func (r *Reader) lines(cell string) string {
 
 const digits = "0123456789"
 
-// numbered reports whether two keys differ only in digits.
-func numbered(a, b string) bool {
+// sameSeries reports whether two keys differ only in digits.
+func sameSeries(a, b string) bool {
 	return len(a) == len(b) && len(a) >= 5 && strings.ContainsAny(a, digits) && strings.Map(noDigit, a) == strings.Map(noDigit, b)
 }
 

@@ -18,8 +18,8 @@ type Options struct {
 	Comma byte // delimiter; defaults to a comma
 	Line  int  // first line number; defaults to 1
 	CR    bool // a bare CR also ends a line
-	// Careless accepts unambiguous unescaped quotes, and empty cells beyond ColumnsMax.
-	Careless bool
+	// Lenient accepts unambiguous unescaped quotes, and empty cells beyond ColumnsMax.
+	Lenient bool
 }
 
 // Reader reads CSV rows.
@@ -40,13 +40,13 @@ type Reader struct {
 	ends  []int    // their ends in row
 	out   []string // reused
 
-	careless bool
-	begin    int  // row offset in buf; -1 if too long
-	torn     bool // a quote was not closed
-	cutOff   bool // the row has no line terminator
+	lenient     bool
+	begin       int  // row offset in buf; -1 if too long
+	sawUnclosed bool // a quote was not closed
+	cutOff      bool // the row has no line terminator
 
-	lost   int    // line of the unclosed quote while resyncing, else 0
-	widths [2]int // cell counts of the first and previous rows
+	unclosedLine int    // line of the unclosed quote while resyncing, else 0
+	widths       [2]int // cell counts of the first and previous rows
 }
 
 // Error describes a malformed row. Reading can continue.
@@ -67,20 +67,20 @@ func New(in io.Reader, o Options) *Reader {
 	if o.Comma == 0 {
 		o.Comma = ','
 	}
-	return &Reader{in: in, next: max(o.Line, 1), second: -1, comma: o.Comma, cr: o.CR, careless: o.Careless, key: -1, buf: make([]byte, bufferBytes)}
+	return &Reader{in: in, next: max(o.Line, 1), second: -1, comma: o.Comma, cr: o.CR, lenient: o.Lenient, key: -1, buf: make([]byte, bufferBytes)}
 }
 
 // Key sets the zero-based key column, which enables detection of rows merged by stray quotes.
 func (r *Reader) Key(column int) { r.key = column }
 
-// ended refills the buffer, retaining data needed to rewind, and reports whether the input is
+// exhausted refills the buffer, retaining data needed to rewind, and reports whether the input is
 // exhausted.
-func (r *Reader) ended() bool {
+func (r *Reader) exhausted() bool {
 	for r.end == r.at && r.err == nil {
 		keep := r.at
 		if r.second >= 0 {
 			keep = r.second
-		} else if r.careless && r.begin >= 0 {
+		} else if r.lenient && r.begin >= 0 {
 			keep = r.begin
 		}
 		if r.end == len(r.buf) && keep >= len(r.buf)/2 {
@@ -120,15 +120,15 @@ func (r *Reader) Read() ([]string, error) {
 	for {
 		r.line = r.next
 		r.row, r.ends, r.second, r.begin, r.cutOff = r.row[:0], r.ends[:0], -1, r.at, false
-		bad, lost := "", r.lost
+		bad, lost := "", r.unclosedLine
 		if line, ok := r.plainLine(); ok {
-			bad = r.cut(line)
+			bad = r.splitPlain(line)
 		} else {
 			var err error
 			if bad, err = r.readRow(); err != nil {
 				return nil, err
 			}
-			if bad != "" && r.again(lost) {
+			if bad != "" && r.retryLenient(lost) {
 				bad = r.check()
 			} else if bad == "" {
 				r.unwrap()
@@ -138,17 +138,17 @@ func (r *Reader) Read() ([]string, error) {
 			continue
 		}
 		if bad == "" {
-			bad = r.senseless()
+			bad = r.resync()
 		}
 		if bad == "" {
 			cells := r.cells()
-			if r.second < 0 || r.key < 0 || !r.swallowed(cells) {
+			if r.second < 0 || r.key < 0 || !r.hasMergedRows(cells) {
 				return cells, nil
 			}
 			_ = r.unclosed()
 			bad = "a quote is not closed and spans other rows; resumed at the next line"
 		}
-		r.torn = r.torn || r.lost > 0
+		r.sawUnclosed = r.sawUnclosed || r.unclosedLine > 0
 		return nil, &Error{Line: r.line, Message: bad, Code: r.code()}
 	}
 }
@@ -203,7 +203,7 @@ func (r *Reader) lineEnd() int {
 	return -1
 }
 
-func (r *Reader) cut(line []byte) (bad string) {
+func (r *Reader) splitPlain(line []byte) (bad string) {
 	for {
 		n := bytes.IndexByte(line, r.comma)
 		if n < 0 {
@@ -217,14 +217,14 @@ func (r *Reader) cut(line []byte) (bad string) {
 	}
 }
 
-// senseless rejects lines after an unclosed quote until the width matches, so text from a note
+// resync rejects lines after an unclosed quote until the width matches, so text from a note
 // cannot become a code.
-func (r *Reader) senseless() string {
+func (r *Reader) resync() string {
 	width := len(r.ends)
-	if r.lost > 0 && width != r.widths[0] && width != r.widths[1] {
-		return fmt.Sprintf("skipped: it follows the unclosed quote in line %d and has %d cells, not %d", r.lost, width, r.widths[0])
+	if r.unclosedLine > 0 && width != r.widths[0] && width != r.widths[1] {
+		return fmt.Sprintf("skipped: it follows the unclosed quote in line %d and has %d cells, not %d", r.unclosedLine, width, r.widths[0])
 	}
-	r.lost, r.widths[1] = 0, width
+	r.unclosedLine, r.widths[1] = 0, width
 	if r.widths[0] == 0 {
 		r.widths[0] = width
 	}
@@ -239,8 +239,8 @@ func (r *Reader) cells() []string {
 		r.out = append(r.out, whole[begin:end])
 		begin = end
 	}
-	if r.careless && bytes.Contains(r.row, []byte(`="`)) {
-		r.constants()
+	if r.lenient && bytes.Contains(r.row, []byte(`="`)) {
+		r.unwrapConstants()
 	}
 	return r.out
 }
@@ -275,7 +275,7 @@ func (r *Reader) Cell(i int) string {
 }
 
 func (r *Reader) check() (bad string) {
-	if bad = r.tooMany(); bad == "" && !r.validText() {
+	if bad = r.checkColumnCount(); bad == "" && !r.validText() {
 		bad = "not valid UTF-8: save the file as CSV UTF-8"
 	}
 	return bad

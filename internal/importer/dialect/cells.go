@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/internal/importer/spelling"
 )
 
-func none(cell string) bool {
+func isNull(cell string) bool {
 	switch strings.ToLower(cell) {
 	case "", "null", `\n`, "nil", "none", "n/a", "(null)", "[null]", "<null>", "–", "—":
 		return true
@@ -20,15 +20,15 @@ func none(cell string) bool {
 	return false
 }
 
-// neutral reports whether cell means "no restriction".
-func neutral(cell string) bool {
+// isNeutral reports whether cell means "no restriction".
+func isNeutral(cell string) bool {
 	switch strings.ToLower(cell) {
 	case "all", "all customers", "everyone", "[]", "{}", "a:0:{}", "-":
 		return true
 	}
-	flag, said := spelling.YesNo(cell)
-	v, bad := decimal(cell)
-	return none(cell) || said && !flag || bad == "" && v == "0" || emptyObject(cell)
+	flag, ok := spelling.YesNo(cell)
+	v, bad := parseDecimal(cell)
+	return isNull(cell) || ok && !flag || bad == "" && v == "0" || emptyObject(cell)
 }
 
 // emptyObject recognizes a JSON or Python object with only null or false values.
@@ -65,19 +65,19 @@ var (
 	thousands = regexp.MustCompile(`^[1-9][0-9]{0,2}([,.][0-9]{3})+$`)
 )
 
-func whole(cell string) (number, bad string) {
+func parseCount(cell string) (number, bad string) {
 	if thousands.MatchString(cell) {
 		cell = strings.NewReplacer(",", "", ".", "").Replace(cell)
 	}
-	if number, bad = decimal(cell); bad != "" || strings.ContainsAny(number, "-.") {
+	if number, bad = parseDecimal(cell); bad != "" || strings.ContainsAny(number, "-.") {
 		return "", "write a whole number like 1250"
 	}
 	return number, ""
 }
 
-// decimal normalizes a number to use a decimal point, without currency, percent sign, grouping or
+// parseDecimal normalizes a number to use a decimal point, without currency, percent sign, grouping or
 // trailing zeros.
-func decimal(cell string) (number, bad string) {
+func parseDecimal(cell string) (number, bad string) {
 	number = strings.Map(func(c rune) rune {
 		if unicode.IsSpace(c) || unicode.Is(unicode.Sc, c) || c == '%' {
 			return -1
@@ -113,13 +113,13 @@ func decimal(cell string) (number, bad string) {
 }
 
 func isNegative(cell string) bool {
-	number, _ := decimal(cell)
+	number, _ := parseDecimal(cell)
 	return strings.HasPrefix(number, "-")
 }
 
-// when normalizes a timestamp without adding a zone. Dates remain dates unless the flag requests
+// normalizeTime normalizes a timestamp without adding a zone. Dates remain dates unless the flag requests
 // start of day. Unknown formats pass through to the generic reader.
-func when(cell string, morning bool) string {
+func normalizeTime(cell string, morning bool) string {
 	if strings.HasPrefix(cell, "0000-00-00") || cell == "0" {
 		return ""
 	}
@@ -146,14 +146,14 @@ func when(cell string, morning bool) string {
 	if morning && !strings.Contains(cell, ":") && strings.Trim(cell, "0123456789") != "" {
 		return cell + " 00:00:00"
 	}
-	if at := since1970(cell); at != "" && len(cell) >= len("1772355600") {
+	if at := parseUnixTime(cell); at != "" && len(cell) >= len("1772355600") {
 		return at
 	}
 	return cell
 }
 
-// since1970 converts Unix seconds or milliseconds, or returns "".
-func since1970(cell string) string {
+// parseUnixTime converts Unix seconds or milliseconds, or returns "".
+func parseUnixTime(cell string) string {
 	const milliseconds = 1e11 // as seconds, after the year 5000
 	n, err := strconv.ParseInt(cell, 10, 64)
 	switch {
@@ -165,11 +165,11 @@ func since1970(cell string) string {
 	return time.Unix(n, 0).UTC().Format(time.RFC3339)
 }
 
-// minus returns a - b with the greater precision of the two.
-func minus(a, b string) (rest, bad string) {
+// subtract returns a - b with the greater precision of the two.
+func subtract(a, b string) (rest, bad string) {
 	for _, one := range []*string{&a, &b} {
 		if !plainNumber.MatchString(*one) {
-			*one, _ = decimal(*one)
+			*one, _ = parseDecimal(*one)
 		}
 	}
 	x, okX := new(big.Rat).SetString(a)
@@ -186,12 +186,12 @@ func minus(a, b string) (rest, bad string) {
 }
 
 func yesNo(cell string) (flag, bad string) {
-	said, ok := spelling.YesNo(cell)
+	isTrue, ok := spelling.YesNo(cell)
 	switch word := strings.ToLower(cell); {
-	case said, word == "active", word == "enabled":
-		return works, ""
+	case isTrue, word == "active", word == "enabled":
+		return enabled, ""
 	case ok, word == "inactive", word == "disabled":
-		return worksNot, ""
+		return disabled, ""
 	}
 	return "", "write yes or no"
 }

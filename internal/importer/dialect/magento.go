@@ -13,41 +13,41 @@ var magentoCodes = system{
 	about: "Cart price rule → Manage Coupon Codes → Export. The file has one rule's codes without their terms. Pass a `--campaign` " +
 		"with the same discount, expiration date and limits. Export in English: the headers are in the language of the admin " +
 		"user.",
-	only:  true,
-	never: "value discount discounttype percentoff amountoff amount balance",
+	strict:     true,
+	excludedBy: "value discount discounttype percentoff amountoff amount balance",
 	columns: []column{
-		{name: "Coupon Code", mark: 1, to: code, how: text, says: "the code"},
-		{name: "Times Used", mark: 1, to: used, how: count, says: "the usage count"},
-		{name: "Created|Created On|Uses|Used", how: left, says: "not needed"},
+		{name: "Coupon Code", score: 1, to: code, parse: text, doc: "the code"},
+		{name: "Times Used", score: 1, to: used, parse: count, doc: "the usage count"},
+		{name: "Created|Created On|Uses|Used", parse: ignored, doc: "not needed"},
 	},
 	bare: true,
 }
 
 var mageworxCards = system{
-	name:   "mageworx-gift-cards",
-	family: "magento",
-	title:  "MageWorx Gift Cards for Magento",
-	proof:  3, // other formats share two of these names
-	about:  "`gift_cards_export_file.csv`.",
+	name:     "mageworx-gift-cards",
+	family:   "magento",
+	title:    "MageWorx Gift Cards for Magento",
+	minScore: 3, // other formats share two of these names
+	about:    "`gift_cards_export_file.csv`.",
 	columns: []column{
-		{name: "Card Code", mark: 1, to: code, how: text, says: "the code"},
-		{name: "Card Balance", mark: 1, to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "Card Amount", mark: 1, to: giftAmount, how: money, says: "the initial balance"},
-		{name: "Card Currency", mark: 1, to: currency, how: word, says: "the currency"},
-		{name: "Card Status", mark: 1, to: active, says: "1 for active cards and 2 for used ones; others are disabled"},
-		{name: "Expiration Date", to: end, how: moment, says: "the expiration date"},
-		{name: "Mail From|Mail To|User Email", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
-		{name: "Message", how: kept, says: "kept as metadata"},
-		{name: "Card ID|Card Type|Country|State|City|Street|Zip|Phone|Customer ID|Created Date|Store Code|Group Name", how: left, says: "not needed"},
+		{name: "Card Code", score: 1, to: code, parse: text, doc: "the code"},
+		{name: "Card Balance", score: 1, to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "Card Amount", score: 1, to: giftAmount, parse: money, doc: "the initial balance"},
+		{name: "Card Currency", score: 1, to: currency, parse: word, doc: "the currency"},
+		{name: "Card Status", score: 1, to: active, doc: "1 for active cards and 2 for used ones; others are disabled"},
+		{name: "Expiration Date", to: end, parse: timestamp, doc: "the expiration date"},
+		{name: "Mail From|Mail To|User Email", parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "Message", parse: asMetadata, doc: "kept as metadata"},
+		{name: "Card ID|Card Type|Country|State|City|Street|Zip|Phone|Customer ID|Created Date|Store Code|Group Name", parse: ignored, doc: "not needed"},
 	},
-	sets:  []target{kind, active, status},
-	needs: []string{"Card Balance"},
+	sets:     []target{kind, active, status},
+	required: []string{"Card Balance"},
 	finish: func(r *row) string {
 		r.out[kind] = giftCard
-		switch state := spelling.Whole(r.theirs("Card Status")); {
+		switch state := spelling.Whole(r.cell("Card Status")); {
 		case state == "1", state == "2":
 		case strings.Trim(state, spelling.Digits) == "" && state != "":
-			r.out[active] = worksNot
+			r.out[active] = disabled
 		default:
 			r.out[status] = state
 		}
@@ -56,25 +56,25 @@ var mageworxCards = system{
 }
 
 var adobeCards = system{
-	name:   "adobe-gift-cards",
-	family: "magento",
-	title:  "Adobe Commerce gift card accounts",
-	proof:  3,
-	about:  "Marketing → Gift Card Accounts → Export.",
+	name:     "adobe-gift-cards",
+	family:   "magento",
+	title:    "Adobe Commerce gift card accounts",
+	minScore: 3,
+	about:    "Marketing → Gift Card Accounts → Export.",
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the code"},
-		{name: "Balance", mark: 1, to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "End", mark: 1, to: end, how: moment, says: "the last valid day"},
-		{name: "Active", to: active, how: state, says: "whether the card is active"},
-		{name: "Status", to: status, says: "cards converted to store credit (`Redeemed`) are rejected"},
-		{name: "Website", mark: 1, how: left, says: "not needed"},
-		{name: "ID|Created", how: left, says: "not needed"},
+		{name: "Code", to: code, parse: text, doc: "the code"},
+		{name: "Balance", score: 1, to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "End", score: 1, to: end, parse: timestamp, doc: "the last valid day"},
+		{name: "Active", to: active, parse: state, doc: "whether the card is active"},
+		{name: "Status", to: status, doc: "cards converted to store credit (`Redeemed`) are rejected"},
+		{name: "Website", score: 1, parse: ignored, doc: "not needed"},
+		{name: "ID|Created", parse: ignored, doc: "not needed"},
 	},
-	sets:  []target{kind, status},
-	needs: []string{"Balance"},
+	sets:     []target{kind, status},
+	required: []string{"Balance"},
 	finish: func(r *row) string {
 		r.out[kind] = giftCard
-		switch state := r.theirs("Status"); fold(state) {
+		switch state := r.cell("Status"); fold(state) {
 		case "redeemed":
 			return "was converted to a customer's store credit"
 		case "available", "used", "expired":

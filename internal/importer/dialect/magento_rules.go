@@ -13,59 +13,59 @@ var magentoRules = system{
 		"apply_to_shipping, conditions_serialized, actions_serialized FROM salesrule JOIN salesrule_coupon USING (rule_id)`. " +
 		"Customer group restrictions are not included.",
 	columns: []column{
-		{name: "code|coupon_code", to: code, how: text, says: "the code"},
-		{name: "simple_action", mark: 2, to: discountType, says: "`by_percent`, `by_fixed` or `cart_fixed`; others are rejected"},
-		{name: "discount_amount", to: value, says: "the discount"},
-		{name: "usage_limit|uses_per_coupon", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
-		{name: "usage_per_customer|uses_per_customer", to: perCustomer, how: limit, says: "the usage limit per customer"},
-		{name: "times_used", to: used, how: count, says: "the usage count"},
-		{name: "from_date", to: start, how: moment, says: "the first valid day"},
-		{name: "to_date", to: end, how: moment, says: "the last valid day"},
-		{name: "expiration_date", to: end, says: "the same, if there is no `to_date`"},
-		{name: "is_active", to: active, how: state, says: "whether the code is active"},
-		{name: "name", to: info, how: text, says: "`additional_info`"},
-		{name: "conditions_serialized", how: loses, says: "conditions on the order"},
-		{name: "actions_serialized", how: loses, says: "the products it applies to"},
-		{name: "discount_qty", how: lost, says: "the number of items it applies to"},
-		{name: "apply_to_shipping", how: lost, says: "whether it also applies to shipping"},
+		{name: "code|coupon_code", to: code, parse: text, doc: "the code"},
+		{name: "simple_action", score: 2, to: discountType, doc: "`by_percent`, `by_fixed` or `cart_fixed`; others are rejected"},
+		{name: "discount_amount", to: value, doc: "the discount"},
+		{name: "usage_limit|uses_per_coupon", to: uses, parse: limit, doc: "the usage limit; empty or 0 for unlimited"},
+		{name: "usage_per_customer|uses_per_customer", to: perCustomer, parse: limit, doc: "the usage limit per customer"},
+		{name: "times_used", to: used, parse: count, doc: "the usage count"},
+		{name: "from_date", to: start, parse: timestamp, doc: "the first valid day"},
+		{name: "to_date", to: end, parse: timestamp, doc: "the last valid day"},
+		{name: "expiration_date", to: end, doc: "the same, if there is no `to_date`"},
+		{name: "is_active", to: active, parse: state, doc: "whether the code is active"},
+		{name: "name", to: info, parse: text, doc: "`additional_info`"},
+		{name: "conditions_serialized", parse: maybeUnsupported, doc: "conditions on the order"},
+		{name: "actions_serialized", parse: maybeUnsupported, doc: "the products it applies to"},
+		{name: "discount_qty", parse: unsupported, doc: "the number of items it applies to"},
+		{name: "apply_to_shipping", parse: unsupported, doc: "whether it also applies to shipping"},
 		{name: "rule_id|coupon_id|description|stop_rules_processing|is_advanced|product_ids|sort_order|discount_step|is_rss|coupon_type|use_auto_generation|" +
-			"simple_free_shipping|is_primary|created_at|type|generated_by_dotmailer|row_id|created_in|updated_in", how: left, says: "not needed"},
+			"simple_free_shipping|is_primary|created_at|type|generated_by_dotmailer|row_id|created_in|updated_in", parse: ignored, doc: "not needed"},
 	},
-	sets:   []target{kind, discountType, value, effect},
-	needs:  []string{"discount_amount"},
-	finish: finishMagentoRule,
-	notes:  []string{"the file does not include customer group or website restrictions"},
+	sets:     []target{kind, discountType, value, effect},
+	required: []string{"discount_amount"},
+	finish:   finishMagentoRule,
+	notes:    []string{"the file does not include customer group or website restrictions"},
 }
 
-func finishMagentoRule(r *row) (refused string) {
+func finishMagentoRule(r *row) (rejection string) {
 	if r.out[code] == "" {
 		return "has no code: it is an automatic discount, so create a promotion for it"
 	}
 	r.couponEnd()
 	for _, column := range []string{"conditions_serialized", "actions_serialized"} {
-		if hasConditions(r.theirs(column)) {
-			r.lose(column, r.o.sys.says(column))
+		if hasConditions(r.cell(column)) {
+			r.addLoss(column, r.o.sys.describe(column))
 		}
 	}
-	switch how := r.theirs("simple_action"); how {
+	switch how := r.cell("simple_action"); how {
 	case "by_percent":
-		return r.takes(percentOff, r.theirs("discount_amount"))
+		return r.setDiscount(percentOff, r.cell("discount_amount"))
 	case "cart_fixed":
-		return r.takes(amountOff, r.theirs("discount_amount"))
+		return r.setDiscount(amountOff, r.cell("discount_amount"))
 	case "by_fixed":
 		r.out[effect] = ofEveryUnit
-		return r.takes(amountOff, r.theirs("discount_amount"))
+		return r.setDiscount(amountOff, r.cell("discount_amount"))
 	case "buy_x_get_y":
-		return r.buysAndGets()
+		return r.setBuyXGetY()
 	default:
-		return "has the unsupported action " + short(how)
+		return "has the unsupported action " + truncate(how)
 	}
 }
 
 // couponEnd sets the last valid day from the coupon table, which stores the start of that day.
 func (r *row) couponEnd() {
-	if at := r.theirs("expiration_date"); r.out[end] == "" && !none(at) {
-		r.out[end], _, _ = strings.Cut(when(at, false), "T")
+	if at := r.cell("expiration_date"); r.out[end] == "" && !isNull(at) {
+		r.out[end], _, _ = strings.Cut(normalizeTime(at, false), "T")
 	}
 }
 
@@ -82,19 +82,19 @@ var magentoCoupons = system{
 	title:  "Magento and Adobe Commerce table of coupons",
 	about:  "The `salesrule_coupon` table has no discount values. Pass a matching `--campaign`, or export cart price rules instead.",
 	columns: []column{
-		{name: "code", to: code, how: text, says: "the code"},
-		{name: "usage_limit", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
-		{name: "usage_per_customer", mark: 1, to: perCustomer, how: limit, says: "the usage limit per customer"},
-		{name: "times_used", to: used, how: count, says: "the usage count"},
-		{name: "expiration_date", to: end, says: "the last valid day"},
-		{name: "rule_id", how: loses, says: "the discount of the code, if the file has codes of several rules"},
-		{name: "is_primary", mark: 1, how: left, says: "not needed"},
-		{name: "coupon_id|created_at|type|generated_by_dotmailer", how: left, says: "not needed"},
+		{name: "code", to: code, parse: text, doc: "the code"},
+		{name: "usage_limit", to: uses, parse: limit, doc: "the usage limit; empty or 0 for unlimited"},
+		{name: "usage_per_customer", score: 1, to: perCustomer, parse: limit, doc: "the usage limit per customer"},
+		{name: "times_used", to: used, parse: count, doc: "the usage count"},
+		{name: "expiration_date", to: end, doc: "the last valid day"},
+		{name: "rule_id", parse: maybeUnsupported, doc: "the discount of the code, if the file has codes of several rules"},
+		{name: "is_primary", score: 1, parse: ignored, doc: "not needed"},
+		{name: "coupon_id|created_at|type|generated_by_dotmailer", parse: ignored, doc: "not needed"},
 	},
 	finish: func(r *row) string {
 		r.couponEnd()
 		if r.differs("rule_id") {
-			r.lose("rule_id", r.o.sys.says("rule_id"))
+			r.addLoss("rule_id", r.o.sys.describe("rule_id"))
 		}
 		return ""
 	},

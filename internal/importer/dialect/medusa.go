@@ -14,62 +14,62 @@ var medusa = system{
 		"LEFT JOIN promotion_campaign_budget b ON b.campaign_id = c.id WHERE p.deleted_at IS NULL AND p.metadata->>'scrip' IS NULL`.",
 	unit: Major,
 	columns: []column{
-		{name: "code", to: code, how: text, says: "the code"},
-		{name: "is_automatic", mark: 1, says: "automatic promotions are rejected"},
-		{name: "promotion_type", says: "`standard`; others are rejected"},
-		{name: "target_type", mark: 1, says: "`order` or `items`; others are rejected"},
-		{name: "method", says: "`percentage` or `fixed`"},
-		{name: "value", to: value, says: "the discount"},
-		{name: "currency_code", to: currency, says: "the currency of an amount"},
-		{name: "allocation", mark: 1, says: "with `each` and `once`, the amount applies per unit"},
-		{name: "usage_limit", to: uses, how: limit, says: "the usage limit"},
-		{name: "used", to: used, how: count, says: "the usage count"},
-		{name: "status", to: active, says: "whether the code is active"},
-		{name: "starts_at", to: start, how: morning, says: "the start time"},
-		{name: "ends_at", to: end, how: morning, says: "the expiration date"},
-		{name: "max_quantity", how: lost, says: "the maximum number of discounted units"},
-		{name: "rules", how: lost, says: "customer, region or channel restrictions"},
-		{name: "target_rules", how: lost, says: "the products it applies to"},
-		{name: "campaign_budget", how: lost, says: "the budget of its campaign"},
-		{name: "is_tax_inclusive", mark: 1, how: loses, says: "whether the amount excludes tax"},
+		{name: "code", to: code, parse: text, doc: "the code"},
+		{name: "is_automatic", score: 1, doc: "automatic promotions are rejected"},
+		{name: "promotion_type", doc: "`standard`; others are rejected"},
+		{name: "target_type", score: 1, doc: "`order` or `items`; others are rejected"},
+		{name: "method", doc: "`percentage` or `fixed`"},
+		{name: "value", to: value, doc: "the discount"},
+		{name: "currency_code", to: currency, doc: "the currency of an amount"},
+		{name: "allocation", score: 1, doc: "with `each` and `once`, the amount applies per unit"},
+		{name: "usage_limit", to: uses, parse: limit, doc: "the usage limit"},
+		{name: "used", to: used, parse: count, doc: "the usage count"},
+		{name: "status", to: active, doc: "whether the code is active"},
+		{name: "starts_at", to: start, parse: startOfDay, doc: "the start time"},
+		{name: "ends_at", to: end, parse: startOfDay, doc: "the expiration date"},
+		{name: "max_quantity", parse: unsupported, doc: "the maximum number of discounted units"},
+		{name: "rules", parse: unsupported, doc: "customer, region or channel restrictions"},
+		{name: "target_rules", parse: unsupported, doc: "the products it applies to"},
+		{name: "campaign_budget", parse: unsupported, doc: "the budget of its campaign"},
+		{name: "is_tax_inclusive", score: 1, parse: maybeUnsupported, doc: "whether the amount excludes tax"},
 	},
-	proof:  3,
-	sets:   []target{kind, discountType, value, effect},
-	needs:  []string{"method", "value", "target_type", "rules", "target_rules"},
-	finish: finishMedusa,
+	minScore: 3,
+	sets:     []target{kind, discountType, value, effect},
+	required: []string{"method", "value", "target_type", "rules", "target_rules"},
+	finish:   finishMedusa,
 }
 
-func finishMedusa(r *row) (refused string) {
+func finishMedusa(r *row) (rejection string) {
 	if r.has("status") {
-		if r.out[active] = worksNot; r.theirs("status") == "active" {
-			r.out[active] = works
+		if r.out[active] = disabled; r.cell("status") == "active" {
+			r.out[active] = enabled
 		}
 	}
-	switch what, target := r.theirs("promotion_type"), r.theirs("target_type"); {
-	case yes(r.theirs("is_automatic")):
+	switch what, target := r.cell("promotion_type"), r.cell("target_type"); {
+	case isYes(r.cell("is_automatic")):
 		return "is an automatic discount: create a promotion for it"
-	case r.theirs("usage_limit") == "0":
+	case r.cell("usage_limit") == "0":
 		return "has a usage limit of 0 and cannot be used"
 	case what == "buyget":
-		return r.buysAndGets()
+		return r.setBuyXGetY()
 	case what != "" && what != "standard":
-		return "has the unsupported type " + short(what)
+		return "has the unsupported type " + truncate(what)
 	case target != "order" && target != "items":
-		return "has the unsupported type " + short(target)
+		return "has the unsupported type " + truncate(target)
 	}
-	switch method := r.theirs("method"); method {
+	switch method := r.cell("method"); method {
 	case "percentage":
-		return r.takes(percentOff, r.theirs("value"))
+		return r.setDiscount(percentOff, r.cell("value"))
 	case "fixed":
-		if r.has("is_tax_inclusive") && !yes(r.theirs("is_tax_inclusive")) {
-			r.lose("is_tax_inclusive", r.o.sys.says("is_tax_inclusive"))
+		if r.has("is_tax_inclusive") && !isYes(r.cell("is_tax_inclusive")) {
+			r.addLoss("is_tax_inclusive", r.o.sys.describe("is_tax_inclusive"))
 		}
-		if each := r.theirs("allocation"); r.theirs("target_type") == "items" && (each == "each" || each == "once") {
+		if each := r.cell("allocation"); r.cell("target_type") == "items" && (each == "each" || each == "once") {
 			r.out[effect] = ofEveryUnit
 		}
-		r.out[currency] = strings.ToUpper(r.theirs("currency_code"))
-		return r.takes(amountOff, r.theirs("value"))
+		r.out[currency] = strings.ToUpper(r.cell("currency_code"))
+		return r.setDiscount(amountOff, r.cell("value"))
 	default:
-		return "has the unsupported type " + short(method)
+		return "has the unsupported type " + truncate(method)
 	}
 }

@@ -18,8 +18,8 @@ const (
 	Major Unit = iota
 	// Minor units are, for example, cents.
 	Minor
-	// Unsaid means that a file may use either.
-	Unsaid
+	// UnknownUnit means that a file may use either.
+	UnknownUnit
 )
 
 // Origin translates the rows of one file. It is not safe for concurrent use.
@@ -29,14 +29,14 @@ type Origin struct {
 	columns []*column // parallel to header; nil if unknown
 	at      map[string]int
 	targets []target // output columns
-	others  []int    // pass-through column indexes
+	passed  []int    // pass-through column indexes
 	names   []string // output header
 	lost    []Loss   // parallel to header
 	skipped []bool   // columns whose losses reject the row
 	dropped []bool   // columns whose losses are accepted
 	seen    string   // for row.differs
 	row     row
-	ours    []string
+	output  []string
 
 	corrected func(code, columns string) bool // optional
 }
@@ -53,17 +53,17 @@ type Loss struct {
 func Recognise(header []string) *Origin {
 	names := folded(header)
 	var best *Origin
-	most := 0
+	bestScore := 0
 	for i := range systems {
 		if systems[i].name == voucherify.name && repeatsFieldAsPath(header) {
 			continue
 		}
-		n := systems[i].marks(names)
-		if n < most || n == 0 || n == most && best != nil {
+		n := systems[i].score(names)
+		if n < bestScore || n == 0 || n == bestScore && best != nil {
 			continue
 		}
-		best, most = open(&systems[i], header), n
-		if best.Refused() == "" && best.Key() < 0 {
+		best, bestScore = open(&systems[i], header), n
+		if best.RejectReason() == "" && best.Key() < 0 {
 			best = nil // a format with an equal score may have the code column
 		}
 	}
@@ -74,18 +74,18 @@ func Recognise(header []string) *Origin {
 func Named(name string, header []string) (*Origin, error) {
 	names := folded(header)
 	var best *system
-	most := -1
+	bestScore := -1
 	for i := range systems {
 		s := &systems[i]
-		if n := s.marks(names); (SameName(s.name, name) || SameName(s.family, name)) && n > most {
-			best, most = s, n
+		if n := s.score(names); (SameName(s.name, name) || SameName(s.family, name)) && n > bestScore {
+			best, bestScore = s, n
 		}
 	}
 	if best == nil {
 		return nil, fmt.Errorf("unknown system %q; valid values: %s", name, strings.Join(Names(), ", "))
 	}
 	o := open(best, header)
-	if o.Refused() == "" && o.Key() < 0 {
+	if o.RejectReason() == "" && o.Key() < 0 {
 		return nil, fmt.Errorf("the code column of %s (%s) is missing from the header: %s", best.title, best.code(), strings.Join(header, ", "))
 	}
 	return o, nil
@@ -102,14 +102,14 @@ func Names() (names []string) {
 // SameName compares headers, ignoring case and separators.
 func SameName(a, b string) bool { return fold(a) == fold(b) }
 
-// KeepingPersons returns a translator that stores names and addresses as metadata. Call it before
+// WithPersonalData returns a translator that stores names and addresses as metadata. Call it before
 // Skip and Drop.
-func (o *Origin) KeepingPersons() *Origin {
+func (o *Origin) WithPersonalData() *Origin {
 	s := *o.sys
 	s.columns = slices.Clone(s.columns)
 	for i := range s.columns {
-		if c := &s.columns[i]; c.how == somebody {
-			c.how, c.says = kept, "kept as metadata"
+		if c := &s.columns[i]; c.parse == personalData {
+			c.parse, c.doc = asMetadata, "kept as metadata"
 		}
 	}
 	return open(&s, o.header)
@@ -124,20 +124,20 @@ func open(s *system, header []string) *Origin {
 		writes[t] = true
 	}
 	for i, c := range o.columns {
-		if c == nil || c.how == same || c.how == kept {
-			o.others = append(o.others, i)
+		if c == nil || c.parse == passThrough || c.parse == asMetadata {
+			o.passed = append(o.passed, i)
 		} else {
 			writes[c.to] = true
 		}
 	}
-	for t := nothing + 1; t < targetsEnd; t++ {
+	for t := noTarget + 1; t < targetsEnd; t++ {
 		if writes[t] {
 			o.targets, o.names = append(o.targets, t), append(o.names, targetNames[t])
 		}
 	}
-	for _, i := range o.others {
+	for _, i := range o.passed {
 		name, c := strings.TrimSpace(header[i]), o.columns[i]
-		if name != "" && (c != nil && c.how == kept || slices.ContainsFunc(o.names, func(own string) bool { return SameName(own, name) })) {
+		if name != "" && (c != nil && c.parse == asMetadata || slices.ContainsFunc(o.names, func(own string) bool { return SameName(own, name) })) {
 			name = "metadata." + name
 		}
 		o.names = append(o.names, name)
@@ -158,7 +158,7 @@ func (o *Origin) bind(names []string) {
 		before, taken := o.at[c.key()]
 		switch {
 		case !taken:
-		case c.to == nothing: // repeatable, such as meta:…
+		case c.to == noTarget: // repeatable, such as meta:…
 			o.columns[i] = c
 			continue
 		case nth >= rank[c.key()]:
@@ -182,12 +182,12 @@ func (o *Origin) Unit() Unit { return o.sys.unit }
 // Digits returns the currency exponents that differ from ISO 4217.
 func (o *Origin) Digits() map[string]int { return o.sys.digits }
 
-// Refused returns why the whole file is rejected, or "".
-func (o *Origin) Refused() string {
-	if o.sys.refused != "" && o.Key() < 0 {
-		return o.sys.refused
+// RejectReason returns why the whole file is rejected, or "".
+func (o *Origin) RejectReason() string {
+	if o.sys.rejectReason != "" && o.Key() < 0 {
+		return o.sys.rejectReason
 	}
-	for _, need := range o.sys.needs {
+	for _, need := range o.sys.required {
 		if !slices.ContainsFunc(strings.Split(need, "|"), o.row.has) {
 			return "the file has no column " + strings.ReplaceAll(need, "|", " or ") + ": include it in the export"
 		}
@@ -203,12 +203,12 @@ func (o *Origin) Notes() []string {
 	notes, limits := slices.Clone(o.sys.notes), ""
 	var persons []string
 	for i, c := range o.columns {
-		if c != nil && c.how == somebody {
+		if c != nil && c.parse == personalData {
 			persons = append(persons, strings.TrimSpace(o.header[i]))
 		}
 	}
 	if persons != nil {
-		notes = append(notes, spelling.LeftOut(persons))
+		notes = append(notes, spelling.PersonalDataNote(persons))
 	}
 	for i := range o.sys.columns {
 		c := &o.sys.columns[i]
@@ -233,22 +233,22 @@ func (o *Origin) Skip(i int) { o.skipped[i] = true }
 // Dropped reports whether column i is ignored entirely.
 func (o *Origin) Dropped(i int) bool {
 	c := o.columns[i]
-	return o.dropped[i] && (c == nil || c.how == lost || c.how == same || c.how == kept)
+	return o.dropped[i] && (c == nil || c.parse == unsupported || c.parse == passThrough || c.parse == asMetadata)
 }
 
-// Means describes column i, or returns "" if it is unknown or dropped.
-func (o *Origin) Means(i int) string {
+// Describe describes column i, or returns "" if it is unknown or dropped.
+func (o *Origin) Describe(i int) string {
 	switch c := o.columns[i]; {
 	case c == nil, o.Dropped(i):
 		return ""
-	case c.how == lost:
-		return "cannot be carried over: " + withoutMarks(c.says)
+	case c.parse == unsupported:
+		return "cannot be carried over: " + stripMarkdown(c.doc)
 	default:
-		return withoutMarks(c.says)
+		return stripMarkdown(c.doc)
 	}
 }
 
-func withoutMarks(text string) string { return strings.NewReplacer("`", "", "**", "").Replace(text) }
+func stripMarkdown(text string) string { return strings.NewReplacer("`", "", "**", "").Replace(text) }
 
 // Key returns the index of the code column, or -1.
 func (o *Origin) Key() int {
@@ -256,21 +256,21 @@ func (o *Origin) Key() int {
 }
 
 // Header returns the source header of an output column, or its own name if there is none.
-func (o *Origin) Header(ours string) string {
+func (o *Origin) Header(output string) string {
 	var names []string
 	for i, c := range o.columns {
-		if c != nil && c.to != nothing && (names == nil && c.how != either && targetNames[c.to] == ours || c.how == either && targetNames[value] == ours) {
+		if c != nil && c.to != noTarget && (names == nil && c.parse != fallbackAmount && targetNames[c.to] == output || c.parse == fallbackAmount && targetNames[value] == output) {
 			names = append(names, strings.TrimSpace(o.header[i]))
 		}
 	}
 	if names == nil {
-		return ours
+		return output
 	}
 	return strings.Join(names, " or ")
 }
 
-// InTheirs replaces a message's leading output column with its source header.
-func (o *Origin) InTheirs(text string) string {
+// WithSourceColumn replaces a message's leading output column with its source header.
+func (o *Origin) WithSourceColumn(text string) string {
 	for _, name := range targetNames[code:] {
 		if rest, ok := strings.CutPrefix(text, name); ok && (strings.HasPrefix(rest, " is ") || strings.HasPrefix(rest, " indicates ")) {
 			return o.Header(name) + rest
@@ -293,27 +293,27 @@ func (o *Origin) Lost() (lost []Loss) {
 }
 
 // Row translates a row or returns why it is rejected. The result is valid until the next call.
-func (o *Origin) Row(cells []string) (ours []string, refused string) {
+func (o *Origin) Row(cells []string) (output []string, rejection string) {
 	r := &o.row
 	r.cells, r.out, r.losses = cells, [targetsEnd]string{}, r.losses[:0]
-	refused = r.readAll()
-	r.mend()
-	if refused = cmp.Or(refused, r.skipped()); refused != "" {
-		return nil, refused
+	rejection = r.readAll()
+	r.applyCorrections()
+	if rejection = cmp.Or(rejection, r.skipped()); rejection != "" {
+		return nil, rejection
 	}
-	r.count()
-	o.ours = o.ours[:0]
+	r.countLosses()
+	o.output = o.output[:0]
 	for _, t := range o.targets {
-		o.ours = append(o.ours, r.out[t])
+		o.output = append(o.output, r.out[t])
 	}
-	for _, i := range o.others {
+	for _, i := range o.passed {
 		cell := ""
 		if i < len(cells) && !o.dropped[i] {
-			cell = o.sys.plain(cells[i])
+			cell = o.sys.unescape(cells[i])
 		}
-		o.ours = append(o.ours, cell)
+		o.output = append(o.output, cell)
 	}
-	return o.ours, ""
+	return o.output, ""
 }
 
 func folded(header []string) []string {

@@ -97,13 +97,13 @@ func TestOrderAndSpellingOfColumnsMeanNothing(t *testing.T) {
 			moved[i] = moved[i][:cut]
 		}
 		fewer := Recognise(moved[0])
-		if fewer == nil || fewer.Refused() != "" {
+		if fewer == nil || fewer.RejectReason() != "" {
 			return
 		}
 		for n, cells := range moved[1:] {
-			ours, refused := fewer.Row(cells)
-			if all, no := Recognise(rows[0]).Row(rows[n+1]); refused == "" && no == "" && ours[0] != all[0] {
-				t.Fatalf("row %d of %s has the code %s, not %s", n+1, path, ours[0], all[0])
+			output, rejection := fewer.Row(cells)
+			if all, no := Recognise(rows[0]).Row(rows[n+1]); rejection == "" && no == "" && output[0] != all[0] {
+				t.Fatalf("row %d of %s has the code %s, not %s", n+1, path, output[0], all[0])
 			}
 		}
 	})
@@ -133,23 +133,23 @@ func sample(t *testing.T, path string) [][]string {
 
 // translate writes each row as its filled columns, then what is lost.
 func translate(o *Origin, rows [][]string) (lines []string) {
-	if why := o.Refused(); why != "" {
+	if why := o.RejectReason(); why != "" {
 		return []string{"refused: " + why}
 	}
 	for _, cells := range rows {
-		ours, refused := o.Row(cells)
-		if refused != "" {
-			lines = append(lines, o.row.code()+" refused: "+refused)
+		output, rejection := o.Row(cells)
+		if rejection != "" {
+			lines = append(lines, o.row.code()+" refused: "+rejection)
 			continue
 		}
-		var said []string
-		for i, cell := range ours {
+		var input []string
+		for i, cell := range output {
 			if cell != "" {
-				said = append(said, o.Columns()[i]+"="+cell)
+				input = append(input, o.Columns()[i]+"="+cell)
 			}
 		}
-		slices.SortFunc(said, func(a, b string) int { return strings.Compare(fold(a), fold(b)) })
-		lines = append(lines, strings.Join(said, "; "))
+		slices.SortFunc(input, func(a, b string) int { return strings.Compare(fold(a), fold(b)) })
+		lines = append(lines, strings.Join(input, "; "))
 	}
 	lost := o.Lost()
 	slices.SortFunc(lost, func(a, b Loss) int { return strings.Compare(fold(a.Column), fold(b.Column)) })
@@ -161,7 +161,7 @@ func translate(o *Origin, rows [][]string) (lines []string) {
 
 // Without this a list of somebody's own is read in the units of a shop system: 5000 for 50.00
 // becomes 5000.00.
-func TestListsOfOnesOwn(t *testing.T) {
+func TestGenericFiles(t *testing.T) {
 	for _, header := range []string{
 		"Code,Voucher Type,Active,Redemption Quantity,Redeemed Quantity,Gift Amount,Gift Balance,Currency,Holder Id,Created At,Discount Type,Value," +
 			"Redemption Per Customer,Holder Only,Category,Additional Info,Metadata", // of codes.csv
@@ -316,17 +316,17 @@ func TestColumnsThatAreLeftOut(t *testing.T) {
 		for i, column := range rows[0] {
 			header := slices.Delete(slices.Clone(rows[0]), i, i+1)
 			o, err := Named(name, header)
-			if err != nil || o.Refused() != "" {
+			if err != nil || o.RejectReason() != "" {
 				continue
 			}
 			for _, cells := range rows[1:] {
 				if len(cells) != len(rows[0]) {
 					continue
 				}
-				if _, refused := o.Row(slices.Delete(slices.Clone(cells), i, i+1)); refused != "" {
+				if _, rejection := o.Row(slices.Delete(slices.Clone(cells), i, i+1)); rejection != "" {
 					continue
 				}
-				for to := nothing + 1; to < targetsEnd; to++ {
+				for to := noTarget + 1; to < targetsEnd; to++ {
 					if o.row.out[to] != "" && !slices.Contains(o.targets, to) {
 						t.Errorf("%s without %s loses %s %s", path, column, targetNames[to], o.row.out[to])
 					}
@@ -341,7 +341,7 @@ func TestColumnsThatAreLeftOut(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := o.Refused()
+		got := o.RejectReason()
 		if got == "" {
 			got = translate(o, [][]string{strings.Split(cells, ",")})[0]
 		}
@@ -354,7 +354,7 @@ func TestColumnsThatAreLeftOut(t *testing.T) {
 	f("stripe-coupons", "id,percent_off,max_redemptions,times_redeemed", "TEN,10,5,1",
 		"Code=TEN; Discount Type=PERCENT; Redeemed Quantity=1; Redemption Quantity=5; Value=10; Voucher Type=DISCOUNT_VOUCHER")
 	f("stripe-coupons", "id,currency,max_redemptions,times_redeemed", "TEN,eur,5,1", "the file has no column percent_off or amount_off: include it in the export")
-	if o := Recognise([]string{"id", "currency", "max_redemptions", "times_redeemed", "valid"}); o == nil || o.Refused() == "" {
+	if o := Recognise([]string{"id", "currency", "max_redemptions", "times_redeemed", "valid"}); o == nil || o.RejectReason() == "" {
 		t.Errorf("a file of coupons without what they give is read as %+v", o)
 	}
 	f("prestashop", "id_cart_rule,code,reduction_amount", "1,TEN,10.00", "Code=TEN; Discount Type=AMOUNT; Value=10; Voucher Type=DISCOUNT_VOUCHER")

@@ -8,35 +8,35 @@ var talonOne = system{
 	about: "Campaign → Coupons → Export. The file has no discounts, so pass a matching `--campaign`. Coupons with a " +
 		"`discount_limitval` become gift cards.",
 	columns: []column{
-		{name: "value", to: code, how: text, says: "the code"},
-		{name: "limitval", mark: 1, to: uses, how: limit, says: "the usage limit; 0 for unlimited"},
-		{name: "counter", to: used, how: count, says: "the usage count"},
-		{name: "discount_limitval", mark: 1, to: giftAmount, says: "the initial gift card balance"},
-		{name: "discount_counter", mark: 1, to: giftBalance, says: "the amount spent"},
-		{name: "startdate", to: start, how: moment, says: "the start time"},
-		{name: "expirydate", to: end, how: morning, says: "the expiration date"},
-		{name: "recipientintegrationid", mark: 2, to: holder, how: id, says: "the owner; only this customer can use the code"},
-		{name: "deleted", says: "deleted codes are rejected"},
-		{name: "attributes", how: kept, says: "kept as metadata"},
-		{name: "limits|reservation_limitval", how: lost, says: "further limits"},
+		{name: "value", to: code, parse: text, doc: "the code"},
+		{name: "limitval", score: 1, to: uses, parse: limit, doc: "the usage limit; 0 for unlimited"},
+		{name: "counter", to: used, parse: count, doc: "the usage count"},
+		{name: "discount_limitval", score: 1, to: giftAmount, doc: "the initial gift card balance"},
+		{name: "discount_counter", score: 1, to: giftBalance, doc: "the amount spent"},
+		{name: "startdate", to: start, parse: timestamp, doc: "the start time"},
+		{name: "expirydate", to: end, parse: startOfDay, doc: "the expiration date"},
+		{name: "recipientintegrationid", score: 2, to: holder, parse: id, doc: "the owner; only this customer can use the code"},
+		{name: "deleted", doc: "deleted codes are rejected"},
+		{name: "attributes", parse: asMetadata, doc: "kept as metadata"},
+		{name: "limits|reservation_limitval", parse: unsupported, doc: "further limits"},
 		{name: "accountid|applicationid|batchid|campaignid|created|deleted_changelogid|id|importid|is_reservation_mandatory|referralid|reservation|" +
-			"reservation_counter", how: left, says: "not needed"},
+			"reservation_counter", parse: ignored, doc: "not needed"},
 	},
 	sets: []target{kind, giftAmount, giftBalance},
-	finish: func(r *row) (refused string) {
-		if yes(r.theirs("deleted")) {
+	finish: func(r *row) (rejection string) {
+		if isYes(r.cell("deleted")) {
 			return "was deleted in the source system"
 		}
-		worth := r.theirs("discount_limitval")
-		if neutral(worth) {
+		worth := r.cell("discount_limitval")
+		if isNeutral(worth) {
 			return ""
 		}
 		if !r.has("discount_counter") {
 			return "has a balance, but the column discount_counter (amount spent) is missing: include it in the export"
 		}
 		r.out[kind], r.out[giftAmount] = giftCard, worth
-		r.out[giftBalance], refused = minus(worth, first(r.theirs("discount_counter"), "0"))
-		return refused
+		r.out[giftBalance], rejection = subtract(worth, firstNonEmpty(r.cell("discount_counter"), "0"))
+		return rejection
 	},
 }
 
@@ -53,22 +53,22 @@ var stripeCodes = system{
 	title:  "Stripe promotion codes",
 	about: "The fields of `GET /v1/promotion_codes` as columns. The discount belongs to the coupon, so import one coupon's codes at " +
 		"a time with a matching `--campaign`.",
-	unit:   Minor,
-	digits: stripeDigits,
-	never:  "value discounttype percentoff amountoff balance",
+	unit:       Minor,
+	digits:     stripeDigits,
+	excludedBy: "value discounttype percentoff amountoff balance",
 	columns: []column{
-		{name: "code", to: code, how: text, says: "the code"},
-		{name: "coupon|promotion", mark: 1, how: loses, says: "the discount of the code, if the file has codes of several coupons"},
-		{name: "max_redemptions", mark: 1, to: uses, how: limit, says: "the usage limit; empty for unlimited"},
-		{name: "times_redeemed", mark: 1, to: used, how: count, says: "the usage count"},
-		{name: "expires_at", to: end, how: moment, says: "the expiration date"},
-		{name: "active", to: active, how: state, says: "whether the code is active"},
-		{name: "customer", to: holder, how: id, says: "the owner; only this customer can use the code"},
-		{name: "first_time_transaction|restrictions.first_time_transaction", to: firstOrder, how: onlyYes, says: "for a customer's first order"},
-		{name: "minimum_amount|restrictions.minimum_amount", to: minimumAmount, how: atLeast, says: "the minimum order amount"},
-		{name: "minimum_amount_currency|restrictions.minimum_amount_currency", how: left, says: "its currency, which must be the project's"},
-		{name: "restrictions", how: lost, says: "conditions"},
-		{name: "id|object|created|livemode", how: left, says: "not needed"},
+		{name: "code", to: code, parse: text, doc: "the code"},
+		{name: "coupon|promotion", score: 1, parse: maybeUnsupported, doc: "the discount of the code, if the file has codes of several coupons"},
+		{name: "max_redemptions", score: 1, to: uses, parse: limit, doc: "the usage limit; empty for unlimited"},
+		{name: "times_redeemed", score: 1, to: used, parse: count, doc: "the usage count"},
+		{name: "expires_at", to: end, parse: timestamp, doc: "the expiration date"},
+		{name: "active", to: active, parse: state, doc: "whether the code is active"},
+		{name: "customer", to: holder, parse: id, doc: "the owner; only this customer can use the code"},
+		{name: "first_time_transaction|restrictions.first_time_transaction", to: firstOrder, parse: onlyYes, doc: "for a customer's first order"},
+		{name: "minimum_amount|restrictions.minimum_amount", to: minimumAmount, parse: orderAmount, doc: "the minimum order amount"},
+		{name: "minimum_amount_currency|restrictions.minimum_amount_currency", parse: ignored, doc: "its currency, which must be the project's"},
+		{name: "restrictions", parse: unsupported, doc: "conditions"},
+		{name: "id|object|created|livemode", parse: ignored, doc: "not needed"},
 	},
 	finish: finishStripeCode,
 	bare:   true,
@@ -76,14 +76,14 @@ var stripeCodes = system{
 
 // finishStripeCode flags files with several coupons, and appends the minimum amount's currency for
 // the reader to validate.
-func finishStripeCode(r *row) (refused string) {
+func finishStripeCode(r *row) (rejection string) {
 	if r.differs("coupon") {
-		r.lose("coupon", r.o.sys.says("coupon"))
+		r.addLoss("coupon", r.o.sys.describe("coupon"))
 	}
-	unit := strings.ToUpper(r.theirs("minimum_amount_currency"))
-	if least := r.out[minimumAmount]; least != "" && !none(unit) && !strings.HasSuffix(least, unit) {
+	unit := strings.ToUpper(r.cell("minimum_amount_currency"))
+	if minimum := r.out[minimumAmount]; minimum != "" && !isNull(unit) && !strings.HasSuffix(minimum, unit) {
 		if strings.ContainsAny(unit, "0123456789") {
-			return "has a minimum amount in the currency " + short(unit) + ": use a currency code, such as EUR"
+			return "has a minimum amount in the currency " + truncate(unit) + ": use a currency code, such as EUR"
 		}
 		r.out[minimumAmount] += unit
 	}
@@ -91,37 +91,37 @@ func finishStripeCode(r *row) (refused string) {
 }
 
 var stripeCoupons = system{
-	name:   "stripe-coupons",
-	family: "stripe",
-	title:  "Stripe coupons",
-	about:  "The fields of `GET /v1/coupons` as columns.",
-	unit:   Unsaid, // minor in the API, major in hand-made files
-	digits: stripeDigits,
-	never:  "code",
+	name:       "stripe-coupons",
+	family:     "stripe",
+	title:      "Stripe coupons",
+	about:      "The fields of `GET /v1/coupons` as columns.",
+	unit:       UnknownUnit, // minor in the API, major in hand-made files
+	digits:     stripeDigits,
+	excludedBy: "code",
 	columns: []column{
-		{name: "id", to: code, how: text, says: "the code"},
-		{name: "percent_off", mark: 1, to: value, says: "the percentage off"},
-		{name: "amount_off", mark: 1, to: discountType, how: either, says: "the amount off"},
-		{name: "currency", to: currency, how: word, says: "the currency"},
-		{name: "max_redemptions", mark: 1, to: uses, how: limit, says: "the usage limit; empty for unlimited"},
-		{name: "times_redeemed", mark: 1, to: used, how: count, says: "the usage count"},
-		{name: "redeem_by", mark: 1, to: end, how: moment, says: "the expiration date"},
-		{name: "valid", to: active, how: state, says: "whether the code is active"},
-		{name: "name", to: info, how: text, says: "`additional_info`"},
-		{name: "duration", mark: 1, how: loses, says: "whether it applies to several subscription payments"},
-		{name: "duration_in_months", mark: 1, how: left, says: "not needed"},
-		{name: "object|created|livemode", how: left, says: "not needed"},
+		{name: "id", to: code, parse: text, doc: "the code"},
+		{name: "percent_off", score: 1, to: value, doc: "the percentage off"},
+		{name: "amount_off", score: 1, to: discountType, parse: fallbackAmount, doc: "the amount off"},
+		{name: "currency", to: currency, parse: word, doc: "the currency"},
+		{name: "max_redemptions", score: 1, to: uses, parse: limit, doc: "the usage limit; empty for unlimited"},
+		{name: "times_redeemed", score: 1, to: used, parse: count, doc: "the usage count"},
+		{name: "redeem_by", score: 1, to: end, parse: timestamp, doc: "the expiration date"},
+		{name: "valid", to: active, parse: state, doc: "whether the code is active"},
+		{name: "name", to: info, parse: text, doc: "`additional_info`"},
+		{name: "duration", score: 1, parse: maybeUnsupported, doc: "whether it applies to several subscription payments"},
+		{name: "duration_in_months", score: 1, parse: ignored, doc: "not needed"},
+		{name: "object|created|livemode", parse: ignored, doc: "not needed"},
 	},
-	sets:  []target{kind, discountType, value},
-	needs: []string{"percent_off|amount_off"},
+	sets:     []target{kind, discountType, value},
+	required: []string{"percent_off|amount_off"},
 	finish: func(r *row) string {
-		if d := fold(r.theirs("duration")); d != "" && d != "once" {
-			r.lose("duration", r.o.sys.says("duration"))
+		if d := fold(r.cell("duration")); d != "" && d != "once" {
+			r.addLoss("duration", r.o.sys.describe("duration"))
 		}
-		if percent := r.theirs("percent_off"); !neutral(percent) {
-			return r.takes(percentOff, percent)
+		if percent := r.cell("percent_off"); !isNeutral(percent) {
+			return r.setDiscount(percentOff, percent)
 		}
-		return r.takes(amountOff, first(r.theirs("amount_off"), "0"))
+		return r.setDiscount(amountOff, firstNonEmpty(r.cell("amount_off"), "0"))
 	},
 }
 
@@ -129,20 +129,20 @@ var squareCards = system{
 	name:  "square",
 	title: "Square gift cards",
 	about: "The fields of `POST /v2/gift-cards` and `GET /v2/gift-cards` as columns.",
-	unit:  Unsaid,
+	unit:  UnknownUnit,
 	columns: []column{
-		{name: "gan", mark: 2, to: code, how: text, says: "the card number"},
-		{name: "balance_money.amount|balance_money|balance|amount", to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "balance_money.currency|currency", to: currency, how: word, says: "the currency"},
-		{name: "state", to: status, how: word, says: "only `ACTIVE` cards are enabled"},
-		{name: "customer_ids", how: kept, says: "kept as metadata"},
-		{name: "Activated|Last used", how: kept, says: "kept as metadata"},
-		{name: "Buyer|Recipient", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
-		{name: "id|type|gan_source|created_at", how: left, says: "not needed"},
+		{name: "gan", score: 2, to: code, parse: text, doc: "the card number"},
+		{name: "balance_money.amount|balance_money|balance|amount", to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "balance_money.currency|currency", to: currency, parse: word, doc: "the currency"},
+		{name: "state", to: status, parse: word, doc: "only `ACTIVE` cards are enabled"},
+		{name: "customer_ids", parse: asMetadata, doc: "kept as metadata"},
+		{name: "Activated|Last used", parse: asMetadata, doc: "kept as metadata"},
+		{name: "Buyer|Recipient", parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "id|type|gan_source|created_at", parse: ignored, doc: "not needed"},
 	},
-	sets:   []target{kind},
-	needs:  []string{"balance_money.amount"},
-	finish: onlyCards,
+	sets:     []target{kind},
+	required: []string{"balance_money.amount"},
+	finish:   onlyCards,
 }
 
 var lightspeedCards = system{
@@ -150,18 +150,18 @@ var lightspeedCards = system{
 	title: "Lightspeed gift cards",
 	about: "The gift card export of Retail (R-Series).",
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the card number, without spaces"},
-		{name: "Balance", to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "Expiry", to: end, how: moment, says: "the last valid day"},
-		{name: "Status", to: status, how: word, says: "only `active` cards are enabled; transferred cards are rejected"},
-		{name: "Customer source", mark: 1, how: left, says: "not needed"},
-		{name: "Last recipient email", mark: 2, how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
-		{name: "Customer ID", how: kept, says: "kept as metadata"},
-		{name: "Last used", mark: 1, how: left, says: "not needed"},
-		{name: "Created at|Created", how: left, says: "not needed"},
+		{name: "Code", to: code, parse: text, doc: "the card number, without spaces"},
+		{name: "Balance", to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "Expiry", to: end, parse: timestamp, doc: "the last valid day"},
+		{name: "Status", to: status, parse: word, doc: "only `active` cards are enabled; transferred cards are rejected"},
+		{name: "Customer source", score: 1, parse: ignored, doc: "not needed"},
+		{name: "Last recipient email", score: 2, parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "Customer ID", parse: asMetadata, doc: "kept as metadata"},
+		{name: "Last used", score: 1, parse: ignored, doc: "not needed"},
+		{name: "Created at|Created", parse: ignored, doc: "not needed"},
 	},
-	sets:  []target{kind},
-	needs: []string{"Balance"},
+	sets:     []target{kind},
+	required: []string{"Balance"},
 	finish: func(r *row) string {
 		r.out[kind] = giftCard
 		r.out[code] = strings.ReplaceAll(r.out[code], " ", "")

@@ -43,11 +43,11 @@ func sections() []byte {
 		fmt.Fprintf(&b, "\n| Column (`--from %s`) | Meaning |\n| --- | --- |\n", s.name)
 		for n := 0; n < len(s.columns); n++ {
 			c := &s.columns[n]
-			says, together := c.says, names(c.name)
-			for ; n+1 < len(s.columns) && s.columns[n+1].says == says; n++ {
+			says, together := c.doc, names(c.name)
+			for ; n+1 < len(s.columns) && s.columns[n+1].doc == says; n++ {
 				together += ", " + names(s.columns[n+1].name)
 			}
-			if (c.how == lost || c.how == loses && c.to == nothing) && !strings.Contains(says, "**lost**") { // else it says itself which part
+			if (c.parse == unsupported || c.parse == maybeUnsupported && c.to == noTarget) && !strings.Contains(says, "**lost**") { // else it says itself which part
 				says = "**lost**: " + says
 			}
 			if says != "not needed" {

@@ -13,7 +13,7 @@ import (
 type target uint8
 
 const (
-	nothing target = iota
+	noTarget target = iota
 	code
 	kind
 	active
@@ -66,8 +66,8 @@ const (
 	ofEveryUnit = "APPLY_TO_ITEMS_BY_QUANTITY"
 	ofItems     = "APPLY_TO_ITEMS"
 	unlimited   = "unlimited"
-	worksNot    = "false"
-	works       = "true"
+	disabled    = "false"
+	enabled     = "true"
 )
 
 // row is the row being translated.
@@ -83,8 +83,8 @@ type loss struct {
 	reason string
 }
 
-// theirs returns a normalized source cell by its primary name, or "" if absent.
-func (r *row) theirs(name string) string {
+// cell returns a normalized source cell by its primary name, or "" if absent.
+func (r *row) cell(name string) string {
 	i, ok := r.o.at[fold(name)]
 	if !ok || i >= len(r.cells) {
 		return ""
@@ -96,27 +96,27 @@ func (r *row) has(name string) bool { _, ok := r.o.at[fold(name)]; return ok }
 
 // differs reports whether a column differs from its first non-empty value.
 func (r *row) differs(name string) bool {
-	cell := r.theirs(name)
+	cell := r.cell(name)
 	if r.o.seen == "" {
 		r.o.seen = cell
 	}
 	return cell != r.o.seen
 }
 
-func (r *row) lose(name, reason string) {
+func (r *row) addLoss(name, reason string) {
 	if i, ok := r.o.at[fold(name)]; ok {
-		r.loseAt(i, reason)
+		r.addLossAt(i, reason)
 	}
 }
 
-func (r *row) loseAt(i int, reason string) {
+func (r *row) addLossAt(i int, reason string) {
 	if !slices.ContainsFunc(r.losses, func(one loss) bool { return one.column == i }) {
 		r.losses = append(r.losses, loss{i, reason})
 	}
 }
 
-// mendedBy maps source columns to the corrections that replace them.
-var mendedBy = map[string]string{
+// correctedBy maps source columns to the corrections that replace them.
+var correctedBy = map[string]string{
 	"discountclass": ofProducts + " free_item", "productskus": ofProducts, "appliesto": ofProducts, "actionsserialized": ofProducts,
 	"targetrules": ofProducts, "reductionproduct": ofProducts, "productrestriction": ofProducts, "productids": ofProducts, "productcategories": ofProducts,
 	"excludeproductids": butProducts, "excludedproductids": butProducts, "excludeproductskus": butProducts, "excludeproductcategories": butProducts,
@@ -135,15 +135,15 @@ const (
 // cancels the matching loss.
 func (o *Origin) Corrected(has func(code, columns string) bool) { o.corrected = has }
 
-func (r *row) mend() {
+func (r *row) applyCorrections() {
 	r.losses = slices.DeleteFunc(r.losses, func(one loss) bool {
-		return r.o.corrected != nil && r.o.corrected(r.code(), mendedBy[fold(r.o.header[one.column])])
+		return r.o.corrected != nil && r.o.corrected(r.code(), correctedBy[fold(r.o.header[one.column])])
 	})
 }
 
-// Losing returns the last row's losses, including accepted ones. It may be incomplete for a
+// RowLosses returns the last row's losses, including accepted ones. It may be incomplete for a
 // rejected row.
-func (o *Origin) Losing() (all []Loss) {
+func (o *Origin) RowLosses() (all []Loss) {
 	for _, one := range o.row.losses {
 		all = append(all, o.row.named(one))
 	}
@@ -151,25 +151,25 @@ func (o *Origin) Losing() (all []Loss) {
 }
 
 func (r *row) named(one loss) Loss {
-	return Loss{Column: strings.TrimSpace(r.o.header[one.column]), Reason: withoutMarks(one.reason), Code: r.code()}
+	return Loss{Column: strings.TrimSpace(r.o.header[one.column]), Reason: stripMarkdown(one.reason), Code: r.code()}
 }
 
-func (r *row) inWords(one loss) string {
-	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), withoutMarks(one.reason))
+func (r *row) lossMessage(one loss) string {
+	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), stripMarkdown(one.reason))
 }
 
 // skipped returns why Skip excludes the row, or "".
 func (r *row) skipped() string {
 	for _, one := range r.losses {
 		if r.o.skipped[one.column] {
-			return r.inWords(one)
+			return r.lossMessage(one)
 		}
 	}
 	return ""
 }
 
-// count tallies the row's unaccepted losses.
-func (r *row) count() {
+// countLosses tallies the row's unaccepted losses.
+func (r *row) countLosses() {
 	for _, one := range r.losses {
 		if r.o.dropped[one.column] {
 			continue
@@ -184,19 +184,19 @@ func (r *row) count() {
 
 func (r *row) code() string {
 	if i := r.o.Key(); i >= 0 && i < len(r.cells) {
-		return strings.TrimSpace(r.o.sys.plain(r.cells[i]))
+		return strings.TrimSpace(r.o.sys.unescape(r.cells[i]))
 	}
 	return ""
 }
 
 // readAll translates the row and returns any rejection reason.
-func (r *row) readAll() (refused string) {
+func (r *row) readAll() (rejection string) {
 	for i, c := range r.o.columns {
 		if c == nil || i >= len(r.cells) {
 			continue
 		}
-		if refused = r.read(c, i, strings.TrimSpace(r.cells[i])); refused != "" && !r.o.dropped[i] {
-			return refused
+		if rejection = r.read(c, i, strings.TrimSpace(r.cells[i])); rejection != "" && !r.o.dropped[i] {
+			return rejection
 		}
 	}
 	if r.o.sys.finish == nil {
@@ -205,27 +205,27 @@ func (r *row) readAll() (refused string) {
 	return r.o.sys.finish(r)
 }
 
-func (r *row) read(c *column, i int, cell string) (refused string) {
-	if c.how == limit && c.to == uses && r.out[c.to] == "" {
+func (r *row) read(c *column, i int, cell string) (rejection string) {
+	if c.parse == limit && c.to == uses && r.out[c.to] == "" {
 		r.out[c.to] = unlimited // default
 	}
-	if none(cell) {
+	if isNull(cell) {
 		return ""
 	}
 	out, bad, written := "", "", cell
 	cell = spelling.ASCII(cell)
-	switch c.how {
-	case left, loses, same, kept, somebody, either:
+	switch c.parse {
+	case ignored, maybeUnsupported, passThrough, asMetadata, personalData, fallbackAmount:
 		return ""
-	case lost:
-		if !neutral(cell) {
-			r.loseAt(i, c.says)
+	case unsupported:
+		if !isNeutral(cell) {
+			r.addLossAt(i, c.doc)
 		}
 		return ""
 	case text:
-		out = r.o.sys.plain(written)
+		out = r.o.sys.unescape(written)
 	case id:
-		out = spelling.Whole(r.o.sys.plain(written))
+		out = spelling.Whole(r.o.sys.unescape(written))
 	case word:
 		out = cell
 	case money:
@@ -233,39 +233,39 @@ func (r *row) read(c *column, i int, cell string) (refused string) {
 			bad = "a card balance cannot be negative"
 		}
 	case count:
-		out, bad = whole(cell)
+		out, bad = parseCount(cell)
 	case limit:
 		if before, after, both := strings.Cut(cell, "/"); both && c.to == uses { // "17 / 100", copied from a UI
-			if r.out[used], bad = whole(strings.TrimSpace(before)); bad == "" && strings.TrimSpace(after) == "∞" {
+			if r.out[used], bad = parseCount(strings.TrimSpace(before)); bad == "" && strings.TrimSpace(after) == "∞" {
 				return ""
 			}
 			cell = strings.TrimSpace(after)
 		}
-		if out, bad = whole(cell); out == "0" {
+		if out, bad = parseCount(cell); out == "0" {
 			return ""
 		}
-	case atLeast:
-		if out, bad = decimal(cell); out == "0" {
+	case orderAmount:
+		if out, bad = parseDecimal(cell); out == "0" {
 			return ""
 		} else if bad == "" {
 			out, bad = r.amount(cell)
 		}
-	case moment, morning:
-		if out = when(cell, c.how == morning); len(out) == len("2006-01-02T15:04:05") && strings.HasSuffix(fold(r.o.header[i]), "utc") {
+	case timestamp, startOfDay:
+		if out = normalizeTime(cell, c.parse == startOfDay); len(out) == len("2006-01-02T15:04:05") && strings.HasSuffix(fold(r.o.header[i]), "utc") {
 			out += "Z"
 		}
 	case state:
 		out, bad = yesNo(cell)
 	case onlyYes:
-		if out, bad = yesNo(cell); out == worksNot {
+		if out, bad = yesNo(cell); out == disabled {
 			return ""
 		}
 	}
 	if bad != "" {
-		return fmt.Sprintf("%s is %q: %s", strings.TrimSpace(r.o.header[i]), short(written), bad)
+		return fmt.Sprintf("%s is %q: %s", strings.TrimSpace(r.o.header[i]), truncate(written), bad)
 	}
 	if before := r.out[c.to]; before != "" && before != unlimited && out != "" && before != out {
-		return fmt.Sprintf("%s is %q, but another column has %q", strings.TrimSpace(r.o.header[i]), short(cell), before)
+		return fmt.Sprintf("%s is %q, but another column has %q", strings.TrimSpace(r.o.header[i]), truncate(cell), before)
 	}
 	if out != "" {
 		r.out[c.to] = out
@@ -276,11 +276,11 @@ func (r *row) read(c *column, i int, cell string) (refused string) {
 // amount normalizes an amount, keeping its currency for validation. Amounts of unknown unit keep
 // their formatting.
 func (r *row) amount(cell string) (amount, bad string) {
-	amount, bad = decimal(cell)
+	amount, bad = parseDecimal(cell)
 	switch {
 	case bad != "":
 		return "", bad
-	case r.o.sys.unit == Unsaid:
+	case r.o.sys.unit == UnknownUnit:
 		return strings.TrimPrefix(cell, "-"), ""
 	case r.o.sys.unit == Minor && strings.ContainsAny(cell, ".,"):
 		return "", "this format uses minor units: write 1250 for 12.50"
@@ -294,8 +294,8 @@ func (r *row) amount(cell string) (amount, bad string) {
 	return strings.TrimPrefix(amount, "-") + unit, ""
 }
 
-func (r *row) takes(kindOfDiscount, off string) (refused string) {
-	number, bad := decimal(off)
+func (r *row) setDiscount(kindOfDiscount, off string) (rejection string) {
+	number, bad := parseDecimal(off)
 	if kindOfDiscount == amountOff && bad == "" && number != "0" {
 		number, bad = r.amount(off)
 	}
@@ -310,14 +310,14 @@ func (r *row) takes(kindOfDiscount, off string) (refused string) {
 	return ""
 }
 
-// shipsFree grants one unit of the built-in shipping product.
-func (r *row) shipsFree() (refused string) {
+// setFreeShipping grants one unit of the built-in shipping product.
+func (r *row) setFreeShipping() (rejection string) {
 	r.out[kind], r.out[discountType], r.out[value], r.out[unitType], r.out[effect] = discount, "UNIT", "1", "prod_5h1pp1ng", "ADD_MISSING_ITEMS"
 	return ""
 }
 
-// buysAndGets requires a correction, because no export lists the products.
-func (r *row) buysAndGets() (refused string) {
+// setBuyXGetY requires a correction, because no export lists the products.
+func (r *row) setBuyXGetY() (rejection string) {
 	if r.o.corrected == nil || !r.o.corrected(r.code(), "free_item one_free_of one_free_in_every discount") {
 		return "is a buy X get Y discount, but the file does not list its items: correct the row to a free item, or to one free of several"
 	}
@@ -325,7 +325,7 @@ func (r *row) buysAndGets() (refused string) {
 	return ""
 }
 
-func short(cell string) string {
+func truncate(cell string) string {
 	const most = 40
 	if len(cell) > most {
 		return strings.ToValidUTF8(cell[:most], "") + "…"

@@ -11,76 +11,76 @@ var shopifyDiscounts = system{
 	title:  "Shopify discounts",
 	about:  "Discounts → Export. The file has no per-customer usage.",
 	columns: []column{
-		{name: "Name", to: code, how: text, says: "the code"},
-		{name: "Value", to: value, says: "the discount: -15.0 is 15 percent or 15.00 off"},
-		{name: "Value Type", mark: 1, to: discountType, says: "`percentage` or `fixed_amount`"},
-		{name: "Type", how: loses, says: "`Amount Off`, or `Free Shipping`, whose countries and highest rate are **lost**. `Buy X Get Y` needs a correction; codes of apps are rejected"},
-		{name: "Times Used In Total", mark: 2, to: used, how: count, says: "the usage count"},
-		{name: "Usage Limit Per Code", mark: 1, to: uses, how: limit, says: "the usage limit; empty for unlimited"},
-		{name: "Applies Once Per Customer", mark: 1, to: perCustomer, says: "one use per customer"},
-		{name: "Status", to: status, says: "an expired code without an expiration date is disabled"},
-		{name: "Start", to: start, how: moment, says: "the start time"},
-		{name: "End", to: end, how: moment, says: "the expiration date"},
-		{name: "Discount Class", mark: 1, how: loses, says: "the discount applies to some products, which the file does not list"},
-		{name: "Minimum Purchase Requirements", mark: 1, to: minimumAmount, how: loses, says: "the minimum order amount, such as `30.0`. Without " +
+		{name: "Name", to: code, parse: text, doc: "the code"},
+		{name: "Value", to: value, doc: "the discount: -15.0 is 15 percent or 15.00 off"},
+		{name: "Value Type", score: 1, to: discountType, doc: "`percentage` or `fixed_amount`"},
+		{name: "Type", parse: maybeUnsupported, doc: "`Amount Off`, or `Free Shipping`, whose countries and highest rate are **lost**. `Buy X Get Y` needs a correction; codes of apps are rejected"},
+		{name: "Times Used In Total", score: 2, to: used, parse: count, doc: "the usage count"},
+		{name: "Usage Limit Per Code", score: 1, to: uses, parse: limit, doc: "the usage limit; empty for unlimited"},
+		{name: "Applies Once Per Customer", score: 1, to: perCustomer, doc: "one use per customer"},
+		{name: "Status", to: status, doc: "an expired code without an expiration date is disabled"},
+		{name: "Start", to: start, parse: timestamp, doc: "the start time"},
+		{name: "End", to: end, parse: timestamp, doc: "the expiration date"},
+		{name: "Discount Class", score: 1, parse: maybeUnsupported, doc: "the discount applies to some products, which the file does not list"},
+		{name: "Minimum Purchase Requirements", score: 1, to: minimumAmount, parse: maybeUnsupported, doc: "the minimum order amount, such as `30.0`. Without " +
 			"a decimal point it may be a quantity: write `30 EUR` for an amount"},
-		{name: "Customer Selection", mark: 1, how: lost, says: "the eligible customers, which the file does not list"},
-		{name: "Combines with Order Discounts|Combines with Product Discounts|Combines with Shipping Discounts", mark: 1, how: left,
-			says: "ignored: combinations are set by the project's stacking rules"},
-		{name: "Context", how: left, says: "not needed"},
+		{name: "Customer Selection", score: 1, parse: unsupported, doc: "the eligible customers, which the file does not list"},
+		{name: "Combines with Order Discounts|Combines with Product Discounts|Combines with Shipping Discounts", score: 1, parse: ignored,
+			doc: "ignored: combinations are set by the project's stacking rules"},
+		{name: "Context", parse: ignored, doc: "not needed"},
 	},
-	sets:   []target{kind, active, status, discountType, value, minimumAmount, perCustomer, effect, unitType},
-	needs:  []string{"Value Type", "Value"},
-	finish: finishShopify,
+	sets:     []target{kind, active, status, discountType, value, minimumAmount, perCustomer, effect, unitType},
+	required: []string{"Value Type", "Value"},
+	finish:   finishShopify,
 }
 
-func finishShopify(r *row) (refused string) {
-	gives := fold(r.theirs("Type"))
+func finishShopify(r *row) (rejection string) {
+	gives := fold(r.cell("Type"))
 	switch gives {
 	case "", "amountoff", "buyxgety":
 	case "freeshipping":
-		r.lose("Type", "free shipping may be limited by country or rate, which the file does not specify")
+		r.addLoss("Type", "free shipping may be limited by country or rate, which the file does not specify")
 	default:
 		return "is an app discount, whose terms are not in the file"
 	}
 	if strings.Contains(r.out[code], " ") {
 		return "is the title of an automatic discount, not a code: create a promotion for it"
 	}
-	if class := fold(r.theirs("Discount Class")); class != "" && class != "order" && gives != "freeshipping" {
-		r.lose("Discount Class", r.o.sys.says("Discount Class"))
+	if class := fold(r.cell("Discount Class")); class != "" && class != "order" && gives != "freeshipping" {
+		r.addLoss("Discount Class", r.o.sys.describe("Discount Class"))
 	}
-	if least := r.theirs("Minimum Purchase Requirements"); !neutral(least) && strings.Trim(least, "0123456789") != "" {
-		amount, bad := r.amount(least)
+	if minimum := r.cell("Minimum Purchase Requirements"); !isNeutral(minimum) && strings.Trim(minimum, "0123456789") != "" {
+		amount, bad := r.amount(minimum)
 		if bad != "" {
-			return fmt.Sprintf("has the minimum %q: %s", short(least), bad)
+			return fmt.Sprintf("has the minimum %q: %s", truncate(minimum), bad)
 		}
 		r.out[minimumAmount] = amount
-	} else if !neutral(least) {
-		r.lose("Minimum Purchase Requirements", "may be an amount or a number of items: write 30 EUR, in your currency, for an amount")
+	} else if !isNeutral(minimum) {
+		r.addLoss("Minimum Purchase Requirements", "may be an amount or a number of items: write 30 EUR, in your currency, for an amount")
 	}
-	if cell := r.theirs("Applies Once Per Customer"); !neutral(cell) {
+	if cell := r.cell("Applies Once Per Customer"); !isNeutral(cell) {
 		r.out[perCustomer] = "1"
 	}
-	switch state := r.theirs("Status"); fold(state) {
+	switch state := r.cell("Status"); fold(state) {
 	case "", "active", "scheduled":
 	case "expired":
 		if r.out[end] == "" {
-			r.out[active] = worksNot
+			r.out[active] = disabled
 		}
 	default:
 		r.out[status] = state
 	}
-	switch what := fold(r.theirs("Value Type")); {
+	switch what := fold(r.cell("Value Type")); {
 	case gives == "freeshipping":
-		return r.shipsFree()
+		return r.setFreeShipping()
 	case gives == "buyxgety":
-		return r.buysAndGets()
+		return r.setBuyXGetY()
 	case what == "percentage":
-		return r.takes(percentOff, r.theirs("Value"))
+		return r.setDiscount(percentOff, r.cell("Value"))
 	case what == "fixedamount":
-		return r.takes(amountOff, r.theirs("Value"))
+		return r.setDiscount(amountOff, r.cell("Value"))
 	default:
-		return "has the value type " + short(r.theirs("Value Type")) + ", whose discount is not in the file"
+		return "has the value type " + truncate(r.cell("Value Type")) + ", whose discount is not in the file"
 	}
 }
 
@@ -91,32 +91,32 @@ var shopifyCards = system{
 	about: "Products → Gift cards → Export. The export has only the last four characters of each code. Add a `Code` column with the " +
 		"full codes from your own records.",
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the full code, in a column that you add"},
-		{name: "Last Characters", mark: 2, says: "must be the end of the code"},
-		{name: "Balance", to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "Initial Value", to: giftAmount, how: money, says: "the initial balance"},
-		{name: "Currency", to: currency, how: word, says: "the currency"},
-		{name: "Expires On", to: end, how: moment, says: "the last valid day"},
-		{name: "Enabled?", mark: 1, to: active, how: state, says: "whether the card is active"},
-		{name: "Expired?", mark: 1, says: "expired cards cannot be redeemed"},
-		{name: "Customer Name|Email", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
-		{name: "Order Name|Note", how: kept, says: "kept as metadata"},
-		{name: "Id|Created At|Disabled At", how: left, says: "not needed"},
+		{name: "Code", to: code, parse: text, doc: "the full code, in a column that you add"},
+		{name: "Last Characters", score: 2, doc: "must be the end of the code"},
+		{name: "Balance", to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "Initial Value", to: giftAmount, parse: money, doc: "the initial balance"},
+		{name: "Currency", to: currency, parse: word, doc: "the currency"},
+		{name: "Expires On", to: end, parse: timestamp, doc: "the last valid day"},
+		{name: "Enabled?", score: 1, to: active, parse: state, doc: "whether the card is active"},
+		{name: "Expired?", score: 1, doc: "expired cards cannot be redeemed"},
+		{name: "Customer Name|Email", parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "Order Name|Note", parse: asMetadata, doc: "kept as metadata"},
+		{name: "Id|Created At|Disabled At", parse: ignored, doc: "not needed"},
 	},
-	sets:   []target{kind, active},
-	needs:  []string{"Balance"},
-	finish: finishShopifyCard,
-	refused: "the file has only the last characters of each code: add a Code " +
+	sets:     []target{kind, active},
+	required: []string{"Balance"},
+	finish:   finishShopifyCard,
+	rejectReason: "the file has only the last characters of each code: add a Code " +
 		"column with the full codes from your own records, or issue and send new cards",
 }
 
-func finishShopifyCard(r *row) (refused string) {
+func finishShopifyCard(r *row) (rejection string) {
 	r.out[kind] = giftCard
-	if ends := r.theirs("Last Characters"); !strings.HasSuffix(fold(r.out[code]), fold(ends)) {
-		return "has the code " + short(r.out[code]) + ", which does not end in " + short(ends)
+	if ends := r.cell("Last Characters"); !strings.HasSuffix(fold(r.out[code]), fold(ends)) {
+		return "has the code " + truncate(r.out[code]) + ", which does not end in " + truncate(ends)
 	}
-	if yes(r.theirs("Expired?")) {
-		r.out[active] = worksNot
+	if isYes(r.cell("Expired?")) {
+		r.out[active] = disabled
 	}
 	return ""
 }

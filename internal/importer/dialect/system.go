@@ -15,53 +15,53 @@ type system struct {
 	// digits overrides ISO 4217 exponents.
 	digits  map[string]int
 	columns []column
-	// only allows extra columns only if all known ones are present, to avoid matching generic
+	// strict allows extra columns only if all known ones are present, to avoid matching generic
 	// files.
-	only  bool
-	proof int // detection threshold; at least 2
-	// never lists space-separated columns that rule out this format.
-	never   string
-	guarded bool     // formula-like text is escaped with an apostrophe
-	sets    []target // columns that finish may always write
-	// needs lists the columns needed to determine value or balance. "|" separates alternatives.
-	needs   []string
-	finish  func(*row) string
-	bare    bool   // the file has no values
-	refused string // applies unless a code column was added
-	notes   []string
+	strict   bool
+	minScore int // detection threshold; at least 2
+	// excludedBy lists space-separated columns that rule out this format.
+	excludedBy string
+	escaped    bool     // formula-like text is escaped with an apostrophe
+	sets       []target // columns that finish may always write
+	// required lists the columns needed to determine value or balance. "|" separates alternatives.
+	required     []string
+	finish       func(*row) string
+	bare         bool   // the file has no values
+	rejectReason string // applies unless a code column was added
+	notes        []string
 }
 
 // column defines a source column.
 type column struct {
-	name string // header and aliases, separated by "|"
-	mark int    // contribution to the detection score
-	to   target
-	how  how
-	says string // meaning, or reason for loss
+	name  string // header and aliases, separated by "|"
+	score int    // contribution to the detection score
+	to    target
+	parse parseMode
+	doc   string // meaning, or reason for loss
 }
 
-// how selects how a cell is parsed.
-type how uint8
+// parseMode selects how a cell is parsed.
+type parseMode uint8
 
 const (
-	left  how = iota // ignored, or read by finish
-	text             // verbatim
-	id               // text, but 31.0 becomes 31
-	word             // text normalized to ASCII
-	money            // non-negative amount
-	limit            // 0 or empty is unlimited
+	ignored parseMode = iota // ignored, or read by finish
+	text                     // verbatim
+	id                       // text, but 31.0 becomes 31
+	word                     // text normalized to ASCII
+	money                    // non-negative amount
+	limit                    // 0 or empty is unlimited
 	count
-	moment  // instant or whole day
-	morning // a date means midnight, which spreadsheets hide
-	state   // boolean
-	same    // passed to the generic reader
-	kept
-	somebody // dropped, since any viewer of the code would see it
-	lost     // a loss unless neutral
-	loses    // a loss if finish reports one
-	atLeast  // order amount condition; 0 or empty is none
-	onlyYes  // boolean, omitted if false
-	either   // the discount if there is no percentage
+	timestamp   // instant or whole day
+	startOfDay  // a date means midnight, which spreadsheets hide
+	state       // boolean
+	passThrough // passed to the generic reader
+	asMetadata
+	personalData     // dropped, since any viewer of the code would see it
+	unsupported      // a loss unless neutral
+	maybeUnsupported // a loss if finish reports one
+	orderAmount      // order amount condition; 0 or empty is none
+	onlyYes          // boolean, omitted if false
+	fallbackAmount   // the discount if there is no percentage
 )
 
 // key returns the folded primary name.
@@ -85,30 +85,30 @@ func (s *system) column(name string) (c *column, nth int) {
 	return nil, 0
 }
 
-// marks returns the header's detection score, or 0 for no match.
-func (s *system) marks(header []string) (n int) {
+// score returns the header's detection score, or 0 for no match.
+func (s *system) score(header []string) (n int) {
 	found, others := map[*column]bool{}, false
 	for _, name := range header {
 		c, _ := s.column(name)
 		switch {
-		case slices.Contains(strings.Fields(s.never), name):
+		case slices.Contains(strings.Fields(s.excludedBy), name):
 			return 0
 		case c != nil:
 			found[c] = true
-			n += c.mark
+			n += c.score
 		default:
 			others = others || name != ""
 		}
 	}
-	if n < max(s.proof, 2) || s.only && others && len(found) < len(s.columns) {
+	if n < max(s.minScore, 2) || s.strict && others && len(found) < len(s.columns) {
 		return 0
 	}
 	return n
 }
 
-func (s *system) says(name string) string {
+func (s *system) describe(name string) string {
 	c, _ := s.column(fold(name))
-	return c.says
+	return c.doc
 }
 
 func (s *system) code() string {
@@ -121,9 +121,9 @@ func (s *system) code() string {
 	return ""
 }
 
-// plain strips a formula-escaping apostrophe.
-func (s *system) plain(cell string) string {
-	if s.guarded && len(cell) > 1 && cell[0] == '\'' && strings.ContainsRune("=+-@", rune(cell[1])) {
+// unescape strips a formula-escaping apostrophe.
+func (s *system) unescape(cell string) string {
+	if s.escaped && len(cell) > 1 && cell[0] == '\'' && strings.ContainsRune("=+-@", rune(cell[1])) {
 		return cell[1:]
 	}
 	return cell

@@ -11,23 +11,23 @@ var vendure = system{
 		"per-customer usage are not included.",
 	unit: Minor,
 	columns: []column{
-		{name: "couponCode", mark: 1, to: code, how: text, says: "the code; automatic promotions have none and are rejected"},
-		{name: "actions", to: value, says: "the discount: one of `order_percentage_discount` and `order_fixed_discount`; others are rejected"},
-		{name: "conditions", how: loses, says: "order conditions other than a minimum amount including tax"},
-		{name: "usageLimit", to: uses, how: limit, says: "the usage limit"},
-		{name: "perCustomerUsageLimit", mark: 1, to: perCustomer, how: limit, says: "the usage limit per customer"},
-		{name: "timesUsed", to: used, how: count, says: "the usage count"},
-		{name: "startsAt", to: start, how: morning, says: "the start time"},
-		{name: "endsAt", to: end, how: morning, says: "the expiration date"},
-		{name: "enabled", to: active, how: state, says: "whether the code is active"},
-		{name: "priorityScore", mark: 2, how: left, says: "not needed"},
-		{name: "id|createdAt|updatedAt|deletedAt", how: left, says: "not needed"},
+		{name: "couponCode", score: 1, to: code, parse: text, doc: "the code; automatic promotions have none and are rejected"},
+		{name: "actions", to: value, doc: "the discount: one of `order_percentage_discount` and `order_fixed_discount`; others are rejected"},
+		{name: "conditions", parse: maybeUnsupported, doc: "order conditions other than a minimum amount including tax"},
+		{name: "usageLimit", to: uses, parse: limit, doc: "the usage limit"},
+		{name: "perCustomerUsageLimit", score: 1, to: perCustomer, parse: limit, doc: "the usage limit per customer"},
+		{name: "timesUsed", to: used, parse: count, doc: "the usage count"},
+		{name: "startsAt", to: start, parse: startOfDay, doc: "the start time"},
+		{name: "endsAt", to: end, parse: startOfDay, doc: "the expiration date"},
+		{name: "enabled", to: active, parse: state, doc: "whether the code is active"},
+		{name: "priorityScore", score: 2, parse: ignored, doc: "not needed"},
+		{name: "id|createdAt|updatedAt|deletedAt", parse: ignored, doc: "not needed"},
 	},
-	proof:  3,
-	sets:   []target{kind, discountType, value, minimumAmount},
-	needs:  []string{"actions", "timesUsed"},
-	finish: finishVendure,
-	notes:  []string{"amounts are read in the project's currency"},
+	minScore: 3,
+	sets:     []target{kind, discountType, value, minimumAmount},
+	required: []string{"actions", "timesUsed"},
+	finish:   finishVendure,
+	notes:    []string{"amounts are read in the project's currency"},
 }
 
 // operation is an action or a condition of a promotion.
@@ -45,17 +45,17 @@ func (o *operation) arg(name string) string {
 	return ""
 }
 
-func finishVendure(r *row) (refused string) {
+func finishVendure(r *row) (rejection string) {
 	var actions, conditions []operation
-	asked := r.theirs("conditions")
+	raw := r.cell("conditions")
 	switch {
 	case r.out[code] == "":
 		return "has no code: it is an automatic discount, so create a promotion for it"
-	case !none(r.theirs("deletedAt")):
+	case !isNull(r.cell("deletedAt")):
 		return "was deleted"
-	case r.theirs("usageLimit") == "0" || r.theirs("perCustomerUsageLimit") == "0":
+	case r.cell("usageLimit") == "0" || r.cell("perCustomerUsageLimit") == "0":
 		return "has a usage limit of 0 and cannot be used"
-	case json.Unmarshal([]byte(r.theirs("actions")), &actions) != nil, !none(asked) && json.Unmarshal([]byte(asked), &conditions) != nil:
+	case json.Unmarshal([]byte(r.cell("actions")), &actions) != nil, !isNull(raw) && json.Unmarshal([]byte(raw), &conditions) != nil:
 		return "has actions or conditions that cannot be read"
 	case len(actions) != 1:
 		return "must have exactly one action, because a code has one discount"
@@ -65,8 +65,8 @@ func finishVendure(r *row) (refused string) {
 		c := &conditions[i]
 		isLeast := c.Code == "minimum_order_amount" && r.out[minimumAmount] == ""
 		if isLeast {
-			if r.out[minimumAmount], refused = r.amount(c.arg("amount")); refused != "" {
-				return refused
+			if r.out[minimumAmount], rejection = r.amount(c.arg("amount")); rejection != "" {
+				return rejection
 			}
 		}
 		if !isLeast || c.arg("taxInclusive") != "true" {
@@ -74,14 +74,14 @@ func finishVendure(r *row) (refused string) {
 		}
 	}
 	if asksMore {
-		r.lose("conditions", r.o.sys.says("conditions"))
+		r.addLoss("conditions", r.o.sys.describe("conditions"))
 	}
 	switch a := &actions[0]; a.Code {
 	case "order_percentage_discount":
-		return r.takes(percentOff, a.arg("discount"))
+		return r.setDiscount(percentOff, a.arg("discount"))
 	case "order_fixed_discount":
-		return r.takes(amountOff, a.arg("discount"))
+		return r.setDiscount(amountOff, a.arg("discount"))
 	default:
-		return "has the unsupported type " + short(a.Code)
+		return "has the unsupported type " + truncate(a.Code)
 	}
 }

@@ -11,32 +11,32 @@ var voucherify = system{
 	about: "Vouchers → Export, or `POST /v1/exports`. Select at least `code`, `voucher_type`, `value`, `discount_type`, " +
 		"`gift_balance`, `redemption_quantity`, `redemption_count`, `active`, `start_date`, `expiration_date` and " +
 		"`customer_source_id`. For zero-decimal currencies, check the dry run: 500 is read as ¥500.",
-	unit: Unsaid,
-	never: "holderonly redemptionpercustomer redeemedby moneyorigin holdersourceid giftamount loyaltypoints discount object redemption gift loyaltycard " +
+	unit: UnknownUnit,
+	excludedBy: "holderonly redemptionpercustomer redeemedby moneyorigin holdersourceid giftamount loyaltypoints discount object redemption gift loyaltycard " +
 		"discountpercentoff discountamountoff discountfixedamount loyaltycardbalance loyaltycardpoints redemptionredeemedquantity redemptionredeemedamount giftcurrency",
 	columns: []column{
-		{name: "code", to: code, how: text, says: "the code"},
-		{name: "voucher_type", mark: 1, to: kind, says: "discount, gift card or loyalty card"},
-		{name: "discount_type", to: discountType, says: "the discount type"},
-		{name: "value", to: value, says: "the discount, or a card's remaining balance (its initial balance if the file has `redeemed_amount`)"},
-		{name: "gift_balance", to: giftBalance, says: "the balance of a gift card"},
-		{name: "loyalty_balance", to: loyaltyBalance, says: "the balance of a loyalty card"},
-		{name: "redeemed_amount|redeemed_points", mark: 1, says: "the amount spent from a card"},
-		{name: "redemption_quantity", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
-		{name: "redemption_limit", mark: 1, to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
-		{name: "redemption_count|redeemed_quantity", mark: 1, to: used, how: count, says: "the usage count"},
-		{name: "active", to: active, how: state, says: "whether the code is active"},
-		{name: "start_date", to: start, how: moment, says: "the start time"},
-		{name: "expiration_date", to: end, how: moment, says: "the expiration date"},
-		{name: "customer_source_id", mark: 1, to: holder, how: text, says: "the owner; only this customer can use the code"},
-		{name: "customer_id", how: loses, says: "is Voucherify's internal ID for the owner: include customer_source_id in the export"},
-		{name: "validation_rules_id", mark: 1, how: same, says: "the ID of a validation rule, which must exist in Scrip"},
-		{name: "formula", mark: 1, how: lost, says: "a formula-based discount"},
-		{name: "is_referral_code", mark: 1, how: same, says: "referral codes are rejected"},
+		{name: "code", to: code, parse: text, doc: "the code"},
+		{name: "voucher_type", score: 1, to: kind, doc: "discount, gift card or loyalty card"},
+		{name: "discount_type", to: discountType, doc: "the discount type"},
+		{name: "value", to: value, doc: "the discount, or a card's remaining balance (its initial balance if the file has `redeemed_amount`)"},
+		{name: "gift_balance", to: giftBalance, doc: "the balance of a gift card"},
+		{name: "loyalty_balance", to: loyaltyBalance, doc: "the balance of a loyalty card"},
+		{name: "redeemed_amount|redeemed_points", score: 1, doc: "the amount spent from a card"},
+		{name: "redemption_quantity", to: uses, parse: limit, doc: "the usage limit; empty or 0 for unlimited"},
+		{name: "redemption_limit", score: 1, to: uses, parse: limit, doc: "the usage limit; empty or 0 for unlimited"},
+		{name: "redemption_count|redeemed_quantity", score: 1, to: used, parse: count, doc: "the usage count"},
+		{name: "active", to: active, parse: state, doc: "whether the code is active"},
+		{name: "start_date", to: start, parse: timestamp, doc: "the start time"},
+		{name: "expiration_date", to: end, parse: timestamp, doc: "the expiration date"},
+		{name: "customer_source_id", score: 1, to: holder, parse: text, doc: "the owner; only this customer can use the code"},
+		{name: "customer_id", parse: maybeUnsupported, doc: "is Voucherify's internal ID for the owner: include customer_source_id in the export"},
+		{name: "validation_rules_id", score: 1, parse: passThrough, doc: "the ID of a validation rule, which must exist in Scrip"},
+		{name: "formula", score: 1, parse: unsupported, doc: "a formula-based discount"},
+		{name: "is_referral_code", score: 1, parse: passThrough, doc: "referral codes are rejected"},
 		{name: "discount_amount_limit|discount_unit_type|discount_effect|discount_unit_effect|category|additional_info|metadata|campaign",
-			how: same, says: "as in any file"},
-		{name: "validity_timeframe_interval|validity_timeframe_duration|validity_day_of_week", mark: 1, how: same, says: "as in any file"},
-		{name: "id|campaign_id|created_at|updated_at|qr_code|bar_code", how: left, says: "not needed"},
+			parse: passThrough, doc: "as in any file"},
+		{name: "validity_timeframe_interval|validity_timeframe_duration|validity_day_of_week", score: 1, parse: passThrough, doc: "as in any file"},
+		{name: "id|campaign_id|created_at|updated_at|qr_code|bar_code", parse: ignored, doc: "not needed"},
 	},
 	sets:   []target{kind, giftAmount, giftBalance, loyaltyBalance},
 	finish: finishVoucherify,
@@ -52,31 +52,31 @@ func repeatsFieldAsPath(header []string) bool {
 	})
 }
 
-func finishVoucherify(r *row) (refused string) {
-	if r.out[holder] == "" && !neutral(r.theirs("customer_id")) {
-		r.lose("customer_id", "is Voucherify's internal ID for the owner: include customer_source_id in the export")
+func finishVoucherify(r *row) (rejection string) {
+	if r.out[holder] == "" && !isNeutral(r.cell("customer_id")) {
+		r.addLoss("customer_id", "is Voucherify's internal ID for the owner: include customer_source_id in the export")
 	}
-	r.out[kind] = r.theirs("voucher_type")
-	worth, balance := r.theirs("value"), giftBalance
+	r.out[kind] = r.cell("voucher_type")
+	worth, balance := r.cell("value"), giftBalance
 	switch fold(r.out[kind]) {
 	case "loyaltycard":
 		balance = loyaltyBalance
-		r.out[loyaltyBalance] = r.theirs("loyalty_balance")
+		r.out[loyaltyBalance] = r.cell("loyalty_balance")
 	case "giftvoucher":
-		r.out[giftBalance] = r.theirs("gift_balance")
+		r.out[giftBalance] = r.cell("gift_balance")
 	default:
-		r.out[discountType], r.out[value] = r.theirs("discount_type"), worth
+		r.out[discountType], r.out[value] = r.cell("discount_type"), worth
 		return ""
 	}
-	spent, has := r.theirs("redeemed_amount"), r.has("redeemed_amount")
+	spent, has := r.cell("redeemed_amount"), r.has("redeemed_amount")
 	if !has || r.out[balance] != "" {
-		r.out[balance] = first(r.out[balance], worth)
+		r.out[balance] = firstNonEmpty(r.out[balance], worth)
 		return ""
 	}
 	if spent == "" {
 		spent = "0"
 	}
-	rest, bad := minus(worth, spent)
+	rest, bad := subtract(worth, spent)
 	if bad != "" {
 		return "value is " + worth + " and redeemed_amount " + spent + ": " + bad
 	}
@@ -87,7 +87,7 @@ func finishVoucherify(r *row) (refused string) {
 	return ""
 }
 
-func first(a, b string) string {
+func firstNonEmpty(a, b string) string {
 	if strings.TrimSpace(a) != "" {
 		return a
 	}

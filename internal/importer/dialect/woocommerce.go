@@ -13,64 +13,64 @@ var woocommerceCoupons = system{
 	about: "Use a WebToffee or Smart Coupons export, or REST API fields as columns. Your orders must identify products and customers " +
 		"by their WooCommerce IDs. As in WooCommerce, codes expire at the start of the day.",
 	columns: []column{
-		{name: "post_title|code|coupon_code", to: code, how: text, says: "the code"},
-		{name: "discount_type|coupon_type", to: discountType, says: "`percent`, `fixed_cart`, `fixed_product`; `smart_coupon` is store credit and becomes a gift card"},
-		{name: "coupon_amount", mark: 2, to: value, says: "the discount, or the remaining store credit"},
-		{name: "amount", to: value, says: "the same in the fields of the REST API"},
-		{name: "post_excerpt", mark: 1, to: info, how: text, says: "`additional_info`"},
-		{name: "description", to: info, how: text, says: "`additional_info`"},
-		{name: "post_status", mark: 1, to: status, says: "only `publish` and `future` are enabled; trashed coupons are rejected"},
-		{name: "status", to: status, says: "only `publish` and `future` are enabled; trashed coupons are rejected"},
-		{name: "post_date", to: start, says: "the start time of `future` coupons"},
-		{name: "usage_limit", to: uses, how: limit, says: "the usage limit; empty or 0 for unlimited"},
-		{name: "usage_limit_per_user", to: perCustomer, how: limit, says: "the usage limit per customer"},
-		{name: "usage_count", to: used, how: count, says: "the usage count"},
-		{name: "_used_by", to: usedBy, says: "past users, by `source_id` (their WooCommerce ID) or email"},
-		{name: "date_expires", mark: 1, to: end, how: morning, says: "the expiration date; codes expire at the start of that day, as in WooCommerce"},
-		{name: "expiry_date", to: end, says: "the same, if there is no `date_expires`"},
-		{name: "customer_email", to: holderEmail, says: "the owner; only this customer can use the code. Several addresses become a condition"},
-		{name: "email_restrictions", mark: 1, to: holderEmail, says: "the owner; only this customer can use the code. Several addresses become a condition"},
-		{name: "minimum_amount", to: minimumAmount, how: atLeast, says: "the minimum order amount"},
-		{name: "maximum_amount", to: maximumAmount, how: atLeast, says: "the maximum order amount"},
-		{name: "product_ids", to: applicableTo, how: loses, says: "the products it applies to; with `fixed_cart` the order must contain one of them"},
-		{name: "exclude_product_ids|excluded_product_ids", to: withoutProducts, how: loses, says: "the products it excludes: with `fixed_cart` the order must not contain them; **lost** with other types"},
-		{name: "product_SKUs", how: loses, says: "the products it applies to, if the file has no IDs"},
-		{name: "exclude_product_SKUs", how: loses, says: "the products it excludes, if the file has no IDs"},
-		{name: "product_categories|exclude_product_categories|excluded_product_categories", how: lost, says: "included or excluded categories"},
-		{name: "limit_usage_to_x_items", mark: 1, how: lost, says: "the number of items it applies to"},
-		{name: "exclude_sale_items", how: lost, says: "the exclusion of sale items"},
-		{name: "individual_use", mark: 1, how: lost, says: "individual use only, which Scrip controls with stacking rules"},
-		{name: "free_shipping", how: lost, says: "free shipping in addition to a discount. A code with only free shipping keeps it but loses its shipping zones"},
-		{name: "sc_restrict_to_new_user", to: firstOrder, how: onlyYes, says: "for a customer's first order"},
-		{name: "sc_disable_email_restriction", says: "`yes`: anyone can use the store credit"},
+		{name: "post_title|code|coupon_code", to: code, parse: text, doc: "the code"},
+		{name: "discount_type|coupon_type", to: discountType, doc: "`percent`, `fixed_cart`, `fixed_product`; `smart_coupon` is store credit and becomes a gift card"},
+		{name: "coupon_amount", score: 2, to: value, doc: "the discount, or the remaining store credit"},
+		{name: "amount", to: value, doc: "the same in the fields of the REST API"},
+		{name: "post_excerpt", score: 1, to: info, parse: text, doc: "`additional_info`"},
+		{name: "description", to: info, parse: text, doc: "`additional_info`"},
+		{name: "post_status", score: 1, to: status, doc: "only `publish` and `future` are enabled; trashed coupons are rejected"},
+		{name: "status", to: status, doc: "only `publish` and `future` are enabled; trashed coupons are rejected"},
+		{name: "post_date", to: start, doc: "the start time of `future` coupons"},
+		{name: "usage_limit", to: uses, parse: limit, doc: "the usage limit; empty or 0 for unlimited"},
+		{name: "usage_limit_per_user", to: perCustomer, parse: limit, doc: "the usage limit per customer"},
+		{name: "usage_count", to: used, parse: count, doc: "the usage count"},
+		{name: "_used_by", to: usedBy, doc: "past users, by `source_id` (their WooCommerce ID) or email"},
+		{name: "date_expires", score: 1, to: end, parse: startOfDay, doc: "the expiration date; codes expire at the start of that day, as in WooCommerce"},
+		{name: "expiry_date", to: end, doc: "the same, if there is no `date_expires`"},
+		{name: "customer_email", to: holderEmail, doc: "the owner; only this customer can use the code. Several addresses become a condition"},
+		{name: "email_restrictions", score: 1, to: holderEmail, doc: "the owner; only this customer can use the code. Several addresses become a condition"},
+		{name: "minimum_amount", to: minimumAmount, parse: orderAmount, doc: "the minimum order amount"},
+		{name: "maximum_amount", to: maximumAmount, parse: orderAmount, doc: "the maximum order amount"},
+		{name: "product_ids", to: applicableTo, parse: maybeUnsupported, doc: "the products it applies to; with `fixed_cart` the order must contain one of them"},
+		{name: "exclude_product_ids|excluded_product_ids", to: withoutProducts, parse: maybeUnsupported, doc: "the products it excludes: with `fixed_cart` the order must not contain them; **lost** with other types"},
+		{name: "product_SKUs", parse: maybeUnsupported, doc: "the products it applies to, if the file has no IDs"},
+		{name: "exclude_product_SKUs", parse: maybeUnsupported, doc: "the products it excludes, if the file has no IDs"},
+		{name: "product_categories|exclude_product_categories|excluded_product_categories", parse: unsupported, doc: "included or excluded categories"},
+		{name: "limit_usage_to_x_items", score: 1, parse: unsupported, doc: "the number of items it applies to"},
+		{name: "exclude_sale_items", parse: unsupported, doc: "the exclusion of sale items"},
+		{name: "individual_use", score: 1, parse: unsupported, doc: "individual use only, which Scrip controls with stacking rules"},
+		{name: "free_shipping", parse: unsupported, doc: "free shipping in addition to a discount. A code with only free shipping keeps it but loses its shipping zones"},
+		{name: "sc_restrict_to_new_user", to: firstOrder, parse: onlyYes, doc: "for a customer's first order"},
+		{name: "sc_disable_email_restriction", doc: "`yes`: anyone can use the store credit"},
 		{name: "date_created|date_created_gmt|date_modified|date_modified_gmt|date_expires_gmt|meta_data|_links|ID|post_author|post_parent|menu_order|sc_coupon_validity|validity_suffix|auto_generate_coupon|coupon_title_prefix|" +
-			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", how: left, says: "not needed"},
+			"coupon_title_suffix|is_pick_price_of_product|sc_is_visible_storewide", parse: ignored, doc: "not needed"},
 	},
-	sets:   []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
-	needs:  []string{"discount_type", "coupon_amount|amount"},
-	finish: finishWooCommerce,
+	sets:     []target{kind, used, giftBalance, effect, unitType, start, end, onlyEmails, withProducts},
+	required: []string{"discount_type", "coupon_amount|amount"},
+	finish:   finishWooCommerce,
 	notes: []string{"codes expire at the start of their expiration day, as in WooCommerce",
 		"products and customers are identified by their WooCommerce IDs: use the same IDs in your orders"},
 }
 
-func finishWooCommerce(r *row) (refused string) {
-	switch state := first(r.theirs("post_status"), r.theirs("status")); strings.ToLower(state) {
+func finishWooCommerce(r *row) (rejection string) {
+	switch state := firstNonEmpty(r.cell("post_status"), r.cell("status")); strings.ToLower(state) {
 	case "", "publish":
 	case "future":
-		r.out[start] = when(r.theirs("post_date"), true)
+		r.out[start] = normalizeTime(r.cell("post_date"), true)
 	case "trash":
 		return "is in the shop's trash"
 	default: // draft, pending, private
 		r.out[status] = state
 	}
-	if cell := r.theirs("expiry_date"); r.out[end] == "" && !none(cell) {
-		r.out[end] = when(cell, true)
+	if cell := r.cell("expiry_date"); r.out[end] == "" && !isNull(cell) {
+		r.out[end] = normalizeTime(cell, true)
 	}
-	if users := usersOf(r.theirs("_used_by")); users != "" {
+	if users := usersOf(r.cell("_used_by")); users != "" {
 		r.out[usedBy] = users
 	}
 	credit := couponType(r) == "smart_coupon"
-	if emails := first(r.theirs("customer_email"), r.theirs("email_restrictions")); !neutral(emails) && !(credit && yes(r.theirs("sc_disable_email_restriction"))) {
+	if emails := firstNonEmpty(r.cell("customer_email"), r.cell("email_restrictions")); !isNeutral(emails) && !(credit && isYes(r.cell("sc_disable_email_restriction"))) {
 		found := email.FindAllString(emails, -1)
 		if len(found) == 1 && !strings.Contains(emails, "*") {
 			r.out[holderEmail] = found[0]
@@ -78,33 +78,33 @@ func finishWooCommerce(r *row) (refused string) {
 			r.out[onlyEmails] = strings.Join(found, "|")
 		}
 	}
-	off := first(r.theirs("coupon_amount"), r.theirs("amount"))
-	number, _ := decimal(off)
-	ships := !credit && yes(r.theirs("free_shipping")) && (off == "" || number == "0")
+	off := firstNonEmpty(r.cell("coupon_amount"), r.cell("amount"))
+	number, _ := parseDecimal(off)
+	ships := !credit && isYes(r.cell("free_shipping")) && (off == "" || number == "0")
 	if r.couponProducts(ships || couponType(r) == "fixed_cart"); ships {
-		return r.shipsFree()
+		return r.setFreeShipping()
 	}
 	switch how := couponType(r); how {
 	case "percent", "percent_product":
-		return r.takes(percentOff, off)
+		return r.setDiscount(percentOff, off)
 	case "fixed_cart":
-		return r.takes(amountOff, off)
+		return r.setDiscount(amountOff, off)
 	case "fixed_product":
 		r.out[effect] = ofEveryUnit
-		return r.takes(amountOff, off)
+		return r.setDiscount(amountOff, off)
 	case "smart_coupon":
 		r.out[kind] = giftCard
-		r.out[giftBalance], refused = r.amount(first(off, "0"))
-		return refused
+		r.out[giftBalance], rejection = r.amount(firstNonEmpty(off, "0"))
+		return rejection
 	default:
-		return "has the unsupported discount type " + short(how)
+		return "has the unsupported discount type " + truncate(how)
 	}
 }
 
 // couponType also accepts the admin UI's labels.
 func couponType(r *row) string {
-	said := r.theirs("discount_type")
-	switch fold(said) {
+	input := r.cell("discount_type")
+	switch fold(input) {
 	case "percentagediscount":
 		return "percent"
 	case "fixedcartdiscount":
@@ -114,7 +114,7 @@ func couponType(r *row) string {
 	case "storecreditgiftcertificate":
 		return "smart_coupon"
 	}
-	return said
+	return input
 }
 
 // couponProducts imports product restrictions as order conditions for cart discounts, and as
@@ -124,18 +124,18 @@ func (r *row) couponProducts(cart bool) {
 		ids, skus string
 		whole     target // for cart discounts
 		items     target // for item discounts
-	}{{"product_ids", "product_SKUs", withProducts, applicableTo}, {"exclude_product_ids", "exclude_product_SKUs", withoutProducts, nothing}} {
+	}{{"product_ids", "product_SKUs", withProducts, applicableTo}, {"exclude_product_ids", "exclude_product_SKUs", withoutProducts, noTarget}} {
 		to, column := by.items, by.ids
 		if cart {
 			to = by.whole
 		}
-		if r.theirs(by.ids) == "" && !neutral(r.theirs(by.skus)) {
-			to, column = nothing, by.skus
+		if r.cell(by.ids) == "" && !isNeutral(r.cell(by.skus)) {
+			to, column = noTarget, by.skus
 		}
-		switch list := r.theirs(column); {
-		case neutral(list):
-		case to == nothing || couponType(r) == "smart_coupon":
-			r.lose(column, "the products it applies to or excludes")
+		switch list := r.cell(column); {
+		case isNeutral(list):
+		case to == noTarget || couponType(r) == "smart_coupon":
+			r.addLoss(column, "the products it applies to or excludes")
 		default:
 			r.out[to] = strings.Join(strings.FieldsFunc(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }), "|")
 			if to == applicableTo {
@@ -145,7 +145,7 @@ func (r *row) couponProducts(cart bool) {
 	}
 }
 
-func yes(cell string) bool { flag, _ := yesNo(cell); return flag == works }
+func isYes(cell string) bool { flag, _ := yesNo(cell); return flag == enabled }
 
 // email also matches inside PHP-serialized lists.
 var email = regexp.MustCompile(`[^\s,;|"'<>:(){}]+@[^\s,;|"'<>:(){}]+`)

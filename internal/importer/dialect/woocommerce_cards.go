@@ -11,26 +11,26 @@ var woocommerceCards = system{
 	family:  "woocommerce",
 	title:   "WooCommerce Gift Cards",
 	about:   "Gift Cards → Export, in the official plugin. Export in English: the plugin translates its headers.",
-	guarded: true,
+	escaped: true,
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the code"},
-		{name: "Balance", to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "Issued value", mark: 1, to: giftAmount, how: money, says: "the initial balance"},
-		{name: "Currency", to: currency, how: word, says: "the currency"},
-		{name: "Expiration date", to: end, how: morning, says: "the expiration date; 0 for none"},
-		{name: "Status", to: active, how: state, says: "`on` or `off`"},
-		{name: "Redeemed by user", mark: 1, to: holder, says: "the owner who added the card to their account and is its only user; 0 for none"},
-		{name: "Recipient|Sender|Sender E-mail", how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
-		{name: "Message", how: kept, says: "kept as metadata"},
-		{name: "Order item ID|Template ID", mark: 1, how: left, says: "not needed"},
-		{name: "ID|Order ID|Create date|Delivery date|Redeemed date|Delivered|Virtual|Activities|Meta: *", how: left, says: "not needed"},
+		{name: "Code", to: code, parse: text, doc: "the code"},
+		{name: "Balance", to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "Issued value", score: 1, to: giftAmount, parse: money, doc: "the initial balance"},
+		{name: "Currency", to: currency, parse: word, doc: "the currency"},
+		{name: "Expiration date", to: end, parse: startOfDay, doc: "the expiration date; 0 for none"},
+		{name: "Status", to: active, parse: state, doc: "`on` or `off`"},
+		{name: "Redeemed by user", score: 1, to: holder, doc: "the owner who added the card to their account and is its only user; 0 for none"},
+		{name: "Recipient|Sender|Sender E-mail", parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "Message", parse: asMetadata, doc: "kept as metadata"},
+		{name: "Order item ID|Template ID", score: 1, parse: ignored, doc: "not needed"},
+		{name: "ID|Order ID|Create date|Delivery date|Redeemed date|Delivered|Virtual|Activities|Meta: *", parse: ignored, doc: "not needed"},
 	},
-	sets:  []target{kind},
-	needs: []string{"Balance"},
+	sets:     []target{kind},
+	required: []string{"Balance"},
 	finish: func(r *row) string {
 		r.out[kind] = giftCard
-		if who := r.theirs("Redeemed by user"); !neutral(who) {
-			r.out[holder] = spelling.Whole(who)
+		if customer := r.cell("Redeemed by user"); !isNeutral(customer) {
+			r.out[holder] = spelling.Whole(customer)
 		}
 		return ""
 	},
@@ -42,22 +42,22 @@ var yithCards = system{
 	title:  "YITH WooCommerce Gift Cards",
 	about:  "Gift Cards → Export. Export in English: the plugin translates its headers. Only published cards are in the file.",
 	columns: []column{
-		{name: "Code", to: code, how: text, says: "the code"},
-		{name: "Current balance", mark: 1, to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "Amount", to: giftAmount, how: money, says: "the initial balance"},
-		{name: "Expiration date", to: end, says: "the last valid day; two-digit years come first"},
-		{name: "Sender's name|Recipient's name|Recipient's email", mark: 1, how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
-		{name: "Message|Internal note", mark: 1, how: kept, says: "kept as metadata"},
-		{name: "Order ID|Gift Card ID|Delivery date", how: left, says: "not needed"},
+		{name: "Code", to: code, parse: text, doc: "the code"},
+		{name: "Current balance", score: 1, to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "Amount", to: giftAmount, parse: money, doc: "the initial balance"},
+		{name: "Expiration date", to: end, doc: "the last valid day; two-digit years come first"},
+		{name: "Sender's name|Recipient's name|Recipient's email", score: 1, parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "Message|Internal note", score: 1, parse: asMetadata, doc: "kept as metadata"},
+		{name: "Order ID|Gift Card ID|Delivery date", parse: ignored, doc: "not needed"},
 	},
-	sets:  []target{kind},
-	needs: []string{"Current balance"},
+	sets:     []target{kind},
+	required: []string{"Current balance"},
 	finish: func(r *row) string {
 		r.out[kind] = giftCard
-		if cell := r.theirs("Expiration date"); shortYear.MatchString(cell) {
+		if cell := r.cell("Expiration date"); shortYear.MatchString(cell) {
 			r.out[end] = "20" + cell
-		} else if !none(cell) {
-			r.out[end] = when(cell, false)
+		} else if !isNull(cell) {
+			r.out[end] = normalizeTime(cell, false)
 		}
 		return ""
 	},
@@ -70,19 +70,19 @@ var pwCards = system{
 	family: "woocommerce",
 	title:  "PW WooCommerce Gift Cards",
 	about:  "`pw-gift-cards-export.csv`, which has the active cards. It has no initial balances.",
-	only:   true,
+	strict: true,
 	columns: []column{
-		{name: "number", mark: 1, to: code, how: text, says: "the code"},
-		{name: "balance", to: giftBalance, how: money, says: "the remaining balance"},
-		{name: "expiration_date", to: end, how: morning, says: "the expiration date"},
-		{name: "recipient_email", mark: 1, how: somebody, says: "skipped, because it would be visible to anyone who can see the code"},
+		{name: "number", score: 1, to: code, parse: text, doc: "the code"},
+		{name: "balance", to: giftBalance, parse: money, doc: "the remaining balance"},
+		{name: "expiration_date", to: end, parse: startOfDay, doc: "the expiration date"},
+		{name: "recipient_email", score: 1, parse: personalData, doc: "skipped, because it would be visible to anyone who can see the code"},
 	},
-	sets:   []target{kind},
-	needs:  []string{"balance"},
-	finish: onlyCards,
+	sets:     []target{kind},
+	required: []string{"balance"},
+	finish:   onlyCards,
 }
 
-func onlyCards(r *row) (refused string) {
+func onlyCards(r *row) (rejection string) {
 	r.out[kind] = giftCard
 	return ""
 }

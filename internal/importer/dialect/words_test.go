@@ -9,7 +9,7 @@ import (
 func TestTextsNameTheColumnsOfTheFile(t *testing.T) {
 	is := func(header, text, want string) {
 		t.Helper()
-		if got := Recognise(strings.Split(header, ",")).InTheirs(text); got != want {
+		if got := Recognise(strings.Split(header, ",")).WithSourceColumn(text); got != want {
 			t.Errorf("%s: %q, want %q", header, got, want)
 		}
 	}

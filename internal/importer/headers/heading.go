@@ -20,15 +20,15 @@ type Column struct {
 type Kind uint8
 
 const (
-	Text     Kind = iota
-	Money         // in major units: 12.50
-	Day           // a date without a time
-	List          // comma-separated strings, or JSON
-	Object        // JSON; single quotes are accepted
-	Metadata      // JSON, merged with metadata columns
-	Nothing       // discarded
-	Home          // a currency that must be the project's
-	Known         // source ID or Scrip ID; see MemberOf
+	Text            Kind = iota
+	Money                // in major units: 12.50
+	Date                 // a date without a time
+	List                 // comma-separated strings, or JSON
+	Object               // JSON; single quotes are accepted
+	Metadata             // JSON, merged with metadata columns
+	Ignored              // discarded
+	ProjectCurrency      // a currency that must be the project's
+	CustomerID           // source ID or Scrip ID; see MemberOf
 )
 
 // Table defines the columns of one file type.
@@ -37,22 +37,22 @@ type Table struct {
 	Own map[string]Column
 	// Asked lists the fields that raise a question if undetected.
 	Asked   []string
-	others  []vocabulary.Column
+	aliases []vocabulary.Column
 	prices  bool
 	persons bool // may contain passwords, and the shop's IDs under "ID"
 }
 
 // Tables by file type.
 var (
-	Customers = Table{Own: customerColumns, Asked: []string{"source_id", "email", "phone", "name"}, others: vocabulary.Customers, persons: true}
-	Products  = Table{Own: productColumns, Asked: []string{"source_id", "price", "name"}, others: vocabulary.Products, prices: true}
+	Customers = Table{Own: customerColumns, Asked: []string{"source_id", "email", "phone", "name"}, aliases: vocabulary.Customers, persons: true}
+	Products  = Table{Own: productColumns, Asked: []string{"source_id", "price", "name"}, aliases: vocabulary.Products, prices: true}
 	SKUs      = Table{Own: skuColumns, Asked: []string{"product_id", "source_id", "price"}, prices: true}
-	Orders    = Table{others: orderNames()}
+	Orders    = Table{aliases: orderNames()}
 )
 
 // MemberOf returns the request field for cell.
 func (c *Column) MemberOf(cell string) string {
-	if c.As == Known && strings.HasPrefix(cell, coupon.PrefixCustomer) {
+	if c.As == CustomerID && strings.HasPrefix(cell, coupon.PrefixCustomer) {
 		return "id"
 	}
 	return c.Member
@@ -63,8 +63,8 @@ func (t *Table) Of(header []string) []Column {
 	all, names := make([]Column, len(header)), make([]string, len(header))
 	for i, cell := range header {
 		names[i] = wire.ColumnName(cell)
-		if all[i] = t.Own[names[i]]; t.persons && all[i].Member == "" && namesSecret(cell) {
-			all[i].As = Nothing
+		if all[i] = t.Own[names[i]]; t.persons && all[i].Member == "" && isSecretHeader(cell) {
+			all[i].As = Ignored
 		}
 	}
 	has := func(member string) bool {
@@ -74,22 +74,22 @@ func (t *Table) Of(header []string) []Column {
 	if born := slices.Index(names, "birthday"); t.persons && born >= 0 && has("birthdate") {
 		all[born].As = Text
 	}
-	if id := slices.Index(names, "id"); id >= 0 && t.prices && t.others != nil && !has("source_id") && isWooCommerce(names) {
-		all[id] = t.called("source_id")
+	if id := slices.Index(names, "id"); id >= 0 && t.prices && t.aliases != nil && !has("source_id") && isWooCommerce(names) {
+		all[id] = t.columnFor("source_id")
 	}
-	whole, others := has("name"), t.otherNames()
+	whole, others := has("name"), t.allAliases()
 	for _, other := range others {
 		taken := has(other.Name) || whole && strings.HasPrefix(other.Name, "name.")
 		for i := 0; i < len(names) && !taken; i++ {
 			if taken = all[i].Member == "" && names[i] != "" && vocabulary.IsName(other.Names, names[i]); taken {
-				all[i] = t.called(other.Name)
+				all[i] = t.columnFor(other.Name)
 			}
 		}
 	}
 	if t.persons && !has("source_id") { // treat "ID" as the shop's ID
 		for i := range all {
 			if all[i].Member == "id" {
-				all[i] = Column{Member: "source_id", As: Known}
+				all[i] = Column{Member: "source_id", As: CustomerID}
 			}
 		}
 	}
@@ -102,7 +102,7 @@ func isWooCommerce(names []string) bool {
 	return slices.Contains(names, "regularprice") && slices.Contains(names, "published") && slices.Contains(names, "type")
 }
 
-func (t *Table) called(member string) Column {
+func (t *Table) columnFor(member string) Column {
 	for _, own := range t.Own { // order: a member has one column
 		if own.Member == member {
 			return own
@@ -131,8 +131,8 @@ func Plain(member, cell string) string {
 	return cell
 }
 
-// WholeName merges first and last name into "name".
-func WholeName(object map[string]any) {
+// JoinName merges first and last name into "name".
+func JoinName(object map[string]any) {
 	first, _ := object[firstName].(string)
 	last, _ := object[lastName].(string)
 	if name := strings.TrimSpace(first + " " + last); name != "" {
@@ -142,14 +142,14 @@ func WholeName(object map[string]any) {
 	delete(object, lastName)
 }
 
-// NoName returns why an identifier cell is unusable, or "". Values truncated by a spreadsheet would
+// CheckIdentifier returns why an identifier cell is unusable, or "". Values truncated by a spreadsheet would
 // collide.
-func NoName(member, cell string) string {
+func CheckIdentifier(member, cell string) string {
 	if member != "source_id" && member != "product_id" && member != "phone" {
 		return ""
 	}
 	switch cell = strings.TrimSpace(cell); {
-	case spelling.IsShortened(cell):
+	case spelling.IsTruncated(cell):
 		return "was truncated by a spreadsheet: format the column as text before entering the numbers"
 	case spelling.IsSheetError(cell):
 		return "is a spreadsheet error: enter the correct value"
@@ -161,13 +161,13 @@ func NoName(member, cell string) string {
 var (
 	customerColumns = map[string]Column{
 		"id": {Member: "id"}, "sourceid": {Member: "source_id"}, "name": {Member: "name"}, "description": {Member: "description"},
-		"metadata": {Member: "metadata", As: Metadata}, "email": {Member: "email"}, "phone": {Member: "phone"}, "birthdate": {Member: "birthdate", As: Day}, "birthday": {Member: "birthday", As: Day},
+		"metadata": {Member: "metadata", As: Metadata}, "email": {Member: "email"}, "phone": {Member: "phone"}, "birthdate": {Member: "birthdate", As: Date}, "birthday": {Member: "birthday", As: Date},
 		"addressline1": {Member: "address.line_1"}, "addressline2": {Member: "address.line_2"}, "addresscity": {Member: "address.city"},
 		"addresspostalcode": {Member: "address.postal_code"}, "addressstate": {Member: "address.state"}, "addresscountry": {Member: "address.country"},
 	}
 	productColumns = map[string]Column{
 		"sourceid": {Member: "source_id"}, "name": {Member: "name"}, "price": {Member: "price", As: Money}, "attributes": {Member: "attributes", As: List},
-		"imageurl": {Member: "image_url"}, "metadata": {Member: "metadata", As: Metadata}, "currency": {Member: "currency", As: Home},
+		"imageurl": {Member: "image_url"}, "metadata": {Member: "metadata", As: Metadata}, "currency": {Member: "currency", As: ProjectCurrency},
 	}
 	skuColumns = map[string]Column{
 		"productid": {Member: "product_id"}, "productsourceid": {Member: "product_source_id"}, "sourceid": {Member: "source_id"}, "sku": {Member: "sku"}, "price": {Member: "price", As: Money},

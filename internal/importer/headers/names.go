@@ -15,11 +15,11 @@ const (
 	lastName  = "name.last"
 )
 
-func (t *Table) otherNames() []vocabulary.Column {
+func (t *Table) allAliases() []vocabulary.Column {
 	if !t.prices {
-		return t.others
+		return t.aliases
 	}
-	return append(slices.Clip(t.others), vocabulary.Column{Name: "price", Names: vocabulary.NamesOf(vocabulary.Products, "price")},
+	return append(slices.Clip(t.aliases), vocabulary.Column{Name: "price", Names: vocabulary.NamesOf(vocabulary.Products, "price")},
 		vocabulary.Column{Name: "currency", Names: vocabulary.NamesOf(vocabulary.Codes, "currency")})
 }
 
@@ -45,16 +45,16 @@ func orderNames() []vocabulary.Column {
 	})
 }
 
-// namesSecret recognizes credential columns, which would be exposed to anyone who can read
+// isSecretHeader recognizes credential columns, which would be exposed to anyone who can read
 // customers.
-func namesSecret(header string) bool {
+func isSecretHeader(header string) bool {
 	name := spelling.Fold(header)
 	for part := range strings.FieldsSeq(vocabulary.PasswordParts) {
 		if strings.Contains(name, part) {
 			return true
 		}
 	}
-	said := strings.FieldsFunc(strings.ToLower(header), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsMark(c) })
+	words := strings.FieldsFunc(strings.ToLower(header), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsMark(c) })
 	return vocabulary.IsName(vocabulary.LoginNames, strings.TrimPrefix(name, "metadata")) ||
-		slices.ContainsFunc(said, func(word string) bool { return vocabulary.Has(vocabulary.LoginWords, word) })
+		slices.ContainsFunc(words, func(word string) bool { return vocabulary.Has(vocabulary.LoginWords, word) })
 }

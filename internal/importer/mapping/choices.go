@@ -13,57 +13,57 @@ import (
 )
 
 type question struct {
-	id      string
-	kind    string
-	of      *column // nil if it covers several columns
-	field   string  // the field sought by wire.QuestionColumn
-	weight  weight
-	crowded bool // demoted by ownMax, or a combined question with such a column
-	choices []*choice
-	values  []*value // distinguished by the choices
-	doubt   *wire.Doubt
+	id        string
+	kind      string
+	column    *column // nil if it covers several columns
+	field     string  // the field sought by wire.QuestionColumn
+	priority  priority
+	demoted   bool // demoted by ownQuestionsMax, or a combined question with such a column
+	choices   []*choice
+	values    []*value // distinguished by the choices
+	ambiguity *wire.Doubt
 
 	chosen     []*choice
 	remembered bool
-	fresh      []*value // not covered by the saved answer
+	newValues  []*value // not covered by the saved answer
 }
 
 type choice struct {
 	wire.ImportChoice
-	of     *column
-	works  *value // rows that it enables
-	hidden bool   // already settled; combined question only
-	more   bool   // not suggested by the heuristics
+	column  *column
+	enables *value // rows that it enables
+	hidden  bool   // already settled; combined question only
+	more    bool   // not suggested by the heuristics
 }
 
 // choicesMax allows one letter per choice.
 const choicesMax = 26
 
 func (q *question) add(means string) *choice {
-	one := &choice{ImportChoice: wire.ImportChoice{ID: string(rune('a' + len(q.choices))), Means: means}, of: q.of}
+	opt := &choice{ImportChoice: wire.ImportChoice{ID: string(rune('a' + len(q.choices))), Means: means}, column: q.column}
 	if len(q.choices) < choicesMax {
-		q.choices = append(q.choices, one)
+		q.choices = append(q.choices, opt)
 	}
-	return one
+	return opt
 }
 
 func (q *question) offers(means string) bool {
-	return slices.ContainsFunc(q.choices, func(one *choice) bool { return one.Means == means && !one.more })
+	return slices.ContainsFunc(q.choices, func(opt *choice) bool { return opt.Means == means && !opt.more })
 }
 
 // checksum determines the question ID (Q2).
 func (q *question) checksum() uint32 {
 	text := q.kind
-	if q.of != nil {
-		text += "\x00" + nameOf(q.of.header)
+	if q.column != nil {
+		text += "\x00" + nameOf(q.column.header)
 	}
-	for _, one := range q.choices {
-		if one.more { // derived from the earlier choices
+	for _, opt := range q.choices {
+		if opt.more { // derived from the earlier choices
 			break
 		}
-		text += fmt.Sprintf("\x00%s\x00%s", one.Means, nameOf(one.Column))
-		if one.works != nil {
-			text += "\x00" + one.works.key
+		text += fmt.Sprintf("\x00%s\x00%s", opt.Means, nameOf(opt.Column))
+		if opt.enables != nil {
+			text += "\x00" + opt.enables.key
 		}
 	}
 	return crc32.ChecksumIEEE([]byte(text))
@@ -72,11 +72,11 @@ func (q *question) checksum() uint32 {
 // nameOf normalizes a header for saved answers.
 func nameOf(header string) string { return cmp.Or(spelling.Fold(header), header) }
 
-func whichColumn(field string, among []*column, orNone bool) *question {
+func newColumnQuestion(field string, candidates []*column, orNone bool) *question {
 	q := &question{kind: wire.QuestionColumn, field: field}
-	for _, c := range among[:min(len(among), choicesMax-1)] {
-		one := q.add(field)
-		one.of, one.Column = c, c.header
+	for _, c := range candidates[:min(len(candidates), choicesMax-1)] {
+		opt := q.add(field)
+		opt.column, opt.Column = c, c.header
 	}
 	if orNone {
 		q.add(wire.MeansNothing)
@@ -84,13 +84,13 @@ func whichColumn(field string, among []*column, orNone bool) *question {
 	return q
 }
 
-// whichWorth asks for the value column and its unit.
-func whichWorth(among []*column, cards bool) *question {
+// newValueQuestion asks for the value column and its unit.
+func newValueQuestion(candidates []*column, cards bool) *question {
 	q := &question{kind: wire.QuestionWorth, field: "value"}
-	for _, c := range among[:min(len(among), choicesMax/4)] {
+	for _, c := range candidates[:min(len(candidates), choicesMax/4)] {
 		ways := []string{"gift_balance", wire.MeansAmount, wire.MeansPercent, "loyalty_balance"}
 		switch {
-		case c.isOffers():
+		case c.isMixedDiscounts():
 			ways = []string{"value"}
 		case c.any(isPercent):
 			ways = []string{wire.MeansPercent}
@@ -98,48 +98,48 @@ func whichWorth(among []*column, cards bool) *question {
 			ways = []string{"gift_balance", "loyalty_balance"}
 		}
 		for _, means := range ways {
-			one := q.add(means)
-			one.of, one.Column = c, c.header
+			opt := q.add(means)
+			opt.column, opt.Column = c, c.header
 		}
 	}
 	q.add(wire.MeansNothing)
 	return q
 }
 
-// whichLimit asks what an empty usage limit means.
-func whichLimit(c *column) *question {
-	q := &question{kind: wire.QuestionLimit, of: c, field: c.field}
+// newLimitQuestion asks what an empty usage limit means.
+func newLimitQuestion(c *column) *question {
+	q := &question{kind: wire.QuestionLimit, column: c, field: c.field}
 	q.add(wire.MeansOnce).Column = c.header
 	q.add(wire.MeansUnlimited).Column = c.header
 	return q
 }
 
-// about builds a column's candidate question from its values. before is the saved answer, if any.
-func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *question {
-	q := &question{of: c}
-	named := c.says(vocabulary.Secret)
+// columnQuestion builds a column's candidate question from its values. before is the saved answer, if any.
+func (l *Codes) columnQuestion(c *column, kind codeKind, before *wire.ImportAnswer) *question {
+	q := &question{column: c}
+	named := c.headerMatches(vocabulary.Secret)
 	switch {
 	case c.field == "status":
 		q.kind = wire.QuestionState
 		q.add(wire.MeansNote)
-		q.addValues(slices.DeleteFunc(slices.Clone(c.values), func(v *value) bool { return !l.sense.Refuses(c.at, v.text) }))
-	case named || l.rows >= formRowsMin && c.looksLikePINs() && !c.says(vocabulary.Target):
+		q.addValues(slices.DeleteFunc(slices.Clone(c.values), func(v *value) bool { return !l.detected.Refuses(c.index, v.text) }))
+	case named || l.rows >= sampleRowsMin && c.looksLikePINs() && !c.headerMatches(vocabulary.Target):
 		q.kind = wire.QuestionSecret
 		if !named {
 			q.add(wire.MeansNote)
 		}
 		q.add(wire.MeansNothing)
 		q.add(wire.MeansPIN)
-	case c.isRemarks() && !l.refuses(c):
+	case c.isRemarks() && !l.rejects(c):
 		q.kind = wire.QuestionRemarks
 		q.add(wire.MeansNote)
 		q.add(wire.MeansEmpty)
 		q.add(wire.MeansSkip)
-	case l.tellsKinds(c, kind):
+	case l.marksGiftCards(c, kind):
 		q.kind = wire.QuestionType
 		q.add(wire.MeansNote)
 		q.add("voucher_type")
-	case l.hasDays(c):
+	case l.hasDates(c):
 		q.kind = wire.QuestionDay
 		q.add(wire.MeansNote)
 		l.addFields(q, "expiration_date", "start_date")
@@ -148,26 +148,26 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 		q.kind = wire.QuestionNumber
 		q.add(wire.MeansNote)
 		q.add("redeemed_quantity").Samples = []string{c.values[slices.IndexFunc(c.values, isUsedOf)].text}
-	case c.says(vocabulary.Limit) && c.all(isDigits) && !c.says(vocabulary.State) && !c.isMark() && c.isYesAndNo() && l.sense.Mixed:
-		l.aboutNumbers(q, kind) // POS exports use 1 and 0 as per-customer limits
-	case c.isMark() || c.isYesAndNo() || c.few() && before != nil && before.Kind == wire.QuestionState:
-		l.aboutState(q, kind)
+	case c.headerMatches(vocabulary.Limit) && c.all(isDigits) && !c.headerMatches(vocabulary.State) && !c.isMark() && c.isBoolean() && l.detected.Mixed:
+		l.addNumberChoices(q, kind) // POS exports use 1 and 0 as per-customer limits
+	case c.isMark() || c.isBoolean() || c.isEnum() && before != nil && before.Kind == wire.QuestionState:
+		l.addStateChoices(q, kind)
 	case c.hasLimitsInWords():
-		l.aboutNumbers(q, gives{})
-	case c.most(isEmail) || c.most(isPhone) || l.hasDiscounts(kind) && c.any(isEmail) || l.sense.NamesPeople(c.at) || !c.most(isNumber) && slices.Contains(vocabulary.Words(c.header), "by") && !l.hasCodes(c):
-		l.aboutPeople(q)
-	case (c.most(isNumber) || c.isOffers()) && !l.hasCodes(c):
-		l.aboutNumbers(q, kind)
-	case c.few() && !l.hasCodes(c) && (len(c.values) > 1 && !c.differs() || !c.says(vocabulary.Target) && !c.says(vocabulary.Limit)):
-		l.aboutState(q, kind)
-	case c.hasSlips() && !l.hasCodes(c):
-		l.aboutNumbers(q, kind)
+		l.addNumberChoices(q, codeKind{})
+	case c.mostly(isEmail) || c.mostly(isPhone) || l.hasDiscounts(kind) && c.any(isEmail) || l.detected.NamesPeople(c.index) || !c.mostly(isNumber) && slices.Contains(vocabulary.Words(c.header), "by") && !l.hasCodes(c):
+		l.addPersonChoices(q)
+	case (c.mostly(isNumber) || c.isMixedDiscounts()) && !l.hasCodes(c):
+		l.addNumberChoices(q, kind)
+	case c.isEnum() && !l.hasCodes(c) && (len(c.values) > 1 && !c.isMostlyUnique() || !c.headerMatches(vocabulary.Target) && !c.headerMatches(vocabulary.Limit)):
+		l.addStateChoices(q, kind)
+	case c.hasStrayWords() && !l.hasCodes(c):
+		l.addNumberChoices(q, kind)
 	default:
 		q.kind = wire.QuestionFilled
 		q.add(wire.MeansNote)
-		q.add(wire.MeansEmpty).works = &c.empty
-		if c.partly() {
-			q.add(wire.MeansFilled).works = &c.filled
+		q.add(wire.MeansEmpty).enables = &c.empty
+		if c.isSparse() {
+			q.add(wire.MeansFilled).enables = &c.filled
 		}
 		if l.hasDiscounts(kind) && !l.hasCodes(c) {
 			l.addFields(q, "applicable_to", "collections")
@@ -184,14 +184,14 @@ func (l *Codes) about(c *column, kind gives, before *wire.ImportAnswer) *questio
 
 // addByName adds choices suggested by the header or cells, then the generic ones.
 func (l *Codes) addByName(q *question) {
-	c := q.of
-	if l.sense.Mixed && c.says(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.sense.NamesPeople(c.at) {
+	c := q.column
+	if l.detected.Mixed && c.headerMatches(vocabulary.UsedWords) && q.kind != wire.QuestionDay && c.any(isNumber) && !l.detected.NamesPeople(c.index) {
 		q.add("spent")
 	}
-	if q.kind != wire.QuestionPerson && c.says(vocabulary.CustomerWords) && !c.says(vocabulary.Limit) && !c.isYesAndNo() {
+	if q.kind != wire.QuestionPerson && c.headerMatches(vocabulary.CustomerWords) && !c.headerMatches(vocabulary.Limit) && !c.isBoolean() {
 		l.addFields(q, "holder_source_id")
 	}
-	if c.most(isWeekdays) {
+	if c.mostly(isWeekdays) {
 		q.add("validity_day_of_week")
 	}
 	q.addMore()
@@ -208,7 +208,7 @@ var (
 
 func (q *question) addMore() {
 	meanings := slices.Concat(usualMeanings, wordMeanings, numberMeanings)
-	if c := q.of; 2*c.count(isNumber) >= len(c.values) && !c.isYesAndNo() || q.kind == wire.QuestionNumber {
+	if c := q.column; 2*c.count(isNumber) >= len(c.values) && !c.isBoolean() || q.kind == wire.QuestionNumber {
 		meanings = slices.Concat(usualMeanings, numberMeanings, wordMeanings)
 	}
 	for _, means := range meanings {
@@ -218,17 +218,17 @@ func (q *question) addMore() {
 	}
 }
 
-func (l *Codes) aboutState(q *question, kind gives) {
-	c := q.of
+func (l *Codes) addStateChoices(q *question, kind codeKind) {
+	c := q.column
 	q.kind = wire.QuestionState
 	q.add(wire.MeansNote)
 	q.addValues(c.withEmpty())
 	switch {
 	case !l.hasDiscounts(kind):
-	case c.isMark() || c.isYesAndNo():
-		if c.says(vocabulary.CombineWords) {
+	case c.isMark() || c.isBoolean():
+		if c.headerMatches(vocabulary.CombineWords) {
 			l.addFields(q, "combinable", "exclusive")
-		} else if !c.says(vocabulary.State) {
+		} else if !c.headerMatches(vocabulary.State) {
 			l.addFields(q, "single_use", "once_per_customer", "first_order")
 		}
 	case c.any(isYesOrNoInWords) && c.any(isDigits): // mixed flags and counts, such as yes and 84
@@ -236,46 +236,46 @@ func (l *Codes) aboutState(q *question, kind gives) {
 	default:
 		l.addFields(q, "applicable_to", "collections")
 	}
-	if (c.says(vocabulary.KindWords) || c.any(isKind)) && len(c.values) > 1 && !l.campaign {
+	if (c.headerMatches(vocabulary.KindWords) || c.any(isKind)) && len(c.values) > 1 && !l.campaign {
 		q.add("voucher_type")
 	}
 }
 
-func (l *Codes) aboutPeople(q *question) {
-	c := q.of
+func (l *Codes) addPersonChoices(q *question) {
+	c := q.column
 	q.kind = wire.QuestionPerson
 	q.add(wire.MeansNote)
-	q.add(wire.MeansEmpty).works = &c.empty
-	if c.partly() {
-		q.add(wire.MeansFilled).works = &c.filled
+	q.add(wire.MeansEmpty).enables = &c.empty
+	if c.isSparse() {
+		q.add(wire.MeansFilled).enables = &c.filled
 	}
 	switch {
-	case c.most(isEmail):
+	case c.mostly(isEmail):
 		l.addFields(q, "holder_email")
-	case c.most(isPhone):
+	case c.mostly(isPhone):
 		l.addFields(q, "holder_phone")
 	default:
 		l.addFields(q, "holder_source_id")
 	}
-	if c.any(isEmail) && (l.sense.Mixed || !c.all(isEmail)) {
+	if c.any(isEmail) && (l.detected.Mixed || !c.all(isEmail)) {
 		q.add(wire.MeansAddressed)
 	}
 }
 
-func (l *Codes) aboutNumbers(q *question, kind gives) {
+func (l *Codes) addNumberChoices(q *question, kind codeKind) {
 	const numberedStatesMax = 4 // database enums such as 0, 1, 2
-	c := q.of
+	c := q.column
 	q.kind = wire.QuestionNumber
 	q.add(wire.MeansNote)
-	if c.isOffers() {
+	if c.isMixedDiscounts() {
 		q.add("value")
 	} else if c.any(isPercent) || strings.Contains(c.header, "%") {
 		q.add(wire.MeansPercent)
 	}
-	if slices.Contains(l.passed, c) && !q.offers(wire.MeansPercent) && !q.offers("value") {
+	if slices.Contains(l.valueCandidates, c) && !q.offers(wire.MeansPercent) && !q.offers("value") {
 		l.addFields(q, wire.MeansPercent, wire.MeansAmount, "value")
 	}
-	whole := c.most(func(v *value) bool { return !isFraction(v) }) // 1.000 may be a thousand
+	whole := c.mostly(func(v *value) bool { return !isFraction(v) }) // 1.000 may be a thousand
 	ofCards := []string{"gift_balance", "gift_amount", "redeemed_amount", "minimum_order_amount"}
 	ofDiscounts := []string{"minimum_order_amount", "maximum_order_amount", "discount_amount_limit"}
 	if whole {
@@ -284,7 +284,7 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	}
 	if kind.cards {
 		l.addFields(q, ofCards...)
-	} else if (l.sense.Mixed || !whole && c.partly()) && !c.any(isPercent) {
+	} else if (l.detected.Mixed || !whole && c.isSparse()) && !c.any(isPercent) {
 		l.addFields(q, "gift_balance", "redeemed_amount")
 	}
 	if l.hasDiscounts(kind) {
@@ -295,10 +295,10 @@ func (l *Codes) aboutNumbers(q *question, kind gives) {
 	}
 	if len(c.values) > 1 && len(c.values) <= numberedStatesMax && c.longest() == 1 {
 		q.addValues(c.withEmpty())
-	} else if c.partly() {
+	} else if c.isSparse() {
 		q.addFilled()
 	} else {
-		q.add(wire.MeansEmpty).works = &c.empty
+		q.add(wire.MeansEmpty).enables = &c.empty
 	}
 }
 
@@ -315,26 +315,26 @@ func (q *question) addValues(values []*value) {
 	q.values = values[:min(len(values), statesMax+1)]
 	if len(values) > 1 {
 		for _, v := range q.values {
-			one := q.add(wire.MeansValues)
-			one.works, one.Value, one.Several = v, v.text, true
+			opt := q.add(wire.MeansValues)
+			opt.enables, opt.Value, opt.Several = v, v.text, true
 		}
 	}
-	if len(values) == 1 || q.of.field == "status" {
+	if len(values) == 1 || q.column.field == "status" {
 		q.add(wire.MeansValues) // none of them
 	}
 }
 
 func (q *question) addFilled() {
-	if c := q.of; c.partly() {
-		q.add(wire.MeansFilled).works = &c.filled
-		q.add(wire.MeansEmpty).works = &c.empty
+	if c := q.column; c.isSparse() {
+		q.add(wire.MeansFilled).enables = &c.filled
+		q.add(wire.MeansEmpty).enables = &c.empty
 	}
 }
 
 // addFields offers the fields that no column has yet.
 func (l *Codes) addFields(q *question, fields ...string) {
 	for _, field := range fields {
-		if !slices.Contains(l.sense.Fields, field) && !q.offers(field) {
+		if !slices.Contains(l.detected.Fields, field) && !q.offers(field) {
 			q.add(field)
 		}
 	}

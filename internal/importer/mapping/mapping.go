@@ -91,8 +91,8 @@ func (t *Talk) savedKey() string { return t.key(savedKind+" "+t.header, "") }
 // Map loads the mapping saved for this header, then the request's entries. Later entries replace
 // earlier ones. Requests with answers do not use the saved mapping, which would remove their questions.
 func (t *Talk) Map(entries []string) {
-	if len(t.said) == 0 {
-		for _, text := range t.memory[t.savedKey()].Works {
+	if len(t.answers) == 0 {
+		for _, text := range t.saved[t.savedKey()].Works {
 			if e, ok := parseEntry(t.names, text); ok {
 				e.saved = true
 				t.set(e)
@@ -191,11 +191,11 @@ func (t *Talk) Bind(detected, locked []string, how *wire.ImportReading) {
 	t.compile(how)
 	t.rewrite = Rewriter(t.names, how.Map)
 	if t.edited {
-		saved := wire.ColumnMeaning{Column: cut(strings.Join(t.names, ", "), valueBytesMax), Means: savedKind}
+		saved := wire.ColumnMeaning{Column: truncate(strings.Join(t.names, ", "), valueBytesMax), Means: savedKind}
 		for _, e := range t.entries {
 			saved.Works = append(saved.Works, e.String())
 		}
-		t.learn(t.savedKey(), savedKind, saved)
+		t.saveAnswer(t.savedKey(), savedKind, saved)
 	}
 }
 

@@ -30,7 +30,7 @@ func OfObjects(table *headers.Table, needs, header []string) *Objects {
 	for at, c := range columns {
 		name := strings.ToLower(strings.TrimSpace(header[at]))
 		switch {
-		case c.As == headers.Day:
+		case c.As == headers.Date:
 			l.watch(at, header[at], c.Member)
 		case c == headers.Column{} && len(l.missing) > 0 && name != "" && !strings.HasPrefix(name, "metadata."):
 			l.watch(at, header[at], "")
@@ -46,11 +46,11 @@ func (l *Objects) Ask(t *Talk, how *wire.ImportReading) {
 	taken := map[*column]bool{}
 	for _, member := range l.missing {
 		// Choices must not depend on other answers (Q2), so two answers may select one column.
-		among := slices.DeleteFunc(slices.Clone(rest), func(c *column) bool { return !l.mayBe(c, member) })
-		if len(among) == 0 {
+		candidates := slices.DeleteFunc(slices.Clone(rest), func(c *column) bool { return !l.mayBe(c, member) })
+		if len(candidates) == 0 {
 			continue
 		}
-		t.putColumn(whichColumn(member, among, !slices.Contains(l.needs, member)), taken)
+		t.raiseColumn(newColumnQuestion(member, candidates, !slices.Contains(l.needs, member)), taken)
 	}
 	t.Read(how)
 	for _, c := range l.columns {
@@ -76,7 +76,7 @@ func (t *Talk) SkipTotal(last []string, how *wire.ImportReading) {
 	s := *t.profile
 	s.code = slices.Index(t.fields, "source_id")
 	// Without a name column, a product called "sum" would look the same.
-	if !slices.Contains(t.fields, "name") || !s.isSum(last) {
+	if !slices.Contains(t.fields, "name") || !s.isTotalsRow(last) {
 		return
 	}
 	if e := (entry{target: valueTarget(t.names[s.code], last[s.code]), means: wire.MeansSkip}); t.entry(e.target).means == "" {
@@ -86,30 +86,30 @@ func (t *Talk) SkipTotal(last []string, how *wire.ImportReading) {
 	}
 }
 
-// putColumn raises a column question, rejecting an answer that selects a taken column.
-func (t *Talk) putColumn(q *question, taken map[*column]bool) {
-	if one := t.putChoice(q); one != nil && one.of != nil {
-		if taken[one.of] {
-			t.wrong = append(t.wrong, q.id+one.ID)
+// raiseColumn raises a column question, rejecting an answer that selects a taken column.
+func (t *Talk) raiseColumn(q *question, taken map[*column]bool) {
+	if opt := t.raiseChoice(q); opt != nil && opt.column != nil {
+		if taken[opt.column] {
+			t.badAnswers = append(t.badAnswers, q.id+opt.ID)
 		}
-		taken[one.of] = true
+		taken[opt.column] = true
 	}
 }
 
 func (l *Objects) mayBe(c *column, member string) bool {
 	switch member {
 	case "email":
-		return c.most(isEmail)
+		return c.mostly(isEmail)
 	case "phone":
-		return c.most(isPhone)
+		return c.mostly(isPhone)
 	case "price":
-		return c.most(isNumber) && !c.most(isDay) && !c.isYesAndNo() && (c.any(isFraction) || !c.isHarmless() && c.longest() <= shortCodeMax+1)
+		return c.mostly(isNumber) && !c.mostly(isDate) && !c.isBoolean() && (c.any(isFraction) || !c.isHarmless() && c.longest() <= shortCodeMax+1)
 	case "name":
-		return c.differs() && !c.isHarmless() && c.most(func(v *value) bool { return isWords(v) && (l.rows >= formRowsMin || strings.Contains(v.key, " ")) })
+		return c.isMostlyUnique() && !c.isHarmless() && c.mostly(func(v *value) bool { return isWords(v) && (l.rows >= sampleRowsMin || strings.Contains(v.key, " ")) })
 	case "product_id":
-		return !c.partly() && c.most(isName)
+		return !c.isSparse() && c.mostly(isIdentifier)
 	}
-	return c.tellsApart() && (slices.Contains(l.needs, member) || !c.isHarmless() && c.most(func(v *value) bool { return strings.ContainsAny(v.key, spelling.Digits) }))
+	return c.isKey() && (slices.Contains(l.needs, member) || !c.isHarmless() && c.mostly(func(v *value) bool { return strings.ContainsAny(v.key, spelling.Digits) }))
 }
 
 func isWords(v *value) bool {

@@ -24,7 +24,7 @@ func (l *Orders) Ask(t *Talk) {
 	for _, c := range t.unmapped(l.columns) {
 		// a "Customer" column of names or IDs
 		if c.field == "customer.email" && c.filled.rows > 0 && !c.any(isEmail) {
-			t.mean(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
+			t.addMeaning(wire.ColumnMeaning{Column: c.header, Means: wire.MeansNote})
 			c.field = ""
 		}
 	}
@@ -33,17 +33,17 @@ func (l *Orders) Ask(t *Talk) {
 		if slices.ContainsFunc(l.columns, func(c *column) bool { return c.field == field || slices.Contains(others, c.field) }) {
 			return
 		}
-		among := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.field != "" || c.filled.rows == 0 || !may(c) })
-		if len(among) > 0 {
-			t.putColumn(whichColumn(field, among, !needed), taken)
+		candidates := slices.DeleteFunc(slices.Clone(l.columns), func(c *column) bool { return c.field != "" || c.filled.rows == 0 || !may(c) })
+		if len(candidates) > 0 {
+			t.raiseColumn(newColumnQuestion(field, candidates, !needed), taken)
 		}
 	}
-	ask("source_id", true, func(c *column) bool { return c.most(isName) })
-	ask("created_at", true, func(c *column) bool { return c.most(isDay) })
-	if slices.ContainsFunc(l.columns, func(c *column) bool { return c.field == "" && c.filled.rows > 0 && c.most(isEmail) }) {
-		ask("customer.email", true, func(c *column) bool { return c.most(isEmail) }, "customer.source_id", "customer.phone")
+	ask("source_id", true, func(c *column) bool { return c.mostly(isIdentifier) })
+	ask("created_at", true, func(c *column) bool { return c.mostly(isDate) })
+	if slices.ContainsFunc(l.columns, func(c *column) bool { return c.field == "" && c.filled.rows > 0 && c.mostly(isEmail) }) {
+		ask("customer.email", true, func(c *column) bool { return c.mostly(isEmail) }, "customer.source_id", "customer.phone")
 	} else {
-		ask("customer.source_id", true, func(c *column) bool { return c.most(isName) || c.most(isWords) }, "customer.email", "customer.phone")
+		ask("customer.source_id", true, func(c *column) bool { return c.mostly(isIdentifier) || c.mostly(isWords) }, "customer.email", "customer.phone")
 	}
-	ask("total_amount", false, func(c *column) bool { return c.most(isNumber) && c.any(isFraction) }, "amount", "items.price", "items.amount")
+	ask("total_amount", false, func(c *column) bool { return c.mostly(isNumber) && c.any(isFraction) }, "amount", "items.price", "items.amount")
 }

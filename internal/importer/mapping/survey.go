@@ -29,17 +29,17 @@ type Survey struct {
 }
 
 type column struct {
-	at     int
+	index  int
 	header string
 	field  string // detected field
 
-	values  []*value // in file order
-	byKey   map[string]*value
-	repeats int64 // rows repeating a sampled value
-	empty   value
-	filled  value // all non-empty rows
-	last    string
-	falls   bool // not strictly increasing, so not row numbers
+	values    []*value // in file order
+	byKey     map[string]*value
+	repeats   int64 // rows repeating a sampled value
+	empty     value
+	filled    value // all non-empty rows
+	last      string
+	unordered bool // not strictly increasing, so not row numbers
 }
 
 // value is a distinct cell value and its statistics.
@@ -59,12 +59,12 @@ func (v *value) add(line int) {
 }
 
 func (s *Survey) watch(at int, header, field string) {
-	s.columns = append(s.columns, &column{at: at, header: strings.TrimSpace(header), field: field, byKey: map[string]*value{}})
+	s.columns = append(s.columns, &column{index: at, header: strings.TrimSpace(header), field: field, byKey: map[string]*value{}})
 }
 
 // Add records a row.
 func (s *Survey) Add(cells []string, line int) {
-	if s.isSum(cells) || s.isCaption(cells) {
+	if s.isTotalsRow(cells) || s.isCaption(cells) {
 		return
 	}
 	s.rows++
@@ -74,12 +74,12 @@ func (s *Survey) Add(cells []string, line int) {
 			c.empty.add(line)
 			continue
 		}
-		if c.at == s.code && len(s.codes) < codesMax {
+		if c.index == s.code && len(s.codes) < codesMax {
 			s.codes[maphash.String(s.seed, key)] = struct{}{}
 		}
 		c.filled.add(line)
-		if !c.falls {
-			c.falls, c.last = len(key) < len(c.last) || len(key) == len(c.last) && key <= c.last, strings.Clone(key)
+		if !c.unordered {
+			c.unordered, c.last = len(key) < len(c.last) || len(key) == len(c.last) && key <= c.last, strings.Clone(key)
 		}
 		v := c.byKey[key]
 		switch {
@@ -88,9 +88,9 @@ func (s *Survey) Add(cells []string, line int) {
 		case len(c.values) == valuesMax:
 			continue
 		default:
-			v = &value{key: strings.Clone(key), text: strings.Clone(cut(strings.TrimSpace(wire.FromSheet(cells[c.at])), valueBytesMax))}
+			v = &value{key: strings.Clone(key), text: strings.Clone(truncate(strings.TrimSpace(wire.FromSheet(cells[c.index])), valueBytesMax))}
 			if s.code >= 0 && s.code < len(cells) {
-				v.code = strings.Clone(cut(strings.TrimSpace(wire.FromSheet(cells[s.code])), valueBytesMax))
+				v.code = strings.Clone(truncate(strings.TrimSpace(wire.FromSheet(cells[s.code])), valueBytesMax))
 			}
 			c.values, c.byKey[v.key] = append(c.values, v), v
 		}
@@ -98,12 +98,12 @@ func (s *Survey) Add(cells []string, line int) {
 	}
 }
 
-// isSum recognizes a totals row, whose blanks would make every column look sparse.
-func (s *Survey) isSum(cells []string) bool {
+// isTotalsRow recognizes a totals row, whose blanks would make every column look sparse.
+func (s *Survey) isTotalsRow(cells []string) bool {
 	return s.rows > 1 && s.code >= 0 && s.code < len(cells) && !strings.ContainsAny(cells[s.code], spelling.Digits) &&
 		vocabulary.Has(vocabulary.SumWords, spelling.Fold(cells[s.code])) && !slices.ContainsFunc(s.columns, func(c *column) bool {
 		key := c.keyOf(cells)
-		return c.at != s.code && key != "" && !wire.FormOf(key).Number
+		return c.index != s.code && key != "" && !wire.FormOf(key).Number
 	})
 }
 
@@ -114,17 +114,17 @@ func (s *Survey) isCaption(cells []string) bool {
 }
 
 func (c *column) keyOf(cells []string) string {
-	if c.at >= len(cells) {
+	if c.index >= len(cells) {
 		return ""
 	}
-	return cut(wire.CellValue(cells[c.at]), valueBytesMax)
+	return truncate(wire.CellValue(cells[c.index]), valueBytesMax)
 }
 
-func cut(text string, most int) string {
-	if len(text) <= most {
+func truncate(text string, limit int) string {
+	if len(text) <= limit {
 		return text
 	}
-	return strings.ToValidUTF8(text[:most], "")
+	return strings.ToValidUTF8(text[:limit], "")
 }
 
 // hasCodes reports whether c is sparse and at least half its values are codes of the file.
@@ -151,7 +151,7 @@ func (s *Survey) credit(cells []string, money int64) {
 	}
 }
 
-func (s *Survey) forgetMoney() {
+func (s *Survey) resetBalances() {
 	for _, c := range s.columns {
 		for _, v := range append([]*value{&c.empty, &c.filled}, c.values...) {
 			v.cards, v.money = 0, 0

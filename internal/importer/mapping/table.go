@@ -107,8 +107,8 @@ func (t *Talk) newRow(k target, detected string, q *question, options []string) 
 }
 
 func (t *Talk) findQuestion(is func(*question) bool) *question {
-	if at := slices.IndexFunc(t.put, is); at >= 0 {
-		return t.put[at]
+	if at := slices.IndexFunc(t.raised, is); at >= 0 {
+		return t.raised[at]
 	}
 	return nil
 }
@@ -121,23 +121,23 @@ func (t *Talk) columnQuestion(name string) *question {
 			choices = q.chosen
 		}
 		return q.kind != wire.QuestionLimit && slices.ContainsFunc(choices, func(c *choice) bool {
-			return c.of != nil && c.of.header == name && !c.hidden && (c.Means != wire.MeansAsk || q.chosen == nil)
+			return c.column != nil && c.column.header == name && !c.hidden && (c.Means != wire.MeansAsk || q.chosen == nil)
 		})
 	})
 }
 
 // answered returns the meaning that an answer, current or saved, gives a column.
 func (t *Talk) answered(name string) (m wire.ColumnMeaning) {
-	for _, one := range t.meanings {
-		if one.Column == name && !slices.Contains([]string{wire.MeansOnce, wire.MeansUnlimited, wire.MeansNothing}, one.Means) {
-			m = one
+	for _, opt := range t.meanings {
+		if opt.Column == name && !slices.Contains([]string{wire.MeansOnce, wire.MeansUnlimited, wire.MeansNothing}, opt.Means) {
+			m = opt
 		}
 	}
 	return m
 }
 
 func (t *Talk) columnRow(c *column, r *wire.ImportReport) wire.ImportMapping {
-	means, read := cmp.Or(t.fields[c.at], t.unused()), new(wire.ImportColumn)
+	means, read := cmp.Or(t.fields[c.index], t.unused()), new(wire.ImportColumn)
 	if at := slices.IndexFunc(r.Columns, func(o wire.ImportColumn) bool { return strings.TrimSpace(o.Name) == c.header }); at >= 0 {
 		read = &r.Columns[at]
 		means = cmp.Or(read.Field, ignore)
@@ -146,7 +146,7 @@ func (t *Talk) columnRow(c *column, r *wire.ImportReport) wire.ImportMapping {
 	secret := IsSecret(c.header) && t.list == codeFile || means == wire.MeansPIN || q != nil && q.kind == wire.QuestionSecret
 	switch {
 	case slices.Contains(t.overridden, c.header):
-		means = t.fields[c.at]
+		means = t.fields[c.index]
 	case means == "status":
 		q = nil // its values are open instead
 	case q != nil && q.chosen == nil:
@@ -165,7 +165,7 @@ func (t *Talk) columnRow(c *column, r *wire.ImportReport) wire.ImportMapping {
 	}
 	// Ignored columns may contain passwords or personal data. In order files, they are merely unknown.
 	if len(c.values) > 0 && !secret && (row.Means != ignore || t.list == orderFile && !IsSecret(c.header)) {
-		row.Example = cut(c.values[0].text, exampleBytesMax)
+		row.Example = truncate(c.values[0].text, exampleBytesMax)
 	}
 	if read.Field != "" && t.list == codeFile {
 		read.Example = row.Example
@@ -180,9 +180,9 @@ func (t *Talk) suggest(q *question) string {
 		return wire.MeansValues
 	case q.kind == wire.QuestionType:
 		return "voucher_type"
-	case q.kind == wire.QuestionRemarks, q.kind == wire.QuestionCommon && !q.crowded:
+	case q.kind == wire.QuestionRemarks, q.kind == wire.QuestionCommon && !q.demoted:
 		return metadata
-	case q.kind == wire.QuestionColumn && (len(q.choices) == 1 || q.choices[1].of == nil):
+	case q.kind == wire.QuestionColumn && (len(q.choices) == 1 || q.choices[1].column == nil):
 		return q.field
 	case q.kind == wire.QuestionColumn && q.offers(wire.MeansNothing):
 		return t.unused()
@@ -204,9 +204,9 @@ func (t *Talk) listedValues(c *column, field string) (values []*value) {
 			values = append(values, cmp.Or(c.byKey[key], &value{key: key, text: text}))
 		}
 	}
-	for _, q := range t.put {
-		if q.kind == wire.QuestionKind && q.doubt.Column == c.header {
-			add(q.doubt.Cell)
+	for _, q := range t.raised {
+		if q.kind == wire.QuestionKind && q.ambiguity.Column == c.header {
+			add(q.ambiguity.Cell)
 		}
 	}
 	for _, e := range t.entries {
@@ -221,7 +221,7 @@ func (t *Talk) valueRows(c *column, field string, d Detection) (rows []wire.Impo
 	answered := t.answered(c.header)
 	for _, v := range t.listedValues(c, field) {
 		q := t.findQuestion(func(q *question) bool {
-			return q.kind == wire.QuestionKind && q.doubt.Column == c.header && wire.CellValue(q.doubt.Cell) == v.key
+			return q.kind == wire.QuestionKind && q.ambiguity.Column == c.header && wire.CellValue(q.ambiguity.Cell) == v.key
 		})
 		means := ""
 		switch {
@@ -264,12 +264,12 @@ func (t *Talk) settingRows(d Detection) (rows []wire.ImportMapping) {
 		}
 		row := t.newRow(target{setting: s.name}, means, q, strings.Fields(s.options))
 		row.Kind = "setting"
-		if q != nil && q.doubt != nil {
-			row.Column, row.Example, row.Rows = q.doubt.Column, q.doubt.Cell, q.doubt.Rows
-			if len(q.doubt.Values) > 0 {
-				row.Example = q.doubt.Values[0].Code
+		if q != nil && q.ambiguity != nil {
+			row.Column, row.Example, row.Rows = q.ambiguity.Column, q.ambiguity.Cell, q.ambiguity.Rows
+			if len(q.ambiguity.Values) > 0 {
+				row.Example = q.ambiguity.Values[0].Code
 			}
-			if s.name == wire.QuestionAmounts && wire.FormOf(q.doubt.Cell).Fraction {
+			if s.name == wire.QuestionAmounts && wire.FormOf(q.ambiguity.Cell).Fraction {
 				row.Means = cmp.Or(row.Means, wire.AmountsMajor)
 			}
 		}

@@ -13,13 +13,13 @@ const samplesMax = 3
 // samples returns all values of an enumerated column, since any may matter, and otherwise the first
 // few.
 func (c *column) samples() []*value {
-	if c.few() && !c.differs() && !c.most(isNumber) && !c.most(isDay) {
+	if c.isEnum() && !c.isMostlyUnique() && !c.mostly(isNumber) && !c.mostly(isDate) {
 		return c.values
 	}
 	return c.values[:min(len(c.values), samplesMax)]
 }
 
-var remarksMeans = map[string]string{
+var remarksChoiceTexts = map[string]string{
 	wire.MeansNote:  "treat them as notes, except in rows that I correct",
 	wire.MeansEmpty: "import these codes as disabled, so that I can review them",
 	wire.MeansSkip:  "skip these codes",
@@ -52,23 +52,23 @@ const holder = "all; if a row has a customer, only this customer can use the cod
 
 // Questions returns the open and answered questions.
 func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
-	priced := !t.mixed && !slices.ContainsFunc(t.put, func(q *question) bool { return q.kind == wire.QuestionAmounts && q.chosen == nil })
-	for _, q := range t.put {
-		out := wire.ImportQuestion{ID: q.id, Kind: q.kind, Text: q.text(), Values: q.shown(), Remembered: q.remembered, Stops: q.kind != wire.QuestionCommon || q.crowded}
+	priced := !t.mixed && !slices.ContainsFunc(t.raised, func(q *question) bool { return q.kind == wire.QuestionAmounts && q.chosen == nil })
+	for _, q := range t.raised {
+		out := wire.ImportQuestion{ID: q.id, Kind: q.kind, Text: q.text(), Values: q.displayValues(), Remembered: q.remembered, Stops: q.kind != wire.QuestionCommon || q.demoted}
 		switch {
-		case q.of != nil:
-			out.Column, out.Digits = q.of.header, q.digits()
-		case q.doubt != nil:
-			out.Column, out.Rows = q.doubt.Column, q.doubt.Rows
+		case q.column != nil:
+			out.Column, out.Digits = q.column.header, q.digits()
+		case q.ambiguity != nil:
+			out.Column, out.Rows = q.ambiguity.Column, q.ambiguity.Rows
 			// Defaults of single use and discount cannot lose money.
-			out.Stops = q.doubt.Costly || !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
+			out.Stops = q.ambiguity.Costly || !slices.Contains([]string{wire.QuestionLimit, wire.QuestionGives, wire.QuestionLimited, wire.QuestionKind, wire.QuestionZero, wire.QuestionMinus}, q.kind)
 		}
-		for _, one := range q.choices {
+		for _, opt := range q.choices {
 			switch {
-			case !one.hidden && !one.more, slices.Contains(q.chosen, one):
-				out.Answers = append(out.Answers, t.worded(q, one, priced))
-			case one.more:
-				out.More = append(out.More, t.worded(q, one, priced))
+			case !opt.hidden && !opt.more, slices.Contains(q.chosen, opt):
+				out.Answers = append(out.Answers, t.renderChoice(q, opt, priced))
+			case opt.more:
+				out.More = append(out.More, t.renderChoice(q, opt, priced))
 			}
 		}
 		if q.chosen == nil {
@@ -76,8 +76,8 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 			continue
 		}
 		out.Answer = q.id
-		for _, one := range q.chosen {
-			out.Answer += one.ID
+		for _, opt := range q.chosen {
+			out.Answer += opt.ID
 		}
 		answered = append(answered, out)
 	}
@@ -86,51 +86,51 @@ func (t *Talk) Questions() (open, answered []wire.ImportQuestion) {
 
 // digits returns a secret's uniform digit count, or 0. Nothing else about it is disclosed.
 func (q *question) digits() int64 {
-	if q.kind != wire.QuestionSecret || len(q.of.values) == 0 {
+	if q.kind != wire.QuestionSecret || len(q.column.values) == 0 {
 		return 0
 	}
-	n := len(q.of.values[0].key)
-	if !q.of.all(func(v *value) bool { return isDigits(v) && len(v.key) == n }) {
+	n := len(q.column.values[0].key)
+	if !q.column.all(func(v *value) bool { return isDigits(v) && len(v.key) == n }) {
 		return 0
 	}
 	return int64(n)
 }
 
-// shown returns the values to display, omitting secrets (Q4).
-func (q *question) shown() (all []wire.ImportValue) {
+// displayValues returns the values to display, omitting secrets (Q4).
+func (q *question) displayValues() (all []wire.ImportValue) {
 	values := q.values
 	switch {
-	case q.doubt != nil && q.doubt.Rows > 0:
-		return q.doubt.Values
-	case q.doubt != nil:
-		return []wire.ImportValue{{Value: q.doubt.Cell, Rows: 1, Line: q.doubt.Line}}
-	case q.of == nil || q.kind == wire.QuestionSecret:
+	case q.ambiguity != nil && q.ambiguity.Rows > 0:
+		return q.ambiguity.Values
+	case q.ambiguity != nil:
+		return []wire.ImportValue{{Value: q.ambiguity.Cell, Rows: 1, Line: q.ambiguity.Line}}
+	case q.column == nil || q.kind == wire.QuestionSecret:
 		return nil
 	case q.kind == wire.QuestionRemarks:
-		for _, v := range q.of.values {
+		for _, v := range q.column.values {
 			all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, Code: v.code})
 		}
 		return all
 	case values == nil:
-		values = slices.Clone(q.of.samples())
-		if q.of.partly() {
-			values = append(values, &q.of.empty)
+		values = slices.Clone(q.column.samples())
+		if q.column.isSparse() {
+			values = append(values, &q.column.empty)
 		}
 	}
 	for _, v := range values {
-		all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, New: slices.Contains(q.fresh, v)})
+		all = append(all, wire.ImportValue{Value: v.text, Rows: v.rows, Line: v.line, New: slices.Contains(q.newValues, v)})
 	}
 	return all
 }
 
 // text omits samples, which may be codes or names, because jobs store the text.
 func (q *question) text() string {
-	c, redeemed := q.of, "Which of these can be redeemed?"
+	c, redeemed := q.column, "Which of these can be redeemed?"
 	if q.kind != wire.QuestionState || q.offers("spent") || q.offers("collections") || q.offers("voucher_type") {
 		redeemed = "Is this the status of the codes, or something else?"
 	}
-	if q.doubt != nil && q.doubt.Rows > 0 {
-		return gapText(q.doubt)
+	if q.ambiguity != nil && q.ambiguity.Rows > 0 {
+		return rowQuestionText(q.ambiguity)
 	}
 	switch q.kind {
 	case wire.QuestionColumn:
@@ -143,16 +143,16 @@ func (q *question) text() string {
 	case wire.QuestionCommon:
 		return "Does any of these columns contain a code's value, products, customers, usage limit or status?"
 	case wire.QuestionAmounts:
-		return fmt.Sprintf("%s: how much is %s?", q.doubt.Column, q.doubt.Cell)
+		return fmt.Sprintf("%s: how much is %s?", q.ambiguity.Column, q.ambiguity.Cell)
 	case wire.QuestionDates:
-		return fmt.Sprintf("%s: which date is %s?", q.doubt.Column, q.doubt.Cell)
+		return fmt.Sprintf("%s: which date is %s?", q.ambiguity.Column, q.ambiguity.Cell)
 	case wire.QuestionSecret:
 		return c.header + ": is this the card's PIN?"
 	case wire.QuestionState:
 		var counts []string
 		for _, v := range q.values {
 			counts = append(counts, fmt.Sprintf("%s %d", v.shown(), v.rows))
-			if slices.Contains(q.fresh, v) {
+			if slices.Contains(q.newValues, v) {
 				counts[len(counts)-1] += " (new)"
 			}
 		}
@@ -162,7 +162,7 @@ func (q *question) text() string {
 	case wire.QuestionType:
 		return c.header + ": some values indicate gift cards. What is this column?"
 	case wire.QuestionLimit:
-		return fmt.Sprintf("%s: empty in %s. How often can these codes be used?", c.header, counted(c.empty.rows, "row"))
+		return fmt.Sprintf("%s: empty in %s. How often can these codes be used?", c.header, pluralize(c.empty.rows, "row"))
 	case wire.QuestionDay:
 		return fmt.Sprintf("%s: a date in %s. What is it?", c.header, c.rowsInWords())
 	case wire.QuestionNumber:
@@ -179,106 +179,106 @@ func (v *value) shown() string {
 }
 
 func (c *column) rowsInWords() string {
-	text := counted(c.filled.rows, "row")
-	if c.partly() {
+	text := pluralize(c.filled.rows, "row")
+	if c.isSparse() {
 		text += fmt.Sprintf(", empty in %d", c.empty.rows)
 	}
 	return text
 }
 
-func counted(n int64, thing string) string {
+func pluralize(n int64, thing string) string {
 	if n == 1 {
 		return "1 " + thing
 	}
 	return fmt.Sprintf("%d %ss", n, thing)
 }
 
-// worded returns a choice with its consequences described.
-func (t *Talk) worded(q *question, one *choice, priced bool) wire.ImportChoice {
-	out := one.ImportChoice
-	if q.of == nil && one.of != nil && !one.of.looksLikePINs() {
-		for _, v := range one.of.samples() {
+// renderChoice returns a choice with its consequences described.
+func (t *Talk) renderChoice(q *question, opt *choice, priced bool) wire.ImportChoice {
+	out := opt.ImportChoice
+	if q.column == nil && opt.column != nil && !opt.column.looksLikePINs() {
+		for _, v := range opt.column.samples() {
 			out.Samples = append(out.Samples, v.text)
 		}
 	}
-	out.Text = q.answerText(one)
-	v := one.works
+	out.Text = q.answerText(opt)
+	v := opt.enables
 	if v == nil || v.rows == 0 {
 		return out
 	}
 	out.Rows = v.rows
-	out.Text += ": " + counted(v.rows, "code")
+	out.Text += ": " + pluralize(v.rows, "code")
 	if priced && v.cards == v.rows {
 		out.Money = wire.Money(v.money, t.currency)
 		out.Text += ", " + out.Money
 	}
-	if len(q.values) <= 2 && q.of.field != "status" {
+	if len(q.values) <= 2 && q.column.field != "status" {
 		out.Text += fmt.Sprintf(". The other %d will be disabled", t.survey.rows-v.rows)
 	}
 	return out
 }
 
-func (q *question) answerText(one *choice) string {
+func (q *question) answerText(opt *choice) string {
 	switch {
-	case one.more && fields[one.Means] == holder:
+	case opt.more && fields[opt.Means] == holder:
 		return "only this customer can use it. Orders must use the same identifier"
-	case one.more:
-		return fields[one.Means]
-	case one.Means == "redeemed_quantity" && one.Samples != nil:
+	case opt.more:
+		return fields[opt.Means]
+	case opt.Means == "redeemed_quantity" && opt.Samples != nil:
 		return "the usage count and the usage limit"
 	case q.kind == wire.QuestionKind:
-		return kindMeans[one.Means]
-	case q.doubt != nil && q.doubt.Rows > 0:
-		return gapMeans[one.Means]
-	case q.doubt != nil:
-		return one.Value
+		return kindChoiceTexts[opt.Means]
+	case q.ambiguity != nil && q.ambiguity.Rows > 0:
+		return rowChoiceTexts[opt.Means]
+	case q.ambiguity != nil:
+		return opt.Value
 	case q.kind == wire.QuestionRemarks:
-		return remarksMeans[one.Means]
-	case one.Means == wire.MeansNote:
+		return remarksChoiceTexts[opt.Means]
+	case opt.Means == wire.MeansNote:
 		return q.noteText()
-	case one.Means == wire.MeansNothing && q.kind == wire.QuestionSecret:
+	case opt.Means == wire.MeansNothing && q.kind == wire.QuestionSecret:
 		return "skip it: the card works without a PIN"
-	case one.Means == wire.MeansNothing:
+	case opt.Means == wire.MeansNothing:
 		return "none of them"
 	case q.kind == wire.QuestionWorth:
-		return one.Column + " is " + fields[one.Means]
-	case q.of == nil:
-		return one.Column
-	case one.Means == wire.MeansValues && one.works != nil:
-		return one.works.shown()
-	case one.Means == wire.MeansValues && q.of.field == "status":
+		return opt.Column + " is " + fields[opt.Means]
+	case q.column == nil:
+		return opt.Column
+	case opt.Means == wire.MeansValues && opt.enables != nil:
+		return opt.enables.shown()
+	case opt.Means == wire.MeansValues && q.column.field == "status":
 		return "none of these: import their codes as disabled"
-	case one.Means == wire.MeansValues, one.Means == wire.MeansEmpty && one.works.rows == 0:
+	case opt.Means == wire.MeansValues, opt.Means == wire.MeansEmpty && opt.enables.rows == 0:
 		return "none: disable the codes, because Scrip cannot enforce this restriction"
-	case one.Means == wire.MeansFilled:
+	case opt.Means == wire.MeansFilled:
 		return "only codes with a value here are active"
-	case one.Means == wire.MeansEmpty:
+	case opt.Means == wire.MeansEmpty:
 		return "only codes without a value here are active"
 	}
-	return fields[one.Means]
+	return fields[opt.Means]
 }
 
 func (q *question) noteText() string {
 	switch {
 	case q.kind == wire.QuestionCommon:
 		return "no, keep them as notes"
-	case q.of.field == "status":
+	case q.column.field == "status":
 		return "all of these"
 	case q.offers("expiration_date"):
 		return "only a note, not an expiration date"
 	case q.kind == wire.QuestionDay, q.kind == wire.QuestionNumber, q.kind == wire.QuestionSecret, q.kind == wire.QuestionType:
 		return "only a note"
 	case q.offers("applicable_to"):
-		return "all, for any product; " + q.of.header + " is only a note"
+		return "all, for any product; " + q.column.header + " is only a note"
 	}
-	return "all; " + q.of.header + " is only a note"
+	return "all; " + q.column.header + " is only a note"
 }
 
 // ForJob redacts cell samples, except statuses, so that a job can store the questions.
 func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
-	kept := slices.Clone(open)
-	for i := range kept {
-		q := &kept[i]
+	stored := slices.Clone(open)
+	for i := range stored {
+		q := &stored[i]
 		if q.Kind != wire.QuestionState {
 			q.Values = slices.Clone(q.Values)
 			if q.Kind == wire.QuestionRemarks {
@@ -295,10 +295,10 @@ func ForJob(open []wire.ImportQuestion) []wire.ImportQuestion {
 			q.Answers[a].Samples = nil
 		}
 	}
-	return kept
+	return stored
 }
 
 // Chosen returns the first selected choice of an answered question.
 func Chosen(q *wire.ImportQuestion) wire.ImportChoice {
-	return q.Answers[slices.IndexFunc(q.Answers, func(one wire.ImportChoice) bool { return strings.Contains(q.Answer, one.ID) })]
+	return q.Answers[slices.IndexFunc(q.Answers, func(opt wire.ImportChoice) bool { return strings.Contains(q.Answer, opt.ID) })]
 }

@@ -16,23 +16,23 @@ import (
 var decimal = regexp.MustCompile(`^[0-9]{1,15}(\.([0-9]{1,2}|[0-9]{4,9}))?$`)
 
 // money parses an amount, or 0 if empty. Discounts and refunds may be negative.
-func (r *row) money(o *Order, what field, cell string) int64 {
+func (r *row) money(o *Order, fld field, cell string) int64 {
 	text := cell
-	if what == discount || what == refunded || what == refundList {
+	if fld == discount || fld == refunded || fld == refundList {
 		text = strings.TrimPrefix(text, "-")
 	}
 	if text == "" {
 		return 0
 	}
 	if r.format.minor {
-		return r.count(o, what, text)
+		return r.count(o, fld, text)
 	}
 	amount, wrong := major(text, o.Currency)
 	if wrong == "" && coupon.CheckAmount(amount) != nil {
 		wrong = "is outside the allowed range for amounts"
 	}
 	if wrong != "" {
-		r.wrong(o, what, cell, ", which "+wrong)
+		r.rejectCell(o, fld, cell, ", which "+wrong)
 		return 0
 	}
 	return amount
@@ -56,13 +56,13 @@ func major(text, currency string) (amount int64, wrong string) {
 }
 
 // count parses an integer, or 0 if empty.
-func (r *row) count(o *Order, what field, cell string) int64 {
+func (r *row) count(o *Order, fld field, cell string) int64 {
 	if cell == "" {
 		return 0
 	}
 	n, err := strconv.ParseInt(cell, 10, 64)
 	if err != nil || coupon.CheckAmount(n) != nil {
-		r.wrong(o, what, cell, ", but must be a whole number in minor units: 1250 for 12.50")
+		r.rejectCell(o, fld, cell, ", but must be a whole number in minor units: 1250 for 12.50")
 		return 0
 	}
 	return n
@@ -72,10 +72,10 @@ func (r *row) count(o *Order, what field, cell string) int64 {
 const unitsMax = 9_000
 
 // units parses a quantity. Fractional or huge quantities return 1, false.
-func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
+func (r *row) units(o *Order, fld field, cell string) (n int64, whole bool) {
 	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
 		if _, err := strconv.ParseFloat(cell, 64); err != nil {
-			r.wrong(o, what, cell, ", which is not a quantity")
+			r.rejectCell(o, fld, cell, ", which is not a quantity")
 		}
 		return 1, false
 	}
@@ -87,12 +87,12 @@ func (r *row) units(o *Order, what field, cell string) (n int64, whole bool) {
 	return n, true
 }
 
-// witnesses holds an unambiguous date for each field order.
-var witnesses = map[string]string{wire.DatesDMY: "31/12/2000", wire.DatesMDY: "12/31/2000"}
+// referenceDates holds an unambiguous date for each field order.
+var referenceDates = map[string]string{wire.DatesDMY: "31/12/2000", wire.DatesMDY: "12/31/2000"}
 
 var yearLast = regexp.MustCompile(`^[0-9]{1,2}[./-][0-9]{1,2}[./-][0-9]{2}`)
 
-func isWitness(cell string) bool {
+func isUnambiguousDate(cell string) bool {
 	if !yearLast.MatchString(cell) {
 		return false
 	}
@@ -107,10 +107,10 @@ func (r *row) date(o *Order) wire.Time {
 	}
 	times, unclear := wire.ParseDates([]string{cell}, r.options.Zone)
 	if unclear != "" {
-		times, _ = wire.ParseDates([]string{cell, r.witness}, r.options.Zone)
+		times, _ = wire.ParseDates([]string{cell, r.referenceDate}, r.options.Zone)
 	}
 	if times[0] == 0 {
-		r.wrong(o, placed, cell, ", but must be a date like 2026-03-01 09:00:00")
+		r.rejectCell(o, placed, cell, ", but must be a date like 2026-03-01 09:00:00")
 	}
 	return times[0]
 }

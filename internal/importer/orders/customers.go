@@ -16,12 +16,12 @@ func AddCustomers(w io.Writer, orders, customers *spreadsheet.Table) error {
 	id, source, named := find(customers.Header(), "id"), find(customers.Header(), "source_id"), find(orders.Header(), "customer_id")
 	switch {
 	case len(id) == 0 || len(source) == 0:
-		return refuse("The customer file needs the columns id and source_id")
+		return fileErrorf("The customer file needs the columns id and source_id")
 	case len(named) == 0:
-		return refuse("The order file needs the column customer_id")
+		return fileErrorf("The order file needs the column customer_id")
 	}
 	sources := map[string]string{}
-	err := eachWhole(customers, func(cells []string) error {
+	err := eachPadded(customers, func(cells []string) error {
 		// the reader reuses cells
 		sources[strings.Clone(cells[id[0]])] = strings.Clone(cells[source[0]])
 		return nil
@@ -33,13 +33,13 @@ func AddCustomers(w io.Writer, orders, customers *spreadsheet.Table) error {
 	if err := out.Write(append([]string{added[sourceID][0]}, orders.Header()...)); err != nil {
 		return err
 	}
-	err = eachWhole(orders, func(cells []string) error { return out.Write(append([]string{sources[cells[named[0]]]}, cells...)) })
+	err = eachPadded(orders, func(cells []string) error { return out.Write(append([]string{sources[cells[named[0]]]}, cells...)) })
 	out.Flush()
 	return errors.Join(err, out.Error())
 }
 
-// eachWhole visits rows padded to the header's width, stopping at the first error.
-func eachWhole(t *spreadsheet.Table, yield func(cells []string) error) error {
+// eachPadded visits rows padded to the header's width, stopping at the first error.
+func eachPadded(t *spreadsheet.Table, yield func(cells []string) error) error {
 	for {
 		cells, err := t.Read()
 		if errors.Is(err, io.EOF) {

@@ -43,17 +43,17 @@ const (
 // format defines one system's export.
 type format struct {
 	title string
-	// proof lists the columns that together identify the format.
-	proof []string
+	// signature lists the columns that together identify the format.
+	signature []string
 	// columns lists each field's headers. The first non-empty cell wins.
 	columns map[field][]string
 	minor   bool // 1250 is 12.50
 	utc     bool // default to UTC, not the project's zone
-	list    bool
+	generic bool
 	// states overrides the shared status words.
 	states map[string]state
-	// lacks is a note for dry runs.
-	lacks string
+	// caveat is a note for dry runs.
+	caveat string
 }
 
 var added = map[field][]string{number: {"order_source_id"}, sourceID: {"customer_source_id"}, code: {"voucher_code"}, discount: {"voucher_amount"}}
@@ -61,32 +61,32 @@ var added = map[field][]string{number: {"order_source_id"}, sourceID: {"customer
 var magentoStates = map[string]state{"closed": {status: wire.OrderPaid, refunded: true}}
 
 var formats = [...]format{
-	{title: "Shopify orders", proof: []string{"Name", "Financial Status", "Total"}, columns: map[field][]string{
+	{title: "Shopify orders", signature: []string{"Name", "Financial Status", "Total"}, columns: map[field][]string{
 		number: {"Name"}, placed: {"Created at"}, status: {"Financial Status"}, cancelled: {"Cancelled at"}, currency: {"Currency"},
 		total: {"Total"}, discount: {"Discount Amount"}, refunded: {"Refunded Amount"}, email: {"Email"}, phone: {"Phone"}, code: {"Discount Code"},
 		itemID: {"Lineitem sku"}, itemName: {"Lineitem name"}, quantity: {"Lineitem quantity"}, price: {"Lineitem price"},
-	}, lacks: "the file does not show which gift card paid"},
-	{title: "WooCommerce orders", proof: []string{"order_date", "order_total"}, columns: map[field][]string{
+	}, caveat: "the file does not show which gift card paid"},
+	{title: "WooCommerce orders", signature: []string{"order_date", "order_total"}, columns: map[field][]string{
 		number: {"order_number", "order_id"}, placed: {"order_date"}, status: {"status"}, currency: {"order_currency"},
 		total: {"order_total"}, discount: {"discount_total"}, email: {"billing_email", "customer_email"}, phone: {"billing_phone"},
 		couponList: {"coupon_items"}, refundList: {"refund_items"}, lineList: {"line_item_#"},
 	}},
-	{title: "Magento's order table", proof: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
+	{title: "Magento's order table", signature: []string{"increment_id", "grand_total"}, utc: true, states: magentoStates, columns: map[field][]string{
 		number: {"increment_id"}, placed: {"created_at"}, status: {"state", "status"}, currency: {"order_currency_code"},
 		total: {"grand_total"}, discount: {"discount_amount"}, refunded: {"total_refunded"}, email: {"customer_email"}, code: {"coupon_code"},
 		itemID: {"sku"}, itemName: {"name"}, quantity: {"qty_ordered"}, lineTotal: {"row_total"},
 	}},
-	{title: "Magento's order grid", proof: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
+	{title: "Magento's order grid", signature: []string{"Purchase Date", "Grand Total (Base)"}, states: magentoStates, columns: map[field][]string{
 		number: {"ID"}, placed: {"Purchase Date"}, status: {"Status"}, total: {"Grand Total (Base)"}, refunded: {"Total Refunded"}, email: {"Customer Email"},
 	}},
-	{title: "Stripe payments", proof: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
+	{title: "Stripe payments", signature: []string{"id", "Amount", "Amount Refunded"}, utc: true, states: map[string]state{"canceled": {}}, columns: map[field][]string{
 		number: {"id"}, placed: {"Created date (UTC)", "Created (UTC)", "Created"}, status: {"Status"}, currency: {"Currency"},
 		total: {"Amount"}, refunded: {"Amount Refunded"}, email: {"Customer Email"},
 	}},
-	{title: "Voucherify redemptions", proof: []string{"id", "date", "voucher_code", "result"}, minor: true, utc: true, columns: map[field][]string{
+	{title: "Voucherify redemptions", signature: []string{"id", "date", "voucher_code", "result"}, minor: true, utc: true, columns: map[field][]string{
 		number: {"id"}, placed: {"date"}, status: {"result"}, object: {"object"}, gross: {"order_amount"}, credits: {"gift_amount"}, points: {"loyalty_points"},
-	}, lacks: "the file has no order IDs or discount amounts: each redemption becomes an order with the redemption's ID"},
-	{title: "Voucherify orders", proof: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
+	}, caveat: "the file has no order IDs or discount amounts: each redemption becomes an order with the redemption's ID"},
+	{title: "Voucherify orders", signature: []string{"id", "status", "amount", "created_at"}, minor: true, utc: true, columns: map[field][]string{
 		number: {"source_id", "id"}, placed: {"created_at"}, status: {"status"}, gross: {"amount"}, discount: {"total_discount_amount"},
 		currency: {"currency"}, // in Scrip's exports
 	}},
@@ -129,7 +129,7 @@ func (f *format) stateOf(cell string) (s state, known bool) {
 // formatOf returns nil for an unknown format.
 func formatOf(header []string) *format {
 	for i := range formats {
-		if !slices.ContainsFunc(formats[i].proof, func(name string) bool { return len(find(header, name)) == 0 }) {
+		if !slices.ContainsFunc(formats[i].signature, func(name string) bool { return len(find(header, name)) == 0 }) {
 			return &formats[i]
 		}
 	}
@@ -137,7 +137,7 @@ func formatOf(header []string) *format {
 }
 
 // find returns the indexes of matching columns. A trailing # matches any number.
-func find(header []string, name string) (places []int) {
+func find(header []string, name string) (indexes []int) {
 	name, numbered := strings.CutSuffix(name, "#")
 	name = spelling.Fold(name)
 	for i, cell := range header {
@@ -145,8 +145,8 @@ func find(header []string, name string) (places []int) {
 			cell = strings.TrimRight(cell, "0123456789")
 		}
 		if cell == name {
-			places = append(places, i)
+			indexes = append(indexes, i)
 		}
 	}
-	return places
+	return indexes
 }

@@ -14,18 +14,18 @@ import (
 // which does not affect refunds.
 func (r *row) readCodes(o *Order) {
 	if r.has(object) { // a redemption
-		c := Code{Code: r.get(code), Took: r.money(o, credits, r.get(credits)), Points: r.count(o, points, r.get(points))}
-		if c.Card = c.Took > 0; !c.Card {
-			c.Took, o.Unclear = o.Discount, r.get(discount) == ""
+		c := Code{Code: r.get(code), Amount: r.money(o, credits, r.get(credits)), Points: r.count(o, points, r.get(points))}
+		if c.Card = c.Amount > 0; !c.Card {
+			c.Amount, o.Unclear = o.Discount, r.get(discount) == ""
 		}
 		o.Codes = append(o.Codes, c)
 		return
 	}
-	took := o.Discount
+	amount := o.Discount
 	for text := range strings.SplitSeq(r.get(code), ",") {
-		if text = strings.TrimSpace(text); text != "" && (!r.format.list || wire.CellValue(text) != "") {
-			o.addCode(Code{Code: text, Took: took})
-			took, o.Unclear = 0, r.get(discount) == ""
+		if text = strings.TrimSpace(text); text != "" && (!r.format.generic || wire.CellValue(text) != "") {
+			o.addCode(Code{Code: text, Amount: amount})
+			amount, o.Unclear = 0, r.get(discount) == ""
 		}
 	}
 }
@@ -33,7 +33,7 @@ func (r *row) readCodes(o *Order) {
 // addCode merges repeated codes, since a card may pay twice.
 func (o *Order) addCode(c Code) {
 	if i := slices.IndexFunc(o.Codes, func(had Code) bool { return had.Code == c.Code }); i >= 0 {
-		o.Codes[i].Took += c.Took
+		o.Codes[i].Amount += c.Amount
 	} else if len(o.Codes) < coupon.RedeemablesMax {
 		o.Codes = append(o.Codes, c)
 	} else {
@@ -47,7 +47,7 @@ func (r *row) addLine(o *Order) {
 	}
 	if strings.HasPrefix(spelling.ASCII(r.get(quantity)), "-") && !r.has(total, gross) {
 		r.creditNotes++
-		r.wrong(o, quantity, r.get(quantity), ", so this is a credit note and is not imported. Record it as a refund of the original order")
+		r.rejectCell(o, quantity, r.get(quantity), ", so this is a credit note and is not imported. Record it as a refund of the original order")
 		return
 	}
 	n, whole := r.units(o, quantity, r.get(quantity))
@@ -78,19 +78,19 @@ func (o *Order) addItem(id, name string, quantity, amount int64) {
 
 // readLists parses WooCommerce's multi-value cells.
 func (r *row) readLists(o *Order) {
-	for _, one := range entries(r.get(couponList), "code") {
-		o.addCode(Code{Code: member(one, "code"), Took: r.money(o, couponList, member(one, "amount"))})
+	for _, entry := range entries(r.get(couponList), "code") {
+		o.addCode(Code{Code: member(entry, "code"), Amount: r.money(o, couponList, member(entry, "amount"))})
 	}
-	for _, one := range entries(r.get(refundList), "amount") {
-		o.Refunded += r.money(o, refundList, member(one, "amount"))
+	for _, entry := range entries(r.get(refundList), "amount") {
+		o.Refunded += r.money(o, refundList, member(entry, "amount"))
 	}
-	for _, at := range r.places[lineList] {
-		switch one := r.cell(at); {
-		case member(one, "giftcard-name") != "":
-			o.addCode(Code{Code: member(one, "giftcard-name"), Took: r.money(o, lineList, member(one, "used_balance")), Card: true})
-		case member(one, "quantity") != "" && member(one, "sub_total") != "": // "total" is after discounts
-			n, _ := r.units(o, lineList, member(one, "quantity"))
-			o.addItem(cmp.Or(member(one, "sku"), member(one, "product_id")), member(one, "name"), n, r.money(o, lineList, member(one, "sub_total")))
+	for _, at := range r.indexes[lineList] {
+		switch entry := r.cell(at); {
+		case member(entry, "giftcard-name") != "":
+			o.addCode(Code{Code: member(entry, "giftcard-name"), Amount: r.money(o, lineList, member(entry, "used_balance")), Card: true})
+		case member(entry, "quantity") != "" && member(entry, "sub_total") != "": // "total" is after discounts
+			n, _ := r.units(o, lineList, member(entry, "quantity"))
+			o.addItem(cmp.Or(member(entry, "sku"), member(entry, "product_id")), member(entry, "name"), n, r.money(o, lineList, member(entry, "sub_total")))
 		}
 	}
 }

@@ -11,43 +11,43 @@ import (
 // Detect returns the field of each column ("" if unknown) and the title of the export format, if
 // any. With generic, export formats are not considered.
 func Detect(header []string, generic bool) (fields []string, title string) {
-	places := listPlaces(header)
+	indexes := genericIndexes(header)
 	if known := formatOf(header); known != nil && !generic {
-		places, title = known.placesIn(header), known.title
+		indexes, title = known.columnIndexes(header), known.title
 	}
 	fields = make([]string, len(header))
-	for what, columns := range places {
+	for fld, columns := range indexes {
 		for _, at := range columns {
-			fields[at] = string(what)
+			fields[at] = string(fld)
 		}
 	}
 	return fields, title
 }
 
-func (f *format) placesIn(header []string) map[field][]int {
-	places := map[field][]int{}
+func (f *format) columnIndexes(header []string) map[field][]int {
+	indexes := map[field][]int{}
 	for _, columns := range [...]map[field][]string{added, f.columns} {
-		for what, names := range columns {
+		for fld, names := range columns {
 			for _, name := range names {
-				places[what] = append(places[what], find(header, name)...)
+				indexes[fld] = append(indexes[fld], find(header, name)...)
 			}
 		}
 	}
-	return places
+	return indexes
 }
 
 // applyMeanings overrides the detected columns.
 func (f *File) applyMeanings() {
 	for _, m := range f.options.Meanings {
 		at := slices.IndexFunc(f.header, func(name string) bool { return strings.TrimSpace(name) == m.Column })
-		for what, columns := range f.places {
-			f.places[what] = slices.DeleteFunc(columns, func(column int) bool { return column == at })
+		for fld, columns := range f.indexes {
+			f.indexes[fld] = slices.DeleteFunc(columns, func(column int) bool { return column == at })
 		}
 		if at >= 0 && m.Means != wire.MeansNote {
-			f.places[field(m.Means)] = []int{at}
+			f.indexes[field(m.Means)] = []int{at}
 		}
 	}
-	maps.DeleteFunc(f.places, func(_ field, columns []int) bool { return len(columns) == 0 })
+	maps.DeleteFunc(f.indexes, func(_ field, columns []int) bool { return len(columns) == 0 })
 }
 
 // StatusOf returns the meaning of a status value in mapping terms, or "" if it is unknown. f is nil
@@ -72,7 +72,7 @@ func (f *File) Settings() map[string]string {
 		return map[string]string{}
 	}
 	all := map[string]string{wire.QuestionDates: f.options.Dates}
-	if !f.format.list {
+	if !f.format.generic {
 		return all
 	}
 	all[wire.QuestionAmounts] = wire.AmountsMajor

@@ -35,36 +35,36 @@ type Order struct {
 	// Bad is the parse error, if any.
 	Bad string `json:"bad,omitempty"`
 
-	lineSum int64     // of all lines, even if TooLong
-	said    [5]string // for row.agrees
+	lineSum  int64     // of all lines, even if TooLong
+	firstRow [5]string // for row.agrees
 }
 
 // Code is a code redeemed on an order.
 type Code struct {
-	Code string `json:"code"`
-	Took int64  `json:"amount,omitempty"`
-	// Card marks Code.Took as a payment rather than part of Discount.
+	Code   string `json:"code"`
+	Amount int64  `json:"amount,omitempty"`
+	// Card marks Code.Amount as a payment rather than part of Discount.
 	Card   bool  `json:"card,omitempty"`
 	Points int64 `json:"points,omitempty"`
 }
 
 // fail records only the first error.
-func (o *Order) fail(line int, why string) {
+func (o *Order) fail(line int, reason string) {
 	if o.Bad == "" {
-		o.Bad = fmt.Sprintf("line %d: %s", line, why)
+		o.Bad = fmt.Sprintf("line %d: %s", line, reason)
 	}
 }
 
-func (r *row) wrong(o *Order, what field, cell, why string) {
-	name := string(what)
-	if r.has(what) {
-		name = r.header[r.places[what][0]]
+func (r *row) rejectCell(o *Order, fld field, cell, reason string) {
+	name := string(fld)
+	if r.has(fld) {
+		name = r.header[r.indexes[fld][0]]
 	}
 	if cell == "" {
-		o.fail(r.line, name+" is empty"+why)
+		o.fail(r.line, name+" is empty"+reason)
 		return
 	}
-	o.fail(r.line, fmt.Sprintf("%s is %q%s", name, cell, why))
+	o.fail(r.line, fmt.Sprintf("%s is %q%s", name, cell, reason))
 }
 
 // begin reads an order's first row and returns false if it is not an order.
@@ -72,29 +72,29 @@ func (r *row) begin(o *Order) bool {
 	is, known := r.state()
 	switch {
 	case !known && r.get(status) == "":
-		r.wrong(o, status, "", ". If the row is another item of an order, keep that order's rows together")
+		r.rejectCell(o, status, "", ". If the row is another item of an order, keep that order's rows together")
 		return true
 	case !known:
-		r.wrong(o, status, r.get(status), ", which is not a known status: use paid, pending or cancelled")
+		r.rejectCell(o, status, r.get(status), ", which is not a known status: use paid, pending or cancelled")
 		return true
 	case is.status == "" || r.has(object) && (r.get(code) == "" || r.rollbacks.undoes(r)):
 		return false
 	case wire.Unnamed(o.Number):
-		r.wrong(o, number, o.Number, ", but every order needs a number")
+		r.rejectCell(o, number, o.Number, ", but every order needs a number")
 	}
-	for _, what := range [...]field{number, sourceID, phone} {
-		if wrong := headers.NoName("source_id", r.get(what)); wrong != "" {
-			r.wrong(o, what, r.get(what), ", which "+wrong)
+	for _, fld := range [...]field{number, sourceID, phone} {
+		if wrong := headers.CheckIdentifier("source_id", r.get(fld)); wrong != "" {
+			r.rejectCell(o, fld, r.get(fld), ", which "+wrong)
 		}
 	}
-	if yes, said := spelling.YesNo(r.get(cancelled)); yes || !said && wire.CellValue(r.get(cancelled)) != "" {
+	if yes, isBool := spelling.YesNo(r.get(cancelled)); yes || !isBool && wire.CellValue(r.get(cancelled)) != "" {
 		is.status = wire.OrderCanceled
 	}
 	o.Status = is.status
 	o.Placed, o.Customer = r.date(o), r.customer()
 	o.Currency = r.currency()
 	if _, err := coupon.ParseCurrency(o.Currency); err != nil {
-		r.wrong(o, currency, r.get(currency), ", which is not an ISO 4217 currency code")
+		r.rejectCell(o, currency, r.get(currency), ", which is not an ISO 4217 currency code")
 		return true
 	}
 	r.readMoney(o, is)
@@ -104,11 +104,11 @@ func (r *row) begin(o *Order) bool {
 // state parses the status. Generic files may omit it or use a boolean "Paid" column.
 func (r *row) state() (s state, known bool) {
 	cell := r.get(status)
-	paid, said := spelling.YesNo(cell)
+	paid, isBool := spelling.YesNo(cell)
 	switch {
 	case !r.has(status):
 		return state{status: wire.OrderPaid}, true
-	case !said || !vocabulary.IsName(vocabulary.PaymentNames, spelling.Fold(r.header[r.places[status][0]])) || !r.format.list:
+	case !isBool || !vocabulary.IsName(vocabulary.PaymentNames, spelling.Fold(r.header[r.indexes[status][0]])) || !r.format.generic:
 		return r.format.stateOf(cell)
 	case paid:
 		return state{status: wire.OrderPaid}, true
@@ -139,20 +139,20 @@ func (r *row) readMoney(o *Order, is state) {
 	var discounts, cards int64
 	for _, c := range o.Codes {
 		if c.Card {
-			cards += c.Took
+			cards += c.Amount
 		} else {
-			discounts += c.Took
+			discounts += c.Amount
 		}
 	}
 	o.Discount = max(o.Discount, discounts) // rounded independently
 	if !r.has(total) {
 		o.Amount = max(r.money(o, gross, r.get(gross)), o.Discount+cards)
 	} else if o.Amount = r.money(o, total, r.get(total)) + o.Discount + cards; r.get(total) == "" {
-		r.wrong(o, total, "", "")
+		r.rejectCell(o, total, "", "")
 	}
 	paid := o.Amount - o.Discount - cards
 	back := r.get(refunded)
-	if all, said := spelling.YesNo(back); said && !strings.ContainsAny(back, spelling.Digits) {
+	if all, isBool := spelling.YesNo(back); isBool && !strings.ContainsAny(back, spelling.Digits) {
 		back, is.refunded = "", is.refunded || all
 	}
 	if o.Refunded = min(o.Refunded+r.money(o, refunded, back), paid); is.refunded {
@@ -160,5 +160,5 @@ func (r *row) readMoney(o *Order, is state) {
 	}
 	// The sum of the lines is not known yet, so a refund cannot be deducted from it.
 	summed := r.sumsLines() && !is.refunded && r.money(o, refunded, back) == 0
-	o.Unclear = o.Unclear || r.format.list && !r.has(total, gross) && !summed || o.Refunded == 0 && (is.partly || is.refunded)
+	o.Unclear = o.Unclear || r.format.generic && !r.has(total, gross) && !summed || o.Refunded == 0 && (is.partly || is.refunded)
 }

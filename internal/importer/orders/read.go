@@ -32,72 +32,74 @@ type File struct {
 	options Options
 	format  *format
 	header  []string
-	places  map[field][]int
-	// witness is an unambiguous date that fixes the field order, if any.
-	witness string
-	// unitTold is set once the amount unit is known. Until then unitOpen holds any ambiguity error.
-	unitTold    bool
-	unitOpen    string
+	indexes map[field][]int
+	// referenceDate is an unambiguous date that fixes the field order, if any.
+	referenceDate string
+	// unitKnown is set once the amount unit is known. Until then unitError holds any ambiguity error.
+	unitKnown   bool
+	unitError   string
 	rollbacks   rollbacks
 	creditNotes int
 	notes       []string
-	doubts      []wire.Doubt
+	ambiguities []wire.Doubt
 }
 
 // IsHeader reports whether cells is a supported header.
-func IsHeader(cells []string) bool { return formatOf(cells) != nil || lacks(listPlaces(cells)) == nil }
+func IsHeader(cells []string) bool {
+	return formatOf(cells) != nil || missingColumns(genericIndexes(cells)) == nil
+}
 
-func refuse(format string, args ...any) error {
+func fileErrorf(format string, args ...any) error {
 	return &spreadsheet.FileError{Message: fmt.Sprintf(format, args...)}
 }
 
 // Open detects the format and analyzes the file in one pass. Each call to open must start from the
-// beginning. Invalid input yields a *spreadsheet.FileError; File.Doubts lists any questions that
+// beginning. Invalid input yields a *spreadsheet.FileError; File.Ambiguities lists any questions that
 // would resolve it.
 func Open(open func() (*spreadsheet.Table, error), o Options) (*File, error) {
 	t, err := open()
 	if err != nil {
 		return nil, err
 	}
-	f := &File{open: open, options: o, header: slices.Clone(t.Header()), places: map[field][]int{}}
+	f := &File{open: open, options: o, header: slices.Clone(t.Header()), indexes: map[field][]int{}}
 	if f.format = formatOf(f.header); f.format == nil || o.Generic {
-		err = f.beList()
+		err = f.initGeneric()
 	} else {
-		err = f.beExport()
+		err = f.initExport()
 	}
 	if err != nil {
 		return nil, err
 	}
-	return f, f.study()
+	return f, f.analyze()
 }
 
-func (f *File) beExport() error {
+func (f *File) initExport() error {
 	if f.format.utc {
 		f.options.Zone = time.UTC
 	}
-	f.places = f.format.placesIn(f.header)
+	f.indexes = f.format.columnIndexes(f.header)
 	f.applyMeanings()
 	return f.checkHeader()
 }
 
 func (f *File) has(some ...field) bool {
-	return slices.ContainsFunc(some, func(what field) bool { return len(f.places[what]) > 0 })
+	return slices.ContainsFunc(some, func(fld field) bool { return len(f.indexes[fld]) > 0 })
 }
 
 // checkHeader requires the columns that identify and date each order and its customer.
 func (f *File) checkHeader() error {
-	for _, what := range [...]field{number, placed, status, object} {
-		if names := f.format.columns[what]; len(names) > 0 && !f.has(what) {
-			return refuse("The file has %s, but no column %s: include it in the export", f.format.title, names[0])
+	for _, fld := range [...]field{number, placed, status, object} {
+		if names := f.format.columns[fld]; len(names) > 0 && !f.has(fld) {
+			return fileErrorf("The file has %s, but no column %s: include it in the export", f.format.title, names[0])
 		}
 	}
 	if f.has(sourceID, email, phone) {
 		return nil
 	}
 	if names := f.format.columns[email]; len(names) > 0 {
-		return refuse("The file has %s, but no customers: include %s in the export, or add a column customer_source_id", f.format.title, names[0])
+		return fileErrorf("The file has %s, but no customers: include %s in the export, or add a column customer_source_id", f.format.title, names[0])
 	}
-	return refuse("The file has %s, but no column customer_source_id, and Voucherify's internal customer IDs cannot "+
+	return fileErrorf("The file has %s, but no column customer_source_id, and Voucherify's internal customer IDs cannot "+
 		"be matched. For redemptions, include it in the export. For orders, use `scrip history import --customers`", f.format.title)
 }
 
@@ -108,8 +110,8 @@ type row struct {
 }
 
 // get returns the field's first non-empty cell.
-func (r *row) get(what field) string {
-	for _, at := range r.places[what] {
+func (r *row) get(fld field) string {
+	for _, at := range r.indexes[fld] {
 		if cell := r.cell(at); cell != "" {
 			return cell
 		}
@@ -134,7 +136,7 @@ func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []s
 	if err != nil {
 		return nil, err
 	}
-	t.Key(f.places[number][0])
+	t.Key(f.indexes[number][0])
 	for {
 		cells, err := t.Read()
 		var bad *spreadsheet.RowError
@@ -152,9 +154,9 @@ func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []s
 	}
 }
 
-// study infers the date order and amount unit, and collects rollbacks.
-func (f *File) study() error {
-	f.witness = witnesses[f.options.Dates]
+// analyze infers the date order and amount unit, and collects rollbacks.
+func (f *File) analyze() error {
+	f.referenceDate = referenceDates[f.options.Dates]
 	unclear := ""
 	var days *wire.Doubt
 	_, err := f.eachRow(func(r *row, bad *spreadsheet.RowError) error {
@@ -162,25 +164,25 @@ func (f *File) study() error {
 			return nil
 		}
 		switch cell := r.get(placed); {
-		case f.witness != "":
-		case isWitness(cell):
-			f.witness = cell
+		case f.referenceDate != "":
+		case isUnambiguousDate(cell):
+			f.referenceDate = cell
 		case unclear == "":
 			_, unclear = wire.ParseDates([]string{cell}, time.UTC)
-			_, days = wire.OrderOfDays(f.header[f.places[placed][0]], []string{cell})
+			_, days = wire.OrderOfDays(f.header[f.indexes[placed][0]], []string{cell})
 		}
-		r.noteUnit()
-		return f.rollbacks.note(r)
+		r.inferUnit()
+		return f.rollbacks.record(r)
 	})
-	if err == nil && f.witness == "" && unclear != "" {
+	if err == nil && f.referenceDate == "" && unclear != "" {
 		if days != nil {
-			days.Ways = slices.DeleteFunc(days.Ways, func(way wire.ImportChoice) bool { return witnesses[way.Means] == "" })
-			f.doubts = append(f.doubts, *days)
+			days.Ways = slices.DeleteFunc(days.Ways, func(way wire.ImportChoice) bool { return referenceDates[way.Means] == "" })
+			f.ambiguities = append(f.ambiguities, *days)
 		}
-		return refuse("%s, and the date format is ambiguous: set dates=dmy or dates=mdy", unclear)
+		return fileErrorf("%s, and the date format is ambiguous: set dates=dmy or dates=mdy", unclear)
 	}
-	if err == nil && f.unitOpen != "" {
-		return refuse("%s", f.unitOpen)
+	if err == nil && f.unitError != "" {
+		return fileErrorf("%s", f.unitError)
 	}
 	return err
 }
@@ -188,13 +190,13 @@ func (f *File) study() error {
 // Each visits the orders, which yield may retain. Call it only once.
 func (f *File) Each(yield func(*Order) error) error {
 	var o *Order // an order's rows are adjacent
-	var left, nobodys int
+	var skipped, anonymous int
 	flush := func() error {
 		if o == nil {
 			return nil
 		}
 		if o.Bad == "" && o.Customer == (wire.Person{}) {
-			nobodys++
+			anonymous++
 		}
 		if f.sumsLines() {
 			o.Amount = max(o.Amount, o.lineSum)
@@ -219,10 +221,10 @@ func (f *File) Each(yield func(*Order) error) error {
 		case bad != nil:
 			o.fail(bad.Line, bad.Message)
 		case first && !r.begin(o):
-			o, left = nil, left+1
+			o, skipped = nil, skipped+1
 		default:
-			if f.format.list {
-				r.agrees(o)
+			if f.format.generic {
+				r.checkConsistent(o)
 			}
 			r.addLine(o)
 		}
@@ -231,39 +233,39 @@ func (f *File) Each(yield func(*Order) error) error {
 	if err == nil {
 		err = flush()
 	}
-	f.notes = append(notes, f.counted(left, nobodys)...)
+	f.notes = append(notes, f.summaryNotes(skipped, anonymous)...)
 	return err
 }
 
-func (f *File) counted(left, nobodys int) []string {
+func (f *File) summaryNotes(skipped, anonymous int) []string {
 	notes := []string{"read as " + f.format.title}
-	if f.format.lacks != "" {
-		notes = append(notes, f.format.lacks)
+	if f.format.caveat != "" {
+		notes = append(notes, f.format.caveat)
 	}
-	if f.format.list {
-		notes = append(notes, f.listNotes()...)
+	if f.format.generic {
+		notes = append(notes, f.genericNotes()...)
 	}
 	if !f.has(code, couponList) {
 		notes = append(notes, "the file has no codes: its orders count only toward customer history")
 	}
-	if left > 0 {
-		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", left))
+	if skipped > 0 {
+		notes = append(notes, fmt.Sprintf("rows skipped (failed, draft, rolled back or without a code): %d", skipped))
 	}
 	if f.creditNotes > 0 {
 		notes = append(notes, fmt.Sprintf("credit notes, which are not imported: %d", f.creditNotes))
 	}
-	if nobodys > 0 {
-		notes = append(notes, fmt.Sprintf("orders without a customer: %d", nobodys))
+	if anonymous > 0 {
+		notes = append(notes, fmt.Sprintf("orders without a customer: %d", anonymous))
 	}
 	return notes
 }
 
-// Doubts returns the ambiguities for which Open rejected the file.
-func (f *File) Doubts() []wire.Doubt {
+// Ambiguities returns the ambiguities for which Open rejected the file.
+func (f *File) Ambiguities() []wire.Doubt {
 	if f == nil {
 		return nil
 	}
-	return f.doubts
+	return f.ambiguities
 }
 
 // Notes describes how the file was read. Call it after Each.
@@ -272,9 +274,9 @@ func (f *File) Notes() []string { return f.notes }
 // Columns returns the mapped columns in file order.
 func (f *File) Columns() (out []wire.ImportColumn) {
 	fields := map[int]field{}
-	for what, places := range f.places {
-		for _, at := range places {
-			fields[at] = what
+	for fld, indexes := range f.indexes {
+		for _, at := range indexes {
+			fields[at] = fld
 		}
 	}
 	for _, at := range slices.Sorted(maps.Keys(fields)) {

@@ -153,7 +153,7 @@ r_p,redemption,2025-03-01T09:00:00.000Z,CLUB,bob,,,12,SUCCESS
 }
 
 // Without it an order that cannot be read is guessed, is left out in silence, or takes the others with it.
-func TestWhatCannotBeReadIsNamed(t *testing.T) {
+func TestParseErrorsAreReported(t *testing.T) {
 	const rest = ",2025-03-01 09:00:00 +0000,1,Cup,5.00,C,,,\n"
 	f := func(rows, want string) {
 		t.Helper()

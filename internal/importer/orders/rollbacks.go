@@ -15,32 +15,32 @@ const rollbacksMax = 500_000
 
 type rollbacks struct {
 	count int
-	when  map[rolledBack][]wire.Time
+	when  map[rollbackKey][]wire.Time
 }
 
-type rolledBack struct{ code, customer, credits, points string }
+type rollbackKey struct{ code, customer, credits, points string }
 
-func (r *row) rolledBack() rolledBack {
-	sum := func(what field) string { return strings.TrimLeft(r.get(what), "-0") }
-	return rolledBack{r.get(code), r.get(sourceID), sum(credits), sum(points)}
+func (r *row) rolledBack() rollbackKey {
+	sum := func(fld field) string { return strings.TrimLeft(r.get(fld), "-0") }
+	return rollbackKey{r.get(code), r.get(sourceID), sum(credits), sum(points)}
 }
 
 func (r *row) isRollback() bool { return strings.Contains(r.get(object), "rollback") }
 
-func (b *rollbacks) note(r *row) error {
+func (b *rollbacks) record(r *row) error {
 	if is, _ := r.format.stateOf(r.get(status)); !r.isRollback() || is.status == "" || r.get(code) == "" {
 		return nil
 	}
 	if b.count++; b.count > rollbacksMax {
-		return refuse("The file has more than %d rollbacks: export one campaign at a time", rollbacksMax)
+		return fileErrorf("The file has more than %d rollbacks: export one campaign at a time", rollbacksMax)
 	}
 	var unreadable Order
 	at := r.date(&unreadable)
 	if unreadable.Bad != "" {
-		return refuse("A rollback cannot be read, so its redemption would count: %s", unreadable.Bad)
+		return fileErrorf("A rollback cannot be read, so its redemption would count: %s", unreadable.Bad)
 	}
 	if b.when == nil {
-		b.when = map[rolledBack][]wire.Time{}
+		b.when = map[rollbackKey][]wire.Time{}
 	}
 	of := r.rolledBack()
 	i, _ := slices.BinarySearch(b.when[of], at)

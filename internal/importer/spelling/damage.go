@@ -15,7 +15,7 @@ func IsSheetError(text string) bool {
 	return strings.HasPrefix(text, "#") && !strings.Contains(text, " ") && strings.Contains(errorValues, " "+strings.ToLower(text)+" ")
 }
 
-// IsShortened reports whether text is a number truncated to scientific notation, such as 6.94E+12.
-func IsShortened(text string) bool {
+// IsTruncated reports whether text is a number truncated to scientific notation, such as 6.94E+12.
+func IsTruncated(text string) bool {
 	return strings.Contains(text, "+") && shortened.MatchString(text)
 }

@@ -76,13 +76,13 @@ const (
 	costPrice   = 1  // standalone €, which suggests a Windows code page
 
 	// Maximum average cost per letter, applied from lettersMin letters.
-	costMost   = 8
-	lettersMin = 12
+	costPerLetterMax = 8
+	lettersMin       = 12
 	// Windows-1250 and -1252 are ambiguous within this margin.
-	costUnsure = 4
+	costAmbiguityMargin = 4
 	// Above this average, any code page may be right, or none (as for Japanese).
-	costDoubted = 5
-	doubtedMin  = 5 // letters
+	costSuspect       = 5
+	suspectLettersMin = 5 // letters
 )
 
 // triples counts non-ASCII bytes with their neighbors.
@@ -110,29 +110,29 @@ func (t triples) add(text []byte) {
 
 // best returns the cheapest code page and whether it is plausible.
 func (t triples) best() (found textEncoding, ok bool) {
-	least, doubted, costs := -1, false, map[encoding.Encoding]int{}
+	minCost, suspect, costs := -1, false, map[encoding.Encoding]int{}
 	for _, page := range codePages {
 		cost, signs, letters := t.cost(page.is)
 		all := cost + page.extra
-		if costs[page.is] = all; least < 0 || all < least {
-			least, found = all, textEncoding{name: page.name, from: page.is}
-			ok = letters < lettersMin || all-signs <= letters*costMost
-			doubted = letters >= doubtedMin && cost-signs > letters*costDoubted
+		if costs[page.is] = all; minCost < 0 || all < minCost {
+			minCost, found = all, textEncoding{name: page.name, from: page.is}
+			ok = letters < lettersMin || all-signs <= letters*costPerLetterMax
+			suspect = letters >= suspectLettersMin && cost-signs > letters*costSuspect
 		}
 	}
 	west, middle := charmap.Windows1252, charmap.Windows1250
 	apart := costs[west] - costs[middle]
 	for _, page := range codePages {
-		near := (page.is == west || page.is == middle) && (found.from == west || found.from == middle) && apart >= -costUnsure && apart <= costUnsure
-		if page.is != found.from && (near || doubted) {
+		near := (page.is == west || page.is == middle) && (found.from == west || found.from == middle) && apart >= -costAmbiguityMargin && apart <= costAmbiguityMargin
+		if page.is != found.from && (near || suspect) {
 			found.others = append(found.others, page.is)
 		}
 	}
 	return found, ok
 }
 
-// unsure returns a different, equally plausible decoding of text, or "".
-func (e *textEncoding) unsure(text string) string {
+// altDecoding returns a different, equally plausible decoding of text, or "".
+func (e *textEncoding) altDecoding(text string) string {
 	if len(e.others) == 0 || isASCII(text) {
 		return ""
 	}
@@ -161,7 +161,7 @@ func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 		if isLetter(c) {
 			seen[unicode.ToLower(c)] += n
 		}
-		beside := costBeside(before, c, after)
+		beside := contextCost(before, c, after)
 		if shared += n * beside; isLetter(c) || beside > costSign {
 			letters += n
 		} else {
@@ -183,19 +183,19 @@ func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 			*last = min(*last, n*other)
 		}
 	}
-	least := -1
+	minCost := -1
 	for _, one := range costs {
 		for _, two := range costs {
 			cost := 0
 			for letter := range one {
 				cost += min(one[letter], two[letter]+costSecond*counts[letter])
 			}
-			if least < 0 || cost < least {
-				least = cost
+			if minCost < 0 || cost < minCost {
+				minCost = cost
 			}
 		}
 	}
-	return shared + least, signs, letters
+	return shared + minCost, signs, letters
 }
 
 // isLetter excludes the ordinal indicators ª and º.
@@ -210,8 +210,8 @@ func costOfRank(language string, letter rune) int {
 	return 2 + bits.Len(uint(utf8.RuneCountInString(language[:at])))
 }
 
-// costBeside returns the language-independent cost of c's context.
-func costBeside(before, c, after rune) int {
+// contextCost returns the language-independent cost of c's context.
+func contextCost(before, c, after rune) int {
 	touches := isLetter(before) || isLetter(after)
 	switch {
 	case (c == 'º' || c == 'ª') && !isLetter(after): // 1º, Nº

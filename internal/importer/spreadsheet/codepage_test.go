@@ -66,7 +66,7 @@ func TestCodesInOlderEncodings(t *testing.T) {
 }
 
 func TestASCIIIsNoEvidenceOfUTF8(t *testing.T) {
-	if good, bad, _ := characters([]byte("code,name é€"), true); good != 2 || bad != 0 {
+	if good, bad, _ := countRunes([]byte("code,name é€"), true); good != 2 || bad != 0 {
 		t.Errorf("%d valid and %d invalid characters, want 2 and 0", good, bad)
 	}
 }

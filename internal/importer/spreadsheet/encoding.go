@@ -26,8 +26,8 @@ func (e *textEncoding) reader(file io.ReaderAt, size int64) io.Reader {
 	return transform.NewReader(raw, e.from.NewDecoder())
 }
 
-// marks is ordered longest first.
-var marks = []struct {
+// byteOrderMarks is ordered longest first.
+var byteOrderMarks = []struct {
 	begin string
 	is    textEncoding
 }{
@@ -39,33 +39,33 @@ var marks = []struct {
 // UTF8 detects the encoding of text and converts it. UTF-8 input is returned unchanged.
 func UTF8(text []byte) ([]byte, error) {
 	file, size := bytes.NewReader(text), int64(len(text))
-	e, err := encodingOf(file, size, text[:min(len(text), headBytes)])
+	e, err := detectEncoding(file, size, text[:min(len(text), headBytes)])
 	if err != nil || e.from == nil {
 		return text, err
 	}
 	return io.ReadAll(e.reader(file, size))
 }
 
-func encodingOf(file io.ReaderAt, size int64, head []byte) (*textEncoding, error) {
-	for _, m := range marks {
+func detectEncoding(file io.ReaderAt, size int64, head []byte) (*textEncoding, error) {
+	for _, m := range byteOrderMarks {
 		if bytes.HasPrefix(head, []byte(m.begin)) {
 			found := m.is
 			found.skip = int64(len(m.begin))
 			return &found, nil
 		}
 	}
-	if little, big := zeros(head); little || big {
+	if little, big := detectUTF16(head); little || big {
 		order := unicode.LittleEndian
 		if big {
 			order = unicode.BigEndian
 		}
 		return &textEncoding{name: "UTF-16", from: unicode.UTF16(order, unicode.IgnoreBOM)}, nil
 	}
-	return encodingOfAll(file, size)
+	return scanEncoding(file, size)
 }
 
-// zeros detects BOM-less UTF-16 by zero bytes at only even or only odd offsets.
-func zeros(head []byte) (little, big bool) {
+// detectUTF16 detects BOM-less UTF-16 by zero bytes at only even or only odd offsets.
+func detectUTF16(head []byte) (little, big bool) {
 	var at [2]int
 	for i, c := range head {
 		if c == 0 {
@@ -76,9 +76,9 @@ func zeros(head []byte) (little, big bool) {
 	return at[0] == 0 && at[1]*enough > len(head), at[1] == 0 && at[0]*enough > len(head)
 }
 
-// encodingOfAll scans the file to choose UTF-8 or a code page. A few invalid UTF-8 bytes reject
+// scanEncoding scans the file to choose UTF-8 or a code page. A few invalid UTF-8 bytes reject
 // only their rows.
-func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
+func scanEncoding(file io.ReaderAt, size int64) (*textEncoding, error) {
 	in := io.NewSectionReader(file, 0, size)
 	buf := make([]byte, 0, 256<<10)
 	whole, broken, seen := 0, 0, triples{}
@@ -88,7 +88,7 @@ func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
 			return nil, err
 		}
 		buf, done = buf[:len(buf)+n], err != nil
-		good, bad, rest := characters(buf, done)
+		good, bad, rest := countRunes(buf, done)
 		if whole, broken = whole+good, broken+bad; bad > 0 {
 			seen.add(buf[:len(buf)-rest])
 		}
@@ -99,14 +99,14 @@ func encodingOfAll(file io.ReaderAt, size int64) (*textEncoding, error) {
 	}
 	found, ok := seen.best()
 	if !ok {
-		return nil, refuse("the file's character encoding is not recognized: save it as CSV UTF-8")
+		return nil, fileErrorf("the file's character encoding is not recognized: save it as CSV UTF-8")
 	}
 	return &found, nil
 }
 
-// characters counts multibyte runes (all runes if text is valid), invalid bytes, and bytes of a
+// countRunes counts multibyte runes (all runes if text is valid), invalid bytes, and bytes of a
 // trailing partial rune.
-func characters(text []byte, last bool) (good, bad, rest int) {
+func countRunes(text []byte, last bool) (good, bad, rest int) {
 	if utf8.Valid(text) {
 		for _, b := range text {
 			if b >= 0xc0 { // starts a multi-byte character

@@ -53,10 +53,10 @@ func (w *workbook) readFormats(name string) error {
 			own[e.attr("numFmtId")] = e.attr("formatCode")
 		case string(e.name) == "xf" && parent == "cellXfs":
 			if len(w.formats) == formatsMax {
-				return refuse("the workbook has more than %d formats"+saveAs, formatsMax)
+				return fileErrorf("the workbook has more than %d formats"+saveAs, formatsMax)
 			}
-			text, said := own[e.attr("numFmtId")]
-			if id, err := strconv.Atoi(e.attr("numFmtId")); !said && err == nil {
+			text, declared := own[e.attr("numFmtId")]
+			if id, err := strconv.Atoi(e.attr("numFmtId")); !declared && err == nil {
 				text = numberFormat(id)
 			}
 			w.formats = append(w.formats, parseFormat(text))

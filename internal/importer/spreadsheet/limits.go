@@ -8,9 +8,9 @@ const (
 	// unpackedBytesMax limits total decompression, since a part can be referenced repeatedly.
 	unpackedBytesMax = 3 * sheetBytesMax
 
-	// textsBytesMax limits the in-memory shared strings, plus four bytes each. It allows 60 unique
+	// sharedStringsBytesMax limits the in-memory shared strings, plus four bytes each. It allows 60 unique
 	// bytes per row of a full sheet.
-	textsBytesMax = 64 << 20
+	sharedStringsBytesMax = 64 << 20
 
 	// partBytesMax limits other parts, such as the sheet list and styles.
 	partBytesMax = 32 << 20

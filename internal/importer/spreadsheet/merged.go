@@ -47,7 +47,7 @@ func (s *sheet) readMerged(header int) error {
 			continue
 		}
 		if len(s.merged) == mergedMax {
-			return refuse("the sheet has more than %d merged cells: unmerge them and fill in each row", mergedMax)
+			return fileErrorf("the sheet has more than %d merged cells: unmerge them and fill in each row", mergedMax)
 		}
 		s.merged = append(s.merged, m)
 	}
@@ -60,9 +60,9 @@ func (s *sheet) readMerged(header int) error {
 
 // fillMerged copies merged values and their errors (T2) into a non-empty row.
 func (s *sheet) fillMerged() {
-	s.over = slices.DeleteFunc(s.over, func(m merged) bool { return m.last < s.line })
-	has := filled(s.cells) > 0
-	for _, m := range s.over {
+	s.activeMerges = slices.DeleteFunc(s.activeMerges, func(m merged) bool { return m.last < s.line })
+	has := countFilled(s.cells) > 0
+	for _, m := range s.activeMerges {
 		if !has || m.column < len(s.cells) && s.cells[m.column] != "" {
 			continue
 		}
@@ -78,7 +78,7 @@ func (s *sheet) fillMerged() {
 	}
 	for ; len(s.merged) > 0 && s.merged[0].first <= s.line; s.merged = s.merged[1:] {
 		m := s.merged[0]
-		if m.first < s.line || slices.ContainsFunc(s.over, func(o merged) bool { return o.column == m.column }) {
+		if m.first < s.line || slices.ContainsFunc(s.activeMerges, func(o merged) bool { return o.column == m.column }) {
 			continue // empty first row, or invalid overlap
 		}
 		if m.column < len(s.cells) {
@@ -87,6 +87,6 @@ func (s *sheet) fillMerged() {
 		if slices.Contains(s.badColumns, m.column) {
 			m.bad = "has the merged cell " + cellName(m.column, m.first) + ", which cannot be read"
 		}
-		s.over = append(s.over, m)
+		s.activeMerges = append(s.activeMerges, m)
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 // Without this the rows of a plugin that does not double its quotes are lost, and a file that a spreadsheet
 // coloured to its last column is refused.
-func TestCarelessPrograms(t *testing.T) {
+func TestLenientParsing(t *testing.T) {
 	is := func(file string, want ...string) {
 		t.Helper()
 		rows, _ := readBy(t, file, Options{IsHeader: knownHeader}, 0)

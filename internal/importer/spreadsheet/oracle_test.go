@@ -42,7 +42,7 @@ func TestWorkbooksOfALibrary(t *testing.T) {
 			if err := stream.SetRow(fmt.Sprintf("A%d", row+2), cells); err != nil {
 				t.Fatal(err)
 			}
-			if filled(texts) > 0 {
+			if countFilled(texts) > 0 {
 				want = append(want, strings.TrimRight(strings.Join(texts, "|"), "|"))
 			}
 		}

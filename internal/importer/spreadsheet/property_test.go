@@ -85,7 +85,7 @@ func drawWriting(t *rapid.T, sample int) writing {
 func (w *writing) file(t *rapid.T, rows [][]string) string {
 	var out strings.Builder
 	if w.mark {
-		out.WriteString(mark)
+		out.WriteString(bom)
 	}
 	if w.above != "" {
 		out.WriteString(strings.ReplaceAll(w.above, "\n", w.end) + w.end)
@@ -110,7 +110,7 @@ func (w *writing) file(t *rapid.T, rows [][]string) string {
 }
 
 // Without this some mixture of country, program and habit moves a cell into another column.
-func TestAnyTableComesBack(t *testing.T) {
+func TestTableRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		sample := rapid.IntRange(0, len(samples)-1).Draw(t, "sample")
 		words := strings.Fields(samples[sample].text)

@@ -13,19 +13,19 @@ import (
 type sheet struct {
 	*partReader
 
-	book  *workbook
-	part  *sheetPart
-	line  int
-	key   int // key column, or -1
-	cells []string
-	bytes int
-	hid   int    // non-empty hidden rows
-	bad   string // the row's first error
+	book       *workbook
+	part       *sheetPart
+	line       int
+	key        int // key column, or -1
+	cells      []string
+	bytes      int
+	hiddenRows int    // non-empty hidden rows
+	bad        string // the row's first error
 
-	badColumns []int    // the row's invalid cells
-	header     int      // header line until merges are loaded, then 0
-	merged     []merged // upcoming merges, in row order
-	over       []merged // merges covering this row
+	badColumns   []int    // the row's invalid cells
+	header       int      // header line until merges are loaded, then 0
+	merged       []merged // upcoming merges, in row order
+	activeMerges []merged // merges covering this row
 }
 
 func (w *workbook) rows(part *sheetPart) (*sheet, error) {
@@ -73,15 +73,15 @@ func (s *sheet) Read() ([]string, error) {
 
 func (s *sheet) row(start *node) ([]string, error) {
 	s.line++
-	if said, err := strconv.Atoi(start.attr("r")); err == nil && said >= s.line {
-		s.line = said
+	if declared, err := strconv.Atoi(start.attr("r")); err == nil && declared >= s.line {
+		s.line = declared
 	}
 	hidden, _ := strconv.ParseBool(start.attr("hidden"))
 	s.cells, s.bytes, s.bad, s.badColumns = s.cells[:0], 0, "", s.badColumns[:0]
 	for at := 0; ; at++ {
 		e, err := s.next()
 		if err != nil {
-			return nil, damaged(unfinished(err))
+			return nil, damaged(unexpectedEOF(err))
 		}
 		switch e.kind {
 		case nodeBegin:
@@ -93,7 +93,7 @@ func (s *sheet) row(start *node) ([]string, error) {
 				if len(s.cells) == 0 {
 					s.cells = append(s.cells, "")
 				} else if hidden {
-					s.hid++
+					s.hiddenRows++
 				}
 				return s.cells, nil
 			}
@@ -120,7 +120,7 @@ func (s *sheet) cell(start *node, at int) (column int, err error) {
 	if err != nil || value == "" && !formula {
 		return at, err
 	}
-	text, bad := s.shown(kind, style, value)
+	text, bad := s.displayText(kind, style, value)
 	if value == "" && kind != "str" {
 		bad = "has a formula without a result: open the workbook in a spreadsheet and save it again"
 	}
@@ -154,7 +154,7 @@ func (s *sheet) value(cell string) (value string, formula bool, err error) {
 	for {
 		e, err := s.next()
 		if err != nil {
-			return "", false, unfinished(err)
+			return "", false, unexpectedEOF(err)
 		}
 		switch e.kind {
 		case nodeBegin:
@@ -180,8 +180,8 @@ func (s *sheet) value(cell string) (value string, formula bool, err error) {
 	}
 }
 
-// shown returns the displayed text, or why it is invalid.
-func (s *sheet) shown(kind, style, value string) (text, bad string) {
+// displayText returns the displayed text, or why it is invalid.
+func (s *sheet) displayText(kind, style, value string) (text, bad string) {
 	switch kind {
 	case "s":
 		i, err := strconv.Atoi(value)

@@ -21,15 +21,15 @@ type Options struct {
 
 // Table is an open file. It is not safe for concurrent use.
 type Table struct {
-	rows    source
-	header  []string
-	notes   []string
-	rewrite func(cells []string) []string
-	again   int
-	key     int // key column, or -1
-	in      *textEncoding
-	spaced  bool // each delimiter is followed by a space
-	full    int  // full-width rows; -1 after a short one
+	rows            source
+	header          []string
+	notes           []string
+	rewrite         func(cells []string) []string
+	repeatedHeaders int
+	key             int // key column, or -1
+	in              *textEncoding
+	spaced          bool // each delimiter is followed by a space
+	full            int  // full-width rows; -1 after a short one
 }
 
 type source interface {
@@ -46,7 +46,7 @@ type FileError struct{ Message string }
 
 func (e *FileError) Error() string { return e.Message }
 
-func refuse(format string, args ...any) error { return &FileError{fmt.Sprintf(format, args...)} }
+func fileErrorf(format string, args ...any) error { return &FileError{fmt.Sprintf(format, args...)} }
 
 // Open detects the format and reads the header. Errors are *FileError or I/O errors. The caller
 // must keep file open until the last Read.
@@ -55,11 +55,11 @@ func Open(file io.ReaderAt, size int64, o Options) (*Table, error) {
 	if _, err := file.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
-	if bytes.HasPrefix(head, []byte(zipBegin)) {
+	if bytes.HasPrefix(head, []byte(zipMagic)) {
 		return openWorkbook(file, size, &o)
 	}
 	if other := otherKind(head); other != "" {
-		return nil, refuse("%s", other)
+		return nil, fileErrorf("%s", other)
 	}
 	return openText(file, size, head, &o)
 }
@@ -83,16 +83,16 @@ func (t *Table) Rewrite(f func(cells []string) []string) { t.rewrite = f }
 // Notes describes anything unusual about the file. It is complete after the last row.
 func (t *Table) Notes() []string {
 	notes := slices.Clone(t.notes)
-	if t.again > 0 {
-		notes = append(notes, counted(t.again, "row that repeats the header", "rows that repeat the header")+" skipped")
+	if t.repeatedHeaders > 0 {
+		notes = append(notes, pluralize(t.repeatedHeaders, "row that repeats the header", "rows that repeat the header")+" skipped")
 	}
-	if s, ok := t.rows.(*sheet); ok && s.hid > 0 {
-		notes = append(notes, counted(s.hid, "hidden row", "hidden rows")+" included")
+	if s, ok := t.rows.(*sheet); ok && s.hiddenRows > 0 {
+		notes = append(notes, pluralize(s.hiddenRows, "hidden row", "hidden rows")+" included")
 	}
 	return notes
 }
 
-func counted(n int, one, more string) string {
+func pluralize(n int, one, more string) string {
 	if n == 1 {
 		return "1 " + one
 	}
@@ -107,7 +107,7 @@ func (t *Table) Read() ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		cells[0] = strings.TrimPrefix(cells[0], mark) // concatenated files
+		cells[0] = strings.TrimPrefix(cells[0], bom) // concatenated files
 		n := len(cells)
 		for n > len(t.header) && blank(cells[n-1]) {
 			n--
@@ -116,14 +116,14 @@ func (t *Table) Read() ([]string, error) {
 			cells[i] = strings.TrimPrefix(cells[i], " ")
 		}
 		switch {
-		case blank(cells[0]) && filled(cells) == 0:
-		case t.repeats(cells[:n]):
-			t.again++
+		case blank(cells[0]) && countFilled(cells) == 0:
+		case t.repeatsHeader(cells[:n]):
+			t.repeatedHeaders++
 		default:
-			if err := t.unsure(cells[:n]); err != nil {
+			if err := t.checkKeyEncoding(cells[:n]); err != nil {
 				return nil, err
 			}
-			if err := t.cutOff(cells); err != nil {
+			if err := t.checkTruncated(cells); err != nil {
 				return nil, err
 			}
 			cells = cells[:n]
@@ -137,20 +137,20 @@ func (t *Table) Read() ([]string, error) {
 	}
 }
 
-// unsure rejects keys with an ambiguous encoding, such as ŒWIÊTA for ŚWIĘTA.
-func (t *Table) unsure(cells []string) error {
+// checkKeyEncoding rejects keys with an ambiguous encoding, such as ŒWIÊTA for ŚWIĘTA.
+func (t *Table) checkKeyEncoding(cells []string) error {
 	if t.in == nil || t.key < 0 || t.key >= len(cells) {
 		return nil
 	}
 	key := cells[t.key]
-	if other := t.in.unsure(key); other != "" {
+	if other := t.in.altDecoding(key); other != "" {
 		return &RowError{Line: t.Line(), Code: key, Message: fmt.Sprintf("may be %q or %q, because the file's encoding is ambiguous: save it as CSV UTF-8", key, other)}
 	}
 	return nil
 }
 
-// cutOff rejects a truncated last row, where 125.00 could read as 12.
-func (t *Table) cutOff(cells []string) error {
+// checkTruncated rejects a truncated last row, where 125.00 could read as 12.
+func (t *Table) checkTruncated(cells []string) error {
 	switch in, isText := t.rows.(*csvrows.Reader); {
 	case len(cells) < len(t.header) && t.full > 0 && isText && in.CutOff():
 		code := ""
@@ -166,7 +166,7 @@ func (t *Table) cutOff(cells []string) error {
 	return nil
 }
 
-func (t *Table) repeats(cells []string) bool {
+func (t *Table) repeatsHeader(cells []string) bool {
 	if strings.TrimSpace(cells[0]) != strings.TrimSpace(t.header[0]) || len(cells) > len(t.header) {
 		return false
 	}
@@ -182,7 +182,7 @@ func (t *Table) repeats(cells []string) bool {
 	return true
 }
 
-const mark = "\ufeff"
+const bom = "\ufeff"
 
 // blank reports whether cell has no visible characters.
 func blank(cell string) bool {
@@ -194,7 +194,7 @@ func blank(cell string) bool {
 
 func visible(cell string) bool { return !blank(cell) }
 
-func filled(cells []string) (n int) {
+func countFilled(cells []string) (n int) {
 	for _, cell := range cells {
 		if !blank(cell) {
 			n++

@@ -20,7 +20,7 @@ const (
 const separators = "\t;|,"
 
 func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, error) {
-	enc, err := encodingOf(file, size, head)
+	enc, err := detectEncoding(file, size, head)
 	if err != nil {
 		return nil, err
 	}
@@ -32,38 +32,38 @@ func openText(file io.ReaderAt, size int64, head []byte, o *Options) (*Table, er
 	}
 	text := string(probe[:n])
 	if other := otherText(text); other != "" {
-		return nil, refuse("%s", other)
+		return nil, fileErrorf("%s", other)
 	}
-	how := layoutOf(text, err == nil, o)
+	how := detectLayout(text, err == nil, o)
 	in = enc.reader(file, size)
 	if _, err := io.CopyN(io.Discard, in, int64(startOfLine(text, how.line))); err != nil {
 		return nil, err
 	}
-	t := &Table{rows: csvrows.New(in, csvrows.Options{Comma: how.comma, Line: how.line, CR: true, Careless: true}), key: -1, in: enc}
+	t := &Table{rows: csvrows.New(in, csvrows.Options{Comma: how.comma, Line: how.line, CR: true, Lenient: true}), key: -1, in: enc}
 	header, err := t.rows.Read()
 	var bad *RowError
 	switch {
 	case errors.Is(err, io.EOF):
-		return nil, refuse("the file is empty")
+		return nil, fileErrorf("the file is empty")
 	case errors.As(err, &bad):
-		return nil, refuse("the header row cannot be read: %v", bad)
+		return nil, fileErrorf("the header row cannot be read: %v", bad)
 	case err != nil:
 		return nil, err
-	case filled(header) == 0:
-		return nil, refuse("the file is empty")
+	case countFilled(header) == 0:
+		return nil, fileErrorf("the file is empty")
 	}
 	t.header, t.spaced = slices.Clone(header), len(header) > 1
 	for _, name := range header[1:] {
 		t.spaced = t.spaced && strings.HasPrefix(name, " ")
 	}
-	if inTwoRows(header, how.below) {
-		return nil, twoRows(how.line)
+	if isTwoRowHeader(header, how.below) {
+		return nil, twoRowHeaderError(how.line)
 	}
 	if enc.name != "" {
 		t.notes = append(t.notes, "read as "+enc.name)
 	}
 	if how.above > 0 {
-		t.notes = append(t.notes, counted(how.above, "row", "rows")+" above the header skipped")
+		t.notes = append(t.notes, pluralize(how.above, "row", "rows")+" above the header skipped")
 	}
 	return t, nil
 }
@@ -89,17 +89,17 @@ type layout struct {
 	below []string // the row after a recognized header
 }
 
-// layoutOf picks the delimiter that best yields a header and rows of matching width.
-func layoutOf(text string, cut bool, o *Options) layout {
+// detectLayout picks the delimiter that best yields a header and rows of matching width.
+func detectLayout(text string, cut bool, o *Options) layout {
 	first, _, _ := strings.Cut(text, "\n")
 	if comma, ok := separatorLine(first); ok {
 		found, _ := o.layoutWith(comma, text, 2, cut)
 		return found
 	}
-	best, most := o.layoutWith(',', text, 1, cut)
+	best, bestScore := o.layoutWith(',', text, 1, cut)
 	for i := range len(separators) {
-		if found, score := o.layoutWith(separators[i], text, 1, cut); score > most || score == most && score > 0 && best.comma == ',' {
-			best, most = found, score
+		if found, score := o.layoutWith(separators[i], text, 1, cut); score > bestScore || score == bestScore && score > 0 && best.comma == ',' {
+			best, bestScore = found, score
 		}
 	}
 	return best
@@ -112,16 +112,16 @@ func separatorLine(line string) (comma byte, ok bool) {
 	if len(line) <= len(begin) || !strings.EqualFold(line[:len(begin)], begin) {
 		return 0, false
 	}
-	said := line[len(begin):]
-	return said[0], strings.IndexByte(separators, said[0]) >= 0 && strings.Trim(said, separators) == ""
+	declared := line[len(begin):]
+	return declared[0], strings.IndexByte(separators, declared[0]) >= 0 && strings.Trim(declared, separators) == ""
 }
 
-// known outweighs any shape score.
-const known = 1000
+// knownHeaderBonus outweighs any shape score.
+const knownHeaderBonus = 1000
 
 // layoutWith scores a delimiter by column count, discounted for ragged rows.
 func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layout, float64) {
-	in := csvrows.New(strings.NewReader(text[startOfLine(text, line):]), csvrows.Options{Comma: comma, Line: line, CR: true, Careless: true})
+	in := csvrows.New(strings.NewReader(text[startOfLine(text, line):]), csvrows.Options{Comma: comma, Line: line, CR: true, Lenient: true})
 	var rows [][]string
 	var lines []int
 	for len(rows) <= probeRows {
@@ -130,7 +130,7 @@ func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layou
 		if err != nil && !errors.As(err, &bad) {
 			break
 		}
-		if err == nil && filled(cells) == 0 {
+		if err == nil && countFilled(cells) == 0 {
 			continue
 		}
 		rows, lines = append(rows, slices.Clone(cells)), append(lines, in.Line())
@@ -141,7 +141,7 @@ func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layou
 	if len(rows) == 0 {
 		return layout{comma: comma, line: line}, 0
 	}
-	at, sure := o.headerOf(rows)
+	at, recognized := o.headerOf(rows)
 	width, alike := len(rows[at]), 1
 	for _, row := range rows[at+1:] {
 		if len(row) == width || len(row) > 1 && width > 1 && !slices.ContainsFunc(row[min(width, len(row)):], visible) {
@@ -153,21 +153,21 @@ func (o *Options) layoutWith(comma byte, text string, line int, cut bool) (layou
 		part := float64(alike) / float64(len(rows))
 		score = float64(width) * part * part
 	}
-	if sure {
-		score += known
+	if recognized {
+		score += knownHeaderBonus
 	}
 	found := layout{comma: comma, line: lines[at], above: at}
-	if sure && at+1 < len(rows) {
+	if recognized && at+1 < len(rows) {
 		found.below = rows[at+1]
 	}
 	return found, score
 }
 
 // headerOf returns the header's index and whether IsHeader recognized it.
-func (o *Options) headerOf(rows [][]string) (at int, sure bool) {
+func (o *Options) headerOf(rows [][]string) (at int, recognized bool) {
 	if o.IsHeader != nil {
 		at = slices.IndexFunc(rows, func(row []string) bool { return len(row) > 0 && o.IsHeader(row) })
-		if at >= 0 && !belowNames(rows, at) {
+		if at >= 0 && !isBelowHeader(rows, at) {
 			return at, true
 		}
 	}
@@ -175,19 +175,19 @@ func (o *Options) headerOf(rows [][]string) (at int, sure bool) {
 	for at, row := range rows {
 		wider, below := 0, rows[at+1:]
 		for _, other := range below {
-			if filled(other) > filled(row) {
+			if countFilled(other) > countFilled(row) {
 				wider++
 			}
 		}
-		if wider*2 <= len(below) && (at == 0 || names(row)) {
+		if wider*2 <= len(below) && (at == 0 || looksLikeHeader(row)) {
 			return at, false
 		}
 	}
 	return 0, false
 }
 
-// belowNames detects a data row that merely resembles a header, such as "Code" under "Method".
-func belowNames(rows [][]string, at int) bool {
+// isBelowHeader detects a data row that merely resembles a header, such as "Code" under "Method".
+func isBelowHeader(rows [][]string, at int) bool {
 	row, below := rows[at], rows[at+1:]
 	again := len(below) == 0 || slices.ContainsFunc(below, func(other []string) bool {
 		for i := range min(len(row), len(other)) {
@@ -199,27 +199,27 @@ func belowNames(rows [][]string, at int) bool {
 	})
 	const titles = 2 // maximum cells in a title row
 	return again && slices.ContainsFunc(rows[:at], func(other []string) bool {
-		n := filled(other)
-		return n > titles && n >= filled(row) && names(other)
+		n := countFilled(other)
+		return n > titles && n >= countFilled(row) && looksLikeHeader(other)
 	})
 }
 
-// inTwoRows detects group headings with column names in the next row.
-func inTwoRows(header, below []string) bool {
+// isTwoRowHeader detects group headings with column names in the next row.
+func isTwoRowHeader(header, below []string) bool {
 	more, fewer := false, false
 	for i := range max(len(header), len(below)) {
 		above, under := i < len(header) && !blank(header[i]), i < len(below) && !blank(below[i])
 		more, fewer = more || under && !above, fewer || above && !under
 	}
-	return more && fewer && filled(below) > 1 && names(below)
+	return more && fewer && countFilled(below) > 1 && looksLikeHeader(below)
 }
 
-func twoRows(line int) error {
-	return refuse("the header spans two rows, %d and the next: combine them into one row with one name per cell", line)
+func twoRowHeaderError(line int) error {
+	return fileErrorf("the header spans two rows, %d and the next: combine them into one row with one name per cell", line)
 }
 
-// names reports whether the non-blank cells are distinct and contain letters.
-func names(cells []string) bool {
+// looksLikeHeader reports whether the non-blank cells are distinct and contain letters.
+func looksLikeHeader(cells []string) bool {
 	for i, cell := range cells {
 		if !blank(cell) && (!strings.ContainsFunc(cell, unicode.IsLetter) || slices.Contains(cells[:i], cell)) {
 			return false

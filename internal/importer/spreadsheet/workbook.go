@@ -14,14 +14,14 @@ import (
 // XLSX is parsed here because Go libraries either load whole sheets to get cell types or stop
 // silently on corruption. Tests compare against files written by excelize.
 
-const zipBegin = "PK\x03\x04"
+const zipMagic = "PK\x03\x04"
 
 type workbook struct {
 	parts   map[string]*zip.File // by lowercase name
 	sheets  []sheetPart
 	days    int // date offset: 1,462 in the 1904 date system
 	formats []cellFormat
-	texts   texts
+	texts   sharedStrings
 	read    int64 // unpacked bytes of all parts
 }
 
@@ -51,10 +51,10 @@ func openWorkbook(file io.ReaderAt, size int64, o *Options) (*Table, error) {
 	if w.parts["[content_types].xml"] == nil || w.parts["xl/workbook.bin"] != nil || w.parts["word/document.xml"] != nil {
 		for _, other := range otherArchives {
 			if w.parts[other.part] != nil {
-				return nil, refuse("%s", other.is)
+				return nil, fileErrorf("%s", other.is)
 			}
 		}
-		return nil, refuse("this is a ZIP archive: unpack it, and import the file that is in it")
+		return nil, fileErrorf("this is a ZIP archive: unpack it, and import the file that is in it")
 	}
 	if err := w.readParts(); err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func damaged(err error) error {
 	if errors.As(err, &known) {
 		return err
 	}
-	return refuse("the workbook is damaged (%v)"+saveAs, err)
+	return fileErrorf("the workbook is damaged (%v)"+saveAs, err)
 }
 
 func (w *workbook) readParts() error {
@@ -109,7 +109,7 @@ func (w *workbook) readParts() error {
 			}
 		case "sheet":
 			if len(w.sheets) == sheetsMax {
-				return refuse("the workbook has more than %d sheets: save the one with the table as CSV UTF-8", sheetsMax)
+				return fileErrorf("the workbook has more than %d sheets: save the one with the table as CSV UTF-8", sheetsMax)
 			}
 			state := e.attr("state")
 			w.sheets = append(w.sheets, sheetPart{e.attr("name"), targets[e.attr("id")], state != "" && state != "visible"})
@@ -159,21 +159,21 @@ func (w *workbook) open(o *Options) (*Table, error) {
 		if part.hidden || w.parts[part.part] == nil {
 			continue
 		}
-		t, sure, err := w.openSheet(part, o)
+		t, recognized, err := w.openSheet(part, o)
 		switch {
 		case known: // ignore errors in later sheets
-			if sure {
+			if recognized {
 				others = append(others, strconv.Quote(part.name))
 			}
 		case err != nil:
 			return nil, err
-		case sure || first == nil:
-			first, known = t, sure
+		case recognized || first == nil:
+			first, known = t, recognized
 		}
 	}
 	switch {
 	case first == nil:
-		return nil, refuse("the workbook is empty")
+		return nil, fileErrorf("the workbook is empty")
 	case len(w.sheets) > 1:
 		note := fmt.Sprintf("read the sheet %q, one of %d", first.rows.(*sheet).part.name, len(w.sheets))
 		if len(others) > 0 {
@@ -185,7 +185,7 @@ func (w *workbook) open(o *Options) (*Table, error) {
 }
 
 // openSheet returns nil for an empty sheet, and reports whether the header was recognized.
-func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, err error) {
+func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, recognized bool, err error) {
 	probe, err := w.rows(part)
 	if err != nil {
 		return nil, false, err
@@ -201,7 +201,7 @@ func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, 
 			cells = nil
 		case err != nil:
 			return nil, false, err
-		case filled(cells) == 0:
+		case countFilled(cells) == 0:
 			continue
 		}
 		if errors.Is(err, io.EOF) {
@@ -212,7 +212,7 @@ func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, 
 	if len(rows) == 0 {
 		return nil, false, nil
 	}
-	at, sure := o.headerOf(rows)
+	at, recognized := o.headerOf(rows)
 	in, err := w.rows(part)
 	if err != nil {
 		return nil, false, err
@@ -224,17 +224,17 @@ func (w *workbook) openSheet(part *sheetPart, o *Options) (t *Table, sure bool, 
 		}
 	}
 	if rows[at] == nil {
-		return nil, false, refuse("the header row cannot be read: %v", err)
+		return nil, false, fileErrorf("the header row cannot be read: %v", err)
 	}
-	if sure && at+1 < len(rows) && inTwoRows(rows[at], rows[at+1]) {
-		return nil, false, twoRows(lines[at])
+	if recognized && at+1 < len(rows) && isTwoRowHeader(rows[at], rows[at+1]) {
+		return nil, false, twoRowHeaderError(lines[at])
 	}
 	in.header = lines[at]
 	t = &Table{rows: in, header: rows[at], key: -1}
 	if at > 0 {
-		t.notes = append(t.notes, counted(at, "row", "rows")+" above the header skipped")
+		t.notes = append(t.notes, pluralize(at, "row", "rows")+" above the header skipped")
 	}
-	return t, sure, nil
+	return t, recognized, nil
 }
 
 type partReader struct {
@@ -243,19 +243,19 @@ type partReader struct {
 }
 
 // part opens a part with a size limit, or returns nil if it is missing.
-func (w *workbook) part(name string, most uint64) (*partReader, error) {
+func (w *workbook) part(name string, limit uint64) (*partReader, error) {
 	file := w.parts[name]
 	if file == nil {
 		return nil, nil
 	}
-	if file.UncompressedSize64 > most {
-		return nil, refuse("%s of the workbook has %d MB, above %d: save the sheet as CSV UTF-8", path.Base(name), file.UncompressedSize64>>20, most>>20)
+	if file.UncompressedSize64 > limit {
+		return nil, fileErrorf("%s of the workbook has %d MB, above %d: save the sheet as CSV UTF-8", path.Base(name), file.UncompressedSize64>>20, limit>>20)
 	}
 	packed, err := file.Open()
 	if err != nil {
 		return nil, damaged(err)
 	}
-	return &partReader{newXMLReader(&unpacked{io.LimitReader(packed, int64(most)), w}), path.Base(name)}, nil
+	return &partReader{newXMLReader(&unpacked{io.LimitReader(packed, int64(limit)), w}), path.Base(name)}, nil
 }
 
 // unpacked enforces unpackedBytesMax.
@@ -267,7 +267,7 @@ type unpacked struct {
 func (u *unpacked) Read(p []byte) (int, error) {
 	n, err := u.in.Read(p)
 	if u.book.read += int64(n); u.book.read > unpackedBytesMax {
-		return 0, refuse("the workbook has more than %d MB: save the sheet as CSV UTF-8", unpackedBytesMax>>20)
+		return 0, fileErrorf("the workbook has more than %d MB: save the sheet as CSV UTF-8", unpackedBytesMax>>20)
 	}
 	return n, err
 }

@@ -206,7 +206,7 @@ func TestWorkbooksThatUnpackToALot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, full := range []texts{{all: make([]byte, textsBytesMax)}, {ends: make([]uint32, textsBytesMax/4)}} {
+	for _, full := range []sharedStrings{{all: make([]byte, sharedStringsBytesMax)}, {ends: make([]uint32, sharedStringsBytesMax/4)}} {
 		w := workbook{parts: map[string]*zip.File{"texts": archive.File[slices.IndexFunc(archive.File, func(f *zip.File) bool { return f.Name == "texts" })]}, texts: full}
 		if err := w.texts.read(&w, "texts"); err == nil || !strings.Contains(err.Error(), "the workbook has more than 64 MB of text") {
 			t.Errorf("one text beyond the bound: %v", err)

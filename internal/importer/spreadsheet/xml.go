@@ -15,11 +15,11 @@ import (
 // xmlReader parses the XML subset used by XLSX, without DOCTYPE. encoding/xml is ten times slower
 // and does not bound text.
 type xmlReader struct {
-	in    *bufio.Reader // its buffer size limits text length
-	tag   bool          // "<" was consumed
-	alone bool
-	name  []byte
-	long  []byte // scratch for tokens containing ">"
+	in          *bufio.Reader // its buffer size limits text length
+	tag         bool          // "<" was consumed
+	selfClosing bool
+	name        []byte
+	long        []byte // scratch for tokens containing ">"
 }
 
 type nodeKind uint8
@@ -43,21 +43,21 @@ func newXMLReader(in io.Reader) *xmlReader {
 }
 
 func (x *xmlReader) next() (node, error) {
-	if x.alone {
-		x.alone = false
+	if x.selfClosing {
+		x.selfClosing = false
 		return node{kind: nodeEnd, name: x.name}, nil
 	}
 	for {
 		if !x.tag {
 			text, err := x.until('<')
 			if err != nil && (!errors.Is(err, io.EOF) || len(bytes.TrimSpace(text)) > 0) {
-				return node{}, unfinished(err)
+				return node{}, unexpectedEOF(err)
 			}
 			if err != nil {
 				return node{}, io.EOF
 			}
 			if x.tag = true; len(text) > 1 {
-				text, err = unescaped(text[:len(text)-1])
+				text, err = decodeEntities(text[:len(text)-1])
 				return node{kind: nodeText, text: text}, err
 			}
 		}
@@ -77,7 +77,7 @@ func (x *xmlReader) until(end byte) ([]byte, error) {
 	return text, err
 }
 
-func unfinished(err error) error {
+func unexpectedEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF
 	}
@@ -88,7 +88,7 @@ func unfinished(err error) error {
 func (x *xmlReader) readTag() (found node, ok bool, err error) {
 	tag, err := x.until('>')
 	if err != nil {
-		return node{}, false, unfinished(err)
+		return node{}, false, unexpectedEOF(err)
 	}
 	switch tag[0] {
 	case '!':
@@ -99,12 +99,12 @@ func (x *xmlReader) readTag() (found node, ok bool, err error) {
 		return node{kind: nodeEnd, name: local(bytes.TrimSpace(tag[1 : len(tag)-1]))}, true, nil
 	}
 	if bytes.IndexByte(tag, '"') >= 0 || bytes.IndexByte(tag, '\'') >= 0 {
-		if tag, err = x.closed(tag); err != nil {
+		if tag, err = x.completeTag(tag); err != nil {
 			return node{}, false, err
 		}
 	}
 	if tag = tag[:len(tag)-1]; len(tag) > 0 && tag[len(tag)-1] == '/' {
-		x.alone, tag = true, tag[:len(tag)-1]
+		x.selfClosing, tag = true, tag[:len(tag)-1]
 	}
 	end := bytes.IndexAny(tag, " \t\r\n")
 	if end < 0 {
@@ -114,14 +114,14 @@ func (x *xmlReader) readTag() (found node, ok bool, err error) {
 	if len(found.name) == 0 {
 		return node{}, false, errors.New("an element has no name")
 	}
-	if x.alone {
+	if x.selfClosing {
 		x.name = append(x.name[:0], found.name...)
 	}
 	return found, true, nil
 }
 
-// closed extends a tag whose ">" was inside an attribute.
-func (x *xmlReader) closed(tag []byte) ([]byte, error) {
+// completeTag extends a tag whose ">" was inside an attribute.
+func (x *xmlReader) completeTag(tag []byte) ([]byte, error) {
 	for from, quote := 0, byte(0); ; {
 		for _, c := range tag[from:] {
 			if quote == 0 && (c == '"' || c == '\'') {
@@ -138,7 +138,7 @@ func (x *xmlReader) closed(tag []byte) ([]byte, error) {
 		}
 		more, err := x.until('>')
 		if err != nil {
-			return nil, unfinished(err)
+			return nil, unexpectedEOF(err)
 		}
 		if from = len(x.long); from > coupon.CSVLineBytesMax {
 			return nil, errors.New("an element is too long")
@@ -161,7 +161,7 @@ func (x *xmlReader) readSpecial(tag []byte) (found node, ok bool, err error) {
 	for !bytes.HasSuffix(x.long, []byte(end)) {
 		more, err := x.until('>')
 		if err != nil {
-			return node{}, false, unfinished(err)
+			return node{}, false, unexpectedEOF(err)
 		}
 		if x.long = append(x.long, more...); len(x.long) > coupon.CSVLineBytesMax {
 			return node{}, false, errors.New("a string is too long")
@@ -189,15 +189,15 @@ func (n *node) attr(name string) string {
 			return ""
 		}
 		if string(own) == name {
-			value, _ := unescaped(rest[1 : end+1]) // invalid entities are tolerated
+			value, _ := decodeEntities(rest[1 : end+1]) // invalid entities are tolerated
 			return string(value)
 		}
 		rest = rest[end+2:]
 	}
 }
 
-// unescaped decodes entities and normalizes newlines. It may modify text.
-func unescaped(text []byte) ([]byte, error) {
+// decodeEntities decodes entities and normalizes newlines. It may modify text.
+func decodeEntities(text []byte) ([]byte, error) {
 	if !utf8.Valid(text) {
 		return text, errors.New("it is not in UTF-8")
 	}

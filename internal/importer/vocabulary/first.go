@@ -59,7 +59,7 @@ var First = []Column{
 }
 
 // FirstColumns lists the first release's non-metadata columns. Its imports resume only if no other
-// column has gained a meaning (jobs.cutVersion).
+// column has gained a meaning (jobs.chunkingVersion).
 const FirstColumns = " code vouchercode vouchertype type value discounttype discountamountlimit amountlimit discountunittype discountuniteffect " +
 	"discounteffect giftamount loyaltypoints currency category additionalinfo holderid customerid customersourceid startdate " +
 	"expirationdate active redemptionquantity redemptionpercustomer metadata id campaign campaignid giftbalance redemptioncount " +

@@ -38,8 +38,8 @@ func Has(list, word string) bool {
 	}
 }
 
-// Begins reports whether word starts with an entry of list.
-func Begins(list, word string) bool {
+// HasPrefix reports whether word starts with an entry of list.
+func HasPrefix(list, word string) bool {
 	for begin := range strings.FieldsSeq(list) {
 		if strings.HasPrefix(word, begin) {
 			return true

@@ -82,25 +82,25 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	bucket, key, _ := strings.Cut(name, "/")
 	switch {
 	case err != nil:
-		refuse(w, http.StatusBadRequest, "IncompleteBody")
+		writeError(w, http.StatusBadRequest, "IncompleteBody")
 	case s.fails:
-		refuse(w, http.StatusForbidden, "AccessDenied")
+		writeError(w, http.StatusForbidden, "AccessDenied")
 	case !strings.HasPrefix(r.Header.Get("Authorization"), "AWS4-HMAC-SHA256 "):
-		refuse(w, http.StatusForbidden, "AccessDenied")
+		writeError(w, http.StatusForbidden, "AccessDenied")
 	// required, as with Object Lock
 	case r.Method == http.MethodPut && r.Header.Get("Content-Md5") == "":
-		refuse(w, http.StatusBadRequest, "InvalidRequest")
+		writeError(w, http.StatusBadRequest, "InvalidRequest")
 	case r.Method == http.MethodPut && r.Header.Get("Content-Md5") != sumOf(body):
-		refuse(w, http.StatusBadRequest, "BadDigest")
+		writeError(w, http.StatusBadRequest, "BadDigest")
 	case q.Has("location"):
-		answer(w, `<LocationConstraint>test-1</LocationConstraint>`)
+		writeXML(w, `<LocationConstraint>test-1</LocationConstraint>`)
 	case key == "" && r.Method == http.MethodGet:
 		s.list(w, bucket, q.Get("prefix"), q.Get("continuation-token"))
 	case r.Method == http.MethodPost && q.Has("uploads"):
 		s.uploads++
 		id := strconv.Itoa(s.uploads)
 		s.parts[id] = map[int][]byte{}
-		answer(w, `<InitiateMultipartUploadResult><UploadId>`+id+`</UploadId></InitiateMultipartUploadResult>`)
+		writeXML(w, `<InitiateMultipartUploadResult><UploadId>`+id+`</UploadId></InitiateMultipartUploadResult>`)
 	case q.Has("uploadId"):
 		s.upload(w, r.Method, name, q.Get("uploadId"), q.Get("partNumber"), body)
 	case r.Method == http.MethodPut:
@@ -112,7 +112,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	default:
 		o, ok := s.objects[name]
 		if !ok {
-			refuse(w, http.StatusNotFound, "NoSuchKey")
+			writeError(w, http.StatusNotFound, "NoSuchKey")
 			return
 		}
 		w.Header().Set("ETag", etag(o.body))
@@ -123,14 +123,14 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 func (s *Server) upload(w http.ResponseWriter, method, name, id, part string, body []byte) {
 	parts := s.parts[id]
 	if parts == nil {
-		refuse(w, http.StatusNotFound, "NoSuchUpload")
+		writeError(w, http.StatusNotFound, "NoSuchUpload")
 		return
 	}
 	switch method {
 	case http.MethodPut:
 		n, err := strconv.Atoi(part)
 		if err != nil {
-			refuse(w, http.StatusBadRequest, "InvalidArgument")
+			writeError(w, http.StatusBadRequest, "InvalidArgument")
 			return
 		}
 		parts[n] = body
@@ -142,15 +142,15 @@ func (s *Server) upload(w http.ResponseWriter, method, name, id, part string, bo
 		}
 		s.objects[name] = object{all, time.Now()}
 		delete(s.parts, id)
-		answer(w, `<CompleteMultipartUploadResult><Bucket>bucket</Bucket><ETag>`+etag(all)+`</ETag></CompleteMultipartUploadResult>`)
+		writeXML(w, `<CompleteMultipartUploadResult><Bucket>bucket</Bucket><ETag>`+etag(all)+`</ETag></CompleteMultipartUploadResult>`)
 	default:
 		delete(s.parts, id)
 		w.WriteHeader(http.StatusNoContent)
 	}
 }
 
-// listMost is small to exercise pagination.
-const listMost = 3
+// pageSize is small to exercise pagination.
+const pageSize = 3
 
 func (s *Server) list(w http.ResponseWriter, bucket, prefix, after string) {
 	type entry struct {
@@ -172,8 +172,8 @@ func (s *Server) list(w http.ResponseWriter, bucket, prefix, after string) {
 		if !ok || !strings.HasPrefix(key, prefix) || after != "" && key <= after {
 			continue
 		}
-		if len(out.Contents) == listMost {
-			out.IsTruncated, out.NextContinuationToken = true, out.Contents[listMost-1].Key
+		if len(out.Contents) == pageSize {
+			out.IsTruncated, out.NextContinuationToken = true, out.Contents[pageSize-1].Key
 			break
 		}
 		o := s.objects[name]
@@ -181,10 +181,10 @@ func (s *Server) list(w http.ResponseWriter, bucket, prefix, after string) {
 	}
 	text, err := xml.Marshal(&out)
 	if err != nil {
-		refuse(w, http.StatusInternalServerError, "InternalError")
+		writeError(w, http.StatusInternalServerError, "InternalError")
 		return
 	}
-	answer(w, string(text))
+	writeXML(w, string(text))
 }
 
 // content reads a body, decoding signed chunks if necessary.
@@ -219,13 +219,13 @@ func etag(b []byte) string {
 	return `"` + hex.EncodeToString(sum[:]) + `"`
 }
 
-func answer(w http.ResponseWriter, text string) {
+func writeXML(w http.ResponseWriter, text string) {
 	w.Header().Set("Content-Type", "application/xml")
 	_, _ = io.WriteString(w, text) // the client may have disconnected
 }
 
-func refuse(w http.ResponseWriter, status int, code string) {
+func writeError(w http.ResponseWriter, status int, code string) {
 	w.Header().Set("Content-Type", "application/xml")
 	w.WriteHeader(status)
-	answer(w, `<Error><Code>`+code+`</Code><Message>`+code+`</Message></Error>`)
+	writeXML(w, `<Error><Code>`+code+`</Code><Message>`+code+`</Message></Error>`)
 }

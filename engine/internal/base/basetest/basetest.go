@@ -194,12 +194,12 @@ func (w *World) Project(name, role string) core.Call {
 // Redeem redeems a code under a unique key. more holds extra JSON fields with a leading comma.
 func (w *World) Redeem(code, more string) *wire.Redemption {
 	w.Helper()
-	out, err := w.Try(w.ownKey(), code, more)
+	out, err := w.Try(w.uniqueKey(), code, more)
 	w.OK(err)
 	return out
 }
 
-func (w *World) ownKey() string { return "own-" + strconv.FormatInt(w.Keys.Add(1), 10) }
+func (w *World) uniqueKey() string { return "own-" + strconv.FormatInt(w.Keys.Add(1), 10) }
 
 // Try is like Redeem but takes a key and returns errors.
 func (w *World) Try(key, code, more string) (*wire.Redemption, error) {

@@ -44,14 +44,14 @@ func (w *World) PutOrder(body string) *wire.OrderCalculated {
 	return out
 }
 
-// Refused asserts that validation and redemption are both declined with key.
-func (w *World) Refused(code, more, key string) *wire.Error {
+// Declined asserts that validation and redemption are both declined with key.
+func (w *World) Declined(code, more, key string) *wire.Error {
 	w.Helper()
 	v := w.Validate(code, more)
 	if e := v.Redeemables[0].Result.Error; v.Valid || e == nil || e.Key != key {
 		w.Fatalf("%s: validation says %v %v, want %s", code, v.Valid, e, key)
 	}
-	_, err := w.Try(w.ownKey(), code, more)
+	_, err := w.Try(w.uniqueKey(), code, more)
 	w.Wants(err, key)
 	return err.(*wire.Error)
 }

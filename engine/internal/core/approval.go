@@ -1,0 +1,58 @@
+package core
+
+import "github.com/scrip-engine/scrip/wire"
+
+// PendingChange describes a change to its approver.
+type PendingChange struct {
+	// Kind is empty if no approval is required.
+	wire.RequestSubject
+	// Basis fingerprints the underlying state and the parts of the change that cannot be displayed.
+	Basis string `json:"basis,omitempty"`
+	// Campaign and Version identify the campaign state that Basis covers.
+	Campaign uint32 `json:"campaign,omitempty"`
+	Version  string `json:"version,omitempty"`
+	// ByJob reports whether the change starts a job.
+	ByJob bool `json:"by_job,omitempty"`
+}
+
+// Ask accompanies a call that requests approval if it is required.
+type Ask struct {
+	Reason string
+	// Again is the call to replay once approved.
+	Again   Repeat
+	pending *PendingChange
+}
+
+// Repeat is an API call stored until it is approved.
+type Repeat struct {
+	Route  string            `json:"route"` // method and path, as in the API description
+	Params map[string]string `json:"params,omitempty"`
+	Query  string            `json:"query,omitempty"`
+	Body   string            `json:"body,omitempty"`
+	// Upload means that the body was a file and is not stored.
+	Upload bool `json:"upload,omitempty"`
+}
+
+// SetPendingChange records the change for which a call requires approval.
+func SetPendingChange(c *Call, n *PendingChange) {
+	if c.Ask != nil {
+		c.Ask.pending = n
+	}
+}
+
+// PendingChangeOf returns the change for which a call requires approval, or nil.
+func PendingChangeOf(c *Call) *PendingChange {
+	if c.Ask == nil {
+		return nil
+	}
+	return c.Ask.pending
+}
+
+// Approval accompanies an approved call.
+type Approval struct {
+	Change *PendingChange
+	// Matched is set once the approved change is matched. It covers the rest of the call.
+	Matched bool
+	// Request is the ordinal of the approval request whose file is being uploaded again.
+	Request uint32
+}

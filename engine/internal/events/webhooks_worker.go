@@ -1,0 +1,329 @@
+package events
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/webhooks"
+)
+
+// Events are retried independently, so a failing one blocks no other. A webhook is disabled when
+// all deliveries keep failing.
+
+const (
+	// webhookConcurrency bounds the events in flight. At most webhookRetryConcurrency are retries, so events
+	// that hang the receiver cannot starve new ones.
+	webhookConcurrency      = 8
+	webhookRetryConcurrency = 4
+	webhookReadAhead        = 4 * webhookConcurrency
+	// webhookPendingMax bounds the pending events so that the state fits in RawBytesMax. The rest
+	// wait in the journal.
+	webhookPendingMax = 300
+	// webhookEvictAfter is how long an event must fail, while others succeed, before it can be
+	// evicted.
+	webhookEvictAfter = 10 * time.Minute
+	// webhookRetryPeriod is how long an event is retried, and how long a webhook may fail before it is
+	// disabled.
+	webhookRetryPeriod = 3 * 24 * time.Hour
+	// webhookRetryAfterMax caps Retry-After. webhookBusyMax caps the backoff for an overloaded receiver
+	// that omits it.
+	webhookRetryAfterMax = 24 * time.Hour
+	webhookBusyMax       = 5 * time.Minute
+	// webhookOutageMin is the failure duration that indicates an outage. All pending events are retried
+	// as soon as it ends.
+	webhookOutageMin = time.Minute
+	// notifyInterval is the minimum time between failure emails.
+	notifyInterval = 24 * time.Hour
+	// webhookCheckpointInterval applies while deliveries are in flight.
+	webhookCheckpointInterval = 2 * time.Second
+	// webhookIdleCheckpointInterval applies when the cursor has only skipped events.
+	webhookIdleCheckpointInterval = 10 * time.Second
+)
+
+// webhookWorker delivers to one webhook on the leader. It is owned by one goroutine.
+type webhookWorker struct {
+	e     *Events
+	d     *catalog.Document
+	body  *webhookBody
+	state *webhookState
+	at    offers.EventCursor
+	// pending is in read order. webhookWorker.inFlight counts those being sent, and webhookWorker.retrying
+	// the retries among them.
+	pending            []*pendingEvent
+	inFlight, retrying int
+	results            chan webhookResult
+
+	changed bool // since the state was written
+	written time.Time
+}
+
+type webhookResult struct {
+	to   *pendingEvent
+	sent webhookAttempt
+	err  error
+}
+
+// serveWebhook sends events until ctx ends or the webhook changes.
+func (e *Events) serveWebhook(ctx context.Context, d *catalog.Document, body *webhookBody) {
+	l := &webhookWorker{e: e, d: d, body: body, results: make(chan webhookResult, webhookConcurrency), written: time.Now()}
+	if l.state = e.webhookState(d, body); !l.open(ctx) {
+		return
+	}
+	t := time.NewTicker(pollInterval)
+	defer t.Stop()
+	for ended := false; !ended && ctx.Err() == nil && l.isCurrent(); {
+		l.read(ctx)
+		l.send(ctx)
+		select {
+		case <-ctx.Done():
+		case a := <-l.results:
+			ended = l.handleResult(ctx, &a)
+		case <-t.C:
+			l.maybeCheckpoint(ctx)
+		}
+	}
+	for l.inFlight > 0 {
+		a := <-l.results
+		l.handleResult(ctx, &a)
+	}
+	if l.changed {
+		l.write(ctx)
+	}
+}
+
+// open restores the stored position.
+func (l *webhookWorker) open(ctx context.Context) bool {
+	c, place := l.call(), l.state.Read
+	if place == "" { // written by v1.1.0, which had no per-event retries
+		place, l.state.Failing, l.state.Tries, l.state.Next = l.state.Cursor, 0, 0, 0
+	}
+	at, err := l.e.parseEventCursor(&c, place)
+	if err == nil {
+		l.at, l.pending = at, l.state.pending()
+		return true
+	}
+	now, err := l.e.offers.EventsNow(ctx, c)
+	if err == nil {
+		l.at, err = l.e.parseEventCursor(&c, now)
+	}
+	if err != nil {
+		return false // shutting down, or reads are unavailable
+	}
+	l.e.core.Log.Warn("webhook restarted: events after its position were lost", "webhook", l.d.ID)
+	l.changed = true
+	return true
+}
+
+func (l *webhookWorker) call() core.Call { return core.SystemCall(l.d.Project) }
+
+func (l *webhookWorker) isCurrent() bool {
+	now := l.e.core.Catalog.View().Document(l.d.Ordinal)
+	return now != nil && now.Version == l.d.Version
+}
+
+// read fills the read-ahead buffer from the journals.
+func (l *webhookWorker) read(ctx context.Context) {
+	c, scanned, first := l.call(), 0, 0
+	for _, w := range l.pending {
+		if w.since == 0 {
+			first++
+		}
+	}
+	for first < webhookReadAhead && scanned < eventScanMax && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
+		before := l.e.offers.EventCursorText(l.at)
+		event, journal, err := l.e.nextEvent(&c, l.at, &scanned)
+		if err != nil || journal == noJournal {
+			return // read errors are retried later
+		}
+		if !l.body.wants(&event) {
+			continue
+		}
+		if i := slices.Index(l.state.Done, event.ID); i >= 0 {
+			l.state.Done = slices.Delete(l.state.Done, i, i+1)
+			continue
+		}
+		first++
+		l.pending = append(l.pending, &pendingEvent{journal: journal, seq: l.at[journal], event: &event, before: before})
+	}
+}
+
+// ensureCapacity reports whether another event fits. At capacity it evicts the oldest event that keeps
+// failing while others succeed. Nothing is evicted during a full outage.
+func (l *webhookWorker) ensureCapacity(ctx context.Context) bool {
+	if len(l.pending) < webhookPendingMax {
+		return true
+	}
+	now := l.e.core.Clock.UnixMilli()
+	for _, w := range l.pending {
+		if !w.inFlight && w.passed && now-w.since >= webhookEvictAfter.Milliseconds() {
+			l.abandon(ctx, w)
+			return true
+		}
+	}
+	l.notifyAdmins(ctx)
+	return false
+}
+
+// send starts due deliveries, first attempts before retries. An overloaded receiver gets one at a
+// time until one succeeds.
+func (l *webhookWorker) send(ctx context.Context) {
+	now, limit := l.e.core.Clock.UnixMilli(), webhookConcurrency
+	if l.state.Tries > 0 {
+		limit = 1
+	}
+	for _, again := range []bool{false, true} {
+		for _, w := range slices.Clone(l.pending) {
+			if l.inFlight >= limit || again && l.retrying >= webhookRetryConcurrency || l.state.Next > now {
+				return
+			}
+			if !w.inFlight && w.next <= now && (w.since != 0) == again {
+				l.begin(ctx, w)
+			}
+		}
+	}
+}
+
+func (l *webhookWorker) begin(ctx context.Context, w *pendingEvent) {
+	if w.event == nil {
+		c := l.call()
+		event, before, ok, err := l.e.eventAt(&c, w.journal, w.seq)
+		if err != nil {
+			return
+		}
+		if !ok { // old catalog events are not retained
+			l.drop(w)
+			return
+		}
+		w.event, w.before = &event, before
+	}
+	event, before := w.event, w.before
+	w.inFlight, w.event = true, nil
+	l.count(w, 1)
+	go func() {
+		sent, err := l.e.sendEvent(ctx, l.body, event, before)
+		l.results <- webhookResult{w, sent, err} // buffered; never blocks
+	}()
+}
+
+func (l *webhookWorker) count(w *pendingEvent, n int) {
+	l.inFlight += n
+	if w.since != 0 {
+		l.retrying += n
+	}
+}
+
+func (l *webhookWorker) drop(w *pendingEvent) {
+	l.pending, l.changed = slices.DeleteFunc(l.pending, func(other *pendingEvent) bool { return other == w }), true
+}
+
+// handleResult records a delivery result and reports whether it disabled the webhook.
+func (l *webhookWorker) handleResult(ctx context.Context, a *webhookResult) (ended bool) {
+	w, s, now := a.to, l.state, l.e.core.Clock.UnixMilli()
+	l.count(w, -1)
+	w.inFlight = false
+	if a.err != nil && ctx.Err() != nil {
+		return false
+	}
+	s.addDelivery(a.sent)
+	l.changed = true
+	if a.err == nil {
+		if s.Failing != 0 && now-s.Failing >= webhookOutageMin.Milliseconds() {
+			for _, other := range l.pending {
+				other.next = min(other.next, now)
+			}
+		}
+		s.Arrived, s.Failing, s.Tries, s.Next = now, 0, 0, 0
+		l.drop(w)
+		return false
+	}
+	if s.Failing == 0 {
+		s.Failing = now
+	}
+	w.passed = w.passed || w.since != 0 && s.Arrived >= w.since
+	if w.since == 0 {
+		w.since = now
+	}
+	w.tries++
+	w.next, s.Error = now+max(core.SendBackoff(w.tries), l.backoff(a, now)).Milliseconds(), a.sent.Error
+	switch {
+	case a.sent.Status == http.StatusGone || now-s.Failing >= webhookRetryPeriod.Milliseconds():
+		l.e.disableWebhook(ctx, l.d, l.body, s.Error)
+		return true
+	case now-w.since >= webhookRetryPeriod.Milliseconds():
+		l.abandon(ctx, w)
+	}
+	return false
+}
+
+// backoff returns the delay that the receiver requested. On overload it pauses all events.
+func (l *webhookWorker) backoff(a *webhookResult, now int64) time.Duration {
+	var pause time.Duration
+	var refusal *webhooks.Refusal
+	if errors.As(a.err, &refusal) {
+		pause = min(refusal.After, webhookRetryAfterMax)
+	}
+	if a.sent.Status != http.StatusTooManyRequests && (a.sent.Status != http.StatusServiceUnavailable || pause == 0) {
+		return pause
+	}
+	if l.state.Next <= now { // count concurrent responses once
+		l.state.Tries++
+	}
+	if pause == 0 {
+		pause = min(core.SendBackoff(l.state.Tries), webhookBusyMax)
+	}
+	l.state.Next = max(l.state.Next, now+pause.Milliseconds())
+	return pause
+}
+
+// abandon stops retrying an event. It remains in GET /v1/events.
+func (l *webhookWorker) abandon(ctx context.Context, w *pendingEvent) {
+	l.drop(w)
+	if !slices.ContainsFunc(l.pending, func(w *pendingEvent) bool { return w.since != 0 }) {
+		l.state.Failing = 0 // no retries remain
+	}
+	l.e.webhookQueue.total.WithLabelValues("given_up").Inc()
+	l.e.core.WarnThrottled("mails-webhook-given-up", "webhook delivery abandoned", "webhook", l.d.ID, "tries", w.tries, "error", l.state.Error)
+	l.notifyAdmins(ctx)
+}
+
+// notifyAdmins sends admins a rate-limited email about failing deliveries.
+func (l *webhookWorker) notifyAdmins(ctx context.Context) {
+	now := l.e.core.Clock.UnixMilli()
+	if l.state.NotifiedAt != 0 && now-l.state.NotifiedAt < notifyInterval.Milliseconds() {
+		return
+	}
+	l.state.NotifiedAt, l.changed = now, true
+	l.e.NotifyAdmins(ctx, mails.WebhookRefused, "/console/webhooks", map[string]string{"address": l.body.URL, "error": l.state.Error})
+}
+
+// maybeCheckpoint stores the state if a checkpoint is due.
+func (l *webhookWorker) maybeCheckpoint(ctx context.Context) {
+	since := time.Since(l.written)
+	if l.changed && (l.inFlight == 0 || since > webhookCheckpointInterval) || since > webhookIdleCheckpointInterval && l.e.offers.EventCursorText(l.at) != l.state.Read {
+		l.write(ctx)
+	}
+}
+
+func (l *webhookWorker) write(ctx context.Context) {
+	l.e.saveWebhookState(ctx, l.d, l.body, l.snapshotState())
+	l.written, l.changed = time.Now(), false
+}
+
+// snapshotState writes the cursor and pending events to the state and returns it.
+func (l *webhookWorker) snapshotState() *webhookState {
+	first := slices.Clone(l.at)
+	l.state.Open = nil
+	for _, w := range l.pending {
+		first[w.journal] = min(first[w.journal], w.seq-1)
+		l.state.Open = appendPending(l.state.Open, w)
+	}
+	l.state.Read, l.state.Cursor = l.e.offers.EventCursorText(l.at), l.e.offers.EventCursorText(first)
+	return l.state
+}

@@ -1,0 +1,172 @@
+package loyalty
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// An order is placed again when all its redemptions were rolled back and a new one uses its source
+// ID. Earlier items and returns then no longer affect its points.
+
+// earnTrigger is a record that makes an order earn: a redemption, or a payment (the first, after
+// cancellation, or for changed items). Redemptions after the order is settled are not triggers.
+type earnTrigger struct {
+	rec *shard.Record
+	// placed is set if rec placed the order, initially or again.
+	placed bool
+	// purchase determines the rules and tier: rec, or for a change the purchase that it amends.
+	purchase *shard.Record
+}
+
+// triggersOf returns the triggers since the order was last placed. They depend only on its records,
+// which include rec.
+func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) (triggers []earnTrigger, err error) {
+	sales, err := ly.salesOf(c, o.ShopOrder)
+	if err != nil {
+		return nil, err
+	}
+	if rec.Kind == shard.KindSale && !slices.ContainsFunc(sales, func(s *shard.Record) bool { return s.ID == rec.ID }) {
+		sales = append(slices.Clone(sales), rec) // beyond the read limit
+		slices.SortFunc(sales, func(a, b *shard.Record) int { return offers.MomentOf(a).Compare(offers.MomentOf(b)) })
+	}
+	var purchase *shard.Record
+	add := func(rec *shard.Record, placed bool) {
+		if purchase == nil || !offers.IsChange(rec) {
+			purchase = rec
+		}
+		triggers = append(triggers, earnTrigger{rec, placed, purchase})
+	}
+	settled := slices.IndexFunc(sales, func(s *shard.Record) bool { return s.Counted().Settled })
+	for i := range o.Redemptions {
+		rec := &o.Redemptions[i].Rec
+		if settled >= 0 && offers.MomentOf(sales[settled]).IsBefore(rec) {
+			break
+		}
+		placed := o.IsPlacedAgain(rec)
+		if placed {
+			triggers = triggers[:0]
+		}
+		add(rec, placed)
+	}
+	for _, s := range sales {
+		if before := s.Before(); s.Uses > 0 && (before.Orders == 0 || before.Customer == coupon.ID{} || s.IsChanged()) {
+			add(s, false)
+		}
+	}
+	return triggers, nil
+}
+
+// applyTriggers recalculates earnings if the order was since placed again, or paid with a different
+// amount not explained by returns. cause is the last such trigger, or nil.
+func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, triggers []earnTrigger) (cause *shard.Record, err error) {
+	known := 0
+	for i, t := range triggers {
+		if slices.Contains(by.causes, t.rec.ID) {
+			known = i + 1
+		}
+	}
+	for _, t := range triggers[known:] {
+		if t.rec.Kind != shard.KindSale && !t.placed {
+			continue
+		}
+		then, err := ly.orderAsOf(c, o, t.rec)
+		if err != nil {
+			return nil, err
+		}
+		same := !t.placed && then.amount == by.newest.Of
+		if same && !t.rec.IsChanged() || !t.placed && then.amount < by.newest.Of && then.returned > 0 {
+			continue
+		}
+		before := *by
+		if err := ly.recalculate(ctx, c, o, then, by, t); err != nil {
+			return nil, err
+		}
+		if same && by.newest.First == before.newest.First { // changed, but earns the same
+			*by = before
+			continue
+		}
+		if by.recalculated {
+			cause = t.rec
+		}
+	}
+	return cause, nil
+}
+
+// isEarlierPlacement reports whether r was rolled back before the order was placed again. That excludes
+// orders already paid, whose items do not depend on the code.
+func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *offers.ShopOrder, r *offers.RedeemedOn) (bool, error) {
+	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
+	if r.EndedAt == (offers.Moment{}) || offers.MomentOf(newest).Compare(r.EndedAt) < 0 {
+		return false, nil
+	}
+	sale, err := ly.saleAsOf(c, o, r.EndedAt)
+	return sale == nil || sale.Uses == 0, err
+}
+
+// salesOf returns an order's sale records, oldest first.
+func (ly *Loyalty) salesOf(c *core.Call, o *offers.ShopOrder) ([]*shard.Record, error) {
+	if o.Sale == nil || len(o.Sales) > 0 {
+		return o.Sales, nil
+	}
+	refs, _, err := ly.offers.Views.OrderChanges(o.Sale.Project, o.Name)
+	if err != nil {
+		return nil, offers.ViewError(c, err)
+	}
+	for _, ref := range refs {
+		rec := new(shard.Record)
+		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, rec); !ok {
+			return nil, offers.HistoryError(c, err)
+		}
+		if !offers.MomentOf(o.Sale).IsBefore(rec) { // skip records newer than the loaded order
+			o.Sales = append(o.Sales, rec)
+		}
+	}
+	if n := len(o.Sales); n == 0 || o.Sales[n-1].ID != o.Sale.ID { // beyond the read limit
+		o.Sales = append(o.Sales, o.Sale)
+	}
+	return o.Sales, nil
+}
+
+// saleAsOf returns the latest sale record at the given moment, or nil.
+func (ly *Loyalty) saleAsOf(c *core.Call, o *offers.ShopOrder, at offers.Moment) (found *shard.Record, err error) {
+	if o.Sale == nil || !at.IsBefore(o.Sale) {
+		return o.Sale, nil
+	}
+	sales, err := ly.salesOf(c, o)
+	for _, rec := range sales {
+		if at.IsBefore(rec) {
+			break
+		}
+		found = rec
+	}
+	return found, err
+}
+
+// orderAsOf returns the order as of rec.
+func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
+	at := offers.MomentOf(rec)
+	sale, err := ly.saleAsOf(c, o.ShopOrder, at)
+	if err != nil {
+		return nil, err
+	}
+	was, same := &offers.ShopOrder{Name: o.Name, ID: o.ID, Sale: sale}, sale == o.Sale && o.returned == 0
+	for _, r := range o.Redemptions {
+		if same = same && !r.Reversed && !at.IsBefore(&r.Rec); !at.IsBefore(&r.Rec) {
+			was.Redemptions = append(was.Redemptions, offers.RedeemedOn{Group: r.Group, Rec: r.Rec, Until: at})
+		}
+	}
+	if same {
+		return o, nil
+	}
+	then := &earningOrder{ShopOrder: was, until: at}
+	if err := ly.summarizeOrder(c, then); err != nil {
+		return nil, err
+	}
+	then.customer = o.customer
+	return then, nil
+}

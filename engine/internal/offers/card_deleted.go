@@ -1,0 +1,43 @@
+package offers
+
+import (
+	"context"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+)
+
+// A deleted gift card remains in past liability reports, so team members who can read those can
+// still look it up. API keys cannot.
+
+// findCodeOrDeletedCard is FindCode for a code's history lists.
+func (svc *Offers) findCodeOrDeletedCard(ctx context.Context, c *core.Call, ref string) (codeRef, *shard.Look, error) {
+	if r, l := svc.deletedCard(c, ref); l != nil {
+		return r, l, core.StillAllowed(c, svc.core.Catalog.View())
+	}
+	return svc.FindCode(ctx, c, ref)
+}
+
+// deletedCard looks up a deleted card by ID, since its code may have been reused. The result is nil
+// unless the caller may read it.
+func (svc *Offers) deletedCard(c *core.Call, id string) (codeRef, *shard.Look) {
+	if !strings.HasPrefix(id, coupon.PrefixVoucher) {
+		return codeRef{}, nil
+	}
+	r, l := svc.ResolveText(ProjectOf(c, svc.core.Catalog.View()), id, nil), new(shard.Look)
+	if r.Lookup(l); !r.Query.ByPlace || !svc.canReadDeleted(c, &l.View) {
+		return codeRef{}, nil
+	}
+	return r, l
+}
+
+func (svc *Offers) canReadDeleted(c *core.Call, v *shard.CodeView) bool {
+	if c.Caller.Staff == 0 || !c.Caller.May(staff.Liability, staff.Read) {
+		return false
+	}
+	known := v.CampaignCreatedIndex <= svc.core.Catalog.View().Index() // a campaign not yet replicated looks deleted
+	return v.Found && v.Project == c.Caller.Project && v.IsGift && !v.InPoints() && known && svc.IsDeleted(v)
+}

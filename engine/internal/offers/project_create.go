@@ -1,0 +1,46 @@
+package offers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Default returns an admin call on the default project, for the embedding program.
+func (svc *Offers) Default() core.Call {
+	p, _ := svc.core.Catalog.View().ProjectByRef(DefaultProject)
+	return core.Call{Caller: core.Caller{Project: p.Ordinal, Role: core.RoleAdmin}}
+}
+
+func (svc *Offers) MayAdminister(ctx context.Context, c *core.Call) error {
+	if err := svc.core.Admit(ctx, c, core.RoleAdmin); err != nil {
+		return err
+	}
+	return core.StillAllowed(c, svc.core.Catalog.View())
+}
+
+const DefaultProject = "default"
+
+// NewProject sets a new project's redemption settings to the latest that every node supports.
+func (svc *Offers) NewProject(ctx context.Context, p *catalog.CreateProject) error {
+	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrderSource
+	p.Defaults = StoredDefaults(p.Defaults)
+	p.NoEffect = DefaultsOf(&catalog.Project{Defaults: p.Defaults}).NoEffect
+	known, err := svc.ordersEnabled(ctx)
+	if known {
+		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast
+		p.SessionsTakeOver = true
+	}
+	if err != nil {
+		return err
+	}
+	active, err := svc.core.HasVersion(ctx, &core.Call{}, catalog.Format4)
+	if active {
+		p.Evaluation = wire.Evaluation3
+		p.QuestionsStop = true
+	}
+	return err
+}

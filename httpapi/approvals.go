@@ -1,0 +1,146 @@
+package httpapi
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The engine determines which changes need approval. The request is stored and, once approved,
+// replayed through the normal pipeline with the requester's permissions.
+
+type approvalService interface {
+	Ask(ctx context.Context, c engine.Call) error
+	AskForFile(ctx context.Context, c engine.Call, req *wire.FileRequest) (*wire.Request, error)
+	Requests(ctx context.Context, c engine.Call) (*wire.Requests, error)
+	Request(ctx context.Context, c engine.Call, id string) (*wire.Request, error)
+	ReleaseRequest(ctx context.Context, c engine.Call, id string) (*wire.Request, error)
+	DeclineRequest(ctx context.Context, c engine.Call, id string, req *wire.RequestDecline) (*wire.Request, error)
+	WithdrawRequest(ctx context.Context, c engine.Call, id string) error
+	RequestedFile(ctx context.Context, c engine.Call, id string) (export string, err error)
+	KeptCodes(ctx context.Context, c engine.Call, campaign string) (*wire.KeptCodes, error)
+	FreeKeptCodes(ctx context.Context, c engine.Call, campaign, id string) error
+}
+
+func approvalRoutes() []route {
+	return []route{
+		{method: get, path: "/v1/requests", name: "requests.list", access: accessRead, area: staff.Offers, body: bodyNone, handle: listRequests},
+		{method: post, path: "/v1/requests", name: "requests.file", access: accessChange, area: staff.Offers, body: bodyJSON, handle: requestFileApproval},
+		{method: get, path: "/v1/requests/{requestId}", name: "requests.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getRequest},
+		{method: del, path: "/v1/requests/{requestId}", name: "requests.withdraw", access: accessRead, area: staff.Offers, body: bodyNone, handle: withdrawRequest},
+		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, body: bodyNone, handle: approveRequest},
+		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: declineRequest},
+		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, body: bodyNone, handle: downloadRequested},
+		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, body: bodyNone, handle: getKeptCodes},
+		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, body: bodyNone, handle: freeKeptCodes},
+	}
+}
+
+// handleWithApproval calls the handler. If approval is required and the caller opted in, it files an
+// approval request.
+func (x *exchange) handleWithApproval() error {
+	if x.route.fast || x.route.managed || x.route.method == get || len(x.http.Request.Header.Peek(wire.HeaderAsk)) == 0 {
+		return x.route.handle(x)
+	}
+	reason, err := url.PathUnescape(string(x.http.Request.Header.Peek(wire.HeaderAsk)))
+	if err != nil {
+		return rejectField(wire.KeyInvalidPayload, wire.HeaderAsk, wire.HeaderAsk+" is not percent-encoded properly")
+	}
+	again := engine.Repeat{Route: x.route.method + " " + x.route.path, Params: map[string]string{}, Query: string(x.http.URI().QueryString()),
+		Body: string(x.body), Upload: x.route.body.upload()}
+	x.http.VisitUserValues(func(name []byte, value any) {
+		if text, ok := value.(string); ok && strings.Contains(x.route.path, "{"+string(name)+"}") {
+			again.Params[string(name)] = text
+		}
+	})
+	x.call.Ask = &engine.Ask{Reason: reason, Again: again}
+	if err = x.route.handle(x); err == nil {
+		return nil
+	}
+	if wireErr, _ := toWireError(err); wireErr.Key != wire.KeyReleaseRequired {
+		return err
+	}
+	return x.server.engine.Ask(x.server.contexts.at(time.Now()), x.call) // x.ctx may have expired during an upload
+}
+
+// Repeat implements engine.Repeater by replaying an approved request.
+func (s *Server) Repeat(ctx context.Context, c engine.Call, again *engine.Repeat) (id string, err error) {
+	line := s.replayRoutes[again.Route]
+	if line == nil {
+		return "", reject(wire.KeyNotSupported, "This version does not support "+again.Route)
+	}
+	http := s.syntheticRequest(line, []byte(again.Body))
+	http.URI().SetQueryString(again.Query)
+	for name, value := range again.Params {
+		http.SetUserValue(name, value)
+	}
+	if err := s.runAs(ctx, c, line, http); err != nil || http.Response.StatusCode() == fasthttp.StatusNoContent {
+		return "", err
+	}
+	var response struct {
+		ID  string `json:"id"`
+		Job string `json:"async_action_id"`
+	}
+	if json.Unmarshal(http.Response.Body(), &response) != nil {
+		return "", nil // succeeded without returning an ID
+	}
+	return cmp.Or(response.ID, response.Job), nil
+}
+
+// listRequests handles GET /v1/requests.
+func listRequests(x *exchange) error {
+	if q := x.query(); q.err != nil {
+		return q.err
+	}
+	return x.respond(x.server.engine.Requests(x.ctx, x.call))
+}
+
+// requestFileApproval handles POST /v1/requests.
+func requestFileApproval(x *exchange) error { return handleBody(x, x.server.engine.AskForFile) }
+
+// getRequest handles GET /v1/requests/{requestId}.
+func getRequest(x *exchange) error { return readOne(x, x.server.engine.Request) }
+
+// withdrawRequest handles DELETE /v1/requests/{requestId}.
+func withdrawRequest(x *exchange) error { return deleteOne(x, x.server.engine.WithdrawRequest) }
+
+// approveRequest handles POST /v1/requests/{requestId}/release.
+func approveRequest(x *exchange) error { return readOne(x, x.server.engine.ReleaseRequest) }
+
+// declineRequest handles POST /v1/requests/{requestId}/decline.
+func declineRequest(x *exchange) error { return putOne(x, x.server.engine.DeclineRequest) }
+
+// downloadRequested handles GET /v1/requests/{requestId}/file.
+func downloadRequested(x *exchange) error {
+	id, err := x.idParam()
+	if err == nil {
+		id, err = x.server.engine.RequestedFile(x.ctx, x.call, id)
+	}
+	if err != nil {
+		return err
+	}
+	return downloadExport(x, id)
+}
+
+// getKeptCodes handles GET /v1/campaigns/{campaignId}/kept-codes.
+func getKeptCodes(x *exchange) error { return readOne(x, x.server.engine.KeptCodes) }
+
+// freeKeptCodes handles DELETE /v1/campaigns/{campaignId}/kept-codes/{fileId}.
+func freeKeptCodes(x *exchange) error {
+	file, err := x.pathParam("fileId")
+	if err != nil {
+		return err
+	}
+	return deleteOne(x, func(ctx context.Context, c engine.Call, campaign string) error {
+		return x.server.engine.FreeKeptCodes(ctx, c, campaign, file)
+	})
+}

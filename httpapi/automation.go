@@ -1,0 +1,106 @@
+package httpapi
+
+import (
+	"context"
+
+	"github.com/valyala/fasthttp"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+type automationService interface {
+	SoldCards(ctx context.Context, c engine.Call, order string) (*wire.List[wire.SoldCard], error)
+	SendCard(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error)
+	ActivateCard(ctx context.Context, c engine.Call, code string, req *wire.CardActivation) (*wire.SoldCard, error)
+	ReplaceCard(ctx context.Context, c engine.Call, code string, req *wire.CardReplacement) (*wire.Voucher, error)
+	CardPage(ctx context.Context, name, languages string) (html string, err error)
+	Automations(ctx context.Context, c engine.Call) (*wire.Automations, error)
+	UpdateAutomations(ctx context.Context, c engine.Call, req *wire.AutomationsUpdate) (*wire.Automations, error)
+	StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error)
+}
+
+func automationRoutes() []route {
+	return []route{
+		// Requires permission to list codes, so an order number alone reveals none.
+		{method: get, path: "/v1/orders/{orderId}/gift-cards", name: "orders.gift_cards", access: accessRead, area: staff.Codes, body: bodyNone, handle: listSoldCards},
+		{method: post, path: "/v1/orders/{orderId}/gift-cards/{cardNumber}/send", name: "orders.send_gift_card", access: accessChange, area: staff.HandOut, body: bodyNone, handle: sendCard},
+		{method: post, path: "/v1/vouchers/{code}/activation", name: "vouchers.activate", access: accessChange, area: staff.Redeem, body: bodyJSON, handle: activateCard},
+		{method: post, path: "/v1/vouchers/{code}/replacement", name: "vouchers.replace", access: accessChange, area: staff.Balances, body: bodyJSON, handle: replaceCard},
+		{method: get, path: "/gift-cards/{pageId}", name: "gift_cards.page", access: accessPublic, body: bodyNone, handle: getCardPage},
+
+		{method: get, path: "/v1/automations", name: "automations.get", access: accessRead, area: staff.Offers, body: bodyNone, handle: getAutomations},
+		{method: put, path: "/v1/automations", name: "automations.update", access: accessChange, area: staff.Offers, body: bodyJSON, handle: updateAutomations},
+		{method: get, path: "/stop/{pageId}", name: "stop.page", access: accessPublic, body: bodyNone, handle: unsubscribePage},
+		{method: post, path: "/stop/{pageId}", name: "stop.stop", access: accessPublic, body: bodyNone, handle: unsubscribePage},
+	}
+}
+
+// listSoldCards handles GET /v1/orders/{orderId}/gift-cards.
+func listSoldCards(x *exchange) error {
+	order, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return wholeList(x, x.query(), func() (*wire.List[wire.SoldCard], error) { return x.server.engine.SoldCards(x.ctx, x.call, order) })
+}
+
+// sendCard handles POST /v1/orders/{orderId}/gift-cards/{cardNumber}/send. The caller is not the
+// recipient, so the code is omitted.
+func sendCard(x *exchange) error {
+	return readWithin(x, "cardNumber", func(ctx context.Context, c engine.Call, order, number string) (*wire.SoldCard, error) {
+		out, err := x.server.engine.SendCard(ctx, c, order, number)
+		if err == nil {
+			out.Code, out.PageURL = "", ""
+		}
+		return out, err
+	})
+}
+
+// activateCard handles POST /v1/vouchers/{code}/activation.
+func activateCard(x *exchange) error { return putOne(x, x.server.engine.ActivateCard) }
+
+// replaceCard handles POST /v1/vouchers/{code}/replacement.
+func replaceCard(x *exchange) error { return putOne(x, x.server.engine.ReplaceCard) }
+
+// getCardPage handles GET /gift-cards/{pageId}, a printable card. It needs no API key, so the ID is
+// signed.
+func getCardPage(x *exchange) error {
+	name, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return x.plainPage(x.server.engine.CardPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage))))
+}
+
+// getAutomations handles GET /v1/automations.
+func getAutomations(x *exchange) error { return x.respond(x.server.engine.Automations(x.ctx, x.call)) }
+
+// updateAutomations handles PUT /v1/automations.
+func updateAutomations(x *exchange) error { return handleBody(x, x.server.engine.UpdateAutomations) }
+
+// unsubscribePage handles GET and POST /stop/{pageId}, including one-click unsubscribe (RFC 8058).
+func unsubscribePage(x *exchange) error {
+	name, err := x.idParam()
+	if err != nil {
+		return err
+	}
+	return x.plainPage(x.server.engine.StopPage(x.ctx, name, string(x.http.Request.Header.Peek(fasthttp.HeaderAcceptLanguage)), x.http.IsPost()))
+}
+
+// plainPage serves a script-free page at a secret URL.
+func (x *exchange) plainPage(html string, err error) error {
+	if err != nil {
+		return err
+	}
+	h := &x.http.Response.Header
+	h.SetContentType(pageTypes[".html"])
+	h.Set(fasthttp.HeaderContentSecurityPolicy, "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'")
+	h.Set(fasthttp.HeaderXContentTypeOptions, "nosniff")
+	h.Set(fasthttp.HeaderReferrerPolicy, "no-referrer")
+	h.Set(fasthttp.HeaderCacheControl, "no-store")
+	h.Set(fasthttp.HeaderXRobotsTag, "noindex")
+	x.http.Response.SetBodyString(html)
+	return nil
+}

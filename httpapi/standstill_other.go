@@ -1,7 +1,0 @@
-//go:build !linux
-
-package httpapi
-
-import "time"
-
-func silenceOf(*trackedConn) (silent time.Duration, gone, known bool) { return 0, false, false }

@@ -1,0 +1,88 @@
+package shard
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/scrip-engine/scrip/coupon"
+)
+
+// Without it an import takes the room of all redemptions, or what fills the memory cannot be switched off any more. Until
+// all nodes know the rule, each decides by the one before.
+func TestBudgetPriorities(t *testing.T) {
+	const budget = int64(64) << 20
+	w := newWorld(t)
+	w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
+	w.create("a", 0, Spec{})
+	job := uint64(0)
+	f := func(version uint32, part, of int64, many, one, off coupon.Outcome) {
+		t.Helper()
+		w.s.Follow(version)
+		w.s.logical = budget / of * part
+		job++
+		if r := w.chunk(job, 1, job, "MANY"); r.Outcome != many {
+			t.Errorf("version %d at %d/%d, many codes: %v, want %v", version, part, of, r.Outcome, many)
+		}
+		if r := w.create("one", 0, Spec{}); r.Outcome != one && r.Outcome != coupon.DuplicateFound {
+			t.Errorf("version %d at %d/%d, one code: %v, want %v", version, part, of, r.Outcome, one)
+		}
+		look := w.look("a").View
+		r := w.apply(AppendEnable(w.header(KindEnable, look.Slot, ""), &Enable{Ordinal: look.Ordinal, Project: 1, On: job%2 == 0}))
+		if r.Outcome != off {
+			t.Errorf("version %d at %d/%d, a switch: %v, want %v", version, part, of, r.Outcome, off)
+		}
+	}
+	const yes, no = coupon.OK, coupon.CapacityExceeded
+	f(2, 15, 16, yes, yes, yes)
+	f(2, 127, 128, no, no, yes)
+	f(2, 1, 1, no, no, no)
+	f(3, 13, 16, yes, yes, yes)
+	f(3, 15, 16, no, yes, yes)
+	f(3, 127, 128, no, no, yes)
+	f(3, 33, 32, no, no, yes)
+	f(3, 17, 16, no, no, no)
+}
+
+// Without it a list that is deleted while the memory is nearly full takes the room of the customers who redeem: they are
+// turned away at the checkout for the rest of the day.
+func TestDeletionsPreserveRedemptionCapacity(t *testing.T) {
+	const budget, codes = int64(4) << 20, 4_000
+	redeemed := func(deletes bool, full int64) (uses, deleted int) {
+		w := newWorld(t)
+		w.s.Follow(RoomVersion)
+		w.create("many", 0, Spec{Mask: SpecLimit, Limit: Unlimited})
+		var places []CodePlace
+		for i := range codes {
+			code := fmt.Sprint("code-", i)
+			w.create(code, 0, Spec{})
+			v := w.look(code).View
+			places = append(places, CodePlace{v.Slot, v.Ordinal})
+		}
+		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
+		w.s.logical = full
+		w.apply(AppendSettings(w.header(KindSettings, 0, ""), &Settings{Budget: budget}))
+		for ; deletes && !w.s.IsFullForDeletions(); deleted++ {
+			at := places[deleted]
+			if r := w.apply(AppendDelete(w.header(KindDelete, at.Slot, ""), &Delete{Ordinal: at.Ordinal, Project: 1, Untouched: true})); r.Outcome != coupon.OK {
+				t.Fatalf("deletion %d: %+v", deleted, r)
+			}
+		}
+		for w.redeem("many", fmt.Sprint("k", uses), Redeem{}).Outcome == coupon.OK {
+			uses++
+		}
+		if !w.s.IsFull() {
+			t.Error("redemptions are refused, and the status says nothing of it")
+		}
+		if w.s.logical > budget+budget/operatorsShare/2 {
+			t.Errorf("%d bytes of %d are held: what is left is for people who switch something off", w.s.logical, budget)
+		}
+		return uses, deleted
+	}
+	for _, full := range []int64{bulkBudget(budget), budget - budget/reserveShare - 2*recordOverheadMax} {
+		alone, _ := redeemed(false, full)
+		beside, deleted := redeemed(true, full)
+		if beside < alone || alone == 0 || deleted == 0 {
+			t.Errorf("at %d of %d bytes: %d redemptions beside %d deletions, %d without any", full, budget, beside, deleted, alone)
+		}
+	}
+}

@@ -1,0 +1,96 @@
+package shard
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"github.com/klauspost/compress/s2"
+)
+
+// Order lines compress well: 500 typical lines are 190 KB of JSON and a fifth of that with Snappy.
+// Proposers compress long fields and readers decompress them; Apply does neither.
+
+// tagCompressed marks the tag of a field whose value is a Snappy block.
+const tagCompressed Tag = 1 << 7
+
+// compressMinBytes is the shortest field worth compressing.
+const compressMinBytes = 1 << 10
+
+// AppendLong is like AppendDetail but compresses long values.
+func AppendLong(dst []byte, tag Tag, v []byte) []byte {
+	if len(v) < compressMinBytes {
+		return AppendDetail(dst, tag, v)
+	}
+	// Compress past the longest possible length prefix, then move the block down.
+	const room = 1 + binary.MaxVarintLen32
+	dst = slices.Grow(dst, room+s2.MaxEncodedLen(len(v)))
+	block := s2.EncodeSnappy(dst[len(dst)+room:cap(dst)], v)
+	if len(block) >= len(v) {
+		return AppendDetail(dst, tag, v)
+	}
+	return appendBytes(append(dst, byte(tag|tagCompressed)), block)
+}
+
+// WithField returns a copy of details in which the encoded field replaces the one with its tag.
+func WithField(details, field []byte) (out []byte) {
+	for c := newCursor(details); c.Len() > 0 && c.err() == nil; {
+		from := len(details) - c.Len()
+		tag := Tag(c.U8())
+		if c.Bytes(recordBytesMax); tag&^tagCompressed == Tag(field[0])&^tagCompressed {
+			out = append(out, field...)
+		} else {
+			out = append(out, details[from:len(details)-c.Len()]...)
+		}
+	}
+	return out
+}
+
+// decompress returns nil for an invalid block.
+func decompress(block []byte) []byte {
+	if n, err := s2.DecodedLen(block); err != nil || n > longDetailsMax {
+		return nil
+	}
+	v, err := s2.Decode(nil, block)
+	if err != nil {
+		return nil
+	}
+	return v
+}
+
+// AnyField reports whether any field satisfies is. Compressed values are passed as stored.
+func AnyField(details []byte, is func(tag Tag, v []byte, isPacked bool) bool) bool {
+	for c := newCursor(details); c.Len() > 0; {
+		t := Tag(c.U8())
+		v := c.Bytes(recordBytesMax)
+		if c.err() != nil {
+			return false
+		}
+		if tag := t &^ tagCompressed; is(tag, v, t != tag) {
+			return true
+		}
+	}
+	return false
+}
+
+// ChangeDetails copies details, passing the selected fields through change. A nil result drops the
+// field. Copying stops at malformed data.
+func ChangeDetails(details []byte, selects func(Tag) bool, change func(Tag, []byte) []byte) []byte {
+	out := make([]byte, 0, len(details))
+	for c := newCursor(details); c.Len() > 0; {
+		t := Tag(c.U8())
+		v := c.Bytes(recordBytesMax)
+		if c.err() != nil {
+			break
+		}
+		tag := t &^ tagCompressed
+		if !selects(tag) {
+			out = appendBytes(append(out, byte(t)), v)
+			continue
+		}
+		if t != tag {
+			v = decompress(v)
+		}
+		out = AppendLong(out, tag, change(tag, v))
+	}
+	return out
+}

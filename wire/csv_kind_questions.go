@@ -1,0 +1,283 @@
+package wire
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/internal/importer/vocabulary"
+)
+
+// Files that mix cards and discounts: questions about unrecognized type names, and columns used by
+// only some types.
+
+const (
+	// unknownTypesMax limits the type questions per file.
+	unknownTypesMax = 24
+	// shippingUnit is the built-in shipping product.
+	shippingUnit = "prod_5h1pp1ng"
+)
+
+// unknownType is a cell that may hold an unrecognized type name.
+type unknownType struct {
+	column *csvColumn
+	cell   string
+}
+
+type unknownTypeStats struct {
+	unknownType
+	gapStats
+}
+
+// kindOf returns the answer for a type cell, or "".
+func (a *analyzer) kindOf(c *csvColumn, cell string) string {
+	if a == nil {
+		return ""
+	}
+	for _, m := range a.Kinds {
+		if m.Column == c.header && slices.Contains(m.Works, CellValue(truncateCell(strings.TrimSpace(cell)))) {
+			return m.Means
+		}
+	}
+	return ""
+}
+
+// applyKind applies a type cell that is answered or needs no question, and reports whether it did.
+func (v *VoucherCSV) applyKind(row *csvRow, c *csvColumn, cell string, cells []string) bool {
+	means := row.analyzer.kindOf(c, cell)
+	if means == "" && v.shipsFree(c, cell, cells) {
+		means = MeansShipping
+	}
+	switch means {
+	case "":
+		return false
+	case MeansSkip:
+		row.skipReason = skipMessage(c, cell)
+	case MeansNote:
+		row.metadata = append(row.metadata, csvMember{c.key, cell})
+	default:
+		row.kind = means
+	}
+	return true
+}
+
+// shipsFree reports whether the type is exactly "free shipping" and the row has no amount, which
+// could be a cap or another discount.
+func (v *VoucherCSV) shipsFree(c *csvColumn, cell string, cells []string) bool {
+	if v.analyzer == nil || !c.isTypeColumn() || !strings.ContainsAny(cell, " _-") || strings.ContainsAny(cell, digits) {
+		return false
+	}
+	tokens := words(cell)
+	isFree := func(word string) bool { return isName(vocabulary.FreeWords, word) }
+	if len(tokens) != 2 || !slices.ContainsFunc(tokens, isFree) || !mentionsShipping(cell) {
+		return false
+	}
+	for i, other := range cells[:min(len(cells), len(v.columns))] {
+		if hasWord(" value discount gift_amount gift_balance ", v.columns[i].name) && strings.Trim(other, "0.,- ") != "" {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *csvColumn) isTypeColumn() bool {
+	return c.name == "voucher_type" || c.name == "type" || c.name == "discount_type" || c.name == "unit"
+}
+
+func skipMessage(c *csvColumn, cell string) string {
+	return fmt.Sprintf("%s is %q, so the row is skipped, based on your answer", c.header, truncateCell(cell))
+}
+
+// recordUnparsed records a cell that failed to parse.
+func (row *csvRow) recordUnparsed(c *csvColumn, cell string) {
+	row.invalidBalance = row.invalidBalance || c.name == "gift_balance"
+	if c.isTypeColumn() && CellValue(cell) != "" && row.unknownType.column == nil {
+		row.unknownType = unknownType{c, cell}
+	}
+}
+
+func (v *VoucherCSV) recordUnknownType(s unknownType) {
+	if s.column == nil || v.analyzer == nil {
+		return
+	}
+	s.cell = truncateCell(strings.TrimSpace(s.cell))
+	at := slices.IndexFunc(v.unknownTypes, func(o unknownTypeStats) bool { return o.column == s.column && strings.EqualFold(o.cell, s.cell) })
+	if at < 0 && len(v.unknownTypes) < unknownTypesMax {
+		at, v.unknownTypes = len(v.unknownTypes), append(v.unknownTypes, unknownTypeStats{unknownType: unknownType{s.column, strings.Clone(s.cell)}})
+	}
+	if at >= 0 {
+		if s.cell == DiscountFixed { // the only spelling that is imported without an answer
+			v.unknownTypes[at].cell = DiscountFixed
+		}
+		v.unknownTypes[at].add(v)
+	}
+}
+
+// recordUncorrectedTypes calls recordUnknownType for the uncorrected cells. Otherwise a correction could
+// remove a question that the request answers, which would reject the file.
+func (v *VoucherCSV) recordUncorrectedTypes(cells []string) {
+	row := csvRow{out: new(VoucherImport), zone: v.zone, analyzer: v.analyzer}
+	for i, cell := range cells[:min(len(cells), len(v.columns))] {
+		c := &v.columns[i]
+		if row.column = c; !hasWord(" value voucher_type type discount_type unit ", c.name) || strings.TrimSpace(cell) == "" || v.applyKind(&row, c, cell, cells) {
+			continue
+		}
+		if cell = FromSheet(cell); c.set(&row, cell) != nil {
+			row.recordUnparsed(c, cell)
+		}
+	}
+	v.recordUnknownType(row.unknownType)
+}
+
+// kindQuestions returns questions about unrecognized types. A generic column raises them only if it
+// holds other rows' types or POS abbreviations.
+func (v *VoucherCSV) kindQuestions() (all []Doubt) {
+	const shortMax = 3
+	for _, s := range v.unknownTypes {
+		ways := []string{MeansCard, MeansDiscount, MeansPercent, MeansAmount, MeansShipping, MeansNote, MeansSkip}
+		switch short := len(s.cell) <= shortMax && strings.ToLower(s.cell) != s.cell && strings.ToUpper(s.cell) == s.cell; {
+		case s.cell == DiscountFixed && s.column.name != "unit":
+			if v.usesAPITypes() {
+				continue
+			}
+			ways = append(ways, MeansFixedPrice)
+		case s.column.name == "value":
+			ways = []string{MeansShipping, MeansSkip}
+		case s.column.name == "unit" && !s.column.hasTypeNames && !short && !mentionsShipping(s.cell) && !mentionsProducts(s.cell):
+			continue
+		}
+		d := Doubt{Kind: QuestionKind, Column: s.column.header, Cell: s.cell, Rows: s.rows, Values: s.first, Costly: slices.Contains(ways, MeansFixedPrice)}
+		for _, means := range ways {
+			d.Ways = append(d.Ways, ImportChoice{Means: means, Value: s.cell})
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// usesAPITypes reports whether the file has the layout of Scrip or Voucherify, where FIXED sets the
+// price of the order.
+func (v *VoucherCSV) usesAPITypes() bool {
+	hasHeader := func(name string) bool {
+		return slices.ContainsFunc(v.columns, func(c csvColumn) bool { return foldName(c.header) == name })
+	}
+	return v.export || v.paths || hasHeader("vouchertype") && hasHeader("discounttype")
+}
+
+func mentionsShipping(cell string) bool {
+	return !strings.ContainsAny(cell, digits) && slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ShippingWords, word) })
+}
+
+func mentionsProducts(cell string) bool {
+	return slices.ContainsFunc(words(cell), func(word string) bool { return isName(vocabulary.ProductKinds, word) })
+}
+
+// mergeValueColumns makes the value columns alternatives if the user mapped one of them.
+func (v *VoucherCSV) mergeValueColumns() {
+	if !slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.mapped && c.name == "value" }) {
+		return
+	}
+	for i := range v.columns {
+		if c := &v.columns[i]; c.name == "value" {
+			c.set, c.duplicateOf = csvEither, -1
+		}
+	}
+}
+
+// applyAnswers applies the answers about the row's type and columns, before amounts are resolved.
+func (v *VoucherCSV) applyAnswers(row *csvRow) {
+	if v.analyzer == nil || row.kind == "" && row.freeItem == nil && len(v.analyzer.Meanings) == 0 {
+		return
+	}
+	switch row.kind {
+	case MeansCard:
+		row.out.Type = VoucherGift
+	case MeansDiscount:
+		row.out.Type = VoucherDiscount
+	case MeansPercent:
+		row.out.Type, row.discountType = VoucherDiscount, DiscountPercent
+	case MeansAmount:
+		row.out.Type, row.discountType = VoucherDiscount, DiscountAmount
+	case MeansShipping:
+		row.freeItem = cmp.Or(row.freeItem, freeUnit(shippingUnit))
+	}
+	if row.freeItem != nil {
+		row.out.Type, row.discountType, row.value, row.money = VoucherDiscount, "", "", slices.DeleteFunc(row.money, isCardAmount)
+		row.discount = row.freeItem
+	}
+	row.inWords = row.inWords || row.kind != ""
+	if row.out.Type == VoucherDiscount || row.out.Type == "" && row.value != "" && (row.valueColumn.isDiscount() || row.valueColumn.unit == "%") {
+		row.withoutCard()
+	}
+	if r := &row.out.Redemption; (r.PerCustomer.Set || row.once.Value) &&
+		slices.ContainsFunc(v.columns, func(c csvColumn) bool {
+			return c.mapped && hasWord(" redemption_quantity redemption_per_customer once_per_customer ", c.name)
+		}) {
+		row.anonymousUses = true // mapping the column accepts that past users are unknown
+	}
+}
+
+func isCardAmount(m csvMoney) bool {
+	return m.column.name == "gift_amount" || m.column.name == "gift_balance"
+}
+
+// withoutCard reinterprets card columns in a discount row, where POS systems write 0.00 or the
+// amount off.
+func (row *csvRow) withoutCard() {
+	row.money = slices.DeleteFunc(row.money, func(m csvMoney) bool {
+		return isCardAmount(m) && m.figure.point.digits == 0 && m.figure.comma.digits == 0 && (row.out.Type != "" || m.column.name == "gift_amount")
+	})
+	at := slices.IndexFunc(row.money, isCardAmount)
+	if at < 0 || row.out.Type == "" || row.discount != nil {
+		return
+	}
+	switch first := row.money[at]; {
+	case row.value != "" && row.valueColumn.fromFix:
+	case row.value != "" && first.column.name == "gift_balance" && !first.figure.hasSeparator && first.figure.currency == "" && first.cell != row.value && !row.usesLeft.Set:
+		// "Left" is a balance for cards and a count for discounts
+		row.usesLeft, row.inPhrase = Some(first.figure.point.digits), true
+		row.money = slices.Delete(row.money, at, at+1)
+		return
+	case row.value != "", slices.ContainsFunc(row.money, func(m csvMoney) bool { return isCardAmount(m) && m.cell != first.cell }):
+		return // conflicting values, rejected later
+	default:
+		if row.value, row.valueColumn, row.inWords = first.cell, first.column, true; row.discountType == "" {
+			row.discountType = DiscountAmount
+		}
+	}
+	row.money = slices.DeleteFunc(row.money, isCardAmount)
+}
+
+// checkExcessBalance handles a balance above the initial value. If the user mapped either column, it counts
+// as a top-up.
+func (v *VoucherCSV) checkExcessBalance(row *csvRow) string {
+	g := row.out.Gift
+	if g == nil || v.analyzer == nil || !g.Amount.Set || g.Balance.Or(0) <= g.Amount.Value || !v.analyzer.Answered() {
+		return ""
+	}
+	if slices.ContainsFunc(v.columns, func(c csvColumn) bool { return c.mapped && hasWord(" gift_balance gift_amount ", c.name) }) {
+		g.Amount = g.Balance
+		return ""
+	}
+	currency := row.currencyOf()
+	return prefixField(v.Header("gift_balance"), fieldErr(KeyInvalidPayload, "", "would be %s of %s: set %s to the total ever loaded onto the card",
+		Money(g.Balance.Value, currency), Money(g.Amount.Value, currency), "gift_amount")).Error()
+}
+
+// withoutWords strips leading words found in either list, and reports whether any was in the first.
+func withoutWords(text, list, besides string) (rest string, found bool) {
+	for {
+		word, after, more := strings.Cut(strings.TrimLeft(text, " ("), " ")
+		folded := foldName(word)
+		if !more || !isName(list, folded) && !isName(besides, folded) {
+			return text, found
+		}
+		text, found = after, found || isName(list, folded)
+	}
+}
+
+// IsLimit reports whether cell can be a usage limit: 100, once, unlimited, 1 per customer.
+func IsLimit(cell string) bool {
+	return isNoLimit(cell) || (&csvRow{out: new(VoucherImport)}).parseLimitPhrase(cell)
+}
