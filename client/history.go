@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportHistory uploads the orders or redemptions that another system has exported, and a job writes them down as past. Of how it
-// takes Dates, Answers and Map. Options: Key.
+// ImportHistory starts a job that imports historical orders or redemptions from another system. It
+// uses only the Dates, Answers and Map hints. Options: Key.
 func (c *Client) ImportHistory(ctx context.Context, file io.Reader, hints wire.ImportHints, opts ...Option) (*wire.Accepted, error) {
 	return get[wire.Accepted](ctx, c, historyCall(file, hints, opts))
 }

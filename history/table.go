@@ -94,7 +94,7 @@ func (t *table) page(n int, buf *[pageBytes]byte) ([]byte, error) {
 	return buf[:count*entryBytes], nil
 }
 
-// find appends the places that have the key, in order of the records.
+// find appends the offsets for key in record order.
 func (t *table) find(key uint64, offsets []uint32) ([]uint32, error) {
 	first := sort.Search(len(t.firstKeys), func(i int) bool { return t.firstKeys[i] >= key })
 	var buf [pageBytes]byte

@@ -8,26 +8,28 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// What an answer would mean in money is found out by reading the list with it. So the sum below an answer is the one that follows it.
+// Each answer's spendable total is computed by analyzing the file with that answer, so the preview
+// matches the import.
 
 const (
-	// foreseenRowsMax is how many rows all these readings have together.
+	// foreseenRowsMax limits the rows read across all passes.
 	foreseenRowsMax = 40_000
-	// readingRowsMin is what a reading costs before its first row, in rows: its header and the form of its columns take most of a short list's time.
+	// readingRowsMin is the minimum cost of a pass, in rows. Header and column analysis dominate for
+	// short files.
 	readingRowsMin = 2500
 )
 
-// foresight is the readings of one list.
+// foresight runs a bounded number of analysis passes over one file.
 type foresight struct {
 	read func(answers []string) (*Studied, error)
-	left int64 // readings
+	left int64 // remaining passes
 }
 
-// foresee gives the answers of a dry run their sums. asked is the request as it came.
+// foresee adds spendable totals to a dry run's answers. request is the unmodified request.
 func (r *Runner) foresee(ctx context.Context, name string, request Asked, seen headerCache, found *Studied) error {
 	report := found.Report
 	if slices.ContainsFunc(report.Questions, func(q wire.ImportQuestion) bool { return q.Kind == wire.QuestionDates }) {
-		return nil // rows are missing until their days can be told
+		return nil // rows are missing until the date format is resolved
 	}
 	f := foresight{left: foreseenRowsMax / max(report.Rows, readingRowsMin), read: func(answers []string) (*Studied, error) {
 		q := request
@@ -48,7 +50,7 @@ func (r *Runner) foresee(ctx context.Context, name string, request Asked, seen h
 			if len(q.Answers) > 0 && q.Answers[0].Spendable != nil {
 				q.Supposes = supposes
 			}
-			if card := onlyCard(q); card != nil && supposes == "" { // else the later questions would have no sums
+			if card := onlyCard(q); card != nil && supposes == "" { // assume it, so later questions have totals
 				given, supposes = append(given, q.ID+card.ID, card.Units[0].Answer), card.Units[0].Value
 			}
 		}
@@ -56,7 +58,8 @@ func (r *Runner) foresee(ctx context.Context, name string, request Asked, seen h
 	return nil
 }
 
-// onlyCard returns the one answer of an open question about worth by which a list has money on cards, if it leaves the unit open.
+// onlyCard returns the only gift balance answer to an open value question, if its unit is
+// unresolved.
 func onlyCard(q *wire.ImportQuestion) *wire.ImportChoice {
 	cards := slices.DeleteFunc(slices.Clone(q.Answers), func(entry wire.ImportChoice) bool { return entry.Means != "gift_balance" })
 	if q.Kind != wire.QuestionWorth || q.Answer != "" || len(cards) != 1 || cards[0].Units == nil {
@@ -75,7 +78,7 @@ func changesCards(q *wire.ImportQuestion) bool {
 	return !slices.Contains([]string{wire.QuestionColumn, wire.QuestionCommon, wire.QuestionSecret, wire.QuestionLimit, wire.QuestionZero, wire.QuestionDates}, q.Kind)
 }
 
-// about gives all answers of a question a sum, or none: where they do not differ, or one cannot be told.
+// about sets a total on every answer to q, or on none if the totals are equal or one is unknown.
 func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 	if f.left < int64(len(q.Answers)) {
 		return nil
@@ -105,7 +108,8 @@ func (f *foresight) about(q *wire.ImportQuestion, given []string) error {
 	return nil
 }
 
-// sums returns what the cards can pay by some answers, for each unit of money while that is open; nil for no cards.
+// sums returns the spendable gift card total for answers, one per candidate unit if the unit is
+// unresolved, or nil if there are no cards.
 func (f *foresight) sums(answers []string) (sums []string, units []wire.ImportUnit, recorded bool, err error) {
 	if f.left--; f.left < 0 {
 		return nil, nil, false, nil

@@ -7,17 +7,14 @@ import (
 	"github.com/scrip-engine/scrip/internal/invariant"
 )
 
-// Archiving. Archive{seq} lets the records up to seq go, and every way to them: from there
-// on they are in the history, a store on this node's disk that a reader asks and Apply
-// never does. Its key has expired, or is found by a key check (key_check.go). A node whose
-// history has not come so far keeps the records' memory until it has (S11): the state is
-// that of the others, and nothing is lost.
+// Archive removes old records and their index entries from the state. They remain in the history, a
+// node-local store that Apply never reads. Their idempotency keys have expired or are found by a
+// key check (P3, key_check.go). A node whose history lags delays freeing their memory (S11),
+// without affecting its state.
 //
-// What a command needs of archived records its proposer reads before and brings along
-// (Rollback.Archived), with how far the journal had come when it began to look
-// (Header.Seen). All that was archived by then it has seen; what is not archived now is
-// here. So only a record archived between the two could be missed: then Apply answers
-// LookAgain.
+// A proposer attaches the archived records that a command needs (Rollback.Archived) and the journal
+// position at the start of its lookup (Header.Seen). Only records archived past that position can
+// be missed, in which case Apply returns LookAgain.
 
 // Archive removes a bounded number of old records from memory.
 type Archive struct {

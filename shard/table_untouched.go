@@ -13,7 +13,7 @@ func (s *Shard) checkUnused(slot uint16, ordinal uint32, row codeRow, v *CodeVie
 	if row.has(flagDeleted) {
 		changes--
 	}
-	recent := s.time.Load() < v.Created+coupon.KeyMemoryMillis // then every record since is in memory, or was archived early
+	recent := s.time.Load() < v.Created+coupon.KeyMemoryMillis // its records are in memory or were archived early
 	switch {
 	case v.Holder != (coupon.ID{}) && changes > 0: // a holder set at creation does not count
 		return coupon.NotTheHolder

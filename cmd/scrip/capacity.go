@@ -61,7 +61,7 @@ func (c *capacityCmd) diskLabel() string {
 	return fmt.Sprintf("Disk for %v days", c.Days)
 }
 
-// modelSale reads the sale as a load: its redemptions fall within one day.
+// modelSale models a one-off sale as a single day of load.
 func (c *capacityCmd) modelSale() {
 	const day = 24 * 3600
 	rate := float64(min(c.People, c.Codes+c.Cards)) / day

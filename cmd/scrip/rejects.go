@@ -15,8 +15,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// saveRejects writes the rows that a job rejected to path and counts them by reason. With calm, codes
-// that already existed are not printed.
+// saveRejects writes a job's rejected rows to path and counts them by reason. With quietDuplicates,
+// codes that already existed are not printed.
 func saveRejects(a *app, cl *client.Client, job, path string, quietDuplicates bool) (by map[string]int64, _ error) {
 	var text, reported bytes.Buffer
 	if err := cl.RejectsCSV(a.ctx, job, wire.NewCellWriter(&text)); err != nil {

@@ -17,8 +17,8 @@ const (
 	archivePollInterval = 10 * time.Second
 	// archiveRecordsMin keeps a segment's fixed overhead, about 16 KiB, below one byte per record.
 	archiveRecordsMin = 1 << 16
-	// archivePart is the part of the records in memory that must be old besides. A day is
-	// in memory unless that is short, so this is how many segments a day usually has at most.
+	// archivePart requires 1/64 of the in-memory records to be archivable. Memory holds a day unless it
+	// is under pressure, so this usually caps the segments per day.
 	archivePart = 64
 	// archivePressurePart is the fraction that suffices under memory pressure, without a minimum
 	// count. It keeps segments hours apart.

@@ -46,8 +46,8 @@ func maySell(c *core.Call, p *catalog.Project) error {
 	return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot sell gift cards without the scope balances or the project setting card_sales_a_day")
 }
 
-// chargeSalesLimit takes what a change of an order sells from what the caller may sell today.
-// With dry, it only checks the limit.
+// chargeSalesLimit charges newly sold cards to the caller's daily limit. With dry, it only checks
+// the limit.
 func (svc *Offers) chargeSalesLimit(ctx context.Context, c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder, dry bool) error {
 	if ch.sells == 0 {
 		return nil

@@ -65,8 +65,8 @@ type identityMatch struct {
 // names returns the request's names that belong to no customer yet.
 func (p *identityMatch) names() []shard.Name { return p.unclaimed[:p.count] }
 
-// resolveIdentity applies the rules to names. id is that of the request,
-// or zero. It reads and changes nothing; the shard refuses what was otherwise by then.
+// resolveIdentity applies the rules above to names. id may be zero. It writes nothing; the shard
+// rejects a result that has become stale.
 func (svc *Offers) resolveIdentity(id coupon.ID, names []shard.Name) identityMatch {
 	var who identityMatch
 	guest, email := false, false // properties of the match so far

@@ -12,15 +12,14 @@ import (
 	"github.com/scrip-engine/scrip/shard"
 )
 
-// Where the project wants it, an order that is cancelled gives back what was redeemed on it. The
-// record of the cancelled order says so, and is durable before the first rollback. If the process
-// ends in between, the next start finds the record and goes on, or the node that leads. A redemption is rolled
-// back once at most, so nothing comes back twice, however often this runs.
+// With cancel_rolls_back, cancelling an order rolls back its redemptions. The cancellation record
+// is durable before the first rollback, so a restarted node or the leader can resume. A redemption
+// is rolled back at most once, so repeating is safe.
 
 const (
 	rollbackRetryInterval = 5 * time.Second
-	// rollbackStallThreshold is how long an order may wait for its rollbacks before the archiver waits,
-	// too: the next start reads only the last day of records.
+	// rollbackStallThreshold is how long rollbacks may be pending before archiving pauses. A restart
+	// reads only the last day of records.
 	rollbackStallThreshold = time.Hour
 )
 
@@ -112,8 +111,8 @@ func (svc *Offers) runPendingRollbacks(ctx context.Context) {
 	}
 }
 
-// FindPendingRollbacks finds the orders that are to give something back among the records after one and
-// up to another, and returns how far it has read. With after 0 it starts at the recent records.
+// FindPendingRollbacks queues the cancellations in (after, upTo] and returns the position reached.
+// If after is 0, it starts at the recent records.
 func (svc *Offers) FindPendingRollbacks(ctx context.Context, index int, after, upTo uint64) uint64 {
 	g := svc.core.Shards[index]
 	if after == 0 {
