@@ -35,7 +35,7 @@
 // # Invariants
 //
 //   - R1 Nothing is acknowledged until it is durable on a majority of voters (P4). StoreLogs
-//     returns after fsync, or the process exits. Then fsm.one applies the entry and wakes the
+//     returns after fsync, or the process exits. Then fsm.applyLog applies the entry and wakes the
 //     callers in proposer.await.
 //   - R2 ErrNotProposed means that no entry exists or ever will. Every other failure is ErrUnknown
 //     (P5).

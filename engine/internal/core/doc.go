@@ -5,7 +5,7 @@
 //   - C2 All writes go through Change, ChangeCatalog, Propose or Submit. These keep out commands
 //     that are malformed, unreadable by older nodes or decided by a former leader.
 //   - C3 A fenced change is acknowledged only once every shard rejects earlier evaluations (P7);
-//     see Core.Raise. DriveFences completes this after a crash.
+//     see Core.RaiseFence. DriveFences completes this after a crash.
 //   - C4 The same key and request are the same change (P3); see Identify and ReplayOrReject.
 //   - C5 Errors are *wire.Error values that distinguish "not applied" from "outcome unknown" (P5);
 //     see Fail.
