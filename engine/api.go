@@ -37,7 +37,7 @@ type (
 	Credentials = base.Credentials
 	// Call carries the caller and per-request options of an operation.
 	Call = core.Call
-	// Caller identifies an authenticated key or the embedding program. It is a value type.
+	// Caller identifies an authenticated client or the embedding program. It may be copied.
 	Caller = core.Caller
 	// ClockStatus reports the health of the node's clock.
 	ClockStatus = node.ClockStatus

@@ -15,11 +15,11 @@ type (
 	Entry = people.Entry
 	// Identity is a user authenticated by an identity provider.
 	Identity = people.Identity
-	// Mail is an outgoing email.
+	// Mail is an email to be queued.
 	Mail = people.Mail
-	// Mailer sends email. *mails.SMTP implements it.
+	// Mailer delivers emails to a mail server. *mails.SMTP implements it.
 	Mailer = people.Mailer
-	// Shopper describes the client of a public-key request.
+	// Shopper holds the client details of a public key request.
 	Shopper = people.Shopper
 	// Visitor describes the client of a sign-in attempt.
 	Visitor = people.Visitor
@@ -50,8 +50,8 @@ func (e *Engine) AuthenticateManagement(id []byte, token []byte) (Caller, bool) 
 	return e.people.AuthenticateManagement(id, token)
 }
 
-// BeginSecondFactor starts two-factor enrollment, which takes effect with ConfirmSecondFactor. If
-// the request disables the second factor, it returns nil.
+// BeginSecondFactor returns the setup data for an authenticator app, or removes the second factor
+// and returns nil. Setup takes effect with ConfirmSecondFactor.
 func (e *Engine) BeginSecondFactor(ctx context.Context, c Call, req *wire.StaffFactorBegin) (*wire.StaffFactor, error) {
 	return e.people.BeginSecondFactor(ctx, c, req)
 }
@@ -60,7 +60,7 @@ func (e *Engine) BeginSecondFactor(ctx context.Context, c Call, req *wire.StaffF
 // the data directory, a backup or cluster.secret.
 func (e *Engine) ChangeSigningKey(ctx context.Context) error { return e.people.ChangeSigningKey(ctx) }
 
-// SetStaffLanguage sets the caller's console and email language.
+// SetStaffLanguage stores the caller's console language for use in emails.
 func (e *Engine) SetStaffLanguage(ctx context.Context, c Call, req *wire.StaffLanguage) error {
 	return e.people.SetStaffLanguage(ctx, c, req)
 }
@@ -70,19 +70,19 @@ func (e *Engine) ChangeStaffPassword(ctx context.Context, c Call, req *wire.Staf
 	return e.people.ChangeStaffPassword(ctx, c, req)
 }
 
-// ConfirmSecondFactor enables two-factor sign-in and returns backup codes, which are shown only
+// ConfirmSecondFactor enables the second factor and returns the backup codes, which are shown only
 // once.
 func (e *Engine) ConfirmSecondFactor(ctx context.Context, c Call, req *wire.StaffFactorConfirm) (*wire.StaffBackupCodes, error) {
 	return e.people.ConfirmSecondFactor(ctx, c, req)
 }
 
-// CreateKey creates an API key, or a public key for the role CLIENT. The secret is returned only
-// once.
+// CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
+// the secret.
 func (e *Engine) CreateKey(ctx context.Context, c Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
 	return e.people.CreateKey(ctx, c, req)
 }
 
-// CreateProject creates a project and its first ADMIN key. The secret is returned only once.
+// CreateProject creates a project and its first ADMIN key. Only this response contains the secret.
 func (e *Engine) CreateProject(ctx context.Context, c Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
 	return e.people.CreateProject(ctx, c, req)
 }
@@ -104,7 +104,7 @@ func (e *Engine) DeleteMailText(ctx context.Context, c Call, ref string) error {
 	return e.people.DeleteMailText(ctx, c, ref)
 }
 
-// DeleteSavedFilter deletes a saved filter. Owners and admins may delete other users' filters.
+// DeleteSavedFilter deletes a filter. Owners and admins may delete other members' shared filters.
 func (e *Engine) DeleteSavedFilter(ctx context.Context, c Call, id string) error {
 	return e.people.DeleteSavedFilter(ctx, c, id)
 }
@@ -123,13 +123,13 @@ func (e *Engine) EndStaffSession(ctx context.Context, c Call, id string) error {
 	return e.people.EndStaffSession(ctx, c, id)
 }
 
-// EnterStaff starts a session for an externally authenticated user, adding them to the team if
-// necessary. The provider's role replaces theirs, unless they are the last owner.
+// EnterStaff starts a session for an identity that the caller has verified, creating the member if
+// needed. The provider's role applies, except that the last owner is never demoted.
 func (e *Engine) EnterStaff(ctx context.Context, c Call, from Visitor, identity *Identity) (*Entry, error) {
 	return e.people.EnterStaff(ctx, c, from, identity)
 }
 
-// FilteredKeys lists the API keys matching filters, in the syntax of Page.
+// FilteredKeys lists the keys that match filters, which has the syntax used in Page.
 func (e *Engine) FilteredKeys(ctx context.Context, c Call, filters string) (*wire.List[wire.APIKey], error) {
 	return e.people.FilteredKeys(ctx, c, filters)
 }
@@ -172,13 +172,13 @@ func (e *Engine) LinkStaff(ctx context.Context, c Call, id string) (*wire.StaffL
 	return e.people.LinkStaff(ctx, c, id)
 }
 
-// MailTexts lists the project's email templates in every language.
+// MailTexts lists a project's email templates in every available language.
 func (e *Engine) MailTexts(ctx context.Context, c Call) (*wire.List[wire.MailText], error) {
 	return e.people.MailTexts(ctx, c)
 }
 
-// Mails lists queued and failed emails, newest first. Demo email bodies contain sign-in links, so
-// only team managers can read them.
+// Mails lists queued and abandoned emails, newest first. Demo email content includes credentials,
+// so reading it requires permission to manage the team.
 func (e *Engine) Mails(ctx context.Context, c Call) (*wire.List[wire.Mail], error) {
 	return e.people.Mails(ctx, c)
 }
@@ -203,8 +203,8 @@ func (e *Engine) ManagedUsers(ctx context.Context, c Call) (*wire.List[wire.Mana
 	return e.people.ManagedUsers(ctx, c)
 }
 
-// MayDeny returns an error if this node is too out of date to reject an unknown key. Call it after
-// Authenticate, which tries to catch up.
+// MayDeny returns an error if this node's catalog may be too stale to reject an unknown key. Call
+// it after Authenticate, which tries to catch up.
 func (e *Engine) MayDeny() error { return e.people.MayDeny() }
 
 // OAuthToken exchanges an app id and token for a bearer token.
@@ -247,14 +247,14 @@ func (e *Engine) ResetStaffPassword(ctx context.Context, c Call, from Visitor, r
 	return e.people.ResetStaffPassword(ctx, c, from, req)
 }
 
-// RevokeKey permanently revokes an API key for all later requests (P7). The project's last
+// RevokeKey permanently revokes a key; no later request with it succeeds (P7). A project's last
 // non-expiring admin key cannot be revoked.
 func (e *Engine) RevokeKey(ctx context.Context, c Call, id string) error {
 	return e.people.RevokeKey(ctx, c, id)
 }
 
-// RotateKey issues a new secret. The previous one stays valid until the next rotation, so at most
-// two are valid.
+// RotateKey issues a new secret. The previous one stays valid until the next rotation, so clients
+// can switch without downtime.
 func (e *Engine) RotateKey(ctx context.Context, c Call, id string) (*wire.APIKey, error) {
 	return e.people.RotateKey(ctx, c, id)
 }
@@ -264,8 +264,8 @@ func (e *Engine) SavedFilters(ctx context.Context, c Call, project string) (*wir
 	return e.people.SavedFilters(ctx, c, project)
 }
 
-// SendMail durably queues an email. Delivery failures appear in Mails. Callers must rate-limit
-// unauthenticated use.
+// SendMail durably queues an email; delivery failures appear in the email list. Callers must rate
+// limit unauthenticated use.
 func (e *Engine) SendMail(ctx context.Context, c *Call, m *Mail) error {
 	return e.people.SendMail(ctx, c, m)
 }
@@ -276,7 +276,7 @@ func (e *Engine) SendsMail() bool { return e.people.SendsMail() }
 // ServesAt sets the public URL to use if Config.PublicURL is empty.
 func (e *Engine) ServesAt(url string) { e.people.ServesAt(url) }
 
-// SignIn authenticates a team member and starts a session.
+// SignIn verifies a member's credentials and starts a session.
 func (e *Engine) SignIn(ctx context.Context, c Call, from Visitor, req *wire.StaffSignIn) (*Entry, error) {
 	return e.people.SignIn(ctx, c, from, req)
 }
@@ -284,8 +284,8 @@ func (e *Engine) SignIn(ctx context.Context, c Call, from Visitor, req *wire.Sta
 // SignOut revokes the caller's session.
 func (e *Engine) SignOut(ctx context.Context, c Call) error { return e.people.SignOut(ctx, c) }
 
-// StaffCaller authenticates a session token. Check staff.Role permissions before calling a method
-// with the result.
+// StaffCaller returns the caller for a session token. Its staff.Role permissions must be checked
+// before calling methods with it.
 func (e *Engine) StaffCaller(token []byte) (Caller, bool) { return e.people.StaffCaller(token) }
 
 // StaffLink lets an operator regain access. It returns a sign-in link for a team member or, with
@@ -324,7 +324,7 @@ func (e *Engine) UpdateManagedUser(ctx context.Context, c Call, ref string, req 
 	return e.people.UpdateManagedUser(ctx, c, ref, req)
 }
 
-// UpdateProject updates the project's settings for all later redemptions.
+// UpdateProject updates the project's settings. They apply to redemptions once it returns.
 func (e *Engine) UpdateProject(ctx context.Context, c Call, req *wire.ProjectUpdate) (*wire.Project, error) {
 	return e.people.UpdateProject(ctx, c, req)
 }
@@ -334,7 +334,7 @@ func (e *Engine) UpdateStaff(ctx context.Context, c Call, id string, req *wire.S
 	return e.people.UpdateStaff(ctx, c, id, req)
 }
 
-// UseMailer replaces Config.Mail. Deliveries in progress use the previous mailer.
+// UseMailer replaces the mailer set by Config.Mail. In-flight emails use the previous one.
 func (e *Engine) UseMailer(m Mailer) { e.people.UseMailer(m) }
 
 // UseStaffLink sets a password through a single-use link and starts a session. Without a password,

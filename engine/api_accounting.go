@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OwedCardsQuery selects gift cards with a balance at a given time.
+// OwedCardsQuery selects the gift cards that had a balance at a given time.
 type OwedCardsQuery = offers.OwedCardsQuery
 
 // OwedCards lists cards with a balance at a given time, newest first. Their total equals the
@@ -33,7 +33,7 @@ func (e *Engine) OrderChanges(ctx context.Context, c Call, order string) (*wire.
 	return e.offers.OrderChanges(ctx, c, order)
 }
 
-// PutBranch updates the store ref or, if ref is "", upserts one by source ID.
+// PutBranch updates the store named by ref. Without ref it upserts by source ID.
 func (e *Engine) PutBranch(ctx context.Context, c Call, ref string, req *wire.BranchPut) (*wire.Branch, error) {
 	return e.offers.PutBranch(ctx, c, ref, req)
 }
@@ -68,14 +68,14 @@ func (e *Engine) BranchBudgets(ctx context.Context, c Call, campaign string) (*w
 	return e.offers.BranchBudgets(ctx, c, campaign)
 }
 
-// DaySums totals a day's redemptions, sales and reversals by store and register. date is YYYY-MM-DD
-// in the project's time zone; "" means today.
+// DaySums totals a day's redemptions, sales and rollbacks by store and register, in the project's
+// time zone. date has the form 2026-11-30; "" means today.
 func (e *Engine) DaySums(ctx context.Context, c Call, date string) (*wire.DaySums, error) {
 	return e.offers.DaySums(ctx, c, date)
 }
 
-// TillDay returns today's DaySums for the caller's register, even if closed. Without a register, a
-// team member gets their own totals and an API key gets no rows.
+// TillDay returns today's totals for the caller's register, even if it is closed. Without a
+// register, a team member gets their own totals and an API key gets no rows.
 func (e *Engine) TillDay(ctx context.Context, c Call) (*wire.DaySums, error) {
 	return e.offers.TillDay(ctx, c)
 }

@@ -9,18 +9,18 @@ import (
 )
 
 type (
-	// Ask opts a call into requesting approval if it needs one.
+	// Ask accompanies a call that requests approval if it is required.
 	Ask = core.Ask
-	// Repeat is an API call stored pending approval.
+	// Repeat is an API call stored until it is approved.
 	Repeat = core.Repeat
 	// Repeater replays a stored API call and returns the ID from its response.
 	Repeater = people.Repeater
 )
 
-// RepeatBy sets the executor of approved requests, which wait until it is called.
+// RepeatBy sets the function that applies approved changes. They wait until it is set.
 func (e *Engine) RepeatBy(by Repeater) { e.people.RepeatBy(by) }
 
-// Ask creates an approval request for a call just rejected as needing one. The returned error
+// Ask creates an approval request for a call just rejected for lack of approval. The returned error
 // identifies the request.
 func (e *Engine) Ask(ctx context.Context, c Call) error { return e.people.Ask(ctx, c) }
 
@@ -39,7 +39,7 @@ func (e *Engine) Request(ctx context.Context, c Call, id string) (*wire.Request,
 	return e.people.Request(ctx, c, id)
 }
 
-// ReleaseRequest approves a request and executes it once.
+// ReleaseRequest approves a request and applies its change once.
 func (e *Engine) ReleaseRequest(ctx context.Context, c Call, id string) (*wire.Request, error) {
 	return e.people.ReleaseRequest(ctx, c, id)
 }

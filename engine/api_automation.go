@@ -41,13 +41,13 @@ func (e *Engine) SoldCards(ctx context.Context, c Call, order string) (*wire.Lis
 	return e.due.SoldCards(ctx, c, order)
 }
 
-// StopPage renders the unsubscribe page identified by name, from its URL, in the reader's
-// languages. It withdraws consent only if stops is set, because scanners follow links in emails.
+// StopPage renders the unsubscribe page for the signed name in its URL. It withdraws consent only
+// if stops is set, since scanners open links in emails. languages is the reader's Accept-Language.
 func (e *Engine) StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error) {
 	return e.due.StopPage(ctx, name, languages, stops)
 }
 
-// UpdateAutomations enables or disables automations. Enabling one is not retroactive.
+// UpdateAutomations updates the settings. Newly enabled automations are not retroactive.
 func (e *Engine) UpdateAutomations(ctx context.Context, c Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
 	return e.due.UpdateAutomations(ctx, c, req)
 }

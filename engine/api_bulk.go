@@ -9,7 +9,7 @@ import (
 )
 
 type (
-	// ExportFile is a finished file. Read it with WriteTo.
+	// ExportFile is a finished export. Download it with Write.
 	ExportFile = bulk.ExportFile
 	// ImportFormat is FormatCSV or FormatJSON.
 	ImportFormat = bulk.ImportFormat
@@ -63,9 +63,9 @@ func (e *Engine) Export(ctx context.Context, c Call, id string) (*wire.Export, e
 	return e.bulk.Export(ctx, c, id)
 }
 
-// ExportCSV streams a campaign's codes, or the project's if campaign is "", in creation order and
-// without a size limit. It includes all previously acknowledged codes, but may miss concurrent
-// ones.
+// ExportCSV streams a campaign's codes (the project's if campaign is empty) in creation order, with
+// no size limit. It includes all previously acknowledged writes; concurrently created codes may be
+// missing.
 func (e *Engine) ExportCSV(ctx context.Context, c Call, campaign string, w io.Writer) error {
 	return e.bulk.ExportCSV(ctx, c, campaign, w)
 }
@@ -75,17 +75,17 @@ func (e *Engine) ExportFile(ctx context.Context, c Call, id string) (*ExportFile
 	return e.bulk.ExportFile(ctx, c, id)
 }
 
-// ExportLink verifies a download link's token and returns a Caller limited to that export.
+// ExportLink verifies a download token. The returned caller must be used only to read that export.
 func (e *Engine) ExportLink(id string, token string) (Caller, bool) {
 	return e.bulk.ExportLink(id, token)
 }
 
-// ExportPoints starts an export of a card's ledger, or the whole program's if member is "".
+// ExportPoints starts a ledger export for one member, or the whole program if member is empty.
 func (e *Engine) ExportPoints(ctx context.Context, c Call, program string, member string, req *wire.ExportCreate) (*wire.Export, error) {
 	return e.bulk.ExportPoints(ctx, c, program, member, req)
 }
 
-// ExportPointsExpiration starts an export of a program's past and future point expirations.
+// ExportPointsExpiration starts an export of a program's past and future points expirations.
 func (e *Engine) ExportPointsExpiration(ctx context.Context, c Call, program string, req *wire.ExportCreate) (*wire.Export, error) {
 	return e.bulk.ExportPointsExpiration(ctx, c, program, req)
 }
@@ -170,8 +170,8 @@ func (e *Engine) UndoJob(ctx context.Context, c Call, id string) (*wire.Accepted
 	return e.bulk.UndoJob(ctx, c, id)
 }
 
-// KnownRedemption is an externally recorded redemption. It requires Code and one of Key, ID and
-// Order.
+// KnownRedemption is an externally recorded redemption. Code and one of Key, ID and Order are
+// required.
 type KnownRedemption = bulk.KnownRedemption
 
 // KnownCredits is an externally recorded balance change other than a redemption. It requires Code,

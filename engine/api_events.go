@@ -10,11 +10,11 @@ import (
 type (
 	// WebhookSender delivers webhooks. *webhooks.Sender implements it.
 	WebhookSender = events.WebhookSender
-	// SinkOpener opens queues for outbound events.
+	// SinkOpener validates sink addresses and connects to them.
 	SinkOpener = events.SinkOpener
-	// SourceOpener opens queues of inbound commands.
+	// SourceOpener validates source addresses and connects to them.
 	SourceOpener = events.SourceOpener
-	// Carrier executes a queued command as a caller's request, with an idempotency key.
+	// Carrier executes a command as an API request by the caller, with an idempotency key.
 	Carrier = events.Carrier
 )
 
@@ -71,7 +71,7 @@ func (e *Engine) FollowEvents(ctx context.Context, c Call, cursor string, delive
 	return e.events.FollowEvents(ctx, c, cursor, deliver)
 }
 
-// FollowTestEvents delivers test events sent through this node until ctx is done or deliver fails.
+// FollowTestEvents delivers the test events requested on this node until ctx ends or deliver fails.
 func (e *Engine) FollowTestEvents(ctx context.Context, c Call, deliver func(wire.Event) error) error {
 	return e.events.FollowTestEvents(ctx, c, deliver)
 }
@@ -81,14 +81,14 @@ func (e *Engine) ReplaySink(ctx context.Context, c Call, id string, req *wire.Si
 	return e.events.ReplaySink(ctx, c, id, req)
 }
 
-// RetryDeadLetter executes a dead letter with its source's permissions. Any response resolves it,
-// including a decline, which is returned as the error.
+// RetryDeadLetter executes a dead letter with its source's permissions. It is deleted once the
+// command is applied or declined; a decline is returned as the error.
 func (e *Engine) RetryDeadLetter(ctx context.Context, c Call, source, id string) error {
 	return e.events.RetryDeadLetter(ctx, c, source, id)
 }
 
-// SendTestEvent sends a sample event to listeners, one receiver or all subscribers, and returns
-// their responses.
+// SendTestEvent sends a sample event to listening streams, one receiver or all subscribers, and
+// returns the results.
 func (e *Engine) SendTestEvent(ctx context.Context, c Call, req *wire.TestEventSend) (*wire.TestEventSent, error) {
 	return e.events.SendTestEvent(ctx, c, req)
 }
@@ -124,17 +124,17 @@ func (e *Engine) TrackEvent(ctx context.Context, c Call, req *wire.CustomEvent) 
 	return e.events.TrackEvent(ctx, c, req)
 }
 
-// UpdateSink updates the given fields. A re-enabled sink resumes where it stopped.
+// UpdateSink updates the fields set in req. A re-enabled sink resumes at its last position.
 func (e *Engine) UpdateSink(ctx context.Context, c Call, id string, req *wire.SinkPut) (*wire.Sink, error) {
 	return e.events.UpdateSink(ctx, c, id, req)
 }
 
-// UpdateSource updates the given fields. A re-enabled source resumes where it stopped.
+// UpdateSource updates the fields set in req. A re-enabled source resumes at its last position.
 func (e *Engine) UpdateSource(ctx context.Context, c Call, id string, req *wire.SourcePut) (*wire.Source, error) {
 	return e.events.UpdateSource(ctx, c, id, req)
 }
 
-// UpdateWebhook updates the given fields. A re-enabled webhook receives only future events.
+// UpdateWebhook updates the fields set in req. A re-enabled webhook skips the events it missed.
 func (e *Engine) UpdateWebhook(ctx context.Context, c Call, id string, req *wire.WebhookPut) (*wire.Webhook, error) {
 	return e.events.UpdateWebhook(ctx, c, id, req)
 }

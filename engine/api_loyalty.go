@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ActivatePendingPoints credits pending points immediately.
+// ActivatePendingPoints activates pending points immediately.
 func (e *Engine) ActivatePendingPoints(ctx context.Context, c Call, program string, member string, id string) (*wire.PointsChanged, error) {
 	return e.loyalty.ActivatePendingPoints(ctx, c, program, member, id)
 }
@@ -51,7 +51,7 @@ func (e *Engine) ChangePoints(ctx context.Context, c Call, program string, ref s
 	return e.loyalty.ChangePoints(ctx, c, program, ref, req)
 }
 
-// CreateEarningRules adds earning rules, which apply to orders paid afterward.
+// CreateEarningRules adds rules to a program. They apply to orders paid afterward.
 func (e *Engine) CreateEarningRules(ctx context.Context, c Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
 	return e.loyalty.CreateEarningRules(ctx, c, program, req)
 }
@@ -71,7 +71,8 @@ func (e *Engine) DeleteAssignment(ctx context.Context, c Call, within string, id
 	return e.loyalty.DeleteAssignment(ctx, c, within, id)
 }
 
-// DeleteEarningRule deletes a rule. Points already earned remain, and refunds still reverse them.
+// DeleteEarningRule deletes a rule. Points already earned remain, and are still reversed with their
+// orders.
 func (e *Engine) DeleteEarningRule(ctx context.Context, c Call, program string, id string) error {
 	return e.loyalty.DeleteEarningRule(ctx, c, program, id)
 }
@@ -106,12 +107,12 @@ func (e *Engine) Member(ctx context.Context, c Call, program string, ref string)
 	return e.loyalty.Member(ctx, c, program, ref)
 }
 
-// MemberActivity lists a loyalty card's events.
+// MemberActivity lists the events of a loyalty card.
 func (e *Engine) MemberActivity(ctx context.Context, c Call, program string, ref string, p Page) (*wire.List[wire.Event], error) {
 	return e.loyalty.MemberActivity(ctx, c, program, ref, p)
 }
 
-// MemberRewards lists the rewards offered to a member, optionally only the affordable ones.
+// MemberRewards lists the rewards available to a member, optionally only the affordable ones.
 func (e *Engine) MemberRewards(ctx context.Context, c Call, member string, affordable bool, p Page) (*wire.List[wire.MemberReward], error) {
 	return e.loyalty.MemberRewards(ctx, c, member, affordable, p)
 }
@@ -126,7 +127,7 @@ func (e *Engine) Members(ctx context.Context, c Call, program string, q VoucherQ
 	return e.loyalty.Members(ctx, c, program, q)
 }
 
-// PendingPoints lists a card's pending points, or the whole program's if member is "".
+// PendingPoints lists the pending points of a card, or of the whole program if member is "".
 func (e *Engine) PendingPoints(ctx context.Context, c Call, program string, member string, p Page) (*wire.List[wire.PendingPoints], error) {
 	return e.loyalty.PendingPoints(ctx, c, program, member, p)
 }
@@ -137,7 +138,7 @@ func (e *Engine) ProgramTransactions(ctx context.Context, c Call, program string
 	return e.loyalty.ProgramTransactions(ctx, c, program, p)
 }
 
-// RedeemReward exchanges a member's points for a reward.
+// RedeemReward spends a member's points and issues the reward.
 func (e *Engine) RedeemReward(ctx context.Context, c Call, program string, member string, req *wire.RedeemRequest) (*wire.Redemption, error) {
 	return e.loyalty.RedeemReward(ctx, c, program, member, req)
 }
@@ -167,12 +168,12 @@ func (e *Engine) SetEarningRuleEnabled(ctx context.Context, c Call, program stri
 	return e.loyalty.SetEarningRuleEnabled(ctx, c, program, id, on)
 }
 
-// UpdateAssignment changes a reward's price. within is the program, the reward or "".
+// UpdateAssignment changes a reward's price. within identifies the program or the reward.
 func (e *Engine) UpdateAssignment(ctx context.Context, c Call, within string, id string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 	return e.loyalty.UpdateAssignment(ctx, c, within, id, req)
 }
 
-// UpdateEarningRule updates the given fields. Points already earned are unaffected.
+// UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
 func (e *Engine) UpdateEarningRule(ctx context.Context, c Call, program string, id string, req *wire.EarningRuleUpdate) (*wire.EarningRule, error) {
 	return e.loyalty.UpdateEarningRule(ctx, c, program, id, req)
 }
@@ -187,8 +188,8 @@ func (e *Engine) UpdateReward(ctx context.Context, c Call, id string, req *wire.
 	return e.loyalty.UpdateReward(ctx, c, id, req)
 }
 
-// EstimatePoints calculates the points an order would earn if paid now by a member. It writes
-// nothing.
+// EstimatePoints returns the points that an order would earn if a member paid it now. It uses the
+// same calculation as a paid order and writes nothing.
 func (e *Engine) EstimatePoints(ctx context.Context, c Call, program string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
 	return e.loyalty.EstimatePoints(ctx, c, program, req)
 }
@@ -208,7 +209,7 @@ func (e *Engine) LoyaltyTiers(ctx context.Context, c Call, program string, p Pag
 	return e.loyalty.LoyaltyTiers(ctx, c, program, p)
 }
 
-// DeleteLoyaltyTier deletes a tier. Members keep their points.
+// DeleteLoyaltyTier deletes a tier. Points already earned are unaffected.
 func (e *Engine) DeleteLoyaltyTier(ctx context.Context, c Call, program, id string) error {
 	return e.loyalty.DeleteLoyaltyTier(ctx, c, program, id)
 }
@@ -218,8 +219,8 @@ func (e *Engine) MemberTiers(ctx context.Context, c Call, member string) (*wire.
 	return e.loyalty.MemberTiers(ctx, c, member)
 }
 
-// TierEarningRules lists a program's earning rules as applied to a tier. Proportional rules show
-// their base rate, since the tier multiplies the result.
+// TierEarningRules lists a program's earning rules as they apply in a tier. Proportional rules keep
+// their rate, since the multiplier applies to the result.
 func (e *Engine) TierEarningRules(ctx context.Context, c Call, program, id string, p Page) (*wire.List[wire.EarningRule], error) {
 	return e.loyalty.TierEarningRules(ctx, c, program, id, p)
 }

@@ -11,18 +11,18 @@ import (
 // ends, so end it promptly.
 func (e *Engine) BeginWave() Wave { return e.offers.BeginWave() }
 
-// ChangeBalance credits or debits a gift or loyalty card. A source ID overrides the call's
-// idempotency key (P3), so a retry with a new key cannot move money twice.
+// ChangeBalance credits or debits a gift or loyalty card. A source ID takes precedence over the
+// idempotency header, so a retry with a fresh header does not move the money twice (P3).
 func (e *Engine) ChangeBalance(ctx context.Context, c Call, ref string, req *wire.BalanceChange) (*wire.BalanceResponse, error) {
 	return e.offers.ChangeBalance(ctx, c, ref, req)
 }
 
-// Consents lists the available consents.
+// Consents lists the consents that customers can give.
 func (e *Engine) Consents(ctx context.Context, c Call) (*wire.Consents, error) {
 	return e.offers.Consents(ctx, c)
 }
 
-// Customer reads a customer by id or source id, linearizably.
+// Customer returns a customer by ID or source ID. The read is linearizable.
 func (e *Engine) Customer(ctx context.Context, c Call, ref string) (*wire.CustomerAnswer, error) {
 	return e.offers.Customer(ctx, c, ref)
 }
@@ -32,8 +32,8 @@ func (e *Engine) CustomerSegments(ctx context.Context, c Call, ref string) (*wir
 	return e.offers.CustomerSegments(ctx, c, ref)
 }
 
-// Customers lists customers. A page requested with starting_after extends through its last
-// millisecond, so that ties are not skipped.
+// Customers lists customers. A page requested with starting_after extends to the end of its last
+// millisecond, so that no customer is skipped.
 func (e *Engine) Customers(ctx context.Context, c Call, q CustomerQuery) (*wire.List[wire.CustomerAnswer], error) {
 	return e.offers.Customers(ctx, c, q)
 }
@@ -45,12 +45,12 @@ func (e *Engine) DeleteCustomer(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteCustomer(ctx, c, ref)
 }
 
-// DeleteCustomerPermanently is DeleteCustomer with the legacy endpoint's response.
+// DeleteCustomerPermanently is DeleteCustomer with the response of the legacy endpoint.
 func (e *Engine) DeleteCustomerPermanently(ctx context.Context, c Call, ref string) (*wire.PermanentDeletion, error) {
 	return e.offers.DeleteCustomerPermanently(ctx, c, ref)
 }
 
-// Explain traces a redemption's checks in order, with expected and actual values, now or at a
+// Explain traces every check of a redemption with its actual and expected values, at the current or
 // requested time. It writes nothing.
 func (e *Engine) Explain(ctx context.Context, c Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	return e.offers.Explain(ctx, c, req)
@@ -63,9 +63,9 @@ func (e *Engine) Prospect(ctx context.Context, c Call, id, customer string) (*wi
 	return e.offers.Prospect(ctx, c, id, customer)
 }
 
-// Liability reports the opening and closing gift card liability and the movements between them. A
-// report that ends in the past is final. One without an end includes all previously acknowledged
-// writes.
+// Liability reports the opening and closing gift card liability and the movements in between. A
+// report that ends in the past is final. An open-ended one includes every write acknowledged before
+// the call.
 func (e *Engine) Liability(ctx context.Context, c Call, q LiabilityQuery) (*wire.Liability, error) {
 	return e.offers.Liability(ctx, c, q)
 }
@@ -82,13 +82,13 @@ func (e *Engine) Order(ctx context.Context, c Call, ref string) (*wire.OrderCalc
 	return e.offers.Order(ctx, c, ref)
 }
 
-// Orders lists orders, whether created directly or by a redemption.
+// Orders lists orders, whether written by the shop or created by a redemption.
 func (e *Engine) Orders(ctx context.Context, c Call, q OrderQuery) (*wire.List[wire.OrderCalculated], error) {
 	return e.offers.Orders(ctx, c, q)
 }
 
-// PutCustomer upserts a customer by ID or source ID. With neither, the idempotency key identifies
-// the new customer.
+// PutCustomer creates a customer, or updates the one with the request's ID or source ID. Without
+// either, the idempotency key identifies the new customer.
 func (e *Engine) PutCustomer(ctx context.Context, c Call, req *wire.Customer) (*wire.CustomerAnswer, error) {
 	return e.offers.PutCustomer(ctx, c, req)
 }
@@ -109,8 +109,9 @@ func (e *Engine) Redeem(ctx context.Context, c Call, req *wire.RedeemRequest, ou
 	return e.offers.Redeem(ctx, c, req, out)
 }
 
-// RedeemBatch redeems up to wire.BatchMax independent items, in as few log entries as possible, and
-// returns results in order. A repeated idempotency key gets the first item's outcome.
+// RedeemBatch redeems up to wire.BatchMax independent items and returns their results in order.
+// Each shard's commands share as few log entries as possible. A repeated key replays the first
+// outcome.
 func (e *Engine) RedeemBatch(ctx context.Context, c Call, req *wire.BatchRequest, out *wire.BatchResponse) error {
 	return e.offers.RedeemBatch(ctx, c, req, out)
 }
@@ -125,7 +126,7 @@ func (e *Engine) RedeemLater(ctx context.Context, c Call, req *wire.RedeemReques
 	return e.offers.RedeemLater(ctx, c, req, out, to)
 }
 
-// Redemption reads a redemption, a rollback or a return by its id, linearizably.
+// Redemption returns a redemption, rollback or return by ID. The read is linearizable.
 func (e *Engine) Redemption(ctx context.Context, c Call, id string) (*wire.RedemptionEntry, error) {
 	return e.offers.Redemption(ctx, c, id)
 }
@@ -141,8 +142,8 @@ func (e *Engine) RefusalCounts(ctx context.Context, c Call, q RefusalCountQuery)
 	return e.offers.RefusalCounts(ctx, c, q)
 }
 
-// Refusals lists recently declined redemptions from memory, newest first. Kept reports the period
-// covered, the number dropped, and unresponsive nodes.
+// Refusals lists recent declines of all nodes, newest first. They are held only in memory; Kept
+// reports since when, how many were dropped and which nodes did not respond.
 func (e *Engine) Refusals(ctx context.Context, c Call, q RefusalQuery) (*wire.List[wire.Refusal], error) {
 	return e.offers.Refusals(ctx, c, q)
 }
@@ -153,15 +154,15 @@ func (e *Engine) ReleaseSession(ctx context.Context, c Call, code string, key st
 	return e.offers.ReleaseSession(ctx, c, code, key)
 }
 
-// EndSession releases all of a session's reservations, if any.
+// EndSession releases all of a session's reservations. It succeeds even if there are none.
 func (e *Engine) EndSession(ctx context.Context, c Call, key string) error {
 	return e.offers.EndSession(ctx, c, key)
 }
 
-// BeyondLimitQuery filters over-limit offline sales.
+// BeyondLimitQuery filters the list of over-limit sales.
 type BeyondLimitQuery = offers.BeyondLimitQuery
 
-// BeyondLimit lists discounts granted in offline sales that could not be redeemed.
+// BeyondLimit lists the amounts that offline sales granted but that could not be redeemed.
 func (e *Engine) BeyondLimit(ctx context.Context, c Call, q BeyondLimitQuery) (*wire.List[wire.BeyondLimit], error) {
 	return e.offers.BeyondLimit(ctx, c, q)
 }
@@ -199,8 +200,8 @@ func (e *Engine) Rollbacks(ctx context.Context, c Call, id string, req *wire.Rol
 	return e.offers.Rollbacks(ctx, c, id, req)
 }
 
-// SetEarlierOrders sets or replaces a customer's pre-migration order totals. They are journaled as
-// one summary order that lists omit.
+// SetEarlierOrders sets a customer's order totals from before the migration to Scrip, replacing
+// earlier values. They are stored as one aggregate order that no list shows.
 func (e *Engine) SetEarlierOrders(ctx context.Context, c Call, ref string, req *wire.EarlierOrders) (*wire.CustomerAnswer, error) {
 	return e.offers.SetEarlierOrders(ctx, c, ref, req)
 }
@@ -210,7 +211,7 @@ func (e *Engine) Timeline(ctx context.Context, c Call, code string, p Page) (*wi
 	return e.offers.Timeline(ctx, c, code, p)
 }
 
-// Transactions lists a gift or loyalty card's ledger, whose amounts sum to its balance.
+// Transactions lists a gift or loyalty card's ledger. The entries add up to its balance.
 func (e *Engine) Transactions(ctx context.Context, c Call, code string, p Page) (*wire.List[wire.Transaction], error) {
 	return e.offers.Transactions(ctx, c, code, p)
 }
@@ -220,13 +221,13 @@ func (e *Engine) UpdateConsents(ctx context.Context, c Call, customer string, co
 	return e.offers.UpdateConsents(ctx, c, customer, consents)
 }
 
-// UpdateCustomer updates the given fields; null clears one. Metadata is merged by key, and an
-// address is replaced whole.
+// UpdateCustomer applies a partial update; null clears a field. Metadata is merged by key, and the
+// address is replaced as a whole.
 func (e *Engine) UpdateCustomer(ctx context.Context, c Call, ref string, req *wire.CustomerUpdate) (*wire.CustomerAnswer, error) {
 	return e.offers.UpdateCustomer(ctx, c, ref, req)
 }
 
-// UpdateOrder updates the given fields, merging metadata by key.
+// UpdateOrder applies a partial update. Metadata is merged by key.
 func (e *Engine) UpdateOrder(ctx context.Context, c Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
 	return e.offers.UpdateOrder(ctx, c, ref, req)
 }
@@ -243,7 +244,7 @@ func (e *Engine) ValidatePromotions(ctx context.Context, c Call, req *wire.Redee
 	return e.offers.ValidatePromotions(ctx, c, req)
 }
 
-// ValidateVoucher is Validate in the older shape of /vouchers/{code}/validate.
+// ValidateVoucher is Validate in the legacy format of /vouchers/{code}/validate.
 func (e *Engine) ValidateVoucher(ctx context.Context, c Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
 	return e.offers.ValidateVoucher(ctx, c, code, req)
 }

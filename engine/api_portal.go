@@ -6,13 +6,13 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// AuthenticatePublic authenticates a public key.
+// AuthenticatePublic returns the caller for a public key.
 func (e *Engine) AuthenticatePublic(appID []byte, token []byte) (Caller, bool) {
 	return e.people.AuthenticatePublic(appID, token)
 }
 
-// AddCard assigns a gift card to the customer who entered its code, unless another customer owns
-// it.
+// AddCard assigns a gift card to the customer who enters its code. The shard rejects cards with
+// another owner.
 func (e *Engine) AddCard(ctx context.Context, c Call, s Shopper, req *wire.PortalCardAdd) (*wire.IDRef, error) {
 	return e.people.AddCard(ctx, c, s, req)
 }
@@ -42,13 +42,13 @@ func (e *Engine) LeavePortal(ctx context.Context, c Call, s Shopper, everywhere 
 	return e.people.LeavePortal(ctx, c, s, everywhere)
 }
 
-// OriginAllowed reports whether origin may use a project's public keys. Project 0 means any, for
-// CORS preflights, which carry no key.
+// OriginAllowed reports whether a project allows public keys from origin. Project 0 matches any,
+// for CORS preflights, which carry no key.
 func (e *Engine) OriginAllowed(project uint32, origin []byte) bool {
 	return e.people.OriginAllowed(project, origin)
 }
 
-// PortalCaller authenticates a portal token. Each operation checks separately for revocation.
+// PortalCaller returns the caller for a portal token. Each operation checks revocation itself.
 func (e *Engine) PortalCaller(token []byte) (Caller, bool) { return e.people.PortalCaller(token) }
 
 // PortalConsents grants or withdraws the signed-in customer's consents.
@@ -81,12 +81,12 @@ func (e *Engine) PortalRedemptions(ctx context.Context, c Call, s Shopper, p Pag
 	return e.people.PortalRedemptions(ctx, c, s, p)
 }
 
-// PortalSession returns the current portal session.
+// PortalSession returns the signed-in customer's session.
 func (e *Engine) PortalSession(ctx context.Context, c Call, s Shopper) (*wire.PortalSession, error) {
 	return e.people.PortalSession(ctx, c, s)
 }
 
-// PublicConsents lists the available consents.
+// PublicConsents lists the consent definitions.
 func (e *Engine) PublicConsents(ctx context.Context, c Call, s Shopper) (*wire.Consents, error) {
 	return e.people.PublicConsents(ctx, c, s)
 }
@@ -96,10 +96,10 @@ func (e *Engine) PublicCustomer(ctx context.Context, c Call, s Shopper, req *wir
 	return e.people.PublicCustomer(ctx, c, s, req)
 }
 
-// PublicOrigins returns the allowed origins of all projects.
+// PublicOrigins returns the allowed origins of all active projects.
 func (e *Engine) PublicOrigins() (all []string) { return e.people.PublicOrigins() }
 
-// PublicPromotionTiers lists active tiers without usage statistics.
+// PublicPromotionTiers lists the available tiers, without usage or limits.
 func (e *Engine) PublicPromotionTiers(ctx context.Context, c Call, s Shopper, p Page) (*wire.List[wire.PromotionTier], error) {
 	return e.people.PublicPromotionTiers(ctx, c, s, p)
 }
@@ -121,12 +121,12 @@ func (e *Engine) PublicRedeem(ctx context.Context, c Call, s Shopper, req *wire.
 	return e.people.PublicRedeem(ctx, c, s, req, out)
 }
 
-// PublicTrack records a custom event for the token's customer.
+// PublicTrack records a custom event for the authenticated customer.
 func (e *Engine) PublicTrack(ctx context.Context, c Call, s Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
 	return e.people.PublicTrack(ctx, c, s, req)
 }
 
-// PublicUpdateConsents updates the consents of the token's customer, which ref must match.
+// PublicUpdateConsents updates the consents of the authenticated customer, whom ref must identify.
 func (e *Engine) PublicUpdateConsents(ctx context.Context, c Call, s Shopper, ref string, consents map[string]bool) error {
 	return e.people.PublicUpdateConsents(ctx, c, s, ref, consents)
 }
@@ -136,7 +136,7 @@ func (e *Engine) PublicValidate(ctx context.Context, c Call, s Shopper, req *wir
 	return e.people.PublicValidate(ctx, c, s, req, out)
 }
 
-// PublicValidatePromotions is ValidatePromotions for public keys.
+// PublicValidatePromotions is ValidatePromotions for public keys. Promotions are not secret.
 func (e *Engine) PublicValidatePromotions(ctx context.Context, c Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	return e.people.PublicValidatePromotions(ctx, c, s, req)
 }
@@ -156,8 +156,8 @@ func (e *Engine) SendPortalCode(ctx context.Context, c Call, s Shopper, req *wir
 	return e.people.SendPortalCode(ctx, c, s, req)
 }
 
-// Wallet lists the customer's codes and claimable offers. Each is checked like a redemption, so the
-// portal agrees with checkout.
+// Wallet lists the customer's codes and claimable offers. Each is evaluated like a redemption, so
+// the portal agrees with checkout.
 func (e *Engine) Wallet(ctx context.Context, c Call, s Shopper) (*wire.Wallet, error) {
 	return e.people.Wallet(ctx, c, s)
 }

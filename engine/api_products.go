@@ -46,7 +46,7 @@ func (e *Engine) DeleteProduct(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteProduct(ctx, c, ref)
 }
 
-// DeleteProductCollection deletes a collection. Its products stay.
+// DeleteProductCollection deletes a collection but not its products.
 func (e *Engine) DeleteProductCollection(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteProductCollection(ctx, c, ref)
 }
@@ -56,7 +56,7 @@ func (e *Engine) DeleteSKU(ctx context.Context, c Call, product string, ref stri
 	return e.offers.DeleteSKU(ctx, c, product, ref)
 }
 
-// DeleteSegment deletes a segment. References to it no longer resolve.
+// DeleteSegment deletes a segment. Conditions on it then evaluate to unknown.
 func (e *Engine) DeleteSegment(ctx context.Context, c Call, ref string) error {
 	return e.offers.DeleteSegment(ctx, c, ref)
 }
@@ -92,18 +92,18 @@ func (e *Engine) Products(ctx context.Context, c Call, p Page) (*wire.List[wire.
 	return e.offers.Products(ctx, c, p)
 }
 
-// PutCategory updates the category ref or, if ref is "", upserts one by name.
+// PutCategory updates the category named by ref. Without ref it upserts by name.
 func (e *Engine) PutCategory(ctx context.Context, c Call, ref string, req *wire.CategoryPut) (*wire.Category, error) {
 	return e.offers.PutCategory(ctx, c, ref, req)
 }
 
-// PutMetadataSchema updates the schema ref or, if ref is "", upserts one by object type. It applies
-// only to later writes.
+// PutMetadataSchema updates the schema named by ref. Without ref it upserts by object type. It
+// applies to later writes only.
 func (e *Engine) PutMetadataSchema(ctx context.Context, c Call, ref string, req *wire.MetadataSchemaPut) (*wire.MetadataSchema, error) {
 	return e.offers.PutMetadataSchema(ctx, c, ref, req)
 }
 
-// PutProduct updates the product ref or, if ref is "", upserts one by ID or source ID.
+// PutProduct updates the product named by ref. Without ref it upserts by ID or source ID.
 func (e *Engine) PutProduct(ctx context.Context, c Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
 	return e.offers.PutProduct(ctx, c, ref, req)
 }
@@ -133,7 +133,8 @@ func (e *Engine) Segments(ctx context.Context, c Call, p Page) (*wire.List[wire.
 	return e.offers.Segments(ctx, c, p)
 }
 
-// UpdateProductCollection changes a collection's name or filter, for all later redemptions.
+// UpdateProductCollection changes a collection's name or filter. The change is in effect when it
+// returns.
 func (e *Engine) UpdateProductCollection(ctx context.Context, c Call, ref string, req *wire.ProductCollectionUpdate) (*wire.ProductCollection, error) {
 	return e.offers.UpdateProductCollection(ctx, c, ref, req)
 }

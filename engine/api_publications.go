@@ -8,7 +8,7 @@ import (
 )
 
 type (
-	// ActivityQuery filters customer activity.
+	// ActivityQuery filters a customer's activity.
 	ActivityQuery = handout.ActivityQuery
 	// PublicationQuery filters code assignments. Empty fields match everything.
 	PublicationQuery = handout.PublicationQuery
@@ -16,7 +16,7 @@ type (
 	WalletQuery = handout.WalletQuery
 )
 
-// Activities lists a customer's activity.
+// Activities lists a customer's actions and their effects.
 func (e *Engine) Activities(ctx context.Context, c Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
 	return e.handout.Activities(ctx, c, ref, q)
 }

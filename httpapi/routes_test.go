@@ -395,10 +395,10 @@ var elsewhereTested = map[string]string{
 	"client.update_consents": "TestPublicKeys",
 	"client.events":          "TestPublicKeys",
 
-	"portal.enter": "TestThePageOfCustomers", "portal.send_code": "TestThePageOfCustomers", "portal.session": "TestThePageOfCustomers", "portal.leave": "TestThePageOfCustomers",
-	"portal.wallet": "TestThePageOfCustomers", "portal.claim": "TestThePageOfCustomers", "portal.add_card": "TestThePageOfCustomers", "portal.transactions": "TestThePageOfCustomers", "portal.redemptions": "TestThePageOfCustomers",
-	"portal.profile": "TestThePageOfCustomers", "portal.update_profile": "TestThePageOfCustomers", "portal.delete": "TestThePageOfCustomers", "portal.consents": "TestThePageOfCustomers",
-	"portal.update_consents": "TestThePageOfCustomers", "portal.export": "TestThePageOfCustomers",
+	"portal.enter": "TestCustomerPortal", "portal.send_code": "TestCustomerPortal", "portal.session": "TestCustomerPortal", "portal.leave": "TestCustomerPortal",
+	"portal.wallet": "TestCustomerPortal", "portal.claim": "TestCustomerPortal", "portal.add_card": "TestCustomerPortal", "portal.transactions": "TestCustomerPortal", "portal.redemptions": "TestCustomerPortal",
+	"portal.profile": "TestCustomerPortal", "portal.update_profile": "TestCustomerPortal", "portal.delete": "TestCustomerPortal", "portal.consents": "TestCustomerPortal",
+	"portal.update_consents": "TestCustomerPortal", "portal.export": "TestCustomerPortal",
 
 	"staff.sign_in": "TestStaffRoutes", "staff.session": "TestStaffRoutes", "staff.sign_out": "TestStaffRoutes", "staff.use_link": "TestStaffRoutes",
 	"staff.provider": "TestSignInByProvider", "staff.provider_session": "TestSignInByProvider",

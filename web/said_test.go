@@ -23,15 +23,15 @@ type place struct {
 // dryRun is what a dry run says of a file. No sentence may be added there that the German console does not know.
 var dryRun = []place{
 	{"../wire/csv_*.go", nil}, {"../wire/voucher_*.go", nil}, {"../internal/importer/dialect/*.go", nil}, {"../internal/importer/spreadsheet/*.go", nil},
-	{"../jobs/study*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/importer/spelling/persons.go", nil},
+	{"../jobs/analyze*.go", nil}, {"../jobs/origin_rows.go", nil}, {"../engine/internal/bulk/import_products.go", nil}, {"../internal/importer/spelling/persons.go", nil},
 }
 
 // elsewhere the server refuses people and programs alike.
 var elsewhere = []place{
 	{"../jobs/generate.go", nil}, {"../jobs/campaigns.go", nil}, {"../jobs/work.go", nil}, {"../jobs/import.go", nil},
-	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/offers/refuse.go", nil},
-	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Refused", "UntilHelped", "NewError", "tooManyFor", "conflict", "giveUpMail", "notReady"}},
-	{"../httpapi/*.go", []string{"refuse", "refuseField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},
+	{"../internal/messages/messages.go", nil}, {"../staff/password.go", nil}, {"../engine/internal/offers/render_decline.go", nil},
+	{"../wire/*.go", []string{"fieldErr"}}, {"../engine/internal/*/*.go", []string{"Field", "Fail", "Declined", "OperatorRequired", "NewError", "rateLimitError", "errKeyConflict", "abandonMail", "notReady"}},
+	{"../httpapi/*.go", []string{"reject", "rejectField", "NewError"}}, {"../jobs/*.go", []string{"NewError"}}, {"../mails/text.go", []string{"Errorf"}},
 }
 
 const (

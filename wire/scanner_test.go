@@ -3,7 +3,6 @@ package wire
 import (
 	"bytes"
 	"encoding/json"
-	"io"
 	"reflect"
 	"strings"
 	"testing"
@@ -49,7 +48,7 @@ func checkScanner(t *testing.T, body []byte) {
 		return // rejected before scanning
 	}
 	got, ok := scanValue(&r.d)
-	ok = ok && r.d.Skip() == io.EOF
+	ok = ok && r.finish(nil) == nil
 	if ok != json.Valid(r.body) || ok && !reflect.DeepEqual(got, decodeAny(r.body)) {
 		t.Errorf("%q: valid %v, value %v", body, ok, got)
 	}

@@ -15,7 +15,7 @@ func TestReleasedNamesSayWhatTheirPartsSay(t *testing.T) {
 }
 
 // releasedFiles begin so.
-const releasedFiles = "engine/released"
+const releasedFiles = "engine/api"
 
 func checkReleased(tr *tree) (found []finding) {
 	parts := map[string]string{} // comments by the name of what they are about
@@ -45,7 +45,7 @@ func isWhole(recv ast.Expr) bool {
 		recv = p.X
 	}
 	name, ok := recv.(*ast.Ident)
-	return ok && slices.Contains([]string{"Engine", "Core", "Node", "Offers", "Handout", "Loyalty", "Bulk", "People", "Events", "Due"}, name.Name)
+	return ok && slices.Contains([]string{"Engine", "Core", "Node", "Offers", "Service", "Loyalty", "Bulk", "People", "Events", "Due"}, name.Name)
 }
 
 // comments are those of exported functions, methods and types.

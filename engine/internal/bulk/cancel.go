@@ -9,8 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CancelJob asynchronously stops a job. Completed work remains; unprocessed rows are listed as
-// rejects. Finished jobs are unaffected. It may run on any node.
+// CancelJob asynchronously stops a job on any node and returns it. Completed work remains, and
+// unprocessed rows become rejects. A finished job is unaffected.
 func (b *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
 	core.CallerState(&c.Caller).Disk = core.DiskAllowFull // canceling frees the upload
 	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {

@@ -117,7 +117,7 @@ func (b *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCre
 	return err
 }
 
-// ExportTransactions starts a ledger export for a card or campaign.
+// ExportTransactions starts an export of the ledger of a card, or of the cards of a campaign.
 func (b *Bulk) ExportTransactions(ctx context.Context, c core.Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error) {
 	field, id := "campaign_id", ""
 	if code != "" {

@@ -86,7 +86,7 @@ type ExportFile struct {
 	Format string
 }
 
-// ExportFile opens a finished export.
+// ExportFile opens the file of an export.
 func (b *Bulk) ExportFile(ctx context.Context, c core.Call, id string) (*ExportFile, error) {
 	d, err := b.core.FindDocument(ctx, &c, exportKind, id, core.RoleViewer)
 	if err != nil {

@@ -19,8 +19,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportHistory starts a job that imports another system's orders or redemptions as history. It
-// uses the hints Dates, Answers and Map.
+// ImportHistory starts a job that imports historical orders or redemptions from another system. It
+// uses only the Dates and Answers hints.
 func (b *Bulk) ImportHistory(ctx context.Context, c core.Call, opts wire.ImportHints, body io.Reader) (*wire.Accepted, error) {
 	if err := b.mayImportHistory(ctx, &c); err != nil {
 		return nil, err

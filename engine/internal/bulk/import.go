@@ -18,7 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportRequest describes a file and how to import it.
+// ImportRequest describes a file of codes and how to import it.
 type ImportRequest struct {
 	Campaign string // name or ID; if empty, each row's campaign, if any
 	// Create is an alternative to Campaign. It is created unless one with that name exists.
@@ -36,15 +36,15 @@ type ImportRequest struct {
 	wire.ImportHints
 }
 
-// Import durably spools a file of codes and starts a job. If campaign is empty, codes join their
-// row's campaign or are standalone.
+// Import durably stores a file of codes with its digest and starts an import job that survives
+// crashes. If campaign is "", each code joins the campaign named in its row, or is standalone.
 func (b *Bulk) Import(ctx context.Context, c core.Call, campaign string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
 	accepted, _, err := b.ImportFile(ctx, c, &ImportRequest{Campaign: campaign, Format: format}, body)
 	return accepted, err
 }
 
-// ImportFile is Import with options. It validates the whole file before starting a job. Only dry
-// runs return a report.
+// ImportFile is Import with options. It reads the whole file first and rejects one that would be
+// misread. A dry run returns the report.
 func (b *Bulk) ImportFile(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {
 	switch {
 	case req.Kind == "":

@@ -27,7 +27,7 @@ const (
 	answersSince = 3
 )
 
-// ImportAnswers lists the project's saved import answers.
+// ImportAnswers lists the project's saved answers to import questions.
 func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.ImportAnswer], error) {
 	return offers.ListDocuments(ctx, b.offers, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
 		answer, _ := answerOf(d) // the ID suffices to delete an unreadable answer
@@ -35,7 +35,7 @@ func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page)
 	})
 }
 
-// DeleteImportAnswer deletes a saved answer, so the next import raises the question again.
+// DeleteImportAnswer deletes a saved answer, so the next import with that column prompts again.
 func (b *Bulk) DeleteImportAnswer(ctx context.Context, c core.Call, id string) error {
 	return b.core.DeleteDocument(ctx, &c, answerKind, id)
 }

@@ -217,7 +217,7 @@ func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire
 	return core.AsWire(c, err)
 }
 
-// Generate starts a job that generates codes from the request's or campaign's pattern.
+// Generate starts a job that generates codes from the request's or the campaign's pattern.
 func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error) {
 	found, err := b.offers.CampaignForJob(ctx, &c, campaign, wire.AsyncGenerate)
 	if err != nil {

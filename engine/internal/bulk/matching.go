@@ -44,7 +44,7 @@ var (
 	matchingCells  = map[string]headers.Column{"id": {Member: "id"}, "code": {Member: "code"}, "set": {Member: "set"}, "was": {Member: "was"}}
 )
 
-// PreviewMatching counts the codes that a bulk change would affect.
+// PreviewMatching counts the codes that ChangeMatching would affect.
 func (b *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.MatchingPreview, error) {
 	if err := b.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err

@@ -53,7 +53,8 @@ func (b *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherI
 	return b.offers.MayWritePIN(ctx, c, row.PIN != "")
 }
 
-// PINsCSV streams a job's generated codes and PINs, omitting deleted cards and changed PINs.
+// PINsCSV streams the codes and PINs that a job generated, omitting cards since deleted or given a
+// new PIN.
 func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
 	p, job, err := b.jobWithPINs(ctx, &c, id)
 	if err != nil {
@@ -75,7 +76,7 @@ func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 	})
 }
 
-// MayReadPINs runs the checks of PINsCSV, so callers can fail before starting a download.
+// MayReadPINs runs the checks of PINsCSV, so that errors can be reported before a download starts.
 func (b *Bulk) MayReadPINs(ctx context.Context, c core.Call, id string) error {
 	_, _, err := b.jobWithPINs(ctx, &c, id)
 	return err

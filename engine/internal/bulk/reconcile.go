@@ -58,8 +58,8 @@ var ErrPaidNothing = errors.New("the card paid nothing")
 // Nothing was applied.
 var ErrNoCode = errors.New("there is no such code")
 
-// KnownCredits is a balance change other than a redemption. Code, Amount and one of ID, Source and
-// Key are required.
+// KnownCredits is an externally recorded balance change other than a redemption. It requires Code,
+// Amount and one of ID, Source and Key.
 type KnownCredits struct {
 	ID       string // ledger entry ID
 	Source   string // the caller's source ID
@@ -100,8 +100,8 @@ func (l *reconciledRows) isFree(record, row string) bool {
 	return !taken || by == row
 }
 
-// Reconcile reports whether a redemption and its refunds already exist. If not, it idempotently
-// restores them, or only validates if apply is false. It requires Config.Reconcile.
+// Reconcile reports whether a redemption and its refunds exist. If not, apply recreates them
+// idempotently; without apply, an error explains why that would fail. It requires Config.Reconcile.
 func (b *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (exists bool, err error) {
 	c, err := b.reconcileCall(ctx, k.Project, k.OrderAmount, k.ID, k.Stack)
 	if err != nil {

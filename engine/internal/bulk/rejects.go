@@ -14,8 +14,8 @@ import (
 
 var rejectsHeader = []string{"row", "code", "reason", "details"}
 
-// RejectsCSV streams all rejected rows with their error keys; the job itself lists only the first
-// 100. Lists are retained for recent jobs. Row 0 holds a job-level error.
+// RejectsCSV streams all of a job's rejected rows with their error keys; the job itself lists only
+// the first 100. Only recent jobs retain them. If the whole job failed, row 0 has the reason.
 func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writer) error {
 	if err := b.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return err

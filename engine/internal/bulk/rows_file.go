@@ -17,7 +17,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ImportRows durably spools a file and starts a job that creates or updates one object per row.
+// ImportRows durably stores a file with its digest and starts a job that upserts one object per
+// row. The job survives crashes.
 func (b *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format ImportFormat, body io.Reader) (*wire.Accepted, error) {
 	return b.importRows(ctx, c, &ImportRequest{Kind: kind, Format: format}, body)
 }

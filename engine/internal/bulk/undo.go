@@ -19,10 +19,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// UndoJob starts a job that reverts a bulk update (see undoMatching) or deletes imported or
-// generated codes. Codes since redeemed, assigned, reserved or adjusted remain and are listed as
-// rejects; the rest are unredeemable on return. Campaigns created by the import are deleted once
-// empty. The import's idempotency key is released.
+// UndoJob reverts a job. A ChangeMatching job is reverted to the previous values.
+//
+// For an import or generation, a new job deletes the created codes, which are unredeemable once
+// UndoJob returns. It keeps and lists codes that were since redeemed, assigned or reserved, or
+// whose balance changed. Campaigns created by an import are deleted with their last code, and its
+// idempotency key is released for reuse.
 func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accepted, error) {
 	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)

@@ -31,8 +31,8 @@ func (co *Core) AwaitReadIndex(ctx context.Context, c *Call, log Readable) error
 	return nil
 }
 
-// DataAge bounds the staleness of local reads. The age is unknown until the node first catches up
-// with a leader.
+// DataAge returns how stale a read with Call.Stale may be. known is false until the node has caught
+// up with a leader.
 func (co *Core) DataAge() (oldest time.Duration, known bool) {
 	oldest, known = co.CatLog.Age()
 	for _, g := range co.Shards {

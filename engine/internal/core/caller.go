@@ -84,7 +84,7 @@ type Reconciled struct {
 // CallerState returns a pointer to the caller's engine-internal state.
 func CallerState(c *Caller) *callerState { return &c.state }
 
-// Call holds the caller and per-request options of an operation.
+// Call carries the caller and per-request options of an operation.
 type Call struct {
 	Caller Caller
 	// Key is the idempotency key from the header, or empty. At most

@@ -19,7 +19,7 @@ import (
 // activationWait bounds the wait for the leader, after which the client must retry.
 const activationWait = 8 * time.Second
 
-// ActivateCard sells a blank gift card and waits until it is funded. It is idempotent per source
+// ActivateCard sells a blank gift card and returns once it is funded. It is idempotent by source
 // ID.
 func (s *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
 	if err := s.offers.MayEdit(ctx, &c); err != nil {

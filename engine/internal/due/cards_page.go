@@ -82,8 +82,8 @@ func (p *project) cardMail(d *recordedAction) ([]*core.Email, error) {
 	return []*core.Email{{To: options.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
 }
 
-// CardPage renders a sold card's printable page, given the signed name in its URL. languages
-// applies if the buyer chose none.
+// CardPage renders a printable page for the sold gift card identified by name, from its URL. The
+// reader's languages apply if the buyer chose none.
 func (s *Due) CardPage(ctx context.Context, name, languages string) (html string, err error) {
 	var nobody core.Call
 	missing := core.Missing(&nobody, "gift card", name)

@@ -83,8 +83,8 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 	return out, nil
 }
 
-// SendCard delivers or redelivers a sold card now, as an event and to the line item's current
-// address. number starts at 1.
+// SendCard sends or resends an order's gift card to the line item's current address, and emits an
+// event. number starts at 1.
 func (s *Due) SendCard(ctx context.Context, c core.Call, order, number string) (*wire.SoldCard, error) {
 	p, cards, err := s.cardsFor(ctx, &c, order, core.RoleUser)
 	if err != nil {

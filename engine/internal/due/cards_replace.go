@@ -25,8 +25,9 @@ type successor struct {
 // isEmpty reports whether the card has yet to be funded.
 func (s *successor) isEmpty() bool { return s.Updated == 0 && s.Issued == 0 }
 
-// ReplaceCard disables a gift card and returns a new one with its balance and terms. Repeating it
-// returns the same card, unless the old one has since been sold or topped up.
+// ReplaceCard blocks a gift card, moves its balance to a new card with the same terms, and returns
+// that card. Repeated calls return the same card, unless funds were added since, which go to
+// another new card.
 func (s *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wire.CardReplacement) (*wire.Voucher, error) {
 	if err := s.mayReplace(ctx, &c); err != nil {
 		return nil, err

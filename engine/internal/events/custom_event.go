@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// TrackEvent records a custom event in the journal. The loyalty workers then process any referral
-// conversion and points.
+// TrackEvent records a custom event, such as a visit or subscription, in the journal. Any resulting
+// referrals and points are processed afterward.
 func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
 	if err := e.offers.MayEdit(ctx, &c); err != nil {
 		return nil, err

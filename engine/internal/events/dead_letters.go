@@ -127,7 +127,7 @@ func (l *deadLetter) body(limit int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(l.Packed)), limit))
 }
 
-// DeadLetters lists a source's dead letters, oldest first.
+// DeadLetters lists a source's invalid messages, oldest first.
 func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*wire.List[wire.DeadLetter], error) {
 	d, err := e.core.FindDocument(ctx, &c, sourceKind, source, core.RoleAdmin)
 	if err != nil {

@@ -55,7 +55,7 @@ const sinksMax = 20
 
 var sinkKind = core.DocumentKind{Kind: catalog.DocumentSink, Name: "sink", Op: core.OpSink, Invalid: wire.KeyInvalidPayload}
 
-// Sinks lists the project's sinks.
+// Sinks lists the project's event sinks.
 func (e *Events) Sinks(ctx context.Context, c core.Call) (*wire.List[wire.Sink], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -68,7 +68,7 @@ func (e *Events) Sinks(ctx context.Context, c core.Call) (*wire.List[wire.Sink],
 	return out, nil
 }
 
-// Sink returns a sink.
+// Sink returns an event sink.
 func (e *Events) Sink(ctx context.Context, c core.Call, id string) (*wire.Sink, error) {
 	d, err := e.core.FindDocument(ctx, &c, sinkKind, id, core.RoleAdmin)
 	if err != nil {

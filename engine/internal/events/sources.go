@@ -46,7 +46,7 @@ const sourcesMax = 20
 
 var sourceKind = core.DocumentKind{Kind: catalog.DocumentSource, Name: "source", Op: core.OpSource, Invalid: wire.KeyInvalidPayload}
 
-// Sources lists the project's sources.
+// Sources lists the project's command sources.
 func (e *Events) Sources(ctx context.Context, c core.Call) (*wire.List[wire.Source], error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (e *Events) Sources(ctx context.Context, c core.Call) (*wire.List[wire.Sour
 	return out, nil
 }
 
-// Source returns a source.
+// Source returns a command source.
 func (e *Events) Source(ctx context.Context, c core.Call, id string) (*wire.Source, error) {
 	d, err := e.core.FindDocument(ctx, &c, sourceKind, id, core.RoleAdmin)
 	if err != nil {
@@ -68,7 +68,7 @@ func (e *Events) Source(ctx context.Context, c core.Call, id string) (*wire.Sour
 	return e.renderSource(d), nil
 }
 
-// CreateSource creates a source that starts at the queue's oldest message.
+// CreateSource creates a command source that starts at the queue's oldest message.
 func (e *Events) CreateSource(ctx context.Context, c core.Call, req *wire.SourcePut) (*wire.Source, error) {
 	if err := e.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err

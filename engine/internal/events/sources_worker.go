@@ -38,7 +38,7 @@ type sourceQueue struct {
 	carry  Carrier // guarded by mu; nil until there is a server
 }
 
-// CarryOut sets the command executor. Sources wait until it is set.
+// CarryOut sets the executor of queued commands, which wait until it is called.
 func (e *Events) CarryOut(by Carrier) {
 	e.sources.mu.Lock()
 	defer e.sources.mu.Unlock()

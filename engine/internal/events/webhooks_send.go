@@ -16,7 +16,7 @@ import (
 
 // The catalog leader delivers webhooks.
 
-// WebhookSender delivers events. *webhooks.Sender implements it.
+// WebhookSender delivers webhooks. *webhooks.Sender implements it.
 type WebhookSender interface {
 	// CheckURL validates a target URL.
 	CheckURL(url string) error

@@ -48,7 +48,7 @@ func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wi
 	return out
 }
 
-// PublicationQuery filters publications. Empty fields filter nothing.
+// PublicationQuery filters code assignments. Empty fields match everything.
 type PublicationQuery struct {
 	offers.Page
 	Campaign      string    // name or id
@@ -69,7 +69,7 @@ func PublicationShape() *offers.Shape {
 	return offers.ShapeOf[wire.Publication]("publication", wire.ListPublications).WithAliases(publicationNames)
 }
 
-// Publications lists publications. Declined ones are not recorded.
+// Publications lists code assignments. Declined ones are not recorded.
 func (svc *Service) Publications(ctx context.Context, c core.Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
 	v, p, err := svc.offers.BeginList(ctx, &c)
 	if err != nil {
@@ -134,7 +134,7 @@ func walletShape() *offers.Shape {
 	return offers.ShapeOf[wire.HeldRedeemable]("redeemable", wire.ListData).WithAliases(map[string]string{"voucher_code": "redeemable.voucher.code", "status": "redeemable.status"})
 }
 
-// Redeemables lists a customer's codes, newest first.
+// Redeemables lists the codes that a customer has, the newest first.
 func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
 	customer, err := svc.offers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {

@@ -295,7 +295,7 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 	return out, err
 }
 
-// SetEarningRuleEnabled enables or disables a rule.
+// SetEarningRuleEnabled enables or disables an earning rule.
 func (ly *Loyalty) SetEarningRuleEnabled(ctx context.Context, c core.Call, program, id string, on bool) (*wire.EarningRule, error) {
 	return ly.editEarningRule(ctx, &c, program, id, struct{ Enabled bool }{on}, func(r *offers.EarningContent) { r.Off = !on })
 }

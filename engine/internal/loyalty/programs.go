@@ -51,7 +51,7 @@ func (ly *Loyalty) DeleteLoyaltyProgram(ctx context.Context, c core.Call, ref st
 	return ly.offers.DeleteCampaign(ctx, c, ref)
 }
 
-// Member returns a card by code or ID. It must belong to program, unless that is "".
+// Member reads a card by its code or id. program is the campaign that it must be of, or "".
 func (ly *Loyalty) Member(ctx context.Context, c core.Call, program, ref string) (*wire.Voucher, error) {
 	if _, err := ly.offers.FindMember(ctx, &c, program, ref); err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func (ly *Loyalty) Members(ctx context.Context, c core.Call, program string, q o
 	return ly.offers.Vouchers(ctx, c, q)
 }
 
-// AddMember assigns a customer the requested card, or any unassigned one.
+// AddMember assigns a customer the requested loyalty card, or an available one.
 func (ly *Loyalty) AddMember(ctx context.Context, c core.Call, program string, req *wire.PublicationCreate) (*wire.Voucher, error) {
 	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
@@ -91,7 +91,7 @@ func (ly *Loyalty) AddMember(ctx context.Context, c core.Call, program string, r
 	return ly.offers.Voucher(ctx, c, out.VouchersID[0])
 }
 
-// ChangePoints credits or debits points.
+// ChangePoints credits or debits a card's points.
 func (ly *Loyalty) ChangePoints(ctx context.Context, c core.Call, program, ref string, req *wire.PointsChange) (*wire.PointsChanged, error) {
 	l, err := ly.offers.FindMember(ctx, &c, program, ref)
 	if err != nil {
@@ -130,8 +130,8 @@ func (ly *Loyalty) MemberActivity(ctx context.Context, c core.Call, program, ref
 	return out, nil
 }
 
-// ProgramTransactions lists the ledger entries of all cards in a program. Imported opening balances
-// appear only in each card's own ledger.
+// ProgramTransactions lists the combined ledger of a program's cards. Opening balances from bulk
+// imports appear in each card's own ledger.
 func (ly *Loyalty) ProgramTransactions(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.Transaction], error) {
 	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {

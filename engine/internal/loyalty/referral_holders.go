@@ -63,7 +63,7 @@ func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref,
 	return &l.View, nil
 }
 
-// ReferralHolders lists a code's referrer and referees.
+// ReferralHolders lists a referral code's referrer and referees.
 func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.ReferralHolder], error) {
 	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleViewer)
 	if err != nil {
@@ -187,7 +187,7 @@ func (ly *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Docume
 	return all
 }
 
-// AddReferees adds referees to a code, creating unknown customers.
+// AddReferees records customers as referred by a code, creating them if necessary.
 func (ly *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref string, req *wire.ReferralHoldersAdd) (*wire.ReferralHoldersAdded, error) {
 	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleUser)
 	if err != nil {
@@ -265,7 +265,7 @@ func (ly *Loyalty) resolveReferees(ctx context.Context, c *core.Call, code *shar
 	return ids, nil
 }
 
-// RemoveReferee removes a manually added referee.
+// RemoveReferee removes a referee from a referral code.
 func (ly *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref, holder string) error {
 	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleUser)
 	if err != nil {

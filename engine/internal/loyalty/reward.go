@@ -34,7 +34,7 @@ func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewa
 	return ly.offers.RenderReward(ly.core.Catalog.View(), d), nil
 }
 
-// UpdateReward updates the fields set in req.
+// UpdateReward updates the given fields of a reward.
 func (ly *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req *wire.RewardPut) (*wire.Reward, error) {
 	if err := ly.mayPayWithPoints(ctx, &c, req); err != nil {
 		return nil, err
@@ -139,12 +139,12 @@ func (ly *Loyalty) Rewards(ctx context.Context, c core.Call, p offers.Page) (*wi
 	return offers.ListDocuments(ctx, ly.offers, &c, rewardKind, p, wire.ListData, nil, func(v catalog.View, d *catalog.Document) wire.Reward { return *ly.offers.RenderReward(v, d) })
 }
 
-// DeleteReward deletes a reward and its assignments. Issued rewards are unaffected.
+// DeleteReward deletes a reward and its assignments. Members keep redeemed rewards.
 func (ly *Loyalty) DeleteReward(ctx context.Context, c core.Call, id string) error {
 	return ly.core.DeleteDocument(ctx, &c, rewardKind, id)
 }
 
-// AssignReward adds a reward to a program at a price.
+// AssignReward adds a reward to a program at a price in points.
 func (ly *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
 	of, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
@@ -244,7 +244,7 @@ func (ly *Loyalty) Assignments(ctx context.Context, c core.Call, within string, 
 		func(v catalog.View, d *catalog.Document) wire.RewardAssignment { return *ly.renderAssignment(v, d) })
 }
 
-// DeleteAssignment takes a reward out of a program.
+// DeleteAssignment removes a reward from a program.
 func (ly *Loyalty) DeleteAssignment(ctx context.Context, c core.Call, within, id string) error {
 	if _, err := ly.findAssignment(ctx, &c, within, id, core.RoleUser); err != nil {
 		return err

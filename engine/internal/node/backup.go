@@ -70,8 +70,10 @@ const (
 
 // Backup writes a full online backup to dir: a local directory that must not exist, or
 // s3://BUCKET/PREFIX. A standalone node pauses writes while taking snapshots, so that all groups
-// are consistent; reads and declines continue. The backup contains the cluster secret. An error is
-// a *wire.Error with the outcome not done.
+// are consistent; reads and declines continue.
+//
+// The backup contains the cluster secret, so protect it like the data. An error is a *wire.Error
+// with the outcome not done.
 func (n *Node) Backup(ctx context.Context, dir string) (BackupInfo, error) {
 	began := time.Now()
 	write := n.backup

@@ -29,8 +29,8 @@ type BackupConfig struct {
 }
 
 // Bucket configures S3-compatible storage. Empty fields default to AWS_ENDPOINT_URL_S3,
-// AWS_ENDPOINT_URL, AWS_REGION and AWS_DEFAULT_REGION. Credentials come from AWS_ACCESS_KEY_ID and
-// AWS_SECRET_ACCESS_KEY, or from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE.
+// AWS_ENDPOINT_URL, AWS_REGION and AWS_DEFAULT_REGION. Credentials come from AWS_ACCESS_KEY_ID
+// and AWS_SECRET_ACCESS_KEY, or from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE.
 type Bucket struct {
 	Endpoint  string
 	Region    string

@@ -133,9 +133,9 @@ func (cfg *RestoreConfig) isSnapshotBackup() bool {
 	return err == nil
 }
 
-// RestoreTo creates a data directory from any backup, verifying every file. If one is corrupt, it
-// fails and leaves nothing or, if no time was requested, restores the latest point before the
-// damage.
+// RestoreTo creates a data directory from any backup, with point-in-time restore for continuous
+// backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
+// the latest point before the damage.
 func RestoreTo(ctx context.Context, cfg RestoreConfig, last LastStep) (info BackupInfo, err error) {
 	if cfg = cfg.withDefaults(); cfg.isSnapshotBackup() {
 		return restoreSnapshotBackup(ctx, &cfg, last)

@@ -25,7 +25,7 @@ type BackupReport struct {
 	More int `json:"more_problems,omitempty"`
 }
 
-// BackupProblem describes a missing or corrupt file.
+// BackupProblem describes a missing or corrupt backup file.
 type BackupProblem struct {
 	Piece   string `json:"piece"`
 	Problem string `json:"problem"`

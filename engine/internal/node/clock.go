@@ -42,6 +42,7 @@ const (
 // to catch a jump.
 const clockTolerance = 2 * time.Minute
 
+// ClockStatus returns the health of the node's clock.
 func (n *Node) ClockStatus() ClockStatus {
 	ahead, rejected := n.Stamper.Status()
 	now, last, leapt := n.ReplicatedTime()

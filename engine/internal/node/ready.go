@@ -88,5 +88,6 @@ func notServingReason(g *raftstore.GroupStatus) string {
 	return fmt.Sprintf("this node is %.0f s behind the leader, or cut off from it", g.Age.Seconds())
 }
 
-// Live reports whether the node has not fail-stopped.
+// Live reports liveness. Storage failures exit the process, so a responsive process is normally
+// live.
 func (n *Node) Live() bool { return !n.Host.Status().Failed }

@@ -36,8 +36,8 @@ const (
 	NodeLeaving  = "leaving"
 )
 
-// ClusterNode describes a node. The fields after Reached are self-reported and valid only if it is
-// true.
+// ClusterNode describes a node. The fields after Reached are self-reported and valid only if it
+// is true.
 type ClusterNode struct {
 	Name    string `json:"name"`
 	ID      string `json:"id"`

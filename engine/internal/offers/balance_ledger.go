@@ -124,7 +124,8 @@ func (svc *Offers) OpeningTransaction(c *core.Call, rec *shard.Record, card *sha
 	return t, nil
 }
 
-// CampaignTransactions lists the combined ledger of a campaign's cards.
+// CampaignTransactions lists the combined ledger of a campaign's cards. Other vouchers have no
+// ledger.
 func (svc *Offers) CampaignTransactions(ctx context.Context, c core.Call, campaign string, p Page) (*wire.List[wire.Transaction], error) {
 	found, err := svc.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

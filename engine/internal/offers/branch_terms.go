@@ -130,7 +130,7 @@ func (in *input) validStoresMessage(m *catalog.Campaign) string {
 	return "This code is only valid at these stores: " + strings.Join(names, ", ")
 }
 
-// BranchBudgets lists the open stores where a campaign is valid, with their limit usage.
+// BranchBudgets lists the open stores where a campaign is valid, with each store's limit usage.
 func (svc *Offers) BranchBudgets(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.BranchBudget], error) {
 	m, err := svc.FindCampaign(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

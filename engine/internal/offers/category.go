@@ -141,7 +141,7 @@ func (in *input) categoryRank(category string) int64 {
 	return math.MaxInt64
 }
 
-// Category returns a category by ID or name.
+// Category reads a category by its id or name.
 func (svc *Offers) Category(ctx context.Context, c core.Call, ref string) (*wire.Category, error) {
 	d, err := svc.core.FindDocument(ctx, &c, categoryKind, ref, core.RoleViewer)
 	if err != nil {

@@ -176,7 +176,7 @@ func (svc *Offers) reservedExportByID(v catalog.View, m *catalog.Campaign, id st
 	return reservedExport{}, false
 }
 
-// FreeKeptCodes releases the codes reserved for an export.
+// FreeKeptCodes makes codes reserved for an export assignable again.
 func (svc *Offers) FreeKeptCodes(ctx context.Context, c core.Call, campaign, id string) error {
 	m, err := svc.FindCampaign(ctx, &c, campaign, core.RoleUser)
 	if err != nil {
@@ -212,8 +212,8 @@ func (svc *Offers) editReservedExports(ctx context.Context, c *core.Call, m *cat
 	return core.Fail(c, wire.KeyUnavailable, "The campaign's exports were modified concurrently; try again")
 }
 
-// KeptCodes reports a campaign's free codes, their maximum cost, and the exports that reserve
-// others.
+// KeptCodes reports a campaign's available codes, their potential cost, and the codes reserved for
+// exports.
 func (svc *Offers) KeptCodes(ctx context.Context, c core.Call, campaign string) (*wire.KeptCodes, error) {
 	m, err := svc.CampaignForExport(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

@@ -65,7 +65,7 @@ func (svc *Offers) resolveProducts(c *core.Call, items []wire.CollectionItem) (l
 	return list, nil
 }
 
-// ProductCollection returns a collection by ID or name.
+// ProductCollection reads a collection by its id or name.
 func (svc *Offers) ProductCollection(ctx context.Context, c core.Call, ref string) (*wire.ProductCollection, error) {
 	d, err := svc.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {
@@ -136,7 +136,7 @@ func (svc *Offers) UpdateProductCollection(ctx context.Context, c core.Call, ref
 	return svc.renderCollection(svc.core.Catalog.View(), d), nil
 }
 
-// CollectionProducts lists a collection's current products and SKUs.
+// CollectionProducts lists the products and SKUs that a collection has at the moment.
 func (svc *Offers) CollectionProducts(ctx context.Context, c core.Call, ref string, p Page) (*wire.List[wire.CollectionProduct], error) {
 	d, err := svc.core.FindDocument(ctx, &c, collectionKind, ref, core.RoleViewer)
 	if err != nil {

@@ -83,7 +83,7 @@ func (co *checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
 	switch {
 	case isRequestOutcome(reply.Outcome):
 		return true, ev.renderCodeDecline(&ev.Parts[0], &check)
-	case co.partial || !ev.Applies():
+	case co.partial || !ev.applies():
 		return false, nil // the next attempt sees the cause, and omits the code or declines
 	case reply.Scope == shard.ScopeSessions:
 		ev.sessionLimit = &check

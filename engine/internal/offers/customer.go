@@ -222,8 +222,9 @@ func patchCustomer(now *wire.Customer, req *wire.CustomerUpdate) {
 	now.Metadata = now.Metadata.Patch(req.Metadata.Value)
 }
 
-// DeleteCustomer erases a customer by destroying their profile key, which is soon purged from the
-// log and snapshots too. Earlier backups still contain it. Redemptions retain an anonymous ID.
+// DeleteCustomer erases a customer by destroying the profile's encryption key, which is purged from
+// the log and snapshots soon after. Earlier backups still contain it. Redemptions keep an anonymous
+// ID.
 func (svc *Offers) DeleteCustomer(ctx context.Context, c core.Call, ref string) error {
 	id, err := svc.eraseCustomer(ctx, &c, ref)
 	if err == nil {

@@ -72,7 +72,7 @@ func (svc *Offers) checkConsentNames(ctx context.Context, c *core.Call, requeste
 	return nil
 }
 
-// UpdateConsents grants or revokes a customer's consents.
+// UpdateConsents grants or withdraws a customer's consents.
 func (svc *Offers) UpdateConsents(ctx context.Context, c core.Call, customer string, requested map[string]bool) error {
 	known, err := svc.Consents(ctx, c)
 	if err != nil {

@@ -10,8 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// MergeCustomers irreversibly merges the request's customer into ref, which takes over their IDs,
-// identifiers and codes. Limit usage is summed, and empty profile fields are filled in.
+// MergeCustomers irreversibly merges the request's customer into ref. All identifiers then resolve
+// to ref, limit usage is summed, codes of both remain usable, and empty profile fields are filled
+// from the merged customer.
 func (svc *Offers) MergeCustomers(ctx context.Context, c core.Call, ref string, req *wire.CustomerMerge) (*wire.CustomerAnswer, error) {
 	if err := svc.MayEdit(ctx, &c); err != nil {
 		return nil, err

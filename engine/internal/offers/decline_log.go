@@ -274,7 +274,7 @@ func campaignID(v catalog.View, ordinal uint32) string {
 	return ""
 }
 
-// RefusalCountQuery selects decline counts. Empty fields match everything.
+// RefusalCountQuery filters decline counts. Empty fields match everything.
 type RefusalCountQuery struct {
 	Campaign  string // name or ID
 	Key       string // error key
@@ -304,8 +304,8 @@ func (svc *Offers) declineDays(zone *time.Location) (begins []int64) {
 	return begins
 }
 
-// RefusalCounts counts the declines of all nodes. The response states the covered period, the
-// seconds possibly lost to crashes, and the missing nodes.
+// RefusalCounts counts declines across nodes. The result includes the retained time range, the
+// seconds possibly lost to crashes, and any missing nodes.
 func (svc *Offers) RefusalCounts(ctx context.Context, c core.Call, q RefusalCountQuery) (*wire.RefusalCounts, error) {
 	c.Stale = true // available without a leader
 	v, p, err := svc.BeginList(ctx, &c)

@@ -111,8 +111,8 @@ func (ev *Evaluation) price() coupon.Outcome {
 	return ev.priced
 }
 
-// Applies reports whether a redemption of the request would succeed.
-func (ev *Evaluation) Applies() bool {
+// applies reports whether a redemption of the request would succeed.
+func (ev *Evaluation) applies() bool {
 	check, _ := ev.declined()
 	return check == nil
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Page selects part of a list.
+// Page selects a page of a list.
 type Page struct {
 	Limit  int    // 1–100; 0 is coupon.ListLimitDefault
 	Number int    // from 1; 0 when Cursor is used

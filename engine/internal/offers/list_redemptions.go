@@ -15,7 +15,7 @@ import (
 // Lists come from the views and report their as-of time. The list of a single code waits for all
 // acknowledged writes and is linearizable.
 
-// Redemptions lists matching redemptions and, on request, rollbacks.
+// Redemptions lists matching redemptions, and rollbacks if the query requests them.
 func (svc *Offers) Redemptions(ctx context.Context, c core.Call, q RedemptionQuery) (*wire.List[wire.RedemptionEntry], error) {
 	v, p, err := svc.BeginList(ctx, &c)
 	if err != nil {

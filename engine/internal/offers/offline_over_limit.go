@@ -61,7 +61,7 @@ func (svc *Offers) BeyondLimit(ctx context.Context, c core.Call, q BeyondLimitQu
 	return ListDocuments(ctx, svc, &c, overLimitKind, q.Page, wire.ListData, match, show)
 }
 
-// UpdateBeyondLimit resolves or reopens an over-limit entry.
+// UpdateBeyondLimit marks an over-limit sale as open or resolved.
 func (svc *Offers) UpdateBeyondLimit(ctx context.Context, c core.Call, id string, req *wire.BeyondLimitUpdate) (*wire.BeyondLimit, error) {
 	if req.Status != wire.BeyondOpen && req.Status != wire.BeyondDone {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "status", "must be OPEN or DONE")

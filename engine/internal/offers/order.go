@@ -20,7 +20,7 @@ const (
 	OpEvent core.Operation = 23
 )
 
-// PutOrder upserts an order by ID or source ID.
+// PutOrder creates an order, or changes the one that has the id or source id of the request.
 func (svc *Offers) PutOrder(ctx context.Context, c core.Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
 	ref := req.ID
 	if ref == "" {

@@ -48,8 +48,8 @@ type replacement struct {
 	proposed bool // the shard decides the result
 }
 
-// ChangeOrder atomically changes the lines, amount or codes of a redeemed order, which retains its
-// usage throughout. ref is its ID or source ID. It fills out on success.
+// ChangeOrder changes a redeemed order's items, amount or codes, without releasing its usage to
+// other orders in between. ref is an ID or source ID. It fills out on success.
 func (svc *Offers) ChangeOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderChange, out *wire.RedeemResponse) error {
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err

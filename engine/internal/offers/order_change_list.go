@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// OrderChanges lists an order's changes and returns with their amounts due, oldest first.
+// OrderChanges lists a redeemed order's edits and returns with the amounts due, oldest first.
 func (svc *Offers) OrderChanges(ctx context.Context, c core.Call, ref string) (*wire.List[wire.OrderChanged], error) {
 	_, p, err := svc.BeginList(ctx, &c)
 	if err != nil {

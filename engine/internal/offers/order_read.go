@@ -44,7 +44,7 @@ type RedeemedOn struct {
 	paid     int64  // by gift cards and points, net of rollbacks
 }
 
-// Order returns an order by ID or source ID.
+// Order reads an order by its id or source id.
 func (svc *Offers) Order(ctx context.Context, c core.Call, ref string) (*wire.OrderCalculated, error) {
 	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err

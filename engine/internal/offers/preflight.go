@@ -18,8 +18,9 @@ const (
 	preflightOverlaps = 5
 )
 
-// Preflight previews a campaign or a change to it: its maximum cost, how guessable its codes are,
-// and which offers overlap. Sample carts are evaluated at the campaign's start. It writes nothing.
+// Preflight previews a campaign or a change to it: potential cost, guessability of codes and
+// overlapping offers. Sample carts are evaluated like redemptions at the campaign's start. It
+// writes nothing.
 func (svc *Offers) Preflight(ctx context.Context, c core.Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
 	campaign, err := svc.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
@@ -175,7 +176,7 @@ func (svc *Offers) tryCart(ctx context.Context, c *core.Call, campaign *catalog.
 		if check, p := ev.declined(); check != nil && best < 0 {
 			out.Key, out.Lacks = check.Outcome.Key(), ev.unmetRequirements(p, check.Outcome)
 		}
-		if gain := ev.totalDiscount(); ev.Applies() && (best < 0 || gain > out.DiscountAmount) {
+		if gain := ev.totalDiscount(); ev.applies() && (best < 0 || gain > out.DiscountAmount) {
 			best, out.DiscountAmount, out.Key, out.Lacks = i, gain, "", nil
 		}
 	}
@@ -202,7 +203,7 @@ func (q Qualifier) findOverlaps(ctx context.Context, own *Offer, out *wire.Prefl
 		if err != nil {
 			return err
 		}
-		if gain := ev.totalDiscount(); ev.Applies() && gain > 0 {
+		if gain := ev.totalDiscount(); ev.applies() && gain > 0 {
 			others = append(others, found{&all[i], gain})
 		}
 	}
@@ -233,5 +234,5 @@ func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer) (sum int64, fit boo
 	if err != nil {
 		return 0, false, err
 	}
-	return ev.totalDiscount(), ev.Applies() && len(ev.chosen) == 2, nil
+	return ev.totalDiscount(), ev.applies() && len(ev.chosen) == 2, nil
 }

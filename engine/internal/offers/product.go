@@ -184,7 +184,7 @@ func ReadContent(body []byte, into any) error {
 	return json.Unmarshal(body, into)
 }
 
-// Product returns a product by ID or source ID.
+// Product reads a product by its id or source id.
 func (svc *Offers) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
 	d, err := svc.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
 	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
@@ -209,7 +209,7 @@ func (svc *Offers) DeleteProduct(ctx context.Context, c core.Call, ref string) e
 	return svc.core.DeleteDocument(ctx, &c, productKind, ref)
 }
 
-// SKU returns a SKU by ID or source ID.
+// SKU reads a SKU by its id or source id.
 func (svc *Offers) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU, error) {
 	d, err := svc.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleViewer)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Default returns an admin call on the default project, for the embedding program.
+// Default returns a Call with full access to the default project, for embedding programs.
 func (svc *Offers) Default() core.Call {
 	p, _ := svc.core.Catalog.View().ProjectByRef(DefaultProject)
 	return core.Call{Caller: core.Caller{Project: p.Ordinal, Role: core.RoleAdmin}}

@@ -261,7 +261,7 @@ func (svc *Offers) SetPromotionTierEnabled(ctx context.Context, c core.Call, id 
 	})
 }
 
-// UpdatePromotionTier applies a partial update.
+// UpdatePromotionTier updates the given fields of a tier.
 func (svc *Offers) UpdatePromotionTier(ctx context.Context, c core.Call, id string, req *wire.PromotionTierUpdate) (*wire.PromotionTier, error) {
 	if req.StartDate.Value.IsDay() || req.ExpirationDate.Value.IsDay() {
 		d, err := svc.core.FindDocument(ctx, &c, tierKind, id, core.RoleUser)
@@ -359,7 +359,7 @@ func patchField[T any](field *T, requested wire.Opt[T]) {
 	}
 }
 
-// DeletePromotionTier deletes a tier. Its redemptions can still be rolled back.
+// DeletePromotionTier deletes a tier. Its redemptions stay, and can be rolled back.
 func (svc *Offers) DeletePromotionTier(ctx context.Context, c core.Call, id string) error {
 	if err := svc.core.DeleteDocument(ctx, &c, tierKind, id); err != nil {
 		return err
@@ -368,7 +368,7 @@ func (svc *Offers) DeletePromotionTier(ctx context.Context, c core.Call, id stri
 	return svc.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, svc.TermsOf(v, ProjectOf(&c, v), []byte(id)))
 }
 
-// TierQuery filters promotion tiers. Empty fields filter nothing.
+// TierQuery filters promotion tiers. Empty fields match everything.
 type TierQuery struct {
 	Page
 	// Available filters by whether a tier is enabled and within its dates.
@@ -393,7 +393,7 @@ func (svc *Offers) isAvailable(v catalog.View, d *catalog.Document, now int64) b
 	return ok && !t.Off && within(t.Start, t.End) && campaign != nil && campaign.Active && within(campaign.Start, campaign.End)
 }
 
-// CampaignTiers lists a campaign's tiers in hierarchy order.
+// CampaignTiers lists all tiers of a campaign in their hierarchy.
 func (svc *Offers) CampaignTiers(ctx context.Context, c core.Call, campaign string) (*wire.List[wire.PromotionTier], error) {
 	found, err := svc.findPromotion(ctx, &c, campaign, core.RoleViewer)
 	if err != nil {

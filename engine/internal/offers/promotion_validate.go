@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// ValidateTier is Validate for one tier, in the legacy format of /promotions/tiers/{id}/validation.
+// ValidateTier is Validate for one promotion tier, in the older shape of /promotions/tiers/{id}/validation.
 func (svc *Offers) ValidateTier(ctx context.Context, c core.Call, id string, req *wire.RedeemRequest) (*wire.TierValidation, error) {
 	t, err := svc.PromotionTier(ctx, c, id)
 	if err != nil {

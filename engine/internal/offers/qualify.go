@@ -65,8 +65,8 @@ type qualified struct {
 	shown *wire.Qualified
 }
 
-// Qualify returns the offers that a customer can use on an order, best first. Each is evaluated
-// alone, with the checks of a redemption.
+// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
+// independently, with the same checks as a redemption.
 func (svc *Offers) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	scenario := scenarios[req.Scenario]
 	r, err := svc.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
@@ -93,7 +93,7 @@ func (svc *Offers) Qualify(ctx context.Context, c core.Call, req *wire.Qualifica
 		if err != nil {
 			return nil, err
 		}
-		one.discount, one.fits = ev.totalDiscount(), ev.Applies() && q.matchesScenario()
+		one.discount, one.fits = ev.totalDiscount(), ev.applies() && q.matchesScenario()
 		switch {
 		case !one.fits:
 			one.missingAmount = ev.missingAmount()
@@ -196,7 +196,7 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 			if err != nil && !isStackingError(err) {
 				return nil, err
 			}
-			if err != nil || !ev.Applies() {
+			if err != nil || !ev.applies() {
 				list.Total--
 				continue // exhausted since its evaluation
 			}

@@ -115,8 +115,8 @@ func (r *codeRef) simulate(l *shard.Look) {
 	}
 }
 
-// ValidatePromotions returns the promotion tiers that apply to an order, best first. Each is
-// evaluated alone.
+// ValidatePromotions lists the promotion tiers that apply to an order, best first, each evaluated
+// independently.
 func (svc *Offers) ValidatePromotions(ctx context.Context, c core.Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
 	q, err := svc.NewQualifier(ctx, &c, req, Assumptions{})
 	if err != nil {
@@ -133,7 +133,7 @@ func (svc *Offers) ValidatePromotions(ctx context.Context, c core.Call, req *wir
 		if err != nil {
 			return nil, err
 		}
-		if !ev.Applies() {
+		if !ev.applies() {
 			continue
 		}
 		one, err := ev.promotionOffer()

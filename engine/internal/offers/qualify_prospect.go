@@ -11,9 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Prospect returns a code's terms and the checks that would fail for any order and store. id names
-// a code, or a campaign for a hypothetical code. Without a customer, customer conditions are
-// skipped.
+// Prospect reports a code's purchase requirements and any decline reason that is independent of
+// cart and store. id is a code's ID, or a campaign's for a code it could issue. Customer checks are
+// skipped if customer is "".
 func (svc *Offers) Prospect(ctx context.Context, c core.Call, id, customer string) (*wire.ExplainedRedeemable, error) {
 	req := new(wire.RedeemRequest)
 	if customer != "" {

@@ -32,7 +32,7 @@ func (r *Redemption) Release() {
 	e.redemptions.Put(r)
 }
 
-// Redeem redeems the codes of a request atomically and durably. It fills out on success.
+// Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
 func (svc *Offers) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	if req.Dry || req.Now != 0 {
 		return svc.dryRun(ctx, &c, req, out)

@@ -30,11 +30,12 @@ type async struct {
 	To  Answered
 }
 
-// RedeemLater is Redeem without blocking on the commit. It avoids parking a goroutine whose stack
-// and buffers would drop out of the CPU cache.
+// RedeemLater is an asynchronous Redeem that avoids parking a goroutine, whose stack and buffers
+// would go cold in the CPU cache.
 //
-// If isLater is false, the result is final and to is not called; this is always so for requests
-// that need no log entry. Otherwise the engine owns req and out until it calls to.
+// If isLater is false, the result is in out or err and the callback is not called; that is always
+// so when no log write is needed. Otherwise the engine owns req and out until it calls the
+// callback.
 func (svc *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, to Answered) (isLater bool, err error) {
 	if req.Dry || req.Now != 0 {
 		return false, svc.dryRun(ctx, &c, req, out)
@@ -57,10 +58,11 @@ func (svc *Offers) RedeemLater(ctx context.Context, c core.Call, req *wire.Redee
 	return false, r.finish(nil, &reply, err, out)
 }
 
-// Wave groups requests that arrived together. It must be ended.
+// Wave is a set of requests that arrived together. It must be ended.
 type Wave = raftstore.Wave
 
-// BeginWave batches the writes of RedeemLater calls until the wave ends, which must be soon.
+// BeginWave marks the arrival of several requests. RedeemLater batches their writes until the wave
+// ends, so end it promptly.
 func (svc *Offers) BeginWave() Wave { return svc.core.Host.BeginWave() }
 
 // submit is a non-blocking propose.

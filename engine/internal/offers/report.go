@@ -21,7 +21,7 @@ const reportDays = 30
 // defaults to today, and From to a span of 30 days.
 type ReportQuery struct{ From, To string }
 
-// CampaignReport totals a campaign by day, including all writes acknowledged before the call.
+// CampaignReport returns a campaign's daily totals, including all previously acknowledged writes.
 func (svc *Offers) CampaignReport(ctx context.Context, c core.Call, ref string, q ReportQuery) (*wire.CampaignReport, error) {
 	campaign, err := svc.FindCampaign(ctx, &c, ref, core.RoleViewer)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// DiscountCosts totals discount costs by campaign, including all writes acknowledged before the
-// call.
+// DiscountCosts reports discount costs by campaign for a date range, including all previously
+// acknowledged writes.
 func (svc *Offers) DiscountCosts(ctx context.Context, c core.Call, q ReportQuery) (*wire.DiscountCosts, error) {
 	v, p, err := svc.BeginList(ctx, &c)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole project.
+// LiabilityQuery selects a gift card liability report. An empty Campaign means the whole
+// project.
 type LiabilityQuery struct {
 	Campaign string // name or ID
 	// From and To bound the interval [From, To). They default to the first card and the present.

@@ -40,8 +40,8 @@ type owedCards struct {
 	more bool
 }
 
-// OwedCards lists the cards that had a balance, newest first. They add up to Liability's closing
-// balance.
+// OwedCards lists cards with a balance at a given time, newest first. Their total equals the
+// closing balance of Liability.
 func (svc *Offers) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery) (*wire.OwedCards, error) {
 	o, err := svc.beginOwed(ctx, &c, &q)
 	if err != nil {
@@ -68,7 +68,7 @@ func (svc *Offers) OwedCards(ctx context.Context, c core.Call, q OwedCardsQuery)
 	return out, nil
 }
 
-// OwedCardsCSV streams the same cards in constant memory.
+// OwedCardsCSV streams all of OwedCards in constant memory.
 func (svc *Offers) OwedCardsCSV(ctx context.Context, c core.Call, q OwedCardsQuery, w io.Writer) error {
 	o, err := svc.beginOwed(ctx, &c, &q)
 	if err != nil {

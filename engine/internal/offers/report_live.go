@@ -48,7 +48,7 @@ type clusterStats struct {
 	p99      time.Duration
 }
 
-// CampaignLive returns a campaign's live totals and recent per-second rates.
+// CampaignLive returns live campaign statistics, per second for the last few minutes.
 func (svc *Offers) CampaignLive(ctx context.Context, c core.Call, ref string) (*wire.CampaignLive, error) {
 	c.Stale = true // serve stale data while there is no leader
 	campaign, err := svc.FindCampaign(ctx, &c, ref, core.RoleViewer)

@@ -91,8 +91,8 @@ func (ev *Evaluation) sessionTTLMax() int64 {
 	return maximum * 1000
 }
 
-// ReleaseSession releases a session's reservation of one code. It succeeds even if that has
-// expired.
+// ReleaseSession releases a session's reservation of a code. It succeeds even if the reservation
+// has expired.
 func (svc *Offers) ReleaseSession(ctx context.Context, c core.Call, code, key string) error {
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err

@@ -14,11 +14,12 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Return computes the refund for returned items and atomically credits gift cards and budgets. The
-// codes stay used; a rollback undoes the order. Returns and rollbacks can be combined in any order,
-// and nothing is refunded twice.
+// Return records returned items, reports the customer's refund, and atomically credits gift cards
+// and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
+// order without refunding anything twice.
 //
-// The shard accepts the command only if no other return came in between.
+// Amounts are computed from stored records, and the shard accepts them only if no other return has
+// intervened.
 func (svc *Offers) Return(ctx context.Context, c core.Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err

@@ -11,8 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Rollback reverses a redemption's usage and refunds all or part of its credits. For a parent it
-// rolls back every child. Without an idempotency key, a repeat fails with already_rolled_back.
+// Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
+// back a parent reverses all its children. Without an idempotency key, a retry fails with
+// already_rolled_back.
 func (svc *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
 	all, err := svc.Rollbacks(ctx, c, id, req)
 	switch {
@@ -24,7 +25,7 @@ func (svc *Offers) Rollback(ctx context.Context, c core.Call, id string, req *wi
 	return &all.Rollbacks[0], nil
 }
 
-// Rollbacks is Rollback with a result per redemption.
+// Rollbacks is Rollback with a result for each reversed redemption.
 func (svc *Offers) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// AssignmentQuery filters rule assignments. Empty fields match everything.
+// AssignmentQuery filters validation rule assignments. Empty fields match everything.
 type AssignmentQuery struct {
 	Page
 	Rule    string // validation rule ID

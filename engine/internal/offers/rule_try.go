@@ -19,8 +19,8 @@ type RuleSample struct {
 	Event      wire.Raw // metadata of a custom event, if any
 }
 
-// TestValidationRule evaluates a rule or a draft of it on sample or recent orders. It writes
-// nothing and treats limits as unused.
+// TestValidationRule evaluates a rule or draft against the given orders or recently redeemed ones.
+// It treats the rule's counters as zero and writes nothing.
 func (svc *Offers) TestValidationRule(ctx context.Context, c core.Call, id string, req *wire.ValidationRuleTest) (*wire.ValidationRuleTested, error) {
 	rule, err := svc.findRule(ctx, &c, id, core.RoleViewer)
 	if err != nil {

@@ -94,7 +94,8 @@ func (svc *Offers) checkSchema(v catalog.View, c *core.Call, object, field strin
 	return err
 }
 
-// OwnProject verifies that the project in a management API path is the caller's.
+// OwnProject returns an error unless the caller's key belongs to project, as named in a management
+// API path.
 func (svc *Offers) OwnProject(_ context.Context, c core.Call, project string) error {
 	if p := ProjectOf(&c, svc.core.Catalog.View()); p == nil || p.ID != project {
 		return core.Missing(&c, "project", project)
@@ -141,13 +142,14 @@ func (svc *Offers) MetadataSchema(ctx context.Context, c core.Call, ref string) 
 	return renderSchema(d), nil
 }
 
-// MetadataSchemas lists the schemas that match filters (see Page). ref is the list's data field.
+// MetadataSchemas lists the schemas matching filters, in the syntax of Page. ref names the list's
+// data field.
 func (svc *Offers) MetadataSchemas(ctx context.Context, c core.Call, ref, filters string) (*wire.List[wire.MetadataSchema], error) {
 	return ListDocuments(ctx, svc, &c, schemaKind, Page{Limit: catalog.PageMax, Filters: filters}, ref, nil,
 		func(_ catalog.View, d *catalog.Document) wire.MetadataSchema { return *renderSchema(d) })
 }
 
-// DeleteMetadataSchema deletes a schema, allowing any metadata.
+// DeleteMetadataSchema deletes a schema: such objects may have any metadata.
 func (svc *Offers) DeleteMetadataSchema(ctx context.Context, c core.Call, ref string) error {
 	if err := svc.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return err

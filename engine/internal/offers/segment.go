@@ -59,7 +59,7 @@ func (svc *Offers) resolveCustomers(c *core.Call, refs []string) (list members, 
 	return list, nil
 }
 
-// Segment returns a segment by ID or name.
+// Segment reads a segment by its id or name.
 func (svc *Offers) Segment(ctx context.Context, c core.Call, ref string) (*wire.Segment, error) {
 	d, err := svc.core.FindDocument(ctx, &c, segmentKind, ref, core.RoleViewer)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Validate returns the result that redeeming the request would have at this moment. It writes and
-// guarantees nothing, unless a session reserves the applicable codes.
+// Validate returns the result that redeeming the request would have now. It guarantees nothing for
+// later unless the request has a session, which reserves the applicable codes.
 func (svc *Offers) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
 	val := svc.newValidation(&c, req)
 	defer val.Release()

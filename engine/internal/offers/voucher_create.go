@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// CreateVoucher issues one code, generating it if none is given.
+// CreateVoucher issues a voucher, generating the code if it is empty.
 func (svc *Offers) CreateVoucher(ctx context.Context, c core.Call, code string, req *wire.VoucherCreate) (*wire.Voucher, error) {
 	ref := req.CampaignID
 	if ref == "" {

@@ -65,7 +65,7 @@ func (svc *Offers) pictureSignature(voucher string) string {
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
 }
 
-// Picture renders a code image by asset ID, with an optional .png or .svg suffix.
+// Picture renders a code as an image. id comes from the image URL and may end in .png or .svg.
 func (svc *Offers) Picture(id string) (image []byte, contentType string, err error) {
 	var c core.Call
 	name, svg := strings.CutSuffix(id, ".svg")

@@ -13,7 +13,8 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Vouchers lists the codes of a project, campaign or owner by creation time.
+// Vouchers lists codes in order of creation, of the project, a campaign or a
+// holder.
 func (svc *Offers) Vouchers(ctx context.Context, c core.Call, q VoucherQuery) (*wire.List[wire.Voucher], error) {
 	v, p, err := svc.BeginList(ctx, &c)
 	if err != nil {

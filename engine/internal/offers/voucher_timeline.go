@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Timeline lists a code's events.
+// Timeline lists everything that happened to a code.
 func (svc *Offers) Timeline(ctx context.Context, c core.Call, code string, p Page) (*wire.List[wire.Event], error) {
 	out, _, err := listOfCode(ctx, svc, &c, code, views.Timeline, p, ShapeOf[wire.Event]("event", wire.ListData), func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
 		kind, ok := eventType(rec)

@@ -262,7 +262,7 @@ func (svc *Offers) SetVoucherEnabled(ctx context.Context, c core.Call, ref strin
 	return out, err
 }
 
-// DeleteVoucher deletes a code but not its redemptions.
+// DeleteVoucher deletes a code, keeping its redemptions.
 func (svc *Offers) DeleteVoucher(ctx context.Context, c core.Call, ref string) error {
 	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return err

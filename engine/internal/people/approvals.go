@@ -98,7 +98,7 @@ func (p *People) Ask(ctx context.Context, c core.Call) error {
 	return waits
 }
 
-// AskForFile requests an export of a campaign's unassigned codes.
+// AskForFile requests approval to export a campaign's available codes.
 func (p *People) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequest) (*wire.Request, error) {
 	m, err := p.offers.CampaignForExport(ctx, &c, req.CampaignID, core.RoleUser)
 	if err == nil && req.KeepCodes {

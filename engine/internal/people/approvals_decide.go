@@ -20,7 +20,7 @@ import (
 // applies the change, or the leader does after a crash. Both use one idempotency key, so it is
 // applied once (P3).
 
-// Repeater replays an API call and returns the ID in its response.
+// Repeater replays a stored API call and returns the ID from its response.
 type Repeater func(ctx context.Context, c core.Call, again *core.Repeat) (id string, err error)
 
 // RepeatBy sets the function that applies approved changes. They wait until it is set.
@@ -62,7 +62,7 @@ func (p *People) ReleaseRequest(ctx context.Context, c core.Call, id string) (*w
 	return out, nil
 }
 
-// DeclineRequest rejects an approval request.
+// DeclineRequest declines an approval request.
 func (p *People) DeclineRequest(ctx context.Context, c core.Call, id string, req *wire.RequestDecline) (*wire.Request, error) {
 	d, err := p.decide(ctx, &c, id, wire.RequestDeclined, req.Reason)
 	if err != nil {
@@ -71,7 +71,7 @@ func (p *People) DeclineRequest(ctx context.Context, c core.Call, id string, req
 	return p.renderRequest(&c, d), nil
 }
 
-// WithdrawRequest withdraws the caller's own request.
+// WithdrawRequest withdraws one of the caller's approval requests.
 func (p *People) WithdrawRequest(ctx context.Context, c core.Call, id string) error {
 	_, err := p.decide(ctx, &c, id, wire.RequestWithdrawn, "")
 	return err

@@ -124,8 +124,8 @@ func (p *People) logAttempts(ctx context.Context) {
 // unknownAppID replaces app IDs that match no key.
 const unknownAppID = "unknown"
 
-// Denied counts a request rejected before it reached the engine: unauthorized if caller is zero,
-// otherwise forbidden. It does not retain appID.
+// Denied records an authentication failure for appID, or an authorization failure for caller, that
+// occurred outside the engine. It does not retain appID.
 func (p *People) Denied(appID []byte, caller core.Caller) {
 	if caller == (core.Caller{}) {
 		p.Attempts.unauthorized.record(p.knownAppID(appID))
@@ -146,7 +146,8 @@ func (p *People) knownAppID(appID []byte) string {
 	return unknownAppID
 }
 
-// RedemptionRefused counts, by error key, a redemption rejected before it reached the engine.
+// RedemptionRefused counts a redemption rejected with the given error key before it reached the
+// engine.
 func (p *People) RedemptionRefused(key string) {
 	if c := p.offers.Metrics.ByKey[key]; c != nil {
 		c.Inc()

@@ -29,7 +29,7 @@ type AuditQuery struct {
 	Readable bool
 }
 
-// Audit lists audit entries, newest first. Some roles see only their own.
+// Audit lists audit entries, newest first. Some roles see only their own actions.
 func (p *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
 	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -127,7 +127,7 @@ func nameIn(changes []catalog.Change) (name string) {
 // auditLinesMax keeps a response well below the ops client's size limit.
 const auditLinesMax = 200
 
-// AuditRecords returns the chained records after a sequence number, for external archiving.
+// AuditRecords returns the chained audit records after a sequence number, for external archiving.
 func (p *People) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
 	c := p.offers.Default()
 	if err := p.offers.MayAdminister(ctx, &c); err != nil {

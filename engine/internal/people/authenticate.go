@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/staff"
 )
 
-// Authenticate returns the caller for an app ID and token. It does not allocate.
+// Authenticate returns the Caller for an app ID and token. It does not allocate.
 func (p *People) Authenticate(appID, token []byte) (core.Caller, bool) {
 	return p.authenticate(appID, token, catalog.ServerKey)
 }
@@ -41,7 +41,7 @@ func (p *People) catchUp(v catalog.View) bool {
 	return p.core.CatalogAdvanced(ctx, v)
 }
 
-// AuthenticateManagement returns the caller for a management key.
+// AuthenticateManagement returns the Caller for a management key.
 func (p *People) AuthenticateManagement(id, token []byte) (core.Caller, bool) {
 	return p.authenticate(id, token, catalog.ManagementKey)
 }
@@ -109,7 +109,7 @@ func tableRole(role string) staff.Role {
 	return 0
 }
 
-// OpensFrom reports whether a Bound caller's key may be used from addr.
+// OpensFrom reports whether a Bound caller's IP allowlist includes addr.
 func (p *People) OpensFrom(c core.Caller, addr netip.Addr) bool {
 	k := p.core.Catalog.View().Key(c.Key)
 	if k == nil {

@@ -53,7 +53,7 @@ func (p *People) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
 	}, nil
 }
 
-// AuthenticateBearer returns the caller for a bearer token.
+// AuthenticateBearer returns the Caller for a bearer token.
 func (p *People) AuthenticateBearer(token []byte) (core.Caller, bool) {
 	b := decodeBearer(string(token))
 	if b == nil {
@@ -132,8 +132,8 @@ func computeMAC(key *catalog.Secret, use string, parts ...[]byte) []byte {
 	return m.Sum(nil)
 }
 
-// ChangeSigningKey revokes all bearer tokens. Use it after a leak of the data directory, a backup
-// or cluster.secret. API keys remain valid.
+// ChangeSigningKey revokes all bearer tokens; API keys can obtain new ones. Use it after a leak of
+// the data directory, a backup or cluster.secret.
 func (p *People) ChangeSigningKey(ctx context.Context) error {
 	c := core.Call{}
 	if err := p.core.CheckWritable(&c); err != nil {

@@ -17,8 +17,8 @@ import (
 // revokeSince is the first log version whose nodes reject revoked tokens.
 const revokeSince = 3
 
-// IntrospectToken returns the state of a bearer token. Tokens of other keys are reported as
-// inactive.
+// IntrospectToken reports whether a bearer token is active. Tokens of other API keys are reported
+// as inactive.
 func (p *People) IntrospectToken(ctx context.Context, c core.Call, token string) (*wire.OAuthTokenState, error) {
 	b, err := p.ownBearer(ctx, &c, token)
 	if b == nil || err != nil {
@@ -29,7 +29,7 @@ func (p *People) IntrospectToken(ctx context.Context, c core.Call, token string)
 		ClientID: p.core.Catalog.View().Key(c.Caller.Key).AppID, Scope: "api"}, nil
 }
 
-// RevokeToken revokes a bearer token of the caller's key. Invalid tokens are ignored.
+// RevokeToken revokes a bearer token of the caller's key. An invalid token is not an error.
 func (p *People) RevokeToken(ctx context.Context, c core.Call, token string) error {
 	b, err := p.ownBearer(ctx, &c, token)
 	if err != nil {

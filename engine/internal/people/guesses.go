@@ -222,7 +222,7 @@ func (g *guesses) evict(now int64) {
 	delete(g.guessers, least)
 }
 
-// Guessers lists the sources of wrong guesses through public keys, highest count first.
+// Guessers lists clients that tried invalid codes through public keys, most failures first.
 func (p *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Guesser], error) {
 	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
@@ -236,7 +236,7 @@ func (p *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Gue
 	return out, nil
 }
 
-// ForgetGuesser unblocks a guesser.
+// ForgetGuesser lifts a brute-force block.
 func (p *People) ForgetGuesser(ctx context.Context, c core.Call, id string) error {
 	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return err

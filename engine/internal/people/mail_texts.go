@@ -61,7 +61,7 @@ func (p *People) renderMailText(v catalog.View, project uint32, kind *mails.Kind
 		Fields: kind.Fields, Needs: kind.Need, Object: "mail_text"}
 }
 
-// PutMailText overrides a template for the project. ref is NAME.LANGUAGE.
+// PutMailText sets a custom email template. ref has the form name.language.
 func (p *People) PutMailText(ctx context.Context, c core.Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
 	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return nil, err
@@ -90,7 +90,8 @@ func (p *People) PutMailText(ctx context.Context, c core.Call, ref string, req *
 	return &out, nil
 }
 
-// DeleteMailText removes an override, restoring the built-in template if there is one.
+// DeleteMailText deletes a custom email template, restoring the built-in one if the language has
+// one.
 func (p *People) DeleteMailText(ctx context.Context, c core.Call, ref string) error {
 	if err := p.offers.MayAdminister(ctx, &c); err != nil {
 		return err

@@ -64,13 +64,13 @@ const (
 	mailRetention = 7 * 24 * time.Hour
 )
 
-// SendsMail reports whether email is available. If not, features that need it should be hidden.
+// SendsMail reports whether email is available. Features that need it should be hidden otherwise.
 func (p *People) SendsMail() bool { return p.mailQueue.mailer() != nil || p.mailQueue.shown }
 
-// ServesAt sets the base URL to use when Config.PublicURL is empty.
+// ServesAt sets the public URL to use if Config.PublicURL is empty.
 func (p *People) ServesAt(url string) { p.mailQueue.address.Store(&url) }
 
-// PublicAddress returns the absolute URL of path.
+// PublicAddress returns the public URL of path, as used in emails.
 func (p *People) PublicAddress(path string) string {
 	base := p.offers.PublicURL
 	if stored := p.mailQueue.address.Load(); base == "" && stored != nil {

@@ -77,7 +77,7 @@ func (p *People) verifyPortalToken(token string) *core.PortalClaims {
 	return in
 }
 
-// PortalLink creates a portal link for a customer that the shop has authenticated.
+// PortalLink creates a portal sign-in link for a customer that the shop's server has authenticated.
 func (p *People) PortalLink(ctx context.Context, c core.Call, ref string, req *wire.PortalLinkCreate) (*wire.PortalLink, error) {
 	if err := p.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err
@@ -139,7 +139,7 @@ func (p *People) admitPortal(ctx context.Context, c *core.Call, s *Shopper) (*co
 	return p.portalCall(c, s)
 }
 
-// EnterPortal exchanges a link or emailed code for a session token.
+// EnterPortal exchanges a link or emailed code for a portal session and its token.
 func (p *People) EnterPortal(ctx context.Context, c core.Call, s Shopper, req *wire.PortalEnter) (token string, session *wire.PortalSession, err error) {
 	link := req.Token
 	if req.Ticket != "" {
@@ -187,7 +187,7 @@ func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wi
 		TimeZone: e.offers.ZoneOf(p, new(catalog.Campaign)).String(), ExpiresAt: wire.Time(core.CallerState(&c.Caller).Portal.ExpiresAt), CustomerQR: string(drawn.SVG()), Object: "portal_session"}, nil
 }
 
-// LeavePortal ends the session, or all of the customer's.
+// LeavePortal signs the customer out of this session, or all sessions.
 func (p *People) LeavePortal(ctx context.Context, c core.Call, s Shopper, everywhere bool) error {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {

@@ -30,7 +30,7 @@ const (
 	portalCounterPrefix = "customer "
 )
 
-// SendPortalCode emails a sign-in code without revealing whether the address is a customer's.
+// SendPortalCode emails a sign-in code without revealing whether the address belongs to a customer.
 func (p *People) SendPortalCode(ctx context.Context, c core.Call, s Shopper, req *wire.PortalCodeSend) (*wire.PortalTicket, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")

@@ -156,7 +156,8 @@ func clampToCampaign(v *wire.Voucher, c *catalog.Campaign) {
 	}
 }
 
-// Claim assigns the customer a code from a claimable campaign. Repeating it returns the same code.
+// Claim assigns the customer a code from a claimable campaign. Repeated claims return the same
+// code.
 func (p *People) Claim(ctx context.Context, c core.Call, s Shopper, req *wire.PortalClaim) (*wire.Publication, error) {
 	if _, err := p.admitPortal(ctx, &c, &s); err != nil {
 		return nil, err
@@ -226,7 +227,7 @@ func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, 
 	return e.offers.Redemptions(ctx, *call, offers.RedemptionQuery{Page: p, Customer: core.AsShopper(call).ID})
 }
 
-// PortalProfile returns the customer's profile.
+// PortalProfile returns the signed-in customer's profile.
 func (p *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wire.CustomerAnswer, error) {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
@@ -235,7 +236,7 @@ func (p *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wi
 	return p.offers.Customer(ctx, *call, core.AsShopper(call).ID)
 }
 
-// PortalConsents updates the customer's consents.
+// PortalConsents grants or withdraws the signed-in customer's consents.
 func (p *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, input map[string]bool) error {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
@@ -244,7 +245,7 @@ func (p *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, inp
 	return p.offers.UpdateConsents(ctx, *call, core.AsShopper(call).ID, input)
 }
 
-// DeletePortalCustomer erases the customer at their own request.
+// DeletePortalCustomer erases the signed-in customer at their own request.
 func (p *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shopper) error {
 	call, err := p.admitPortal(ctx, &c, &s)
 	if err != nil {
@@ -256,7 +257,7 @@ func (p *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shoppe
 	return p.revokeCustomerTokens(ctx, call, core.CallerState(&c.Caller).Portal)
 }
 
-// PortalExport exports the customer's personal data.
+// PortalExport exports all of the signed-in customer's data.
 func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wire.PortalExport, error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {

@@ -82,7 +82,8 @@ func (p *People) admitCodeMail(c *core.Call, email string, s *Shopper) (late, se
 	return true, isCustomer, nil
 }
 
-// CustomerDevice returns the device token to store in the browser after sign-in. See Shopper.
+// CustomerDevice returns the device token that a browser stores after signing in with email. See
+// Shopper.
 func (p *People) CustomerDevice(email string) string {
 	return p.newDevice(portalCounterPrefix + mailbox(foldEmail(email)))
 }

@@ -110,8 +110,8 @@ const (
 	customerTokenSecondsMax = 24 * 3600
 )
 
-// CustomerToken issues a token that authenticates a customer in public key requests. The shop's
-// server requests it after login.
+// CustomerToken creates a token that identifies a customer in public-key requests. The shop's
+// server calls it after authenticating the customer.
 func (p *People) CustomerToken(ctx context.Context, c core.Call, ref string, req *wire.CustomerTokenCreate) (*wire.CustomerToken, error) {
 	if err := p.core.Admit(ctx, &c, core.RoleUser); err != nil {
 		return nil, err

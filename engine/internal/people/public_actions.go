@@ -28,7 +28,7 @@ func (p *People) authenticatedShopper(c *core.Call, s *Shopper, act string) (*co
 	return call, p.publicActs.admit(call, offers.CustomerName{ID: core.AsShopper(call).Customer}.Mark(), p.core.Clock.UnixMilli())
 }
 
-// PublicVouchers lists the authenticated customer's codes.
+// PublicVouchers lists the codes owned by the token's customer.
 func (p *People) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q offers.VoucherQuery) (*wire.List[wire.Voucher], error) {
 	call, err := p.authenticatedShopper(&c, &s, "")
 	if err != nil {
@@ -38,8 +38,8 @@ func (p *People) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q o
 	return p.offers.Vouchers(ctx, *call, q)
 }
 
-// PublicPublish assigns the authenticated customer a code. The campaign must have join_once;
-// otherwise a page could take unlimited codes.
+// PublicPublish assigns a code to the token's customer. It requires a join_once campaign; otherwise
+// a browser could obtain unlimited codes.
 func (p *People) PublicPublish(ctx context.Context, c core.Call, s Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
 	call, err := p.authenticatedShopper(&c, &s, offers.AllowPublish)
 	if err != nil {
@@ -59,8 +59,8 @@ func (p *People) PublicPublish(ctx context.Context, c core.Call, s Shopper, camp
 	return out, err
 }
 
-// PublicQualify is Qualify for public keys. It lists owned codes only with a token, and only
-// claimable campaigns.
+// PublicQualify is Qualify for public keys. It shows a customer's codes only with a customer token,
+// and only campaigns whose codes a browser can obtain.
 func (p *People) PublicQualify(ctx context.Context, c core.Call, s Shopper, req *wire.QualificationRequest) (*wire.Qualification, error) {
 	call, err := p.admitPublicRequest(&c, &s, &req.Cart, "")
 	if err != nil {
@@ -85,7 +85,7 @@ func (e *People) PublicPromotionTiers(ctx context.Context, c core.Call, s Shoppe
 	return list, nil
 }
 
-// PublicCustomer updates the authenticated customer's profile.
+// PublicCustomer adds to the profile of the customer of the token.
 func (p *People) PublicCustomer(ctx context.Context, c core.Call, s Shopper, req *wire.Customer) (*wire.CustomerAnswer, error) {
 	call, err := p.authenticatedShopper(&c, &s, offers.AllowUpdateCustomer)
 	if err != nil {

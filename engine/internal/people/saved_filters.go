@@ -34,7 +34,7 @@ func (f *savedFilter) visibleTo(member *catalog.Document) bool {
 	return f.Shared || f.Member == member.Ordinal
 }
 
-// SavedFilters lists a project's filters visible to the caller, their own first.
+// SavedFilters lists the project's filters visible to the caller, their own first.
 func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*wire.List[wire.SavedFilter], error) {
 	_, member, err := e.currentStaff(&c)
 	if err != nil {

@@ -51,7 +51,7 @@ func (p *People) mailLater(m *deferredMail) bool {
 	}
 }
 
-// ResetStaffPassword emails a reset link without revealing whether the address is a member's.
+// ResetStaffPassword emails a password reset link without revealing whether the account exists.
 func (p *People) ResetStaffPassword(_ context.Context, c core.Call, from Visitor, req *wire.StaffReset) error {
 	if !p.SendsMail() {
 		return core.Fail(&c, wire.KeyNotSupported, "This server cannot send email. Ask an admin for a sign-in link")

@@ -68,7 +68,7 @@ func (p *People) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wire
 	return out, nil
 }
 
-// InviteStaff creates a member and returns a link for setting their password.
+// InviteStaff creates a team member and returns a link for setting their password.
 func (p *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMemberCreate) (*wire.StaffLink, error) {
 	if err := p.requireGlobalAccess(ctx, &c); err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (p *People) InviteStaff(ctx context.Context, c core.Call, req *wire.StaffMe
 	return p.issueLink(ctx, &c, d)
 }
 
-// LinkStaff issues a new invitation or password reset link.
+// LinkStaff creates a new link for a team member who lost their invitation or password.
 func (p *People) LinkStaff(ctx context.Context, c core.Call, id string) (*wire.StaffLink, error) {
 	d, err := p.staffMember(ctx, &c, id)
 	if err != nil {
@@ -168,7 +168,7 @@ func (p *People) staffMember(ctx context.Context, c *core.Call, id string) (*cat
 	return d, nil
 }
 
-// UpdateStaff updates a member. Changing their role or state revokes their sessions.
+// UpdateStaff updates a team member. Changing their role or disabling them revokes their sessions.
 func (p *People) UpdateStaff(ctx context.Context, c core.Call, id string, req *wire.StaffMemberUpdate) (*wire.StaffMember, error) {
 	d, err := p.staffMember(ctx, &c, id)
 	if err != nil {

@@ -36,7 +36,7 @@ func (p *People) reauthenticate(ctx context.Context, c *core.Call, field, passwo
 	return d, nil
 }
 
-// ChangeStaffPassword sets another password, and ends the member's other sessions.
+// ChangeStaffPassword changes the caller's password and revokes their other sessions.
 func (p *People) ChangeStaffPassword(ctx context.Context, c core.Call, req *wire.StaffPassword) error {
 	d, err := p.reauthenticate(ctx, &c, "current", req.Current)
 	if err != nil {

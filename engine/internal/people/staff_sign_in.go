@@ -26,7 +26,7 @@ const (
 	agentCharsMax = 200
 )
 
-// Visitor describes a client that is signing in.
+// Visitor describes the client of a sign-in attempt.
 type Visitor struct {
 	Network netip.Prefix
 	Agent   string
@@ -34,7 +34,7 @@ type Visitor struct {
 	Device string
 }
 
-// Entry is the result of a sign-in.
+// Entry holds the credentials that a browser stores after sign-in.
 type Entry struct {
 	Session wire.StaffSession
 	// Token authenticates the session. Device marks the browser as known, exempting it from
@@ -171,8 +171,8 @@ func (p *People) knownDevice(email, device string) string {
 	return text
 }
 
-// UseStaffLink sets a password through a single-use link and starts a session. Without a password
-// it only returns the link's member.
+// UseStaffLink sets a password through a single-use link and starts a session. Without a password,
+// it only identifies the link's user.
 func (p *People) UseStaffLink(ctx context.Context, c core.Call, from Visitor, req *wire.StaffLinkUse) (*Entry, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
@@ -249,7 +249,7 @@ func (p *People) SignOut(ctx context.Context, c core.Call) error {
 	return p.revokeSession(ctx, &c, session)
 }
 
-// FirstStaffLink returns a link token for the first owner if no member can sign in.
+// FirstStaffLink returns a setup link token for the first owner, if no user can sign in yet.
 func (p *People) FirstStaffLink(ctx context.Context) (token string, err error) {
 	c := p.offers.Default()
 	v, first, anybody := p.core.Catalog.View(), (*catalog.Document)(nil), false
@@ -271,8 +271,8 @@ func (p *People) FirstStaffLink(ctx context.Context) (token string, err error) {
 	return p.newLink(ctx, &c, first, inviteTTL)
 }
 
-// StaffLink lets an operator recover access. It returns a link for a member or, with create, for a
-// new owner.
+// StaffLink lets an operator regain access. It returns a sign-in link for a team member or, with
+// create, a new owner.
 func (p *People) StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error) {
 	c := p.offers.Default()
 	if create {
