@@ -164,7 +164,7 @@ func TestErasuresWithoutAResponseAreListed(t *testing.T) {
 // restore that shows them again breaks a promise to somebody who asked to be gone.
 //
 //test:norace
-func TestRestoreReappliesErasures(t *testing.T) {
+func TestRestoreKeepsCustomersErased(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("E", "", `,"redemption":{"quantity":null}`).ID, "E", `{}`)

@@ -54,6 +54,9 @@ func run(dir, out string, roots []string) error {
 		g.fields(g.structs[name])
 		g.printf("w.buf = closeObject(b, start)\n}\n")
 	}
+	if g.err != nil {
+		return g.err
+	}
 	source, err := format.Source(g.out.Bytes())
 	if err != nil {
 		return err
@@ -63,6 +66,7 @@ func run(dir, out string, roots []string) error {
 
 type generator struct {
 	out     bytes.Buffer
+	err     error
 	structs map[string]*ast.StructType
 	lists   map[string]string // named lists, with the type of their elements
 	methods map[string]bool   // by type and name, as in Voucher.append
@@ -140,6 +144,9 @@ func (g *generator) field(name, v, typ string, optional bool, none string) {
 		typ, v = "int64", "int64("+v+")"
 	case none == "text":
 		typ, v = "string", "string("+v+")"
+	}
+	if !optional && (typ == "Opt[bool]" || typ == "Opt[Percent]") { // their encoders cannot write null
+		g.err = fmt.Errorf("%s: writer has no method for %s without omitzero", name, typ)
 	}
 	// Every field starts with a comma, so the prefix is one constant. See closeObject in wire.
 	prefix := fmt.Sprintf("append(b, `,%q:`...)", name)
