@@ -61,7 +61,7 @@ func TestOrderChangeEvaluatesRules(t *testing.T) {
 	for _, order := range [][2]string{{"ann", "a1"}, {"ann", "a2"}, {"bob", "b1"}} {
 		w.redeemStack("LIMITED", fmt.Sprintf(`,"customer":{"source_id":%q},"order":{"source_id":%q,"amount":1000}`, order[0], order[1]))
 	}
-	w.changes("a1", `{"amount":2000}`, "900 0")
+	w.changes("a1", `{"order":{"amount":2000}}`, "900 0")
 	const welcome = `{"redeemables":[{"object":"voucher","id":"WELCOME"}]}`
 	w.changes("a2", welcome, wire.KeyCustomerRulesViolated)
 	w.changes("b1", welcome, "0 0")
