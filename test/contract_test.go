@@ -188,7 +188,15 @@ func (c *contract) checkRequest(r *route, x *exchange) error {
 		if p.In != "query" || !x.query.Has(p.Name) {
 			continue
 		}
-		if err := p.Schema.Value.VisitJSON(typed(p, x.query.Get(p.Name)), openapi3.EnableJSONSchema2020()); err != nil {
+		value := typed(p, x.query.Get(p.Name))
+		if p.Schema.Value.Type.Is("array") { // a repeated parameter
+			var list []any
+			for _, item := range x.query[p.Name] {
+				list = append(list, item)
+			}
+			value = list
+		}
+		if err := p.Schema.Value.VisitJSON(value, openapi3.EnableJSONSchema2020()); err != nil {
 			return fmt.Errorf("parameter %s: %w", p.Name, err)
 		}
 	}
