@@ -138,7 +138,7 @@ func useStaffLink(x *exchange) error {
 }
 
 // startSession authenticates a user and sets the session cookies.
-func startSession[T any](x *exchange, authenticate func(context.Context, engine.Call, engine.Visitor, *T) (*engine.Entry, error)) error {
+func startSession[T any](x *exchange, checkCredentials func(context.Context, engine.Call, engine.Visitor, *T) (*engine.Entry, error)) error {
 	if err := x.requireSameOrigin(); err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func startSession[T any](x *exchange, authenticate func(context.Context, engine.
 	if err != nil {
 		return err
 	}
-	in, err := authenticate(x.ctx, x.call, x.visitor(), req)
+	in, err := checkCredentials(x.ctx, x.call, x.visitor(), req)
 	if err != nil {
 		return err
 	}
