@@ -18,7 +18,7 @@ var parts = []string{"engine/internal/core", "engine/internal/node", "engine/int
 var forTests = map[string]string{
 	"engine/internal/core": "ErrInvalidCommand",
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
-		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember MemberRecord MayVote MemberIn Named " +
+		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Listed MemberRecord MayVote MemberIn Named " +
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased ReadErasures ReportBackup WriteHistory",
 	"engine/internal/offers": "Action ActionCommit Answer Attempt Begin Command ComposeSale CustomerName Decide FindCustomer FindPendingRollbacks ItemReturn RefByText ErasureProgress " +
 		"BackfillAudit NewRedemption Redemption Release OrderWrite OrderOf OrderToChange Past Prepare Propose ReadSingleSteps AssignTierRule " +
