@@ -9,8 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// evaluate applies the input's codes to its order, each to what the preceding ones left. It reads
-// no counters and writes no state; the shard repeats the limit checks when it applies the command.
+// evaluate applies the input's codes to its order, each to what the preceding ones left. It commits
+// nothing; the shard repeats the limit checks when it applies the command. Rules read customer
+// profiles and segment totals on demand, and mark the input if they need the order history.
 func evaluate(in *input) *Evaluation {
 	ev := newEvaluation(in)
 	ev.cart.order.Expected = in.priorOrder.fixedCurrency
