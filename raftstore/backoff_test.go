@@ -128,7 +128,7 @@ func TestASlowDiskMovesNoLeader(t *testing.T) {
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			_, _, _ = a.Propose(t.Context(), id(1<<32+n)) // whatever comes of it
+			_, _, _ = a.Propose(soon(t), id(1<<32+n)) // whatever comes of it
 		}()
 		<-held
 		<-time.After(2 * clusterHeartbeat) // time is the subject: it would have given up by then

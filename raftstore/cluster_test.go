@@ -2,6 +2,7 @@ package raftstore
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -79,7 +80,9 @@ func (c *cluster) elect(id string) *node {
 	c.t.Helper()
 	n := c.nodes[id]
 	within(c.t, id+" leads", func() bool {
-		if err := n.transport.elect(); err != nil {
+		if err := n.transport.elect(); errors.Is(err, errRPCTimeout) {
+			return false
+		} else if err != nil {
 			c.t.Fatal(err)
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), clusterHeartbeat)
@@ -162,16 +165,16 @@ func (c *cluster) propose(v uint64) {
 	unknown := false
 	within(c.t, fmt.Sprintf("propose %d", v), func() bool {
 		_, n := c.leader()
+		ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second) // n may have been deposed
+		defer cancel()
 		if unknown {
-			if _, err := n.ReadIndex(context.Background()); err != nil {
+			if _, err := n.ReadIndex(ctx); err != nil {
 				return false
 			}
 			if n.ledger.count(v) > 0 {
 				return true
 			}
 		}
-		ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second) // it may lead no longer, and not know it
-		defer cancel()
 		_, _, err := n.Propose(ctx, id(v))
 		unknown = IsUnknown(err)
 		return err == nil
@@ -209,7 +212,7 @@ func TestThreeNodesConverge(t *testing.T) {
 	lead, _ := c.leader()
 	for _, id := range c.ids {
 		n := c.nodes[id]
-		if _, err := n.ReadIndex(context.Background()); err != nil {
+		if _, err := n.ReadIndex(soon(t)); err != nil {
 			t.Errorf("read index of %s, leader is %s: %v", id, lead, err)
 		}
 		if n.ledger.size() != 20 {
@@ -255,7 +258,7 @@ func TestThreeNodesOverTCP(t *testing.T) {
 	}
 	c.equal()
 	for _, id := range c.ids {
-		if _, err := c.nodes[id].ReadIndex(context.Background()); err != nil {
+		if _, err := c.nodes[id].ReadIndex(soon(t)); err != nil {
 			t.Errorf("read index of %s: %v", id, err)
 		}
 	}

@@ -20,7 +20,7 @@ import (
 // leads when a process ends, or the test says so.
 func timeless(t *testing.T) *cluster {
 	c := newCluster(t, seeded(t))
-	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, 100*time.Millisecond }
+	c.change = func(cfg *Config) { cfg.HeartbeatTimeout, cfg.rpcTimeout = time.Hour, clusterHeartbeat }
 	c.ids = []string{"a", "b", "c"}
 	c.group.Voters = c.ids
 	for _, id := range c.ids {
@@ -174,7 +174,7 @@ func TestRepeatedBatchesAreTakenOnce(t *testing.T) {
 func TestCommandsWaitForALeader(t *testing.T) {
 	c := timeless(t)
 	b := c.start("b")
-	short, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
+	short, cancel := context.WithTimeout(context.Background(), clusterHeartbeat)
 	defer cancel()
 	if _, _, err := b.Propose(short, id(7)); !errors.Is(err, ErrNoLeader) || !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("without a leader: %v", err)

@@ -244,8 +244,9 @@ func halts(t testing.TB, x *exits, f func()) {
 
 func mustPropose(t testing.TB, n *node, ids ...uint64) {
 	t.Helper()
+	ctx := soon(t)
 	for _, v := range ids {
-		if got, _, err := n.Propose(context.Background(), id(v)); err != nil || got != 1 {
+		if got, _, err := n.Propose(ctx, id(v)); err != nil || got != 1 {
 			t.Fatalf("propose %d: count %d, %v", v, got, err)
 		}
 	}

@@ -2,7 +2,6 @@ package raftstore
 
 import (
 	"bytes"
-	"context"
 	"encoding/binary"
 	"errors"
 	"strings"
@@ -269,8 +268,9 @@ func TestATransferThatNeverEndsIsFatal(t *testing.T) {
 			begun++
 		}
 	}
+	ctx := soon(t)
 	within(t, "the end of the process", func() bool {
-		_, _, _ = n.Propose(context.Background(), id(3)) // refused, one after the other
+		_, _, _ = n.Propose(ctx, id(3)) // refused, one after the other
 		return x.happened()
 	})
 	if !strings.Contains(x.reason, "leadership transfer") {

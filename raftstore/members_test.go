@@ -34,7 +34,7 @@ func grown(t *testing.T, past uint64) *cluster {
 	return c
 }
 
-func soon(t *testing.T) context.Context {
+func soon(t testing.TB) context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
 	t.Cleanup(cancel)
 	return ctx
@@ -147,6 +147,10 @@ func TestLeadershipMovesAndADemotedNodeHasNoVote(t *testing.T) {
 		t.Fatal(err)
 	}
 	within(t, "the chosen node leads", func() bool { return c.nodes[to].Status().Ready })
+	within(t, "the new leader sees that both followers have caught up", func() bool {
+		s := c.nodes[to].Status()
+		return s.SpareVoters() == 1
+	})
 	if err := c.nodes[to].Demote(soon(t), old, 0); err != nil {
 		t.Fatal(err)
 	}
@@ -213,8 +217,8 @@ func TestNodeWithLongerLogCampaigns(t *testing.T) {
 		t.Fatal(err)
 	}
 	within(t, "c leads", func() bool { return c.nodes["c"].Status().Ready })
-	c.net.Heal()
-	c.propose(3)
+	// Node a still considers itself the leader, because its requests never time out.
+	mustPropose(t, c.nodes["c"], 3)
 }
 
 // Without it: a new version's first entry would stop the nodes that do not know it.

@@ -75,7 +75,7 @@ func TestAFormerLeaderHasTheTimeThatWasTurnedBack(t *testing.T) {
 	c.propose(1)
 	clock.Store(rightTime)
 	b := c.elect("b")
-	if err := b.TurnBack(context.Background()); err != nil {
+	if err := b.TurnBack(soon(t)); err != nil {
 		t.Fatal(err)
 	}
 	a := c.elect("a")

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
@@ -24,19 +25,22 @@ type Faults struct {
 
 // Net is a simulated network. It is safe for concurrent use.
 type Net struct {
-	inFlight sync.WaitGroup // in-flight frames and snapshots
-
 	mu     sync.Mutex // guards the fields below
 	rng    *rand.Rand
 	nodes  map[string]*Node
 	cut    map[[2]string]bool // from, to
 	faults Faults
 	kinds  map[uint8]bool // frame kinds that are always dropped
+	// inFlight has a channel per pending delivery, closed on completion.
+	inFlight map[chan struct{}]bool
 }
 
 // New returns a network without faults.
 func New(rng *rand.Rand) *Net {
-	return &Net{rng: rng, nodes: make(map[string]*Node), cut: make(map[[2]string]bool), kinds: make(map[uint8]bool)}
+	return &Net{
+		rng: rng, nodes: map[string]*Node{}, cut: map[[2]string]bool{}, kinds: map[uint8]bool{},
+		inFlight: map[chan struct{}]bool{},
+	}
 }
 
 // Node returns an endpoint. A restarted node needs a new one.
@@ -78,8 +82,15 @@ func (n *Net) Heal() {
 	clear(n.cut)
 }
 
-// Wait blocks until no frames are in flight.
-func (n *Net) Wait() { n.inFlight.Wait() }
+// Wait blocks until the frames sent before the call are delivered. Nodes may keep sending.
+func (n *Net) Wait() {
+	n.mu.Lock()
+	pending := maps.Clone(n.inFlight)
+	n.mu.Unlock()
+	for done := range pending {
+		<-done
+	}
+}
 
 // Node is the network.Network of one node.
 type Node struct {
@@ -187,10 +198,16 @@ func (d *Node) Send(node string, f network.Frame) error {
 
 // later calls f asynchronously, so that Send never waits for the receiver.
 func (n *Net) later(after time.Duration, f func()) {
-	n.inFlight.Add(1)
+	done := make(chan struct{})
+	n.mu.Lock()
+	n.inFlight[done] = true
+	n.mu.Unlock()
 	time.AfterFunc(after, func() {
-		defer n.inFlight.Done()
 		f()
+		n.mu.Lock()
+		delete(n.inFlight, done)
+		n.mu.Unlock()
+		close(done)
 	})
 }
 
