@@ -118,8 +118,7 @@ func (c *publishCmd) publish(a *app, cl *client.Client, to io.Writer) (r publish
 		all.Wait()
 		for i := range some {
 			switch {
-			case client.IsUnknown(errs[i]), client.IsUnavailable(errs[i]), client.IsDenied(errs[i]),
-				client.Is(errs[i], wire.KeyNoVoucherSuitableForPublishing):
+			case errs[i] != nil && client.KeyOf(errs[i]) == "": // the request could not be sent
 				return r, errs[i] // later requests would fail too
 			case errs[i] != nil:
 				if r.Failed++; r.Failed <= publishFailuresShown {

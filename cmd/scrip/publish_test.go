@@ -59,11 +59,11 @@ func TestPublishedCodesForASpreadsheet(t *testing.T) {
 	f("\ufeffcustomer,code\nann,'-2+3\n", "--for", "spreadsheet")
 }
 
-func TestPublishStopsOnErrorsThatAffectEveryCustomer(t *testing.T) {
-	for key, want := range map[string]int{wire.KeyNoVoucherSuitableForPublishing: exitDeclined, wire.KeyForbidden: exitUnauthorized, wire.KeyNotFound: exitFailure} {
-		server := newFake(t, map[string]reply{"POST /v1/publications": refusal(key)})
-		if r := call(t, server.connected(t, "publish", "ann", "--campaign", "x")...); r.code != want {
-			t.Errorf("%s: %+v, want exit code %d", key, r, want)
-		}
+func TestPublishKeepsItsFileWhenCodesRunOut(t *testing.T) {
+	server := newFake(t, map[string]reply{"POST /v1/publications": refusal(wire.KeyNoVoucherSuitableForPublishing)})
+	file := filepath.Join(t.TempDir(), "codes.csv")
+	r := call(t, server.connected(t, "publish", "ann", "--campaign", "x", "--csv", file)...)
+	if _, err := os.Stat(file); err != nil || r.code != codeNotDone {
+		t.Errorf("%+v, %v; want the file and exit code %d", r, err, codeNotDone)
 	}
 }
