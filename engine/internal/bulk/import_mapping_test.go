@@ -128,3 +128,11 @@ func TestOrderMappingSumsLinesAndReportsCreditNotes(t *testing.T) {
 		w.hasAll(r, `"money":"17.00 USD"`, `"source_id":"14"`, `"status":"`+status, `"rejected_count":1`, `"code":"C2"`)
 	}
 }
+
+func TestNegativeLineWithoutMappingIsNotACreditNote(t *testing.T) {
+	w := newWorld(t, 1)
+	const file = "order_id,date,email,sku,quantity,price\nA1,2025-01-02,a@x.example,tea,2,4.50\nA1,2025-01-02,a@x.example,bottle,-1,0.50\n"
+	r, err := w.TryHistory(w.Context(), w.Call, wire.ImportHints{}, strings.NewReader(file))
+	w.OK(err)
+	w.hasAll(r, `"source_id":"A1"`, `"rejected_count":0`)
+}

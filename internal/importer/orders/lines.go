@@ -45,7 +45,7 @@ func (r *row) addLine(o *Order) {
 	if o.Bad != "" || r.get(quantity) == "" && !r.sumsLines() {
 		return
 	}
-	if strings.HasPrefix(spelling.ASCII(r.get(quantity)), "-") && !r.has(total, gross) {
+	if strings.HasPrefix(spelling.ASCII(r.get(quantity)), "-") && r.sumsLines() {
 		r.creditNotes++
 		r.rejectCell(o, quantity, r.get(quantity), ", so this is a credit note and is not imported. Record it as a refund of the original order")
 		return
