@@ -11,7 +11,7 @@ import (
 
 // Without it the page Mail calls a new mail by its name in the API, such as webhook_ended.
 func TestTheConsoleNamesEachMail(t *testing.T) {
-	const file = "../web/src/text/people.ts"
+	const file = "../web/src/text/access.ts"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -2,11 +2,11 @@ import { useQueries } from '@tanstack/react-query'
 import * as campaigns from './api/campaigns'
 import type { Voucher } from './api/client'
 import { stateOf, type State } from './parts'
-import { useMay } from './session'
+import { usePermission } from './session'
 
 /** The state of codes, as a checkout would find it: a paused campaign pauses its codes. */
 export function useCodeState(codes: Voucher[]): (v: Voucher) => State {
-  const may = useMay()
+  const may = usePermission()
   const ids = [...new Set(codes.flatMap((v) => (v.campaign_id ? [v.campaign_id] : [])))]
   const found = useQueries({
     queries: ids.map((campaignId) => ({ ...campaigns.one(campaignId), staleTime: 10_000, enabled: may('offers') })),

@@ -1,15 +1,15 @@
 import { Button, Modal } from '@mantine/core'
 import { useDisclosure } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
-import type { Change } from './api/change'
+import type { Mutation } from './api/mutation'
 import { Failed } from './parts'
 import { useText } from './text'
 import { asideButton } from './theme'
 
-type Act<Answer> = { label: string; /** Whom it is about, where a list has many such buttons. */ about?: string; question?: string; danger?: boolean; /** It is the main thing of its page. */ loud?: boolean; /** Few people need it. */ aside?: boolean; change: Change<void, Answer>; then?: (answer: Answer) => unknown }
+type Action<Answer> = { label: string; /** Whom it is about, where a list has many such buttons. */ about?: string; question?: string; danger?: boolean; /** It is the main thing of its page. */ loud?: boolean; /** Few people need it. */ aside?: boolean; change: Mutation<void, Answer>; then?: (answer: Answer) => unknown }
 
 /** A button for a change. With a question it asks first, and shows success only when the server said so. */
-export function ActButton<Answer>({ label, about, question, danger, loud, aside, change: asked, then }: Act<Answer>) {
+export function ActionButton<Answer>({ label, about, question, danger, loud, aside, change: asked, then }: Action<Answer>) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const change = useMutation({

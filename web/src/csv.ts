@@ -4,18 +4,18 @@ import { saveFile } from './save'
 export type Cell = string | number
 
 /** A text that a spreadsheet would run has an apostrophe in front; a plain number is none. wire/csv_sheet.go has the same rule. */
-export function guarded(text: string): string {
+export function escapeFormula(text: string): string {
   const isNumber = /^-?(0|[1-9]\d*)(\.\d+)?$/.test(text) && text.replace(/\D/g, '').length <= 15
   const within = text.replace(/([;\r\n])([ "]*[=+\-@\t'])/g, "$1'$2") // where a spreadsheet that expects semicolons begins a cell
   return (/^[=+\-@\t\r']/.test(text) && !isNumber) || within !== text ? `'${within}` : text
 }
 
-const written = (cell: Cell) => {
-  const text = guarded(String(cell))
+const formatCell = (cell: Cell) => {
+  const text = escapeFormula(String(cell))
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
 
-export const csvOf = (rows: Cell[][]) => rows.map((row) => row.map(written).join(',') + '\r\n').join('')
+export const csvOf = (rows: Cell[][]) => rows.map((row) => row.map(formatCell).join(',') + '\r\n').join('')
 
 /** Saves a table for a spreadsheet. */
 export const saveTable = (name: string, rows: Cell[][]) => saveFile(name, new Blob([csvOf(rows)], { type: 'text/csv' }))

@@ -8,7 +8,7 @@ const writes = (e: KeyboardEvent) => !e.altKey && /^(\d|ArrowUp|ArrowDown|Backsp
 const finishes = (key: string, was: string, now: string) => isDay(now) && (key.startsWith('Arrow') || (was.startsWith('0') && firstOfDay() !== 'year'))
 
 /** Leaves a field, which takes its day, and goes to its first part: a day that is refused and typed again would go into the year. */
-function enterAnew(field: HTMLInputElement) {
+function refocus(field: HTMLInputElement) {
   field.blur()
   field.focus()
 }
@@ -73,7 +73,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => {
       const typed = writing.current !== ''
       writing.current = writes(e) ? e.key : ''
-      if (e.key === 'Enter' && typed) enterAnew(e.currentTarget)
+      if (e.key === 'Enter' && typed) refocus(e.currentTarget)
       else if (e.key === 'Enter' || (e.key === 'Tab' && !onMidway && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may lead to the calendar of the same field
     },
     onFocus: () => setInside(true),

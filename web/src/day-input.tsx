@@ -1,7 +1,7 @@
 import { TextInput, type TextInputProps } from '@mantine/core'
 import { useMemo, useState } from 'react'
 import { useDayField } from './day-field'
-import { dayInWords, firstOfDay, isDay } from './days'
+import { formatDay, firstOfDay, isDay } from './days'
 import { useText } from './text'
 
 type Take = (day: string, again: boolean) => void
@@ -14,7 +14,7 @@ type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange' | 'description'>
 export function DayInput({ value, onDay, onMidway, error, description, ...rest }: Props) {
   const { t, locale } = useText()
   const { field, half, midway, rewritten } = useDayField(value, onDay, onMidway)
-  const words = dayInWords(field.value, locale)
+  const words = formatDay(field.value, locale)
   const order = useMemo(() => (firstOfDay() === 'month' && firstOfDay(locale) !== 'month' ? t.monthFirst : undefined), [t, locale])
   const below = (
     <>

@@ -9,13 +9,13 @@ function ahead(at: number, zone: string): number {
 export const isDay = (text: string) => /^[1-9]\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))
 
 /** A day with the name of its month; '' for what is no day. */
-export const dayInWords = (day: string, locale: string) => (isDay(day) ? new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day)) : '')
+export const formatDay = (day: string, locale: string) => (isDay(day) ? new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeZone: 'UTC' }).format(Date.parse(day)) : '')
 
 /** The part with which days begin in a language; without one, in the browser's own, which its fields for days follow. */
 export const firstOfDay = (locale?: string) => new Intl.DateTimeFormat(locale).formatToParts(0)[0]?.type
 
 /** The instant at which a day begins in a zone, or that many days later. "2026-11-01" is a day. */
-export function beginOf(day: string, zone: string, later = 0): string | undefined {
+export function startOfDay(day: string, zone: string, later = 0): string | undefined {
   const [y = 0, m = 0, d = 0] = day.split('-').map(Number)
   if (!isDay(day)) return undefined
   const wall = Date.UTC(y, m - 1, d + later)

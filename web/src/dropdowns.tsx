@@ -1,6 +1,6 @@
 import { MultiSelect as Several, Select as One, TagsInput as Tags, type MultiSelectProps, type SelectProps, type TagsInputProps } from '@mantine/core'
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
-import { optionsOf, useSearched } from './searched'
+import { optionsOf, useOptionSearch } from './option-search'
 import { useText } from './text'
 
 // The library's dropdowns, with what those of a browser have: they follow typed letters, and say what is chosen.
@@ -15,7 +15,7 @@ export function Select(props: SelectProps) {
 
 function Searched(props: SelectProps) {
   // Who types over a choice does not mean it any more. The library would put it back as she leaves, in time for the button that she presses.
-  const { said, ...keys } = useSearched(props, (meant) => {
+  const { said, ...keys } = useOptionSearch(props, (meant) => {
     const mayBeNone = props.clearable || props.required // a form is not sent without what it requires
     if (meant && meant.value !== props.value) props.onChange?.(meant.value, meant)
     else if (!meant && mayBeNone && props.value) props.onChange?.(null, { value: '', label: '' })
@@ -53,7 +53,7 @@ function Listed(props: SelectProps) {
 }
 
 /** What a field of several values needs to be heard: all of them when it gets the focus, and each that goes. */
-function useSpoken({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string, found?: ReactNode) {
+function useAnnounced({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string, found?: ReactNode) {
   const { t, locale } = useText()
   const [gone, setGone] = useState<{ value: string; name: string }>()
   if (found && gone) setGone(undefined) // or it is said again when the search is over
@@ -71,10 +71,10 @@ function useSpoken({ value = [], description }: { value?: string[]; description?
 export function MultiSelect(props: MultiSelectProps) {
   const options = optionsOf(props.data)
   const chosen = props.value ?? []
-  const { said, ...keys } = useSearched(props, (meant) => meant && !chosen.includes(meant.value) && props.onChange?.([...chosen, meant.value]))
-  return <Several searchable {...props} {...keys} {...useSpoken(props, (value) => options.find((o) => o.value === value)?.label ?? value, said)} />
+  const { said, ...keys } = useOptionSearch(props, (meant) => meant && !chosen.includes(meant.value) && props.onChange?.([...chosen, meant.value]))
+  return <Several searchable {...props} {...keys} {...useAnnounced(props, (value) => options.find((o) => o.value === value)?.label ?? value, said)} />
 }
 
 export function TagsInput(props: TagsInputProps) {
-  return <Tags {...props} {...useSpoken(props, (value) => value)} />
+  return <Tags {...props} {...useAnnounced(props, (value) => value)} />
 }

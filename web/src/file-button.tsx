@@ -1,6 +1,6 @@
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { question } from './api/change'
+import { readOnly } from './api/mutation'
 import { Failed } from './parts'
 import { useText } from './text'
 import { asideButton } from './theme'
@@ -8,7 +8,7 @@ import { asideButton } from './theme'
 /** Saves a file whose content may have to be read first. It is there before the figures are, so that no press is lost. */
 export function FileButton({ label, save, quiet, aside }: { label: string; save: () => Promise<void>; quiet?: boolean; /** Few people need it. */ aside?: boolean }) {
   const { t } = useText()
-  const saving = useMutation(question((asPressed: typeof save) => asPressed()))
+  const saving = useMutation(readOnly((asPressed: typeof save) => asPressed()))
   return (
     <>
       <Button variant={quiet ? 'default' : 'filled'} {...(aside && asideButton)} loading={saving.isPending} onClick={() => saving.mutate(save)}>{label}</Button>

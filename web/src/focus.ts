@@ -34,7 +34,7 @@ export function focusAfterSignIn() {
 }
 
 /** To the first field of a form that is wrong, unless the page has gone to one. */
-function focusWrong(form: Element) {
+function focusInvalid(form: Element) {
   const wrong = '[aria-invalid=true]'
   if (form.contains(document.activeElement) && !document.activeElement?.matches(wrong)) form.querySelector<HTMLElement>(`:is(input, textarea, select)${wrong}`)?.focus()
 }
@@ -59,7 +59,7 @@ export function useFocusFollowsPage() {
  * This gives it back: to the button when it works again, to the dialog in which it was or to what had opened that, and else
  * to the part of the page in which it was. A form that is sent with a mistake has it go there.
  */
-export function useFocusIsKept() {
+export function useFocusRecovery() {
   useEffect(() => {
     let last: HTMLElement | undefined
     let lastInDialog = false
@@ -93,7 +93,7 @@ export function useFocusIsKept() {
     }
     const observer = new MutationObserver(changed)
     observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['disabled'] })
-    const sent = ({ target }: Event) => requestAnimationFrame(() => target instanceof Element && focusWrong(target))
+    const sent = ({ target }: Event) => requestAnimationFrame(() => target instanceof Element && focusInvalid(target))
     document.addEventListener('focusin', focused)
     document.addEventListener('submit', sent)
     return () => {

@@ -69,14 +69,14 @@ export function formats(locale: string, project: { currency?: string | null; tim
     /** The smallest units of what somebody has typed, or nothing where it could mean two things. "5,000" is what the page itself would mean by it. */
     amount: (typed: string, in_: string = currency): number | undefined => readAmount(typed, in_, thousands),
     /** Why it is no amount: the text for that, or that money is in another currency here. */
-    notMoney: (typed: string, unclear: string, other: (currency: string) => string, in_: string = currency) => (isOtherMoney(typed, in_) ? other(in_) : unclear),
+    notMoney: (typed: string, unclear: string, other: (currency: string) => string, in_: string = currency) => (isOtherCurrency(typed, in_) ? other(in_) : unclear),
   }
 }
 
 export type Formats = ReturnType<typeof formats>
 
 /** A whole number, with or without signs between its thousands. */
-export function readWhole(typed: string): number | undefined {
+export function readInteger(typed: string): number | undefined {
   const digits = typed.trim().replace(/^[1-9]\d{0,2}([.,\s’']\d{3})+$/, (all) => all.replace(/\D/g, ''))
   return /^\d{1,9}$/.test(digits) ? Number(digits) : undefined
 }
@@ -122,10 +122,10 @@ const wellKnown = 'USD EUR GBP CHF HUF SEK PLN CZK RON TRY JPY INR'.split(' ')
 const isOfMoney = (mark: string) => /\p{Sc}/u.test(mark) || Intl.supportedValuesOf('currency').includes(mark.toUpperCase()) || wellKnown.some((one) => marksOf(one).has(mark.toLowerCase()))
 
 /** Reports a text such as "1.500", whose sign could part thousands or cents. */
-export const isTwoAmounts = (typed: string) => /^[1-9]\d{0,2}[.,]\d{3}$/.test(partsOf(typed).number)
+export const isAmbiguousAmount = (typed: string) => /^[1-9]\d{0,2}[.,]\d{3}$/.test(partsOf(typed).number)
 
 /** Reports an amount with a sign of another currency beside it: "12 $" where money is in euros. */
-export function isOtherMoney(typed: string, currency: string): boolean {
+export function isOtherCurrency(typed: string, currency: string): boolean {
   const { number, marks } = partsOf(typed)
   return number !== '' && marks.some((mark) => /^[\p{L}\p{Sc}][\p{L}\p{Sc}. ]*$/u.test(mark) && !marksOf(currency).has(mark.toLowerCase()) && isOfMoney(mark))
 }

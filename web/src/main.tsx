@@ -5,22 +5,22 @@ import { QueryClientProvider } from '@tanstack/react-query'
 import { createRootRoute, createRoute, createRouter, lazyRouteComponent, Link, Outlet, RouterProvider, type ErrorComponentProps } from '@tanstack/react-router'
 import { setNonce } from 'get-nonce'
 import { createRoot } from 'react-dom/client'
-import { readAnew } from './api/anew'
+import { refetchOnReturn } from './api/refetch'
 import { projectPath, toLastProject } from './api/client'
 import { queries } from './api/queries'
-import { leaveAfterPress } from './leaving'
+import { deferBlurDuringPress } from './deferred-blur'
 import { Account } from './pages/account'
 import { Campaigns } from './pages/campaigns'
-import { First } from './pages/first'
-import { Entered } from './pages/people/provider'
+import { Landing } from './pages/landing'
+import { SSOCallback } from './pages/access/sso'
 import { Team } from './pages/team'
 import { Welcome } from './pages/welcome'
-import type { Asked } from './pages/service/redemptions'
+import type { RedemptionFilters } from './pages/support/redemptions'
 import { Failed, PageHead } from './parts'
-import { guardPresses } from './presses'
+import { guardDoubleSubmit } from './double-submit'
 import { SignedIn } from './session'
 import { Shell } from './shell'
-import { Speaks, useText } from './text'
+import { I18nProvider, useText } from './text'
 import { theme } from './theme'
 
 const text = (value: unknown) => (typeof value === 'string' || typeof value === 'number' ? String(value) : '')
@@ -33,17 +33,17 @@ const texts = <K extends string>(...names: K[]) => (s: Record<string, unknown>) 
 const pages = <K extends string>(...names: K[]) => (s: Record<string, unknown>) => Object.fromEntries(names.map((name) => [name, text(s[name]) || undefined])) as { [name in K]?: string | undefined }
 
 // What a page shows is in the address: a link or the back button brings it back.
-const top = createRootRoute({ component: Outlet, notFoundComponent: NoPage, errorComponent: Broken })
+const top = createRootRoute({ component: Outlet, notFoundComponent: NotFound, errorComponent: PageError })
 const inside = createRoute({ getParentRoute: () => top, id: 'in', component: () => <SignedIn><Shell /></SignedIn> })
 const routes = top.addChildren([
   createRoute({ getParentRoute: () => top, path: '/welcome', component: Welcome }),
-  createRoute({ getParentRoute: () => top, path: '/entered', component: Entered }),
+  createRoute({ getParentRoute: () => top, path: '/entered', component: SSOCallback }),
   inside.addChildren([
-    createRoute({ getParentRoute: () => inside, path: '/', component: First }),
+    createRoute({ getParentRoute: () => inside, path: '/', component: Landing }),
     createRoute({ getParentRoute: () => inside, path: '/home', component: lazyRouteComponent(() => import('./pages/live/home'), 'Home') }),
-    createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LiveWhich') }),
+    createRoute({ getParentRoute: () => inside, path: '/live', component: lazyRouteComponent(() => import('./pages/live/live'), 'LivePicker') }),
     createRoute({ getParentRoute: () => inside, path: '/live/$id', component: lazyRouteComponent(() => import('./pages/live/live'), 'Live') }),
-    createRoute({ getParentRoute: () => inside, path: '/requests', component: lazyRouteComponent(() => import('./pages/requests/requests'), 'Requests') }),
+    createRoute({ getParentRoute: () => inside, path: '/requests', component: lazyRouteComponent(() => import('./pages/approvals/approvals'), 'Approvals') }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns', component: Campaigns, validateSearch: (s): { q: string; page: number; state?: string | undefined; kind?: string | undefined } => ({ q: text(s['q']), page: number(s['page']), state: text(s['state']) || undefined, kind: text(s['kind']) || undefined }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/new', component: lazyRouteComponent(() => import('./pages/offers/wizard'), 'NewCampaign'), validateSearch: (s) => ({ step: number(s['step']), draft: text(s['draft']), from: text(s['from']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/campaigns/calendar', component: lazyRouteComponent(() => import('./pages/offers/calendar'), 'Calendar'), validateSearch: texts('month') }),
@@ -52,49 +52,49 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/codes/$id', component: lazyRouteComponent(() => import('./pages/code'), 'Code'), validateSearch: pages('life', 'statement') }),
     createRoute({ getParentRoute: () => inside, path: '/try', component: lazyRouteComponent(() => import('./pages/try/try'), 'Try') }),
     createRoute({ getParentRoute: () => inside, path: '/promotions', component: lazyRouteComponent(() => import('./pages/promotions/promotions'), 'Promotions') }),
-    createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Goods'), validateSearch: texts('tab', 'q', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/products', component: lazyRouteComponent(() => import('./pages/products/tabs'), 'Catalog'), validateSearch: texts('tab', 'q', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/rules', component: lazyRouteComponent(() => import('./pages/rules/rules'), 'Rules'), validateSearch: (s) => ({ q: text(s['q']), page: number(s['page']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/rules/$id', component: lazyRouteComponent(() => import('./pages/rules/rule'), 'Rule') }),
-    createRoute({ getParentRoute: () => inside, path: '/redemptions', component: lazyRouteComponent(() => import('./pages/service/redemptions'), 'Redemptions'), validateSearch: (s): Asked => ({ ...texts('result', 'campaign', 'customer', 'from', 'until', 'request', 'cursor')(s), branch: text(s['branch']) || undefined }) }),
-    createRoute({ getParentRoute: () => inside, path: '/redemptions/$id', component: lazyRouteComponent(() => import('./pages/service/redemption'), 'Redemption') }),
-    createRoute({ getParentRoute: () => inside, path: '/customers', component: lazyRouteComponent(() => import('./pages/service/customers'), 'Customers'), validateSearch: texts('q', 'cursor') }),
-    createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/service/customer'), 'Customer') }),
-    createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/service/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor')(s) }) }),
+    createRoute({ getParentRoute: () => inside, path: '/redemptions', component: lazyRouteComponent(() => import('./pages/support/redemptions'), 'Redemptions'), validateSearch: (s): RedemptionFilters => ({ ...texts('result', 'campaign', 'customer', 'from', 'until', 'request', 'cursor')(s), branch: text(s['branch']) || undefined }) }),
+    createRoute({ getParentRoute: () => inside, path: '/redemptions/$id', component: lazyRouteComponent(() => import('./pages/support/redemption'), 'Redemption') }),
+    createRoute({ getParentRoute: () => inside, path: '/customers', component: lazyRouteComponent(() => import('./pages/support/customers'), 'Customers'), validateSearch: texts('q', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/customers/$id', component: lazyRouteComponent(() => import('./pages/support/customer'), 'Customer') }),
+    createRoute({ getParentRoute: () => inside, path: '/gift-cards', component: lazyRouteComponent(() => import('./pages/support/gift-cards'), 'GiftCards'), validateSearch: (s) => ({ ...texts('from', 'until', 'campaign')(s), ...pages('cursor')(s) }) }),
     createRoute({ getParentRoute: () => inside, path: '/branches', component: lazyRouteComponent(() => import('./pages/branches/branches'), 'Branches'), validateSearch: texts('day') }),
-    createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/service/discounts'), 'Discounts'), validateSearch: texts('from', 'until') }),
-    createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/service/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),
-    createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/service/order'), 'Order') }),
-    createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/service/beyond-limit'), 'BeyondLimit'), validateSearch: texts('show', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/discounts', component: lazyRouteComponent(() => import('./pages/support/discounts'), 'Discounts'), validateSearch: texts('from', 'until') }),
+    createRoute({ getParentRoute: () => inside, path: '/orders', component: lazyRouteComponent(() => import('./pages/support/orders'), 'Orders'), validateSearch: texts('customer', 'status', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/orders/$id', component: lazyRouteComponent(() => import('./pages/support/order'), 'Order') }),
+    createRoute({ getParentRoute: () => inside, path: '/sold-beyond-limit', component: lazyRouteComponent(() => import('./pages/support/offline-redemptions'), 'OfflineRedemptions'), validateSearch: texts('show', 'cursor') }),
     createRoute({ getParentRoute: () => inside, path: '/jobs', component: lazyRouteComponent(() => import('./pages/jobs/jobs'), 'Jobs'), validateSearch: texts('cursor') }),
-    createRoute({ getParentRoute: () => inside, path: '/jobs/import', component: lazyRouteComponent(() => import('./pages/jobs/import'), 'MoveIn'), validateSearch: (s): { campaign: string; of?: string } => ({ campaign: text(s['campaign']), ...(text(s['of']) && { of: text(s['of']) }) }) }),
-    createRoute({ getParentRoute: () => inside, path: '/jobs/$id', component: lazyRouteComponent(() => import('./pages/jobs/job'), 'OneJob'), validateSearch: (s): { undoes?: string } => (text(s['undoes']) ? { undoes: text(s['undoes']) } : {}) }),
-    createRoute({ getParentRoute: () => inside, path: '/servers', component: lazyRouteComponent(() => import('./pages/running/nodes'), 'Nodes') }),
-    createRoute({ getParentRoute: () => inside, path: '/events', component: lazyRouteComponent(() => import('./pages/running/events'), 'Events'), validateSearch: texts('day', 'cursor') }),
-    createRoute({ getParentRoute: () => inside, path: '/queues', component: lazyRouteComponent(() => import('./pages/running/sinks'), 'Sinks') }),
-    createRoute({ getParentRoute: () => inside, path: '/webhooks', component: lazyRouteComponent(() => import('./pages/running/webhooks'), 'Webhooks'), validateSearch: texts('hook') }),
-    createRoute({ getParentRoute: () => inside, path: '/guard', component: lazyRouteComponent(() => import('./pages/running/guard'), 'Guard') }),
-    createRoute({ getParentRoute: () => inside, path: '/settings', component: lazyRouteComponent(() => import('./pages/running/settings'), 'Settings') }),
+    createRoute({ getParentRoute: () => inside, path: '/jobs/import', component: lazyRouteComponent(() => import('./pages/jobs/import'), 'ImportPage'), validateSearch: (s): { campaign: string; of?: string } => ({ campaign: text(s['campaign']), ...(text(s['of']) && { of: text(s['of']) }) }) }),
+    createRoute({ getParentRoute: () => inside, path: '/jobs/$id', component: lazyRouteComponent(() => import('./pages/jobs/job'), 'JobPage'), validateSearch: (s): { undoes?: string } => (text(s['undoes']) ? { undoes: text(s['undoes']) } : {}) }),
+    createRoute({ getParentRoute: () => inside, path: '/servers', component: lazyRouteComponent(() => import('./pages/admin/nodes'), 'Nodes') }),
+    createRoute({ getParentRoute: () => inside, path: '/events', component: lazyRouteComponent(() => import('./pages/admin/events'), 'Events'), validateSearch: texts('day', 'cursor') }),
+    createRoute({ getParentRoute: () => inside, path: '/queues', component: lazyRouteComponent(() => import('./pages/admin/sinks'), 'Sinks') }),
+    createRoute({ getParentRoute: () => inside, path: '/webhooks', component: lazyRouteComponent(() => import('./pages/admin/webhooks'), 'Webhooks'), validateSearch: texts('hook') }),
+    createRoute({ getParentRoute: () => inside, path: '/guard', component: lazyRouteComponent(() => import('./pages/admin/blocked-attempts'), 'BlockedAttempts') }),
+    createRoute({ getParentRoute: () => inside, path: '/settings', component: lazyRouteComponent(() => import('./pages/admin/settings'), 'Settings') }),
     createRoute({ getParentRoute: () => inside, path: '/team', component: Team }),
-    createRoute({ getParentRoute: () => inside, path: '/keys', component: lazyRouteComponent(() => import('./pages/people/keys'), 'Keys'), validateSearch: texts('show') }),
-    createRoute({ getParentRoute: () => inside, path: '/projects', component: lazyRouteComponent(() => import('./pages/people/projects'), 'Projects') }),
-    createRoute({ getParentRoute: () => inside, path: '/audit', component: lazyRouteComponent(() => import('./pages/people/audit'), 'Audit'), validateSearch: (s) => ({ by: text(s['by']), event: text(s['event']), resource: text(s['resource']), cursor: text(s['cursor']) }) }),
+    createRoute({ getParentRoute: () => inside, path: '/keys', component: lazyRouteComponent(() => import('./pages/access/keys'), 'Keys'), validateSearch: texts('show') }),
+    createRoute({ getParentRoute: () => inside, path: '/projects', component: lazyRouteComponent(() => import('./pages/access/projects'), 'Projects') }),
+    createRoute({ getParentRoute: () => inside, path: '/audit', component: lazyRouteComponent(() => import('./pages/access/audit'), 'Audit'), validateSearch: (s) => ({ by: text(s['by']), event: text(s['event']), resource: text(s['resource']), cursor: text(s['cursor']) }) }),
     createRoute({ getParentRoute: () => inside, path: '/automations', component: lazyRouteComponent(() => import('./pages/offers/automations'), 'Automations') }),
-    createRoute({ getParentRoute: () => inside, path: '/mail', component: lazyRouteComponent(() => import('./pages/people/mail'), 'Mail') }),
+    createRoute({ getParentRoute: () => inside, path: '/mail', component: lazyRouteComponent(() => import('./pages/access/mail'), 'Mail') }),
     createRoute({ getParentRoute: () => inside, path: '/account', component: Account }),
   ]),
 ])
 
 /** An error inside a page leaves the way to the others. */
-function Broken({ error, reset }: ErrorComponentProps) {
+function PageError({ error, reset }: ErrorComponentProps) {
   return <Failed error={error} again={reset} />
 }
 
-function NoPage() {
+function NotFound() {
   const { t } = useText()
   return <main className="door"><PageHead title={t.noPage} lead={<Link to="/">{t.toStart}</Link>} /></main>
 }
 
-const router = createRouter({ routeTree: routes, basepath: projectPath().replace(/\/$/, ''), scrollRestoration: true, defaultPreload: 'intent', defaultErrorComponent: Broken })
+const router = createRouter({ routeTree: routes, basepath: projectPath().replace(/\/$/, ''), scrollRestoration: true, defaultPreload: 'intent', defaultErrorComponent: PageError })
 
 declare module '@tanstack/react-router' {
   interface Register {
@@ -102,9 +102,9 @@ declare module '@tanstack/react-router' {
   }
 }
 
-readAnew()
-leaveAfterPress()
-const begins = guardPresses()
+refetchOnReturn()
+deferBlurDuringPress()
+const begins = guardDoubleSubmit()
 queries.getMutationCache().subscribe((e) => e.type === 'added' && Boolean(e.mutation.meta?.outdates.length) && begins(e.mutation)) // a question changes nothing
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name=csp-nonce]')?.content ?? ''
@@ -113,6 +113,6 @@ const host = document.getElementById('root')
 if (!host) throw new Error('the page has no place for the console')
 if (!toLastProject()) createRoot(host).render(
   <MantineProvider theme={theme} defaultColorScheme="auto" getStyleNonce={() => nonce}>
-    <Speaks><QueryClientProvider client={queries}><RouterProvider router={router} /></QueryClientProvider></Speaks>
+    <I18nProvider><QueryClientProvider client={queries}><RouterProvider router={router} /></QueryClientProvider></I18nProvider>
   </MantineProvider>,
 )

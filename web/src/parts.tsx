@@ -2,12 +2,12 @@ import { Button, Skeleton } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { IconAlertTriangle, IconCheck, IconInfoCircle } from '@tabler/icons-react'
 import { lazy, useEffect, useState, type ReactNode } from 'react'
-import { isOlderCopy, Refused } from './api/client'
-import { Later } from './later'
-import { useSaid } from './said'
+import { isVersionConflict, RequestError } from './api/client'
+import { LazyBoundary } from './lazy-boundary'
+import { useServerMessage } from './server-message'
 import { useText } from './text'
 
-export function Mark({ size = 28 }: { size?: number }) {
+export function Logo({ size = 28 }: { size?: number }) {
   return (
     <svg width={size} height={size} viewBox="0 0 28 28" aria-hidden="true">
       <path fill="var(--accent)" d="M4 5h20a2 2 0 0 1 2 2v4.2a2.9 2.9 0 0 0 0 5.6V21a2 2 0 0 1-2 2H4a2 2 0 0 1-2-2v-4.2a2.9 2.9 0 0 0 0-5.6V7a2 2 0 0 1 2-2Z" />
@@ -60,18 +60,18 @@ export function Note({ tone = 'plain', action, children }: { tone?: Tone; action
   )
 }
 
-const AskForRelease = lazy(() => import('./pages/requests/ask'))
+const RequestApproval = lazy(() => import('./pages/approvals/request-approval'))
 
 /** An error says what happened, whether anything was done, and what to do. kept is what earlier steps have left, where "nothing was changed" would be untrue. readAnew is called if the question for a release meets a newer copy. */
 export function Failed({ error, again, kept, readAnew }: { error: unknown; again?: () => void; kept?: ReactNode; readAnew?: () => Promise<void> }) {
   const { t } = useText()
-  const said = useSaid()
-  const answer = error instanceof Refused ? error.answer : undefined
-  const details = isOlderCopy(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
-  if (error instanceof Refused && answer?.key === 'release_required' && error.request) return <Later><AskForRelease key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></Later>
+  const said = useServerMessage()
+  const answer = error instanceof RequestError ? error.answer : undefined
+  const details = isVersionConflict(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
+  if (error instanceof RequestError && answer?.key === 'release_required' && error.request) return <LazyBoundary><RequestApproval key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></LazyBoundary>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
-      <b>{answer ? sentence(t.errors[answer.key] ?? t.refusals[answer.key] ?? answer.message) : t.failed}</b> {answer ? sentence(details) : error instanceof Refused ? t.noAnswer : t.pageBroke}{' '}
+      <b>{answer ? sentence(t.errors[answer.key] ?? t.refusals[answer.key] ?? answer.message) : t.failed}</b> {answer ? sentence(details) : error instanceof RequestError ? t.noAnswer : t.pageBroke}{' '}
       {answer && (answer.outcome === 'not_done' ? (kept ?? t.nothingChanged) : t.unknownChanged)}
       {answer?.request_id && <span className="sub">{t.request} <span className="mono">{answer.request_id}</span></span>}
     </Note>
@@ -101,18 +101,18 @@ const shapes: Record<State | 'draft', ReactNode> = {
   ended: <path d="M1.5 1.5h7v7h-7z" fill="currentColor" />,
 }
 
-export function StateWord({ state, word }: { state: State | 'draft'; word?: string | undefined }) {
+export function StatusBadge({ state, word }: { state: State | 'draft'; word?: string | undefined }) {
   const { t } = useText()
   return <span className={`state ${state}`}><svg width="10" height="10" aria-hidden="true">{shapes[state]}</svg>{word ?? (state === 'draft' ? t.o.draft : t[state])}</span>
 }
 
 /** Rows that keep the place of those to come, so that nothing jumps. */
-export function Waiting({ columns, rows = 8 }: { columns: number; rows?: number }) {
+export function Loading({ columns, rows = 8 }: { columns: number; rows?: number }) {
   return Array.from({ length: rows }, (_, i) => (
     <tr key={i} aria-hidden="true">{Array.from({ length: columns }, (_, j) => <td key={j}><Skeleton h={10} my={5} w={j ? 64 : 160} maw="100%" /></td>)}</tr>
   ))
 }
 
-export function Blank({ title, children }: { title: string; children?: ReactNode }) {
+export function EmptyState({ title, children }: { title: string; children?: ReactNode }) {
   return <div className="blank"><h2>{title}</h2>{children}</div>
 }

@@ -5,7 +5,7 @@ import { useText } from './text'
 type Entry = { object: string; status?: string; replaced_by?: string; result?: string; amount?: number; rest_discount_amount?: number; rolled_back_amount?: number; returned_discount_amount?: number; order?: { currency?: string | null; total_applied_discount_amount?: number } | null }
 
 /** What became of a redemption, in a word. */
-export function useWhat() {
+export function useOutcomeLabel() {
   const { t } = useText()
   return (r: Entry) => {
     if (r.object === 'redemption_rollback') return t.desk.givenBack
@@ -19,7 +19,7 @@ export function useWhat() {
 export const currencyOf = (r: Entry, v?: Pick<Voucher, 'gift' | 'discount'> | null) => r.order?.currency ?? v?.gift?.currency ?? v?.discount?.currency
 
 /** What a redemption took from a card or off the order. Of several codes each has its own part. */
-export const tookOff = (r: Entry) => r.amount ?? r.rest_discount_amount ?? r.order?.total_applied_discount_amount ?? 0
+export const redeemedAmount = (r: Entry) => r.amount ?? r.rest_discount_amount ?? r.order?.total_applied_discount_amount ?? 0
 
 /** What was given back of a redemption that still stands, in the unit of tookOff. */
-export const cameBack = (r: Entry) => (r.status === 'SUCCEEDED' ? (r.rolled_back_amount ?? r.returned_discount_amount ?? 0) : 0)
+export const refundedAmount = (r: Entry) => (r.status === 'SUCCEEDED' ? (r.rolled_back_amount ?? r.returned_discount_amount ?? 0) : 0)

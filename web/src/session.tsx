@@ -1,18 +1,18 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { createContext, useContext, useEffect, useRef, type ReactNode } from 'react'
-import { Refused, type Session } from './api/client'
-import { every } from './api/overview'
+import { RequestError, type Session } from './api/client'
+import { pollInterval } from './api/overview'
 import * as projects from './api/projects'
 import * as session from './api/session'
 import { Failed } from './parts'
 import { SignIn } from './pages/sign-in'
 import { useText } from './text'
 
-const Who = createContext<Session | undefined>(undefined)
+const SessionContext = createContext<Session | undefined>(undefined)
 
 /** Who has signed in. Pages are only shown to somebody. */
 export function useSession(): Session {
-  const who = useContext(Who)
+  const who = useContext(SessionContext)
   if (!who) throw new Error('a page was shown to nobody')
   return who
 }
@@ -21,36 +21,36 @@ export function useSession(): Session {
 const levels = ['none', 'own', 'read', 'change']
 
 /** Whether the viewer may read or change something in an area. */
-export function useMay() {
+export function usePermission() {
   const { rights } = useSession()
   return (area: string, right: 'own' | 'read' | 'change' = 'read') => levels.indexOf(rights[area] ?? 'none') >= levels.indexOf(right)
 }
 
 export function useProject() {
-  const signedIn = useContext(Who) !== undefined
+  const signedIn = useContext(SessionContext) !== undefined
   return useQuery({ ...projects.current, enabled: signedIn }).data
 }
 
 /** Shows the pages to who has signed in, and to everybody else the way in. */
 export function SignedIn({ children }: { children: ReactNode }) {
   const { data, error, refetch } = useQuery(session.current)
-  if (error instanceof Refused && error.status === 401) return <SignIn wasIn={data !== undefined} />
+  if (error instanceof RequestError && error.status === 401) return <SignIn wasIn={data !== undefined} />
   if (error && !data) return <main className="door"><Failed error={error} again={() => void refetch()} /></main>
   if (!data) return null
-  return <Who value={data}><TellsLanguage key={data.member.id} /><FollowsProject />{children}</Who>
+  return <SessionContext value={data}><SyncLanguage key={data.member.id} /><FollowsProject />{children}</SessionContext>
 }
 
 /** A colleague may change the time zone while the console is open. */
 function FollowsProject() {
-  useQuery({ ...projects.current, refetchInterval: every, refetchOnWindowFocus: 'always' })
+  useQuery({ ...projects.current, refetchInterval: pollInterval, refetchOnWindowFocus: 'always' })
   return null
 }
 
 /** Tells the server in which language she uses the console. What another browser of hers tells later stands, until this one opens anew. */
-function TellsLanguage() {
+function SyncLanguage() {
   const { t, language } = useText()
   const told = useRef(useSession().member.language)
-  const { mutate, error } = useMutation({ ...session.speaks, scope: { id: 'language' }, retry: 2 }) // one after the other: the last choice stands
+  const { mutate, error } = useMutation({ ...session.saveLanguage, scope: { id: 'language' }, retry: 2 }) // one after the other: the last choice stands
   useEffect(() => {
     if (told.current !== language) mutate(language)
     told.current = language

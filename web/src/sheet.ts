@@ -1,4 +1,4 @@
-import { guarded } from './csv'
+import { escapeFormula } from './csv'
 import { decimal } from './formats'
 import { saveFile } from './save'
 
@@ -10,7 +10,7 @@ export function sheetOf(rows: SheetCell[][], locale: string): string {
   const point = new Intl.NumberFormat(locale).format(0.5).includes(',') ? ',' : '.'
   const written = (cell: SheetCell) => {
     if (typeof cell !== 'string') return ('decimal' in cell ? cell.decimal : decimal(cell.minor, cell.currency)).replace('.', point)
-    const text = guarded(cell)
+    const text = escapeFormula(cell)
     return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
   }
   return `\uFEFF${rows.map((row) => `${row.map(written).join(point === ',' ? ';' : ',')}\r\n`).join('')}`

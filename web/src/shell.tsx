@@ -6,18 +6,18 @@ import { Link, Outlet, useMatches, useRouterState } from '@tanstack/react-router
 import { useEffect, useState, type MouseEvent, type ReactNode } from 'react'
 import { chooseProject, chosenProject } from './api/client'
 import * as projects from './api/projects'
-import * as requests from './api/requests'
+import * as approvals from './api/approvals'
 import * as session from './api/session'
-import { useFocusFollowsPage, useFocusIsKept } from './focus'
+import { useFocusFollowsPage, useFocusRecovery } from './focus'
 import { useFormat } from './format'
-import { cityOf } from './pages/offers/sentence'
-import { Find } from './pages/service/find'
-import { Mark, PageHead } from './parts'
-import { useMay, useProject, useSession } from './session'
-import { forgetTry } from './pages/try/kept'
+import { cityOf } from './pages/offers/summary'
+import { GlobalSearch } from './pages/support/global-search'
+import { Logo, PageHead } from './parts'
+import { usePermission, useProject, useSession } from './session'
+import { clearTry } from './pages/try/storage'
 import { useText } from './text'
-import { languages } from './text/speech'
-import { Worked } from './worked'
+import { languages } from './text/i18n'
+import { Announcer } from './announcer'
 
 // A page stands behind a right; who has not the right does not see the page.
 const groups = [
@@ -63,7 +63,7 @@ const groups = [
 ] as const
 
 // What a page needs that its place does not say. A page below another one needs what that one does.
-const needs: Record<string, [area: string, right: 'own' | 'read' | 'change']> = {
+const permissions: Record<string, [area: string, right: 'own' | 'read' | 'change']> = {
   '/campaigns/new': ['offers', 'change'],
   '/codes/$id': ['code', 'read'],
   '/jobs/import': ['codes', 'change'],
@@ -72,24 +72,24 @@ const needs: Record<string, [area: string, right: 'own' | 'read' | 'change']> = 
 }
 
 /** Goes past the menu. To a browser #page is another address, below the page's <base>. */
-function toPage(e: MouseEvent) {
+function skipToContent(e: MouseEvent) {
   e.preventDefault()
   document.getElementById('page')?.focus()
 }
 
 /** Whether the viewer may see a page, by its pattern. Nothing is asked for who may not. */
-function useSees() {
-  const may = useMay()
+function useCanView() {
+  const may = usePermission()
   return (page: string) => {
-    const needed = needs[page] ?? needs[page.replace(/(.)\/.*/, '$1')]
+    const needed = permissions[page] ?? permissions[page.replace(/(.)\/.*/, '$1')]
     return !needed || may(...needed)
   }
 }
 
 /** How many requests wait for the viewer; else how many of her own wait. */
-function Waits() {
+function ApprovalCount() {
   const { t } = useText()
-  const all = useQuery(requests.all).data?.data ?? []
+  const all = useQuery(approvals.all).data?.data ?? []
   const forMe = all.filter((r) => r.may_decide).length
   const waiting = forMe || all.filter((r) => r.mine && r.status === 'waiting').length
   return waiting ? <i><span aria-hidden="true">{waiting}</span><span className="hidden">, {(forMe ? t.rq.inMenu : t.rq.yoursInMenu)(waiting)}</span></i> : null
@@ -104,8 +104,8 @@ function Group({ title, folds, pages, children }: { title: string; folds: boolea
 
 function Nav({ onGo }: { onGo?: () => void }) {
   const { t } = useText()
-  const sees = useSees()
-  const may = useMay()
+  const sees = useCanView()
+  const may = usePermission()
   const asks = may('offers', 'change') || may('goodwill', 'change')
   return (
     <nav className="nav" aria-label={t.pages}>
@@ -114,7 +114,7 @@ function Nav({ onGo }: { onGo?: () => void }) {
         return items.length > 0 && (
           <Group key={g.title} title={t[g.title]} folds={g.title === 'technical' && items.length > 2} pages={items.map(([, to]) => to)}>
             {items.map(([name, to, Icon]) => (
-              <Link key={to} to={to} onClick={onGo} activeProps={{ 'aria-current': 'page' }}><Icon size={17} stroke={1.6} aria-hidden="true" />{t[name]}{to === '/requests' && <Waits />}</Link>
+              <Link key={to} to={to} onClick={onGo} activeProps={{ 'aria-current': 'page' }}><Icon size={17} stroke={1.6} aria-hidden="true" />{t[name]}{to === '/requests' && <ApprovalCount />}</Link>
             ))}
           </Group>
         )
@@ -132,14 +132,14 @@ function Clock() {
   return <p>{t.timesIn(cityOf(zone))} · {clock(now)}</p>
 }
 
-function You() {
+function AccountMenu() {
   const { t, language, speak } = useText()
   const { member } = useSession()
   const { setColorScheme } = useMantineColorScheme()
   const dark = useComputedColorScheme('light') === 'dark'
   const leave = async () => {
-    await session.leave().catch(() => undefined) // the next question says whether it goes on
-    forgetTry()
+    await session.signOut().catch(() => undefined) // the next question says whether it goes on
+    clearTry()
     location.reload()
   }
   return (
@@ -160,7 +160,7 @@ function You() {
 /** Says in which project somebody works. Where there are several, it lets her change. */
 function Projects({ name, shown }: { name: string | undefined; shown: string | undefined }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const { data } = useQuery({ ...projects.all, staleTime: 300_000, enabled: may('project') })
   const all = data?.data ?? []
   const gone = data && chosenProject() && !all.some((p) => p.id === chosenProject())
@@ -182,30 +182,30 @@ export function Shell() {
   const { t } = useText()
   const project = useProject()
   const [open, menu] = useDisclosure(false)
-  const sees = useSees()
+  const sees = useCanView()
   const match = useMatches().at(-1)
   const id = (match?.params as { id?: string } | undefined)?.id
   const shown = (match?.fullPath ?? '').replace('$id', id === 'new' ? 'new' : '$id')
   const loads = useRouterState({ select: (s) => s.isLoading })
   const pages = groups.flatMap((g) => g.items.filter(([, to]) => sees(to)).map(([name, to]) => ({ name: t[name], to })))
   useFocusFollowsPage()
-  useFocusIsKept()
+  useFocusRecovery()
   if (shown === '/live/$id' && sees(shown)) return <main className="wall" id="page" tabIndex={-1}><Outlet /></main> // a wall has no menu
-  const title = <div className="project"><Mark /><Projects name={project?.name} shown={project?.display_name} /></div>
+  const title = <div className="project"><Logo /><Projects name={project?.name} shown={project?.display_name} /></div>
   return (
     <>
-      <a className="skip" href="#page" onClick={toPage}>{t.toPage}</a>
+      <a className="skip" href="#page" onClick={skipToContent}>{t.toPage}</a>
       <div className="frame">
-        <aside className="side"><div>{title}<Find pages={pages} /><Nav /><footer><You /><Clock /></footer></div></aside>
+        <aside className="side"><div>{title}<GlobalSearch pages={pages} /><Nav /><footer><AccountMenu /><Clock /></footer></div></aside>
         <header className="bar">
           <ActionIcon variant="subtle" color="gray" size="lg" aria-label={t.menu} onClick={menu.open}><IconMenu2 size={20} stroke={1.6} /></ActionIcon>
           {title}
-          <Find pages={pages} small />
+          <GlobalSearch pages={pages} small />
         </header>
         <main className="page" id="page" tabIndex={-1} aria-busy={loads}>{sees(shown) ? <Outlet /> : <PageHead title={t.notYours} lead={t.notYoursWhy} />}</main>
       </div>
-      <Worked />
-      <Drawer opened={open} onClose={menu.close} size={280} title={project?.display_name ?? project?.name} closeButtonProps={{ 'aria-label': t.close }}><Nav onGo={menu.close} /><You /></Drawer>
+      <Announcer />
+      <Drawer opened={open} onClose={menu.close} size={280} title={project?.display_name ?? project?.name} closeButtonProps={{ 'aria-label': t.close }}><Nav onGo={menu.close} /><AccountMenu /></Drawer>
     </>
   )
 }

@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { change, question, type Key } from './change'
-import { api, ask } from './client'
+import { change, readOnly, type Key } from './mutation'
+import { api, unwrap } from './client'
 import type { components } from './schema'
 
 type Update = components['schemas']['CampaignUpdate']
@@ -15,47 +15,47 @@ const at = (campaignId: string) => ({ params: { path: { campaignId } } })
 /** Those of a filter, as JSON, the newest first. */
 export const matching = (filters: string, limit = 100) => queryOptions({
   queryKey: keys.lists('matching', filters, limit),
-  queryFn: ({ signal }) => ask(api.GET('/v1/campaigns', { signal, params: { query: { limit, filters } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { limit, filters } } })),
 })
 
 /** The campaigns that run now. The server chooses them: a page of all campaigns may have none. */
 export const running = { ...matching('{"status":{"conditions":{"$active":true}}}'), refetchInterval: 30_000 }
 
 /** Campaigns to choose from, by a part of their names. */
-export const found = (search: string, type: string | undefined) => queryOptions({
+export const search = (search: string, type: string | undefined) => queryOptions({
   queryKey: keys.lists('found', search, type),
-  queryFn: ({ signal }) => ask(api.GET('/v1/campaigns', { signal, params: { query: { limit: 20, ...(search && { search }), ...(type && { campaign_type: type as never }) } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { limit: 20, ...(search && { search }), ...(type && { campaign_type: type as never }) } } })),
   placeholderData: keepPreviousData,
 })
 
 /** The campaigns that have gift cards. */
-export const withCards = queryOptions({ queryKey: keys.lists('cards'), queryFn: ({ signal }) => ask(api.GET('/v1/campaigns', { signal, params: { query: { limit: 100, campaign_type: 'GIFT_VOUCHERS' } } })) })
+export const withCards = queryOptions({ queryKey: keys.lists('cards'), queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns', { signal, params: { query: { limit: 100, campaign_type: 'GIFT_VOUCHERS' } } })) })
 
-export const read = (id: string, signal: AbortSignal | null = null) => ask(api.GET('/v1/campaigns/{campaignId}', { signal, ...at(id) }))
+export const read = (id: string, signal: AbortSignal | null = null) => unwrap(api.GET('/v1/campaigns/{campaignId}', { signal, ...at(id) }))
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => read(id, signal) })
 export const summary = (id: string) => queryOptions({ queryKey: keys.one(id, 'summary'), queryFn: async ({ signal }) =>
-  await ask(api.GET('/v1/campaigns/{campaignId}/summary', { signal, params: { ...at(id).params, query: { defaults: 'scrip' } } })) as components['schemas']['CampaignSummary'] })
+  await unwrap(api.GET('/v1/campaigns/{campaignId}/summary', { signal, params: { ...at(id).params, query: { defaults: 'scrip' } } })) as components['schemas']['CampaignSummary'] })
 /** The figures of each day from one on. */
 export const report = (campaignId: string, from: string) => queryOptions({
   queryKey: keys.one(campaignId, 'report', from),
-  queryFn: ({ signal }) => ask(api.GET('/v1/campaigns/{campaignId}/report', { signal, params: { path: { campaignId }, query: { from } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns/{campaignId}/report', { signal, params: { path: { campaignId }, query: { from } } })),
   placeholderData: keepPreviousData,
   refetchInterval: 10_000,
 })
 /** A sale as it goes. The server looks as often: together they are late by a second at most. */
 export const live = (id: string) => queryOptions({
   queryKey: keys.one(id, 'live'),
-  queryFn: ({ signal }) => ask(api.GET('/v1/campaigns/{campaignId}/live', { signal, ...at(id) })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/campaigns/{campaignId}/live', { signal, ...at(id) })),
   refetchInterval: 500, refetchIntervalInBackground: true, retry: false,
 })
 /** What would come of a campaign with so many codes, or with changes. */
 export const preflight = (id: string, { codes, changes, orders, first }: { codes?: number; changes?: Update; first?: boolean; orders?: components['schemas']['Order'][] }) => queryOptions({
   queryKey: keys.preflight(id, { codes, changes, orders, first }),
-  queryFn: ({ signal }) => ask(api.POST('/v1/campaigns/{campaignId}/preflight', { signal, ...at(id), body: { ...(codes !== undefined && { vouchers_count: codes }), ...(changes && { changes }), ...(orders && { orders }), ...(first !== undefined && { first_order: first }) } })),
+  queryFn: ({ signal }) => unwrap(api.POST('/v1/campaigns/{campaignId}/preflight', { signal, ...at(id), body: { ...(codes !== undefined && { vouchers_count: codes }), ...(changes && { changes }), ...(orders && { orders }), ...(first !== undefined && { first_order: first }) } })),
   staleTime: 0,
 })
 
 /** A campaign to begin another one from. */
-export const former = question((id: string) => read(id))
-export const save = (id: string) => change((body: Update) => ask(api.PUT('/v1/campaigns/{campaignId}', { ...at(id), body })), 'campaigns', 'promotions', 'requests')
-export const turn = (id: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/campaigns/{campaignId}/enable' : '/v1/campaigns/{campaignId}/disable', at(id))), 'campaigns', 'promotions', 'requests')
+export const copySource = readOnly((id: string) => read(id))
+export const save = (id: string) => change((body: Update) => unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...at(id), body })), 'campaigns', 'promotions', 'requests')
+export const setEnabled = (id: string, on: boolean) => change(() => unwrap(api.POST(on ? '/v1/campaigns/{campaignId}/enable' : '/v1/campaigns/{campaignId}/disable', at(id))), 'campaigns', 'promotions', 'requests')

@@ -47,61 +47,61 @@ export function toLastProject(): boolean {
 }
 
 /** Has a page without projects in its addresses ask for one. */
-export function workIn(id: string) {
+export function setRequestProject(id: string) {
   project = id
 }
 
 // A change may turn out to need a second person. Then it is sent once more, as it was.
-const copies = new WeakMap<Request | Response, Request>()
+const cachedCopies = new WeakMap<Request | Response, Request>()
 
 client.use({
   onRequest({ request }) {
     // A customer's page may be in a frame that has no storage, and is of one project anyway.
     const id = /\/(staff\/v1\/(?!audit)|management\/v1\/|portal\/v1\/)/.test(request.url) ? '' : chosenProject()
     if (id && !request.headers.has('X-Scrip-Project')) request.headers.set('X-Scrip-Project', id)
-    if (request.method !== 'GET') copies.set(request, request.clone())
+    if (request.method !== 'GET') cachedCopies.set(request, request.clone())
     return request
   },
   onResponse({ request, response }) {
-    const copy = copies.get(request)
-    if (copy && response.status === 403) copies.set(response, copy)
+    const copy = cachedCopies.get(request)
+    if (copy && response.status === 403) cachedCopies.set(response, copy)
   },
 })
 
 export const api = client
 
 /** What the server refused. The status 0 is a server that was not reached, and -1 an answer that is not its own. */
-export class Refused extends Error {
+export class RequestError extends Error {
   constructor(readonly answer: ApiError | undefined, readonly status: number, readonly request?: Request) {
     super(answer?.details || answer?.message || '')
   }
 }
 
 /** Somebody else has changed it since the copy was read from which a change was made. */
-export const isOlderCopy = (e: unknown) => e instanceof Refused && e.answer?.key === 'outdated_copy' && Boolean(e.answer.details?.startsWith('updated_at '))
+export const isVersionConflict = (e: unknown) => e instanceof RequestError && e.answer?.key === 'outdated_copy' && Boolean(e.answer.details?.startsWith('updated_at '))
 
 /** There is one with this code or name already. */
-export const isTaken = (e: unknown) => e instanceof Refused && e.answer?.key === 'duplicate_found'
+export const isDuplicate = (e: unknown) => e instanceof RequestError && e.answer?.key === 'duplicate_found'
 
-type Answer<T> = { data?: T; error?: unknown; response: Response }
+type Result<T> = { data?: T; error?: unknown; response: Response }
 
 /** The data of an answer, or an error that a page can show. */
-export async function ask<T>(request: Promise<Answer<T>>): Promise<T> {
-  let answer: Answer<T>
+export async function unwrap<T>(request: Promise<Result<T>>): Promise<T> {
+  let answer: Result<T>
   try {
     answer = await request
   } catch (e) {
-    throw new Refused(undefined, e instanceof SyntaxError ? -1 : 0)
+    throw new RequestError(undefined, e instanceof SyntaxError ? -1 : 0)
   }
-  if (!answer.response.ok) throw new Refused(answer.error as ApiError | undefined, answer.response.status, copies.get(answer.response))
+  if (!answer.response.ok) throw new RequestError(answer.error as ApiError | undefined, answer.response.status, cachedCopies.get(answer.response))
   return answer.data as T
 }
 
 /** A question without what was left open: the server would look for an empty text. */
-export const filled = <Query extends object>(query: Query): Query => Object.fromEntries(Object.entries(query).filter(([, value]) => value !== '')) as Query
+export const omitEmpty = <Query extends object>(query: Query): Query => Object.fromEntries(Object.entries(query).filter(([, value]) => value !== '')) as Query
 
 /** For the catch of a question about something that may not be there. */
-export function unlessUnknown(e: unknown) {
-  if (!(e instanceof Refused && e.status === 404)) throw e
+export function ignoreNotFound(e: unknown) {
+  if (!(e instanceof RequestError && e.status === 404)) throw e
   return undefined
 }

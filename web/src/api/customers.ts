@@ -1,8 +1,8 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { further } from '../further'
-import { change, type Key } from './change'
-import { api, ask, filled } from './client'
-import { customersLike } from './people'
+import { skipEmptyPages } from '../pagination'
+import { change, type Key } from './mutation'
+import { api, unwrap, omitEmpty } from './client'
+import { customersLike } from './customer-search'
 
 const keys = {
   page: (search: string, cursor: string): Key => ['customers', 'page', search, cursor],
@@ -14,14 +14,14 @@ const at = (customerId: string) => ({ params: { path: { customerId } } })
 export const page = (search: string, from: string) => queryOptions({
   queryKey: keys.page(search, from),
   queryFn: async ({ signal }) => {
-    const some = await further(from, (cursor) => ask(api.GET('/v1/customers', { signal, params: { query: filled({ limit: 50, cursor, search }) } })), (found) => found.customers.length)
+    const some = await skipEmptyPages(from, (cursor) => unwrap(api.GET('/v1/customers', { signal, params: { query: omitEmpty({ limit: 50, cursor, search }) } })), (found) => found.customers.length)
     const none = search !== '' && !from && some.customers.length === 0 && !some.has_more
     return none ? { ...some, ...(await customersLike(search, signal)), has_more: false, alike: true } : { ...some, alike: false }
   },
   placeholderData: keepPreviousData,
 })
-export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => ask(api.GET('/v1/customers/{customerId}', { signal, ...at(id) })) })
+export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/customers/{customerId}', { signal, ...at(id) })) })
 /** What customers can agree to. */
-export const consents = queryOptions({ queryKey: keys.consents, queryFn: ({ signal }) => ask(api.GET('/v1/consents', { signal })), staleTime: 60_000 })
+export const consents = queryOptions({ queryKey: keys.consents, queryFn: ({ signal }) => unwrap(api.GET('/v1/consents', { signal })), staleTime: 60_000 })
 
-export const erase = (id: string) => change(() => ask(api.POST('/v1/customers/{customerId}/permanent-deletion', at(id))), 'customers', 'codes', 'orders', 'publications', 'redemptions', 'refusals')
+export const erase = (id: string) => change(() => unwrap(api.POST('/v1/customers/{customerId}/permanent-deletion', at(id))), 'customers', 'codes', 'orders', 'publications', 'redemptions', 'refusals')

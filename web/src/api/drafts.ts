@@ -1,8 +1,8 @@
 import { changesOf, codesOf, createOf, draftKey, kinds, type Amount, type Create, type Form } from '../pages/offers/form'
 import { reopened, unansweredIn } from '../pages/offers/unanswered'
 import { read as readCampaign } from './campaigns'
-import { atOnce, change, quiet } from './change'
-import { api, ask, Refused, type Campaign } from './client'
+import { withoutWaiting, change, quiet } from './mutation'
+import { api, unwrap, RequestError, type Campaign } from './client'
 
 /** What the server has of a wizard's form. */
 export type Saved = { id: string; body: Create; rules: string[]; tier: string | undefined; extra?: Partial<Extra>; at: number; /** Tells whether somebody has changed it since. */ stamp: string }
@@ -21,7 +21,7 @@ function extraOf(c: Campaign): Partial<Extra> {
 }
 
 /** The form of a draft with what is noted at it. */
-export function withNoted(form: Form, c: Campaign): Form {
+export function withMetadata(form: Form, c: Campaign): Form {
   const { unanswered = '', ...more } = extraOf(c)
   return reopened({ ...form, ...more }, unanswered)
 }
@@ -46,7 +46,7 @@ export const unsaved = {
 const stampOf = (c: Campaign) => c.updated_at ?? c.created_at
 
 /** The form of a draft as it stands in this tab, with the answers of a step that is not saved. It holds until somebody else changes the draft. */
-export const underWay = {
+export const inProgress = {
   read: (c: Campaign): Partial<Form> => {
     const kept = read(sessionStorage, `${unsavedName}-${c.id}`) as { stamp?: string; form?: Partial<Form> }
     return (kept.stamp === stampOf(c) && kept.form) || {}
@@ -62,80 +62,80 @@ export const savedOf = (c: Campaign, body: Create, rules: string[]): Saved => ({
 async function note(id: string, extra: Extra | null): Promise<void> {
   const metadata = { [draftKey]: extra } as unknown as Record<string, never> // the description leaves open what metadata have
   try {
-    await ask(api.PUT('/v1/campaigns/{campaignId}', { ...path(id), body: { metadata } }))
+    await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(id), body: { metadata } }))
   } catch (e) {
-    if (!(e instanceof Refused) || e.status !== 400) throw e
+    if (!(e instanceof RequestError) || e.status !== 400) throw e
   }
 }
 
-type Asked = { form: Form; saved: Saved | undefined; zone: string; amount: Amount }
+type SaveRequest = { form: Form; saved: Saved | undefined; zone: string; amount: Amount }
 
 const rulesIn = (form: Form) => (form.who === 'some' ? form.rules : [])
 const extraIn = (form: Form, amount: Amount): Extra => ({ kind: form.kind, count: form.count, text: form.text, unanswered: unansweredIn(form, amount) })
 
 /** Whether the draft has all that the form says. A step that was left without Next has not got there. */
-export const isSaved = ({ form, saved, zone, amount }: Asked) =>
+export const isSaved = ({ form, saved, zone, amount }: SaveRequest) =>
   JSON.stringify([createOf(form, zone, amount), rulesIn(form), extraIn(form, amount)]) === JSON.stringify([saved?.body, saved?.rules, saved?.extra])
 
 /** Saves the form as a draft: only what was changed. Another kind of campaign is another draft. */
-async function saveDraft({ form, saved, zone, amount }: Asked): Promise<Saved> {
+async function saveDraft({ form, saved, zone, amount }: SaveRequest): Promise<Saved> {
   const body = createOf(form, zone, amount)
   const rules = rulesIn(form)
   let now = saved
   if (saved && kindOf(saved.body) !== kindOf(body)) {
-    await ask(api.DELETE('/v1/campaigns/{campaignId}', path(saved.id)))
+    await unwrap(api.DELETE('/v1/campaigns/{campaignId}', path(saved.id)))
     now = undefined
   }
   if (!now) {
-    const made = await ask(api.POST('/v1/campaigns', { body }))
+    const made = await unwrap(api.POST('/v1/campaigns', { body }))
     now = savedOf(made, body, rules.slice(0, 1))
   }
   const newRules = JSON.stringify(rules) === JSON.stringify(now.rules) ? undefined : rules
   const extra = extraIn(form, amount)
   const changes = changesOf(now.body, body, newRules)
   if (JSON.stringify(extra) !== JSON.stringify(now.extra)) await note(now.id, extra)
-  if (Object.keys(changes).length > 0) await ask(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: changes }))
+  if (Object.keys(changes).length > 0) await unwrap(api.PUT('/v1/campaigns/{campaignId}', { ...path(now.id), body: changes }))
   const action = body.promotion?.tiers?.[0]?.action
   if (action && now.tier && JSON.stringify(now.body.promotion) !== JSON.stringify(body.promotion)) {
-    await ask(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, banner: body.name, action } }))
+    await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { params: { path: { promotionTierId: now.tier } }, body: { name: body.name, banner: body.name, action } }))
   }
   return { ...now, body, rules, extra, at: Date.now(), stamp: stampOf(await readCampaign(now.id)) }
 }
 
-export const save = quiet(atOnce(saveDraft, 'campaigns', 'promotions', 'preflight'))
+export const save = quiet(withoutWaiting(saveDraft, 'campaigns', 'promotions', 'preflight'))
 
 /** The key has a second press make no second lot. */
-async function makeCodes(form: Form, id: string): Promise<void> {
+async function generateCodes(form: Form, id: string): Promise<void> {
   const count = codesOf(form)
   const header = { 'Idempotency-Key': `wizard-${id}-${count}` }
   const there = await readCampaign(id)
   if (there.vouchers_count === 0) {
     if (form.kind === 'shared') {
-      await ask(api.POST('/v1/campaigns/{campaignId}/vouchers/{code}', { params: { path: { campaignId: id, code: form.text.trim() }, header }, body: {} }))
+      await unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers/{code}', { params: { path: { campaignId: id, code: form.text.trim() }, header }, body: {} }))
     } else if (count > 0) {
-      await ask(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path: { campaignId: id }, query: { vouchers_count: count }, header }, body: {} }))
+      await unwrap(api.POST('/v1/campaigns/{campaignId}/vouchers', { params: { path: { campaignId: id }, query: { vouchers_count: count }, header }, body: {} }))
     }
   }
 }
 
-async function switchOn(id: string): Promise<void> {
+async function enable(id: string): Promise<void> {
   await note(id, null)
-  await ask(api.POST('/v1/campaigns/{campaignId}/enable', path(id)))
+  await unwrap(api.POST('/v1/campaigns/{campaignId}/enable', path(id)))
 }
 
 /** Makes the codes and switches the campaign on. */
 export const start = change(async ({ form, id }: { form: Form; id: string }): Promise<void> => {
-  await makeCodes(form, id)
-  await switchOn(id)
+  await generateCodes(form, id)
+  await enable(id)
 }, 'campaigns', 'codes', 'promotions')
 
 /** A draft with its one code, in one go. A code that is refused leaves no draft behind, whose name would be in the way. */
-export const withCode = quiet(atOnce(async (asked: Omit<Asked, 'saved'>): Promise<string> => {
+export const withCode = quiet(withoutWaiting(async (asked: Omit<SaveRequest, 'saved'>): Promise<string> => {
   const { id } = await saveDraft({ ...asked, saved: undefined })
   try {
-    await makeCodes(asked.form, id)
+    await generateCodes(asked.form, id)
   } catch (e) {
-    if (e instanceof Refused && e.answer?.outcome === 'not_done') await ask(api.DELETE('/v1/campaigns/{campaignId}', path(id)))
+    if (e instanceof RequestError && e.answer?.outcome === 'not_done') await unwrap(api.DELETE('/v1/campaigns/{campaignId}', path(id)))
     throw e
   }
   return id

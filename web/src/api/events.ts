@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
-import { change, type Key } from './change'
-import { api, ask } from './client'
+import { change, type Key } from './mutation'
+import { api, unwrap } from './client'
 import type { components } from './schema'
 
 export type Event = components['schemas']['Event']
@@ -10,14 +10,14 @@ const keys = { since: (from: string | undefined, cursor: string): Key => ['event
 /** What has happened from an instant on. */
 export const since = (from: string | undefined, cursor: string) => queryOptions({
   queryKey: keys.since(from, cursor),
-  queryFn: ({ signal }) => ask(api.GET('/v1/events', { signal, params: { query: { limit: 100, ...(cursor ? { cursor } : from && { 'created_at[after]': from }) } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/events', { signal, params: { query: { limit: 100, ...(cursor ? { cursor } : from && { 'created_at[after]': from }) } } })),
   placeholderData: (before, asked) => (asked?.queryKey[1] === from ? before : undefined), // the page before, and never another day
 })
 
 /** Sends an example of a type to a webhook or a queue. */
-export const sendTest = (receiver: string) => change((type: string) => ask(api.POST('/v1/events/test', { body: { type, receiver } })), 'webhooks')
+export const sendTest = (receiver: string) => change((type: string) => unwrap(api.POST('/v1/events/test', { body: { type, receiver } })), 'webhooks')
 
-const again = 2000 // milliseconds before a lost stream is asked for again
+const reconnectDelay = 2000 // milliseconds before a lost stream is asked for again
 
 /** Follows the events of the project until the signal. A lost stream goes on behind the last event. */
 export async function follow(signal: AbortSignal, onEvent: (e: Event) => void, onLive: (live: boolean) => void): Promise<void> {
@@ -39,7 +39,7 @@ export async function follow(signal: AbortSignal, onEvent: (e: Event) => void, o
     }
     if (!signal.aborted) {
       onLive(false)
-      await new Promise((done) => setTimeout(done, again))
+      await new Promise((done) => setTimeout(done, reconnectDelay))
     }
   }
 }

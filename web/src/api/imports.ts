@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { change, type Key } from './change'
-import { api, ask } from './client'
+import { change, type Key } from './mutation'
+import { api, unwrap } from './client'
 import type { components } from './schema'
 
 /** What somebody has said of a file beside its content. */
@@ -26,16 +26,16 @@ function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: 
   const header = 'key' in more ? { 'Idempotency-Key': more.key } : {}
   const body = form as unknown as { file: string } // what the description calls a binary text
   const signal = 'dry' in more ? more.signal : null
-  if (list === 'customers') return ask(api.POST('/v1/customers/importCSV', { signal, params: { query, header }, body }))
-  if (list === 'products') return ask(api.POST('/v1/products/importCSV', { signal, params: { query, header }, body }))
-  if (list === 'orders') return ask(api.POST('/v1/history/importCSV', { signal, params: { query, header }, body }))
+  if (list === 'customers') return unwrap(api.POST('/v1/customers/importCSV', { signal, params: { query, header }, body }))
+  if (list === 'products') return unwrap(api.POST('/v1/products/importCSV', { signal, params: { query, header }, body }))
+  if (list === 'orders') return unwrap(api.POST('/v1/history/importCSV', { signal, params: { query, header }, body }))
   return campaignId
-    ? ask(api.POST('/v1/campaigns/{campaignId}/importCSV', { signal, params: { path: { campaignId }, query, header }, body }))
-    : ask(api.POST('/v1/vouchers/importCSV', { signal, params: { query, header }, body }))
+    ? unwrap(api.POST('/v1/campaigns/{campaignId}/importCSV', { signal, params: { path: { campaignId }, query, header }, body }))
+    : unwrap(api.POST('/v1/vouchers/importCSV', { signal, params: { query, header }, body }))
 }
 
 /** What the file would become. Its days are those of the project's time zone, so another one has it read again. */
-export const trial = (i: Import | undefined, zone: string) => queryOptions({
+export const dryRun = (i: Import | undefined, zone: string) => queryOptions({
   queryKey: keys.trial(i, zone),
   queryFn: async ({ signal }) => {
     const report = i && (await send(i, { dry: true, signal }))
@@ -46,19 +46,19 @@ export const trial = (i: Import | undefined, zone: string) => queryOptions({
 })
 
 /** Answers with the id of the job. */
-export const begin = change(async (i: Import) => {
+export const start = change(async (i: Import) => {
   const job = await send(i, { key: `console-${i.id}-${i.list}-${i.campaign}` })
   if (!('async_action_id' in job)) throw new Error('an import has made no job')
   return job.async_action_id
 }, 'jobs', keys.remembered)
 
 /** What the project remembers of the answers about its lists. */
-export const remembered = queryOptions({
+export const savedAnswers = queryOptions({
   queryKey: keys.remembered,
   queryFn: async ({ signal }) => {
     const all = []
     for (let cursor: string | undefined = ''; cursor !== undefined; ) {
-      const page: components['schemas']['ImportAnswerList'] = await ask(api.GET('/v1/import-answers', { signal, params: { query: { limit: 100, ...(cursor && { cursor }) } } }))
+      const page: components['schemas']['ImportAnswerList'] = await unwrap(api.GET('/v1/import-answers', { signal, params: { query: { limit: 100, ...(cursor && { cursor }) } } }))
       all.push(...page.data)
       cursor = page.has_more ? page.next_cursor : undefined
     }
@@ -66,4 +66,4 @@ export const remembered = queryOptions({
   },
 })
 
-export const forget = change((answerId: string) => ask(api.DELETE('/v1/import-answers/{answerId}', { params: { path: { answerId } } })), keys.remembered)
+export const forget = change((answerId: string) => unwrap(api.DELETE('/v1/import-answers/{answerId}', { params: { path: { answerId } } })), keys.remembered)

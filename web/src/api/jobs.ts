@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
-import { change, question, replace, type Key } from './change'
-import { api, ask } from './client'
+import { change, readOnly, replace, type Key } from './mutation'
+import { api, unwrap } from './client'
 import type { components } from './schema'
 
 type Job = components['schemas']['AsyncAction']
@@ -8,30 +8,30 @@ type Job = components['schemas']['AsyncAction']
 const keys = { page: (cursor: string): Key => ['jobs', 'page', cursor], one: (id: string): Key => ['jobs', 'one', id] }
 const at = (asyncActionId: string) => ({ params: { path: { asyncActionId } } })
 
-export const isOver = (j: Job) => j.status === 'DONE' || j.status === 'FAILED'
+export const isFinished = (j: Job) => j.status === 'DONE' || j.status === 'FAILED'
 
 export const page = (cursor: string) => queryOptions({
   queryKey: keys.page(cursor),
-  queryFn: ({ signal }) => ask(api.GET('/v1/async-actions', { signal, params: { query: { limit: 25, ...(cursor && { cursor }) } } })),
-  refetchInterval: (q) => (q.state.data?.async_actions.every(isOver) ? 10_000 : 1000),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/async-actions', { signal, params: { query: { limit: 25, ...(cursor && { cursor }) } } })),
+  refetchInterval: (q) => (q.state.data?.async_actions.every(isFinished) ? 10_000 : 1000),
 })
 export const one = (id: string) => queryOptions({
   queryKey: keys.one(id),
-  queryFn: ({ signal }) => ask(api.GET('/v1/async-actions/{asyncActionId}', { signal, ...at(id) })),
-  refetchInterval: (q) => (q.state.data && isOver(q.state.data) ? false : 1000),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/async-actions/{asyncActionId}', { signal, ...at(id) })),
+  refetchInterval: (q) => (q.state.data && isFinished(q.state.data) ? false : 1000),
 })
 
-export const cancel = (id: string) => replace(keys.one(id), () => ask(api.POST('/v1/async-actions/{asyncActionId}/cancel', at(id))))
+export const cancel = (id: string) => replace(keys.one(id), () => unwrap(api.POST('/v1/async-actions/{asyncActionId}/cancel', at(id))))
 /** Answers with the job that undoes it. */
-export const undo = (id: string) => change(() => ask(api.POST('/v1/async-actions/{asyncActionId}/undo', at(id))), 'jobs')
+export const undo = (id: string) => change(() => unwrap(api.POST('/v1/async-actions/{asyncActionId}/undo', at(id))), 'jobs')
 /** The file of what a job has left out. */
-export const pins = (id: string) => question(() => ask(api.GET('/v1/async-actions/{asyncActionId}/pins.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
-export const rejects = (id: string) => question(() => ask(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
+export const pins = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/pins.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
+export const rejects = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
 /** Why each row was left out, in words, by its number. The file has a row, a code, a key and these words. */
 export const reasons = (id: string, enabled: boolean) => queryOptions({
   queryKey: ['jobs', 'reasons', id] as Key,
   queryFn: async ({ signal }) => {
-    const text = await ask(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { signal, ...at(id), parseAs: 'text' }))
+    const text = await unwrap(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { signal, ...at(id), parseAs: 'text' }))
     const rows = text.matchAll(/^(\d+),(?:"(?:[^"]|"")*"|[^,\n]*),\w+,(?:"((?:[^"]|"")*)"|(.*))/gm)
     return Object.fromEntries(Array.from(rows, ([, row = '', quoted, plain = '']) => [row, quoted?.replaceAll('""', '"') ?? plain]))
   },

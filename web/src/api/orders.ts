@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
-import { change, question, type Key } from './change'
-import { api, ask, filled } from './client'
+import { change, readOnly, type Key } from './mutation'
+import { api, unwrap, omitEmpty } from './client'
 import type { components, operations } from './schema'
 
 type Change = components['schemas']['OrderChange']
@@ -8,24 +8,24 @@ type Query = NonNullable<operations['listOrders']['parameters']['query']>
 
 const keys = { list: (query: Query): Key => ['orders', 'list', query], one: (id: string): Key => ['orders', 'one', id], cards: (id: string): Key => ['orders', 'cards', id] }
 
-export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/orders', { signal, params: { query: filled(query) } })) })
-export const one = (orderId: string) => queryOptions({ queryKey: keys.one(orderId), queryFn: ({ signal }) => ask(api.GET('/v1/orders/{orderId}', { signal, params: { path: { orderId } } })) })
+export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => unwrap(api.GET('/v1/orders', { signal, params: { query: omitEmpty(query) } })) })
+export const one = (orderId: string) => queryOptions({ queryKey: keys.one(orderId), queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}', { signal, params: { path: { orderId } } })) })
 
 const at = (orderId: string) => ({ params: { path: { orderId } } })
 
-export const changes = (id: string) => queryOptions({ queryKey: [...keys.one(id), 'changes'] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/orders/{orderId}/changes', { signal, ...at(id) })) })
+export const changes = (id: string) => queryOptions({ queryKey: [...keys.one(id), 'changes'] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}/changes', { signal, ...at(id) })) })
 
 /** Says what a change of a redeemed order would cost. */
-export const due = (id: string) => question((body: Change) => ask(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, dry: true } })))
+export const previewChange = (id: string) => readOnly((body: Change) => unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, dry: true } })))
 /** Changes the order, and what its codes and cards take off it. The key is that of all attempts. */
-export const changeTo = (id: string) => change(({ key, ...body }: Change & { key: string }) => ask(api.POST('/v1/orders/{orderId}/changes', { ...at(id), headers: { 'Idempotency-Key': key }, body })), 'orders', 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'promotions')
+export const applyChange = (id: string) => change(({ key, ...body }: Change & { key: string }) => unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), headers: { 'Idempotency-Key': key }, body })), 'orders', 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'promotions')
 
 /** The gift cards that an order has sold. It asks again while the server is about to do something. */
 export const cards = (id: string) => queryOptions({
   queryKey: keys.cards(id),
-  queryFn: ({ signal }) => ask(api.GET('/v1/orders/{orderId}/gift-cards', { signal, ...at(id) })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}/gift-cards', { signal, ...at(id) })),
   refetchInterval: ({ state }) => (state.data?.data.some((card) => card.status === 'PENDING') ? 1000 : false),
 })
-export const sendCard = (orderId: string, cardNumber: number) => change(() => ask(api.POST('/v1/orders/{orderId}/gift-cards/{cardNumber}/send', { params: { path: { orderId, cardNumber } } })), 'orders', 'mails')
+export const sendCard = (orderId: string, cardNumber: number) => change(() => unwrap(api.POST('/v1/orders/{orderId}/gift-cards/{cardNumber}/send', { params: { path: { orderId, cardNumber } } })), 'orders', 'mails')
 /** Ends the gift cards that the order has sold, too. */
-export const cancel = (id: string) => change(() => ask(api.PUT('/v1/orders/{orderId}', { ...at(id), body: { status: 'CANCELED' } })), 'orders', 'codes', 'gift-cards', 'customers')
+export const cancel = (id: string) => change(() => unwrap(api.PUT('/v1/orders/{orderId}', { ...at(id), body: { status: 'CANCELED' } })), 'orders', 'codes', 'gift-cards', 'customers')

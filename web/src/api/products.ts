@@ -1,6 +1,6 @@
 import { keepPreviousData, queryOptions } from '@tanstack/react-query'
-import { change, type Key } from './change'
-import { api, ask, unlessUnknown } from './client'
+import { change, type Key } from './mutation'
+import { api, unwrap, ignoreNotFound } from './client'
 import type { components } from './schema'
 
 type Card = Pick<components['schemas']['ProductPut'], 'gift_card'>
@@ -14,23 +14,23 @@ const at = (productId: string) => ({ params: { path: { productId } } })
 
 export const page = (search: string, cursor: string) => queryOptions({
   queryKey: keys.page(search, cursor),
-  queryFn: ({ signal }) => ask(api.GET('/v1/products', { signal, params: { query: { limit: 50, ...(search && { search }), ...(cursor && { cursor }) } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/products', { signal, params: { query: { limit: 50, ...(search && { search }), ...(cursor && { cursor }) } } })),
   placeholderData: keepPreviousData,
 })
 
-export const one = (id: string) => queryOptions({ queryKey: ['products', 'one', id] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/products/{productId}', { signal, ...at(id) })) })
+export const one = (id: string) => queryOptions({ queryKey: ['products', 'one', id] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/products/{productId}', { signal, ...at(id) })) })
 
 /** Products to choose from, by a part of their names. */
 export const found = (search: string) => queryOptions({
   queryKey: keys.found(search),
-  queryFn: ({ signal }) => ask(api.GET('/v1/products', { signal, params: { query: { limit: 100, ...(search && { search }) } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/products', { signal, params: { query: { limit: 100, ...(search && { search }) } } })),
   placeholderData: keepPreviousData,
 })
 
 /** The first products of a collection. */
 export const inCollection = (productCollectionId: string) => queryOptions({
   queryKey: keys.inCollection(productCollectionId),
-  queryFn: ({ signal }) => ask(api.GET('/v1/product-collections/{productCollectionId}/products', { signal, params: { path: { productCollectionId }, query: { limit: 3 } } })),
+  queryFn: ({ signal }) => unwrap(api.GET('/v1/product-collections/{productCollectionId}/products', { signal, params: { path: { productCollectionId }, query: { limit: 3 } } })),
 })
 
 /** The id of a new product is that of the one which is called so. */
@@ -41,10 +41,10 @@ export class Taken extends Error {
 }
 
 /** Makes one, unless its id is taken: the route would change the product that has it. */
-export const make = change(async (body: { source_id: string; name: string; price: number | null } & Card) => {
-  const there = await ask(api.GET('/v1/products/{productId}', at(body.source_id))).catch(unlessUnknown)
+export const create = change(async (body: { source_id: string; name: string; price: number | null } & Card) => {
+  const there = await unwrap(api.GET('/v1/products/{productId}', at(body.source_id))).catch(ignoreNotFound)
   if (there) throw new Taken(there.name || body.source_id)
-  return ask(api.POST('/v1/products', { body }))
+  return unwrap(api.POST('/v1/products', { body }))
 }, 'products')
-export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => ask(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products')
-export const remove = (id: string) => change(() => ask(api.DELETE('/v1/products/{productId}', at(id))), 'products')
+export const save = (id: string) => change((body: { name: string | null; price: number | null } & Card) => unwrap(api.PUT('/v1/products/{productId}', { ...at(id), body })), 'products')
+export const remove = (id: string) => change(() => unwrap(api.DELETE('/v1/products/{productId}', at(id))), 'products')

@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
-import { change, type Key } from './change'
-import { api, ask } from './client'
+import { change, type Key } from './mutation'
+import { api, unwrap } from './client'
 import type { components } from './schema'
 
 type Tier = components['schemas']['PromotionTier']
@@ -8,13 +8,13 @@ type Tier = components['schemas']['PromotionTier']
 const keys = { tiers: ['promotions', 'tiers'] as Key, tier: (id: string): Key => ['promotions', 'tier', id] }
 const at = (promotionTierId: string) => ({ params: { path: { promotionTierId } } })
 
-export const tiers = queryOptions({ queryKey: keys.tiers, queryFn: ({ signal }) => ask(api.GET('/v1/promotions/tiers', { signal, params: { query: { limit: 100 } } })) })
-export const tier = (id: string) => queryOptions({ queryKey: keys.tier(id), queryFn: ({ signal }) => ask(api.GET('/v1/promotions/tiers/{promotionTierId}', { signal, ...at(id) })) })
+export const tiers = queryOptions({ queryKey: keys.tiers, queryFn: ({ signal }) => unwrap(api.GET('/v1/promotions/tiers', { signal, params: { query: { limit: 100 } } })) })
+export const tier = (id: string) => queryOptions({ queryKey: keys.tier(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/promotions/tiers/{promotionTierId}', { signal, ...at(id) })) })
 
 /** Puts the tiers of a campaign into an order. Only those whose place is another one are changed. */
 export const order = change(async (tiers: Tier[]) => {
   for (const [i, tier] of tiers.entries()) {
-    if (tier.hierarchy !== i + 1) await ask(api.PUT('/v1/promotions/tiers/{promotionTierId}', { ...at(tier.id), body: { hierarchy: i + 1 } }))
+    if (tier.hierarchy !== i + 1) await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { ...at(tier.id), body: { hierarchy: i + 1 } }))
   }
 }, 'promotions', 'campaigns')
-export const turn = (id: string, on: boolean) => change(() => ask(api.POST(on ? '/v1/promotions/tiers/{promotionTierId}/enable' : '/v1/promotions/tiers/{promotionTierId}/disable', at(id))), 'promotions', 'campaigns')
+export const setEnabled = (id: string, on: boolean) => change(() => unwrap(api.POST(on ? '/v1/promotions/tiers/{promotionTierId}/enable' : '/v1/promotions/tiers/{promotionTierId}/disable', at(id))), 'promotions', 'campaigns')

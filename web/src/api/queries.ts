@@ -1,5 +1,5 @@
 import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query'
-import { Refused } from './client'
+import { RequestError } from './client'
 import * as projects from './projects'
 import * as session from './session'
 
@@ -16,7 +16,7 @@ export const queries: QueryClient = new QueryClient({
       if (!meta.first) await read
     },
   }),
-  defaultOptions: { queries: { retry: (n, e) => n < 2 && (!(e instanceof Refused) || e.status === 0 || e.status === 503) } },
+  defaultOptions: { queries: { retry: (n, e) => n < 2 && (!(e instanceof RequestError) || e.status === 0 || e.status === 503) } },
 })
 
 const hasDate = (asked: unknown) => /"\d{4}-\d\d-\d\d["T]/.test(JSON.stringify(asked ?? null))
@@ -26,11 +26,11 @@ async function inPresentZone() {
   const shown = queries.getQueryData(projects.current.queryKey)
   if (!shown) return
   const present = await queries.fetchQuery({ ...projects.current, staleTime: 0, retry: false })
-  if (present.time_zone !== shown.time_zone) throw new Refused({ code: 409, key: 'time_zone_changed', message: '', outcome: 'not_done' }, 409)
+  if (present.time_zone !== shown.time_zone) throw new RequestError({ code: 409, key: 'time_zone_changed', message: '', outcome: 'not_done' }, 409)
 }
 
 /** Whose session has ended sees the way in, whatever she was doing. */
 function ended(error: unknown) {
   const { queryKey } = session.current
-  if (error instanceof Refused && error.status === 401 && queries.getQueryState(queryKey)?.status === 'success') void queries.invalidateQueries({ queryKey })
+  if (error instanceof RequestError && error.status === 401 && queries.getQueryState(queryKey)?.status === 'success') void queries.invalidateQueries({ queryKey })
 }

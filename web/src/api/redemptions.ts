@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query'
-import { allPages } from '../further'
-import { change, type Key } from './change'
-import { api, ask, filled } from './client'
+import { allPages } from '../pagination'
+import { change, type Key } from './mutation'
+import { api, unwrap, omitEmpty } from './client'
 import type { operations } from './schema'
 
 type Query = NonNullable<operations['listRedemptions']['parameters']['query']>
@@ -9,16 +9,16 @@ type Query = NonNullable<operations['listRedemptions']['parameters']['query']>
 const keys = { list: (query: Query): Key => ['redemptions', 'list', query], one: (id: string): Key => ['redemptions', 'one', id] }
 const at = (redemptionId: string) => ({ params: { path: { redemptionId } } })
 
-export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => ask(api.GET('/v1/redemptions', { signal, params: { query: filled(query) } })) })
+export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => unwrap(api.GET('/v1/redemptions', { signal, params: { query: omitEmpty(query) } })) })
 /** All redemptions and rollbacks on the order with a number. */
 export const ofOrder = (number: string) => queryOptions({
   queryKey: ['redemptions', 'order', number] as Key,
-  queryFn: async ({ signal }) => (await allPages((cursor) => ask(api.GET('/v1/redemptions', { signal, params: { query: filled({ order_id: number, with_rollbacks: true, limit: 100, cursor }) } })))).flatMap((page) => page.redemptions),
+  queryFn: async ({ signal }) => (await allPages((cursor) => unwrap(api.GET('/v1/redemptions', { signal, params: { query: omitEmpty({ order_id: number, with_rollbacks: true, limit: 100, cursor }) } })))).flatMap((page) => page.redemptions),
 })
-export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => ask(api.GET('/v1/redemptions/{redemptionId}', { signal, ...at(id) })) })
+export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/redemptions/{redemptionId}', { signal, ...at(id) })) })
 
 /** Takes a redemption back: the use, the money and what they were counted in. */
-export const rollBack = (id: string, several = false) => change(async (reason: string) => void await (several ? ask(api.POST('/v1/redemptions/{redemptionId}/rollbacks', { ...at(id), body: { reason } })) : ask(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } }))), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
+export const rollBack = (id: string, several = false) => change(async (reason: string) => void await (several ? unwrap(api.POST('/v1/redemptions/{redemptionId}/rollbacks', { ...at(id), body: { reason } })) : unwrap(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } }))), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
 
 /** What discounts have cost from one day to another, by campaign. */
-export const costs = (from: string, to: string) => queryOptions({ queryKey: ['redemptions', 'costs', from, to] as Key, queryFn: ({ signal }) => ask(api.GET('/v1/discount-costs', { signal, params: { query: { from, to } } })) })
+export const costs = (from: string, to: string) => queryOptions({ queryKey: ['redemptions', 'costs', from, to] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/discount-costs', { signal, params: { query: { from, to } } })) })

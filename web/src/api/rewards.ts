@@ -1,6 +1,6 @@
 import { queryOptions } from '@tanstack/react-query'
-import type { Key } from './change'
-import { api, ask, filled } from './client'
+import type { Key } from './mutation'
+import { api, unwrap, omitEmpty } from './client'
 
 /** The ids of the campaigns whose codes customers get as rewards. */
 export const campaigns = queryOptions({
@@ -9,7 +9,7 @@ export const campaigns = queryOptions({
     const ids: string[] = []
     let cursor = ''
     do {
-      const page = await ask(api.GET('/v1/rewards', { signal, params: { query: filled({ limit: 100, cursor }) } }))
+      const page = await unwrap(api.GET('/v1/rewards', { signal, params: { query: omitEmpty({ limit: 100, cursor }) } }))
       ids.push(...page.data.flatMap((r) => r.parameters.campaign?.id ?? []))
       cursor = page.next_cursor ?? ''
     } while (cursor)

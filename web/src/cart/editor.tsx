@@ -7,14 +7,14 @@ import * as collections from '../api/collections'
 import * as products from '../api/products'
 import { Select } from '../dropdowns'
 import { useFormat } from '../format'
-import { isTwoAmounts } from '../formats'
+import { isAmbiguousAmount } from '../formats'
 import { MoneyInput } from '../money-input'
 import { Failed } from '../parts'
 import { useText } from '../text'
 import './cart.css'
-import { articlesOf, change, keyOf, named, ofCollection, other, totalOf, type Article, type Line } from './lines'
+import { cartItemsOf, change, keyOf, named, ofCollection, other, totalOf, type CartItem, type Line } from './lines'
 
-type Priced = Article & { price: number }
+type Priced = CartItem & { price: number }
 /** finish adds what was chosen and not added yet, and returns the lines; nothing while that has no price. */
 export type Editor = { finish: () => Line[] | undefined }
 type Adder = { take: () => Priced[] | undefined }
@@ -87,7 +87,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   const { t } = useText()
   const f = useFormat()
   const [search, setSearch] = useState('')
-  const [chosen, setChosen] = useState<Article>()
+  const [chosen, setChosen] = useState<CartItem>()
   const [typed, setTyped] = useState('')
   const [pressed, setPressed] = useState(false)
   const priceField = useRef<HTMLInputElement>(null)
@@ -96,10 +96,10 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   const found = useQuery(products.found(asked))
   const sets = useQuery(collections.all)
   const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
-  const all = named([...articlesOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
+  const all = named([...cartItemsOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
   // A code may name a product that only the shop knows.
   const unknown = text && text === asked && found.data && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
-  const offered = new Map<string, Article>([...all, ...unknown, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
+  const offered = new Map<string, CartItem>([...all, ...unknown, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
   const priced = () => {
     setPressed(true)
@@ -128,7 +128,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
         placeholder={t.tried.somethingElse} nothingFoundMessage={t.tried.nothingFound} onKeyDown={onEnter} autoFocus />
       {(found.error ?? sets.error) && <Failed error={found.error ?? sets.error} />}
       <MoneyInput ref={priceField} label={t.tried.price} value={typed} onText={setTyped} onFocus={(e) => e.currentTarget.select()} onKeyDownCapture={onEnter}
-        error={pressed && price === undefined && f.notMoney(typed, isTwoAmounts(typed) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />
+        error={pressed && price === undefined && f.notMoney(typed, isAmbiguousAmount(typed) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />
       <Button variant="default" onClick={add}>{t.tried.addIt}</Button>
     </div>
   )

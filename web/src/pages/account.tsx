@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import { renderSVG } from 'uqr'
 import * as session from '../api/session'
-import { ActButton } from '../confirm'
+import { ActionButton } from '../confirm'
 import { useFormat } from '../format'
 import { Failed, Note, PageHead, Section } from '../parts'
 import { PasswordInput } from '../password-input'
@@ -111,7 +111,7 @@ function Sessions() {
         {list.data?.data.map((s) => (
           <li key={s.id}>
             <span>{f.time(s.created_at)}<span className="sub">{s.current ? t.thisOne : s.agent}</span></span>
-            {!s.current && <ActButton label={t.endSession} change={session.end(s.id)} />}
+            {!s.current && <ActionButton label={t.endSession} change={session.revoke(s.id)} />}
           </li>
         ))}
       </ul>

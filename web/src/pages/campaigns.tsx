@@ -5,15 +5,15 @@ import { useState } from 'react'
 import * as overview from '../api/overview'
 import type { components } from '../api/schema'
 import { useFormat } from '../format'
-import { Blank, Failed, PageHead, StateWord, Waiting } from '../parts'
-import { SavedFilters } from '../saved'
+import { EmptyState, Failed, PageHead, StatusBadge, Loading } from '../parts'
+import { SavedFilters } from '../saved-filters'
 import { Search } from '../search'
-import { useMay } from '../session'
+import { usePermission } from '../session'
 import { useText } from '../text'
-import { Taken, ThisWeek } from './live/figures'
-import { useGoing } from './live/going'
-import { useNear } from './live/near'
-import { cityOf } from './offers/sentence'
+import { LimitUsage, ThisWeek } from './live/figures'
+import { useProgressSummary } from './live/progress'
+import { useRelativeTime } from './live/relative-time'
+import { cityOf } from './offers/summary'
 import { rulesOf, useConditions, useOffer } from './offers/terms'
 import { NewCode } from './offers/new-code'
 
@@ -25,7 +25,7 @@ const kinds = ['DISCOUNT_COUPONS', 'GIFT_VOUCHERS', 'PROMOTION', 'LOYALTY_PROGRA
 export function Campaigns() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const place = useSearch({ from: '/in/campaigns' })
   const { q, page } = place
   const [state, kind] = [states.find((s) => s === place.state), kinds.find((k) => k === place.kind)]
@@ -54,8 +54,8 @@ export function Campaigns() {
         <NativeSelect className={more || kind ? 'kind' : 'kind hide-s'} aria-label={g.kind} value={kind ?? ''} onChange={(e) => go({ kind: e.currentTarget.value || undefined })} data={[{ value: '', label: g.allKinds }, ...kinds.map((value) => ({ value, label: g.kinds[value] }))]} />
       </div>
       {list.error ? <Failed error={list.error} again={() => void list.refetch()} /> : rows?.length !== 0 ? <Table rows={rows} /> : q || state || kind || page > 1 ? (
-        <Blank title={t.nothingFound}><p><Link to="/campaigns" search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></Blank>
-      ) : <Blank title={ended > 0 ? t.noneRuns : t.noCampaigns}><p>{t.noCampaignsWhy}</p></Blank>}
+        <EmptyState title={t.nothingFound}><p><Link to="/campaigns" search={{ q: '', page: 1 }}>{g.noFilter}</Link></p></EmptyState>
+      ) : <EmptyState title={ended > 0 ? t.noneRuns : t.noCampaigns}><p>{t.noCampaignsWhy}</p></EmptyState>}
       {total > size && rows && rows.length > 0 && (
         <footer className="more between">
           <p>{g.range(f.count((page - 1) * size + 1), f.count((page - 1) * size + rows.length), f.count(total))}</p>
@@ -88,8 +88,8 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
   const f = useFormat()
   const offer = useOffer()
   const conditions = useConditions()
-  const going = useGoing()
-  const near = useNear()
+  const going = useProgressSummary()
+  const near = useRelativeTime()
   const g = t.going
   const dates = ({ state, campaign: { start_date: start, expiration_date: end } }: overview.Progress) =>
     state === 'scheduled' && start ? g.from(near.date(Date.parse(start))) : end ? (state === 'ended' ? g.on : g.until)(near.end(end)) : g.noEnd
@@ -97,14 +97,14 @@ function Table({ rows }: { rows: overview.Progress[] | undefined }) {
     <table className="stack going">
       <thead><tr><th>{t.campaign}</th><th>{t.state}</th><th>{g.how}</th><th>{g.uses}</th><th>{g.budget}</th><th className="num">{g.thisWeek}</th></tr></thead>
       <tbody aria-busy={!rows}>
-        {!rows && <Waiting columns={6} />}
+        {!rows && <Loading columns={6} />}
         {rows?.map((p) => (
           <tr key={p.campaign.id} className={p.state === 'ended' ? 'over' : undefined}>
             <td className="a1"><Link to="/campaigns/$id" params={{ id: p.campaign.id }} className="row">{p.campaign.name}</Link><span className="sub">{conditions.pending ? '…' : [offer(p.campaign), conditions.of(rulesOf(p.campaign))].filter(Boolean).join(', ')}</span></td>
-            <td className="a2"><StateWord state={p.state} /><span className="sub">{dates(p)}</span></td>
+            <td className="a2"><StatusBadge state={p.state} /><span className="sub">{dates(p)}</span></td>
             <td className={p.attention ? 'how urgent' : 'how'}>{going(p)}</td>
-            <td className="taken-of" data-l={g.uses}>{p.uses ? <Taken of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
-            <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <Taken of={p.budget} write={f.wholeMoney} /> : '–'}</td>
+            <td className="taken-of" data-l={g.uses}>{p.uses ? <LimitUsage of={p.uses} write={f.count} /> : <>{f.count(p.used)}{!mayBeLimited(p.campaign) && <span className="sub hide-s">{g.noLimit}</span>}</>}</td>
+            <td className={p.budget ? 'taken-of' : 'none dim'} data-l={g.budget}>{p.budget ? <LimitUsage of={p.budget} write={f.wholeMoney} /> : '–'}</td>
             <td className="num hide-s"><ThisWeek of={p} /></td>
           </tr>
         ))}

@@ -3,49 +3,49 @@ import { useDisclosure, useMediaQuery } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import * as campaigns from '../api/campaigns'
-import { Refused, root, type Campaign, type Voucher } from '../api/client'
+import { RequestError, root, type Campaign, type Voucher } from '../api/client'
 import * as codes from '../api/codes'
-import { cartWords } from '../cart/words'
+import { cartLabels } from '../cart/labels'
 import { useCodeState, useCouldPay } from '../code-state'
-import { ActButton } from '../confirm'
+import { ActionButton } from '../confirm'
 import { useFormat } from '../format'
-import { useGives } from '../gives'
+import { useBenefitLabel } from '../benefit'
 import { Failed, Note, PageHead, Section } from '../parts'
-import { useMay, useSession } from '../session'
+import { usePermission, useSession } from '../session'
 import { useText } from '../text'
 import { endOf, usefulEnd } from '../zone'
-import { useWhen } from './offers/sentence'
-import { WaitsForCard } from './requests/waits'
-import { WhoSwitches } from './requests/who-switches'
-import { ChangeCode, Deduct } from './service/change-code'
-import { DeletedCard } from './service/deleted-card'
-import { Goodwill } from './service/goodwill'
-import { Life } from './service/life'
-import { LostCard } from './service/lost-card'
-import { cardEnd, useWhere } from './service/names'
-import { Notes } from './service/notes'
-import { useNames } from './service/orders'
-import { CustomerLink } from './service/parts'
-import { PIN } from './service/pin'
-import { useProspect, useWarnings } from './service/prospect'
-import { CodeState, useReplacement } from './service/replaced'
-import { Statement } from './service/statement'
+import { useDateTimeLabel } from './offers/summary'
+import { PendingCredit } from './approvals/pending-credit'
+import { ToggleHint } from './approvals/toggle-hint'
+import { ChangeCode, Deduct } from './support/change-code'
+import { DeletedCard } from './support/deleted-card'
+import { StoreCredit } from './support/store-credit'
+import { Timeline } from './support/timeline'
+import { LostCard } from './support/lost-card'
+import { cardSuffix, useValidLocations } from './support/names'
+import { Notes } from './support/notes'
+import { useNames } from './support/orders'
+import { CustomerLink } from './support/parts'
+import { PIN } from './support/pin'
+import { useEligibility, useWarnings } from './support/eligibility'
+import { CodeState, useReplacement } from './support/replaced'
+import { Statement } from './support/statement'
 
 export function Code() {
   const { id } = useParams({ from: '/in/codes/$id' })
   const voucher = useQuery(codes.one(id))
   const failed = <Failed error={voucher.error} again={() => void voucher.refetch()} />
-  if (voucher.error) return voucher.error instanceof Refused && voucher.error.status === 404 && id.startsWith('v_') ? <DeletedCard key={id} id={id} otherwise={failed} /> : failed
-  return voucher.data ? <One key={voucher.data.id} v={voucher.data} /> : null
+  if (voucher.error) return voucher.error instanceof RequestError && voucher.error.status === 404 && id.startsWith('v_') ? <DeletedCard key={id} id={id} otherwise={failed} /> : failed
+  return voucher.data ? <CodeDetails key={voucher.data.id} v={voucher.data} /> : null
 }
 
-function One({ v }: { v: Voucher }) {
+function CodeDetails({ v }: { v: Voucher }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const { sees_codes } = useSession()
   const campaign = useQuery({ ...campaigns.one(v.campaign_id ?? ''), enabled: Boolean(v.campaign_id) && may('offers') }).data
   const state = useCodeState([v])(v)
-  const { prospect, error, loads } = useProspect(v, state === 'running')
+  const { prospect, error, loads } = useEligibility(v, state === 'running')
   const warningsOf = useWarnings()
   const warnings = prospect ? warningsOf(prospect) : []
   const newest = useQuery({ ...codes.statement(v.id, ''), enabled: state === 'noMoney' && may('balances') }).data?.data[0]
@@ -53,13 +53,13 @@ function One({ v }: { v: Voucher }) {
   const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
   const [further, more] = useDisclosure(false)
   const replaced = useReplacement(v)
-  codes.useFollowed(v.id, Boolean(replaced && v.gift?.balance)) // what comes back onto a lost card goes on to the new one
+  codes.usePolling(v.id, Boolean(replaced && v.gift?.balance)) // what comes back onto a lost card goes on to the new one
   const isCard = Boolean(v.gift ?? v.loyalty_card)
   const givesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
   const couldPay = useCouldPay([v])(v)
   const takesGoodwill = givesGoodwill && couldPay
   const folds = takesGoodwill && (sees_codes || may('codes', 'change'))
-  const title = v.gift ? t.story.card(cardEnd(v.id, v.code)) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
+  const title = v.gift ? t.story.card(cardSuffix(v.id, v.code)) : v.code !== '…' ? v.code : v.campaign ? t.story.codeOf(v.campaign) : t.story.shortCode
   return (
     <>
       <PageHead crumb={v.campaign_id ? (may('offers') ? <Link to="/campaigns/$id" params={{ id: v.campaign_id }}>{v.campaign}</Link> : v.campaign) : may('codes') ? <Link to="/codes">{t.codes}</Link> : t.codes}
@@ -67,22 +67,22 @@ function One({ v }: { v: Voucher }) {
         {folds && <Button className="unfold" variant="default" aria-expanded={further} onClick={more.toggle}>{t.desk.moreActs}</Button>}
         <div className={folds && !further ? 'further folded' : 'further'}>
           {!isCard && may('try') && <Button variant="default" renderRoot={(props) => <Link to="/try" state={{ tryCode: sees_codes ? v.code : v.id }} {...props} />}>{t.tried.onACart}</Button>}
-          {sees_codes && <Whole v={v} />}
-          {may('codes', 'change') && <ActButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.turn(v.id, v.active === false)} />}
-          {!may('codes', 'change') && !replaced && <WhoSwitches off={v.active === false} />}
+          {sees_codes && <FullCode v={v} />}
+          {may('codes', 'change') && <ActionButton label={v.active === false ? t.switchOn : t.switchOff} change={codes.setEnabled(v.id, v.active === false)} />}
+          {!may('codes', 'change') && !replaced && <ToggleHint off={v.active === false} />}
           {may('codes', 'change') && <ChangeCode v={v} />}
           {Boolean(v.gift?.balance) && may('balances', 'change') && may('goodwill', 'change') && <Deduct v={v} />}
           {v.gift && may('goodwill', 'change') && <LostCard card={v} />}
         </div>
-        {takesGoodwill && <Goodwill card={v.id} currency={v.gift?.currency} loud />}
+        {takesGoodwill && <StoreCredit card={v.id} currency={v.gift?.currency} loud />}
       </PageHead>
       {error && <Failed error={error} />}
-      {givesGoodwill && <WaitsForCard card={v.id} balance={v.gift?.balance} />}
+      {givesGoodwill && <PendingCredit card={v.id} balance={v.gift?.balance} />}
       {givesGoodwill && !couldPay && <Note>{t.desk.goodwillLost}</Note>}
       {warnings.length > 0 && <Note tone="warn">{warnings.join(' ')}</Note>}
       {isCard && oneColumn && <Balance v={v} />}
       <div className="cols">
-        <div><Life code={v} /></div>
+        <div><Timeline code={v} /></div>
         <div>
           {isCard && (!oneColumn || may('balances')) && (
             <Section title={may('balances') ? t.desk.statement : t.balance} aside={v.gift?.currency}>
@@ -101,7 +101,7 @@ function One({ v }: { v: Voucher }) {
 /** gift.amount falls with what is taken off and rises with top-ups, so the card may never have had it. It is told if money came once. */
 function Balance({ v: { id, gift, loyalty_card } }: { v: Voucher }) {
   const { t } = useText()
-  const ledger = useQuery({ ...codes.statement(id, ''), enabled: useMay()('balances') }).data
+  const ledger = useQuery({ ...codes.statement(id, ''), enabled: usePermission()('balances') }).data
   const once = !ledger?.next_cursor && ledger?.data.filter((e) => !/_(REDEMPTION|REFUND)$/.test(e.type) && e.details.balance.amount !== 0).length === 1
   const f = useFormat()
   return (
@@ -116,12 +116,12 @@ function Balance({ v: { id, gift, loyalty_card } }: { v: Voucher }) {
 function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const gives = useGives()
-  const where = useWhere()
+  const may = usePermission()
+  const gives = useBenefitLabel()
+  const where = useValidLocations()
   const holder = useNames([v.holder_id])
   const terms = useQuery({ ...codes.terms(v.id), enabled: may('try') && !v.gift && !v.loyalty_card })
-  const conditions = [...cartWords(t.cart, f).conditions({ ...terms.data, branches: undefined }), where(campaign)]
+  const conditions = [...cartLabels(t.cart, f).conditions({ ...terms.data, branches: undefined }), where(campaign)]
   const [end] = [v.expiration_date, campaign?.expiration_date].filter(Boolean).sort()
   const told = end ? usefulEnd(Date.parse(end), f.zone, Date.now()) : 0
   const said = (...all: (string | false | undefined)[]) => all.filter(Boolean).map((one) => `${one}. `).join('')
@@ -136,7 +136,7 @@ function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
 }
 
 /** The code to read out or to scan. */
-function Whole({ v }: { v: Voucher }) {
+function FullCode({ v }: { v: Voucher }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   return (
@@ -154,8 +154,8 @@ function Whole({ v }: { v: Voucher }) {
 function Limits({ v }: { v: Voucher }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const when = useWhen()
+  const may = usePermission()
+  const when = useDateTimeLabel()
   const { quantity, redeemed_quantity: used, per_customer: each } = v.redemption ?? {}
   const facts = [
     [t.used, quantity != null ? `${f.count(used)} / ${f.count(quantity)}` : !v.gift && !v.loyalty_card && `${f.count(used)} / ${t.unlimited}`],

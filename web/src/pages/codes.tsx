@@ -4,29 +4,29 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { lazy, useState } from 'react'
 import * as codes from '../api/codes'
 import { useFormat } from '../format'
-import { useGives } from '../gives'
+import { useBenefitLabel } from '../benefit'
 import { useCodeState } from '../code-state'
-import { Later } from '../later'
-import { Blank, Failed, PageHead, Waiting } from '../parts'
-import { CodeState } from './service/replaced'
-import { SavedFilters } from '../saved'
+import { LazyBoundary } from '../lazy-boundary'
+import { EmptyState, Failed, PageHead, Loading } from '../parts'
+import { CodeState } from './support/replaced'
+import { SavedFilters } from '../saved-filters'
 import { Search } from '../search'
-import { useMay, useSession } from '../session'
+import { usePermission, useSession } from '../session'
 import { useText } from '../text'
 import { ExportAll } from './jobs/export-all'
-import { CampaignPick, CodeName } from './service/parts'
+import { CampaignPick, CodeName } from './support/parts'
 import { AddCodes } from './offers/add-codes'
 import { NewCode } from './offers/new-code'
 
-const Many = lazy(() => import('./jobs/many'))
-const Files = lazy(() => import('./requests/files'))
+const BulkEdit = lazy(() => import('./jobs/bulk-edit'))
+const Files = lazy(() => import('./approvals/exports'))
 
 export function Codes() {
   const { t } = useText()
   const f = useFormat()
-  const gives = useGives()
+  const gives = useBenefitLabel()
   const { sees_codes } = useSession()
-  const may = useMay()
+  const may = usePermission()
   const [changing, setChanging] = useState(false)
   const place = useSearch({ from: '/in/codes' })
   const { q, campaign, state: only, cursor } = place
@@ -47,25 +47,25 @@ export function Codes() {
         {campaign && <AddCodes campaign={campaign} />}
         <NewCode filled />
       </PageHead>
-      {changing && <Later><Many which={which} onClose={() => setChanging(false)} /></Later>}
+      {changing && <LazyBoundary><BulkEdit which={which} onClose={() => setChanging(false)} /></LazyBoundary>}
       <div className="filters">
         <Search value={q} label={t.searchCodes} onSearch={(text) => void navigate({ search: { ...place, q: text, cursor: '' } })} />
         {may('offers') && <CampaignPick label={t.campaign} placeholder={t.allCampaigns} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
         <SegmentedControl aria-label={t.state} value={only} onChange={(next) => void navigate({ search: { ...place, state: next, cursor: '' } })} data={[{ value: '', label: t.j.many.which.all }, { value: 'on', label: t.j.many.which.on }, { value: 'off', label: t.j.many.which.off }]} />
       </div>
-      {campaign && may('offers') && <Later><Files campaign={campaign} /></Later>}
+      {campaign && may('offers') && <LazyBoundary><Files campaign={campaign} /></LazyBoundary>}
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.vouchers.length === 0 ? (
-        <Blank title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>
+        <EmptyState title={next ? t.notYetFound : campaign || only ? t.nothingFound : q ? t.going.noSuchCode : t.noCodes}>
           {(next || q) && <p role="status">{next ? t.notYetFoundWhy : t.going.noSuchCodeWhy}</p>}
           {!(next || q || campaign || only) && may('codes', 'change') && <p><Link to="/jobs/import" search={{ campaign: '' }}>{t.desk.bringCodes}</Link></p>}
-        </Blank>
+        </EmptyState>
       ) : (
         !list.error && (
           <table className="stack">
             <thead><tr><th>{t.code}</th><th>{t.state}</th><th className="hide-m">{t.campaign}</th><th>{t.ends}</th><th className="num">{t.used}</th></tr></thead>
             <tbody aria-busy={!list.data}>
-              {!list.data && <Waiting columns={5} />}
+              {!list.data && <Loading columns={5} />}
               {list.data?.vouchers.map((v) => (
                 <tr key={v.id}>
                   <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row"><CodeName id={v.id} code={v.code} /></Link><span className="sub">{gives(v)}</span></td>

@@ -2,19 +2,19 @@ import { Button, TextInput } from '@mantine/core'
 import { useDocumentTitle } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent, type ReactNode } from 'react'
-import { Refused } from '../api/client'
+import { RequestError } from '../api/client'
 import * as session from '../api/session'
 import { focusAfterSignIn } from '../focus'
-import { Failed, Mark, Note } from '../parts'
+import { Failed, Logo, Note } from '../parts'
 import { PasswordInput } from '../password-input'
 import { useText } from '../text'
-import { Forgotten } from './people/forgotten'
-import { ByProvider } from './people/provider'
+import { PasswordReset } from './access/password-reset'
+import { SSOButton } from './access/sso'
 
 /** The frame of the pages that somebody sees before she has signed in. */
-export function Door({ title, children }: { title: string; children: ReactNode }) {
+export function AuthLayout({ title, children }: { title: string; children: ReactNode }) {
   useDocumentTitle(`${title} · Scrip`)
-  return <main className="door"><Mark size={40} /><h1>{title}</h1>{children}</main>
+  return <main className="door"><Logo size={40} /><h1>{title}</h1>{children}</main>
 }
 
 export function SignIn({ wasIn }: { wasIn: boolean }) {
@@ -23,26 +23,26 @@ export function SignIn({ wasIn }: { wasIn: boolean }) {
   const [password, setPassword] = useState('')
   const [code, setCode] = useState('')
   const [forgotten, setForgotten] = useState(false)
-  const enter = useMutation({ ...session.enter, onMutate: focusAfterSignIn })
-  const wantsCode = code !== '' || (enter.error instanceof Refused && enter.error.answer?.field === 'code')
+  const enter = useMutation({ ...session.signIn, onMutate: focusAfterSignIn })
+  const wantsCode = code !== '' || (enter.error instanceof RequestError && enter.error.answer?.field === 'code')
   const submit = (e: FormEvent) => {
     e.preventDefault()
     enter.mutate({ email, password, code })
   }
   return (
-    <Door title={t.signIn}>
+    <AuthLayout title={t.signIn}>
       {wasIn && !enter.error && <Note tone="warn">{t.signedOut}</Note>}
-      {forgotten ? <Forgotten known={email} back={() => setForgotten(false)} /> : (
+      {forgotten ? <PasswordReset known={email} back={() => setForgotten(false)} /> : (
       <form onSubmit={submit}>
         <TextInput type="email" label={t.email} value={email} onChange={(e) => setEmail(e.currentTarget.value)} autoComplete="username" required autoFocus />
         <PasswordInput label={t.password} value={password} onChange={(e) => setPassword(e.currentTarget.value)} autoComplete="current-password" required />
         {wantsCode && <TextInput label={t.appCode} description={t.appCodeHelp} value={code} onChange={(e) => setCode(e.currentTarget.value)} autoComplete="one-time-code" inputMode="text" required autoFocus />}
         {enter.error && !(wantsCode && code === '') && <Failed error={enter.error} />}
         <Button type="submit" fullWidth loading={enter.isPending}>{t.signIn}</Button>
-        <ByProvider />
+        <SSOButton />
         <Button variant="subtle" onClick={() => setForgotten(true)}>{t.forgotPassword}</Button>
       </form>
       )}
-    </Door>
+    </AuthLayout>
   )
 }

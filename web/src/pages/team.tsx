@@ -3,26 +3,26 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Member } from '../api/client'
 import * as mails from '../api/mails'
-import * as requests from '../api/requests'
+import * as approvals from '../api/approvals'
 import * as team from '../api/team'
-import { ActButton } from '../confirm'
+import { ActionButton } from '../confirm'
 import { useFormat } from '../format'
-import { Failed, Note, PageHead, Waiting } from '../parts'
-import { useMay, useProject, useSession } from '../session'
+import { Failed, Note, PageHead, Loading } from '../parts'
+import { usePermission, useProject, useSession } from '../session'
 import { useText } from '../text'
-import { useKeysOf } from './people/makers'
+import { useKeysOf } from './access/member-keys'
 
 type Role = Member['role']
-type Way = { token: string; expires_at: string; mailed: boolean; member: Member }
+type AccessLink = { token: string; expires_at: string; mailed: boolean; member: Member }
 
 export function Team() {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const me = useSession().member
   const [inviting, setInviting] = useState(false)
-  const [way, setWay] = useState<Way>()
+  const [way, setWay] = useState<AccessLink>()
   const list = useQuery(team.all)
-  const follows = useWhatFollows()
+  const follows = useConsequences()
   return (
     <>
       <PageHead title={t.team}>{may('access', 'change') && <Button onClick={() => setInviting(true)}>{t.invite}</Button>}</PageHead>
@@ -30,7 +30,7 @@ export function Team() {
       <table className="stack">
         <thead><tr><th>{t.name}</th><th>{t.role}</th><th>{t.state}</th><th><span className="hidden">{t.team}</span></th></tr></thead>
         <tbody>
-          {!list.data && !list.error && <Waiting columns={4} rows={3} />}
+          {!list.data && !list.error && <Loading columns={4} rows={3} />}
           {list.data?.data.map((m) => (
             <tr key={m.id}>
               <td className="a1">{m.name || m.email}<span className="sub">{m.name && m.email}</span></td>
@@ -40,9 +40,9 @@ export function Team() {
                 {may('access', 'change') && m.id !== me.id && (me.role === 'owner' || m.role !== 'owner') && (
                   <div className="acts end of-member">
                     <RoleButton member={m} />
-                    <ActButton about={m.name || m.email} label={t.newLink} change={team.newLink(m.id)} then={setWay} />
-                    <ActButton about={m.name || m.email} label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : [t.disableSure(m.name || m.email), ...follows(m)].join(' ')} change={team.disable(m.id, m.state !== 'disabled')} />
-                    <ActButton about={m.name || m.email} danger label={t.remove} question={[t.removeSure(m.name || m.email), ...follows(m)].join(' ')} change={team.remove(m.id)} />
+                    <ActionButton about={m.name || m.email} label={t.newLink} change={team.newLink(m.id)} then={setWay} />
+                    <ActionButton about={m.name || m.email} label={m.state === 'disabled' ? t.enable : t.disable} question={m.state === 'disabled' ? undefined : [t.disableSure(m.name || m.email), ...follows(m)].join(' ')} change={team.disable(m.id, m.state !== 'disabled')} />
+                    <ActionButton about={m.name || m.email} danger label={t.remove} question={[t.removeSure(m.name || m.email), ...follows(m)].join(' ')} change={team.remove(m.id)} />
                   </div>
                 )}
               </td>
@@ -51,24 +51,24 @@ export function Team() {
         </tbody>
       </table>
       <Invite open={inviting} close={() => setInviting(false)} made={(link) => { setInviting(false); setWay(link) }} />
-      <WayIn way={way} close={() => setWay(undefined)} />
+      <OneTimeLink way={way} close={() => setWay(undefined)} />
     </>
   )
 }
 
 /** Whether releases are on, and somebody is the only one who can release what the viewer asks for. */
-function useIsLastDecider() {
+function useIsLastApprover() {
   const on = Object.values(useProject()?.releases ?? {}).some((bound) => bound !== null && bound !== false)
-  const others = useQuery(requests.all).data?.deciders
+  const others = useQuery(approvals.all).data?.deciders
   return (m: Member) => on && others?.length === 1 && others[0]?.id === m.id
 }
 
 /** What becomes of releases, requests and keys when somebody can sign in no more. */
-function useWhatFollows() {
+function useConsequences() {
   const { t } = useText()
-  const isLast = useIsLastDecider()
+  const isLast = useIsLastApprover()
   const keysOf = useKeysOf()
-  const asked = useQuery(requests.all).data?.data ?? []
+  const asked = useQuery(approvals.all).data?.data ?? []
   return (m: Member) => {
     const theirs = asked.filter((r) => r.status === 'waiting' && r.asked_by.id === m.id).length
     return [theirs > 0 && t.rq.theirsEnd(theirs), isLast(m) && t.rq.lastDecider, keysOf(m)].filter(Boolean)
@@ -87,9 +87,9 @@ function RolePick({ role, onPick }: { role: Role | undefined; onPick: (role: Rol
 function RoleButton({ member }: { member: Member }) {
   const { t } = useText()
   const [role, setRole] = useState<Role>()
-  const isLast = useIsLastDecider()
+  const isLast = useIsLastApprover()
   const keysOf = useKeysOf()
-  const change = useMutation({ ...team.giveRole(member.id), onSuccess: () => setRole(undefined) })
+  const change = useMutation({ ...team.setRole(member.id), onSuccess: () => setRole(undefined) })
   const submit = (e: FormEvent) => {
     e.preventDefault()
     change.mutate(role)
@@ -110,13 +110,13 @@ function RoleButton({ member }: { member: Member }) {
   )
 }
 
-function Invite({ open, close, made }: { open: boolean; close: () => void; made: (link: Way) => void }) {
+function Invite({ open, close, made }: { open: boolean; close: () => void; made: (link: AccessLink) => void }) {
   const { t } = useText()
   return <Modal opened={open} onClose={close} title={t.inviteSomebody} centered closeButtonProps={{ 'aria-label': t.close }}><Invitation made={made} /></Modal>
 }
 
 /** It begins anew with each dialog, so that nobody gets the role of who was invited before. */
-function Invitation({ made }: { made: (link: Way) => void }) {
+function Invitation({ made }: { made: (link: AccessLink) => void }) {
   const { t } = useText()
   const [email, setEmail] = useState('')
   const [name, setName] = useState('')
@@ -146,7 +146,7 @@ function Mailed({ to }: { to: string }) {
 }
 
 /** The link that opens once, to be handed on. */
-function WayIn({ way, close }: { way: Way | undefined; close: () => void }) {
+function OneTimeLink({ way, close }: { way: AccessLink | undefined; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
   const address = way && new URL(`welcome#${way.token}`, document.baseURI).href

@@ -2,12 +2,12 @@ import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useNavigate } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
-import { Refused } from '../api/client'
+import { RequestError } from '../api/client'
 import * as session from '../api/session'
 import { Failed, Note } from '../parts'
 import { PasswordInput } from '../password-input'
 import { useText } from '../text'
-import { Door } from './sign-in'
+import { AuthLayout } from './sign-in'
 
 /** Sets a password by a link. Its token is behind the #, which browsers keep to themselves. */
 export function Welcome() {
@@ -17,20 +17,20 @@ export function Welcome() {
   const [form, setForm] = useState({ email: '', name: '', password: '', code: '' })
   const set = (field: keyof typeof form) => (e: { currentTarget: { value: string } }) => setForm({ ...form, [field]: e.currentTarget.value })
   const link = useQuery(session.link(token))
-  const enter = useMutation({ ...session.enterByLink, onSuccess: () => navigate({ to: '/', replace: true }) })
+  const enter = useMutation({ ...session.signInByLink, onSuccess: () => navigate({ to: '/', replace: true }) })
   const submit = (e: FormEvent) => {
     e.preventDefault()
     enter.mutate({ token, ...form })
   }
   if (link.error) {
-    const gone = link.error instanceof Refused && link.error.status === 401
-    return <Door title={t.linkGone}>{gone ? <Note tone="warn">{t.linkGoneWhy}</Note> : <Failed error={link.error} again={() => void link.refetch()} />}</Door>
+    const gone = link.error instanceof RequestError && link.error.status === 401
+    return <AuthLayout title={t.linkGone}>{gone ? <Note tone="warn">{t.linkGoneWhy}</Note> : <Failed error={link.error} again={() => void link.refetch()} />}</AuthLayout>
   }
   if (!link.data) return null
   const { member } = link.data
   const first = member.email === ''
   return (
-    <Door title={first ? t.welcomeFirst : t.welcome(member.name || member.email)}>
+    <AuthLayout title={first ? t.welcomeFirst : t.welcome(member.name || member.email)}>
       <p>{first ? t.welcomeFirstLead : t.welcomeLead}</p>
       <form onSubmit={submit}>
         {first && <TextInput type="email" label={t.email} value={form.email} onChange={set('email')} autoComplete="username" required autoFocus />}
@@ -41,6 +41,6 @@ export function Welcome() {
         {enter.error && <Failed error={enter.error} />}
         <Button type="submit" fullWidth loading={enter.isPending}>{t.enter}</Button>
       </form>
-    </Door>
+    </AuthLayout>
   )
 }

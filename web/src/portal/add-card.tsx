@@ -1,7 +1,7 @@
 import { useState, type FormEvent } from 'react'
-import { api, ask, Refused } from '../api/client'
+import { api, unwrap, RequestError } from '../api/client'
 import { Chevron } from './chevron'
-import { go } from './place'
+import { go } from './router'
 import { useText } from './text'
 
 /** A gift card that she was given becomes hers by its code and its PIN. */
@@ -16,11 +16,11 @@ export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
     setBusy(true)
     setWrong('')
     try {
-      const { id } = await ask(api.POST('/portal/v1/cards', { body: { code, pin } }))
+      const { id } = await unwrap(api.POST('/portal/v1/cards', { body: { code, pin } }))
       await onChange()
       go(`codes/${id}`, 'added')
     } catch (failure) {
-      const answer = failure instanceof Refused ? failure.answer : undefined
+      const answer = failure instanceof RequestError ? failure.answer : undefined
       setWrong(!answer ? t.unknown : answer.key === 'not_applicable' ? t.notAdded : (t.reasons[answer.key] ?? answer.message))
       setBusy(false)
     }

@@ -1,30 +1,30 @@
 import { useEffect, useState } from 'react'
-import { isFreeShipping } from '../cart/words'
-import type { Code } from './entry'
+import { isFreeShipping } from '../cart/labels'
+import type { Code } from './session'
 import { Rewards } from './points'
-import { isBarred, isOver, pays, pointsEndSoon } from './sorted'
-import { collects, offered } from './standing'
+import { isBlocked, isOver, pays, pointsExpireSoon } from './sorted'
+import { collects, offered } from './availability'
 import { Statement } from './statement'
-import { tailOf } from './tail'
+import { suffixOf } from './code-suffix'
 import { useText } from './text'
-import { reasons, sentences } from './why'
-import { useWords, type Format } from './words'
+import { reasons, sentences } from './decline-reason'
+import { useLabels, type Format } from './labels'
 
 /** A drawing of the server's, which is there without network. */
 export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`
 
-type Seen = { code: Code; among: Code[]; format: Format }
+type ViewProps = { code: Code; among: Code[]; format: Format }
 
 /** What a code is worth and what it asks, then the code itself. That of a gift card is money, and stays covered until she pays. */
-export function CodePage({ code, among, format }: Seen) {
+export function CodePage({ code, among, format }: ViewProps) {
   const { t } = useText()
-  const words = useWords(format, true)
+  const words = useLabels(format, true)
   const { voucher: v, refusal } = code
   const [covered, setCovered] = useState(Boolean(v.gift))
   const card = Boolean(v.gift ?? v.loyalty_card)
   const [worth, name, over, when] = [words.worth(v), words.name(code), isOver(code), words.when(v, card)]
   const dated = Boolean(v.expiration_date) || words.begins(v)
-  const stuck = Boolean(v.gift?.balance) && (over || isBarred(code))
+  const stuck = Boolean(v.gift?.balance) && (over || isBlocked(code))
   const why = v.gift?.balance === 0 ? words.replaced(code, among) || t.reasons['gift_amount_exceeded']
     : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
     : stuck ? sentences(...reasons(t, format.money, code)) : words.whyNotSpent(code)
@@ -34,7 +34,7 @@ export function CodePage({ code, among, format }: Seen) {
     <>
       {added && <p className="added" role="status">{t.added}</p>}
       <div className="head">
-        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · ${tailOf(code, among)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
+        <h1 tabIndex={-1}>{card ? <><small>{name}{v.gift && ` · ${suffixOf(code, among)}`}</small> <span className={stuck ? 'large void' : 'large'}>{v.gift ? worth.figure : worth.words}</span></> : worth.words}</h1>
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.tier(code) && <li><b>{words.tier(code)}</b></li>}
@@ -43,14 +43,14 @@ export function CodePage({ code, among, format }: Seen) {
           {words.reserved(code) && <li className="soon">{words.reserved(code)}</li>}
           {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}
           {!over && code.uses_left ? <li className={v.gift ? 'soon' : 'dim'}>{words.lastUses(v, code.uses_left) || (card ? t.toSpend : String)(t.usesLeft(code.uses_left))}</li> : null}
-          {!over && words.pointsEnd(code) && <li className={pointsEndSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
+          {!over && words.pointsEnd(code) && <li className={pointsExpireSoon(code, format.now) ? 'soon' : 'dim'}>{words.pointsEnd(code)}</li>}
         </ul>
       </div>
       {why && <p className={collects(code) ? undefined : 'offline'} role="status">{sentences(why, stuck && t.moneyStuck(worth.figure))}</p>}
       <Rewards code={code} format={format} />
-      {over || isBarred(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{pays(code) ? t.payWithIt : t.showCode}</button> : <Ticket code={code} />}
+      {over || isBlocked(code) ? <p className="dim mono">{v.code}</p> : covered ? <button type="button" className="big" onClick={() => setCovered(false)}>{pays(code) ? t.payWithIt : t.showCode}</button> : <Ticket code={code} />}
       {card && <Statement card={v} format={format} />}
-      {!over && !isBarred(code) && <GoodToKnow code={code} />}
+      {!over && !isBlocked(code) && <CodeTerms code={code} />}
     </>
   )
 }
@@ -78,14 +78,14 @@ function Ticket({ code }: { code: Code }) {
 export const takeFocus = (element: HTMLElement | null) => element?.focus()
 
 /** The server names so many goods of a list. */
-const goodsNamedMax = 20
+const productsNamedMax = 20
 
-function GoodToKnow({ code: { voucher: v, terms, uses_left: usesLeft } }: { code: Code }) {
+function CodeTerms({ code: { voucher: v, terms, uses_left: usesLeft } }: { code: Code }) {
   const { t } = useText()
   const lists = [terms?.for, terms?.not_for, ...(terms?.needs ?? []).flatMap((n) => [n.of, n.except])]
   const lines = [
     ...(terms?.collections ?? []).map((c) => t.holds(c.name, [...c.goods, ...(c.more ? [t.cart.others(c.more)] : [])].join('; '))),
-    ...(lists.some((goods) => goods?.length === goodsNamedMax) ? [t.mayBeMoreGoods] : []),
+    ...(lists.some((goods) => goods?.length === productsNamedMax) ? [t.mayBeMoreGoods] : []),
     ...(v.gift && usesLeft === undefined ? [t.restStays] : []),
     ...(v.is_referral_code || v.loyalty_card ? [] : [t.inYourName]),
     ...(v.has_pin ? [t.hasPIN] : []),

@@ -4,7 +4,7 @@ import type { en } from '../text/portal'
 type Limit = components['schemas']['TermsLimit']
 
 /** A limit before it is reached. The server has no number for most of those that all customers share. */
-export function limitWords(t: typeof en, money: (minor: number) => string, { scope, measure, period = 'ever', most, left }: Limit): string {
+export function limitLabel(t: typeof en, money: (minor: number) => string, { scope, measure, period = 'ever', most, left }: Limit): string {
   const [per, shared] = [t.per[period], t.sharedLimit[period]]
   if (!per || !shared) return t.cart.otherCondition
   const withRest = (limit: string) => (left ? t.leftOfLimit(limit, measure === 'redemptions' ? String(left) : money(left)) : limit)

@@ -1,13 +1,13 @@
 import '../hand/hand.css'
 import './portal.css'
 import { createRoot } from 'react-dom/client'
-import { hasToken, inFrame } from './entry'
+import { hasToken, inFrame } from './session'
 import { Portal } from './portal'
-import { Speaks } from './text'
+import { I18nProvider } from './text'
 
 const host = document.getElementById('root')
 if (!host) throw new Error('the page has no place')
-createRoot(host).render(<Speaks><Portal /></Speaks>)
+createRoot(host).render(<I18nProvider><Portal /></I18nProvider>)
 
 // A browser loads nothing for a link that differs only behind the #. It may be somebody else's.
 addEventListener('hashchange', () => hasToken() && location.reload())

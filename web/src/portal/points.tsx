@@ -1,12 +1,12 @@
 import { Chevron } from './chevron'
-import type { Code, Reward } from './entry'
-import { to } from './place'
+import type { Code, Reward } from './session'
+import { to } from './router'
 import { isUsable } from './sorted'
-import { collects, isUseless, offered } from './standing'
+import { collects, isUseless, offered } from './availability'
 import { useText } from './text'
-import { useWords, type Format } from './words'
+import { useLabels, type Format } from './labels'
 
-type Seen = { code: Code; format: Format }
+type ViewProps = { code: Code; format: Format }
 
 /** What she has yet to earn for a reward: on the way she may reach a tier with another price. */
 const missingFor = (r: Reward) => r.in_tier?.missing ?? r.missing
@@ -15,9 +15,9 @@ const missingFor = (r: Reward) => r.in_tier?.missing ?? r.missing
 const waitsForReserved = ({ voucher }: Code, r: Reward) => r.missing <= (voucher.loyalty_card?.locked_balance ?? 0)
 
 /** A loyalty card on the first page: what its points are enough for, and how far it is to the next reward. One that a till would refuse promises nothing. */
-export function Points({ code, format }: Seen) {
+export function Points({ code, format }: ViewProps) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const { voucher: v, refusal } = code
   const program = isUsable(code) ? code.program : undefined
   const why = words.begins(v) && refusal?.key === 'voucher_not_active' ? words.when(v).text : words.whyNotSpent(code)
@@ -47,9 +47,9 @@ export function Points({ code, format }: Seen) {
 }
 
 /** The rewards of a card that is open. While a till would refuse it they are a list of prices, and no more. */
-export function Rewards({ code, format }: Seen) {
+export function Rewards({ code, format }: ViewProps) {
   const { t } = useText()
-  const words = useWords(format, true)
+  const words = useLabels(format, true)
   const { program } = code
   if (!program) return null
   const usable = isUsable(code)

@@ -1,39 +1,39 @@
 import { useCallback, useEffect, useMemo, useRef, useState, type FormEvent } from 'react'
-import { api, ask, Refused } from '../api/client'
+import { api, unwrap, RequestError } from '../api/client'
 import { formats } from '../formats'
 import { Chevron } from './chevron'
 import { CodePage } from './code'
-import { enter, inFrame, load, project, remember, remembered, type Known } from './entry'
-import { useFresh } from './fresh'
+import { signIn, inFrame, load, project, remember, remembered, type Snapshot } from './session'
+import { useRefresh } from './refresh'
 import { useNow } from './now'
-import { to, useArrival, usePlace } from './place'
+import { to, useScrollAndFocus, useRoute } from './router'
 import { You } from './profile'
 import { aged } from './sorted'
 import { useText } from './text'
 import { WalletPage } from './wallet'
 
-type Door = 'opening' | 'in' | 'nobody' | 'link gone' | 'offline'
+type AuthLayout = 'opening' | 'in' | 'nobody' | 'link gone' | 'offline'
 
 export function Portal() {
   const { t, language, locale } = useText()
-  const place = usePlace()
-  const [loaded, setKnown] = useState<Known | undefined>(remembered)
+  const place = useRoute()
+  const [loaded, setKnown] = useState<Snapshot | undefined>(remembered)
   const now = useNow(loaded)
   const known = loaded && { ...loaded, wallet: aged(loaded.wallet, now) }
-  const [door, setDoor] = useState<Door>('opening')
-  const refresh = useCallback(async (otherwise: Door = 'nobody') => {
+  const [door, setDoor] = useState<AuthLayout>('opening')
+  const refresh = useCallback(async (otherwise: AuthLayout = 'nobody') => {
     try {
       setKnown(await load())
       setDoor('in')
     } catch (e) {
-      if (!(e instanceof Refused) || e.status !== 401) return setDoor('offline')
+      if (!(e instanceof RequestError) || e.status !== 401) return setDoor('offline')
       remember(undefined)
       setKnown(undefined)
       setDoor(otherwise)
     }
   }, [])
   useEffect(() => {
-    void enter().then((gone) => refresh(gone ? 'link gone' : 'nobody'), () => setDoor('offline'))
+    void signIn().then((gone) => refresh(gone ? 'link gone' : 'nobody'), () => setDoor('offline'))
     const again = () => void refresh()
     addEventListener('online', again)
     return () => removeEventListener('online', again)
@@ -50,17 +50,17 @@ export function Portal() {
     const timer = setInterval(() => { if (navigator.onLine) void refresh() }, 3000)
     return () => clearInterval(timer)
   }, [door, refresh])
-  useFresh(place, door === 'in', refresh)
+  useRefresh(place, door === 'in', refresh)
   // Who does not see the page hears where she has come to.
   useEffect(() => {
     document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, loaded?.session.shop].filter(Boolean).join(' · ')
   }, [t, loaded, place])
-  useArrival(place)
+  useScrollAndFocus(place)
   const currency = loaded?.session.currency ?? null
   // Days and times are those of her own clock, wherever the shop is.
   const written = useMemo(() => formats(locale, { currency, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone }), [locale, currency])
   const format = { ...written, now }
-  if (!known) return door === 'opening' ? null : <Nobody door={door} onIn={() => void refresh()} />
+  if (!known) return door === 'opening' ? null : <SignedOut door={door} onIn={() => void refresh()} />
   const code = known.wallet.codes.find((c) => place === `codes/${c.voucher.id}`)
   return (
     <main className="hand portal">
@@ -75,7 +75,7 @@ export function Portal() {
 }
 
 /** What somebody sees who has not entered. */
-function Nobody({ door, onIn }: { door: Door; onIn: () => void }) {
+function SignedOut({ door, onIn }: { door: AuthLayout; onIn: () => void }) {
   const { t } = useText()
   const [title, why] = door === 'offline' ? [t.noNetwork, ''] : inFrame ? [t.linkGone, t.frameOver] : door === 'link gone' ? [t.linkGone, t.linkGoneWhy] : [t.noEntry, t.noEntryWhy]
   return (
@@ -100,11 +100,11 @@ function ByMail({ onIn }: { onIn: () => void }) {
     e.preventDefault()
     setWrong('')
     try {
-      if (!ticket) return setTicket((await ask(api.POST('/portal/v1/codes', { body: { email, project: project() } }))).ticket)
-      await ask(api.POST('/portal/v1/session', { body: { ticket, code } }))
+      if (!ticket) return setTicket((await unwrap(api.POST('/portal/v1/codes', { body: { email, project: project() } }))).ticket)
+      await unwrap(api.POST('/portal/v1/session', { body: { ticket, code } }))
       onIn()
     } catch (e) {
-      const answer = e instanceof Refused ? e.answer : undefined
+      const answer = e instanceof RequestError ? e.answer : undefined
       if (ticket && answer?.key === 'too_many_requests') { // this code opens no more, but another one does
         setTicket('')
         setCode('')

@@ -1,18 +1,18 @@
 import { useEffect, useState, type FormEvent } from 'react'
-import { api, ask } from '../api/client'
+import { api, unwrap } from '../api/client'
 import { useDayField } from '../day-field'
-import { dayInWords } from '../days'
+import { formatDay } from '../days'
 import { picture, takeFocus } from './code'
-import { isUnknown, remember, type Known } from './entry'
-import { OtherLanguages } from '../text/speech'
-import { stuckSumsOf, sumsOf } from './sorted'
+import { isUnknown, remember, type Snapshot } from './session'
+import { OtherLanguages } from '../text/i18n'
+import { blockedSumsOf, sumsOf } from './sorted'
 import { useText } from './text'
-import { useWords, type Format } from './words'
+import { useLabels, type Format } from './labels'
 
 type Profile = { name: string; email: string; phone: string; birthdate: string; line_1: string; postal_code: string; city: string }
 type Consent = { id: string; name: string; given: boolean }
 
-export function You({ known, format, onChange }: { known: Known; format: Format; onChange: () => Promise<void> }) {
+export function You({ known, format, onChange }: { known: Snapshot; format: Format; onChange: () => Promise<void> }) {
   const { t, language, locale, speak } = useText()
   const [profile, setProfile] = useState<Profile>()
   const [consents, setConsents] = useState<Consent[]>([])
@@ -20,7 +20,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   const [unsaved, setUnsaved] = useState(false)
   const [agreed, setAgreed] = useState('')
   useEffect(() => {
-    Promise.all([ask(api.GET('/portal/v1/profile')), ask(api.GET('/portal/v1/consents'))]).then(([c, all]) => {
+    Promise.all([unwrap(api.GET('/portal/v1/profile')), unwrap(api.GET('/portal/v1/consents'))]).then(([c, all]) => {
       const { line_1 = '', postal_code = '', city = '' } = c.address ?? {}
       setProfile((typed) => typed ?? { name: c.name ?? '', email: c.email ?? '', phone: c.phone ?? '', birthdate: c.birthdate ?? '', line_1: line_1 ?? '', postal_code: postal_code ?? '', city: city ?? '' })
       const metadata = c.metadata as Record<string, unknown>
@@ -47,7 +47,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
     e.preventDefault()
     if (!profile) return
     const { name, birthdate, line_1, postal_code, city } = profile
-    void change(() => ask(api.PUT('/portal/v1/profile', { body: { name, ...(birthdate && { birthdate }), address: { line_1, postal_code, city } } })), async () => {
+    void change(() => unwrap(api.PUT('/portal/v1/profile', { body: { name, ...(birthdate && { birthdate }), address: { line_1, postal_code, city } } })), async () => {
       setUnsaved(false)
       setSaid(t.saved)
       await onChange()
@@ -56,14 +56,14 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
   // All of them are sent: a schema may ask for one that she has not seen before.
   const agree = (one: Consent) => {
     const now = consents.map((c) => (c.id === one.id ? { ...c, given: !c.given } : c))
-    void change(() => ask(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => {
+    void change(() => unwrap(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => {
       setConsents(now)
       setAgreed(unsaved ? `${t.choiceKept} ${t.detailsUnsaved}` : t.choiceKept)
     })
   }
-  const leave = (everywhere: boolean) => void change(() => ask(api.DELETE('/portal/v1/session', { params: { query: everywhere ? { everywhere } : {} } })), gone)
+  const leave = (everywhere: boolean) => void change(() => unwrap(api.DELETE('/portal/v1/session', { params: { query: everywhere ? { everywhere } : {} } })), gone)
   const download = () => void change(async () => {
-    const all = await ask(api.GET('/portal/v1/export'))
+    const all = await unwrap(api.GET('/portal/v1/export'))
     const link = document.createElement('a')
     link.href = URL.createObjectURL(new Blob([JSON.stringify(all, null, 2)], { type: 'application/json' }))
     link.download = 'my-data.json'
@@ -83,7 +83,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
           <h2>{t.profile}</h2>
           <form className="fields" onSubmit={save}>
             <label>{t.name}<input value={profile.name} onChange={set('name')} autoComplete="name" /></label>
-            <label>{t.birthdate}<input {...birthdate.field} autoComplete="bday" aria-invalid={birthdate.half} /><span className="dim" aria-hidden="true">{dayInWords(birthdate.field.value, locale)}</span>{birthdate.half && <span className="wrong">{t.halfDay}</span>}</label>
+            <label>{t.birthdate}<input {...birthdate.field} autoComplete="bday" aria-invalid={birthdate.half} /><span className="dim" aria-hidden="true">{formatDay(birthdate.field.value, locale)}</span>{birthdate.half && <span className="wrong">{t.halfDay}</span>}</label>
             <label>{t.street}<input value={profile.line_1} onChange={set('line_1')} autoComplete="address-line1" /></label>
             <label>{t.postalCode}<input value={profile.postal_code} onChange={set('postal_code')} autoComplete="postal-code" /></label>
             <label>{t.city}<input value={profile.city} onChange={set('city')} autoComplete="address-level2" /></label>
@@ -100,7 +100,7 @@ export function You({ known, format, onChange }: { known: Known; format: Format;
       <section className="thumb">
         <h2>{t.data}</h2>
         <button type="button" className="big plain" onClick={download}>{t.exportIt}</button>
-        <Delete known={known} format={format} onSure={() => void change(() => ask(api.DELETE('/portal/v1/profile')), gone)} />
+        <Delete known={known} format={format} onSure={() => void change(() => unwrap(api.DELETE('/portal/v1/profile')), gone)} />
       </section>
       <section className="thumb">
         <OtherLanguages className="big plain" language={language} speak={speak} />
@@ -117,12 +117,12 @@ function gone() {
 }
 
 /** Whoever has money on cards has to say that she gives it up. */
-function Delete({ known, format, onSure }: { known: Known; format: Format; onSure: () => void }) {
+function Delete({ known, format, onSure }: { known: Snapshot; format: Format; onSure: () => void }) {
   const { t } = useText()
   const [open, setOpen] = useState<boolean>()
   const [agreed, setAgreed] = useState(false)
-  const { sums } = useWords(format)
-  const [loses, stuck] = [sums(sumsOf(known.wallet.codes)), sums(stuckSumsOf(known.wallet.codes))]
+  const { sums } = useLabels(format)
+  const [loses, stuck] = [sums(sumsOf(known.wallet.codes)), sums(blockedSumsOf(known.wallet.codes))]
   const givesUp = [loses && t.removeLoses(loses), stuck && t.removeLosesStuck(stuck)].filter(Boolean).join(' ')
   if (!open) return <button type="button" className="big plain" autoFocus={open === false} onClick={() => setOpen(true)}>{t.remove}</button>
   return (

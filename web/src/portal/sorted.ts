@@ -1,6 +1,6 @@
 import { instantOf } from '../zone'
-import type { Code, Wallet } from './entry'
-import { collects, standing } from './standing'
+import type { Code, Wallet } from './session'
+import { collects, availability } from './availability'
 
 const day = 86_400_000
 /** What ends within so many days stands before the rest. */
@@ -10,20 +10,20 @@ export const cardSoonDays = 30
 
 const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Number.MAX_SAFE_INTEGER)
 const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
-export const isWaiting = (c: Code) => standing(c) === 'waiting'
-export const isOver = (c: Code) => (standing(c) === 'ended' && !collects(c)) || c.voucher.gift?.balance === 0
+export const isWaiting = (c: Code) => availability(c) === 'waiting'
+export const isOver = (c: Code) => (availability(c) === 'ended' && !collects(c)) || c.voucher.gift?.balance === 0
 
 /** There is no use in showing it until the shop does something: it is switched off, or not for her. */
-export const isBarred = (c: Code) => standing(c) === 'barred' && !collects(c)
+export const isBlocked = (c: Code) => availability(c) === 'barred' && !collects(c)
 
 /** Nothing is known to stand in the way. Only then does the page promise something. */
 export const isUsable = (c: Code) => !c.refusal && !isOver(c)
 
 /** Its money is in the sum. */
-export const pays = (c: Code) => !isOver(c) && (!c.refusal || standing(c) === 'unsure')
+export const pays = (c: Code) => !isOver(c) && (!c.refusal || availability(c) === 'unsure')
 
 /** When the points end that end next. Their last day is one of the card's zone. */
-export function pointsEndOf({ voucher: { loyalty_card: card }, time_zone: zone = 'UTC' }: Code): number | undefined {
+export function pointsExpiryOf({ voucher: { loyalty_card: card }, time_zone: zone = 'UTC' }: Code): number | undefined {
   const end = card?.next_expiration_date && card.next_expiration_points ? instantOf({ date: card.next_expiration_date, time: '24:00' }, zone) : undefined
   return end ? Date.parse(end) : undefined
 }
@@ -46,22 +46,22 @@ export const nextChange = ({ codes, offers }: Wallet, now: number) =>
   Math.min(...[...codes.map((c) => c.voucher), ...offers].flatMap((o) => [o.start_date, o.expiration_date]).concat(codes.map((c) => c.times?.opens_at)).map((at) => Date.parse(at ?? '')).filter((at) => at > now))
 
 /** Reports points that are lost soon, by their own end or with their card. */
-export const pointsEndSoon = (c: Code, now: number) => Boolean(c.voucher.loyalty_card?.balance) && nextEndOf(c) - now <= cardSoonDays * day
-const nextEndOf = (c: Code) => Math.min(endOf(c), pointsEndOf(c) ?? Infinity)
+export const pointsExpireSoon = (c: Code, now: number) => Boolean(c.voucher.loyalty_card?.balance) && nextEndOf(c) - now <= cardSoonDays * day
+const nextEndOf = (c: Code) => Math.min(endOf(c), pointsExpiryOf(c) ?? Infinity)
 
-export const endsSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
+export const expiresSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
 /** What she can use stands first, then what she can use later. */
-const rank = (c: Code) => (isUsable(c) ? 0 : pays(c) ? 1 : isBarred(c) ? 3 : 2)
+const rank = (c: Code) => (isUsable(c) ? 0 : pays(c) ? 1 : isBlocked(c) ? 3 : 2)
 const usableFirst = (codes: Code[]) => codes.toSorted((a, b) => rank(a) - rank(b))
 
 /** Her codes by what she comes for. A gift card stands once, with her money: first those that end soon, then those with the most, and last those that cannot pay. */
 export function sorted(codes: Code[], now: number) {
   const live = codes.filter((c) => !isOver(c)).sort((a, b) => endOf(a) - endOf(b))
-  const [soon, lasting] = [live.filter((c) => !c.voucher.loyalty_card && endsSoon(c, now)), live.filter((c) => !c.voucher.loyalty_card && !endsSoon(c, now))]
+  const [soon, lasting] = [live.filter((c) => !c.voucher.loyalty_card && expiresSoon(c, now)), live.filter((c) => !c.voucher.loyalty_card && !expiresSoon(c, now))]
   return {
     cards: usableFirst([...soon.filter((c) => c.voucher.gift), ...lasting.filter((c) => c.voucher.gift).sort((a, b) => balanceOf(b) - balanceOf(a))]),
-    soon: usableFirst([...soon.filter((c) => !c.voucher.gift), ...live.filter((c) => !isBarred(c) && pointsEndSoon(c, now))].sort((a, b) => nextEndOf(a) - nextEndOf(b))),
+    soon: usableFirst([...soon.filter((c) => !c.voucher.gift), ...live.filter((c) => !isBlocked(c) && pointsExpireSoon(c, now))].sort((a, b) => nextEndOf(a) - nextEndOf(b))),
     others: usableFirst(lasting.filter((c) => !c.voucher.gift)),
     points: usableFirst(live.filter((c) => c.voucher.loyalty_card)),
     past: codes.filter(isOver),
@@ -74,10 +74,10 @@ type Sums = [currency: string | undefined, sum: number][]
 export const sumsOf = (codes: Code[]) => byCurrency(codes.filter(pays))
 
 /** What is on her cards that a till would refuse now. */
-export const stuckSumsOf = (codes: Code[]) => byCurrency(codes.filter((c) => !pays(c)))
+export const blockedSumsOf = (codes: Code[]) => byCurrency(codes.filter((c) => !pays(c)))
 
 /** What open orders hold of the sum. */
-export const heldSumsOf = (codes: Code[]) => byCurrency(codes.filter(pays), (c) => c.voucher.gift?.locked_balance ?? 0)
+export const reservedSumsOf = (codes: Code[]) => byCurrency(codes.filter(pays), (c) => c.voucher.gift?.locked_balance ?? 0)
 
 function byCurrency(codes: Code[], amountOf = balanceOf): Sums {
   const sums = new Map<string | undefined, number>()

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react'
-import { api, ask, type Voucher } from '../api/client'
+import { api, unwrap, type Voucher } from '../api/client'
 import { withNewer, withOlder, type Entries } from './entries'
 import { movement } from './movement'
 import { useText } from './text'
-import { useWords, type Format } from './words'
+import { useLabels, type Format } from './labels'
 
 const pageOf = async (id: string, cursor?: string): Promise<Entries> => {
-  const list = await ask(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: id }, query: { limit: 50, ...(cursor && { cursor }) } } }))
+  const list = await unwrap(api.GET('/portal/v1/codes/{voucherId}/transactions', { params: { path: { voucherId: id }, query: { limit: 50, ...(cursor && { cursor }) } } }))
   return { entries: list.data, next: list.next_cursor }
 }
 
 /** What came onto a card and what it has paid for, the newest first. It is read anew when the balance is another. */
 export function Statement({ card: { id, gift, loyalty_card: points }, format }: { card: Voucher; format: Format }) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const [read, setRead] = useState<Entries>()
   const [failed, setFailed] = useState(false)
   const balance = (gift ?? points)?.balance

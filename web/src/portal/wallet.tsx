@@ -1,35 +1,35 @@
 import { useState, type ReactNode } from 'react'
-import { api, ask, Refused, type ApiError } from '../api/client'
+import { api, unwrap, RequestError, type ApiError } from '../api/client'
 import { AddCard } from './add-card'
 import { Chevron } from './chevron'
-import { isUnknown, type Code, type Known, type Offer } from './entry'
-import { go, left, to } from './place'
+import { isUnknown, type Code, type Snapshot, type Offer } from './session'
+import { go, left, to } from './router'
 import { Points } from './points'
-import { endsSoon, heldSumsOf, isBarred, isWaiting, pays, pointsEndOf, sorted, stuckSumsOf, sumsOf } from './sorted'
-import { isUseless } from './standing'
-import { tailOf } from './tail'
+import { expiresSoon, reservedSumsOf, isBlocked, isWaiting, pays, pointsExpiryOf, sorted, blockedSumsOf, sumsOf } from './sorted'
+import { isUseless } from './availability'
+import { suffixOf } from './code-suffix'
 import { useText } from './text'
-import { reason, sentences } from './why'
-import { useWords, type Format } from './words'
+import { reason, sentences } from './decline-reason'
+import { useLabels, type Format } from './labels'
 
-type Page = { known: Known; format: Format; onChange: () => Promise<void> }
+type Page = { known: Snapshot; format: Format; onChange: () => Promise<void> }
 
 /** Money first, then what ends soon. What is over is one line at the end. */
 export function WalletPage({ known, format, onChange }: Page) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const { offers, codes } = known.wallet
   const { cards, soon, others, points, past } = sorted(codes, format.now)
-  const [stuck, held] = [words.sums(stuckSumsOf(past)), words.sums(heldSumsOf(cards))]
-  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => (c.voucher.loyalty_card ? <PointsThatEnd key={c.voucher.id} code={c} among={codes} format={format} /> : <Mine key={c.voucher.id} code={c} among={codes} format={format} />))}</ul>
+  const [stuck, held] = [words.sums(blockedSumsOf(past)), words.sums(reservedSumsOf(cards))]
+  const rows = (list: Code[]) => <ul className="mine">{list.map((c) => (c.voucher.loyalty_card ? <ExpiringPoints key={c.voucher.id} code={c} among={codes} format={format} /> : <OwnedCode key={c.voucher.id} code={c} among={codes} format={format} />))}</ul>
   return (
     <>
       <h1 tabIndex={-1}>{t.title}</h1>
       {cards.length > 0 && <Part title={t.money} beside={words.sums(sumsOf(cards))}>{held && <p className="dim held">{t.heldOfSum(held)}</p>}{rows(cards)}</Part>}
-      {soon.length > 0 && <Part title={cards.some((c) => endsSoon(c, format.now)) ? t.endsSoonToo : t.endsSoon}>{rows(soon)}</Part>}
+      {soon.length > 0 && <Part title={cards.some((c) => expiresSoon(c, format.now)) ? t.endsSoonToo : t.endsSoon}>{rows(soon)}</Part>}
       {others.length > 0 && <Part title={cards.length + soon.length > 0 ? t.moreOfYours : t.yours}>{rows(others)}</Part>}
       {offers.length > 0 && <Part title={t.toClaim}>{offers.map((o) => <ToClaim key={o.campaign_id} offer={o} format={format} onChange={onChange} />)}</Part>}
-      {points.map((c) => <Part key={c.voucher.id} title={<span>{words.name(c)}<Tail code={c} among={codes} name={words.name} /></span>}><Points code={c} format={format} /></Part>)}
+      {points.map((c) => <Part key={c.voucher.id} title={<span>{words.name(c)}<CodeSuffix code={c} among={codes} name={words.name} /></span>}><Points code={c} format={format} /></Part>)}
       {codes.length === past.length && offers.length === 0 && <Part title={past.length > 0 ? t.nothingNow : t.nothing}><p className="dim">{t.nothingWhy}</p></Part>}
       <AddCard onChange={onChange} />
       {past.length > 0 && (
@@ -38,7 +38,7 @@ export function WalletPage({ known, format, onChange }: Page) {
           <ul className="mine">{past.map((c) => <Past key={c.voucher.id} code={c} known={known} format={format} />)}</ul>
         </details>
       )}
-      {stuck && <p className="dim">{t.moneyInPast(stuck, words.names(past.filter((c) => c.voucher.gift?.balance).map((c) => ({ name: tailOf(c, codes) })), 'conjunction'))}</p>}
+      {stuck && <p className="dim">{t.moneyInPast(stuck, words.names(past.filter((c) => c.voucher.gift?.balance).map((c) => ({ name: suffixOf(c, codes) })), 'conjunction'))}</p>}
       {known.wallet.has_more && <p className="dim">{t.olderCodes}</p>}
     </>
   )
@@ -51,18 +51,18 @@ function Part({ title, beside, children }: { title: ReactNode; beside?: string; 
 /** One tap claims. The code is shown when it is hers for good. */
 function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'known'>) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const [busy, setBusy] = useState(false)
   const [error, setError] = useState<ApiError | true>()
   const claim = async () => {
     setBusy(true)
     setError(undefined)
     try {
-      const given = await ask(api.POST('/portal/v1/claims', { body: { campaign_id: offer.campaign_id } }))
+      const given = await unwrap(api.POST('/portal/v1/claims', { body: { campaign_id: offer.campaign_id } }))
       await onChange()
       if (given.voucher) go(`codes/${given.voucher.id}`)
     } catch (e) {
-      setError((e instanceof Refused && !isUnknown(e) && e.answer) || true)
+      setError((e instanceof RequestError && !isUnknown(e) && e.answer) || true)
       setBusy(false)
       if (isUnknown(e)) await onChange() // it may be hers
     }
@@ -83,9 +83,9 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
   )
 }
 
-function Mine({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
+function OwnedCode({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const { voucher: v } = code
   const when = words.when(v, Boolean(v.gift))
   const name = words.name(code)
@@ -94,11 +94,11 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
-        <span className={isBarred(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
+        <span className={isBlocked(code) ? 'figure void' : 'figure'}>{words.worth(v).figure}</span>
         <span>
           <b>{name}</b>
           {conditions.length > 0 && <small>{conditions.join(' · ')}</small>}
-          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span><Tail code={code} among={among} name={words.name} /></small>
+          <small><span className={when.urgent ? 'soon' : undefined}>{when.text}</span><CodeSuffix code={code} among={among} name={words.name} /></small>
           {words.lastUses(v, code.uses_left) && <small>{words.lastUses(v, code.uses_left)}</small>}
           {words.reserved(code) && <small className="soon">{words.reserved(code)}</small>}
           {why && <small>{why}</small>}
@@ -110,18 +110,18 @@ function Mine({ code, among, format }: { code: Code; among: Code[]; format: Form
 }
 
 /** The points that are lost next, or all of a card that ends before them. */
-function PointsThatEnd({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
+function ExpiringPoints({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const { voucher: v } = code
-  const end = pointsEndOf(code)
+  const end = pointsExpiryOf(code)
   const own = end !== undefined && !(v.expiration_date && Date.parse(v.expiration_date) <= end)
   const points = (own ? v.loyalty_card?.next_expiration_points : v.loyalty_card?.balance) ?? 0
   return (
     <li>
       <a {...to(`codes/${v.id}`)}>
         <span className="figure">{format.count(points)}</span>
-        <span><b>{t.pointsOf(points, words.name(code))}<Tail code={code} among={among} name={words.name} /></b><small><span className="soon">{words.when(own ? { expiration_date: new Date(end).toISOString() } : v, true).text}</span></small></span>
+        <span><b>{t.pointsOf(points, words.name(code))}<CodeSuffix code={code} among={among} name={words.name} /></b><small><span className="soon">{words.when(own ? { expiration_date: new Date(end).toISOString() } : v, true).text}</span></small></span>
         <Chevron />
       </a>
     </li>
@@ -129,21 +129,21 @@ function PointsThatEnd({ code, among, format }: { code: Code; among: Code[]; for
 }
 
 /** Tells a gift card from her others, and any code from another of the same name. */
-function Tail({ code, among, name }: { code: Code; among: Code[]; name: (c: Code) => string }) {
+function CodeSuffix({ code, among, name }: { code: Code; among: Code[]; name: (c: Code) => string }) {
   const own = name(code)
   const needed = code.voucher.gift || among.some((other) => other !== code && name(other) === own)
-  return needed && <>&nbsp;· <span className="tail">{tailOf(code, among)}</span></>
+  return needed && <>&nbsp;· <span className="tail">{suffixOf(code, among)}</span></>
 }
 
 /** What is over stays, with when and where. */
 function Past({ code, known: { uses, wallet }, format }: { code: Code } & Omit<Page, 'onChange'>) {
   const { t } = useText()
-  const words = useWords(format)
+  const words = useLabels(format)
   const { voucher: v, refusal } = code
   const empty = v.gift?.balance === 0
   const use = uses.find((u) => u.voucher === v.id)
   const ended = refusal?.key === 'voucher_expired' && v.expiration_date && !empty ? t.endedAt(words.lastDay(v.expiration_date)) : ''
   const used = use ? [(v.gift ? t.lastUsedAt : t.usedAt)(format.day(use.at)), use.order && t.order(use.order)].filter(Boolean).join(', ') : ''
   const title = code.replaced_by ? t.replacedCard : empty ? t.emptyCard : [...new Set([words.worth(v).words, words.name(code)])].join(' · ')
-  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}<Tail code={code} among={wallet.codes} name={words.name} /></b><small>{words.replaced(code, wallet.codes) || [ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(code))}</small></span><Chevron /></a></li>
+  return <li><a {...to(`codes/${v.id}`)}><span><b>{title}<CodeSuffix code={code} among={wallet.codes} name={words.name} /></b><small>{words.replaced(code, wallet.codes) || [ended, used].filter(Boolean).join('. ') || (empty ? words.name(code) : words.why(code))}</small></span><Chevron /></a></li>
 }

@@ -1,27 +1,27 @@
 // Keeps the page itself, so that it opens without network. What is known of the customer the page
 // keeps; nothing of the API is kept here.
-type Waits = Event & { waitUntil: (done: Promise<unknown>) => void }
-type Asks = Waits & { request: Request; respondWith: (answer: Promise<Response>) => void }
-type Told = Waits & { data: string[] }
+type LifecycleEvent = Event & { waitUntil: (done: Promise<unknown>) => void }
+type RequestEvent = LifecycleEvent & { request: Request; respondWith: (answer: Promise<Response>) => void }
+type PageMessage = LifecycleEvent & { data: string[] }
 type Scope = {
   registration: { scope: string }
   skipWaiting: () => Promise<void>
   clients: { claim: () => Promise<void> }
-  addEventListener: ((on: 'install' | 'activate', f: (e: Waits) => void) => void) & ((on: 'fetch', f: (e: Asks) => void) => void) & ((on: 'message', f: (e: Told) => void) => void)
+  addEventListener: ((on: 'install' | 'activate', f: (e: LifecycleEvent) => void) => void) & ((on: 'fetch', f: (e: RequestEvent) => void) => void) & ((on: 'message', f: (e: PageMessage) => void) => void)
 }
 
 const worker = self as unknown as Scope
 const page = worker.registration.scope
-const kept = 'scrip-my'
+const cacheName = 'scrip-my'
 
 worker.addEventListener('install', (e) => e.waitUntil(worker.skipWaiting()))
 worker.addEventListener('activate', (e) => e.waitUntil(worker.clients.claim()))
 
 /** The page says what it consists of. Files of an earlier build go. */
-worker.addEventListener('message', (e) => e.waitUntil(keep(e.data)))
+worker.addEventListener('message', (e) => e.waitUntil(cacheFiles(e.data)))
 
-async function keep(files: string[]) {
-  const store = await caches.open(kept)
+async function cacheFiles(files: string[]) {
+  const store = await caches.open(cacheName)
   const wanted = [page, ...files]
   for (const file of wanted) {
     if (file === page || !(await store.match(file))) await store.add(new Request(file, { credentials: 'omit' }))
@@ -32,12 +32,12 @@ async function keep(files: string[]) {
 worker.addEventListener('fetch', (e) => {
   const { request } = e
   if (request.method !== 'GET' || !request.url.startsWith(page)) return
-  if (request.mode === 'navigate') e.respondWith(fetch(request).catch(keptPage))
+  if (request.mode === 'navigate') e.respondWith(fetch(request).catch(cachedPage))
   else e.respondWith(caches.match(request).then((known) => known ?? fetch(request)))
 })
 
 /** It finds its files from the address of a code, too, which lies a folder deeper. */
-async function keptPage() {
+async function cachedPage() {
   const known = await caches.match(page)
   return known ? new Response((await known.text()).replace(/<base href="[^"]*"/, () => `<base href="${page}"`), known) : Response.error()
 }

@@ -2,7 +2,7 @@ import { useText } from '.'
 import { de } from './de'
 import { en } from './en'
 import * as labels from './export-labels'
-import { baseOf, byTag } from './speech'
+import { baseOf, byTag } from './i18n'
 import { translated, type Words } from './translation'
 
 /** Returns the texts for CSV exports. A custom language file takes precedence over the released labels. */

@@ -1,6 +1,6 @@
 import { de } from './de'
 import { en } from './en'
-import { speech } from './speech'
+import { createI18n } from './i18n'
 
 /** The texts of the language that the viewer reads. */
-export const { Speaks, useText } = speech({ en, de })
+export const { I18nProvider, useText } = createI18n({ en, de })

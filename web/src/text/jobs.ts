@@ -1,5 +1,5 @@
-import * as later from './later'
-import * as lists from './lists'
+import * as later from './import-conflicts'
+import * as lists from './imports'
 import * as mapping from './mapping'
 import { plural } from './plural'
 import * as questions from './questions'

@@ -1,6 +1,6 @@
 import { plural } from './plural'
 
-/** The mapping table of an import. Field names that other pages also use are in questions.ts and lists.ts. */
+/** The mapping table of an import. Field names that other pages also use are in questions.ts and imports.ts. */
 export const en = {
   title: 'Mapping',
   help: 'Change anything that was detected incorrectly.',

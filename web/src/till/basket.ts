@@ -1,9 +1,9 @@
 import type { components } from '../api/schema'
-import { articleOf, orderOf, other, totalOf, type Line } from '../cart/lines'
-import type { Goods, Need } from '../cart/words'
+import { cartItemOf, orderOf, other, totalOf, type Line } from '../cart/lines'
+import type { Items, Requirement } from '../cart/labels'
 import type { Customer } from './customer'
-import type { Held } from './look'
-import type { Sum } from './sum'
+import type { Held } from './lookup'
+import type { Sum } from './amount'
 
 /** What one customer has put on the counter. Who scans no articles types a sum, and says how much of it is of the goods that a code asks for. */
 export type Basket = {
@@ -22,12 +22,12 @@ export type Basket = {
 }
 /** A scan to which no answer came. It may be an article that the sum lacks. cost is what the sale cost then. */
 export type Unread = { text: string; scanned: boolean; cost: number | undefined }
-export type Part = { goods: Goods; amount: number }
+export type Part = { goods: Items; amount: number }
 
 export const empty: Basket = { lines: [], parts: [], codes: [] }
 
 /** A customer needs no longer to find her next card. */
-const lookLasts = 120_000
+const lookupLifetime = 120_000
 
 export const without = (b: Basket, code: string): Basket => ({ ...b, codes: b.codes.filter((c) => c.code !== code) })
 
@@ -52,7 +52,7 @@ export const reopened = (b: Basket): Basket => ({ ...b, lines: b.lines.filter((l
 export const isBegun = (b: Basket) => b.codes.length + b.lines.length + (b.unread?.length ?? 0) > 0 || (b.undone === true && costOf(b) !== undefined)
 
 /** Reports codes that somebody only asked about, a while ago: her card must not pay for the next customer. */
-export const isLeftOver = (b: Basket, now: number) => costOf(b) === undefined && b.scannedAt !== undefined && now - b.scannedAt > lookLasts
+export const isLeftOver = (b: Basket, now: number) => costOf(b) === undefined && b.scannedAt !== undefined && now - b.scannedAt > lookupLifetime
 
 const sumOf = ({ sum }: Basket) => (sum?.is === 'clear' ? sum.amount : undefined)
 export const costOf = (b: Basket) => (b.lines.length > 0 ? totalOf(b.lines) : sumOf(b))
@@ -64,7 +64,7 @@ export const restOf = (b: Basket) => b.parts.reduce((rest, p) => rest - p.amount
 /** The basket as lines; the rest of a sum is called by that name. */
 export function linesOf(b: Basket, rest: string): Line[] {
   if (b.lines.length > 0) return b.lines
-  return [...b.parts.map((p) => ({ ...articleOf(p.goods), price: p.amount })), { ...other(rest), price: restOf(b) }].filter((l) => l.price > 0).map((l) => ({ ...l, quantity: 1 }))
+  return [...b.parts.map((p) => ({ ...cartItemOf(p.goods), price: p.amount })), { ...other(rest), price: restOf(b) }].filter((l) => l.price > 0).map((l) => ({ ...l, quantity: 1 }))
 }
 
 /** A customer pays at the counter, so the order is paid when its codes are redeemed. */
@@ -75,7 +75,7 @@ export function orderFor(b: Basket, rest: string): components['schemas']['Order'
 }
 
 /** The need for which a part of the sum is still to be asked. Units cannot be told from an amount. */
-export function toAsk(b: Basket, needs: Need[]) {
+export function nextRequirement(b: Basket, needs: Requirement[]) {
   if (b.lines.length > 0 || restOf(b) === 0) return undefined
   for (const need of needs) {
     const goods = need.of ?? need.except ?? []

@@ -1,17 +1,17 @@
-import { api, ask, type Voucher } from '../api/client'
+import { api, unwrap, type Voucher } from '../api/client'
 
 /** Whether she who is signed in sells cards, and the amounts for which this one is sold: none if it is not for sale. */
 export type CardTerms = { maySell: boolean; spans: { least: number; most: number }[] }
 
-const answerMax = 10_000
+const requestTimeout = 10_000
 
 /** It is asked for each card: an owner may allow the sale while the customer waits. */
 export async function cardTerms({ campaign_id: campaign }: Voucher): Promise<CardTerms> {
-  const signal = AbortSignal.timeout(answerMax)
+  const signal = AbortSignal.timeout(requestTimeout)
   const [{ rights }, project, { products }] = await Promise.all([
-    ask(api.GET('/staff/v1/session', { signal })),
-    ask(api.GET('/v1/project', { signal })),
-    ask(api.GET('/v1/products', { params: { query: { limit: 100, search: campaign ?? '' } }, signal })),
+    unwrap(api.GET('/staff/v1/session', { signal })),
+    unwrap(api.GET('/v1/project', { signal })),
+    unwrap(api.GET('/v1/products', { params: { query: { limit: 100, search: campaign ?? '' } }, signal })),
   ])
   return {
     maySell: rights['balances'] === 'change' || Boolean(project.card_sales_a_day),

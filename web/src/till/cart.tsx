@@ -1,6 +1,6 @@
 import { useState, type FormEvent } from 'react'
-import { keyOf, ofCollection, other, unitsOf, type Article, type Collection } from '../cart/lines'
-import { useMidway } from '../midway'
+import { keyOf, ofCollection, other, unitsOf, type CartItem, type Collection } from '../cart/lines'
+import { useIsTyping } from '../typing'
 import { costOf, linesOf } from './basket'
 import type { Draft } from './drafts'
 import { MoneyInput } from './fields'
@@ -8,7 +8,7 @@ import { priceOf, type Selling } from './sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
 import { isClosed } from './step'
-import { readSum, whyNoSum } from './sum'
+import { readSum, amountError } from './amount'
 import { useText } from './text'
 
 /** So many buttons for collections fit beside "Other". The others are behind one more. */
@@ -60,11 +60,11 @@ export function Cart({ sale, collections, format, onPriced }: { sale: Selling; c
 }
 
 /** Asks what something costs that has no price of its own. */
-function Price({ article, draft, format, done }: { article: Article; draft: Draft; format: Format; done: (priced?: Article) => void }) {
+function Price({ article, draft, format, done }: { article: CartItem; draft: Draft; format: Format; done: (priced?: CartItem) => void }) {
   const { t } = useText()
   const { text } = draft
   const sum = readSum(text, format.amount)
-  const [midway, ends] = useMidway(text)
+  const [midway, ends] = useIsTyping(text)
   const bad = !midway && sum.is === 'unclear'
   const submit = (e: FormEvent) => {
     e.preventDefault()
@@ -73,7 +73,7 @@ function Price({ article, draft, format, done }: { article: Article; draft: Draf
   return (
     <form className="price" onSubmit={submit} onKeyDown={(e) => e.key === 'Escape' && done()}>
       <label>{t.howMuch(article.name)}<MoneyInput currency={format.currency} {...draft.input} autoFocus required {...ends} aria-invalid={bad} /></label>
-      {bad && <p className="wrong" role="alert">{whyNoSum(t, format, text)}</p>}
+      {bad && <p className="wrong" role="alert">{amountError(t, format, text)}</p>}
       <div className="pair"><button type="submit" className="big plain">{t.addLine}</button><button type="button" className="big plain" onClick={() => done()}>{t.cancel}</button></div>
     </form>
   )

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
-import { api, ask, Refused } from '../api/client'
+import { api, unwrap, RequestError } from '../api/client'
 import type { components } from '../api/schema'
 import type { Formats } from '../formats'
 import './day.css'
 import { useText } from './text'
-import { inWords, type Trouble } from './trouble'
+import { describeFailure, type Failure } from './failure'
 
 type Sums = components['schemas']['DaySums']
 type Line = [what: string, figure: string, kind: 'step' | 'net']
@@ -14,16 +14,16 @@ export function Day({ format, onClose }: { format: Formats; onClose: () => void 
   const { t } = useText()
   const box = useRef<HTMLDialogElement>(null)
   const [day, setDay] = useState<Sums>()
-  const [trouble, setTrouble] = useState<Trouble>()
+  const [trouble, setTrouble] = useState<Failure>()
   useEffect(() => {
     box.current?.showModal()
-    ask(api.GET('/v1/till/day')).then(setDay, (e: unknown) => setTrouble(e instanceof Refused ? e : { status: 0 }))
+    unwrap(api.GET('/v1/till/day')).then(setDay, (e: unknown) => setTrouble(e instanceof RequestError ? e : { status: 0 }))
   }, [])
   return (
     <dialog ref={box} className="day" aria-labelledby="day-title" onClose={onClose}>
       <h2 id="day-title">{t.day.today}</h2>
       <div aria-live="polite">
-        {trouble && <p className="wrong">{inWords(t, trouble)[0]}</p>}
+        {trouble && <p className="wrong">{describeFailure(t, trouble)[0]}</p>}
         {day && <p className="small">{day.till ? `${day.branch}, ${day.till}.` : t.day.noTill} {t.day.asOf(format.time(day.as_of))}</p>}
         {day?.total.length === 0 && <p>{t.day.nothing}</p>}
         {day?.total.map((row) => <Figures key={row.currency} row={row} format={format} />)}

@@ -19,7 +19,7 @@ export const isVague = ({ key }: ApiError) => ofSale.includes(key) || key === 'c
 export const isOfCustomer = (error: ApiError | undefined) => ['customer_rules_violated', 'ordered_before'].includes(error?.key ?? '') || Boolean(error?.limit_scope?.startsWith('per_customer'))
 
 /** What the shop has written for the rule that refuses. Other sentences for shoppers do not speak to a cashier. */
-export const shopSays = (error: ApiError | undefined) =>
+export const customMessage = (error: ApiError | undefined) =>
   error?.lacks?.needs.find((n) => n.message)?.message ?? (error?.validation_rule_id && error.shopper_message === error.details ? error.details : undefined)
 
 /** The refusal that stays whatever is bought, or undefined if only the sale stands in the way. firstOnly: the code is for first orders. */

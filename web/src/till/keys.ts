@@ -34,9 +34,9 @@ export type Key = { key: string; at: number; forMoney: boolean }
 /** The keys from one on, as a scan. Hands can be as quick as a slow scanner, so its text does not count as scanned. */
 export type Reading = { from: number; text: string; scanned: boolean }
 /** What the cashier is told. cut: nothing is taken. address: it may lack its start, or have another. fields: the scan may have changed what she typed. */
-export type Doubt = { cut?: boolean; address?: string; fields?: boolean }
+export type ScanWarning = { cut?: boolean; address?: string; fields?: boolean }
 /** All that the keys may be, the longest first. Their times speak for the likely one, with that doubt. */
-export type Readings = { all: Reading[]; likely: Reading; doubt: Doubt }
+export type Readings = { all: Reading[]; likely: Reading; doubt: ScanWarning }
 /** Reports the text of a slow scanner, which no hand would end like this. brisk: few hands type so. */
 export type IsSlowScan = (text: string, brisk: boolean) => boolean
 
@@ -59,11 +59,11 @@ export function readKeys(keys: Key[], end: number, isSlowScan: IsSlowScan): Read
   const longest = possible.toSorted((a, b) => Number(before(a.from) < before(b.from)) - Number(before(a.from) > before(b.from))).slice(0, longestMax)
   const late = likely.from > 0 && likely.text.length > charsMin ? [readingAt(likely.from + 1)] : [] // the scan has followed a hand's last key at once
   const all = new Map([...possible.slice(-lastMax), ...longest, ...late, likely].map((r) => [r.from, r]))
-  return { all: [...all.values()].toSorted((a, b) => a.from - b.from), likely, doubt: doubtOf(likely, gaps, keys, goesBack ? byTimes.text : likely.text) }
+  return { all: [...all.values()].toSorted((a, b) => a.from - b.from), likely, doubt: warningOf(likely, gaps, keys, goesBack ? byTimes.text : likely.text) }
 }
 
 /** The longest reading that the shop knows, or else the likely one. */
-export async function knownOf({ all, likely, doubt }: Readings, knows: (text: string) => Promise<boolean>): Promise<Reading & { doubt: Doubt }> {
+export async function resolveReading({ all, likely, doubt }: Readings, knows: (text: string) => Promise<boolean>): Promise<Reading & { doubt: ScanWarning }> {
   if (all.length === 1 && !doubt.cut) return { ...likely, doubt }
   // An id or a phone number tells by itself where it begins, but not where it ends: behind a typed one may be a scan.
   const namesCustomer = (r: Reading) => r.from >= likely.from - singlesMax && r.scanned && readCustomer(r.text) !== undefined && !isAddress(r.text)
@@ -73,7 +73,7 @@ export async function knownOf({ all, likely, doubt }: Readings, knows: (text: st
 }
 
 /** What is in doubt if the shop knows no reading. end is the part of the likely one that is surely a scanner's. */
-function doubtOf({ from, text }: Reading, gaps: number[], keys: Key[], end: string): Doubt {
+function warningOf({ from, text }: Reading, gaps: number[], keys: Key[], end: string): ScanWarning {
   const longest = Math.max(...gaps.slice(from + 1, -1))
   const fields = from > 0 || keys.some((k) => k.forMoney)
   if (isAddress(text) && end.includes('@') && longest <= reachMin) return from > 0 || longest > quickMax ? { address: text, fields } : {}

@@ -1,24 +1,24 @@
 import { useRef, useState } from 'react'
-import { api, ask, Refused } from '../api/client'
+import { api, unwrap, RequestError } from '../api/client'
 import { keyOf, type Line } from '../cart/lines'
-import { newKey } from './acts'
-import { refundsOf, type Last, type Return } from './last'
+import { newKey } from './operations'
+import { refundsOf, type LastSale, type Return } from './last-sale'
 import { Sign } from './sign'
 import type { Format } from './spent'
 import { useText } from './text'
-import { isFinal, whyOf } from './trouble'
+import { isFinal, reasonOf } from './failure'
 import { useSecondsLeft } from './undo'
 
-const answerMax = 10_000
+const requestTimeout = 10_000
 
 /** What she gets if she had paid before an article came back. */
-export function Refunds({ last, format }: { last: Last; format: Format }) {
+export function Refunds({ last, format }: { last: LastSale; format: Format }) {
   const { t } = useText()
   return <div className="refunds" role="status">{refundsOf(last).map(({ paid, back }) => <dl key={paid} className="bill"><dt>{t.ifPaid(format.money(paid))}</dt><dd>{format.money(back)}</dd></dl>)}</div>
 }
 
 /** Takes single articles back from the sale that was just made. */
-export function Returns({ last, lines, format, onBack }: { last: Last; lines: Line[]; format: Format; onBack: (of: Last, back: Return) => void }) {
+export function Returns({ last, lines, format, onBack }: { last: LastSale; lines: Line[]; format: Format; onBack: (of: LastSale, back: Return) => void }) {
   const { t } = useText()
   const over = useSecondsLeft(last) <= 0 // what was said stays
   const [said, setSaid] = useState('')
@@ -29,7 +29,7 @@ export function Returns({ last, lines, format, onBack }: { last: Last; lines: Li
     keys.current.set(line, headers['Idempotency-Key'])
     setAsking(true)
     try {
-      const done = await ask(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(answerMax) }))
+      const done = await unwrap(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(requestTimeout) }))
       keys.current.delete(line)
       onBack(last, done)
       const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
@@ -37,9 +37,9 @@ export function Returns({ last, lines, format, onBack }: { last: Last; lines: Li
       const isRounded = onCards > 0 && Math.abs(worth - (lines[line]?.price ?? 0)) === 1
       setSaid([t.isBack(name), onCards > 0 && t.returnedToCard(format.money(onCards)), isRounded && t.centRounded].filter(Boolean).join(' '))
     } catch (e) {
-      const refused = e instanceof Refused && isFinal(e)
+      const refused = e instanceof RequestError && isFinal(e)
       if (refused) keys.current.delete(line)
-      setSaid(refused ? (whyOf(t, e.answer) ?? t.giveBackRefused) : t.giveBackUnknown)
+      setSaid(refused ? (reasonOf(t, e.answer) ?? t.giveBackRefused) : t.giveBackUnknown)
     }
     setAsking(false)
   }

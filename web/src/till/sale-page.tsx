@@ -2,29 +2,29 @@ import { useMediaQuery } from '@mantine/hooks'
 import { useEffect, useRef, useState, type FormEvent, type RefObject } from 'react'
 import { keyOf, named } from '../cart/lines'
 import { unhandled } from '../unhandled'
-import { codesOf, type Place } from './acts'
+import { codesOf, type Place } from './operations'
 import { costOf, isBegun } from './basket'
 import { Camera } from './camera'
 import { Cart } from './cart'
 import { useCatalog } from './catalog'
-import { Doubts } from './doubts'
+import { ScanWarnings } from './scan-warnings'
 import { sumDraft } from './drafts'
 import { focusAfter } from './fields'
 import type { Entered } from './new-till'
 import { useOnline } from './online'
-import { Outcome, RestsAfterTaps } from './rest'
+import { Outcome, TapGuard } from './tap-guard'
 import { Result } from './result'
 import { Refunds, Returns } from './returns'
 import { useSale, type Selling } from './sale'
 import { listenToScanner, type Settle } from './scanner'
-import { Bill, Shown } from './shown'
+import { Bill, ScanResult } from './scan-result'
 import { Sign } from './sign'
 import { tail, useCardsLeft, useSpent, type Format } from './spent'
 import { isClosed, isOver, isUnknown, type Step } from './step'
-import { isNoSum, readSum } from './sum'
+import { isNotAmount, readSum } from './amount'
 import { useText } from './text'
 import { Undo, Undone } from './undo'
-import { Who } from './who'
+import { SaleCustomer } from './customer-prompt'
 
 /** A hand has paused for so long, in milliseconds, before articles are looked for. */
 const searchAfter = 300
@@ -53,7 +53,7 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
     setCamera(false)
     scan.current(text, scanned, settle)
   }
-  useEffect(() => listenToScanner(take, () => field.current, { isNoSum: (text) => isNoSum(text, format), drafts: withSumOf(sale, format) }), [])
+  useEffect(() => listenToScanner(take, () => field.current, { isNoSum: (text) => isNotAmount(text, format), drafts: withSumOf(sale, format) }), [])
   useEffect(() => {
     const one = first()
     if (one) take(one.text, one.scanned)
@@ -61,8 +61,8 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
   useEffect(() => {
     if (entered.current) document.querySelector<HTMLElement>('.choices button')?.focus()
   }, [sale.choices])
-  useFocusKept(sale.step, sale.basket.lines)
-  useMisheard(sale, field)
+  useFocusRecovery(sale.step, sale.basket.lines)
+  useMisread(sale, field)
   const typed = (e: FormEvent) => {
     e.preventDefault()
     const text = field.current?.value ?? ''
@@ -107,20 +107,20 @@ export function Sale({ place, format, first, onSignedOut }: { place: Place; form
             {sale.choices.length > choicesMax && <li className="small">{t.typeOn(sale.choices.length - choicesMax)}</li>}
           </ul>
         )}
-        {sale.basket.customer && <Who who={sale.basket.customer} forget={isClosed(sale.step) || sale.step.at === 'acting' ? undefined : () => sale.name(undefined)} />}
+        {sale.basket.customer && <SaleCustomer who={sale.basket.customer} forget={isClosed(sale.step) || sale.step.at === 'acting' ? undefined : () => sale.name(undefined)} />}
         <Cart sale={sale} collections={catalog.collections} format={format} onPriced={onPriced} />
       </div>
-      <RestsAfterTaps className="verdict">
+      <TapGuard className="verdict">
         {sale.reopened && <p className="aside" aria-live="assertive">{t.stillOpen(sale.basket.codes.map((c) => tail(c.code)).join(', '))} <button type="button" onClick={sale.next}>{t.newSale}</button></p>}
         {sale.aside.length > 0 && <p className="aside" role="status">{t.setAside(sale.aside.map(tail).join(', '))}</p>}
-        <Doubts doubt={sale.doubt} customer={sale.basket.customer} />
+        <ScanWarnings doubt={sale.doubt} customer={sale.basket.customer} />
         <Unread sale={sale} />
         <Unadded sale={sale} format={format} />
         {sale.unsold && <p className="aside" role="status">{t.stillBlank(tail(sale.unsold))}</p>}
         <Screen sale={sale} format={format} toField={toField} />
         {[...new Set(sale.left.flatMap(codesOf))].map((code) => <p key={code} className="small" role="status">{t.takingBack(tail(code))}</p>)}
         {sale.free.filter((code) => !sale.basket.codes.some((c) => c.code === code)).map((code) => <p key={code} className="small" role="status">{t.isFree(tail(code))}</p>)}
-      </RestsAfterTaps>
+      </TapGuard>
     </div>
   )
 }
@@ -160,7 +160,7 @@ function Unadded({ sale, format }: { sale: Selling; format: Format }) {
 }
 
 /** A typed text that is no code stays in the field while it is refused: one letter may mend it. */
-function useMisheard({ step, basket }: Selling, field: RefObject<HTMLInputElement | null>) {
+function useMisread({ step, basket }: Selling, field: RefObject<HTMLInputElement | null>) {
   const text = step.at === 'answer' && step.fresh && isUnknown(step.answer) ? basket.codes.find((c) => c.code === step.answer.code && !c.given.scanned)?.code : undefined
   useEffect(() => {
     const input = field.current
@@ -173,7 +173,7 @@ function useMisheard({ step, basket }: Selling, field: RefObject<HTMLInputElemen
 }
 
 /** Gives the focus a place when what had it is gone. */
-function useFocusKept(step: Step, lines: unknown) {
+function useFocusRecovery(step: Step, lines: unknown) {
   const give = (to: string) => document.activeElement === document.body && document.querySelector<HTMLElement>(to)?.focus({ preventScroll: true })
   // After a press it goes to the result, where a second Enter does nothing.
   const atRest = step.at === 'ready' || isOver(step) ? step.at : undefined
@@ -212,7 +212,7 @@ function Screen({ sale, format, toField }: { sale: Selling; format: Format; toFi
     case 'looking':
       return <Result tone="plain" title={t.looking} code={step.code} />
     case 'answer':
-      return <Shown sale={sale} asked={step} format={format} toField={toField} />
+      return <ScanResult sale={sale} asked={step} format={format} toField={toField} />
     case 'acting':
       if (!step.late) return <Result tone="plain" title={t.looking} code={step.act.code} />
       return (

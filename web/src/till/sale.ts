@@ -1,21 +1,21 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { Refused } from '../api/client'
-import { change, exactly, keyOf, named, type Article } from '../cart/lines'
-import { useTyping } from '../midway'
-import { askAgainAfter, attempt, forget, givingBack, keep, newKey, tookOff, undoing, type Act, type Place } from './acts'
+import { RequestError } from '../api/client'
+import { change, exactly, keyOf, named, type CartItem } from '../cart/lines'
+import { useTyping } from '../typing'
+import { retryDelay, attempt, forget, refunding, persist, newKey, redeemedAmount, undoing, type Operation, type Place } from './operations'
 import { costOf, empty, isBegun, isLeftOver, isSum, linesOf, orderFor, reopened, without, withoutUnread, withSum, withUnread, type Basket, type Part, type Unread } from './basket'
 import type { Catalog } from './catalog'
 import { readCustomer, type Customer } from './customer'
-import { useDoubts } from './doubts'
+import { useScanWarnings } from './scan-warnings'
 import { useDrafts } from './drafts'
-import { keepBasket, keptBasket } from './kept'
-import { afterReturn, type Last, type Return } from './last'
-import { useLeft } from './left'
-import { look, meantBy, type Reward } from './look'
+import { saveBasket, loadBasket } from './storage'
+import { afterReturn, type LastSale, type Return } from './last-sale'
+import { useAbandoned } from './abandoned'
+import { lookUp, resolveCode, type Reward } from './lookup'
 import type { Settle } from './scanner'
 import { play } from './sound'
 import { begin, isClosed, isOver, isUnknown, soundOf } from './step'
-import { canAsk, type Sum } from './sum'
+import { canValidate, type Sum } from './amount'
 import { useText } from './text'
 
 export const undoFor = 60_000
@@ -37,28 +37,28 @@ function useCurrent<T>(first: () => T) {
 export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void) {
   const { t } = useText()
   const [step, stepNow, setStep] = useCurrent(begin)
-  const [basket, basketNow, setBasket] = useCurrent(() => keptBasket(place.project))
+  const [basket, basketNow, setBasket] = useCurrent(() => loadBasket(place.project))
   const [kept] = useState(basket) // as the page has found it
-  const [last, lastNow, setLast] = useCurrent<Last | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
-  const { left, free, lookAgain, forgetFree } = useLeft()
+  const [last, lastNow, setLast] = useCurrent<LastSale | undefined>(() => JSON.parse(localStorage.getItem(storedLast) ?? 'null') ?? undefined)
+  const { left, free, lookAgain, forgetFree } = useAbandoned()
   const [aside, setAside] = useState<string[]>([]) // codes that were left over when this sale began
   const [unsold, setUnsold] = useState<string>() // a blank card whose place the next scan has taken
   const selling = useRef<string>(undefined) // the blank card that is activated, or may be
   const [added, setAdded] = useState<string>() // the article that came last
-  const [unadded, setUnadded] = useState<Article>() // it came when the sale was a sum
-  const [pricing, setPricing] = useState<Article>()
-  const [choices, setChoices] = useState<Article[]>([])
+  const [unadded, setUnadded] = useState<CartItem>() // it came when the sale was a sum
+  const [pricing, setPricing] = useState<CartItem>()
+  const [choices, setChoices] = useState<CartItem[]>([])
   const drafts = useDrafts()
-  const doubts = useDoubts()
+  const doubts = useScanWarnings()
   const keys = useTyping() // of the sum
   const turn = useRef(0) // an answer to an earlier question is not shown
   const undoneBeside = useRef(false)
   const scans = useRef({ waiting: 0, done: Promise.resolve() }) // each is read after the one before: none is lost
 
   const fail = (e: unknown, code: string, unread = false) => {
-    if (e instanceof Refused && e.status === 401) return onSignedOut()
+    if (e instanceof RequestError && e.status === 401) return onSignedOut()
     turn.current++
-    setStep({ at: 'answer', answer: { is: 'failed', code, trouble: e instanceof Refused ? e : { status: 0 }, unread }, fresh: true })
+    setStep({ at: 'answer', answer: { is: 'failed', code, trouble: e instanceof RequestError ? e : { status: 0 }, unread }, fresh: true })
     play('refused')
   }
 
@@ -69,20 +69,20 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setBasket(b)
     if (!isSum(b)) setUnadded(undefined)
     if (code === undefined) return setStep({ at: 'ready' })
-    setStep(now.at === 'answer' && (quietly || !canAsk(b.sum)) ? { ...now, fresh: false } : { at: 'looking', code })
+    setStep(now.at === 'answer' && (quietly || !canValidate(b.sum)) ? { ...now, fresh: false } : { at: 'looking', code })
     if (typed) await keys.over()
-    if (mine !== turn.current || (typed && !canAsk(b.sum))) return
+    if (mine !== turn.current || (typed && !canValidate(b.sum))) return
     try {
-      const answer = await look(b.codes, orderFor(b, t.cart.other), b.customer)
+      const answer = await lookUp(b.codes, orderFor(b, t.cart.other), b.customer)
       if (mine !== turn.current) return
-      setStep({ at: 'answer', answer, fresh: canAsk(b.sum) || !['worth', 'needs', 'lacks'].includes(answer.is) })
+      setStep({ at: 'answer', answer, fresh: canValidate(b.sum) || !['worth', 'needs', 'lacks'].includes(answer.is) })
       if (!quietly) play(soundOf(answer))
     } catch (e) {
       if (mine === turn.current) fail(e, code)
     }
   }
 
-  const run = useCallback(async (act: Act) => {
+  const run = useCallback(async (act: Operation) => {
     const mine = ++turn.current
     const before = stepNow.current
     if (!act.reward) { // points end no sale
@@ -94,7 +94,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     setStep({ at: 'acting', act, sent: before.at === 'acting' && before.sent, asking: true, late: before.at === 'acting' && before.late })
     const outcome = await attempt(act)
     if (mine !== turn.current) { // she went on without the code
-      if (outcome.is === 'done' && outcome.redemption) keep(givingBack(outcome.redemption, act))
+      if (outcome.is === 'done' && outcome.redemption) persist(refunding(outcome.redemption, act))
       return lookAgain()
     }
     if (outcome.is === 'unknown') {
@@ -116,7 +116,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       play('done')
       const r = outcome.redemption
       const lines = r?.order?.items?.map((it) => it.discount_amount ?? 0)
-      const [off, toPay] = [tookOff(r, act), r?.order?.total_amount]
+      const [off, toPay] = [redeemedAmount(r, act), r?.order?.total_amount]
       const goods = { lines: basketNow.current.lines, sum: basketNow.current.sum, parts: basketNow.current.parts }
       const done = { place: act.place, redemption: r?.id ?? '', code: act.code, also: act.also, off, toPay, cost: toPay === undefined ? undefined : toPay + off, discount: act.discount, cards: r?.cards, at: Date.now(), reward: act.reward, gives: r?.reward?.voucher?.code, already: r?.replayed, lines, goods }
       remember(done)
@@ -126,7 +126,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     }
   }, [onSignedOut, setStep, stepNow, lookAgain, forgetFree])
 
-  const remember = (next: Last | undefined) => {
+  const remember = (next: LastSale | undefined) => {
     setLast(next)
     localStorage.setItem(storedLast, JSON.stringify(next ?? null))
   }
@@ -136,7 +136,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   useEffect(() => {
     if (!waiting) return
     const again = () => void run(waiting)
-    const soon = setTimeout(again, askAgainAfter)
+    const soon = setTimeout(again, retryDelay)
     addEventListener('online', again)
     return () => {
       clearTimeout(soon)
@@ -164,7 +164,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     return empty
   }
 
-  useEffect(() => keepBasket(place.project, open()), [basket, step])
+  useEffect(() => saveBasket(place.project, open()), [basket, step])
   useEffect(() => {
     if (stepNow.current.at === 'ready') void show(basketNow.current, true)
   }, [])
@@ -173,11 +173,11 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   const keepsSum = () => isSum(open()) && isBegun(open())
 
   /** An article never comes on top of a sum, until somebody says so. */
-  const add = (article: Article, by = 1) => {
+  const add = (article: CartItem, by = 1) => {
     const { price } = article
     if (stepNow.current.at === 'acting') return
     setChoices([])
-    const ifTyped = (was: Article | undefined) => (was && drafts.get(priceOf(was)) ? was : undefined)
+    const ifTyped = (was: CartItem | undefined) => (was && drafts.get(priceOf(was)) ? was : undefined)
     if (keepsSum()) {
       setPricing(ifTyped)
       setUnadded(article)
@@ -191,7 +191,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   }
 
   /** Makes lines of the sum, and adds the article to them. */
-  const addOnTop = (article: Article) => {
+  const addOnTop = (article: CartItem) => {
     const b = open()
     void show({ ...b, lines: linesOf(b, t.sumAlone), sum: undefined, parts: [] }, true)
     add(article)
@@ -215,7 +215,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 
   const read = async (text: string, scanned: boolean) => {
     const customer = readCustomer(text)
-    if (customer) return (await meantBy(text)) ? hold(text, scanned) : name(customer) // a code may look like an address
+    if (customer) return (await resolveCode(text)) ? hold(text, scanned) : name(customer) // a code may look like an address
     const found = await catalog.find(text)
     const article = exactly(found, text)
     if (article) {
@@ -223,7 +223,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       return add(article)
     }
     if (scanned && !text.includes(' ')) return hold(text, scanned)
-    const [code, alike] = [await meantBy(text), named(found, text)]
+    const [code, alike] = [await resolveCode(text), named(found, text)]
     // Only the very text counts as scanned, and so needs no PIN.
     if (code !== undefined || alike.length === 0) return hold(code ?? text, scanned && (code ?? text) === text)
     setChoices(alike)
@@ -232,7 +232,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 
   /** Reports the very text of a code or an article. Neither question counts as a guess. */
   const knows = async (text: string) => {
-    const [code, found] = await Promise.all([meantBy(text), catalog.find(text)])
+    const [code, found] = await Promise.all([resolveCode(text), catalog.find(text)])
     return code?.toUpperCase() === text.toUpperCase() || exactly(found, text) !== undefined
   }
 
@@ -295,7 +295,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
   /** What the cashier has to do before the cart is whole. */
   const cartLacks = pricing ? t.priceFirst(pricing.name) : basket.unread?.length ? t.unreadFirst : undefined
   /** Whether it was sold for the project that this till sells for now. */
-  const isHere = (one: Last) => one.place?.project === place.project
+  const isHere = (one: LastSale) => one.place?.project === place.project
   return {
     doubt: doubts.doubt, sumNow: () => basketNow.current.sum?.text ?? '',
     step, basket, added, unadded, last, left, free, pricing, drafts, choices, next, scan, add, addOnTop, setChoices, isHere, readAgain, cartLacks,
@@ -350,7 +350,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
     },
     leave: () => {
       if (step.at !== 'acting') return
-      if (step.sent || step.asking) keep({ ...step.act, left: true })
+      if (step.sent || step.asking) persist({ ...step.act, left: true })
       else forget(step.act)
       lookAgain()
       const b = step.act.reward ? without(basket, step.act.code) : reopened(basket) // she has not paid yet
@@ -358,7 +358,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       else next()
     },
     /** An article is back. The answer may come when the next sale has begun. */
-    returned: (of: Last, back: Return) => {
+    returned: (of: LastSale, back: Return) => {
       if (lastNow.current?.redemption !== of.redemption) return
       const now = afterReturn(lastNow.current, back)
       remember(now)
@@ -367,7 +367,7 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
       setStep({ at: 'done', last: now })
     },
     /** The goods of the sale are on the counter again, unless another sale is begun there. */
-    undo: (what: Last) => {
+    undo: (what: LastSale) => {
       const counter = step.at === 'answer' ? without(basket, step.answer.code) : open()
       undoneBeside.current = isBegun(counter)
       const goods = isHere(what) && !what.reward ? what.goods : undefined
@@ -381,4 +381,4 @@ export function useSale(place: Place, catalog: Catalog, onSignedOut: () => void)
 export type Selling = ReturnType<typeof useSale>
 
 /** The name of the draft for an article's price. */
-export const priceOf = (article: Article) => `price ${keyOf(article)}`
+export const priceOf = (article: CartItem) => `price ${keyOf(article)}`

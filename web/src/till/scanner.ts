@@ -1,7 +1,7 @@
 // A scanner is a keyboard that types a code and presses Enter. It works wherever the focus is, leaves nothing in
 // a field, and never presses a button. keys.ts says which keys are its.
 import type { Drafts } from './drafts'
-import { knownOf, pauseMax, readKeys, type Doubt, type Key, type Reading, type Readings } from './keys'
+import { resolveReading, pauseMax, readKeys, type ScanWarning, type Key, type Reading, type Readings } from './keys'
 
 /** Some scanners end with two keys. */
 const restMax = 300
@@ -15,7 +15,7 @@ type Field = HTMLInputElement | string
 type Typed = Key & { field: Field | undefined; before: string }
 
 /** Gives what was scanned, once knows has said which texts the shop knows, and leaves in the fields what a hand has typed before it. tell hears what stays in doubt. */
-export type Settle = (knows: (text: string) => Promise<boolean>, tell: (doubt: Doubt) => void) => Promise<Reading & { doubt: Doubt }>
+export type Settle = (knows: (text: string) => Promise<boolean>, tell: (doubt: ScanWarning) => void) => Promise<Reading & { doubt: ScanWarning }>
 
 /** Calls onScan with what a scanner has likely typed. What hands type outside a field goes into the field for codes. */
 export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, { isNoSum, drafts }: { isNoSum?: (text: string) => boolean; drafts?: Pick<Drafts, 'get' | 'set'> } = {}): () => void {
@@ -31,7 +31,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
     })
     for (const { field, without } of fields) put(field, without(likely))
     onScan(likely.text, likely.scanned, async (knows, tell) => {
-      const known = await knownOf(readings, knows).catch((e: unknown) => {
+      const known = await resolveReading(readings, knows).catch((e: unknown) => {
         tell({ fields: readings.doubt.fields })
         throw e
       })

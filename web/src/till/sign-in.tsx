@@ -1,8 +1,8 @@
 import { useState, type FormEvent } from 'react'
-import { api, ask, Refused } from '../api/client'
-import { OtherLanguages } from '../text/speech'
+import { api, unwrap, RequestError } from '../api/client'
+import { OtherLanguages } from '../text/i18n'
 import { useText } from './text'
-import { inWords, type Trouble } from './trouble'
+import { describeFailure, type Failure } from './failure'
 
 export function SignIn({ onIn }: { onIn: () => void }) {
   const { t, language, speak } = useText()
@@ -16,15 +16,15 @@ export function SignIn({ onIn }: { onIn: () => void }) {
     setBusy(true)
     setWrong('')
     try {
-      await ask(api.POST('/staff/v1/session', { body: form }))
+      await unwrap(api.POST('/staff/v1/session', { body: form }))
       onIn()
     } catch (e) {
-      const trouble: Trouble = e instanceof Refused ? e : { status: 0 }
+      const trouble: Failure = e instanceof RequestError ? e : { status: 0 }
       const asksForCode = trouble.answer?.field === 'code'
       if (asksForCode) setFactor(true)
       if (trouble.answer?.key === 'too_many_requests') setWrong(t.tooOften)
       else if (trouble.status === 400 || trouble.status === 401) setWrong(factor || !asksForCode ? t.wrong : '')
-      else setWrong(inWords(t, trouble)[0])
+      else setWrong(describeFailure(t, trouble)[0])
       setBusy(false)
     }
   }

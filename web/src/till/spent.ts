@@ -1,6 +1,6 @@
-import { cartWords } from '../cart/words'
+import { cartLabels } from '../cart/labels'
 import type { formats } from '../formats'
-import type { Act, Paid } from './acts'
+import type { Operation, Paid } from './operations'
 import { useText } from './text'
 
 export type Format = ReturnType<typeof formats>
@@ -8,8 +8,8 @@ export type Format = ReturnType<typeof formats>
 /** What a redemption took off, or the points that it cost; without a sum, what its code gives. */
 export function useSpent(format: Format) {
   const { t } = useText()
-  return ({ place, off, reward, discount }: Pick<Act, 'place' | 'off' | 'reward' | 'discount'>) =>
-    (reward ? `−${t.points(format.count(reward.points))}` : off > 0 ? `−${format.money(off, place?.currency)}` : cartWords(t.cart, format).gives(discount) || undefined)
+  return ({ place, off, reward, discount }: Pick<Operation, 'place' | 'off' | 'reward' | 'discount'>) =>
+    (reward ? `−${t.points(format.count(reward.points))}` : off > 0 ? `−${format.money(off, place?.currency)}` : cartLabels(t.cart, format).gives(discount) || undefined)
 }
 
 /** What stays on each gift card of a sale. */

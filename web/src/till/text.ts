@@ -1,4 +1,4 @@
-import { speech } from '../text/speech'
+import { createI18n } from '../text/i18n'
 import { de, en } from '../text/till'
 
-export const { Speaks, useText } = speech({ en, de })
+export const { I18nProvider, useText } = createI18n({ en, de })

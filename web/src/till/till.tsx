@@ -1,27 +1,27 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { api, ask, Refused, root, workIn, type Project, type Session } from '../api/client'
+import { api, unwrap, RequestError, root, setRequestProject, type Project, type Session } from '../api/client'
 import { formats } from '../formats'
 import { Day } from './day'
-import { forgetBasket } from './kept'
+import { clearBasket } from './storage'
 import { NewTill, scannerKnown, type Entered } from './new-till'
 import { useAnswered, useOnline } from './online'
 import { Sale } from './sale-page'
 import { Sign } from './sign'
 import { SignIn } from './sign-in'
-import { OtherLanguages } from '../text/speech'
+import { OtherLanguages } from '../text/i18n'
 import { useText } from './text'
-import { inWords, type Trouble } from './trouble'
+import { describeFailure, type Failure } from './failure'
 import { Unsettled } from './unsettled'
 
 type Named = { id: string; name: string }
-type Who = { is: 'asking' } | { is: 'nobody' } | { is: 'failed'; trouble: Trouble } | { is: 'in'; session: Session; project: Project; projects: Named[] }
+type Who = { is: 'asking' } | { is: 'nobody' } | { is: 'failed'; trouble: Failure } | { is: 'in'; session: Session; project: Project; projects: Named[] }
 
 // This device sells for one project, until somebody chooses another.
 const place = 'scrip.till.project'
 const choose = (id: string) => {
   if (id) localStorage.setItem(place, id)
   else localStorage.removeItem(place)
-  workIn(id)
+  setRequestProject(id)
 }
 
 /** The till is for who may redeem. A new one first tries its scanner. */
@@ -38,14 +38,14 @@ export function Till() {
   }
   const find = useCallback(async () => {
     try {
-      const session = await ask(api.GET('/staff/v1/session'))
-      const projects = await ask(api.GET('/management/v1/projects')).then((list) => list.data)
+      const session = await unwrap(api.GET('/staff/v1/session'))
+      const projects = await unwrap(api.GET('/management/v1/projects')).then((list) => list.data)
       const chosen = localStorage.getItem(place) ?? ''
       choose(projects.some((p) => p.id === chosen) ? chosen : '')
-      const project = await ask(api.GET('/v1/project'))
+      const project = await unwrap(api.GET('/v1/project'))
       setWho({ is: 'in', session, project, projects })
     } catch (e) {
-      const trouble = e instanceof Refused ? e : { status: 0 }
+      const trouble = e instanceof RequestError ? e : { status: 0 }
       setWho(trouble.status === 401 ? { is: 'nobody' } : { is: 'failed', trouble })
     }
   }, [])
@@ -59,7 +59,7 @@ export function Till() {
   if (who.is === 'asking') return null
   if (who.is === 'nobody') return <SignIn onIn={() => void find()} />
   if (who.is === 'failed') {
-    const [title, why] = inWords(t, who.trouble)
+    const [title, why] = describeFailure(t, who.trouble)
     return (
       <main className="hand">
         <div className="result plain" role="alert"><h1>{title}</h1><p>{why}</p></div>
@@ -68,9 +68,9 @@ export function Till() {
     )
   }
   const leave = async () => {
-    await ask(api.DELETE('/staff/v1/session')).catch(() => undefined) // the next question says whether it goes on
+    await unwrap(api.DELETE('/staff/v1/session')).catch(() => undefined) // the next question says whether it goes on
     await find()
-    forgetBasket()
+    clearBasket()
   }
   const sellFor = (id: string) => {
     setWho({ is: 'asking' }) // nothing is sold in between, with the money of one and the codes of the other

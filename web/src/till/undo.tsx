@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'react'
-import { codesOf, type Act } from './acts'
-import type { Last } from './last'
+import { codesOf, type Operation } from './operations'
+import type { LastSale } from './last-sale'
 import { Result } from './result'
 import { undoFor } from './sale'
-import { Bill } from './shown'
+import { Bill } from './scan-result'
 import { Sign } from './sign'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
 
 /** The seconds for which a sale can still be taken back. */
-export function useSecondsLeft(last: Last) {
+export function useSecondsLeft(last: LastSale) {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {
     const every = setInterval(() => setNow(Date.now()), 1000)
@@ -19,7 +19,7 @@ export function useSecondsLeft(last: Last) {
 }
 
 /** For a minute the last sale can be taken back. It stands above the answer, far from the button that redeems. */
-export function Undo({ last, format, undo, alone }: { last: Last; format: Format; undo: (last: Last) => void; /** The sale itself is on the screen. */ alone?: boolean }) {
+export function Undo({ last, format, undo, alone }: { last: LastSale; format: Format; undo: (last: LastSale) => void; /** The sale itself is on the screen. */ alone?: boolean }) {
   const { t } = useText()
   const seconds = useSecondsLeft(last)
   const spent = useSpent(format)
@@ -33,7 +33,7 @@ export function Undo({ last, format, undo, alone }: { last: Last; format: Format
 }
 
 /** Says of each code what it has got back, and what the customer owes without them. */
-export function Undone({ act, format }: { act: Act; format: Format }) {
+export function Undone({ act, format }: { act: Operation; format: Format }) {
   const { t } = useText()
   const currency = act.place?.currency
   const said = (code: string) => {

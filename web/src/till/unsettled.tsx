@@ -1,18 +1,18 @@
 import { useState, useSyncExternalStore } from 'react'
-import { attempt, forget, onActs, unsettledActs, writtenActs, type Act } from './acts'
+import { attempt, forget, onOperations, unsettledOperations, serializedOperations, type Operation } from './operations'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
 
-type Seen = { format: Format; /** Of the project, where there are several. */ nameOf: (project: string | undefined) => string | undefined; /** The server lets her roll back what others have redeemed. */ mayGiveBack: boolean }
+type ViewProps = { format: Format; /** Of the project, where there are several. */ nameOf: (project: string | undefined) => string | undefined; /** The server lets her roll back what others have redeemed. */ mayGiveBack: boolean }
 
 /** What this till could not give back, one after the other, until somebody has confirmed each. */
-export function Unsettled(seen: Seen) {
-  useSyncExternalStore(onActs, writtenActs)
-  const [act, ...more] = unsettledActs()
+export function Unsettled(seen: ViewProps) {
+  useSyncExternalStore(onOperations, serializedOperations)
+  const [act, ...more] = unsettledOperations()
   return act ? <Notice key={act.key} act={act} more={more.length} {...seen} /> : null
 }
 
-function Notice({ act, more, format, nameOf, mayGiveBack }: Seen & { act: Act; more: number }) {
+function Notice({ act, more, format, nameOf, mayGiveBack }: ViewProps & { act: Operation; more: number }) {
   const { t } = useText()
   const spent = useSpent(format)
   const [asking, setAsking] = useState(false)

@@ -4,9 +4,9 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (path) => (await runnerImport(path, { logLevel: 'error' })).module
-const { linesOf, madeAsGoodwill, movementsOf } = await load('./src/pages/service/movements.ts')
-const { withDeletion } = await load('./src/pages/service/deletion.ts')
-const { dayInWords, daysSoFar, firstOfDay } = await load('./src/days.ts')
+const { linesOf, issuedAsCredit, movementsOf } = await load('./src/pages/support/movements.ts')
+const { withDeletion } = await load('./src/pages/support/deletion.ts')
+const { formatDay, daysSoFar, firstOfDay } = await load('./src/days.ts')
 const { cellsOf, sheetOf } = await load('./src/sheet.ts')
 
 test('sales, their cancellations and goodwill have their own lines, and all add up', () => {
@@ -20,14 +20,14 @@ test('sales, their cancellations and goodwill have their own lines, and all add 
 test('cards that were made as goodwill are named, and stay in their line', () => {
   const row = (origin, currency, issued) => ({ origin, currency, issued, added: 30, added_goodwill: 30, removed: 0 })
   const origins = [row('SOLD', 'EUR', 900), row('GIVEN_AWAY', 'EUR', 70), row('GOODWILL', 'EUR', 1500), row('GOODWILL', 'USD', 0)]
-  assert.deepEqual(madeAsGoodwill(origins), [{ amount: 1500, currency: 'EUR' }])
+  assert.deepEqual(issuedAsCredit(origins), [{ amount: 1500, currency: 'EUR' }])
   assert.deepEqual([movementsOf(origins[2]).goodwill, movementsOf(origins[2]).issued], [30, 1500])
 })
 
 test('a day is written with the name of its month, and half a day not at all', () => {
-  assert.equal(dayInWords('2026-05-12', 'en-US'), 'May 12, 2026')
-  assert.equal(dayInWords('2026-12-01', 'de'), '1. Dezember 2026')
-  assert.equal(dayInWords('0020-12-01', 'de'), '')
+  assert.equal(formatDay('2026-05-12', 'en-US'), 'May 12, 2026')
+  assert.equal(formatDay('2026-12-01', 'de'), '1. Dezember 2026')
+  assert.equal(formatDay('0020-12-01', 'de'), '')
 })
 
 test('a language knows with which part its days begin', () => assert.deepEqual(['en-US', 'en-GB', 'de', 'ja'].map(firstOfDay), ['month', 'day', 'day', 'year']))

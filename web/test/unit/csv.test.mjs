@@ -15,9 +15,9 @@ test('a number stays a number, and a formula is text', () => {
   // The same cells as those of the server's files.
   for (const line of readFileSync('../wire/testdata/cells.txt', 'utf8').trim().split('\n')) {
     const [text, cell] = line.split('|')
-    assert.equal(csv.guarded(text), cell)
+    assert.equal(csv.escapeFormula(text), cell)
   }
-  assert.equal(csv.guarded('Eva;=1+1'), "'Eva;'=1+1")
+  assert.equal(csv.escapeFormula('Eva;=1+1'), "'Eva;'=1+1")
   assert.equal(csv.csvOf([['a', -3000, '-12.50'], ['=1,2', 'say "x"', '']]), 'a,-3000,-12.50\r\n"\'=1,2","say ""x""",\r\n')
 })
 
@@ -40,7 +40,7 @@ test('nobody gives half a forint where forints stay whole', () => {
 })
 
 test('the file of a day is in the words and figures of who reads it, and runs nothing', async () => {
-  const { module: { dayRows } } = await runnerImport('./src/pages/branches/day-file.ts', { logLevel: 'error' })
+  const { module: { dayRows } } = await runnerImport('./src/pages/branches/day-export.ts', { logLevel: 'error' })
   const { module: { sheetOf } } = await runnerImport('./src/sheet.ts', { logLevel: 'error' })
   const { br } = exportText('de')
   const till = { branch: 'Süd; Hafen', till: '=1', currency: 'EUR', redemptions: 2, discount_amount: -150, gift_amount: 5320, cards_sold: 1, sold_amount: 5000, rollbacks: 0, discount_back_amount: 0, gift_back_amount: 0, cards_canceled: 1, canceled_amount: 5000 }
@@ -54,8 +54,8 @@ test('exports keep the labels of v1.2.0', () => {
   const current = exportText('en')
   const used = (file, pattern) => readFileSync(`src/pages/${file}`, 'utf8').match(pattern)
   const paths = [
-    ...['service/owed-files.tsx', 'service/discounts.tsx', 'service/statement.tsx', 'branches/branches.tsx'].flatMap((file) => used(file, /(?<=labels\.)(?!br,)[\w.]+/g)),
-    ...used('branches/day-file.ts', /(?<=\bt\.)\w+/g).map((key) => `br.${key}`),
+    ...['support/liability-exports.tsx', 'support/discounts.tsx', 'support/statement.tsx', 'branches/branches.tsx'].flatMap((file) => used(file, /(?<=labels\.)(?!br,)[\w.]+/g)),
+    ...used('branches/day-export.ts', /(?<=\bt\.)\w+/g).map((key) => `br.${key}`),
     'story.causes', 'desk.entries', 'closing.madeEmpty', 'closing.deleted',
   ]
   for (const path of paths) {

@@ -6,8 +6,8 @@ import { QueryObserver } from '@tanstack/react-query'
 import { runnerImport } from 'vite'
 
 /** What only src/api writes. The till and the customers' page keep nothing that they have read. */
-const known = /\b(queryKey|queryFn|mutationFn|mutationKey|useQueryClient|QueryClient|(invalidate|refetch|reset|remove|cancel)Queries|[sg]etQuer(y|ies)Data|fetchQuery)\b|\bask\(|\bapi\.[A-Z]+\(/
-const endless = /queryFn: (async )?\(\) => ask\(api\.GET/
+const known = /\b(queryKey|queryFn|mutationFn|mutationKey|useQueryClient|QueryClient|(invalidate|refetch|reset|remove|cancel)Queries|[sg]etQuer(y|ies)Data|fetchQuery)\b|\bunwrap\(|\bapi\.[A-Z]+\(/
+const endless = /queryFn: (async )?\(\) => unwrap\(api\.GET/
 
 const mistakes = (sources) => Object.entries(sources).flatMap(([name, text]) => text.split('\n').flatMap((line, i) => {
   const found = name.startsWith('src/api/') ? endless.exec(line) && 'a read takes the signal, which ends it' : known.exec(line) && `${known.exec(line)[0]} belongs into src/api`
@@ -18,10 +18,10 @@ test('pages hold no keys and outdate nothing', () => {
   const f = (name, line, want) => assert.deepEqual(mistakes({ [name]: `\n${line}` }), want ? [`${name}:2: ${want}`] : [])
   f('src/pages/a.tsx', "useQuery({ queryKey: ['codes'] })", 'queryKey belongs into src/api')
   f('src/pages/a.tsx', 'const queries = useQueryClient()', 'useQueryClient belongs into src/api')
-  f('src/shell.tsx', "onClick={() => ask(api.POST('/v1/x'))}", 'ask( belongs into src/api')
+  f('src/shell.tsx', "onClick={() => unwrap(api.POST('/v1/x'))}", 'unwrap( belongs into src/api')
   f('src/pages/a.tsx', 'useQuery({ ...codes.one(code), enabled })')
-  f('src/api/a.ts', "queryKey: keys.all, queryFn: () => ask(api.GET('/v1/x'))", 'a read takes the signal, which ends it')
-  f('src/api/a.ts', "queryKey: keys.all, queryFn: ({ signal }) => ask(api.GET('/v1/x', { signal }))")
+  f('src/api/a.ts', "queryKey: keys.all, queryFn: () => unwrap(api.GET('/v1/x'))", 'a read takes the signal, which ends it')
+  f('src/api/a.ts', "queryKey: keys.all, queryFn: ({ signal }) => unwrap(api.GET('/v1/x', { signal }))")
   const names = readdirSync('src', { recursive: true }).filter((name) => /\.tsx?$/.test(name) && !/^(till|portal)\/|schema\.d\.ts$/.test(name)).map((name) => `src/${name}`)
   assert.ok(names.length > 100)
   assert.deepEqual(mistakes(Object.fromEntries(names.map((name) => [name, readFileSync(name, 'utf8')]))), [])
@@ -30,7 +30,7 @@ test('pages hold no keys and outdate nothing', () => {
 Object.assign(globalThis, { document: { baseURI: 'http://shop.example/console/' }, location: new URL('http://shop.example/console/') })
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { queries } = await load('./src/api/queries.ts')
-const { atOnce, change } = await load('./src/api/change.ts')
+const { withoutWaiting, change } = await load('./src/api/mutation.ts')
 
 /** Reads as a page does, until the answer to each question is given by hand. */
 function reads(queryKey) {
@@ -55,7 +55,7 @@ test('a change is over when the pages have read again what it outdates', async (
   assert.equal(queries.getQueryData(['codes', 'one']), 2)
   assert.equal(orders.open.length, 1)
   // A secret is there although the read has no answer yet.
-  assert.equal(await made(atOnce(async () => 'secret', 'codes')), 'secret')
+  assert.equal(await made(withoutWaiting(async () => 'secret', 'codes')), 'secret')
   assert.equal(codes.open.length, 3)
   codes.leave()
   orders.leave()

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { decisive, shopSays } = await load('./src/till/decisive.ts')
+const { decisive, customMessage } = await load('./src/till/decisive.ts')
 const { readCustomer } = await load('./src/till/customer.ts')
 
 const fails = (name, key = name) => ({ name, key, passed: false })
@@ -31,8 +31,8 @@ test('of several conditions the till says one that no other cart mends', () => {
 })
 
 test('of sentences for shoppers a cashier reads only those of the shop', () => {
-  assert.equal(shopSays({ validation_rule_id: 'val_1', details: 'For members', shopper_message: 'For members' }), 'For members')
-  assert.equal(shopSays({ validation_rule_id: 'val_1', details: 'customer.segment', shopper_message: 'This offer is not available to you.' }), undefined)
+  assert.equal(customMessage({ validation_rule_id: 'val_1', details: 'For members', shopper_message: 'For members' }), 'For members')
+  assert.equal(customMessage({ validation_rule_id: 'val_1', details: 'customer.segment', shopper_message: 'This offer is not available to you.' }), undefined)
 })
 
 test('an address with a code behind it is nobody', () => {

@@ -4,12 +4,12 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { knownOf, readingsMax, readKeys } = await load('./src/till/keys.ts')
-const { isNoSum } = await load('./src/till/sum.ts')
+const { resolveReading, readingsMax, readKeys } = await load('./src/till/keys.ts')
+const { isNotAmount } = await load('./src/till/amount.ts')
 const { formats } = await load('./src/formats.ts')
 
 const format = formats('en', { currency: 'EUR' })
-const inMoney = (text) => isNoSum(text, format)
+const inMoney = (text) => isNotAmount(text, format)
 const codes = ['6034567890123456', 'GIFT-NZYN-XHMB-DXKS', '4001234567890', '96385074', 'NET-5']
 const hand = (text, pace = 150) => ({ text, pace })
 const scanner = (text, pace = 8) => ({ text, pace })
@@ -30,7 +30,7 @@ async function settle(parts, known, field, isSlowScan = field ?? (() => false)) 
   const readings = readKeys(keys, at + gap, isSlowScan)
   if (!readings) return undefined
   assert.ok(readings.all.length <= readingsMax)
-  const one = await knownOf(readings, async (text) => known.includes(text))
+  const one = await resolveReading(readings, async (text) => known.includes(text))
   return { ...one, stays: keys.slice(0, one.from).map((k) => k.key).join('') }
 }
 

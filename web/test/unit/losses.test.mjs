@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { accepting, byLines, comingOf, openCount, questionsOf, refusing, withdrawing } = (await runnerImport('./src/pages/jobs/questions.ts', { logLevel: 'error' })).module
+const { accepting, byLines, importedRowsOf, openCount, questionsOf, refusing, withdrawing } = (await runnerImport('./src/pages/jobs/questions.ts', { logLevel: 'error' })).module
 
 const columns = ['Products', 'Customers', 'Minimum']
 
@@ -40,7 +40,7 @@ test('no code comes without a condition that its question had not named it for',
       else if (does === 2) hints = { ...hints, ...refusing(hints, column) }
       else {
         const loss = report.losses.find((l) => l.column === column)
-        named.set(column, comingOf(loss).map((row) => row.line))
+        named.set(column, importedRowsOf(loss).map((row) => row.line))
         hints = { ...hints, ...accepting(hints, column, loss) }
       }
     }

@@ -56,7 +56,7 @@ test('a number is read as the page writes it', () => {
     assert.equal(module.formats(locale, { currency: 'EUR' }).field(161050), want)
     reads(locale, want, 161050)
   }
-  for (const [typed, want] of [['1.000', 1000], ['1,000', 1000], ['1 000', 1000], ['0', 0], ['1,5', undefined], ['0.500', undefined]]) assert.equal(module.readWhole(typed), want, typed)
+  for (const [typed, want] of [['1.000', 1000], ['1,000', 1000], ['1 000', 1000], ['0', 0], ['1,5', undefined], ['0.500', undefined]]) assert.equal(module.readInteger(typed), want, typed)
 })
 
 test('another currency is refused, and told from a typing error', () => {

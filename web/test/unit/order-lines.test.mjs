@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { besideLines, nameOf, priceOf, toPay } = (await runnerImport('./src/pages/service/order-lines.ts', { logLevel: 'error' })).module
+const { extraCharges, nameOf, priceOf, toPay } = (await runnerImport('./src/pages/support/order-lines.ts', { logLevel: 'error' })).module
 
 test('a line shows the price that each piece has, or none', () => {
   assert.equal(priceOf({ price: 1999, amount: 3000, quantity: 2 }), 1999)
@@ -23,9 +23,9 @@ test('a line has its name, and shipping has one without the shop saying it', () 
 
 test('the lines and what is beside them add up to the order', () => {
   const items = [{ amount: 700 }, { amount: 300 }]
-  assert.deepEqual([1490, 1000, 900].map((amount) => besideLines({ amount, items })), [490, 0, -100])
-  assert.equal(besideLines({ amount: 1490 }), 0)
-  assert.equal(besideLines({ amount: 1490, items: [...items, { quantity: 1 }] }), 0)
+  assert.deepEqual([1490, 1000, 900].map((amount) => extraCharges({ amount, items })), [490, 0, -100])
+  assert.equal(extraCharges({ amount: 1490 }), 0)
+  assert.equal(extraCharges({ amount: 1490, items: [...items, { quantity: 1 }] }), 0)
 })
 
 test('nothing is to pay for a cancelled order', () => {

@@ -6,14 +6,14 @@ import { runnerImport } from 'vite'
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
 const { days } = await load('./src/portal/days.ts')
 const { duration } = await load('./src/duration.ts')
-const { aged, heldSumsOf, isBarred, nextChange, pointsEndOf, sorted, stuckSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
-const { limitWords } = await load('./src/portal/limits.ts')
-const { isEarly, offered } = await load('./src/portal/standing.ts')
-const { tailOf } = await load('./src/portal/tail.ts')
+const { aged, reservedSumsOf, isBlocked, nextChange, pointsExpiryOf, sorted, blockedSumsOf, sumsOf } = await load('./src/portal/sorted.ts')
+const { limitLabel } = await load('./src/portal/limits.ts')
+const { isEarly, offered } = await load('./src/portal/availability.ts')
+const { suffixOf } = await load('./src/portal/code-suffix.ts')
 const { movement } = await load('./src/portal/movement.ts')
-const { scheduleWords } = await load('./src/portal/times.ts')
+const { scheduleLabel } = await load('./src/portal/schedule.ts')
 const { withNewer, withOlder } = await load('./src/portal/entries.ts')
-const { asksShop, passesAt, reason, reasons } = await load('./src/portal/why.ts')
+const { needsSupport, passesAt, reason, reasons } = await load('./src/portal/decline-reason.ts')
 const { de, en } = await load('./src/text/portal.ts')
 
 test('the sum has each currency by itself, and no card that is blocked or has not begun', () => {
@@ -25,7 +25,7 @@ test('the sum has each currency by itself, and no card that is blocked or has no
 test('each refusal is said in her language, and money that a till refuses is not in the sum', () => {
   const f = (refusal, ...want) => {
     const card = { voucher: { gift: { balance: 100 } }, refusal: { message: 'English', details: 'English', shopper_message: 'Gilt nicht.', ...refusal } }
-    assert.deepEqual([reason(de, card.refusal), asksShop(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
+    assert.deepEqual([reason(de, card.refusal), needsSupport(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
   }
   f({ key: 'customer_rules_violated', validation_rule_id: 'val_1' }, 'Gilt nur für bestimmte Kunden', 'ask', 'stays')
   f({ key: 'customer_rules_violated', validation_rule_id: 'val_1', details: 'Nur im Club', shopper_message: 'Nur im Club' }, 'Nur im Club', 'ask', 'stays')
@@ -45,7 +45,7 @@ test('loyalty cards that she can use stand first', () => {
 })
 
 test('days and hours are named, and a card that opens while the page is open joins the sum', () => {
-  const f = (schedule, ...want) => assert.deepEqual(scheduleWords(de, 'de', schedule), want)
+  const f = (schedule, ...want) => assert.deepEqual(scheduleLabel(de, 'de', schedule), want)
   const hours = (start_time, expiration_time, days_of_week) => ({ start_time, expiration_time, days_of_week })
   f({ validity_day_of_week: [2, 1] }, 'Nur montags und dienstags')
   f({ validity_hours: { daily: [hours('09:00', '12:00'), hours('18:00', '00:00')] } }, 'Nur 09:00–12:00 und 18:00–24:00')
@@ -61,7 +61,7 @@ test('a card that ends while the page is open leaves the sum, and is named apart
   const wallet = { offers: [dates], codes: [{ voucher: { gift: { balance: 3000, currency: 'EUR' }, ...dates } }, { voucher: { gift: { balance: 500, currency: 'EUR' } } }] }
   const f = (now, ...want) => {
     const { codes, offers } = aged(wallet, now)
-    assert.deepEqual([sumsOf(codes), stuckSumsOf(codes), offers.length, nextChange(wallet, now)], want)
+    assert.deepEqual([sumsOf(codes), blockedSumsOf(codes), offers.length, nextChange(wallet, now)], want)
   }
   f(end - 1, [['EUR', 3500]], [], 1, end)
   f(end, [['EUR', 500]], [['EUR', 3000]], 0, Infinity)
@@ -69,7 +69,7 @@ test('a card that ends while the page is open leaves the sum, and is named apart
 
 test('points end by the clocks of their card, and stand under what ends soon', () => {
   const card = { time_zone: 'Europe/Berlin', voucher: { loyalty_card: { balance: 240, next_expiration_points: 40, next_expiration_date: '2026-12-31' } } }
-  assert.equal(pointsEndOf(card), Date.parse('2026-12-31T23:00:00Z'))
+  assert.equal(pointsExpiryOf(card), Date.parse('2026-12-31T23:00:00Z'))
   assert.deepEqual(sorted([card], Date.parse('2026-12-26')).soon, [card])
   assert.deepEqual(sorted([card], Date.parse('2026-10-26')).soon, [])
 })
@@ -78,8 +78,8 @@ test('each condition of a rule has words, and none stops a loyalty card from col
   const f = (unmet, ...want) => {
     const refused = { refusal: { key: 'redemption_rules_violated' }, unmet }
     const [card, points] = [{ ...refused, voucher: { gift: { balance: 100 } } }, { ...refused, voucher: { loyalty_card: { balance: 5 } } }]
-    assert.deepEqual([reasons(de, (n) => `${n / 100} €`, card).join('; '), asksShop(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
-    assert.deepEqual([sorted([points], 0).points, isBarred(points)], [[points], false])
+    assert.deepEqual([reasons(de, (n) => `${n / 100} €`, card).join('; '), needsSupport(card) ? 'ask' : '', sumsOf([card]).length ? 'counts' : sorted([card], 0).past.length ? 'over' : 'stays'], want)
+    assert.deepEqual([sorted([points], 0).points, isBlocked(points)], [[points], false])
   }
   const orders = { kind: 'orders', least: 3, actual: 2 }
   f([orders], 'Erst nach 3 Bestellungen, Sie haben 2', '', 'stays')
@@ -112,7 +112,7 @@ test('a reward whose code she can never use is not offered', () => {
 })
 
 test('each limit has words before it is reached', () => {
-  const f = (scope, measure, more, want) => assert.equal(limitWords(de, (n) => `${n / 100} €`, { scope, measure, ...more }), want)
+  const f = (scope, measure, more, want) => assert.equal(limitLabel(de, (n) => `${n / 100} €`, { scope, measure, ...more }), want)
   f('per_code', 'gift_amount', { period: 'day', most: 3000, left: 500 }, 'Bis zu 30 € pro Tag einlösbar (jetzt noch 5 €)')
   f('per_campaign', 'gift_amount', { period: 'day', most: 3000 }, 'Bis zu 30 € pro Tag einlösbar, zusammen mit den Karten anderer Kunden')
   f('per_customer_per_campaign', 'redemptions', { most: 1 }, 'Höchstens einmal insgesamt, Ihre anderen Codes dieses Angebots mitgezählt')
@@ -123,14 +123,14 @@ test('each limit has words before it is reached', () => {
 })
 
 test('no two codes have the same end', () => {
-  const f = (texts, ...want) => assert.deepEqual(texts.map((code) => ({ voucher: { code } })).map((c, _, all) => tailOf(c, all)), want)
+  const f = (texts, ...want) => assert.deepEqual(texts.map((code) => ({ voucher: { code } })).map((c, _, all) => suffixOf(c, all)), want)
   f(['GIFT-K7QM-N4P5', 'XMAS-2026-N4P5', 'GIFT-K7QM-Q6R7'], '…M-N4P5', '…6-N4P5', '…Q6R7')
   f(['N4P5', 'XAN4P5'], '…N4P5', '…AN4P5')
 })
 
 test('what orders hold is said only of the cards in the sum', () => {
   const card = (key) => ({ voucher: { gift: { balance: 6000, locked_balance: 4500, currency: 'EUR' } }, ...(key && { refusal: { key } }) })
-  assert.deepEqual(heldSumsOf([card(), card('voucher_disabled')]), [['EUR', 4500]])
+  assert.deepEqual(reservedSumsOf([card(), card('voucher_disabled')]), [['EUR', 4500]])
 })
 
 test('a day is promised only where the clock alone decides', () => {

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
-const { interpreter } = (await runnerImport('./src/text/said/index.ts', { logLevel: 'error' })).module
+const { translator } = (await runnerImport('./src/text/said/index.ts', { logLevel: 'error' })).module
 const { germanSentences } = (await runnerImport('./src/text/said/german.ts', { logLevel: 'error' })).module
-const say = interpreter(germanSentences)
+const say = translator(germanSentences)
 
 test('each sentence comes out as it is written down', () => {
   const wrong = Object.entries(germanSentences).filter(([key, text]) => {

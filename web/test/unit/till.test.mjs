@@ -5,18 +5,18 @@ import { test } from 'node:test'
 import { runnerImport } from 'vite'
 
 const load = async (file) => (await runnerImport(file, { logLevel: 'error' })).module
-const { inWords, isFinal } = await load('./src/till/trouble.ts')
-const { canAsk, isNoSum, readSum, whyNoSum } = await load('./src/till/sum.ts')
+const { describeFailure, isFinal } = await load('./src/till/failure.ts')
+const { canValidate, isNotAmount, readSum, amountError } = await load('./src/till/amount.ts')
 const { formats } = await load('./src/formats.ts')
 const texts = await load('./src/text/till.ts')
 const keys = readdirSync('../docs/errors').map((name) => name.replace('.md', '')).filter((key) => key !== 'README')
 
 test('only a server that was not reached is no network', () => {
   for (const t of [texts.en, texts.de]) {
-    assert.equal(inWords(t, { status: 0 })[0], t.noNetwork)
+    assert.equal(describeFailure(t, { status: 0 })[0], t.noNetwork)
     for (const status of [-1, 400, 401, 403, 404, 409, 413, 429, 500, 502, 503, 504]) {
       for (const answer of [undefined, ...keys.map((key) => ({ key, message: 'English' }))]) {
-        const said = inWords(t, { status, answer })
+        const said = describeFailure(t, { status, answer })
         assert.ok(!said.includes(t.noNetwork) && !said.includes(t.noNetworkWhy), `${status} ${answer?.key}`)
         assert.ok(said.every(Boolean) && !said.includes('English'), `${status} ${answer?.key} has no sentence of its own`)
       }
@@ -26,7 +26,7 @@ test('only a server that was not reached is no network', () => {
 
 test('a card of a customer who was deleted says so', () => {
   const answer = { key: 'resource_not_found', resource_type: 'customer', message: '' }
-  assert.equal(inWords(texts.en, { status: 404, answer })[0], texts.en.customerGone)
+  assert.equal(describeFailure(texts.en, { status: 404, answer })[0], texts.en.customerGone)
   assert.ok(isFinal({ status: 404, answer }))
   assert.ok(!isFinal({ status: 503, answer }) && !isFinal({ status: 0 }))
 })
@@ -40,12 +40,12 @@ test('a sum is asked about only when it is clear, at each key', () => {
   assert.deepEqual(said('EUR', '12,5'), [100, 1200, 1200, 1250])
   assert.deepEqual(said('HUF', '1.250'), [100, 100, 120, 125, 125000])
   assert.deepEqual(said('JPY', '10'), [1, 10])
-  assert.ok(canAsk(undefined) && canAsk(readSum(' ', () => undefined)) && canAsk(readSum('5', () => 500)))
-  assert.ok(!canAsk(readSum('0', () => 0)) && !canAsk(readSum('1.250', () => undefined)))
+  assert.ok(canValidate(undefined) && canValidate(readSum(' ', () => undefined)) && canValidate(readSum('5', () => 500)))
+  assert.ok(!canValidate(readSum('0', () => 0)) && !canValidate(readSum('1.250', () => undefined)))
 })
 
 test('letters are neither two sums nor another currency', () => {
-  const why = (text) => whyNoSum(texts.en, formats('en', { currency: 'EUR' }), text)
+  const why = (text) => amountError(texts.en, formats('en', { currency: 'EUR' }), text)
   for (const text of ['abc', '12x', '1o', '1o5', 'zwölf', '12 Stück', '1,2,3', '-5']) assert.equal(why(text), texts.en.sumFigures, text)
   for (const text of ['1.500', '12,345 €']) assert.equal(why(text), texts.en.sumTwo, text)
   for (const text of ['12 $', '12 aud', '12 zł']) assert.equal(why(text), texts.en.sumOther('EUR'), text)
@@ -53,12 +53,12 @@ test('letters are neither two sums nor another currency', () => {
 
 test('a code in a field for money is told from a sum, and from a slip in one', () => {
   const format = formats('en', { currency: 'EUR' })
-  for (const text of ['4006381333931', '012345678905', 'SHOES20', 'GIFT-CD56-PQ88', '20OFF-X']) assert.ok(isNoSum(text, format), text)
-  for (const text of ['1850', '142,85', '1.500', '12EUR', '12usd', '12,5o', '1o50', '12 Stück']) assert.ok(!isNoSum(text, format), text)
+  for (const text of ['4006381333931', '012345678905', 'SHOES20', 'GIFT-CD56-PQ88', '20OFF-X']) assert.ok(isNotAmount(text, format), text)
+  for (const text of ['1850', '142,85', '1.500', '12EUR', '12usd', '12,5o', '1o50', '12 Stück']) assert.ok(!isNotAmount(text, format), text)
 })
 
 const { readCustomer } = await load('./src/till/customer.ts')
-const { cartWords } = await load('./src/cart/words.ts')
+const { cartLabels } = await load('./src/cart/labels.ts')
 const { days } = await load('./src/portal/days.ts')
 
 test('an article or a code is not taken for a customer', () => {
@@ -67,7 +67,7 @@ test('an article or a code is not taken for a customer', () => {
 })
 
 test('a discount is told with its cap', () => {
-  const { gives } = cartWords(texts.en.cart, formats('en', { currency: 'EUR' }))
+  const { gives } = cartLabels(texts.en.cart, formats('en', { currency: 'EUR' }))
   assert.equal(gives({ type: 'PERCENT', percent_off: 20, aggregated_amount_limit: 3000 }), '20% off, up to €30.00')
   assert.equal(gives({ type: 'AMOUNT', amount_off: 500, aggregated_amount_limit: 1500 }), '€5.00 off, up to €15.00')
   assert.equal(gives({ type: 'PERCENT', percent_off: 20, amount_limit: 1500 }), '20% off, up to €15.00')

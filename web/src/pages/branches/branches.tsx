@@ -4,20 +4,20 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import type { ReactNode } from 'react'
 import * as branches from '../../api/branches'
 import type { components } from '../../api/schema'
-import { shownAnew } from '../../api/shown'
+import { readFresh } from '../../api/cached'
 import { DayInput, useShownDay } from '../../day-input'
-import { beginOf, dayOf, isDay } from '../../days'
+import { startOfDay, dayOf, isDay } from '../../days'
 import { FileButton } from '../../file-button'
 import { useFormat } from '../../format'
 import { Failed, PageHead, Section } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { saveSheet } from '../../sheet'
 import { useText } from '../../text'
 import { useExportText } from '../../text/exports'
 import './branches.css'
-import { dayRows } from './day-file'
-import { Places } from './places'
-import { webShop } from './places-of'
+import { dayRows } from './day-export'
+import { Locations } from './locations'
+import { webShop } from './limit-scope'
 
 type Schemas = components['schemas']
 
@@ -26,7 +26,7 @@ export function Branches() {
   const { t, locale } = useText()
   const exportText = useExportText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const asked = useSearch({ from: '/in/branches' })
   const navigate = useNavigate({ from: '/branches' })
   const today = dayOf(Date.now(), f.zone)
@@ -41,7 +41,7 @@ export function Branches() {
   const data = sums.data
   const save = async () => {
     const labels = exportText()
-    const now = await shownAnew(branches.day(day))
+    const now = await readFresh(branches.day(day))
     saveSheet(`${labels.br.fileName}-${day}.csv`, dayRows(now, labels.br, branches.isFinal(now) ? labels.br.wholeDay : labels.br.untilNow(f.time(now.as_of))), locale)
   }
   return (
@@ -51,7 +51,7 @@ export function Branches() {
         <DayInput label={t.br.day} {...field} max={today} error={!day && t.closing.noDay} />
         <div className="acts">
           <Button variant="default" onClick={() => show(today)}>{t.br.thisDay}</Button>
-          <Button variant="default" onClick={() => show(dayOf(Date.parse(beginOf(today, f.zone) ?? '') - 1, f.zone))}>{t.br.dayBefore}</Button>
+          <Button variant="default" onClick={() => show(dayOf(Date.parse(startOfDay(today, f.zone) ?? '') - 1, f.zone))}>{t.br.dayBefore}</Button>
         </div>
       </div>
       {sums.error && <Failed error={sums.error} again={() => void sums.refetch()} />}
@@ -59,7 +59,7 @@ export function Branches() {
         {data?.total.length === 0 && <p className="dim pad">{t.br.nothing}</p>}
         {data?.total.map((total) => <Sums key={total.currency} day={data} total={total} />)}
       </div>
-      <Places />
+      <Locations />
     </>
   )
 }
@@ -68,7 +68,7 @@ export function Branches() {
 function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'] }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const date = dayOf(Date.parse(day.to) - 1, f.zone)
   const entriesOf = (b: Schemas['DayRow']) => ({ result: 'both', branch: b.branch_id ?? webShop, from: date, until: date, campaign: '', customer: '', request: '', cursor: '' })
   const final = branches.isFinal(day)

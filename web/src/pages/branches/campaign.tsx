@@ -3,19 +3,19 @@ import { useIsFetching, useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type FormEvent } from 'react'
 import * as branches from '../../api/branches'
 import * as campaigns from '../../api/campaigns'
-import { isOlderCopy, type Campaign } from '../../api/client'
+import { isVersionConflict, type Campaign } from '../../api/client'
 import type { components } from '../../api/schema'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { MoneyInput } from '../../money-input'
 import { Failed, Note, Section } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useCountsSince, useWasUsed } from '../offers/counts-since'
-import { copyOf, ReadAnew } from '../offers/read-anew'
-import { Outdates } from '../requests/outdates'
-import { mostOf, webShop } from './places-of'
-import { useTightPlaces } from './tight'
+import { versionOf, ReloadedNotice } from '../offers/reloaded'
+import { Outdates } from '../approvals/outdates'
+import { maximumOf, webShop } from './limit-scope'
+import { useLowBudgets } from './low-budget'
 
 type Limit = components['schemas']['CampaignLimit']
 type Period = NonNullable<Limit['period']> | ''
@@ -24,18 +24,18 @@ type Period = NonNullable<Limit['period']> | ''
 export function InBranches({ campaign: c, sought }: { campaign: Campaign; sought: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const [edits, setEdits] = useState(false)
   const all = useQuery(branches.all)
   const since = useCountsSince(c)
   const hasBudgets = c.limits?.some((l) => l.scope === 'per_branch') ?? false
   const budgets = useQuery({ ...branches.budgets(c.id), enabled: hasBudgets, staleTime: 0 })
-  const tight = useTightPlaces([c]).all[0]?.places ?? []
+  const tight = useLowBudgets([c]).all[0]?.places ?? []
   const top = useOpensHere(sought && budgets.isFetchedAfterMount)
   if (!all.data?.length) return all.error && <Failed error={all.error} again={() => void all.refetch()} />
   const taken = (l: components['schemas']['LimitUsage']) => {
     const shown = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
-    return `${t.br.usedOf(shown(l.used + l.locked), shown(mostOf(l)))} ${l.period ? t.o.periods[l.period] : ''}`
+    return `${t.br.usedOf(shown(l.used + l.locked), shown(maximumOf(l)))} ${l.period ? t.o.periods[l.period] : ''}`
   }
   return (
     <Section title={t.branches}>
@@ -66,7 +66,7 @@ function useOpensHere(sought: boolean) {
   return at
 }
 
-type Taken = { branch_id?: string; branch?: string; limits: components['schemas']['LimitUsage'][] }
+type BranchUsage = { branch_id?: string; branch?: string; limits: components['schemas']['LimitUsage'][] }
 
 /** The budgets that the form always asks for, and that may stay empty: that of each branch, and that of the web shop. */
 const always = ['', webShop]
@@ -81,7 +81,7 @@ function asTyped(stored: Record<string, number>, all: branches.Branch[]): Record
 }
 
 /** The form has the budgets in money of one period. Other limits stay as they are. */
-function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Taken[]; all: branches.Branch[]; close: () => void }) {
+function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: BranchUsage[]; all: branches.Branch[]; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
   const [c, setC] = useState(campaign) // the copy whose other limits are sent back
@@ -102,7 +102,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
     setAnew(true)
     save.reset()
   }
-  const save = useMutation({ ...campaigns.save(c.id), onSuccess: close, onError: (e) => isOlderCopy(e) && readAnew() })
+  const save = useMutation({ ...campaigns.save(c.id), onSuccess: close, onError: (e) => isVersionConflict(e) && readAnew() })
   const choices = all.map((b) => ({ value: b.id, label: b.name }))
   const wrong = (id: string) => !(some && id === webShop) && (!always.includes(id) || typed[id]?.trim() !== '') && !f.amount(typed[id] ?? '', currency)
   const each = f.amount(typed[''] ?? '', currency)
@@ -115,7 +115,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
     setTried(true)
     if ((some && ids.length === 0) || (asksShop && !shop) || Object.keys(typed).some(wrong)) return
     const own = Object.entries(sums).filter(([id, sum]) => sum.trim() && !(some && id === webShop)).map(([id, sum]): Limit => ({ scope: 'per_branch', [measure]: f.amount(sum, currency), ...(period && { period }), ...(id && { branch_id: id }) }))
-    save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own], ...copyOf(c) })
+    save.mutate({ branch_ids: some ? ids : null, limits: [...(c.limits ?? []).filter((l) => !isAsked(l)), ...own], ...versionOf(c) })
   }
   const budget = (id: string, label: string, help?: string) => (
     <MoneyInput key={id} label={label} description={help} value={typed[id]} onText={(text) => setTyped({ ...typed, [id]: text })}
@@ -140,14 +140,14 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
             {budget('', t.br.budgets, t.br.budgetHelp)}
             {Boolean(each) && own.length > 0 && <Note>{t.br.keepOwn(all.filter((b) => own.includes(b.id)).map((b) => b.name).join(', '))}</Note>}
             {!some && budget(webShop, t.br.ofWebShop, t.br.webShopIs)}
-            {asksShop && <OfWebShop each={f.money(each, currency)} value={shop} onChange={setShop} lacks={tried && !shop} />}
+            {asksShop && <OnlineLimits each={f.money(each, currency)} value={shop} onChange={setShop} lacks={tried && !shop} />}
             <NativeSelect label={t.br.period} data={Object.entries(t.br.periods).map(([value, label]) => ({ value, label }))} value={period} onChange={(e) => setPeriod(e.currentTarget.value as Period)} />
             <MultiSelect label={t.br.own} searchable data={choices} value={own} onChange={(now) => setTyped(Object.fromEntries([...always, ...now].map((id) => [id, typed[id] ?? ''])))} nothingFoundMessage={t.nothingFound} />
             {own.map((id) => budget(id, t.br.ownOf(all.find((b) => b.id === id)?.name ?? id)))}
             {used && <Note>{t.going.branchesCount}</Note>}
           </>
         )}
-        {anew && !save.error && <ReadAnew campaign={c} />}
+        {anew && !save.error && <ReloadedNotice campaign={c} />}
         <Outdates key={c.updated_at} campaigns={[c.id]} error={save.error} />
         {save.error && <Failed error={save.error} readAnew={readAnew} />}
         <div className="acts end"><Button variant="default" onClick={close}>{t.cancel}</Button><Button type="submit" loading={save.isPending}>{t.save}</Button></div>
@@ -156,7 +156,7 @@ function Edit({ campaign, taken, all, close }: { campaign: Campaign; taken: Take
   )
 }
 
-function OfWebShop({ each, value, onChange, lacks }: { each: string; value: string; onChange: (value: string) => void; lacks: boolean }) {
+function OnlineLimits({ each, value, onChange, lacks }: { each: string; value: string; onChange: (value: string) => void; lacks: boolean }) {
   const { t } = useText()
   return (
     <Radio.Group label={t.br.webShopWithout} value={value} onChange={onChange} error={lacks && t.br.webShopChoose}>

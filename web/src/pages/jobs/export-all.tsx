@@ -2,22 +2,22 @@ import { Button } from '@mantine/core'
 import { useNavigate } from '@tanstack/react-router'
 import { useRef, useState } from 'react'
 import * as exports from '../../api/exports'
-import { ActButton } from '../../confirm'
-import { useMay } from '../../session'
+import { ActionButton } from '../../confirm'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import Keep from '../requests/keep'
+import ReserveCodes from '../approvals/reserve-codes'
 
 /** Makes a file of all that a list shows, on whatever page of it. Of codes it asks first whether they are kept for it. */
 export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.Create['exported_object']>; filters: object[]; campaign?: string }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const navigate = useNavigate()
   const [asks, setAsks] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   if (!may('exports', 'change')) return null
   const parameters = { ...(filters.length > 0 && { filters: (filters.length > 1 ? filters : filters[0]) as never }), ...(campaign && { campaign_id: campaign }) }
   const toFiles = () => navigate({ to: '/jobs', search: { cursor: '' } })
-  if (of !== 'voucher') return <ActButton label={t.j.exportAll} change={exports.make({ exported_object: of, parameters })} then={toFiles} />
+  if (of !== 'voucher') return <ActionButton label={t.j.exportAll} change={exports.create({ exported_object: of, parameters })} then={toFiles} />
   const close = () => {
     setAsks(false)
     button.current?.focus()
@@ -25,7 +25,7 @@ export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.C
   return (
     <>
       <Button variant="default" ref={button} onClick={() => setAsks(true)}>{t.j.exportAll}</Button>
-      {asks && <Keep list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} />}
+      {asks && <ReserveCodes list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} />}
     </>
   )
 }

@@ -1,12 +1,12 @@
 import { Button } from '@mantine/core'
 import { Link } from '@tanstack/react-router'
 import type { List } from '../../api/imports'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 
 /** Leads from a list to its import. */
 export function ImportLink({ of }: { of: List }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   return may('codes', 'change') && <Button variant="default" renderRoot={(props) => <Link to="/jobs/import" search={{ campaign: '', of }} {...props} />}>{t.j.importList}</Button>
 }

@@ -4,22 +4,22 @@ import { IconFileImport } from '@tabler/icons-react'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { useEffect, useRef, useState } from 'react'
-import { question } from '../../api/change'
+import { readOnly } from '../../api/mutation'
 import * as imports from '../../api/imports'
 import type { components } from '../../api/schema'
-import { AsksWhoLeaves } from '../../asks-who-leaves'
-import { ActButton } from '../../confirm'
+import { LeaveGuard } from '../../leave-guard'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { CampaignPick } from '../service/parts'
-import { Remembered, useWritten } from './asked'
-import { Differing } from './differing'
+import { CampaignPick } from '../support/parts'
+import { SavedAnswers, useReportAmount } from './answers'
+import { Conflicts } from './conflicts'
 import { Mapping } from './mapping'
-import { Problems, type Correcting } from './open'
+import { Problems, type Correcting } from './problems'
 import { commandOf, differingOf, isUnread, openCount } from './questions'
-import { Figures, Understood } from './understood'
+import { Figures, DryRunResult } from './dry-run'
 import './jobs.css'
 
 const route = getRouteApi('/in/jobs/import')
@@ -32,10 +32,10 @@ const drawn = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) =
 const firstOpen = () => document.querySelector<HTMLElement>('[data-open="true"] :is(button:enabled, input, select)')
 
 /** Lists of another system move in: drop the file, see what it would become, import it. */
-export function MoveIn() {
+export function ImportPage() {
   const { t } = useText()
   const f = useFormat()
-  const written = useWritten()
+  const written = useReportAmount()
   const phone = useMediaQuery('(max-width: 640px)')
   const main = useRef<HTMLButtonElement>(null)
   const { campaign, of } = route.useSearch()
@@ -46,8 +46,8 @@ export function MoveIn() {
   const [list, setList] = useState(imports.lists.find((one) => one === of) ?? 'codes')
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
-  const tried = useQuery(imports.trial(whole, f.zone))
-  const begin = useMutation({ ...imports.begin, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id }, ignoreBlocker: true }) })
+  const tried = useQuery(imports.dryRun(whole, f.zone))
+  const begin = useMutation({ ...imports.start, onSuccess: (id) => navigate({ to: '/jobs/$id', params: { id }, ignoreBlocker: true }) })
   const choose = (file: File | undefined) => {
     if (!file) return
     setDropped({ file, id: drawn() })
@@ -81,33 +81,33 @@ export function MoveIn() {
     <>
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={dropped ? t.j.checkTitle : t.j.moveIn}
         lead={dropped ? `${dropped.file.name}, ${report ? t.j.rows(report.rows_count) : size}. ${t.j.nothingYet}${owed ? ` ${t.j.l.willOwe(owed)}` : ''}` : list === 'codes' ? t.j.moveInLead : t.j.l.leads[list]}>
-        {dropped && <ActButton aside={phone} label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={question(async () => setDropped(undefined))} />}
+        {dropped && <ActionButton aside={phone} label={t.j.otherFile} question={hints === none ? undefined : t.j.later.otherLoses} change={readOnly(async () => setDropped(undefined))} />}
         {whole && report && <CopyButton value={commandOf(whole)}>{({ copied, copy }) => <Button variant="default" visibleFrom="sm" onClick={copy}>{copied ? t.j.l.copied : t.j.l.command}</Button>}</CopyButton>}
         {open > 0 && <Button className="begin" onClick={() => firstOpen()?.focus()}>{t.j.mapping.review(open)}</Button>}
         {whole && ready && <Button ref={main} className="begin" loading={begin.isPending} onClick={() => begin.mutate(whole)}>{list === 'codes' ? t.j.create(count) : t.j.l.bring(count)}</Button>}
       </PageHead>
       {begin.error && <Failed error={begin.error} />}
       {doubted.length > 0 && <Note tone="warn">{t.j.later.lookAt(doubted.length, doubted.slice(0, 5).join(', '))}</Note>}
-      {differing && <Differing rows={differing} />}
+      {differing && <Conflicts rows={differing} />}
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
-      {!dropped && <Drop onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
+      {!dropped && <DropZone onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.mapping.review(open))}</p>
       {told && <div className="tried" aria-busy={tried.isFetching}><Problems {...told} /><Mapping {...told} say={say} busy={tried.isFetching} /><Figures list={list} report={told.report} open={open > 0} /></div>}
       {report && open === 0 && <InUTC report={report} />}
-      {report && <AddUp report={report} />}
+      {report && <StackingNotice report={report} />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
-      {told && <div className="tried" aria-busy={tried.isFetching}><Understood list={list} {...told} say={say} correcting={correcting} /></div>}
+      {told && <div className="tried" aria-busy={tried.isFetching}><DryRunResult list={list} {...told} say={say} correcting={correcting} /></div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /></div>}
       {dropped && hints.map.length > 0 && <p className="dim afterwards">{t.j.mapping.saved}</p>}
-      {!dropped && <Remembered />}
-      {dropped && hints !== none && <AsksWhoLeaves wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</AsksWhoLeaves>}
+      {!dropped && <SavedAnswers />}
+      {dropped && hints !== none && <LeaveGuard wholePage title={t.j.later.leaveTitle} leave={t.j.later.leave}>{t.j.later.leaveLoses}</LeaveGuard>}
     </>
   )
 }
 
 /** The old shop has said of each code with which others it goes. The rules open beside the page, which would forget its file. */
-function AddUp({ report }: { report: components['schemas']['ImportReport'] }) {
+function StackingNotice({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
   const column = report.columns.find((c) => c.field?.includes('combinations are set by'))
   if (!column || report.codes_count === 0) return null
@@ -117,7 +117,7 @@ function AddUp({ report }: { report: components['schemas']['ImportReport'] }) {
 /** Days would begin and end at other hours than in the shop. A new project has UTC until somebody chooses. The settings open beside the page, which would forget its file. */
 function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const codes = [...report.first, ...(report.review ?? []).flatMap((row) => row.as ?? [])]
   const days = report.columns.some((c) => /^(start|expiration)_date$/.test(c.field ?? '')) || codes.some((v) => v.start_date ?? v.expiration_date)
   if (useFormat().zone !== 'UTC' || !days) return null
@@ -128,7 +128,7 @@ function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
  * The place for a file. It is a field for files, so that a keyboard opens it, too. A file that misses it is taken as
  * well: a browser would show it in place of the page.
  */
-function Drop({ onFile, help }: { onFile: (file: File | undefined) => void; help: string }) {
+function DropZone({ onFile, help }: { onFile: (file: File | undefined) => void; help: string }) {
   const { t } = useText()
   const [over, setOver] = useState(false)
   useEffect(() => {

@@ -4,18 +4,18 @@ import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
 import * as jobs from '../../api/jobs'
 import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
 import { saveFile } from '../../save'
-import { useSaid } from '../../said'
-import { useMay } from '../../session'
+import { useServerMessage } from '../../server-message'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
-import { Unanswered, useReason } from './asked'
-import { Differing } from './differing'
+import { Unanswered, useReason } from './answers'
+import { Conflicts } from './conflicts'
 import { ImportLink } from './import-link'
-import { CameWithout } from './losses'
+import { DroppedConditions } from './losses'
 import { byLines, isSkipped, lineOf } from './questions'
 import './jobs.css'
 
@@ -32,7 +32,7 @@ const onlySkips = (j: Job) => j.type.includes('IMPORT') && j.result !== undefine
 export function JobState({ job: j }: { job: Job }) {
   const { t } = useText()
   if (j.undone_at) return <span className="state">{t.j.undone}</span>
-  if (j.cancelled_at && j.status !== 'DONE') return <span className="state warn">{jobs.isOver(j) ? t.j.cancelled : t.j.cancelling}</span>
+  if (j.cancelled_at && j.status !== 'DONE') return <span className="state warn">{jobs.isFinished(j) ? t.j.cancelled : t.j.cancelling}</span>
   switch (j.status) {
     case 'ENQUEUED':
       return <span className="state">{t.j.waits}</span>
@@ -56,11 +56,11 @@ function ToCodes({ campaign }: { campaign: string }) {
 }
 
 /** One job: how far it is, what came of it, what it left out, and the way back. */
-export function OneJob() {
+export function JobPage() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const said = useSaid()
+  const may = usePermission()
+  const said = useServerMessage()
   const reason = useReason()
   const navigate = useNavigate()
   const { id } = useParams({ from: '/in/jobs/$id' })
@@ -72,7 +72,7 @@ export function OneJob() {
   })
   const pins = useMutation({ ...jobs.pins(id), onSuccess: (file) => saveFile(`${id}.pins.csv`, file as unknown as Blob) })
   const j = job.data
-  const failed = j && jobs.isOver(j) ? (j.result?.failed_count ?? 0) : 0
+  const failed = j && jobs.isFinished(j) ? (j.result?.failed_count ?? 0) : 0
   const reasons = useQuery(jobs.reasons(id, failed > 0 && failed <= reasonsMax && may('exports')))
   if (job.error) return <Failed error={job.error} again={() => void job.refetch()} />
   if (!j) return null
@@ -88,14 +88,14 @@ export function OneJob() {
   return (
     <>
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[j.type] ?? j.type} state={<JobState job={j} />} lead={[j.file?.name, f.time(j.created_at)].filter(Boolean).join(', ')}>
-        {!jobs.isOver(j) && !j.cancelled_at && may('offers', 'change') && <ActButton key={id} label={t.j.cancel} question={t.j.cancelSure} change={jobs.cancel(id)} />}
-        {j.can_undo && may('codes', 'change') && <ActButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
+        {!jobs.isFinished(j) && !j.cancelled_at && may('offers', 'change') && <ActionButton key={id} label={t.j.cancel} question={t.j.cancelSure} change={jobs.cancel(id)} />}
+        {j.can_undo && may('codes', 'change') && <ActionButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
       </PageHead>
       {j.campaign && may('offers') && may('codes') && <ToCodes campaign={j.campaign} />}
-      {j.file?.differing && <Differing rows={j.file.differing} over />}
+      {j.file?.differing && <Conflicts rows={j.file.differing} over />}
       {j.undone_at && imported && <Note>{t.j.later.stayed}</Note>}
       {undoes && <p className="pad"><Link to="/jobs/$id" params={{ id: undoes }}>{t.j.undoes}</Link></p>}
-      {!jobs.isOver(j) && (
+      {!jobs.isFinished(j) && (
         <>
           <Progress.Root size="lg" className="job-bar"><Progress.Section value={j.progress} aria-label={t.j.progress} /></Progress.Root>
           <Note>{j.cancelled_at ? t.j.endsSoon : j.waits_for ? t.j.waitsFor(said(j.waits_for)) : t.j.mayLeave}</Note>
@@ -108,7 +108,7 @@ export function OneJob() {
       </dl>
       {j.status === 'DONE' && r?.failed_count === 0 && !j.file?.losses && <p className="dim">{t.j.allDone}</p>}
       {j.status === 'DONE' && onlySkips(j) && !r?.failed_truncated && !j.file?.differing && <p className="dim">{t.j.later.skipped}</p>}
-      {j.status === 'DONE' && !j.undone_at && j.file?.losses && <CameWithout losses={j.file.losses} />}
+      {j.status === 'DONE' && !j.undone_at && j.file?.losses && <DroppedConditions losses={j.file.losses} />}
       {j.questions && <Unanswered questions={j.questions} />}
       {j.pins_until && may('exports') && (
         <>

@@ -4,21 +4,21 @@ import { getRouteApi, Link, useNavigate } from '@tanstack/react-router'
 import { useState } from 'react'
 import { root } from '../../api/client'
 import * as exports from '../../api/exports'
-import { isOver, page } from '../../api/jobs'
+import { isFinished, page } from '../../api/jobs'
 import type { components } from '../../api/schema'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { Blank, Failed, PageHead, Section, Waiting } from '../../parts'
-import { useMay } from '../../session'
+import { EmptyState, Failed, PageHead, Section, Loading } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { useRecipient } from '../requests/shown'
-import { More } from '../service/parts'
+import { useRecipient } from '../approvals/describe'
+import { NextPage } from '../support/parts'
 import { JobState } from './job'
 import './jobs.css'
 
 type File = components['schemas']['Export']
-type What = NonNullable<components['schemas']['ExportCreate']['exported_object']>
+type ExportType = NonNullable<components['schemas']['ExportCreate']['exported_object']>
 
 const route = getRouteApi('/in/jobs')
 
@@ -26,7 +26,7 @@ const route = getRouteApi('/in/jobs')
 export function Jobs() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const { cursor } = route.useSearch()
   const navigate = useNavigate({ from: '/jobs' })
   const list = useQuery(page(cursor))
@@ -37,14 +37,14 @@ export function Jobs() {
         {may('codes', 'change') && <Button renderRoot={(props) => <Link to="/jobs/import" search={{ campaign: '' }} {...props} />}>{t.j.moveIn}</Button>}
       </PageHead>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {jobs?.length === 0 ? <Blank title={t.j.none}><p>{t.j.noneHelp}</p></Blank> : !list.error && (
+      {jobs?.length === 0 ? <EmptyState title={t.j.none}><p>{t.j.noneHelp}</p></EmptyState> : !list.error && (
         <table className="stack">
           <thead><tr><th>{t.j.job}</th><th>{t.state}</th><th>{t.when}</th><th className="num">{t.j.doneCount}</th></tr></thead>
           <tbody aria-busy={!jobs}>
-            {!jobs && <Waiting columns={4} />}
+            {!jobs && <Loading columns={4} />}
             {jobs?.map((j) => (
               <tr key={j.id}>
-                <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{t.j.types[j.type] ?? j.type}</Link>{j.file && <span className="sub">{j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isOver(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
+                <td className="a1"><Link to="/jobs/$id" params={{ id: j.id }} className="row">{t.j.types[j.type] ?? j.type}</Link>{j.file && <span className="sub">{j.file.name ?? (j.file.code && t.j.beginsWith(j.file.code))}</span>}{!isFinished(j) && <Progress value={j.progress} size="sm" mt={6} maw={240} aria-label={t.j.progress} />}</td>
                 <td className="a2"><JobState job={j} /></td>
                 <td className="nowrap a3">{f.time(j.created_at)}</td>
                 <td className="num a4">{f.count(j.result?.done_count)}{j.result?.requested_count != null && <span className="dim"> / {f.count(j.result.requested_count)}</span>}</td>
@@ -53,7 +53,7 @@ export function Jobs() {
           </tbody>
         </table>
       )}
-      <More cursor={cursor} next={list.data?.next_cursor} go={(next) => void navigate({ search: { cursor: next } })} />
+      <NextPage cursor={cursor} next={list.data?.next_cursor} go={(next) => void navigate({ search: { cursor: next } })} />
       {may('exports') && <Files />}
     </>
   )
@@ -63,7 +63,7 @@ export function Jobs() {
 const addressOf = (file: File) => `${root}v1/exports/${file.id}${new URL(file.result?.url ?? '', root).search}&for=spreadsheet`
 
 /** What sets a file apart from the others: of what it is, what for and for whom, and whether its codes are kept. */
-function Which({ file: e }: { file: File }) {
+function ExportScope({ file: e }: { file: File }) {
   const { t } = useText()
   const recipient = useRecipient()
   const kept = e.kept ? t.rq.areKept : e.kept_id ? t.rq.keptNoMore : e.exported_object === 'voucher' && t.rq.notKept
@@ -74,10 +74,10 @@ function Which({ file: e }: { file: File }) {
 function Files() {
   const { t, locale } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const [object, setObject] = useState<string>('voucher')
   const list = useQuery(exports.all)
-  const make = useMutation(exports.make({ exported_object: object as What }))
+  const make = useMutation(exports.create({ exported_object: object as ExportType }))
   const size = new Intl.NumberFormat(locale, { style: 'unit', unit: 'kilobyte', maximumFractionDigits: 0 })
   return (
     <Section title={t.j.files} aside={t.j.filesAside}>
@@ -93,10 +93,10 @@ function Files() {
       <ul className="life">
         {list.data?.exports.map((e) => (
           <li key={e.id}>
-            <div className="grow"><Which file={e} /><span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
+            <div className="grow"><ExportScope file={e} /><span className="sub">{f.time(e.created_at)} · {e.status === 'DONE' ? `${t.j.rows(e.rows)}, ${size.format(Math.ceil((e.result?.bytes ?? 0) / 1000))}` : e.status === 'ERROR' ? `${t.j.failed}: ${e.reason ?? ''}` : t.j.runs}</span></div>
             <div className="acts">
               {e.result && <Button component="a" variant="default" href={addressOf(e)} download>{t.j.download}</Button>}
-              {may('exports', 'change') && <ActButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? `${t.j.removeFileSure} ${e.kept_id ? t.j.staysKept : ''}` : undefined} change={exports.remove(e.id)} />}
+              {may('exports', 'change') && <ActionButton key={e.status} label={e.result || e.status === 'ERROR' ? t.remove : t.j.cancel} question={e.result ? `${t.j.removeFileSure} ${e.kept_id ? t.j.staysKept : ''}` : undefined} change={exports.remove(e.id)} />}
             </div>
           </li>
         ))}

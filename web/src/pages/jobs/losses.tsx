@@ -2,13 +2,13 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { shippingUnit, useGives } from '../../gives'
+import { shippingUnit, useBenefitLabel } from '../../benefit'
 import { Section } from '../../parts'
-import { useSaid } from '../../said'
+import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
-import { useReason } from './asked'
-import type { Shown } from './open'
-import { accepting, comingOf, isForWholeOrder, lossOf, mendOfLoss, refusing, unnamedOf, usersColumn, type Loss } from './questions'
+import { useReason } from './answers'
+import type { ReportProps } from './problems'
+import { accepting, importedRowsOf, isForWholeOrder, lossOf, correctionOfLoss, refusing, unnamedOf, usersColumn, type Loss } from './questions'
 
 type Row = components['schemas']['ImportRow']
 
@@ -17,9 +17,9 @@ const listedMax = 10
 const spelledMax = 4
 
 /** What the code of a row gives once its losses are accepted. */
-export function useThenGives() {
+export function useResultingBenefit() {
   const { t } = useText()
-  const gives = useGives()
+  const gives = useBenefitLabel()
   return (row: Row, reason = '') => {
     if (row.as?.discount?.unit_type === shippingUnit && /shipping/.test(reason)) return t.j.l.shipsAnywhere
     const text = gives(row.as as Parameters<typeof gives>[0]) || t.j.l.asCampaign
@@ -37,17 +37,17 @@ export function useNamed() {
 }
 
 /** Whether codes come without what a column says. Its list, its count and its answers are all about the same rows. */
-export function Losing({ column, details, report, hints, say, correct }: Shown & { column: string; details: string }) {
+export function LossDecision({ column, details, report, hints, say, correct }: ReportProps & { column: string; details: string }) {
   const { t, locale } = useText()
   const reason = useReason()
-  const then = useThenGives()
+  const then = useResultingBenefit()
   const w = t.j.l
   const loss = report.losses?.find((one) => one.column === column)
   const fresh = loss?.accepted ? unnamedOf(loss, hints) : []
-  const rows = [...new Set([...fresh, ...comingOf(loss), ...(loss?.rows ?? [])])]
+  const rows = [...new Set([...fresh, ...importedRowsOf(loss), ...(loss?.rows ?? [])])]
   const coming = rows.filter((row) => row.as)
   const next = coming.find((row) => report.review?.some((one) => one.line === row.line))
-  const mend = loss && mendOfLoss(loss)
+  const mend = loss && correctionOfLoss(loss)
   const title = column === usersColumn ? w.users : details.includes('free shipping may be limited by country') ? t.j.later.noCountries : t.j.lose(column)
   const spelled = coming.slice(0, spelledMax).map((row) => w.codeGives(row.code ?? '', then(row, loss?.reason)))
   const more = (loss?.codes_count ?? 0) - spelled.length
@@ -71,11 +71,11 @@ export function Losing({ column, details, report, hints, say, correct }: Shown &
 
 function Codes({ loss, rows, fresh }: { loss: Loss; rows: Row[]; fresh: Row[] }) {
   const { t } = useText()
-  const then = useThenGives()
+  const then = useResultingBenefit()
   const [all, setAll] = useState(false)
   const w = t.j.l
   const shown = all ? rows : rows.slice(0, listedMax)
-  const unlisted = loss.codes_count - comingOf(loss).length
+  const unlisted = loss.codes_count - importedRowsOf(loss).length
   return (
     <div>
       <dl className="cells losing">
@@ -94,10 +94,10 @@ function Codes({ loss, rows, fresh }: { loss: Loss; rows: Row[]; fresh: Row[] })
 }
 
 /** The conditions that the codes of a job came without. */
-export function CameWithout({ losses }: { losses: Loss[] }) {
+export function DroppedConditions({ losses }: { losses: Loss[] }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useSaid()
+  const said = useServerMessage()
   const named = useNamed()
   return (
     <Section title={t.j.l.cameWithout}>

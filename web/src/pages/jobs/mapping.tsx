@@ -1,12 +1,12 @@
 import { Button, NativeSelect } from '@mantine/core'
 import type { components } from '../../api/schema'
 import { Section } from '../../parts'
-import { useSaid } from '../../said'
+import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
-import { useHint, useWritten } from './asked'
-import type { Shown } from './open'
+import { useHint, useReportAmount } from './answers'
+import type { ReportProps } from './problems'
 import { openRows } from './questions'
-import { Becomes } from './review'
+import { RowPreview } from './review'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportMapping']
@@ -18,7 +18,7 @@ const entryOf = (row: Row) => `${row.key}=${row.means}`
 const fileOf = (rows: Row[]) => rows.filter((row) => row.state === 'mapped' || row.state === 'saved').map((row) => `${entryOf(row).replace(/\s+/g, ' ')}\n`).join('')
 
 /** The editable meaning of each column, type or status value, and setting. Each change starts a dry run. */
-export function Mapping({ report, hints, say, busy }: Shown & { busy: boolean }) {
+export function Mapping({ report, hints, say, busy }: ReportProps & { busy: boolean }) {
   const { t } = useText()
   const w = t.j.mapping
   if (!report.mapping) return null
@@ -47,7 +47,7 @@ export function Mapping({ report, hints, say, busy }: Shown & { busy: boolean })
 
 function useMeaningLabel({ kind }: Row) {
   const { t } = useText()
-  const said = useSaid()
+  const said = useServerMessage()
   const w = t.j.mapping
   return (means: string) => {
     const specific = { column: undefined, value: means === 'skip' ? w.skipRows : t.j.l.kinds[means], setting: t.j.l.gaps[means]?.[0] }[kind]
@@ -86,7 +86,7 @@ function MappingRow({ row, report, pending, onChange }: { row: Row; report: Repo
 /** The monetary value of a few codes, products or orders. */
 export function Preview({ report: { preview } }: { report: Report }) {
   const { t } = useText()
-  const written = useWritten()
+  const written = useReportAmount()
   const w = t.j.mapping
   if (!preview) return null
   const codes = preview.some((row) => row.as)
@@ -98,7 +98,7 @@ export function Preview({ report: { preview } }: { report: Report }) {
           {preview.filter((row, i) => preview.findIndex((other) => other.code === row.code) === i).map((row) => (
             <tr key={row.code}>
               <td className="mono wide">{row.code}</td>
-              <td className="wide">{row.as ? <Becomes row={row} /> : written(row.money)}</td>
+              <td className="wide">{row.as ? <RowPreview row={row} /> : written(row.money)}</td>
               {codes && <td className="wide">{row.order_before && w.costs(written(row.order_before), written(row.order_after))}</td>}
             </tr>
           ))}

@@ -40,14 +40,14 @@ export function questionsOf(report: Report, hints: Hints): Question[] {
 }
 
 /** The rows of a loss that become codes. */
-export const comingOf = (loss: Loss | undefined) => loss?.rows.filter((row) => row.as) ?? []
+export const importedRowsOf = (loss: Loss | undefined) => loss?.rows.filter((row) => row.as) ?? []
 
 const namedFor = (loss: Loss, hints: Hints) => hints.named?.find((one) => one.column === loss.column) ?? { lines: [], count: 0 }
 
 /** Those that its question had not named when it was answered. */
 export function unnamedOf(loss: Loss, hints: Hints) {
   const named = new Set<number>(namedFor(loss, hints).lines)
-  return comingOf(loss).filter((row) => !named.has(row.line))
+  return importedRowsOf(loss).filter((row) => !named.has(row.line))
 }
 
 /** An answer holds for the codes that its question named. A correction, or another answer that is taken back, can bring in more: then it is asked again. */
@@ -61,7 +61,7 @@ export const withdrawing = ({ drop, skip, named = [] }: Hints, column: string) =
 /** The hints by which the codes of a loss come without it. */
 export function accepting(hints: Hints, column: string, loss: Loss | undefined) {
   const rest = withdrawing(hints, column)
-  return { ...rest, drop: [...rest.drop, column], named: [...rest.named, { column, lines: comingOf(loss).map((row) => row.line), count: loss?.codes_count ?? 0 }] }
+  return { ...rest, drop: [...rest.drop, column], named: [...rest.named, { column, lines: importedRowsOf(loss).map((row) => row.line), count: loss?.codes_count ?? 0 }] }
 }
 
 /** And those by which they are left out. */
@@ -114,7 +114,7 @@ export function byLines(file: string) {
   return lined.length === rows.length ? `line,code,reason,details\n${lined.join('')}` : file
 }
 
-const mends: [RegExp, string][] = [
+const corrections: [RegExp, string][] = [
   [/^the card has a usage limit/, 'redemption_quantity'], [/one free of/, 'one_free_of'], [/an amount or a number of items/, 'minimum_order_amount'], [/remaining balance is unknown/, 'gift_balance'],
   [/^exclude\w*categories |exclusion of sale (products|items)/i, 'except_collections'], [/^exclude\w*product/i, 'except'], [/^product_categories /i, 'collections'],
   [/^group_restriction /i, 'segments'], [/the eligible customers/, 'holder'], [/individual use only/, 'exclusive=yes'],
@@ -122,9 +122,9 @@ const mends: [RegExp, string][] = [
 ]
 
 /** The correction that says what a row lacks, by the reason that the server gives; none where no correction can. */
-export const mendOf = (reason: string) => mends.find(([about]) => about.test(reason))?.[1]
+export const correctionOf = (reason: string) => corrections.find(([about]) => about.test(reason))?.[1]
 
-export const mendOfLoss = ({ column, reason }: components['schemas']['ImportLost']) => mendOf(`${column} ${reason}`)
+export const correctionOfLoss = ({ column, reason }: components['schemas']['ImportLost']) => correctionOf(`${column} ${reason}`)
 
 /** What a correction is about, as the server has it: of two about the same the later one holds. */
 function topicOf(what: string) {

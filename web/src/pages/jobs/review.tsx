@@ -4,14 +4,14 @@ import { useEffect, useRef, useState } from 'react'
 import { exclusiveCampaign } from '../../api/constants'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { shippingUnit, useGives } from '../../gives'
+import { shippingUnit, useBenefitLabel } from '../../benefit'
 import { Section } from '../../parts'
-import { useSaid } from '../../said'
+import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
-import { useReason, useWritten } from './asked'
-import { useThenGives } from './losses'
-import type { Correcting } from './open'
-import { fixesWith, lineOf, mendOf, mendOfLoss, usersColumn } from './questions'
+import { useReason, useReportAmount } from './answers'
+import { useResultingBenefit } from './losses'
+import type { Correcting } from './problems'
+import { fixesWith, lineOf, correctionOf, correctionOfLoss, usersColumn } from './questions'
 
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
@@ -23,7 +23,7 @@ const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'da
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
 /** The correction that a row most likely needs. */
-const firstFor = (row: Row) => mendOf(reasonOf(row) ?? '') ?? row.loses?.map(mendOfLoss).find(Boolean) ?? mendOf(row.doubt ?? '') ?? (row.as ? 'off' : 'other')
+const firstFor = (row: Row) => correctionOf(reasonOf(row) ?? '') ?? row.loses?.map(correctionOfLoss).find(Boolean) ?? correctionOf(row.doubt ?? '') ?? (row.as ? 'off' : 'other')
 /** Reports a free article for which nothing has to be bought. */
 const isGiveaway = ({ as, least, with: bought }: Row) => as?.discount?.type === 'UNIT' && as.discount.unit_type !== shippingUnit && !least && !bought
 /** One name with a comma must not look like two. */
@@ -33,7 +33,7 @@ const listed = (names: (string | undefined)[]) => names.map((name) => (name?.inc
 export function Review({ report, fixes, say, open, setOpen }: { report: Report; fixes: string[]; say: (fixes: string[]) => void; open: Correcting; setOpen: (row: Correcting) => void }) {
   const { t } = useText()
   const w = t.j.l
-  const said = useSaid()
+  const said = useServerMessage()
   const [another, setAnother] = useState('')
   const worded = (fix: string) => {
     const what = fix.slice(fix.indexOf(':') + 1)
@@ -62,17 +62,17 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
             <div><span className="mono">{row.code}</span><span className="sub">{w.line(row.line)}</span></div>
             <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{said(row.doubt)}</p>}{row.loses?.map((l) => <p key={l.column} className="loses sentence">{l.column === usersColumn ? said(l.reason) : `${t.j.lose(l.column)}: ${said(l.reason)}`}</p>)}</div>
             <div>
-              {!row.as && report.questions?.some((q) => q.rows) ? <span className="dim">{t.j.later.waits}</span> : <Becomes row={row} />}
+              {!row.as && report.questions?.some((q) => q.rows) ? <span className="dim">{t.j.later.waits}</span> : <RowPreview row={row} />}
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open?.line === row.line} onClick={() => setOpen(open?.line === row.line ? undefined : { line: row.line })}>{w.correct}</Button>
-            {open?.line === row.line && <Correct key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open?.line === row.line && <CorrectionForm key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
       <div className="another">
         <TextInput label={w.another} placeholder={w.anotherHelp} value={another} onChange={(e) => setAnother(e.currentTarget.value)} />
-        {another.trim() && <Correct first="off" report={report} others={0} take={(what) => take(what, [`${named}:`])} />}
+        {another.trim() && <CorrectionForm first="off" report={report} others={0} take={(what) => take(what, [`${named}:`])} />}
         <div>{fixes.filter((fix) => !report.review?.some((row) => fix.startsWith(ofLine(row)))).map((fix) => back(fix, `${fix.slice(0, fix.indexOf(':'))}: ${worded(fix)}`))}</div>
       </div>
     </Section>
@@ -82,12 +82,12 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
 /** The name of a day of the week, from 0 for Sunday. 1 January 2023 was one. */
 const weekday = (language: string, day: number) => new Date(Date.UTC(2023, 0, 1 + day)).toLocaleDateString(language, { weekday: 'long', timeZone: 'UTC' })
 
-export function Becomes({ row }: { row: Row }) {
+export function RowPreview({ row }: { row: Row }) {
   const { t, language } = useText()
   const f = useFormat()
-  const gives = useGives()
-  const then = useThenGives()
-  const written = useWritten()
+  const gives = useBenefitLabel()
+  const then = useResultingBenefit()
+  const written = useReportAmount()
   const reason = useReason()
   const w = t.j.l
   const v = row.as
@@ -108,7 +108,7 @@ export function Becomes({ row }: { row: Row }) {
   return <div>{row.loses ? then(row) : gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span>{isGiveaway(row) && <p className="loses">{w.nothingToBuy}</p>}</div>
 }
 
-function Correct({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string[], all: boolean) => void }) {
+function CorrectionForm({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string[], all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
   const [what, setWhat] = useState(first)

@@ -1,17 +1,17 @@
 import type { Allowance, Progress } from '../../api/overview'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
-import { freeOf, useChange } from './going'
+import { remainingOf, useChange } from './progress'
 import { Meter } from './meter'
 import './overview.css'
 
 /** So much of a limit is taken, as figures and as a bar. */
-export function Taken({ of: a, write }: { of: Allowance; write: (n: number) => string }) {
+export function LimitUsage({ of: a, write }: { of: Allowance; write: (n: number) => string }) {
   const { t } = useText()
   return (
     <>
       <b>{write(a.used)}</b> <span className="dim">{t.going.of(write(a.limit))}{a.period && ` ${t.o.periods[a.period]}`}</span>
-      <Meter spent={a.used / a.limit} reserved={a.locked / a.limit} label={`${t.reserved} ${write(a.locked)}, ${t.free} ${write(freeOf(a))}`} />
+      <Meter spent={a.used / a.limit} reserved={a.locked / a.limit} label={`${t.reserved} ${write(a.locked)}, ${t.free} ${write(remainingOf(a))}`} />
     </>
   )
 }

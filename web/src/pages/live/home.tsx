@@ -2,14 +2,14 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import * as overview from '../../api/overview'
-import { Blank, Failed, PageHead, Section } from '../../parts'
-import { useMay } from '../../session'
+import { EmptyState, Failed, PageHead, Section } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { useBranchNeeds } from './branch-needs'
+import { useBranchAlerts } from './branch-alerts'
 import { ThisWeek } from './figures'
-import { useGoing } from './going'
-import { useCampaignNeed, useOtherNeeds, type Need } from './needs'
-import { WaysIn } from './ways-in'
+import { useProgressSummary } from './progress'
+import { useCampaignAlert, useOtherAlerts, type Alert } from './alerts'
+import { GettingStarted } from './getting-started'
 import { Days, Weeks } from './week'
 
 /** So many running campaigns stand beside the days of a week. */
@@ -17,18 +17,18 @@ const shown = 8
 /** Among so many the busiest are looked for. */
 const asked = 50
 
-const weight = (n: Need) => (n.refuses ? 2 : n.urgent ? 1 : 0)
+const weight = (n: Alert) => (n.refuses ? 2 : n.urgent ? 1 : 0)
 
 /** What needs somebody, and how the week goes. */
 export function Home() {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const list = useQuery(overview.campaigns({ state: 'running', limit: asked }))
   const week = useQuery(overview.week)
-  const ofCampaign = useCampaignNeed()
-  const others = useOtherNeeds()
+  const ofCampaign = useCampaignAlert()
+  const others = useOtherAlerts()
   const rows = list.data?.data ?? []
-  const places = useBranchNeeds(rows)
+  const places = useBranchAlerts(rows)
   const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
   const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...places.needs, ...campaigns].sort((a, b) => weight(b) - weight(a))
@@ -43,11 +43,11 @@ export function Home() {
       {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
       {needs.length > 0 && (
         <ul className="needs" aria-label={t.going.whatNeeds}>
-          {needs.map((n, i) => <Needed key={n.key} need={n} first={i === 0} />)}
+          {needs.map((n, i) => <Alerts key={n.key} need={n} first={i === 0} />)}
           {more > 0 && <li><Link to="/campaigns" search={{ q: '', page: 1, state: 'running' }}>{t.going.moreNeed(more)}</Link></li>}
         </ul>
       )}
-      {isNew && <WaysIn />}
+      {isNew && <GettingStarted />}
       {week.data && !isIdle && <Weeks week={week.data} />}
       {!isIdle && (
         <div className="cols halves">
@@ -59,7 +59,7 @@ export function Home() {
   )
 }
 
-function Needed({ need: n, first }: { need: Need; first: boolean }) {
+function Alerts({ need: n, first }: { need: Alert; first: boolean }) {
   const { t } = useText()
   return (
     <li>
@@ -75,10 +75,10 @@ function Needed({ need: n, first }: { need: Need; first: boolean }) {
 function Running({ all, count }: { all: overview.Progress[]; count: number }) {
   const { t } = useText()
   const rows = [...all.filter((p) => p.attention), ...all.filter((p) => !p.attention).sort((a, b) => b.this_week - a.this_week)].slice(0, shown)
-  const going = useGoing()
+  const going = useProgressSummary()
   return (
     <Section title={t.runningNow} aside={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.allCampaigns}</Link>}>
-      {rows.length === 0 ? <Blank title={t.noneRuns}><p>{t.noneRunsWhy}</p></Blank> : (
+      {rows.length === 0 ? <EmptyState title={t.noneRuns}><p>{t.noneRunsWhy}</p></EmptyState> : (
         <table>
           <thead><tr><th>{t.campaign}</th><th className="num">{t.going.thisWeek}</th></tr></thead>
           <tbody>

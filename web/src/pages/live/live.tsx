@@ -4,18 +4,18 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { useEffect, useRef, useState, type CSSProperties } from 'react'
 import * as campaigns from '../../api/campaigns'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
-import { Blank, Failed, PageHead, stateOf } from '../../parts'
-import { useMay } from '../../session'
+import { EmptyState, Failed, PageHead, stateOf } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { byReason, useReason } from '../offers/reason'
+import { byReason, useReason } from '../offers/decline-reason'
 import { useDates, useOffer } from '../offers/terms'
-import { useTurn } from '../offers/turn'
-import { useAsking, useBeforeTurn } from '../requests/of-campaign'
+import { useToggleCampaign } from '../offers/toggle'
+import { useApprovalLabels, useToggleWarning } from '../approvals/campaign'
 import { budgetOf, useBudgetFigure, usesOf, type Budget } from './budget'
 import { Meter } from './meter'
-import { useNear } from './near'
+import { useRelativeTime } from './relative-time'
 import { Bars, Rate, SecondsTable } from './seconds'
 import './live.css'
 
@@ -30,17 +30,17 @@ type Sample = { at: number; used: number }
 export function Live() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const offer = useOffer()
   const dates = useDates()
-  const near = useNear()
+  const near = useRelativeTime()
   const reason = useReason()
-  const asking = useAsking()
-  const turn = useTurn()
+  const asking = useApprovalLabels()
+  const turn = useToggleCampaign()
   const figure = useBudgetFigure()
   const { id: campaignId } = useParams({ from: '/in/live/$id' })
   const campaign = useQuery({ ...campaigns.one(campaignId), refetchInterval: 5000 })
-  const before = useBeforeTurn(campaign.data?.id ?? '')
+  const before = useToggleWarning(campaign.data?.id ?? '')
   const live = useQuery(campaigns.live(campaignId))
   const now = useNow()
   const s = live.data?.summary
@@ -84,7 +84,7 @@ export function Live() {
           <ul aria-label={t.whyRefused}>{why.slice(0, 5).map((r) => <li key={r.id}><b>{f.count(r.count)}</b> {reason(c, r).title}</li>)}</ul>
           <SecondsTable live={live.data} />
         </div>
-        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActButton loud label={asking?.goOn ?? t.goOnSelling} question={before.on} change={turn(c, true)} /> : <ActButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${before.off}`} change={turn(c, false)} />)}
+        {may('offers', 'change') && stateOf(c) !== 'ended' && (paused ? <ActionButton loud label={asking?.goOn ?? t.goOnSelling} question={before.on} change={turn(c, true)} /> : <ActionButton danger loud label={t.pauseSale} question={`${t.pauseSaleSure} ${before.off}`} change={turn(c, false)} />)}
       </footer>
     </div>
   )
@@ -129,7 +129,7 @@ function Empty({ budget: { free, usedUp, allReserved, closed, period }, pace, re
 }
 
 /** The running campaigns, one of which goes on the wall. */
-export function LiveWhich() {
+export function LivePicker() {
   const { t } = useText()
   const offer = useOffer()
   const list = useQuery(campaigns.running)
@@ -138,7 +138,7 @@ export function LiveWhich() {
     <>
       <PageHead title={t.liveWhich} lead={t.liveWhichWhy} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {running?.length === 0 && <Blank title={t.noneRuns}><p>{t.noneRunsWhy}</p></Blank>}
+      {running?.length === 0 && <EmptyState title={t.noneRuns}><p>{t.noneRunsWhy}</p></EmptyState>}
       {running?.map((c) => <p key={c.id} className="which"><Button component={Link} to={`/live/${c.id}`} variant="default">{c.name}</Button> <span className="dim">{offer(c)}</span></p>)}
     </>
   )

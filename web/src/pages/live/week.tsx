@@ -2,10 +2,10 @@ import { Link } from '@tanstack/react-router'
 import type { Week } from '../../api/overview'
 import { useFormat } from '../../format'
 import { Section } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { useChange } from './going'
-import { useNear } from './near'
+import { useChange } from './progress'
+import { useRelativeTime } from './relative-time'
 
 /** The last minute that is counted. */
 const lastMinute = (week: Week) => Date.parse(week.this_week.until) - 1
@@ -20,7 +20,7 @@ function useDayName(weekday: 'long' | 'short') {
 export function Weeks({ week }: { week: Week }) {
   const { t } = useText()
   const f = useFormat()
-  const near = useNear()
+  const near = useRelativeTime()
   const change = useChange()
   const name = useDayName('long')
   const money = (n: number) => f.money(n, week.currency)
@@ -42,8 +42,8 @@ export function Weeks({ week }: { week: Week }) {
 export function Days({ week }: { week: Week }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const near = useNear()
+  const may = usePermission()
+  const near = useRelativeTime()
   const name = useDayName('short')
   const most = Math.max(1, ...week.days.flatMap((d) => [d.this_week ?? 0, d.last_week]))
   const all = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }

@@ -2,16 +2,16 @@ import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { lazy, useState } from 'react'
 import * as campaigns from '../../api/campaigns'
-import { Later } from '../../later'
-import { useMay } from '../../session'
+import { LazyBoundary } from '../../lazy-boundary'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 
-const More = lazy(() => import('../jobs/more'))
+const GenerateCodes = lazy(() => import('../jobs/generate-codes'))
 
 /** Who may make a campaign with codes may add codes to it. Who may make no cards reads who does. */
 export function AddCodes({ campaign }: { campaign: string }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const [open, setOpen] = useState(false)
   const c = useQuery({ ...campaigns.one(campaign), enabled: may('offers', 'change') }).data
   if (!may('offers', 'change') || !c?.voucher) return null
@@ -19,7 +19,7 @@ export function AddCodes({ campaign }: { campaign: string }) {
   return (
     <>
       <Button variant="default" onClick={() => setOpen(true)}>{t.j.more.button}</Button>
-      {open && <Later><More campaign={c} onClose={() => setOpen(false)} /></Later>}
+      {open && <LazyBoundary><GenerateCodes campaign={c} onClose={() => setOpen(false)} /></LazyBoundary>}
     </>
   )
 }

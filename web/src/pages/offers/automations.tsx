@@ -6,12 +6,12 @@ import * as customers from '../../api/customers'
 import type { components } from '../../api/schema'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { readWhole } from '../../formats'
+import { readInteger } from '../../formats'
 import { Failed, Note, PageHead } from '../../parts'
-import { useSaid } from '../../said'
-import { useMay } from '../../session'
+import { useServerMessage } from '../../server-message'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { CampaignPick } from '../service/parts'
+import { CampaignPick } from '../support/parts'
 import { Choice } from './fields'
 import './offers.css'
 
@@ -40,19 +40,19 @@ const formOf = (all: All) => ({
   kinds: Object.fromEntries(kinds.map((kind) => [kind.name, oneOf(all, kind)])) as Record<Kind['name'], One>,
 })
 type Form = ReturnType<typeof formOf>
-const isNumber = (text: string) => readWhole(text) !== undefined
+const isNumber = (text: string) => readInteger(text) !== undefined
 
 /** Only what was changed is sent, so that nobody's other change is lost. */
 function changesOf(was: Form, now: Form): Update {
   const changes: Update = {
     ...(was.consent !== now.consent && { consent: now.consent }),
-    ...(was.anHour !== now.anHour && { messages_an_hour: readWhole(now.anHour) ?? 0 }),
+    ...(was.anHour !== now.anHour && { messages_an_hour: readInteger(now.anHour) ?? 0 }),
     ...(was.hour !== now.hour && { hour: Number(now.hour) }),
     ...(was.language !== now.language && { language: now.language.trim() }),
   }
   for (const { name } of kinds) {
     const { on, campaign, days, channel } = now.kinds[name]
-    if (JSON.stringify(was.kinds[name]) !== JSON.stringify(now.kinds[name])) changes[name] = on ? { ...(campaign && { campaign }), days: readWhole(days) ?? 0, channel } : null
+    if (JSON.stringify(was.kinds[name]) !== JSON.stringify(now.kinds[name])) changes[name] = on ? { ...(campaign && { campaign }), days: readInteger(days) ?? 0, channel } : null
   }
   return changes
 }
@@ -72,9 +72,9 @@ export function Automations() {
 
 function Edit({ all }: { all: All }) {
   const { t } = useText()
-  const said = useSaid()
+  const said = useServerMessage()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const consents = useQuery({ ...customers.consents, enabled: may('customers', 'read') })
   const [was, setWas] = useState(() => formOf(all))
   const [form, setForm] = useState(was)

@@ -3,13 +3,13 @@ import { useQueries } from '@tanstack/react-query'
 import { Link, useSearch } from '@tanstack/react-router'
 import { matching } from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
-import { beginOf } from '../../days'
+import { startOfDay } from '../../days'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
-import { Blank, Failed, PageHead, Section, stateOf, StateWord } from '../../parts'
+import { useBenefitLabel } from '../../benefit'
+import { EmptyState, Failed, PageHead, Section, stateOf, StatusBadge } from '../../parts'
 import { useText } from '../../text'
 import { monthAfter, useMonth } from './month'
-import { cityOf } from './sentence'
+import { cityOf } from './summary'
 import './offers.css'
 
 /** A filter of the list of campaigns, as JSON: what a date is, or that there is none. */
@@ -21,8 +21,8 @@ export function Calendar() {
   const { t } = useText()
   const f = useFormat()
   const { month, name } = useMonth(useSearch({ from: '/in/campaigns/calendar' }).month)
-  const begin = beginOf(`${month}-01`, f.zone) ?? ''
-  const end = beginOf(`${monthAfter(month, 1)}-01`, f.zone) ?? ''
+  const begin = startOfDay(`${month}-01`, f.zone) ?? ''
+  const end = startOfDay(`${monthAfter(month, 1)}-01`, f.zone) ?? ''
   // A campaign may have a start, an end, both or none: each kind is a question that the server counts.
   const found = useQueries({
     queries: [filtersOf({ $before: end }, { $after: begin }), filtersOf({ $before: end }, none), filtersOf(none, { $after: begin }), filtersOf(none, none)].map((filters, i) => matching(filters, i === 3 ? 1 : undefined)),
@@ -36,7 +36,7 @@ export function Calendar() {
     <>
       <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={name} lead={t.timesIn(cityOf(f.zone))}>{to(-1, t.o.monthBefore)}{to(1, t.o.monthAfter)}</PageHead>
       {error && <Failed error={error.error} again={() => found.forEach((q) => void q.refetch())} />}
-      {found.every((q) => q.data) && dated.length === 0 && <Blank title={t.o.monthEmpty}><p>{t.o.monthEmptyHelp}</p></Blank>}
+      {found.every((q) => q.data) && dated.length === 0 && <EmptyState title={t.o.monthEmpty}><p>{t.o.monthEmptyHelp}</p></EmptyState>}
       {dated.length > 0 && <Section title={t.campaigns} aside={left > 0 && t.o.monthMore(left)}><ul className="months">{dated.map((c) => <Row key={c.id} campaign={c} from={Date.parse(begin)} to={Date.parse(end)} />)}</ul></Section>}
       {always > 0 && <p className="dim pad">{t.o.monthAlways(always)} <Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link></p>}
     </>
@@ -46,7 +46,7 @@ export function Calendar() {
 function Row({ campaign: c, from, to }: { campaign: Campaign; from: number; to: number }) {
   const { t } = useText()
   const f = useFormat()
-  const gives = useGives()
+  const gives = useBenefitLabel()
   const start = c.start_date ? Date.parse(c.start_date) : -Infinity
   const end = c.expiration_date ? Date.parse(c.expiration_date) : Infinity
   const part = (at: number) => (100 * (Math.min(Math.max(at, from), to) - from)) / (to - from)
@@ -61,7 +61,7 @@ function Row({ campaign: c, from, to }: { campaign: Campaign; from: number; to: 
         </div>
         <span className="sub">{c.start_date ? f.day(c.start_date) : t.o.monthOpen} – {c.expiration_date ? f.lastDay(c.expiration_date) : t.noEnd}</span>
       </div>
-      <StateWord state={stateOf(c)} />
+      <StatusBadge state={stateOf(c)} />
     </li>
   )
 }

@@ -3,34 +3,34 @@ import { useMediaQuery } from '@mantine/hooks'
 import { IconChevronDown } from '@tabler/icons-react'
 import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router'
-import { useDoneBy } from '../service/names'
-import { useTurn } from './turn'
+import { useActorLabel } from '../support/names'
+import { useToggleCampaign } from './toggle'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign as Shown } from '../../api/client'
 import * as overview from '../../api/overview'
 import type { components } from '../../api/schema'
 import * as refusals from '../../api/refusals'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
-import { Failed, Note, PageHead, Section, stateOf, StateWord } from '../../parts'
-import { useMay } from '../../session'
+import { Failed, Note, PageHead, Section, stateOf, StatusBadge } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { InBranches } from '../branches/campaign'
 import { usesOf } from '../live/budget'
-import { useRemedy } from '../live/going'
-import { useMending, useRequestNeed, useTrouble } from '../live/needs'
-import { useNear } from '../live/near'
-import { RequestsOf, useAsking, useBeforeTurn } from '../requests/of-campaign'
+import { useRemedy } from '../live/progress'
+import { usePendingFix, useApprovalAlert, useCampaignProblem } from '../live/alerts'
+import { useRelativeTime } from '../live/relative-time'
+import { CampaignApprovals, useApprovalLabels, useToggleWarning } from '../approvals/campaign'
 import { useCountsSince } from './counts-since'
 import { Settings } from './edit'
 import { isPlain } from './form'
 import { History, LastChanges } from './history'
-import { Codes, HandedOut, Redemptions, Refused, WhyRefused } from './lists'
+import { Codes, Assignments, Redemptions, Declines, DeclineReasons } from './lists'
 import { useSharedCode } from './own-code'
 import { Raise } from './raise'
 import { DayByDay } from './report'
-import { cityOf } from './sentence'
-import { rulesOf, termsOf, useConditions, useDates, useOffer, usePlaces } from './terms'
+import { cityOf } from './summary'
+import { rulesOf, termsOf, useConditions, useDates, useOffer, useLocationsLabel } from './terms'
 import './offers.css'
 
 type Summary = components['schemas']['CampaignSummary']
@@ -38,16 +38,16 @@ type Usage = components['schemas']['LimitUsage']
 
 export function Campaign() {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const { id: campaignId } = useParams({ from: '/in/campaigns/$id' })
   const { tab, range, as } = useSearch({ from: '/in/campaigns/$id' })
   const navigate = useNavigate({ from: '/campaigns/$id' })
   const campaign = useQuery(campaigns.one(campaignId))
   const summary = useQuery({ ...campaigns.summary(campaignId), refetchInterval: 5000 })
-  const before = useBeforeTurn(campaign.data?.id ?? '')
-  const asking = useAsking()
-  const turn = useTurn()
-  const mending = useMending()
+  const before = useToggleWarning(campaign.data?.id ?? '')
+  const asking = useApprovalLabels()
+  const turn = useToggleCampaign()
+  const mending = usePendingFix()
   const { progress } = useProgress(campaignId)
   const c = campaign.data
   if (campaign.error) return <Failed error={campaign.error} again={() => void campaign.refetch()} />
@@ -67,28 +67,28 @@ export function Campaign() {
   const at = tabs.some(([name]) => name === tab) ? tab : 'overview'
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={<StateWord state={draft ? 'draft' : stateOf(c)} />}
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={c.name} state={<StatusBadge state={draft ? 'draft' : stateOf(c)} />}
         lead={<Lead c={c} />}>
         {may('offers', 'change') && (
           <>
             {isPlain(c) && <Button variant="default" renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 1, draft: '', from: campaignId }} {...props} />}>{t.o.clone}</Button>}
             {draft && isPlain(c) ? <Button renderRoot={(props) => <Link to="/campaigns/new" search={{ step: 6, draft: campaignId, from: '' }} {...props} />}>{t.o.goOn}</Button>
               : stateOf(c) === 'ended' && !draft ? null
-              : c.active === false ? <ActButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} question={before.on} change={turn(c, true)} /> : <ActButton label={t.pause} question={`${t.pauseSure} ${before.off}`} change={turn(c, false)} />}
+              : c.active === false ? <ActionButton label={draft ? (asking?.start ?? t.o.startNow) : (asking?.goOn ?? t.resume)} question={before.on} change={turn(c, true)} /> : <ActionButton label={t.pause} question={`${t.pauseSure} ${before.off}`} change={turn(c, false)} />}
             {!draft && <Button variant="default" onClick={() => void edit()}>{t.o.edit}</Button>}
           </>
         )}
       </PageHead>
       {draft && isPlain(c) && may('offers', 'change') && <p className="dim pad">{t.o.draftShown}</p>}
       {!draft && stateOf(c) === 'paused' && <Paused campaign={c.id} />}
-      <RequestsOf campaign={c.id} but={at === 'overview' && progress ? mending(progress).waits : undefined} />
+      <CampaignApprovals campaign={c.id} but={at === 'overview' && progress ? mending(progress).waits : undefined} />
       <Tabs value={at} onChange={(next) => open(next ?? 'overview')} keepMounted={false} className="tabs">
         <TabRow label={c.name} tabs={tabs} at={at} open={open} />
         <Tabs.Panel value="overview"><Attention campaign={c.id} open={open} />{tab === 'raise' && may('offers', 'change') && <Raising campaign={c.id} close={() => open('overview')} />}<Overview c={c} summary={summary.data} error={summary.error} toBranches={tab === 'branches'} /></Tabs.Panel>
         <Tabs.Panel value="codes"><Codes campaign={c} /></Tabs.Panel>
         <Tabs.Panel value="redemptions"><Redemptions campaign={campaignId} /></Tabs.Panel>
-        <Tabs.Panel value="refused"><Refused campaign={c} /></Tabs.Panel>
-        <Tabs.Panel value="given"><HandedOut campaign={campaignId} /></Tabs.Panel>
+        <Tabs.Panel value="refused"><Declines campaign={c} /></Tabs.Panel>
+        <Tabs.Panel value="given"><Assignments campaign={campaignId} /></Tabs.Panel>
         <Tabs.Panel value="history"><History campaign={c.id} /></Tabs.Panel>
         <Tabs.Panel value="settings"><Settings campaign={c} /></Tabs.Panel>
       </Tabs>
@@ -130,7 +130,7 @@ function Lead({ c }: { c: Shown }) {
   const f = useFormat()
   const offer = useOffer()
   const conditions = useConditions()
-  const places = usePlaces(c)
+  const places = useLocationsLabel(c)
   const isAhead = c.creation_status === 'DRAFT' || Date.parse(c.start_date ?? '') > Date.now()
   const dates = useDates()(isAhead ? c.start_date : undefined, c.expiration_date)
   if (conditions.pending) return '…'
@@ -142,7 +142,7 @@ function Lead({ c }: { c: Shown }) {
 function Paused({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
-  const doneBy = useDoneBy()
+  const doneBy = useActorLabel()
   const found = useQuery(overview.campaigns({ search: campaign, state: 'paused' }))
   const p = found.data?.data.find((one) => one.campaign.id === campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
@@ -153,11 +153,11 @@ function Paused({ campaign }: { campaign: string }) {
 
 /** The one thing that is wrong, with the button that mends it. */
 function Attention({ campaign, open }: { campaign: string; open: (tab: string) => void }) {
-  const may = useMay()
-  const trouble = useTrouble()
+  const may = usePermission()
+  const trouble = useCampaignProblem()
   const remedy = useRemedy()
-  const mending = useMending()
-  const asked = useRequestNeed()
+  const mending = usePendingFix()
+  const asked = useApprovalAlert()
   const { found, progress: p } = useProgress(campaign)
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   if (!p?.attention) return null
@@ -178,7 +178,7 @@ function Raising({ campaign, close }: { campaign: string; close: () => void }) {
 
 function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Summary | undefined; error: unknown; toBranches: boolean }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const limits = s?.limits ?? []
   const since = useCountsSince(c)
   return (
@@ -189,7 +189,7 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
         <div>
           <Figures c={c} summary={s} />
           <DayByDay campaign={c} />
-          {may('redemptions') && <WhyRefused campaign={c} linked />}
+          {may('redemptions') && <DeclineReasons campaign={c} linked />}
         </div>
         <div>
           {limits.filter((l) => l.redemptions === undefined).map((l, i) => <Budget key={i} limit={l} since={since(l)} />)}
@@ -206,7 +206,7 @@ function Overview({ c, summary: s, error, toBranches }: { c: Shown; summary: Sum
 function Figures({ c, summary: s }: { c: Shown; summary: Summary | undefined }) {
   const { t } = useText()
   const f = useFormat()
-  const reads = useMay()('redemptions')
+  const reads = usePermission()('redemptions')
   const refused = useQuery({ ...refusals.counts(c.id), enabled: reads }).data?.data.reduce((sum, one) => sum + one.count, 0)
   const r = s?.redemptions
   const cards = c.voucher?.gift
@@ -250,7 +250,7 @@ function Budget({ limit: l, since }: { limit: Usage; since: string }) {
 function Terms({ c, uses, codes }: { c: Shown; uses: Usage[]; codes: number | undefined }) {
   const { t } = useText()
   const f = useFormat()
-  const near = useNear()
+  const near = useRelativeTime()
   const since = useCountsSince(c)
   const { shared, error } = useSharedCode(c)
   const limits = c.voucher?.redemption

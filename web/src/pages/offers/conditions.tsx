@@ -3,14 +3,14 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { usePlainRules } from './plain-rules'
 import { useConditions } from './terms'
-import { quiet } from '../../api/change'
+import { quiet } from '../../api/mutation'
 import * as rules from '../../api/rules'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
-import { leastOf, type Form } from './form'
+import { minimumOrderOf, type Form } from './form'
 import type { StepProps } from './steps'
 
 /** Makes the two rules that are wanted most. One that says the same already is taken again. Without an answer, error says why. */
@@ -19,7 +19,7 @@ export function useCommonRules() {
   const f = useFormat()
   const known = useQuery(rules.all)
   const plain = usePlainRules()
-  const make = useMutation(quiet(rules.make))
+  const make = useMutation(quiet(rules.create))
   const withRule = async (form: Form, name: string, field: string, conditions: Record<string, unknown[]>) => {
     const says = (r: { rules: object }) => JSON.stringify(Object.values(r.rules).filter((one) => typeof one === 'object').map((one) => [one.name, one.conditions]))
     const wanted = { name, rules: { 1: { name: field, conditions } } }
@@ -32,7 +32,7 @@ export function useCommonRules() {
     firstOrder: (form: Form) => withRule(form, t.o.firstOrder, 'customer.first_order', { $is: [true] }),
     /** The form in which a least order that was typed has become a rule. Whatever saves a form asks for this first. */
     settled: async (form: Form): Promise<Form | undefined> => {
-      const least = f.amount(leastOf(form))
+      const least = f.amount(minimumOrderOf(form))
       if (!least) return form
       const same = plain.find((r) => r.least === least && r.shown === t.o.ruleFrom(f.money(least)))
       const ids = same ? [...new Set([...form.rules, same.id])] : await withRule(form, t.o.ruleFrom(f.money(least)), 'order.amount', { $more_than_or_equal: [least] })
@@ -41,7 +41,7 @@ export function useCommonRules() {
   }
 }
 
-export function LeastOrder({ value, error, description, onChange }: { value: string; error: string | undefined; description?: string; onChange: (least: string) => void }) {
+export function MinimumOrder({ value, error, description, onChange }: { value: string; error: string | undefined; description?: string; onChange: (least: string) => void }) {
   const { t } = useText()
   const f = useFormat()
   return <UnitInput label={t.o.fromAmount} description={description} value={value} error={error} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => onChange(e.currentTarget.value)} />
@@ -74,7 +74,7 @@ export function Conditions({ form, wrong, set }: StepProps) {
   return (
     <>
       <MultiSelect label={t.o.conditions} value={form.rules} error={wrong.rules} onChange={choose} data={[...names].map(([value, label]) => ({ value, label }))} searchable nothingFoundMessage={t.nothingFound} />
-      <LeastOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
+      <MinimumOrder value={least} error={wrong.least} description={elsewhere > (f.amount(least) ?? Infinity) ? t.plan.leastElsewhere(f.money(elsewhere)) : ''} onChange={(typed) => set({ least: typed, rules: others })} />
       <Button variant="default" onClick={() => void common.firstOrder(form).then(takeFirst)}>{t.o.firstOrder}</Button>
       <span className="hidden" aria-live="polite">{pressed && form.rules.includes(pressed) && t.chosen(t.o.firstOrder)}</span>
       {error && <Failed error={error} />}

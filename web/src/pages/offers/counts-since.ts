@@ -3,10 +3,10 @@ import * as audit from '../../api/audit'
 import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import type { components } from '../../api/schema'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { measureOf, webShop } from '../branches/places-of'
-import { day, useNear } from '../live/near'
+import { measureOf, webShop } from '../branches/limit-scope'
+import { day, useRelativeTime } from '../live/relative-time'
 
 type Limit = components['schemas']['CampaignLimit']
 type Usage = components['schemas']['LimitUsage']
@@ -26,8 +26,8 @@ const fieldOf = (l: Limit) => ['limits', l.scope, l.branch_id, l.period, measure
 /** Says from when a figure counts, where that is later than it seems. The campaign's history knows when a limit was set. */
 export function useCountsSince(c: Campaign) {
   const g = useText().t.going
-  const may = useMay()
-  const near = useNear()
+  const may = usePermission()
+  const near = useRelativeTime()
   const used = useWasUsed(c)
   const log = useQuery({ ...audit.page({ resource: c.id, cursor: '' }), enabled: may('audit', 'own') }).data
   const isWhole = may('audit') && log !== undefined && !log.has_more

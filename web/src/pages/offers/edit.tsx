@@ -2,41 +2,41 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
-import { quiet } from '../../api/change'
-import { isOlderCopy, type Campaign } from '../../api/client'
-import { AsksWhoLeaves } from '../../asks-who-leaves'
+import { quiet } from '../../api/mutation'
+import { isVersionConflict, type Campaign } from '../../api/client'
+import { LeaveGuard } from '../../leave-guard'
 import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { Outdates } from '../requests/outdates'
+import { Outdates } from '../approvals/outdates'
 import { useCommonRules } from './conditions'
 import { useWasUsed } from './counts-since'
-import { useFocusWrong } from './fields'
+import { useFocusInvalid } from './fields'
 import { changesOf, createOf, formOf, isPlain, type Form, type Update } from './form'
 import { useOtherZone } from './other-zone'
-import { Outlook } from './outlook'
+import { Forecast } from './forecast'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
-import { copyOf } from './read-anew'
-import { useSentence } from './sentence'
+import { versionOf } from './reloaded'
+import { useSummary } from './summary'
 import { Spent, useSpent } from './spent'
-import { GivesStep, LimitsStep, NameForCustomers, WhoStep } from './steps'
-import { Touches } from './touches'
+import { ValueStep, LimitsStep, NameForCustomers, EligibilityStep } from './steps'
+import { AffectedCodes } from './affected-codes'
 import { Unsaved } from './unsaved'
 
 /** What can change of a campaign that is there: the steps of the wizard, with what the change would come to. */
 export function Settings({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const sentence = useSentence()
+  const may = usePermission()
+  const sentence = useSummary()
   const [was, setWas] = useState(campaign) // the copy that the form was made from
   const before = formOf(was, f)
   const [form, setForm] = useState(before)
   const [wrong, setWrong] = useState<Problems>({})
-  const body = useFocusWrong(wrong)
+  const body = useFocusInvalid(wrong)
   const common = useCommonRules()
   const begun = campaign.creation_status !== 'DRAFT'
   const used = useWasUsed(campaign)
@@ -57,7 +57,7 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       setChecked(undefined)
       setTheirs(undefined)
     },
-    onError: (e) => isOlderCopy(e) && readAnew(),
+    onError: (e) => isVersionConflict(e) && readAnew(),
   })
   // What it cannot say whole it does not change: something would be lost.
   const said = <p className="pad">{(isPlain(campaign) && sentence(before)) || t.o.notHere}</p>
@@ -83,12 +83,12 @@ export function Settings({ campaign }: { campaign: Campaign }) {
     }
     setChecked(changes)
   }
-  const save = (body: Update) => put.mutate({ ...body, ...copyOf(was) })
+  const save = (body: Update) => put.mutate({ ...body, ...versionOf(was) })
   // Limits are sent as one list. Those that the form does not ask about stay as the other person has left them.
   const saveMine = (now: Campaign) => {
     const { limits = null } = createOf({ ...form, rest: formOf(now, f).rest }, f.zone, f.amount)
     setTheirs(undefined)
-    put.mutate({ ...checked, ...(checked?.limits !== undefined && { limits }), ...copyOf(now) })
+    put.mutate({ ...checked, ...(checked?.limits !== undefined && { limits }), ...versionOf(now) })
   }
   const unsaved = put.isIdle && (checked ? Object.keys(checked).length > 0 : JSON.stringify(form) !== JSON.stringify(before))
   const step = { form, wrong, set }
@@ -97,15 +97,15 @@ export function Settings({ campaign }: { campaign: Campaign }) {
       <form ref={body} noValidate onSubmit={(e) => { e.preventDefault(); void check(form) }}>
         <div className="fields">
           <NameForCustomers {...step} />
-          {campaign.campaign_type !== 'PROMOTION' && <GivesStep {...step} />}
-          <WhoStep {...step} begun={begun} />
+          {campaign.campaign_type !== 'PROMOTION' && <ValueStep {...step} />}
+          <EligibilityStep {...step} begun={begun} />
           <Spent value={spent}><LimitsStep {...step} /></Spent>
           {used && form.kind !== 'cards' && <p className="dim">{t.going.limitsCount}</p>}
         </div>
         {common.error && <Failed error={common.error} />}
         <footer className="finish"><Button type="submit" variant={checked ? 'default' : 'filled'}>{t.o.checkChange}</Button></footer>
       </form>
-      {unsaved && <AsksWhoLeaves>{t.o.unsavedLost}</AsksWhoLeaves>}
+      {unsaved && <LeaveGuard>{t.o.unsavedLost}</LeaveGuard>}
       <div>
         {gone && <Note tone="warn"><b>{gone}</b></Note>}
         <Section title={t.o.understood}><p className="pad">{sentence(form)}</p></Section>
@@ -116,8 +116,8 @@ export function Settings({ campaign }: { campaign: Campaign }) {
         {checked && Object.keys(checked).length > 0 && !theirs && (
           <>
             {put.isIdle && <Unsaved />}
-            {found.data && <Touches found={found.data} gone={gone !== ''} />}
-            {found.data && !gone && <Outlook found={found.data} />}
+            {found.data && <AffectedCodes found={found.data} gone={gone !== ''} />}
+            {found.data && !gone && <Forecast found={found.data} />}
             <Preflight found={found} gone={gone !== ''} begun={begun} shared={campaign.vouchers_count === 1} onAlone={() => void check({ ...form, exclusive: true })} />
             {gone && <p className="pad urgent">{gone}</p>}
             <Outdates campaigns={[campaign.id]} error={put.error} />
@@ -147,7 +147,7 @@ function OnlyNames({ campaign }: { campaign: Campaign }) {
       <Outdates campaigns={[campaign.id]} error={put.error} />
       {put.error && <Failed error={put.error} />}
       {put.isSuccess && <Note tone="ok">{t.o.changed}</Note>}
-      {put.isIdle && JSON.stringify(form) !== JSON.stringify(before) && <AsksWhoLeaves>{t.o.unsavedLost}</AsksWhoLeaves>}
+      {put.isIdle && JSON.stringify(form) !== JSON.stringify(before) && <LeaveGuard>{t.o.unsavedLost}</LeaveGuard>}
       <div className="acts"><Button type="submit" loading={put.isPending}>{t.save}</Button></div>
     </form>
   )

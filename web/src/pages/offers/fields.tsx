@@ -4,7 +4,7 @@ import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { readClock, type Wall } from '../../zone'
-import { cityOf } from './sentence'
+import { cityOf } from './summary'
 
 type Option<V extends string> = { value: V; label: string; help?: string; more?: ReactNode; disabled?: boolean }
 
@@ -23,10 +23,10 @@ export function Choice<V extends string>({ label, value, options, error, onChang
 }
 
 /** What hardly anybody means, below its field. It is there while it is empty, so that it is heard when it comes. */
-export const Doubt = ({ children }: { children: string }) => <p className={children ? 'sub doubt' : 'hidden'} aria-live="polite">{children}</p>
+export const FieldWarning = ({ children }: { children: string }) => <p className={children ? 'sub doubt' : 'hidden'} aria-live="polite">{children}</p>
 
 /** The ref of a form whose first wrong field, or first open question, gets the focus. */
-export function useFocusWrong(wrong: object) {
+export function useFocusInvalid(wrong: object) {
   const form = useRef<HTMLFormElement>(null)
   useEffect(() => {
     if (Object.keys(wrong).length > 0) form.current?.querySelector<HTMLElement>('input[aria-invalid=true], input[data-unanswered]')?.focus()
@@ -35,7 +35,7 @@ export function useFocusWrong(wrong: object) {
 }
 
 /** A day and a time by the clocks of the shop. */
-export function When({ day, clock, value, error, onChange }: { day: string; clock: string; value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
+export function DateTimeField({ day, clock, value, error, onChange }: { day: string; clock: string; value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
   const { t } = useText()
   const { zone } = useFormat()
   const [typed, setTyped] = useState<string>() // while the field has the focus

@@ -1,7 +1,7 @@
 import type { components } from '../../api/schema'
 import type { Campaign } from '../../api/client'
-import { readWhole, type Formats } from '../../formats'
-import { perOf } from '../../cart/words'
+import { readInteger, type Formats } from '../../formats'
+import { perOf } from '../../cart/labels'
 import { endOf, instantOf, wallAt, type Wall } from '../../zone'
 
 type Schemas = components['schemas']
@@ -56,10 +56,10 @@ export const blank: Form = {
 }
 
 export type Amount = (typed: string, currency?: string) => number | undefined
-export type Off = { percent: number } | { money: number } | 'unit' | undefined
+export type DiscountValue = { percent: number } | { money: number } | 'unit' | undefined
 
 /** Reads what is taken off with the unit that was typed. "unit" is a number that has none. */
-export function readOff(form: Pick<Form, 'off' | 'unit'>, amount: Amount): Off {
+export function readDiscount(form: Pick<Form, 'off' | 'unit'>, amount: Amount): DiscountValue {
   const typed = form.off.trim()
   const isPercent = /%|percent|prozent/i.test(typed)
   if (!isPercent && !form.unit && /^[\d.,\s]+$/.test(typed)) return 'unit'
@@ -73,35 +73,35 @@ export function readOff(form: Pick<Form, 'off' | 'unit'>, amount: Amount): Off {
 }
 
 /** A whole number of at least one. */
-export const readCount = (typed: string) => readWhole(typed) || undefined
+export const readCount = (typed: string) => readInteger(typed) || undefined
 
 export const readBudget = (form: Form, amount: Amount) => (form.budgeted === 'yes' ? amount(form.budget) : undefined)
 
 /** How often the form takes an amount off certain products; nothing for another discount. */
 export function perIn(form: Form, amount: Amount) {
-  const off = readOff(form, amount)
+  const off = readDiscount(form, amount)
   return form.kind !== 'cards' && form.products === 'some' && typeof off === 'object' && 'money' in off ? form.per : undefined
 }
 
 /** Whether a larger order gets more, so that an upper limit makes sense. */
 export function grows(form: Form, amount: Amount): boolean {
-  const off = readOff(form, amount)
+  const off = readDiscount(form, amount)
   return form.kind !== 'cards' && typeof off === 'object' && ('percent' in off || (perIn(form, amount) ?? 'order') !== 'order')
 }
 
 export const readCap = (form: Form, amount: Amount) => (grows(form, amount) && form.capped === 'yes' ? amount(form.cap) : undefined)
 
 /** The most that one use takes off, if anything bounds it. */
-export function mostOf(form: Form, amount: Amount) {
-  const off = readOff(form, amount)
+export function maxDiscountOf(form: Form, amount: Amount) {
+  const off = readDiscount(form, amount)
   return !grows(form, amount) && typeof off === 'object' && 'money' in off ? off.money : readCap(form, amount)
 }
 
 /** The limit of uses of the whole campaign. */
-export const readInAll = (form: Form) => (form.kind === 'cards' ? undefined : readCount(form.kind !== 'promotion' ? form.inAll : form.uses === 'many' ? form.usesMany : form.uses === 'once' ? '1' : ''))
+export const readTotalUses = (form: Form) => (form.kind === 'cards' ? undefined : readCount(form.kind !== 'promotion' ? form.inAll : form.uses === 'many' ? form.usesMany : form.uses === 'once' ? '1' : ''))
 
 /** The least order that is typed, and no rule yet. */
-export const leastOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
+export const minimumOrderOf = (form: Form) => (form.who === 'some' ? form.least.trim() : '')
 
 /** The first letters of codes with the one dash behind them, whether it was typed or not. */
 export function readPrefix(typed: string): string {
@@ -110,7 +110,7 @@ export function readPrefix(typed: string): string {
 }
 
 function discountOf(form: Form, amount: Amount): Discount | undefined {
-  const off = readOff(form, amount)
+  const off = readDiscount(form, amount)
   if (!off || off === 'unit') return undefined
   const onItems = form.products === 'some'
   const more = {
@@ -126,7 +126,7 @@ function limitsOf(form: Form, amount: Amount): Limit[] {
   const person = form.person === 'some' ? readCount(form.personSome) : undefined
   const others = form.rest.limits ?? []
   const budget = readBudget(form, amount)
-  const uses = readInAll(form)
+  const uses = readTotalUses(form)
   return [
     ...others,
     ...(person && form.kind !== 'cards' ? [{ scope: 'per_customer_per_campaign' as const, redemptions: person }] : []),

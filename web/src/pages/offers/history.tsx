@@ -4,18 +4,18 @@ import { Link, useSearch } from '@tanstack/react-router'
 import * as audit from '../../api/audit'
 import { useFormat } from '../../format'
 import { useListPage } from '../../list-page'
-import { Blank, Failed, Section, Waiting } from '../../parts'
-import { useMay } from '../../session'
+import { EmptyState, Failed, Section, Loading } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { Changes, Happened, saysNothing, useWho } from '../people/changes'
-import { useNear } from '../live/near'
+import { Changes, EventLabel, isEmptyChange, useActorName } from '../access/changes'
+import { useRelativeTime } from '../live/relative-time'
 
 /** Who has changed a campaign, with what stood before and after. */
 export function History({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const who = useWho()
+  const may = usePermission()
+  const who = useActorName()
   const [cursor, setCursor] = useListPage('cursor')
   const list = useQuery({ ...audit.page({ resource: campaign, cursor }), placeholderData: keepPreviousData })
   const next = list.data?.next_cursor
@@ -23,13 +23,13 @@ export function History({ campaign }: { campaign: string }) {
   return (
     <>
       {!may('audit') && <p className="dim pad">{t.auditOwn}</p>}
-      {list.data?.data.length === 0 ? <Blank title={t.auditNone} /> : (
+      {list.data?.data.length === 0 ? <EmptyState title={t.auditNone} /> : (
         <table className="stack">
           <thead><tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr></thead>
           <tbody aria-busy={!list.data}>
-            {!list.data && <Waiting columns={3} />}
-            {list.data?.data.filter((a) => !saysNothing(a)).map((a) => (
-              <tr key={a.id}><td className="a5"><Happened entry={a} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
+            {!list.data && <Loading columns={3} />}
+            {list.data?.data.filter((a) => !isEmptyChange(a)).map((a) => (
+              <tr key={a.id}><td className="a5"><EventLabel entry={a} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
             ))}
           </tbody>
         </table>
@@ -51,11 +51,11 @@ const lastMax = 3
 export function LastChanges({ campaign }: { campaign: string }) {
   const { t } = useText()
   const place = useSearch({ from: '/in/campaigns/$id' })
-  const near = useNear()
-  const who = useWho()
+  const near = useRelativeTime()
+  const who = useActorName()
   const list = useQuery(audit.page({ resource: campaign, cursor: '' }))
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
-  const byPeople = list.data?.data.filter((a) => a.by && !saysNothing(a)) ?? []
+  const byPeople = list.data?.data.filter((a) => a.by && !isEmptyChange(a)) ?? []
   if (byPeople.length === 0) return null
   return (
     <Section title={t.going.lastChanges} aside={<Link from="/campaigns/$id" to="." search={{ ...place, tab: 'history' }}>{t.o.history}</Link>}>

@@ -1,16 +1,16 @@
 import { TextInput } from '@mantine/core'
 import { use, useState } from 'react'
 import { useFormat } from '../../format'
-import { useAtRest } from '../../midway'
+import { useIsIdle } from '../../typing'
 import { useText } from '../../text'
-import { useDoubts } from './doubts'
-import { mostOf, readBudget } from './form'
-import { useLimitWords } from './limit-words'
+import { useFormWarnings } from './warnings'
+import { maxDiscountOf, readBudget } from './form'
+import { useLimitLabels } from './limit-labels'
 import { Spent } from './spent'
 import type { StepProps } from './steps'
 
 /** The uses of all codes together. One code for everybody needs no second number, unless its campaign has one. */
-export function UsesInAll({ form, wrong, set }: StepProps) {
+export function TotalUses({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const [had] = useState(form.inAll !== '')
   if (form.kind === 'promotion' || (form.kind === 'shared' && !had)) return null
@@ -18,15 +18,15 @@ export function UsesInAll({ form, wrong, set }: StepProps) {
 }
 
 /** How far the budget goes, where the most of one use is known. */
-export function Covers({ form }: Pick<StepProps, 'form'>) {
+export function BudgetCoverage({ form }: Pick<StepProps, 'form'>) {
   const { t } = useText()
   const f = useFormat()
-  const [budget, most] = [readBudget(form, f.amount), mostOf(form, f.amount)]
+  const [budget, most] = [readBudget(form, f.amount), maxDiscountOf(form, f.amount)]
   const spent = use(Spent)
-  const doubt = useDoubts(form).budget
+  const doubt = useFormWarnings(form).budget
   const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
   const said = !budget ? '' : budget <= spent ? t.plan.nothingLeft : doubt || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
-  const whole = useAtRest(`${form.budget} ${most}`)
+  const whole = useIsIdle(`${form.budget} ${most}`)
   // What waits has its room already: it may come while a pointer is down.
   return <p className={doubt ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : said}>{whole && said}</p>
 }
@@ -36,6 +36,6 @@ export function OtherLimits({ form }: Pick<StepProps, 'form'>) {
   const { t } = useText()
   const person = form.rest.voucher?.redemption?.per_customer
   const limits = [...(form.rest.limits ?? []), ...(person ? [{ scope: 'per_customer_per_code' as const, redemptions: person }] : [])]
-  const words = useLimitWords(limits.some((l) => l.scope === 'per_branch'))
+  const words = useLimitLabels(limits.some((l) => l.scope === 'per_branch'))
   return limits.length > 0 && <p className="dim">{t.o.otherLimits(words(limits, !form.rest.branch_ids?.length))}</p>
 }

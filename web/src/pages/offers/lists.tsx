@@ -11,18 +11,18 @@ import * as redemptions from '../../api/redemptions'
 import * as refusals from '../../api/refusals'
 import { useCodeState } from '../../code-state'
 import { useFormat } from '../../format'
-import { Later } from '../../later'
-import { Blank, Failed, Section, StateWord, Waiting } from '../../parts'
-import { currencyOf, tookOff, useWhat } from '../../redemption'
+import { LazyBoundary } from '../../lazy-boundary'
+import { EmptyState, Failed, Section, StatusBadge, Loading } from '../../parts'
+import { currencyOf, redeemedAmount, useOutcomeLabel } from '../../redemption'
 import { Search } from '../../search'
-import { useMay, useSession } from '../../session'
+import { usePermission, useSession } from '../../session'
 import { useText } from '../../text'
-import { usePlaceOf } from '../branches/places-of'
+import { useLocationName } from '../branches/limit-scope'
 import { ExportAll } from '../jobs/export-all'
-import { useFileOf } from '../requests/in-file'
+import { useExportOf } from '../approvals/code-export'
 import { AddCodes } from './add-codes'
 import { useOwnCode } from './own-code'
-import { byReason, useReason } from './reason'
+import { byReason, useReason } from './decline-reason'
 import { hasSharedCode, useConditions } from './terms'
 
 declare module '@tanstack/react-router' {
@@ -50,7 +50,7 @@ function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode
   if (found.error) return <Failed error={found.error} again={() => void found.refetch()} />
   return (
     <>
-      {rows?.length === 0 ? <Blank title={empty}>{why && <p role="status">{why}</p>}</Blank> : <table className="stack"><thead>{head}</thead><tbody aria-busy={!rows}>{rows ?? <Waiting columns={4} />}</tbody></table>}
+      {rows?.length === 0 ? <EmptyState title={empty}>{why && <p role="status">{why}</p>}</EmptyState> : <table className="stack"><thead>{head}</thead><tbody aria-busy={!rows}>{rows ?? <Loading columns={4} />}</tbody></table>}
       {(cursor || next) && (
         <footer className="more">
           {cursor && <Button variant="default" onClick={() => go('')}>{t.first}</Button>}
@@ -61,8 +61,8 @@ function List({ found, rows, head, empty, why }: { found: Found; rows: ReactNode
   )
 }
 
-const Many = lazy(() => import('../jobs/many'))
-const Files = lazy(() => import('../requests/files'))
+const BulkEdit = lazy(() => import('../jobs/bulk-edit'))
+const Files = lazy(() => import('../approvals/exports'))
 
 export function Codes({ campaign: c }: { campaign: Campaign }) {
   const campaign = c.id
@@ -76,17 +76,17 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const look = (codeSearch: string) => void navigate({ search: { ...place, cursor: '' }, state: { codeSearch }, replace: true, resetScroll: false })
   const found = useQuery({ ...codes.list({ limit, cursor, search, campaign_id: campaign }), placeholderData: keepPreviousData })
   const state = useCodeState(found.data?.vouchers ?? [])
-  const may = useMay()
+  const may = usePermission()
   const changes = may('codes', 'change') && !search && Boolean(found.data?.vouchers.length)
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
-  const fileOf = useFileOf(c)
+  const fileOf = useExportOf(c)
   const beginsWithCampaign = (v: Voucher) => state(v) === 'scheduled' && (v.start_date ?? c.start_date) === c.start_date // the title says that
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.rq.groups.shared : t.o.isFree)
   return (
     <>
       {masked && <p className="dim pad">{t.rq.sharedMasked}</p>}
-      <Later><Files campaign={campaign} /></Later>
+      <LazyBoundary><Files campaign={campaign} /></LazyBoundary>
       <div className="filters of-codes">
         <h2 className="count">{!search && c.vouchers_count > 0 ? t.o.codesText(c.vouchers_count) : t.codes}</h2>
         <Search value={search} label={t.searchCodes} onSearch={look} />
@@ -96,11 +96,11 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
           {changes && <ExportAll of="voucher" campaign={campaign} filters={[]} />}
         </div>
       </div>
-      {many && <Later><Many which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></Later>}
+      {many && <LazyBoundary><BulkEdit which={{ campaign_id: campaign }} onClose={() => setMany(false)} /></LazyBoundary>}
       <List found={found} empty={!search ? t.noCodes : found.data?.next_cursor ? t.notYetFound : t.going.noSuchCode} why={search && (found.data?.next_cursor ? t.notYetFoundWhy : t.going.noSuchCodeHere)} head={<tr><th>{t.code}</th><th>{t.state}</th><th>{t.o.withWhom}</th><th className="num">{t.used}</th></tr>} rows={found.data?.vouchers.map((v) => (
       <tr key={v.id}>
         <td className="a1"><Link to="/codes/$id" params={{ id: v.id }} className="row mono">{whole(v.code).replace(/^…/, '•••• ')}</Link></td>
-        <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StateWord state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
+        <td className="a2">{state(v) === 'running' || beginsWithCampaign(v) ? where(v) : <><StatusBadge state={state(v)} />{fileOf(v) && <span className="sub">{t.rq.inAFile}</span>}</>}</td>
         <td className="a3 whom">{!v.holder_id ? <span className="dim">{fileOf(v)?.purpose}</span> : may('customers') ? <Holder id={v.holder_id} /> : <span className="dim">{t.o.withCustomer}</span>}</td>
         <td className={v.redemption?.quantity === 1 && !v.redemption.redeemed_quantity ? 'num dim hide-s' : 'num a4'} data-l={t.used}>{f.count(v.redemption?.redeemed_quantity)}{v.redemption?.quantity != null && <span className="dim"> / {f.count(v.redemption.quantity)}</span>}</td>
       </tr>
@@ -119,7 +119,7 @@ function Holder({ id }: { id: string }) {
 export function Redemptions({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
-  const what = useWhat()
+  const what = useOutcomeLabel()
   const found = useQuery({ ...redemptions.list(usePage(campaign)), placeholderData: keepPreviousData })
   return (
     <List found={found} empty={t.noRedemptions} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr>} rows={found.data?.redemptions.map((r) => (
@@ -127,16 +127,16 @@ export function Redemptions({ campaign }: { campaign: string }) {
         <td className="nowrap a3">{f.time(r.date)}</td>
         <td className="a1 mono">{r.voucher ? <Link to="/codes/$id" params={{ id: r.voucher.id }}>{r.voucher.code}</Link> : r.promotion_tier?.name}</td>
         <td className="a2">{what(r)}</td>
-        <td className="num a4">{f.money(tookOff(r), currencyOf(r, r.voucher))}</td>
+        <td className="num a4">{f.money(redeemedAmount(r), currencyOf(r, r.voucher))}</td>
       </tr>
     ))} />
   )
 }
 
-export function HandedOut({ campaign }: { campaign: string }) {
+export function Assignments({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
-  const inFiles = Boolean(useQuery(exports.kept(campaign)).data?.files.length)
+  const inFiles = Boolean(useQuery(exports.reservations(campaign)).data?.files.length)
   const found = useQuery({ ...publications.list(usePage(campaign)), placeholderData: keepPreviousData })
   return (
     <List found={found} empty={t.o.nothingHandedOut} why={inFiles ? t.rq.seeFiles : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th></tr>} rows={found.data?.publications.map((p) => (
@@ -150,18 +150,18 @@ export function HandedOut({ campaign }: { campaign: string }) {
 }
 
 /** The newest refusals, each with what it was about. */
-export function Refused({ campaign }: { campaign: Campaign }) {
+export function Declines({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
   const reason = useReason()
   const conditions = useConditions()
-  const place = usePlaceOf()
+  const place = useLocationName()
   const rule = (r: { validation_rule_id?: string; created_at: string }) => conditions.asOf(r.validation_rule_id, r.created_at)
   const earlier = Boolean(useQuery(refusals.counts(campaign.id)).data?.data.length)
   const found = useQuery({ ...refusals.list(usePage(campaign.id)), placeholderData: keepPreviousData })
   return (
     <>
-      <WhyRefused campaign={campaign} />
+      <DeclineReasons campaign={campaign} />
       <Section title={t.o.latestRefusals} aside={t.o.latestAside}>
         <List found={found} empty={earlier ? t.o.noneLately : t.nothingRefused} why={earlier ? t.o.noneLatelyWhy : ''} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th></tr>} rows={found.data?.data.map((r, i) => (
           <tr key={`${r.request_id ?? ''} ${i}`}>
@@ -176,7 +176,7 @@ export function Refused({ campaign }: { campaign: Campaign }) {
 }
 
 /** Why codes of a campaign were refused, the most frequent reason first. */
-export function WhyRefused({ campaign, linked }: { campaign: Campaign; linked?: boolean }) {
+export function DeclineReasons({ campaign, linked }: { campaign: Campaign; linked?: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const reason = useReason()

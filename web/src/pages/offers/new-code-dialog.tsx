@@ -2,21 +2,21 @@ import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { Link, useNavigate } from '@tanstack/react-router'
 import { useState, type FormEvent } from 'react'
-import { saying } from '../../api/change'
-import { isTaken } from '../../api/client'
+import { withAnnouncement } from '../../api/mutation'
+import { isDuplicate } from '../../api/client'
 import { start, unsaved, withCode } from '../../api/drafts'
 import { DayInput } from '../../day-input'
 import { useFormat } from '../../format'
 import { Failed } from '../../parts'
 import { useText } from '../../text'
-import { useAsking } from '../requests/of-campaign'
-import { LeastOrder, useCommonRules } from './conditions'
-import { useFocusWrong } from './fields'
+import { useApprovalLabels } from '../approvals/campaign'
+import { MinimumOrder, useCommonRules } from './conditions'
+import { useFocusInvalid } from './fields'
 import { blank, type Form } from './form'
 import { problemsOf, type Problems } from './problems'
-import { useSentence } from './sentence'
+import { useSummary } from './summary'
 import { SharedCodeInput } from './shared-code'
-import { TakesOff } from './steps'
+import { DiscountField } from './steps'
 import './offers.css'
 
 const begun: Form = { ...blank, kind: 'shared', capped: 'no', ends: 'never', uses: 'ever', person: 'ever', personSome: '1', budgeted: 'no' }
@@ -25,18 +25,18 @@ const begun: Form = { ...blank, kind: 'shared', capped: 'no', ends: 'never', use
 export default function NewCodeDialog({ close }: { close: () => void }) {
   const { t } = useText()
   const f = useFormat()
-  const sentence = useSentence()
-  const asking = useAsking()
+  const sentence = useSummary()
+  const asking = useApprovalLabels()
   const navigate = useNavigate()
   const [form, setForm] = useState(begun)
   const [wrong, setWrong] = useState<Problems>({})
-  const body = useFocusWrong(wrong)
+  const body = useFocusInvalid(wrong)
   const common = useCommonRules()
-  const begin = useMutation({ ...saying(start, () => t.plan.started(form.name.trim())), onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
+  const begin = useMutation({ ...withAnnouncement(start, () => t.plan.started(form.name.trim())), onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }) })
   const make = useMutation({
     ...withCode,
     onSuccess: (id) => begin.mutate({ form, id }),
-    onError: (e) => isTaken(e) && setWrong({ text: t.plan.taken }),
+    onError: (e) => isDuplicate(e) && setWrong({ text: t.plan.taken }),
   })
   const set = (changes: Partial<Form>) => {
     setForm({ ...form, ...changes })
@@ -64,8 +64,8 @@ export default function NewCodeDialog({ close }: { close: () => void }) {
         <fieldset className="form wide bare" disabled={make.isSuccess}>
           <SharedCodeInput label={t.plan.code} description={t.plan.codeHelp} value={form.text} error={wrong.text} data-autofocus
             onChange={(e) => set({ text: e.currentTarget.value, name: e.currentTarget.value })} />
-          <TakesOff form={form} wrong={wrong} set={set} />
-          <LeastOrder value={form.least} error={wrong.least} onChange={(least) => set({ least, who: least.trim() ? 'some' : 'all' })} />
+          <DiscountField form={form} wrong={wrong} set={set} />
+          <MinimumOrder value={form.least} error={wrong.least} onChange={(least) => set({ least, who: least.trim() ? 'some' : 'all' })} />
           <DayInput label={t.plan.lastDay} value={form.end.date} error={wrong.end} min="1000-01-01" onDay={(date) => set({ ends: date ? 'at' : 'never', end: { ...blank.end, date } })} />
           <TextInput label={t.plan.uses} value={form.usesMany} error={wrong.usesMany && t.plan.badUses} inputMode="numeric" autoComplete="off"
             onChange={(e) => set({ uses: e.currentTarget.value.trim() ? 'many' : 'ever', usesMany: e.currentTarget.value })} />

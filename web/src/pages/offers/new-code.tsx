@@ -1,7 +1,7 @@
 import { Button } from '@mantine/core'
 import { lazy, useState } from 'react'
-import { Later } from '../../later'
-import { useMay } from '../../session'
+import { LazyBoundary } from '../../lazy-boundary'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 
 const Dialog = lazy(() => import('./new-code-dialog'))
@@ -9,13 +9,13 @@ const Dialog = lazy(() => import('./new-code-dialog'))
 /** The short way to one code for everybody. */
 export function NewCode({ filled }: { filled?: boolean }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const [open, setOpen] = useState(false)
   if (!may('offers', 'change')) return null
   return (
     <>
       <Button variant={filled ? 'filled' : 'default'} onClick={() => setOpen(true)}>{t.plan.newCode}</Button>
-      {open && <Later><Dialog close={() => setOpen(false)} /></Later>}
+      {open && <LazyBoundary><Dialog close={() => setOpen(false)} /></LazyBoundary>}
     </>
   )
 }

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import * as audit from '../../api/audit'
 import type { Campaign } from '../../api/client'
 import * as codes from '../../api/codes'
-import { useMay, useSession } from '../../session'
+import { usePermission, useSession } from '../../session'
 import { draftKey } from './form'
 import { hasSharedCode } from './terms'
 
@@ -11,7 +11,7 @@ import { hasSharedCode } from './terms'
  * changes, which she reads anyway: so no setting of a campaign can show her a secret code.
  */
 export function useOwnCode(c: Campaign) {
-  const may = useMay()
+  const may = usePermission()
   const hidden = !useSession().sees_codes && c.vouchers_count === 1 && may('offers', 'change') && may('audit', 'own')
   const changes = useQuery({ ...audit.page({ resource: c.id, cursor: '' }), enabled: hidden }).data?.data.flatMap((a) => a.changes)
   const last = changes?.find((one) => one.field === `metadata.${draftKey}.text`)
@@ -22,7 +22,7 @@ export function useOwnCode(c: Campaign) {
 /** The code for everybody of a campaign, if the viewer may read all of it. */
 export function useSharedCode(c: Campaign) {
   const whole = useOwnCode(c)
-  const enabled = useMay()('codes') && hasSharedCode(c)
+  const enabled = usePermission()('codes') && hasSharedCode(c)
   const found = useQuery({ ...codes.list({ limit: 1, campaign_id: c.id }), enabled })
   const one = enabled ? found.data?.vouchers[0] : undefined
   return { error: found.error, shared: one && !whole(one.code).includes('…') ? { id: one.id, code: whole(one.code) } : undefined }

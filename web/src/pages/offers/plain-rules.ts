@@ -6,7 +6,7 @@ import { de, en } from '../../text/offers'
 import { linesOf, messageOf, type Line } from '../rules/conditions'
 
 export const isFirst = (l: Line) => l.subject === 'customer.first_order'
-export const isLeast = (l: Line) => l.subject === 'order.amount' && l.operator === '$more_than_or_equal'
+export const isMinimumOrder = (l: Line) => l.subject === 'order.amount' && l.operator === '$more_than_or_equal'
 
 /** The project's rules. least is the amount of one that asks for a least order and nothing else. Those that the wizard has named are named in the viewer's language. */
 export function usePlainRules() {
@@ -16,7 +16,7 @@ export function usePlainRules() {
     const [line, ...more] = linesOf(r.rules, f.typed) ?? []
     const { message, messages = {} } = messageOf(r)
     const only = more.length === 0 && !message && Object.keys(messages).length === 0 ? line : undefined
-    const least = only && isLeast(only) ? f.amount(only.values[0] ?? '') : undefined
+    const least = only && isMinimumOrder(only) ? f.amount(only.values[0] ?? '') : undefined
     const name = r.name ?? r.id
     const shown = least && [en, de].some((o) => name.startsWith(o.ruleFrom(''))) && name.replace(/\D/g, '') === f.money(least).replace(/\D/g, '') ? t.o.ruleFrom(f.money(least))
       : only && isFirst(only) && [en, de].some((o) => name === o.firstOrder) ? t.o.firstOrder : name

@@ -6,7 +6,7 @@ import { preflight } from '../../api/campaigns'
 import type { components } from '../../api/schema'
 import { CartEditor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
-import { cartWords } from '../../cart/words'
+import { cartLabels } from '../../cart/labels'
 import { useFormat } from '../../format'
 import { Failed, Note, Section } from '../../parts'
 import { useText } from '../../text'
@@ -14,13 +14,13 @@ import { asideButton } from '../../theme'
 import { endOf, wallAt } from '../../zone'
 import { Choice } from './fields'
 import type { Update } from './form'
-import { cityOf } from './sentence'
+import { cityOf } from './summary'
 
-type Found = components['schemas']['Preflight']
+type PreflightResult = components['schemas']['Preflight']
 
-type Asked = { codes?: number; changes?: Update }
+type PreflightRequest = { codes?: number; changes?: Update }
 
-export function usePreflight(campaignId: string | undefined, asked: Asked) {
+export function usePreflight(campaignId: string | undefined, asked: PreflightRequest) {
   const { data, error, refetch } = useQuery({ ...preflight(campaignId ?? '', { ...asked, first: true }), enabled: campaignId !== undefined })
   return { data, error, refetch, asked }
 }
@@ -28,7 +28,7 @@ export function usePreflight(campaignId: string | undefined, asked: Asked) {
 /** What would come of a campaign. shared: its one code is no secret. onAlone lets it go with no other discount. gone: its limits leave nothing. */
 export function Preflight({ found, shared, begun = false, gone = false, onAlone, children }: { found: ReturnType<typeof usePreflight>; shared: boolean; begun?: boolean; gone?: boolean; onAlone: () => void; /** It stands below all that was found. */ children?: ReactNode }) {
   const { t } = useText()
-  const [alone, setAlone] = useState<Found>() // what was found when that was asked for: its warning is outdated
+  const [alone, setAlone] = useState<PreflightResult>() // what was found when that was asked for: its warning is outdated
   if (found.error) return <><Failed error={found.error} again={() => void found.refetch()} />{children}</>
   return (
     <>
@@ -41,7 +41,7 @@ export function Preflight({ found, shared, begun = false, gone = false, onAlone,
   )
 }
 
-function Verdicts({ found, shared, gone }: { found: Found; shared: boolean; gone: boolean }) {
+function Verdicts({ found, shared, gone }: { found: PreflightResult; shared: boolean; gone: boolean }) {
   const { t, locale } = useText()
   const f = useFormat()
   const { cost, codes } = found
@@ -97,7 +97,7 @@ export function Zones({ start, end, begun }: { begun: boolean; start: string | u
 /** Each takes five lines there. */
 const cartsOnAPhone = 2
 
-function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone: (() => void) | undefined }) {
+function Carts({ found, asked, onAlone }: { found: PreflightResult; asked: PreflightRequest; onAlone: (() => void) | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const [lines, setLines] = useState<Line[]>([])
@@ -108,15 +108,15 @@ function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone:
   if (found.carts.length === 0) return null
   return (
     <Section title={t.o.meets} aside={t.tried.samples}>
-      {onAlone && <AddsUp carts={found.carts} onAlone={onAlone} />}
-      <Tried carts={found.carts.slice(0, found.carts.length - folded)} />
+      {onAlone && <StackingWarning carts={found.carts} onAlone={onAlone} />}
+      <CartResult carts={found.carts.slice(0, found.carts.length - folded)} />
       {folded > 0 && <Button {...asideButton} onClick={() => setAll(true)}>{t.o.moreCarts(folded)}</Button>}
       <p className="sub pad">{t.o.anyCustomer}</p>
       <details className="own-cart">
         <summary>{t.tried.ownCart}</summary>
         <Choice label={t.o.whoBuys} value={who} onChange={setWho} options={[{ value: 'new', label: t.o.newCustomer }, { value: 'known', label: t.o.knownCustomer }]} />
         <CartEditor lines={lines} onChange={setLines} currency={f.currency} />
-        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <Tried carts={own.data.carts} known={who === 'known'} />}</div>
+        <div aria-live="polite">{own.error ? <Failed error={own.error} again={() => void own.refetch()} /> : own.data && <CartResult carts={own.data.carts} known={who === 'known'} />}</div>
       </details>
     </Section>
   )
@@ -126,7 +126,7 @@ function Carts({ found, asked, onAlone }: { found: Found; asked: Asked; onAlone:
 const namedMax = 2
 
 /** The offers with which it adds up, and the cart of which they leave the least. */
-function AddsUp({ carts, onAlone }: { carts: Found['carts']; onAlone: () => void }) {
+function StackingWarning({ carts, onAlone }: { carts: PreflightResult['carts']; onAlone: () => void }) {
   const { t, locale } = useText()
   const f = useFormat()
   const pairs = carts.flatMap((c) => c.meets.flatMap((m, place) => (m.together_amount === undefined ? [] : [{ name: m.name, place, worth: c.amount, pays: c.amount - m.together_amount }])))
@@ -141,10 +141,10 @@ function AddsUp({ carts, onAlone }: { carts: Found['carts']; onAlone: () => void
 const linesShown = 3
 
 /** known: the customer has ordered before. */
-function Tried({ carts, known }: { carts: Found['carts']; known?: boolean }) {
+function CartResult({ carts, known }: { carts: PreflightResult['carts']; known?: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const w = cartWords(t.cart, f)
+  const w = cartLabels(t.cart, f)
   const refusal = (key: string) => (known && key === 'customer_rules_violated' ? t.o.notFirst : (t.refusals[key] ?? t.refusedAnswer))
   return (
     <table className="stack tried">

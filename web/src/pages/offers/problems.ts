@@ -1,7 +1,7 @@
 import type { Formats } from '../../formats'
 import type { Text } from '../../text/en'
 import { instantOf } from '../../zone'
-import { grows, leastOf, readBudget, readCount, readOff, readPrefix, type Form } from './form'
+import { grows, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
 
 export type Problems = Partial<Record<keyof Form, string>>
 
@@ -20,7 +20,7 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
   if (step === 1) say(!form.name.trim(), 'name', o.needsName)
   if (step === 2 && cards) say(!amount(form.off), 'off', noMoney(form.off))
   if (step === 2 && !cards) {
-    const off = readOff(form, amount)
+    const off = readDiscount(form, amount)
     say(!off, 'off', notMoney(form.off, o.badOff, t.otherMoney))
     say(off === 'unit', 'unit', o.unanswered(o.percentOrMoney(form.off.trim())))
     if (grows(form, amount)) {
@@ -34,8 +34,8 @@ export function problemsOf(step: number, form: Form, t: Text, { zone, amount, no
     const start = form.begins === 'at' ? instantOf(form.start, zone) : new Date().toISOString()
     const end = form.ends === 'at' ? instantOf(form.end, zone) : undefined
     say(!form.who, 'who', o.unanswered(o.whoGets))
-    say(form.who === 'some' && form.rules.length === 0 && !leastOf(form), 'rules', o.conditionsNone)
-    say(Boolean(leastOf(form)) && !amount(form.least), 'least', noMoney(form.least))
+    say(form.who === 'some' && form.rules.length === 0 && !minimumOrderOf(form), 'rules', o.conditionsNone)
+    say(Boolean(minimumOrderOf(form)) && !amount(form.least), 'least', noMoney(form.least))
     say(!form.begins, 'begins', o.unanswered(o.begins))
     say(!start, 'start', o.badDay)
     say(!form.ends, 'ends', o.unanswered(o.endsWhen))

@@ -2,18 +2,18 @@ import { Button, Modal } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
-import { saying } from '../../api/change'
-import { isOlderCopy } from '../../api/client'
+import { withAnnouncement } from '../../api/mutation'
+import { isVersionConflict } from '../../api/client'
 import type { Progress } from '../../api/overview'
 import { useFormat } from '../../format'
-import { useAtRest } from '../../midway'
+import { useIsIdle } from '../../typing'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
-import { raised, raiseOf, tightest } from '../live/going'
-import { Outdates } from '../requests/outdates'
+import { raised, raiseOf, tightest } from '../live/progress'
+import { Outdates } from '../approvals/outdates'
 import { readCount } from './form'
-import { copyOf, ReadAnew } from './read-anew'
+import { versionOf, ReloadedNotice } from './reloaded'
 
 /** One question for the limit that ends a campaign first. It proposes what lasts until the end. */
 export function Raise({ of, read, close }: { of: Progress; read: () => Promise<Progress | undefined>; close: () => void }) {
@@ -25,7 +25,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const enough = a?.missing ? a.limit + raiseOf(a.missing) : undefined
   const [typed, setTyped] = useState(!enough ? '' : a?.money ? f.field(enough) : String(enough))
   const [wrong, setWrong] = useState('')
-  const whole = useAtRest(typed)
+  const whole = useIsIdle(typed)
   const c = p.campaign
   const g = t.going
   const write = a?.money ? f.money : f.count
@@ -40,22 +40,22 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
     put.reset()
   }
   const put = useMutation({
-    ...saying(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, per(write(next)))),
+    ...withAnnouncement(campaigns.save(c.id), () => (a?.money ? t.plan.budgetNow : t.plan.usesNow)(c.name, per(write(next)))),
     onSuccess: close,
-    onError: (e) => isOlderCopy(e) && readAnew(),
+    onError: (e) => isVersionConflict(e) && readAnew(),
   })
   if (!a || !raised(p, a.limit)) return null
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (!next) return setWrong(!a.money ? g.badUses : typed.trim() ? f.notMoney(typed, t.o.badMoney, t.otherMoney) : t.o.needsAmount)
     if (next <= a.limit) return setWrong(g.notMore(write(a.limit)))
-    return put.mutate({ ...raised(p, next), ...copyOf(c) })
+    return put.mutate({ ...raised(p, next), ...versionOf(c) })
   }
   const more = next && next > a.limit ? next - a.limit : 0
   return (
     <Modal opened onClose={close} centered title={a.money ? g.raiseBudget : g.raiseLimit} closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" noValidate onSubmit={submit}>
-        {anew && !put.error && <ReadAnew campaign={c} />}
+        {anew && !put.error && <ReloadedNotice campaign={c} />}
         {whole && more > 0 && a.limit + more <= a.used && <Note tone="warn"><b>{a.money ? t.plan.budgetSpent(f.money(a.used)) : t.plan.usesSpent(a.used)}</b></Note>}
         <p>{g.takenOf(write(a.used), per(write(a.limit)))} {enough && g.enough(write(enough))} {a.too_early && g.tooEarly} {a.former_discount && g.formerPace}</p>
         <UnitInput label={a.period ? per(a.money ? g.budget : g.uses) : a.money ? g.newBudget : g.newUses} value={typed} error={wrong} inputMode="decimal" autoComplete="off" data-autofocus unit={a.money ? f.currency : undefined}

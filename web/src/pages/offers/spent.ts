@@ -5,7 +5,7 @@ import type { Campaign } from '../../api/client'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { usesOf } from '../live/budget'
-import { readBudget, readCount, readInAll, type Form } from './form'
+import { readBudget, readCount, readTotalUses, type Form } from './form'
 
 /** What the campaign of a form has given away so far. */
 export const Spent = createContext(0)
@@ -20,6 +20,6 @@ export function useSpent(c: Campaign, form: Form) {
   const spent = whole?.find((l) => l.discount_amount !== undefined)?.used ?? s.redemptions.total_discount_amount ?? 0
   const used = whole?.find((l) => l.redemptions !== undefined)?.used ?? usesOf(s)
   const ofOnlyCode = c.vouchers_count === 1 && c.type !== 'AUTO_UPDATE' && form.uses === 'many' ? readCount(form.usesMany) : undefined
-  const uses = Math.min(readInAll(form) ?? Infinity, ofOnlyCode ?? Infinity)
+  const uses = Math.min(readTotalUses(form) ?? Infinity, ofOnlyCode ?? Infinity)
   return { spent, gone: (readBudget(form, f.amount) ?? Infinity) <= spent ? t.plan.budgetSpent(f.money(spent)) : uses <= used ? t.plan.usesSpent(used) : '' }
 }

@@ -6,17 +6,17 @@ import * as collections from '../../api/collections'
 import * as products from '../../api/products'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { useGoods } from '../rules/sentence'
-import { languages } from '../../text/speech'
+import { useProductLookup } from '../rules/sentence'
+import { languages } from '../../text/i18n'
 import { UnitInput } from '../../unit-input'
 import { NewCollection } from '../products/collections'
 import { Conditions } from './conditions'
-import { useDoubts } from './doubts'
-import { Choice, Doubt, When } from './fields'
-import { grows, kinds, perIn, readOff, readPrefix, usesAs, type Form } from './form'
-import { Covers, OtherLimits, UsesInAll } from './limit-fields'
+import { useFormWarnings } from './warnings'
+import { Choice, FieldWarning, DateTimeField } from './fields'
+import { grows, kinds, perIn, readDiscount, readPrefix, usesAs, type Form } from './form'
+import { BudgetCoverage, OtherLimits, TotalUses } from './limit-fields'
 import { hasBlank, type Problems } from './problems'
 import { SharedCodeInput } from './shared-code'
 
@@ -24,7 +24,7 @@ export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Fo
 
 export function KindStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const cards = may('balances', 'change')
   return (
     <>
@@ -55,13 +55,13 @@ export function NameForCustomers({ form, set }: StepProps) {
 }
 
 /** A percentage or an amount. A number without a unit is asked about. */
-export function TakesOff({ form, wrong, set }: StepProps) {
+export function DiscountField({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
   return (
     <>
       <TextInput label={t.o.takesOff} description={t.o.takesOffHelp(f.money(f.amount('5') ?? 500))} value={form.off} error={wrong.off} onChange={(e) => set({ off: e.currentTarget.value, unit: '' })} />
-      {(readOff(form, f.amount) === 'unit' || form.unit) && (
+      {(readDiscount(form, f.amount) === 'unit' || form.unit) && (
         <Choice label={t.o.percentOrMoney(form.off.trim())} value={form.unit} error={wrong.unit} onChange={(unit) => set({ unit })}
           options={[{ value: 'percent', label: t.o.percentUnit }, { value: 'money', label: t.o.moneyUnit(f.currency) }]} />
       )}
@@ -69,14 +69,14 @@ export function TakesOff({ form, wrong, set }: StepProps) {
   )
 }
 
-export function GivesStep({ form, wrong, set }: StepProps) {
+export function ValueStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const f = useFormat()
   const [pers] = useState<Form['per'][]>(form.per === 'line' ? ['order', 'piece', 'line'] : ['order', 'piece'])
   if (form.kind === 'cards') return <UnitInput label={t.o.onCard} value={form.off} error={wrong.off} inputMode="decimal" unit={f.currency} onChange={(e) => set({ off: e.currentTarget.value })} />
   return (
     <>
-      <TakesOff form={form} wrong={wrong} set={set} />
+      <DiscountField form={form} wrong={wrong} set={set} />
       <Choice label={t.o.products} value={form.products} error={wrong.products} onChange={(products) => set({ products })}
         options={[{ value: 'all', label: t.o.productsAll }, { value: 'some', label: t.o.productsSome, more: <Products form={form} wrong={wrong} set={set} /> }]} />
       {perIn(form, f.amount) && <Choice label={t.o.per} value={form.per} onChange={(per) => set({ per })} options={pers.map((value) => ({ value, label: t.o.perNames[value], help: t.o.perHelp[value] }))} />}
@@ -97,7 +97,7 @@ function Products({ form, wrong, set }: StepProps) {
   const [collects, setCollects] = useState(false)
   const found = useQuery(products.found(text))
   const sets = useQuery(collections.all)
-  const names = useGoods()
+  const names = useProductLookup()
   const seen = useRef(new Map<string, string>()) // what is chosen keeps its name while another is looked for
   const known = new Map(form.targets.map((id) => [id, seen.current.get(id) ?? names.get(id.split(' ')[1] ?? '') ?? (found.isPending || sets.isPending ? '…' : (id.split(' ')[1] ?? id))]))
   for (const c of sets.data?.data ?? []) known.set(`products_collection ${c.id}`, c.name)
@@ -113,16 +113,16 @@ function Products({ form, wrong, set }: StepProps) {
   )
 }
 
-export function WhoStep({ form, wrong, set, begun = false }: StepProps & { begun?: boolean }) {
+export function EligibilityStep({ form, wrong, set, begun = false }: StepProps & { begun?: boolean }) {
   const { t } = useText()
-  const doubts = useDoubts(form)
+  const doubts = useFormWarnings(form)
   return (
     <>
       <Choice label={t.o.whoGets} value={form.who} error={wrong.who} onChange={(who) => set({ who })} options={[{ value: 'all', label: t.o.whoAll }, { value: 'some', label: t.o.whoSome, more: <Conditions form={form} wrong={wrong} set={set} /> }]} />
       <Choice label={t.o.begins} value={form.begins} error={wrong.begins} onChange={(begins) => set({ begins })}
-        options={[{ value: 'now', label: begun ? t.o.beginsAtOnce : t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><When day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <Doubt>{doubts.start}</Doubt>}</> }]} />
+        options={[{ value: 'now', label: begun ? t.o.beginsAtOnce : t.o.beginsNow }, { value: 'at', label: t.o.beginsAt, more: <><DateTimeField day={t.o.firstDay} clock={t.o.firstClock} value={form.start} error={wrong.start} onChange={(start) => set({ start })} />{!begun && <FieldWarning>{doubts.start}</FieldWarning>}</> }]} />
       <Choice label={t.o.endsWhen} value={form.ends} error={wrong.ends} onChange={(ends) => set({ ends })}
-        options={[{ value: 'at', label: t.o.endsAt, more: <When day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
+        options={[{ value: 'at', label: t.o.endsAt, more: <DateTimeField day={t.o.lastDay} clock={t.o.lastClock} value={form.end} error={wrong.end} onChange={(end) => set({ end })} /> }, { value: 'never', label: t.o.endsNever }]} />
     </>
   )
 }
@@ -142,11 +142,11 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
         { value: 'many', label: t.o.many, more: count('usesMany', t.o.many) },
         { value: 'ever', label: t.o.ever },
       ]} />
-      <UsesInAll form={form} wrong={wrong} set={set} />
+      <TotalUses form={form} wrong={wrong} set={set} />
       <Choice label={t.o.person} value={form.person} error={wrong.person} onChange={(person) => set({ person })}
         options={[{ value: 'some', label: t.o.personSome, help: t.o.personHelp, more: count('personSome', t.o.personSome) }, { value: 'ever', label: t.o.personEver }]} />
       <Choice label={t.o.budget} value={form.budgeted} error={wrong.budgeted} onChange={(budgeted) => set({ budgeted })} options={[
-        { value: 'yes', label: t.o.budgetYes, more: <><UnitInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" unit={f.currency} onChange={(e) => set({ budget: e.currentTarget.value })} /><Covers form={form} /></> },
+        { value: 'yes', label: t.o.budgetYes, more: <><UnitInput aria-label={t.o.budgetYes} value={form.budget} error={wrong.budget} inputMode="decimal" unit={f.currency} onChange={(e) => set({ budget: e.currentTarget.value })} /><BudgetCoverage form={form} /></> },
         { value: 'no', label: t.o.budgetNo },
       ]} />
       <OtherLimits form={form} />
@@ -157,7 +157,7 @@ export function LimitsStep({ form, wrong, set }: StepProps) {
 
 export function CodesStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
-  const doubt = <Doubt>{useDoubts(form).letters}</Doubt>
+  const doubt = <FieldWarning>{useFormWarnings(form).letters}</FieldWarning>
   if (form.kind === 'promotion') return <p className="dim">{t.o.noCodesNeeded}</p>
   if (form.kind === 'shared') return <div><SharedCodeInput label={t.o.codeText} description={t.o.codeTextHelp} value={form.text} error={wrong.text} onChange={(e) => set({ text: e.currentTarget.value })} />{doubt}</div>
   const prefix = readPrefix(form.prefix)

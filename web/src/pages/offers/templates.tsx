@@ -5,9 +5,9 @@ import * as campaigns from '../../api/campaigns'
 import type { Campaign } from '../../api/client'
 import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { CampaignPick } from '../service/parts'
+import { CampaignPick } from '../support/parts'
 import { blank, isPlain, type Form } from './form'
 
 const names = ['welcome', 'season', 'sorry', 'cart', 'cards'] as const
@@ -16,10 +16,10 @@ const names = ['welcome', 'season', 'sorry', 'cart', 'cards'] as const
 export function Templates({ name, take, copy }: { name: string; take: (form: Form) => void; copy: (c: Campaign) => void }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const given = useRef('') // the name of a copy
   const former = useMutation({
-    ...campaigns.former,
+    ...campaigns.copySource,
     onSuccess: (c) => {
       if (!isPlain(c)) return
       given.current = t.o.copyOf(c.name)

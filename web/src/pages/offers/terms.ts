@@ -1,17 +1,17 @@
 import { useQuery } from '@tanstack/react-query'
-import { isFirst, isLeast } from './plain-rules'
+import { isFirst, isMinimumOrder } from './plain-rules'
 import type { Create } from './form'
 import * as branches from '../../api/branches'
 import type { Campaign } from '../../api/client'
 import * as rules from '../../api/rules'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
-import { perOf } from '../../cart/words'
-import { useGives } from '../../gives'
+import { perOf } from '../../cart/labels'
+import { useBenefitLabel } from '../../benefit'
 import { useText } from '../../text'
-import { useNear } from '../live/near'
+import { useRelativeTime } from '../live/relative-time'
 import { linesOf } from '../rules/conditions'
-import { useGoods, useGoodsPending, useLineSentence } from '../rules/sentence'
+import { useProductLookup, useProductsPending, useLineSentence } from '../rules/sentence'
 
 type Assignment = components['schemas']['RuleAssignment']
 
@@ -26,9 +26,9 @@ export const rulesOf = (c: Campaign) =>
   ([...(c.validation_rules_assignments?.data ?? []), ...(tierOf(c)?.validation_rule_assignments?.data ?? [])] as unknown as Assignment[]).map((a) => a.rule_id) // the description leaves them open
 
 /** Products and collections by their names, or by their number. */
-export function useGoodsNames() {
+export function useProductNames() {
   const { t, locale } = useText()
-  const goods = useGoods()
+  const goods = useProductLookup()
   return (targets: { id?: string | undefined; source_id?: string | undefined }[]) => {
     const names = targets.map((one) => goods.get(one.id ?? '') ?? one.source_id).filter((name) => name !== undefined)
     return names.length === targets.length && names.length <= namedMax ? new Intl.ListFormat(locale).format(names) : t.o.s.some(targets.length)
@@ -39,8 +39,8 @@ export function useGoodsNames() {
 export function useOffer() {
   const { t } = useText()
   const f = useFormat()
-  const gives = useGives()
-  const names = useGoodsNames()
+  const gives = useBenefitLabel()
+  const names = useProductNames()
   return (c: Campaign) => {
     const terms = termsOf(c)
     const d = terms.discount
@@ -60,10 +60,10 @@ export function useConditions() {
   const f = useFormat()
   const sentence = useLineSentence()
   const all = useQuery(rules.all)
-  const goodsPending = useGoodsPending()
+  const goodsPending = useProductsPending()
   const g = t.going
   const known = (ids: string[]) => (all.data?.data ?? []).filter((r) => ids.includes(r.id)).map((r) => ({ name: r.name, lines: linesOf(r.rules, f.typed) }))
-  const leastOf = (ids: string[]) => Math.max(0, ...known(ids).flatMap((r) => r.lines ?? []).filter(isLeast).map((l) => f.amount(l.values[0] ?? '') ?? 0))
+  const leastOf = (ids: string[]) => Math.max(0, ...known(ids).flatMap((r) => r.lines ?? []).filter(isMinimumOrder).map((l) => f.amount(l.values[0] ?? '') ?? 0))
   return {
     /** Until then a description would leave something out, and so be untrue. */
     pending: all.isPending || goodsPending,
@@ -75,7 +75,7 @@ export function useConditions() {
       const found = known(ids)
       const lines = found.flatMap((r) => r.lines ?? [])
       const least = leastOf(ids)
-      const others = [sentence(lines.filter((l) => !isFirst(l) && !isLeast(l))), ...found.filter((r) => !r.lines).map((r) => r.name)].filter(Boolean).join(t.r.and)
+      const others = [sentence(lines.filter((l) => !isFirst(l) && !isMinimumOrder(l))), ...found.filter((r) => !r.lines).map((r) => r.name)].filter(Boolean).join(t.r.and)
       const unread = new Set(ids).size - found.length
       return [least > 0 && g.fromOrder(f.money(least)), lines.some(isFirst) && g.firstOrders, others && g.onlyIf(others), unread > 0 && g.furtherRules(unread)].filter(Boolean).join(', ')
     },
@@ -85,14 +85,14 @@ export function useConditions() {
 /** "from 1 Jan to 10 Jan" */
 export function useDates() {
   const { t } = useText()
-  const near = useNear()
+  const near = useRelativeTime()
   const g = t.going
   return (start: string | undefined, end: string | undefined) =>
     start && end ? g.fromTo(near.start(start), near.end(end, true)) : start ? g.from(near.start(start)) : end ? g.until(near.end(end, true)) : ''
 }
 
 /** "only in Harbour"; nothing for a campaign that holds everywhere. */
-export function usePlaces(c: Pick<Partial<Create>, 'branch_ids'>) {
+export function useLocationsLabel(c: Pick<Partial<Create>, 'branch_ids'>) {
   const { t, locale } = useText()
   const ids = c.branch_ids ?? []
   const names = useQuery({ ...branches.all, enabled: ids.length > 0 }).data?.filter((b) => ids.includes(b.id)).map((b) => b.name) ?? []

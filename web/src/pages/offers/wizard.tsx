@@ -5,29 +5,29 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
 import { one } from '../../api/campaigns'
-import { saying } from '../../api/change'
-import { isTaken, type Campaign } from '../../api/client'
-import { isSaved, save, savedOf, start, underWay, unsaved, withNoted, type Saved } from '../../api/drafts'
+import { withAnnouncement } from '../../api/mutation'
+import { isDuplicate, type Campaign } from '../../api/client'
+import { isSaved, save, savedOf, start, inProgress, unsaved, withMetadata, type Saved } from '../../api/drafts'
 import { useFormat } from '../../format'
-import { Failed, Note, PageHead, stateOf, StateWord } from '../../parts'
+import { Failed, Note, PageHead, stateOf, StatusBadge } from '../../parts'
 import { useText } from '../../text'
 import { instantOf } from '../../zone'
 import { apiCall } from './api-call'
 import { useCommonRules } from './conditions'
-import { useFocusWrong } from './fields'
-import { blank, codesOf, createOf, formOf, leastOf, type Form } from './form'
-import { Planned } from './planned'
+import { useFocusInvalid } from './fields'
+import { blank, codesOf, createOf, formOf, minimumOrderOf, type Form } from './form'
+import { Review } from './review'
 import { Preflight, usePreflight } from './preflight'
 import { problemsOf, type Problems } from './problems'
-import { useAnswers, useSentence, useWhen } from './sentence'
+import { useAnswers, useSummary, useDateTimeLabel } from './summary'
 import { useStep } from './step'
-import { CodesStep, GivesStep, KindStep, LimitsStep, WhoStep } from './steps'
+import { CodesStep, ValueStep, KindStep, LimitsStep, EligibilityStep } from './steps'
 import { Templates } from './templates'
-import { RequestsOf, useAsking } from '../requests/of-campaign'
+import { CampaignApprovals, useApprovalLabels } from '../approvals/campaign'
 import './offers.css'
 
 const last = 6
-const forms = [KindStep, GivesStep, WhoStep, LimitsStep, CodesStep]
+const forms = [KindStep, ValueStep, EligibilityStep, LimitsStep, CodesStep]
 const questions = forms.map((_, i) => i + 1)
 
 /** Reads the draft or the campaign that the address names, and then shows the wizard with it. */
@@ -46,7 +46,7 @@ export function NewCampaign() {
     return <Wizard first={{ ...blank, ...kept }} stored={undefined} offered={Boolean(kept.name) && !handed} />
   }
   const there = formOf(c, f)
-  if (draft) return <Wizard first={{ ...withNoted(there, c), ...underWay.read(c) }} stored={savedOf(c, createOf(withNoted(there, c), f.zone, f.amount), there.rules)} offered={false} />
+  if (draft) return <Wizard first={{ ...withMetadata(there, c), ...inProgress.read(c) }} stored={savedOf(c, createOf(withMetadata(there, c), f.zone, f.amount), there.rules)} offered={false} />
   return <Wizard first={copyForm(c, there, t.o.copyOf(there.name))} stored={undefined} offered={false} />
 }
 
@@ -62,10 +62,10 @@ type Props = { first: Form; stored: Saved | undefined; offered: boolean }
 function Wizard({ first, stored, offered }: Props) {
   const { t, locale } = useText()
   const f = useFormat()
-  const sentence = useSentence()
-  const when = useWhen()
+  const sentence = useSummary()
+  const when = useDateTimeLabel()
   const answers = useAnswers()
-  const asking = useAsking()
+  const asking = useApprovalLabels()
   const { draft } = useSearch({ from: '/in/campaigns/new' })
   const navigate = useNavigate({ from: '/campaigns/new' })
   const [form, setForm] = useState(first)
@@ -73,17 +73,17 @@ function Wizard({ first, stored, offered }: Props) {
   const [wrong, setWrong] = useState<Problems>({})
   const [saved, setSaved] = useState(stored)
   const [call, box] = useDisclosure(false)
-  const body = useFocusWrong(wrong)
+  const body = useFocusInvalid(wrong)
   const common = useCommonRules()
   const problems = (at: number) => problemsOf(at, form, t, f)
   const isDone = (at: number) => Object.keys(problems(at)).length === 0
-  const open = questions.find((at) => !isDone(at) || (at === 3 && leastOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
+  const open = questions.find((at) => !isDone(at) || (at === 3 && minimumOrderOf(form))) ?? last // the first step with a question, or with a sum that is no rule yet
   const at = useStep(saved ? open : Math.min(open, last - 1), saved?.id) // only a draft can be checked
   const set = (changes: Partial<Form>) => {
     const next = { ...form, ...changes }
     setForm(next)
     setWrong({})
-    if (saved) underWay.keep(saved, next)
+    if (saved) inProgress.keep(saved, next)
     else unsaved.keep(next)
   }
   const take = (other: Form) => {
@@ -100,20 +100,20 @@ function Wizard({ first, stored, offered }: Props) {
     ...save,
     onSuccess: (now, asked) => {
       setSaved(now)
-      underWay.keep(now, asked.form)
+      inProgress.keep(now, asked.form)
       unsaved.forget()
     },
     onError: async (e) => {
-      if (!isTaken(e)) return
+      if (!isDuplicate(e)) return
       await navigate({ search: { step: 1, draft, from: '' } })
       setWrong({ name: t.o.nameTaken })
     },
   })
   const begin = useMutation({
-    ...saying(start, () => (stateOf({ start_date: createOf(form, f.zone, f.amount).start_date ?? '' }) === 'scheduled' ? t.plan.scheduled : t.plan.started)(form.name.trim())),
+    ...withAnnouncement(start, () => (stateOf({ start_date: createOf(form, f.zone, f.amount).start_date ?? '' }) === 'scheduled' ? t.plan.scheduled : t.plan.started)(form.name.trim())),
     onSuccess: (_, { id }) => navigate({ to: '/campaigns/$id', params: { id } }),
     onError: async (e) => {
-      if (form.kind !== 'shared' || !isTaken(e)) return
+      if (form.kind !== 'shared' || !isDuplicate(e)) return
       await navigate({ search: { step: last - 1, draft, from: '' } })
       setWrong({ text: t.plan.codeTaken })
     },
@@ -157,11 +157,11 @@ function Wizard({ first, stored, offered }: Props) {
   const begins = form.begins === 'at' && stateOf({ start_date: instantOf(form.start, f.zone) ?? '' }) === 'scheduled' && when(form.start)
   return (
     <>
-      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StateWord state="draft" />} lead={sentence(form)}>
+      <PageHead crumb={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.campaigns}</Link>} title={form.name.trim() || t.o.newCampaign} state={saved && <StatusBadge state="draft" />} lead={sentence(form)}>
         {isDone(1) && isDone(2) && <Button variant="default" className="hide-s" leftSection={<IconCode size={16} stroke={1.6} />} onClick={box.open}>{t.o.asCall}</Button>}
       </PageHead>
       {again && !saved && <Note action={<Button variant="default" onClick={anew}>{t.o.beginAnew}</Button>}>{t.o.offeredAgain}</Note>}
-      {saved && <RequestsOf campaign={saved.id} />}
+      {saved && <CampaignApprovals campaign={saved.id} />}
       <div className="wizard">
         <nav aria-label={t.o.steps}>
           <ol className="steps">
@@ -182,10 +182,10 @@ function Wizard({ first, stored, offered }: Props) {
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
-          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Planned form={form} go={(step) => void go(step)} /></Preflight>}
+          {Fields ? <div className="fields"><Fields form={form} wrong={wrong} set={set} /></div> : <Preflight found={preflight} shared={form.kind === 'shared'} onAlone={alone}><Review form={form} go={(step) => void go(step)} /></Preflight>}
           {keep.error && !wrong.name && <Failed error={keep.error} />}
           {common.error && <Failed error={common.error} />}
-          {begin.error && !(form.kind === 'shared' && isTaken(begin.error)) && <Failed error={begin.error} kept={t.plan.draftKept} />}
+          {begin.error && !(form.kind === 'shared' && isDuplicate(begin.error)) && <Failed error={begin.error} kept={t.plan.draftKept} />}
           <footer className="finish">
             {at > 1 && <Button variant="default" onClick={() => void go(at - 1)}>{t.o.back}</Button>}
             <span className="gap" />

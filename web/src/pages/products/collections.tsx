@@ -4,18 +4,18 @@ import { useState, type FormEvent } from 'react'
 import * as collections from '../../api/collections'
 import * as products from '../../api/products'
 import type { components } from '../../api/schema'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { MultiSelect } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { Blank, Failed } from '../../parts'
-import { useMay } from '../../session'
+import { EmptyState, Failed } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 
 type Collection = components['schemas']['ProductCollection']
 
 export function Collections() {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const [adds, setAdds] = useState(false)
   const list = useQuery(collections.all)
   return (
@@ -23,23 +23,23 @@ export function Collections() {
       {may('offers', 'change') && <div className="filters"><div className="acts"><Button variant="default" onClick={() => setAdds(true)}>{t.g.addCollection}</Button></div></div>}
       <p className="dim small">{t.g.again}</p>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.data.length === 0 && <Blank title={t.g.noCollections}><p>{t.g.noCollectionsHelp}</p></Blank>}
-      <ul className="life">{list.data?.data.map((c) => <One key={c.id} collection={c} />)}</ul>
+      {list.data?.data.length === 0 && <EmptyState title={t.g.noCollections}><p>{t.g.noCollectionsHelp}</p></EmptyState>}
+      <ul className="life">{list.data?.data.map((c) => <CollectionRow key={c.id} collection={c} />)}</ul>
       {adds && <NewCollection close={() => setAdds(false)} />}
     </>
   )
 }
 
-function One({ collection: c }: { collection: Collection }) {
+function CollectionRow({ collection: c }: { collection: Collection }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const has = useQuery(products.inCollection(c.id))
   const first = has.data?.data.map((p) => ('name' in p && p.name) || p.source_id || p.id).join(', ')
   return (
     <li>
       <div className="grow">{c.name}<span className="sub">{c.type === 'STATIC' ? t.g.chosen : t.g.bySelf}{has.data && ` · ${t.g.hasNow(f.count(has.data.total))}`}{first && `: ${first}${has.data?.has_more ? ' …' : ''}`}</span></div>
-      {may('offers', 'change') && <ActButton label={t.remove} danger question={t.g.removeCollection(c.name)} change={collections.remove(c.id)} />}
+      {may('offers', 'change') && <ActionButton label={t.remove} danger question={t.g.removeCollection(c.name)} change={collections.remove(c.id)} />}
     </li>
   )
 }
@@ -53,7 +53,7 @@ export function NewCollection({ close, made }: { close: () => void; made?: (coll
   const found = useQuery(products.found(typed))
   const names = new Map([...picked, ...(found.data?.products ?? []).map((p): [string, string] => [p.id, p.name || p.source_id || p.id])])
   const save = useMutation({
-    ...collections.make,
+    ...collections.create,
     onSuccess: (collection) => {
       made?.(collection)
       close()

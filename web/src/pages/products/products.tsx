@@ -5,22 +5,22 @@ import { useRef, useState, type FormEvent } from 'react'
 import * as campaigns from '../../api/campaigns'
 import * as products from '../../api/products'
 import type { components } from '../../api/schema'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { Select } from '../../dropdowns'
 import { useFormat } from '../../format'
-import { Blank, Failed, Waiting } from '../../parts'
+import { EmptyState, Failed, Loading } from '../../parts'
 import { Search } from '../../search'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
-import { More } from '../service/parts'
+import { NextPage } from '../support/parts'
 
 type Product = components['schemas']['Product']
 
 export function Products() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const { q, cursor, tab } = useSearch({ from: '/in/products' })
   const navigate = useNavigate({ from: '/products' })
   const [edited, setEdited] = useState<Product | 'new'>()
@@ -33,11 +33,11 @@ export function Products() {
         {change && <div className="acts"><Button variant="default" onClick={() => setEdited('new')}>{t.g.addProduct}</Button></div>}
       </div>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.products.length === 0 ? <Blank title={q ? t.nothingFound : t.g.noProducts}>{!q && <p>{t.g.noProductsHelp}</p>}</Blank> : !list.error && (
+      {list.data?.products.length === 0 ? <EmptyState title={q ? t.nothingFound : t.g.noProducts}>{!q && <p>{t.g.noProductsHelp}</p>}</EmptyState> : !list.error && (
         <table className="stack">
           <thead><tr><th>{t.g.product}</th><th>{t.g.inShop}</th><th className="num">{t.g.price}</th></tr></thead>
           <tbody aria-busy={!list.data}>
-            {!list.data && <Waiting columns={3} />}
+            {!list.data && <Loading columns={3} />}
             {list.data?.products.map((p) => (
               <tr key={p.id}>
                 <td className="a1">{change ? <button type="button" className="link" onClick={() => setEdited(p)}>{p.name || p.source_id || p.id}</button> : p.name || p.source_id || p.id}{(p.skus?.total ?? 0) > 0 && <span className="sub">{t.g.variants(p.skus?.total ?? 0)}</span>}</td>
@@ -48,7 +48,7 @@ export function Products() {
           </tbody>
         </table>
       )}
-      <More cursor={cursor} next={list.data?.next_cursor} go={(next) => void navigate({ search: { tab, q, cursor: next } })} />
+      <NextPage cursor={cursor} next={list.data?.next_cursor} go={(next) => void navigate({ search: { tab, q, cursor: next } })} />
       {edited && <Edit key={edited === 'new' ? 'new' : edited.id} product={edited === 'new' ? undefined : edited} close={() => setEdited(undefined)} />}
     </>
   )
@@ -61,7 +61,7 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
   const [id, setId] = useState('')
   const [price, setPrice] = useState(p?.price != null ? f.field(p.price) : '')
   const [wrong, setWrong] = useState<{ price?: boolean; least?: boolean; most?: boolean }>({})
-  const gives = useMay()('balances', 'change')
+  const gives = usePermission()('balances', 'change')
   const withCards = useQuery({ ...campaigns.withCards, enabled: gives })
   const [campaign, setCampaign] = useState(p?.gift_card?.campaign ?? '')
   const currency = withCards.data?.campaigns.find((c) => c.id === campaign)?.voucher?.gift?.currency ?? f.currency
@@ -69,7 +69,7 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
   const shown = (minor: number | undefined) => (minor === undefined ? '' : f.field(minor, currency))
   const bounds = { least: typed.least ?? shown(p?.gift_card?.min_amount), most: typed.most ?? shown(p?.gift_card?.max_amount) }
   const idField = useRef<HTMLInputElement>(null)
-  const make = useMutation({ ...products.make, onSuccess: close, onError: (e) => e instanceof products.Taken && idField.current?.focus() })
+  const make = useMutation({ ...products.create, onSuccess: close, onError: (e) => e instanceof products.Taken && idField.current?.focus() })
   const save = useMutation({ ...products.save(p?.id ?? ''), onSuccess: close })
   const taken = make.error instanceof products.Taken && t.g.idTaken(make.error.by)
   const error = taken ? null : (make.error ?? save.error)
@@ -101,7 +101,7 @@ function Edit({ product: p, close }: { product: Product | undefined; close: () =
         ))}
         {error && <Failed error={error} />}
         <div className="acts end">
-          {p && <ActButton label={t.remove} danger question={t.g.removeProduct(p.name || p.id)} change={products.remove(p.id)} then={close} />}
+          {p && <ActionButton label={t.remove} danger question={t.g.removeProduct(p.name || p.id)} change={products.remove(p.id)} then={close} />}
           <Button type="submit" loading={make.isPending || save.isPending}>{t.save}</Button>
         </div>
       </form>

@@ -9,7 +9,7 @@ import { Segments } from '../segments/segments'
 import '../offers/offers.css'
 
 /** What offers and rules choose from. */
-export function Goods() {
+export function Catalog() {
   const { t } = useText()
   const { tab } = useSearch({ from: '/in/products' })
   const navigate = useNavigate({ from: '/products' })

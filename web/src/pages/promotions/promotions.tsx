@@ -3,14 +3,14 @@ import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as promotions from '../../api/promotions'
 import type { components } from '../../api/schema'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
-import { moved, MoveButtons } from '../../ordered'
-import { Blank, Failed, PageHead, Section, stateOf, StateWord, Waiting } from '../../parts'
-import { useMay } from '../../session'
+import { useBenefitLabel } from '../../benefit'
+import { moved, MoveButtons } from '../../reorder'
+import { EmptyState, Failed, PageHead, Section, stateOf, StatusBadge, Loading } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { Outdates, useOutdates } from '../requests/outdates'
+import { Outdates, useOutdates } from '../approvals/outdates'
 import { Stacking } from './stacking'
 
 type Tier = components['schemas']['PromotionTier']
@@ -36,7 +36,7 @@ function groupsOf(tiers: Tier[]): Tier[][] {
 
 function Tiers() {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const [said, setSaid] = useState('')
   const list = useQuery(promotions.tiers)
   const put = useMutation({ ...promotions.order, onError: () => list.refetch() }) // some may have moved
@@ -48,12 +48,12 @@ function Tiers() {
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {may('offers', 'change') && <Outdates campaigns={groups.flatMap((group) => (group.length > 1 && group[0]?.campaign_id) || [])} error={put.error} />}
       {put.error && <Failed error={put.error} />}
-      {list.data && groups.length === 0 && <Blank title={t.p.none}><p>{t.p.noneHelp}</p></Blank>}
+      {list.data && groups.length === 0 && <EmptyState title={t.p.none}><p>{t.p.noneHelp}</p></EmptyState>}
       {!list.error && (!list.data || groups.length > 0) && (
         <table className="stack">
           <thead><tr><th>{t.p.offer}</th><th>{t.state}</th><th className="num">{t.p.used}</th><th className="num">{t.p.given}</th><th><span className="hidden">{t.change}</span></th></tr></thead>
           <tbody aria-busy={!list.data}>
-            {!list.data && <Waiting columns={5} rows={3} />}
+            {!list.data && <Loading columns={5} rows={3} />}
             {groups.flatMap((group) => group.map((tier, i) => <TierRow key={tier.id} tier={tier} place={[i, group.length]} busy={put.isPending} move={move(group, i)} />))}
           </tbody>
         </table>
@@ -66,14 +66,14 @@ function Tiers() {
 function TierRow({ tier, place: [at, of], busy, move }: { tier: Tier; place: [number, number]; busy: boolean; move: (by: -1 | 1) => void }) {
   const { t } = useText()
   const f = useFormat()
-  const gives = useGives()
-  const may = useMay()
+  const gives = useBenefitLabel()
+  const may = usePermission()
   const outdates = useOutdates()(tier.campaign_id)
   const own = stateOf(tier)
   return (
     <tr>
       <td className="a1"><Link to="/campaigns/$id" params={{ id: tier.campaign_id }} className="row">{tier.name}</Link><span className="sub">{gives({ discount: tier.action.discount })}</span></td>
-      <td className="a2"><StateWord state={own === 'running' && tier.campaign ? stateOf(tier.campaign) : own} /></td>
+      <td className="a2"><StatusBadge state={own === 'running' && tier.campaign ? stateOf(tier.campaign) : own} /></td>
       <td className="num a3" data-l={t.p.used}>{f.count(tier.summary?.redemptions?.total_redeemed)}</td>
       <td className="num a4">{f.money(tier.summary?.orders?.total_discount_amount)}</td>
       <td className="a5">
@@ -81,8 +81,8 @@ function TierRow({ tier, place: [at, of], busy, move }: { tier: Tier; place: [nu
           <div className="acts end">
             {of > 1 && <MoveButtons name={tier.name} first={at === 0} last={at === of - 1} busy={busy} move={move} />}
             {tier.active
-              ? <ActButton label={t.switchOff} question={`${t.p.switchOffSure(tier.name)} ${outdates}`.trim()} change={promotions.turn(tier.id, false)} />
-              : <ActButton label={t.switchOn} question={outdates} change={promotions.turn(tier.id, true)} />}
+              ? <ActionButton label={t.switchOff} question={`${t.p.switchOffSure(tier.name)} ${outdates}`.trim()} change={promotions.setEnabled(tier.id, false)} />
+              : <ActionButton label={t.switchOn} question={outdates} change={promotions.setEnabled(tier.id, true)} />}
           </div>
         )}
       </td>

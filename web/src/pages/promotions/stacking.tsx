@@ -3,11 +3,11 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { Project } from '../../api/client'
 import * as projects from '../../api/projects'
-import { AsksWhoLeaves } from '../../asks-who-leaves'
+import { LeaveGuard } from '../../leave-guard'
 import { TagsInput } from '../../dropdowns'
-import { moved, MoveButtons } from '../../ordered'
+import { moved, MoveButtons } from '../../reorder'
 import { Failed, Note, Section } from '../../parts'
-import { useMay, useProject } from '../../session'
+import { usePermission, useProject } from '../../session'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { readCount } from '../offers/form'
@@ -32,7 +32,7 @@ export function Stacking() {
 
 function Edit({ rules }: { rules: Rules }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const [form, setForm] = useState(() => formOf(rules))
   const [checked, setChecked] = useState(false)
   const [most, each] = [upTo30(form.most), upTo30(form.each)]
@@ -70,7 +70,7 @@ function Edit({ rules }: { rules: Rules }) {
         {save.isSuccess && <Note tone="ok">{t.p.saved}</Note>}
         <footer className="finish"><Button type="submit" loading={save.isPending}>{t.save}</Button></footer>
       </form>
-      {save.isIdle && JSON.stringify(form) !== JSON.stringify(formOf(rules)) && <AsksWhoLeaves wholePage />}
+      {save.isIdle && JSON.stringify(form) !== JSON.stringify(formOf(rules)) && <LeaveGuard wholePage />}
       <Section title={t.p.understood}>{said}</Section>
     </div>
   )

@@ -1,4 +1,4 @@
-import { readWhole } from '../../formats'
+import { readInteger } from '../../formats'
 import type { Amount } from '../offers/form'
 
 /** How the values of a condition are chosen. */
@@ -65,7 +65,7 @@ export function linesOf(rules: object, typed: (minor: number) => string): Line[]
 function valuesOf(l: Line, amount: Amount): unknown[] | undefined {
   const kind = kindOf(l.subject)
   if (kind === 'yes') return [true]
-  const read = l.values.map((v) => (kind === 'money' ? amount(v) : kind === 'count' || kind === 'days' ? readWhole(v) : v.trim() || undefined))
+  const read = l.values.map((v) => (kind === 'money' ? amount(v) : kind === 'count' || kind === 'days' ? readInteger(v) : v.trim() || undefined))
   return read.length > 0 && read.every((v) => v !== undefined) ? read : undefined
 }
 

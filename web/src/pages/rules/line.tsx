@@ -9,12 +9,12 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { UnitInput } from '../../unit-input'
 import { kindOf, operatorsOf, subjectNames, type Line, type Subject } from './conditions'
-import { useGoods, useWeekdays } from './sentence'
+import { useProductLookup, useWeekdays } from './sentence'
 
-type Shown = { line: Line; at: number; wrong: boolean; change: (next: Line) => void; remove: () => void }
+type LineProps = { line: Line; at: number; wrong: boolean; change: (next: Line) => void; remove: () => void }
 
 /** One condition: what is asked, how, and for which values. */
-export function LineFields({ line, at, wrong, change, remove }: Shown) {
+export function LineFields({ line, at, wrong, change, remove }: LineProps) {
   const { t } = useText()
   const operators = operatorsOf(line.subject)
   const kind = kindOf(line.subject)
@@ -38,7 +38,7 @@ function Values({ line, error, onChange }: Field) {
   const kind = kindOf(line.subject)
   switch (kind) {
     case 'goods':
-      return <Goods line={line} error={error} onChange={onChange} />
+      return <ProductPicker line={line} error={error} onChange={onChange} />
     case 'segments':
       return <Segments line={line} error={error} onChange={onChange} />
     case 'days':
@@ -59,10 +59,10 @@ function Values({ line, error, onChange }: Field) {
 }
 
 /** Products and collections, found by a part of their names. */
-function Goods({ line, error, onChange }: Field) {
+function ProductPicker({ line, error, onChange }: Field) {
   const { t } = useText()
   const [typed, setTyped] = useState('')
-  const names = useGoods(typed)
+  const names = useProductLookup(typed)
   for (const id of line.values) if (!names.has(id)) names.set(id, id)
   return <MultiSelect label={t.r.value} searchable searchValue={typed} onSearchChange={setTyped} value={line.values} error={error} onChange={onChange} data={[...names].map(([value, label]) => ({ value, label }))} maxDropdownHeight={240} nothingFoundMessage={t.nothingFound} />
 }

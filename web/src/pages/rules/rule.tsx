@@ -3,19 +3,19 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useParams } from '@tanstack/react-router'
 import { useState } from 'react'
 import * as campaigns from '../../api/campaigns'
-import { quiet } from '../../api/change'
-import { isOlderCopy } from '../../api/client'
+import { quiet } from '../../api/mutation'
+import { isVersionConflict } from '../../api/client'
 import * as promotions from '../../api/promotions'
 import * as rules from '../../api/rules'
-import { AsksWhoLeaves } from '../../asks-who-leaves'
-import { ActButton } from '../../confirm'
+import { LeaveGuard } from '../../leave-guard'
+import { ActionButton } from '../../confirm'
 import { Conflict } from '../../conflict'
 import { useFormat } from '../../format'
 import { Failed, Note, PageHead, Section } from '../../parts'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { copyOf } from '../offers/read-anew'
-import { Outdates } from '../requests/outdates'
+import { versionOf } from '../offers/reloaded'
+import { Outdates } from '../approvals/outdates'
 import { messageOf, rawOf, rulesOf, type Line, type Message } from './conditions'
 import { emptyLine, useDraft, type Draft, type Stored } from './draft'
 import { LineFields } from './line'
@@ -37,14 +37,14 @@ export function Rule() {
 function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Promise<unknown> }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const navigate = useNavigate()
   const sentence = useLineSentence()
   const { draft, draftOf, was, theirs, ...edit } = useDraft(rule)
   const { name, lines = [], said } = draft
   const [wrong, setWrong] = useState<number>()
-  const make = useMutation({ ...rules.make, onSuccess: (now) => navigate({ to: '/rules/$id', params: { id: now.id } }) })
-  const put = useMutation({ ...quiet(rules.save(rule?.id ?? '')), onError: (e) => isOlderCopy(e) && readAnew() }) // a note says it
+  const make = useMutation({ ...rules.create, onSuccess: (now) => navigate({ to: '/rules/$id', params: { id: now.id } }) })
+  const put = useMutation({ ...quiet(rules.save(rule?.id ?? '')), onError: (e) => isVersionConflict(e) && readAnew() }) // a note says it
   const save = rule ? put : make
   const fixed = !draft.lines || !may('offers', 'change')
   const saveOver = (copy: Stored | undefined) => {
@@ -52,7 +52,7 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
     setWrong('wrong' in read ? read.wrong : undefined)
     if (!('rules' in read) || lines.length === 0 || !name.trim()) return
     const error = said.message || Object.keys(said.messages ?? {}).length > 0 ? said : undefined
-    if (copy) put.mutate({ name: name.trim(), rules: read.rules, error: error ?? null, ...copyOf(copy) }, { onSuccess: (now) => edit.saved(draft, now) })
+    if (copy) put.mutate({ name: name.trim(), rules: read.rules, error: error ?? null, ...versionOf(copy) }, { onSuccess: (now) => edit.saved(draft, now) })
     else make.mutate({ name: name.trim(), rules: read.rules, ...(error && { error }) })
   }
   const set = (changes: Partial<Draft>) => {
@@ -66,11 +66,11 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
     <>
       <PageHead crumb={<Link to="/rules" search={{ q: '', page: 1 }}>{t.rules}</Link>} title={rule ? rule.name || rule.id : t.r.add} lead={rule && rule.assignments_count > 0 && t.r.touches(rule.assignments_count)}>
         {rule && may('offers', 'change') && rule.assignments_count === 0 && (
-          <ActButton label={t.remove} danger question={t.r.removeSure(rule.name || rule.id)} change={rules.remove(rule.id)}
+          <ActionButton label={t.remove} danger question={t.r.removeSure(rule.name || rule.id)} change={rules.remove(rule.id)}
             then={() => navigate({ to: '/rules', search: { q: '', page: 1 }, ignoreBlocker: true })} />
         )}
       </PageHead>
-      {save.isIdle && JSON.stringify(draft) !== JSON.stringify(draftOf(was)) && <AsksWhoLeaves />}
+      {save.isIdle && JSON.stringify(draft) !== JSON.stringify(draftOf(was)) && <LeaveGuard />}
       <div className="cols">
         {fixed ? <Fixed rule={rule} lines={draft.lines} /> : (
           <form noValidate onSubmit={(e) => { e.preventDefault(); saveOver(was) }} className="rule-form">
@@ -81,9 +81,9 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
               {lines.length === 0 && <p className="dim pad">{t.r.noLines}</p>}
               <Button variant="default" onClick={() => change([...lines, emptyLine])}>{t.r.addLine}</Button>
             </fieldset>
-            <Words said={said} change={(next) => set({ said: next })} />
+            <DeclineMessage said={said} change={(next) => set({ said: next })} />
             {rule && <OutdatesOfRule id={rule.id} error={save.error} />}
-            {save.error && !(conflict && isOlderCopy(save.error)) && <Failed error={save.error} />}
+            {save.error && !(conflict && isVersionConflict(save.error)) && <Failed error={save.error} />}
             {conflict && <Note tone="warn"><b>{t.r.changedMeanwhile}.</b> {t.r.typedKept}</Note>}
             {save.isSuccess && <Note tone="ok">{t.r.saved}</Note>}
             <div><Button type="submit" loading={save.isPending} disabled={lines.length === 0 || !name.trim()}>{t.save}</Button></div>
@@ -97,7 +97,7 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
           <Section title={t.r.understood}><p className="pad">{fixed ? <Raw rule={rule} lines={draft.lines} /> : lines.length > 0 ? `${sentence(lines)}.` : t.r.everybody}</p></Section>
           {rule && rule.applicable_to.included.length + rule.applicable_to.excluded.length > 0 && <Note>{t.r.forItems}</Note>}
           {rule && may('try') && may('redemptions') && <TryIt id={rule.id} lines={fixed ? undefined : lines} />}
-          {rule && <Followers id={rule.id} />}
+          {rule && <Assignments id={rule.id} />}
         </div>
       </div>
     </>
@@ -105,7 +105,7 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
 }
 
 /** What a refused customer is told, in the language that the shop speaks by itself, and in German. */
-function Words({ said, change }: { said: Message; change: (next: Message) => void }) {
+function DeclineMessage({ said, change }: { said: Message; change: (next: Message) => void }) {
   const { t, locale } = useText()
   const language = new Intl.DisplayNames(locale, { type: 'language' })
   const others = [...new Set(['de', ...Object.keys(said.messages ?? {})])]
@@ -160,26 +160,26 @@ function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
 
 /** A campaign changes with its rules. */
 function OutdatesOfRule({ id, error }: { id: string; error: unknown }) {
-  const followers = useQuery(rules.followers(id)).data?.data ?? []
+  const followers = useQuery(rules.assignments(id)).data?.data ?? []
   return <Outdates campaigns={followers.filter((a) => a.related_object_type === 'campaign').map((a) => a.related_object_id)} error={error} />
 }
 
 /** The campaigns, codes and promotion tiers that follow a rule. */
-function Followers({ id }: { id: string }) {
+function Assignments({ id }: { id: string }) {
   const { t } = useText()
-  const list = useQuery(rules.followers(id))
+  const list = useQuery(rules.assignments(id))
   return (
     <Section title={t.r.followers} aside={list.data && t.r.follow(list.data.total)}>
       {list.error && <Failed error={list.error} />}
       {list.data?.data.length === 0 && <p className="dim pad">{t.r.nobody}</p>}
-      <ul className="life">{list.data?.data.map((a) => <li key={a.id}><Follower type={a.related_object_type} id={a.related_object_id} /></li>)}</ul>
+      <ul className="life">{list.data?.data.map((a) => <li key={a.id}><Assignment type={a.related_object_type} id={a.related_object_id} /></li>)}</ul>
     </Section>
   )
 }
 
-function Follower({ type, id }: { type: string; id: string }) {
+function Assignment({ type, id }: { type: string; id: string }) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const campaign = useQuery({ ...campaigns.one(id), enabled: type === 'campaign' })
   const tier = useQuery({ ...promotions.tier(id), enabled: type === 'promotion_tier' })
   if (type === 'voucher') return may('code') ? <Link to="/codes/$id" params={{ id }}>{t.code} <span className="mono">#{id.slice(-4)}</span></Link> : <>{t.code}</>

@@ -3,9 +3,9 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import * as rules from '../../api/rules'
 import { useFormat } from '../../format'
-import { Blank, Failed, PageHead, Waiting } from '../../parts'
+import { EmptyState, Failed, PageHead, Loading } from '../../parts'
 import { Search } from '../../search'
-import { useMay } from '../../session'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useRuleSentence } from './sentence'
 
@@ -13,7 +13,7 @@ import { useRuleSentence } from './sentence'
 export function Rules() {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const sentence = useRuleSentence()
   const { q, page } = useSearch({ from: '/in/rules' })
   const navigate = useNavigate({ from: '/rules' })
@@ -25,11 +25,11 @@ export function Rules() {
       </PageHead>
       <Search value={q} label={t.r.name} onSearch={(next) => void navigate({ search: { q: next, page: 1 } })} />
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.data.length === 0 ? <Blank title={q ? t.nothingFound : t.r.none}>{!q && <p>{t.r.noneHelp}</p>}</Blank> : !list.error && (
+      {list.data?.data.length === 0 ? <EmptyState title={q ? t.nothingFound : t.r.none}>{!q && <p>{t.r.noneHelp}</p>}</EmptyState> : !list.error && (
         <table className="stack">
           <thead><tr><th>{t.r.one}</th><th className="num">{t.r.followers}</th></tr></thead>
           <tbody aria-busy={!list.data}>
-            {!list.data && <Waiting columns={2} />}
+            {!list.data && <Loading columns={2} />}
             {list.data?.data.map((r) => (
               <tr key={r.id}>
                 <td className="a1"><Link to="/rules/$id" params={{ id: r.id }} className="row">{r.name || r.id}</Link><span className="sub">{sentence(r.rules)}</span></td>

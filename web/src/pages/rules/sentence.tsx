@@ -6,7 +6,7 @@ import { useText } from '../../text'
 import { kindOf, linesOf, rawOf, type Line } from './conditions'
 
 /** The names of products and collections by their ids. search has the server look for others. */
-export function useGoods(search = '') {
+export function useProductLookup(search = '') {
   const found = useQuery({ ...products.found(search), staleTime: 60_000 })
   const sets = useQuery({ ...collections.all, staleTime: 60_000 })
   const names = new Map<string, string>()
@@ -16,7 +16,7 @@ export function useGoods(search = '') {
 }
 
 /** Whether the names of goods are still on their way. */
-export function useGoodsPending() {
+export function useProductsPending() {
   const found = useQuery({ ...products.found(''), staleTime: 60_000 })
   const sets = useQuery({ ...collections.all, staleTime: 60_000 })
   return found.isPending || sets.isPending
@@ -33,7 +33,7 @@ export function useWeekdays(): [string, string][] {
 export function useLineSentence() {
   const { t } = useText()
   const f = useFormat()
-  const goods = useGoods()
+  const goods = useProductLookup()
   const days = new Map(useWeekdays())
   const shown = (l: Line) => (value: string) => {
     const minor = kindOf(l.subject) === 'money' ? f.amount(value) : undefined

@@ -1,7 +1,7 @@
 import { readCount, type Amount } from '../offers/form'
 
 /** What a segment can be asked for here: the field of a customer, the operator, and how the value is written. */
-export const asks = {
+export const criteria = {
   regulars: ['summary.orders.total_count', '$more_than_or_equal', 'count'],
   spenders: ['summary.orders.total_amount', '$more_than_or_equal', 'money'],
   away: ['summary.orders.last_order_date', '$more_than_ago', 'count'],
@@ -11,17 +11,17 @@ export const asks = {
   city: ['address.city', '$is', 'text'],
 } as const
 
-export type Ask = keyof typeof asks
-export const askNames = Object.keys(asks) as Ask[]
+export type Criterion = keyof typeof criteria
+export const criterionNames = Object.keys(criteria) as Criterion[]
 
 /** The filter of what was typed; the names of what does not fit. */
-export function filterOf(typed: Partial<Record<Ask, string>>, amount: Amount): { filter: Record<string, object>; wrong: Ask[] } {
+export function filterOf(typed: Partial<Record<Criterion, string>>, amount: Amount): { filter: Record<string, object>; wrong: Criterion[] } {
   const filter: Record<string, object> = {}
-  const wrong: Ask[] = []
-  for (const name of askNames) {
+  const wrong: Criterion[] = []
+  for (const name of criterionNames) {
     const text = typed[name]?.trim()
     if (!text) continue
-    const [field, operator, kind] = asks[name]
+    const [field, operator, kind] = criteria[name]
     const value = kind === 'money' ? amount(text) : kind === 'count' ? readCount(text) : text
     if (value) filter[field] = { conditions: { [operator]: [value] } }
     else wrong.push(name)
@@ -30,12 +30,12 @@ export function filterOf(typed: Partial<Record<Ask, string>>, amount: Amount): {
 }
 
 /** The parts of a stored filter: those that can be asked here, and others in the words of the API. */
-export function partsOf(filter: object | undefined): { ask?: Ask; text: string }[] {
+export function partsOf(filter: object | undefined): { ask?: Criterion; text: string }[] {
   return Object.entries(filter ?? {}).flatMap(([field, of]) => {
     const conditions = (of as { conditions?: Record<string, unknown> }).conditions
     if (!conditions) return field === 'junction' ? [] : [{ text: `${field} ${JSON.stringify(of)}` }]
     return Object.entries(conditions).map(([operator, value]) => {
-      const ask = askNames.find((name) => asks[name][0] === field && asks[name][1] === operator)
+      const ask = criterionNames.find((name) => criteria[name][0] === field && criteria[name][1] === operator)
       const text = Array.isArray(value) ? value.join(', ') : String(value)
       return ask ? { ask, text } : { text: `${field} ${operator.slice(1).replaceAll('_', ' ')} ${text}` }
     })

@@ -3,18 +3,18 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import type { components } from '../../api/schema'
 import * as segments from '../../api/segments'
-import { ActButton } from '../../confirm'
+import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
-import { Blank, Failed } from '../../parts'
-import { useMay } from '../../session'
+import { EmptyState, Failed } from '../../parts'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { askNames, asks, filterOf, partsOf, type Ask } from './filter'
+import { criterionNames, criteria, filterOf, partsOf, type Criterion } from './filter'
 
 type Segment = components['schemas']['Segment']
 
 export function Segments() {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const [adds, setAdds] = useState(false)
   const list = useQuery(segments.all)
   return (
@@ -22,22 +22,22 @@ export function Segments() {
       {may('offers', 'change') && <div className="filters"><div className="acts"><Button variant="default" onClick={() => setAdds(true)}>{t.g.addSegment}</Button></div></div>}
       <p className="dim small">{t.g.again}</p>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {list.data?.data.length === 0 && <Blank title={t.g.noSegments}><p>{t.g.noSegmentsHelp}</p></Blank>}
-      <ul className="life">{list.data?.data.map((s) => <One key={s.id} segment={s} />)}</ul>
+      {list.data?.data.length === 0 && <EmptyState title={t.g.noSegments}><p>{t.g.noSegmentsHelp}</p></EmptyState>}
+      <ul className="life">{list.data?.data.map((s) => <SegmentRow key={s.id} segment={s} />)}</ul>
       {adds && <Add close={() => setAdds(false)} />}
     </>
   )
 }
 
-function One({ segment: s }: { segment: Segment }) {
+function SegmentRow({ segment: s }: { segment: Segment }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
-  const said = partsOf(s.filter).map((p) => (p.ask ? `${t.g.conditions[p.ask]}: ${asks[p.ask][2] === 'money' ? f.money(Number(p.text)) : p.text}` : p.text)).join('; ')
+  const may = usePermission()
+  const said = partsOf(s.filter).map((p) => (p.ask ? `${t.g.conditions[p.ask]}: ${criteria[p.ask][2] === 'money' ? f.money(Number(p.text)) : p.text}` : p.text)).join('; ')
   return (
     <li>
       <div className="grow">{s.name}<span className="sub">{s.type === 'static' ? t.g.customersIn(s.customers_count ?? 0) : said}</span></div>
-      {may('offers', 'change') && <ActButton label={t.remove} danger question={t.g.removeSegment(s.name)} change={segments.remove(s.id)} />}
+      {may('offers', 'change') && <ActionButton label={t.remove} danger question={t.g.removeSegment(s.name)} change={segments.remove(s.id)} />}
     </li>
   )
 }
@@ -46,10 +46,10 @@ function Add({ close }: { close: () => void }) {
   const { t } = useText()
   const f = useFormat()
   const [name, setName] = useState('')
-  const [typed, setTyped] = useState<Partial<Record<Ask, string>>>({})
-  const [wrong, setWrong] = useState<Ask[]>([])
+  const [typed, setTyped] = useState<Partial<Record<Criterion, string>>>({})
+  const [wrong, setWrong] = useState<Criterion[]>([])
   const [none, setNone] = useState(false)
-  const save = useMutation({ ...segments.make, onSuccess: close })
+  const save = useMutation({ ...segments.create, onSuccess: close })
   const submit = (e: FormEvent) => {
     e.preventDefault()
     const found = filterOf(typed, f.amount)
@@ -63,9 +63,9 @@ function Add({ close }: { close: () => void }) {
       <form className="form" onSubmit={submit}>
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={255} required data-autofocus />
         <p><b>{t.g.who}</b><span className="sub">{t.g.allOf}</span></p>
-        {askNames.map((one) => (
-          <TextInput key={one} label={t.g.conditions[one]} value={typed[one] ?? ''} error={wrong.includes(one) && (asks[one][2] === 'money' ? f.notMoney(typed[one] ?? '', t.g.badValue, t.otherMoney) : t.g.badValue)} onChange={(e) => setTyped({ ...typed, [one]: e.currentTarget.value })}
-            {...(asks[one][2] === 'money' && { rightSection: <span className="unit">{f.currency}</span>, rightSectionWidth: 48 })} />
+        {criterionNames.map((one) => (
+          <TextInput key={one} label={t.g.conditions[one]} value={typed[one] ?? ''} error={wrong.includes(one) && (criteria[one][2] === 'money' ? f.notMoney(typed[one] ?? '', t.g.badValue, t.otherMoney) : t.g.badValue)} onChange={(e) => setTyped({ ...typed, [one]: e.currentTarget.value })}
+            {...(criteria[one][2] === 'money' && { rightSection: <span className="unit">{f.currency}</span>, rightSectionWidth: 48 })} />
         ))}
         {none && <p role="alert" className="state bad">{t.g.needsLine}</p>}
         {save.error && <Failed error={save.error} />}

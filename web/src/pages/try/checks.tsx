@@ -1,20 +1,20 @@
 import { IconCheck, IconMinus, IconX } from '@tabler/icons-react'
 import type { components } from '../../api/schema'
-import { cartWords } from '../../cart/words'
+import { cartLabels } from '../../cart/labels'
 import { useFormat } from '../../format'
-import { useSaid } from '../../said'
+import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import type { Explained } from '../../api/try'
-import { lacksRest } from './why'
+import { lacksRest } from './decline-reason'
 
 type Check = components['schemas']['ExplainCheck']
 
 /** Every check in its order, behind a click. */
 export function Checks({ codes, currency }: { codes: Explained[]; currency: string }) {
   const { t } = useText()
-  const words = useCheckWords(currency)
-  const all = codes.flatMap(tellingOf)
+  const words = useCheckLabels(currency)
+  const all = codes.flatMap(relevantChecks)
   return (
     <details className="all-checks">
       <summary>{t.tried.allChecks} <span>{t.tried.tally(all.filter((c) => c.passed).length, all.filter((c) => c.passed === false).length)}</span></summary>
@@ -23,7 +23,7 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
           {codes.length > 1 && <caption>{one.code}</caption>}
           <thead><tr><th><span className="hidden">{t.result}</span></th><th>{t.check}</th><th>{t.wanted}</th><th>{t.actual}</th></tr></thead>
           <tbody>
-            {tellingOf(one).map((c, i) => (
+            {relevantChecks(one).map((c, i) => (
               <tr key={i} className={c.passed === false ? 'fail' : undefined}>
                 <td>{c.passed === undefined ? <IconMinus size={16} aria-label={t.tried.notKnown} /> : c.passed ? <IconCheck size={16} aria-label={t.passed} /> : <IconX size={16} aria-label={t.notPassed} />}</td>
                 {words(c).map((cell, k) => <td key={k}>{cell}</td>)}
@@ -37,7 +37,7 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
 }
 
 /** The checks that say something: a discount has no balance, and a condition that fails is counted once, not again for its rule and its kind. */
-function tellingOf({ checks = [], terms }: Explained) {
+function relevantChecks({ checks = [], terms }: Explained) {
   const failed = checks.filter((c) => c.need && c.passed === false)
   const isBounded = checks.some((c) => (c.unit === 'uses' && c.wanted_number !== undefined) || (c.key === 'missing_customer' && c.passed === false))
   return checks.filter((c) => {
@@ -51,11 +51,11 @@ function tellingOf({ checks = [], terms }: Explained) {
 }
 
 /** What is checked, what is wanted and what there is. The server's own words have names of fields and minor units, and are not shown. */
-function useCheckWords(currency: string) {
+function useCheckLabels(currency: string) {
   const { t } = useText()
   const f = useFormat()
-  const said = useSaid()
-  const w = cartWords(t.cart, f, currency)
+  const said = useServerMessage()
+  const w = cartLabels(t.cart, f, currency)
   const fact = (c: Check, side: 'wanted' | 'actual') => {
     const n = side === 'wanted' ? c.wanted_number : c.actual_number
     const wanted = side === 'wanted'

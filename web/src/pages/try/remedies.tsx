@@ -6,39 +6,39 @@ import * as rewards from '../../api/rewards'
 import type { Caller } from '../../api/try'
 import { useCouldPay } from '../../code-state'
 import { useFormat } from '../../format'
-import { useGives } from '../../gives'
+import { useBenefitLabel } from '../../benefit'
 import { Failed, Section, stateOf } from '../../parts'
-import { useMay, useSession } from '../../session'
+import { usePermission, useSession } from '../../session'
 import { useText } from '../../text'
-import { Goodwill } from '../service/goodwill'
-import { HandOut } from '../service/hand-out'
-import { useOffers, type Offer } from '../service/may-get'
-import { cardEnd } from '../service/names'
+import { StoreCredit } from '../support/store-credit'
+import { AssignCode } from '../support/assign-code'
+import { useOffers, type Offer } from '../support/eligible-offers'
+import { cardSuffix } from '../support/names'
 
 type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped or replaced nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
 
 /** What one can do for the caller, as far as the viewer's role may. */
 export function Remedies({ caller, sentence, makesUp, beside }: Props) {
   const { t } = useText()
-  const may = useMay()
+  const may = usePermission()
   const handsOut = makesUp && may('hand_out', 'change')
   if (!sentence && !handsOut) return null
   return (
     <Section title={caller ? t.tried.canDoFor(caller.name) : t.tried.canDo}>
       <ul className="facts">
         {sentence && (
-          <Way title={t.tried.tell} text={`“${sentence}”`}>
+          <Remedy title={t.tried.tell} text={`“${sentence}”`}>
             {isSecureContext && <CopyButton value={sentence}>{({ copied, copy }) => <Button variant="default" onClick={copy}>{copied ? t.tried.copied : t.tried.copy}</Button>}</CopyButton>}
-          </Way>
+          </Remedy>
         )}
-        {handsOut && (caller ? <AnotherCode caller={caller} beside={beside} /> : <Way title={t.tried.anotherOrGoodwill} text={t.tried.anotherWho} />)}
+        {handsOut && (caller ? <AnotherCode caller={caller} beside={beside} /> : <Remedy title={t.tried.anotherOrGoodwill} text={t.tried.anotherWho} />)}
         {makesUp && caller && may('goodwill', 'change') && <OnCards caller={caller} />}
       </ul>
     </Section>
   )
 }
 
-const Way = ({ title, text, children }: { title: string; text: ReactNode; children?: ReactNode }) => <li><div><b>{title}</b><p>{text}</p></div>{children}</li>
+const Remedy = ({ title, text, children }: { title: string; text: ReactNode; children?: ReactNode }) => <li><div><b>{title}</b><p>{text}</p></div>{children}</li>
 
 /** Its code takes something off whatever is in the cart. */
 function fitsAnyCart({ campaign, prospect: { conditions, waits } }: Offer) {
@@ -48,21 +48,21 @@ function fitsAnyCart({ campaign, prospect: { conditions, waits } }: Offer) {
 
 function AnotherCode({ caller, beside }: { caller: Caller; beside: string | undefined }) {
   const { t } = useText()
-  const gives = useGives()
+  const gives = useBenefitLabel()
   const all = useOffers(caller)
   const earned = useQuery(rewards.campaigns) // others pay points for those
   const [loads, error] = [all.loads || earned.isLoading, all.error ?? earned.error]
   const offers = all.offers.filter((o) => earned.data?.includes(o.campaign.id) === false)
   const [fits] = offers.filter((o) => o.state === 'open' && o.campaign.name !== beside && fitsAnyCart(o)).toSorted((a, b) => a.notes.length - b.notes.length)
   const text = loads ? '…' : fits ? [t.tried.anotherFits(`“${fits.campaign.name}”`, gives(fits.campaign.voucher)), ...fits.prospect.ends, ...fits.notes].join(' ') : !error && t.tried.anotherWhy
-  return <Way title={t.tried.another} text={text}>{error && <Failed error={error} />}<HandOut customer={caller} offer={loads ? undefined : fits} quiet /></Way>
+  return <Remedy title={t.tried.another} text={text}>{error && <Failed error={error} />}<AssignCode customer={caller} offer={loads ? undefined : fits} quiet /></Remedy>
 }
 
 /** The card with the most money is the one that she is likely to have still. */
 function OnCards({ caller }: { caller: Caller }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const left = useSession().goodwill_left
   const held = useQuery(codes.list({ limit: 100, customer: caller.id }))
   const couldPay = useCouldPay(held.data?.vouchers.filter((v) => v.gift) ?? [])
@@ -70,11 +70,11 @@ function OnCards({ caller }: { caller: Caller }) {
   const cards = held.data?.vouchers.filter((v) => v.gift && (v.gift.currency ?? f.currency) === f.currency && stateOf(v) === 'running' && couldPay(v))
   if (!cards) return null
   const [v] = cards.toSorted((a, b) => (b.gift?.balance ?? 0) - (a.gift?.balance ?? 0))
-  if (!v) return may('codes', 'change') ? <Way title={t.tried.goodwill} text={t.tried.noCardMake}><Goodwill card={{ holder: caller.id }} /></Way> : <Way title={t.tried.goodwill} text={t.tried.noCard} />
-  const end = cardEnd(v.id, v.code)
+  if (!v) return may('codes', 'change') ? <Remedy title={t.tried.goodwill} text={t.tried.noCardMake}><StoreCredit card={{ holder: caller.id }} /></Remedy> : <Remedy title={t.tried.goodwill} text={t.tried.noCard} />
+  const end = cardSuffix(v.id, v.code)
   return (
-    <Way title={t.tried.goodwillOn(end)} text={[t.tried.cardHas(f.money(v.gift?.balance)), left && t.tried.goodwillLeft(f.money(left)), cards.length > 1 && t.tried.otherCards].filter(Boolean).join(' ')}>
-      <Goodwill key={v.id} card={v.id} named={t.story.card(end)} />
-    </Way>
+    <Remedy title={t.tried.goodwillOn(end)} text={[t.tried.cardHas(f.money(v.gift?.balance)), left && t.tried.goodwillLeft(f.money(left)), cards.length > 1 && t.tried.otherCards].filter(Boolean).join(' ')}>
+      <StoreCredit key={v.id} card={v.id} named={t.story.card(end)} />
+    </Remedy>
   )
 }

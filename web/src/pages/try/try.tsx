@@ -7,18 +7,18 @@ import * as branches from '../../api/branches'
 import { CartEditor, type Editor } from '../../cart/editor'
 import { orderOf, type Line } from '../../cart/lines'
 import { useFormat } from '../../format'
-import { isTwoAmounts } from '../../formats'
+import { isAmbiguousAmount } from '../../formats'
 import { MoneyInput } from '../../money-input'
 import { Failed, PageHead } from '../../parts'
-import { useMay, useSession } from '../../session'
+import { usePermission, useSession } from '../../session'
 import { useText } from '../../text'
 import { instantOf, wallAt } from '../../zone'
-import { cityOf } from '../offers/sentence'
+import { cityOf } from '../offers/summary'
 import { tryCodes } from '../../api/try'
-import { Replaced } from '../service/replaced'
+import { Replaced } from '../support/replaced'
 import { Holder } from './holder'
-import { keepTry, keptTry } from './kept'
-import { Namesakes } from './namesakes'
+import { saveTry, loadTry } from './storage'
+import { CustomerMatches } from './customer-matches'
 import './try.css'
 import { Details, Headline } from './verdict'
 
@@ -39,12 +39,12 @@ export function Try() {
 function Form({ code: first }: { code: string }) {
   const { t } = useText()
   const f = useFormat()
-  const may = useMay()
+  const may = usePermission()
   const { member } = useSession()
   const visit = useRouterState({ select: ({ location }) => (location.pathname.endsWith('/try') ? `${member.id} ${location.state.key}` : undefined) }) ?? ''
-  const [form, setForm] = useState(() => ({ ...blank, code: first, ...keptTry<typeof blank>(visit) }))
+  const [form, setForm] = useState(() => ({ ...blank, code: first, ...loadTry<typeof blank>(visit) }))
   useEffect(() => {
-    if (visit) keepTry(visit, form)
+    if (visit) saveTry(visit, form)
   }, [visit, form])
   const [unfolded] = useState(form.date + form.time + form.currency !== '')
   const cart = useRef<Editor>(null)
@@ -93,11 +93,11 @@ function Form({ code: first }: { code: string }) {
         <form onSubmit={submit}>
           <TextInput label={t.code} description={form.code.startsWith('v_') ? t.tried.byItsId : t.tried.codeHelp} {...field('code')} {...mono} required autoFocus />
           <TextInput label={t.customer} description={may('customers') ? t.tried.customerHelp : t.customerHelp} {...field('customer')} error={tried.data?.is === 'several customers' && t.tried.severalCustomers} />
-          {tried.data?.is === 'several customers' && <Namesakes people={tried.data.people} choose={choose} />}
+          {tried.data?.is === 'several customers' && <CustomerMatches people={tried.data.people} choose={choose} />}
           {open.length > 0 && (
             <NativeSelect label={t.tried.where} value={form.branch} onChange={(e) => set({ branch: e.currentTarget.value })} data={[{ value: '', label: t.tried.noBranch }, ...open.map((b) => ({ value: b.id, label: b.name }))]} />
           )}
-          {lines.length === 0 && <MoneyInput label={t.orderAmount} description={t.tried.sumHelp} value={form.sum} onText={(sum) => set({ sum })} error={bad && f.notMoney(form.sum, isTwoAmounts(form.sum) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />}
+          {lines.length === 0 && <MoneyInput label={t.orderAmount} description={t.tried.sumHelp} value={form.sum} onText={(sum) => set({ sum })} error={bad && f.notMoney(form.sum, isAmbiguousAmount(form.sum) ? t.badAmount : t.desk.sumUnclear, t.otherMoney, currency)} />}
           <div aria-live="polite" className={sumAside ? 'dim' : 'hidden'}>{sumAside && t.tried.sumAside(f.money(amount, currency))}</div>
           <CartEditor ref={cart} lines={lines} onChange={(changed) => set({ lines: changed })} currency={currency}>
             {others.map((code, i) => (

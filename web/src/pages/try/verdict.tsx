@@ -1,21 +1,21 @@
 import { useQuery } from '@tanstack/react-query'
 import { one as codeOf } from '../../api/codes'
 import * as overview from '../../api/overview'
-import type { Explained, Tried } from '../../api/try'
+import type { Explained, TryResult } from '../../api/try'
 import type { Line } from '../../cart/lines'
-import { capital, cartWords, type Need } from '../../cart/words'
+import { capital, cartLabels, type Requirement } from '../../cart/labels'
 import { useFormat } from '../../format'
 import { Section } from '../../parts'
-import { useSaid } from '../../said'
-import { useMay } from '../../session'
+import { useServerMessage } from '../../server-message'
+import { usePermission } from '../../session'
 import { useText } from '../../text'
-import { useReplacement } from '../service/replaced'
+import { useReplacement } from '../support/replaced'
 import { Checks } from './checks'
 import { Remedies } from './remedies'
 import { MissingSpelling, Spelling } from './spelling'
-import { decisive, lacksRest, periodOf, restOfBudget, useWhy } from './why'
+import { decisive, lacksRest, periodOf, restOfBudget, useDeclineExplanation } from './decline-reason'
 
-type Props = { answer: Tried & { is: 'answer' }; currency: string }
+type Props = { answer: TryResult & { is: 'answer' }; currency: string }
 
 /** So many characters of a code are shown to who may not see it whole. */
 const endChars = 4
@@ -27,16 +27,16 @@ const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name
 function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
-  const inWords = useSaid()
-  const w = cartWords(t.cart, f, currency)
+  const inWords = useServerMessage()
+  const w = cartLabels(t.cart, f, currency)
   const stops = codes.find((one) => refuses(one) && !one.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((one) => !one.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
-  const reasonOf = useWhy()
+  const reasonOf = useDeclineExplanation()
   const first = useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data
   const replaced = useReplacement(first)
   const whyOf = (one: Explained) => reasonOf(one, named, one === codes[0] && first?.active === true)
   // Without a sum nothing is held against a budget. The overview knows one whose rest is too little for a use.
-  const asksBudget = useMay()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
+  const asksBudget = usePermission()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
   const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: asksBudget }).data?.data
   const spent = asksBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
   const several = codes.length > 1
@@ -91,7 +91,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const { answer: { whole: { order }, codes, caller, misspelt }, currency } = props
   const { stops, terms, needs, replaced, tell } = useVerdict(props)
   const spelling = (needs ? misspelt : []).map(({ written }) => (written ? t.tried.typeItSo(written) : t.tried.typeItAsPrinted))
-  const conditions = terms ? cartWords(t.cart, f, currency).conditions(terms) : []
+  const conditions = terms ? cartLabels(t.cart, f, currency).conditions(terms) : []
   const taken = [
     ...lines.flatMap((l, i) => (order?.items?.[i]?.discount_amount ? [[l.name, order.items[i].discount_amount] as const] : [])),
     ...(codes.length > 1 ? codes.map((one) => [t.tried.codeLine(one.code), one.amount ?? 0] as const) : []),
@@ -107,9 +107,9 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   )
 }
 
-function Missing({ need, currency }: { need: Need; currency: string }) {
+function Missing({ need, currency }: { need: Requirement; currency: string }) {
   const { t } = useText()
-  const w = cartWords(t.cart, useFormat(), currency)
+  const w = cartLabels(t.cart, useFormat(), currency)
   const { actual, least, missing } = need
   return (
     <li>

@@ -44,7 +44,7 @@ function first<T>(list: Sentence[], use: (s: Sentence) => T | undefined): T | un
  * Says what the server says in another language, sentence by sentence. A form fits only if what stands in its gaps is known too,
  * or is no English: else "is {}" would take any sentence, and leave most of it as it is. One that nothing fits stays whole.
  */
-export function interpreter(texts: Record<string, string>): (text: string) => string {
+export function translator(texts: Record<string, string>): (text: string) => string {
   const all = sentencesOf(texts)
   // 'contains {}' is a rule operator, and would match almost any sentence.
   const predicates = sentencesOf(Object.fromEntries(Object.entries(texts).filter(([key]) => predicate.test(key) && key !== 'contains {}')))

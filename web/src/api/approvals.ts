@@ -1,0 +1,37 @@
+import { queryOptions } from '@tanstack/react-query'
+import { change, readOnly } from './mutation'
+import { api, unwrap, RequestError } from './client'
+import type { components } from './schema'
+
+export type Approval = components['schemas']['Request']
+export type ApprovalList = components['schemas']['Requests']
+
+/** How often the pages look for what a colleague has asked or answered. */
+const pollInterval = 15_000
+
+/** The requests that somebody may see, the newest first. Those with may_decide wait for her. */
+export const all = queryOptions({ queryKey: ['requests'], queryFn: ({ signal }) => unwrap(api.GET('/v1/requests', { signal })), refetchInterval: pollInterval })
+
+const path = (requestId: string) => ({ params: { path: { requestId } } })
+
+/** Sends a change that was refused once more, and asks for its release. waits is the request; if it needs none by now, it is done. */
+export const requestApproval = ({ request }: RequestError) => change(async (reason: string) => {
+  if (!request) throw new Error('the change that was refused is not known')
+  const again = request.clone()
+  again.headers.set('X-Scrip-Ask', encodeURIComponent(reason || ' '))
+  try {
+    await unwrap(fetch(again).then(async (response) => ({ response, error: response.ok ? undefined : ((await response.json()) as unknown) })))
+    return { waits: undefined }
+  } catch (e) {
+    if (e instanceof RequestError && e.answer?.key === 'release_requested') return { waits: e.answer.resource_id ?? '' }
+    throw e
+  }
+}, 'requests')
+
+export const requestExport = change((body: components['schemas']['FileRequest']) => unwrap(api.POST('/v1/requests', { body })), 'requests')
+export const approve = (id: string) => change(() => unwrap(api.POST('/v1/requests/{requestId}/release', path(id))), 'requests', 'campaigns', 'codes', 'exports', 'gift-cards', 'jobs', 'project', 'rules')
+export const reject = (id: string) => change((reason: string) => unwrap(api.POST('/v1/requests/{requestId}/decline', { ...path(id), body: { reason } })), 'requests')
+export const withdraw = (id: string) => change(() => unwrap(api.DELETE('/v1/requests/{requestId}', path(id))), 'requests')
+
+/** The file that somebody was given. */
+export const file = (requestId: string) => readOnly(() => unwrap(api.GET('/v1/requests/{requestId}/file', { params: { path: { requestId }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))

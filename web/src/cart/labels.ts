@@ -1,0 +1,118 @@
+// What a code is for, what it needs, and what a sale lacks for it, in words: for the till, the console and customers alike.
+import type { components } from '../api/schema'
+import type { CartText } from '../text/cart'
+import { unhandled } from '../unhandled'
+
+type Schemas = components['schemas']
+export type Requirement = Schemas['Need']
+export type Shortfall = Schemas['Lacks']
+export type Items = Schemas['NamedGoods']
+export type Terms = Schemas['Terms']
+type Discount = Schemas['Discount']
+type Numbers = { money: (minor: number | undefined, currency?: string) => string; percent: (n: number) => string }
+
+const shipping = ['prod_5h1pp1ng', '5h1pp1ng']
+
+export const isShipping = (product: string | undefined) => shipping.includes(product ?? '')
+export const isFreeShipping = (d: Discount | null | undefined) => d?.type === 'UNIT' && isShipping(d.unit_type)
+/** The most that a discount takes off: all lines together, or else the order or each line. */
+export const capOf = (d: Discount | null | undefined) => d?.aggregated_amount_limit || (d?.type === 'PERCENT' && d.amount_limit) || undefined
+export const capital = (text: string) => text.charAt(0).toLocaleUpperCase() + text.slice(1)
+
+/** How often an amount off products is taken in one order, by the effect of the discount. */
+const pers = {
+  APPLY_TO_ITEMS_PROPORTIONALLY: 'order', APPLY_TO_ITEMS_PROPORTIONALLY_BY_QUANTITY: 'order', APPLY_TO_ITEMS_BY_QUANTITY: 'piece',
+  APPLY_TO_ITEMS: 'line', APPLY_TO_EVERY: 'line', APPLY_TO_CHEAPEST: 'cheapest', APPLY_TO_MOST_EXPENSIVE: 'dearest',
+} as const
+export type Per = (typeof pers)[keyof typeof pers]
+
+/** Nothing for a discount that is no amount off products. */
+export const perOf = (d: Discount | null | undefined) =>
+  (d?.type === 'AMOUNT' ? (pers as Record<string, Per>)[d.effect ?? (d.applicable_to?.length ? 'APPLY_TO_ITEMS' : '')] : undefined)
+
+/** Words in the language of t. Amounts of needs are in the currency, or else in the project's. A list names so many goods, and counts the rest. */
+export function cartLabels(t: CartText, f: Numbers, currency?: string, goodsShown = 3) {
+  const list = (type: 'conjunction' | 'disjunction', parts: string[]) => new Intl.ListFormat(document.documentElement.lang || 'en', { type }).format(parts)
+  const names = (goods: { name: string }[] = [], type: 'conjunction' | 'disjunction' = 'disjunction') =>
+    list(type, [...goods.slice(0, goodsShown).map((g) => g.name), ...(goods.length > goodsShown ? [t.others(goods.length - goodsShown)] : [])])
+  const goodsOf = (n: Requirement) => (n.except ? t.but(names(n.of) || t.anything, names(n.except, 'conjunction')) : names(n.of))
+  const measure = (n: Requirement, value: number) => (n.kind === 'amount' ? f.money(value, currency) : t.articles(value))
+
+  /** "20% off, at most €30.00" */
+  const gives = (d: Discount | null | undefined): string => {
+    const most = capOf(d)
+    const off = (what: string) => (most ? t.offAtMost(what, f.money(most, d?.currency)) : t.off(what))
+    switch (d?.type) {
+      case undefined: return ''
+      case 'PERCENT': return off(f.percent(d.percent_off ?? 0))
+      case 'AMOUNT': return [off(f.money(d.amount_off, d.currency)), t.per[perOf(d) ?? '']].filter(Boolean).join(', ')
+      case 'FIXED': return t.priced(f.money(d.fixed_amount, d.currency))
+      case 'UNIT': return isFreeShipping(d) ? t.freeShipping : t.free
+      default: return unhandled(d as never, '')
+    }
+  }
+
+  /** "From €60.00 of Winter shoes" */
+  const need = (n: Requirement): string => {
+    switch (n.kind) {
+      case 'amount':
+      case 'quantity': {
+        const [least, most] = [n.least, n.most].map((value) => (value === undefined ? undefined : measure(n, value)))
+        const span = least && most ? t.between(least, most) : least ? t.from(least) : t.upTo(most ?? '')
+        return goodsOf(n) ? t.of(span, goodsOf(n)) : span
+      }
+      case 'item': return goodsOf(n) ? t.withItem(goodsOf(n)) : t.withOrder
+      case 'no_item': return t.withoutItem(goodsOf(n))
+      case 'only_items': return t.onlyItems(goodsOf(n))
+      case 'customer': return t.forCustomers
+      case 'first_order': return t.firstOrder
+      case 'shipping': return t.withShipping
+      case 'order': return t.withOrder
+      case 'other': return n.message ?? t.otherCondition
+      default: return unhandled(n.kind, t.otherCondition)
+    }
+  }
+
+  /** "2 × Wool gloves for free", "On at most 2 articles (Panniers)" */
+  const units = ({ kind, count = 0, of }: Schemas['TermsUnits']): string => {
+    if (kind === 'free') return t.freeUnits(count, names(of))
+    const said = { most: t.mostUnits(t.articles(count)), most_of_each: t.mostOfEach(t.articles(count)), cheapest: t.cheapest, dearest: t.dearest, repeat: t.repeats(count) }[kind]
+    return of ? `${said} (${names(of)})` : said
+  }
+
+  /** What is missing, and of what: "€12.00 more", "of Winter shoes". */
+  const missing = (n: Requirement): [much: string, of?: string] => {
+    switch (n.kind) {
+      case 'amount':
+      case 'quantity': {
+        const much = n.missing ? t.amountMore(measure(n, n.missing))
+          : n.actual !== undefined && n.most !== undefined ? t.tooMuch(measure(n, n.actual - n.most))
+          : n.least !== undefined ? t.atLeast(measure(n, n.least)) : t.theArticles
+        return goodsOf(n) ? [much, t.ofGoods(goodsOf(n))] : [much]
+      }
+      case 'item': return [goodsOf(n) ? t.anItem(goodsOf(n)) : t.theArticles]
+      case 'no_item': return [t.noItem(goodsOf(n))]
+      case 'only_items': return [t.nothingBut(goodsOf(n))]
+      case 'customer': return [t.aCustomer]
+      case 'first_order': return [t.aFirstOrder]
+      case 'shipping': return [t.shipping]
+      case 'order': return [t.anOrder]
+      case 'other': return [t.aCondition]
+      default: return unhandled(n.kind, [t.aCondition])
+    }
+  }
+
+  return {
+    names, gives, need, missing, measure,
+    /** "€12.00 more of Winter shoes and a known customer" */
+    lacks: (needs: Requirement[]) => list('conjunction', needs.map((n) => missing(n).join(' '))),
+    /** What a code is for and what it needs, one short sentence each: "For Winter shoes only", "From €60.00", "For the first order". */
+    conditions: (terms: Pick<Terms, 'for' | 'not_for' | 'needs' | 'branches' | 'units'>) => [...new Set([
+      ...(terms.branches ? [t.onlyAt(names(terms.branches.map((name) => ({ name })), 'conjunction'))] : []),
+      ...(terms.for ? [t.onlyFor(names(terms.for, 'conjunction'))] : []),
+      ...(terms.not_for ? [t.notFor(names(terms.not_for, 'conjunction'))] : []),
+      ...(terms.needs ?? []).map(need),
+      ...(terms.units ?? []).map(units),
+    ])],
+  }
+}

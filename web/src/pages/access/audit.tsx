@@ -1,0 +1,74 @@
+import { Button, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { getRouteApi } from '@tanstack/react-router'
+import { useState, type FormEvent } from 'react'
+import * as audit from '../../api/audit'
+import type { AuditEntry } from '../../api/client'
+import * as approvals from '../../api/approvals'
+import { Select } from '../../dropdowns'
+import { useFormat } from '../../format'
+import { EmptyState, Failed, PageHead, Loading } from '../../parts'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { useSubjects } from '../approvals/describe'
+import { Changes, EventLabel, useName, useActorName } from './changes'
+
+const route = getRouteApi('/in/audit')
+
+/** Who has changed what. Some roles see what they have done themselves. */
+export function Audit() {
+  const { t } = useText()
+  const f = useFormat()
+  const may = usePermission()
+  const search = route.useSearch()
+  const navigate = route.useNavigate()
+  const [by, setBy] = useState(search.by)
+  const list = useQuery(audit.page(search))
+  const who = useActorName()
+  const named = useName()
+  const subjects = useSubjects()
+  const asked = useQuery({ ...approvals.all, enabled: may('offers') }).data?.data
+  const nameOf = (a: AuditEntry) => {
+    const request = asked?.find((r) => r.id === a.resource_id)
+    return request ? subjects(request) : named(a) || t.auditUnnamed
+  }
+  const show = (next: Partial<typeof search>) => void navigate({ search: { ...search, cursor: '', ...next } })
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    show({ by })
+  }
+  return (
+    <>
+      <PageHead title={t.audit} lead={may('audit') ? t.auditLead : t.auditOwn} />
+      <form className="filters" onSubmit={submit}>
+        {may('audit') && <TextInput label={t.auditBy} placeholder={t.auditByHelp} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
+        <button type="submit" hidden />{/* with two fields and no button, Enter would send nothing */}
+        <Select searchable label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
+        {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
+      </form>
+      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
+      {list.data?.data.length === 0 ? <EmptyState title={t.auditNone}><p>{t.auditNoneHelp}</p></EmptyState> : (
+        <table className="stack">
+          <thead><tr><th>{t.auditWhat}</th><th>{t.auditBy}</th><th>{t.auditWhen}</th></tr></thead>
+          <tbody>
+            {!list.data && !list.error && <Loading columns={3} />}
+            {list.data?.data.map((a) => (
+              <tr key={a.id}>
+                <td className="a1">
+                  <EventLabel entry={a} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{nameOf(a)}</button>
+                  <Changes entry={a} />
+                </td>
+                <td className="a3">{who(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : who(a) !== a.by && a.by}</span></td>
+                <td className="a5 nowrap">{f.time(a.created_at)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <div className="acts end">
+        {search.cursor && <Button variant="default" onClick={() => show({})}>{t.auditNewest}</Button>}
+        {list.data?.has_more && <Button variant="default" onClick={() => show({ cursor: list.data.next_cursor ?? '' })}>{t.auditOlder}</Button>}
+      </div>
+    </>
+  )
+}

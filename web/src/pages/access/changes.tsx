@@ -1,0 +1,139 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import * as campaigns from '../../api/campaigns'
+import type { AuditEntry } from '../../api/client'
+import { useMemberName } from '../../member-name'
+import { useFormat } from '../../format'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { endOf } from '../../zone'
+import { useScopeLabel, webShop } from '../branches/limit-scope'
+
+type Change = AuditEntry['changes'][number]
+
+/** Fields whose values are words of the API, and nobody's own. */
+const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effect|quantity|evaluation|defaults|idempotency_source|email_identity|object|channel|gift_cards|_rule|_mode|cause|consent|allow|category_hierarchy)$/.test(field)
+
+/** What the wizard notes at a draft, and what the server notes for itself. */
+const isNote = ({ field }: Change, event: string) =>
+  /^metadata\.draft\.|\.(logic|evaluation|related_object_parent\.(id|object))$|^assigned_at$|applicable_to\.(\d+\.)?object$/.test(field) || (field === 'key' && !/^(staff_member|branch|till|product|sku)\./.test(event))
+
+/** A step of the wizard that has changed nothing but its notes. */
+export const isEmptyChange = (a: AuditEntry) => a.event === 'campaign.updated' && a.changes.every((c) => isNote(c, a.event))
+
+const isId = (text: string) => /^([0-9a-f]{32}|[a-z]+_[0-9a-z]{16,})$/.test(text)
+
+/** The name of what an entry is about, unless the server has made it up of ids. */
+export function useName() {
+  const { t } = useText()
+  const colleague = useMemberName()
+  return ({ event, resource_name: name = '' }: AuditEntry) => {
+    if (event.startsWith('job.')) return t.j.types[name] ?? ''
+    if (event === 'project.updated' && name === 'default') return ''
+    return (event.startsWith('staff_') && name && colleague(name)) || name.split('/').filter((part) => !isId(part)).join('/')
+  }
+}
+
+function CampaignName({ id }: { id: string }) {
+  return useQuery({ ...campaigns.one(id), enabled: usePermission()('offers') }).data?.name ?? (isId(id) ? '…' : id)
+}
+
+/** Who has made a change: a colleague by her name, as far as the viewer knows the team. */
+export function useActorName() {
+  const { t } = useText()
+  const colleague = useMemberName()
+  return (a: AuditEntry) => (a.by_type === 'staff' && colleague(a.by)) || a.by || t.auditServer
+}
+
+/** What a field is called. One that only programs know has no name. */
+function useLabel({ event, changes, resource_id: id }: AuditEntry) {
+  const { t } = useText()
+  const ofBranches = changes.some((c) => c.field.startsWith('limits.per_branch.'))
+  const whose = useScopeLabel(ofBranches)
+  const today = useQuery({ ...campaigns.one(id), enabled: usePermission()('offers') && ofBranches && event === 'campaign.updated' }).data
+  const withWebShop = !today?.branch_ids?.length && !today?.limits?.some((l) => l.branch_id === webShop) && !changes.some((c) => c.field.includes(webShop) && c.after !== undefined)
+  const known = (word: string) => t.auditFields[word] ?? t.r.operators[word]
+  return (field: string): string | undefined => {
+    const words = field.split('.').filter((word) => !/^\d+$/.test(word))
+    const [first, scope = '', ...more] = words
+    const last = words.at(-1) ?? ''
+    if (field === 'key') return known(event.startsWith('staff_member.') ? 'email' : 'source_id')
+    if (first === 'metadata' && scope) return t.auditNote(words.slice(1).join(' '))
+    if (first === 'display_names' && scope) return `${known('display_name')} (${scope})`
+    if (first === 'definition' && last === 'name') return known('condition')
+    if (words.includes('applicable_to') && last === 'id') return t.trace.amongProducts
+    if (first === 'releases') return known(field)
+    if (first !== 'limits' || !scope) return known(last)
+    const branch = more.find((word) => word.startsWith('brn_'))
+    return [known(`limit.${last}`), whose({ scope, branch_id: branch }, scope === 'per_branch' && withWebShop), ...more.map((word) => (t.o.periods as Record<string, string>)[word])].filter(Boolean).join(' ')
+  }
+}
+
+const units = { Y: 'year', M: 'month', W: 'week', D: 'day', TH: 'hour', TM: 'minute', TS: 'second' }
+
+/** A value in words; none for a word or an id that only programs know. */
+function useValueLabel(event: string) {
+  const { t, locale } = useText()
+  const f = useFormat()
+  const may = usePermission()
+  const weekday = (day: string) => new Date(Date.UTC(2023, 0, 1 + Number(day))).toLocaleDateString(locale, { weekday: 'long', timeZone: 'UTC' })
+  const span = (text: string) => [...text.matchAll(/(\d+)([A-Z])/g)].map(({ 1: n, 2: unit = '', index }) =>
+    new Intl.NumberFormat(locale, { style: 'unit', unitDisplay: 'long', unit: units[(text.slice(0, index).includes('T') ? `T${unit}` : unit) as keyof typeof units] }).format(Number(n))).join(' ')
+  const word = (text: string, field: string) => {
+    if (field === 'scopes') return t.keyAreas[text]
+    if (/^definition\..*name$/.test(field)) return t.r.subjects[text]
+    if (isWord(field)) return t.auditValues[text] ?? (t.u.allows as Record<string, string>)[text]
+    return isId(text) && field !== 'app_id' ? undefined : text
+  }
+  return (value: unknown, { field, currency }: Change) => {
+    const text = String(value)
+    if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
+    if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
+    const [, order, what = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's, for a card that an order sells
+    if (order && t.auditSales[what]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[what]}</Link> : t.auditSales[what]
+    if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]
+    if (field === 'status' && event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text]
+    if (field === 'evaluation') return t.auditValues[`evaluation.${text}`]
+    if (/days?_of_week$/.test(field)) return text.split(', ').map(weekday).join(', ')
+    if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
+    if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
+    if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return field.endsWith('expiration_date') && endOf(text, f.zone).time === '24:00' ? `${f.lastDay(text)}, 24:00` : f.time(text)
+    if (/^P(?=.)(\d+[YMWD])*(T(\d+[HMS])+)?$/.test(text) && /(duration|interval|published_for)$/.test(field)) return span(text)
+    if (/^\d+ bytes$/.test(text)) return t.auditLong
+    const all = text.split(', ').map((one) => word(one, field))
+    return all.includes(undefined) ? undefined : all.join(', ')
+  }
+}
+
+/** What stood in each field before, and what stands there after. What has no words is summed up in one line. */
+export function Changes({ entry }: { entry: AuditEntry }) {
+  const { t } = useText()
+  const label = useLabel(entry)
+  const said = useValueLabel(entry.event)
+  const lines = entry.changes.filter((c) => !isNote(c, entry.event)).map((c) => {
+    const [before, after] = [c.before, c.after].map((value) => (value === undefined ? undefined : said(value, c)))
+    const isSaid = (before !== undefined) === (c.before !== undefined) && (after !== undefined) === (c.after !== undefined)
+    return { key: c.field + (c.currency ?? ''), name: label(c.field), isSaid, before, after, whole: c.currency ? 'nowrap' : undefined }
+  })
+  const named = lines.filter((l) => l.name && (l.isSaid || entry.event.endsWith('.updated')))
+  return (
+    <ul className="changes">
+      {named.map((l) => (
+        <li key={l.key}>
+          {l.name}{!l.isSaid && ` ${t.auditDeeds.updated}`}
+          {l.isSaid && l.before !== undefined && <> <del className={l.whole}>{l.before}</del></>}{l.isSaid && l.after !== undefined && <> <ins className={l.whole}>{l.after}</ins></>}
+        </li>
+      ))}
+      {named.length < lines.length && <li>{t.auditFurther}</li>}
+      {entry.event === 'staff_member.updated' && entry.changes.length === 0 && <li>{t.auditAccess}</li>}
+    </ul>
+  )
+}
+
+/** An event of the audit log in words. */
+export function EventLabel({ entry: { event, by, resource_name: whose } }: { entry: AuditEntry }) {
+  const { t } = useText()
+  const [area = '', deed = ''] = event.split('.')
+  const did = event === 'staff_session.deleted' && by !== whose ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[deed])
+  return t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? t.auditOther, did ?? t.auditDeeds.updated ?? '')
+}

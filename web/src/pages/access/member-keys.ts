@@ -1,0 +1,18 @@
+import { useQueries, useQuery } from '@tanstack/react-query'
+import type { Member } from '../../api/client'
+import * as keys from '../../api/keys'
+import * as projects from '../../api/projects'
+import { useText } from '../../text'
+
+/** Says which keys a member has made, in any project. They outlast her place in the team: the shop's checkout may have one. */
+export function useKeysOf() {
+  const { t, locale } = useText()
+  const all = useQuery(projects.all)
+  const places = all.data?.data ?? []
+  const lists = useQueries({ queries: places.map((p) => keys.of(p.id)) })
+  return (m: Member) => {
+    if (!all.data || lists.some((list) => !list.data)) return t.keysMayStay
+    const names = places.flatMap((p, i) => (lists[i]?.data?.data ?? []).filter((k) => k.maker_id === m.id && !keys.isExpired(k)).map((k) => `${t.going.quoted(k.name || k.app_id)}${places.length > 1 ? ` (${p.name})` : ''}`))
+    return names.length > 0 ? t.keysStay(names.length, new Intl.ListFormat(locale).format(names)) : ''
+  }
+}

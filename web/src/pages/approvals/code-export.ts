@@ -1,0 +1,16 @@
+import { useQuery } from '@tanstack/react-query'
+import type { Campaign, Voucher } from '../../api/client'
+import * as exports from '../../api/exports'
+import { usePermission } from '../../session'
+
+/** The file for which a code of a campaign is kept, if it is. A file has free codes only. */
+export function useExportOf({ id, expiration_date: end }: Campaign) {
+  const { data: kept, dataUpdatedAt } = useQuery({ ...exports.reservations(id), enabled: usePermission()('offers'), staleTime: 10_000 })
+  return (v: Voucher) => {
+    const made = Date.parse(v.created_at)
+    const isOver = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // an end of its own
+    if (v.holder_id || v.redemption?.redeemed_quantity || v.active === false || isOver) return undefined
+    const worksOnce = v.redemption?.quantity === 1
+    return kept?.files.find((one) => (worksOnce || !one.single_use_only) && one.codes_made.some((s) => (!s.after || Date.parse(s.after) < made) && made <= Date.parse(s.until)))
+  }
+}

@@ -1,0 +1,92 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import * as approvals from '../../api/approvals'
+import type { Approval } from '../../api/approvals'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+
+type Actor = components['schemas']['Actor']
+
+export const changeOf = (r: Approval, field: string) => r.changes.find((c) => c.field === field)
+export const nameOf = (who: Actor | undefined) => who?.name || who?.id || ''
+/** Reports who has asked, herself or by her key. */
+export const isRequester = (who: Actor, r: Approval) => who.id === (r.asked_as ?? r.asked_by).id
+export const starts = (r: Approval) => r.about.type === 'campaign' && changeOf(r, 'active')?.after === true && !changeOf(r, 'job')
+/** It starts again after a pause. */
+export const resumes = (r: Approval) => starts(r) && changeOf(r, 'active')?.before === false
+/** It changes or deletes the codes of a list, whatever becomes of their campaigns meanwhile. */
+export const isBulkChange = (r: Approval) => String(changeOf(r, 'job')?.after).startsWith('VOUCHERS.MATCHING')
+
+/** By how much a request raises a budget, if it does nothing else. */
+export function raiseOf(r: Approval): number | undefined {
+  const { before, after } = changeOf(r, 'budget') ?? {}
+  return r.changes.length === 1 && typeof before === 'number' && typeof after === 'number' && after > before ? after - before : undefined
+}
+
+/** The waiting requests that a change of a campaign or a card outdates. */
+export const outdatedBy = (campaign: string | undefined, all: Approval[]) =>
+  all.filter((r) => campaign && r.about.id === campaign && r.status === 'waiting' && r.kind !== 'file' && !isBulkChange(r))
+
+/** A change and a start that one person has asked for: when one is released, the server asks for the other again. */
+export const areLinked = (a: Approval, b: Approval) => a.asked_by.id === b.asked_by.id && starts(a) !== starts(b) && ![a, b].some((r) => changeOf(r, 'job'))
+
+/** Somebody has asked for the same since. all has the newest first. */
+export const isResubmitted = (r: Approval, all: Approval[]) =>
+  all.slice(0, all.indexOf(r)).some((later) => later.about.id === r.about.id && starts(later) === starts(r) && r.changes.every((c) => starts(r) || changeOf(later, c.field)))
+
+/** People by their names, and what one of them has said. */
+export function usePeople() {
+  const { t, locale } = useText()
+  const list = (type: Intl.ListFormatType) => (people: Actor[]) => new Intl.ListFormat(locale, { type }).format(people.map(nameOf))
+  const asker = ({ asked_by: by, asked_as: as }: Approval) => (by.type !== 'key' ? nameOf(by) : as ? t.going.theKeyOf(nameOf(by), nameOf(as)) : t.going.theKey(nameOf(by)))
+  return { asker, all: list('conjunction'), oneOf: list('disjunction'), asked: (r: Approval) => (r.reason ? t.rq.says(asker(r), r.reason) : t.rq.asked(asker(r))) }
+}
+
+/** Says who was given a file, by its id as an export or as kept codes. Empty if the viewer sees no request for it. */
+export function useRecipient() {
+  const { t } = useText()
+  const all = useQuery(approvals.all).data?.data ?? []
+  return (file: string) => {
+    const given = all.find((r) => r.kind === 'file' && [r.result_id, r.kept_id].includes(file))
+    return given ? t.rq.givenTo(nameOf(given.asked_by)) : ''
+  }
+}
+
+/** What becomes of the codes of a list. */
+function actionOf(r: Approval) {
+  const active = changeOf(r, 'active')?.after
+  if (changeOf(r, 'job')?.after === 'VOUCHERS.MATCHING_DELETE') return 'delete'
+  if (typeof active === 'boolean') return active ? 'on' : 'off'
+  return changeOf(r, 'undoes') ? 'undo' : 'change'
+}
+
+/** What a request is for: the words before the name of what it is about. */
+export function useSubject() {
+  const { t } = useText()
+  const f = useFormat()
+  return (r: Approval): [words: string, name: string] => {
+    const name = r.about.name ?? ''
+    if (r.about.type === 'voucher') return r.about.id ? [t.rq.topUp(f.money(r.money, r.currency)), name] : [t.rq.newCard(f.money(r.money, r.currency)), name && `(${name})`]
+    if (isBulkChange(r)) return [t.rq.many[actionOf(r)](r.codes_count ?? 0), r.about.type === 'campaign' ? `(${name})` : '']
+    if (r.about.type === 'project') return [r.kind === 'setting' ? t.rq.fewerReleases : (t.j.types[String(changeOf(r, 'job')?.after)] ?? t.rq.many.change(r.codes_count ?? 0)), '']
+    if (starts(r)) return [resumes(r) ? t.rq.goOn : t.rq.start, name]
+    return [raiseOf(r) ? t.rq.moreBudget : t.rq.kinds[r.kind], name]
+  }
+}
+
+export function Subject({ request: r }: { request: Approval }) {
+  const may = usePermission()
+  const [words, name] = useSubject()(r)
+  const { type, id } = r.about
+  if (id && type === 'campaign' && may('offers')) return <>{words} <Link to="/campaigns/$id" params={{ id }} search={{ tab: r.kind === 'file' ? 'codes' : 'overview', range: '30d', as: 'chart', cursor: '' }}>{name}</Link></>
+  if (id && type === 'voucher' && may('code')) return <>{words} <Link to="/codes/$id" params={{ id }}>{name}</Link></>
+  return <>{words} {name}</>
+}
+
+/** Some requests in one line. */
+export function useSubjects() {
+  const subject = useSubject()
+  return (...some: Approval[]) => some.map((r) => subject(r).join(' ').trim()).join('; ')
+}

@@ -1,0 +1,205 @@
+import { IconArrowNarrowRight } from '@tabler/icons-react'
+import { useQueries, useQuery } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import * as campaigns from '../../api/campaigns'
+import type { Campaign } from '../../api/client'
+import * as cards from '../../api/codes'
+import * as overview from '../../api/overview'
+import type { Approval } from '../../api/approvals'
+import * as rules from '../../api/rules'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { useBenefitLabel } from '../../benefit'
+import { Failed } from '../../parts'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { endOf, wallAt } from '../../zone'
+import { useLimitLabels } from '../offers/limit-labels'
+import { usePlainRules } from '../offers/plain-rules'
+import { useRelativeTime } from '../live/relative-time'
+import { useDateTimeLabel } from '../offers/summary'
+import { useOffer } from '../offers/terms'
+import { useRuleSentence } from '../rules/sentence'
+import { useNames } from '../support/orders'
+import { CustomerLink } from '../support/parts'
+import { useExportCodes } from './export-count'
+import { useMultiUseWarning } from './multi-use'
+import { useUnavailableCodes, useWaitingForCodes } from './unavailable-codes'
+import { changeOf, resumes, isBulkChange, nameOf, starts } from './describe'
+
+type Limit = components['schemas']['CampaignLimit']
+
+const amounts = /^(budget|balance|largest_card|gift_amount|goodwill_a_day|card_sales_a_day|releases\.(budget|card)_above)/
+
+/** A value of a field in words. What has none stands as it is: nothing that is released is left out. */
+function useValue(r: Approval) {
+  const { t } = useText()
+  const f = useFormat()
+  const gives = useBenefitLabel()
+  const offer = useOffer()
+  const when = useDateTimeLabel()
+  const rule = useRuleSentence()
+  const plain = usePlainRules()
+  const hasLimits = Boolean(changeOf(r, 'limits'))
+  const limits = useLimitLabels(hasLimits, r.currency)
+  const today = useQuery({ ...campaigns.one(r.about.id ?? ''), enabled: hasLimits && Boolean(r.about.id) }).data
+  const everywhere = changeOf(r, 'branches') ? changeOf(r, 'branches')?.after === undefined : !today?.branch_ids?.length
+  const missing: Record<string, string> = { quantity: t.rq.unlimited, per_customer: t.rq.unlimited, budget: t.rq.unlimited, branches: t.rq.everywhere }
+  return (field: string, value: unknown): string => {
+    if (value === undefined) return isBulkChange(r) ? t.rq.asItsCampaign : (missing[field] ?? t.rq.nothing)
+    if (value === 'as_before' && isBulkChange(r)) return t.rq.asBefore
+    if (field === 'type') return value === 'AUTO_UPDATE' ? t.rq.yes : t.rq.no
+    if (typeof value === 'boolean') return value ? t.rq.yes : t.rq.no
+    if (typeof value === 'number') return amounts.test(field) ? f.money(value, r.currency) : f.count(value)
+    if (typeof value === 'string') return field === 'expiration_date' ? when(endOf(value, f.zone)) : field === 'start_date' ? when(wallAt(Date.parse(value), f.zone)) : field === 'job' ? (t.j.types[value] ?? value) : value
+    if (field === 'discount') return offer({ voucher: { discount: value } } as Campaign)
+    if (field === 'gift') return gives({ gift: value as never })
+    if (field === 'limits') return limits(value as Limit[], everywhere)
+    if (field === 'rules') return (value as string[]).map((name) => plain.find((one) => one.name === name)?.shown ?? name).join(', ')
+    if (field === 'conditions') return rule(value as object)
+    if (field === 'redemption') return Object.entries(value as Record<string, number | null>).map(([name, n]) => `${t.rq.fields[name] ?? name}: ${n === null ? t.rq.unlimited : f.count(n)}`).join('; ')
+    return Array.isArray(value) ? value.join(', ') : JSON.stringify(value)
+  }
+}
+
+const Line = ({ name, children }: { name: string; children: ReactNode }) => <div><dt>{name}</dt><dd>{children}</dd></div>
+
+function BeforeAfter({ from, to }: { from: string; to: string }) {
+  const { t } = useText()
+  return <><span className="was">{from}</span> <IconArrowNarrowRight size={16} stroke={1.6} role="img" aria-label={t.rq.becomes} /> <b>{to}</b></>
+}
+
+const order = ['job', 'undoes', 'discount', 'gift_amount', 'budget', 'start_date', 'expiration_date']
+const place = (field: string) => (order.includes(field) ? order.indexOf(field) : order.length)
+
+/** Before and after, and what follows from it. */
+export function Facts({ request: r }: { request: Approval }) {
+  const { t } = useText()
+  const f = useFormat()
+  const value = useValue(r)
+  const campaign = r.about.type === 'campaign' && r.about.id ? r.about.id : ''
+  const now = useQuery({ ...campaigns.one(campaign), enabled: campaign !== '' && starts(r) }).data
+  if (r.kind === 'file') return <FileFacts request={r} />
+  const whole = starts(r) || !r.about.id || Boolean(changeOf(r, 'job')) // there is no before
+  const inTitle = (field: string) => (isBulkChange(r) ? ['job', 'active'].includes(field) : field === 'active' && starts(r))
+  const plain = (c: Approval['changes'][number]) => whole && (['name', 'currency', 'time_zone'].includes(c.field) || inTitle(c.field) || (c.field === 'type' && c.after !== 'AUTO_UPDATE'))
+  return (
+    <dl className="sums">
+      {r.changes.filter((c) => !plain(c)).sort((a, b) => place(a.field) - place(b.field)).map((c) => (
+        <Line key={c.field} name={t.rq.fields[c.field] ?? c.field}>
+          {whole || ['rule', 'goodwill', 'reason'].includes(c.field) ? <b>{value(c.field, c.after)}</b> : <BeforeAfter from={value(c.field, c.before)} to={value(c.field, c.after)} />}
+        </Line>
+      ))}
+      {r.about.type === 'voucher' && r.about.id && <Holder card={r.about.id} />}
+      {now && starts(r) && <Terms campaign={now} />}
+      {r.about.type !== 'voucher' && Boolean(r.codes_count) && <Line name={t.rq.codes}><b>{f.count(r.codes_count)}</b></Line>}
+      {r.about.type !== 'voucher' && Boolean(r.money) && <Line name={t.rq.money}><b>{f.money(r.money, r.currency)}</b></Line>}
+      {campaign && (starts(r) ? <MaximumCost name={t.rq.most} campaign={campaign} codes={r.codes_count} spent={resumes(r)} /> : changeOf(r, 'budget') && <RemainingBudget request={r} campaign={campaign} />)}
+    </dl>
+  )
+}
+
+function Holder({ card }: { card: string }) {
+  const { t } = useText()
+  const id = useQuery({ ...cards.one(card), enabled: usePermission()('code') }).data?.holder_id
+  const customer = useNames([id])
+  return id && <Line name={t.rq.whoseCard}><CustomerLink customer={customer(id)} /></Line>
+}
+
+/** What the tiers and rules of a campaign say. If they had changed since it was asked for, the request would wait no more. */
+function Terms({ campaign: c }: { campaign: Campaign }) {
+  const { t } = useText()
+  const offer = useOffer()
+  const sentence = useRuleSentence()
+  const assigned = (c.validation_rules_assignments?.data ?? []) as unknown as components['schemas']['RuleAssignment'][] // the description leaves them open
+  const conditions = useQueries({ queries: assigned.map((a) => rules.one(a.rule_id)) }).map((q) => (q.data ? sentence(q.data.rules) : '…')).join('; ')
+  const tiers = c.promotion?.tiers?.map((tier) => offer({ voucher: { discount: tier.action?.discount } } as Campaign)).join('; ')
+  return (
+    <>
+      {tiers && <Line name={t.rq.gives}><b>{tiers}</b></Line>}
+      {conditions && <Line name={t.rq.holds}><b>{conditions}</b></Line>}
+    </>
+  )
+}
+
+function FileFacts({ request: r }: { request: Approval }) {
+  const { t } = useText()
+  const f = useFormat()
+  const manyUses = useMultiUseWarning()
+  const { found: { data: free, error, refetch }, count } = useExportCodes(r)
+  const notFree = useUnavailableCodes()(free)
+  const others = useWaitingForCodes(r.about.id ?? '', r.id)
+  const asked = r.codes_count ?? 0
+  const keeps = Boolean(changeOf(r, 'keep_codes')?.after)
+  const singleUse = Boolean(changeOf(r, 'single_use_only'))
+  const most = singleUse && free?.single_use ? free.single_use_most_amount : free?.free_most_amount
+  if (count === 0) return <p className="outdates"><b>{t.rq.noneFree}</b> {notFree} {t.rq.askedWhen(asked)}</p>
+  return (
+    <>
+      <dl className="sums">
+        <Line name={t.rq.inFile}><b>{count === undefined ? '…' : t.rq.freeCodes(count)}</b></Line>
+        <Line name={t.rq.mostOfFile}><b>{!free ? '…' : most === undefined ? t.rq.noBound : f.money(most, r.currency)}</b></Line>
+        <Line name={t.rq.kept}>{keeps ? t.rq.keptYes : t.rq.keptNo}</Line>
+        <Line name={t.rq.canLoad(nameOf(r.asked_by))}>{t.rq.forADay}</Line>
+      </dl>
+      {error && <Failed error={error} again={() => void refetch()} />}
+      {count !== undefined && count !== asked && <p className="outdates">{t.rq.askedWhen(asked)} {count > asked && t.rq.moreThanAsked(nameOf(r.asked_by))}</p>}
+      {keeps && others && <p className="outdates">{others}</p>}
+      {free && manyUses(free) && (singleUse ? <p className="dim">{t.rq.manyLeftOut}</p> : <p className="outdates">{manyUses(free)}</p>)}
+    </>
+  )
+}
+
+/** How much of the budget of a whole campaign is spent or reserved. */
+function useUsage(campaign: string, enabled: boolean) {
+  const limits = useQuery({ ...campaigns.summary(campaign), enabled }).data?.limits
+  const budget = limits?.find((l) => l.scope === 'per_campaign' && !l.period && (l.discount_amount ?? l.gift_amount) !== undefined)
+  return enabled && budget ? { taken: budget.used + budget.locked, of: budget.discount_amount ?? budget.gift_amount ?? 0 } : undefined
+}
+
+/** spent: the campaign has run before, and a part of its budget is gone. */
+function MaximumCost({ name, campaign, codes, spent = false }: { name: string; campaign: string; codes: number | undefined; spent?: boolean }) {
+  const { t } = useText()
+  const f = useFormat()
+  const cost = useQuery(campaigns.preflight(campaign, codes ? { codes } : {})).data?.cost
+  const budget = useUsage(campaign, spent)
+  if (!cost || cost.most_amount === undefined) return <Line name={name}><b>{cost ? t.rq.noBound : '…'}</b></Line>
+  if (!budget) return <Line name={spent ? t.rq.mostInAll : name}><b>{f.money(cost.most_amount, cost.currency)}</b></Line>
+  return (
+    <>
+      <Line name={t.rq.spent}>{f.money(budget.taken, cost.currency)}</Line>
+      <Line name={t.rq.mostStill}><b>{f.money(Math.max(0, Math.min(cost.most_amount, budget.of - budget.taken)), cost.currency)}</b></Line>
+    </>
+  )
+}
+
+/** What is free of a budget that changes, and how long that lasts at the pace of the last days. */
+function RemainingBudget({ request: r, campaign }: { request: Approval; campaign: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const near = useRelativeTime()
+  const { before, after } = changeOf(r, 'budget') ?? {}
+  const budget = useUsage(campaign, typeof before === 'number')
+  const found = useQuery(overview.campaigns({ search: campaign, state: 'running' }))
+  if (!budget) return null
+  const free = (of: unknown) => (typeof of === 'number' ? Math.max(0, of - budget.taken) : Infinity)
+  const money = (of: unknown) => (typeof of === 'number' ? f.money(free(of), r.currency) : t.rq.noBound)
+  const going = found.data?.data.find((p) => p.campaign.id === campaign && p.budget?.limit === before)
+  const { empty_at: empty, missing, used_up: usedUp } = going?.budget ?? {}
+  const [now, end] = [found.dataUpdatedAt, going?.campaign.expiration_date]
+  // A budget that is used up has no day on which it will be, but may lack a sum until the end.
+  const pace = empty ? free(before) / (Date.parse(empty) - now) : missing && end ? (free(before) + missing) / (Date.parse(end) - now) : 0
+  const lasts = (of: unknown) => {
+    const at = now + free(of) / pace
+    return end && at >= Date.parse(end) ? t.rq.itsEnd(near.end(end)) : at - now < forecastOf ? t.rq.untilAbout(near.about(at)) : t.rq.overAYear
+  }
+  return (
+    <>
+      <Line name={t.rq.free}><BeforeAfter from={money(before)} to={money(after)} /></Line>
+      {pace > 0 && <Line name={t.rq.lasts}><BeforeAfter from={usedUp ? t.rq.usedUp : lasts(before)} to={lasts(after)} /></Line>}
+    </>
+  )
+}
+
+/** Beyond a year a forecast says nothing. */
+const forecastOf = 365 * 24 * 3600 * 1000

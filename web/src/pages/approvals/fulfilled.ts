@@ -1,0 +1,47 @@
+import { useQuery } from '@tanstack/react-query'
+import * as campaigns from '../../api/campaigns'
+import type { Campaign } from '../../api/client'
+import type { Approval } from '../../api/approvals'
+import { useFormat } from '../../format'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { changeOf, starts } from './describe'
+
+type Limit = NonNullable<Campaign['limits']>[number]
+
+const budgetIn = (l: Limit) => (l.scope === 'per_campaign' ? (l.discount_amount ?? l.gift_amount) : undefined)
+
+/** A field of a request as the campaign has it now. Others cannot be told from a campaign. */
+function fieldsOf(c: Campaign): Record<string, unknown> {
+  const others = c.limits?.filter((l) => budgetIn(l) === undefined)
+  const budget = (period?: string) => c.limits?.filter((l) => l.period === period).map(budgetIn).find((sum) => sum !== undefined)
+  return {
+    budget: budget(), 'budget.day': budget('day'), 'budget.week': budget('week'), 'budget.month': budget('month'), limits: others?.length ? others : undefined,
+    name: c.name, start_date: c.start_date, expiration_date: c.expiration_date, exclusive: c.exclusive || undefined, discount: c.voucher?.discount, gift_amount: c.voucher?.gift?.amount,
+    quantity: c.voucher?.redemption?.quantity ?? undefined, per_customer: c.voucher?.redemption?.per_customer ?? undefined,
+  }
+}
+
+/** Who asks for more of these has it with still more, and with no bound. */
+const bounds = /^(budget|expiration_date|quantity|per_customer)/
+const sizeOf = (value: unknown) => (value === undefined ? Infinity : typeof value === 'string' ? Date.parse(value) : Number(value))
+
+/** The request was not done, and yet the campaign has what it asked for. */
+export function isFulfilled(r: Approval, c: Campaign) {
+  if (r.status !== 'stale' && r.status !== 'expired') return false
+  if (starts(r)) return c.active !== false
+  const now = fieldsOf(c)
+  return r.changes.length > 0 && r.changes.every(({ field, before, after }) => field in now &&
+    (bounds.test(field) && sizeOf(after) > sizeOf(before) ? sizeOf(now[field]) >= sizeOf(after) : JSON.stringify(now[field]) === JSON.stringify(after)))
+}
+
+/** Says that what a request has asked for is so by now. Nothing, if it is not. */
+export function useFulfilled(r: Approval | undefined) {
+  const { t } = useText()
+  const f = useFormat()
+  const id = r?.about.type === 'campaign' && r.kind !== 'file' && ['stale', 'expired'].includes(r.status) ? r.about.id : undefined
+  const c = useQuery({ ...campaigns.one(id ?? ''), enabled: usePermission()('offers') && Boolean(id) }).data
+  if (!r || !c || !isFulfilled(r, c)) return ''
+  const { budget } = fieldsOf(c)
+  return changeOf(r, 'budget') && typeof budget === 'number' ? t.rq.metBudget(f.money(budget, r.currency)) : t.rq.metWhy
+}

@@ -1,0 +1,77 @@
+import { Button, TextInput } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import { useState, type ReactNode } from 'react'
+import { isVersionConflict, type RequestError } from '../../api/client'
+import * as approvals from '../../api/approvals'
+import { ActionButton } from '../../confirm'
+import { Failed, Note } from '../../parts'
+import { useServerMessage } from '../../server-message'
+import { useText } from '../../text'
+import { useAsSent } from './as-sent'
+import './approvals.css'
+import { changeOf, outdatedBy, starts, useSubjects } from './describe'
+import { PendingCredit } from './pending-credit'
+
+/** By the address of a change, the reason that was typed for it: its form may be corrected, and sent once more. */
+const unsent = new Map<string, string>()
+
+/** What every form shows for a change that needs a second person. It stands inside the form, so it is none itself. */
+export default function RequestApproval({ refused, kept, readAnew }: { refused: RequestError; kept?: ReactNode; readAnew?: (() => Promise<void>) | undefined }) {
+  const { t } = useText()
+  const said = useServerMessage()
+  const url = refused.request?.url ?? ''
+  const [reason, setReason] = useState(unsent.get(url) ?? '')
+  const { box, changed, check } = useAsSent()
+  const type = (text: string) => {
+    unsent.set(url, text)
+    setReason(text)
+  }
+  const ask = useMutation({
+    ...approvals.requestApproval(refused),
+    onSuccess: () => unsent.delete(url),
+    onError: (e) => isVersionConflict(e) && readAnew?.(),
+  })
+  const list = useQuery({ ...approvals.all, staleTime: 0 }).data
+  const subjects = useSubjects()
+  const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
+    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // her own change and start go together
+  if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
+  if (ask.data) return ask.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Requested request={list?.data.find((r) => r.id === ask.data.waits)} />
+  const card = /\/v1\/vouchers\/([^/?]+)/.exec(url)?.[1]
+  const send = () => check() && ask.mutate(reason)
+  return (
+    <div ref={box} className="asking">
+      {card && <PendingCredit card={card} />}
+      <Note tone="warn">
+        <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {kept ?? t.nothingChanged}
+        {rivals.length > 0 && <p>{t.rq.alreadyWaits(subjects(...rivals))}</p>}
+        <div className="ask-release">
+          <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => type(e.currentTarget.value)}
+            onKeyDown={(e) => {
+              if (e.key !== 'Enter') return
+              e.preventDefault()
+              send()
+            }} />
+          <Button loading={ask.isPending} disabled={changed} onClick={send}>{t.rq.ask}</Button>
+        </div>
+        <p aria-live="polite">{changed && <b>{t.rq.formChanged}</b>}</p>
+      </Note>
+      {ask.error && <Failed error={ask.error} />}
+    </div>
+  )
+}
+
+function Requested({ request: r }: { request: approvals.Approval | undefined }) {
+  const { t } = useText()
+  const subjects = useSubjects()
+  if (r && r.status !== 'waiting') return <Note>{t.rq.cameTo(t.rq.states[r.status], subjects(r))}</Note>
+  return (
+    <div className="asking">
+      <Note tone="ok"><b>{t.rq.askedNow}</b> {r && t.rq.goesOnWaiting(subjects(r))}</Note>
+      <div className="acts"><Link to="/requests" ref={focus}>{t.rq.seeRequests}</Link>{r && <ActionButton label={t.rq.takeBack} change={approvals.withdraw(r.id)} />}</div>
+    </div>
+  )
+}
+
+const focus = (at: HTMLElement | null) => at?.focus()

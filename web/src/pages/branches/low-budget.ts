@@ -1,0 +1,56 @@
+import { useQueries } from '@tanstack/react-query'
+import * as branches from '../../api/branches'
+import type { Campaign } from '../../api/client'
+import { pollInterval } from '../../api/overview'
+import * as refusals from '../../api/refusals'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { periodBegin } from '../offers/counts-since'
+import { maximumOf } from './limit-scope'
+
+type Usage = components['schemas']['LimitUsage']
+
+/** A place that turns customers away (gone), or soon will. left says how much it still has. */
+export type LowBudget = { id: string | undefined; name: string; limit: Usage; gone: boolean; taken: string; left: string }
+
+/** With less than one part in so many free, a budget is too small for most orders. */
+const lowFraction = 10
+
+const remainingOf = (l: Usage) => Math.max(0, maximumOf(l) - l.used - l.locked)
+
+/** For each campaign with limits of branches, the places that need somebody. unplaced counts refusals that none of them explains. */
+export function useLowBudgets(campaigns: Campaign[]) {
+  const { t } = useText()
+  const f = useFormat()
+  const may = usePermission()
+  const limited = campaigns.filter((c) => c.limits?.some((l) => l.scope === 'per_branch'))
+  const budgets = useQueries({ queries: limited.map((c) => ({ ...branches.budgets(c.id), refetchInterval: pollInterval })) })
+  const refused = useQueries({ queries: limited.map((c) => ({ ...refusals.list({ campaign: c.id, key: 'budget_exceeded', limit: 100 }), enabled: may('redemptions'), refetchInterval: pollInterval })) })
+  // A till asks first. What it is refused is counted without its place, and is in no list.
+  const checked = useQueries({ queries: limited.map((c, i) => {
+    const from = Math.max(Date.parse(c.updated_at ?? '') || 0, ...(budgets[i]?.data?.data ?? []).flatMap((b) => b.limits.map(periodBegin)))
+    return { ...refusals.counts(c.id, from ? refusals.countedFrom(from) : ''), enabled: may('redemptions') && budgets[i]?.data !== undefined, refetchInterval: pollInterval }
+  }) })
+  const all = limited.map((c, i) => {
+    const changed = Date.parse(c.updated_at ?? c.created_at) // a budget may have been raised since a refusal
+    const turnedAway = (place: string | undefined, l: Usage) => l.redemptions === undefined &&
+      Boolean(refused[i]?.data?.data.some((r) => r.cause === 'per_branch' && r.branch_id === place && Date.parse(r.created_at) > Math.max(changed, periodBegin(l))))
+    const each = (budgets[i]?.data?.data ?? []).flatMap((b): LowBudget[] => {
+      const l = b.limits.toSorted((x, y) => Number(y.used_up ?? false) - Number(x.used_up ?? false) || remainingOf(x) / maximumOf(x) - remainingOf(y) / maximumOf(y))[0]
+      if (!l) return []
+      const free = remainingOf(l)
+      const tooLittle = Boolean(l.used_up || l.all_reserved)
+      const hasRefused = turnedAway(b.branch_id, l)
+      const gone = free === 0 || tooLittle || hasRefused
+      const write = l.redemptions === undefined ? (n: number) => f.money(n, l.gift_amount ? c.voucher?.gift?.currency : undefined) : f.count
+      const left = free === 0 ? t.br.noneLeft : (hasRefused ? t.br.didNotFit : tooLittle ? t.br.tooLittle : t.br.littleLeft)(write(free))
+      return [{ id: b.branch_id, name: b.branch ?? t.br.webShop, limit: l, gone, taken: t.going.takenOf(write(l.used + l.locked), write(maximumOf(l))), left }]
+    })
+    const unplaced = each.some((one) => one.gone) ? 0 : (checked[i]?.data?.data ?? []).reduce((n, r) => n + (r.key === 'budget_exceeded' && r.cause === 'per_branch' ? r.count : 0), 0)
+    return { campaign: c, places: each.filter(({ gone, limit: l }) => gone || remainingOf(l) * lowFraction < maximumOf(l)), unplaced, emptiest: each.toSorted((x, y) => remainingOf(x.limit) - remainingOf(y.limit))[0] }
+  })
+  const asked = [...budgets, ...refused, ...checked]
+  return { all, loading: asked.some((q) => q.isLoading), failed: asked.find((q) => q.error) }
+}

@@ -1,0 +1,32 @@
+import type { Progress } from '../../api/overview'
+import { useText } from '../../text'
+import { useLowBudgets, type LowBudget } from '../branches/low-budget'
+import { useRelativeTime } from './relative-time'
+import { useCampaignEditors, type Alert } from './alerts'
+
+/** So many places stand in the title, with their figures. The others are only named. */
+const listedMax = 3
+
+/** The campaigns whose limits of branches, or of the web shop, turn customers away: a line for the places that do now, and one for those that soon will. */
+export function useBranchAlerts(running: Progress[]) {
+  const g = useText().t.going
+  const near = useRelativeTime()
+  const who = useCampaignEditors()
+  const { all, loading, failed } = useLowBudgets(running.map((p) => p.campaign))
+  const figures = ({ name, taken, left, limit: l }: LowBudget) => [`${name}: ${taken}`, left, l.until && g.anew(near.moment(Date.parse(l.until)))].filter(Boolean).join(' ')
+  const way = (id: string) => ({ who, label: g.see, to: `/campaigns/${id}`, search: { tab: 'branches' } })
+  const needs = all.flatMap(({ campaign: c, places }) => [true, false].flatMap((gone): Alert[] => {
+    const some = places.filter((one) => one.gone === gone)
+    if (some.length === 0) return []
+    const [told, others] = [some.slice(0, listedMax), some.slice(listedMax).map((one) => one.name)]
+    const names = [...told.map((one) => one.name), ...(others.length > 0 ? [g.morePlaces(others.length)] : [])].join(', ')
+    return [{
+      key: `branches ${gone ? 'gone' : 'low'} ${c.id}`, when: g.now, urgent: true, refuses: gone, what: (gone ? g.placesGone : g.placesLow)(names, c.name),
+      why: [...told.map(figures), ...(others.length > 0 ? [g.alsoPlaces(others.join(', '))] : [])].join(' '), ...way(c.id),
+    }]
+  }))
+  const unexplained = all.flatMap(({ campaign: c, unplaced, emptiest }): Alert[] => (unplaced > 0 && emptiest ? [{
+    key: `branches refused ${c.id}`, when: g.now, urgent: true, refuses: true, what: g.placeRefused(unplaced, c.name), why: `${g.emptiest(emptiest.name)} ${emptiest.taken}`, ...way(c.id),
+  }] : []))
+  return { needs: [...needs, ...unexplained], loading, failed }
+}

@@ -1,0 +1,53 @@
+import type { Campaign } from '../../api/client'
+import { useFormat } from '../../format'
+import { isRestReserved } from '../../reserved'
+import { useText } from '../../text'
+import { rulesOf, termsOf, useConditions, useProductNames } from './terms'
+
+export type DeclineCause = { key: string; cause?: string | undefined }
+
+/** Refusals by their key and cause, the most frequent first. */
+export function byReason(counts: (DeclineCause & { count: number })[]) {
+  const sums = new Map<string, DeclineCause & { id: string; count: number }>()
+  for (const { key, cause, count } of counts) {
+    const id = `${key} ${cause}`
+    sums.set(id, { id, key, cause, count: count + (sums.get(id)?.count ?? 0) })
+  }
+  return [...sums.values()].sort((a, b) => b.count - a.count)
+}
+
+/** Why a code was refused, as the server noted it then. Without a cause it says no more than the key does. */
+export function useDeclineReason() {
+  const { t } = useText()
+  const b = t.going.because
+  const causes: Record<string, Record<string, string | undefined>> = { budget_exceeded: b.budgets, locked_by_session: { ...b.reserved, sessions_per_customer: b.causes['sessions_per_customer'] } }
+  return ({ key, cause = '' }: DeclineCause) => (causes[key] ?? b.causes)[cause] ?? (key === 'quantity_exceeded' ? b.someLimit : (t.refusals[key] ?? t.errors[key] ?? t.going.otherReason))
+}
+
+/** The same with what its campaign says to that today, which may not be what it said then. */
+export function useReason() {
+  const { t } = useText()
+  const f = useFormat()
+  const names = useProductNames()
+  const conditions = useConditions()
+  const causeOf = useDeclineReason()
+  const b = t.going.because
+  return (c: Campaign, { key, cause = '' }: DeclineCause): { title: string; because: string } => {
+    const goods = names(termsOf(c).discount?.applicable_to ?? [])
+    const ids = rulesOf(c)
+    const [forGoods, byRules] = [goods && b.goods(goods), ids.length > 0 && !conditions.pending && b.rules(conditions.of(ids))]
+    const times = c.voucher?.redemption?.quantity
+    const person = cause === 'per_customer_per_campaign' && c.limits?.find((l) => l.scope === cause && !l.period && l.redemptions)?.redemptions
+    const own: Record<string, (string | false | 0 | null | undefined)[]> = {
+      order_rules_violated: !cause ? [forGoods, byRules] : cause === 'goods_missing' ? [forGoods || byRules] : [byRules],
+      no_effect: [forGoods],
+      locked_by_session: [isRestReserved(key, cause) && b.comesBack],
+      customer_rules_violated: cause === 'other_holder' ? [b.holder] : [byRules, cause && ids.length === 0 && b.noRules, !cause && c.voucher?.holder_only && b.holder],
+      redemption_rules_violated: [byRules, !cause && Boolean(c.branch_ids?.length) && b.branches],
+      quantity_exceeded: [cause === 'per_code' && times && b.times(times), person && b.timesEach(person)],
+      voucher_expired: cause ? [b.keys[key]] : [c.expiration_date && Date.parse(c.expiration_date) <= Date.now() && b.ended(f.end(c.expiration_date))],
+      voucher_not_active: cause ? [b.keys[key]] : [c.start_date && b.begins(f.day(c.start_date))],
+    }
+    return { title: key === 'quantity_exceeded' && cause === 'per_code' && (times ?? 0) > 1 ? b.allTimes : causeOf({ key, cause }), because: own[key]?.filter(Boolean).join(' ') || (!cause && b.keys[key]) || '' }
+  }
+}

@@ -1,0 +1,18 @@
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { useText } from '../../text'
+import { bindsWebShop, useScopeLabel } from '../branches/limit-scope'
+
+type Limit = components['schemas']['CampaignLimit']
+
+/** Limits of a campaign in words: "3 uses for each customer a week". Branches are read only if they are needed. */
+export function useLimitLabels(needed: boolean, currency?: string) {
+  const { t } = useText()
+  const f = useFormat()
+  const whoseOf = useScopeLabel(needed)
+  return (limits: Limit[], everywhere: boolean) => limits.map((l) => {
+    const money = f.money(l.discount_amount ?? l.gift_amount ?? l.order_amount, currency)
+    const whose = whoseOf(l, everywhere && bindsWebShop(l, limits))
+    return [l.redemptions ? t.rq.uses(l.redemptions) : l.order_amount ? t.rq.ordersOf(money) : money, whose, l.period && t.o.periods[l.period]].filter(Boolean).join(' ')
+  }).join('; ')
+}

@@ -1,0 +1,42 @@
+import { useQuery } from '@tanstack/react-query'
+import * as find from '../../api/search'
+import { Section } from '../../parts'
+import { useText } from '../../text'
+import { useFormWarnings } from './warnings'
+import type { Form } from './form'
+import { OtherLimits } from './limit-fields'
+import { useAnswers } from './summary'
+import { useLocationsLabel } from './terms'
+
+/** All that a start makes of the form, with a way back to each step. A copy brings terms along that no step asks about. */
+export function Review({ form, go }: { form: Form; go: (step: number) => void }) {
+  const { t } = useText()
+  const answers = useAnswers()(form)
+  const { rest } = form
+  const places = useLocationsLabel(rest)
+  const names = [...new Set([form.shownAs, ...Object.values(form.shownIn)].map((name) => name.trim()).filter(Boolean))]
+  const kept = [places, (rest.validity_timeframe ?? rest.validity_day_of_week ?? rest.validity_hours) && t.plan.someTimes, rest.voucher?.holder_only && t.plan.holderOnly].filter(Boolean).join(', ')
+  const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', kept]
+  const { start, budget, letters } = useFormWarnings(form)
+  const code = form.kind === 'shared' ? form.text.trim() : ''
+  const taken = useQuery(find.lookup(code)).data?.data.some((o) => o.object === 'voucher' && o.by === 'code' && o.campaign !== form.name.trim()) // if that fails, the start tells
+  const doubts = ['', '', start, budget, taken ? t.plan.codeAlike : letters]
+  return (
+    <Section title={t.o.understood}>
+      <dl className="planned">
+        {answers.map((answer, i) => answer && (
+          <div key={i}>
+            <dt>{t.o.stepNames[i]}</dt>
+            <dd>
+              {form.kind === 'shared' && i === answers.length - 1 ? <b className="mono">{answer}</b> : <p>{answer}</p>}
+              {below[i] && <p className="dim">{below[i]}</p>}
+              {i === 3 && <OtherLimits form={form} />}
+              {doubts[i] && <p className="doubt">{doubts[i]}</p>}
+            </dd>
+            <dd><button type="button" aria-label={`${t.plan.change}: ${t.o.stepNames[i]}`} onClick={() => go(i + 1)}>{t.plan.change}</button></dd>
+          </div>
+        ))}
+      </dl>
+    </Section>
+  )
+}

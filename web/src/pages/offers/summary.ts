@@ -1,0 +1,87 @@
+import { useFormat } from '../../format'
+import { useText } from '../../text'
+import { instantOf, type Wall } from '../../zone'
+import { codesOf, minimumOrderOf, perIn, readBudget, readCap, readCount, readTotalUses, readDiscount, readPrefix, type Form } from './form'
+import { useConditions, useDates, useProductNames } from './terms'
+
+/** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
+export function useDateTimeLabel() {
+  const { locale } = useText()
+  const { zone } = useFormat()
+  const day = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })
+  return (w: Wall) => (instantOf(w, zone) ? `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${w.time}` : '')
+}
+
+/** The parts of what a form says, each as somebody would say it. What is still open is left out. */
+function useParts() {
+  const { t } = useText()
+  const f = useFormat()
+  const names = useProductNames()
+  const conditions = useConditions()
+  const dates = useDates()
+  const s = t.o.s
+  return (form: Form) => {
+    const off = form.kind === 'cards' ? { money: f.amount(form.off) } : readDiscount(form, f.amount)
+    const isPercent = typeof off === 'object' && 'percent' in off
+    const cap = readCap(form, f.amount)
+    const per = perIn(form, f.amount)
+    const inAll = readTotalUses(form)
+    const least = f.amount(minimumOrderOf(form))
+    const person = form.person === 'some' && readCount(form.personSome)
+    const isSome = form.kind !== 'cards' && form.products === 'some'
+    return {
+      pending: conditions.pending && (isSome || form.who === 'some'),
+      worth: isPercent ? f.percent(off.percent) : typeof off === 'object' && off.money ? f.money(off.money) : '',
+      goods: isSome ? names(form.targets.map((one) => ({ id: one.split(' ')[1] }))) || '…' : '',
+      per: per && s.per[per],
+      inAll: inAll && s.inAll(inAll),
+      cap: cap && s.cap(f.money(cap)),
+      who: form.who === 'some' ? joined(least && t.going.fromOrder(f.money(least)), conditions.of(form.rules)) : s.everybody,
+      person: person && s.person(person),
+      dates: dates(form.begins === 'at' ? instantOf(form.start, f.zone) : undefined, form.ends === 'at' ? instantOf(form.end, f.zone) : undefined),
+      alone: form.exclusive && form.kind !== 'cards' && s.alone,
+      budget: readBudget(form, f.amount),
+    }
+  }
+}
+
+const joined = (...parts: (string | number | false | undefined)[]) => parts.filter(Boolean).join(', ')
+
+/** What the wizard has understood, in one sentence. */
+export function useSummary() {
+  const { t } = useText()
+  const f = useFormat()
+  const partsOf = useParts()
+  const s = t.o.s
+  return (form: Form): string => {
+    const p = partsOf(form)
+    if (!p.worth) return ''
+    if (p.pending) return '…'
+    const isCards = form.kind === 'cards'
+    return `${joined(isCards ? s.card(p.worth) : s.off(p.worth, p.goods || s.all), p.per, p.cap, p.who, p.person, p.inAll, p.alone, p.dates && s.inZone(p.dates, cityOf(f.zone)), form.ends === 'never' && s.open,
+      p.budget ? s.budget(f.money(p.budget)) : form.budgeted === 'no' && !isCards && s.noLimit)}.`
+  }
+}
+
+/** The answers of the wizard's first five steps, each in a few words. */
+export function useAnswers() {
+  const { t } = useText()
+  const f = useFormat()
+  const partsOf = useParts()
+  return (form: Form): string[] => {
+    const p = partsOf(form)
+    const uses = form.uses === 'once' ? 1 : form.uses === 'many' && readCount(form.usesMany)
+    const often = form.kind === 'each' ? (uses ? t.plan.usesEach(uses) : t.plan.anyUsesEach) : uses ? t.plan.usesAll(uses) : !p.inAll && t.plan.anyUses
+    const prefix = readPrefix(form.prefix)
+    return [
+      t.o.kindNames[form.kind],
+      p.pending ? '…' : joined(form.kind === 'cards' ? t.o.s.card(p.worth) : t.o.s.off(p.worth, p.goods || t.o.s.all), p.per, p.cap),
+      p.pending ? '…' : joined(p.who, p.dates, form.ends === 'never' && t.o.s.open),
+      (form.kind !== 'cards' && joined(often, form.kind !== 'promotion' && p.inAll, p.person, p.budget ? t.plan.budget(f.money(p.budget)) : t.o.s.noLimit, p.alone)) || t.plan.noLimits,
+      form.kind === 'shared' ? form.text.trim() : form.kind === 'promotion' ? '' : joined(t.plan.codes(codesOf(form)), prefix && t.plan.beginWith(prefix)),
+    ]
+  }
+}
+
+/** "Berlin" of "Europe/Berlin". */
+export const cityOf = (zone: string) => (zone.split('/').pop() ?? zone).replaceAll('_', ' ')

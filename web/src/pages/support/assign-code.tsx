@@ -1,0 +1,87 @@
+import { Button, Modal } from '@mantine/core'
+import { useDebouncedValue, useDisclosure } from '@mantine/hooks'
+import { useMutation } from '@tanstack/react-query'
+import { useId, useState, type FormEvent } from 'react'
+import type { Voucher } from '../../api/client'
+import * as publications from '../../api/publications'
+import { Select } from '../../dropdowns'
+import { useBenefitLabel } from '../../benefit'
+import { Failed, Note } from '../../parts'
+import { useText } from '../../text'
+import { useOffer } from '../offers/terms'
+import { isAssignable, useOffers, type CustomerData, type Offer } from './eligible-offers'
+import { useEligibility, useWarnings, type Eligibility } from './eligibility'
+
+/** Gives a customer a code of a campaign, and shows it to who has to read it out. */
+export function AssignCode({ customer, offer, quiet }: { customer: CustomerData; /** It is chosen at first. */ offer?: Offer | undefined; quiet?: boolean }) {
+  const { t } = useText()
+  const [open, box] = useDisclosure(false)
+  return (
+    <>
+      <Button variant={quiet ? 'default' : 'filled'} onClick={box.open}>{offer ? t.tried.handItOut : t.desk.handOut}</Button>
+      <Modal opened={open} onClose={box.close} title={t.desk.handOut} closeButtonProps={{ 'aria-label': t.close }}><AssignForm customer={customer} offer={offer} close={box.close} /></Modal>
+    </>
+  )
+}
+
+function AssignForm({ customer, offer, close }: { customer: CustomerData; offer: Offer | undefined; close: () => void }) {
+  const { t } = useText()
+  const offerOf = useOffer()
+  const [picked, setPicked] = useState(offer)
+  const [key] = useState(() => crypto.randomUUID())
+  const [typed, setTyped] = useState(offer?.campaign.name ?? '')
+  const [text] = useDebouncedValue(typed, 200)
+  const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
+  const give = useMutation(publications.assign(customer.id, key))
+  const fresh = give.isPending ? [] : offers // they soon tell of the very code that is being given
+  const chosen = typed === picked?.campaign.name ? (fresh.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only what the field says
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    if (chosen && isAssignable(chosen)) give.mutate(chosen.campaign.id)
+  }
+  if (give.data?.voucher) return <AssignedCode v={give.data.voucher} again={give.data.replayed} close={close} />
+  const shown = [...(loads ? [] : offers.filter((o) => o.campaign.id !== chosen?.campaign.id)), ...(chosen ? [chosen] : [])]
+  const options = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
+  const pick = (id: string | null) => {
+    const one = shown.find((o) => o.campaign.id === id)
+    setPicked(one)
+    setTyped(one?.campaign.name ?? '')
+  }
+  const groups = (['refused', 'shared', 'had'] as const).map((state) => ({ group: t.rq.groups[state], items: options(state) }))
+  return (
+    <form className="form" onSubmit={submit}>
+      <p>{t.desk.handOutLead}</p>
+      <Select label={t.desk.pickCampaign} searchable required data-autofocus allowDeselect={false} value={picked?.campaign.id ?? null} onChange={pick} onOptionSubmit={pick} searchValue={typed} onSearchChange={setTyped}
+        filter={({ options: all }) => all} data={[...options('open', 'again'), ...groups]} nothingFoundMessage={loads ? '…' : typed.trim() ? t.rq.noneOfName : t.rq.mayGetNone} />
+      {chosen && <Note tone={chosen.notes.length > 0 ? 'warn' : 'plain'}><b>{offerOf(chosen.campaign)}</b><AssignedDetails prospect={chosen.prospect} notes={chosen.notes} /></Note>}
+      {(give.error ?? error) && <Failed error={give.error ?? error} />}
+      <div className="acts end">
+        <Button variant="default" onClick={close}>{t.cancel}</Button>
+        <Button type="submit" loading={give.isPending} disabled={!chosen || !isAssignable(chosen)}>{chosen?.state === 'refused' ? t.rq.handOutAnyway : t.desk.handOut}</Button>
+      </div>
+    </form>
+  )
+}
+
+/** The code to read out, with what goes with it. It may have conditions of its own, so the server is asked again. */
+function AssignedCode({ v, again, close }: { v: Voucher; again: boolean | undefined; close: () => void }) {
+  const { t } = useText()
+  const gives = useBenefitLabel()
+  const result = useId()
+  const warningsOf = useWarnings()
+  const { prospect, error, loads } = useEligibility(v)
+  const warnings = prospect ? warningsOf(prospect) : []
+  return (
+    <>
+      <Note tone={again || warnings.length > 0 ? 'warn' : 'ok'}>
+        <div id={result} aria-busy={loads}><b>{again ? t.rq.sameAgain : t.desk.handedOut}</b><p className="big mono">{v.code}</p><p>{[v.campaign, gives(v)].filter(Boolean).join(': ')}</p><AssignedDetails prospect={prospect} notes={warnings} /></div>
+      </Note>
+      {error && <Failed error={error} />}
+      <div className="acts end"><Button ref={focus} data-autofocus aria-describedby={result} onClick={close}>{t.desk.done}</Button></div>
+    </>
+  )
+}
+
+const AssignedDetails = ({ prospect, notes }: { prospect: Eligibility | undefined; notes: string[] }) => [prospect?.conditions.join(' · '), prospect?.ends.join(' '), ...notes].filter(Boolean).map((one) => <p key={one}>{one}</p>)
+
+const focus = (at: HTMLElement | null) => at?.focus()

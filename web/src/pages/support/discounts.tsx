@@ -1,0 +1,71 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { reportDaysMax } from '../../api/constants'
+import * as redemptions from '../../api/redemptions'
+import type { components } from '../../api/schema'
+import { readFresh } from '../../api/cached'
+import { daysSoFar } from '../../days'
+import { FileButton } from '../../file-button'
+import { useFormat } from '../../format'
+import { Failed, PageHead, Section } from '../../parts'
+import { saveSheet } from '../../sheet'
+import { useText } from '../../text'
+import { useExportText } from '../../text/exports'
+import './money.css'
+import { usePeriod } from './period'
+
+type Schemas = components['schemas']
+
+const dayMillis = 86_400_000
+
+const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
+
+/** What discounts have cost in a period, by campaign. */
+export function Discounts() {
+  const { t, locale } = useText()
+  const exportText = useExportText()
+  const f = useFormat()
+  const navigate = useNavigate({ from: '/discounts' })
+  const { period: asked, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
+  const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < reportDaysMax * dayMillis ? asked : undefined
+  const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
+  const costs = useQuery({ ...read, enabled: period !== undefined })
+  const data = period && costs.data
+  const heads = [t.costs.given, t.costs.back, t.costs.cost]
+  const save = async () => {
+    const labels = exportText()
+    const { data: rows, total, currency, time_zone, as_of, ...days } = await readFresh(read)
+    const { from, until: to } = daysSoFar({ from: days.from, until: days.to }, Date.parse(as_of), time_zone)
+    const line = (name: string, r: Schemas['DiscountSums']) => [name, ...amountsOf(r).map((minor) => ({ minor, currency })), currency]
+    saveSheet(`${labels.costs.fileName}-${from}-${to}.csv`, [[labels.campaign, labels.costs.given, labels.costs.back, labels.costs.cost, labels.currency], ...rows.map((r) => line(r.campaign ?? labels.costs.others, r)),
+      [], line(labels.desk.sum, total), [labels.desk.from, from], [labels.desk.until, to], [labels.closing.zone, time_zone], [labels.closing.asOf, f.time(as_of)]], locale)
+  }
+  const cells = (r: Schemas['DiscountSums']) => amountsOf(r).map((minor, i) => <td key={i} className={i < 2 ? 'num hide-s' : 'num'}>{f.money(minor, data?.currency)}</td>)
+  return (
+    <>
+      <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && !costs.error && <FileButton label={t.costs.file} save={save} />}</PageHead>
+      {fields}
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(reportDaysMax)) : none}</p>
+      {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
+      {period && data && data.data.length > 0 && (
+        <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>
+          <div className="scroll">
+            <table className="movements">
+              <thead><tr><th>{t.campaign}</th>{heads.map((name, i) => <th key={name} className={i < 2 ? 'num hide-s' : 'num'}>{name}</th>)}</tr></thead>
+              <tbody>
+                {data.data.map((r) => (
+                  <tr key={r.campaign_id ?? ''}>
+                    <th scope="row">{r.campaign_id ? <Link to="/redemptions" search={{ result: 'both', campaign: r.campaign_id, customer: '', from: period.from, until: period.until, request: '', cursor: '' }}>{r.campaign}</Link> : t.costs.others}</th>
+                    {cells(r)}
+                  </tr>
+                ))}
+              </tbody>
+              <tfoot><tr><th scope="row">{t.desk.sum}</th>{cells(data.total)}</tr></tfoot>
+            </table>
+          </div>
+          <p className="sub pad">{t.costs.how(data.currency)}</p>
+        </Section>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,110 @@
+import { useQueries, useQuery } from '@tanstack/react-query'
+import type { Campaign, Voucher } from '../../api/client'
+import * as codes from '../../api/codes'
+import * as exports from '../../api/exports'
+import * as publications from '../../api/publications'
+import * as redemptions from '../../api/redemptions'
+import { useFormat } from '../../format'
+import { Failed, Section, stateOf } from '../../parts'
+import { useText } from '../../text'
+import { hasSharedCode, useOffer } from '../offers/terms'
+import { useEligibilityLabels, useWarnings, type Eligibility } from './eligibility'
+
+export type CustomerData = { id: string }
+
+/** A campaign that hands out codes, as it is for one customer. */
+export type Offer = {
+  campaign: Campaign
+  prospect: Eligibility
+  /** What support has to know of it, beside its conditions. */
+  notes: string[]
+  /** again: she gets the one that she has. had: that one is of no use to her any more. shared: its codes are for many people. */
+  state: 'open' | 'again' | 'refused' | 'had' | 'shared'
+}
+
+export const isAssignable = (o: Offer) => o.state !== 'had' && o.state !== 'shared'
+
+const isUsedUp = (v: Voucher) => v.redemption?.quantity != null && (v.redemption.redeemed_quantity ?? 0) >= v.redemption.quantity
+
+/** When a customer has last used each of her codes that were used, by their ids. */
+export function useUsedOn(customer: string, held: Voucher[]): (v: Voucher) => string | undefined {
+  const used = [...new Set(held.flatMap((v) => (v.redemption?.redeemed_quantity && v.campaign_id ? [v.campaign_id] : [])))]
+  const lists = useQueries({ queries: used.map((campaign) => redemptions.list({ limit: 100, customer, campaign })) })
+  const all = lists.flatMap((l) => l.data?.redemptions ?? [])
+  return (v) => all.find((r) => r.voucher?.id === v.id && 'status' in r && r.status === 'SUCCEEDED')?.date
+}
+
+/** Its codes are open to all who know them, until one is handed out: that is hers alone. */
+const bindsToCustomer = ({ type, voucher: v }: Campaign) => type === 'STATIC' && v?.type === 'DISCOUNT_VOUCHER' && !v.holder_only
+
+/** Its one code works many times. */
+const isForEverybody = (c: Campaign) => bindsToCustomer(c) && c.vouchers_count === 1 && c.voucher?.redemption?.quantity !== 1
+
+/** Asks the server about the code that she would get of each campaign: the one that she has, the one for everybody, or a new one. */
+function useEligibilities(customer: string, all: Campaign[], again: (c: Campaign) => Voucher | undefined) {
+  const words = useEligibilityLabels()
+  const shared = all.filter(hasSharedCode)
+  const lists = useQueries({ queries: shared.map((c) => codes.list({ limit: 1, campaign_id: c.id })) })
+  const codeOf = (c: Campaign) => again(c) ?? lists[shared.indexOf(c)]?.data?.vouchers[0]
+  const said = useQueries({ queries: all.map((c) => ({ ...codes.eligibility(codeOf(c)?.id ?? c.id, customer), enabled: !lists[shared.indexOf(c)]?.isPending })) })
+  const of = (c: Campaign) => {
+    const one = said[all.indexOf(c)]?.data
+    return one && words(one, codeOf(c) ?? c)
+  }
+  return { of, asked: [...lists, ...said] }
+}
+
+/** The campaigns that run or will, and have a code to give: no draft, nothing that is paused or over. */
+export function useOffers(customer: CustomerData, search = '') {
+  const { t } = useText()
+  const f = useFormat()
+  const warningsOf = useWarnings()
+  const found = useQuery(publications.sources(search))
+  const held = useQuery(codes.list({ limit: 100, customer: customer.id }))
+  const all = (held.data && found.data) ?? []
+  const usedOn = useUsedOn(customer.id, held.data?.vouchers ?? [])
+  const counted = all.filter((c) => c.type !== 'AUTO_UPDATE')
+  const stock = useQueries({ queries: counted.map((c) => ({ ...exports.reservations(c.id), staleTime: 5000 })) })
+  const hersOf = (c: Campaign) => held.data?.vouchers.find((v) => v.campaign_id === c.id)
+  const prospects = useEligibilities(customer.id, all, (c) => (c.join_once ? hersOf(c) : undefined))
+  const offers = all.flatMap((campaign): Offer[] => {
+    const prospect = prospects.of(campaign)
+    if (!prospect) return []
+    const offer = (state: Offer['state'], ...notes: (string | false | undefined)[]) => [{ campaign, prospect, state, notes: notes.flatMap((n) => n || []) }]
+    const hers = hersOf(campaign)
+    const again = hers && campaign.join_once
+    const warnings = warningsOf(prospect)
+    if (again && isUsedUp(hers)) return offer('had', usedOn(hers) ? t.rq.hadUsed(f.day(usedOn(hers))) : t.rq.hadOver)
+    if (again && ['ended', 'paused'].includes(stateOf(hers))) return offer('had', t.rq.hadOver)
+    if (isForEverybody(campaign)) return offer('shared', ...warnings, t.trace.forEverybody, warnings.length === 0 && t.rq.mayUseIt)
+    const free = again ? undefined : stock[counted.indexOf(campaign)]?.data
+    if (free?.free_count === 0) return []
+    const often = free && bindsToCustomer(campaign) ? free.free_of_many_uses_count : 0
+    // Among codes of one use, such a code was made for many people.
+    if (free?.single_use && often === free.free_count) return offer('shared', ...warnings, t.trace.onlyOften)
+    return offer(prospect.refusals.length > 0 ? 'refused' : again ? 'again' : 'open', ...warnings, hers && (again ? t.rq.has : t.rq.hasOne), often > 0 && t.trace.someOften(often))
+  })
+  const asked = [found, held, ...stock, ...prospects.asked]
+  return { offers, error: asked.find((q) => q.error)?.error, loads: asked.some((q) => q.isLoading) }
+}
+
+const shownMax = 6
+
+export function EligibleOffers({ customer }: { customer: CustomerData }) {
+  const { t } = useText()
+  const f = useFormat()
+  const offer = useOffer()
+  const { offers, error, loads } = useOffers(customer)
+  const open = loads ? [] : offers.filter((o) => o.state === 'open')
+  return (
+    <Section title={t.rq.mayGet} aside={open.length > shownMax && t.rq.more(f.count(open.length - shownMax))}>
+      {error && <Failed error={error} />}
+      {!loads && !error && open.length === 0 && <p className="dim pad">{t.rq.mayGetNone}</p>}
+      <table className="stack"><tbody aria-busy={loads}>
+        {open.slice(0, shownMax).map(({ campaign: c, prospect: { conditions, ends }, notes }) => (
+          <tr key={c.id}><td className="a1">{c.name}{notes.length > 0 && <span className="sub">{notes.join(' ')}</span>}</td><td className="a5">{offer(c)}{conditions.length > 0 && <span className="sub">{conditions.join(' · ')}</span>}{ends.length > 0 && <span className="sub">{ends.join(' ')}</span>}</td></tr>
+        ))}
+      </tbody></table>
+    </Section>
+  )
+}

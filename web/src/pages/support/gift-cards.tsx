@@ -1,0 +1,96 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link, useNavigate, useSearch } from '@tanstack/react-router'
+import { one, withCards } from '../../api/campaigns'
+import { useFormat } from '../../format'
+import { EmptyState, Failed, PageHead, Section } from '../../parts'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { linesOf, issuedAsCredit, movementsOf, type Liability } from './movements'
+import { LiabilityCards } from './liability-cards'
+import { LocalizedExports, RawExports, liabilityIn } from './liability-exports'
+import { CampaignPick } from './parts'
+import { usePeriod } from './period'
+
+/** What is owed on gift cards, and what changed it: opening and movements are closing. */
+export function GiftCards() {
+  const { t } = useText()
+  const f = useFormat()
+  const may = usePermission()
+  const asked = useSearch({ from: '/in/gift-cards' })
+  const navigate = useNavigate({ from: '/gift-cards' })
+  const { campaign } = asked
+  const set = (change: Partial<typeof asked>, replace = false) => {
+    if (period && change.from === period.from && change.until === period.until) void owed.refetch() // she asks what is owed now
+    void navigate({ search: { ...asked, cursor: undefined, ...change }, replace })
+  }
+  const { period, fields, none } = usePeriod(asked, set, may('offers') && <CampaignPick value={campaign} onPick={(id) => set({ campaign: id })} label={t.campaign} placeholder={t.allCampaigns} type="GIFT_VOUCHERS" />)
+  const named = useQuery({ ...one(campaign), enabled: campaign !== '' && may('offers') })
+  const listed = useQuery({ ...withCards, enabled: may('offers') }).data?.campaigns.find((c) => c.id === campaign) // a file may be asked for at once
+  const name = (named.data ?? listed)?.name ?? campaign
+  const owed = useQuery({ ...liabilityIn(period, campaign), enabled: period !== undefined })
+  const of = period && owed.data && { period, owed: owed.data }
+  const sums = of ? of.owed.data : []
+  const final = of?.owed.final ?? false
+  const moreGoodwill = issuedAsCredit(of?.owed.origins).map(({ amount, currency }) => t.closing.moreGoodwill(f.money(amount, currency))).join(' ')
+  return (
+    <>
+      <PageHead title={t.giftCards} lead={t.desk.owedLead}>{period && <LocalizedExports period={period} campaign={campaign} name={name} />}</PageHead>
+      {fields}
+      <p className="in-short" role="status">
+        {!period ? none : of && (final ? t.closing.wasOwed : t.closing.isOwed)(name ? `${name}, ${period.name}` : period.name, sums.map((r) => f.money(r.closing, r.currency)).join(', ') || f.money(0))}
+      </p>
+      {owed.error && <Failed error={owed.error} again={() => void owed.refetch()} />}
+      {of && sums.length === 0 && <EmptyState title={t.desk.nothingOwed}><p>{t.desk.nothingOwedWhy}</p></EmptyState>}
+      {of && sums.length > 0 && (
+        <>
+          <Section title={t.desk.movements} aside={final ? t.desk.finalSince : t.asOf(f.time(of.owed.as_of))}>
+            <Movements rows={sums.map((row) => [row.currency, row])} moreGoodwill={moreGoodwill} />
+            <div className="pad">{[t.closing.whatIsOther, t.closing.howCanceled, t.closing.howBooked].map((note) => <p key={note} className="sub">{note}</p>)}</div>
+          </Section>
+          {(of.owed.origins?.length ?? 0) > sums.length && (
+            <Section title={t.desk.byOrigin}><Movements rows={(of.owed.origins ?? []).map((row) => [`${t.desk.origins[row.origin] ?? row.origin}, ${row.currency}`, row])} moreGoodwill={moreGoodwill} /></Section>
+          )}
+          <LiabilityCards key={of.period.end + campaign} asked={{ to: of.owed.to, campaign }} name={name} sums={sums} final={final} />
+        </>
+      )}
+      {may('offers') && may('codes') && <Cards campaign={campaign} />}
+      {period && <RawExports period={period} campaign={campaign} name={name} />}
+    </>
+  )
+}
+
+function Movements({ rows, moreGoodwill }: { rows: [string, Liability][]; /** What stands beside the line of goodwill. */ moreGoodwill: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const line = (title: string, of: (r: Liability) => number, note = '') => <tr key={title}><th scope="row">{title}{note && <span className="sub">{note}</span>}</th>{rows.map(([name, r]) => <td key={name} className="num">{f.money(of(r), r.currency)}</td>)}</tr>
+  return (
+    <div className="scroll">
+      <table className="movements">
+        <thead><tr><th><span className="hidden">{t.desk.movements}</span></th>{rows.map(([name]) => <th key={name} className="num">{name}</th>)}</tr></thead>
+        <tbody>
+          {line(t.desk.opening, (r) => r.opening)}
+          {linesOf(rows.map(([, r]) => r)).map((move) => line(t.desk.moves[move], (r) => movementsOf(r)[move], move === 'goodwill' ? moreGoodwill : ''))}
+        </tbody>
+        <tfoot>{line(t.desk.closing, (r) => r.closing)}</tfoot>
+      </table>
+    </div>
+  )
+}
+
+/** The campaigns that have gift cards, and the way to the cards of each. */
+function Cards({ campaign }: { /** The one that the page is about; '' for all. */ campaign: string }) {
+  const { t } = useText()
+  const f = useFormat()
+  const list = useQuery(withCards)
+  const campaigns = (list.data?.campaigns ?? []).filter((c) => !campaign || c.id === campaign)
+  if (campaigns.length === 0) return null
+  return (
+    <Section title={t.desk.cards} aside={t.trace.cardsToday}>
+      <table className="stack"><tbody>
+        {campaigns.map((c) => (
+          <tr key={c.id}><td className="a1"><Link to="/codes" search={{ q: '', campaign: c.id, state: '', cursor: '' }} className="row">{c.name}</Link><span className="sub">{c.description}</span></td><td className="num a2">{f.count(c.vouchers_count)}</td></tr>
+        ))}
+      </tbody></table>
+    </Section>
+  )
+}

@@ -1,0 +1,143 @@
+import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
+import { useDisclosure } from '@mantine/hooks'
+import { useMutation } from '@tanstack/react-query'
+import { useRef, useState, type FormEvent } from 'react'
+import * as orders from '../../api/orders'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { MoneyInput } from '../../money-input'
+import { Failed, Note } from '../../parts'
+import { useText } from '../../text'
+import { edited, nameOf, priceOf, retainedQuantity, wholeNumber } from './order-lines'
+import { ReasonInput } from './reason-input'
+
+type Schemas = components['schemas']
+type Added = { what: string; quantity: string; price: string }
+
+const blank: Added = { what: '', quantity: '1', price: '' }
+
+/** Exchanges what a customer has ordered. What that costs is asked first, and then nothing else may come of it. */
+export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalculated']; /** The dialog stays when the change has left no code. */ offered: boolean }) {
+  const { t } = useText()
+  const [open, box] = useDisclosure(false)
+  return (
+    <>
+      {offered && <Button variant="default" onClick={box.open}>{t.desk.changeOrder}</Button>}
+      <Modal opened={open} onClose={box.close} size="lg" title={t.desk.changeOrder} closeButtonProps={{ 'aria-label': t.close }}>
+        <Form order={o} close={box.close} />
+      </Modal>
+    </>
+  )
+}
+
+function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () => void }) {
+  const { t } = useText()
+  const f = useFormat()
+  const [o] = useState(order) // as it was when somebody began
+  const lines = o.items ?? []
+  const [keeps, setKeeps] = useState(lines.map((line) => String(retainedQuantity(line))))
+  const [added, setAdded] = useState<Added[]>(lines.length > 0 ? [blank] : [])
+  const [amount, setAmount] = useState('')
+  const [reason, setReason] = useState('')
+  const [frees, setFrees] = useState(true)
+  const [tried, setTried] = useState(false)
+  const key = useRef('')
+  const ask = useMutation({
+    ...orders.previewChange(o.id ?? ''),
+    onSuccess: () => {
+      key.current = crypto.randomUUID()
+    },
+  })
+  const act = useMutation(orders.applyChange(o.id ?? ''))
+  const edit = () => {
+    ask.reset()
+    act.reset()
+  }
+  const money = (typed: string) => f.amount(typed, o.currency)
+  const badMoney = (typed: string) => money(typed) === undefined && f.notMoney(typed, t.desk.sumUnclear, t.otherMoney, o.currency)
+  const used = added.filter((a) => a.what.trim() || a.price.trim())
+  const wrong = lines.length === 0 ? money(amount) === undefined : keeps.some((n) => wholeNumber(n) === undefined) || used.some((a) => !a.what.trim() || !wholeNumber(a.quantity) || money(a.price) === undefined)
+  const keepsNothing = lines.length === 0 ? money(amount) === 0 : used.length === 0 && keeps.every((n) => wholeNumber(n) === 0)
+  const body = () => ({
+    reason,
+    ...(keepsNothing && frees && { redeemables: [] }),
+    order: lines.length === 0 ? { amount: money(amount) ?? 0 } : {
+      items: [
+        ...lines.map((line, n) => edited(line, wholeNumber(keeps[n] ?? '') ?? 0)),
+        ...used.map((a) => ({ product_id: a.what.trim(), quantity: wholeNumber(a.quantity) ?? 1, price: money(a.price) ?? 0 })),
+      ],
+    },
+  })
+  const submit = (e: FormEvent) => {
+    e.preventDefault()
+    setTried(true)
+    if (wrong || act.data) return
+    if (ask.data) act.mutate({ key: key.current, ...body(), difference_due: ask.data.difference_due ?? 0 })
+    else ask.mutate(body())
+  }
+  const write = (n: number, part: Partial<Added>) => {
+    edit()
+    setAdded(added.map((a, i) => (i === n ? { ...a, ...part } : a)))
+  }
+  const done = act.data !== undefined
+  const answer = act.data ?? ask.data
+  return (
+    <form className="form wide" onSubmit={submit}>
+      <p>{t.desk.changeLead}</p>
+      {lines.length === 0 && (
+        <MoneyInput label={t.desk.costsNow} description={t.desk.costsBefore(f.money(o.amount, o.currency))} value={amount} error={tried && badMoney(amount)} disabled={done} data-autofocus
+          onText={(typed) => { edit(); setAmount(typed) }} />
+      )}
+      {lines.length > 0 && (
+        <table>
+          <thead><tr><th>{t.desk.item}</th><th className="num">{t.desk.price}</th><th className="num">{t.desk.keeps}</th></tr></thead>
+          <tbody>
+            {lines.map((line, n) => retainedQuantity(line) > 0 && (
+              <tr key={n}>
+                <td>{nameOf(line, t.desk.shipping)}</td>
+                <td className="num">{priceOf(line) !== undefined && f.money(priceOf(line), o.currency)}</td>
+                <td className="num few">
+                  <TextInput aria-label={t.desk.keepsOf(nameOf(line, t.desk.shipping) ?? '')} value={keeps[n] ?? ''} error={wholeNumber(keeps[n] ?? '') === undefined && t.desk.wholeNumber} disabled={done} inputMode="numeric" autoComplete="off"
+                    onChange={(e) => { edit(); setKeeps(keeps.with(n, e.currentTarget.value)) }} />
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {added.map((a, n) => (
+        <div key={n} className="taken">
+          <TextInput label={t.desk.takes} description={n === 0 && t.desk.takesHelp} value={a.what} error={tried && !a.what.trim() && a.price.trim() && t.desk.takesHelp} disabled={done} maxLength={255} autoComplete="off" onChange={(e) => write(n, { what: e.currentTarget.value })} />
+          <TextInput label={t.desk.quantity} value={a.quantity} error={!wholeNumber(a.quantity) && t.desk.wholeNumber} disabled={done} inputMode="numeric" autoComplete="off" onChange={(e) => write(n, { quantity: e.currentTarget.value })} />
+          <MoneyInput label={t.desk.price} value={a.price} error={tried && a.what.trim() && badMoney(a.price)} disabled={done} onText={(price) => write(n, { price })} />
+        </div>
+      ))}
+      {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
+      {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
+      <ReasonInput description={t.desk.reasonHelp} value={reason} disabled={done} onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
+      {answer && <AmountDue answer={answer} done={done} byCards={Boolean(o.applied_payment_amount)} />}
+      {(act.error ?? ask.error) && <Failed error={act.error ?? ask.error} />}
+      <div className="acts end">
+        <Button variant="default" onClick={close}>{done ? t.close : t.cancel}</Button>
+        {!done && <Button type="submit" loading={ask.isPending || act.isPending}>{ask.data ? t.desk.changeOrder : t.desk.seeCost}</Button>}
+      </div>
+    </form>
+  )
+}
+
+/** What somebody tells the customer. */
+function AmountDue({ answer, done, byCards }: { answer: Schemas['RedeemResponse']; done: boolean; /** Gift cards have paid of the order. */ byCards: boolean }) {
+  const { t } = useText()
+  const f = useFormat()
+  const { difference_due: due = 0, credits_due: credits = 0, spent_of_cards: spent = 0, order } = answer
+  const money = (n: number) => f.money(Math.abs(n), order?.currency)
+  return (
+    <Note tone={done ? 'ok' : 'plain'}>
+      {done && <>{t.desk.orderChanged} </>}
+      <b>{due > 0 ? t.desk.stillPays(money(due)) : due < 0 ? t.desk.getsBack(money(due)) : t.desk.evenChange}</b>
+      {credits !== 0 && <span className="sub">{credits > 0 ? t.desk.cardsPay(money(credits)) : t.desk.cardsGet(money(credits))}</span>}
+      {due < 0 && byCards && <span className="sub">{t.desk.moneyFirst}</span>}
+      {spent > 0 && <span className="sub">{t.desk.cardsSpent(money(spent))}</span>}
+    </Note>
+  )
+}

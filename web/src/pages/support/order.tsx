@@ -1,0 +1,116 @@
+import { useQueries, useQuery } from '@tanstack/react-query'
+import { Link, useParams } from '@tanstack/react-router'
+import * as orders from '../../api/orders'
+import * as products from '../../api/products'
+import * as redemptions from '../../api/redemptions'
+import type { components } from '../../api/schema'
+import { useFormat } from '../../format'
+import { Failed, Note, PageHead, Section } from '../../parts'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { Refunds } from './refunds'
+import { useOrderName } from './names'
+import { SoldCards } from './order-cards'
+import { ChangeOrder } from './order-change'
+import { OrderChanges } from './order-changes'
+import { extraCharges, nameOf, priceOf, toPay } from './order-lines'
+import { useNames } from './orders'
+import { CustomerLink } from './parts'
+import { RollBack } from './redemption'
+import { RedemptionRows } from './rows'
+
+export function Order() {
+  const { t } = useText()
+  const f = useFormat()
+  const may = usePermission()
+  const { id: orderId } = useParams({ from: '/in/orders/$id' })
+  const order = useQuery(orders.one(orderId))
+  const o = order.data
+  const changed = Boolean(useQuery(orders.changes(orderId)).data?.total)
+  const orderName = useOrderName()
+  const who = useNames([o?.customer_id])
+  const uses = useQueries({
+    queries: Object.values(o?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).map(redemptions.one),
+  })
+  if (order.error) return <Failed error={order.error} again={() => void order.refetch()} />
+  if (!o) return null
+  const beside = extraCharges(o)
+  const used = uses.flatMap((u) => (u.data?.object === 'redemption' ? [u.data] : []))
+  const standing = Object.values(o.redemptions ?? {}).filter((r) => (r.stacked ? (r.rollback_stacked?.length ?? 0) < r.stacked.length : !r.rollback_date))
+  return (
+    <>
+      <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
+        lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={who(o.customer_id)} /></>}</>}>
+        {may('roll_back', 'change') && o.status !== 'CANCELED' && <ChangeOrder order={o} offered={standing.length > 0} />}
+      </PageHead>
+      {o.status === 'CANCELED' && standing.length > 0 && (
+        <Note tone="warn" action={may('roll_back', 'change') && standing[0] && <RollBack id={standing[0].related_object_id} several={Boolean(standing[0].stacked)} />}>{t.desk.stillUsed}</Note>
+      )}
+      <div className="cols">
+        <div>
+          <Section title={t.desk.item}>
+            {!o.items?.length && <p className="dim pad">{o.amount === 0 && changed ? t.desk.allCameBack : t.desk.noItems}</p>}
+            {!!o.items?.length && (
+              <table className="stack">
+                <thead><tr><th>{t.desk.item}</th><th className="num">{t.desk.quantity}</th><th className="num">{t.desk.price}</th><th className="num">{t.desk.sum}</th></tr></thead>
+                <tbody>
+                  {o.items.map((i, n) => (
+                    <tr key={n}>
+                      <td className="a1"><ItemName line={i} /><span className="sub">{i.product?.source_id}</span>{Boolean(i.returned_quantity) && <span className="sub urgent">{t.desk.unitsBack(f.count(i.returned_quantity))}</span>}</td>
+                      <td className="num a3">{f.count(i.quantity)}</td>
+                      <td className="num hide-s">{priceOf(i) !== undefined && f.money(priceOf(i), o.currency)}</td>
+                      <td className="num a2">{f.money(i.amount, o.currency)}</td>
+                    </tr>
+                  ))}
+                  {beside !== 0 && <tr><td className="a1" colSpan={3}>{beside > 0 ? t.desk.surcharge : t.desk.reduction}</td><td className="num a2">{f.money(beside, o.currency)}</td></tr>}
+                </tbody>
+              </table>
+            )}
+          </Section>
+          <OrderChanges order={orderId} currency={o.currency} />
+          {may('codes', 'read') && <SoldCards order={orderId} />}
+          <Section title={t.desk.discounts}>
+            {uses.length === 0 && <p className="dim pad">{changed ? t.desk.noneLeft : t.desk.nothingRedeemed}</p>}
+            {uses.map((u, i) => u.error && <Failed key={i} error={u.error} again={() => void u.refetch()} />)}
+            <table className="stack" aria-busy={uses.some((u) => u.isPending)}><RedemptionRows redemptions={used} /></table>
+          </Section>
+          <Refunds order={orderId} codes={used.flatMap((r) => r.voucher?.id ?? [])} />
+        </div>
+        <Sums order={o} used={used} changed={changed} />
+      </div>
+    </>
+  )
+}
+
+/** Its line of codes and cards is the sum of the redemptions, but for those that a change has replaced. What was given back has lines of its own. */
+function Sums({ order: o, used, changed }: { changed: boolean; order: components['schemas']['OrderCalculated']; used: components['schemas']['Redemption'][] }) {
+  const { t } = useText()
+  const f = useFormat()
+  const took = (stand: boolean) => used.reduce((sum, r) => sum + ((r.status === 'SUCCEEDED') === stand ? (r.order?.total_applied_discount_amount ?? 0) : 0), 0)
+  const back = Math.max(0, took(true) - o.total_discount_amount)
+  const undone = changed || o.returned_amount || o.status === 'CANCELED' ? 0 : took(false)
+  const wasPaid = undone > 0 && (o.status === 'PAID' || o.status === 'FULFILLED')
+  return (
+    <Section title={t.desk.sum}>
+      <dl className="sums">
+        <div><dt>{t.amount}</dt><dd>{f.money(o.amount, o.currency)}</dd></div>
+        <div><dt>{t.desk.discounts}</dt><dd>{f.money(-(o.total_discount_amount + back + undone), o.currency)}</dd></div>
+        {back > 0 && <div><dt>{o.returned_amount ? t.desk.offWhatCameBack : t.trace.backOnCards}</dt><dd>+{f.money(back, o.currency)}</dd></div>}
+        {undone > 0 && <div><dt>{t.trace.rolledBack}</dt><dd>+{f.money(undone, o.currency)}</dd></div>}
+        {o.returned_amount && <div><dt>{t.desk.cameBack}</dt><dd>{f.money(-o.returned_amount, o.currency)}</dd></div>}
+        <div className="total"><dt>{wasPaid ? t.trace.afterRollback : (t.desk.orderTotal[o.status ?? ''] ?? t.desk.toBePaid)}</dt><dd>{f.money(toPay(o), o.currency)}</dd></div>
+      </dl>
+      {wasPaid && <p className="sub pad">{t.trace.notWhatWasPaid}</p>}
+      {back > 0 && !o.returned_amount && o.status !== 'CANCELED' && <p className="sub pad">{t.trace.whyOpen}</p>}
+    </Section>
+  )
+}
+
+/** A line may name its product by the id alone, as that of a card which a till has sold. */
+function ItemName({ line }: { line: components['schemas']['OrderItemCalculated'] }) {
+  const { t } = useText()
+  const may = usePermission()
+  const name = nameOf(line, t.desk.shipping)
+  const id = name === line.product_id && name?.startsWith('prod_') ? name : ''
+  return useQuery({ ...products.one(id), enabled: id !== '' && may('products') }).data?.name ?? name
+}

@@ -1,0 +1,112 @@
+import { Button } from '@mantine/core'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useNavigate, useSearch } from '@tanstack/react-router'
+import * as branches from '../../api/branches'
+import * as redemptions from '../../api/redemptions'
+import * as refusals from '../../api/refusals'
+import { startOfDay } from '../../days'
+import { DayInput, useShownDay } from '../../day-input'
+import { Select } from '../../dropdowns'
+import { useFormat } from '../../format'
+import { EmptyState, Failed, PageHead, Loading } from '../../parts'
+import { SavedFilters } from '../../saved-filters'
+import { Search } from '../../search'
+import { usePermission } from '../../session'
+import { useText } from '../../text'
+import { webShop } from '../branches/limit-scope'
+import { CampaignPick, NextPage } from './parts'
+import { RedemptionRows, RefusalRows } from './rows'
+
+export type RedemptionFilters = { /** An id, or webShop. */ branch?: string | undefined; result: string; campaign: string; customer: string; from: string; until: string; request: string; cursor: string }
+const nothing: RedemptionFilters = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
+
+/** What was redeemed, rolled back or refused. What is asked for is in the address. */
+export function Redemptions() {
+  const { t } = useText()
+  const may = usePermission()
+  const inAddress = useSearch({ from: '/in/redemptions' })
+  const navigate = useNavigate({ from: '/redemptions' })
+  const set = (change: Partial<RedemptionFilters>, replace = false) => void navigate({ search: { ...inAddress, cursor: '', ...change }, replace })
+  const first = useShownDay(inAddress.from, (from, again) => set({ from }, again), true)
+  const last = useShownDay(inAddress.until, (until, again) => set({ until }, again), true)
+  const asked = { ...inAddress, from: first.day, until: last.day }
+  const places = useQuery(branches.all).data ?? []
+  const backwards = asked.until !== '' && asked.from > asked.until
+  const days = `${asked.from} ${asked.until} ${asked.branch}` // the rows of other days do not stay while these are read
+  const filtered = Object.values({ ...inAddress, cursor: '' }).some(Boolean)
+  return (
+    <>
+      <PageHead title={t.redemptions}><SavedFilters list="redemptions" /></PageHead>
+      <div className="filters">
+        <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
+          data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
+        {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
+        <DayInput label={t.desk.from} {...first.field} max="9999-12-31" />
+        <DayInput label={t.desk.until} {...last.field} max="9999-12-31" error={backwards && t.desk.wrongDays} />
+        {places.length > 0 && (
+          <Select label={t.trace.branch} value={asked.branch ?? ''} allowDeselect={false} onChange={(branch) => set({ branch: branch || undefined })} disabled={asked.result === 'refused'}
+            data={[{ value: '', label: t.desk.anyResult }, ...places.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.webShop }]} />
+        )}
+        {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
+        {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
+      </div>
+      {backwards || first.midway || last.midway ? null : asked.result === 'refused' ? <Declines key={days} asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
+    </>
+  )
+}
+
+/** The days of a question as instants: a day lasts from midnight to midnight in the project's zone. */
+function useDays({ from, until }: RedemptionFilters) {
+  const { zone } = useFormat()
+  const after = from && startOfDay(from, zone)
+  const before = until && startOfDay(until, zone, 1)
+  return { ...(after && { 'created_at[after]': after }), ...(before && { 'created_at[before]': before }) }
+}
+
+type Part = { asked: RedemptionFilters; go: (cursor: string) => void }
+
+function Redeemed({ asked, filtered, go }: Part & { filtered: boolean }) {
+  const { t } = useText()
+  const f = useFormat()
+  const days = useDays(asked)
+  const { result, campaign, customer, cursor, branch } = asked
+  const there = branch && { filters: JSON.stringify({ branch_id: { conditions: branch === webShop ? { $is_unknown: true } : { $is: [branch] } } }) }
+  const status = ({ succeeded: 'SUCCEEDED', rolled_back: 'ROLLED_BACK' } as const)[result]
+  const list = useQuery({ ...redemptions.list({ limit: 50, ...days, ...there, ...(status && { status }), ...(result === 'both' && { with_rollbacks: true }), campaign, customer, cursor }), placeholderData: keepPreviousData })
+  const data = list.data
+  if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
+  if (data?.redemptions.length === 0 && !data.has_more) return <EmptyState title={filtered ? t.desk.noMatch : t.noRedemptions} />
+  return (
+    <>
+      <p className="dim" role="status">{data ? <>{filtered ? t.matching(data.total) : t.total(data.total)}. {t.asOf(f.time(data.as_of))}</> : ' '}</p>
+      {result === 'both' && <p className="sub">{t.trace.bothWays}</p>}
+      <table className="stack">
+        <thead><tr><th>{t.when}</th><th>{t.code}</th><th>{t.customer}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr></thead>
+        {data ? <RedemptionRows redemptions={data.redemptions} who /> : <tbody aria-busy><Loading columns={5} /></tbody>}
+      </table>
+      <NextPage cursor={cursor} next={data?.next_cursor} go={go} />
+    </>
+  )
+}
+
+function Declines({ asked, go }: Part) {
+  const { t } = useText()
+  const f = useFormat()
+  const days = useDays(asked)
+  const { campaign, customer, request, cursor } = asked
+  const list = useQuery({ ...refusals.list({ limit: 50, ...days, campaign, customer, request_id: request, cursor }), placeholderData: keepPreviousData })
+  const data = list.data
+  if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
+  return (
+    <>
+      <p className="dim" role="status">{data ? <>{t.matching(data.total)}. {t.desk.refusedSince(f.time(data.since))}</> : ' '}</p>
+      {data?.data.length === 0 ? <EmptyState title={t.desk.noRefusals} /> : (
+        <table className="stack">
+          <thead><tr><th>{t.when}</th><th>{t.code}</th><th>{t.desk.order}</th><th>{t.desk.requestId}</th></tr></thead>
+          {data ? <RefusalRows refusals={data.data} /> : <tbody aria-busy><Loading columns={4} /></tbody>}
+        </table>
+      )}
+      <NextPage cursor={cursor} next={data?.next_cursor} go={go} />
+    </>
+  )
+}

@@ -1,0 +1,131 @@
+import { useQuery } from '@tanstack/react-query'
+import { Link } from '@tanstack/react-router'
+import * as codes from '../../api/codes'
+import type { components } from '../../api/schema'
+import { dayOf } from '../../days'
+import { FileButton } from '../../file-button'
+import { useFormat } from '../../format'
+import { useListPage } from '../../list-page'
+import { Failed } from '../../parts'
+import { usePermission } from '../../session'
+import { saveSheet } from '../../sheet'
+import { useText } from '../../text'
+import { useExportText } from '../../text/exports'
+import './money.css'
+import { withDeletion } from './deletion'
+import { useRelativeTime } from '../live/relative-time'
+import { cardSuffix, useActorLabel, useOrderName, useReason } from './names'
+import { NextPage } from './parts'
+
+type Text = ReturnType<typeof useText>['t']
+type Cause = Schemas['TransactionDetails']['cause']
+
+/** Returns the reason for a balance change, if the ledger records one. */
+const causeName = (t: Text, cause: Cause, amount: number) => cause && t.story.causes[cause === 'REPLACEMENT' && amount < 0 ? 'LOST' : cause]
+
+export function useCause() {
+  const { t } = useText()
+  return (cause: Cause, amount: number) => causeName(t, cause, amount)
+}
+
+/** Returns the label of a transaction. A card created for later sale starts with a zero balance. */
+function entryName(t: Text, { type, created_at, details: d }: Schemas['Transaction'], made: string | undefined): string {
+  const opens = type.endsWith('_ADDITION') && d.balance.amount === d.balance.balance
+  return causeName(t, d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === made ? t.closing.made : (t.desk.entries[type] ?? type))
+}
+
+/** The way to an order, where the viewer may go. */
+export function useOrderLink() {
+  const { t } = useText()
+  const may = usePermission()
+  const nameOf = useOrderName()
+  return (order: { id?: string | undefined; source_id?: string | null | undefined } | null | undefined) => {
+    const id = order?.id || order?.source_id
+    return id && may('redemptions') && <Link to="/orders/$id" params={{ id }}>{order.source_id === nameOf(order) ? t.closing.order(order.source_id) : t.desk.order}</Link>
+  }
+}
+
+/** deleted is of a card that is gone: when, if that is known, and what else there is to say of it. */
+type Card = { id: string; code: string; currency?: string | undefined; points: boolean; made?: string | undefined; deleted?: { at: string; who: string | undefined; why: string | undefined } }
+type Schemas = components['schemas']
+
+/** The lines of a statement as the page and the file say them, the oldest first, as entries are. uses know the orders. */
+function useLines({ made, deleted }: Card) {
+  const did = useActorLabel()
+  const reason = useReason()
+  return (t: Text, entries: Schemas['Transaction'][], uses: Schemas['RedemptionList']['redemptions'], upToNow: boolean) => {
+    const orders = new Map(uses.map((u) => [u.id, u.order]))
+    const lines = entries.map((entry) => {
+      const d = entry.details
+      return {
+        key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: entryName(t, entry, made), who: did(entry.by),
+        pays: entry.type === 'CREDITS_REDEMPTION' && Boolean((d.order ?? orders.get(d.redemption?.id ?? ''))?.source_id), // the number says enough
+        byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // of the others the file and the steps beside it say who and why
+        order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // that of a sale is the server's
+      }
+    })
+    if (!deleted) return lines
+    return withDeletion(lines, deleted.at, upToNow).map((line) => ('name' in line ? line : { ...line, name: t.closing.deleted, who: deleted.who, why: deleted.why, byHand: true, pays: false, order: undefined }))
+  }
+}
+
+/** Every change of a card's balance, what it was for, who made it, and what the balance was afterwards. */
+export function Statement(card: Card) {
+  const { id: code, currency, points } = card
+  const { t } = useText()
+  const f = useFormat()
+  const linesOf = useLines(card)
+  const orderLink = useOrderLink()
+  const near = useRelativeTime()
+  const [cursor, setCursor] = useListPage('statement')
+  const list = useQuery(codes.statement(code, cursor))
+  const uses = useQuery(codes.uses(code)).data?.redemption_entries ?? []
+  const worth = (n: number) => (points ? t.desk.points(n) : f.money(n, currency))
+  return (
+    <>
+      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
+      <table className="ledger" aria-label={t.desk.statement}>
+        <thead><tr><th>{t.tried.day}</th><th>{t.desk.entry}</th><th className="num">{t.amount}</th><th className="num">{t.balance}</th></tr></thead>
+        <tbody>
+          {linesOf(t, list.data?.data.toReversed() ?? [], uses, cursor === '').toReversed().map(({ key, name, at, order, why, who, byHand, pays, amount, balance }) => (
+            <tr key={key}>
+              <td className="nowrap">{at && near.past(Date.parse(at))}</td>
+              <td>
+                {pays && orderLink(order) ? <><span className="hidden">{name} </span>{orderLink(order)}</> : name}
+                {byHand && <span className="sub links">{[why, who].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span>}
+              </td>
+              <td className="num">{amount > 0 && '+'}{worth(amount)}</td>
+              <td className="num">{worth(balance)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <NextPage cursor={cursor} next={list.data?.next_cursor} go={setCursor} />
+      <div className="acts pad"><StatementFile {...card} /></div>
+    </>
+  )
+}
+
+/** The whole statement for a spreadsheet. It names the card by its id and its end: a file must not be able to pay. */
+function StatementFile(card: Card) {
+  const { id, code, currency, points } = card
+  const { t, locale } = useText()
+  const exportText = useExportText()
+  const f = useFormat()
+  const may = usePermission()
+  const linesOf = useLines(card)
+  const orderName = useOrderName()
+  const save = async () => {
+    const labels = exportText()
+    const now = new Date()
+    const { entries, uses } = await codes.fullStatement(id, may('redemptions'))
+    const worth = (n: number) => (points ? { decimal: String(n) } : { minor: n, currency: currency ?? f.currency })
+    const rows = linesOf(labels, entries, uses, true).map(({ at, name, order, why, who, amount, balance }) =>
+      [at && `${dayOf(Date.parse(at), f.zone)} ${f.seconds(Date.parse(at))}`, name, order ? orderName(order) : '', why ?? '', who ?? '', worth(amount), worth(balance)])
+    saveSheet(`${labels.closing.statementFile}-${id}-${dayOf(now.getTime(), f.zone)}.csv`, [
+      [labels.when, labels.desk.entry, labels.desk.order, labels.desk.reason, labels.closing.who, labels.amount, labels.balance], ...rows,
+      [], [labels.closing.card, cardSuffix(id, code)], [labels.closing.cardId, id], ...(points ? [] : [[labels.currency, currency ?? f.currency]]), [labels.closing.zone, f.zone], [labels.closing.asOf, f.time(now.toISOString())],
+    ], locale)
+  }
+  return <FileButton aside label={t.closing.saveStatement} save={save} />
+}

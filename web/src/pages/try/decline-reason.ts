@@ -1,0 +1,75 @@
+import type { Explained } from '../../api/try'
+import { useFormat } from '../../format'
+import { isRestReserved } from '../../reserved'
+import { useText } from '../../text'
+import { useDeclineReason } from '../offers/decline-reason'
+
+type Check = NonNullable<Explained['checks']>[number]
+
+/** Refusals that another cart would mend, or saying who buys. */
+const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount', 'missing_customer']
+
+/** The check that says most of a refusal: one that no cart can mend, and of its kind the one that names a condition or a limit. */
+export function decisive({ key, checks = [] }: Explained, named: boolean): Check | undefined {
+  const all = checks.filter((c) => c.passed === false)
+  // Without a customer nobody is its holder, which says nothing of the caller.
+  const asGuest = !named && all.some((c) => c.name === 'not_the_holder')
+  const failed = asGuest ? all.map((c) => (c.key === 'customer_rules_violated' ? { ...c, key: 'missing_customer', name: 'missing_customer' } : c)) : all
+  const first = asGuest && key === 'customer_rules_violated' ? 'missing_customer' : key
+  const meant = ofCart.includes(first ?? '') ? (failed.find((c) => !ofCart.includes(c.key))?.key ?? first) : first
+  const alike = failed.filter((c) => c.key === meant)
+  return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.key === 'locked_by_session' && !lacksRest(c)) ?? alike.find((c) => c.need) ?? alike[0]
+}
+
+/** What is left of a budget that has refused: a smaller order may fit into it. */
+export const restOfBudget = (c: Check | undefined) => (c?.key === 'budget_exceeded' && c.unit === 'amount' ? (c.wanted_number ?? 0) - (c.actual_number ?? 0) : 0)
+
+/** The period of a limit that refuses, and is free again with the next one. */
+export const periodOf = (c: Check | undefined) => (c?.key === 'budget_exceeded' || c?.key === 'quantity_exceeded' ? (['day', 'week', 'month'] as const).find((p) => c.name.endsWith(`_${p}`)) : undefined)
+
+/** Whose limit a check is about, as refusals name it. */
+function scopeOf({ name }: Check) {
+  const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
+  return named ?? (name.endsWith('_by_customer') ? 'per_customer_per_code' : '')
+}
+
+/** Reports a check that fails because open carts have reserved the rest of a budget or limit. */
+export const lacksRest = (c: Check) => isRestReserved(c.key, scopeOf(c))
+
+/** Why a code is refused: to the viewer, and in tell as its customer is told. */
+export function useDeclineExplanation() {
+  const { t } = useText()
+  const f = useFormat()
+  const causeOf = useDeclineReason()
+  // At midnight the day says enough.
+  const when = (key: string, bound: number) => {
+    const at = new Date(bound).toISOString()
+    const isMidnight = f.day(at) !== f.lastDay(at)
+    if (key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
+    return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
+  }
+  return (one: Explained, named: boolean, /** The code itself is switched on. */ isOn = false): { why: string; tell: string } => {
+    const c = decisive(one, named)
+    const key = c?.key ?? one.key ?? ''
+    const both = (why: string) => ({ why, tell: why })
+    if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
+    if (key === 'voucher_disabled' && isOn) return { why: t.tried.campaignPaused, tell: t.refusals[key] ?? '' }
+    if (c?.name === 'not_the_holder') return both(t.tried.anothers)
+    if (key === 'gift_amount_exceeded' && c?.actual_number === 0) return both(t.tried.cardEmpty)
+    if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)
+    if (c?.need?.message) return both(c.need.message.replace(/\.$/, ''))
+    if (c && lacksRest(c)) {
+      const whose = t.tried.scopes[scopeOf(c)] ?? ''
+      return { why: (c.unit === 'amount' ? t.tried.budgetReserved : t.tried.usesReserved)(whose), tell: scopeOf(c).startsWith('per_customer') ? t.tried.tellOwnCart : t.tried.tellReserved }
+    }
+    if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {
+      const cause = scopeOf(c)
+      if (cause.startsWith('per_customer') || cause === 'per_identifier') return { why: causeOf({ key, cause }), tell: t.tried.tellHadIt }
+      if (key === 'budget_exceeded' && cause === 'per_campaign') return { why: t.going.budgetGone, tell: t.tried.tellGone }
+      return key === 'quantity_exceeded' && !cause && c.wanted_number === 1 ? both(t.tried.usedOnce) : { why: cause || key === 'budget_exceeded' ? causeOf({ key, cause }) : t.tried.usesGone, tell: t.tried.tellGone }
+    }
+    if (c && key === 'locked_by_session') return both(t.tried.inOtherCart)
+    if (key === 'customer_rules_violated') return { why: t.tried.notAmong, tell: t.tried.tellNotAmong }
+    return both(t.refusals[key] ?? t.tried.subjects.other)
+  }
+}

@@ -1,0 +1,63 @@
+import type { ApiError } from '../api/client'
+import { isRestReserved } from '../reserved'
+import type { en } from '../text/portal'
+import type { Unmet } from './session'
+import { decisive, availability, type Refused } from './availability'
+
+type Text = typeof en
+type Money = (minor: number) => string
+
+/** Why something is refused, in her language. The message and the details of a refusal are English, and for the staff. */
+export function reason(t: Text, error: ApiError): string {
+  // Both are the same where whoever made the rule has written a message.
+  if (error.validation_rule_id && error.details && error.details === error.shopper_message) return error.details
+  if (isRestReserved(error.key, error.limit_scope)) return t.reasons['rest_reserved'] ?? t.notNow
+  if (error.key === 'quantity_exceeded' || (error.limit_period && error.key !== 'locked_by_session')) return usedUp(t, error)
+  return t.reasons[error.key] ?? (availability({ refusal: error }) === 'unsure' ? t.hasCondition : t.notNow)
+}
+
+/** By her, or by all customers together. */
+function usedUp(t: Text, { limit_scope: scope, limit_period: period }: Pick<Unmet, 'limit_scope' | 'limit_period'>): string {
+  if (scope === 'per_customer_per_campaign' && !period) return t.offerUsedByYou // perhaps with other codes
+  const byHer = !scope || scope === 'per_code' || scope.startsWith('per_customer')
+  return (period ? (byHer ? t.usedByYou : t.usedUpFor)[period] : t.reasons[byHer ? 'quantity_exceeded' : 'budget_exceeded']) ?? t.notNow
+}
+
+function condition(t: Text, money: Money, u: Unmet): string {
+  const [least, most, actual] = [u.least, u.most ?? 0, u.actual ?? 0]
+  switch (u.kind) {
+    case 'orders': return least ? t.afterOrders(least, actual) : most ? t.onlyFirstOrders(most + 1) : t.tooLate
+    case 'spent': return least ? t.afterSpending(money(least), money(least - actual)) : t.spentTooMuch(money(most))
+    case 'redemptions': return least ? t.afterRedemptions(least, actual) : t.redeemedTooOften
+    case 'age': return least ? t.fromAge(least) : t.upToAge(most)
+    case 'limit': return usedUp(t, u)
+    default: {
+      const plain: Record<typeof u.kind, string | undefined> = {
+        first_order: t.tooLate, birthday: t.aroundBirthday, birthdate: t.needsBirthdate, channel: t.someChannels, other: t.hasCondition, no_order: t.notNow,
+        customer: t.reasons['customer_rules_violated'], time: t.reasons['voucher_not_active_now'], ended: t.reasons['voucher_expired'],
+      }
+      return plain[u.kind] ?? t.hasCondition
+    }
+  }
+}
+
+/** All that stands in the way of a code or an offer, each thing once. */
+export function reasons(t: Text, money: Money, c: Refused): string[] {
+  const told = decisive(c).map((u) => u.message ?? condition(t, money, u))
+  return told.length > 0 ? [...new Set(told)] : c.refusal ? [reason(t, c.refusal)] : []
+}
+
+/** When all of it has passed, if the clock alone decides that. */
+export function passesAt(c: Refused, opens: string | undefined): number | undefined {
+  const ends = [...decisive(c).map((u) => u.until), ...(c.refusal?.key === 'voucher_not_active_now' ? [opens] : [])].map((at) => Date.parse(at ?? ''))
+  return availability(c) === 'waiting' && ends.length > 0 ? Math.max(...ends) || undefined : undefined
+}
+
+/** Reports a refusal about which only the shop can say more. */
+export const needsSupport = (c: Refused) => availability(c) === 'barred' || availability(c) === 'unsure'
+
+/** One after the other, each with its full stop if there are several. */
+export function sentences(...all: (string | false | undefined)[]): string {
+  const said = all.filter((one): one is string => Boolean(one))
+  return said.map((one) => (said.length > 1 && !/[.!?。]$/.test(one) ? `${one}.` : one)).join(' ')
+}

@@ -1,0 +1,69 @@
+import { createContext, useContext, useEffect, useMemo, useState, type ReactNode } from 'react'
+import { translated, type Words } from './translation'
+
+export type Language = { tag: string; /** What it calls itself. */ name: string; words?: Words; /** What the server says, by the English sentences. */ said?: Record<string, string> }
+
+const builtIn: Language[] = [{ tag: 'en', name: 'English' }, { tag: 'de', name: 'Deutsch' }]
+let all: Language[] | undefined
+
+/** Ours, and those that the shop has added: the server writes them into the page. */
+export function languages(): Language[] {
+  if (all) return all
+  const added: Language[] = JSON.parse(document.getElementById('languages')?.textContent || '[]')
+  return (all = [...builtIn.filter((one) => !added.some((l) => l.tag === one.tag)), ...added])
+}
+
+const stored = 'scrip-language'
+export const baseOf = (tag: string) => tag.split('-')[0] ?? tag
+export const byTag = (tag: string) => languages().find((l) => l.tag.toLowerCase() === tag.toLowerCase())
+const nearest = (tag: string) => byTag(tag) ?? byTag(baseOf(tag)) ?? languages().find((l) => baseOf(l.tag) === baseOf(tag))
+
+/** A frame of another site may have no storage: then a choice lasts as long as the page. */
+function storage(): Storage | undefined {
+  try {
+    return localStorage
+  } catch {
+    return undefined
+  }
+}
+
+let chosenNow = ''
+const chosen = () => chosenNow || storage()?.getItem(stored) || ''
+const preferred = () => [chosen(), ...navigator.languages].map(nearest).find(Boolean)?.tag ?? 'en'
+
+/** What the viewer reads, as Accept-Language: what the shop has written may be in a language of hers that the page has not. */
+export const acceptLanguage = () => [chosen(), ...navigator.languages, preferred()].filter(Boolean).join(',')
+
+type I18n<T> = { t: T; language: string; /** How dates and numbers are written. */ locale: string; speak: (language: string) => void }
+
+/** What the pages of an entry need to speak its viewer's language. */
+export function createI18n<T>(texts: { en: T; de: T }) {
+  const Speech = createContext<I18n<T>>({ t: texts.en, language: 'en', locale: 'en', speak: () => undefined })
+
+  function I18nProvider({ children }: { children: ReactNode }) {
+    const [language, setLanguage] = useState(preferred)
+    useEffect(() => {
+      document.documentElement.lang = language
+    }, [language])
+    const spoken = useMemo(
+      () => ({
+        t: translated(baseOf(language) === 'de' ? texts.de : texts.en, byTag(language)?.words, language),
+        language,
+        locale: navigator.languages.find((l) => l === language || l.startsWith(`${language}-`)) ?? language,
+        speak: (next: string) => {
+          storage()?.setItem(stored, next)
+          chosenNow = next
+          setLanguage(next)
+        },
+      }),
+      [language],
+    )
+    return <Speech value={spoken}>{children}</Speech>
+  }
+  return { I18nProvider, useText: () => useContext(Speech) }
+}
+
+/** A button for each language but the one that is spoken. */
+export function OtherLanguages({ language, speak, className }: Pick<I18n<unknown>, 'language' | 'speak'> & { className?: string }) {
+  return languages().filter((l) => l.tag !== language).map((l) => <button key={l.tag} type="button" className={className} lang={l.tag} onClick={() => speak(l.tag)}>{l.name}</button>)
+}

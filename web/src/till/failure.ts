@@ -1,0 +1,33 @@
+import type { ApiError } from '../api/client'
+import { isRestReserved } from '../reserved'
+import type { en } from '../text/till'
+import { ofBranch } from './branch'
+
+type Texts = typeof en
+
+/** What came instead of an answer: the status 0 is nothing, and one below it no answer of this server. */
+export type Failure = { status: number; answer?: ApiError | undefined }
+
+/** The title and the sentence for it. Only a server that was not reached means that there is no network. */
+export function describeFailure(t: Texts, { status, answer }: Failure): [title: string, why: string] {
+  if (status === 0) return [t.noNetwork, t.noNetworkWhy]
+  if (status < 0) return [t.stranger, t.strangerWhy]
+  if (status === 429) return [t.busy, t.soonAgain]
+  return [reasonOf(t, answer) ?? t.serverTrouble, status >= 500 ? t.soonAgain : t.nothingTaken]
+}
+
+/** Why the server has refused. */
+export function reasonOf(t: Texts, error: ApiError | undefined): string | undefined {
+  if (error?.key === 'resource_not_found' && error.resource_type === 'customer') return t.customerGone
+  if (isRestReserved(error?.key, error?.limit_scope)) return t.reasons['rest_reserved']
+  if (error?.limit_scope === 'per_branch') return t.reasons['branch_spent']
+  if (error?.limit_scope && ['quantity_exceeded', 'budget_exceeded'].includes(error.key)) {
+    const hers = error.limit_scope.startsWith('per_customer') || error.limit_scope === 'per_identifier'
+    if (hers || error.limit_period) return (hers ? t.herLimit : t.itsLimit)(t.limitPer[error.limit_period ?? ''] ?? '')
+    if (error.limit_scope === 'per_campaign') return t.reasons['budget_exceeded']
+  }
+  return ofBranch(error, t.day) ?? t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message
+}
+
+/** A refusal that stays one when the same is asked again. What has no key is not of this server, but of something on the way. */
+export const isFinal = ({ status, answer }: Failure) => answer?.key !== undefined && status >= 400 && status < 500 && status !== 401 && status !== 429

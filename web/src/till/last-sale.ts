@@ -1,0 +1,41 @@
+import type { components } from '../api/schema'
+import { totalOf } from '../cart/lines'
+import type { Operation } from './operations'
+import type { Basket } from './basket'
+
+export type Return = components['schemas']['Return']
+
+/** What was redeemed last, and can be undone for a minute. Its figures are those of the sale as it is now. */
+export type LastSale = Pick<Operation, 'place' | 'code' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & {
+  redemption: string
+  toPay?: number | undefined
+  /** The code that the points have bought. */
+  gives?: string
+  /** An earlier attempt had done it. */
+  already?: boolean
+  /** What was taken off each line. */
+  lines?: number[] | undefined
+  /** What was sold. A line keeps its place when its last unit is back: the server knows it by that. */
+  goods?: Pick<Basket, 'lines' | 'sum' | 'parts'>
+  /** What was to pay before each article that came back. */
+  asked?: number[]
+}
+
+/** The sale without what came back. */
+export function afterReturn(last: LastSale, back: Return): LastSale {
+  const { goods = { lines: [], parts: [] }, toPay: before } = last
+  const lines = goods.lines.map((l, i) => ({ ...l, quantity: back.items.find((it) => it.line === i)?.left_quantity ?? l.quantity }))
+  const offs = lines.map((l, i) => {
+    const [off, had] = [last.lines?.[i] ?? 0, goods.lines[i]?.quantity]
+    return had ? off - Math.round((off * (had - l.quantity)) / had) : 0
+  })
+  const cards = last.cards?.map((c) => {
+    const got = back.redemptions.find((r) => r.code === c.code)?.gift?.amount ?? 0
+    return { ...c, amount: c.amount - got, left: c.left === undefined ? undefined : c.left + got }
+  })
+  const [cost, toPay] = [totalOf(lines), back.refundable_amount]
+  return { ...last, goods: { ...goods, lines }, lines: offs, cards, cost, toPay, off: Math.max(0, cost - toPay), asked: [...(last.asked ?? []), before ?? toPay + back.amount] }
+}
+
+/** The till does not know when she has paid: at first, or before the newest article came back. */
+export const refundsOf = ({ asked = [], toPay = 0 }: LastSale) => [...new Set([...asked.slice(0, 1), ...asked.slice(-1)])].filter((paid) => paid > toPay).map((paid) => ({ paid, back: paid - toPay }))

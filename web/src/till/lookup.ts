@@ -1,0 +1,185 @@
+import { api, unwrap, RequestError, type ApiError, type Voucher } from '../api/client'
+import type { components } from '../api/schema'
+import { isFreeShipping, type Requirement } from '../cart/labels'
+import type { Customer } from './customer'
+import { decisive, isOfCustomer, isVague, own } from './decisive'
+import { isFinal } from './failure'
+
+type Schemas = components['schemas']
+type Request = Schemas['RedeemRequest']
+type Verdict = Schemas['ValidationResponse']['redeemables'][number]
+
+/** What a code does for a sale; it takes nothing off where no sum is known. */
+export type Use = { code: string; voucher: Voucher; off?: number | undefined }
+/** What the codes of a sale would do together. */
+export type Valuation = {
+  uses: Use[]
+  body: Request
+  /** What all take off, and what is left to pay. */
+  off?: number | undefined
+  toPay?: number | undefined
+  /** What they take off each line. */
+  lines: number[]
+}
+/** How a code has come: a scanner or the camera has read it, or it was typed, and then perhaps its PIN. */
+export type EntryMethod = { scanned?: boolean | undefined; pin?: string | undefined }
+export type Held = { code: string; given: EntryMethod }
+/** What a card's points buy. */
+export type Reward = { id: string; name: string; points: number }
+/** An answer is about the code that stands in the way of the sale, or else about the last one. */
+export type LookupResult = { /** The codes of the sale, where all were found. */ held?: Use[] } & (
+  | { is: 'worth'; code: string; voucher: Voucher; worth: Valuation }
+  | { is: 'needs'; what: 'sum' | 'customer'; code: string; voucher: Voucher; needs: Requirement[] }
+  | { is: 'lacks'; code: string; voucher: Voucher; needs: Requirement[] }
+  | { is: 'pin'; code: string; voucher: Voucher; wrong: boolean }
+  | { is: 'points'; code: string; voucher: Voucher; rewards: Reward[]; chosen?: Reward }
+  | { is: 'blank'; code: string; voucher: Voucher }
+  | { is: 'refused'; code: string; voucher?: Voucher; error: ApiError | undefined; /** The shop's own words for it. */ said?: string | undefined; usedAt?: string; /** The code whose holder was taken for the customer. */ holderOf?: string | undefined; /** The other codes, which leave nothing to pay. */ coveredBy?: Use[] }
+)
+type Known = Held & { voucher: Voucher }
+
+/** What the points of a card are enough for, the cheapest first. */
+async function rewardsOf({ id: memberId }: Voucher): Promise<Reward[]> {
+  const list = await unwrap(api.GET('/v1/loyalties/members/{memberId}/rewards', { params: { path: { memberId }, query: { affordable_only: true, limit: 100 } } }))
+  return list.data.map(({ reward, assignment }) => ({ id: reward.id, name: reward.name, points: assignment.parameters.loyalty?.points ?? 0 })).sort((a, b) => a.points - b.points)
+}
+
+/** The code that somebody means by a text, whatever its blanks and dashes. Of two it could be, none is taken. */
+export async function resolveCode(text: string): Promise<string | undefined> {
+  const { data } = await unwrap(api.POST('/v1/find', { body: { text } }))
+  const codes = data.flatMap((f) => (f.object === 'voucher' && f.by === 'code' && f.code ? [f.code] : []))
+  return codes.length === 1 ? codes[0] : codes.find((code) => code.toUpperCase() === text.toUpperCase())
+}
+
+/** Asks what the codes, of which there is at least one, would do. It uses nothing. */
+export async function lookUp(codes: Held[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult> {
+  const known: Known[] = []
+  let code = ''
+  try {
+    for (const held of codes) {
+      code = held.code
+      const one = { ...held, voucher: await unwrap(api.GET('/v1/vouchers/{code}', { params: { path: { code } } })) }
+      const alone = await apart(one)
+      if (alone) return alone
+      const twice = known.findIndex((k) => k.voucher.id === one.voucher.id) // spelled in two ways
+      known.splice(twice < 0 ? known.length : twice, 1, one)
+    }
+    const answer = await (order || known.length === 1 ? together(known, order, customer) : beforeTheSum(known, customer))
+    return { ...((await refusedBehind(answer, known, order, customer)) ?? (await notNeeded(answer, known, order, customer)) ?? answer), held: known.map((k) => ({ code: k.code, voucher: k.voucher })) }
+  } catch (e) {
+    if (e instanceof RequestError && isFinal(e)) return { is: 'refused', code, error: e.answer }
+    throw e
+  }
+}
+
+/** While an earlier code waits for something, the one that came last is not judged. It is refused at once if it is over. */
+async function refusedBehind(answer: LookupResult, known: Known[], order: Request['order'], customer: Customer | undefined) {
+  const last = known.slice(-1)
+  if ((answer.is !== 'needs' && answer.is !== 'lacks') || answer.code === last[0]?.code) return undefined
+  const alone = await together(last, order, saleCustomer(known, customer))
+  return alone.is === 'refused' ? alone : undefined
+}
+
+/** A good code takes nothing off if the others leave nothing to pay. Its balance is told, so its PIN comes first. */
+async function notNeeded(answer: LookupResult, known: Known[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult | undefined> {
+  if (answer.is !== 'refused' || answer.error?.key !== 'no_effect' || known.length === 1) return undefined
+  const who = saleCustomer(known, customer)
+  const [alone, others] = await Promise.all([together(known.filter((k) => k.code === answer.code), order, who), together(known.filter((k) => k.code !== answer.code), order, who)])
+  if (alone.is === 'pin' || alone.is === 'refused') return alone
+  return others.is === 'worth' && others.worth.toPay === 0 ? { ...answer, coveredBy: others.worth.uses } : undefined
+}
+
+const redeemable = ({ voucher, given }: Known) => ({ object: 'voucher' as const, id: voucher.code, ...(voucher.has_pin && given) })
+
+/** What stands against a card for its PIN. */
+function lacksPIN({ code, voucher }: Known, error: ApiError | undefined): LookupResult | undefined {
+  if (error?.key === 'pin_attempts_exceeded' || (error?.key === 'pin_required' && voucher.pin_wait_until)) return { is: 'refused', code, voucher, error: { ...error, key: 'pin_attempts_exceeded' } }
+  return error?.key === 'pin_required' || error?.key === 'wrong_pin' ? { is: 'pin', code, voucher, wrong: error.key === 'wrong_pin' } : undefined
+}
+
+/** Cards that pay nothing of a sale. */
+async function apart(one: Known): Promise<LookupResult | undefined> {
+  const { code, voucher } = one
+  if (voucher.loyalty_card) {
+    const tried = voucher.has_pin ? await unwrap(api.POST('/v1/validations', { body: { redeemables: [redeemable(one)] } })) : undefined
+    return lacksPIN(one, tried?.redeemables[0]?.result.error) ?? { is: 'points', code, voucher, rewards: await rewardsOf(voucher) }
+  }
+  return voucher.active && voucher.campaign_id && voucher.gift && !voucher.gift.amount && !voucher.gift.balance ? { is: 'blank', code, voucher } : undefined
+}
+
+/** The sale is of the customer whom the till names. Without one, whoever shows a code that belongs to somebody is that customer. */
+function saleCustomer(known: Known[], customer: Customer | undefined) {
+  const id = known.find((k) => k.voucher.holder_id)?.voucher.holder_id
+  return customer ?? (id ? { id } : undefined)
+}
+
+/** What several codes do together takes a sum. Until then the answer is about the one that came last. */
+async function beforeTheSum(known: Known[], customer: Customer | undefined): Promise<LookupResult> {
+  const last = await together(known.slice(-1), undefined, saleCustomer(known, customer))
+  return last.is === 'worth' ? { is: 'needs', what: 'sum', code: last.code, voucher: last.voucher, needs: [] } : last
+}
+
+async function together(known: Known[], order: Request['order'], customer: Customer | undefined): Promise<LookupResult> {
+  const who = saleCustomer(known, customer)
+  const body: Request = { redeemables: known.map(redeemable), ...(order && { order }), ...(who && { customer: who }), ...(known.length > 1 && { options: { application_mode: 'ALL' } }) }
+  const answer = await unwrap(api.POST('/v1/validations', { body }))
+  const verdicts = known.map((k, i) => ({ ...k, verdict: answer.redeemables.find((v) => v.id === k.voucher.code) ?? answer.redeemables[i] }))
+  const stops = verdicts.find((k) => k.verdict?.status === 'INAPPLICABLE') ?? verdicts.find((k) => k.verdict?.status !== 'APPLICABLE')
+  if (stops) {
+    const no = await refusal(stops, stops.verdict, body)
+    const supposed = no.is === 'refused' && !customer && !stops.voucher.holder_id && isOfCustomer(no.error)
+    return supposed ? { ...no, holderOf: known.find((k) => k.voucher.holder_id)?.code } : no
+  }
+  const uses = verdicts.map(({ code, voucher, verdict }) => ({ code, voucher, off: order && offOf(verdict) }))
+  // The server may let a code be used up for nothing. A free article is something, whatever it costs.
+  const idle = uses.find(({ voucher: { discount }, off }) => (isFreeShipping(discount) ? !off : off === 0 && discount?.type !== 'UNIT'))
+  if (idle) return { is: 'refused', ...idle, error: own(isFreeShipping(idle.voucher.discount) ? 'no_shipping' : 'no_effect') }
+  const { code, voucher } = known[known.length - 1] as Known
+  const off = answer.order ? (answer.order.initial_amount ?? answer.order.amount) - answer.order.total_amount : undefined
+  const items = answer.order && 'items' in answer.order ? answer.order.items : undefined
+  return { is: 'worth', code, voucher, worth: { uses, body, off, toPay: answer.order?.total_amount, lines: items?.map((it) => it.discount_amount ?? 0) ?? [] } }
+}
+
+/** What the customer pays less. An article that the code adds was not in the cart. */
+function offOf(verdict: Verdict | undefined) {
+  const order = verdict?.order
+  const added = order && verdict.result.discount?.type === 'UNIT' ? order.amount - (order.initial_amount ?? order.amount) : 0
+  return verdict?.result.gift?.credits ?? Math.max(0, (order?.total_applied_discount_amount ?? 0) - added)
+}
+
+const explain = (one: Known, { order, customer }: Partial<Request> = {}) => unwrap(api.POST('/v1/explain', { body: { redeemables: [redeemable(one)], ...(order && { order }), ...(customer && { customer }) } }))
+
+/** That a code is for first orders, which the server tells a till only while nobody is named. */
+const firstOrderOf = async (one: Known) => (await explain(one)).terms?.needs?.filter((n) => n.kind === 'first_order') ?? []
+
+async function refusal(one: Known, verdict: Verdict | undefined, body: Request): Promise<LookupResult> {
+  const { code, voucher } = one
+  const [hasOrder, hasCustomer] = [body.order !== undefined, body.customer !== undefined]
+  const error = verdict?.result.error
+  if (!error) return { is: 'refused', code, voucher, error: own(verdict?.result.details?.key === 'no_effect' ? 'no_effect' : 'not_together') }
+  const pin = lacksPIN(one, error)
+  if (pin) return pin
+  if (error.key === 'customer_rules_violated' && !error.validation_rule_id && voucher.holder_id && hasCustomer) return { is: 'refused', code, voucher, error: own(voucher.gift?.balance === 0 ? 'gift_amount_exceeded' : 'anothers') }
+  const needs = error.lacks?.not_yet ? error.lacks.needs : []
+  const ofCart = needs.filter((n) => n.kind !== 'customer')
+  if (!hasOrder && needs.length > 0 && isFreeShipping(voucher.discount)) return { is: 'refused', code, voucher, error: own('no_shipping') } // no sum has any
+  const asksWho = needs.length > ofCart.length || (!hasCustomer && error.key === 'customer_rules_violated')
+  const ofHer = asksWho ? await firstOrderOf(one) : []
+  if (!hasOrder && ofCart.length > 0) return { is: 'needs', what: 'sum', code, voucher, needs: [...ofCart.filter((n) => n.kind !== 'order'), ...ofHer] }
+  if (asksWho) return { is: 'needs', what: 'customer', code, voucher, needs: [...ofCart, ...ofHer] }
+  if (ofCart.length > 0) return { is: 'lacks', code, voucher, needs: ofCart }
+  // A cart that does not fit is told before a limit: then the card says itself that it is of no use.
+  const { quantity, redeemed_quantity: used } = voucher.redemption ?? {}
+  if (voucher.gift?.balance === 0 && error.lacks) return { is: 'refused', code, voucher, error: own('gift_amount_exceeded') }
+  if (!(quantity && (used ?? 0) >= quantity && (error.lacks || error.key === 'quantity_exceeded'))) return { is: 'refused', code, voucher, error, ...(await behind(one, error, body)) }
+  const uses = await unwrap(api.GET('/v1/vouchers/{code}/redemption', { params: { path: { code } } }))
+  const last = uses.redemption_entries.find((r) => r.object === 'redemption' && r.result === 'SUCCESS' && r.status !== 'ROLLED_BACK')
+  return { is: 'refused', code, voucher, error, usedAt: last?.date }
+}
+
+/** What stands behind a refusal, and would stay with another cart. */
+async function behind(one: Known, error: ApiError, body: Request) {
+  if (!isVague(error)) return undefined
+  const [{ checks = [] }, first] = await Promise.all([explain(one, body), body.customer ? firstOrderOf(one) : []])
+  return decisive(checks, first.length > 0)
+}

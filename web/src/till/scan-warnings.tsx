@@ -1,0 +1,22 @@
+// What the till cannot tell of a scan that was not in one piece, it says.
+import { useState } from 'react'
+import type { Customer } from './customer'
+import type { ScanWarning } from './keys'
+import { useText } from './text'
+
+/** The next scan mends one that was cut off. The other doubts last as long as the sale. */
+export function useScanWarnings() {
+  const [doubt, setDoubt] = useState<ScanWarning>({})
+  return {
+    doubt,
+    note: (more: ScanWarning) => setDoubt((was) => ({ cut: more.cut, address: more.address ?? was.address, fields: more.fields || was.fields })),
+    forget: () => setDoubt({}),
+  }
+}
+
+export function ScanWarnings({ doubt: { cut, address, fields }, customer }: { doubt: ScanWarning; customer: Customer | undefined }) {
+  const { t } = useText()
+  const email = customer && 'email' in customer ? customer.email : undefined
+  const said = [cut && t.scanCut, email && email === address?.trim().toLowerCase() && t.checkAddress(email), fields && t.checkFields].filter(Boolean)
+  return said.length > 0 && <p className="aside" role="alert">{said.join(' ')}</p>
+}
