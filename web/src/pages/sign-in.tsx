@@ -1,21 +1,15 @@
 import { Button, TextInput } from '@mantine/core'
-import { useDocumentTitle } from '@mantine/hooks'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type FormEvent, type ReactNode } from 'react'
+import { useState, type FormEvent } from 'react'
 import { RequestError } from '../api/client'
 import * as session from '../api/session'
+import { AuthLayout } from '../auth-layout'
 import { focusAfterSignIn } from '../focus'
-import { Failed, Logo, Note } from '../parts'
+import { Failed, Note } from '../parts'
 import { PasswordInput } from '../password-input'
 import { useText } from '../text'
 import { PasswordReset } from './access/password-reset'
 import { SSOButton } from './access/sso'
-
-/** The frame of the pages that somebody sees before she has signed in. */
-export function AuthLayout({ title, children }: { title: string; children: ReactNode }) {
-  useDocumentTitle(`${title} · Scrip`)
-  return <main className="door"><Logo size={40} /><h1>{title}</h1>{children}</main>
-}
 
 export function SignIn({ wasIn }: { wasIn: boolean }) {
   const { t } = useText()

@@ -7,7 +7,7 @@ import * as session from '../api/session'
 import { Failed, Note } from '../parts'
 import { PasswordInput } from '../password-input'
 import { useText } from '../text'
-import { AuthLayout } from './sign-in'
+import { AuthLayout } from '../auth-layout'
 
 /** Sets a password by a link. Its token is behind the #, which browsers keep to themselves. */
 export function Welcome() {

@@ -3,6 +3,7 @@ import type { Voucher } from '../api/client'
 import { capital, cartLabels, type Requirement } from '../cart/labels'
 import { useIsTyping } from '../typing'
 import { costOf, isBegun, restOf, nextRequirement, without, withoutUnread } from './basket'
+import { Bill, Rows } from './bill'
 import { BlankCard } from './blank-card'
 import { customMessage } from './decisive'
 import { sumDraft, type Draft } from './drafts'
@@ -12,7 +13,6 @@ import { useOnline } from './online'
 import { PIN } from './pin'
 import { Result } from './result'
 import { undoFor, type Selling } from './sale'
-import { Sign } from './sign'
 import { tail, useCardsLeft, type Format } from './spent'
 import { isUnknown, type Lookup } from './step'
 import { canValidate, readSum, amountError } from './amount'
@@ -226,35 +226,6 @@ function RestOfLast({ sale, format }: ViewProps) {
   const rest = last?.toPay
   if (!last || !rest || basket.sum || !sale.isHere(last) || Date.now() - last.at > undoFor) return null
   return <p className="aside" aria-live="polite">{t.newSaleBegun} <button type="button" onClick={() => sale.changeSum(readSum(format.field(rest), format.amount))}>{t.payRest(format.money(rest))}</button></p>
-}
-
-/** A line of a bill. A code that has one can be taken out of the sale there. */
-type Row = { what: string; much: string; drop?: () => void }
-
-function Rows({ rows }: { rows: Row[] }) {
-  const { t } = useText()
-  if (rows.length === 0) return null
-  return (
-    <dl className="rows">
-      {rows.map(({ what, much, drop }, i) => (
-        <div key={i}>
-          <dt>{what}{drop && <button type="button" className="out" aria-label={t.takeOut(what)} title={t.takeOut(what)} onClick={drop}><Sign name="no" size={18} /></button>}</dt>
-          <dd>{much}</dd>
-        </div>
-      ))}
-    </dl>
-  )
-}
-
-export function Bill({ rows = [], toPay, label, currency, format }: { rows?: Row[]; toPay: number | undefined; label?: string; currency?: string | undefined; format: Format }) {
-  const { t } = useText()
-  if (toPay === undefined) return null
-  return (
-    <div>
-      <Rows rows={rows} />
-      <div id="to-pay" role="status"><dl className="bill"><dt>{label ?? t.toPay}</dt><dd>{format.money(toPay, currency)}</dd></dl></div>
-    </div>
-  )
 }
 
 function useLabels(format: Format) {

@@ -5,7 +5,7 @@ import { useEffect } from 'react'
 import { toProvider, useSSOCallback } from '../../api/session'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
-import { AuthLayout } from '../sign-in'
+import { AuthLayout } from '../../auth-layout'
 
 // Read before the router tidies the address: it would take a code of digits for a number.
 const callbackParams = new URLSearchParams(location.search)

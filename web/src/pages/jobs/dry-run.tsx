@@ -6,7 +6,7 @@ import { useText } from '../../text'
 import { useHint, useReason, useReportAmount } from './answers'
 import { isDifference } from './conflicts'
 import { Preview } from './mapping'
-import type { Correcting, ReportProps } from './problems'
+import type { Correcting, ReportProps } from './props'
 import { differingOf, isAsked, isSkipped, isUnread } from './questions'
 import { Review } from './review'
 

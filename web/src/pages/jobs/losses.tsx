@@ -7,7 +7,7 @@ import { Section } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { useReason } from './answers'
-import type { ReportProps } from './problems'
+import type { ReportProps } from './props'
 import { accepting, importedRowsOf, isForWholeOrder, lossOf, correctionOfLoss, refusing, unnamedOf, usersColumn, type Loss } from './questions'
 
 type Row = components['schemas']['ImportRow']

@@ -4,7 +4,7 @@ import { Section } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { useHint, useReportAmount } from './answers'
-import type { ReportProps } from './problems'
+import type { ReportProps } from './props'
 import { openRows } from './questions'
 import { RowPreview } from './review'
 

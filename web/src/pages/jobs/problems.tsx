@@ -1,17 +1,11 @@
 import { Button } from '@mantine/core'
 import { IconX } from '@tabler/icons-react'
-import type { Hints } from '../../api/imports'
-import type { components } from '../../api/schema'
 import { Note } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { LossDecision, useNamed } from './losses'
 import { openRows, questionsOf, usersColumn, withdrawing } from './questions'
-
-type Report = components['schemas']['ImportReport']
-/** The row whose form is open, and the correction with which a question has opened it. */
-export type Correcting = { line: number; first?: string } | undefined
-export type ReportProps = { report: Report; hints: Hints; say: (more: Partial<Hints>) => void; correct: (row: Correcting) => void }
+import type { ReportProps } from './props'
 
 /** Errors in a file, and decisions about conditions that cannot be imported. */
 export function Problems({ report, hints, say, correct }: ReportProps) {

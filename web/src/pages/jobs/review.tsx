@@ -10,7 +10,7 @@ import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 import { useReason, useReportAmount } from './answers'
 import { useResultingBenefit } from './losses'
-import type { Correcting } from './problems'
+import type { Correcting } from './props'
 import { fixesWith, lineOf, correctionOf, correctionOfLoss, usersColumn } from './questions'
 
 type Report = components['schemas']['ImportReport']

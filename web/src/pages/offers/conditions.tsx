@@ -11,7 +11,7 @@ import { Failed } from '../../parts'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { minimumOrderOf, type Form } from './form'
-import type { StepProps } from './steps'
+import type { StepProps } from './problems'
 
 /** Makes the two rules that are wanted most. One that says the same already is taken again. Without an answer, error says why. */
 export function useCommonRules() {

@@ -7,7 +7,7 @@ import { useFormWarnings } from './warnings'
 import { maxDiscountOf, readBudget } from './form'
 import { useLimitLabels } from './limit-labels'
 import { Spent } from './spent'
-import type { StepProps } from './steps'
+import type { StepProps } from './problems'
 
 /** The uses of all codes together. One code for everybody needs no second number, unless its campaign has one. */
 export function TotalUses({ form, wrong, set }: StepProps) {

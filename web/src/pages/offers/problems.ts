@@ -4,6 +4,7 @@ import { instantOf } from '../../zone'
 import { grows, minimumOrderOf, readBudget, readCount, readDiscount, readPrefix, type Form } from './form'
 
 export type Problems = Partial<Record<keyof Form, string>>
+export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
 
 /** A checkout takes a code as it is written, and nobody hears a blank. */
 export const hasBlank = (code: string) => /\s/.test(code.trim())

@@ -17,10 +17,8 @@ import { useFormWarnings } from './warnings'
 import { Choice, FieldWarning, DateTimeField } from './fields'
 import { grows, kinds, perIn, readDiscount, readPrefix, usesAs, type Form } from './form'
 import { BudgetCoverage, OtherLimits, TotalUses } from './limit-fields'
-import { hasBlank, type Problems } from './problems'
+import { hasBlank, type StepProps } from './problems'
 import { SharedCodeInput } from './shared-code'
-
-export type StepProps = { form: Form; wrong: Problems; set: (changes: Partial<Form>) => void }
 
 export function KindStep({ form, wrong, set }: StepProps) {
   const { t } = useText()
