@@ -27,15 +27,6 @@ const (
 	codecLayouts         = 3 // formats per evaluation
 )
 
-// Unit flags mark which references follow and which have a price.
-const (
-	flagProduct = 1 << iota
-	flagProductPrice
-	flagSKU
-	flagSKUPrice
-	flagsKnown = 1<<iota - 1
-)
-
 // AppendDiscount appends the encoding of d, at most DiscountBytesMax bytes, to dst. d must have
 // passed Validate.
 func AppendDiscount(dst []byte, d *Discount) []byte {
@@ -52,49 +43,6 @@ func AppendDiscount(dst []byte, d *Discount) []byte {
 // format is the first byte of the stored form.
 func (d *Discount) format() uint8 {
 	return d.version() + (d.evaluation()-1)*codecLayouts
-}
-
-func appendValue(dst []byte, d *Discount) []byte {
-	switch d.Kind {
-	case Amount:
-		return appendNumber(dst, d.AmountOff)
-	case Percent:
-		return appendNumber(appendNumber(dst, int64(d.PercentOff)), d.AmountLimit)
-	case Fixed:
-		return appendNumber(dst, d.FixedAmount)
-	case Unit:
-		one := d.unit()
-		return appendUnits(dst, &one)
-	}
-	panic(fmt.Sprintf("M6: discount of kind %d was not validated", d.Kind))
-}
-
-func appendUnits(dst []byte, u *FreeUnits) []byte {
-	dst = appendText(appendNumber(dst, u.UnitOff), u.UnitType)
-	dst = append(dst, refFlags(&u.Product)|refFlags(&u.SKU)<<2)
-	return appendRef(appendRef(dst, &u.Product), &u.SKU)
-}
-
-// refFlags returns a reference's two flags in the product's bit positions.
-func refFlags(f *Ref) byte {
-	switch {
-	case f.Empty():
-		return 0
-	case f.HasPrice:
-		return flagProduct | flagProductPrice
-	}
-	return flagProduct
-}
-
-func appendRef(dst []byte, f *Ref) []byte {
-	if f.Empty() {
-		return dst
-	}
-	dst = appendText(appendText(appendText(dst, f.ID), f.SourceID), f.Name)
-	if f.HasPrice {
-		dst = appendNumber(dst, f.Price)
-	}
-	return dst
 }
 
 func appendNumber(dst []byte, n int64) []byte { return binary.AppendUvarint(dst, uint64(n)) }
@@ -137,43 +85,4 @@ func DecodeDiscount(src []byte) (d Discount, rest []byte, err error) {
 		return Discount{}, nil, fmt.Errorf("%w: %w", ErrCorrupt, err)
 	}
 	return d, r.Rest(), nil
-}
-
-func (r *reader) value(d *Discount) {
-	switch d.Kind {
-	case Amount:
-		d.AmountOff = r.number()
-	case Percent:
-		d.PercentOff, d.AmountLimit = r.percent(), r.number()
-	case Fixed:
-		d.FixedAmount = r.number()
-	case Unit:
-		u := r.units()
-		d.UnitOff, d.UnitType, d.Product, d.SKU = u.UnitOff, u.UnitType, u.Product, u.SKU
-	}
-}
-
-func (r *reader) units() (u FreeUnits) {
-	u.UnitOff, u.UnitType = r.number(), r.text()
-	flags := r.U8()
-	if flags&^byte(flagsKnown) != 0 {
-		r.Fail("unknown flags")
-	}
-	r.ref(&u.Product, flags)
-	r.ref(&u.SKU, flags>>2)
-	return u
-}
-
-// ref reads a reference, with flags in the product's bit positions. It rejects a flagged empty
-// reference or a price without one as non-canonical.
-func (r *reader) ref(f *Ref, flags byte) {
-	if flags&flagProduct != 0 {
-		f.ID, f.SourceID, f.Name = r.text(), r.text(), r.text()
-		if f.HasPrice = flags&flagProductPrice != 0; f.HasPrice {
-			f.Price = r.number()
-		}
-	}
-	if refFlags(f) != flags&(flagProduct|flagProductPrice) {
-		r.Fail("flags differ from the reference")
-	}
 }

@@ -108,15 +108,6 @@ func flagOf(set bool) byte {
 	return 0
 }
 
-func (r *reader) manyUnits(d *Discount) {
-	for n := r.count(); n > 0 && r.Ok(); n-- {
-		effect := Effect(r.U8())
-		u := r.units()
-		u.Effect = effect
-		d.Units = append(d.Units, u)
-	}
-}
-
 func (r *reader) extended(d *Discount) {
 	flags := r.U8()
 	if flags&^byte(flagsMore) != 0 {

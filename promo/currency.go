@@ -35,9 +35,7 @@ func (d *Discount) In(order, home coupon.Currency) (*Discount, bool) {
 }
 
 // HasMoney reports whether d has an amount or grants a priced item.
-func (d *Discount) HasMoney() bool {
-	return d.Kind != Percent || d.AmountLimit != 0 || d.AggregatedAmountLimit != 0
-}
+func (d *Discount) HasMoney() bool { return !d.traits().anyCurrency }
 
 // freesShipping reports whether d waives the order's shipping, which works in any currency.
 func (d *Discount) freesShipping() bool {
@@ -132,10 +130,10 @@ func (d *Discount) renderMoney(out *wire.Discount) {
 	for i := range d.Amounts {
 		m := &d.Amounts[i]
 		a := wire.DiscountAmounts{Currency: m.Currency.String(), AmountLimit: renderLimit(m.AmountLimit), AggregatedAmountLimit: renderLimit(m.AggregatedAmountLimit)}
-		switch d.Kind {
-		case Amount:
+		switch {
+		case out.AmountOff.Set:
 			a.AmountOff = wire.Some(m.AmountOff)
-		case Fixed:
+		case out.FixedAmount.Set:
 			a.FixedAmount = wire.Some(m.FixedAmount)
 		}
 		out.Amounts = append(out.Amounts, a)

@@ -2,38 +2,6 @@ package promo
 
 import "github.com/scrip-engine/scrip/coupon"
 
-// Kind is the type of a discount. Values are persisted: never renumber, only append.
-//
-// A new type or field requires changes in:
-//
-//	wire/discount.go      name, request and response fields
-//	promo/discount.go     number and fields
-//	promo/names.go        name mapping
-//	promo/request.go      conversion from and to the API
-//	promo/validate.go     allowed fields, effects and ranges
-//	promo/codec.go        encoding
-//	promo/evaluate.go     evaluation, with promo/goods.go, promo/items.go and promo/unit.go
-//	wire/csv_voucher.go   import column, if any
-//	cmd/scrip/voucher.go  CLI display; cmd/scrip/voucher_set.go for editing
-//
-// These files special-case a type, usually Unit, and need review:
-//
-//	promo/buy.go, promo/currency.go, promo/most.go, promo/needs.go, promo/purchase.go, promo/recompute.go, promo/ref.go, promo/stack.go, promo/terms.go
-//	wire/csv_cells.go, wire/csv_checks.go, wire/csv_finish.go, wire/csv_targets.go, wire/csv_kinds.go, wire/csv_kind_questions.go, wire/unknown_fields.go
-//	offers/load_discount.go, offers/discount_update.go, offers/evaluate.go, offers/evaluate_items.go, offers/render_requirements.go, offers/evaluate_prior_steps.go
-//	offers/redeem_import.go, offers/render_decline.go, offers/rule_scope.go, offers/limit_exhausted.go, bulk/export_rows.go, bulk/import_diff.go, due/message_templates.go
-//
-// TestEveryKindTakesPart detects omissions in the first group, the wire tests check
-// docs/openapi.yaml, and TestDiscountTypeUsersAreListed keeps both lists complete.
-type Kind uint8
-
-const (
-	Amount  Kind = 1 // subtracts AmountOff
-	Percent Kind = 2 // subtracts PercentOff of the remaining total
-	Fixed   Kind = 3 // lowers the remaining total to FixedAmount
-	Unit    Kind = 4 // makes units of a product free
-)
-
 // Effect selects what a discount applies to. Values are persisted: never renumber, only append.
 //
 // Names and semantics follow Voucherify's "Discount effects" guide, whose examples effects_test.go
@@ -121,6 +89,33 @@ type Discount struct {
 	// currencies. See In.
 	Currency coupon.Currency
 	Amounts  []Money
+}
+
+// Indexes of the numeric fields, in validation order.
+const (
+	fieldAmountOff = iota
+	fieldPercentOff
+	fieldAmountLimit
+	fieldFixedAmount
+	fieldAggregatedAmountLimit
+	fieldAggregatedQuantityLimit
+	numericFields
+)
+
+type numericField struct {
+	name  string
+	value int64
+}
+
+func (d *Discount) numbers() [numericFields]numericField {
+	return [...]numericField{
+		fieldAmountOff:               {"amount_off", d.AmountOff},
+		fieldPercentOff:              {"percent_off", int64(d.PercentOff)},
+		fieldAmountLimit:             {"amount_limit", d.AmountLimit},
+		fieldFixedAmount:             {"fixed_amount", d.FixedAmount},
+		fieldAggregatedAmountLimit:   {"aggregated_amount_limit", d.AggregatedAmountLimit},
+		fieldAggregatedQuantityLimit: {"aggregated_quantity_limit", d.AggregatedQuantityLimit},
+	}
 }
 
 // NeedsOrder reports whether the discount requires an order, as free units, item effects and

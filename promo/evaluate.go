@@ -50,21 +50,3 @@ func (d *Discount) applyEffect(o *Order, r *Result) coupon.Outcome {
 	r.discountOrder(d.amountOff(r, r.TotalAmount))
 	return coupon.OK
 }
-
-// amountOff returns the discount on base, in [0, base] (M1). The sequence must never change: round half
-// up, cap, clamp (M4).
-func (d *Discount) amountOff(r *Result, base int64) int64 {
-	var off int64
-	switch d.Kind {
-	case Amount:
-		off = d.AmountOff
-	case Percent:
-		off = r.percent(d.PercentOff, base)
-		if d.AmountLimit > 0 {
-			off = min(off, d.AmountLimit)
-		}
-	case Fixed:
-		off = max(0, base-d.FixedAmount) // an order below the fixed amount stays as it is
-	}
-	return min(off, base)
-}

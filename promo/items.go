@@ -113,42 +113,10 @@ func (r *Result) limitUnits(limit int64) {
 	}
 }
 
-// computePartDiscounts computes each part's discount, limited only by its cost and the line cap. A percentage is
-// rounded once and then allocated, since per-line rounding would skew the total.
-func (d *Discount) computePartDiscounts(r *Result) {
-	var cost int64
-	for i := range r.parts {
-		cost += r.parts[i].cost
-	}
-	switch {
-	case d.Kind == Percent:
-		r.allocate(r.percent(d.PercentOff, cost))
-		for i := range r.parts {
-			if d.AmountLimit > 0 {
-				r.parts[i].off = min(r.parts[i].off, d.AmountLimit)
-			}
-		}
-	case d.Effect == ApplyToItemsProportionally:
-		r.allocate(min(d.AmountOff, cost, r.TotalAmount))
-	case d.Effect == ApplyToItemsProportionallyByQuantity:
-		for i := range r.parts {
-			r.parts[i].weight = r.parts[i].units
-		}
-		r.allocateByUnits(min(d.AmountOff, cost, r.TotalAmount))
-	default:
-		for i := range r.parts {
-			r.parts[i].off = d.offUnits(&r.parts[i])
-		}
-	}
-}
-
 // capPerProduct makes the lines of one product share a per-line amount or cap, so that splitting a
 // line does not multiply the discount.
 func (d *Discount) capPerProduct(o *Order, r *Result) {
-	limit := d.AmountLimit
-	if d.Kind == Amount && !d.Effect.isProportional() && d.Effect != ApplyToItemsByQuantity {
-		limit = d.AmountOff
-	}
+	limit := d.traits().productCap
 	if limit == 0 {
 		return
 	}
@@ -166,26 +134,6 @@ func (d *Discount) capPerProduct(o *Order, r *Result) {
 		rest = rest[n:]
 	}
 	r.parts = all
-}
-
-// offUnits returns an Amount or Fixed discount for one part.
-func (d *Discount) offUnits(p *part) int64 {
-	each, units := d.AmountOff, int64(1)
-	if d.Kind == Fixed {
-		each = d.FixedAmount
-	}
-	if d.Kind == Fixed || d.Effect == ApplyToItemsByQuantity {
-		units = p.units
-	}
-	off, ok := coupon.MulAmount(each, units)
-	if !ok {
-		off = p.cost // more than any line costs
-	}
-	off = min(off, p.cost)
-	if d.Kind == Fixed {
-		return p.cost - off // a price below the new one stays
-	}
-	return off
 }
 
 // applyParts applies the parts' discounts in order, up to limit (0 for none) and the remaining total.

@@ -6,18 +6,16 @@ import "github.com/scrip-engine/scrip/coupon"
 // that is unbounded or the discount is only for other currencies.
 func (d *Discount) Most(home coupon.Currency) (limit int64, bounded bool) {
 	in, ok := d.In(home, home)
-	if !ok || in.Kind != Amount && in.Kind != Percent {
+	if !ok {
 		return 0, false
 	}
-	limit = in.AggregatedAmountLimit
-	switch {
-	case in.Kind == Amount && (!in.Effect.onItems() || in.Effect.isProportional()):
-		limit = minLimit(limit, in.AmountOff)
-	case in.Kind == Percent && !in.Effect.onItems():
-		limit = minLimit(limit, in.AmountLimit)
-	}
+	limit = in.traits().orderCap
 	return limit, limit > 0
 }
+
+// MinCost returns the budget that one use is assumed to need: the full amount of an Amount
+// discount, and otherwise 1.
+func (d *Discount) MinCost() int64 { return max(d.traits().minCost, 1) }
 
 // minLimit returns the smaller limit, where 0 is unlimited.
 func minLimit(a, b int64) int64 {

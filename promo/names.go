@@ -2,11 +2,6 @@ package promo
 
 import "github.com/scrip-engine/scrip/wire"
 
-// kindNames is indexed by Kind; index 0 is no kind.
-var kindNames = [...]string{
-	Amount: wire.DiscountAmount, Percent: wire.DiscountPercent, Fixed: wire.DiscountFixed, Unit: wire.DiscountUnit,
-}
-
 // effectNames is indexed by Effect; index 0 is no effect.
 var effectNames = [...]string{
 	ApplyToOrder:                         wire.EffectApplyToOrder,
@@ -23,33 +18,11 @@ var effectNames = [...]string{
 }
 
 // String returns the API name, or "UNKNOWN".
-func (k Kind) String() string {
-	if k >= Amount && int(k) < len(kindNames) {
-		return kindNames[k]
-	}
-	return "UNKNOWN"
-}
-
-// String returns the API name, or "UNKNOWN".
 func (e Effect) String() string {
 	if e >= ApplyToOrder && int(e) < len(effectNames) {
 		return effectNames[e]
 	}
 	return "UNKNOWN"
-}
-
-// ParseKind reads the API's name of a kind. Its error is a *wire.FieldError for
-// "discount.type".
-func ParseKind(name string) (Kind, error) {
-	for k, known := range kindNames {
-		if known != "" && known == name {
-			return Kind(k), nil
-		}
-	}
-	if name == "" {
-		return 0, invalid("discount.type", "is required: AMOUNT, PERCENT, FIXED or UNIT")
-	}
-	return 0, invalid("discount.type", "is not a type of discount")
 }
 
 // ParseEffect parses an effect's API name. An empty name yields 0, for Default to fill in. An error

@@ -1,10 +1,6 @@
 package promo
 
-import (
-	"math/bits"
-
-	"github.com/scrip-engine/scrip/coupon"
-)
+import "math/bits"
 
 // Purchase conditions count paid units only. A unit is free if a UNIT discount gave it away
 // (Line.DiscountQuantity), if its price is zero, or if earlier discounts took off its whole price.
@@ -76,7 +72,7 @@ func (d *Discount) waivesUnits() bool {
 			selects = selects || s.Units > 0 || s.LineUnits > 0
 		}
 	}
-	return selects && (d.Kind == Amount || d.PercentOff == coupon.PercentMax || d.Kind == Fixed && d.FixedAmount == 0)
+	return selects && d.traits().waives
 }
 
 // unitsCovered returns how many whole units off pays for, where all units together cost more than

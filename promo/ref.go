@@ -1,10 +1,6 @@
 package promo
 
-import (
-	"strconv"
-
-	"github.com/scrip-engine/scrip/coupon"
-)
+import "github.com/scrip-engine/scrip/coupon"
 
 // ShippingUnit is Voucherify's reserved unit type for free shipping (UNIT, one unit,
 // ADD_MISSING_ITEMS). As with any product, an existing line becomes free or a free one is added.
@@ -43,54 +39,6 @@ type FreeUnits struct {
 // unit returns the discount's inline free units.
 func (d *Discount) unit() FreeUnits {
 	return FreeUnits{Effect: d.Effect, UnitOff: d.UnitOff, UnitType: d.UnitType, Product: d.Product, SKU: d.SKU}
-}
-
-func (d *Discount) validateUnits() error {
-	one := d.unit()
-	inPlace := one.UnitType != "" || one.UnitOff != 0 || !one.Product.Empty() || !one.SKU.Empty()
-	switch {
-	case d.Kind != Unit && one.UnitOff != 0:
-		return foreignField("unit_off", d.Kind)
-	case d.Kind != Unit && inPlace:
-		return foreignField("unit_type", d.Kind)
-	case d.Kind != Unit && len(d.Units) != 0:
-		return foreignField("units", d.Kind)
-	case d.Kind != Unit:
-		return nil
-	case d.Effect != AddManyItems && len(d.Units) != 0:
-		return foreignToEffect("units", d.Effect)
-	case d.Effect != AddManyItems:
-		return one.validate("discount")
-	case inPlace:
-		return invalid("discount.unit_type", "must be set inside units with effect ADD_MANY_ITEMS")
-	case len(d.Units) == 0 || len(d.Units) > unitsMax:
-		return invalid("discount.units", "must have 1 to "+strconv.Itoa(unitsMax)+" products")
-	}
-	for i := range d.Units {
-		if err := d.Units[i].validate("discount.units[" + strconv.Itoa(i) + "]"); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (u *FreeUnits) validate(path string) error {
-	if u.Effect != AddNewItems && u.Effect != AddMissingItems {
-		return invalid(path+".effect", "must be ADD_NEW_ITEMS or ADD_MISSING_ITEMS")
-	}
-	if u.UnitOff < 1 || u.UnitOff > coupon.AmountMax {
-		return invalid(path+".unit_off", amountRange)
-	}
-	if u.UnitType == "" {
-		return invalid(path+".unit_type", "is required: the id of the product or SKU that is free")
-	}
-	if err := validateText(path+".unit_type", u.UnitType); err != nil {
-		return err
-	}
-	if err := u.Product.validate(path+".product", "name"); err != nil {
-		return err
-	}
-	return u.SKU.validate(path+".sku", "sku")
 }
 
 func (f *Ref) validate(path, nameField string) error {

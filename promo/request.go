@@ -11,7 +11,7 @@ import (
 // *wire.FieldError whose path starts with "discount".
 func FromRequest(w *wire.Discount) (Discount, error) {
 	d, err := fromRequest(w)
-	if err == nil && d.Kind == Fixed && !w.FixedAmount.Set {
+	if err == nil && kinds[d.Kind].fields[fieldFixedAmount].isAllowed() && !w.FixedAmount.Set {
 		err = invalid("discount.fixed_amount", "is required: use 0 to make the items free")
 	}
 	if err == nil {
@@ -104,22 +104,7 @@ func (d *Discount) Wire() *wire.Discount {
 	out := &wire.Discount{Type: d.Kind.String(), Effect: d.Effect.String(),
 		AmountLimit: renderLimit(d.AmountLimit), AggregatedAmountLimit: renderLimit(d.AggregatedAmountLimit),
 		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: ShownTargets(d.ApplicableTo)}
-	switch {
-	case d.Kind == Amount:
-		out.AmountOff = wire.Some(d.AmountOff)
-	case d.Kind == Percent:
-		out.PercentOff = wire.Some(wire.Percent(d.PercentOff))
-	case d.Kind == Fixed:
-		out.FixedAmount = wire.Some(d.FixedAmount)
-	case d.Effect != AddManyItems:
-		out.UnitOff, out.UnitType = wire.Some(d.UnitOff), d.UnitType
-		out.Product, out.SKU = renderRef(&d.Product, false), renderRef(&d.SKU, true)
-	}
-	for i := range d.Units {
-		u := &d.Units[i]
-		out.Units = append(out.Units, wire.DiscountUnits{UnitOff: wire.Some(u.UnitOff), UnitType: u.UnitType,
-			Effect: u.Effect.String(), Product: renderRef(&u.Product, false), SKU: renderRef(&u.SKU, true)})
-	}
+	d.renderValue(out)
 	if d.Buy.Quantity > 0 {
 		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
 	}
@@ -153,19 +138,6 @@ func ShownTargets(targets []Target) (out []wire.DiscountTarget) {
 	for i := range targets {
 		t := &targets[i]
 		out = append(out, wire.DiscountTarget{Object: t.Object(), ID: t.ID, SourceID: t.SourceID})
-	}
-	return out
-}
-
-func renderRef(r *Ref, sku bool) wire.ItemProduct {
-	out := wire.ItemProduct{ID: r.ID, SourceID: r.SourceID}
-	if sku {
-		out.SKU = r.Name
-	} else {
-		out.Name = r.Name
-	}
-	if r.HasPrice {
-		out.Price = wire.Some(r.Price)
 	}
 	return out
 }

@@ -191,16 +191,16 @@ func TestEveryKindTakesPart(t *testing.T) {
 	for _, name := range strings.Split(field.Tag.Get("enum"), ",") {
 		k, err := ParseKind(name)
 		if err != nil {
-			t.Errorf("names.go: %s, which wire/discount.go lets through, has no number", name)
+			t.Errorf("kind.go: %s, which wire/discount.go lets through, has no number", name)
 		}
 		asked[k] = true
 	}
-	for k := Amount; int(k) < len(kindNames); k++ {
+	for k := Amount; int(k) < len(kinds); k++ {
 		if !asked[k] {
 			t.Errorf("wire/discount.go: the enum of type lacks %s", k)
 		}
 		if effectsOf(k) == "" {
-			t.Errorf("validate.go: %s takes no effect", k)
+			t.Errorf("kind.go: %s takes no effect", k)
 		}
 		if !stored[k] {
 			t.Errorf("codec_test.go: no golden bytes of %s", k)

@@ -115,11 +115,7 @@ func (s *Selection) take(o *Order, r *Result, units []int64) {
 // asPartsDiscount converts a whole-order discount to an amount over the selected parts, as if they were the
 // entire order.
 func (d *Discount) asPartsDiscount(r *Result) *Discount {
-	var cost int64
-	for i := range r.parts {
-		cost += r.parts[i].cost
-	}
-	return &Discount{Kind: Amount, Effect: ApplyToItemsProportionally, AmountOff: d.amountOff(r, cost), OfGoods: d.OfGoods}
+	return &Discount{Kind: Amount, Effect: ApplyToItemsProportionally, AmountOff: d.amountOff(r, r.partsCost()), OfGoods: d.OfGoods}
 }
 
 // resolveScopes is resolveTargets for scopes.

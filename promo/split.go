@@ -16,6 +16,21 @@ type part struct {
 	off    int64 // allocated discount
 }
 
+// costAt returns the cost of the part's units at a unit price, capped at their current cost.
+func (p *part) costAt(price int64) int64 {
+	if cost, ok := coupon.MulAmount(price, p.units); ok {
+		return min(cost, p.cost)
+	}
+	return p.cost
+}
+
+func (r *Result) partsCost() (cost int64) {
+	for i := range r.parts {
+		cost += r.parts[i].cost
+	}
+	return cost
+}
+
 // remainder is the fractional part of a share.
 type remainder struct {
 	left int64 // of the same denominator for all parts

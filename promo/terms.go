@@ -2,6 +2,7 @@ package promo
 
 import (
 	"cmp"
+	"fmt"
 
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -33,4 +34,14 @@ func (d *Discount) Counted() (all []wire.TermsUnits) {
 		}
 	}
 	return all
+}
+
+func (d *Discount) describeLimits(currency string) (text string) {
+	if limit := cmp.Or(d.AggregatedAmountLimit, d.AmountLimit); limit > 0 {
+		text = ", at most " + wire.Money(limit, currency)
+	}
+	if n := len(d.ApplicableTo); n > 0 {
+		text += fmt.Sprintf(", on %d of the products", n)
+	}
+	return text
 }

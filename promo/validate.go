@@ -22,7 +22,7 @@ func (d *Discount) Validate() error {
 
 // validate is Validate without the size limit.
 func (d *Discount) validate() error {
-	if d.Kind < Amount || d.Kind > Unit {
+	if !d.Kind.isValid() {
 		return invalid("discount.type", "is not a type of discount")
 	}
 	if err := d.validateNumbers(); err != nil {
@@ -47,17 +47,7 @@ func (d *Discount) validate() error {
 }
 
 // supportsEffect reports whether kind k supports effect e.
-func supportsEffect(k Kind, e Effect) bool {
-	switch e {
-	case ApplyToOrder, ApplyToItems, ApplyToCheapest, ApplyToMostExpensive, ApplyToEvery:
-		return k != Unit
-	case ApplyToItemsProportionally, ApplyToItemsByQuantity, ApplyToItemsProportionallyByQuantity:
-		return k == Amount
-	case AddNewItems, AddMissingItems, AddManyItems:
-		return k == Unit
-	}
-	return false
-}
+func supportsEffect(k Kind, e Effect) bool { return kinds[k].effects&(1<<e) != 0 }
 
 func effectsOf(k Kind) string {
 	var names []string
@@ -69,45 +59,32 @@ func effectsOf(k Kind) string {
 	return strings.Join(names, ", ")
 }
 
-// validateNumbers checks the range of each non-Unit numeric field, and that it is zero for other
-// kinds.
+// fieldRange is the valid range of a numeric field, and the error message for other values.
+type fieldRange struct {
+	min, max int64
+	message  string
+}
+
+var (
+	positiveAmount = fieldRange{1, coupon.AmountMax, amountRange}
+	optionalLimit  = fieldRange{0, coupon.AmountMax, amountRange + ", or absent"}
+)
+
+func (f fieldRange) isAllowed() bool { return f.max > 0 }
+
+// validateNumbers checks each numeric field against the range that the kind declares.
 func (d *Discount) validateNumbers() error {
-	const limitRange = amountRange + ", or absent"
-	fields := [...]struct {
-		name     string
-		kinds    kindSet
-		value    int64
-		min, max int64
-		rangeIs  string
-	}{
-		{"amount_off", kinds(Amount), d.AmountOff, 1, coupon.AmountMax, amountRange},
-		{"percent_off", kinds(Percent), int64(d.PercentOff), 1, int64(coupon.PercentMax), "must be above 0 and at most 100"},
-		{"amount_limit", kinds(Percent), d.AmountLimit, 0, coupon.AmountMax, limitRange},
-		{"fixed_amount", kinds(Fixed), d.FixedAmount, 0, coupon.AmountMax, "must be from 0 to 9007199254740991"},
-		{"aggregated_amount_limit", kinds(Amount, Percent), d.AggregatedAmountLimit, 0, coupon.AmountMax, limitRange},
-		{"aggregated_quantity_limit", kinds(Amount, Percent, Fixed), d.AggregatedQuantityLimit, 0, coupon.AmountMax, limitRange},
-	}
-	for _, f := range fields {
-		switch {
-		case !f.kinds.has(d.Kind) && f.value != 0:
+	for i, f := range d.numbers() {
+		switch valid := kinds[d.Kind].fields[i]; {
+		case f.value >= valid.min && f.value <= valid.max:
+		case valid.isAllowed():
+			return invalid("discount."+f.name, valid.message)
+		default:
 			return foreignField(f.name, d.Kind)
-		case f.kinds.has(d.Kind) && (f.value < f.min || f.value > f.max):
-			return invalid("discount."+f.name, f.rangeIs)
 		}
 	}
 	return nil
 }
-
-type kindSet uint8
-
-func kinds(all ...Kind) (s kindSet) {
-	for _, k := range all {
-		s |= 1 << k
-	}
-	return s
-}
-
-func (s kindSet) has(k Kind) bool { return s&(1<<k) != 0 }
 
 // validateScope rejects line-level fields on other effects.
 func (d *Discount) validateScope() error {

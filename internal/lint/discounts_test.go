@@ -2,30 +2,21 @@ package lint
 
 import (
 	"go/ast"
-	"path"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 )
 
-// discountType is a type of discount, by its number or its name.
-var discountType = regexp.MustCompile(`^(promo\.|wire\.Discount)(Amount|Percent|Fixed|Unit)$`)
+// discountType matches the kinds that lower a price. Unit is exempt: free items affect many steps of
+// a checkout, and those treat every other kind alike.
+var discountType = regexp.MustCompile(`^promo\.(Amount|Percent|Fixed)$`)
 
-// Without this the list of files for a new type of discount is short of those that decide by the type.
-func TestDiscountTypeUsersAreListed(t *testing.T) {
-	tr := repository(t)
-	at := slices.IndexFunc(tr.files, func(f *goFile) bool { return f.path == "promo/discount.go" })
-	listed := mapped.FindAllString(comments(tr.files[at].ast)["Kind"], -1)
+// A branch on the kind in any other file would be missed when a kind is added.
+func TestDiscountKindsAreDispatchedInOneFile(t *testing.T) {
 	var found []finding
-	for _, f := range tr.files {
-		if !f.test && !f.generated && decidesByDiscount(f) && !slices.Contains(listed, path.Join(path.Base(f.dir()), path.Base(f.path))) && !slices.Contains(listed, f.path) {
-			found = append(found, finding{f.path, "it decides by the type of a discount: name it in the comment of Kind in promo/discount.go"})
-		}
-	}
-	for _, name := range listed {
-		if strings.HasSuffix(name, ".go") && !leadsSomewhere(tr, "", name) {
-			found = append(found, finding{"promo/discount.go", "there is no " + name})
+	for _, f := range repository(t).files {
+		if !f.test && f.path != "promo/kind.go" && decidesByDiscount(f) {
+			found = append(found, finding{f.path, "branches on the discount kind: add a trait or method to promo/kind.go instead"})
 		}
 	}
 	report(t, found)

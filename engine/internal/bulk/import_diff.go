@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -258,26 +257,8 @@ func (w termsFormatter) benefit(s codeTerms) string {
 		return s.money() + " on a card"
 	case err != nil:
 		return "something else"
-	case d.Kind == promo.Amount:
-		return wire.Money(d.AmountOff, currency) + " off" + formatLimits(&d, currency)
-	case d.Kind == promo.Percent:
-		return strconv.FormatFloat(float64(d.PercentOff)/100, 'f', -1, 64) + "% off" + formatLimits(&d, currency)
-	case d.Kind == promo.Fixed:
-		return wire.Money(d.FixedAmount, currency) + " as the price"
-	case strings.HasSuffix(d.UnitType, promo.ShippingSource):
-		return "free shipping"
 	}
-	return "a free product"
-}
-
-func formatLimits(d *promo.Discount, currency string) (text string) {
-	if limit := cmp.Or(d.AggregatedAmountLimit, d.AmountLimit); limit > 0 {
-		text = ", at most " + wire.Money(limit, currency)
-	}
-	if n := len(d.ApplicableTo); n > 0 {
-		text += fmt.Sprintf(", on %d of the products", n)
-	}
-	return text
+	return d.Describe(currency)
 }
 
 // importsComparedMax limits the finished jobs scanned per kind.

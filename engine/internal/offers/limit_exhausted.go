@@ -1,22 +1,11 @@
 package offers
 
 import (
-	"cmp"
-
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
-
-// minCost returns the assumed minimum cost of a use: the full amount of a fixed discount, and
-// otherwise 1. The overview, prospects and customer portal share it.
-func minCost(d *promo.Discount) int64 {
-	if d.Kind != promo.Amount {
-		return 1
-	}
-	return min(d.AmountOff, cmp.Or(d.AggregatedAmountLimit, d.AmountOff))
-}
 
 // isUsedUp reports whether a limit cannot cover another use. Budgets rarely reach zero, since an
 // oversized discount is declined in full. Reservations do not count.
@@ -24,7 +13,7 @@ func isUsedUp(m *catalog.Campaign, measure string, maximum, used int64) bool {
 	if measure == wire.MeasureDiscountAmount {
 		// a promotion's discounts are in its tiers
 		if d, _, err := promo.DecodeDiscount(m.Voucher.Discount); err == nil {
-			return maximum-used < max(1, minCost(&d))
+			return maximum-used < d.MinCost()
 		}
 	}
 	return used >= maximum
@@ -34,6 +23,6 @@ func isUsedUp(m *catalog.Campaign, measure string, maximum, used int64) bool {
 func (ev *Evaluation) assumeMinCost(p *part, use *shard.Part) {
 	use.Order = 1
 	if d, ok := ev.discountOf(p); ok {
-		use.Applied = minCost(d)
+		use.Applied = d.MinCost()
 	}
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -81,10 +80,8 @@ func (ev *Evaluation) noEffectDetails(p *part) string {
 	switch {
 	case ev.stack.Result().TotalAmount <= ev.cart.order.AlreadyPaid:
 		return "Nothing is left to pay. "
-	case discounts && d.Kind == promo.Fixed:
-		return "The fixed price is not below the current price. "
-	case discounts && d.Kind == promo.Percent:
-		return "The discount rounds to zero. "
+	case discounts && d.NoEffectReason() != "":
+		return d.NoEffectReason() + " "
 	}
 	return ""
 }

@@ -1,0 +1,56 @@
+package promo
+
+import "github.com/scrip-engine/scrip/wire"
+
+var amountSpec = kindSpec{
+	name:    wire.DiscountAmount,
+	effects: priceEffects | 1<<ApplyToItemsProportionally | 1<<ApplyToItemsByQuantity | 1<<ApplyToItemsProportionallyByQuantity,
+	fields: [numericFields]fieldRange{
+		fieldAmountOff:               positiveAmount,
+		fieldAggregatedAmountLimit:   optionalLimit,
+		fieldAggregatedQuantityLimit: optionalLimit,
+	},
+}
+
+func amountTraits(d *Discount) traits {
+	t := traits{minCost: minLimit(d.AggregatedAmountLimit, d.AmountOff), orderCap: d.AggregatedAmountLimit, waives: true}
+	switch {
+	case !d.Effect.onItems() || d.Effect.isProportional():
+		t.orderCap = t.minCost
+	case d.Effect != ApplyToItemsByQuantity:
+		t.productCap = d.AmountOff
+	}
+	return t
+}
+
+func amountOnTotal(d *Discount, base int64) int64 { return min(d.AmountOff, base) }
+
+func amountOnParts(d *Discount, r *Result) {
+	switch d.Effect {
+	case ApplyToItemsProportionally:
+		r.allocate(min(d.AmountOff, r.partsCost(), r.TotalAmount))
+	case ApplyToItemsProportionallyByQuantity:
+		for i := range r.parts {
+			r.parts[i].weight = r.parts[i].units
+		}
+		r.allocateByUnits(min(d.AmountOff, r.partsCost(), r.TotalAmount))
+	case ApplyToItemsByQuantity:
+		for i := range r.parts {
+			r.parts[i].off = r.parts[i].costAt(d.AmountOff)
+		}
+	default:
+		for i := range r.parts {
+			r.parts[i].off = min(d.AmountOff, r.parts[i].cost)
+		}
+	}
+}
+
+func encodeAmount(dst []byte, d *Discount) []byte { return appendNumber(dst, d.AmountOff) }
+
+func decodeAmount(r *reader, d *Discount) { d.AmountOff = r.number() }
+
+func renderAmount(d *Discount, out *wire.Discount) { out.AmountOff = wire.Some(d.AmountOff) }
+
+func describeAmount(d *Discount, currency string) string {
+	return wire.Money(d.AmountOff, currency) + " off" + d.describeLimits(currency)
+}

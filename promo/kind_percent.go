@@ -1,0 +1,64 @@
+package promo
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var percentSpec = kindSpec{
+	name:    wire.DiscountPercent,
+	effects: priceEffects,
+	fields: [numericFields]fieldRange{
+		fieldPercentOff:              {1, int64(coupon.PercentMax), "must be above 0 and at most 100"},
+		fieldAmountLimit:             optionalLimit,
+		fieldAggregatedAmountLimit:   optionalLimit,
+		fieldAggregatedQuantityLimit: optionalLimit,
+	},
+	noEffect: "The discount rounds to zero.",
+}
+
+func percentTraits(d *Discount) traits {
+	t := traits{
+		orderCap:    d.AggregatedAmountLimit,
+		productCap:  d.AmountLimit,
+		anyCurrency: d.AmountLimit == 0 && d.AggregatedAmountLimit == 0,
+		waives:      d.PercentOff == coupon.PercentMax,
+	}
+	if !d.Effect.onItems() {
+		t.orderCap = minLimit(t.orderCap, d.AmountLimit)
+	}
+	return t
+}
+
+// percentOnTotal rounds half up, caps and clamps. That sequence must never change (M4).
+func percentOnTotal(d *Discount, r *Result, base int64) int64 {
+	off := r.percent(d.PercentOff, base)
+	if d.AmountLimit > 0 {
+		off = min(off, d.AmountLimit)
+	}
+	return min(off, base)
+}
+
+// percentOnParts rounds once and then allocates, since per-line rounding would skew the total.
+func percentOnParts(d *Discount, r *Result) {
+	r.allocate(r.percent(d.PercentOff, r.partsCost()))
+	if d.AmountLimit > 0 {
+		for i := range r.parts {
+			r.parts[i].off = min(r.parts[i].off, d.AmountLimit)
+		}
+	}
+}
+
+func encodePercent(dst []byte, d *Discount) []byte {
+	return appendNumber(appendNumber(dst, int64(d.PercentOff)), d.AmountLimit)
+}
+
+func decodePercent(r *reader, d *Discount) { d.PercentOff, d.AmountLimit = r.percent(), r.number() }
+
+func renderPercent(d *Discount, out *wire.Discount) {
+	out.PercentOff = wire.Some(wire.Percent(d.PercentOff))
+}
+
+func describePercent(d *Discount, currency string) string {
+	return string(wire.AppendPercent(nil, wire.Percent(d.PercentOff))) + "% off" + d.describeLimits(currency)
+}
