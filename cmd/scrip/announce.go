@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -34,7 +35,7 @@ type announcement struct {
 }
 
 // announce prints the server's addresses, and the API token only in demo mode.
-func (s *server) announce(a *app, demo *demoCode) error {
+func (s *server) announce(ctx context.Context, p Process, sample *demoCode) error {
 	key := s.key
 	if key.revoked {
 		key = credentials{}
@@ -42,9 +43,9 @@ func (s *server) announce(a *app, demo *demoCode) error {
 	banner := announcement{URL: localURL(s.apiLn.Addr()), OpsURL: localURL(s.opsLn.Addr()), AppID: key.AppID}
 	banner.Console = banner.URL + "/console/"
 	banner.Docs = banner.URL + "/docs"
-	if token, err := s.engine.FirstStaffLink(a.ctx); err != nil {
+	if token, err := s.engine.FirstStaffLink(ctx); err != nil {
 		s.log.Warn("cannot create the first sign-in link; the next start will retry", "error", err)
-	} else if banner.Welcome, err = s.welcome(a, banner.URL, token); err != nil {
+	} else if banner.Welcome, err = s.welcome(p.PrintLink, banner.URL, token); err != nil {
 		return err
 	}
 	if s.tls != nil {
@@ -53,10 +54,10 @@ func (s *server) announce(a *app, demo *demoCode) error {
 	if key.AppID != "" {
 		banner.Credentials = filepath.Join(s.settings.Data, credentialsFile)
 	}
-	if demo != nil && key.AppToken != "" {
+	if sample != nil && key.AppToken != "" {
 		banner.AppToken = key.AppToken
-		banner.Try = demo.curl(banner.URL, key)
-		link, err := s.engine.PortalLink(a.ctx, s.engine.Default(), demoVisitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
+		banner.Try = curlCommand(sample, banner.URL, key)
+		link, err := s.engine.PortalLink(ctx, s.engine.Default(), demoVisitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
 		switch {
 		case err == nil:
 			banner.Customer = banner.URL + link.Path
@@ -64,28 +65,7 @@ func (s *server) announce(a *app, demo *demoCode) error {
 			s.log.Warn("cannot create the customer portal link", "error", err)
 		}
 	}
-	if a.json {
-		return a.printJSON(banner, "")
-	}
-	return a.show(banner, func(t *table) {
-		t.field("Scrip", version)
-		t.field("API", banner.URL)
-		t.field("TLS", banner.TLSURL)
-		t.field("API docs", banner.Docs)
-		t.field("Console", banner.Console)
-		t.field("First sign-in", banner.Welcome)
-		t.field("Customer portal", banner.Customer)
-		t.field("Ops", banner.OpsURL)
-		t.field("Credentials", banner.Credentials)
-		t.field("App id", banner.AppID)
-		t.field("App token", banner.AppToken)
-		if banner.Try != "" {
-			t.blank()
-			t.row("Redeem a code from the demo campaign. A second attempt is declined:")
-			t.blank()
-			t.row(banner.Try)
-		}
-	})
+	return p.Announce(banner)
 }
 
 // welcomeFile holds the first sign-in link when stdout is not a terminal.
@@ -93,9 +73,9 @@ const welcomeFile = "first-sign-in"
 
 // welcome returns the text to print for the link that grants console ownership. Unless output is a
 // terminal or JSON, the link goes to a file to keep it out of logs.
-func (s *server) welcome(a *app, url, token string) (string, error) {
+func (s *server) welcome(printLink bool, url, token string) (string, error) {
 	path := filepath.Join(s.settings.Data, welcomeFile)
-	if token == "" || a.json || a.stdoutTTY {
+	if token == "" || printLink {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			s.log.Warn("cannot remove the old first sign-in link; it is invalid once an owner exists", "file", path, "error", err)
 		}
@@ -117,8 +97,8 @@ func (s *server) welcome(a *app, url, token string) (string, error) {
 	return "the link in " + path, nil
 }
 
-// curl returns a POSIX shell command that redeems the code.
-func (d *demoCode) curl(url string, key credentials) string {
+// curlCommand returns a POSIX shell command that redeems the code.
+func curlCommand(d *demoCode, url string, key credentials) string {
 	return fmt.Sprintf("curl -sS %s/v1/redemptions -H %s -H %s -H 'Content-Type: application/json' -d %s",
 		url, shellQuote("X-App-Id: "+key.AppID), shellQuote("X-App-Token: "+key.AppToken), shellQuote(d.body()))
 }

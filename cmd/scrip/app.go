@@ -20,6 +20,7 @@ import (
 // app holds the context and I/O shared by all commands.
 type app struct {
 	ctx       context.Context // canceled by SIGINT or SIGTERM
+	version   string
 	out, err  io.Writer
 	stderrTTY bool // enables progress bars and text logs
 	stdoutTTY bool // stdout is a terminal, so it is not logged

@@ -70,7 +70,7 @@ func (c *backupVerifyCmd) restore(a *app, from engine.RestoreConfig) (out *resto
 		return nil, err
 	}
 	log := slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))
-	e, err := engine.Open(engine.Config{Dir: from.Dir, Logger: log, Version: version, Starting: a.ctx})
+	e, err := engine.Open(engine.Config{Dir: from.Dir, Logger: log, Version: a.version, Starting: a.ctx})
 	if err != nil {
 		return nil, fmt.Errorf("the restored directory cannot be opened: %w", err)
 	}

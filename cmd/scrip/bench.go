@@ -126,7 +126,7 @@ func (c *benchCmd) config(a *app) (*bench.Config, error) {
 	}
 	config := &bench.Config{
 		Scenario: c.Scenario, Runs: c.Runs, Codes: c.Codes, Limit: c.Limit, Crowd: c.Crowd, People: c.People, Within: c.Within, Times: c.Times, Impatient: c.Impatient, Zipf: c.Zipf, Customers: c.Customers,
-		BatchSize: c.BatchSize, Balance: c.Balance, Shares: shares, Full: c.Full, Portable: c.Portable, Seed: c.Seed, Version: version,
+		BatchSize: c.BatchSize, Balance: c.Balance, Shares: shares, Full: c.Full, Portable: c.Portable, Seed: c.Seed, Version: a.version,
 		Load: bench.Load{
 			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
 			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,

@@ -51,11 +51,11 @@ func (c *benchCmd) target(a *app, config *bench.Config) (*bench.Target, func() e
 func (c *benchCmd) open(a *app, config *bench.Config) (*bench.Target, func() error, error) {
 	switch c.Target {
 	case "spawn":
-		return c.spawn()
+		return c.spawn(a.version)
 	case "bare":
-		return c.spawnBare()
+		return c.spawnBare(a.version)
 	case "engine":
-		return c.openEngine()
+		return c.openEngine(a.version)
 	}
 	if err := c.checkWriteConsent(config); err != nil {
 		return nil, nil, err
@@ -129,7 +129,7 @@ func (c *benchCmd) tempDir() (dir string, remove func() error, err error) {
 }
 
 // spawn starts this program on a temporary data directory.
-func (c *benchCmd) spawn() (_ *bench.Target, _ func() error, err error) {
+func (c *benchCmd) spawn(version string) (_ *bench.Target, _ func() error, err error) {
 	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
@@ -158,7 +158,7 @@ func (c *benchCmd) spawn() (_ *bench.Target, _ func() error, err error) {
 }
 
 // spawnBare runs the baseline handler in its own process, like a real server.
-func (c *benchCmd) spawnBare() (*bench.Target, func() error, error) {
+func (c *benchCmd) spawnBare(version string) (*bench.Target, func() error, error) {
 	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err
@@ -172,7 +172,7 @@ func (c *benchCmd) spawnBare() (*bench.Target, func() error, error) {
 }
 
 // openEngine opens an engine in this process.
-func (c *benchCmd) openEngine() (*bench.Target, func() error, error) {
+func (c *benchCmd) openEngine(version string) (*bench.Target, func() error, error) {
 	dir, remove, err := c.tempDir()
 	if err != nil {
 		return nil, nil, err

@@ -146,7 +146,7 @@ func (d *clusterDemo) connect() (*client.Client, credentials, error) {
 			for _, n := range d.nodes {
 				all = append(all, n.api)
 			}
-			cl, err := client.New(client.Config{URL: strings.Join(all, ","), AppID: key.AppID, AppToken: key.AppToken, UserAgent: "scrip-cli/" + version})
+			cl, err := client.New(client.Config{URL: strings.Join(all, ","), AppID: key.AppID, AppToken: key.AppToken, UserAgent: "scrip-cli/" + d.a.version})
 			return cl, key, err
 		}
 		for _, n := range d.nodes {
@@ -216,7 +216,7 @@ func (d *clusterDemo) explain(cl *client.Client, key credentials) (before uses, 
 	}
 	d.printf("Three nodes replicate the data in %s. You can redeem on any of them:\n", d.Data)
 	for _, n := range d.nodes {
-		d.printf("  %s", (&demoCode{yourCode}).curl(n.api, key))
+		d.printf("  %s", curlCommand(&demoCode{code: yourCode}, n.api, key))
 	}
 	leader := s.Groups[len(s.Groups)-1].Leader
 	for _, n := range d.nodes {

@@ -42,7 +42,7 @@ func (c *connection) credentials(a *app) (credentials, error) {
 
 func (c *connection) clientOf(a *app, given credentials) (*client.Client, error) {
 	cl, err := client.New(client.Config{
-		URL: given.URL, AppID: given.AppID, AppToken: given.AppToken, UserAgent: "scrip-cli/" + version,
+		URL: given.URL, AppID: given.AppID, AppToken: given.AppToken, UserAgent: "scrip-cli/" + a.version,
 		Retry: retryFor(c.Timeout, a.parsed != nil && onCommandLine(a.parsed, "timeout")),
 	})
 	return cl, usage(err)

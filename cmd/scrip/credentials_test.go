@@ -65,7 +65,7 @@ func TestShortTokensAreTaken(t *testing.T) {
 func TestWeakFirstTokenIsRejected(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "new")
 	short := &serverSettings{Data: dir, AppID: "mine", AppToken: "fifteen-charact"}
-	if _, err := firstCredentials(t.Context(), short, silent); exitCode(err) != exitUsage {
+	if _, err := firstCredentials(t.Context(), short, silent); !errors.As(err, new(*usageError)) {
 		t.Errorf("a new directory: %v", err)
 	}
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
@@ -124,7 +124,11 @@ func TestFirstCredentials(t *testing.T) {
 	if got, err := firstCredentials(t.Context(), &serverSettings{Data: used}, silent); err != nil || got != (credentials{}) {
 		t.Errorf("a key was made up for a directory in use: %+v, %v", got, err)
 	}
-	given := &serverSettings{Data: filepath.Join(t.TempDir(), "d"), AppID: "mine", AppToken: secret("@" + write(t, "token", longToken+"\n"))}
+	tokenFile := filepath.Join(t.TempDir(), "token")
+	if err := os.WriteFile(tokenFile, []byte(longToken+"\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	given := &serverSettings{Data: filepath.Join(t.TempDir(), "d"), AppID: "mine", AppToken: secret("@" + tokenFile)}
 	if got, err := firstCredentials(t.Context(), given, silent); err != nil || got.AppID != "mine" || got.AppToken != longToken {
 		t.Errorf("given: %+v, %v", got, err)
 	}

@@ -16,12 +16,12 @@ import (
 
 // Layering rules forbid importing examples/, so go generate copies the files here.
 //
-//go:generate cp ../../examples/summer-sale/campaign.json ../../examples/summer-sale/codes.csv demo/
+//go:generate cp ../../examples/summer-sale/campaign.json ../../examples/summer-sale/codes.csv data/
 
-//go:embed demo/campaign.json
+//go:embed data/campaign.json
 var demoCampaign []byte
 
-//go:embed demo/codes.csv
+//go:embed data/codes.csv
 var demoCodes []byte
 
 const (

@@ -26,7 +26,6 @@ const (
 	demoFolder = ".scrip-demo"
 	// demoCopying is the prefix of incomplete copies.
 	demoCopying = demoFolder + tempSuffix
-	demoDays    = 21
 	// demoBeat is the in-memory engine's election timeout.
 	demoBeat = 20 * time.Millisecond
 )
@@ -48,13 +47,12 @@ func makeDemo(ctx context.Context, s *serverSettings, log *slog.Logger) error {
 	e, err := engine.Open(engine.Config{
 		Dir: "demo", FS: files, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken, MemoryBudgetBytes: int64(s.MemoryBudget),
-		Logger: slog.New(slog.DiscardHandler), Clock: past, HeartbeatTimeout: demoBeat, Starting: ctx, Version: version,
+		Logger: slog.New(slog.DiscardHandler), Clock: past, HeartbeatTimeout: demoBeat, Starting: ctx, Version: s.Version,
 	})
 	if err != nil {
 		return fmt.Errorf("create the demo: %w", err)
 	}
-	shop := newDemoShop(e, past, now)
-	if err := errors.Join(shop.simulate(ctx), e.Close()); err != nil {
+	if err := errors.Join(seedDemo(ctx, e, past, now), e.Close()); err != nil {
 		return fmt.Errorf("create the demo: %w", err)
 	}
 	if err := copyDemo(files, "demo", s.Data); err != nil {

@@ -19,7 +19,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-//go:embed demo/shop.json
+//go:embed data/shop.json
 var demoShopText []byte
 
 // demoOffers is the schema of shop.json. In its request bodies, "day 4" is relative to today, and
@@ -62,9 +62,14 @@ type demoStep struct {
 	do func(ctx context.Context) error
 }
 
-func newDemoShop(e *engine.Engine, past *clock.Fake, now time.Time) *demoShop {
+// demoDays is the length of the simulated history.
+const demoDays = 21
+
+// seedDemo simulates the shop in an empty engine, advancing its clock, past, to now.
+func seedDemo(ctx context.Context, e *engine.Engine, past *clock.Fake, now time.Time) error {
 	// A fixed seed keeps the demo consistent with the documentation.
-	return &demoShop{e: e, call: e.Default(), clock: past, now: now, rng: rand.New(rand.NewPCG(3, 21))}
+	s := &demoShop{e: e, call: e.Default(), clock: past, now: now, rng: rand.New(rand.NewPCG(3, 21))}
+	return s.simulate(ctx)
 }
 
 // at schedules do, unless when is past the end of the simulation.

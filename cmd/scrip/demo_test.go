@@ -17,7 +17,7 @@ func TestDemoIsTheExample(t *testing.T) {
 	for name, embedded := range map[string][]byte{"campaign.json": demoCampaign, "codes.csv": demoCodes} {
 		example, err := os.ReadFile(filepath.Join("..", "..", "examples", "summer-sale", name))
 		if err != nil || !bytes.Equal(example, embedded) {
-			t.Errorf("%s differs (%v): go generate ./cmd/scrip", name, err)
+			t.Errorf("%s differs (%v): go generate ./internal/demo", name, err)
 		}
 	}
 	var campaign wire.CampaignCreate

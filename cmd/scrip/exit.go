@@ -24,6 +24,7 @@ const (
 const exitCodesHelp = "Exit codes: 0 done, 1 not done (failed), 2 wrong usage, 3 refused by the rules, 4 not found, " +
 	"5 not allowed (unauthorized), 6 unknown (retry with the same idempotency key), 7 unavailable."
 
+// usageError marks invalid flags or settings.
 type usageError struct{ err error }
 
 func (e *usageError) Error() string { return e.err.Error() }

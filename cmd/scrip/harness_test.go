@@ -29,7 +29,7 @@ const asProgram = "SCRIP_TEST_AS_PROGRAM"
 
 func TestMain(m *testing.M) {
 	if os.Getenv(asProgram) == "1" {
-		main()
+		os.Exit(Main(Unversioned))
 	}
 	clearSettings()
 	suite.SetParallel(8) // not suite.Configure: commands set their own memory limits
@@ -72,7 +72,7 @@ func callUntil(t *testing.T, ctx context.Context, args ...string) result {
 // callOn says whether stderr is to be taken for a terminal.
 func callOn(terminal bool, ctx context.Context, args ...string) result {
 	var out, err bytes.Buffer
-	code := run(&app{ctx: ctx, out: &out, err: &err, stderrTTY: terminal}, args)
+	code := run(&app{ctx: ctx, version: Unversioned, out: &out, err: &err, stderrTTY: terminal}, args)
 	return result{code, out.String(), err.String()}
 }
 

@@ -18,6 +18,7 @@ func (c *initCmd) Run(a *app) error {
 		return err
 	}
 	warnLiteralSecret(a, c.AppToken, "app-token")
+	c.Version = a.version
 	log := newLogger(a.err, &c.serverSettings, new(slog.LevelVar), a.stderrTTY)
 	e, key, err := openEngine(a.ctx, &c.serverSettings, nil, webhooks.NewSender(nil), log, prometheus.NewRegistry(), nil)
 	if err != nil {

@@ -12,20 +12,19 @@ import (
 
 	"github.com/alecthomas/kong"
 	"github.com/willabides/kongplete"
-	_ "golang.org/x/crypto/x509roots/fallback" // for containers without root CAs
 
 	"github.com/scrip-engine/scrip/client"
 )
 
-// version is set by the linker; see the Makefile.
-var version = unversioned
-
-func main() {
-	info, _ := debug.ReadBuildInfo()
-	version = versionOf(version, info)
+// Main runs the command in os.Args and returns its exit code. version is the linker-set version,
+// or Unversioned.
+func Main(version string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() { time.AfterFunc(signalDebounce, stop) })
-	os.Exit(run(newApp(ctx, os.Stdout, os.Stderr), os.Args[1:]))
+	info, _ := debug.ReadBuildInfo()
+	a := newApp(ctx, os.Stdout, os.Stderr)
+	a.version = versionOf(version, info)
+	return run(a, os.Args[1:])
 }
 
 // signalDebounce is the window for ignoring duplicate signals, as some supervisors signal both process

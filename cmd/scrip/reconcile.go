@@ -84,7 +84,7 @@ func (c *restoreCmd) reconcile(a *app) (err error) {
 		return fmt.Errorf("there is no data directory %s: restore it first, with --from", c.Data)
 	}
 	log := slog.New(slog.NewTextHandler(a.err, &slog.HandlerOptions{Level: slog.LevelError}))
-	e, err := engine.Open(engine.Config{Dir: c.Data, Reconcile: true, DiskLowBytes: uint64(c.DiskLow), Logger: log, Version: version})
+	e, err := engine.Open(engine.Config{Dir: c.Data, Reconcile: true, DiskLowBytes: uint64(c.DiskLow), Logger: log, Version: a.version})
 	if err != nil {
 		return withPermissionHint(err, c.Data)
 	}

@@ -17,7 +17,7 @@ var liveSettings = []string{
 }
 
 // reload rereads the configuration and the files it references, and logs the result.
-func (s *server) reload(a *app) {
+func (s *server) reload(p Process) {
 	if s.tls != nil {
 		s.tls.certificate.Renew() // logs its own result
 	}
@@ -27,7 +27,7 @@ func (s *server) reload(a *app) {
 	if s.opsCA != nil {
 		s.opsCA.Renew()
 	}
-	taken, later, err := s.reloadSettings(a)
+	taken, later, err := s.reloadSettings(p)
 	switch {
 	case err != nil:
 		s.log.Error("configuration reload failed; keeping the previous settings", "error", oneLine(err.Error()))
@@ -39,28 +39,24 @@ func (s *server) reload(a *app) {
 }
 
 // reloadSettings applies all changed reloadable settings, or none.
-func (s *server) reloadSettings(a *app) (taken, later []string, err error) {
-	l, err := newCommandLine(a)
+func (s *server) reloadSettings(p Process) (taken, later []string, err error) {
+	next, settings, err := p.Reparse()
 	if err != nil {
 		return nil, nil, err
 	}
-	next, err := l.parser.Parse(a.parsed.Args)
-	if err != nil {
-		return nil, nil, explainParseError(err, a.parsed.Args)
-	}
-	if err := l.grammar.Serve.check(); err != nil {
+	if err := settings.check(); err != nil {
 		return nil, nil, err
 	}
 	values, err := settingValues(next)
 	if err != nil {
 		return nil, nil, err
 	}
-	before, flags := *s.settings, a.parsed.Selected().Flags
+	before, flags := *s.settings, p.Parsed.Selected().Flags
 	for i, flag := range next.Selected().Flags { // parallel to flags
 		switch {
 		case values[flag.Name] == s.values[flag.Name]:
 		// a mistake in the file must not disable authentication
-		case flag.Name == "ops-token" && l.grammar.Serve.OpsToken == "":
+		case flag.Name == "ops-token" && settings.OpsToken == "":
 			later = append(later, flag.Name)
 		case slices.Contains(liveSettings, flag.Name):
 			flags[i].Target.Set(flag.Target)

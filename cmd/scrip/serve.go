@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"net"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/alecthomas/kong"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
@@ -27,7 +29,20 @@ import (
 	"github.com/scrip-engine/scrip/webhooks"
 )
 
-type serveCmd struct{ serverSettings }
+// Process connects a server to its command line and terminal.
+type Process struct {
+	Stderr    io.Writer
+	StderrTTY bool // selects text logs
+	// PrintLink puts the first sign-in link in the announcement instead of a file.
+	PrintLink bool
+	Announce  func(announcement) error
+
+	// Parsed is the command line whose flags are bound to the server's settings.
+	Parsed *kong.Context
+	// Each value from Reload triggers Reparse, which reads the configuration into new settings.
+	Reload  <-chan struct{}
+	Reparse func() (*kong.Context, *serverSettings, error)
+}
 
 // server holds the running components.
 type server struct {
@@ -53,18 +68,11 @@ type server struct {
 	stopTracing func() // nil if tracing is off
 }
 
-// Run serves until signaled, then drains requests and shuts down.
-func (c *serveCmd) Run(a *app) (err error) {
-	if err := c.check(); err != nil {
-		return err
-	}
-	warnLiteralSecret(a, c.AppToken, "app-token")
-	warnLiteralSecret(a, c.MailPassword, "mail-password")
-	ctx, again, stopSignals := a.onHangup()
-	defer stopSignals()
-	s := &server{settings: &c.serverSettings, webhooks: webhooks.NewSender(c.WebhookNetworks), failed: make(chan error, 3)}
-	s.log = newLogger(a.err, s.settings, &s.level, a.stderrTTY)
-	if s.values, err = settingValues(a.parsed); err != nil {
+// Serve runs a server until ctx is canceled, then drains requests and shuts down.
+func Serve(ctx context.Context, c *serverSettings, p Process) (err error) {
+	s := &server{settings: c, webhooks: webhooks.NewSender(c.WebhookNetworks), failed: make(chan error, 3)}
+	s.log = newLogger(p.Stderr, s.settings, &s.level, p.StderrTTY)
+	if s.values, err = settingValues(p.Parsed); err != nil {
 		return usage(err)
 	}
 	recordCrashes(c.Data, s.log)
@@ -77,13 +85,13 @@ func (c *serveCmd) Run(a *app) (err error) {
 		return err
 	}
 	recordCrashes(c.Data, s.log) // the directory may be new
-	var demo *demoCode
+	var sample *demoCode
 	if c.Demo {
 		if c.ClusterAddr != "" {
 			err = loadDemo(ctx, s.engine)
 		}
 		if err == nil {
-			demo, err = pickDemoCode(ctx, s.engine)
+			sample, err = pickDemoCode(ctx, s.engine)
 		}
 		if err != nil {
 			return err
@@ -92,13 +100,13 @@ func (c *serveCmd) Run(a *app) (err error) {
 	if err := s.start(); err != nil {
 		return err
 	}
-	if err := s.announce(a, demo); err != nil {
+	if err := s.announce(ctx, p, sample); err != nil {
 		return err
 	}
 	for {
 		select {
-		case <-again:
-			s.reload(a)
+		case <-p.Reload:
+			s.reload(p)
 		case <-ctx.Done():
 			s.log.Info("stopping", "reason", "signal", "serves_for_seconds", s.settings.StopAfter.Seconds())
 			return s.delayShutdown()
@@ -175,7 +183,7 @@ func openEngine(ctx context.Context, s *serverSettings, added languages.Set, sen
 		Dir: s.Data, Shards: s.Shards, Currency: s.Currency, CaseSensitive: s.CaseSensitive, TimeZone: s.TimeZone, Defaults: s.Defaults,
 		AppID: key.AppID, AppToken: key.AppToken,
 		MemoryBudgetBytes: int64(s.MemoryBudget), DiskLowBytes: uint64(s.DiskLow),
-		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: version,
+		EndRecovery: s.EndRecovery, AcceptDataLoss: s.AcceptDataLoss, Logger: log, Registerer: reg, Version: s.Version,
 		PublicURL: s.PublicURL, Mail: mailer, ShowMails: s.showsMails(), Languages: added, Webhooks: sender, Queues: sinks.Opener{Dial: sender.Dialer}, Cluster: s.cluster(), HeartbeatTimeout: s.heartbeatTimeout(), Starting: ctx, Waits: waits, Backup: s.backupSettings.config(), Exit: exitHandler(log),
 	})
 	if errors.Is(err, raftstore.ErrLocked) {
@@ -246,7 +254,7 @@ func (s *server) start() error {
 	}
 	s.ops.Operate(s.engine) // report ready only once the API is serving
 	go debug.FreeOSMemory() // release memory used for loading
-	s.log.Info("serving", "version", version, "data", s.settings.Data,
+	s.log.Info("serving", "version", s.settings.Version, "data", s.settings.Data,
 		"http_addr", s.apiLn.Addr().String(), "ops_addr", s.opsLn.Addr().String(), "memory", s.memory.String())
 	return nil
 }

@@ -59,6 +59,9 @@ type serverSettings struct {
 	mailSettings
 	signInSettings
 	Demo bool `help:"Seed a new data directory with three weeks of demo data, and print a curl command that redeems a code." env:"SCRIP_DEMO"`
+
+	// Version is the version of the program. It is not a flag.
+	Version string `kong:"-"`
 }
 
 // check validates constraints that kong cannot express.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -28,7 +29,7 @@ func (c *staffLinkCmd) Run(a *app) error {
 	if err != nil {
 		return err
 	}
-	address := welcomeAddress(local.URL, link.Token)
+	address := welcomeAddress(cmp.Or(local.URL, defaultURL), link.Token)
 	return a.show(map[string]any{"url": address, "expires_at": link.ExpiresAt, "role": link.Member.Role}, func(t *table) {
 		t.field("Link", address)
 		t.field("Valid until", link.ExpiresAt)
@@ -39,8 +40,5 @@ func (c *staffLinkCmd) Run(a *app) error {
 // welcomeAddress returns the set-password URL. The token is in the fragment to keep it out of proxy
 // logs.
 func welcomeAddress(server, token string) string {
-	if server == "" {
-		server = defaultURL
-	}
 	return server + "/console/welcome#" + token
 }

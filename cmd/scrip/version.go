@@ -7,11 +7,12 @@ import (
 	"github.com/alecthomas/kong"
 )
 
-const unversioned = "dev"
+// Unversioned is the version of a build for which the linker set none.
+const Unversioned = "dev"
 
 // versionOf returns the linker-set version, else the module version, else the commit.
 func versionOf(linked string, info *debug.BuildInfo) string {
-	if linked != unversioned || info == nil {
+	if linked != Unversioned || info == nil {
 		return linked
 	}
 	if v := info.Main.Version; v != "" && v != "(devel)" {
@@ -44,6 +45,6 @@ func (c *versionCmd) Run(a *app) error {
 		Version string `json:"version"`
 		Go      string `json:"go"`
 		System  string `json:"system"`
-	}{version, runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH}
+	}{a.version, runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH}
 	return a.show(out, func(t *table) { t.row("scrip "+out.Version, out.Go, out.System) })
 }

@@ -16,10 +16,10 @@ func TestVersionOf(t *testing.T) {
 		}
 	}
 	f("v1.2.0", "v1.1.0", "", "v1.2.0")
-	f(unversioned, "v1.1.0", "", "v1.1.0")
-	f(unversioned, "(devel)", "0123456789abcdef", "0123456789ab")
-	f(unversioned, "(devel)", "", unversioned)
-	if got := versionOf(unversioned, nil); got != unversioned {
+	f(Unversioned, "v1.1.0", "", "v1.1.0")
+	f(Unversioned, "(devel)", "0123456789abcdef", "0123456789ab")
+	f(Unversioned, "(devel)", "", Unversioned)
+	if got := versionOf(Unversioned, nil); got != Unversioned {
 		t.Errorf("without build information: %q", got)
 	}
 }
@@ -27,7 +27,7 @@ func TestVersionOf(t *testing.T) {
 // Without this whoever asks as every program is asked gets an error.
 func TestVersionAsAFlag(t *testing.T) {
 	for _, args := range [][]string{{"--version"}, {"version"}, {"redeem", "--version"}} {
-		if r := call(t, args...); r.code != exitOK || !strings.HasPrefix(r.out, "scrip "+version) {
+		if r := call(t, args...); r.code != exitOK || !strings.HasPrefix(r.out, "scrip "+Unversioned) {
 			t.Errorf("%v: %+v", args, r)
 		}
 	}
