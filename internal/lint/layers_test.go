@@ -31,7 +31,9 @@ var layers = [][]string{
 	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"},
 	{"engine"},
 	{"httpapi", "client"},
-	{"bench", "internal/otlp"},
+	{"bench", "internal/otlp", "internal/demo"},
+	{"internal/server"},
+	{"internal/cli"},
 	{"cmd"},
 }
 

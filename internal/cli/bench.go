@@ -1,0 +1,165 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/internal/server"
+)
+
+// benchCmd benchmarks a server and audits its responses.
+type benchCmd struct {
+	Scenario string `arg:"" optional:"" help:"Scenario to run; see the list above." default:"orders"`
+
+	Target   string        `help:"Benchmark target: spawn (this binary with a temporary data directory), engine (in process, without HTTP), bare (a no-op handler), or a server URL." default:"spawn" placeholder:"TARGET"`
+	AppID    string        `name:"app-id" help:"API key ID for a server URL. Defaults to the key in DATA/credentials.json." env:"SCRIP_APP_ID"`
+	AppToken server.Secret `name:"app-token" help:"API key token, as @FILE. Prefer SCRIP_APP_TOKEN or the configuration file." placeholder:"@FILE" env:"SCRIP_APP_TOKEN"`
+	Data     string        `help:"Data directory of the target server, used for credentials and to measure its disk." placeholder:"DIR" env:"SCRIP_DATA"`
+	Dir      string        `help:"Parent of temporary data directories. Defaults to the system's temporary directory." placeholder:"DIR" type:"path"`
+	Shards   int           `help:"Deprecated; has no effect." default:"0"`
+
+	WritesToThisServer bool   `help:"Allow writes to --target. Every scenario creates campaigns and codes, and leaves redemptions that cannot be deleted."`
+	Delete             string `help:"Instead of running, delete the data that the named benchmark left on --target, except redemptions." placeholder:"NAME"`
+
+	Apart bool `help:"Pin the spawned server and the load generator to separate halves of the CPUs (Linux)."`
+
+	Connections int           `short:"c" help:"Number of connections, or of in-process callers." default:"64"`
+	Threads     int           `help:"Number of load generator threads." default:"1"`
+	Rate        float64       `help:"Requests per second (open loop). With 0, each connection sends a request as soon as it gets a response."`
+	Arrivals    string        `help:"Arrival distribution: poisson, constant or burst." enum:"poisson,constant,burst" default:"poisson"`
+	Burst       int           `help:"Requests per burst, with --arrivals=burst." default:"100"`
+	Duration    time.Duration `short:"d" help:"Measured duration of each run." default:"10s"`
+	WarmUp      time.Duration `help:"Unmeasured warm-up before each run." default:"2s"`
+	Runs        int           `help:"Number of runs." default:"3"`
+	Requests    int64         `help:"Stop a run after this many requests."`
+	Wait        time.Duration `help:"Response timeout." default:"10s"`
+
+	Codes     uint64             `help:"Total codes across all runs (per run for flash-sale). 0 uses the scenario's default."`
+	Limit     int64              `help:"Redemption limit of the flash-sale code." default:"10000"`
+	Crowd     int64              `help:"Customers per available use in flash-sale." default:"10"`
+	People    int64              `help:"Total customers in flash-sale, instead of --crowd." placeholder:"N"`
+	Within    time.Duration      `help:"Period over which flash-sale customers arrive. Defaults to three seconds, or is derived from --rate." placeholder:"TIME"`
+	Times     float64            `help:"Multiple of the peak load that overload sends." default:"3"`
+	Impatient bool               `help:"Make overload retry immediately instead of backing off."`
+	Zipf      float64            `help:"Zipf exponent for code popularity, above 1. 0 is uniform."`
+	Customers uint64             `help:"Number of customers to cycle through. With 0, orders uses new customers or those of --orders, and most other scenarios send none."`
+	Orders    string             `help:"Replay the amounts and line items of an order export, in any format that history import accepts." placeholder:"FILE" type:"path"`
+	BatchSize uint64             `help:"Redemptions per batch." default:"100"`
+	Balance   int64              `help:"Gift card balance in minor units. 0 uses the scenario's default." default:"0"`
+	Share     map[string]float64 `help:"Operation weights for mixed: redeem, validate, rollback, list-first. For overload, batch=1 sends batches." placeholder:"KIND=SHARE"`
+	Full      bool               `help:"Request full responses instead of minimal ones. Always on for orders."`
+
+	FailIf   []string `name:"fail-if" help:"Fail on a condition such as p99>50ms, redeem.p99.9>=0.2s, rate<20000 or unknown>0; for overload also kept<0.9, accepted-p99>50ms or recovered<0.95. Percentiles and rates are medians across runs; counts are sums." placeholder:"CONDITION" sep:";"`
+	HTML     string   `name:"html" help:"Also write the report as one HTML page." placeholder:"FILE" type:"path"`
+	Seed     uint64   `help:"Random seed. 0 picks one." default:"0"`
+	Portable bool     `help:"Use the portable driver (one goroutine per connection) instead of epoll." hidden:""`
+}
+
+// Help returns the detailed help.
+func (c *benchCmd) Help() string {
+	var b strings.Builder
+	b.WriteString("After each run, an audit retries every unknown outcome, lists all redemptions, and fails the run if any is missing, duplicated or over " +
+		"a limit.\n\nEvery scenario writes to its target; gift-cards issues millions of dollars. The default target is a temporary server. An " +
+		"existing server requires --writes-to-this-server; afterwards, bench reports the data it left and how to delete it.\n\nScenarios:\n")
+	for _, name := range bench.Scenarios() {
+		fmt.Fprintf(&b, "  %-11s %s\n", name, bench.About(name))
+	}
+	return b.String()
+}
+
+func (c *benchCmd) Run(a *app) (err error) {
+	conditions, err := bench.ParseConditions(c.FailIf)
+	if err != nil {
+		return usage(fmt.Errorf("--fail-if: %w", err))
+	}
+	config, err := c.config(a)
+	if err != nil {
+		return usage(err)
+	}
+	if c.Delete != "" {
+		return c.delete(a)
+	}
+	if err := checkWritable(c.HTML); err != nil {
+		return fmt.Errorf("--html: %w", err)
+	}
+	target, closeTarget, err := c.target(a, config)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closeTarget()) }()
+	config.Target = *target
+	stop := a.watchBench(config)
+	report, err := bench.Run(a.ctx, config)
+	stop()
+	left := c.leftover(a, target)
+	if err == nil {
+		report.Judge(conditions)
+		report.Left = left
+		err = c.writeReport(a, report)
+		if a.json {
+			return err
+		}
+	}
+	return errors.Join(err, c.offerCleanup(a, target, left))
+}
+
+// config builds the configuration, except for the target.
+func (c *benchCmd) config(a *app) (*bench.Config, error) {
+	arrivals, err := bench.ParseArrivals(c.Arrivals)
+	if err != nil {
+		return nil, err
+	}
+	shares, err := bench.ParseShares(c.Share)
+	if err != nil {
+		return nil, fmt.Errorf("--share: %w", err)
+	}
+	if !slices.Contains(bench.Scenarios(), c.Scenario) {
+		return nil, fmt.Errorf("unknown scenario %q; choose from %s", c.Scenario, strings.Join(bench.Scenarios(), ", "))
+	}
+	if c.Seed == 0 {
+		c.Seed = rand.Uint64() >> 1
+	}
+	config := &bench.Config{
+		Scenario: c.Scenario, Runs: c.Runs, Codes: c.Codes, Limit: c.Limit, Crowd: c.Crowd, People: c.People, Within: c.Within, Times: c.Times, Impatient: c.Impatient, Zipf: c.Zipf, Customers: c.Customers,
+		BatchSize: c.BatchSize, Balance: c.Balance, Shares: shares, Full: c.Full, Portable: c.Portable, Seed: c.Seed, Version: a.version,
+		Load: bench.Load{
+			Connections: c.Connections, Threads: min(c.Threads, max(1, c.Connections)), Rate: c.Rate, Arrivals: arrivals, BurstSize: c.Burst,
+			Requests: c.Requests, WarmUp: c.WarmUp, Duration: c.Duration, Timeout: c.Wait, Grace: c.Wait,
+		},
+		OrdersFile: c.Orders, Say: a.notef,
+	}
+	if c.Orders != "" { // report an invalid file before starting a server
+		_, err := bench.Planned(config)
+		return config, err
+	}
+	return config, config.Load.Check()
+}
+
+// writeReport writes the report in each requested format, even for a failed run.
+func (c *benchCmd) writeReport(a *app, r *bench.Report) error {
+	if c.HTML != "" {
+		var page strings.Builder
+		if err := bench.WriteHTML(&page, r); err != nil {
+			return fmt.Errorf("--html: %w", err)
+		}
+		if err := os.WriteFile(c.HTML, []byte(page.String()), 0o644); err != nil {
+			return fmt.Errorf("--html: %w", err)
+		}
+	}
+	var err error
+	if a.json {
+		err = a.printJSON(r, "  ")
+	} else {
+		err = bench.WriteTable(a.out, r)
+	}
+	if err == nil && len(r.Failures) > 0 {
+		err = fmt.Errorf("benchmark failed: %s", strings.Join(r.Failures, "; "))
+	}
+	return err
+}

@@ -1,0 +1,79 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/scrip-engine/scrip/bench"
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/server"
+)
+
+type capacityCmd struct {
+	Rate      *float64      `help:"Sustained redemptions per second." placeholder:"R"`
+	People    int64         `help:"Customers in one sale, instead of --rate. Assumes that each has a profile and that every code is redeemed." placeholder:"N"`
+	Within    time.Duration `help:"Period over which the customers arrive." placeholder:"TIME" default:"5m"`
+	Codes     int64         `help:"Single-use campaign codes." required:"" placeholder:"N"`
+	Cards     int64         `help:"Gift cards, and codes with their own limit, dates or owner." placeholder:"N"`
+	Customers int64         `help:"Customers with a profile." placeholder:"N"`
+	Limits    int64         `help:"Limit counters in use, per customer, device, day, week or month." placeholder:"N"`
+	Sessions  int64         `help:"Concurrent reservations." placeholder:"N"`
+	Lines     float64       `help:"Average line items per order, each with IDs, a name and some metadata." placeholder:"N"`
+	Hours     float64       `help:"Hours of redemptions to retain in memory, at least ${default}." default:"24" placeholder:"H"`
+	Days      float64       `help:"Days of history to retain on disk." default:"365" placeholder:"D"`
+}
+
+// Run estimates memory and disk requirements offline.
+func (c *capacityCmd) Run(a *app) error {
+	if c.Rate != nil && *c.Rate < 0 || c.Codes < 0 || c.Cards < 0 || c.Customers < 0 || c.Limits < 0 || c.Sessions < 0 || c.Days < 0 || c.Lines < 0 || c.Hours < 24 {
+		return usage(errors.New("values must not be negative, and --hours must be at least 24, the retention of idempotency keys"))
+	}
+	if (c.People > 0) == (c.Rate != nil) {
+		return usage(errors.New("set --rate R for a steady load, or --people N for one sale"))
+	}
+	if c.Rate == nil {
+		c.modelSale()
+	}
+	need := engine.Capacity(engine.CapacityQuestion{Rate: *c.Rate, Codes: c.Codes, Cards: c.Cards, Customers: c.Customers,
+		Limits: c.Limits, Sessions: c.Sessions, Hours: c.Hours, Days: c.Days, Lines: c.Lines})
+	need.Budget = max(need.Budget, server.BudgetMin)
+	need.MinBudget = max(need.MinBudget, server.BudgetMin)
+	defer c.suggestBenchmark(a)
+	return a.show(need, func(t *table) {
+		t.field("Codes", server.FormatBytes(uint64(need.Codes)))
+		t.field("Customers", server.FormatBytes(uint64(need.Customers)))
+		t.field("Limits and reservations", server.FormatBytes(uint64(need.Limits)))
+		t.field("Set --memory-budget", server.FormatBytes(uint64(need.MinBudget)))
+		t.field(fmt.Sprintf("Budget to keep %v hours in memory", c.Hours), server.FormatBytes(uint64(need.Budget)))
+		if need.Shards > 1 {
+			t.field("Servers to partition the codes across", need.Shards)
+		}
+		t.field("Process memory", server.FormatBytes(uint64(need.MinResident)))
+		t.field("History per day", server.FormatBytes(uint64(need.HistoryDay)))
+		t.field(c.diskLabel(), server.FormatBytes(uint64(need.Disk)))
+	})
+}
+
+func (c *capacityCmd) diskLabel() string {
+	if c.People > 0 {
+		return "Disk"
+	}
+	return fmt.Sprintf("Disk for %v days", c.Days)
+}
+
+// modelSale models a one-off sale as a single day of load.
+func (c *capacityCmd) modelSale() {
+	const day = 24 * 3600
+	rate := float64(min(c.People, c.Codes+c.Cards)) / day
+	c.Rate = &rate
+	c.Customers = max(c.Customers, c.People)
+	c.Days = 1
+}
+
+// suggestBenchmark suggests a benchmark, since the estimate does not cover speed.
+func (c *capacityCmd) suggestBenchmark(a *app) {
+	if c.People > 0 && !a.json {
+		a.notef("to test this machine's speed: scrip bench flash-sale --people %d --within %v --codes %d --runs 1", c.People, bench.Spoken(c.Within), max(c.Codes, 1))
+	}
+}

@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"context"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"golang.org/x/term"
+)
+
+// SIGHUP means exit if the terminal closed, and reload the configuration otherwise.
+
+// closedTerminal returns a function that reports whether the terminal has closed. It returns nil
+// without a terminal or under nohup.
+func closedTerminal(in *os.File) func() bool {
+	if !term.IsTerminal(int(in.Fd())) || signal.Ignored(syscall.SIGHUP) {
+		return nil
+	}
+	return func() bool { return !term.IsTerminal(int(in.Fd())) }
+}
+
+// onHangup returns a context that is also canceled when the terminal closes, and a channel of other
+// SIGHUPs, coalesced. end removes the handler.
+func (a *app) onHangup() (ctx context.Context, again <-chan struct{}, end func()) {
+	ctx, stop := context.WithCancel(a.ctx)
+	signals, asked, over := make(chan os.Signal, 1), make(chan struct{}, 1), make(chan struct{})
+	signal.Notify(signals, syscall.SIGHUP)
+	go func() {
+		defer close(over)
+		for range signals {
+			if a.hungUp != nil && a.hungUp() {
+				stop()
+				continue
+			}
+			select {
+			case asked <- struct{}{}:
+			default: // a reload is already pending
+			}
+		}
+	}()
+	return ctx, asked, func() {
+		signal.Stop(signals)
+		close(signals)
+		<-over
+		stop()
+	}
+}

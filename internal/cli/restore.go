@@ -1,0 +1,165 @@
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/internal/server"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+type restoreCmd struct {
+	From string       `help:"Backup location: a directory, s3://BUCKET/PREFIX, or the server's --backup-to. If omitted, --reconcile uses a previously restored directory." placeholder:"LOCATION"`
+	Data string       `help:"Data directory to create. If it exists, it must be empty." default:"./data" placeholder:"DIR" env:"SCRIP_DATA"`
+	To   restorePoint `help:"Point in time to restore, such as 2026-12-20T17:00:00Z. Requires a continuous backup (--backup-to)." default:"latest" placeholder:"TIME"`
+
+	Cluster string `help:"Cluster ID, if the location has backups of several clusters. See --list or scrip status." placeholder:"ID"`
+
+	List      bool   `help:"List restore points without restoring."`
+	Reconcile string `help:"CSV or Excel file of your shop's redemptions, refunds and card top-ups. Entries missing from the restored data are shown, and applied after confirmation." placeholder:"FILE"`
+	Project   string `help:"Name or ID of the project to reconcile." default:"default" placeholder:"PROJECT"`
+	Yes       bool   `help:"Apply missing entries without confirmation."`
+
+	KeepLogs bool `help:"Keep the separate logs of a directory created by v1.0 or v1.1 with --shards. By default they are merged, which needs as much memory as a server."`
+
+	DiskLow server.ByteSize `help:"Minimum free disk space, as for scrip serve. Below it, restore warns and reconciliation applies nothing." default:"512MiB" env:"SCRIP_DISK_LOW"`
+
+	Erasures []string `help:"Erasure list newer than the backup's: the file, or its data or backup directory. Repeatable." placeholder:"PATH" sep:"none"`
+	server.BucketSettings
+}
+
+// Run restores a data directory, including its API keys, and prints the restore point. Later writes
+// are lost (P2), except erasures: those on the backup's list or a supplied one are reapplied at the
+// first start.
+func (c *restoreCmd) Run(a *app) error {
+	if c.From == "" && c.Reconcile == "" {
+		return usage(errors.New("--from must name a backup"))
+	}
+	if c.List {
+		return c.list(a)
+	}
+	if c.From != "" {
+		if err := c.restore(a); err != nil {
+			return err
+		}
+	}
+	if c.Reconcile != "" {
+		return c.reconcile(a)
+	}
+	return nil
+}
+
+func (c *restoreCmd) list(a *app) error {
+	if c.From == "" {
+		return usage(errors.New("--list needs --from"))
+	}
+	spans, err := engine.BackupSpans(a.ctx, engine.RestoreConfig{From: c.From, Bucket: c.Bucket()})
+	if err != nil {
+		return err
+	}
+	return a.show(spans, func(t *table) { showSpans(t, spans) })
+}
+
+// showSpans prints the restorable time ranges, by cluster if there are several.
+func showSpans(t *table, spans []engine.BackupSpan) {
+	several := slices.ContainsFunc(spans, func(s engine.BackupSpan) bool { return s.Cluster != spans[0].Cluster })
+	if !several {
+		t.row("FROM", "UNTIL")
+	} else {
+		t.row("FROM", "UNTIL", "CLUSTER")
+	}
+	for _, s := range spans {
+		if !several {
+			t.row(s.From, s.Until)
+		} else {
+			t.row(s.From, s.Until, s.Cluster)
+		}
+	}
+}
+
+// checkDiskSpace checks disk space before a long restore. A shortage only warns unless reconciling, since
+// reads need no headroom.
+func (c *restoreCmd) checkDiskSpace(a *app, free, takes uint64) error {
+	if free >= takes+uint64(c.DiskLow) {
+		return nil
+	}
+	err := c.diskIsLow(free, takes)
+	if c.Reconcile != "" {
+		return err
+	}
+	a.notef("%v", err)
+	return nil
+}
+
+func (c *restoreCmd) diskIsLow(free, takes uint64) error {
+	needs := ""
+	if takes > 0 {
+		needs = fmt.Sprintf(", of which the restored data needs %s", server.FormatBytes(takes))
+	}
+	missing := server.ByteSize((takes+uint64(c.DiskLow)-free)>>20+1) << 20
+	return fmt.Errorf("the disk of %s has %s free%s: below %s (--disk-low), this command and the server reject writes. Free %s, use a larger disk, or lower --disk-low for both",
+		c.Data, server.FormatBytes(free), needs, c.DiskLow, missing)
+}
+
+func (c *restoreCmd) restore(a *app) error {
+	info, err := engine.RestoreTo(a.ctx, engine.RestoreConfig{
+		From: c.From, Dir: c.Data, At: wire.Time(c.To), Cluster: c.Cluster, Erasures: c.Erasures, Bucket: c.Bucket(), KeepLogs: c.KeepLogs,
+		OnBackup: func(found *engine.BackupInfo) {
+			if found.Cluster != "" {
+				a.notef("This is the backup of the cluster %s: %s", found.Cluster, cmp.Or(found.Of, "no details were recorded by that version"))
+			}
+		},
+		OnRoom: func(free, takes uint64) error { return c.checkDiskSpace(a, free, takes) },
+	})
+	if err != nil {
+		return err
+	}
+	info.Dir = c.Data
+	return a.show(info, func(t *table) {
+		t.field("Restored", info.Dir)
+		t.field("Restore point", fmt.Sprintf("%s; later writes are not included", info.At))
+		if info.At < wire.Time(c.To) {
+			t.field("Requested", fmt.Sprintf("%s; the backup has nothing newer than the restored state", wire.Time(c.To)))
+		}
+		if info.Until != 0 {
+			t.field("Skipped", fmt.Sprintf("later changes in the backup, up to %s; use --to latest to include them", info.Until))
+		}
+		if info.Beyond != 0 {
+			t.field("Missing", fmt.Sprintf("the backup has files up to %s that cannot be restored, because earlier ones are missing or damaged", info.Beyond))
+		}
+		if info.Joined > 0 {
+			t.field("Logs", fmt.Sprintf("%d merged into one; cross-shard restrictions no longer apply", info.Joined))
+		}
+		if info.NotJoined != "" {
+			t.field("Logs", fmt.Sprintf("not merged, because %s; restore a later backup to merge them", info.NotJoined))
+		}
+		t.field("Erasures", fmt.Sprintf("%d on the list; those in the backup are erased again at the first start", info.Erasures))
+		t.field("Next", "scrip serve is read-only until it is started once with --end-recovery")
+		t.blank()
+		t.row("GROUP", "INDEX", "TIME")
+		for _, g := range info.Groups {
+			t.row(g.Name, g.Index, g.Time)
+		}
+	})
+}
+
+// restorePoint is a point in time, or latest, which is 0.
+type restorePoint wire.Time
+
+// UnmarshalText reads RFC 3339.
+func (m *restorePoint) UnmarshalText(text []byte) error {
+	if string(text) == "latest" {
+		*m = 0
+		return nil
+	}
+	t, err := time.Parse(time.RFC3339Nano, string(text))
+	if err != nil || t.UnixMilli() <= 0 {
+		return fmt.Errorf("%q must be latest or a time such as 2026-12-20T17:00:00Z", text)
+	}
+	*m = restorePoint(t.UnixMilli())
+	return nil
+}

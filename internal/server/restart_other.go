@@ -1,0 +1,7 @@
+//go:build !unix
+
+package server
+
+import "errors"
+
+func reexec() error { return errors.ErrUnsupported }
