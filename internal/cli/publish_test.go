@@ -63,7 +63,7 @@ func TestPublishKeepsItsFileWhenCodesRunOut(t *testing.T) {
 	server := newFake(t, map[string]reply{"POST /v1/publications": refusal(wire.KeyNoVoucherSuitableForPublishing)})
 	file := filepath.Join(t.TempDir(), "codes.csv")
 	r := call(t, server.connected(t, "publish", "ann", "--campaign", "x", "--csv", file)...)
-	if _, err := os.Stat(file); err != nil || r.code != codeNotDone {
-		t.Errorf("%+v, %v; want the file and exit code %d", r, err, codeNotDone)
+	if _, err := os.Stat(file); err != nil || r.code != exitFailure {
+		t.Errorf("%+v, %v; want the file and exit code %d", r, err, exitFailure)
 	}
 }
