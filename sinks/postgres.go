@@ -232,11 +232,11 @@ func (p *postgres) applyDeletions(ctx context.Context, tx pgx.Tx, b *Batch) erro
 		return err
 	}
 	// Rows from before a merge have the former customer IDs.
-	const withErased = `WITH RECURSIVE her(id) AS (SELECT unnest($1::text[]) UNION SELECT c.id FROM $schema.customers c JOIN her ON c.merged_into = her.id) `
-	return run(b.Erased, withErased+`UPDATE $schema.ledger SET reason = NULL WHERE code_id IN (SELECT id FROM $schema.codes WHERE customer_id IN (SELECT id FROM her))`,
-		withErased+`UPDATE $schema.codes SET metadata = NULL, customer_id = NULL WHERE customer_id IN (SELECT id FROM her)`,
-		withErased+`UPDATE $schema.orders SET metadata = NULL WHERE customer_id IN (SELECT id FROM her)`,
-		withErased+`DELETE FROM $schema.customers WHERE id IN (SELECT id FROM her)`)
+	const withErased = `WITH RECURSIVE erased(id) AS (SELECT unnest($1::text[]) UNION SELECT c.id FROM $schema.customers c JOIN erased ON c.merged_into = erased.id) `
+	return run(b.Erased, withErased+`UPDATE $schema.ledger SET reason = NULL WHERE code_id IN (SELECT id FROM $schema.codes WHERE customer_id IN (SELECT id FROM erased))`,
+		withErased+`UPDATE $schema.codes SET metadata = NULL, customer_id = NULL WHERE customer_id IN (SELECT id FROM erased)`,
+		withErased+`UPDATE $schema.orders SET metadata = NULL WHERE customer_id IN (SELECT id FROM erased)`,
+		withErased+`DELETE FROM $schema.customers WHERE id IN (SELECT id FROM erased)`)
 }
 
 // putRows writes rows in bulk, falling back to one at a time if any is rejected.
