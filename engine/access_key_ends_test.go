@@ -37,14 +37,14 @@ func TestRevokedSecretRevokesItsAccess(t *testing.T) {
 			for i := range 300 {
 				w.shop().Create(fmt.Sprintf("A-RATHER-LONG-CODE-%d", i), tenPercentManyTimes)
 			}
-			w.ok(w.offers.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
+			w.ok(w.domain.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
 			k := w.key(fmt.Sprintf(`{"role":"VIEWER","expires_at":%q}`, wire.Time(w.clock.UnixMilli()+60_000)))
 			caller, ok := w.people.Authenticate([]byte(k.AppID), []byte(k.Secret))
 			if !ok {
 				t.Fatal("the key opens nothing")
 			}
 			c := Call{Caller: caller}
-			now, err := w.offers.EventsNow(ctx, c)
+			now, err := w.reports.EventsNow(ctx, c)
 			w.ok(err)
 			followed := make(chan error, 1)
 			go func() {
@@ -102,7 +102,7 @@ func TestARestoreBringsNoKeyBack(t *testing.T) {
 	}
 	for i, ended := range []bool{false, false, true, false} {
 		w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir, c.EndRecovery = w.clock, "restored", ended })
-		w.c = w.offers.Default()
+		w.c = w.campaigns.Default()
 		for name, c := range map[string]struct {
 			key    *wire.APIKey
 			secret string
@@ -142,7 +142,7 @@ func TestAnOlderListOfErasuresIsTaken(t *testing.T) {
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock = w.clock })
 	again, torn, err := node.ReadErasures(w.fs, "data/"+erasuresFile, tag)
 	w.ok(err)
-	if torn || len(again) != 2 || w.offers.CustomerID(again[0].ID) != ann.ID || again[1].ID.Slot != node.RevokedKeySlot {
+	if torn || len(again) != 2 || w.domain.CustomerID(again[0].ID) != ann.ID || again[1].ID.Slot != node.RevokedKeySlot {
 		t.Errorf("listed %+v, torn %v", again, torn)
 	}
 }
@@ -158,7 +158,7 @@ func TestSecretsAreForTheirOwnerAlone(t *testing.T) {
 	w := &world{t: t, fs: vfs.Default}
 	start := func() {
 		w.Engine = open(t, w.fs, func(c *Config) { c.Dir = dir })
-		w.c = w.offers.Default()
+		w.c = w.campaigns.Default()
 	}
 	private := func(when string) {
 		t.Helper()

@@ -190,10 +190,10 @@ func (e *Engine) ClusterStatus(ctx context.Context) (ClusterStatus, error) {
 
 // Zone returns the time zone of dates without a time in the caller's queries: the project's, or
 // UTC if the project has the behaviour of v1.1.0.
-func (e *Engine) Zone(c Call) *time.Location { return e.offers.QueryZone(&c) }
+func (e *Engine) Zone(c Call) *time.Location { return e.domain.QueryZone(&c) }
 
 // Defaults returns the project's defaults profile: wire.DefaultsScrip or wire.DefaultsVoucherify.
-func (e *Engine) Defaults(c Call) string { return e.offers.WhoseDefaults(c) }
+func (e *Engine) Defaults(c Call) string { return e.domain.WhoseDefaults(c) }
 
 // DataAge returns how stale a read with Call.Stale may be. known is false until the node has caught
 // up with a leader.

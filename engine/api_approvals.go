@@ -62,10 +62,10 @@ func (e *Engine) RequestedFile(ctx context.Context, c Call, id string) (export s
 // KeptCodes reports a campaign's available codes, their potential cost, and the codes reserved for
 // exports.
 func (e *Engine) KeptCodes(ctx context.Context, c Call, campaign string) (*wire.KeptCodes, error) {
-	return e.offers.KeptCodes(ctx, c, campaign)
+	return e.vouchers.KeptCodes(ctx, c, campaign)
 }
 
 // FreeKeptCodes makes codes reserved for an export assignable again.
 func (e *Engine) FreeKeptCodes(ctx context.Context, c Call, campaign, id string) error {
-	return e.offers.FreeKeptCodes(ctx, c, campaign, id)
+	return e.vouchers.FreeKeptCodes(ctx, c, campaign, id)
 }

@@ -29,10 +29,10 @@ func benchEngine(b *testing.B) (*Engine, Call) {
 	if err := wire.Decode([]byte(`{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`), create); err != nil {
 		b.Fatal(err)
 	}
-	if _, err := e.offers.CreateVoucher(context.Background(), e.offers.Default(), "HOT", create); err != nil {
+	if _, err := e.vouchers.CreateVoucher(context.Background(), e.campaigns.Default(), "HOT", create); err != nil {
 		b.Fatal(err)
 	}
-	return e, e.offers.Default()
+	return e, e.campaigns.Default()
 }
 
 // BenchmarkRedeem redeems one code without a limit on a real disk, from many
@@ -56,7 +56,7 @@ func BenchmarkRedeem(b *testing.B) {
 				b.Error(err)
 				return
 			}
-			if err := e.offers.Redeem(ctx, call, req, out); err != nil {
+			if err := e.redemption.Redeem(ctx, call, req, out); err != nil {
 				b.Error(err)
 				return
 			}
@@ -94,7 +94,7 @@ func BenchmarkRedeemBatch(b *testing.B) {
 				}
 			}
 			req.Redemptions = items
-			if err := e.offers.RedeemBatch(context.Background(), call, req, out); err != nil {
+			if err := e.redemption.RedeemBatch(context.Background(), call, req, out); err != nil {
 				b.Error(err)
 				return
 			}

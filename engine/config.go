@@ -11,8 +11,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/machine"
 	"github.com/scrip-engine/scrip/languages"
@@ -129,7 +130,7 @@ func (c *Config) withDefaults() error {
 	if _, err := coupon.ParseCurrency(c.Currency); err != nil {
 		errs = append(errs, fmt.Errorf("currency: %w", err))
 	}
-	if err := offers.IsZone(c.TimeZone); err != nil {
+	if err := domain.IsZone(c.TimeZone); err != nil {
 		errs = append(errs, fmt.Errorf("time zone: %q %w", c.TimeZone, err))
 	}
 	if c.Defaults != "" && c.Defaults != wire.DefaultsScrip && c.Defaults != wire.DefaultsVoucherify {
@@ -169,4 +170,4 @@ func (c *Config) withDefaults() error {
 
 // ShopperSentences returns the English decline messages shown to shoppers, for translation in
 // Config.Languages.
-func ShopperSentences() []string { return offers.ShopperMessages() }
+func ShopperSentences() []string { return redemption.ShopperMessages() }

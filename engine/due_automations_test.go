@@ -191,7 +191,7 @@ func TestExpiryReminderIsSentOnce(t *testing.T) {
 	w.shop().Create("empty", `{"holder_id":"empty","gift":{"amount":0}`+ends)
 	w.shop().Campaign(`{"name":"Club","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":5}}}`)
 	w.shop().Add("Club", "points", `{"holder_id":"points"}`)
-	_, err = w.offers.ChangeBalanceUntil(t.Context(), w.c, "points", &wire.BalanceChange{Amount: wire.Some[int64](70)},
+	_, err = w.vouchers.ChangeBalanceUntil(t.Context(), w.c, "points", &wire.BalanceChange{Amount: wire.Some[int64](70)},
 		&wire.PointsChange{ExpirationDate: wire.Time(epoch + (10*24+16)*anHour)})
 	w.ok(err)
 	w.automate(`"code_ends":{"days":7},"balance_ends":{"days":5},"points_end":{"days":1}`)

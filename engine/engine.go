@@ -8,14 +8,22 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/due"
 	"github.com/scrip-engine/scrip/engine/internal/events"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/people"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -24,9 +32,18 @@ type Engine struct {
 	cfg  Config
 	base *base.Base
 
-	core   *core.Core
-	node   *node.Node
-	offers *offers.Offers
+	core *core.Core
+	node *node.Node
+
+	domain     *domain.Service
+	render     *render.Service
+	customers  *customers.Service
+	orderState *orderstate.Service
+	redemption *redemption.Service
+	orders     *orders.Service
+	vouchers   *vouchers.Service
+	campaigns  *campaigns.Service
+	reports    *reports.Service
 
 	handout *handout.Service
 	loyalty *loyalty.Loyalty
@@ -87,7 +104,7 @@ func Open(cfg Config) (_ *Engine, err error) {
 	if err := e.node.Nodes.StartError(nil); err != nil {
 		return nil, err
 	}
-	e.offers.RegisterRPCs()
+	e.reports.RegisterRPCs()
 	if !e.core.IsStandalone() {
 		e.core.GoWork(e.node.WatchClocks)
 	}
@@ -120,12 +137,15 @@ func newEngine(cfg Config) *Engine {
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
 		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge, Languages: cfg.Languages,
 		Answer: func(h *raftstore.Host) { h.Handle(core.RPCGossip, e.people.HandleGossip) }})
-	c, n, o := e.base.Core, e.base.Node, e.base.Offers
-	h := handout.New(c, n, o)
-	e.core, e.node, e.offers, e.handout = c, n, o, h
-	e.loyalty, e.bulk = loyalty.New(c, n, o, h), bulk.New(c, n, o, h)
-	e.people, e.events = people.New(c, n, o, h, cfg.Mail, cfg.ShowMails), events.New(c, n, o, cfg.Webhooks)
-	e.events.Queues, e.due = cfg.Queues, due.New(c, o, h)
+	b := e.base
+	h := handout.New(b)
+	e.core, e.node, e.handout = b.Core, b.Node, h
+	e.domain, e.render, e.customers = b.Domain, b.Render, b.Customers
+	e.orderState, e.redemption, e.orders = b.OrderState, b.Redemption, b.Orders
+	e.vouchers, e.campaigns, e.reports = b.Vouchers, b.Campaigns, b.Reports
+	e.loyalty, e.bulk = loyalty.New(b, h), bulk.New(b, h)
+	e.people, e.events = people.New(b, h, cfg.Mail, cfg.ShowMails), events.New(b, cfg.Webhooks)
+	e.events.Queues, e.due = cfg.Queues, due.New(b, h)
 	e.connect()
 	e.collect = newCollector(e)
 	return e
@@ -133,11 +153,12 @@ func newEngine(cfg Config) *Engine {
 
 // connect wires up callbacks between components that cannot import each other.
 func (e *Engine) connect() {
-	e.offers.Above = offers.Hooks{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
+	e.domain.Hooks = domain.Hooks{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
 		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
 		Deciders: e.people.Deciders, SentAgain: e.people.MatchApprovedUpload, JobBegun: e.people.JobBegun,
-		SellsCards: e.due.SellsCards, EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards,
+		SellsCards:          e.due.SellsCards,
 		RefundsCanceledCard: e.due.RefundsCanceledCard, Debts: e.loyalty.Debts}
+	e.orderState.Cards = orderstate.CardHooks{EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards}
 	e.due.Post = due.Post{Capacity: e.people.MailCapacity, Envelope: e.people.Envelope, Wording: e.people.LocalizedTemplate, Address: e.people.PublicAddress, Admins: e.people.Admins}
 	e.people.Track, e.people.Export, e.people.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
 	e.events.NotifyAdmins, e.events.Referral, e.events.EventCard = e.people.NotifyAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed

@@ -59,41 +59,41 @@ func TestFirstStory(t *testing.T) {
 	ctx := context.Background()
 	fs := vfs.NewMem()
 	e := open(t, fs)
-	c := e.offers.Default()
-	campaign, err := e.offers.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Summer","voucher":{"type":"DISCOUNT_VOUCHER",
+	c := e.campaigns.Default()
+	campaign, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Summer","voucher":{"type":"DISCOUNT_VOUCHER",
 		"discount":{"type":"PERCENT","percent_off":10}}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := e.offers.AddVoucher(ctx, c, campaign.ID, "SUMMER-1", &wire.VoucherCreate{}); err != nil {
+	if _, err := e.vouchers.AddVoucher(ctx, c, campaign.ID, "SUMMER-1", &wire.VoucherCreate{}); err != nil {
 		t.Fatal(err)
 	}
 	body := `{"redeemables":[{"object":"voucher","id":"summer-1"}],"order":{"amount":10000,"source_id":"o-1"},"customer":{"source_id":"ann","name":"Ann"}}`
 	c.Key = "k1"
 	var out, again wire.RedeemResponse
-	if err := e.offers.Redeem(ctx, c, redeemBody(t, body), &out); err != nil {
+	if err := e.redemption.Redeem(ctx, c, redeemBody(t, body), &out); err != nil {
 		t.Fatal(err)
 	}
 	red := out.Redemptions[0]
 	if red.Order.TotalDiscountAmount != 1000 || red.Order.TotalAmount != 9000 || red.Customer.Name != "Ann" {
 		t.Fatalf("redemption: %s", red.AppendJSON(nil))
 	}
-	if err := e.offers.Redeem(ctx, c, redeemBody(t, body), &again); err != nil || again.Redemptions[0].ID != red.ID || !again.Redemptions[0].Replayed {
+	if err := e.redemption.Redeem(ctx, c, redeemBody(t, body), &again); err != nil || again.Redemptions[0].ID != red.ID || !again.Redemptions[0].Replayed {
 		t.Fatalf("retry: %v %s", err, again.AppendJSON(nil))
 	}
 	c.Key = "k2"
-	if err := e.offers.Redeem(ctx, c, redeemBody(t, strings.Replace(body, "o-1", "o-2", 1)), &again); basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+	if err := e.redemption.Redeem(ctx, c, redeemBody(t, strings.Replace(body, "o-1", "o-2", 1)), &again); basetest.KeyOf(err) != wire.KeyQuantityExceeded {
 		t.Fatalf("second use: %v", err)
 	}
 	c.Key = ""
-	back, err := e.offers.Rollback(ctx, c, red.ID, &wire.RollbackRequest{Reason: "returned"})
+	back, err := e.orders.Rollback(ctx, c, red.ID, &wire.RollbackRequest{Reason: "returned"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if back.Redemption != red.ID {
 		t.Fatalf("rollback: %s", back.AppendJSON(nil))
 	}
-	if _, err := e.offers.Rollback(ctx, c, red.ID, &wire.RollbackRequest{}); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
+	if _, err := e.orders.Rollback(ctx, c, red.ID, &wire.RollbackRequest{}); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
 		t.Fatalf("second rollback: %v", err)
 	}
 	if err := e.Close(); err != nil {
@@ -101,10 +101,10 @@ func TestFirstStory(t *testing.T) {
 	}
 	e = open(t, fs)
 	c.Key = "k1"
-	if err := e.offers.Redeem(ctx, c, redeemBody(t, body), &again); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
+	if err := e.redemption.Redeem(ctx, c, redeemBody(t, body), &again); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
 		t.Fatalf("retry after rollback and restart: %v", err)
 	}
-	list, err := e.offers.VoucherRedemptions(ctx, e.offers.Default(), "summer-1", Page{Limit: 10, Number: 1})
+	list, err := e.reports.VoucherRedemptions(ctx, e.campaigns.Default(), "summer-1", Page{Limit: 10, Number: 1})
 	if err != nil || len(list.Data) != 2 || list.Total != 2 {
 		t.Fatalf("list: %v %+v", err, list)
 	}

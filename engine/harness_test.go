@@ -39,7 +39,7 @@ func newWorldOn(t *testing.T, fs vfs.FS, shards int, change ...func(*Config)) *w
 	w := &world{t: t, fs: fs, clock: clock.NewFakeMilli(epoch)}
 	first := func(c *Config) { c.node.Logs, c.Clock = shards, w.clock }
 	w.Engine = open(t, w.fs, append([]func(*Config){first}, change...)...)
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	return w
 }
 
@@ -50,7 +50,7 @@ func (w *world) reopen() {
 		w.t.Fatal(err)
 	}
 	w.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock = w.clock })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 }
 
 // eachShards runs f with a new world for each of basetest.LogCounts.

@@ -94,20 +94,20 @@ func (c *buyer) ask(in *linear.OrderInput) (out linear.OrderOutput, err error) {
 			}
 		}
 	case linear.RollbackAll:
-		_, err = w.offers.Rollbacks(ctx, w.c, in.Order, &wire.RollbackRequest{})
+		_, err = w.orders.Rollbacks(ctx, w.c, in.Order, &wire.RollbackRequest{})
 	case linear.Reserve:
 		var v wire.ValidationResponse
-		err = w.offers.Validate(ctx, w.c, req, &v)
+		err = w.redemption.Validate(ctx, w.c, req, &v)
 		for i := range v.Redeemables { // what a redemption would be told
 			if reason := v.Redeemables[i].Result.Error; reason != nil && (basetest.KeyOf(err) == "" || basetest.KeyOf(err) == wire.KeyLockedBySession) {
 				err = reason
 			}
 		}
 	case linear.Release:
-		err = w.offers.ReleaseSession(ctx, w.c, in.Codes, in.Session)
+		err = w.redemption.ReleaseSession(ctx, w.c, in.Codes, in.Session)
 	case linear.Count:
 		var v *wire.Voucher
-		if v, err = w.offers.Voucher(ctx, w.c, in.Codes); err == nil {
+		if v, err = w.vouchers.Voucher(ctx, w.c, in.Codes); err == nil {
 			out.Used, out.Held = v.Redemption.RedeemedQuantity, v.Redemption.LockedQuantity.Value
 		}
 	}

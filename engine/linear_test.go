@@ -126,7 +126,7 @@ func runHistory(t *testing.T, shards int) {
 	for life := range historyLives + 1 {
 		e := open(t, fs, func(c *Config) { c.node.Logs = shards })
 		if life == 0 {
-			if _, err := e.offers.CreateCampaign(ctx, e.offers.Default(), basetest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
+			if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), basetest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
 				{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":3},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 				t.Fatal(err)
 			}
@@ -275,13 +275,13 @@ func (c *historian) resolve() {
 }
 
 func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
-	ctx, call := context.Background(), c.e.offers.Default()
+	ctx, call := context.Background(), c.e.campaigns.Default()
 	if c.ctx != nil {
 		ctx = c.ctx
 	}
 	switch in.Kind {
 	case linear.Create:
-		_, err = c.e.offers.AddVoucher(ctx, call, "Hot", in.Code, &wire.VoucherCreate{})
+		_, err = c.e.vouchers.AddVoucher(ctx, call, "Hot", in.Code, &wire.VoucherCreate{})
 	case linear.Redeem:
 		call.Key = in.Key
 		var r wire.RedeemResponse
@@ -289,17 +289,17 @@ func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
 			out.Redemption, out.Replayed = r.Redemptions[0].ID, r.Redemptions[0].Replayed
 		}
 	case linear.Rollback:
-		_, err = c.e.offers.Rollback(ctx, call, in.Redemption, &wire.RollbackRequest{})
+		_, err = c.e.orders.Rollback(ctx, call, in.Redemption, &wire.RollbackRequest{})
 	case linear.SetEnabled:
-		_, err = c.e.offers.SetVoucherEnabled(ctx, call, in.Code, in.On)
+		_, err = c.e.vouchers.SetVoucherEnabled(ctx, call, in.Code, in.On)
 	case linear.Get:
 		var v *wire.Voucher
-		if v, err = c.e.offers.Voucher(ctx, call, in.Code); err == nil {
+		if v, err = c.e.vouchers.Voucher(ctx, call, in.Code); err == nil {
 			out.Used, out.On = v.Redemption.RedeemedQuantity, v.Active
 		}
 	case linear.Validate:
 		v := new(wire.ValidationResponse)
-		if err = c.e.offers.Validate(ctx, call, basetest.Request(c.t, in.Code, ""), v); err == nil && !v.Valid {
+		if err = c.e.redemption.Validate(ctx, call, basetest.Request(c.t, in.Code, ""), v); err == nil && !v.Valid {
 			err = v.Redeemables[0].Result.Error
 		}
 	}

@@ -54,12 +54,12 @@ func TestACancelledImportReportsWhatItHasDone(t *testing.T) {
 	w.ok(w.bulk.RejectsCSV(t.Context(), w.c, id, left))
 	for i := 0; i < 20_000; i += 199 {
 		code := fmt.Sprintf("CODE-%d", i)
-		_, err := w.offers.Voucher(t.Context(), w.c, code)
+		_, err := w.vouchers.Voucher(t.Context(), w.c, code)
 		if listed := strings.Contains(left.String(), ","+code+","); listed != core.IsKey(err, wire.KeyNotFound) {
 			t.Errorf("%s is listed as left out: %v, and reading it says %v", code, listed, err)
 		}
 	}
-	gone, err := w.offers.DeleteCampaign(t.Context(), w.c, "Sale")
+	gone, err := w.campaigns.DeleteCampaign(t.Context(), w.c, "Sale")
 	w.ok(err)
 	_, err = w.bulk.CancelJob(t.Context(), w.c, gone.AsyncActionID)
 	w.wants(err, wire.KeyNotSupported)

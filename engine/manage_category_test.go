@@ -13,7 +13,7 @@ import (
 func TestCategoriesByID(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	category := func(name string, hierarchy int64) *wire.Category {
-		out, err := w.offers.PutCategory(ctx, w.c, "", &wire.CategoryPut{Name: wire.Some(name), Hierarchy: wire.Some(hierarchy)})
+		out, err := w.campaigns.PutCategory(ctx, w.c, "", &wire.CategoryPut{Name: wire.Some(name), Hierarchy: wire.Some(hierarchy)})
 		w.ok(err)
 		return out
 	}
@@ -23,7 +23,7 @@ func TestCategoriesByID(t *testing.T) {
 	if made.Category != "late" || made.CategoryID != late.ID {
 		t.Errorf("%+v", made)
 	}
-	_, err := w.offers.CreateVoucher(ctx, w.c, "X", basetest.Decode[wire.VoucherCreate](t, `{"category_id":"cat_none",`+ten))
+	_, err := w.vouchers.CreateVoucher(ctx, w.c, "X", basetest.Decode[wire.VoucherCreate](t, `{"category_id":"cat_none",`+ten))
 	w.wants(err, wire.KeyResourceNotFound)
 	w.shop().Create("NONE", `{`+ten)
 	sale := w.shop().TenPercent("Sale", `,"category_id":"`+early.ID+`"`, `,"redemption":{"quantity":null}`)
@@ -50,7 +50,7 @@ func TestCategoriesByID(t *testing.T) {
 	sorted("LATE EARLY NONE ")
 
 	for ref, name := range map[string]string{early.ID: "a campaign has it", late.ID: "the rules of the project name it"} {
-		_, err := w.offers.PutCategory(ctx, w.c, ref, &wire.CategoryPut{Name: wire.Some("new")})
+		_, err := w.campaigns.PutCategory(ctx, w.c, ref, &wire.CategoryPut{Name: wire.Some("new")})
 		if basetest.KeyOf(err) != wire.KeyInvalidPayload {
 			t.Errorf("renamed although %s: %v", name, err)
 		}
@@ -58,7 +58,7 @@ func TestCategoriesByID(t *testing.T) {
 	read := w.shop().Voucher("LATE")
 	f := func(name, id wire.Opt[string], want string) {
 		t.Helper()
-		out, err := w.offers.UpdateVoucher(ctx, w.c, "LATE", &wire.VoucherUpdate{Category: name, CategoryID: id})
+		out, err := w.vouchers.UpdateVoucher(ctx, w.c, "LATE", &wire.VoucherUpdate{Category: name, CategoryID: id})
 		w.ok(err)
 		if out.Category != want {
 			t.Errorf("%q, want %q", out.Category, want)
@@ -76,7 +76,7 @@ func TestCategoriesByID(t *testing.T) {
 // ask for the offers of one.
 func TestCategoriesOfTiers(t *testing.T) {
 	w := newWorld(t, 1)
-	spring, err := w.offers.PutCategory(t.Context(), w.c, "", &wire.CategoryPut{Name: wire.Some("spring")})
+	spring, err := w.campaigns.PutCategory(t.Context(), w.c, "", &wire.CategoryPut{Name: wire.Some("spring")})
 	w.ok(err)
 	tiers := w.promotion("Season", "", off(300, `,"category_id":"`+spring.ID+`"`), off(600, ""))
 	if tiers[0].Category != "spring" || string(tiers[0].CategoryID) != spring.ID || tiers[1].CategoryID != "" {
@@ -91,7 +91,7 @@ func TestCategoriesOfTiers(t *testing.T) {
 	}
 	f(`"category_id":{"conditions":{"$is":["`+spring.ID+`"]}}`, "300 off 300")
 	f(`"category":{"conditions":{"$is":["spring"]}}`, "300 off 300")
-	out, err := w.offers.UpdatePromotionTier(t.Context(), w.c, tiers[0].ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"category_id":null}`))
+	out, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, tiers[0].ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"category_id":null}`))
 	if w.ok(err); out.Category != "" {
 		t.Errorf("%+v", out)
 	}

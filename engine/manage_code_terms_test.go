@@ -37,12 +37,12 @@ func TestCodesFollowTheirOwnRules(t *testing.T) {
 		}
 		w.shop().Declined("OWN", order50, wire.KeyOrderRulesViolated)
 
-		w.wants(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
-		_, err := w.offers.UpdateVoucher(t.Context(), w.c, "OWN", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":[]}`))
+		w.wants(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "OWN", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":[]}`))
 		w.ok(err)
 		w.shop().Redeem("OWN", under50)
-		w.ok(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID))
-		_, err = w.offers.CreateVoucher(t.Context(), w.c, "NONE", basetest.Decode[wire.VoucherCreate](t, many+`"validation_rules":["`+rule.ID+`"]}`))
+		w.ok(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule.ID))
+		_, err = w.vouchers.CreateVoucher(t.Context(), w.c, "NONE", basetest.Decode[wire.VoucherCreate](t, many+`"validation_rules":["`+rule.ID+`"]}`))
 		w.wants(err, wire.KeyNotFound)
 	})
 }
@@ -56,7 +56,7 @@ func TestRuleAssignmentsOfAllSorts(t *testing.T) {
 	var ids []string
 	for _, code := range []string{"A", "B", "C"} {
 		v := w.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
-		a, err := w.offers.AssignValidationRule(t.Context(), w.c, rule, &wire.ValidationRuleAssign{RelatedObjectID: code})
+		a, err := w.campaigns.AssignValidationRule(t.Context(), w.c, rule, &wire.ValidationRuleAssign{RelatedObjectID: code})
 		w.ok(err)
 		if a.RelatedObjectID != v.ID || a.RelatedObjectType != wire.ObjectVoucher || a.RuleID != rule {
 			t.Errorf("%+v", a)
@@ -65,11 +65,11 @@ func TestRuleAssignmentsOfAllSorts(t *testing.T) {
 		w.advance(1000)
 	}
 	w.shop().Declined("A", under50, wire.KeyOrderRulesViolated)
-	_, err := w.offers.AssignValidationRule(t.Context(), w.c, other, &wire.ValidationRuleAssign{RelatedObjectID: "A"})
+	_, err := w.campaigns.AssignValidationRule(t.Context(), w.c, other, &wire.ValidationRuleAssign{RelatedObjectID: "A"})
 	w.wants(err, wire.KeyInvalidValidationRules)
 	f := func(q AssignmentQuery, want ...string) *wire.List[wire.RuleAssignment] {
 		t.Helper()
-		list, err := w.offers.RuleAssignments(t.Context(), w.c, q)
+		list, err := w.campaigns.RuleAssignments(t.Context(), w.c, q)
 		w.ok(err)
 		var got []string
 		for _, a := range list.Data {
@@ -87,20 +87,20 @@ func TestRuleAssignmentsOfAllSorts(t *testing.T) {
 	f(AssignmentQuery{Page: Page{Limit: 3, Cursor: first.NextCursor}}, campaign.ID)
 	first = f(AssignmentQuery{Page: Page{Limit: 3, Order: "created_at"}}, campaign.ID, ids[0], ids[1])
 	f(AssignmentQuery{Page: Page{Limit: 3, Order: "created_at", Cursor: first.NextCursor}}, ids[2])
-	shown, err := w.offers.ValidationRule(t.Context(), w.c, rule)
+	shown, err := w.campaigns.ValidationRule(t.Context(), w.c, rule)
 	w.ok(err)
 	if shown.AssignmentsCount != 4 {
 		t.Errorf("%d assignments", shown.AssignmentsCount)
 	}
-	w.ok(w.offers.UnassignValidationRule(t.Context(), w.c, rule, first.Data[1].ID))
+	w.ok(w.campaigns.UnassignValidationRule(t.Context(), w.c, rule, first.Data[1].ID))
 	w.shop().Redeem("A", under50)
-	w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "B"))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "B"))
 	f(AssignmentQuery{Rule: rule}, ids[2], campaign.ID)
 
-	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":["`+other+`"]}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":["`+other+`"]}`))
 	w.ok(err)
 	w.shop().Declined("SHOES", order50, wire.KeyOrderRulesViolated)
-	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":null}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":null}`))
 	w.ok(err)
 	w.shop().Redeem("SHOES", under50)
 }
@@ -127,7 +127,7 @@ func TestCodesHaveWindowsOfTheirOwn(t *testing.T) {
 	w.shop().Redeem("LATE", order)
 	w.at(epoch + 2*hour)
 	f(epoch + hour + 7*24*hour) // the first hour that is on a Friday, too
-	v, err := w.offers.UpdateVoucher(t.Context(), w.c, "LATE", basetest.Decode[wire.VoucherUpdate](t, `{"validity_hours":null}`))
+	v, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "LATE", basetest.Decode[wire.VoucherUpdate](t, `{"validity_hours":null}`))
 	w.ok(err)
 	if v.ValidityHours != nil || len(v.ValidityDayOfWeek) != 1 {
 		t.Errorf("%s", v.AppendJSON(nil))
@@ -151,7 +151,7 @@ func TestDraftsAreForDryRuns(t *testing.T) {
 	dry := basetest.Request(t, "SOON", order)
 	dry.Dry = true
 	w.ok(w.Redeem(t.Context(), w.c, dry, new(wire.RedeemResponse)))
-	_, err := w.offers.SetCampaignEnabled(t.Context(), w.c, "Soon", true)
+	_, err := w.campaigns.SetCampaignEnabled(t.Context(), w.c, "Soon", true)
 	w.ok(err)
 	w.shop().Redeem("SOON", order)
 }
@@ -184,19 +184,19 @@ func TestTiersFollowTheirOwnRules(t *testing.T) {
 	w.wants(err, wire.KeyOrderRulesViolated)
 	_, err = w.together("b", order50, own.ID)
 	w.ok(err)
-	if list, err := w.offers.RuleAssignments(t.Context(), w.c, AssignmentQuery{Rule: rule}); err != nil || list.Total != 1 || list.Data[0].RelatedObjectType != wire.ObjectPromotionTier || list.Data[0].RelatedObjectID != own.ID {
+	if list, err := w.campaigns.RuleAssignments(t.Context(), w.c, AssignmentQuery{Rule: rule}); err != nil || list.Total != 1 || list.Data[0].RelatedObjectType != wire.ObjectPromotionTier || list.Data[0].RelatedObjectID != own.ID {
 		t.Errorf("%+v, %v", list, err)
 	}
-	_, err = w.offers.AssignValidationRule(t.Context(), w.c, rule, &wire.ValidationRuleAssign{RelatedObjectType: wire.ObjectPromotionTier, RelatedObjectID: tiers[1].ID})
+	_, err = w.campaigns.AssignValidationRule(t.Context(), w.c, rule, &wire.ValidationRuleAssign{RelatedObjectType: wire.ObjectPromotionTier, RelatedObjectID: tiers[1].ID})
 	w.ok(err)
 	_, err = w.together("c", under50, tiers[1].ID)
 	w.wants(err, wire.KeyOrderRulesViolated)
-	_, err = w.offers.UpdatePromotionTier(t.Context(), w.c, own.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"validation_rules":[]}`))
+	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, own.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"validation_rules":[]}`))
 	w.ok(err)
 	_, err = w.together("d", under50, own.ID)
 	w.ok(err)
-	w.ok(w.offers.DeletePromotionTier(t.Context(), w.c, tiers[1].ID))
-	w.ok(w.offers.DeleteValidationRule(t.Context(), w.c, rule))
+	w.ok(w.campaigns.DeletePromotionTier(t.Context(), w.c, tiers[1].ID))
+	w.ok(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule))
 }
 
 // Without this the JavaScript SDK, which names what follows a rule in its own way, can assign none.
@@ -207,7 +207,7 @@ func TestRulesAreAssignedByTheNameOfTheObject(t *testing.T) {
 	tier := w.promotion("Cart", "", off(100, ""))[0]
 	campaign := w.shop().TenPercent("Shoes", "", "")
 	assign := func(body string) (*wire.RuleAssignment, error) {
-		return w.offers.AssignValidationRule(t.Context(), w.c, rule, basetest.Decode[wire.ValidationRuleAssign](t, body))
+		return w.campaigns.AssignValidationRule(t.Context(), w.c, rule, basetest.Decode[wire.ValidationRuleAssign](t, body))
 	}
 	f := func(body, object, id string) {
 		t.Helper()

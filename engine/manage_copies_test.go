@@ -27,14 +27,14 @@ func TestNoOpUpdateKeepsCopiesCurrent(t *testing.T) {
 
 	campaign := w.shop().Campaign(`{"name":"Twice","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":12}}}`)
 	for _, more := range []string{`{}`, `{"voucher":{"redemption":{"quantity":7}}}`} {
-		_, err := w.offers.UpdateCampaign(t.Context(), w.c, "Twice", basetest.Decode[wire.CampaignUpdate](t, edited(t, campaign, more)))
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Twice", basetest.Decode[wire.CampaignUpdate](t, edited(t, campaign, more)))
 		w.ok(err)
 	}
 
 	tier := w.promotion("Dec", "", off(100, ""))[0]
 	w.advance(1000)
 	for _, more := range []string{`{}`, `{"action":{"discount":{"type":"AMOUNT","amount_off":200}}}`} {
-		_, err := w.offers.UpdatePromotionTier(t.Context(), w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, more)))
+		_, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, more)))
 		w.ok(err)
 	}
 }
@@ -51,21 +51,21 @@ func TestOlderCopiesOfDocumentsUndoNothing(t *testing.T) {
 	reward, err := w.loyalty.CreateReward(ctx, w.c, basetest.Decode[wire.RewardPut](t, `{"name":"r","parameters":{"campaign":{"id":"Mugs"}}}`))
 	w.ok(err)
 	w.advance(1000)
-	_, err = w.offers.UpdatePromotionTier(ctx, w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"amount_off":200}}}`))
+	_, err = w.campaigns.UpdatePromotionTier(ctx, w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"amount_off":200}}}`))
 	w.ok(err)
 	for _, c := range []Call{w.c, w.shop().Keyed("tier")} {
-		_, err = w.offers.UpdatePromotionTier(ctx, c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, `{"banner":"x"}`)))
+		_, err = w.campaigns.UpdatePromotionTier(ctx, c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, `{"banner":"x"}`)))
 		w.wants(err, wire.KeyOutdatedCopy)
 	}
 	if now := w.tier(tier.ID); now.Action.Discount.AmountOff.Value != 200 || now.Banner != tier.Banner {
 		t.Error(jsonOf(t, now))
 	}
-	_, err = w.offers.UpdatePromotionTier(ctx, w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, w.tier(tier.ID), `{"active":false}`)))
+	_, err = w.campaigns.UpdatePromotionTier(ctx, w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, w.tier(tier.ID), `{"active":false}`)))
 	w.ok(err)
 
-	_, err = w.offers.UpdateValidationRule(ctx, w.c, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, `{"rules":`+strings.Replace(string(rule.Rules), "5000", "9000", 1)+`}`))
+	_, err = w.campaigns.UpdateValidationRule(ctx, w.c, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, `{"rules":`+strings.Replace(string(rule.Rules), "5000", "9000", 1)+`}`))
 	w.ok(err)
-	_, err = w.offers.UpdateValidationRule(ctx, w.c, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, edited(t, rule, `{"name":"x"}`)))
+	_, err = w.campaigns.UpdateValidationRule(ctx, w.c, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, edited(t, rule, `{"name":"x"}`)))
 	w.wants(err, wire.KeyOutdatedCopy)
 
 	_, err = w.loyalty.UpdateReward(ctx, w.c, reward.ID, basetest.Decode[wire.RewardPut](t, `{"parameters":{"campaign":{"id":"Caps"}}}`))
@@ -79,14 +79,14 @@ func TestOlderCopiesOfDocumentsUndoNothing(t *testing.T) {
 func TestAPromotionIsSentBack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.promotion("Dec", "", off(100, ""), off(200, ""))
-	was, err := w.offers.Campaign(t.Context(), w.c, "Dec")
+	was, err := w.campaigns.Campaign(t.Context(), w.c, "Dec")
 	w.ok(err)
 	text := edited(t, was, `{"description":"other"}`)
-	got, err := w.offers.UpdateCampaign(t.Context(), w.c, "Dec", basetest.Decode[wire.CampaignUpdate](t, text))
+	got, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Dec", basetest.Decode[wire.CampaignUpdate](t, text))
 	if w.ok(err); got.Description != "other" {
 		t.Error(jsonOf(t, got))
 	}
-	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Dec", basetest.Decode[wire.CampaignUpdate](t, strings.Replace(text, `"amount_off":200`, `"amount_off":300`, 1)))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Dec", basetest.Decode[wire.CampaignUpdate](t, strings.Replace(text, `"amount_off":200`, `"amount_off":300`, 1)))
 	if w.wants(err, wire.KeyNotSupported); !strings.Contains(err.Error(), "PUT /v1/promotions/tiers/{id}") {
 		t.Error(err)
 	}
@@ -113,8 +113,8 @@ func TestCodesAreListedByEnabledState(t *testing.T) {
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":100},"active":false}`)
 	for active, want := range map[string]string{"true": "ON", "false": "OFF"} {
 		q := VoucherQuery{Page: Page{}.Match("active", active)}
-		list, err := w.offers.Vouchers(t.Context(), w.c, q)
-		for ; err == nil && len(list.Data) == 0; list, err = w.offers.Vouchers(t.Context(), w.c, q) {
+		list, err := w.vouchers.Vouchers(t.Context(), w.c, q)
+		for ; err == nil && len(list.Data) == 0; list, err = w.vouchers.Vouchers(t.Context(), w.c, q) {
 			runtime.Gosched() // lists follow the changes
 		}
 		if w.ok(err); len(list.Data) != 1 || list.Data[0].Code != want {
@@ -132,25 +132,25 @@ func TestWhatIsReadCanBeSentToAnotherServer(t *testing.T) {
 	from.shop().Add("Sale", "SALE-1", `{}`)
 	from.promotion("Dec", "", off(100, ""), off(200, ""))
 	for _, name := range []string{"Sale", "Dec"} {
-		m, err := from.offers.Campaign(ctx, from.c, name)
+		m, err := from.campaigns.Campaign(ctx, from.c, name)
 		from.ok(err)
 		to.shop().Campaign(edited(t, m, `{}`))
 	}
-	code, err := to.offers.CreateVoucher(ctx, to.c, "", basetest.Decode[wire.VoucherCreate](t, edited(t, from.shop().Voucher("SALE-1"), `{}`)))
+	code, err := to.vouchers.CreateVoucher(ctx, to.c, "", basetest.Decode[wire.VoucherCreate](t, edited(t, from.shop().Voucher("SALE-1"), `{}`)))
 	if to.ok(err); code.Code != "SALE-1" || code.Campaign != "Sale" {
 		t.Error(jsonOf(t, code))
 	}
 	for _, body := range []string{`{"source_id":"ann","name":"Ann"}`, `{"email":"bert@example.com"}`, `{"phone":"+49 151 5550000"}`, `{"name":"Carl"}`} {
-		was, err := from.offers.PutCustomer(ctx, from.c, basetest.Decode[wire.Customer](t, body))
+		was, err := from.customers.PutCustomer(ctx, from.c, basetest.Decode[wire.Customer](t, body))
 		from.ok(err)
 		for _, w := range []*world{from, to, to} {
-			now, err := w.offers.PutCustomer(ctx, w.c, basetest.Decode[wire.Customer](t, edited(t, was, `{}`)))
+			now, err := w.customers.PutCustomer(ctx, w.c, basetest.Decode[wire.Customer](t, edited(t, was, `{}`)))
 			if w.ok(err); now.SourceID != was.SourceID || now.Email != was.Email || now.Phone != was.Phone || now.Name != was.Name || (w == from) != (now.ID == was.ID) {
 				t.Errorf("%s became %s", jsonOf(t, was), jsonOf(t, now))
 			}
 		}
 	}
-	_, err = to.offers.PutCustomer(ctx, to.c, &wire.Customer{ID: "cust_elsewhere"})
+	_, err = to.customers.PutCustomer(ctx, to.c, &wire.Customer{ID: "cust_elsewhere"})
 	to.wants(err, wire.KeyResourceNotFound)
 }
 

@@ -13,22 +13,22 @@ import (
 // put is a customer by POST; the body is its JSON.
 func (w *world) put(key, body string) (*wire.CustomerAnswer, error) {
 	w.t.Helper()
-	return w.offers.PutCustomer(context.Background(), w.shop().Keyed(key), basetest.Decode[wire.Customer](w.t, body))
+	return w.customers.PutCustomer(context.Background(), w.shop().Keyed(key), basetest.Decode[wire.Customer](w.t, body))
 }
 
 func (w *world) patch(key, ref, body string) (*wire.CustomerAnswer, error) {
 	w.t.Helper()
-	return w.offers.UpdateCustomer(context.Background(), w.shop().Keyed(key), ref, basetest.Decode[wire.CustomerUpdate](w.t, body))
+	return w.customers.UpdateCustomer(context.Background(), w.shop().Keyed(key), ref, basetest.Decode[wire.CustomerUpdate](w.t, body))
 }
 
 func (w *world) forget(key, ref string) error {
 	w.t.Helper()
-	return w.offers.DeleteCustomer(context.Background(), w.shop().Keyed(key), ref)
+	return w.customers.DeleteCustomer(context.Background(), w.shop().Keyed(key), ref)
 }
 
 func (w *world) named(ref, name string) {
 	w.t.Helper()
-	got, err := w.offers.Customer(context.Background(), w.c, ref)
+	got, err := w.customers.Customer(context.Background(), w.c, ref)
 	w.ok(err)
 	if got.Name != name {
 		w.t.Fatalf("%s is called %q, want %q", ref, got.Name, name)
@@ -85,7 +85,7 @@ func TestKeysOfCustomers(t *testing.T) {
 		w.ok(w.forget("k9", "ann"))
 		w.wants(w.forget("other", "ann"), wire.KeyNotFound)
 		retries() // of a customer who is gone: the stored outcome, and nobody is created
-		_, err = w.offers.Customer(context.Background(), w.c, "ann")
+		_, err = w.customers.Customer(context.Background(), w.c, "ann")
 		w.wants(err, wire.KeyNotFound)
 		fresh, err := w.put("k10", `{"source_id":"ann","name":"New"}`)
 		w.ok(err)
@@ -191,7 +191,7 @@ func TestCustomersCreatedAtOneInstant(t *testing.T) {
 			}
 			put := func(key, more string) func(context.Context) error {
 				return func(ctx context.Context) error {
-					_, err := w.offers.PutCustomer(ctx, w.shop().Keyed(key), basetest.Decode[wire.Customer](t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
+					_, err := w.customers.PutCustomer(ctx, w.shop().Keyed(key), basetest.Decode[wire.Customer](t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
 					return err
 				}
 			}
@@ -210,7 +210,7 @@ func TestCustomersCreatedAtOneInstant(t *testing.T) {
 				here.Wait()
 			})
 			all.Wait()
-			got, err := w.offers.Customer(context.Background(), w.c, source)
+			got, err := w.customers.Customer(context.Background(), w.c, source)
 			w.ok(err)
 			if got.Name != "Ann" || got.Email != "ann@x" || got.Phone != "1" || got.Description != "d" {
 				t.Fatalf("a profile was lost: %+v", got)
@@ -234,13 +234,13 @@ func TestBatchesKeepTheirOrderWithNewCustomers(t *testing.T) {
 			req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 			w.ok(req.Decode([]byte(`{"redemptions":[` + item("A", fmt.Sprintf(`"new-%d","name":"Ann"`, i)) + `,` +
 				item("B", fmt.Sprintf(`"new-%d","email":"ann@x"`, i)) + `,` + item("B", `"known"`) + `]}`)))
-			w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+			w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 			for n, status := range []int{200, 200, 400} {
 				if out.Results[n].Status != status {
 					t.Fatalf("round %d, item %d: %d %+v", i, n, out.Results[n].Status, out.Results[n].Error)
 				}
 			}
-			got, err := w.offers.Customer(context.Background(), w.c, fmt.Sprint("new-", i))
+			got, err := w.customers.Customer(context.Background(), w.c, fmt.Sprint("new-", i))
 			w.ok(err)
 			if got.Name != "Ann" || got.Email != "ann@x" {
 				t.Fatalf("a profile was lost: %+v", got)

@@ -17,7 +17,7 @@ import (
 
 func (w *world) merge(key, into, from string) (*wire.CustomerAnswer, error) {
 	w.t.Helper()
-	return w.offers.MergeCustomers(context.Background(), w.shop().Keyed(key), into, &wire.CustomerMerge{From: from})
+	return w.customers.MergeCustomers(context.Background(), w.shop().Keyed(key), into, &wire.CustomerMerge{From: from})
 }
 
 // What two customers did, hold and are called belongs to one of them afterwards; and what
@@ -46,7 +46,7 @@ func TestMergedCustomersAreOne(t *testing.T) {
 			t.Fatalf("%s is %s, want %s", identity, r.Customer.ID, ann.ID)
 		}
 	}
-	_, err = w.offers.Rollback(ctx, w.c, old.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.c, old.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Redeem("TWO", customer(`"source_id":"ann"`))
 	w.shop().Declined("TWO", customer(`"source_id":"a.smith"`), wire.KeyQuantityExceeded)
@@ -64,8 +64,8 @@ func TestMergedCustomersAreOne(t *testing.T) {
 	w.wants(err, wire.KeyResourceNotFound)
 	_, err = w.merge("", "nobody", "ann")
 	w.wants(err, wire.KeyNotFound)
-	w.ok(w.offers.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
-	list, err := w.offers.Customers(ctx, w.c, CustomerQuery{Page: Page{Limit: 10, Number: 1}})
+	w.ok(w.domain.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
+	list, err := w.customers.Customers(ctx, w.c, CustomerQuery{Page: Page{Limit: 10, Number: 1}})
 	if w.ok(err); list.Total != 1 || list.Data[0].Summary.Redemptions.TotalSucceeded != 7 {
 		t.Fatalf("%d customers: %+v", list.Total, list.Data)
 	}
@@ -75,7 +75,7 @@ func TestMergedCustomersAreOne(t *testing.T) {
 	w.named(other.ID, "Ann")
 	w.ok(w.forget("", other.ID))
 	for _, ref := range []string{"ann", "a.smith", ann.ID, other.ID} {
-		_, err := w.offers.Customer(ctx, w.c, ref)
+		_, err := w.customers.Customer(ctx, w.c, ref)
 		w.wants(err, wire.KeyNotFound)
 	}
 	if r := w.shop().Redeem("TWO", customer(`"phone":"+491512345678"`)); r.Customer.ID == ann.ID {
@@ -114,7 +114,7 @@ func TestMergesInAChain(t *testing.T) {
 			w.shop().Declined(code, identity(name), wire.KeyQuantityExceeded)
 		}
 	}
-	_, err := w.offers.Rollback(ctx, w.c, old["d"], &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(ctx, w.c, old["d"], &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Redeem("CHAIN", identity("b"))
 	w.shop().Declined("CHAIN", identity("d"), wire.KeyQuantityExceeded)
@@ -123,7 +123,7 @@ func TestMergesInAChain(t *testing.T) {
 	w.reopen()
 	for _, name := range names {
 		for _, ref := range []string{name, ids[name]} {
-			_, err := w.offers.Customer(ctx, w.c, ref)
+			_, err := w.customers.Customer(ctx, w.c, ref)
 			w.wants(err, wire.KeyNotFound)
 		}
 	}
@@ -159,8 +159,8 @@ func TestMergesThatCross(t *testing.T) {
 				if _, err := w.merge("", into, from); err != nil {
 					t.Errorf("%s into %s: %v", from, into, err)
 				}
-				a, err := w.offers.Customer(context.Background(), w.c, into)
-				b, err2 := w.offers.Customer(context.Background(), w.c, from)
+				a, err := w.customers.Customer(context.Background(), w.c, into)
+				b, err2 := w.customers.Customer(context.Background(), w.c, from)
 				if err != nil || err2 != nil || b.ID != a.ID && !slices.Contains(b.MergedIDs, a.ID) {
 					t.Errorf("%s and %s are one, and are %+v %v and %+v %v", into, from, a, err, b, err2)
 				}
@@ -214,7 +214,7 @@ func TestMergeBesideDeletion(t *testing.T) {
 			}
 		})
 		wg.Wait()
-		_, err := w.offers.Customer(context.Background(), w.c, a)
+		_, err := w.customers.Customer(context.Background(), w.c, a)
 		if merged == nil {
 			w.wants(err, wire.KeyNotFound)
 			continue
@@ -247,7 +247,7 @@ func TestMergedCustomersStayErased(t *testing.T) {
 		w.ok(err)
 		again := open(t, w.fs, func(c *Config) { c.Dir, c.Clock = "restored-"+backup, w.clock })
 		for _, ref := range []string{"ann", guest.ID} {
-			_, err := again.offers.Customer(ctx, again.offers.Default(), ref)
+			_, err := again.customers.Customer(ctx, again.campaigns.Default(), ref)
 			w.wants(err, wire.KeyNotFound)
 		}
 	}

@@ -20,7 +20,7 @@ func TestADiscountKeepsWhatAChangeDoesNotName(t *testing.T) {
 		if w.ok(err); jsonOf(t, got.Discount) != jsonOf(t, wanted) {
 			t.Errorf("%s and %s: %s", now, change, jsonOf(t, got.Discount))
 		}
-		w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "CODE"))
+		w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "CODE"))
 	}
 	const order, items = `"effect":"APPLY_TO_ORDER"`, `"effect":"APPLY_TO_ITEMS"`
 	const cap = `{"type":"PERCENT","percent_off":12,"amount_limit":700}`
@@ -50,12 +50,12 @@ func TestADiscountKeepsWhatAChangeDoesNotName(t *testing.T) {
 
 	w.shop().Create("PLAIN", `{"discount":{"type":"PERCENT","percent_off":12,"amount_limit":null,"buy":null,"applicable_to":null,"amounts":null}}`)
 	w.shop().Campaign(`{"name":"Xmas","voucher":{"type":"DISCOUNT_VOUCHER","discount":` + cap + `}}`)
-	campaign, err := w.offers.UpdateCampaign(t.Context(), w.c, "Xmas", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":{"type":"PERCENT","percent_off":40}}}`))
+	campaign, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Xmas", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":{"type":"PERCENT","percent_off":40}}}`))
 	if w.ok(err); campaign.Voucher.Discount.AmountLimit != wire.Some[int64](700) || campaign.Voucher.Discount.PercentOff.Value != 4000 {
 		t.Error(jsonOf(t, campaign.Voucher))
 	}
 	id := w.promotion("Dec", "", `{"name":"a","action":{"discount":`+cap+`}}`)[0].ID
-	tier, err := w.offers.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"percent_off":40}}}`))
+	tier, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"percent_off":40}}}`))
 	if w.ok(err); tier.Action.Discount.AmountLimit != wire.Some[int64](700) || tier.Action.Discount.PercentOff.Value != 4000 {
 		t.Error(jsonOf(t, tier))
 	}

@@ -41,7 +41,7 @@ func TestEffectsFromRequestToReceipt(t *testing.T) {
 		if got := taken(r.Order); got != want {
 			t.Errorf("%s: redeemed %s, want %s", discount, got, want)
 		}
-		later, err := w.offers.Redemption(context.Background(), w.c, r.ID)
+		later, err := w.orders.Redemption(context.Background(), w.c, r.ID)
 		w.ok(err)
 		if a, b := string(later.Redemption.AppendJSON(nil)), string(r.AppendJSON(nil)); a != b {
 			t.Errorf("%s\nlater %s\nfirst %s", discount, a, b)
@@ -118,7 +118,7 @@ func TestDiscountsThatMeanNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(discount, field string) {
 		t.Helper()
-		_, err := w.offers.CreateVoucher(context.Background(), w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
+		_, err := w.vouchers.CreateVoucher(context.Background(), w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
 		var e *wire.Error
 		if !errors.As(err, &e) || e.Field != field || e.Key != wire.KeyInvalidVoucher {
 			t.Errorf("%s: %v, want %s", discount, err, field)

@@ -12,7 +12,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -67,9 +67,9 @@ func TestEnableAndDisableApplyWhenAcknowledged(t *testing.T) {
 				asked.Store(gen)
 				var err error
 				if what == "campaign" {
-					_, err = w.offers.SetCampaignEnabled(ctx, w.c, camp, gen%2 == 0)
+					_, err = w.campaigns.SetCampaignEnabled(ctx, w.c, camp, gen%2 == 0)
 				} else {
-					_, err = w.offers.SetVoucherEnabled(ctx, w.c, codes[0], gen%2 == 0)
+					_, err = w.vouchers.SetVoucherEnabled(ctx, w.c, codes[0], gen%2 == 0)
 				}
 				if err != nil {
 					t.Error(err)
@@ -100,13 +100,13 @@ func TestEvaluatedBeforeDisable(t *testing.T) {
 		camp := w.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`).ID
 		w.shop().Add(camp, "OLD", `{}`)
 		c := w.shop().Keyed("old")
-		r := w.offers.NewRedemption(&c, basetest.Request(t, "OLD", ""))
+		r := w.redemption.NewRedemption(&c, basetest.Request(t, "OLD", ""))
 		defer r.Release()
 		w.ok(r.Begin(ctx))
-		if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
+		if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
 			t.Fatalf("verdict %d, %v", v, err)
 		}
-		_, err := w.offers.SetCampaignEnabled(ctx, w.c, camp, false)
+		_, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, false)
 		w.ok(err)
 		reply, err := r.Propose(ctx)
 		w.ok(err)
@@ -125,14 +125,14 @@ func TestDeclineIsNotOlderThanTheFence(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	camp := w.shop().TenPercent("F", "", "")
 	w.shop().Add(camp.ID, "F", `{}`)
-	_, err := w.offers.SetCampaignEnabled(ctx, w.c, camp.ID, false)
+	_, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp.ID, false)
 	w.ok(err)
 	// The shard knows of a change that this node's catalog has not applied yet.
 	ahead := w.core.Catalog.View().Index() + 1000
 	w.ok(w.core.RaiseShards(ctx, &w.c, catalog.Fence{Scope: catalog.CampaignFence, Ordinal: w.core.Catalog.View().Campaign(1).Ordinal, Index: ahead}))
 	cancel()
 	c := w.c
-	r := w.offers.NewRedemption(&c, basetest.Request(t, "F", ""))
+	r := w.redemption.NewRedemption(&c, basetest.Request(t, "F", ""))
 	defer r.Release()
 	w.ok(r.Begin(context.Background()))
 	if _, err := r.Attempt(ctx); err == nil || basetest.KeyOf(err) == wire.KeyVoucherDisabled {
@@ -156,10 +156,10 @@ func TestRevokedKeys(t *testing.T) {
 		first, err := w.shop().TryAs(c, "REV", "")
 		w.ok(err)
 		late := Call{Caller: caller, Key: "late"}
-		r := w.offers.NewRedemption(&late, basetest.Request(t, "REV", ""))
+		r := w.redemption.NewRedemption(&late, basetest.Request(t, "REV", ""))
 		defer r.Release()
 		w.ok(r.Begin(ctx))
-		if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
+		if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
 			t.Fatalf("verdict %d, %v", v, err)
 		}
 		token, err := w.people.OAuthToken([]byte(k.AppID), []byte(k.Secret))
@@ -182,13 +182,13 @@ func TestRevokedKeys(t *testing.T) {
 		for name, ask := range map[string]func() error{
 			"redeem": func() error { _, err := w.shop().TryAs(c, "REV", ""); return err },
 			"validate": func() error {
-				return w.offers.Validate(ctx, c, basetest.Request(t, "REV", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, c, basetest.Request(t, "REV", ""), new(wire.ValidationResponse))
 			},
-			"rollback": func() error { _, err := w.offers.Rollback(ctx, c, first.ID, &wire.RollbackRequest{}); return err },
-			"voucher":  func() error { _, err := w.offers.Voucher(ctx, c, "REV"); return err },
-			"create":   func() error { _, err := w.offers.CreateVoucher(ctx, c, "NEW", &wire.VoucherCreate{}); return err },
-			"list":     func() error { _, err := w.offers.Vouchers(ctx, c, VoucherQuery{}); return err },
-			"customer": func() error { _, err := w.offers.PutCustomer(ctx, c, &wire.Customer{SourceID: "x"}); return err },
+			"rollback": func() error { _, err := w.orders.Rollback(ctx, c, first.ID, &wire.RollbackRequest{}); return err },
+			"voucher":  func() error { _, err := w.vouchers.Voucher(ctx, c, "REV"); return err },
+			"create":   func() error { _, err := w.vouchers.CreateVoucher(ctx, c, "NEW", &wire.VoucherCreate{}); return err },
+			"list":     func() error { _, err := w.vouchers.Vouchers(ctx, c, VoucherQuery{}); return err },
+			"customer": func() error { _, err := w.customers.PutCustomer(ctx, c, &wire.Customer{SourceID: "x"}); return err },
 		} {
 			if k := basetest.KeyOf(ask()); k != wire.KeyUnauthorized {
 				t.Errorf("%s with a revoked key: %q", name, k)
@@ -208,13 +208,13 @@ func TestFreshCodesAndCampaignsAreEverywhere(t *testing.T) {
 		for g := range 2 {
 			wg.Go(func() {
 				for i := range 12 {
-					camp, err := w.offers.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, fmt.Sprintf(
+					camp, err := w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, fmt.Sprintf(
 						`{"name":"F-%d-%d","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`, g, i)))
 					if err != nil {
 						t.Errorf("campaign: %v", err)
 						return
 					}
-					v, err := w.offers.AddVoucher(ctx, w.c, camp.ID, "", &wire.VoucherCreate{})
+					v, err := w.vouchers.AddVoucher(ctx, w.c, camp.ID, "", &wire.VoucherCreate{})
 					if err != nil {
 						t.Errorf("code: %v", err)
 						return
@@ -231,10 +231,10 @@ func TestFreshCodesAndCampaignsAreEverywhere(t *testing.T) {
 					if err := w.Redeem(ctx, w.c, basetest.Request(t, f.code, ""), &out); err != nil {
 						t.Errorf("%s of %s: %v", f.code, f.campaign, err)
 					}
-					if v, err := w.offers.Voucher(ctx, w.c, f.code); err != nil || v.Campaign != f.campaign {
+					if v, err := w.vouchers.Voucher(ctx, w.c, f.code); err != nil || v.Campaign != f.campaign {
 						t.Errorf("%s: %v", f.code, err)
 					}
-					if _, err := w.offers.Campaign(ctx, w.c, f.campaign); err != nil {
+					if _, err := w.campaigns.Campaign(ctx, w.c, f.campaign); err != nil {
 						t.Errorf("%s: %v", f.campaign, err)
 					}
 				}
@@ -273,7 +273,7 @@ func TestDeletedCampaigns(t *testing.T) {
 		wg.Go(func() {
 			defer close(done)
 			var err error
-			if accepted, err = w.offers.DeleteCampaign(ctx, w.shop().Keyed("del"), camp); err != nil {
+			if accepted, err = w.campaigns.DeleteCampaign(ctx, w.shop().Keyed("del"), camp); err != nil {
 				t.Errorf("delete: %v", err)
 			}
 		})
@@ -282,14 +282,14 @@ func TestDeletedCampaigns(t *testing.T) {
 		if t.Failed() {
 			return
 		}
-		again, err := w.offers.DeleteCampaign(ctx, w.shop().Keyed("del"), camp)
+		again, err := w.campaigns.DeleteCampaign(ctx, w.shop().Keyed("del"), camp)
 		if err != nil || again.AsyncActionID != accepted.AsyncActionID {
 			t.Errorf("the retry of the delete: %+v %v", again, err)
 		}
 		for i := range 16 {
 			code := fmt.Sprint("G-", i)
 			w.shop().Declined(code, "", wire.KeyNotFound)
-			_, err := w.offers.Voucher(ctx, w.c, code)
+			_, err := w.vouchers.Voucher(ctx, w.c, code)
 			w.wants(err, wire.KeyNotFound)
 			id, ok := redeemed.Load(i)
 			if !ok {
@@ -299,11 +299,11 @@ func TestDeletedCampaigns(t *testing.T) {
 			if err != nil || r.ID != id {
 				t.Errorf("%s: the retry of a success says %v", code, err)
 			}
-			if _, err := w.offers.Redemption(ctx, w.c, id.(string)); err != nil {
+			if _, err := w.orders.Redemption(ctx, w.c, id.(string)); err != nil {
 				t.Errorf("%s: %v", code, err)
 			}
 		}
-		_, err = w.offers.AddVoucher(ctx, w.c, camp, "G-NEW", &wire.VoucherCreate{})
+		_, err = w.vouchers.AddVoucher(ctx, w.c, camp, "G-NEW", &wire.VoucherCreate{})
 		w.wants(err, wire.KeyNotFound)
 		job, err := w.bulk.AsyncAction(ctx, w.c, accepted.AsyncActionID)
 		if err != nil || job.Status != string(catalog.JobDone) {
@@ -324,7 +324,7 @@ func TestOwedFencesAreDriven(t *testing.T) {
 	c := w.shop().Keyed("off")
 	reply, err := w.core.ChangeCatalog(ctx, &c, core.OpEnable, struct{ Switch string }{camp}, body) // and here the node dies
 	w.ok(err)
-	_, err = w.offers.SetCampaignEnabled(ctx, c, camp, false)
+	_, err = w.campaigns.SetCampaignEnabled(ctx, c, camp, false)
 	w.ok(err)
 	for _, g := range w.core.Shards {
 		if f := g.State.Fence(found.Project, found.Ordinal); f < reply.Fence.Index {
@@ -345,10 +345,10 @@ func TestAFenceThatIsOwedIsRaised(t *testing.T) {
 	camp := w.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add(camp.ID, "OLD", `{}`)
 	call := w.shop().Keyed("old")
-	r := w.offers.NewRedemption(&call, basetest.Request(t, "OLD", ""))
+	r := w.redemption.NewRedemption(&call, basetest.Request(t, "OLD", ""))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
-	if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
+	if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	campaign, _ := w.core.Catalog.View().CampaignByRef(w.c.Caller.Project, camp.ID)

@@ -21,7 +21,7 @@ func (w *world) importJob(c Call, req *ImportRequest, file string) *wire.Accepte
 
 func (w *world) campaignNamed(name string) *wire.Campaign {
 	w.t.Helper()
-	out, err := w.offers.Campaign(context.Background(), w.c, name)
+	out, err := w.campaigns.Campaign(context.Background(), w.c, name)
 	w.ok(err)
 	return out
 }
@@ -52,7 +52,7 @@ func TestCampaignsComeWithTheirCodes(t *testing.T) {
 	if notes := strings.Join(tried.Notes, "; "); !strings.Contains(notes, "the limits of the campaign =Sale start from zero") || strings.Contains(notes, "Cards count") {
 		t.Error(notes)
 	}
-	if _, err := other.offers.Campaign(ctx, other.c, "Cards"); err == nil {
+	if _, err := other.campaigns.Campaign(ctx, other.c, "Cards"); err == nil {
 		t.Fatal("a dry run made a campaign")
 	}
 	req.DryRun = false
@@ -74,7 +74,7 @@ func TestCampaignsComeWithTheirCodes(t *testing.T) {
 		t.Errorf("it is in %s", v.Campaign)
 	}
 	// What the campaign says follows it, and what the code says itself stays.
-	_, err = other.offers.UpdateCampaign(ctx, other.c, "=Sale", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"percent_off":15}}}`))
+	_, err = other.campaigns.UpdateCampaign(ctx, other.c, "=Sale", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"percent_off":15}}}`))
 	other.ok(err)
 	if a, b := other.shop().Voucher("SALE-1").Discount.PercentOff.Value, other.shop().Voucher("SALE-2").Discount.PercentOff.Value; a != 1500 || b != 2000 {
 		t.Errorf("%d and %d", a, b)
@@ -85,7 +85,7 @@ func TestCampaignsComeWithTheirCodes(t *testing.T) {
 	_, err = other.bulk.UndoJob(ctx, other.c, job.AsyncActionID)
 	other.ok(err)
 	other.awaitJobs()
-	if _, err := other.offers.Campaign(ctx, other.c, "=Sale"); err == nil {
+	if _, err := other.campaigns.Campaign(ctx, other.c, "=Sale"); err == nil {
 		t.Error("the campaign of an undone import is there")
 	}
 	if n := other.campaignNamed("Cards").VouchersCount; n != 1 {
@@ -149,7 +149,7 @@ func TestAProgramComesWithItsRules(t *testing.T) {
 	w, other := newWorld(t, 1), newWorld(t, 1)
 	first, second := w.rule(from50), w.rule(`{"1":{"name":"order.amount","conditions":{"$less_than":[90000]}}}`)
 	w.shop().Campaign(`{"name":"club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":7}},"validation_rules":["` + first.ID + `"]}`)
-	_, err := w.offers.AssignValidationRule(ctx, w.c, second.ID, &wire.ValidationRuleAssign{RelatedObjectType: wire.ObjectCampaign, RelatedObjectID: "club"})
+	_, err := w.campaigns.AssignValidationRule(ctx, w.c, second.ID, &wire.ValidationRuleAssign{RelatedObjectType: wire.ObjectCampaign, RelatedObjectID: "club"})
 	w.ok(err)
 	w.earningRules("club", `[{"loyalty":{"type":"FIXED","points":3},"validation_rule_id":"`+first.ID+`","source":{"banner":"3 an order"}},
 		{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}},"active":false}]`)
@@ -164,9 +164,9 @@ func TestAProgramComesWithItsRules(t *testing.T) {
 	if n := other.campaignNamed("club").ValidationAssignment.Total; n != 2 {
 		t.Errorf("it follows %d rules", n)
 	}
-	assigned, err := other.offers.RuleAssignments(ctx, other.c, AssignmentQuery{Related: other.campaignNamed("club").ID, Page: Page{Limit: 10}})
+	assigned, err := other.campaigns.RuleAssignments(ctx, other.c, AssignmentQuery{Related: other.campaignNamed("club").ID, Page: Page{Limit: 10}})
 	other.ok(err)
-	other.ok(other.offers.UnassignValidationRule(ctx, other.c, assigned.Data[0].RuleID, assigned.Data[0].ID))
+	other.ok(other.campaigns.UnassignValidationRule(ctx, other.c, assigned.Data[0].RuleID, assigned.Data[0].ID))
 	if n := other.campaignNamed("club").ValidationAssignment.Total; n != 1 {
 		t.Errorf("%d rules remain after unassigning one of two", n)
 	}

@@ -25,7 +25,7 @@ func TestACancelledOrderReportsThatACardStaysCharged(t *testing.T) {
 	f("by-card", "PAID", false)
 	f("by-card", "CANCELED", true)
 	f("discounted", "CANCELED", false)
-	_, err := w.offers.Rollback(t.Context(), w.c, paid.ID, new(wire.RollbackRequest))
+	_, err := w.orders.Rollback(t.Context(), w.c, paid.ID, new(wire.RollbackRequest))
 	w.ok(err)
 	f("by-card", "CANCELED", false)
 

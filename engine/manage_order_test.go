@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -20,19 +21,19 @@ func (w *world) putOrder(body string) (*wire.OrderCalculated, error) {
 	w.t.Helper()
 	var req wire.OrderPut
 	w.ok(req.Decode([]byte(body)))
-	return w.offers.PutOrder(context.Background(), w.c, &req)
+	return w.orders.PutOrder(context.Background(), w.c, &req)
 }
 
 func (w *world) changeOrder(ref, body string) (*wire.OrderCalculated, error) {
 	w.t.Helper()
 	var req wire.OrderPut
 	w.ok(req.Decode([]byte(body)))
-	return w.offers.UpdateOrder(context.Background(), w.c, ref, &req)
+	return w.orders.UpdateOrder(context.Background(), w.c, ref, &req)
 }
 
 func (w *world) order(ref string) *wire.OrderCalculated {
 	w.t.Helper()
-	out, err := w.offers.Order(context.Background(), w.c, ref)
+	out, err := w.orders.Order(context.Background(), w.c, ref)
 	w.ok(err)
 	return out
 }
@@ -40,8 +41,8 @@ func (w *world) order(ref string) *wire.OrderCalculated {
 // ordersOf is how many orders of which sum a customer has.
 func (w *world) ordersOf(identity string) (count, amount int64) {
 	w.t.Helper()
-	w.ok(w.offers.AwaitViews(w.t.Context()))
-	c, err := w.offers.Customer(w.t.Context(), w.c, identity)
+	w.ok(w.customers.AwaitViews(w.t.Context()))
+	c, err := w.customers.Customer(w.t.Context(), w.c, identity)
 	w.ok(err)
 	return c.Summary.Orders.TotalCount, c.Summary.Orders.TotalAmount
 }
@@ -95,7 +96,7 @@ func TestAPaidOrderAndItsRedemptionsCountOnce(t *testing.T) {
 	put(order+`,"status":"PAID"}`, 1, 1500)
 	red := w.shop().Redeem("FIVE", `,"customer":{"source_id":"ann"},"order":{"source_id":"o-1","amount":1500}`)
 	put(order+`,"status":"FULFILLED"}`, 1, 1500)
-	_, err := w.offers.Rollback(t.Context(), w.c, red.ID, &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(t.Context(), w.c, red.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	put(`{"source_id":"o-2","customer":{"source_id":"ann"},"amount":100,"status":"PAID"}`, 2, 1600)
 	put(order+`,"status":"CANCELED"}`, 1, 100)
@@ -137,7 +138,7 @@ func TestAnOrderOfSeveralRequestsCountsOnce(t *testing.T) {
 	_, err = w.putOrder(`{"source_id":"o-3","customer":{"source_id":"ann"},"amount":90000,"currency":"SEK","status":"PAID"}`)
 	w.ok(err)
 	f(3, 4000)
-	c, err := w.offers.Customer(t.Context(), w.c, "ann")
+	c, err := w.customers.Customer(t.Context(), w.c, "ann")
 	if w.ok(err); c.Summary.Orders.LastOrderAmount != 3000 {
 		t.Errorf("%+v: kronor are no euros", c.Summary.Orders)
 	}
@@ -172,7 +173,7 @@ func TestARedemptionHasAnOrder(t *testing.T) {
 	}
 	f := func(q OrderQuery, want ...string) {
 		t.Helper()
-		list, err := w.offers.Orders(t.Context(), w.c, q)
+		list, err := w.orders.Orders(t.Context(), w.c, q)
 		w.ok(err)
 		var ids []string
 		for i := range list.Data {
@@ -193,15 +194,15 @@ func TestOrdersAreWrittenOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	var req wire.OrderPut
 	w.ok(req.Decode([]byte(`{"amount":700,"status":"PAID","customer":{"source_id":"ann"}}`)))
-	first, err := w.offers.PutOrder(t.Context(), w.shop().Keyed("k"), &req)
+	first, err := w.orders.PutOrder(t.Context(), w.shop().Keyed("k"), &req)
 	w.ok(err)
-	again, err := w.offers.PutOrder(t.Context(), w.shop().Keyed("k"), &req)
+	again, err := w.orders.PutOrder(t.Context(), w.shop().Keyed("k"), &req)
 	w.ok(err)
 	if again.ID != first.ID {
 		t.Errorf("a retry made %s beside %s", again.ID, first.ID)
 	}
 	req.Amount = wire.Some[int64](800)
-	_, err = w.offers.PutOrder(t.Context(), w.shop().Keyed("k"), &req)
+	_, err = w.orders.PutOrder(t.Context(), w.shop().Keyed("k"), &req)
 	w.wants(err, wire.KeyIdempotencyKeyConflict)
 
 	const writers = 20
@@ -211,7 +212,7 @@ func TestOrdersAreWrittenOnce(t *testing.T) {
 			var req wire.OrderPut
 			err := req.Decode([]byte(`{"source_id":"o-1","metadata":{"` + string(rune('a'+i)) + `":1}}`))
 			if err == nil {
-				_, err = w.offers.PutOrder(t.Context(), w.c, &req)
+				_, err = w.orders.PutOrder(t.Context(), w.c, &req)
 			}
 			done <- err
 		}()
@@ -276,21 +277,21 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	w.shop().Redeem("A", `,"order":{"source_id":"o-2","amount":1000}`)
 	req := new(wire.OrderPut)
 	w.ok(req.Decode([]byte(`{"status":"CANCELED"}`)))
-	ch := &offers.OrderWrite{Ref: "o-2", Req: req, ID: core.Identity{Key: core.GenerateKey()}}
-	p := offers.ProjectOf(&w.c, w.core.Catalog.View())
-	was, g, seen, err := w.offers.OrderToChange(ctx, &w.c, p, ch)
+	ch := &orderstate.OrderWrite{Ref: "o-2", Req: req, ID: core.Identity{Key: core.GenerateKey()}}
+	p := domain.ProjectOf(&w.c, w.core.Catalog.View())
+	was, g, seen, err := w.orders.OrderToChange(ctx, &w.c, p, ch)
 	w.ok(err)
-	sale, err := w.offers.ComposeSale(&w.c, p, ch, was)
+	sale, err := w.orderState.ComposeSale(&w.c, p, ch, was)
 	w.ok(err)
-	h := w.core.Header(&w.c, shard.KindSale, w.offers.SlotOfOrder(p, ch, was), ch.ID, w.core.Catalog.View().Index())
+	h := w.core.Header(&w.c, shard.KindSale, w.orderState.SlotOfOrder(p, ch, was), ch.ID, w.core.Catalog.View().Index())
 	h.Seen = seen
 	if reply, err := w.core.Propose(ctx, g, shard.AppendSale(core.StartCommand(&h), sale)); err != nil || reply.Outcome != coupon.OK {
 		t.Fatalf("%+v, %v", reply, err)
 	}
 	uses(1)
 	restart(w)
-	w.offers.FindPendingRollbacks(ctx, 0, 0, w.core.Shards[0].State.LastSeq())
-	if len(w.offers.GiveBacks.List()) == 0 && w.used("A") != 0 {
+	w.orders.FindPendingRollbacks(ctx, 0, 0, w.core.Shards[0].State.LastSeq())
+	if len(w.orders.GiveBacks.List()) == 0 && w.used("A") != 0 {
 		t.Fatal("the next start does not find the order")
 	}
 	ctx, stop := context.WithTimeout(ctx, patience)
@@ -320,14 +321,14 @@ func TestEarlierOrdersCountAsHistory(t *testing.T) {
 	f(`{"amount":500,"source_id":"o-1"}`, promo.Past{})
 	f(`{"amount":500,"id":"`+w.order("o-1").ID+`"}`, promo.Past{})
 	for _, count := range []int64{7, 3} {
-		c, err := w.offers.SetEarlierOrders(t.Context(), w.c, "ann", &wire.EarlierOrders{Count: count, Amount: 9000})
+		c, err := w.customers.SetEarlierOrders(t.Context(), w.c, "ann", &wire.EarlierOrders{Count: count, Amount: 9000})
 		w.ok(err)
 		if o := c.Summary.Orders; o.TotalCount != count+1 || o.TotalAmount != 9500 || o.LastOrderAmount != 500 {
 			t.Errorf("%+v", o)
 		}
 	}
 	f(`{"amount":500,"source_id":"o-1"}`, promo.Past{Orders: 3, Spent: 9000})
-	if list, err := w.offers.Orders(t.Context(), w.c, OrderQuery{Customer: "ann"}); err != nil || list.Total != 1 {
+	if list, err := w.orders.Orders(t.Context(), w.c, OrderQuery{Customer: "ann"}); err != nil || list.Total != 1 {
 		t.Errorf("%+v, %v", list, err)
 	}
 }
@@ -394,7 +395,7 @@ func TestALineHasNoDiscountAfterARollback(t *testing.T) {
 		if out.Parent != nil {
 			id = out.Parent.ID
 		}
-		_, err = w.offers.Rollbacks(t.Context(), w.shop().Keyed("back "+id), id, &wire.RollbackRequest{})
+		_, err = w.orders.Rollbacks(t.Context(), w.shop().Keyed("back "+id), id, &wire.RollbackRequest{})
 		w.ok(err)
 		got := w.order(out.Redemptions[0].Order.ID)
 		if got.Amount != 1500 || got.TotalAmount != 1500 || got.TotalDiscountAmount != 0 || len(got.Items) != 2 {
@@ -496,7 +497,7 @@ func TestAnOlderCopyOfAnOrderUndoesNothing(t *testing.T) {
 		for _, c := range []Call{w.c, w.shop().Keyed("copy" + strconv.FormatInt(w.keys.Add(1), 10))} {
 			var req wire.OrderPut
 			w.ok(req.Decode([]byte(edited(t, copied, more))))
-			if _, err := w.offers.PutOrder(t.Context(), c, &req); basetest.KeyOf(err) != key {
+			if _, err := w.orders.PutOrder(t.Context(), c, &req); basetest.KeyOf(err) != key {
 				t.Errorf("%s: got %v, want %q", more, err, key)
 			}
 		}
@@ -542,7 +543,7 @@ func TestAnotherCustomersOrderIsNotAFirstOrder(t *testing.T) {
 	again := w.shop().Redeem("FIVE", bob+on("a-2"))
 	put("a-2", "PAID")
 	f(on("b-1"), 2)
-	_, err := w.offers.Rollback(t.Context(), w.c, again.ID, &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(t.Context(), w.c, again.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	f(on("b-1"), 1)
 	put("a-1", "CANCELED")

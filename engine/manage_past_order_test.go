@@ -19,7 +19,7 @@ func TestHistoricalOrderKeepsItsDate(t *testing.T) {
 	}
 	last := func(days, amount int64) {
 		t.Helper()
-		c, err := w.offers.Customer(t.Context(), w.c, "ann")
+		c, err := w.customers.Customer(t.Context(), w.c, "ann")
 		if w.ok(err); c.Summary.Orders.LastOrderDate != at(days) || c.Summary.Orders.LastOrderAmount != amount {
 			t.Errorf("she ordered last for %d at %d, want %d at %d", c.Summary.Orders.LastOrderAmount, c.Summary.Orders.LastOrderDate, amount, at(days))
 		}

@@ -34,18 +34,18 @@ func TestACopyIsSavedAgain(t *testing.T) {
 	}
 	code := w.shop().Create("TWICE", `{`+fmt.Sprintf(percent, 2)+`,"redemption":{"quantity":5}}`)
 	f("voucher", code, func(c Call, body string) (any, error) {
-		return w.offers.UpdateVoucher(ctx, c, "TWICE", basetest.Decode[wire.VoucherUpdate](t, body))
+		return w.vouchers.UpdateVoucher(ctx, c, "TWICE", basetest.Decode[wire.VoucherUpdate](t, body))
 	}, `{`+fmt.Sprintf(percent, 20)+`}`, `{`+fmt.Sprintf(percent, 20)+`,"redemption":{"quantity":9},"expiration_date":"2040-01-01T00:00:00Z"}`, `{"redemption":{"quantity":10}}`, `{`+fmt.Sprintf(percent, 44)+`}`)
 
 	campaign := w.shop().Campaign(`{"name":"Twice","voucher":{"type":"DISCOUNT_VOUCHER",` + fmt.Sprintf(percent, 2) + `,"redemption":{"quantity":5}}}`)
 	f("campaign", campaign, func(c Call, body string) (any, error) {
-		return w.offers.UpdateCampaign(ctx, c, "Twice", basetest.Decode[wire.CampaignUpdate](t, body))
+		return w.campaigns.UpdateCampaign(ctx, c, "Twice", basetest.Decode[wire.CampaignUpdate](t, body))
 	}, `{"voucher":{`+fmt.Sprintf(percent, 20)+`}}`, `{"voucher":{`+fmt.Sprintf(percent, 20)+`,"redemption":{"quantity":9}}}`, `{"expiration_date":"2040-01-01T00:00:00Z"}`,
 		`{"voucher":{`+fmt.Sprintf(percent, 44)+`}}`)
 
 	tier := w.promotion("Dec", "", off(100, ""))[0]
 	f("tier", tier, func(c Call, body string) (any, error) {
-		return w.offers.UpdatePromotionTier(ctx, c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, body))
+		return w.campaigns.UpdatePromotionTier(ctx, c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, body))
 	}, `{"action":{`+fmt.Sprintf(percent, 20)+`}}`, `{"action":{`+fmt.Sprintf(percent, 20)+`},"hierarchy":7}`, `{"hierarchy":8}`, `{"action":{`+fmt.Sprintf(percent, 44)+`}}`)
 
 	for _, name := range []string{"Mugs", "Caps", "Hats"} {

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 		const name, csv = "Retried", "Code\nI-1\nI-2\n"
 		const body = `{"name":"Retried","start_date":"2027-01-01T00:00:00Z","vouchers_count":1,` +
 			`"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`
-		_, err := w.offers.PutCustomer(ctx, w.c, basetest.Decode[wire.Customer](t, `{"source_id":"ann"}`))
+		_, err := w.customers.PutCustomer(ctx, w.c, basetest.Decode[wire.Customer](t, `{"source_id":"ann"}`))
 		w.ok(err)
 		steps := []struct {
 			what  string
@@ -32,7 +32,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 			other func(c Call) error // another request; nil: there is none
 		}{
 			{"create", func(c Call) (string, error) {
-				v, err := w.offers.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, body))
+				v, err := w.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, body))
 				if err != nil {
 					return "", err
 				}
@@ -45,7 +45,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 			{"update", func(c Call) (string, error) { return w.endAt(c, name, `"2027-06-01T00:00:00Z"`) },
 				func(c Call) error { _, err := w.endAt(c, name, `"2027-06-02T00:00:00Z"`); return err }},
 			{"disable", func(c Call) (string, error) {
-				v, err := w.offers.SetCampaignEnabled(ctx, c, name, false)
+				v, err := w.campaigns.SetCampaignEnabled(ctx, c, name, false)
 				if err != nil {
 					return "", err
 				}
@@ -72,7 +72,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 		}
 		check := func(when string) {
 			t.Helper()
-			codes := w.offers.CountCodes(w.core.Catalog.View().Campaign(1))
+			codes := w.domain.CountCodes(w.core.Catalog.View().Campaign(1))
 			for _, s := range steps {
 				if out, err := s.ask(w.shop().Keyed("k")); err != nil || out != first[s.what] {
 					t.Errorf("%s: %s again: %q %v, first %q", when, s.what, out, err, first[s.what])
@@ -83,17 +83,17 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 					}
 				}
 			}
-			if now := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); now != codes {
+			if now := w.domain.CountCodes(w.core.Catalog.View().Campaign(1)); now != codes {
 				t.Errorf("%s: %d codes, then %d", when, codes, now)
 			}
 		}
 		check("at once")
-		_, err = w.offers.UpdateCampaign(ctx, w.c, name, basetest.Decode[wire.CampaignUpdate](t,
+		_, err = w.campaigns.UpdateCampaign(ctx, w.c, name, basetest.Decode[wire.CampaignUpdate](t,
 			`{"start_date":"2028-01-01T00:00:00Z","expiration_date":null}`))
 		w.ok(err)
-		w.ok(w.offers.DeleteCustomer(ctx, w.c, "ann"))
+		w.ok(w.customers.DeleteCustomer(ctx, w.c, "ann"))
 		check("after the dates moved and the customer left")
-		_, err = w.offers.DeleteCampaign(ctx, w.c, name)
+		_, err = w.campaigns.DeleteCampaign(ctx, w.c, name)
 		w.ok(err)
 		w.awaitJobs()
 		check("after the campaign was deleted")
@@ -111,7 +111,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 // generateFull fills a pattern up to less codes below what it may hold.
 func (w *world) generateFull(c Call, campaign string, less int64) (string, error) {
 	w.t.Helper()
-	pattern, err := coupon.CodeConfig{Pattern: "G-###"}.Compile(offers.RulesOf(offers.ProjectOf(&c, w.core.Catalog.View())))
+	pattern, err := coupon.CodeConfig{Pattern: "G-###"}.Compile(domain.RulesOf(domain.ProjectOf(&c, w.core.Catalog.View())))
 	w.ok(err)
 	a, err := w.bulk.Generate(context.Background(), c, campaign, int64(pattern.SafeCount())-less,
 		basetest.Decode[wire.GenerateRequest](w.t, `{"code_config":{"pattern":"G-###"}}`))
@@ -130,7 +130,7 @@ func (w *world) importFile(c Call, campaign, csv string) (string, error) {
 }
 
 func (w *world) endAt(c Call, campaign, date string) (string, error) {
-	v, err := w.offers.UpdateCampaign(context.Background(), c, campaign, basetest.Decode[wire.CampaignUpdate](w.t, `{"expiration_date":`+date+`}`))
+	v, err := w.campaigns.UpdateCampaign(context.Background(), c, campaign, basetest.Decode[wire.CampaignUpdate](w.t, `{"expiration_date":`+date+`}`))
 	if err != nil {
 		return "", err
 	}
@@ -138,7 +138,7 @@ func (w *world) endAt(c Call, campaign, date string) (string, error) {
 }
 
 func (w *world) issued(c Call, campaign, code, body string) (string, error) {
-	v, err := w.offers.AddVoucher(context.Background(), c, campaign, code, basetest.Decode[wire.VoucherCreate](w.t, body))
+	v, err := w.vouchers.AddVoucher(context.Background(), c, campaign, code, basetest.Decode[wire.VoucherCreate](w.t, body))
 	if err != nil {
 		return "", err
 	}
@@ -146,7 +146,7 @@ func (w *world) issued(c Call, campaign, code, body string) (string, error) {
 }
 
 func (w *world) held(c Call, code, identity string) (string, error) {
-	v, err := w.offers.UpdateVoucher(context.Background(), c, code, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"`+identity+`"}`))
+	v, err := w.vouchers.UpdateVoucher(context.Background(), c, code, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"`+identity+`"}`))
 	if err != nil {
 		return "", err
 	}
@@ -163,7 +163,7 @@ func TestARetryAfterTheNameMovedOn(t *testing.T) {
 	w.ok(err)
 	_, err = w.issued(w.shop().Keyed("add"), "Name", "ADDED", `{}`)
 	w.ok(err)
-	_, err = w.offers.DeleteCampaign(ctx, w.shop().Keyed("del"), "Name")
+	_, err = w.campaigns.DeleteCampaign(ctx, w.shop().Keyed("del"), "Name")
 	w.ok(err)
 	fresh := w.shop().TenPercent("Name", "", "").ID
 	again, err := w.issued(w.shop().Keyed("draw"), "Name", "", `{}`)
@@ -173,9 +173,9 @@ func TestARetryAfterTheNameMovedOn(t *testing.T) {
 	if again, err := w.issued(w.shop().Keyed("add"), "Name", "ADDED", `{}`); err != nil || again != "ADDED" {
 		t.Errorf("added: %q %v", again, err)
 	}
-	_, err = w.offers.DeleteCampaign(ctx, w.shop().Keyed("del"), "Name")
+	_, err = w.campaigns.DeleteCampaign(ctx, w.shop().Keyed("del"), "Name")
 	w.ok(err)
-	c, err := w.offers.Campaign(ctx, w.c, "Name")
+	c, err := w.campaigns.Campaign(ctx, w.c, "Name")
 	if err != nil || c.ID != fresh || c.ID == old || c.VouchersCount != 0 {
 		t.Errorf("the new campaign: %+v %v", c, err)
 	}
@@ -219,7 +219,7 @@ func TestConcurrentDrawsOfAKey(t *testing.T) {
 				t.Errorf("%s drew %v", key, made)
 			}
 		}
-		if n := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); n != 6 {
+		if n := w.domain.CountCodes(w.core.Catalog.View().Campaign(1)); n != 6 {
 			t.Errorf("%d codes of 6 keys", n)
 		}
 	})

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,9 +23,9 @@ func TestNoActionBecomesACode(t *testing.T) {
 		var file []string
 		for _, word := range coupon.ReservedWords() {
 			for _, code := range []string{word, strings.ToUpper(word), "  " + word + "\t"} {
-				_, err := w.offers.CreateVoucher(ctx, w.c, code, basetest.Decode[wire.VoucherCreate](t, body))
+				_, err := w.vouchers.CreateVoucher(ctx, w.c, code, basetest.Decode[wire.VoucherCreate](t, body))
 				w.wants(err, wire.KeyInvalidCode)
-				_, err = w.offers.CreateVoucher(ctx, w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"code":"`+strings.TrimSpace(code)+`",`+body[1:]))
+				_, err = w.vouchers.CreateVoucher(ctx, w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"code":"`+strings.TrimSpace(code)+`",`+body[1:]))
 				w.wants(err, wire.KeyInvalidCode)
 				_, err = w.issued(w.c, camp, code, `{}`)
 				w.wants(err, wire.KeyInvalidCode)
@@ -41,7 +41,7 @@ func TestNoActionBecomesACode(t *testing.T) {
 		_, err = w.issued(w.c, camp, "", `{"code_config":{"pattern":"publis#","charset":"hx"}}`)
 		w.ok(err)
 		w.awaitJobs()
-		if n := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); n != 3 {
+		if n := w.domain.CountCodes(w.core.Catalog.View().Campaign(1)); n != 3 {
 			t.Errorf("%d codes, want GOOD, GOOD-2 and publisx", n)
 		}
 		if found := w.Status().ReservedCodes; len(found) != 0 {
@@ -57,8 +57,8 @@ func TestCodesThatAreNamedLikeAnAction(t *testing.T) {
 		ctx := context.Background()
 		w.shop().TenPercent("Older", "", `,"redemption":{"quantity":null}`)
 		for i, word := range []string{"publish", "Enable"} {
-			p := offers.ProjectOf(&w.c, w.core.Catalog.View())
-			ref := w.offers.Resolve(p, word, nil)
+			p := domain.ProjectOf(&w.c, w.core.Catalog.View())
+			ref := w.domain.Resolve(p, word, nil)
 			_, err := w.bulk.Jobs.IssueChunk(ctx, ref.Group.Index, &shard.Import{Project: p.Ordinal, Campaign: w.core.Catalog.View().Campaign(1).Ordinal,
 				Rules: ref.Query.Rules, Job: uint64(99 + i), Chunk: 1, Codes: []shard.NewCode{{Hash: ref.Query.Hash, Issued: []byte(word)}}})
 			w.ok(err)
@@ -67,7 +67,7 @@ func TestCodesThatAreNamedLikeAnAction(t *testing.T) {
 		if found := w.Status().ReservedCodes; !slices.Equal(found, []string{"Enable", "publish"}) {
 			t.Errorf("Status has %q", found)
 		}
-		w.ok(w.offers.DeleteVoucher(ctx, w.c, "publish"))
+		w.ok(w.vouchers.DeleteVoucher(ctx, w.c, "publish"))
 		if found := w.Status().ReservedCodes; !slices.Equal(found, []string{"Enable"}) {
 			t.Errorf("after the deletion Status has %q", found)
 		}

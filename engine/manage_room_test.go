@@ -52,7 +52,7 @@ func TestRedemptionsHaveReservedCapacity(t *testing.T) {
 	if text := log.String(); !strings.Contains(text, "redemptions are rejected") || strings.Contains(text, "redemptions continue") {
 		t.Errorf("the log of a server that refuses redemptions says:\n%s", text)
 	}
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	undo, err := w.bulk.UndoJob(t.Context(), w.c, accepted.AsyncActionID)
 	w.ok(err)
 	await.Until(t, "the undoing waits for room", func() bool {
@@ -70,20 +70,20 @@ func TestRedemptionsHaveReservedCapacity(t *testing.T) {
 	}
 	_, err = w.Rollback(t.Context(), w.c, sold.ID, new(wire.RollbackRequest))
 	w.ok(err)
-	_, err = w.offers.SetVoucherEnabled(t.Context(), w.c, "SALE", false)
+	_, err = w.vouchers.SetVoucherEnabled(t.Context(), w.c, "SALE", false)
 	w.ok(err)
-	w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "CODE-0059999-XQZ"))
+	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "CODE-0059999-XQZ"))
 
 	w.ok(w.Close())
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.MemoryBudgetBytes = w.clock, 64<<20 })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	w.awaitJobs()
 	if consents := w.Status().Refuses; consents != "" {
 		t.Errorf("the status of a server with room says %q", consents)
 	}
 	job, err := w.bulk.AsyncAction(t.Context(), w.c, undo.AsyncActionID)
 	w.ok(err)
-	if job.Status != wire.AsyncDone || w.offers.CountCodes(w.core.Catalog.View().Campaign(1)) != 0 {
+	if job.Status != wire.AsyncDone || w.domain.CountCodes(w.core.Catalog.View().Campaign(1)) != 0 {
 		t.Errorf("the undoing did not go on: %+v", job)
 	}
 }

@@ -14,7 +14,7 @@ func TestRuleDryRun(t *testing.T) {
 	w.ruled("Shoes", "SHOES", rule.ID)
 	f := func(body string, passed int, want ...string) *wire.ValidationRuleTested {
 		t.Helper()
-		out, err := w.offers.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, body))
+		out, err := w.reports.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, body))
 		w.ok(err)
 		if out.Total != int64(len(want)) || out.Passed != int64(passed) || len(out.Data) != len(want) {
 			t.Fatalf("%s: %+v", body, out)
@@ -35,14 +35,14 @@ func TestRuleDryRun(t *testing.T) {
 		"  ", "order_rules_violated 1 From 50 euros on", "  ") // as a redemption understands them
 	w.shop().Redeem("SHOES", `,"order":{"amount":7000,"items":[{"product_id":"shoe","quantity":2,"price":3500}]},"customer":{"source_id":"ann"},"metadata":{"till":7}`)
 	for _, g := range w.core.Shards {
-		w.ok(w.offers.Views.WaitFor(t.Context(), g.Index, g.State.LastSeq()))
+		w.ok(w.domain.Views.WaitFor(t.Context(), g.Index, g.State.LastSeq()))
 	}
 	draft := `"rules":{"1":{"name":"order.items.count","conditions":{"$is":[2]}},"2":{"name":"redemption.metadata","property":"till","conditions":{"$is":[7]}},
 		"3":{"name":"customer.first_order","conditions":{"$is":[true]}},"4":{"name":"redemption.count","conditions":{"$less_than_or_equal":[1]}}`
 	f(`{"last":5,`+draft+`,"logic":"1 and 2 and 4 and not 3"}}`, 1, "  ")
 	f(`{"last":1,`+draft+`}}`, 0, "customer_rules_violated 3 customer.first_order is 1; expected: 0")
 	f(`{"samples":[{"order":{"items":[{"product_id":"a","quantity":2}]},"customer":{"source_id":"new"},"metadata":{"till":7}}],`+draft+`}}`, 1, "  ")
-	_, err := w.offers.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, `{}`))
+	_, err := w.reports.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, `{}`))
 	w.wants(err, wire.KeyInvalidPayload)
 	w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 }
@@ -65,7 +65,7 @@ func TestDeclinesNameTheRule(t *testing.T) {
 	if got := err.(*wire.Error).Details; got != "Ab 50 Euro" {
 		t.Error(got)
 	}
-	list, err := w.offers.Refusals(t.Context(), w.c, RefusalQuery{})
+	list, err := w.reports.Refusals(t.Context(), w.c, RefusalQuery{})
 	w.ok(err)
 	if len(list.Data) == 0 || list.Data[0].ValidationRuleID != rule {
 		t.Errorf("%+v", list.Data)

@@ -16,38 +16,38 @@ func TestMetadataMeetTheirSchema(t *testing.T) {
 	w.shop().TenPercent("Spring", "", "")
 	w.shop().Customer(`{"source_id":"ann","metadata":{"n":"before the schema"}}`)
 	for _, object := range []string{"voucher", "campaign", "customer", "product", "sku", "order", "order_item", "redemption"} {
-		_, err := w.offers.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: object, Properties: wire.Raw(`{"n":{"type":"number"}}`)})
+		_, err := w.campaigns.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: object, Properties: wire.Raw(`{"n":{"type":"number"}}`)})
 		w.ok(err)
 	}
 	w.shop().Product(`{"source_id":"shoe"}`)
 	patch := func(metadata string) wire.Opt[wire.Raw] { return wire.Some(wire.Raw(metadata)) }
 	writes := map[string]func(metadata string) error{
 		"voucher": func(m string) error {
-			_, err := w.offers.CreateVoucher(ctx, w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":10},"metadata":`+m+`}`))
+			_, err := w.vouchers.CreateVoucher(ctx, w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":10},"metadata":`+m+`}`))
 			return err
 		},
 		"voucher changed": func(m string) error {
-			_, err := w.offers.UpdateVoucher(ctx, w.c, "A", &wire.VoucherUpdate{Metadata: patch(m)})
+			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "A", &wire.VoucherUpdate{Metadata: patch(m)})
 			return err
 		},
 		"campaign": func(m string) error {
-			_, err := w.offers.UpdateCampaign(ctx, w.c, "Spring", &wire.CampaignUpdate{Metadata: patch(m)})
+			_, err := w.campaigns.UpdateCampaign(ctx, w.c, "Spring", &wire.CampaignUpdate{Metadata: patch(m)})
 			return err
 		},
 		"customer": func(m string) error {
-			_, err := w.offers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "bob", Metadata: wire.Raw(m)})
+			_, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "bob", Metadata: wire.Raw(m)})
 			return err
 		},
 		"customer changed": func(m string) error {
-			_, err := w.offers.UpdateCustomer(ctx, w.c, "ann", &wire.CustomerUpdate{Metadata: patch(m)})
+			_, err := w.customers.UpdateCustomer(ctx, w.c, "ann", &wire.CustomerUpdate{Metadata: patch(m)})
 			return err
 		},
 		"product": func(m string) error {
-			_, err := w.offers.PutProduct(ctx, w.c, "shoe", &wire.ProductPut{Metadata: patch(m)})
+			_, err := w.campaigns.PutProduct(ctx, w.c, "shoe", &wire.ProductPut{Metadata: patch(m)})
 			return err
 		},
 		"sku": func(m string) error {
-			_, err := w.offers.PutSKU(ctx, w.c, "shoe", "", &wire.SKUPut{SourceID: "red", Metadata: patch(m)})
+			_, err := w.campaigns.PutSKU(ctx, w.c, "shoe", "", &wire.SKUPut{SourceID: "red", Metadata: patch(m)})
 			return err
 		},
 	}
@@ -71,9 +71,9 @@ func TestMetadataMeetTheirSchema(t *testing.T) {
 			t.Errorf("%s with a number: %v", name, err)
 		}
 	}
-	w.ok(w.offers.DeleteMetadataSchema(ctx, w.c, "voucher"))
+	w.ok(w.campaigns.DeleteMetadataSchema(ctx, w.c, "voucher"))
 	w.ok(writes["voucher"](`{"n":"7"}`))
-	_, err := w.offers.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: "voucher", Properties: wire.Raw(`{"n":{"type":"numeral"}}`)})
+	_, err := w.campaigns.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: "voucher", Properties: wire.Raw(`{"n":{"type":"numeral"}}`)})
 	w.wants(err, wire.KeyInvalidPayload)
 }
 
@@ -86,7 +86,7 @@ func TestASchemaStopsNoChangeOfSomethingElse(t *testing.T) {
 	_, err := w.putOrder(`{"source_id":"o-1","metadata":{"till":4},"items":[{"source_id":"a","price":500,"metadata":{"till":4}}]}`)
 	w.ok(err)
 	for _, object := range []string{"customer", "product", "sku", "order", "order_item"} {
-		_, err := w.offers.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: object, Properties: wire.Raw(`{"channel":{"type":"string"}}`)})
+		_, err := w.campaigns.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: object, Properties: wire.Raw(`{"channel":{"type":"string"}}`)})
 		w.ok(err)
 	}
 	for _, status := range []string{"PAID", "CANCELED"} {
@@ -102,10 +102,10 @@ func TestASchemaStopsNoChangeOfSomethingElse(t *testing.T) {
 	w.ok(err) // the lines as they were read
 	_, err = w.changeOrder("o-1", `{"items":[{"source_id":"a","price":500,"metadata":{"till":5}}]}`)
 	w.wants(err, wire.KeyInvalidPayload)
-	_, err = w.offers.UpdateCustomer(ctx, w.c, "ann", basetest.Decode[wire.CustomerUpdate](t, `{"name":"Ann"}`))
+	_, err = w.customers.UpdateCustomer(ctx, w.c, "ann", basetest.Decode[wire.CustomerUpdate](t, `{"name":"Ann"}`))
 	w.ok(err)
-	_, err = w.offers.PutProduct(ctx, w.c, "shoe", basetest.Decode[wire.ProductPut](t, `{"name":"Shoe"}`))
+	_, err = w.campaigns.PutProduct(ctx, w.c, "shoe", basetest.Decode[wire.ProductPut](t, `{"name":"Shoe"}`))
 	w.ok(err)
-	_, err = w.offers.PutSKU(ctx, w.c, "shoe", "red", basetest.Decode[wire.SKUPut](t, `{"sku":"Red"}`))
+	_, err = w.campaigns.PutSKU(ctx, w.c, "shoe", "red", basetest.Decode[wire.SKUPut](t, `{"sku":"Red"}`))
 	w.ok(err)
 }

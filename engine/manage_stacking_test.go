@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -70,7 +70,7 @@ func TestSettingsThatMeanNothingAreRejected(t *testing.T) {
 func TestStackingLimitsStayWithinEachOther(t *testing.T) {
 	f := func(consents catalog.StackingRules, want [5]int64) {
 		t.Helper()
-		r := offers.StackingRules(&catalog.Project{Stacking: consents})
+		r := domain.StackingRules(&catalog.Project{Stacking: consents})
 		got := [5]int64{r.RedeemablesLimit, r.ApplicableLimit, r.ApplicablePerCategory, r.ApplicableExclusive, r.ApplicableExclusivePerCategory}
 		if got != want {
 			t.Errorf("%+v: %v, want %v", consents, got, want)

@@ -30,12 +30,12 @@ func TestDaysAreThoseOfTheTimeZoneOfANewDirectory(t *testing.T) {
 		t.Errorf("a day of a question begins at %s", at)
 	}
 	for all := 0; all == 0; { // lists follow with a delay
-		list, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{})
+		list, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{})
 		w.ok(err)
 		all = len(list.Data)
 	}
 	for day, want := range map[string]int{"2027-01-16": 1, "2027-01-17": 0} {
-		list, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Filters: `{"created_at":{"conditions":{"$after":["` + day + `"]}}}`}})
+		list, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Filters: `{"created_at":{"conditions":{"$after":["` + day + `"]}}}`}})
 		if w.ok(err); len(list.Data) != want {
 			t.Errorf("vouchers after %s: %d, want %d", day, len(list.Data), want)
 		}

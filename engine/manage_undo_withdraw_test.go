@@ -47,7 +47,7 @@ func (w *world) openWith(budget int64) {
 	w.t.Helper()
 	w.ok(w.Close())
 	w.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock, c.MemoryBudgetBytes = w.clock, budget }, withoutEarlyArchiving)
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 }
 
 // Without it the shop is told that a wrong list is gone, and for a day its codes take money off orders.

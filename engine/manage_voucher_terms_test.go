@@ -10,7 +10,7 @@ import (
 
 func (w *world) update(code, body string) (*wire.Voucher, error) {
 	w.t.Helper()
-	return w.offers.UpdateVoucher(w.t.Context(), w.c, code, basetest.Decode[wire.VoucherUpdate](w.t.(*testing.T), body))
+	return w.vouchers.UpdateVoucher(w.t.Context(), w.c, code, basetest.Decode[wire.VoucherUpdate](w.t.(*testing.T), body))
 }
 
 // Without this a discount that was mistyped is there for good, or a redemption is shown with
@@ -30,7 +30,7 @@ func TestADiscountIsCorrected(t *testing.T) {
 		if second := w.shop().Redeem(code, `,"order":{"amount":1000}`); second.Order.TotalDiscountAmount != 200 || first.Order.TotalDiscountAmount != was {
 			t.Errorf("%s: %d, then %d", code, first.Order.TotalDiscountAmount, second.Order.TotalDiscountAmount)
 		}
-		read, err := w.offers.Redemption(t.Context(), w.c, first.ID)
+		read, err := w.orders.Redemption(t.Context(), w.c, first.ID)
 		if w.ok(err); jsonOf(t, read.Redemption.Voucher.Discount) != before {
 			t.Errorf("%s: redeemed with %s, shown with %s", code, before, jsonOf(t, read.Redemption.Voucher.Discount))
 		}
@@ -59,7 +59,7 @@ func TestLimitsAreChanged(t *testing.T) {
 	says(`{"redemption":{"quantity":1}}`, "The code was redeemed 3 times and can be redeemed only once: it has no uses left.")
 	says(`{"redemption":{"quantity":null,"per_customer":1}}`, "Earlier uses of the code do not count toward the new per-customer limit.")
 	says(`{"redemption":{"per_customer":null}}`, "")
-	read, err := w.offers.Redemption(t.Context(), w.c, first.ID)
+	read, err := w.orders.Redemption(t.Context(), w.c, first.ID)
 	if w.ok(err); read.Redemption.Voucher.Redemption.Quantity != wire.Some[int64](3) {
 		t.Errorf("redeemed with a limit of 3, shown with %s", jsonOf(t, read.Redemption.Voucher.Redemption))
 	}
@@ -97,12 +97,12 @@ func TestADeletedCodeIsMadeAgain(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		make := func(key string) *wire.Voucher {
 			t.Helper()
-			made, err := w.offers.CreateVoucher(t.Context(), w.shop().Keyed(key), "SPRING", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
+			made, err := w.vouchers.CreateVoucher(t.Context(), w.shop().Keyed(key), "SPRING", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
 			w.ok(err)
 			return made
 		}
 		first := make("one")
-		w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "SPRING"))
+		w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "SPRING"))
 		second := make("two")
 		for range 2 {
 			if again := make("one"); again.ID != first.ID || !again.Deleted || second.ID == first.ID {
@@ -111,8 +111,8 @@ func TestADeletedCodeIsMadeAgain(t *testing.T) {
 			w.reopen()
 		}
 		w.shop().Redeem("SPRING", `,"order":{"amount":100}`)
-		w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "SPRING"))
-		_, err := w.offers.CreateVoucher(t.Context(), w.c, "SPRING", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
+		w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "SPRING"))
+		_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "SPRING", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
 		w.wants(err, wire.KeyCodeBlocked)
 	})
 }

@@ -36,11 +36,11 @@ func TestStaleReadIsLocal(t *testing.T) {
 	c.net.Isolate("c", "a", "b")
 	ctx, cancel := context.WithTimeout(c.ctx, 50*time.Millisecond)
 	defer cancel()
-	_, err := w.offers.Voucher(ctx, w.c, "OLD")
+	_, err := w.vouchers.Voucher(ctx, w.c, "OLD")
 	w.wants(err, wire.KeyUnavailable)
 	call := w.c
 	call.Stale = true
-	if v, err := w.offers.Voucher(ctx, call, "OLD"); err != nil || v.Code != "OLD" {
+	if v, err := w.vouchers.Voucher(ctx, call, "OLD"); err != nil || v.Code != "OLD" {
 		t.Errorf("%+v, %v", v, err)
 	}
 	if age, known := w.core.DataAge(); !known || age <= 0 {

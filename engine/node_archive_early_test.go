@@ -62,7 +62,7 @@ func keyedOperations(t *testing.T, w *world) map[string]func(c Call) (any, error
 		"batch": func(Call) (any, error) {
 			req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 			w.ok(req.Decode([]byte(`{"redemptions":[{"idempotency_key":"b","redeemables":[{"object":"voucher","id":"BATCH"}]}]}`)))
-			w.ok(w.offers.RedeemBatch(ctx, w.c, req, out))
+			w.ok(w.redemption.RedeemBatch(ctx, w.c, req, out))
 			if e := out.Results[0].Error; e != nil {
 				return nil, e
 			}
@@ -80,26 +80,26 @@ func keyedOperations(t *testing.T, w *world) map[string]func(c Call) (any, error
 			return nil, w.ChangeOrder(ctx, c, "changed", req, new(wire.RedeemResponse))
 		},
 		"top up": func(c Call) (any, error) {
-			return w.offers.ChangeBalance(ctx, c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](5)})
+			return w.vouchers.ChangeBalance(ctx, c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](5)})
 		},
 		"create": func(c Call) (any, error) {
-			return w.offers.CreateVoucher(ctx, c, "NEW", basetest.Decode[wire.VoucherCreate](t, largeGiftCard))
+			return w.vouchers.CreateVoucher(ctx, c, "NEW", basetest.Decode[wire.VoucherCreate](t, largeGiftCard))
 		},
 		"draw": func(c Call) (any, error) {
-			return w.offers.CreateVoucher(ctx, c, "", basetest.Decode[wire.VoucherCreate](t, largeGiftCard))
+			return w.vouchers.CreateVoucher(ctx, c, "", basetest.Decode[wire.VoucherCreate](t, largeGiftCard))
 		},
 		"update": func(c Call) (any, error) {
-			return w.offers.UpdateVoucher(ctx, c, "EDIT", basetest.Decode[wire.VoucherUpdate](t, `{"metadata":{"a":1}}`))
+			return w.vouchers.UpdateVoucher(ctx, c, "EDIT", basetest.Decode[wire.VoucherUpdate](t, `{"metadata":{"a":1}}`))
 		},
-		"disable":  func(c Call) (any, error) { return w.offers.SetVoucherEnabled(ctx, c, "OFF", false) },
-		"delete":   func(c Call) (any, error) { return nil, w.offers.DeleteVoucher(ctx, c, "GONE") },
+		"disable":  func(c Call) (any, error) { return w.vouchers.SetVoucherEnabled(ctx, c, "OFF", false) },
+		"delete":   func(c Call) (any, error) { return nil, w.vouchers.DeleteVoucher(ctx, c, "GONE") },
 		"publish":  func(c Call) (any, error) { return w.publishAs(c, `{"customer":{"source_id":"ann"},"campaign":"auto"}`) },
-		"customer": func(c Call) (any, error) { return w.offers.PutCustomer(ctx, c, &wire.Customer{SourceID: "bo"}) },
-		"forget":   func(c Call) (any, error) { return nil, w.offers.DeleteCustomer(ctx, c, "gone") },
+		"customer": func(c Call) (any, error) { return w.customers.PutCustomer(ctx, c, &wire.Customer{SourceID: "bo"}) },
+		"forget":   func(c Call) (any, error) { return nil, w.customers.DeleteCustomer(ctx, c, "gone") },
 		"order": func(c Call) (any, error) {
 			req := new(wire.OrderPut)
 			w.ok(req.Decode([]byte(`{"amount":500}`)))
-			return w.offers.PutOrder(ctx, c, req)
+			return w.orders.PutOrder(ctx, c, req)
 		},
 	}
 }
@@ -158,7 +158,7 @@ func TestEarlyArchiveReleasesKeysAfterRollback(t *testing.T) {
 func TestEarlyArchiveRejectsDuplicateCommands(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("CARD", largeGiftCard)
-	_, card, err := w.offers.FindCode(t.Context(), &w.c, "CARD")
+	_, card, err := w.domain.FindCode(t.Context(), &w.c, "CARD")
 	w.ok(err)
 	g, v := w.core.Shards[0], &card.View
 	for _, message := range []*shard.Message{nil, w.core.MessageOf(v.Project, "m", nil).For(w.core, g, v.Project)} {
@@ -195,7 +195,7 @@ func TestEarlyArchiveFailsClosed(t *testing.T) {
 		w.shop().Create(code, body)
 		_, err := w.shop().Try("k", code, tenDollars)
 		w.ok(err)
-		w.ok(w.offers.AwaitViews(t.Context()))
+		w.ok(w.customers.AwaitViews(t.Context()))
 		w.archiveEarly()
 		broken.Store(true)
 		_, err = w.shop().Try("k", code, tenDollars)

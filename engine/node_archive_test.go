@@ -16,8 +16,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -69,7 +69,7 @@ func TestAFullJournalRejectsAndRecovers(t *testing.T) {
 	}
 	_, err = w.shop().Try("next day", "MANY", more)
 	w.ok(err)
-	got, err := w.offers.Redemption(ctx, w.c, first.ID)
+	got, err := w.orders.Redemption(ctx, w.c, first.ID)
 	w.ok(err)
 	if got.Redemption.ID != first.ID {
 		t.Fatalf("the first redemption is %+v", got)
@@ -124,8 +124,8 @@ func TestAChunkIsReplayedFromTheHistory(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().TenPercent("ten", "", "")
 	campaign := w.core.Catalog.View().Campaign(1)
-	p := offers.ProjectOf(&w.c, w.core.Catalog.View())
-	ref := w.offers.Resolve(p, "TWICE", nil)
+	p := domain.ProjectOf(&w.c, w.core.Catalog.View())
+	ref := w.domain.Resolve(p, "TWICE", nil)
 	code := shard.NewCode{Hash: ref.Query.Hash, Issued: []byte("TWICE")}
 	q := &shard.Import{Project: p.Ordinal, Campaign: campaign.Ordinal, Rules: ref.Query.Rules, Job: 99, Chunk: 1, Codes: []shard.NewCode{code, code}}
 	ask := func() shard.Reply {
@@ -187,7 +187,7 @@ func TestPowerLossWhileArchiving(t *testing.T) {
 		t.Run(fmt.Sprintf("point=%d", i), func(t *testing.T) {
 			again := &past{world: &world{t: t, fs: point.fs, clock: p.clock}, redemptions: p.redemptions, rollbacks: p.rollbacks, codes: p.codes}
 			again.Engine = open(t, point.fs, func(c *Config) { c.Clock, c.HeartbeatTimeout = p.clock, 5*time.Millisecond })
-			again.c = again.offers.Default()
+			again.c = again.campaigns.Default()
 			again.same(want, "after a power loss")
 			again.archiveAll()
 			again.same(want, "archived after a power loss")
@@ -196,7 +196,7 @@ func TestPowerLossWhileArchiving(t *testing.T) {
 			done := 0
 			for range 3 {
 				wg.Go(func() {
-					_, err := again.offers.Rollback(context.Background(), again.c, p.redemptions[1], new(wire.RollbackRequest))
+					_, err := again.orders.Rollback(context.Background(), again.c, p.redemptions[1], new(wire.RollbackRequest))
 					mu.Lock()
 					defer mu.Unlock()
 					if err == nil {

@@ -48,11 +48,11 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 	now := clock.NewFakeMilli(epoch)
 	at := func(c *Config) { c.Clock = now }
 	w := &world{t: t, fs: p.mem, clock: now, Engine: open(t, errorfs.Wrap(p.mem, p), at)}
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
 	change := func(source string) {
 		t.Helper()
-		_, err := w.offers.ChangeBalance(w.t.Context(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), SourceID: source})
+		_, err := w.vouchers.ChangeBalance(w.t.Context(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), SourceID: source})
 		w.ok(err)
 	}
 	change("before") // the log has begun
@@ -64,7 +64,7 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 
 	noted := func(e *Engine) int64 {
 		t.Helper()
-		list, err := e.people.Audit(t.Context(), e.offers.Default(), AuditQuery{Event: "voucher"})
+		list, err := e.people.Audit(t.Context(), e.campaigns.Default(), AuditQuery{Event: "voucher"})
 		w.ok(err)
 		return list.Total
 	}
@@ -73,7 +73,7 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 		now := clock.NewFakeMilli(epoch)
 		at := func(c *Config) { c.Clock = now }
 		again := &world{t: t, fs: fs, clock: now, Engine: open(t, fs, at)}
-		again.c = again.offers.Default()
+		again.c = again.campaigns.Default()
 		want := int64(1)
 		if again.shop().Voucher("CARD").Gift.Balance.Value == 1000 {
 			want = 2
@@ -102,7 +102,7 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 // noteAgain looks at the whole journal once more, as another leader does.
 func (w *world) noteAgain() error {
 	for _, g := range w.core.Shards {
-		if _, err := w.offers.BackfillAudit(w.t.Context(), g, 0); err != nil {
+		if _, err := w.reports.BackfillAudit(w.t.Context(), g, 0); err != nil {
 			return err
 		}
 	}

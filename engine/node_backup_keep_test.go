@@ -76,7 +76,7 @@ func (w *world) restored(from, dir string, at wire.Time) *world {
 	w.ok(in.Close())
 	out := &world{t: w.t, fs: w.fs, clock: w.clock}
 	out.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir, c.EndRecovery = w.clock, dir, true })
-	out.c = out.offers.Default()
+	out.c = out.campaigns.Default()
 	return out
 }
 
@@ -84,7 +84,7 @@ func (w *world) restored(from, dir string, at wire.Time) *world {
 func (w *world) usedTimes(want map[string]int64) {
 	w.t.Helper()
 	for code, n := range want {
-		v, err := w.offers.Voucher(context.Background(), w.c, code)
+		v, err := w.vouchers.Voucher(context.Background(), w.c, code)
 		got := int64(-1)
 		if err == nil {
 			got = v.Redemption.RedeemedQuantity
@@ -127,7 +127,7 @@ func TestPointInTimeRestore(t *testing.T) {
 		r.usedTimes(map[string]int64{"A": 1, "B": 1, "C": 0, "D": 0})
 		r = w.restored("kept", "r3", 0)
 		r.usedTimes(map[string]int64{"A": 1, "B": 1, "C": 1, "D": 0})
-		if _, err := r.offers.Redemption(context.Background(), r.c, first.ID); err != nil {
+		if _, err := r.orders.Redemption(context.Background(), r.c, first.ID); err != nil {
 			t.Errorf("a redemption that was archived: %v", err)
 		}
 		r.shop().Redeem("D", "")

@@ -90,7 +90,7 @@ func TestABackupWhoseDiskWasAwayHasNoGap(t *testing.T) {
 	if s, _ := w.node.BackupState.Status(); s.Until != until || s.Error == "" {
 		t.Errorf("while the disk is away it is said to be %+v", s)
 	}
-	if nodes, err := w.offers.Nodes(t.Context(), w.c); err != nil || !nodes.Data[0].BackupFails {
+	if nodes, err := w.reports.Nodes(t.Context(), w.c); err != nil || !nodes.Data[0].BackupFails {
 		t.Errorf("the console does not learn of it: %+v, %v", nodes, err)
 	}
 	w.warns("lost_pieces")

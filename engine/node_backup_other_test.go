@@ -134,7 +134,7 @@ func TestARestoredServerContinuesWhereTheLostOneEnded(t *testing.T) {
 		_, err := RestoreTo(t.Context(), RestoreConfig{FS: w.fs, From: "kept", Dir: dir, Cluster: of.core.Host.ClusterID()})
 		w.ok(err)
 		in := &world{t: t, fs: w.fs, clock: w.clock, Engine: open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, dir })}
-		in.c = in.offers.Default()
+		in.c = in.campaigns.Default()
 		in.usedTimes(map[string]int64{"A": used})
 	}
 	f("old", w, 0)
@@ -188,7 +188,7 @@ func (w *keptWorld) restarted(place string) *keptWorld {
 	w.endRounds()
 	w.ok(w.Close())
 	w.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, w.node.Settings.Dir })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	return w.begin(place)
 }
 
@@ -377,7 +377,7 @@ func TestCopiedDirectoryCannotUseDestination(t *testing.T) {
 	}
 	reopened := func(dir string) *keptWorld {
 		out := &world{t: t, fs: w.fs, clock: w.clock, Engine: open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, dir })}
-		out.c = out.offers.Default()
+		out.c = out.campaigns.Default()
 		return out.begin("kept")
 	}
 	w, staging := reopened(w.node.Settings.Dir), reopened("copy")

@@ -106,7 +106,7 @@ func TestAnImportContinuesAfterARestore(t *testing.T) {
 	}
 	w.ok(w.Close())
 	w.Engine = open(t, fs, func(c *Config) { c.Clock, c.Dir, c.EndRecovery = w.clock, "/restored", true })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	w.awaitJobs()
 	again := result()
 	if again.Status != string(catalog.JobDone) || again.Result.DoneCount != 2499 || again.Result.FailedCount != 3 ||
@@ -124,7 +124,7 @@ func TestAnImportContinuesAfterARestore(t *testing.T) {
 	if len(rows) != 3 || rows[1] != wire.KeyDuplicateFound || rows[2501] != wire.KeyDuplicateFound || rows[2502] != wire.KeyDuplicateFound {
 		t.Errorf("failed rows: %v", rows)
 	}
-	if n := w.offers.CountCodes(w.core.Catalog.View().Campaign(1)); n != 2500 {
+	if n := w.domain.CountCodes(w.core.Catalog.View().Campaign(1)); n != 2500 {
 		t.Errorf("%d codes", n)
 	}
 	w.shop().Redeem("I-2498", "")

@@ -19,17 +19,17 @@ func TestBackupAndRestore(t *testing.T) {
 	ctx := context.Background()
 	fs := vfs.NewMem()
 	e := open(t, fs, func(c *Config) { c.node.Logs = 4 })
-	c := e.offers.Default()
+	c := e.campaigns.Default()
 	for _, code := range []string{"A", "B", "C", "D", "E"} {
-		if _, err := e.offers.CreateVoucher(ctx, c, code, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":100}}`)); err != nil {
+		if _, err := e.vouchers.CreateVoucher(ctx, c, code, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":100}}`)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	redeem := func(e *Engine, code, key string) (string, string) {
-		c := e.offers.Default()
+		c := e.campaigns.Default()
 		c.Key = key
 		var out wire.RedeemResponse
-		err := e.offers.Redeem(ctx, c, redeemBody(t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":500}}`), &out)
+		err := e.redemption.Redeem(ctx, c, redeemBody(t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":500}}`), &out)
 		if err != nil {
 			return "", basetest.KeyOf(err)
 		}

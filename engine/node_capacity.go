@@ -1,7 +1,7 @@
 package engine
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/machine"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -80,7 +80,7 @@ func Capacity(q CapacityQuestion) (a CapacityAnswer) {
 	a.Shards = 1 + (a.MinBudget-1)/shard.BudgetBytesMax
 	a.HistoryDay = int64(q.Rate * secondsPerDay * float64(record+historyRecordOverhead+2*historyLookupBytes))
 	a.HistoryMemoryDay = int64(q.Rate * secondsPerDay * 2 * historyFilter)
-	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), offers.HistoryFiltersMax)
+	a.Resident = a.Budget + machine.ProcessBytes + min(int64(float64(a.HistoryMemoryDay)*q.Days), domain.HistoryFiltersMax)
 	a.MinResident = a.Resident - a.Budget + a.MinBudget + a.HistoryMemoryDay // summaries of the last day
 	a.Disk = snapshotsOnDisk*need.Total() + int64(float64(a.HistoryDay)*q.Days) + jobs.RejectsBytesMax
 	return a

@@ -94,7 +94,7 @@ func TestOneNodeContinuesWhenTheOthersAreLost(t *testing.T) {
 	}
 	b.ok(b.Close())
 	b.Engine = open(t, b.fs, func(c *Config) { c.Clock, c.EndRecovery = b.clock, true })
-	b.c = b.offers.Default()
+	b.c = b.campaigns.Default()
 	b.keys.Store(100) // a has used the first ones
 	b.shop().Declined("ONCE", "", wire.KeyQuantityExceeded)
 	if second := b.shop().Create("NEXT", `{"discount":{"type":"AMOUNT","amount_off":1}}`); second.ID == first.ID {

@@ -14,7 +14,7 @@ import (
 func TestAClosedEngineIsCollected(t *testing.T) {
 	var left []func() string // each says what is still there
 	remember := func(e *Engine) {
-		a, b, c := weak.Make(e), weak.Make(e.core.Shards[0].State), weak.Make(e.offers.RefusalLog)
+		a, b, c := weak.Make(e), weak.Make(e.core.Shards[0].State), weak.Make(e.redemption.RefusalLog)
 		left = append(left, held("an engine", a), held("a shard", b), held("refusals", c))
 	}
 	t.Run("alone", func(t *testing.T) {

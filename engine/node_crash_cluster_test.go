@@ -303,7 +303,7 @@ func newStorm(t *testing.T) *storm {
 		s.nodes = append(s.nodes, n)
 	}
 	e := s.nodes[0].live.Load().Engine
-	if _, err := e.offers.CreateCampaign(ctx, e.offers.Default(), basetest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
+	if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), basetest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
 		{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":3},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ type deed struct{ kind, key, of string }
 
 // do asks for a deed and returns what makes its outcome.
 func (d deed) do(t *testing.T, e *Engine) (string, error) {
-	ctx, c := context.Background(), e.offers.Default()
+	ctx, c := context.Background(), e.campaigns.Default()
 	c.Key = d.key
 	switch d.kind {
 	case "redeem", "order":
@@ -61,7 +61,7 @@ func (d deed) do(t *testing.T, e *Engine) (string, error) {
 		return told, nil
 	case "hold":
 		out := new(wire.ValidationResponse)
-		if err := e.offers.Validate(ctx, c, stack(t, "SEATS", fmt.Sprintf(`,"session":{"type":"LOCK","key":%q}`, d.key)), out); err != nil {
+		if err := e.redemption.Validate(ctx, c, stack(t, "SEATS", fmt.Sprintf(`,"session":{"type":"LOCK","key":%q}`, d.key)), out); err != nil {
 			return "", err
 		}
 		return out.Session.ExpiresAt.String(), nil
@@ -72,25 +72,25 @@ func (d deed) do(t *testing.T, e *Engine) (string, error) {
 		}
 		return out.Parent.ID + " " + out.Redemptions[0].ID, nil
 	case "rollback":
-		b, err := e.offers.Rollback(ctx, c, d.of, &wire.RollbackRequest{})
+		b, err := e.orders.Rollback(ctx, c, d.of, &wire.RollbackRequest{})
 		if err != nil {
 			return "", err
 		}
 		return fmt.Sprint(b.ID, " ", b.Date), nil
 	case "balance":
-		b, err := e.offers.ChangeBalance(ctx, c, d.of, &wire.BalanceChange{Amount: wire.Some[int64](7)})
+		b, err := e.vouchers.ChangeBalance(ctx, c, d.of, &wire.BalanceChange{Amount: wire.Some[int64](7)})
 		if err != nil {
 			return "", err
 		}
 		return fmt.Sprint(b.Balance), nil
 	case "code":
-		v, err := e.offers.AddVoucher(ctx, c, d.of, "", &wire.VoucherCreate{})
+		v, err := e.vouchers.AddVoucher(ctx, c, d.of, "", &wire.VoucherCreate{})
 		if err != nil {
 			return "", err
 		}
 		return v.Code, nil
 	case "campaign":
-		w, err := e.offers.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, fmt.Sprintf(`{"name":%q,"vouchers_count":40,"voucher":
+		w, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, fmt.Sprintf(`{"name":%q,"vouchers_count":40,"voucher":
 			{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":2},"discount":{"type":"AMOUNT","amount_off":1}}}`, d.of)))
 		if err != nil {
 			return "", err
@@ -285,17 +285,17 @@ func exists(fs vfs.FS, path string) bool {
 // prepare makes what every life needs, where it is not there.
 func prepare(t *testing.T, e *Engine) {
 	t.Helper()
-	ctx, c := context.Background(), e.offers.Default()
+	ctx, c := context.Background(), e.campaigns.Default()
 	c.Key = "prepare"
-	if _, err := e.offers.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":
+	if _, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":
 		{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := e.offers.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Capped","limits":[{"scope":"per_code","redemptions":9},
+	if _, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Capped","limits":[{"scope":"per_code","redemptions":9},
 		{"scope":"per_code","period":"month","discount_amount":1000}],"voucher":{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := e.offers.AddVoucher(ctx, c, "Capped", "CAPPED", &wire.VoucherCreate{}); err != nil {
+	if _, err := e.vouchers.AddVoucher(ctx, c, "Capped", "CAPPED", &wire.VoucherCreate{}); err != nil {
 		t.Fatal(err)
 	}
 	for code, body := range map[string]string{
@@ -303,7 +303,7 @@ func prepare(t *testing.T, e *Engine) {
 		"GIFT":  `{"type":"GIFT_VOUCHER","gift":{"amount":900}}`,
 		"MULTI": `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":12}}`,
 	} {
-		if _, err := e.offers.CreateVoucher(ctx, c, code, basetest.Decode[wire.VoucherCreate](t, body)); err != nil {
+		if _, err := e.vouchers.CreateVoucher(ctx, c, code, basetest.Decode[wire.VoucherCreate](t, body)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -341,8 +341,8 @@ func audit(t *testing.T, e *Engine, was *claims) {
 		}
 		if d.kind == "hold" { // asked again it would last longer
 			var v shard.ReservationView
-			name := e.offers.SessionName(e.offers.Default().Caller.Project, d.key)
-			if g := e.offers.Resolve(e.core.Catalog.View().Project(e.offers.Default().Caller.Project), d.of, nil).Group; !g.State.Reservation(name, &v) || wire.Time(v.Until).String() != told {
+			name := e.redemption.SessionName(e.campaigns.Default().Caller.Project, d.key)
+			if g := e.domain.Resolve(e.core.Catalog.View().Project(e.campaigns.Default().Caller.Project), d.of, nil).Group; !g.State.Reservation(name, &v) || wire.Time(v.Until).String() != told {
 				t.Errorf("what %s reserved until %s is free: %+v", d.key, told, v)
 			}
 			continue
@@ -362,7 +362,7 @@ func audit(t *testing.T, e *Engine, was *claims) {
 		}
 	}
 	for code, least := range uses {
-		v, err := e.offers.Voucher(context.Background(), e.offers.Default(), code)
+		v, err := e.vouchers.Voucher(context.Background(), e.campaigns.Default(), code)
 		if err != nil {
 			t.Errorf("%s: %v", code, err)
 			continue
@@ -375,7 +375,7 @@ func audit(t *testing.T, e *Engine, was *claims) {
 			t.Errorf("P2: %s was used %d times, limit %v, acknowledged %d", code, used, limit, least)
 		}
 	}
-	w := &world{t: t, Engine: e, c: e.offers.Default()}
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	w.ledger("GIFT", w.shop().Voucher("GIFT").Gift.Balance.Value)
 	auditOrders(w)
 }
@@ -426,7 +426,7 @@ func settleJobs(t *testing.T, e *Engine) {
 			t.Fatal(err)
 		}
 	}
-	list, err := e.bulk.AsyncActions(context.Background(), e.offers.Default(), Page{Limit: 100, Number: 1})
+	list, err := e.bulk.AsyncActions(context.Background(), e.campaigns.Default(), Page{Limit: 100, Number: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -460,16 +460,16 @@ func checkViews(t *testing.T, e *Engine, fs *vfs.MemFS) {
 // told is what the lists say, once they have seen everything.
 func told(t *testing.T, e *Engine) string {
 	t.Helper()
-	ctx, c := context.Background(), e.offers.Default()
+	ctx, c := context.Background(), e.campaigns.Default()
 	for i, g := range e.core.Shards {
-		if err := e.offers.Views.WaitFor(ctx, i, g.State.LastSeq()); err != nil {
+		if err := e.domain.Views.WaitFor(ctx, i, g.State.LastSeq()); err != nil {
 			t.Fatal(err)
 		}
 	}
 	var b strings.Builder
 	page := Page{Limit: coupon.ListLimitMax, Number: 1}
 	for more := true; more; {
-		list, err := e.offers.Redemptions(ctx, c, RedemptionQuery{Page: page})
+		list, err := e.reports.Redemptions(ctx, c, RedemptionQuery{Page: page})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -478,15 +478,15 @@ func told(t *testing.T, e *Engine) string {
 		}
 		more, page = list.HasMore, Page{Limit: coupon.ListLimitMax, Cursor: list.NextCursor}
 	}
-	codes, err := e.offers.Vouchers(ctx, c, VoucherQuery{Page: Page{Limit: coupon.ListLimitMax, Number: 1}})
+	codes, err := e.vouchers.Vouchers(ctx, c, VoucherQuery{Page: Page{Limit: coupon.ListLimitMax, Number: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := e.offers.CampaignSummary(ctx, c, "Base")
+	s, err := e.reports.CampaignSummary(ctx, c, "Base")
 	if err != nil {
 		t.Fatal(err)
 	}
-	owed, err := e.offers.Liability(ctx, c, LiabilityQuery{})
+	owed, err := e.reports.Liability(ctx, c, LiabilityQuery{})
 	if err != nil {
 		t.Fatal(err)
 	}

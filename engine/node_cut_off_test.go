@@ -33,18 +33,18 @@ func TestPartitionedNodeServesNoStaleData(t *testing.T) {
 			t.Errorf("it answers with %q", k.Key)
 		}
 	}
-	within(func(ctx context.Context) error { _, err := b.offers.Voucher(ctx, b.c, "ONCE"); return err })
-	within(func(ctx context.Context) error { _, err := b.offers.Voucher(ctx, b.c, "NEW"); return err })
+	within(func(ctx context.Context) error { _, err := b.vouchers.Voucher(ctx, b.c, "ONCE"); return err })
+	within(func(ctx context.Context) error { _, err := b.vouchers.Voucher(ctx, b.c, "NEW"); return err })
 	within(func(ctx context.Context) error {
-		return b.offers.Validate(ctx, b.c, basetest.Request(t, "ONCE", ""), new(wire.ValidationResponse))
+		return b.redemption.Validate(ctx, b.c, basetest.Request(t, "ONCE", ""), new(wire.ValidationResponse))
 	})
 	within(func(ctx context.Context) error {
-		return b.offers.Validate(ctx, b.c, basetest.Request(t, "NEW", ""), new(wire.ValidationResponse))
+		return b.redemption.Validate(ctx, b.c, basetest.Request(t, "NEW", ""), new(wire.ValidationResponse))
 	})
 	c.net.Heal()
 	b.core.Shards[0].Bloom.Guesses.Store(512)
 	for err = context.DeadlineExceeded; err != nil && c.ctx.Err() == nil; { // until it hears the others again
-		_, err = b.offers.Voucher(c.ctx, b.c, "NEW")
+		_, err = b.vouchers.Voucher(c.ctx, b.c, "NEW")
 		if basetest.KeyOf(err) == wire.KeyNotFound {
 			t.Fatal("the code is denied after it was made")
 		}
@@ -67,7 +67,7 @@ func TestAFilterThatIsBehindDeniesNothing(t *testing.T) {
 		b.core.Shards[0].Bloom.Guesses.Store(512)
 		ctx, cancel := context.WithTimeout(c.ctx, 300*time.Millisecond)
 		defer cancel()
-		_, err := b.offers.Voucher(ctx, b.c, "NEW")
+		_, err := b.vouchers.Voucher(ctx, b.c, "NEW")
 		if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
 			t.Errorf("%v, want to be asked again", err)
 		}
@@ -89,7 +89,7 @@ func TestAnOrderCanBeRolledBackWhereItIsNotKnownYet(t *testing.T) {
 		sold := a.redeemStack("ONE TWO", `,"order":{"amount":1000}`)
 		ctx, cancel := context.WithTimeout(c.ctx, 300*time.Millisecond)
 		defer cancel()
-		_, err := b.offers.Rollback(ctx, b.c, sold.Parent.ID, new(wire.RollbackRequest))
+		_, err := b.orders.Rollback(ctx, b.c, sold.Parent.ID, new(wire.RollbackRequest))
 		if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
 			t.Errorf("%v, want to be asked again", err)
 		}

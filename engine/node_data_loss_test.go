@@ -63,7 +63,7 @@ func TestADamagedLogIsRejectedUntilItsLossIsAccepted(t *testing.T) {
 	}
 	accept := func(c *Config) { c.AcceptDataLoss, c.Clock = true, w.clock }
 	w.Engine = open(t, after, accept)
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	if _, err := w.shop().Try("new", "MANY", ""); basetest.KeyOf(err) != wire.KeyUnavailable {
 		t.Errorf("a change in recovery: %v", err)
 	}
@@ -73,7 +73,7 @@ func TestADamagedLogIsRejectedUntilItsLossIsAccepted(t *testing.T) {
 	}
 	w.ok(w.Close())
 	w.Engine = open(t, after, func(c *Config) { c.EndRecovery, c.Clock = true, w.clock })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	if r := w.shop().Redeem("MANY", ""); slices.Contains(ids, r.ID) {
 		t.Errorf("the id %s was given out before", r.ID)
 	}

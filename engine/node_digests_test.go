@@ -23,7 +23,7 @@ func TestDivergentNodeIsReportedAndReplaced(t *testing.T) {
 	a, wrong := c.lead(0), c.nodes[2]
 	a.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	call := a.c
-	_, l, err := a.offers.FindCode(c.ctx, &call, "ONCE")
+	_, l, err := a.domain.FindCode(c.ctx, &call, "ONCE")
 	a.ok(err)
 	still := func() bool {
 		s, all := wrong.core.Shards[0].Log.Status(), a.core.Shards[0].Log.Status()

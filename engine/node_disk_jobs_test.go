@@ -43,7 +43,7 @@ func TestAnImportLeavesSpaceToRedemptions(t *testing.T) {
 		}
 		free(1 << 30)
 		w.Engine = open(t, disk, func(c *Config) { c.node.Logs, c.DiskLowBytes = shards, mark })
-		w.c = w.offers.Default()
+		w.c = w.campaigns.Default()
 		w.shop().Add(w.shop().TenPercent("Sale", "", "").ID, "SOLD", `{"redemption":{"quantity":null}}`)
 		file := new(strings.Builder)
 		file.WriteString("Code\n")

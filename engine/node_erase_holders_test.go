@@ -22,14 +22,14 @@ func TestTheGiftCardOfAnErasedCustomerPays(t *testing.T) {
 	}
 	owed := func() int64 {
 		t.Helper()
-		l, err := w.offers.Liability(ctx, w.c, LiabilityQuery{})
+		l, err := w.reports.Liability(ctx, w.c, LiabilityQuery{})
 		w.ok(err)
 		return l.Data[0].Closing
 	}
 	pays := func(code string) bool {
 		t.Helper()
 		var out wire.ValidationResponse
-		w.ok(w.offers.Validate(ctx, w.c, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":100}}`), &out))
+		w.ok(w.redemption.Validate(ctx, w.c, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":100}}`), &out))
 		return out.Valid
 	}
 	before := owed()
@@ -61,7 +61,7 @@ func TestErasedHoldersAreLookedAtOnce(t *testing.T) {
 	w.ok(w.forget("", "ann"))
 	await.Until(t, "the card of the erased customer", func() bool { return w.shop().Voucher("CARD").HolderID == "" })
 	looked := func(w *world, want uint32) bool {
-		done, in := w.offers.ErasureProgress()
+		done, in := w.vouchers.ErasureProgress()
 		for _, inLog := range done {
 			want -= inLog
 		}
@@ -80,7 +80,7 @@ func TestErasedHoldersAreLookedAtOnce(t *testing.T) {
 	}
 	r := w.restored("kept", "r1", 0)
 	await.Until(t, "the mark of the restored server", func() bool {
-		_, in := r.offers.ErasureProgress()
+		_, in := r.vouchers.ErasureProgress()
 		return looked(r, 1) && strings.Contains(string(in.Body), r.core.Host.ClusterID())
 	})
 }

@@ -59,7 +59,7 @@ func TestNoFileHasAKeyOfAnErasedCustomer(t *testing.T) {
 		r := w.shop().Redeem("MANY", `,"customer":{"source_id":"ann-7"},"order":{"amount":900,"metadata":`+told+`,"items":[{"product_id":"p","amount":900,"metadata":`+told+`}]},"metadata":`+told)
 		_, err = w.events.TrackEvent(ctx, w.c, basetest.Decode[wire.CustomEvent](t, `{"event":"called","customer":{"source_id":"ann-7"},"metadata":`+told+`}`))
 		w.ok(err)
-		_, err = w.offers.Rollback(ctx, w.c, r.ID, basetest.Decode[wire.RollbackRequest](t, `{"metadata":`+told+`}`))
+		_, err = w.orders.Rollback(ctx, w.c, r.ID, basetest.Decode[wire.RollbackRequest](t, `{"metadata":`+told+`}`))
 		w.ok(err)
 		mail := &Mail{To: "Ann@unforgettable.example", Template: mails.SignInCode, Values: map[string]string{"code": "123456"}}
 		w.ok(w.people.SendMail(ctx, &w.c, mail)) // nobody sends it here, so it would stay for a week

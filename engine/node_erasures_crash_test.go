@@ -58,7 +58,7 @@ func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
 	ctx := context.Background()
 	f := &farewells{mem: vfs.NewCrashableMem(), rng: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 	w := &world{t: t, fs: f.mem, Engine: open(t, errorfs.Wrap(f.mem, f))}
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	const customers = 12
 	for i := range customers {
 		_, err := w.put("", fmt.Sprintf(`{"source_id":"c%d"}`, i))
@@ -68,7 +68,7 @@ func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
 	f.left = max(8, suite.CrashPoints(t)/20)
 	f.mu.Unlock()
 	for i := range customers {
-		c, err := w.offers.Customer(ctx, w.c, fmt.Sprint("c", i))
+		c, err := w.customers.Customer(ctx, w.c, fmt.Sprint("c", i))
 		w.ok(err)
 		w.ok(w.forget(fmt.Sprint("k", i), c.ID))
 		f.mu.Lock()
@@ -84,7 +84,7 @@ func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
 		w.ok(err)
 		var ids []string
 		for _, f := range list {
-			ids = append(ids, w.offers.CustomerID(f.ID))
+			ids = append(ids, w.domain.CustomerID(f.ID))
 		}
 		for _, id := range p.acked {
 			if !slices.Contains(ids, id) {
@@ -92,9 +92,9 @@ func TestCrashBetweenAnErasureAndItsList(t *testing.T) {
 			}
 		}
 		again := &world{t: t, fs: p.fs, Engine: open(t, p.fs)}
-		again.c = again.offers.Default()
+		again.c = again.campaigns.Default()
 		for i := range customers {
-			if _, err := again.offers.Customer(ctx, again.c, fmt.Sprint("c", i)); i < len(p.acked) {
+			if _, err := again.customers.Customer(ctx, again.c, fmt.Sprint("c", i)); i < len(p.acked) {
 				again.wants(err, wire.KeyNotFound)
 			} else if err == nil {
 				again.ok(again.forget(fmt.Sprint("k", i), fmt.Sprint("c", i)))

@@ -31,9 +31,9 @@ func TestRestoreWithEmptyErasureList(t *testing.T) {
 		w.ok(err)
 	}
 	// A list that was there and is not is still a mistake.
-	_, err := w.offers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "ann"})
+	_, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "ann"})
 	w.ok(err)
-	w.ok(w.offers.DeleteCustomer(ctx, w.c, "ann"))
+	w.ok(w.customers.DeleteCustomer(ctx, w.c, "ann"))
 	backup("newer")
 	w.ok(w.fs.Remove("newer/" + erasuresFile))
 	w.ok(w.fs.MkdirAll("elsewhere", 0o755))

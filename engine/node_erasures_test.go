@@ -14,8 +14,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -36,7 +36,7 @@ func (w *world) listed(dir string) []string {
 	}
 	var ids []string
 	for _, f := range list {
-		ids = append(ids, w.offers.CustomerID(f.ID))
+		ids = append(ids, w.domain.CustomerID(f.ID))
 	}
 	slices.Sort(ids)
 	return ids
@@ -46,7 +46,7 @@ func (w *world) listed(dir string) []string {
 func (w *world) dataKey(id string) []byte {
 	w.t.Helper()
 	var v shard.CustomerView
-	if !w.offers.FindCustomer(offers.ProjectOf(&w.c, w.core.Catalog.View()), id, &v) {
+	if !w.domain.FindCustomer(domain.ProjectOf(&w.c, w.core.Catalog.View()), id, &v) {
 		w.t.Fatalf("no customer %s", id)
 	}
 	return v.DataKey[:]
@@ -83,7 +83,7 @@ func TestErasuresAreOwedAcrossARestart(t *testing.T) {
 		ann, err := w.put("", `{"source_id":"ann","name":"Ann"}`)
 		w.ok(err)
 		key := w.dataKey(ann.ID)
-		g := w.core.ShardOf(w.offers.CustomerName(offers.ProjectOf(&w.c, w.core.Catalog.View()), "ann").Slot())
+		g := w.core.ShardOf(w.domain.CustomerName(domain.ProjectOf(&w.c, w.core.Catalog.View()), "ann").Slot())
 		w.ok(w.node.EraseTraces(context.Background(), g)) // of nobody yet
 		if w.snapshotsWith(key) != raftstore.SnapshotFiles {
 			t.Fatal("a snapshot hides the key from this test")
@@ -149,7 +149,7 @@ func TestErasuresWithoutAResponseAreListed(t *testing.T) {
 	ann, err := w.put("", `{"source_id":"ann"}`)
 	w.ok(err)
 	var v shard.CustomerView
-	if !w.offers.FindCustomer(offers.ProjectOf(&w.c, w.core.Catalog.View()), "ann", &v) {
+	if !w.domain.FindCustomer(domain.ProjectOf(&w.c, w.core.Catalog.View()), "ann", &v) {
 		t.Fatal("no customer")
 	}
 	q := []shard.Forget{{Project: w.c.Caller.Project, ID: v.ID}}
@@ -198,10 +198,10 @@ func TestRestoreKeepsCustomersErased(t *testing.T) {
 		}
 		for i, ended := range []bool{false, false, true, false} {
 			w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir, c.EndRecovery = w.clock, "restored", ended })
-			w.c = w.offers.Default()
+			w.c = w.campaigns.Default()
 			for name, id := range ids {
 				for _, ref := range []string{name, id} {
-					_, err := w.offers.Customer(ctx, w.c, ref)
+					_, err := w.customers.Customer(ctx, w.c, ref)
 					if name == "cay" {
 						w.ok(err)
 					} else {
@@ -212,7 +212,7 @@ func TestRestoreKeepsCustomersErased(t *testing.T) {
 			if got := w.listed("restored"); !slices.Equal(got, all) {
 				t.Fatalf("start %d: listed %v, want %v", i, got, all)
 			}
-			if _, err := w.offers.Redemption(ctx, w.c, lost.ID); basetest.KeyOf(err) != wire.KeyNotFound {
+			if _, err := w.orders.Redemption(ctx, w.c, lost.ID); basetest.KeyOf(err) != wire.KeyNotFound {
 				t.Errorf("the id of a redemption that was lost means something: %v", err)
 			}
 			w.ok(w.Close())
@@ -231,7 +231,7 @@ func TestTheListOfErasuresIsRepaired(t *testing.T) {
 			w.ok(err)
 			want = append(want, c.ID)
 			wg.Go(func() {
-				if err := w.offers.DeleteCustomer(context.Background(), w.c, c.ID); err != nil {
+				if err := w.customers.DeleteCustomer(context.Background(), w.c, c.ID); err != nil {
 					t.Error(err)
 				}
 			})
@@ -253,7 +253,7 @@ func TestTheListOfErasuresIsRepaired(t *testing.T) {
 				w.ok(durable.WritePrivateFile(w.fs, w.fs.PathJoin("data", erasuresFile), left))
 			}
 			w.Engine = open(t, w.fs, func(c *Config) { c.Clock = w.clock })
-			w.c = w.offers.Default()
+			w.c = w.campaigns.Default()
 			if got := w.listed("data"); !slices.Equal(got, want) {
 				t.Fatalf("%s: listed %v, want %v", name, got, want)
 			}
@@ -310,7 +310,7 @@ func TestNoErasureWithoutItsList(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &world{t: t, Engine: e, fs: mem, c: e.offers.Default()}
+	w := &world{t: t, Engine: e, fs: mem, c: e.campaigns.Default()}
 	for _, source := range []string{"ann", "bob"} {
 		_, err := w.put("", fmt.Sprintf(`{"source_id":%q}`, source))
 		w.ok(err)

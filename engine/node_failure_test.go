@@ -126,19 +126,19 @@ func lifeWithFailure(t *testing.T, rng *rand.Rand, index int32) (exited, opened 
 
 // loadFailing is a load on a node whose disk may fail.
 func loadFailing(t *testing.T, e *Engine, was *claims, rng *rand.Rand, x *exits) {
-	ctx, c := context.Background(), e.offers.Default()
+	ctx, c := context.Background(), e.campaigns.Default()
 	c.Key = "prepare"
 	for name, ask := range map[string]func() error{
 		"campaign": func() error {
-			_, err := e.offers.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`))
+			_, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`))
 			return err
 		},
 		"gift": func() error {
-			_, err := e.offers.CreateVoucher(ctx, c, "GIFT", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":900}}`))
+			_, err := e.vouchers.CreateVoucher(ctx, c, "GIFT", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":900}}`))
 			return err
 		},
 		"multi": func() error {
-			_, err := e.offers.CreateVoucher(ctx, c, "MULTI", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":12}}`))
+			_, err := e.vouchers.CreateVoucher(ctx, c, "MULTI", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":12}}`))
 			return err
 		},
 	} {
@@ -186,7 +186,7 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w := &world{t: t, Engine: e, c: e.offers.Default()}
+		w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 		w.shop().Add(w.shop().TenPercent("Dead", "", "").ID, "USED", `{}`)
 		w.shop().Redeem("USED", "")
 		w.shop().Declined("USED", "", wire.KeyQuantityExceeded)
@@ -202,7 +202,7 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 		for name, ask := range map[string]func() error{
 			"redemption": func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
 			"campaign": func() error {
-				_, err := w.offers.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, deadCampaign))
+				_, err := w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, deadCampaign))
 				return err
 			},
 		} {
@@ -215,13 +215,13 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 		for name, ask := range map[string]func() error{
 			"refusal": func() error { _, err := w.shop().Try("r", "USED", ""); return err },
 			"replay":  func() error { _, err := w.shop().Try("own-1", "USED", ""); return err },
-			"read":    func() error { _, err := w.offers.Voucher(ctx, w.c, "USED"); return err },
+			"read":    func() error { _, err := w.vouchers.Voucher(ctx, w.c, "USED"); return err },
 			"list": func() error {
-				_, err := w.offers.Redemptions(ctx, w.c, RedemptionQuery{Page: Page{Limit: 1, Number: 1}})
+				_, err := w.reports.Redemptions(ctx, w.c, RedemptionQuery{Page: Page{Limit: 1, Number: 1}})
 				return err
 			},
 			"validation": func() error {
-				return w.offers.Validate(ctx, w.c, basetest.Request(t, "USED", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "USED", ""), new(wire.ValidationResponse))
 			},
 			"events":  func() error { return w.events.FollowEvents(ctx, w.c, "", func(wire.Event) error { return nil }) },
 			"project": func() error { _, err := w.people.Project(ctx, w.c); return err },
@@ -260,9 +260,9 @@ func TestContextsThatEnd(t *testing.T) {
 	_, err = w.shop().Try("k", "CTX", "")
 	w.ok(err)
 	for name, ask := range map[string]func() error{
-		"voucher": func() error { _, err := w.offers.Voucher(ctx, w.c, "CTX"); return err },
+		"voucher": func() error { _, err := w.vouchers.Voucher(ctx, w.c, "CTX"); return err },
 		"list": func() error {
-			_, err := w.offers.VoucherRedemptions(ctx, w.c, "CTX", Page{Limit: 1, Number: 1})
+			_, err := w.reports.VoucherRedemptions(ctx, w.c, "CTX", Page{Limit: 1, Number: 1})
 			return err
 		},
 	} {
@@ -318,7 +318,7 @@ func stallUnder(t *testing.T, dir string, write func(*world) error) {
 		}
 		if write != nil {
 			toggle.On()
-			_ = write(&world{t: t, Engine: e, c: e.offers.Default()}) // whatever it says: the node is dead
+			_ = write(&world{t: t, Engine: e, c: e.campaigns.Default()}) // whatever it says: the node is dead
 		}
 		<-x.ch
 		_ = e.Close() // may fail: the disk did
@@ -346,7 +346,7 @@ func TestAServerWithoutItsDirectoryRejectsAllChanges(t *testing.T) {
 		ready, reason := e.node.Ready()
 		return !ready && strings.Contains(strings.Join(reason, " "), "was deleted") || x.happened()
 	})
-	w := &world{t: t, Engine: e, c: e.offers.Default()}
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	if _, err := w.putOrder(`{"source_id":"17","amount":100}`); err == nil {
 		t.Error("an order was written down")
 	}

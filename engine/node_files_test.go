@@ -61,7 +61,7 @@ func TestAnImportContinuesAtAnotherNode(t *testing.T) {
 	if job.Created != rows+1 || job.Failed != 1 {
 		t.Errorf("%+v", job)
 	}
-	n.until("all codes", func() bool { return b.offers.CountCodes(b.core.Catalog.View().Campaign(job.Campaign)) == rows+1 })
+	n.until("all codes", func() bool { return b.domain.CountCodes(b.core.Catalog.View().Campaign(job.Campaign)) == rows+1 })
 	for _, w := range []*world{n.b, n.c} {
 		n.until("no upload is left", func() bool { return len(w.spooledBy()) == 0 })
 		var list bytes.Buffer

@@ -61,7 +61,7 @@ func (n *trio) shortenLogs() {
 func (n *trio) current(w *world) {
 	n.t.Helper()
 	_, err := w.core.Shards[0].Log.ReadIndex(n.ctx)
-	w.ok(errors.Join(err, w.offers.AwaitViews(n.ctx)))
+	w.ok(errors.Join(err, w.customers.AwaitViews(n.ctx)))
 }
 
 // answersOf asks a node for everything about a past.

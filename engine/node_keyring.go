@@ -42,13 +42,13 @@ func OpenKeyring(cfg Config) (_ *Keyring, err error) {
 
 // Create creates an API key in the default project, like POST /v1/keys.
 func (k *Keyring) Create(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	return k.e.people.CreateKey(ctx, k.e.offers.Default(), req)
+	return k.e.people.CreateKey(ctx, k.e.campaigns.Default(), req)
 }
 
 // OperatorKey creates an API key in the default project. The ops port uses it to restore access to
 // a running server.
 func (e *Engine) OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	return e.people.CreateKey(ctx, e.offers.Default(), req)
+	return e.people.CreateKey(ctx, e.campaigns.Default(), req)
 }
 
 // Opens reports whether c is a valid API key.

@@ -12,7 +12,8 @@ import (
 func (e *Engine) beginLeaderWork() {
 	e.core.LeaderWork(e.core.DriveFences)
 	e.core.LeaderWork(e.node.RunArchiver)
-	for _, part := range [][]func(context.Context){e.bulk.Lead(), e.loyalty.Lead(), e.offers.Lead(), e.people.Lead(), e.events.Lead(), e.due.Lead()} {
+	upkeep := []func(context.Context){e.orders.RunPendingRollbacks, e.reports.RunAudit, e.vouchers.RunErasedOwners}
+	for _, part := range [][]func(context.Context){e.bulk.Lead(), e.loyalty.Lead(), upkeep, e.people.Lead(), e.events.Lead(), e.due.Lead()} {
 		for _, work := range part {
 			e.core.LeaderWork(work)
 		}

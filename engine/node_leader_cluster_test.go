@@ -18,7 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
@@ -61,10 +61,10 @@ func TestAnotherNodeRaisesFencesThatAreOwed(t *testing.T) {
 	a.shop().Add(camp.ID, "OLD", `{}`)
 	b.shop().Voucher("OLD") // is here
 	call := b.shop().Keyed("old")
-	r := b.offers.NewRedemption(&call, basetest.Request(t, "OLD", ""))
+	r := b.redemption.NewRedemption(&call, basetest.Request(t, "OLD", ""))
 	defer r.Release()
 	b.ok(r.Begin(c.ctx))
-	if v, err := r.Attempt(c.ctx); err != nil || v != offers.ActionCommit {
+	if v, err := r.Attempt(c.ctx); err != nil || v != redemption.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 
@@ -94,15 +94,15 @@ func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
 	a.shop().Add(camp.ID, "OLD", `{}`)
 	late.shop().Voucher("OLD") // is here
 	call := late.shop().Keyed("old")
-	r := late.offers.NewRedemption(&call, basetest.Request(t, "OLD", ""))
+	r := late.redemption.NewRedemption(&call, basetest.Request(t, "OLD", ""))
 	defer r.Release()
 	late.ok(r.Begin(c.ctx))
-	if v, err := r.Attempt(c.ctx); err != nil || v != offers.ActionCommit {
+	if v, err := r.Attempt(c.ctx); err != nil || v != redemption.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	c.switchOffUnfenced(a, camp.ID)
 	var out wire.ValidationResponse
-	b.ok(b.offers.Validate(c.ctx, b.c, basetest.Request(t, "OLD", ""), &out))
+	b.ok(b.redemption.Validate(c.ctx, b.c, basetest.Request(t, "OLD", ""), &out))
 	if out.Valid {
 		t.Fatal("the switch is not seen: the test has lost its subject")
 	}

@@ -43,10 +43,10 @@ func TestWorkForAllIsDoneOnceWhileLeadersMove(t *testing.T) {
 		campaign, _ := w.core.Catalog.View().CampaignByRef(w.c.Caller.Project, many.ID)
 		written, err1 := w.bulk.Export(c.ctx, w.c, export.ID)
 		held, err2 := w.handout.Redeemables(c.ctx, w.c, "ann", WalletQuery{Campaign: "Thanks"})
-		club, err3 := w.offers.Voucher(c.ctx, w.c, card)
-		used, err4 := w.offers.Voucher(c.ctx, w.c, "BACK")
+		club, err3 := w.vouchers.Voucher(c.ctx, w.c, card)
+		used, err4 := w.vouchers.Voucher(c.ctx, w.c, "BACK")
 		return errors.Join(err1, err2, err3, err4) == nil && // leaders move: asked again
-			len(w.core.Catalog.View().ActiveJobs()) == 0 && w.offers.CountCodes(campaign) == 3000 && written.Status == wire.ExportDone &&
+			len(w.core.Catalog.View().ActiveJobs()) == 0 && w.domain.CountCodes(campaign) == 3000 && written.Status == wire.ExportDone &&
 			club.LoyaltyCard.Balance.Value == points && len(held.Data) == 1 && used.Redemption.RedeemedQuantity == 0
 	}
 	next := c.lead(2)

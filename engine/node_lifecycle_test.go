@@ -18,7 +18,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/internal/durable"
@@ -39,23 +39,23 @@ func TestCloseUnderLoad(t *testing.T) {
 				return w.Redeem(ctx, w.shop().Keyed(key), basetest.Request(t, "CLOSE", ""), new(wire.RedeemResponse))
 			},
 			func(string) error {
-				return w.offers.Validate(ctx, w.c, basetest.Request(t, "CLOSE", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "CLOSE", ""), new(wire.ValidationResponse))
 			},
-			func(string) error { _, err := w.offers.Voucher(ctx, w.c, "CLOSE"); return err },
+			func(string) error { _, err := w.vouchers.Voucher(ctx, w.c, "CLOSE"); return err },
 			func(string) error {
-				_, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 10}})
+				_, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 10}})
 				return err
 			},
 			func(string) error {
-				_, err := w.offers.VoucherRedemptions(ctx, w.c, "CLOSE", Page{Limit: 10})
+				_, err := w.reports.VoucherRedemptions(ctx, w.c, "CLOSE", Page{Limit: 10})
 				return err
 			},
 			func(key string) error {
-				_, err := w.offers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: key})
+				_, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: key})
 				return err
 			},
 			func(key string) error {
-				_, err := w.offers.CreateVoucher(ctx, w.c, key, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+				_, err := w.vouchers.CreateVoucher(ctx, w.c, key, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 				return err
 			},
 			func(string) error {
@@ -214,7 +214,7 @@ func TestDiskWatermark(t *testing.T) {
 		disk := &lowDisk{FS: vfs.NewMem()}
 		disk.free.Store(1 << 30)
 		e := open(t, disk, func(c *Config) { c.node.Logs, c.DiskLowBytes = shards, 1<<20 })
-		w := &world{t: t, Engine: e, c: e.offers.Default()}
+		w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 		ctx := context.Background()
 		camp := w.shop().TenPercent("Disk", "", "").ID
 		w.shop().Add(camp, "USED", `{}`)
@@ -234,19 +234,22 @@ func TestDiskWatermark(t *testing.T) {
 		w.shop().Voucher("LEFT")
 		for name, ask := range map[string]func() error{
 			"redeem":   func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
-			"rollback": func() error { _, err := w.offers.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{}); return err },
+			"rollback": func() error { _, err := w.orders.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{}); return err },
 			"campaign": func() error {
-				_, err := w.offers.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, deadCampaign))
+				_, err := w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, deadCampaign))
 				return err
 			},
-			"code":     func() error { _, err := w.offers.AddVoucher(ctx, w.c, camp, "NEW", &wire.VoucherCreate{}); return err },
-			"switch":   func() error { _, err := w.offers.SetCampaignEnabled(ctx, w.c, camp, false); return err },
-			"customer": func() error { _, err := w.offers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "x"}); return err },
+			"code": func() error {
+				_, err := w.vouchers.AddVoucher(ctx, w.c, camp, "NEW", &wire.VoucherCreate{})
+				return err
+			},
+			"switch":   func() error { _, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, false); return err },
+			"customer": func() error { _, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "x"}); return err },
 			"update": func() error {
-				_, err := w.offers.UpdateVoucher(ctx, w.c, "LEFT", basetest.Decode[wire.VoucherUpdate](t, `{"category":"x"}`))
+				_, err := w.vouchers.UpdateVoucher(ctx, w.c, "LEFT", basetest.Decode[wire.VoucherUpdate](t, `{"category":"x"}`))
 				return err
 			},
-			"delete": func() error { return w.offers.DeleteVoucher(ctx, w.c, "LEFT") },
+			"delete": func() error { return w.vouchers.DeleteVoucher(ctx, w.c, "LEFT") },
 			"import": func() error {
 				_, err := w.bulk.Import(ctx, w.c, camp, FormatCSV, strings.NewReader("Code\nA\n"))
 				return err
@@ -286,11 +289,11 @@ func TestMemoryBudget(t *testing.T) {
 		}
 	}
 	w.wants(err, wire.KeyCapacity)
-	_, err = w.offers.CreateVoucher(ctx, w.c, "MORE", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+	_, err = w.vouchers.CreateVoucher(ctx, w.c, "MORE", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyCapacity)
-	_, err = w.offers.Rollback(ctx, w.c, last.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.c, last.ID, &wire.RollbackRequest{})
 	w.ok(err)
-	_, err = w.offers.SetVoucherEnabled(ctx, w.c, "MANY", false)
+	_, err = w.vouchers.SetVoucherEnabled(ctx, w.c, "MANY", false)
 	w.ok(err)
 	w.shop().Declined("MANY", "", wire.KeyVoucherDisabled)
 	if r, err := w.shop().Try("m0", "MANY", ""); err != nil || !r.Replayed {
@@ -313,7 +316,7 @@ func TestClockJump(t *testing.T) {
 	suite.Parallel(t)
 	wall := new(wallClock)
 	e := open(t, vfs.NewMem(), func(c *Config) { c.Clock = wall })
-	w := &world{t: t, Engine: e, c: e.offers.Default()}
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	w.shop().Create("JUMP", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	first, err := w.shop().Try("k", "JUMP", "")
 	w.ok(err)
@@ -338,7 +341,7 @@ func TestAnOperatorAcceptsTheClockOnce(t *testing.T) {
 	suite.Parallel(t)
 	wall, reg := new(wallClock), prometheus.NewRegistry()
 	e := open(t, vfs.NewMem(), func(c *Config) { c.Clock, c.node.Logs, c.Registerer = wall, 4, reg })
-	w := &world{t: t, Engine: e, c: e.offers.Default()}
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	w.shop().Create("NIGHT", `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
 	says := func(refused, accepted float64) {
 		t.Helper()
@@ -404,10 +407,10 @@ func TestRequestsOutliveClose(t *testing.T) {
 	ctx := context.Background()
 	w.shop().Create("OUT", `{"discount":{"type":"AMOUNT","amount_off":1},"metadata":{"a":"b"}}`)
 	c := w.shop().Keyed("k")
-	r := w.offers.NewRedemption(&c, basetest.Request(t, "OUT", ""))
+	r := w.redemption.NewRedemption(&c, basetest.Request(t, "OUT", ""))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
-	if v, err := r.Attempt(ctx); err != nil || v != offers.ActionCommit {
+	if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
 		t.Fatalf("verdict %d, %v", v, err)
 	}
 	w.ok(w.Close())
@@ -440,18 +443,18 @@ func TestAClosedEngineRejectsNothing(t *testing.T) {
 			"not found": func() error { _, err := w.shop().Try("", "NONE", ""); return err },
 			"order":     func() error { _, err := w.tryStack("", "USED \ue000", ""); return err },
 			"reserving": func() error {
-				return w.offers.Validate(ctx, w.c, basetest.Request(t, "USED", lock("x", 9)), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "USED", lock("x", 9)), new(wire.ValidationResponse))
 			},
 			"validation": func() error {
-				return w.offers.Validate(ctx, w.c, basetest.Request(t, "USED", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "USED", ""), new(wire.ValidationResponse))
 			},
-			"voucher":  func() error { _, err := w.offers.Voucher(ctx, w.c, "NONE"); return err },
-			"customer": func() error { _, err := w.offers.Customer(ctx, w.c, "nobody"); return err },
+			"voucher":  func() error { _, err := w.vouchers.Voucher(ctx, w.c, "NONE"); return err },
+			"customer": func() error { _, err := w.customers.Customer(ctx, w.c, "nobody"); return err },
 			"redemption": func() error {
-				_, err := w.offers.Redemption(ctx, w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, coupon.ID{Slot: 1, Seq: 1}))
+				_, err := w.orders.Redemption(ctx, w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, coupon.ID{Slot: 1, Seq: 1}))
 				return err
 			},
-			"campaign": func() error { _, err := w.offers.Campaign(ctx, w.c, "none"); return err },
+			"campaign": func() error { _, err := w.campaigns.Campaign(ctx, w.c, "none"); return err },
 		} {
 			if k, _ := wire.Lookup(basetest.KeyOf(ask())); k.Family != wire.FamilyRetry {
 				t.Errorf("%d shards, %s: answered with %q after Close", shards, name, k.Key)
@@ -468,12 +471,12 @@ func TestPowerLossAfterTheFirstSuccess(t *testing.T) {
 	fs := vfs.NewCrashableMem()
 	deep := func(c *Config) { c.Dir = "srv/scrip/data" }
 	e := open(t, fs, deep)
-	w := &world{t: t, Engine: e, c: e.offers.Default()}
+	w := &world{t: t, Engine: e, c: e.campaigns.Default()}
 	w.shop().Create("FIRST", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	first, err := w.shop().Try("k", "FIRST", "")
 	w.ok(err)
 	w.Engine = open(t, fs.CrashClone(vfs.CrashCloneCfg{}), deep)
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	again, err := w.shop().Try("k", "FIRST", "")
 	w.ok(err)
 	if again.ID != first.ID || !again.Replayed {

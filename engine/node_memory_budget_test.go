@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -33,7 +33,7 @@ func TestACrowdedNodeGrowsNoMore(t *testing.T) {
 		_, err := w.shop().Try(fmt.Sprint("k", n), "KEPT", "")
 		w.wants(err, wire.KeyCapacity)
 	}
-	_, err := w.offers.CreateVoucher(ctx, w.c, "MORE", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+	_, err := w.vouchers.CreateVoucher(ctx, w.c, "MORE", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyCapacity)
 	if after := g.Log.Applied(); after != before {
 		t.Errorf("%d entries were applied by a crowded node", after-before)
@@ -49,13 +49,13 @@ func TestACrowdedNodeGrowsNoMore(t *testing.T) {
 func (w *world) crowd() {
 	w.t.Helper()
 	const codes, together = 8000, 12 // 12 codes of 8 KiB fit an entry
-	ctx, p := context.Background(), offers.ProjectOf(&w.c, w.core.Catalog.View())
+	ctx, p := context.Background(), domain.ProjectOf(&w.c, w.core.Catalog.View())
 	large := bytes.Repeat([]byte(" "), coupon.MetadataBytesMax)
 	for n := 0; n < codes; n += together {
 		var cmds [][]byte
 		for i := range together {
 			code := fmt.Sprintf("LARGE-%d", n+i)
-			ref := w.offers.Resolve(p, code, nil)
+			ref := w.domain.Resolve(p, code, nil)
 			q := shard.Create{Project: p.Ordinal, Rules: ref.Query.Rules, Code: shard.NewCode{Hash: ref.Query.Hash, Issued: []byte(code),
 				Spec: shard.Spec{Mask: shard.SpecMetadata | shard.SpecInfo, Metadata: large, Info: large}}}
 			cmds = append(cmds, shard.AppendCreate(w.core.Command(&w.c, shard.KindCreate, ref.Query.Hash.Slot(), core.Identity{}, w.core.Catalog.View().Index()), &q))

@@ -151,7 +151,7 @@ func (c *collector) shard(gauge gaugeFunc, g *core.ShardGroup) {
 	for table, n := range tableBytes(&m) {
 		gauge(c.tables, float64(n), label, table)
 	}
-	f := g.Bloom.F.Stats()
+	f := g.Bloom.Filter.Stats()
 	gauge(c.bloomKeys, float64(f.Keys), label)
 	gauge(c.filterFill, f.Fill, label)
 	gauge(c.filterRate, f.EstimatedFalsePositive, label)

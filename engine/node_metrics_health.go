@@ -8,8 +8,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/engine/internal/people"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
@@ -153,13 +153,13 @@ const limitedCampaignsMax = 5000
 
 // maxLimitUsage returns the highest usage ratio of any campaign-wide limit, including reservations.
 func (e *Engine) maxLimitUsage(p *catalog.Project, c *catalog.Campaign) (highest float64) {
-	state, zone := e.core.Shards[0].State, e.offers.ZoneOf(p, c)
+	state, zone := e.core.Shards[0].State, e.domain.ZoneOf(p, c)
 	for i := range c.Limits {
-		l := offers.LimitAt(&c.Limits[i], state.Now(), zone)
+		l := domain.LimitAt(&c.Limits[i], state.Now(), zone)
 		if l.Scope != wire.ScopePerCampaign {
 			continue
 		}
-		m := state.LookTakes(nil, c.Ordinal, []shard.Take{e.offers.UsageFor(l, &shard.CodeView{Campaign: c.Ordinal}, "")}, coupon.ID{}, coupon.Hash{})[0]
+		m := state.LookTakes(nil, c.Ordinal, []shard.Take{e.domain.UsageFor(l, &shard.CodeView{Campaign: c.Ordinal}, "")}, coupon.ID{}, coupon.Hash{})[0]
 		highest = max(highest, float64(m.Used+m.Reserved)/float64(l.Most))
 	}
 	return min(highest, 1)

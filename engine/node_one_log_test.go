@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
@@ -107,10 +107,10 @@ func (w *twoDays) asksAgain(name string, i int) string {
 	changed, err := w.reorder(own, own+"-later", `{"order":{"amount":400}}`)
 	w.ok(err)
 	m, rec := w.core.MessageOf(w.c.Caller.Project, own, nil), new(shard.Record)
-	known, err := w.offers.FindMessage(&w.c, m, rec)
+	known, err := w.redemption.FindMessage(&w.c, m, rec)
 	if w.ok(err); !known {
-		w.ok(w.offers.RecordMessage(ctx, &w.c, m, nil))
-		_, err = w.offers.FindMessage(&w.c, m, rec)
+		w.ok(w.redemption.RecordMessage(ctx, &w.c, m, nil))
+		_, err = w.redemption.FindMessage(&w.c, m, rec)
 		w.ok(err)
 	}
 	return fmt.Sprint(named.ID, keyed.ID, stacked.Parent.ID, changed.Redemptions[0].ID, rec.ID)
@@ -124,7 +124,7 @@ func (w *world) opened(cfg RestoreConfig) (*world, BackupInfo) {
 	w.ok(err)
 	out := &world{t: w.t, fs: w.fs, clock: w.clock}
 	out.Engine = open(w.t.(*testing.T), w.fs, func(c *Config) { c.Clock, c.Dir, c.EndRecovery = w.clock, cfg.Dir, true })
-	out.c = out.offers.Default()
+	out.c = out.campaigns.Default()
 	out.keys.Store(w.keys.Load())
 	return out, info
 }
@@ -241,7 +241,7 @@ func (w *twoDays) knows(answered []string) {
 		_, err := w.shop().Try(own, own, `,"customer":{"source_id":"TUE-customer-`+fmt.Sprint(i)+`"},"order":{"amount":1000}`)
 		w.ok(err)
 		w.publish(fmt.Sprintf(`{"customer":{"source_id":"MON-customer-%d"},"campaign":"News","source_id":"MON-%d"}`, i, i))
-		if known, err := w.offers.FindMessage(&w.c, w.core.MessageOf(w.c.Caller.Project, fmt.Sprint("MON-", i), nil), new(shard.Record)); !known {
+		if known, err := w.redemption.FindMessage(&w.c, w.core.MessageOf(w.c.Caller.Project, fmt.Sprint("MON-", i), nil), new(shard.Record)); !known {
 			w.t.Errorf("a message in the archive is not known: %v", err)
 		}
 	}
@@ -273,7 +273,7 @@ func (w *twoDays) goesOn() {
 	w.ok(err)
 	w.advance(day + 1)
 	w.archiveAll()
-	w.ok(offers.CheckHistory(w.core.Shards[0]))
+	w.ok(domain.CheckHistory(w.core.Shards[0]))
 }
 
 // Without this an import that each log was half through with is never finished, or makes its codes twice.

@@ -23,10 +23,10 @@ func TestRefundsAndTopUpsComeBackWithTheirIDs(t *testing.T) {
 	w.advance(1000)
 	change := func(w *world, amount int64, source string) {
 		t.Helper()
-		_, err := w.offers.ChangeBalance(ctx, w.c, "CARD", &wire.BalanceChange{Amount: wire.Some(amount), SourceID: source})
+		_, err := w.vouchers.ChangeBalance(ctx, w.c, "CARD", &wire.BalanceChange{Amount: wire.Some(amount), SourceID: source})
 		w.ok(err)
 	}
-	_, err := w.offers.Rollback(ctx, w.c, early.ID, &wire.RollbackRequest{Amount: wire.Some(int64(100))})
+	_, err := w.orders.Rollback(ctx, w.c, early.ID, &wire.RollbackRequest{Amount: wire.Some(int64(100))})
 	w.ok(err)
 	change(w.world, 500, "t-1")
 	change(w.world, -20, "")
@@ -34,8 +34,8 @@ func TestRefundsAndTopUpsComeBackWithTheirIDs(t *testing.T) {
 	var stack wire.RedeemResponse
 	both := new(wire.RedeemRequest)
 	w.ok(both.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"A"},{"object":"voucher","id":"B"}],"order":{"source_id":"o-3","amount":900}}`)))
-	w.ok(w.offers.Redeem(ctx, w.c, both, &stack))
-	ledger, err := w.offers.Transactions(ctx, w.c, "CARD", Page{})
+	w.ok(w.redemption.Redeem(ctx, w.c, both, &stack))
+	ledger, err := w.vouchers.Transactions(ctx, w.c, "CARD", Page{})
 	w.ok(err)
 	left := w.shop().Voucher("CARD").Gift.Balance.Value
 
@@ -44,7 +44,7 @@ func TestRefundsAndTopUpsComeBackWithTheirIDs(t *testing.T) {
 	in := func(change func(*Config)) *world {
 		out := &world{t: t, fs: w.fs, clock: w.clock}
 		out.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, "data-2" }, change)
-		out.c = out.offers.Default()
+		out.c = out.campaigns.Default()
 		return out
 	}
 	known := []KnownRedemption{
@@ -82,19 +82,19 @@ func TestRefundsAndTopUpsComeBackWithTheirIDs(t *testing.T) {
 	if got := r.shop().Voucher("CARD").Gift.Balance.Value; got != left {
 		t.Errorf("the card has %d, and had %d", got, left)
 	}
-	found, err := r.offers.Redemption(ctx, r.c, later.ID)
+	found, err := r.orders.Redemption(ctx, r.c, later.ID)
 	if err != nil || found.Redemption == nil || found.Redemption.ID != later.ID {
 		t.Errorf("by its id: %+v, %v", found, err)
 	}
-	back, err := r.offers.Rollback(ctx, r.c, later.ID, &wire.RollbackRequest{})
+	back, err := r.orders.Rollback(ctx, r.c, later.ID, &wire.RollbackRequest{})
 	if err != nil || back.Redemption != later.ID || back.Amount != later.Amount {
 		t.Errorf("a refund by the stored id: %+v, %v", back, err)
 	}
-	all, err := r.offers.Rollbacks(ctx, r.c, stack.Parent.ID, &wire.RollbackRequest{})
+	all, err := r.orders.Rollbacks(ctx, r.c, stack.Parent.ID, &wire.RollbackRequest{})
 	if err != nil || len(all.Rollbacks) != 2 {
 		t.Errorf("a refund of both codes: %+v, %v", all, err)
 	}
-	_, err = r.offers.Rollbacks(ctx, r.c, stack.Parent.ID, &wire.RollbackRequest{})
+	_, err = r.orders.Rollbacks(ctx, r.c, stack.Parent.ID, &wire.RollbackRequest{})
 	r.wants(err, wire.KeyAlreadyRolledBack)
 	r.usedTimes(map[string]int64{"A": 0, "B": 0})
 }

@@ -23,7 +23,7 @@ func TestRowsOfAListAreDistinguished(t *testing.T) {
 	in := func(change func(*Config)) *world {
 		out := &world{t: t, fs: w.fs, clock: w.clock}
 		out.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, "data-2" }, change)
-		out.c = out.offers.Default()
+		out.c = out.campaigns.Default()
 		return out
 	}
 	r := in(func(c *Config) { c.Reconcile = true })

@@ -31,7 +31,7 @@ func TestReconcileRestoresSpending(t *testing.T) {
 	in := func(change func(*Config)) *world {
 		out := &world{t: t, fs: w.fs, clock: w.clock}
 		out.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, "data-2" }, change)
-		out.c = out.offers.Default()
+		out.c = out.campaigns.Default()
 		return out
 	}
 	r := in(func(c *Config) { c.Reconcile = true })
@@ -86,7 +86,7 @@ func TestWhatARestoredServerRedeemedIsKnownAfterTheNextRestore(t *testing.T) {
 	in := func(dir string, change func(*Config)) *world {
 		out := &world{t: t, fs: w.fs, clock: w.clock}
 		out.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir = w.clock, dir }, change)
-		out.c = out.offers.Default()
+		out.c = out.campaigns.Default()
 		return out
 	}
 	goesOn := func(c *Config) { c.EndRecovery = true }
@@ -104,7 +104,7 @@ func TestWhatARestoredServerRedeemedIsKnownAfterTheNextRestore(t *testing.T) {
 		w.ok(next.Close())
 		next = in(dir, goesOn)
 		tried[next.core.Shards[0].State.Generation() < was] = true
-		_, err = next.offers.Rollback(ctx, next.c, lost.ID, &wire.RollbackRequest{})
+		_, err = next.orders.Rollback(ctx, next.c, lost.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		if left := next.shop().Voucher("CARD").Gift.Balance.Value; left != 1000 {
 			t.Errorf("the card has %d", left)

@@ -37,7 +37,7 @@ func TestAnotherBudgetKeepsTheHistory(t *testing.T) {
 	for _, budget := range []int64{128 << 10, 1 << 20} {
 		w.ok(w.Close())
 		w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.MemoryBudgetBytes = w.clock, budget })
-		w.c = w.offers.Default()
+		w.c = w.campaigns.Default()
 		if got := w.shop().Voucher("A").Redemption.RedeemedQuantity; got != used {
 			t.Fatalf("with a budget of %d there are %d uses, there were %d", budget, got, used)
 		}
@@ -63,7 +63,7 @@ func TestIDsAreNotGivenTwiceAfterARestore(t *testing.T) {
 	_, err = Restore(w.fs, "/bak", "/restored")
 	w.ok(err)
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock, c.Dir, c.EndRecovery = w.clock, "/restored", true })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	other, otherCode := w.shop().Redeem("A", `,"order":{"amount":99000}`), w.shop().Create("C", tenPercentManyTimes)
 	if lost.ID == other.ID || lostCode.ID == otherCode.ID {
 		t.Fatalf("given twice: %s %s", lost.ID, lostCode.ID)
@@ -73,13 +73,13 @@ func TestIDsAreNotGivenTwiceAfterARestore(t *testing.T) {
 			t.Errorf("given twice: %s", id)
 		}
 	}
-	_, err = w.offers.DeleteCampaign(context.Background(), w.c, lostCatalog[0])
+	_, err = w.campaigns.DeleteCampaign(context.Background(), w.c, lostCatalog[0])
 	w.wants(err, wire.KeyNotFound)
-	_, err = w.offers.Rollback(context.Background(), w.c, lost.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(context.Background(), w.c, lost.ID, &wire.RollbackRequest{})
 	w.wants(err, wire.KeyNotFound)
-	_, err = w.offers.Voucher(context.Background(), w.c, lostCode.ID)
+	_, err = w.vouchers.Voucher(context.Background(), w.c, lostCode.ID)
 	w.wants(err, wire.KeyNotFound)
-	if v, err := w.offers.Voucher(context.Background(), w.c, otherCode.ID); err != nil || v.Code != "C" {
+	if v, err := w.vouchers.Voucher(context.Background(), w.c, otherCode.ID); err != nil || v.Code != "C" {
 		t.Errorf("a code by its new id: %v", err)
 	}
 	_, err = w.events.Events(context.Background(), w.c, events.NextCursor, 10)
@@ -113,12 +113,12 @@ func TestCursorsOfLostEventsAreRejectedInRecovery(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	w.shop().Create("KEPT", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-	backup, err := w.offers.EventsNow(ctx, w.c)
+	backup, err := w.reports.EventsNow(ctx, w.c)
 	w.ok(err)
 	_, err = w.node.Backup(ctx, "/bak")
 	w.ok(err)
 	w.shop().Create("LOST", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-	lost, err := w.offers.EventsNow(ctx, w.c)
+	lost, err := w.reports.EventsNow(ctx, w.c)
 	w.ok(err)
 	w.ok(w.Close())
 	_, err = Restore(w.fs, "/bak", "/restored")
@@ -180,7 +180,7 @@ func TestTheGateKeepsDeadlines(t *testing.T) {
 func TestAnIDOfAnotherProjectShowsNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	v := w.shop().Create("SECRET-CODE", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"metadata":{"vip":true}}`)
-	out, err := w.offers.ValidateVoucher(context.Background(), w.second(RoleViewer), v.ID, basetest.Request(t, v.ID, ""))
+	out, err := w.redemption.ValidateVoucher(context.Background(), w.second(RoleViewer), v.ID, basetest.Request(t, v.ID, ""))
 	w.ok(err)
 	if out.Valid || out.Code == "SECRET-CODE" || out.Gift != nil || len(out.Metadata) > 0 {
 		t.Errorf("shown: %+v", out)
@@ -210,7 +210,7 @@ func TestRollbackWindow(t *testing.T) {
 	_, err := w.people.UpdateProject(context.Background(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":1}`))
 	w.ok(err)
 	back := func(key, id string) error {
-		_, err := w.offers.Rollback(context.Background(), w.shop().Keyed(key), id, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(context.Background(), w.shop().Keyed(key), id, &wire.RollbackRequest{})
 		return err
 	}
 	first, late := w.shop().Redeem("A", ""), w.shop().Redeem("A", "")

@@ -46,9 +46,9 @@ func (e *Engine) Status() Status {
 	}
 	for i, g := range e.core.Shards {
 		m := g.State.Memory()
-		seq, _ := e.offers.Views.Watermark(i)
+		seq, _ := e.domain.Views.Watermark(i)
 		out.Shards = append(out.Shards, ShardStatus{Name: g.Name(), Codes: m.Codes, Records: m.Records,
-			LogicalBytes: m.Logical, BudgetBytes: m.Budget, ViewSeq: seq, FilterFill: g.Bloom.F.Stats().Fill, TableBytes: tableBytes(&m)})
+			LogicalBytes: m.Logical, BudgetBytes: m.Budget, ViewSeq: seq, FilterFill: g.Bloom.Filter.Stats().Fill, TableBytes: tableBytes(&m)})
 	}
 	return out
 }
@@ -64,7 +64,7 @@ func (e *Engine) countCampaigns(v catalog.View) (n int) {
 func (e *Engine) reservedCodes(v catalog.View) (found []string) {
 	for _, p := range v.Projects() {
 		for _, word := range coupon.ReservedWords() {
-			r := e.offers.Resolve(p, word, nil)
+			r := e.domain.Resolve(p, word, nil)
 			var l shard.Look
 			if r.Lookup(&l); l.View.Found && !l.View.Deleted {
 				found = append(found, string(l.View.Code))

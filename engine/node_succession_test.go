@@ -23,7 +23,7 @@ func TestNothingOfAFormerLeaderTakesEffect(t *testing.T) {
 	a.ok(err)
 	defer end()
 	call := a.c
-	ref, l, err := a.offers.FindCode(c.ctx, &call, reward.Code)
+	ref, l, err := a.domain.FindCode(c.ctx, &call, reward.Code)
 	a.ok(err)
 	off := func() []byte {
 		q := shard.Enable{Ordinal: l.View.Ordinal, Project: l.View.Project}
@@ -46,7 +46,7 @@ func TestNothingOfAFormerLeaderTakesEffect(t *testing.T) {
 	a.ok(a.core.CatLog.WaitApplied(c.ctx, reply.CatalogIndex))
 
 	// It knows by now what the next leader has decided by, and must not pass for it.
-	_, err = a.offers.SetVoucherEnabled(led, a.c, reward.Code, false)
+	_, err = a.vouchers.SetVoucherEnabled(led, a.c, reward.Code, false)
 	a.wants(err, wire.KeyUnavailable)
 	answered := make(chan error, 1)
 	a.bulk.Jobs.SendChunk(led, 0, &shard.Import{Project: l.View.Project, Job: 1, Chunk: 1}, func(_ shard.Reply, err error) { answered <- err })
@@ -56,6 +56,6 @@ func TestNothingOfAFormerLeaderTakesEffect(t *testing.T) {
 	if !a.shop().Voucher(reward.Code).Active {
 		t.Error("the code was switched off")
 	}
-	_, err = a.offers.SetVoucherEnabled(c.ctx, a.c, reward.Code, false) // whoever asks for it now is heard
+	_, err = a.vouchers.SetVoucherEnabled(c.ctx, a.c, reward.Code, false) // whoever asks for it now is heard
 	a.ok(err)
 }

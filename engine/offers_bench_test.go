@@ -50,7 +50,7 @@ func BenchmarkRules(b *testing.B) {
 			b.RunParallel(func(pb *testing.PB) {
 				for pb.Next() {
 					out := new(wire.ValidationResponse)
-					if err := e.offers.Validate(ctx, call, req, out); err != nil || !out.Valid {
+					if err := e.redemption.Validate(ctx, call, req, out); err != nil || !out.Valid {
 						b.Error(err, out.Valid)
 						return
 					}
@@ -63,7 +63,7 @@ func BenchmarkRules(b *testing.B) {
 			b.RunParallel(func(pb *testing.PB) {
 				out := new(wire.RedeemResponse)
 				for pb.Next() {
-					if err := e.offers.Redeem(ctx, call, req, out); err != nil {
+					if err := e.redemption.Redeem(ctx, call, req, out); err != nil {
 						b.Error(err)
 						return
 					}

@@ -19,7 +19,7 @@ func (w *world) sold(number, codes, order string) (id string, out *wire.RedeemRe
 }
 
 func (w *world) sendsBack(key, id, body string) (*wire.Return, error) {
-	return w.offers.Return(w.t.Context(), w.shop().Keyed(key), id, basetest.Decode[wire.ReturnRequest](w.t, body))
+	return w.orders.Return(w.t.Context(), w.shop().Keyed(key), id, basetest.Decode[wire.ReturnRequest](w.t, body))
 }
 
 const (
@@ -44,7 +44,7 @@ func TestRetriesAfterAChangeGetTheFirstResponse(t *testing.T) {
 		both := func() string {
 			back, err := w.sendsBack("rma", id, `{"items":[{"product_id":"shirt"}]}`)
 			w.ok(err)
-			some, err := w.offers.Rollback(t.Context(), w.shop().Keyed("some"), ofCard, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
+			some, err := w.orders.Rollback(t.Context(), w.shop().Keyed("some"), ofCard, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
 			w.ok(err)
 			return back.ID + " " + some.ID
 		}
@@ -73,7 +73,7 @@ func TestARollbackAfterAChangeGivesPointsBack(t *testing.T) {
 		ids := map[string]string{"old": out.Parent.ID, "new": w.changes(by, `{"order":`+items(coatInL)+`}`, "0 0").Parent.ID}
 		w.shop().Ledger(by, 0)
 		for range 2 {
-			if back, err := w.offers.Rollbacks(t.Context(), w.shop().Keyed("back"), ids[by], &wire.RollbackRequest{}); err != nil || len(back.Rollbacks) != 2 {
+			if back, err := w.orders.Rollbacks(t.Context(), w.shop().Keyed("back"), ids[by], &wire.RollbackRequest{}); err != nil || len(back.Rollbacks) != 2 {
 				t.Errorf("by the %s id: %+v, %v", by, back, err)
 			}
 			w.shop().Ledger(by, 100)
@@ -234,13 +234,13 @@ func TestARedemptionThatComesAgainUndoesNoChange(t *testing.T) {
 			t.Errorf("%s is redeemed again", codes)
 		}
 		w.ledger("CARD", 5000)
-		_, err = w.offers.Rollback(t.Context(), w.c, change.Parent.ID, &wire.RollbackRequest{})
+		_, err = w.orders.Rollback(t.Context(), w.c, change.Parent.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		anew, _ := w.sold(number, codes, order)
 		if anew == first {
 			t.Errorf("%s is not redeemed for the order that is placed again", codes)
 		}
-		_, err = w.offers.Rollback(t.Context(), w.c, anew, &wire.RollbackRequest{})
+		_, err = w.orders.Rollback(t.Context(), w.c, anew, &wire.RollbackRequest{})
 		w.ok(err)
 	}
 }

@@ -93,7 +93,7 @@ func (b *bought) rollBack() {
 	if b.rng.IntN(2) == 0 {
 		req.Amount = wire.Some(100 * (1 + b.rng.Int64N(9)))
 	}
-	out, err := b.offers.Rollback(b.t.Context(), b.c, ids[i], req)
+	out, err := b.orders.Rollback(b.t.Context(), b.c, ids[i], req)
 	b.says("rollback of %s by %s: %v", ids[i], jsonOf(b.t, req), err)
 	if err != nil {
 		return // it was a discount, or less was left

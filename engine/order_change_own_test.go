@@ -44,7 +44,7 @@ func TestAnExchangeAfterASaleWithABudgetOfOrders(t *testing.T) {
 		return err
 	}
 	switched := func(on bool) {
-		_, err := w.offers.SetCampaignEnabled(t.Context(), w.c, "Sale", on)
+		_, err := w.campaigns.SetCampaignEnabled(t.Context(), w.c, "Sale", on)
 		w.ok(err)
 	}
 	w.ok(sell("A", "1", 5000))

@@ -66,7 +66,7 @@ func TestItemsOfAnOrderWithoutCodesComeBack(t *testing.T) {
 			}
 		}
 	}
-	_, err = w.offers.Rollbacks(t.Context(), w.c, none.Parent.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollbacks(t.Context(), w.c, none.Parent.ID, &wire.RollbackRequest{})
 	w.wants(err, wire.KeyAlreadyRolledBack)
 	if o, err := w.Order(t.Context(), w.c, "bare"); err != nil || o.ReturnedAmount.Value != 30000 || o.TotalAmount != 30000 {
 		t.Errorf("%v: %s", err, jsonOf(t, o))
@@ -126,7 +126,7 @@ func TestARollbackAndAChangeCostWhatAChangeAloneDoes(t *testing.T) {
 				}
 				back(sold.Parent.ID, one, 6500)
 			}
-			_, err = w.offers.Rollback(t.Context(), w.c, sold.Redemptions[c.gone].ID, basetest.Decode[wire.RollbackRequest](t, c.amount))
+			_, err = w.orders.Rollback(t.Context(), w.c, sold.Redemptions[c.gone].ID, basetest.Decode[wire.RollbackRequest](t, c.amount))
 			w.ok(err)
 			if c.change != "" {
 				w.changes(number, strings.ReplaceAll(c.change, "%d", fmt.Sprint(2*i)), c.due)
@@ -147,7 +147,7 @@ func TestARollbackAndAChangeCostWhatAChangeAloneDoes(t *testing.T) {
 	sold, err := w.tryStack("", "FIFTH HALF", `,"order":{"source_id":"half","items":[`+goodsLine("shirt", 2, 10000)+`]}`)
 	w.ok(err)
 	back(sold.Parent.ID, one, 6500)
-	_, err = w.offers.Rollback(t.Context(), w.c, sold.Redemptions[0].ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(t.Context(), w.c, sold.Redemptions[0].ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.changes("half", look, "2000 0")
 	back(sold.Parent.ID, one, 8500)

@@ -192,7 +192,7 @@ func TestAChangeOfAnOrderIsWholeOrNothing(t *testing.T) {
 		t.Errorf("%s", changed.AppendJSON(nil))
 	}
 	// The redemptions that the shop has stored lead to those of now.
-	back, err := w.offers.Return(t.Context(), w.c, paid.Parent.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"x","quantity":1}]}`))
+	back, err := w.orders.Return(t.Context(), w.c, paid.Parent.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"x","quantity":1}]}`))
 	w.ok(err)
 	if back.Amount != 1033 || back.RefundableAmount != 3100-1033 {
 		t.Errorf("%+v", back)
@@ -202,7 +202,7 @@ func TestAChangeOfAnOrderIsWholeOrNothing(t *testing.T) {
 	if o, err := w.Order(t.Context(), w.c, "1"); err != nil || o.Amount != 6000 || o.ReturnedAmount.Set || string(o.Metadata) != `{"gift":true}` {
 		t.Errorf("%v: %+v", err, o)
 	}
-	_, err = w.offers.Rollbacks(t.Context(), w.c, paid.Parent.ID, new(wire.RollbackRequest))
+	_, err = w.orders.Rollbacks(t.Context(), w.c, paid.Parent.ID, new(wire.RollbackRequest))
 	w.ok(err)
 	if a, card := w.shop().Voucher("A"), w.shop().Voucher("CARD"); a.Redemption.RedeemedQuantity != 0 || card.Gift.Balance.Value != 5000 {
 		t.Errorf("%d uses, %d on the card", a.Redemption.RedeemedQuantity, card.Gift.Balance.Value)
@@ -220,10 +220,10 @@ func TestEachOrderCanBeChanged(t *testing.T) {
 	const ann = `,"customer":{"source_id":"ann"}`
 	sums := func(orders int64, uses int64) {
 		t.Helper()
-		w.ok(w.offers.AwaitViews(t.Context()))
-		c, err := w.offers.Customer(t.Context(), w.c, "ann")
+		w.ok(w.customers.AwaitViews(t.Context()))
+		c, err := w.customers.Customer(t.Context(), w.c, "ann")
 		w.ok(err)
-		list, err := w.offers.Orders(t.Context(), w.c, OrderQuery{Customer: "ann", Page: Page{Limit: 10}})
+		list, err := w.orders.Orders(t.Context(), w.c, OrderQuery{Customer: "ann", Page: Page{Limit: 10}})
 		w.ok(err)
 		stands := c.Summary.Redemptions.TotalSucceeded - c.Summary.Redemptions.TotalRolledBack
 		if got := c.Summary.Orders.TotalCount; got != orders || int64(len(list.Data)) != orders || stands != uses {
@@ -379,7 +379,7 @@ func TestReportsHaveAChangedOrderOnce(t *testing.T) {
 	w.ok(err)
 	w.changes("1", `{"order":`+items(goodsLine("M", 1, 10000))+`}`, "0 0")
 	w.changes("1", `{"order":`+items(goodsLine("L", 1, 11000))+`}`, "800 0")
-	w.ok(w.offers.AwaitViews(t.Context()))
+	w.ok(w.customers.AwaitViews(t.Context()))
 	report, err := w.CampaignReport(t.Context(), w.c, "sale", ReportQuery{})
 	w.ok(err)
 	if s := report.Total; s.DiscountAmount != 2200 || s.DiscountReturned != 0 || s.OrderAmount != 11000 || s.OrderReturned != 0 || s.Redeemed != 1 || s.RolledBack != 0 {

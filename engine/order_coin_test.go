@@ -48,7 +48,7 @@ func TestAnOrderInForintsCostsWholeOnes(t *testing.T) {
 		sold, err = w.tryStack("", card, numbered)
 		w.ok(err)
 		wholeForints(t, jsonOf(t, sold))
-		backup, err := w.offers.Redemption(t.Context(), w.c, sold.Redemptions[0].ID)
+		backup, err := w.orders.Redemption(t.Context(), w.c, sold.Redemptions[0].ID)
 		w.ok(err)
 		wholeForints(t, jsonOf(t, backup.Redemption))
 		wholeForints(t, jsonOf(t, w.order(number)))
@@ -61,7 +61,7 @@ func TestAnOrderInForintsCostsWholeOnes(t *testing.T) {
 			wholeForints(t, jsonOf(t, back))
 			wholeForints(t, jsonOf(t, w.order(number)))
 		}
-		rolled, err := w.offers.Redemption(t.Context(), w.c, sold.Redemptions[0].ID)
+		rolled, err := w.orders.Redemption(t.Context(), w.c, sold.Redemptions[0].ID)
 		w.ok(err)
 		wholeForints(t, jsonOf(t, rolled.Redemption))
 	}

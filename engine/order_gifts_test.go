@@ -38,7 +38,7 @@ func TestAddedItemsAreFree(t *testing.T) {
 					case "R": // it is sent back as it was read
 						_, err = w.putOrder(jsonOf(t, w.order(number)))
 					case "-":
-						_, err = w.offers.Rollback(t.Context(), w.c, ids["NEW"], new(wire.RollbackRequest))
+						_, err = w.orders.Rollback(t.Context(), w.c, ids["NEW"], new(wire.RollbackRequest))
 					case "M":
 						back, err2 := w.Return(t.Context(), w.c, ids["FIFTH"], &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
 						if err = err2; err == nil && back.Amount != 0 {

@@ -80,10 +80,10 @@ func TestAFreeItemIsInNoSumOfOrders(t *testing.T) {
 		w.shop().Add(campaign.ID, "BAG", `{}`)
 		sums := func(when string, want int64) {
 			t.Helper()
-			w.ok(w.offers.AwaitViews(t.Context()))
-			ann, err := w.offers.Customer(t.Context(), w.c, "ann")
+			w.ok(w.customers.AwaitViews(t.Context()))
+			ann, err := w.customers.Customer(t.Context(), w.c, "ann")
 			w.ok(err)
-			all, err := w.offers.CampaignSummary(t.Context(), w.c, "Bags")
+			all, err := w.reports.CampaignSummary(t.Context(), w.c, "Bags")
 			w.ok(err)
 			same(t, when+": of the customer", ann.Summary.Orders.TotalAmount, want)
 			same(t, when+": of the campaign", all.Redemptions.OrderAmount, want)

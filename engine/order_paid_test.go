@@ -66,7 +66,7 @@ func (o *shirtOrder) happen(event string) {
 		if code == "10" {
 			code, req.Amount = "CARD", wire.Some[int64](1000)
 		}
-		_, err := o.offers.Rollback(o.t.Context(), o.c, o.ids[code], req)
+		_, err := o.orders.Rollback(o.t.Context(), o.c, o.ids[code], req)
 		o.ok(err)
 	}
 }
@@ -206,7 +206,7 @@ func TestAnOrderWithoutANumberIsPaidOnce(t *testing.T) {
 			if pays {
 				_, err = w.changeOrder(sold.Order.ID, `{"status":"PAID"}`)
 			} else {
-				_, err = w.offers.Rollback(t.Context(), w.c, sold.Redemptions[1].ID, new(wire.RollbackRequest))
+				_, err = w.orders.Rollback(t.Context(), w.c, sold.Redemptions[1].ID, new(wire.RollbackRequest))
 			}
 			w.ok(err)
 		}

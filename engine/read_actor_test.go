@@ -16,7 +16,7 @@ import (
 // told is who did what to a code, the first first, as somebody reads it.
 func (w *world) told(c Call, code string) (all []string) {
 	w.t.Helper()
-	list, err := w.offers.Timeline(w.t.Context(), c, code, Page{Limit: 100})
+	list, err := w.reports.Timeline(w.t.Context(), c, code, Page{Limit: 100})
 	w.ok(err)
 	for _, ev := range list.Data {
 		identity := "nobody"
@@ -49,23 +49,23 @@ func TestCodeChangesRecordActor(t *testing.T) {
 		}
 	}
 
-	_, err = w.offers.CreateVoucher(t.Context(), ida, "RICH", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":90000}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), ida, "RICH", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":90000}}`))
 	w.ok(err)
-	_, err = w.offers.ChangeBalance(t.Context(), ida, "RICH", &wire.BalanceChange{Amount: wire.Some[int64](100)})
+	_, err = w.vouchers.ChangeBalance(t.Context(), ida, "RICH", &wire.BalanceChange{Amount: wire.Some[int64](100)})
 	w.ok(err)
-	_, err = w.offers.CreateVoucher(t.Context(), program, "ONE", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":50}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), program, "ONE", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":50}}`))
 	w.ok(err)
-	_, err = w.offers.UpdateVoucher(t.Context(), ida, "ONE", basetest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":1000}}`))
+	_, err = w.vouchers.UpdateVoucher(t.Context(), ida, "ONE", basetest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":1000}}`))
 	w.ok(err)
-	_, err = w.offers.SetVoucherEnabled(t.Context(), ida, "ONE", false)
+	_, err = w.vouchers.SetVoucherEnabled(t.Context(), ida, "ONE", false)
 	w.ok(err)
-	_, err = w.offers.SetVoucherEnabled(t.Context(), program, "ONE", true)
+	_, err = w.vouchers.SetVoucherEnabled(t.Context(), program, "ONE", true)
 	w.ok(err)
 	_, err = w.handout.Publish(t.Context(), ida, basetest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"},"voucher":{"code":"ONE"}}`))
 	w.ok(err)
 	var out wire.RedeemResponse
 	w.ok(w.Redeem(t.Context(), ida, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"ONE"}],"customer":{"source_id":"ann"}}`), &out))
-	_, err = w.offers.Rollback(t.Context(), sam, out.Redemptions[0].ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(t.Context(), sam, out.Redemptions[0].ID, &wire.RollbackRequest{})
 	w.ok(err)
 
 	all := []string{"key shop: voucher.created", "staff ida@shop.example: voucher.updated", "staff ida@shop.example: voucher.disabled", "key shop: voucher.enabled",
@@ -86,7 +86,7 @@ func TestCodeChangesRecordActor(t *testing.T) {
 	wants(sam, "ONE", unnamed("staff sam@shop.example")...)
 	wants(program, "ONE", unnamed("key shop")...)
 
-	red, err := w.offers.Redemption(t.Context(), sam, out.Redemptions[0].ID)
+	red, err := w.orders.Redemption(t.Context(), sam, out.Redemptions[0].ID)
 	w.ok(err)
 	her, err := w.StaffSession(t.Context(), ida)
 	w.ok(err)
@@ -107,12 +107,12 @@ func TestCampaignChangesAndDeletionsRecordActor(t *testing.T) {
 	ctx := t.Context()
 	owner, ida := w.member("olga@shop.example", staff.Owner), w.member("ida@shop.example", staff.Admin)
 	w.shop().Create("GONE", `{"discount":{"type":"PERCENT","percent_off":50}}`)
-	w.ok(w.offers.DeleteVoucher(ctx, ida, "GONE"))
+	w.ok(w.vouchers.DeleteVoucher(ctx, ida, "GONE"))
 	_, err := w.CreateCampaign(ctx, ida, basetest.Decode[wire.CampaignCreate](t, `{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`))
 	w.ok(err)
 	_, err = w.UpdateCampaign(ctx, ida, "Sale", basetest.Decode[wire.CampaignUpdate](t, `{"description":"of the summer"}`))
 	w.ok(err)
-	_, err = w.offers.SetCampaignEnabled(ctx, ida, "Sale", false)
+	_, err = w.campaigns.SetCampaignEnabled(ctx, ida, "Sale", false)
 	w.ok(err)
 	_, err = w.DeleteCampaign(ctx, ida, "Sale")
 	w.ok(err)
@@ -160,7 +160,7 @@ func TestFullExportsAndAccessGrantsAreAudited(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
 	ida := w.member("ida@shop.example", staff.Admin)
-	_, err := w.offers.PutCustomer(t.Context(), w.c, &wire.Customer{SourceID: "ann"})
+	_, err := w.customers.PutCustomer(t.Context(), w.c, &wire.Customer{SourceID: "ann"})
 	w.ok(err)
 	w.ok(w.bulk.ExportCSV(t.Context(), ida, "", io.Discard))
 	w.ok(w.bulk.ExportCSV(t.Context(), w.c, "", io.Discard))
@@ -192,11 +192,11 @@ func TestTeamMembersSeeActorOfManualAdjustments(t *testing.T) {
 	w.ok(err)
 	ida, _ := w.StaffCaller([]byte(in.Token))
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`)
-	_, err = w.offers.ChangeBalance(t.Context(), Call{Caller: ida}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](100)})
+	_, err = w.vouchers.ChangeBalance(t.Context(), Call{Caller: ida}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](100)})
 	w.ok(err)
 	f := func(c Call, called, address string) {
 		t.Helper()
-		list, err := w.offers.Transactions(t.Context(), c, "CARD", Page{Limit: 1})
+		list, err := w.vouchers.Transactions(t.Context(), c, "CARD", Page{Limit: 1})
 		w.ok(err)
 		if by := list.Data[0].By; by.DisplayName != called || by.Name != address {
 			t.Errorf("%+v, want %q and %q", by, called, address)

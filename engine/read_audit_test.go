@@ -15,11 +15,11 @@ import (
 func TestCardIssuanceIsAudited(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
-	ann, err := w.offers.PutCustomer(t.Context(), owner, &wire.Customer{SourceID: "ann"})
+	ann, err := w.customers.PutCustomer(t.Context(), owner, &wire.Customer{SourceID: "ann"})
 	w.ok(err)
-	made, err := w.offers.CreateVoucher(t.Context(), owner, "CHEF", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":5000000,"currency":"HUF"}}`))
+	made, err := w.vouchers.CreateVoucher(t.Context(), owner, "CHEF", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":5000000,"currency":"HUF"}}`))
 	w.ok(err)
-	_, err = w.offers.CreateVoucher(t.Context(), owner, "PLAIN", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), owner, "PLAIN", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`))
 	w.ok(err)
 	w.shop().Create("SOLD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`) // by a program
 	give := basetest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"},"voucher":"CHEF"}`)
@@ -27,7 +27,7 @@ func TestCardIssuanceIsAudited(t *testing.T) {
 		_, err = w.handout.Publish(t.Context(), owner, give)
 		w.ok(err)
 	}
-	camp, err := w.offers.CreateCampaign(t.Context(), owner, basetest.Decode[wire.CampaignCreate](t, `{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":700,"currency":"EUR"}}}`))
+	camp, err := w.campaigns.CreateCampaign(t.Context(), owner, basetest.Decode[wire.CampaignCreate](t, `{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":700,"currency":"EUR"}}}`))
 	w.ok(err)
 	_, err = w.bulk.Generate(t.Context(), owner, camp.ID, 3, &wire.GenerateRequest{})
 	w.ok(err)

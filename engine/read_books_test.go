@@ -17,12 +17,12 @@ func TestANewCardNamesTheOrderThatSoldIt(t *testing.T) {
 	w.ok(err)
 	card := cards.Data[0].VoucherID
 
-	ledger, err := w.offers.Transactions(t.Context(), fritz, card, Page{})
+	ledger, err := w.vouchers.Transactions(t.Context(), fritz, card, Page{})
 	w.ok(err)
 	if d := ledger.Data[0].Details; d.Cause != wire.CauseSale || d.Order == nil || d.Order.SourceID != "bon-105" {
 		t.Errorf("the ledger says %+v", d)
 	}
-	life, err := w.offers.Timeline(t.Context(), fritz, card, Page{Order: "created_at"})
+	life, err := w.reports.Timeline(t.Context(), fritz, card, Page{Order: "created_at"})
 	w.ok(err)
 	if reason := life.Data[0].Why; reason == nil || reason.Cause != wire.CauseSale || reason.OrderSourceID != "bon-105" {
 		t.Errorf("the timeline says %+v", reason)

@@ -25,8 +25,8 @@ func TestSumsAreOfOneCurrency(t *testing.T) {
 	w.shop().Redeem("EURO", `,`+ann+`,"gift":{"credits":40}`)
 	f := func(gift int64, others []wire.CurrencyAmount, orders wire.CustomerOrders) {
 		t.Helper()
-		w.ok(w.offers.AwaitViews(ctx))
-		found, err := w.offers.Customer(ctx, w.c, "ann")
+		w.ok(w.customers.AwaitViews(ctx))
+		found, err := w.customers.Customer(ctx, w.c, "ann")
 		w.ok(err)
 		s := found.Summary
 		s.Orders.LastOrderDate = 0
@@ -36,7 +36,7 @@ func TestSumsAreOfOneCurrency(t *testing.T) {
 	}
 	f(2050, []wire.CurrencyAmount{{Currency: "EUR", RedeemedAmount: 1040}},
 		wire.CustomerOrders{TotalAmount: 3000, TotalCount: 4, AverageAmount: 1500, LastOrderAmount: 2000, Others: 2})
-	_, err := w.offers.Rollback(ctx, w.c, back.ID, &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(ctx, w.c, back.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	f(2050, []wire.CurrencyAmount{{Currency: "EUR", RedeemedAmount: 340}},
 		wire.CustomerOrders{TotalAmount: 3000, TotalCount: 3, AverageAmount: 1500, LastOrderAmount: 2000, Others: 1})
@@ -59,10 +59,10 @@ func TestACampaignSumsItsCardsByCurrency(t *testing.T) {
 	w.shop().Redeem("E", `,"order":{"source_id":"o-1","amount":300,"currency":"EUR"}`)
 	f := func(others []wire.CurrencyAmount) {
 		t.Helper()
-		w.ok(w.offers.AwaitViews(ctx))
-		s, err := w.offers.CampaignSummary(ctx, w.c, "cards")
+		w.ok(w.customers.AwaitViews(ctx))
+		s, err := w.reports.CampaignSummary(ctx, w.c, "cards")
 		w.ok(err)
-		r, err := w.offers.CampaignReport(ctx, w.c, "cards", ReportQuery{})
+		r, err := w.reports.CampaignReport(ctx, w.c, "cards", ReportQuery{})
 		w.ok(err)
 		if s.Redemptions.GiftAmount != 300 || !slices.Equal(wire.Elements(s.Redemptions.OtherGifts), others) || r.Total.GiftAmount != 300 || r.GiftCurrency != "EUR" || !slices.Equal(r.OtherGifts, others) {
 			t.Errorf("%+v; %+v, %s, %+v", s.Redemptions, r.Total, r.GiftCurrency, r.OtherGifts)

@@ -19,8 +19,8 @@ func TestOrdersOfACustomerAreCountedOnce(t *testing.T) {
 	const order = ann + `,"order":{"amount":1000,"source_id":"o-1"}`
 	f := func(orders, amount, last, redemptions, back int64) {
 		t.Helper()
-		w.ok(w.offers.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
-		got, err := w.offers.Customer(ctx, w.c, "ann")
+		w.ok(w.domain.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
+		got, err := w.customers.Customer(ctx, w.c, "ann")
 		w.ok(err)
 		o, r := &got.Summary.Orders, &got.Summary.Redemptions
 		if o.TotalCount != orders || o.TotalAmount != amount || r.TotalRedeemed != redemptions || r.TotalRolledBack != back {
@@ -35,7 +35,7 @@ func TestOrdersOfACustomerAreCountedOnce(t *testing.T) {
 	}
 	giveBack := func(id string) {
 		t.Helper()
-		_, err := w.offers.Rollbacks(ctx, w.c, id, &wire.RollbackRequest{})
+		_, err := w.orders.Rollbacks(ctx, w.c, id, &wire.RollbackRequest{})
 		w.ok(err)
 	}
 	all := w.redeemStack("A B C", order)
@@ -60,7 +60,7 @@ func TestOrdersOfACustomerAreCountedOnce(t *testing.T) {
 	w.ok(w.Close())
 	w.ok(w.fs.RemoveAll(w.fs.PathJoin(w.cfg.Dir, "views")))
 	w.Engine = open(t, w.fs, func(c *Config) { c.Clock = w.clock })
-	w.c = w.offers.Default()
+	w.c = w.campaigns.Default()
 	f(2, 1500, 500, 7, 3)
 	giveBack(one.ID)
 	f(1, 1000, 1000, 7, 4)

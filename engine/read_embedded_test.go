@@ -22,22 +22,22 @@ func TestAListWithoutALimit(t *testing.T) {
 		_, err := w.bulk.Generate(ctx, w.c, fmt.Sprint("C", i), 1, &wire.GenerateRequest{})
 		w.ok(err)
 		w.shop().Create(fmt.Sprint("V", i), `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)
-		_, err = w.offers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: fmt.Sprint("p", i)})
+		_, err = w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: fmt.Sprint("p", i)})
 		w.ok(err)
 		w.shop().Redeem("V0", `,"customer":{"source_id":"ann"}`)
 		_, err = w.shop().Try("", "NONE", "")
 		w.wants(err, wire.KeyNotFound)
 	}
-	w.ok(w.offers.AwaitViews(ctx))
+	w.ok(w.customers.AwaitViews(ctx))
 	counts := map[string]func(p Page) (int, error){
-		"campaigns":   func(p Page) (int, error) { return lengthOf(w.offers.Campaigns(ctx, w.c, CampaignQuery{Page: p})) },
+		"campaigns":   func(p Page) (int, error) { return lengthOf(w.campaigns.Campaigns(ctx, w.c, CampaignQuery{Page: p})) },
 		"jobs":        func(p Page) (int, error) { return lengthOf(w.bulk.AsyncActions(ctx, w.c, p)) },
-		"vouchers":    func(p Page) (int, error) { return lengthOf(w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: p})) },
-		"redemptions": func(p Page) (int, error) { return lengthOf(w.offers.Redemptions(ctx, w.c, RedemptionQuery{Page: p})) },
-		"customers":   func(p Page) (int, error) { return lengthOf(w.offers.Customers(ctx, w.c, CustomerQuery{Page: p})) },
-		"of a code":   func(p Page) (int, error) { return lengthOf(w.offers.VoucherRedemptions(ctx, w.c, "V0", p)) },
-		"timeline":    func(p Page) (int, error) { return lengthOf(w.offers.Timeline(ctx, w.c, "V0", p)) },
-		"refusals":    func(p Page) (int, error) { return lengthOf(w.offers.Refusals(ctx, w.c, RefusalQuery{Limit: p.Limit})) },
+		"vouchers":    func(p Page) (int, error) { return lengthOf(w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: p})) },
+		"redemptions": func(p Page) (int, error) { return lengthOf(w.reports.Redemptions(ctx, w.c, RedemptionQuery{Page: p})) },
+		"customers":   func(p Page) (int, error) { return lengthOf(w.customers.Customers(ctx, w.c, CustomerQuery{Page: p})) },
+		"of a code":   func(p Page) (int, error) { return lengthOf(w.reports.VoucherRedemptions(ctx, w.c, "V0", p)) },
+		"timeline":    func(p Page) (int, error) { return lengthOf(w.reports.Timeline(ctx, w.c, "V0", p)) },
+		"refusals":    func(p Page) (int, error) { return lengthOf(w.reports.Refusals(ctx, w.c, RefusalQuery{Limit: p.Limit})) },
 		"events":      func(p Page) (int, error) { return lengthOf(w.events.Events(ctx, w.c, "", p.Limit)) },
 	}
 	for name, count := range counts { // order: each alone
@@ -89,7 +89,7 @@ func TestDeclinesAreFoundByAnyCode(t *testing.T) {
 	}
 	f := func(code string, want int) {
 		t.Helper()
-		got, err := lengthOf(w.offers.Refusals(context.Background(), w.c, RefusalQuery{Code: code}))
+		got, err := lengthOf(w.reports.Refusals(context.Background(), w.c, RefusalQuery{Code: code}))
 		if w.ok(err); got != want {
 			t.Errorf("%s: %d refusals, want %d", code, got, want)
 		}

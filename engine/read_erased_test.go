@@ -24,7 +24,7 @@ func TestTextsAboutAnErasedCustomerAreGone(t *testing.T) {
 
 func textsAreGone(t *testing.T, w *world) {
 	ctx := context.Background()
-	_, err := w.offers.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: "order", Properties: wire.Raw(`{"color":{"type":"string","eq":["red","blue"],"optional":true}}`)})
+	_, err := w.campaigns.PutMetadataSchema(ctx, w.c, "", &wire.MetadataSchemaPut{RelatedObject: "order", Properties: wire.Raw(`{"color":{"type":"string","eq":["red","blue"],"optional":true}}`)})
 	w.ok(err)
 	const told = `{"deliver_to":"Main St 5","color":"red","sale":true,"floor":3}`
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":10000}}`)
@@ -44,7 +44,7 @@ func textsAreGone(t *testing.T, w *world) {
 	p.give(p.redemptions[0], `{"metadata":`+told+`}`)
 	all := func() string {
 		t.Helper()
-		orders, err := w.offers.Orders(ctx, w.c, OrderQuery{})
+		orders, err := w.orders.Orders(ctx, w.c, OrderQuery{})
 		w.ok(err)
 		text, err := json.Marshal(orders)
 		w.ok(err)
@@ -93,7 +93,7 @@ func TestTextsOutliveAMerge(t *testing.T) {
 	check := func(want string) {
 		t.Helper()
 		for i, id := range redemptions {
-			r, err := w.offers.Redemption(ctx, w.c, id)
+			r, err := w.orders.Redemption(ctx, w.c, id)
 			w.ok(err)
 			if got := string(r.Redemption.Metadata); got != want {
 				t.Errorf("redemption %d has %s, want %s", i, got, want)
@@ -106,7 +106,7 @@ func TestTextsOutliveAMerge(t *testing.T) {
 }
 
 func redeemedBy(w *world, redemption string) string {
-	r, err := w.offers.Redemption(context.Background(), w.c, redemption)
+	r, err := w.orders.Redemption(context.Background(), w.c, redemption)
 	w.ok(err)
 	return string(r.Redemption.CustomerID)
 }
@@ -119,7 +119,7 @@ func TestTextsOfACustomerWhoIsNew(t *testing.T) {
 	for i := range 8 {
 		going.Go(func() {
 			r := w.shop().Redeem("MANY", `,"customer":{"source_id":"ann"},"metadata":{"deliver_to":"Main St 5"}`)
-			if got, err := w.offers.Redemption(ctx, w.c, r.ID); err != nil || string(r.Metadata) != `{"deliver_to":"Main St 5"}` || string(got.Redemption.Metadata) != string(r.Metadata) {
+			if got, err := w.orders.Redemption(ctx, w.c, r.ID); err != nil || string(r.Metadata) != `{"deliver_to":"Main St 5"}` || string(got.Redemption.Metadata) != string(r.Metadata) {
 				t.Errorf("%d: %v, %s", i, err, r.Metadata)
 			}
 		})
@@ -128,7 +128,7 @@ func TestTextsOfACustomerWhoIsNew(t *testing.T) {
 	const item = `{"redeemables":[{"object":"voucher","id":"MANY"}],"customer":{"source_id":"bob"},"metadata":{"deliver_to":"Main St 6"}}`
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 	w.ok(req.Decode([]byte(`{"redemptions":[` + item + "," + item + "," + item + `]}`)))
-	w.ok(w.offers.RedeemBatch(ctx, w.c, req, out))
+	w.ok(w.redemption.RedeemBatch(ctx, w.c, req, out))
 	for i, r := range out.Results {
 		if r.Redemption == nil || string(r.Redemption.Metadata) != `{"deliver_to":"Main St 6"}` {
 			t.Errorf("item %d of a batch: %+v", i, r)

@@ -42,7 +42,7 @@ func TestTimelineCursorsResumeTheStream(t *testing.T) {
 			t.Fatalf("%d events", len(ids))
 		}
 		for i := range codes {
-			line, err := w.offers.Timeline(ctx, w.c, fmt.Sprint("T-", i), Page{Limit: 100})
+			line, err := w.reports.Timeline(ctx, w.c, fmt.Sprint("T-", i), Page{Limit: 100})
 			w.ok(err)
 			if len(line.Data) != 4 {
 				t.Fatalf("%+v", line.Data)
@@ -63,7 +63,7 @@ func TestTimelineCursorsResumeTheStream(t *testing.T) {
 func TestEventsNowIsBehindWhatWasAcknowledged(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("BEFORE", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-		now, err := w.offers.EventsNow(context.Background(), w.c)
+		now, err := w.reports.EventsNow(context.Background(), w.c)
 		w.ok(err)
 		w.shop().Create("AFTER", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 		found := errors.New("found")
@@ -78,7 +78,7 @@ func TestEventsNowIsBehindWhatWasAcknowledged(t *testing.T) {
 		}
 		c := w.c
 		c.Caller.Role = ""
-		if _, err := w.offers.EventsNow(context.Background(), c); err == nil {
+		if _, err := w.reports.EventsNow(context.Background(), c); err == nil {
 			t.Error("told to a caller without a role")
 		}
 	})

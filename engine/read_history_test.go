@@ -107,18 +107,18 @@ func TestAnArchivedOrderIsRolledBack(t *testing.T) {
 	p.give(r.Redemptions[1].ID, `{"amount":300}`)
 	p.advance(day + 1)
 	p.archiveAll()
-	back, err := p.offers.Rollbacks(ctx, p.c, r.Parent.ID, &wire.RollbackRequest{})
+	back, err := p.orders.Rollbacks(ctx, p.c, r.Parent.ID, &wire.RollbackRequest{})
 	p.ok(err)
 	if len(back.Rollbacks) != 2 || p.shop().Voucher("CARD").Gift.Balance.Value != before+800 || p.used("MANY") != used-1 {
 		t.Errorf("%s: %+v", back.AppendJSON(nil), p.shop().Voucher("CARD").Gift)
 	}
-	_, err = p.offers.Rollbacks(ctx, p.c, r.Parent.ID, &wire.RollbackRequest{})
+	_, err = p.orders.Rollbacks(ctx, p.c, r.Parent.ID, &wire.RollbackRequest{})
 	p.wants(err, wire.KeyAlreadyRolledBack)
 }
 
 func (p *past) give(id, body string) *wire.Rollback {
 	p.t.Helper()
-	out, err := p.offers.Rollback(context.Background(), p.c, id, basetest.Decode[wire.RollbackRequest](p.t, body))
+	out, err := p.orders.Rollback(context.Background(), p.c, id, basetest.Decode[wire.RollbackRequest](p.t, body))
 	p.ok(err)
 	p.rollbacks = append(p.rollbacks, out.ID)
 	return out
@@ -139,26 +139,26 @@ func (p *past) answers() string {
 		fmt.Fprintf(&b, "%s %s\n", what, text)
 	}
 	for _, id := range append(append([]string(nil), p.redemptions...), p.rollbacks...) {
-		r, err := p.offers.Redemption(ctx, p.c, id)
+		r, err := p.orders.Redemption(ctx, p.c, id)
 		say(id, r, err)
 	}
 	for _, code := range p.codes {
 		page := Page{Limit: 100, Number: 1}
-		reds, err := p.offers.VoucherRedemptions(ctx, p.c, code, page)
+		reds, err := p.reports.VoucherRedemptions(ctx, p.c, code, page)
 		reds.AsOf = 0
 		say(code+" redemptions", reds, err)
-		line, err := p.offers.Timeline(ctx, p.c, code, page)
+		line, err := p.reports.Timeline(ctx, p.c, code, page)
 		line.AsOf = 0
 		say(code+" timeline", line, err)
-		v, err := p.offers.Voucher(ctx, p.c, code)
+		v, err := p.vouchers.Voucher(ctx, p.c, code)
 		say(code, v, err)
-		ex, err := p.offers.Explain(ctx, p.c, basetest.Request(p.t, code, `,"order":{"amount":1000},"now":"`+wire.Time(epoch).String()+`"`))
+		ex, err := p.redemption.Explain(ctx, p.c, basetest.Request(p.t, code, `,"order":{"amount":1000},"now":"`+wire.Time(epoch).String()+`"`))
 		say(code+" explained", ex, err)
 	}
-	ledger, err := p.offers.Transactions(ctx, p.c, "CARD", Page{Limit: 100, Number: 1})
+	ledger, err := p.vouchers.Transactions(ctx, p.c, "CARD", Page{Limit: 100, Number: 1})
 	ledger.AsOf = 0
 	say("ledger", ledger, err)
-	owed, err := p.offers.Liability(ctx, p.c, LiabilityQuery{To: wire.Time(epoch) + 1})
+	owed, err := p.reports.Liability(ctx, p.c, LiabilityQuery{To: wire.Time(epoch) + 1})
 	owed.AsOf = 0
 	say("owed", owed, err)
 	events, err := p.events.Events(ctx, p.c, "", 1000)
@@ -240,10 +240,10 @@ func TestABackupHoldsTheHistory(t *testing.T) {
 	r := &past{world: &world{t: t, fs: p.fs, clock: p.clock}, redemptions: p.redemptions, rollbacks: p.rollbacks, codes: p.codes, strange: true}
 	for _, end := range []bool{false, true} {
 		r.Engine = open(t, p.fs, func(c *Config) { c.Dir, c.Clock, c.EndRecovery = "restored", p.clock, end })
-		r.c = r.offers.Default()
+		r.c = r.campaigns.Default()
 		r.same(want, "restored")
 		if end {
-			_, err := r.offers.Rollback(ctx, r.c, r.redemptions[1], basetest.Decode[wire.RollbackRequest](t, `{}`))
+			_, err := r.orders.Rollback(ctx, r.c, r.redemptions[1], basetest.Decode[wire.RollbackRequest](t, `{}`))
 			r.ok(err)
 			r.archiveAll()
 		}
@@ -304,7 +304,7 @@ func TestOldRedemptionsAreRolledBackOnce(t *testing.T) {
 	p.advance(day)
 	p.archiveAll()
 	roll := func(id, body string) error {
-		_, err := p.offers.Rollback(context.Background(), p.c, id, basetest.Decode[wire.RollbackRequest](t, body))
+		_, err := p.orders.Rollback(context.Background(), p.c, id, basetest.Decode[wire.RollbackRequest](t, body))
 		return err
 	}
 	for range 2 {

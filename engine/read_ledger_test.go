@@ -41,7 +41,7 @@ func TestLedgersAddUpBesideConcurrentOrders(t *testing.T) {
 		}
 		closed := map[wire.Time]string{}
 		ask := func(to wire.Time) string {
-			l, err := w.offers.Liability(ctx, w.c, LiabilityQuery{From: wire.Time(epoch) + 1, To: to})
+			l, err := w.reports.Liability(ctx, w.c, LiabilityQuery{From: wire.Time(epoch) + 1, To: to})
 			if err != nil {
 				t.Errorf("at %d: %v", to, err)
 				return ""
@@ -65,7 +65,7 @@ func TestLedgersAddUpBesideConcurrentOrders(t *testing.T) {
 			w.ledger(fmt.Sprint("L", i), want)
 			owed += want
 		}
-		if l, err := w.offers.Liability(ctx, w.c, LiabilityQuery{}); err != nil || len(l.Data) != 1 || l.Data[0].Closing != owed {
+		if l, err := w.reports.Liability(ctx, w.c, LiabilityQuery{}); err != nil || len(l.Data) != 1 || l.Data[0].Closing != owed {
 			t.Errorf("%+v, %v; the cards hold %d", l, err, owed)
 		}
 	})
@@ -83,14 +83,14 @@ func TestLiabilityHasWhatWasAcknowledged(t *testing.T) {
 			for range tills {
 				all.Go(func() {
 					for range credits {
-						if _, err := w.offers.ChangeBalance(ctx, w.c, "L0", &wire.BalanceChange{Amount: wire.Some(int64(1))}); err != nil {
+						if _, err := w.vouchers.ChangeBalance(ctx, w.c, "L0", &wire.BalanceChange{Amount: wire.Some(int64(1))}); err != nil {
 							t.Error(err)
 						}
 					}
 				})
 			}
 			all.Wait()
-			l, err := w.offers.Liability(ctx, w.c, LiabilityQuery{})
+			l, err := w.reports.Liability(ctx, w.c, LiabilityQuery{})
 			w.ok(err)
 			if owed += tills * credits; len(l.Data) != 1 || l.Data[0].Closing != owed {
 				t.Fatalf("%+v; the card holds %d", l.Data, owed)
@@ -117,13 +117,13 @@ func (k *till) serve(n int) error {
 		}
 		change := &wire.BalanceChange{Amount: wire.Some(amount), SourceID: fmt.Sprint(k.name, "/", n)}
 		for try := range 2 {
-			_, err := k.offers.ChangeBalance(ctx, k.shop().Keyed(fmt.Sprint(k.name, n, "-", try)), code, change)
+			_, err := k.vouchers.ChangeBalance(ctx, k.shop().Keyed(fmt.Sprint(k.name, n, "-", try)), code, change)
 			if basetest.KeyOf(err) == wire.KeyInvalidAmount {
 				continue // more than the card has now; the next try may find more
 			}
 			if err == nil {
 				k.balances[i].Add(amount)
-				_, err = k.offers.ChangeBalance(ctx, k.c, code, change)
+				_, err = k.vouchers.ChangeBalance(ctx, k.c, code, change)
 			}
 			return err
 		}
@@ -141,7 +141,7 @@ func (k *till) serve(n int) error {
 		if back == 0 {
 			return nil
 		}
-		_, err = k.offers.Rollback(ctx, k.c, r.ID, &wire.RollbackRequest{Amount: wire.Some(back)})
+		_, err = k.orders.Rollback(ctx, k.c, r.ID, &wire.RollbackRequest{Amount: wire.Some(back)})
 		k.balances[i].Add(back)
 		return err
 	}

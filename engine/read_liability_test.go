@@ -130,7 +130,7 @@ func (k *clerk) giveBack(s *payment) {
 		return
 	}
 	amount := 1 + k.rng.Int64N(s.taken-s.back)
-	_, err := k.offers.Rollback(context.Background(), k.c, s.id, &wire.RollbackRequest{Amount: wire.Some(amount)})
+	_, err := k.orders.Rollback(context.Background(), k.c, s.id, &wire.RollbackRequest{Amount: wire.Some(amount)})
 	k.ok(err)
 	s.back += amount
 	m := wire.CurrencyLiability{Refunded: amount}
@@ -145,14 +145,14 @@ func (k *clerk) change(c *card) {
 	if c.gone || amount == 0 || c.balance+amount < 0 {
 		return
 	}
-	_, err := k.offers.ChangeBalance(context.Background(), k.c, c.code, &wire.BalanceChange{Amount: wire.Some(amount)})
+	_, err := k.vouchers.ChangeBalance(context.Background(), k.c, c.code, &wire.BalanceChange{Amount: wire.Some(amount)})
 	k.ok(err)
 	k.write(c, wire.CurrencyLiability{Added: max(amount, 0), Removed: max(-amount, 0)})
 }
 
 func (k *clerk) remove(c *card) {
 	if !c.gone {
-		k.ok(k.offers.DeleteVoucher(context.Background(), k.c, c.code))
+		k.ok(k.vouchers.DeleteVoucher(context.Background(), k.c, c.code))
 		k.write(c, wire.CurrencyLiability{Deleted: c.balance})
 		c.gone = true
 	}
@@ -161,7 +161,7 @@ func (k *clerk) remove(c *card) {
 // end deletes the newest campaign with all its cards.
 func (k *clerk) end() {
 	name := k.campaigns[len(k.campaigns)-1]
-	_, err := k.offers.DeleteCampaign(context.Background(), k.c, name)
+	_, err := k.Engine.campaigns.DeleteCampaign(context.Background(), k.c, name)
 	k.ok(err)
 	k.campaigns = k.campaigns[:len(k.campaigns)-1]
 	for _, c := range k.cards {
@@ -222,7 +222,7 @@ func (k *clerk) sum(campaign string, from, to int64) []wire.CurrencyLiability {
 
 func (k *clerk) ask(campaign string, from, to int64) {
 	k.t.Helper()
-	got, err := k.offers.Liability(context.Background(), k.c, LiabilityQuery{Campaign: campaign, From: wire.Time(from), To: wire.Time(to)})
+	got, err := k.reports.Liability(context.Background(), k.c, LiabilityQuery{Campaign: campaign, From: wire.Time(from), To: wire.Time(to)})
 	k.ok(err)
 	if want := k.sum(campaign, from, to); !slices.Equal(got.Data, want) {
 		k.t.Fatalf("%q [%d, %d):\n got %+v\nwant %+v", campaign, from, to, got.Data, want)
@@ -274,7 +274,7 @@ func TestLiabilityMatchesReferenceLedger(t *testing.T) {
 				k.ok(k.Close())
 				k.ok(k.fs.RemoveAll("data/views"))
 				k.Engine = open(t, k.fs, func(c *Config) { c.Clock = k.clock })
-				k.c = k.offers.Default()
+				k.c = k.Engine.campaigns.Default()
 			}
 			for question := range k.asked { // order: each is asked alone
 				var campaign string

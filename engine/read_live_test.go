@@ -17,7 +17,7 @@ func TestASaleIsShownAsItGoes(t *testing.T) {
 		w.shop().Add("Sale", "TWO", `{"redemption":{"quantity":2}}`)
 		look := func() *wire.CampaignLive {
 			t.Helper()
-			now, err := w.offers.CampaignLive(t.Context(), w.c, "Sale")
+			now, err := w.reports.CampaignLive(t.Context(), w.c, "Sale")
 			w.ok(err)
 			return now
 		}
@@ -41,7 +41,7 @@ func TestASaleIsShownAsItGoes(t *testing.T) {
 				t.Fatalf("a sale of two, with one refusal, is shown as %+v, %+v", now, now.Summary)
 			}
 		}
-		_, err = w.offers.CampaignLive(t.Context(), w.c, "Nothing")
+		_, err = w.reports.CampaignLive(t.Context(), w.c, "Nothing")
 		w.wants(err, wire.KeyNotFound)
 	})
 }
@@ -56,7 +56,7 @@ func TestASaleCountsEachOrderOnce(t *testing.T) {
 			ctx, stop := context.WithTimeout(t.Context(), patience)
 			defer stop()
 			for again := time.NewTicker(node.PollInterval); ; <-again.C {
-				now, err := w.offers.CampaignLive(t.Context(), w.c, "Sale")
+				now, err := w.reports.CampaignLive(t.Context(), w.c, "Sale")
 				w.ok(err)
 				sum, r := int64(0), now.Summary.Redemptions
 				for _, s := range now.Seconds {
@@ -78,13 +78,13 @@ func TestASaleCountsEachOrderOnce(t *testing.T) {
 		}
 		second := w.shop().Redeem("MANY", `,"order":{"source_id":"o2","amount":1000,"currency":"EUR"}`)
 		await(2, 0)
-		_, err := w.offers.Rollback(t.Context(), w.c, second.ID, new(wire.RollbackRequest))
+		_, err := w.orders.Rollback(t.Context(), w.c, second.ID, new(wire.RollbackRequest))
 		w.ok(err)
 		await(2, 1)
 		w.shop().Redeem("MANY", `,"order":{"source_id":"o3","amount":1000,"currency":"EUR"}`)
 		await(3, 1)
-		w.ok(w.offers.AwaitViews(t.Context()))
-		s, err := w.offers.CampaignSummary(t.Context(), w.c, "Sale")
+		w.ok(w.customers.AwaitViews(t.Context()))
+		s, err := w.reports.CampaignSummary(t.Context(), w.c, "Sale")
 		w.ok(err)
 		if r := s.Redemptions; r.Succeeded != 3 || r.RolledBack != 1 || r.OrderAmount != 4000 || r.Others != 1 {
 			t.Errorf("an order of 40.00 and one in another currency are summed up as %+v", r)

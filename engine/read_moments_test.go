@@ -23,9 +23,9 @@ func TestARedemptionShowsOneMoment(t *testing.T) {
 	}
 	w.advance(10)
 	w.shop().Redeem("CODE", "")
-	_, err = w.offers.SetVoucherEnabled(ctx, w.c, "CODE", false)
+	_, err = w.vouchers.SetVoucherEnabled(ctx, w.c, "CODE", false)
 	w.ok(err)
-	_, err = w.offers.ChangeBalance(ctx, w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1000)})
+	_, err = w.vouchers.ChangeBalance(ctx, w.c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](1000)})
 	w.ok(err)
 	again, err := w.shop().Try("k1", "CODE", "")
 	w.ok(err)
@@ -33,7 +33,7 @@ func TestARedemptionShowsOneMoment(t *testing.T) {
 	if a, b := string(first.AppendJSON(nil)), string(again.AppendJSON(nil)); a != b {
 		t.Errorf("first %s\nagain %s", a, b)
 	}
-	old, err := w.offers.Redemption(ctx, w.c, card.ID)
+	old, err := w.orders.Redemption(ctx, w.c, card.ID)
 	w.ok(err)
 	if g := old.Redemption.Voucher.Gift; g.Balance.Value != 400 || g.Amount.Set || g.SubtractedAmount.Set || old.Redemption.Voucher.Redemption.RedeemedAmount.Set {
 		t.Errorf("the card of then: %+v", g)
@@ -50,20 +50,20 @@ func TestRollbackShowsCodeStateAtThatTime(t *testing.T) {
 	}
 	on := func(on bool) {
 		t.Helper()
-		_, err := w.offers.SetVoucherEnabled(ctx, w.c, "A", on)
+		_, err := w.vouchers.SetVoucherEnabled(ctx, w.c, "A", on)
 		w.ok(err)
 	}
 	one, stack := w.shop().Redeem("A", ""), w.redeemStack("A B", `,"order":{"amount":1000}`)
 	on(false)
-	back, err := w.offers.Rollback(ctx, w.shop().Keyed("one"), one.ID, &wire.RollbackRequest{})
+	back, err := w.orders.Rollback(ctx, w.shop().Keyed("one"), one.ID, &wire.RollbackRequest{})
 	w.ok(err)
-	all, err := w.offers.Rollbacks(ctx, w.shop().Keyed("all"), stack.Parent.ID, &wire.RollbackRequest{})
+	all, err := w.orders.Rollbacks(ctx, w.shop().Keyed("all"), stack.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	on(true)
-	w.ok(w.offers.DeleteVoucher(ctx, w.c, "A"))
-	again, err := w.offers.Rollback(ctx, w.shop().Keyed("one"), one.ID, &wire.RollbackRequest{})
+	w.ok(w.vouchers.DeleteVoucher(ctx, w.c, "A"))
+	again, err := w.orders.Rollback(ctx, w.shop().Keyed("one"), one.ID, &wire.RollbackRequest{})
 	w.ok(err)
-	againAll, err := w.offers.Rollbacks(ctx, w.shop().Keyed("all"), stack.Parent.ID, &wire.RollbackRequest{})
+	againAll, err := w.orders.Rollbacks(ctx, w.shop().Keyed("all"), stack.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	for _, v := range []*wire.Voucher{back.Voucher, again.Voucher, all.Rollbacks[0].Voucher, againAll.Rollbacks[0].Voucher} {
 		if v.Code != "A" || v.Active || v.Deleted {
@@ -83,7 +83,7 @@ func TestTheRollbackOfAnOrderKnowsTheOrder(t *testing.T) {
 	w.shop().Create("B", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	r := w.redeemStack("A B", `,"order":{"amount":1000},"customer":{"source_id":"ann"}`)
 	w.advance(1000)
-	back, err := w.offers.Rollbacks(context.Background(), w.c, r.Parent.ID, &wire.RollbackRequest{})
+	back, err := w.orders.Rollbacks(context.Background(), w.c, r.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	of := back.Parent.Order.Redemptions[r.Parent.ID]
 	if of.Date != r.Parent.Date || of.RollbackDate != back.Parent.Date || back.Parent.Order.CustomerID != r.Parent.CustomerID || r.Parent.CustomerID == "" {
@@ -109,13 +109,13 @@ func TestExpiredReservationsAreNotShown(t *testing.T) {
 	}
 	w.shop().Validate("DELETED", lock("d", 60)+ann)
 	w.shop().Validate("IN-IT", lock("c", 60)+ann)
-	w.ok(w.offers.DeleteVoucher(ctx, w.c, "DELETED"))
-	_, err := w.offers.DeleteCampaign(ctx, w.c, "Gone")
+	w.ok(w.vouchers.DeleteVoucher(ctx, w.c, "DELETED"))
+	_, err := w.campaigns.DeleteCampaign(ctx, w.c, "Gone")
 	w.ok(err)
 	if n := w.core.Shards[0].State.Reservations(); n != 0 {
 		t.Errorf("%d sessions have deleted codes", n)
 	}
-	w.ok(w.offers.ReleaseSession(ctx, w.c, "DELETED", "d"))
+	w.ok(w.redemption.ReleaseSession(ctx, w.c, "DELETED", "d"))
 }
 
 // Without it the summary of a campaign counts in another day than the next redemption.
@@ -126,7 +126,7 @@ func TestASummaryCountsInReplicatedTime(t *testing.T) {
 	w.shop().Redeem("D", `,"order":{"amount":1000}`)
 	used := func() int64 {
 		t.Helper()
-		s, err := w.offers.CampaignSummary(context.Background(), w.c, "Daily")
+		s, err := w.reports.CampaignSummary(context.Background(), w.c, "Daily")
 		w.ok(err)
 		return s.Limits[0].Used
 	}
@@ -147,7 +147,7 @@ func TestASummaryCountsInReplicatedTime(t *testing.T) {
 func TestValidateVoucherNeedsTheCodeOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-	v, err := w.offers.ValidateVoucher(context.Background(), w.c, "ONCE", &wire.RedeemRequest{})
+	v, err := w.redemption.ValidateVoucher(context.Background(), w.c, "ONCE", &wire.RedeemRequest{})
 	if w.ok(err); !v.Valid {
 		t.Errorf("%+v", v)
 	}

@@ -11,8 +11,8 @@ import (
 
 func (w *world) preflight(campaign, body string) *wire.Preflight {
 	w.t.Helper()
-	w.ok(w.offers.AwaitViews(w.t.Context()))
-	out, err := w.offers.Preflight(w.t.Context(), w.c, campaign, basetest.Decode[wire.PreflightRequest](w.t, body))
+	w.ok(w.customers.AwaitViews(w.t.Context()))
+	out, err := w.reports.Preflight(w.t.Context(), w.c, campaign, basetest.Decode[wire.PreflightRequest](w.t, body))
 	w.ok(err)
 	return out
 }
@@ -102,7 +102,7 @@ func TestPreflightFindsWhatACampaignMeets(t *testing.T) {
 	if got := sampled.Codes; got.GuessesPerHit.Value != 31*31*31*31*31/100 || got.Warning == "" {
 		t.Errorf("codes %+v", got)
 	}
-	got, err := w.offers.Campaign(t.Context(), w.c, "Sale")
+	got, err := w.campaigns.Campaign(t.Context(), w.c, "Sale")
 	w.ok(err)
 	if got.CreationStatus != wire.GenerationDraft || got.VouchersCount != 0 {
 		t.Errorf("the pre-flight has changed something: %+v", got)
@@ -112,7 +112,7 @@ func TestPreflightFindsWhatACampaignMeets(t *testing.T) {
 // Without this "first orders only" cannot be checked before the start.
 func TestPreflightTriesNewAndReturningCustomers(t *testing.T) {
 	w := newWorld(t, 1)
-	rule, err := w.offers.CreateValidationRule(t.Context(), w.c, basetest.Decode[wire.ValidationRuleCreate](t,
+	rule, err := w.campaigns.CreateValidationRule(t.Context(), w.c, basetest.Decode[wire.ValidationRuleCreate](t,
 		`{"name":"New","rules":{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}}`))
 	w.ok(err)
 	w.shop().TenPercent("Welcome", `,"draft":true,"validation_rules":["`+rule.ID+`"]`, "")
@@ -135,7 +135,7 @@ func TestADraftWithoutCodesChangesWhole(t *testing.T) {
 	w.shop().TenPercent("Winter", "", "")
 	f := func(name, body, want string) {
 		t.Helper()
-		_, err := w.offers.UpdateCampaign(t.Context(), w.c, name, basetest.Decode[wire.CampaignUpdate](t, body))
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, name, basetest.Decode[wire.CampaignUpdate](t, body))
 		if basetest.KeyOf(err) != want {
 			t.Errorf("%s %s: %v, want %q", name, body, err, want)
 		}

@@ -24,7 +24,7 @@ func TestCustomerEventsIdentifyCustomer(t *testing.T) {
 	if types != wire.EventCustomerCreated+" "+wire.EventCustomerUpdated+" " {
 		t.Errorf("events %s", types)
 	}
-	w.ok(w.offers.DeleteCustomer(context.Background(), w.c, "ann"))
+	w.ok(w.customers.DeleteCustomer(context.Background(), w.c, "ann"))
 	list, err = w.events.Events(context.Background(), w.c, "", 10)
 	w.ok(err)
 	for _, event := range list.Data {

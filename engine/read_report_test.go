@@ -31,11 +31,11 @@ func TestAReportIsTheExportByDay(t *testing.T) {
 		ids = append(ids, w.shop().Redeem("SALE", `,"order":{"amount":`+strconv.Itoa(999+i*111)+`}`).ID)
 		w.advance((7*time.Hour + 20*time.Minute).Milliseconds())
 	}
-	_, err = w.offers.Rollback(t.Context(), w.c, ids[0], &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(t.Context(), w.c, ids[0], &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Declined("GIVEN", `,"order":{"amount":500}`, wire.KeyMissingCustomer)
 
-	got, err := w.offers.CampaignReport(t.Context(), w.c, "Sale", ReportQuery{From: "2027-01-14", To: "2027-01-18"})
+	got, err := w.reports.CampaignReport(t.Context(), w.c, "Sale", ReportQuery{From: "2027-01-14", To: "2027-01-18"})
 	w.ok(err)
 	want := map[string]wire.ReportSums{}
 	file := w.export("redemption", `"parameters":{"campaign_id":"Sale","fields":["object","date","order.total_applied_discount_amount","order.amount"]}`)
@@ -81,7 +81,7 @@ func TestDaysOfAReport(t *testing.T) {
 	w.shop().TenPercent("Sale", "", "")
 	f := func(from, to, want string) {
 		t.Helper()
-		got, err := w.offers.CampaignReport(t.Context(), w.c, "Sale", ReportQuery{From: from, To: to})
+		got, err := w.reports.CampaignReport(t.Context(), w.c, "Sale", ReportQuery{From: from, To: to})
 		if err != nil {
 			if basetest.KeyOf(err) != want {
 				t.Errorf("%s to %s: %v, want %s", from, to, err, want)

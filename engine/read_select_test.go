@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,14 +22,14 @@ func TestListsAreFiltered(t *testing.T) {
 		w.shop().Add("Spring", "S2", `{"metadata":{"color":"blue","n":12},"category":"vip"}`)
 		w.shop().Add("Autumn", "A1", `{"metadata":{"color":"red","n":7},"expiration_date":"2020-01-01T00:00:00Z"}`)
 		w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_id":"ann"}`)
-		_, err := w.offers.SetVoucherEnabled(ctx, w.c, "S1", false)
+		_, err := w.vouchers.SetVoucherEnabled(ctx, w.c, "S1", false)
 		w.ok(err)
 		w.shop().Redeem("S2", `,"customer":{"source_id":"bo","name":"Bo","email":"Bo@shop.example"},"order":{"amount":1000,"source_id":"o1"}`)
 		w.shop().Redeem("CARD", `,"customer":{"source_id":"ann","name":"Ann"},"order":{"amount":200},"metadata":{"till":4}`)
-		w.ok(w.offers.AwaitViews(ctx))
+		w.ok(w.customers.AwaitViews(ctx))
 
 		vouchers := func(p Page) ([]string, error) {
-			l, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: p})
+			l, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: p})
 			return namesOf(l, err, func(v wire.Voucher) string { return v.Code })
 		}
 		f := func(filters, order, want string) {
@@ -75,7 +75,7 @@ func TestListsAreFiltered(t *testing.T) {
 		}
 		customers := func(q CustomerQuery, want string) {
 			t.Helper()
-			l, err := w.offers.Customers(ctx, w.c, q)
+			l, err := w.customers.Customers(ctx, w.c, q)
 			got, err := namesOf(l, err, func(c wire.CustomerAnswer) string { return c.SourceID })
 			if err != nil || strings.Join(got, " ") != want {
 				t.Errorf("%+v: %v %v; want %s", q, got, err, want)
@@ -84,7 +84,7 @@ func TestListsAreFiltered(t *testing.T) {
 		customers(CustomerQuery{Name: "Ann"}, "ann")
 		customers(CustomerQuery{Email: "Bo@shop.example"}, "bo")
 		customers(CustomerQuery{Page: Page{Filters: `{"email":{"conditions":{"$is":"bO@shop.example"}}}`}}, "bo")
-		orders, err := w.offers.Orders(ctx, w.c, OrderQuery{Page: Page{Filters: `{"customer_source_id":{"conditions":{"$is":"bo"}}}`}})
+		orders, err := w.orders.Orders(ctx, w.c, OrderQuery{Page: Page{Filters: `{"customer_source_id":{"conditions":{"$is":"bo"}}}`}})
 		if err != nil || len(orders.Data) != 1 || orders.Data[0].SourceID != "o1" {
 			t.Errorf("orders of Bo: %+v %v", orders, err)
 		}
@@ -100,11 +100,11 @@ func TestListsAreFiltered(t *testing.T) {
 			customers(CustomerQuery{Page: search}, want)
 		}
 
-		l, err := w.offers.Campaigns(ctx, w.c, CampaignQuery{Page: Page{Order: "name", Filters: `{"active":{"$enabled":""}}`}})
+		l, err := w.campaigns.Campaigns(ctx, w.c, CampaignQuery{Page: Page{Order: "name", Filters: `{"active":{"$enabled":""}}`}})
 		if _, err = namesOf(l, err, func(c wire.Campaign) string { return c.Name }); err == nil {
 			t.Error("a field without conditions is no filter")
 		}
-		l, err = w.offers.Campaigns(ctx, w.c, CampaignQuery{Page: Page{Order: "name", Filters: `{"metadata.team":{"conditions":{"$is_not":["b"]}}}`}})
+		l, err = w.campaigns.Campaigns(ctx, w.c, CampaignQuery{Page: Page{Order: "name", Filters: `{"metadata.team":{"conditions":{"$is_not":["b"]}}}`}})
 		if got, err := namesOf(l, err, func(c wire.Campaign) string { return c.Name }); err != nil || !slices.Equal(got, []string{"Autumn", "Spring"}) {
 			t.Errorf("campaigns: %v %v", got, err)
 		}
@@ -112,7 +112,7 @@ func TestListsAreFiltered(t *testing.T) {
 }
 
 func (w *world) redeemedCodes(filters string) ([]string, error) {
-	l, err := w.offers.Redemptions(context.Background(), w.c, RedemptionQuery{Page: Page{Filters: filters}})
+	l, err := w.reports.Redemptions(context.Background(), w.c, RedemptionQuery{Page: Page{Filters: filters}})
 	return namesOf(l, err, func(r wire.RedemptionEntry) string { return r.Redemption.Voucher.Code })
 }
 
@@ -137,15 +137,15 @@ func TestPagesOfAFilteredList(t *testing.T) {
 	}
 	w.shop().Add("Few", "OLD-0O1I", `{}`) // generated codes have none of these letters
 	w.shop().TenPercent("Many", "", "")
-	_, err := w.bulk.Generate(ctx, w.c, "Many", offers.SelectMax+500+7, &wire.GenerateRequest{Metadata: wire.Raw(`{"odd":true}`)})
+	_, err := w.bulk.Generate(ctx, w.c, "Many", lists.SelectMax+500+7, &wire.GenerateRequest{Metadata: wire.Raw(`{"odd":true}`)})
 	w.ok(err)
 	w.awaitJobs()
-	w.ok(w.offers.AwaitViews(ctx))
+	w.ok(w.customers.AwaitViews(ctx))
 	pages := func(q VoucherQuery, estimate bool, want int) {
 		t.Helper()
 		seen := map[string]bool{}
 		for {
-			l, err := w.offers.Vouchers(ctx, w.c, q)
+			l, err := w.vouchers.Vouchers(ctx, w.c, q)
 			w.ok(err)
 			if l.TotalIsEstimate != estimate || !estimate && l.Total != int64(want) {
 				t.Fatalf("%+v: total %d, estimated %v; there are %d", q, l.Total, l.TotalIsEstimate, want)
@@ -170,23 +170,23 @@ func TestPagesOfAFilteredList(t *testing.T) {
 		pages(VoucherQuery{Campaign: "Few", Page: Page{Limit: 5, Order: order, Filters: odd}}, false, 12)
 	}
 	pages(VoucherQuery{Page: Page{Limit: 5, Filters: even}}, true, 13)
-	pages(VoucherQuery{Page: Page{Limit: 100, Order: "created_at", Filters: odd}}, true, offers.SelectMax+500+7+12)
-	second, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Campaign: "Few", Page: Page{Limit: 5, Number: 2, Order: "code", Filters: odd}})
+	pages(VoucherQuery{Page: Page{Limit: 100, Order: "created_at", Filters: odd}}, true, lists.SelectMax+500+7+12)
+	second, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Campaign: "Few", Page: Page{Limit: 5, Number: 2, Order: "code", Filters: odd}})
 	w.ok(err)
 	if second.Data[0].Code != "F11" || second.Total != 12 {
 		t.Errorf("the second page begins with %s of %d", second.Data[0].Code, second.Total)
 	}
-	_, err = w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Order: "code"}})
+	_, err = w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Order: "code"}})
 	w.wants(err, wire.KeyQueryTooLarge)
 
 	// What somebody has in hand is found at once, however many codes are newer.
 	for _, filters := range []string{`{"$search":"old-0o1i"}`, `{"$search":"0O1i"}`, `{"code":{"conditions":{"$ends_with":["0O1I"]}}}`} {
-		l, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 5, Filters: filters}})
+		l, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 5, Filters: filters}})
 		w.ok(err)
 		if len(l.Data) != 1 || l.Data[0].Code != "OLD-0O1I" || l.Total != 1 {
 			t.Errorf("%s finds %d of %d", filters, len(l.Data), l.Total)
 		}
-		l, err = w.offers.Vouchers(ctx, w.c, VoucherQuery{Campaign: "Many", Page: Page{Limit: 5, Filters: filters}})
+		l, err = w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Campaign: "Many", Page: Page{Limit: 5, Filters: filters}})
 		w.ok(err)
 		if len(l.Data) != 0 {
 			t.Errorf("%s finds a code of another campaign", filters)

@@ -21,13 +21,13 @@ func (s *shown) act(i int) {
 	default:
 		s.pay(fmt.Sprint("k", i), c)
 	case 0, 1:
-		_, err := s.offers.SetVoucherEnabled(ctx, s.c, c.name, c.off)
+		_, err := s.vouchers.SetVoucherEnabled(ctx, s.c, c.name, c.off)
 		s.ok(err)
 		c.off = !c.off
 		s.now.count(c.campaign, func(n *shownCampaign) { n.off += map[bool]int64{true: 1, false: -1}[c.off] })
 	case 2:
 		if c.card {
-			_, err := s.offers.ChangeBalance(ctx, s.c, c.name, &wire.BalanceChange{Amount: wire.Some[int64](7)})
+			_, err := s.vouchers.ChangeBalance(ctx, s.c, c.name, &wire.BalanceChange{Amount: wire.Some[int64](7)})
 			s.ok(err)
 			c.balance, c.entries = c.balance+7, c.entries+1
 		}
@@ -43,7 +43,7 @@ func (s *shown) act(i int) {
 		s.reserve(fmt.Sprint("s", i), c)
 	case 9:
 		for key := range c.held { // order: all of them
-			s.ok(s.offers.ReleaseSession(ctx, s.c, c.name, key))
+			s.ok(s.redemption.ReleaseSession(ctx, s.c, c.name, key))
 			delete(c.held, key)
 		}
 	case 10:
@@ -98,7 +98,7 @@ func (s *shown) take(i int) {
 }
 
 func (s *shown) remove(c *shownCode) {
-	s.ok(s.offers.DeleteVoucher(context.Background(), s.c, c.name))
+	s.ok(s.vouchers.DeleteVoucher(context.Background(), s.c, c.name))
 	s.codes = slices.DeleteFunc(s.codes, func(other *shownCode) bool { return other == c })
 	s.gone = append(s.gone, c.name)
 	s.now.living--
@@ -153,7 +153,7 @@ func (s *shown) giveBack() {
 	if p.over {
 		return
 	}
-	_, err := s.offers.Rollback(context.Background(), s.c, p.id, &wire.RollbackRequest{})
+	_, err := s.orders.Rollback(context.Background(), s.c, p.id, &wire.RollbackRequest{})
 	s.ok(err)
 	p.over = true
 	p.code.uses--

@@ -112,7 +112,7 @@ func (s *shown) open() {
 	}
 	for _, name := range []string{"ann", "bob"} {
 		s.step(func() {
-			_, err := s.offers.PutCustomer(context.Background(), s.c, &wire.Customer{SourceID: name})
+			_, err := s.customers.PutCustomer(context.Background(), s.c, &wire.Customer{SourceID: name})
 			s.ok(err)
 			s.now.redeemed[name], s.now.last[name] = 0, 0
 		})
@@ -155,21 +155,21 @@ func (s *shown) check() {
 		s.follow()
 	}
 	s.checkCodes()
-	reds, err := s.offers.Redemptions(ctx, s.c, RedemptionQuery{})
+	reds, err := s.reports.Redemptions(ctx, s.c, RedemptionQuery{})
 	s.ok(err)
 	s.same("redemptions", reds.Total, s.then(reds.AsOf).made)
-	codes, err := s.offers.Vouchers(ctx, s.c, VoucherQuery{})
+	codes, err := s.vouchers.Vouchers(ctx, s.c, VoucherQuery{})
 	s.ok(err)
 	s.same("vouchers", codes.Total, s.then(codes.AsOf).living)
 	for identity := range s.now.redeemed { // order: each alone
-		c, err := s.offers.Customer(ctx, s.c, identity)
+		c, err := s.customers.Customer(ctx, s.c, identity)
 		s.ok(err)
 		then := s.then(c.Summary.AsOf)
 		s.same(identity, c.Summary.Redemptions.TotalRedeemed, then.redeemed[identity])
 		s.same(identity+"'s last order", c.Summary.Orders.LastOrderAmount, then.last[identity])
 	}
 	for name := range s.now.in { // order: each alone
-		c, err := s.offers.CampaignSummary(ctx, s.c, name)
+		c, err := s.reports.CampaignSummary(ctx, s.c, name)
 		s.ok(err)
 		v, r := c.Vouchers, c.Redemptions
 		got := shownCampaign{v.Total, v.Deleted, v.Disabled, r.Succeeded, r.RolledBack, r.OrderAmount, r.DiscountAmount, r.GiftAmount}
@@ -186,7 +186,7 @@ func (s *shown) check() {
 func (s *shown) follow() {
 	s.t.Helper()
 	for _, g := range s.core.Shards {
-		s.ok(s.offers.Views.WaitFor(context.Background(), g.Index, g.State.LastSeq()))
+		s.ok(s.domain.Views.WaitFor(context.Background(), g.Index, g.State.LastSeq()))
 	}
 }
 
@@ -209,15 +209,15 @@ func (s *shown) checkCodes() {
 		}
 	}
 	for _, name := range s.gone {
-		_, err := s.offers.Voucher(ctx, s.c, name)
+		_, err := s.vouchers.Voucher(ctx, s.c, name)
 		s.wants(err, wire.KeyNotFound)
 	}
-	l, err := s.offers.Liability(ctx, s.c, LiabilityQuery{})
+	l, err := s.reports.Liability(ctx, s.c, LiabilityQuery{})
 	if s.ok(err); len(l.Data) > 0 {
 		s.same("liability", l.Data[0].Closing, owed)
 	}
 	if c := s.codes[s.rnd.IntN(len(s.codes))]; c.card {
-		list, err := s.offers.Transactions(ctx, s.c, c.name, Page{Limit: 100})
+		list, err := s.vouchers.Transactions(ctx, s.c, c.name, Page{Limit: 100})
 		s.ok(err)
 		var sum int64
 		for i := range list.Data {
@@ -231,7 +231,7 @@ func (s *shown) checkCodes() {
 // checkPaid compares an old redemption, which shows its voucher as it was, and whether it is deleted by now.
 func (s *shown) checkPaid(p *shownPaid) {
 	s.t.Helper()
-	entry, err := s.offers.Redemption(context.Background(), s.c, p.id)
+	entry, err := s.orders.Redemption(context.Background(), s.c, p.id)
 	s.ok(err)
 	r, status := entry.Redemption, wire.StatusSucceeded
 	if p.over {

@@ -33,13 +33,13 @@ func TestOnlyCardsHaveAnAmount(t *testing.T) {
 	one, err = w.shop().TryAs(brief, "TEN", order)
 	w.ok(err)
 	without("a minimal answer", one.Amount, one.Order.TotalAppliedDiscountAmount)
-	entry, err := w.offers.Redemption(ctx, w.c, one.ID)
+	entry, err := w.orders.Redemption(ctx, w.c, one.ID)
 	w.ok(err)
 	without("read by id", entry.Redemption.Amount, entry.Redemption.Order.TotalAppliedDiscountAmount)
-	list, err := w.offers.VoucherRedemptions(ctx, w.c, "TEN", Page{Limit: 10, Number: 1})
+	list, err := w.reports.VoucherRedemptions(ctx, w.c, "TEN", Page{Limit: 10, Number: 1})
 	w.ok(err)
 	without("in a list", list.Data[0].Redemption.Amount, list.Data[0].Redemption.Order.TotalAppliedDiscountAmount)
-	back, err := w.offers.Rollback(ctx, w.c, one.ID, &wire.RollbackRequest{})
+	back, err := w.orders.Rollback(ctx, w.c, one.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	without("a rollback", back.Amount, back.Order.TotalAppliedDiscountAmount)
 
@@ -47,7 +47,7 @@ func TestOnlyCardsHaveAnAmount(t *testing.T) {
 	if r := both.Redemptions; both.Parent.Amount.Set || r[0].Amount.Set || r[1].Amount.Value != 4500 || r[1].Gift.Amount != 4500 {
 		t.Errorf("a discount and a card: %s", both.AppendJSON(nil))
 	}
-	all, err := w.offers.Rollbacks(ctx, w.c, both.Parent.ID, &wire.RollbackRequest{})
+	all, err := w.orders.Rollbacks(ctx, w.c, both.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	if r := all.Rollbacks; all.Parent.Amount.Set || r[0].Amount.Set || r[1].Amount.Value != 4500 {
 		t.Errorf("given back: %s", all.AppendJSON(nil))

@@ -40,7 +40,7 @@ func TestBriefIsAPartOfTheWhole(t *testing.T) {
 func (w *world) sameInBrief(code, more string, first *wire.Redemption, rolledBack bool) {
 	w.t.Helper()
 	if rolledBack {
-		_, err := w.offers.Rollback(context.Background(), w.c, first.ID, new(wire.RollbackRequest))
+		_, err := w.orders.Rollback(context.Background(), w.c, first.ID, new(wire.RollbackRequest))
 		w.ok(err)
 	}
 	call := w.shop().Keyed(code)

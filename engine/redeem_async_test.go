@@ -20,14 +20,14 @@ func (p promise) Answered(err error) { p <- err }
 // a test says of a redemption holds for both.
 func redeemEither(ctx context.Context, e *Engine, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	if len(c.Key)%2 == 0 {
-		return e.offers.Redeem(ctx, c, req, out)
+		return e.redemption.Redeem(ctx, c, req, out)
 	}
 	return redeemLater(ctx, e, c, req, out)
 }
 
 func redeemLater(ctx context.Context, e *Engine, c Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
 	to := make(promise, 2)
-	later, err := e.offers.RedeemLater(ctx, c, req, out, to)
+	later, err := e.redemption.RedeemLater(ctx, c, req, out, to)
 	if !later {
 		return err
 	}
@@ -48,7 +48,7 @@ func TestOnlySuccessesAreLater(t *testing.T) {
 	ask := func(key, code string) (later bool, out wire.RedeemResponse, err error) {
 		t.Helper()
 		to := make(promise, 2)
-		later, err = w.offers.RedeemLater(ctx, w.shop().Keyed(key), basetest.Request(t, code, ""), &out, to)
+		later, err = w.redemption.RedeemLater(ctx, w.shop().Keyed(key), basetest.Request(t, code, ""), &out, to)
 		if later {
 			err = <-to
 		}
@@ -82,7 +82,7 @@ func TestPanicAfterTheLogIsAResponse(t *testing.T) {
 	var call Call
 	var out wire.RedeemResponse
 	to := make(promise, 2)
-	r := w.offers.NewRedemption(&call, basetest.Request(t, "ANY", ""))
+	r := w.redemption.NewRedemption(&call, basetest.Request(t, "ANY", ""))
 	r.Async.Ctx, r.Async.Out, r.Async.To = context.Background(), &out, to
 	if err := w.core.Gate.Enter(context.Background()); err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ func TestItemsThatAreTriedOutAreNotRedeemed(t *testing.T) {
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 	const ten = `{"redeemables":[{"object":"voucher","id":"TEN"}],"order":{"amount":1000}`
 	w.ok(req.Decode([]byte(`{"redemptions":[` + ten + `,"dry":true},` + ten + `,"now":"2027-12-17T10:00:00Z"},` + ten + `}]}`)))
-	w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+	w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 	for _, r := range out.Results[:2] {
 		if r.Error == nil || r.Error.Key != wire.KeyNotSupported || r.Error.Field != "dry" {
 			t.Errorf("%+v", r)

@@ -35,7 +35,7 @@ func TestItemsWithLimitsAndSessionsShareAnEntry(t *testing.T) {
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 	w.ok(req.Decode([]byte(`{"redemptions":[` + strings.Join(items, ",") + `]}`)))
 	before := w.core.Shards[0].Log.Applied()
-	w.ok(w.offers.RedeemBatch(ctx, w.c, req, out))
+	w.ok(w.redemption.RedeemBatch(ctx, w.c, req, out))
 	if entries := w.core.Shards[0].Log.Applied() - before; entries != 1 {
 		t.Errorf("%d entries", entries)
 	}

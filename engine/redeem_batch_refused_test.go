@@ -23,7 +23,7 @@ func TestTheLastUseOnceInABatch(t *testing.T) {
 			{"redeemables":[{"object":"voucher","id":"ONE"}],"order":{"amount":1000},"idempotency_key":"a"}]}`)))
 		c := w.c
 		c.Minimal = minimal
-		w.ok(w.offers.RedeemBatch(context.Background(), c, req, out))
+		w.ok(w.redemption.RedeemBatch(context.Background(), c, req, out))
 		first, refused, other, again := &out.Results[0], &out.Results[1], &out.Results[2], &out.Results[3]
 		if first.Redemption == nil || first.Redemption.Voucher.Code != "ONE" || other.Redemption == nil || other.Redemption.Voucher.Code != "TWO" {
 			t.Fatalf("%+v, %+v", first, other)
@@ -37,7 +37,7 @@ func TestTheLastUseOnceInABatch(t *testing.T) {
 		if e := refused.Error; e == nil || e.Key != wire.KeyQuantityExceeded || e.ResourceID != "ONE" {
 			t.Errorf("%+v", refused)
 		}
-		list, err := w.offers.Refusals(context.Background(), w.c, RefusalQuery{Limit: 10})
+		list, err := w.reports.Refusals(context.Background(), w.c, RefusalQuery{Limit: 10})
 		w.ok(err)
 		if len(list.Data) != 1 || list.Data[0].VoucherID != first.Redemption.RelatedObjectID {
 			t.Errorf("refusals: %+v", list.Data)

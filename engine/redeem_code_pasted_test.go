@@ -36,9 +36,9 @@ func TestCodesAsPeoplePasteThem(t *testing.T) {
 		f("Spring\u2013"+"26", "Spring\u2013"+"26")
 		f("Spring\u2014"+"26", "Spring-26")
 		w.shop().Create("TENOFF", many)
-		w.ok(w.offers.DeleteVoucher(t.Context(), w.c, "TEN OFF"))
+		w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "TEN OFF"))
 		w.shop().Declined("TEN OFF", order100, wire.KeyNotFound) // it was deleted, and is no other
-		w.wants(w.offers.DeleteVoucher(t.Context(), w.c, "TEN O FF"), wire.KeyNotFound)
+		w.wants(w.vouchers.DeleteVoucher(t.Context(), w.c, "TEN O FF"), wire.KeyNotFound)
 		f("TENO FF", "TENOFF")
 	})
 }

@@ -39,7 +39,7 @@ func TestTwoCheckoutsAtOnce(t *testing.T) {
 				switch {
 				case err == nil:
 					won++
-					if c, err := w.offers.Customer(ctx, w.c, fmt.Sprint("new-", n)); err != nil || c.ID != outs[i].Redemptions[0].Customer.ID {
+					if c, err := w.customers.Customer(ctx, w.c, fmt.Sprint("new-", n)); err != nil || c.ID != outs[i].Redemptions[0].Customer.ID {
 						t.Errorf("%s: the customer is %+v, %v", code, c, err)
 					}
 				case basetest.KeyOf(err) != wire.KeyQuantityExceeded:
@@ -84,7 +84,7 @@ func TestSalesPastTheLimit(t *testing.T) {
 		if used := w.shop().Voucher("SALE").Redemption.RedeemedQuantity; len(sold) != limit || used != limit {
 			t.Errorf("sold %d, shown %d, limit %d", len(sold), used, limit)
 		}
-		list, err := w.offers.VoucherRedemptions(ctx, w.c, "SALE", Page{Limit: 100, Number: 1})
+		list, err := w.reports.VoucherRedemptions(ctx, w.c, "SALE", Page{Limit: 100, Number: 1})
 		w.ok(err)
 		if list.Total != limit || len(list.Data) != limit {
 			t.Errorf("listed %d, total %d", len(list.Data), list.Total)

@@ -19,7 +19,7 @@ func TestDiscountsInSeveralCurrencies(t *testing.T) {
 		if r.Order.TotalAppliedDiscountAmount != off {
 			t.Errorf("%s took off %d, want %d", code, r.Order.TotalAppliedDiscountAmount, off)
 		}
-		read, err := w.offers.Redemption(t.Context(), w.c, r.ID)
+		read, err := w.orders.Redemption(t.Context(), w.c, r.ID)
 		if w.ok(err); read.Redemption.Order.TotalAppliedDiscountAmount != off || read.Redemption.Order.Currency != r.Order.Currency {
 			t.Errorf("%s is read as %+v", code, read.Redemption.Order)
 		}
@@ -66,7 +66,7 @@ func TestDiscountsInSeveralCurrencies(t *testing.T) {
 		"discount.amounts[0].currency":     `{"type":"AMOUNT","amount_off":5,"currency":"EUR","amounts":[{"currency":"EUR","amount_off":5}]}`,
 		"discount.amounts[0].fixed_amount": `{"type":"FIXED","fixed_amount":5,"currency":"EUR","amounts":[{"currency":"USD"}]}`,
 	} {
-		_, err := w.offers.CreateVoucher(t.Context(), w.c, "BAD", basetest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
+		_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "BAD", basetest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
 		if e, ok := err.(*wire.Error); !ok || e.Field != field {
 			t.Errorf("%s: %v, want %s", discount, err, field)
 		}
@@ -83,8 +83,8 @@ func TestSumsHaveOneCurrency(t *testing.T) {
 	abroad := w.shop().Redeem("FREE", foreign)
 	sums := func() {
 		t.Helper()
-		w.ok(w.offers.AwaitViews(t.Context()))
-		s, err := w.offers.CampaignSummary(t.Context(), w.c, "Free")
+		w.ok(w.customers.AwaitViews(t.Context()))
+		s, err := w.reports.CampaignSummary(t.Context(), w.c, "Free")
 		if w.ok(err); s.Redemptions.DiscountAmount != 100 {
 			t.Errorf("the campaign gave %+v", s.Redemptions)
 		}
@@ -99,7 +99,7 @@ func TestSumsHaveOneCurrency(t *testing.T) {
 		t.Errorf("%+v", e)
 	}
 	w.shop().Declined("FREE", ann, wire.KeyBudgetExceeded)
-	_, err := w.offers.Rollback(t.Context(), w.c, abroad.ID, &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(t.Context(), w.c, abroad.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Declined("FREE", ann, wire.KeyBudgetExceeded) // yen make no room for dollars
 
@@ -111,7 +111,7 @@ func TestSumsHaveOneCurrency(t *testing.T) {
 // limitTo gives a campaign a budget.
 func (w *world) limitTo(campaign string, amount int64) {
 	w.t.Helper()
-	_, err := w.offers.UpdateCampaign(w.t.Context(), w.c, campaign, &wire.CampaignUpdate{Limits: wire.Some([]wire.CampaignLimit{
+	_, err := w.campaigns.UpdateCampaign(w.t.Context(), w.c, campaign, &wire.CampaignUpdate{Limits: wire.Some([]wire.CampaignLimit{
 		{Scope: wire.ScopePerCampaign, DiscountAmount: wire.Some(amount)}})})
 	w.ok(err)
 }

@@ -42,7 +42,7 @@ func TestDeclinedItemsCreateNoCustomer(t *testing.T) {
 			for range 10 {
 				req.Redemptions = append(req.Redemptions, wire.BatchItem{RedeemRequest: *basetest.Request(t, code, `,"order":{"amount":1000},"customer":{"name":"x"}`)})
 			}
-			w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+			w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 			if n := people() - before; n != 2 {
 				t.Errorf("%d records of one redemption and one creation", n)
 			}

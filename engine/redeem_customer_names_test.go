@@ -52,7 +52,7 @@ func TestGuestsAndAccountsAreOneCustomer(t *testing.T) {
 		t.Fatalf("bob %+v is %+v with an address", bob, got)
 	}
 	w.shop().Declined("C", customer(`"email":"bob@x.de"`), wire.KeyQuantityExceeded)
-	got, err := w.offers.Customer(context.Background(), w.c, "bob")
+	got, err := w.customers.Customer(context.Background(), w.c, "bob")
 	if err != nil || got.ID != bob.ID || len(got.MergedIDs) != 1 || got.Email != "bob@x.de" {
 		t.Fatalf("%+v %v", got, err)
 	}
@@ -109,15 +109,15 @@ func TestMissingCustomerOnEveryPath(t *testing.T) {
 		for _, identity := range []string{"", customer(""), customer(`"name":"Ann"`), customer(`"email":"n/a","phone":"0000000000"`), customer(`"metadata":{"vip":true}`)} {
 			for _, code := range []string{"PER", "ANNS"} {
 				w.shop().Declined(code, order+identity, wire.KeyMissingCustomer) // by a validation too
-				v, err := w.offers.ValidateVoucher(ctx, w.c, code, basetest.Request(t, code, order+identity))
+				v, err := w.redemption.ValidateVoucher(ctx, w.c, code, basetest.Request(t, code, order+identity))
 				if w.ok(err); v.Error == nil || v.Error.Key != wire.KeyMissingCustomer {
 					t.Errorf("%s %s: validated %+v", code, identity, v.Error)
 				}
-				if x, err := w.offers.Explain(ctx, w.c, basetest.Request(t, code, order+identity)); err != nil || x.Key != wire.KeyMissingCustomer {
+				if x, err := w.redemption.Explain(ctx, w.c, basetest.Request(t, code, order+identity)); err != nil || x.Key != wire.KeyMissingCustomer {
 					t.Errorf("%s %s: explained %+v %v", code, identity, x, err)
 				}
 				batch, out := &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: *basetest.Request(t, code, order+identity)}}}, new(wire.BatchResponse)
-				if w.ok(w.offers.RedeemBatch(ctx, w.c, batch, out)); out.Results[0].Error == nil || out.Results[0].Error.Key != wire.KeyMissingCustomer {
+				if w.ok(w.redemption.RedeemBatch(ctx, w.c, batch, out)); out.Results[0].Error == nil || out.Results[0].Error.Key != wire.KeyMissingCustomer {
 					t.Errorf("%s %s: in a batch %+v", code, identity, out.Results[0])
 				}
 			}
@@ -191,7 +191,7 @@ func TestMergeUnderLoad(t *testing.T) {
 			})
 		}
 		<-reached
-		_, err := w.offers.MergeCustomers(context.Background(), w.c, names[0], &wire.CustomerMerge{From: names[1]})
+		_, err := w.customers.MergeCustomers(context.Background(), w.c, names[0], &wire.CustomerMerge{From: names[1]})
 		w.ok(err)
 		merged.Store(true)
 		wg.Wait()
@@ -210,7 +210,7 @@ func TestCrashBetweenNamesAndRedemption(t *testing.T) {
 	guest := w.shop().Redeem("A", customer(`"email":"ann@x.de"`)).Customer
 	const identity = `"source_id":"ann","email":"ann@x.de"`
 	c := w.shop().Keyed("k")
-	r := w.offers.NewRedemption(&c, basetest.Request(t, "A", customer(identity)))
+	r := w.redemption.NewRedemption(&c, basetest.Request(t, "A", customer(identity)))
 	w.ok(r.Begin(context.Background()))
 	_, known, err := r.Decide(context.Background())
 	if w.ok(err); known {

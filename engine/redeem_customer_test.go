@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,7 +37,7 @@ func TestCustomersAreCreatedOnce(t *testing.T) {
 				}
 				w.shop().Declined(fmt.Sprint("BORN-", i), fmt.Sprintf(`,"customer":{"id":%q}`, id), wire.KeyQuantityExceeded)
 			}
-			got, err := w.offers.Customer(context.Background(), w.c, fmt.Sprint("c-", c))
+			got, err := w.customers.Customer(context.Background(), w.c, fmt.Sprint("c-", c))
 			w.ok(err)
 			if got.ID != id || got.Name != "N7" {
 				t.Errorf("customer %d: %+v", c, got)
@@ -71,9 +71,9 @@ func TestLimitsPerCustomerCountWhatRemains(t *testing.T) {
 		if passed.Load() != 2 {
 			t.Fatalf("%d uses of 2", passed.Load())
 		}
-		list, err := w.offers.VoucherRedemptions(ctx, w.c, "PER", Page{Limit: 10, Number: 1})
+		list, err := w.reports.VoucherRedemptions(ctx, w.c, "PER", Page{Limit: 10, Number: 1})
 		w.ok(err)
-		_, err = w.offers.Rollback(ctx, w.c, list.Data[0].Redemption.ID, &wire.RollbackRequest{})
+		_, err = w.orders.Rollback(ctx, w.c, list.Data[0].Redemption.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		w.shop().Redeem("PER", identity)
 		w.shop().Declined("PER", identity, wire.KeyQuantityExceeded)
@@ -102,7 +102,7 @@ func TestHolderOnlyCodes(t *testing.T) {
 		w.shop().Redeem("ANNS", ann)
 		edit := func(body string) {
 			t.Helper()
-			_, err := w.offers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, body))
+			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, body))
 			w.ok(err)
 		}
 		edit(`{"holder_id":"bob"}`)
@@ -121,15 +121,15 @@ func TestHolderLostBetweenEvaluationAndLaw(t *testing.T) {
 	ctx := context.Background()
 	w.shop().Add(w.shop().TenPercent("Held", "", `,"holder_only":true,"redemption":{"quantity":null}`).ID, "ANNS", `{"holder_id":"ann"}`)
 	c := w.shop().Keyed("race")
-	r := w.offers.NewRedemption(&c, basetest.Request(t, "ANNS", `,"customer":{"source_id":"ann"}`))
+	r := w.redemption.NewRedemption(&c, basetest.Request(t, "ANNS", `,"customer":{"source_id":"ann"}`))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
 	verdict, err := r.Attempt(ctx)
 	w.ok(err)
-	if verdict != offers.ActionCommit {
+	if verdict != redemption.ActionCommit {
 		t.Fatalf("verdict %d", verdict)
 	}
-	_, err = w.offers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, `{"holder_id":null}`))
+	_, err = w.vouchers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, `{"holder_id":null}`))
 	w.ok(err)
 	reply, err := r.Propose(ctx)
 	w.ok(err)
@@ -149,10 +149,10 @@ func TestErasedCustomers(t *testing.T) {
 		const ann = `,"customer":{"source_id":"ann","email":"ann@x"}`
 		r, err := w.shop().Try("k", "F", ann)
 		w.ok(err)
-		w.ok(w.offers.DeleteCustomer(ctx, w.c, "ann"))
-		_, err = w.offers.Customer(ctx, w.c, "ann")
+		w.ok(w.customers.DeleteCustomer(ctx, w.c, "ann"))
+		_, err = w.customers.Customer(ctx, w.c, "ann")
 		w.wants(err, wire.KeyNotFound)
-		w.wants(w.offers.DeleteCustomer(ctx, w.c, "ann"), wire.KeyNotFound)
+		w.wants(w.customers.DeleteCustomer(ctx, w.c, "ann"), wire.KeyNotFound)
 		_, err = w.shop().Try("", "F", fmt.Sprintf(`,"customer":{"id":%q}`, r.Customer.ID))
 		w.wants(err, wire.KeyResourceNotFound)
 		again, err := w.shop().Try("k", "F", ann)

@@ -17,7 +17,7 @@ func TestExplainNamesTheLimit(t *testing.T) {
 	w.shop().Add("Sale", "B", `{}`)
 	ann := anOrder + `,"customer":{"source_id":"ann"}`
 	w.shop().Redeem("A", ann)
-	out, err := w.offers.Explain(context.Background(), w.c, stack(t, "A B", ann))
+	out, err := w.redemption.Explain(context.Background(), w.c, stack(t, "A B", ann))
 	w.ok(err)
 	if out.Valid || out.Code != "B" || len(out.Redeemables) != 2 || !out.Redeemables[0].Valid {
 		t.Fatalf("%+v", out)

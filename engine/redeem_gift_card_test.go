@@ -65,7 +65,7 @@ func TestPartialRollbacks(t *testing.T) {
 			if amount > 0 {
 				req.Amount = wire.Some(amount)
 			}
-			_, err := w.offers.Rollback(ctx, w.c, id, req)
+			_, err := w.orders.Rollback(ctx, w.c, id, req)
 			return err
 		}
 		w.ok(back(r1.ID, 150))
@@ -77,7 +77,7 @@ func TestPartialRollbacks(t *testing.T) {
 		w.ok(back(r2.ID, 0))
 		w.ledger("G2", 500)
 		w.wants(back("r_0000000000000000", 0), wire.KeyNotFound)
-		got, err := w.offers.Redemption(ctx, w.c, r1.ID)
+		got, err := w.orders.Redemption(ctx, w.c, r1.ID)
 		w.ok(err)
 		if got.Redemption.Status != wire.StatusRolledBack || got.Redemption.RolledBackAmount.Value != 400 {
 			t.Errorf("redemption: %s", got.Redemption.AppendJSON(nil))
@@ -98,14 +98,14 @@ func TestRefundToExpiredCard(t *testing.T) {
 		code := fmt.Sprint("G", w.keys.Add(1))
 		w.shop().Create(code, `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		id := w.shop().Redeem(code, goods).ID
-		_, err := w.offers.UpdateVoucher(t.Context(), w.c, code, basetest.Decode[wire.VoucherUpdate](t, change))
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, code, basetest.Decode[wire.VoucherUpdate](t, change))
 		w.ok(err)
 		one := []wire.ReturnItem{{ProductID: "x"}}
-		foretold, err := w.offers.Return(t.Context(), w.c, id, &wire.ReturnRequest{Items: one, Dry: true})
+		foretold, err := w.orders.Return(t.Context(), w.c, id, &wire.ReturnRequest{Items: one, Dry: true})
 		w.ok(err)
-		back, err := w.offers.Return(t.Context(), w.c, id, &wire.ReturnRequest{Items: one})
+		back, err := w.orders.Return(t.Context(), w.c, id, &wire.ReturnRequest{Items: one})
 		w.ok(err)
-		all, err := w.offers.Rollback(t.Context(), w.c, id, &wire.RollbackRequest{})
+		all, err := w.orders.Rollback(t.Context(), w.c, id, &wire.RollbackRequest{})
 		w.ok(err)
 		for _, notice := range []string{foretold.Redemptions[0].Notice, back.Redemptions[0].Notice, all.Notice} {
 			if (notice == "") != (want == "") || !strings.Contains(notice, want) {
@@ -159,7 +159,7 @@ func TestRedeemBesideRollback(t *testing.T) {
 						t.Errorf("redeem: %v", err)
 						return
 					}
-					if _, err := w.offers.Rollback(ctx, w.c, out.Redemptions[0].ID, &wire.RollbackRequest{}); err != nil {
+					if _, err := w.orders.Rollback(ctx, w.c, out.Redemptions[0].ID, &wire.RollbackRequest{}); err != nil {
 						t.Errorf("rollback: %v", err)
 					}
 				}
@@ -167,7 +167,7 @@ func TestRedeemBesideRollback(t *testing.T) {
 		}
 		wg.Go(func() {
 			for range 12 {
-				if _, err := w.offers.ChangeBalance(ctx, w.c, "BOTH", &wire.BalanceChange{Amount: wire.Some[int64](1)}); err != nil {
+				if _, err := w.vouchers.ChangeBalance(ctx, w.c, "BOTH", &wire.BalanceChange{Amount: wire.Some[int64](1)}); err != nil {
 					t.Errorf("balance: %v", err)
 				}
 			}

@@ -139,7 +139,7 @@ func (s *goodsSale) inABatch(number string, codes []string, then func() string) 
 	}
 	batch, done := new(wire.BatchRequest), new(wire.BatchResponse)
 	s.ok(batch.Decode([]byte(`{"redemptions":[` + strings.Join(items, ",") + `]}`)))
-	s.ok(s.offers.RedeemBatch(s.t.Context(), s.c, batch, done))
+	s.ok(s.redemption.RedeemBatch(s.t.Context(), s.c, batch, done))
 	refusal := ""
 	for _, one := range done.Results {
 		if one.Error != nil {
@@ -176,14 +176,14 @@ func (s *goodsSale) qualifiedStack() string {
 	for _, tier := range s.promotion(s.customer, "", s.tiers...) {
 		stack.Tiers.IDs = append(stack.Tiers.IDs, tier.ID)
 	}
-	made, err := s.offers.CreatePromotionStack(s.t.Context(), s.c, s.customer, stack)
+	made, err := s.campaigns.CreatePromotionStack(s.t.Context(), s.c, s.customer, stack)
 	s.ok(err)
 	return s.qualified(wire.ScenarioStacks, made.ID)
 }
 
 func (s *goodsSale) qualified(scenario, id string) string {
 	s.t.Helper()
-	s.ok(s.offers.AwaitViews(s.t.Context()))
+	s.ok(s.customers.AwaitViews(s.t.Context()))
 	for _, one := range s.qualify(`{"scenario":"` + scenario + `","options":{"limit":50}` + s.rest("asked") + `}`).Redeemables.Data {
 		if one.ID == id {
 			return fmt.Sprint(one.Order.TotalAmount)
@@ -203,7 +203,7 @@ func (w *world) returnedWhole(sold *wire.RedeemResponse) string {
 	for i, line := range sold.Order.Items {
 		lines = append(lines, fmt.Sprintf(`{"line":%d,"quantity":%d}`, i, line.Quantity.Value))
 	}
-	back, err := w.offers.Return(w.t.Context(), w.shop().Keyed("whole-"+id), id,
+	back, err := w.orders.Return(w.t.Context(), w.shop().Keyed("whole-"+id), id,
 		basetest.Decode[wire.ReturnRequest](w.t, `{"policy":"RECOMPUTE","rest":true,"items":[`+strings.Join(lines, ",")+`]}`))
 	w.ok(err)
 	return fmt.Sprint(back.Amount)

@@ -26,9 +26,9 @@ func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
 		w.ok(err)
 		w.awaitJobs()
 		for i, g := range w.core.Shards {
-			w.ok(w.offers.Views.WaitFor(ctx, i, g.State.LastSeq()))
+			w.ok(w.domain.Views.WaitFor(ctx, i, g.State.LastSeq()))
 		}
-		list, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Campaign: camp, Page: Page{Limit: 10, Number: 1}})
+		list, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Campaign: camp, Page: Page{Limit: 10, Number: 1}})
 		w.ok(err)
 		codes := []string{"ALONE"}
 		for i := range list.Data {
@@ -61,7 +61,7 @@ func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
 func TestHolderOnlyInUpdates(t *testing.T) {
 	w := newWorld(t, 1)
 	put := func(code, body string) (*wire.Voucher, error) {
-		return w.offers.UpdateVoucher(context.Background(), w.c, code, basetest.Decode[wire.VoucherUpdate](t, body))
+		return w.vouchers.UpdateVoucher(context.Background(), w.c, code, basetest.Decode[wire.VoucherUpdate](t, body))
 	}
 	only := func(code, body string, want bool) {
 		t.Helper()

@@ -28,7 +28,7 @@ func TestRetriesGetTheFirstResult(t *testing.T) {
 			w.ok(err) // one key for twenty codes: the anchor is the code
 			first[i] = r
 		}
-		_, err := w.offers.SetCampaignEnabled(ctx, w.c, camp, false)
+		_, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, false)
 		w.ok(err)
 		w.reopen()
 		for i := range 20 {
@@ -76,7 +76,7 @@ func TestKeysFromTheBody(t *testing.T) {
 			if other.ID == first.ID {
 				t.Fatal("the header did not win")
 			}
-			_, err = w.offers.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{})
+			_, err = w.orders.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{})
 			w.ok(err)
 			fresh, err := w.shop().Try("", "BODY", more)
 			w.ok(err)
@@ -96,7 +96,7 @@ func TestKeysOfOtherChanges(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		create := func() *wire.Campaign {
-			out, err := w.offers.CreateCampaign(ctx, w.shop().Keyed("camp"), basetest.Decode[wire.CampaignCreate](t,
+			out, err := w.campaigns.CreateCampaign(ctx, w.shop().Keyed("camp"), basetest.Decode[wire.CampaignCreate](t,
 				`{"name":"Keyed","vouchers_count":1,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`))
 			w.ok(err)
 			return out
@@ -105,15 +105,15 @@ func TestKeysOfOtherChanges(t *testing.T) {
 		if again := create(); again.ID != camp.ID || again.VouchersCount != 1 {
 			t.Fatalf("campaign: %+v, then %+v", camp, again)
 		}
-		_, err := w.offers.CreateCampaign(ctx, w.shop().Keyed("other"), basetest.Decode[wire.CampaignCreate](t,
+		_, err := w.campaigns.CreateCampaign(ctx, w.shop().Keyed("other"), basetest.Decode[wire.CampaignCreate](t,
 			`{"name":"Keyed","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`))
 		w.wants(err, wire.KeyDuplicateFound)
-		_, err = w.offers.CreateCampaign(ctx, w.shop().Keyed("camp"), basetest.Decode[wire.CampaignCreate](t,
+		_, err = w.campaigns.CreateCampaign(ctx, w.shop().Keyed("camp"), basetest.Decode[wire.CampaignCreate](t,
 			`{"name":"Keyed","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":501}}}`))
 		w.wants(err, wire.KeyIdempotencyKeyConflict)
 
 		drawn := func() string {
-			v, err := w.offers.AddVoucher(ctx, w.shop().Keyed("draw"), camp.ID, "", &wire.VoucherCreate{})
+			v, err := w.vouchers.AddVoucher(ctx, w.shop().Keyed("draw"), camp.ID, "", &wire.VoucherCreate{})
 			w.ok(err)
 			return v.Code
 		}
@@ -121,11 +121,11 @@ func TestKeysOfOtherChanges(t *testing.T) {
 		if again := drawn(); again != code {
 			t.Fatalf("drawn twice: %s and %s", code, again)
 		}
-		if v, err := w.offers.AddVoucher(ctx, w.c, camp.ID, "", &wire.VoucherCreate{}); err != nil || v.Code == code {
+		if v, err := w.vouchers.AddVoucher(ctx, w.c, camp.ID, "", &wire.VoucherCreate{}); err != nil || v.Code == code {
 			t.Fatalf("another draw: %v %v", v, err)
 		}
 		named := func(campaign, body string) error {
-			_, err := w.offers.AddVoucher(ctx, w.shop().Keyed("named"), campaign, "NAMED", basetest.Decode[wire.VoucherCreate](t, body))
+			_, err := w.vouchers.AddVoucher(ctx, w.shop().Keyed("named"), campaign, "NAMED", basetest.Decode[wire.VoucherCreate](t, body))
 			return err
 		}
 		w.ok(named(camp.ID, `{}`))
@@ -135,7 +135,7 @@ func TestKeysOfOtherChanges(t *testing.T) {
 		w.wants(named(second.ID, `{}`), wire.KeyIdempotencyKeyConflict)
 
 		add := func(key, source string, amount int64) (*wire.BalanceResponse, error) {
-			return w.offers.ChangeBalance(ctx, w.shop().Keyed(key), "NAMED", &wire.BalanceChange{Amount: wire.Some(amount), SourceID: source})
+			return w.vouchers.ChangeBalance(ctx, w.shop().Keyed(key), "NAMED", &wire.BalanceChange{Amount: wire.Some(amount), SourceID: source})
 		}
 		for range 2 {
 			b, err := add("", "till-1", 100)
@@ -160,7 +160,7 @@ func TestKeysOfOtherChanges(t *testing.T) {
 		red, err := w.shop().Try("pay", "NAMED", `,"order":{"amount":200}`)
 		w.ok(err)
 		back := func(amount int64) (*wire.Rollback, error) {
-			return w.offers.Rollback(ctx, w.shop().Keyed("back"), red.ID, &wire.RollbackRequest{Amount: wire.Some(amount)})
+			return w.orders.Rollback(ctx, w.shop().Keyed("back"), red.ID, &wire.RollbackRequest{Amount: wire.Some(amount)})
 		}
 		b1, err := back(80)
 		w.ok(err)
@@ -175,9 +175,9 @@ func TestKeysOfOtherChanges(t *testing.T) {
 			t.Errorf("balance %d", got)
 		}
 		for range 2 {
-			w.ok(w.offers.DeleteVoucher(ctx, w.shop().Keyed("delete"), "NAMED"))
+			w.ok(w.vouchers.DeleteVoucher(ctx, w.shop().Keyed("delete"), "NAMED"))
 		}
-		w.wants(w.offers.DeleteVoucher(ctx, w.shop().Keyed("delete again"), "NAMED"), wire.KeyNotFound)
+		w.wants(w.vouchers.DeleteVoucher(ctx, w.shop().Keyed("delete again"), "NAMED"), wire.KeyNotFound)
 		_, err = add("key", "", 50) // the stored outcome, though the card is gone
 		w.ok(err)
 		_, err = w.shop().Try("pay", "NAMED", `,"order":{"amount":200}`)
@@ -205,7 +205,7 @@ func TestBatchReturnsResultPerItem(t *testing.T) {
 		run := func() *wire.BatchResponse {
 			req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 			w.ok(req.Decode([]byte(body)))
-			w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+			w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 			if len(out.Results) != 35 {
 				t.Fatalf("%d results", len(out.Results))
 			}

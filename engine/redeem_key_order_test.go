@@ -34,7 +34,7 @@ func TestAPaidOrderThatIsSentAgainPaysOnce(t *testing.T) {
 			first[code] = r.ID
 		}
 		w.ok(func() error {
-			_, err := w.offers.SetVoucherEnabled(context.Background(), w.c, "GONE", false)
+			_, err := w.vouchers.SetVoucherEnabled(context.Background(), w.c, "GONE", false)
 			return err
 		}())
 		check := func(when string) {
@@ -69,7 +69,7 @@ func TestAPaidOrderThatIsSentAgainPaysOnce(t *testing.T) {
 		_, err := w.shop().Try("", "CARD", paidOrder("o-2", "PAID", 3000))
 		w.ok(err)
 		for i, code := range []string{"MANY", "ONCE", "CARD"} {
-			_, err = w.offers.Rollback(context.Background(), w.c, first[code], &wire.RollbackRequest{})
+			_, err = w.orders.Rollback(context.Background(), w.c, first[code], &wire.RollbackRequest{})
 			w.ok(err)
 			_, err = w.shop().Try("", code, paidOrder("o-1", "CANCELED", 3000))
 			w.wants(err, wire.KeyOrderRulesViolated)
@@ -110,11 +110,11 @@ func TestStacksThatAreSentAgainPayOnce(t *testing.T) {
 	check("after a day")
 	w.archiveAll()
 	check("from the history")
-	_, err = w.offers.Rollback(context.Background(), w.c, first.Redemptions[0].ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(context.Background(), w.c, first.Redemptions[0].ID, &wire.RollbackRequest{})
 	w.ok(err)
 	_, err = w.tryStack("", "OFF CARD", paidOrder("o-1", "PAID", 3000))
 	w.wants(err, wire.KeyAlreadyRolledBack)
-	_, err = w.offers.Rollback(context.Background(), w.c, first.Parent.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(context.Background(), w.c, first.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	if again, err := w.tryStack("", "OFF CARD", paidOrder("o-1", "PAID", 3000)); err != nil || again.Parent.Replayed {
 		t.Errorf("decided anew: %v", err)

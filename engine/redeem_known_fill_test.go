@@ -71,12 +71,12 @@ func TestUnitsOfKnownProducts(t *testing.T) {
 	if it := v.Order.Items[0]; v.Order.TotalDiscountAmount != 6000 || it.SKU.SourceID != "red" || v.Redeemables[0].Result.Discount.Units[0].SKU.SourceID != "red" {
 		t.Errorf("%+v", it)
 	}
-	shipping, err := w.offers.Product(context.Background(), w.c, "5h1pp1ng")
+	shipping, err := w.campaigns.Product(context.Background(), w.c, "5h1pp1ng")
 	w.ok(err)
 	if shipping.ID != "prod_5h1pp1ng" || shipping.Name != "Shipping" {
 		t.Errorf("%+v", shipping)
 	}
-	old, err := w.offers.ValidateVoucher(context.Background(), w.c, "SHIP", basetest.Request(t, "SHIP", `,"order":{"items":[{"source_id":"5h1pp1ng","quantity":1,"price":499}]}`))
+	old, err := w.redemption.ValidateVoucher(context.Background(), w.c, "SHIP", basetest.Request(t, "SHIP", `,"order":{"items":[{"source_id":"5h1pp1ng","quantity":1,"price":499}]}`))
 	w.ok(err)
 	if old.Order.TotalDiscountAmount != 499 || len(old.Order.Items) != 1 || old.Discount.Product.Name != "Shipping" || old.Discount.Product.SourceID != "5h1pp1ng" {
 		t.Errorf("%+v %+v", old.Order, old.Discount)

@@ -73,7 +73,7 @@ func TestADeclineReportsWhatIsLacking(t *testing.T) {
 			terms = `,"validation_rules":["` + w.rule("{"+c.rules+"}").ID + `"]`
 		}
 		w.shop().Create(code, `{"discount":`+c.discount+terms+`}`)
-		explained, err := w.offers.Explain(t.Context(), w.c, stack(t, code, c.rest))
+		explained, err := w.redemption.Explain(t.Context(), w.c, stack(t, code, c.rest))
 		w.ok(err)
 		validated := w.validateStack(code, c.rest).Redeemables[0].Result.Error
 		if a, b := lacksInWords(explained.Lacks), lacksInWords(validated.Lacks); a != c.want || b != c.want {
@@ -86,7 +86,7 @@ func TestADeclineReportsWhatIsLacking(t *testing.T) {
 		t.Errorf("a code that is used up: %s", got)
 	}
 	w.shop().Create("FIRST", `{"discount":`+offShoes+`,"validation_rules":["`+w.rule(`{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}`).ID+`"]}`)
-	out, err := w.offers.Explain(t.Context(), w.c, stack(t, "FIRST", boots))
+	out, err := w.redemption.Explain(t.Context(), w.c, stack(t, "FIRST", boots))
 	w.ok(err)
 	if terms := out.Terms; terms.For[0].Name != "Shoes" || terms.Needs[0].Kind != wire.NeedFirstOrder || terms.ExpirationDate != 0 {
 		t.Errorf("%+v", terms)
@@ -95,7 +95,7 @@ func TestADeclineReportsWhatIsLacking(t *testing.T) {
 	till := w.c
 	till.Caller.Staff = staff.Till
 	for identity, want := range map[string]string{"": wire.NeedFirstOrder, `,"customer":{"email":"ann@shop.example"}`: wire.NeedOther} {
-		out, err := w.offers.Explain(t.Context(), till, stack(t, "FIRST", boots+identity))
+		out, err := w.redemption.Explain(t.Context(), till, stack(t, "FIRST", boots+identity))
 		w.ok(err)
 		if got := out.Terms.Needs[0].Kind; got != want {
 			t.Errorf("a till with %q is told %s, want %s", identity, got, want)
@@ -153,9 +153,9 @@ func TestADeclineKeepsItsCause(t *testing.T) {
 	f := func(code, rest, key, want string) {
 		t.Helper()
 		w.shop().Declined(code, rest, key)
-		list, err := w.offers.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
+		list, err := w.reports.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
 		w.ok(err)
-		counts, err := w.offers.RefusalCounts(t.Context(), w.c, RefusalCountQuery{Key: key, ByCause: true})
+		counts, err := w.reports.RefusalCounts(t.Context(), w.c, RefusalCountQuery{Key: key, ByCause: true})
 		w.ok(err)
 		if list.Data[0].Cause != want || !slices.ContainsFunc(counts.Data, func(c wire.RefusalCount) bool { return c.Cause == want && c.Count == 1 }) {
 			t.Errorf("%q and %+v, want %s", list.Data[0].Cause, counts.Data, want)

@@ -44,7 +44,7 @@ func TestLimitsAreNamedByWhatTheyCount(t *testing.T) {
 		} else {
 			w.shop().Declined(name+"-B", bob, key)
 		}
-		_, err := w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		w.shop().Redeem(name+"-A", more) // given back
 	}
@@ -85,7 +85,7 @@ func TestPeriodsGetBackWhatWasTheirs(t *testing.T) {
 		w.at(midnight)
 		w.shop().Redeem("DAY", order)
 		w.shop().Redeem("DAY", order)
-		_, err := w.offers.Rollback(ctx, w.c, yesterday.ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(ctx, w.c, yesterday.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		w.shop().Declined("DAY", order, wire.KeyQuantityExceeded)
 	})
@@ -104,20 +104,20 @@ func TestLimitsGoOnCountingInAnotherZone(t *testing.T) {
 		w.shop().Add(period, period, `{}`)
 		sold := w.shop().Redeem(period, order)
 		for _, zone := range []string{"Asia/Tokyo", "America/New_York"} {
-			_, err := w.offers.UpdateCampaign(ctx, w.c, period, basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"time_zone":%q}`, zone)))
+			_, err := w.campaigns.UpdateCampaign(ctx, w.c, period, basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"time_zone":%q}`, zone)))
 			w.ok(err)
 			w.shop().Declined(period, order, wire.KeyQuantityExceeded)
-			s, err := w.offers.CampaignSummary(ctx, w.c, period)
+			s, err := w.reports.CampaignSummary(ctx, w.c, period)
 			w.ok(err)
 			if s.Limits[0].Used != 100 {
 				t.Errorf("%s in %s: %+v", period, zone, s.Limits)
 			}
 		}
-		_, err := w.offers.Rollback(ctx, w.c, sold.ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(ctx, w.c, sold.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		w.shop().Redeem(period, order)
 	}
-	_, err := w.offers.UpdateCampaign(ctx, w.c, "month", basetest.Decode[wire.CampaignUpdate](t, `{"time_zone":null}`))
+	_, err := w.campaigns.UpdateCampaign(ctx, w.c, "month", basetest.Decode[wire.CampaignUpdate](t, `{"time_zone":null}`))
 	w.ok(err)
 	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"time_zone":"Europe/Berlin"}`))
 	w.ok(err)
@@ -159,8 +159,8 @@ func TestCampaignLimitsUnderLoad(t *testing.T) {
 			t.Errorf("customer %d: %d uses", c, n)
 		}
 	}
-	w.ok(w.offers.Views.WaitFor(context.Background(), 0, w.core.Shards[0].State.LastSeq()))
-	s, err := w.offers.CampaignSummary(context.Background(), w.c, "Sale")
+	w.ok(w.domain.Views.WaitFor(context.Background(), 0, w.core.Shards[0].State.LastSeq()))
+	s, err := w.reports.CampaignSummary(context.Background(), w.c, "Sale")
 	w.ok(err)
 	if sum != 20 || s.Redemptions.DiscountAmount != 2000 || s.Limits[0].Used != 20 || s.Limits[1].Used != 2000 {
 		t.Errorf("%d uses, %+v, %+v", sum, s.Redemptions, s.Limits)

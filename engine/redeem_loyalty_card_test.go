@@ -79,7 +79,7 @@ func TestPointsAreNotOverspent(t *testing.T) {
 			for i := range 8 {
 				wg.Go(func() {
 					add := &wire.BalanceChange{Amount: wire.Some[int64](50), SourceID: fmt.Sprint("order-", i/2)} // each twice
-					if _, err := w.offers.ChangeBalance(ctx, w.c, "CARD", add); err != nil {
+					if _, err := w.vouchers.ChangeBalance(ctx, w.c, "CARD", add); err != nil {
 						t.Errorf("points added: %v", err)
 					}
 				})
@@ -92,7 +92,7 @@ func TestPointsAreNotOverspent(t *testing.T) {
 						t.Errorf("redeem: %v", err)
 						return
 					}
-					if _, err := w.offers.Rollback(ctx, w.c, out.Redemptions[0].ID, &wire.RollbackRequest{}); err != nil {
+					if _, err := w.orders.Rollback(ctx, w.c, out.Redemptions[0].ID, &wire.RollbackRequest{}); err != nil {
 						t.Errorf("rollback: %v", err)
 					}
 				})
@@ -114,25 +114,25 @@ func TestPointsComeBack(t *testing.T) {
 	red := w.spend("P 400", `,"order":{"amount":900,"currency":"EUR"}`).Redemptions[0]
 	w.advance(day + 1)
 	w.archiveAll()
-	if old, err := w.offers.Redemption(ctx, w.c, red.ID); err != nil || w.archivedRecords() == 0 || old.Redemption.Order.Currency != "EUR" ||
+	if old, err := w.orders.Redemption(ctx, w.c, red.ID); err != nil || w.archivedRecords() == 0 || old.Redemption.Order.Currency != "EUR" ||
 		old.Redemption.Order.TotalAmount != 900 || old.Redemption.LoyaltyCard.Points.Value != 400 {
 		t.Errorf("%v: %s", err, old.Redemption.AppendJSON(nil))
 	}
-	part, err := w.offers.Rollback(ctx, w.shop().Keyed("a"), red.ID, &wire.RollbackRequest{Amount: wire.Some[int64](150)})
+	part, err := w.orders.Rollback(ctx, w.shop().Keyed("a"), red.ID, &wire.RollbackRequest{Amount: wire.Some[int64](150)})
 	w.ok(err)
 	if part.Gift != nil || part.LoyaltyCard.Points.Value != 150 || part.Amount.Value != 150 || part.Voucher.LoyaltyCard.Balance.Value != 250 {
 		t.Errorf("%s", part.AppendJSON(nil))
 	}
-	_, err = w.offers.Rollback(ctx, w.shop().Keyed("b"), red.ID, &wire.RollbackRequest{Amount: wire.Some[int64](251)})
+	_, err = w.orders.Rollback(ctx, w.shop().Keyed("b"), red.ID, &wire.RollbackRequest{Amount: wire.Some[int64](251)})
 	w.wants(err, wire.KeyInvalidRollbackParams)
-	_, err = w.offers.Rollback(ctx, w.shop().Keyed("c"), red.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.shop().Keyed("c"), red.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.ledger("P", 500)
 	if r := w.shop().Voucher("P").Redemption; r.RedeemedPoints.Value != 0 || r.RedeemedQuantity != 0 {
 		t.Errorf("after everything came back: %+v", r)
 	}
 	types := map[string]int{}
-	list, err := w.offers.Transactions(ctx, w.c, "P", Page{Limit: 100, Number: 1})
+	list, err := w.vouchers.Transactions(ctx, w.c, "P", Page{Limit: 100, Number: 1})
 	w.ok(err)
 	for i := range list.Data {
 		b := &list.Data[i].Details.Balance
@@ -162,17 +162,17 @@ func TestPointsAreNoMoney(t *testing.T) {
 	if all.Order.TotalAmount != 700 || all.Order.Currency != "EUR" || all.Redemptions[0].Order.TotalAmount != 1000 || all.Redemptions[1].Gift.Amount != 300 {
 		t.Errorf("with a gift card: %s", all.AppendJSON(nil))
 	}
-	owed, err := w.offers.Liability(ctx, w.c, LiabilityQuery{})
+	owed, err := w.reports.Liability(ctx, w.c, LiabilityQuery{})
 	w.ok(err)
 	if len(owed.Data) != 1 || owed.Data[0].Currency != "EUR" || owed.Data[0].Redeemed != 300 {
 		t.Errorf("owed: %+v", owed.Data)
 	}
-	ann, err := w.offers.Customer(ctx, w.c, "ann")
+	ann, err := w.customers.Customer(ctx, w.c, "ann")
 	w.ok(err)
 	if r := ann.Summary.Redemptions; r.TotalSucceeded != 1 || r.Gift.RedeemedAmount != 0 {
 		t.Errorf("ann: %+v", r)
 	}
-	back, err := w.offers.Rollbacks(ctx, w.shop().Keyed("back"), all.Parent.ID, &wire.RollbackRequest{})
+	back, err := w.orders.Rollbacks(ctx, w.shop().Keyed("back"), all.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	if len(back.Rollbacks) != 2 || back.Rollbacks[0].LoyaltyCard.Points.Value != 200 {
 		t.Errorf("back: %s", back.AppendJSON(nil))
@@ -199,7 +199,7 @@ func TestPointsAreAskedForByNumber(t *testing.T) {
 		t.Helper()
 		for _, session := range []string{"", `,"session":{"type":"LOCK","key":"s"}`} { // alone, and as an order
 			v, r := new(wire.ValidationResponse), spending(t, codes, more+session)
-			w.ok(w.offers.Validate(context.Background(), w.c, r, v))
+			w.ok(w.redemption.Validate(context.Background(), w.c, r, v))
 			if e := v.Redeemables[0].Result.Error; v.Valid || e.Key != key || e.Field != field {
 				t.Errorf("%s%s: validation says %s", codes, more, v.AppendJSON(nil))
 			}
@@ -215,7 +215,7 @@ func TestPointsAreAskedForByNumber(t *testing.T) {
 	bad("P 101", order, wire.KeyPointsExceeded, "")
 	w.ledger("P", 100)
 	w.ledger("GIFT", 300)
-	e, err := w.offers.Explain(context.Background(), w.c, spending(t, "P 30", ""))
+	e, err := w.redemption.Explain(context.Background(), w.c, spending(t, "P 30", ""))
 	w.ok(err)
 	if !e.Valid || e.Gift != nil || e.LoyaltyCard.Points.Value != 30 || e.LoyaltyCard.Balance.Value != 100 {
 		t.Errorf("explained: %+v", e)
@@ -228,7 +228,7 @@ func TestSessionsHoldPoints(t *testing.T) {
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}`)
 	const cart = `,"session":{"type":"LOCK","key":"cart"}`
 	v := new(wire.ValidationResponse)
-	w.ok(w.offers.Validate(context.Background(), w.c, spending(t, "P 80", cart), v))
+	w.ok(w.redemption.Validate(context.Background(), w.c, spending(t, "P 80", cart), v))
 	if offer := v.Redeemables[0].Result.LoyaltyCard; !v.Valid || v.Session == nil || offer.Points.Value != 80 {
 		t.Fatalf("reserved: %s", v.AppendJSON(nil))
 	}
@@ -237,7 +237,7 @@ func TestSessionsHoldPoints(t *testing.T) {
 	}
 	_, err := w.trySpend("other", "P 21", "")
 	w.wants(err, wire.KeyLockedBySession)
-	_, err = w.offers.ChangeBalance(context.Background(), w.c, "P", &wire.BalanceChange{Amount: wire.Some[int64](-21)})
+	_, err = w.vouchers.ChangeBalance(context.Background(), w.c, "P", &wire.BalanceChange{Amount: wire.Some[int64](-21)})
 	w.wants(err, wire.KeyLockedBySession)
 	w.spend("P 20", "")
 	w.spend("P 80", cart)
@@ -263,7 +263,7 @@ func TestLoyaltyPrograms(t *testing.T) {
 	for code, points := range map[string]int64{"ANN": 20, "BOB": 70, "CSV-1": 35, "CSV-2": 20} {
 		w.ledger(code, points)
 	}
-	codes, err := w.offers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 10, Number: 1}, Campaign: "club"})
+	codes, err := w.vouchers.Vouchers(ctx, w.c, VoucherQuery{Page: Page{Limit: 10, Number: 1}, Campaign: "club"})
 	w.ok(err)
 	if len(codes.Data) != 7 {
 		t.Fatalf("%d cards", len(codes.Data))
@@ -274,19 +274,19 @@ func TestLoyaltyPrograms(t *testing.T) {
 	if !strings.Contains(exported.String(), "BOB,LOYALTY_CARD,true,,1,,,,70,40,") {
 		t.Errorf("exported\n%s", exported.String())
 	}
-	owed, err := w.offers.Liability(ctx, w.c, LiabilityQuery{})
+	owed, err := w.reports.Liability(ctx, w.c, LiabilityQuery{})
 	w.ok(err)
 	if len(owed.Data) != 0 {
 		t.Errorf("points are owed as money: %+v", owed.Data)
 	}
-	sum, err := w.offers.CampaignSummary(ctx, w.c, "club")
+	sum, err := w.reports.CampaignSummary(ctx, w.c, "club")
 	w.ok(err)
 	if r := sum.Redemptions; r.RedeemedPoints.Value != 30 || r.GiftAmount != 0 || r.LockedGiftAmount.Value != 0 {
 		t.Errorf("summary %+v", r)
 	}
 	bad := func(body, key string) {
 		t.Helper()
-		_, err := w.offers.CreateVoucher(ctx, w.c, "BAD", basetest.Decode[wire.VoucherCreate](t, body))
+		_, err := w.vouchers.CreateVoucher(ctx, w.c, "BAD", basetest.Decode[wire.VoucherCreate](t, body))
 		w.wants(err, key)
 	}
 	bad(`{"type":"LOYALTY_CARD"}`, wire.KeyInvalidVoucher)
@@ -300,7 +300,7 @@ func TestLoyaltyPrograms(t *testing.T) {
 		`{"name":"x","voucher":{"type":"LOYALTY_CARD"}}`,
 		`{"name":"x","voucher":{"loyalty_card":{"points":20}}}`,
 	} {
-		_, err = w.offers.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, body))
+		_, err = w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, body))
 		w.wants(err, wire.KeyInvalidCampaignParams)
 	}
 }
@@ -314,7 +314,7 @@ func TestPointsStaySpentWhenItemsAreReturned(t *testing.T) {
 	f := func(codes string, policy string, refund int64) {
 		t.Helper()
 		r := w.spend(codes, wardrobe)
-		out, err := w.offers.Return(context.Background(), w.shop().Keyed(codes+policy), r.Redemptions[0].ID, goodsOf("jacket", 1, policy))
+		out, err := w.orders.Return(context.Background(), w.shop().Keyed(codes+policy), r.Redemptions[0].ID, goodsOf("jacket", 1, policy))
 		if w.ok(err); out.Amount != refund {
 			t.Errorf("%s %s: %d refunded, want %d", codes, policy, out.Amount, refund)
 		}

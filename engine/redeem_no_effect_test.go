@@ -56,7 +56,7 @@ func TestZeroDiscountIsNotConsumed(t *testing.T) {
 	if w.ok(w.Redeem(t.Context(), w.c, both, paid)); len(paid.Skipped) != 1 || paid.Skipped[0].ID != "SMALL" {
 		t.Errorf("%s", paid.AppendJSON(nil))
 	}
-	explained, err := w.offers.Explain(t.Context(), w.c, basetest.Request(t, "MINE", `,"order":{"amount":0}`))
+	explained, err := w.redemption.Explain(t.Context(), w.c, basetest.Request(t, "MINE", `,"order":{"amount":0}`))
 	w.ok(err)
 	if explained.Valid || explained.Key != wire.KeyNoEffect || len(explained.Checks) == 0 {
 		t.Errorf("explained as %+v", explained)

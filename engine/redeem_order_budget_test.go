@@ -20,7 +20,7 @@ func TestBudgetOverOrders(t *testing.T) {
 	w.shop().Add("Sale", "TWO", `{}`)
 	used := func(want, locked int64) {
 		t.Helper()
-		s, err := w.offers.CampaignSummary(t.Context(), w.c, "Sale")
+		s, err := w.reports.CampaignSummary(t.Context(), w.c, "Sale")
 		if w.ok(err); s.Limits[0].Used != want || s.Limits[0].Locked != locked || s.Limits[0].OrderAmount.Value != 10000 {
 			t.Errorf("want %d and %d: %+v", want, locked, s.Limits)
 		}
@@ -38,7 +38,7 @@ func TestBudgetOverOrders(t *testing.T) {
 	used(8000, 1500)
 	w.shop().Declined("ONE", `,"order":{"amount":501}`, wire.KeyLockedBySession)
 	w.shop().Redeem("TWO", `,"order":{"amount":1500},"session":{"type":"LOCK","key":"cart"}`)
-	_, err = w.offers.Rollbacks(t.Context(), w.c, both.Parent.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollbacks(t.Context(), w.c, both.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	used(3500, 0)
 
@@ -96,7 +96,7 @@ func TestBudgetOverOrdersUnderLoad(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	s, err := w.offers.CampaignSummary(context.Background(), w.c, "Sale")
+	s, err := w.reports.CampaignSummary(context.Background(), w.c, "Sale")
 	if w.ok(err); s.Limits[0].Used != 20000 {
 		t.Errorf("%+v", s.Limits)
 	}

@@ -25,20 +25,20 @@ func TestARequestHasTheCurrencyOfItsOrder(t *testing.T) {
 				if e := w.shop().Declined(code, order, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "EUR") || !strings.Contains(e.Details, "USD") {
 					t.Errorf("%s: %+v", code, e)
 				}
-				out, err := w.offers.Explain(t.Context(), w.c, basetest.Request(t, code, order))
+				out, err := w.redemption.Explain(t.Context(), w.c, basetest.Request(t, code, order))
 				if w.ok(err); out.Key != wire.KeyCurrencyMismatch {
 					t.Errorf("%s is explained as %q", code, out.Key)
 				}
 			}
 			items, batch := new(wire.BatchRequest), new(wire.BatchResponse)
 			w.ok(items.Decode([]byte(`{"redemptions":[{"idempotency_key":"b","redeemables":[{"object":"voucher","id":"TWENTY"}]` + order + `}]}`)))
-			w.ok(w.offers.RedeemBatch(t.Context(), w.c, items, batch))
+			w.ok(w.redemption.RedeemBatch(t.Context(), w.c, items, batch))
 			if e := batch.Results[0].Error; e == nil || e.Key != wire.KeyCurrencyMismatch {
 				t.Errorf("a batch: %+v", batch.Results[0])
 			}
 			ask := new(wire.QualificationRequest)
 			w.ok(ask.Decode([]byte(`{` + order[1:] + `}`)))
-			q, err := w.offers.Qualify(t.Context(), w.c, ask)
+			q, err := w.redemption.Qualify(t.Context(), w.c, ask)
 			if w.ok(err); q.Order.Currency != "EUR" {
 				t.Errorf("qualified in %q", q.Order.Currency)
 			}
@@ -68,7 +68,7 @@ func TestARedeemedOrderKeepsItsCurrency(t *testing.T) {
 		t.Helper()
 		req := new(wire.OrderPut)
 		w.ok(req.Decode([]byte(body)))
-		return w.offers.UpdateOrder(t.Context(), w.c, number, req)
+		return w.orders.UpdateOrder(t.Context(), w.c, number, req)
 	}
 	for i, written := range []string{"", `"currency":"EUR",`, `"status":"CREATED",`} { // by a redemption, in euros, without a word
 		number := fmt.Sprint("o-", i)
@@ -112,7 +112,7 @@ func TestABudgetOfCardsHasOneCurrency(t *testing.T) {
 		if e := w.shop().Declined(campaign+"-OTHER", `,"order":{"amount":60000,"currency":"`+other+`"}`, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, own) || !strings.Contains(e.Details, other) {
 			t.Errorf("%+v", e)
 		}
-		s, err := w.offers.CampaignSummary(t.Context(), w.c, campaign)
+		s, err := w.reports.CampaignSummary(t.Context(), w.c, campaign)
 		if w.ok(err); s.Limits[0].Used != 30000 {
 			t.Errorf("%+v", s.Limits)
 		}

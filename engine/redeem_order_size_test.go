@@ -12,7 +12,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -98,7 +100,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 	item := `{"redeemables":[{"object":"voucher","id":"TEN"}],"idempotency_key":"%d"` + order + `}`
 	w.ok(req.Decode([]byte(`{"redemptions":[` + fmt.Sprintf(item, 1) + `,` + fmt.Sprintf(item, 2) + `]}`)))
-	w.ok(w.offers.RedeemBatch(ctx, w.c, req, out))
+	w.ok(w.redemption.RedeemBatch(ctx, w.c, req, out))
 	for _, r := range out.Results {
 		redeemed(r.Redemption)
 	}
@@ -106,7 +108,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 	read := func(when string) {
 		t.Helper()
 		for _, id := range ids {
-			r, err := w.offers.Redemption(ctx, w.c, id)
+			r, err := w.orders.Redemption(ctx, w.c, id)
 			w.ok(err)
 			if !reflect.DeepEqual(linesSent(t, r.Redemption.Order.Items), want) {
 				t.Fatalf("%s %s has other lines", when, id)
@@ -134,7 +136,7 @@ func TestFiveHundredLinesComeBack(t *testing.T) {
 	for i := range int64(coupon.OrderItemsMax) {
 		req.Items = append(req.Items, wire.ReturnItem{Line: wire.Some(i), Quantity: wire.Some[int64](1)})
 	}
-	first, err := w.offers.Return(ctx, w.shop().Keyed("one of each"), r.ID, req)
+	first, err := w.orders.Return(ctx, w.shop().Keyed("one of each"), r.ID, req)
 	w.ok(err)
 	req = &wire.ReturnRequest{Policy: wire.PolicyRecompute}
 	for _, it := range first.Items {
@@ -142,12 +144,12 @@ func TestFiveHundredLinesComeBack(t *testing.T) {
 			req.Items = append(req.Items, wire.ReturnItem{Line: wire.Some(it.Line), Quantity: wire.Some(it.Left)})
 		}
 	}
-	rest, err := w.offers.Return(ctx, w.shop().Keyed("the rest"), r.ID, req)
+	rest, err := w.orders.Return(ctx, w.shop().Keyed("the rest"), r.ID, req)
 	w.ok(err)
 	if got := first.Amount + rest.Amount; len(first.Items) != coupon.OrderItemsMax || got != r.Order.TotalAmount || rest.RefundableAmount != 0 {
 		t.Errorf("%d lines and %d came back of %d", len(first.Items), got, r.Order.TotalAmount)
 	}
-	_, err = w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 	w.ok(err)
 }
 
@@ -167,13 +169,13 @@ func TestValidationRejectsTheSameSizes(t *testing.T) {
 	w.shop().Redeem("TEN", order(highest))
 	ctx, over := context.Background(), basetest.Request(t, "TEN", order(highest+1))
 	_, redeemed := w.shop().TryAs(w.c, "TEN", order(highest+1))
-	_, asPath := w.offers.ValidateVoucher(ctx, w.c, "TEN", over)
-	_, explained := w.offers.Explain(ctx, w.c, over)
+	_, asPath := w.redemption.ValidateVoucher(ctx, w.c, "TEN", over)
+	_, explained := w.redemption.Explain(ctx, w.c, over)
 	over.Session = basetest.Request(t, "TEN", lockedCart).Session
 	for what, err := range map[string]error{"redemption": redeemed, "older validation": asPath, "explanation": explained, // order: each for itself
-		"validation":            w.offers.Validate(ctx, w.c, basetest.Request(t, "TEN", order(highest+1)), new(wire.ValidationResponse)),
-		"session":               w.offers.Validate(ctx, w.c, over, new(wire.ValidationResponse)),
-		"several":               w.offers.Validate(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.ValidationResponse)),
+		"validation":            w.redemption.Validate(ctx, w.c, basetest.Request(t, "TEN", order(highest+1)), new(wire.ValidationResponse)),
+		"session":               w.redemption.Validate(ctx, w.c, over, new(wire.ValidationResponse)),
+		"several":               w.redemption.Validate(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.ValidationResponse)),
 		"redemption of several": w.Redeem(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.RedeemResponse)),
 	} {
 		if e, ok := err.(*wire.Error); !ok || e.Key != wire.KeyInvalidPayload || e.Field != "order" || !strings.Contains(e.Details, "the limit is 256") {
@@ -215,7 +217,7 @@ func TestTheLargestOrderFitsIntoOneEntry(t *testing.T) {
 	o := w.inFlight("size", strings.Join(codes, " "), more)
 	cmd, err := o.Command()
 	w.ok(err)
-	if subsystem := offers.CommandBytesMax - len(cmd); len(more) < coupon.KeptBytesMax*9/10 || subsystem < offers.CommandBytesMax/8 {
+	if subsystem := domain.CommandBytesMax - len(cmd); len(more) < coupon.KeptBytesMax*9/10 || subsystem < domain.CommandBytesMax/8 {
 		t.Errorf("an order of %d bytes takes %d, which leaves %d", len(more), len(cmd), subsystem)
 	}
 	for _, dry := range []string{`,"dry":true`, ""} {
@@ -240,7 +242,7 @@ func TestABatchOfTheLargestOrders(t *testing.T) {
 		item.IdempotencyKey = fmt.Sprint(i)
 		req.Redemptions = append(req.Redemptions, item)
 	}
-	w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+	w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 	for i, r := range out.Results {
 		if r.Redemption == nil {
 			t.Fatalf("item %d: %+v", i, r.Error)
@@ -255,11 +257,11 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	w.shop().Create("MANY", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	r := w.shop().Redeem("MANY", wardrobe)
 	id, _ := w.core.Secret.ParseID(coupon.PrefixRedemption, r.ID)
-	s, err := offers.SaleOf(w.core.Shards[0], id, w.c.Caller.Project)
+	s, err := orderstate.SaleOf(w.core.Shards[0], id, w.c.Caller.Project)
 	w.ok(err)
 	s.Steps[0].Discount = nil
 	f := func(policy string) (*shard.Reversal, error) {
-		back := &offers.ItemReturn{Offers: w.Engine.offers, C: &w.c, Group: w.core.Shards[0], Sold: s, Req: goodsOf("shirt", 1, policy)}
+		back := &orders.ItemReturn{Service: w.Engine.orders, Call: &w.c, Group: w.core.Shards[0], Sold: s, Req: goodsOf("shirt", 1, policy)}
 		return back.Command()
 	}
 	_, err = f(wire.PolicyRecompute)
@@ -268,7 +270,7 @@ func TestReturnsOfOlderFullRecords(t *testing.T) {
 	}
 	q, err := f("")
 	w.ok(err)
-	if got, err := offers.DecodeReturn(&shard.Record{Details: q.Details}); err != nil || got.Policy != promo.Keep || got.Sum.Total() != 1800 {
+	if got, err := orderstate.DecodeReturn(&shard.Record{Details: q.Details}); err != nil || got.Policy != promo.Keep || got.Sum.Total() != 1800 {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

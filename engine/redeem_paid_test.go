@@ -234,7 +234,7 @@ func TestAResponseReportsWhatIsLeftOfTheOrder(t *testing.T) {
 				t.Errorf("%s on %s, %s: %+v", codes, number, hints, o)
 			}
 		}
-		shown, err := w.offers.Order(t.Context(), w.c, number)
+		shown, err := w.orders.Order(t.Context(), w.c, number)
 		w.ok(err)
 		if shown.TotalAmount != left {
 			t.Errorf("%s shows %d to pay, the answer %d", number, shown.TotalAmount, left)

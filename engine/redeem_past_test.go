@@ -6,24 +6,24 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // asking is a redemption on its way to the log that rests on its customer's past.
-func (w *world) asking(code, more string) *offers.Redemption {
+func (w *world) asking(code, more string) *redemption.Redemption {
 	w.t.Helper()
 	ctx := context.Background()
-	r := w.offers.NewRedemption(&w.c, basetest.Request(w.t, code, more))
+	r := w.redemption.NewRedemption(&w.c, basetest.Request(w.t, code, more))
 	w.ok(r.Begin(ctx))
 	r.Past()
 	w.look(r)
 	return r
 }
 
-func (w *world) look(r *offers.Redemption) (done bool) {
+func (w *world) look(r *redemption.Redemption) (done bool) {
 	w.t.Helper()
 	_, done, err := r.Decide(context.Background())
 	w.ok(err)
@@ -61,7 +61,7 @@ func TestCustomerHistory(t *testing.T) {
 		t.Fatalf("%+v", reply)
 	}
 	late := w.asking("PLAIN", ann+order)
-	_, err := w.offers.Rollback(t.Context(), w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, w.newestOfKind(shard.KindRedeem)), &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(t.Context(), w.c, w.core.Secret.FormatID(coupon.PrefixRedemption, w.newestOfKind(shard.KindRedeem)), &wire.RollbackRequest{})
 	w.ok(err)
 	if reply := w.land(late); reply.Outcome != coupon.Reevaluate {
 		t.Fatalf("rests on an order that was given back: %+v", reply)

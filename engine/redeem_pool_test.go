@@ -15,7 +15,7 @@ func TestPooledRedemptionIsReset(t *testing.T) {
 	w.shop().Add("spring", "A", `{"redemption":{"quantity":9}}`)
 	req := basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"A"}],"customer":{"source_id":"ann","email":"ann@x.example"},
 		"metadata":{"till":"7"},"session":{"type":"LOCK","key":"s"},"order":{"source_id":"o1","amount":1000,"items":[{"product_id":"mug","quantity":1,"price":1000}]}}`)
-	r := w.offers.NewRedemption(&w.c, req)
+	r := w.redemption.NewRedemption(&w.c, req)
 	w.ok(r.Begin(t.Context()))
 	_, err := r.Run(t.Context())
 	w.ok(err)

@@ -29,7 +29,7 @@ func TestMoneyOnACardThatCannotBeSpent(t *testing.T) {
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"expiration_date":"2027-01-15T08:00:10Z"}`)
 	f := func(amount, says string) {
 		t.Helper()
-		out, err := w.offers.ChangeBalance(t.Context(), w.c, "CARD", basetest.Decode[wire.BalanceChange](t, `{"amount":`+amount+`}`))
+		out, err := w.vouchers.ChangeBalance(t.Context(), w.c, "CARD", basetest.Decode[wire.BalanceChange](t, `{"amount":`+amount+`}`))
 		w.ok(err)
 		if got := out.Notice; (says == "") != (got == "") || !strings.Contains(got, says) {
 			t.Errorf("%s: %q, want %q", amount, got, says)
@@ -39,7 +39,7 @@ func TestMoneyOnACardThatCannotBeSpent(t *testing.T) {
 	w.advance(10_000)
 	f("100", "expired at 2027-01-15T08:00:10")
 	f("-100", "")
-	_, err := w.offers.SetVoucherEnabled(t.Context(), w.c, "CARD", false)
+	_, err := w.vouchers.SetVoucherEnabled(t.Context(), w.c, "CARD", false)
 	w.ok(err)
 	f("100", "disabled")
 }

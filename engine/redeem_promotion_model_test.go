@@ -178,12 +178,12 @@ func (r *promotionRun) back() {
 	}
 	one := pick(r.rng, r.s.taken...)
 	if r.rng.IntN(2) == 0 && one.order != one.id {
-		_, err := r.offers.Rollbacks(context.Background(), r.shop().Keyed("b"+one.order), one.order, &wire.RollbackRequest{})
+		_, err := r.orders.Rollbacks(context.Background(), r.shop().Keyed("b"+one.order), one.order, &wire.RollbackRequest{})
 		r.ok(err)
 		r.s.taken = slices.DeleteFunc(r.s.taken, func(t plainTaken) bool { return t.order == one.order })
 		return
 	}
-	_, err := r.offers.Rollback(context.Background(), r.shop().Keyed("b"+one.id), one.id, &wire.RollbackRequest{})
+	_, err := r.orders.Rollback(context.Background(), r.shop().Keyed("b"+one.id), one.id, &wire.RollbackRequest{})
 	r.ok(err)
 	r.s.taken = slices.DeleteFunc(r.s.taken, func(t plainTaken) bool { return t.id == one.id })
 }
@@ -192,7 +192,7 @@ func (r *promotionRun) back() {
 func (r *promotionRun) toggle() {
 	r.t.Helper()
 	o := pick(r.rng, r.s.offers[:4]...)
-	_, err := r.offers.SetPromotionTierEnabled(context.Background(), r.c, o.id, o.disabled)
+	_, err := r.campaigns.SetPromotionTierEnabled(context.Background(), r.c, o.id, o.disabled)
 	r.ok(err)
 	o.disabled = !o.disabled
 }
@@ -210,7 +210,7 @@ func (r *promotionRun) compareOffers() {
 	}
 	req := new(wire.RedeemRequest)
 	r.ok(req.DecodeCart(fmt.Appendf(nil, `{"order":{"amount":%d},"customer":{"source_id":%q}}`, amount, identity)))
-	got, err := r.offers.ValidatePromotions(context.Background(), r.c, req)
+	got, err := r.redemption.ValidatePromotions(context.Background(), r.c, req)
 	r.ok(err)
 	slices.SortStableFunc(want, func(a, b *plainOffer) int { return cmp.Or(cmp.Compare(b.off(amount), a.off(amount)), a.place-b.place) })
 	same := len(got.Promotions) == len(want)

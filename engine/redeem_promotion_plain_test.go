@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -233,21 +233,21 @@ func (w *world) anyScenario(rng *rand.Rand) *plainScenario {
 	w.stackingRules(fmt.Sprintf(`{"applicable_redeemables_limit":%d,"applicable_redeemables_per_category_limit":%d,"applicable_exclusive_redeemables_limit":%d,
 		"applicable_exclusive_redeemables_per_category_limit":1,"exclusive_categories":%s,"joint_categories":%s,"redeemables_sorting_rule":%q,"category_hierarchy":["c","a"],"redeemables_no_effect_rule":%q}`,
 		2+rng.IntN(4), 1+rng.IntN(3), 1+rng.IntN(2), quotedList(pick(rng, lists...)), quotedList(pick(rng, []string{}, []string{"c"})), pick(rng, wire.SortRequested, wire.SortCategory), pick(rng, wire.NoEffectSkip, wire.NoEffectRedeem)))
-	s.rules = offers.StackingRules(offers.ProjectOf(&w.c, w.core.Catalog.View()))
+	s.rules = domain.StackingRules(domain.ProjectOf(&w.c, w.core.Catalog.View()))
 	for _, name := range []string{"Autumn", "Winter"} {
 		whole := anyLimits(rng, 2, "per_campaign", "per_customer_per_campaign", "per_code")
 		w.promotion(name, ","+limitsText(whole))
 		for i := range 2 + rng.IntN(2) {
 			o, discount := anyOffer(rng)
 			own := anyLimits(rng, 2, "per_code", "per_customer_per_code")
-			tier, err := w.offers.CreatePromotionTier(w.t.Context(), w.c, name, basetest.Decode[wire.PromotionTierCreate](w.t,
+			tier, err := w.campaigns.CreatePromotionTier(w.t.Context(), w.c, name, basetest.Decode[wire.PromotionTierCreate](w.t,
 				fmt.Sprintf(`{"name":"%s %d","category":%q,"action":{"discount":%s},%s}`, name, i, o.category, discount, limitsText(own))))
 			w.ok(err)
 			o.id, o.campaign, o.place, o.limits = tier.ID, name, i, append(own, whole...)
 			s.offers = append(s.offers, o)
 		}
 	}
-	stack, err := w.offers.CreatePromotionStack(w.t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: "both", Tiers: &wire.StackTiers{IDs: []string{s.offers[0].id, s.offers[1].id}}})
+	stack, err := w.campaigns.CreatePromotionStack(w.t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: "both", Tiers: &wire.StackTiers{IDs: []string{s.offers[0].id, s.offers[1].id}}})
 	w.ok(err)
 	s.stack = stack.ID
 	of, discount := anyOffer(rng)

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,7 +58,7 @@ func (w *world) offered(more string) []wire.PromotionOffer {
 	w.t.Helper()
 	req := new(wire.RedeemRequest)
 	w.ok(req.DecodeCart([]byte(`{"order":{"amount":10000}` + more + `}`)))
-	out, err := w.offers.ValidatePromotions(context.Background(), w.c, req)
+	out, err := w.redemption.ValidatePromotions(context.Background(), w.c, req)
 	w.ok(err)
 	if out.Valid != (len(out.Promotions) > 0) {
 		w.t.Errorf("valid %v with %d promotions", out.Valid, len(out.Promotions))
@@ -68,7 +68,7 @@ func (w *world) offered(more string) []wire.PromotionOffer {
 
 func (w *world) tier(id string) *wire.PromotionTier {
 	w.t.Helper()
-	out, err := w.offers.PromotionTier(context.Background(), w.c, id)
+	out, err := w.redemption.PromotionTier(context.Background(), w.c, id)
 	w.ok(err)
 	return out
 }
@@ -104,12 +104,12 @@ func TestPromotionTiersAreRedeemedWithoutACode(t *testing.T) {
 		if s := w.tier(large).Summary; s.Redemptions.Total != 1 || s.Orders.DiscountAmount != 500 {
 			t.Errorf("counted as %+v %+v", s.Redemptions, s.Orders)
 		}
-		read, err := w.offers.Redemption(t.Context(), w.c, red.ID)
+		read, err := w.orders.Redemption(t.Context(), w.c, red.ID)
 		w.ok(err)
 		if read.Redemption.PromotionTier.ID != large {
 			t.Errorf("read as %+v", read.Redemption)
 		}
-		back, err := w.offers.Rollback(t.Context(), w.shop().Keyed("back"), red.ID, &wire.RollbackRequest{})
+		back, err := w.orders.Rollback(t.Context(), w.shop().Keyed("back"), red.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		if back.PromotionTier == nil || back.PromotionTier.ID != large || back.RelatedObjectID != large {
 			t.Errorf("rolled back as %+v", back)
@@ -127,18 +127,18 @@ func TestTiersAreNoVouchers(t *testing.T) {
 	w.shop().Create("MINE", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100}}`)
 	_, err := w.together("k", order100, tier)
 	w.ok(err)
-	w.ok(w.offers.AwaitViews(t.Context()))
-	list, err := w.offers.Vouchers(t.Context(), w.c, VoucherQuery{Page: Page{Limit: 10}})
+	w.ok(w.customers.AwaitViews(t.Context()))
+	list, err := w.vouchers.Vouchers(t.Context(), w.c, VoucherQuery{Page: Page{Limit: 10}})
 	w.ok(err)
 	if list.Total != 1 || len(list.Data) != 1 || list.Data[0].Code != "MINE" {
 		t.Errorf("vouchers: %+v", list)
 	}
-	_, err = w.offers.Voucher(t.Context(), w.c, tier)
+	_, err = w.vouchers.Voucher(t.Context(), w.c, tier)
 	w.wants(err, wire.KeyNotFound)
 	w.shop().Declined(tier, order100, wire.KeyNotFound) // named as a voucher
-	_, err = w.offers.CreateVoucher(t.Context(), w.c, tier, basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), w.c, tier, basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyInvalidCode)
-	_, err = w.offers.AddVoucher(t.Context(), w.c, "Autumn", "X", &wire.VoucherCreate{})
+	_, err = w.vouchers.AddVoucher(t.Context(), w.c, "Autumn", "X", &wire.VoucherCreate{})
 	w.wants(err, wire.KeyInvalidVoucher)
 	_, err = w.bulk.Generate(t.Context(), w.c, "Autumn", 5, &wire.GenerateRequest{})
 	w.wants(err, wire.KeyInvalidVoucher)
@@ -159,20 +159,20 @@ func (w *world) tierIsNobodys(tier string) {
 	_, err := w.publishAs(w.c, `{"customer":{"source_id":"ann"},"campaign":"Autumn"}`)
 	w.wants(err, wire.KeyInvalidVoucher)
 	var l shard.Look
-	ref := w.offers.RefByText(offers.ProjectOf(&w.c, w.core.Catalog.View()), []byte(tier))
+	ref := w.domain.RefByText(domain.ProjectOf(&w.c, w.core.Catalog.View()), []byte(tier))
 	if ref.Lookup(&l); !l.View.Found {
 		w.t.Fatal("the tier has no code")
 	}
-	for _, name := range []string{tier, w.offers.VoucherID(l.View.Slot, l.View.Ordinal)} {
+	for _, name := range []string{tier, w.domain.VoucherID(l.View.Slot, l.View.Ordinal)} {
 		_, err = w.publishAs(w.c, fmt.Sprintf(`{"customer":{"source_id":"ann"},"voucher":%q}`, name))
 		w.wants(err, wire.KeyNotFound)
-		_, err = w.offers.UpdateVoucher(w.t.Context(), w.c, name, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"ann"}`))
+		_, err = w.vouchers.UpdateVoucher(w.t.Context(), w.c, name, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"ann"}`))
 		w.wants(err, wire.KeyNotFound)
-		_, err = w.offers.SetVoucherEnabled(w.t.Context(), w.c, name, false)
+		_, err = w.vouchers.SetVoucherEnabled(w.t.Context(), w.c, name, false)
 		w.wants(err, wire.KeyNotFound)
-		_, err = w.offers.ChangeBalance(w.t.Context(), w.c, name, basetest.Decode[wire.BalanceChange](w.t, `{"amount":1}`))
+		_, err = w.vouchers.ChangeBalance(w.t.Context(), w.c, name, basetest.Decode[wire.BalanceChange](w.t, `{"amount":1}`))
 		w.wants(err, wire.KeyNotFound)
-		w.wants(w.offers.DeleteVoucher(w.t.Context(), w.c, name), wire.KeyNotFound)
+		w.wants(w.vouchers.DeleteVoucher(w.t.Context(), w.c, name), wire.KeyNotFound)
 		w.shop().Declined(name, order100, wire.KeyNotFound)
 	}
 	_, err = w.together("after", order100+`,"customer":{"source_id":"bob"}`, tier)
@@ -198,7 +198,7 @@ func TestTiersAndCodesTogether(t *testing.T) {
 		out.Redemptions[0].PromotionTier.ID != tier || out.Redemptions[1].Voucher.Code != "TEN" {
 		t.Errorf("together %+v", out)
 	}
-	all, err := w.offers.Rollbacks(t.Context(), w.shop().Keyed("3"), out.Parent.ID, &wire.RollbackRequest{})
+	all, err := w.orders.Rollbacks(t.Context(), w.shop().Keyed("3"), out.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	if len(all.Rollbacks) != 2 || w.tier(tier).Summary.Redemptions.Total != 0 {
 		t.Errorf("rolled back %+v", all.Rollbacks)
@@ -208,7 +208,7 @@ func TestTiersAndCodesTogether(t *testing.T) {
 	if len(some.Redemptions) != 1 || some.Redemptions[0].PromotionTier.ID != tier || some.Inapplicable[0].ID != "GONE" {
 		t.Errorf("in part %+v", some)
 	}
-	w.ok(w.offers.DeletePromotionTier(t.Context(), w.c, tier))
+	w.ok(w.campaigns.DeletePromotionTier(t.Context(), w.c, tier))
 	_, err = w.together("5", order100, tier)
 	w.wants(err, wire.KeyNotFound)
 	part, err := w.together("6", order100+someWith, tier, "TEN")
@@ -216,7 +216,7 @@ func TestTiersAndCodesTogether(t *testing.T) {
 	if left := part.Inapplicable; len(left) != 1 || left[0].Object != wire.ObjectPromotionTier || left[0].Result.Error.ResourceType != wire.ObjectPromotionTier {
 		t.Errorf("left out %+v", left)
 	}
-	old, err := w.offers.Redemption(t.Context(), w.c, some.Redemptions[0].ID)
+	old, err := w.orders.Redemption(t.Context(), w.c, some.Redemptions[0].ID)
 	w.ok(err)
 	if old.Redemption.PromotionTier.Name != "1000 off" {
 		t.Errorf("after the deletion %+v", old.Redemption.PromotionTier)
@@ -279,16 +279,16 @@ func TestTiersFollowTheirChanges(t *testing.T) {
 		}
 		change := func(body string) {
 			t.Helper()
-			_, err := w.offers.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, body))
+			_, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, body))
 			w.ok(err)
 		}
-		_, err := w.offers.SetPromotionTierEnabled(t.Context(), w.c, id, false)
+		_, err := w.campaigns.SetPromotionTierEnabled(t.Context(), w.c, id, false)
 		w.ok(err)
 		refusedAs(wire.KeyVoucherDisabled)
 		if _, err = w.together("", order100, id); err.(*wire.Error).Details != "The promotion tier is disabled" {
 			t.Error(err)
 		}
-		_, err = w.offers.SetPromotionTierEnabled(t.Context(), w.c, id, true)
+		_, err = w.campaigns.SetPromotionTierEnabled(t.Context(), w.c, id, true)
 		w.ok(err)
 		change(`{"expiration_date":"2027-01-15T08:00:01Z","action":{"discount":{"type":"PERCENT","percent_off":5}}}`)
 		out, err := w.together("", order100, id)

@@ -15,7 +15,7 @@ func TestProspectReportsCartIndependentDeclines(t *testing.T) {
 	w.shop().Create("FIRST", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	const sale = `,"order":{"amount":10000,"status":"PAID"},"customer":{"source_id":"ann"}`
 	ann := string(w.shop().Redeem("FIRST", sale).CustomerID)
-	w.ok(w.offers.AwaitViews(t.Context()))
+	w.ok(w.customers.AwaitViews(t.Context()))
 	ask := func(id, customer string) *wire.ExplainedRedeemable {
 		t.Helper()
 		out, err := w.Prospect(t.Context(), w.c, id, customer)

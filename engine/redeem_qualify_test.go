@@ -15,7 +15,7 @@ func (w *world) qualify(body string) *wire.Qualification {
 	w.t.Helper()
 	req := new(wire.QualificationRequest)
 	w.ok(req.Decode([]byte(body)))
-	out, err := w.offers.Qualify(w.t.Context(), w.c, req)
+	out, err := w.redemption.Qualify(w.t.Context(), w.c, req)
 	w.ok(err)
 	return out
 }
@@ -38,7 +38,7 @@ func dealsOf(q *wire.Qualification) string {
 func TestQualificationFindsTheBestDeal(t *testing.T) {
 	w := newWorld(t, 1)
 	tiers := w.promotion("Autumn", `,"limits":[{"scope":"per_campaign","discount_amount":1000}]`, off(300, ""), off(600, ""))
-	stack, err := w.offers.CreatePromotionStack(t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: "both",
+	stack, err := w.campaigns.CreatePromotionStack(t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: "both",
 		Tiers: &wire.StackTiers{IDs: []string{tiers[0].ID, tiers[1].ID}}})
 	w.ok(err)
 	w.shop().TenPercent("Ten", "", "")
@@ -47,9 +47,9 @@ func TestQualificationFindsTheBestDeal(t *testing.T) {
 	w.shop().Add("Ten", "FOR-ANYBODY", `{}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)
 	ann := w.shop().Redeem("CARD", `,"gift":{"credits":100},"customer":{"source_id":"ann"},"order":{"amount":10000}`).CustomerID
-	_, err = w.offers.UpdateVoucher(t.Context(), w.c, "FOR-ANN", basetest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
+	_, err = w.vouchers.UpdateVoucher(t.Context(), w.c, "FOR-ANN", basetest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
 	w.ok(err)
-	w.ok(w.offers.AwaitViews(t.Context()))
+	w.ok(w.customers.AwaitViews(t.Context()))
 	const forAnn = `{"order":{"amount":10000},"customer":{"source_id":"ann"}`
 	f := func(body, want string) {
 		t.Helper()
@@ -97,14 +97,14 @@ func TestAPageBehindAnOfferThatWasUsedUp(t *testing.T) {
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)
 	ann := w.shop().Redeem("CARD", `,"gift":{"credits":100},"customer":{"source_id":"ann"},"order":{"amount":10000}`).CustomerID
 	for i := range 6 {
-		_, err := w.offers.UpdateVoucher(t.Context(), w.c, fmt.Sprint("OFF-", i), basetest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, fmt.Sprint("OFF-", i), basetest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
 		w.ok(err)
 	}
-	w.ok(w.offers.AwaitViews(t.Context()))
+	w.ok(w.customers.AwaitViews(t.Context()))
 	ask := func(limit int, more string) (codes []string, next string, err error) {
 		var req wire.QualificationRequest
 		w.ok(req.Decode(fmt.Appendf(nil, `{"order":{"amount":10000},"customer":{"source_id":"ann"},"scenario":"CUSTOMER_WALLET","options":{"limit":%d%s}}`, limit, more)))
-		page, err := w.offers.Qualify(t.Context(), w.c, &req)
+		page, err := w.redemption.Qualify(t.Context(), w.c, &req)
 		if err != nil {
 			return nil, "", err
 		}
@@ -219,7 +219,7 @@ func TestQualificationLeavesOutWhatIsTaken(t *testing.T) {
 			last = w.shop().Add("Pool", fmt.Sprint("POOL-", i), `{}`).Code
 		}
 		for _, on := range []bool{false, true} {
-			_, err := w.offers.SetVoucherEnabled(t.Context(), w.c, last, on)
+			_, err := w.vouchers.SetVoucherEnabled(t.Context(), w.c, last, on)
 			w.ok(err)
 			f(fmt.Sprint("switched to ", on), map[bool]int{false: 1, true: 2}[on])
 		}
@@ -237,10 +237,10 @@ func TestQualificationNamesTheRulesOfOffers(t *testing.T) {
 	all, own := w.rule(rules).ID, w.rule(rules).ID
 	w.promotion("Autumn", `,"validation_rules":["`+all+`"]`, off(300, `,"validation_rules":["`+own+`"]`))
 	w.ruled("Shoes", "SHOES", all)
-	_, err := w.offers.UpdateVoucher(t.Context(), w.c, "SHOES", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":["`+own+`"]}`))
+	_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "SHOES", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":["`+own+`"]}`))
 	w.ok(err)
 	w.publish(`{"customer":{"source_id":"ann"},"voucher":"SHOES"}`)
-	w.ok(w.offers.AwaitViews(t.Context()))
+	w.ok(w.customers.AwaitViews(t.Context()))
 	offers := w.qualify(`{"order":{"amount":10000},"customer":{"source_id":"ann"}}`).Redeemables.Data
 	if len(offers) != 2 {
 		t.Errorf("%d offers, want the code and the tier", len(offers))

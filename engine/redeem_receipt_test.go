@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,16 +19,16 @@ import (
 const someOf = `,"order":{"amount":1000},"options":{"application_mode":"PARTIAL"}`
 
 // inFlight is a request that has looked and has nothing but the log before it.
-func (w *world) inFlight(key, codes, more string) *offers.Redemption {
+func (w *world) inFlight(key, codes, more string) *redemption.Redemption {
 	w.t.Helper()
 	return w.inFlightWith(key, stack(w.t, codes, more))
 }
 
-func (w *world) inFlightWith(key string, req *wire.RedeemRequest) *offers.Redemption {
+func (w *world) inFlightWith(key string, req *wire.RedeemRequest) *redemption.Redemption {
 	w.t.Helper()
 	ctx, codes := context.Background(), req.Redeemables[0].ID
 	c := w.shop().Keyed(key)
-	r := w.offers.NewRedemption(&c, req)
+	r := w.redemption.NewRedemption(&c, req)
 	w.ok(r.Begin(ctx))
 	if w.look(r) {
 		w.t.Fatalf("%s was decided without the log", codes)
@@ -36,7 +36,7 @@ func (w *world) inFlightWith(key string, req *wire.RedeemRequest) *offers.Redemp
 	return r
 }
 
-func (w *world) land(r *offers.Redemption) shard.Reply {
+func (w *world) land(r *redemption.Redemption) shard.Reply {
 	w.t.Helper()
 	reply, err := r.Propose(context.Background())
 	w.ok(err)
@@ -72,7 +72,7 @@ func TestRetriesOfOrdersWhoseFirstCodeIsCreatedAgain(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("GONE", `{"discount":{"type":"AMOUNT","amount_off":10}}`)
 	w.shop().Create("OLD", `{"discount":{"type":"AMOUNT","amount_off":10},"redemption":{"quantity":null}}`)
-	w.ok(w.offers.DeleteVoucher(context.Background(), w.c, "GONE"))
+	w.ok(w.vouchers.DeleteVoucher(context.Background(), w.c, "GONE"))
 	w.advance(time.Hour.Milliseconds())
 	first, err := w.tryStack("k", "GONE OLD", someOf)
 	w.ok(err)
@@ -140,11 +140,11 @@ func TestCancelledOrdersArePlacedAgain(t *testing.T) {
 		}
 		first := place(nil)
 		place(first)
-		_, err := w.offers.Rollback(ctx, w.c, first.Redemptions[0].ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(ctx, w.c, first.Redemptions[0].ID, &wire.RollbackRequest{})
 		w.ok(err)
 		_, err = w.tryStack("", codes, order)
 		w.wants(err, wire.KeyAlreadyRolledBack) // a part of it stands
-		_, err = w.offers.Rollback(ctx, w.c, first.Parent.ID, &wire.RollbackRequest{})
+		_, err = w.orders.Rollback(ctx, w.c, first.Parent.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		w.reopen()
 		second := place(nil)
@@ -161,7 +161,7 @@ func TestNoCodeIsTheIDOfAVoucher(t *testing.T) {
 	first, err := w.shop().Try("k", id, basket)
 	w.ok(err)
 	for _, text := range []string{id, " " + strings.ToUpper(id)} {
-		_, err = w.offers.CreateVoucher(context.Background(), w.c, text, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+		_, err = w.vouchers.CreateVoucher(context.Background(), w.c, text, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 		w.wants(err, wire.KeyInvalidCode)
 		_, err = w.bulk.Jobs.Spec(t.Context(), w.c.Caller.Project, nil, basetest.Decode[wire.VoucherImport](t, `{"code":"`+text+`","discount":{"type":"AMOUNT","amount_off":1}}`))
 		w.wants(err, wire.KeyInvalidCode)

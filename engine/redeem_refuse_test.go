@@ -26,22 +26,22 @@ func TestDeclinesInOrderOfPrecedence(t *testing.T) {
 
 		edit := func(body string) {
 			t.Helper()
-			_, err := w.offers.UpdateVoucher(ctx, w.c, "CODE", basetest.Decode[wire.VoucherUpdate](t, body))
+			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "CODE", basetest.Decode[wire.VoucherUpdate](t, body))
 			w.ok(err)
 		}
 		editCampaign := func(body string) {
 			t.Helper()
-			_, err := w.offers.UpdateCampaign(ctx, w.c, camp, basetest.Decode[wire.CampaignUpdate](t, body))
+			_, err := w.campaigns.UpdateCampaign(ctx, w.c, camp, basetest.Decode[wire.CampaignUpdate](t, body))
 			w.ok(err)
 		}
 		switchCampaign := func(on bool) {
 			t.Helper()
-			_, err := w.offers.SetCampaignEnabled(ctx, w.c, camp, on)
+			_, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, on)
 			w.ok(err)
 		}
 		switchCode := func(on bool) {
 			t.Helper()
-			_, err := w.offers.SetVoucherEnabled(ctx, w.c, "CODE", on)
+			_, err := w.vouchers.SetVoucherEnabled(ctx, w.c, "CODE", on)
 			w.ok(err)
 		}
 		edit(`{"expiration_date":"2020-01-01T00:00:00Z"}`)
@@ -102,7 +102,7 @@ func TestTextsThatNoCodeHas(t *testing.T) {
 		if text == "" {
 			continue // an empty text is drawn
 		}
-		_, err := w.offers.CreateVoucher(context.Background(), w.c, text, &wire.VoucherCreate{})
+		_, err := w.vouchers.CreateVoucher(context.Background(), w.c, text, &wire.VoucherCreate{})
 		if k := basetest.KeyOf(err); k != wire.KeyInvalidCode && k != wire.KeyInvalidVoucher {
 			t.Errorf("create %q: %v", text, err)
 		}
@@ -119,7 +119,7 @@ func TestCaseOfCodes(t *testing.T) {
 	const body = `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`
 	fold.shop().Create("AbC10", body)
 	fold.shop().Redeem("abc10", `,"order":{"amount":10}`)
-	_, err := fold.offers.CreateVoucher(context.Background(), fold.c, "ABC10", basetest.Decode[wire.VoucherCreate](t, body))
+	_, err := fold.vouchers.CreateVoucher(context.Background(), fold.c, "ABC10", basetest.Decode[wire.VoucherCreate](t, body))
 	fold.wants(err, wire.KeyDuplicateFound)
 	keep.shop().Create("AbC10", body)
 	keep.shop().Declined("abc10", "", wire.KeyNotFound)

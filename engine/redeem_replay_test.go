@@ -44,7 +44,7 @@ func TestARolledBackRedemptionIsNoSuccessAgain(t *testing.T) {
 			if err != nil || again.ID != first.ID {
 				t.Fatalf("%s: before it is given back: %v", code, err)
 			}
-			_, err = w.offers.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{})
+			_, err = w.orders.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{})
 			w.ok(err)
 			for _, when := range []string{"at once", "after a restart"} {
 				_, err = pay("order-1")
@@ -72,7 +72,7 @@ func TestRetriesOfWhatWasRolledBackInPart(t *testing.T) {
 	ctx := context.Background()
 	back := func(id, body string) {
 		t.Helper()
-		_, err := w.offers.Rollback(ctx, w.c, id, basetest.Decode[wire.RollbackRequest](t, body))
+		_, err := w.orders.Rollback(ctx, w.c, id, basetest.Decode[wire.RollbackRequest](t, body))
 		w.ok(err)
 	}
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
@@ -125,11 +125,11 @@ func TestRolledBackItemsOfABatch(t *testing.T) {
 			{"redeemables":[{"object":"voucher","id":"A"}],"idempotency_key":"a"}]}`)))
 		c := w.c
 		c.Minimal = minimal
-		w.ok(w.offers.RedeemBatch(ctx, c, req, out))
+		w.ok(w.redemption.RedeemBatch(ctx, c, req, out))
 		return out
 	}
 	first := run(false)
-	_, err := w.offers.Rollback(ctx, w.c, first.Results[0].Redemption.ID, &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(ctx, w.c, first.Results[0].Redemption.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	for _, minimal := range []bool{false, true} {
 		again := run(minimal)
@@ -170,7 +170,7 @@ func TestRollbacksBesideRetries(t *testing.T) {
 			})
 		}
 		wg.Go(func() {
-			if _, err := w.offers.Rollback(ctx, w.c, id, &wire.RollbackRequest{}); err != nil {
+			if _, err := w.orders.Rollback(ctx, w.c, id, &wire.RollbackRequest{}); err != nil {
 				t.Errorf("rollback: %v", err)
 			}
 			if _, err := w.tryStack(key, codes, ""); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
@@ -192,7 +192,7 @@ func TestStoredOutcomesRequireReadIndex(t *testing.T) {
 		_, err := w.tryStack(codes, codes, "")
 		w.ok(err)
 		c := w.shop().Keyed(codes)
-		r := w.offers.NewRedemption(&c, stack(t, codes, ""))
+		r := w.redemption.NewRedemption(&c, stack(t, codes, ""))
 		w.ok(r.Begin(ctx))
 		if reply, done, err := r.Decide(ctx); err != nil || !done || !reply.Replayed || !r.Confirmed {
 			t.Errorf("%s: %+v, confirmed %v, %v", codes, reply, r.Confirmed, err)

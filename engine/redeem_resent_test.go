@@ -51,7 +51,7 @@ func TestAResentOrderIsKnownUnderOtherNames(t *testing.T) {
 	if err != nil || again.Parent.ID != first.Parent.ID {
 		t.Errorf("a stack in small letters: %v", err)
 	}
-	w.ok(w.offers.DeleteCustomer(context.Background(), w.c, "ann"))
+	w.ok(w.customers.DeleteCustomer(context.Background(), w.c, "ann"))
 	again, err = w.tryStack("", "OFF CARD", paidOrder("s-1", "FULFILLED", 3000))
 	if err != nil || again.Parent.ID != first.Parent.ID {
 		t.Errorf("after the customer was forgotten: %v", err)
@@ -172,7 +172,7 @@ func (w *world) adds(source string) {
 	w.t.Helper()
 	before := w.shop().Voucher("CARD").Gift.Balance.Value
 	for _, amount := range []int64{50, 50, -100} {
-		_, err := w.offers.ChangeBalance(context.Background(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some(amount), SourceID: source})
+		_, err := w.vouchers.ChangeBalance(context.Background(), w.c, "CARD", &wire.BalanceChange{Amount: wire.Some(amount), SourceID: source})
 		w.ok(err)
 	}
 	if after := w.shop().Voucher("CARD").Gift.Balance.Value; after != before {

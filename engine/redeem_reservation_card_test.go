@@ -50,7 +50,7 @@ func (w *world) creditsRequest(code string, credits int64, more string) *wire.Re
 func (w *world) validateStackOf(code string, credits int64, more string) *wire.ValidationResponse {
 	w.t.Helper()
 	out := new(wire.ValidationResponse)
-	w.ok(w.offers.Validate(context.Background(), w.c, w.creditsRequest(code, credits, more), out))
+	w.ok(w.redemption.Validate(context.Background(), w.c, w.creditsRequest(code, credits, more), out))
 	return out
 }
 
@@ -127,7 +127,7 @@ func (w *world) reserves(rnd *rand.Rand, name string) *shopper {
 	cart := randomCart(rnd, fmt.Sprintf(`,"session":{"type":"LOCK","key":%q}`, name))
 	s := &shopper{cart: redeemTB(w.t, cart), reserved: map[string]int64{}}
 	out := new(wire.ValidationResponse)
-	w.ok(w.offers.Validate(context.Background(), w.c, s.cart, out))
+	w.ok(w.redemption.Validate(context.Background(), w.c, s.cart, out))
 	if !out.Valid {
 		return nil
 	}
@@ -170,12 +170,12 @@ func (w *world) somethingElse(rnd *rand.Rand, paid []string) []string {
 		}
 	case 2:
 		if len(paid) > 0 {
-			_, err := w.offers.Rollback(ctx, w.c, paid[rnd.IntN(len(paid))], &wire.RollbackRequest{})
+			_, err := w.orders.Rollback(ctx, w.c, paid[rnd.IntN(len(paid))], &wire.RollbackRequest{})
 			may(err)
 		}
 	case 3:
 		card := fmt.Sprint("C", rnd.IntN(2))
-		_, err := w.offers.ChangeBalance(ctx, w.c, card, &wire.BalanceChange{Amount: wire.Some(int64(rnd.IntN(600) - 300))})
+		_, err := w.vouchers.ChangeBalance(ctx, w.c, card, &wire.BalanceChange{Amount: wire.Some(int64(rnd.IntN(600) - 300))})
 		may(err)
 	}
 	return nil

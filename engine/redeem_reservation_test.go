@@ -40,7 +40,7 @@ func TestSessionsCountAgainstTheLimit(t *testing.T) {
 		w.shop().Declined("LAST", `,"order":{"amount":1000}`, wire.KeyLockedBySession)
 		w.at(epoch + 90_000)
 		r := w.shop().Redeem("LAST", lock("cart-2", 60)) // a session that never was
-		_, err := w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 		w.ok(err)
 
 		w.shop().Validate("LAST", lock("cart-3", 60))
@@ -67,13 +67,13 @@ func TestSessionsExpire(t *testing.T) {
 		t.Errorf("the card: %+v", card)
 	}
 	w.shop().Declined("CARD", `,"order":{"amount":1}`, wire.KeyLockedBySession)
-	w.ok(w.offers.ReleaseSession(ctx, w.c, "CARD", v.Session.Key))
-	w.ok(w.offers.ReleaseSession(ctx, w.c, "CARD", v.Session.Key))
+	w.ok(w.redemption.ReleaseSession(ctx, w.c, "CARD", v.Session.Key))
+	w.ok(w.redemption.ReleaseSession(ctx, w.c, "CARD", v.Session.Key))
 	w.shop().Redeem("CARD", `,"order":{"amount":1}`)
 	w.shop().Declined("ONE", `,"order":{"amount":1}`, wire.KeyLockedBySession) // released is one code
-	w.ok(w.offers.ReleaseSession(ctx, w.c, "ONE", v.Session.Key))
+	w.ok(w.redemption.ReleaseSession(ctx, w.c, "ONE", v.Session.Key))
 	w.shop().Redeem("ONE", `,"order":{"amount":1}`)
-	w.wants(w.offers.ReleaseSession(ctx, w.c, "NONE", "x"), wire.KeyNotFound)
+	w.wants(w.redemption.ReleaseSession(ctx, w.c, "NONE", "x"), wire.KeyNotFound)
 }
 
 // Without it: one customer could hold back every code of a sale.
@@ -109,8 +109,8 @@ func TestReadOnlyCallerCannotReserve(t *testing.T) {
 	f := func(more, key string) {
 		t.Helper()
 		var out wire.ValidationResponse
-		w.wants(w.offers.Validate(context.Background(), viewer, basetest.Request(t, "LAST", more), &out), key)
-		_, err := w.offers.ValidateVoucher(context.Background(), viewer, "LAST", basetest.Request(t, "LAST", more))
+		w.wants(w.redemption.Validate(context.Background(), viewer, basetest.Request(t, "LAST", more), &out), key)
+		_, err := w.redemption.ValidateVoucher(context.Background(), viewer, "LAST", basetest.Request(t, "LAST", more))
 		w.wants(err, key)
 	}
 	f(lock("x", 600)+`,"customer":{"source_id":"ann","email":"ann@example.com"}`, wire.KeyForbidden)

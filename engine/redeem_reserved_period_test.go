@@ -30,10 +30,10 @@ func TestReservationsStayValidAfterMidnight(t *testing.T) {
 	w.shop().Declined("DAY", lock("bob", 600), wire.KeyQuantityExceeded)
 	backup := w.shop().Redeem("DAY", reserved)
 	w.shop().Declined("DAY", reserved, wire.KeyQuantityExceeded) // it was used up
-	_, err := w.offers.Rollback(ctx, w.c, backup.ID, &wire.RollbackRequest{})
+	_, err := w.orders.Rollback(ctx, w.c, backup.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Declined("DAY", order, wire.KeyQuantityExceeded)
-	_, err = w.offers.Rollback(ctx, w.c, today.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.c, today.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	w.shop().Redeem("DAY", order)
 }

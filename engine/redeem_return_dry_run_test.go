@@ -21,7 +21,7 @@ func TestReturnsAreTriedOut(t *testing.T) {
 	ask := func(key string, dry bool) (*wire.Return, error) {
 		req := goodsOf("mug", 1, "")
 		req.Dry = dry
-		return w.offers.Return(ctx, w.shop().Keyed(key), r.ID, req)
+		return w.orders.Return(ctx, w.shop().Keyed(key), r.ID, req)
 	}
 	for range 5 { // more often than there are mugs
 		out, err := ask("back", true)
@@ -50,7 +50,7 @@ func TestReturnsAreTriedOut(t *testing.T) {
 	}
 	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":3600}`))
 	w.ok(err)
-	_, err = w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	for _, dry := range []bool{true, false} {
 		_, err = ask("over", dry)
@@ -68,7 +68,7 @@ func TestATriedReturnNamesTheTier(t *testing.T) {
 	for _, dry := range []bool{true, false} {
 		req := goodsOf("mug", 4, "")
 		req.Dry = dry
-		out, err := w.offers.Return(t.Context(), w.c, r.Parent.ID, req)
+		out, err := w.orders.Return(t.Context(), w.c, r.Parent.ID, req)
 		if w.ok(err); len(out.Redemptions) != 2 || out.Redemptions[0].TierID != tier || out.Redemptions[0].VoucherID != "" || out.Redemptions[1].Code != "CODE" {
 			t.Errorf("dry %v: %s", dry, jsonOf(t, out))
 		}

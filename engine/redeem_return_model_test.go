@@ -134,9 +134,9 @@ func (s *shop) takeBack(o *sale, n int, all bool) {
 	}
 	ctx, c := context.Background(), s.shop().Keyed(fmt.Sprint("return-", n))
 	req.Dry = true
-	tried, refusal := s.offers.Return(ctx, c, o.id, req)
+	tried, refusal := s.orders.Return(ctx, c, o.id, req)
 	req.Dry = false
-	out, err := s.offers.Return(ctx, c, o.id, req)
+	out, err := s.orders.Return(ctx, c, o.id, req)
 	if o.over() {
 		s.wants(refusal, wire.KeyAlreadyRolledBack)
 		s.wants(err, wire.KeyAlreadyRolledBack)
@@ -168,7 +168,7 @@ func (s *shop) takeBack(o *sale, n int, all bool) {
 		s.moved(u, back)
 	}
 	s.answers[out.ID] = s.read(out.ID)
-	again, err := s.offers.Return(ctx, c, o.id, req)
+	again, err := s.orders.Return(ctx, c, o.id, req)
 	s.ok(err)
 	if !again.Replayed {
 		s.t.Fatalf("a retry moved something: %+v", again)
@@ -195,7 +195,7 @@ func (s *shop) foretold(tried *wire.Return, err error, out *wire.Return) {
 
 func (s *shop) read(id string) string {
 	s.t.Helper()
-	entry, err := s.offers.Redemption(context.Background(), s.c, id)
+	entry, err := s.orders.Redemption(context.Background(), s.c, id)
 	s.ok(err)
 	return jsonOf(s.t, entry)
 }
@@ -212,7 +212,7 @@ func jsonOf(t testing.TB, v any) string {
 // cancel rolls the whole order back.
 func (s *shop) cancel(o *sale) {
 	s.t.Helper()
-	_, err := s.offers.Rollbacks(context.Background(), s.c, o.id, &wire.RollbackRequest{})
+	_, err := s.orders.Rollbacks(context.Background(), s.c, o.id, &wire.RollbackRequest{})
 	if o.over() {
 		s.wants(err, wire.KeyAlreadyRolledBack)
 		return
@@ -233,7 +233,7 @@ func (s *shop) refund(o *sale) {
 		back = 1 + s.rng.Int64N(u.left)
 		req.Amount = wire.Some(back)
 	}
-	_, err := s.offers.Rollback(context.Background(), s.c, u.id, req)
+	_, err := s.orders.Rollback(context.Background(), s.c, u.id, req)
 	if u.over {
 		s.wants(err, wire.KeyAlreadyRolledBack)
 		return

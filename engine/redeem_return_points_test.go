@@ -17,7 +17,7 @@ func TestReturnsOfOrdersWithPoints(t *testing.T) {
 	for _, codes := range []string{"P 100", "P 100 Q 50"} {
 		sold := w.spend(codes, wardrobe[:len(wardrobe)-1]+`,"currency":"EUR"}`)
 		for i, policy := range []string{wire.PolicyKeep, wire.PolicyRecompute} {
-			out, err := w.offers.Return(ctx, w.c, sold.Redemptions[0].ID, goodsOf("shirt", 1, policy))
+			out, err := w.orders.Return(ctx, w.c, sold.Redemptions[0].ID, goodsOf("shirt", 1, policy))
 			w.ok(err)
 			if out.Currency != "EUR" || out.Amount != 2000 || out.RefundableAmount != 8000-2000*int64(i) || len(out.Redemptions) != 0 {
 				t.Errorf("%s, %s: %+v", codes, policy, out)

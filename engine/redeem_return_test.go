@@ -11,7 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,7 +33,7 @@ func TestReturnsByPolicy(t *testing.T) {
 		t.Helper()
 		w.shop().Create(code, `{"redemption":{"quantity":null},"discount":`+discount+`}`)
 		for policy, want := range map[string]int64{"": keep, wire.PolicyKeep: keep, wire.PolicyRecompute: recompute} { // order: each for itself
-			out, err := w.offers.Return(context.Background(), w.c, w.shop().Redeem(code, wardrobe).ID, goodsOf("jacket", 1, policy))
+			out, err := w.orders.Return(context.Background(), w.c, w.shop().Redeem(code, wardrobe).ID, goodsOf("jacket", 1, policy))
 			w.ok(err)
 			if out.Amount != want {
 				t.Errorf("%s %s refunds %d, want %d", code, policy, out.Amount, want)
@@ -53,7 +54,7 @@ func TestReturnsWithoutLines(t *testing.T) {
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
 	r := w.shop().Redeem("TEN", `,"order":{"amount":1000}`)
 	for _, policy := range []string{wire.PolicyRecompute, wire.PolicyKeep} {
-		out, err := w.offers.Return(ctx, w.shop().Keyed("all"+policy), r.ID, &wire.ReturnRequest{Rest: true, Policy: policy})
+		out, err := w.orders.Return(ctx, w.shop().Keyed("all"+policy), r.ID, &wire.ReturnRequest{Rest: true, Policy: policy})
 		if policy == wire.PolicyKeep {
 			w.wants(err, wire.KeyInvalidRollbackParams)
 		} else if w.ok(err); out.Amount != 900 || out.RestAmount != 900 || out.RefundableAmount != 0 || out.Redemptions[0].DiscountAmount.Value != 100 {
@@ -64,7 +65,7 @@ func TestReturnsWithoutLines(t *testing.T) {
 	pay.Redeemables[0].Gift.Credits = wire.Some[int64](300)
 	var paid wire.RedeemResponse
 	w.ok(w.Redeem(ctx, w.c, pay, &paid))
-	out, err := w.offers.Return(ctx, w.c, paid.Redemptions[0].ID, &wire.ReturnRequest{Rest: true})
+	out, err := w.orders.Return(ctx, w.c, paid.Redemptions[0].ID, &wire.ReturnRequest{Rest: true})
 	w.ok(err)
 	if out.Amount != 0 || out.Redemptions[0].Gift.Amount != 300 {
 		t.Errorf("%+v", out)
@@ -88,7 +89,7 @@ func TestReturnsKnowTheDiscountOfThen(t *testing.T) {
 	if now := w.shop().Redeem("OFF", wardrobe); now.Order.TotalAmount != 1000 {
 		t.Fatalf("the discount is not another: %+v", now.Order)
 	}
-	out, err := w.offers.Return(ctx, w.c, r.ID, goodsOf("jacket", 1, wire.PolicyRecompute))
+	out, err := w.orders.Return(ctx, w.c, r.ID, goodsOf("jacket", 1, wire.PolicyRecompute))
 	w.ok(err)
 	if out.Amount != 6000 || out.RefundableAmount != 3000 {
 		t.Errorf("%+v", out)
@@ -102,7 +103,7 @@ func TestReturnsByEitherIDOfAProduct(t *testing.T) {
 	ctx := context.Background()
 	var ids []string
 	for _, name := range []string{"mug", "pan"} {
-		p, err := w.offers.PutProduct(ctx, w.c, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"`+name+`","price":700}`))
+		p, err := w.campaigns.PutProduct(ctx, w.c, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"`+name+`","price":700}`))
 		w.ok(err)
 		ids = append(ids, p.ID)
 	}
@@ -111,7 +112,7 @@ func TestReturnsByEitherIDOfAProduct(t *testing.T) {
 	for line, names := range [][]string{{"pan", ids[1]}, {"mug", ids[0]}} {
 		for _, name := range names {
 			for _, asked := range []wire.ReturnItem{{ProductID: name}, {SourceID: name}} {
-				out, err := w.offers.Return(ctx, w.c, r.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{asked}, Dry: true})
+				out, err := w.orders.Return(ctx, w.c, r.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{asked}, Dry: true})
 				if w.ok(err); out.Items[0].Line != int64(line) || out.Amount != int64(700*(1-line)) {
 					t.Errorf("%+v: %+v", asked, out)
 				}
@@ -128,7 +129,7 @@ func TestReturnsAreRejected(t *testing.T) {
 	r := w.shop().Redeem("TEN", strings.Replace(wardrobe, `"jacket"`, `"shirt","source_id":"blue"`, 1))
 	f := func(body, key, field string) {
 		t.Helper()
-		_, err := w.offers.Return(ctx, w.c, r.ID, basetest.Decode[wire.ReturnRequest](t, body))
+		_, err := w.orders.Return(ctx, w.c, r.ID, basetest.Decode[wire.ReturnRequest](t, body))
 		w.wants(err, key)
 		if e, ok := err.(*wire.Error); ok && e.Field != field {
 			t.Errorf("%s: %+v", body, e)
@@ -145,17 +146,17 @@ func TestReturnsAreRejected(t *testing.T) {
 	f(`{"items":[{"product_id":"shirt","source_id":"blue"}],"rest":true}`, "", "")
 	f(`{"items":[{"line":0}]}`, bad, "items[0].quantity")
 	f(`{"items":[{"line":1}],"rest":true}`, bad, "rest")
-	_, err := w.offers.Return(ctx, w.c, "r_0000000000000000", goodsOf("shirt", 1, ""))
+	_, err := w.orders.Return(ctx, w.c, "r_0000000000000000", goodsOf("shirt", 1, ""))
 	w.wants(err, wire.KeyNotFound)
 	again := &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](1)}}}
-	_, err = w.offers.Return(ctx, w.shop().Keyed("back"), r.ID, again)
+	_, err = w.orders.Return(ctx, w.shop().Keyed("back"), r.ID, again)
 	w.ok(err)
 	for _, units := range []int64{1, 2} { // there still, and not any more
 		again.Items[0].Quantity, again.Reason = wire.Some(units), "torn"
-		_, err = w.offers.Return(ctx, w.shop().Keyed("back"), r.ID, again)
+		_, err = w.orders.Return(ctx, w.shop().Keyed("back"), r.ID, again)
 		w.wants(err, wire.KeyIdempotencyKeyConflict)
 	}
-	_, err = w.offers.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 	w.ok(err)
 	f(`{"items":[{"line":1}]}`, wire.KeyAlreadyRolledBack, "")
 	if w.used("TEN") != 0 {
@@ -174,7 +175,7 @@ func TestReturnsGiveBudgetsTheirs(t *testing.T) {
 	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	back := func(product string, units int64) {
 		t.Helper()
-		_, err := w.offers.Return(ctx, w.c, first.ID, goodsOf(product, units, ""))
+		_, err := w.orders.Return(ctx, w.c, first.ID, goodsOf(product, units, ""))
 		w.ok(err)
 	}
 	back("jacket", 1)
@@ -187,7 +188,7 @@ func TestReturnsGiveBudgetsTheirs(t *testing.T) {
 	w.advance(day)
 	w.shop().Redeem("DAY", wardrobe)
 	w.shop().Redeem("DAY", wardrobe)
-	_, err := w.offers.Return(ctx, w.c, third.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}, {Line: wire.Some[int64](1), Quantity: wire.Some[int64](2)}}})
+	_, err := w.orders.Return(ctx, w.c, third.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}, {Line: wire.Some[int64](1), Quantity: wire.Some[int64](2)}}})
 	w.ok(err)
 	w.shop().Declined("DAY", wardrobe, wire.KeyBudgetExceeded)
 	if w.used("DAY") != 5 {
@@ -209,7 +210,7 @@ func TestReturnsMeetRollbacks(t *testing.T) {
 		for g := range refunds {
 			wg.Go(func() {
 				for i := range 3 {
-					out, err := w.offers.Return(ctx, w.shop().Keyed(fmt.Sprint("g", n, g, i)), names[i], goodsOf("mug", 1, ""))
+					out, err := w.orders.Return(ctx, w.shop().Keyed(fmt.Sprint("g", n, g, i)), names[i], goodsOf("mug", 1, ""))
 					switch {
 					case err == nil:
 						refunds[g] += out.Amount
@@ -220,14 +221,14 @@ func TestReturnsMeetRollbacks(t *testing.T) {
 			})
 		}
 		wg.Go(func() {
-			_, err := w.offers.Rollback(ctx, w.c, r.Redemptions[1].ID, &wire.RollbackRequest{Amount: wire.Some[int64](700)})
+			_, err := w.orders.Rollback(ctx, w.c, r.Redemptions[1].ID, &wire.RollbackRequest{Amount: wire.Some[int64](700)})
 			if key := basetest.KeyOf(err); err != nil && key != wire.KeyInvalidRollbackParams && key != wire.KeyAlreadyRolledBack {
 				t.Errorf("%v", err)
 			}
 		})
 		if n%2 == 0 {
 			wg.Go(func() {
-				if _, err := w.offers.Rollbacks(ctx, w.c, r.Parent.ID, &wire.RollbackRequest{}); err != nil {
+				if _, err := w.orders.Rollbacks(ctx, w.c, r.Parent.ID, &wire.RollbackRequest{}); err != nil {
 					t.Errorf("%v", err)
 				}
 			})
@@ -254,9 +255,9 @@ func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
 		if !state.Record(seq, &rec) || rec.Kind != shard.KindRedeem {
 			continue
 		}
-		want, err := offers.OrderOf(&rec)
+		want, err := render.OrderOf(&rec)
 		s.ok(err)
-		steps, err := offers.ReadSingleSteps(&rec)
+		steps, err := orderstate.ReadSingleSteps(&rec)
 		s.ok(err)
 		got, err := steps.RenderFinal()
 		s.ok(err)

@@ -29,11 +29,11 @@ func TestItemsAreReturnedOnceHoweverManyRequestsRedeemed(t *testing.T) {
 					t.Helper()
 					req := goodsOf(product, units, policy)
 					req.Dry = true
-					tried, err := w.offers.Return(ctx, w.shop().Keyed(key), ids[at], req)
+					tried, err := w.orders.Return(ctx, w.shop().Keyed(key), ids[at], req)
 					w.ok(err)
 					req.Dry = false
 					for _, replayed := range []bool{false, true} {
-						out, err := w.offers.Return(ctx, w.shop().Keyed(key), ids[at], req)
+						out, err := w.orders.Return(ctx, w.shop().Keyed(key), ids[at], req)
 						if w.ok(err); out.Amount != want || tried.Amount != want || out.Replayed != replayed || len(out.Redemptions) != 2 {
 							t.Errorf("%s refunds %+v, want %d", key, out, want)
 						}
@@ -50,7 +50,7 @@ func TestItemsAreReturnedOnceHoweverManyRequestsRedeemed(t *testing.T) {
 					back("sofa", first, "sofa", 1, 300000, 180000)
 				}
 				for at := range ids {
-					_, err := w.offers.Return(ctx, w.shop().Keyed("again"), ids[at], goodsOf("sofa", 1, policy))
+					_, err := w.orders.Return(ctx, w.shop().Keyed("again"), ids[at], goodsOf("sofa", 1, policy))
 					w.wants(err, wire.KeyInvalidRollbackParams)
 				}
 				w.reopen()
@@ -61,9 +61,9 @@ func TestItemsAreReturnedOnceHoweverManyRequestsRedeemed(t *testing.T) {
 				} else {
 					back("chairs", 1-first, "chair", 4, 0, 500000)
 				}
-				_, err := w.offers.Return(ctx, w.shop().Keyed("again"), ids[first], goodsOf("chair", 1, policy))
+				_, err := w.orders.Return(ctx, w.shop().Keyed("again"), ids[first], goodsOf("chair", 1, policy))
 				w.wants(err, wire.KeyInvalidRollbackParams)
-				shown, err := w.offers.Order(ctx, w.c, "o-1") // it asks for no money again
+				shown, err := w.orders.Order(ctx, w.c, "o-1") // it asks for no money again
 				if w.ok(err); shown.TotalAmount == 0 || shown.TotalAmount != shown.ReturnedAmount.Value {
 					t.Errorf("after all came back: %s", jsonOf(t, shown))
 				}
@@ -74,7 +74,7 @@ func TestItemsAreReturnedOnceHoweverManyRequestsRedeemed(t *testing.T) {
 
 func (w *world) readReturn(id string) string {
 	w.t.Helper()
-	entry, err := w.offers.Redemption(context.Background(), w.c, id)
+	entry, err := w.orders.Redemption(context.Background(), w.c, id)
 	w.ok(err)
 	return jsonOf(w.t, entry.Return)
 }
@@ -107,7 +107,7 @@ func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
 				id = out.Parent.ID
 			}
 			if rng.IntN(5) == 0 { // the payment failed
-				_, err := w.offers.Rollbacks(ctx, w.c, id, &wire.RollbackRequest{})
+				_, err := w.orders.Rollbacks(ctx, w.c, id, &wire.RollbackRequest{})
 				w.ok(err)
 				continue
 			}
@@ -116,7 +116,7 @@ func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
 		if len(ids) == 0 {
 			continue
 		}
-		sold, err := w.offers.Order(ctx, w.c, fmt.Sprint("o-", n))
+		sold, err := w.orders.Order(ctx, w.c, fmt.Sprint("o-", n))
 		w.ok(err)
 		refunded, left := int64(0), []int64{sold.Items[0].Quantity.Value, 1}
 		for step := 0; left[0]+left[1] > 0; step++ {
@@ -127,7 +127,7 @@ func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
 			left[line]--
 			req := &wire.ReturnRequest{Policy: []string{wire.PolicyKeep, wire.PolicyRecompute}[rng.IntN(2)],
 				Items: []wire.ReturnItem{{Line: wire.Some(int64(line))}}, Rest: left[0]+left[1] == 0}
-			out, err := w.offers.Return(ctx, w.shop().Keyed(fmt.Sprint("back", n, step)), ids[rng.IntN(len(ids))], req)
+			out, err := w.orders.Return(ctx, w.shop().Keyed(fmt.Sprint("back", n, step)), ids[rng.IntN(len(ids))], req)
 			if err != nil {
 				t.Fatalf("%v after %v of %s: %v", req, left, jsonOf(t, sold), err)
 			}
@@ -142,9 +142,9 @@ func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
 			w.ledger(card, 900)
 		}
 		for _, id := range ids {
-			_, err := w.offers.Return(ctx, w.c, id, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}})
+			_, err := w.orders.Return(ctx, w.c, id, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}})
 			w.wants(err, wire.KeyInvalidRollbackParams)
-			_, err = w.offers.Rollbacks(ctx, w.c, id, &wire.RollbackRequest{})
+			_, err = w.orders.Rollbacks(ctx, w.c, id, &wire.RollbackRequest{})
 			w.ok(err)
 		}
 		for _, card := range cards {

@@ -57,7 +57,7 @@ func TestRulesAboutSegmentsAndCollections(t *testing.T) {
 	w.shop().Declined("BOTH", order("shoe", "6"), wire.KeyCustomerRulesViolated)
 	w.shop().Redeem("SUMMER", order("shoe", "1"))
 	w.shop().Declined("SUMMER", order("sock", "1"), wire.KeyOrderRulesViolated)
-	w.ok(w.offers.DeleteSegment(t.Context(), w.c, regulars.ID))
+	w.ok(w.customers.DeleteSegment(t.Context(), w.c, regulars.ID))
 	w.shop().Declined("BOTH", order("shoe", "7"), wire.KeyCustomerRulesViolated)
 	w.changeRule(both.ID, `{"1":{"name":"customer.segment","conditions":{"$not_in":["regulars"]}}}`)
 	w.shop().Declined("BOTH", order("shoe", "7"), wire.KeyCustomerRulesViolated) // nobody can say
@@ -94,12 +94,12 @@ func TestRulesNameCollectionsInPlainWords(t *testing.T) {
 	f("any", `"$is":["Snacks"]`, "Snacks", "bread") // a product goes before a collection of its name
 	f("any", `"$is":[{"object":"products_collection","id":"Snacks"}]`, "bread", "Snacks")
 
-	w.ok(w.offers.DeleteProductCollection(t.Context(), w.c, "Drinks"))
+	w.ok(w.campaigns.DeleteProductCollection(t.Context(), w.c, "Drinks"))
 	w.shop().Declined("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated) // nobody can say what was in it
 	w.shop().Declined("C4", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated)
 	_, err := w.shop().Collection(`{"name":"Drinks","products":[{"id":"bread","object":"product"}]}`)
 	w.ok(err)
 	w.shop().Redeem("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`)
-	w.ok(w.offers.DeleteProductCollection(t.Context(), w.c, "Drinks"))
+	w.ok(w.campaigns.DeleteProductCollection(t.Context(), w.c, "Drinks"))
 	w.shop().Declined("C1", `,"order":{"items":[{"source_id":"tea","amount":1000}]}`, wire.KeyOrderRulesViolated)
 }

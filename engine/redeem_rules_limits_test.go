@@ -33,7 +33,7 @@ func TestRulesThatCount(t *testing.T) {
 			w.shop().Declined(name+"-B", bob, wire.KeyRedemptionRulesViolated)
 		}
 		w.shop().Redeem(name+"-A", `,"order":{"amount":5000},"customer":{"source_id":"ann"}`) // by the other rule, and it counts
-		_, err := w.offers.Rollback(t.Context(), w.c, last.ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollback(t.Context(), w.c, last.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		w.shop().Declined(name+"-A", ann, wire.KeyRedemptionRulesViolated)
 	}

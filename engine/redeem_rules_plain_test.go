@@ -330,7 +330,7 @@ func TestPlainReadingOfRules(t *testing.T) {
 			past.here, past.all = append(past.here, use), append(past.all, use)
 			if rng.IntN(4) == 0 {
 				back := pick(rng, past.here...)
-				_, err := w.offers.Rollback(t.Context(), w.c, back.id, &wire.RollbackRequest{})
+				_, err := w.orders.Rollback(t.Context(), w.c, back.id, &wire.RollbackRequest{})
 				w.ok(err)
 				gone := func(u plainUse) bool { return u.id == back.id }
 				past.here, past.all = slices.DeleteFunc(past.here, gone), slices.DeleteFunc(past.all, gone)

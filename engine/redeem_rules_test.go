@@ -14,19 +14,19 @@ import (
 
 func (w *world) rule(rules string) *wire.ValidationRule {
 	w.t.Helper()
-	out, err := w.offers.CreateValidationRule(context.Background(), w.c, basetest.Decode[wire.ValidationRuleCreate](w.t, `{"name":"r","rules":`+rules+`}`))
+	out, err := w.campaigns.CreateValidationRule(context.Background(), w.c, basetest.Decode[wire.ValidationRuleCreate](w.t, `{"name":"r","rules":`+rules+`}`))
 	w.ok(err)
 	return out
 }
 
 func (w *world) changeRule(id, rules string) {
 	w.t.Helper()
-	_, err := w.offers.UpdateValidationRule(context.Background(), w.c, id, basetest.Decode[wire.ValidationRuleUpdate](w.t, `{"rules":`+rules+`}`))
+	_, err := w.campaigns.UpdateValidationRule(context.Background(), w.c, id, basetest.Decode[wire.ValidationRuleUpdate](w.t, `{"rules":`+rules+`}`))
 	w.ok(err)
 }
 
 func (w *world) assign(key, rule, campaign string) (*wire.RuleAssignment, error) {
-	return w.offers.AssignValidationRule(context.Background(), w.shop().Keyed(key), rule,
+	return w.campaigns.AssignValidationRule(context.Background(), w.shop().Keyed(key), rule,
 		&wire.ValidationRuleAssign{RelatedObjectType: wire.ObjectCampaign, RelatedObjectID: campaign})
 }
 
@@ -61,7 +61,7 @@ func TestCampaignsFollowTheirRules(t *testing.T) {
 		dry.Dry = true
 		w.wants(w.Redeem(t.Context(), w.c, dry, new(wire.RedeemResponse)), wire.KeyOrderRulesViolated)
 
-		e, err := w.offers.Explain(t.Context(), w.c, basetest.Request(t, "SHOES", under50))
+		e, err := w.redemption.Explain(t.Context(), w.c, basetest.Request(t, "SHOES", under50))
 		w.ok(err)
 		text, err := json.Marshal(e.Checks)
 		w.ok(err)
@@ -148,16 +148,16 @@ func TestRulesAreKept(t *testing.T) {
 	if e := w.shop().Declined("SHOES", order50, wire.KeyOrderRulesViolated); e.Details != "order.amount is 5000; expected: at least 9000" {
 		t.Error(e)
 	}
-	w.wants(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
-	list, err := w.offers.ValidationRuleAssignments(t.Context(), w.c, rule.ID, Page{})
+	w.wants(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
+	list, err := w.campaigns.ValidationRuleAssignments(t.Context(), w.c, rule.ID, Page{})
 	w.ok(err)
 	if list.Total != 1 || list.Data[0].RelatedObjectID != campaign.ID || list.Data[0].RuleID != rule.ID {
 		t.Fatalf("%+v", list)
 	}
-	w.ok(w.offers.UnassignValidationRule(t.Context(), w.c, rule.ID, list.Data[0].ID))
+	w.ok(w.campaigns.UnassignValidationRule(t.Context(), w.c, rule.ID, list.Data[0].ID))
 	w.shop().Redeem("SHOES", under50)
-	w.ok(w.offers.DeleteValidationRule(t.Context(), w.c, rule.ID))
-	_, err = w.offers.ValidationRule(t.Context(), w.c, rule.ID)
+	w.ok(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule.ID))
+	_, err = w.campaigns.ValidationRule(t.Context(), w.c, rule.ID)
 	w.wants(err, wire.KeyNotFound)
 }
 
@@ -168,22 +168,22 @@ func TestRetriesAboutRules(t *testing.T) {
 	rule := w.rule(from50).ID
 	campaign := w.shop().TenPercent("Shoes", "", "")
 	body := basetest.Decode[wire.CampaignCreate](t, `{"name":"Other","validation_rules":["`+rule+`"],"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
-	other, err := w.offers.CreateCampaign(t.Context(), w.shop().Keyed("other"), body)
+	other, err := w.campaigns.CreateCampaign(t.Context(), w.shop().Keyed("other"), body)
 	w.ok(err)
 	first, err := w.assign("shoes", rule, "Shoes")
 	w.ok(err)
-	w.ok(w.offers.UnassignValidationRule(t.Context(), w.c, rule, first.ID))
+	w.ok(w.campaigns.UnassignValidationRule(t.Context(), w.c, rule, first.ID))
 	for _, id := range []string{campaign.ID, other.ID} {
-		_, err = w.offers.DeleteCampaign(t.Context(), w.c, id)
+		_, err = w.campaigns.DeleteCampaign(t.Context(), w.c, id)
 		w.ok(err)
 	}
-	w.ok(w.offers.DeleteValidationRule(t.Context(), w.c, rule))
+	w.ok(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule))
 	again, err := w.assign("shoes", rule, "Shoes")
 	w.ok(err)
 	if *again != *first {
 		t.Errorf("%+v, then %+v", first, again)
 	}
-	twice, err := w.offers.CreateCampaign(t.Context(), w.shop().Keyed("other"), body)
+	twice, err := w.campaigns.CreateCampaign(t.Context(), w.shop().Keyed("other"), body)
 	w.ok(err)
 	if twice.ID != other.ID {
 		t.Errorf("%s, then %s", other.ID, twice.ID)
@@ -203,13 +203,13 @@ func TestCampaignsAreSentBackWithTheirRules(t *testing.T) {
 	if !strings.Contains(string(text), `"rule_id":"`+rule+`"`) {
 		t.Errorf("%s does not name its rule", text)
 	}
-	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, string(text)))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, string(text)))
 	w.ok(err)
-	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"object":"list","data":[],"total":0}}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"object":"list","data":[],"total":0}}`))
 	w.wants(err, wire.KeyNotSupported)
 	w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 	w.shop().TenPercent("Plain", "", "")
-	_, err = w.offers.UpdateCampaign(t.Context(), w.c, "Plain", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"data":[{"rule_id":"`+rule+`"}]}}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Plain", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"data":[{"rule_id":"`+rule+`"}]}}`))
 	w.wants(err, wire.KeyNotSupported)
 }
 
@@ -221,7 +221,7 @@ func TestRulesByDate(t *testing.T) {
 	second := w.rule(from50)
 	w.advance(1000)
 	w.rule(from50)
-	list, err := w.offers.ValidationRules(t.Context(), w.c, Page{}.Between(second.CreatedAt, second.CreatedAt+1))
+	list, err := w.campaigns.ValidationRules(t.Context(), w.c, Page{}.Between(second.CreatedAt, second.CreatedAt+1))
 	if w.ok(err); len(list.Data) != 1 || list.Data[0].ID != second.ID {
 		t.Errorf("%+v", list.Data)
 	}

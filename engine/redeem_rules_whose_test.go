@@ -27,7 +27,7 @@ func TestDeclineDoesNotRevealOwner(t *testing.T) {
 			t.Errorf("%s: %q", condition, e.Details)
 		}
 		for _, caller := range []Caller{w.c.Caller, till} {
-			x, err := w.offers.Explain(t.Context(), Call{Caller: caller}, basetest.Request(t, code, stranger))
+			x, err := w.redemption.Explain(t.Context(), Call{Caller: caller}, basetest.Request(t, code, stranger))
 			w.ok(err)
 			for _, check := range x.Checks {
 				if hides := !strings.Contains(check.Wanted, "secret"); strings.HasPrefix(check.Name, "rule 1") && hides != (caller.Role == RoleCheckout) {

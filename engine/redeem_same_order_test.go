@@ -20,7 +20,7 @@ func onOrder(number, consents string) string {
 // orderIs fails unless the order costs so much, of which so much is to be paid, and has so many lines.
 func (w *world) orderIs(number string, amount, left int64, lines int) {
 	w.t.Helper()
-	o, err := w.offers.Order(w.t.Context(), w.c, number)
+	o, err := w.orders.Order(w.t.Context(), w.c, number)
 	if w.ok(err); o.Amount != amount || o.TotalAmount != left || len(o.Items) != lines {
 		w.t.Errorf("%s costs %d, %d to pay, with %d lines; want %d, %d and %d", number, o.Amount, o.TotalAmount, len(o.Items), amount, left, lines)
 	}
@@ -147,7 +147,7 @@ func TestAnOrderThatIsPlacedAgainHasNoReturns(t *testing.T) {
 	}
 	returned := func(want int64) {
 		t.Helper()
-		o, err := w.offers.Order(t.Context(), w.c, "o-1")
+		o, err := w.orders.Order(t.Context(), w.c, "o-1")
 		if w.ok(err); o.ReturnedAmount.Or(0) != want {
 			t.Errorf("goods for %d came back, want %d", o.ReturnedAmount.Or(0), want)
 		}

@@ -70,7 +70,7 @@ func TestSchedulesOfCampaignsAreKept(t *testing.T) {
 		}
 	}
 	edit := func(body string) (*wire.Campaign, error) {
-		return w.offers.UpdateCampaign(t.Context(), w.c, "Days", basetest.Decode[wire.CampaignUpdate](t, body))
+		return w.campaigns.UpdateCampaign(t.Context(), w.c, "Days", basetest.Decode[wire.CampaignUpdate](t, body))
 	}
 	const hours = `"validity_hours":{"daily":[{"start_time":"08:00","expiration_time":"20:00"}]}`
 	made := w.shop().TenPercent("Days", `,"validity_day_of_week":[1,2],`+hours, "")
@@ -81,13 +81,13 @@ func TestSchedulesOfCampaignsAreKept(t *testing.T) {
 	_, err = edit(`{"validity_day_of_week":[9]}`)
 	w.wants(err, wire.KeyInvalidCampaignParams)
 	w.reopen()
-	out, err = w.offers.Campaign(t.Context(), w.c, "Days")
+	out, err = w.campaigns.Campaign(t.Context(), w.c, "Days")
 	w.ok(err)
 	shown("opened again", out, `{"validity_day_of_week":[5],`+hours+`}`)
 	out, err = edit(`{"validity_day_of_week":null,"validity_hours":null}`)
 	w.ok(err)
 	shown("cleared", out, `{}`)
-	if _, err := w.offers.CreateCampaign(t.Context(), w.c, basetest.Decode[wire.CampaignCreate](t,
+	if _, err := w.campaigns.CreateCampaign(t.Context(), w.c, basetest.Decode[wire.CampaignCreate](t,
 		`{"name":"Never","validity_timeframe":{"interval":"P1D","duration":"P2D"},`+limitedVoucher+`}`)); basetest.KeyOf(err) != wire.KeyInvalidCampaignParams {
 		t.Errorf("a day that lasts two: %v", err)
 	}

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,7 +53,7 @@ func TestCodesByTwoRequestsAreComputedAsByOne(t *testing.T) {
 						t.Errorf("%s, then %s on %d: %s leaves %s, together %s", first, second, i, way, left, want)
 					}
 				}
-				shown, err := w.offers.Order(t.Context(), w.c, fmt.Sprint("apart-", n))
+				shown, err := w.orders.Order(t.Context(), w.c, fmt.Sprint("apart-", n))
 				if w.ok(err); shown.TotalAmount != whole.Order.TotalAmount {
 					t.Errorf("%s, then %s on %d: the order shows %d, together %d", first, second, i, shown.TotalAmount, whole.Order.TotalAmount)
 				}
@@ -122,7 +122,7 @@ func TestASecondCodeAfterTheFirstWasRolledBack(t *testing.T) {
 	w.rollBack(first.ID)
 	left("4", "A", 10000-2400-4560)
 	w.rollBack(second.ID)
-	back, err := w.offers.Return(t.Context(), w.c, second.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
+	back, err := w.orders.Return(t.Context(), w.c, second.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
 	if err == nil {
 		t.Errorf("goods came back for a redemption that was rolled back: %+v", back)
 	}
@@ -142,7 +142,7 @@ func TestASecondCodeAfterItemsWereReturned(t *testing.T) {
 	for code, left := range map[string]int64{"B": 1200, "CARD": 0} {
 		first, err := w.shop().Try("1"+code, "A", order(code, 4))
 		w.ok(err)
-		_, err = w.offers.Return(t.Context(), w.c, first.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
+		_, err = w.orders.Return(t.Context(), w.c, first.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
 		w.ok(err)
 		r, err := w.shop().Try("2"+code, code, order(code, 3))
 		if w.ok(err); r.Order.TotalAmount != left || r.Order.TotalAppliedDiscountAmount != 3000-left {
@@ -163,7 +163,7 @@ func TestItemsAreReturnedBehindTwoRequests(t *testing.T) {
 		r, err := w.shop().Try("2"+policy, "B"+policy, order)
 		w.ok(err)
 		for range 4 {
-			back, err := w.offers.Return(t.Context(), w.c, r.ID, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{ProductID: "mug"}}})
+			back, err := w.orders.Return(t.Context(), w.c, r.ID, &wire.ReturnRequest{Policy: policy, Items: []wire.ReturnItem{{ProductID: "mug"}}})
 			if w.ok(err); back.Amount != 400 {
 				t.Errorf("%s refunds %d, want 400", policy, back.Amount)
 			}
@@ -201,7 +201,7 @@ func TestCodesOfOneOrderAtOneInstant(t *testing.T) {
 			})
 		}
 		asking.Wait()
-		if shown, err := w.offers.Order(t.Context(), w.c, fmt.Sprint("o-", order)); err != nil || shown.TotalAmount != 100 {
+		if shown, err := w.orders.Order(t.Context(), w.c, fmt.Sprint("o-", order)); err != nil || shown.TotalAmount != 100 {
 			t.Fatalf("%+v, %v", shown, err)
 		}
 	}
@@ -213,16 +213,16 @@ func TestTheFirstRedemptionOnAnOrderIsKnownFromMemory(t *testing.T) {
 	suite.Serial(t)
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
-	p := offers.ProjectOf(&w.c, w.core.Catalog.View())
+	p := domain.ProjectOf(&w.c, w.core.Catalog.View())
 	check := func(when string) {
 		t.Helper()
 		for i := range 4 { // with each record the lists read some of what they have of before
 			w.shop().Redeem("TEN", shopOrderFor(fmt.Sprint(when, i), 10000))
-			w.ok(w.offers.AwaitViews(t.Context()))
+			w.ok(w.customers.AwaitViews(t.Context()))
 		}
 		has := func(number string) (found bool) {
 			var err error
-			allocs := testing.AllocsPerRun(20, func() { found, err = w.offers.Views.HasRedemptions(p.Ordinal, []byte(number)) })
+			allocs := testing.AllocsPerRun(20, func() { found, err = w.domain.Views.HasRedemptions(p.Ordinal, []byte(number)) })
 			if w.ok(err); !found && allocs > 0 {
 				t.Fatalf("%s: to know that %s is new takes %.0f allocations", when, number, allocs)
 			}

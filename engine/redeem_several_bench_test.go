@@ -40,7 +40,7 @@ func BenchmarkOrder(b *testing.B) {
 			b.RunParallel(func(pb *testing.PB) {
 				out := new(wire.RedeemResponse)
 				for pb.Next() {
-					w.ok(w.Engine.offers.Redeem(context.Background(), w.c, req, out))
+					w.ok(w.Engine.redemption.Redeem(context.Background(), w.c, req, out))
 				}
 			})
 		})

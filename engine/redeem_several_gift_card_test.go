@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,16 +30,16 @@ func TestCardsInAStack(t *testing.T) {
 		if r.Order.TotalAmount != 0 || r.Redemptions[1].Gift.Amount != 300 || r.Redemptions[2].Gift.Amount != 600 {
 			t.Fatalf("%s", r.AppendJSON(nil))
 		}
-		one, err := w.offers.Rollback(ctx, w.shop().Keyed("one"), r.Redemptions[1].ID, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
+		one, err := w.orders.Rollback(ctx, w.shop().Keyed("one"), r.Redemptions[1].ID, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
 		w.ok(err)
 		if one.Gift.Amount != 100 {
 			t.Errorf("%s", one.AppendJSON(nil))
 		}
 		w.ledger("C1", 100)
 		w.ledger("C2", 400)
-		_, err = w.offers.Rollbacks(ctx, w.shop().Keyed("all"), r.Parent.ID, &wire.RollbackRequest{Amount: wire.Some[int64](5)})
+		_, err = w.orders.Rollbacks(ctx, w.shop().Keyed("all"), r.Parent.ID, &wire.RollbackRequest{Amount: wire.Some[int64](5)})
 		w.wants(err, wire.KeyInvalidRollbackParams)
-		all, err := w.offers.Rollbacks(ctx, w.shop().Keyed("all"), r.Parent.ID, &wire.RollbackRequest{})
+		all, err := w.orders.Rollbacks(ctx, w.shop().Keyed("all"), r.Parent.ID, &wire.RollbackRequest{})
 		w.ok(err)
 		if len(all.Rollbacks) != 3 {
 			t.Errorf("%s", all.AppendJSON(nil))
@@ -84,7 +84,7 @@ func TestCodesOfSeveralShards(t *testing.T) {
 	for i := range 12 {
 		code := fmt.Sprint("X", i)
 		w.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":1}}`)
-		at := w.offers.Resolve(offers.ProjectOf(&w.c, w.core.Catalog.View()), code, nil).Group.Index
+		at := w.domain.Resolve(domain.ProjectOf(&w.c, w.core.Catalog.View()), code, nil).Group.Index
 		byShard[at] = append(byShard[at], code)
 	}
 	together, apart := "", ""
@@ -103,7 +103,7 @@ func TestCodesOfSeveralShards(t *testing.T) {
 	if again.Parent.ID != first.Parent.ID {
 		t.Error("another redemption")
 	}
-	_, err = w.offers.Rollbacks(context.Background(), w.c, first.Parent.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollbacks(context.Background(), w.c, first.Parent.ID, &wire.RollbackRequest{})
 	w.ok(err)
 }
 

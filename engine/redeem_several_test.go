@@ -39,7 +39,7 @@ func (w *world) redeemStack(codes, more string) *wire.RedeemResponse {
 func (w *world) validateStack(codes, more string) *wire.ValidationResponse {
 	w.t.Helper()
 	out := new(wire.ValidationResponse)
-	w.ok(w.offers.Validate(context.Background(), w.c, stack(w.t, codes, more), out))
+	w.ok(w.redemption.Validate(context.Background(), w.c, stack(w.t, codes, more), out))
 	return out
 }
 
@@ -68,7 +68,7 @@ func TestAnExclusiveCampaignGoesWithNoOtherDiscount(t *testing.T) {
 	f("ONE TWO", 4500)
 	f("CARD ONE ORDER", 4410)
 	f("OFF ORDER", 4900)
-	_, err := w.offers.UpdateCampaign(t.Context(), w.c, "Alone", &wire.CampaignUpdate{Exclusive: wire.Some(false)})
+	_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Alone", &wire.CampaignUpdate{Exclusive: wire.Some(false)})
 	w.ok(err)
 	f("ONE ORDER", 4400)
 }
@@ -125,19 +125,19 @@ func TestSeveralCodesAreOneStep(t *testing.T) {
 	}
 	w.wants(err, wire.KeyQuantityExceeded)
 
-	back, err := w.offers.Rollbacks(ctx, w.shop().Keyed("back"), first.Parent.ID, &wire.RollbackRequest{Reason: "changed mind"})
+	back, err := w.orders.Rollbacks(ctx, w.shop().Keyed("back"), first.Parent.ID, &wire.RollbackRequest{Reason: "changed mind"})
 	w.ok(err)
 	if len(back.Rollbacks) != 2 || back.Parent == nil || back.Order.Amount != 1000 || w.used("TEN") != 0 || w.used("OFF") != 0 {
 		t.Errorf("given back: %s", back.AppendJSON(nil))
 	}
-	repeated, err := w.offers.Rollbacks(ctx, w.shop().Keyed("back"), first.Parent.ID, &wire.RollbackRequest{Reason: "changed mind"})
+	repeated, err := w.orders.Rollbacks(ctx, w.shop().Keyed("back"), first.Parent.ID, &wire.RollbackRequest{Reason: "changed mind"})
 	w.ok(err)
 	if repeated.Parent.ID != back.Parent.ID || !repeated.Parent.Replayed {
 		t.Errorf("given back again: %s", repeated.AppendJSON(nil))
 	}
-	_, err = w.offers.Rollbacks(ctx, w.shop().Keyed("twice"), first.Parent.ID, &wire.RollbackRequest{})
+	_, err = w.orders.Rollbacks(ctx, w.shop().Keyed("twice"), first.Parent.ID, &wire.RollbackRequest{})
 	w.wants(err, wire.KeyAlreadyRolledBack)
-	got, err := w.offers.Redemption(ctx, w.c, first.Parent.ID)
+	got, err := w.orders.Redemption(ctx, w.c, first.Parent.ID)
 	w.ok(err)
 	if got.Redemption.Status != wire.StatusRolledBack {
 		t.Errorf("the parent is %s", got.Redemption.AppendJSON(nil))
@@ -155,8 +155,8 @@ func TestSeveralCodesAreOneStep(t *testing.T) {
 	if want := " succeeded;TEN succeeded;OFF succeeded; rollback;TEN rollback;OFF rollback;"; events != want {
 		t.Errorf("events: %q", events)
 	}
-	w.ok(w.offers.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
-	ann, err := w.offers.Customer(ctx, w.c, "ann")
+	w.ok(w.domain.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
+	ann, err := w.customers.Customer(ctx, w.c, "ann")
 	w.ok(err)
 	if ann.Summary.Orders.TotalAmount != 1000 { // the same order twice, with two codes each; the first was given back
 		t.Errorf("she has ordered for %d", ann.Summary.Orders.TotalAmount)

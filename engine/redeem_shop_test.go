@@ -78,7 +78,7 @@ func TestABurstOnOneCode(t *testing.T) {
 	}
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 	w.ok(req.Decode([]byte(`{"redemptions":[` + strings.Join(items, ",") + `]}`)))
-	w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+	w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 	won := 0
 	for i := range out.Results {
 		if r := &out.Results[i]; r.Error == nil {
@@ -124,7 +124,7 @@ func TestCancelledOrdersRollBack(t *testing.T) {
 	w.shop().Redeem("B", anOrder)
 	r := w.redeemStack("A B", anOrder)
 	for range 2 {
-		_, err := w.offers.Rollbacks(ctx, w.shop().Keyed("cancel"), r.Parent.ID, &wire.RollbackRequest{})
+		_, err := w.orders.Rollbacks(ctx, w.shop().Keyed("cancel"), r.Parent.ID, &wire.RollbackRequest{})
 		w.ok(err)
 	}
 	if w.used("A") != 0 || w.used("B") != 1 {
@@ -184,7 +184,7 @@ func TestUntouchedFieldsStay(t *testing.T) {
 	w := newWorld(t, 1)
 	made := w.shop().Create("DATED", `{"discount":{"type":"AMOUNT","amount_off":1},"expiration_date":"2027-06-30T23:59:59.999+02:00"}`)
 	for range 3 {
-		got, err := w.offers.UpdateVoucher(context.Background(), w.c, "DATED", basetest.Decode[wire.VoucherUpdate](t, `{"additional_info":"x"}`))
+		got, err := w.vouchers.UpdateVoucher(context.Background(), w.c, "DATED", basetest.Decode[wire.VoucherUpdate](t, `{"additional_info":"x"}`))
 		w.ok(err)
 		if got.ExpirationDate != made.ExpirationDate {
 			t.Fatalf("it ends at %v, and ended at %v", got.ExpirationDate, made.ExpirationDate)

@@ -5,7 +5,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -36,7 +37,7 @@ func TestOfflineSalesAreRecordedOnceAcrossNodes(t *testing.T) {
 		}
 		all.Wait()
 		w := c.leader()
-		listed, err := w.offers.BeyondLimit(c.ctx, w.c, offers.BeyondLimitQuery{Page: offers.Page{Limit: 100, Number: 1}})
+		listed, err := w.redemption.BeyondLimit(c.ctx, w.c, redemption.BeyondLimitQuery{Page: lists.Page{Limit: 100, Number: 1}})
 		w.ok(err)
 		if w.uses("THREE", 3); len(listed.Data) != orders-3 {
 			t.Errorf("listed: %+v", listed.Data)

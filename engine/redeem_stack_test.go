@@ -19,7 +19,7 @@ func TestStacksExpandToTiers(t *testing.T) {
 		}
 		return `"tiers":{"ids":[` + text[1:] + `]}`
 	}
-	stack, err := w.offers.CreatePromotionStack(t.Context(), w.c, "Autumn", basetest.Decode[wire.PromotionStackCreate](t, `{"name":"both",`+ids(0, 1)+`}`))
+	stack, err := w.campaigns.CreatePromotionStack(t.Context(), w.c, "Autumn", basetest.Decode[wire.PromotionStackCreate](t, `{"name":"both",`+ids(0, 1)+`}`))
 	w.ok(err)
 	redeemed := func(out *wire.RedeemResponse, err error, off int64, at ...int) {
 		t.Helper()
@@ -36,7 +36,7 @@ func TestStacksExpandToTiers(t *testing.T) {
 	first, err := w.together("1", order100, stack.ID)
 	redeemed(first, err, 1500, 0, 1)
 
-	_, err = w.offers.UpdatePromotionStack(t.Context(), w.c, "Autumn", stack.ID, basetest.Decode[wire.PromotionStackUpdate](t, `{`+ids(2, 1)+`}`))
+	_, err = w.campaigns.UpdatePromotionStack(t.Context(), w.c, "Autumn", stack.ID, basetest.Decode[wire.PromotionStackUpdate](t, `{`+ids(2, 1)+`}`))
 	w.ok(err)
 	out, err := w.together("2", order100, stack.ID)
 	redeemed(out, err, 700, 2, 1)
@@ -45,14 +45,14 @@ func TestStacksExpandToTiers(t *testing.T) {
 
 	_, err = w.together("3", order100, stack.ID, tiers[1].ID)
 	w.wants(err, wire.KeyInvalidPayload)
-	_, err = w.offers.SetPromotionTierEnabled(t.Context(), w.c, tiers[1].ID, false)
+	_, err = w.campaigns.SetPromotionTierEnabled(t.Context(), w.c, tiers[1].ID, false)
 	w.ok(err)
 	_, err = w.together("4", order100, stack.ID)
 	w.wants(err, wire.KeyVoucherDisabled)
 	some, err := w.together("5", order100+someWith, stack.ID)
 	redeemed(some, err, 200, 2)
 
-	w.ok(w.offers.DeletePromotionStack(t.Context(), w.c, "Autumn", stack.ID))
+	w.ok(w.campaigns.DeletePromotionStack(t.Context(), w.c, "Autumn", stack.ID))
 	again, err = w.together("1", order100, stack.ID)
 	redeemed(again, err, 1500, 0, 1)
 	if !again.Redemptions[0].Replayed || again.Parent.ID != first.Parent.ID {
@@ -76,7 +76,7 @@ func TestStacksThatCannotBe(t *testing.T) {
 	other := w.promotion("Winter", "", off(100, ""))
 	f := func(name, field string, ids ...string) {
 		t.Helper()
-		_, err := w.offers.CreatePromotionStack(t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: name, Tiers: &wire.StackTiers{IDs: ids}})
+		_, err := w.campaigns.CreatePromotionStack(t.Context(), w.c, "Autumn", &wire.PromotionStackCreate{Name: name, Tiers: &wire.StackTiers{IDs: ids}})
 		w.wants(err, wire.KeyInvalidPayload)
 		if got := err.(*wire.Error).Field; got != field {
 			t.Errorf("refused %q, want %q", got, field)

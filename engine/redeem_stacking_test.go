@@ -47,7 +47,7 @@ func TestLeftOutWithAReason(t *testing.T) {
 		t.Fatalf("redeemed: %s", first.AppendJSON(nil))
 	}
 	w.shop().Create("NONE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
-	_, err = w.offers.SetVoucherEnabled(ctx, w.c, "TEN", false)
+	_, err = w.vouchers.SetVoucherEnabled(ctx, w.c, "TEN", false)
 	w.ok(err)
 	again, err := w.tryStack("k", "GONE NONE TEN CARD", partial)
 	w.ok(err)
@@ -77,7 +77,7 @@ func TestOrderOfApplication(t *testing.T) {
 		}
 		for i := range r.Redemptions {
 			one := &r.Redemptions[i]
-			later, err := w.offers.Redemption(context.Background(), w.c, one.ID)
+			later, err := w.orders.Redemption(context.Background(), w.c, one.ID)
 			w.ok(err)
 			if a, b := string(later.Redemption.AppendJSON(nil)), string(one.AppendJSON(nil)); a != b {
 				t.Errorf("later %s\nfirst %s", a, b)
@@ -155,7 +155,7 @@ func TestStackingRulesSiftAndSort(t *testing.T) {
 	w.wants(err, wire.KeyInvalidPayload)
 	_, err = w.tryStack("twice", "MISC misc", anOrder)
 	w.wants(err, wire.KeyInvalidPayload)
-	_, err = w.offers.SetVoucherEnabled(context.Background(), w.c, "SALE", false)
+	_, err = w.vouchers.SetVoucherEnabled(context.Background(), w.c, "SALE", false)
 	w.ok(err)
 	if v := w.validateStack("MISC SALE", anOrder); verdicts(v) != "MISC" || v.Inapplicable[0].Result.Error.Key != wire.KeyVoucherDisabled {
 		t.Errorf("a code that is refused excludes another: %s", v.AppendJSON(nil))

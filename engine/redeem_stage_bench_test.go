@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +18,7 @@ const stageBody = `{"redeemables":[{"object":"voucher","id":"hot"}],"order":{"am
 
 func BenchmarkStageAuthenticate(b *testing.B) {
 	e, _ := benchEngine(b)
-	k, err := e.people.CreateKey(context.Background(), e.offers.Default(), &wire.APIKeyCreate{Role: RoleUser})
+	k, err := e.people.CreateKey(context.Background(), e.campaigns.Default(), &wire.APIKeyCreate{Role: RoleUser})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -32,7 +32,7 @@ func BenchmarkStageAuthenticate(b *testing.B) {
 }
 
 // stage prepares a redemption up to a stage and measures that stage alone.
-func stage(b *testing.B, prepare, measured func(*offers.Redemption)) {
+func stage(b *testing.B, prepare, measured func(*redemption.Redemption)) {
 	b.Helper()
 	e, c := benchEngine(b)
 	c.Key, c.Minimal = "key", true
@@ -40,7 +40,7 @@ func stage(b *testing.B, prepare, measured func(*offers.Redemption)) {
 	if err := req.Decode([]byte(stageBody)); err != nil {
 		b.Fatal(err)
 	}
-	r := e.offers.NewRedemption(&c, req)
+	r := e.redemption.NewRedemption(&c, req)
 	defer r.Release()
 	prepare(r)
 	b.ReportAllocs()
@@ -49,32 +49,32 @@ func stage(b *testing.B, prepare, measured func(*offers.Redemption)) {
 	}
 }
 
-func mustBegin(b *testing.B, r *offers.Redemption) {
+func mustBegin(b *testing.B, r *redemption.Redemption) {
 	if err := r.Begin(context.Background()); err != nil {
 		b.Fatal(err)
 	}
 }
 
-func mustLookUp(b *testing.B, r *offers.Redemption) {
-	if v, err := r.Attempt(context.Background()); err != nil || v != offers.ActionCommit {
+func mustLookUp(b *testing.B, r *redemption.Redemption) {
+	if v, err := r.Attempt(context.Background()); err != nil || v != redemption.ActionCommit {
 		b.Fatal(v, err)
 	}
 }
 
 // BenchmarkStageBegin: admission, code, customer, key, fingerprint.
 func BenchmarkStageBegin(b *testing.B) {
-	stage(b, func(*offers.Redemption) {}, func(r *offers.Redemption) { mustBegin(b, r) })
+	stage(b, func(*redemption.Redemption) {}, func(r *redemption.Redemption) { mustBegin(b, r) })
 }
 
 // BenchmarkStageEvaluate: the look at the code and its receipt, the discount, and
 // what the shard would say.
 func BenchmarkStageEvaluate(b *testing.B) {
-	stage(b, func(r *offers.Redemption) { mustBegin(b, r) }, func(r *offers.Redemption) { mustLookUp(b, r) })
+	stage(b, func(r *redemption.Redemption) { mustBegin(b, r) }, func(r *redemption.Redemption) { mustLookUp(b, r) })
 }
 
 // BenchmarkStagePropose: the command, and that the log can carry it.
 func BenchmarkStagePropose(b *testing.B) {
-	stage(b, func(r *offers.Redemption) { mustBegin(b, r); mustLookUp(b, r) }, func(r *offers.Redemption) {
+	stage(b, func(r *redemption.Redemption) { mustBegin(b, r); mustLookUp(b, r) }, func(r *redemption.Redemption) {
 		cmd, err := r.Command()
 		if err == nil {
 			err = shard.Verify(cmd)
@@ -90,13 +90,13 @@ func BenchmarkStageRender(b *testing.B) {
 	var reply shard.Reply
 	var out wire.RedeemResponse
 	var buf []byte
-	stage(b, func(r *offers.Redemption) {
+	stage(b, func(r *redemption.Redemption) {
 		mustBegin(b, r)
 		var err error
 		if reply, err = r.Run(context.Background()); err != nil {
 			b.Fatal(err)
 		}
-	}, func(r *offers.Redemption) {
+	}, func(r *redemption.Redemption) {
 		if err := r.Answer(&reply, &out); err != nil {
 			b.Fatal(err)
 		}

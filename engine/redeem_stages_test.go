@@ -40,12 +40,12 @@ func TestBorrowedResponseEqualsReplay(t *testing.T) {
 				n++
 				req := w.stackRequest(codes, `,"customer":`+strings.ReplaceAll(customer, "N", fmt.Sprint("c", n))+`,"order":`+items(slices.Repeat([]string{line}, lines)...))
 				c, b := w.shop().Keyed(fmt.Sprint("key", n)), &borrower{done: make(chan error, 1)}
-				if later, err := w.offers.RedeemLater(t.Context(), c, req, &b.out, b); !later {
+				if later, err := w.redemption.RedeemLater(t.Context(), c, req, &b.out, b); !later {
 					t.Fatalf("%s: %v", codes, err)
 				}
 				w.ok(<-b.done)
 				var replay wire.RedeemResponse
-				w.ok(w.offers.Redeem(t.Context(), c, req, &replay))
+				w.ok(w.redemption.Redeem(t.Context(), c, req, &replay))
 				if want := strings.ReplaceAll(string(replay.AppendJSON(nil)), `,"replayed":true`, ""); b.json != want {
 					t.Fatalf("%s for %s:\n%s\nwant\n%s", codes, customer, b.json, want)
 				}

@@ -58,7 +58,7 @@ func TestExpiredStaysExpired(t *testing.T) {
 					t.Fatal("valid at its end")
 				}
 			case "explain":
-				out, err := w.offers.Explain(context.Background(), w.c, basetest.Request(t, "ENDS", ""))
+				out, err := w.redemption.Explain(context.Background(), w.c, basetest.Request(t, "ENDS", ""))
 				w.ok(err)
 				if out.Key != wire.KeyVoucherExpired {
 					t.Fatalf("explained as %q", out.Key)
@@ -66,7 +66,7 @@ func TestExpiredStaysExpired(t *testing.T) {
 			case "batch":
 				req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 				w.ok(req.Decode([]byte(`{"redemptions":[{"redeemables":[{"object":"voucher","id":"ENDS"}]}]}`)))
-				w.ok(w.offers.RedeemBatch(context.Background(), w.c, req, out))
+				w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 				if e := out.Results[0].Error; e == nil || e.Key != wire.KeyVoucherExpired {
 					t.Fatalf("batch: %+v", out.Results[0])
 				}
@@ -106,7 +106,7 @@ func TestExplainAtAnInstant(t *testing.T) {
 			map[bool]string{true: "", false: fmt.Sprintf(`,"now":%q`, instant(at))}[at == 0])); err != nil {
 			t.Fatal(err)
 		}
-		out, err := w.offers.Explain(context.Background(), w.c, req)
+		out, err := w.redemption.Explain(context.Background(), w.c, req)
 		w.ok(err)
 		if out.Key != key || out.Valid != (key == "") || len(out.Checks) < 10 {
 			t.Errorf("at %d: %q, %d checks", at, out.Key, len(out.Checks))
@@ -123,5 +123,5 @@ func TestExplainAtAnInstant(t *testing.T) {
 // Without it the server asks the log for the time by a command that the log refuses, where it asks for nobody's project.
 func TestTimeMovesForNoProject(t *testing.T) {
 	w := newWorld(t, 1)
-	w.ok(w.offers.Tick(t.Context(), &core.Call{}, w.core.Shards[0]))
+	w.ok(w.domain.Tick(t.Context(), &core.Call{}, w.core.Shards[0]))
 }

@@ -61,7 +61,7 @@ func (f *fair) sell(key string) error {
 	more := wardrobe + customer(strings.ReplaceAll(identity, "NAME", f.somebody())) + fmt.Sprintf(`,"identifiers":{"device":"d%d"}`, f.rng.IntN(3))
 	if f.rng.IntN(3) == 0 {
 		more += fmt.Sprintf(`,"session":{"type":"LOCK","key":%q}`, key)
-		f.ok(f.offers.Validate(context.Background(), f.c, spending(f.t, codes, more), new(wire.ValidationResponse)))
+		f.ok(f.redemption.Validate(context.Background(), f.c, spending(f.t, codes, more), new(wire.ValidationResponse)))
 		f.advance(f.rng.Int64N(20) * 60_000)
 	}
 	out, err := f.trySpend(key, codes, more)
@@ -81,7 +81,7 @@ func (f *fair) takeBack(key string, s *fairSale) error {
 	if s.left[line] == 0 {
 		return nil
 	}
-	out, err := f.offers.Return(context.Background(), f.shop().Keyed(key), s.id, &wire.ReturnRequest{
+	out, err := f.orders.Return(context.Background(), f.shop().Keyed(key), s.id, &wire.ReturnRequest{
 		Items: []wire.ReturnItem{{Line: wire.Some(int64(line))}}, Policy: []string{wire.PolicyKeep, wire.PolicyRecompute}[f.rng.IntN(2)]})
 	if err != nil {
 		return err
@@ -105,10 +105,10 @@ func (f *fair) act(key string) (what string, err error) {
 	case d < 14:
 		return "take back", f.takeBack(key, s)
 	case d < 15:
-		_, err = f.offers.Rollback(ctx, f.shop().Keyed(key), s.parts[f.rng.IntN(len(s.parts))], &wire.RollbackRequest{})
+		_, err = f.orders.Rollback(ctx, f.shop().Keyed(key), s.parts[f.rng.IntN(len(s.parts))], &wire.RollbackRequest{})
 		return "cancel one", err
 	case d < 16:
-		_, err = f.offers.Rollback(ctx, f.shop().Keyed(key), s.parts[len(s.parts)-1], &wire.RollbackRequest{Amount: wire.Some(1 + f.rng.Int64N(80))})
+		_, err = f.orders.Rollback(ctx, f.shop().Keyed(key), s.parts[len(s.parts)-1], &wire.RollbackRequest{Amount: wire.Some(1 + f.rng.Int64N(80))})
 		return "refund", err
 	case d < 17:
 		_, err = f.merge(key, f.somebody(), f.somebody())
@@ -138,7 +138,7 @@ func TestNothingIsLeftOfWhatWasRolledBack(t *testing.T) {
 	}
 	t.Log(f.done)
 	for _, s := range f.sales {
-		if _, err := f.offers.Rollbacks(ctx, f.c, f.whole(s), &wire.RollbackRequest{}); err != nil {
+		if _, err := f.orders.Rollbacks(ctx, f.c, f.whole(s), &wire.RollbackRequest{}); err != nil {
 			f.wants(err, wire.KeyAlreadyRolledBack)
 		}
 	}
@@ -151,13 +151,13 @@ func TestNothingIsLeftOfWhatWasRolledBack(t *testing.T) {
 			t.Errorf("%s: %+v", code, v)
 		}
 	}
-	f.ok(f.offers.Views.WaitFor(ctx, 0, f.core.Shards[0].State.LastSeq()))
+	f.ok(f.domain.Views.WaitFor(ctx, 0, f.core.Shards[0].State.LastSeq()))
 	f.sumsAreZero()
 }
 
 // whole is the redemption that stands for the order.
 func (f *fair) whole(s *fairSale) string {
-	r, err := f.offers.Redemption(context.Background(), f.c, s.id)
+	r, err := f.orders.Redemption(context.Background(), f.c, s.id)
 	f.ok(err)
 	if parent := string(r.Redemption.Parent); parent != "" {
 		return parent
@@ -169,7 +169,7 @@ func (f *fair) sumsAreZero() {
 	f.t.Helper()
 	ctx := context.Background()
 	for _, name := range []string{"Off", "Cards"} {
-		sum, err := f.offers.CampaignSummary(ctx, f.c, name)
+		sum, err := f.reports.CampaignSummary(ctx, f.c, name)
 		f.ok(err)
 		if r := sum.Redemptions; r.Succeeded != r.RolledBack || r.OrderAmount != 0 || r.DiscountAmount != 0 || r.GiftAmount != 0 {
 			f.t.Errorf("%s: %+v", name, r)
@@ -180,7 +180,7 @@ func (f *fair) sumsAreZero() {
 			}
 		}
 	}
-	list, err := f.offers.Customers(ctx, f.c, CustomerQuery{Page: Page{Limit: 100, Number: 1}})
+	list, err := f.customers.Customers(ctx, f.c, CustomerQuery{Page: Page{Limit: 100, Number: 1}})
 	f.ok(err)
 	for i := range list.Data {
 		if s := &list.Data[i].Summary; s.Orders.TotalCount != 0 || s.Orders.TotalAmount != 0 || s.Redemptions.Gift.RedeemedAmount != 0 ||

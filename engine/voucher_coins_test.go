@@ -26,7 +26,7 @@ func TestFractionalAmountsAreReported(t *testing.T) {
 		{"NEW500000", 5000, ""},
 		{"EURO", 50, ""},
 	} {
-		out, err := w.offers.ChangeBalance(t.Context(), w.c, c.card, &wire.BalanceChange{Amount: wire.Some(c.amount)})
+		out, err := w.vouchers.ChangeBalance(t.Context(), w.c, c.card, &wire.BalanceChange{Amount: wire.Some(c.amount)})
 		if w.ok(err); out.Notice != c.notice {
 			t.Errorf("%d for %s: %q, want %q", c.amount, c.card, out.Notice, c.notice)
 		}

@@ -10,7 +10,10 @@ import (
 )
 
 // parts are the packages of the engine.
-var parts = []string{"engine/internal/core", "engine/internal/node", "engine/internal/offers", "engine/internal/base", "engine/internal/handout",
+var parts = []string{"engine/internal/core", "engine/internal/node",
+	"engine/internal/domain", "engine/internal/render", "engine/internal/lists", "engine/internal/customers", "engine/internal/orderstate",
+	"engine/internal/redemption", "engine/internal/orders", "engine/internal/vouchers", "engine/internal/campaigns", "engine/internal/reports",
+	"engine/internal/base", "engine/internal/handout",
 	"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"}
 
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or
@@ -20,11 +23,16 @@ var forTests = map[string]string{
 	"engine/internal/node": "Admit ArchiveDue ArchiveEarly ArchiveOld BackupRound Begin FlushBackup Change CheckBackup CheckDue CompareOnce Comparison " +
 		"EncodeErasures CloseKeeper RevokedKeySlot EraseTraces ErasureTag EraseAll IsGone IsMember Listed MemberRecord MayVote MemberIn Named " +
 		"Note SaveBackupStatus OpenDestination PurgePending NeedsPurge PurgeErased ReadErasures ReportBackup WriteHistory",
-	"engine/internal/offers": "Action ActionCommit Answer Attempt Begin Command ComposeSale CustomerName Decide FindCustomer FindPendingRollbacks ItemReturn RefByText ErasureProgress " +
-		"BackfillAudit NewRedemption Redemption Release OrderWrite OrderOf OrderToChange Past Prepare Propose ReadSingleSteps AssignTierRule " +
-		"Run SessionName Settle Slot SlotOfOrder",
-	"engine/internal/base": "FinishProject",
-	"engine/internal/due":  "Round",
+	"engine/internal/campaigns":  "AssignTierRule",
+	"engine/internal/domain":     "CustomerName FindCustomer RefByText Slot",
+	"engine/internal/orders":     "Command FindPendingRollbacks ItemReturn OrderToChange Redemption",
+	"engine/internal/orderstate": "ComposeSale OrderWrite ReadSingleSteps SlotOfOrder",
+	"engine/internal/redemption": "Action ActionCommit Answer Attempt Begin Command Decide NewRedemption Past Prepare Propose Redemption Release Run SessionName Settle",
+	"engine/internal/render":     "OrderOf",
+	"engine/internal/reports":    "BackfillAudit",
+	"engine/internal/vouchers":   "ErasureProgress",
+	"engine/internal/base":       "FinishProject",
+	"engine/internal/due":        "Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

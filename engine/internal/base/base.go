@@ -7,9 +7,18 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/languages"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -43,9 +52,20 @@ type Config struct {
 
 // Base is an open data directory.
 type Base struct {
-	Core     *core.Core
-	Node     *node.Node
-	Offers   *offers.Offers
+	Core *core.Core
+	Node *node.Node
+
+	Domain     *domain.Service
+	Render     *render.Service
+	Lists      *lists.Service
+	Customers  *customers.Service
+	OrderState *orderstate.Service
+	Redemption *redemption.Service
+	Orders     *orders.Service
+	Vouchers   *vouchers.Service
+	Campaigns  *campaigns.Service
+	Reports    *reports.Service
+
 	FirstKey *Credentials // set only for a new directory
 
 	cfg Config
@@ -59,7 +79,18 @@ func New(cfg Config) *Base {
 	c := core.New(cfg.FS, cfg.Logger, cfg.Clock, cfg.Registerer)
 	c.Languages = cfg.Languages
 	n := node.New(c, cfg.Config, cfg.Registerer)
-	return &Base{Core: c, Node: n, Offers: offers.New(c, n, cfg.PublicURL), cfg: cfg}
+	b := &Base{Core: c, Node: n, cfg: cfg}
+	b.Domain = domain.New(c, n, cfg.PublicURL)
+	b.Render = render.New(c, b.Domain)
+	b.Lists = lists.New(c, b.Domain, b.Render)
+	b.Customers = customers.New(c, n, b.Domain, b.Render, b.Lists)
+	b.OrderState = orderstate.New(c, n, b.Domain, b.Render, b.Customers)
+	b.Redemption = redemption.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState)
+	b.Orders = orders.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption)
+	b.Vouchers = vouchers.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders)
+	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders, b.Vouchers)
+	b.Reports = reports.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers, b.Campaigns)
+	return b
 }
 
 // Open opens the log store, catalog, shards and views.
@@ -67,7 +98,7 @@ func (b *Base) Open() error {
 	if err := b.openHost(); err != nil {
 		return err
 	}
-	if err := b.Offers.OpenDeclineLog(); err != nil {
+	if err := b.Redemption.OpenDeclineLog(); err != nil {
 		return err
 	}
 	if err := b.openCatalog(); err != nil {
@@ -99,8 +130,8 @@ func (b *Base) Stop() {
 func (b *Base) Close() error {
 	b.Core.Work.Wait()
 	var errs []error
-	if b.Offers.Views != nil {
-		errs = append(errs, b.Offers.Views.Close())
+	if b.Domain.Views != nil {
+		errs = append(errs, b.Domain.Views.Close())
 	}
 	if b.Node.Erasures != nil {
 		errs = append(errs, b.Node.Erasures.Close())
@@ -109,8 +140,8 @@ func (b *Base) Close() error {
 		errs = append(errs, b.Core.Host.Close())
 	}
 	errs = append(errs, b.Node.Nodes.Close())
-	if b.Offers.RefusalLog != nil {
-		errs = append(errs, b.Offers.RefusalLog.Close())
+	if b.Redemption.RefusalLog != nil {
+		errs = append(errs, b.Redemption.RefusalLog.Close())
 	}
 	for _, g := range b.Core.Shards {
 		errs = append(errs, g.Release())

@@ -14,8 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/durable"
 )
 
@@ -29,11 +29,11 @@ const (
 )
 
 func (b *Base) bootstrap(ctx context.Context) error {
-	return b.runAsLeader(ctx, offers.DefaultProject, func() error {
+	return b.runAsLeader(ctx, domain.DefaultProject, func() error {
 		if err := b.bootstrapCluster(ctx); err != nil {
 			return err
 		}
-		return b.bootstrapProject(ctx, offers.DefaultProject)
+		return b.bootstrapProject(ctx, domain.DefaultProject)
 	})
 }
 
@@ -107,7 +107,7 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 	project, ok := b.Core.Catalog.View().ProjectByRef(name)
 	if !ok {
 		created := &catalog.CreateProject{Name: name, Currency: b.cfg.Currency, CaseSensitive: b.cfg.CaseSensitive, Defaults: b.cfg.Defaults}
-		err := b.Offers.NewProject(ctx, created)
+		err := b.Campaigns.NewProject(ctx, created)
 		if err == nil {
 			_, err = b.Core.Change(ctx, catalog.Header{NotAfter: b.Core.NotAfter()}, created)
 		}
@@ -119,10 +119,10 @@ func (b *Base) bootstrapProject(ctx context.Context, name string) error {
 		}
 	}
 	if len(b.Core.Catalog.View().Keys(project.Ordinal)) > 0 {
-		if zone := offers.ZoneName(project.TimeZone); b.cfg.TimeZone != "" && b.cfg.TimeZone != zone {
+		if zone := domain.ZoneName(project.TimeZone); b.cfg.TimeZone != "" && b.cfg.TimeZone != zone {
 			b.Core.Log.Info("the setting time-zone applies only to a new data directory; change the project's time zone with PUT /v1/project", "project", name, "time_zone", zone)
 		}
-		if defaults := offers.DefaultsName(project); b.cfg.Defaults != "" && b.cfg.Defaults != defaults {
+		if defaults := domain.DefaultsName(project); b.cfg.Defaults != "" && b.cfg.Defaults != defaults {
 			b.Core.Log.Warn("the setting defaults applies only to a new data directory; change the project's defaults with PUT /v1/project", "project", name, "defaults", defaults)
 		}
 		return nil

@@ -7,8 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -18,7 +18,7 @@ func (b *Base) openCatalog() error {
 	b.Core.Catalog = catalog.New()
 	g, err := raftstore.OpenGroup(b.Core.Host,
 		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
-		raftstore.Machine[catalog.Reply](&node.CatalogMachine{C: b.Core.Catalog, Notify: b.Node.CatalogChanged}))
+		raftstore.Machine[catalog.Reply](&node.CatalogMachine{Catalog: b.Core.Catalog, Notify: b.Node.CatalogChanged}))
 	if err != nil {
 		return fmt.Errorf("open the catalog: %w", err)
 	}
@@ -48,7 +48,7 @@ func (b *Base) openShards() error {
 		}
 		g := &core.ShardGroup{Index: i, Bloom: f}
 		b.Core.Shards = append(b.Core.Shards, g)
-		if err := b.Offers.OpenHistory(g); err != nil {
+		if err := b.Domain.OpenHistory(g); err != nil {
 			return err
 		}
 	}
@@ -65,8 +65,8 @@ func (b *Base) openShards() error {
 			b.Node.WatchPressure(g)
 		}
 		log, err := raftstore.OpenGroup(b.Core.Host,
-			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: offers.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
-			raftstore.Machine[shard.Reply](&node.ShardMachine{S: g.State, G: g, Notify: notify,
+			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: domain.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
+			raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: notify,
 				Copy: func(ctx context.Context, node string) error { return b.Node.FetchHistory(ctx, g, node) }}))
 		if err != nil {
 			return fmt.Errorf("open shard %d: %w", i, err)
@@ -78,7 +78,7 @@ func (b *Base) openShards() error {
 			return fmt.Errorf("wait for shard %d: %w", g.Index, err)
 		}
 		g.BeginReading()
-		if err := offers.CheckHistory(g); err != nil {
+		if err := domain.CheckHistory(g); err != nil {
 			return err
 		}
 		if err := g.ReindexRecent(); err != nil {

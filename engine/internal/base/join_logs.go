@@ -9,8 +9,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -46,7 +47,7 @@ type joiner struct {
 const joinedHistory = "joined"
 
 func (j *joiner) run(ctx context.Context, info *node.BackupInfo) error {
-	err := raftstore.Replay(j.into, node.CatalogGroup, raftstore.Machine[catalog.Reply](&node.CatalogMachine{C: j.catalog, Notify: func() {}}), catalog.NewestVersion)
+	err := raftstore.Replay(j.into, node.CatalogGroup, raftstore.Machine[catalog.Reply](&node.CatalogMachine{Catalog: j.catalog, Notify: func() {}}), catalog.NewestVersion)
 	if err != nil {
 		return err
 	}
@@ -58,7 +59,7 @@ func (j *joiner) run(ctx context.Context, info *node.BackupInfo) error {
 	if err != nil {
 		return err
 	}
-	if j.joining, err = shard.Join(logs, offers.RenumberRecord); err != nil {
+	if j.joining, err = shard.Join(logs, orderstate.RenumberRecord); err != nil {
 		return err
 	}
 	if err := j.writeHistory(ctx, v.Cluster().Derived()); err != nil {
@@ -108,7 +109,7 @@ func (j *joiner) open(i, n int) (_ *core.ShardGroup, err error) {
 		return nil, err
 	}
 	g.State = shard.New(shard.Config{First: core.FirstSlot(i, n), Last: core.FirstSlot(i+1, n) - 1, Epoch: core.SlotMapEpoch, History: g.History})
-	return g, raftstore.Replay(j.into, node.FirstShardGroup+uint32(i), raftstore.Machine[shard.Reply](&node.ShardMachine{S: g.State, G: g, Notify: func() {}}), catalog.NewestVersion)
+	return g, raftstore.Replay(j.into, node.FirstShardGroup+uint32(i), raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: func() {}}), catalog.NewestVersion)
 }
 
 func (j *joiner) historyDir(name string) string {
@@ -117,7 +118,7 @@ func (j *joiner) historyDir(name string) string {
 
 func (j *joiner) openHistory(name string) (*history.Store, error) {
 	// no trace lookups
-	return history.Open(history.Config{FS: j.cfg.FS, Dir: j.historyDir(name), Seq: offers.SeqOfRecord, FilterBytes: 1})
+	return history.Open(history.Config{FS: j.cfg.FS, Dir: j.historyDir(name), Seq: domain.SeqOfRecord, FilterBytes: 1})
 }
 
 func (j *joiner) writeHistory(ctx context.Context, secret *coupon.Secret) (err error) {
@@ -192,7 +193,7 @@ func (j *joiner) verify() error {
 	if err != nil {
 		return err
 	}
-	return offers.CheckHistory(g)
+	return domain.CheckHistory(g)
 }
 
 func (j *joiner) release() (err error) {

@@ -7,7 +7,7 @@ import (
 	"reflect"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +17,7 @@ type campaignCopy struct {
 	Campaign wire.CampaignCreate `json:"campaign"`
 	// Rules are embedded in full, because IDs are local to a server.
 	Rules   []wire.ValidationRuleCreate `json:"rules,omitempty"`
-	Earning []offers.EarningCopy        `json:"earning,omitempty"`
+	Earning []domain.EarningCopy        `json:"earning,omitempty"`
 	// Currency applies to amounts without a currency. It is empty if there are none.
 	Currency string `json:"currency,omitempty"`
 }
@@ -35,10 +35,10 @@ func (a *campaignCopy) setDefaultCurrency(currency string) {
 }
 
 func (b *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campaignCopy, error) {
-	rendered := b.offers.RenderCampaign(v, campaign)
+	rendered := b.render.Campaign(v, campaign)
 	rendered.ValidationAssignment, rendered.AsyncActionID, rendered.CategoryID, rendered.Categories, rendered.CodesWarning = nil, "", "", nil, ""
 	if rendered.Voucher != nil { // include the effect even if it is the default
-		rendered.Voucher.Discount = b.offers.RenderCampaignVoucher(campaign).Discount
+		rendered.Voucher.Discount = b.render.CampaignVoucher(campaign).Discount
 	}
 	text, err := json.Marshal(rendered)
 	if err != nil {
@@ -63,7 +63,7 @@ func (b *Bulk) copyCampaign(v catalog.View, campaign *catalog.Campaign) (*campai
 		voucher.Gift = &wire.Gift{Amount: voucher.Gift.Amount, Currency: voucher.Gift.Currency}
 	}
 	for i := range campaign.Rules {
-		out.Rules = append(out.Rules, *offers.CopyRule(v.ValidationRule(campaign.Rules[i].Rule)))
+		out.Rules = append(out.Rules, *domain.CopyRule(v.ValidationRule(campaign.Rules[i].Rule)))
 	}
 	out.Earning, err = b.copyEarningRules(v, campaign.Ordinal)
 	if d := input.Voucher; out.hasMoney() || d != nil && d.Discount != nil && d.Discount.HasAmounts() && d.Discount.Currency == "" {

@@ -13,7 +13,7 @@ import (
 // unprocessed rows become rejects. A finished job is unaffected.
 func (b *Bulk) CancelJob(ctx context.Context, c core.Call, id string) (*wire.AsyncAction, error) {
 	core.CallerState(&c.Caller).Disk = core.DiskAllowFull // canceling frees the upload
-	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
+	if err := errors.Join(b.domain.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	job, ok := b.core.Catalog.View().JobByID(c.Caller.Project, id)

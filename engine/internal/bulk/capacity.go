@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -136,10 +136,10 @@ func (b *Bulk) WarnLowMemory() {
 func (b *Bulk) checkGenerateCapacity(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, pattern *coupon.CodePattern, params *jobs.GenerateParams) error {
 	text, err := pattern.Draw(rand.Reader, nil) // all codes have the same length
 	if err != nil {
-		return offers.PatternError(c, err)
+		return domain.PatternError(c, err)
 	}
 	row := params.Row()
-	spec, err := b.offers.CompileSpec(c, p, campaign, row)
+	spec, err := b.vouchers.CompileSpec(c, p, campaign, row)
 	if err != nil {
 		return nil // the job will report the error
 	}

@@ -26,7 +26,7 @@ func (b *Bulk) checkImportFormat(ctx context.Context, c core.Call, i *fileImport
 	}
 	core.CallerState(&c.Caller).DryRun = true
 	for _, rule := range slices.Concat(i.plan.rules...) {
-		if _, err := b.offers.DefineRule(ctx, &c, &rule); err != nil {
+		if _, err := b.campaigns.DefineRule(ctx, &c, &rule); err != nil {
 			return err
 		}
 	}

@@ -10,7 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,17 +59,17 @@ func (b *Bulk) CreateExport(ctx context.Context, c core.Call, req *wire.ExportCr
 
 func (b *Bulk) createExport(ctx context.Context, c core.Call, x *exportContent) (*wire.Export, error) {
 	req := &x.Request
-	if err := b.offers.MayEdit(ctx, &c); err != nil {
+	if err := b.domain.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	v := b.core.Catalog.View()
-	if err := b.checkExport(&c, offers.ProjectOf(&c, v), req); err != nil {
+	if err := b.checkExport(&c, domain.ProjectOf(&c, v), req); err != nil {
 		return nil, err
 	}
 	if v.CountDocuments(c.Caller.Project, catalog.DocumentExport) >= exportsMax {
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("The limit of %d exports is reached. Delete some, or wait for them to expire after a day", exportsMax))
 	}
-	x.Status, x.AppID = wire.ExportScheduled, b.offers.Channel(&c, v, c.Caller.Key).ID
+	x.Status, x.AppID = wire.ExportScheduled, b.render.Channel(&c, v, c.Caller.Key).ID
 	if req.SingleUse {
 		if err := b.core.VersionFor(ctx, reservedCodesVersion); err != nil {
 			return nil, core.Replication(&c, err)
@@ -113,7 +114,7 @@ func (b *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCre
 			return core.Field(c, wire.KeyInvalidPayload, "parameters.order", "does not refer to a field of "+kind.shape.Object+kind.shape.Suggest(order))
 		}
 	}
-	_, err := b.offers.ReadFilters(c, p, kind.shape, string(req.Parameters.Filters))
+	_, err := b.lists.ReadFilters(c, p, kind.shape, string(req.Parameters.Filters))
 	return err
 }
 
@@ -121,13 +122,13 @@ func (b *Bulk) checkExport(c *core.Call, p *catalog.Project, req *wire.ExportCre
 func (b *Bulk) ExportTransactions(ctx context.Context, c core.Call, code, campaign string, req *wire.ExportCreate) (*wire.Export, error) {
 	field, id := "campaign_id", ""
 	if code != "" {
-		v, err := b.offers.Voucher(ctx, c, code)
+		v, err := b.vouchers.Voucher(ctx, c, code)
 		if err != nil {
 			return nil, err
 		}
 		field, id = "voucher_id", v.ID
 	} else {
-		found, err := b.offers.Campaign(ctx, c, campaign)
+		found, err := b.campaigns.Campaign(ctx, c, campaign)
 		if err != nil {
 			return nil, err
 		}
@@ -160,8 +161,8 @@ func (b *Bulk) Export(ctx context.Context, c core.Call, id string) (*wire.Export
 }
 
 // Exports lists exports.
-func (b *Bulk) Exports(ctx context.Context, c core.Call, p offers.Page) (*wire.List[wire.Export], error) {
-	return offers.ListDocuments(ctx, b.offers, &c, exportKind, p, wire.ListExports, nil,
+func (b *Bulk) Exports(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Export], error) {
+	return lists.ListDocuments(ctx, b.lists, &c, exportKind, p, wire.ListExports, nil,
 		func(_ catalog.View, d *catalog.Document) wire.Export { return *b.renderExport(d) })
 }
 
@@ -186,7 +187,7 @@ func (b *Bulk) renderExport(d *catalog.Document) *wire.Export {
 	if x.Status == wire.ExportDone {
 		until := b.core.Clock.Now().Add(exportLinkTTL).UnixMilli()
 		token := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint32(nil, d.Ordinal), uint64(until))
-		out.Result = &wire.ExportResult{URL: "/v1/exports/" + d.ID + "?token=" + b.offers.SignCursor(offers.CursorExport, token), Bytes: x.Bytes}
+		out.Result = &wire.ExportResult{URL: "/v1/exports/" + d.ID + "?token=" + b.lists.SignCursor(lists.CursorExport, token), Bytes: x.Bytes}
 	}
 	return out
 }
@@ -200,7 +201,7 @@ func readExport(d *catalog.Document) (x exportContent) {
 
 // ExportLink verifies a download token. The returned caller must be used only to read that export.
 func (e *Bulk) ExportLink(id, token string) (core.Caller, bool) {
-	b, err := e.offers.OpenCursor(&core.Call{}, offers.CursorExport, token)
+	b, err := e.lists.OpenCursor(&core.Call{}, lists.CursorExport, token)
 	if err != nil || len(b) != 12 || int64(binary.BigEndian.Uint64(b[4:])) <= e.core.Clock.Now().UnixMilli() {
 		return core.Caller{}, false
 	}
@@ -214,11 +215,11 @@ func (e *Bulk) ExportLink(id, token string) (core.Caller, bool) {
 // ExportPoints starts a ledger export for one member, or the whole program if member is empty.
 func (b *Bulk) ExportPoints(ctx context.Context, c core.Call, program, member string, req *wire.ExportCreate) (*wire.Export, error) {
 	if member != "" {
-		if _, err := b.offers.FindMember(ctx, &c, program, member); err != nil {
+		if _, err := b.vouchers.FindMember(ctx, &c, program, member); err != nil {
 			return nil, err
 		}
 		program = ""
-	} else if _, err := b.offers.FindProgram(ctx, &c, program, core.RoleUser); err != nil {
+	} else if _, err := b.vouchers.FindProgram(ctx, &c, program, core.RoleUser); err != nil {
 		return nil, err
 	}
 	return b.ExportTransactions(ctx, c, member, program, req)
@@ -226,7 +227,7 @@ func (b *Bulk) ExportPoints(ctx context.Context, c core.Call, program, member st
 
 // ExportPointsExpiration starts an export of a program's past and future points expirations.
 func (b *Bulk) ExportPointsExpiration(ctx context.Context, c core.Call, program string, req *wire.ExportCreate) (*wire.Export, error) {
-	found, err := b.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	found, err := b.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}

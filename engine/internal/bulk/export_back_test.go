@@ -11,7 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,7 +25,7 @@ func (w *world) back(object, kind string, columns []string, amounts string, shee
 	defer func() { w.Call = home }()
 	export := func() (string, map[string]string) {
 		file := w.export(object, fmt.Sprintf(`"amounts":%q,"parameters":{"fields":%s}`, amounts, jsonOf(w, columns)))
-		created, err := w.Exports(w.Context(), w.Call, offers.Page{})
+		created, err := w.Exports(w.Context(), w.Call, lists.Page{})
 		w.OK(err)
 		w.OK(w.DeleteExport(w.Context(), w.Call, created.Data[0].ID))
 		rows, err := csv.NewReader(strings.NewReader(file)).ReadAll()

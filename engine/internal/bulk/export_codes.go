@@ -14,7 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,7 +33,7 @@ var exportHeader = []string{"Code", "Voucher Type", "Active", "Redemption Quanti
 // no size limit. It includes all previously acknowledged writes; concurrently created codes may be
 // missing.
 func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io.Writer) error {
-	v, p, err := b.offers.BeginList(ctx, &c)
+	v, p, err := b.lists.BeginList(ctx, &c)
 	if err != nil {
 		return err
 	}
@@ -44,11 +45,11 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 		}
 		q.Campaign, of = found.Ordinal, found.ID
 	}
-	b.offers.Audit(ctx, &c, "code_list.exported", of)
-	if err := b.offers.AwaitViews(ctx); err != nil {
-		return offers.ViewError(&c, err)
+	b.domain.Audit(ctx, &c, "code_list.exported", of)
+	if err := b.customers.AwaitViews(ctx); err != nil {
+		return domain.ViewError(&c, err)
 	}
-	out := csv.NewWriter(b.offers.WhileOpen(&c, w))
+	out := csv.NewWriter(b.reports.WhileOpen(&c, w))
 	if err := out.Write(exportHeader); err != nil {
 		return core.AsWire(&c, err)
 	}
@@ -66,16 +67,16 @@ func (b *Bulk) ExportCSV(ctx context.Context, c core.Call, campaign string, w io
 // writeCodes writes a row per matching code, skipping those for which cells returns nil.
 func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project, q views.CodeQuery, out *csv.Writer, cells func(*shard.CodeView) []string) error {
 	var l shard.Look
-	for q.Limit = offers.ExportPage; ; {
+	for q.Limit = lists.ExportPage; ; {
 		if err := ctx.Err(); err != nil {
 			return core.Fail(c, wire.KeyUnavailable, err.Error())
 		}
-		page, err := b.offers.Views.Codes(q)
+		page, err := b.domain.Views.Codes(q)
 		if err != nil {
-			return offers.ViewError(c, err)
+			return domain.ViewError(c, err)
 		}
 		for _, ref := range page.Codes {
-			b.offers.LookupRef(p, ref, &l)
+			b.domain.LookupRef(p, ref, &l)
 			if row := cells(&l.View); row != nil {
 				if err := out.Write(row); err != nil {
 					return core.AsWire(c, err)
@@ -94,8 +95,8 @@ func (b *Bulk) writeCodes(ctx context.Context, c *core.Call, p *catalog.Project,
 }
 
 func (b *Bulk) exportRow(now catalog.View, code *shard.CodeView) []string {
-	v := b.offers.RenderVoucher(now, code)
-	b.offers.RenderPortableUsage(v, code, coupon.CarriedCustomersMax)
+	v := b.render.Voucher(now, code)
+	b.render.PortableUsage(v, code, coupon.CarriedCustomersMax)
 	cells, past := codeCells(v), extendedCells(v)
 	conditions := conditionCells(now, code.Project, past[ruleCell])
 	if conditions == nil {
@@ -136,7 +137,7 @@ func conditionCells(now catalog.View, project uint32, id string) []string {
 	if !ok {
 		return nil
 	}
-	d := offers.ReadDefinition(rule)
+	d := domain.ReadDefinition(rule)
 	c := wire.ConditionsOf(d.Rules)
 	if c.Empty() || d.Error != nil || d.ContextType != "" {
 		return nil

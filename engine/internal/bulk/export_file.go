@@ -120,7 +120,7 @@ func (f *ExportFile) Write(ctx context.Context, c core.Call, w io.Writer, first,
 	if length == 0 {
 		return nil
 	}
-	w = f.e.offers.WhileOpen(&c, w)
+	w = f.e.reports.WhileOpen(&c, w)
 	for i, size := range f.state.Pieces {
 		if first >= size {
 			first -= size

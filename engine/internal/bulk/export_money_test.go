@@ -34,7 +34,7 @@ func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 	}
 	other.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name\nboot,Boot\n")
 	other.rows(wire.AsyncSKUsImport, FormatCSV, w.export("sku", `"parameters":{}`))
-	sku, err := other.Offers.SKU(ctx, other.Call, "boot-44")
+	sku, err := other.Campaigns.SKU(ctx, other.Call, "boot-44")
 	other.OK(err)
 	if sku.Price.Value != 1600000 || sku.Currency != "HUF" {
 		t.Errorf("a SKU costs %d %s", sku.Price.Value, sku.Currency)

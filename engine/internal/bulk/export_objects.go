@@ -9,9 +9,12 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +23,7 @@ import (
 
 // exportType describes an exportable object type.
 type exportType struct {
-	shape *offers.Shape
+	shape *lists.Shape
 	// columns overrides filter paths by column name. Nonexistent paths yield empty columns for
 	// client compatibility.
 	columns        map[string]string
@@ -33,7 +36,7 @@ type exportType struct {
 	// unordered is set if sorting is unsupported.
 	unordered bool
 	// read visits the JSON of each object in a page and returns the next cursor, or "" at the end.
-	read func(ctx context.Context, c core.Call, p offers.Page, visit func(object []byte) error) (next string, err error)
+	read func(ctx context.Context, c core.Call, p lists.Page, visit func(object []byte) error) (next string, err error)
 }
 
 const emptyPath = "$nothing"
@@ -76,60 +79,60 @@ func (b *Bulk) baseExportType(p *catalog.Project, req *wire.ExportCreate) *expor
 	campaign := req.Parameters.CampaignID
 	switch req.ExportedObject {
 	case "voucher":
-		return &exportType{shape: offers.VoucherShape(), columns: voucherColumns, codes: true, defaultColumns: []string{"code", "voucher_type", "value", "discount_type"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
-				l, err := b.offers.Vouchers(ctx, c, offers.VoucherQuery{Page: page, Campaign: campaign})
+		return &exportType{shape: lists.VoucherShape(), columns: voucherColumns, codes: true, defaultColumns: []string{"code", "voucher_type", "value", "discount_type"},
+			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+				l, err := b.vouchers.Vouchers(ctx, c, lists.VoucherQuery{Page: page, Campaign: campaign})
 				return eachObject(l, err, inCurrency(encodeExported, currencyOfVoucher(p)), visit)
 			}}
 	case "redemption":
-		return &exportType{shape: offers.RedemptionShape(wire.ListRedemptions), columns: redemptionColumns,
+		return &exportType{shape: lists.RedemptionShape(wire.ListRedemptions), columns: redemptionColumns,
 			defaultColumns: []string{"id", "object", "voucher_code", "customer_id", "date", "result"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
-				l, err := b.offers.Redemptions(ctx, c, offers.RedemptionQuery{Page: page, Campaign: campaign})
+			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+				l, err := b.reports.Redemptions(ctx, c, lists.RedemptionQuery{Page: page, Campaign: campaign})
 				return eachObject(l, err, inCurrency(nil, currencyOfEntry(p)), visit)
 			}}
 	case "customer":
-		return &exportType{shape: offers.CustomerShape(), columns: customerColumns, defaultColumns: []string{"name", "source_id"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
-				l, err := b.offers.Customers(ctx, c, offers.CustomerQuery{Page: page})
+		return &exportType{shape: lists.CustomerShape(), columns: customerColumns, defaultColumns: []string{"name", "source_id"},
+			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+				l, err := b.customers.Customers(ctx, c, lists.CustomerQuery{Page: page})
 				return eachObject(l, err, inCurrency(nil, projectCurrency[wire.CustomerAnswer](p)), visit)
 			}}
 	case "voucher_transactions":
-		return &exportType{shape: offers.TransactionShape(), columns: map[string]string{"status": emptyPath, "voucher_code": codeMember},
+		return &exportType{shape: lists.TransactionShape(), columns: map[string]string{"status": emptyPath, "voucher_code": codeMember},
 			defaultColumns: []string{"id", "type", "source_id", "reason", "source", "balance", "amount", "created_at"},
-			read: func(ctx context.Context, c core.Call, p offers.Page, visit func([]byte) error) (string, error) {
+			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
 				return b.eachTransaction(ctx, c, p, campaign, visit)
 			}}
 	case "points_expiration":
-		return &exportType{shape: offers.PointsBucketShape(), defaultColumns: []string{"id", "campaign_id", "voucher_id", "points", "status", "expires_at"}, moneyless: true, unordered: true,
-			read: func(ctx context.Context, c core.Call, p offers.Page, visit func([]byte) error) (string, error) {
-				return b.offers.EachBucket(ctx, c, p, campaign, visit)
+		return &exportType{shape: vouchers.PointsBucketShape(), defaultColumns: []string{"id", "campaign_id", "voucher_id", "points", "status", "expires_at"}, moneyless: true, unordered: true,
+			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
+				return b.vouchers.EachBucket(ctx, c, p, campaign, visit)
 			}}
 	case "publication":
 		return &exportType{shape: handout.PublicationShape(), columns: publicationColumns, moneyless: true, defaultColumns: []string{"voucher_code", "customer_id", "date", "channel"},
-			read: func(ctx context.Context, c core.Call, p offers.Page, visit func([]byte) error) (string, error) {
+			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
 				l, err := b.handout.Publications(ctx, c, handout.PublicationQuery{Page: p, Campaign: campaign})
 				return eachObject(l, err, nil, visit)
 			}}
 	case "order":
-		return &exportType{shape: offers.OrderShape(), defaultColumns: []string{"id", "source_id", "status"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
-				l, err := b.offers.Orders(ctx, c, offers.OrderQuery{Page: page})
+		return &exportType{shape: lists.OrderShape(), defaultColumns: []string{"id", "source_id", "status"},
+			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+				l, err := b.orders.Orders(ctx, c, lists.OrderQuery{Page: page})
 				return eachObject(l, err, inCurrency(nil, func(o *wire.OrderCalculated) string { return cmp.Or(o.Currency, p.Currency) }), visit)
 			}}
 	case "product":
-		return &exportType{shape: offers.ShapeOf[wire.Product]("product", wire.ListProducts), priced: true,
+		return &exportType{shape: lists.ShapeOf[wire.Product]("product", wire.ListProducts), priced: true,
 			defaultColumns: []string{"id", "name", "price", "image_url", "source_id", "attributes", "created_at"},
-			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
-				l, err := b.offers.Products(ctx, c, page)
+			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+				l, err := b.campaigns.Products(ctx, c, page)
 				return eachObject(l, err, inCurrency(nil, projectCurrency[wire.Product](p)), visit)
 			}}
 	case "sku":
-		return &exportType{shape: offers.ShapeOf[wire.SKU]("SKU", wire.ListSKUs), priced: true,
+		return &exportType{shape: lists.ShapeOf[wire.SKU]("SKU", wire.ListSKUs), priced: true,
 			defaultColumns: []string{"id", "sku", "product_id", "currency", "price", "image_url", "source_id", "attributes", "created_at", productSourceColumn},
 			columns:        map[string]string{productSourceColumn: productSourceMember},
-			read: func(ctx context.Context, c core.Call, page offers.Page, visit func([]byte) error) (string, error) {
-				l, err := offers.ListDocuments(ctx, b.offers, &c, offers.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *b.offers.RenderSKU(v, d) })
+			read: func(ctx context.Context, c core.Call, page lists.Page, visit func([]byte) error) (string, error) {
+				l, err := lists.ListDocuments(ctx, b.lists, &c, campaigns.SkuKind, page, wire.ListSKUs, nil, func(v catalog.View, d *catalog.Document) wire.SKU { return *b.campaigns.RenderSKU(v, d) })
 				return eachObject(l, err, inCurrency(b.encodeSKU(p), func(s *wire.SKU) string { return cmp.Or(string(s.Currency), p.Currency) }), visit)
 			}}
 	}
@@ -197,19 +200,19 @@ func encodeExported(dst []byte, v *wire.Voucher) ([]byte, error) {
 }
 
 // eachTransaction paginates by card, so each ledger is complete.
-func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, campaign string, visit func([]byte) error) (next string, err error) {
-	w, err := b.offers.ReadFilters(&c, offers.ProjectOf(&c, b.core.Catalog.View()), offers.TransactionShape(), p.Filters)
+func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p lists.Page, campaign string, visit func([]byte) error) (next string, err error) {
+	w, err := b.lists.ReadFilters(&c, domain.ProjectOf(&c, b.core.Catalog.View()), lists.TransactionShape(), p.Filters)
 	if err != nil {
 		return "", err
 	}
-	cards := offers.VoucherQuery{Page: offers.Page{Limit: p.Limit, Cursor: p.Cursor, Order: p.Order}, Campaign: campaign}
+	cards := lists.VoucherQuery{Page: lists.Page{Limit: p.Limit, Cursor: p.Cursor, Order: p.Order}, Campaign: campaign}
 	if only := w.Only("campaign_id"); only != "" {
 		cards.Campaign = only
 	}
 	if item := w.Only("voucher_id"); item != "" {
 		cards.Code = item
 	}
-	l, err := b.offers.Vouchers(ctx, c, cards)
+	l, err := b.vouchers.Vouchers(ctx, c, cards)
 	if err != nil {
 		return "", err
 	}
@@ -217,10 +220,10 @@ func (b *Bulk) eachTransaction(ctx context.Context, c core.Call, p offers.Page, 
 		if l.Data[i].Gift == nil && l.Data[i].LoyaltyCard == nil {
 			continue
 		}
-		card := currencyOfVoucher(offers.ProjectOf(&c, b.core.Catalog.View()))(&l.Data[i])
-		of := offers.Page{Limit: offers.ExportPage, Order: p.Order, Filters: p.Filters}
+		card := currencyOfVoucher(domain.ProjectOf(&c, b.core.Catalog.View()))(&l.Data[i])
+		of := lists.Page{Limit: lists.ExportPage, Order: p.Order, Filters: p.Filters}
 		for more := true; more; more = of.Cursor != "" {
-			entries, err := b.offers.Transactions(ctx, c, l.Data[i].ID, of)
+			entries, err := b.vouchers.Transactions(ctx, c, l.Data[i].ID, of)
 			if core.IsKey(err, wire.KeyNotFound) {
 				break // deleted concurrently
 			}

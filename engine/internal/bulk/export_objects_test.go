@@ -63,7 +63,7 @@ func TestExportsInUnitsOfTheCurrency(t *testing.T) {
 	for _, parameters := range []string{`{}`, `{"fields":["source_id","price"]}`} {
 		file := w.export("product", `"amounts":"major","parameters":`+parameters)
 		w.rows(wire.AsyncProductsImport, FormatCSV, file)
-		if boot, err := w.Offers.Product(context.Background(), w.Call, "boot"); err != nil || boot.Price.Value != 9050 || !strings.Contains(file, "90.50") {
+		if boot, err := w.Campaigns.Product(context.Background(), w.Call, "boot"); err != nil || boot.Price.Value != 9050 || !strings.Contains(file, "90.50") {
 			t.Errorf("%v: a boot costs %d after an import of %s", err, boot.Price.Value, file)
 		}
 	}
@@ -77,7 +77,7 @@ func TestExports(t *testing.T) {
 	w.TenPercent("Spring", "", "")
 	w.Add("Spring", "S1", `{"metadata":{"note":"a \"b\",c"}}`)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_id":"=1+1"}`)
-	_, err := w.Offers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"ann","name":"=HYPERLINK(\"http://x\")","address":{"city":"Riga"},"phone":"+371 1"}`))
+	_, err := w.Customers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"ann","name":"=HYPERLINK(\"http://x\")","address":{"city":"Riga"},"phone":"+371 1"}`))
 	w.OK(err)
 	w.Redeem("CARD", `,"customer":{"source_id":"=1+1"},"order":{"amount":200}`)
 	id := w.Redeem("S1", `,"customer":{"source_id":"ann"},"order":{"amount":1000,"source_id":"o1"}`).ID

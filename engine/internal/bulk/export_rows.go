@@ -9,7 +9,7 @@ import (
 	"strconv"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ type exportRows struct {
 	omitsPIN bool // the file has codes but no pinColumn
 	major    bool // amounts are in major units
 	members  wire.Members
-	at       offers.MemberReader
+	at       lists.MemberReader
 }
 
 // priceUnit is the column that lets an import distinguish major units (4.50) from minor units
@@ -38,7 +38,7 @@ const pinColumn = "has_pin"
 var errHasPIN = errors.New("a code of the export has a PIN")
 
 // newExportRows starts or resumes a file. Set pins if an earlier attempt returned errHasPIN.
-func newExportRows(out *bytes.Buffer, kind *exportType, req *wire.ExportCreate, pins bool, at offers.MemberReader) (*exportRows, error) {
+func newExportRows(out *bytes.Buffer, kind *exportType, req *wire.ExportCreate, pins bool, at lists.MemberReader) (*exportRows, error) {
 	r := &exportRows{out: out, names: req.Parameters.Fields, at: at}
 	if len(r.names) == 0 {
 		r.names = kind.defaultColumns

@@ -10,7 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -106,7 +107,7 @@ func (b *Bulk) writeExport(ctx context.Context, d *catalog.Document) error {
 			return err
 		}
 	}
-	if err := b.offers.AwaitViews(ctx); err != nil {
+	if err := b.customers.AwaitViews(ctx); err != nil {
 		return err
 	}
 	state, err := b.readExportState(d.ID)
@@ -165,13 +166,13 @@ func (b *Bulk) saveExport(ctx context.Context, c *core.Call, d *catalog.Document
 
 // writeChunks resumes from the checkpoint. Chunks end on page boundaries.
 func (b *Bulk) writeChunks(ctx context.Context, c core.Call, d *catalog.Document, x *exportContent, s *exportState) error {
-	p := offers.ProjectOf(&c, b.core.Catalog.View())
+	p := domain.ProjectOf(&c, b.core.Catalog.View())
 	kind := b.exportTypeOf(p, &x.Request)
 	if kind == nil {
 		return core.Fail(&c, wire.KeyNotSupported, "This version does not export "+x.Request.ExportedObject)
 	}
 	var chunk bytes.Buffer
-	rows, err := newExportRows(&chunk, kind, &x.Request, s.PINs, b.offers.MemberReader(p))
+	rows, err := newExportRows(&chunk, kind, &x.Request, s.PINs, b.lists.MemberReader(p))
 	if err != nil {
 		return core.AsWire(&c, err)
 	}
@@ -179,7 +180,7 @@ func (b *Bulk) writeChunks(ctx context.Context, c core.Call, d *catalog.Document
 		rows.writeHeader()
 	}
 	ask := x.Request.Parameters
-	page := offers.Page{Limit: offers.ExportPage, Order: ask.Order, Filters: string(ask.Filters)}
+	page := lists.Page{Limit: lists.ExportPage, Order: ask.Order, Filters: string(ask.Filters)}
 	if x.Only != "" {
 		page.AddFilter(x.Only)
 	}

@@ -26,21 +26,21 @@ func (b *Bulk) selectUnassigned(ctx context.Context, c *core.Call, x *exportCont
 	if err := b.core.VersionFor(ctx, reservedCodesVersion); err != nil {
 		return core.Replication(c, err)
 	}
-	m, err := b.offers.CampaignForExport(ctx, c, req.Parameters.CampaignID, core.RoleUser)
+	m, err := b.vouchers.CampaignForExport(ctx, c, req.Parameters.CampaignID, core.RoleUser)
 	if err != nil {
 		return err
 	}
 	switch x.FreeOf = m.Ordinal; {
 	case req.KeepCodes:
-		x.Kept, x.Issued, err = b.offers.ReserveForExport(ctx, c, m, req.Purpose, req.SingleUse)
+		x.Kept, x.Issued, err = b.vouchers.ReserveForExport(ctx, c, m, req.Purpose, req.SingleUse)
 	case req.KeptID != "":
 		x.Kept = req.KeptID
 		if req.Purpose == "" {
-			req.Purpose, _ = b.offers.ExportPurpose(b.core.Catalog.View(), m, req.KeptID)
+			req.Purpose, _ = b.vouchers.ExportPurpose(b.core.Catalog.View(), m, req.KeptID)
 		}
-		x.Issued, req.SingleUse, err = b.offers.ReservedForExport(c, m, req.KeptID)
+		x.Issued, req.SingleUse, err = b.vouchers.ReservedForExport(c, m, req.KeptID)
 	default:
-		x.Issued = b.offers.FreeSpans(b.core.Catalog.View(), m)
+		x.Issued = b.vouchers.FreeSpans(b.core.Catalog.View(), m)
 	}
 	return err
 }
@@ -55,7 +55,7 @@ func (b *Bulk) describeExport(out *wire.Export, project uint32, x *exportContent
 	}
 	if m != nil && m.Deleted == 0 {
 		out.Campaign = m.Name
-		_, out.Kept = b.offers.ExportPurpose(v, m, x.Kept)
+		_, out.Kept = b.vouchers.ExportPurpose(v, m, x.Kept)
 	}
 }
 
@@ -76,5 +76,5 @@ func (b *Bulk) includesObject(x *exportContent, object []byte) (bool, error) {
 	if uses := code.Redemption.Quantity; x.Request.SingleUse && code.Type == wire.VoucherDiscount && (uses == nil || *uses > 1) {
 		return false, nil
 	}
-	return x.FreeOf == 0 || b.offers.IsFreeIn(b.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID), nil
+	return x.FreeOf == 0 || b.vouchers.IsFreeIn(b.core.Catalog.View().Campaign(x.FreeOf), x.Issued, code.ID), nil
 }

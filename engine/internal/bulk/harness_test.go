@@ -30,7 +30,7 @@ func newWorld(t *testing.T, shards int, change ...func(*base.Config)) *world {
 
 func (w *world) begin() {
 	w.Helper()
-	w.Bulk = New(w.Core, w.Node, w.Offers, handout.New(w.Core, w.Node, w.Offers))
+	w.Bulk = New(w.Base, handout.New(w.Base))
 	w.OK(w.OpenJobs())
 	w.World.Lead(w.Bulk.Lead())
 }
@@ -71,7 +71,7 @@ func (w *world) importFile(c core.Call, campaign, csv string) (string, error) {
 
 func (w *world) update(code, body string) (*wire.Voucher, error) {
 	w.Helper()
-	return w.Offers.UpdateVoucher(w.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](w, body))
+	return w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](w, body))
 }
 
 // eachShards runs a test on one shard and on four: what one command does on one

@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/internal/importer/spreadsheet"
 	"github.com/scrip-engine/scrip/jobs"
@@ -67,10 +67,10 @@ func (b *Bulk) TryHistory(ctx context.Context, c core.Call, opts wire.ImportHint
 // mayImportHistory checks permissions up front, because the job runs as the system. The balances
 // scope is needed since rolling back an imported card payment credits the card.
 func (b *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
-	if err := b.offers.MayEdit(ctx, c); err != nil {
+	if err := b.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}
-	if !offers.CanGrantValue(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
+	if !domain.CanGrantValue(c) || !c.Caller.May(staff.Redemptions, staff.Change) {
 		return core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot import order history: the scopes "+staff.Redemptions.String()+" and "+staff.Balances.String()+" are required")
 	}
 	return b.core.CheckWrite(c, catalog.OrdersVersion)
@@ -79,7 +79,7 @@ func (b *Bulk) mayImportHistory(ctx context.Context, c *core.Call) error {
 // spoolHistory parses an upload and spools its orders. The report is valid even on error; learned
 // holds the answers to save.
 func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportHints, body io.Reader) (put *catalog.PutJob, report *wire.ImportReport, learned map[string]wire.ImportAnswer, err error) {
-	r, report, p := b.Jobs.Runner, jobs.NewReport(), offers.ProjectOf(c, b.core.Catalog.View())
+	r, report, p := b.Jobs.Runner, jobs.NewReport(), domain.ProjectOf(c, b.core.Catalog.View())
 	report.Format = FormatCSV
 	upload, _, _, err := r.Spool(ctx, body, coupon.UploadBytesMax)
 	if err != nil {
@@ -88,7 +88,7 @@ func (b *Bulk) spoolHistory(ctx context.Context, c *core.Call, opts wire.ImportH
 	defer r.Discard(upload)
 	put = &catalog.PutJob{Project: p.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncHistoryImport}}
 	err = r.ReadTable(ctx, upload, spreadsheet.Options{IsHeader: orders.IsHeader}, func(open func() (*spreadsheet.Table, error)) error {
-		options := orders.Options{Currency: p.Currency, Zone: b.offers.ZoneOf(p, new(catalog.Campaign))}
+		options := orders.Options{Currency: p.Currency, Zone: b.domain.ZoneOf(p, new(catalog.Campaign))}
 		file, saved, err := openOrders(open, options, opts, b.savedAnswers(c), report)
 		learned = saved
 		b.stopAtQuestions(c, report)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/orders"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -28,7 +28,7 @@ func (b *Bulk) historyRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	}
 	c.Key, r.names = "", orderingKey(o.Number)
 	if customer := customerOf(o); customer != nil {
-		for _, name := range b.offers.RequestIdentifiers(nil, offers.ProjectOf(c, b.core.Catalog.View()), customer) {
+		for _, name := range b.domain.RequestIdentifiers(nil, domain.ProjectOf(c, b.core.Catalog.View()), customer) {
 			r.names = append(r.names, name.Hash)
 		}
 	}
@@ -56,7 +56,7 @@ func customerOf(o *orders.Order) *wire.Customer {
 // cancellation is applied. It returns true if the order was canceled or exchanged, in which case
 // the file's codes no longer apply.
 func (b *Bulk) writeHistoricalOrder(ctx context.Context, c core.Call, o *orders.Order) (over bool, err error) {
-	was, err := b.offers.FindOrder(ctx, &c, offers.ProjectOf(&c, b.core.Catalog.View()), o.Number)
+	was, err := b.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, b.core.Catalog.View()), o.Number)
 	if err != nil {
 		return false, err
 	}
@@ -70,7 +70,7 @@ func (b *Bulk) writeHistoricalOrder(ctx context.Context, c core.Call, o *orders.
 	case o.Status == wire.OrderCreated, o.Status != wire.OrderCanceled && sale.Counted().Orders > 0:
 		return was.WasChanged(), nil
 	}
-	if _, err = b.offers.PutOrder(ctx, c, req); errors.Is(err, core.ErrDryRun) {
+	if _, err = b.orders.PutOrder(ctx, c, req); errors.Is(err, core.ErrDryRun) {
 		err = nil
 	}
 	return o.Status == wire.OrderCanceled || was.WasChanged(), err
@@ -82,7 +82,7 @@ func (b *Bulk) writeHistoricalCodes(ctx context.Context, c core.Call, o *orders.
 	var unknown []string
 	var l shard.Look
 	for _, code := range o.Codes {
-		ref := b.offers.Resolve(offers.ProjectOf(&c, b.core.Catalog.View()), code.Code, nil)
+		ref := b.domain.Resolve(domain.ProjectOf(&c, b.core.Catalog.View()), code.Code, nil)
 		switch ref.Lookup(&l); {
 		case !l.View.Found:
 			unknown = append(unknown, fmt.Sprintf("%q", code.Code))
@@ -99,7 +99,7 @@ func (b *Bulk) writeHistoricalCodes(ctx context.Context, c core.Call, o *orders.
 	for i := 0; i < len(known) && !core.CallerState(&c.Caller).DryRun; i++ {
 		order.DiscountAmount = wire.Some(min(known[i].off, order.Amount.Value))
 		req := &wire.RedeemRequest{Redeemables: []wire.Redeemable{known[i].use}, Order: &order, Customer: customerOf(o), Past: true, CreatedAt: o.Placed}
-		if err := b.offers.Redeem(ctx, c, req, new(wire.RedeemResponse)); err != nil {
+		if err := b.redemption.Redeem(ctx, c, req, new(wire.RedeemResponse)); err != nil {
 			return err
 		}
 	}

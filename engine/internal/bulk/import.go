@@ -9,8 +9,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
@@ -58,7 +59,7 @@ func (b *Bulk) ImportFile(ctx context.Context, c core.Call, req *ImportRequest, 
 }
 
 func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, *wire.ImportReport, error) {
-	if err := b.offers.MayEdit(ctx, &c); err != nil {
+	if err := b.domain.MayEdit(ctx, &c); err != nil {
 		return nil, nil, err
 	}
 	if err := b.core.CheckWritable(&c); err != nil {
@@ -66,7 +67,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	}
 	put := &catalog.PutJob{Project: c.Caller.Project, NewJob: catalog.NewJob{Kind: wire.AsyncVoucherImport}}
 	if !req.DryRun {
-		if err := b.offers.AuthorizeCatalogGrant(&c, put); err != nil {
+		if err := b.campaigns.AuthorizeCatalogGrant(&c, put); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -75,7 +76,7 @@ func (b *Bulk) importCodes(ctx context.Context, c core.Call, req *ImportRequest,
 	switch {
 	case req.Campaign != "":
 		put.Kind = wire.AsyncCampaignImport
-		if found, err = b.offers.CampaignForJob(ctx, &c, req.Campaign, put.Kind); err == nil {
+		if found, err = b.vouchers.CampaignForJob(ctx, &c, req.Campaign, put.Kind); err == nil {
 			put.Campaign = found.Ordinal
 		}
 	case req.Create != nil:
@@ -129,7 +130,7 @@ type fileImport struct {
 	size  int64
 	*jobs.Studied
 	plan        *campaignPlan
-	collections []offers.ProductCategory // to be created
+	collections []campaigns.ProductCategory // to be created
 	segments    []wire.SegmentCreate
 }
 
@@ -225,7 +226,7 @@ func (b *Bulk) fillJob(ctx context.Context, c *core.Call, i *fileImport) (reject
 			return nil, err
 		}
 		if i.req.Create != nil && len(i.plan.create) == 1 {
-			if err := b.offers.ResolveCampaignRule(ctx, c, i.req.Create, &i.plan.create[0]); err != nil {
+			if err := b.campaigns.ResolveCampaignRule(ctx, c, i.req.Create, &i.plan.create[0]); err != nil {
 				return nil, err
 			}
 		}
@@ -263,12 +264,12 @@ func (b *Bulk) createdCampaigns(job uint32) (created []wire.CampaignMade) {
 
 // analysisRequest combines req with campaign and project defaults.
 func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportRequest, campaign *catalog.Campaign) *jobs.Asked {
-	p := offers.ProjectOf(c, b.core.Catalog.View())
+	p := domain.ProjectOf(c, b.core.Catalog.View())
 	opts := wire.ImportReading{ImportHints: req.ImportHints, Currency: p.Currency, Legacy: b.core.IsLegacy(p)}
 	if campaign == nil {
-		opts.Zone = b.offers.ZoneOf(p, &catalog.Campaign{}).String()
+		opts.Zone = b.domain.ZoneOf(p, &catalog.Campaign{}).String()
 	} else {
-		opts.Zone = b.offers.ZoneOf(p, campaign).String()
+		opts.Zone = b.domain.ZoneOf(p, campaign).String()
 		v := &campaign.Voucher
 		opts.Type = v.Type
 		if v.Currency != "" {
@@ -284,7 +285,7 @@ func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportReq
 	q := &jobs.Asked{Format: req.Format, Reading: opts, Named: campaign == nil, Now: wire.Time(b.core.Clock.UnixMilli()), Memory: b.savedAnswers(c), Cased: p.CaseSensitive}
 	q.Corrected = b.correctedBefore(p)
 	q.Exists = func(code string) bool {
-		_, err := offers.RulesOf(p).ParseNew(code)
+		_, err := domain.RulesOf(p).ParseNew(code)
 		return err == nil && b.exists(p, code)
 	}
 	q.LimitsEach = func(row *wire.VoucherImport) bool {
@@ -304,25 +305,25 @@ func (b *Bulk) analysisRequest(ctx context.Context, c *core.Call, req *ImportReq
 func (b *Bulk) rowCheck(ctx context.Context, c *core.Call, p *catalog.Project, campaign *catalog.Campaign) jobs.RowCheck {
 	before, input := make(map[coupon.Hash]struct{}), make(map[coupon.Hash]codeTerms)
 	return func(row *wire.VoucherImport) (*wire.Error, []wire.ImportDifference) {
-		code, err := offers.RulesOf(p).ParseNew(row.Code)
+		code, err := domain.RulesOf(p).ParseNew(row.Code)
 		if err != nil {
 			return core.Fail(c, wire.KeyInvalidCode, err.Error()), nil
 		}
-		if b.offers.IsID(code.Folded) {
-			return core.AsWire(c, offers.ErrCodeIsID(c)), nil
+		if b.domain.IsID(code.Folded) {
+			return core.AsWire(c, domain.ErrCodeIsID(c)), nil
 		}
 		of := b.campaignFor(p, campaign, row)
 		terms, err := b.checkRow(c, p, of, row)
 		if err == nil && row.PIN != "" {
 			err = b.core.CheckWrite(c, shard.PINVersion)
 		}
-		r := b.offers.ResolveText(p, row.Code, nil)
+		r := b.domain.ResolveText(p, row.Code, nil)
 		var l shard.Look
 		r.Lookup(&l)
 		exists := l.View.Found && !l.View.Deleted
 		var differs []wire.ImportDifference
 		if exists {
-			id := b.offers.VoucherID(l.View.Slot, l.View.Ordinal)
+			id := b.domain.VoucherID(l.View.Slot, l.View.Ordinal)
 			differs = append(terms.differences(b.termsOfCode(p, &l.View), b.formatterFor(p, of), id), b.diffConditions(ctx, c, p, row, &l.View, id)...)
 		}
 		if err != nil {
@@ -359,7 +360,7 @@ func (b *Bulk) campaignFor(p *catalog.Project, campaign *catalog.Campaign, row *
 }
 
 func (b *Bulk) exists(p *catalog.Project, code string) bool {
-	r := b.offers.ResolveText(p, strings.TrimSpace(wire.FromSheet(code)), nil)
+	r := b.domain.ResolveText(p, strings.TrimSpace(wire.FromSheet(code)), nil)
 	var l shard.Look
 	r.Lookup(&l)
 	return l.View.Found && !l.View.Deleted
@@ -371,7 +372,7 @@ func (b *Bulk) checkVerbatimDuplicate(c *core.Call, p *catalog.Project, row *wir
 	if row.Written == "" {
 		return nil
 	}
-	r, typed := b.offers.ResolveText(p, row.Written, nil), b.offers.ResolveText(p, row.Code, nil)
+	r, typed := b.domain.ResolveText(p, row.Written, nil), b.domain.ResolveText(p, row.Code, nil)
 	var l shard.Look
 	if r.Lookup(&l); l.View.Found && !l.View.Deleted && r.Query.Hash != typed.Query.Hash {
 		return core.Fail(c, wire.KeyDuplicateFound, messages.CodeExists)

@@ -10,7 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
@@ -28,8 +29,8 @@ const (
 )
 
 // ImportAnswers lists the project's saved answers to import questions.
-func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.ImportAnswer], error) {
-	return offers.ListDocuments(ctx, b.offers, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
+func (b *Bulk) ImportAnswers(ctx context.Context, c core.Call, page lists.Page) (*wire.List[wire.ImportAnswer], error) {
+	return lists.ListDocuments(ctx, b.lists, &c, answerKind, page, wire.ListData, nil, func(_ catalog.View, d *catalog.Document) wire.ImportAnswer {
 		answer, _ := answerOf(d) // the ID suffices to delete an unreadable answer
 		return answer
 	})
@@ -41,7 +42,7 @@ func (b *Bulk) DeleteImportAnswer(ctx context.Context, c core.Call, id string) e
 }
 
 func answerOf(d *catalog.Document) (a wire.ImportAnswer, err error) {
-	err = offers.ReadContent(d.Body, &a)
+	err = domain.ReadContent(d.Body, &a)
 	a.ID, a.CreatedAt, a.UpdatedAt, a.Object = d.ID, wire.Time(d.Created), wire.Time(d.Updated), "import_answer"
 	return a, err
 }
@@ -72,8 +73,8 @@ func (b *Bulk) saveAnswers(ctx context.Context, c *core.Call, learned map[string
 		if known[key] = answer; is && answer.Kind != wire.QuestionColumn && answer.Kind != wire.QuestionWorth && sameAnswer(&was, &answer) {
 			continue // the other two kinds are rewritten, since the newest wins
 		}
-		put := offers.Upsert{Key: key, Request: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
-		if _, err := b.offers.UpsertDocument(ctx, &own, answerKind, put); err != nil {
+		put := domain.Upsert{Key: key, Request: &answer, Edit: func([]byte) ([]byte, error) { return json.Marshal(&answer) }}
+		if _, err := b.domain.UpsertDocument(ctx, &own, answerKind, put); err != nil {
 			b.core.Log.Warn("failed to save import answers", "error", err)
 			return []string{"the answers were not saved, so the next import will ask again"}
 		}
@@ -93,7 +94,7 @@ func (b *Bulk) stopAtQuestions(c *core.Call, r *wire.ImportReport) {
 			open = append(open, q.ID)
 		}
 	}
-	if open != nil && offers.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
+	if open != nil && domain.ProjectOf(c, b.core.Catalog.View()).QuestionsStop {
 		r.Refused = append(r.Refused, "this project blocks imports with open questions: upload the file again with answers to "+strings.Join(open, ", "))
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -61,7 +61,7 @@ func (w *world) stopAtOpenQuestions(stop bool) {
 
 func (w *world) forgetAnswers() {
 	w.Helper()
-	all, err := w.ImportAnswers(w.Context(), w.Call, offers.Page{Limit: 100})
+	all, err := w.ImportAnswers(w.Context(), w.Call, lists.Page{Limit: 100})
 	w.OK(err)
 	for _, answer := range all.Data {
 		w.OK(w.DeleteImportAnswer(w.Context(), w.Call, answer.ID))
@@ -249,7 +249,7 @@ func TestListsOfCustomersAndProductsAreAsked(t *testing.T) {
 	w := newWorld(t, 1)
 	customer := func(id string) *wire.CustomerAnswer {
 		t.Helper()
-		c, err := w.Offers.Customer(w.Context(), w.Call, id)
+		c, err := w.Customers.Customer(w.Context(), w.Call, id)
 		w.OK(err)
 		return c
 	}
@@ -259,7 +259,7 @@ func TestListsOfCustomersAndProductsAreAsked(t *testing.T) {
 	w.importAnswering(wire.AsyncCustomersImport, header+"FI-2;Eero Koski;eero@shop.example;+358401234568;04/05/1990\nFI-3;Ida Aho;ida@shop.example;+358401234569;12/31/1990\n")
 	w.hasAll(customer("FI-2"), `"email":"eero@shop.example"`, `"birthdate":"1990-04-05"`)
 	w.importAnswering(wire.AsyncProductsImport, "Tuotekoodi,name,Hinta,Paino\nT-1,Tea,4.50,0.25\nT-2,Cup,12.00,0.25\n", "Tuotekoodi", "Hinta")
-	tea, err := w.Offers.Product(w.Context(), w.Call, "T-1")
+	tea, err := w.Campaigns.Product(w.Context(), w.Call, "T-1")
 	w.OK(err)
 	w.hasAll(tea, `"price":450`, `"Paino":"0.25"`)
 }

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 )
 
 // checkImportApproval checks whether the import requires approval.
@@ -18,9 +18,9 @@ func (b *Bulk) checkImportApproval(c *core.Call, i *fileImport) error {
 	if err != nil {
 		return core.AsWire(c, err)
 	}
-	file := &offers.ImportSummary{Basis: fmt.Sprintf("%x", sha256.Sum256(opts)), Codes: i.Report.Codes, LargestCard: i.LargestCard, Cards: i.OnCards, Creates: i.plan.create}
+	file := &campaigns.ImportSummary{Basis: fmt.Sprintf("%x", sha256.Sum256(opts)), Codes: i.Report.Codes, LargestCard: i.LargestCard, Cards: i.OnCards, Creates: i.plan.create}
 	if i.put.Campaign != 0 {
 		file.Into = i.found
 	}
-	return b.offers.CheckImportApproval(c, i.put.Kind, file)
+	return b.campaigns.CheckImportApproval(c, i.put.Kind, file)
 }

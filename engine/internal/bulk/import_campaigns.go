@@ -7,8 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -27,7 +28,7 @@ type campaignPlan struct {
 // planCampaigns is read-only. An exported file must include the terms of each missing campaign.
 func (b *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported bool) *campaignPlan {
 	v, plan := b.core.Catalog.View(), new(campaignPlan)
-	p := offers.ProjectOf(c, v)
+	p := domain.ProjectOf(c, v)
 	size, last := 0, "" // last is the first campaign that does not fit
 	for _, f := range found {
 		rendered := wire.ImportCampaign{Name: f.Name, Codes: f.Codes}
@@ -50,7 +51,7 @@ func (b *Bulk) planCampaigns(c *core.Call, found []*jobs.CampaignFound, exported
 				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
 			}
-			body, err := b.offers.CompileCampaign(c, p, &input.Campaign)
+			body, err := b.campaigns.CompileCampaign(c, p, &input.Campaign)
 			if err != nil {
 				refuse("cannot be created: " + jobs.Sentence(core.AsWire(c, err)))
 				break
@@ -76,7 +77,7 @@ func (b *Bulk) campaignConflict(v catalog.View, campaign *catalog.Campaign, f *j
 	const other = ". Use a different name in the file to create a new campaign"
 	kind := f.Alike.Voucher.Type
 	switch {
-	case offers.IsPromotion(campaign):
+	case domain.IsPromotion(campaign):
 		return "already exists and has promotions instead of codes" + other
 	case kind != "" && kind != campaign.Voucher.Type:
 		return "already exists and its codes are " + campaign.Voucher.Type + ", not " + kind + other
@@ -114,17 +115,17 @@ func (b *Bulk) campaignRequest(c *core.Call, f *jobs.CampaignFound) (*campaignCo
 	if err := wire.Decode([]byte(f.Text), input); err != nil {
 		return nil, err
 	}
-	if home := offers.ProjectOf(c, b.core.Catalog.View()).Currency; input.Currency != "" && input.Currency != home {
+	if home := domain.ProjectOf(c, b.core.Catalog.View()).Currency; input.Currency != "" && input.Currency != home {
 		if input.hasMoney() {
 			return nil, core.Field(c, wire.KeyInvalidPayload, "", "its limits or rules have amounts in "+input.Currency+", but the project currency is "+home+": create the campaign first, with amounts in "+home)
 		}
 		input.setDefaultCurrency(input.Currency)
 	}
 	if len(input.Rules) > catalog.CampaignRulesMax {
-		return nil, offers.TooManyRules(c)
+		return nil, campaigns.TooManyRules(c)
 	}
 	for i := range input.Rules {
-		if _, err := offers.EncodeRule(c, definitionOf(&input.Rules[i])); err != nil {
+		if _, err := campaigns.EncodeRule(c, definitionOf(&input.Rules[i])); err != nil {
 			return nil, err
 		}
 	}
@@ -138,13 +139,13 @@ func (b *Bulk) hoistRules(c *core.Call, f *jobs.CampaignFound, input *campaignCo
 	for _, id := range f.Rules {
 		// otherwise each row is rejected
 		if rule, ok := v.ValidationRuleByID(c.Caller.Project, id); ok {
-			input.Rules = append(input.Rules, *offers.CopyRule(rule))
+			input.Rules = append(input.Rules, *domain.CopyRule(rule))
 		}
 	}
 	if f.Conditions.Empty() {
 		return nil
 	}
-	rule, err := ruleOf(f.Conditions, offers.ProjectOf(c, v))
+	rule, err := ruleOf(f.Conditions, domain.ProjectOf(c, v))
 	if err != nil {
 		return err
 	}
@@ -198,13 +199,13 @@ func (b *Bulk) ensureRules(ctx context.Context, c *core.Call, plan *campaignPlan
 	return nil
 }
 
-func definitionOf(req *wire.ValidationRuleCreate) *offers.RuleDefinition {
-	return &offers.RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType}
+func definitionOf(req *wire.ValidationRuleCreate) *domain.RuleDefinition {
+	return &domain.RuleDefinition{Rules: req.Rules, Error: req.Error, ContextType: req.ContextType}
 }
 
 // ensureRule returns the ID of an identical rule, creating one if needed.
 func (b *Bulk) ensureRule(ctx context.Context, c *core.Call, req *wire.ValidationRuleCreate) (id string, err error) {
-	text, err := b.offers.DefineRule(ctx, c, req)
+	text, err := b.campaigns.DefineRule(ctx, c, req)
 	if err != nil {
 		return "", err
 	}
@@ -220,7 +221,7 @@ func (b *Bulk) ensureRule(ctx context.Context, c *core.Call, req *wire.Validatio
 	}
 	unkeyed := *c
 	unkeyed.Key = "" // the idempotency key belongs to the import
-	created, err := b.offers.CreateValidationRule(ctx, unkeyed, req)
+	created, err := b.campaigns.CreateValidationRule(ctx, unkeyed, req)
 	if err != nil {
 		return "", err
 	}
@@ -232,17 +233,17 @@ func (b *Bulk) targetCampaign(ctx context.Context, c *core.Call, req *wire.Campa
 	if req.VouchersCount.Or(0) != 0 {
 		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "campaign.vouchers_count", "is only for generated codes. Create the campaign first, then import the file into it")
 	}
-	found, err := b.offers.FindCampaign(ctx, c, req.Name, core.RoleUser)
+	found, err := b.domain.FindCampaign(ctx, c, req.Name, core.RoleUser)
 	switch {
-	case err == nil && offers.IsPromotion(found) || req.CampaignType == wire.CampaignPromotion:
-		return nil, offers.ErrPromotionHasNoCodes(c)
+	case err == nil && domain.IsPromotion(found) || req.CampaignType == wire.CampaignPromotion:
+		return nil, domain.ErrPromotionHasNoCodes(c)
 	case err == nil || !core.IsKey(err, wire.KeyNotFound):
 		return found, err
 	}
 	input := *req // copy: dates are resolved at creation
-	body, err := b.offers.CompileCampaign(c, offers.ProjectOf(c, b.core.Catalog.View()), &input)
+	body, err := b.campaigns.CompileCampaign(c, domain.ProjectOf(c, b.core.Catalog.View()), &input)
 	if err == nil {
-		err = b.offers.ResolveCampaignRule(ctx, c, req, body)
+		err = b.campaigns.ResolveCampaignRule(ctx, c, req, body)
 	}
 	if err != nil {
 		return nil, err
@@ -260,7 +261,7 @@ func (b *Bulk) campaignOfRow(p *catalog.Project, row *wire.VoucherImport) *catal
 	if found, ok := b.core.Catalog.View().CampaignByRef(p.Ordinal, row.Campaign); ok {
 		return found
 	}
-	to := &catalog.Campaign{Name: row.Campaign, Voucher: catalog.VoucherSpec{Type: offers.VoucherKind(nil, row), Quantity: catalog.Unlimited, Currency: p.Currency}}
+	to := &catalog.Campaign{Name: row.Campaign, Voucher: catalog.VoucherSpec{Type: domain.VoucherKind(nil, row), Quantity: catalog.Unlimited, Currency: p.Currency}}
 	if to.Voucher.Type == wire.VoucherDiscount {
 		to.Voucher.Quantity = 1
 	}

@@ -6,7 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,7 +33,7 @@ func (b *Bulk) checkFileCapacity(ctx context.Context, c *core.Call, i *fileImpor
 
 func maxMemoryBytes(s *jobs.Studied) int64 {
 	const profileBytes = 128 // field names and encryption overhead
-	customer := shard.CustomerNeed(&shard.Customer{Profile: make([]byte, profileBytes), Names: make([]shard.Name, offers.RequestIdentifiersMax)})
+	customer := shard.CustomerNeed(&shard.Customer{Profile: make([]byte, profileBytes), Names: make([]shard.Name, domain.RequestIdentifiersMax)})
 	return shard.ChunksNeed(s.Report.Codes, s.CommandBytes, s.Customers) + s.Customers*customer
 }
 
@@ -49,7 +50,7 @@ type memoryEstimate struct {
 }
 
 func (b *Bulk) newMemoryEstimate(c *core.Call, i *fileImport) *memoryEstimate {
-	w := &memoryEstimate{e: b, c: c, p: offers.ProjectOf(c, b.core.Catalog.View()), file: i, campaigns: make(map[string]*catalog.Campaign), customers: make(map[coupon.Hash]struct{})}
+	w := &memoryEstimate{e: b, c: c, p: domain.ProjectOf(c, b.core.Catalog.View()), file: i, campaigns: make(map[string]*catalog.Campaign), customers: make(map[coupon.Hash]struct{})}
 	plan := b.campaignsOf(c, i)
 	for n := range plan.create {
 		w.campaigns[plan.create[n].Name] = previewCampaign(&plan.create[n])
@@ -60,11 +61,11 @@ func (b *Bulk) newMemoryEstimate(c *core.Call, i *fileImport) *memoryEstimate {
 // add counts a row, skipping invalid ones.
 func (w *memoryEstimate) add(row *wire.VoucherImport) {
 	e, c := w.e, w.c
-	code, err := offers.RulesOf(w.p).ParseNew(row.Code)
+	code, err := domain.RulesOf(w.p).ParseNew(row.Code)
 	if err != nil {
 		return
 	}
-	ref := e.offers.ResolveText(w.p, row.Code, nil)
+	ref := e.domain.ResolveText(w.p, row.Code, nil)
 	var l shard.Look
 	if ref.Lookup(&l); l.View.Found && !l.View.Deleted {
 		w.codes++
@@ -72,11 +73,11 @@ func (w *memoryEstimate) add(row *wire.VoucherImport) {
 		return
 	}
 	campaign := w.campaignOf(row)
-	spec, err := e.offers.CompileSpec(c, w.p, campaign, row)
+	spec, err := e.vouchers.CompileSpec(c, w.p, campaign, row)
 	if err != nil {
 		return
 	}
-	input, err := offers.EarlierUses(c, campaign, row, &spec)
+	input, err := vouchers.EarlierUses(c, campaign, row, &spec)
 	if err != nil {
 		return
 	}
@@ -119,7 +120,7 @@ func (w *memoryEstimate) campaignOf(row *wire.VoucherImport) *catalog.Campaign {
 
 // addCustomer counts a new customer once. Beyond duplicatesMax it may overcount.
 func (w *memoryEstimate) addCustomer(id string, person *wire.Person) {
-	customer, err := w.e.offers.FindOwner(w.c, w.p, id, person)
+	customer, err := w.e.vouchers.FindOwner(w.c, w.p, id, person)
 	if err != nil || customer.ID != (coupon.ID{}) || customer.Requested == nil {
 		return
 	}
@@ -129,8 +130,8 @@ func (w *memoryEstimate) addCustomer(id string, person *wire.Person) {
 	if len(w.customers) < duplicatesMax {
 		w.customers[customer.Source] = struct{}{}
 	}
-	var buf [offers.RequestIdentifiersMax]shard.Name
-	if err := customer.NewCustomer(w.c, customer.Names(buf[:0], w.c, w.e.offers)); err == nil {
+	var buf [domain.RequestIdentifiersMax]shard.Name
+	if err := customer.NewCustomer(w.c, customer.Names(buf[:0], w.c, w.e.customers)); err == nil {
 		w.need += shard.CustomerNeed(customer.Create)
 	}
 }

@@ -71,10 +71,10 @@ func (w *world) saidToTake(campaign, file string) (need, limit int64) {
 	w.Helper()
 	c := w.Call
 	i := &fileImport{req: &ImportRequest{Campaign: campaign, Format: FormatCSV}, put: &catalog.PutJob{}}
-	w.OK(w.Offers.MayEdit(w.Context(), &c))
+	w.OK(w.Domain.MayEdit(w.Context(), &c))
 	var err error
 	if campaign != "" {
-		i.found, err = w.Offers.CampaignForJob(w.Context(), &c, campaign, wire.AsyncCampaignImport)
+		i.found, err = w.Vouchers.CampaignForJob(w.Context(), &c, campaign, wire.AsyncCampaignImport)
 		w.OK(err)
 	}
 	i.put.Spool, _, _, err = w.Jobs.Runner.Spool(w.Context(), strings.NewReader(file), coupon.UploadBytesMax)

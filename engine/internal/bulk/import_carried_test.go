@@ -14,7 +14,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -183,7 +183,7 @@ var oddCodes = []string{"TRUE", "n/a", "'quoted'", `=HYPERLINK("http://x","y")`,
 func (w *world) movesAsList(t *testing.T) {
 	w.Helper()
 	third := newWorld(t, 1)
-	list, err := w.Offers.Vouchers(context.Background(), w.Call, offers.VoucherQuery{Campaign: "cards"})
+	list, err := w.Vouchers.Vouchers(context.Background(), w.Call, lists.VoucherQuery{Campaign: "cards"})
 	w.OK(err)
 	items, err := json.Marshal(list.Data)
 	w.OK(err)

@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // planCollections returns the referenced collections that must be created, and notes them in the
 // report.
-func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.ProductCategory {
+func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []campaigns.ProductCategory {
 	r := found.Report
 	if len(found.Collections) > wire.CollectionsNamedMax {
 		r.Refused = append(r.Refused, fmt.Sprintf("the rows reference more than %d collections: check whether the column contains products", wire.CollectionsNamedMax))
@@ -28,7 +28,7 @@ func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.Produ
 	if len(missing) == 0 {
 		return nil
 	}
-	plan := b.offers.ProductCategories(c.Caller.Project, missing)
+	plan := b.campaigns.ProductCategories(c.Caller.Project, missing)
 	for _, item := range plan {
 		note := fmt.Sprintf("the import creates the collection %s, with the products that have this value in %s: %d so far", item.Name, strings.Join(item.Keys, ", "), item.Products)
 		if item.Products == 0 {
@@ -44,7 +44,7 @@ func (b *Bulk) planCollections(c *core.Call, found *jobs.Studied) []offers.Produ
 func (b *Bulk) planSegments(c *core.Call, found *jobs.Studied) (plan []wire.SegmentCreate) {
 	for _, name := range found.Segments {
 		if _, exists := b.core.Catalog.View().DocumentByRef(c.Caller.Project, catalog.DocumentSegment, name); !exists {
-			plan = append(plan, offers.SegmentOfGroup(name))
+			plan = append(plan, campaigns.SegmentOfGroup(name))
 			found.Report.Notes = append(found.Report.Notes,
 				fmt.Sprintf("the import creates the segment %s, with the customers that have this name in a group column or as group in their metadata", name))
 		}
@@ -57,12 +57,12 @@ func (b *Bulk) createSets(ctx context.Context, c *core.Call, i *fileImport) erro
 	unkeyed := *c
 	unkeyed.Key = "" // the idempotency key belongs to the import
 	for n := range i.collections {
-		if _, err := b.offers.CreateProductCollection(ctx, unkeyed, &i.collections[n].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+		if _, err := b.campaigns.CreateProductCollection(ctx, unkeyed, &i.collections[n].ProductCollectionCreate); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 			return err
 		}
 	}
 	for n := range i.segments {
-		if _, err := b.offers.CreateSegment(ctx, unkeyed, &i.segments[n]); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
+		if _, err := b.customers.CreateSegment(ctx, unkeyed, &i.segments[n]); err != nil && !core.IsKey(err, wire.KeyDuplicateFound) {
 			return err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -53,7 +53,7 @@ func termsOfRow(c *core.Call, row *wire.VoucherImport, spec *shard.Spec) codeTer
 		s.limit = shard.Unlimited
 	}
 	// checkRowRule reports the error
-	if schedule, err := offers.CompileSchedule(c, &row.Schedule); err == nil {
+	if schedule, err := domain.CompileSchedule(c, &row.Schedule); err == nil {
 		s.schedule = string(schedule)
 	}
 	if (row.Gift != nil || row.LoyaltyCard != nil) && spec.Mask&shard.SpecGift != 0 {
@@ -75,7 +75,7 @@ func (b *Bulk) termsOfCode(p *catalog.Project, code *shard.CodeView) codeTerms {
 	}
 	return codeTerms{from: own(shard.SpecFrom, code.From), until: own(shard.SpecUntil, code.Until), limit: own(shard.SpecLimit, code.Limit),
 		perCustomer: own(shard.SpecPerCustomer, code.PerCustomer), used: wire.Some(code.Used), discount: string(code.Discount),
-		schedule: string(b.offers.ScheduleOfCode(v, p, code)), holder: holder{id: code.Holder}, holderOnly: code.Mask&shard.SpecHolderOnly != 0,
+		schedule: string(b.vouchers.ScheduleOfCode(v, p, code)), holder: holder{id: code.Holder}, holderOnly: code.Mask&shard.SpecHolderOnly != 0,
 		disabled: code.Disabled, card: code.IsGift, balance: code.Balance, currency: code.Currency}.inherit(v.Campaign(code.Campaign))
 }
 
@@ -174,7 +174,7 @@ func (b *Bulk) diffConditions(ctx context.Context, c *core.Call, p *catalog.Proj
 	}
 	name, definition := b.ruleOfRow(ctx, c, p, row)
 	var names []string
-	for _, has := range b.offers.RulesOfCode(b.core.Catalog.View(), p, code) {
+	for _, has := range b.vouchers.RulesOfCode(b.core.Catalog.View(), p, code) {
 		// Compare by name if the rule depends on objects that the import has yet to create.
 		if definition != nil && bytes.Equal(has.Definition, definition) || definition == nil && has.Name == name {
 			return nil
@@ -195,7 +195,7 @@ func (b *Bulk) ruleOfRow(ctx context.Context, c *core.Call, p *catalog.Project, 
 	}
 	rule, err := ruleOf(row.Conditions, p)
 	if err == nil {
-		if definition, err = b.offers.DefineRule(ctx, c, rule); err == nil {
+		if definition, err = b.campaigns.DefineRule(ctx, c, rule); err == nil {
 			return rule.Name, definition
 		}
 	}
@@ -223,7 +223,7 @@ type termsFormatter struct {
 }
 
 func (b *Bulk) formatterFor(p *catalog.Project, campaign *catalog.Campaign) termsFormatter {
-	return termsFormatter{b.offers.ZoneOf(p, cmp.Or(campaign, &catalog.Campaign{})), p.Currency}
+	return termsFormatter{b.domain.ZoneOf(p, cmp.Or(campaign, &catalog.Campaign{})), p.Currency}
 }
 
 // firstDay omits the time at midnight.

@@ -130,7 +130,7 @@ func TestCorrectionsSupplyMissingTerms(t *testing.T) {
 	f(class, "HATS50:applicable_to=hat-1", `"refused":[]`, `"codes_count":1`, `"source_id":"hat-1"`)
 	f(class, "HATS50:expiration_date=2099-01-31", `"refused":[]`, `"codes_count":0`)
 	f(nil, "HATS50:collections=Hats", `the import creates the collection Hats, which has no products yet`)
-	_, err := w.Offers.CreateProductCollection(w.Context(), w.Call, &wire.ProductCollectionCreate{Name: "Hats", Type: "STATIC"})
+	_, err := w.Campaigns.CreateProductCollection(w.Context(), w.Call, &wire.ProductCollectionCreate{Name: "Hats", Type: "STATIC"})
 	w.OK(err)
 	f(nil, "HATS50:collections=Hats", `"refused":[]`, `"id":"Hats"`, `!the import creates the`)
 

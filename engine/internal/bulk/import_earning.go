@@ -6,28 +6,28 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
-func (b *Bulk) copyEarningRules(v catalog.View, program uint32) (all []offers.EarningCopy, err error) {
+func (b *Bulk) copyEarningRules(v catalog.View, program uint32) (all []domain.EarningCopy, err error) {
 	for _, d := range v.DocumentsOfCampaign(program) {
 		if d.Kind != catalog.DocumentEarningRule {
 			continue
 		}
-		rendered := b.offers.RenderEarningRule(v, d)
+		rendered := b.domain.RenderEarningRule(v, d)
 		rule := string(rendered.ValidationRuleID)
 		rendered.ValidationRuleID = ""
 		text, err := json.Marshal(rendered)
 		if err != nil {
 			return nil, err
 		}
-		item := offers.EarningCopy{}
+		item := domain.EarningCopy{}
 		if err := wire.Decode(text, &item.Earns); err != nil {
 			return nil, err
 		}
 		if r, ok := v.ValidationRuleByID(d.Project, rule); ok {
-			item.Rule = offers.CopyRule(r)
+			item.Rule = domain.CopyRule(r)
 		}
 		all = append(all, item)
 	}
@@ -54,7 +54,7 @@ func (b *Bulk) makeEarningRules(ctx context.Context, c *core.Call, i *fileImport
 	return nil
 }
 
-func (b *Bulk) makeEarningRulesOf(ctx context.Context, c *core.Call, program string, rules []offers.EarningCopy) error {
+func (b *Bulk) makeEarningRulesOf(ctx context.Context, c *core.Call, program string, rules []domain.EarningCopy) error {
 	if len(rules) == 0 {
 		return nil
 	}

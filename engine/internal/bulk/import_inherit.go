@@ -7,7 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,7 +53,7 @@ func withoutSchedule(c *core.Call, campaign *catalog.Campaign, row *wire.Voucher
 	if campaign == nil || len(campaign.Schedule) == 0 || row.Schedule.Empty() {
 		return row
 	}
-	if input, err := offers.CompileSchedule(c, &row.Schedule); err != nil || !bytes.Equal(input, campaign.Schedule) {
+	if input, err := domain.CompileSchedule(c, &row.Schedule); err != nil || !bytes.Equal(input, campaign.Schedule) {
 		return row
 	}
 	own := *row

@@ -57,7 +57,7 @@ func TestImportKeepsEligibility(t *testing.T) {
 	hints := wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Good on": "collections"}), Fix: []string{"THREE:one_free_in_every=3", "NOMUG:except=mug"}}
 	w.hasAll(w.drySaying(file, hints), "the collection shoes, with the products that have this value in Dept: 1 so far",
 		"the import creates the collection Wine, which has no products yet", `"except":["mug"]`)
-	if _, err := w.Offers.ProductCollection(w.Context(), w.Call, "shoes"); err == nil {
+	if _, err := w.Campaigns.ProductCollection(w.Context(), w.Call, "shoes"); err == nil {
 		t.Error("a dry run has made a collection")
 	}
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: hints}, file)
@@ -82,7 +82,7 @@ func TestExclusiveCodesShareACampaignAndNothingElse(t *testing.T) {
 	const file = "Code,Value,Max uses,Min order,Expires,Stackable\nALONE,10%,3,$50.00,2098-01-31,no\nBESIDE,5%,3,,,yes\n"
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: w.answerAll(file, map[string]string{"Stackable": "combinable"})}}, file)
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Fix: []string{"LATER:exclusive=yes"}}}, "Code,Value,Max uses\nLATER,$2.50 off,unlimited\n")
-	created, err := w.Offers.Campaign(w.Context(), w.Call, wire.ExclusiveCampaign)
+	created, err := w.Campaigns.Campaign(w.Context(), w.Call, wire.ExclusiveCampaign)
 	w.OK(err)
 	w.hasAll(created, `"exclusive":true`, `!"expiration_date":"`)
 	w.hasAll(w.Voucher("BESIDE"), `!Not with other`)

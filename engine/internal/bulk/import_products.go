@@ -6,8 +6,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +21,7 @@ type productResolution struct {
 // resolveProducts replaces product names with IDs, so later renames do not affect the job.
 func (b *Bulk) resolveProducts(c *core.Call, opts *wire.ImportHints) *productResolution {
 	out := &productResolution{warnings: map[string]string{}}
-	index := sync.OnceValue(func() offers.ProductNames { return b.offers.ProductNames(c.Caller.Project) })
+	index := sync.OnceValue(func() campaigns.ProductNames { return b.campaigns.ProductNames(c.Caller.Project) })
 	id := func(input string) string {
 		ids, known := index().Find(input)
 		note := ""
@@ -65,7 +65,7 @@ func looksLikeID(input string) bool {
 }
 
 // splitProducts splits at commas and semicolons, unless the whole string names a product.
-func splitProducts(input string, known offers.ProductNames) (all []string) {
+func splitProducts(input string, known campaigns.ProductNames) (all []string) {
 	if known.Has(input) {
 		return []string{input}
 	}

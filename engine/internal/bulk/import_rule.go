@@ -10,22 +10,23 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // checkRow validates a row without side effects. It returns comparable terms even on error.
 func (b *Bulk) checkRow(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, row *wire.VoucherImport) (codeTerms, error) {
-	spec, err := b.offers.CompileSpec(c, p, campaign, row)
+	spec, err := b.vouchers.CompileSpec(c, p, campaign, row)
 	terms := termsOfRow(c, row, &spec)
 	if row.Campaign != "" && campaign != nil {
 		terms.campaign = campaign.Name // the row may use the ID
 	}
 	if err == nil {
-		_, err = offers.EarlierUses(c, campaign, row, &spec)
+		_, err = vouchers.EarlierUses(c, campaign, row, &spec)
 	}
 	if row.HasHolder() {
-		customer, unknown := b.offers.FindOwner(c, p, row.HolderID, row.Holder)
+		customer, unknown := b.vouchers.FindOwner(c, p, row.HolderID, row.Holder)
 		if err, terms.holder.id = cmp.Or(err, unknown), customer.ID; customer.ID == (coupon.ID{}) {
 			terms.holder.name = customer.Source
 		}
@@ -41,7 +42,7 @@ func (b *Bulk) checkRowRule(c *core.Call, row *wire.VoucherImport) error {
 	if len(row.ValidationRules) > 0 && !row.Conditions.Empty() {
 		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "cannot be combined with conditions in other columns: move them into the rule")
 	}
-	err := b.offers.CheckOwnTerms(c, row)
+	err := b.vouchers.CheckOwnTerms(c, row)
 	if core.IsKey(err, wire.KeyNotFound) || core.IsKey(err, wire.KeyResourceNotFound) {
 		return core.Field(c, wire.KeyInvalidVoucher, "validation_rules", "is "+row.ValidationRules[0]+
 			", but no rule has this ID: create the rule on this server and use its ID")
@@ -76,7 +77,7 @@ func ruleOf(c *wire.Conditions, p *catalog.Project) (*wire.ValidationRuleCreate,
 // noteConditions notes the conditions of previewed codes, which are stored in a rule rather than in
 // the code.
 func (b *Bulk) noteConditions(c *core.Call, r *wire.ImportReport) {
-	p := offers.ProjectOf(c, b.core.Catalog.View())
+	p := domain.ProjectOf(c, b.core.Catalog.View())
 	for i := range r.First {
 		if first := &r.First[i]; !first.Conditions.Empty() {
 			r.Notes = append(r.Notes, first.Code+" follows a validation rule: "+ruleName(first.Conditions, p))

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +29,7 @@ func TestConditionsOfImportedCodes(t *testing.T) {
 		w.OK(err)
 		w.awaitJobs()
 	}
-	rules, err := w.Offers.ValidationRules(ctx, w.Call, offers.Page{Limit: 10, Number: 1})
+	rules, err := w.Campaigns.ValidationRules(ctx, w.Call, lists.Page{Limit: 10, Number: 1})
 	w.OK(err)
 	if rules.Total != 2 || rules.Data[0].Name != "Order from 50.00 on" && rules.Data[1].Name != "Order from 50.00 on" {
 		t.Errorf("%d rules: %+v", rules.Total, rules.Data)
@@ -106,11 +106,11 @@ func TestADeletedCodeComesAgainWithItsConditions(t *testing.T) {
 		w.awaitJobs()
 	})
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
-	terms(func() { w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "USED-7")) })
+	terms(func() { w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, "USED-7")) })
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)
 	terms(func() {
 		w.Redeem("USED-7", order50)
-		w.OK(w.Offers.DeleteVoucher(ctx, w.Call, "USED-7"))
+		w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, "USED-7"))
 		w.Advance((coupon.KeyMemoryMillis + 1) * time.Millisecond) // its text is free again
 	})
 	w.importJob(w.Call, &ImportRequest{Format: FormatCSV}, file)

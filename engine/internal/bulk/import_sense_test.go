@@ -121,7 +121,7 @@ func TestImportsMisreadNothing(t *testing.T) {
 		terms("cards", saved, "1 created")
 	}
 	left("ITEM-1", 1000)
-	_, err := w.Offers.CreateVoucher(context.Background(), w.Call, "COPY-1", &wire.VoucherCreate{Type: wire.VoucherGift,
+	_, err := w.Vouchers.CreateVoucher(context.Background(), w.Call, "COPY-1", &wire.VoucherCreate{Type: wire.VoucherGift,
 		Gift: &wire.Gift{Amount: wire.Some[int64](1000), Balance: wire.Some[int64](5000)}})
 	w.Wants(err, wire.KeyInvalidGift)
 }

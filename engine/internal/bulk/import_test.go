@@ -14,7 +14,7 @@ import (
 func TestImportResumesAfterRestart(t *testing.T) {
 	w := basetest.New(t, 4)
 	begin := func() *Bulk {
-		part := New(w.Core, w.Node, w.Offers, handout.New(w.Core, w.Node, w.Offers))
+		part := New(w.Base, handout.New(w.Base))
 		w.OK(part.OpenJobs())
 		return part
 	}
@@ -38,7 +38,7 @@ func TestImportResumesAfterRestart(t *testing.T) {
 		t.Errorf("%+v, want two codes and a repetition", done.Result)
 	}
 	found, ok := w.Core.Catalog.View().CampaignByRef(w.Call.Caller.Project, campaign.ID)
-	if !ok || w.Offers.CountCodes(found) != 2 {
+	if !ok || w.Domain.CountCodes(found) != 2 {
 		t.Errorf("the campaign does not have its two codes")
 	}
 }

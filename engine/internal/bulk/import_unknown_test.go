@@ -107,7 +107,7 @@ func TestCampaignDatesInVoucher(t *testing.T) {
 			`"expiration_date":"` + end + `","discount":{"type":"PERCENT","percent_off":10}}}`
 	}
 	w.Campaign(body("2199-01-31T00:00:00Z"))
-	_, err := w.Offers.CreateCampaign(context.Background(), w.Call, basetest.Decode[wire.CampaignCreate](t, body("2198-01-31T00:00:00Z")))
+	_, err := w.Campaigns.CreateCampaign(context.Background(), w.Call, basetest.Decode[wire.CampaignCreate](t, body("2198-01-31T00:00:00Z")))
 	w.Wants(err, wire.KeyNotSupported)
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 )
@@ -19,7 +19,7 @@ func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) 
 	if err != nil || reply.Outcome != coupon.OK || !reply.Replayed || reply.Seq == 0 {
 		return reply, err
 	}
-	err = offers.ReplayChunk(g, &reply)
+	err = domain.ReplayChunk(g, &reply)
 	return reply, err
 }
 
@@ -28,7 +28,7 @@ func (j *jobRunner) IssueChunk(ctx context.Context, index int, q *shard.Import) 
 // is final.
 func (j *jobRunner) proposeChunk(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Import) (reply shard.Reply, err error) {
 	e := j.e
-	for range offers.AttemptsMax {
+	for range domain.AttemptsMax {
 		v := e.core.Catalog.View()
 		if err := errors.Join(e.core.CheckWritable(c), core.StillAllowed(c, v)); err != nil {
 			return shard.Reply{}, err
@@ -39,7 +39,7 @@ func (j *jobRunner) proposeChunk(ctx context.Context, c *core.Call, g *core.Shar
 				return shard.Reply{}, err
 			}
 		}
-		reply, err = e.offers.ProposeOnce(ctx, c, g, j.chunkCommand(c, g, q, v.Index(), shard.FlagIssued))
+		reply, err = e.domain.ProposeOnce(ctx, c, g, j.chunkCommand(c, g, q, v.Index(), shard.FlagIssued))
 		unknown := reply.Outcome == coupon.ResourceNotFound && campaign != nil && campaign.Deleted == 0
 		if err != nil || reply.Outcome != coupon.Stale && !unknown {
 			return reply, err

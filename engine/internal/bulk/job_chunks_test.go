@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -14,10 +14,10 @@ import (
 func TestChunkOfDeletedCampaignResolves(t *testing.T) {
 	w := newWorld(t, 1)
 	w.TenPercent("ten", "", "")
-	p := offers.ProjectOf(&w.Call, w.Core.Catalog.View())
+	p := domain.ProjectOf(&w.Call, w.Core.Catalog.View())
 	ask := func(chunk uint32, text string, want coupon.Outcome, replayed bool) {
 		t.Helper()
-		ref := w.Offers.Resolve(p, text, nil)
+		ref := w.Domain.Resolve(p, text, nil)
 		q := &shard.Import{Project: p.Ordinal, Campaign: 1, Rules: ref.Query.Rules, Job: 99, Chunk: chunk,
 			Codes: []shard.NewCode{{Hash: ref.Query.Hash, Issued: []byte(text)}}}
 		r, err := w.Jobs.IssueChunk(context.Background(), 0, q)
@@ -27,7 +27,7 @@ func TestChunkOfDeletedCampaignResolves(t *testing.T) {
 		}
 	}
 	ask(1, "A", coupon.OK, false)
-	_, err := w.Offers.DeleteCampaign(context.Background(), w.Call, "ten")
+	_, err := w.Campaigns.DeleteCampaign(context.Background(), w.Call, "ten")
 	w.OK(err)
 	ask(1, "A", coupon.OK, true)
 	ask(2, "B", coupon.ResourceNotFound, false)

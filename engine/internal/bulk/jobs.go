@@ -14,8 +14,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -94,7 +95,7 @@ func (j *jobRunner) Zone(project uint32, campaign *catalog.Campaign) *time.Locat
 	if campaign == nil {
 		campaign = &catalog.Campaign{}
 	}
-	return j.e.offers.ZoneOf(j.Project(project), campaign)
+	return j.e.domain.ZoneOf(j.Project(project), campaign)
 }
 
 // Shards satisfies jobs.Host.
@@ -128,7 +129,7 @@ func (j *jobRunner) Finish(ctx context.Context, f *catalog.JobFinish) error {
 	if err := j.endDeletion(ctx, f); err != nil {
 		return err
 	}
-	if err := j.e.offers.AuditJobCards(ctx, f); err != nil { // the codes exist, so finish regardless
+	if err := j.e.vouchers.AuditJobCards(ctx, f); err != nil { // the codes exist, so finish regardless
 		j.e.core.Log.Error("failed to record a job's card balances in the audit log", "job", f.Job, "error", err)
 	}
 	_, err := j.e.core.Change(ctx, catalog.Header{NotAfter: j.e.core.NotAfter()}, f)
@@ -138,7 +139,7 @@ func (j *jobRunner) Finish(ctx context.Context, f *catalog.JobFinish) error {
 // Holder satisfies jobs.Host.
 func (j *jobRunner) Holder(ctx context.Context, project uint32, row *wire.VoucherImport) (coupon.ID, error) {
 	c := systemCall(project)
-	return j.e.offers.HolderOf(ctx, &c, j.Project(project), row)
+	return j.e.vouchers.HolderOf(ctx, &c, j.Project(project), row)
 }
 
 // Spec satisfies jobs.Host.
@@ -146,24 +147,24 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	c, p := systemCall(project), j.Project(project)
 	// cheap prefilter for IDs
 	if strings.ContainsFunc(row.Code, func(c rune) bool { return c == '_' || c >= utf8.RuneSelf }) {
-		if code, err := offers.RulesOf(p).Parse(row.Code); err == nil && j.e.offers.IsID(code.Folded) {
-			return shard.Spec{}, offers.ErrCodeIsID(&c)
+		if code, err := domain.RulesOf(p).Parse(row.Code); err == nil && j.e.domain.IsID(code.Folded) {
+			return shard.Spec{}, domain.ErrCodeIsID(&c)
 		}
 	}
 	if err := j.e.checkVerbatimDuplicate(&c, p, row); err != nil {
 		return shard.Spec{}, err
 	}
-	if err := j.e.offers.ReviewImportRow(&c, row); err != nil {
+	if err := j.e.vouchers.ReviewImportRow(&c, row); err != nil {
 		return shard.Spec{}, err
 	}
-	spec, err := j.e.offers.CompileSpec(&c, p, campaign, row)
+	spec, err := j.e.vouchers.CompileSpec(&c, p, campaign, row)
 	if err != nil {
 		return spec, err
 	}
 	if err := j.e.checkRowPIN(ctx, &c, row); err != nil {
 		return spec, err
 	}
-	if err := j.e.offers.CompileOpening(ctx, &c, p, campaign, row, &spec); err != nil {
+	if err := j.e.vouchers.CompileOpening(ctx, &c, p, campaign, row, &spec); err != nil {
 		return spec, err
 	}
 	if err := j.e.checkRowRule(&c, row); err != nil {
@@ -182,12 +183,12 @@ func (j *jobRunner) Spec(ctx context.Context, project uint32, campaign *catalog.
 	if len(row.ValidationRules) == 0 && row.Schedule.Empty() {
 		return spec, nil // common case
 	}
-	code, err := offers.RulesOf(p).Parse(row.Code)
+	code, err := domain.RulesOf(p).Parse(row.Code)
 	if err != nil {
 		return spec, core.Fail(&c, wire.KeyInvalidCode, err.Error())
 	}
-	ref := j.e.offers.ResolveText(p, row.Code, nil)
-	return spec, j.e.offers.CreateTerms(ctx, &c, &ref, code.Issued, campaign, row)
+	ref := j.e.domain.ResolveText(p, row.Code, nil)
+	return spec, j.e.vouchers.CreateTerms(ctx, &c, &ref, code.Issued, campaign, row)
 }
 
 // Formats of an import.
@@ -219,28 +220,28 @@ func spoolError(c *core.Call, err error, format ImportFormat, limit int64) *wire
 
 // Generate starts a job that generates codes from the request's or the campaign's pattern.
 func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count int64, req *wire.GenerateRequest) (*wire.Accepted, error) {
-	found, err := b.offers.CampaignForJob(ctx, &c, campaign, wire.AsyncGenerate)
+	found, err := b.vouchers.CampaignForJob(ctx, &c, campaign, wire.AsyncGenerate)
 	if err != nil {
 		return nil, err
 	}
 	if count < 1 || count > coupon.GenerateCountMax {
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "vouchers_count", fmt.Sprintf("must be from 1 to %d", coupon.GenerateCountMax))
 	}
-	if err := b.offers.MayWritePIN(ctx, &c, req.DrawPIN); err != nil {
+	if err := b.vouchers.MayWritePIN(ctx, &c, req.DrawPIN); err != nil {
 		return nil, err
 	}
-	b.offers.ResolveDates(offers.ProjectOf(&c, b.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)
+	b.domain.ResolveDates(domain.ProjectOf(&c, b.core.Catalog.View()), found, &req.StartDate, &req.ExpirationDate)
 	input := struct {
 		Campaign string
 		Count    int64
 		*wire.GenerateRequest
 	}{found.ID, count, req}
 	put := &catalog.PutJob{Project: found.Project, Campaign: found.Ordinal, NewJob: catalog.NewJob{Kind: wire.AsyncGenerate}}
-	job, rejection := b.Generation(&c, offers.ProjectOf(&c, b.core.Catalog.View()), found, count, req)
+	job, rejection := b.Generation(&c, domain.ProjectOf(&c, b.core.Catalog.View()), found, count, req)
 	var notices []string
 	if rejection == nil {
 		put.NewJob = *job
-		notices, rejection = b.offers.ReviewGeneration(&c, found, req)
+		notices, rejection = b.vouchers.ReviewGeneration(&c, found, req)
 	}
 	reply, err := b.putJob(ctx, &c, rejection, input, found, put)
 	if err != nil {
@@ -251,8 +252,8 @@ func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 	if len(notices) > 0 {
 		out.Notes = &notices
 	}
-	if pattern, err := b.offers.Pattern(&c, offers.ProjectOf(&c, b.core.Catalog.View()), found, req.CodeConfig); err == nil {
-		out.Warning = offers.GuessWarning(pattern, max(b.offers.CountCodes(found), count))
+	if pattern, err := b.vouchers.Pattern(&c, domain.ProjectOf(&c, b.core.Catalog.View()), found, req.CodeConfig); err == nil {
+		out.Warning = domain.GuessWarning(pattern, max(b.domain.CountCodes(found), count))
 	}
 	return out, nil
 }
@@ -260,15 +261,15 @@ func (b *Bulk) Generate(ctx context.Context, c core.Call, campaign string, count
 // Generation builds a generation job. It fails if the pattern cannot supply count more codes.
 func (b *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Campaign, count int64, req *wire.GenerateRequest) (*catalog.NewJob, error) {
 	if req.Redemption.IsUsed() {
-		return nil, core.Field(c, wire.KeyNotSupported, "redemption.redeemed_quantity", offers.PriorUsageNotAllowed)
+		return nil, core.Field(c, wire.KeyNotSupported, "redemption.redeemed_quantity", vouchers.PriorUsageNotAllowed)
 	}
-	pattern, err := b.offers.Pattern(c, p, campaign, req.CodeConfig)
+	pattern, err := b.vouchers.Pattern(c, p, campaign, req.CodeConfig)
 	if err != nil {
 		return nil, err
 	}
-	existing := b.offers.CountCodes(campaign)
+	existing := b.domain.CountCodes(campaign)
 	if err := pattern.CheckCount(uint64(existing + count)); err != nil {
-		return nil, offers.PatternError(c, err)
+		return nil, domain.PatternError(c, err)
 	}
 	w := req.CodeConfig
 	if w == nil && campaign != nil && len(campaign.Voucher.CodeConfig) > 0 {
@@ -277,7 +278,7 @@ func (b *Bulk) Generation(c *core.Call, p *catalog.Project, campaign *catalog.Ca
 			return nil, core.AsWire(c, err)
 		}
 	}
-	input := &jobs.GenerateParams{Count: count, CodeConfig: jobs.CodeConfig(offers.CodeConfig(w)), Voucher: *req}
+	input := &jobs.GenerateParams{Count: count, CodeConfig: jobs.CodeConfig(domain.CodeConfig(w)), Voucher: *req}
 	if err := b.checkGenerateCapacity(c, p, campaign, pattern, input); err != nil {
 		return nil, err
 	}
@@ -300,7 +301,7 @@ func (b *Bulk) putJob(ctx context.Context, c *core.Call, rejection error, req an
 	b.enableReserve(ctx)
 	reply, err := b.core.ChangeCatalog(ctx, c, core.OpJob, req, body)
 	if err == nil {
-		b.offers.Above.JobBegun(ctx, c, reply.ID)
+		b.domain.Hooks.JobBegun(ctx, c, reply.ID)
 	}
 	if campaign != nil && core.IsKey(err, wire.KeyResourceNotFound) {
 		return reply, core.Missing(c, "campaign", campaign.ID) // deleted concurrently

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 )
 
 // initiators caches the initiator of each active job.
@@ -32,7 +32,7 @@ func (j *jobRunner) callOf(project, job uint32) core.Call {
 	defer s.mu.Unlock()
 	by, known := s.of[job]
 	if !known {
-		if by = offers.JobCreator(j.e.core.Catalog.View(), job); s.of == nil || len(s.of) >= catalog.JobsActiveMax {
+		if by = domain.JobCreator(j.e.core.Catalog.View(), job); s.of == nil || len(s.of) >= catalog.JobsActiveMax {
 			s.of = map[uint32]uint32{}
 		}
 		s.of[job] = by

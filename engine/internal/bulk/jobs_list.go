@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -57,13 +57,13 @@ func (b *Bulk) undoneAt(job *catalog.Job) (at int64) {
 }
 
 // AsyncActions lists jobs.
-func (b *Bulk) AsyncActions(ctx context.Context, c core.Call, page offers.Page) (*wire.List[wire.AsyncAction], error) {
-	v, p, err := b.offers.BeginList(ctx, &c)
+func (b *Bulk) AsyncActions(ctx context.Context, c core.Call, page lists.Page) (*wire.List[wire.AsyncAction], error) {
+	v, p, err := b.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListCatalog(b.offers, &c, p, page, &offers.CatalogList[catalog.Job, wire.AsyncAction]{
-		Shape: offers.ShapeOf[wire.AsyncAction]("job", wire.ListAsyncActions), Query: catalog.Query[catalog.Job]{Project: p.Ordinal},
+	return lists.ListCatalog(b.lists, &c, p, page, &lists.CatalogList[catalog.Job, wire.AsyncAction]{
+		Shape: lists.ShapeOf[wire.AsyncAction]("job", wire.ListAsyncActions), Query: catalog.Query[catalog.Job]{Project: p.Ordinal},
 		List: v.ListJobs, Ordinal: func(o *catalog.Job) uint32 { return o.Ordinal },
 		Render: func(o *catalog.Job) wire.AsyncAction { return *b.renderJob(o) }})
 }

@@ -15,8 +15,11 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -61,7 +64,7 @@ func (b *Bulk) PreviewMatching(ctx context.Context, c core.Call, req *wire.Match
 
 // ChangeMatching starts a job that updates or deletes all matching codes.
 func (b *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.MatchingChange) (*wire.Accepted, error) {
-	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
+	if err := errors.Join(b.domain.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	m, err := b.readMatching(&c, req)
@@ -102,7 +105,7 @@ func (b *Bulk) ChangeMatching(ctx context.Context, c core.Call, req *wire.Matchi
 
 // putRows creates a job from write's rows; the caller must wake the runner. An error from write
 // rejects the request unless it is a replay. write must add each code to many.
-func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any, many *offers.BulkChange, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
+func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any, many *campaigns.BulkChange, write func(io.Writer) (int64, error)) (*wire.Accepted, error) {
 	list, into := io.Pipe()
 	written := make(chan struct{})
 	var total int64
@@ -132,7 +135,7 @@ func (b *Bulk) putRows(ctx context.Context, c *core.Call, kind string, input any
 		return nil, core.AsWire(c, err)
 	}
 	if rejection == nil {
-		rejection = b.offers.CheckBulkApproval(c, put, many)
+		rejection = b.campaigns.CheckBulkApproval(c, put, many)
 	}
 	reply, err := b.putJob(ctx, c, rejection, input, nil, put)
 	b.discardUnused(name, &reply, err)
@@ -148,14 +151,14 @@ type matching struct {
 	p     *catalog.Project
 	req   *wire.MatchingChange
 	set   wire.CodeFields
-	query offers.VoucherQuery
-	many  offers.BulkChange
+	query lists.VoucherQuery
+	many  campaigns.BulkChange
 	count int64            // changed codes
 	owed  map[string]int64 // their balances by currency
 }
 
 func (b *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, error) {
-	m := &matching{e: b, c: c, p: offers.ProjectOf(c, b.core.Catalog.View()), req: req, set: req.Change}
+	m := &matching{e: b, c: c, p: domain.ProjectOf(c, b.core.Catalog.View()), req: req, set: req.Change}
 	filtered := len(req.Filters) > 0 || req.Search != "" || req.CampaignID != ""
 	switch {
 	case filtered == req.All:
@@ -163,18 +166,18 @@ func (b *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 	case req.Delete == (m.set != wire.CodeFields{}):
 		return nil, core.Field(c, wire.KeyInvalidPayload, "change", "must specify a change unless delete is true")
 	}
-	b.offers.ResolveDates(m.p, nil, &m.set.StartDate.Value, &m.set.ExpirationDate.Value)
+	b.domain.ResolveDates(m.p, nil, &m.set.StartDate.Value, &m.set.ExpirationDate.Value)
 	start, starts := m.set.StartDate.Get()
 	if end, ends := m.set.ExpirationDate.Get(); starts && ends && end <= start {
 		return nil, core.Field(c, wire.KeyInvalidVoucher, "change.expiration_date", "must be after start_date")
 	}
 	none := wire.Cleared[int64]()
-	if _, _, err := offers.EditLimits(c, wire.KeyInvalidVoucher, "change.", none, none, m.set.Redemption); err != nil {
+	if _, _, err := vouchers.EditLimits(c, wire.KeyInvalidVoucher, "change.", none, none, m.set.Redemption); err != nil {
 		return nil, err
 	}
-	m.query = offers.VoucherQuery{Page: offers.Page{Limit: offers.ExportPage, Filters: string(req.Filters)}, Campaign: req.CampaignID, Before: wire.Time(b.core.Clock.UnixMilli() + 1)}
+	m.query = lists.VoucherQuery{Page: lists.Page{Limit: lists.ExportPage, Filters: string(req.Filters)}, Campaign: req.CampaignID, Before: wire.Time(b.core.Clock.UnixMilli() + 1)}
 	if req.Search != "" {
-		text, err := json.Marshal(map[string]string{offers.SearchField: req.Search})
+		text, err := json.Marshal(map[string]string{lists.SearchField: req.Search})
 		if err != nil {
 			return nil, core.AsWire(c, err)
 		}
@@ -192,17 +195,17 @@ func (b *Bulk) readMatching(c *core.Call, req *wire.MatchingChange) (*matching, 
 
 // writeTo writes a row for each matching code that needs changing.
 func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPreview, error) {
-	if err := m.e.offers.AwaitViews(ctx); err != nil {
-		return nil, offers.ViewError(m.c, err)
+	if err := m.e.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(m.c, err)
 	}
 	out := csv.NewWriter(to)
 	if err := out.Write(matchingHeader); err != nil {
 		return nil, core.AsWire(m.c, err)
 	}
 	found, sum, c := &wire.MatchingPreview{Object: "matching_preview"}, sha256.New(), *m.c
-	m.count, m.owed, m.many = 0, map[string]int64{}, offers.BulkChange{Request: m.req}
+	m.count, m.owed, m.many = 0, map[string]int64{}, campaigns.BulkChange{Request: m.req}
 	for q := m.query; ; {
-		list, err := m.e.offers.Vouchers(ctx, c, q)
+		list, err := m.e.vouchers.Vouchers(ctx, c, q)
 		if err != nil {
 			return nil, err
 		}
@@ -229,11 +232,11 @@ func (m *matching) writeTo(ctx context.Context, to io.Writer) (*wire.MatchingPre
 
 func (m *matching) add(v *wire.Voucher, found *wire.MatchingPreview, sum hash.Hash, out *csv.Writer) error {
 	var l shard.Look
-	r := m.e.offers.Resolve(m.p, v.ID, nil)
-	if r.Lookup(&l); !l.View.Found || m.e.offers.IsDeleted(&l.View) {
+	r := m.e.domain.Resolve(m.p, v.ID, nil)
+	if r.Lookup(&l); !l.View.Found || m.e.domain.IsDeleted(&l.View) {
 		return nil
 	}
-	if err := offers.MayChangeCard(m.c, &l.View, m.set); err != nil {
+	if err := vouchers.MayChangeCard(m.c, &l.View, m.set); err != nil {
 		return err
 	}
 	found.Matched++
@@ -303,7 +306,7 @@ func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error
 	}
 	c.Key = ""
 	return parsedRow{row.Code, orderingKey(row.ID), func(ctx context.Context, c core.Call) error {
-		_, l, err := b.offers.FindToChange(ctx, &c, row.ID, shard.KindUpdate, coupon.Hash{})
+		_, l, err := b.domain.FindToChange(ctx, &c, row.ID, shard.KindUpdate, coupon.Hash{})
 		if err != nil {
 			return err
 		}
@@ -314,7 +317,7 @@ func (b *Bulk) matchingChange(c *core.Call, text []byte) (r parsedRow, err error
 		default:
 			return core.Fail(&c, wire.KeyOutdatedCopy, "It has been modified since")
 		}
-		_, err = b.offers.UpdateVoucher(ctx, c, row.ID, &wire.VoucherUpdate{Active: set.Active, StartDate: set.StartDate, ExpirationDate: set.ExpirationDate, Redemption: set.Redemption})
+		_, err = b.vouchers.UpdateVoucher(ctx, c, row.ID, &wire.VoucherUpdate{Active: set.Active, StartDate: set.StartDate, ExpirationDate: set.ExpirationDate, Redemption: set.Redemption})
 		return err
 	}}, nil
 }
@@ -333,7 +336,7 @@ func (b *Bulk) matchingDeletion(c *core.Call, text []byte) (r parsedRow, err err
 		if b.isFullForBulk() { // deleting a used code retains more state, permanently
 			return core.Fail(&c, wire.KeyCapacity, msgWithdrawnStalled)
 		}
-		if err := b.offers.DeleteVoucher(ctx, c, row.ID); !core.IsKey(err, wire.KeyNotFound) {
+		if err := b.vouchers.DeleteVoucher(ctx, c, row.ID); !core.IsKey(err, wire.KeyNotFound) {
 			return err
 		}
 		return nil
@@ -351,8 +354,8 @@ func (b *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 		}
 	}
 	defer b.Jobs.wake()
-	var many offers.BulkChange
-	p := offers.ProjectOf(c, b.core.Catalog.View())
+	var many campaigns.BulkChange
+	p := domain.ProjectOf(c, b.core.Catalog.View())
 	return b.putRows(ctx, c, wire.AsyncVouchersMatching, struct{ Undo string }{job.ID}, &many, func(to io.Writer) (n int64, err error) {
 		out := csv.NewWriter(to)
 		if err := out.Write(matchingHeader); err != nil {
@@ -362,11 +365,11 @@ func (b *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 			if len(row.Cells) != len(matchingHeader) {
 				return core.Fail(c, wire.KeyInternalError, "The list of changes cannot be read")
 			}
-			if err := b.offers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
+			if err := b.vouchers.MayRestoreCard(c, row.Cells[0], row.Cells[3]); err != nil {
 				return err
 			}
 			var l shard.Look
-			r := b.offers.Resolve(p, row.Cells[0], nil)
+			r := b.domain.Resolve(p, row.Cells[0], nil)
 			if r.Lookup(&l); l.View.Found {
 				many.Add(&l.View, row.Cells[3])
 			}
@@ -381,17 +384,17 @@ func (b *Bulk) undoMatching(ctx context.Context, c *core.Call, job *catalog.Job)
 // audit writes the audit log entry, including card balances for deletions.
 func (m *matching) audit(ctx context.Context, job string) {
 	e, c := m.e, m.c
-	event, changes := "vouchers.updated", []catalog.Change{{Field: "codes", After: offers.JSONNumber(m.count)}}
+	event, changes := "vouchers.updated", []catalog.Change{{Field: "codes", After: vouchers.JSONNumber(m.count)}}
 	if m.req.Delete {
 		event = "vouchers.deleted"
-		changes = append(changes, offers.ForfeitedBalanceChanges(m.owed)...)
+		changes = append(changes, vouchers.ForfeitedBalanceChanges(m.owed)...)
 	} else if set, err := json.Marshal(&m.set); err == nil {
-		for field, value := range offers.FieldsOfJSON(set) {
+		for field, value := range vouchers.FieldsOfJSON(set) {
 			changes = append(changes, catalog.NewChange(field, nil, value))
 		}
 	}
 	body := &catalog.Note{Project: c.Caller.Project, Event: event, Object: job, Of: "matching " + job, Changes: changes}
-	if err := e.offers.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+	if err := e.vouchers.AuditOnce(ctx, c, e.core.Actor(c), body); err != nil && !errors.Is(err, core.ErrOlderNodes) {
 		e.core.Log.Error("failed to record a bulk change in the audit log", "job", job, "error", err)
 	}
 }

@@ -57,7 +57,7 @@ func (w *world) overWith(id string, done, failed int64) *wire.AsyncAction {
 func TestChangeOfAllThatMatch(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.many()
-		_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, "SALE-03", false)
+		_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, "SALE-03", false)
 		w.OK(err)
 		found, req := w.matching(`{"search":"sale-","change":{"active":false}}`)
 		if found.Matched != 30 || found.Changed != 29 {
@@ -69,7 +69,7 @@ func TestChangeOfAllThatMatch(t *testing.T) {
 		if off.Type != wire.AsyncVouchersUpdate || !off.CanUndo || w.Voucher("SALE-07").Active || !w.Voucher("SALE-LATER").Active || !w.Voucher("ALONE").Active {
 			t.Errorf("%s", jsonOf(t, off))
 		}
-		_, err = w.Offers.SetVoucherEnabled(t.Context(), w.Call, "SALE-05", true) // somebody knows better
+		_, err = w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, "SALE-05", true) // somebody knows better
 		w.OK(err)
 		back, err := w.UndoJob(t.Context(), w.Call, off.ID)
 		w.OK(err)
@@ -116,7 +116,7 @@ func TestDeletionOfAllThatMatch(t *testing.T) {
 	refuses(`{"filters":{"colour":{"conditions":{"$is":["red"]}}},"delete":true}`, wire.KeyInvalidQueryParams)
 
 	_, req := w.matching(`{"campaign_id":"Sale","delete":true}`)
-	w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "SALE-01"))
+	w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Call, "SALE-01"))
 	_, err := w.ChangeMatching(t.Context(), w.Call, req)
 	w.Wants(err, wire.KeyOutdatedCopy)
 	_, req = w.matching(`{"campaign_id":"Sale","delete":true}`)

@@ -10,7 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -50,7 +50,7 @@ func (b *Bulk) checkRowPIN(ctx context.Context, c *core.Call, row *wire.VoucherI
 	if row.DrawPIN {
 		return drawPINError(c)
 	}
-	return b.offers.MayWritePIN(ctx, c, row.PIN != "")
+	return b.vouchers.MayWritePIN(ctx, c, row.PIN != "")
 }
 
 // PINsCSV streams the codes and PINs that a job generated, omitting cards since deleted or given a
@@ -60,11 +60,11 @@ func (b *Bulk) PINsCSV(ctx context.Context, c core.Call, id string, w io.Writer)
 	if err != nil {
 		return err
 	}
-	b.offers.Audit(ctx, &c, "pin_list.exported", job.ID)
-	if err := b.offers.AwaitViews(ctx); err != nil {
-		return offers.ViewError(&c, err)
+	b.domain.Audit(ctx, &c, "pin_list.exported", job.ID)
+	if err := b.customers.AwaitViews(ctx); err != nil {
+		return domain.ViewError(&c, err)
 	}
-	out, by := csv.NewWriter(b.offers.WhileOpen(&c, w)), b.drawnBy(job)
+	out, by := csv.NewWriter(b.reports.WhileOpen(&c, w)), b.drawnBy(job)
 	if err := out.Write([]string{"Code", "PIN"}); err != nil {
 		return core.AsWire(&c, err)
 	}
@@ -86,7 +86,7 @@ func (b *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catal
 	if err := b.core.Admit(ctx, c, core.RoleUser); err != nil {
 		return nil, nil, err
 	}
-	v, p, err := b.offers.BeginList(ctx, c)
+	v, p, err := b.lists.BeginList(ctx, c)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -95,7 +95,7 @@ func (b *Bulk) jobWithPINs(ctx context.Context, c *core.Call, id string) (*catal
 		return nil, nil, core.Missing(c, "async_action", id)
 	}
 	switch until := pinsUntil(job); {
-	case !offers.CanGrantValue(c):
+	case !domain.CanGrantValue(c):
 		err = core.Fail(c, wire.KeyForbidden, c.Caller.Staff.Named()+" cannot create cards with a balance or read PINs")
 	case job.FinishedAt == 0:
 		err = core.Fail(c, wire.KeyNotFound, "The job is still running. Its PINs are available when it finishes")

@@ -13,7 +13,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/messages"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -139,7 +140,7 @@ func (b *Bulk) Reconcile(ctx context.Context, k *KnownRedemption, apply bool) (e
 }
 
 func (b *Bulk) reconcileVoucher(ctx context.Context, c core.Call, code string) (*wire.Voucher, error) {
-	v, err := b.offers.Voucher(ctx, c, code)
+	v, err := b.vouchers.Voucher(ctx, c, code)
 	if known := new(wire.Error); errors.As(err, &known) && known.Key == wire.KeyNotFound {
 		err = fmt.Errorf("%w: %w", ErrNoCode, err)
 		if _, isID := b.core.Secret.ParseID(coupon.PrefixVoucher, code); isID {
@@ -153,7 +154,7 @@ func isCard(v *wire.Voucher) bool { return v.Gift != nil || v.LoyaltyCard != nil
 
 // reconcileCall returns a call under which the original IDs remain valid.
 func (b *Bulk) reconcileCall(ctx context.Context, project string, orderAmount int64, ids ...string) (core.Call, error) {
-	c := b.offers.Default()
+	c := b.campaigns.Default()
 	if project != "" {
 		p, ok := b.core.Catalog.View().ProjectByRef(project)
 		if !ok {
@@ -163,17 +164,17 @@ func (b *Bulk) reconcileCall(ctx context.Context, project string, orderAmount in
 	}
 	listed := &core.Reconciled{OrderAmount: orderAmount}
 	for i, id := range ids {
-		listed.Former[i], _ = b.offers.ParseRedemptionID(id) // non-Scrip IDs are never looked up here
+		listed.Former[i], _ = b.reports.ParseRedemptionID(id) // non-Scrip IDs are never looked up here
 	}
 	core.CallerState(&c.Caller).Reconciled = listed
-	return c, b.core.VersionFor(ctx, offers.FormerSince)
+	return c, b.core.VersionFor(ctx, reports.FormerSince)
 }
 
 // findKnown finds a redemption by ID or order, or returns nil.
-func (b *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, code string) (*offers.RedemptionMatch, error) {
+func (b *Bulk) findKnown(ctx context.Context, c core.Call, k *KnownRedemption, code string) (*reports.RedemptionMatch, error) {
 	var other error // why an unclaimed redemption did not match
 	row := k.row(code)
-	found, err := b.offers.MatchRedemption(ctx, c, code, k.ID, k.Order, func(u *offers.RedemptionMatch) bool {
+	found, err := b.reports.MatchRedemption(ctx, c, code, k.ID, k.Order, func(u *reports.RedemptionMatch) bool {
 		switch {
 		case k.BackOnly && k.ID == "":
 			return true
@@ -207,7 +208,7 @@ func (b *Bulk) checkUnclaimed(ctx context.Context, c core.Call, k *KnownRedempti
 	if k.ID == "" || k.Order == "" {
 		return nil
 	}
-	unlisted, err := b.offers.MatchRedemption(ctx, c, code, "", k.Order, func(u *offers.RedemptionMatch) bool {
+	unlisted, err := b.reports.MatchRedemption(ctx, c, code, "", k.Order, func(u *reports.RedemptionMatch) bool {
 		return u.Status != wire.StatusRolledBack && !u.IsReconciled && b.reconciled.isFree(u.CurrentID, k.row(code))
 	})
 	if unlisted == nil {
@@ -224,7 +225,7 @@ func (k *KnownRedemption) row(code string) string {
 	return reconcileKey("row", code, k.ID)
 }
 
-func (k *KnownRedemption) differs(u *offers.RedemptionMatch) bool {
+func (k *KnownRedemption) differs(u *reports.RedemptionMatch) bool {
 	return k.Credits != 0 && u.Amount.Or(k.Credits) != k.Credits
 }
 
@@ -238,7 +239,7 @@ func (b *Bulk) replayRedemption(ctx context.Context, c core.Call, k *KnownRedemp
 		c.Key = reconcileKey(v.Code, k.Order, k.ID)
 	}
 	var out wire.RedeemResponse
-	if err := b.offers.Redeem(ctx, c, req, &out); err != nil {
+	if err := b.redemption.Redeem(ctx, c, req, &out); err != nil {
 		return false, err
 	}
 	r := &out.Redemptions[0]
@@ -254,7 +255,7 @@ func reconcileKey(parts ...string) string {
 }
 
 // replayRefund applies any missing refund and reports whether none was missing.
-func (b *Bulk) replayRefund(ctx context.Context, c core.Call, k *KnownRedemption, r *offers.RedemptionMatch, apply bool) (exists bool, err error) {
+func (b *Bulk) replayRefund(ctx context.Context, c core.Call, k *KnownRedemption, r *reports.RedemptionMatch, apply bool) (exists bool, err error) {
 	req := new(wire.RollbackRequest)
 	missing := k.GivenBack - r.RolledBackAmount.Or(0)
 	switch {
@@ -274,7 +275,7 @@ func (b *Bulk) replayRefund(ctx context.Context, c core.Call, k *KnownRedemption
 	if c.Key = k.Key; c.Key == "" || !k.BackOnly { // otherwise keep the refund's key, which the shop may retry
 		c.Key = reconcileKey("back", r.CurrentID, fmt.Sprint(k.RolledBack, k.GivenBack))
 	}
-	_, err = b.offers.Rollback(ctx, c, r.CurrentID, req)
+	_, err = b.orders.Rollback(ctx, c, r.CurrentID, req)
 	return false, err
 }
 
@@ -294,7 +295,7 @@ func (b *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 		return false, fmt.Errorf("the card is in %s, not in %s", v.Gift.Currency, k.Currency)
 	}
 	source := cmp.Or(k.Source, k.Key)
-	amount, exists, err := b.offers.MatchLedgerEntry(ctx, c, v.Code, k.ID, source, k.Key)
+	amount, exists, err := b.reports.MatchLedgerEntry(ctx, c, v.Code, k.ID, source, k.Key)
 	if exists && amount.Or(k.Amount) != k.Amount {
 		return false, fmt.Errorf("the card's ledger records %d, not %d", amount.Value, k.Amount)
 	}
@@ -307,7 +308,7 @@ func (b *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 	if c.Key = reconcileKey("credits", v.Code, k.ID); k.Source == "" && k.Key != "" {
 		c.Key, core.CallerState(&c.Caller).Reconciled.ByKey = k.Key, true
 	}
-	_, err = b.offers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: source, Reason: k.Reason})
+	_, err = b.vouchers.ChangeBalance(ctx, c, v.Code, &wire.BalanceChange{Amount: wire.Some(k.Amount), SourceID: source, Reason: k.Reason})
 	return false, err
 }
 
@@ -315,8 +316,8 @@ func (b *Bulk) ReconcileCredits(ctx context.Context, k *KnownCredits, apply bool
 // and so already applied.
 func (b *Bulk) isOpeningBalance(ctx context.Context, c core.Call, card string, amount int64) (bool, error) {
 	first := int64(0)
-	for page, more := (offers.Page{Limit: coupon.ListLimitMax}), true; more; {
-		ledger, err := b.offers.Transactions(ctx, c, card, page) // newest first
+	for page, more := (lists.Page{Limit: coupon.ListLimitMax}), true; more; {
+		ledger, err := b.vouchers.Transactions(ctx, c, card, page) // newest first
 		if err != nil {
 			return false, err
 		}

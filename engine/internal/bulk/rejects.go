@@ -31,7 +31,7 @@ func (b *Bulk) RejectsCSV(ctx context.Context, c core.Call, id string, w io.Writ
 	if err := b.syncRejects(ctx, job); err != nil {
 		return core.Fail(&c, wire.KeyUnavailable, "The list of rejected rows is on an unreachable node. Try again later")
 	}
-	out := csv.NewWriter(b.offers.WhileOpen(&c, w))
+	out := csv.NewWriter(b.reports.WhileOpen(&c, w))
 	if err := out.Write(rejectsHeader); err != nil {
 		return core.AsWire(&c, err)
 	}

@@ -14,7 +14,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -37,11 +38,11 @@ type rowKind struct {
 func rowKindOf(kind string) rowKind {
 	switch kind {
 	case wire.AsyncCustomersImport, wire.AsyncCustomersUpdate, wire.AsyncCustomersMetadata:
-		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: headers.Customers, schema: offers.SchemaCustomer, persons: true}
+		return rowKind{read: (*Bulk).customerRow, list: "customers", columns: headers.Customers, schema: domain.SchemaCustomer, persons: true}
 	case wire.AsyncProductsImport, wire.AsyncProductsUpdate, wire.AsyncProductsMetadata:
-		return rowKind{read: (*Bulk).productRow, list: "products", columns: headers.Products, needs: []string{"source_id"}, schema: offers.SchemaProduct}
+		return rowKind{read: (*Bulk).productRow, list: "products", columns: headers.Products, needs: []string{"source_id"}, schema: domain.SchemaProduct}
 	case wire.AsyncSKUsImport:
-		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: headers.SKUs, needs: []string{"product_id", "source_id"}, schema: offers.SchemaSKU}
+		return rowKind{read: (*Bulk).skuRow, list: "skus", columns: headers.SKUs, needs: []string{"product_id", "source_id"}, schema: domain.SchemaSKU}
 	case wire.AsyncOrdersImport:
 		return rowKind{read: (*Bulk).orderRow}
 	case wire.AsyncHistoryImport:
@@ -118,7 +119,7 @@ func (b *Bulk) customerRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	if err := wire.Decode(row, req); err != nil {
 		return r, err
 	}
-	req = b.offers.WithoutForeignID(req)
+	req = b.customers.WithoutForeignID(req)
 	r.object = req.SourceID
 	if req.ID != "" || req.SourceID != "" || req.Email != "" || req.Phone != "" {
 		c.Key = ""
@@ -129,11 +130,11 @@ func (b *Bulk) customerRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	if input.ID = ""; req.ID != "" {
 		r.names = orderingKey(req.ID)
 	}
-	for _, name := range b.offers.RequestIdentifiers(nil, offers.ProjectOf(c, b.core.Catalog.View()), &input) {
+	for _, name := range b.domain.RequestIdentifiers(nil, domain.ProjectOf(c, b.core.Catalog.View()), &input) {
 		r.names = append(r.names, name.Hash)
 	}
 	r.do = func(ctx context.Context, c core.Call) error {
-		_, err := b.offers.StoreCustomer(ctx, &c, req)
+		_, err := b.customers.StoreCustomer(ctx, &c, req)
 		return err
 	}
 	return r, nil
@@ -149,7 +150,7 @@ func (b *Bulk) productRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	}
 	c.Key = ""
 	return parsedRow{req.SourceID, orderingKey(req.SourceID), func(ctx context.Context, c core.Call) error {
-		_, err := b.offers.PutProduct(ctx, c, "", req)
+		_, err := b.campaigns.PutProduct(ctx, c, "", req)
 		return err
 	}}, nil
 }
@@ -168,7 +169,7 @@ func (b *Bulk) skuRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	}
 	c.Key = ""
 	return parsedRow{of.SourceID, orderingKey(of.SourceID), func(ctx context.Context, c core.Call) error {
-		_, err := b.offers.PutSKU(ctx, c, cmp.Or(of.ProductSourceID, of.ProductID), "", &of.SKUPut)
+		_, err := b.campaigns.PutSKU(ctx, c, cmp.Or(of.ProductSourceID, of.ProductID), "", &of.SKUPut)
 		return err
 	}}, nil
 }
@@ -182,7 +183,7 @@ func (b *Bulk) orderRow(c *core.Call, row []byte) (r parsedRow, err error) {
 		c.Key = ""
 	}
 	return parsedRow{req.SourceID, orderingKey(), func(ctx context.Context, c core.Call) error {
-		_, err := b.offers.PutOrder(ctx, c, req)
+		_, err := b.orders.PutOrder(ctx, c, req)
 		return err
 	}}, nil
 }
@@ -200,7 +201,7 @@ func (b *Bulk) voucherRow(c *core.Call, row []byte) (r parsedRow, err error) {
 	}
 	c.Key = ""
 	return parsedRow{req.Code, orderingKey(), func(ctx context.Context, c core.Call) error {
-		_, err := b.offers.UpdateVoucher(ctx, c, req.Code, req)
+		_, err := b.vouchers.UpdateVoucher(ctx, c, req.Code, req)
 		return err
 	}}, nil
 }
@@ -248,7 +249,7 @@ func (b *Bulk) ChangeMetadata(ctx context.Context, c core.Call, kind string, req
 
 // mayChangeCards checks card permissions for every row before the job is created.
 func (b *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.PutJob) error {
-	if offers.CanGrantValue(c) {
+	if domain.CanGrantValue(c) {
 		return nil
 	}
 	return b.Jobs.Runner.EachRow(ctx, &catalog.Job{NewJob: put.NewJob}, func(row *jobs.Row) error {
@@ -257,14 +258,14 @@ func (b *Bulk) mayChangeCards(ctx context.Context, c *core.Call, put *catalog.Pu
 			return nil // the job will reject the row
 		}
 		var l shard.Look
-		r := b.offers.ResolveText(offers.ProjectOf(c, b.core.Catalog.View()), req.Code, nil)
+		r := b.domain.ResolveText(domain.ProjectOf(c, b.core.Catalog.View()), req.Code, nil)
 		if r.Lookup(&l); !l.View.Found {
 			return nil
 		}
 		setsHolder := req.HolderID.Value != "" || req.Holder != nil
 		if setsHolder && !c.Caller.LegacyRights || req.PIN.Set && !l.View.PIN.IsZero() {
-			return offers.MayIssueCards(c, l.View.IsGift && l.View.Balance > 0)
+			return vouchers.MayIssueCards(c, l.View.IsGift && l.View.Balance > 0)
 		}
-		return offers.MayChangeCard(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
+		return vouchers.MayChangeCard(c, &l.View, wire.CodeFields{Active: req.Active, StartDate: req.StartDate, ExpirationDate: req.ExpirationDate})
 	})
 }

@@ -18,14 +18,14 @@ func TestExportsComeBackOnAnotherServer(t *testing.T) {
 		`{"source_id":"ann","name":"=Ann, \"A\"","email":"ann@example.com","phone":"+49 151 7654321","birthdate":"1990-02-28","address":{"line_1":"1 Quay\nrear","city":"Köln"},"metadata":{"level":3,"tags":["a"]}}`,
 		`{"email":"bob@example.com"}`, `{"name":"Nobody"}`, `{"source_id":"cy","email":"none"}`,
 	} {
-		_, err := here.Offers.PutCustomer(ctx, here.Call, basetest.Decode[wire.Customer](t, customer))
+		_, err := here.Customers.PutCustomer(ctx, here.Call, basetest.Decode[wire.Customer](t, customer))
 		here.OK(err)
 	}
 	file := here.export("customer", fields)
 	if r := exists.rows(wire.AsyncCustomersImport, FormatCSV, file).Result; r.DoneCount != 4 || r.FailedCount != 0 {
 		t.Fatalf("%+v\n%s", r, file)
 	}
-	ann, err := exists.Offers.Customer(ctx, exists.Call, "ann")
+	ann, err := exists.Customers.Customer(ctx, exists.Call, "ann")
 	exists.OK(err)
 	if ann.Name != `=Ann, "A"` || ann.Phone != "+49 151 7654321" || ann.Birthdate != "1990-02-28" || ann.Address.Line1 != "1 Quay\nrear" || string(ann.Metadata) != `{"level":3,"tags":["a"]}` {
 		t.Errorf("%+v %s\n%s", ann, ann.Metadata, file)
@@ -36,10 +36,10 @@ func TestExportsComeBackOnAnotherServer(t *testing.T) {
 		t.Errorf("after its own import the export is\n%s\nbefore\n%s", again, file)
 	}
 
-	_, err = here.Offers.PutProduct(ctx, here.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"boot","name":"Boot","price":9050,"attributes":["color","size"]}`))
+	_, err = here.Campaigns.PutProduct(ctx, here.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"boot","name":"Boot","price":9050,"attributes":["color","size"]}`))
 	here.OK(err)
 	exists.rows(wire.AsyncProductsImport, FormatCSV, here.export("product", `"parameters":{}`))
-	boot, err := exists.Offers.Product(ctx, exists.Call, "boot")
+	boot, err := exists.Campaigns.Product(ctx, exists.Call, "boot")
 	exists.OK(err)
 	if boot.Price.Value != 9050 || len(boot.Attributes) != 2 || len(boot.Metadata) > 2 {
 		t.Errorf("%+v %s", boot, boot.Metadata)
@@ -56,7 +56,7 @@ func TestRowsOfAnyTable(t *testing.T) {
 		t.Errorf("%+v", accepted.Notes)
 	}
 	w.awaitJobs()
-	if customer, err := w.Offers.Customer(ctx, w.Call, "k1"); err != nil || customer.Name != "Jürgen" || customer.Address == nil || customer.Address.City != "Köln" {
+	if customer, err := w.Customers.Customer(ctx, w.Call, "k1"); err != nil || customer.Name != "Jürgen" || customer.Address == nil || customer.Address.City != "Köln" {
 		t.Errorf("%v %+v", err, customer)
 	}
 }

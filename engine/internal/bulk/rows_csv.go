@@ -8,8 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/promo"
@@ -63,10 +64,10 @@ func (b *Bulk) objectOfCells(c *core.Call, k *rowKind, row *jobs.Row) ([]byte, e
 	v, header, cells := b.core.Catalog.View(), row.Header, row.Cells
 	var schema *promo.Schema
 	if d, ok := v.DocumentByRef(c.Caller.Project, catalog.DocumentSchema, k.schema); ok {
-		schema, _ = b.offers.Schemas.Of(d)
+		schema, _ = b.domain.Schemas.Of(d)
 	}
 	columns := k.columns.Of(header)
-	currency, err := currencyOfPrices(c, offers.ProjectOf(c, v).Currency, columns, cells)
+	currency, err := currencyOfPrices(c, domain.ProjectOf(c, v).Currency, columns, cells)
 	if err != nil {
 		return nil, err
 	}
@@ -155,7 +156,7 @@ func currencyOfPrices(c *core.Call, home string, columns []headers.Column, cells
 	case price == "":
 		return home, nil
 	}
-	return home, offers.CheckPriceCurrency(c, input, home)
+	return home, campaigns.CheckPriceCurrency(c, input, home)
 }
 
 // metadataName strips the "metadata." prefix that exports add.

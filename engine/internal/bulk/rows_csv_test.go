@@ -17,16 +17,16 @@ func TestRowsOfASpreadsheet(t *testing.T) {
 	if r := done.Result; r.DoneCount != 1 || r.FailedCount != 1 {
 		t.Errorf("%+v", r)
 	}
-	ann, err := w.Offers.Customer(ctx, w.Call, "ann")
+	ann, err := w.Customers.Customer(ctx, w.Call, "ann")
 	w.OK(err)
 	if ann.Name != "Ann" || ann.Email != "ann@example.com" || ann.Address == nil || ann.Address.City != "Ulm" || string(ann.Metadata) != `{"Shoe Size":"38"}` {
 		t.Errorf("%+v %s", ann, ann.Metadata)
 	}
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;name;price\nboot;Boot;90.5\n")
 	w.rows(wire.AsyncSKUsImport, FormatCSV, "Product ID\tSource-ID\tprice\nboot\tboot-44\t95\n")
-	sku, err := w.Offers.SKU(ctx, w.Call, "boot-44")
+	sku, err := w.Campaigns.SKU(ctx, w.Call, "boot-44")
 	w.OK(err)
-	if boot, err := w.Offers.Product(ctx, w.Call, "boot"); err != nil || boot.Price.Value != 9050 || sku.Price.Value != 9500 || sku.ProductID != boot.ID {
+	if boot, err := w.Campaigns.Product(ctx, w.Call, "boot"); err != nil || boot.Price.Value != 9050 || sku.Price.Value != 9500 || sku.ProductID != boot.ID {
 		t.Errorf("%v %+v %+v", err, boot, sku)
 	}
 	for _, refused := range []struct{ kind, file, want string }{

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +23,7 @@ func (b *Bulk) TryRows(ctx context.Context, c core.Call, kind string, format Imp
 
 func (b *Bulk) dryRunRows(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.ImportReport, error) {
 	kind, format := req.Kind, req.Format
-	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
+	if err := errors.Join(b.domain.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	switch kind {
@@ -79,7 +79,7 @@ func (b *Bulk) previewObject(c *core.Call, name string, text []byte) []wire.Impo
 	if json.Unmarshal(text, &o) != nil || o.Price == nil && o.Amount == nil {
 		return nil
 	}
-	currency := cmp.Or(o.Currency, offers.ProjectOf(c, b.core.Catalog.View()).Currency)
+	currency := cmp.Or(o.Currency, domain.ProjectOf(c, b.core.Catalog.View()).Currency)
 	return []wire.ImportRow{{Line: o.Line, Code: name, Money: wire.Money(*cmp.Or(o.Price, o.Amount), currency)}}
 }
 

@@ -17,10 +17,10 @@ func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 	for _, currency := range []string{"EUR", "HUF", "JPY", "KWD"} {
 		w, ctx := newWorld(t, 1, func(c *base.Config) { c.Currency = currency }), context.Background()
 		w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price,attributes\nboot,Boot,90,\"size,colour\"\n")
-		boot, err := w.Offers.Product(ctx, w.Call, "boot")
+		boot, err := w.Campaigns.Product(ctx, w.Call, "boot")
 		w.OK(err)
 		w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,price\nboot,boot-44,95\n")
-		sku, err := w.Offers.SKU(ctx, w.Call, "boot-44")
+		sku, err := w.Campaigns.SKU(ctx, w.Call, "boot-44")
 		w.OK(err)
 		f := func(object, columns string) {
 			t.Helper()
@@ -44,9 +44,9 @@ func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 				if done := w.rows(kind, FormatCSV, file); done.Result.DoneCount != 1 {
 					t.Errorf("%s: %+v", file, done.Result)
 				}
-				b, err := w.Offers.Product(ctx, w.Call, "boot")
+				b, err := w.Campaigns.Product(ctx, w.Call, "boot")
 				w.OK(err)
-				s, err := w.Offers.SKU(ctx, w.Call, "boot-44")
+				s, err := w.Campaigns.SKU(ctx, w.Call, "boot-44")
 				w.OK(err)
 				if b.Price != boot.Price || s.Price != sku.Price || !slices.Equal(b.Attributes, boot.Attributes) {
 					t.Errorf("%s: a boot costs %d and not %d, its SKU %d and not %d, %q: %s", currency, b.Price.Value, boot.Price.Value, s.Price.Value, sku.Price.Value, b.Attributes, file)
@@ -68,7 +68,7 @@ func TestAPriceUnitOfPeopleIsMetadata(t *testing.T) {
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price,price_unit\ntea,4.50,kg\nrice,450,minor\noat,450,major\n")
 	f := func(id string, price int64, metadata string) {
 		t.Helper()
-		p, err := w.Offers.Product(ctx, w.Call, id)
+		p, err := w.Campaigns.Product(ctx, w.Call, id)
 		w.OK(err)
 		if p.Price.Value != price || string(p.Metadata) != metadata {
 			t.Errorf("%s: %d %s", id, p.Price.Value, p.Metadata)

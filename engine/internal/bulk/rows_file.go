@@ -24,7 +24,7 @@ func (b *Bulk) ImportRows(ctx context.Context, c core.Call, kind string, format 
 }
 
 func (b *Bulk) importRows(ctx context.Context, c core.Call, req *ImportRequest, body io.Reader) (*wire.Accepted, error) {
-	if err := b.offers.MayEdit(ctx, &c); err != nil {
+	if err := b.domain.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	if err := b.core.CheckWritable(&c); err != nil {

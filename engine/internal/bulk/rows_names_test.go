@@ -20,21 +20,21 @@ func TestNamesOfOtherSystems(t *testing.T) {
 		"'6940095431,Ann,Lee,ann@example.com,Ulm,'+49151,vip\n")
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Nachname;Vorname;E-Mail;Ort;Mail\r\nK-2;Maß;Bo;bo@example.com;Bonn;x\r\n")
 	for id, want := range map[string]string{"6940095431": `Ann Lee ann@example.com Ulm {"Tags":"vip"}`, "K-2": `Bo Maß bo@example.com Bonn {"Mail":"x"}`} {
-		got, err := w.Offers.Customer(ctx, w.Call, id)
+		got, err := w.Customers.Customer(ctx, w.Call, id)
 		w.OK(err)
 		if is := got.Name + " " + got.Email + " " + got.Address.City + " " + string(got.Metadata); is != want {
 			t.Errorf("%s is %s, want %s", id, is, want)
 		}
 	}
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "source_id,name,first name,customer id\nc,Cy Fox,Cy,7\n")
-	cy, err := w.Offers.Customer(ctx, w.Call, "c")
+	cy, err := w.Customers.Customer(ctx, w.Call, "c")
 	w.OK(err)
 	if cy.Name != "Cy Fox" || string(cy.Metadata) != `{"customer id":"7","first name":"Cy"}` {
 		t.Errorf("names beside ours: %+v %s", cy, cy.Metadata)
 	}
 
 	born := w.rows(wire.AsyncCustomersImport, FormatCSV, "Kundennummer;Geburtsdatum\nd;31.12.1990\ne;04/05/1990\n")
-	if dan, err := w.Offers.Customer(ctx, w.Call, "d"); err != nil || dan.Birthdate != "1990-12-31" || born.Result.FailedCount != 1 {
+	if dan, err := w.Customers.Customer(ctx, w.Call, "d"); err != nil || dan.Birthdate != "1990-12-31" || born.Result.FailedCount != 1 {
 		t.Errorf("birthdates: %v, %+v, %+v", err, dan, born.Result)
 	}
 
@@ -43,7 +43,7 @@ func TestNamesOfOtherSystems(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	for id, price := range map[string]int64{"t": 1250, "u": 125000} {
-		if p, err := w.Offers.Product(ctx, w.Call, id); err != nil || p.Price.Value != price || p.Name == "" {
+		if p, err := w.Campaigns.Product(ctx, w.Call, id); err != nil || p.Price.Value != price || p.Name == "" {
 			t.Errorf("%s: %v, %+v", id, err, p)
 		}
 	}
@@ -55,7 +55,7 @@ func TestCodesOfCustomersInOtherLanguages(t *testing.T) {
 	for i, name := range []string{"Vevőkód", "Ügyfélkód", "Azonosító", "UGYFELKOD", "Customer code", "Kundencode", "Code client", "Código de cliente", "Codice cliente", "Klantcode", "Kod klienta", "Kód zákazníka", "Kundnummer", "Kundenr.", "Müşteri kodu"} {
 		id := fmt.Sprintf("k-%d", i)
 		w.rows(wire.AsyncCustomersImport, FormatCSV, name+";Name\n"+id+";Ann\n")
-		if got, err := w.Offers.Customer(ctx, w.Call, id); err != nil || got.SourceID != id || string(got.Metadata) != "{}" {
+		if got, err := w.Customers.Customer(ctx, w.Call, id); err != nil || got.SourceID != id || string(got.Metadata) != "{}" {
 			t.Errorf("%s: %v, %+v", name, err, got)
 		}
 	}
@@ -105,14 +105,14 @@ func TestPasswordsOfCustomersAreLeftOut(t *testing.T) {
 	}
 	w.awaitJobs()
 	for i, header := range headers {
-		customer, err := w.Offers.Customer(ctx, w.Call, fmt.Sprintf("c%d", i))
+		customer, err := w.Customers.Customer(ctx, w.Call, fmt.Sprintf("c%d", i))
 		w.OK(err)
 		if string(customer.Metadata) != `{"Passport":"P-1"}` {
 			t.Errorf("%s is kept: %s", header, customer.Metadata)
 		}
 	}
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;Password\nwifi;for guests\n")
-	if p, err := w.Offers.Product(ctx, w.Call, "wifi"); err != nil || string(p.Metadata) != `{"Password":"for guests"}` {
+	if p, err := w.Campaigns.Product(ctx, w.Call, "wifi"); err != nil || string(p.Metadata) != `{"Password":"for guests"}` {
 		t.Errorf("a product: %v, %+v", err, p)
 	}
 }

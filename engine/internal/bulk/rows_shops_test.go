@@ -22,24 +22,24 @@ func TestPricesAreInTheCurrencyThatAListNames(t *testing.T) {
 	}
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id;Név;Ár\na;Sál;1.290 Ft\nb;Sapka;12.990\nc;Kesztyű;1,290 Ft\nd;Zokni;12,50 Ft\n")
 	for id, want := range map[string]int64{"a": 129000, "b": 1299000, "c": 129000, "d": 1250} {
-		if p, err := w.Offers.Product(ctx, w.Call, id); err != nil || p.Price.Value != want {
+		if p, err := w.Campaigns.Product(ctx, w.Call, id); err != nil || p.Price.Value != want {
 			t.Errorf("%s: %v, %+v, want %d", id, err, p, want)
 		}
 	}
 	w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id;source_id;Ár;Pénznem\na;a-1;12,50;€\na;a-2;1.290;Ft\n")
 	for id, want := range map[string]string{"a-1": "1250 EUR {}", "a-2": "129000 HUF {}"} {
-		sku, err := w.Offers.SKU(ctx, w.Call, id)
+		sku, err := w.Campaigns.SKU(ctx, w.Call, id)
 		w.OK(err)
 		if got := fmt.Sprintf("%d %s %s", sku.Price.Value, sku.Currency, sku.Metadata); got != want {
 			t.Errorf("%s is %s, want %s", id, got, want)
 		}
 	}
 
-	_, err := w.Offers.PutProduct(ctx, w.Call, "", &wire.ProductPut{SourceID: "pe", Price: wire.Some(int64(1250)), Currency: "EUR"})
+	_, err := w.Campaigns.PutProduct(ctx, w.Call, "", &wire.ProductPut{SourceID: "pe", Price: wire.Some(int64(1250)), Currency: "EUR"})
 	w.Wants(err, wire.KeyInvalidPayload)
-	_, err = w.Offers.PutProduct(ctx, w.Call, "", &wire.ProductPut{SourceID: "pe", Price: wire.Some(int64(1250)), Currency: "HUF"})
+	_, err = w.Campaigns.PutProduct(ctx, w.Call, "", &wire.ProductPut{SourceID: "pe", Price: wire.Some(int64(1250)), Currency: "HUF"})
 	w.OK(err)
-	_, err = w.Offers.PutProduct(ctx, w.Call, "pe", &wire.ProductPut{Currency: "EUR"})
+	_, err = w.Campaigns.PutProduct(ctx, w.Call, "pe", &wire.ProductPut{Currency: "EUR"})
 	w.Wants(err, wire.KeyInvalidPayload)
 }
 
@@ -47,7 +47,7 @@ func TestPricesAreInTheCurrencyThatAListNames(t *testing.T) {
 func TestTheIDOfACustomerListIsTheShops(t *testing.T) {
 	w, ctx := newWorld(t, 1), t.Context()
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "ID;Név;E-mail\n901;Juli;juli@example.hu\n")
-	juli, err := w.Offers.Customer(ctx, w.Call, "901")
+	juli, err := w.Customers.Customer(ctx, w.Call, "901")
 	w.OK(err)
 	if juli.SourceID != "901" || juli.Name != "Juli" {
 		t.Errorf("%+v", juli)
@@ -56,7 +56,7 @@ func TestTheIDOfACustomerListIsTheShops(t *testing.T) {
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "id,source_id,email\ncust_ofanotherserver,902,bo@example.hu\n")
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "id,Customer ID,email\n17,903,cy@example.hu\n")
 	for id, want := range map[string]string{"901": "Julia juli@example.hu", "902": " bo@example.hu", "903": " cy@example.hu"} {
-		if got, err := w.Offers.Customer(ctx, w.Call, id); err != nil || got.Name+" "+got.Email != want {
+		if got, err := w.Customers.Customer(ctx, w.Call, id); err != nil || got.Name+" "+got.Email != want {
 			t.Errorf("%s: %v, %+v, want %s", id, err, got, want)
 		}
 	}

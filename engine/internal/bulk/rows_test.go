@@ -26,7 +26,7 @@ func (w *world) rows(kind string, format ImportFormat, file string) *wire.AsyncA
 // address, or numbers that its rules cannot compare.
 func TestFilesOfCustomersAndProducts(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
-	_, err := w.Offers.PutMetadataSchema(ctx, w.Call, "", &wire.MetadataSchemaPut{RelatedObject: "product",
+	_, err := w.Campaigns.PutMetadataSchema(ctx, w.Call, "", &wire.MetadataSchemaPut{RelatedObject: "product",
 		Properties: wire.Raw(`{"Weight":{"type":"number","optional":true},"Tags":{"type":"string","array":true,"optional":true}}`)})
 	w.OK(err)
 	done := w.rows(wire.AsyncProductsImport, FormatCSV, "Name,source_id,price,attributes,Weight,Tags,Season\n"+
@@ -35,32 +35,32 @@ func TestFilesOfCustomersAndProducts(t *testing.T) {
 	if r := done.Result; r.DoneCount != 1 || r.FailedCount != 3 || r.Failed[0].Code != "" && r.Failed[0].Code != "hat" || r.Failed[1].Code != "cap" {
 		t.Errorf("%+v", r)
 	}
-	boot, err := w.Offers.Product(ctx, w.Call, "boot")
+	boot, err := w.Campaigns.Product(ctx, w.Call, "boot")
 	w.OK(err)
 	if boot.Price.Value != 9050 || len(boot.Attributes) != 2 || string(boot.Metadata) != `{"Season":"winter","Tags":["warm","high"],"Weight":1.5}` {
 		t.Errorf("%+v %s", boot, boot.Metadata)
 	}
 	w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,sku,price,currency,attributes\nboot,boot-44,Boot 44,95,JPY,{'color':'blue'}\n")
-	sku, err := w.Offers.SKU(ctx, w.Call, "boot-44")
+	sku, err := w.Campaigns.SKU(ctx, w.Call, "boot-44")
 	w.OK(err)
 	if sku.Price.Value != 95 || string(sku.Attributes) != `{"color":"blue"}` || sku.ProductID != boot.ID {
 		t.Errorf("%+v", sku)
 	}
 	w.rows(wire.AsyncProductsUpdate, FormatJSON, `[{"source_id":"boot","price":7000,"metadata":{"Season":null}}]`)
-	if boot, err = w.Offers.Product(ctx, w.Call, "boot"); err != nil || boot.Price.Value != 7000 || boot.Name != "Boot" || strings.Contains(string(boot.Metadata), "Season") {
+	if boot, err = w.Campaigns.Product(ctx, w.Call, "boot"); err != nil || boot.Price.Value != 7000 || boot.Name != "Boot" || strings.Contains(string(boot.Metadata), "Season") {
 		t.Errorf("%v %+v", err, boot)
 	}
 
 	w.rows(wire.AsyncCustomersImport, FormatCSV, "Name,Source_id,Email,Address_City,Address_Country,level\nAnn,ann,ann@example.com,Ulm,DE,gold\n")
-	ann, err := w.Offers.Customer(ctx, w.Call, "ann")
+	ann, err := w.Customers.Customer(ctx, w.Call, "ann")
 	w.OK(err)
 	if ann.Name != "Ann" || ann.Address == nil || ann.Address.City != "Ulm" || string(ann.Metadata) != `{"level":"gold"}` {
 		t.Errorf("%+v", ann)
 	}
 	// A shop brings its orders along: whoever ordered is not new any more.
 	w.rows(wire.AsyncOrdersImport, FormatJSON, `[{"source_id":"old-1","status":"PAID","amount":700,"customer":{"source_id":"ann"}}]`)
-	w.OK(w.Offers.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
-	if ann, err = w.Offers.Customer(ctx, w.Call, "ann"); err != nil || ann.Summary.Orders.TotalCount != 1 {
+	w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
+	if ann, err = w.Customers.Customer(ctx, w.Call, "ann"); err != nil || ann.Summary.Orders.TotalCount != 1 {
 		t.Errorf("%v %+v", err, ann.Summary)
 	}
 	w.Create("A", `{"discount":{"type":"PERCENT","percent_off":10},"metadata":{"old":1}}`)
@@ -72,7 +72,7 @@ func TestFilesOfCustomersAndProducts(t *testing.T) {
 		w.OK(err)
 	}
 	w.awaitJobs()
-	if ann, err = w.Offers.Customer(ctx, w.Call, "ann"); err != nil || string(ann.Metadata) != `{"level":"gold","shop":"Ulm"}` {
+	if ann, err = w.Customers.Customer(ctx, w.Call, "ann"); err != nil || string(ann.Metadata) != `{"level":"gold","shop":"Ulm"}` {
 		t.Errorf("%v %s", err, ann.Metadata)
 	}
 	if got := w.Voucher("A").Metadata; string(got) != `{"old":1,"shop":"Ulm"}` {

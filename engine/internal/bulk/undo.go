@@ -11,8 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/internal/importer/headers"
 	"github.com/scrip-engine/scrip/jobs"
 	"github.com/scrip-engine/scrip/shard"
@@ -26,7 +26,7 @@ import (
 // whose balance changed. Campaigns created by an import are deleted with their last code, and its
 // idempotency key is released for reuse.
 func (b *Bulk) UndoJob(ctx context.Context, c core.Call, id string) (*wire.Accepted, error) {
-	if err := errors.Join(b.offers.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
+	if err := errors.Join(b.domain.MayEdit(ctx, &c), b.core.CheckWritable(&c)); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	job, ok := b.core.Catalog.View().JobByID(c.Caller.Project, id)
@@ -98,7 +98,7 @@ func (b *Bulk) writeCreated(to io.Writer, of *jobs.Maker) (n int64, err error) {
 	}
 	err = b.eachCreated(of, func(_ *core.ShardGroup, created []shard.CodeView) error {
 		for i := range created {
-			if err := out.Write([]string{b.offers.VoucherID(created[i].Slot, created[i].Ordinal), string(created[i].Code)}); err != nil {
+			if err := out.Write([]string{b.domain.VoucherID(created[i].Slot, created[i].Ordinal), string(created[i].Code)}); err != nil {
 				return err
 			}
 			n++
@@ -131,7 +131,7 @@ func (b *Bulk) eachChunk(of *jobs.Maker, visit func(g *core.ShardGroup, project 
 	var rec shard.Record
 	for _, g := range b.core.Shards {
 		for _, seq := range g.State.IssuedWithin(func(campaign uint32) bool { return campaign == of.Campaign || of.Campaign == 0 && of.Named }, of.From, of.Until) {
-			if ok, err := offers.Record(g, seq, &rec); !ok || err != nil {
+			if ok, err := domain.Record(g, seq, &rec); !ok || err != nil {
 				return errors.Join(err, node.ErrHistory)
 			}
 			by := shard.DetailOf(rec.Details, shard.TagJob)
@@ -166,7 +166,7 @@ func (b *Bulk) undoRow(c *core.Call, row []byte) (r parsedRow, err error) {
 
 // deleteUnused deletes an unused code, ignoring missing codes.
 func (b *Bulk) deleteUnused(ctx context.Context, c *core.Call, id string) error {
-	r, l, err := b.offers.FindToChange(ctx, c, id, shard.KindDelete, coupon.Hash{})
+	r, l, err := b.domain.FindToChange(ctx, c, id, shard.KindDelete, coupon.Hash{})
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil
 	}
@@ -174,7 +174,7 @@ func (b *Bulk) deleteUnused(ctx context.Context, c *core.Call, id string) error 
 		return err
 	}
 	key := b.core.Identify(c, core.OpDelete, 0)
-	reply, err := b.offers.ProposeChange(ctx, c, r.Group, nil, func(index uint64) []byte {
+	reply, err := b.domain.ProposeChange(ctx, c, r.Group, nil, func(index uint64) []byte {
 		return shard.AppendDelete(b.core.Command(c, shard.KindDelete, l.View.Slot, key, index),
 			&shard.Delete{Ordinal: l.View.Ordinal, Project: l.View.Project, Untouched: true})
 	})
@@ -195,7 +195,7 @@ func (b *Bulk) deleteUnused(ctx context.Context, c *core.Call, id string) error 
 		return core.Declined(c, reply.Outcome, "")
 	}
 	v := b.core.Catalog.View()
-	return b.offers.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, b.offers.TermsOf(v, offers.ProjectOf(c, v), l.View.Code))
+	return b.vouchers.DropTerms(ctx, &core.Call{Caller: c.Caller, RequestID: c.RequestID}, b.render.TermsOf(v, domain.ProjectOf(c, v), l.View.Code))
 }
 
 // deleteEmptyCampaigns deletes the empty campaigns created by an undone import.
@@ -210,10 +210,10 @@ func (b *Bulk) deleteEmptyCampaigns(ctx context.Context, f *catalog.JobFinish) e
 	}
 	for _, ordinal := range opts.Withdraws {
 		campaign := b.core.Catalog.View().Campaign(ordinal)
-		if campaign == nil || campaign.Deleted != 0 || b.offers.CountCodes(campaign) > 0 {
+		if campaign == nil || campaign.Deleted != 0 || b.domain.CountCodes(campaign) > 0 {
 			continue
 		}
-		_, err := b.offers.DeleteCampaign(ctx, core.SystemCall(job.Project), campaign.ID)
+		_, err := b.campaigns.DeleteCampaign(ctx, core.SystemCall(job.Project), campaign.ID)
 		if err != nil && !core.IsKey(err, wire.KeyNotFound) {
 			return err
 		}

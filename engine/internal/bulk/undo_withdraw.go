@@ -48,7 +48,7 @@ func (b *Bulk) withdrawalOf(ctx context.Context, job *catalog.Job) (*withdrawal,
 	p := b.core.Catalog.View().Project(job.Project)
 	err := b.Jobs.Runner.EachRow(ctx, job, func(row *jobs.Row) error {
 		id, ok := b.core.Secret.ParseID(coupon.PrefixVoucher, row.Cells[0])
-		if at := b.offers.RefByID(p, id); ok && at.Known {
+		if at := b.domain.RefByID(p, id); ok && at.Known {
 			listed[at.Group.Index] = append(listed[at.Group.Index], shard.CodePlace{Slot: at.Query.Slot, Ordinal: at.Query.Ordinal})
 		}
 		return nil
@@ -232,7 +232,7 @@ func (b *Bulk) awaitShards(ctx context.Context, c *core.Call) error {
 const withdrawConcurrency = 8
 
 func (b *Bulk) withdrawCodes(ctx context.Context, c core.Call, g *core.ShardGroup, q *shard.Withdraw) error {
-	reply, err := b.offers.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
+	reply, err := b.domain.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
 		return shard.AppendWithdraw(b.core.Command(&c, shard.KindWithdraw, core.FirstSlot(g.Index, len(b.core.Shards)), core.Identity{}, index), q)
 	})
 	if err == nil && reply.Outcome != coupon.OK {

@@ -16,7 +16,7 @@ import (
 // It is consulted only while nearly all lookups miss, because testing an existing code costs more
 // cache misses than several rejections save (docs/concepts/benchmarks.md).
 type bloomFilter struct {
-	F *bloom.Filter
+	Filter *bloom.Filter
 	// Guesses rises by one per miss and falls by guessesPerCode per hit, within [0, guessesMax]. It
 	// is a heuristic, so lost updates are harmless.
 	Guesses atomic.Int32
@@ -35,15 +35,15 @@ func NewBloomFilter() (*bloomFilter, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &bloomFilter{F: f}, nil
+	return &bloomFilter{Filter: f}, nil
 }
 
 // Add satisfies shard.BloomFilter.
-func (b *bloomFilter) Add(keys ...uint64) { b.F.Add(keys...) }
+func (b *bloomFilter) Add(keys ...uint64) { b.Filter.Add(keys...) }
 
 // Excludes reports whether the filter is active and the code was certainly never issued.
 func (b *bloomFilter) Excludes(h coupon.Hash) bool {
-	return b.Guesses.Load() > guessesMax/2 && !b.F.Test(shard.BloomKey(h))
+	return b.Guesses.Load() > guessesMax/2 && !b.Filter.Test(shard.BloomKey(h))
 }
 
 // Observe records a hit or miss. It does not write while the score is saturated.
@@ -72,10 +72,10 @@ func (co *Core) RebuildBloomFilters(ctx context.Context) {
 		case <-t.C:
 		}
 		for _, g := range co.Shards {
-			if !g.Bloom.F.NeedsRebuild() {
+			if !g.Bloom.Filter.NeedsRebuild() {
 				continue
 			}
-			err := g.Bloom.F.Rebuild(ctx, uint64(g.State.Issued()), func(yield func(uint64) bool) error {
+			err := g.Bloom.Filter.Rebuild(ctx, uint64(g.State.Issued()), func(yield func(uint64) bool) error {
 				g.State.BloomKeys(yield)
 				return nil
 			})

@@ -43,7 +43,7 @@ func compareFilter(b *testing.B, codes uint64) {
 		}
 		run("map", func() { group.State.Look(&query, &l) })
 		run("filter+map", func() {
-			if l.View = (shard.CodeView{}); group.Bloom.F.Test(shard.BloomKey(query.Hash)) {
+			if l.View = (shard.CodeView{}); group.Bloom.Filter.Test(shard.BloomKey(query.Hash)) {
 				group.State.Look(&query, &l)
 			}
 		})
@@ -76,7 +76,7 @@ func filledGroup(b *testing.B, codes uint64) *ShardGroup {
 			b.Fatalf("%+v, %v", replies[0], err)
 		}
 	}
-	err = f.F.Rebuild(context.Background(), uint64(s.Issued()), func(yield func(uint64) bool) error {
+	err = f.Filter.Rebuild(context.Background(), uint64(s.Issued()), func(yield func(uint64) bool) error {
 		s.BloomKeys(yield)
 		return nil
 	})

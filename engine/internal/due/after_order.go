@@ -23,10 +23,10 @@ func (p *project) followPaid(ctx context.Context, a *automations) error {
 		if on.Days > 0 && p.now() < rec.Stamp+on.Days*(24*time.Hour).Milliseconds() {
 			return errLater
 		}
-		if err := p.offers.SyncMessages(ctx, &p.call); err != nil {
+		if err := p.redemption.SyncMessages(ctx, &p.call); err != nil {
 			return err
 		}
-		o, err := p.offers.FindOrder(ctx, &p.call, p.settings(), p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
+		o, err := p.orderState.FindOrder(ctx, &p.call, p.settings(), p.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
 		if err != nil || o.Sale == nil || o.Sale.Uses == 0 {
 			return err
 		}

@@ -11,7 +11,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -101,9 +102,9 @@ func (s *Due) Automations(ctx context.Context, c core.Call) (*wire.Automations, 
 // UpdateAutomations updates the settings. Newly enabled automations are not retroactive.
 func (s *Due) UpdateAutomations(ctx context.Context, c core.Call, req *wire.AutomationsUpdate) (*wire.Automations, error) {
 	p := s.project(c.Caller.Project)
-	_, err := s.offers.UpsertDocument(ctx, &c, automationsKind, offers.Upsert{Key: automationsKey, Request: req, Edit: func(body []byte) ([]byte, error) {
+	_, err := s.domain.UpsertDocument(ctx, &c, automationsKind, domain.Upsert{Key: automationsKey, Request: req, Edit: func(body []byte) ([]byte, error) {
 		a := newAutomations()
-		if err := offers.ReadContent(body, a); err != nil {
+		if err := domain.ReadContent(body, a); err != nil {
 			return nil, err
 		}
 		begun, err := p.editAutomations(ctx, &c, a, req)
@@ -169,7 +170,7 @@ func (p *project) checkKind(c *core.Call, k *kind, input *wire.AutomationPut) (w
 		return bad("days", "does not apply to this automation")
 	case input.Days < k.minDays || input.Days > daysMax:
 		return bad("days", fmt.Sprintf("must be from %d to %d", k.minDays, daysMax))
-	case on.Channel == wire.ChannelMail && !p.offers.SendsMail():
+	case on.Channel == wire.ChannelMail && !p.orderState.SendsMail():
 		return bad("channel", "is mail, but no mail server is configured: set --mail-server, or use event")
 	case !k.issuesCode && input.Campaign != "":
 		return bad("campaign", "does not apply to an automation that issues no code")
@@ -182,16 +183,16 @@ func (p *project) checkKind(c *core.Call, k *kind, input *wire.AutomationPut) (w
 	switch {
 	case !ok:
 		return on, core.MissingRef(c, "campaign", input.Campaign, k.name+".campaign")
-	case offers.IsPromotion(m):
+	case domain.IsPromotion(m):
 		return bad("campaign", "is a promotion, which has no codes")
 	}
 	on.Campaign = m.ID
-	return on, offers.MayIssueCards(c, offers.IsCardCampaign(m))
+	return on, vouchers.MayIssueCards(c, domain.IsCardCampaign(m))
 }
 
 // checkConsent requires an existing consent, so that customers can subscribe and unsubscribe.
 func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) error {
-	known, err := p.offers.Consents(ctx, p.call)
+	known, err := p.customers.Consents(ctx, p.call)
 	if err != nil {
 		return err
 	}
@@ -203,7 +204,7 @@ func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) e
 
 // prepare makes newly enabled automations skip everything up to now.
 func (p *project) prepare(ctx context.Context, begun []string) error {
-	if err := p.offers.SyncMessages(ctx, &p.call); err != nil {
+	if err := p.redemption.SyncMessages(ctx, &p.call); err != nil {
 		return err
 	}
 	if err := p.ensureCursors(ctx, p.ordinal, mailsCursor); err != nil {

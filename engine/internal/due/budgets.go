@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -68,7 +68,7 @@ func (p *project) eachBudget(ctx context.Context, visit func(name string, m *cat
 	for more := true; more; {
 		page := v.ListCampaigns(q)
 		for _, m := range page.Items {
-			for _, l := range p.offers.LimitsUsed(ctx, &p.call, p.settings(), m) {
+			for _, l := range p.redemption.LimitsUsed(ctx, &p.call, p.settings(), m) {
 				name, err := p.unreportedThreshold(m, &l)
 				if name != "" {
 					err = visit(name, m, &l)
@@ -88,14 +88,14 @@ func (p *project) eachBudget(ctx context.Context, visit func(name string, m *cat
 // higher one was reported.
 func (p *project) unreportedThreshold(m *catalog.Campaign, l *wire.LimitUsage) (name string, err error) {
 	measure, limit := measureOf(l)
-	reached := offers.BudgetStep(l.Used, limit)
+	reached := reports.BudgetStep(l.Used, limit)
 	nameOf := func(step int64) string {
 		return fmt.Sprintf("%s %d %s %s %d %d %d", wire.AutomationBudget, m.Ordinal, measure, l.Period, int64(l.Until), limit, step)
 	}
 	if reached == 0 || p.budgets.reported[nameOf(reached)] {
 		return "", nil
 	}
-	for _, step := range offers.BudgetSteps {
+	for _, step := range reports.BudgetSteps {
 		if step < reached {
 			break
 		}

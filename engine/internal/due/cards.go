@@ -8,8 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,7 +35,7 @@ func (p *project) followOrders(ctx context.Context) error {
 		}
 		for rec.Kind == shard.KindReturn || rec.Kind == shard.KindRedeem && rec.Flags&shard.RecordChild != 0 {
 			of := rec.Ref
-			if ok, err := offers.Event(p.core.ShardOf(of.Slot), of, rec); !ok {
+			if ok, err := domain.Event(p.core.ShardOf(of.Slot), of, rec); !ok {
 				return errors.Join(node.ErrHistory, err)
 			}
 		}
@@ -48,7 +49,7 @@ func (p *project) followOrders(ctx context.Context) error {
 // card is a sold gift card with its action history.
 type card struct {
 	shard.SoldCard
-	order       *offers.ShopOrder
+	order       *orderstate.ShopOrder
 	number      int64 // from 0
 	transitions int
 	first       *recordedAction // nil before the first transition
@@ -57,15 +58,15 @@ type card struct {
 }
 
 // cardsOf loads an order by ID or source ID, with its cards' current state.
-func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*offers.ShopOrder, []*card, error) {
-	if err := p.offers.SyncMessages(ctx, c); err != nil {
+func (p *project) cardsOf(ctx context.Context, c *core.Call, ref string) (*orderstate.ShopOrder, []*card, error) {
+	if err := p.redemption.SyncMessages(ctx, c); err != nil {
 		return nil, nil, err
 	}
-	o, err := p.offers.FindOrder(ctx, c, p.settings(), ref)
+	o, err := p.orderState.FindOrder(ctx, c, p.settings(), ref)
 	if err != nil {
 		return nil, nil, err
 	}
-	sold, err := p.offers.CardsOf(o)
+	sold, err := p.orderState.CardsOf(o)
 	if err != nil {
 		return nil, nil, core.AsWire(c, err)
 	}
@@ -112,7 +113,7 @@ func (p *project) codeOf(k *card) (*shard.CodeView, error) {
 	if k.first == nil {
 		return new(shard.CodeView), nil
 	}
-	return p.offers.CodeOfAction(&k.first.rec, &k.first.Deed)
+	return p.reports.CodeOfAction(&k.first.rec, &k.first.Deed)
 }
 
 // newAction builds an action for the card. code is nil if the action creates it.
@@ -165,7 +166,7 @@ func (p *project) transitionAll(ctx context.Context, cards []*card, ends bool) e
 }
 
 // EndCards implements offers.Hooks. It retries on races with the leader or with spending.
-func (s *Due) EndCards(ctx context.Context, o *offers.ShopOrder) (err error) {
+func (s *Due) EndCards(ctx context.Context, o *orderstate.ShopOrder) (err error) {
 	p := s.project(o.Sale.Project)
 	for range core.EditAttemptsMax {
 		var cards []*card
@@ -200,7 +201,7 @@ func (p *project) transition(ctx context.Context, k *card) error {
 	var refusal *wire.Error
 	// A rejected cancellation is a race with spending, and a conflict is a race with another
 	// leader.
-	if offers.IsPermanentError(err) && errors.As(err, &refusal) && !k.isActive() && !isTransient(refusal) {
+	if domain.IsPermanentError(err) && errors.As(err, &refusal) && !k.isActive() && !isTransient(refusal) {
 		failed := k.newAction(wire.EventCardFailed, k.Amount, code)
 		failed.Text = core.SendError(cmp.Or(refusal.Details, refusal.Message))
 		p.core.Log.Warn("failed to issue a paid gift card", "order", p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID), "error", err)
@@ -220,7 +221,7 @@ func isTransient(refusal *wire.Error) bool {
 // issue creates a card with a generated code.
 func (p *project) issue(ctx context.Context, k *card) error {
 	return p.applyAction(k.actionName(k.transitions), k.newAction(wire.EventCardSold, k.Amount, nil), shard.KindCreate, func(c core.Call) error {
-		_, err := p.offers.AddVoucher(ctx, c, p.core.Catalog.View().Campaign(k.Campaign).ID, "",
+		_, err := p.vouchers.AddVoucher(ctx, c, p.core.Catalog.View().Campaign(k.Campaign).ID, "",
 			&wire.VoucherCreate{Gift: &wire.Gift{Amount: wire.Some(k.Amount)}, ExpirationDate: wire.Time(k.Until)})
 		return err
 	})
@@ -228,15 +229,15 @@ func (p *project) issue(ctx context.Context, k *card) error {
 
 // load funds a physical card, unless another order has sold it.
 func (p *project) load(ctx context.Context, k *card) error {
-	code, err := p.offers.CodeOfAction(&shard.Record{Project: p.ordinal}, &shard.Deed{Code: k.Blank})
+	code, err := p.reports.CodeOfAction(&shard.Record{Project: p.ordinal}, &shard.Deed{Code: k.Blank})
 	if err != nil {
 		return err
 	}
-	if reason := p.offers.NotBlankReason(code, k.Campaign); reason != "" {
+	if reason := p.orderState.NotBlankReason(code, k.Campaign); reason != "" {
 		return core.Fail(&p.call, wire.KeyInvalidOrder, "The code "+reason)
 	}
 	if k.Until != 0 {
-		if _, err := p.offers.UpdateVoucher(ctx, p.call, p.offers.VoucherID(code.Slot, code.Ordinal), &wire.VoucherUpdate{ExpirationDate: wire.Some(wire.Time(k.Until))}); err != nil {
+		if _, err := p.vouchers.UpdateVoucher(ctx, p.call, p.domain.VoucherID(code.Slot, code.Ordinal), &wire.VoucherUpdate{ExpirationDate: wire.Some(wire.Time(k.Until))}); err != nil {
 			return err
 		}
 	}
@@ -255,7 +256,7 @@ func (p *project) unspent(k *card, code *shard.CodeView) int64 {
 
 // SpentOfCards implements offers.Hooks. For a canceled card it counts the amount that could not be
 // recovered.
-func (s *Due) SpentOfCards(o *offers.ShopOrder, cards []shard.SoldCard, which []int) (spent int64, err error) {
+func (s *Due) SpentOfCards(o *orderstate.ShopOrder, cards []shard.SoldCard, which []int) (spent int64, err error) {
 	p := s.project(o.Sale.Project)
 	for _, n := range which {
 		k := &card{SoldCard: cards[n], order: o, number: int64(n)}
@@ -287,11 +288,11 @@ func (p *project) renew(ctx context.Context, k *card, code *shard.CodeView) erro
 func (p *project) cancel(ctx context.Context, k *card, code *shard.CodeView) error {
 	unspent := p.unspent(k, code)
 	action := k.newAction(wire.EventCardEnded, unspent, code)
-	if p.offers.IsDeleted(code) { // its balance can be neither spent nor changed
+	if p.domain.IsDeleted(code) { // its balance can be neither spent nor changed
 		return p.recordAction(ctx, k.actionName(k.transitions), action)
 	}
 	if unspent > code.Balance-code.ReservedBalance {
-		if err := p.offers.ReleaseCard(ctx, &p.call, code); err != nil {
+		if err := p.redemption.ReleaseCard(ctx, &p.call, code); err != nil {
 			return err
 		}
 	}
@@ -304,7 +305,7 @@ func (p *project) move(ctx context.Context, k *card, action *shard.Deed, amount 
 		return p.recordAction(ctx, k.actionName(k.transitions), action)
 	}
 	return p.applyAction(k.actionName(k.transitions), action, shard.KindBalance, func(c core.Call) error {
-		_, err := p.offers.ChangeSoldBalance(ctx, c, p.offers.VoucherID(action.Code[0].Slot, action.Code[0].Ordinal),
+		_, err := p.vouchers.ChangeSoldBalance(ctx, c, p.domain.VoucherID(action.Code[0].Slot, action.Code[0].Ordinal),
 			&wire.BalanceChange{Amount: wire.Some(amount), Reason: "order " + p.core.Secret.FormatID(coupon.PrefixOrder, k.order.ID) + " " + reason}, k.order.ID)
 		return err
 	})

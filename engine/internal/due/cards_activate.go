@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,17 +22,17 @@ const activationWait = 8 * time.Second
 // ActivateCard sells a blank gift card and returns once it is funded. It is idempotent by source
 // ID.
 func (s *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wire.CardActivation) (*wire.SoldCard, error) {
-	if err := s.offers.MayEdit(ctx, &c); err != nil {
+	if err := s.domain.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	if wire.Unnamed(req.SourceID) {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "source_id", "is required: it identifies the sale and makes retries safe")
 	}
-	_, l, err := s.offers.FindCode(ctx, &c, ref)
+	_, l, err := s.domain.FindCode(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
-	p, order := s.project(c.Caller.Project), s.offers.VoucherID(l.View.Slot, l.View.Ordinal)+"/"+req.SourceID
+	p, order := s.project(c.Caller.Project), s.domain.VoucherID(l.View.Slot, l.View.Ordinal)+"/"+req.SourceID
 	o, _, err := p.cardsOf(ctx, &c, order)
 	if err == nil && o.ID == (coupon.ID{}) {
 		err = p.sellBlank(ctx, c, order, &l.View, req.Amount)
@@ -47,7 +47,7 @@ func (s *Due) ActivateCard(ctx context.Context, c core.Call, ref string, req *wi
 	case k.Amount != req.Amount:
 		return nil, core.Field(&c, wire.KeyIdempotencyKeyConflict, "amount", fmt.Sprintf("was %d when the card was sold under this source_id", k.Amount))
 	case k.hasFailed(): // sold concurrently at another register
-		if _, err := s.offers.UpdateOrder(ctx, p.call, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}}); err != nil {
+		if _, err := s.orders.UpdateOrder(ctx, p.call, order, &wire.OrderPut{Order: wire.Order{Status: wire.OrderCanceled}}); err != nil {
 			return nil, err
 		}
 		return nil, core.Fail(&c, wire.KeyInvalidVoucher, k.last.Text)
@@ -63,12 +63,12 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 	var product string
 	var terms *wire.ProductGiftCard
 	if m != nil {
-		product, terms = p.offers.ProductOfCard(m, amount)
+		product, terms = p.campaigns.ProductOfCard(m, amount)
 	}
 	if terms == nil {
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code is not a gift card for sale: no product references its campaign")
 	}
-	if reason := p.offers.NotBlankReason(code, m.Ordinal); reason != "" {
+	if reason := p.orderState.NotBlankReason(code, m.Ordinal); reason != "" {
 		return core.Fail(&c, wire.KeyInvalidVoucher, "The code "+reason)
 	}
 	if amount < terms.MinAmount || amount > terms.MaxAmount {
@@ -80,7 +80,7 @@ func (p *project) sellBlank(ctx context.Context, c core.Call, order string, code
 		return core.AsWire(&c, err)
 	}
 	c.Key = "" // the source ID deduplicates
-	_, err = p.offers.PutOrder(ctx, c, &wire.OrderPut{Order: wire.Order{SourceID: order, Status: wire.OrderPaid, Currency: offers.CurrencyOfCards(p.settings(), m),
+	_, err = p.orders.PutOrder(ctx, c, &wire.OrderPut{Order: wire.Order{SourceID: order, Status: wire.OrderPaid, Currency: orderstate.CurrencyOfCards(p.settings(), m),
 		Items: []wire.OrderItem{{ProductID: product, Quantity: wire.Some[int64](1), Price: wire.Some(amount), Metadata: metadata}}}})
 	return err
 }

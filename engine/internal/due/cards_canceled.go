@@ -7,8 +7,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,7 +33,7 @@ func (p *project) reportRefund(ctx context.Context, rollback *shard.Record) erro
 	if rollback.Money() <= 0 {
 		return nil
 	}
-	if err := p.offers.AwaitViews(ctx); err != nil {
+	if err := p.customers.AwaitViews(ctx); err != nil {
 		return err
 	}
 	action, err := p.canceledRefund(rollback)
@@ -58,18 +59,18 @@ func (p *project) canceledRefund(rollback *shard.Record) (*shard.Deed, error) {
 	if sold == nil || err != nil {
 		return nil, err
 	}
-	sale, item, err := p.offers.CardOfAction(sold)
+	sale, item, err := p.reports.CardOfAction(sold)
 	if err != nil {
 		return nil, err
 	}
-	k := &card{SoldCard: *item, order: &offers.ShopOrder{Name: sale.OrderName(), Sale: sale}, number: sold.Card}
+	k := &card{SoldCard: *item, order: &orderstate.ShopOrder{Name: sale.OrderName(), Sale: sale}, number: sold.Card}
 	var action *shard.Deed
 	for turn := 0; ; turn++ {
 		d, err := p.findAction(k.actionName(turn))
 		switch {
 		case err != nil:
 			return nil, err
-		case d == nil || offers.MomentOf(rollback).IsBefore(&d.rec):
+		case d == nil || domain.MomentOf(rollback).IsBefore(&d.rec):
 			return action, nil
 		case d.Event == wire.EventCardEnded:
 			action = k.newAction(wire.EventCanceledCardRefunded, amount, code)
@@ -86,7 +87,7 @@ func (p *project) netRefund(rollback *shard.Record) (int64, error) {
 		return rollback.Money(), nil
 	}
 	var next shard.Record
-	if ok, err := offers.Event(p.core.ShardOf(by.Next.Slot), by.Next, &next); !ok {
+	if ok, err := domain.Event(p.core.ShardOf(by.Next.Slot), by.Next, &next); !ok {
 		return 0, errors.Join(node.ErrHistory, err)
 	}
 	return rollback.Money() - next.Money(), nil
@@ -100,8 +101,8 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 		return nil, nil
 	}
 	funding := &shard.Record{Seq: code.IssueSeq}
-	left := offers.LedgerScanMax
-	err := p.offers.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *shard.Record) bool {
+	left := domain.LedgerScanMax
+	err := p.domain.EachRecordOf(code, views.ListQuery{Kind: views.Transactions, Descending: true}, func(rec *shard.Record) bool {
 		cause, _ := rec.Cause()
 		funds := rec.Seq < before && rec.Gift > 0 && (cause == shard.CauseSale || cause == shard.CauseReplacement)
 		if funds {
@@ -118,7 +119,7 @@ func (p *project) saleBefore(code *shard.CodeView, before uint64) (*shard.Deed, 
 	}
 	// The command that funds a sold card writes its action as the next record.
 	var next shard.Record
-	if ok, err := offers.Record(p.core.ShardOf(code.Slot), funding.Seq+1, &next); !ok {
+	if ok, err := domain.Record(p.core.ShardOf(code.Slot), funding.Seq+1, &next); !ok {
 		return nil, err
 	}
 	if action, ok := next.Deed(); ok && action.Event == wire.EventCardSold && next.Ref != (coupon.ID{}) {

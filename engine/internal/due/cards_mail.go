@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // mailName identifies a card in the mail queue: the name of its page, without the signature.
 func (p *project) mailName(k *card) string {
-	page := p.offers.CardPageName(k.order.ID, k.number)
+	page := p.reports.CardPageName(k.order.ID, k.number)
 	return page[:strings.LastIndexByte(page, '_')]
 }
 
@@ -35,9 +35,9 @@ func (s *Due) CardRecipient(ctx context.Context, project uint32, name string) (s
 		return "", nil
 	}
 	code, err := p.codeOf(k)
-	if err != nil || !code.Found || p.offers.IsDeleted(code) {
+	if err != nil || !code.Found || p.domain.IsDeleted(code) {
 		return "", err
 	}
-	options, err := offers.DeliveryOf(k.order.Sale, &k.SoldCard)
+	options, err := orderstate.DeliveryOf(k.order.Sale, &k.SoldCard)
 	return options.Email, err
 }

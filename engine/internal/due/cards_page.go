@@ -10,7 +10,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/internal/codeimage"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/shard"
@@ -46,7 +48,7 @@ func (p *project) expiryOf(code *shard.CodeView) int64 {
 }
 
 func (p *project) lastDay(language string, code *shard.CodeView, end int64) string {
-	return p.core.Languages.Forms(language).DayOf(time.UnixMilli(end - 1).In(p.offers.ZoneOfCode(p.core.Catalog.View(), code)))
+	return p.core.Languages.Forms(language).DayOf(time.UnixMilli(end - 1).In(p.domain.ZoneOfCode(p.core.Catalog.View(), code)))
 }
 
 // cardTemplate fills the template for a card's email or page.
@@ -62,23 +64,23 @@ func (p *project) cardTemplate(template, languages string, sold *shard.SoldCard,
 
 // cardMail returns the recipient's email, or none if the address was erased with the buyer.
 func (p *project) cardMail(d *recordedAction) ([]*core.Email, error) {
-	sale, sold, err := p.offers.CardOfAction(&d.Deed)
+	sale, sold, err := p.reports.CardOfAction(&d.Deed)
 	if err != nil {
 		return nil, err
 	}
-	options, err := offers.DeliveryOf(sale, sold)
+	options, err := orderstate.DeliveryOf(sale, sold)
 	if err != nil || options.Email == "" {
 		return nil, err
 	}
-	code, err := p.offers.CodeOfAction(&d.rec, &d.Deed)
-	if err != nil || !code.Found || p.offers.IsDeleted(code) {
+	code, err := p.reports.CodeOfAction(&d.rec, &d.Deed)
+	if err != nil || !code.Found || p.domain.IsDeleted(code) {
 		return nil, err
 	}
 	w, err := p.cardTemplate(mails.GiftCard, "", sold, &options, code)
 	if err != nil {
 		return nil, err
 	}
-	w.values["link"] = p.Post.Address(offers.CardPagePrefix + p.offers.CardPageName(sale.OrderID(), d.Card))
+	w.values["link"] = p.Post.Address(reports.CardPagePrefix + p.reports.CardPageName(sale.OrderID(), d.Card))
 	return []*core.Email{{To: options.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
 }
 
@@ -91,15 +93,15 @@ func (s *Due) CardPage(ctx context.Context, name, languages string) (html string
 	number, _, _ := strings.Cut(rest, "_")
 	id, ok := s.core.Secret.ParseID(coupon.PrefixOrder, coupon.PrefixOrder+order)
 	n, err := strconv.ParseInt(number, 10, 32)
-	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(s.offers.CardPageName(id, n-1))) == 0 {
+	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(s.reports.CardPageName(id, n-1))) == 0 {
 		return "", missing
 	}
-	if err := s.offers.SyncMessages(ctx, &nobody); err != nil {
+	if err := s.redemption.SyncMessages(ctx, &nobody); err != nil {
 		return "", err
 	}
 	var begun shard.Record
-	if ok, err := offers.Event(s.core.ShardOf(id.Slot), id, &begun); !ok {
-		return "", cmp.Or(offers.WireError(&nobody, err), error(missing))
+	if ok, err := domain.Event(s.core.ShardOf(id.Slot), id, &begun); !ok {
+		return "", cmp.Or(domain.WireError(&nobody, err), error(missing))
 	}
 	c := core.SystemCall(begun.Project)
 	p, cards, err := s.cardsFor(ctx, &c, coupon.PrefixOrder+order, core.RoleViewer)
@@ -113,16 +115,16 @@ func (s *Due) CardPage(ctx context.Context, name, languages string) (html string
 	if html == "" && err == nil {
 		return "", missing
 	}
-	return html, offers.WireError(&c, err)
+	return html, domain.WireError(&c, err)
 }
 
 // pageOf returns "" if the card's code was deleted.
 func (p *project) pageOf(k *card, languages string) (string, error) {
 	code, err := p.codeOf(k)
-	if err != nil || !code.Found || p.offers.IsDeleted(code) {
+	if err != nil || !code.Found || p.domain.IsDeleted(code) {
 		return "", err
 	}
-	options, err := offers.DeliveryOf(k.order.Sale, &k.SoldCard)
+	options, err := orderstate.DeliveryOf(k.order.Sale, &k.SoldCard)
 	if err != nil {
 		return "", err
 	}

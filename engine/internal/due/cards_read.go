@@ -8,7 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +20,7 @@ func (s *Due) SoldCards(ctx context.Context, c core.Call, order string) (*wire.L
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.SoldCard](wire.ListData)
+	out := lists.EmptyList[wire.SoldCard](wire.ListData)
 	mailErrors := s.Post.CardErrors(p.ordinal)
 	for _, k := range cards {
 		shown, err := p.renderCard(&c, k)
@@ -62,7 +64,7 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 		return nil, core.AsWire(c, err)
 	}
 	if code.Found {
-		out.VoucherID, out.Code = p.offers.VoucherID(code.Slot, code.Ordinal), string(code.Code)
+		out.VoucherID, out.Code = p.domain.VoucherID(code.Slot, code.Ordinal), string(code.Code)
 	}
 	switch {
 	case k.hasFailed():
@@ -78,7 +80,7 @@ func (p *project) renderCard(c *core.Call, k *card) (*wire.SoldCard, error) {
 		out.Status = wire.CardScheduled
 	}
 	if k.isActive() && !k.Ended {
-		out.PageURL = p.offers.URLFor(offers.CardPagePrefix + p.offers.CardPageName(k.order.ID, k.number))
+		out.PageURL = p.domain.URLFor(reports.CardPagePrefix + p.reports.CardPageName(k.order.ID, k.number))
 	}
 	return out, nil
 }
@@ -95,7 +97,7 @@ func (s *Due) SendCard(ctx context.Context, c core.Call, order, number string) (
 		return nil, core.Missing(&c, "gift card", number)
 	}
 	k := cards[n-1]
-	options, err := offers.DeliveryOf(k.order.Sale, &k.SoldCard)
+	options, err := orderstate.DeliveryOf(k.order.Sale, &k.SoldCard)
 	switch {
 	case err != nil:
 		return nil, core.AsWire(&c, err)

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,7 +35,7 @@ func (p *project) consolidateBalance(ctx context.Context, k *card) error {
 // forwardBalance moves a replaced card's balance to its latest replacement, skipping deleted cards and
 // stopping at an enabled one.
 func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) error {
-	for at := from; at.Found && at.Disabled && !p.offers.IsDeleted(from); {
+	for at := from; at.Found && at.Disabled && !p.domain.IsDeleted(from); {
 		all, err := p.successorsOf(at)
 		if err != nil || len(all) == 0 {
 			return err
@@ -44,14 +44,14 @@ func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) erro
 		if !next.Found || next.isEmpty() { // completing that replacement moves the balance
 			return nil
 		}
-		if at = next.CodeView; p.offers.IsDeleted(at) {
+		if at = next.CodeView; p.domain.IsDeleted(at) {
 			continue
 		}
 		if from.Balance > 0 {
 			if anew, err := p.wasReloaded(ctx, from); anew || err != nil {
 				return err
 			}
-			if err := p.offers.TransferBalance(ctx, &p.call, from, at, ""); err != nil {
+			if err := p.vouchers.TransferBalance(ctx, &p.call, from, at, ""); err != nil {
 				return err
 			}
 		}
@@ -64,8 +64,8 @@ func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) erro
 // wasReloaded reports whether a card was sold or topped up after its replacement, in which case it
 // may have a new owner.
 func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, error) {
-	for page := (offers.Page{Limit: coupon.ListLimitMax}); ; {
-		ledger, err := p.offers.Transactions(ctx, p.call, p.offers.VoucherID(card.Slot, card.Ordinal), page)
+	for page := (lists.Page{Limit: coupon.ListLimitMax}); ; {
+		ledger, err := p.vouchers.Transactions(ctx, p.call, p.domain.VoucherID(card.Slot, card.Ordinal), page)
 		if err != nil {
 			return false, err
 		}

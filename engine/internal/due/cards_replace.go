@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -40,7 +40,7 @@ func (s *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 		return nil, err
 	}
 	var next *successor
-	if n := len(all); n > 0 && !p.offers.IsDeleted(all[n-1].CodeView) && (all[n-1].isEmpty() || lost.Balance == 0) {
+	if n := len(all); n > 0 && !p.domain.IsDeleted(all[n-1].CodeView) && (all[n-1].isEmpty() || lost.Balance == 0) {
 		next = &all[n-1]
 	}
 	if next == nil && lost.Balance == 0 {
@@ -59,11 +59,11 @@ func (s *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 		}
 	}
 	if lost.Balance > 0 {
-		if err := p.offers.TransferBalance(ctx, &c, lost, next.CodeView, req.Reason); err != nil {
+		if err := p.vouchers.TransferBalance(ctx, &c, lost, next.CodeView, req.Reason); err != nil {
 			return nil, err
 		}
 	}
-	out, err := p.offers.Voucher(ctx, c, p.offers.VoucherID(next.Slot, next.Ordinal))
+	out, err := p.vouchers.Voucher(ctx, c, p.domain.VoucherID(next.Slot, next.Ordinal))
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (s *Due) ReplaceCard(ctx context.Context, c core.Call, ref string, req *wir
 
 // mayReplace checks the preconditions before any change.
 func (s *Due) mayReplace(ctx context.Context, c *core.Call) error {
-	if err := s.offers.MayEdit(ctx, c); err != nil {
+	if err := s.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}
 	if !c.Caller.May(staff.Balances, staff.Change) || !c.Caller.May(staff.Codes, staff.Change) {
@@ -85,13 +85,13 @@ func (s *Due) mayReplace(ctx context.Context, c *core.Call) error {
 	if err := s.core.VersionFor(ctx, shard.TransferVersion); err != nil {
 		return core.Replication(c, err)
 	}
-	return s.offers.SyncMessages(ctx, c)
+	return s.redemption.SyncMessages(ctx, c)
 }
 
 // lostCard loads a gift card and its successors. The card is read last, so a concurrent transfer
 // shows it as empty.
 func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []successor, error) {
-	_, l, err := p.offers.FindCode(ctx, &p.call, ref)
+	_, l, err := p.domain.FindCode(ctx, &p.call, ref)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -99,13 +99,13 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 		return nil, nil, core.Fail(&p.call, wire.KeyInvalidVoucher, "Only a gift card can be replaced")
 	}
 	if err := p.forwardBalance(ctx, &l.View); err != nil { // a recent refund must not cause another replacement
-		return nil, nil, offers.WireError(&p.call, err)
+		return nil, nil, domain.WireError(&p.call, err)
 	}
 	all, err := p.successorsOf(&l.View)
 	if err != nil {
-		return nil, nil, offers.WireError(&p.call, err)
+		return nil, nil, domain.WireError(&p.call, err)
 	}
-	if _, l, err = p.offers.FindCode(ctx, &p.call, ref); err != nil {
+	if _, l, err = p.domain.FindCode(ctx, &p.call, ref); err != nil {
 		return nil, nil, err
 	}
 	return &l.View, all, nil
@@ -114,28 +114,28 @@ func (p *project) lostCard(ctx context.Context, ref string) (*shard.CodeView, []
 // block disables a card and releases its reservations.
 func (p *project) block(ctx context.Context, card *shard.CodeView) error {
 	if !card.Disabled {
-		if _, err := p.offers.SetVoucherEnabled(ctx, p.call, p.offers.VoucherID(card.Slot, card.Ordinal), false); err != nil {
+		if _, err := p.vouchers.SetVoucherEnabled(ctx, p.call, p.domain.VoucherID(card.Slot, card.Ordinal), false); err != nil {
 			return err
 		}
 	}
-	return p.offers.ReleaseCard(ctx, &p.call, card)
+	return p.redemption.ReleaseCard(ctx, &p.call, card)
 }
 
 // makeSuccessor creates the replacement with the given number. pin is nil if it has none.
 func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, number int) (next *successor, pin *string, err error) {
-	empty, err := p.offers.ReplacementCardRequest(lost)
+	empty, err := p.vouchers.ReplacementCardRequest(lost)
 	if err != nil {
-		return nil, nil, offers.HistoryError(&p.call, err)
+		return nil, nil, domain.HistoryError(&p.call, err)
 	}
 	var made *wire.Voucher
 	err = p.applyAction(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
-		made, err = p.offers.CreateVoucher(ctx, c, "", empty)
+		made, err = p.vouchers.CreateVoucher(ctx, c, "", empty)
 		return err
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	_, l, err := p.offers.FindCode(ctx, &p.call, made.ID)
+	_, l, err := p.domain.FindCode(ctx, &p.call, made.ID)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -143,7 +143,7 @@ func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, numbe
 }
 
 func (p *project) successorName(lost *shard.CodeView, number int) string {
-	return fmt.Sprintf("successor %d of %s", number, p.offers.VoucherID(lost.Slot, lost.Ordinal))
+	return fmt.Sprintf("successor %d of %s", number, p.domain.VoucherID(lost.Slot, lost.Ordinal))
 }
 
 // successorsOf returns a card's replacements, oldest first.
@@ -153,7 +153,7 @@ func (p *project) successorsOf(lost *shard.CodeView) (all []successor, err error
 		if d == nil {
 			return all, err
 		}
-		code, err := p.offers.CodeOfAction(&d.rec, &d.Deed)
+		code, err := p.reports.CodeOfAction(&d.rec, &d.Deed)
 		if err != nil {
 			return nil, err
 		}

@@ -11,8 +11,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -50,7 +50,7 @@ type dailyScan struct {
 
 // scanCustomers processes the next page if a scan is due.
 func (p *project) scanCustomers(ctx context.Context, a *automations) error {
-	d := &dailyScan{project: p, a: a, zone: p.offers.ZoneOf(p.settings(), new(catalog.Campaign))}
+	d := &dailyScan{project: p, a: a, zone: p.domain.ZoneOf(p.settings(), new(catalog.Campaign))}
 	noted, err := p.state(dailyKey, &d.dailyCheckpoint)
 	if err != nil {
 		return err
@@ -63,16 +63,16 @@ func (p *project) scanCustomers(ctx context.Context, a *automations) error {
 			return nil
 		}
 	}
-	if err := errors.Join(p.offers.SyncMessages(ctx, &p.call), p.offers.AwaitViews(ctx)); err != nil {
+	if err := errors.Join(p.redemption.SyncMessages(ctx, &p.call), p.customers.AwaitViews(ctx)); err != nil {
 		return err
 	}
-	page, err := p.offers.Views.List(views.ListQuery{Kind: views.Customers, Project: p.ordinal, After: d.After, Limit: customerPageSize})
+	page, err := p.domain.Views.List(views.ListQuery{Kind: views.Customers, Project: p.ordinal, After: d.After, Limit: customerPageSize})
 	if err != nil {
 		return err
 	}
 	for _, ref := range page.Refs {
 		var made shard.Record
-		if ok, err := offers.Record(p.core.Shards[ref.Shard], ref.Seq, &made); !ok {
+		if ok, err := domain.Record(p.core.Shards[ref.Shard], ref.Seq, &made); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
 		if err := d.checkCustomer(ctx, made.ID); err != nil {
@@ -140,7 +140,7 @@ func (d *dailyScan) absence(ctx context.Context, cust *customer) error {
 	if !ok || !cust.accepts(d.a, wire.AutomationAbsence, on.Channel) {
 		return nil
 	}
-	sums, _, err := d.offers.Views.CustomerCounts(d.ordinal, cust.persons...)
+	sums, _, err := d.domain.Views.CustomerCounts(d.ordinal, cust.persons...)
 	if err != nil || sums.LastOrderDate == 0 || !d.isDue(wire.AutomationAbsence, d.hourOf(sums.LastOrderDate, on.Days)) {
 		return err
 	}
@@ -155,13 +155,13 @@ func (d *dailyScan) absence(ctx context.Context, cust *customer) error {
 func (d *dailyScan) hasLiveOrder(cust *customer) (bool, error) {
 	for _, person := range cust.persons {
 		for q, more := (views.ListQuery{Kind: views.Orders, Project: d.ordinal, Customer: person, Descending: true}), true; more; {
-			page, err := d.offers.Views.List(q)
+			page, err := d.domain.Views.List(q)
 			if err != nil {
 				return false, err
 			}
 			for _, ref := range page.Refs {
 				var rec shard.Record
-				if ok, err := offers.Record(d.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+				if ok, err := domain.Record(d.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
 					return false, errors.Join(node.ErrHistory, err)
 				}
 				if !rec.IsPast() {
@@ -181,13 +181,13 @@ func (d *dailyScan) expirations(ctx context.Context, cust *customer) error {
 	}
 	for _, person := range cust.persons {
 		for q, more := (views.CodeQuery{Project: d.ordinal, Holder: person, Limit: customerPageSize}), true; more; {
-			page, err := d.offers.Views.Codes(q)
+			page, err := d.domain.Views.Codes(q)
 			if err != nil {
 				return err
 			}
 			for _, ref := range page.Codes {
 				var l shard.Look
-				if d.offers.LookupRef(d.settings(), ref, &l); !slices.Contains(cust.persons, l.View.Holder) || !d.canBeUsed(&l.View) {
+				if d.domain.LookupRef(d.settings(), ref, &l); !slices.Contains(cust.persons, l.View.Holder) || !d.canBeUsed(&l.View) {
 					continue
 				}
 				if err := d.remind(ctx, cust, &l.View); err != nil {
@@ -203,7 +203,7 @@ func (d *dailyScan) expirations(ctx context.Context, cust *customer) error {
 // canBeUsed reports whether the holder can still use a code. Referral codes are for others.
 func (d *dailyScan) canBeUsed(code *shard.CodeView) bool {
 	m := d.core.Catalog.View().Campaign(code.Campaign)
-	return code.Found && !d.offers.IsDeleted(code) && !code.Disabled && !code.Referral && (m == nil || m.Active) &&
+	return code.Found && !d.domain.IsDeleted(code) && !code.Disabled && !code.Referral && (m == nil || m.Active) &&
 		(code.Limit == shard.Unlimited || code.Used < code.Limit) && (!code.IsGift || code.Balance > 0)
 }
 

@@ -6,19 +6,36 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Due runs the scheduled tasks of one engine.
 type Due struct {
-	core    *core.Core
-	offers  *offers.Offers
-	handout *handout.Service
-	Post    Post
+	core       *core.Core
+	domain     *domain.Service
+	render     *render.Service
+	customers  *customers.Service
+	orderState *orderstate.Service
+	redemption *redemption.Service
+	orders     *orders.Service
+	vouchers   *vouchers.Service
+	campaigns  *campaigns.Service
+	reports    *reports.Service
+	handout    *handout.Service
+	Post       Post
 
 	timers      core.DocumentCache[timer]
 	automations core.DocumentCache[automations]
@@ -41,8 +58,10 @@ type Post struct {
 }
 
 // New returns the scheduler.
-func New(c *core.Core, o *offers.Offers, h *handout.Service) *Due {
-	e := &Due{core: c, offers: o, handout: h}
+func New(b *base.Base, h *handout.Service) *Due {
+	e := &Due{core: b.Core, domain: b.Domain, render: b.Render, customers: b.Customers,
+		orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders, vouchers: b.Vouchers,
+		campaigns: b.Campaigns, reports: b.Reports, handout: h}
 	e.timers.Most = catalog.DocumentsMax
 	return e
 }

@@ -9,8 +9,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -132,7 +132,7 @@ func (at *cursor) moveTo(after *uint64, seq uint64) {
 
 func (p *project) visitRecord(g *core.ShardGroup, seq uint64, kinds []shard.Kind, handle func(rec *shard.Record) error) error {
 	var rec shard.Record
-	if ok, err := offers.Record(g, seq, &rec); !ok {
+	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
 	if rec.Project != p.ordinal || !slices.Contains(kinds, rec.Kind) {

@@ -11,7 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -34,14 +35,14 @@ func (p *project) customerOf(id coupon.ID) (*customer, error) {
 		return nil, nil
 	}
 	cust := &customer{id: v.ID, persons: state.Persons(v.ID)}
-	return cust, offers.DecryptProfile(&v, &cust.Customer)
+	return cust, domain.DecryptProfile(&v, &cust.Customer)
 }
 
 // accepts reports whether the customer receives a kind of message on a channel.
 func (c *customer) accepts(a *automations, kind, channel string) bool {
 	input, _ := c.Metadata.Field(a.Consent)
 	switch {
-	case channel == wire.ChannelMail && !offers.IsEmailAddress(c.Email):
+	case channel == wire.ChannelMail && !orderstate.IsEmailAddress(c.Email):
 		return false
 	case kind == wire.AutomationBirthday || kind == wire.AutomationAbsence:
 		return string(input) == "true"
@@ -79,12 +80,12 @@ func (p *project) publishCode(ctx context.Context, kind, campaign, name string, 
 		action.Campaign = m.Ordinal
 	}
 	err := p.applyAction(name, action, shard.KindPublish, func(c core.Call) error {
-		_, err := p.handout.Publish(ctx, c, &wire.PublicationCreate{Customer: &wire.Customer{ID: p.offers.CustomerID(action.Customer)},
+		_, err := p.handout.Publish(ctx, c, &wire.PublicationCreate{Customer: &wire.Customer{ID: p.domain.CustomerID(action.Customer)},
 			Campaign: &wire.PublishedCampaign{ID: campaign}, Channel: wire.EventOfAutomation + kind})
 		return err
 	})
 	var refusal *wire.Error
-	if errors.As(err, &refusal) && !isTransient(refusal) && (offers.IsPermanentError(err) || refusal.Key == wire.KeyVoucherDisabled) {
+	if errors.As(err, &refusal) && !isTransient(refusal) && (domain.IsPermanentError(err) || refusal.Key == wire.KeyVoucherDisabled) {
 		err = p.recordFailure(ctx, kind, cmp.Or(refusal.Details, refusal.Message))
 	}
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,15 +24,15 @@ func (p *project) customerMail(d *recordedAction) ([]*core.Email, error) {
 	if cust == nil || err != nil || !cust.accepts(a, kind, wire.ChannelMail) {
 		return nil, err
 	}
-	code, err := p.offers.CodeOfAction(&d.rec, &d.Deed)
-	if err != nil || !code.Found || p.offers.IsDeleted(code) {
+	code, err := p.reports.CodeOfAction(&d.rec, &d.Deed)
+	if err != nil || !code.Found || p.domain.IsDeleted(code) {
 		return nil, err
 	}
 	w, err := p.codeTemplate(kind, cust.languages(a), code)
 	if err != nil {
 		return nil, err
 	}
-	w.values["name"], w.values["stop"] = cust.Name, p.Post.Address(offers.UnsubscribePagePrefix+p.offers.UnsubscribePageName(cust.id))
+	w.values["name"], w.values["stop"] = cust.Name, p.Post.Address(reports.UnsubscribePagePrefix+p.reports.UnsubscribePageName(cust.id))
 	if d.At != 0 {
 		w.values["ends"] = p.lastDay(w.language, code, d.At)
 	}
@@ -64,7 +64,7 @@ func (p *project) formatValue(language string, code *shard.CodeView) string {
 		}
 		return p.core.Languages.Forms(language).Money(coupon.Currency(code.Currency), code.Balance)
 	}
-	d := p.offers.RenderVoucher(p.core.Catalog.View(), code).Discount
+	d := p.render.Voucher(p.core.Catalog.View(), code).Discount
 	switch {
 	case d == nil:
 	case d.Type == wire.DiscountPercent:
@@ -96,7 +96,7 @@ func (p *project) budgetMails(d *recordedAction) (letters []*core.Email, err err
 		if err != nil {
 			return nil, err
 		}
-		values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(offers.BudgetStep(d.Amount, d.Most), 10),
+		values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(reports.BudgetStep(d.Amount, d.Most), 10),
 			"used": number(language, d.Amount), "limit": number(language, d.Most), "link": p.Post.Address("/console/campaigns/" + m.ID)}
 		letters = append(letters, &core.Email{To: admin.Email, Template: wire.AutomationBudget, Language: language, Values: values})
 	}

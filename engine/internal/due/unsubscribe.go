@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,16 +16,16 @@ import (
 // StopPage renders the unsubscribe page for the signed name in its URL. It withdraws consent only
 // if stops is set, since scanners open links in emails. languages is the reader's Accept-Language.
 func (s *Due) StopPage(ctx context.Context, name, languages string, stops bool) (html string, err error) {
-	c := s.offers.Default()
+	c := s.campaigns.Default()
 	customer, _, _ := strings.Cut(name, "_")
 	id, ok := s.core.Secret.ParseID(coupon.PrefixCustomer, coupon.PrefixCustomer+customer)
-	if !ok || subtle.ConstantTimeCompare([]byte(name), []byte(s.offers.UnsubscribePageName(id))) == 0 {
+	if !ok || subtle.ConstantTimeCompare([]byte(name), []byte(s.reports.UnsubscribePageName(id))) == 0 {
 		return "", core.Missing(&c, "page", name)
 	}
 	if err := s.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return "", err
 	}
-	if err := s.offers.SyncMessages(ctx, &c); err != nil {
+	if err := s.redemption.SyncMessages(ctx, &c); err != nil {
 		return "", err
 	}
 	state := s.core.ShardOf(id.Slot).State
@@ -43,16 +43,16 @@ func (s *Due) StopPage(ctx context.Context, name, languages string, stops bool) 
 	}
 	text, language, shop, err := s.Post.Wording(project, template, languages)
 	if template == mails.StopPage {
-		return text.Question(language, map[string]string{mails.Shop: shop}), offers.WireError(&c, err)
+		return text.Question(language, map[string]string{mails.Shop: shop}), domain.WireError(&c, err)
 	}
-	return text.Page(language, map[string]string{mails.Shop: shop}, nil), offers.WireError(&c, err)
+	return text.Page(language, map[string]string{mails.Shop: shop}, nil), domain.WireError(&c, err)
 }
 
 func (p *project) unsubscribe(ctx context.Context, id coupon.ID) error {
 	a := p.loadAutomations(p.ordinal)
 	cust, err := p.customerOf(id)
 	if cust == nil || err != nil {
-		return offers.WireError(&p.call, err)
+		return domain.WireError(&p.call, err)
 	}
 	if input, _ := cust.Metadata.Field(a.Consent); string(input) == "false" {
 		return nil // reusing the link causes no writes
@@ -63,6 +63,6 @@ func (p *project) unsubscribe(ctx context.Context, id coupon.ID) error {
 	}
 	c := p.call
 	core.CallerState(&c.Caller).Actor = core.ActorCustomer
-	_, err = p.offers.UpdateCustomer(ctx, c, p.offers.CustomerID(id), &wire.CustomerUpdate{Metadata: wire.Some(wire.Raw(metadata))})
+	_, err = p.customers.UpdateCustomer(ctx, c, p.domain.CustomerID(id), &wire.CustomerUpdate{Metadata: wire.Some(wire.Raw(metadata))})
 	return err
 }

@@ -5,7 +5,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,7 +14,7 @@ import (
 // TrackEvent records a custom event, such as a visit or subscription, in the journal. Any resulting
 // referrals and points are processed afterward.
 func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
-	if err := e.offers.MayEdit(ctx, &c); err != nil {
+	if err := e.domain.MayEdit(ctx, &c); err != nil {
 		return nil, err
 	}
 	if req.Event == "" {
@@ -22,7 +23,7 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	if err := core.CheckBytes(&c, wire.KeyInvalidPayload, "metadata", len(req.Metadata)+len(req.Event), coupon.TailBytesMax-64); err != nil {
 		return nil, err
 	}
-	customer, err := e.offers.IdentifyCustomer(&c, offers.ProjectOf(&c, e.core.Catalog.View()), req.Customer)
+	customer, err := e.customers.IdentifyCustomer(&c, domain.ProjectOf(&c, e.core.Catalog.View()), req.Customer)
 	switch {
 	case err != nil:
 		return nil, err
@@ -38,8 +39,8 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	if l := req.Loyalty; l != nil && l.Code != "" {
 		input = append(input, []byte("loyalty"), []byte(l.Code))
 	}
-	id := e.core.Identify(&c, offers.OpEvent, e.core.FingerprintOf(offers.OpEvent, input...))
-	if err := e.offers.EnsureCustomer(ctx, &c, &customer, nil); err != nil {
+	id := e.core.Identify(&c, orderstate.OpEvent, e.core.FingerprintOf(orderstate.OpEvent, input...))
+	if err := e.customers.EnsureCustomer(ctx, &c, &customer, nil); err != nil {
 		return nil, err
 	}
 	q := shard.Happening{Project: c.Caller.Project, Customer: customer.ID,
@@ -58,11 +59,11 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	if card != nil {
 		q.Details = shard.AppendCard(q.Details, *card)
 	}
-	if offers.HasStrings(req.Metadata) {
-		q.Details = e.offers.EncryptMetadata(shard.KindHappening, q.Project, q.Customer, q.Details, coupon.TailBytesMax)
+	if domain.HasStrings(req.Metadata) {
+		q.Details = e.domain.EncryptMetadata(shard.KindHappening, q.Project, q.Customer, q.Details, coupon.TailBytesMax)
 	}
-	slot := offers.SlotOfKey(id)
-	reply, err := e.offers.ProposeChange(ctx, &c, e.core.ShardOf(slot), nil, func(index uint64) []byte {
+	slot := orderstate.SlotOfKey(id)
+	reply, err := e.domain.ProposeChange(ctx, &c, e.core.ShardOf(slot), nil, func(index uint64) []byte {
 		return shard.AppendHappening(e.core.Command(&c, shard.KindHappening, slot, id, index), &q)
 	})
 	if err != nil {
@@ -71,7 +72,7 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	if reply.Outcome != coupon.OK {
 		return nil, core.Declined(&c, reply.Outcome, "")
 	}
-	person := e.offers.SimpleCustomer(c.Caller.Project, reply.Customer)
+	person := e.render.SimpleCustomer(c.Caller.Project, reply.Customer)
 	return &wire.CustomEventAnswer{Object: "event", Type: req.Event, ID: e.core.Secret.FormatID(coupon.PrefixEvent, reply.ID),
-		Customer: wire.CustomEventPerson{ID: person.ID, SourceID: person.SourceID, Object: "customer"}, Metadata: offers.MetadataOr(req.Metadata)}, nil
+		Customer: wire.CustomEventPerson{ID: person.ID, SourceID: person.SourceID, Object: "customer"}, Metadata: domain.MetadataOr(req.Metadata)}, nil
 }

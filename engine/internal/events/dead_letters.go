@@ -17,7 +17,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -71,7 +71,7 @@ func (e *Events) storeDeadLetter(ctx context.Context, c *core.Call, source *cata
 	dedupKey := cmp.Or(m.dedupKey, contentKey(body.Subject, m.body))
 	known := e.core.MessageOf(source.Project, source.ID+dedupKey, m.content)
 	key := fmt.Sprintf("%016x%016x%016x", known.Key.Hi, known.Key.Lo, known.Fingerprint)
-	if found, err := e.offers.FindMessage(c, e.dropTombstone(source.Project, key), new(shard.Record)); found || err != nil {
+	if found, err := e.redemption.FindMessage(c, e.dropTombstone(source.Project, key), new(shard.Record)); found || err != nil {
 		return messageDuplicate, err
 	}
 	if err := e.checkDeadLetterCapacity(source); err != nil {
@@ -133,7 +133,7 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.DeadLetter](wire.ListData)
+	out := lists.EmptyList[wire.DeadLetter](wire.ListData)
 	readsData := e.readsData(&c)
 	e.core.Catalog.View().EachDocument(d.Project, catalog.DocumentDeadLetter, func(one *catalog.Document) {
 		var l deadLetter
@@ -170,7 +170,7 @@ func (e *Events) findDeadLetter(ctx context.Context, c *core.Call, source, id st
 
 // DropDeadLetter discards a dead letter.
 func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id string) error {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
 	_, d, err := e.findDeadLetter(ctx, &c, source, id)
@@ -180,7 +180,7 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 	var l deadLetter
 	// another message may have the same content
 	if json.Unmarshal(d.Body, &l) != nil || !strings.HasPrefix(l.KnownBy, dedupByContent) {
-		if err := e.offers.RecordMessage(ctx, &c, e.dropTombstone(d.Project, d.Key), nil); err != nil {
+		if err := e.redemption.RecordMessage(ctx, &c, e.dropTombstone(d.Project, d.Key), nil); err != nil {
 			return err
 		}
 	}
@@ -190,7 +190,7 @@ func (e *Events) DropDeadLetter(ctx context.Context, c core.Call, source, id str
 // RetryDeadLetter executes a dead letter with its source's permissions. It is deleted once the
 // command is applied or declined; a decline is returned as the error.
 func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id string) error {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
 	if err := e.requireProjectAdmin(&c); err != nil {

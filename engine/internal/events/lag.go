@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -98,7 +98,7 @@ func (e *Events) lagAt(project uint32, cursor string) (time.Duration, error) {
 	}
 	for i, g := range e.core.Shards {
 		var rec shard.Record
-		ok, err := offers.Record(g, at[i+1]+1, &rec)
+		ok, err := domain.Record(g, at[i+1]+1, &rec)
 		if err != nil {
 			return 0, err
 		}

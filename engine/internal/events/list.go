@@ -6,7 +6,9 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,21 +16,21 @@ import (
 // The event stream merges the shard and catalog journals by time, preserving the order within each.
 // A cursor holds one position per journal.
 
-func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor, error) {
-	at := make(offers.EventCursor, 1+len(e.core.Shards))
+func (e *Events) parseEventCursor(c *core.Call, text string) (reports.EventCursor, error) {
+	at := make(reports.EventCursor, 1+len(e.core.Shards))
 	if text == "" {
 		return at, nil
 	}
-	b, err := e.offers.OpenCursor(c, offers.CursorEvents, text)
+	b, err := e.lists.OpenCursor(c, lists.CursorEvents, text)
 	if err != nil {
 		return nil, err
 	}
 	mark, n := binary.Uvarint(b)
-	restored := func() (offers.EventCursor, error) {
+	restored := func() (reports.EventCursor, error) {
 		return nil, core.Field(c, wire.KeyInvalidQueryParams, "cursor",
 			"is from before a restore from backup, and later events were lost; start again without a cursor")
 	}
-	if n <= 0 || mark != e.offers.Generations() {
+	if n <= 0 || mark != e.reports.Generations() {
 		return restored()
 	}
 	b = b[n:]
@@ -51,7 +53,7 @@ func (e *Events) parseEventCursor(c *core.Call, text string) (offers.EventCursor
 const eventScanMax = 10_000
 
 // hasEventsAfter reports whether any journal has records after the cursor.
-func (e *Events) hasEventsAfter(at offers.EventCursor) bool {
+func (e *Events) hasEventsAfter(at reports.EventCursor) bool {
 	if at[0] < e.core.Catalog.View().JournalLast() {
 		return true
 	}
@@ -64,7 +66,7 @@ func (e *Events) hasEventsAfter(at offers.EventCursor) bool {
 }
 
 // isCursorAhead reports whether the cursor is past the end of any journal.
-func (e *Events) isCursorAhead(at offers.EventCursor) bool {
+func (e *Events) isCursorAhead(at reports.EventCursor) bool {
 	before := at[0] > e.core.Catalog.View().JournalLast()
 	for i, g := range e.core.Shards {
 		before = before || at[i+1] > g.State.LastSeq()
@@ -86,11 +88,11 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 	}
 	out := &wire.List[wire.Event]{DataRef: wire.ListData, Data: []wire.Event{}, TotalIsEstimate: true}
 	scanned := 0
-	limit = offers.SizeOf(offers.Page{Limit: limit})
+	limit = lists.SizeOf(lists.Page{Limit: limit})
 	for len(out.Data) < limit && scanned < eventScanMax {
 		ev, journal, err := e.nextEvent(&c, at, &scanned)
 		if err != nil {
-			return nil, offers.HistoryError(&c, err)
+			return nil, domain.HistoryError(&c, err)
 		}
 		if journal == noJournal {
 			break
@@ -98,7 +100,7 @@ func (e *Events) Events(ctx context.Context, c core.Call, cursor string, limit i
 		out.Data = append(out.Data, ev)
 	}
 	out.Total = int64(len(out.Data))
-	out.NextCursor = e.offers.EventCursorText(at)
+	out.NextCursor = e.reports.EventCursorText(at)
 	out.HasMore = e.hasEventsAfter(at)
 	return out, nil
 }
@@ -112,7 +114,7 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 	if err != nil {
 		return err
 	}
-	ctx, cancel := e.offers.UntilExpired(ctx, &c)
+	ctx, cancel := e.reports.UntilExpired(ctx, &c)
 	defer cancel()
 	for {
 		more, done := e.core.Applied.Wait()
@@ -120,9 +122,9 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 			scanned := 0
 			ev, journal, err := e.nextEvent(&c, at, &scanned)
 			if err != nil {
-				err = offers.HistoryError(&c, err)
+				err = domain.HistoryError(&c, err)
 			} else {
-				err = e.offers.StillOpen(&c) // check after reading, so no event follows a revocation
+				err = e.reports.StillOpen(&c) // check after reading, so no event follows a revocation
 			}
 			if err != nil {
 				done()
@@ -144,7 +146,7 @@ func (e *Events) FollowEvents(ctx context.Context, c core.Call, cursor string, d
 			done()
 		case <-ctx.Done():
 			done()
-			if err := e.offers.StillOpen(&c); err != nil {
+			if err := e.reports.StillOpen(&c); err != nil {
 				return err
 			}
 			return core.Fail(&c, wire.KeyUnavailable, ctx.Err().Error())
@@ -162,7 +164,7 @@ const noJournal = -1
 // nextEvent returns the project's oldest event after at, with its journal index or noJournal, and
 // advances at. It adds to the scan count and stops at eventScanMax. Errors are history read
 // errors.
-func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, scanned *int) (event wire.Event, journal int, err error) {
+func (e *Events) nextEvent(c *core.Call, at reports.EventCursor, scanned *int) (event wire.Event, journal int, err error) {
 	journal = noJournal
 	for i := range at {
 		ev, err := e.peekEvent(c, at, i, scanned)
@@ -175,7 +177,7 @@ func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, scanned *int) (e
 	}
 	if journal != noJournal {
 		at[journal]++
-		event.Cursor = e.offers.EventCursorText(at)
+		event.Cursor = e.reports.EventCursorText(at)
 	}
 	return event, journal, nil
 }
@@ -183,7 +185,7 @@ func (e *Events) nextEvent(c *core.Call, at offers.EventCursor, scanned *int) (e
 // eventAt rereads an event by journal and sequence. ok is false if it is no longer retained. before
 // is the cursor that precedes it.
 func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Event, before string, ok bool, err error) {
-	at, scanned := make(offers.EventCursor, 1+len(e.core.Shards)), 0
+	at, scanned := make(reports.EventCursor, 1+len(e.core.Shards)), 0
 	at[journal] = seq - 1
 	event, err = e.peekEvent(c, at, journal, &scanned)
 	if errors.Is(err, errNoEvent) || err == nil && at[journal] != seq-1 {
@@ -192,12 +194,12 @@ func (e *Events) eventAt(c *core.Call, journal int, seq uint64) (event wire.Even
 	if err != nil {
 		return event, "", false, err
 	}
-	event.Cursor = e.offers.CursorAt(journal, seq, int64(event.CreatedAt))
-	return event, e.offers.CursorAt(journal, seq-1, int64(event.CreatedAt)), true, nil
+	event.Cursor = e.reports.CursorAt(journal, seq, int64(event.CreatedAt))
+	return event, e.reports.CursorAt(journal, seq-1, int64(event.CreatedAt)), true, nil
 }
 
 // peekEvent returns the next event of one journal, skipping records not visible to the caller.
-func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, scanned *int) (wire.Event, error) {
+func (e *Events) peekEvent(c *core.Call, at reports.EventCursor, i int, scanned *int) (wire.Event, error) {
 	if i == 0 {
 		return e.peekCatalog(c, at)
 	}
@@ -207,7 +209,7 @@ func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, scanned *
 		if *scanned >= eventScanMax {
 			return wire.Event{}, errNoEvent
 		}
-		switch ok, err := offers.Record(g, at[i]+1, &rec); {
+		switch ok, err := domain.Record(g, at[i]+1, &rec); {
 		case err != nil:
 			return wire.Event{}, err
 		case !ok:
@@ -215,7 +217,7 @@ func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, scanned *
 		}
 		*scanned++
 		if rec.Project == c.Caller.Project {
-			if ev, ok := e.offers.EventOf(c, g, &rec); ok {
+			if ev, ok := e.reports.EventOf(c, g, &rec); ok {
 				return ev, nil
 			}
 		}
@@ -223,7 +225,7 @@ func (e *Events) peekEvent(c *core.Call, at offers.EventCursor, i int, scanned *
 	}
 }
 
-func (e *Events) peekCatalog(c *core.Call, at offers.EventCursor) (wire.Event, error) {
+func (e *Events) peekCatalog(c *core.Call, at reports.EventCursor) (wire.Event, error) {
 	v := e.core.Catalog.View()
 	for {
 		records, _ := v.JournalAfter(at[0], 1)
@@ -232,7 +234,7 @@ func (e *Events) peekCatalog(c *core.Call, at offers.EventCursor) (wire.Event, e
 		}
 		r := records[0]
 		at[0] = r.Seq - 1
-		if ev, ok := e.offers.CatalogEvent(c, v, r); ok && r.Project == c.Caller.Project {
+		if ev, ok := e.reports.CatalogEvent(c, v, r); ok && r.Project == c.Caller.Project {
 			return ev, nil
 		}
 		at[0] = r.Seq

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -57,10 +57,10 @@ var sinkKind = core.DocumentKind{Kind: catalog.DocumentSink, Name: "sink", Op: c
 
 // Sinks lists the project's event sinks.
 func (e *Events) Sinks(ctx context.Context, c core.Call) (*wire.List[wire.Sink], error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.Sink](wire.ListData)
+	out := lists.EmptyList[wire.Sink](wire.ListData)
 	e.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentSink, func(d *catalog.Document) {
 		out.Data = append(out.Data, *e.renderSink(d))
 	})
@@ -79,7 +79,7 @@ func (e *Events) Sink(ctx context.Context, c core.Call, id string) (*wire.Sink, 
 
 // CreateSink creates a sink for future events.
 func (e *Events) CreateSink(ctx context.Context, c core.Call, req *wire.SinkPut) (*wire.Sink, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentSink) >= sinksMax {
@@ -116,7 +116,7 @@ func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wi
 		if !set || until != 0 && until <= from {
 			return core.Field(&c, wire.KeyInvalidPayload, "from", "must be a timestamp earlier than until")
 		}
-		place, err := e.offers.EventsFrom(ctx, c, from)
+		place, err := e.reports.EventsFrom(ctx, c, from)
 		now := e.core.Clock.UnixMilli()
 		body.Replay = &sinkReplay{From: place, Until: min(int64(until), now), RequestedAt: now}
 		return err
@@ -124,7 +124,7 @@ func (e *Events) ReplaySink(ctx context.Context, c core.Call, id string, req *wi
 }
 
 func (e *Events) editSink(ctx context.Context, c core.Call, id string, input any, change func(*sinkBody) error) (*wire.Sink, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	d, err := e.core.EditDocument(ctx, &c, sinkKind, id, input, func(d *catalog.Document) (string, json.RawMessage, error) {
@@ -198,14 +198,14 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 	if body.From != "" {
 		return nil
 	}
-	from, err := e.offers.EventsNow(ctx, *c)
+	from, err := e.reports.EventsNow(ctx, *c)
 	body.From = from
 	return err
 }
 
 // DeleteSink deletes a sink.
 func (e *Events) DeleteSink(ctx context.Context, c core.Call, id string) error {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
 	return e.core.DeleteDocument(ctx, &c, sinkKind, id)

@@ -24,7 +24,7 @@ const hotEvents = 10 * sinkBatch
 // that publishes the same messages from memory. Each iteration runs both, in alternating order.
 func BenchmarkHotCode(b *testing.B) {
 	w := basetest.New(b, 1)
-	e := New(w.Core, w.Node, w.Offers, nil)
+	e := New(w.Base, nil)
 	e.Queues = sinks.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }}
 	sellHotCode(w, hotEvents)
 	sink := func(address, subject string, pipeline bool) *sinkWorker {

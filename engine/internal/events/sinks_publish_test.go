@@ -46,7 +46,7 @@ func manualSink(w *basetest.World, e *Events, put *wire.SinkPut) *sinkWorker {
 func TestUnconfirmedEventsFollowThePipeline(t *testing.T) {
 	t.Parallel()
 	w := basetest.New(t, 1)
-	e := New(w.Core, w.Node, w.Offers, nil)
+	e := New(w.Base, nil)
 	e.Queues = new(queue)
 	var batch []*sinks.Message
 	var ids []string
@@ -94,7 +94,7 @@ func sellHotCode(w *basetest.World, n int) {
 func TestPrefetchDoesNotMoveThePosition(t *testing.T) {
 	t.Parallel()
 	w := basetest.New(t, 1)
-	e := New(w.Core, w.Node, w.Offers, nil)
+	e := New(w.Base, nil)
 	e.Queues = &queue{away: true}
 	sellHotCode(w, sinkBatch)
 	l := manualSink(w, e, &wire.SinkPut{Address: "amqp://queue.internal", Events: []string{wire.EventVoucherCreated, "redemption.succeeded"}})

@@ -122,7 +122,7 @@ func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
 		}
 		for round := range 3 {
 			for i := range codes {
-				_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("C", i), round%2 == 1)
+				_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("C", i), round%2 == 1)
 				w.OK(err)
 			}
 			w.reopen(nil)

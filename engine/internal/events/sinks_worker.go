@@ -11,7 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/webhooks"
@@ -57,7 +57,7 @@ type sinkWorker struct {
 	d     *catalog.Document
 	body  *sinkBody
 	state *sinkState
-	at    offers.EventCursor
+	at    reports.EventCursor
 	to    sinks.Sink // nil while there is no connection
 	// pending holds the undelivered events before at; until is the time of the newest.
 	pending []*sinks.Message
@@ -113,7 +113,7 @@ func (l *sinkWorker) open(ctx context.Context) bool {
 		l.at = at
 		return true
 	}
-	now, err := l.e.offers.EventsNow(ctx, c)
+	now, err := l.e.reports.EventsNow(ctx, c)
 	if err == nil {
 		l.at, err = l.e.parseEventCursor(&c, now)
 	}
@@ -145,7 +145,7 @@ func (l *sinkWorker) step(ctx context.Context) (more bool) {
 		l.state.clearFailure()
 		l.state.Until, more = l.until, true
 	}
-	if place := l.e.offers.EventCursorText(l.at); place != l.state.Read {
+	if place := l.e.reports.EventCursorText(l.at); place != l.state.Read {
 		l.state.Read, l.changed = place, true
 	}
 	return more
@@ -155,7 +155,7 @@ func (l *sinkWorker) step(ctx context.Context) (more bool) {
 type sinkPage struct {
 	messages   []*sinks.Message
 	invalid    []sinkRejection // events that cannot be encoded
-	end        offers.EventCursor
+	end        reports.EventCursor
 	until      int64 // the time of the last event read
 	more       bool
 	endsReplay bool

@@ -143,7 +143,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	}
 	c, known := core.Call{Caller: caller}, e.core.MessageOf(caller.Project, m.dedupKey, m.content)
 	var rec shard.Record
-	switch found, err := e.offers.FindMessage(&c, known, &rec); {
+	switch found, err := e.redemption.FindMessage(&c, known, &rec); {
 	case err != nil:
 		return "", nil, err
 	case found && rec.Fingerprint != known.Fingerprint:
@@ -155,7 +155,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	case err != nil:
 		return "", nil, err
 	case repeated && policy.sameStream: // recorded again, because earlier identities are eventually dropped
-		return messageDuplicate, nil, e.offers.RecordMessage(ctx, &c, known, nil)
+		return messageDuplicate, nil, e.redemption.RecordMessage(ctx, &c, known, nil)
 	case repeated:
 		return "", nil, errStreamChanged
 	}
@@ -165,7 +165,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 	core.CallerState(&caller).Message = known
 	err = e.carrier()(ctx, caller, fmt.Sprintf("message %016x%016x", known.Key.Hi, known.Key.Lo), &m.command)
 	if err == nil {
-		return messageApplied, nil, e.offers.RecordMessage(ctx, &c, known, nil)
+		return messageApplied, nil, e.redemption.RecordMessage(ctx, &c, known, nil)
 	}
 	refusal := core.AsWire(&c, err)
 	info, _ := wire.Lookup(refusal.Key)
@@ -175,7 +175,7 @@ func (e *Events) executeMessage(ctx context.Context, caller core.Caller, m *inMe
 		m.conflict = true
 		return e.executeMessage(ctx, c.Caller, m, policy)
 	case info.Family == wire.FamilyRefusal:
-		return messageDeclined, refusal, e.offers.RecordMessage(ctx, &c, known, m.declineDetails(refusal))
+		return messageDeclined, refusal, e.redemption.RecordMessage(ctx, &c, known, m.declineDetails(refusal))
 	case info.Family == wire.FamilyRequest && refusal.Key != wire.KeyUnauthorized:
 		return messageDead, refusal, nil
 	case refusal.Key == wire.KeyInternalError:

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -69,13 +69,13 @@ func (e *Events) subjectOf(ctx context.Context, c *core.Call, cmd *wire.Command)
 	}
 	s.others = append(s.others, e.namesOfCustomer(c, &body.Customer)...)
 	for _, r := range body.Redeemables {
-		s.codes = append(s.codes, e.offers.NameOfCode(c, r.ID))
+		s.codes = append(s.codes, e.redemption.NameOfCode(c, r.ID))
 	}
 	if s.order = body.Order.SourceID; body.Order.ID == "" && !s.refunds {
 		return s, nil
 	}
-	order, codes, err := e.offers.OrderAndCodes(ctx, c, cmp.Or(body.Order.ID, s.order))
-	if offers.IsPermanentError(err) || core.IsKey(err, wire.KeyInternalError) {
+	order, codes, err := e.redemption.OrderAndCodes(ctx, c, cmp.Or(body.Order.ID, s.order))
+	if domain.IsPermanentError(err) || core.IsKey(err, wire.KeyInternalError) {
 		return s, nil // the command will fail the same way; do not block others
 	}
 	if s.order = cmp.Or(order, s.order); s.refunds {
@@ -89,10 +89,10 @@ func (e *Events) namesOfCustomer(c *core.Call, input *objectRef) (names []string
 		return nil
 	}
 	known := ""
-	customer, err := e.offers.IdentifyCustomer(c, offers.ProjectOf(c, e.core.Catalog.View()), &wire.Customer{ID: input.ID, SourceID: input.SourceID, Email: input.Email, Phone: input.Phone})
+	customer, err := e.customers.IdentifyCustomer(c, domain.ProjectOf(c, e.core.Catalog.View()), &wire.Customer{ID: input.ID, SourceID: input.SourceID, Email: input.Email, Phone: input.Phone})
 	// otherwise the command fails or creates the customer
 	if err == nil && customer.ID != (coupon.ID{}) {
-		known = e.offers.CustomerID(e.offers.CanonicalCustomerID(customer.ID))
+		known = e.domain.CustomerID(e.domain.CanonicalCustomerID(customer.ID))
 	}
 	for _, name := range [...]string{"customer " + known, "customer " + input.ID, "customer " + input.SourceID,
 		"email " + coupon.EmailName(input.Email, true), "phone " + coupon.PhoneName(input.Phone)} {

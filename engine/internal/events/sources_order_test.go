@@ -18,7 +18,7 @@ func TestMessageOrderingResolvesAliases(t *testing.T) {
 	w.Create("OTHER", plainCode)
 	red := w.Redeem("CARD", `,"order":{"source_id":"17","amount":100}`)
 	alone := w.Redeem("OTHER", "")
-	_, err := w.Offers.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](t, `{"source_id":"ann's","customer":{"source_id":"ann","email":"ann@customer.example"}}`))
+	_, err := w.Orders.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](t, `{"source_id":"ann's","customer":{"source_id":"ann","email":"ann@customer.example"}}`))
 	w.OK(err)
 	f := func(waits bool, bodies ...string) {
 		t.Helper()

@@ -101,13 +101,13 @@ func (w *world) takes() {
 			if err := req.Decode(cmd.Body); err != nil {
 				return err
 			}
-			return w.Offers.Redeem(ctx, c, &req, new(wire.RedeemResponse))
+			return w.Redemption.Redeem(ctx, c, &req, new(wire.RedeemResponse))
 		case wire.CommandPutOrder:
 			var req wire.OrderPut
 			if err := req.Decode(cmd.Body); err != nil {
 				return err
 			}
-			_, err := w.Offers.PutOrder(ctx, c, &req)
+			_, err := w.Orders.PutOrder(ctx, c, &req)
 			return err
 		}
 		return core.Field(&c, wire.KeyInvalidPayload, "type", "is unknown")
@@ -167,7 +167,7 @@ func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
 				t.Fatal("nothing was archived")
 			}
 		}
-		_, err := w.Offers.UpdateVoucher(t.Context(), w.Call, "ONCE", basetest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":5}}`))
+		_, err := w.Vouchers.UpdateVoucher(t.Context(), w.Call, "ONCE", basetest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":5}}`))
 		w.OK(err)
 		again()
 		check("days later")
@@ -352,7 +352,7 @@ func TestAnIDThatIsTakenMeanwhileMakesADeadLetter(t *testing.T) {
 	w, state := newInbox(t, q, 1)
 	w.events.CarryOut(func(ctx context.Context, _ core.Caller, _ string, cmd *wire.Command) error {
 		if cmd.Type == wire.CommandRedeem { // and another node has taken its id
-			if err := w.Offers.RecordMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
+			if err := w.Redemption.RecordMessage(ctx, &w.Call, w.Core.MessageOf(w.Call.Caller.Project, dedupByID+"a", []byte("another")), nil); err != nil {
 				return err
 			}
 		}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/sinks"
 )
 
@@ -28,7 +28,7 @@ const (
 type tableWorker struct {
 	sinkWorker
 	tables  sinks.Tables // nil while there is no connection
-	cursor  offers.EventCursor
+	cursor  reports.EventCursor
 	rebuild bool  // the tables may reflect a divergent history
 	replay  int64 // replay starting with the next batch (sinkReplay.RequestedAt), or 0
 	seen    int64 // when the position was last confirmed
@@ -90,7 +90,7 @@ func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 	}
 	if !l.e.hasEventsAfter(l.cursor) {
 		// After a crash or a lost response, the database is ahead of the stored state.
-		place := l.e.offers.EventCursorText(l.cursor)
+		place := l.e.reports.EventCursorText(l.cursor)
 		l.changed = l.changed || l.state.Failing != 0 || l.state.Read != place
 		l.state.Read = place
 		l.state.clearFailure()
@@ -106,7 +106,7 @@ func (l *tableWorker) next(ctx context.Context) (more bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	batch.Place, batch.Until, batch.Anew = l.e.offers.EventCursorText(at), time.UnixMilli(touched.until), l.rebuild
+	batch.Place, batch.Until, batch.Anew = l.e.reports.EventCursorText(at), time.UnixMilli(touched.until), l.rebuild
 	refused, err := l.tables.Put(ctx, batch)
 	if errors.Is(err, sinks.ErrMoved) {
 		l.disconnect() // another leader wrote; reload the position

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,7 +25,7 @@ func (e *Events) rowsOf(ctx context.Context, project uint32, t *touched) (*sinks
 		r.campaign(ordinal)
 	}
 	cards := r.codes(t)
-	if err := e.offers.AwaitViews(ctx); err != nil { // after reading the codes, so the views cover their balances
+	if err := e.customers.AwaitViews(ctx); err != nil { // after reading the codes, so the views cover their balances
 		return nil, err
 	}
 	for id := range t.orders {
@@ -85,7 +85,7 @@ func (r *rowReader) campaign(ordinal uint32) {
 	}
 	row := sinks.Campaign{ID: m.ID, Name: m.Name, Type: m.CampaignType, Active: m.Active && m.Deleted == 0, StartsAt: columnTime(m.Start), EndsAt: columnTime(m.End),
 		Metadata: m.Metadata, CreatedAt: columnTime(m.Created), Deleted: m.Deleted != 0}
-	if gives, err := json.Marshal(r.e.offers.RenderCampaignVoucher(m)); err == nil && !offers.IsPromotion(m) {
+	if gives, err := json.Marshal(r.e.render.CampaignVoucher(m)); err == nil && !domain.IsPromotion(m) {
 		row.Gives = gives
 	}
 	r.out.Campaigns = append(r.out.Campaigns, row)
@@ -101,13 +101,13 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 		if !code.Found {
 			continue // deleted with its campaign
 		}
-		row := sinks.Code{ID: r.e.offers.VoucherID(place.Slot, place.Ordinal), Code: string(code.Code), Type: wire.VoucherDiscount, Active: !code.Disabled && !code.Deleted,
+		row := sinks.Code{ID: r.e.domain.VoucherID(place.Slot, place.Ordinal), Code: string(code.Code), Type: wire.VoucherDiscount, Active: !code.Disabled && !code.Deleted,
 			Uses: code.Used, CreatedAt: columnTime(code.Created), Deleted: code.Deleted}
 		if m := r.v.Campaign(code.Campaign); m != nil {
 			row.CampaignID = m.ID
 		}
 		if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
-			row.CustomerID = r.e.offers.CustomerID(code.Holder)
+			row.CustomerID = r.e.domain.CustomerID(code.Holder)
 		}
 		if code.Mask&shard.SpecFrom != 0 {
 			row.StartsAt = columnTime(code.From)
@@ -131,7 +131,7 @@ func (r *rowReader) codes(t *touched) map[shard.CodePlace]*shard.CodeView {
 
 // order reads the order that a record belongs to, once.
 func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
-	o, err := r.e.offers.Order(ctx, *r.c, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
+	o, err := r.e.orders.Order(ctx, *r.c, r.e.core.Secret.FormatID(coupon.PrefixOrder, id))
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil // no order
 	}
@@ -153,9 +153,9 @@ func (r *rowReader) order(ctx context.Context, id coupon.ID) error {
 }
 
 func (r *rowReader) redemption(red *shard.Record) error {
-	about := r.e.offers.EventData(r.v, r.p, r.e.core.ShardOf(red.ID.Slot), red)
+	about := r.e.reports.EventData(r.v, r.p, r.e.core.ShardOf(red.ID.Slot), red)
 	row := sinks.Redemption{ID: about.RedemptionID, OrderID: r.orders[red.OrderID()], CodeID: about.VoucherID, PromotionTierID: about.TierID, CampaignID: about.CampaignID,
-		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: columnTime(offers.HappenedAt(red))}
+		CustomerID: about.CustomerID, Currency: about.Currency, Past: about.Past, RedeemedAt: columnTime(domain.HappenedAt(red))}
 	taken := red.Applied
 	switch {
 	case red.Flags&shard.RecordIsGift == 0:
@@ -166,7 +166,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 		row.GiftAmount, taken = red.Gift, red.Gift
 	}
 	var back shard.Record
-	found, err := offers.NewestRollback(r.e.core.ShardOf(red.ID.Slot), red, &back)
+	found, err := domain.NewestRollback(r.e.core.ShardOf(red.ID.Slot), red, &back)
 	if found {
 		row.GivenBack = back.Applied
 		if row.RolledBack = back.Flags&shard.RecordEnd != 0; row.RolledBack {
@@ -181,10 +181,10 @@ func (r *rowReader) redemption(red *shard.Record) error {
 func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.CodeView) error {
 	tx, ok := wire.Transaction{}, false
 	if m.issued == nil {
-		tx, ok = r.e.offers.TransactionOf(m.g, m.rec)
+		tx, ok = r.e.vouchers.TransactionOf(m.g, m.rec)
 	} else if card := cards[*m.issued]; card != nil {
 		var err error
-		if tx, err = r.e.offers.OpeningTransaction(r.c, m.rec, card); err != nil {
+		if tx, err = r.e.vouchers.OpeningTransaction(r.c, m.rec, card); err != nil {
 			return err
 		}
 		ok = true
@@ -209,17 +209,17 @@ func (r *rowReader) entry(m *ledgerRecord, cards map[shard.CodePlace]*shard.Code
 func (r *rowReader) customers(ctx context.Context, t *touched) error {
 	for id, now := range t.merged {
 		delete(t.customers, id)
-		r.out.Customers = append(r.out.Customers, sinks.Customer{ID: r.e.offers.CustomerID(id), MergedInto: r.e.offers.CustomerID(now)})
+		r.out.Customers = append(r.out.Customers, sinks.Customer{ID: r.e.domain.CustomerID(id), MergedInto: r.e.domain.CustomerID(now)})
 	}
 	for id := range t.customers {
-		customer, err := r.e.offers.Customer(ctx, *r.c, r.e.offers.CustomerID(id))
+		customer, err := r.e.customers.Customer(ctx, *r.c, r.e.domain.CustomerID(id))
 		if core.IsKey(err, wire.KeyNotFound) {
 			continue // erased since
 		}
 		if err != nil {
 			return err
 		}
-		row := sinks.Customer{ID: r.e.offers.CustomerID(id), SourceID: customer.SourceID, Name: customer.Name, Email: customer.Email, Phone: customer.Phone, CreatedAt: columnTime(int64(customer.CreatedAt))}
+		row := sinks.Customer{ID: r.e.domain.CustomerID(id), SourceID: customer.SourceID, Name: customer.Name, Email: customer.Email, Phone: customer.Phone, CreatedAt: columnTime(int64(customer.CreatedAt))}
 		if customer.Address != nil {
 			row.City, row.Country = customer.Address.City, customer.Address.Country
 		}
@@ -229,7 +229,7 @@ func (r *rowReader) customers(ctx context.Context, t *touched) error {
 		r.out.Customers = append(r.out.Customers, row)
 	}
 	for id := range t.erased {
-		r.out.Erased = append(r.out.Erased, r.e.offers.CustomerID(id))
+		r.out.Erased = append(r.out.Erased, r.e.domain.CustomerID(id))
 	}
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -86,8 +86,8 @@ func put[T any](table map[string]T, rows []T, id func(T) string) {
 func (w *warehouse) differs(of *world) string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	ctx, page := of.Context(), offers.Page{Limit: 100}
-	codes, err := of.Offers.Vouchers(ctx, of.Call, offers.VoucherQuery{Page: page})
+	ctx, page := of.Context(), lists.Page{Limit: 100}
+	codes, err := of.Vouchers.Vouchers(ctx, of.Call, lists.VoucherQuery{Page: page})
 	of.OK(err)
 	ledger := map[string]int64{}
 	for _, entry := range w.ledger {
@@ -102,7 +102,7 @@ func (w *warehouse) differs(of *world) string {
 			return fmt.Sprintf("%s has %d, and here %+v with a ledger of %d", v.Code, v.Gift.Balance.Value, row, ledger[v.ID])
 		}
 	}
-	orders, err := of.Offers.Orders(ctx, of.Call, offers.OrderQuery{Page: page})
+	orders, err := of.Orders.Orders(ctx, of.Call, lists.OrderQuery{Page: page})
 	of.OK(err)
 	for _, o := range orders.Data {
 		row := w.orders[o.ID]
@@ -134,7 +134,7 @@ func (w *warehouse) differs(of *world) string {
 	if left != stands["discount"]+stands["gift"] {
 		return fmt.Sprintf("orders have %d off, and redemptions %v", left, stands)
 	}
-	people, err := of.Offers.Customers(ctx, of.Call, offers.CustomerQuery{Page: page})
+	people, err := of.Customers.Customers(ctx, of.Call, lists.CustomerQuery{Page: page})
 	of.OK(err)
 	living := 0
 	for _, row := range w.customers {
@@ -194,17 +194,17 @@ func TestTablesReflectCurrentState(t *testing.T) {
 		for i, id := range reds {
 			switch i % 4 {
 			case 0:
-				_, err = w.Offers.Rollback(t.Context(), w.Call, id, &wire.RollbackRequest{})
+				_, err = w.Orders.Rollback(t.Context(), w.Call, id, &wire.RollbackRequest{})
 			case 1:
-				_, err = w.Offers.Return(t.Context(), w.Call, id, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0}]}`))
+				_, err = w.Orders.Return(t.Context(), w.Call, id, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0}]}`))
 			case 2:
-				_, err = w.Offers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("CARD", i), false)
+				_, err = w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("CARD", i), false)
 			}
 			w.OK(err)
 		}
-		w.OK(w.Offers.DeleteCustomer(t.Context(), w.Call, "c1"))
+		w.OK(w.Customers.DeleteCustomer(t.Context(), w.Call, "c1"))
 		gone := w.Voucher("CARD19").ID
-		w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "CARD19"))
+		w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Call, "CARD19"))
 		same("all changes")
 		db.mu.Lock() // it is restored to when it was empty, and nothing happens here
 		db.place, db.codes = "", nil

@@ -4,7 +4,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -36,10 +37,10 @@ func (t *touched) rows() int {
 
 // touchedAfter scans the journals after a cursor and returns the affected objects and the next
 // cursor.
-func (e *Events) touchedAfter(project uint32, from offers.EventCursor) (*touched, offers.EventCursor, error) {
+func (e *Events) touchedAfter(project uint32, from reports.EventCursor) (*touched, reports.EventCursor, error) {
 	t := &touched{campaigns: map[uint32]bool{}, codes: map[shard.CodePlace]bool{}, customers: map[coupon.ID]bool{}, merged: map[coupon.ID]coupon.ID{},
 		erased: map[coupon.ID]bool{}, orders: map[coupon.ID]bool{}, redemptions: map[coupon.ID]*shard.Record{}}
-	at := append(offers.EventCursor(nil), from...)
+	at := append(reports.EventCursor(nil), from...)
 	v := e.core.Catalog.View()
 	records, _ := v.JournalAfter(at[0], tableRows)
 	for _, r := range records {
@@ -51,7 +52,7 @@ func (e *Events) touchedAfter(project uint32, from offers.EventCursor) (*touched
 		read := 0
 		for i, g := range e.core.Shards {
 			rec := new(shard.Record)
-			ok, err := offers.Record(g, at[i+1]+1, rec)
+			ok, err := domain.Record(g, at[i+1]+1, rec)
 			if err != nil {
 				return nil, nil, err
 			}
@@ -95,7 +96,7 @@ func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error 
 		return nil
 	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
 		red := new(shard.Record)
-		if ok, err := offers.Event(g, rec.Ref, red); !ok {
+		if ok, err := domain.Event(g, rec.Ref, red); !ok {
 			return err
 		}
 		if t.orders[red.OrderID()] = true; red.Kind != shard.KindRedeem || rec.Kind != shard.KindRollback {
@@ -123,7 +124,7 @@ func (e *Events) touch(t *touched, g *core.ShardGroup, rec *shard.Record) error 
 	default:
 		return nil
 	}
-	if shard.HasField(rec.Details, shard.TagTier) || offers.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
+	if shard.HasField(rec.Details, shard.TagTier) || domain.IsPromotion(e.core.Catalog.View().Campaign(rec.Campaign)) {
 		return nil // promotion tiers are not codes
 	}
 	t.codes[place] = true

@@ -20,14 +20,14 @@ import (
 // SendTestEvent sends a sample event to listening streams, one receiver or all subscribers, and
 // returns the results.
 func (e *Events) SendTestEvent(ctx context.Context, c core.Call, req *wire.TestEventSend) (*wire.TestEventSent, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	kind, known := eventtypes.Of(req.Type)
 	if !known {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "type", "must be one of "+strings.Join(wire.EventTypes(), ", "))
 	}
-	place, err := e.offers.EventsNow(ctx, c)
+	place, err := e.reports.EventsNow(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -173,7 +173,7 @@ func (e *Events) FollowTestEvents(ctx context.Context, c core.Call, deliver func
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return err
 	}
-	ctx, cancel := e.offers.UntilExpired(ctx, &c)
+	ctx, cancel := e.reports.UntilExpired(ctx, &c)
 	defer cancel()
 	me := e.listeners.add(c.Caller.Project)
 	defer e.listeners.remove(me)

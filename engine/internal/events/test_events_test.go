@@ -39,7 +39,7 @@ func TestTestEvents(t *testing.T) {
 		}
 		return sent
 	}
-	before, err := w.Offers.EventsNow(t.Context(), w.Call)
+	before, err := w.Reports.EventsNow(t.Context(), w.Call)
 	w.OK(err)
 	both := []string{sink.ID, codes}
 	slices.Sort(both)
@@ -55,7 +55,7 @@ func TestTestEvents(t *testing.T) {
 	}
 	send(wire.EventVoucherCreated, orders, orders) // who is chosen gets it in any case
 	send(wire.EventVoucherCreated, sink.ID, sink.ID)
-	if after, err := w.Offers.EventsNow(t.Context(), w.Call); err != nil || after != before {
+	if after, err := w.Reports.EventsNow(t.Context(), w.Call); err != nil || after != before {
 		t.Errorf("the journals went on: %v", err)
 	}
 

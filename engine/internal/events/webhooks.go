@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -43,10 +43,10 @@ var webhookKind = core.DocumentKind{Kind: catalog.DocumentWebhook, Name: "webhoo
 
 // Webhooks lists the project's webhooks.
 func (e *Events) Webhooks(ctx context.Context, c core.Call) (*wire.List[wire.Webhook], error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.Webhook](wire.ListData)
+	out := lists.EmptyList[wire.Webhook](wire.ListData)
 	e.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentWebhook, func(d *catalog.Document) {
 		out.Data = append(out.Data, *e.renderWebhook(d, ""))
 	})
@@ -65,7 +65,7 @@ func (e *Events) Webhook(ctx context.Context, c core.Call, id string) (*wire.Web
 
 // CreateWebhook creates a webhook for future events.
 func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.WebhookPut) (*wire.Webhook, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	if e.core.Catalog.View().CountDocuments(c.Caller.Project, catalog.DocumentWebhook) >= webhooksMax {
@@ -89,7 +89,7 @@ func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.Webho
 
 // UpdateWebhook updates the fields set in req. A re-enabled webhook skips the events it missed.
 func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req *wire.WebhookPut) (*wire.Webhook, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	secret := ""
@@ -148,14 +148,14 @@ func (e *Events) changeWebhook(ctx context.Context, c *core.Call, body *webhookB
 		return nil
 	}
 	body.DisabledReason = ""
-	from, err := e.offers.EventsNow(ctx, *c)
+	from, err := e.reports.EventsNow(ctx, *c)
 	body.From = from
 	return err
 }
 
 // DeleteWebhook deletes a webhook.
 func (e *Events) DeleteWebhook(ctx context.Context, c core.Call, id string) error {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
 	return e.core.DeleteDocument(ctx, &c, webhookKind, id)
@@ -195,7 +195,7 @@ func (e *Events) WebhookDeliveries(ctx context.Context, c core.Call, id string) 
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.WebhookDelivery](wire.ListData)
+	out := lists.EmptyList[wire.WebhookDelivery](wire.ListData)
 	if body, ok := e.webhookQueue.bodies.Of(d); ok {
 		for _, sent := range slices.Backward(e.webhookState(d, body).Last) {
 			out.Data = append(out.Data, sent.render())
@@ -211,7 +211,7 @@ func (s *webhookAttempt) render() wire.WebhookDelivery {
 
 // SendWebhookAgain redelivers a recent event and returns the result.
 func (e *Events) SendWebhookAgain(ctx context.Context, c core.Call, id, event string) (*wire.WebhookDelivery, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	d, err := e.core.FindDocument(ctx, &c, webhookKind, id, core.RoleAdmin)

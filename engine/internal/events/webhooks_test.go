@@ -97,7 +97,7 @@ func newWorld(t *testing.T, shards int, to WebhookSender) *world {
 }
 
 func (w *world) begin(to WebhookSender) {
-	w.events = New(w.Core, w.Node, w.Offers, to)
+	w.events = New(w.Base, to)
 	w.events.Queues = w.queues
 	w.events.NotifyAdmins = func(_ context.Context, template, _ string, _ map[string]string) {
 		w.mu.Lock()
@@ -202,7 +202,7 @@ func TestHistoricalEventsAreOptIn(t *testing.T) {
 		for _, order := range []string{`{"source_id":"old","status":"PAID","amount":500,"past":true}`, `{"source_id":"new","amount":500}`} {
 			var req wire.OrderPut
 			w.OK(req.Decode([]byte(order)))
-			_, err := w.Offers.PutOrder(t.Context(), w.Call, &req)
+			_, err := w.Orders.PutOrder(t.Context(), w.Call, &req)
 			w.OK(err)
 		}
 		w.Create("LAST", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":100}}`)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/webhooks"
 )
@@ -53,7 +53,7 @@ type webhookWorker struct {
 	d     *catalog.Document
 	body  *webhookBody
 	state *webhookState
-	at    offers.EventCursor
+	at    reports.EventCursor
 	// pending is in read order. webhookWorker.inFlight counts those being sent, and webhookWorker.retrying
 	// the retries among them.
 	pending            []*pendingEvent
@@ -109,7 +109,7 @@ func (l *webhookWorker) open(ctx context.Context) bool {
 		l.at, l.pending = at, l.state.pending()
 		return true
 	}
-	now, err := l.e.offers.EventsNow(ctx, c)
+	now, err := l.e.reports.EventsNow(ctx, c)
 	if err == nil {
 		l.at, err = l.e.parseEventCursor(&c, now)
 	}
@@ -137,7 +137,7 @@ func (l *webhookWorker) read(ctx context.Context) {
 		}
 	}
 	for first < webhookReadAhead && scanned < eventScanMax && l.e.hasEventsAfter(l.at) && l.ensureCapacity(ctx) {
-		before := l.e.offers.EventCursorText(l.at)
+		before := l.e.reports.EventCursorText(l.at)
 		event, journal, err := l.e.nextEvent(&c, l.at, &scanned)
 		if err != nil || journal == noJournal {
 			return // read errors are retried later
@@ -306,7 +306,7 @@ func (l *webhookWorker) notifyAdmins(ctx context.Context) {
 // maybeCheckpoint stores the state if a checkpoint is due.
 func (l *webhookWorker) maybeCheckpoint(ctx context.Context) {
 	since := time.Since(l.written)
-	if l.changed && (l.inFlight == 0 || since > webhookCheckpointInterval) || since > webhookIdleCheckpointInterval && l.e.offers.EventCursorText(l.at) != l.state.Read {
+	if l.changed && (l.inFlight == 0 || since > webhookCheckpointInterval) || since > webhookIdleCheckpointInterval && l.e.reports.EventCursorText(l.at) != l.state.Read {
 		l.write(ctx)
 	}
 }
@@ -324,6 +324,6 @@ func (l *webhookWorker) snapshotState() *webhookState {
 		first[w.journal] = min(first[w.journal], w.seq-1)
 		l.state.Open = appendPending(l.state.Open, w)
 	}
-	l.state.Read, l.state.Cursor = l.e.offers.EventCursorText(l.at), l.e.offers.EventCursorText(first)
+	l.state.Read, l.state.Cursor = l.e.reports.EventCursorText(l.at), l.e.reports.EventCursorText(first)
 	return l.state
 }

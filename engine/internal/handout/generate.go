@@ -3,7 +3,8 @@ package handout
 import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -12,17 +13,17 @@ import (
 
 // generate generates codes that hash to the customer's shard.
 func (pub *Request) generate(missing int) error {
-	pattern, err := pub.Service.offers.Pattern(pub.C, pub.Project, pub.campaign, nil)
+	pattern, err := pub.Service.vouchers.Pattern(pub.Call, pub.Project, pub.campaign, nil)
 	if err != nil {
 		return err
 	}
-	random := offers.NewCodeRand(pub.Service.core.Secret, coupon.Hash{}, false)
-	for range offers.GenerateAttempts * missing * len(pub.Service.core.Shards) {
+	random := vouchers.NewCodeRand(pub.Service.core.Secret, coupon.Hash{}, false)
+	for range vouchers.GenerateAttempts * missing * len(pub.Service.core.Shards) {
 		text, err := pattern.Draw(random, nil)
 		if err != nil {
-			return core.AsWire(pub.C, err)
+			return core.AsWire(pub.Call, err)
 		}
-		code, err := offers.RulesOf(pub.Project).ParseNew(string(text))
+		code, err := domain.RulesOf(pub.Project).ParseNew(string(text))
 		if err != nil {
 			continue // a reserved word
 		}
@@ -39,7 +40,7 @@ func (pub *Request) generate(missing int) error {
 }
 
 func (pub *Request) patternExhaustedError() error {
-	return core.Field(pub.C, wire.KeyInvalidCodeConfig, "code_config", "The code pattern is nearly exhausted")
+	return core.Field(pub.Call, wire.KeyInvalidCodeConfig, "code_config", "The code pattern is nearly exhausted")
 }
 
 func (pub *Request) has(h coupon.Hash) bool {

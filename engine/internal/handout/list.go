@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,9 +21,9 @@ const channelAPI = "API"
 func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wire.Publication {
 	out := &wire.Publication{
 		ID: svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID), Object: "publication", CreatedAt: wire.Time(rec.Stamp),
-		CustomerID: svc.offers.CustomerID(rec.Customer), Customer: &wire.PublishedTo{SimpleCustomer: *svc.offers.SimpleCustomer(rec.Project, rec.Customer)},
+		CustomerID: svc.domain.CustomerID(rec.Customer), Customer: &wire.PublishedTo{SimpleCustomer: *svc.render.SimpleCustomer(rec.Project, rec.Customer)},
 		SourceID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)), Channel: string(shard.DetailOf(rec.Details, shard.TagChannel)),
-		Metadata: offers.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)), Result: wire.ResultSuccess, VouchersID: []string{},
+		Metadata: domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)), Result: wire.ResultSuccess, VouchersID: []string{},
 	}
 	if out.TrackingID = out.Customer.SourceID; out.Channel == "" {
 		out.Channel = channelAPI
@@ -30,15 +32,15 @@ func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wi
 	codes := shard.Published(nil, rec)
 	var l shard.Look
 	for _, place := range codes {
-		out.VouchersID = append(out.VouchersID, svc.offers.VoucherID(place.Slot, place.Ordinal))
+		out.VouchersID = append(out.VouchersID, svc.domain.VoucherID(place.Slot, place.Ordinal))
 		g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: place.Slot, Ordinal: place.Ordinal}, &l)
 		switch {
 		case !l.View.Found:
 		case len(codes) == 1:
-			out.Voucher = svc.offers.RenderVoucher(v, &l.View)
-			svc.offers.RenderAssets(v, &l.View, out.Voucher)
-			out.Voucher.Categories = offers.CategoriesOf(v, rec.Project, out.Voucher.Category)
-			if svc.offers.CountPublications(&l.View, out.Voucher); out.Voucher.Publish != nil {
+			out.Voucher = svc.render.Voucher(v, &l.View)
+			svc.render.Assets(v, &l.View, out.Voucher)
+			out.Voucher.Categories = domain.CategoriesOf(v, rec.Project, out.Voucher.Category)
+			if svc.render.CountPublications(&l.View, out.Voucher); out.Voucher.Publish != nil {
 				out.Voucher.Publish.Count = max(out.Voucher.Publish.Count, 1) // the views may not have this one yet
 			}
 		default:
@@ -50,7 +52,7 @@ func (svc *Service) renderPublication(g *core.ShardGroup, rec *shard.Record) *wi
 
 // PublicationQuery filters code assignments. Empty fields match everything.
 type PublicationQuery struct {
-	offers.Page
+	lists.Page
 	Campaign      string    // name or id
 	Customer      string    // id or source id
 	Voucher       string    // code or id
@@ -65,34 +67,34 @@ var publicationNames = map[string]string{
 	"campaign_name": "voucher.campaign", "campaign_id": "voucher.campaign_id", "parent_object_id": "voucher.campaign_id",
 	"customer_source_id": "customer.source_id", "customer_name": "customer.name"}
 
-func PublicationShape() *offers.Shape {
-	return offers.ShapeOf[wire.Publication]("publication", wire.ListPublications).WithAliases(publicationNames)
+func PublicationShape() *lists.Shape {
+	return lists.ShapeOf[wire.Publication]("publication", wire.ListPublications).WithAliases(publicationNames)
 }
 
 // Publications lists code assignments. Declined ones are not recorded.
 func (svc *Service) Publications(ctx context.Context, c core.Call, q PublicationQuery) (*wire.List[wire.Publication], error) {
-	v, p, err := svc.offers.BeginList(ctx, &c)
+	v, p, err := svc.lists.BeginList(ctx, &c)
 	if err != nil {
 		return nil, err
 	}
-	w, err := svc.offers.ReadFilters(&c, p, PublicationShape(), q.Filters)
+	w, err := svc.lists.ReadFilters(&c, p, PublicationShape(), q.Filters)
 	if err != nil {
 		return nil, err
 	}
 	lq := views.ListQuery{Kind: views.Publications, Project: p.Ordinal, Name: q.SourceID}
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
-	named := offers.RedemptionQuery{Campaign: q.Campaign, Customer: q.Customer, Voucher: q.Voucher}
-	if q.Result == wire.ResultFailure || !svc.offers.FilterRedemptions(v, p, &named, &lq) {
-		return offers.EmptyList[wire.Publication](wire.ListPublications), nil
+	named := lists.RedemptionQuery{Campaign: q.Campaign, Customer: q.Customer, Voucher: q.Voucher}
+	if q.Result == wire.ResultFailure || !svc.reports.FilterRedemptions(v, p, &named, &lq) {
+		return lists.EmptyList[wire.Publication](wire.ListPublications), nil
 	}
-	return offers.ListRecords(svc.offers, &c, &lq, q.Page, PublicationShape(), w, func(g *core.ShardGroup, rec *shard.Record) (*wire.Publication, error) {
+	return lists.ListRecords(svc.lists, &c, &lq, q.Page, PublicationShape(), w, func(g *core.ShardGroup, rec *shard.Record) (*wire.Publication, error) {
 		return svc.renderPublication(g, rec), nil
 	})
 }
 
 // ActivityQuery filters a customer's activity.
 type ActivityQuery struct {
-	offers.Page
+	lists.Page
 	Type          string // of the event
 	Campaign      string // id
 	CampaignType  string
@@ -102,20 +104,20 @@ type ActivityQuery struct {
 
 // Activities lists a customer's actions and their effects.
 func (svc *Service) Activities(ctx context.Context, c core.Call, ref string, q ActivityQuery) (*wire.List[wire.Event], error) {
-	customer, err := svc.offers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
+	customer, err := svc.customers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	s := offers.ShapeOf[wire.Event]("activity", wire.ListData).WithAliases(map[string]string{"campaign_id": "data.campaign_id"})
-	p, activity := offers.ProjectOf(&c, svc.core.Catalog.View()), &offers.Activity{CampaignType: q.CampaignType, Category: q.Category}
+	s := lists.ShapeOf[wire.Event]("activity", wire.ListData).WithAliases(map[string]string{"campaign_id": "data.campaign_id"})
+	p, activity := domain.ProjectOf(&c, svc.core.Catalog.View()), &reports.Activity{CampaignType: q.CampaignType, Category: q.Category}
 	page := activity.Narrow(p, q.Page.Match("type", q.Type).Match("campaign_id", q.Campaign))
-	w, err := svc.offers.ReadFilters(&c, p, s, page.Filters)
+	w, err := svc.lists.ReadFilters(&c, p, s, page.Filters)
 	if err != nil {
 		return nil, err
 	}
 	lq := views.ListQuery{Kind: views.Timeline, Project: c.Caller.Project, Customer: customer.ID}
 	lq.From, lq.Until = w.Between(int64(q.After), int64(q.Before))
-	out, err := offers.ListRecords(svc.offers, &c, &lq, page, s, w, svc.offers.ActivityRenderer(&c, activity))
+	out, err := lists.ListRecords(svc.lists, &c, &lq, page, s, w, svc.reports.ActivityRenderer(&c, activity))
 	if err != nil {
 		return nil, err
 	}
@@ -125,48 +127,48 @@ func (svc *Service) Activities(ctx context.Context, c core.Call, ref string, q A
 
 // WalletQuery filters the codes of a customer.
 type WalletQuery struct {
-	offers.Page
+	lists.Page
 	Campaign      string    // name or id
 	After, Before wire.Time // assignment time: [After, Before)
 }
 
-func walletShape() *offers.Shape {
-	return offers.ShapeOf[wire.HeldRedeemable]("redeemable", wire.ListData).WithAliases(map[string]string{"voucher_code": "redeemable.voucher.code", "status": "redeemable.status"})
+func walletShape() *lists.Shape {
+	return lists.ShapeOf[wire.HeldRedeemable]("redeemable", wire.ListData).WithAliases(map[string]string{"voucher_code": "redeemable.voucher.code", "status": "redeemable.status"})
 }
 
 // Redeemables lists the codes that a customer has, the newest first.
 func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q WalletQuery) (*wire.List[wire.HeldRedeemable], error) {
-	customer, err := svc.offers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
+	customer, err := svc.customers.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
 	v := svc.core.Catalog.View()
-	p := offers.ProjectOf(&c, v)
-	w, err := svc.offers.ReadFilters(&c, p, walletShape(), q.Filters)
+	p := domain.ProjectOf(&c, v)
+	w, err := svc.lists.ReadFilters(&c, p, walletShape(), q.Filters)
 	if err != nil {
 		return nil, err
 	}
 	cq := views.CodeQuery{Project: p.Ordinal, Holder: customer.ID}
 	cq.From, cq.Until = w.Between(int64(q.After), int64(q.Before))
-	if !svc.offers.NarrowCodes(v, p, &cq, q.Campaign, "") || !svc.offers.NarrowCodes(v, p, &cq, w.Only("campaign_id"), "") {
-		return offers.EmptyList[wire.HeldRedeemable](wire.ListData), nil
+	if !svc.vouchers.NarrowCodes(v, p, &cq, q.Campaign, "") || !svc.vouchers.NarrowCodes(v, p, &cq, w.Only("campaign_id"), "") {
+		return lists.EmptyList[wire.HeldRedeemable](wire.ListData), nil
 	}
-	l := &offers.Listing[wire.HeldRedeemable]{Shape: walletShape(), Cursor: offers.CursorCodes, Filter: w}
+	l := &lists.Listing[wire.HeldRedeemable]{Shape: walletShape(), Cursor: lists.CursorCodes, Filter: w}
 	l.Encode = func(dst []byte, o *wire.HeldRedeemable) ([]byte, error) { return wire.AppendObject(dst, o) }
-	l.Read = func(after views.Position, limit int, descending bool) (found []offers.Entry[wire.HeldRedeemable], info views.PageInfo, err error) {
+	l.Read = func(after views.Position, limit int, descending bool) (found []lists.Entry[wire.HeldRedeemable], info views.PageInfo, err error) {
 		cq.After, cq.Limit, cq.Descending = after, limit, descending
-		page, err := svc.offers.Views.Codes(cq)
+		page, err := svc.domain.Views.Codes(cq)
 		if err != nil {
-			return nil, info, offers.ViewError(&c, err)
+			return nil, info, domain.ViewError(&c, err)
 		}
 		var look shard.Look
 		for i, ref := range page.Codes {
-			svc.offers.LookupRef(p, ref, &look)
-			found = append(found, offers.Entry[wire.HeldRedeemable]{At: page.At[i], Object: svc.heldRedeemable(v, &look, ref.Created)})
+			svc.domain.LookupRef(p, ref, &look)
+			found = append(found, lists.Entry[wire.HeldRedeemable]{At: page.At[i], Object: svc.heldRedeemable(v, &look, ref.Created)})
 		}
 		return found, page.PageInfo, nil
 	}
-	out, err := offers.SelectPage(svc.offers, &c, q.Page, l)
+	out, err := lists.SelectPage(svc.lists, &c, q.Page, l)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +177,7 @@ func (svc *Service) Redeemables(ctx context.Context, c core.Call, ref string, q 
 }
 
 func (svc *Service) heldRedeemable(v catalog.View, l *shard.Look, since int64) wire.HeldRedeemable {
-	code := svc.offers.RenderVoucher(v, &l.View)
+	code := svc.render.Voucher(v, &l.View)
 	out := wire.HeldRedeemable{
 		ID:        svc.core.Secret.FormatID(coupon.PrefixHolder, svc.core.ShardOf(l.View.Slot).State.CodeID(l.View.Slot, l.View.Ordinal)),
 		CreatedAt: wire.Time(since), RedeemableID: code.ID, RedeemableObject: "voucher", CustomerID: code.HolderID,

@@ -10,7 +10,10 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,14 +24,14 @@ import (
 // Request holds the state of an in-flight publication request.
 type Request struct {
 	Service    *Service
-	C          *core.Call
+	Call       *core.Call
 	Req        *wire.PublicationCreate
 	Project    *catalog.Project
 	campaign   *catalog.Campaign // nil for a standalone code
-	customer   offers.CustomerRef
+	customer   customers.CustomerRef
 	Group      *core.ShardGroup // of the customer, and of all codes
 	id         core.Identity
-	pool       *offers.CodePool // nil if the request specifies the code
+	pool       *redemption.CodePool // nil if the request specifies the code
 	want       int
 	reserved   shard.Spans       // codes reserved for exports
 	issued     int64             // creation time of the specified code, if unassigned
@@ -45,14 +48,14 @@ type Request struct {
 
 // Publish assigns one or more codes to a customer.
 func (svc *Service) Publish(ctx context.Context, c core.Call, req *wire.PublicationCreate) (*wire.Publication, error) {
-	return svc.PublishTo(ctx, &Request{C: &c, Req: req})
+	return svc.PublishTo(ctx, &Request{Call: &c, Req: req})
 }
 
 func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publication, error) {
-	if err := svc.offers.MayEdit(ctx, n.C); err != nil {
+	if err := svc.domain.MayEdit(ctx, n.Call); err != nil {
 		return nil, err
 	}
-	n.Service, n.Project = svc, offers.ProjectOf(n.C, svc.core.Catalog.View())
+	n.Service, n.Project = svc, domain.ProjectOf(n.Call, svc.core.Catalog.View())
 	if err := n.identify(); err != nil {
 		return nil, err
 	}
@@ -68,7 +71,7 @@ func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publicatio
 			return out, nil
 		}
 	}
-	if n.C.Key != "" { // a concurrent retry may have succeeded
+	if n.Call.Key != "" { // a concurrent retry may have succeeded
 		if out, err := n.replay(); out != nil || err != nil {
 			return out, err
 		}
@@ -78,20 +81,20 @@ func (svc *Service) PublishTo(ctx context.Context, n *Request) (*wire.Publicatio
 
 // identify resolves the customer, shard and idempotency key.
 func (pub *Request) identify() (err error) {
-	if pub.customer, err = pub.Service.offers.IdentifyCustomer(pub.C, pub.Project, pub.Req.Customer); err != nil {
+	if pub.customer, err = pub.Service.customers.IdentifyCustomer(pub.Call, pub.Project, pub.Req.Customer); err != nil {
 		return err
 	}
 	if pub.customer.Source.IsZero() && pub.customer.Missing == nil {
-		return core.Field(pub.C, wire.KeyInvalidPublishParams, "customer", "is required, with an id, a source_id, an email or a phone")
+		return core.Field(pub.Call, wire.KeyInvalidPublishParams, "customer", "is required, with an id, a source_id, an email or a phone")
 	}
-	if pub.Group = pub.customer.Shard(pub.Service.offers); pub.Group == nil {
+	if pub.Group = pub.customer.Shard(pub.Service.customers); pub.Group == nil {
 		pub.Group = pub.Service.core.Shards[0]
 	}
 	input, err := json.Marshal(pub.Req)
 	if err != nil {
-		return core.AsWire(pub.C, err)
+		return core.AsWire(pub.Call, err)
 	}
-	pub.id = pub.Service.core.Identify(pub.C, core.OpPublish, pub.Service.core.FingerprintOf(core.OpPublish, input))
+	pub.id = pub.Service.core.Identify(pub.Call, core.OpPublish, pub.Service.core.FingerprintOf(core.OpPublish, input))
 	return nil
 }
 
@@ -99,12 +102,12 @@ func (pub *Request) identify() (err error) {
 func (pub *Request) keyRef() (k shard.KeyRef, err error) {
 	k = shard.KeyRef{Kind: shard.KindPublish, Slot: pub.Service.core.SlotIn(pub.Group, pub.id.Key.Lo), Key: pub.id.Key}
 	k.Slot, err = pub.Service.core.ReceiptSlot(pub.Group, pub.id.Key.Lo, k)
-	return k, offers.WireError(pub.C, err)
+	return k, domain.WireError(pub.Call, err)
 }
 
 // replay returns the publication stored under the caller's key, or nil.
 func (pub *Request) replay() (*wire.Publication, error) {
-	if pub.C.Key == "" {
+	if pub.Call.Key == "" {
 		return nil, nil
 	}
 	k, err := pub.keyRef()
@@ -113,9 +116,9 @@ func (pub *Request) replay() (*wire.Publication, error) {
 	}
 	var rec shard.Record
 	if found, err := pub.Group.Receipt(k, &rec); !found {
-		return nil, offers.WireError(pub.C, err)
+		return nil, domain.WireError(pub.Call, err)
 	}
-	if err := offers.SameRequest(pub.C, &rec, pub.id.Fingerprint); err != nil {
+	if err := domain.SameRequest(pub.Call, &rec, pub.id.Fingerprint); err != nil {
 		return nil, err
 	}
 	out := pub.Service.renderPublication(pub.Group, &rec)
@@ -128,8 +131,8 @@ func (pub *Request) prepare(ctx context.Context) error {
 	if pub.customer.Missing != nil {
 		return pub.customer.Missing
 	}
-	pub.body = shard.Publish{Project: pub.Project.Ordinal, Once: pub.Req.JoinOnce, Rules: offers.RulesOf(pub.Project)}
-	err := pub.Service.offers.CheckMetadata(pub.C, "publication", "metadata", pub.Req.Metadata)
+	pub.body = shard.Publish{Project: pub.Project.Ordinal, Once: pub.Req.JoinOnce, Rules: domain.RulesOf(pub.Project)}
+	err := pub.Service.domain.CheckMetadata(pub.Call, "publication", "metadata", pub.Req.Metadata)
 	if err != nil {
 		return err
 	}
@@ -139,7 +142,7 @@ func (pub *Request) prepare(ctx context.Context) error {
 	case pub.Req.Campaign != nil && cmp.Or(pub.Req.Campaign.ID, pub.Req.Campaign.Name) != "":
 		err = pub.resolveCampaign(ctx)
 	default:
-		return core.Field(pub.C, wire.KeyInvalidPublishParams, "campaign", "or voucher is required")
+		return core.Field(pub.Call, wire.KeyInvalidPublishParams, "campaign", "or voucher is required")
 	}
 	if err != nil {
 		return err
@@ -155,25 +158,25 @@ func (pub *Request) prepare(ctx context.Context) error {
 	d := shard.AppendDetail(nil, shard.TagTracking, []byte(pub.Req.SourceID))
 	d = shard.AppendDetail(d, shard.TagMetadata, pub.Req.Metadata)
 	pub.body.Details = shard.AppendDetail(d, shard.TagChannel, []byte(pub.Req.Channel))
-	return core.CheckBytes(pub.C, wire.KeyInvalidPublishParams, "metadata", len(pub.body.Details), coupon.MetadataBytesMax)
+	return core.CheckBytes(pub.Call, wire.KeyInvalidPublishParams, "metadata", len(pub.body.Details), coupon.MetadataBytesMax)
 }
 
 // Source returns the hash of a publication's source ID within a campaign.
 func (pub *Request) Source(campaign, name string) coupon.Hash {
-	return pub.Service.offers.PublicationSource(pub.Group, pub.Project, campaign, name)
+	return pub.Service.render.PublicationSource(pub.Group, pub.Project, campaign, name)
 }
 
 func (pub *Request) resolveCode(ctx context.Context) error {
-	r, l, err := pub.Service.offers.FindCode(ctx, pub.C, pub.Req.Voucher.Code)
+	r, l, err := pub.Service.domain.FindCode(ctx, pub.Call, pub.Req.Voucher.Code)
 	if err != nil {
 		return err
 	}
 	v := &l.View
-	if err := offers.MayPublishCards(pub.C, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
+	if err := vouchers.MayPublishCards(pub.Call, v.IsGift && (v.Balance > 0 || !pub.Joins)); err != nil {
 		return err
 	}
 	if r.Group != pub.Group {
-		return core.Field(pub.C, wire.KeyNotSupported, "voucher", "is on a different shard than the customer; assigning codes across shards is not supported")
+		return core.Field(pub.Call, wire.KeyNotSupported, "voucher", "is on a different shard than the customer; assigning codes across shards is not supported")
 	}
 	if v.Campaign != 0 {
 		pub.campaign = pub.Service.core.Catalog.View().Campaign(v.Campaign)
@@ -181,7 +184,7 @@ func (pub *Request) resolveCode(ctx context.Context) error {
 	if input := pub.Req.Campaign; input != nil {
 		of, ok := pub.Service.core.Catalog.View().CampaignByRef(pub.Project.Ordinal, cmp.Or(input.ID, input.Name))
 		if !ok || of.Ordinal != v.Campaign || input.Count.Or(1) != 1 {
-			return core.Field(pub.C, wire.KeyInvalidPublishParams, "voucher", "cannot be combined with campaign unless it is a single code of that campaign")
+			return core.Field(pub.Call, wire.KeyInvalidPublishParams, "voucher", "cannot be combined with campaign unless it is a single code of that campaign")
 		}
 	}
 	if v.Holder == (coupon.ID{}) {
@@ -190,33 +193,33 @@ func (pub *Request) resolveCode(ctx context.Context) error {
 	pub.want, pub.body.Once, pub.body.Named = 1, false, true
 	pub.body.Codes = []shard.CodePlace{{Slot: v.Slot, Ordinal: v.Ordinal}}
 	pub.body.Shared = v.Holder == (coupon.ID{}) && !v.IsGift && v.Limit != 1 && v.Mask&shard.SpecHolderOnly == 0 &&
-		(pub.campaign == nil || offers.IsShared(pub.campaign))
+		(pub.campaign == nil || domain.IsShared(pub.campaign))
 	return pub.setLifetime()
 }
 
 func (pub *Request) resolveCampaign(ctx context.Context) (err error) {
 	input := pub.Req.Campaign
-	if pub.campaign, err = pub.Service.offers.FindCampaign(ctx, pub.C, cmp.Or(input.ID, input.Name), core.RoleUser); err != nil {
+	if pub.campaign, err = pub.Service.domain.FindCampaign(ctx, pub.Call, cmp.Or(input.ID, input.Name), core.RoleUser); err != nil {
 		return err
 	}
-	if offers.IsPromotion(pub.campaign) {
-		return offers.ErrPromotionHasNoCodes(pub.C)
+	if domain.IsPromotion(pub.campaign) {
+		return domain.ErrPromotionHasNoCodes(pub.Call)
 	}
-	if err = offers.MayPublishCards(pub.C, offers.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {
+	if err = vouchers.MayPublishCards(pub.Call, domain.IsCardCampaign(pub.campaign) && !pub.Joins); err != nil {
 		return err
 	}
 	pub.want = int(input.Count.Or(1))
 	pub.body.Once = pub.body.Once || pub.campaign.JoinOnce && !pub.Paid
-	pub.body.Shared = offers.IsShared(pub.campaign)
+	pub.body.Shared = domain.IsShared(pub.campaign)
 	switch {
 	case input.Count.Or(1) < 1 || input.Count.Or(1) > coupon.PublishedCodesMax:
-		return core.Field(pub.C, wire.KeyInvalidPublishParams, "campaign.count", fmt.Sprintf("must be from 1 to %d", coupon.PublishedCodesMax))
+		return core.Field(pub.Call, wire.KeyInvalidPublishParams, "campaign.count", fmt.Sprintf("must be from 1 to %d", coupon.PublishedCodesMax))
 	case pub.body.Once && pub.want > 1:
-		return core.Field(pub.C, wire.KeyInvalidPublishParams, "campaign.count", "must be 1 when each customer gets only one code (join_once)")
+		return core.Field(pub.Call, wire.KeyInvalidPublishParams, "campaign.count", "must be 1 when each customer gets only one code (join_once)")
 	}
-	pub.openPool(pub.Service.offers.ReservedSpans(pub.Service.core.Catalog.View(), pub.campaign))
+	pub.openPool(pub.Service.domain.ReservedSpans(pub.Service.core.Catalog.View(), pub.campaign))
 	if pub.campaign.Type == wire.CampaignAutoUpdate {
-		if pub.spec, err = pub.Service.offers.CompileSpec(pub.C, pub.Project, pub.campaign, &wire.VoucherCreate{}); err != nil {
+		if pub.spec, err = pub.Service.vouchers.CompileSpec(pub.Call, pub.Project, pub.campaign, &wire.VoucherCreate{}); err != nil {
 			return err
 		}
 	}
@@ -225,11 +228,11 @@ func (pub *Request) resolveCampaign(ctx context.Context) (err error) {
 
 // run proposes candidates until the shard's reply is final.
 func (pub *Request) run(ctx context.Context) (*wire.Publication, error) {
-	for range offers.AttemptsMax {
+	for range domain.AttemptsMax {
 		if err := pub.selectCodes(ctx); err != nil {
 			return nil, err
 		}
-		if err := pub.Service.offers.EnsureCustomer(ctx, pub.C, &pub.customer, nil); err != nil {
+		if err := pub.Service.customers.EnsureCustomer(ctx, pub.Call, &pub.customer, nil); err != nil {
 			return nil, err
 		}
 		pub.body.Customer = pub.customer.ID
@@ -245,25 +248,25 @@ func (pub *Request) run(ctx context.Context) (*wire.Publication, error) {
 			return pub.render(ctx, &reply)
 		}
 	}
-	if pub.collisions == offers.AttemptsMax {
+	if pub.collisions == domain.AttemptsMax {
 		return nil, pub.patternExhaustedError()
 	}
-	return nil, core.Fail(pub.C, wire.KeyUnavailable, "The codes were modified concurrently; try again")
+	return nil, core.Fail(pub.Call, wire.KeyUnavailable, "The codes were modified concurrently; try again")
 }
 
 func (pub *Request) propose(ctx context.Context) (shard.Reply, error) {
 	v := pub.Service.core.Catalog.View()
-	if err := pub.Service.core.CheckWritable(pub.C); err != nil {
+	if err := pub.Service.core.CheckWritable(pub.Call); err != nil {
 		return shard.Reply{}, err
 	}
-	if err := core.StillAllowed(pub.C, v); err != nil {
+	if err := core.StillAllowed(pub.Call, v); err != nil {
 		return shard.Reply{}, err
 	}
 	if pub.campaign != nil {
 		if now := v.Campaign(pub.campaign.Ordinal); now == nil || now.Deleted != 0 {
-			return shard.Reply{}, core.Missing(pub.C, "campaign", pub.campaign.ID)
+			return shard.Reply{}, core.Missing(pub.Call, "campaign", pub.campaign.ID)
 		} else if pub.campaign = now; !now.Active {
-			return shard.Reply{}, core.Declined(pub.C, coupon.VoucherDisabled, "The campaign is disabled")
+			return shard.Reply{}, core.Declined(pub.Call, coupon.VoucherDisabled, "The campaign is disabled")
 		}
 		if again, err := pub.checkReserved(v); again || err != nil {
 			return shard.Reply{Outcome: coupon.Stale}, err
@@ -274,10 +277,10 @@ func (pub *Request) propose(ctx context.Context) (shard.Reply, error) {
 		return shard.Reply{}, err
 	}
 	body := pub.body
-	if offers.HasStrings(pub.Req.Metadata) {
-		body.Details = pub.Service.offers.EncryptMetadata(shard.KindPublish, pub.Project.Ordinal, body.Customer, body.Details, coupon.TailBytesMax)
+	if domain.HasStrings(pub.Req.Metadata) {
+		body.Details = pub.Service.domain.EncryptMetadata(shard.KindPublish, pub.Project.Ordinal, body.Customer, body.Details, coupon.TailBytesMax)
 	}
-	return pub.Service.offers.ProposeOnce(ctx, pub.C, pub.Group, shard.AppendPublish(pub.Service.core.Command(pub.C, shard.KindPublish, k.Slot, pub.id, v.Index()), &body))
+	return pub.Service.domain.ProposeOnce(ctx, pub.Call, pub.Group, shard.AppendPublish(pub.Service.core.Command(pub.Call, shard.KindPublish, k.Slot, pub.id, v.Index()), &body))
 }
 
 // handleReply handles a reply. If done is false and err is nil, the caller retries.
@@ -304,7 +307,7 @@ func (pub *Request) handleReply(ctx context.Context, r *shard.Reply) (done bool,
 		return false, nil
 	case coupon.DuplicateFound, coupon.CodeBlocked:
 		if r.Scope == shard.ScopeCustomer {
-			e := core.Declined(pub.C, r.Outcome, "A publication with this source_id already exists for another customer or code")
+			e := core.Declined(pub.Call, r.Outcome, "A publication with this source_id already exists for another customer or code")
 			e.Field = "source_id"
 			return false, e
 		}
@@ -313,22 +316,22 @@ func (pub *Request) handleReply(ctx context.Context, r *shard.Reply) (done bool,
 	case coupon.ResourceNotFound:
 		if len(pub.body.New) > 0 && !pub.registered {
 			pub.registered = true
-			return false, pub.Service.core.RegisterCampaign(ctx, pub.C, pub.Group, pub.campaign)
+			return false, pub.Service.core.RegisterCampaign(ctx, pub.Call, pub.Group, pub.campaign)
 		}
-		return false, core.MissingRef(pub.C, "customer", pub.Service.offers.CustomerID(pub.customer.ID), "customer.id")
+		return false, core.MissingRef(pub.Call, "customer", pub.Service.domain.CustomerID(pub.customer.ID), "customer.id")
 	case coupon.NotFound:
 		if pub.pool != nil {
 			return false, pub.exhaustedError()
 		}
-		return false, core.Missing(pub.C, "voucher", pub.Req.Voucher.Code)
+		return false, core.Missing(pub.Call, "voucher", pub.Req.Voucher.Code)
 	case coupon.NotTheHolder:
-		return false, core.Fail(pub.C, wire.KeyNoVoucherSuitableForPublishing, "The voucher belongs to another customer")
+		return false, core.Fail(pub.Call, wire.KeyNoVoucherSuitableForPublishing, "The voucher belongs to another customer")
 	}
-	return false, pub.Service.core.Rejected(pub.C, r.Outcome)
+	return false, pub.Service.core.Rejected(pub.Call, r.Outcome)
 }
 
 func (pub *Request) exhaustedError() error {
-	e := core.Fail(pub.C, wire.KeyNoVoucherSuitableForPublishing, "All codes of the campaign "+pub.campaign.Name+" are assigned")
+	e := core.Fail(pub.Call, wire.KeyNoVoucherSuitableForPublishing, "All codes of the campaign "+pub.campaign.Name+" are assigned")
 	if len(pub.reserved) > 0 {
 		e.Details += " or reserved for an export"
 	}
@@ -338,11 +341,11 @@ func (pub *Request) exhaustedError() error {
 
 func (pub *Request) render(ctx context.Context, r *shard.Reply) (*wire.Publication, error) {
 	var rec shard.Record
-	if ok, err := offers.Event(pub.Group, r.ID, &rec); !ok {
-		return nil, offers.HistoryError(pub.C, err)
+	if ok, err := domain.Event(pub.Group, r.ID, &rec); !ok {
+		return nil, domain.HistoryError(pub.Call, err)
 	}
 	if !r.Replayed {
-		pub.Service.offers.AuditIssuedCards(ctx, pub.C, &rec)
+		pub.Service.vouchers.AuditIssuedCards(ctx, pub.Call, &rec)
 	}
 	out := pub.Service.renderPublication(pub.Group, &rec)
 	out.Replayed = r.Replayed
@@ -356,7 +359,7 @@ func (pub *Request) selectCodes(ctx context.Context) error {
 	}
 	generates := pub.campaign.Type == wire.CampaignAutoUpdate && !pub.body.Shared
 	if err := pub.pool.Take(ctx, pub.Group.State, &pub.candidates, pub.want, !generates); err != nil {
-		return core.Fail(pub.C, wire.KeyUnavailable, err.Error())
+		return core.Fail(pub.Call, wire.KeyUnavailable, err.Error())
 	}
 	pub.body.Codes, pub.body.New = pub.candidates, pub.body.New[:0]
 	switch missing := pub.want - len(pub.candidates); {
@@ -366,7 +369,7 @@ func (pub *Request) selectCodes(ctx context.Context) error {
 		return pub.generate(missing)
 	case !pub.rechecked: // a code may have been added since this node last led
 		if _, err := pub.Group.Log.ReadIndex(ctx); err != nil {
-			return core.Replication(pub.C, err)
+			return core.Replication(pub.Call, err)
 		}
 		pub.rechecked = true
 		return pub.selectCodes(ctx)
@@ -374,7 +377,7 @@ func (pub *Request) selectCodes(ctx context.Context) error {
 		// A decline must not create a new customer. Resolve them again, though: a concurrent
 		// request may have given them the last code.
 		var err error
-		if pub.customer, err = pub.Service.offers.IdentifyCustomer(pub.C, pub.Project, pub.Req.Customer); err != nil {
+		if pub.customer, err = pub.Service.customers.IdentifyCustomer(pub.Call, pub.Project, pub.Req.Customer); err != nil {
 			return err
 		}
 		if pub.customer.ID == (coupon.ID{}) {

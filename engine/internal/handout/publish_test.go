@@ -9,7 +9,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,7 +23,7 @@ type world struct {
 func newWorld(t *testing.T, shards int) *world {
 	t.Helper()
 	w := &world{World: basetest.New(t, shards)}
-	w.handout = New(w.Core, w.Node, w.Offers)
+	w.handout = New(w.Base)
 	return w
 }
 
@@ -31,7 +32,7 @@ func (w *world) reopen() {
 	w.Helper()
 	w.Close()
 	w.Open()
-	w.handout = New(w.Core, w.Node, w.Offers)
+	w.handout = New(w.Base)
 }
 
 func (w *world) publishAs(c core.Call, body string) (*wire.Publication, error) {
@@ -163,15 +164,15 @@ func TestAnEmptyPool(t *testing.T) {
 	w.publish(`{"customer":{"source_id":"a"},"campaign":"Pool"}`)
 	_, err := w.publishAs(w.Call, `{"customer":{"source_id":"b"},"campaign":"Pool"}`)
 	w.Wants(err, wire.KeyNoVoucherSuitableForPublishing)
-	if _, err := w.Offers.Customer(ctx, w.Call, "b"); err == nil {
+	if _, err := w.Customers.Customer(ctx, w.Call, "b"); err == nil {
 		t.Fatal("a refused publication left a customer behind")
 	}
-	_, err = w.Offers.SetVoucherEnabled(ctx, w.Call, "POOL-OFF", true)
+	_, err = w.Vouchers.SetVoucherEnabled(ctx, w.Call, "POOL-OFF", true)
 	w.OK(err)
 	if out := w.publish(`{"customer":{"source_id":"b"},"campaign":"Pool"}`); out.Voucher.Code != "POOL-OFF" {
 		t.Fatalf("got %s", out.Voucher.Code)
 	}
-	_, err = w.Offers.UpdateCampaign(ctx, w.Call, camp, basetest.Decode[wire.CampaignUpdate](w, `{"type":"AUTO_UPDATE"}`))
+	_, err = w.Campaigns.UpdateCampaign(ctx, w.Call, camp, basetest.Decode[wire.CampaignUpdate](w, `{"type":"AUTO_UPDATE"}`))
 	w.OK(err)
 	out := w.publish(`{"customer":{"source_id":"c"},"campaign":{"name":"Pool","count":3}}`)
 	if len(out.Vouchers) != 3 || len(out.VouchersID) != 3 {
@@ -237,7 +238,7 @@ func TestListsOfPublications(t *testing.T) {
 	w.publish(`{"customer":{"source_id":"b"},"campaign":"Lists"}`)
 	_, err := w.Try("1", one.Voucher.Code, `,"customer":{"source_id":"a"}`)
 	w.OK(err)
-	w.OK(w.Offers.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
+	w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
 	f := func(q PublicationQuery, want int) {
 		t.Helper()
 		out, err := w.handout.Publications(ctx, w.Call, q)
@@ -255,19 +256,19 @@ func TestListsOfPublications(t *testing.T) {
 	f(PublicationQuery{Voucher: one.Voucher.Code, Customer: "a"}, 1)
 	f(PublicationQuery{Result: wire.ResultFailure}, 0)
 	for code, want := range map[string]int64{one.Voucher.Code: 1, w.Create("UNTOLD", `{"discount":{"type":"PERCENT","percent_off":10}}`).Code: 0} {
-		shown, err := w.Offers.Voucher(ctx, w.Call, code)
+		shown, err := w.Vouchers.Voucher(ctx, w.Call, code)
 		w.OK(err)
 		if shown.Publish.Count != want {
 			t.Errorf("%s has %d publications, want %d", code, shown.Publish.Count, want)
 		}
 	}
 
-	wallet, err := w.handout.Redeemables(ctx, w.Call, "a", WalletQuery{Page: offers.Page{Order: "created_at"}})
+	wallet, err := w.handout.Redeemables(ctx, w.Call, "a", WalletQuery{Page: lists.Page{Order: "created_at"}})
 	w.OK(err)
 	if len(wallet.Data) != 3 || wallet.Data[0].Redeemable.Status != wire.HeldUsed || wallet.Data[1].Redeemable.Status != wire.HeldActive {
 		t.Fatalf("wallet: %+v", wallet.Data)
 	}
-	did, err := w.handout.Activities(ctx, w.Call, "a", ActivityQuery{Page: offers.Page{Order: "created_at"}})
+	did, err := w.handout.Activities(ctx, w.Call, "a", ActivityQuery{Page: lists.Page{Order: "created_at"}})
 	w.OK(err)
 	var types []string
 	for _, ev := range did.Data {
@@ -283,8 +284,8 @@ func TestVoucherShowsPublication(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Add(w.TenPercent("Spring", "", "").ID, "SPRING-1", `{}`)
 	given := w.publish(`{"voucher":"SPRING-1","customer":{"source_id":"ann"}}`).Voucher
-	w.OK(w.Offers.AwaitViews(t.Context()))
-	switched, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, "SPRING-1", false)
+	w.OK(w.Customers.AwaitViews(t.Context()))
+	switched, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, "SPRING-1", false)
 	w.OK(err)
 	for _, v := range []*wire.Voucher{given, switched, w.Voucher("SPRING-1")} {
 		if v.Publish.Count != 1 || v.Categories == nil {
@@ -307,8 +308,8 @@ func TestCampaignLowOnCodesNeedsAttention(t *testing.T) {
 		for ; given < 20-int(left); given++ {
 			w.publish(fmt.Sprintf(`{"customer":{"source_id":"c%d"},"campaign":{"name":"Club"}}`, given))
 		}
-		w.OK(w.Offers.AwaitViews(t.Context()))
-		all, err := w.Offers.CampaignOverview(t.Context(), w.Call, offers.OverviewQuery{})
+		w.OK(w.Customers.AwaitViews(t.Context()))
+		all, err := w.Reports.CampaignOverview(t.Context(), w.Call, reports.OverviewQuery{})
 		w.OK(err)
 		if got := all.Data[0]; got.Attention != want || got.CodesLeft.Value != left {
 			t.Errorf("%q with %d codes left, want %q with %d", got.Attention, got.CodesLeft.Value, want, left)

@@ -24,7 +24,7 @@ func TestEarlyArchiveKeepsPointsAndDebts(t *testing.T) {
 	w.wantDebts(w.cancel("one"), 1000)
 	settle(0, 1000)
 	for range 2 {
-		_, err := w.Offers.Rollback(t.Context(), w.Keyed("back"), spent.ID, &wire.RollbackRequest{Amount: wire.Some[int64](400)})
+		_, err := w.Orders.Rollback(t.Context(), w.Keyed("back"), spent.ID, &wire.RollbackRequest{Amount: wire.Some[int64](400)})
 		w.OK(err)
 		settle(0, 600)
 	}

@@ -6,8 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 )
@@ -23,11 +23,11 @@ func (ly *Loyalty) debit(ctx context.Context, c *core.Call, card *shard.CodeView
 	if err != nil || free >= amount {
 		return 0, err
 	}
-	recorded, err := ly.offers.RecordsDebt(ctx, c)
+	recorded, err := ly.domain.RecordsDebt(ctx, c)
 	if err != nil || recorded {
 		return amount - free, err
 	}
-	ly.core.Log.Warn("debt is not recorded before scrip cluster finalize", "voucher", ly.offers.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
+	ly.core.Log.Warn("debt is not recorded before scrip cluster finalize", "voucher", ly.domain.VoucherID(card.Slot, card.Ordinal), "amount", amount-free)
 	return 0, nil
 }
 
@@ -40,11 +40,11 @@ func (ly *Loyalty) expiredUnspent(ctx context.Context, by *ruleEarnings, shortfa
 	}
 	seen := state.LastSeq()
 	card := ly.codeAt(by.card.Project, by.card.Slot, by.card.Ordinal)
-	if err := ly.offers.AwaitViews(ctx); err != nil {
+	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return 0, err
 	}
 	expired := card.Ended // these have no ledger entry yet
-	err := ly.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: by.until}, func(rec *shard.Record) bool {
+	err := ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: by.until}, func(rec *shard.Record) bool {
 		if entry, ok := rec.Earned(); ok && entry.ExpiredAt == by.until {
 			expired -= entry.Expired
 		}
@@ -66,7 +66,7 @@ func (ly *Loyalty) settleDebts(ctx context.Context, rec *shard.Record) error {
 	if err == nil {
 		err = ly.collectDebts(ctx, rec)
 	}
-	if offers.IsPermanentError(err) {
+	if domain.IsPermanentError(err) {
 		ly.core.Log.Warn("cannot settle a debt", "record", rec.Seq, "error", err)
 		return nil
 	}
@@ -93,7 +93,7 @@ func (ly *Loyalty) collectDebts(ctx context.Context, rec *shard.Record) error {
 	c := core.SystemCall(rec.Project)
 	for _, card := range cards {
 		if card.Debt > 0 && card.InPoints() {
-			if err := ly.offers.GatherPoints(ctx, &c, card, 0); err != nil {
+			if err := ly.redemption.GatherPoints(ctx, &c, card, 0); err != nil {
 				return err
 			}
 		}
@@ -106,13 +106,13 @@ func (ly *Loyalty) identities(customer coupon.ID) []coupon.ID {
 	if customer == (coupon.ID{}) || customer.Slot >= coupon.Slots {
 		return nil
 	}
-	return ly.core.ShardOf(customer.Slot).State.Persons(ly.offers.CanonicalCustomerID(customer))
+	return ly.core.ShardOf(customer.Slot).State.Persons(ly.domain.CanonicalCustomerID(customer))
 }
 
 // codesOf returns a customer's most recent codes in a campaign, or in all campaigns for zero.
 func (ly *Loyalty) codesOf(project, campaign uint32, holder coupon.ID) (codes []*shard.CodeView, err error) {
 	for _, id := range ly.identities(holder) {
-		page, err := ly.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: campaign, Holder: id, Descending: true, Limit: offers.LedgerScanMax})
+		page, err := ly.domain.Views.Codes(views.CodeQuery{Project: project, Campaign: campaign, Holder: id, Descending: true, Limit: domain.LedgerScanMax})
 		if err != nil {
 			return nil, err
 		}
@@ -135,7 +135,7 @@ func (ly *Loyalty) codeAt(project uint32, slot uint16, ordinal uint32) *shard.Co
 // record reads a journal record that must exist.
 func (ly *Loyalty) record(id coupon.ID) (*shard.Record, error) {
 	rec := new(shard.Record)
-	if ok, err := offers.Event(ly.core.ShardOf(id.Slot), id, rec); !ok {
+	if ok, err := domain.Event(ly.core.ShardOf(id.Slot), id, rec); !ok {
 		return nil, errors.Join(node.ErrHistory, err)
 	}
 	return rec, nil

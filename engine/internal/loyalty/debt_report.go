@@ -8,7 +8,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +32,7 @@ func claimOn(card *shard.CodeView, amount int64) claim {
 // Debts satisfies offers.Hooks.
 func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error) {
 	var rec shard.Record
-	if ok, err := offers.Record(g, seq, &rec); !ok {
+	if ok, err := domain.Record(g, seq, &rec); !ok {
 		return nil, err
 	}
 	if _, earns := ly.core.Catalog.View().DocumentByRef(rec.Project, catalog.DocumentEarnings, earningsKey); !earns {
@@ -41,7 +42,7 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 	// A worker's write between reading a claim and its card would count twice, so a result is
 	// accepted only if its cards have not changed since the previous attempt.
 	var before []uint32
-	for range offers.AttemptsMax {
+	for range domain.AttemptsMax {
 		claims, err := ly.claimsAfter(ctx, &c, g, &rec)
 		if err != nil {
 			return nil, err
@@ -51,7 +52,7 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 			return nil, err
 		}
 		if slices.Equal(versions, before) {
-			if recorded, err := ly.offers.RecordsDebt(ctx, &c); !recorded {
+			if recorded, err := ly.domain.RecordsDebt(ctx, &c); !recorded {
 				return nil, err
 			}
 			return debts, nil
@@ -73,11 +74,11 @@ func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (d
 	}
 	for _, place := range places {
 		card := ly.codeAt(c.Caller.Project, place.Slot, place.Ordinal)
-		free, err := ly.offers.PooledPoints(ctx, c, card)
+		free, err := ly.redemption.PooledPoints(ctx, c, card)
 		if err != nil {
 			return nil, nil, err
 		}
-		debt := wire.Debt{VoucherID: ly.offers.VoucherID(card.Slot, card.Ordinal), Type: wire.VoucherDiscount,
+		debt := wire.Debt{VoucherID: ly.domain.VoucherID(card.Slot, card.Ordinal), Type: wire.VoucherDiscount,
 			Amount: card.Debt + owed[place] - free - card.ReservedBalance}
 		if card.InPoints() {
 			debt.Type = wire.VoucherLoyalty
@@ -94,11 +95,11 @@ func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (d
 
 // claimsAfter returns the claims of the order or redemption that a record changed.
 func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (claims []claim, err error) {
-	if err := ly.offers.AwaitViews(ctx); err != nil {
+	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
 	o, err := ly.readEarning(ctx, c, g, rec)
-	redeemed := new(offers.ShopOrder)
+	redeemed := new(orderstate.ShopOrder)
 	switch {
 	case err != nil, o != nil && o.IsPast():
 		return nil, err
@@ -112,7 +113,7 @@ func (ly *Loyalty) claimsAfter(ctx context.Context, c *core.Call, g *core.ShardG
 		if err != nil {
 			return nil, err
 		}
-		redeemed.Redemptions = []offers.RedeemedOn{{Group: g, Rec: *red}}
+		redeemed.Redemptions = []orderstate.RedeemedOn{{Group: g, Rec: *red}}
 	}
 	err = redeemed.EachCode(func(red *shard.Record, _ int64, live bool) error {
 		if live && (o == nil || o.isActive()) {
@@ -173,7 +174,7 @@ func (ly *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *shard
 		}
 		return err
 	}
-	program := offers.ReferralProgramOf(ly.core.Catalog.View().Campaign(red.Campaign))
+	program := domain.ReferralProgramOf(ly.core.Catalog.View().Campaign(red.Campaign))
 	if program == nil {
 		err = add(ly.chargeForPointsReward(ctx, red))
 		return claims, err
@@ -187,7 +188,7 @@ func (ly *Loyalty) claimsOnRewards(ctx context.Context, c *core.Call, red *shard
 	if red, err = ly.original(red); err != nil {
 		return nil, err
 	}
-	switch reward := ly.rewardCode(red.Project, program.ReferrerReward.Campaign, ly.offers.RedemptionID(red.ID)); {
+	switch reward := ly.rewardCode(red.Project, program.ReferrerReward.Campaign, ly.domain.RedemptionID(red.ID)); {
 	case reward == nil:
 	case reward.IsGift:
 		err = add(ly.chargeForReferrerCard(ctx, c, reward, red, true))

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -51,9 +51,9 @@ func (w *world) eventsOf(kind string) (all []wire.EventData) {
 	g := w.Core.Shards[0]
 	for seq := range g.State.LastSeq() {
 		var rec shard.Record
-		_, err := offers.Record(g, seq+1, &rec)
+		_, err := domain.Record(g, seq+1, &rec)
 		w.OK(err)
-		if event, ok := w.Offers.EventOf(&w.Call, g, &rec); ok && event.Type == kind {
+		if event, ok := w.Reports.EventOf(&w.Call, g, &rec); ok && event.Type == kind {
 			all = append(all, event.Data)
 		}
 	}
@@ -81,7 +81,7 @@ func TestDebtOutlivesTheCancellationOfSpentPoints(t *testing.T) {
 	w.wantCard(card, 0, 1000)
 	w.restartFromSnapshot()
 	for range 2 {
-		back, err := w.Offers.Rollback(t.Context(), w.Keyed("back"), spent.ID, &wire.RollbackRequest{Amount: wire.Some[int64](400)})
+		back, err := w.Orders.Rollback(t.Context(), w.Keyed("back"), spent.ID, &wire.RollbackRequest{Amount: wire.Some[int64](400)})
 		w.OK(err)
 		if got := back.Voucher.LoyaltyCard; got.Balance.Value != 0 || got.Debt != 600 {
 			t.Errorf("the rollback shows %+v", got)
@@ -111,7 +111,7 @@ func TestDebtIsReportedByReturnsChangesAndRollbacks(t *testing.T) {
 	w.wantDebts(w.changeOrder("o", `{"order":{"items":[{"product_id":"mug","quantity":3,"price":1000}]}}`).Order.Debts, 5)
 	w.settleAll()
 	w.wantDebts(w.returnOne(red.ID, "mug").Debts, 15)
-	back, err := w.Offers.Rollback(t.Context(), w.Call, red.ID, &wire.RollbackRequest{})
+	back, err := w.Orders.Rollback(t.Context(), w.Call, red.ID, &wire.RollbackRequest{})
 	w.OK(err)
 	w.wantDebts(back.Debts, 35)
 	w.settleAll()
@@ -151,7 +151,7 @@ func TestDebtIsRepaidFromMergedCards(t *testing.T) {
 	w.cancel("one")
 	settle()
 	w.wantCard(second, 30, 0)
-	_, err := w.Offers.MergeCustomers(t.Context(), w.Call, "other", &wire.CustomerMerge{From: "ann"})
+	_, err := w.Customers.MergeCustomers(t.Context(), w.Call, "other", &wire.CustomerMerge{From: "ann"})
 	w.OK(err)
 	settle()
 	w.wantCard(first, 0, 70)
@@ -218,7 +218,7 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 		o = orders[r.IntN(len(orders))]
 		switch balance, _ := w.valueOf(cards[who]); {
 		case step == 50:
-			_, err := w.Offers.MergeCustomers(t.Context(), w.Call, "ann", &wire.CustomerMerge{From: "other"})
+			_, err := w.Customers.MergeCustomers(t.Context(), w.Call, "ann", &wire.CustomerMerge{From: "other"})
 			w.OK(err)
 		case step == 80:
 			w.restartFromSnapshot()

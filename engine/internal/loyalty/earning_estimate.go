@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,7 +14,7 @@ import (
 // EstimatePoints returns the points that an order would earn if a member paid it now. It uses the
 // same calculation as a paid order and writes nothing.
 func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, req *wire.PointsEstimateRequest) (*wire.PointsEstimate, error) {
-	program, err := ly.offers.FindProgram(ctx, &c, ref, core.RoleViewer)
+	program, err := ly.vouchers.FindProgram(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
@@ -27,7 +27,7 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 	var card *shard.CodeView
 	if o.customer != (coupon.ID{}) {
 		if card, err = ly.memberOf(program.Project, o.customer, program, now.Stamp); err != nil {
-			return nil, offers.ViewError(&c, err)
+			return nil, domain.ViewError(&c, err)
 		}
 	}
 	out := &wire.PointsEstimate{Campaign: wire.EstimatedProgram{ID: program.ID, Name: program.Name, Object: wire.ObjectCampaign}, Member: card != nil}
@@ -35,7 +35,7 @@ func (ly *Loyalty) EstimatePoints(ctx context.Context, c core.Call, ref string, 
 		if d.Campaign != program.Ordinal {
 			continue
 		}
-		r, _ := ly.offers.Earnings.Of(d) // rulesAt has read it
+		r, _ := ly.domain.Earnings.Of(d) // rulesAt has read it
 		points, err := ly.pointsOfOrder(ctx, &c, r, o, now)
 		if err == nil {
 			points, err = ly.applyTier(ctx, &c, card, d, nil, points)
@@ -54,28 +54,28 @@ func (ly *Loyalty) requestedOrder(ctx context.Context, c *core.Call, req *wire.P
 	if input == nil {
 		return nil, core.Field(c, wire.KeyMissingOrder, "order", "is required")
 	}
-	if err := ly.offers.AwaitViews(ctx); err != nil { // include a card just assigned
-		return nil, offers.ViewError(c, err)
+	if err := ly.customers.AwaitViews(ctx); err != nil { // include a card just assigned
+		return nil, domain.ViewError(c, err)
 	}
 	o = &earningOrder{requestCustomer: cmp.Or(req.Customer, new(wire.Customer))}
 	if ref := cmp.Or(input.ID, input.SourceID); ref != "" && !input.Amount.Set && len(input.Items) == 0 {
-		if o.shown, err = ly.offers.Order(ctx, *c, ref); err != nil {
+		if o.shown, err = ly.orders.Order(ctx, *c, ref); err != nil {
 			return nil, err
 		}
 		if req.Customer == nil {
 			o.requestCustomer.ID = string(o.shown.CustomerID)
 		}
-	} else if o.shown, err = ly.offers.PriceOrder(ctx, *c, input); err != nil {
+	} else if o.shown, err = ly.redemption.PriceOrder(ctx, *c, input); err != nil {
 		return nil, err
 	}
-	customer, err := ly.offers.IdentifyCustomer(c, offers.ProjectOf(c, ly.core.Catalog.View()), o.requestCustomer)
+	customer, err := ly.customers.IdentifyCustomer(c, domain.ProjectOf(c, ly.core.Catalog.View()), o.requestCustomer)
 	switch {
 	case err != nil:
 		return nil, err
 	case customer.Missing != nil:
 		return nil, customer.Missing
 	case customer.ID != coupon.ID{}:
-		o.customer = ly.offers.CanonicalCustomerID(customer.ID)
+		o.customer = ly.domain.CanonicalCustomerID(customer.ID)
 	}
 	o.amount = o.shown.InitialAmount.Or(o.shown.Amount)
 	return o, nil

@@ -9,7 +9,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -68,7 +69,7 @@ func (ly *Loyalty) settleEvent(ctx context.Context, c *core.Call, rec *shard.Rec
 func (ly *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*shard.CodeView, error) {
 	named, ok := rec.Card()
 	if !ok {
-		return ly.memberOf(rec.Project, ly.offers.CanonicalCustomerID(rec.Customer), program, rec.Stamp)
+		return ly.memberOf(rec.Project, ly.domain.CanonicalCustomerID(rec.Customer), program, rec.Stamp)
 	}
 	var l shard.Look
 	ly.core.ShardOf(named.Slot).State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: named.Slot, Ordinal: named.Ordinal}, &l)
@@ -79,10 +80,10 @@ func (ly *Loyalty) cardOfEvent(rec *shard.Record, program *catalog.Campaign) (*s
 }
 
 func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catalog.Campaign, d *catalog.Document, card *shard.CodeView, rec *shard.Record) error {
-	r, _ := ly.offers.Earnings.Of(d)
+	r, _ := ly.domain.Earnings.Of(d)
 	points, err := ly.pointsOfEvent(ctx, c, r, rec)
 	if err == nil && points > 0 && card == nil {
-		card, err = ly.join(ctx, program, ly.offers.CanonicalCustomerID(rec.Customer))
+		card, err = ly.join(ctx, program, ly.domain.CanonicalCustomerID(rec.Customer))
 	}
 	if err == nil {
 		points, err = ly.applyTier(ctx, c, card, d, rec, points)
@@ -96,9 +97,9 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catal
 	}
 	key := binary.LittleEndian.AppendUint32([]byte(ly.core.Secret.FormatID(coupon.PrefixEvent, rec.ID)), d.Ordinal)
 	id := core.Identity{Key: ly.core.KeyHash(rec.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
-	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: ly.offers.EarnedPointsExpiry(program, r, rec.Stamp),
+	q := shard.Balance{Ordinal: card.Ordinal, Project: rec.Project, Amount: points, Until: ly.domain.EarnedPointsExpiry(program, r, rec.Stamp),
 		Details: shard.AppendEarned(shard.AppendDetail(nil, shard.TagReason, shard.DetailOf(rec.Details, shard.TagEvent)), &entry)}
-	reply, err := ly.offers.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
+	reply, err := ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
 		return shard.AppendBalance(ly.core.Command(c, shard.KindBalance, card.Slot, id, index), &q)
 	})
 	if err == nil && reply.Outcome != coupon.OK && reply.Outcome != coupon.NotFound {
@@ -109,15 +110,15 @@ func (ly *Loyalty) earnByEvent(ctx context.Context, c *core.Call, program *catal
 
 // hasEarned reports whether a card was already credited for an event and rule.
 func (ly *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *shard.Earned) (bool, error) {
-	page, err := ly.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: rec.Project, From: rec.Stamp, Limit: offers.LedgerScanMax,
+	page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Transactions, Project: rec.Project, From: rec.Stamp, Limit: domain.LedgerScanMax,
 		Code: &views.Place{Slot: card.Slot, Ordinal: card.Ordinal}})
 	if err != nil {
 		return false, err
 	}
 	for _, ref := range page.Refs {
 		var item shard.Record
-		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &item); !ok {
-			return false, offers.HistoryError((&core.Call{}), err)
+		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &item); !ok {
+			return false, domain.HistoryError((&core.Call{}), err)
 		}
 		if earned, ok := item.Earned(); ok && earned.Cause == entry.Cause && earned.Rule == entry.Rule {
 			return true, nil
@@ -127,17 +128,17 @@ func (ly *Loyalty) hasEarned(card *shard.CodeView, rec *shard.Record, entry *sha
 }
 
 // pointsOfEvent returns 0 if the validation rule fails or is unreadable.
-func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *offers.EarningContent, rec *shard.Record) (int64, error) {
-	metadata := offers.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata))
+func (ly *Loyalty) pointsOfEvent(ctx context.Context, c *core.Call, r *domain.EarningContent, rec *shard.Record) (int64, error) {
+	metadata := domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata))
 	if r.Rule != "" {
 		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
-		rules, ok := ly.offers.Rules.Of(rule)
+		rules, ok := ly.redemption.Rules.Of(rule)
 		if !ok {
-			ly.offers.Metrics.RulesUnanswered.Inc()
+			ly.redemption.Metrics.RulesUnanswered.Inc()
 			return 0, nil
 		}
-		sample := &offers.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: ly.offers.CustomerID(rec.Customer)}}}
-		tried, err := ly.offers.TryRule(ctx, *c, rule, rules, sample)
+		sample := &reports.RuleSample{Event: metadata, Req: wire.RedeemRequest{Now: wire.Time(rec.Stamp), Customer: &wire.Customer{ID: ly.domain.CustomerID(rec.Customer)}}}
+		tried, err := ly.reports.TryRule(ctx, *c, rule, rules, sample)
 		if err != nil || !tried.Valid {
 			return 0, err
 		}
@@ -162,12 +163,12 @@ func (ly *Loyalty) CardNamed(ctx context.Context, c *core.Call, req *wire.Custom
 	if req.Loyalty == nil || req.Loyalty.Code == "" {
 		return nil, nil
 	}
-	_, l, err := ly.offers.FindCode(ctx, c, req.Loyalty.Code)
+	_, l, err := ly.domain.FindCode(ctx, c, req.Loyalty.Code)
 	missing := core.IsKey(err, wire.KeyNotFound)
 	switch {
 	case err != nil && !missing:
 		return nil, err
-	case core.AsShopper(c) != nil && (missing || l.View.Holder == coupon.ID{} || !ly.offers.IsSameCustomer(l.View.Holder, customer)):
+	case core.AsShopper(c) != nil && (missing || l.View.Holder == coupon.ID{} || !ly.domain.IsSameCustomer(l.View.Holder, customer)):
 		return nil, nil
 	case missing:
 		return nil, core.MissingRef(c, "voucher", req.Loyalty.Code, "loyalty.code")

@@ -12,7 +12,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -33,7 +35,7 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 	v := ly.core.Catalog.View()
 	cards := map[uint32]*shard.CodeView{}
 	for _, d := range ly.rulesAt(v, t.purchase, "") {
-		r, _ := ly.offers.Earnings.Of(d) // rulesAt has read it
+		r, _ := ly.domain.Earnings.Of(d) // rulesAt has read it
 		program := v.Campaign(d.Campaign)
 		if o.has(d.Ordinal) {
 			continue
@@ -77,7 +79,7 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 			continue
 		}
 		from := ly.activationTime(program, r, rec.Stamp)
-		if err := ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, from: from, until: ly.offers.EarnedPointsExpiry(program, r, max(from, rec.Stamp))}, entry.Stands, entry); err != nil {
+		if err := ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, from: from, until: ly.domain.EarnedPointsExpiry(program, r, max(from, rec.Stamp))}, entry.Stands, entry); err != nil {
 			return err
 		}
 		ly.ordersEarned.Inc()
@@ -90,7 +92,7 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 func (ly *Loyalty) rulesAt(v catalog.View, rec *shard.Record, event string) (rules []*catalog.Document) {
 	at := rec.Stamp
 	v.EachDocument(rec.Project, catalog.DocumentEarningRule, func(d *catalog.Document) {
-		r, ok := ly.offers.Earnings.Of(d)
+		r, ok := ly.domain.Earnings.Of(d)
 		program := v.Campaign(d.Campaign)
 		if ok && r.Event == event && isRuleActive(r, d, at) && program != nil && program.Active && !program.Draft &&
 			at >= program.Start && (program.End == 0 || at < program.End) && ly.isEarningTime(program, d, r, at) {
@@ -106,7 +108,7 @@ func (ly *Loyalty) recalculate(ctx context.Context, c *core.Call, o, then *earni
 	rec := t.rec
 	d := ly.core.Catalog.View().Document(by.newest.Rule)
 	if d == nil {
-		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && offers.IsChange(rec) { // its reward does not depend on the amount
+		if isReferral(by.newest.Rule) && by.newest.Stands > 0 && orderstate.IsChange(rec) { // its reward does not depend on the amount
 			by.recalculated, by.newest.Of = true, then.amount
 		}
 		return nil
@@ -136,34 +138,34 @@ func (o *earningOrder) earnedBy(rule uint32) *ruleEarnings {
 }
 
 // isRuleActive reports whether a rule is enabled and was in effect at the given time.
-func isRuleActive(r *offers.EarningContent, d *catalog.Document, at int64) bool {
+func isRuleActive(r *domain.EarningContent, d *catalog.Document, at int64) bool {
 	return !r.Off && d.Created <= at && at >= r.Start && (r.End == 0 || at < r.End)
 }
 
 // isEarningTime reports whether a rule's schedule includes at. An unreadable schedule never does.
-func (ly *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, r *offers.EarningContent, at int64) bool {
-	schedule, err := offers.ReadSchedule(r.Schedule)
+func (ly *Loyalty) isEarningTime(program *catalog.Campaign, d *catalog.Document, r *domain.EarningContent, at int64) bool {
+	schedule, err := domain.ReadSchedule(r.Schedule)
 	if schedule == nil || err != nil {
 		return err == nil
 	}
-	open, _ := schedule.At(at, cmp.Or(r.Start, d.Created), ly.offers.ZoneOf(ly.core.Catalog.View().Project(program.Project), program))
+	open, _ := schedule.At(at, cmp.Or(r.Start, d.Created), ly.domain.ZoneOf(ly.core.Catalog.View().Project(program.Project), program))
 	return open
 }
 
 // pointsOfOrder returns 0 if the validation rule fails or is unreadable.
-func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
+func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *domain.EarningContent, o *earningOrder, rec *shard.Record) (int64, error) {
 	if r.Rule != "" {
 		rule, _ := ly.core.Catalog.View().ValidationRuleByID(rec.Project, r.Rule)
-		rules, ok := ly.offers.Rules.Of(rule)
+		rules, ok := ly.redemption.Rules.Of(rule)
 		if !ok {
-			ly.offers.Metrics.RulesUnanswered.Inc()
+			ly.redemption.Metrics.RulesUnanswered.Inc()
 			return 0, nil
 		}
-		req := offers.AsRequested(c, &wire.Redemption{Order: o.shown, CustomerID: wire.Nullable(ly.offers.CustomerID(o.customer)), Date: wire.Time(rec.Stamp)})
+		req := reports.AsRequested(c, &wire.Redemption{Order: o.shown, CustomerID: wire.Nullable(ly.domain.CustomerID(o.customer)), Date: wire.Time(rec.Stamp)})
 		if o.requestCustomer != nil {
 			req.Customer = o.requestCustomer
 		}
-		tried, err := ly.offers.TryRule(ctx, *c, rule, rules, &offers.RuleSample{Req: req})
+		tried, err := ly.reports.TryRule(ctx, *c, rule, rules, &reports.RuleSample{Req: req})
 		if err != nil || !tried.Valid {
 			return 0, err
 		}
@@ -183,7 +185,7 @@ func (ly *Loyalty) pointsOfOrder(ctx context.Context, c *core.Call, r *offers.Ea
 }
 
 // rateBase returns the quantity that a rate applies to. Foreign-currency amounts count as zero.
-func (ly *Loyalty) rateBase(r *offers.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
+func (ly *Loyalty) rateBase(r *domain.EarningContent, rate *wire.EarningRate, o *earningOrder, rec *shard.Record) (n int64) {
 	kind := r.Loyalty.CalculationType
 	if home := ly.core.Catalog.View().Project(rec.Project).Currency; o.shown.Currency != "" && o.shown.Currency != home &&
 		kind != wire.EarnByOrderMetadata && kind != wire.EarnByItemsQuantity {
@@ -228,9 +230,9 @@ func metadataInt(metadata wire.Raw, name string) int64 {
 // that are not goods count only if the rate names their product or SKU.
 func (ly *Loyalty) rateCoversItem(rate *wire.EarningRate, item *wire.OrderItem, rec *shard.Record) bool {
 	targets := targetsOf(rate)
-	it := ly.offers.ItemAt(rec.Project, item, rec.Stamp)
+	it := ly.redemption.ItemAt(rec.Project, item, rec.Stamp)
 	project := ly.core.Catalog.View().Project(rec.Project)
-	eligible := offers.EvaluationOf(project) < wire.Evaluation3 || ly.offers.IsMerchandise(rec.Project, item)
+	eligible := domain.EvaluationOf(project) < wire.Evaluation3 || ly.redemption.IsMerchandise(rec.Project, item)
 	for _, t := range targets {
 		of := promo.Target{ID: t.ID, SourceID: t.ID, SKU: t.Object == wire.ObjectSKU, Collection: t.Object == "products_collection"}
 		if of.Covers(&it) && (eligible || !of.Collection) {

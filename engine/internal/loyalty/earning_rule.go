@@ -7,8 +7,10 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,7 +23,7 @@ const earningRulesMax = 50
 
 // CreateEarningRules adds rules to a program. They apply to orders paid afterward.
 func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error) {
-	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -33,8 +35,8 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 	for i := range req {
 		q := &req[i]
 		start, end := q.StartDate, q.ExpirationDate
-		ly.offers.ResolveDates(offers.ProjectOf(&c, ly.core.Catalog.View()), found, &start, &end)
-		content := &offers.EarningContent{Rule: q.ValidationRuleID, Off: !q.Active.Or(true), Start: int64(start), End: int64(end), Metadata: q.Metadata}
+		ly.domain.ResolveDates(domain.ProjectOf(&c, ly.core.Catalog.View()), found, &start, &end)
+		content := &domain.EarningContent{Rule: q.ValidationRuleID, Off: !q.Active.Or(true), Start: int64(start), End: int64(end), Metadata: q.Metadata}
 		if q.ExpirationRules.IsSet() {
 			content.Ends = q.ExpirationRules
 		}
@@ -45,7 +47,7 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 			return nil, core.Field(&c, wire.KeyInvalidPayload, "["+strconv.Itoa(i)+"].pending_points"+field, reason)
 		}
 		content.Wait = q.PendingPoints.Days()
-		if content.Schedule, err = offers.CompileSchedule(&c, &q.Schedule); err != nil {
+		if content.Schedule, err = domain.CompileSchedule(&c, &q.Schedule); err != nil {
 			return nil, err
 		}
 		if q.Source != nil {
@@ -57,7 +59,7 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 		if bodies[i], err = ly.earningBody(&c, "["+strconv.Itoa(i)+"].", content); err != nil {
 			return nil, err
 		}
-		if notices[i], err = ly.offers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
+		if notices[i], err = ly.vouchers.ReviewEarningRule(&c, "["+strconv.Itoa(i)+"].", found, q); err != nil {
 			return nil, err
 		}
 	}
@@ -83,7 +85,7 @@ func (ly *Loyalty) CreateEarningRules(ctx context.Context, c core.Call, program 
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, *ly.offers.RenderEarningRule(ly.core.Catalog.View(), d))
+		out = append(out, *ly.domain.RenderEarningRule(ly.core.Catalog.View(), d))
 		out[i].Notices = notices[i]
 	}
 	return out, nil
@@ -107,7 +109,7 @@ func (ly *Loyalty) countEarningRules(program uint32) (n int) {
 }
 
 // earningBody validates and encodes a rule. at is its field path.
-func (ly *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent) (json.RawMessage, error) {
+func (ly *Loyalty) earningBody(c *core.Call, at string, r *domain.EarningContent) (json.RawMessage, error) {
 	if field, reason := checkEarned(&r.Loyalty); reason != "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"loyalty"+field, reason)
 	}
@@ -125,18 +127,18 @@ func (ly *Loyalty) earningBody(c *core.Call, at string, r *offers.EarningContent
 		if !ok {
 			return nil, core.MissingRef(c, "validation rule", r.Rule, at+"validation_rule_id")
 		}
-		if rules, ok := ly.offers.Rules.Of(rule); !ok || len(rules.Limits()) > 0 {
+		if rules, ok := ly.redemption.Rules.Of(rule); !ok || len(rules.Limits()) > 0 {
 			return nil, core.Field(c, wire.KeyNotSupported, at+"validation_rule_id", "refers to a rule that counts redemptions, which cannot be used to earn points")
 		}
 	}
-	if field, reason := offers.CheckPointsExpiry(r.Ends); reason != "" {
+	if field, reason := domain.CheckPointsExpiry(r.Ends); reason != "" {
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"expiration_rules"+field, reason)
 	}
 	if err := core.CheckBytes(c, wire.KeyInvalidPayload, at+"metadata", len(r.Metadata), coupon.MetadataBytesMax); err != nil {
 		return nil, err
 	}
 	text, err := json.Marshal(r)
-	return text, offers.WireError(c, err)
+	return text, domain.WireError(c, err)
 }
 
 // checkEarned returns the invalid field and the reason, if any.
@@ -215,11 +217,11 @@ func (ly *Loyalty) EarningRule(ctx context.Context, c core.Call, program, id str
 	if err != nil {
 		return nil, err
 	}
-	return ly.offers.RenderEarningRule(ly.core.Catalog.View(), d), nil
+	return ly.domain.RenderEarningRule(ly.core.Catalog.View(), d), nil
 }
 
 func (ly *Loyalty) findEarningRule(ctx context.Context, c *core.Call, program, id, role string) (*catalog.Document, error) {
-	found, err := ly.offers.FindProgram(ctx, c, program, role)
+	found, err := ly.vouchers.FindProgram(ctx, c, program, role)
 	if err != nil {
 		return nil, err
 	}
@@ -231,13 +233,13 @@ func (ly *Loyalty) findEarningRule(ctx context.Context, c *core.Call, program, i
 }
 
 // EarningRules lists the rules of a program.
-func (ly *Loyalty) EarningRules(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.EarningRule], error) {
-	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+func (ly *Loyalty) EarningRules(ctx context.Context, c core.Call, program string, p lists.Page) (*wire.List[wire.EarningRule], error) {
+	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, ly.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal },
-		func(v catalog.View, d *catalog.Document) wire.EarningRule { return *ly.offers.RenderEarningRule(v, d) })
+	return lists.ListDocuments(ctx, ly.lists, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal },
+		func(v catalog.View, d *catalog.Document) wire.EarningRule { return *ly.domain.RenderEarningRule(v, d) })
 }
 
 // UpdateEarningRule updates the fields set in req. Points already earned are unaffected.
@@ -245,7 +247,7 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 	if field, reason := checkPending(&req.PendingPoints.Value); reason != "" {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "pending_points"+field, reason)
 	}
-	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -253,18 +255,18 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 	if err != nil {
 		return nil, err
 	}
-	if _, err := offers.CompileSchedule(&c, offers.PatchedSchedule(old.Schedule, &req.ScheduleUpdate)); err != nil {
+	if _, err := domain.CompileSchedule(&c, domain.PatchedSchedule(old.Schedule, &req.ScheduleUpdate)); err != nil {
 		return nil, err
 	}
-	notices, err := ly.offers.ReviewEarningRuleUpdate(&c, found, old, req)
+	notices, err := ly.vouchers.ReviewEarningRuleUpdate(&c, found, old, req)
 	if err != nil {
 		return nil, err
 	}
 	start, end := req.StartDate.Value, req.ExpirationDate.Value
-	ly.offers.ResolveDates(offers.ProjectOf(&c, ly.core.Catalog.View()), found, &start, &end)
-	out, err := ly.editEarningRule(ctx, &c, program, id, req, func(r *offers.EarningContent) {
-		if offers.UpdatesSchedule(&req.ScheduleUpdate) {
-			r.Schedule, _ = offers.CompileSchedule(&c, offers.PatchedSchedule(offers.RenderSchedule(r.Schedule), &req.ScheduleUpdate)) // checked above
+	ly.domain.ResolveDates(domain.ProjectOf(&c, ly.core.Catalog.View()), found, &start, &end)
+	out, err := ly.editEarningRule(ctx, &c, program, id, req, func(r *domain.EarningContent) {
+		if domain.UpdatesSchedule(&req.ScheduleUpdate) {
+			r.Schedule, _ = domain.CompileSchedule(&c, domain.PatchedSchedule(domain.RenderSchedule(r.Schedule), &req.ScheduleUpdate)) // checked above
 		}
 		if req.PendingPoints.Set {
 			r.Wait = req.PendingPoints.Value.Days()
@@ -275,7 +277,7 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 		if req.Source != nil {
 			r.Banner = req.Source.Banner
 		}
-		r.Rule, r.Off = offers.EditedText(r.Rule, &req.ValidationRuleID), !req.Active.Or(!r.Off)
+		r.Rule, r.Off = campaigns.EditedText(r.Rule, &req.ValidationRuleID), !req.Active.Or(!r.Off)
 		if req.StartDate.Set {
 			r.Start = int64(start)
 		}
@@ -287,7 +289,7 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 				r.Ends = &ends.Value
 			}
 		}
-		r.Metadata = offers.EditedMetadata(r.Metadata, &req.Metadata)
+		r.Metadata = campaigns.EditedMetadata(r.Metadata, &req.Metadata)
 	})
 	if err == nil {
 		out.Notices = notices
@@ -297,15 +299,15 @@ func (ly *Loyalty) UpdateEarningRule(ctx context.Context, c core.Call, program, 
 
 // SetEarningRuleEnabled enables or disables an earning rule.
 func (ly *Loyalty) SetEarningRuleEnabled(ctx context.Context, c core.Call, program, id string, on bool) (*wire.EarningRule, error) {
-	return ly.editEarningRule(ctx, &c, program, id, struct{ Enabled bool }{on}, func(r *offers.EarningContent) { r.Off = !on })
+	return ly.editEarningRule(ctx, &c, program, id, struct{ Enabled bool }{on}, func(r *domain.EarningContent) { r.Off = !on })
 }
 
-func (ly *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, id string, input any, edit func(*offers.EarningContent)) (*wire.EarningRule, error) {
+func (ly *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, id string, input any, edit func(*domain.EarningContent)) (*wire.EarningRule, error) {
 	if _, err := ly.findEarningRule(ctx, c, program, id, core.RoleUser); err != nil {
 		return nil, err
 	}
 	d, err := ly.core.EditDocument(ctx, c, earningRuleKind, id, input, func(old *catalog.Document) (string, json.RawMessage, error) {
-		now, ok := ly.offers.Earnings.Of(old)
+		now, ok := ly.domain.Earnings.Of(old)
 		if !ok {
 			return "", nil, core.Fail(c, wire.KeyNotSupported, "The earning rule was written by a newer version and cannot be read")
 		}
@@ -317,7 +319,7 @@ func (ly *Loyalty) editEarningRule(ctx context.Context, c *core.Call, program, i
 	if err != nil {
 		return nil, err
 	}
-	return ly.offers.RenderEarningRule(ly.core.Catalog.View(), d), nil
+	return ly.domain.RenderEarningRule(ly.core.Catalog.View(), d), nil
 }
 
 // DeleteEarningRule deletes a rule. Points already earned remain, and are still reversed with their

@@ -10,8 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
@@ -24,11 +25,11 @@ import (
 
 // earningOrder is an order with the state that its points depend on.
 type earningOrder struct {
-	*offers.ShopOrder
+	*orderstate.ShopOrder
 	shown           *wire.OrderCalculated
 	customer        coupon.ID
 	requestCustomer *wire.Customer // for estimates; may not exist yet
-	until           offers.Moment  // as-of time; zero means now
+	until           domain.Moment  // as-of time; zero means now
 	counts          bool           // counts toward the customer's orders
 	amount          int64          // before discounts
 	returned        int64          // value of returned items
@@ -110,28 +111,28 @@ func (by *ruleEarnings) hasSettled(id coupon.ID) bool {
 
 // readEarning loads a record's order. It returns nil if there is no order or no customer.
 func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (*earningOrder, error) {
-	begun := offers.RedeemedOn{Group: g, Rec: *rec}
+	begun := orderstate.RedeemedOn{Group: g, Rec: *rec}
 	for begun.Rec.Kind == shard.KindRollback || begun.Rec.Kind == shard.KindOrderRollback || begun.Rec.Kind == shard.KindReturn ||
 		begun.Rec.Kind == shard.KindRedeem && begun.Rec.Flags&shard.RecordChild != 0 {
 		of := begun.Rec.Ref
-		if ok, err := offers.Event(g, of, &begun.Rec); !ok {
-			return nil, offers.HistoryError(c, err)
+		if ok, err := domain.Event(g, of, &begun.Rec); !ok {
+			return nil, domain.HistoryError(c, err)
 		}
 	}
 	if begun.Rec.Kind != shard.KindSale && !shard.HasField(begun.Rec.Details, shard.TagOrderStatus) {
 		return nil, nil // redeemed without an order
 	}
-	o := &earningOrder{ShopOrder: &offers.ShopOrder{Name: begun.Rec.OrderName()}}
+	o := &earningOrder{ShopOrder: &orderstate.ShopOrder{Name: begun.Rec.OrderName()}}
 	// Read the earnings first, so that the order is at least as new as they are.
 	if err := ly.readEarned(rec.Project, o); err != nil {
 		return nil, err
 	}
 	if len(ly.core.Shards) > 1 && len(o.earned) > 0 { // the view of one journal may be behind that of another
-		if err := ly.offers.AwaitViews(ctx); err != nil {
+		if err := ly.customers.AwaitViews(ctx); err != nil {
 			return nil, err
 		}
 	}
-	if err := ly.offers.ReadRecords(c, ly.core.Catalog.View().Project(rec.Project), o.ShopOrder, &begun); err != nil {
+	if err := ly.orderState.ReadRecords(c, ly.core.Catalog.View().Project(rec.Project), o.ShopOrder, &begun); err != nil {
 		return nil, err
 	}
 	if err := ly.summarizeOrder(c, o); err != nil || o.customer == (coupon.ID{}) {
@@ -143,13 +144,13 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 
 // summarizeOrder derives an order's customer, status and returned amount.
 func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
-	if o.shown, err = ly.offers.RenderOrder(o.AsRedeemed()); err != nil {
+	if o.shown, err = ly.orderState.RenderOrder(o.AsRedeemed()); err != nil {
 		return err
 	}
 	o.amount = o.shown.InitialAmount.Or(o.shown.Amount)
 	for i := range o.Redemptions {
 		r := &o.Redemptions[i]
-		o.counts = o.counts || r.EndedAt == offers.Moment{}
+		o.counts = o.counts || r.EndedAt == domain.Moment{}
 		if o.customer == (coupon.ID{}) {
 			o.customer = r.Rec.Customer
 		}
@@ -177,31 +178,31 @@ func (ly *Loyalty) summarizeOrder(c *core.Call, o *earningOrder) (err error) {
 		}
 	}
 	if o.customer != (coupon.ID{}) {
-		o.customer = ly.offers.CanonicalCustomerID(o.customer)
+		o.customer = ly.domain.CanonicalCustomerID(o.customer)
 	}
 	return nil
 }
 
 // returnedValue returns the pre-discount value of a redemption's items returned by until.
-func returnedValue(g *core.ShardGroup, red *shard.Record, until offers.Moment) (value int64, err error) {
+func returnedValue(g *core.ShardGroup, red *shard.Record, until domain.Moment) (value int64, err error) {
 	var back shard.Record
-	if ok, err := offers.NewestReversal(g, shard.KindReturn, red, &back); !ok {
+	if ok, err := domain.NewestReversal(g, shard.KindReturn, red, &back); !ok {
 		return 0, err
 	}
-	done, err := offers.DecodeReturn(&back)
+	done, err := orderstate.DecodeReturn(&back)
 	for err == nil && until.IsBefore(&back) {
 		if done.Before == 0 {
 			return 0, nil
 		}
-		if ok, err := offers.Record(g, done.Before, &back); !ok {
+		if ok, err := domain.Record(g, done.Before, &back); !ok {
 			return 0, errors.Join(node.ErrHistory, err)
 		}
-		done, err = offers.DecodeReturn(&back)
+		done, err = orderstate.DecodeReturn(&back)
 	}
 	if err != nil {
 		return 0, err
 	}
-	sold, err := offers.SaleOf(g, red.ID, red.Project)
+	sold, err := orderstate.SaleOf(g, red.ID, red.Project)
 	if err != nil || sold == nil {
 		return 0, err
 	}
@@ -238,17 +239,17 @@ func shareOf(n, part, whole int64) int64 {
 // readEarned loads the order's ledger entries.
 func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 	for i := range ly.core.Shards { // capture the watermarks before reading
-		seq, _ := ly.offers.Views.Watermark(i)
+		seq, _ := ly.domain.Views.Watermark(i)
 		o.seen = append(o.seen, seq)
 	}
-	found, err := ly.offers.Views.Order(project, o.Name)
+	found, err := ly.domain.Views.Order(project, o.Name)
 	if err != nil {
 		return err
 	}
 	for _, ref := range found.Earned {
 		var rec shard.Record
-		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
-			return offers.HistoryError((&core.Call{}), err)
+		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+			return domain.HistoryError((&core.Call{}), err)
 		}
 		entry, ok := rec.Earned()
 		if !ok {
@@ -256,7 +257,7 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 		}
 		i := slices.IndexFunc(o.earned, func(by *ruleEarnings) bool { return by.newest.Rule == entry.Rule })
 		if i < 0 {
-			i, o.earned = len(o.earned), append(o.earned, &ruleEarnings{since: rec.Stamp, until: offers.ExpiryOf(&rec)})
+			i, o.earned = len(o.earned), append(o.earned, &ruleEarnings{since: rec.Stamp, until: domain.ExpiryOf(&rec)})
 		}
 		by := o.earned[i]
 		by.card.Slot, by.card.Ordinal, by.card.Project = rec.ID.Slot, rec.Ordinal, rec.Project
@@ -265,8 +266,8 @@ func (ly *Loyalty) readEarned(project uint32, o *earningOrder) error {
 			by.basis = entry.Cause
 		}
 		by.canceled = string(shard.DetailOf(rec.Details, shard.TagReason)) == reasonCanceled
-		by.indebted = by.indebted || offers.NetCredit(&rec) != rec.Gift
-		by.newest, by.sum, by.causes = entry, by.sum+offers.NetCredit(&rec), append(by.causes, entry.Cause)
+		by.indebted = by.indebted || domain.NetCredit(&rec) != rec.Gift
+		by.newest, by.sum, by.causes = entry, by.sum+domain.NetCredit(&rec), append(by.causes, entry.Cause)
 	}
 	return nil
 }
@@ -322,7 +323,7 @@ func (ly *Loyalty) adjustment(ctx context.Context, c *core.Call, o *earningOrder
 // deductedManually reports whether the shop has manually deducted exactly these points since they were
 // earned, to avoid deducting twice. Each manual entry matches one order.
 func (ly *Loyalty) deductedManually(by *ruleEarnings, points int64) (bool, error) {
-	page, err := ly.offers.Views.List(views.ListQuery{Kind: views.Transactions, Project: by.card.Project, From: by.since, Limit: offers.LedgerScanMax,
+	page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Transactions, Project: by.card.Project, From: by.since, Limit: domain.LedgerScanMax,
 		Code: &views.Place{Slot: by.card.Slot, Ordinal: by.card.Ordinal}})
 	if err != nil {
 		return false, err
@@ -330,12 +331,12 @@ func (ly *Loyalty) deductedManually(by *ruleEarnings, points int64) (bool, error
 	free := 0
 	for _, ref := range page.Refs {
 		var rec shard.Record
-		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
-			return false, offers.HistoryError((&core.Call{}), err)
+		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+			return false, domain.HistoryError((&core.Call{}), err)
 		}
 		entry, earned := rec.Earned()
 		switch {
-		case rec.Kind != shard.KindBalance || rec.IsTransfer() || offers.IsRepayment(&rec):
+		case rec.Kind != shard.KindBalance || rec.IsTransfer() || domain.IsRepayment(&rec):
 		case earned && entry.ByHand == points:
 			free--
 		case !earned && rec.Gift == -points:
@@ -352,13 +353,13 @@ const joinGraceMillis = 1000
 // memberOf returns the customer's card in a program at the given time, preferring an enabled one.
 func (ly *Loyalty) memberOf(project uint32, customer coupon.ID, program *catalog.Campaign, at int64) (card *shard.CodeView, err error) {
 	for _, person := range ly.core.ShardOf(customer.Slot).State.Persons(customer) {
-		page, err := ly.offers.Views.Codes(views.CodeQuery{Project: project, Campaign: program.Ordinal, Holder: person, Limit: offers.LedgerScanMax})
+		page, err := ly.domain.Views.Codes(views.CodeQuery{Project: project, Campaign: program.Ordinal, Holder: person, Limit: domain.LedgerScanMax})
 		if err != nil {
 			return nil, err
 		}
 		for _, ref := range page.Codes {
 			var l shard.Look
-			ly.offers.LookupRef(ly.core.Catalog.View().Project(project), ref, &l)
+			ly.domain.LookupRef(ly.core.Catalog.View().Project(project), ref, &l)
 			v := &l.View
 			if !v.Found || v.Deleted || !v.InPoints() || l.Now >= v.Until || v.Created > at+joinGraceMillis {
 				continue

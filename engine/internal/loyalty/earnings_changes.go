@@ -6,7 +6,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -14,7 +15,7 @@ import (
 // keeps the rate of the purchase: if the rule no longer yields the recorded points, they are
 // rescaled as for a return. ok is false if the rule no longer matches the original order.
 func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog.Document, o, then *earningOrder, by *ruleEarnings, t earnTrigger) (points int64, ok bool, err error) {
-	rule, ok := ly.offers.Earnings.Of(d)
+	rule, ok := ly.domain.Earnings.Of(d)
 	if !ok || !isRuleActive(rule, d, t.purchase.Stamp) {
 		return 0, false, nil
 	}
@@ -25,7 +26,7 @@ func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog
 		return 0, false, err
 	}
 	points, err = ly.applyTier(ctx, c, &card.View, d, t.purchase, after)
-	if err != nil || !offers.IsChange(t.rec) {
+	if err != nil || !orderstate.IsChange(t.rec) {
 		return points, true, err
 	}
 	basis, err := ly.record(by.basis)
@@ -47,7 +48,7 @@ func (ly *Loyalty) pointsAtTrigger(ctx context.Context, c *core.Call, d *catalog
 }
 
 // pointsAsOf returns the order as of rec and the points that the current rule gives for it.
-func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *offers.EarningContent, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
+func (ly *Loyalty) pointsAsOf(ctx context.Context, c *core.Call, rule *domain.EarningContent, o *earningOrder, rec *shard.Record) (*earningOrder, int64, error) {
 	then, err := ly.orderAsOf(c, o, rec)
 	if err != nil {
 		return nil, 0, err

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,11 +34,11 @@ func (w *world) points(want int64) {
 		var run earningsRun
 		w.OK(w.loyalty.settleOrders(w.Context(), &run))
 	}
-	w.OK(w.Offers.AwaitViews(w.Context()))
+	w.OK(w.Customers.AwaitViews(w.Context()))
 	held, err := w.handout.Redeemables(w.Context(), w.Call, "ann", handout.WalletQuery{Campaign: "club"})
 	w.OK(err)
 	if got := held.Data[0].Redeemable.Voucher.LoyaltyCard.Balance.Value; got != want {
-		ledger, err := w.Offers.Transactions(w.Context(), w.Call, held.Data[0].RedeemableID, offers.Page{Limit: 100})
+		ledger, err := w.Vouchers.Transactions(w.Context(), w.Call, held.Data[0].RedeemableID, lists.Page{Limit: 100})
 		w.OK(err)
 		for _, t := range ledger.Data {
 			w.Log(t.Type, t.Details.Balance.Amount, t.Reason, t.Details.Order)
@@ -79,7 +79,7 @@ func TestPointsFollowTheOrder(t *testing.T) {
 		w.points(60)
 		w.PutOrder(`{"source_id":"o-3","amount":5000,"status":"PAID"}`) // nobody's
 		w.points(60)
-		_, err := w.Offers.SetEarlierOrders(t.Context(), w.Call, "ann", &wire.EarlierOrders{Count: 12, Amount: 48000})
+		_, err := w.Customers.SetEarlierOrders(t.Context(), w.Call, "ann", &wire.EarlierOrders{Count: 12, Amount: 48000})
 		w.OK(err)
 		w.points(60)
 	})
@@ -94,17 +94,17 @@ func TestPointsOfRedeemedOrders(t *testing.T) {
 	for i, number := range []string{"", `"source_id":"o-1",`} {
 		red := w.Redeem("TEN", fmt.Sprintf(order, number))
 		w.points(40)
-		_, err := w.Offers.Return(t.Context(), w.Call, red.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
+		_, err := w.Orders.Return(t.Context(), w.Call, red.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
 		w.OK(err)
 		w.points(30)
 		if i == 1 { // what the shop writes down counts from now on
 			w.sell("o-1", `,"status":"PAID"`)
-			_, err = w.Offers.Rollback(t.Context(), w.Call, red.ID, &wire.RollbackRequest{})
+			_, err = w.Orders.Rollback(t.Context(), w.Call, red.ID, &wire.RollbackRequest{})
 			w.OK(err)
 			w.points(30)
 			continue
 		}
-		_, err = w.Offers.Rollback(t.Context(), w.Call, red.ID, &wire.RollbackRequest{})
+		_, err = w.Orders.Rollback(t.Context(), w.Call, red.ID, &wire.RollbackRequest{})
 		w.OK(err)
 		w.points(0)
 	}
@@ -145,9 +145,9 @@ func TestWhatEarningRulesCount(t *testing.T) {
 	w.sell("before", `,"status":"PAID","amount":10000`)
 	w.club(`[{"loyalty":{"type":"FIXED","points":1000000},"active":false}]`)
 	w.sell("before", `,"metadata":{"a":1}`)
-	_, err := w.Offers.PutProduct(t.Context(), w.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug"}`))
+	_, err := w.Campaigns.PutProduct(t.Context(), w.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug"}`))
 	w.OK(err)
-	rule, err := w.Offers.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[5000]}}}}`))
+	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[5000]}}}}`))
 	w.OK(err)
 	total := int64(0)
 	f := func(rule string, want int64) {
@@ -192,7 +192,7 @@ func TestReturnedFreeGiftCostsNoPoints(t *testing.T) {
 	w.Create("MUG", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}}`)
 	red := w.Redeem("MUG", `,"customer":{"source_id":"ann"},"order":{"items":[{"product_id":"mug","quantity":4,"price":1000}]}`)
 	for _, want := range []int64{40, 30} {
-		_, err := w.Offers.Return(t.Context(), w.Call, red.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}})
+		_, err := w.Orders.Return(t.Context(), w.Call, red.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}})
 		w.OK(err)
 		w.points(want)
 	}
@@ -207,7 +207,7 @@ func TestReservedPointsAreReversedWithOrder(t *testing.T) {
 	var req wire.RedeemRequest
 	w.OK(req.Decode([]byte(`{"redeemables":[{"object":"voucher","id":"` + card + `","reward":{"points":100}}],"customer":{"source_id":"ann"},"session":{"type":"LOCK"}}`)))
 	var out wire.ValidationResponse
-	if w.OK(w.Offers.Validate(t.Context(), w.Call, &req, &out)); w.Voucher(card).LoyaltyCard.LockedBalance.Value != 100 {
+	if w.OK(w.Redemption.Validate(t.Context(), w.Call, &req, &out)); w.Voucher(card).LoyaltyCard.LockedBalance.Value != 100 {
 		t.Fatalf("nothing is reserved: %+v", out)
 	}
 	w.sell("o-1", `,"status":"CANCELED"`)

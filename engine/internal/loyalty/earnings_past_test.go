@@ -16,8 +16,8 @@ func TestHistoricalOrdersEarnNothing(t *testing.T) {
 	w.club(pointForEuro)
 	orders := func(count, amount int64) {
 		t.Helper()
-		w.OK(w.Offers.AwaitViews(t.Context()))
-		c, err := w.Offers.Customer(t.Context(), w.Call, "ann")
+		w.OK(w.Customers.AwaitViews(t.Context()))
+		c, err := w.Customers.Customer(t.Context(), w.Call, "ann")
 		if w.OK(err); c.Summary.Orders.TotalCount != count || c.Summary.Orders.TotalAmount != amount {
 			t.Errorf("%+v, want %d orders for %d", c.Summary.Orders, count, amount)
 		}
@@ -38,14 +38,14 @@ func TestHistoricalOrdersEarnNothing(t *testing.T) {
 	w.sell("old-1", `,"status":"PAID","amount":70000`)
 	w.points(10)
 	for number, past := range map[string]bool{"old-1": true, "new-1": false} {
-		if o, err := w.Offers.Order(t.Context(), w.Call, number); err != nil || o.Past != past {
+		if o, err := w.Orders.Order(t.Context(), w.Call, number); err != nil || o.Past != past {
 			t.Errorf("%s: %+v, %v", number, o, err)
 		}
 	}
 
 	checkID := func(order, past string) {
 		t.Helper()
-		_, err := w.Offers.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](w, `{"source_id":"`+order+`","past":`+past+`}`))
+		_, err := w.Orders.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](w, `{"source_id":"`+order+`","past":`+past+`}`))
 		if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Key != wire.KeyInvalidOrder || e.Field != "past" {
 			t.Errorf("%s: %v", order, err)
 		}

@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -13,8 +14,8 @@ import (
 // reevaluates reports whether the order's returns re-evaluate an earning rule. Before evaluation 3,
 // and for referral credits, a return removes points in proportion to its amount.
 func (ly *Loyalty) reevaluates(c *core.Call, o *earningOrder, entry *shard.Earned) bool {
-	project := offers.ProjectOf(c, ly.core.Catalog.View())
-	return o.returned > 0 && o.due(entry) > 0 && !isReferral(entry.Rule) && offers.EvaluationOf(project) >= wire.Evaluation3
+	project := domain.ProjectOf(c, ly.core.Catalog.View())
+	return o.returned > 0 && o.due(entry) > 0 && !isReferral(entry.Rule) && domain.EvaluationOf(project) >= wire.Evaluation3
 }
 
 // pointsDue returns how many points an order retains under a rule by which it has earned before.
@@ -42,7 +43,7 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 // and rate of the purchase. exact is false if the original evaluation cannot be reproduced.
 func (ly *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
 	d := ly.core.Catalog.View().Document(entry.Rule)
-	rule, ok := ly.offers.Earnings.Of(d)
+	rule, ok := ly.domain.Earnings.Of(d)
 	if !ok || o.amount != entry.Of {
 		return o.due(entry), false, nil
 	}
@@ -72,19 +73,19 @@ func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Reco
 	if err != nil {
 		return 0, err
 	}
-	at := offers.MomentOf(basis)
+	at := domain.MomentOf(basis)
 	for _, t := range triggers { // a turn that earns the same points does not advance basis
 		if (t.placed || t.rec.IsChanged()) && at.IsBefore(t.rec) {
-			at = offers.MomentOf(t.rec)
+			at = domain.MomentOf(t.rec)
 		}
 	}
 	earning := *o.AsRedeemed()
-	later := slices.IndexFunc(earning.Redemptions, func(r offers.RedeemedOn) bool { return at.IsBefore(&r.Rec) })
+	later := slices.IndexFunc(earning.Redemptions, func(r orderstate.RedeemedOn) bool { return at.IsBefore(&r.Rec) })
 	if later < 0 {
 		return o.shown.TotalAmount, nil
 	}
 	earning.Redemptions = earning.Redemptions[:later]
-	shown, err := ly.offers.RenderOrder(&earning)
+	shown, err := ly.orderState.RenderOrder(&earning)
 	if err != nil {
 		return 0, err
 	}
@@ -98,13 +99,13 @@ func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningO
 	kept.amount, kept.shown = o.amount-o.returned, &shown
 	shown.Amount, shown.InitialAmount = kept.amount, wire.Some(kept.amount)
 	shown.TotalAmount = max(total-shown.ReturnedAmount.Or(0), 0)
-	shown.Items = offers.UnreturnedLines(shown.Items, sold.shown.Items)
+	shown.Items = orderstate.UnreturnedLines(shown.Items, sold.shown.Items)
 	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
 	return &kept
 }
 
 // allGoodsReturned reports whether an order had goods and only shipping or fees remain.
 func (ly *Loyalty) allGoodsReturned(project uint32, lines []wire.OrderItemCalculated) bool {
-	isGoods := func(line wire.OrderItemCalculated) bool { return ly.offers.IsMerchandise(project, &line.OrderItem) }
-	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(offers.UnreturnedLines(lines, nil), isGoods)
+	isGoods := func(line wire.OrderItemCalculated) bool { return ly.redemption.IsMerchandise(project, &line.OrderItem) }
+	return slices.ContainsFunc(lines, isGoods) && !slices.ContainsFunc(orderstate.UnreturnedLines(lines, nil), isGoods)
 }

@@ -28,7 +28,7 @@ func worldOfFormat(t *testing.T, format uint32) *world {
 
 func (w *world) returnOne(redemption, product string) *wire.Return {
 	w.Helper()
-	out, err := w.Offers.Return(w.Context(), w.Call, redemption, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: product}}})
+	out, err := w.Orders.Return(w.Context(), w.Call, redemption, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: product}}})
 	w.OK(err)
 	return out
 }
@@ -62,7 +62,7 @@ func TestReturnReevaluatesEarningRules(t *testing.T) {
 func TestReturnLeavesThePointsOfTheKeptGoods(t *testing.T) {
 	t.Parallel()
 	r, w := basetest.Seeded(t), newWorld(t, 1)
-	large, err := w.Offers.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t,
+	large, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t,
 		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[10000]}}}}`))
 	w.OK(err)
 	card := w.club(`[` + pointsForPots + `,` + itemsRule("AMOUNT", "amount", `"every":700,"points":1`) + `,` +

@@ -90,7 +90,7 @@ func TestPointsForAmountsAreForTheProjectsCurrency(t *testing.T) {
 func TestDisabledCardEarns(t *testing.T) {
 	w := newWorld(t, 1)
 	card := w.club(pointForEuro)
-	_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, card, false)
+	_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, card, false)
 	w.OK(err)
 	w.sell("o-1", `,"status":"PAID","amount":1000`)
 	w.points(10)

@@ -17,7 +17,7 @@ import (
 func TestPointsFollowAnOrderAcrossARestart(t *testing.T) {
 	w := basetest.New(t, 1)
 	begin := func(works bool) *Loyalty {
-		part := New(w.Core, w.Node, w.Offers, handout.New(w.Core, w.Node, w.Offers))
+		part := New(w.Base, handout.New(w.Base))
 		if works {
 			w.Lead(part.Lead())
 		}
@@ -40,13 +40,13 @@ func TestPointsFollowAnOrderAcrossARestart(t *testing.T) {
 	points := func(want int64) {
 		t.Helper()
 		await.Until(t, fmt.Sprint(want, " points"), func() bool {
-			now, err := w.Offers.Voucher(context.Background(), w.Call, card.Code)
+			now, err := w.Vouchers.Voucher(context.Background(), w.Call, card.Code)
 			w.OK(err)
 			return now.LoyaltyCard.Balance.Value == want
 		})
 	}
 	points(100) // what she bought, without the discount
-	_, err = w.Offers.Rollback(t.Context(), w.Call, sold.ID, &wire.RollbackRequest{Reason: "sent back"})
+	_, err = w.Orders.Rollback(t.Context(), w.Call, sold.ID, &wire.RollbackRequest{Reason: "sent back"})
 	w.OK(err)
 	points(0)
 }

@@ -6,7 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 )
 
@@ -32,11 +33,11 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 	}
 	if rec.Kind == shard.KindSale && !slices.ContainsFunc(sales, func(s *shard.Record) bool { return s.ID == rec.ID }) {
 		sales = append(slices.Clone(sales), rec) // beyond the read limit
-		slices.SortFunc(sales, func(a, b *shard.Record) int { return offers.MomentOf(a).Compare(offers.MomentOf(b)) })
+		slices.SortFunc(sales, func(a, b *shard.Record) int { return domain.MomentOf(a).Compare(domain.MomentOf(b)) })
 	}
 	var purchase *shard.Record
 	add := func(rec *shard.Record, placed bool) {
-		if purchase == nil || !offers.IsChange(rec) {
+		if purchase == nil || !orderstate.IsChange(rec) {
 			purchase = rec
 		}
 		triggers = append(triggers, earnTrigger{rec, placed, purchase})
@@ -44,7 +45,7 @@ func (ly *Loyalty) triggersOf(c *core.Call, o *earningOrder, rec *shard.Record) 
 	settled := slices.IndexFunc(sales, func(s *shard.Record) bool { return s.Counted().Settled })
 	for i := range o.Redemptions {
 		rec := &o.Redemptions[i].Rec
-		if settled >= 0 && offers.MomentOf(sales[settled]).IsBefore(rec) {
+		if settled >= 0 && domain.MomentOf(sales[settled]).IsBefore(rec) {
 			break
 		}
 		placed := o.IsPlacedAgain(rec)
@@ -99,9 +100,9 @@ func (ly *Loyalty) applyTriggers(ctx context.Context, c *core.Call, o *earningOr
 
 // isEarlierPlacement reports whether r was rolled back before the order was placed again. That excludes
 // orders already paid, whose items do not depend on the code.
-func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *offers.ShopOrder, r *offers.RedeemedOn) (bool, error) {
+func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *orderstate.ShopOrder, r *orderstate.RedeemedOn) (bool, error) {
 	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
-	if r.EndedAt == (offers.Moment{}) || offers.MomentOf(newest).Compare(r.EndedAt) < 0 {
+	if r.EndedAt == (domain.Moment{}) || domain.MomentOf(newest).Compare(r.EndedAt) < 0 {
 		return false, nil
 	}
 	sale, err := ly.saleAsOf(c, o, r.EndedAt)
@@ -109,20 +110,20 @@ func (ly *Loyalty) isEarlierPlacement(c *core.Call, o *offers.ShopOrder, r *offe
 }
 
 // salesOf returns an order's sale records, oldest first.
-func (ly *Loyalty) salesOf(c *core.Call, o *offers.ShopOrder) ([]*shard.Record, error) {
+func (ly *Loyalty) salesOf(c *core.Call, o *orderstate.ShopOrder) ([]*shard.Record, error) {
 	if o.Sale == nil || len(o.Sales) > 0 {
 		return o.Sales, nil
 	}
-	refs, _, err := ly.offers.Views.OrderChanges(o.Sale.Project, o.Name)
+	refs, _, err := ly.domain.Views.OrderChanges(o.Sale.Project, o.Name)
 	if err != nil {
-		return nil, offers.ViewError(c, err)
+		return nil, domain.ViewError(c, err)
 	}
 	for _, ref := range refs {
 		rec := new(shard.Record)
-		if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, rec); !ok {
-			return nil, offers.HistoryError(c, err)
+		if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, rec); !ok {
+			return nil, domain.HistoryError(c, err)
 		}
-		if !offers.MomentOf(o.Sale).IsBefore(rec) { // skip records newer than the loaded order
+		if !domain.MomentOf(o.Sale).IsBefore(rec) { // skip records newer than the loaded order
 			o.Sales = append(o.Sales, rec)
 		}
 	}
@@ -133,7 +134,7 @@ func (ly *Loyalty) salesOf(c *core.Call, o *offers.ShopOrder) ([]*shard.Record, 
 }
 
 // saleAsOf returns the latest sale record at the given moment, or nil.
-func (ly *Loyalty) saleAsOf(c *core.Call, o *offers.ShopOrder, at offers.Moment) (found *shard.Record, err error) {
+func (ly *Loyalty) saleAsOf(c *core.Call, o *orderstate.ShopOrder, at domain.Moment) (found *shard.Record, err error) {
 	if o.Sale == nil || !at.IsBefore(o.Sale) {
 		return o.Sale, nil
 	}
@@ -149,15 +150,15 @@ func (ly *Loyalty) saleAsOf(c *core.Call, o *offers.ShopOrder, at offers.Moment)
 
 // orderAsOf returns the order as of rec.
 func (ly *Loyalty) orderAsOf(c *core.Call, o *earningOrder, rec *shard.Record) (*earningOrder, error) {
-	at := offers.MomentOf(rec)
+	at := domain.MomentOf(rec)
 	sale, err := ly.saleAsOf(c, o.ShopOrder, at)
 	if err != nil {
 		return nil, err
 	}
-	was, same := &offers.ShopOrder{Name: o.Name, ID: o.ID, Sale: sale}, sale == o.Sale && o.returned == 0
+	was, same := &orderstate.ShopOrder{Name: o.Name, ID: o.ID, Sale: sale}, sale == o.Sale && o.returned == 0
 	for _, r := range o.Redemptions {
 		if same = same && !r.Reversed && !at.IsBefore(&r.Rec); !at.IsBefore(&r.Rec) {
-			was.Redemptions = append(was.Redemptions, offers.RedeemedOn{Group: r.Group, Rec: r.Rec, Until: at})
+			was.Redemptions = append(was.Redemptions, orderstate.RedeemedOn{Group: r.Group, Rec: r.Rec, Until: at})
 		}
 	}
 	if same {

@@ -19,13 +19,13 @@ func (w *world) placed(order string, mugs int64) (id string) {
 
 func (w *world) rollBack(id string) {
 	w.Helper()
-	_, err := w.Offers.Rollback(w.Context(), w.Call, id, &wire.RollbackRequest{})
+	_, err := w.Orders.Rollback(w.Context(), w.Call, id, &wire.RollbackRequest{})
 	w.OK(err)
 }
 
 func (w *world) mugBack(id string) {
 	w.Helper()
-	_, err := w.Offers.Return(w.Context(), w.Call, id, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
+	_, err := w.Orders.Return(w.Context(), w.Call, id, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
 	w.OK(err)
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -66,7 +66,7 @@ func (ly *Loyalty) saveCheckpoint(ctx context.Context, c *core.Call, d *catalog.
 	if d != nil {
 		put.Document, put.Basis = d.Ordinal, d.Version
 	}
-	_, err = ly.core.PutDocument(ctx, c, offers.EarningsKind, at, put)
+	_, err = ly.core.PutDocument(ctx, c, domain.EarningsKind, at, put)
 	return err
 }
 
@@ -160,15 +160,15 @@ func (ly *Loyalty) settleBatch(ctx context.Context, run *earningsRun, g *core.Sh
 		return err
 	}
 	if len(found) > 0 {
-		if err := ly.offers.AwaitViews(ctx); err != nil {
+		if err := ly.customers.AwaitViews(ctx); err != nil {
 			return err
 		}
 	}
 	settled := map[string]bool{}
 	for _, seq := range found {
 		var rec shard.Record
-		if ok, err := offers.Record(g, seq, &rec); !ok {
-			return offers.HistoryError((&core.Call{}), err)
+		if ok, err := domain.Record(g, seq, &rec); !ok {
+			return domain.HistoryError((&core.Call{}), err)
 		}
 		if !run.projects[rec.Project] {
 			continue
@@ -181,27 +181,27 @@ func (ly *Loyalty) settleBatch(ctx context.Context, run *earningsRun, g *core.Sh
 		}
 		if rec.Kind == shard.KindHappening {
 			c := core.SystemCall(rec.Project)
-			if err := ly.settleEvent(ctx, &c, &rec); err != nil && !offers.IsPermanentError(err) {
+			if err := ly.settleEvent(ctx, &c, &rec); err != nil && !domain.IsPermanentError(err) {
 				return err
 			}
 			run.after[g.Index] = seq
 			continue
 		}
-		if err := ly.settleReward(ctx, g, &rec); err != nil && !offers.IsPermanentError(err) {
+		if err := ly.settleReward(ctx, g, &rec); err != nil && !domain.IsPermanentError(err) {
 			return err
 		}
 		if rec.Kind != shard.KindSale && rec.Flags&shard.RecordChild != 0 {
 			continue
 		}
 		if name := string(rec.OrderName()); settled[name] || rec.Kind != shard.KindSale && rec.Kind != shard.KindRedeem && rec.Kind != shard.KindOrder {
-			if err := ly.offers.AwaitViews(ctx); err != nil { // include entries just written
+			if err := ly.customers.AwaitViews(ctx); err != nil { // include entries just written
 				return err
 			}
 		} else {
 			settled[name] = true
 		}
 		c := core.SystemCall(rec.Project)
-		if err := ly.settleOrder(ctx, &c, g, &rec); err != nil && !offers.IsPermanentError(err) {
+		if err := ly.settleOrder(ctx, &c, g, &rec); err != nil && !domain.IsPermanentError(err) {
 			return err
 		} else if err != nil {
 			ly.core.Log.Warn("failed to credit points for an order", "record", rec.Seq, "error", err)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -24,11 +24,11 @@ const reasonCanceled = "the order was cancelled"
 
 // retryOnConflict reruns settle after errEarningsConflict, once the views have caught up.
 func (ly *Loyalty) retryOnConflict(ctx context.Context, c *core.Call, settle func() error) error {
-	for range offers.AttemptsMax {
+	for range domain.AttemptsMax {
 		if err := settle(); !errors.Is(err, errEarningsConflict) {
 			return err
 		}
-		if err := ly.offers.AwaitViews(ctx); err != nil {
+		if err := ly.customers.AwaitViews(ctx); err != nil {
 			return err
 		}
 	}
@@ -51,12 +51,12 @@ func (o *earningOrder) recordWrite(card *shard.CodeView, seq uint64) {
 // a debt.
 func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrder, by *ruleEarnings, points int64, entry *shard.Earned) error {
 	g := ly.core.ShardOf(by.card.Slot)
-	key := binary.LittleEndian.AppendUint32([]byte(ly.offers.RedemptionID(entry.Cause)), entry.Rule)
+	key := binary.LittleEndian.AppendUint32([]byte(ly.domain.RedemptionID(entry.Cause)), entry.Rule)
 	id := core.Identity{Key: ly.core.KeyHash(by.card.Project, core.OpEarn, string(key)), Fingerprint: ly.core.FingerprintOf(core.OpEarn, key)}
 	if by.from != 0 || by.pending.Amount > 0 {
 		return ly.writePending(ctx, c, o, by, points, entry, id)
 	}
-	for range offers.AttemptsMax {
+	for range domain.AttemptsMax {
 		q := shard.Balance{Ordinal: by.card.Ordinal, Project: by.card.Project, Amount: points, Until: by.until}
 		if points < 0 {
 			shortfall, err := ly.debit(ctx, c, &by.card, -points, &q)
@@ -69,7 +69,7 @@ func (ly *Loyalty) changeEarned(ctx context.Context, c *core.Call, o *earningOrd
 			q.Debt, entry.ExpiredAt = shortfall-entry.Expired, by.until
 		}
 		q.Details = ly.detailsOfEarned(o, points, entry)
-		reply, err := ly.offers.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
+		reply, err := ly.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
 			return shard.AppendBalance(ly.commandSeen(c, shard.KindBalance, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
 		})
 		switch {
@@ -101,14 +101,14 @@ func (ly *Loyalty) freeUpPoints(ctx context.Context, c *core.Call, card *shard.C
 		return free, nil
 	}
 	if l.View.ReservedBalance > 0 { // reservations must not protect unearned points
-		if err := ly.offers.ReleaseCard(ctx, c, &l.View); err != nil {
+		if err := ly.redemption.ReleaseCard(ctx, c, &l.View); err != nil {
 			return 0, err
 		}
 		if free := look(); free >= wanted {
 			return free, nil
 		}
 	}
-	err := ly.offers.GatherPoints(ctx, c, &l.View, wanted)
+	err := ly.redemption.GatherPoints(ctx, c, &l.View, wanted)
 	return look(), err
 }
 

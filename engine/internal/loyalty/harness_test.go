@@ -22,9 +22,9 @@ func newWorld(t testing.TB, shards int) *world {
 
 // begin makes the part anew for a directory that was opened.
 func begin(on *basetest.World) *world {
-	h := handout.New(on.Core, on.Node, on.Offers)
-	part := New(on.Core, on.Node, on.Offers, h)
-	on.Offers.Above.Debts = part.Debts
+	h := handout.New(on.Base)
+	part := New(on.Base, h)
+	on.Domain.Hooks.Debts = part.Debts
 	return &world{on, part, h}
 }
 

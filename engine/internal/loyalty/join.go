@@ -17,11 +17,11 @@ const joinChannel = "AUTO_JOIN"
 // orders are not blocked.
 func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
 	c := core.SystemCall(program.Project)
-	given, err := ly.handout.PublishTo(ctx, &handout.Request{C: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
-		Customer: &wire.Customer{ID: ly.offers.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
+	given, err := ly.handout.PublishTo(ctx, &handout.Request{Call: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
+		Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
 	var card *shard.Look
 	if err == nil {
-		card, err = ly.offers.FindMember(ctx, &c, program.ID, given.VouchersID[0])
+		card, err = ly.vouchers.FindMember(ctx, &c, program.ID, given.VouchersID[0])
 	}
 	switch {
 	case isCodeUnavailable(err):

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,8 +22,8 @@ func (w *world) members(want int64) {
 	for range 2 {
 		w.OK(w.loyalty.settleOrders(w.Context(), new(earningsRun)))
 	}
-	w.OK(w.Offers.AwaitViews(w.Context()))
-	list, err := w.loyalty.Members(w.Context(), w.Call, "club", offers.VoucherQuery{})
+	w.OK(w.Customers.AwaitViews(w.Context()))
+	list, err := w.loyalty.Members(w.Context(), w.Call, "club", lists.VoucherQuery{})
 	if w.OK(err); list.Total != want {
 		w.Fatalf("%d members, want %d", list.Total, want)
 	}
@@ -50,7 +50,7 @@ func TestAutoJoinOnEarning(t *testing.T) {
 	w.PutOrder(`{"source_id":"o-3","customer":{"source_id":"bob"},"status":"PAID","amount":3000}`)
 	w.members(1)
 
-	_, err := w.Offers.CreateCampaign(w.Context(), w.Call, basetest.Decode[wire.CampaignCreate](w, `{"name":"x","auto_join":true,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
+	_, err := w.Campaigns.CreateCampaign(w.Context(), w.Call, basetest.Decode[wire.CampaignCreate](w, `{"name":"x","auto_join":true,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
 	w.Wants(err, wire.KeyNotSupported)
 }
 
@@ -75,7 +75,7 @@ func (w *world) estimate(body string) *wire.PointsEstimate {
 func TestAnEstimateIsWhatTheOrderEarns(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Product(`{"source_id":"pot","price":1900}`)
-	large, err := w.Offers.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
+	large, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
 		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[3000]}}}}`))
 	w.OK(err)
 	w.club(pointForEuro)

@@ -12,7 +12,7 @@ func (w *world) changeOrder(ref, body string) *wire.RedeemResponse {
 	w.Helper()
 	req, out := new(wire.OrderChange), new(wire.RedeemResponse)
 	w.OK(wire.Decode([]byte(body), req))
-	w.OK(w.Offers.ChangeOrder(w.Context(), w.Call, ref, req, out))
+	w.OK(w.Redemption.ChangeOrder(w.Context(), w.Call, ref, req, out))
 	return out
 }
 
@@ -74,7 +74,7 @@ func TestPointsOfAChangedOrderForgetWhatCameBackBefore(t *testing.T) {
 			w.points(200)
 			back := func(product string, points int64) {
 				t.Helper()
-				_, err := w.Offers.Return(t.Context(), w.Call, first.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: product}}})
+				_, err := w.Orders.Return(t.Context(), w.Call, first.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: product}}})
 				w.OK(err)
 				w.points(points)
 			}
@@ -100,7 +100,7 @@ func TestPointsFollowAChangeOfCodes(t *testing.T) {
 		want int64
 	}{{"P50", 50}, {"P10", 90}} {
 		change := basetest.Decode[wire.OrderChange](t, `{"redeemables":[{"object":"voucher","id":"`+step.code+`"}]}`)
-		w.OK(w.Offers.ChangeOrder(t.Context(), w.Call, "o-1", change, new(wire.RedeemResponse)))
+		w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o-1", change, new(wire.RedeemResponse)))
 		w.points(step.want)
 	}
 }

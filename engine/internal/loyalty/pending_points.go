@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,8 +30,8 @@ func checkPending(w *wire.PendingPeriod) (field, reason string) {
 	switch {
 	case w == nil || *w == wire.PendingPeriod{}:
 		return "", ""
-	case w.PeriodType != offers.DayPeriod:
-		return ".period_type", "must be " + offers.DayPeriod
+	case w.PeriodType != domain.DayPeriod:
+		return ".period_type", "must be " + domain.DayPeriod
 	case !w.PeriodValue.Set || w.PeriodValue.Null || w.PeriodValue.Value < 1 || w.PeriodValue.Value > pendingDaysMax:
 		return ".period_value", "must be a number of days, from 1 to 90"
 	}
@@ -38,11 +39,11 @@ func checkPending(w *wire.PendingPeriod) (field, reason string) {
 }
 
 // activationTime returns when points earned at the given time activate; 0 means immediately.
-func (ly *Loyalty) activationTime(program *catalog.Campaign, r *offers.EarningContent, at int64) int64 {
+func (ly *Loyalty) activationTime(program *catalog.Campaign, r *domain.EarningContent, at int64) int64 {
 	if r == nil || r.Wait == 0 || program == nil {
 		return 0
 	}
-	zone := ly.offers.ZoneOf(ly.core.Catalog.View().Project(program.Project), program)
+	zone := ly.domain.ZoneOf(ly.core.Catalog.View().Project(program.Project), program)
 	return time.UnixMilli(at).In(zone).AddDate(0, 0, int(r.Wait)).UnixMilli()
 }
 
@@ -53,10 +54,10 @@ func (ly *Loyalty) restoredValidity(rule uint32, at int64) (from, until int64) {
 	if d == nil {
 		return 0, 0
 	}
-	r, _ := ly.offers.Earnings.Of(d)
+	r, _ := ly.domain.Earnings.Of(d)
 	program := v.Campaign(d.Campaign)
 	from = ly.activationTime(program, r, at)
-	return from, ly.offers.EarnedPointsExpiry(program, r, max(from, at))
+	return from, ly.domain.EarnedPointsExpiry(program, r, max(from, at))
 }
 
 // trackPending updates the pending state from a ledger entry.
@@ -67,7 +68,7 @@ func (by *ruleEarnings) trackPending(rec *shard.Record) {
 	case rec.Kind == shard.KindPending:
 		by.pending.Amount = rec.Order
 	case rec.Ref != (coupon.ID{}) && rec.Ref == by.pending.ID: // activated
-		by.pending, by.until = shard.Pending{}, offers.ExpiryOf(rec)
+		by.pending, by.until = shard.Pending{}, domain.ExpiryOf(rec)
 	}
 	if by.pending.Amount == 0 {
 		by.pending = shard.Pending{}
@@ -81,7 +82,7 @@ func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrd
 		q.From, q.Until = by.from, by.until
 	}
 	g := ly.core.ShardOf(by.card.Slot)
-	reply, err := ly.offers.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
+	reply, err := ly.domain.ProposeChange(ctx, c, g, nil, func(index uint64) []byte {
 		return shard.AppendChangePending(ly.commandSeen(c, shard.KindPending, by.card.Slot, id, index, o.seenOn(g, &by.card)), &q)
 	})
 	switch {
@@ -98,7 +99,7 @@ func (ly *Loyalty) writePending(ctx context.Context, c *core.Call, o *earningOrd
 }
 
 func (ly *Loyalty) proposePending(ctx context.Context, c *core.Call, slot uint16, id core.Identity, q *shard.ChangePending) (shard.Reply, error) {
-	return ly.offers.ProposeChange(ctx, c, ly.core.ShardOf(slot), nil, func(index uint64) []byte {
+	return ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(slot), nil, func(index uint64) []byte {
 		return shard.AppendChangePending(ly.core.Command(c, shard.KindPending, slot, id, index), q)
 	})
 }
@@ -112,45 +113,45 @@ func findPending(card *shard.CodeView, id coupon.ID) (found shard.Pending, ok bo
 	return found, ok
 }
 
-func pendingShape() *offers.Shape {
-	return offers.ShapeOf[wire.PendingPoints]("entry of pending points", wire.ListData)
+func pendingShape() *lists.Shape {
+	return lists.ShapeOf[wire.PendingPoints]("entry of pending points", wire.ListData)
 }
 
 // PendingPoints lists the pending points of a card, or of the whole program if member is "".
-func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, member string, p offers.Page) (*wire.List[wire.PendingPoints], error) {
+func (ly *Loyalty) PendingPoints(ctx context.Context, c core.Call, program, member string, p lists.Page) (*wire.List[wire.PendingPoints], error) {
 	var cards []*shard.CodeView
 	if member != "" {
-		l, err := ly.offers.FindMember(ctx, &c, program, member)
+		l, err := ly.vouchers.FindMember(ctx, &c, program, member)
 		if err != nil {
 			return nil, err
 		}
 		cards = append(cards, &l.View)
 	} else {
-		found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+		found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 		if err != nil {
 			return nil, err
 		}
-		cards = ly.pendingCards(offers.ProjectOf(&c, ly.core.Catalog.View()), found)
+		cards = ly.pendingCards(domain.ProjectOf(&c, ly.core.Catalog.View()), found)
 	}
-	w, err := ly.offers.ReadFilters(&c, offers.ProjectOf(&c, ly.core.Catalog.View()), pendingShape(), p.Filters)
+	w, err := ly.lists.ReadFilters(&c, domain.ProjectOf(&c, ly.core.Catalog.View()), pendingShape(), p.Filters)
 	if err != nil {
 		return nil, err
 	}
 	if p.Order == "" {
 		p.Order = "created_at" // earliest first
 	}
-	out, err := offers.SelectPage(ly.offers, &c, p, &offers.Listing[wire.PendingPoints]{Shape: pendingShape(), Cursor: offers.CursorPoints, Filter: w,
+	out, err := lists.SelectPage(ly.lists, &c, p, &lists.Listing[wire.PendingPoints]{Shape: pendingShape(), Cursor: lists.CursorPoints, Filter: w,
 		Encode: func(dst []byte, o *wire.PendingPoints) ([]byte, error) { return wire.AppendObject(dst, o) },
-		Read: func(views.Position, int, bool) (found []offers.Entry[wire.PendingPoints], info views.PageInfo, _ error) {
+		Read: func(views.Position, int, bool) (found []lists.Entry[wire.PendingPoints], info views.PageInfo, _ error) {
 			for _, card := range cards {
 				card.EachPending(func(p shard.Pending) {
 					var at views.Position
 					binary.BigEndian.PutUint64(at[:], uint64(p.From))
 					binary.BigEndian.PutUint64(at[8:], uint64(p.ID.Slot)<<48|p.ID.Seq)
-					found = append(found, offers.Entry[wire.PendingPoints]{At: at, Object: ly.pendingOf(card, &p)})
+					found = append(found, lists.Entry[wire.PendingPoints]{At: at, Object: ly.pendingOf(card, &p)})
 				})
 			}
-			slices.SortFunc(found, func(a, b offers.Entry[wire.PendingPoints]) int { return a.At.Compare(b.At) })
+			slices.SortFunc(found, func(a, b lists.Entry[wire.PendingPoints]) int { return a.At.Compare(b.At) })
 			info.Total = int64(len(found))
 			return found, info, nil
 		}})
@@ -174,13 +175,13 @@ func (ly *Loyalty) pendingCards(p *catalog.Project, program *catalog.Campaign) (
 
 func (ly *Loyalty) pendingOf(card *shard.CodeView, p *shard.Pending) wire.PendingPoints {
 	v := ly.core.Catalog.View()
-	out := wire.PendingPoints{ID: ly.core.Secret.FormatID(coupon.PrefixPendingPoints, p.ID), VoucherID: ly.offers.VoucherID(card.Slot, card.Ordinal), Points: p.Amount,
-		ActivatesAt: time.UnixMilli(p.From).In(ly.offers.ZoneOfCode(v, card)).Format(time.DateOnly), ComesAt: wire.Time(p.From), Object: "pending_points"}
+	out := wire.PendingPoints{ID: ly.core.Secret.FormatID(coupon.PrefixPendingPoints, p.ID), VoucherID: ly.domain.VoucherID(card.Slot, card.Ordinal), Points: p.Amount,
+		ActivatesAt: time.UnixMilli(p.From).In(ly.domain.ZoneOfCode(v, card)).Format(time.DateOnly), ComesAt: wire.Time(p.From), Object: "pending_points"}
 	if campaign := v.Campaign(card.Campaign); campaign != nil {
 		out.CampaignID = wire.Nullable(campaign.ID)
 	}
 	if card.Holder != (coupon.ID{}) {
-		out.CustomerID = wire.Nullable(ly.offers.CustomerID(card.Holder))
+		out.CustomerID = wire.Nullable(ly.domain.CustomerID(card.Holder))
 	}
 	rec := shard.Record{Kind: shard.KindPending, Details: p.Details}
 	if entry, ok := rec.Earned(); ok {
@@ -218,7 +219,7 @@ func (ly *Loyalty) editPending(ctx context.Context, c *core.Call, program, membe
 	if err := ly.core.Admit(ctx, c, core.RoleUser); err != nil {
 		return nil, err
 	}
-	l, err := ly.offers.FindMember(ctx, c, program, member)
+	l, err := ly.vouchers.FindMember(ctx, c, program, member)
 	if err != nil {
 		return nil, err
 	}
@@ -253,11 +254,11 @@ func (ly *Loyalty) editPending(ctx context.Context, c *core.Call, program, membe
 // renderPending renders the record of an adjustment or activation.
 func (ly *Loyalty) renderPending(c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.PointsChanged, error) {
 	var rec shard.Record
-	if ok, err := offers.Record(g, reply.Seq, &rec); !ok {
-		return nil, offers.HistoryError(c, err)
+	if ok, err := domain.Record(g, reply.Seq, &rec); !ok {
+		return nil, domain.HistoryError(c, err)
 	}
 	out := &wire.PointsChanged{Points: rec.Applied, Total: rec.Order, Balance: rec.Balance, Type: wire.BalanceLoyalty, Object: "balance", OperationType: "MANUAL",
-		RelatedObject: wire.ObjectRef{Type: "voucher", ID: ly.offers.VoucherID(rec.ID.Slot, rec.Ordinal)}, Replayed: reply.Replayed}
+		RelatedObject: wire.ObjectRef{Type: "voucher", ID: ly.domain.VoucherID(rec.ID.Slot, rec.Ordinal)}, Replayed: reply.Replayed}
 	if rec.Flags&shard.RecordEnd != 0 {
 		out.Points = -rec.Applied
 		out.Balance += out.Points

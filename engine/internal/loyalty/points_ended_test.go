@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,17 +38,17 @@ func TestPointsExpire(t *testing.T) {
 		}
 		w.sell("o-1", `,"status":"PAID","amount":1000`)
 		w.points(165)
-		ends, err := w.Offers.PointsExpiration(ctx, w.Call, "club", card, offers.Page{})
+		ends, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, lists.Page{})
 		w.OK(err)
 		if len(ends.Data) != 2 || ends.Total != 2 || ends.Data[0].Bucket.Total != 100 || ends.Data[1].Bucket.Total != 40 {
 			t.Fatalf("%+v", ends)
 		}
-		second, err := w.Offers.PointsExpiration(ctx, w.Call, "club", card, offers.Page{Limit: 1, Number: 2})
+		second, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, lists.Page{Limit: 1, Number: 2})
 		w.OK(err)
 		if len(second.Data) != 1 || second.Data[0].ID != ends.Data[1].ID || second.HasMore {
 			t.Errorf("page 2: %+v", second)
 		}
-		ann, err := w.Offers.Customer(ctx, w.Call, "ann")
+		ann, err := w.Customers.Customer(ctx, w.Call, "ann")
 		w.OK(err)
 		if ann.Loyalty.Points != 165 || ann.Summary.Redemptions.LoyaltyCard.PointsToGo != 165 {
 			t.Errorf("%+v, %+v", ann.Loyalty, ann.Summary)
@@ -63,7 +63,7 @@ func TestPointsExpire(t *testing.T) {
 		}
 		_, err = w.Try("late", card, `,"customer":{"source_id":"ann"},"reward":{"points":66}`)
 		w.Wants(err, wire.KeyPointsExceeded)
-		back, err := w.Offers.Rollback(ctx, w.Call, red.ID, &wire.RollbackRequest{})
+		back, err := w.Orders.Rollback(ctx, w.Call, red.ID, &wire.RollbackRequest{})
 		w.OK(err)
 		if back.LoyaltyCard.Points.Value != 70 || back.LoyaltyCard.ExpiredPoints.Value != 70 || back.Voucher.LoyaltyCard.Balance.Value != 65 {
 			t.Errorf("they had ended: %s", back.AppendJSON(nil))
@@ -74,7 +74,7 @@ func TestPointsExpire(t *testing.T) {
 		w.Ledger(card, 65)
 		w.sell("o-1", `,"status":"CANCELED"`) // takes what it had earned, and leaves what stays
 		w.points(25)
-		if left, err := w.Offers.PointsExpiration(ctx, w.Call, "club", card, offers.Page{}); err != nil || len(left.Data) != 0 {
+		if left, err := w.Vouchers.PointsExpiration(ctx, w.Call, "club", card, lists.Page{}); err != nil || len(left.Data) != 0 {
 			t.Errorf("%+v, %v", left, err)
 		}
 	})

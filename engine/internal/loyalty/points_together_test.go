@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,12 +17,12 @@ func twoAccounts(t *testing.T) (w *world, first, second string) {
 	w = newWorld(t, 1)
 	first = w.club(`[{"loyalty":{"type":"FIXED","points":200},"expiration_rules":{"period_type":"MONTH","period_value":3}}]`)
 	second = w.publish(`{"customer":{"source_id":"a.smith"},"campaign":"club"}`).Voucher.Code
-	_, err := w.Offers.ChangeBalance(t.Context(), w.Call, first, &wire.BalanceChange{Amount: wire.Some(int64(100))})
+	_, err := w.Vouchers.ChangeBalance(t.Context(), w.Call, first, &wire.BalanceChange{Amount: wire.Some(int64(100))})
 	w.OK(err)
 	w.PutOrder(`{"source_id":"o-1","customer":{"source_id":"a.smith"},"status":"PAID","amount":1000}`)
 	w.points(100)
 	w.Declined(first, spends(250), wire.KeyPointsExceeded)
-	_, err = w.Offers.MergeCustomers(t.Context(), w.Call, "ann", &wire.CustomerMerge{From: "a.smith"})
+	_, err = w.Customers.MergeCustomers(t.Context(), w.Call, "ann", &wire.CustomerMerge{From: "a.smith"})
 	w.OK(err)
 	return w, first, second
 }
@@ -44,7 +44,7 @@ func TestPointsOfMergedCustomersCountTogether(t *testing.T) {
 	w.OK(err)
 	_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, basetest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":250}}}`))
 	w.OK(err)
-	if can, err := w.loyalty.MemberRewards(ctx, w.Call, first, true, offers.Page{}); err != nil || len(can.Data) != 1 {
+	if can, err := w.loyalty.MemberRewards(ctx, w.Call, first, true, lists.Page{}); err != nil || len(can.Data) != 1 {
 		t.Errorf("what she can afford: %+v, %v", can, err)
 	}
 	if !w.Validate(first, spends(300)).Valid || w.Validate(first, spends(301)).Valid {
@@ -66,7 +66,7 @@ func TestPointsOfMergedCustomersCountTogether(t *testing.T) {
 // Without it points lose their end on the way, or a customer keeps those of a cancelled order by moving them first.
 func TestMovedPointsKeepExpiryAndOrder(t *testing.T) {
 	w, first, second := twoAccounts(t)
-	_, err := w.Offers.Rollback(t.Context(), w.Call, w.Redeem(first, spends(300)).ID, &wire.RollbackRequest{})
+	_, err := w.Orders.Rollback(t.Context(), w.Call, w.Redeem(first, spends(300)).ID, &wire.RollbackRequest{})
 	w.OK(err)
 	w.Ledger(first, 300)
 	w.Ledger(second, 0)
@@ -92,7 +92,7 @@ func TestPointsThatCannotBeSpentDoNotMove(t *testing.T) {
 	w.Declined(first, spends(181), wire.KeyPointsExceeded)
 	w.Redeem(first, spends(150))
 	w.Ledger(second, 150)
-	_, err := w.Offers.SetVoucherEnabled(t.Context(), w.Call, second, false)
+	_, err := w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, second, false)
 	w.OK(err)
 	w.Declined(first, spends(1), wire.KeyPointsExceeded)
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -18,7 +18,7 @@ import (
 // settleReferrerDebt records or cancels the debt for the reward of red, after the reward was
 // disabled or enabled.
 func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaign string, red *shard.Record, revoked bool) error {
-	reward := ly.rewardCode(red.Project, campaign, ly.offers.RedemptionID(red.ID))
+	reward := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
 	switch {
 	case reward == nil:
 		return nil
@@ -27,7 +27,7 @@ func (ly *Loyalty) settleReferrerDebt(ctx context.Context, c *core.Call, campaig
 		if err != nil || revoked {
 			return err
 		}
-		return ly.repayFromReward(ctx, c, campaign, ly.offers.RedemptionID(red.ID))
+		return ly.repayFromReward(ctx, c, campaign, ly.domain.RedemptionID(red.ID))
 	case revoked && reward.Used > 0:
 		if err := ly.announceOwedReward(ctx, c, reward); err != nil {
 			return err
@@ -51,7 +51,7 @@ func (ly *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, 
 	}
 	for _, card := range cards {
 		if card.Debt > 0 {
-			if err := ly.offers.RepayFrom(ctx, c, card, reward); err != nil {
+			if err := ly.domain.RepayFrom(ctx, c, card, reward); err != nil {
 				return err
 			}
 		}
@@ -61,14 +61,14 @@ func (ly *Loyalty) repayFromReward(ctx context.Context, c *core.Call, campaign, 
 
 // announceOwedReward emits one event for a discount code that was used before it was revoked.
 func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward *shard.CodeView) error {
-	if recorded, err := ly.offers.RecordsDebt(ctx, c); !recorded {
+	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
 		return err
 	}
-	m := ly.core.SystemMessage(reward.Project, "reward owed "+ly.offers.VoucherID(reward.Slot, reward.Ordinal))
-	if found, err := ly.offers.FindMessage(c, m, new(shard.Record)); found || err != nil {
+	m := ly.core.SystemMessage(reward.Project, "reward owed "+ly.domain.VoucherID(reward.Slot, reward.Ordinal))
+	if found, err := ly.redemption.FindMessage(c, m, new(shard.Record)); found || err != nil {
 		return err
 	}
-	return ly.offers.RecordMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
+	return ly.redemption.RecordMessage(ctx, c, m, shard.AppendDeed(nil, &shard.Deed{
 		Event: wire.EventRewardOwed, Customer: reward.Holder, Campaign: reward.Campaign,
 		Code: []shard.CodePlace{{Slot: reward.Slot, Ordinal: reward.Ordinal}},
 	}))
@@ -79,7 +79,7 @@ func (ly *Loyalty) announceOwedReward(ctx context.Context, c *core.Call, reward 
 func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shard.CodeView, mayOweLess bool) error {
 	ly.withholding.Lock()
 	defer ly.withholding.Unlock()
-	if err := ly.offers.AwaitViews(ctx); err != nil {
+	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return err
 	}
 	codes, err := ly.codesOf(like.Project, like.Campaign, like.Holder)
@@ -91,7 +91,7 @@ func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shar
 	if err != nil || owed == len(withheld) {
 		return err
 	}
-	if recorded, err := ly.offers.RecordsDebt(ctx, c); !recorded {
+	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
 		return err
 	}
 	toggled := withheld[min(owed, len(withheld)):]
@@ -99,7 +99,7 @@ func (ly *Loyalty) withholdRewards(ctx context.Context, c *core.Call, like *shar
 		toggled = unused[:min(owed-len(withheld), len(unused))]
 	}
 	for _, code := range toggled {
-		if _, err := ly.offers.SetVoucherEnabled(ctx, *c, ly.offers.VoucherID(code.Slot, code.Ordinal), code.Disabled); err != nil {
+		if _, err := ly.vouchers.SetVoucherEnabled(ctx, *c, ly.domain.VoucherID(code.Slot, code.Ordinal), code.Disabled); err != nil {
 			return err
 		}
 	}
@@ -134,7 +134,7 @@ func (ly *Loyalty) classifyRewards(ctx context.Context, c *core.Call, codes []*s
 
 // disabledByServer reports whether a worker, not a user or client, last disabled a code.
 func (ly *Loyalty) disabledByServer(c *core.Call, code *shard.CodeView) (byServer bool, err error) {
-	err = ly.offers.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *shard.Record) bool {
+	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Timeline, Descending: true}, func(rec *shard.Record) bool {
 		byServer = rec.Kind == shard.KindEnable && rec.Flags&shard.RecordOff != 0 && rec.Actor == ly.core.ShardActor(c)
 		return rec.Kind != shard.KindEnable
 	})
@@ -174,7 +174,7 @@ func (ly *Loyalty) referralsOn(o *earningOrder, program uint32) (active []*shard
 
 // original returns the redemption that red continues after order changes, or red itself.
 func (ly *Loyalty) original(red *shard.Record) (*shard.Record, error) {
-	id, _, err := offers.OriginalRedemption(ly.core.ShardOf(red.ID.Slot), red)
+	id, _, err := redemption.OriginalRedemption(ly.core.ShardOf(red.ID.Slot), red)
 	if err != nil {
 		return nil, err
 	}

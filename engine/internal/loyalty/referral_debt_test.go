@@ -7,15 +7,15 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // thanks returns a customer's codes of the campaign Thanks, oldest first.
 func (w *world) thanks(customer string) (codes []*wire.Voucher) {
 	w.Helper()
-	w.OK(w.Offers.AwaitViews(w.Context()))
-	held, err := w.handout.Redeemables(w.Context(), w.Call, customer, handout.WalletQuery{Page: offers.Page{Order: "created_at", Limit: 100}, Campaign: "Thanks"})
+	w.OK(w.Customers.AwaitViews(w.Context()))
+	held, err := w.handout.Redeemables(w.Context(), w.Call, customer, handout.WalletQuery{Page: lists.Page{Order: "created_at", Limit: 100}, Campaign: "Thanks"})
 	w.OK(err)
 	for _, r := range held.Data {
 		codes = append(codes, w.Voucher(r.RedeemableID))
@@ -101,7 +101,7 @@ func TestDebtKeepsRandomReferralsFromCreatingMoney(t *testing.T) {
 			w.PutOrder(fmt.Sprintf(`{"source_id":"o%d","status":"PAID"}`, i))
 			paid[i], want = true, want+1000
 		}
-		w.OK(w.Offers.AwaitViews(t.Context()))
+		w.OK(w.Customers.AwaitViews(t.Context()))
 		w.OK(w.loyalty.settleReferrals(t.Context(), referralPrograms(w.Core.Catalog.View())[0]))
 		w.OK(w.loyalty.settleOrders(t.Context(), &run))
 		var got int64
@@ -156,7 +156,7 @@ func TestDebtOfAFriendWhoSpentTheCredit(t *testing.T) {
 		w.OK(err)
 		card := held.Data[0].Redeemable.Voucher.Code
 		spent := w.Redeem(card, `,"customer":"bob","order":{"source_id":"two","items":[{"product_id":"mug","quantity":5,"price":100}]}`)
-		back, err := w.Offers.Rollback(t.Context(), w.Call, referred.ID, &wire.RollbackRequest{})
+		back, err := w.Orders.Rollback(t.Context(), w.Call, referred.ID, &wire.RollbackRequest{})
 		w.OK(err)
 		w.wantDebts(back.Debts, 400)
 		w.settleAll()

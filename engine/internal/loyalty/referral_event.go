@@ -4,8 +4,9 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -21,7 +22,7 @@ func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custo
 	switch {
 	case err != nil:
 		return nil, err
-	case refusal == nil && ly.offers.IsReferrer(&l.View, customer, ""):
+	case refusal == nil && ly.campaigns.IsReferrer(&l.View, customer, ""):
 		refusal = core.Fail(c, wire.KeyReferrerNotPermittedToRedeem, "Customers cannot use their own referral code")
 	case refusal == nil:
 		refusal = ly.checkReferralActive(c, l)
@@ -36,7 +37,7 @@ func (ly *Loyalty) ReferredBy(ctx context.Context, c *core.Call, req *wire.Custo
 		return nil, refusal
 	}
 	campaign := ly.core.Catalog.View().Campaign(l.View.Campaign)
-	if campaign == nil || !offers.ConvertsOn(offers.ReferralProgramOf(campaign), req.Event) {
+	if campaign == nil || !campaigns.ConvertsOn(domain.ReferralProgramOf(campaign), req.Event) {
 		return nil, nil
 	}
 	return &shard.Referred{Campaign: campaign.Ordinal, Code: shard.CodePlace{Slot: l.View.Slot, Ordinal: l.View.Ordinal}}, nil
@@ -47,7 +48,7 @@ func (ly *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.Cus
 	if req.Referral.Code == "" {
 		return ly.codeOfReferrer(ctx, c, req)
 	}
-	_, l, err = ly.offers.FindCode(ctx, c, req.Referral.Code)
+	_, l, err = ly.domain.FindCode(ctx, c, req.Referral.Code)
 	switch {
 	case core.IsKey(err, wire.KeyNotFound):
 		return nil, core.MissingRef(c, "voucher", req.Referral.Code, "referral.code"), nil
@@ -61,7 +62,7 @@ func (ly *Loyalty) referralCode(ctx context.Context, c *core.Call, req *wire.Cus
 
 // codeOfReferrer finds the referrer's code whose program converts on the event.
 func (ly *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.CustomEvent) (*shard.Look, *wire.Error, error) {
-	customer, err := ly.offers.CurrentCustomer(ctx, c, req.Referral.ReferrerID, core.RoleUser)
+	customer, err := ly.customers.CurrentCustomer(ctx, c, req.Referral.ReferrerID, core.RoleUser)
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil, core.MissingRef(c, "customer", req.Referral.ReferrerID, "referral.referrer_id"), nil
 	}
@@ -69,14 +70,14 @@ func (ly *Loyalty) codeOfReferrer(ctx context.Context, c *core.Call, req *wire.C
 		return nil, nil, err
 	}
 	v := ly.core.Catalog.View()
-	p := offers.ProjectOf(c, v)
-	page, err := ly.offers.Views.Codes(views.CodeQuery{Project: p.Ordinal, Holder: customer.ID, Limit: offers.LedgerScanMax})
+	p := domain.ProjectOf(c, v)
+	page, err := ly.domain.Views.Codes(views.CodeQuery{Project: p.Ordinal, Holder: customer.ID, Limit: domain.LedgerScanMax})
 	if err != nil {
-		return nil, nil, offers.ViewError(c, err)
+		return nil, nil, domain.ViewError(c, err)
 	}
 	for _, ref := range page.Codes {
 		l := new(shard.Look)
-		if ly.offers.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && l.View.Referral && offers.ConvertsOn(offers.ReferralProgramOf(v.Campaign(l.View.Campaign)), req.Event) {
+		if ly.domain.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && l.View.Referral && campaigns.ConvertsOn(domain.ReferralProgramOf(v.Campaign(l.View.Campaign)), req.Event) {
 			return l, nil, nil
 		}
 	}

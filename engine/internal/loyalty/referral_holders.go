@@ -11,7 +11,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -42,7 +44,7 @@ type referee struct {
 func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref, role string) (*shard.CodeView, error) {
 	of := uint32(0)
 	if program != "" {
-		found, err := ly.offers.FindCampaign(ctx, c, program, role)
+		found, err := ly.domain.FindCampaign(ctx, c, program, role)
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +55,7 @@ func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref,
 	} else if err := ly.core.Admit(ctx, c, role); err != nil {
 		return nil, err
 	}
-	_, l, err := ly.offers.FindCode(ctx, c, ref)
+	_, l, err := ly.domain.FindCode(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
@@ -64,13 +66,13 @@ func (ly *Loyalty) findReferral(ctx context.Context, c *core.Call, program, ref,
 }
 
 // ReferralHolders lists a referral code's referrer and referees.
-func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p offers.Page) (*wire.List[wire.ReferralHolder], error) {
+func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, ref string, p lists.Page) (*wire.List[wire.ReferralHolder], error) {
 	code, err := ly.findReferral(ctx, &c, program, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	s := offers.ShapeOf[wire.ReferralHolder]("holder", wire.ListData)
-	w, err := ly.offers.ReadFilters(&c, offers.ProjectOf(&c, ly.core.Catalog.View()), s, p.Filters)
+	s := lists.ShapeOf[wire.ReferralHolder]("holder", wire.ListData)
+	w, err := ly.lists.ReadFilters(&c, domain.ProjectOf(&c, ly.core.Catalog.View()), s, p.Filters)
 	if err != nil {
 		return nil, err
 	}
@@ -78,15 +80,15 @@ func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, re
 	if err != nil {
 		return nil, err
 	}
-	l := &offers.Listing[wire.ReferralHolder]{Shape: s, Cursor: offers.CursorCatalog, Filter: w}
+	l := &lists.Listing[wire.ReferralHolder]{Shape: s, Cursor: lists.CursorCatalog, Filter: w}
 	l.Encode = func(dst []byte, o *wire.ReferralHolder) ([]byte, error) { return wire.AppendObject(dst, o) }
-	l.Read = func(after views.Position, limit int, descending bool) ([]offers.Entry[wire.ReferralHolder], views.PageInfo, error) {
+	l.Read = func(after views.Position, limit int, descending bool) ([]lists.Entry[wire.ReferralHolder], views.PageInfo, error) {
 		found := slices.Clone(all)
 		if descending {
 			slices.Reverse(found)
 		}
 		if !after.IsZero() {
-			found = found[slices.IndexFunc(found, func(o offers.Entry[wire.ReferralHolder]) bool { return o.At == after })+1:]
+			found = found[slices.IndexFunc(found, func(o lists.Entry[wire.ReferralHolder]) bool { return o.At == after })+1:]
 		}
 		info := views.PageInfo{Total: int64(len(all)), More: len(found) > limit}
 		if found = found[:min(limit, len(found))]; len(found) > 0 {
@@ -94,7 +96,7 @@ func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, re
 		}
 		return found, info, nil
 	}
-	out, err := offers.SelectPage(ly.offers, &c, p, l)
+	out, err := lists.SelectPage(ly.lists, &c, p, l)
 	if err != nil {
 		return nil, err
 	}
@@ -103,15 +105,15 @@ func (ly *Loyalty) ReferralHolders(ctx context.Context, c core.Call, program, re
 }
 
 // holdersOf returns a code's holders, oldest first.
-func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []offers.Entry[wire.ReferralHolder], err error) {
+func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []lists.Entry[wire.ReferralHolder], err error) {
 	referees, err := ly.refereesOf(ctx, c, code)
 	if err != nil {
 		return nil, err
 	}
 	add := func(since int64, id coupon.ID, holder wire.ReferralHolder) {
-		item := offers.Entry[wire.ReferralHolder]{Object: holder}
+		item := lists.Entry[wire.ReferralHolder]{Object: holder}
 		binary.BigEndian.PutUint64(item.At[:], uint64(since))
-		binary.BigEndian.PutUint64(item.At[10:], offers.CustomerNumber(id)+1)
+		binary.BigEndian.PutUint64(item.At[10:], domain.CustomerNumber(id)+1)
 		all = append(all, item)
 	}
 	if code.Holder != (coupon.ID{}) {
@@ -122,14 +124,14 @@ func (ly *Loyalty) holdersOf(ctx context.Context, c *core.Call, code *shard.Code
 	for i := range referees {
 		add(referees[i].since, referees[i].id, ly.renderHolder(code, &referees[i]))
 	}
-	slices.SortFunc(all, func(a, b offers.Entry[wire.ReferralHolder]) int { return a.At.Compare(b.At) })
+	slices.SortFunc(all, func(a, b lists.Entry[wire.ReferralHolder]) int { return a.At.Compare(b.At) })
 	return all, nil
 }
 
 func (ly *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralHolder {
-	out := wire.ReferralHolder{ID: ly.core.Secret.FormatID(coupon.PrefixHolder, r.id), CreatedAt: wire.Time(r.since), RedeemableID: ly.offers.VoucherID(code.Slot, code.Ordinal),
-		RedeemableObject: "voucher", CustomerID: ly.offers.CustomerID(r.id), HolderRole: wire.HolderReferee, CampaignType: wire.CampaignReferralProgram,
-		VoucherType: wire.VoucherDiscount, Metadata: offers.MetadataOr(r.metadata), Object: "redeemable_holder"}
+	out := wire.ReferralHolder{ID: ly.core.Secret.FormatID(coupon.PrefixHolder, r.id), CreatedAt: wire.Time(r.since), RedeemableID: ly.domain.VoucherID(code.Slot, code.Ordinal),
+		RedeemableObject: "voucher", CustomerID: ly.domain.CustomerID(r.id), HolderRole: wire.HolderReferee, CampaignType: wire.CampaignReferralProgram,
+		VoucherType: wire.VoucherDiscount, Metadata: domain.MetadataOr(r.metadata), Object: "redeemable_holder"}
 	if campaign := ly.core.Catalog.View().Campaign(code.Campaign); campaign != nil {
 		out.CampaignID = campaign.ID
 	}
@@ -138,9 +140,9 @@ func (ly *Loyalty) renderHolder(code *shard.CodeView, r *referee) wire.ReferralH
 
 // refereesOf returns a code's distinct referees, manually added ones first.
 func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.CodeView) (all []referee, err error) {
-	seen := map[coupon.ID]bool{{}: true, ly.offers.CanonicalCustomerID(code.Holder): true}
+	seen := map[coupon.ID]bool{{}: true, ly.domain.CanonicalCustomerID(code.Holder): true}
 	add := func(r referee) {
-		if r.id = ly.offers.CanonicalCustomerID(r.id); !seen[r.id] {
+		if r.id = ly.domain.CanonicalCustomerID(r.id); !seen[r.id] {
 			seen[r.id], all = true, append(all, r)
 		}
 	}
@@ -150,24 +152,24 @@ func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.Cod
 			return nil, core.AsWire(c, err)
 		}
 		for _, n := range input.Customers {
-			add(referee{offers.CustomerOfNumber(n), d.Created, input.Metadata, d})
+			add(referee{domain.CustomerOfNumber(n), d.Created, input.Metadata, d})
 		}
 	}
-	if err := ly.offers.AwaitViews(ctx); err != nil {
-		return nil, offers.ViewError(c, err)
+	if err := ly.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(c, err)
 	}
 	place := &views.Place{Slot: code.Slot, Ordinal: code.Ordinal}
 	for _, q := range [...]views.ListQuery{{Kind: views.Redemptions, Status: views.Succeeded}, {Kind: views.Referred}} {
 		q.Project, q.Code, q.Limit = code.Project, place, refereesPageMax
-		for more := true; more && len(all) < offers.SelectMax; {
-			page, err := ly.offers.Views.List(q)
+		for more := true; more && len(all) < lists.SelectMax; {
+			page, err := ly.domain.Views.List(q)
 			if err != nil {
-				return nil, offers.ViewError(c, err)
+				return nil, domain.ViewError(c, err)
 			}
 			for _, ref := range page.Refs {
 				var rec shard.Record
-				if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
-					return nil, offers.HistoryError(c, err)
+				if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &rec); !ok {
+					return nil, domain.HistoryError(c, err)
 				}
 				add(referee{id: rec.Customer, since: rec.Stamp})
 			}
@@ -180,7 +182,7 @@ func (ly *Loyalty) refereesOf(ctx context.Context, c *core.Call, code *shard.Cod
 // refereeDocuments returns the documents of a code's manually added referees.
 func (ly *Loyalty) refereeDocuments(code *shard.CodeView) (all []*catalog.Document) {
 	for _, d := range ly.core.Catalog.View().DocumentsOfCampaign(code.Campaign) {
-		if d.Kind == catalog.DocumentReferee && strings.HasPrefix(d.Key, ly.offers.VoucherID(code.Slot, code.Ordinal)+"/") {
+		if d.Kind == catalog.DocumentReferee && strings.HasPrefix(d.Key, ly.domain.VoucherID(code.Slot, code.Ordinal)+"/") {
 			all = append(all, d)
 		}
 	}
@@ -210,7 +212,7 @@ func (ly *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref st
 	input := refereesContent{Metadata: req.Metadata}
 	for _, id := range ids {
 		if !slices.ContainsFunc(before, func(r referee) bool { return r.id == id && r.document != nil }) {
-			input.Customers = append(input.Customers, offers.CustomerNumber(id))
+			input.Customers = append(input.Customers, domain.CustomerNumber(id))
 		}
 	}
 	if slices.Sort(input.Customers); len(input.Customers) > 0 {
@@ -218,7 +220,7 @@ func (ly *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref st
 		if err != nil {
 			return nil, core.AsWire(&c, err)
 		}
-		key := ly.offers.VoucherID(code.Slot, code.Ordinal) + "/" + strconv.FormatUint(input.Customers[0], 36)
+		key := ly.domain.VoucherID(code.Slot, code.Ordinal) + "/" + strconv.FormatUint(input.Customers[0], 36)
 		_, err = ly.core.CreateDocument(ctx, &c, refereeKind, req, &catalog.PutDocument{Key: key, Campaign: code.Campaign, Body: body})
 		if err != nil && !core.IsKey(err, wire.KeyDuplicateFound) { // the same customer was added meanwhile
 			return nil, err
@@ -238,11 +240,11 @@ func (ly *Loyalty) AddReferees(ctx context.Context, c core.Call, program, ref st
 
 // resolveReferees validates all customers, then creates the missing ones.
 func (ly *Loyalty) resolveReferees(ctx context.Context, c *core.Call, code *shard.CodeView, input []wire.Customer) (ids []coupon.ID, err error) {
-	p := offers.ProjectOf(c, ly.core.Catalog.View())
-	refs := make([]offers.CustomerRef, len(input))
+	p := domain.ProjectOf(c, ly.core.Catalog.View())
+	refs := make([]customers.CustomerRef, len(input))
 	for i := range input {
 		field := "holders[" + strconv.Itoa(i) + "]"
-		if refs[i], err = ly.offers.IdentifyCustomer(c, p, &input[i]); err != nil {
+		if refs[i], err = ly.customers.IdentifyCustomer(c, p, &input[i]); err != nil {
 			return nil, err
 		}
 		switch r := &refs[i]; {
@@ -250,15 +252,15 @@ func (ly *Loyalty) resolveReferees(ctx context.Context, c *core.Call, code *shar
 			return nil, core.MissingRef(c, "customer", input[i].ID, field+".id")
 		case r.Source.IsZero():
 			return nil, core.Field(c, wire.KeyInvalidCustomer, field, "must have an id, a source_id, an email or a phone")
-		case code.Holder != (coupon.ID{}) && ly.offers.IsReferrer(code, r.EffectiveID(), input[i].Email):
+		case code.Holder != (coupon.ID{}) && ly.campaigns.IsReferrer(code, r.EffectiveID(), input[i].Email):
 			return nil, core.Field(c, wire.KeyReferrerNotPermittedToRedeem, field, "is the code's owner: customers cannot refer themselves")
 		}
 	}
 	for i := range refs {
-		if err := ly.offers.EnsureCustomer(ctx, c, &refs[i], nil); err != nil {
+		if err := ly.customers.EnsureCustomer(ctx, c, &refs[i], nil); err != nil {
 			return nil, err
 		}
-		if id := ly.offers.CanonicalCustomerID(refs[i].ID); !slices.Contains(ids, id) {
+		if id := ly.domain.CanonicalCustomerID(refs[i].ID); !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}
@@ -279,7 +281,7 @@ func (ly *Loyalty) RemoveReferee(ctx context.Context, c core.Call, program, ref,
 	if err != nil {
 		return err
 	}
-	at := slices.IndexFunc(all, func(r referee) bool { return r.id == ly.offers.CanonicalCustomerID(id) })
+	at := slices.IndexFunc(all, func(r referee) bool { return r.id == ly.domain.CanonicalCustomerID(id) })
 	switch {
 	case id == ly.core.ShardOf(code.Slot).State.CodeID(code.Slot, code.Ordinal):
 		return core.Field(&c, wire.KeyInvalidPayload, "holderId", "is the referrer who owns the code")
@@ -307,7 +309,7 @@ func (ly *Loyalty) dropReferee(ctx context.Context, c *core.Call, d *catalog.Doc
 	if err := json.Unmarshal(now.Body, &input); err != nil {
 		return false, core.AsWire(c, err)
 	}
-	input.Customers = slices.DeleteFunc(input.Customers, func(n uint64) bool { return ly.offers.CanonicalCustomerID(offers.CustomerOfNumber(n)) == id })
+	input.Customers = slices.DeleteFunc(input.Customers, func(n uint64) bool { return ly.domain.CanonicalCustomerID(domain.CustomerOfNumber(n)) == id })
 	if len(input.Customers) == 0 {
 		return true, ly.core.DeleteDocument(ctx, c, refereeKind, d.ID)
 	}
@@ -315,7 +317,7 @@ func (ly *Loyalty) dropReferee(ctx context.Context, c *core.Call, d *catalog.Doc
 	if err != nil {
 		return false, core.AsWire(c, err)
 	}
-	_, err = ly.core.PutDocument(ctx, c, refereeKind, struct{ Remove uint64 }{offers.CustomerNumber(id)},
+	_, err = ly.core.PutDocument(ctx, c, refereeKind, struct{ Remove uint64 }{domain.CustomerNumber(id)},
 		&catalog.PutDocument{Document: now.Ordinal, Basis: now.Version, Key: now.Key, Body: body})
 	if core.IsReevaluate(err) {
 		return false, nil

@@ -22,7 +22,7 @@ func TestOneReferralPerRequest(t *testing.T) {
 			for _, code := range codes[1:] {
 				req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: code})
 			}
-			w.OK(w.Offers.Redeem(t.Context(), w.Keyed(fmt.Sprint("k", i)), req, out))
+			w.OK(w.Redemption.Redeem(t.Context(), w.Keyed(fmt.Sprint("k", i)), req, out))
 			if out.Order.TotalAmount != 450 || len(out.Inapplicable) != 4 {
 				t.Errorf("%d to pay and %d codes declined, want 450 and 4", out.Order.TotalAmount, len(out.Inapplicable))
 			}
@@ -91,7 +91,7 @@ func TestOneReferralForMergedFriends(t *testing.T) {
 	codes := w.referrers(`,"per_customer":1`)
 	w.Redeem(codes[0], orderOf("guest", "one"))
 	w.Customer(`{"source_id":"bob"}`)
-	_, err := w.Offers.MergeCustomers(t.Context(), w.Call, "bob", &wire.CustomerMerge{From: "guest"})
+	_, err := w.Customers.MergeCustomers(t.Context(), w.Call, "bob", &wire.CustomerMerge{From: "guest"})
 	w.OK(err)
 	w.Declined(codes[1], orderOf("bob", "two"), wire.KeyQuantityExceeded)
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -28,7 +28,7 @@ const referralBit = 1 << 31
 
 // settleReferral issues or revokes the rewards of one referral.
 func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *catalog.Campaign, g *core.ShardGroup, rec *shard.Record) error {
-	program := offers.ReferralProgramOf(campaign)
+	program := domain.ReferralProgramOf(campaign)
 	byEvent := program.ConversionEventType == wire.EventOfCustomEvent
 	if by, ok := rec.Replaced(); ok && by.Next != (coupon.ID{}) || rec.GoesOnFrom() != (coupon.ID{}) {
 		return nil // the code carries over to the updated order
@@ -52,7 +52,7 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 		ly.rewarding.Lock()
 		defer ly.rewarding.Unlock()
 		err := ly.retryOnConflict(ctx, c, func() error { return ly.rewardRedemption(ctx, c, campaign, program, g, rec) })
-		return cmp.Or(err, ly.offers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
+		return cmp.Or(err, ly.customers.AwaitViews(ctx)) // the next holder of the lock reads these rewards
 	case rec.Kind == shard.KindRollback && rec.Flags&shard.RecordEnd != 0:
 		return ly.retryOnConflict(ctx, c, func() error { return ly.revokeRewards(ctx, c, campaign, program, g, rec) })
 	}
@@ -63,14 +63,14 @@ func (ly *Loyalty) settleReferral(ctx context.Context, c *core.Call, campaign *c
 // merged IDs.
 func (ly *Loyalty) isFirstReferral(campaign *catalog.Campaign, rec *shard.Record) (bool, error) {
 	for _, person := range ly.core.ShardOf(rec.Customer.Slot).State.Persons(rec.Customer) {
-		page, err := ly.offers.Views.List(views.ListQuery{Kind: views.Referred, Project: campaign.Project, Campaign: campaign.Ordinal, Customer: person, Limit: 1})
+		page, err := ly.domain.Views.List(views.ListQuery{Kind: views.Referred, Project: campaign.Project, Campaign: campaign.Ordinal, Customer: person, Limit: 1})
 		if err != nil {
 			return false, err
 		}
 		for _, ref := range page.Refs {
 			var first shard.Record
-			if ok, err := offers.Record(ly.core.Shards[ref.Shard], ref.Seq, &first); !ok {
-				return false, offers.HistoryError((&core.Call{}), err)
+			if ok, err := domain.Record(ly.core.Shards[ref.Shard], ref.Seq, &first); !ok {
+				return false, domain.HistoryError((&core.Call{}), err)
 			}
 			if first.Stamp < rec.Stamp || first.Stamp == rec.Stamp && first.Seq < rec.Seq {
 				return false, nil
@@ -88,7 +88,7 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 		return err
 	}
 	var back shard.Record
-	if returned, err := offers.NewestRollback(g, rec, &back); err != nil || o != nil && returned && back.Flags&shard.RecordEnd != 0 {
+	if returned, err := domain.NewestRollback(g, rec, &back); err != nil || o != nil && returned && back.Flags&shard.RecordEnd != 0 {
 		return err // the order was placed again
 	}
 	if o != nil { // an older node accepts several referral codes on one order
@@ -97,7 +97,7 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 			return err
 		}
 	}
-	name := ly.offers.RedemptionID(rec.ID)
+	name := ly.domain.RedemptionID(rec.ID)
 	if err := ly.rewardReferrer(ctx, c, program, shard.CodePlace{Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, name); err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (ly *Loyalty) rewardRedemption(ctx context.Context, c *core.Call, campaign 
 	if entry.Stands = o.due(entry); entry.Stands == 0 {
 		return nil
 	}
-	ends := ly.offers.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, rec.Stamp)
+	ends := ly.domain.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, rec.Stamp)
 	return ly.changeEarned(ctx, c, o, &ruleEarnings{card: *card, until: ends}, entry.Stands, entry)
 }
 
@@ -138,7 +138,7 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 	if l.View.Holder == (coupon.ID{}) {
 		return nil
 	}
-	_, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.offers.CustomerID(l.View.Holder)},
+	_, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(l.View.Holder)},
 		Campaign: &wire.PublishedCampaign{ID: program.ReferrerReward.Campaign}, SourceID: name, Channel: referralChannel})
 	if err != nil {
 		return err
@@ -156,36 +156,36 @@ func (ly *Loyalty) creditReferee(ctx context.Context, c *core.Call, program *wir
 	if err != nil {
 		return err
 	}
-	_, err = ly.offers.ChangeBalance(ctx, *c, ly.offers.VoucherID(card.Slot, card.Ordinal), &wire.BalanceChange{Amount: reward.Amount, SourceID: name, Reason: "referral"})
+	_, err = ly.vouchers.ChangeBalance(ctx, *c, ly.domain.VoucherID(card.Slot, card.Ordinal), &wire.BalanceChange{Amount: reward.Amount, SourceID: name, Reason: "referral"})
 	return err
 }
 
 // cardOfReferee returns the customer's card in the reward campaign, assigning one if needed.
 func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire.RefereeReward, customer coupon.ID) (*shard.CodeView, error) {
 	v := ly.core.Catalog.View()
-	p := offers.ProjectOf(c, v)
+	p := domain.ProjectOf(c, v)
 	campaign, ok := v.CampaignByRef(p.Ordinal, reward.Parent.ID)
 	if !ok {
 		return nil, core.Missing(c, "campaign", reward.Parent.ID)
 	}
 	for _, person := range ly.core.ShardOf(customer.Slot).State.Persons(customer) {
-		page, err := ly.offers.Views.Codes(views.CodeQuery{Project: p.Ordinal, Campaign: campaign.Ordinal, Holder: person, Limit: offers.LedgerScanMax})
+		page, err := ly.domain.Views.Codes(views.CodeQuery{Project: p.Ordinal, Campaign: campaign.Ordinal, Holder: person, Limit: domain.LedgerScanMax})
 		if err != nil {
 			return nil, err
 		}
 		for _, ref := range page.Codes {
 			l := new(shard.Look)
-			if ly.offers.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && !l.View.Disabled && l.Now < l.View.Until {
+			if ly.domain.LookupRef(p, ref, l); l.View.Found && !l.View.Deleted && !l.View.Disabled && l.Now < l.View.Until {
 				return &l.View, nil
 			}
 		}
 	}
-	given, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.offers.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: campaign.ID},
+	given, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: campaign.ID},
 		JoinOnce: true, Channel: referralChannel})
 	if err != nil {
 		return nil, err
 	}
-	_, l, err := ly.offers.FindCode(ctx, c, given.VouchersID[0])
+	_, l, err := ly.domain.FindCode(ctx, c, given.VouchersID[0])
 	if err != nil {
 		return nil, err
 	}
@@ -242,7 +242,7 @@ func (ly *Loyalty) settleReferrers(ctx context.Context, c *core.Call, o *earning
 	}
 	v := ly.core.Catalog.View()
 	return o.EachCode(func(red *shard.Record, _ int64, used bool) error {
-		program := offers.ReferralProgramOf(v.Campaign(red.Campaign))
+		program := domain.ReferralProgramOf(v.Campaign(red.Campaign))
 		if program == nil || program.ReferrerReward == nil {
 			return nil
 		}
@@ -258,10 +258,10 @@ func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, p
 		red, err = ly.original(red)
 	}
 	if err != nil {
-		return offers.HistoryError(c, err)
+		return domain.HistoryError(c, err)
 	}
 	campaign := program.ReferrerReward.Campaign
-	if err := ly.setRewardEnabled(ctx, c, campaign, ly.offers.RedemptionID(red.ID), on); err != nil {
+	if err := ly.setRewardEnabled(ctx, c, campaign, ly.domain.RedemptionID(red.ID), on); err != nil {
 		return err
 	}
 	return ly.settleReferrerDebt(ctx, c, campaign, red, !on)
@@ -270,14 +270,14 @@ func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, p
 // setRewardEnabled enables or disables the reward published for a redemption, if any.
 func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign, redemption string, on bool) error {
 	for _, g := range ly.core.Shards { // source IDs are per shard
-		n := handout.Request{Service: ly.handout, C: c, Project: offers.ProjectOf(c, ly.core.Catalog.View()), Group: g}
+		n := handout.Request{Service: ly.handout, Call: c, Project: domain.ProjectOf(c, ly.core.Catalog.View()), Group: g}
 		id, ok := g.State.PublicationNamed(n.Source(campaign, redemption))
 		if !ok {
 			continue
 		}
 		var rec shard.Record
-		if ok, err := offers.Event(g, id, &rec); !ok {
-			return offers.HistoryError(c, err)
+		if ok, err := domain.Event(g, id, &rec); !ok {
+			return domain.HistoryError(c, err)
 		}
 		for _, code := range shard.Published(nil, &rec) {
 			var l shard.Look
@@ -285,7 +285,7 @@ func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign,
 			if !l.View.Found || l.View.Disabled != on {
 				continue
 			}
-			if _, err := ly.offers.SetVoucherEnabled(ctx, *c, ly.offers.VoucherID(code.Slot, code.Ordinal), on); err != nil {
+			if _, err := ly.vouchers.SetVoucherEnabled(ctx, *c, ly.domain.VoucherID(code.Slot, code.Ordinal), on); err != nil {
 				return err
 			}
 		}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,18 +17,18 @@ func (w *world) settleAll() {
 	w.Helper()
 	ctx := w.Context()
 	for range 2 {
-		w.OK(w.Offers.AwaitViews(ctx))
+		w.OK(w.Customers.AwaitViews(ctx))
 		for _, c := range referralPrograms(w.Core.Catalog.View()) {
 			if d, ok := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, referralKind.Kind, c.ID); ok {
 				w.OK(w.Core.DeleteDocument(ctx, &w.Call, referralKind, d.ID))
 			}
 			w.OK(w.loyalty.settleReferrals(ctx, c))
 		}
-		w.OK(w.Offers.AwaitViews(ctx))
+		w.OK(w.Customers.AwaitViews(ctx))
 		var run earningsRun
 		w.OK(w.loyalty.settleOrders(ctx, &run))
 	}
-	w.OK(w.Offers.AwaitViews(ctx))
+	w.OK(w.Customers.AwaitViews(ctx))
 }
 
 // rewards compares what both sides have of a referral: Ann's codes by their status, and the balance
@@ -37,7 +37,7 @@ func (w *world) rewards(friend, referrer string, credits ...int64) {
 	w.Helper()
 	w.settleAll()
 	have := []string{}
-	held, err := w.handout.Redeemables(w.Context(), w.Call, "ann", handout.WalletQuery{Page: offers.Page{Order: "created_at"}, Campaign: "Thanks"})
+	held, err := w.handout.Redeemables(w.Context(), w.Call, "ann", handout.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
 	w.OK(err)
 	for _, r := range held.Data {
 		have = append(have, r.Redeemable.Status)
@@ -72,10 +72,10 @@ func TestReferralsRewardBothSides(t *testing.T) {
 	const order = `,"customer":{"source_id":%q},"order":{%s"items":[{"product_id":"mug","quantity":4,"price":1000}]}`
 	bobs := w.Redeem(code, fmt.Sprintf(order, "bob", ""))
 	w.rewards("bob", "[ACTIVE]", 500)
-	_, err := w.Offers.Return(ctx, w.Call, bobs.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
+	_, err := w.Orders.Return(ctx, w.Call, bobs.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug"}}})
 	w.OK(err)
 	w.rewards("bob", "[ACTIVE]", 400)
-	_, err = w.Offers.Return(ctx, w.Call, bobs.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug", Quantity: wire.Some[int64](3)}}})
+	_, err = w.Orders.Return(ctx, w.Call, bobs.ID, &wire.ReturnRequest{Items: []wire.ReturnItem{{ProductID: "mug", Quantity: wire.Some[int64](3)}}})
 	w.OK(err)
 	w.rewards("bob", "[DISABLED]", 100)
 
@@ -89,13 +89,13 @@ func TestReferralsRewardBothSides(t *testing.T) {
 	w.rewards("cat", "[DISABLED DISABLED]", 100)
 	sold("PAID")
 	w.rewards("cat", "[DISABLED ACTIVE]", 500)
-	_, err = w.Offers.Rollback(ctx, w.Call, cats.ID, &wire.RollbackRequest{})
+	_, err = w.Orders.Rollback(ctx, w.Call, cats.ID, &wire.RollbackRequest{})
 	w.OK(err)
 	w.rewards("cat", "[DISABLED DISABLED]", 100)
 
 	plain := w.Redeem(code, `,"customer":{"source_id":"dan"}`) // without an order
 	w.rewards("dan", "[DISABLED DISABLED ACTIVE]", 500)
-	_, err = w.Offers.Rollback(ctx, w.Call, plain.ID, &wire.RollbackRequest{})
+	_, err = w.Orders.Rollback(ctx, w.Call, plain.ID, &wire.RollbackRequest{})
 	w.OK(err)
 	w.rewards("dan", "[DISABLED DISABLED DISABLED]", 100)
 }
@@ -107,13 +107,13 @@ func TestReferralHolders(t *testing.T) {
 	code := w.referral("")
 	w.Advance(time.Millisecond)
 	w.Redeem(code, `,"customer":{"source_id":"bob"},"order":{"amount":1000}`)
-	holders := func(p offers.Page, want string) (last wire.ReferralHolder) {
+	holders := func(p lists.Page, want string) (last wire.ReferralHolder) {
 		t.Helper()
 		list, err := w.loyalty.ReferralHolders(ctx, w.Call, "Friends", code, p)
 		w.OK(err)
 		got := []string{}
 		for _, h := range list.Data {
-			customer, err := w.Offers.Customer(ctx, w.Call, h.CustomerID)
+			customer, err := w.Customers.Customer(ctx, w.Call, h.CustomerID)
 			w.OK(err)
 			got, last = append(got, h.HolderRole+" "+customer.SourceID), h
 		}
@@ -123,13 +123,13 @@ func TestReferralHolders(t *testing.T) {
 		return last
 	}
 	w.Advance(time.Millisecond)
-	holders(offers.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob]")
+	holders(lists.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob]")
 	add := func(body string) (*wire.ReferralHoldersAdded, error) {
 		return w.loyalty.AddReferees(ctx, w.Call, "", code, basetest.Decode[wire.ReferralHoldersAdd](t, body))
 	}
 	_, err := add(`{"holders":[{"source_id":"dan"},{"source_id":"ann"}]}`)
 	w.Wants(err, wire.KeyReferrerNotPermittedToRedeem)
-	_, err = w.Offers.Customer(ctx, w.Call, "dan") // all or none
+	_, err = w.Customers.Customer(ctx, w.Call, "dan") // all or none
 	w.Wants(err, wire.KeyNotFound)
 	var dan wire.ReferralHolder
 	for range 2 {
@@ -141,12 +141,12 @@ func TestReferralHolders(t *testing.T) {
 	}
 	w.OK(w.loyalty.RemoveReferee(ctx, w.Call, "Friends", code, dan.ID))
 	w.Wants(w.loyalty.RemoveReferee(ctx, w.Call, "", code, dan.ID), wire.KeyNotFound)
-	holders(offers.Page{Filters: `{"holder_role":{"conditions":{"$is":["REFEREE"]}}}`, Order: "-created_at", Limit: 1}, "[REFEREE cat]")
-	bob := holders(offers.Page{Order: "created_at", Limit: 2}, "[REFERRER ann REFEREE bob]")
+	holders(lists.Page{Filters: `{"holder_role":{"conditions":{"$is":["REFEREE"]}}}`, Order: "-created_at", Limit: 1}, "[REFEREE cat]")
+	bob := holders(lists.Page{Order: "created_at", Limit: 2}, "[REFERRER ann REFEREE bob]")
 	w.Wants(w.loyalty.RemoveReferee(ctx, w.Call, "", code, bob.ID), wire.KeyInvalidPayload)
-	holders(offers.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob REFEREE cat]")
+	holders(lists.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob REFEREE cat]")
 	w.Create("PLAIN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
-	_, err = w.loyalty.ReferralHolders(ctx, w.Call, "", "PLAIN", offers.Page{})
+	_, err = w.loyalty.ReferralHolders(ctx, w.Call, "", "PLAIN", lists.Page{})
 	w.Wants(err, wire.KeyNotFound)
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -55,7 +55,7 @@ func (ly *Loyalty) runReferrals(ctx context.Context) {
 func referralPrograms(v catalog.View) (all []*catalog.Campaign) {
 	for _, p := range v.Projects() {
 		v.ListCampaigns(catalog.Query[catalog.Campaign]{Project: p.Ordinal, Match: func(c *catalog.Campaign) bool {
-			if program := offers.ReferralProgramOf(c); program != nil && (program.ReferrerReward != nil || program.RefereeReward != nil) {
+			if program := domain.ReferralProgramOf(c); program != nil && (program.ReferrerReward != nil || program.RefereeReward != nil) {
 				all = append(all, c)
 			}
 			return false // bypass the page limit
@@ -83,7 +83,7 @@ func (ly *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campai
 		}
 		q := views.ListQuery{Kind: views.Referrals, Project: campaign.Project, Campaign: campaign.Ordinal, Limit: referralBatchSize}
 		q.After, _ = views.ParsePosition(at.After)
-		page, err := ly.offers.Views.List(q)
+		page, err := ly.domain.Views.List(q)
 		if err != nil || len(page.Refs) == 0 {
 			return err
 		}
@@ -91,14 +91,14 @@ func (ly *Loyalty) settleReferrals(ctx context.Context, campaign *catalog.Campai
 		for _, ref := range page.Refs {
 			g := ly.core.Shards[ref.Shard]
 			var rec shard.Record
-			if ok, err := offers.Record(g, ref.Seq, &rec); !ok {
-				return offers.HistoryError(&c, err)
+			if ok, err := domain.Record(g, ref.Seq, &rec); !ok {
+				return domain.HistoryError(&c, err)
 			}
 			if len(ly.core.Shards) > 1 && rec.Stamp >= page.AsOf {
 				break // another shard may have earlier records
 			}
 			settled++
-			if err := ly.settleReferral(ctx, &c, campaign, g, &rec); err != nil && !offers.IsPermanentError(err) {
+			if err := ly.settleReferral(ctx, &c, campaign, g, &rec); err != nil && !domain.IsPermanentError(err) {
 				return err
 			} else if err != nil {
 				ly.core.Log.Warn("failed to issue a referral reward", "record", rec.Seq, "error", err)

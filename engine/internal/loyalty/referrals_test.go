@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,12 +39,12 @@ func TestReferrals(t *testing.T) {
 	w.OK(err)
 	rewards := func(want string) {
 		t.Helper()
-		w.OK(w.Offers.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
+		w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
 		for _, c := range referralPrograms(w.Core.Catalog.View()) {
 			w.OK(w.loyalty.settleReferrals(ctx, c))
 		}
-		w.OK(w.Offers.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
-		got, err := w.handout.Redeemables(ctx, w.Call, "ann", handout.WalletQuery{Page: offers.Page{Order: "created_at"}, Campaign: "Thanks"})
+		w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
+		got, err := w.handout.Redeemables(ctx, w.Call, "ann", handout.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
 		w.OK(err)
 		var have []string
 		for _, r := range got.Data {
@@ -62,7 +62,7 @@ func TestReferrals(t *testing.T) {
 	w.reopen()
 	rewards("[ACTIVE ACTIVE]")
 
-	_, err = w.Offers.Rollback(ctx, w.Call, first.ID, &wire.RollbackRequest{})
+	_, err = w.Orders.Rollback(ctx, w.Call, first.ID, &wire.RollbackRequest{})
 	w.OK(err)
 	rewards("[DISABLED ACTIVE]")
 	rewards("[DISABLED ACTIVE]")
@@ -74,7 +74,7 @@ func TestInvalidReferralPrograms(t *testing.T) {
 	w.TenPercent("Fixed", "", "")
 	f := func(more, voucher, key string) {
 		t.Helper()
-		_, err := w.Offers.CreateCampaign(context.Background(), w.Call, basetest.Decode[wire.CampaignCreate](t, `{"name":"R"`+more+`,"voucher":`+voucher+`}`))
+		_, err := w.Campaigns.CreateCampaign(context.Background(), w.Call, basetest.Decode[wire.CampaignCreate](t, `{"name":"R"`+more+`,"voucher":`+voucher+`}`))
 		w.Wants(err, key)
 	}
 	const discount = `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`

@@ -7,7 +7,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +24,7 @@ func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewa
 	if err := ly.mayPayWithPoints(ctx, &c, req); err != nil {
 		return nil, err
 	}
-	text, err := ly.rewardBody(&c, &offers.RewardContent{}, req)
+	text, err := ly.rewardBody(&c, &domain.RewardContent{}, req)
 	if err != nil {
 		return nil, err
 	}
@@ -31,7 +32,7 @@ func (ly *Loyalty) CreateReward(ctx context.Context, c core.Call, req *wire.Rewa
 	if err != nil {
 		return nil, err
 	}
-	return ly.offers.RenderReward(ly.core.Catalog.View(), d), nil
+	return ly.domain.RenderReward(ly.core.Catalog.View(), d), nil
 }
 
 // UpdateReward updates the given fields of a reward.
@@ -41,16 +42,16 @@ func (ly *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req
 	}
 	plain := *req // exclude the base version from the idempotency check
 	plain.Copied = wire.Copied{}
-	var saved *offers.Edit
+	var saved *domain.Edit
 	d, err := ly.core.EditDocument(ctx, &c, rewardKind, id, &plain, func(old *catalog.Document) (string, json.RawMessage, error) {
-		var now offers.RewardContent
-		if err := offers.ReadContent(old.Body, &now); err != nil {
+		var now domain.RewardContent
+		if err := domain.ReadContent(old.Body, &now); err != nil {
 			return "", nil, core.AsWire(&c, err)
 		}
-		saved = &offers.Edit{Kind: rewardKind.Name, ID: old.ID, Updated: offers.ChangedAt(old), Was: [...]any{now.Campaign, now.Product, now.SKU, now.Coin}}
+		saved = &domain.Edit{Kind: rewardKind.Name, ID: old.ID, Updated: domain.ChangedAt(old), Was: [...]any{now.Campaign, now.Product, now.SKU, now.Coin}}
 		text, err := ly.rewardBody(&c, &now, req)
 		if err == nil {
-			err = ly.offers.CheckStaleCopy(&c, saved, &req.Copied, [...]any{now.Campaign, now.Product, now.SKU, now.Coin})
+			err = ly.domain.CheckStaleCopy(&c, saved, &req.Copied, [...]any{now.Campaign, now.Product, now.SKU, now.Coin})
 		}
 		return "", text, err
 	})
@@ -58,13 +59,13 @@ func (ly *Loyalty) UpdateReward(ctx context.Context, c core.Call, id string, req
 		return nil, err
 	}
 	if saved != nil {
-		ly.offers.RecentEdits.Record(&c, saved, offers.ChangedAt(d))
+		ly.domain.RecentEdits.Record(&c, saved, domain.ChangedAt(d))
 	}
-	return ly.offers.RenderReward(ly.core.Catalog.View(), d), nil
+	return ly.domain.RenderReward(ly.core.Catalog.View(), d), nil
 }
 
 // rewardBody applies req to a reward, then validates and encodes it.
-func (ly *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.RewardPut) (json.RawMessage, error) {
+func (ly *Loyalty) rewardBody(c *core.Call, r *domain.RewardContent, req *wire.RewardPut) (json.RawMessage, error) {
 	if req.Name != "" {
 		r.Name = req.Name
 	}
@@ -87,11 +88,11 @@ func (ly *Loyalty) rewardBody(c *core.Call, r *offers.RewardContent, req *wire.R
 		return nil, err
 	}
 	text, err := json.Marshal(r)
-	return text, offers.WireError(c, err)
+	return text, domain.WireError(c, err)
 }
 
 // setRewardTarget sets a reward's campaign, product or exchange rate.
-func (ly *Loyalty) setRewardTarget(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
+func (ly *Loyalty) setRewardTarget(c *core.Call, r *domain.RewardContent, q *wire.RewardParameters) error {
 	v := ly.core.Catalog.View()
 	r.Campaign, r.Product, r.SKU, r.Coin = "", "", "", nil
 	if paysWithPoints(q) {
@@ -105,13 +106,13 @@ func (ly *Loyalty) setRewardTarget(c *core.Call, r *offers.RewardContent, q *wir
 		switch {
 		case !ok:
 			return core.MissingRef(c, "campaign", q.Campaign.ID, "parameters.campaign.id")
-		case given.Type != wire.CampaignAutoUpdate || len(given.Referral) > 0 || offers.IsPromotion(given):
+		case given.Type != wire.CampaignAutoUpdate || len(given.Referral) > 0 || domain.IsPromotion(given):
 			return core.Field(c, wire.KeyInvalidPayload, "parameters.campaign.id", "must be a voucher campaign of type AUTO_UPDATE, so that a code is always available")
 		}
 		r.Campaign = given.ID
 	}
 	if q.Product != nil {
-		found := ly.offers.FindProduct(v, c.Caller.Project, q.Product.ID, q.Product.SKUID, "", "")
+		found := ly.domain.FindProduct(v, c.Caller.Project, q.Product.ID, q.Product.SKUID, "", "")
 		if found.Product == nil && found.Sku == nil {
 			return core.MissingRef(c, "product", q.Product.ID, "parameters.product.id")
 		}
@@ -131,12 +132,12 @@ func (ly *Loyalty) Reward(ctx context.Context, c core.Call, id string) (*wire.Re
 	if err != nil {
 		return nil, err
 	}
-	return ly.offers.RenderReward(ly.core.Catalog.View(), d), nil
+	return ly.domain.RenderReward(ly.core.Catalog.View(), d), nil
 }
 
 // Rewards lists rewards.
-func (ly *Loyalty) Rewards(ctx context.Context, c core.Call, p offers.Page) (*wire.List[wire.Reward], error) {
-	return offers.ListDocuments(ctx, ly.offers, &c, rewardKind, p, wire.ListData, nil, func(v catalog.View, d *catalog.Document) wire.Reward { return *ly.offers.RenderReward(v, d) })
+func (ly *Loyalty) Rewards(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Reward], error) {
+	return lists.ListDocuments(ctx, ly.lists, &c, rewardKind, p, wire.ListData, nil, func(v catalog.View, d *catalog.Document) wire.Reward { return *ly.domain.RenderReward(v, d) })
 }
 
 // DeleteReward deletes a reward and its assignments. Members keep redeemed rewards.
@@ -146,7 +147,7 @@ func (ly *Loyalty) DeleteReward(ctx context.Context, c core.Call, id string) err
 
 // AssignReward adds a reward to a program at a price in points.
 func (ly *Loyalty) AssignReward(ctx context.Context, c core.Call, program, reward string, req *wire.RewardAssign) (*wire.RewardAssignment, error) {
-	of, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	of, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +166,7 @@ func (ly *Loyalty) AssignReward(ctx context.Context, c core.Call, program, rewar
 		Program, Reward string
 		*wire.RewardAssign
 	}{of.ID, d.ID, req}
-	made, err := ly.core.CreateDocument(ctx, &c, assignKind, input, &catalog.PutDocument{Key: offers.AssignmentKey(d.ID, of.ID), Parent: d.Ordinal, Campaign: of.Ordinal, Body: text})
+	made, err := ly.core.CreateDocument(ctx, &c, assignKind, input, &catalog.PutDocument{Key: domain.AssignmentKey(d.ID, of.ID), Parent: d.Ordinal, Campaign: of.Ordinal, Body: text})
 	if err != nil {
 		return nil, err
 	}
@@ -183,8 +184,8 @@ func (ly *Loyalty) priceOf(c *core.Call, reward *catalog.Document, req *wire.Rew
 	case !pays && (points < 1 || coupon.CheckAmount(points) != nil):
 		return nil, core.Field(c, wire.KeyInvalidPayload, "parameters.loyalty.points", "is required and must be at least 1: the cost of the reward")
 	}
-	text, err := json.Marshal(&offers.RewardContent{Points: points})
-	return text, offers.WireError(c, err)
+	text, err := json.Marshal(&domain.RewardContent{Points: points})
+	return text, domain.WireError(c, err)
 }
 
 // UpdateAssignment changes a reward's price. within identifies the program or the reward.
@@ -238,9 +239,9 @@ func (ly *Loyalty) AssignedReward(ctx context.Context, c core.Call, program, id 
 }
 
 // Assignments lists the assignments of a program or reward.
-func (ly *Loyalty) Assignments(ctx context.Context, c core.Call, within string, p offers.Page) (*wire.List[wire.RewardAssignment], error) {
+func (ly *Loyalty) Assignments(ctx context.Context, c core.Call, within string, p lists.Page) (*wire.List[wire.RewardAssignment], error) {
 	v := ly.core.Catalog.View()
-	return offers.ListDocuments(ctx, ly.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return ly.isWithin(v, d, within) },
+	return lists.ListDocuments(ctx, ly.lists, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return ly.isWithin(v, d, within) },
 		func(v catalog.View, d *catalog.Document) wire.RewardAssignment { return *ly.renderAssignment(v, d) })
 }
 
@@ -253,8 +254,8 @@ func (ly *Loyalty) DeleteAssignment(ctx context.Context, c core.Call, within, id
 }
 
 func (ly *Loyalty) renderAssignment(v catalog.View, d *catalog.Document) *wire.RewardAssignment {
-	out := &wire.RewardAssignment{ID: d.ID, RelatedObjectType: wire.ObjectCampaign, CreatedAt: wire.Time(d.Created), UpdatedAt: offers.ChangedAt(d), Object: "reward_assignment"}
-	if r, ok := ly.offers.Rewards.Of(d); ok && r.Points > 0 {
+	out := &wire.RewardAssignment{ID: d.ID, RelatedObjectType: wire.ObjectCampaign, CreatedAt: wire.Time(d.Created), UpdatedAt: domain.ChangedAt(d), Object: "reward_assignment"}
+	if r, ok := ly.domain.Rewards.Of(d); ok && r.Points > 0 {
 		out.Parameters.Loyalty.Points = wire.Some(r.Points)
 	}
 	if reward := v.Document(d.Parent); reward != nil {
@@ -267,12 +268,12 @@ func (ly *Loyalty) renderAssignment(v catalog.View, d *catalog.Document) *wire.R
 }
 
 // MemberRewards lists the rewards available to a member, optionally only the affordable ones.
-func (ly *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string, affordable bool, p offers.Page) (*wire.List[wire.MemberReward], error) {
-	l, err := ly.offers.FindMember(ctx, &c, "", member)
+func (ly *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string, affordable bool, p lists.Page) (*wire.List[wire.MemberReward], error) {
+	l, err := ly.vouchers.FindMember(ctx, &c, "", member)
 	if err != nil {
 		return nil, err
 	}
-	has, err := ly.offers.PooledPoints(ctx, &c, &l.View)
+	has, err := ly.redemption.PooledPoints(ctx, &c, &l.View)
 	if err != nil {
 		return nil, err
 	}
@@ -281,8 +282,8 @@ func (ly *Loyalty) MemberRewards(ctx context.Context, c core.Call, member string
 		return nil, err
 	}
 	v := ly.core.Catalog.View()
-	return offers.ListDocuments(ctx, ly.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool {
-		r, ok := ly.offers.Rewards.Of(d)
+	return lists.ListDocuments(ctx, ly.lists, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool {
+		r, ok := ly.domain.Rewards.Of(d)
 		return ok && d.Campaign == l.View.Campaign && (!affordable || max(tier.Costs(v, d, r.Points), 1) <= has)
 	}, func(v catalog.View, d *catalog.Document) wire.MemberReward {
 		return ly.renderTierReward(v, tier, d, "loyalty_reward")

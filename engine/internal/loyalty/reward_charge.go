@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -27,12 +27,12 @@ type charge struct {
 // readCharge reads what a card was charged under a source ID since the record that caused it.
 func (ly *Loyalty) readCharge(ctx context.Context, card *shard.CodeView, cause *shard.Record, source, reason string) (*charge, error) {
 	ch := &charge{card: card, cause: cause.ID, source: source, reason: reason, seen: ly.core.ShardOf(card.Slot).State.LastSeq()}
-	if err := ly.offers.AwaitViews(ctx); err != nil {
+	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
-	return ch, ly.offers.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *shard.Record) bool {
+	return ch, ly.domain.EachRecordOf(card, views.ListQuery{Kind: views.Transactions, From: cause.Stamp}, func(rec *shard.Record) bool {
 		if rec.Kind == shard.KindBalance && string(shard.DetailOf(rec.Details, shard.TagSource)) == source {
-			ch.charged -= offers.NetCredit(rec)
+			ch.charged -= domain.NetCredit(rec)
 		}
 		return true
 	})
@@ -57,7 +57,7 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 		q.Debt, err = ly.debit(ctx, c, card, -q.Amount, &q)
 	} else {
 		reason = "the charge for a revoked reward was refunded"
-		q.Until = ly.offers.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, ly.core.Clock.UnixMilli())
+		q.Until = ly.domain.EarnedPointsExpiry(ly.core.Catalog.View().Campaign(card.Campaign), nil, ly.core.Clock.UnixMilli())
 	}
 	if err != nil || q.Amount == 0 && q.Debt == 0 {
 		return err
@@ -67,7 +67,7 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 	// With this tag the shard rejects the entry if another was written since ch.seen.
 	q.Details = shard.AppendEarned(q.Details, &shard.Earned{Cause: ch.cause})
 	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
-	reply, err := ly.offers.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
+	reply, err := ly.domain.ProposeChange(ctx, c, ly.core.ShardOf(card.Slot), nil, func(index uint64) []byte {
 		return shard.AppendBalance(ly.commandSeen(c, shard.KindBalance, card.Slot, id, index, ch.seen), &q)
 	})
 	switch outcome := reply.Outcome; {
@@ -81,7 +81,7 @@ func (ly *Loyalty) writeCharge(ctx context.Context, c *core.Call, ch *charge) (e
 
 // rewardCode returns the code that was published under a name, or nil.
 func (ly *Loyalty) rewardCode(project uint32, campaign, name string) *shard.CodeView {
-	codes := ly.offers.RewardCodes(project, campaign, name)
+	codes := ly.render.RewardCodes(project, campaign, name)
 	if len(codes) == 0 {
 		return nil
 	}
@@ -95,7 +95,7 @@ func (ly *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err erro
 		return min(reward.Used, 1), 1, nil
 	}
 	var moved, balance int64
-	err = ly.offers.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *shard.Record) bool {
+	err = ly.domain.EachRecordOf(reward, views.ListQuery{Kind: views.Transactions}, func(rec *shard.Record) bool {
 		credit := rec.Gift
 		switch {
 		case rec.Kind == shard.KindCreate, rec.Kind == shard.KindImport, rec.IsPast():
@@ -115,12 +115,12 @@ func (ly *Loyalty) spentOf(reward *shard.CodeView) (spent, value int64, err erro
 // chargeForPointsReward charges the used share of a reward to the loyalty card that bought it, once
 // that redemption is rolled back.
 func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record) (*charge, error) {
-	campaign := ly.offers.RewardCampaign(ly.core.Catalog.View(), red)
+	campaign := ly.render.RewardCampaign(ly.core.Catalog.View(), red)
 	if campaign == "" {
 		return nil, nil
 	}
 	back, err := ly.finalRollback(red)
-	reward := ly.rewardCode(red.Project, campaign, ly.offers.RedemptionID(red.ID))
+	reward := ly.rewardCode(red.Project, campaign, ly.domain.RedemptionID(red.ID))
 	if back == nil || reward == nil {
 		return nil, err
 	}
@@ -140,7 +140,7 @@ func (ly *Loyalty) chargeForPointsReward(ctx context.Context, red *shard.Record)
 // chargeForReferrerCard charges a revoked reward card its whole value if any of it was spent. That
 // empties the card and leaves the spent part as debt.
 func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, reward *shard.CodeView, red *shard.Record, revoked bool) (*charge, error) {
-	ch, err := ly.readCharge(ctx, reward, red, ly.offers.VoucherID(reward.Slot, reward.Ordinal), "the referral was reversed")
+	ch, err := ly.readCharge(ctx, reward, red, ly.domain.VoucherID(reward.Slot, reward.Ordinal), "the referral was reversed")
 	if err != nil || !revoked {
 		return ch, err
 	}
@@ -153,7 +153,7 @@ func (ly *Loyalty) chargeForReferrerCard(ctx context.Context, c *core.Call, rewa
 		return nil, err
 	}
 	// An older leader would enable the card again without refunding the charge.
-	if recorded, err := ly.offers.RecordsDebt(ctx, c); !recorded {
+	if recorded, err := ly.domain.RecordsDebt(ctx, c); !recorded {
 		return nil, err
 	}
 	ch.due = ly.codeAt(reward.Project, reward.Slot, reward.Ordinal).Balance + spent
@@ -168,7 +168,7 @@ func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refer
 	if back == nil || !exists {
 		return nil, err
 	}
-	if err := ly.offers.AwaitViews(ctx); err != nil {
+	if err := ly.customers.AwaitViews(ctx); err != nil {
 		return nil, err
 	}
 	cards, err := ly.codesOf(red.Project, campaign.Ordinal, red.Customer)
@@ -176,7 +176,7 @@ func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refer
 		return nil, err
 	}
 	for _, card := range cards {
-		credit, err := ly.readCharge(ctx, card, red, ly.offers.RedemptionID(red.ID), "")
+		credit, err := ly.readCharge(ctx, card, red, ly.domain.RedemptionID(red.ID), "")
 		if err != nil {
 			return nil, err
 		}
@@ -195,7 +195,7 @@ func (ly *Loyalty) chargeForFriendCredit(ctx context.Context, reward *wire.Refer
 // finalRollback returns the rollback that left nothing of a redemption, or nil.
 func (ly *Loyalty) finalRollback(red *shard.Record) (*shard.Record, error) {
 	back := new(shard.Record)
-	if ok, err := offers.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, back); !ok || back.Flags&shard.RecordEnd == 0 {
+	if ok, err := domain.NewestRollback(ly.core.ShardOf(red.ID.Slot), red, back); !ok || back.Flags&shard.RecordEnd == 0 {
 		return nil, err
 	}
 	return back, nil
@@ -209,7 +209,7 @@ func (ly *Loyalty) rollbackID(back *shard.Record) string {
 // bought it, if any.
 func (ly *Loyalty) originOf(code *shard.CodeView) (channel string, red *shard.Record, err error) {
 	var name string
-	err = ly.offers.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *shard.Record) bool {
+	err = ly.domain.EachRecordOf(code, views.ListQuery{Kind: views.Publications}, func(rec *shard.Record) bool {
 		channel = string(shard.DetailOf(rec.Details, shard.TagChannel))
 		name = string(shard.DetailOf(rec.Details, shard.TagTracking))
 		return false
@@ -220,7 +220,7 @@ func (ly *Loyalty) originOf(code *shard.CodeView) (channel string, red *shard.Re
 	}
 	red = new(shard.Record)
 	// Clients can publish under any name, so it may not be a redemption of this project.
-	if ok, err := offers.Event(ly.core.ShardOf(id.Slot), id, red); !ok || red.Kind != shard.KindRedeem || red.Project != code.Project {
+	if ok, err := domain.Event(ly.core.ShardOf(id.Slot), id, red); !ok || red.Kind != shard.KindRedeem || red.Project != code.Project {
 		return channel, nil, err
 	}
 	return channel, red, nil

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +28,7 @@ func (ly *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire
 	if !paysWithPoints(req.Parameters) {
 		return nil
 	}
-	if err := ly.offers.MayEdit(ctx, c); err != nil {
+	if err := ly.domain.MayEdit(ctx, c); err != nil {
 		return err
 	}
 	if err := ly.core.VersionFor(ctx, coinSince); err != nil {
@@ -37,7 +37,7 @@ func (ly *Loyalty) mayPayWithPoints(ctx context.Context, c *core.Call, req *wire
 	return nil
 }
 
-func setCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) error {
+func setCoin(c *core.Call, r *domain.RewardContent, q *wire.RewardParameters) error {
 	worth, points := int64(q.Coin.ExchangeRatio.Value), q.Coin.PointsRatio.Or(1)
 	switch {
 	case q.Campaign != nil || q.Product != nil:
@@ -52,6 +52,6 @@ func setCoin(c *core.Call, r *offers.RewardContent, q *wire.RewardParameters) er
 }
 
 func (ly *Loyalty) isCoin(reward *catalog.Document) bool {
-	r, ok := ly.offers.Rewards.Of(reward)
+	r, ok := ly.domain.Rewards.Of(reward)
 	return ok && r.Coin != nil
 }

@@ -29,14 +29,14 @@ func (p *payer) pay(points int64, order string, others ...string) (*wire.RedeemR
 	for _, code := range others {
 		req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: code})
 	}
-	return out, p.Offers.Redeem(p.Context(), p.Keyed(fmt.Sprint("pay-", p.Keys.Add(1))), req, out)
+	return out, p.Redemption.Redeem(p.Context(), p.Keyed(fmt.Sprint("pay-", p.Keys.Add(1))), req, out)
 }
 
 // discounts compares what stands of all discounts of the club.
 func (p *payer) discounts(want int64) {
 	p.Helper()
-	p.OK(p.Offers.AwaitViews(p.Context()))
-	sums, err := p.Offers.CampaignSummary(p.Context(), p.Call, "club")
+	p.OK(p.Customers.AwaitViews(p.Context()))
+	sums, err := p.Reports.CampaignSummary(p.Context(), p.Call, "club")
 	if p.OK(err); sums.Redemptions.DiscountAmount != want {
 		p.Errorf("the club has taken off %d, want %d", sums.Redemptions.DiscountAmount, want)
 	}
@@ -50,7 +50,7 @@ func TestWhatPointsPay(t *testing.T) {
 		out, err := p.pay(points, `,"order":`+order)
 		p.OK(err)
 		item := &out.Redemptions[0]
-		read, err := p.Offers.Redemption(p.Context(), p.Call, item.ID)
+		read, err := p.Orders.Redemption(p.Context(), p.Call, item.ID)
 		if p.OK(err); item.Amount.Value != spent || out.Order.TotalAmount != left || read.Redemption.Order.TotalAmount != left {
 			t.Errorf("%s: %d points, %d to pay; want %d and %d", order, item.Amount.Value, out.Order.TotalAmount, spent, left)
 		}
@@ -89,7 +89,7 @@ func TestPointsPayAmongOtherCodes(t *testing.T) {
 	}
 	p.Ledger(p.card, 400)
 	p.Ledger("GIFT", 6000)
-	_, err = p.Offers.Rollback(p.Context(), p.Call, out.Parent.ID, new(wire.RollbackRequest))
+	_, err = p.Orders.Rollback(p.Context(), p.Call, out.Parent.ID, new(wire.RollbackRequest))
 	p.OK(err)
 	p.Ledger(p.card, 500)
 	p.discounts(0)
@@ -108,7 +108,7 @@ func TestPointsPayAmongOtherCodes(t *testing.T) {
 	_, err = p.pay(50, order)
 	p.Wants(err, wire.KeyIdempotencyKeyConflict)
 	p.Ledger(p.card, 400)
-	kept, err := p.Offers.Order(p.Context(), p.Call, "o-2")
+	kept, err := p.Orders.Order(p.Context(), p.Call, "o-2")
 	if p.OK(err); kept.TotalAmount != 0 || kept.Amount != 5000 {
 		t.Errorf("%+v", kept)
 	}
@@ -128,11 +128,11 @@ func TestPointsPaymentIsRefundedInFull(t *testing.T) {
 	out, err := p.pay(100, `,"order":{"source_id":"o-1","items":[{"product_id":"mug","price":2500,"quantity":2}]}`)
 	p.OK(err)
 	id := out.Redemptions[0].ID
-	_, err = p.Offers.Rollback(p.Context(), p.Call, id, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
+	_, err = p.Orders.Rollback(p.Context(), p.Call, id, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
 	p.Wants(err, wire.KeyNotSupported)
-	_, err = p.Offers.Return(p.Context(), p.Call, id, basetest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
+	_, err = p.Orders.Return(p.Context(), p.Call, id, basetest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
 	p.Wants(err, wire.KeyNotSupported)
-	p.Wants(p.Offers.ChangeOrder(p.Context(), p.Call, "o-1", basetest.Decode[wire.OrderChange](p, `{"order":{"amount":100}}`), new(wire.RedeemResponse)), wire.KeyNotSupported)
+	p.Wants(p.Redemption.ChangeOrder(p.Context(), p.Call, "o-1", basetest.Decode[wire.OrderChange](p, `{"order":{"amount":100}}`), new(wire.RedeemResponse)), wire.KeyNotSupported)
 	p.reopen()
 	p.Ledger(p.card, 400)
 	p.rollBack(id)
@@ -141,7 +141,7 @@ func TestPointsPaymentIsRefundedInFull(t *testing.T) {
 	// What she keeps is sold anew, and is an order like any other.
 	p.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	anew := p.Redeem("TEN", `,"order":{"source_id":"o-1","items":[{"product_id":"mug","price":2500}]}`)
-	back, err := p.Offers.Return(p.Context(), p.Call, anew.ID, basetest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
+	back, err := p.Orders.Return(p.Context(), p.Call, anew.ID, basetest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
 	if p.OK(err); back.Amount != 2250 {
 		t.Errorf("%+v", back)
 	}

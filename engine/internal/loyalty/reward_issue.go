@@ -7,8 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,15 +17,15 @@ const rewardChannel = "REWARD"
 
 // RedeemReward spends a member's points and issues the reward.
 func (ly *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, member string, req *wire.RedeemRequest) (*wire.Redemption, error) {
-	l, err := ly.offers.FindMember(ctx, &c, program, member)
+	l, err := ly.vouchers.FindMember(ctx, &c, program, member)
 	if err != nil {
 		return nil, err
 	}
 	if req.Customer == nil && l.View.Holder != (coupon.ID{}) {
-		req.Customer = &wire.Customer{ID: ly.offers.CustomerID(l.View.Holder)}
+		req.Customer = &wire.Customer{ID: ly.domain.CustomerID(l.View.Holder)}
 	}
 	var out wire.RedeemResponse
-	if err := ly.offers.Redeem(ctx, c, req, &out); err != nil {
+	if err := ly.redemption.Redeem(ctx, c, req, &out); err != nil {
 		return nil, err
 	}
 	redemption := &out.Redemptions[0]
@@ -35,8 +35,8 @@ func (ly *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, membe
 	}
 	g := ly.core.ShardOf(id.Slot)
 	var rec shard.Record
-	if ok, err := offers.Event(g, id, &rec); !ok {
-		return nil, offers.HistoryError(&c, err)
+	if ok, err := domain.Event(g, id, &rec); !ok {
+		return nil, domain.HistoryError(&c, err)
 	}
 	switch err := ly.issueReward(ctx, g, &rec); {
 	case isCodeUnavailable(err):
@@ -46,7 +46,7 @@ func (ly *Loyalty) RedeemReward(ctx context.Context, c core.Call, program, membe
 	case err != nil:
 		return nil, core.Fail(&c, wire.KeyOutcomeUnknown, "The points were deducted and the reward will be issued later: "+err.Error())
 	}
-	redemption.Reward = ly.offers.RewardOf(ly.core.Catalog.View(), &rec)
+	redemption.Reward = ly.render.RewardOf(ly.core.Catalog.View(), &rec)
 	return redemption, nil
 }
 
@@ -65,12 +65,12 @@ func (ly *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *sh
 		if rec.Flags&shard.RecordEnd == 0 {
 			return nil
 		}
-		if ok, err := offers.Event(g, rec.Ref, &red); !ok {
-			return offers.HistoryError((&core.Call{}), err)
+		if ok, err := domain.Event(g, rec.Ref, &red); !ok {
+			return domain.HistoryError((&core.Call{}), err)
 		}
-		if campaign := ly.offers.RewardCampaign(ly.core.Catalog.View(), &red); campaign != "" {
+		if campaign := ly.render.RewardCampaign(ly.core.Catalog.View(), &red); campaign != "" {
 			c := core.SystemCall(rec.Project)
-			if err := ly.setRewardEnabled(ctx, &c, campaign, ly.offers.RedemptionID(red.ID), false); err != nil {
+			if err := ly.setRewardEnabled(ctx, &c, campaign, ly.domain.RedemptionID(red.ID), false); err != nil {
 				return err
 			}
 			return ly.settleCharge(ctx, &c, func() (*charge, error) { return ly.chargeForPointsReward(ctx, &red) })
@@ -82,33 +82,33 @@ func (ly *Loyalty) settleReward(ctx context.Context, g *core.ShardGroup, rec *sh
 // isCodeUnavailable reports whether no code can be issued. That includes a disabled campaign, since
 // retrying would block all other orders.
 func isCodeUnavailable(err error) bool {
-	return offers.IsPermanentError(err) || core.IsKey(err, wire.KeyVoucherDisabled)
+	return domain.IsPermanentError(err) || core.IsKey(err, wire.KeyVoucherDisabled)
 }
 
 // issueReward publishes the purchased code, or refunds the points if none is available.
 func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *shard.Record) error {
-	campaign := ly.offers.RewardCampaign(ly.core.Catalog.View(), red)
+	campaign := ly.render.RewardCampaign(ly.core.Catalog.View(), red)
 	if campaign == "" {
 		return nil
 	}
 	var l shard.Look
 	g.State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, &l)
-	holder, id := l.View.Holder, ly.offers.RedemptionID(red.ID)
-	if len(ly.offers.RewardCodes(red.Project, campaign, id)) > 0 {
+	holder, id := l.View.Holder, ly.domain.RedemptionID(red.ID)
+	if len(ly.render.RewardCodes(red.Project, campaign, id)) > 0 {
 		return nil
 	}
 	var back shard.Record
-	if ok, err := offers.NewestRollback(g, red, &back); err != nil || ok && back.Flags&shard.RecordEnd != 0 {
+	if ok, err := domain.NewestRollback(g, red, &back); err != nil || ok && back.Flags&shard.RecordEnd != 0 {
 		return err // already refunded
 	}
 	c := core.SystemCall(red.Project)
-	_, err := ly.handout.PublishTo(ctx, &handout.Request{C: &c, Paid: true, Req: &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.offers.CustomerID(holder)},
+	_, err := ly.handout.PublishTo(ctx, &handout.Request{Call: &c, Paid: true, Req: &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(holder)},
 		Campaign: &wire.PublishedCampaign{ID: campaign}, SourceID: id, Channel: rewardChannel}})
 	if !isCodeUnavailable(err) {
 		return err
 	}
 	ly.core.Log.Warn("failed to issue a reward; refunding its points", "redemption", id, "error", err)
-	if _, back := ly.offers.Rollback(ctx, c, id, &wire.RollbackRequest{Reason: "the reward could not be given"}); back != nil && !core.IsKey(back, wire.KeyAlreadyRolledBack) {
+	if _, back := ly.orders.Rollback(ctx, c, id, &wire.RollbackRequest{Reason: "the reward could not be given"}); back != nil && !core.IsKey(back, wire.KeyAlreadyRolledBack) {
 		return back
 	}
 	return err

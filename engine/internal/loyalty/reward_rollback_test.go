@@ -18,7 +18,7 @@ func TestRewardPurchaseIsRolledBackWhole(t *testing.T) {
 		bought := w.Redeem(card, `,"customer":"ann","reward":{"id":"`+reward+`"}`)
 		w.settleAll()
 
-		_, err := w.Offers.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
+		_, err := w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
 		if format < catalog.Format4 {
 			w.OK(err)
 			w.wantCard(card, 99, 0)
@@ -26,7 +26,7 @@ func TestRewardPurchaseIsRolledBackWhole(t *testing.T) {
 		}
 		w.Wants(err, wire.KeyInvalidRollbackParams)
 		w.wantCard(card, 0, 0)
-		_, err = w.Offers.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
+		_, err = w.Orders.Rollback(t.Context(), w.Call, bought.ID, &wire.RollbackRequest{Amount: wire.Some[int64](100)})
 		w.OK(err)
 		w.settleAll()
 		w.wantCard(card, 100, 0)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,8 +38,8 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 				var run earningsRun
 				w.OK(w.loyalty.settleOrders(ctx, &run))
 			}
-			w.OK(w.Offers.AwaitViews(ctx))
-			held, err := w.handout.Redeemables(ctx, w.Call, "ann", handout.WalletQuery{Page: offers.Page{Order: "created_at"}, Campaign: "Thanks"})
+			w.OK(w.Customers.AwaitViews(ctx))
+			held, err := w.handout.Redeemables(ctx, w.Call, "ann", handout.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
 			w.OK(err)
 			got := ""
 			for _, r := range held.Data {
@@ -65,11 +65,11 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 		}
 		w.reopen()
 		rewards("ACTIVE ACTIVE ")
-		_, err = w.Offers.Rollback(ctx, w.Call, first.ID, &wire.RollbackRequest{})
+		_, err = w.Orders.Rollback(ctx, w.Call, first.ID, &wire.RollbackRequest{})
 		w.OK(err)
 		rewards("DISABLED ACTIVE ")
 
-		_, err = w.Offers.SetCampaignEnabled(ctx, w.Call, "Thanks", false)
+		_, err = w.Campaigns.SetCampaignEnabled(ctx, w.Call, "Thanks", false)
 		w.OK(err)
 		w.Declined(card, `,`+body, wire.KeyRedemptionRulesViolated)
 		if left := w.Voucher(card).LoyaltyCard.Balance.Value; left != 70 {
@@ -122,7 +122,7 @@ func TestRewardsThatCannotBeGiven(t *testing.T) {
 	_, err = w.loyalty.UpdateReward(ctx, w.Call, reward.ID, basetest.Decode[wire.RewardPut](t, `{"parameters":{"campaign":{"id":"`+many.ID+`"}}}`))
 	w.OK(err)
 	w.Redeem(card, `,"customer":{"source_id":"ann"},"reward":{"id":"`+reward.ID+`"}`)
-	_, err = w.Offers.SetCampaignEnabled(ctx, w.Call, "Many", false)
+	_, err = w.Campaigns.SetCampaignEnabled(ctx, w.Call, "Many", false)
 	w.OK(err)
 	var run earningsRun
 	w.OK(w.loyalty.settleOrders(ctx, &run))
@@ -131,7 +131,7 @@ func TestRewardsThatCannotBeGiven(t *testing.T) {
 	run.notedAt = time.Time{} // a minute later
 	w.OK(w.loyalty.settleOrders(ctx, &run))
 	for _, code := range []string{"FEW-A", "FEW-B"} {
-		w.OK(w.Offers.DeleteVoucher(ctx, w.Call, code))
+		w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, code))
 	}
 	var started earningsRun
 	w.OK(w.loyalty.settleOrders(ctx, &started))

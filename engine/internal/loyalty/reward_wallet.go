@@ -8,14 +8,14 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // WalletProgram returns a member's tier and currently available rewards for the customer portal.
 func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.CodeView) (*wire.WalletProgram, error) {
-	has, err := ly.offers.PooledPoints(ctx, c, card)
+	has, err := ly.redemption.PooledPoints(ctx, c, card)
 	if err != nil {
 		return nil, err
 	}
@@ -32,20 +32,20 @@ func (ly *Loyalty) WalletProgram(ctx context.Context, c *core.Call, card *shard.
 		if d.Kind != catalog.DocumentAssignment {
 			continue
 		}
-		price, ok := ly.offers.Rewards.Of(d)
-		reward, known := ly.offers.Rewards.Of(v.Document(d.Parent))
+		price, ok := ly.domain.Rewards.Of(d)
+		reward, known := ly.domain.Rewards.Of(v.Document(d.Parent))
 		if !ok || !known {
 			continue
 		}
 		if home, err := coupon.ParseCurrency(v.Project(card.Project).Currency); err == nil && reward.Coin != nil {
-			out.Pays = wire.Some(max(out.Pays.Value, offers.PointsValue(reward.Coin, home, has)))
+			out.Pays = wire.Some(max(out.Pays.Value, redemption.PointsValue(reward.Coin, home, has)))
 		}
 		given, exists := v.CampaignByRef(card.Project, reward.Campaign)
-		if price.Points == 0 || reward.Campaign != "" && (!exists || !offers.CanIssueRewards(given, ly.core.Clock.UnixMilli())) {
+		if price.Points == 0 || reward.Campaign != "" && (!exists || !redemption.CanIssueRewards(given, ly.core.Clock.UnixMilli())) {
 			continue
 		}
 		costs := tier.Costs(v, d, price.Points)
-		out.Rewards = append(out.Rewards, wire.WalletReward{Name: ly.offers.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
+		out.Rewards = append(out.Rewards, wire.WalletReward{Name: ly.domain.RenderReward(v, v.Document(d.Parent)).Name, Points: costs,
 			Missing: max(costs-has, 0), CampaignID: reward.Campaign, InTier: ladder.PriceAhead(v, d, price.Points, has)})
 	}
 	slices.SortStableFunc(out.Rewards, func(a, b wire.WalletReward) int { return cmp.Compare(a.Points, b.Points) })

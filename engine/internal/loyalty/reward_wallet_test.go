@@ -18,7 +18,7 @@ func TestPortalPricesUpcomingTier(t *testing.T) {
 	f := func(more int64, tier string, missing int64, want wire.WalletTierPrice) {
 		t.Helper()
 		w.give(card, more)
-		l, err := w.Offers.FindMember(w.Context(), &w.Call, "", card)
+		l, err := w.Vouchers.FindMember(w.Context(), &w.Call, "", card)
 		w.OK(err)
 		program, err := w.loyalty.WalletProgram(w.Context(), &w.Call, &l.View)
 		w.OK(err)

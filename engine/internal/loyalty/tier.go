@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,14 +30,14 @@ const (
 
 // CreateLoyaltyTiers adds tiers to a program, effective immediately.
 func (ly *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program string, req []wire.LoyaltyTierCreate) ([]wire.LoyaltyTier, error) {
-	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleUser)
+	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleUser)
 	if err != nil {
 		return nil, err
 	}
 	if len(req) == 0 {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "", "The body must list at least one tier")
 	}
-	contents := make([]*offers.LoyaltyTierContent, len(req))
+	contents := make([]*domain.LoyaltyTierContent, len(req))
 	for i := range req {
 		if contents[i], err = ly.tierContent(&c, found, "["+strconv.Itoa(i)+"].", &req[i]); err != nil {
 			return nil, err
@@ -69,8 +71,8 @@ func (ly *Loyalty) CreateLoyaltyTiers(ctx context.Context, c core.Call, program 
 }
 
 // tierContent validates one tier in isolation. at is its field path.
-func (ly *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string, req *wire.LoyaltyTierCreate) (t *offers.LoyaltyTierContent, err error) {
-	t = &offers.LoyaltyTierContent{Name: req.Name, Points: req.Points, Metadata: req.Metadata}
+func (ly *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at string, req *wire.LoyaltyTierCreate) (t *domain.LoyaltyTierContent, err error) {
+	t = &domain.LoyaltyTierContent{Name: req.Name, Points: req.Points, Metadata: req.Metadata}
 	switch from, set := req.Points.From.Get(); {
 	case req.Name == "":
 		return nil, core.Field(c, wire.KeyInvalidPayload, at+"name", "is required")
@@ -98,7 +100,7 @@ func (ly *Loyalty) tierContent(c *core.Call, program *catalog.Campaign, at strin
 // checkRewardID returns "" if id is a fixed-price reward or assignment of the program, otherwise the
 // reason.
 func (ly *Loyalty) checkRewardID(v catalog.View, program *catalog.Campaign, id string) string {
-	d, ok := v.DocumentByRef(program.Project, catalog.DocumentAssignment, offers.AssignmentKey(id, program.ID))
+	d, ok := v.DocumentByRef(program.Project, catalog.DocumentAssignment, domain.AssignmentKey(id, program.ID))
 	if !ok {
 		d, ok = v.DocumentByRef(program.Project, catalog.DocumentAssignment, id)
 		ok = ok && d.ID == id
@@ -140,9 +142,9 @@ func readMappings(c *core.Call, field string, input wire.Raw, checkID func(id st
 }
 
 // checkTierConflicts rejects excess tiers, duplicate names and overlapping ranges.
-func (ly *Loyalty) checkTierConflicts(c *core.Call, program *catalog.Campaign, fresh []*offers.LoyaltyTierContent) error {
-	var all []*offers.LoyaltyTierContent
-	for _, t := range ly.offers.LoyaltyTiersOf(ly.core.Catalog.View(), program.Ordinal) {
+func (ly *Loyalty) checkTierConflicts(c *core.Call, program *catalog.Campaign, fresh []*domain.LoyaltyTierContent) error {
+	var all []*domain.LoyaltyTierContent
+	for _, t := range ly.domain.LoyaltyTiersOf(ly.core.Catalog.View(), program.Ordinal) {
 		all = append(all, t.LoyaltyTierContent)
 	}
 	if len(all)+len(fresh) > tiersMax {
@@ -162,12 +164,12 @@ func (ly *Loyalty) checkTierConflicts(c *core.Call, program *catalog.Campaign, f
 	return nil
 }
 
-func (ly *Loyalty) findTier(ctx context.Context, c *core.Call, program, id, role string) (*offers.LoyaltyTier, error) {
-	found, err := ly.offers.FindProgram(ctx, c, program, role)
+func (ly *Loyalty) findTier(ctx context.Context, c *core.Call, program, id, role string) (*domain.LoyaltyTier, error) {
+	found, err := ly.vouchers.FindProgram(ctx, c, program, role)
 	if err != nil {
 		return nil, err
 	}
-	for _, t := range ly.offers.LoyaltyTiersOf(ly.core.Catalog.View(), found.Ordinal) {
+	for _, t := range ly.domain.LoyaltyTiersOf(ly.core.Catalog.View(), found.Ordinal) {
 		if t.ID == id {
 			return t, nil
 		}
@@ -186,12 +188,12 @@ func (ly *Loyalty) LoyaltyTier(ctx context.Context, c core.Call, program, id str
 }
 
 // LoyaltyTiers lists the tiers of a program.
-func (ly *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p offers.Page) (*wire.List[wire.LoyaltyTier], error) {
-	found, err := ly.offers.FindProgram(ctx, &c, program, core.RoleViewer)
+func (ly *Loyalty) LoyaltyTiers(ctx context.Context, c core.Call, program string, p lists.Page) (*wire.List[wire.LoyaltyTier], error) {
+	found, err := ly.vouchers.FindProgram(ctx, &c, program, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, ly.offers, &c, tierKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal }, ly.renderTier)
+	return lists.ListDocuments(ctx, ly.lists, &c, tierKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == found.Ordinal }, ly.renderTier)
 }
 
 // DeleteLoyaltyTier deletes a tier. Points already earned are unaffected.
@@ -199,19 +201,19 @@ func (ly *Loyalty) DeleteLoyaltyTier(ctx context.Context, c core.Call, program, 
 	if _, err := ly.findTier(ctx, &c, program, id, core.RoleUser); err != nil {
 		return err
 	}
-	if err := offers.MayIssueCards(&c, true); err != nil { // its members may earn more without it
+	if err := vouchers.MayIssueCards(&c, true); err != nil { // its members may earn more without it
 		return err
 	}
 	return ly.core.DeleteDocument(ctx, &c, tierKind, id)
 }
 
 func (ly *Loyalty) renderTier(v catalog.View, d *catalog.Document) wire.LoyaltyTier {
-	t, ok := ly.offers.LoyaltyTiers.Of(d)
+	t, ok := ly.domain.LoyaltyTiers.Of(d)
 	if !ok {
-		t = new(offers.LoyaltyTierContent)
+		t = new(domain.LoyaltyTierContent)
 	}
 	out := wire.LoyaltyTier{ID: d.ID, Name: t.Name, Points: t.Points, Config: wire.TierConfig{Points: t.Points}, EarningRules: renderMappings(t.EarningRules),
-		Rewards: renderMappings(t.Rewards), Metadata: offers.MetadataOr(t.Metadata), CreatedAt: wire.Time(d.Created), Object: "loyalty_tier"}
+		Rewards: renderMappings(t.Rewards), Metadata: domain.MetadataOr(t.Metadata), CreatedAt: wire.Time(d.Created), Object: "loyalty_tier"}
 	if program := v.Campaign(d.Campaign); program != nil {
 		out.CampaignID = program.ID
 	}
@@ -220,7 +222,7 @@ func (ly *Loyalty) renderTier(v catalog.View, d *catalog.Document) wire.LoyaltyT
 
 func renderMappings(mappings map[string]wire.TierMapping) wire.Raw {
 	if len(mappings) == 0 {
-		return offers.MetadataOr(nil)
+		return domain.MetadataOr(nil)
 	}
 	text, err := json.Marshal(mappings)
 	if err != nil {

@@ -5,27 +5,28 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // tierOf returns a card's tier now, or just before cause, reflecting all acknowledged writes. A nil
 // card has none.
-func (ly *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.LoyaltyTier, error) {
+func (ly *Loyalty) tierOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*domain.LoyaltyTier, error) {
 	ladder, err := ly.ladderOf(ctx, c, card, cause)
 	return ladder.After(0), err
 }
 
-func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*offers.Ladder, error) {
+func (ly *Loyalty) ladderOf(ctx context.Context, c *core.Call, card *shard.CodeView, cause *shard.Record) (*domain.Ladder, error) {
 	v := ly.core.Catalog.View()
-	if card == nil || len(ly.offers.LoyaltyTiersOf(v, card.Campaign)) == 0 {
+	if card == nil || len(ly.domain.LoyaltyTiersOf(v, card.Campaign)) == 0 {
 		return nil, nil
 	}
-	if err := ly.offers.AwaitViews(ctx); err != nil {
-		return nil, offers.ViewError(c, err)
+	if err := ly.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(c, err)
 	}
-	return ly.offers.LadderOf(c, v, card, cause)
+	return ly.domain.LadderOf(c, v, card, cause)
 }
 
 // applyTier applies the card's tier to a rule's points.
@@ -39,7 +40,7 @@ func (ly *Loyalty) applyTier(ctx context.Context, c *core.Call, card *shard.Code
 
 // MemberTiers lists the tier that a member is in, or none.
 func (ly *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) (*wire.List[wire.LoyaltyTier], error) {
-	l, err := ly.offers.FindMember(ctx, &c, "", member)
+	l, err := ly.vouchers.FindMember(ctx, &c, "", member)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +48,7 @@ func (ly *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) 
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.LoyaltyTier](wire.ListData)
+	out := lists.EmptyList[wire.LoyaltyTier](wire.ListData)
 	if tier != nil {
 		out.Data, out.Total = append(out.Data, ly.renderTier(ly.core.Catalog.View(), tier.Document)), 1
 	}
@@ -56,14 +57,14 @@ func (ly *Loyalty) MemberTiers(ctx context.Context, c core.Call, member string) 
 
 // TierEarningRules lists a program's earning rules as they apply in a tier. Proportional rules keep
 // their rate, since the multiplier applies to the result.
-func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.EarningRule], error) {
+func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, id string, p lists.Page) (*wire.List[wire.EarningRule], error) {
 	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, ly.offers, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
+	return lists.ListDocuments(ctx, ly.lists, &c, earningRuleKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
 		func(v catalog.View, d *catalog.Document) wire.EarningRule {
-			out := *ly.offers.RenderEarningRule(v, d)
+			out := *ly.domain.RenderEarningRule(v, d)
 			if m, ok := t.EarningRules[d.ID]; ok {
 				out.TierMapping = &m
 				if m.Type == wire.MappingCustom || out.Loyalty.Type == wire.EarnFixed {
@@ -75,20 +76,20 @@ func (ly *Loyalty) TierEarningRules(ctx context.Context, c core.Call, program, i
 }
 
 // TierRewards lists a program's rewards at a tier's prices.
-func (ly *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p offers.Page) (*wire.List[wire.MemberReward], error) {
+func (ly *Loyalty) TierRewards(ctx context.Context, c core.Call, program, id string, p lists.Page) (*wire.List[wire.MemberReward], error) {
 	t, err := ly.findTier(ctx, &c, program, id, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	return offers.ListDocuments(ctx, ly.offers, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
+	return lists.ListDocuments(ctx, ly.lists, &c, assignKind, p, wire.ListData, func(d *catalog.Document) bool { return d.Campaign == t.Campaign },
 		func(v catalog.View, d *catalog.Document) wire.MemberReward {
 			return ly.renderTierReward(v, t, d, "loyalty_tier_reward")
 		})
 }
 
 // renderTierReward shows a reward with its price in a tier.
-func (ly *Loyalty) renderTierReward(v catalog.View, t *offers.LoyaltyTier, assignment *catalog.Document, object string) wire.MemberReward {
-	out := wire.MemberReward{Reward: *ly.offers.RenderReward(v, v.Document(assignment.Parent)), Assignment: *ly.renderAssignment(v, assignment), Object: object}
+func (ly *Loyalty) renderTierReward(v catalog.View, t *domain.LoyaltyTier, assignment *catalog.Document, object string) wire.MemberReward {
+	out := wire.MemberReward{Reward: *ly.domain.RenderReward(v, v.Document(assignment.Parent)), Assignment: *ly.renderAssignment(v, assignment), Object: object}
 	price := &out.Assignment.Parameters.Loyalty.Points
 	price.Value = t.Costs(v, assignment, price.Value)
 	return out

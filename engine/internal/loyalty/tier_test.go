@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -92,9 +92,9 @@ func TestARewardCostsWhatItDoesInTheTier(t *testing.T) {
 	mug := w.priced(`"parameters":{"product":{"id":"`+w.Product(`{"source_id":"mug"}`).ID+`"}}`, `"parameters":{"loyalty":{"points":100}}`)
 	gold := w.silverAndGold(`,"rewards":{"` + mug + `":{"type":"MULTIPLY","multiplier":0.5}}`)[1]
 	w.give(card, 520)
-	own, err := w.loyalty.MemberRewards(w.Context(), w.Call, card, true, offers.Page{})
+	own, err := w.loyalty.MemberRewards(w.Context(), w.Call, card, true, lists.Page{})
 	w.OK(err)
-	all, err := w.loyalty.TierRewards(w.Context(), w.Call, "club", gold.ID, offers.Page{})
+	all, err := w.loyalty.TierRewards(w.Context(), w.Call, "club", gold.ID, lists.Page{})
 	if w.OK(err); own.Data[0].Assignment.Parameters.Loyalty.Points.Value != 50 || all.Data[0].Assignment != own.Data[0].Assignment {
 		t.Errorf("her rewards: %+v; those of Gold: %+v", own.Data, all.Data)
 	}
@@ -103,7 +103,7 @@ func TestARewardCostsWhatItDoesInTheTier(t *testing.T) {
 		at.Go(func() {
 			req := basetest.Request(t, card, `,"customer":"ann"`)
 			req.Redeemables[0].Reward.ID = mug
-			if err := w.Offers.Redeem(w.Context(), w.Call, req, new(wire.RedeemResponse)); err != nil {
+			if err := w.Redemption.Redeem(w.Context(), w.Call, req, new(wire.RedeemResponse)); err != nil {
 				t.Error(err)
 			}
 		})

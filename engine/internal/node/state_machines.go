@@ -14,8 +14,8 @@ import (
 // ShardMachine adapts a shard to raftstore.Machine and notifies journal readers after each entry.
 // Its snapshots depend on the history.
 type ShardMachine struct {
-	S      *shard.Shard
-	G      *core.ShardGroup
+	Shard  *shard.Shard
+	Group  *core.ShardGroup
 	Notify func()
 	// Copy fetches a peer's history.
 	Copy func(ctx context.Context, node string) error
@@ -26,18 +26,18 @@ var _ raftstore.Machine[shard.Reply] = (*ShardMachine)(nil)
 func (m *ShardMachine) Apply(e *raftstore.Entry, replies []shard.Reply) error {
 	defer m.Notify()
 	if e.Back {
-		return m.S.TurnBack(e.Stamp)
+		return m.Shard.TurnBack(e.Stamp)
 	}
-	m.S.Follow(e.Version)
-	return m.S.Apply(e.Stamp, e.Commands, replies)
+	m.Shard.Follow(e.Version)
+	return m.Shard.Apply(e.Stamp, e.Commands, replies)
 }
 
 func (m *ShardMachine) Snapshot() (raftstore.Snapshot, error) {
-	s, err := m.S.Snapshot()
+	s, err := m.Shard.Snapshot()
 	if err != nil {
 		return nil, err
 	}
-	return &shardSnapshot{s, m.G}, nil
+	return &shardSnapshot{s, m.Group}, nil
 }
 
 // errRestartRequired exits a serving process that receives a snapshot: readers still use the old state,
@@ -46,12 +46,12 @@ var errRestartRequired = errors.New("this node fell behind while serving and rec
 
 // Restore satisfies raftstore.Machine.
 func (m *ShardMachine) Restore(r io.Reader) error {
-	m.G.Loading.Lock()
-	defer m.G.Loading.Unlock()
-	if m.G.Read {
+	m.Group.Loading.Lock()
+	defer m.Group.Loading.Unlock()
+	if m.Group.Read {
 		return errRestartRequired
 	}
-	return m.S.Restore(r)
+	return m.Shard.Restore(r)
 }
 
 // Rely satisfies raftstore.Relying.
@@ -59,12 +59,12 @@ func (m *ShardMachine) Rely(ctx context.Context, node string) error { return m.C
 
 // SnapshotBytes implements raftstore.Sized. It overestimates slightly, since snapshots omit unused
 // table space.
-func (m *ShardMachine) SnapshotBytes() int64 { return m.S.Memory().Logical }
+func (m *ShardMachine) SnapshotBytes() int64 { return m.Shard.Memory().Logical }
 
 // CatalogMachine adapts the catalog to raftstore.Machine.
 type CatalogMachine struct {
-	C      *catalog.Catalog
-	Notify func()
+	Catalog *catalog.Catalog
+	Notify  func()
 }
 
 var _ raftstore.Machine[catalog.Reply] = (*CatalogMachine)(nil)
@@ -72,10 +72,10 @@ var _ raftstore.Machine[catalog.Reply] = (*CatalogMachine)(nil)
 func (m *CatalogMachine) Apply(e *raftstore.Entry, replies []catalog.Reply) error {
 	defer m.Notify()
 	if e.Back {
-		return m.C.TurnBack(e.Index, e.Stamp)
+		return m.Catalog.TurnBack(e.Index, e.Stamp)
 	}
-	return m.C.Apply(e.Index, e.Stamp, e.Version, e.Commands, replies)
+	return m.Catalog.Apply(e.Index, e.Stamp, e.Version, e.Commands, replies)
 }
 
-func (m *CatalogMachine) Snapshot() (raftstore.Snapshot, error) { return m.C.Snapshot() }
-func (m *CatalogMachine) Restore(r io.Reader) error             { return m.C.Restore(r) }
+func (m *CatalogMachine) Snapshot() (raftstore.Snapshot, error) { return m.Catalog.Snapshot() }
+func (m *CatalogMachine) Restore(r io.Reader) error             { return m.Catalog.Restore(r) }

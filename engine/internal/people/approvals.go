@@ -12,8 +12,10 @@ import (
 	"unicode/utf8"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -78,7 +80,7 @@ func personOf(v catalog.View, actor uint32) uint32 {
 // Ask creates an approval request for a call just rejected for lack of approval. The returned error
 // identifies the request.
 func (p *People) Ask(ctx context.Context, c core.Call) error {
-	if err := p.offers.MayEdit(ctx, &c); err != nil {
+	if err := p.domain.MayEdit(ctx, &c); err != nil {
 		return err
 	}
 	need := core.PendingChangeOf(&c)
@@ -100,22 +102,22 @@ func (p *People) Ask(ctx context.Context, c core.Call) error {
 
 // AskForFile requests approval to export a campaign's available codes.
 func (p *People) AskForFile(ctx context.Context, c core.Call, req *wire.FileRequest) (*wire.Request, error) {
-	m, err := p.offers.CampaignForExport(ctx, &c, req.CampaignID, core.RoleUser)
+	m, err := p.vouchers.CampaignForExport(ctx, &c, req.CampaignID, core.RoleUser)
 	if err == nil && req.KeepCodes {
-		err = offers.CheckReservable(&c, m)
+		err = vouchers.CheckReservable(&c, m)
 	}
 	if err != nil {
 		return nil, err
 	}
 	v := p.core.Catalog.View()
-	need := offers.NewCampaignChange(v, m)
+	need := campaigns.NewCampaignChange(v, m)
 	need.Kind, need.Changes = wire.RequestFile, []wire.RequestChange{{Field: "keep_codes", After: fmt.Append(nil, req.KeepCodes)}}
-	singleUse := offers.IsSingleUse(m) && !req.ManyUses
+	singleUse := vouchers.IsSingleUse(m) && !req.ManyUses
 	if singleUse {
 		need.Changes = append(need.Changes, wire.RequestChange{Field: "single_use_only", After: fmt.Append(nil, true)})
 	}
-	if need.Codes = p.offers.CountForExport(v, m, p.offers.FreeSpans(v, m), singleUse); need.Codes == 0 {
-		return nil, offers.ErrNoFreeCodes(&c)
+	if need.Codes = p.vouchers.CountForExport(v, m, p.vouchers.FreeSpans(v, m), singleUse); need.Codes == 0 {
+		return nil, vouchers.ErrNoFreeCodes(&c)
 	}
 	file := &wire.ExportCreate{ExportedObject: "voucher", Amounts: wire.AmountsMajor, FreeCodes: true, KeepCodes: req.KeepCodes, Purpose: req.Reason,
 		SingleUse: singleUse, Parameters: wire.ExportParameters{CampaignID: m.ID, Fields: []string{"code"}}}
@@ -220,7 +222,7 @@ func (p *People) eachRequest(project uint32, visit func(*catalog.Document, *appr
 
 // approvers returns the active owners and admins, excluding one member.
 func (p *People) approvers(except uint32) (all []*catalog.Document) {
-	p.core.Catalog.View().EachDocument(p.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+	p.core.Catalog.View().EachDocument(p.campaigns.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
 		if role := p.roleOf(d); d.Ordinal != except && (role == staff.Owner || role == staff.Admin) {
 			all = append(all, d)
 		}
@@ -249,9 +251,9 @@ func (p *People) sendApprovalMail(ctx context.Context, c *core.Call, to *catalog
 	if !p.SendsMail() || p.roleOf(to) == 0 {
 		return
 	}
-	own, page := p.offers.Default(), "/console/requests"
+	own, page := p.campaigns.Default(), "/console/requests"
 	if c.Caller.Project != own.Caller.Project {
-		page = "/console/p/" + offers.ProjectOf(c, p.core.Catalog.View()).ID + "/requests"
+		page = "/console/p/" + domain.ProjectOf(c, p.core.Catalog.View()).ID + "/requests"
 	}
 	values := map[string]string{"who": who, "about": r.About.Name, "link": p.PublicAddress(page)}
 	member := p.renderMember(to)
@@ -309,8 +311,8 @@ func (p *People) canViewRequest(c *core.Call, body *approvalRequest) bool {
 // renderActor renders an actor. Non-admin keys do not see other actors' names.
 func (p *People) renderActor(c *core.Call, actor uint32) wire.Actor {
 	v := p.core.Catalog.View()
-	reader := p.offers.Default()
-	out := *cmp.Or(p.offers.RenderActor(&reader, v, actor), &wire.Actor{Type: wire.ActorProgram})
+	reader := p.campaigns.Default()
+	out := *cmp.Or(p.domain.RenderActor(&reader, v, actor), &wire.Actor{Type: wire.ActorProgram})
 	if actor&catalog.ActorStaff != 0 {
 		if member, ok := p.staffMembers.Of(v.Document(actor &^ catalog.ActorStaff)); ok {
 			out.Name = cmp.Or(member.Name, out.Name)
@@ -355,7 +357,7 @@ func (p *People) statusOf(d *catalog.Document, body *approvalRequest) string {
 	case body.Status == wire.RequestWaiting && now >= d.Created+pendingRequestTTL.Milliseconds(),
 		body.Status == wire.RequestReleased && now >= body.DecidedAt+approvalTTL.Milliseconds():
 		return wire.RequestExpired
-	case body.Status == wire.RequestWaiting && m != nil && (m.Deleted != 0 || body.Need.Kind != wire.RequestFile && offers.VersionOf(v, m) != body.Need.Version):
+	case body.Status == wire.RequestWaiting && m != nil && (m.Deleted != 0 || body.Need.Kind != wire.RequestFile && campaigns.VersionOf(v, m) != body.Need.Version):
 		return wire.RequestStale
 	case body.Status == wire.RequestWaiting && body.Requester&catalog.ActorStaff != 0 && p.roleOf(v.Document(body.Person)) == 0:
 		return wire.RequestFailed

@@ -10,7 +10,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -125,9 +126,9 @@ func (p *People) recountFreeCodes(c *core.Call, body *approvalRequest) error {
 	v := p.core.Catalog.View()
 	m := v.Campaign(body.Need.Campaign)
 	singleUse := body.Call != nil && body.Call.File != nil && body.Call.File.SingleUse
-	switch free := p.offers.CountForExport(v, m, p.offers.FreeSpans(v, m), singleUse); {
+	switch free := p.vouchers.CountForExport(v, m, p.vouchers.FreeSpans(v, m), singleUse); {
 	case free == 0:
-		return offers.ErrNoFreeCodes(c)
+		return vouchers.ErrNoFreeCodes(c)
 	case free > body.Need.Codes:
 		body.Status, body.Answer = wire.RequestStale, "The resource has changed since approval was requested"
 	default:
@@ -138,7 +139,7 @@ func (p *People) recountFreeCodes(c *core.Call, body *approvalRequest) error {
 
 func (p *People) notifyRequester(ctx context.Context, c *core.Call, d *catalog.Document, body *approvalRequest) {
 	if body.Requester&catalog.ActorStaff != 0 {
-		reader := p.offers.Default()
+		reader := p.campaigns.Default()
 		r := p.renderRequest(&reader, d)
 		p.sendApprovalMail(ctx, c, p.core.Catalog.View().Document(body.Person), mails.RequestAnswered, r.DecidedBy.Name, r)
 	}
@@ -223,7 +224,7 @@ func (p *People) MatchApprovedUpload(c *core.Call, n *core.PendingChange) (relea
 	now := p.core.ExpiryTime(p.core.Catalog.View())
 	p.eachRequest(c.Caller.Project, func(d *catalog.Document, body *approvalRequest) {
 		if body.SendAgain && body.Requester == p.core.Actor(c) && (body.Status == wire.RequestReleased || body.Status == wire.RequestDone) &&
-			now < body.DecidedAt+approvalTTL.Milliseconds() && offers.SamePendingChange(&body.Need, n) {
+			now < body.DecidedAt+approvalTTL.Milliseconds() && vouchers.SamePendingChange(&body.Need, n) {
 			released, c.Key, core.CallerState(&c.Caller).Approval = true, d.ID, &core.Approval{Matched: true, Request: d.Ordinal}
 		}
 	})
@@ -295,7 +296,7 @@ func (p *People) pruneRequests(ctx context.Context, project uint32, room int) er
 
 // patchApprovals adds approval settings to body. Tightening them requires two approvers.
 func (p *People) patchApprovals(c *core.Call, input wire.Opt[wire.ReleasesUpdate], body *catalog.UpdateProject) error {
-	was := offers.ProjectOf(c, p.core.Catalog.View()).Releases
+	was := domain.ProjectOf(c, p.core.Catalog.View()).Releases
 	now, req := was, &input.Value
 	if input.Null {
 		now = catalog.Releases{}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,7 +41,7 @@ func startsCampaign(body *approvalRequest) bool {
 func (p *People) resubmit(ctx context.Context, project uint32, done *approvalRequest, companions []*approvalRequest) {
 	for _, old := range companions {
 		v := p.core.Catalog.View()
-		if done.Status != wire.RequestDone || offers.VersionOf(v, v.Campaign(old.Need.Campaign)) == old.Need.Version {
+		if done.Status != wire.RequestDone || campaigns.VersionOf(v, v.Campaign(old.Need.Campaign)) == old.Need.Version {
 			return
 		}
 		c := core.SystemCall(project)

@@ -149,7 +149,7 @@ func (p *People) knownAppID(appID []byte) string {
 // RedemptionRefused counts a redemption rejected with the given error key before it reached the
 // engine.
 func (p *People) RedemptionRefused(key string) {
-	if c := p.offers.Metrics.ByKey[key]; c != nil {
+	if c := p.redemption.Metrics.ByKey[key]; c != nil {
 		c.Inc()
 	}
 }

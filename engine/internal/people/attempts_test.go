@@ -11,7 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,17 +31,17 @@ func TestAttemptsAreCountedAndLogged(t *testing.T) {
 	for name, ask := range map[string]func(){
 		"redeem": func() { _, err := w.TryAs(c, "GUESS-1", ""); w.Wants(err, wire.KeyNotFound) },
 		"validate": func() {
-			w.OK(w.Offers.Validate(ctx, c, basetest.Request(t, "GUESS-2", ""), new(wire.ValidationResponse)))
+			w.OK(w.Redemption.Validate(ctx, c, basetest.Request(t, "GUESS-2", ""), new(wire.ValidationResponse)))
 		},
 		"explain": func() {
-			_, err := w.Offers.Explain(ctx, c, basetest.Request(t, "GUESS-3", ""))
+			_, err := w.Redemption.Explain(ctx, c, basetest.Request(t, "GUESS-3", ""))
 			w.OK(err)
 		},
-		"read": func() { _, err := w.Offers.Voucher(ctx, c, "GUESS-4"); w.Wants(err, wire.KeyNotFound) },
-		"list": func() { _, err := w.Offers.Vouchers(ctx, c, offers.VoucherQuery{Code: "GUESS-5"}); w.OK(err) },
+		"read": func() { _, err := w.Vouchers.Voucher(ctx, c, "GUESS-4"); w.Wants(err, wire.KeyNotFound) },
+		"list": func() { _, err := w.Vouchers.Vouchers(ctx, c, lists.VoucherQuery{Code: "GUESS-5"}); w.OK(err) },
 		"batch": func() {
 			item := *basetest.Request(t, "GUESS-6", "")
-			w.OK(w.Offers.RedeemBatch(ctx, c, &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: item}}}, new(wire.BatchResponse)))
+			w.OK(w.Redemption.RedeemBatch(ctx, c, &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: item}}}, new(wire.BatchResponse)))
 		},
 	} {
 		before := basetest.Gathered(t, reg, "scrip_engine_unknown_codes_total")[""]

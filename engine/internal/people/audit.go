@@ -8,7 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +33,7 @@ type AuditQuery struct {
 
 // Audit lists audit entries, newest first. Some roles see only their own actions.
 func (p *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.List[wire.AuditEntry], error) {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	before, err := strconv.ParseUint("0"+q.Cursor, 10, 64)
@@ -39,11 +41,11 @@ func (p *People) Audit(ctx context.Context, c core.Call, q AuditQuery) (*wire.Li
 		return nil, core.Field(&c, wire.KeyInvalidQueryParams, "cursor", "is not a cursor from a previous response")
 	}
 	own := c.Caller.Staff != 0 && !c.Caller.Staff.May(staff.Audit, staff.Read)
-	me, limit := p.core.Actor(&c), offers.SizeOf(offers.Page{Limit: q.Limit})
-	out := offers.EmptyList[wire.AuditEntry](wire.ListData)
+	me, limit := p.core.Actor(&c), lists.SizeOf(lists.Page{Limit: q.Limit})
+	out := lists.EmptyList[wire.AuditEntry](wire.ListData)
 	v, releasers := p.core.Catalog.View(), p.listAppliedApprovals(&c)
 	isBy := p.actorFilter(v, q.By)
-	legacy := !q.Readable && p.core.IsLegacy(offers.ProjectOf(&c, v))
+	legacy := !q.Readable && p.core.IsLegacy(domain.ProjectOf(&c, v))
 	v.JournalBefore(before, func(r *catalog.Record) bool {
 		if r.Project != c.Caller.Project && r.Project != 0 || own && r.Actor != me || !q.matches(r) || !isBy(r) || q.Readable && isBookkeeping(r) {
 			return true
@@ -117,7 +119,7 @@ func nameIn(changes []catalog.Change) (name string) {
 		if len(input) == 0 {
 			input = changes[i].After
 		}
-		if changes[i].Field == offers.NameField && json.Unmarshal(input, &name) == nil {
+		if changes[i].Field == vouchers.NameField && json.Unmarshal(input, &name) == nil {
 			return name
 		}
 	}
@@ -129,8 +131,8 @@ const auditLinesMax = 200
 
 // AuditRecords returns the chained audit records after a sequence number, for external archiving.
 func (p *People) AuditRecords(ctx context.Context, after uint64) (lines [][]byte, err error) {
-	c := p.offers.Default()
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	c := p.campaigns.Default()
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	records, _ := p.core.Catalog.View().JournalAfter(after, auditLinesMax)

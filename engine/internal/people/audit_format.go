@@ -11,7 +11,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/refusals"
 	"github.com/scrip-engine/scrip/wire"
@@ -110,7 +110,7 @@ func (s *auditSide) read(field string, text json.RawMessage) {
 		return
 	}
 	// format written by noteEnded
-	if card, currency, ok := strings.Cut(field, "."); ok && card == offers.BalanceField {
+	if card, currency, ok := strings.Cut(field, "."); ok && card == vouchers.BalanceField {
 		s.put(card, value, currency)
 		return
 	}
@@ -268,7 +268,7 @@ func (s *auditSide) putNumber(path, name string, number json.Number, currency st
 		s.set(path+"_seconds", n/1000, "")
 	case name == "quantity" && n == catalog.Unlimited:
 		s.set(path, "unlimited", "")
-	case (name == "gift_amount" || name == offers.BalanceField) && s.isPoints:
+	case (name == "gift_amount" || name == vouchers.BalanceField) && s.isPoints:
 		s.set(above+"points", n, "")
 	case currency != "":
 		s.set(path, n, currency)
@@ -281,7 +281,7 @@ func (s *auditSide) putNumber(path, name string, number json.Number, currency st
 
 // isMoneyField recognizes monetary fields by suffix.
 func isMoneyField(name string) bool {
-	for _, word := range [...]string{"amount", "amount_off", "amount_limit", "price", "goodwill_a_day", "card_sales_a_day", offers.BalanceField} {
+	for _, word := range [...]string{"amount", "amount_off", "amount_limit", "price", "goodwill_a_day", "card_sales_a_day", vouchers.BalanceField} {
 		if strings.HasSuffix(name, word) {
 			return true
 		}

@@ -72,7 +72,7 @@ func (p *People) balanceChangeReason(r *catalog.Record) (why []wire.AuditChange)
 	if r.Kind != "voucher.balance_changed" || json.Unmarshal(r.Summary, &input) != nil {
 		return nil
 	}
-	cause, reason, err := p.offers.BalanceChangeReason(input.Of)
+	cause, reason, err := p.vouchers.BalanceChangeReason(input.Of)
 	if err != nil { // the reason is optional
 		p.core.Log.Warn("failed to read the reason for a balance change in the audit log", "error", err)
 	}
@@ -88,7 +88,7 @@ func (p *People) balanceChangeReason(r *catalog.Record) (why []wire.AuditChange)
 func (p *People) codeOfRecord(v catalog.View, r *catalog.Record) *shard.CodeView {
 	var l shard.Look
 	if id, ok := p.core.Secret.ParseID(coupon.PrefixVoucher, r.Object); ok && v.Project(r.Project) != nil {
-		if ref := p.offers.RefByID(v.Project(r.Project), id); ref.Known {
+		if ref := p.domain.RefByID(v.Project(r.Project), id); ref.Known {
 			ref.Lookup(&l)
 		}
 	}
@@ -117,7 +117,7 @@ func (p *People) nameOfID(v catalog.View, project uint32, id string) string {
 	if rule, ok := v.ValidationRuleByID(project, id); ok {
 		return cmp.Or(rule.Name, id)
 	}
-	if d, ok := v.DocumentByRef(p.offers.Default().Caller.Project, catalog.DocumentStaff, id); ok {
+	if d, ok := v.DocumentByRef(p.campaigns.Default().Caller.Project, catalog.DocumentStaff, id); ok {
 		return cmp.Or(p.renderMember(d).Name, d.Key)
 	}
 	if k, ok := v.KeyByID(id); ok {

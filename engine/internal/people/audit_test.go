@@ -34,14 +34,14 @@ func TestAuditLog(t *testing.T) {
 	if !ok {
 		t.Fatal("the key does not open")
 	}
-	_, err = w.Offers.CreateCampaign(w.ctx, w.as(mia), basetest.Decode[wire.CampaignCreate](t, `{"name":"spring","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`))
+	_, err = w.Campaigns.CreateCampaign(w.ctx, w.as(mia), basetest.Decode[wire.CampaignCreate](t, `{"name":"spring","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`))
 	w.OK(err)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
-	_, err = w.Offers.ChangeBalance(w.ctx, core.Call{Caller: program}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), SourceID: "once"})
+	_, err = w.Vouchers.ChangeBalance(w.ctx, core.Call{Caller: program}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), SourceID: "once"})
 	w.OK(err)
-	_, err = w.Offers.ChangeBalance(w.ctx, core.Call{Caller: program}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), SourceID: "once"})
+	_, err = w.Vouchers.ChangeBalance(w.ctx, core.Call{Caller: program}, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), SourceID: "once"})
 	w.OK(err) // a retry, and no second entry
-	customer, err := w.Offers.PutCustomer(w.ctx, w.as(owner), &wire.Customer{SourceID: "ann", Email: "ann@example.com"})
+	customer, err := w.Customers.PutCustomer(w.ctx, w.as(owner), &wire.Customer{SourceID: "ann", Email: "ann@example.com"})
 	w.OK(err)
 
 	own := func(entry string) bool { return strings.HasPrefix(entry, "staff mia@shop.example ") }
@@ -108,7 +108,7 @@ func TestAuditEntriesShowSubjectAndReason(t *testing.T) {
 	_, err = w.people.UpdateStaff(w.ctx, w.as(owner), session.Member.ID, basetest.Decode[wire.StaffMemberUpdate](t, `{"role":"finance"}`))
 	w.OK(err)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
-	_, err = w.Offers.ChangeBalance(w.ctx, w.as(owner), "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), Goodwill: true, Reason: "came late"})
+	_, err = w.Vouchers.ChangeBalance(w.ctx, w.as(owner), "CARD", &wire.BalanceChange{Amount: wire.Some[int64](250), Goodwill: true, Reason: "came late"})
 	w.OK(err)
 	f := func(event, want string) {
 		t.Helper()

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,11 +14,11 @@ import (
 // clients send back what they read, and older nodes cannot decode the field.
 func (p *People) patchCompatibility(c *core.Call, release string, body *catalog.UpdateProject) error {
 	switch {
-	case release == "" || release == p.core.CompatibilityOf(offers.ProjectOf(c, p.core.Catalog.View())):
+	case release == "" || release == p.core.CompatibilityOf(domain.ProjectOf(c, p.core.Catalog.View())):
 		return nil
 	case release != core.CompatibilityLegacy && release != core.CompatibilityCurrent:
 		return core.Field(c, wire.KeyInvalidPayload, "compatibility", "must be v1.1.0 or v1.2.0")
-	case c.Caller.Limits != 0 || !offers.CanGrantValue(c):
+	case c.Caller.Limits != 0 || !domain.CanGrantValue(c):
 		return core.Field(c, wire.KeyForbidden, "compatibility", "changes the rights of keys, so it requires an ADMIN key without scopes")
 	}
 	body.Compatibility = catalog.Set(release)

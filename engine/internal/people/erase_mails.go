@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +18,7 @@ import (
 func (p *People) DropMailsTo(project uint32, id coupon.ID) {
 	var v shard.CustomerView
 	var who wire.Customer
-	if !p.core.ShardOf(id.Slot).State.Customer(project, id, &v) || offers.DecryptProfile(&v, &who) != nil {
+	if !p.core.ShardOf(id.Slot).State.Customer(project, id, &v) || domain.DecryptProfile(&v, &who) != nil {
 		return
 	}
 	persons := p.core.ShardOf(id.Slot).State.Persons(id)

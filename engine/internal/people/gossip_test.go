@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -26,7 +26,7 @@ func TestGuessesAtAllNodesAreCountedTogether(t *testing.T) {
 	ask := func(p *page, code string) error {
 		return p.people.PublicValidate(t.Context(), p.call, p.who, basetest.Request(t, code, ""), new(wire.ValidationResponse))
 	}
-	for i := range offers.WrongGuessesMax {
+	for i := range domain.WrongGuessesMax {
 		a.OK(ask(pages[i%len(pages)], fmt.Sprint("GUESS-", i)))
 	}
 	who := coupon.Hash{Lo: 7}

@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,7 +39,7 @@ const (
 )
 
 type guesser struct {
-	codes        [offers.WrongGuessesMax]uint64 // hashes
+	codes        [domain.WrongGuessesMax]uint64 // hashes
 	count        int
 	since        int64 // time of the first guess
 	blockedUntil int64 // blocked until; 0 if not blocked
@@ -180,12 +180,12 @@ func (g *guesses) recordGuesser(key core.BruteForceKey, code uint64, now int64) 
 	case who.expired(now):
 		*who = guesser{since: now}
 	}
-	if who.count == offers.WrongGuessesMax || slices.Contains(who.codes[:who.count], code) {
+	if who.count == domain.WrongGuessesMax || slices.Contains(who.codes[:who.count], code) {
 		return false
 	}
 	who.codes[who.count] = code
 	who.count++
-	if who.count == offers.WrongGuessesMax {
+	if who.count == domain.WrongGuessesMax {
 		who.blockedUntil = now + guesserBlockDuration.Milliseconds()
 	}
 	return who.blockedUntil != 0
@@ -206,7 +206,7 @@ func (g *guesses) evict(now int64) {
 		return
 	}
 	var least core.BruteForceKey
-	fewest, looked := offers.WrongGuessesMax+1, 0
+	fewest, looked := domain.WrongGuessesMax+1, 0
 	for key, who := range g.guessers { // random sample
 		if who.expired(now) {
 			least = key
@@ -238,7 +238,7 @@ func (p *People) Guessers(ctx context.Context, c core.Call) (*wire.List[wire.Gue
 
 // ForgetGuesser lifts a brute-force block.
 func (p *People) ForgetGuesser(ctx context.Context, c core.Call, id string) error {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
 	if !p.guesses.reset(p, p.core.Catalog.View(), c.Caller.Project, id) {
@@ -261,7 +261,7 @@ func (g *guesses) list(e *People, v catalog.View, project uint32) []wire.Guesser
 		if key.Network.IsValid() {
 			item.ID, item.Network = key.Network.Addr().String(), key.Network.String()
 		} else {
-			item.ID = e.offers.CustomerID(key.Customer)
+			item.ID = e.domain.CustomerID(key.Customer)
 			item.CustomerID = item.ID
 		}
 		out = append(out, item)

@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,10 +25,10 @@ func TestOnlyGuesserIsBlocked(t *testing.T) {
 	ask := func(p *page, code string) error {
 		return p.people.PublicValidate(ctx, p.call, p.who, basetest.Request(t, code, ""), new(wire.ValidationResponse))
 	}
-	for range 3 * offers.WrongGuessesMax { // a mistyped code, sent again with each change of the cart
+	for range 3 * domain.WrongGuessesMax { // a mistyped code, sent again with each change of the cart
 		w.OK(ask(home, "TYPO"))
 	}
-	for i := range offers.WrongGuessesMax - 1 {
+	for i := range domain.WrongGuessesMax - 1 {
 		w.OK(ask(home, fmt.Sprint("GUESS-", i)))
 	}
 	w.Wants(ask(home, "RIGHT"), wire.KeyTooManyRequests)
@@ -38,7 +38,7 @@ func TestOnlyGuesserIsBlocked(t *testing.T) {
 		t.Errorf("is told to come back after %+v", err)
 	}
 	w.OK(ask(other, "RIGHT"))
-	for i := range 3 * offers.WrongGuessesMax {
+	for i := range 3 * domain.WrongGuessesMax {
 		w.OK(ask(p, fmt.Sprint("FROM-NOWHERE-", i))) // and nobody knows where
 	}
 	w.OK(ask(p, "RIGHT"))
@@ -53,14 +53,14 @@ func TestOnlyGuesserIsBlocked(t *testing.T) {
 	w.OK(w.people.ForgetGuesser(ctx, w.Call, "192.0.2.1"))
 	w.Wants(w.people.ForgetGuesser(ctx, w.Call, "192.0.2.1"), wire.KeyNotFound)
 	w.OK(ask(home, "RIGHT"))
-	for i := range offers.WrongGuessesMax {
+	for i := range domain.WrongGuessesMax {
 		w.OK(ask(home, fmt.Sprint("AGAIN-", i)))
 	}
 	w.Wants(ask(home, "RIGHT"), wire.KeyTooManyRequests)
 	w.Clock.Advance(guesserBlockDuration)
 	w.OK(ask(home, "RIGHT"))
 	// A server key may try whatever it likes.
-	for i := range 3 * offers.WrongGuessesMax {
+	for i := range 3 * domain.WrongGuessesMax {
 		w.Validate(fmt.Sprint("SERVER-", i), "")
 	}
 	w.Validate("RIGHT", "")

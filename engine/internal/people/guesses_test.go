@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 )
 
 // Without this somebody with many addresses takes the server's memory.
@@ -21,7 +21,7 @@ func TestGuessersAreBounded(t *testing.T) {
 		core.CallerState(&c.Caller).Shopper = &core.CheckedShopper{BruteForceKey: core.BruteForceKey{Project: 1, Network: netip.PrefixFrom(addr, 32)}}
 		return c
 	}
-	for i := range offers.WrongGuessesMax {
+	for i := range domain.WrongGuessesMax {
 		g.record(from(0), "key_1", uint64(i))
 	}
 	for i := range guessersMax + 1000 {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/scrip-engine/scrip/engine/internal/base"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
@@ -68,12 +69,12 @@ func newCluster(t testing.TB, nodes int, change ...func(*config)) *cluster {
 
 // begin makes the part anew for a directory that was opened.
 func (w *world) begin() {
-	w.people = New(w.Core, w.Node, w.Offers, handout.New(w.Core, w.Node, w.Offers), w.cfg.Mail, w.cfg.ShowMails)
-	above := &w.Offers.Above
+	w.people = New(w.Base, handout.New(w.Base), w.cfg.Mail, w.cfg.ShowMails)
+	above := &w.Domain.Hooks
 	above.UnknownCode, above.WrongGuess, above.Goodwill, above.DropMailsTo = w.people.UnknownCode, w.people.WrongGuess, w.people.GiveGoodwill, w.people.DropMailsTo
 	w.people.Program = func(context.Context, *core.Call, *shard.CodeView) (*wire.WalletProgram, error) { return nil, nil }
 	w.people.Track = func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
-		who, err := w.Offers.Customer(ctx, w.Call, req.Customer.ID)
+		who, err := w.Customers.Customer(ctx, w.Call, req.Customer.ID)
 		if err != nil {
 			return nil, err
 		}

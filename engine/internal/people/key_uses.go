@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +40,7 @@ type keyUse struct {
 
 func storedUseHour(v catalog.View, k *catalog.Key) uint32 {
 	var use keyUse
-	if d, ok := v.DocumentByRef(k.Project, keyUseKind.Kind, k.ID); ok && offers.ReadContent(d.Body, &use) != nil {
+	if d, ok := v.DocumentByRef(k.Project, keyUseKind.Kind, k.ID); ok && domain.ReadContent(d.Body, &use) != nil {
 		return 0
 	}
 	return use.Hour
@@ -82,9 +82,9 @@ func (p *People) storeKeyUses(ctx context.Context) error {
 			continue
 		}
 		c := core.SystemCall(k.Project)
-		_, err := p.offers.UpsertDocument(ctx, &c, keyUseKind, offers.Upsert{Key: k.ID, Request: hour, Edit: func(old []byte) ([]byte, error) {
+		_, err := p.domain.UpsertDocument(ctx, &c, keyUseKind, domain.Upsert{Key: k.ID, Request: hour, Edit: func(old []byte) ([]byte, error) {
 			var there keyUse
-			if err := offers.ReadContent(old, &there); err != nil {
+			if err := domain.ReadContent(old, &there); err != nil {
 				return nil, err
 			}
 			return json.Marshal(keyUse{max(there.Hour, hour)}) // another node may have seen it later

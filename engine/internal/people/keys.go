@@ -11,7 +11,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,12 +24,12 @@ const shopsSince = 3
 // CreateKey creates an API key, or a public key for the role CLIENT. Only this response contains
 // the secret.
 func (p *People) CreateKey(ctx context.Context, c core.Call, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	own := *req
 	req = &own
-	p.offers.ResolveDates(offers.ProjectOf(&c, p.core.Catalog.View()), nil, new(wire.Time), &req.ExpiresAt)
+	p.domain.ResolveDates(domain.ProjectOf(&c, p.core.Catalog.View()), nil, new(wire.Time), &req.ExpiresAt)
 	token := core.RandomText(core.TokenBytes)
 	role := req.Role
 	if role == "" {
@@ -92,8 +93,8 @@ func (p *People) validateNewKey(c *core.Call, req *wire.APIKeyCreate) error {
 			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("scopes[%d]", i), err.Error())
 		}
 	}
-	if req.Role == core.RoleManagement && (len(wire.Elements(req.Scopes)) > 0 || !p.hasGlobalAccess(p.core.Catalog.View(), &c.Caller) || offers.ProjectOf(c, p.core.Catalog.View()).Name != offers.DefaultProject) {
-		return core.Field(c, wire.KeyInvalidPayload, "role", "MANAGEMENT is only for keys of the project "+offers.DefaultProject+", without scopes")
+	if req.Role == core.RoleManagement && (len(wire.Elements(req.Scopes)) > 0 || !p.hasGlobalAccess(p.core.Catalog.View(), &c.Caller) || domain.ProjectOf(c, p.core.Catalog.View()).Name != domain.DefaultProject) {
+		return core.Field(c, wire.KeyInvalidPayload, "role", "MANAGEMENT is only for keys of the project "+domain.DefaultProject+", without scopes")
 	}
 	if req.Role == core.RoleClient && len(wire.Elements(req.Scopes))+len(wire.Elements(req.Networks)) > 0 {
 		return core.Field(c, wire.KeyInvalidPayload, "role", "CLIENT keys cannot have scopes or networks: configure public keys with PUT /v1/project")
@@ -129,15 +130,15 @@ func (p *People) Keys(ctx context.Context, c core.Call) (*wire.List[wire.APIKey]
 
 // FilteredKeys lists the keys that match filters, which has the syntax used in Page.
 func (p *People) FilteredKeys(ctx context.Context, c core.Call, filters string) (*wire.List[wire.APIKey], error) {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	v := p.core.Catalog.View()
-	w, err := p.offers.ReadFilters(&c, offers.ProjectOf(&c, v), offers.ShapeOf[wire.APIKey]("key", wire.ListData), filters)
+	w, err := p.lists.ReadFilters(&c, domain.ProjectOf(&c, v), lists.ShapeOf[wire.APIKey]("key", wire.ListData), filters)
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.APIKey](wire.ListData)
+	out := lists.EmptyList[wire.APIKey](wire.ListData)
 	for _, k := range v.Keys(c.Caller.Project) {
 		shown := renderKey(k)
 		shown.LastUsedAt = p.lastUsed(v, k)
@@ -203,7 +204,7 @@ func (p *People) RevokeKey(ctx context.Context, c core.Call, id string) error {
 }
 
 func (p *People) findKey(ctx context.Context, c *core.Call, id string) (*catalog.Key, error) {
-	if err := p.offers.MayAdminister(ctx, c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, c); err != nil {
 		return nil, err
 	}
 	v := p.core.Catalog.View()

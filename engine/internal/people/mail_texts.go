@@ -10,7 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,7 +32,7 @@ func (p *People) MailTexts(ctx context.Context, c core.Call) (*wire.List[wire.Ma
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.MailText](wire.ListData)
+	out := lists.EmptyList[wire.MailText](wire.ListData)
 	for _, kind := range mails.Kinds() {
 		tags := []string{}
 		for tag := range p.core.Languages.Mail(&kind) {
@@ -63,7 +64,7 @@ func (p *People) renderMailText(v catalog.View, project uint32, kind *mails.Kind
 
 // PutMailText sets a custom email template. ref has the form name.language.
 func (p *People) PutMailText(ctx context.Context, c core.Call, ref string, req *wire.MailTextPut) (*wire.MailText, error) {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
 	name, tag, _ := strings.Cut(ref, mailTextSeparator)
@@ -83,7 +84,7 @@ func (p *People) PutMailText(ctx context.Context, c core.Call, ref string, req *
 		return nil, core.AsWire(&c, err)
 	}
 	id := kind.Name + mailTextSeparator + tag
-	if _, err := p.offers.UpsertDocument(ctx, &c, mailTextKind, offers.Upsert{Key: id, Request: req, Edit: func([]byte) ([]byte, error) { return body, nil }}); err != nil {
+	if _, err := p.domain.UpsertDocument(ctx, &c, mailTextKind, domain.Upsert{Key: id, Request: req, Edit: func([]byte) ([]byte, error) { return body, nil }}); err != nil {
 		return nil, err
 	}
 	out := p.renderMailText(p.core.Catalog.View(), c.Caller.Project, kind, tag)
@@ -93,7 +94,7 @@ func (p *People) PutMailText(ctx context.Context, c core.Call, ref string, req *
 // DeleteMailText deletes a custom email template, restoring the built-in one if the language has
 // one.
 func (p *People) DeleteMailText(ctx context.Context, c core.Call, ref string) error {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return err
 	}
 	return p.core.DeleteDocument(ctx, &c, mailTextKind, ref)

@@ -11,7 +11,8 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/staff"
@@ -72,7 +73,7 @@ func (p *People) ServesAt(url string) { p.mailQueue.address.Store(&url) }
 
 // PublicAddress returns the public URL of path, as used in emails.
 func (p *People) PublicAddress(path string) string {
-	base := p.offers.PublicURL
+	base := p.domain.PublicURL
 	if stored := p.mailQueue.address.Load(); base == "" && stored != nil {
 		base = *stored
 	}
@@ -97,7 +98,7 @@ func (p *People) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 		return core.Fail(c, wire.KeyCapacity, "The email queue is full: check the mail server")
 	}
 	asked := core.Call{Languages: m.Languages}
-	body := mailBody{To: m.To, Template: m.Template, Language: p.mailLanguage(v, c.Caller.Project, kind, offers.Languages(&asked)),
+	body := mailBody{To: m.To, Template: m.Template, Language: p.mailLanguage(v, c.Caller.Project, kind, domain.Languages(&asked)),
 		Values: map[string]string{}, Until: m.Until}
 	if body.Until == 0 {
 		body.Until = now + mailTTL.Milliseconds()
@@ -167,7 +168,7 @@ func (e *People) composeMail(v catalog.View, d *catalog.Document, body *mailBody
 		values[name] = value
 	}
 	p := v.Project(d.Project)
-	zone, err := e.offers.Zones.Find(p.TimeZone)
+	zone, err := e.domain.Zones.Find(p.TimeZone)
 	if err != nil {
 		zone = time.UTC
 	}
@@ -186,7 +187,7 @@ func (e *People) configuredShopName(p *catalog.Project) string {
 	if p.DisplayName != "" {
 		return p.DisplayName
 	}
-	if p.Name != offers.DefaultProject {
+	if p.Name != domain.DefaultProject {
 		return p.Name
 	}
 	if m := e.mailQueue.mailer(); m != nil {
@@ -198,10 +199,10 @@ func (e *People) configuredShopName(p *catalog.Project) string {
 // Mails lists queued and abandoned emails, newest first. Demo email content includes credentials,
 // so reading it requires permission to manage the team.
 func (p *People) Mails(ctx context.Context, c core.Call) (*wire.List[wire.Mail], error) {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	v, out := p.core.Catalog.View(), offers.EmptyList[wire.Mail](wire.ListData)
+	v, out := p.core.Catalog.View(), lists.EmptyList[wire.Mail](wire.ListData)
 	whole := p.mailQueue.shown && c.Caller.May(staff.Access, staff.Change)
 	all := v.ListDocuments(catalog.DocumentMail, catalog.Query[catalog.Document]{Project: c.Caller.Project, Limit: mailListLimit, Descending: true})
 	for _, d := range all.Items {

@@ -10,7 +10,7 @@ import (
 
 // NotifyAdmins emails owners and admins a link to a console page, if email is available.
 func (p *People) NotifyAdmins(ctx context.Context, template, page string, values map[string]string) {
-	c := p.offers.Default()
+	c := p.campaigns.Default()
 	if !p.SendsMail() {
 		return
 	}
@@ -24,7 +24,7 @@ func (p *People) NotifyAdmins(ctx context.Context, template, page string, values
 
 // Admins returns the active owners and admins. All projects share one team.
 func (p *People) Admins() (all []wire.StaffMember) {
-	p.core.Catalog.View().EachDocument(p.offers.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
+	p.core.Catalog.View().EachDocument(p.campaigns.Default().Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
 		if m := p.renderMember(d); m.State == wire.StaffActive && (m.Role == staff.Owner.String() || m.Role == staff.Admin.String()) {
 			all = append(all, m)
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/mails"
 )
 
@@ -23,11 +23,11 @@ func (m *mailBody) card() string {
 		return m.Card
 	}
 	link := m.Values["link"]
-	page, signature := strings.LastIndex(link, offers.CardPagePrefix), strings.LastIndexByte(link, '_')
+	page, signature := strings.LastIndex(link, reports.CardPagePrefix), strings.LastIndexByte(link, '_')
 	if page < 0 || signature < page {
 		return ""
 	}
-	return link[page+len(offers.CardPagePrefix) : signature]
+	return link[page+len(reports.CardPagePrefix) : signature]
 }
 
 // checkCardMail returns errCardChanged if the email's recipient is no longer entitled to its card.

@@ -3,7 +3,7 @@ package people
 import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -44,6 +44,6 @@ func (p *People) LocalizedTemplate(project uint32, template, languages string) (
 		return text, "", "", err
 	}
 	v := p.core.Catalog.View()
-	language = p.mailLanguage(v, project, kind, offers.Languages(&core.Call{Languages: languages}))
+	language = p.mailLanguage(v, project, kind, domain.Languages(&core.Call{Languages: languages}))
 	return p.mailText(v, project, kind, language), language, p.shopName(v.Project(project)), nil
 }

@@ -279,7 +279,7 @@ func TestADemoShowsMails(t *testing.T) {
 
 func TestFullResetQueueRejectsUnknownAddresses(t *testing.T) {
 	w := newCrew(t, new(post).config)
-	full := &People{core: w.people.core, offers: w.people.offers, signIns: w.people.signIns} // a nil queue is always full
+	full := &People{core: w.people.core, domain: w.people.domain, customers: w.people.customers, signIns: w.people.signIns} // a nil queue is always full
 	full.mailQueue.shown = true
 	w.Wants(full.ResetStaffPassword(w.ctx, core.Call{}, w.from, &wire.StaffReset{Email: "nobody@shop.example"}), wire.KeyTooManyRequests)
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +20,7 @@ func (p *People) ManagedUsers(ctx context.Context, c core.Call) (*wire.List[wire
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.ManagedUser](wire.ListData)
+	out := lists.EmptyList[wire.ManagedUser](wire.ListData)
 	for i := range members.Data {
 		out.Data = append(out.Data, *p.renderManagedUser(&members.Data[i]))
 	}

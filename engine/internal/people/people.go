@@ -4,20 +4,37 @@ import (
 	"context"
 	"sync/atomic"
 
+	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // People is the access service of one engine.
 type People struct {
-	core    *core.Core
-	node    *node.Node
-	offers  *offers.Offers
-	handout *handout.Service
+	core       *core.Core
+	node       *node.Node
+	domain     *domain.Service
+	render     *render.Service
+	lists      *lists.Service
+	customers  *customers.Service
+	redemption *redemption.Service
+	orders     *orders.Service
+	vouchers   *vouchers.Service
+	campaigns  *campaigns.Service
+	reports    *reports.Service
+	handout    *handout.Service
 
 	// Track records a custom event.
 	Track func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error)
@@ -47,19 +64,22 @@ type People struct {
 
 // New returns the service. The Mailer is nil without a mail server. If shown is set, emails appear
 // in the console instead of being sent.
-func New(c *core.Core, n *node.Node, o *offers.Offers, h *handout.Service, by Mailer, shown bool) *People {
-	e := &People{core: c, node: n, offers: o, handout: h, Attempts: newAttempts(c.Registerer),
-		guesses: newGuesses(c.Registerer, c.Log, c.Clock.UnixMilli), signIns: newSignInGuard(c.Clock.UnixMilli),
+func New(b *base.Base, h *handout.Service, by Mailer, shown bool) *People {
+	e := &People{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
+		customers: b.Customers, redemption: b.Redemption, orders: b.Orders, vouchers: b.Vouchers,
+		campaigns: b.Campaigns, reports: b.Reports, handout: h,
+		Attempts: newAttempts(b.Core.Registerer),
+		guesses:  newGuesses(b.Core.Registerer, b.Core.Log, b.Core.Clock.UnixMilli), signIns: newSignInGuard(b.Core.Clock.UnixMilli),
 		deferredMails: make(chan *deferredMail, deferredMailsMax)}
-	e.mailQueue.total, e.mailQueue.shown, e.mailQueue.kick = newMailsTotal(c.Registerer), shown, make(chan struct{}, 1)
-	e.mailQueue.lag = newMailLag(c.Registerer)
+	e.mailQueue.total, e.mailQueue.shown, e.mailQueue.kick = newMailsTotal(b.Core.Registerer), shown, make(chan struct{}, 1)
+	e.mailQueue.lag = newMailLag(b.Core.Registerer)
 	if by != nil {
 		e.mailQueue.server.Store(&by)
 	}
-	if n.Nodes != nil {
+	if b.Node.Nodes != nil {
 		e.gossip = new(gossip)
 		e.guesses.gossip, e.publicActs.gossip, e.signIns.gossip = e.gossip, e.gossip, e.gossip
 	}
-	n.SendsMail = e.SendsMail
+	b.Node.SendsMail = e.SendsMail
 	return e
 }

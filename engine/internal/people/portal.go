@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/codeimage"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -86,11 +86,11 @@ func (p *People) PortalLink(ctx context.Context, c core.Call, ref string, req *w
 	if ttl < time.Second || ttl > portalLinkTTLMax {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "ttl", fmt.Sprintf("must be from 1 to %d seconds", int(portalLinkTTLMax/time.Second)))
 	}
-	customer, err := p.offers.Customer(ctx, c, ref)
+	customer, err := p.customers.Customer(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
-	p.offers.AuditImpersonation(ctx, &c, "customer.page_link_created", customer.ID)
+	p.domain.AuditImpersonation(ctx, &c, "customer.page_link_created", customer.ID)
 	token, ends := p.portalToken(portalIsLink, c.Caller.Project, customer.ID, ttl)
 	return &wire.PortalLink{Path: "/my/#" + token, Token: token, CustomerID: customer.ID, ExpiresAt: wire.Time(ends), Object: "portal_link"}, nil
 }
@@ -171,7 +171,7 @@ func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wi
 	if err != nil {
 		return nil, err
 	}
-	customer, err := e.offers.Customer(ctx, *call, core.AsShopper(call).ID)
+	customer, err := e.customers.Customer(ctx, *call, core.AsShopper(call).ID)
 	if core.IsKey(err, wire.KeyNotFound) {
 		return nil, core.Fail(&c, wire.KeyUnauthorized, "The customer was deleted")
 	}
@@ -182,9 +182,9 @@ func (e *People) PortalSession(ctx context.Context, c core.Call, s Shopper) (*wi
 	if err != nil {
 		return nil, core.AsWire(&c, err)
 	}
-	p := offers.ProjectOf(&c, e.core.Catalog.View())
+	p := domain.ProjectOf(&c, e.core.Catalog.View())
 	return &wire.PortalSession{CustomerID: customer.ID, Name: customer.Name, Email: customer.Email, Shop: e.configuredShopName(p), ProjectID: p.ID, Currency: p.Currency,
-		TimeZone: e.offers.ZoneOf(p, new(catalog.Campaign)).String(), ExpiresAt: wire.Time(core.CallerState(&c.Caller).Portal.ExpiresAt), CustomerQR: string(drawn.SVG()), Object: "portal_session"}, nil
+		TimeZone: e.domain.ZoneOf(p, new(catalog.Campaign)).String(), ExpiresAt: wire.Time(core.CallerState(&c.Caller).Portal.ExpiresAt), CustomerQR: string(drawn.SVG()), Object: "portal_session"}, nil
 }
 
 // LeavePortal signs the customer out of this session, or all sessions.

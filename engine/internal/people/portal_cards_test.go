@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -53,9 +53,9 @@ func TestPortalAddsGiftedCard(t *testing.T) {
 
 	// She may have stolen it: the card for who has lost it is not on her page.
 	for code, holder := range map[string]string{"GIVEN": "", "HIS": w.Voucher("HIS").HolderID} {
-		_, l, err := w.Offers.FindCode(t.Context(), &w.Call, code)
+		_, l, err := w.Domain.FindCode(t.Context(), &w.Call, code)
 		w.OK(err)
-		next, err := w.Offers.ReplacementCardRequest(&l.View)
+		next, err := w.Vouchers.ReplacementCardRequest(&l.View)
 		if w.OK(err); next.HolderID != holder {
 			t.Errorf("the card in the place of %s is for %q", code, next.HolderID)
 		}
@@ -69,7 +69,7 @@ func TestACardIsAddedAsPeopleTypeIt(t *testing.T) {
 		w.Create(code, `{"gift":{"amount":1000},"pin":"482913"}`)
 	}
 	ann := w.enters("ann")
-	w.OK(w.Offers.AwaitViews(t.Context()))
+	w.OK(w.Customers.AwaitViews(t.Context()))
 	w.OK(ann.adds("oma 5521 xkpd", "482 913"))
 	w.OK(ann.adds("opa7788qrst", "482–913"))
 	w.Wants(ann.adds("oma 5521 xkpd", "482 914"), wire.KeyNotApplicable)
@@ -98,7 +98,7 @@ func TestCardGuesserIsBlocked(t *testing.T) {
 	w.Create("PIN", `{"gift":{"amount":1000},"pin":"4711"}`)
 	w.Create("GIVEN", `{"gift":{"amount":1000},"pin":"1234"}`)
 	ann, bob := w.enters("ann"), w.enters("bob")
-	for i := range offers.WrongGuessesMax {
+	for i := range domain.WrongGuessesMax {
 		w.Wants(ann.adds([]string{"PIN", fmt.Sprint("CARD-", i)}[i%2], fmt.Sprint(1000+i)), wire.KeyNotApplicable)
 	}
 	w.Wants(ann.adds("GIVEN", "1234"), wire.KeyTooManyRequests)

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -92,7 +92,7 @@ func (p *People) signInByCode(ctx context.Context, c core.Call, s Shopper, ticke
 	if left := tries.lockoutMillis(); left > 0 {
 		return "", rateLimitError(&c, left, "Too many incorrect attempts. Request a new code")
 	}
-	if !hmac.Equal([]byte(p.portalCode(payload)), []byte(offers.NormalizeTyped(code))) {
+	if !hmac.Equal([]byte(p.portalCode(payload)), []byte(domain.NormalizeTyped(code))) {
 		tries.failed()
 		return "", core.Field(&c, wire.KeyUnauthorized, "code", "is incorrect")
 	}
@@ -103,7 +103,7 @@ func (p *People) signInByCode(ctx context.Context, c core.Call, s Shopper, ticke
 	if err := p.revokePortalToken(ctx, &c, in); err != nil {
 		return "", err
 	}
-	customer, err := p.offers.PutCustomer(ctx, c, &wire.Customer{Email: email})
+	customer, err := p.customers.PutCustomer(ctx, c, &wire.Customer{Email: email})
 	if err != nil {
 		return "", err
 	}

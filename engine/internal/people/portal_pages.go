@@ -6,7 +6,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/codeimage"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -19,15 +21,15 @@ func (p *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 	if err != nil {
 		return nil, err
 	}
-	r, err := p.offers.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, offers.Assumptions{AnyOrder: true})
+	r, err := p.redemption.NewQualifier(ctx, call, &wire.RedeemRequest{Customer: &wire.Customer{ID: core.AsShopper(call).ID}}, redemption.Assumptions{AnyOrder: true})
 	if err != nil {
 		return nil, err
 	}
 	defer r.Release()
-	if err := p.offers.AwaitViews(ctx); err != nil { // include codes just claimed
-		return nil, offers.ViewError(&c, err)
+	if err := p.customers.AwaitViews(ctx); err != nil { // include codes just claimed
+		return nil, domain.ViewError(&c, err)
 	}
-	q := &offers.Qualification{Qualifier: r, Scenario: offers.Scenario{Wallet: true, Campaigns: true, IgnoresOrder: true}}
+	q := &redemption.Qualification{Qualifier: r, Scenario: redemption.Scenario{Wallet: true, Campaigns: true, IgnoresOrder: true}}
 	all, err := q.Candidates(new(wire.QualificationOptions))
 	if err != nil {
 		return nil, err
@@ -45,7 +47,7 @@ func (p *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 			return nil, err
 		}
 		if !isCode {
-			out.Offers = append(out.Offers, walletOffer(ev, item, ev.DeclineError()))
+			out.Offers = append(out.Offers, p.walletOffer(ev, item, ev.DeclineError()))
 			continue
 		}
 		has[item.Campaign] = item.Campaign != 0
@@ -53,7 +55,7 @@ func (p *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 		if err != nil {
 			return nil, err
 		}
-		if err := addRewardTerms(ctx, r, code.Program); err != nil {
+		if err := p.addRewardTerms(ctx, r, code.Program); err != nil {
 			return nil, err
 		}
 		out.Codes = append(out.Codes, code)
@@ -62,10 +64,10 @@ func (p *People) Wallet(ctx context.Context, c core.Call, s Shopper) (*wire.Wall
 }
 
 // addRewardTerms adds each reward's terms, for the customer to read before spending points.
-func addRewardTerms(ctx context.Context, r offers.Qualifier, program *wire.WalletProgram) error {
+func (p *People) addRewardTerms(ctx context.Context, r redemption.Qualifier, program *wire.WalletProgram) error {
 	for i := 0; program != nil && i < len(program.Rewards); i++ {
 		out := &program.Rewards[i]
-		c, ok := r.View.CampaignByRef(r.C.Caller.Project, out.CampaignID)
+		c, ok := r.View.CampaignByRef(r.Call.Caller.Project, out.CampaignID)
 		if !ok {
 			continue
 		}
@@ -78,7 +80,7 @@ func addRewardTerms(ctx context.Context, r offers.Qualifier, program *wire.Walle
 		if err != nil {
 			return err
 		}
-		out.Voucher, out.Refusal = r.E.RenderCampaignVoucher(c), ev.DeclineForAnyOrder()
+		out.Voucher, out.Refusal = p.render.CampaignVoucher(c), ev.DeclineForAnyOrder()
 		out.Voucher.CodeConfig = nil // would help to guess codes
 		out.Terms, out.Times, out.Unmet = ev.TermsForShopper(), ev.TimesForShopper(), ev.UnmetForShopper(out.Refusal)
 		out.ExpirationDate = ev.ExpiryForShopper(out.ExpirationDate)
@@ -86,33 +88,33 @@ func addRewardTerms(ctx context.Context, r offers.Qualifier, program *wire.Walle
 	return nil
 }
 
-func walletOffer(ev *offers.Evaluation, o *offers.Offer, refusal *wire.Error) wire.WalletOffer {
+func (p *People) walletOffer(ev *redemption.Evaluation, o *redemption.Offer, refusal *wire.Error) wire.WalletOffer {
 	c := ev.View.Campaign(o.Campaign)
-	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: ev.E.RenderCampaignVoucher(c),
-		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: offers.DisplayName(ev.C, c), Terms: ev.TermsForShopper(),
+	return wire.WalletOffer{CampaignID: c.ID, Name: c.Name, Description: c.Description, Voucher: p.render.CampaignVoucher(c),
+		StartDate: wire.Time(c.Start), ExpirationDate: ev.ExpiryForShopper(wire.Time(c.End)), Refusal: refusal, DisplayName: domain.DisplayName(ev.Call, c), Terms: ev.TermsForShopper(),
 		ActivityDurationAfterPublishing: c.PublishedFor, Times: ev.TimesForShopper(), Unmet: ev.UnmetForShopper(refusal)}
 }
 
-func (p *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offers.Offer) (out wire.WalletCode, err error) {
+func (p *People) walletCode(ctx context.Context, ev *redemption.Evaluation, o *redemption.Offer) (out wire.WalletCode, err error) {
 	var l shard.Look
 	o.Ref.Lookup(&l)
-	out = wire.WalletCode{Voucher: ev.E.RenderVoucher(ev.View, &l.View), Refusal: ev.DeclineForAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
-	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(p.offers.ReservedUntil(&l.View))
+	out = wire.WalletCode{Voucher: p.render.Voucher(ev.View, &l.View), Refusal: ev.DeclineForAnyOrder(), Terms: ev.TermsForShopper(), Times: ev.TimesForShopper()}
+	out.Unmet, out.UsesLeft, out.ReservedUntil = ev.UnmetForShopper(out.Refusal), ev.UsesLeft(), wire.Time(p.redemption.ReservedUntil(&l.View))
 	if c := ev.View.Campaign(o.Campaign); c != nil {
-		out.Description, out.DisplayName = c.Description, offers.DisplayName(ev.C, c)
+		out.Description, out.DisplayName = c.Description, domain.DisplayName(ev.Call, c)
 		clampToCampaign(out.Voucher, c)
 	}
 	if l.View.InPoints() {
-		out.TimeZone = p.offers.ZoneOfCode(ev.View, &l.View).String()
+		out.TimeZone = p.domain.ZoneOfCode(ev.View, &l.View).String()
 		var pending []wire.WalletPending
 		l.View.EachPending(func(p shard.Pending) {
 			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
 			out.Pending = &pending
 		})
-		out.Program, err = p.Program(ctx, ev.C, &l.View)
+		out.Program, err = p.Program(ctx, ev.Call, &l.View)
 	} else { // rules do not expire a loyalty card
 		out.Voucher.ExpirationDate = ev.ExpiryForShopper(out.Voucher.ExpirationDate)
-		out.ReplacedBy, err = p.replacedBy(ctx, ev.C, out.Voucher)
+		out.ReplacedBy, err = p.replacedBy(ctx, ev.Call, out.Voucher)
 	}
 	if err != nil {
 		return out, err
@@ -120,11 +122,11 @@ func (p *People) walletCode(ctx context.Context, ev *offers.Evaluation, o *offer
 	text := string(l.View.Code)
 	drawn, err := codeimage.QR(text)
 	if err != nil {
-		return out, core.AsWire(ev.C, err)
+		return out, core.AsWire(ev.Call, err)
 	}
 	if out.QR = string(drawn.SVG()); codeimage.HasBarcode(text) {
 		if drawn, err = codeimage.Barcode(text); err != nil {
-			return out, core.AsWire(ev.C, err)
+			return out, core.AsWire(ev.Call, err)
 		}
 		out.Barcode = string(drawn.SVG())
 	}
@@ -136,7 +138,7 @@ func (p *People) replacedBy(ctx context.Context, c *core.Call, v *wire.Voucher) 
 	if v.Gift == nil || v.Active || v.Gift.Balance.Value > 0 {
 		return "", nil
 	}
-	last, err := p.offers.Transactions(ctx, *c, v.ID, offers.Page{Limit: 1})
+	last, err := p.vouchers.Transactions(ctx, *c, v.ID, lists.Page{Limit: 1})
 	if err != nil || len(last.Data) == 0 {
 		return "", err
 	}
@@ -172,18 +174,18 @@ func (p *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.
 	if err != nil {
 		return nil, err
 	}
-	card, err := p.offers.CardToAdd(ctx, call, req)
+	card, err := p.vouchers.CardToAdd(ctx, call, req)
 	if err != nil {
 		return nil, err
 	}
-	id := p.offers.VoucherID(card.Slot, card.Ordinal)
+	id := p.domain.VoucherID(card.Slot, card.Ordinal)
 	if card.Holder == (coupon.ID{}) {
 		_, err = p.handout.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
-			Voucher: &wire.PublishedVoucher{Code: id}, SourceID: p.offers.CardAddSourceID(card)})
+			Voucher: &wire.PublishedVoucher{Code: id}, SourceID: p.vouchers.CardAddSourceID(card)})
 	}
 	switch {
-	case offers.IsPublicationDeclined(err) || core.IsKey(err, wire.KeyNotSupported):
-		return nil, p.offers.DeclineCardAdd(call, req)
+	case redemption.IsPublicationDeclined(err) || core.IsKey(err, wire.KeyNotSupported):
+		return nil, p.vouchers.DeclineCardAdd(call, req)
 	case err != nil:
 		return nil, err
 	}
@@ -192,19 +194,19 @@ func (p *People) AddCard(ctx context.Context, c core.Call, s Shopper, req *wire.
 
 // ownedVoucher returns the customer's code by ID. Other customers' codes are reported as not found.
 func (p *People) ownedVoucher(ctx context.Context, c *core.Call, id string) (*wire.Voucher, error) {
-	v, err := p.offers.Voucher(ctx, *c, id)
+	v, err := p.vouchers.Voucher(ctx, *c, id)
 	if err != nil || v.ID != id || v.HolderID == "" {
 		return nil, core.Missing(c, "voucher", id)
 	}
 	holder, ok := p.core.Secret.ParseID(coupon.PrefixCustomer, v.HolderID)
-	if !ok || !p.offers.IsSameCustomer(holder, core.AsShopper(c).Customer) {
+	if !ok || !p.domain.IsSameCustomer(holder, core.AsShopper(c).Customer) {
 		return nil, core.Missing(c, "voucher", id)
 	}
 	return v, nil
 }
 
 // PortalHistory lists the transactions of one of the customer's cards.
-func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id string, p offers.Page) (*wire.List[wire.Transaction], error) {
+func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id string, p lists.Page) (*wire.List[wire.Transaction], error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
@@ -212,19 +214,19 @@ func (e *People) PortalHistory(ctx context.Context, c core.Call, s Shopper, id s
 	if _, err := e.ownedVoucher(ctx, call, id); err != nil {
 		return nil, err
 	}
-	return e.offers.Transactions(ctx, *call, id, p)
+	return e.vouchers.Transactions(ctx, *call, id, p)
 }
 
 // PortalRedemptions lists the customer's redemptions, newest first.
-func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, p offers.Page) (*wire.List[wire.RedemptionEntry], error) {
+func (e *People) PortalRedemptions(ctx context.Context, c core.Call, s Shopper, p lists.Page) (*wire.List[wire.RedemptionEntry], error) {
 	call, err := e.admitPortal(ctx, &c, &s)
 	if err != nil {
 		return nil, err
 	}
-	if err := e.offers.AwaitViews(ctx); err != nil {
-		return nil, offers.ViewError(&c, err)
+	if err := e.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(&c, err)
 	}
-	return e.offers.Redemptions(ctx, *call, offers.RedemptionQuery{Page: p, Customer: core.AsShopper(call).ID})
+	return e.reports.Redemptions(ctx, *call, lists.RedemptionQuery{Page: p, Customer: core.AsShopper(call).ID})
 }
 
 // PortalProfile returns the signed-in customer's profile.
@@ -233,7 +235,7 @@ func (p *People) PortalProfile(ctx context.Context, c core.Call, s Shopper) (*wi
 	if err != nil {
 		return nil, err
 	}
-	return p.offers.Customer(ctx, *call, core.AsShopper(call).ID)
+	return p.customers.Customer(ctx, *call, core.AsShopper(call).ID)
 }
 
 // PortalConsents grants or withdraws the signed-in customer's consents.
@@ -242,7 +244,7 @@ func (p *People) PortalConsents(ctx context.Context, c core.Call, s Shopper, inp
 	if err != nil {
 		return err
 	}
-	return p.offers.UpdateConsents(ctx, *call, core.AsShopper(call).ID, input)
+	return p.customers.UpdateConsents(ctx, *call, core.AsShopper(call).ID, input)
 }
 
 // DeletePortalCustomer erases the signed-in customer at their own request.
@@ -251,7 +253,7 @@ func (p *People) DeletePortalCustomer(ctx context.Context, c core.Call, s Shoppe
 	if err != nil {
 		return err
 	}
-	if err := p.offers.DeleteCustomer(ctx, *call, core.AsShopper(call).ID); err != nil {
+	if err := p.customers.DeleteCustomer(ctx, *call, core.AsShopper(call).ID); err != nil {
 		return err
 	}
 	return p.revokeCustomerTokens(ctx, call, core.CallerState(&c.Caller).Portal)
@@ -266,32 +268,32 @@ func (e *People) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wir
 	out := &wire.PortalExport{Codes: []wire.Voucher{}, Redemptions: []wire.RedemptionEntry{}, Orders: []wire.OrderCalculated{},
 		ExportedAt: wire.Time(e.core.Clock.UnixMilli()), Object: "customer_export"}
 	who := core.AsShopper(call).ID
-	if err := e.offers.AwaitViews(ctx); err != nil {
-		return nil, offers.ViewError(&c, err)
+	if err := e.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(&c, err)
 	}
-	if out.Customer, err = e.offers.Customer(ctx, *call, who); err != nil {
+	if out.Customer, err = e.customers.Customer(ctx, *call, who); err != nil {
 		return nil, err
 	}
-	if err = collectPages(&out.Codes, func(p offers.Page) (*wire.List[wire.Voucher], error) {
-		return e.offers.Vouchers(ctx, *call, offers.VoucherQuery{Page: p, Customer: who})
+	if err = collectPages(&out.Codes, func(p lists.Page) (*wire.List[wire.Voucher], error) {
+		return e.vouchers.Vouchers(ctx, *call, lists.VoucherQuery{Page: p, Customer: who})
 	}); err != nil {
 		return nil, err
 	}
-	if err = collectPages(&out.Redemptions, func(p offers.Page) (*wire.List[wire.RedemptionEntry], error) {
-		return e.offers.Redemptions(ctx, *call, offers.RedemptionQuery{Page: p, Customer: who})
+	if err = collectPages(&out.Redemptions, func(p lists.Page) (*wire.List[wire.RedemptionEntry], error) {
+		return e.reports.Redemptions(ctx, *call, lists.RedemptionQuery{Page: p, Customer: who})
 	}); err != nil {
 		return nil, err
 	}
-	return out, collectPages(&out.Orders, func(p offers.Page) (*wire.List[wire.OrderCalculated], error) {
-		return e.offers.Orders(ctx, *call, offers.OrderQuery{Page: p, Customer: who})
+	return out, collectPages(&out.Orders, func(p lists.Page) (*wire.List[wire.OrderCalculated], error) {
+		return e.orders.Orders(ctx, *call, lists.OrderQuery{Page: p, Customer: who})
 	})
 }
 
 // exportPagesMax limits an export to 10,000 entries per kind.
 const exportPagesMax = 100
 
-func collectPages[T any](all *[]T, list func(offers.Page) (*wire.List[T], error)) error {
-	p := offers.Page{Limit: coupon.ListLimitMax}
+func collectPages[T any](all *[]T, list func(lists.Page) (*wire.List[T], error)) error {
+	p := lists.Page{Limit: coupon.ListLimitMax}
 	for range exportPagesMax {
 		page, err := list(p)
 		if err != nil {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -71,7 +71,7 @@ func (p *People) admitCodeMail(c *core.Call, email string, s *Shopper) (late, se
 		return false, true, nil
 	}
 	p.core.WarnThrottled("mails-crowd", "high rate of sign-in code requests; sending only to known customers")
-	who, err := p.offers.IdentifyCustomer(c, offers.ProjectOf(c, p.core.Catalog.View()), &wire.Customer{Email: email})
+	who, err := p.customers.IdentifyCustomer(c, domain.ProjectOf(c, p.core.Catalog.View()), &wire.Customer{Email: email})
 	if err != nil {
 		return false, false, err
 	}

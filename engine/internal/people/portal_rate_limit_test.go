@@ -83,7 +83,7 @@ func TestSignInMailsAreRateLimited(t *testing.T) {
 			t.Errorf("mail %d to one mailbox: %v", i, err)
 		}
 	}
-	_, err := w.Offers.PutCustomer(w.ctx, w.Call, &wire.Customer{SourceID: "ann", Email: "ann@mail.example"})
+	_, err := w.Customers.PutCustomer(w.ctx, w.Call, &wire.Customer{SourceID: "ann", Email: "ann@mail.example"})
 	w.OK(err)
 	f := func(s Shopper, limit int) {
 		t.Helper()

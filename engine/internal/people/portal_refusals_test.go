@@ -51,7 +51,7 @@ func TestPortalShowsPersistentDeclines(t *testing.T) {
 	for _, code := range []string{"SPENT", "SHORT", "MONTH", "USED"} {
 		w.Redeem(code, order)
 	}
-	err := w.Offers.Redeem(w.Context(), w.Keyed("points"), &wire.RedeemRequest{Customer: &wire.Customer{SourceID: "ann"},
+	err := w.Redemption.Redeem(w.Context(), w.Keyed("points"), &wire.RedeemRequest{Customer: &wire.Customer{SourceID: "ann"},
 		Redeemables: []wire.Redeemable{{Object: wire.ObjectVoucher, ID: "POINTS", Reward: wire.RewardUse{Points: wire.Some[int64](5)}}}}, new(wire.RedeemResponse))
 	w.OK(err)
 	f("SPENT", wire.KeyBudgetExceeded)

@@ -13,7 +13,7 @@ import (
 // ruled gives Ann a gift card that follows rules, and returns its code.
 func (w *world) ruled(code, rules string) string {
 	w.Helper()
-	rule, err := w.Offers.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"`+code+`","rules":{`+rules+`}}`))
+	rule, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"`+code+`","rules":{`+rules+`}}`))
 	w.OK(err)
 	w.Campaign(`{"name":"` + code + `","validation_rules":["` + rule.ID + `"],"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 	w.Add(code, code, `{"holder_id":"ann"}`)

@@ -47,7 +47,7 @@ func TestPortalShowsCardRestrictions(t *testing.T) {
 	f(condition("1", "redemption.date", "$before", `"2099-01-01"`), `null`)
 	f(condition("1", "customer.orders.count", "$more_than", "0"), `null`)
 
-	_, err := w.Offers.PutBranch(w.Context(), w.Call, "", basetest.Decode[wire.BranchPut](w, `{"name":"Harbour"}`))
+	_, err := w.Campaigns.PutBranch(w.Context(), w.Call, "", basetest.Decode[wire.BranchPut](w, `{"name":"Harbour"}`))
 	w.OK(err)
 	w.Campaign(`{"name":"Own","limits":[{"scope":"per_code","period":"month","gift_amount":9000},{"scope":"per_branch","redemptions":9}],
 		"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
@@ -80,7 +80,7 @@ func TestRewardShowsCodeTerms(t *testing.T) {
 	w.Redeem("SPENT", annBuys)
 	f(budget, wire.KeyBudgetExceeded, `null`)
 
-	rule, err := w.Offers.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
+	rule, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
 		`{"name":"First","rules":{`+condition("1", "customer.first_order", "$is", "true")+`}}`))
 	w.OK(err)
 	start := w.Clock.Now().Truncate(time.Second).AddDate(0, 0, 60)
@@ -88,7 +88,7 @@ func TestRewardShowsCodeTerms(t *testing.T) {
 	later := fmt.Sprintf(`,"start_date":%q,"expiration_date":%q`, start.Format(time.RFC3339), start.Add(time.Hour).Format(time.RFC3339))
 	f(w.TenPercent("First", first, "").ID, "customer_rules_violated", `[{"kind":"first_order"}]`)
 	f(w.TenPercent("Both", first+later, "").ID, "voucher_not_active", `[{"kind":"first_order"}]`)
-	_, err = w.Offers.UpdateCampaign(w.Context(), w.Call, budget, basetest.Decode[wire.CampaignUpdate](w, "{"+later[1:]+"}"))
+	_, err = w.Campaigns.UpdateCampaign(w.Context(), w.Call, budget, basetest.Decode[wire.CampaignUpdate](w, "{"+later[1:]+"}"))
 	w.OK(err)
 	f(budget, "voucher_not_active", `[{"kind":"limit","limit_scope":"per_campaign"}]`)
 	card := f(w.Campaign(`{"name":"Card"`+later+`,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`).ID, "voucher_not_active", `null`)
@@ -106,7 +106,7 @@ func TestPortalCountsCodeProducts(t *testing.T) {
 		n++
 		code := fmt.Sprint("CODE-", n)
 		if scope != "" {
-			rule, err := w.Offers.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"name":"`+code+`","applicable_to":{`+scope+`}}`))
+			rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"name":"`+code+`","applicable_to":{`+scope+`}}`))
 			w.OK(err)
 			voucher += `,"validation_rules":["` + rule.ID + `"]`
 		}

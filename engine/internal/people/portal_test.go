@@ -10,7 +10,8 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -61,7 +62,7 @@ func (v *visitor) wallet() *wire.Wallet {
 func newPortal(t *testing.T) *world {
 	w := newWorld(t, 1)
 	for _, who := range []string{"ann", "bob"} {
-		_, err := w.Offers.PutCustomer(w.Context(), w.Call, basetest.Decode[wire.Customer](w, `{"source_id":"`+who+`","name":"`+who+`"}`))
+		_, err := w.Customers.PutCustomer(w.Context(), w.Call, basetest.Decode[wire.Customer](w, `{"source_id":"`+who+`","name":"`+who+`"}`))
 		w.OK(err)
 	}
 	return w
@@ -76,15 +77,15 @@ func TestPortalShowsOnlyOwnData(t *testing.T) {
 	if codes := ann.wallet().Codes; len(codes) != 1 || codes[0].Voucher.Code != "HERS" || codes[0].Refusal != nil || !strings.Contains(codes[0].QR, "<svg") || !strings.Contains(codes[0].Barcode, "<svg") {
 		t.Errorf("her codes are %+v", codes)
 	}
-	_, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, w.Voucher("HERS").ID, offers.Page{})
+	_, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, w.Voucher("HERS").ID, lists.Page{})
 	w.OK(err)
 	for _, id := range []string{w.Voucher("HIS").ID, "HIS", "HERS", "v_none"} { // codes are not asked for
-		_, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, id, offers.Page{})
+		_, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, id, lists.Page{})
 		w.Wants(err, wire.KeyNotFound)
 	}
 	_, err = w.people.PublicCustomer(ann.ctx, ann.call(), Shopper{}, &wire.Customer{SourceID: "bob", Name: "ann"})
 	w.Wants(err, wire.KeyForbidden)
-	_, err = w.Offers.Customer(ann.ctx, ann.call(), "bob") // not one of her methods
+	_, err = w.Customers.Customer(ann.ctx, ann.call(), "bob") // not one of her methods
 	w.Wants(err, wire.KeyForbidden)
 	_, err = w.people.Wallet(ann.ctx, w.Call, Shopper{})
 	w.Wants(err, wire.KeyForbidden)
@@ -262,7 +263,7 @@ func TestPortalSignInByEmail(t *testing.T) {
 	if there.Shop != "second" || there.ProjectID == in.ProjectID || there.CustomerID == in.CustomerID {
 		t.Errorf("%+v, and %+v", in, there)
 	}
-	if _, err := w.Offers.Customer(ctx, own, there.CustomerID); !core.IsKey(err, wire.KeyNotFound) {
+	if _, err := w.Customers.Customer(ctx, own, there.CustomerID); !core.IsKey(err, wire.KeyNotFound) {
 		t.Errorf("a customer of another shop: %v", err)
 	}
 	_, err = w.people.SendPortalCode(ctx, core.Call{}, Shopper{}, &wire.PortalCodeSend{Email: "cleo@customer.example", Project: "nowhere"})
@@ -272,7 +273,7 @@ func TestPortalSignInByEmail(t *testing.T) {
 // Without it she takes a code to a branch that refuses it, does not know what "Shoes" are, or where her money went.
 func TestPortalShowsLocationAndPurpose(t *testing.T) {
 	w := newPortal(t)
-	harbour, err := w.Offers.PutBranch(w.Context(), w.Call, "", &wire.BranchPut{Name: "Harbour"})
+	harbour, err := w.Campaigns.PutBranch(w.Context(), w.Call, "", &wire.BranchPut{Name: "Harbour"})
 	w.OK(err)
 	w.Product(`{"source_id":"boots","name":"Boots"}`)
 	shoes, err := w.Collection(`{"name":"Shoes","products":[{"id":"boots"}]}`)
@@ -291,12 +292,12 @@ func TestPortalShowsLocationAndPurpose(t *testing.T) {
 	there.Branch = harbour.ID
 	paid, err := w.TryAs(there, "HERS", `,"customer":{"source_id":"ann"},"order":{"source_id":"B-17","amount":300}`)
 	w.OK(err)
-	_, err = w.Offers.Rollback(w.Context(), w.Call, paid.ID, new(wire.RollbackRequest))
+	_, err = w.Orders.Rollback(w.Context(), w.Call, paid.ID, new(wire.RollbackRequest))
 	w.OK(err)
 	w.Create("FIVE", `{"discount":{"type":"AMOUNT","amount_off":500}}`)
 	both := `{"redeemables":[{"object":"voucher","id":"FIVE"},{"object":"voucher","id":"HERS"}],"customer":{"source_id":"ann"},"order":{"source_id":"B-18","amount":700}}`
-	w.OK(w.Offers.Redeem(w.Context(), w.Call, basetest.Decode[wire.RedeemRequest](w, both), new(wire.RedeemResponse)))
-	list, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, card.ID, offers.Page{})
+	w.OK(w.Redemption.Redeem(w.Context(), w.Call, basetest.Decode[wire.RedeemRequest](w, both), new(wire.RedeemResponse)))
+	list, err := w.people.PortalHistory(ann.ctx, ann.call(), Shopper{}, card.ID, lists.Page{})
 	w.OK(err)
 	got := ""
 	for _, item := range list.Data {
@@ -307,7 +308,7 @@ func TestPortalShowsLocationAndPurpose(t *testing.T) {
 	if want := "-200 B-18 ;300 B-17 ;-300 B-17 Harbour;"; got != want {
 		t.Errorf("her statement is %q, want %q", got, want)
 	}
-	if session, err := w.people.PortalSession(ann.ctx, ann.call(), Shopper{}); err != nil || session.Shop == offers.DefaultProject {
+	if session, err := w.people.PortalSession(ann.ctx, ann.call(), Shopper{}); err != nil || session.Shop == domain.DefaultProject {
 		t.Errorf("the shop is %+v, %v", session, err)
 	}
 }

@@ -9,8 +9,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,15 +24,15 @@ func (p *People) Project(ctx context.Context, c core.Call) (*wire.Project, error
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
-	return p.renderProject(offers.ProjectOf(&c, v)), nil
+	return p.renderProject(domain.ProjectOf(&c, v)), nil
 }
 
 // UpdateProject updates the project's settings. They apply to redemptions once it returns.
 func (p *People) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
-	if err := p.offers.MayAdminister(ctx, &c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	if err := checkFixed(&c, offers.ProjectOf(&c, p.core.Catalog.View()), req); err != nil {
+	if err := checkFixed(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req); err != nil {
 		return nil, err
 	}
 	body := &catalog.UpdateProject{Project: c.Caller.Project}
@@ -64,7 +65,7 @@ func (p *People) UpdateProject(ctx context.Context, c core.Call, req *wire.Proje
 	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
 		return nil, err
 	}
-	if err := p.patchEvaluation(ctx, &c, offers.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
+	if err := p.patchEvaluation(ctx, &c, domain.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
 		return nil, err
 	}
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)
@@ -91,7 +92,7 @@ func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error
 
 // patchSettings adds the requested limit, reservation and stacking settings to body.
 func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
-	if err := e.offers.CheckZone(c, wire.KeyInvalidPayload, "time_zone", req.TimeZone.Value); err != nil {
+	if err := e.domain.CheckZone(c, wire.KeyInvalidPayload, "time_zone", req.TimeZone.Value); err != nil {
 		return err
 	}
 	if n, ok := req.SessionsPerCustomer.Get(); ok && (n < 1 || n > coupon.SessionsPerCustomerMax) {
@@ -107,22 +108,22 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // used in email subjects
 		return core.Field(c, wire.KeyInvalidPayload, "display_name", "is too long, or has control characters")
 	}
-	body.DisplayName = offers.PatchOf(req.DisplayName)
-	body.CardSalesADay = offers.PatchOf(req.CardSalesADay)
-	body.GoodwillADay = offers.PatchOf(req.GoodwillADay)
-	body.TimeZone, body.SessionsPerCustomer = offers.PatchOf(req.TimeZone), offers.PatchOf(req.SessionsPerCustomer)
-	body.QuestionsStop = offers.PatchOf(req.QuestionsStopImports)
-	body.CancelRollsBack = offers.PatchOf(req.CancelRollsBack)
-	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && offers.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
+	body.DisplayName = domain.PatchOf(req.DisplayName)
+	body.CardSalesADay = domain.PatchOf(req.CardSalesADay)
+	body.GoodwillADay = domain.PatchOf(req.GoodwillADay)
+	body.TimeZone, body.SessionsPerCustomer = domain.PatchOf(req.TimeZone), domain.PatchOf(req.SessionsPerCustomer)
+	body.QuestionsStop = domain.PatchOf(req.QuestionsStopImports)
+	body.CancelRollsBack = domain.PatchOf(req.CancelRollsBack)
+	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && domain.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
 		// omitted if still off: clients echo it, and older nodes cannot decode it
 		body.SessionsTakeOver = catalog.Set(on)
 	}
 	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
 		return err
 	}
-	p := *offers.ProjectOf(c, e.core.Catalog.View())
+	p := *domain.ProjectOf(c, e.core.Catalog.View())
 	patchDefaults(&p, req.Defaults, body)
-	rules, err := offers.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
+	rules, err := campaigns.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
 	if _, set := rules.NoEffect.Get(); !set {
 		rules.NoEffect = body.Stacking.NoEffect
 	}
@@ -133,13 +134,13 @@ func (e *People) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cata
 // patchDefaults applies a change of defaults to body and p. An unchanged value is omitted: clients
 // echo it, and older nodes cannot decode it.
 func patchDefaults(p *catalog.Project, input string, body *catalog.UpdateProject) {
-	if input == "" || input == offers.DefaultsName(p) {
+	if input == "" || input == domain.DefaultsName(p) {
 		return
 	}
-	if p.Defaults, body.Defaults = offers.StoredDefaults(input), catalog.Set(input); p.Defaults == "" {
+	if p.Defaults, body.Defaults = domain.StoredDefaults(input), catalog.Set(input); p.Defaults == "" {
 		body.Defaults = catalog.Clear[string]()
 	}
-	body.Stacking.NoEffect = catalog.Set(offers.DefaultsOf(p).NoEffect)
+	body.Stacking.NoEffect = catalog.Set(domain.DefaultsOf(p).NoEffect)
 }
 
 // rollbackWindowSecondsMax is ten years.
@@ -150,16 +151,16 @@ func sessionsPerCustomer(p *catalog.Project) int64 {
 }
 
 func (e *People) renderProject(p *catalog.Project) *wire.Project {
-	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: offers.DefaultsName(p),
-		EmailIdentity:     cmp.Or(p.EmailIdentity, offers.EmailAddress),
+	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: domain.DefaultsName(p),
+		EmailIdentity:     cmp.Or(p.EmailIdentity, domain.EmailAddress),
 		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
-		TimeZone: offers.ZoneName(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: offers.StackingRules(p),
+		TimeZone: domain.ZoneName(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: domain.StackingRules(p),
 		CancelRollsBack: p.CancelRollsBack, GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
-		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: offers.EvaluationOf(p),
+		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: domain.EvaluationOf(p),
 		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
 		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
 	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
-	out.Releases, out.DisplayName = offers.RenderApprovalSettings(p.Releases), p.DisplayName
+	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
 	out.Compatibility = e.core.CompatibilityOf(p)
 	if p.GoodwillADay != 0 {
 		out.GoodwillADay = wire.Some(p.GoodwillADay)

@@ -37,7 +37,7 @@ func (w *world) together(order string, codes []string, redeemed int, left int64)
 	var req wire.RedeemRequest
 	var out wire.RedeemResponse
 	w.OK(req.Decode([]byte(`{"order":` + order + `,"redeemables":[` + strings.Join(named, ",") + `]}`)))
-	w.OK(w.Offers.Redeem(w.Context(), w.Call, &req, &out))
+	w.OK(w.Redemption.Redeem(w.Context(), w.Call, &req, &out))
 	if len(out.Redemptions) != redeemed || len(out.Skipped) != len(codes)-redeemed || out.Order.TotalAmount != left {
 		w.Errorf("%d redeemed, %d skipped and %d to pay; want %d of %d and %d", len(out.Redemptions), len(out.Skipped), out.Order.TotalAmount, redeemed, len(codes), left)
 	}
@@ -94,7 +94,7 @@ func TestUsageLimitFollowsDefaults(t *testing.T) {
 // Without it a gift card cannot be given away, or one that is for its holder only can.
 func TestWhoMayRedeemAPublishedCode(t *testing.T) {
 	w := newWorld(t, 1)
-	rule, err := w.Offers.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
+	rule, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
 		`{"rules":{"1":{"name":"publication.redeemable_by_linked_customer","conditions":{"$is":[true]}}}}`))
 	w.OK(err)
 	const card = `"type":"GIFT_VOUCHER","gift":{"amount":900000}`
@@ -103,7 +103,7 @@ func TestWhoMayRedeemAPublishedCode(t *testing.T) {
 	w.Add(w.Campaign(`{"name":"Bound","voucher":{`+card+`,"holder_only":true}}`).ID, "BOUND", `{}`)
 	w.Add(w.Campaign(`{"name":"Ruled","validation_rules":["`+rule.ID+`"],"voucher":{`+card+`}}`).ID, "RULED", `{}`)
 	for _, code := range []string{"FREE", "OWN", "BOUND", "RULED"} {
-		_, err := handout.New(w.Core, w.Node, w.Offers).Publish(w.Context(), w.Call, basetest.Decode[wire.PublicationCreate](w, `{"voucher":"`+code+`","customer":{"source_id":"ann"}}`))
+		_, err := handout.New(w.Base).Publish(w.Context(), w.Call, basetest.Decode[wire.PublicationCreate](w, `{"voucher":"`+code+`","customer":{"source_id":"ann"}}`))
 		w.OK(err)
 	}
 	w.Declined("FREE", byFriend, wire.KeyCustomerRulesViolated)
@@ -191,13 +191,13 @@ func TestUnassignedCodeQualification(t *testing.T) {
 	w.Create("ANNS", `{`+tenOff+`,"holder_id":"`+ann.ID+`"}`)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`)
 	w.Add(w.TenPercent("Spring", "", "").ID, "SPRING", `{}`)
-	w.OK(w.Offers.DeleteVoucher(t.Context(), w.Call, "GONE"))
-	w.OK(w.Offers.AwaitViews(t.Context())) // codes are offered as lists know them
+	w.OK(w.Vouchers.DeleteVoucher(t.Context(), w.Call, "GONE"))
+	w.OK(w.Customers.AwaitViews(t.Context())) // codes are offered as lists know them
 	f := func(c core.Call, more string, want ...string) {
 		t.Helper()
 		var req wire.QualificationRequest
 		w.OK(req.Decode([]byte(`{"order":{"amount":5000}` + more + `}`)))
-		found, err := w.Offers.Qualify(t.Context(), c, &req)
+		found, err := w.Redemption.Qualify(t.Context(), c, &req)
 		w.OK(err)
 		var got []string
 		for _, item := range found.Redeemables.Data {

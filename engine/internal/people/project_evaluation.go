@@ -5,8 +5,9 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +15,7 @@ import (
 // echo them, and older nodes cannot decode them.
 func (e *People) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
 	switch n, ok := req.Evaluation.Get(); {
-	case !ok || n == offers.EvaluationOf(p):
+	case !ok || n == domain.EvaluationOf(p):
 	case n < wire.EvaluationOfAll || n > wire.Evaluation3:
 		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1, 2 or 3")
 	case n == wire.Evaluation3:
@@ -39,10 +40,10 @@ func (e *People) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.P
 	if !slices.Equal(fees, p.Fees) {
 		body.Fees = catalog.Set(fees)
 	}
-	if err := (&offers.NameList{Field: "not_goods.shipping", Names: shipping, Max: catalog.NotGoodsMax}).Check(c); err != nil {
+	if err := (&campaigns.NameList{Field: "not_goods.shipping", Names: shipping, Max: catalog.NotGoodsMax}).Check(c); err != nil {
 		return err
 	}
-	return (&offers.NameList{Field: "not_goods.fees", Names: fees, Max: catalog.NotGoodsMax, Others: shipping, As: "shipping"}).Check(c)
+	return (&campaigns.NameList{Field: "not_goods.fees", Names: fees, Max: catalog.NotGoodsMax, Others: shipping, As: "shipping"}).Check(c)
 }
 
 func orEmpty(names []string) []string {

@@ -10,7 +10,9 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,21 +25,21 @@ func (p *People) hasGlobalAccess(v catalog.View, c *core.Caller) bool {
 		return true
 	}
 	k := v.Key(c.Key)
-	first, ok := v.ProjectByRef(offers.DefaultProject)
+	first, ok := v.ProjectByRef(domain.DefaultProject)
 	return k != nil && ok && k.Project == first.Ordinal && c.Role == core.RoleAdmin && c.Limits == 0
 }
 
 // requireGlobalAccess is MayAdminister for shared resources. It switches c to the first project, which stores
 // them.
 func (p *People) requireGlobalAccess(ctx context.Context, c *core.Call) error {
-	if err := p.offers.MayAdminister(ctx, c); err != nil {
+	if err := p.campaigns.MayAdminister(ctx, c); err != nil {
 		return err
 	}
 	v := p.core.Catalog.View()
 	if !p.hasGlobalAccess(v, &c.Caller) {
-		return core.Fail(c, wire.KeyForbidden, "This affects all projects: use a key of the project "+offers.DefaultProject)
+		return core.Fail(c, wire.KeyForbidden, "This affects all projects: use a key of the project "+domain.DefaultProject)
 	}
-	first, _ := v.ProjectByRef(offers.DefaultProject)
+	first, _ := v.ProjectByRef(domain.DefaultProject)
 	c.Caller.Project = first.Ordinal
 	return nil
 }
@@ -62,7 +64,7 @@ func (e *People) Projects(ctx context.Context, c core.Call) (*wire.List[wire.Man
 	if err := e.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	v, out := e.core.Catalog.View(), offers.EmptyList[wire.ManagedProject](wire.ListData)
+	v, out := e.core.Catalog.View(), lists.EmptyList[wire.ManagedProject](wire.ListData)
 	if err := core.StillAllowed(&c, v); err != nil {
 		return nil, err
 	}
@@ -80,7 +82,7 @@ func (p *People) ManagedProject(ctx context.Context, c core.Call) (*wire.Managed
 	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
 		return nil, err
 	}
-	return renderManagedProject(offers.ProjectOf(&c, p.core.Catalog.View())), nil
+	return renderManagedProject(domain.ProjectOf(&c, p.core.Catalog.View())), nil
 }
 
 // CreateProject creates a project and its first ADMIN key. Only this response contains the secret.
@@ -102,8 +104,8 @@ func (p *People) CreateProject(ctx context.Context, c core.Call, req *wire.Manag
 		return nil, err
 	}
 	project := &catalog.CreateProject{Name: name, Currency: currency, CaseSensitive: req.CaseSensitiveCodes.Value,
-		Defaults: cmp.Or(req.Defaults, offers.ProjectOf(&c, v).Defaults)}
-	if err := p.offers.NewProject(ctx, project); err != nil {
+		Defaults: cmp.Or(req.Defaults, domain.ProjectOf(&c, v).Defaults)}
+	if err := p.campaigns.NewProject(ctx, project); err != nil {
 		return nil, core.Replication(&c, err)
 	}
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpCreate, req, project)
@@ -140,17 +142,17 @@ func checkProjectName(c *core.Call, name string) error {
 
 // UpdateManagedProject changes the caller's project.
 func (e *People) UpdateManagedProject(ctx context.Context, c core.Call, req *wire.ManagedProjectPut) (*wire.ManagedProject, error) {
-	if err := e.offers.MayAdminister(ctx, &c); err != nil {
+	if err := e.campaigns.MayAdminister(ctx, &c); err != nil {
 		return nil, err
 	}
-	p := offers.ProjectOf(&c, e.core.Catalog.View())
+	p := domain.ProjectOf(&c, e.core.Catalog.View())
 	switch sensitive, set := req.CaseSensitiveCodes.Get(); {
 	case req.Currency != "" && req.Currency != p.Currency:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is fixed when the project is created")
 	case set && sensitive != p.CaseSensitive:
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "case_sensitive_codes", "is fixed when the project is created")
-	case req.Name != "" && req.Name != p.Name && p.Name == offers.DefaultProject:
-		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "must remain "+offers.DefaultProject+" for the first project")
+	case req.Name != "" && req.Name != p.Name && p.Name == domain.DefaultProject:
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "name", "must remain "+domain.DefaultProject+" for the first project")
 	}
 	body, err := e.projectSettings(&c, p, req)
 	if err != nil {
@@ -179,14 +181,14 @@ func (p *People) putSettings(ctx context.Context, c *core.Call, body *catalog.Up
 }
 
 // managedActs lists public key permissions in the order of the request's fields.
-var managedActs = [...]string{offers.AllowRedeem, offers.AllowPublish, offers.AllowUpdateCustomer, offers.AllowTrack}
+var managedActs = [...]string{redemption.AllowRedeem, redemption.AllowPublish, redemption.AllowUpdateCustomer, redemption.AllowTrack}
 
 // projectSettings converts a request to a catalog update.
 func (e *People) projectSettings(c *core.Call, p *catalog.Project, req *wire.ManagedProjectPut) (*catalog.UpdateProject, error) {
-	if err := e.offers.CheckZone(c, wire.KeyInvalidPayload, "timezone", req.Timezone.Value); err != nil {
+	if err := e.domain.CheckZone(c, wire.KeyInvalidPayload, "timezone", req.Timezone.Value); err != nil {
 		return nil, err
 	}
-	body := &catalog.UpdateProject{Project: p.Ordinal, TimeZone: offers.PatchOf(req.Timezone)}
+	body := &catalog.UpdateProject{Project: p.Ordinal, TimeZone: domain.PatchOf(req.Timezone)}
 	input, allow := wire.PublicKeysUpdate{Origins: req.ClientTrustedDomains}, slices.Clone(p.PublicKeys.Allow)
 	input.Origins.Value = slices.Clone(input.Origins.Value)
 	for i, domain := range input.Origins.Value {
@@ -211,8 +213,8 @@ func (e *People) projectSettings(c *core.Call, p *catalog.Project, req *wire.Man
 
 func renderManagedProject(p *catalog.Project) *wire.ManagedProject {
 	may := func(act string) bool { return slices.Contains(p.PublicKeys.Allow, act) }
-	return &wire.ManagedProject{ID: p.ID, Name: p.Name, Timezone: offers.ZoneName(p.TimeZone), Currency: p.Currency, CaseSensitiveCodes: p.CaseSensitive,
-		ClientTrustedDomains: renderPublicKeys(&p.PublicKeys).Origins, ClientRedeemEnabled: may(offers.AllowRedeem), ClientPublishEnabled: may(offers.AllowPublish),
-		ClientCreateCustomerEnabled: may(offers.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: may(offers.AllowTrack), CreatedAt: wire.Time(p.Created),
-		Defaults: offers.DefaultsName(p)}
+	return &wire.ManagedProject{ID: p.ID, Name: p.Name, Timezone: domain.ZoneName(p.TimeZone), Currency: p.Currency, CaseSensitiveCodes: p.CaseSensitive,
+		ClientTrustedDomains: renderPublicKeys(&p.PublicKeys).Origins, ClientRedeemEnabled: may(redemption.AllowRedeem), ClientPublishEnabled: may(redemption.AllowPublish),
+		ClientCreateCustomerEnabled: may(redemption.AllowUpdateCustomer), ClientLoyaltyEventsEnabled: may(redemption.AllowTrack), CreatedAt: wire.Time(p.Created),
+		Defaults: domain.DefaultsName(p)}
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -31,16 +31,16 @@ func TestProjectsShareNothing(t *testing.T) {
 	}
 	voucher := func(c core.Call, percent string) {
 		t.Helper()
-		_, err := w.Offers.CreateVoucher(t.Context(), c, "SAME", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":`+percent+`},"redemption":{"quantity":1}}`))
+		_, err := w.Vouchers.CreateVoucher(t.Context(), c, "SAME", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":`+percent+`},"redemption":{"quantity":1}}`))
 		w.OK(err)
 	}
 	voucher(w.Call, "10")
-	_, err := w.Offers.Voucher(t.Context(), other, "SAME")
+	_, err := w.Vouchers.Voucher(t.Context(), other, "SAME")
 	w.Wants(err, wire.KeyNotFound)
 	voucher(other, "20")
 	for _, c := range []core.Call{w.Call, other} {
 		var out wire.RedeemResponse
-		w.OK(w.Offers.Redeem(t.Context(), c, basetest.Request(t, "SAME", `,"order":{"amount":1000}`), &out))
+		w.OK(w.Redemption.Redeem(t.Context(), c, basetest.Request(t, "SAME", `,"order":{"amount":1000}`), &out))
 		if want := map[uint32]int64{w.Call.Caller.Project: 100, other.Caller.Project: 200}[c.Caller.Project]; out.Order.TotalDiscountAmount != want {
 			t.Errorf("project %d: %d off, want %d", c.Caller.Project, out.Order.TotalDiscountAmount, want)
 		}
@@ -57,7 +57,7 @@ func TestProjectsShareNothing(t *testing.T) {
 	if _, ok := w.people.InProject(other.Caller, list.Data[0].ID); !ok {
 		t.Error("a key does not work in its own project")
 	}
-	if _, ok := w.people.InProject(other.Caller, offers.DefaultProject); ok {
+	if _, ok := w.people.InProject(other.Caller, domain.DefaultProject); ok {
 		t.Error("a key works in a project of others")
 	}
 }

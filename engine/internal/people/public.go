@@ -13,7 +13,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -80,7 +80,7 @@ func (p *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, er
 	if err := core.StillAllowed(c, v); err != nil {
 		return nil, err
 	}
-	if act != "" && !offers.ProjectOf(c, v).PublicKeys.Allows(act) {
+	if act != "" && !domain.ProjectOf(c, v).PublicKeys.Allows(act) {
 		return nil, core.Fail(c, wire.KeyForbidden, "The project does not allow public keys to "+act)
 	}
 	proven, err := p.verifyCustomerToken(c, v, s.Token)
@@ -90,7 +90,7 @@ func (p *People) asShopper(c *core.Call, s *Shopper, act string) (*core.Call, er
 	own := *c
 	core.CallerState(&own.Caller).Shopper = &core.CheckedShopper{Customer: proven, Network: s.Network, BruteForceKey: core.BruteForceKeyOf(c.Caller.Project, s.Network, proven)}
 	if proven != (coupon.ID{}) {
-		core.AsShopper(&own).ID = p.offers.CustomerID(proven)
+		core.AsShopper(&own).ID = p.domain.CustomerID(proven)
 	}
 	own.Caller.Role = core.RoleUser
 	if err := p.guesses.admit(&own); err != nil {
@@ -120,11 +120,11 @@ func (p *People) CustomerToken(ctx context.Context, c core.Call, ref string, req
 	if seconds < 1 || seconds > customerTokenSecondsMax {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "ttl", fmt.Sprintf("must be from 1 to %d seconds", customerTokenSecondsMax))
 	}
-	customer, err := p.offers.Customer(ctx, c, ref)
+	customer, err := p.customers.Customer(ctx, c, ref)
 	if err != nil {
 		return nil, err
 	}
-	p.offers.AuditImpersonation(ctx, &c, "customer.token_created", customer.ID)
+	p.domain.AuditImpersonation(ctx, &c, "customer.token_created", customer.ID)
 	expires := p.core.Clock.UnixMilli() + seconds*1000
 	b := binary.LittleEndian.AppendUint32([]byte(customer.ID), c.Caller.Project)
 	b = binary.LittleEndian.AppendUint64(b, uint64(expires))

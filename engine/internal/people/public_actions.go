@@ -5,8 +5,11 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,40 +23,40 @@ func (p *People) authenticatedShopper(c *core.Call, s *Shopper, act string) (*co
 	switch {
 	case err != nil:
 		return nil, err
-	case offers.IsAnonymous(call):
+	case redemption.IsAnonymous(call):
 		return nil, core.Fail(c, wire.KeyUnauthorized, "Send a customer token in the X-Customer-Token header")
 	case act == "":
 		return call, nil
 	}
-	return call, p.publicActs.admit(call, offers.CustomerName{ID: core.AsShopper(call).Customer}.Mark(), p.core.Clock.UnixMilli())
+	return call, p.publicActs.admit(call, domain.CustomerName{ID: core.AsShopper(call).Customer}.Mark(), p.core.Clock.UnixMilli())
 }
 
 // PublicVouchers lists the codes owned by the token's customer.
-func (p *People) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q offers.VoucherQuery) (*wire.List[wire.Voucher], error) {
+func (p *People) PublicVouchers(ctx context.Context, c core.Call, s Shopper, q lists.VoucherQuery) (*wire.List[wire.Voucher], error) {
 	call, err := p.authenticatedShopper(&c, &s, "")
 	if err != nil {
 		return nil, err
 	}
 	q.Customer = core.AsShopper(call).ID
-	return p.offers.Vouchers(ctx, *call, q)
+	return p.vouchers.Vouchers(ctx, *call, q)
 }
 
 // PublicPublish assigns a code to the token's customer. It requires a join_once campaign; otherwise
 // a browser could obtain unlimited codes.
 func (p *People) PublicPublish(ctx context.Context, c core.Call, s Shopper, campaign string, req *wire.PublicationCreate) (*wire.Publication, error) {
-	call, err := p.authenticatedShopper(&c, &s, offers.AllowPublish)
+	call, err := p.authenticatedShopper(&c, &s, redemption.AllowPublish)
 	if err != nil {
 		return nil, err
 	}
 	v := p.core.Catalog.View()
 	joined, ok := v.CampaignByRef(c.Caller.Project, campaign)
-	if !ok || !offers.MayJoin(call, offers.ProjectOf(call, v), joined) {
+	if !ok || !redemption.MayJoin(call, domain.ProjectOf(call, v), joined) {
 		return nil, core.Fail(&c, wire.KeyNoVoucherSuitableForPublishing, "")
 	}
 	// Ignore source_id: a page could claim one that the shop needs.
 	out, err := p.handout.Publish(ctx, *call, &wire.PublicationCreate{Customer: &wire.Customer{ID: core.AsShopper(call).ID},
 		Campaign: &wire.PublishedCampaign{ID: joined.ID}, JoinOnce: true, Channel: req.Channel, Metadata: req.Metadata})
-	if offers.IsPublicationDeclined(err) {
+	if redemption.IsPublicationDeclined(err) {
 		return nil, core.Fail(&c, wire.KeyNoVoucherSuitableForPublishing, "")
 	}
 	return out, err
@@ -66,16 +69,16 @@ func (p *People) PublicQualify(ctx context.Context, c core.Call, s Shopper, req 
 	if err != nil {
 		return nil, err
 	}
-	return p.offers.Qualify(ctx, *call, req)
+	return p.redemption.Qualify(ctx, *call, req)
 }
 
 // PublicPromotionTiers lists the available tiers, without usage or limits.
-func (e *People) PublicPromotionTiers(ctx context.Context, c core.Call, s Shopper, p offers.Page) (*wire.List[wire.PromotionTier], error) {
+func (e *People) PublicPromotionTiers(ctx context.Context, c core.Call, s Shopper, p lists.Page) (*wire.List[wire.PromotionTier], error) {
 	call, err := e.asShopper(&c, &s, "")
 	if err != nil {
 		return nil, err
 	}
-	list, err := e.offers.PromotionTiers(ctx, *call, offers.TierQuery{Page: p, Available: wire.Some(true)})
+	list, err := e.campaigns.PromotionTiers(ctx, *call, campaigns.TierQuery{Page: p, Available: wire.Some(true)})
 	if err != nil {
 		return nil, err
 	}
@@ -87,11 +90,11 @@ func (e *People) PublicPromotionTiers(ctx context.Context, c core.Call, s Shoppe
 
 // PublicCustomer adds to the profile of the customer of the token.
 func (p *People) PublicCustomer(ctx context.Context, c core.Call, s Shopper, req *wire.Customer) (*wire.CustomerAnswer, error) {
-	call, err := p.authenticatedShopper(&c, &s, offers.AllowUpdateCustomer)
+	call, err := p.authenticatedShopper(&c, &s, redemption.AllowUpdateCustomer)
 	if err != nil {
 		return nil, err
 	}
-	stored, err := p.offers.Customer(ctx, *call, core.AsShopper(call).ID)
+	stored, err := p.customers.Customer(ctx, *call, core.AsShopper(call).ID)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +103,7 @@ func (p *People) PublicCustomer(ctx context.Context, c core.Call, s Shopper, req
 		return nil, err
 	}
 	input.ID = stored.ID
-	return p.offers.PutCustomer(ctx, *call, &input)
+	return p.customers.PutCustomer(ctx, *call, &input)
 }
 
 // PublicConsents lists the consent definitions.
@@ -109,23 +112,23 @@ func (p *People) PublicConsents(ctx context.Context, c core.Call, s Shopper) (*w
 	if err != nil {
 		return nil, err
 	}
-	return p.offers.Consents(ctx, *call)
+	return p.customers.Consents(ctx, *call)
 }
 
 // PublicUpdateConsents updates the consents of the authenticated customer, whom ref must identify.
 func (p *People) PublicUpdateConsents(ctx context.Context, c core.Call, s Shopper, ref string, input map[string]bool) error {
-	call, err := p.authenticatedShopper(&c, &s, offers.AllowUpdateCustomer)
+	call, err := p.authenticatedShopper(&c, &s, redemption.AllowUpdateCustomer)
 	if err != nil {
 		return err
 	}
-	stored, err := p.offers.Customer(ctx, *call, core.AsShopper(call).ID)
+	stored, err := p.customers.Customer(ctx, *call, core.AsShopper(call).ID)
 	if err != nil {
 		return err
 	}
 	if ref != stored.ID && ref != stored.SourceID && !slices.Contains(stored.MergedIDs, ref) {
 		return core.Fail(&c, wire.KeyForbidden, "The token belongs to another customer")
 	}
-	return p.offers.UpdateConsents(ctx, *call, stored.ID, input)
+	return p.customers.UpdateConsents(ctx, *call, stored.ID, input)
 }
 
 // stripIdentifiers clears the customer's own identifiers from a profile and rejects any others, which
@@ -156,7 +159,7 @@ func stripIdentifiers(c *core.Call, input *wire.Customer, stored *wire.CustomerA
 
 // PublicTrack records a custom event for the authenticated customer.
 func (p *People) PublicTrack(ctx context.Context, c core.Call, s Shopper, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
-	call, err := p.authenticatedShopper(&c, &s, offers.AllowTrack)
+	call, err := p.authenticatedShopper(&c, &s, redemption.AllowTrack)
 	if err != nil {
 		return nil, err
 	}

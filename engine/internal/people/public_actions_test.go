@@ -8,7 +8,7 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,7 +34,7 @@ func TestAPagePublishesOneCodeOfACampaignToJoin(t *testing.T) {
 	w.TenPercent("Empty", `,"join_once":true`, "")
 	w.TenPercent("Over", `,"type":"AUTO_UPDATE","join_once":true,"expiration_date":"2020-01-01T00:00:00Z"`, "")
 	for _, who := range []string{"ann", "bob"} {
-		_, err := w.Offers.PutCustomer(context.Background(), w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"`+who+`"}`))
+		_, err := w.Customers.PutCustomer(context.Background(), w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"`+who+`"}`))
 		w.OK(err)
 	}
 	p := w.page(`"publish"`)
@@ -67,7 +67,7 @@ func TestAPageSeesOffersForItself(t *testing.T) {
 	w.TenPercent("Welcome", `,"type":"AUTO_UPDATE","join_once":true`, "")
 	w.TenPercent("Staff", `,"type":"AUTO_UPDATE"`, "")
 	w.Create("HERS", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1},"holder_id":"ann"}`)
-	w.OK(w.Offers.AwaitViews(t.Context()))
+	w.OK(w.Customers.AwaitViews(t.Context()))
 	f := func(p *page, want string) {
 		t.Helper()
 		req := new(wire.QualificationRequest)
@@ -86,12 +86,12 @@ func TestAPageSeesOffersForItself(t *testing.T) {
 	f(w.page(`"publish"`), "Welcome ")
 	ann := w.page("").as("ann")
 	f(ann, "HERS ")
-	owned, err := ann.people.PublicVouchers(t.Context(), ann.call, ann.who, offers.VoucherQuery{Customer: "bob"})
+	owned, err := ann.people.PublicVouchers(t.Context(), ann.call, ann.who, lists.VoucherQuery{Customer: "bob"})
 	w.OK(err)
 	if len(owned.Data) != 1 || owned.Data[0].Code != "HERS" {
 		t.Errorf("ann holds %+v", owned.Data)
 	}
-	_, err = ann.people.PublicVouchers(t.Context(), ann.call, Shopper{}, offers.VoucherQuery{Customer: "ann"})
+	_, err = ann.people.PublicVouchers(t.Context(), ann.call, Shopper{}, lists.VoucherQuery{Customer: "ann"})
 	w.Wants(err, wire.KeyUnauthorized)
 }
 
@@ -100,9 +100,9 @@ func TestAPageSeesOffersForItself(t *testing.T) {
 func TestAPageChangesItsOwnCustomer(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
-	_, err := w.Offers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"ann","email":"ann@example.com","phone":"+49 151 2345678"}`))
+	_, err := w.Customers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"ann","email":"ann@example.com","phone":"+49 151 2345678"}`))
 	w.OK(err)
-	_, err = w.Offers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"email":"guest@example.com"}`))
+	_, err = w.Customers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"email":"guest@example.com"}`))
 	w.OK(err)
 	p := w.page(`"update_customer","track"`).as("ann")
 	put := func(p *page, body string) (*wire.CustomerAnswer, error) {

@@ -8,7 +8,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,12 +29,12 @@ func patchPublicKeys(c *core.Call, input wire.Opt[wire.PublicKeysUpdate]) (out c
 		}
 	}
 	for i, act := range allow.Value {
-		if !slices.Contains(offers.PublicActions, act) {
+		if !slices.Contains(redemption.PublicActions, act) {
 			return out, core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("public_keys.allow[%d]", i),
-				"must be one of "+strings.Join(offers.PublicActions, ", "))
+				"must be one of "+strings.Join(redemption.PublicActions, ", "))
 		}
 	}
-	return catalog.PublicKeysPatch{Origins: offers.PatchOf(origins), Allow: offers.PatchOf(allow)}, nil
+	return catalog.PublicKeysPatch{Origins: domain.PatchOf(origins), Allow: domain.PatchOf(allow)}, nil
 }
 
 // normalizeOrigin returns the origin with a lowercase host and no default port, or "" if it is invalid.

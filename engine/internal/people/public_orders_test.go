@@ -37,7 +37,7 @@ func TestAPageSeesOnlyOrdersOfItsCustomer(t *testing.T) {
 			_, reserved := validates(stranger, "POSTER", more+`,"session":{"type":"LOCK"}`)
 			var done wire.RedeemResponse
 			if err := stranger.people.PublicRedeem(t.Context(), stranger.call, stranger.who, basetest.Request(p, "POSTER", more), &done); err == nil {
-				_, err = w.Offers.Rollback(t.Context(), w.Call, done.Redemptions[0].ID, &wire.RollbackRequest{})
+				_, err = w.Orders.Rollback(t.Context(), w.Call, done.Redemptions[0].ID, &wire.RollbackRequest{})
 				w.OK(err)
 			}
 			if input := reserved + string(done.AppendJSON(nil)); strings.Contains(input, `"wig"`) || strings.Contains(input, ":7777") || strings.Contains(input, ":1000,") {

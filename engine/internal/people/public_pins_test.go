@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -34,7 +34,7 @@ func TestAPageGivesThePINAndItsWrongOnesAreGuesses(t *testing.T) {
 	}
 	f("192.0.2.1", "CARD", `,"scanned":true`, wire.KeyNotApplicable)
 	f("192.0.2.1", "CARD", `,"pin":"4711"`, "5000")
-	for i := range offers.WrongGuessesMax {
+	for i := range domain.WrongGuessesMax {
 		pin := fmt.Sprintf(`,"pin":"%d"`, 1000+i)
 		f("192.0.2.2", "CARD", pin, wire.KeyNotApplicable)
 		f("192.0.2.3", "NO-CARD", pin, wire.KeyNotApplicable)
@@ -49,10 +49,10 @@ func TestAPageGivesThePINAndItsWrongOnesAreGuesses(t *testing.T) {
 func TestOwnCardIsOfferedWithoutPIN(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("CARD", `{"gift":{"amount":5000},"pin":"4711","holder_id":"ann"}`)
-	w.OK(w.Offers.AwaitViews(t.Context()))
+	w.OK(w.Customers.AwaitViews(t.Context()))
 	var req wire.QualificationRequest
 	w.OK(req.Decode([]byte(`{"customer":{"source_id":"ann"},"order":{"amount":100}}`)))
-	out, err := w.Offers.Qualify(t.Context(), w.Call, &req)
+	out, err := w.Redemption.Qualify(t.Context(), w.Call, &req)
 	if w.OK(err); len(out.Redeemables.Data) != 1 {
 		t.Errorf("%+v", out.Redeemables)
 	}

@@ -6,7 +6,8 @@ import (
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,19 +17,19 @@ func (p *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req
 	if err != nil {
 		return err
 	}
-	alone, rest, err := offers.ValidateEach(call, ctx, p.offers, req)
+	alone, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
 	if err != nil {
 		return err
 	}
 	if len(rest) == len(req.Redeemables) {
-		return p.offers.ValidatePublic(ctx, call, req, out)
+		return p.redemption.ValidatePublic(ctx, call, req, out)
 	}
-	partial := offers.IsPartial(req, &alone[0].Rules)
+	partial := domain.IsPartial(req, &alone[0].Rules)
 	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: alone[0].Rules}
 	if partial && len(rest) > 0 {
 		some := *req
 		some.Redeemables = rest
-		if err := p.offers.ValidatePublic(ctx, call, &some, out); err != nil {
+		if err := p.redemption.ValidatePublic(ctx, call, &some, out); err != nil {
 			return err
 		}
 	}
@@ -38,10 +39,10 @@ func (p *People) PublicValidate(ctx context.Context, c core.Call, s Shopper, req
 		case item.Declined != nil:
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
 		case !partial:
-			out.Redeemables = append(out.Redeemables, p.offers.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
+			out.Redeemables = append(out.Redeemables, p.redemption.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
 		}
 	}
-	offers.ListOmitted(out, offers.ProjectOf(call, p.core.Catalog.View()), partial)
+	redemption.ListOmitted(out, domain.ProjectOf(call, p.core.Catalog.View()), partial)
 	return nil
 }
 
@@ -51,7 +52,7 @@ func (p *People) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopp
 	if err != nil {
 		return nil, err
 	}
-	out, err := p.offers.ValidateVoucher(ctx, *call, code, req)
+	out, err := p.redemption.ValidateVoucher(ctx, *call, code, req)
 	if err != nil {
 		return nil, err
 	}
@@ -67,27 +68,27 @@ func (p *People) PublicValidatePromotions(ctx context.Context, c core.Call, s Sh
 	if err != nil {
 		return nil, err
 	}
-	return p.offers.ValidatePromotions(ctx, *call, req)
+	return p.redemption.ValidatePromotions(ctx, *call, req)
 }
 
 // PublicRedeem is Redeem for public keys.
 func (p *People) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
-	call, err := p.admitPublicRequest(&c, &s, req, offers.AllowRedeem)
+	call, err := p.admitPublicRequest(&c, &s, req, redemption.AllowRedeem)
 	if err != nil {
 		return err
 	}
-	alone, rest, err := offers.ValidateEach(call, ctx, p.offers, req)
+	alone, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
 	if err != nil {
 		return err
 	}
 	some := *req
 	if len(rest) < len(req.Redeemables) {
-		if len(rest) == 0 || !offers.IsPartial(req, &alone[0].Rules) {
-			return offers.FirstDecline(alone)
+		if len(rest) == 0 || !domain.IsPartial(req, &alone[0].Rules) {
+			return redemption.FirstDecline(alone)
 		}
 		some.Redeemables = rest
 	}
-	if err := p.offers.Redeem(ctx, *call, &some, out); err != nil {
+	if err := p.redemption.Redeem(ctx, *call, &some, out); err != nil {
 		return err
 	}
 	for i := range alone {
@@ -95,7 +96,7 @@ func (p *People) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *
 			out.Inapplicable = append(out.Inapplicable, wire.RefusedWith(req.Redeemables[i].ID, reason).Of(cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)))
 		}
 	}
-	offers.RedactCustomer(call, out)
+	redemption.RedactCustomer(call, out)
 	return nil
 }
 
@@ -112,12 +113,12 @@ func (p *People) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemRe
 	case req.Past:
 		return nil, core.Field(c, wire.KeyForbidden, "past", "Public keys cannot record past redemptions")
 	}
-	req.Customer = offers.PublicCustomer(call, req.Customer)
+	req.Customer = redemption.PublicCustomer(call, req.Customer)
 	if req.Customer != nil {
 		core.AsShopper(call).Named, _ = p.core.Secret.ParseID(coupon.PrefixCustomer, req.Customer.ID)
 	}
 	if act != "" {
-		customer, err := p.offers.IdentifyCustomer(call, offers.ProjectOf(call, p.core.Catalog.View()), req.Customer)
+		customer, err := p.customers.IdentifyCustomer(call, domain.ProjectOf(call, p.core.Catalog.View()), req.Customer)
 		if err == nil {
 			err = p.publicActs.admit(call, customer.Mark(), p.core.Clock.UnixMilli())
 		}
@@ -131,7 +132,7 @@ func (p *People) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemRe
 // reserveIf returns the permission that a validation requires.
 func reserveIf(req *wire.RedeemRequest) string {
 	if req.Session != nil {
-		return offers.AllowReserve
+		return redemption.AllowReserve
 	}
 	return ""
 }

@@ -87,7 +87,7 @@ func TestPublicKeyDeclinesAreUniform(t *testing.T) {
 	w.Create("ANNS-OWN", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1},"holder_id":"ann"}`)
 	w.Create("EMPTY-1", `{"type":"GIFT_VOUCHER","gift":{"amount":0}}`)
 	w.Create("NO-MORE", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`)
-	w.OK(w.Offers.DeleteVoucher(context.Background(), w.Call, "NO-MORE"))
+	w.OK(w.Vouchers.DeleteVoucher(context.Background(), w.Call, "NO-MORE"))
 	const order = `,"order":{"amount":1000},"customer":{"source_id":"bob"}`
 	unknown, _ := p.asks("UNKNOWN", order)
 	for _, code := range []string{"USED-UP", "EXPIRED", "NOT-YET", "OFF-OFF", "ANNS-OWN", "EMPTY-1", "NO-MORE"} {
@@ -105,7 +105,7 @@ func TestPublicKeyDeclinesAreUniform(t *testing.T) {
 	if _, key := p.asks("ANNS-OWN", `,"order":{"amount":1000},"customer":{"source_id":"ann"}`); key != wire.KeyNotApplicable {
 		t.Errorf("a claimed holder: %s", key)
 	}
-	ann, err := w.Offers.Customer(context.Background(), w.Call, "ann")
+	ann, err := w.Customers.Customer(context.Background(), w.Call, "ann")
 	w.OK(err)
 	if _, key := p.asks("ANNS-OWN", `,"order":{"amount":1000},"customer":{"id":"`+ann.ID+`"}`); key != "" {
 		t.Errorf("the holder's id: %s", key)
@@ -160,7 +160,7 @@ func TestEntitledCallerSeesDeclineReason(t *testing.T) {
 			t.Errorf("%s: %s, want %s", code, key, want)
 		}
 	}
-	_, err := w.Offers.PutCustomer(context.Background(), w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"bob"}`))
+	_, err := w.Customers.PutCustomer(context.Background(), w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"bob"}`))
 	w.OK(err)
 	f(p, "HERS", wire.KeyNotApplicable)
 	f(p.as("bob"), "HERS", wire.KeyNotApplicable)
@@ -260,7 +260,7 @@ func TestTyposAreReported(t *testing.T) {
 	if _, public := ask("CHK-XX"); public != "" {
 		t.Errorf("another code: %s", public)
 	}
-	seen, err := w.Offers.Campaign(context.Background(), w.Call, made.ID)
+	seen, err := w.Campaigns.Campaign(context.Background(), w.Call, made.ID)
 	w.OK(err)
 	if !strings.Contains(seen.CodesWarning, "one in 1000 guesses") {
 		t.Errorf("one code of a thousand: %q", seen.CodesWarning)

@@ -9,7 +9,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -44,11 +45,11 @@ func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*
 	if err != nil {
 		return nil, err
 	}
-	out, others := offers.EmptyList[wire.SavedFilter](wire.ListData), []wire.SavedFilter(nil)
+	out, others := lists.EmptyList[wire.SavedFilter](wire.ListData), []wire.SavedFilter(nil)
 	e.core.Catalog.View().EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
 		var f savedFilter
 		switch {
-		case offers.ReadContent(d.Body, &f) != nil || f.Project != p.Ordinal || !f.visibleTo(member):
+		case domain.ReadContent(d.Body, &f) != nil || f.Project != p.Ordinal || !f.visibleTo(member):
 		case f.Member == member.Ordinal:
 			out.Data = append(out.Data, *renderSavedFilter(d, &f, member))
 		default:
@@ -64,7 +65,7 @@ func (e *People) SavedFilters(_ context.Context, c core.Call, project string) (*
 func (e *People) projectOfFilter(c *core.Call, id string) (*catalog.Project, error) {
 	v := e.core.Catalog.View()
 	if id == "" {
-		return offers.ProjectOf(c, v), nil
+		return domain.ProjectOf(c, v), nil
 	}
 	p, ok := v.ProjectByRef(id)
 	if !ok {
@@ -101,16 +102,16 @@ func (e *People) PutSavedFilter(ctx context.Context, c core.Call, req *wire.Save
 	v, count := e.core.Catalog.View(), 0
 	v.EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
 		var other savedFilter
-		if offers.ReadContent(d.Body, &other) == nil && d.Key != key && other.Shared == f.Shared && other.visibleTo(member) {
+		if domain.ReadContent(d.Body, &other) == nil && d.Key != key && other.Shared == f.Shared && other.visibleTo(member) {
 			count++
 		}
 	})
 	if count >= savedFiltersMax {
 		return nil, core.Fail(&c, wire.KeyCapacity, fmt.Sprintf("There are %d saved filters; delete some", count))
 	}
-	d, err := e.offers.UpsertDocument(ctx, &c, savedFilterKind, offers.Upsert{Key: key, Request: req, Edit: func(old []byte) ([]byte, error) {
+	d, err := e.domain.UpsertDocument(ctx, &c, savedFilterKind, domain.Upsert{Key: key, Request: req, Edit: func(old []byte) ([]byte, error) {
 		var was savedFilter
-		if len(old) > 0 && offers.ReadContent(old, &was) == nil && was.Member != f.Member {
+		if len(old) > 0 && domain.ReadContent(old, &was) == nil && was.Member != f.Member {
 			return nil, &wire.FieldError{Key: wire.KeyDuplicateFound, Field: "name", Message: "is already used by another user's shared filter"}
 		}
 		return json.Marshal(&f)
@@ -129,7 +130,7 @@ func (p *People) DeleteSavedFilter(ctx context.Context, c core.Call, id string) 
 	}
 	d, ok := p.core.Catalog.View().DocumentByRef(member.Project, savedFilterKind.Kind, id)
 	var f savedFilter
-	if !ok || offers.ReadContent(d.Body, &f) != nil || !f.visibleTo(member) {
+	if !ok || domain.ReadContent(d.Body, &f) != nil || !f.visibleTo(member) {
 		return core.Missing(&c, savedFilterKind.Name, id)
 	}
 	if f.Member != member.Ordinal && !c.Caller.May(staff.Access, staff.Change) {
@@ -143,7 +144,7 @@ func (p *People) dropSavedFilters(ctx context.Context, c *core.Call, member *cat
 	var alone []string
 	p.core.Catalog.View().EachDocument(member.Project, savedFilterKind.Kind, func(d *catalog.Document) {
 		var f savedFilter
-		if offers.ReadContent(d.Body, &f) == nil && f.Member == member.Ordinal && !f.Shared {
+		if domain.ReadContent(d.Body, &f) == nil && f.Member == member.Ordinal && !f.Shared {
 			alone = append(alone, d.ID)
 		}
 	})

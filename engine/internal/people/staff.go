@@ -11,7 +11,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -69,7 +69,7 @@ const tokenSeparator = "."
 func (e *People) StaffCaller(token []byte) (core.Caller, bool) {
 	id, secret, _ := strings.Cut(string(token), tokenSeparator)
 	v := e.core.Catalog.View()
-	p, _ := v.ProjectByRef(offers.DefaultProject)
+	p, _ := v.ProjectByRef(domain.DefaultProject)
 	if p == nil || !p.Active {
 		return core.Caller{}, false
 	}
@@ -105,7 +105,7 @@ func (p *People) currentStaff(c *core.Call) (session, member *catalog.Document, 
 // withDefaultCaller gives an unauthenticated call the default caller's permissions. The calling code must
 // authorize any change.
 func (p *People) withDefaultCaller(c core.Call) core.Call {
-	c.Caller = p.offers.Default().Caller
+	c.Caller = p.campaigns.Default().Caller
 	return c
 }
 
@@ -177,7 +177,7 @@ func (p *People) revokeSessions(ctx context.Context, c *core.Call, member, excep
 }
 
 func (p *People) renderMember(d *catalog.Document) wire.StaffMember {
-	out := wire.StaffMember{ID: d.ID, Email: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: offers.ChangedAt(d), State: wire.StaffInvited, Object: "staff_member"}
+	out := wire.StaffMember{ID: d.ID, Email: d.Key, CreatedAt: wire.Time(d.Created), UpdatedAt: domain.ChangedAt(d), State: wire.StaffInvited, Object: "staff_member"}
 	body, ok := p.staffMembers.Of(d)
 	if !ok {
 		return out

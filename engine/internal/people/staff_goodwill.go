@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -29,7 +29,7 @@ type goodwillBody struct {
 
 // goodwillDay returns the key prefix for today in the project's time zone.
 func (e *People) goodwillDay(p *catalog.Project) string {
-	return fmt.Sprintf("%s %d ", e.core.Clock.Now().In(e.offers.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly), p.Ordinal)
+	return fmt.Sprintf("%s %d ", e.core.Clock.Now().In(e.domain.ZoneOf(p, new(catalog.Campaign))).Format(time.DateOnly), p.Ordinal)
 }
 
 // on returns the credits, without days that have ended in every time zone, and the total for day.
@@ -58,7 +58,7 @@ func (e *People) GiveGoodwill(ctx context.Context, c *core.Call, card *shard.Cod
 	if member == nil {
 		return nil, core.Fail(c, wire.KeyUnauthorized, "You are not signed in")
 	}
-	p := offers.ProjectOf(c, e.core.Catalog.View())
+	p := domain.ProjectOf(c, e.core.Catalog.View())
 	switch {
 	case p.GoodwillADay == 0:
 		return nil, core.Fail(c, wire.KeyForbidden, "The role "+role.String()+" cannot issue store credit: the project's goodwill_a_day is not set")

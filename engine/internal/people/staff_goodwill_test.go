@@ -21,7 +21,7 @@ func TestGoodwillHasADailyLimit(t *testing.T) {
 		t.Helper()
 		c := sam
 		c.Key = key
-		_, err := w.Offers.ChangeBalance(t.Context(), c, code, &wire.BalanceChange{Amount: wire.Some(amount), Reason: reason})
+		_, err := w.Vouchers.ChangeBalance(t.Context(), c, code, &wire.BalanceChange{Amount: wire.Some(amount), Reason: reason})
 		if want == "" {
 			w.OK(err)
 			return
@@ -44,13 +44,13 @@ func TestGoodwillHasADailyLimit(t *testing.T) {
 		all.Go(func() {
 			c := sam
 			c.Key = key
-			if _, err := w.Offers.ChangeBalance(t.Context(), c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](200), Reason: "late"}); err == nil {
+			if _, err := w.Vouchers.ChangeBalance(t.Context(), c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](200), Reason: "late"}); err == nil {
 				given.Add(1)
 			}
 		})
 	}
 	all.Wait()
-	v, err := w.Offers.Voucher(t.Context(), w.Call, "CARD")
+	v, err := w.Vouchers.Voucher(t.Context(), w.Call, "CARD")
 	w.OK(err)
 	if given.Load() != 2 || v.Gift.Balance.Value != 1500 {
 		t.Errorf("%d of four were given, and the card has %d", given.Load(), v.Gift.Balance.Value)
@@ -63,7 +63,7 @@ func TestGoodwillHasADailyLimit(t *testing.T) {
 
 	// Another project has a limit of its own, and the same team.
 	admin, here := w.Project("second", core.RoleAdmin), sam
-	_, err = w.Offers.CreateVoucher(t.Context(), admin, "CARD", &wire.VoucherCreate{Type: wire.VoucherGift, Gift: &wire.Gift{Amount: wire.Some[int64](1)}})
+	_, err = w.Vouchers.CreateVoucher(t.Context(), admin, "CARD", &wire.VoucherCreate{Type: wire.VoucherGift, Gift: &wire.Gift{Amount: wire.Some[int64](1)}})
 	w.OK(err)
 	_, err = w.people.UpdateProject(t.Context(), admin, &wire.ProjectUpdate{GoodwillADay: wire.Some[int64](50)})
 	w.OK(err)

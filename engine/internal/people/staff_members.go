@@ -7,7 +7,8 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -20,7 +21,7 @@ func (p *People) StaffSession(_ context.Context, c core.Call) (*wire.StaffSessio
 	}
 	out := p.renderSession(&c, session)
 	if body, ok := p.staffMembers.Of(member); ok {
-		out.GoodwillLeft = p.goodwillLeft(offers.ProjectOf(&c, p.core.Catalog.View()), c.Caller.Staff, body)
+		out.GoodwillLeft = p.goodwillLeft(domain.ProjectOf(&c, p.core.Catalog.View()), c.Caller.Staff, body)
 	}
 	return &out, nil
 }
@@ -31,7 +32,7 @@ func (p *People) StaffSessions(_ context.Context, c core.Call) (*wire.List[wire.
 	if err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.StaffSession](wire.ListData)
+	out := lists.EmptyList[wire.StaffSession](wire.ListData)
 	all := p.core.Catalog.View().DocumentsOfParent(member.Ordinal)
 	for i := len(all) - 1; i >= 0; i-- {
 		if s, ok := p.staffSessions.Of(all[i]); ok && p.core.ExpiryTime(p.core.Catalog.View()) < s.Expires {
@@ -60,7 +61,7 @@ func (p *People) StaffMembers(ctx context.Context, c core.Call) (*wire.List[wire
 	if err := p.requireGlobalAccess(ctx, &c); err != nil {
 		return nil, err
 	}
-	out := offers.EmptyList[wire.StaffMember](wire.ListData)
+	out := lists.EmptyList[wire.StaffMember](wire.ListData)
 	p.core.Catalog.View().EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
 		out.Data = append(out.Data, p.renderMember(d))
 	})
@@ -232,7 +233,7 @@ func (p *People) DeleteStaff(ctx context.Context, c core.Call, id string) error 
 	if err := p.dropSavedFilters(ctx, &c, d); err != nil {
 		return err
 	}
-	if err := p.offers.ArchiveTeamMember(ctx, &c, d); err != nil {
+	if err := p.domain.ArchiveTeamMember(ctx, &c, d); err != nil {
 		return err
 	}
 	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpStaff, body, body)

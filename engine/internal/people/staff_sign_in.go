@@ -251,7 +251,7 @@ func (p *People) SignOut(ctx context.Context, c core.Call) error {
 
 // FirstStaffLink returns a setup link token for the first owner, if no user can sign in yet.
 func (p *People) FirstStaffLink(ctx context.Context) (token string, err error) {
-	c := p.offers.Default()
+	c := p.campaigns.Default()
 	v, first, anybody := p.core.Catalog.View(), (*catalog.Document)(nil), false
 	v.EachDocument(c.Caller.Project, catalog.DocumentStaff, func(d *catalog.Document) {
 		body, ok := p.staffMembers.Of(d)
@@ -274,7 +274,7 @@ func (p *People) FirstStaffLink(ctx context.Context) (token string, err error) {
 // StaffLink lets an operator regain access. It returns a sign-in link for a team member or, with
 // create, a new owner.
 func (p *People) StaffLink(ctx context.Context, email string, create bool) (*wire.StaffLink, error) {
-	c := p.offers.Default()
+	c := p.campaigns.Default()
 	if create {
 		return p.InviteStaff(ctx, c, &wire.StaffMemberCreate{Email: email, Role: staff.Owner.String()})
 	}

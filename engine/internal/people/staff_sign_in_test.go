@@ -106,7 +106,7 @@ func TestDisabledMemberLosesAccess(t *testing.T) {
 	}
 	call := w.as(mia)
 	w.TenPercent("spring", "", "")
-	_, err := w.Offers.Campaign(w.ctx, call, "spring")
+	_, err := w.Campaigns.Campaign(w.ctx, call, "spring")
 	w.OK(err)
 	f := func(req *wire.StaffMemberUpdate) {
 		t.Helper()
@@ -115,7 +115,7 @@ func TestDisabledMemberLosesAccess(t *testing.T) {
 		if w.opens(mia) {
 			t.Error("her session goes on")
 		}
-		_, err = w.Offers.Campaign(w.ctx, call, "spring") // it was admitted before
+		_, err = w.Campaigns.Campaign(w.ctx, call, "spring") // it was admitted before
 		w.Wants(err, wire.KeyUnauthorized)
 	}
 	f(&wire.StaffMemberUpdate{Role: wire.Some("support")})

@@ -74,7 +74,7 @@ func (w *World) Open() {
 	w.open = true
 	w.OK(w.Base.Open())
 	w.Node.FollowNodes()
-	w.Call = w.Offers.Default()
+	w.Call = w.Campaigns.Default()
 }
 
 // Close stops background work and closes the directory.
@@ -102,7 +102,7 @@ func (w *World) Advance(d time.Duration) {
 	w.Helper()
 	w.Clock.Set(w.Clock.Now().Add(d))
 	for _, g := range w.Core.Shards {
-		w.OK(w.Offers.Tick(w.Context(), &w.Call, g))
+		w.OK(w.Domain.Tick(w.Context(), &w.Call, g))
 	}
 }
 
@@ -137,7 +137,7 @@ func KeyOf(err error) string {
 // Campaign creates a campaign, like POST /v1/campaigns.
 func (w *World) Campaign(body string) *wire.Campaign {
 	w.Helper()
-	out, err := w.Offers.CreateCampaign(w.Context(), w.Call, Decode[wire.CampaignCreate](w, body))
+	out, err := w.Campaigns.CreateCampaign(w.Context(), w.Call, Decode[wire.CampaignCreate](w, body))
 	w.OK(err)
 	return out
 }
@@ -153,7 +153,7 @@ func (w *World) TenPercent(name, more, voucher string) *wire.Campaign {
 // Add adds a code to a campaign.
 func (w *World) Add(campaign, code, body string) *wire.Voucher {
 	w.Helper()
-	out, err := w.Offers.AddVoucher(w.Context(), w.Call, campaign, code, Decode[wire.VoucherCreate](w, body))
+	out, err := w.Vouchers.AddVoucher(w.Context(), w.Call, campaign, code, Decode[wire.VoucherCreate](w, body))
 	w.OK(err)
 	return out
 }
@@ -161,7 +161,7 @@ func (w *World) Add(campaign, code, body string) *wire.Voucher {
 // Create creates a standalone code.
 func (w *World) Create(code, body string) *wire.Voucher {
 	w.Helper()
-	out, err := w.Offers.CreateVoucher(w.Context(), w.Call, code, Decode[wire.VoucherCreate](w, body))
+	out, err := w.Vouchers.CreateVoucher(w.Context(), w.Call, code, Decode[wire.VoucherCreate](w, body))
 	w.OK(err)
 	return out
 }
@@ -169,7 +169,7 @@ func (w *World) Create(code, body string) *wire.Voucher {
 // Voucher reads a code.
 func (w *World) Voucher(code string) *wire.Voucher {
 	w.Helper()
-	out, err := w.Offers.Voucher(w.Context(), w.Call, code)
+	out, err := w.Vouchers.Voucher(w.Context(), w.Call, code)
 	w.OK(err)
 	return out
 }
@@ -177,7 +177,7 @@ func (w *World) Voucher(code string) *wire.Voucher {
 // Customer creates or updates a customer.
 func (w *World) Customer(body string) *wire.CustomerAnswer {
 	w.Helper()
-	out, err := w.Offers.PutCustomer(w.Context(), w.Call, Decode[wire.Customer](w, body))
+	out, err := w.Customers.PutCustomer(w.Context(), w.Call, Decode[wire.Customer](w, body))
 	w.OK(err)
 	return out
 }
@@ -211,7 +211,7 @@ func (w *World) Try(key, code, more string) (*wire.Redemption, error) {
 func (w *World) TryAs(c core.Call, code, more string) (*wire.Redemption, error) {
 	w.Helper()
 	var out wire.RedeemResponse
-	if err := w.Offers.Redeem(w.Context(), c, Request(w, code, more), &out); err != nil {
+	if err := w.Redemption.Redeem(w.Context(), c, Request(w, code, more), &out); err != nil {
 		return nil, err
 	}
 	return &out.Redemptions[0], nil
@@ -221,7 +221,7 @@ func (w *World) TryAs(c core.Call, code, more string) (*wire.Redemption, error) 
 func (w *World) Validate(code, more string) *wire.ValidationResponse {
 	w.Helper()
 	out := new(wire.ValidationResponse)
-	w.OK(w.Offers.Validate(w.Context(), w.Call, Request(w, code, more), out))
+	w.OK(w.Redemption.Validate(w.Context(), w.Call, Request(w, code, more), out))
 	return out
 }
 

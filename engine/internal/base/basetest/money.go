@@ -1,7 +1,7 @@
 package basetest
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/offers"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,15 +19,15 @@ func (w *World) Ledger(code string, want int64) {
 		w.Errorf("%s: balance %d, want %d", code, got, want)
 	}
 	sum, entries := int64(0), 0
-	page := offers.Page{Limit: 7, Number: 1}
+	page := lists.Page{Limit: 7, Number: 1}
 	for more := true; more; {
-		list, err := w.Offers.Transactions(w.Context(), w.Call, code, page)
+		list, err := w.Vouchers.Transactions(w.Context(), w.Call, code, page)
 		w.OK(err)
 		for i := range list.Data {
 			sum += list.Data[i].Details.Balance.Amount
 			entries++
 		}
-		more, page = list.HasMore, offers.Page{Limit: 7, Cursor: list.MoreStartingAfter} // as the SDKs do
+		more, page = list.HasMore, lists.Page{Limit: 7, Cursor: list.MoreStartingAfter} // as the SDKs do
 	}
 	if sum != want {
 		w.Errorf("%s: %d transactions sum to %d, want %d", code, entries, sum, want)
@@ -39,7 +39,7 @@ func (w *World) PutOrder(body string) *wire.OrderCalculated {
 	w.Helper()
 	req := new(wire.OrderPut)
 	w.OK(req.Decode([]byte(body)))
-	out, err := w.Offers.PutOrder(w.Context(), w.Call, req)
+	out, err := w.Orders.PutOrder(w.Context(), w.Call, req)
 	w.OK(err)
 	return out
 }

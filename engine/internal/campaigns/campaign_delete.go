@@ -1,0 +1,77 @@
+package campaigns
+
+import (
+	"context"
+	"errors"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// DeleteCampaign deletes a campaign and its codes but not their redemptions. The returned job does
+// the work that remains after the fences are raised.
+func (svc *Service) DeleteCampaign(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
+	campaign, err := svc.findCampaignForChange(ctx, &c, ref)
+	if err != nil {
+		return nil, err
+	}
+	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal,
+		Job: &catalog.NewJob{Kind: wire.AsyncCampaignDelete}}
+	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Delete string }{ref}, body)
+	if core.IsKey(err, wire.KeyResourceNotFound) {
+		return nil, core.Missing(&c, "campaign", ref)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := svc.core.RaiseFence(ctx, &c, reply.Fence); err != nil {
+		return nil, err
+	}
+	if err := svc.finishCampaignDelete(ctx, &c, reply.Job); err != nil {
+		svc.core.KickFences() // the job will be resumed
+	}
+	return &wire.Accepted{AsyncActionID: reply.JobID}, nil
+}
+
+// finishCampaignDelete propagates a deletion to every shard and finishes its job. It is repeated after a
+// crash.
+func (svc *Service) finishCampaignDelete(ctx context.Context, c *core.Call, ordinal uint32) error {
+	job := svc.core.Catalog.View().Job(ordinal)
+	if job == nil || job.Status.Finished() {
+		return nil
+	}
+	campaign := svc.core.Catalog.View().Campaign(job.Campaign)
+	if err := svc.vouchers.AuditForfeitedBalances(ctx, c, job, campaign); err != nil {
+		return err
+	}
+	var codes int64
+	for _, g := range svc.core.Shards {
+		if err := svc.core.RegisterCampaign(ctx, c, g, campaign); err != nil {
+			return err
+		}
+		if err := svc.redemption.ReleaseReserved(ctx, c, g, campaign.Ordinal, 0, shard.NoCode); err != nil {
+			return err
+		}
+		info, _ := g.State.Campaign(campaign.Ordinal)
+		codes += info.Codes
+	}
+	_, err := svc.core.Change(ctx, catalog.Header{NotAfter: svc.core.NotAfter()},
+		&catalog.JobFinish{Project: job.Project, Job: ordinal, Status: catalog.JobDone, Total: codes, Created: codes})
+	if err != nil {
+		return core.CatalogError(c, err)
+	}
+	return nil
+}
+
+func (svc *Service) resumeCampaignDeletes(ctx context.Context) {
+	for _, j := range svc.core.Catalog.View().ActiveJobs() {
+		if j.Kind != wire.AsyncCampaignDelete {
+			continue
+		}
+		if err := svc.finishCampaignDelete(ctx, &core.Call{}, j.Ordinal); err != nil && !errors.Is(err, context.Canceled) {
+			svc.core.Log.Warn("campaign not ended yet", "job", j.ID, "error", err)
+		}
+	}
+}

@@ -1,0 +1,82 @@
+package campaigns
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// compileTerms validates a campaign's limits and reservation settings. It rejects measures that
+// codes of voucherType never consume.
+func (svc *Service) compileTerms(c *core.Call, voucherType string, t *wire.CampaignTerms) ([]catalog.Limit, error) {
+	if err := svc.domain.CheckZone(c, wire.KeyInvalidCampaignParams, "time_zone", t.TimeZone); err != nil {
+		return nil, err
+	}
+	if seconds, ok := t.SessionTTLMax.Get(); ok && (seconds < 1 || seconds > coupon.SessionSecondsMax) {
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "session_ttl_max",
+			fmt.Sprintf("must be from 1 to %d seconds", coupon.SessionSecondsMax))
+	}
+	if len(t.Limits) > catalog.LimitsMax {
+		return nil, core.Field(c, wire.KeyInvalidCampaignParams, "limits", fmt.Sprintf("has more than %d limits", catalog.LimitsMax))
+	}
+	var out []catalog.Limit
+	for i := range t.Limits {
+		path := fmt.Sprintf("limits[%d]", i)
+		l, err := svc.compileLimit(c, voucherType, path, &t.Limits[i])
+		if err != nil {
+			return nil, err
+		}
+		same := func(other catalog.Limit) bool { return slices.Equal(other.AppendIdentity(nil), l.AppendIdentity(nil)) }
+		if j := slices.IndexFunc(out, same); j >= 0 {
+			return nil, core.Field(c, wire.KeyInvalidCampaignParams, path, fmt.Sprintf("conflicts with limits[%d], which sets the same limit to a different value", j))
+		}
+		out = append(out, l)
+	}
+	return out, nil
+}
+
+func (svc *Service) compileLimit(c *core.Call, voucherType, path string, w *wire.CampaignLimit) (catalog.Limit, error) {
+	out := catalog.Limit{Scope: w.Scope, Identifier: w.Identifier, Period: w.Period}
+	bad := func(field, details string) (catalog.Limit, error) {
+		return out, core.Field(c, wire.KeyInvalidCampaignParams, path+field, details)
+	}
+	for _, m := range render.LimitMeasures(w) {
+		switch maximum, ok := m.Most.Get(); {
+		case !ok:
+		case out.Measure != "":
+			return bad("."+m.Name, "is a second measure; use a separate limit for each")
+		case maximum < 1 || maximum > coupon.AmountMax:
+			return bad("."+m.Name, "must be at least 1")
+		default:
+			out.Measure, out.Most = m.Name, maximum
+		}
+	}
+	switch {
+	case w.Scope == "":
+		return bad(".scope", "is required")
+	case w.Scope == wire.ScopePerIdentifier && w.Identifier == "":
+		return bad(".identifier", "is required: the identifier to count by")
+	case w.Scope != wire.ScopePerIdentifier && w.Identifier != "":
+		return bad(".identifier", "is only allowed with "+wire.ScopePerIdentifier)
+	case out.Measure == "":
+		return bad("", "must have one of redemptions, discount_amount, gift_amount and order_amount")
+	case out.Measure == wire.MeasureGiftAmount && voucherType != wire.VoucherGift,
+		out.Measure == wire.MeasureDiscountAmount && voucherType != wire.VoucherDiscount,
+		out.Measure == wire.MeasureOrderAmount && voucherType == wire.VoucherLoyalty:
+		return bad("."+out.Measure, "does not apply to codes of type "+voucherType)
+	}
+	if err := svc.compileBranchLimit(c, path, w, &out); err != nil {
+		return out, err
+	}
+	perCode := w.Scope == wire.ScopePerCode || w.Scope == wire.ScopePerCustomerPerCode
+	if len(svc.core.Shards) > 1 && !perCode {
+		return out, core.Field(c, wire.KeyNotSupported, path+".scope",
+			"cannot span shards: with several shards, limits must be per code or per customer and code")
+	}
+	return out, nil
+}

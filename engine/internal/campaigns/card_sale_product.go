@@ -1,0 +1,68 @@
+package campaigns
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A product that refers to a gift card campaign sells its cards.
+
+// cardOfProduct validates a product's gift_card field; nil means none.
+func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *wire.Opt[wire.ProductGiftCard]) (*wire.ProductGiftCard, error) {
+	card, ok := requested.Get()
+	if !ok {
+		return nil, nil
+	}
+	if err := svc.domain.MayEdit(ctx, c); err != nil {
+		return nil, err
+	}
+	bad := func(field, reason string) (*wire.ProductGiftCard, error) {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "gift_card."+field, reason)
+	}
+	m, ok := svc.core.Catalog.View().CampaignByRef(c.Caller.Project, card.Campaign)
+	switch {
+	case orderstate.IsJobCall(c):
+		return bad("campaign", "cannot be set in an import: set it on the individual product")
+	case card.Campaign == "":
+		return bad("campaign", "is required: the campaign whose cards the product sells")
+	case !ok:
+		return nil, core.MissingRef(c, "campaign", card.Campaign, "gift_card.campaign")
+	case m.Voucher.Type != wire.VoucherGift:
+		return bad("campaign", "has no gift cards")
+	case m.Voucher.HolderOnly:
+		return bad("campaign", "has cards restricted to their owners, which cannot be sold")
+	case card.MinAmount < 1:
+		return bad("min_amount", "must be at least 1")
+	case card.MaxAmount < card.MinAmount || card.MaxAmount > coupon.AmountMax:
+		return bad("max_amount", "must be an amount of at least min_amount")
+	}
+	card.Campaign = m.ID
+	// Older nodes would discount such lines and drop the field on the next update.
+	if err := svc.core.RequireVersion(ctx, c, catalog.OrdersVersion); err != nil {
+		return nil, core.Replication(c, err)
+	}
+	if core.CallerState(&c.Caller).DryRun {
+		return &card, nil
+	}
+	return &card, domain.WireError(c, svc.domain.Hooks.SellsCards(ctx, c.Caller.Project))
+}
+
+// ProductOfCard returns a product that sells the campaign's cards, preferring one that allows
+// amount.
+func (svc *Service) ProductOfCard(m *catalog.Campaign, amount int64) (id string, card *wire.ProductGiftCard) {
+	fits := func(card *wire.ProductGiftCard) bool {
+		return card != nil && card.MinAmount <= amount && amount <= card.MaxAmount
+	}
+	svc.core.Catalog.View().EachDocument(m.Project, catalog.DocumentProduct, func(d *catalog.Document) {
+		if g, ok := svc.domain.Products.Of(d); ok && g.GiftCard != nil && g.GiftCard.Campaign == m.ID && !fits(card) {
+			id, card = d.ID, g.Card()
+		}
+	})
+	return id, card
+}

@@ -1,0 +1,247 @@
+package campaigns
+
+import (
+	"context"
+	"encoding/json"
+	"strconv"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var (
+	productKind = core.DocumentKind{Kind: catalog.DocumentProduct, Name: "product", Op: core.OpProduct, Invalid: wire.KeyInvalidPayload}
+	SkuKind     = core.DocumentKind{Kind: catalog.DocumentSKU, Name: "sku", Op: core.OpSKU, Invalid: wire.KeyInvalidPayload}
+)
+
+// EditedText applies an optional update to a string.
+func EditedText(now string, requested *wire.Opt[string]) string {
+	if requested.Set {
+		return requested.Value
+	}
+	return now
+}
+
+func editedPrice(now *int64, requested *wire.Opt[int64]) *int64 {
+	switch price, ok := requested.Get(); {
+	case ok:
+		return &price
+	case requested.Set:
+		return nil
+	}
+	return now
+}
+
+func EditedMetadata(now wire.Raw, requested *wire.Opt[wire.Raw]) wire.Raw {
+	if requested.Null {
+		return nil
+	}
+	return now.Patch(requested.Value)
+}
+
+// PutProduct updates the product named by ref. Without ref it upserts by ID or source ID.
+func (svc *Service) PutProduct(ctx context.Context, c core.Call, ref string, req *wire.ProductPut) (*wire.Product, error) {
+	card, err := svc.cardOfProduct(ctx, &c, &req.GiftCard)
+	if err != nil {
+		return nil, err
+	}
+	d, err := svc.domain.UpsertDocument(ctx, &c, productKind, domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Request: req,
+		Edit: func(body []byte) ([]byte, error) {
+			var g domain.ProductContent
+			if err := domain.ReadContent(body, &g); err != nil {
+				return nil, err
+			}
+			before := g.Metadata
+			g.Name, g.ImageURL = EditedText(g.Name, &req.Name), EditedText(g.ImageURL, &req.ImageURL)
+			g.Price, g.Metadata = editedPrice(g.Price, &req.Price), EditedMetadata(g.Metadata, &req.Metadata)
+			if req.GiftCard.Set {
+				g.GiftCard = card
+			}
+			if g.Price != nil {
+				if err := CheckPriceCurrency(&c, req.Currency, domain.ProjectOf(&c, svc.core.Catalog.View()).Currency); err != nil {
+					return nil, err
+				}
+			}
+			if err := svc.checkProduct(&c, domain.SchemaProduct, before, &g); err != nil {
+				return nil, err
+			}
+			if req.Attributes.Set {
+				text, err := json.Marshal(req.Attributes.Value)
+				if err != nil {
+					return nil, err
+				}
+				g.Attributes = text
+			}
+			return json.Marshal(&g)
+		}})
+	if err != nil {
+		return nil, err
+	}
+	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
+}
+
+// CheckPriceCurrency rejects a product price that is not in the project's currency, home.
+func CheckPriceCurrency(c *core.Call, currency, home string) error {
+	if currency == "" || wire.CurrencyOf(currency) == home {
+		return nil
+	}
+	return core.Field(c, wire.KeyInvalidPayload, "currency", "is "+strconv.Quote(currency)+", but product prices are in "+home+": give the price in "+home)
+}
+
+// PutSKU is PutProduct for a variant of a product.
+func (svc *Service) PutSKU(ctx context.Context, c core.Call, product, ref string, req *wire.SKUPut) (*wire.SKU, error) {
+	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleUser)
+	if err != nil {
+		return nil, err
+	}
+	d, err := svc.domain.UpsertDocument(ctx, &c, SkuKind, domain.Upsert{Ref: ref, ID: req.ID, Key: req.SourceID, Parent: parent, Request: req,
+		Edit: func(body []byte) ([]byte, error) {
+			var g domain.ProductContent
+			if err := domain.ReadContent(body, &g); err != nil {
+				return nil, err
+			}
+			before := g.Metadata
+			g.SKU, g.ImageURL, g.Currency = EditedText(g.SKU, &req.SKU), EditedText(g.ImageURL, &req.ImageURL), EditedText(g.Currency, &req.Currency)
+			g.Price, g.Metadata = editedPrice(g.Price, &req.Price), EditedMetadata(g.Metadata, &req.Metadata)
+			if err := svc.checkProduct(&c, domain.SchemaSKU, before, &g); err != nil {
+				return nil, err
+			}
+			if req.Attributes.Set {
+				g.Attributes = json.RawMessage(req.Attributes.Value)
+			}
+			if g.Currency != "" {
+				if _, err := coupon.ParseCurrency(g.Currency); err != nil {
+					return nil, core.Field(&c, wire.KeyInvalidPayload, "currency", "is not an ISO 4217 currency code")
+				}
+			}
+			return json.Marshal(&g)
+		}})
+	if err != nil {
+		return nil, err
+	}
+	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
+}
+
+func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g *domain.ProductContent) error {
+	if err := core.CheckBytes(c, wire.KeyInvalidPayload, "metadata", len(g.Metadata), coupon.MetadataBytesMax); err != nil {
+		return err
+	}
+	return svc.domain.CheckChangedMetadata(c, object, before, g.Metadata)
+}
+
+// Product reads a product by its id or source id.
+func (svc *Service) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
+	d, err := svc.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
+	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
+		made := domain.ProjectOf(&c, svc.core.Catalog.View()).Created
+		return svc.renderProduct(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: made, Updated: made,
+			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + promo.ShippingName + `"}`)}, true), nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return svc.renderProduct(svc.core.Catalog.View(), d, true), nil
+}
+
+// Products lists products.
+func (svc *Service) Products(ctx context.Context, c core.Call, p lists.Page) (*wire.List[wire.Product], error) {
+	return lists.ListDocuments(ctx, svc.lists, &c, productKind, p, wire.ListProducts, nil,
+		func(v catalog.View, d *catalog.Document) wire.Product { return *svc.renderProduct(v, d, true) })
+}
+
+// DeleteProduct deletes a product with its SKUs.
+func (svc *Service) DeleteProduct(ctx context.Context, c core.Call, ref string) error {
+	return svc.core.DeleteDocument(ctx, &c, productKind, ref)
+}
+
+// SKU reads a SKU by its id or source id.
+func (svc *Service) SKU(ctx context.Context, c core.Call, ref string) (*wire.SKU, error) {
+	d, err := svc.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	return svc.RenderSKU(svc.core.Catalog.View(), d), nil
+}
+
+// SKUs lists the SKUs of a product.
+func (svc *Service) SKUs(ctx context.Context, c core.Call, product string, p lists.Page) (*wire.List[wire.SKU], error) {
+	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	return lists.ListDocuments(ctx, svc.lists, &c, SkuKind, p, wire.ListSKUs, func(d *catalog.Document) bool { return d.Parent == parent.Ordinal },
+		func(v catalog.View, d *catalog.Document) wire.SKU { return *svc.RenderSKU(v, d) })
+}
+
+// DeleteSKU deletes a SKU of a product.
+func (svc *Service) DeleteSKU(ctx context.Context, c core.Call, product, ref string) error {
+	d, err := svc.core.FindDocument(ctx, &c, SkuKind, ref, core.RoleUser)
+	if err != nil {
+		return err
+	}
+	parent, err := svc.core.FindDocument(ctx, &c, productKind, product, core.RoleUser)
+	if err != nil {
+		return err
+	}
+	if d.Parent != parent.Ordinal {
+		return core.Missing(&c, SkuKind.Name, ref)
+	}
+	return svc.core.DeleteDocument(ctx, &c, SkuKind, d.ID)
+}
+
+func (svc *Service) renderProduct(v catalog.View, d *catalog.Document, skus bool) *wire.Product {
+	g, ok := svc.domain.Products.Of(d)
+	if !ok { // written by a newer version
+		g = new(domain.ProductContent)
+	}
+	out := &wire.Product{ID: d.ID, SourceID: wire.Nullable(d.Key), Name: wire.Nullable(g.Name), Price: optPrice(g), Attributes: []string{},
+		Metadata: domain.MetadataOr(g.Metadata), ImageURL: wire.Nullable(g.ImageURL), CreatedAt: wire.Time(d.Created), Object: wire.ObjectProduct, GiftCard: g.Card()}
+	if err := domain.ReadContent(g.Attributes, &out.Attributes); err != nil || out.Attributes == nil {
+		out.Attributes = []string{}
+	}
+	out.UpdatedAt = domain.ChangedAt(d)
+	if !skus {
+		return out
+	}
+	out.SKUs = &wire.SKUsOfProduct{Object: "list", DataRef: wire.ListData, Data: []wire.SKU{}}
+	for _, child := range v.DocumentsOfParent(d.Ordinal) {
+		out.SKUs.Total++
+		if len(out.SKUs.Data) < skusShown {
+			out.SKUs.Data = append(out.SKUs.Data, *svc.RenderSKU(v, child))
+		}
+	}
+	return out
+}
+
+// skusShown bounds the SKUs embedded in a product.
+const skusShown = 500
+
+func (svc *Service) RenderSKU(v catalog.View, d *catalog.Document) *wire.SKU {
+	g, ok := svc.domain.Products.Of(d)
+	if !ok {
+		g = new(domain.ProductContent)
+	}
+	out := &wire.SKU{ID: d.ID, SourceID: wire.Nullable(d.Key), SKU: wire.Nullable(g.SKU), Price: optPrice(g), Currency: wire.Nullable(g.Currency),
+		Attributes: domain.MetadataOr(g.Attributes), ImageURL: wire.Nullable(g.ImageURL), Metadata: domain.MetadataOr(g.Metadata),
+		CreatedAt: wire.Time(d.Created), UpdatedAt: wire.Time(d.Updated), Object: wire.ObjectSKU}
+	// Scrip's released format always has updated_at
+	if domain.DefaultsOf(v.Project(d.Project)).VoucherifyFormat {
+		out.UpdatedAt = domain.ChangedAt(d)
+	}
+	if parent := v.Document(d.Parent); parent != nil {
+		out.ProductID = parent.ID
+	}
+	return out
+}
+
+func optPrice(g *domain.ProductContent) wire.Opt[int64] {
+	if g.Price == nil {
+		return wire.Opt[int64]{}
+	}
+	return wire.Some(*g.Price)
+}

@@ -1,0 +1,45 @@
+package campaigns
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Default returns a Call with full access to the default project, for embedding programs.
+func (svc *Service) Default() core.Call {
+	p, _ := svc.core.Catalog.View().ProjectByRef(domain.DefaultProject)
+	return core.Call{Caller: core.Caller{Project: p.Ordinal, Role: core.RoleAdmin}}
+}
+
+func (svc *Service) MayAdminister(ctx context.Context, c *core.Call) error {
+	if err := svc.core.Admit(ctx, c, core.RoleAdmin); err != nil {
+		return err
+	}
+	return core.StillAllowed(c, svc.core.Catalog.View())
+}
+
+// NewProject sets a new project's redemption settings to the latest that every node supports.
+func (svc *Service) NewProject(ctx context.Context, p *catalog.CreateProject) error {
+	p.CodeVersion, p.WholeDays, p.IdempotencySource = coupon.CodeRulesVersion, true, core.SourceOrderSource
+	p.Defaults = domain.StoredDefaults(p.Defaults)
+	p.NoEffect = domain.DefaultsOf(&catalog.Project{Defaults: p.Defaults}).NoEffect
+	known, err := svc.redemption.OrdersEnabled(ctx)
+	if known {
+		p.IdempotencySource, p.Evaluation, p.GiftCards = core.SourceOrder, wire.EvaluationOfGoods, wire.CardsLast
+		p.SessionsTakeOver = true
+	}
+	if err != nil {
+		return err
+	}
+	active, err := svc.core.HasVersion(ctx, &core.Call{}, catalog.Format4)
+	if active {
+		p.Evaluation = wire.Evaluation3
+		p.QuestionsStop = true
+	}
+	return err
+}

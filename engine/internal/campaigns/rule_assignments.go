@@ -1,0 +1,140 @@
+package campaigns
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// AssignmentQuery filters validation rule assignments. Empty fields match everything.
+type AssignmentQuery struct {
+	lists.Page
+	Rule    string // validation rule ID
+	Related string // campaign, voucher or promotion tier ID
+}
+
+// assignmentEntry is an assignment to a campaign or, through its terms, to a code or tier.
+type assignmentEntry struct {
+	created  int64
+	id       string
+	campaign *catalog.RuleAssignment
+	terms    *catalog.Document
+	place    uint32 // 1-based list position
+}
+
+// ValidationRuleAssignments lists a rule's assignments. An unknown rule has none.
+func (svc *Service) ValidationRuleAssignments(ctx context.Context, c core.Call, id string, p lists.Page) (*wire.List[wire.RuleAssignment], error) {
+	return svc.RuleAssignments(ctx, c, AssignmentQuery{Page: p, Rule: id})
+}
+
+// RuleAssignments lists the assignments that match query.
+func (svc *Service) RuleAssignments(ctx context.Context, c core.Call, query AssignmentQuery) (*wire.List[wire.RuleAssignment], error) {
+	v, project, err := svc.lists.BeginList(ctx, &c)
+	if err != nil {
+		return nil, err
+	}
+	all := svc.allAssigned(v, project, query.Rule)
+	if query.Related != "" {
+		all = slices.DeleteFunc(all, func(a *assignmentEntry) bool {
+			return svc.renderAssigned(v, project, a).RelatedObjectID != query.Related
+		})
+	}
+	for i, a := range all {
+		a.place = uint32(i + 1)
+	}
+	return lists.ListCatalog(svc.lists, &c, project, query.Page, &lists.CatalogList[assignmentEntry, wire.RuleAssignment]{
+		Shape: lists.ShapeOf[wire.RuleAssignment]("assignment", wire.ListData), Ordinal: func(a *assignmentEntry) uint32 { return a.place },
+		List:   func(q catalog.Query[assignmentEntry]) catalog.Page[assignmentEntry] { return pageOf(all, q) },
+		Render: func(a *assignmentEntry) wire.RuleAssignment { return *svc.renderAssigned(v, project, a) }})
+}
+
+// pageOf paginates an in-memory list by position.
+func pageOf(all []*assignmentEntry, q catalog.Query[assignmentEntry]) catalog.Page[assignmentEntry] {
+	first := int(q.After)
+	if q.Descending {
+		all = slices.Clone(all)
+		slices.Reverse(all)
+		if first = 0; q.After != 0 {
+			first = len(all) - int(q.After) + 1
+		}
+	}
+	first = min(max(first+q.Offset, 0), len(all))
+	last := min(first+q.Limit, len(all))
+	return catalog.Page[assignmentEntry]{Items: all[first:last], Total: len(all), More: last < len(all)}
+}
+
+// allAssigned lists the assignments of a rule, or of all if it is "", oldest first.
+func (svc *Service) allAssigned(v catalog.View, p *catalog.Project, rule string) (all []*assignmentEntry) {
+	add := func(a *catalog.RuleAssignment) {
+		all = append(all, &assignmentEntry{created: a.Created, id: a.ID, campaign: a})
+	}
+	if rule != "" {
+		if found, ok := v.ValidationRuleByID(p.Ordinal, rule); ok {
+			v.EachAssignment(found.Ordinal, add)
+		}
+	} else {
+		v.EachValidationRule(p.Ordinal, func(r *catalog.ValidationRule) { v.EachAssignment(r.Ordinal, add) })
+	}
+	v.EachDocument(p.Ordinal, catalog.DocumentTerms, func(d *catalog.Document) {
+		if of := ruleOfTerms(d); of != "" && (rule == "" || of == rule) {
+			all = append(all, &assignmentEntry{created: d.Created, id: d.ID, terms: d})
+		}
+	})
+	slices.SortFunc(all, func(a, b *assignmentEntry) int {
+		return cmp.Or(cmp.Compare(a.created, b.created), cmp.Compare(a.id, b.id))
+	})
+	return all
+}
+
+func (svc *Service) renderAssigned(v catalog.View, p *catalog.Project, a *assignmentEntry) *wire.RuleAssignment {
+	if a.campaign != nil {
+		return render.Assignment(v, a.campaign)
+	}
+	terms, ok := svc.domain.Terms.Of(a.terms)
+	if !ok {
+		return &wire.RuleAssignment{ID: a.id, RuleID: ruleOfTerms(a.terms), Object: "validation_rules_assignment"}
+	}
+	if _, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentTier, terms.Code); ok {
+		return domain.AssignmentOfCode(a.terms, terms, wire.ObjectPromotionTier, terms.Code)
+	}
+	id := ""
+	var l shard.Look
+	ref := svc.domain.ResolveText(p, terms.Code, nil)
+	if ref.Lookup(&l); l.View.Found {
+		id = svc.domain.VoucherID(l.View.Slot, l.View.Ordinal)
+	}
+	return domain.AssignmentOfCode(a.terms, terms, wire.ObjectVoucher, id)
+}
+
+// ruleOfTerms extracts the rule ID without decoding the document, for fast scans.
+func ruleOfTerms(d *catalog.Document) string {
+	_, rest, found := bytes.Cut(d.Body, []byte(`,"rule":"`))
+	if !found {
+		return ""
+	}
+	id, _, _ := bytes.Cut(rest, []byte(`"`))
+	return string(id)
+}
+
+// codesByRule counts the codes and tiers assigned to each rule.
+func codesByRule(v catalog.View, project uint32) map[string]int {
+	if v.CountDocuments(project, catalog.DocumentTerms) == 0 {
+		return nil
+	}
+	counts := map[string]int{}
+	v.EachDocument(project, catalog.DocumentTerms, func(d *catalog.Document) {
+		if rule := ruleOfTerms(d); rule != "" {
+			counts[rule]++
+		}
+	})
+	return counts
+}

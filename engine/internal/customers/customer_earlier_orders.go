@@ -1,0 +1,85 @@
+package customers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// SetEarlierOrders sets a customer's order totals from before the migration to Scrip, replacing
+// earlier values. They are stored as one aggregate order that no list shows.
+func (svc *Service) SetEarlierOrders(ctx context.Context, c core.Call, ref string, req *wire.EarlierOrders) (*wire.CustomerAnswer, error) {
+	v, err := svc.CurrentCustomer(ctx, &c, ref, core.RoleUser)
+	if err != nil {
+		return nil, err
+	}
+	if req.Count > earlierOrdersMax {
+		return nil, core.Field(&c, wire.KeyInvalidCustomer, "count", "exceeds the maximum order count")
+	}
+	if coupon.CheckAmount(req.Amount) != nil || req.Count == 0 && req.Amount != 0 {
+		return nil, core.Field(&c, wire.KeyInvalidCustomer, "amount", "is not a valid total for this number of orders")
+	}
+	own := new(domain.Cart).ProjectCurrency(domain.ProjectOf(&c, svc.core.Catalog.View()))
+	if err := domain.CheckCurrency(&c, wire.KeyInvalidCustomer, "currency", req.Currency, own.Numeric()); err != nil {
+		return nil, err
+	}
+	who := svc.domain.CanonicalCustomerID(v.ID)
+	for range core.EditAttemptsMax {
+		err := svc.setEarlierOrders(ctx, &c, who, req)
+		if err == nil {
+			if err := svc.AwaitViews(ctx); err != nil {
+				return nil, domain.ViewError(&c, err)
+			}
+			return svc.customerWithSummary(ctx, &c, who)
+		}
+		if !core.IsReevaluate(err) {
+			return nil, err
+		}
+	}
+	return nil, core.Fail(&c, wire.KeyUnavailable, "The customer was modified concurrently; try again")
+}
+
+// earlierOrdersMax is ten a day for a hundred years.
+const earlierOrdersMax = 365_000
+
+func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, who coupon.ID, req *wire.EarlierOrders) error {
+	p, g := domain.ProjectOf(c, svc.core.Catalog.View()), svc.core.ShardOf(who.Slot)
+	seen, name := g.State.LastSeq(), shard.NameOfEarlierOrders(who)
+	if err := svc.AwaitViews(ctx); err != nil {
+		return domain.ViewError(c, err)
+	}
+	found, err := svc.domain.Views.Order(p.Ordinal, name)
+	if err != nil {
+		return domain.ViewError(c, err)
+	}
+	q := shard.Sale{Project: p.Ordinal, Customer: who, Currency: new(domain.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
+		Details: shard.AppendDetail(nil, shard.TagOrderName, name)}
+	if found.Sale != (views.Ref{}) {
+		var was shard.Record
+		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, &was); !ok {
+			return domain.HistoryError(c, err)
+		}
+		q.Order = was.OrderID()
+		q.Details = shard.AppendDetail(shard.AppendBefore(nil, was.Counted()), shard.TagOrderName, name)
+	}
+	if err := svc.core.CheckWritable(c); err != nil {
+		return err
+	}
+	h := svc.core.Header(c, shard.KindSale, who.Slot, core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}, svc.core.Catalog.View().Index())
+	h.Seen = seen
+	reply, err := svc.domain.ProposeOnce(ctx, c, g, shard.AppendSale(core.StartCommand(&h), &q))
+	switch {
+	case err != nil:
+		return err
+	case reply.Outcome == coupon.Stale, reply.Outcome == coupon.Reevaluate:
+		return core.ConcurrentModification(c)
+	case reply.Outcome != coupon.OK:
+		return core.Declined(c, reply.Outcome, "")
+	}
+	return nil
+}

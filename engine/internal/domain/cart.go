@@ -1,0 +1,111 @@
+package domain
+
+import (
+	"math"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Cart is a request's order in the form that promo evaluates. It is reused, so nothing in it may
+// outlive the request.
+type Cart struct {
+	HasOrder     bool
+	Order        promo.Order
+	Currency     coupon.Currency // of the order
+	Undiscounted promo.Result    // the order without any code
+
+	homeCode string          // cache key of home
+	Home     coupon.Currency // the project's, cached across requests
+}
+
+func (c *Cart) Fill(p *catalog.Project, o *wire.Order) {
+	c.HasOrder = o != nil
+	c.Order = promo.Order{Items: c.Order.Items[:0]} // a card's currency may differ from the project's
+	c.Currency = c.ProjectCurrency(p)
+	if o == nil {
+		return
+	}
+	if o.Currency != "" {
+		var err error
+		if c.Currency, err = coupon.ParseCurrency(o.Currency); err != nil {
+			c.Currency = UnknownCurrency
+		}
+	}
+	c.Order.Currency, c.Order.Coin, c.Order.CardsInCoins = c.Currency, c.Currency.Coin(), EvaluationOf(p) >= wire.EvaluationOfGoods
+	c.Order.Amount, c.Order.HasAmount = o.Amount.Get()
+	for i := range o.Items {
+		it := ToItem(&o.Items[i])
+		it.Role = RoleOf(p, &it)
+		c.Order.Items = append(c.Order.Items, it)
+	}
+}
+
+func (c *Cart) OrNil() *promo.Order {
+	if !c.HasOrder {
+		return nil
+	}
+	return &c.Order
+}
+
+// IsForeign reports whether the order's currency differs from the project's, which discounts use.
+func (c *Cart) IsForeign() bool { return c.HasOrder && c.Currency != c.Home }
+
+func (c *Cart) ProjectCurrency(p *catalog.Project) coupon.Currency {
+	if c.homeCode != p.Currency {
+		c.Home = HomeCurrency(p)
+		c.homeCode = p.Currency
+	}
+	return c.Home
+}
+
+// OrderHeader renders an order without amounts and lines.
+func (c *Cart) OrderHeader(o *wire.Order) wire.OrderCalculated {
+	return wire.OrderCalculated{ID: o.ID, SourceID: o.SourceID, Status: o.Status, Currency: c.Currency.String(),
+		Metadata: MetadataOr(o.Metadata), Object: "order"}
+}
+
+// UnknownCurrency represents a code that is not in ISO 4217. It matches no card, no project and not
+// NoCurrency.
+const UnknownCurrency = coupon.Currency(math.MaxUint16)
+
+func ToItem(w *wire.OrderItem) promo.Item {
+	it := promo.Item{ProductID: w.ProductID, SKUID: w.SKUID, SourceID: w.SourceID, Quantity: w.Quantity.Or(1)}
+	if it.ProductID == "" {
+		it.ProductID = w.Product.ID
+	}
+	if it.SKUID == "" {
+		it.SKUID = w.SKU.ID
+	}
+	for _, p := range [...]wire.Opt[int64]{w.Price, w.SKU.Price, w.Product.Price} {
+		if v, ok := p.Get(); ok {
+			it.Price, it.HasPrice = v, true
+			break
+		}
+	}
+	it.Amount, it.HasAmount = w.Amount.Get()
+	return it
+}
+
+// HomeCurrency returns the project's currency.
+func HomeCurrency(p *catalog.Project) coupon.Currency {
+	currency, _ := coupon.ParseCurrency(p.Currency) // the catalog stores only valid ones
+	return currency
+}
+
+// RoleOf classifies a line by the project's shipping and fee lists.
+func RoleOf(p *catalog.Project, it *promo.Item) promo.Role {
+	names := func(list []string) bool {
+		return slices.ContainsFunc(list, func(name string) bool { return name == it.ProductID || name == it.SKUID || name == it.SourceID })
+	}
+	switch {
+	case names(p.Shipping):
+		return promo.RoleShipping
+	case names(p.Fees):
+		return promo.RoleFee
+	}
+	return promo.RoleGoods
+}

@@ -1,0 +1,73 @@
+package domain
+
+import (
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// Codes pasted from email, PDF or chat may contain invisible characters or Unicode dashes.
+// Normalized forms are tried only if the exact text has no match, so distinct codes never merge and
+// no stored data depends on this.
+
+// isPlain reports whether text is printable ASCII without spaces.
+func isPlain(text string) bool {
+	for i := range len(text) {
+		if text[i] <= ' ' || text[i] >= 0x7f {
+			return false
+		}
+	}
+	return true
+}
+
+// resolveLookalike returns r if its code exists or existed, and otherwise tries normalized forms. If
+// spaces is set, it also tries removing spaces, since cards print codes in groups.
+func (svc *Service) resolveLookalike(p *catalog.Project, text string, r CodeRef, spaces bool) CodeRef {
+	var l shard.Look
+	if r.Lookup(&l); l.View.Found || len(text) > PastedBytesMax {
+		return r
+	}
+	plain := coupon.AsTyped(text)
+	single := strings.Join(strings.Fields(plain), " ")
+	forms := [...]string{plain, single, single}
+	if spaces {
+		forms[2] = strings.ReplaceAll(plain, " ", "")
+	}
+	for i, form := range forms {
+		if form == text || i > 0 && form == forms[i-1] {
+			continue
+		}
+		other := svc.ResolveText(p, form, nil)
+		if other.Lookup(&l); l.View.Found && !l.View.Deleted {
+			return other
+		}
+	}
+	return r
+}
+
+// PastedBytesMax allows for invisible characters around each character of a code.
+const PastedBytesMax = 4 * coupon.CodeBytesMax
+
+// A code dictated by phone loses its dashes and case. Code search and the customer portal find it
+// with a bounded number of lookups, by dash position and by suffix. Every character is required, so
+// unknown codes are not revealed. Redemptions never use this search.
+
+const (
+	// ShortCodeChars is the length of the longest code that is not found by suffix.
+	ShortCodeChars = 7
+	CodeSeparators = " -"
+)
+
+func StripSeparators(text string) string {
+	return strings.Map(func(r rune) rune {
+		if strings.ContainsRune(CodeSeparators, r) {
+			return -1
+		}
+		return r
+	}, text)
+}
+
+// NormalizeTyped normalizes a typed PIN or code and removes its separators.
+func NormalizeTyped(text string) string { return StripSeparators(coupon.AsTyped(text)) }

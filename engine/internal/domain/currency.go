@@ -1,0 +1,19 @@
+package domain
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+)
+
+// CheckCurrency rejects a requested currency that differs from the expected one. An empty one is
+// accepted.
+func CheckCurrency(c *core.Call, key, field, requested string, own uint16) error {
+	switch is := coupon.Currency(own).String(); {
+	case requested == "" || requested == is:
+		return nil
+	case is == "":
+		return core.Field(c, key, field, "is "+requested+", but the card has points")
+	default:
+		return core.Field(c, key, field, "is "+requested+", but the amount is in "+is)
+	}
+}

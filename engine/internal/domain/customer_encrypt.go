@@ -1,0 +1,133 @@
+package domain
+
+import (
+	"bytes"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/rand"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A profile is encrypted before it enters a command, so destroying the customer's key makes it
+// unreadable in the log, journal and events. The cipher is AES-256-GCM with a random key per
+// customer. The format is a 12-byte nonce, new for each version, followed by the ciphertext of
+//
+//	uvarint source ID length | source ID | canonical profile
+//
+// After a merge, the plaintext is prefixed with the merged customers' keys, which their metadata
+// strings still need:
+//
+//	uvarint mergedKeysMark | uvarint count | 32 bytes per key
+
+// mergedKeysMark exceeds the length of any source ID.
+const mergedKeysMark = 1 << 14
+
+// MergedKeys are the data keys of merged customers.
+type MergedKeys [][shard.DataKeyBytes]byte
+
+var errProfile = errors.New("failed to decrypt a customer profile")
+
+// EncryptProfile encrypts a profile, reusing the memory of buf.
+func EncryptProfile(buf []byte, key *[shard.DataKeyBytes]byte, c *wire.Customer, former MergedKeys) ([]byte, error) {
+	gcm, err := newGCM(key)
+	if err != nil {
+		return nil, err
+	}
+	n := gcm.NonceSize()
+	buf = slices.Grow(buf[:0], n)[:n]
+	rand.Read(buf) // never fails
+	buf = binary.AppendUvarint(former.append(buf), uint64(len(c.SourceID)))
+	buf = c.AppendProfile(append(buf, c.SourceID...))
+	return gcm.Seal(buf[:n], buf[:n], buf[n:], nil), nil
+}
+
+// DecryptedProfile is a profile that a request has already encrypted or decrypted. The ciphertext
+// identifies its version, because each version has its own nonce.
+type DecryptedProfile struct {
+	Ciphertext []byte
+	Customer   *wire.Customer
+	Committed  bool // the command being rendered stored this version
+}
+
+// OrDecrypt returns the stored profile, decrypting it only if it differs from p.
+func (p DecryptedProfile) OrDecrypt(v *shard.CustomerView) (*wire.Customer, error) {
+	if p.Committed || p.Customer != nil && bytes.Equal(p.Ciphertext, v.Profile) {
+		return p.Customer, nil
+	}
+	c := new(wire.Customer)
+	return c, DecryptProfile(v, c)
+}
+
+// DecryptProfile reverses EncryptProfile. c owns its strings.
+func DecryptProfile(v *shard.CustomerView, c *wire.Customer) error {
+	_, err := DecryptProfileAndKeys(v, c)
+	return err
+}
+
+// DecryptProfileAndKeys is DecryptProfile that also returns the keys of merged customers.
+func DecryptProfileAndKeys(v *shard.CustomerView, c *wire.Customer) (former MergedKeys, err error) {
+	gcm, err := newGCM(&v.DataKey)
+	if err != nil {
+		return nil, err
+	}
+	if len(v.Profile) < gcm.NonceSize() {
+		return nil, errProfile
+	}
+	plain, err := gcm.Open(nil, v.Profile[:gcm.NonceSize()], v.Profile[gcm.NonceSize():], nil)
+	if err != nil {
+		return nil, errProfile
+	}
+	if former, plain, err = readMergedKeys(plain); err != nil {
+		return nil, err
+	}
+	n, k := binary.Uvarint(plain)
+	if k <= 0 || n > uint64(len(plain)-k) {
+		return nil, errProfile
+	}
+	*c = wire.Customer{SourceID: string(plain[k : k+int(n)])}
+	if err := c.DecodeProfile(plain[k+int(n):]); err != nil {
+		return nil, fmt.Errorf("%w: %w", errProfile, err)
+	}
+	return former, nil
+}
+
+func (f MergedKeys) append(dst []byte) []byte {
+	if len(f) == 0 {
+		return dst
+	}
+	dst = binary.AppendUvarint(binary.AppendUvarint(dst, mergedKeysMark), uint64(len(f)))
+	for i := range f {
+		dst = append(dst, f[i][:]...)
+	}
+	return dst
+}
+
+func readMergedKeys(plain []byte) (former MergedKeys, rest []byte, err error) {
+	mark, k := binary.Uvarint(plain)
+	if k <= 0 || mark != mergedKeysMark {
+		return nil, plain, nil
+	}
+	plain = plain[k:]
+	n, k := binary.Uvarint(plain)
+	if k <= 0 || n > shard.PersonsMax || int(n)*shard.DataKeyBytes > len(plain)-k {
+		return nil, nil, errProfile
+	}
+	for plain = plain[k:]; n > 0; n, plain = n-1, plain[shard.DataKeyBytes:] {
+		former = append(former, [shard.DataKeyBytes]byte(plain))
+	}
+	return former, plain, nil
+}
+
+func newGCM(key *[shard.DataKeyBytes]byte) (cipher.AEAD, error) {
+	block, err := aes.NewCipher(key[:])
+	if err != nil {
+		return nil, err
+	}
+	return cipher.NewGCM(block)
+}

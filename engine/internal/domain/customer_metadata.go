@@ -1,0 +1,256 @@
+package domain
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The metadata of orders, lines, redemptions and custom events may contain personal data. Numbers,
+// booleans and a schema's fixed values stay in plaintext, since a return still needs {"sale":
+// true}. Other strings are encrypted with the customer's key, so erasure covers the log, snapshots,
+// history and backups (ADR 0018).
+//
+// shard.TagTexts holds a 12-byte nonce, then the ciphertext of the original metadata encoded as
+// detail fields. For order lines, the field is a JSON array of each line's metadata.
+//
+// Older records hold these strings in plaintext. They are redacted on read once the customer is
+// erased.
+
+const (
+	// metadataEncryptionVersion is the first log version that supports encrypted metadata.
+	metadataEncryptionVersion = 3
+	// EncryptedDetailsBytesMax leaves space in an order's details for the results of its codes.
+	EncryptedDetailsBytesMax = coupon.KeptBytesMax + coupon.KeptBytesMax/2
+)
+
+var errMetadata = errors.New("failed to decrypt metadata")
+
+func (svc *Service) EncryptsMetadata() bool {
+	return svc.core.CatLog.Status().ActiveVersion >= metadataEncryptionVersion
+}
+
+// enableMetadataEncryption activates encryption on a single node after an upgrade. A cluster activates it when
+// finalized.
+func (svc *Service) enableMetadataEncryption(ctx context.Context) {
+	if svc.EncryptsMetadata() || svc.node.WaitsForOperator() {
+		return
+	}
+	if err := svc.core.VersionFor(ctx, metadataEncryptionVersion); err != nil && !errors.Is(err, core.ErrOlderNodes) {
+		svc.core.Log.Debug("metadata strings are not encrypted yet", "error", err)
+	}
+}
+
+// MetadataCipher encrypts, decrypts and redacts the metadata strings of a record.
+type MetadataCipher struct {
+	E       *Service
+	V       catalog.View
+	Project uint32
+	Kind    shard.Kind
+}
+
+func isMetadata(tag shard.Tag) bool {
+	return tag == shard.TagMetadata || tag == shard.TagOrderMetadata || tag == shard.TagItems
+}
+
+func (t *MetadataCipher) schema(object string) *promo.Schema {
+	return t.E.schemaOf(t.V, t.Project, object)
+}
+
+// redact returns a field without its free-form strings.
+func (t *MetadataCipher) redact(tag shard.Tag, requested []byte) []byte {
+	switch {
+	case tag == shard.TagOrderMetadata:
+		return t.schema(SchemaOrder).WithoutTexts(requested, t.schema)
+	case tag == shard.TagMetadata && (t.Kind == shard.KindRedeem || t.Kind == shard.KindOrder):
+		return t.schema(SchemaRedemption).WithoutTexts(requested, t.schema)
+	case tag == shard.TagMetadata:
+		return (*promo.Schema)(nil).WithoutTexts(requested, t.schema)
+	}
+	return changeItems(requested, func(_ int, it *wire.OrderItem) {
+		if len(it.Metadata) > 0 {
+			it.Metadata = t.schema(schemaOrderItem).WithoutTexts(it.Metadata, t.schema)
+		}
+	})
+}
+
+// changeItems edits encoded order lines. It returns nil if they cannot be decoded.
+func changeItems(requested []byte, change func(int, *wire.OrderItem)) []byte {
+	items, err := wire.DecodeItems(requested)
+	if err != nil {
+		return nil
+	}
+	for i := range items {
+		change(i, &items[i])
+	}
+	return wire.AppendItems(nil, items)
+}
+
+// HasStrings reports whether compacted metadata may contain a string.
+func HasStrings(metadata wire.Raw) bool {
+	return bytes.Contains(metadata, []byte(`:"`)) || bytes.ContainsRune(metadata, '[')
+}
+
+// mayHaveStrings is HasStrings for a record field. It keeps the common case cheap.
+func mayHaveStrings(tag shard.Tag, v []byte, isPacked bool) bool {
+	switch tag {
+	case shard.TagTexts:
+		return true
+	case shard.TagMetadata, shard.TagOrderMetadata:
+		return isPacked || HasStrings(v)
+	case shard.TagItems:
+		return isPacked || bytes.Contains(v, []byte(`"metadata":`))
+	}
+	return false
+}
+
+func OrderHasStrings(o *wire.Order) bool {
+	if o == nil {
+		return false
+	}
+	has := HasStrings(o.Metadata)
+	for i := range o.Items {
+		has = has || HasStrings(o.Items[i].Metadata)
+	}
+	return has
+}
+
+// EncryptMetadata encrypts the metadata strings in details with a customer's key. If the result would
+// exceed the size limit, they stay in plaintext.
+func (svc *Service) EncryptMetadata(kind shard.Kind, project uint32, customer coupon.ID, details []byte, maximum int) []byte {
+	if customer == (coupon.ID{}) {
+		return details
+	}
+	owner, exists := svc.ownerOf(project, customer)
+	if !exists {
+		return details // the shard rejects the command
+	}
+	return (&MetadataCipher{svc, svc.core.Catalog.View(), project, kind}).Encrypt(details, &owner.DataKey, maximum)
+}
+
+func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, maximum int) []byte {
+	if !t.E.EncryptsMetadata() {
+		return details
+	}
+	var original []byte
+	stored := shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, requested []byte) []byte {
+		left := t.redact(tag, requested)
+		if len(left) == len(requested) {
+			return requested
+		}
+		if tag == shard.TagItems {
+			requested = metadataOfItems(requested)
+		}
+		original = shard.AppendLong(original, tag, requested)
+		return left
+	})
+	gcm, err := newGCM(key)
+	if len(original) == 0 || err != nil {
+		return details
+	}
+	encrypted := make([]byte, gcm.NonceSize(), gcm.NonceSize()+len(original)+gcm.Overhead())
+	rand.Read(encrypted) // never fails
+	if stored = shard.AppendDetail(stored, shard.TagTexts, gcm.Seal(encrypted, encrypted, original, nil)); len(stored) > maximum {
+		return details
+	}
+	return stored
+}
+
+func metadataOfItems(requested []byte) []byte {
+	var all [][]byte
+	changeItems(requested, func(_ int, it *wire.OrderItem) {
+		one := []byte(it.Metadata)
+		if len(one) == 0 {
+			one = []byte("null")
+		}
+		all = append(all, one)
+	})
+	return slices.Concat([]byte("["), bytes.Join(all, []byte(",")), []byte("]")) // json.Marshal would escape <
+}
+
+// decrypt restores the strings in details, falling back to the keys of merged customers.
+func (t *MetadataCipher) decrypt(details, encrypted []byte, owner *shard.CustomerView) ([]byte, error) {
+	original, err := decryptMetadata(encrypted, &owner.DataKey)
+	if err != nil {
+		former, unread := DecryptProfileAndKeys(owner, new(wire.Customer))
+		for i := 0; i < len(former) && err != nil; i++ {
+			original, err = decryptMetadata(encrypted, &former[i])
+		}
+		if err != nil {
+			return nil, errors.Join(err, unread)
+		}
+	}
+	return shard.ChangeDetails(details, isMetadata, func(tag shard.Tag, stored []byte) []byte {
+		requested := shard.DetailOf(original, tag)
+		if requested == nil {
+			return stored
+		}
+		if tag != shard.TagItems {
+			return requested
+		}
+		var all []json.RawMessage
+		if json.Unmarshal(requested, &all) != nil {
+			return stored
+		}
+		return changeItems(stored, func(i int, it *wire.OrderItem) {
+			if i < len(all) && string(all[i]) != "null" {
+				it.Metadata = wire.Raw(all[i])
+			}
+		})
+	}), nil
+}
+
+func decryptMetadata(encrypted []byte, key *[shard.DataKeyBytes]byte) ([]byte, error) {
+	gcm, err := newGCM(key)
+	if err != nil {
+		return nil, err
+	}
+	if len(encrypted) < gcm.NonceSize() {
+		return nil, errMetadata
+	}
+	plain, err := gcm.Open(nil, encrypted[:gcm.NonceSize()], encrypted[gcm.NonceSize():], nil)
+	if err != nil {
+		return nil, errMetadata
+	}
+	return plain, nil
+}
+
+// ownerOf returns a record's customer, following merges, or false if they were erased.
+func (svc *Service) ownerOf(project uint32, id coupon.ID) (v shard.CustomerView, exists bool) {
+	exists = svc.core.ShardOf(id.Slot).State.Customer(project, id, &v)
+	return v, exists
+}
+
+// decryptOrRedact decrypts a record's metadata strings, or removes them if the customer was erased.
+func (svc *Service) decryptOrRedact(rec *shard.Record) {
+	if rec.Customer == (coupon.ID{}) || !shard.AnyField(rec.Details, mayHaveStrings) {
+		return
+	}
+	t, encrypted := MetadataCipher{svc, svc.core.Catalog.View(), rec.Project, rec.Kind}, shard.DetailOf(rec.Details, shard.TagTexts)
+	if encrypted == nil {
+		if _, exists := svc.core.ShardOf(rec.Customer.Slot).State.CustomerProject(rec.Customer); exists {
+			return
+		}
+	}
+	owner, exists := svc.ownerOf(rec.Project, rec.Customer)
+	if !exists {
+		rec.Details = shard.ChangeDetails(rec.Details, isMetadata, t.redact)
+		return
+	}
+	whole, err := t.decrypt(rec.Details, encrypted, &owner)
+	if err != nil {
+		svc.core.Log.Error("failed to decrypt metadata; omitting its strings", "record", rec.Seq, "error", err)
+		return
+	}
+	rec.Details = whole
+}

@@ -1,0 +1,80 @@
+package domain
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"hash/crc32"
+	"sync/atomic"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// CompileDiscount validates and encodes a discount. Errors use key, and field prefixes their path.
+// The evaluation version defaults to the project's.
+func (svc *Service) CompileDiscount(c *core.Call, w *wire.Discount, field, key string) ([]byte, error) {
+	ofProject := EvaluationOf(ProjectOf(c, svc.core.Catalog.View()))
+	if evaluation := w.Evaluation.Or(ofProject); !w.Evaluation.Set {
+		own := *w
+		own.Evaluation = wire.Some(evaluation)
+		w = &own
+	} else if evaluation > ofProject && evaluation <= wire.Evaluation3 {
+		return nil, core.Field(c, key, field+"discount.evaluation", "is newer than the project's: raise evaluation in the project first")
+	}
+	d, err := promo.FromRequest(w)
+	var invalid *wire.FieldError
+	if errors.As(err, &invalid) {
+		return nil, core.Field(c, key, field+invalid.Field, invalid.Message)
+	}
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	return promo.AppendDiscount(nil, &d), nil
+}
+
+// EvaluationOf returns the evaluation version of a project's new discounts.
+func EvaluationOf(p *catalog.Project) int64 { return int64(cmp.Or(p.Evaluation, wire.EvaluationOfAll)) }
+
+// discountCache holds decoded discounts, which are shared and must not be modified.
+type discountCache struct {
+	campaigns core.Decoded[catalog.Campaign, promo.Discount]
+	// codes caches the discounts of individual codes by checksum. A collision evicts the older entry.
+	codes [256]atomic.Pointer[codeDiscount]
+}
+
+type codeDiscount struct {
+	encoded  string
+	discount promo.Discount
+}
+
+// Of returns a code's own discount, or else its campaign's.
+func (d *discountCache) Of(c *catalog.Campaign, v *shard.CodeView) (*promo.Discount, bool) {
+	if len(v.Discount) > 0 {
+		return d.decode(v.Discount)
+	}
+	if c == nil || len(c.Voucher.Discount) == 0 {
+		return nil, false
+	}
+	return d.campaigns.Find(c, func() (promo.Discount, error) {
+		discount, _, err := promo.DecodeDiscount(c.Voucher.Discount)
+		return discount, err
+	})
+}
+
+func (d *discountCache) decode(encoded []byte) (*promo.Discount, bool) {
+	slot := &d.codes[uint8(crc32.ChecksumIEEE(encoded))]
+	if cached := slot.Load(); cached != nil && cached.encoded == string(encoded) {
+		return &cached.discount, true
+	}
+	discount, _, err := promo.DecodeDiscount(bytes.Clone(encoded))
+	if err != nil {
+		return nil, false
+	}
+	cached := &codeDiscount{string(encoded), discount}
+	slot.Store(cached)
+	return &cached.discount, true
+}

@@ -1,0 +1,21 @@
+package domain_test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+func TestMain(m *testing.M) {
+	suite.Configure(m)
+	m.Run()
+}
+
+// world is a base: offers are a part of it.
+type world struct{ *basetest.World }
+
+func newWorld(t testing.TB, shards int) *world {
+	t.Helper()
+	return &world{basetest.New(t, shards)}
+}

@@ -1,0 +1,197 @@
+package domain
+
+import (
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/history"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Recent journal records are in the shard's memory and archived ones in the history. The functions
+// here try memory first. A record is durable in the history before it is evicted, so a concurrent
+// move cannot hide it.
+
+// HistoryFiltersMax bounds the memory of all history filters.
+const HistoryFiltersMax = history.DefaultFilterBytes
+
+// OpenHistory opens a shard's archive. It must run before log replay.
+func (svc *Service) OpenHistory(g *core.ShardGroup) error {
+	h, err := history.Open(history.Config{FS: svc.core.FS, Seq: SeqOfRecord, SummaryMillis: coupon.KeyMemoryMillis,
+		FilterBytes: HistoryFiltersMax / int64(svc.core.Catalog.View().Cluster().Shards),
+		Dir:         svc.core.FS.PathJoin(svc.node.Settings.Dir, node.HistoryDir, node.HistoryName(g))})
+	if err != nil {
+		return fmt.Errorf("history of shard %d: %w", g.Index, err)
+	}
+	g.History = h
+	g.CatchUp = func() error { return svc.node.CatchUpHistory(svc.core.Running, g) }
+	g.Show = svc.decryptOrRedact
+	return nil
+}
+
+// SeqOfRecord satisfies history.Config.
+func SeqOfRecord(b []byte) uint64 {
+	if !shard.IsRecord(b) {
+		return 0
+	}
+	return shard.TracesOf(b).Seq
+}
+
+// CheckHistory verifies that the history belongs to the loaded journal and that no archived record
+// is missing.
+func CheckHistory(g *core.ShardGroup) error {
+	archived, chain := g.State.Archived()
+	behind := g.CatchUp()
+	end, want := g.History.End()
+	if behind != nil || end > g.State.LastSeq() {
+		return errors.Join(fmt.Errorf("history of shard %d: it ends at record %d; the journal was archived up to %d and ends at %d",
+			g.Index, end, archived, g.State.LastSeq()), behind)
+	}
+	var b []byte
+	for seq := archived + 1; seq <= end; seq++ { // written, but not marked archived before shutdown
+		if b = g.State.AppendEncoded(b[:0], seq); len(b) == 0 {
+			return CheckHistory(g) // the leader has archived it since
+		}
+		chain = shard.Chain(chain, b)
+	}
+	if end > 0 && chain != want {
+		return fmt.Errorf("history of shard %d: it belongs to another journal", g.Index)
+	}
+	return nil
+}
+
+func DecodeArchived(b []byte, err error, rec *shard.Record) (bool, error) {
+	switch {
+	case errors.Is(err, history.ErrNotFound):
+		return false, nil
+	case err != nil:
+		return false, fmt.Errorf("%w: %w", node.ErrHistory, err)
+	}
+	if err := shard.DecodeRecord(b, rec); err != nil {
+		return false, fmt.Errorf("%w: %w", node.ErrHistory, err)
+	}
+	return true, nil
+}
+
+// Record reads a record by sequence number and decrypts or redacts it. It returns false if there is
+// none.
+func Record(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
+	ok, err := StoredRecord(g, seq, rec)
+	if ok {
+		g.Show(rec)
+	}
+	return ok, err
+}
+
+// Event is like Record, but looks up a public ID.
+func Event(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
+	ok, err := storedEvent(g, id, rec)
+	if ok {
+		g.Show(rec)
+	}
+	return ok, err
+}
+
+func StoredRecord(g *core.ShardGroup, seq uint64, rec *shard.Record) (bool, error) {
+	if g.State.Record(seq, rec) {
+		return true, nil
+	}
+	if archived, _ := g.State.Archived(); seq == 0 || seq > archived {
+		return false, nil
+	}
+	past, err := node.CaughtUpHistory(g)
+	if err != nil {
+		return false, err
+	}
+	b, err := past.Record(nil, seq)
+	return DecodeArchived(b, err, rec)
+}
+
+func storedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
+	if g.State.Event(id, rec) {
+		return true, nil
+	}
+	return ArchivedEvent(g, id, rec)
+}
+
+func ArchivedEvent(g *core.ShardGroup, id coupon.ID, rec *shard.Record) (bool, error) {
+	if !g.State.IsArchived(id) {
+		return false, nil
+	}
+	past, err := node.CaughtUpHistory(g)
+	if err != nil {
+		return false, err
+	}
+	b, err := past.ByID(nil, id.Slot, uint32(id.Seq))
+	found, err := DecodeArchived(b, err, rec)
+	return found && rec.ID == id, err
+}
+
+// NewestRollback reads the latest rollback of red. If red is in memory, so are its rollbacks.
+func NewestRollback(g *core.ShardGroup, red, rec *shard.Record) (bool, error) {
+	return NewestReversal(g, shard.KindRollback, red, rec)
+}
+
+// NewestReversal generalizes NewestRollback to returns (KindReturn).
+func NewestReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
+	ok, err := StoredReversal(g, kind, red, rec)
+	if ok {
+		g.Show(rec)
+	}
+	return ok, err
+}
+
+func StoredReversal(g *core.ShardGroup, kind shard.Kind, red, rec *shard.Record) (bool, error) {
+	return g.NewestReversal(kind, red.ID, red.Seq, rec)
+}
+
+// ReplayChunk completes the reply to a replayed chunk. For an archived record, the shard returns
+// only its position.
+func ReplayChunk(g *core.ShardGroup, r *shard.Reply) error {
+	var rec shard.Record
+	ok, err := Record(g, r.Seq, &rec)
+	if !ok {
+		return errors.Join(node.ErrHistory, err)
+	}
+	return shard.ReplayChunk(&rec, r)
+}
+
+// HistoryError returns the API error for an unreadable or missing record.
+func HistoryError(c *core.Call, err error) *wire.Error {
+	if err == nil {
+		return core.Fail(c, wire.KeyInternalError, "a journal record is missing")
+	}
+	return core.Fail(c, wire.KeyInternalError, err.Error())
+}
+
+// WholeJournal exposes a shard's journal, including archived records, to the views.
+type WholeJournal struct {
+	*shard.Shard
+	Group *core.ShardGroup
+	Log   *slog.Logger
+}
+
+var _ views.Source = (*WholeJournal)(nil)
+
+// Record implements views.Source. An unreadable record halts the view.
+func (w *WholeJournal) Record(seq uint64, rec *shard.Record) bool {
+	return w.logError(StoredRecord(w.Group, seq, rec)) // views store no metadata, so skip decryption
+}
+
+// Event satisfies views.Source.
+func (w *WholeJournal) Event(id coupon.ID, rec *shard.Record) bool {
+	return w.logError(storedEvent(w.Group, id, rec))
+}
+
+func (w *WholeJournal) logError(found bool, err error) bool {
+	if err != nil {
+		w.Log.Error("an archived record", "shard", w.Group.Index, "error", err)
+	}
+	return found
+}

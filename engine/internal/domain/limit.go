@@ -1,0 +1,74 @@
+package domain
+
+import (
+	"encoding/binary"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Campaign limits become usage of counters that are opaque to the shard. A counter's key covers the
+// campaign, limit, period and subject but not the maximum, so raising a limit preserves its usage.
+
+// Limit is a campaign limit in the request's period.
+type Limit struct {
+	*catalog.Limit
+	Within promo.Interval
+	// date is the same calendar period in UTC. It keys the counter, so that a change of time zone
+	// does not reset a budget. Only a counter unused since that change may expire at the period's
+	// old end.
+	date promo.Interval
+}
+
+// LimitAt binds a limit to the period that contains at.
+func LimitAt(l *catalog.Limit, at int64, zone *time.Location) *Limit {
+	p := promo.Period(l.Period)
+	within, _ := p.At(at, zone)
+	date := within
+	if p != promo.AllTime && zone != time.UTC {
+		year, month, day := time.UnixMilli(within.From).In(zone).Date()
+		date, _ = p.At(time.Date(year, month, day, 0, 0, 0, 0, time.UTC).UnixMilli(), time.UTC)
+	}
+	return &Limit{Limit: l, Within: within, date: date}
+}
+
+// Scopes and measures map API names to shard values.
+var Scopes = map[string]shard.Scope{
+	wire.ScopePerCode: shard.ScopeCode, wire.ScopePerCampaign: shard.ScopeCampaign, wire.ScopePerIdentifier: shard.ScopeIdentifier,
+	wire.ScopePerCustomerPerCode: shard.ScopeCustomer, wire.ScopePerCustomerPerCampaign: shard.ScopeCustomerCampaign,
+	wire.ScopePerBranch: shard.ScopeIdentifier, // the shard treats a store as an identifier
+}
+
+var measures = map[string]shard.Measure{
+	wire.MeasureRedemptions: shard.MeasureUses, wire.MeasureDiscountAmount: shard.MeasureDiscount,
+	wire.MeasureGiftAmount: shard.MeasureCredits, wire.MeasureOrderAmount: shard.MeasureOrder,
+}
+
+// UsageFor describes how a redemption of the code consumes l. subject is the identifier value, if
+// any.
+func (svc *Service) UsageFor(l *Limit, v *shard.CodeView, subject string) shard.Take {
+	return shard.Take{Meter: svc.counterKey(l, v, subject), Measure: measures[l.Measure], Scope: Scopes[l.Scope],
+		ByCustomer: l.Scope == wire.ScopePerCustomerPerCode || l.Scope == wire.ScopePerCustomerPerCampaign,
+		Limit:      l.Most, Until: l.Within.Until}
+}
+
+// counterKey returns the key of a limit's counter. Zero selects the campaign's lifetime counters,
+// which include usage from before the limit but no order amounts.
+func (svc *Service) counterKey(l *Limit, v *shard.CodeView, subject string) coupon.Hash {
+	if l.Scope == wire.ScopePerCampaign && l.Period == "" && l.Measure != wire.MeasureOrderAmount {
+		return coupon.Hash{}
+	}
+	b := binary.LittleEndian.AppendUint32([]byte("scrip/1/meter"), v.Campaign)
+	b = append(l.AppendIdentity(b), subject...)
+	b = binary.LittleEndian.AppendUint64(b, uint64(l.date.From))
+	b = binary.LittleEndian.AppendUint64(b, uint64(l.date.Until))
+	if l.Scope != wire.ScopePerCode && l.Scope != wire.ScopePerCustomerPerCode {
+		return svc.core.Secret.KeyHash(b)
+	}
+	b = binary.LittleEndian.AppendUint32(binary.LittleEndian.AppendUint16(b, v.Slot), v.Ordinal)
+	return svc.core.Secret.KeyHash(b).In(v.Slot) // colocated with its code
+}

@@ -1,0 +1,88 @@
+package domain
+
+import (
+	"cmp"
+	"errors"
+	"path"
+	"sync"
+	"time"
+	_ "time/tzdata"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+)
+
+// zones caches time zones by IANA name, since loading one reads a file. There are about 600.
+type zones struct{ known sync.Map } // name to *time.Location
+
+var errNoZone = errors.New("is not an IANA time zone such as Europe/Berlin")
+
+// Find returns a zone; "" is UTC. It rejects machine-dependent names: "Local", lowercase files in
+// the zone directory, and unclean paths such as Europe//Berlin, which would also grow the cache
+// without bound.
+func (z *zones) Find(name string) (*time.Location, error) {
+	if zone, ok := z.known.Load(name); ok {
+		return zone.(*time.Location), nil
+	}
+	if name == "Local" || name != "" && (name[0] < 'A' || name[0] > 'Z' || path.Clean(name) != name) {
+		return nil, errNoZone
+	}
+	zone, err := time.LoadLocation(name)
+	if err != nil {
+		return nil, errNoZone
+	}
+	z.known.Store(name, zone)
+	return zone, nil
+}
+
+// IsZone returns an error if name is not a time zone.
+func IsZone(name string) error {
+	_, err := new(zones).Find(name)
+	return err
+}
+
+// CheckZone rejects an unknown time zone.
+func (svc *Service) CheckZone(c *core.Call, key, field, name string) error {
+	if _, err := svc.Zones.Find(name); err != nil {
+		return core.Field(c, key, field, err.Error())
+	}
+	return nil
+}
+
+// ZoneOf returns the campaign's time zone, or else the project's. A zone unknown to this node falls
+// back to UTC.
+func (svc *Service) ZoneOf(p *catalog.Project, c *catalog.Campaign) *time.Location {
+	zone, err := svc.Zones.Find(cmp.Or(c.TimeZone, p.TimeZone))
+	if err != nil {
+		return time.UTC
+	}
+	return zone
+}
+
+// ProjectZone returns the time zone of the caller's project.
+func (svc *Service) ProjectZone(c core.Call) *time.Location {
+	return svc.ZoneOf(ProjectOf(&c, svc.core.Catalog.View()), new(catalog.Campaign))
+}
+
+// ZoneName returns a zone's name in responses.
+func ZoneName(name string) string {
+	if name == "" {
+		return time.UTC.String()
+	}
+	return name
+}
+
+// QueriesInUTC reports whether a date without a time in a query means a UTC day. The console
+// displays the project's days, so staff sessions always use those.
+func (svc *Service) QueriesInUTC(c *core.Call, p *catalog.Project) bool {
+	return c.Caller.Staff == 0 && svc.core.IsLegacy(p)
+}
+
+// QueryZone returns the time zone of dates without a time in the caller's queries.
+func (svc *Service) QueryZone(c *core.Call) *time.Location {
+	p := ProjectOf(c, svc.core.Catalog.View())
+	if svc.QueriesInUTC(c, p) {
+		return time.UTC
+	}
+	return svc.ZoneOf(p, new(catalog.Campaign))
+}

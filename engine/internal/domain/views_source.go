@@ -1,0 +1,83 @@
+package domain
+
+import (
+	"context"
+	"errors"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var errScanStopped = errors.New("scan stopped")
+
+// ScanArchive visits the archived records from seq on, until visit returns false. Together with
+// the shard's AppendEncoded, it lets the views read the journal without allocating per record.
+func (w *WholeJournal) ScanArchive(seq uint64, visit func(encoded []byte) bool) {
+	archived, _ := w.Archived()
+	err := w.Group.CompleteHistory()
+	if err == nil {
+		err = w.Group.History.Scan(seq-1, archived, func(encoded []byte) error {
+			if !visit(encoded) {
+				return errScanStopped
+			}
+			return nil
+		})
+	}
+	if err != nil && !errors.Is(err, errScanStopped) {
+		w.Log.Error("cannot read the archive for the views", "shard", w.Group.Index, "seq", seq, "error", err)
+	}
+}
+
+var OriginNames = [...]string{shard.OriginSold: wire.OriginSold, shard.OriginGiven: wire.OriginGiven,
+	shard.OriginGoodwill: wire.OriginGoodwill, shard.OriginBrought: wire.OriginBrought}
+
+// AwaitViewsUntil waits until the views have a shard's records up to until or, if that is 0 or in the
+// future, all acknowledged ones. It returns the time before which they are complete and final.
+func (svc *Service) AwaitViewsUntil(ctx context.Context, c *core.Call, g *core.ShardGroup, until int64) (complete int64, err error) {
+	past := until != 0 && until <= svc.core.Clock.UnixMilli()
+	seq, stamp := svc.Views.Watermark(g.Index)
+	if complete = stamp; !past || stamp < until {
+		// A tick advances replicated time and doubles as a read index. A node that cannot write
+		// uses a real read index.
+		if (!past || g.State.Now() < until) && svc.Tick(ctx, c, g) != nil {
+			if _, err := g.Log.ReadIndex(ctx); err != nil {
+				return 0, core.Replication(c, err)
+			}
+		}
+		complete = g.State.Now()
+		seq = g.State.LastSeq()
+	}
+	if err := svc.Views.WaitFor(ctx, g.Index, seq); err != nil {
+		return 0, ViewError(c, err)
+	}
+	return complete, nil
+}
+
+// Tick advances a shard's replicated time to the clock with a no-op entry.
+func (svc *Service) Tick(ctx context.Context, c *core.Call, g *core.ShardGroup) error {
+	if err := svc.core.CheckWritable(c); err != nil {
+		return err
+	}
+	q := shard.Fence{Scope: shard.FenceProject, Ordinal: 1} // no-op
+	cmd := shard.AppendFence(svc.core.Command(c, shard.KindFence, core.FirstSlot(g.Index, len(svc.core.Shards)), core.Identity{}, 0), &q)
+	if _, err := svc.core.Propose(ctx, g, cmd); err != nil {
+		return core.Replication(c, err)
+	}
+	return nil
+}
+
+func ViewError(c *core.Call, err error) *wire.Error {
+	switch {
+	case errors.Is(err, views.ErrNoRoom):
+		return core.OperatorRequired(c, "The disk is almost full: lists resume when space is available")
+	case errors.Is(err, views.ErrNotReady):
+		return core.Fail(c, wire.KeyUnavailable, "The view is being built")
+	case errors.Is(err, views.ErrClosed):
+		return core.Fail(c, wire.KeyDraining, "")
+	case errors.Is(err, context.Canceled), errors.Is(err, context.DeadlineExceeded):
+		return core.Fail(c, wire.KeyUnavailable, err.Error())
+	}
+	return core.AsWire(c, err)
+}

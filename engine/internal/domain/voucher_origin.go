@@ -1,0 +1,49 @@
+package domain
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// OriginMasks encode the origin of a card's balance. An imported origin follows from its opening
+// balance.
+var OriginMasks = map[string]shard.SpecMask{wire.OriginSold: shard.SpecGiven | shard.SpecGoodwill,
+	wire.OriginGiven: shard.SpecGiven, wire.OriginGoodwill: shard.SpecGoodwill}
+
+// OriginName returns the origin's API name, or "" if unspecified.
+func OriginName(mask shard.SpecMask) string {
+	requested := mask & (shard.SpecGiven | shard.SpecGoodwill)
+	for _, name := range []string{wire.OriginSold, wire.OriginGiven, wire.OriginGoodwill} {
+		if requested == OriginMasks[name] {
+			return name
+		}
+	}
+	if mask&shard.SpecOpening != 0 {
+		return wire.OriginBrought
+	}
+	return ""
+}
+
+// PersonOf returns a customer's strongest portable identifier, or else their ID. It is empty if
+// they were erased.
+func (svc *Service) PersonOf(project uint32, id coupon.ID) wire.Person {
+	var v shard.CustomerView
+	var c wire.Customer
+	if !svc.ProfileOf(project, id, &v, &c) {
+		return wire.Person{}
+	}
+	switch {
+	case c.SourceID != "":
+		return wire.Person{SourceID: c.SourceID}
+	case c.Email != "":
+		return wire.Person{Email: c.Email}
+	case c.Phone != "":
+		return wire.Person{Phone: c.Phone}
+	}
+	return wire.Person{ID: svc.CustomerID(v.ID)}
+}
+
+func (svc *Service) ProfileOf(project uint32, id coupon.ID, v *shard.CustomerView, c *wire.Customer) bool {
+	return svc.core.ShardOf(id.Slot).State.Customer(project, id, v) && DecryptProfile(v, c) == nil
+}

@@ -1,0 +1,197 @@
+package orders
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// PutOrder creates an order, or changes the one that has the id or source id of the request.
+func (svc *Service) PutOrder(ctx context.Context, c core.Call, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	ref := req.ID
+	if ref == "" {
+		ref = req.SourceID
+	}
+	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, Req: req, Creates: req.ID == ""})
+}
+
+// UpdateOrder applies a partial update. Metadata is merged by key.
+func (svc *Service) UpdateOrder(ctx context.Context, c core.Call, ref string, req *wire.OrderPut) (*wire.OrderCalculated, error) {
+	return svc.writeOrder(ctx, &c, &orderstate.OrderWrite{Ref: ref, Req: req})
+}
+
+func (svc *Service) writeOrder(ctx context.Context, c *core.Call, ch *orderstate.OrderWrite) (*wire.OrderCalculated, error) {
+	if err := svc.domain.MayEdit(ctx, c); err != nil {
+		return nil, err
+	}
+	var err error
+	if ch.Customer, err = svc.customers.IdentifyCustomer(c, domain.ProjectOf(c, svc.core.Catalog.View()), ch.Req.Customer); err != nil {
+		return nil, err
+	}
+	if ch.Guard, err = svc.orderState.OrderGuard(ctx, c); err != nil {
+		return nil, err
+	}
+	plain := *ch.Req // the copy's timestamps are not part of the fingerprint
+	plain.Copied = wire.Copied{}
+	ch.ID = svc.core.Identify(c, orderstate.OpOrder, svc.core.FingerprintOf(orderstate.OpOrder, []byte(ch.Ref), plain.AppendJSON(nil)))
+	for range core.EditAttemptsMax {
+		o, err := svc.tryOrderWrite(ctx, c, ch)
+		if !core.IsReevaluate(err) {
+			return svc.orderState.WarnIgnoredRedeemables(c, ch.Req, o), err
+		}
+	}
+	return nil, core.Fail(c, wire.KeyUnavailable, "The order was modified concurrently; try again")
+}
+
+// tryOrderWrite makes one attempt to read, modify and write the order.
+func (svc *Service) tryOrderWrite(ctx context.Context, c *core.Call, ch *orderstate.OrderWrite) (*wire.OrderCalculated, error) {
+	p := domain.ProjectOf(c, svc.core.Catalog.View())
+	was, g, seen, err := svc.OrderToChange(ctx, c, p, ch)
+	if err != nil {
+		return nil, err
+	}
+	if ch.Customer.Missing != nil {
+		return nil, ch.Customer.Missing
+	}
+	if !core.CallerState(&c.Caller).DryRun {
+		if err := svc.customers.EnsureCustomer(ctx, c, &ch.Customer, nil); err != nil {
+			return nil, err
+		}
+	}
+	requested, named := *ch, *ch.Req
+	named.Items = svc.domain.WithIDs(p, named.Items)
+	if requested.Req, err = was.WithFullAmount(&named); err == nil && domain.EvaluationOf(p) >= wire.EvaluationOfGoods {
+		requested.Req, err = was.WithReturned(requested.Req)
+	}
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	requested.Req = orderstate.WithImportDefaults(requested.Req, was)
+	sale, err := svc.orderState.ComposeSale(c, p, &requested, was)
+	if err == nil {
+		err = svc.orderState.MarkImported(ctx, c, ch, was, sale)
+	}
+	if err != nil {
+		return nil, err
+	}
+	outdated := svc.guardOrder(c, p, was, ch.Req, sale)
+	if outdated != nil {
+		if c.Key == "" {
+			return nil, outdated
+		}
+		seen = 0 // only a replay can succeed
+	}
+	slot := svc.orderState.SlotOfOrder(p, ch, was)
+	if err := svc.core.CheckWritable(c); err != nil {
+		return nil, err
+	}
+	if outdated == nil {
+		if err := svc.orderState.ChargeSalesLimit(ctx, c, p, &requested, was, false); err != nil {
+			return nil, err
+		}
+	}
+	h := svc.core.Header(c, shard.KindSale, slot, ch.ID, svc.core.Catalog.View().Index())
+	h.Flags |= ch.Guard
+	h.Seen = seen
+	if sale.Currency != new(domain.Cart).ProjectCurrency(p).Numeric() {
+		h.Flags |= shard.FlagForeign
+	}
+	reply, err := svc.domain.ProposeOnce(ctx, c, g, shard.AppendSale(core.StartCommand(&h), sale))
+	switch {
+	case err != nil:
+		return nil, err
+	case outdated != nil && reply.Outcome == coupon.Reevaluate:
+		return nil, outdated
+	case reply.Outcome == coupon.Stale, reply.Outcome == coupon.Reevaluate:
+		return nil, core.ConcurrentModification(c)
+	case reply.Outcome != coupon.OK:
+		return nil, core.Declined(c, reply.Outcome, "")
+	}
+	if sale.GivesBack {
+		svc.rollBackCancelled(ctx, cancelledOrder{g.Index, reply.Seq})
+	}
+	return svc.renderWrittenOrder(ctx, c, p, g, &reply, was)
+}
+
+// renderWrittenOrder renders the order as this write left it, also on a retry.
+func (svc *Service) renderWrittenOrder(ctx context.Context, c *core.Call, p *catalog.Project, g *core.ShardGroup, reply *shard.Reply, was *orderstate.ShopOrder) (*wire.OrderCalculated, error) {
+	rec := new(shard.Record)
+	if ok, err := domain.Record(g, reply.Seq, rec); !ok {
+		return nil, domain.HistoryError(c, err)
+	}
+	o, err := svc.orderState.FindOrder(ctx, c, p, svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()))
+	if err != nil {
+		return nil, err
+	}
+	o.ID, o.Sale, o.Newer = rec.OrderID(), rec, nil
+	out, err := svc.orderState.RenderOrder(o)
+	if err == nil && out.Status == wire.OrderCanceled && !rec.GivesBack() {
+		out.Notice, err = o.NotRefundedNotice()
+	} else if err == nil && rec.GivesBack() {
+		out.Notice, err = svc.orderState.CancellationNotice(o)
+	} else if err == nil {
+		out.Notice, err = o.AmountMismatchNotice(rec)
+	}
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if rec.Ref != (coupon.ID{}) || len(o.Redemptions) > 0 { // a new order reverses nothing
+		out.Debts = svc.domain.DebtsAfter(ctx, g, rec.Seq)
+	}
+	spent, err := svc.orderState.CancelRemovedCards(ctx, c, was, o)
+	out.Notice = domain.JoinSentences(out.Notice, spent)
+	return out, err
+}
+
+// OrderToChange returns the order, its shard, and that shard's journal position before the read.
+func (svc *Service) OrderToChange(ctx context.Context, c *core.Call, p *catalog.Project, ch *orderstate.OrderWrite) (o *orderstate.ShopOrder, g *core.ShardGroup, seen uint64, err error) {
+	if ch.Ref == "" {
+		o = &orderstate.ShopOrder{}
+		g = svc.core.ShardOf(svc.orderState.SlotOfOrder(p, ch, o))
+		return o, g, g.State.LastSeq(), nil
+	}
+	g = svc.core.Shards[0]
+	if len(svc.core.Shards) > 1 { // the order determines the shard
+		if o, err = svc.orderState.FindOrder(ctx, c, p, ch.Ref); err != nil {
+			return nil, nil, 0, err
+		}
+		g = svc.core.ShardOf(svc.orderState.SlotOfOrder(p, ch, o))
+	}
+	if _, err := g.Log.ReadIndex(ctx); err != nil {
+		return nil, nil, 0, core.Replication(c, err)
+	}
+	seen = g.State.LastSeq()
+	if o, err = svc.orderState.FindOrder(ctx, c, p, ch.Ref); err != nil {
+		return nil, nil, 0, err
+	}
+	if o.ID == (coupon.ID{}) && !ch.Creates {
+		return nil, nil, 0, core.Missing(c, "order", ch.Ref)
+	}
+	return o, g, seen, nil
+}
+
+// Order reads an order by its id or source id.
+func (svc *Service) Order(ctx context.Context, c core.Call, ref string) (*wire.OrderCalculated, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+		return nil, err
+	}
+	v := svc.core.Catalog.View()
+	if err := core.StillAllowed(&c, v); err != nil {
+		return nil, err
+	}
+	o, err := svc.orderState.FindOrder(ctx, &c, domain.ProjectOf(&c, v), ref)
+	if err != nil {
+		return nil, err
+	}
+	if o.ID == (coupon.ID{}) {
+		return nil, core.Missing(&c, "order", ref)
+	}
+	out, err := svc.orderState.RenderOrder(o)
+	return out, domain.WireError(&c, err)
+}

@@ -1,0 +1,48 @@
+package orders
+
+import (
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// UnspendableNotice explains why a card's balance cannot currently be spent, or returns "".
+func (svc *Service) UnspendableNotice(v *shard.CodeView) string {
+	var reasons, remedies []string
+	addIf := func(is bool, against, remedy string) {
+		if is {
+			reasons, remedies = append(reasons, against), append(remedies, remedy)
+		}
+	}
+	now := svc.core.Clock.UnixMilli()
+	addIf(v.Disabled, "it is disabled", "it is enabled")
+	addIf(v.Until <= now, "it expired at "+coupon.FormatInstant(v.Until), "its expiration date is extended")
+	addIf(v.Limit != shard.Unlimited && v.Used >= v.Limit, "it was redeemed "+domain.FormatTimes(v.Used)+" and can be redeemed only "+domain.FormatTimes(v.Limit), "its limit is raised")
+	m := svc.core.Catalog.View().Campaign(v.Campaign)
+	forHolder := v.Mask&shard.SpecHolderOnly != 0 || m != nil && m.Voucher.HolderOnly
+	addIf(forHolder && v.Holder == (coupon.ID{}), "it is restricted to its owner but has none", "it is assigned to a customer")
+	if m != nil {
+		addIf(!m.Active, "its campaign is disabled", "the campaign is enabled")
+		addIf(m.End != 0 && m.End <= now, "its campaign ended at "+coupon.FormatInstant(m.End), "the campaign is extended")
+	}
+	if len(reasons) == 0 {
+		return ""
+	}
+	return "The balance cannot be spent: " + strings.Join(reasons, ", and ") + ". It becomes available once " + strings.Join(remedies, " and ") + "."
+}
+
+// refundNotice is UnspendableNotice for a card credited by a rollback or return.
+func (svc *Service) refundNotice(g *core.ShardGroup, rec *shard.Record) string {
+	if rec.Gift == 0 {
+		return ""
+	}
+	var l shard.Look
+	g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, &l)
+	if !l.View.Found || l.View.Deleted {
+		return "The balance cannot be spent: the card was deleted."
+	}
+	return domain.JoinSentences(svc.orderState.CanceledCardNotice(rec), svc.UnspendableNotice(&l.View))
+}

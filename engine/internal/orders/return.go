@@ -1,0 +1,319 @@
+package orders
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Return records returned items, reports the customer's refund, and atomically credits gift cards
+// and budgets. Codes stay used; use Rollback to undo the order. The two can be combined in any
+// order without refunding anything twice.
+//
+// Amounts are computed from stored records, and the shard accepts them only if no other return has
+// intervened.
+func (svc *Service) Return(ctx context.Context, c core.Call, id string, req *wire.ReturnRequest) (*wire.Return, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+		return nil, err
+	}
+	if err := core.StillAllowed(&c, svc.core.Catalog.View()); err != nil {
+		return nil, err
+	}
+	red, ok := svc.core.Secret.ParseID(coupon.PrefixRedemption, id)
+	if !ok {
+		return nil, core.Missing(&c, "redemption", id)
+	}
+	review := svc.NewReview(&c, req.IgnoredLimit)
+	if review.Err != nil {
+		return nil, review.Err
+	}
+	if len(req.Items) == 0 && !req.Rest {
+		return nil, core.Field(&c, wire.KeyInvalidRollbackParams, "items", "must list the returned items")
+	}
+	g := svc.core.ShardOf(red.Slot)
+	if _, err := g.Log.ReadIndex(ctx); err != nil { // makes the following reads linearizable
+		return nil, core.Replication(&c, err)
+	}
+	named, err := svc.redemption.CurrentID(ctx, &c, red)
+	if err != nil {
+		return nil, err
+	}
+	rid := svc.core.Identify(&c, core.OpReturn, svc.fingerprintOfReturn(req))
+	resolve := func() (coupon.ID, error) { return redemption.CurrentSale(g, named) }
+	return onCurrentRedemption(ctx, &c, g, resolve, func(current coupon.ID, seen uint64) (*wire.Return, error) {
+		s, err := orderstate.SaleOf(g, current, c.Caller.Project)
+		switch {
+		case err != nil:
+			return nil, domain.HistoryError(&c, err)
+		case s == nil:
+			return nil, core.Missing(&c, "redemption", id)
+		}
+		r := &ItemReturn{Service: svc, Call: &c, Group: g, Sold: s, named: s, Req: req, id: rid}
+		out, err := r.attempt(ctx, id, named, seen)
+		if err == nil {
+			out.Notices = review.Notices
+		}
+		return out, err
+	})
+}
+
+// attempt makes the return once. named is the redemption in the request, and id its public form.
+func (r *ItemReturn) attempt(ctx context.Context, id string, named coupon.ID, seen uint64) (*wire.Return, error) {
+	e, c, g := r.Service, r.Call, r.Group
+	if r.Req.Dry {
+		out, err := r.dryRun(ctx, id, named)
+		if err != nil {
+			return nil, err
+		}
+		return out, r.cancelReturnedCards(ctx, out)
+	}
+	reply, err := r.propose(ctx, named, seen)
+	if err != nil {
+		return nil, err
+	}
+	if reply.Outcome != coupon.OK {
+		return nil, rollbackError(c, reply.Outcome, id, true)
+	}
+	var rec shard.Record
+	if ok, err := domain.Record(g, reply.Seq, &rec); !ok {
+		return nil, domain.HistoryError(c, err)
+	}
+	out, err := e.loadReturn(c, g, &rec)
+	if err != nil {
+		return nil, err
+	}
+	out.Replayed = reply.Replayed
+	out.Debts = e.domain.DebtsAfter(ctx, g, rec.Seq)
+	e.redemption.Metrics.Returns.Inc()
+	if err := r.cancelReturnedCards(ctx, out); err != nil {
+		return nil, orderstate.ErrCardsPending(c, err)
+	}
+	return out, nil
+}
+
+func (svc *Service) fingerprintOfReturn(req *wire.ReturnRequest) uint64 {
+	requested := []byte{byte(policyOf(req))}
+	if req.Rest {
+		requested = append(requested, 1)
+	}
+	parts := [][]byte{requested, []byte(req.Reason), req.Metadata}
+	for i := range req.Items {
+		it := &req.Items[i]
+		n := binary.LittleEndian.AppendUint64(nil, uint64(it.Quantity.Or(1)))
+		parts = append(parts, []byte(it.SourceID), []byte(it.ProductID), []byte(it.SKUID),
+			binary.LittleEndian.AppendUint64(n, uint64(it.Line.Or(-1))))
+	}
+	return svc.core.FingerprintOf(core.OpReturn, parts...)
+}
+
+func policyOf(req *wire.ReturnRequest) promo.Policy {
+	if req.Policy == wire.PolicyRecompute {
+		return promo.Recompute
+	}
+	return promo.Keep
+}
+
+// ItemReturn holds the state of one attempt at a return.
+type ItemReturn struct {
+	Service *Service
+	Call    *core.Call
+	Group   *core.ShardGroup
+	Sold    *render.StoredOrder // all redemptions on the order; see loadJoinedSale
+	Req     *wire.ReturnRequest
+	// named is the redemption that the request names.
+	named *render.StoredOrder
+	order *orderstate.ShopOrder // nil if named suffices
+	id    core.Identity
+}
+
+// propose computes the refund and proposes it, unless the idempotency key already has a result.
+func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) (shard.Reply, error) {
+	switch receipt, err := r.receiptBeforeChange(ctx, named); {
+	case err != nil:
+		return shard.Reply{}, err
+	case receipt != nil:
+		return shard.Reply{Outcome: coupon.OK, Seq: receipt.Seq, Replayed: true}, domain.SameRequest(r.Call, receipt, r.id.Fingerprint)
+	}
+	if err := r.loadJoinedSale(ctx); err != nil {
+		return shard.Reply{}, err
+	}
+	q, err := r.Command()
+	if err != nil {
+		return r.replayOr(err)
+	}
+	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q)}
+	if r.Sold.IsJoined {
+		cmd.flags = shard.FlagWhole
+	}
+	return r.Service.proposeReversal(ctx, r.Call, r.Group, cmd)
+}
+
+// replayOr replays the key's receipt, if any, in place of an error that the first attempt may have
+// caused (P3).
+func (r *ItemReturn) replayOr(rejection error) (shard.Reply, error) {
+	rec, err := reversalReceipt(r.Group, shard.KindReturn, r.Sold.Parent.ID, r.id.Key)
+	if err != nil {
+		return shard.Reply{}, domain.HistoryError(r.Call, err)
+	}
+	if rec == nil {
+		return shard.Reply{}, rejection
+	}
+	return shard.Reply{Outcome: coupon.OK, Seq: rec.Seq, Replayed: true}, domain.SameRequest(r.Call, rec, r.id.Fingerprint)
+}
+
+// coin returns the smallest refundable amount, which is 1 in older projects.
+func (r *ItemReturn) coin() int64 {
+	p := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
+	currency, err := coupon.ParseCurrency(cmp.Or(r.Sold.Head.Currency, p.Currency))
+	if err != nil || domain.EvaluationOf(p) < wire.EvaluationOfGoods {
+		return 1
+	}
+	return currency.Coin()
+}
+
+// Command computes the refund, taking earlier returns into account.
+func (r *ItemReturn) Command() (*shard.Reversal, error) {
+	s, c := r.Sold, r.Call
+	if s.IsPaidWithPoints() {
+		return nil, redemption.ErrPaidWithPoints(c)
+	}
+	before, sum, err := orderstate.ReturnedBefore(r.Group, s)
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	policy := policyOf(r.Req)
+	if policy == promo.Recompute && s.LacksDiscount() {
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "policy", "The discount was not stored with this redemption; use KEEP to refund the amount paid")
+	}
+	units, err := r.units(&sum)
+	if err == nil {
+		err = r.checkCardsCancellable(units)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s.Order.Coin = r.coin()
+	sale := promo.Sale{Order: s.OrderOrNil(), Steps: s.Steps, Refunded: sum, Meets: r.rules()}
+	back, decline := sale.Refund(units, r.Req.Rest, policy)
+	switch decline {
+	case coupon.OK:
+	case coupon.InvalidRollback: // the lines are already validated
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "rest", "was already returned")
+	default:
+		return nil, domain.HistoryError(c, render.ErrSteps)
+	}
+	sum.Add(&back)
+	if err := s.RefundRemainder(&sum, back.Steps); err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	q := &shard.Reversal{Parent: s.Parent.ID, Project: c.Caller.Project, Goods: true, Before: before}
+	q.Details = shard.AppendDetail(q.Details, shard.TagTracking, []byte(r.Req.TrackingID))
+	q.Details = shard.AppendDetail(q.Details, shard.TagMetadata, r.Req.Metadata)
+	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(r.Req.Reason))
+	if len(q.Details) > coupon.TailBytesMax {
+		return nil, core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
+	}
+	if domain.HasStrings(r.Req.Metadata) {
+		q.Details = r.Service.domain.EncryptMetadata(shard.KindReturn, q.Project, s.Parent.Customer, q.Details, coupon.TailBytesMax)
+	}
+	cards, err := r.returnedCards(units)
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	q.Details = shard.AppendCardsBack(s.AppendJoined((&orderstate.ReturnTotals{Policy: policy, Before: before, Sum: sum}).Append(q.Details)), cards)
+	return q, r.attachArchived(q, back.Steps)
+}
+
+// attachArchived adds the child rollbacks, with any archived records that the shard needs.
+func (r *ItemReturn) attachArchived(q *shard.Reversal, amounts []int64) error {
+	if r.Sold.Parent.Kind == shard.KindOrder && r.Group.State.IsArchived(q.Parent) {
+		q.Archived = shard.AppendArchived(nil, r.Sold.Parent)
+	}
+	for i := range r.Sold.Children {
+		one := shard.Rollback{Redemption: r.Sold.Children[i].ID, Project: q.Project, Amount: amounts[i]}
+		if err := orderstate.AttachArchived(r.Group, &one); err != nil {
+			return domain.HistoryError(r.Call, err)
+		}
+		q.Children = append(q.Children, one)
+	}
+	return nil
+}
+
+// units resolves the requested lines and rejects more units than remain.
+func (r *ItemReturn) units(done *promo.Refund) ([]int64, error) {
+	res, err := r.Sold.Replay()
+	if err != nil {
+		return nil, domain.HistoryError(r.Call, err)
+	}
+	items, units := r.Sold.LinesOf(res), make([]int64, len(res.Lines))
+	for i := range r.Req.Items {
+		requested, field := &r.Req.Items[i], fmt.Sprintf("items[%d]", i)
+		line, reason := r.findLine(items, requested)
+		if reason != "" {
+			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field, reason)
+		}
+		n, left := requested.Quantity.Or(1), done.Left(res, line)-units[line]
+		if n < 1 || n > left {
+			reason := fmt.Sprintf("must be from 1 to %d, the quantity not yet returned", left)
+			if left == 0 {
+				reason = "is too large: all units were already returned"
+			}
+			return nil, core.Field(r.Call, wire.KeyInvalidRollbackParams, field+".quantity", reason)
+		}
+		units[line] += n
+	}
+	return units, nil
+}
+
+// findLine finds the single requested line, or explains why there is none. If no line matches field
+// by field, any of its IDs may match, since the order and request can mix Scrip's IDs and source
+// IDs.
+func (r *ItemReturn) findLine(items []promo.Item, requested *wire.ReturnItem) (line int, reason string) {
+	exact := func(i int) bool {
+		it := &items[i]
+		return (requested.SourceID == "" || requested.SourceID == it.SourceID) && (requested.ProductID == "" || requested.ProductID == it.ProductID) &&
+			(requested.SKUID == "" || requested.SKUID == it.SKUID)
+	}
+	called := func(i int) bool {
+		names := []string{"", items[i].SourceID, items[i].ProductID, items[i].SKUID}
+		if i < len(r.Sold.Items) {
+			known := &r.Sold.Items[i]
+			names = append(names, known.Product.ID, known.Product.SourceID, known.SKU.ID, known.SKU.SourceID)
+		}
+		return slices.Contains(names, requested.SourceID) && slices.Contains(names, requested.ProductID) && slices.Contains(names, requested.SKUID)
+	}
+	if line, reason = onlyLine(items, requested, exact); line < 0 {
+		line, reason = onlyLine(items, requested, called)
+	}
+	return line, reason
+}
+
+// onlyLine returns the single matching line, or -1 if there is none.
+func onlyLine(items []promo.Item, requested *wire.ReturnItem, meant func(i int) bool) (line int, reason string) {
+	line = -1
+	for i := range items {
+		if n, ok := requested.Line.Get(); ok && n != int64(i) || !meant(i) {
+			continue
+		}
+		if line >= 0 {
+			return 0, "matches several order items: specify the position in line"
+		}
+		line = i
+	}
+	if line < 0 {
+		return line, "does not match any item that the order had at redemption"
+	}
+	return line, ""
+}

@@ -1,0 +1,192 @@
+package orders
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An order may be redeemed in several requests, such as a discount and then a gift card. A return
+// that names any of them covers all, and each refunds its share. All returns of the order use the
+// same parent, so that the shard detects concurrent ones. TagWhole records the redemptions
+// involved.
+
+// loadJoinedSale sets r.Sold to all redemptions on the named redemption's order.
+func (r *ItemReturn) loadJoinedSale(ctx context.Context) error {
+	r.Sold = r.named
+	o, err := r.orderOf(ctx)
+	if r.order = o; o == nil || err != nil {
+		return err
+	}
+	all, err := r.requestsOn(o)
+	if err != nil {
+		return domain.HistoryError(r.Call, err)
+	}
+	if r.Service.redemption.PaysPerRequest(domain.ProjectOf(r.Call, r.Service.core.Catalog.View())) && areParcels(all) {
+		all = slices.DeleteFunc(all, func(s *orderstate.OrderRequest) bool { return s.StoredOrder != r.named })
+	}
+	base, with, err := r.chooseSale(o, all)
+	if err != nil {
+		return domain.HistoryError(r.Call, err)
+	}
+	if err := r.checkPaidAmount(all); err != nil || base == nil {
+		return err
+	}
+	if len(with) > coupon.RedeemablesMax {
+		return core.Field(r.Call, wire.KeyInvalidRollbackParams, "items",
+			fmt.Sprintf("cannot be returned from an order with more than %d redemptions; roll them back instead", coupon.RedeemablesMax))
+	}
+	r.Sold, err = orderstate.JoinSales(r.Group, base, with)
+	if err != nil {
+		return domain.HistoryError(r.Call, err)
+	}
+	return nil
+}
+
+// checkPaidAmount rejects an order whose amount dropped between redemption and payment. Its codes were
+// not recomputed, so a return would refund money that was never paid. Older projects refund by the
+// redemption.
+func (r *ItemReturn) checkPaidAmount(all []*orderstate.OrderRequest) error {
+	p := domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
+	if domain.EvaluationOf(p) < wire.EvaluationOfGoods || len(all) == 0 || orderstate.LastReturn(all, nil) != nil {
+		return nil
+	}
+	milestones, err := r.Service.orderState.MilestonesOf(p.Ordinal, r.named.Parent.OrderName())
+	if err != nil || milestones.As == nil {
+		return domain.WireError(r.Call, err)
+	}
+	for _, s := range all {
+		gifts := orderstate.OrderAmount(&wire.Order{Items: s.Items}) - orderstate.OrderAmount(&wire.Order{Items: orderstate.WithoutAdded(s.Items)})
+		if s.IsActive() && s.At().Compare(milestones.Paid) < 0 && !orderstate.IsChange(milestones.As) && milestones.As.Order < s.Order.Amount-gifts {
+			return core.Declined(r.Call, coupon.OrderRules, "The order total dropped between redemption and payment. First "+
+				"use POST /v1/orders/{id}/changes to recalculate its codes and the amount due")
+		}
+	}
+	return nil
+}
+
+// orderOf reads the named redemption's order, or returns nil if that redemption suffices.
+func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error) {
+	number, p := shard.DetailOf(r.named.Parent.Details, shard.TagOrderSource), domain.ProjectOf(r.Call, r.Service.core.Catalog.View())
+	if known, err := r.Service.redemption.OrdersEnabled(ctx); !known {
+		return nil, domain.WireError(r.Call, err)
+	}
+	if len(number) == 0 { // no other request can redeem on it
+		alone, err := orderstate.ReadOrderRequest(r.Group, r.named)
+		if err != nil {
+			return nil, domain.HistoryError(r.Call, err)
+		}
+		if !alone.IsReversed() {
+			return nil, nil
+		}
+	}
+	if err := r.Service.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(r.Call, err)
+	}
+	if len(number) == 0 {
+		o := &orderstate.ShopOrder{Name: r.named.Parent.OrderName()}
+		return o, r.Service.orderState.ReadRecords(r.Call, p, o, &orderstate.RedeemedOn{Group: r.Group, Rec: *r.named.Parent})
+	}
+	o, err := r.Service.redemption.RedemptionsBySourceID(ctx, r.Call, p, number)
+	if errors.Is(err, redemption.ErrViewsBehind) {
+		return nil, core.Fail(r.Call, wire.KeyUnavailable, "The order's redemption index is being built; try again")
+	}
+	return o, domain.WireError(r.Call, err)
+}
+
+// requestsOn reads the order's requests, oldest first. Those on another shard or in another currency
+// are returned separately.
+func (r *ItemReturn) requestsOn(o *orderstate.ShopOrder) (all []*orderstate.OrderRequest, err error) {
+	redemptions := o.Redemptions
+	if len(r.named.Children) == 0 { // a change removed all codes
+		redemptions = append(redemptions[:len(redemptions):len(redemptions)], orderstate.RedeemedOn{Group: r.Group, Rec: *r.named.Parent})
+	}
+	for i := range redemptions {
+		on, one := &redemptions[i], r.named
+		if on.Group != r.Group {
+			continue
+		}
+		if on.Rec.ID != r.named.Parent.ID {
+			if one, err = orderstate.SaleOf(r.Group, on.Rec.ID, on.Rec.Project); err != nil {
+				return nil, err
+			}
+		}
+		if one == nil || !one.HasOrder || one.Head.Currency != r.named.Head.Currency {
+			continue
+		}
+		s, err := orderstate.ReadOrderRequest(r.Group, one)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, s)
+	}
+	return all, nil
+}
+
+// chooseSale returns the common parent of the order's returns and the redemptions involved, or nil
+// if the named one suffices. An order rolled back and placed again is a new order.
+func (r *ItemReturn) chooseSale(o *orderstate.ShopOrder, all []*orderstate.OrderRequest) (base *render.StoredOrder, with []render.PaidUse, err error) {
+	at := slices.IndexFunc(all, func(s *orderstate.OrderRequest) bool { return s.StoredOrder == r.named })
+	if at < 0 {
+		return nil, nil, nil
+	}
+	last := orderstate.LastReturn(all, all[at])
+	p, err := r.Service.orderState.PaymentOf(r.named.Parent.Project, o.Name, all, last)
+	if err != nil || !all[at].IsActive() && !(p.Paid && all[at].Continues(all)) && len(r.named.Children) > 0 {
+		return nil, nil, err
+	}
+	if with, err = r.Service.orderState.PaidWith(p, all, last); err != nil || len(with) == 0 {
+		return nil, nil, err
+	}
+	if last != nil {
+		base = last.StoredOrder
+	} else {
+		sold := slices.DeleteFunc(slices.Clone(all), func(s *orderstate.OrderRequest) bool { return !s.Has(with) })
+		base = slices.MaxFunc(sold, orderstate.CompareSales).StoredOrder
+	}
+	if base == r.named && slices.Equal(with, base.Uses()) {
+		return nil, nil, nil
+	}
+	return base, with, nil
+}
+
+// areParcels reports whether the card payments of an order were for separate parts of it: they
+// have different lines, or together exceed the largest order amount. Each is then returned on its
+// own; joined into one sale, the return of one parcel would refund all of them.
+func areParcels(all []*orderstate.OrderRequest) bool {
+	var paid, largest int64
+	var lines []promo.Item
+	differ := false
+	for _, s := range all {
+		if slices.ContainsFunc(s.ReturnBasis, func(u render.PaidUse) bool { return s.IndexOf(u.ID) < 0 }) {
+			return false // an earlier return has joined them
+		}
+		if s.IsReplaced() || !s.IsActive() && s.LastReturn == nil {
+			continue
+		}
+		largest = max(largest, s.Order.Amount)
+		var byCards int64
+		for i := range s.Children {
+			if s.RolledBackAt[i] == (domain.Moment{}) || s.LastReturn != nil {
+				byCards += s.Children[i].Money()
+			}
+		}
+		paid += byCards
+		if byCards > 0 && len(s.Order.Items) > 0 {
+			differ = differ || lines != nil && !orderstate.AreSameLines(lines, s.Order.Items)
+			lines = s.Order.Items
+		}
+	}
+	return differ || paid > largest
+}

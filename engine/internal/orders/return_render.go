@@ -1,0 +1,97 @@
+package orders
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// loadReturn renders a return from its record, the previous return and the order.
+func (svc *Service) loadReturn(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Return, error) {
+	s, err := orderstate.SaleOfReturn(g, rec)
+	if err != nil || s == nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	r, back, err := ReadReturn(g, rec)
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	out, err := svc.renderReturn(s, rec, &r, &back)
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	for _, id := range shard.Children(nil, rec) {
+		var child shard.Record
+		if ok, err := domain.Event(g, id, &child); !ok {
+			return nil, domain.HistoryError(c, err)
+		}
+		out.Redemptions = append(out.Redemptions, svc.returnedUse(g, &child))
+	}
+	return out, nil
+}
+
+// renderReturn renders a return without its per-code refunds.
+func (svc *Service) renderReturn(s *render.StoredOrder, rec *shard.Record, r *orderstate.ReturnTotals, back *promo.Refund) (*wire.Return, error) {
+	res, err := s.Replay()
+	if err != nil {
+		return nil, err
+	}
+	out := &wire.Return{
+		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "return", Date: wire.Time(rec.Stamp),
+		Redemption: svc.domain.RedemptionID(rec.Ref), Policy: wire.PolicyKeep, Currency: s.Head.Currency,
+		Amount: back.Total(), RefundableAmount: res.TotalAmount - r.Sum.Total(),
+		Items: []wire.ReturnedItem{}, Redemptions: []wire.ReturnedUse{},
+		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
+		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
+		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
+	}
+	out.BranchID, out.TillID = domain.LocationIDs(svc.core.Catalog.View(), rec.Spot())
+	if r.Policy == promo.Recompute {
+		out.Policy = wire.PolicyRecompute
+	}
+	if rec.Customer != (coupon.ID{}) {
+		out.CustomerID = wire.Nullable(svc.domain.CustomerID(rec.Customer))
+	}
+	for i, it := range s.LinesOf(res) {
+		if back.Units[i] != 0 || back.Lines[i] != 0 {
+			out.Items = append(out.Items, wire.ReturnedItem{Line: int64(i), SourceID: it.SourceID, ProductID: it.ProductID, SKUID: it.SKUID,
+				Quantity: back.Units[i], Left: r.Sum.Left(res, i), Amount: back.Lines[i]})
+		}
+	}
+	out.RestAmount = back.Lines[len(res.Lines)]
+	return out, nil
+}
+
+func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.ReturnedUse {
+	out := wire.ReturnedUse{Redemption: svc.domain.RedemptionID(rec.Ref), Rollback: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID)}
+	if domain.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+		out.TierID = svc.domain.TierID(g, rec)
+	} else {
+		out.VoucherID, out.Code = svc.render.VoucherOf(g, rec)
+	}
+	if rec.Flags&shard.RecordIsGift != 0 {
+		out.Gift, out.Notice = &wire.GiftTaken{Amount: rec.Gift}, svc.refundNotice(g, rec)
+	} else {
+		out.DiscountAmount = wire.Some(rec.Discount)
+	}
+	return out
+}
+
+// ReadReturn decodes a return's cumulative totals and its own refund, the difference from the
+// previous one.
+func ReadReturn(g *core.ShardGroup, rec *shard.Record) (r orderstate.ReturnTotals, back promo.Refund, err error) {
+	if r, err = orderstate.DecodeReturn(rec); err != nil || r.Before == 0 {
+		return r, r.Sum, err
+	}
+	var earlier shard.Record
+	if ok, err := domain.Record(g, r.Before, &earlier); !ok {
+		return r, back, err
+	}
+	last, err := orderstate.DecodeReturn(&earlier)
+	return r, r.Sum.Since(&last.Sum), err
+}

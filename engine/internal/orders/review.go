@@ -1,0 +1,112 @@
+package orders
+
+import (
+	"cmp"
+	"reflect"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Review finds defects in a well-formed request: an offer that can never apply, or a limit that
+// would be ignored. From evaluation 3 on a defect rejects the request. Older projects have always
+// accepted such requests, and get a notice instead.
+type Review struct {
+	e       *Service
+	c       *core.Call
+	Project *catalog.Project
+
+	Err     error    // the first defect, if the project rejects defects
+	Notices []string // for the response
+}
+
+// NewReview starts a review. ignoredLimit is the request's field of that name.
+func (svc *Service) NewReview(c *core.Call, ignoredLimit string) *Review {
+	v := &Review{e: svc, c: c, Project: domain.ProjectOf(c, svc.core.Catalog.View())}
+	if ignoredLimit != "" {
+		v.Defect(wire.KeyNotSupported, ignoredLimit, "is not supported and has no effect: remove it, or move it to metadata")
+	}
+	return v
+}
+
+func (v *Review) Defect(key, field, message string) {
+	if domain.EvaluationOf(v.Project) < wire.Evaluation3 {
+		v.Notices = append(v.Notices, field+" "+message+".")
+	} else if v.Err == nil {
+		v.Err = core.Field(v.c, key, field, message)
+	}
+}
+
+// Discount adds a notice for a per-item cap that is easily mistaken for a cap on the order.
+func (v *Review) Discount(d *wire.Discount) {
+	if d == nil || d.AmountLimit.Value == 0 || d.AggregatedAmountLimit.Value > 0 || d.AggregatedQuantityLimit.Value == 1 {
+		return
+	}
+	if len(d.ApplicableTo) > 0 || d.Effect != "" && d.Effect != wire.EffectApplyToOrder {
+		v.Notices = append(v.Notices, "amount_limit caps each item separately. Set aggregated_amount_limit to cap the whole discount.")
+	}
+}
+
+// Validity checks that an offer is open at some time within its own dates and its campaign's, which
+// may be nil. An offer that has merely expired is accepted, because migrations create those.
+func (v *Review) Validity(path string, campaign *catalog.Campaign, start, end wire.Time, w *wire.Schedule) {
+	if campaign == nil {
+		campaign = new(catalog.Campaign)
+	}
+	v.e.domain.ResolveDates(v.Project, campaign, &start, &end)
+	from, until := max(int64(start), campaign.Start), cmp.Or(int64(end), campaign.End)
+	if campaign.End != 0 {
+		until = min(until, campaign.End)
+	}
+	const outside = "is outside the dates of the campaign, so the offer can never apply"
+	switch {
+	case end != 0 && end <= start: // rejected when the offer is compiled
+	case campaign.End != 0 && int64(start) >= campaign.End:
+		v.Defect(wire.KeyInvalidPayload, path+"start_date", outside)
+	case end != 0 && int64(end) <= campaign.Start:
+		v.Defect(wire.KeyInvalidPayload, path+"expiration_date", outside)
+	case !w.Empty():
+		v.schedule(path, campaign, from, until, w)
+	}
+}
+
+// schedule checks that the weekdays and hours include a time in [from, until). Zero is unbounded.
+func (v *Review) schedule(path string, campaign *catalog.Campaign, from, until int64, w *wire.Schedule) {
+	schedule, err := promo.ReadSchedule(w)
+	if err != nil {
+		return // rejected when the offer is compiled
+	}
+	weekly := promo.Schedule{Days: schedule.Days, Hours: schedule.Hours}
+	if at, opens := weekly.Opens(from, from, v.e.domain.ZoneOf(v.Project, campaign)); opens && (until == 0 || at < until) {
+		return
+	}
+	field := "validity_day_of_week"
+	if len(schedule.Hours) > 0 {
+		field = "validity_hours"
+	}
+	v.Defect(wire.KeyInvalidPayload, path+field, "includes no time on a valid day, so the offer can never apply")
+}
+
+func (v *Review) Tier(path string, campaign *catalog.Campaign, req *wire.PromotionTierCreate) {
+	v.Validity(path, campaign, req.StartDate, req.ExpirationDate, &req.Schedule)
+	if req.Action != nil {
+		v.Discount(req.Action.Discount)
+	}
+}
+
+func (v *Review) Rescheduled(campaign *catalog.Campaign, start, end wire.Time, now wire.Schedule, patch *wire.ScheduleUpdate) {
+	if next := domain.PatchedSchedule(now, patch); !reflect.DeepEqual(*next, now) && !next.Empty() {
+		v.Validity("", campaign, start, end, next)
+	}
+}
+
+// Annotate adds the notices to a successful response.
+func (v *Review) Annotate(out *wire.Voucher, err error) (*wire.Voucher, error) {
+	if err == nil {
+		out.Notices = append(out.Notices, v.Notices...)
+	}
+	return out, err
+}

@@ -1,0 +1,327 @@
+package orders
+
+import (
+	"context"
+	"encoding/binary"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Rollback reverses a redemption, restoring its counters and all or part of its credits. Rolling
+// back a parent reverses all its children. Without an idempotency key, a retry fails with
+// already_rolled_back.
+func (svc *Service) Rollback(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.Rollback, error) {
+	all, err := svc.Rollbacks(ctx, c, id, req)
+	switch {
+	case err != nil:
+		return nil, err
+	case all.Parent != nil:
+		return all.Parent, nil
+	}
+	return &all.Rollbacks[0], nil
+}
+
+// Rollbacks is Rollback with a result for each reversed redemption.
+func (svc *Service) Rollbacks(ctx context.Context, c core.Call, id string, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+		return nil, err
+	}
+	v := svc.core.Catalog.View()
+	if err := core.StillAllowed(&c, v); err != nil {
+		return nil, err
+	}
+	red, ok := svc.core.Secret.ParseID(coupon.PrefixRedemption, id)
+	if !ok {
+		return nil, core.Missing(&c, "redemption", id)
+	}
+	switch again, err := svc.redemption.ReconciledRecords(ctx, &c, red); {
+	case err != nil:
+		return nil, err
+	case len(again) > 1:
+		return svc.rollbackEach(ctx, &c, again, req)
+	case len(again) == 1:
+		red = again[0].ID
+	}
+	return svc.rollback(ctx, &c, id, red, req)
+}
+
+// rollbackEach rolls back the reconciled redemptions that replace a lost stacked one.
+func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shard.Record, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	if req.Amount.Set {
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher: partially roll back one of the order's redemptions")
+	}
+	all, before := new(wire.RollbacksResponse), error(nil)
+	for i := range again {
+		of := core.WithoutMessage(c)
+		if i == len(again)-1 { // only the last step completes a queue message
+			of = c
+		}
+		one, err := svc.rollback(ctx, of, svc.domain.RedemptionID(again[i].ID), again[i].ID, req)
+		switch {
+		case core.IsKey(err, wire.KeyAlreadyRolledBack):
+			before = err
+		case err != nil:
+			return nil, err // a retry replays the finished ones and continues
+		default:
+			all.Rollbacks, all.Order = append(all.Rollbacks, one.Rollbacks...), one.Order
+		}
+	}
+	if len(all.Rollbacks) == 0 {
+		return nil, before
+	}
+	return all, nil
+}
+
+// rollback rolls back the redemption red, or its replacement. id names it in errors.
+func (svc *Service) rollback(ctx context.Context, c *core.Call, id string, red coupon.ID, req *wire.RollbackRequest) (*wire.RollbacksResponse, error) {
+	requested := shard.Rollback{Project: c.Caller.Project, Amount: shard.RollbackAll}
+	if err := fillRollback(c, &requested, req); err != nil {
+		return nil, err
+	}
+	fingerprint := svc.core.FingerprintOf(core.OpRollback, binary.LittleEndian.AppendUint64(nil, uint64(requested.Amount)), []byte(req.Reason), req.Metadata)
+	rid := svc.core.Identify(c, core.OpRollback, fingerprint)
+	g := svc.core.ShardOf(red.Slot)
+	var points []wire.Rollback
+	resolve := func() (coupon.ID, error) { return redemption.CurrentRedemption(g, red) }
+	out, err := onCurrentRedemption(ctx, c, g, resolve, func(current coupon.ID, seen uint64) (*wire.RollbacksResponse, error) {
+		switch receipt, err := receiptBeforeChange(g, red, rid.Key, false); {
+		case err != nil:
+			return nil, domain.HistoryError(c, err)
+		case receipt != nil && receipt.Project == c.Caller.Project:
+			if err := domain.SameRequest(c, receipt, fingerprint); err != nil {
+				return nil, err
+			}
+			return svc.renderRollbacks(ctx, c, g, &shard.Reply{Seq: receipt.Seq, Replayed: true})
+		}
+		q := requested
+		q.Redemption = current
+		rec, err := svc.prepareRollback(ctx, c, g, &q, req)
+		if err != nil {
+			return nil, err
+		}
+		if len(points) == 0 {
+			if points, err = svc.rollbackPoints(ctx, c, g, rec, req); err != nil {
+				return nil, err
+			}
+		}
+		reply, err := svc.proposeRollback(ctx, c, g, rid, rec, &q, seen)
+		if err != nil {
+			return nil, err
+		}
+		if reply.Outcome != coupon.OK {
+			return nil, rollbackError(c, reply.Outcome, id, false)
+		}
+		svc.redemption.Metrics.Rollbacks.Inc()
+		return svc.renderRollbacks(ctx, c, g, &reply)
+	})
+	if core.IsKey(err, wire.KeyAlreadyRolledBack) && len(points) > 0 {
+		return &wire.RollbacksResponse{Rollbacks: points}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	out.Rollbacks = append(out.Rollbacks, points...)
+	return out, nil
+}
+
+// prepareRollback reads the redemption, validates the request against it and completes the details
+// of q. The record of an unknown redemption is empty.
+func (svc *Service) prepareRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, q *shard.Rollback, req *wire.RollbackRequest) (*shard.Record, error) {
+	rec := new(shard.Record)
+	found, err := domain.Event(g, q.Redemption, rec)
+	if err == nil && !found { // a follower may not have applied it yet
+		if _, err := g.Log.ReadIndex(ctx); err != nil {
+			return nil, core.Replication(c, err)
+		}
+		_, err = domain.Event(g, q.Redemption, rec)
+	}
+	if err != nil {
+		return nil, domain.HistoryError(c, err)
+	}
+	if rec.Flags&shard.RecordIsGift != 0 && rec.Project == c.Caller.Project {
+		if err := domain.CheckCurrency(c, wire.KeyInvalidRollbackParams, "currency", req.Currency, rec.Currency); err != nil {
+			return nil, err
+		}
+	}
+	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
+		return nil, redemption.ErrPaidWithPoints(c)
+	}
+	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && svc.isIndivisibleReward(c, rec) {
+		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must cover all points of a reward: omit it to roll back the whole purchase")
+	}
+	q.Details = slices.Clone(q.Details) // the next attempt starts from the original
+	if domain.HasStrings(req.Metadata) {
+		q.Details = svc.domain.EncryptMetadata(shard.KindRollback, q.Project, rec.Customer, q.Details, coupon.TailBytesMax)
+	}
+	if ids, n := rec.Former(); n > 0 {
+		q.Details = shard.AppendFormer(q.Details, ids[0])
+	}
+	return rec, nil
+}
+
+// isIndivisibleReward reports whether a redemption bought a code that a partial refund would leave
+// valid. Projects before evaluation 3 accept such refunds.
+func (svc *Service) isIndivisibleReward(c *core.Call, red *shard.Record) bool {
+	v := svc.core.Catalog.View()
+	return shard.HasField(red.Details, shard.TagReward) && svc.render.RewardCampaign(v, red) != "" && domain.EvaluationOf(domain.ProjectOf(c, v)) >= wire.Evaluation3
+}
+
+func fillRollback(c *core.Call, q *shard.Rollback, req *wire.RollbackRequest) error {
+	if amount, ok := req.Amount.Get(); ok {
+		if amount < 1 || amount > coupon.AmountMax {
+			return core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must be at least 1")
+		}
+		q.Amount = amount
+	}
+	q.Details = shard.AppendDetail(q.Details, shard.TagTracking, []byte(req.TrackingID))
+	q.Details = shard.AppendDetail(q.Details, shard.TagMetadata, req.Metadata)
+	q.Details = shard.AppendDetail(q.Details, shard.TagReason, []byte(req.Reason))
+	if len(q.Details) > coupon.TailBytesMax {
+		return core.Field(c, wire.KeyInvalidPayload, "metadata", "Reason, tracking ID and metadata must not exceed 8 KiB in total")
+	}
+	return nil
+}
+
+// proposeRollback proposes the rollback q of rec, which is one redemption or the parent of several.
+func (svc *Service) proposeRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, rec *shard.Record, q *shard.Rollback, seen uint64) (shard.Reply, error) {
+	if rec.Kind == shard.KindOrder {
+		return svc.proposeOrderRollback(ctx, c, g, id, rec, q, seen)
+	}
+	if err := orderstate.AttachArchived(g, q); err != nil {
+		return shard.Reply{}, domain.HistoryError(c, err)
+	}
+	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindRollback, id: id, redemption: q.Redemption, seen: seen, body: shard.AppendRollback(nil, q)})
+}
+
+// rollbackError returns the error for a declined rollback or return.
+func rollbackError(c *core.Call, o coupon.Outcome, id string, isReturn bool) *wire.Error {
+	if o == coupon.NotFound {
+		return core.Missing(c, "redemption", id)
+	}
+	details := ""
+	if o == coupon.AlreadyRolledBack && isReturn {
+		details = "All redemptions of the order were rolled back, so Scrip calculates no refund. Refund the customer's payment in your own system"
+	}
+	if o == coupon.InvalidRollback {
+		details = "The amount exceeds the refundable amount or is part of a discount, or the project's rollback_window_seconds has passed"
+	}
+	e := core.Declined(c, o, details)
+	e.ResourceID, e.ResourceType = id, "redemption"
+	return e
+}
+
+func (svc *Service) renderRollback(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.Rollback, error) {
+	v := svc.core.Catalog.View()
+	out := &wire.Rollback{
+		ID: svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), Object: "redemption_rollback", Date: wire.Time(rec.Stamp),
+		Redemption: svc.domain.ReversedID(rec),
+		Reason:     wire.Nullable(shard.DetailOf(rec.Details, shard.TagReason)),
+		TrackingID: wire.Nullable(shard.DetailOf(rec.Details, shard.TagTracking)),
+		Metadata:   domain.MetadataOr(shard.DetailOf(rec.Details, shard.TagMetadata)),
+		Result:     wire.ResultSuccess, Status: wire.StatusSucceeded,
+		Channel: svc.render.Channel(c, v, rec.Actor),
+	}
+	if err := InheritReason(c, g, rec, &out.Reason); err != nil {
+		return nil, err
+	}
+	out.BranchID, out.TillID = domain.LocationIDs(v, rec.Spot())
+	if rec.Kind == shard.KindOrderRollback {
+		out.RelatedObjectType, out.RelatedObjectID = "redemption", out.Redemption
+	} else if out.PromotionTier = svc.render.TierAsOf(v, g, rec); out.PromotionTier != nil {
+		out.RelatedObjectType, out.RelatedObjectID = wire.ObjectPromotionTier, out.PromotionTier.ID
+	} else {
+		out.RelatedObjectType, out.RelatedObjectID = "voucher", svc.domain.VoucherID(rec.ID.Slot, rec.Ordinal)
+		out.Voucher = svc.render.VoucherAsOf(nil, v, g, rec, new(shard.Look))
+	}
+	var red shard.Record
+	switch ok, err := domain.Event(g, rec.Ref, &red); {
+	case err != nil:
+		return nil, domain.HistoryError(c, err)
+	case ok:
+		order, _, err := render.OrderFor(nil, g, &red)
+		if err != nil {
+			return nil, core.AsWire(c, err)
+		}
+		out.Order = order
+		if rec.Kind == shard.KindRollback && rec.Flags&(shard.RecordIsGift|shard.RecordEnd) == shard.RecordEnd && rec.Discount != red.Applied {
+			out.RestDiscount = wire.Some(rec.Discount)
+		}
+	}
+	if rec.Flags&shard.RecordIsGift != 0 {
+		out.Amount = wire.Some(rec.Gift)
+		out.Gift, out.LoyaltyCard = domain.Credits(rec)
+		out.Notice = svc.refundNotice(g, rec)
+		if ended := rec.EndedAtOnce(); ended > 0 {
+			out.LoyaltyCard.ExpiredPoints = wire.Some(ended)
+		}
+	} else if rec.Flags&shard.RecordEnd == 0 { // a return
+		out.Amount = wire.Some(rec.Discount)
+	}
+	if rec.Customer != (coupon.ID{}) {
+		out.CustomerID = wire.Nullable(svc.domain.CustomerID(rec.Customer))
+		out.Customer = svc.render.SimpleCustomer(rec.Project, rec.Customer)
+		if out.Order != nil {
+			out.Order.CustomerID = out.CustomerID
+		}
+	}
+	return out, nil
+}
+
+// Redemption returns a redemption, rollback or return by ID. The read is linearizable.
+func (svc *Service) Redemption(ctx context.Context, c core.Call, id string) (*wire.RedemptionEntry, error) {
+	if err := svc.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+		return nil, err
+	}
+	for _, prefix := range [...]string{coupon.PrefixRedemption, coupon.PrefixRollback} {
+		at, ok := svc.core.Secret.ParseID(prefix, id)
+		if !ok {
+			continue
+		}
+		g := svc.core.ShardOf(at.Slot)
+		if err := svc.core.AwaitReadIndex(ctx, &c, g.Log); err != nil {
+			return nil, err
+		}
+		at, err := svc.redemption.CurrentID(ctx, &c, at)
+		if err != nil {
+			return nil, err
+		}
+		var rec shard.Record
+		ok, err = domain.Event(g, at, &rec)
+		if err != nil {
+			return nil, domain.HistoryError(&c, err)
+		}
+		if ok && rec.Project == c.Caller.Project {
+			return svc.RenderEntry(&c, g, &rec)
+		}
+	}
+	return nil, core.Missing(&c, "redemption", id)
+}
+
+// RenderEntry renders a record of a list: a redemption or a rollback.
+func (svc *Service) RenderEntry(c *core.Call, g *core.ShardGroup, rec *shard.Record) (*wire.RedemptionEntry, error) {
+	switch rec.Kind {
+	case shard.KindRollback, shard.KindOrderRollback:
+		b, err := svc.renderRollback(c, g, rec)
+		return &wire.RedemptionEntry{Rollback: b}, err
+	case shard.KindReturn:
+		r, err := svc.loadReturn(c, g, rec)
+		return &wire.RedemptionEntry{Return: r}, err
+	case shard.KindOrder:
+		s, err := render.ReadStoredOrder(nil, g, rec)
+		if err != nil {
+			return nil, domain.HistoryError(c, err)
+		}
+		r, err := svc.orderState.RenderParent(nil, c, g, s, true)
+		return &wire.RedemptionEntry{Redemption: r}, err
+	}
+	r, err := svc.render.Redemption(c, g, rec)
+	return &wire.RedemptionEntry{Redemption: r}, err
+}

@@ -1,0 +1,121 @@
+package orders
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An order change gives redemptions new IDs. Idempotency receipts and spent points stay with the
+// old ones.
+
+// receiptBeforeChange searches the chain of replaced redemptions from id for the receipt of a rollback
+// or return. It returns nil if there is none.
+func receiptBeforeChange(g *core.ShardGroup, id coupon.ID, key coupon.Hash, isReturn bool) (*shard.Record, error) {
+	for range redemption.ReplacementsMax {
+		next, err := orderstate.NextReplacement(g, id, isReturn)
+		if err != nil || next == (coupon.ID{}) {
+			return nil, err
+		}
+		rec := new(shard.Record)
+		if !isReturn {
+			for _, kind := range [...]shard.Kind{shard.KindRollback, shard.KindOrderRollback} {
+				if receipt, err := reversalReceipt(g, kind, id, key); receipt != nil || err != nil {
+					return receipt, err
+				}
+			}
+		} else if ok, err := domain.Event(g, id, rec); !ok {
+			return nil, err
+		} else if receipt, err := reversalReceipt(g, shard.KindReturn, orderstate.ParentID(rec), key); receipt != nil || err != nil {
+			return receipt, err
+		}
+		id = next
+	}
+	return nil, nil
+}
+
+// reversalReceipt returns the rollback or return that was made under a key, or nil.
+func reversalReceipt(g *core.ShardGroup, kind shard.Kind, of coupon.ID, key coupon.Hash) (*shard.Record, error) {
+	rec := new(shard.Record)
+	if found, err := g.Receipt(shard.KeyRef{Kind: kind, Of: of, Key: key}, rec); !found {
+		return nil, err
+	}
+	return rec, nil
+}
+
+// receiptBeforeChange finds a return's receipt from before an order change. It may be attached to any
+// request on the order.
+func (r *ItemReturn) receiptBeforeChange(ctx context.Context, named coupon.ID) (*shard.Record, error) {
+	if r.Call.Key == "" || !orderstate.IsChange(r.named.Parent) {
+		return nil, nil
+	}
+	rec, err := receiptBeforeChange(r.Group, named, r.id.Key, true)
+	if rec != nil || err != nil || named == r.named.Parent.ID {
+		return rec, domain.WireError(r.Call, err)
+	}
+	o, err := r.orderOf(ctx)
+	if o == nil || err != nil {
+		return nil, err
+	}
+	for i := range o.Redemptions {
+		if rec, err := reversalReceipt(r.Group, shard.KindReturn, o.Redemptions[i].Rec.ID, r.id.Key); rec != nil || err != nil {
+			return rec, domain.WireError(r.Call, err)
+		}
+	}
+	return nil, nil
+}
+
+// pointsBefore returns the point redemptions of the requests that change replaced. A full rollback
+// of the change includes them.
+func (svc *Service) pointsBefore(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record) (spent []coupon.ID, err error) {
+	if change.Kind != shard.KindOrder || !orderstate.IsChange(change) || change.Project != c.Caller.Project {
+		return nil, nil
+	}
+	if err := svc.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(c, err)
+	}
+	o := &orderstate.ShopOrder{Name: change.OrderName()}
+	if err := svc.orderState.ReadRecords(c, domain.ProjectOf(c, svc.core.Catalog.View()), o, &orderstate.RedeemedOn{Group: g, Rec: *change}); err != nil {
+		return nil, err
+	}
+	err = o.EachCode(func(red *shard.Record, _ int64, _ bool) error {
+		if red.Currency != coupon.Points.Numeric() || red.Flags&shard.RecordChild == 0 {
+			return nil
+		}
+		now, err := redemption.CurrentRedemption(g, red.Ref)
+		if now == change.ID {
+			spent = append(spent, red.ID)
+		}
+		return err
+	})
+	return spent, domain.WireError(c, err)
+}
+
+// rollbackPoints rolls back those points. A retry replays finished rollbacks and completes the
+// rest.
+func (svc *Service) rollbackPoints(ctx context.Context, c *core.Call, g *core.ShardGroup, change *shard.Record, req *wire.RollbackRequest) (back []wire.Rollback, err error) {
+	if req.Amount.Set {
+		return nil, nil
+	}
+	spent, err := svc.pointsBefore(ctx, c, g, change)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range spent {
+		one, err := svc.rollback(ctx, core.WithoutMessage(c), svc.domain.RedemptionID(id), id, req)
+		switch {
+		case core.IsKey(err, wire.KeyAlreadyRolledBack):
+		case err != nil:
+			return nil, err
+		default:
+			back = append(back, one.Rollbacks...)
+		}
+	}
+	return back, nil
+}

@@ -1,0 +1,108 @@
+package orders
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// proposeOrderRollback atomically rolls back the remaining children of a stacked redemption.
+func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *core.ShardGroup, id core.Identity, order *shard.Record, requested *shard.Rollback, seen uint64) (shard.Reply, error) {
+	if requested.Amount != shard.RollbackAll {
+		return shard.Reply{}, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "is only allowed for a single voucher's redemption: use its ID instead of the parent's")
+	}
+	if len(shard.Children(nil, order)) == 0 { // a change removed all codes
+		return shard.Reply{Outcome: coupon.AlreadyRolledBack}, nil
+	}
+	q := shard.Reversal{Parent: order.ID, Project: c.Caller.Project, Details: requested.Details}
+	if g.State.IsArchived(order.ID) {
+		q.Archived = shard.AppendArchived(nil, order)
+	}
+	for _, child := range shard.Children(nil, order) {
+		one := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
+		if err := orderstate.AttachArchived(g, &one); err != nil {
+			return shard.Reply{}, domain.HistoryError(c, err)
+		}
+		q.Children = append(q.Children, one)
+	}
+	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
+}
+
+// renderRollbacks renders a single rollback, or a parent with its children.
+func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.ShardGroup, reply *shard.Reply) (*wire.RollbacksResponse, error) {
+	var rec shard.Record
+	if ok, err := domain.Record(g, reply.Seq, &rec); !ok {
+		return nil, domain.HistoryError(c, err)
+	}
+	whole, err := svc.renderRollback(c, g, &rec)
+	if err != nil {
+		return nil, err
+	}
+	whole.Replayed = reply.Replayed
+	whole.Debts = svc.domain.DebtsAfter(ctx, g, rec.Seq)
+	out := &wire.RollbacksResponse{Rollbacks: []wire.Rollback{}, Order: whole.Order}
+	if rec.Kind == shard.KindRollback {
+		out.Rollbacks = append(out.Rollbacks, *whole)
+		return out, nil
+	}
+	out.Parent = whole
+	var stacked []string
+	for _, id := range shard.Children(nil, &rec) {
+		var child shard.Record
+		if ok, err := domain.Event(g, id, &child); !ok {
+			return nil, domain.HistoryError(c, err)
+		}
+		one, err := svc.renderRollback(c, g, &child)
+		if err != nil {
+			return nil, err
+		}
+		one.Replayed = reply.Replayed
+		out.Rollbacks = append(out.Rollbacks, *one)
+		stacked = append(stacked, one.ID)
+	}
+	if whole.Order != nil {
+		var order shard.Record
+		if ok, err := domain.Event(g, rec.Ref, &order); !ok {
+			return nil, domain.HistoryError(c, err)
+		}
+		whole.Order.Redemptions = map[string]wire.OrderRedemption{whole.Redemption: {Date: wire.Time(order.Stamp), RollbackID: whole.ID,
+			RollbackDate: whole.Date, RelatedObjectType: "redemption", RelatedObjectID: whole.Redemption, RollbackStacked: stacked}}
+	}
+	return out, nil
+}
+
+// InheritReason shows team members the parent's reason on a child rollback.
+func InheritReason(c *core.Call, g *core.ShardGroup, rec *shard.Record, reason *wire.Nullable) error {
+	if c.Caller.Staff == 0 || *reason != "" {
+		return nil
+	}
+	var whole shard.Record
+	if found, err := ReversalOf(g, rec, &whole); err != nil {
+		return domain.HistoryError(c, err)
+	} else if found {
+		*reason = wire.Nullable(shard.DetailOf(whole.Details, shard.TagReason))
+	}
+	return nil
+}
+
+// ReversalOf finds the parent of a child rollback. Only the parent stores the reason, and the same
+// command writes it just before its children.
+func ReversalOf(g *core.ShardGroup, rec, whole *shard.Record) (bool, error) {
+	if rec.Kind != shard.KindRollback || rec.Flags&shard.RecordChild == 0 {
+		return false, nil
+	}
+	for seq := rec.Seq - 1; ; seq-- {
+		if ok, err := domain.Record(g, seq, whole); !ok || whole.Stamp != rec.Stamp {
+			return false, err
+		}
+		if whole.Kind == shard.KindReturn || whole.Kind == shard.KindOrderRollback {
+			return slices.Contains(shard.Children(nil, whole), rec.ID), nil
+		}
+	}
+}

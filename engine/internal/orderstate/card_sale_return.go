@@ -1,0 +1,173 @@
+package orderstate
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A returned gift card is cancelled without a new order record. The response must state the final
+// refundable amount, so the card is cancelled before responding instead of later by the leader.
+
+// cardCancellation applies returns to an order's list of sold cards.
+type cardCancellation struct {
+	e       *Service
+	Project uint32
+	lines   []wire.OrderItem
+	Cards   []shard.SoldCard
+	counted []bool // cards matched to a returned unit
+}
+
+// NewCardCancellation returns nil for an order without cards.
+func (svc *Service) NewCardCancellation(o *ShopOrder) (*cardCancellation, error) {
+	cards, err := o.Sale.Cards()
+	if len(cards) == 0 || err != nil {
+		return nil, err
+	}
+	lines, err := render.StoredItems(o.Sale)
+	if err != nil {
+		return nil, err
+	}
+	return &cardCancellation{svc, o.Sale.Project, lines, cards, make([]bool, len(cards))}, nil
+}
+
+// CardsOf returns an order's sold gift cards with returns applied.
+func (svc *Service) CardsOf(o *ShopOrder) ([]shard.SoldCard, error) {
+	n, err := svc.AfterReturns(o)
+	if n == nil {
+		return nil, err
+	}
+	return n.Cards, nil
+}
+
+// AfterReturns returns nil for an order without cards.
+func (svc *Service) AfterReturns(o *ShopOrder) (*cardCancellation, error) {
+	n, err := svc.NewCardCancellation(o)
+	if n == nil {
+		return nil, err
+	}
+	returned, _, err := ReturnedLines(o)
+	if err != nil {
+		return nil, err
+	}
+	for i := range returned {
+		n.CancelReturned(&returned[i])
+	}
+	return n, nil
+}
+
+// appendReturnedCards lists the returned cards in the next order record, since daily totals have already
+// reversed them. Any version that sells cards supports the field.
+func (svc *Service) appendReturnedCards(details []byte, was *ShopOrder) ([]byte, error) {
+	n, err := svc.AfterReturns(was)
+	if n == nil {
+		return details, err
+	}
+	var numbers []byte
+	for k := range n.Cards {
+		if n.counted[k] {
+			numbers = append(numbers, byte(k)) // coupon.SoldCardsMax fits in a byte
+		}
+	}
+	return shard.AppendDetail(details, shard.TagCameBack, numbers), nil
+}
+
+// CancelReturned cancels a card per returned unit and returns their indexes. If the shop has already
+// removed the unit from the order, its cancelled card is matched.
+func (cc *cardCancellation) CancelReturned(back *ReturnedUnits) (ended []int) {
+	isOfKind, delivery := cc.kindOf(back), rawDelivery(&back.Sold.Items[back.Line])
+	hasDelivery := func(card *shard.SoldCard) bool {
+		return delivery != nil && card.Line != shard.NoLine && bytes.Equal(rawDelivery(&cc.lines[card.Line]), delivery)
+	}
+	byDelivery := slices.ContainsFunc(cc.Cards, func(card shard.SoldCard) bool { return isOfKind(&card) && hasDelivery(&card) })
+	var left int64 // matching units removed since the redemption
+	for i := range back.Sold.Order.Items {
+		if it := &back.Sold.Order.Items[i]; it.IsSame(back.Of) && it.IsAtPriceOf(back.Of) && (!byDelivery || bytes.Equal(rawDelivery(&back.Sold.Items[i]), delivery)) {
+			left += it.Quantity
+		}
+	}
+	for k := range cc.Cards {
+		if card := &cc.Cards[k]; isOfKind(card) && (hasDelivery(card) || !byDelivery && (card.Line != shard.NoLine || cc.counted[k])) {
+			left--
+		}
+	}
+	for _, first := range [...]func(card *shard.SoldCard) bool{
+		func(card *shard.SoldCard) bool { return card.Line == shard.NoLine && int64(len(ended)) < left },
+		hasDelivery,
+		func(card *shard.SoldCard) bool { return card.Line == int64(back.Line) },
+		func(card *shard.SoldCard) bool { return card.Line != shard.NoLine },
+	} {
+		for k := len(cc.Cards) - 1; k >= 0 && int64(len(ended)) < back.Units; k-- {
+			if card := &cc.Cards[k]; !cc.counted[k] && first(card) && isOfKind(card) {
+				card.Ended, cc.counted[k], ended = true, true, append(ended, k)
+			}
+		}
+	}
+	return ended
+}
+
+// kindOf matches cards by the product and price of returned units.
+func (cc *cardCancellation) kindOf(back *ReturnedUnits) func(card *shard.SoldCard) bool {
+	product := cc.e.productOrdinal(cc.e.core.Catalog.View(), cc.Project, &wire.OrderItem{ProductID: back.Of.ProductID, SKUID: back.Of.SKUID, SourceID: back.Of.SourceID})
+	return func(card *shard.SoldCard) bool {
+		if card.Amount != CostOf(back.Of)/max(back.Of.Quantity, 1) {
+			return false
+		}
+		if card.Product == product || card.Line == shard.NoLine {
+			return card.Product == product
+		}
+		it := domain.ToItem(&cc.lines[card.Line]) // the product may have been deleted
+		return it.IsSame(back.Of)
+	}
+}
+
+// CancelCards cancels the cards that an order no longer pays for, and returns the amount spent from
+// which.
+func (svc *Service) CancelCards(ctx context.Context, o *ShopOrder, which []int) (spent int64, err error) {
+	if err := svc.Cards.EndCards(ctx, o); err != nil {
+		return 0, err
+	}
+	cards, err := o.Sale.Cards()
+	if err != nil {
+		return 0, err
+	}
+	return svc.Cards.SpentOfCards(o, cards, which)
+}
+
+// CancelRemovedCards cancels the cards that a write removed, and warns about amounts already spent.
+func (svc *Service) CancelRemovedCards(ctx context.Context, c *core.Call, before, o *ShopOrder) (notice string, err error) {
+	cards, err := o.Sale.Cards()
+	if !slices.ContainsFunc(cards, func(card shard.SoldCard) bool { return card.Ended }) || core.CallerState(&c.Caller).DryRun {
+		return "", domain.WireError(c, err)
+	}
+	was, err := svc.CardsOf(before)
+	if err != nil {
+		return "", ErrCardsPending(c, err)
+	}
+	var ended []int
+	for k := range min(len(was), len(cards)) {
+		if cards[k].Ended && !was[k].Ended {
+			ended = append(ended, k)
+		}
+	}
+	spent, err := svc.CancelCards(ctx, o, ended)
+	if spent > 0 {
+		in := coupon.Currency(o.Sale.Currency)
+		notice = in.Decimal(spent) + " " + in.String() + " was already spent from the canceled gift cards: do not refund that amount."
+	}
+	return notice, ErrCardsPending(c, err)
+}
+
+func ErrCardsPending(c *core.Call, err error) error {
+	if err == nil {
+		return nil
+	}
+	return core.Fail(c, wire.KeyOutcomeUnknown, "The change was applied, but its gift cards may not be canceled yet; retry with the same key: "+err.Error())
+}

@@ -1,0 +1,116 @@
+package orderstate
+
+import (
+	"encoding/binary"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// This file computes the amounts due for a change and links old redemption IDs to new ones. Shops
+// store the old IDs, so rollbacks and returns follow these links.
+
+// AmountsDue are the amounts that the customer and their gift cards owe after a change. Negative values
+// are refunds.
+type AmountsDue struct {
+	Difference, Credits int64
+	Back                int64 // the part caused by earlier rollbacks
+	Spent               int64 // from sold gift cards that are cancelled
+}
+
+func (d AmountsDue) Fill(out *wire.RedeemResponse) {
+	out.DifferenceDue, out.CreditsDue = wire.Some(d.Difference), wire.Some(d.Credits)
+	if d.Back > 0 {
+		out.RolledBackDue = wire.Some(d.Back)
+	}
+	if d.Spent > 0 {
+		out.SpentOfCards = wire.Some(d.Spent)
+	}
+}
+
+func (d AmountsDue) Append(details []byte) []byte {
+	b := binary.AppendVarint(binary.AppendVarint(nil, d.Difference), d.Credits)
+	return shard.AppendDetail(details, shard.TagDue, binary.AppendVarint(binary.AppendVarint(b, d.Back), d.Spent))
+}
+
+func DuesOf(rec *shard.Record) (d AmountsDue, ok bool) {
+	b := shard.DetailOf(rec.Details, shard.TagDue)
+	difference, n := binary.Varint(b)
+	if n <= 0 {
+		return d, false
+	}
+	credits, m := binary.Varint(b[n:])
+	if m <= 0 {
+		return d, false
+	}
+	back, k := binary.Varint(b[n+m:])
+	spent, _ := binary.Varint(b[n+m+max(k, 0):])
+	return AmountsDue{difference, credits, back, spent}, true
+}
+
+// IsChange reports whether rec was written by an order change.
+func IsChange(rec *shard.Record) bool {
+	_, due := DuesOf(rec)
+	return due || rec.IsChanged()
+}
+
+func NextReplacement(g *core.ShardGroup, id coupon.ID, followOrder bool) (next coupon.ID, err error) {
+	var red, back shard.Record
+	if ok, err := domain.Event(g, id, &red); !ok {
+		return next, err
+	}
+	whole := red.Kind == shard.KindOrder
+	if whole {
+		codes := shard.Children(nil, &red)
+		if len(codes) == 0 {
+			return next, nil
+		}
+		for _, code := range codes { // all active children were replaced together
+			if ok, err := domain.Event(g, code, &red); !ok {
+				return next, errors.Join(node.ErrHistory, err)
+			}
+			if by, err := replacedBy(g, &red, &back); err != nil || by.By != (coupon.ID{}) {
+				return by.By, err
+			}
+		}
+		return next, nil
+	}
+	if red.Kind != shard.KindRedeem {
+		return next, nil
+	}
+	by, err := replacedBy(g, &red, &back)
+	switch {
+	case !followOrder || by.Next != (coupon.ID{}) || err != nil:
+		return by.Next, err
+	case by.By == (coupon.ID{}) && back.Flags&shard.RecordEnd != 0 && red.Flags&shard.RecordChild != 0:
+		return NextReplacement(g, red.Ref, true) // rolled back alone; follow its siblings
+	}
+	return by.By, nil
+}
+
+func replacedBy(g *core.ShardGroup, red, back *shard.Record) (by shard.Replaced, err error) {
+	if found, err := domain.NewestRollback(g, red, back); !found {
+		return by, err
+	}
+	by, _ = back.Replaced()
+	return by, nil
+}
+
+// ParentID returns the ID of red's parent, or its own if it has none.
+func ParentID(red *shard.Record) coupon.ID {
+	if red.Flags&shard.RecordChild != 0 {
+		return red.Ref
+	}
+	return red.ID
+}
+
+// WasChanged reports whether an order change replaced the order's redemptions.
+func (o *ShopOrder) WasChanged() bool {
+	return slices.ContainsFunc(o.Redemptions, func(on RedeemedOn) bool { return on.Replaced || IsChange(&on.Rec) })
+}

@@ -1,0 +1,274 @@
+package orderstate
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// ComposeSale builds the order record that results from a write.
+func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite, was *ShopOrder) (*shard.Sale, error) {
+	now, customer, err := was.currentState()
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	before, lines, in := now.Metadata, now.Items, now.Currency
+	// everything was returned
+	if ch.RedeemsAgain && len(ch.Req.Items) == 0 && ch.Req.Amount == wire.Some[int64](0) {
+		now.Items = nil
+	}
+	redeemed, err := was.IsRedeemed()
+	if err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if err := svc.editOrder(c, p, now, ch.Req, redeemed || isPaid(now.Status)); err != nil {
+		return nil, err
+	}
+	if err := was.checkCurrencyChange(c, in, now.Currency); err != nil {
+		return nil, err
+	}
+	if err := svc.domain.CheckChangedMetadata(c, domain.SchemaOrder, before, now.Metadata); err != nil {
+		return nil, err
+	}
+	if err := svc.domain.CheckOrderSchemas(svc.core.Catalog.View(), c, &wire.Order{Items: newMetadata(ch.Req.Items, lines)}, ""); err != nil {
+		return nil, err
+	}
+	if who := ch.Customer.ID; who != (coupon.ID{}) {
+		if customer != (coupon.ID{}) && svc.domain.CanonicalCustomerID(customer) != svc.domain.CanonicalCustomerID(who) {
+			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order belongs to another customer, "+svc.domain.CustomerID(svc.domain.CanonicalCustomerID(customer)))
+		}
+		customer = who
+	}
+	currency := new(domain.Cart).ProjectCurrency(p)
+	if now.Currency != "" {
+		if currency, err = coupon.ParseCurrency(now.Currency); err != nil {
+			return nil, core.Field(c, wire.KeyInvalidOrder, "currency", "is not an ISO 4217 currency code")
+		}
+	}
+	sale := &shard.Sale{Project: p.Ordinal, Order: was.ID, Customer: customer, Currency: currency.Numeric(),
+		Amount: now.Amount.Value, Discount: min(now.DiscountAmount.Or(0), now.Amount.Value), Over: now.Status == wire.OrderCanceled}
+	if now.Status == wire.OrderPaid || now.Status == wire.OrderFulfilled {
+		sale.Count = 1
+	}
+	// the previous system refunded it
+	cancelledBeforeTheMove := ch.Req.Past.Value || was.IsPast() && was.Sale != nil && was.Sale.IsCancelled()
+	sale.GivesBack = sale.Over && p.CancelRollsBack && !cancelledBeforeTheMove
+	cards, err := svc.sellCards(c, p, ch, was, lines, now, sale)
+	if err != nil {
+		return nil, err
+	}
+	if sale.Details, err = detailsOfSale(c, now); err != nil {
+		return nil, err
+	}
+	if domain.OrderHasStrings(now) {
+		sale.Details = svc.domain.EncryptMetadata(shard.KindSale, p.Ordinal, customer, sale.Details, domain.EncryptedDetailsBytesMax)
+	}
+	if was.Sale != nil {
+		sale.Details = shard.AppendBefore(sale.Details, was.Sale.Counted())
+	}
+	sale.Details, err = svc.appendReturnedCards(shard.AppendCards(sale.Details, cards), was)
+	return sale, domain.WireError(c, err)
+}
+
+// newMetadata strips metadata that the order's lines already had, so that a newer schema does not
+// reject a resent order.
+func newMetadata(requested, before []wire.OrderItem) []wire.OrderItem {
+	out := slices.Clone(requested)
+	for i := range out {
+		had := func(line wire.OrderItem) bool { return bytes.Equal(line.Metadata, out[i].Metadata) }
+		if slices.ContainsFunc(before, had) {
+			out[i].Metadata = nil
+		}
+	}
+	return out
+}
+
+// currentState returns the order and its customer, from the order record or else its redemptions.
+func (o *ShopOrder) currentState() (*wire.Order, coupon.ID, error) {
+	if o.Sale == nil {
+		if len(o.Redemptions) == 0 {
+			return &wire.Order{SourceID: string(o.Name), Status: OrderCreated}, coupon.ID{}, nil
+		}
+		return o.stateFromRedemptions()
+	}
+	head, _ := render.OrderHead(nil, o.Sale)
+	items, amount, err := o.StoredLines()
+	return &wire.Order{SourceID: head.SourceID, Status: head.Status, Currency: head.Currency, Items: items, Metadata: head.Metadata,
+		Amount: wire.Some(amount), DiscountAmount: wire.Some(o.Sale.Discount)}, o.Sale.Customer, err
+}
+
+// stateFromRedemptions derives the order from its redemptions, without free items.
+func (o *ShopOrder) stateFromRedemptions() (*wire.Order, coupon.ID, error) {
+	b, err := o.Purchase()
+	if err != nil {
+		return nil, coupon.ID{}, err
+	}
+	s, err := SaleOf(b.on.Group, b.on.Rec.ID, b.on.Rec.Project)
+	if err != nil || s == nil {
+		return nil, coupon.ID{}, errors.Join(node.ErrHistory, err)
+	}
+	now := &wire.Order{SourceID: s.Head.SourceID, Status: s.Head.Status, Currency: s.Head.Currency, Metadata: s.Head.Metadata, Amount: wire.Some(s.Order.Amount)}
+	if s.HasOrder {
+		now.Items = s.PurchasedLines()
+	}
+	return now, b.on.Rec.Customer, nil
+}
+
+// editOrder applies req to an order.
+func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order, req *wire.OrderPut, isSold bool) error {
+	if req.SourceID != "" && now.SourceID != req.SourceID {
+		return core.Field(c, wire.KeyInvalidOrder, "source_id", "The order's source_id cannot be changed. Omit it, or send the original value")
+	}
+	if req.Status != "" {
+		now.Status = req.Status
+	}
+	if req.Currency != "" {
+		now.Currency = req.Currency
+	}
+	if req.HasItems() {
+		currency := cmp.Or(now.Currency, p.Currency)
+		now.Items = svc.domain.PricedItems(p, svc.domain.AtPricesOf(p, render.WithoutDiscounts(WithoutAdded(req.Items)), now.Items, isSold), currency)
+		if err := svc.domain.CheckPriced(c, p, now.Items, currency); err != nil && !req.Amount.Set {
+			return err
+		}
+		now.Amount = wire.Some(OrderAmount(&wire.Order{Items: now.Items}))
+	}
+	if req.Amount.Set {
+		now.Amount = wire.Some(amountWithoutAdded(&req.Order))
+	}
+	if req.DiscountAmount.Set {
+		now.DiscountAmount = req.DiscountAmount
+	}
+	now.Amount.Set = true
+	now.Metadata = now.Metadata.Patch(req.Metadata)
+	if coupon.CheckAmount(now.Amount.Value) != nil {
+		return core.Field(c, wire.KeyInvalidOrder, "amount", "exceeds the maximum order amount")
+	}
+	return nil
+}
+
+// detailsOfSale encodes an order's details in ascending tag order.
+func detailsOfSale(c *core.Call, o *wire.Order) ([]byte, error) {
+	var items []byte
+	if len(o.Items) > 0 {
+		items = wire.AppendItems(nil, o.Items)
+	}
+	if err := core.CheckBytes(c, wire.KeyInvalidOrder, "items", len(items)+len(o.Metadata), coupon.KeptBytesMax); err != nil {
+		return nil, err
+	}
+	b := shard.AppendDetail(nil, shard.TagOrderSource, []byte(o.SourceID))
+	if string(o.Metadata) != "{}" {
+		b = shard.AppendLong(b, shard.TagOrderMetadata, o.Metadata)
+	}
+	b = shard.AppendLong(b, shard.TagItems, items)
+	return shard.AppendDetail(b, shard.TagOrderStatus, []byte(o.Status)), nil
+}
+
+// Each POST or PUT of an order appends its full state to the journal. The shard rejects a write
+// based on a stale state, which is then retried.
+
+// Operation numbers in addition to those of package core.
+const (
+	OpOrder core.Operation = 22
+	OpEvent core.Operation = 23
+)
+
+// OrderWrite holds the state of an in-flight order write.
+type OrderWrite struct {
+	Ref          string // ID or source ID; "" for a new order without either
+	Req          *wire.OrderPut
+	Creates      bool // if missing
+	Customer     customers.CustomerRef
+	ID           core.Identity
+	sells        int64  // value of newly sold gift cards; set by ComposeSale
+	Guard        uint16 // see OrderGuard
+	RedeemsAgain bool   // the write replaces the order's redemptions
+}
+
+// AmountMismatchNotice warns if the order amount differs from the one that its codes were redeemed on.
+func (o *ShopOrder) AmountMismatchNotice(sale *shard.Record) (notice string, err error) {
+	if sale.IsCancelled() || sale.IsChanged() {
+		return "", nil
+	}
+	fits := map[coupon.ID]bool{} // compared without free items
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		if err != nil {
+			return "", err
+		}
+		fits[on.Rec.ID] = s != nil && s.Order.Amount == sale.Order
+	}
+	err = o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		if active && red.Order != 0 && red.Order != sale.Order && !fits[ParentID(red)] {
+			notice = "The order's redemptions were calculated for a different amount and have not changed. Use POST /v1/orders/{id}/changes to recalculate them."
+		}
+		return nil
+	})
+	return notice, err
+}
+
+// SlotOfOrder derives a slot from the order's immutable name or, without one, from the idempotency
+// key.
+func (svc *Service) SlotOfOrder(p *catalog.Project, ch *OrderWrite, o *ShopOrder) uint16 {
+	switch {
+	case len(o.Name) == 0:
+		return SlotOfKey(ch.ID)
+	case o.ID != (coupon.ID{}) && !o.HasSourceID():
+		return o.ID.Slot
+	}
+	return svc.core.Secret.Hash(p.ID, coupon.DomainOrder, o.Name).Slot()
+}
+
+// HasSourceID reports whether the order has a source ID.
+func (o *ShopOrder) HasSourceID() bool { return !bytes.Equal(o.Name, shard.NameOfOrder(o.ID)) }
+
+// Clients send whole orders back, and a stale copy could mark a paid order as unpaid. It is
+// rejected like a stale copy of a code. The order's records provide its state at the time of the
+// copy.
+
+// orderTerms are the fields that a stale copy must not revert.
+type orderTerms struct {
+	Status, Currency string
+	Amount, Discount int64
+	Items            json.RawMessage
+}
+
+func (o *ShopOrder) TermsOf(rec *shard.Record) (t orderTerms, err error) {
+	items, err := render.StoredItems(rec)
+	head, _ := render.OrderHead(nil, rec)
+	t = orderTerms{Status: head.Status, Currency: head.Currency, Amount: rec.Order, Items: wire.AppendItems(nil, items)}
+	if t.Status == "" {
+		t.Status = OrderCreated
+	}
+	if len(o.Redemptions) == 0 { // otherwise responses show the codes' discount
+		t.Discount = rec.Discount
+	}
+	return t, err
+}
+
+// OrderGuard returns shard.FlagOrderGuard, or zero while some node would ignore the flag.
+func (svc *Service) OrderGuard(ctx context.Context, c *core.Call) (uint16, error) {
+	if active, err := svc.core.HasVersion(ctx, c, catalog.Format4); !active {
+		return 0, err
+	}
+	return shard.FlagOrderGuard, nil
+}
+
+// A record's details store the request fields that a later GET returns: the order's IDs, status and
+// lines, metadata and the tracking ID.
+
+const OrderCreated = wire.OrderCreated

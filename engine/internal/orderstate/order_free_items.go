@@ -1,0 +1,132 @@
+package orderstate
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// renderAddedUnits adds the free units of the order's other requests to out. v1.1.0 discounts are
+// excluded.
+func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedOn) error {
+	own := slices.Clone(out.Items)
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		if on == shown || on.EndedAt != (domain.Moment{}) {
+			continue
+		}
+		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		if err != nil || s == nil {
+			return errors.Join(node.ErrHistory, err)
+		}
+		for k := range s.Steps {
+			if d := s.Steps[k].Discount; d == nil || !d.OfGoods || s.CostOfAdded(k, own, true) == 0 {
+				continue
+			}
+			then, _, err := render.OrderFor(nil, on.Group, &on.Rec)
+			if err != nil || then == nil {
+				return errors.Join(node.ErrHistory, err)
+			}
+			for _, one := range s.AddedBy(k) {
+				if one.IsUnlisted(own) && one.Line < len(then.Items) {
+					one.AddTo(out, then.Items[one.Line])
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// unlistedDiscount returns the discount on added units that lines lack.
+func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int64, err error) {
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		if err != nil || s == nil {
+			return 0, errors.Join(node.ErrHistory, err)
+		}
+		for k := range s.Steps {
+			cost := s.CostOfAdded(k, lines, true)
+			if cost == 0 {
+				continue
+			}
+			left, over, err := Refundable(on.Group, &s.Children[k], coupon.AmountMax)
+			if err != nil {
+				return 0, err
+			}
+			if !over {
+				sum += min(left, cost)
+			}
+		}
+	}
+	return sum, nil
+}
+
+// UnlistedReturns returns the cost of returned free units that lines lack. charged are those that
+// the customer keeps and pays for, because a return voided the code's condition.
+func (o *ShopOrder) UnlistedReturns(lines []wire.OrderItemCalculated) (sum int64, charged []wire.OrderItem, err error) {
+	err = o.eachReturn(func(g *core.ShardGroup, back *shard.Record, done *ReturnTotals) error {
+		s, err := SaleOfReturn(g, back)
+		if err != nil || s == nil {
+			return errors.Join(node.ErrHistory, err)
+		}
+		for k := range s.Steps {
+			lapsed := int64(0)
+			if k < len(done.Sum.Steps) {
+				lapsed = done.Sum.Steps[k]
+			}
+			var remaining []render.AddedUnits
+			for _, one := range s.AddedBy(k) {
+				if one.Line < len(done.Sum.Units) && one.IsUnlisted(lines) {
+					gone := min(done.Sum.Units[one.Line], one.Units)
+					part, _ := coupon.MulDivHalfUp(one.Cost, gone, one.Units)
+					one.Units, one.Cost = one.Units-gone, one.Cost-part
+					sum, lapsed, remaining = sum+part, lapsed-part, append(remaining, one)
+				}
+			}
+			for _, one := range remaining {
+				if pays := min(lapsed, one.Cost); pays > 0 {
+					lapsed -= pays
+					charged = append(charged, wire.OrderItem{SourceID: one.Of.SourceID, ProductID: one.Of.ProductID, SKUID: one.Of.SKUID,
+						Quantity: wire.Some(one.Units), Amount: wire.Some(pays)})
+				}
+			}
+		}
+		return nil
+	})
+	return sum, charged, err
+}
+
+// WithoutAdded removes added free units from response lines.
+func WithoutAdded(items []wire.OrderItem) []wire.OrderItem {
+	requested := make([]wire.OrderItem, 0, len(items))
+	for _, it := range items {
+		if initial, ok := it.InitialQuantity.Get(); ok && initial < it.Quantity.Or(1) {
+			if initial == 0 {
+				continue
+			}
+			it.Quantity = wire.Some(initial)
+			if it.Amount.Set && it.InitialAmount.Set {
+				it.Amount = it.InitialAmount
+			}
+		}
+		requested = append(requested, it)
+	}
+	return requested
+}
+
+// amountWithoutAdded returns the amount without added units, which o.Amount may already exclude.
+func amountWithoutAdded(o *wire.Order) int64 {
+	all, bought := OrderAmount(&wire.Order{Items: o.Items}), OrderAmount(&wire.Order{Items: WithoutAdded(o.Items)})
+	if o.Amount.Value < all {
+		return o.Amount.Value
+	}
+	return o.Amount.Value - (all - bought)
+}

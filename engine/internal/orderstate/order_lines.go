@@ -1,0 +1,108 @@
+package orderstate
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// When a stored order and a redemption disagree on its lines:
+//
+//   - Until payment the newer cart wins, since the customer may change it at checkout.
+//   - A request without lines uses the stored ones if it has no amount either, or if gift cards
+//     would otherwise be discounted.
+//   - Sold items keep their price (AtPricesOf).
+
+// StoredLines returns the lines and amount of an order written by the shop.
+func (o *ShopOrder) StoredLines() (lines []wire.OrderItem, amount int64, err error) {
+	if o.Newer != nil {
+		return slices.Clone(o.Newer.Items), o.Newer.Amount.Value, nil
+	}
+	lines, err = render.StoredItems(o.Sale)
+	return lines, o.Sale.Order, err
+}
+
+// readNewerCart adopts the lines of a later redemption if they differ. Orders that sell gift cards
+// are exempt, because a shop may omit those when it redeems.
+func (svc *Service) readNewerCart(p *catalog.Project, o *ShopOrder) error {
+	if domain.EvaluationOf(p) < wire.EvaluationOfGoods || o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
+		return nil
+	}
+	b, err := o.Purchase()
+	if err != nil || b.GrossAmount == 0 || !domain.MomentOf(o.Sale).IsBefore(&b.on.Rec) {
+		return err
+	}
+	s, err := SaleOf(b.on.Group, b.on.Rec.ID, p.Ordinal)
+	if err != nil || s == nil {
+		return err
+	}
+	was, err := render.StoredItems(o.Sale)
+	now := s.PurchasedLines()
+	isSame := slices.EqualFunc(was, now, func(a, b wire.OrderItem) bool {
+		one, other := domain.ToItem(&a), domain.ToItem(&b)
+		return one.Quantity == other.Quantity && (LacksPrice([]wire.OrderItem{a, b}) || CostOf(&one) == CostOf(&other))
+	})
+	if err != nil || len(was) == 0 || len(now) == 0 || isSame || svc.CostOfCards(p, was) > 0 {
+		return err
+	}
+	amount := b.GrossAmount
+	if amount == OrderAmount(&wire.Order{Items: now}) { // preserve charges outside the lines
+		amount += max(o.Sale.Order-OrderAmount(&wire.Order{Items: was}), 0)
+	}
+	o.Newer = &wire.Order{Items: now, Amount: wire.Some(amount)}
+	return nil
+}
+
+func (svc *Service) CostOfCards(p *catalog.Project, lines []wire.OrderItem) (cost int64) {
+	for i := range lines {
+		if g := svc.domain.LineProduct(svc.core.Catalog.View(), p.Ordinal, &lines[i]); g.IsCard() {
+			cost += OrderAmount(&wire.Order{Items: lines[i : i+1]})
+		}
+	}
+	return cost
+}
+
+// WarnIgnoredRedeemables warns that an order write ignores redeemables. out may be nil.
+func (svc *Service) WarnIgnoredRedeemables(c *core.Call, req *wire.OrderPut, out *wire.OrderCalculated) *wire.OrderCalculated {
+	if out != nil && req.HasRedeemables() && domain.EvaluationOf(domain.ProjectOf(c, svc.core.Catalog.View())) >= wire.EvaluationOfGoods {
+		out.Notice = domain.JoinSentences(out.Notice, "The field redeemables is ignored here. POST /v1/redemptions redeems codes, and POST /v1/orders/{id}/changes changes those of an order.")
+	}
+	return out
+}
+
+// OrderAmount returns an order's amount, or else the sum of its lines.
+func OrderAmount(o *wire.Order) (sum int64) {
+	if amount, ok := o.Amount.Get(); ok {
+		return amount
+	}
+	for i := range o.Items {
+		it := domain.ToItem(&o.Items[i])
+		sum += CostOf(&it)
+	}
+	return sum
+}
+
+// SlotOfKey returns the slot for a new unnamed object, where a retry finds its receipt.
+func SlotOfKey(id core.Identity) uint16 { return uint16(id.Key.Hi % coupon.Slots) }
+
+// CostOf returns a line's amount, or else price times quantity.
+func CostOf(it *promo.Item) int64 {
+	if it.HasAmount {
+		return it.Amount
+	}
+	cost, _ := coupon.MulAmount(it.Price, it.Quantity)
+	return cost
+}
+
+// AreSameLines compares lines, whether they carry a price or an amount.
+func AreSameLines(a, b []promo.Item) bool {
+	return slices.EqualFunc(a, b, func(a, b promo.Item) bool {
+		return a.IsSame(&b) && a.Quantity == b.Quantity && CostOf(&a) == CostOf(&b)
+	})
+}

@@ -1,0 +1,279 @@
+package orderstate
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A customer's payment is the balance due at the time they paid. A return refunds at most that, and
+// an order change charges the difference. The time follows from the records:
+//
+//   - The shop marks the order as paid, by a write or a redemption. After that only an order change
+//     charges the customer; rollbacks and further codes do not.
+//   - Until then, each redemption response sets the balance due. A fully rolled back request is a
+//     failed payment and does not count. A single rolled back code of a stack does.
+//   - An order change states the amount due, and a return implies payment.
+
+// OrderRequest is one redemption request on an order, with its current status.
+type OrderRequest struct {
+	*render.StoredOrder
+	RolledBackAt []domain.Moment // per code; zero while active
+	Remaining    []int64         // per code, net of rollbacks
+	replacedBy   coupon.ID       // an order change, or zero
+
+	LastReturn  *shard.Record    // with this request as its parent, or nil
+	ReturnBasis []render.PaidUse // the redemptions used to compute that return
+}
+
+func (s *OrderRequest) IsActive() bool { return slices.Contains(s.RolledBackAt, domain.Moment{}) }
+
+func (s *OrderRequest) At() domain.Moment { return domain.MomentOf(s.Parent) }
+
+// wasActiveAt reports whether any of s was redeemed and not yet rolled back at a moment.
+func (s *OrderRequest) wasActiveAt(at domain.Moment) bool {
+	return s.At().Compare(at) <= 0 && slices.ContainsFunc(s.RolledBackAt, func(over domain.Moment) bool { return over == domain.Moment{} || over.Compare(at) > 0 })
+}
+
+// Has reports whether any of uses belongs to s.
+func (s *OrderRequest) Has(uses []render.PaidUse) bool {
+	return slices.ContainsFunc(uses, func(u render.PaidUse) bool { return s.IndexOf(u.ID) >= 0 })
+}
+
+// IsReversed reports whether any part of s was rolled back.
+func (s *OrderRequest) IsReversed() bool {
+	for i := range s.Children {
+		if s.RolledBackAt[i] != (domain.Moment{}) || s.Remaining[i] < render.DeductionOf(&s.Children[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+// Continues reports whether the order has had an active redemption at all times since s. If not, it
+// was placed again and counts as a new order.
+func (s *OrderRequest) Continues(all []*OrderRequest) bool {
+	if s.IsActive() || len(s.Children) == 0 {
+		return true
+	}
+	over := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
+	return slices.ContainsFunc(all, func(next *OrderRequest) bool {
+		return (next.Parent.ID == s.replacedBy || next != s && next.wasActiveAt(over)) && next.Continues(all)
+	})
+}
+
+func (s *OrderRequest) IsReplaced() bool { return s.replacedBy != coupon.ID{} }
+
+// LastReturn returns the request with the order's latest return, or nil. named, if non-nil, counts
+// even when inactive.
+func LastReturn(all []*OrderRequest, named *OrderRequest) (last *OrderRequest) {
+	for _, s := range all {
+		counts := func(one *OrderRequest) bool { return (one == named || one.IsActive()) && one.Has(s.ReturnBasis) }
+		if s.LastReturn != nil && (last == nil || s.LastReturn.Seq > last.LastReturn.Seq) && slices.ContainsFunc(all, counts) {
+			last = s
+		}
+	}
+	return last
+}
+
+func (s *OrderRequest) hasPaidStatus() bool { return isPaid(s.Head.Status) }
+
+func isPaid(status string) bool { return status == wire.OrderPaid || status == wire.OrderFulfilled }
+
+// ReadOrderRequest loads the rollbacks and returns of a request.
+func ReadOrderRequest(g *core.ShardGroup, one *render.StoredOrder) (*OrderRequest, error) {
+	s := &OrderRequest{StoredOrder: one}
+	for k := range one.Children {
+		var back shard.Record
+		red, over := &one.Children[k], domain.Moment{}
+		left := render.DeductionOf(red)
+		found, err := domain.NewestRollback(g, red, &back)
+		if err != nil {
+			return nil, err
+		}
+		if found {
+			left = max(left-back.Applied, 0)
+		}
+		if found && back.Flags&shard.RecordEnd != 0 {
+			if by, ok := back.Replaced(); ok {
+				s.replacedBy = by.By
+			}
+			over, left = domain.MomentOf(&back), 0
+		}
+		s.RolledBackAt, s.Remaining = append(s.RolledBackAt, over), append(s.Remaining, left)
+	}
+	if s.IsReplaced() { // spent points outlive a change, but the request no longer describes the order
+		replaced := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
+		for k := range s.RolledBackAt {
+			s.RolledBackAt[k] = cmp.Or(s.RolledBackAt[k], replaced)
+		}
+	}
+	back := new(shard.Record)
+	found, err := domain.NewestReversal(g, shard.KindReturn, one.Parent, back)
+	if err != nil || !found {
+		return s, err
+	}
+	s.LastReturn = back
+	s.ReturnBasis, err = returnedWith(back)
+	if s.ReturnBasis == nil {
+		s.ReturnBasis = one.Uses()
+	}
+	return s, err
+}
+
+// payment is the last time that a customer was charged.
+type payment struct {
+	at   domain.Moment
+	Paid bool // the charge was settled
+}
+
+// PaymentOf determines an order's payment time. last is the result of LastReturn.
+func (svc *Service) PaymentOf(project uint32, name []byte, all []*OrderRequest, last *OrderRequest) (p payment, err error) {
+	if last != nil {
+		return payment{last.At(), true}, nil
+	}
+	milestones, err := svc.MilestonesOf(project, name)
+	if err != nil {
+		return p, err
+	}
+	paid, cancelled, changed := milestones.Paid, milestones.cancelled, milestones.changed
+	before := slices.ContainsFunc(all, func(s *OrderRequest) bool { return s.wasActiveAt(paid) })
+	for _, s := range all {
+		switch {
+		case s.IsReplaced():
+		case IsChange(s.Parent):
+			changed = domain.Latest(changed, s.At())
+		case paid != domain.Moment{} && before: // later redemptions charge nothing
+		case s.IsActive(), paid != domain.Moment{}, s.hasPaidStatus() && s.At().Compare(cancelled) > 0:
+			p.at = domain.Latest(p.at, s.At())
+		}
+	}
+	if paid != (domain.Moment{}) && before {
+		p.at = paid
+	}
+	p.at = domain.Latest(p.at, changed)
+	p.Paid = paid != domain.Moment{} || slices.ContainsFunc(all, func(s *OrderRequest) bool {
+		return s.hasPaidStatus() && s.At().Compare(cancelled) > 0 && s.wasActiveAt(p.at)
+	})
+	return p, nil
+}
+
+// orderMilestones records when an order became paid, and its last cancellation and change.
+type orderMilestones struct {
+	Paid, cancelled, changed domain.Moment
+	As                       *shard.Record // the order when paid; nil if unpaid
+}
+
+func (svc *Service) MilestonesOf(project uint32, name []byte) (m orderMilestones, err error) {
+	refs, _, err := svc.domain.Views.OrderChanges(project, name)
+	for _, ref := range refs {
+		rec := new(shard.Record)
+		if ok, err := domain.Record(svc.core.Shards[ref.Shard], ref.Seq, rec); !ok {
+			return m, errors.Join(node.ErrHistory, err)
+		}
+		at := domain.MomentOf(rec)
+		switch {
+		case rec.IsCancelled():
+			m.Paid, m.cancelled, m.As = domain.Moment{}, at, nil
+		case rec.Uses > 0 && m.Paid == domain.Moment{}:
+			m.Paid, m.As = at, rec
+		}
+		if rec.IsChanged() {
+			m.changed = at
+		}
+	}
+	return m, err
+}
+
+// PaidWith returns the order's redemptions with their deductions at payment time, before later
+// rollbacks. It starts from those stored with the last return.
+func (svc *Service) PaidWith(p payment, all []*OrderRequest, last *OrderRequest) (with []render.PaidUse, err error) {
+	if last != nil {
+		with = slices.Clone(last.ReturnBasis)
+	}
+	var since int64                                // deducted after payment
+	for _, gifts := range [...]bool{false, true} { // discounts first, then cards
+		for _, s := range all {
+			if s.IsReplaced() || !s.IsActive() && (!p.Paid || last != nil) {
+				continue
+			}
+			for i := range s.Children {
+				red := &s.Children[i]
+				if red.Flags&shard.RecordIsGift != 0 != gifts || slices.ContainsFunc(with, func(u render.PaidUse) bool { return u.ID == red.ID }) {
+					continue
+				}
+				took := s.Remaining[i]
+				if last != nil || s.At().Compare(p.at) > 0 {
+					since += took
+				} else if took, err = svc.deductionAt(s, i, p.at); err != nil {
+					return nil, err
+				}
+				if took > 0 || s.RolledBackAt[i] == (domain.Moment{}) {
+					with = append(with, render.PaidUse{ID: red.ID, Amount: took})
+				}
+			}
+		}
+	}
+	return with, offsetLaterRedemptions(with, all, last, since)
+}
+
+// deductionAt returns a redemption's deduction as of a moment.
+func (svc *Service) deductionAt(s *OrderRequest, i int, at domain.Moment) (int64, error) {
+	red, back := &s.Children[i], shard.Record{}
+	took := render.DeductionOf(red)
+	if s.Remaining[i] == took {
+		return took, nil
+	}
+	found, err := svc.domain.RollbackAsOf(red, at, &back)
+	switch {
+	case err != nil || !found:
+		return took, err
+	case back.Flags&shard.RecordEnd != 0:
+		return 0, nil
+	}
+	return max(took-back.Applied, 0), nil
+}
+
+// offsetLaterRedemptions nets redemptions after payment against rollbacks after payment, so that a card
+// redeemed again counts once.
+func offsetLaterRedemptions(with []render.PaidUse, all []*OrderRequest, last *OrderRequest, since int64) error {
+	gone, err := RolledBackSince(with, all, last)
+	for i := len(with) - 1; i >= 0 && err == nil; i-- {
+		less := min(gone[i], since)
+		with[i].Amount -= less
+		since -= less
+	}
+	return err
+}
+
+// RolledBackSince returns each redemption's amount rolled back since payment, excluding returns.
+func RolledBackSince(with []render.PaidUse, all []*OrderRequest, last *OrderRequest) ([]int64, error) {
+	gone := make([]int64, len(with))
+	var done ReturnTotals
+	if last != nil {
+		var err error
+		if done, err = DecodeReturn(last.LastReturn); err != nil {
+			return nil, err
+		}
+	}
+	for i := range with {
+		gone[i] = with[i].Amount
+		if i < len(done.Sum.Steps) {
+			gone[i] -= done.Sum.Steps[i]
+		}
+		for _, s := range all {
+			if k := s.IndexOf(with[i].ID); k >= 0 {
+				gone[i] = max(gone[i]-s.Remaining[k], 0)
+			}
+		}
+	}
+	return gone, nil
+}

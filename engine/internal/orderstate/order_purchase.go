@@ -1,0 +1,230 @@
+package orderstate
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Several requests may redeem on one order, each sending its full amount with or without lines, its
+// remaining balance, or only its ID. Records always store the undiscounted amount, so responses,
+// changes, returns and totals agree.
+//
+// Items added later are charged at full price. An order that has become cheaper needs an order
+// change first, or a percentage would still apply to items that were not bought.
+
+// PurchasedOrder is an order according to its active redemptions.
+type PurchasedOrder struct {
+	on          *RedeemedOn // the source; the newest redemption if none is active
+	Order       wire.Order  // lines and amount, net of returns
+	GrossAmount int64       // amount before returns
+	returned    bool
+	Deductions  []int64 // cumulative deduction after each request, then the total of all discounts
+}
+
+// Purchase returns the zero value for an order without redemptions.
+func (o *ShopOrder) Purchase() (b PurchasedOrder, err error) {
+	var sale *render.StoredOrder
+	var taken, discounts int64
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		s, err := SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		if err != nil {
+			return b, err
+		}
+		if s == nil {
+			continue
+		}
+		off, ofCards, err := on.deduction(s)
+		if err != nil {
+			return b, err
+		}
+		if on.EndedAt != (domain.Moment{}) || !s.HasOrder || len(s.Children) == 0 {
+			continue
+		}
+		taken, discounts = taken+off, discounts+off-ofCards
+		b.Deductions = append(b.Deductions, taken)
+		if sale == nil || CompareSales(&OrderRequest{StoredOrder: s}, &OrderRequest{StoredOrder: sale}) >= 0 {
+			sale, b.on = s, on
+		}
+	}
+	if sale == nil {
+		if n := len(o.Redemptions); n > 0 {
+			b.on = &o.Redemptions[n-1]
+		}
+		return b, nil
+	}
+	b.Order = wire.Order{Items: sale.PurchasedLines(), Amount: wire.Some(sale.Order.Amount)}
+	b.GrossAmount, b.Deductions = sale.Order.Amount, append(b.Deductions, discounts)
+	cost, err := ReturnedCost(o) // including returns that refunded no code
+	if b.returned = cost > 0; b.returned && err == nil {
+		err = o.SubtractReturned(&b.Order, cost)
+	}
+	return b, err
+}
+
+// deduction returns a redemption's remaining deduction, excluding free items it added, and the part
+// paid by cards.
+func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err error) {
+	ended, over := 0, domain.Moment{}
+	for k := range s.Children {
+		var rec shard.Record
+		red := &s.Children[k]
+		if _, err := domain.NewestRollback(r.Group, red, &rec); err != nil {
+			return 0, 0, err
+		}
+		if rec.Flags&shard.RecordEnd != 0 {
+			_, replaced := rec.Replaced()
+			r.Replaced = r.Replaced || replaced
+			ended, over = ended+1, domain.Latest(over, domain.MomentOf(&rec))
+			continue
+		}
+		one := red.Applied + red.Money() - rec.Applied
+		for _, u := range s.Steps[k].Units {
+			one -= u.Cost
+		}
+		if off += max(one, 0); !red.IsDiscount() {
+			ofCards += max(one, 0)
+		}
+	}
+	if r.read = true; ended == len(s.Children) && ended > 0 || r.Replaced {
+		r.EndedAt = over
+	}
+	return off, ofCards, nil
+}
+
+// isBalanceDue reports whether amount is a balance due that an earlier response returned.
+func (b *PurchasedOrder) isBalanceDue(amount, of int64) bool {
+	return slices.ContainsFunc(b.Deductions, func(off int64) bool { return amount == max(of-off, 0) })
+}
+
+// Intended returns the full order that a request refers to, or nil to use the request as is. isLess
+// reports a lower amount that is not a balance due.
+func (b *PurchasedOrder) Intended(requested *wire.Order) (as *wire.Order, isLess bool) {
+	same := len(requested.Items) == 0 || len(b.Order.Items) == 0 || areSameItems(requested.Items, b.Order.Items)
+	amount, priced := OrderAmount(requested), requested.Amount.Set || len(requested.Items) > 0 && !LacksPrice(requested.Items)
+	beside := !requested.Amount.Set && amount == OrderAmount(&wire.Order{Items: b.Order.Items})
+	now := b.Order.Amount.Value
+	own := *requested
+	switch {
+	case priced && amount == now && len(requested.Items) > 0:
+		return nil, false
+	case same && (!priced || amount == now || amount == b.GrossAmount || beside || b.isBalanceDue(amount, now)):
+		if own.Amount = b.Order.Amount; len(b.Order.Items) > 0 {
+			own.Items = b.Order.Items
+		}
+	case !priced:
+		return nil, false
+	case amount < now || b.returned:
+		return nil, true
+	case len(requested.Items) == 0:
+		own.Items = b.Order.Items
+	default:
+		return nil, false
+	}
+	return &own, false
+}
+
+// areSameItems compares products and quantities, ignoring prices.
+func areSameItems(a, b []wire.OrderItem) bool {
+	return slices.EqualFunc(a, b, func(a, b wire.OrderItem) bool {
+		one, other := domain.ToItem(&a), domain.ToItem(&b)
+		return one.IsSame(&other) && one.Quantity == other.Quantity
+	})
+}
+
+func LacksPrice(items []wire.OrderItem) bool {
+	return slices.ContainsFunc(items, func(line wire.OrderItem) bool {
+		it := domain.ToItem(&line)
+		return !it.HasAmount && !it.HasPrice && it.Quantity > 0
+	})
+}
+
+const OrderTotalDropped = "The order total has dropped since an earlier redemption. First recalculate its " +
+	"codes with POST /v1/orders/{id}/changes, or send either the full total or the exact balance due"
+
+// WithReturned drops the lines and amount of a write that merely reflects a return, so that
+// returned items are not subtracted twice.
+func (o *ShopOrder) WithReturned(req *wire.OrderPut) (*wire.OrderPut, error) {
+	if len(req.Items) == 0 && !req.Amount.Set {
+		return req, nil
+	}
+	b, err := o.Purchase()
+	if err != nil || !b.returned {
+		return req, err
+	}
+	same := len(req.Items) == 0 || areSameItems(req.Items, b.Order.Items)
+	if !same || req.Amount.Or(b.Order.Amount.Value) != b.Order.Amount.Value {
+		return req, nil
+	}
+	own := wire.OrderPut{Order: req.Order, Customer: req.Customer, Copied: req.Copied, Past: req.Past}
+	own.Items, own.Amount = nil, wire.Opt[int64]{}
+	return &own, nil
+}
+
+// WithFullAmount restores the full amount of a write that sends the amount paid.
+func (o *ShopOrder) WithFullAmount(req *wire.OrderPut) (*wire.OrderPut, error) {
+	if !req.Amount.Set || len(o.Redemptions) == 0 {
+		return req, nil
+	}
+	b, err := o.Purchase()
+	if err != nil || !b.Order.Amount.Set {
+		return req, err
+	}
+	whole, lines := b.GrossAmount, b.Order.Items
+	if o.Sale != nil {
+		if lines, whole, err = o.StoredLines(); err != nil {
+			return req, err
+		}
+	}
+	amount := req.Amount.Value
+	if amount >= whole || !b.isBalanceDue(amount, whole-(b.GrossAmount-b.Order.Amount.Value)) ||
+		len(req.Items) > 0 && (!areSameItems(req.Items, lines) || amount == OrderAmount(&wire.Order{Items: req.Items})) {
+		return req, nil
+	}
+	own := *req
+	own.Amount = wire.Some(whole)
+	return &own, nil
+}
+
+// IsPlacedAgain reports whether all earlier redemptions on the order were rolled back before rec.
+func (o *ShopOrder) IsPlacedAgain(rec *shard.Record) bool {
+	at := domain.MomentOf(rec)
+	for i := range o.Redemptions {
+		r := &o.Redemptions[i]
+		if domain.MomentOf(&r.Rec).Compare(at) < 0 && (r.EndedAt == domain.Moment{} || r.EndedAt.Compare(at) > 0) {
+			return false
+		}
+	}
+	return true
+}
+
+// AsRedeemed returns the order without its stored version if that is unpaid and a later redemption
+// has a different amount.
+func (o *ShopOrder) AsRedeemed() *ShopOrder {
+	if o.Sale == nil || o.Sale.Counted().Settled || len(o.Redemptions) == 0 {
+		return o
+	}
+	newest := &o.Redemptions[len(o.Redemptions)-1].Rec
+	if newest.Order == o.Sale.Order || domain.MomentOf(newest).Compare(domain.MomentOf(o.Sale)) < 0 {
+		return o
+	}
+	return &ShopOrder{Name: o.Name, ID: o.ID, Redemptions: o.Redemptions}
+}
+
+// Customer returns the order record's customer, or else the first redeemer.
+func (o *ShopOrder) Customer() coupon.ID {
+	if o.Sale != nil && o.Sale.Customer != (coupon.ID{}) {
+		return o.Sale.Customer
+	}
+	for i := range o.Redemptions {
+		if id := o.Redemptions[i].Rec.Customer; id != (coupon.ID{}) {
+			return id
+		}
+	}
+	return coupon.ID{}
+}

@@ -1,0 +1,361 @@
+package orderstate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An order consists of the shop's latest write (shard.KindSale) and its redemptions; either may be
+// missing. The views index them by the order's name, which is its source ID if it has one.
+
+// ShopOrder holds an order's journal records.
+type ShopOrder struct {
+	Name        []byte
+	ID          coupon.ID     // of its first record
+	Sale        *shard.Record // the latest write, or nil
+	Redemptions []RedeemedOn
+	Sales       []*shard.Record // cached by salesOf
+	Newer       *wire.Order     // see readNewerCart
+}
+
+// RedeemedOn is a single or stacked redemption on an order. RedeemedOnOrder fills in its status.
+type RedeemedOn struct {
+	Group *core.ShardGroup
+	Rec   shard.Record
+	// EndedAt is when it was fully rolled back or replaced; zero while active.
+	EndedAt domain.Moment
+	// Reversed is set if any part was rolled back.
+	Reversed bool
+	// Replaced is set if an order change superseded it.
+	Replaced bool
+	read     bool          // the status is filled in
+	Until    domain.Moment // time of the status; zero for the present
+	paid     int64         // by gift cards and points, net of rollbacks
+}
+
+// HasOrder reports to team members whether a source ID has an order. It only logs errors, because
+// its callers work without the views.
+func (svc *Service) HasOrder(c *core.Call, number string) bool {
+	if c.Caller.Staff == 0 || number == "" {
+		return false
+	}
+	found, err := svc.domain.Views.Order(c.Caller.Project, []byte(number))
+	if err != nil {
+		svc.core.WarnThrottled("has_order", "failed to read orders; omitting them from a list", "error", err)
+		return false
+	}
+	return found.Sale != (views.Ref{}) || len(found.Redemptions) > 0
+}
+
+// FindOrder reads an order by ID or source ID, including all acknowledged writes. A missing order
+// has a zero ID.
+func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
+	o := &ShopOrder{Name: []byte(ref)}
+	var begun RedeemedOn
+	if id, ok := svc.core.Secret.ParseID(coupon.PrefixOrder, ref); ok {
+		begun.Group = svc.core.ShardOf(id.Slot)
+		switch ok, err := domain.Event(begun.Group, id, &begun.Rec); {
+		case err != nil:
+			return nil, domain.HistoryError(c, err)
+		case !ok || begun.Rec.Project != p.Ordinal || begun.Rec.OrderID() != id:
+			return &ShopOrder{}, nil
+		}
+		o.Name = begun.Rec.OrderName()
+	}
+	if err := svc.customers.AwaitViews(ctx); err != nil {
+		return nil, domain.ViewError(c, err)
+	}
+	return o, svc.ReadRecords(c, p, o, &begun)
+}
+
+// ReadRecords loads an order's records, redemptions oldest first. begun is a record that is already
+// known.
+func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, begun *RedeemedOn) error {
+	found, err := svc.domain.Views.Order(p.Ordinal, o.Name)
+	if err != nil {
+		return domain.ViewError(c, err)
+	}
+	if found.Sale != (views.Ref{}) {
+		o.Sale = new(shard.Record)
+		if ok, err := domain.Record(svc.core.Shards[found.Sale.Shard], found.Sale.Seq, o.Sale); !ok {
+			return domain.HistoryError(c, err)
+		}
+		o.ID = o.Sale.OrderID()
+	}
+	seen := map[coupon.ID]bool{}
+	if k := begun.Rec.Kind; k == shard.KindRedeem || k == shard.KindOrder {
+		o.Redemptions, seen[begun.Rec.ID] = append(o.Redemptions, *begun), true
+	} else if o.Sale != nil && !o.saleHasSourceID() {
+		if err := svc.addFirstRedemption(o, seen); err != nil {
+			return core.AsWire(c, err)
+		}
+	}
+	for _, ref := range found.Redemptions {
+		if err := svc.addRedeemed(o, ref, seen); err != nil {
+			return core.AsWire(c, err)
+		}
+	}
+	slices.SortStableFunc(o.Redemptions, func(a, b RedeemedOn) int { return domain.MomentOf(&a.Rec).Compare(domain.MomentOf(&b.Rec)) })
+	if o.ID == (coupon.ID{}) && len(o.Redemptions) > 0 {
+		o.ID = o.Redemptions[0].Rec.ID
+	}
+	return domain.WireError(c, errors.Join(o.SettleCurrency(p), svc.readNewerCart(p, o)))
+}
+
+func (o *ShopOrder) saleHasSourceID() bool {
+	return shard.HasField(o.Sale.Details, shard.TagOrderSource)
+}
+
+// addFirstRedemption adds the redemption, if any, that created an order without a source ID.
+func (svc *Service) addFirstRedemption(o *ShopOrder, seen map[coupon.ID]bool) error {
+	r := RedeemedOn{Group: svc.core.ShardOf(o.ID.Slot)}
+	ok, err := domain.Event(r.Group, o.ID, &r.Rec)
+	if !ok {
+		return errors.Join(node.ErrHistory, err)
+	}
+	if r.Rec.Kind != shard.KindSale {
+		o.Redemptions, seen[r.Rec.ID] = append(o.Redemptions, r), true
+	}
+	return nil
+}
+
+// addRedeemed adds a redemption, or its parent, once.
+func (svc *Service) addRedeemed(o *ShopOrder, ref views.Ref, seen map[coupon.ID]bool) error {
+	r := RedeemedOn{Group: svc.core.Shards[ref.Shard]}
+	if ok, err := domain.Record(r.Group, ref.Seq, &r.Rec); !ok {
+		return errors.Join(node.ErrHistory, err)
+	}
+	if id := r.Rec.OrderID(); id != r.Rec.ID && !seen[id] {
+		if ok, err := domain.Event(r.Group, id, &r.Rec); !ok {
+			return errors.Join(node.ErrHistory, err)
+		}
+	}
+	if id := r.Rec.OrderID(); !seen[id] {
+		o.Redemptions, seen[id] = append(o.Redemptions, r), true
+	}
+	return nil
+}
+
+// RenderOrder renders an order with its deductions, net of rollbacks.
+func (svc *Service) RenderOrder(o *ShopOrder) (*wire.OrderCalculated, error) {
+	out := &wire.OrderCalculated{Metadata: domain.MetadataOr(nil), Object: "order"}
+	var off int64
+	active := false
+	for i := range o.Redemptions {
+		r := &o.Redemptions[i]
+		listed, left, err := svc.RedeemedOnOrder(r)
+		if err != nil {
+			return nil, err
+		}
+		off += left
+		active = active || r.EndedAt == domain.Moment{}
+		if r.Replaced {
+			continue // its replacement is listed
+		}
+		if out.Redemptions == nil {
+			out.Redemptions = map[string]wire.OrderRedemption{}
+		}
+		out.Redemptions[listed.RelatedObjectID] = listed
+	}
+	if err := o.renderAmounts(out, off, active); err != nil {
+		return nil, err
+	}
+	returned, err := ReturnedCost(o)
+	if err != nil {
+		return nil, err
+	}
+	if returned > 0 {
+		beside, charged, err := o.UnlistedReturns(out.Items)
+		if err != nil {
+			return nil, err
+		}
+		out.ReturnedAmount = wire.Some(returned - beside - OrderAmount(&wire.Order{Items: charged}))
+		if err := renderReturnedUnits(o, out.Items); err != nil {
+			return nil, err
+		}
+	}
+	return out, svc.renderOrderIdentity(o, out)
+}
+
+// renderAmounts fills in lines and amounts. off is the net deduction of all discounts and cards.
+func (o *ShopOrder) renderAmounts(out *wire.OrderCalculated, off int64, active bool) error {
+	redemptions := out.Redemptions
+	if o.Sale == nil {
+		b, err := o.Purchase()
+		if err != nil {
+			return err
+		}
+		order, _, err := render.OrderFor(nil, b.on.Group, &b.on.Rec)
+		if err != nil {
+			return err
+		}
+		if order == nil {
+			return fmt.Errorf("a redemption without an order: %w", node.ErrHistory)
+		}
+		*out = *order
+		if err := o.renderAddedUnits(out, b.on); err != nil {
+			return err
+		}
+	} else {
+		head, _ := render.OrderHead(nil, o.Sale)
+		*out = head
+		items, amount, err := o.StoredLines()
+		if err != nil {
+			return err
+		}
+		var res promo.Result
+		plain := *o.Sale
+		plain.Order, plain.Discount, plain.Applied, plain.Lines = amount, 0, 0, nil
+		render.DiscountLines(&plain, items, &res)
+		for i := range items {
+			out.Items = append(out.Items, wire.OrderItemCalculated{})
+			render.FillItem(&out.Items[len(out.Items)-1], &items[i], &res.Lines[i])
+		}
+		out.Amount, out.InitialAmount = amount, wire.Some(amount)
+		if len(o.Redemptions) == 0 {
+			off = o.Sale.Discount
+		}
+	}
+	out.Redemptions = redemptions
+	if o.Sale == nil && len(o.Redemptions) == 1 && off == out.TotalDiscountAmount {
+		return nil // unchanged since its only redemption
+	}
+	if o.Sale == nil {
+		undiscount(out, !active)
+	}
+	if as, err := o.renderLineShares(out, off); as || err != nil {
+		return err
+	}
+	beside, err := o.unlistedDiscount(out.Items)
+	if err != nil {
+		return err
+	}
+	beyond := max(off-beside-out.Amount, 0) // cards pay last and absorb the excess
+	off = min(off-beside, out.Amount)
+	out.DiscountAmount, out.AppliedDiscountAmount = wire.Some(off), wire.Some(off)
+	out.ItemsDiscountAmount, out.ItemsAppliedDiscountAmount = wire.Opt[int64]{}, wire.Opt[int64]{}
+	out.TotalDiscountAmount, out.TotalAppliedDiscountAmount, out.TotalAmount = off, off, out.Amount-off
+	paid := int64(0)
+	for i := range o.Redemptions {
+		paid += o.Redemptions[i].paid
+	}
+	out.AppliedPaymentAmount = render.OptionalPayment(min(max(paid-beyond, 0), off))
+	return nil
+}
+
+// undiscount clears per-line discounts, so that they can be shown as an order total. If no
+// redemption is active, it removes free units too.
+func undiscount(out *wire.OrderCalculated, noneActive bool) {
+	absent, lines := wire.Opt[int64]{}, out.Items[:0]
+	for _, l := range out.Items {
+		if noneActive && l.InitialQuantity.Set {
+			l.Quantity, l.Amount = l.InitialQuantity, l.InitialAmount
+		}
+		l.DiscountQuantity, l.DiscountAmount, l.AppliedPaymentAmount = absent, absent, absent
+		// otherwise they identify added units in a copy
+		if l.InitialQuantity.Or(l.Quantity.Value) >= l.Quantity.Value {
+			l.InitialQuantity, l.InitialAmount = absent, absent
+		}
+		l.AppliedDiscountAmount, l.TotalAppliedDiscountAmount, l.SubtotalAmount = wire.Some[int64](0), wire.Some[int64](0), l.Amount
+		if !noneActive || l.Quantity.Value != 0 {
+			lines = append(lines, l)
+		}
+	}
+	if out.Items = lines; noneActive {
+		out.Amount = out.InitialAmount.Or(out.Amount)
+	}
+}
+
+func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated) error {
+	out.ID = svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
+	var begun shard.Record
+	if ok, err := domain.Event(svc.core.ShardOf(o.ID.Slot), o.ID, &begun); !ok {
+		return errors.Join(node.ErrHistory, err)
+	}
+	// a change's record does not carry the import mark
+	out.CreatedAt, out.Past = wire.Time(domain.HappenedAt(&begun)), o.IsPast()
+	customer := coupon.ID{}
+	for i := range o.Redemptions {
+		if customer == (coupon.ID{}) {
+			customer = o.Redemptions[i].Rec.Customer
+		}
+	}
+	if o.Sale != nil {
+		if o.Sale.Customer != (coupon.ID{}) {
+			customer = o.Sale.Customer
+		}
+		if o.Sale.ID != begun.ID {
+			out.UpdatedAt = wire.Time(o.Sale.Stamp)
+		}
+	}
+	if customer != (coupon.ID{}) {
+		svc.render.SetOrderCustomer(out, svc.core.ShardOf(customer.Slot).State.Lead(customer))
+	}
+	return nil
+}
+
+// RedeemedOnOrder updates r's status and returns its list entry and net deduction.
+func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, left int64, err error) {
+	out = wire.OrderRedemption{Date: wire.Time(domain.HappenedAt(&r.Rec)), RelatedObjectType: "redemption", RelatedObjectID: svc.domain.PublicID(&r.Rec)}
+	codes := []coupon.ID{r.Rec.ID}
+	if r.Rec.Kind == shard.KindOrder {
+		codes = shard.Children(nil, &r.Rec)
+	}
+	r.read, r.paid = true, 0
+	back, ended, over := shard.Record{}, 0, domain.Moment{}
+	for _, id := range codes {
+		var one shard.Record
+		if ok, err := domain.Event(r.Group, id, &one); !ok {
+			return out, 0, errors.Join(node.ErrHistory, err)
+		}
+		took := one.Applied + one.Money()
+		returned, err := domain.NewestRollback(r.Group, &one, &back)
+		if returned && r.Until.IsBefore(&back) {
+			returned, err = svc.domain.RollbackAsOf(&one, r.Until, &back)
+		}
+		if err != nil {
+			return out, 0, err
+		}
+		r.Reversed = r.Reversed || returned
+		if returned {
+			took -= min(took, back.Applied)
+			if back.Flags&shard.RecordEnd != 0 {
+				_, replaced := back.Replaced()
+				r.Replaced = r.Replaced || replaced
+				took = 0
+				out.RollbackDate = wire.Time(back.Stamp)
+				ended, over = ended+1, domain.Latest(over, domain.MomentOf(&back))
+			}
+		}
+		if left += took; one.Flags&shard.RecordIsGift != 0 {
+			r.paid += took
+		}
+		if r.Rec.Kind != shard.KindOrder {
+			if out.RollbackDate != 0 {
+				out.RollbackID = svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID)
+			}
+			continue
+		}
+		out.Stacked = append(out.Stacked, svc.domain.RedemptionID(id))
+		if returned && back.Flags&shard.RecordEnd != 0 {
+			out.RollbackStacked = append(out.RollbackStacked, svc.core.Secret.FormatID(coupon.PrefixRollback, back.ID))
+		}
+	}
+	if ended == len(codes) || r.Replaced {
+		r.EndedAt = over
+	}
+	return out, left, nil
+}

@@ -1,0 +1,106 @@
+package orderstate
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// CompareSales prefers an order with lines, then the larger amount, since a request may send only
+// the balance due. slices.MaxFunc takes the first of equals.
+func CompareSales(a, b *OrderRequest) int {
+	if some, others := len(a.Order.Items) > 0, len(b.Order.Items) > 0; some != others {
+		if some {
+			return 1
+		}
+		return -1
+	}
+	return int(min(max(a.Order.Amount-b.Order.Amount, -1), 1))
+}
+
+// JoinSales applies the redemptions to base's order, each with its amount at payment time.
+func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidUse) (*render.StoredOrder, error) {
+	out := &render.StoredOrder{Parent: base.Parent, OrderSteps: base.OrderSteps, IsJoined: true}
+	sales, of, at := []*render.StoredOrder{base}, make([]*render.StoredOrder, len(with)), make([]int, len(with))
+	for i, use := range with {
+		k := slices.IndexFunc(sales, func(s *render.StoredOrder) bool { return s.IndexOf(use.ID) >= 0 })
+		if k < 0 {
+			one, err := SaleOf(g, use.ID, base.Parent.Project)
+			if err != nil || one == nil || one.IndexOf(use.ID) < 0 {
+				return nil, errors.Join(node.ErrHistory, err)
+			}
+			k, sales = len(sales), append(sales, one)
+		}
+		of[i], at[i] = sales[k], sales[k].IndexOf(use.ID)
+		out.Order.Amount = max(out.Order.Amount, of[i].Order.Amount)
+	}
+	out.Order.Items = slices.Clone(out.Order.Items)
+	for i := range with { // restore shipping and fee roles
+		if step := &of[i].Steps[at[i]]; step.Discount != nil && AreSameLines(of[i].Order.Items, base.Order.Items) {
+			promo.SetRoles(out.Order.Items, step.Discount.Roles)
+		}
+	}
+	var again promo.Stack
+	if again.Start(&out.Order) != coupon.OK {
+		return nil, render.ErrSteps
+	}
+	added := map[*render.StoredOrder][]int{} // positions of each request's added lines
+	for i, use := range with {
+		red, step := &of[i].Children[at[i]], &of[i].Steps[at[i]]
+		// A later request's card paid the discounted lines, which its record does not have.
+		if use.Amount < render.DeductionOf(red) || step.Discount == nil && of[i] != of[0] {
+			again.Repeat(&promo.Step{Discount: step.Discount, Order: use.Amount}, false)
+		} else {
+			same := of[i] == base || AreSameLines(of[i].Order.Items, base.Order.Items)
+			moved, fits := step.Moved(len(of[i].Order.Items), len(again.Result().Lines), added[of[i]], same)
+			if fits {
+				added[of[i]], step = moved.Added, &moved.Step
+			}
+			again.Repeat(step, fits)
+		}
+		out.Children = append(out.Children, *red)
+	}
+	out.Steps, out.Paid, out.Pays = again.Steps(), with, render.PaymentsOf(out.Children)
+	return out, nil
+}
+
+func AddsNothing(s *promo.Step) bool {
+	return !slices.ContainsFunc(s.Units, func(u promo.StepUnits) bool { return u.Added != 0 })
+}
+
+// returnedWith decodes AppendJoined. nil means the parent's own redemptions.
+func returnedWith(rec *shard.Record) (with []render.PaidUse, err error) {
+	ids, took := shard.DetailOf(rec.Details, shard.TagWhole), shard.DetailOf(rec.Details, shard.TagWholeTook)
+	for len(ids) > 0 {
+		slot, n := binary.Uvarint(ids)
+		seq, m := binary.Uvarint(ids[max(n, 0):])
+		all, k := binary.Uvarint(took)
+		if n <= 0 || m <= 0 || k <= 0 || slot >= coupon.Slots {
+			return nil, fmt.Errorf("the redemptions of a return: %w", node.ErrHistory)
+		}
+		with = append(with, render.PaidUse{ID: coupon.ID{Slot: uint16(slot), Seq: seq}, Amount: int64(all)})
+		ids, took = ids[n+m:], took[k:]
+	}
+	return with, nil
+}
+
+// SaleOfReturn reconstructs the order that a return was computed from.
+func SaleOfReturn(g *core.ShardGroup, rec *shard.Record) (*render.StoredOrder, error) {
+	s, err := SaleOf(g, rec.Ref, rec.Project)
+	if err != nil || s == nil {
+		return nil, err
+	}
+	with, err := returnedWith(rec)
+	if err != nil || with == nil {
+		return s, err
+	}
+	return JoinSales(g, s, with)
+}

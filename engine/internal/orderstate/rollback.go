@@ -1,0 +1,45 @@
+package orderstate
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// AttachArchived attaches an archived redemption and its newest rollback to q. An ID that is missing from
+// the archive gets a record without a project, which the shard treats as not found.
+func AttachArchived(g *core.ShardGroup, q *shard.Rollback) error {
+	q.Archived, q.Back = nil, nil
+	if !g.State.IsArchived(q.Redemption) {
+		return nil
+	}
+	var red, back shard.Record
+	ok, err := domain.ArchivedEvent(g, q.Redemption, &red)
+	if err != nil {
+		return err
+	}
+	if !ok || red.Kind != shard.KindRedeem {
+		q.Archived = shard.AppendArchived(nil, &shard.Record{Kind: shard.KindRedeem, ID: q.Redemption})
+		return nil
+	}
+	q.Archived = shard.AppendArchived(nil, &red)
+	if ok, err = domain.NewestRollback(g, &red, &back); ok {
+		q.Back = shard.AppendArchived(nil, &back)
+	}
+	return err
+}
+
+// RollbackUntil returns the end of a redemption's rollback window. The shard compares it with
+// replicated time after checking for a receipt (P3, P9).
+func (svc *Service) RollbackUntil(c *core.Call, g *core.ShardGroup, red coupon.ID) (int64, error) {
+	window := domain.ProjectOf(c, svc.core.Catalog.View()).RollbackWindow
+	var rec shard.Record
+	if window == 0 || core.CallerState(&c.Caller).Reconciled != nil {
+		return shard.AlwaysUntil, nil
+	}
+	if ok, err := domain.Event(g, red, &rec); !ok {
+		return shard.AlwaysUntil, err
+	}
+	return domain.HappenedAt(&rec) + window, nil
+}

@@ -1,0 +1,204 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/internal/tracing"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// errReload reports that an attempt's input is stale. It never reaches a client.
+var errReload = errors.New("the loaded state is stale")
+
+// Action is the conclusion of an attempt.
+type Action int
+
+const (
+	ActionCommit  Action = iota // propose a command
+	actionDecline               // the request is declined
+	actionReplay                // repeat the response to an earlier request
+	actionReport                // the evaluation is the result
+)
+
+// operation loads and evaluates one kind of request.
+type operation interface {
+	Attempt(context.Context) (Action, error)
+	Command() ([]byte, error)
+}
+
+// Checkout holds the state that operations share. Instances are pooled; only the loader's buffers
+// survive a reset.
+type Checkout struct {
+	loader
+	Evaluation *Evaluation // of the last attempt; nil before it, and while an asynchronous commit waits
+	blamed     *Part       // the code that a decline refers to
+
+	sharesOrder bool             // see shareOrder
+	storedLines []wire.OrderItem // the order lines in the last command
+	proposed    time.Time        // start of the last commit
+	committing  time.Duration    // total of all commits
+}
+
+func (svc *Service) NewCheckout(c *core.Call, req *wire.RedeemRequest) *Checkout {
+	co := fromPool[Checkout](&svc.checkouts)
+	co.init(svc, c, req)
+	return co
+}
+
+// Release returns co to its pool.
+func (co *Checkout) Release() {
+	e := co.Service
+	co.reset()
+	e.checkouts.Put(co)
+}
+
+func (co *Checkout) reset() {
+	co.setEvaluation(nil)
+	buf := co.buf
+	buf.reset()
+	*co = Checkout{}
+	co.buf = buf
+}
+
+// setEvaluation replaces the current evaluation and releases the previous one.
+func (co *Checkout) setEvaluation(ev *Evaluation) {
+	if co.Evaluation != nil {
+		co.Evaluation.Release()
+	}
+	co.Evaluation, co.blamed = ev, nil
+}
+
+// run repeats op until it has a result. A decline is a reply with an outcome other than OK.
+func (co *Checkout) run(ctx context.Context, op operation) (shard.Reply, error) {
+	for range domain.AttemptsMax {
+		if reply, done, err := co.decide(ctx, op); done {
+			return reply, err
+		}
+		reply, err := co.propose(ctx, op)
+		if err != nil {
+			return reply, err
+		}
+		if done, err := co.settle(ctx, &reply); done {
+			return reply, err
+		}
+	}
+	return shard.Reply{}, co.errContended()
+}
+
+// decide repeats attempts until one is conclusive. If done is false, op must be committed.
+func (co *Checkout) decide(ctx context.Context, op operation) (reply shard.Reply, done bool, err error) {
+	ctx, span := tracing.Start(ctx, tracing.Evaluate)
+	defer tracing.End(span, nil) // a declined code is not a failure
+	for range domain.AttemptsMax {
+		switch action, err := op.Attempt(ctx); {
+		case err == errReload:
+		case err != nil:
+			return reply, true, err
+		case action == actionReplay:
+			if reply, done, err := co.replay(co.receipt); done {
+				return reply, true, err
+			}
+		case action == actionDecline:
+			check, _ := co.Evaluation.Declined()
+			return shard.Reply{Outcome: check.Outcome}, true, nil
+		default:
+			return reply, action == actionReport, nil
+		}
+	}
+	return reply, true, co.errContended()
+}
+
+func (co *Checkout) errContended() error {
+	return core.Fail(co.Call, wire.KeyUnavailable, "The code was modified concurrently; try again")
+}
+
+// evaluateInput evaluates what was loaded. The customer's order history is loaded only after a
+// rule has asked for it.
+func (co *Checkout) evaluateInput(ctx context.Context) error {
+	if err := co.loadPooledPoints(ctx); err != nil {
+		return err
+	}
+	co.setEvaluation(evaluate(&co.Input))
+	return co.checkHistory()
+}
+
+// conclude maps the evaluation to an action. A result that bypasses the log must come from a single
+// state that is at least as recent as the request (P1).
+func (co *Checkout) conclude(ctx context.Context) (Action, error) {
+	if err := co.takeOver(ctx); err != nil {
+		return 0, err
+	}
+	action := ActionCommit
+	switch check, _ := co.Evaluation.Declined(); {
+	case check != nil:
+		action = actionDecline
+	case co.readOnly, co.quote && !slices.ContainsFunc(co.Evaluation.chosen, (*Part).needsCommit):
+		action = actionReport
+	case !co.Evaluation.anyOmitted():
+		return ActionCommit, nil
+	}
+	if co.needsClockTick() {
+		return 0, cmp.Or(co.tick(ctx), errReload)
+	}
+	if err := co.confirm(ctx); err != nil {
+		return 0, err
+	}
+	if !co.consistent {
+		return 0, errReload
+	}
+	return action, nil
+}
+
+// declineError converts a declined reply to an error. It passes err through.
+func (co *Checkout) declineError(reply *shard.Reply, err error) error {
+	if err != nil || reply.Outcome == coupon.OK {
+		return err
+	}
+	_, co.blamed = co.Evaluation.Declined()
+	return co.Evaluation.DeclineError()
+}
+
+// blamedPart returns the code that an error refers to, or nil if no code was resolved.
+func (co *Checkout) blamedPart() *Part {
+	if co.blamed != nil || len(co.Codes) == 0 {
+		return co.blamed
+	}
+	return &Part{Redeemable: co.Codes[0]}
+}
+
+// needsClockTick reports whether a decline depends on a deadline that the local clock has passed
+// but replicated time has not. The caller must advance replicated time to make it final (P9).
+func (co *Checkout) needsClockTick() bool {
+	if co.req.Now != 0 {
+		return false
+	}
+	for i := range co.Evaluation.Parts {
+		p := &co.Evaluation.Parts[i]
+		opened := (p.check.Outcome == coupon.VoucherNotActiveNow || p.check.Outcome == p.violation.outcome) && p.Look.Now < p.from
+		ended := p.check.Outcome == coupon.PointsExceeded && p.Look.View.EndedByClock
+		if p.check.Refuses && (opened || ended || co.expiredLocally(&p.check, p.Look.Now)) {
+			return true
+		}
+	}
+	return co.Evaluation.sessionLimit != nil && co.expiredLocally(co.Evaluation.sessionLimit, co.Evaluation.Parts[0].Look.Now)
+}
+
+// expiredLocally is needsClockTick for an expired code or reservation.
+func (co *Checkout) expiredLocally(c *shard.Check, replicated int64) bool {
+	switch c.Outcome {
+	case coupon.VoucherExpired:
+		return replicated < c.Wanted
+	case coupon.LockedBySession:
+		end := co.Group.State.NextExpiry()
+		return replicated < end && end <= co.Now
+	}
+	return false
+}

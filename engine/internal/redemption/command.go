@@ -1,0 +1,139 @@
+package redemption
+
+import (
+	"fmt"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Command encodes the evaluation as a shard command. The log owns the slice until the commit ends.
+func (co *Checkout) Command() ([]byte, error) {
+	q, err := co.commandBody()
+	if err != nil {
+		return nil, err
+	}
+	h := co.commandHeader(q)
+	if co.req.Past {
+		h.Kind = shard.KindPast
+		return co.setCommand(shard.AppendOrder(shard.AppendHeader(co.buf.command[:0], &h), q))
+	}
+	return co.setCommand(shard.AppendUse(co.buf.command[:0], &h, q))
+}
+
+// setCommand keeps the buffer of cmd for reuse, and checks that cmd fits in a log entry.
+func (co *Checkout) setCommand(cmd []byte) ([]byte, error) {
+	co.buf.command = cmd
+	if n := len(cmd); n > domain.CommandBytesMax {
+		return nil, core.Fail(co.Call, wire.KeyPayloadTooLarge, fmt.Sprintf("The vouchers and their per-item discounts take %d KiB; the limit is %d. Use fewer vouchers or items", n>>10, domain.CommandBytesMax>>10))
+	}
+	return cmd, nil
+}
+
+// commandHeader lists the preconditions of the evaluation, which the shard verifies.
+func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
+	id := co.id
+	if co.session.reserves() {
+		id = core.Identity{} // reservations are idempotent by themselves
+	}
+	h := co.Service.core.Header(co.Call, shard.KindOrder, co.anchor.slot, id, co.View.Index())
+	h.Seen, h.At = co.journalPos, co.location
+	h.Flags |= co.historyFlag()
+	co.markReconciled(&h)
+	if co.Evaluation.Cart.IsForeign() {
+		h.Flags |= shard.FlagForeign
+	}
+	if co.paid.stack.checked {
+		h.Flags |= shard.FlagPaid
+	}
+	if co.paid.checked || co.priorOrder.checked || co.spendsOnce() {
+		h.Flags |= shard.FlagPaid
+		if h.Flags&shard.FlagDerived == 0 && co.hasGiftCard() { // indexes the payment for checkUnindexedPayment
+			h.Flags |= shard.FlagOrder
+		}
+	}
+	for _, p := range co.Evaluation.chosen {
+		if p.use.Keeps {
+			continue
+		}
+		if p.use.GiftAsked > p.use.GiftMax {
+			h.Flags |= shard.FlagNeeds
+		}
+		h.ValidFrom, h.ValidUntil = max(h.ValidFrom, p.from), min(h.ValidUntil, p.until)
+		for _, l := range p.limits {
+			if p.isReserved(l) {
+				q.Kept = true
+				continue
+			}
+			h.ValidFrom, h.ValidUntil = max(h.ValidFrom, l.Within.From), min(h.ValidUntil, l.Within.Until)
+		}
+	}
+	return h
+}
+
+// commandBody returns the body of the command, in the evaluation's memory.
+func (co *Checkout) commandBody() (*shard.Order, error) {
+	q, err := co.Evaluation.proposal()
+	if err != nil {
+		return nil, err
+	}
+	q.Anchor, q.Name, q.Shared = co.anchor.ordinal(), co.anchor.name, co.sharesOrder
+	co.Evaluation.encryptMetadata(q)
+	co.storedLines = co.Evaluation.storedLines
+	return q, nil
+}
+
+// proposal builds the command body. A single code yields one record with the request details.
+// Stacked codes yield one record each, and the parent holds the details.
+func (ev *Evaluation) proposal() (*shard.Order, error) {
+	q := &ev.body
+	*q = shard.Order{Project: ev.Project.Ordinal, Customer: ev.Customer.ID, NewCustomer: ev.Customer.Create, Session: ev.session.name, Parts: q.Parts[:0]}
+	if ev.session.reserves() {
+		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.sessionTTL(), uint32(ev.session.maxOpen), ev.session.paying
+	}
+	result, err := ev.ownResult()
+	if err != nil {
+		return nil, err
+	}
+	if result.HasOrder {
+		q.Amount, q.Currency = result.InitialAmount, ev.Cart.Currency.Numeric()
+	}
+	if !ev.isStacked() {
+		p := ev.chosen[0]
+		q.Amount = result.Amount
+		if !p.Look.View.IsGift || p.paysWithPoints() {
+			p.use.Lines = ev.lineShares(result)
+		}
+		p.use.Details = ev.withImportMark(domain.WithFormer(ev.Call, ev.withPriorDeduction(p.withReward(ev.withTier(ev.withDiscount(ev.encodeDetails(result), p, result), p)))))
+		p.use.Details = ev.withAdded(p, result)
+	} else if err := ev.recordSteps(q); err != nil {
+		return nil, err
+	}
+	for _, p := range ev.chosen {
+		if p.needsCommit() {
+			q.Parts = append(q.Parts, p.proposed())
+		}
+	}
+	return q, nil
+}
+
+func (ev *Evaluation) recordSteps(q *shard.Order) error {
+	// Store the undiscounted lines; the steps hold the discounts.
+	if decline := promo.Replay(ev.Cart.OrNil(), nil, &ev.Cart.Undiscounted); decline != coupon.OK {
+		return core.Declined(ev.Call, decline, "")
+	}
+	q.Details = ev.withChange(ev.withResponseOrder(ev.withPriorDeduction(ev.appendOmitted(ev.encodeDetails(&ev.Cart.Undiscounted)))))
+	steps := ev.ownSteps()
+	for i, p := range ev.chosen {
+		p.use.Details = nil
+		if ev.req.Order != nil { // for lookup by order
+			p.use.Details = ev.withOrderName(shard.AppendDetail(nil, shard.TagOrderSource, []byte(ev.req.Order.SourceID)))
+		}
+		p.use.Details = p.withImportMark(p.withReward(ev.withTier(shard.AppendLong(p.use.Details, shard.TagStep, promo.AppendStep(nil, &steps[i])), p)))
+	}
+	return nil
+}

@@ -1,0 +1,103 @@
+package redemption
+
+import (
+	"context"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// propose commits op's command and waits until it is durable and applied.
+func (co *Checkout) propose(ctx context.Context, op operation) (shard.Reply, error) {
+	cmd, err := co.prepare(ctx, op)
+	if err != nil {
+		return shard.Reply{}, err
+	}
+	reply, err := co.Service.core.Propose(ctx, co.Group, cmd)
+	return reply, co.endCommit(err)
+}
+
+// prepare performs the writes that op's command depends on, and encodes the command.
+func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
+	if err := co.Service.core.CheckWritable(co.Call); err != nil {
+		return nil, err
+	}
+	if err := co.markPaying(ctx); err != nil {
+		return nil, err
+	}
+	if err := co.shareOrder(ctx); err != nil {
+		return nil, err
+	}
+	if err := co.transferPooledPoints(ctx); err != nil {
+		return nil, err
+	}
+	if err := co.Service.customers.EnsureCustomer(ctx, co.Call, &co.Customer, co.Group); err != nil {
+		return nil, err
+	}
+	cmd, err := op.Command()
+	co.proposed = time.Now()
+	return cmd, err
+}
+
+// endCommit records the duration of a commit and converts its error.
+func (co *Checkout) endCommit(err error) error {
+	co.committing += time.Since(co.proposed)
+	if err != nil {
+		co.buf.command = nil // the log may still reference it
+		return core.Replication(co.Call, err)
+	}
+	return nil
+}
+
+// settle interprets the shard's reply. If done is false, the request needs another attempt.
+func (co *Checkout) settle(ctx context.Context, reply *shard.Reply) (done bool, err error) {
+	switch reply.Outcome {
+	case coupon.OK:
+		if reply.Replayed {
+			return co.replayed(reply)
+		}
+		return true, nil
+	case coupon.Stale:
+		if err := co.Service.core.CatLog.WaitApplied(ctx, reply.CatalogIndex); err != nil {
+			return true, core.Replication(co.Call, err)
+		}
+		return false, nil
+	case coupon.Reevaluate, coupon.LookAgain:
+		return false, nil
+	case coupon.TooLate:
+		return true, core.Fail(co.Call, wire.KeyUnavailable, "The command waited too long in the queue")
+	}
+	return co.settleDecline(reply)
+}
+
+// settleDecline records in the evaluation why the shard declined the command.
+func (co *Checkout) settleDecline(reply *shard.Reply) (done bool, err error) {
+	if co.Evaluation == nil {
+		co.setEvaluation(evaluate(&co.Input)) // it was released for the duration of the commit
+	}
+	ev := co.Evaluation
+	check := shard.Check{Outcome: reply.Outcome, Scope: reply.Scope, Refuses: true}
+	switch {
+	case isRequestOutcome(reply.Outcome):
+		return true, ev.renderCodeDecline(&ev.Parts[0], &check)
+	case co.partial || !ev.Applies():
+		return false, nil // the next attempt sees the cause, and omits the code or declines
+	case reply.Scope == shard.ScopeSessions:
+		ev.sessionLimit = &check
+		return true, nil
+	}
+	p := ev.proposedAt(reply.Part)
+	if p.isRuleLimit(reply.Take) {
+		return false, nil // another branch of the rule may still allow the code
+	}
+	p.check, p.failedLimit = check, reply.Take
+	return true, nil
+}
+
+// isRequestOutcome reports whether o concerns the request instead of one of its codes.
+func isRequestOutcome(o coupon.Outcome) bool {
+	return o == coupon.KeyConflict || o == coupon.CapacityExceeded || o.Internal()
+}

@@ -1,0 +1,172 @@
+package redemption
+
+import (
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Codes sent in separate requests discount an order as if they were stacked in one. The steps of
+// earlier requests are replayed first, but a record stores only its own. This does not apply to
+// v1.1.0 discounts.
+
+// priorStep is the step of a code in an earlier request.
+type priorStep struct {
+	promo.Step
+	off   int64        // net of rollbacks and added units
+	items []promo.Item // the lines at that time; nil if partly rolled back
+}
+
+// dependsOnPriorSteps reports whether earlier redemptions affect the request's codes.
+func (ld *loader) dependsOnPriorSteps() bool {
+	if ld.Group == nil || ld.assume.AnyOrder || IsAnonymous(ld.Call) {
+		return false
+	}
+	for i := range ld.Codes {
+		if ld.Codes[i].isPurchasedOnly(ld.Project) {
+			return true
+		}
+	}
+	return false
+}
+
+// loadPriorSteps loads the steps of earlier requests. Cards that pay last are excluded, since they do
+// not reduce the discountable amount.
+func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
+	for i := range o.Redemptions {
+		on := &o.Redemptions[i]
+		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		if err != nil {
+			return err
+		}
+		if s == nil || !s.HasOrder {
+			continue
+		}
+		active := false
+		for k := range s.Children {
+			red := &s.Children[k]
+			left, over, err := orderstate.Refundable(on.Group, red, coupon.AmountMax)
+			if err != nil {
+				return err
+			}
+			if active = active || !over; !over && red.PaysWithPoints() {
+				left = red.Applied // the money, not the points
+			}
+			if !ld.isInOrderCurrency(red) || !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast ||
+				(ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil { // this request prices it again
+				continue
+			}
+			one := priorStep{Step: s.Steps[k], off: left}
+			if left == one.Taken() {
+				one.items = s.Order.Items
+			}
+			for _, u := range one.Units {
+				one.off -= u.Cost
+			}
+			if one.off > 0 || one.items != nil && left > 0 {
+				ld.paid.steps = append(ld.paid.steps, one)
+			}
+		}
+		if active { // otherwise its amount is obsolete
+			ld.paid.initial = max(ld.paid.initial, s.Order.Amount)
+		}
+	}
+	return nil
+}
+
+// replayPriorSteps applies the earlier steps, except as far as the request's amount already reflects
+// them.
+func (ev *Evaluation) replayPriorSteps() {
+	ev.Cart.Order.AlreadyPaid, ev.stepsBefore = 0, 0
+	if ev.priced != coupon.OK || !ev.Cart.HasOrder {
+		return
+	}
+	deducted := max(ev.paid.initial-ev.Stack.Result().InitialAmount, 0)
+	for i := range ev.paid.steps {
+		one := &ev.paid.steps[i]
+		less := min(deducted, one.off)
+		deducted -= less
+		switch off := one.off - less; {
+		case less == 0 && orderstate.AddsNothing(&one.Step) && ev.sameLines(one.items):
+			ev.Stack.Repeat(&one.Step, true)
+		case off <= 0:
+		case one.Discount == nil || ev.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
+			ev.Stack.Repeat(&promo.Step{Order: off}, false)
+		}
+	}
+	ev.stepsBefore = len(ev.Stack.Steps())
+	if ev.rules.GiftCards == wire.CardsLast {
+		ev.Cart.Order.AlreadyPaid = max(ev.paid.otherCards-deducted, 0)
+	}
+}
+
+// countPriorFreeUnits adds the units that earlier requests made free.
+func (ev *Evaluation) countPriorFreeUnits(lines int) {
+	for i := range ev.paid.steps {
+		one := &ev.paid.steps[i]
+		if len(one.Units) == 0 || !orderstate.AddsNothing(&one.Step) || !ev.sameLines(one.items) {
+			continue
+		}
+		ev.freeUnits = append(ev.freeUnits, make([]int64, lines-len(ev.freeUnits))...)
+		for _, u := range one.Units {
+			ev.freeUnits[u.Line] += u.Free
+		}
+	}
+	ev.carryFreeUnits(lines)
+}
+
+// carryFreeUnits matches, by product, the free units of the steps that replayPriorSteps cannot repeat
+// line by line. Otherwise reordering or extending the cart would make them count as purchased.
+func (ev *Evaluation) carryFreeUnits(lines int) {
+	var run []promo.Step // consecutive steps on the same lines
+	for i := range ev.paid.steps {
+		one := &ev.paid.steps[i]
+		if i > 0 && !orderstate.AreSameLines(one.items, ev.paid.steps[i-1].items) {
+			run = nil
+		}
+		run = append(run, one.Step)
+		if orderstate.AddsNothing(&one.Step) && ev.sameLines(one.items) {
+			continue
+		}
+		then := promo.Order{Items: one.items, Coin: ev.Cart.Order.Coin}
+		ev.freeUnits = append(ev.freeUnits, make([]int64, lines-len(ev.freeUnits))...)
+		for line := range then.Items {
+			free := then.UnitsMadeFree(run, line) - then.UnitsMadeFree(run[:len(run)-1], line)
+			for k := 0; k < lines && free > 0; k++ {
+				if it := &ev.Cart.Order.Items[k]; it.IsSame(&then.Items[line]) {
+					n := min(free, max(it.Quantity-ev.freeUnits[k], 0))
+					ev.freeUnits[k] += n
+					free -= n
+				}
+			}
+		}
+	}
+}
+
+// sameLines compares an earlier request's lines with the current ones.
+func (ev *Evaluation) sameLines(before []promo.Item) bool {
+	return before != nil && orderstate.AreSameLines(before, ev.Cart.Order.Items)
+}
+
+func (ev *Evaluation) ownSteps() []promo.Step { return ev.Stack.Steps()[ev.stepsBefore:] }
+
+func (ev *Evaluation) priorStepsTotal() (sum int64) {
+	for _, s := range ev.Stack.Steps()[:ev.stepsBefore] {
+		sum += s.Taken()
+	}
+	return sum
+}
+
+// ownResult returns the order with only this request's steps, as its record stores it.
+func (ev *Evaluation) ownResult() (*promo.Result, error) {
+	if ev.stepsBefore == 0 {
+		return ev.Stack.Result(), nil
+	}
+	own := new(promo.Result)
+	if decline := promo.Replay(ev.Cart.OrNil(), ev.ownSteps(), own); decline != coupon.OK {
+		return nil, core.Declined(ev.Call, decline, "")
+	}
+	return own, nil
+}

@@ -1,0 +1,25 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func (r *Redemption) InCollection(collection string, line int) (in, known bool) {
+	return r.Evaluation.inCollection(collection, line)
+}
+func (r *Redemption) InSegment(segment string) (in, known bool)  { return r.inSegment(segment) }
+func (r *Redemption) ProductOf(line int) (wire.Raw, int64, bool) { return r.Evaluation.productOf(line) }
+
+// BeginChange reads the order as ChangeOrder does, and finds no answer for the request. finish does the rest.
+func (svc *Service) BeginChange(ctx context.Context, c core.Call, ref string, req *wire.OrderChange) (finish func(*wire.RedeemResponse) error, err error) {
+	x, err := svc.beginReplacement(ctx, &c, ref, req)
+	return func(out *wire.RedeemResponse) error {
+		if done, err := x.runFresh(ctx, svc, &c, out); done || err != nil {
+			return err
+		}
+		return svc.ChangeOrder(ctx, c, ref, req, out)
+	}, err
+}

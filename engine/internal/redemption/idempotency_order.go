@@ -1,0 +1,246 @@
+package redemption
+
+import (
+	"bytes"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Shops without idempotency keys resend a paid order on every status change. With
+// idempotency_source order.source_id, a keyless request redeems each code once per order for as
+// long as the record is retained. With the source "order", so does a keyed request, except for card
+// payments. The shard checks records in memory; archived ones are checked here before proposing.
+
+// isOncePerOrder reports whether a request skips codes that its order has already redeemed.
+func isOncePerOrder(id *core.Identity) bool {
+	return id.ByOrder() && id.Flags&(shard.FlagDerived|shard.FlagOnce) != 0
+}
+
+// orderFingerprint covers the order's source ID, codes and amount. It ignores status, metadata,
+// lines and session, which change over an order's life. sameCustomer compares the customer, who may
+// have several identifiers; only an anonymous one is hashed here.
+func (ld *loader) orderFingerprint() uint64 {
+	f := ld.Service.core.Secret.NewFingerprinter(ld.buf.fingerprint)
+	f.AddInt(int64(core.OpRedeem))
+	f.AddString(ld.req.Order.SourceID)
+	for i := range ld.req.Redeemables {
+		q := &ld.req.Redeemables[i]
+		if len(ld.req.Redeemables) > 1 { // a single code is already the lookup key
+			f.AddString(foldedCode(ld.Project, q.ID))
+		}
+		f.AddInt(q.Gift.Credits.Or(0))
+		f.AddInt(q.Reward.Points.Or(0))
+		if q.Reward.ID != "" {
+			f.AddString(q.Reward.ID)
+		}
+	}
+	f.AddInt(orderstate.OrderAmount(ld.req.Order))
+	f.AddString(ld.req.Order.Currency)
+	if ld.Customer.Anonymous {
+		f.AddInt(int64(ld.Customer.Profile.Hi))
+	}
+	sum := f.Sum()
+	ld.buf.fingerprint = f.Buffer()
+	return sum
+}
+
+// foldedCode normalizes a code by the project's rules.
+func foldedCode(p *catalog.Project, text string) string {
+	folded, err := domain.RulesOf(p).AppendFolded(nil, []byte(text))
+	if err != nil {
+		return text
+	}
+	return string(folded)
+}
+
+// sameCustomer reports whether the request names rec's customer by any identifier. A customer
+// erased since does not cause a conflict.
+func (ld *loader) sameCustomer(rec *shard.Record) bool {
+	if !ld.id.ByOrder() || !rec.ByOrder() || ld.Customer.Anonymous {
+		return true
+	}
+	if ld.isCustomer(&ld.Customer, rec.Customer) {
+		return true
+	}
+	// the first request may have created them
+	now, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
+	return err == nil && ld.isCustomer(&now, rec.Customer)
+}
+
+func (ld *loader) isCustomer(c *customers.CustomerRef, id coupon.ID) bool {
+	if id == (coupon.ID{}) || c.Source.IsZero() {
+		return id == c.ID && c.Source.IsZero() && c.Missing == nil
+	}
+	lead := func(id coupon.ID) coupon.ID { return ld.Service.core.ShardOf(id.Slot).State.Lead(id) }
+	if id == c.ID || lead(id) == lead(c.ID) || slices.Contains(c.Guests, lead(id)) {
+		return true
+	}
+	_, exists := ld.Service.core.ShardOf(id.Slot).State.CustomerProject(id)
+	return !exists && c.ID == (coupon.ID{}) && c.Missing == nil
+}
+
+// identityFingerprint returns the fingerprint that the request's identity uses.
+func (ld *loader) identityFingerprint(customer coupon.Hash) uint64 {
+	if ld.id.ByOrder() {
+		return ld.orderFingerprint()
+	}
+	return ld.fingerprint(customer)
+}
+
+// sameRequest reports whether rec was written by this request. It uses rec's fingerprint version,
+// which may stem from an older release or other settings.
+func (ld *loader) sameRequest(rec *shard.Record) bool {
+	switch {
+	case isOncePerOrder(&ld.id) && (!ld.id.IsKeyed() || rec.Key != ld.id.Key):
+		return rec.SameOrder(ld.id.Version(), ld.id.Fingerprint, orderstate.OrderAmount(ld.req.Order)) && ld.sameCustomer(rec)
+	case rec.FPVersion == coupon.ListedFingerprintVersion:
+		return ld.sameOrderSource(rec)
+	case rec.FPVersion == ld.id.Version():
+		return rec.Fingerprint == ld.id.Fingerprint && ld.sameCustomer(rec)
+	case rec.FPVersion == coupon.FingerprintVersion:
+		return rec.Fingerprint == ld.fingerprint(ld.Customer.Mark())
+	case rec.FPVersion == coupon.KeyedOrderFingerprintVersion:
+		return ld.req.Order != nil && rec.Fingerprint == ld.orderFingerprint()
+	}
+	return true
+}
+
+// sameOrderSource returns false only if the request and rec name different orders.
+func (ld *loader) sameOrderSource(rec *shard.Record) bool {
+	number := shard.DetailOf(rec.Details, shard.TagOrderSource)
+	return len(number) == 0 || ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) || string(number) == ld.req.Order.SourceID
+}
+
+// queryByOrder makes q also find the order's earlier redemption.
+func (ld *loader) queryByOrder(q *shard.Query) {
+	q.Order, q.Codes, q.Past = nil, ld.id.IsKeyed() && !ld.req.Past, ld.req.Past
+	if isOncePerOrder(&ld.id) {
+		q.Order = ld.orderSourceID()
+	}
+}
+
+// markJournalPos records the journal position. It must precede reads of memory, history and views.
+func (ld *loader) markJournalPos() {
+	if (ld.req.Order != nil || ld.orderHistory.needed) && ld.Group != nil {
+		ld.journalPos = ld.Group.State.LastSeq()
+	}
+}
+
+// loadArchivedReceipt searches the history for the order's redemption of a loaded code. Codes without an
+// active redemption are skipped.
+func (ld *loader) loadArchivedReceipt(ref *domain.CodeRef, l *shard.Look) error {
+	v := &l.View
+	if !isOncePerOrder(&ld.id) || l.HasReceipt || !v.Found || (v.Used == 0 || v.IsGift && ld.id.IsKeyed()) && !ld.req.Past {
+		return nil
+	}
+	archived := ref.Group.Evicted()
+	if archived < v.IssueSeq || archived == 0 {
+		return nil
+	}
+	found, err := archivedOrderRedemption(ref.Group, v, ld.Service.core.OrderKey(v.Project, ld.req.Order.SourceID), []byte(ld.req.Order.SourceID), ld.req.Past, &l.Receipt)
+	if err != nil {
+		return domain.HistoryError(ld.Call, err)
+	}
+	l.HasReceipt = found
+	return nil
+}
+
+// archivedOrderRedemption reads a code's active archived redemption for an order. For an import, an imported
+// redemption matches even if it was rolled back.
+func archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, key coupon.Hash, source []byte, past bool, rec *shard.Record) (bool, error) {
+	trace := shard.ReceiptTrace(shard.KindRedeem, v.Slot, uint64(v.Ordinal), key)
+	over := map[uint64]bool{} // rolled back
+	history, err := node.CaughtUpHistory(g)
+	if err != nil {
+		return false, err
+	}
+	for {
+		b, err := history.Newest(nil, trace, v.IssueSeq, func(b []byte) bool {
+			var one shard.Record
+			return shard.DecodeRecord(b, &one) == nil && one.ID.Slot == v.Slot && one.Ordinal == v.Ordinal &&
+				bytes.Equal(one.OrderNumber(), source) && !over[one.Seq]
+		})
+		if found, err := domain.DecodeArchived(b, err, rec); !found {
+			return false, err
+		}
+		if past && rec.IsPast() {
+			return true, nil
+		}
+		back, err := countRolledBack(g, []coupon.ID{rec.ID})
+		if err != nil || back == 0 {
+			return err == nil, err
+		}
+		over[rec.Seq] = true
+	}
+}
+
+// identifyRedemption derives the idempotency identity from the header or else, by
+// idempotency_source, from the tracking ID or order. A keyed redemption is still indexed by its
+// order, and with the source "order" deduplicated by it. The caller sets the fingerprint.
+func (svc *Service) identifyRedemption(c *core.Call, p *catalog.Project, req *wire.RedeemRequest) core.Identity {
+	named := req.Order != nil && !wire.Unnamed(req.Order.SourceID)
+	byOrder := named && (p.IdempotencySource == core.SourceOrderSource || p.IdempotencySource == core.SourceOrder)
+	switch {
+	case req.Past && named: // imports are deduplicated by code and order
+		id := svc.core.Identify(c, core.OpRedeem, 0)
+		id.Flags |= shard.FlagOrder | shard.FlagOnce
+		return id
+	case c.Key == "" && byOrder, req.Sold && named:
+		return core.Identity{Key: svc.core.OrderKey(c.Caller.Project, req.Order.SourceID), Flags: shard.FlagDerived | shard.FlagOrder}
+	case c.Key == "" && p.IdempotencySource == core.SourceTracking && !wire.Unnamed(req.TrackingID):
+		return core.Identity{Key: svc.core.KeyHash(c.Caller.Project, core.OpRedeem, "\x00"+core.SourceTracking+"\x00"+req.TrackingID), Flags: shard.FlagDerived}
+	}
+	id := svc.core.Identify(c, core.OpRedeem, 0)
+	if byOrder {
+		id.Flags |= shard.FlagOrder
+	}
+	// reconciliation may list a code twice
+	if byOrder && p.IdempotencySource == core.SourceOrder && core.CallerState(&c.Caller).Reconciled == nil {
+		id.Flags |= shard.FlagOnce
+	}
+	return id
+}
+
+// fingerprint covers the operation, redeemables, order, customer and metadata, but not the path,
+// tracking ID, expansions or preferences. customer must be the same before and after the customer
+// is created.
+func (ld *loader) fingerprint(customer coupon.Hash) uint64 {
+	f := ld.Service.core.Secret.NewFingerprinter(ld.buf.fingerprint)
+	f.AddInt(int64(core.OpRedeem))
+	for i := range ld.req.Redeemables {
+		q := &ld.req.Redeemables[i]
+		f.AddString(q.Object)
+		f.AddString(q.ID)
+		if v, ok := q.Gift.Credits.Get(); ok {
+			f.AddInt(v)
+		} else {
+			f.AddAbsent()
+		}
+		if v, ok := q.Reward.Points.Get(); ok {
+			f.AddInt(v)
+		}
+		if q.Reward.ID != "" {
+			f.AddString(q.Reward.ID)
+		}
+	}
+	if ld.req.Order != nil {
+		f.Add(ld.buf.order)
+	} else {
+		f.AddAbsent()
+	}
+	f.AddInt(int64(customer.Hi))
+	f.AddInt(int64(customer.Lo))
+	f.Add(ld.req.Metadata)
+	sum := f.Sum()
+	ld.buf.fingerprint = f.Buffer()
+	return sum
+}

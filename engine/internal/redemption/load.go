@@ -1,0 +1,292 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"runtime"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// loader reads the state that a request depends on into an input.
+type loader struct {
+	Input
+	buf      *loadBuffers
+	call     core.Call
+	readOnly bool // nothing will be committed
+
+	requested []wire.Redeemable // the request's redeemables, with promotion stacks expanded
+	Group     *core.ShardGroup  // owns all codes; nil if none of them can exist
+	location  shard.Spot        // the caller's store and register
+	branch    string            // the ID of that store
+
+	id      core.Identity // idempotency key and fingerprint
+	anchor  anchor        // where the key is stored
+	receipt *shard.Record // the result of an earlier request with the same key
+
+	journalPos uint64 // journal position before the load
+	applied    uint64 // log index before the load
+	consistent bool   // no entry was applied while the codes were read
+	Confirmed  bool   // leadership was confirmed after the request arrived
+}
+
+func (ld *loader) init(e *Service, c *core.Call, req *wire.RedeemRequest) {
+	if ld.buf == nil {
+		ld.buf = new(loadBuffers)
+	}
+	ld.call = *c
+	ld.Service, ld.Call, ld.req = e, &ld.call, req
+	ld.assume.Simulation = req.Dry || req.Now != 0
+}
+
+// UseView selects the catalog version to evaluate against.
+func (ld *loader) UseView(v catalog.View) {
+	ld.View = v
+	if p := domain.ProjectOf(ld.Call, v); p != ld.Project {
+		ld.Project = p
+		ld.loadStackingRules()
+	}
+}
+
+// resolve authorizes the caller and locates the request's codes.
+func (ld *loader) resolve(ctx context.Context, role string) error {
+	if err := ld.Service.core.MayEvaluate(ctx, ld.Call, role); err != nil {
+		return err
+	}
+	if len(ld.req.Redeemables) == 0 {
+		return core.NoRedeemablesError(ld.Call)
+	}
+	ld.View = ld.Service.core.Catalog.View()
+	if err := core.StillAllowed(ld.Call, ld.View); err != nil {
+		return err
+	}
+	ld.UseView(ld.View)
+	if err := ld.resolveCodes(); err != nil {
+		return err
+	}
+	ld.Codes[0].Ref.Prefetch()
+	return nil
+}
+
+func (ld *loader) resolveCustomer() error {
+	customer, err := ld.Service.customers.IdentifyCustomer(ld.Call, ld.Project, ld.req.Customer)
+	if err != nil {
+		return err
+	}
+	ld.Customer = customer
+	ld.Customer.Spare = &ld.buf.customer
+	if ld.Group != nil {
+		ld.Customer.Colocate(ld.Service.customers, ld.Group)
+	}
+	return nil
+}
+
+// loadCatalog moves to the current catalog version, in which the caller's rights, the project's
+// settings or a promotion stack may have changed.
+func (ld *loader) loadCatalog() error {
+	v := ld.Service.core.Catalog.View()
+	if err := core.StillAllowed(ld.Call, v); err != nil {
+		return err
+	}
+	restack := !ld.stackID.IsZero() && v.Index() != ld.View.Index()
+	ld.UseView(v)
+	if err := ld.loadLocation(); err != nil || !restack {
+		return err
+	}
+	if err := ld.resolveCodes(); err != nil {
+		return err
+	}
+	ld.queryCodes()
+	return nil
+}
+
+// load reads the catalog, the stored order, and the codes with their limits.
+func (ld *loader) load(ctx context.Context) error {
+	if err := ld.loadCatalog(); err != nil {
+		return err
+	}
+	if ld.Group != nil {
+		ld.applied = ld.Group.Log.Applied()
+	}
+	ld.markJournalPos()
+	if err := ld.LoadOrderHistory(ctx); err != nil {
+		return err
+	}
+	if err := ld.loadCancellation(ctx); err != nil {
+		return err
+	}
+	if err := ld.loadStoredOrder(ctx); err != nil {
+		return err
+	}
+	ld.consistent = ld.loadConsistent()
+	return reloadIf(ld.ensureTierCodes(ctx))
+}
+
+// reloadIf returns errReload after a step that changed the state.
+func reloadIf(changed bool, err error) error {
+	if changed && err == nil {
+		return errReload
+	}
+	return err
+}
+
+// loadEarlierRedemptions reads what other requests redeemed on the same order.
+func (ld *loader) loadEarlierRedemptions(ctx context.Context) error {
+	if err := ld.loadPriorPayments(ctx); err != nil {
+		return err
+	}
+	if err := ld.loadOrderStack(ctx); err != nil {
+		return err
+	}
+	if ld.paid.affectsResult() || len(ld.paid.stack.codes) > 0 {
+		return ld.confirm(ctx) // another node may have rolled some of them back
+	}
+	return nil
+}
+
+// checkLoaded verifies that the input can be evaluated: the customer exists, the catalog is at
+// least as recent as the codes, and no code occurs twice.
+func (ld *loader) checkLoaded(ctx context.Context) error {
+	if ld.Customer.Missing != nil {
+		return ld.rejectMissingCustomer(ctx)
+	}
+	if need := ld.catalogIndex(); ld.View.Index() < need {
+		if err := ld.Service.core.CatLog.WaitApplied(ctx, need); err != nil {
+			return core.Replication(ld.Call, err)
+		}
+		return errReload
+	}
+	if err := reloadIf(ld.raisePendingFences(ctx)); err != nil {
+		return err
+	}
+	return ld.checkCount()
+}
+
+// confirm verifies that the loaded state includes every write acknowledged before the request
+// arrived. That holds if neither log has advanced once the read index has been applied.
+func (ld *loader) confirm(ctx context.Context) error {
+	if ld.Confirmed {
+		return nil
+	}
+	if err := ld.confirmLeadership(ctx); err != nil {
+		return err
+	}
+	if ld.Service.core.Catalog.View().Index() != ld.View.Index() || ld.Group != nil && ld.Group.Log.Applied() != ld.applied {
+		return errReload
+	}
+	return nil
+}
+
+// confirmLeadership waits for the read index, so that later reads are at least as recent as the request.
+func (ld *loader) confirmLeadership(ctx context.Context) error {
+	ld.Confirmed = true
+	if !ld.Service.core.IsStandalone() {
+		if err := ld.Service.core.AwaitReadIndex(ctx, ld.Call, ld.Service.core.CatLog); err != nil {
+			return err
+		}
+	}
+	if ld.Group == nil {
+		return nil
+	}
+	if _, err := ld.Group.Log.ReadIndex(ctx); err != nil {
+		return core.Replication(ld.Call, err)
+	}
+	return nil
+}
+
+// tick advances replicated time to the local clock. This makes an expiration final even if the
+// clock moves back (P9), and later declines need no log entry.
+func (ld *loader) tick(ctx context.Context) error {
+	if err := ld.Service.domain.Tick(ctx, ld.Call, ld.Group); err != nil {
+		return err
+	}
+	ld.Confirmed = true // an entry proposed after the request arrived was applied here
+	return nil
+}
+
+// optimisticReadsMax bounds the optimistic reads before a load blocks the apply loop.
+const optimisticReadsMax = 8
+
+// loadConsistent reads codes, limits and sessions, and reports whether they come from a single state. It
+// retries only once leadership is confirmed, because no response relies on an earlier read.
+func (ld *loader) loadConsistent() (consistent bool) {
+	if ld.Group == nil {
+		ld.loadCodes()
+		return true
+	}
+	for range optimisticReadsMax {
+		if ld.Group.State.OneState(ld.loadCodes) || ld.isAtomicRead() {
+			return true
+		}
+		if !ld.Confirmed {
+			return false
+		}
+		runtime.Gosched()
+	}
+	ld.Group.State.BetweenEntries(ld.loadCodes)
+	return true
+}
+
+// isAtomicRead reports whether only one code's counters were read, which is atomic.
+func (ld *loader) isAtomicRead() bool {
+	return len(ld.Codes) == 1 && len(ld.Codes[0].usages) == 0 && ld.session.name.IsZero()
+}
+
+func (ld *loader) loadCodes() {
+	ld.Now, ld.profile = ld.Service.core.Clock.UnixMilli(), nil
+	clock := cmp.Or(ld.SimulatedTime(), ld.Now)
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
+		p.Ref.Query.Clock = clock // for point expiration
+		// The customer may have been created or resolved since the last read.
+		p.Ref.Query.Customer, p.Ref.Query.Guests = ld.Customer.ID, ld.Customer.Guests
+		p.Ref.Lookup(p.Look)
+		ld.Now = max(ld.Now, p.Look.Now)
+	}
+	ld.Now = cmp.Or(ld.SimulatedTime(), ld.Now)
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
+		p.exists = p.loadFacts(ld)
+		ld.loadRules(p)
+		ld.loadDiscount(p)
+		ld.loadLimits(p)
+	}
+	ld.loadReceipt()
+	if ld.session.reserves() && ld.Group != nil {
+		ld.openReservations = ld.Group.State.OpenReservations(ld.Customer.ID, ld.session.name)
+	}
+}
+
+// catalogIndex returns the catalog index that the loaded codes require.
+func (ld *loader) catalogIndex() (need uint64) {
+	for i := range ld.Codes {
+		v := &ld.Codes[i].Look.View
+		need = max(need, v.Fence, v.CampaignCreatedIndex)
+	}
+	return need
+}
+
+// raisePendingFences raises the fences of catalog changes that this node has applied and others may not
+// have. Otherwise one node could report a campaign as disabled and another then redeem its code
+// (P1).
+func (ld *loader) raisePendingFences(ctx context.Context) (raised bool, err error) {
+	if ld.Service.core.IsStandalone() {
+		return false, nil
+	}
+	for i := range ld.Codes {
+		v := &ld.Codes[i].Look.View
+		for _, about := range [...]catalog.Fence{{Scope: catalog.ProjectFence, Ordinal: ld.Project.Ordinal}, {Scope: catalog.CampaignFence, Ordinal: v.Campaign}} {
+			if f, ok := ld.View.FenceOwed(about.Scope, about.Ordinal); ok && f.Index > v.Fence {
+				if err := ld.Service.core.RaiseShards(ctx, ld.Call, f); err != nil {
+					return false, core.Fail(ld.Call, wire.KeyUnavailable, "A shard has not confirmed a pending change yet")
+				}
+				raised = true
+			}
+		}
+	}
+	return raised, nil
+}

@@ -1,0 +1,130 @@
+package redemption
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// A customer's order history comes from the views, which lag. The loader waits for the customer's
+// latest record and puts its journal position in the command. The shard rejects the command if the
+// history has changed since, and the request is retried. Of two concurrent first orders, exactly
+// one is therefore the first.
+
+// customerHistory is loaded on demand.
+type customerHistory struct {
+	needed bool // by a rule
+	loaded bool // in this attempt
+	promo.Past
+}
+
+// Past returns the customer's order history. If that is not loaded yet, it returns false and forces
+// another attempt.
+func (in *Input) Past() (promo.Past, bool) {
+	in.orderHistory.needed = true
+	return in.orderHistory.Past, in.orderHistory.loaded
+}
+
+// LoadOrderHistory loads the history if a rule needs it.
+func (ld *loader) LoadOrderHistory(ctx context.Context) error {
+	if !ld.orderHistory.needed {
+		return nil
+	}
+	ld.orderHistory = customerHistory{needed: true, loaded: true}
+	past := &ld.orderHistory.Past
+	who := ld.customerIDs()
+	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(who) == 0 {
+		return nil
+	}
+	if err := ld.Service.domain.Views.WaitFor(ctx, ld.Group.Index, ld.newestOf(who)); err != nil {
+		return domain.ViewError(ld.Call, err)
+	}
+	var persons []coupon.ID
+	for _, id := range who {
+		persons = append(persons, ld.Group.State.Persons(id)...)
+	}
+	order, err := ld.orderName()
+	if err != nil {
+		return err
+	}
+	n, err := ld.Service.domain.Views.CustomerPast(ld.Project.Ordinal, order, persons...)
+	if err != nil {
+		return domain.ViewError(ld.Call, err)
+	}
+	past.Orders, past.Spent, past.Redemptions = n.Orders-n.OrdersBack, n.Order-n.OrderBack, n.Redemptions-n.RolledBack
+	return nil
+}
+
+// orderName returns the name of the request's order, which its history excludes, or nil if unnamed.
+func (ld *loader) orderName() ([]byte, error) {
+	name, _, err := ld.resolveOrderName()
+	return name, err
+}
+
+// resolveOrderName is orderName plus the order's first record, if the request names it by ID.
+func (ld *loader) resolveOrderName() (name []byte, begun *orderstate.RedeemedOn, err error) {
+	o := ld.req.Order
+	switch {
+	case o == nil:
+		return nil, nil, nil
+	case o.SourceID != "":
+		return ld.orderSourceID(), nil, nil
+	}
+	id, ok := ld.Service.core.Secret.ParseID(coupon.PrefixOrder, o.ID)
+	if !ok {
+		return nil, nil, nil
+	}
+	begun = &orderstate.RedeemedOn{Group: ld.Service.core.ShardOf(id.Slot)}
+	ok, err = domain.Event(begun.Group, id, &begun.Rec)
+	switch {
+	case err != nil:
+		return nil, nil, domain.HistoryError(ld.Call, err)
+	case !ok || begun.Rec.Project != ld.Project.Ordinal:
+		return nil, nil, nil
+	}
+	return begun.Rec.OrderName(), begun, nil
+}
+
+// customerIDs returns the customer, who may have just been created, and the guests to be merged.
+func (ld *loader) customerIDs() (who []coupon.ID) {
+	c, state := &ld.Customer, ld.Customer.Group
+	id := c.ID
+	if id == (coupon.ID{}) && !c.Source.IsZero() && state != nil {
+		id, _ = state.State.CustomerBySource(c.Source)
+	}
+	if id != (coupon.ID{}) {
+		who = append(who, id)
+	}
+	if ld.Group != nil {
+		who = append(who, ld.Group.State.Apart(id, c.Guests)...)
+	}
+	return who
+}
+
+func (ld *loader) newestOf(who []coupon.ID) (seq uint64) {
+	for _, id := range who {
+		seq = max(seq, ld.Group.State.Newest(id))
+	}
+	return seq
+}
+
+// checkHistory returns errReload if a rule needs the customer's order history and it was not
+// loaded, or has changed since.
+func (ld *loader) checkHistory() error {
+	if ld.orderHistory.needed && (!ld.orderHistory.loaded || ld.Group != nil && ld.newestOf(ld.customerIDs()) > ld.journalPos) {
+		return errReload
+	}
+	return nil
+}
+
+// historyFlag makes the shard verify the history too.
+func (ld *loader) historyFlag() uint16 {
+	if ld.orderHistory.needed && !ld.orderHistory.Nobody {
+		return shard.FlagPast
+	}
+	return 0
+}

@@ -1,0 +1,220 @@
+package redemption
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An order's currency comes from the request, else the stored order, else the project. It is fixed
+// while the order has active redemptions.
+
+// storedOrderState is the stored state of a request's order.
+type storedOrderState struct {
+	currency      string
+	fixedCurrency coupon.Currency       // set if the order has active redemptions
+	checked       bool                  // the shard must verify that this is current
+	cached        bool                  // already loaded; reuse it
+	order         *orderstate.ShopOrder // nil if not stored
+	withLines     *wire.Order           // the request's order with stored lines; see withStoredLines
+	// sellsCards is set if the stored lines include gift cards.
+	sellsCards bool
+}
+
+// orderCurrencyCode returns the order's currency, or "" for the project's.
+func (in *Input) orderCurrencyCode() string {
+	return cmp.Or(in.req.Order.Currency, in.priorOrder.currency)
+}
+
+// effectiveOrder returns the request's order, completed from stored state.
+func (in *Input) effectiveOrder() *wire.Order {
+	o := cmp.Or(in.paid.intended, in.priorOrder.withLines, in.req.Order)
+	if o == nil || o.Currency == in.orderCurrencyCode() {
+		return o
+	}
+	own := *o
+	own.Currency = in.orderCurrencyCode()
+	return &own
+}
+
+// loadStoredOrder loads the stored order with its currency and lines.
+func (ld *loader) loadStoredOrder(ctx context.Context) error {
+	if ld.priorOrder.cached {
+		return nil
+	}
+	ld.priorOrder = storedOrderState{}
+	if ld.req.Order == nil {
+		return nil
+	}
+	name, begun, err := ld.resolveOrderName()
+	if len(name) == 0 || err != nil || begun == nil && wire.Unnamed(ld.req.Order.SourceID) {
+		return err
+	}
+	if !ld.readOnly && !ld.quote {
+		if ld.priorOrder.checked, err = ld.Service.OrdersEnabled(ctx); err != nil {
+			return domain.WireError(ld.Call, err)
+		}
+	}
+	o, err := ld.Service.loadOrderByName(ctx, ld.Call, ld.Project, name, begun)
+	if o == nil || err != nil {
+		return domain.WireError(ld.Call, err)
+	}
+	if !ld.canSeeOrder(o) {
+		return ld.pinHiddenOrderCurrency(o)
+	}
+	ld.priorOrder.order = o
+	if ld.priorOrder.currency, err = o.Currency(ld.Project.Currency); err != nil {
+		return domain.HistoryError(ld.Call, err)
+	}
+	if ld.priorOrder.withLines, err = ld.withStoredLines(o); err != nil {
+		return domain.HistoryError(ld.Call, err)
+	}
+	if ld.req.Order.Currency == "" || ld.reconciled() != nil {
+		return nil
+	}
+	redeemed, err := o.IsRedeemed()
+	if err != nil {
+		return domain.HistoryError(ld.Call, err)
+	}
+	if redeemed {
+		ld.priorOrder.fixedCurrency, _ = coupon.ParseCurrency(ld.priorOrder.currency) // stored currencies are valid
+	}
+	return nil
+}
+
+// pinHiddenOrderCurrency prevents a caller that cannot see the order from redeeming on it in a second currency.
+func (ld *loader) pinHiddenOrderCurrency(o *orderstate.ShopOrder) error {
+	if ld.quote {
+		return nil
+	}
+	currency, err := o.Currency(ld.Project.Currency)
+	if err != nil {
+		return domain.HistoryError(ld.Call, err)
+	}
+	ld.priorOrder.fixedCurrency, _ = coupon.ParseCurrency(currency) // none if no record has an amount
+	return nil
+}
+
+// loadOrderByName returns an order, or nil if it is not stored. That common case is cheap.
+func (svc *Service) loadOrderByName(ctx context.Context, c *core.Call, p *catalog.Project, name []byte, begun *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
+	some, err := svc.domain.Views.HasOrder(p.Ordinal, name)
+	for i, g := range svc.core.Shards {
+		seq := max(g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name))
+		if known, _ := svc.domain.Views.Watermark(i); known < seq && err == nil {
+			if err = svc.awaitPaid(ctx, i, seq); err == nil {
+				some, err = svc.domain.Views.HasOrder(p.Ordinal, name)
+			}
+		}
+	}
+	if err == nil && !some && begun == nil {
+		return nil, nil
+	}
+	if begun == nil {
+		begun = new(orderstate.RedeemedOn)
+	}
+	o := &orderstate.ShopOrder{Name: name}
+	if err == nil {
+		err = svc.orderState.ReadRecords(c, p, o, begun)
+	}
+	if errors.Is(err, views.ErrNotReady) || errors.Is(err, context.DeadlineExceeded) || core.IsKey(err, wire.KeyUnavailable) {
+		return svc.orderFromMemory(p, name, begun)
+	}
+	return o, err
+}
+
+// orderFromMemory is an order as far as the shard indexes it, for the time in which the lists are built. Orders are redeemed on soon
+// after they were written down.
+func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, begun *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
+	o := &orderstate.ShopOrder{Name: name}
+	add := func(on orderstate.RedeemedOn) {
+		switch on.Rec.Kind {
+		case shard.KindSale:
+			o.Sale = &on.Rec
+		case shard.KindRedeem, shard.KindOrder:
+			o.Redemptions = append(o.Redemptions, on)
+		}
+	}
+	add(*begun)
+	for _, g := range svc.core.Shards {
+		for _, seq := range [...]uint64{g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name)} {
+			on := orderstate.RedeemedOn{Group: g}
+			found, err := domain.StoredRecord(g, seq, &on.Rec)
+			if err != nil {
+				return nil, err
+			}
+			if found && on.Rec.Project == p.Ordinal && bytes.Equal(on.Rec.OrderName(), name) {
+				add(on)
+			}
+		}
+	}
+	return o, o.SettleCurrency(p)
+}
+
+func (ld *loader) resolveIntendedOrder(o *orderstate.ShopOrder, b *orderstate.PurchasedOrder) {
+	if b.GrossAmount == 0 || ld.reconciled() != nil || !ld.mayContinueOrder(o) {
+		return
+	}
+	ev := NewEvaluation(&ld.Input) // completes the lines from the catalog
+	defer ev.Release()
+	meant, isLess := b.Intended(ev.Order)
+	if isLess && !ld.quote { // a quote may be for a different order
+		// A v1.1.0 project may send part of the balance due.
+		ld.paid.isLess = domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods || len(ev.Order.Items) > 0 || orderstate.OrderAmount(ev.Order) > b.Order.Amount.Value-slices.Max(b.Deductions)
+	}
+	if meant != nil && ld.orderBytes+len(ld.req.Metadata)+len(ld.req.TrackingID)+len(wire.AppendItems(nil, meant.Items)) > coupon.KeptBytesMax {
+		meant.Items = ld.req.Order.Items // otherwise too large to store
+	}
+	ld.paid.intended = meant
+}
+
+// mayContinueOrder reports whether the request may refer to the order as already redeemed. That excludes
+// quotes for the order's own codes, and v1.1.0 discounts.
+func (ld *loader) mayContinueOrder(o *orderstate.ShopOrder) bool {
+	for i := range ld.Codes {
+		if d := ld.Codes[i].discount; d != nil && !d.OfGoods {
+			return false
+		}
+	}
+	return !ld.quote || !slices.ContainsFunc(o.Redemptions, func(on orderstate.RedeemedOn) bool {
+		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, on.Rec.Project)
+		return err != nil || s != nil && slices.ContainsFunc(s.Children, func(red shard.Record) bool { return ld.codeFor(&red) != nil })
+	})
+}
+
+// withStoredLines completes the request's order from the stored lines, or returns nil if it needs no
+// change.
+func (ld *loader) withStoredLines(o *orderstate.ShopOrder) (*wire.Order, error) {
+	own := *ld.req.Order
+	if o.Sale == nil || ld.reconciled() != nil || len(own.Items) > 0 && !ld.Service.domain.HasProducts(ld.View, ld.Project.Ordinal) {
+		return nil, nil
+	}
+	lines, amount, err := o.StoredLines()
+	if err != nil {
+		return nil, err
+	}
+	goods := amount - ld.Service.orderState.CostOfCards(ld.Project, lines)
+	if ld.priorOrder.sellsCards = goods < amount; len(own.Items) > 0 {
+		if !orderstate.LacksPrice(own.Items) {
+			return nil, nil
+		}
+		own.Items = ld.Service.domain.AtPricesOf(ld.Project, own.Items, lines, o.Sale.Uses > 0)
+		return &own, nil
+	}
+	byNumber := !own.Amount.Set && len(o.Redemptions) == 0 && domain.EvaluationOf(ld.Project) >= wire.EvaluationOfGoods
+	own.Items, own.Amount = lines, wire.Some(own.Amount.Or(amount))
+	if withCards := ld.priorOrder.sellsCards && own.Amount.Value > goods; !byNumber && !withCards {
+		return nil, nil
+	}
+	return &own, nil
+}

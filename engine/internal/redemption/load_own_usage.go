@@ -1,0 +1,131 @@
+package redemption
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Validating an order that was already redeemed ignores the order's own uses, budget share and card
+// payments. With a session, only the increase is reserved.
+//
+// A public key sees only the orders of its token's customer. Otherwise guessing source IDs would
+// reveal purchases and codes.
+
+// excludeOwnUsage subtracts the order's own usage from the loaded state and reports whether there was any.
+// It looks only if a code is declined, a card pays or the request reserves.
+func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
+	o := co.req.Order
+	if co.Group == nil || o == nil || wire.Unnamed(o.SourceID) || IsAnonymous(co.Call) {
+		return false, nil
+	}
+	if co.readOnly && !slices.ContainsFunc(co.Evaluation.sorted, func(p *Part) bool { return p.check.Refuses || p.paymentRank() != 0 }) {
+		return false, nil
+	}
+	redeemed, err := co.Service.RedemptionsBySourceID(ctx, co.Call, co.Project, []byte(o.SourceID))
+	switch {
+	case errors.Is(err, ErrViewsBehind): // the usage counts until the views are built
+		return false, nil
+	case redeemed == nil || err != nil || !co.canSeeOrder(redeemed):
+		return false, domain.WireError(co.Call, err)
+	}
+	err = redeemed.EachCode(func(red *shard.Record, back int64, active bool) error {
+		for i := range co.Codes {
+			if v := &co.Codes[i].Look.View; active && v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
+				co.excludeRedemption(&co.Codes[i], red, back)
+				own = true
+			}
+		}
+		return nil
+	})
+	return own, domain.WireError(co.Call, err)
+}
+
+// excludeRedemption subtracts one redemption, of which back was rolled back.
+func (ld *loader) excludeRedemption(p *Redeemable, red *shard.Record, back int64) {
+	ld.excludeFromCode(&p.Look.View, red, back)
+	ld.excludeFromLimits(p, red, back, false)
+	p.own = ownUse{true, p.own.credits + max(red.Gift-back, 0)}
+}
+
+// ownUse is an order's existing usage of a code.
+type ownUse struct {
+	active  bool
+	credits int64
+}
+
+// needsCommit is false if the order's existing usage covers the request, so nothing is reserved.
+func (p *Part) needsCommit() bool { return !p.own.active || p.use.Gift > p.own.credits }
+
+// proposed returns the code's part of the command. For a card that has paid, that is only the
+// increase.
+func (p *Part) proposed() shard.Part {
+	use := p.use
+	if more := use.Gift - p.own.credits; p.own.active {
+		use.Gift, use.GiftMax, use.GiftAsked, use.Takes = more, more, more, nil
+	}
+	return use
+}
+
+// proposedAt returns the code at an index of the command.
+func (ev *Evaluation) proposedAt(place uint8) *Part {
+	return slices.DeleteFunc(slices.Clone(ev.chosen), func(p *Part) bool { return !p.needsCommit() })[place]
+}
+
+// canSeeOrder reports whether the caller may read the stored order.
+func (in *Input) canSeeOrder(o *orderstate.ShopOrder) bool {
+	page := core.AsShopper(in.Call)
+	if page == nil {
+		return true
+	}
+	whose := o.Customer()
+	return page.Customer != (coupon.ID{}) && whose != (coupon.ID{}) && in.Service.domain.IsSameCustomer(page.Customer, whose)
+}
+
+// excludeFromCode subtracts red from the code's own counters.
+func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int64) {
+	if red.Customer != (coupon.ID{}) && red.Customer == ld.Customer.EffectiveID() {
+		v.CustomerUses--
+	}
+	if red.IsPast() {
+		return // imports consume nothing else
+	}
+	if v.Used--; v.IsGift {
+		v.Balance += red.Gift - back
+	}
+}
+
+// excludeFromLimits subtracts red from the limits of p, which may be a different code. counted means that
+// the order amount was already subtracted for a sibling.
+func (ld *loader) excludeFromLimits(p *Redeemable, red *shard.Record, back int64, counted bool) {
+	shard.EachTake(red, back, func(meter coupon.Hash, m shard.Measure, n int64) {
+		for i := range p.usages {
+			if p.usages[i].MeterKey(p.Look.View.Campaign, p.facts.Customer) == meter && !(counted && m == shard.MeasureOrder) {
+				p.counters[i].Used -= n
+			}
+		}
+	})
+}
+
+// quoteInput evaluates the input as if the order had not yet redeemed the request's codes.
+func (co *Checkout) quoteInput(ctx context.Context) (Action, error) {
+	if err := co.evaluateInput(ctx); err != nil {
+		return 0, err
+	}
+	own, err := co.excludeOwnUsage(ctx)
+	if own && err == nil {
+		co.setEvaluation(evaluate(&co.Input))
+		err = co.checkHistory()
+	}
+	if err != nil {
+		return 0, err
+	}
+	return co.conclude(ctx)
+}

@@ -1,0 +1,358 @@
+package redemption
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A gift card pays at most the balance that earlier requests left on the order. A shop that redeems
+// the card again under a new key, after a failed payment and without a rollback, gets the first
+// response. The card pays again only while its total fits the discounted order, as with
+// installments.
+//
+// Earlier redemptions are read from the views, which include archived records. The command carries
+// the journal position of that read, for the shard to verify. While the views are rebuilt, earlier
+// discounts are unknown, and the card's own payments come from the journal and history.
+
+// paidWaitMax bounds the wait for the views, which normally lag by milliseconds.
+const paidWaitMax = time.Second
+
+// priorPayments summarizes the active redemptions of earlier requests on the order.
+type priorPayments struct {
+	checked    bool  // the shard must verify that this is current
+	amount     int64 // largest order amount
+	discount   int64 // by codes not in this request
+	otherCards int64 // paid by cards not in this request
+	taken      int64 // by all codes and cards
+	cards      []paidByCard
+	repeated   bool // the receipt is an earlier payment under another key
+
+	addedBy coupon.ID // the request read last
+	added   int64     // cost of its free units
+
+	initial  int64 // largest order amount before any code
+	steps    []priorStep
+	intended *wire.Order // overrides the request's order unless nil
+	isLess   bool        // the order amount has dropped since a redemption
+
+	orderRead bool
+	order     *orderstate.ShopOrder // nil if it has no redemptions
+	stack     orderStack
+}
+
+type paidByCard struct {
+	part  *Redeemable
+	sum   int64
+	first shard.Record
+}
+
+// loadPriorPayments loads the order's earlier redemptions if they can affect the request.
+func (ld *loader) loadPriorPayments(ctx context.Context) error {
+	ld.paid = priorPayments{}
+	if ld.req.Order == nil || wire.Unnamed(ld.req.Order.SourceID) {
+		return nil
+	}
+	follows := ld.dependsOnPriorSteps()
+	if !follows && (ld.quote || !ld.hasGiftCard() || ld.paysPerRequest()) {
+		return nil
+	}
+	if known, err := ld.Service.OrdersEnabled(ctx); !known {
+		return domain.WireError(ld.Call, err)
+	}
+	ld.paid.checked = !ld.quote
+	o, err := ld.loadOrderRedemptions(ctx)
+	ld.paid.order, ld.paid.orderRead = o, true
+	if o == nil || err != nil {
+		return err
+	}
+	if !ld.canSeeOrder(o) { // a card still pays only once
+		return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, back int64, active bool) error {
+			return ld.addPriorRedemption(red, back, active && ld.codeFor(red) != nil)
+		}))
+	}
+	err = o.EachCode(ld.addPriorRedemption)
+	if err == nil && follows {
+		err = ld.loadPriorSteps(o)
+	}
+	if err != nil {
+		return domain.WireError(ld.Call, err)
+	}
+	bought, err := o.Purchase()
+	if err == nil {
+		err = ld.paid.subtractReturned(o)
+	}
+	if err == nil {
+		ld.resolveIntendedOrder(o, &bought)
+	}
+	return domain.WireError(ld.Call, err)
+}
+
+func (p *priorPayments) subtractReturned(o *orderstate.ShopOrder) error {
+	cost, err := orderstate.ReturnedCost(o)
+	p.amount, p.initial = max(p.amount-cost, 0), max(p.initial-cost, 0)
+	return err
+}
+
+func (in *Input) hasGiftCard() bool {
+	for i := range in.Codes {
+		if v := &in.Codes[i].Look.View; v.Found && v.IsGift && !v.InPoints() {
+			return true
+		}
+	}
+	return false
+}
+
+// OrdersEnabled reports whether every node supports OrdersVersion. A true result is cached.
+func (svc *Service) OrdersEnabled(ctx context.Context) (bool, error) {
+	if svc.ordersSupported.Load() {
+		return true, nil
+	}
+	switch err := svc.core.VersionFor(ctx, catalog.OrdersVersion); {
+	case errors.Is(err, core.ErrOlderNodes):
+		return false, nil
+	case err != nil:
+		return false, core.Replication((&core.Call{}), err)
+	}
+	svc.ordersSupported.Store(true)
+	return true, nil
+}
+
+// loadOrderRedemptions returns the order with its redemptions, or nil if it has none.
+func (ld *loader) loadOrderRedemptions(ctx context.Context) (*orderstate.ShopOrder, error) {
+	o, err := ld.Service.RedemptionsBySourceID(ctx, ld.Call, ld.Project, ld.orderSourceID())
+	if errors.Is(err, ErrViewsBehind) {
+		if ld.quote {
+			return nil, nil
+		}
+		if err := ld.checkUnindexedStack(); err != nil {
+			return nil, err
+		}
+		return nil, ld.checkUnindexedPayment()
+	}
+	return o, domain.WireError(ld.Call, err)
+}
+
+// orderSourceID returns the source ID in a reused buffer.
+func (ld *loader) orderSourceID() []byte {
+	ld.buf.sourceID = append(ld.buf.sourceID[:0], ld.req.Order.SourceID...)
+	return ld.buf.sourceID
+}
+
+// ErrViewsBehind reports that the views did not catch up within paidWaitMax.
+var ErrViewsBehind = errors.New("the order's redemption index is being built")
+
+// RedemptionsBySourceID returns an order with its redemptions, or nil if it has none.
+func (svc *Service) RedemptionsBySourceID(ctx context.Context, c *core.Call, p *catalog.Project, number []byte) (*orderstate.ShopOrder, error) {
+	some := false
+	var err error
+	for i, g := range svc.core.Shards {
+		seq := g.State.Paid(p.Ordinal, number)
+		archived, _ := g.State.Archived()
+		some = some || seq != 0 || archived != 0
+		if known, _ := svc.domain.Views.Watermark(i); known < seq && err == nil {
+			err = svc.awaitPaid(ctx, i, seq)
+		}
+	}
+	if !some {
+		return nil, nil
+	}
+	if err == nil {
+		some, err = svc.domain.Views.HasRedemptions(p.Ordinal, number)
+	}
+	if !some && err == nil {
+		return nil, nil
+	}
+	o := &orderstate.ShopOrder{Name: number}
+	if err == nil {
+		err = svc.orderState.ReadRecords(c, p, o, &orderstate.RedeemedOn{})
+	}
+	if errors.Is(err, views.ErrNotReady) || errors.Is(err, context.DeadlineExceeded) || core.IsKey(err, wire.KeyUnavailable) {
+		return nil, ErrViewsBehind
+	}
+	if err != nil {
+		return nil, domain.ViewError(c, err)
+	}
+	return o, nil
+}
+
+func (svc *Service) awaitPaid(ctx context.Context, shard int, seq uint64) error {
+	ctx, cancel := context.WithTimeout(ctx, paidWaitMax)
+	defer cancel()
+	return svc.domain.Views.WaitFor(ctx, shard, seq)
+}
+
+// checkUnindexedPayment is the fallback without views. It admits only cards that have not paid for the order.
+func (ld *loader) checkUnindexedPayment() error {
+	number := []byte(ld.req.Order.SourceID)
+	for i := range ld.Codes {
+		v := &ld.Codes[i].Look.View
+		if !v.Found || !v.IsGift || v.InPoints() && !ld.spendsOnce() {
+			continue
+		}
+		var l shard.Look
+		ld.Group.State.Look(&shard.Query{Project: v.Project, ByPlace: true, Slot: v.Slot, Ordinal: v.Ordinal, Order: number}, &l)
+		found, err := l.HasReceipt, error(nil)
+		if !found {
+			found, err = archivedOrderRedemption(ld.Group, v, ld.Service.core.OrderKey(v.Project, ld.req.Order.SourceID), number, false, &l.Receipt)
+		}
+		if err != nil {
+			return domain.HistoryError(ld.Call, err)
+		}
+		if found {
+			return core.Fail(ld.Call, wire.KeyUnavailable, "The card has already paid for this order, and the index needed to find the amount is being built")
+		}
+	}
+	return nil
+}
+
+// addPriorRedemption adds one redemption, of which back was rolled back.
+func (ld *loader) addPriorRedemption(red *shard.Record, back int64, active bool) error {
+	own := ld.codeFor(red)
+	if !active || ld.quote && own != nil { // a quote prices its own codes again
+		return nil
+	}
+	amount, err := ld.orderWithAdded(red)
+	if err != nil {
+		return err
+	}
+	ld.paid.amount = max(ld.paid.amount, amount)
+	if ld.isInOrderCurrency(red) {
+		ld.paid.taken += max(red.Applied+red.Money()-back, 0)
+	}
+	switch {
+	case red.IsDiscount():
+		if own == nil && ld.isInOrderCurrency(red) {
+			ld.paid.discount += max(red.Applied-back, 0)
+		}
+	case own == nil && red.Currency == ld.orderCurrency():
+		ld.paid.otherCards += max(red.Money()-back, 0)
+	case own != nil && red.Money() > back:
+		for i := range ld.paid.cards {
+			if c := &ld.paid.cards[i]; c.part == own {
+				c.sum += red.Money() - back
+				return nil
+			}
+		}
+		ld.paid.cards = append(ld.paid.cards, paidByCard{part: own, sum: red.Money() - back, first: *red})
+	}
+	return nil
+}
+
+// orderWithAdded returns red's order amount including the free units that its request has added so
+// far. Only single-code records store it that way.
+func (ld *loader) orderWithAdded(red *shard.Record) (int64, error) {
+	if red.Flags&shard.RecordChild == 0 {
+		return red.Order, nil
+	}
+	s, err := orderstate.SaleOf(ld.Service.core.ShardOf(red.ID.Slot), red.ID, red.Project)
+	if err != nil || s == nil {
+		return red.Order, err
+	}
+	if ld.paid.addedBy != red.Ref {
+		ld.paid.addedBy, ld.paid.added = red.Ref, 0
+	}
+	ld.paid.added += s.CostOfAdded(s.IndexOf(red.ID), nil, false)
+	return red.Order + ld.paid.added, nil
+}
+
+// codeFor returns the request's code that red redeemed, or nil.
+func (in *Input) codeFor(red *shard.Record) *Redeemable {
+	for i := range in.Codes {
+		if v := &in.Codes[i].Look.View; v.Found && v.Slot == red.ID.Slot && v.Ordinal == red.Ordinal {
+			return &in.Codes[i]
+		}
+	}
+	return nil
+}
+
+// orderCurrency returns the currency of the first gift card, which must match the order's, or else
+// the order's.
+func (in *Input) orderCurrency() uint16 {
+	for i := range in.Codes {
+		if v := &in.Codes[i].Look.View; v.IsGift && !v.InPoints() {
+			return v.Currency
+		}
+	}
+	if own, err := coupon.ParseCurrency(in.orderCurrencyCode()); err == nil {
+		return own.Numeric()
+	}
+	return domain.HomeCurrency(in.Project).Numeric()
+}
+
+// affectsResult reports whether the result depends on earlier requests.
+func (p *priorPayments) affectsResult() bool {
+	return p.discount+p.otherCards > 0 || len(p.cards)+len(p.steps) > 0
+}
+
+// withPriorDeduction stores the earlier deductions that the request's amount does not already reflect.
+func (ev *Evaluation) withPriorDeduction(details []byte) []byte {
+	taken := ev.priorDeduction()
+	if taken == 0 {
+		return details
+	}
+	return shard.AppendDetail(details, shard.TagTakenBefore, binary.AppendUvarint(nil, uint64(taken)))
+}
+
+func (ev *Evaluation) priorDeduction() int64 {
+	return max(ev.paid.taken-max(ev.paid.amount-ev.Stack.Result().Amount, 0), 0)
+}
+
+// balanceDue returns the most that the next card may pay.
+func (ev *Evaluation) balanceDue() int64 {
+	if !ev.paid.affectsResult() || ev.reconciled() != nil { // reconciled payments have already happened
+		return coupon.AmountMax
+	}
+	now := ev.Stack.Result()
+	own := now.Amount - now.TotalAmount - ev.priorStepsTotal()
+	return max(max(now.Amount, ev.paid.amount)-ev.paid.discount-ev.paid.otherCards-own, 0)
+}
+
+// duplicatePayment returns the earlier payment that the request would duplicate, or nil.
+func (ev *Evaluation) duplicatePayment() *shard.Record {
+	if len(ev.paid.cards) == 0 || ev.paysPerRequest() {
+		return nil
+	}
+	if ev.reconciled() != nil {
+		return nil // reconciliation entries are distinct payments
+	}
+	for i := range ev.paid.cards {
+		c := &ev.paid.cards[i]
+		p := &ev.Parts[c.part.index]
+		wants, left := p.use.Gift, p.maxPayment
+		if p.check.Refuses && p.check.Outcome != coupon.NoEffect || p.skip != "" {
+			wants, left = p.requested.Gift.Credits.Or(ev.comparableAmount(&c.first)), ev.balanceDue()
+		}
+		empty := wants == 0 || p.Look.View.Balance == p.Look.View.ReservedBalance
+		if empty && ev.comparableAmount(&c.first) == c.first.Order || !empty && c.sum+wants > left {
+			return &c.first
+		}
+	}
+	return nil
+}
+
+// comparableAmount returns the order amount as a record of the given kind would store it.
+func (ev *Evaluation) comparableAmount(as *shard.Record) int64 {
+	if as.Flags&shard.RecordChild != 0 {
+		return ev.Stack.Result().InitialAmount
+	}
+	return ev.Stack.Result().Amount
+}
+
+// PaysPerRequest reports whether gift card payments for one order are independent of each other.
+// The idempotency source "order" did not exist in v1.1.0 and asks for the opposite.
+func (svc *Service) PaysPerRequest(p *catalog.Project) bool {
+	return p.IdempotencySource != core.SourceOrder && svc.core.IsLegacy(p)
+}
+
+func (in *Input) paysPerRequest() bool { return in.Service.PaysPerRequest(in.Project) }

@@ -1,0 +1,246 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// An offline sale is made while Scrip is unavailable and reported later. It is redeemed in PARTIAL
+// mode, so no limit is exceeded (P2). There are three differences: a discount deducts the reported
+// amount, a card pays up to its balance, and the excess is recorded for review.
+
+// offlineSalesVersion is the first log version that supports the over-limit list.
+const offlineSalesVersion = 3
+
+// redeemOffline is Redeem for an offline sale.
+func (svc *Service) redeemOffline(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	again, err := svc.reportOfflineSale(ctx, c, req, out, true)
+	if again {
+		_, err = svc.reportOfflineSale(ctx, c, req, out, false)
+	}
+	if err == nil && len(out.Redemptions) == 0 {
+		err = svc.releaseOfflineSession(ctx, c, req)
+	}
+	return err
+}
+
+// releaseOfflineSession ends the session of a sale that redeemed nothing.
+func (svc *Service) releaseOfflineSession(ctx context.Context, c *core.Call, req *wire.RedeemRequest) error {
+	if req.Session == nil || req.Session.Key == "" {
+		return nil
+	}
+	own := *c
+	own.Key = "" // the key belongs to the sale
+	return svc.EndSession(ctx, own, req.Session.Key)
+}
+
+// reportOfflineSale redeems what it can and records the rest. again is set if it redeemed nothing and added
+// entries: a concurrent duplicate may have redeemed without seeing them, which a second call
+// detects.
+func (svc *Service) reportOfflineSale(ctx context.Context, c *core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse, first bool) (again bool, err error) {
+	r := svc.NewRedemption(c, req)
+	defer r.Release()
+	reply, err := r.runOffline(ctx)
+	if err != nil || reply.Outcome == coupon.OK {
+		err = r.finish(nil, &reply, err, out)
+	} else {
+		if first {
+			_ = r.failed(r.declineError(&reply, nil)) // counted, but not returned to the caller
+		}
+		*out = wire.RedeemResponse{Redemptions: []wire.Redemption{}}
+		out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(c, &shard.Record{Details: r.Evaluation.appendOmitted(nil)})
+	}
+	if err != nil {
+		return false, err
+	}
+	sale := offlineSale{sourceID: req.Order.SourceID, currency: r.orderCurrencyCode(), redeemables: req.Redeemables, at: req.CreatedAt}
+	added, err := svc.recordOverLimit(ctx, c, &sale, out)
+	return added && err == nil && len(out.Redemptions) == 0, err
+}
+
+// runOffline decides the sale. A declined reply with a nil error means that no code was redeemed.
+func (r *Redemption) runOffline(ctx context.Context) (reply shard.Reply, err error) {
+	if err := r.Begin(ctx); err != nil {
+		return reply, err
+	}
+	if err := r.Service.core.VersionFor(ctx, offlineSalesVersion); err != nil {
+		return reply, core.Replication(r.Call, err)
+	}
+	if err := r.confirmLeadership(ctx); err != nil { // makes the over-limit list current
+		return reply, err
+	}
+	reply, err = r.run(ctx, r)
+	if err == nil && reply.Outcome != coupon.OK {
+		if check, _ := r.Evaluation.offlineSaleDecline(); check == nil {
+			return reply, nil
+		}
+	}
+	return reply, r.declineError(&reply, err)
+}
+
+// checkOfflineChange authorizes an offline order change. It must precede replay.
+func (svc *Service) checkOfflineChange(ctx context.Context, c *core.Call, req *wire.OrderChange) error {
+	switch {
+	case !req.Sold:
+		return nil
+	case !req.Redeemables.Set:
+		return core.Field(c, wire.KeyInvalidPayload, "redeemables", "must specify each code's amount for a completed order change")
+	case req.Dry:
+		return errOfflineDryRun(c)
+	}
+	if err := authorizeOfflineSale(c); err != nil {
+		return err
+	}
+	if err := svc.core.VersionFor(ctx, offlineSalesVersion); err != nil {
+		return core.Replication(c, err)
+	}
+	return nil
+}
+
+func authorizeOfflineSale(c *core.Call) error {
+	if core.AsShopper(c) != nil || !c.Caller.May(staff.Sold, staff.Change) {
+		return core.Field(c, wire.KeyForbidden, "sold", c.Caller.Staff.Named()+" cannot report offline sales without the scope "+staff.Sold.String())
+	}
+	return nil
+}
+
+func errOfflineDryRun(c *core.Call) error {
+	return core.Field(c, wire.KeyNotSupported, "sold", "A completed sale cannot be validated or dry-run. Omit sold to test a redemption")
+}
+
+// checkOfflineSale authorizes an offline sale and validates its amounts.
+func (ld *loader) checkOfflineSale() error {
+	c, req := ld.Call, ld.req
+	if !req.Sold {
+		if i := slices.IndexFunc(req.Redeemables, func(one wire.Redeemable) bool { return one.Given != nil }); i >= 0 {
+			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("redeemables[%d].given", i), "is only allowed with sold: otherwise Scrip calculates the discount")
+		}
+		return nil
+	}
+	switch {
+	case ld.quote || ld.assume.Simulation:
+		return errOfflineDryRun(c)
+	case req.Past:
+		return core.Field(c, wire.KeyInvalidPayload, "sold", "cannot be combined with past")
+	case req.Order == nil || wire.Unnamed(req.Order.SourceID):
+		return core.Field(c, wire.KeyInvalidPayload, "order.source_id", "must identify the sold order, so that it is recorded only once")
+	}
+	if err := authorizeOfflineSale(c); err != nil {
+		return err
+	}
+	for i := range req.Redeemables {
+		if err := checkReportedAmount(c, fmt.Sprintf("redeemables[%d].", i), &req.Redeemables[i], len(req.Order.Items)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkReportedAmount validates the reported amounts of one code. field is its path.
+func checkReportedAmount(c *core.Call, field string, one *wire.Redeemable, lines int) error {
+	given := one.Given
+	switch {
+	case one.Object == wire.ObjectPromotionStack:
+		return core.Field(c, wire.KeyNotSupported, field+"object", "A completed sale must list each tier of a stack with its discount")
+	case one.Reward != (wire.RewardUse{}):
+		return core.Field(c, wire.KeyNotSupported, field+"reward", "Points must be spent in a separate redemption, without sold")
+	case given == nil && !one.Gift.Credits.Set:
+		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must specify the discount; for a card payment, use gift.credits")
+	case coupon.CheckAmount(reportedAmount(one)) != nil || one.Gift.Credits == wire.Some[int64](0):
+		return core.Field(c, wire.KeyInvalidPayload, field+"given", "is outside the allowed range for amounts; omit cards that paid nothing")
+	case given == nil:
+		return nil
+	case given.Amount != reportedAmount(one):
+		return core.Field(c, wire.KeyInvalidPayload, field+"given.amount", "does not match gift.credits")
+	case len(given.Items) != 0 && len(given.Items) != lines:
+		return core.Field(c, wire.KeyInvalidPayload, field+"given.items", fmt.Sprintf("must have a number for each of the %d items of the order", lines))
+	}
+	rest := given.Amount
+	for _, off := range given.Items {
+		if rest -= off; off < 0 || rest < 0 {
+			return core.Field(c, wire.KeyInvalidPayload, field+"given.items", "must be parts of given.amount")
+		}
+	}
+	return nil
+}
+
+// reportedAmount returns the reported discount or card payment.
+func reportedAmount(one *wire.Redeemable) int64 {
+	if credits, ok := one.Gift.Credits.Get(); ok {
+		return credits
+	}
+	return one.Given.Amount
+}
+
+// applyReportedAmount replaces the computed discount with the reported one.
+func (ev *Evaluation) applyReportedAmount(p *Part) coupon.Outcome {
+	var lines []int64
+	if p.requested.Given != nil {
+		lines = p.requested.Given.Items
+	}
+	if !ev.Stack.AsGiven(reportedAmount(p.requested), lines) {
+		return coupon.InvalidAmount
+	}
+	return coupon.OK
+}
+
+// excessAmountDetails describes a reported amount that exceeds the order.
+func (ev *Evaluation) excessAmountDetails(p *Part) (field, details string) {
+	return ev.fieldPath(p.index) + ".given", "The amount exceeds what the preceding codes leave of the order, an item, or the unitemized remainder"
+}
+
+// offlineCredits returns the reported payment, capped at the balance. An empty card is declined.
+func (p *Part) offlineCredits() int64 {
+	given := reportedAmount(p.requested)
+	return min(given, cmp.Or(p.Look.View.Balance, given))
+}
+
+// offlineSaleDecline returns the check and code that decline the whole sale, or nil. That is a cancelled or
+// invalid order, or another session's reservation, which will end soon.
+func (ev *Evaluation) offlineSaleDecline() (*shard.Check, *Part) {
+	switch {
+	case ev.priced != coupon.OK:
+		return &shard.Check{Outcome: ev.priced, Refuses: true}, ev.sorted[0]
+	case ev.isCancelled() || ev.paid.isLess:
+		return &shard.Check{Outcome: coupon.OrderRules, Refuses: true}, ev.sorted[0]
+	}
+	for _, stops := range [...]coupon.Outcome{coupon.InvalidAmount, coupon.LockedBySession} {
+		for _, p := range ev.sorted {
+			if p.check.Refuses && p.check.Outcome == stops {
+				return &p.check, p
+			}
+		}
+	}
+	return nil, nil
+}
+
+// repeatOverLimitDeclines declines codes that already have an over-limit entry for this order, even if they are
+// available again, since the merchant may have resolved it. It also declines loyalty cards, for
+// which the sale states no points.
+func (ev *Evaluation) repeatOverLimitDeclines() {
+	if !ev.req.Sold {
+		return
+	}
+	for i := range ev.Parts {
+		p := &ev.Parts[i]
+		reason, known := coupon.RedemptionRules, p.exists && p.Look.View.InPoints()
+		if d, ok := ev.Service.findOverLimit(ev.View, ev.Project, ev.req.Order.SourceID, p.requested); ok && p.previous == nil {
+			entry, _ := decodeOverLimit(d) // an unreadable entry still counts
+			if outcome, refused := coupon.RefusalOf(entry.Key); refused {
+				reason = outcome
+			}
+			known = known || !entry.InPart
+		}
+		if known {
+			p.check, p.failedLimit, p.skip = shard.Check{Outcome: reason, Refuses: true}, 0, ""
+		}
+	}
+}

@@ -1,0 +1,230 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// A code that stays on a changed order retains its original terms:
+//
+//   - Only conditions on the order are checked again. If one fails, the code deducts nothing but
+//     stays used until a change removes it.
+//   - If the code is expired, disabled, deleted or out of budget, its discount cannot grow. An
+//     exchange at the same price is still free.
+//   - A gift card pays no more than before, unless the request names it and supplies any required
+//     PIN.
+
+// excludeReplacedUsage marks the retained codes and subtracts the order's usage from the loaded state.
+func (ld *loader) excludeReplacedUsage() {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
+		p.previous = nil
+		for k := range ld.replaces.previous {
+			w := &ld.replaces.previous[k]
+			back := w.rec.Applied + w.rec.Money() - w.remaining
+			counted := slices.ContainsFunc(ld.replaces.previous[:k], func(before activeRedemption) bool {
+				return before.rec.Ref != (coupon.ID{}) && before.rec.Ref == w.rec.Ref && before.rec.Campaign == w.rec.Campaign
+			})
+			ld.excludeFromLimits(p, &w.rec, back, counted)
+			if v := &p.Look.View; v.Found && w.isOf(v.Slot, v.Ordinal) {
+				if ld.excludeFromCode(v, &w.rec, back); w.imported && w.isCard() {
+					v.Balance += w.remaining // only an order change refunds an imported payment
+				}
+				p.retain(w)
+			}
+		}
+	}
+}
+
+// retain adds one of the order's earlier redemptions of the code.
+func (p *Redeemable) retain(w *activeRedemption) {
+	if p.previous != nil {
+		p.previous.remaining += w.remaining
+		p.previous.addLines(w.lines)
+		p.previous.countsOrder, p.previous.imported = p.previous.countsOrder || w.countsOrder, p.previous.imported && w.imported
+		return
+	}
+	was := *w
+	if p.previous = &was; was.discount != nil {
+		p.discount = was.discount
+	} else if !was.isCard() { // orders without lines do not store the discount
+		was.capped = p.Campaign != nil && p.Campaign.Updated > was.since || p.Look.View.Updated > was.since
+	}
+}
+
+// addLines merges the line discounts of another redemption of the code.
+func (w *activeRedemption) addLines(lines []lineDiscount) {
+	w.lines = slices.Clone(w.lines)
+	for _, l := range lines {
+		same := slices.IndexFunc(w.lines, func(had lineDiscount) bool { return had.at == l.at && had.of.IsSame(l.of) })
+		if same < 0 {
+			w.lines = append(w.lines, l)
+		} else {
+			w.lines[same].off += l.off
+		}
+	}
+}
+
+// evaluateRetained is Evaluation.evaluateCode for a retained code.
+func (ev *Evaluation) evaluateRetained(p *Part) {
+	ev.markFreeUnits(p)
+	ev.CaptureOrder(p)
+	p.violation = ruleViolation{}
+	steps := len(ev.Stack.Steps())
+	if p.use.Foreign = ev.Cart.IsForeign(); p.previous.isCard() {
+		ev.reapplyGiftCard(p)
+	} else {
+		ev.reapplyDiscount(p)
+	}
+	if o := p.facts.Evaluated; len(ev.Stack.Steps()) == steps && (dependsOnOrder(o) || ev.req.Sold && o == coupon.InvalidAmount || ev.priced != coupon.OK) {
+		p.check = shard.Check{Outcome: o, Refuses: true} // the order cannot be priced
+		return
+	}
+	ev.countOrder(p)
+	p.choosePeriods()
+	ev.countOrderOnce(p)
+	ev.checkRetainedUsage(p, steps)
+	for i := range p.use.Takes {
+		ev.addUsage(p.use.Takes[i].MeterKey(p.Look.View.Campaign, p.facts.Customer), p.use.Takes[i].Cost(&p.use))
+	}
+}
+
+func (ev *Evaluation) reapplyDiscount(p *Part) {
+	if p.previous.imported {
+		ev.reapplyImportedDiscount(p)
+	} else {
+		ev.discountByTerms(p)
+	}
+	if ev.req.Sold {
+		if p.facts.Evaluated = ev.applyReportedAmount(p); p.facts.Evaluated != coupon.OK {
+			return
+		}
+	}
+	p.fillStep(ev.lastStep())
+}
+
+func (ev *Evaluation) discountByTerms(p *Part) {
+	ev.followExchanges(p)
+	ev.excludeAddedLines(p)
+	d, ok := ev.discountOf(p)
+	if ok && d.Currency != coupon.NoCurrency {
+		d, ok = d.In(ev.Cart.Currency, ev.Cart.Home)
+	}
+	maximum := int64(coupon.AmountMax)
+	if p.previous.capped {
+		maximum = p.previous.remaining
+	}
+	if !ok || !ev.meetsOriginalRules(p) || ev.Stack.DiscountAtMost(d, maximum, ev.previousLineDiscounts(p)) != coupon.OK {
+		ev.Stack.Nothing(p.discount)
+	}
+}
+
+func (p *Part) fillStep(step *promo.Step) { p.use.Discount, p.use.Applied = step.Order, step.Taken() }
+
+// reapplyGiftCard repeats a card's payment, or recomputes it if the request names the card.
+func (ev *Evaluation) reapplyGiftCard(p *Part) {
+	if ev.replaces.req.Redeemables.Set || ev.forbidsCardPayment() {
+		p.facts.Evaluated = ev.applyGiftCard(p)
+		return
+	}
+	ev.payAtMost(p, p.previous.remaining)
+}
+
+func (ev *Evaluation) payAtMost(p *Part, maximum int64) {
+	if p.facts.Evaluated = ev.Stack.Gift(promo.Gift{Balance: maximum, Credits: maximum, HasCredits: true}); p.facts.Evaluated == coupon.OK {
+		p.use.Gift = ev.lastStep().Taken()
+	}
+	p.use.GiftMax, p.use.GiftAsked = p.use.Gift, 0
+}
+
+// meetsOriginalRules checks the order against the rules in effect at the original redemption.
+func (ev *Evaluation) meetsOriginalRules(p *Part) bool {
+	for i := range p.Rules {
+		rules := p.ruleAsOf(ev.Service, &p.Rules[i], p.previous.since)
+		if rules == nil {
+			continue
+		}
+		q := ev.RuleRequest(p, &p.Rules[i])
+		q.Now, q.OrderAlone, q.Room = p.previous.since, true, nil
+		if decline, _ := rules.Check(&q); decline != coupon.OK {
+			return false
+		}
+	}
+	return true
+}
+
+// checkRetainedUsage preserves a code's usage if it deducts no more than before, and otherwise runs the
+// usual checks. Its use is not counted again, except for an imported redemption, which never
+// counted. steps is the number of preceding steps; a declined card adds none.
+func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
+	ofOrder := !p.previous.imported && (p.countsOrder(false) || p.previous.countsOrder)
+	hasStep := len(ev.Stack.Steps()) > steps
+	if took := p.use.Applied + p.use.Gift; hasStep && took <= p.previous.remaining && !ofOrder && p.facts.Evaluated == coupon.OK {
+		p.keepUsage()
+		return
+	}
+	var takes []shard.Take
+	var found []shard.MeterView
+	for i := range p.usages {
+		if p.usages[i].Measure == shard.MeasureUses && !p.previous.imported {
+			continue
+		}
+		one := p.counters[i]
+		one.Used += ev.pendingUsage[p.usages[i].MeterKey(p.Look.View.Campaign, p.facts.Customer)]
+		takes, found = append(takes, p.usages[i]), append(found, one)
+		takes[len(takes)-1].Limit = p.limits[i].Most
+	}
+	p.use.Takes = takes
+	switch {
+	case !p.exists:
+		p.check = shard.Check{Outcome: coupon.NotFound, Refuses: true}
+	case p.closed && p.facts.Evaluated == coupon.OK:
+		p.facts.Evaluated = coupon.VoucherNotActiveNow
+	}
+	if !p.check.Refuses {
+		p.check, p.failedLimit = shard.ExaminePart(&p.Look.View, &p.facts, &p.use, found, nil)
+	}
+	p.failedLimit = p.limitIndex(takes, p.failedLimit)
+	asksMore := p.requested.Gift.Credits.Set
+	if !p.check.Refuses || p.check.Outcome == coupon.GiftAmountExceeded && asksMore || p.check.Outcome.OfPIN() && (asksMore || p.requested.PIN != "") {
+		return
+	}
+	p.facts.Evaluated = coupon.OK
+	if hasStep {
+		ev.Stack.Undo()
+	}
+	if p.previous.isCard() {
+		ev.payAtMost(p, p.previous.remaining)
+	} else {
+		if ev.Stack.DiscountAtMost(p.discount, p.previous.remaining, ev.previousLineDiscounts(p)) != coupon.OK {
+			ev.Stack.Nothing(p.discount)
+		}
+		if ev.req.Sold && !ev.Stack.AsGiven(min(p.previous.remaining, p.use.Applied), nil) {
+			panic("M7: less than what was given does not fit the order")
+		}
+		p.fillStep(ev.lastStep())
+	}
+	if p.keepUsage(); ofOrder { // the new order amount must fit the budget
+		p.use.Takes = takes
+		p.check, p.failedLimit = shard.ExamineTakes(&p.facts, &p.use, found)
+		p.failedLimit = p.limitIndex(takes, p.failedLimit)
+	}
+}
+
+// limitIndex maps a 1-based index in some to one in all of p's limits. 0 means none.
+func (p *Part) limitIndex(some []shard.Take, take uint8) uint8 {
+	if take == 0 {
+		return 0
+	}
+	one := some[take-1]
+	return uint8(slices.IndexFunc(p.usages, func(t shard.Take) bool { return t.Meter == one.Meter && t.Measure == one.Measure }) + 1)
+}
+
+// keepUsage preserves the code's counted usage regardless of its current state.
+func (p *Part) keepUsage() {
+	p.check, p.failedLimit = shard.Check{}, 0
+	p.use.Keeps, p.use.Takes, p.use.BasisMask, p.use.BasisVersion = true, nil, 0, 0
+}

@@ -1,0 +1,146 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/promo"
+)
+
+// This file assigns a retained code's discount to the lines of a changed order. A return refunds
+// what was paid for a line, so the discount must follow the items it was granted for.
+
+// followExchanges extends the discount to a variant exchanged at the same price, even if the
+// product has left its collection. Additional items, and items already on the order, are not
+// exchanges.
+func (ev *Evaluation) followExchanges(p *Part) {
+	for i := 0; p.previous.discount != nil && i < len(ev.Cart.Order.Items); i++ {
+		it := &ev.Cart.Order.Items[i]
+		if slices.ContainsFunc(p.previous.lines, func(had lineDiscount) bool {
+			return had.of.SKUID != it.SKUID && had.of.IsAtPriceOf(it) && isVariantOf(it, had.of) && unitsOf(had.of, ev.Cart.Order.Items) < had.of.Quantity
+		}) && !slices.ContainsFunc(ev.replaces.sales, func(s *orderstate.OrderRequest) bool { return s.IsActive() && unitsOf(it, s.Order.Items) > 0 }) {
+			p.discount = p.discount.AlsoFor(it)
+		}
+	}
+}
+
+func unitsOf(thing *promo.Item, lines []promo.Item) (units int64) {
+	for i := range lines {
+		if lines[i].IsSame(thing) {
+			units += lines[i].Quantity
+		}
+	}
+	return units
+}
+
+// excludeAddedLines keeps the discount off a line outside its collection that shares a name with a line
+// inside.
+func (ev *Evaluation) excludeAddedLines(p *Part) {
+	if p.previous.discount == nil {
+		return
+	}
+	var today *promo.Discount
+	if p.exists && p.declared != nil {
+		today = p.scoped(p.declared)
+	}
+	p.discount = p.discount.ByLine(ev.Cart.Order.Items, today)
+}
+
+// previousLineDiscounts maps the code's previous line discounts to the same lines or their replacements.
+func (ev *Evaluation) previousLineDiscounts(p *Part) []int64 {
+	o := ev.Cart.OrNil()
+	if o == nil {
+		return nil
+	}
+	had := make([]int64, len(o.Items))
+	taken := make([]bool, len(o.Items)) // already matched
+	gone := ev.replaces.removedUnits(p.previous.lines, o.Items)
+	for k, line := range p.previous.lines {
+		i, ok := orderstate.ClosestLine(line.of, len(o.Items), func(i int) promo.Item {
+			if taken[i] {
+				return promo.Item{}
+			}
+			return o.Items[i]
+		})
+		if ok {
+			had[i], taken[i], gone[k].line = line.off, true, i
+		}
+	}
+	if slices.ContainsFunc(gone, func(g removedUnits) bool { return g.units > 0 }) {
+		came := ev.replaces.addedUnits(o.Items)
+		transferDiscount(gone, came, had, func(of *promo.Item, i int) bool { return isVariantOf(&o.Items[i], of) })
+		transferDiscount(gone, came, had, func(_ *promo.Item, i int) bool { return o.Items[i].IsGoods() })
+	}
+	return had
+}
+
+func isVariantOf(it, of *promo.Item) bool {
+	return it.ProductID != "" && (of.ProductID == it.ProductID || it.Known != nil && it.Known.Is(false, of.ProductID))
+}
+
+// removedUnits are units that a change removes from a line, with their discount.
+type removedUnits struct {
+	of         *promo.Item
+	units, off int64
+	line       int // of the remaining units, or -1
+}
+
+// removedUnits returns the removed units of each discounted line.
+func (rep *replacement) removedUnits(lines []lineDiscount, now []promo.Item) []removedUnits {
+	gone := make([]removedUnits, len(lines))
+	for k, line := range lines {
+		units := rep.unitsBefore(line.of) - unitsOf(line.of, now)
+		for _, other := range gone[:k] {
+			if other.of.IsSame(line.of) {
+				units -= other.units
+			}
+		}
+		gone[k] = removedUnits{of: line.of, units: max(min(units, line.of.Quantity), 0), line: -1}
+		if gone[k].units > 0 {
+			gone[k].off, _ = coupon.MulDivHalfUp(line.off, gone[k].units, line.of.Quantity) // cannot overflow
+		}
+	}
+	return gone
+}
+
+func (rep *replacement) addedUnits(now []promo.Item) []int64 {
+	came := make([]int64, len(now))
+	for i := range now {
+		came[i] = max(min(unitsOf(&now[i], now[:i+1])-rep.unitsBefore(&now[i]), now[i].Quantity), 0)
+	}
+	return came
+}
+
+// unitsBefore counts an item's units before the change, net of returns.
+func (rep *replacement) unitsBefore(thing *promo.Item) (units int64) {
+	for _, s := range rep.sales {
+		if s.IsActive() {
+			units = max(units, unitsOf(thing, s.Order.Items))
+		}
+	}
+	for _, back := range rep.returned {
+		if back.Of.IsSame(thing) {
+			units -= back.Units
+		}
+	}
+	return max(units, 0)
+}
+
+// transferDiscount moves the discount of removed units to matching added units, one for one.
+func transferDiscount(gone []removedUnits, came, had []int64, fits func(of *promo.Item, line int) bool) {
+	for k := range gone {
+		g := &gone[k]
+		for i := range came {
+			units := min(g.units, came[i])
+			if units == 0 || !fits(g.of, i) {
+				continue
+			}
+			off, _ := coupon.MulDivHalfUp(g.off, units, g.units) // cannot overflow
+			g.units, g.off, came[i], had[i] = g.units-units, g.off-off, came[i]-units, had[i]+off
+			if g.line >= 0 {
+				had[g.line] -= off
+			}
+		}
+	}
+}

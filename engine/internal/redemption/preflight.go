@@ -1,0 +1,74 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	// PreflightSamples is the number of recent redemptions sampled for carts.
+	PreflightSamples = 100
+	// preflightOverlaps bounds the other offers shown per cart.
+	preflightOverlaps = 5
+)
+
+// FindOverlaps finds other applicable offers and whether they stack with own.
+func (q Qualifier) FindOverlaps(ctx context.Context, own *Offer, out *wire.PreflightCart) error {
+	type found struct {
+		of   *Offer
+		gain int64
+	}
+	var others []found
+	all := q.Service.offers.of(q.Service, q.View, q.Project)
+	for i := range all {
+		if all[i].Campaign == own.Campaign || all[i].Stack != nil {
+			continue
+		}
+		ev, err := q.Try(ctx, &all[i])
+		if err != nil {
+			return err
+		}
+		if gain := ev.TotalDiscount(); ev.Applies() && gain > 0 {
+			others = append(others, found{&all[i], gain})
+		}
+	}
+	slices.SortStableFunc(others, func(a, b found) int { return cmp.Compare(b.gain, a.gain) })
+	for _, one := range others[:min(len(others), preflightOverlaps)] {
+		m := wire.PreflightMeeting{DiscountAmount: one.gain}
+		if c := q.View.Campaign(one.of.Campaign); c != nil {
+			m.CampaignID, m.Name = c.ID, c.Name
+		}
+		both, fit, err := q.tryBoth(ctx, own, one.of)
+		if err != nil {
+			return err
+		}
+		if fit {
+			m.Together = wire.Some(both)
+		}
+		out.Meets = append(out.Meets, m)
+	}
+	return nil
+}
+
+// tryBoth evaluates two offers on one order, and reports whether the stacking rules allow both.
+func (q Qualifier) tryBoth(ctx context.Context, a, b *Offer) (sum int64, fit bool, err error) {
+	if q.setOffers([]wire.Redeemable{a.requested[0], b.requested[0]}, a, b) != nil {
+		return 0, false, nil //nolint:nilerr // codes on different shards cannot be redeemed together
+	}
+	ev, err := q.evaluateOffers(ctx)
+	if err != nil {
+		return 0, false, err
+	}
+	return ev.TotalDiscount(), ev.Applies() && len(ev.chosen) == 2, nil
+}
+
+func (ev *Evaluation) RenderPreflightLines() (lines []wire.PreflightLine) {
+	for i := range ev.Order.Items {
+		it := &ev.Order.Items[i]
+		lines = append(lines, wire.PreflightLine{Name: cmp.Or(it.Product.Name, it.SKU.SKU, it.SourceID, it.SKUID, it.ProductID), Quantity: it.Quantity.Or(1)})
+	}
+	return lines
+}

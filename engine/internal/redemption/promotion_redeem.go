@@ -1,0 +1,125 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// limitsOf returns the limits that apply to the code. Read-only requests can skip TierCounters.
+func (p *Redeemable) limitsOf(reads bool) []catalog.Limit {
+	switch {
+	case p.Campaign == nil:
+		return nil
+	case p.promotion == nil || reads && len(p.promotion.Limits) == 0:
+		return p.Campaign.Limits
+	case len(p.Campaign.Limits) == 0:
+		return p.promotion.Counted
+	}
+	return domain.JoinLimits(p.Campaign.Limits, p.promotion.Counted)
+}
+
+func (p *Redeemable) isTier() bool {
+	return p.requested != nil && p.requested.Object == wire.ObjectPromotionTier
+}
+
+func (p *Redeemable) object() string {
+	return cmp.Or(p.requested.Object, wire.ObjectVoucher)
+}
+
+// nonVoucherObject is like object, but returns "" for a voucher.
+func (p *Redeemable) nonVoucherObject() string {
+	if object := p.object(); object != wire.ObjectVoucher {
+		return object
+	}
+	return ""
+}
+
+// loadTier adds the tier's terms to its campaign's. It returns false if the tier is missing or
+// unreadable.
+func (p *Redeemable) loadTier(ld *loader) bool {
+	d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
+	if !ok || p.Campaign == nil || d.Campaign != p.Campaign.Ordinal {
+		return false
+	}
+	t, ok := ld.Service.domain.Tiers.Of(d)
+	if !ok {
+		return false
+	}
+	p.tier, p.promotion = d, t
+	f := &p.facts
+	f.CampaignOff = f.CampaignOff || t.Off
+	if t.Start != 0 {
+		f.CampaignFrom, p.from = max(f.CampaignFrom, t.Start), max(p.from, t.Start)
+	}
+	if t.End != 0 {
+		f.CampaignUntil, p.until = min(f.CampaignUntil, t.End), min(p.until, t.End)
+	}
+	if t.CompiledSchedule != nil {
+		p.addWindow(ld, window{t.CompiledSchedule, cmp.Or(t.Start, d.Created)})
+	}
+	return true
+}
+
+// refOf resolves a redeemable to its code. Tiers resolve only by ID, and tier IDs only to tiers.
+func (svc *Service) refOf(p *catalog.Project, requested *wire.Redeemable, folded []byte) domain.CodeRef {
+	ours := false
+	switch requested.Object {
+	case wire.ObjectPromotionTier:
+		ours = svc.domain.IsTierID(requested.ID)
+	case wire.ObjectPromotionStack: // deleted, but it may have a receipt
+		_, ours = svc.core.Secret.ParseCatalogID(coupon.PrefixStack, requested.ID)
+	default:
+		return svc.domain.Resolve(p, requested.ID, folded)
+	}
+	if !ours {
+		return domain.CodeRef{}
+	}
+	return svc.domain.RefByText(p, []byte(requested.ID))
+}
+
+// ensureTierCodes creates missing tier codes and reports whether there were any.
+func (ld *loader) ensureTierCodes(ctx context.Context) (made bool, err error) {
+	for i := range ld.Codes {
+		p := &ld.Codes[i]
+		if !p.isTier() || !p.Ref.Known || p.Look.View.Found {
+			continue
+		}
+		d, ok := ld.View.DocumentByRef(ld.Project.Ordinal, catalog.DocumentTier, p.requested.ID)
+		if !ok {
+			continue
+		}
+		if err := ld.Service.MakeTierCode(ctx, ld.Call, ld.Project, d); err != nil {
+			return made, err
+		}
+		made = true
+	}
+	return made, nil
+}
+
+// MakeTierCode creates a tier's hidden code. Nodes may race, so a duplicate is not an error.
+func (svc *Service) MakeTierCode(ctx context.Context, c *core.Call, p *catalog.Project, d *catalog.Document) error {
+	campaign := svc.core.Catalog.View().Campaign(d.Campaign)
+	ref := svc.domain.RefByText(p, []byte(d.ID))
+	q := shard.Create{Project: p.Ordinal, Campaign: d.Campaign, Rules: ref.Query.Rules,
+		Code:    shard.NewCode{Hash: ref.Query.Hash, Issued: ref.Query.Folded},
+		Details: shard.AppendDetail(nil, shard.TagTier, []byte{1})}
+	id := core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}
+	slot := ref.Query.Hash.Slot()
+	reply, err := svc.domain.ProposeChange(ctx, c, ref.Group, campaign, func(index uint64) []byte {
+		return shard.AppendCreate(svc.core.Command(c, shard.KindCreate, slot, id, index), &q)
+	})
+	switch {
+	case err != nil:
+		return err
+	case reply.Outcome != coupon.OK && reply.Outcome != coupon.DuplicateFound:
+		return core.Declined(c, reply.Outcome, "")
+	}
+	return nil
+}

@@ -1,0 +1,284 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"hash/crc32"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Scenario selects the offers and conditions that a qualification considers.
+type Scenario struct {
+	Wallet, Campaigns, tiers, stacks bool
+	IgnoresOrder, ignoresCustomer    bool // skip these conditions
+	aboutLines, discountsLines       bool // product offers only
+}
+
+var scenarios = map[string]Scenario{
+	"":                              {Wallet: true, Campaigns: true, tiers: true, stacks: true},
+	wire.ScenarioAll:                {Wallet: true, Campaigns: true, tiers: true, stacks: true},
+	wire.ScenarioWallet:             {Wallet: true},
+	wire.ScenarioAudience:           {Wallet: true, Campaigns: true, tiers: true, IgnoresOrder: true},
+	wire.ScenarioProducts:           {Campaigns: true, tiers: true, ignoresCustomer: true, aboutLines: true},
+	wire.ScenarioProductsDiscount:   {Campaigns: true, tiers: true, ignoresCustomer: true, discountsLines: true},
+	wire.ScenarioProductsCustomer:   {Wallet: true, Campaigns: true, tiers: true, aboutLines: true},
+	wire.ScenarioDiscountByCustomer: {Wallet: true, Campaigns: true, tiers: true, discountsLines: true},
+	wire.ScenarioCampaigns:          {Campaigns: true},
+	wire.ScenarioStacks:             {stacks: true},
+}
+
+const (
+	// walletMax bounds the customer's codes and the standalone codes that one qualification
+	// evaluates, newest first.
+	walletMax = 100
+	// The customer portal adds up to olderMax usable codes from the newest portalScanMax. At about 5
+	// KB each with images, they fit in a browser's 5 MB of storage.
+	olderMax, portalScanMax = 200, 1000
+	// nearMax bounds the near misses shown.
+	nearMax = 5
+)
+
+// Qualification holds the state of a qualification request.
+type Qualification struct {
+	Qualifier
+	Scenario
+	found []qualified
+	// walletAsOf is the time of the views if the customer's newest codes may be missing, or 0.
+	walletAsOf wire.Time
+	// Truncated is set if older codes were omitted from the candidates.
+	Truncated bool
+}
+
+type qualified struct {
+	*Offer
+	fits          bool
+	discount      int64 // discount on the order
+	missingAmount int64 // additional order amount needed; 0 if that would not help
+	// shown is rendered eagerly if all offers fit on one page.
+	shown *wire.Qualified
+}
+
+// Qualify lists the offers a customer can use on an order, best first. Each is evaluated
+// independently, with the same checks as a redemption.
+func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.QualificationRequest) (*wire.Qualification, error) {
+	scenario := scenarios[req.Scenario]
+	r, err := svc.NewQualifier(ctx, &c, &req.Cart, Assumptions{AnyOrder: scenario.IgnoresOrder, AnyCustomer: scenario.ignoresCustomer})
+	if err != nil {
+		return nil, err
+	}
+	defer r.Release()
+	q := &Qualification{Qualifier: r, Scenario: scenario}
+	if q.ignoresCustomer {
+		r.Customer = customers.CustomerRef{}
+	}
+	offers, err := q.Candidates(&req.Options)
+	if err != nil {
+		return nil, err
+	}
+	q.found = make([]qualified, 0, len(offers))
+	for i := range offers {
+		one := qualified{Offer: &offers[i]}
+		ev, err := q.Try(ctx, one.Offer)
+		if one.Stack != nil && isStackingError(err) {
+			q.found = append(q.found, one)
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		one.discount, one.fits = ev.TotalDiscount(), ev.Applies() && q.matchesScenario()
+		switch {
+		case !one.fits:
+			one.missingAmount = ev.missingAmount()
+		case len(offers) <= wire.QualificationsDefault:
+			if one.shown, err = q.render(one.Offer); err != nil {
+				return nil, core.AsWire(&c, err)
+			}
+		}
+		q.found = append(q.found, one)
+	}
+	q.sort(req.Options.SortingRule)
+	return q.respond(ctx, &req.Options)
+}
+
+// matchesScenario reports whether the last evaluated offer matches the scenario.
+func (q *Qualification) matchesScenario() bool {
+	if !q.aboutLines && !q.discountsLines {
+		return true
+	}
+	for _, step := range q.Evaluation.ownSteps() {
+		if step.Items != 0 {
+			return true
+		}
+	}
+	return q.aboutLines && slices.ContainsFunc(q.Evaluation.Parts[0].Rules, func(one PartRule) bool { return one.Rules != nil && one.Rules.AboutLines() })
+}
+
+// TotalDiscount returns the total discount, excluding gift card payments.
+func (ev *Evaluation) TotalDiscount() (sum int64) {
+	for _, p := range ev.chosen {
+		sum += p.use.Applied
+	}
+	return sum
+}
+
+// missingAmount returns the additional order amount that the offer needs, or 0 if anything else prevents
+// it.
+func (ev *Evaluation) missingAmount() (more int64) {
+	p := &ev.Parts[0]
+	if len(ev.Parts) != 1 || p.check.Outcome != coupon.OrderRules || p.violation.outcome != coupon.OrderRules || p.closed || p.missingIdentifier != "" || p.wrongStore {
+		return 0
+	}
+	facts := p.facts
+	facts.Evaluated = coupon.OK
+	if check, _ := shard.ExaminePart(&p.Look.View, &facts, &p.use, p.adjustedCounters, nil); check.Refuses {
+		return 0
+	}
+	for i := range p.Rules {
+		if p.Rules[i].Rules == nil {
+			return 0
+		}
+		q := ev.RuleRequest(p, &p.Rules[i])
+		one, ok := p.Rules[i].Rules.Lacking(&q)
+		if !ok {
+			return 0
+		}
+		more = max(more, one)
+	}
+	return more
+}
+
+// sort orders the offers by rule, which defaults to best deal first.
+func (q *Qualification) sort(rule string) {
+	slices.SortStableFunc(q.found, func(a, b qualified) int {
+		newest := cmp.Or(cmp.Compare(b.created, a.created), strings.Compare(a.requested[0].ID, b.requested[0].ID))
+		switch rule {
+		case wire.SortNewest:
+			return newest
+		case wire.SortLeastDeal:
+			return cmp.Or(cmp.Compare(a.discount, b.discount), newest)
+		}
+		return cmp.Or(cmp.Compare(b.discount, a.discount), newest)
+	})
+}
+
+// respond renders the requested page.
+func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOptions) (*wire.Qualification, error) {
+	out := &wire.Qualification{Redeemables: wire.QualifiedList{Object: "list", DataRef: wire.ListData, Data: []wire.Qualified{}},
+		TrackingID: q.trackingID(), StackingRules: domain.StackingRules(q.Project), Near: q.nearMisses()}
+	list, limit := &out.Redeemables, int(min(max(o.Limit.Or(0), 0), wire.QualificationsMax))
+	limit = cmp.Or(limit, wire.QualificationsDefault)
+	from, err := q.after(o)
+	if err != nil {
+		return nil, err
+	}
+	for i := range q.found {
+		one := &q.found[i]
+		if !one.fits {
+			continue
+		}
+		if list.Total++; i < from {
+			continue
+		}
+		if len(list.Data) == limit {
+			list.HasMore = true
+			continue
+		}
+		if one.shown == nil {
+			ev, err := q.Try(ctx, one.Offer)
+			if err != nil && !isStackingError(err) {
+				return nil, err
+			}
+			if err != nil || !ev.Applies() {
+				list.Total--
+				continue // exhausted since its evaluation
+			}
+			if one.shown, err = q.render(one.Offer); err != nil {
+				return nil, core.AsWire(q.Call, err)
+			}
+		}
+		list.Data = append(list.Data, *one.shown)
+		list.MoreStartingAfter = one.cursor()
+	}
+	if !list.HasMore {
+		list.MoreStartingAfter = ""
+	}
+	if out.AsOf = q.walletAsOf; out.AsOf == 0 {
+		out.AsOf = wire.Time(max(q.Now, q.Service.core.Clock.UnixMilli()))
+	}
+	if q.Evaluation == nil { // no offer was tried
+		q.setEvaluation(NewEvaluation(&q.Input))
+		q.Evaluation.Order = q.effectiveOrder()
+	}
+	q.Evaluation.Cart.Fill(q.Project, q.Evaluation.Order)
+	q.Evaluation.Price()
+	q.Evaluation.replayPriorSteps()
+	if out.Order, err = q.Evaluation.steps().RenderFinal(); err != nil {
+		return nil, core.AsWire(q.Call, err)
+	}
+	return out, nil
+}
+
+// cursor returns the offer's creation time, which clients expect. The sub-millisecond digits break
+// ties.
+func (o *Offer) cursor() string {
+	at := time.UnixMilli(o.created).UTC().Add(time.Duration(1 + crc32.ChecksumIEEE([]byte(o.requested[0].ID))%999_999))
+	return at.Format("2006-01-02T15:04:05.000000000Z07:00")
+}
+
+// after returns the index after the cursor. An offer that no longer applies keeps its position only
+// when sorting by date.
+func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
+	cursor := o.StartingAfter
+	if cursor == "" {
+		return 0, nil
+	}
+	at, err := time.Parse(time.RFC3339Nano, cursor)
+	if err != nil {
+		return 0, core.Field(q.Call, wire.KeyInvalidPayload, "options.starting_after", "must be the more_starting_after value of the previous page")
+	}
+	alone := at.Nanosecond()%int(time.Millisecond) == 0
+	for i := range q.found {
+		if one := &q.found[i]; one.created == at.UnixMilli() && (alone || one.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
+			if one.fits || o.SortingRule == wire.SortNewest {
+				return i + 1, nil
+			}
+			break
+		}
+	}
+	return 0, core.Field(q.Call, wire.KeyInvalidPayload, "options.starting_after", "refers to an offer that no longer exists; start from the first page")
+}
+
+// nearMisses lists the offers that a larger order would get.
+func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
+	var nearest []qualified
+	for _, one := range q.found {
+		if one.missingAmount > 0 {
+			nearest = append(nearest, one)
+		}
+	}
+	slices.SortStableFunc(nearest, func(a, b qualified) int { return cmp.Compare(a.missingAmount, b.missingAmount) })
+	for _, one := range nearest[:min(len(nearest), nearMax)] {
+		shown := q.describe(one.Offer)
+		near := wire.NearRedeemable{ID: shown.ID, Object: shown.Object, Name: shown.Name, Banner: shown.Banner, CampaignID: shown.CampaignID,
+			MissingAmount: one.missingAmount, Message: q.Evaluation.Cart.Currency.Decimal(one.missingAmount) + " more"}
+		if one.tier != nil {
+			if t, ok := q.Service.domain.Tiers.Of(one.tier); ok {
+				near.Discount = t.CompiledDiscount.Shown()
+			}
+		} else if d, ok := q.Service.domain.Discounts.Of(q.View.Campaign(one.Campaign), new(shard.CodeView)); ok {
+			near.Discount = d.Shown()
+		}
+		out = append(out, near)
+	}
+	return out
+}

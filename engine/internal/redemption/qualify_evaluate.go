@@ -1,0 +1,133 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Qualifier evaluates offers that the server selects against one customer and order. It applies the
+// rules and limits of a redemption, but checks no PINs and commits nothing.
+type Qualifier struct{ *Checkout }
+
+// NewQualifier loads what all offers share. Later reads are at least as recent as the request (P1).
+// The caller must release the result.
+func (svc *Service) NewQualifier(ctx context.Context, c *core.Call, req *wire.RedeemRequest, assume Assumptions) (Qualifier, error) {
+	own := *req // Try replaces its redeemables
+	own.Past, own.Sold = false, false
+	q := Qualifier{svc.NewCheckout(c, &own)}
+	assume.Simulation = assume.Simulation || q.assume.Simulation
+	q.assume, q.quote, q.readOnly = assume, true, true
+	if err := q.begin(ctx); err != nil {
+		q.Release()
+		return Qualifier{}, err
+	}
+	return q, nil
+}
+
+func (q Qualifier) begin(ctx context.Context) error {
+	if err := q.Service.core.MayEvaluate(ctx, q.Call, core.RoleViewer); err != nil {
+		return err
+	}
+	if err := q.Service.core.AwaitReadIndex(ctx, q.Call, q.Service.core.CatLog); err != nil {
+		return err
+	}
+	for _, g := range q.Service.core.Shards {
+		if _, err := g.Log.ReadIndex(ctx); err != nil {
+			return core.Replication(q.Call, err)
+		}
+	}
+	q.Confirmed = true
+	if err := q.loadCatalog(); err != nil {
+		return err
+	}
+	if err := q.resolveCustomer(); err != nil {
+		return err
+	}
+	if q.Customer.Missing != nil { // shops send their own ID for a customer without orders
+		q.Customer = q.Service.customers.CustomerBySource(q.Project, &wire.Customer{SourceID: q.req.Customer.ID})
+	}
+	if err := q.loadStoredOrder(ctx); err != nil {
+		return err
+	}
+	q.priorOrder.cached = true
+	q.encodeOrder()
+	return q.checkStoredSize()
+}
+
+// Attempt loads and evaluates the current offers once.
+func (q Qualifier) Attempt(ctx context.Context) (Action, error) {
+	if err := q.load(ctx); err != nil {
+		return 0, err
+	}
+	if err := q.loadEarlierRedemptions(ctx); err != nil {
+		return 0, err
+	}
+	if err := q.checkLoaded(ctx); err != nil {
+		return 0, err
+	}
+	return q.quoteInput(ctx)
+}
+
+// Try evaluates one offer. The result is valid until the next call.
+func (q Qualifier) Try(ctx context.Context, o *Offer) (*Evaluation, error) {
+	var err error
+	if o.Stack != nil {
+		q.req.Redeemables = o.requested[:]
+		err = q.resolveCodes()
+	} else {
+		err = q.setOffers(o.requested[:], o)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return q.evaluateOffers(ctx)
+}
+
+// TryCampaign evaluates a code that a campaign could issue.
+func (q Qualifier) TryCampaign(ctx context.Context, c *catalog.Campaign) (*Evaluation, error) {
+	one := q.Service.offerOf(c)
+	return q.Try(ctx, &one)
+}
+
+// setOffers selects the offers to evaluate. It fails if they are on different shards.
+func (q Qualifier) setOffers(wanted []wire.Redeemable, offers ...*Offer) error {
+	q.requested, q.stackID = wanted, coupon.Hash{}
+	q.Group, q.Codes = nil, q.buf.newCodes(len(offers))
+	for i, o := range offers {
+		if err := q.addCode(i, o.Ref); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (q Qualifier) evaluateOffers(ctx context.Context) (*Evaluation, error) {
+	q.Group = cmp.Or(q.Group, q.Service.core.Shards[0])
+	q.prepareQueries()
+	if _, _, err := q.decide(ctx, q); err != nil {
+		return nil, err
+	}
+	return q.Evaluation, nil
+}
+
+// PriceOrder prices an order from the catalog without applying codes or storing it.
+func (svc *Service) PriceOrder(ctx context.Context, c core.Call, order *wire.Order) (*wire.OrderCalculated, error) {
+	q, err := svc.NewQualifier(ctx, &c, &wire.RedeemRequest{Order: order}, Assumptions{})
+	if err != nil {
+		return nil, err
+	}
+	defer q.Release()
+	ev := NewEvaluation(&q.Input)
+	defer ev.Release()
+	if ev.Price() != coupon.OK {
+		return nil, core.Declined(&c, ev.priced, "The order needs an amount, or items with prices")
+	}
+	out, err := ev.steps().RenderFinal()
+	return out, domain.WireError(&c, err)
+}

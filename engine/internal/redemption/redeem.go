@@ -1,0 +1,177 @@
+package redemption
+
+import (
+	"context"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Redemption is an in-flight request to redeem codes. Instances are pooled.
+type Redemption struct {
+	Checkout
+	began time.Time
+	Async async
+}
+
+// NewRedemption returns a redemption that the caller must release.
+func (svc *Service) NewRedemption(c *core.Call, req *wire.RedeemRequest) *Redemption {
+	r := fromPool[Redemption](&svc.redemptions)
+	r.init(svc, c, req)
+	r.began = time.Now()
+	return r
+}
+
+// Release returns r to its pool.
+func (r *Redemption) Release() {
+	e := r.Service
+	r.reset()
+	r.began, r.Async = time.Time{}, async{}
+	e.redemptions.Put(r)
+}
+
+// Redeem redeems the request's codes atomically, durably and at most once. It fills out on success.
+func (svc *Service) Redeem(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	if req.Dry || req.Now != 0 {
+		return svc.dryRun(ctx, &c, req, out)
+	}
+	if req.Sold {
+		return svc.redeemOffline(ctx, &c, req, out)
+	}
+	r := svc.NewRedemption(&c, req)
+	defer r.Release()
+	if err := r.Begin(ctx); err != nil {
+		return r.failed(err)
+	}
+	reply, err := r.Run(ctx)
+	return r.finish(nil, &reply, err, out)
+}
+
+// Begin resolves the codes, the customer and the idempotency key.
+func (r *Redemption) Begin(ctx context.Context) error {
+	err := r.begin(ctx)
+	if err != nil && r.Service.core.CatalogAdvanced(ctx, r.View) {
+		return r.begin(ctx)
+	}
+	return err
+}
+
+func (r *Redemption) begin(ctx context.Context) error {
+	if err := r.resolve(ctx, core.RoleUser); err != nil {
+		return err
+	}
+	return r.identify()
+}
+
+// identify validates the request and determines its customer and idempotency key.
+func (r *Redemption) identify() error {
+	if err := r.checkOfflineSale(); err != nil {
+		return err
+	}
+	if r.req.Past {
+		if err := r.checkImport(); err != nil {
+			return err
+		}
+	}
+	if r.req.Order != nil && r.Group != nil {
+		r.Group.State.PrefetchOrder(r.Project.Ordinal, r.orderSourceID())
+	}
+	if err := r.resolveCustomer(); err != nil {
+		return err
+	}
+	r.encodeOrder()
+	r.id = r.Service.identifyRedemption(r.Call, r.Project, r.req)
+	r.id.Fingerprint = r.identityFingerprint(r.Customer.Mark())
+	r.prepareQueries()
+	if err := r.checkSchemas(); err != nil {
+		return err
+	}
+	return r.checkStoredSize()
+}
+
+// Attempt loads and evaluates the request once. A stored result is replayed only from confirmed
+// state, because it may have been rolled back (P3).
+func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
+	if err := r.load(ctx); err != nil {
+		return 0, err
+	}
+	if err := r.loadOlderReceipts(ctx); err != nil {
+		return 0, err
+	}
+	if r.hasReceipt() {
+		return actionReplay, r.confirm(ctx)
+	}
+	if r.req.Past {
+		return ActionCommit, r.attemptImport(ctx)
+	}
+	if err := r.loadEarlierRedemptions(ctx); err != nil {
+		return 0, err
+	}
+	if err := r.checkLoaded(ctx); err != nil {
+		return 0, err
+	}
+	if err := reloadIf(r.checkPINs(ctx)); err != nil {
+		return 0, err
+	}
+	if err := r.evaluateInput(ctx); err != nil {
+		return 0, err
+	}
+	r.receipt = r.Evaluation.duplicatePayment()
+	if r.hasReceipt() {
+		r.paid.repeated = true
+		return actionReplay, r.confirm(ctx)
+	}
+	return r.conclude(ctx)
+}
+
+func (r *Redemption) hasReceipt() bool { return r.receipt != nil && !r.isObsoleteReceipt(r.receipt) }
+
+// Run decides the request, committing it if necessary. A decline is returned as an error.
+func (r *Redemption) Run(ctx context.Context) (shard.Reply, error) {
+	reply, err := r.run(ctx, r)
+	return reply, r.declineError(&reply, err)
+}
+
+// Decide is the part of Run before the commit. If done is false, the request must be committed.
+func (r *Redemption) Decide(ctx context.Context) (reply shard.Reply, done bool, err error) {
+	reply, done, err = r.decide(ctx, r)
+	return reply, done, r.declineError(&reply, err)
+}
+
+// Prepare encodes the command and releases the evaluation. The next request then reuses that
+// memory while it is still in the CPU cache.
+func (r *Redemption) Prepare(ctx context.Context) ([]byte, error) {
+	defer r.setEvaluation(nil)
+	return r.prepare(ctx, r)
+}
+
+// Propose commits the evaluated request and returns the shard's reply.
+func (r *Redemption) Propose(ctx context.Context) (shard.Reply, error) { return r.propose(ctx, r) }
+
+// Settle is the part of Run after the commit. If done is false, the caller must call Run.
+func (r *Redemption) Settle(ctx context.Context, reply *shard.Reply) (done bool, err error) {
+	if done, err = r.settle(ctx, reply); !done {
+		return false, err
+	}
+	return true, r.declineError(reply, err)
+}
+
+// finish renders the response, into b unless it is nil, and records metrics.
+func (r *Redemption) finish(b *render.Buffer, reply *shard.Reply, err error, out *wire.RedeemResponse) error {
+	decided := time.Now()
+	defer r.Service.Metrics.stages(r, decided)
+	if err != nil {
+		return r.failed(err)
+	}
+	r.Service.Metrics.redeemed(reply.Replayed)
+	if b != nil {
+		err = r.borrowedResponse(b, reply, out)
+	} else {
+		err = r.Answer(reply, out)
+	}
+	r.Service.Metrics.replied(decided)
+	return err
+}

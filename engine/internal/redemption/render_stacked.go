@@ -1,0 +1,68 @@
+package redemption
+
+import (
+	"slices"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// withResponseOrder stores the response order of the redemptions if it differs from the order of
+// application.
+func (ev *Evaluation) withResponseOrder(details []byte) []byte {
+	places := make([]byte, len(ev.chosen))
+	for i := range places {
+		places[i] = byte(i)
+	}
+	if places = inResponseOrder(places, ev.chosen); slices.IsSorted(places) {
+		return details
+	}
+	ev.buf.details = shard.AppendDetail(details, shard.TagPlaces, places)
+	return ev.buf.details
+}
+
+// respondStacked renders a stacked redemption from its records.
+func (r *Redemption) respondStacked(b *render.Buffer, rec *shard.Record, replayed bool, out *wire.RedeemResponse) error {
+	g := r.Group
+	s, err := render.ReadStoredOrder(b, g, rec)
+	if err == nil {
+		err = r.Service.renderStackedRedemption(b, out, r.Call, g, s, replayed)
+	}
+	if err != nil {
+		return core.AsWire(r.Call, err)
+	}
+	out.Inapplicable, out.Skipped, err = r.Service.decodeOmitted(r.Call, rec)
+	return err
+}
+
+// renderStackedRedemption renders the parent redemption and each child with the order after that step.
+func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemResponse, c *core.Call, g *core.ShardGroup, s *render.StoredOrder, replayed bool) error {
+	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.Children))[:len(s.Children)]
+	look := new(shard.Look)
+	for at, i := range s.ResponseOrder() {
+		one := &out.Redemptions[at]
+		order, err := s.RenderAfter(i + 1)
+		switch {
+		case err != nil:
+		case c.Minimal:
+			rec := &s.Children[i]
+			g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, look)
+			err = svc.orderState.RenderMinimal(b, one, c, g, rec, order, &look.View, replayed)
+		default:
+			err = svc.render.Full(b, one, c, g, &s.Children[i], s.Parent.Details, order, look)
+		}
+		if err != nil {
+			return err
+		}
+		one.Replayed = replayed
+	}
+	parent, err := svc.orderState.RenderParent(b, c, g, s, replayed)
+	if err != nil {
+		return err
+	}
+	parent.Replayed = replayed
+	out.Parent, out.Order = parent, parent.Order
+	return nil
+}

@@ -1,0 +1,132 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/base32"
+	"encoding/binary"
+	"strings"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// session is a request's reservation.
+type session struct {
+	key       string
+	name      coupon.Hash // hashed key; zero for none
+	maxOpen   int64       // per-customer limit; 0 if the request consumes the session
+	requested *wire.Session
+	// until is its expiration in replicated time, once created.
+	until int64
+	// paying protects it from takeover. It is set only if every node supports that.
+	paying bool
+	// tookOver has a bit for each code whose takeover was attempted.
+	tookOver uint32
+}
+
+// reserves reports whether the request creates the session instead of consuming it.
+func (s *session) reserves() bool { return s.maxOpen != 0 }
+
+// SessionName hashes a session key for the shard.
+func (svc *Service) SessionName(project uint32, key string) coupon.Hash {
+	b := binary.LittleEndian.AppendUint32([]byte("scrip/1/session"), project)
+	return svc.core.Secret.KeyHash(append(b, key...))
+}
+
+func (ld *loader) requestedSession() session {
+	ask := ld.req.Session
+	if ask == nil || ask.Key == "" {
+		return session{requested: ask}
+	}
+	return session{key: ask.Key, name: ld.Service.SessionName(ld.Call.Caller.Project, ask.Key), requested: ask}
+}
+
+// reserve marks the session for creation, generating a key if necessary.
+func (ld *loader) reserve() error {
+	s := &ld.session
+	if s.requested == nil {
+		return nil
+	}
+	if s.key == "" {
+		var random [16]byte
+		_, _ = rand.Read(random[:])
+		s.key = coupon.PrefixSession + strings.ToLower(base32.HexEncoding.WithPadding(base32.NoPadding).EncodeToString(random[:]))
+		s.name = ld.Service.SessionName(ld.Call.Caller.Project, s.key)
+	}
+	s.maxOpen = cmp.Or(ld.Project.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
+	return nil
+}
+
+// sessionTTL returns the session's duration in milliseconds: as requested, capped by each campaign's
+// maximum and each code's expiration.
+func (ev *Evaluation) sessionTTL() int64 {
+	millis := ev.sessionTTLMax()
+	for _, p := range ev.chosen {
+		if left := min(p.Look.View.Until, p.facts.CampaignUntil) - ev.Now; left > 0 {
+			millis = min(millis, left)
+		}
+	}
+	return millis
+}
+
+// sessionTTLMax is Evaluation.sessionTTL without the expiration cap.
+func (ev *Evaluation) sessionTTLMax() int64 {
+	maximum := int64(coupon.SessionSecondsDefault)
+	for i, p := range ev.chosen {
+		own := int64(coupon.SessionSecondsDefault)
+		if c := p.Campaign; c != nil {
+			own = cmp.Or(c.SessionSeconds, own)
+		}
+		if i == 0 || own < maximum {
+			maximum = own
+		}
+	}
+	if requested := ev.session.requested.Millis(); requested > 0 {
+		return min(requested, maximum*1000)
+	}
+	return maximum * 1000
+}
+
+// ReleaseSession releases a session's reservation of a code. It succeeds even if the reservation
+// has expired.
+func (svc *Service) ReleaseSession(ctx context.Context, c core.Call, code, key string) error {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+		return err
+	}
+	r, l, err := svc.findReservedCode(ctx, &c, code)
+	if err != nil {
+		return err
+	}
+	q := shard.Release{Session: svc.SessionName(c.Caller.Project, key), OneCode: true, Ordinal: l.View.Ordinal}
+	reply, err := svc.domain.ProposeChange(ctx, &c, r.Group, nil, func(index uint64) []byte {
+		return shard.AppendRelease(svc.core.Command(&c, shard.KindRelease, l.View.Slot, core.Identity{}, index), &q)
+	})
+	if err != nil || reply.Outcome == coupon.OK || reply.Outcome == coupon.NotFound {
+		return err
+	}
+	return core.Declined(&c, reply.Outcome, "")
+}
+
+// EndSession releases all of a session's reservations. It succeeds even if there are none.
+func (svc *Service) EndSession(ctx context.Context, c core.Call, key string) error {
+	if err := svc.core.Admit(ctx, &c, core.RoleUser); err != nil {
+		return err
+	}
+	q := shard.Release{Session: svc.SessionName(c.Caller.Project, key)}
+	for _, g := range svc.core.Shards {
+		reply, err := svc.domain.ProposeChange(ctx, &c, g, nil, func(index uint64) []byte {
+			return shard.AppendRelease(svc.core.Command(&c, shard.KindRelease, svc.core.SlotIn(g, q.Session.Lo), core.Identity{}, index), &q)
+		})
+		if err != nil {
+			return err
+		}
+		if reply.Outcome != coupon.OK && reply.Outcome != coupon.NotFound {
+			return core.Declined(&c, reply.Outcome, "")
+		}
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// The requesting cart takes over the reservations of the customer's other carts, unless they are
+// being paid. A caller without a customer token can neither take over a reservation nor protect
+// one.
+
+// takeOver takes over a blocking reservation and then returns errReload.
+func (co *Checkout) takeOver(ctx context.Context) error {
+	if co.session.name.IsZero() || co.readOnly || co.Evaluation.sessionLimit != nil || !co.Project.SessionsTakeOver || co.Customer.ID == (coupon.ID{}) || IsAnonymous(co.Call) {
+		return nil
+	}
+	if check, _ := co.Evaluation.Declined(); check != nil && check.Outcome != coupon.LockedBySession && !co.partial {
+		return nil // declined regardless
+	}
+	for i := range co.Evaluation.Parts {
+		p := &co.Evaluation.Parts[i]
+		if co.session.tookOver&(1<<i) != 0 || !co.Evaluation.isBlockedByReservation(p) {
+			continue
+		}
+		v := &p.Look.View
+		q := shard.TakeOver{Project: v.Project, Ordinal: v.Ordinal, Session: co.session.name, Customer: co.Customer.ID}
+		if p.check.Refuses && p.failedLimit > 0 { // a campaign limit, shared with its other codes
+			q.Campaign = v.Campaign
+		}
+		if !co.Group.State.CanTakeOver(v.Slot, &q) {
+			continue
+		}
+		co.session.tookOver |= 1 << i // try once; the reload shows the result
+		_, err := co.Service.domain.ProposeChange(ctx, core.WithoutMessage(co.Call), co.Group, nil, func(index uint64) []byte {
+			return shard.AppendTakeOver(co.Service.core.Command(co.Call, shard.KindTakeOver, v.Slot, core.Identity{}, index), &q)
+		})
+		if core.IsKey(err, wire.KeyOutcomeUnknown) { // nothing was redeemed
+			err = core.Fail(co.Call, wire.KeyUnavailable, "The reservation of another cart could not be taken over; try again")
+		}
+		return cmp.Or(err, errReload)
+	}
+	return nil
+}
+
+// isBlockedByReservation reports whether reservations block a code or leave a card too little for the order.
+func (ev *Evaluation) isBlockedByReservation(p *Part) bool {
+	if p.check.Refuses {
+		return p.check.Outcome == coupon.LockedBySession
+	}
+	return ev.quote && p.skip == "" && p.Look.View.ReservedBalance > 0 && p.use.Gift < p.use.GiftMax
+}
+
+// markPaying marks the reservation as being paid. No takeovers happen until every node supports
+// that mark.
+func (co *Checkout) markPaying(ctx context.Context) (err error) {
+	if co.session.reserves() && co.session.requested.Paying && !IsAnonymous(co.Call) {
+		co.session.paying, err = co.Service.OrdersEnabled(ctx)
+	}
+	return domain.WireError(co.Call, err)
+}

@@ -1,0 +1,29 @@
+package redemption
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+)
+
+// checkSchemas validates a request's metadata against the project's schemas.
+func (in *Input) checkSchemas() error {
+	if !in.View.HasDocuments() {
+		return nil
+	}
+	check := func(object, field string, metadata []byte) error {
+		return in.Service.domain.CheckSchema(in.View, in.Call, object, field, metadata)
+	}
+	if err := check(domain.SchemaRedemption, "metadata", in.req.Metadata); err != nil {
+		return err
+	}
+	if requested := in.req.Customer; requested != nil && len(requested.Metadata) > 0 {
+		if who := in.customerProfile(); who != nil {
+			if err := check(domain.SchemaCustomer, "customer.metadata", who.Customer.Metadata); err != nil {
+				return err
+			}
+		}
+	}
+	if in.req.Order == nil {
+		return nil
+	}
+	return in.Service.domain.CheckOrderSchemas(in.View, in.Call, in.req.Order, "order.")
+}

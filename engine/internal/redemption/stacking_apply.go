@@ -1,0 +1,192 @@
+package redemption
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Stacking rules determine the order and allowed combinations of codes. An excluded code is skipped
+// instead of declined, since it might apply alone.
+
+// loadStackingRules loads the project's stacking rules.
+func (ld *loader) loadStackingRules() {
+	ld.rules, _ = ld.Service.stacking.Find(ld.Project, func() (wire.StackingRules, error) { return domain.StackingRules(ld.Project), nil })
+	ld.partial = ld.req.Sold || domain.IsPartial(ld.req, ld.rules)
+}
+
+// sortParts arranges the codes in order of application.
+func (ev *Evaluation) sortParts() {
+	rules := ev.rules
+	ev.sorted = ev.sorted[:0]
+	for i := range ev.Parts {
+		ev.sorted = append(ev.sorted, &ev.Parts[i])
+	}
+	if len(ev.Parts) == 1 {
+		return
+	}
+	if rules.SortingRule == wire.SortCategory {
+		slices.SortStableFunc(ev.sorted, func(a, b *Part) int { return cmp.Compare(ev.categoryRank(a.category()), ev.categoryRank(b.category())) })
+	}
+	for i, p := range ev.sorted {
+		p.responseIndex = i
+	}
+	if rules.GiftCards == wire.CardsLast || ev.req.Sold {
+		slices.SortStableFunc(ev.sorted, func(a, b *Part) int { return cmp.Compare(a.paymentRank(), b.paymentRank()) })
+	}
+}
+
+// paymentRank returns 0 for a discount, 1 for a payment with points and 2 for a gift card.
+func (p *Redeemable) paymentRank() int {
+	if v := &p.Look.View; v.Found && v.IsGift && !v.InPoints() {
+		return 2
+	}
+	if p.paysWithPoints() {
+		return 1
+	}
+	return 0
+}
+
+// inResponseOrder reorders per-part values for the response, where cards keep their position even if they
+// paid last.
+func inResponseOrder[T any](of []T, parts []*Part) []T {
+	if slices.IsSortedFunc(parts, compareResponseIndex) {
+		return of
+	}
+	out := make([]T, 0, len(of))
+	for _, p := range slices.SortedStableFunc(slices.Values(parts), compareResponseIndex) {
+		out = append(out, of[slices.Index(parts, p)])
+	}
+	return out
+}
+
+func compareResponseIndex(a, b *Part) int { return cmp.Compare(a.responseIndex, b.responseIndex) }
+
+// checkCount rejects too many codes and duplicates.
+func (in *Input) checkCount() error {
+	if maximum := in.rules.RedeemablesLimit; int64(len(in.Codes)) > maximum {
+		return core.Field(in.Call, wire.KeyInvalidPayload, "redeemables", fmt.Sprintf("The project allows at most %d per request", maximum))
+	}
+	for i := range in.Codes {
+		v := &in.Codes[i].Look.View
+		for k := range i {
+			if w := &in.Codes[k].Look.View; v.Found && w.Found && v.Slot == w.Slot && v.Ordinal == w.Ordinal && v.Ordinal != shard.NoCode {
+				if !in.stackID.IsZero() {
+					return core.Field(in.Call, wire.KeyInvalidPayload, "redeemables", "has "+in.Codes[i].requested.ID+" twice")
+				}
+				return core.Field(in.Call, wire.KeyInvalidPayload, in.fieldPath(i), "is the same as "+in.fieldPath(k))
+			}
+		}
+	}
+	return nil
+}
+
+// stackingFilter enforces the stacking limits during one pass.
+type stackingFilter struct {
+	*wire.StackingRules       // nil disables the filter
+	excludes            bool  // a code has an exclusive category
+	alone               *Part // the first code of an exclusive campaign
+	applied             int64
+	exclusive           int64
+	byCategory          map[string]int64
+	onOrder             []stackedCode // codes that the order already has
+}
+
+// newFilter begins a pass by counting the codes that the order already has. A code that conflicts
+// with them, or that an earlier pass left out, excludes no other. The only code of an order is
+// always applied, since every limit allows one.
+func (ev *Evaluation) newFilter() (f stackingFilter) {
+	if len(ev.Parts) == 1 && (len(ev.paid.stack.codes) == 0 || !ev.Parts[0].exists) {
+		return f
+	}
+	f = stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
+	for _, p := range ev.sorted {
+		if p.previous != nil && !ev.isOmitted(p) {
+			f.onOrder = append(f.onOrder, p.stackedCode())
+		}
+	}
+	for _, code := range f.onOrder {
+		f.count(code.category)
+	}
+	competes := func(p *Part) bool {
+		return !ev.isOmitted(p) && !ev.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
+	}
+	if i := slices.IndexFunc(ev.sorted, func(p *Part) bool { return p.stackedCode().alone && competes(p) }); i >= 0 {
+		f.alone = ev.sorted[i]
+	}
+	f.excludes = slices.ContainsFunc(ev.sorted, func(p *Part) bool {
+		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.yieldsToAlone(p)
+	})
+	return f
+}
+
+// yieldsToAlone reports whether an exclusive campaign in the same request displaces the code.
+func (f *stackingFilter) yieldsToAlone(p *Part) bool {
+	return f.alone != nil && p != f.alone && p.paymentRank() == 0
+}
+
+// conflictsWithOrder reports whether the code excludes one on the order, or is excluded by one.
+func (f *stackingFilter) conflictsWithOrder(code stackedCode) bool {
+	excludes := func(a, b stackedCode) bool {
+		return a.alone && b.discount || slices.Contains(f.ExclusiveCategories, a.category) &&
+			!slices.Contains(f.ExclusiveCategories, b.category) && !slices.Contains(f.JointCategories, b.category)
+	}
+	return slices.ContainsFunc(f.onOrder, func(other stackedCode) bool { return excludes(code, other) || excludes(other, code) })
+}
+
+// skip returns the reason to skip a code, or else counts it.
+func (f *stackingFilter) skip(p *Part) string {
+	if f.StackingRules == nil {
+		return ""
+	}
+	code := p.stackedCode()
+	category := code.category
+	exclusive := slices.Contains(f.ExclusiveCategories, category)
+	same := f.byCategory[category]
+	switch {
+	case f.yieldsToAlone(p), f.conflictsWithOrder(code):
+		return wire.SkipExclusion
+	case f.excludes && !exclusive && !slices.Contains(f.JointCategories, category):
+		return wire.SkipExclusion
+	case exclusive && f.exclusive >= f.ApplicableExclusive:
+		return wire.SkipExclusiveLimit
+	case exclusive && same >= f.ApplicableExclusivePerCategory:
+		return wire.SkipExclusiveCategoryLimit
+	case f.applied >= f.ApplicableLimit:
+		return wire.SkipLimit
+	case category != "" && same >= f.ApplicablePerCategory:
+		return wire.SkipCategoryLimit
+	}
+	f.count(category)
+	return ""
+}
+
+func (f *stackingFilter) count(category string) {
+	f.applied++
+	f.byCategory[category]++
+	if slices.Contains(f.ExclusiveCategories, category) {
+		f.exclusive++
+	}
+}
+
+// categoryRank returns a category's sort key: the project's hierarchy first, then stored categories by
+// their own hierarchy, then the rest.
+func (in *Input) categoryRank(category string) int64 {
+	order := in.rules.CategoryHierarchy
+	if i := slices.Index(order, category); i >= 0 {
+		return int64(i)
+	}
+	if category != "" && in.View.HasDocuments() {
+		if d, ok := in.View.DocumentByRef(in.Project.Ordinal, catalog.DocumentCategory, category); ok {
+			return int64(len(order)) + domain.RenderCategory(d).Hierarchy
+		}
+	}
+	return math.MaxInt64
+}

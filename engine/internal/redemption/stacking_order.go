@@ -1,0 +1,159 @@
+package redemption
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+	"sync"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/views"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Stacking rules apply to the order, however many requests built it. Codes that are already on the
+// order stay and count first; a new code that conflicts with them is skipped. The command carries
+// shard.FlagPaid, so it is evaluated again if another redemption reaches the order first.
+
+// orderStack holds the codes that earlier requests redeemed on the order.
+type orderStack struct {
+	checked bool // the evaluation depends on the order's redemptions
+	codes   []stackedCode
+	named   []int // indexes of the request's codes that are among them
+}
+
+// stackedCode holds the properties of a code that stacking rules test.
+type stackedCode struct {
+	category string
+	discount bool // not a gift card, nor points that pay
+	alone    bool // a discount of an exclusive campaign
+}
+
+func (p *Redeemable) stackedCode() stackedCode {
+	discount := p.paymentRank() == 0
+	return stackedCode{p.category(), discount, discount && p.Campaign != nil && p.Campaign.Exclusive}
+}
+
+// loadOrderStack fills ld.paid.stack. It follows loadPriorPayments and reuses the order that it read.
+func (ld *loader) loadOrderStack(ctx context.Context) error {
+	if ld.assume.AnyOrder || ld.Group == nil || ld.req.Order == nil {
+		return nil
+	}
+	o := ld.paid.order
+	if !ld.paid.orderRead {
+		if wire.Unnamed(ld.req.Order.SourceID) || !ld.restrictsStacking() {
+			return nil
+		}
+		known, err := ld.Service.OrdersEnabled(ctx)
+		if !known {
+			return domain.WireError(ld.Call, err)
+		}
+		o, err = ld.Service.RedemptionsBySourceID(ctx, ld.Call, ld.Project, ld.orderSourceID())
+		if errors.Is(err, ErrViewsBehind) {
+			err = ld.checkUnindexedStack()
+		}
+		if err != nil {
+			return domain.WireError(ld.Call, err)
+		}
+	}
+	s := &ld.paid.stack
+	s.checked = !ld.quote
+	if o == nil || ld.reconciled() != nil || ld.quote && !ld.canSeeOrder(o) {
+		return nil
+	}
+	counted := map[[2]uint32]bool{}
+	return domain.WireError(ld.Call, o.EachCode(func(red *shard.Record, _ int64, active bool) error {
+		own, code := ld.codeFor(red), [2]uint32{uint32(red.ID.Slot), red.Ordinal}
+		if !active || counted[code] || own != nil && ld.quote { // a validation evaluates its codes afresh
+			return nil
+		}
+		counted[code] = true
+		s.codes = append(s.codes, ld.stackedCodeOf(red))
+		if own != nil {
+			s.named = append(s.named, own.index)
+		}
+		return nil
+	}))
+}
+
+// stackedCodeOf returns the current stacking properties of a redeemed code or promotion tier.
+func (ld *loader) stackedCodeOf(red *shard.Record) stackedCode {
+	p := Redeemable{Campaign: ld.View.Campaign(red.Campaign)}
+	p.Look = new(shard.Look)
+	ld.Service.core.ShardOf(red.ID.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: red.ID.Slot, Ordinal: red.Ordinal}, p.Look)
+	if code := p.Look.View.Code; ld.Service.domain.IsTierCode(code) {
+		if d, ok := ld.View.DocumentByRef(red.Project, catalog.DocumentTier, string(code)); ok {
+			p.promotion, _ = ld.Service.domain.Tiers.Of(d)
+		}
+	}
+	if red.Flags&shard.RecordIsGift != 0 {
+		return stackedCode{category: p.category()}
+	}
+	return p.stackedCode()
+}
+
+// isOnOrder reports whether the stacking rules already counted p as part of the order: a change
+// keeps it, or the request repeats an earlier one or continues a payment. The project's idempotency
+// rules decide about those.
+func (ev *Evaluation) isOnOrder(p *Part) bool {
+	named := ev.paid.stack.named
+	return p.previous != nil || slices.Contains(named, p.index) && (len(named) == len(ev.Parts) || p.Look.View.IsGift || ev.hasGiftCard())
+}
+
+// checkUnindexedStack is the fallback while the views are behind. A first redemption on an order
+// proceeds. If the journal shows an earlier one, the caller must retry, because the stacking rules
+// cannot be checked.
+func (ld *loader) checkUnindexedStack() error {
+	if ld.quote || ld.Group == nil || !ld.restrictsStacking() {
+		return nil
+	}
+	var last shard.Record
+	number, state := ld.orderSourceID(), ld.Group.State
+	found, err := domain.StoredRecord(ld.Group, state.Paid(ld.Project.Ordinal, number), &last)
+	if err != nil {
+		return domain.HistoryError(ld.Call, err)
+	}
+	if found && last.Project == ld.Project.Ordinal && bytes.Equal(last.OrderName(), number) {
+		return domain.ViewError(ld.Call, views.ErrNotReady)
+	}
+	return nil
+}
+
+// restrictsStacking reports whether the project limits combinations at all. Other projects with
+// evaluation 1 redeem without reading the order.
+func (ld *loader) restrictsStacking() bool {
+	return min(ld.rules.ApplicableLimit, ld.rules.ApplicablePerCategory) < wire.RedeemablesMax ||
+		len(ld.rules.ExclusiveCategories) > 0 || ld.Service.exclusives.exist(ld.View, ld.Project.Ordinal)
+}
+
+// exclusiveCampaigns caches whether a project has an exclusive campaign, with one entry per project.
+type exclusiveCampaigns struct{ byProject sync.Map }
+
+func (x *exclusiveCampaigns) exist(v catalog.View, project uint32) bool {
+	type entry struct {
+		index uint64
+		exist bool
+	}
+	cached, _ := x.byProject.Load(project)
+	if e, ok := cached.(entry); ok && e.index == v.Index() {
+		return e.exist
+	}
+	exist := hasExclusiveCampaign(v, project)
+	x.byProject.Store(project, entry{v.Index(), exist})
+	return exist
+}
+
+func hasExclusiveCampaign(v catalog.View, project uint32) bool {
+	for campaign := range v.Campaigns(project) {
+		if campaign.Exclusive {
+			return true
+		}
+	}
+	return false
+}
+
+// notStackable explains why a request is declined when the stacking rules skip all of its codes.
+const notStackable = "The stacking rules do not allow this code together with those already on the order. Change the order to replace them"

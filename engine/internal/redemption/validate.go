@@ -1,0 +1,278 @@
+package redemption
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/render"
+	"github.com/scrip-engine/scrip/refusals"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Validate returns the result that redeeming the request would have now. It guarantees nothing for
+// later unless the request has a session, which reserves the applicable codes.
+func (svc *Service) Validate(ctx context.Context, c core.Call, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	val := svc.newValidation(&c, req)
+	defer val.Release()
+	if err := val.respond(ctx, out); err != nil || !val.partial {
+		return err
+	}
+	// PARTIAL lists only the applicable codes. If there are none, keep the reasons.
+	if slices.ContainsFunc(out.Redeemables, isApplicable) {
+		out.Redeemables = slices.DeleteFunc(out.Redeemables, func(v wire.RedeemableResult) bool { return !isApplicable(v) })
+	}
+	return nil
+}
+
+func isApplicable(v wire.RedeemableResult) bool { return v.Status == wire.Applicable }
+
+// ValidateVoucher is Validate in the legacy format of /vouchers/{code}/validate.
+func (svc *Service) ValidateVoucher(ctx context.Context, c core.Call, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
+	if len(req.Redeemables) == 0 {
+		named := *req
+		named.Redeemables = []wire.Redeemable{{Object: wire.ObjectVoucher, ID: code}}
+		req = &named
+	}
+	val := svc.newValidation(&c, req)
+	defer val.Release()
+	var whole wire.ValidationResponse
+	if err := val.respond(ctx, &whole); err != nil {
+		return nil, err
+	}
+	out := &wire.VoucherValidation{Valid: whole.Valid, Code: code, TrackingID: wire.Nullable(whole.TrackingID),
+		Order: whole.Order, Session: whole.Session, Error: whole.Redeemables[0].Result.Error,
+		ApplicableTo: whole.Redeemables[0].ApplicableTo, InapplicableTo: whole.Redeemables[0].InapplicableTo}
+	if out.Error != nil {
+		out.Reason = out.Error.Message
+	}
+	if v := &val.Evaluation.Parts[0].Look.View; v.Found && !v.Deleted && !val.Evaluation.Parts[0].check.Outcome.OfPIN() {
+		voucher := svc.render.Voucher(val.View, v)
+		out.Code, out.Campaign, out.CampaignID = voucher.Code, voucher.Campaign, voucher.CampaignID
+		out.Discount, out.Gift, out.LoyaltyCard, out.Metadata = voucher.Discount, voucher.Gift, voucher.LoyaltyCard, voucher.Metadata
+		if d, ok := val.Evaluation.discountOf(&val.Evaluation.Parts[0]); ok && out.Discount != nil {
+			out.Discount = d.Shown()
+		}
+		out.StartDate, out.ExpirationDate = voucher.StartDate, voucher.ExpirationDate
+	}
+	return out, nil
+}
+
+// validation quotes a request. With a session it also reserves the applicable codes.
+type validation struct{ *Checkout }
+
+func (svc *Service) newValidation(c *core.Call, req *wire.RedeemRequest) validation {
+	val := validation{svc.NewCheckout(c, req)}
+	val.quote = true
+	return val
+}
+
+// respond runs the validation and renders its result.
+func (val validation) respond(ctx context.Context, out *wire.ValidationResponse) error {
+	if err := val.validate(ctx); err != nil {
+		val.logDecline(refusals.Validation, err)
+		return err
+	}
+	return val.render(out)
+}
+
+// validate runs the validation. Its result is linearizable, like a redemption's.
+func (val validation) validate(ctx context.Context) error {
+	val.readOnly = val.req.Session == nil || val.assume.Simulation
+	if val.req.Past {
+		return val.checkImport()
+	}
+	if err := val.checkOfflineSale(); err != nil {
+		return err
+	}
+	err := val.begin(ctx)
+	if err != nil && val.Service.core.CatalogAdvanced(ctx, val.View) {
+		err = val.begin(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	if !val.readOnly {
+		val.reserve()
+	} else if err := val.confirmLeadership(ctx); err != nil {
+		return err
+	}
+	reply, err := val.run(ctx, val)
+	val.session.until = reply.ReservedUntil
+	if err == nil && val.session.reserves() && val.session.until == 0 { // the order has already redeemed it all
+		val.session.until = val.Now + val.Evaluation.sessionTTL()
+	}
+	return err
+}
+
+// begin resolves the codes and the customer. Reserving requires the right to redeem.
+func (val validation) begin(ctx context.Context) error {
+	role := core.RoleUser
+	if val.readOnly {
+		role = core.RoleViewer
+	}
+	if err := val.resolve(ctx, role); err != nil {
+		return err
+	}
+	if err := val.resolveCustomer(); err != nil {
+		return err
+	}
+	val.encodeOrder()
+	val.prepareQueries()
+	return val.checkStoredSize()
+}
+
+// Attempt loads and evaluates the request once.
+func (val validation) Attempt(ctx context.Context) (Action, error) {
+	if err := val.load(ctx); err != nil {
+		return 0, err
+	}
+	if err := val.loadEarlierRedemptions(ctx); err != nil {
+		return 0, err
+	}
+	if err := val.checkLoaded(ctx); err != nil {
+		return 0, err
+	}
+	if err := reloadIf(val.checkPINs(ctx)); err != nil {
+		return 0, err
+	}
+	return val.quoteInput(ctx)
+}
+
+// render renders each code's result and the order.
+func (val validation) render(out *wire.ValidationResponse) error {
+	check, worst := val.Evaluation.Declined()
+	*out = wire.ValidationResponse{Valid: check == nil, TrackingID: val.trackingID(), AsOf: wire.Time(val.Now), StackingRules: *val.rules}
+	s := val.Evaluation.steps()
+	applied, failed := 0, false
+	for _, p := range val.Evaluation.sorted {
+		switch {
+		case p.check.Refuses && p.skip == "" || p == worst:
+			reason := &p.check
+			if !reason.Refuses {
+				reason = check
+			}
+			out.Redeemables = append(out.Redeemables, wire.RefusedWith(p.requested.ID, val.Evaluation.redactDecline(p, val.logCodeDecline(p, val.Evaluation.renderDecline(p, reason)))).Of(p.object()))
+			failed = !val.partial
+		case p.skip != "":
+			out.Redeemables = append(out.Redeemables, val.Service.Skipped(val.Call, p.requested.ID, p.skip, p.object()))
+		case failed:
+			out.Redeemables = append(out.Redeemables, val.Service.Skipped(val.Call, p.requested.ID, wire.SkipAfterRefusal, p.object()))
+		default:
+			applied++
+			order, err := s.RenderAfter(applied)
+			if err != nil {
+				return core.AsWire(val.Call, err)
+			}
+			val.renderOrderCustomer(order)
+			verdict := wire.RedeemableResult{Status: wire.Applicable, ID: p.requested.ID,
+				Object: p.object(), Order: order, Result: val.Evaluation.renderResult(p), Metadata: val.Evaluation.renderMetadata(p)}
+			if val.Evaluation.lacksShipping(p, &s.Steps[applied-1]) {
+				verdict.Notice = noShippingLine
+			} else if val.Evaluation.leavesParcel(p) {
+				verdict.Notice = parcelCharged
+			}
+			verdict.ApplicableTo, verdict.InapplicableTo = val.Evaluation.renderTargets(p, &s.Steps[applied-1])
+			out.Redeemables = append(out.Redeemables, verdict)
+		}
+	}
+	out.Redeemables = inResponseOrder(out.Redeemables, val.Evaluation.sorted)
+	ListOmitted(out, val.Project, val.partial)
+	if check != nil {
+		return nil
+	}
+	if val.session.until != 0 {
+		out.Session = val.session.requested.Granted(val.session.key, val.Evaluation.sessionTTL(), wire.Time(val.session.until))
+	}
+	var err error
+	if out.Order, err = s.RenderFinal(); err != nil {
+		return core.AsWire(val.Call, err)
+	}
+	val.renderOrderCustomer(out.Order)
+	return nil
+}
+
+// renderMetadata returns a code's metadata in Voucherify's format. It may identify the owner, so the
+// caller must be able to read codes and customers.
+func (ev *Evaluation) renderMetadata(p *Part) wire.Raw {
+	c := &ev.Call.Caller
+	if !domain.DefaultsOf(ev.Project).VoucherifyFormat || p.object() != wire.ObjectVoucher || core.AsShopper(ev.Call) != nil || !c.May(staff.Codes, staff.Read) || !c.May(staff.Customers, staff.Read) {
+		return nil
+	}
+	return domain.MetadataOr(p.Look.View.Metadata)
+}
+
+// renderOrderCustomer adds an existing customer to the order in Voucherify's format.
+func (in *Input) renderOrderCustomer(order *wire.OrderCalculated) {
+	if order != nil && domain.DefaultsOf(in.Project).VoucherifyFormat && in.Customer.ID != (coupon.ID{}) && in.Customer.Create == nil && core.AsShopper(in.Call) == nil {
+		in.Service.render.SetOrderCustomer(order, in.Customer.ID)
+	}
+}
+
+// ListOmitted fills in the inapplicable and skipped lists. Scrip's clients take the former to mean
+// that the rest was evaluated without those codes, so they get it only with PARTIAL. Voucherify's
+// always do.
+func ListOmitted(out *wire.ValidationResponse, p *catalog.Project, partial bool) {
+	if out.Inapplicable, out.Skipped = wire.LeftOut(out.Redeemables); !partial && !domain.DefaultsOf(p).VoucherifyFormat {
+		out.Inapplicable = nil
+	}
+}
+
+// trackingID returns the request's tracking ID. In Voucherify's format it defaults to the
+// customer's identifier, unless it serves as the idempotency key: clients echo it, so the customer
+// could redeem only once.
+func (in *Input) trackingID() string {
+	requested := in.req.Customer
+	if in.req.TrackingID != "" || requested == nil || !domain.DefaultsOf(in.Project).VoucherifyFormat || in.Project.IdempotencySource == core.SourceTracking {
+		return in.req.TrackingID
+	}
+	return cmp.Or(requested.SourceID, requested.ID)
+}
+
+// logCodeDecline logs a code's decline, except for simulations and cashier prompts.
+func (val validation) logCodeDecline(p *Part, reason *wire.Error) *wire.Error {
+	if !val.assume.Simulation && !val.isCashierPrompt(reason) {
+		val.blamed = p
+		val.logDecline(refusals.Validation, reason)
+	}
+	return reason
+}
+
+// steps returns the evaluated order.
+func (ev *Evaluation) steps() *render.OrderSteps {
+	s := &render.OrderSteps{HasOrder: ev.Cart.HasOrder && ev.priced == coupon.OK, Order: ev.Cart.Order, Steps: ev.ownSteps(), Before: ev.priorDeduction()}
+	for i, p := range ev.chosen {
+		if p.Look.View.IsGift {
+			s.Pays |= 1 << i
+		}
+	}
+	if requested := ev.Order; requested != nil {
+		s.Items, s.Head = requested.Items, ev.Cart.OrderHeader(requested)
+	}
+	return s
+}
+
+// renderResult renders an applicable code's discount or payment.
+func (ev *Evaluation) renderResult(p *Part) wire.ResultDetails {
+	v := &p.Look.View
+	if v.IsGift {
+		gift := &wire.GiftOffer{Credits: min(p.use.Gift, v.Balance-v.ReservedBalance), Balance: wire.Some(v.Balance)}
+		if v.ReservedBalance != 0 {
+			gift.LockedBalance = wire.Some(v.ReservedBalance)
+		}
+		if v.InPoints() {
+			points := wire.LoyaltyCard{Points: wire.Some(gift.Credits), Balance: gift.Balance, LockedBalance: gift.LockedBalance}
+			return wire.ResultDetails{LoyaltyCard: &points}
+		}
+		return wire.ResultDetails{Gift: gift}
+	}
+	if d, ok := ev.discountOf(p); ok {
+		return wire.ResultDetails{Discount: d.Shown()}
+	}
+	return wire.ResultDetails{}
+}

@@ -1,0 +1,85 @@
+package render
+
+import (
+	"encoding/binary"
+	"encoding/json"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// RewardCampaign returns the ID of the reward's campaign at the time of the redemption, or "".
+func (svc *Service) RewardCampaign(v catalog.View, red *shard.Record) string {
+	if b := shard.DetailOf(red.Details, shard.TagReward); len(b) == 8 {
+		if c := v.Campaign(binary.LittleEndian.Uint32(b[4:])); c != nil {
+			return c.ID
+		}
+		return ""
+	}
+	_, reward := RewardFor(v, red) // early records do not store it
+	if content, ok := svc.domain.Rewards.Of(reward); ok {
+		return content.Campaign
+	}
+	return ""
+}
+
+// RewardFor returns a redemption's reward, or nil if it was deleted.
+func RewardFor(v catalog.View, red *shard.Record) (assignment, reward *catalog.Document) {
+	b := shard.DetailOf(red.Details, shard.TagReward)
+	if len(b) < 4 {
+		return nil, nil
+	}
+	if assignment = v.Document(binary.LittleEndian.Uint32(b)); assignment == nil {
+		return nil, nil
+	}
+	return assignment, v.Document(assignment.Parent)
+}
+
+// RewardOf renders a redemption's reward, with its code if issued.
+func (svc *Service) RewardOf(v catalog.View, red *shard.Record) *wire.Raw {
+	assignment, reward := RewardFor(v, red)
+	if reward == nil {
+		return nil
+	}
+	out := wire.RedeemedReward{Reward: *svc.domain.RenderReward(v, reward), AssignmentID: assignment.ID}
+	if campaign := svc.RewardCampaign(v, red); campaign != "" && red.ID != (coupon.ID{}) {
+		for _, code := range svc.RewardCodes(red.Project, campaign, svc.domain.RedemptionID(red.ID)) {
+			var l shard.Look
+			svc.core.ShardOf(code.Slot).State.Look(&shard.Query{Project: red.Project, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}, &l)
+			out.Voucher = svc.Voucher(v, &l.View)
+		}
+	}
+	text, err := json.Marshal(&out)
+	if err != nil {
+		return nil
+	}
+	raw := wire.Raw(text)
+	return &raw
+}
+
+// PublicationSource returns the shard key of a named publication.
+func (svc *Service) PublicationSource(g *core.ShardGroup, p *catalog.Project, campaign, name string) coupon.Hash {
+	h := svc.core.Secret.Hash(p.ID, coupon.DomainName, []byte("publication\x00"+campaign+"\x00"+name))
+	return domain.InSlot(h, svc.core.FormerSlot(h.Lo, func(slot uint16) bool {
+		_, exists := g.State.PublicationNamed(domain.InSlot(h, slot))
+		return exists
+	}, svc.core.SlotIn(g, h.Lo)))
+}
+
+// RewardCodes returns the codes issued for a redemption.
+func (svc *Service) RewardCodes(project uint32, campaign, redemption string) []shard.CodePlace {
+	p := svc.core.Catalog.View().Project(project)
+	for _, g := range svc.core.Shards { // names are per shard
+		var rec shard.Record
+		if id, ok := g.State.PublicationNamed(svc.PublicationSource(g, p, campaign, redemption)); ok {
+			if ok, err := domain.Event(g, id, &rec); ok && err == nil {
+				return shard.Published(nil, &rec)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,73 @@
+package render
+
+import (
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// LinesToStore returns the request's lines with the evaluated discounts. Discounts echoed from an
+// earlier response are dropped.
+func LinesToStore(requested []wire.OrderItem, r *promo.Result) []wire.OrderItem {
+	if !r.HasOrder || r.ItemsAppliedDiscountAmount == 0 && len(r.Added) == 0 && !hasResponseFields(requested) {
+		return requested
+	}
+	items := append([]wire.OrderItem(nil), requested...)
+	for i := range r.Added {
+		items = append(items, addedItem(&r.Added[i]))
+	}
+	for i := range items {
+		storeLine(&items[i], &r.Lines[i])
+	}
+	return items
+}
+
+func hasResponseFields(items []wire.OrderItem) bool {
+	for i := range items {
+		it := &items[i]
+		if it.DiscountAmount.Set || it.DiscountQuantity.Set || it.InitialAmount.Set || it.InitialQuantity.Set || it.ReturnedQuantity.Set {
+			return true
+		}
+	}
+	return false
+}
+
+// storeLine sets only the fields that DiscountLines reads, since most lines have no discount.
+func storeLine(it *wire.OrderItem, l *promo.Line) {
+	absent := wire.Opt[int64]{}
+	it.InitialQuantity, it.InitialAmount, it.DiscountQuantity, it.DiscountAmount, it.ReturnedQuantity = absent, absent, absent, absent, absent
+	if l.DiscountAmount != 0 {
+		it.DiscountAmount = wire.Some(l.DiscountAmount)
+	}
+	if l.DiscountQuantity != 0 {
+		it.Quantity, it.Amount = wire.Some(l.Quantity), wire.Some(l.Amount)
+		it.InitialQuantity, it.InitialAmount = wire.Some(l.InitialQuantity), wire.Some(l.InitialAmount)
+		it.DiscountQuantity, it.DiscountAmount = wire.Some(l.DiscountQuantity), wire.Some(l.DiscountAmount)
+	}
+}
+
+func addedItem(a *promo.Item) wire.OrderItem {
+	it := wire.OrderItem{ProductID: a.ProductID, SKUID: a.SKUID, SourceID: a.SourceID}
+	if a.SKUID != "" { // clients read the source ID from either field
+		it.SKU = wire.ItemProduct{ID: a.SKUID, SourceID: a.SourceID}
+	} else {
+		it.Product = wire.ItemProduct{ID: a.ProductID, SourceID: a.SourceID}
+	}
+	if a.HasPrice {
+		it.Price = wire.Some(a.Price)
+	}
+	return it
+}
+
+// WithoutDiscounts clears the response-only fields of lines. Discounts are stored with redemptions.
+func WithoutDiscounts(items []wire.OrderItem) []wire.OrderItem {
+	if !hasResponseFields(items) {
+		return items
+	}
+	plain := append([]wire.OrderItem(nil), items...)
+	for i := range plain {
+		it := &plain[i]
+		it.InitialAmount, it.InitialQuantity, it.DiscountAmount, it.DiscountQuantity = wire.Opt[int64]{}, wire.Opt[int64]{}, wire.Opt[int64]{}, wire.Opt[int64]{}
+		it.ReturnedQuantity = wire.Opt[int64]{}
+	}
+	return plain
+}

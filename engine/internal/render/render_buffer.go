@@ -1,0 +1,197 @@
+package render
+
+import (
+	"slices"
+	"unsafe"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Buffer provides the memory of one response. A caller that encodes the response at once
+// reuses the buffer, and rendering then allocates nothing. A nil buffer allocates from the heap.
+type Buffer struct {
+	ResponseMemory
+
+	// Decoded forms of stored data, supplied by the request that wrote it.
+	Lines   []wire.OrderItem
+	Profile domain.DecryptedProfile
+
+	encoded  []byte
+	record   shard.Record // aliases encoded
+	customer shard.CustomerView
+	result   promo.Result
+}
+
+// ResponseMemory is the part of a Buffer that a response points into.
+type ResponseMemory struct {
+	Text      []byte
+	Orders    slab[wire.OrderCalculated]
+	items     slab[wire.OrderItemCalculated]
+	Vouchers  slab[wire.Voucher]
+	lists     slab[voucherLists]
+	customers slab[wire.SimpleCustomer]
+
+	discount      *promo.Discount // the last discount rendered
+	discountShown *wire.Discount
+}
+
+// voucherLists are the summaries that every full voucher points to.
+type voucherLists struct {
+	assignments wire.Assignments
+	publish     wire.PublishSummary
+	redemption  wire.RedemptionSummary
+}
+
+// slab allocates values from one array. The caller must overwrite what it gets.
+type slab[T any] []T
+
+func (s *slab[T]) make(n int) []T {
+	if len(*s)+n > cap(*s) {
+		*s = make([]T, 0, max(n, 2*cap(*s))) // earlier values stay in the old array
+	}
+	*s = (*s)[:len(*s)+n]
+	return slices.Clip((*s)[len(*s)-n:])
+}
+
+// pooledItemsMax bounds the order lines that a pooled buffer has room for.
+const pooledItemsMax = 512
+
+// Recycle returns b to its pool, which invalidates the response that was rendered into it.
+func (svc *Service) Recycle(b *Buffer) {
+	if cap(b.items) > pooledItemsMax || cap(b.Text)+cap(b.encoded) > 2*BufferBytesMax {
+		return
+	}
+	b.Text, b.Orders, b.items = b.Text[:0], b.Orders[:0], b.items[:0]
+	b.Vouchers, b.lists, b.customers = b.Vouchers[:0], b.lists[:0], b.customers[:0]
+	b.Lines, b.Profile = nil, domain.DecryptedProfile{}
+	svc.Buffers.Put(b)
+}
+
+func (b *Buffer) newOrder() *wire.OrderCalculated {
+	if b == nil {
+		return new(wire.OrderCalculated)
+	}
+	return &b.Orders.make(1)[0]
+}
+
+func (b *Buffer) newItems(n int) []wire.OrderItemCalculated {
+	switch {
+	case n == 0:
+		return nil
+	case b == nil:
+		return make([]wire.OrderItemCalculated, n)
+	}
+	return b.items.make(n)
+}
+
+func (b *Buffer) NewVoucher() *wire.Voucher {
+	if b == nil {
+		return new(wire.Voucher)
+	}
+	return &b.Vouchers.make(1)[0]
+}
+
+func (b *Buffer) newVoucherLists() *voucherLists {
+	if b == nil {
+		return new(voucherLists)
+	}
+	return &b.lists.make(1)[0]
+}
+
+// newCustomer also returns scratch space for reading the customer.
+func (b *Buffer) newCustomer() (*wire.SimpleCustomer, *shard.CustomerView) {
+	if b == nil {
+		return new(wire.SimpleCustomer), new(shard.CustomerView)
+	}
+	return &b.customers.make(1)[0], &b.customer
+}
+
+// scratchResult returns a result that is valid until the next call.
+func (b *Buffer) scratchResult() *promo.Result {
+	if b == nil {
+		return new(promo.Result)
+	}
+	return &b.result
+}
+
+// clone returns a copy of p.
+func (b *Buffer) clone(p []byte) []byte {
+	if b == nil {
+		return append([]byte(nil), p...)
+	}
+	b.Text = append(b.Text, p...)
+	return slices.Clip(b.Text[len(b.Text)-len(p):])
+}
+
+// String returns a copy of p. Its bytes are not written again before recycle.
+func (b *Buffer) String(p []byte) string {
+	if len(p) == 0 {
+		return ""
+	}
+	return unsafe.String(&b.clone(p)[0], len(p))
+}
+
+// metadata is MetadataOr.
+func (b *Buffer) metadata(raw []byte) wire.Raw {
+	if len(raw) == 0 {
+		raw = []byte("{}")
+	}
+	return b.clone(raw)
+}
+
+// ID formats a public ID. The record of a dry run has none.
+func (b *Buffer) ID(e *Service, prefix string, id coupon.ID) string {
+	if id.Seq == 0 {
+		return ""
+	}
+	var stack [32]byte
+	return b.String(e.core.Secret.AppendID(stack[:0], prefix, id))
+}
+
+// voucherURL returns the path of a list below a voucher.
+func (b *Buffer) voucherURL(id, list string) string {
+	var stack [96]byte
+	return b.String(append(append(append(stack[:0], "/v1/vouchers/"...), id...), list...))
+}
+
+// showDiscount renders a discount from the discountCache.
+func (b *Buffer) showDiscount(d *promo.Discount) *wire.Discount {
+	if b == nil {
+		return d.Shown()
+	}
+	if b.discount != d {
+		b.discount, b.discountShown = d, d.Shown()
+	}
+	return b.discountShown
+}
+
+// orderLines returns the order lines of the record being rendered.
+func (b *Buffer) orderLines(rec *shard.Record) ([]wire.OrderItem, error) {
+	if b != nil && b.Lines != nil {
+		return b.Lines, nil
+	}
+	return StoredItems(rec)
+}
+
+// ReadRecord is Record without allocation for a record that is still in memory.
+func (b *Buffer) ReadRecord(g *core.ShardGroup, seq uint64) (rec *shard.Record, found bool, err error) {
+	b.encoded = g.State.AppendEncoded(b.encoded[:0], seq)
+	if len(b.encoded) == 0 {
+		rec = new(shard.Record)
+		found, err = domain.Record(g, seq, rec)
+		return rec, found, err
+	}
+	if err := shard.DecodeRecord(b.encoded, &b.record); err != nil {
+		return nil, false, err
+	}
+	g.Show(&b.record)
+	return &b.record, true, nil
+}
+
+// BufferBytesMax bounds each buffer that is kept between requests (P10).
+const BufferBytesMax = 16 << 10

@@ -1,0 +1,111 @@
+package render
+
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Tier renders a tier with its usage.
+func (svc *Service) Tier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
+	out := svc.DescribeTier(v, d)
+	out.Summary = svc.tierSummary(v, d)
+	return out
+}
+
+// DescribeTier renders a tier without usage. An unreadable one has no content.
+func (svc *Service) DescribeTier(v catalog.View, d *catalog.Document) *wire.PromotionTier {
+	out := &wire.PromotionTier{ID: d.ID, Metadata: domain.MetadataOr(nil), CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionTier,
+		ValidationAssignment: wire.NoAssignments()}
+	if of := svc.TermsOf(v, v.Project(d.Project), []byte(d.ID)); of != nil {
+		if terms, ok := svc.domain.Terms.Of(of); ok && terms.Rule != "" {
+			out.ValidationAssignment.Data = append(out.ValidationAssignment.Data, assignmentText(domain.AssignmentOfCode(of, terms, wire.ObjectPromotionTier, d.ID)))
+			out.ValidationAssignment.Total = 1
+		}
+	}
+	if d.Updated != d.Created {
+		out.UpdatedAt = wire.Time(d.Updated)
+	}
+	if c := v.Campaign(d.Campaign); c != nil {
+		out.CampaignID = c.ID
+		out.Campaign = &wire.PromotionCampaign{ID: c.ID, StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End),
+			Active: c.Active, Schedule: domain.RenderSchedule(c.Schedule), Object: wire.ObjectCampaign}
+	}
+	t, ok := svc.domain.Tiers.Of(d)
+	if !ok {
+		return out
+	}
+	out.Name, out.Banner, out.Hierarchy, out.Category, out.Active = t.Name, t.Banner, t.Hierarchy, t.Category, !t.Off
+	out.CategoryID, out.Categories = wire.Nullable(domain.CategoryID(v, d.Project, t.Category)), domain.CategoriesOf(v, d.Project, t.Category)
+	out.Action.Discount, out.Metadata = t.CompiledDiscount.Shown(), domain.MetadataOr(t.Metadata)
+	out.StartDate, out.ExpirationDate, out.Schedule = wire.Time(t.Start), wire.Time(t.End), domain.RenderSchedule(t.Schedule)
+	for i := range t.Limits {
+		out.Limits = append(out.Limits, Limit(&t.Limits[i]))
+	}
+	return out
+}
+
+func (svc *Service) tierSummary(v catalog.View, d *catalog.Document) *wire.PromotionSummary {
+	out := new(wire.PromotionSummary)
+	ref := svc.domain.RefByText(v.Project(d.Project), []byte(d.ID))
+	var l shard.Look
+	if ref.Lookup(&l); !l.View.Found {
+		return out
+	}
+	takes := make([]shard.Take, len(domain.TierCounters))
+	for i := range domain.TierCounters {
+		takes[i] = svc.domain.UsageFor(domain.LimitAt(&domain.TierCounters[i], l.Now, time.UTC), &l.View, "")
+	}
+	meters := ref.Group.State.LookTakes(nil, l.View.Campaign, takes, coupon.ID{}, coupon.Hash{})
+	out.Redemptions.Total = l.View.Used
+	out.Orders = &wire.PromotionOrders{DiscountAmount: meters[1].Used}
+	return out
+}
+
+func (svc *Service) Tiers(v catalog.View, c *catalog.Campaign) *wire.CampaignTiers {
+	out := &wire.CampaignTiers{Object: "list", DataRef: wire.ListTiers, Tiers: []wire.PromotionTier{}}
+	for _, d := range svc.domain.TiersOf(v, c.Ordinal) {
+		out.Tiers = append(out.Tiers, *svc.Tier(v, d))
+	}
+	out.Total = int64(len(out.Tiers))
+	return out
+}
+
+// TierAsOf renders rec's tier as far as it is known, or nil for a voucher.
+func (svc *Service) TierAsOf(v catalog.View, g *core.ShardGroup, rec *shard.Record) *wire.PromotionTier {
+	campaign := v.Campaign(rec.Campaign)
+	if !domain.IsPromotion(campaign) {
+		return nil
+	}
+	out := &wire.PromotionTier{ID: svc.domain.TierID(g, rec), CampaignID: campaign.ID, Metadata: domain.MetadataOr(nil), Object: wire.ObjectPromotionTier}
+	if d, ok := v.DocumentByRef(rec.Project, catalog.DocumentTier, out.ID); ok {
+		out = svc.DescribeTier(v, d)
+	}
+	if named := shard.DetailOf(rec.Details, shard.TagTier); len(named) > 1 {
+		out.Name = string(named[1:])
+	}
+	if rec.Kind == shard.KindRedeem {
+		out.Summary = &wire.PromotionSummary{Redemptions: wire.PromotionRedemptions{Total: rec.Uses}}
+	}
+	return out
+}
+
+func (svc *Service) Stack(v catalog.View, d *catalog.Document) *wire.PromotionStack {
+	out := &wire.PromotionStack{ID: d.ID, Categories: []wire.Category{}, CreatedAt: wire.Time(d.Created), Object: wire.ObjectPromotionStack,
+		Tiers: wire.StackTiers{IDs: []string{}, HierarchyMode: wire.HierarchyManual}}
+	if d.Updated != d.Created {
+		out.UpdatedAt = wire.Time(d.Updated)
+	}
+	if c := v.Campaign(d.Campaign); c != nil {
+		out.CampaignID = c.ID
+	}
+	if stack, ok := svc.domain.Stacks.Of(d); ok {
+		out.Name, out.Tiers.IDs = stack.Name, stack.Tiers
+	}
+	return out
+}

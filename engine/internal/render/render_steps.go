@@ -1,0 +1,180 @@
+package render
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// OrderSteps is an order with each code's step, from an evaluation or from records.
+type OrderSteps struct {
+	HasOrder bool // there is an order
+	Order    promo.Order
+	Items    []wire.OrderItem
+	Steps    []promo.Step
+	Before   int64 // deducted by earlier requests
+	Pays     payments
+	buffer   *Buffer
+	Head     wire.OrderCalculated // fields that do not depend on the codes
+}
+
+// payments has a bit for each step paid by gift card or points. There are at most
+// coupon.RedeemablesMax steps.
+type payments uint64
+
+func PaymentsOf(redemptions []shard.Record) (pays payments) {
+	for i := range redemptions {
+		if redemptions[i].Flags&shard.RecordIsGift != 0 {
+			pays |= 1 << i
+		}
+	}
+	return pays
+}
+
+// renderPayments sets the order's and each line's payments for the steps [first, end).
+func (s *OrderSteps) renderPayments(out *wire.OrderCalculated, first, end int) {
+	if s.Pays == 0 {
+		return
+	}
+	sum := func(of func(*promo.Step) int64) (paid int64) {
+		for i := first; i < end; i++ {
+			if s.Pays&(1<<i) != 0 {
+				paid += of(&s.Steps[i])
+			}
+		}
+		return paid
+	}
+	out.AppliedPaymentAmount = OptionalPayment(sum((*promo.Step).Taken))
+	for line := range out.Items {
+		out.Items[line].AppliedPaymentAmount = OptionalPayment(sum(func(step *promo.Step) int64 {
+			if line >= len(step.Lines) { // added by a later code
+				return 0
+			}
+			return step.Lines[line]
+		}))
+	}
+}
+
+// OptionalPayment omits a zero amount.
+func OptionalPayment(amount int64) wire.Opt[int64] {
+	return wire.Opt[int64]{Value: amount, Set: amount != 0}
+}
+
+// RenderAfter renders the order after n codes. The applied amounts are those of the last one.
+func (s *OrderSteps) RenderAfter(n int) (*wire.OrderCalculated, error) {
+	out, err := s.render(n)
+	if out == nil || n == 0 {
+		return out, err
+	}
+	last := &s.Steps[n-1]
+	out.AppliedDiscountAmount = wire.Some(last.Order)
+	out.TotalAppliedDiscountAmount = last.Taken()
+	out.ItemsAppliedDiscountAmount = wire.Opt[int64]{}
+	if last.Items != 0 {
+		out.ItemsAppliedDiscountAmount = wire.Some(last.Items)
+	}
+	for i := range out.Items {
+		off, own := int64(0), int64(0)
+		if i < len(last.Lines) {
+			off = last.Lines[i]
+		}
+		if last.Items != 0 { // otherwise it is a share of the order discount; see FillItem
+			own = off
+		}
+		out.Items[i].AppliedDiscountAmount, out.Items[i].TotalAppliedDiscountAmount = wire.Some(own), wire.Some(off)
+	}
+	s.renderPayments(out, n-1, n)
+	return out, nil
+}
+
+// RenderFinal renders the order after all codes, with their combined applied amounts.
+func (s *OrderSteps) RenderFinal() (*wire.OrderCalculated, error) { return s.render(len(s.Steps)) }
+
+func (s *OrderSteps) render(n int) (*wire.OrderCalculated, error) {
+	if !s.HasOrder {
+		return nil, nil
+	}
+	res := s.buffer.scratchResult()
+	if decline := promo.Replay(&s.Order, s.Steps[:n], res); decline != coupon.OK {
+		return nil, ErrSteps
+	}
+	out := s.buffer.newOrder()
+	*out = s.Head
+	fillOrder(out, res)
+	applyPriorDeduction(out, s.Before)
+	items := LinesToStore(s.Items, res)
+	out.Items = s.buffer.newItems(len(items))
+	for i := range items {
+		FillItem(&out.Items[i], &items[i], &res.Lines[i])
+	}
+	s.renderPayments(out, 0, n)
+	return out, nil
+}
+
+// ReadSteps decodes an order from its parent and child records.
+func ReadSteps(b *Buffer, parent *shard.Record, children []shard.Record) (s OrderSteps, err error) {
+	s.buffer = b
+	s.Steps = make([]promo.Step, 0, len(children))
+	for i := range children {
+		step, _, err := promo.DecodeStep(shard.DetailOf(children[i].Details, shard.TagStep))
+		if err != nil {
+			return s, err
+		}
+		s.Steps = append(s.Steps, step)
+	}
+	s.Head, s.HasOrder = OrderHead(b, parent)
+	s.Before, s.Pays = PriorDeduction(parent), PaymentsOf(children)
+	if s.Items, err = b.orderLines(parent); err != nil {
+		return s, err
+	}
+	s.Order = promo.Order{Amount: parent.Order, HasAmount: true}
+	s.Order.Items = slices.Grow(s.Order.Items, len(s.Items))
+	for i := range s.Items {
+		s.Order.Items = append(s.Order.Items, domain.ToItem(&s.Items[i]))
+	}
+	return s, nil
+}
+
+// PayLast applies card payments after the steps, in whole coins. It returns false if too little is
+// left to pay.
+func (s *OrderSteps) PayLast(cards []PaidUse) bool {
+	if currency, err := coupon.ParseCurrency(s.Head.Currency); err == nil {
+		s.Order.Coin, s.Order.CardsInCoins = currency.Coin(), true
+	}
+	var again promo.Stack
+	again.Start(&s.Order)
+	for i := range s.Steps {
+		again.Repeat(&s.Steps[i], true)
+	}
+	for _, card := range cards {
+		s.Pays |= 1 << len(again.Steps())
+		if again.Gift(promo.Gift{Balance: card.Amount, Credits: card.Amount, HasCredits: true}) != coupon.OK {
+			return false
+		}
+	}
+	s.Steps = again.Steps()
+	return true
+}
+
+// PriorDeduction decodes the value stored by withPriorDeduction.
+func PriorDeduction(rec *shard.Record) int64 {
+	taken, n := binary.Uvarint(shard.DetailOf(rec.Details, shard.TagTakenBefore))
+	if n <= 0 {
+		return 0
+	}
+	return int64(taken)
+}
+
+// applyPriorDeduction adds earlier deductions to an order's totals, but not to its applied amounts.
+func applyPriorDeduction(out *wire.OrderCalculated, taken int64) {
+	if taken = min(taken, out.TotalAmount); taken > 0 {
+		out.DiscountAmount = wire.Some(out.DiscountAmount.Or(0) + taken)
+		out.TotalDiscountAmount += taken
+		out.TotalAmount -= taken
+	}
+}

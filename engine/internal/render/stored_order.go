@@ -1,0 +1,227 @@
+package render
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+var ErrSteps = errors.New("the steps of an order do not fit its record")
+
+// StoredOrder is a stacked redemption as read from the journal: a parent record and one child per
+// code.
+type StoredOrder struct {
+	Parent   *shard.Record
+	Children []shard.Record
+	OrderSteps
+	IsJoined bool      // covers all requests for the order; see JoinSales
+	Paid     []PaidUse // if joined: each redemption with its amount at payment time
+}
+
+// ResponseOrder returns the indexes of the children in response order.
+func (s *StoredOrder) ResponseOrder() []int {
+	order := make([]int, len(s.Children))
+	for i := range order {
+		order[i] = i
+	}
+	if places := shard.DetailOf(s.Parent.Details, shard.TagPlaces); len(places) == len(order) && !s.IsJoined {
+		for i, at := range places {
+			order[i] = int(at)
+		}
+	}
+	return order
+}
+
+const typicalStackSize = 5
+
+// ReadStoredOrder loads the children and steps of a parent record.
+func ReadStoredOrder(b *Buffer, g *core.ShardGroup, parent *shard.Record) (*StoredOrder, error) {
+	ids := shard.Children(make([]coupon.ID, 0, typicalStackSize), parent)
+	s := &StoredOrder{Parent: parent, Children: make([]shard.Record, len(ids))}
+	for i, id := range ids {
+		if ok, err := domain.Event(g, id, &s.Children[i]); !ok {
+			return nil, fmt.Errorf("a redemption of an order: %w", errors.Join(node.ErrHistory, err))
+		}
+	}
+	var err error
+	s.OrderSteps, err = ReadSteps(b, parent, s.Children)
+	return s, err
+}
+
+// OrderFor returns the order as it was after rec's code, and the request details. For a stacked
+// redemption these are the parent's.
+func OrderFor(b *Buffer, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, []byte, error) {
+	switch {
+	case rec.Kind == shard.KindOrder:
+		s, err := ReadStoredOrder(b, g, rec)
+		if err != nil {
+			return nil, nil, err
+		}
+		order, err := s.RenderFinal()
+		return order, rec.Details, err
+	case rec.Flags&shard.RecordChild == 0:
+		order, err := renderOrder(b, rec)
+		return order, rec.Details, err
+	}
+	var parent shard.Record
+	if ok, err := domain.Event(g, rec.Ref, &parent); !ok {
+		return nil, nil, fmt.Errorf("the order of a redemption: %w", errors.Join(node.ErrHistory, err))
+	}
+	s, err := ReadStoredOrder(b, g, &parent)
+	if err != nil {
+		return nil, nil, err
+	}
+	at := slices.IndexFunc(s.Children, func(c shard.Record) bool { return c.ID == rec.ID })
+	order, err := s.RenderAfter(at + 1)
+	return order, parent.Details, err
+}
+
+// ReconstructStep reconstructs the original order and the step of its only code.
+func (s *OrderSteps) ReconstructStep(res *promo.Result) promo.Step {
+	step := promo.Step{Base: res.InitialAmount, Order: res.AppliedDiscountAmount, Items: res.ItemsAppliedDiscountAmount}
+	s.Order = promo.Order{Amount: res.InitialAmount, HasAmount: true}
+	ordered := len(s.Items)
+	for ordered > 0 && isAdded(&res.Lines[ordered-1]) {
+		ordered--
+	}
+	for i := range s.Items {
+		l, it := &res.Lines[i], domain.ToItem(&s.Items[i])
+		step.Lines = append(step.Lines, l.TotalDiscountAmount())
+		if l.DiscountQuantity != 0 {
+			u := promo.StepUnits{Line: i, Free: l.DiscountQuantity, Added: l.Quantity - l.InitialQuantity, Cost: l.Amount - l.InitialAmount}
+			it.Quantity, it.Amount, it.HasAmount = l.InitialQuantity, l.InitialAmount, i < ordered
+			if i >= ordered {
+				u.New = it
+			}
+			step.Units = append(step.Units, u)
+		}
+		if i < ordered {
+			s.Order.Items = append(s.Order.Items, it)
+		}
+	}
+	s.Items = s.Items[:ordered]
+	return step
+}
+
+func isAdded(l *promo.Line) bool {
+	return l.DiscountQuantity != 0 && l.InitialQuantity == 0 && l.InitialAmount == 0
+}
+
+// LacksDiscount reports whether a code's discount is unknown. Older single-code records stored it only
+// if it fit.
+func (s *StoredOrder) LacksDiscount() bool {
+	for i := range s.Children {
+		if s.Steps[i].Discount == nil && s.Children[i].Flags&shard.RecordIsGift == 0 && len(s.Order.Items) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// Replay returns the order after all steps.
+func (s *StoredOrder) Replay() (*promo.Result, error) {
+	res := new(promo.Result)
+	if promo.Replay(s.OrderOrNil(), s.Steps, res) != coupon.OK {
+		return nil, ErrSteps
+	}
+	return res, nil
+}
+
+func (s *StoredOrder) OrderOrNil() *promo.Order {
+	if !s.HasOrder {
+		return nil
+	}
+	return &s.Order
+}
+
+// IndexOf returns the index of a child, or -1.
+func (s *StoredOrder) IndexOf(id coupon.ID) int {
+	return slices.IndexFunc(s.Children, func(red shard.Record) bool { return red.ID == id })
+}
+
+// RefundRemainder refunds each code in full once all items are returned. Two requests may have deducted
+// more than the order total, and no line carries that excess.
+func (s *StoredOrder) RefundRemainder(sum *promo.Refund, amounts []int64) error {
+	if !s.IsJoined {
+		return nil
+	}
+	res, err := s.Replay()
+	if err != nil || !sum.IsAll(res) {
+		return err
+	}
+	for i := range amounts {
+		amounts[i] = DeductionOf(&s.Children[i]) // the shard caps this at the remainder
+	}
+	return nil
+}
+
+// AppendJoined stores the redemptions that a return was computed with.
+func (s *StoredOrder) AppendJoined(details []byte) []byte {
+	if !s.IsJoined {
+		return details
+	}
+	var ids, took []byte
+	for i := range s.Children {
+		red := &s.Children[i]
+		ids = binary.AppendUvarint(binary.AppendUvarint(ids, uint64(red.ID.Slot)), uint64(red.ID.Seq))
+		took = binary.AppendUvarint(took, uint64(s.Paid[i].Amount))
+	}
+	return shard.AppendDetail(shard.AppendDetail(details, shard.TagWhole, ids), shard.TagWholeTook, took)
+}
+
+// PaidUse is a redemption with its deduction at payment time.
+type PaidUse struct {
+	ID     coupon.ID
+	Amount int64
+}
+
+func DeductionOf(red *shard.Record) int64 { return red.Applied + red.Money() }
+
+// Uses returns the redemptions with their full deductions.
+func (s *StoredOrder) Uses() (all []PaidUse) {
+	for i := range s.Children {
+		all = append(all, PaidUse{s.Children[i].ID, DeductionOf(&s.Children[i])})
+	}
+	return all
+}
+
+// PurchasedLines returns the lines without discounts or free units.
+func (s *StoredOrder) PurchasedLines() []wire.OrderItem {
+	items := WithoutDiscounts(slices.Clone(s.Items))
+	for i := range items {
+		it := &s.Order.Items[i]
+		if items[i].Quantity.Set {
+			items[i].Quantity = wire.Some(it.Quantity)
+		}
+		if items[i].Amount.Set {
+			items[i].Amount = wire.Some(it.Amount)
+		}
+	}
+	return items
+}
+
+// AsRequest returns the order in request form.
+func (s *StoredOrder) AsRequest() *wire.Order {
+	if !s.HasOrder {
+		return nil
+	}
+	return &wire.Order{ID: s.Head.ID, SourceID: s.Head.SourceID, Status: s.Head.Status, Currency: s.Head.Currency, Metadata: s.Head.Metadata, Items: s.Items}
+}
+
+// LinesOf returns the order's lines, followed by those that codes added.
+func (s *StoredOrder) LinesOf(res *promo.Result) []promo.Item {
+	return append(s.Order.Items[:len(s.Order.Items):len(s.Order.Items)], res.Added...)
+}
+
+func (s *StoredOrder) IsPaidWithPoints() bool {
+	return slices.ContainsFunc(s.Children, func(red shard.Record) bool { return red.PaysWithPoints() })
+}

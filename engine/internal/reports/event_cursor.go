@@ -1,0 +1,106 @@
+package reports
+
+import (
+	"context"
+	"encoding/binary"
+	"sort"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// EventsNow returns the cursor after every event acknowledged before the call.
+func (svc *Service) EventsNow(ctx context.Context, c core.Call) (string, error) {
+	v, _, err := svc.lists.BeginList(ctx, &c)
+	if err != nil {
+		return "", err
+	}
+	at := make(EventCursor, 1+len(svc.core.Shards))
+	at[0] = v.JournalLast()
+	for i, g := range svc.core.Shards {
+		at[i+1] = g.State.LastSeq()
+	}
+	return svc.EventCursorText(at), nil
+}
+
+// EventsFrom returns the cursor before the first event at or after a time.
+func (svc *Service) EventsFrom(ctx context.Context, c core.Call, at wire.Time) (string, error) {
+	v, _, err := svc.lists.BeginList(ctx, &c)
+	if err != nil {
+		return "", err
+	}
+	cursor := make(EventCursor, 1+len(svc.core.Shards))
+	cursor[0] = catalogUpTo(v, int64(at)-1)
+	for i, g := range svc.core.Shards {
+		cursor[i+1] = journalUpTo(g, int64(at)-1)
+	}
+	return svc.EventCursorText(cursor), nil
+}
+
+// cursorAfter returns the cursor just after rec.
+func (svc *Service) cursorAfter(g *core.ShardGroup, rec *shard.Record) string {
+	return svc.CursorAt(g.Index+1, rec.Seq, rec.Stamp)
+}
+
+// CursorAt returns a cursor with one journal at seq and the others at stamp. Like the stream, it
+// orders events by time, then by journal. Records appended later follow the cursor whatever their
+// stamp.
+func (svc *Service) CursorAt(journal int, seq uint64, stamp int64) string {
+	at := make(EventCursor, 1+len(svc.core.Shards))
+	for i := range at {
+		upTo := stamp // earlier journals win ties
+		if i > journal {
+			upTo--
+		}
+		switch i {
+		case journal:
+			at[i] = seq
+		case 0:
+			at[i] = catalogUpTo(svc.core.Catalog.View(), upTo)
+		default:
+			at[i] = journalUpTo(svc.core.Shards[i-1], upTo)
+		}
+	}
+	return svc.EventCursorText(at)
+}
+
+// journalUpTo returns the sequence number of the last record at or before stamp. Stamps are
+// monotonic (P9).
+func journalUpTo(g *core.ShardGroup, stamp int64) uint64 {
+	return uint64(sort.Search(int(g.State.LastSeq()), func(i int) bool {
+		var rec shard.Record
+		ok, _ := domain.Record(g, uint64(i)+1, &rec) // an unreadable record moves the cursor back
+		return !ok || rec.Stamp > stamp
+	}))
+}
+
+// catalogUpTo is journalUpTo for the catalog, which retains only recent records.
+func catalogUpTo(v catalog.View, stamp int64) uint64 {
+	return uint64(sort.Search(int(v.JournalLast()), func(i int) bool {
+		records, _ := v.JournalAfter(uint64(i), 1)
+		return len(records) == 0 || records[0].Stamp > stamp
+	}))
+}
+
+// EventCursor holds the last sequence number seen in the catalog's journal, then in each shard's.
+type EventCursor []uint64
+
+func (svc *Service) EventCursorText(at EventCursor) string {
+	b := binary.AppendUvarint(nil, svc.Generations())
+	for _, v := range at {
+		b = binary.AppendUvarint(b, v)
+	}
+	return svc.lists.SignCursor(lists.CursorEvents, b)
+}
+
+// Generations hashes the shard generations. The value changes with a restore.
+func (svc *Service) Generations() (mark uint64) {
+	for _, g := range svc.core.Shards {
+		mark = mark*31 + uint64(g.State.Generation())
+	}
+	return mark
+}

@@ -1,0 +1,185 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Preflight previews a campaign or a change to it: potential cost, guessability of codes and
+// overlapping offers. Sample carts are evaluated like redemptions at the campaign's start. It
+// writes nothing.
+func (svc *Service) Preflight(ctx context.Context, c core.Call, ref string, req *wire.PreflightRequest) (*wire.Preflight, error) {
+	campaign, err := svc.domain.FindCampaign(ctx, &c, ref, core.RoleViewer)
+	if err != nil {
+		return nil, err
+	}
+	stored := campaign
+	if req.Changes != nil {
+		body, err := svc.campaigns.CompileCampaignUpdate(&c, campaign, req.Changes)
+		if err != nil {
+			return nil, campaigns.FieldWithin(err, "changes.")
+		}
+		campaign = campaigns.AfterUpdate(campaign, body)
+	}
+	v := svc.core.Catalog.View()
+	p := domain.ProjectOf(&c, v)
+	counts, asOf, err := svc.domain.Views.CampaignCounts(campaign.Project, campaign.Ordinal)
+	if err != nil {
+		return nil, domain.ViewError(&c, err)
+	}
+	if n := req.VouchersCount.Or(0); n < 0 || n > coupon.GenerateCountMax {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "vouchers_count", "is outside the allowed range for a campaign")
+	}
+	codes := req.VouchersCount.Or(svc.domain.CountCodes(campaign))
+	out := &wire.Preflight{Object: "campaign_preflight", CampaignID: campaign.ID, Cost: svc.vouchers.CostOf(v, p, campaign, codes),
+		Codes:     wire.PreflightCodes{Count: svc.domain.CountCodes(campaign), Held: counts.Held},
+		StartDate: wire.Time(campaign.Start), ExpirationDate: wire.Time(campaign.End), TimeZone: svc.domain.ZoneOf(p, new(catalog.Campaign)).String(),
+		Carts: []wire.PreflightCart{}, AsOf: wire.Time(asOf)}
+	if !domain.IsPromotion(campaign) && codes > 0 {
+		svc.guessesOf(p, campaign, codes, &out.Codes)
+	}
+	s := &overviewBuilder{e: svc, c: &c, p: p, now: svc.core.Clock.UnixMilli()}
+	if err := s.forecastChange(ctx, stored, campaign, &counts, out); err != nil {
+		return nil, err
+	}
+	orders := req.Orders
+	if len(orders) == 0 {
+		if orders, err = svc.sampleOrders(ctx, c, p); err != nil {
+			return nil, err
+		}
+	}
+	if len(orders) > wire.PreflightOrdersMax {
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "orders", "has more than five entries")
+	}
+	begun := *campaign
+	begun.Active, begun.Draft, begun.Schedule, begun.Voucher.HolderOnly = true, false, nil, false
+	for i := range orders {
+		cart, err := svc.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
+		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && svc.addRequiredItems(p, &orders[i], cart.Lacks, i) {
+			cart, err = svc.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if cart == nil {
+			break // the campaign has no discount
+		}
+		out.Carts = append(out.Carts, *cart)
+	}
+	return out, nil
+}
+
+// guessesOf estimates the guesses needed to find one code.
+func (svc *Service) guessesOf(p *catalog.Project, campaign *catalog.Campaign, codes int64, out *wire.PreflightCodes) {
+	pattern := domain.PatternOf(p, campaign)
+	if pattern == nil {
+		var err error
+		if pattern, err = domain.CodeConfig(nil).Compile(domain.RulesOf(p)); err != nil {
+			return
+		}
+	}
+	space, _ := pattern.Space()
+	out.GuessesPerHit = wire.Some(int64(min(space/uint64(codes), coupon.IntMax)))
+	out.Warning = domain.GuessWarning(pattern, codes)
+}
+
+// sampleOrders returns recent orders of varied amounts, smallest first. If none has lines, it
+// builds carts from products. The last resort is round amounts.
+func (svc *Service) sampleOrders(ctx context.Context, c core.Call, p *catalog.Project) ([]wire.Order, error) {
+	list, err := svc.Redemptions(ctx, c, lists.RedemptionQuery{Page: lists.Page{Limit: redemption.PreflightSamples}})
+	if err != nil {
+		return nil, err
+	}
+	var found []wire.Order
+	for i := range list.Data {
+		r := list.Data[i].Redemption
+		if r == nil || r.Order == nil || r.Order.Amount == 0 || r.Order.Currency != "" && r.Order.Currency != p.Currency {
+			continue
+		}
+		o := wire.Order{Amount: wire.Some(r.Order.Amount)}
+		for k := range r.Order.Items {
+			it := &r.Order.Items[k]
+			o.Items = append(o.Items, wire.OrderItem{SourceID: it.SourceID, ProductID: it.ProductID, SKUID: it.SKUID, Quantity: it.Quantity, Price: it.Price,
+				Product: wire.ItemProduct{Name: it.Product.Name}})
+		}
+		found = append(found, o)
+	}
+	if !slices.ContainsFunc(found, func(o wire.Order) bool { return len(o.Items) > 0 }) {
+		if carts := svc.productCarts(p); len(carts) > 0 {
+			return carts, nil
+		}
+	}
+	slices.SortStableFunc(found, func(a, b wire.Order) int { return cmp.Compare(a.Amount.Value, b.Amount.Value) })
+	found = slices.CompactFunc(found, func(a, b wire.Order) bool { return a.Amount == b.Amount })
+	if len(found) == 0 {
+		for _, units := range [...]int64{20, 50, 100, 200, 500} {
+			found = append(found, wire.Order{Amount: wire.Some(units * minorOf(p))})
+		}
+	}
+	if maximum := wire.PreflightOrdersMax; len(found) > maximum {
+		for i := range maximum {
+			found[i] = found[i*(len(found)-1)/(maximum-1)]
+		}
+		found = found[:maximum]
+	}
+	return found, nil
+}
+
+// minorOf returns the minor units per major unit, or 100 for a currency without any.
+func minorOf(p *catalog.Project) int64 {
+	unit := int64(1)
+	if cur, err := coupon.ParseCurrency(p.Currency); err == nil && cur.Exponent() > 0 {
+		for range cur.Exponent() {
+			unit *= 10
+		}
+		return unit
+	}
+	return 100
+}
+
+// tryCart evaluates the campaign on an order for an unknown customer and finds overlapping offers.
+// It returns nil if the campaign has no discount.
+func (svc *Service) tryCart(ctx context.Context, c *core.Call, campaign *catalog.Campaign, order *wire.Order, first wire.Opt[bool]) (*wire.PreflightCart, error) {
+	req := &wire.RedeemRequest{Order: order}
+	if now := svc.core.Clock.UnixMilli(); campaign.Start > now {
+		req.Now = wire.Time(campaign.Start)
+	}
+	q, err := svc.redemption.NewQualifier(ctx, c, req, redemption.Assumptions{AnyCustomer: true, Simulation: true, Campaign: campaign, FirstOrder: first})
+	if err != nil {
+		return nil, err
+	}
+	defer q.Release()
+	own := slices.DeleteFunc(svc.redemption.AppendOffers(nil, q.View, q.Project, campaign), func(o redemption.Offer) bool { return o.Stack != nil })
+	if len(own) == 0 {
+		return nil, nil
+	}
+	out := &wire.PreflightCart{Items: int64(len(order.Items)), Meets: []wire.PreflightMeeting{}}
+	best := -1
+	for i := range own {
+		ev, err := q.Try(ctx, &own[i])
+		if err != nil {
+			return nil, err
+		}
+		if check, p := ev.Declined(); check != nil && best < 0 {
+			out.Key, out.Lacks = check.Outcome.Key(), ev.UnmetRequirements(p, check.Outcome)
+		}
+		if gain := ev.TotalDiscount(); ev.Applies() && (best < 0 || gain > out.DiscountAmount) {
+			best, out.DiscountAmount, out.Key, out.Lacks = i, gain, "", nil
+		}
+	}
+	out.Amount, out.Lines = q.Evaluation.Stack.Result().Amount, q.Evaluation.RenderPreflightLines()
+	if best < 0 {
+		return out, nil
+	}
+	return out, q.FindOverlaps(ctx, &own[best], out)
+}

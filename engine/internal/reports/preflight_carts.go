@@ -1,0 +1,94 @@
+package reports
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// preflightProducts bounds the products used for sample carts.
+const preflightProducts = 100
+
+// pricedProducts returns one-unit lines for the first matching products with a price, cheapest
+// first.
+func (svc *Service) pricedProducts(p *catalog.Project, is func(*domain.CatalogItem) bool) (lines []wire.OrderItem) {
+	v := svc.core.Catalog.View()
+	if !svc.domain.HasProducts(v, p.Ordinal) {
+		return nil
+	}
+	for _, kind := range [...]catalog.DocumentKind{catalog.DocumentProduct, catalog.DocumentSKU} {
+		v.EachDocument(p.Ordinal, kind, func(d *catalog.Document) {
+			if len(lines) == preflightProducts {
+				return
+			}
+			g := domain.CatalogItem{Product: d}
+			if kind == catalog.DocumentSKU {
+				g = domain.CatalogItem{Product: v.Document(d.Parent), Sku: d}
+			}
+			g = svc.domain.DecodeProduct(g)
+			if price, ok := g.Price(p, p.Currency); ok && price > 0 && !g.IsCard() && is(&g) {
+				line := wire.OrderItem{Quantity: wire.Some[int64](1), Price: wire.Some(price)}
+				g.FillIDs(&line)
+				lines = append(lines, line)
+			}
+		})
+	}
+	slices.SortStableFunc(lines, func(a, b wire.OrderItem) int { return cmp.Compare(a.Price.Value, b.Price.Value) })
+	return lines
+}
+
+// productCarts returns carts of increasing size across the price range.
+func (svc *Service) productCarts(p *catalog.Project) (carts []wire.Order) {
+	lines := svc.pricedProducts(p, func(*domain.CatalogItem) bool { return true })
+	for n := 1; n <= min(len(lines), wire.PreflightOrdersMax); n++ {
+		var o wire.Order
+		for i := range n {
+			o.Items = append(o.Items, lines[i*len(lines)/n])
+		}
+		carts = append(carts, o)
+	}
+	return carts
+}
+
+// addRequiredItems adds the products that a campaign requires to the n-th sample, and reports whether it
+// did.
+func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, lacks *wire.Lacks, n int) (added bool) {
+	if lacks == nil || !lacks.NotYet {
+		return false
+	}
+	for _, need := range lacks.Needs {
+		if len(need.Of) == 0 || need.Kind != wire.NeedItem && !need.Least.Set {
+			continue
+		}
+		lines := svc.pricedProducts(p, func(g *domain.CatalogItem) bool { return svc.isOneOf(p, g, need.Of) })
+		if len(lines) == 0 {
+			continue
+		}
+		line, missing := lines[n%len(lines)], max(1, need.Missing.Or(need.Least.Value))
+		if need.Kind == wire.NeedAmount {
+			missing = (missing + line.Price.Value - 1) / line.Price.Value
+		}
+		line.Quantity = wire.Some(missing)
+		o.Items, o.Amount, added = append(o.Items, line), wire.Opt[int64]{}, true
+	}
+	return added
+}
+
+func (svc *Service) isOneOf(p *catalog.Project, g *domain.CatalogItem, named []wire.NamedGoods) bool {
+	v := svc.core.Catalog.View()
+	return slices.ContainsFunc(named, func(one wire.NamedGoods) bool {
+		if one.Object != redemption.ObjectCollection {
+			return g.Product != nil && g.Product.ID == one.ID || g.Sku != nil && g.Sku.ID == one.ID
+		}
+		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, one.ID)
+		if !ok {
+			return false
+		}
+		set, ok := svc.domain.Sets.Of(v, d)
+		return ok && svc.redemption.InSet(p, set, g, svc.core.Clock.UnixMilli())
+	})
+}

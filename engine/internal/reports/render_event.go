@@ -1,0 +1,265 @@
+package reports
+
+import (
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func (svc *Service) CatalogEvent(c *core.Call, v catalog.View, r *catalog.Record) (wire.Event, bool) {
+	// others appear only in the audit log
+	if !strings.HasPrefix(r.Kind, "campaign.") || !slices.Contains(wire.EventTypes(), r.Kind) {
+		return wire.Event{}, false
+	}
+	p := v.Project(r.Project)
+	return wire.Event{ID: svc.core.Secret.FormatCatalogID(coupon.PrefixCatalogEvent, r.Number()), Object: "event", ProjectID: p.ID, Type: r.Kind, Source: "API",
+		By: svc.domain.RenderActor(c, v, cmp.Or(r.Actor, core.ActorServer)), CreatedAt: wire.Time(r.Stamp), Data: wire.EventData{CampaignID: r.Object}}, true
+}
+
+// EventOf renders a journal record, or returns false if it is not an event.
+func (svc *Service) EventOf(c *core.Call, g *core.ShardGroup, rec *shard.Record) (wire.Event, bool) {
+	kind, ok := eventType(rec)
+	if !ok {
+		return wire.Event{}, false
+	}
+	return svc.eventAs(c, g, rec, kind)
+}
+
+// eventAs renders rec with a given type. It returns false if the project is gone.
+func (svc *Service) eventAs(c *core.Call, g *core.ShardGroup, rec *shard.Record, kind string) (wire.Event, bool) {
+	v := svc.core.Catalog.View()
+	p := v.Project(rec.Project)
+	if p == nil {
+		return wire.Event{}, false
+	}
+	ev := wire.Event{ID: svc.core.Secret.FormatID(coupon.PrefixEvent, rec.ID), Object: "event", ProjectID: p.ID, Type: kind, Source: "API",
+		By: svc.domain.RenderRecordActor(c, v, rec), CreatedAt: wire.Time(rec.Stamp), Data: svc.EventData(v, p, g, rec)}
+	if rec.Kind == shard.KindImport && shard.HasField(rec.Details, shard.TagJob) {
+		ev.Source = "JOB"
+	}
+	return ev, true
+}
+
+// EventData returns the IDs and amounts of a record's event.
+func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (d wire.EventData) {
+	if m := v.Campaign(rec.Campaign); m != nil {
+		d.CampaignID = m.ID
+	}
+	if rec.Customer != (coupon.ID{}) {
+		d.CustomerID = svc.domain.CustomerID(rec.Customer)
+	}
+	svc.eventVoucher(g, rec, &d)
+	d.Past = rec.IsPast()
+	switch rec.Kind {
+	case shard.KindRedeem, shard.KindOrder:
+		d.RedemptionID, d.OrderID = svc.domain.PublicID(rec), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
+		d.Amount = amountOfEvent(rec, rec.Applied)
+	case shard.KindRollback, shard.KindOrderRollback, shard.KindReturn:
+		d.RollbackID, d.RedemptionID = svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), svc.domain.ReversedID(rec)
+		d.Amount = amountOfEvent(rec, rec.Discount)
+	case shard.KindCustomer:
+		who := rec.Customer
+		if rec.Flags&shard.RecordCreated != 0 {
+			who = rec.ID
+		}
+		d.CustomerID, d.SourceID = svc.domain.CustomerID(who), svc.render.SimpleCustomer(rec.Project, who).SourceID
+		for _, id := range shard.MergedInto(nil, rec) {
+			d.MergedIDs = append(d.MergedIDs, svc.domain.CustomerID(id))
+		}
+	case shard.KindSale:
+		d.OrderID, d.Amount = svc.core.Secret.FormatID(coupon.PrefixOrder, rec.OrderID()), wire.Some(rec.Order)
+	case shard.KindHappening:
+		d.Event = string(shard.DetailOf(rec.Details, shard.TagEvent))
+		d.Metadata = append(wire.Raw(nil), shard.DetailOf(rec.Details, shard.TagMetadata)...)
+	case shard.KindMessage:
+		if deed, ok := rec.Deed(); ok {
+			if err := svc.actionEventData(rec, &deed, &d); err != nil {
+				svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+			}
+			break
+		}
+		d.MessageID, d.Command = string(shard.DetailOf(rec.Details, shard.TagMessage)), string(shard.DetailOf(rec.Details, shard.TagCommand))
+		d.Error, d.OrderID = string(shard.DetailOf(rec.Details, shard.TagReason)), string(shard.DetailOf(rec.Details, shard.TagOrderSource))
+	case shard.KindPending:
+		d.Amount = wire.Some(rec.Applied)
+	case shard.KindBalance, shard.KindExpire:
+		d.Amount = wire.Some(rec.Gift)
+	case shard.KindImport:
+		d.Count = wire.Some(rec.Uses)
+		if job := shard.DetailOf(rec.Details, shard.TagJob); len(job) == 8 {
+			if j := v.Job(uint32(binary.LittleEndian.Uint64(job))); j != nil {
+				d.JobID = j.ID
+			}
+		}
+	}
+	switch rec.Kind {
+	case shard.KindRedeem, shard.KindOrder, shard.KindRollback, shard.KindOrderRollback, shard.KindReturn, shard.KindSale:
+		d.Currency = cmp.Or(coupon.Currency(rec.Currency).String(), p.Currency)
+	}
+	if err := moneyOfOrder(g, rec, &d); err != nil {
+		svc.core.Log.Error("event is incomplete: some data could not be read", "record", rec.Seq, "error", err)
+	}
+	if rec.Flags&shard.RecordIsGift != 0 {
+		d.Balance, d.Currency = wire.Some(rec.Balance), coupon.Currency(rec.Currency).String()
+		d.Debt, d.DebtChange = domain.RenderDebt(rec)
+	}
+	return d
+}
+
+// moneyOfOrder adds the order and its refund or amount due, for queue clients, which get no
+// response.
+func moneyOfOrder(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) error {
+	of := rec
+	switch due, changed := orderstate.DuesOf(rec); {
+	case changed:
+		d.DifferenceDue = wire.Some(due.Difference)
+	case rec.Kind == shard.KindReturn:
+		_, back, err := orders.ReadReturn(g, rec)
+		if err != nil {
+			return err
+		}
+		d.RefundAmount = wire.Some(back.Total())
+		fallthrough
+	case rec.Kind == shard.KindOrderRollback:
+		of = new(shard.Record)
+		if ok, err := domain.Event(g, rec.Ref, of); !ok {
+			return errors.Join(node.ErrHistory, err)
+		}
+	case rec.Kind != shard.KindSale:
+		return nil
+	}
+	d.OrderSourceID = string(shard.DetailOf(of.Details, shard.TagOrderSource))
+	return nil
+}
+
+// amountOfEvent returns rec's amount in its currency. For a loyalty card that is always points.
+func amountOfEvent(rec *shard.Record, discount int64) wire.Opt[int64] {
+	if rec.Flags&shard.RecordIsGift != 0 {
+		return wire.Some(rec.Gift)
+	}
+	return wire.Some(rec.Gift + discount)
+}
+
+// eventVoucher adds an event's code. Order-level events, which precede those of their codes, have
+// none.
+func (svc *Service) eventVoucher(g *core.ShardGroup, rec *shard.Record, d *wire.EventData) {
+	switch rec.Kind {
+	case shard.KindImport, shard.KindCustomer, shard.KindForget, shard.KindOrder, shard.KindOrderRollback, shard.KindReturn,
+		shard.KindSale, shard.KindHappening, shard.KindMessage:
+		return
+	case shard.KindPublish:
+		svc.render.EventPublished(rec, d)
+		return
+	}
+	if domain.IsPromotion(svc.core.Catalog.View().Campaign(rec.Campaign)) {
+		d.TierID = svc.domain.TierID(g, rec)
+		return
+	}
+	d.VoucherID, d.Code = svc.render.VoucherOf(g, rec)
+}
+
+func eventType(rec *shard.Record) (string, bool) {
+	switch rec.Kind {
+	case shard.KindRedeem, shard.KindOrder:
+		if _, changed := orderstate.DuesOf(rec); changed {
+			return wire.EventOrderUpdated, true
+		}
+		// not for a code retained by an order change
+		return wire.EventRedemptionSucceeded, rec.GoesOnFrom() == coupon.ID{}
+	case shard.KindReturn:
+		return wire.EventGoodsReturned, true
+	case shard.KindRollback, shard.KindOrderRollback:
+		if by, replaced := rec.Replaced(); replaced && by.Next != (coupon.ID{}) {
+			return "", false // retained by an order change
+		}
+		if rec.Flags&(shard.RecordChild|shard.RecordEnd) == shard.RecordChild {
+			return wire.EventGoodsReturned, true // the code stays used
+		}
+		return wire.EventRollbackSucceeded, true
+	case shard.KindCreate:
+		// tier events come from the catalog
+		return wire.EventVoucherCreated, !shard.HasField(rec.Details, shard.TagTier)
+	case shard.KindImport:
+		return wire.EventVouchersGenerated, true
+	case shard.KindEnable:
+		if rec.Flags&shard.RecordOff != 0 {
+			return wire.EventVoucherDisabled, true
+		}
+		return wire.EventVoucherEnabled, true
+	case shard.KindUpdate:
+		return wire.EventVoucherUpdated, true
+	case shard.KindDelete:
+		return wire.EventVoucherDeleted, true
+	case shard.KindPending:
+		return eventOfPending(rec), true
+	case shard.KindBalance, shard.KindExpire:
+		if rec.Currency == coupon.Points.Numeric() {
+			return wire.EventLoyaltyTransaction, true
+		}
+		return wire.EventGiftTransaction, true
+	case shard.KindCustomer:
+		if rec.Flags&shard.RecordCreated != 0 {
+			return wire.EventCustomerCreated, true
+		}
+		return wire.EventCustomerUpdated, true
+	case shard.KindForget:
+		return wire.EventCustomerDeleted, true
+	case shard.KindPublish:
+		if rec.Uses == 1 {
+			return wire.EventVoucherPublished, true
+		}
+		return wire.EventPublicationSucceeded, true
+	case shard.KindSale:
+		return eventOfSale(rec), !rec.IsEarlierOrders()
+	case shard.KindHappening:
+		return wire.EventCustom, true
+	case shard.KindMessage:
+		return eventOfMessage(rec)
+	}
+	return "", false
+}
+
+// eventOfMessage returns the type of an automated action or rejected queue message.
+func eventOfMessage(rec *shard.Record) (string, bool) {
+	if deed, ok := rec.Deed(); ok {
+		return deed.Event, true
+	}
+	return wire.EventMessageRefused, shard.HasField(rec.Details, shard.TagReason)
+}
+
+func eventOfSale(rec *shard.Record) string {
+	before := rec.Before()
+	switch {
+	case rec.Ref == (coupon.ID{}):
+		return wire.EventOrderCreated
+	case rec.Uses > 0 && before.Orders == 0:
+		return wire.EventOrderPaid
+	case rec.Balance != 0 && (before.Orders > 0 || !before.Settled):
+		return wire.EventOrderCanceled
+	}
+	return wire.EventOrderUpdated
+}
+
+func eventOfPending(rec *shard.Record) string {
+	switch {
+	case rec.Ref == (coupon.ID{}):
+		return wire.EventPendingAdded
+	case rec.Flags&shard.RecordEnd != 0:
+		return wire.EventPendingActivated
+	case rec.Order == 0:
+		return wire.EventPendingCanceled
+	}
+	return wire.EventPendingUpdated
+}

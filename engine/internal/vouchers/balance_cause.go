@@ -1,0 +1,107 @@
+package vouchers
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// causeOf classifies a balance change. While the cluster has older nodes, the change proceeds
+// without a cause.
+func (svc *Service) causeOf(ctx context.Context, c *core.Call, card *shard.CodeView, req *wire.BalanceChange, soldBy coupon.ID) (shard.Cause, error) {
+	var cause shard.Cause
+	switch role, adds := c.Caller.Staff, req.Amount.Value > 0; {
+	case card.InPoints():
+		return shard.CauseUnsaid, nil
+	case soldBy != coupon.ID{} && adds:
+		cause = shard.CauseSale
+	case soldBy != coupon.ID{}:
+		cause = shard.CauseSaleEnded
+	case adds && (req.Goodwill || role != 0 && !role.May(staff.Balances, staff.Change)):
+		cause = shard.CauseGoodwill
+	default:
+		return shard.CauseUnsaid, nil
+	}
+	switch err := svc.core.VersionFor(ctx, shard.CauseVersion); {
+	case errors.Is(err, core.ErrOlderNodes):
+		return shard.CauseUnsaid, nil
+	case err != nil:
+		return shard.CauseUnsaid, core.Replication(c, err)
+	}
+	return cause, nil
+}
+
+var causeNames = map[shard.Cause]string{shard.CauseSale: wire.CauseSale, shard.CauseSaleEnded: wire.CauseSaleCanceled,
+	shard.CauseGoodwill: wire.CauseGoodwill, shard.CauseReplacement: wire.CauseReplacement}
+
+// RenderSaleCause extends RenderCause with the order that sold the card. The card's owner does not see the
+// buyer's order.
+func (svc *Service) RenderSaleCause(c *core.Call, g *core.ShardGroup, rec *shard.Record, d *wire.TransactionDetails) error {
+	if core.AsShopper(c) != nil {
+		return nil
+	}
+	_, of := rec.Cause()
+	if rec.Kind == shard.KindCreate {
+		var err error
+		if of, err = issuingSale(g, rec); err != nil {
+			return err
+		}
+	}
+	if of == (coupon.ID{}) {
+		return nil
+	}
+	var sale shard.Record
+	if ok, err := domain.Event(svc.core.ShardOf(of.Slot), of, &sale); !ok {
+		return err
+	}
+	d.Cause = cmp.Or(d.Cause, wire.CauseSale)
+	d.Order = &wire.OrderRef{ID: svc.core.Secret.FormatID(coupon.PrefixOrder, sale.OrderID()),
+		SourceID: wire.Nullable(shard.DetailOf(sale.Details, shard.TagOrderSource))}
+	return nil
+}
+
+// issuingSale returns a record of the order that sold a new card, or zero. It is named only by the
+// action record that the same command writes right after the card's (S15).
+func issuingSale(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
+	var next shard.Record
+	if ok, err := domain.Record(g, made.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != made.ID {
+		return coupon.ID{}, err
+	}
+	if deed, ok := next.Deed(); ok && deed.Event == shard.DeedCardSold {
+		return deed.Sale, nil
+	}
+	return coupon.ID{}, nil
+}
+
+// RenderCause sets the cause of a ledger entry.
+func (svc *Service) RenderCause(rec *shard.Record, d *wire.TransactionDetails) {
+	cause, order := rec.Cause()
+	if d.Cause = causeNames[cause]; order != (coupon.ID{}) {
+		d.Order = &wire.OrderRef{ID: svc.core.Secret.FormatID(coupon.PrefixOrder, order)}
+	}
+	if other, ok := rec.OtherCard(); ok {
+		d.OtherVoucher = &wire.IDRef{ID: svc.domain.VoucherID(other.Slot, other.Ordinal)}
+	}
+}
+
+// BalanceChangeReason returns the cause and reason of a transaction, or empty strings if it is unknown. The
+// audit log stores neither, because a reason may contain personal data.
+func (svc *Service) BalanceChangeReason(transaction string) (cause, reason string, err error) {
+	id, ok := svc.core.Secret.ParseID(coupon.PrefixTransaction, transaction)
+	if !ok {
+		return "", "", nil
+	}
+	var rec shard.Record
+	if ok, err := domain.Event(svc.core.ShardOf(id.Slot), id, &rec); !ok {
+		return "", "", err
+	}
+	stored, _ := rec.Cause()
+	return causeNames[stored], string(shard.DetailOf(rec.Details, shard.TagReason)), nil
+}

@@ -1,0 +1,83 @@
+package vouchers
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// This file supports replacing a lost gift card.
+
+// ReplacementCardRequest returns a request for an empty card with the same terms as card.
+func (svc *Service) ReplacementCardRequest(card *shard.CodeView) (*wire.VoucherCreate, error) {
+	v := svc.core.Catalog.View()
+	p, shown := v.Project(card.Project), svc.render.FullVoucher(v, card)
+	w := &wire.VoucherCreate{Type: wire.VoucherGift, CampaignID: shown.CampaignID, DrawPIN: shown.HasPIN,
+		Gift:     &wire.Gift{Amount: wire.Some[int64](0), Currency: coupon.Currency(card.Currency).String(), Origin: domain.OriginNames[card.Mask.Origin()]},
+		Category: string(card.Category), AdditionalInfo: string(card.Info), Metadata: card.Metadata,
+		HolderOnly: wire.Some(card.Mask&shard.SpecHolderOnly != 0)}
+	if card.From != shard.AlwaysFrom {
+		w.StartDate = wire.Time(card.From)
+	}
+	if card.Until != shard.AlwaysUntil {
+		w.ExpirationDate = wire.Time(card.Until)
+	}
+	if w.Redemption.Quantity = wire.Cleared[int64](); card.Limit != shard.Unlimited {
+		w.Redemption.Quantity = wire.Some(max(1, card.Limit-card.Used))
+	}
+	if card.PerCustomer != 0 {
+		w.Redemption.PerCustomer = wire.Some(card.PerCustomer)
+	}
+	added, err := svc.isAddedByHolder(card, shown.CampaignID)
+	if err != nil {
+		return nil, err
+	}
+	// the owner may have been erased
+	if shown.HolderID != "" && !added && svc.domain.FindCustomer(p, shown.HolderID, new(shard.CustomerView)) {
+		w.HolderID = shown.HolderID
+	}
+	if d := svc.render.TermsOf(v, p, card.Code); d != nil {
+		if own, ok := svc.domain.Terms.Of(d); ok {
+			if own.Rule != "" {
+				w.ValidationRules = []string{own.Rule}
+			}
+			if own.CompiledSchedule != nil {
+				w.Schedule = shown.Schedule
+			}
+		}
+	}
+	return w, nil
+}
+
+// TransferBalance atomically moves a disabled card's whole balance to another card. It is idempotent.
+func (svc *Service) TransferBalance(ctx context.Context, c *core.Call, from, to *shard.CodeView, reason string) error {
+	svc.core.BeginAudit(ctx)
+	q := shard.Transfer{Project: to.Project, Ordinal: to.Ordinal, FromSlot: from.Slot, FromOrdinal: from.Ordinal, Replaces: true,
+		Details: svc.domain.AppendActor(shard.AppendDetail(nil, shard.TagReason, []byte(reason)), c)}
+	reply, err := svc.domain.ProposeChange(ctx, c, svc.core.ShardOf(to.Slot), nil, func(index uint64) []byte {
+		return shard.AppendTransfer(svc.core.Command(c, shard.KindTransfer, to.Slot, core.Identity{}, index), &q)
+	})
+	switch {
+	case err != nil:
+		return err
+	case reply.Outcome == coupon.LookAgain: // enabled concurrently
+		return core.ConcurrentModification(c)
+	case reply.Outcome != coupon.OK:
+		return core.Declined(c, reply.Outcome, "")
+	case reply.Seq == 0: // nothing was left to move
+		return nil
+	}
+	for _, seq := range [...]uint64{reply.Seq - 1, reply.Seq} { // adjacent records, since money has no expiring lots
+		out, of, err := svc.RenderBalance(c, svc.core.ShardOf(to.Slot), seq)
+		if err != nil { // the money has moved
+			svc.domain.LogAuditDeferred(err)
+			continue
+		}
+		svc.auditOwnBalanceChange(ctx, c, of, out)
+	}
+	return nil
+}

@@ -1,0 +1,110 @@
+package vouchers
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// PatchDiscount applies a partial update and returns the encoded discount, or nil if unchanged.
+// Omitted fields, such as caps, are preserved; null clears them. A new type replaces the whole
+// discount.
+func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, field, key string) ([]byte, error) {
+	if requested == nil {
+		return nil, nil
+	}
+	if now == nil {
+		return svc.domain.CompileDiscount(c, requested, field, key)
+	}
+	one, other := *now, *requested
+	one.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see OmitImplicitEffect
+	one.Evaluation = wire.Some(now.Evaluation.Or(wire.EvaluationOfAll)) // not the project's, which may be newer
+	if now = &one; requested.Type != "" && requested.Type != now.Type {
+		if !requested.Evaluation.Set {
+			other.Evaluation = one.Evaluation
+		}
+		return svc.domain.CompileDiscount(c, &other, field, key)
+	}
+	free := requested.Buy != nil && requested.Buy.Nothing()
+	if JSONContains(now, requested) && !(free && now.Buy != nil) {
+		return nil, nil
+	}
+	if requested.Currency != "" && requested.Currency != now.Currency {
+		if name := omittedAmountField(now, requested); name != "" {
+			return nil, core.Field(c, key, field+"discount."+name, "is required when the currency changes; null clears it")
+		}
+	}
+	stored, change := *now, *requested
+	change.Type = now.Type
+	dropConflictingFields(&stored, requested)
+	switch {
+	case free:
+		stored.Buy, change.Buy = nil, nil
+	case requested.Buy != nil && stored.Buy != nil:
+		buy := *stored.Buy
+		if err := overlay(&buy, requested.Buy); err != nil {
+			return nil, core.AsWire(c, err)
+		}
+		stored.Buy, change.Buy = nil, &buy
+	}
+	if err := overlay(&stored, &change); err != nil {
+		return nil, core.AsWire(c, err)
+	}
+	if stored.Type == wire.DiscountPercent && !stored.AmountLimit.Set && !stored.AggregatedAmountLimit.Set && requested.Currency == "" {
+		stored.Currency, stored.Amounts = "", change.Amounts // they applied only to the caps
+	}
+	return svc.domain.CompileDiscount(c, &stored, field, key)
+}
+
+// dropConflictingFields clears the fields that conflict with an update's products.
+func dropConflictingFields(stored, requested *wire.Discount) {
+	if len(requested.ApplicableTo) > 0 && stored.Effect == wire.EffectApplyToOrder {
+		stored.Effect = "" // derived from the products, as for a new discount
+	}
+	goods := wire.Discount{UnitType: requested.UnitType, Product: requested.Product, SKU: requested.SKU, Units: requested.Units}
+	if JSONContains(stored, &goods) {
+		return
+	}
+	if (len(requested.Units) > 0) != (len(stored.Units) > 0) {
+		stored.Effect, stored.UnitOff = "", wire.Opt[int64]{}
+	}
+	stored.UnitType, stored.Product, stored.SKU, stored.Units = "", wire.ItemProduct{}, wire.ItemProduct{}, nil
+}
+
+// omittedAmountField returns an amount field that the discount has and the update omits.
+func omittedAmountField(now, requested *wire.Discount) string {
+	for _, m := range [...]struct {
+		name      string
+		now, said wire.Opt[int64]
+	}{
+		{"amount_off", now.AmountOff, requested.AmountOff}, {"fixed_amount", now.FixedAmount, requested.FixedAmount},
+		{"amount_limit", now.AmountLimit, requested.AmountLimit}, {"aggregated_amount_limit", now.AggregatedAmountLimit, requested.AggregatedAmountLimit},
+	} {
+		if m.now.Set && !m.said.Set {
+			return m.name
+		}
+	}
+	return ""
+}
+
+// overlay applies change to object as a JSON patch; null clears a field.
+func overlay[T any](object, change *T) error {
+	var now, requested wire.Raw
+	a, err := json.Marshal(object)
+	b, err2 := json.Marshal(change)
+	if err = errors.Join(err, err2); err == nil {
+		err = errors.Join(json.Unmarshal(a, &now), json.Unmarshal(b, &requested))
+	}
+	if err != nil {
+		return err
+	}
+	var out T
+	if patched := now.Patch(requested); len(patched) > 0 {
+		err = json.Unmarshal(patched, &out)
+	}
+	*object = out
+	return err
+}

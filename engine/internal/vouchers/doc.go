@@ -1,0 +1,3 @@
+// Package vouchers creates, imports, updates and deletes codes, and manages the balances and PINs
+// of gift cards and loyalty cards.
+package vouchers

@@ -1,0 +1,97 @@
+package vouchers
+
+import (
+	"bytes"
+	"encoding/json"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/staff"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// This file applies AuthorizeGrant to creating, assigning and reactivating single cards.
+
+// MayIssueCards authorizes creating or assigning cards. It passes if some is false.
+func MayIssueCards(c *core.Call, some bool) error {
+	if !some {
+		return nil
+	}
+	return domain.AuthorizeGrant(c, nil, new(domain.Grant))
+}
+
+// MayPublishCards is MayIssueCards for a publication, which v1.1.0 allowed with the scope codes.
+func MayPublishCards(c *core.Call, some bool) error {
+	if c.Caller.LegacyRights && c.Caller.May(staff.Codes, staff.Change) {
+		return nil
+	}
+	return MayIssueCards(c, some)
+}
+
+// cardGrant returns a card's grant after update q.
+func cardGrant(v *shard.CodeView, q *shard.Update) *domain.Grant {
+	if !v.IsGift || v.Balance <= 0 {
+		return nil
+	}
+	g := &domain.Grant{On: !v.Disabled && q.Set.Mask&shard.SpecDisabled == 0 || q.Clear&shard.SpecDisabled != 0}
+	g.From, g.Until = datesAfter(v, q)
+	if (v.Mask&^q.Clear|q.Set.Mask)&shard.SpecHolderOnly != 0 {
+		g.Rules = []string{"holder_only"}
+	}
+	if q.Set.Mask&shard.SpecHolder != 0 && q.Set.Holder != v.Holder {
+		g.Terms = "another holder"
+	}
+	if !v.PIN.IsZero() && changesPIN(q) {
+		g.Terms += "another PIN"
+	}
+	return g
+}
+
+func (svc *Service) HasBalance(p *catalog.Project, code string) bool {
+	var l shard.Look
+	r := svc.domain.ResolveText(p, code, nil)
+	r.Lookup(&l)
+	return l.View.Found && !l.View.Deleted && l.View.IsGift && l.View.Balance > 0
+}
+
+// mayChangeTerms guards removing a rule or schedule from a card with a balance.
+func (svc *Service) mayChangeTerms(c *core.Call, p *catalog.Project, was, now *domain.CodeTerms) error {
+	dropped := was.Rule != "" && was.Rule != now.Rule || len(was.Schedule) > 0 && !bytes.Equal(was.Schedule, now.Schedule)
+	if !dropped || domain.CanGrantValue(c) || c.Caller.LegacyRights {
+		return nil
+	}
+	return MayIssueCards(c, svc.HasBalance(p, was.Code))
+}
+
+// MayChangeCard is AuthorizeGrant for one card of a bulk update.
+func MayChangeCard(c *core.Call, v *shard.CodeView, set wire.CodeFields) error {
+	if domain.CanGrantValue(c) {
+		return nil
+	}
+	var q shard.Update
+	patchTime(&q, shard.SpecFrom, &q.Set.From, set.StartDate)
+	patchTime(&q, shard.SpecUntil, &q.Set.Until, set.ExpirationDate)
+	if on, ok := set.Active.Get(); ok && on {
+		q.Clear |= shard.SpecDisabled
+	}
+	return mayUpdateCard(c, v, &q)
+}
+
+// MayRestoreCard is MayChangeCard for undoing an update.
+func (svc *Service) MayRestoreCard(c *core.Call, id, was string) error {
+	var set wire.CodeFields
+	var l shard.Look
+	if domain.CanGrantValue(c) {
+		return nil
+	}
+	if err := json.Unmarshal([]byte(was), &set); err != nil {
+		return core.AsWire(c, err)
+	}
+	r := svc.domain.Resolve(domain.ProjectOf(c, svc.core.Catalog.View()), id, nil)
+	if r.Lookup(&l); !l.View.Found {
+		return nil
+	}
+	return MayChangeCard(c, &l.View, set)
+}

@@ -1,0 +1,105 @@
+package vouchers_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+func (w *world) drawnBy(c core.Call, n int) []string {
+	w.Helper()
+	texts, err := w.Vouchers.DrawnBy(c, n)
+	w.OK(err)
+	return texts
+}
+
+// The text that a key draws must not depend on what is taken at the moment: one
+// that becomes free again would become a second code (P3).
+func TestKeyGeneratesOneCode(t *testing.T) {
+	eachShards(t, func(t *testing.T, w *world) {
+		ctx := context.Background()
+		camp := w.TenPercent("Drawn", "", "").ID
+		key := w.Keyed("k")
+		for _, text := range w.drawnBy(key, 2) { // taken once, used, and dead
+			w.Add(camp, text, `{}`)
+			w.Redeem(text, "")
+			w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, text))
+		}
+		w.Advance((coupon.KeyMemoryMillis - 1000) * time.Millisecond)
+		code, err := w.issued(key, camp, "", `{}`)
+		w.OK(err)
+		w.Advance(2 * time.Second) // both would be free now
+		again, err := w.issued(key, camp, "", `{}`)
+		if err != nil || again != code {
+			t.Errorf("drawn again: %q %v, first %q", again, err, code)
+		}
+		// One that looked before the first was answered, and draws only now.
+		v, err := w.Vouchers.Drawing(&key, camp).Draw(ctx)
+		if err != nil || v.Code != code {
+			t.Errorf("drawn late: %+v %v, first %q", v, err, code)
+		}
+		w.OK(w.Vouchers.DeleteVoucher(ctx, w.Call, code))
+		if again, err := w.issued(key, camp, "", `{}`); err != nil || again != code {
+			t.Errorf("after it was deleted: %q %v, first %q", again, err, code)
+		}
+		for _, other := range []string{`{"code_config":{"pattern":"P-########"}}`, `{"code_config":{"length":12}}`, `{"metadata":{"a":1}}`} {
+			_, err := w.issued(key, camp, "", other)
+			w.Wants(err, wire.KeyIdempotencyKeyConflict)
+		}
+		_, err = w.Vouchers.CreateVoucher(ctx, key, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+		w.Wants(err, wire.KeyIdempotencyKeyConflict)
+		if n := w.Domain.CountCodes(w.Core.Catalog.View().Campaign(1)); n != 0 {
+			t.Errorf("%d codes more than were asked for", n)
+		}
+	})
+}
+
+// A node that dies between the claim and the code: the request finishes it, and no
+// other one does.
+func TestACrashBetweenClaimAndCode(t *testing.T) {
+	w := &world{basetest.New(t, 4)}
+	ctx := context.Background()
+	camp := w.TenPercent("Crash", "", "").ID
+	c := w.Keyed("k")
+	w.OK(w.Vouchers.Drawing(&c, camp).Claim(ctx))
+	w.Close()
+	w.Open()
+	_, err := w.issued(w.Keyed("k"), camp, "", `{"code_config":{"pattern":"X-########"}}`)
+	w.Wants(err, wire.KeyIdempotencyKeyConflict)
+	code, err := w.issued(w.Keyed("k"), camp, "", `{}`)
+	if err != nil || code != w.drawnBy(w.Keyed("k"), 1)[0] {
+		t.Errorf("%q %v", code, err)
+	}
+	var rec shard.Record
+	if !w.Vouchers.Drawing(&c, camp).Claimed(&rec) || rec.Campaign != w.Core.Catalog.View().Campaign(1).Ordinal {
+		t.Errorf("claim: %+v", rec)
+	}
+}
+
+func (w *world) issued(c core.Call, campaign, code, body string) (string, error) {
+	v, err := w.Vouchers.AddVoucher(context.Background(), c, campaign, code, basetest.Decode[wire.VoucherCreate](w, body))
+	if err != nil {
+		return "", err
+	}
+	return v.Code, nil
+}
+
+// Without this the retry of a creation is refused whose word has been reserved since.
+func TestReservedWordCodeIsReplayed(t *testing.T) {
+	eachShards(t, func(t *testing.T, w *world) {
+		camp := w.TenPercent("Older", "", "").ID
+		for _, word := range []string{"publish", "Enable"} {
+			c := w.Keyed("made-" + word)
+			made, again, err := w.Vouchers.Drawing(&c, camp).Former(t.Context(), word)
+			if err != nil || again.ID != made.ID {
+				t.Errorf("the retry of %s: %v", word, err)
+			}
+		}
+	})
+}
