@@ -9,7 +9,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // Objects are compressed and checksummed with zstd.
@@ -20,7 +20,7 @@ func newEncoder(w io.Writer) (*zstd.Encoder, error) {
 }
 
 // putCompressed compresses and uploads write's output, buffering a few MB at most.
-func putCompressed(ctx context.Context, store objects.Store, name string, write func(w io.Writer) error) error {
+func putCompressed(ctx context.Context, store blobstore.Store, name string, write func(w io.Writer) error) error {
 	r, w := io.Pipe()
 	done := make(chan error, 1)
 	go func() {
@@ -41,7 +41,7 @@ func putCompressed(ctx context.Context, store objects.Store, name string, write 
 
 var errPutEnded = errors.New("the store has stopped reading")
 
-func getCompressed(ctx context.Context, store objects.Store, name string) (io.ReadCloser, error) {
+func getCompressed(ctx context.Context, store blobstore.Store, name string) (io.ReadCloser, error) {
 	f, err := store.Get(ctx, name)
 	if err != nil {
 		return nil, err
@@ -98,7 +98,7 @@ func (p *decompressor) Close() error {
 }
 
 // readObject returns an object's decompressed contents.
-func readObject(ctx context.Context, store objects.Store, name string) ([]byte, error) {
+func readObject(ctx context.Context, store blobstore.Store, name string) ([]byte, error) {
 	f, err := getCompressed(ctx, store, name)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // sum fingerprints the file list.
@@ -100,7 +100,7 @@ func (k *Keeper) putErasures(ctx context.Context) error {
 // putTimeout limits a small upload, so that a retry can use a new connection.
 const putTimeout = 2 * time.Minute
 
-func putBytes(ctx context.Context, store objects.Store, name string, b []byte) error {
+func putBytes(ctx context.Context, store blobstore.Store, name string, b []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, putTimeout)
 	defer cancel()
 	return store.Put(ctx, name, bytes.NewReader(b))

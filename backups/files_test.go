@@ -6,12 +6,12 @@ import (
 	"io"
 	"testing"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // uploadRecorder records the last upload, or fails with err.
 type uploadRecorder struct {
-	objects.Store
+	blobstore.Store
 	err      error
 	uploaded []byte
 }

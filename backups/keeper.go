@@ -10,13 +10,13 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
 // Config configures a Keeper.
 type Config struct {
-	Store objects.Store
+	Store blobstore.Store
 	Host  *raftstore.Host
 	// Secret is the content of the cluster's secret file. Every base includes it.
 	Secret []byte

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // Object names. They sort chronologically.
@@ -70,7 +70,7 @@ type baseRef struct {
 }
 
 // listChains returns the chains in order, ignoring unrelated objects.
-func listChains(ctx context.Context, store objects.Store) ([]chain, error) {
+func listChains(ctx context.Context, store blobstore.Store) ([]chain, error) {
 	all, err := store.List(ctx, "")
 	if err != nil {
 		return nil, err
@@ -159,7 +159,7 @@ func (c *chain) stretches() (all []stretch) {
 }
 
 // newestBase returns the newest readable manifest, or nil, and drops corrupt bases after it.
-func (s *stretch) newestBase(ctx context.Context, store objects.Store) (*baseManifest, error) {
+func (s *stretch) newestBase(ctx context.Context, store blobstore.Store) (*baseManifest, error) {
 	for len(s.bases) > 0 {
 		last := len(s.bases) - 1
 		info, err := readBase(ctx, store, s.bases[last].folder)

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // Uploads succeed even if earlier objects were deleted, so the Keeper lists them periodically.
@@ -72,7 +72,7 @@ func (k *Keeper) checkSegments(ctx context.Context, from uint64) error {
 	return nil
 }
 
-func chainFrom(name string, all []objects.Object) *chain {
+func chainFrom(name string, all []blobstore.Object) *chain {
 	c := &chain{name: name}
 	for _, o := range all {
 		c.add(o.Name, o.Name[len(name)+1:])

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -185,7 +185,7 @@ func (k *Keeper) putMark(ctx context.Context, resumed bool) error {
 		return err
 	}
 	mark := markFolder + k.cfg.Place
-	known := slices.ContainsFunc(marks, func(o objects.Object) bool { return o.Name == mark })
+	known := slices.ContainsFunc(marks, func(o blobstore.Object) bool { return o.Name == mark })
 	k.found.Other = k.cfg.Place != "" && !known && (len(marks) > 0 || !resumed)
 	switch {
 	case known:

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -34,7 +34,7 @@ type Point struct {
 	Groups []raftstore.BackupGroup // the snapshots
 	Bytes  int64                   // their total size
 
-	store    objects.Store
+	store    blobstore.Store
 	explicit bool // At was requested, rather than Latest
 	of       stretch
 	base     baseRef
@@ -53,7 +53,7 @@ type Span struct {
 }
 
 // Spans lists the restorable ranges in order, based on which objects exist.
-func Spans(ctx context.Context, store objects.Store) (all []Span, err error) {
+func Spans(ctx context.Context, store blobstore.Store) (all []Span, err error) {
 	chains, err := listChains(ctx, store)
 	if err != nil {
 		return nil, err
@@ -80,7 +80,7 @@ func (s *spanAt) clampIdle(at int64) int64 {
 	return at
 }
 
-func spansOf(ctx context.Context, store objects.Store, chains []chain) (all []spanAt, err error) {
+func spansOf(ctx context.Context, store blobstore.Store, chains []chain) (all []spanAt, err error) {
 	for i := range chains {
 		for _, s := range chains[i].stretches() {
 			newest, err := s.newestBase(ctx, store)
@@ -100,7 +100,7 @@ func spansOf(ctx context.Context, store objects.Store, chains []chain) (all []sp
 var ErrSeveral = errors.New("it contains backups of several clusters")
 
 // choose filters spans by cluster, which may be empty if there is only one.
-func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error) {
+func choose(store blobstore.Store, all []spanAt, cluster string) ([]spanAt, error) {
 	until := map[string]int64{}
 	for _, s := range all {
 		until[s.ClusterID] = max(until[s.ClusterID], s.Until)
@@ -120,7 +120,7 @@ func choose(store objects.Store, all []spanAt, cluster string) ([]spanAt, error)
 
 // Find returns the restore point for at, in Unix ms or Latest. Point.At may be up to a minute
 // earlier if the server was idle. cluster may be empty unless the destination holds several.
-func Find(ctx context.Context, store objects.Store, at int64, cluster string) (*Point, error) {
+func Find(ctx context.Context, store blobstore.Store, at int64, cluster string) (*Point, error) {
 	chains, err := listChains(ctx, store)
 	if err != nil {
 		return nil, err
@@ -170,7 +170,7 @@ func reachOf(chains []chain, all []spanAt, cluster string) (reach int64) {
 	return reach
 }
 
-func outOfRangeError(store objects.Store, at, end, next int64) error {
+func outOfRangeError(store blobstore.Store, at, end, next int64) error {
 	text := fmt.Sprintf("%s ends at %s, before %s", store, coupon.FormatInstant(end), coupon.FormatInstant(at))
 	if next != 0 {
 		text = fmt.Sprintf("%s has nothing between %s and %s", store, coupon.FormatInstant(end), coupon.FormatInstant(next))
@@ -321,7 +321,7 @@ func (p *Point) Files(ctx context.Context, oldest int64, visit func(folder, name
 }
 
 // Erasures returns the latest erasure list, or nil if there is none.
-func Erasures(ctx context.Context, store objects.Store) ([]byte, error) {
+func Erasures(ctx context.Context, store blobstore.Store) ([]byte, error) {
 	f, err := store.Get(ctx, erasuresName)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil

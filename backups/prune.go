@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // clockSlack allows for clock skew between the store and the server.
@@ -94,7 +94,7 @@ func (k *Keeper) pruneFiles(ctx context.Context, chains []chain, oldest baseRef)
 	return nil
 }
 
-func readBase(ctx context.Context, store objects.Store, folder string) (*baseManifest, error) {
+func readBase(ctx context.Context, store blobstore.Store, folder string) (*baseManifest, error) {
 	raw, err := readObject(ctx, store, folder+baseName)
 	if err != nil {
 		return nil, err

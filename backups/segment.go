@@ -13,7 +13,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -100,7 +100,7 @@ func (s *segment) encode(z *zstd.Encoder) ([]byte, error) {
 }
 
 // readSegment reads a segment and its header.
-func readSegment(ctx context.Context, store objects.Store, name string) (*segment, error) {
+func readSegment(ctx context.Context, store blobstore.Store, name string) (*segment, error) {
 	b, err := readObject(ctx, store, name)
 	if err != nil {
 		return nil, err
@@ -124,7 +124,7 @@ func readSegment(ctx context.Context, store objects.Store, name string) (*segmen
 const readAhead = 8
 
 // eachSegment visits segments in order. It returns a BrokenError for a missing or corrupt one.
-func eachSegment(ctx context.Context, store objects.Store, refs []segmentRef, visit func(ref *segmentRef, s *segment) error) error {
+func eachSegment(ctx context.Context, store blobstore.Store, refs []segmentRef, visit func(ref *segmentRef, s *segment) error) error {
 	type answer struct {
 		s   *segment
 		err error

@@ -9,7 +9,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // Verification streams snapshots, auxiliary files and the log, and checks that the log is
@@ -55,7 +55,7 @@ const brokenMax = 100
 type verifier struct {
 	Verifying
 	ctx   context.Context
-	store objects.Store
+	store blobstore.Store
 	zstd  *zstd.Decoder
 	out   Report
 	files map[uint64]bool // validity by name hash
@@ -65,7 +65,7 @@ type verifier struct {
 }
 
 // Verify checks a backup. Problems appear in the report; an error means that it could not be read.
-func Verify(ctx context.Context, store objects.Store, opts Verifying) (*Report, error) {
+func Verify(ctx context.Context, store blobstore.Store, opts Verifying) (*Report, error) {
 	z, err := zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderLowmem(true), zstd.WithDecoderMaxWindow(8*windowBytes))
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func Verify(ctx context.Context, store objects.Store, opts Verifying) (*Report, 
 func (v *verifier) findNewest() error {
 	var log gapDetector
 	var gap *logGap
-	err := v.store.Each(v.ctx, "", func(o objects.Object) error {
+	err := v.store.Each(v.ctx, "", func(o blobstore.Object) error {
 		name, _, rest, ok := chainOf(o.Name)
 		if !ok {
 			return nil
@@ -152,7 +152,7 @@ func (v *verifier) isGone(name string) bool {
 }
 
 // file verifies an auxiliary file.
-func (v *verifier) file(o objects.Object) error {
+func (v *verifier) file(o blobstore.Object) error {
 	if !v.Known.has(&o) {
 		err := v.read(&o, drain)
 		if errors.Is(err, fs.ErrNotExist) {
@@ -169,7 +169,7 @@ func (v *verifier) file(o objects.Object) error {
 }
 
 // object verifies the next object. A chain's bases sort before its log.
-func (v *verifier) object(o objects.Object) error {
+func (v *verifier) object(o blobstore.Object) error {
 	name, _, rest, ok := chainOf(o.Name)
 	if !ok {
 		return nil
@@ -190,7 +190,7 @@ func (v *verifier) object(o objects.Object) error {
 }
 
 // read decompresses an object for visit, then drains it to verify the checksum.
-func (v *verifier) read(o *objects.Object, visit func(io.Reader) error) error {
+func (v *verifier) read(o *blobstore.Object, visit func(io.Reader) error) error {
 	f, err := v.store.Get(v.ctx, o.Name)
 	if err != nil {
 		return err

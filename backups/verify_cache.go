@@ -11,7 +11,7 @@ import (
 	"io/fs"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // Known caches which immutable files have been verified, keyed by their store metadata, to avoid
@@ -33,7 +33,7 @@ const (
 )
 
 // ReadKnown loads the verification cache. now is in Unix ms.
-func ReadKnown(ctx context.Context, store objects.Store, now int64) (*Known, error) {
+func ReadKnown(ctx context.Context, store blobstore.Store, now int64) (*Known, error) {
 	k := &Known{day: uint32(now / (24 * time.Hour).Milliseconds()), read: map[[knownBytes]byte]uint32{}, seen: map[[knownBytes]byte]uint32{}}
 	raw, err := readObject(ctx, store, knownName)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrDamaged) {
@@ -49,7 +49,7 @@ func ReadKnown(ctx context.Context, store objects.Store, now int64) (*Known, err
 }
 
 // Write saves the cache.
-func (k *Known) Write(ctx context.Context, store objects.Store) error {
+func (k *Known) Write(ctx context.Context, store blobstore.Store) error {
 	return putCompressed(ctx, store, knownName, func(w io.Writer) error {
 		var b bytes.Buffer
 		for sum, day := range k.seen {
@@ -61,12 +61,12 @@ func (k *Known) Write(ctx context.Context, store objects.Store) error {
 	})
 }
 
-func stateOf(o *objects.Object) [knownBytes]byte {
+func stateOf(o *blobstore.Object) [knownBytes]byte {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s\n%d\n%s\n%d", o.Name, o.Bytes, o.Sum, o.At.UnixNano()))
 	return [knownBytes]byte(sum[:])
 }
 
-func (k *Known) has(o *objects.Object) bool {
+func (k *Known) has(o *blobstore.Object) bool {
 	if k == nil {
 		return false
 	}
@@ -78,7 +78,7 @@ func (k *Known) has(o *objects.Object) bool {
 	return ok
 }
 
-func (k *Known) add(o *objects.Object) {
+func (k *Known) add(o *blobstore.Object) {
 	if k != nil && len(k.seen) < knownMax {
 		k.seen[stateOf(o)] = k.day
 	}

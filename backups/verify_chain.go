@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -69,7 +69,7 @@ func (n *gapDetector) segment(name string, number uint64) (gap *logGap) {
 	return gap
 }
 
-func (v *verifier) basePart(o *objects.Object, ref *baseRef) error {
+func (v *verifier) basePart(o *blobstore.Object, ref *baseRef) error {
 	c := v.at
 	if strings.HasSuffix(o.Name, "/"+baseName) { // the first in its folder
 		info, err := readBase(v.ctx, v.store, ref.folder)
@@ -137,7 +137,7 @@ func (v *verifier) checkFiles(folders []Folder) error {
 }
 
 // fill verifies earlier segments uploaded during the listing. A real gap ends the span.
-func (v *verifier) fill(o *objects.Object, number uint64) error {
+func (v *verifier) fill(o *blobstore.Object, number uint64) error {
 	for c := v.at; c.open && number > c.last+1; {
 		last := c.last
 		late, err := v.store.List(v.ctx, fmt.Sprintf("%s/%s/%010d-", c.name, logFolder, last+1))
@@ -157,7 +157,7 @@ func (v *verifier) fill(o *objects.Object, number uint64) error {
 	return nil
 }
 
-func (v *verifier) segment(o *objects.Object, ref *segmentRef) error {
+func (v *verifier) segment(o *blobstore.Object, ref *segmentRef) error {
 	c := v.at
 	v.reach(ref.number)
 	if err := v.fill(o, ref.number); err != nil {

@@ -13,16 +13,16 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // endless is a place that is too large for the memory of a test: its objects are made while they are read.
 type endless struct {
-	objects.Store // none: a call that is not below is a mistake
-	packer        *zstd.Encoder
-	pieces        int
-	size          int // of the large ones
-	gets          int
+	blobstore.Store // none: a call that is not below is a mistake
+	packer          *zstd.Encoder
+	pieces          int
+	size            int // of the large ones
+	gets            int
 
 	mu   sync.Mutex
 	most uint64 // guarded by mu
@@ -30,13 +30,13 @@ type endless struct {
 
 func (e *endless) String() string { return "endless" }
 
-func (e *endless) Each(_ context.Context, prefix string, visit func(objects.Object) error) error {
+func (e *endless) Each(_ context.Context, prefix string, visit func(blobstore.Object) error) error {
 	names := []string{"000001-a/log/0000000001-20260101T000000.000Z-a.zst", baseFolderName("000002-b", 1, 0) + baseName}
 	if prefix == filesFolder {
 		names = []string{"files/history.zst"}
 	}
 	for _, name := range names {
-		if err := visit(objects.Object{Name: name}); err != nil {
+		if err := visit(blobstore.Object{Name: name}); err != nil {
 			return err
 		}
 	}
@@ -44,7 +44,7 @@ func (e *endless) Each(_ context.Context, prefix string, visit func(objects.Obje
 		if prefix != "" {
 			break
 		}
-		if err := visit(objects.Object{Name: segmentName("000002-b", i+1, int64(i), "b")}); err != nil {
+		if err := visit(blobstore.Object{Name: segmentName("000002-b", i+1, int64(i), "b")}); err != nil {
 			return err
 		}
 	}

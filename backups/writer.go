@@ -9,7 +9,7 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -68,7 +68,7 @@ func (k *Keeper) claim(ctx context.Context) error {
 }
 
 // writerOf returns the recorded writer, or nil if there is none, as with v1.1.0.
-func writerOf(ctx context.Context, store objects.Store) (*writerClaim, error) {
+func writerOf(ctx context.Context, store blobstore.Store) (*writerClaim, error) {
 	f, err := store.Get(ctx, writerName)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -156,7 +156,7 @@ func (k *Keeper) checkWritable(ctx context.Context, chains []chain) error {
 
 // lastOf returns the newest object's name and, unless it is corrupt, its timeline and log
 // positions.
-func lastOf(ctx context.Context, store objects.Store, chains []chain) (name string, line *Line, ends []Position, err error) {
+func lastOf(ctx context.Context, store blobstore.Store, chains []chain) (name string, line *Line, ends []Position, err error) {
 	var log segmentRef
 	var base baseRef
 	for _, c := range chains {

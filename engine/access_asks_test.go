@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,8 +21,8 @@ func TestEveryMethodAuthorizesCaller(t *testing.T) {
 	w.shop().TenPercent("x", `,"type":"AUTO_UPDATE"`, "")
 	// Requests that are read first, and have to make sense.
 	consents := map[string]any{
-		"AssignValidationRule": basetest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
-		"CreateReward":         basetest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
+		"AssignValidationRule": bootstraptest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
+		"CreateReward":         bootstraptest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
 		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
 	}
 	engine := reflect.ValueOf(w.Engine)

@@ -24,7 +24,7 @@ import (
 func TestRevokedSecretRevokesItsAccess(t *testing.T) {
 	suite.Parallel(t)
 	for name, end := range map[string]func(*world, *wire.APIKey){
-		"revoked": func(w *world, k *wire.APIKey) { w.ok(w.people.RevokeKey(context.Background(), w.c, k.ID)) },
+		"revoked": func(w *world, k *wire.APIKey) { w.ok(w.access.RevokeKey(context.Background(), w.c, k.ID)) },
 		"rotated": func(w *world, k *wire.APIKey) { w.rotate(k); w.rotate(k) },
 		"expired": func(w *world, k *wire.APIKey) {
 			w.clock.Set(time.UnixMilli(w.clock.UnixMilli() + 60_000))
@@ -39,7 +39,7 @@ func TestRevokedSecretRevokesItsAccess(t *testing.T) {
 			}
 			w.ok(w.domain.Views.WaitFor(ctx, 0, w.core.Shards[0].State.LastSeq()))
 			k := w.key(fmt.Sprintf(`{"role":"VIEWER","expires_at":%q}`, wire.Time(w.clock.UnixMilli()+60_000)))
-			caller, ok := w.people.Authenticate([]byte(k.AppID), []byte(k.Secret))
+			caller, ok := w.access.Authenticate([]byte(k.AppID), []byte(k.Secret))
 			if !ok {
 				t.Fatal("the key opens nothing")
 			}
@@ -89,7 +89,7 @@ func TestARestoreBringsNoKeyBack(t *testing.T) {
 	signing := w.core.Catalog.View().Cluster().SigningKey
 	_, err := w.node.Backup(ctx, "old")
 	w.ok(err)
-	w.ok(w.people.RevokeKey(ctx, w.c, revoked.ID))
+	w.ok(w.access.RevokeKey(ctx, w.c, revoked.ID))
 	w.rotate(rotated)
 	w.rotate(rotated)
 	w.rotate(once)
@@ -131,7 +131,7 @@ func TestAnOlderListOfErasuresIsTaken(t *testing.T) {
 	w.ok(err)
 	w.ok(w.forget("", "ann"))
 	k := w.key(`{"role":"ADMIN"}`)
-	w.ok(w.people.RevokeKey(context.Background(), w.c, k.ID))
+	w.ok(w.access.RevokeKey(context.Background(), w.c, k.ID))
 	tag := node.ErasureTag(w.core.Secret)
 	list, _, err := node.ReadErasures(w.fs, "data/"+erasuresFile, tag)
 	w.ok(err)

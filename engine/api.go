@@ -6,9 +6,9 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/automation"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/due"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/wire"
@@ -34,7 +34,7 @@ type (
 	// and AWS_SECRET_ACCESS_KEY, or from AWS_PROFILE in AWS_SHARED_CREDENTIALS_FILE.
 	Bucket = node.Bucket
 	// Credentials are an app id and its token.
-	Credentials = base.Credentials
+	Credentials = bootstrap.Credentials
 	// Call carries the caller and per-request options of an operation.
 	Call = core.Call
 	// Caller identifies an authenticated client or the embedding program. It may be copied.
@@ -73,7 +73,7 @@ type (
 const (
 	// TokenCharsMin is the minimum length of a user-supplied token. Authentication attempts are not
 	// limited, so tokens must be unguessable.
-	TokenCharsMin = base.TokenCharsMin
+	TokenCharsMin = bootstrap.TokenCharsMin
 	// BackupKeepDefault is the default retention for point-in-time restore.
 	BackupKeepDefault = node.BackupKeepDefault
 	// ClusterBudget sets every node's memory budget to Bytes.
@@ -147,7 +147,7 @@ func Restore(fsys vfs.FS, backup string, dir string, erasures ...string) (Backup
 // backups. If a file is corrupt, it fails and leaves nothing or, if no time was requested, restores
 // the latest point before the damage.
 func RestoreTo(ctx context.Context, cfg RestoreConfig) (info BackupInfo, err error) {
-	return node.RestoreTo(ctx, cfg, base.JoinLogs(loyalty.Renumber, due.Renumber))
+	return node.RestoreTo(ctx, cfg, bootstrap.JoinLogs(loyalty.Renumber, automation.Renumber))
 }
 
 // VerifyBackup verifies the backup at cfg.From, read-only and in bounded memory. Problems appear in

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -64,7 +64,7 @@ func TestDryReturnReplaysAfterAnOrderChange(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	id := w.shop().Redeem("TEN", twoMugs).ID
-	req := basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"mug"}]}`)
+	req := bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"mug"}]}`)
 	first, err := w.Return(t.Context(), w.shop().Keyed("return"), id, req)
 	w.ok(err)
 	w.changes("o-1", `{"order":`+items(goodsLine("mug", 3, 500))+`}`, "900 0")

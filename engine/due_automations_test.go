@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/eventtypes"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -18,7 +18,7 @@ import (
 
 func (w *world) hasTreats() {
 	w.t.Helper()
-	_, err := w.PutMetadataSchema(w.t.Context(), w.c, "", basetest.Decode[wire.MetadataSchemaPut](w.t,
+	_, err := w.PutMetadataSchema(w.t.Context(), w.c, "", bootstraptest.Decode[wire.MetadataSchemaPut](w.t,
 		`{"related_object":"customer","properties":{"offers":{"type":"boolean","optional":true}}}`))
 	w.ok(err)
 	w.shop().TenPercent("Treats", `,"type":"AUTO_UPDATE"`, "")
@@ -34,7 +34,7 @@ func treatShop(t *testing.T, shards int) (*world, *inbox) {
 
 func (w *world) automateAs(c Call, body string) error {
 	w.t.Helper()
-	_, err := w.UpdateAutomations(w.t.Context(), c, basetest.Decode[wire.AutomationsUpdate](w.t, body))
+	_, err := w.UpdateAutomations(w.t.Context(), c, bootstraptest.Decode[wire.AutomationsUpdate](w.t, body))
 	return err
 }
 
@@ -68,7 +68,7 @@ func (w *world) after(hours int64, in *inbox, want string) {
 // Without it somebody who has not agreed gets offers, a birthday comes twice or on another day, or a changed birthdate
 // brings a code each day.
 func TestABirthdayBringsOneCodeAYear(t *testing.T) {
-	basetest.EachShards(t, func(t *testing.T, shards int) {
+	bootstraptest.EachShards(t, func(t *testing.T, shards int) {
 		w, in := treatShop(t, shards)
 		w.setProject(`{"time_zone":"America/New_York"}`)
 		w.knows("ann", "1990-01-15", agrees+`,"language":"de"`)

@@ -28,7 +28,7 @@ func newRejectedCardMail(t *testing.T, reply string) rejectedCardMail {
 	w.sellsPresents()
 	w.ok(w.orderAs(w.c, bobs("17", "PAID", present(1, 5000, forAnn))))
 	await.Until(t, "the first attempt", func() bool {
-		w.people.UseMailer(smtp) // wakes the sender
+		w.access.UseMailer(smtp) // wakes the sender
 		queue, err := w.Mails(t.Context(), w.c)
 		w.ok(err)
 		return len(queue.Data) == 1 && queue.Data[0].Error != ""
@@ -58,9 +58,9 @@ func (w rejectedCardMail) drain(change func(rejectedCardMail)) string {
 	w.server.Answer("RCPT", "ok")
 	change(w)
 	w.passHours(1)
-	await.Until(w.t, "the email to be queued", func() bool { return w.due.Round(w.t.Context()) == nil })
+	await.Until(w.t, "the email to be queued", func() bool { return w.automation.Round(w.t.Context()) == nil })
 	await.Until(w.t, "the queue to drain", func() bool {
-		w.people.UseMailer(w.cfg.Mail)
+		w.access.UseMailer(w.cfg.Mail)
 		queue, err := w.Mails(w.t.Context(), w.c)
 		w.ok(err)
 		for _, m := range queue.Data {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +23,7 @@ func (w *world) paidWithCode(id string, lines ...string) (redemption string) {
 
 func (w *world) comesBack(c Call, redemption, body string) *wire.Return {
 	w.t.Helper()
-	back, err := w.Return(w.t.Context(), c, redemption, basetest.Decode[wire.ReturnRequest](w.t, body))
+	back, err := w.Return(w.t.Context(), c, redemption, bootstraptest.Decode[wire.ReturnRequest](w.t, body))
 	w.ok(err)
 	w.settle()
 	return back
@@ -32,7 +32,7 @@ func (w *world) comesBack(c Call, redemption, body string) *wire.Return {
 func (w *world) changesTo(c Call, order, more string, lines ...string) *wire.RedeemResponse {
 	w.t.Helper()
 	out := new(wire.RedeemResponse)
-	w.ok(w.ChangeOrder(w.t.Context(), c, order, basetest.Decode[wire.OrderChange](w.t, `{"order":{"items":[`+strings.Join(lines, ",")+`]}`+more+`}`), out))
+	w.ok(w.ChangeOrder(w.t.Context(), c, order, bootstraptest.Decode[wire.OrderChange](w.t, `{"order":{"items":[`+strings.Join(lines, ",")+`]}`+more+`}`), out))
 	w.settle()
 	return out
 }
@@ -141,7 +141,7 @@ func TestKnownProductsThatCameBackAreFoundInTheOrder(t *testing.T) {
 		same(t, "what she pays of "+id, o.TotalAmount-o.ReturnedAmount.Value, 6500-refund)
 		same(t, "what came back of "+id, o.Items[len(o.Items)-1].ReturnedQuantity.Value, 1)
 		out := new(wire.RedeemResponse)
-		w.ok(w.ChangeOrder(t.Context(), w.c, id, basetest.Decode[wire.OrderChange](t, `{"redeemables":[]}`), out))
+		w.ok(w.ChangeOrder(t.Context(), w.c, id, bootstraptest.Decode[wire.OrderChange](t, `{"redeemables":[]}`), out))
 		same(t, "what is left of "+id, out.Order.Amount, 2000)
 	}
 }
@@ -166,7 +166,7 @@ func TestNoCardPaysOnAnOrderThatSellsCards(t *testing.T) {
 	red := w.shop().Redeem("CARD", `,"order":{"source_id":"17","items":[`+someTea+`]}`)
 	w.wants(w.orderAs(w.c, bobs("17", "PAID", someTea, card)), wire.KeyInvalidOrder)
 	w.writeOrder(bobs("17", "PAID", someTea))
-	w.wants(w.ChangeOrder(t.Context(), w.c, "17", basetest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`,`+card+`]}}`), new(wire.RedeemResponse)), wire.KeyOrderRulesViolated)
+	w.wants(w.ChangeOrder(t.Context(), w.c, "17", bootstraptest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`,`+card+`]}}`), new(wire.RedeemResponse)), wire.KeyOrderRulesViolated)
 	w.changesTo(w.c, "17", `,"redeemables":[]`, someTea, card)
 	w.cardsAre("17", "DELIVERED 5000")
 	w.shop().Ledger(red.Voucher.Code, 50000)
@@ -177,13 +177,13 @@ func TestCardIsVoidedBeforeRefundReturns(t *testing.T) {
 	w, _ := cardShop(t, 1)
 	for hints, refund := range map[string]func(red string) (told string){
 		"returned": func(red string) string {
-			out, err := w.Return(t.Context(), w.c, red, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
+			out, err := w.Return(t.Context(), w.c, red, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
 			w.ok(err)
 			return fmt.Sprint(out.SpentOfCards.Value)
 		},
 		"changed": func(string) string {
 			out := new(wire.RedeemResponse)
-			w.ok(w.ChangeOrder(t.Context(), w.c, "changed", basetest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`]}}`), out))
+			w.ok(w.ChangeOrder(t.Context(), w.c, "changed", bootstraptest.Decode[wire.OrderChange](t, `{"order":{"items":[`+someTea+`]}}`), out))
 			return fmt.Sprint(out.SpentOfCards.Value)
 		},
 		"cancelled": func(string) string {
@@ -249,7 +249,7 @@ func TestAReturnOfCardsThatItDoesNotKnowIsRejected(t *testing.T) {
 		t.Helper()
 		red := w.shop().Redeem("TEN", `,"order":{"source_id":"`+id+`",`+redeemed+`}`)
 		w.writeOrder(bobs(id, "PAID", someTea, present(1, 7500, "")))
-		_, err := w.Return(t.Context(), w.c, red.ID, basetest.Decode[wire.ReturnRequest](t, back))
+		_, err := w.Return(t.Context(), w.c, red.ID, bootstraptest.Decode[wire.ReturnRequest](t, back))
 		w.wants(err, wire.KeyOrderRulesViolated)
 		w.changesTo(w.c, id, "", someTea, present(1, 7500, ""))
 		same(t, "refunded", w.comesBack(w.c, red.ID, `{"items":[{"line":1}]}`).Amount, 7500)

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
@@ -92,7 +92,7 @@ func TestAReplacementContinuesWhereItStopped(t *testing.T) {
 func TestWhatCannotBeReplacedStaysAsItIs(t *testing.T) {
 	f := func(w *world, c Call, body, key string) {
 		t.Helper()
-		made, err := w.CreateVoucher(t.Context(), w.c, "", basetest.Decode[wire.VoucherCreate](t, body))
+		made, err := w.CreateVoucher(t.Context(), w.c, "", bootstraptest.Decode[wire.VoucherCreate](t, body))
 		w.ok(err)
 		_, err = w.ReplaceCard(t.Context(), c, made.Code, new(wire.CardReplacement))
 		w.wants(err, key)

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/staff"
@@ -71,7 +71,7 @@ const forAnn = `"email":"ann@customer.example","to":"Ann","from":"Bob"`
 // Without it: a card before the money, two for an order that is sent again, or one more when the journal is read again after
 // every key is forgotten.
 func TestAPaidOrderMakesItsCardsOnce(t *testing.T) {
-	basetest.EachShards(t, func(t *testing.T, shards int) {
+	bootstraptest.EachShards(t, func(t *testing.T, shards int) {
 		w, in := cardShop(t, shards)
 		lines := []string{`{"source_id":"tea","quantity":1,"price":700}`, present(2, 5000, forAnn)}
 		w.writeOrder(bobs("17", "CREATED", lines...))
@@ -187,13 +187,13 @@ func TestReturnedCardIsVoided(t *testing.T) {
 	w.settle()
 	w.cardsAre("17", "")
 	w.writeOrder(bobs("17", "PAID", tea, ann, cleo, dora))
-	_, err := w.Return(t.Context(), w.c, red.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1,"quantity":1}]}`))
+	_, err := w.Return(t.Context(), w.c, red.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1,"quantity":1}]}`))
 	w.ok(err)
 	w.settle()
 	w.cardsAre("17", "ENDED 0, DELIVERED 5000, DELIVERED 3000")
 	w.writeOrder(bobs("17", "PAID", tea, cleo, dora))
 	w.cardsAre("17", "ENDED 0, DELIVERED 5000, DELIVERED 3000")
-	w.ok(w.ChangeOrder(t.Context(), w.c, "17", basetest.Decode[wire.OrderChange](t, `{"order":{"items":[`+tea+`,`+cleo+`]}}`), new(wire.RedeemResponse)))
+	w.ok(w.ChangeOrder(t.Context(), w.c, "17", bootstraptest.Decode[wire.OrderChange](t, `{"order":{"items":[`+tea+`,`+cleo+`]}}`), new(wire.RedeemResponse)))
 	w.settle()
 	w.cardsAre("17", "ENDED 0, DELIVERED 5000, ENDED 0")
 }
@@ -256,7 +256,7 @@ func TestInvalidCardSalesAreRejected(t *testing.T) {
 
 	w.shop().TenPercent("Ten", "", "")
 	product := func(c Call, card string) error {
-		_, err := w.PutProduct(t.Context(), c, "present", basetest.Decode[wire.ProductPut](t, `{"gift_card":`+card+`}`))
+		_, err := w.PutProduct(t.Context(), c, "present", bootstraptest.Decode[wire.ProductPut](t, `{"gift_card":`+card+`}`))
 		return err
 	}
 	refused(product(w.c, `{"campaign":"Ten","min_amount":1,"max_amount":2}`), "gift_card.campaign")
@@ -286,7 +286,7 @@ func TestDiscountsLeaveCardsOut(t *testing.T) {
 		same(t, "validated", w.shop().Validate(code, order).Order.TotalDiscountAmount, want)
 		red := w.shop().Redeem(code, order)
 		same(t, "redeemed", red.Order.TotalDiscountAmount, want)
-		back, err := w.Return(t.Context(), w.c, red.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}]}`))
+		back, err := w.Return(t.Context(), w.c, red.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}]}`))
 		w.ok(err)
 		if !strings.Contains(discount, "applicable_to") {
 			same(t, "refunded for the tea", back.Amount, 2000-want)

@@ -6,20 +6,20 @@ import (
 	"fmt"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/access"
+	"github.com/scrip-engine/scrip/engine/internal/automation"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/due"
 	"github.com/scrip-engine/scrip/engine/internal/events"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/loyalty"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
-	"github.com/scrip-engine/scrip/engine/internal/people"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -30,7 +30,7 @@ import (
 // Engine is an open data directory. It is safe for concurrent use.
 type Engine struct {
 	cfg  Config
-	base *base.Base
+	base *bootstrap.Base
 
 	core *core.Core
 	node *node.Node
@@ -45,12 +45,12 @@ type Engine struct {
 	campaigns  *campaigns.Service
 	reports    *reports.Service
 
-	handout *handout.Service
-	loyalty *loyalty.Loyalty
-	bulk    *bulk.Bulk
-	people  *people.People
-	events  *events.Events
-	due     *due.Due
+	publications *publications.Service
+	loyalty      *loyalty.Loyalty
+	bulk         *bulk.Bulk
+	access       *access.Service
+	events       *events.Events
+	automation   *automation.Service
 
 	collect *collector
 }
@@ -108,7 +108,7 @@ func Open(cfg Config) (_ *Engine, err error) {
 	if !e.core.IsStandalone() {
 		e.core.GoWork(e.node.WatchClocks)
 	}
-	e.people.Begin()
+	e.access.Begin()
 	e.node.WarnOfTimeJump()
 	e.collect.begin()
 	return e, nil
@@ -133,19 +133,19 @@ func MayBegin(ctx context.Context, cfg Config) error {
 // newEngine constructs an Engine without opening anything.
 func newEngine(cfg Config) *Engine {
 	e := &Engine{cfg: cfg}
-	e.base = base.New(base.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
+	e.base = bootstrap.New(bootstrap.Config{Config: cfg.node, Shards: cfg.Shards, Currency: cfg.Currency, CaseSensitive: cfg.CaseSensitive, TimeZone: cfg.TimeZone, Defaults: cfg.Defaults,
 		AppID: cfg.AppID, AppToken: cfg.AppToken, PublicURL: cfg.PublicURL, Logger: cfg.Logger, Registerer: cfg.Registerer, Clock: cfg.Clock, Exit: cfg.Exit,
 		HeartbeatTimeout: cfg.HeartbeatTimeout, StallLimit: cfg.StallLimit, ImageLogBytes: cfg.ImageLogBytes, QueueAge: cfg.queueAge, Languages: cfg.Languages,
-		Answer: func(h *raftstore.Host) { h.Handle(core.RPCGossip, e.people.HandleGossip) }})
+		Answer: func(h *raftstore.Host) { h.Handle(core.RPCGossip, e.access.HandleGossip) }})
 	b := e.base
-	h := handout.New(b)
-	e.core, e.node, e.handout = b.Core, b.Node, h
+	h := publications.New(b)
+	e.core, e.node, e.publications = b.Core, b.Node, h
 	e.domain, e.render, e.customers = b.Domain, b.Render, b.Customers
 	e.orderState, e.redemption, e.orders = b.OrderState, b.Redemption, b.Orders
 	e.vouchers, e.campaigns, e.reports = b.Vouchers, b.Campaigns, b.Reports
 	e.loyalty, e.bulk = loyalty.New(b, h), bulk.New(b, h)
-	e.people, e.events = people.New(b, h, cfg.Mail, cfg.ShowMails), events.New(b, cfg.Webhooks)
-	e.events.Queues, e.due = cfg.Queues, due.New(b, h)
+	e.access, e.events = access.New(b, h, cfg.Mail, cfg.ShowMails), events.New(b, cfg.Webhooks)
+	e.events.Queues, e.automation = cfg.Queues, automation.New(b, h)
 	e.connect()
 	e.collect = newCollector(e)
 	return e
@@ -153,17 +153,17 @@ func newEngine(cfg Config) *Engine {
 
 // connect wires up callbacks between components that cannot import each other.
 func (e *Engine) connect() {
-	e.domain.Hooks = domain.Hooks{UnknownCode: e.people.UnknownCode, WrongGuess: e.people.WrongGuess, Goodwill: e.people.GiveGoodwill,
-		DropMailsTo: e.people.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
-		Deciders: e.people.Deciders, SentAgain: e.people.MatchApprovedUpload, JobBegun: e.people.JobBegun,
-		SellsCards:          e.due.SellsCards,
-		RefundsCanceledCard: e.due.RefundsCanceledCard, Debts: e.loyalty.Debts}
-	e.orderState.Cards = orderstate.CardHooks{EndCards: e.due.EndCards, SpentOfCards: e.due.SpentOfCards}
-	e.due.Post = due.Post{Capacity: e.people.MailCapacity, Envelope: e.people.Envelope, Wording: e.people.LocalizedTemplate, Address: e.people.PublicAddress, Admins: e.people.Admins}
-	e.people.Track, e.people.Export, e.people.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
-	e.events.NotifyAdmins, e.events.Referral, e.events.EventCard = e.people.NotifyAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
-	e.events.ActsAs = e.people.ActsAs
-	e.due.Post.CardErrors, e.people.CardRecipient = e.people.CardMailErrors, e.due.CardRecipient
+	e.domain.Hooks = domain.Hooks{UnknownCode: e.access.UnknownCode, WrongGuess: e.access.WrongGuess, Goodwill: e.access.GiveGoodwill,
+		DropMailsTo: e.access.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
+		Deciders: e.access.Deciders, SentAgain: e.access.MatchApprovedUpload, JobBegun: e.access.JobBegun,
+		SellsCards:          e.automation.SellsCards,
+		RefundsCanceledCard: e.automation.RefundsCanceledCard, Debts: e.loyalty.Debts}
+	e.orderState.Cards = orderstate.CardHooks{EndCards: e.automation.EndCards, SpentOfCards: e.automation.SpentOfCards}
+	e.automation.Post = automation.Post{Capacity: e.access.MailCapacity, Envelope: e.access.Envelope, Wording: e.access.LocalizedTemplate, Address: e.access.PublicAddress, Admins: e.access.Admins}
+	e.access.Track, e.access.Export, e.access.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
+	e.events.NotifyAdmins, e.events.Referral, e.events.EventCard = e.access.NotifyAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
+	e.events.ActsAs = e.access.ActsAs
+	e.automation.Post.CardErrors, e.access.CardRecipient = e.access.CardMailErrors, e.automation.CardRecipient
 	e.bulk.Earns = e.loyalty.CreateEarningRules
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.uber.org/goleak"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -60,7 +60,7 @@ func TestFirstStory(t *testing.T) {
 	fs := vfs.NewMem()
 	e := open(t, fs)
 	c := e.campaigns.Default()
-	campaign, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Summer","voucher":{"type":"DISCOUNT_VOUCHER",
+	campaign, err := e.campaigns.CreateCampaign(ctx, c, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Summer","voucher":{"type":"DISCOUNT_VOUCHER",
 		"discount":{"type":"PERCENT","percent_off":10}}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -82,7 +82,7 @@ func TestFirstStory(t *testing.T) {
 		t.Fatalf("retry: %v %s", err, again.AppendJSON(nil))
 	}
 	c.Key = "k2"
-	if err := e.redemption.Redeem(ctx, c, redeemBody(t, strings.Replace(body, "o-1", "o-2", 1)), &again); basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+	if err := e.redemption.Redeem(ctx, c, redeemBody(t, strings.Replace(body, "o-1", "o-2", 1)), &again); bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded {
 		t.Fatalf("second use: %v", err)
 	}
 	c.Key = ""
@@ -93,7 +93,7 @@ func TestFirstStory(t *testing.T) {
 	if back.Redemption != red.ID {
 		t.Fatalf("rollback: %s", back.AppendJSON(nil))
 	}
-	if _, err := e.orders.Rollback(ctx, c, red.ID, &wire.RollbackRequest{}); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
+	if _, err := e.orders.Rollback(ctx, c, red.ID, &wire.RollbackRequest{}); bootstraptest.KeyOf(err) != wire.KeyAlreadyRolledBack {
 		t.Fatalf("second rollback: %v", err)
 	}
 	if err := e.Close(); err != nil {
@@ -101,7 +101,7 @@ func TestFirstStory(t *testing.T) {
 	}
 	e = open(t, fs)
 	c.Key = "k1"
-	if err := e.redemption.Redeem(ctx, c, redeemBody(t, body), &again); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
+	if err := e.redemption.Redeem(ctx, c, redeemBody(t, body), &again); bootstraptest.KeyOf(err) != wire.KeyAlreadyRolledBack {
 		t.Fatalf("retry after rollback and restart: %v", err)
 	}
 	list, err := e.reports.VoucherRedemptions(ctx, e.campaigns.Default(), "summer-1", Page{Limit: 10, Number: 1})

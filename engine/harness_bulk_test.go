@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +30,7 @@ func (w *world) imported(campaign, format, file string) string {
 // export asks for an export, and returns its file.
 func (w *world) export(object, parameters string) string {
 	w.t.Helper()
-	x, err := w.CreateExport(w.t.Context(), w.c, basetest.Decode[wire.ExportCreate](w.t, fmt.Sprintf(`{"exported_object":%q,%s}`, object, parameters)))
+	x, err := w.CreateExport(w.t.Context(), w.c, bootstraptest.Decode[wire.ExportCreate](w.t, fmt.Sprintf(`{"exported_object":%q,%s}`, object, parameters)))
 	w.ok(err)
 	return w.exported(x.ID)
 }

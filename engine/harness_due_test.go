@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
@@ -75,7 +75,7 @@ func (c *cluster) allWork() (stop func()) {
 				case <-stopped:
 					return
 				case <-t.C:
-					_ = w.due.Round(c.ctx) // most lose a race
+					_ = w.automation.Round(c.ctx) // most lose a race
 				}
 			}
 		})
@@ -100,11 +100,11 @@ func (w *world) settle() {
 			return n + w.core.Catalog.View().Index()
 		}
 		before := state()
-		err := w.due.Round(w.t.Context()) // it may lose a race with the other one
+		err := w.automation.Round(w.t.Context()) // it may lose a race with the other one
 		if w.cfg.ShowMails {
 			return err == nil && state() == before
 		}
-		w.people.UseMailer(w.cfg.Mail) // wakes who sends
+		w.access.UseMailer(w.cfg.Mail) // wakes who sends
 		return err == nil && state() == before && w.mailsTo("") == 0
 	})
 }
@@ -151,7 +151,7 @@ func (w *world) orderAs(c Call, body string) error {
 
 func (w *world) setProject(body string) {
 	w.t.Helper()
-	_, err := w.UpdateProject(w.t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](w.t, body))
+	_, err := w.UpdateProject(w.t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](w.t, body))
 	w.ok(err)
 }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +22,7 @@ func (w *world) club(rules string) (card string) {
 func (w *world) earningRules(program, rules string) {
 	w.t.Helper()
 	w.advance(1) // what was paid in the same millisecond would earn by them
-	_, err := w.CreateEarningRules(w.t.Context(), w.c, program, *basetest.Decode[[]wire.EarningRuleCreate](w.t, rules))
+	_, err := w.CreateEarningRules(w.t.Context(), w.c, program, *bootstraptest.Decode[[]wire.EarningRuleCreate](w.t, rules))
 	w.ok(err)
 }
 
@@ -53,7 +53,7 @@ func (w *world) referral(by string) (code string) {
 func (w *world) rewards(codes int, friend string, credits ...int64) {
 	w.t.Helper()
 	of := func(identity, campaign string) (balances []int64) {
-		held, err := w.handout.Redeemables(w.t.Context(), w.c, identity, WalletQuery{Campaign: campaign})
+		held, err := w.publications.Redeemables(w.t.Context(), w.c, identity, WalletQuery{Campaign: campaign})
 		w.ok(err)
 		for _, r := range held.Data {
 			balance := int64(0)

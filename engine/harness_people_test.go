@@ -1,14 +1,14 @@
 package engine
 
 import (
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) key(body string) *wire.APIKey {
 	w.t.Helper()
-	k, err := w.CreateKey(w.t.Context(), w.c, basetest.Decode[wire.APIKeyCreate](w.t, body))
+	k, err := w.CreateKey(w.t.Context(), w.c, bootstraptest.Decode[wire.APIKeyCreate](w.t, body))
 	w.ok(err)
 	return k
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,7 +25,7 @@ type world struct {
 }
 
 // epoch is where the clock of every world stands at first.
-const epoch = basetest.Epoch
+const epoch = bootstraptest.Epoch
 
 func newWorld(t *testing.T, shards int, change ...func(*Config)) *world {
 	t.Helper()
@@ -53,10 +53,10 @@ func (w *world) reopen() {
 	w.c = w.campaigns.Default()
 }
 
-// eachShards runs f with a new world for each of basetest.LogCounts.
+// eachShards runs f with a new world for each of bootstraptest.LogCounts.
 func eachShards(t *testing.T, f func(t *testing.T, w *world)) {
 	t.Helper()
-	basetest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
+	bootstraptest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
 }
 
 func (w *world) ok(err error) {
@@ -69,14 +69,14 @@ func (w *world) ok(err error) {
 // wants fails unless err is the refusal or error with the key.
 func (w *world) wants(err error, key string) {
 	w.t.Helper()
-	if basetest.KeyOf(err) != key {
-		w.t.Fatalf("got %q (%v), want %q", basetest.KeyOf(err), err, key)
+	if bootstraptest.KeyOf(err) != key {
+		w.t.Fatalf("got %q (%v), want %q", bootstraptest.KeyOf(err), err, key)
 	}
 }
 
 // shop is how the tests of the parts see the same directory.
-func (w *world) shop() *basetest.World {
-	return &basetest.World{TB: w.t, Base: w.base, Clock: w.clock, Call: w.c, Keys: &w.keys}
+func (w *world) shop() *bootstraptest.World {
+	return &bootstraptest.World{TB: w.t, Base: w.base, Clock: w.clock, Call: w.c, Keys: &w.keys}
 }
 
 // advance moves the clock, and replicated time with it in every shard.
@@ -87,7 +87,7 @@ func (w *world) advance(ms int64) {
 
 func (w *world) publishAs(c Call, body string) (*wire.Publication, error) {
 	w.t.Helper()
-	return w.handout.Publish(context.Background(), c, basetest.Decode[wire.PublicationCreate](w.t, body))
+	return w.publications.Publish(context.Background(), c, bootstraptest.Decode[wire.PublicationCreate](w.t, body))
 }
 
 func (w *world) publish(body string) *wire.Publication {

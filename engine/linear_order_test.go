@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/linear"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,7 +15,7 @@ import (
 // Every history of orders that share codes is that of orders that come one after the
 // other: all codes or none, sessions and refusals included (P1 to P3).
 func TestOrdersAreLinearizable(t *testing.T) {
-	w, rng := newWorld(t, 1), basetest.Seeded(t)
+	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
 	for _, code := range []string{"a", "b", "c", "d"} {
 		w.shop().Create(code, fmt.Sprintf(`{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":%d}}`, linear.OrderUses))
 	}
@@ -99,7 +99,7 @@ func (c *buyer) ask(in *linear.OrderInput) (out linear.OrderOutput, err error) {
 		var v wire.ValidationResponse
 		err = w.redemption.Validate(ctx, w.c, req, &v)
 		for i := range v.Redeemables { // what a redemption would be told
-			if reason := v.Redeemables[i].Result.Error; reason != nil && (basetest.KeyOf(err) == "" || basetest.KeyOf(err) == wire.KeyLockedBySession) {
+			if reason := v.Redeemables[i].Result.Error; reason != nil && (bootstraptest.KeyOf(err) == "" || bootstraptest.KeyOf(err) == wire.KeyLockedBySession) {
 				err = reason
 			}
 		}

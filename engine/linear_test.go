@@ -12,7 +12,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/linear"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -32,7 +32,7 @@ func TestHistoriesAreLinearizable(t *testing.T) {
 func TestHistoriesOfThreeNodesAreLinearizable(t *testing.T) {
 	c := newCluster(t, 3)
 	c.leader().shop().TenPercent("Hot", "", `,"redemption":{"quantity":3}`)
-	h, rng := new(linear.History), basetest.Seeded(t)
+	h, rng := new(linear.History), bootstraptest.Seeded(t)
 	nodes := make([]*openNode, len(c.nodes))
 	for i, w := range c.nodes {
 		nodes[i] = &openNode{e: w.Engine}
@@ -115,7 +115,7 @@ const (
 )
 
 func runHistory(t *testing.T, shards int) {
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	ctx := context.Background()
 	fs := vfs.NewCrashableMem()
 	h := new(linear.History)
@@ -126,7 +126,7 @@ func runHistory(t *testing.T, shards int) {
 	for life := range historyLives + 1 {
 		e := open(t, fs, func(c *Config) { c.node.Logs = shards })
 		if life == 0 {
-			if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), basetest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
+			if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
 				{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":3},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 				t.Fatal(err)
 			}
@@ -228,10 +228,10 @@ func (c *historian) do(in linear.Input) {
 			in.Redemption = out.Redemption
 			c.mine = append(c.mine, in)
 		}
-	case basetest.KeyOf(err) == wire.KeyOutcomeUnknown:
+	case bootstraptest.KeyOf(err) == wire.KeyOutcomeUnknown:
 		c.keep(op, in)
 	default:
-		if k, known := wire.Lookup(basetest.KeyOf(err)); !known || k.Family != wire.FamilyRetry || !c.dead.Load() {
+		if k, known := wire.Lookup(bootstraptest.KeyOf(err)); !known || k.Family != wire.FamilyRetry || !c.dead.Load() {
 			c.t.Errorf("%+v: %v", in, err)
 		}
 		op.Drop()
@@ -285,7 +285,7 @@ func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
 	case linear.Redeem:
 		call.Key = in.Key
 		var r wire.RedeemResponse
-		if err = redeemEither(ctx, c.e, call, basetest.Request(c.t, in.Code, ""), &r); err == nil {
+		if err = redeemEither(ctx, c.e, call, bootstraptest.Request(c.t, in.Code, ""), &r); err == nil {
 			out.Redemption, out.Replayed = r.Redemptions[0].ID, r.Redemptions[0].Replayed
 		}
 	case linear.Rollback:
@@ -299,7 +299,7 @@ func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
 		}
 	case linear.Validate:
 		v := new(wire.ValidationResponse)
-		if err = c.e.redemption.Validate(ctx, call, basetest.Request(c.t, in.Code, ""), v); err == nil && !v.Valid {
+		if err = c.e.redemption.Validate(ctx, call, bootstraptest.Request(c.t, in.Code, ""), v); err == nil && !v.Valid {
 			err = v.Redeemables[0].Result.Error
 		}
 	}
@@ -308,7 +308,7 @@ func (c *historian) ask(in *linear.Input) (out linear.Output, err error) {
 
 // refusalOf reads an error that is an answer.
 func refusalOf(err error) (linear.Outcome, bool) {
-	switch basetest.KeyOf(err) {
+	switch bootstraptest.KeyOf(err) {
 	case "":
 		return linear.OK, err == nil
 	case wire.KeyNotFound:

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ func TestTermsOfCodesAreChanged(t *testing.T) {
 		first := w.shop().Redeem("ONE", `,"order":{"amount":1000}`)
 		edit := func(body, notices string) *wire.Campaign {
 			t.Helper()
-			out, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Sale", basetest.Decode[wire.CampaignUpdate](t, body))
+			out, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 			if w.ok(err); strings.Join(out.Notices, " ") != notices {
 				t.Errorf("%s: %q", body, out.Notices)
 			}
@@ -47,7 +47,7 @@ func TestTermsOfCodesAreChanged(t *testing.T) {
 		edit(`{"voucher":{"redemption":{"per_customer":null}}}`, "")
 		w.shop().Redeem("ONE", `,"order":{"amount":1000}`)
 
-		_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Sale", basetest.Decode[wire.CampaignUpdate](t, edited(t, made, `{"description":"x"}`)))
+		_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, edited(t, made, `{"description":"x"}`)))
 		w.wants(err, wire.KeyOutdatedCopy)
 		_, err = w.update("ONE", `{"created_at":"2020-01-01T00:00:00Z","redemption":{"quantity":1}}`) // read before the campaign changed
 		w.wants(err, wire.KeyOutdatedCopy)
@@ -61,13 +61,13 @@ func TestOtherTermsOfCampaignsAreChanged(t *testing.T) {
 	w.shop().Campaign(`{"name":"Limited",` + limitedVoucher + `}`)
 	w.shop().Add("Limited", "A", `{}`)
 	w.shop().Redeem("A", `,"order":{"amount":1000}`)
-	out, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Limited", basetest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign","redemptions":1}]}`))
+	out, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Limited", bootstraptest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign","redemptions":1}]}`))
 	if w.ok(err); len(out.Notices) != 1 || !strings.Contains(out.Notices[0], "limit of 1 redemptions is already reached") {
 		t.Errorf("%q", out.Notices)
 	}
 	w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`)
 	w.shop().Add("Cards", "OLD", `{}`)
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Cards", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"gift":{"amount":700}}}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Cards", bootstraptest.Decode[wire.CampaignUpdate](t, `{"voucher":{"gift":{"amount":700}}}`))
 	w.ok(err)
 	w.shop().Add("Cards", "NEW", `{}`)
 	if old, fresh := w.shop().Voucher("OLD").Gift, w.shop().Voucher("NEW").Gift; old.Amount.Value != 500 || fresh.Balance.Value != 700 {
@@ -81,10 +81,10 @@ func TestOtherTermsOfCampaignsAreChanged(t *testing.T) {
 		`{"voucher":{"gift":{"effect":"APPLY_TO_ITEMS"}}}`:          wire.KeyNotSupported,
 		`{"voucher":{"expiration_date":"2030-01-01"}}`:              wire.KeyNotSupported, // the campaign would go on
 	} {
-		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Cards", basetest.Decode[wire.CampaignUpdate](t, body))
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Cards", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 		w.wants(err, key)
 	}
-	out, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Cards", basetest.Decode[wire.CampaignUpdate](t, `{"expiration_date":"2030-01-01","voucher":{"expiration_date":"2030-01-01"}}`))
+	out, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Cards", bootstraptest.Decode[wire.CampaignUpdate](t, `{"expiration_date":"2030-01-01","voucher":{"expiration_date":"2030-01-01"}}`))
 	if w.ok(err); out.ExpirationDate == 0 {
 		t.Error("a campaign that says its end twice has none")
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,13 +23,13 @@ func TestCategoriesByID(t *testing.T) {
 	if made.Category != "late" || made.CategoryID != late.ID {
 		t.Errorf("%+v", made)
 	}
-	_, err := w.vouchers.CreateVoucher(ctx, w.c, "X", basetest.Decode[wire.VoucherCreate](t, `{"category_id":"cat_none",`+ten))
+	_, err := w.vouchers.CreateVoucher(ctx, w.c, "X", bootstraptest.Decode[wire.VoucherCreate](t, `{"category_id":"cat_none",`+ten))
 	w.wants(err, wire.KeyResourceNotFound)
 	w.shop().Create("NONE", `{`+ten)
 	sale := w.shop().TenPercent("Sale", `,"category_id":"`+early.ID+`"`, `,"redemption":{"quantity":null}`)
 	w.shop().Add(sale.ID, "EARLY", `{}`)
 
-	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"redeemables_sorting_rule":"CATEGORY_HIERARCHY"}}`))
+	_, err = w.access.UpdateProject(ctx, w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"redeemables_sorting_rule":"CATEGORY_HIERARCHY"}}`))
 	w.ok(err)
 	sorted := func(want string) {
 		t.Helper()
@@ -42,7 +42,7 @@ func TestCategoriesByID(t *testing.T) {
 		}
 	}
 	sorted("EARLY LATE NONE ")
-	project, err := w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"category_hierarchy":["`+late.ID+`"]}}`))
+	project, err := w.access.UpdateProject(ctx, w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"category_hierarchy":["`+late.ID+`"]}}`))
 	w.ok(err)
 	if got := project.StackingRules.CategoryHierarchy; len(got) != 1 || got[0] != "late" {
 		t.Errorf("%v", got)
@@ -51,7 +51,7 @@ func TestCategoriesByID(t *testing.T) {
 
 	for ref, name := range map[string]string{early.ID: "a campaign has it", late.ID: "the rules of the project name it"} {
 		_, err := w.campaigns.PutCategory(ctx, w.c, ref, &wire.CategoryPut{Name: wire.Some("new")})
-		if basetest.KeyOf(err) != wire.KeyInvalidPayload {
+		if bootstraptest.KeyOf(err) != wire.KeyInvalidPayload {
 			t.Errorf("renamed although %s: %v", name, err)
 		}
 	}
@@ -91,7 +91,7 @@ func TestCategoriesOfTiers(t *testing.T) {
 	}
 	f(`"category_id":{"conditions":{"$is":["`+spring.ID+`"]}}`, "300 off 300")
 	f(`"category":{"conditions":{"$is":["spring"]}}`, "300 off 300")
-	out, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, tiers[0].ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"category_id":null}`))
+	out, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, tiers[0].ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, `{"category_id":null}`))
 	if w.ok(err); out.Category != "" {
 		t.Errorf("%+v", out)
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,11 +38,11 @@ func TestCodesFollowTheirOwnRules(t *testing.T) {
 		w.shop().Declined("OWN", order50, wire.KeyOrderRulesViolated)
 
 		w.wants(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule.ID), wire.KeyInvalidValidationRules)
-		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "OWN", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":[]}`))
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "OWN", bootstraptest.Decode[wire.VoucherUpdate](t, `{"validation_rules":[]}`))
 		w.ok(err)
 		w.shop().Redeem("OWN", under50)
 		w.ok(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule.ID))
-		_, err = w.vouchers.CreateVoucher(t.Context(), w.c, "NONE", basetest.Decode[wire.VoucherCreate](t, many+`"validation_rules":["`+rule.ID+`"]}`))
+		_, err = w.vouchers.CreateVoucher(t.Context(), w.c, "NONE", bootstraptest.Decode[wire.VoucherCreate](t, many+`"validation_rules":["`+rule.ID+`"]}`))
 		w.wants(err, wire.KeyNotFound)
 	})
 }
@@ -97,10 +97,10 @@ func TestRuleAssignmentsOfAllSorts(t *testing.T) {
 	w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "B"))
 	f(AssignmentQuery{Rule: rule}, ids[2], campaign.ID)
 
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":["`+other+`"]}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", bootstraptest.Decode[wire.CampaignUpdate](t, `{"validation_rules":["`+other+`"]}`))
 	w.ok(err)
 	w.shop().Declined("SHOES", order50, wire.KeyOrderRulesViolated)
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules":null}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", bootstraptest.Decode[wire.CampaignUpdate](t, `{"validation_rules":null}`))
 	w.ok(err)
 	w.shop().Redeem("SHOES", under50)
 }
@@ -127,7 +127,7 @@ func TestCodesHaveWindowsOfTheirOwn(t *testing.T) {
 	w.shop().Redeem("LATE", order)
 	w.at(epoch + 2*hour)
 	f(epoch + hour + 7*24*hour) // the first hour that is on a Friday, too
-	v, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "LATE", basetest.Decode[wire.VoucherUpdate](t, `{"validity_hours":null}`))
+	v, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "LATE", bootstraptest.Decode[wire.VoucherUpdate](t, `{"validity_hours":null}`))
 	w.ok(err)
 	if v.ValidityHours != nil || len(v.ValidityDayOfWeek) != 1 {
 		t.Errorf("%s", v.AppendJSON(nil))
@@ -148,7 +148,7 @@ func TestDraftsAreForDryRuns(t *testing.T) {
 	if !strings.Contains(e.Details, "draft") || w.shop().Validate("SOON", order).Valid {
 		t.Errorf("%+v", e)
 	}
-	dry := basetest.Request(t, "SOON", order)
+	dry := bootstraptest.Request(t, "SOON", order)
 	dry.Dry = true
 	w.ok(w.Redeem(t.Context(), w.c, dry, new(wire.RedeemResponse)))
 	_, err := w.campaigns.SetCampaignEnabled(t.Context(), w.c, "Soon", true)
@@ -191,7 +191,7 @@ func TestTiersFollowTheirOwnRules(t *testing.T) {
 	w.ok(err)
 	_, err = w.together("c", under50, tiers[1].ID)
 	w.wants(err, wire.KeyOrderRulesViolated)
-	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, own.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"validation_rules":[]}`))
+	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, own.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, `{"validation_rules":[]}`))
 	w.ok(err)
 	_, err = w.together("d", under50, own.ID)
 	w.ok(err)
@@ -207,7 +207,7 @@ func TestRulesAreAssignedByTheNameOfTheObject(t *testing.T) {
 	tier := w.promotion("Cart", "", off(100, ""))[0]
 	campaign := w.shop().TenPercent("Shoes", "", "")
 	assign := func(body string) (*wire.RuleAssignment, error) {
-		return w.campaigns.AssignValidationRule(t.Context(), w.c, rule, basetest.Decode[wire.ValidationRuleAssign](t, body))
+		return w.campaigns.AssignValidationRule(t.Context(), w.c, rule, bootstraptest.Decode[wire.ValidationRuleAssign](t, body))
 	}
 	f := func(body, object, id string) {
 		t.Helper()

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,14 +27,14 @@ func TestNoOpUpdateKeepsCopiesCurrent(t *testing.T) {
 
 	campaign := w.shop().Campaign(`{"name":"Twice","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":12}}}`)
 	for _, more := range []string{`{}`, `{"voucher":{"redemption":{"quantity":7}}}`} {
-		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Twice", basetest.Decode[wire.CampaignUpdate](t, edited(t, campaign, more)))
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Twice", bootstraptest.Decode[wire.CampaignUpdate](t, edited(t, campaign, more)))
 		w.ok(err)
 	}
 
 	tier := w.promotion("Dec", "", off(100, ""))[0]
 	w.advance(1000)
 	for _, more := range []string{`{}`, `{"action":{"discount":{"type":"AMOUNT","amount_off":200}}}`} {
-		_, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, more)))
+		_, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, tier.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, more)))
 		w.ok(err)
 	}
 }
@@ -48,29 +48,29 @@ func TestOlderCopiesOfDocumentsUndoNothing(t *testing.T) {
 	for _, name := range []string{"Mugs", "Caps"} {
 		w.shop().Campaign(`{"name":"` + name + `","type":"AUTO_UPDATE","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":12}}}`)
 	}
-	reward, err := w.loyalty.CreateReward(ctx, w.c, basetest.Decode[wire.RewardPut](t, `{"name":"r","parameters":{"campaign":{"id":"Mugs"}}}`))
+	reward, err := w.loyalty.CreateReward(ctx, w.c, bootstraptest.Decode[wire.RewardPut](t, `{"name":"r","parameters":{"campaign":{"id":"Mugs"}}}`))
 	w.ok(err)
 	w.advance(1000)
-	_, err = w.campaigns.UpdatePromotionTier(ctx, w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"amount_off":200}}}`))
+	_, err = w.campaigns.UpdatePromotionTier(ctx, w.c, tier.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"amount_off":200}}}`))
 	w.ok(err)
 	for _, c := range []Call{w.c, w.shop().Keyed("tier")} {
-		_, err = w.campaigns.UpdatePromotionTier(ctx, c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, `{"banner":"x"}`)))
+		_, err = w.campaigns.UpdatePromotionTier(ctx, c, tier.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, edited(t, tier, `{"banner":"x"}`)))
 		w.wants(err, wire.KeyOutdatedCopy)
 	}
 	if now := w.tier(tier.ID); now.Action.Discount.AmountOff.Value != 200 || now.Banner != tier.Banner {
 		t.Error(jsonOf(t, now))
 	}
-	_, err = w.campaigns.UpdatePromotionTier(ctx, w.c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, edited(t, w.tier(tier.ID), `{"active":false}`)))
+	_, err = w.campaigns.UpdatePromotionTier(ctx, w.c, tier.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, edited(t, w.tier(tier.ID), `{"active":false}`)))
 	w.ok(err)
 
-	_, err = w.campaigns.UpdateValidationRule(ctx, w.c, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, `{"rules":`+strings.Replace(string(rule.Rules), "5000", "9000", 1)+`}`))
+	_, err = w.campaigns.UpdateValidationRule(ctx, w.c, rule.ID, bootstraptest.Decode[wire.ValidationRuleUpdate](t, `{"rules":`+strings.Replace(string(rule.Rules), "5000", "9000", 1)+`}`))
 	w.ok(err)
-	_, err = w.campaigns.UpdateValidationRule(ctx, w.c, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, edited(t, rule, `{"name":"x"}`)))
+	_, err = w.campaigns.UpdateValidationRule(ctx, w.c, rule.ID, bootstraptest.Decode[wire.ValidationRuleUpdate](t, edited(t, rule, `{"name":"x"}`)))
 	w.wants(err, wire.KeyOutdatedCopy)
 
-	_, err = w.loyalty.UpdateReward(ctx, w.c, reward.ID, basetest.Decode[wire.RewardPut](t, `{"parameters":{"campaign":{"id":"Caps"}}}`))
+	_, err = w.loyalty.UpdateReward(ctx, w.c, reward.ID, bootstraptest.Decode[wire.RewardPut](t, `{"parameters":{"campaign":{"id":"Caps"}}}`))
 	w.ok(err)
-	_, err = w.loyalty.UpdateReward(ctx, w.c, reward.ID, basetest.Decode[wire.RewardPut](t, edited(t, reward, `{"name":"x"}`)))
+	_, err = w.loyalty.UpdateReward(ctx, w.c, reward.ID, bootstraptest.Decode[wire.RewardPut](t, edited(t, reward, `{"name":"x"}`)))
 	w.wants(err, wire.KeyOutdatedCopy)
 }
 
@@ -82,11 +82,11 @@ func TestAPromotionIsSentBack(t *testing.T) {
 	was, err := w.campaigns.Campaign(t.Context(), w.c, "Dec")
 	w.ok(err)
 	text := edited(t, was, `{"description":"other"}`)
-	got, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Dec", basetest.Decode[wire.CampaignUpdate](t, text))
+	got, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Dec", bootstraptest.Decode[wire.CampaignUpdate](t, text))
 	if w.ok(err); got.Description != "other" {
 		t.Error(jsonOf(t, got))
 	}
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Dec", basetest.Decode[wire.CampaignUpdate](t, strings.Replace(text, `"amount_off":200`, `"amount_off":300`, 1)))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Dec", bootstraptest.Decode[wire.CampaignUpdate](t, strings.Replace(text, `"amount_off":200`, `"amount_off":300`, 1)))
 	if w.wants(err, wire.KeyNotSupported); !strings.Contains(err.Error(), "PUT /v1/promotions/tiers/{id}") {
 		t.Error(err)
 	}
@@ -136,15 +136,15 @@ func TestWhatIsReadCanBeSentToAnotherServer(t *testing.T) {
 		from.ok(err)
 		to.shop().Campaign(edited(t, m, `{}`))
 	}
-	code, err := to.vouchers.CreateVoucher(ctx, to.c, "", basetest.Decode[wire.VoucherCreate](t, edited(t, from.shop().Voucher("SALE-1"), `{}`)))
+	code, err := to.vouchers.CreateVoucher(ctx, to.c, "", bootstraptest.Decode[wire.VoucherCreate](t, edited(t, from.shop().Voucher("SALE-1"), `{}`)))
 	if to.ok(err); code.Code != "SALE-1" || code.Campaign != "Sale" {
 		t.Error(jsonOf(t, code))
 	}
 	for _, body := range []string{`{"source_id":"ann","name":"Ann"}`, `{"email":"bert@example.com"}`, `{"phone":"+49 151 5550000"}`, `{"name":"Carl"}`} {
-		was, err := from.customers.PutCustomer(ctx, from.c, basetest.Decode[wire.Customer](t, body))
+		was, err := from.customers.PutCustomer(ctx, from.c, bootstraptest.Decode[wire.Customer](t, body))
 		from.ok(err)
 		for _, w := range []*world{from, to, to} {
-			now, err := w.customers.PutCustomer(ctx, w.c, basetest.Decode[wire.Customer](t, edited(t, was, `{}`)))
+			now, err := w.customers.PutCustomer(ctx, w.c, bootstraptest.Decode[wire.Customer](t, edited(t, was, `{}`)))
 			if w.ok(err); now.SourceID != was.SourceID || now.Email != was.Email || now.Phone != was.Phone || now.Name != was.Name || (w == from) != (now.ID == was.ID) {
 				t.Errorf("%s became %s", jsonOf(t, was), jsonOf(t, now))
 			}

@@ -6,19 +6,19 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // put is a customer by POST; the body is its JSON.
 func (w *world) put(key, body string) (*wire.CustomerAnswer, error) {
 	w.t.Helper()
-	return w.customers.PutCustomer(context.Background(), w.shop().Keyed(key), basetest.Decode[wire.Customer](w.t, body))
+	return w.customers.PutCustomer(context.Background(), w.shop().Keyed(key), bootstraptest.Decode[wire.Customer](w.t, body))
 }
 
 func (w *world) patch(key, ref, body string) (*wire.CustomerAnswer, error) {
 	w.t.Helper()
-	return w.customers.UpdateCustomer(context.Background(), w.shop().Keyed(key), ref, basetest.Decode[wire.CustomerUpdate](w.t, body))
+	return w.customers.UpdateCustomer(context.Background(), w.shop().Keyed(key), ref, bootstraptest.Decode[wire.CustomerUpdate](w.t, body))
 }
 
 func (w *world) forget(key, ref string) error {
@@ -186,12 +186,12 @@ func TestCustomersCreatedAtOneInstant(t *testing.T) {
 			redeem := func(key, more string) func(context.Context) error {
 				return func(ctx context.Context) error {
 					var out wire.RedeemResponse
-					return w.Redeem(ctx, w.shop().Keyed(key+source), basetest.Request(t, "B", fmt.Sprintf(`,"customer":{"source_id":%q,%s}`, source, more)), &out)
+					return w.Redeem(ctx, w.shop().Keyed(key+source), bootstraptest.Request(t, "B", fmt.Sprintf(`,"customer":{"source_id":%q,%s}`, source, more)), &out)
 				}
 			}
 			put := func(key, more string) func(context.Context) error {
 				return func(ctx context.Context) error {
-					_, err := w.customers.PutCustomer(ctx, w.shop().Keyed(key), basetest.Decode[wire.Customer](t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
+					_, err := w.customers.PutCustomer(ctx, w.shop().Keyed(key), bootstraptest.Decode[wire.Customer](t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
 					return err
 				}
 			}

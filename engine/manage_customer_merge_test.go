@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -141,7 +141,7 @@ func TestMergesInAChain(t *testing.T) {
 // them to be one, and the limit has every use of both.
 func TestMergesThatCross(t *testing.T) {
 	const highest = 12
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	w := newWorld(t, 1)
 	w.once(highest, "CROSS")
 	for round := range 10 {
@@ -170,7 +170,7 @@ func TestMergesThatCross(t *testing.T) {
 					switch _, err := w.shop().Try("", "CROSS", customer(`"source_id":"`+by+`"`)); {
 					case err == nil:
 						uses.Add(1)
-					case basetest.KeyOf(err) != wire.KeyQuantityExceeded:
+					case bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded:
 						t.Errorf("%v", err)
 					}
 				}

@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +15,7 @@ func TestADiscountKeepsWhatAChangeDoesNotName(t *testing.T) {
 		t.Helper()
 		w.shop().Create("CODE", `{"discount":`+now+`}`)
 		got, err := w.update("CODE", `{"discount":`+change+`}`)
-		wanted := basetest.Decode[wire.Discount](t, want)
+		wanted := bootstraptest.Decode[wire.Discount](t, want)
 		wanted.Evaluation = wire.Some[int64](wire.Evaluation3)
 		if w.ok(err); jsonOf(t, got.Discount) != jsonOf(t, wanted) {
 			t.Errorf("%s and %s: %s", now, change, jsonOf(t, got.Discount))
@@ -50,12 +50,12 @@ func TestADiscountKeepsWhatAChangeDoesNotName(t *testing.T) {
 
 	w.shop().Create("PLAIN", `{"discount":{"type":"PERCENT","percent_off":12,"amount_limit":null,"buy":null,"applicable_to":null,"amounts":null}}`)
 	w.shop().Campaign(`{"name":"Xmas","voucher":{"type":"DISCOUNT_VOUCHER","discount":` + cap + `}}`)
-	campaign, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Xmas", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":{"type":"PERCENT","percent_off":40}}}`))
+	campaign, err := w.campaigns.UpdateCampaign(t.Context(), w.c, "Xmas", bootstraptest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":{"type":"PERCENT","percent_off":40}}}`))
 	if w.ok(err); campaign.Voucher.Discount.AmountLimit != wire.Some[int64](700) || campaign.Voucher.Discount.PercentOff.Value != 4000 {
 		t.Error(jsonOf(t, campaign.Voucher))
 	}
 	id := w.promotion("Dec", "", `{"name":"a","action":{"discount":`+cap+`}}`)[0].ID
-	tier, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"percent_off":40}}}`))
+	tier, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, bootstraptest.Decode[wire.PromotionTierUpdate](t, `{"action":{"discount":{"percent_off":40}}}`))
 	if w.ok(err); tier.Action.Discount.AmountLimit != wire.Some[int64](700) || tier.Action.Discount.PercentOff.Value != 4000 {
 		t.Error(jsonOf(t, tier))
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -118,7 +118,7 @@ func TestDiscountsThatMeanNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(discount, field string) {
 		t.Helper()
-		_, err := w.vouchers.CreateVoucher(context.Background(), w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
+		_, err := w.vouchers.CreateVoucher(context.Background(), w.c, "", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
 		var e *wire.Error
 		if !errors.As(err, &e) || e.Field != field || e.Key != wire.KeyInvalidVoucher {
 			t.Errorf("%s: %v, want %s", discount, err, field)

@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +16,7 @@ func TestPointsForEvents(t *testing.T) {
 		{"event":"review","validation_rule_id":"` + video + `","loyalty":{"type":"FIXED","points":5}},
 		{"event":"walk","loyalty":{"type":"PROPORTIONAL","calculation_type":"CUSTOM_EVENT_METADATA","custom_event":{"metadata":{"property":"km","every":2,"points":3}}}}]`)
 	track := func(body string) error {
-		_, err := w.events.TrackEvent(t.Context(), w.c, basetest.Decode[wire.CustomEvent](t, `{"customer":{"source_id":"ann"},`+body+`}`))
+		_, err := w.events.TrackEvent(t.Context(), w.c, bootstraptest.Decode[wire.CustomEvent](t, `{"customer":{"source_id":"ann"},`+body+`}`))
 		return err
 	}
 	w.ok(track(`"event":"review","metadata":{"type":"text"}`))
@@ -28,14 +28,14 @@ func TestPointsForEvents(t *testing.T) {
 	w.ok(track(`"event":"walk","metadata":{"km":5}`))
 	w.points(card, 51)
 	w.reopen() // everything is settled once more
-	_, err := w.events.TrackEvent(t.Context(), w.c, basetest.Decode[wire.CustomEvent](t, `{"event":"review","customer":{"source_id":"bob"},"loyalty":{"code":"`+card+`"}}`))
+	_, err := w.events.TrackEvent(t.Context(), w.c, bootstraptest.Decode[wire.CustomEvent](t, `{"event":"review","customer":{"source_id":"bob"},"loyalty":{"code":"`+card+`"}}`))
 	w.ok(err)
 	w.points(card, 71)
 	w.wants(track(`"event":"review","loyalty":{"code":"NONE"}`), wire.KeyResourceNotFound)
 
 	bad := func(rule, key string) {
 		t.Helper()
-		_, err := w.loyalty.CreateEarningRules(t.Context(), w.c, "club", *basetest.Decode[[]wire.EarningRuleCreate](t, `[`+rule+`]`))
+		_, err := w.loyalty.CreateEarningRules(t.Context(), w.c, "club", *bootstraptest.Decode[[]wire.EarningRuleCreate](t, `[`+rule+`]`))
 		w.wants(err, key)
 	}
 	bad(`{"event":"order.payed","loyalty":{"type":"FIXED","points":20}}`, wire.KeyNotSupported)

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
@@ -47,9 +47,9 @@ func TestEnableAndDisableApplyWhenAcknowledged(t *testing.T) {
 						}
 						before := acked.Load()
 						var out wire.RedeemResponse
-						err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(i, "-", n)), basetest.Request(t, code, ""), &out)
+						err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(i, "-", n)), bootstraptest.Request(t, code, ""), &out)
 						after := asked.Load()
-						if k := basetest.KeyOf(err); err != nil && k != wire.KeyVoucherDisabled {
+						if k := bootstraptest.KeyOf(err); err != nil && k != wire.KeyVoucherDisabled {
 							t.Errorf("%v", err)
 							return
 						}
@@ -100,7 +100,7 @@ func TestEvaluatedBeforeDisable(t *testing.T) {
 		camp := w.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`).ID
 		w.shop().Add(camp, "OLD", `{}`)
 		c := w.shop().Keyed("old")
-		r := w.redemption.NewRedemption(&c, basetest.Request(t, "OLD", ""))
+		r := w.redemption.NewRedemption(&c, bootstraptest.Request(t, "OLD", ""))
 		defer r.Release()
 		w.ok(r.Begin(ctx))
 		if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
@@ -132,10 +132,10 @@ func TestDeclineIsNotOlderThanTheFence(t *testing.T) {
 	w.ok(w.core.RaiseShards(ctx, &w.c, catalog.Fence{Scope: catalog.CampaignFence, Ordinal: w.core.Catalog.View().Campaign(1).Ordinal, Index: ahead}))
 	cancel()
 	c := w.c
-	r := w.redemption.NewRedemption(&c, basetest.Request(t, "F", ""))
+	r := w.redemption.NewRedemption(&c, bootstraptest.Request(t, "F", ""))
 	defer r.Release()
 	w.ok(r.Begin(context.Background()))
-	if _, err := r.Attempt(ctx); err == nil || basetest.KeyOf(err) == wire.KeyVoucherDisabled {
+	if _, err := r.Attempt(ctx); err == nil || bootstraptest.KeyOf(err) == wire.KeyVoucherDisabled {
 		t.Fatalf("answered from an older catalog: %v", err)
 	}
 }
@@ -146,9 +146,9 @@ func TestRevokedKeys(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Rev", "", `,"redemption":{"quantity":null}`).ID, "REV", `{}`)
-		k, err := w.people.CreateKey(ctx, w.c, &wire.APIKeyCreate{Name: "till"})
+		k, err := w.access.CreateKey(ctx, w.c, &wire.APIKeyCreate{Name: "till"})
 		w.ok(err)
-		caller, ok := w.people.Authenticate([]byte(k.AppID), []byte(k.Secret))
+		caller, ok := w.access.Authenticate([]byte(k.AppID), []byte(k.Secret))
 		if !ok || caller.Role != RoleUser {
 			t.Fatalf("a new key opens nothing: %+v", caller)
 		}
@@ -156,20 +156,20 @@ func TestRevokedKeys(t *testing.T) {
 		first, err := w.shop().TryAs(c, "REV", "")
 		w.ok(err)
 		late := Call{Caller: caller, Key: "late"}
-		r := w.redemption.NewRedemption(&late, basetest.Request(t, "REV", ""))
+		r := w.redemption.NewRedemption(&late, bootstraptest.Request(t, "REV", ""))
 		defer r.Release()
 		w.ok(r.Begin(ctx))
 		if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
 			t.Fatalf("verdict %d, %v", v, err)
 		}
-		token, err := w.people.OAuthToken([]byte(k.AppID), []byte(k.Secret))
+		token, err := w.access.OAuthToken([]byte(k.AppID), []byte(k.Secret))
 		w.ok(err)
 
-		w.ok(w.people.RevokeKey(ctx, w.c, k.ID))
-		if _, ok := w.people.Authenticate([]byte(k.AppID), []byte(k.Secret)); ok {
+		w.ok(w.access.RevokeKey(ctx, w.c, k.ID))
+		if _, ok := w.access.Authenticate([]byte(k.AppID), []byte(k.Secret)); ok {
 			t.Error("a revoked key authenticates")
 		}
-		if _, ok := w.people.AuthenticateBearer([]byte(token.AccessToken)); ok {
+		if _, ok := w.access.AuthenticateBearer([]byte(token.AccessToken)); ok {
 			t.Error("a token of a revoked key authenticates")
 		}
 		reply, err := r.Propose(ctx) // on its way when the key was revoked
@@ -182,7 +182,7 @@ func TestRevokedKeys(t *testing.T) {
 		for name, ask := range map[string]func() error{
 			"redeem": func() error { _, err := w.shop().TryAs(c, "REV", ""); return err },
 			"validate": func() error {
-				return w.redemption.Validate(ctx, c, basetest.Request(t, "REV", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, c, bootstraptest.Request(t, "REV", ""), new(wire.ValidationResponse))
 			},
 			"rollback": func() error { _, err := w.orders.Rollback(ctx, c, first.ID, &wire.RollbackRequest{}); return err },
 			"voucher":  func() error { _, err := w.vouchers.Voucher(ctx, c, "REV"); return err },
@@ -190,7 +190,7 @@ func TestRevokedKeys(t *testing.T) {
 			"list":     func() error { _, err := w.vouchers.Vouchers(ctx, c, VoucherQuery{}); return err },
 			"customer": func() error { _, err := w.customers.PutCustomer(ctx, c, &wire.Customer{SourceID: "x"}); return err },
 		} {
-			if k := basetest.KeyOf(ask()); k != wire.KeyUnauthorized {
+			if k := bootstraptest.KeyOf(ask()); k != wire.KeyUnauthorized {
 				t.Errorf("%s with a revoked key: %q", name, k)
 			}
 		}
@@ -208,7 +208,7 @@ func TestFreshCodesAndCampaignsAreEverywhere(t *testing.T) {
 		for g := range 2 {
 			wg.Go(func() {
 				for i := range 12 {
-					camp, err := w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, fmt.Sprintf(
+					camp, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, fmt.Sprintf(
 						`{"name":"F-%d-%d","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`, g, i)))
 					if err != nil {
 						t.Errorf("campaign: %v", err)
@@ -228,7 +228,7 @@ func TestFreshCodesAndCampaignsAreEverywhere(t *testing.T) {
 			readers.Go(func() {
 				for f := range made {
 					var out wire.RedeemResponse
-					if err := w.Redeem(ctx, w.c, basetest.Request(t, f.code, ""), &out); err != nil {
+					if err := w.Redeem(ctx, w.c, bootstraptest.Request(t, f.code, ""), &out); err != nil {
 						t.Errorf("%s of %s: %v", f.code, f.campaign, err)
 					}
 					if v, err := w.vouchers.Voucher(ctx, w.c, f.code); err != nil || v.Campaign != f.campaign {
@@ -261,10 +261,10 @@ func TestDeletedCampaigns(t *testing.T) {
 		for i := range 16 {
 			wg.Go(func() {
 				var out wire.RedeemResponse
-				switch err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("d", i)), basetest.Request(t, fmt.Sprint("G-", i), ""), &out); {
+				switch err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("d", i)), bootstraptest.Request(t, fmt.Sprint("G-", i), ""), &out); {
 				case err == nil:
 					redeemed.Store(i, out.Redemptions[0].ID)
-				case basetest.KeyOf(err) != wire.KeyNotFound:
+				case bootstraptest.KeyOf(err) != wire.KeyNotFound:
 					t.Errorf("%v", err)
 				}
 			})
@@ -333,7 +333,7 @@ func TestOwedFencesAreDriven(t *testing.T) {
 	}
 	w.shop().Declined("OWED", "", wire.KeyVoucherDisabled)
 	var unknown *wire.Error
-	if err := w.people.RevokeKey(ctx, w.c, "key_none"); !errors.As(err, &unknown) || unknown.Key != wire.KeyNotFound {
+	if err := w.access.RevokeKey(ctx, w.c, "key_none"); !errors.As(err, &unknown) || unknown.Key != wire.KeyNotFound {
 		t.Errorf("%v", err)
 	}
 }
@@ -345,7 +345,7 @@ func TestAFenceThatIsOwedIsRaised(t *testing.T) {
 	camp := w.shop().TenPercent("Old", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add(camp.ID, "OLD", `{}`)
 	call := w.shop().Keyed("old")
-	r := w.redemption.NewRedemption(&call, basetest.Request(t, "OLD", ""))
+	r := w.redemption.NewRedemption(&call, bootstraptest.Request(t, "OLD", ""))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
 	if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {

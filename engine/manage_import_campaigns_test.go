@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -74,7 +74,7 @@ func TestCampaignsComeWithTheirCodes(t *testing.T) {
 		t.Errorf("it is in %s", v.Campaign)
 	}
 	// What the campaign says follows it, and what the code says itself stays.
-	_, err = other.campaigns.UpdateCampaign(ctx, other.c, "=Sale", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"percent_off":15}}}`))
+	_, err = other.campaigns.UpdateCampaign(ctx, other.c, "=Sale", bootstraptest.Decode[wire.CampaignUpdate](t, `{"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"percent_off":15}}}`))
 	other.ok(err)
 	if a, b := other.shop().Voucher("SALE-1").Discount.PercentOff.Value, other.shop().Voucher("SALE-2").Discount.PercentOff.Value; a != 1500 || b != 2000 {
 		t.Errorf("%d and %d", a, b)

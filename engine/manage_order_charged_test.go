@@ -29,7 +29,7 @@ func TestACancelledOrderReportsThatACardStaysCharged(t *testing.T) {
 	w.ok(err)
 	f("by-card", "CANCELED", false)
 
-	_, err = w.people.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
+	_, err = w.access.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
 	w.ok(err)
 	w.shop().Redeem("CARD", `,"order":{"source_id":"given-back","amount":300}`)
 	f("given-back", "CANCELED", false)

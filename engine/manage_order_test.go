@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -264,7 +264,7 @@ func testRefundAfterCrash(t *testing.T, restart func(*world)) {
 	_, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)
 	w.ok(err)
 	uses(3) // the project has not asked for it
-	_, err = w.people.UpdateProject(ctx, w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
+	_, err = w.access.UpdateProject(ctx, w.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
 	w.ok(err)
 	got, err := w.changeOrder("o-1", `{"status":"CANCELED"}`)
 	w.ok(err)
@@ -497,7 +497,7 @@ func TestAnOlderCopyOfAnOrderUndoesNothing(t *testing.T) {
 		for _, c := range []Call{w.c, w.shop().Keyed("copy" + strconv.FormatInt(w.keys.Add(1), 10))} {
 			var req wire.OrderPut
 			w.ok(req.Decode([]byte(edited(t, copied, more))))
-			if _, err := w.orders.PutOrder(t.Context(), c, &req); basetest.KeyOf(err) != key {
+			if _, err := w.orders.PutOrder(t.Context(), c, &req); bootstraptest.KeyOf(err) != key {
 				t.Errorf("%s: got %v, want %q", more, err, key)
 			}
 		}
@@ -511,7 +511,7 @@ func TestAnOlderCopyOfAnOrderUndoesNothing(t *testing.T) {
 	f(w.order("o-1"), `{"metadata":{"a":1}}`, "", "FULFILLED")
 	f(map[string]any{"source_id": "o-1", "created_at": "2020-01-01 10:00", "updated_at": 7}, `{"status":"PAID"}`, "", "PAID")
 	till := w.key(`{"name":"till"}`)
-	w.c.Caller, _ = w.people.Authenticate([]byte(till.AppID), []byte(till.Secret))
+	w.c.Caller, _ = w.access.Authenticate([]byte(till.AppID), []byte(till.Secret))
 	f(made, `{"status":"CREATED"}`, wire.KeyOutdatedCopy, "PAID")
 	f(made, `{"status":"FULFILLED"}`, wire.KeyOutdatedCopy, "PAID")
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +18,7 @@ func TestARejectedPromotionLeavesNothing(t *testing.T) {
 	f := func(tier, key, field string) {
 		t.Helper()
 		for _, c := range []Call{w.c, w.shop().Keyed("k"), w.shop().Keyed("k")} {
-			_, err := w.campaigns.CreateCampaign(t.Context(), c, basetest.Decode[wire.CampaignCreate](t,
+			_, err := w.campaigns.CreateCampaign(t.Context(), c, bootstraptest.Decode[wire.CampaignCreate](t,
 				`{"name":"Half","campaign_type":"PROMOTION","promotion":{"tiers":[`+off(100, "")+`,`+tier+`,`+off(300, "")+`]}}`))
 			w.wants(err, key)
 			if e := err.(*wire.Error); e.Field != "promotion.tiers[1]."+field || key != wire.KeyResourceNotFound && !strings.HasPrefix(e.Details, e.Field+" has") {
@@ -33,7 +33,7 @@ func TestARejectedPromotionLeavesNothing(t *testing.T) {
 
 	id := w.promotion("Whole", "", off(100, ""))[0].ID
 	for _, c := range []Call{w.c, w.shop().Keyed("t"), w.shop().Keyed("t")} {
-		_, err := w.campaigns.CreatePromotionTier(t.Context(), c, "Whole", basetest.Decode[wire.PromotionTierCreate](t, unknown))
+		_, err := w.campaigns.CreatePromotionTier(t.Context(), c, "Whole", bootstraptest.Decode[wire.PromotionTierCreate](t, unknown))
 		w.wants(err, wire.KeyResourceNotFound)
 	}
 	tiers, err := w.campaigns.CampaignTiers(t.Context(), w.c, "Whole")
@@ -42,7 +42,7 @@ func TestARejectedPromotionLeavesNothing(t *testing.T) {
 		t.Errorf("%d tiers, want 1", len(tiers.Data))
 	}
 	rule := w.rule(from50).ID
-	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, `{"name":"","validation_rules":["`+rule+`"]}`))
+	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, bootstraptest.Decode[wire.PromotionTierUpdate](t, `{"name":"","validation_rules":["`+rule+`"]}`))
 	w.wants(err, wire.KeyInvalidPayload)
 	if n := w.tier(id).ValidationAssignment.Total; n != 0 {
 		t.Errorf("a refused change left %d rules", n)
@@ -54,10 +54,10 @@ func TestATierIsFoundAgainWithoutItsRule(t *testing.T) {
 	w := newWorld(t, 1)
 	w.promotion("Autumn", "")
 	rule := w.rule(from50).ID
-	body := basetest.Decode[wire.PromotionTierCreate](t, off(100, `,"validation_rules":["`+rule+`"]`))
+	body := bootstraptest.Decode[wire.PromotionTierCreate](t, off(100, `,"validation_rules":["`+rule+`"]`))
 	made, err := w.campaigns.CreatePromotionTier(t.Context(), w.shop().Keyed("t"), "Autumn", body)
 	w.ok(err)
-	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, made.ID, basetest.Decode[wire.PromotionTierUpdate](t, `{"validation_rules":[]}`))
+	_, err = w.campaigns.UpdatePromotionTier(t.Context(), w.c, made.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, `{"validation_rules":[]}`))
 	w.ok(err)
 	w.ok(w.campaigns.DeleteValidationRule(t.Context(), w.c, rule))
 	again, err := w.campaigns.CreatePromotionTier(t.Context(), w.shop().Keyed("t"), "Autumn", body)
@@ -70,7 +70,7 @@ func TestATierIsFoundAgainWithoutItsRule(t *testing.T) {
 // Without this a refused code leaves the customer who was to hold it.
 func TestARejectedCodeMakesNoHolder(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "X", basetest.Decode[wire.VoucherCreate](t,
+	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "X", bootstraptest.Decode[wire.VoucherCreate](t,
 		`{"discount":{"type":"AMOUNT","amount_off":100},"holder_id":"ann","validation_rules":["val_nope"]}`))
 	w.wants(err, wire.KeyNotFound)
 	_, err = w.customers.Customer(t.Context(), w.c, "ann")
@@ -83,7 +83,7 @@ func TestAnUpdateNamesWhatIsMissing(t *testing.T) {
 	w.shop().TenPercent("Welcome", "", "")
 	f := func(campaign, body, want string) {
 		t.Helper()
-		_, err := w.campaigns.UpdateCampaign(t.Context(), w.shop().Keyed(body), campaign, basetest.Decode[wire.CampaignUpdate](t, body))
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.shop().Keyed(body), campaign, bootstraptest.Decode[wire.CampaignUpdate](t, body))
 		if err == nil || !strings.Contains(err.Error(), "Cannot find "+want) {
 			t.Errorf("%v, want %s", err, want)
 		}
@@ -111,11 +111,11 @@ func TestATierWhoseRuleGoesWhileItIsMadeIsNotMade(t *testing.T) {
 func TestARejectedHolderIsNotCreated(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("MINE", `{"discount":{"type":"AMOUNT","amount_off":100}}`)
-	_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "MINE", basetest.Decode[wire.VoucherUpdate](t, `{"additional_info":"changed"}`))
+	_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "MINE", bootstraptest.Decode[wire.VoucherUpdate](t, `{"additional_info":"changed"}`))
 	w.ok(err)
 	f := func(body, key string) {
 		t.Helper()
-		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "MINE", basetest.Decode[wire.VoucherUpdate](t, `{"holder_id":"nobody yet",`+body+`}`))
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "MINE", bootstraptest.Decode[wire.VoucherUpdate](t, `{"holder_id":"nobody yet",`+body+`}`))
 		if _, missing := w.customers.Customer(t.Context(), w.c, "nobody yet"); key != "" {
 			w.wants(err, key)
 			w.wants(missing, wire.KeyNotFound)

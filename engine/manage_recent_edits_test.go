@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ func TestACopyIsSavedAgain(t *testing.T) {
 		save := func(c Call, more, key string) {
 			t.Helper()
 			w.advance(1000)
-			if _, err := put(c, edited(t, read, more)); basetest.KeyOf(err) != key {
+			if _, err := put(c, edited(t, read, more)); bootstraptest.KeyOf(err) != key {
 				t.Errorf("%s: %s: got %v, want %q", name, more, err, key)
 			}
 		}
@@ -28,32 +28,32 @@ func TestACopyIsSavedAgain(t *testing.T) {
 		save(w.c, second, "")
 		save(w.c, other, wire.KeyOutdatedCopy) // has the first field as it was
 		somebody := w.c
-		somebody.Caller, _ = w.people.Authenticate([]byte(till.AppID), []byte(till.Secret))
+		somebody.Caller, _ = w.access.Authenticate([]byte(till.AppID), []byte(till.Secret))
 		save(somebody, second, "") // says what is so
 		save(somebody, foreign, wire.KeyOutdatedCopy)
 	}
 	code := w.shop().Create("TWICE", `{`+fmt.Sprintf(percent, 2)+`,"redemption":{"quantity":5}}`)
 	f("voucher", code, func(c Call, body string) (any, error) {
-		return w.vouchers.UpdateVoucher(ctx, c, "TWICE", basetest.Decode[wire.VoucherUpdate](t, body))
+		return w.vouchers.UpdateVoucher(ctx, c, "TWICE", bootstraptest.Decode[wire.VoucherUpdate](t, body))
 	}, `{`+fmt.Sprintf(percent, 20)+`}`, `{`+fmt.Sprintf(percent, 20)+`,"redemption":{"quantity":9},"expiration_date":"2040-01-01T00:00:00Z"}`, `{"redemption":{"quantity":10}}`, `{`+fmt.Sprintf(percent, 44)+`}`)
 
 	campaign := w.shop().Campaign(`{"name":"Twice","voucher":{"type":"DISCOUNT_VOUCHER",` + fmt.Sprintf(percent, 2) + `,"redemption":{"quantity":5}}}`)
 	f("campaign", campaign, func(c Call, body string) (any, error) {
-		return w.campaigns.UpdateCampaign(ctx, c, "Twice", basetest.Decode[wire.CampaignUpdate](t, body))
+		return w.campaigns.UpdateCampaign(ctx, c, "Twice", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 	}, `{"voucher":{`+fmt.Sprintf(percent, 20)+`}}`, `{"voucher":{`+fmt.Sprintf(percent, 20)+`,"redemption":{"quantity":9}}}`, `{"expiration_date":"2040-01-01T00:00:00Z"}`,
 		`{"voucher":{`+fmt.Sprintf(percent, 44)+`}}`)
 
 	tier := w.promotion("Dec", "", off(100, ""))[0]
 	f("tier", tier, func(c Call, body string) (any, error) {
-		return w.campaigns.UpdatePromotionTier(ctx, c, tier.ID, basetest.Decode[wire.PromotionTierUpdate](t, body))
+		return w.campaigns.UpdatePromotionTier(ctx, c, tier.ID, bootstraptest.Decode[wire.PromotionTierUpdate](t, body))
 	}, `{"action":{`+fmt.Sprintf(percent, 20)+`}}`, `{"action":{`+fmt.Sprintf(percent, 20)+`},"hierarchy":7}`, `{"hierarchy":8}`, `{"action":{`+fmt.Sprintf(percent, 44)+`}}`)
 
 	for _, name := range []string{"Mugs", "Caps", "Hats"} {
 		w.shop().Campaign(`{"name":"` + name + `","type":"AUTO_UPDATE","voucher":{"type":"DISCOUNT_VOUCHER",` + fmt.Sprintf(percent, 2) + `}}`)
 	}
-	reward, err := w.loyalty.CreateReward(ctx, w.c, basetest.Decode[wire.RewardPut](t, `{"name":"r","parameters":{"campaign":{"id":"Mugs"}}}`))
+	reward, err := w.loyalty.CreateReward(ctx, w.c, bootstraptest.Decode[wire.RewardPut](t, `{"name":"r","parameters":{"campaign":{"id":"Mugs"}}}`))
 	w.ok(err)
 	f("reward", reward, func(c Call, body string) (any, error) {
-		return w.loyalty.UpdateReward(ctx, c, reward.ID, basetest.Decode[wire.RewardPut](t, body))
+		return w.loyalty.UpdateReward(ctx, c, reward.ID, bootstraptest.Decode[wire.RewardPut](t, body))
 	}, `{"parameters":{"campaign":{"id":"Caps"}}}`, `{"name":"s","parameters":{"campaign":{"id":"Caps"}}}`, `{"name":"other"}`, `{"parameters":{"campaign":{"id":"Hats"}}}`)
 }

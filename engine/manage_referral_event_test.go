@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +13,7 @@ func TestReferralsByEvent(t *testing.T) {
 	w := newWorld(t, 1)
 	code := w.referral(`"conversion_event_type":"custom_event","custom_event":{"name":"signed_up"},`)
 	track := func(event, identity, referral string) error {
-		_, err := w.events.TrackEvent(t.Context(), w.c, basetest.Decode[wire.CustomEvent](t, `{"event":"`+event+`","customer":{"source_id":"`+identity+`"},"referral":`+referral+`}`))
+		_, err := w.events.TrackEvent(t.Context(), w.c, bootstraptest.Decode[wire.CustomEvent](t, `{"event":"`+event+`","customer":{"source_id":"`+identity+`"},"referral":`+referral+`}`))
 		return err
 	}
 	by := `{"code":"` + code + `"}`

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
@@ -24,7 +24,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 		const name, csv = "Retried", "Code\nI-1\nI-2\n"
 		const body = `{"name":"Retried","start_date":"2027-01-01T00:00:00Z","vouchers_count":1,` +
 			`"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`
-		_, err := w.customers.PutCustomer(ctx, w.c, basetest.Decode[wire.Customer](t, `{"source_id":"ann"}`))
+		_, err := w.customers.PutCustomer(ctx, w.c, bootstraptest.Decode[wire.Customer](t, `{"source_id":"ann"}`))
 		w.ok(err)
 		steps := []struct {
 			what  string
@@ -32,7 +32,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 			other func(c Call) error // another request; nil: there is none
 		}{
 			{"create", func(c Call) (string, error) {
-				v, err := w.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, body))
+				v, err := w.campaigns.CreateCampaign(ctx, c, bootstraptest.Decode[wire.CampaignCreate](t, body))
 				if err != nil {
 					return "", err
 				}
@@ -78,7 +78,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 					t.Errorf("%s: %s again: %q %v, first %q", when, s.what, out, err, first[s.what])
 				}
 				if s.other != nil {
-					if err := s.other(w.shop().Keyed("k")); basetest.KeyOf(err) != wire.KeyIdempotencyKeyConflict {
+					if err := s.other(w.shop().Keyed("k")); bootstraptest.KeyOf(err) != wire.KeyIdempotencyKeyConflict {
 						t.Errorf("%s: another request to %s: %v", when, s.what, err)
 					}
 				}
@@ -88,7 +88,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 			}
 		}
 		check("at once")
-		_, err = w.campaigns.UpdateCampaign(ctx, w.c, name, basetest.Decode[wire.CampaignUpdate](t,
+		_, err = w.campaigns.UpdateCampaign(ctx, w.c, name, bootstraptest.Decode[wire.CampaignUpdate](t,
 			`{"start_date":"2028-01-01T00:00:00Z","expiration_date":null}`))
 		w.ok(err)
 		w.ok(w.customers.DeleteCustomer(ctx, w.c, "ann"))
@@ -101,7 +101,7 @@ func TestRetriesReplayDespiteChanges(t *testing.T) {
 			t.Fatal("a retry made the campaign again")
 		}
 		for _, s := range steps[1:] {
-			if _, err := s.ask(w.shop().Keyed("fresh")); basetest.KeyOf(err) != wire.KeyNotFound {
+			if _, err := s.ask(w.shop().Keyed("fresh")); bootstraptest.KeyOf(err) != wire.KeyNotFound {
 				t.Errorf("%s of what is gone: %v", s.what, err)
 			}
 		}
@@ -114,7 +114,7 @@ func (w *world) generateFull(c Call, campaign string, less int64) (string, error
 	pattern, err := coupon.CodeConfig{Pattern: "G-###"}.Compile(domain.RulesOf(domain.ProjectOf(&c, w.core.Catalog.View())))
 	w.ok(err)
 	a, err := w.bulk.Generate(context.Background(), c, campaign, int64(pattern.SafeCount())-less,
-		basetest.Decode[wire.GenerateRequest](w.t, `{"code_config":{"pattern":"G-###"}}`))
+		bootstraptest.Decode[wire.GenerateRequest](w.t, `{"code_config":{"pattern":"G-###"}}`))
 	if err != nil {
 		return "", err
 	}
@@ -130,7 +130,7 @@ func (w *world) importFile(c Call, campaign, csv string) (string, error) {
 }
 
 func (w *world) endAt(c Call, campaign, date string) (string, error) {
-	v, err := w.campaigns.UpdateCampaign(context.Background(), c, campaign, basetest.Decode[wire.CampaignUpdate](w.t, `{"expiration_date":`+date+`}`))
+	v, err := w.campaigns.UpdateCampaign(context.Background(), c, campaign, bootstraptest.Decode[wire.CampaignUpdate](w.t, `{"expiration_date":`+date+`}`))
 	if err != nil {
 		return "", err
 	}
@@ -138,7 +138,7 @@ func (w *world) endAt(c Call, campaign, date string) (string, error) {
 }
 
 func (w *world) issued(c Call, campaign, code, body string) (string, error) {
-	v, err := w.vouchers.AddVoucher(context.Background(), c, campaign, code, basetest.Decode[wire.VoucherCreate](w.t, body))
+	v, err := w.vouchers.AddVoucher(context.Background(), c, campaign, code, bootstraptest.Decode[wire.VoucherCreate](w.t, body))
 	if err != nil {
 		return "", err
 	}
@@ -146,7 +146,7 @@ func (w *world) issued(c Call, campaign, code, body string) (string, error) {
 }
 
 func (w *world) held(c Call, code, identity string) (string, error) {
-	v, err := w.vouchers.UpdateVoucher(context.Background(), c, code, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"`+identity+`"}`))
+	v, err := w.vouchers.UpdateVoucher(context.Background(), c, code, bootstraptest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"`+identity+`"}`))
 	if err != nil {
 		return "", err
 	}
@@ -208,7 +208,7 @@ func TestConcurrentDrawsOfAKey(t *testing.T) {
 				switch {
 				case err == nil:
 					codes[key][code]++
-				case basetest.KeyOf(err) != wire.KeyIdempotencyKeyConflict:
+				case bootstraptest.KeyOf(err) != wire.KeyIdempotencyKeyConflict:
 					t.Errorf("%s %s: %v", key, body, err)
 				}
 			})

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -23,9 +23,9 @@ func TestNoActionBecomesACode(t *testing.T) {
 		var file []string
 		for _, word := range coupon.ReservedWords() {
 			for _, code := range []string{word, strings.ToUpper(word), "  " + word + "\t"} {
-				_, err := w.vouchers.CreateVoucher(ctx, w.c, code, basetest.Decode[wire.VoucherCreate](t, body))
+				_, err := w.vouchers.CreateVoucher(ctx, w.c, code, bootstraptest.Decode[wire.VoucherCreate](t, body))
 				w.wants(err, wire.KeyInvalidCode)
-				_, err = w.vouchers.CreateVoucher(ctx, w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"code":"`+strings.TrimSpace(code)+`",`+body[1:]))
+				_, err = w.vouchers.CreateVoucher(ctx, w.c, "", bootstraptest.Decode[wire.VoucherCreate](t, `{"code":"`+strings.TrimSpace(code)+`",`+body[1:]))
 				w.wants(err, wire.KeyInvalidCode)
 				_, err = w.issued(w.c, camp, code, `{}`)
 				w.wants(err, wire.KeyInvalidCode)

@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +14,7 @@ func TestRuleDryRun(t *testing.T) {
 	w.ruled("Shoes", "SHOES", rule.ID)
 	f := func(body string, passed int, want ...string) *wire.ValidationRuleTested {
 		t.Helper()
-		out, err := w.reports.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, body))
+		out, err := w.reports.TestValidationRule(t.Context(), w.c, rule.ID, bootstraptest.Decode[wire.ValidationRuleTest](t, body))
 		w.ok(err)
 		if out.Total != int64(len(want)) || out.Passed != int64(passed) || len(out.Data) != len(want) {
 			t.Fatalf("%s: %+v", body, out)
@@ -42,7 +42,7 @@ func TestRuleDryRun(t *testing.T) {
 	f(`{"last":5,`+draft+`,"logic":"1 and 2 and 4 and not 3"}}`, 1, "  ")
 	f(`{"last":1,`+draft+`}}`, 0, "customer_rules_violated 3 customer.first_order is 1; expected: 0")
 	f(`{"samples":[{"order":{"items":[{"product_id":"a","quantity":2}]},"customer":{"source_id":"new"},"metadata":{"till":7}}],`+draft+`}}`, 1, "  ")
-	_, err := w.reports.TestValidationRule(t.Context(), w.c, rule.ID, basetest.Decode[wire.ValidationRuleTest](t, `{}`))
+	_, err := w.reports.TestValidationRule(t.Context(), w.c, rule.ID, bootstraptest.Decode[wire.ValidationRuleTest](t, `{}`))
 	w.wants(err, wire.KeyInvalidPayload)
 	w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 }

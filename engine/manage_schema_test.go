@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -23,7 +23,7 @@ func TestMetadataMeetTheirSchema(t *testing.T) {
 	patch := func(metadata string) wire.Opt[wire.Raw] { return wire.Some(wire.Raw(metadata)) }
 	writes := map[string]func(metadata string) error{
 		"voucher": func(m string) error {
-			_, err := w.vouchers.CreateVoucher(ctx, w.c, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":10},"metadata":`+m+`}`))
+			_, err := w.vouchers.CreateVoucher(ctx, w.c, "", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":10},"metadata":`+m+`}`))
 			return err
 		},
 		"voucher changed": func(m string) error {
@@ -102,10 +102,10 @@ func TestASchemaStopsNoChangeOfSomethingElse(t *testing.T) {
 	w.ok(err) // the lines as they were read
 	_, err = w.changeOrder("o-1", `{"items":[{"source_id":"a","price":500,"metadata":{"till":5}}]}`)
 	w.wants(err, wire.KeyInvalidPayload)
-	_, err = w.customers.UpdateCustomer(ctx, w.c, "ann", basetest.Decode[wire.CustomerUpdate](t, `{"name":"Ann"}`))
+	_, err = w.customers.UpdateCustomer(ctx, w.c, "ann", bootstraptest.Decode[wire.CustomerUpdate](t, `{"name":"Ann"}`))
 	w.ok(err)
-	_, err = w.campaigns.PutProduct(ctx, w.c, "shoe", basetest.Decode[wire.ProductPut](t, `{"name":"Shoe"}`))
+	_, err = w.campaigns.PutProduct(ctx, w.c, "shoe", bootstraptest.Decode[wire.ProductPut](t, `{"name":"Shoe"}`))
 	w.ok(err)
-	_, err = w.campaigns.PutSKU(ctx, w.c, "shoe", "red", basetest.Decode[wire.SKUPut](t, `{"sku":"Red"}`))
+	_, err = w.campaigns.PutSKU(ctx, w.c, "shoe", "red", bootstraptest.Decode[wire.SKUPut](t, `{"sku":"Red"}`))
 	w.ok(err)
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,7 +14,7 @@ import (
 // change with another.
 func TestSettingsOfProjects(t *testing.T) {
 	w := newWorld(t, 1)
-	want, err := w.people.Project(t.Context(), w.c)
+	want, err := w.access.Project(t.Context(), w.c)
 	w.ok(err)
 	rules := wire.DefaultStackingRules()
 	rules.GiftCards = wire.CardsLast
@@ -23,7 +23,7 @@ func TestSettingsOfProjects(t *testing.T) {
 	}
 	set := func(body string) {
 		t.Helper()
-		got, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, body))
+		got, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, body))
 		w.ok(err)
 		want.UpdatedAt = got.UpdatedAt
 		if !reflect.DeepEqual(got, want) {
@@ -47,11 +47,11 @@ func TestSettingsOfProjects(t *testing.T) {
 
 func TestSettingsThatMeanNothingAreRejected(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"exclusive_categories":["sale"]}}`))
+	_, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"exclusive_categories":["sale"]}}`))
 	w.ok(err)
 	bad := func(body, field string) {
 		t.Helper()
-		_, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, body))
+		_, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, body))
 		if w.wants(err, wire.KeyInvalidPayload); err.(*wire.Error).Field != field {
 			t.Errorf("%s: field %q, want %q", body, err.(*wire.Error).Field, field)
 		}

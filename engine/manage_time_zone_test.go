@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +16,7 @@ func TestDaysAreThoseOfTheTimeZoneOfANewDirectory(t *testing.T) {
 	ctx := context.Background()
 	const begins = "2027-01-15T23:00:00.000Z" // 16 January in Budapest
 	w.at(epoch + 15*time.Hour.Milliseconds() + 60_000)
-	project, err := w.people.Project(ctx, w.c)
+	project, err := w.access.Project(ctx, w.c)
 	if w.ok(err); project.TimeZone != "Europe/Budapest" {
 		t.Fatalf("the project is in %s", project.TimeZone)
 	}
@@ -40,12 +40,12 @@ func TestDaysAreThoseOfTheTimeZoneOfANewDirectory(t *testing.T) {
 			t.Errorf("vouchers after %s: %d, want %d", day, len(list.Data), want)
 		}
 	}
-	key, err := w.people.CreateKey(ctx, w.c, basetest.Decode[wire.APIKeyCreate](t, `{"name":"till","expires_at":"2027-01-31"}`))
+	key, err := w.access.CreateKey(ctx, w.c, bootstraptest.Decode[wire.APIKeyCreate](t, `{"name":"till","expires_at":"2027-01-31"}`))
 	if w.ok(err); key.ExpiresAt.String() != "2027-01-31T23:00:00.000Z" {
 		t.Errorf("the last day of a key ends at %s", key.ExpiresAt)
 	}
 
-	_, err = w.people.CreateProject(ctx, w.c, &wire.ManagedProjectPut{Name: "outlet", Timezone: wire.Some("Europe/Buda")})
+	_, err = w.access.CreateProject(ctx, w.c, &wire.ManagedProjectPut{Name: "outlet", Timezone: wire.Some("Europe/Buda")})
 	w.wants(err, wire.KeyInvalidPayload)
 	if _, err := Open(Config{Dir: "other", FS: w.fs, TimeZone: "Europe/Buda"}); err == nil {
 		t.Error("a directory was made in a time zone that there is none")

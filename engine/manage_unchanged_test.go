@@ -7,7 +7,7 @@ import (
 	"maps"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,7 +56,7 @@ func TestCampaignsAreSentBack(t *testing.T) {
 		made := w.shop().Campaign(fmt.Sprintf(`{"name":%q%s,"limits":[{"scope":"per_campaign","redemptions":9}],"voucher":%s}`, name, kind, voucher))
 		put := func(more string) (*wire.Campaign, error) {
 			t.Helper()
-			return w.campaigns.UpdateCampaign(t.Context(), w.c, made.ID, basetest.Decode[wire.CampaignUpdate](t, edited(t, made, more)))
+			return w.campaigns.UpdateCampaign(t.Context(), w.c, made.ID, bootstraptest.Decode[wire.CampaignUpdate](t, edited(t, made, more)))
 		}
 		got, err := put(`{"description":"other"}`)
 		if err != nil || got.Description != "other" {
@@ -103,7 +103,7 @@ func TestVouchersAreSentBack(t *testing.T) {
 		was := w.shop().Voucher(code)
 		put := func(more string) (*wire.Voucher, error) {
 			t.Helper()
-			return w.vouchers.UpdateVoucher(ctx, w.c, code, basetest.Decode[wire.VoucherUpdate](t, edited(t, was, more)))
+			return w.vouchers.UpdateVoucher(ctx, w.c, code, bootstraptest.Decode[wire.VoucherUpdate](t, edited(t, was, more)))
 		}
 		got, err := put(`{"additional_info":"other"}`)
 		if err != nil || got.AdditionalInfo != "other" {
@@ -122,7 +122,7 @@ func TestVouchersAreSentBack(t *testing.T) {
 			}
 		}
 	}
-	_, err := w.campaigns.UpdateCampaign(ctx, w.c, "Dated", basetest.Decode[wire.CampaignUpdate](t, `{"category":"summer","expiration_date":"2098-01-01T00:00:00Z"}`))
+	_, err := w.campaigns.UpdateCampaign(ctx, w.c, "Dated", bootstraptest.Decode[wire.CampaignUpdate](t, `{"category":"summer","expiration_date":"2098-01-01T00:00:00Z"}`))
 	w.ok(err)
 	if v := w.shop().Voucher("OF-CAMPAIGN"); v.Category != "summer" || v.ExpirationDate.String() != "2098-01-01T00:00:00.000Z" {
 		t.Errorf("it no longer follows its campaign: %+v", v)
@@ -136,7 +136,7 @@ func TestVouchersOfTheErasedAreSentBack(t *testing.T) {
 	w.ok(err)
 	was := w.shop().Create("HERS", `{"discount":{"type":"AMOUNT","amount_off":100},"holder_id":"`+ann.ID+`"}`)
 	w.ok(w.forget("gone", "ann"))
-	got, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "HERS", basetest.Decode[wire.VoucherUpdate](t, edited(t, was, `{"code":"hers","additional_info":"other"}`)))
+	got, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "HERS", bootstraptest.Decode[wire.VoucherUpdate](t, edited(t, was, `{"code":"hers","additional_info":"other"}`)))
 	if w.ok(err); got.AdditionalInfo != "other" || got.HolderID != ann.ID {
 		t.Errorf("%+v", got)
 	}

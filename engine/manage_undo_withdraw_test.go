@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/jobs"
@@ -151,7 +151,7 @@ func TestCodesToDeleteDoNotRedeemWhileTheMemoryIsFull(t *testing.T) {
 	w := newWorld(t, 1)
 	_, budget := w.importMany()
 	w.openWith(budget)
-	req := basetest.Decode[wire.MatchingChange](t, `{"campaign_id":"Sale","delete":true}`)
+	req := bootstraptest.Decode[wire.MatchingChange](t, `{"campaign_id":"Sale","delete":true}`)
 	found, err := w.PreviewMatching(t.Context(), w.c, req)
 	w.ok(err)
 	req.Selection = found.Selection

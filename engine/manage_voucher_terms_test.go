@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) update(code, body string) (*wire.Voucher, error) {
 	w.t.Helper()
-	return w.vouchers.UpdateVoucher(w.t.Context(), w.c, code, basetest.Decode[wire.VoucherUpdate](w.t.(*testing.T), body))
+	return w.vouchers.UpdateVoucher(w.t.Context(), w.c, code, bootstraptest.Decode[wire.VoucherUpdate](w.t.(*testing.T), body))
 }
 
 // Without this a discount that was mistyped is there for good, or a redemption is shown with
@@ -97,7 +97,7 @@ func TestADeletedCodeIsMadeAgain(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		make := func(key string) *wire.Voucher {
 			t.Helper()
-			made, err := w.vouchers.CreateVoucher(t.Context(), w.shop().Keyed(key), "SPRING", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
+			made, err := w.vouchers.CreateVoucher(t.Context(), w.shop().Keyed(key), "SPRING", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
 			w.ok(err)
 			return made
 		}
@@ -112,7 +112,7 @@ func TestADeletedCodeIsMadeAgain(t *testing.T) {
 		}
 		w.shop().Redeem("SPRING", `,"order":{"amount":100}`)
 		w.ok(w.vouchers.DeleteVoucher(t.Context(), w.c, "SPRING"))
-		_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "SPRING", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
+		_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "SPRING", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"PERCENT","percent_off":2}}`))
 		w.wants(err, wire.KeyCodeBlocked)
 	})
 }

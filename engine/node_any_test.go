@@ -13,9 +13,9 @@ func TestWritesAreVisibleOnEveryNode(t *testing.T) {
 	c := newCluster(t, 3)
 	for i, w := range c.nodes {
 		next := c.nodes[(i+1)%len(c.nodes)]
-		key, err := w.people.CreateKey(c.ctx, w.c, &wire.APIKeyCreate{Name: "till", Role: RoleUser})
+		key, err := w.access.CreateKey(c.ctx, w.c, &wire.APIKeyCreate{Name: "till", Role: RoleUser})
 		w.ok(err)
-		if caller, ok := next.people.Authenticate([]byte(key.AppID), []byte(key.Secret)); !ok || caller.Role != RoleUser {
+		if caller, ok := next.access.Authenticate([]byte(key.AppID), []byte(key.Secret)); !ok || caller.Role != RoleUser {
 			t.Errorf("node %s does not know a key that node %s has made", next.core.Host.NodeID(), w.core.Host.NodeID())
 		}
 		name := "campaign of " + w.core.Host.NodeID()

@@ -14,7 +14,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/shard"
@@ -73,23 +73,23 @@ func keyedOperations(t *testing.T, w *world) map[string]func(c Call) (any, error
 		},
 		"undo stack": func(c Call) (any, error) { return w.Rollbacks(ctx, c, stack.Parent.ID, new(wire.RollbackRequest)) },
 		"return": func(c Call) (any, error) {
-			return w.Return(ctx, c, sold.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}]}`))
+			return w.Return(ctx, c, sold.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}]}`))
 		},
 		"change": func(c Call) (any, error) {
-			req := basetest.Decode[wire.OrderChange](t, `{"order":{"items":[{"product_id":"x","quantity":2,"price":900}]}}`)
+			req := bootstraptest.Decode[wire.OrderChange](t, `{"order":{"items":[{"product_id":"x","quantity":2,"price":900}]}}`)
 			return nil, w.ChangeOrder(ctx, c, "changed", req, new(wire.RedeemResponse))
 		},
 		"top up": func(c Call) (any, error) {
 			return w.vouchers.ChangeBalance(ctx, c, "CARD", &wire.BalanceChange{Amount: wire.Some[int64](5)})
 		},
 		"create": func(c Call) (any, error) {
-			return w.vouchers.CreateVoucher(ctx, c, "NEW", basetest.Decode[wire.VoucherCreate](t, largeGiftCard))
+			return w.vouchers.CreateVoucher(ctx, c, "NEW", bootstraptest.Decode[wire.VoucherCreate](t, largeGiftCard))
 		},
 		"draw": func(c Call) (any, error) {
-			return w.vouchers.CreateVoucher(ctx, c, "", basetest.Decode[wire.VoucherCreate](t, largeGiftCard))
+			return w.vouchers.CreateVoucher(ctx, c, "", bootstraptest.Decode[wire.VoucherCreate](t, largeGiftCard))
 		},
 		"update": func(c Call) (any, error) {
-			return w.vouchers.UpdateVoucher(ctx, c, "EDIT", basetest.Decode[wire.VoucherUpdate](t, `{"metadata":{"a":1}}`))
+			return w.vouchers.UpdateVoucher(ctx, c, "EDIT", bootstraptest.Decode[wire.VoucherUpdate](t, `{"metadata":{"a":1}}`))
 		},
 		"disable":  func(c Call) (any, error) { return w.vouchers.SetVoucherEnabled(ctx, c, "OFF", false) },
 		"delete":   func(c Call) (any, error) { return nil, w.vouchers.DeleteVoucher(ctx, c, "GONE") },
@@ -133,7 +133,7 @@ func TestEarlyArchiveReplaysEveryOperation(t *testing.T) {
 
 func TestEarlyArchiveReleasesKeysAfterRollback(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.people.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{IdempotencySource: core.SourceTracking})
+	_, err := w.access.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{IdempotencySource: core.SourceTracking})
 	w.ok(err)
 	w.shop().Create("A", tenPercentManyTimes)
 	redeem := func(replayed bool) string {
@@ -272,7 +272,7 @@ func TestEarlyArchiveKeepsJobTotalsInTheAuditLog(t *testing.T) {
 	_, err := w.bulk.Generate(t.Context(), w.c, "cards", 11_111, new(wire.GenerateRequest))
 	w.ok(err)
 	w.awaitJobs()
-	list, err := w.people.Audit(t.Context(), w.c, AuditQuery{Event: "vouchers"})
+	list, err := w.access.Audit(t.Context(), w.c, AuditQuery{Event: "vouchers"})
 	w.ok(err)
 	if got := jsonOf(t, list); !strings.Contains(got, "77777") {
 		t.Errorf("the audit log lacks the total: %s", got)

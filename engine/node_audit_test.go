@@ -64,7 +64,7 @@ func TestCrashBetweenABalanceAndItsNote(t *testing.T) {
 
 	noted := func(e *Engine) int64 {
 		t.Helper()
-		list, err := e.people.Audit(t.Context(), e.campaigns.Default(), AuditQuery{Event: "voucher"})
+		list, err := e.access.Audit(t.Context(), e.campaigns.Default(), AuditQuery{Event: "voucher"})
 		w.ok(err)
 		return list.Total
 	}

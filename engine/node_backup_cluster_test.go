@@ -7,10 +7,10 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/internal/blobstore/buckettest"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
-	"github.com/scrip-engine/scrip/internal/objects/buckettest"
 )
 
 // Without it: a backup would end with the node that kept it, or begin anew with each leader.
@@ -111,7 +111,7 @@ func TestABackupOfAClusterIsRestoredAndGrows(t *testing.T) {
 	disk := vfs.NewMem()
 	_, err = RestoreTo(c.ctx, RestoreConfig{FS: disk, From: "s3://shop/monday", Bucket: bucket, Dir: "data"})
 	other.ok(err)
-	between := faultnet.New(basetest.Seeded(t))
+	between := faultnet.New(bootstraptest.Seeded(t))
 	start := func(fs vfs.FS, id, joins string) *world {
 		return newWorldOn(t, fs, 1, func(cfg *Config) {
 			cfg.node.Membership, cfg.HeartbeatTimeout = node.Membership{Network: between.Node(), Node: id, Joins: joins}, time.Second

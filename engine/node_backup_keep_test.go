@@ -10,7 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ type keptWorld struct {
 	k *backups.Keeper
 }
 
-func (w *world) keepIn(store objects.Store) *keptWorld {
+func (w *world) keepIn(store blobstore.Store) *keptWorld {
 	w.node.BackupState.Store = store
 	out := &keptWorld{world: w}
 	w.t.Cleanup(func() { out.endRounds() })
@@ -53,7 +53,7 @@ func (w *keptWorld) try1() (err error) {
 }
 
 // place is a directory in the files of the world.
-func (w *world) place(name string) objects.Store {
+func (w *world) place(name string) blobstore.Store {
 	w.t.Helper()
 	store, err := node.OpenDestination(w.fs, name, Bucket{})
 	w.ok(err)
@@ -146,7 +146,7 @@ func TestPointInTimeRestore(t *testing.T) {
 
 // flaky is a place that fails while it is told to.
 type flaky struct {
-	objects.Store
+	blobstore.Store
 	fails bool
 }
 

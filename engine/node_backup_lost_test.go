@@ -13,17 +13,17 @@ import (
 
 	"github.com/scrip-engine/scrip/backups"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // mounted is a place whose disk can go away: what is written then lands in the directory below.
 type mounted struct {
-	disk, below objects.Store
+	disk, below blobstore.Store
 	away        bool
 }
 
-func (m *mounted) now() objects.Store {
+func (m *mounted) now() blobstore.Store {
 	if m.away {
 		return m.below
 	}
@@ -36,13 +36,13 @@ func (m *mounted) Put(ctx context.Context, name string, r io.Reader) error {
 func (m *mounted) Get(ctx context.Context, name string) (io.ReadCloser, error) {
 	return m.now().Get(ctx, name)
 }
-func (m *mounted) Stat(ctx context.Context, name string) (objects.Object, error) {
+func (m *mounted) Stat(ctx context.Context, name string) (blobstore.Object, error) {
 	return m.now().Stat(ctx, name)
 }
-func (m *mounted) List(ctx context.Context, prefix string) ([]objects.Object, error) {
+func (m *mounted) List(ctx context.Context, prefix string) ([]blobstore.Object, error) {
 	return m.now().List(ctx, prefix)
 }
-func (m *mounted) Each(ctx context.Context, prefix string, visit func(objects.Object) error) error {
+func (m *mounted) Each(ctx context.Context, prefix string, visit func(blobstore.Object) error) error {
 	return m.now().Each(ctx, prefix, visit)
 }
 func (m *mounted) Remove(ctx context.Context, names ...string) error {
@@ -135,7 +135,7 @@ func TestEmptyDestinationAfterRestart(t *testing.T) {
 	until := w.round()
 	w.node.CheckBackup(ctx)
 	w.node.SaveBackupStatus(ctx)
-	restart := func(store objects.Store) {
+	restart := func(store blobstore.Store) {
 		w.endRounds()
 		w.reopen()
 		w = w.world.keepIn(store)
@@ -338,7 +338,7 @@ func TestADamagedBackupIsRepaired(t *testing.T) {
 	}
 	all, err := store.List(ctx, "0")
 	w.ok(err)
-	i := slices.IndexFunc(all, func(o objects.Object) bool { return strings.Contains(o.Name, "/group-") })
+	i := slices.IndexFunc(all, func(o blobstore.Object) bool { return strings.Contains(o.Name, "/group-") })
 	w.ok(store.Put(ctx, all[i].Name, strings.NewReader("rotten")))
 	check("check_failed")
 	w.advance(1000)
@@ -387,7 +387,7 @@ func TestABackupWithoutAMarkContinues(t *testing.T) {
 }
 
 // unfinished takes the log, and no snapshot.
-type unfinished struct{ objects.Store }
+type unfinished struct{ blobstore.Store }
 
 func (u unfinished) Put(ctx context.Context, name string, r io.Reader) error {
 	if strings.Contains(name, "/base/") {
@@ -506,7 +506,7 @@ func TestLostRestorePointsAreReported(t *testing.T) {
 
 // failing is a place that takes nothing any more from some moment on.
 type failing struct {
-	objects.Store
+	blobstore.Store
 	fails *atomic.Bool
 }
 

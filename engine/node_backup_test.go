@@ -6,7 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,7 +21,7 @@ func TestBackupAndRestore(t *testing.T) {
 	e := open(t, fs, func(c *Config) { c.node.Logs = 4 })
 	c := e.campaigns.Default()
 	for _, code := range []string{"A", "B", "C", "D", "E"} {
-		if _, err := e.vouchers.CreateVoucher(ctx, c, code, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":100}}`)); err != nil {
+		if _, err := e.vouchers.CreateVoucher(ctx, c, code, bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":100}}`)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -31,7 +31,7 @@ func TestBackupAndRestore(t *testing.T) {
 		var out wire.RedeemResponse
 		err := e.redemption.Redeem(ctx, c, redeemBody(t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":500}}`), &out)
 		if err != nil {
-			return "", basetest.KeyOf(err)
+			return "", bootstraptest.KeyOf(err)
 		}
 		return out.Redemptions[0].ID, ""
 	}

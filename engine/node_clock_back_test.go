@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,7 +15,7 @@ import (
 // expired and reservations do not end after the clock was corrected, restarts included.
 func TestReplicatedTimeIsTurnedBack(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		t.Run(fmt.Sprint(shards), func(t *testing.T) { turnBack(t, shards) })
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,7 +39,7 @@ func TestClusterReportsNodesWithoutSpace(t *testing.T) {
 			return nodeNamed(s, "b").DiskLow && !nodeNamed(s, "a").DiskLow && nodeNamed(s, "a").Refuses == ""
 		})
 		err := w.node.SafeToStop(ctx, "a")
-		if basetest.KeyOf(err) != wire.KeyClusterAtRisk || !strings.Contains(err.Error(), "disk_full. Free space on b") {
+		if bootstraptest.KeyOf(err) != wire.KeyClusterAtRisk || !strings.Contains(err.Error(), "disk_full. Free space on b") {
 			t.Errorf("a may be stopped: %v", err)
 		}
 		w.ok(w.node.SafeToStop(ctx, "b"))

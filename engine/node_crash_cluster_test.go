@@ -15,7 +15,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/internal/dev/faultnet"
@@ -220,7 +220,7 @@ func (s *storm) ask(c *historian, life *stormLife, at int64) bool {
 	out, err := c.ask(&in)
 	refusal, answered := refusalOf(err)
 	asks := in.Kind == linear.Get || in.Kind == linear.Validate
-	k, known := wire.Lookup(basetest.KeyOf(err))
+	k, known := wire.Lookup(bootstraptest.KeyOf(err))
 	answered = answered && !life.dead.Load()
 	switch {
 	case answered:
@@ -231,7 +231,7 @@ func (s *storm) ask(c *historian, life *stormLife, at int64) bool {
 			c.mine = append(c.mine, in)
 		}
 		s.answers.Add(1)
-	case asks, err != nil && basetest.KeyOf(err) != wire.KeyOutcomeUnknown && !life.dead.Load():
+	case asks, err != nil && bootstraptest.KeyOf(err) != wire.KeyOutcomeUnknown && !life.dead.Load():
 		op.Drop()
 		if err != nil && !life.dead.Load() && (!known || k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown) {
 			s.t.Errorf("%+v: %v", in, err)
@@ -275,7 +275,7 @@ func (c *historian) next(code string) linear.Input {
 
 func newStorm(t *testing.T) *storm {
 	ctx, cancel := context.WithTimeout(context.Background(), 3*patience)
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	s := &storm{t: t, ctx: ctx, net: faultnet.New(rand.New(rand.NewPCG(rng.Uint64(), 4))), rng: rng,
 		asked: map[int64]int{}, open: map[int64]int{}, done: map[string]int{}}
 	t.Cleanup(func() {
@@ -303,7 +303,7 @@ func newStorm(t *testing.T) *storm {
 		s.nodes = append(s.nodes, n)
 	}
 	e := s.nodes[0].live.Load().Engine
-	if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), basetest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
+	if _, err := e.campaigns.CreateCampaign(ctx, e.campaigns.Default(), bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Hot","voucher":
 		{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":3},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 		t.Fatal(err)
 	}

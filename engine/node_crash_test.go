@@ -17,7 +17,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -37,7 +37,7 @@ func (d deed) do(t *testing.T, e *Engine) (string, error) {
 			c.Key = ""
 		}
 		more := fmt.Sprintf(`,"order":{"amount":100,"source_id":%q},"customer":{"source_id":"c-%s","name":"N"}`, d.key, d.key)
-		if err := redeemEither(ctx, e, c, basetest.Request(t, d.of, more), &out); err != nil {
+		if err := redeemEither(ctx, e, c, bootstraptest.Request(t, d.of, more), &out); err != nil {
 			return "", err
 		}
 		r := &out.Redemptions[0]
@@ -67,7 +67,7 @@ func (d deed) do(t *testing.T, e *Engine) (string, error) {
 		return out.Session.ExpiresAt.String(), nil
 	case "change":
 		out := new(wire.RedeemResponse)
-		if err := e.ChangeOrder(ctx, c, d.of, basetest.Decode[wire.OrderChange](t, `{"order":{"amount":120}}`), out); err != nil {
+		if err := e.ChangeOrder(ctx, c, d.of, bootstraptest.Decode[wire.OrderChange](t, `{"order":{"amount":120}}`), out); err != nil {
 			return "", err
 		}
 		return out.Parent.ID + " " + out.Redemptions[0].ID, nil
@@ -90,7 +90,7 @@ func (d deed) do(t *testing.T, e *Engine) (string, error) {
 		}
 		return v.Code, nil
 	case "campaign":
-		w, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, fmt.Sprintf(`{"name":%q,"vouchers_count":40,"voucher":
+		w, err := e.campaigns.CreateCampaign(ctx, c, bootstraptest.Decode[wire.CampaignCreate](t, fmt.Sprintf(`{"name":%q,"vouchers_count":40,"voucher":
 			{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":2},"discount":{"type":"AMOUNT","amount_off":1}}}`, d.of)))
 		if err != nil {
 			return "", err
@@ -287,11 +287,11 @@ func prepare(t *testing.T, e *Engine) {
 	t.Helper()
 	ctx, c := context.Background(), e.campaigns.Default()
 	c.Key = "prepare"
-	if _, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":
+	if _, err := e.campaigns.CreateCampaign(ctx, c, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":
 		{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Capped","limits":[{"scope":"per_code","redemptions":9},
+	if _, err := e.campaigns.CreateCampaign(ctx, c, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Capped","limits":[{"scope":"per_code","redemptions":9},
 		{"scope":"per_code","period":"month","discount_amount":1000}],"voucher":{"type":"DISCOUNT_VOUCHER","redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":1}}}`)); err != nil {
 		t.Fatal(err)
 	}
@@ -303,7 +303,7 @@ func prepare(t *testing.T, e *Engine) {
 		"GIFT":  `{"type":"GIFT_VOUCHER","gift":{"amount":900}}`,
 		"MULTI": `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":12}}`,
 	} {
-		if _, err := e.vouchers.CreateVoucher(ctx, c, code, basetest.Decode[wire.VoucherCreate](t, body)); err != nil {
+		if _, err := e.vouchers.CreateVoucher(ctx, c, code, bootstraptest.Decode[wire.VoucherCreate](t, body)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -322,7 +322,7 @@ func load(t *testing.T, e *Engine, was *claims, rng *rand.Rand, done func() bool
 					was.ack(d, told)
 					continue
 				}
-				if k, known := wire.Lookup(basetest.KeyOf(err)); !known || k.Family != wire.FamilyRefusal {
+				if k, known := wire.Lookup(bootstraptest.KeyOf(err)); !known || k.Family != wire.FamilyRefusal {
 					t.Errorf("%+v: %v", d, err)
 				}
 			}
@@ -348,7 +348,7 @@ func audit(t *testing.T, e *Engine, was *claims) {
 			continue
 		}
 		now, err := d.do(t, e)
-		if basetest.KeyOf(err) == wire.KeyAlreadyRolledBack && was.given[strings.Fields(told)[0]] {
+		if bootstraptest.KeyOf(err) == wire.KeyAlreadyRolledBack && was.given[strings.Fields(told)[0]] {
 			continue
 		}
 		if err != nil || now != told {

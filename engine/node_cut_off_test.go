@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,23 +29,23 @@ func TestPartitionedNodeServesNoStaleData(t *testing.T) {
 		t.Helper()
 		ctx, cancel := context.WithTimeout(c.ctx, 300*time.Millisecond)
 		defer cancel()
-		if k, _ := wire.Lookup(basetest.KeyOf(f(ctx))); k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
+		if k, _ := wire.Lookup(bootstraptest.KeyOf(f(ctx))); k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
 			t.Errorf("it answers with %q", k.Key)
 		}
 	}
 	within(func(ctx context.Context) error { _, err := b.vouchers.Voucher(ctx, b.c, "ONCE"); return err })
 	within(func(ctx context.Context) error { _, err := b.vouchers.Voucher(ctx, b.c, "NEW"); return err })
 	within(func(ctx context.Context) error {
-		return b.redemption.Validate(ctx, b.c, basetest.Request(t, "ONCE", ""), new(wire.ValidationResponse))
+		return b.redemption.Validate(ctx, b.c, bootstraptest.Request(t, "ONCE", ""), new(wire.ValidationResponse))
 	})
 	within(func(ctx context.Context) error {
-		return b.redemption.Validate(ctx, b.c, basetest.Request(t, "NEW", ""), new(wire.ValidationResponse))
+		return b.redemption.Validate(ctx, b.c, bootstraptest.Request(t, "NEW", ""), new(wire.ValidationResponse))
 	})
 	c.net.Heal()
 	b.core.Shards[0].Bloom.Guesses.Store(512)
 	for err = context.DeadlineExceeded; err != nil && c.ctx.Err() == nil; { // until it hears the others again
 		_, err = b.vouchers.Voucher(c.ctx, b.c, "NEW")
-		if basetest.KeyOf(err) == wire.KeyNotFound {
+		if bootstraptest.KeyOf(err) == wire.KeyNotFound {
 			t.Fatal("the code is denied after it was made")
 		}
 	}
@@ -68,7 +68,7 @@ func TestAFilterThatIsBehindDeniesNothing(t *testing.T) {
 		ctx, cancel := context.WithTimeout(c.ctx, 300*time.Millisecond)
 		defer cancel()
 		_, err := b.vouchers.Voucher(ctx, b.c, "NEW")
-		if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
+		if k, _ := wire.Lookup(bootstraptest.KeyOf(err)); k.Family != wire.FamilyRetry {
 			t.Errorf("%v, want to be asked again", err)
 		}
 	})
@@ -90,7 +90,7 @@ func TestAnOrderCanBeRolledBackWhereItIsNotKnownYet(t *testing.T) {
 		ctx, cancel := context.WithTimeout(c.ctx, 300*time.Millisecond)
 		defer cancel()
 		_, err := b.orders.Rollback(ctx, b.c, sold.Parent.ID, new(wire.RollbackRequest))
-		if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
+		if k, _ := wire.Lookup(bootstraptest.KeyOf(err)); k.Family != wire.FamilyRetry {
 			t.Errorf("%v, want to be asked again", err)
 		}
 	})

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
@@ -64,7 +64,7 @@ func TestADamagedLogIsRejectedUntilItsLossIsAccepted(t *testing.T) {
 	accept := func(c *Config) { c.AcceptDataLoss, c.Clock = true, w.clock }
 	w.Engine = open(t, after, accept)
 	w.c = w.campaigns.Default()
-	if _, err := w.shop().Try("new", "MANY", ""); basetest.KeyOf(err) != wire.KeyUnavailable {
+	if _, err := w.shop().Try("new", "MANY", ""); bootstraptest.KeyOf(err) != wire.KeyUnavailable {
 		t.Errorf("a change in recovery: %v", err)
 	}
 	left := w.shop().Voucher("MANY").Redemption.RedeemedQuantity

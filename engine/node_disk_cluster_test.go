@@ -5,7 +5,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -35,7 +35,10 @@ func TestOneFullDiskDoesNotStopCluster(t *testing.T) {
 
 	disks[1].free.Store(1 << 10)
 	for _, w := range c.nodes { // also the one that has room: two of three cannot go on much longer
-		c.until("changes are refused", func() bool { _, err := w.shop().Try("", "MANY", ""); return basetest.KeyOf(err) == wire.KeyDiskFull })
+		c.until("changes are refused", func() bool {
+			_, err := w.shop().Try("", "MANY", "")
+			return bootstraptest.KeyOf(err) == wire.KeyDiskFull
+		})
 	}
 	if b.shop().Voucher("MANY").Redemption.RedeemedQuantity < 3 {
 		t.Error("reads are not answered")

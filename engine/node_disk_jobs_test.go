@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -32,7 +32,7 @@ func (a *atEnd) Read(b []byte) (int, error) {
 func TestAnImportLeavesSpaceToRedemptions(t *testing.T) {
 	suite.Parallel(t)
 	const mark = 1 << 20
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		disk := &lowDisk{FS: vfs.NewMem()}
 		w := &world{t: t, fs: disk}
 		free := func(bytes uint64) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -29,7 +29,7 @@ func TestTheGiftCardOfAnErasedCustomerPays(t *testing.T) {
 	pays := func(code string) bool {
 		t.Helper()
 		var out wire.ValidationResponse
-		w.ok(w.redemption.Validate(ctx, w.c, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":100}}`), &out))
+		w.ok(w.redemption.Validate(ctx, w.c, bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"`+code+`"}],"order":{"amount":100}}`), &out))
 		return out.Valid
 	}
 	before := owed()

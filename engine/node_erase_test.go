@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/durable"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
@@ -44,7 +44,7 @@ func (w *world) filesWith(b []byte) (found []string) {
 // Without it the key of a deleted customer's profile stands beside the profile in an old file of the log, or in a table of its
 // store, on every copy of the disk: in a quiet shop for weeks.
 func TestNoFileHasAKeyOfAnErasedCustomer(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		w, ctx := newWorld(t, shards, func(c *Config) { c.ShowMails = true }), context.Background()
 		ann, err := w.put("", `{"source_id":"ann-7","name":"Ann Unforgettable","email":"ann@unforgettable.example","phone":"+49 151 7654321"}`)
 		w.ok(err)
@@ -57,12 +57,12 @@ func TestNoFileHasAKeyOfAnErasedCustomer(t *testing.T) {
 		w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 		const told = `{"deliver_to":"Elm Road 9"}`
 		r := w.shop().Redeem("MANY", `,"customer":{"source_id":"ann-7"},"order":{"amount":900,"metadata":`+told+`,"items":[{"product_id":"p","amount":900,"metadata":`+told+`}]},"metadata":`+told)
-		_, err = w.events.TrackEvent(ctx, w.c, basetest.Decode[wire.CustomEvent](t, `{"event":"called","customer":{"source_id":"ann-7"},"metadata":`+told+`}`))
+		_, err = w.events.TrackEvent(ctx, w.c, bootstraptest.Decode[wire.CustomEvent](t, `{"event":"called","customer":{"source_id":"ann-7"},"metadata":`+told+`}`))
 		w.ok(err)
-		_, err = w.orders.Rollback(ctx, w.c, r.ID, basetest.Decode[wire.RollbackRequest](t, `{"metadata":`+told+`}`))
+		_, err = w.orders.Rollback(ctx, w.c, r.ID, bootstraptest.Decode[wire.RollbackRequest](t, `{"metadata":`+told+`}`))
 		w.ok(err)
 		mail := &Mail{To: "Ann@unforgettable.example", Template: mails.SignInCode, Values: map[string]string{"code": "123456"}}
-		w.ok(w.people.SendMail(ctx, &w.c, mail)) // nobody sends it here, so it would stay for a week
+		w.ok(w.access.SendMail(ctx, &w.c, mail)) // nobody sends it here, so it would stay for a week
 		w.clock.Advance(time.Second)
 		w.ok(w.forget("", "ann-7"))
 		w.clock.Advance(time.Second)

@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -212,7 +212,7 @@ func TestRestoreKeepsCustomersErased(t *testing.T) {
 			if got := w.listed("restored"); !slices.Equal(got, all) {
 				t.Fatalf("start %d: listed %v, want %v", i, got, all)
 			}
-			if _, err := w.orders.Redemption(ctx, w.c, lost.ID); basetest.KeyOf(err) != wire.KeyNotFound {
+			if _, err := w.orders.Redemption(ctx, w.c, lost.ID); bootstraptest.KeyOf(err) != wire.KeyNotFound {
 				t.Errorf("the id of a redemption that was lost means something: %v", err)
 			}
 			w.ok(w.Close())

@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -64,7 +64,7 @@ var errInjected = errors.New("injected: input/output error")
 //test:norace
 func TestEveryFailedWriteIsCleanOrFatal(t *testing.T) {
 	suite.Parallel(t)
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	failed, opened := 0, 0
 	const samples, first, last = 28, 30, 700
 	for n := range samples {
@@ -130,15 +130,15 @@ func loadFailing(t *testing.T, e *Engine, was *claims, rng *rand.Rand, x *exits)
 	c.Key = "prepare"
 	for name, ask := range map[string]func() error{
 		"campaign": func() error {
-			_, err := e.campaigns.CreateCampaign(ctx, c, basetest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`))
+			_, err := e.campaigns.CreateCampaign(ctx, c, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Base","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}}`))
 			return err
 		},
 		"gift": func() error {
-			_, err := e.vouchers.CreateVoucher(ctx, c, "GIFT", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":900}}`))
+			_, err := e.vouchers.CreateVoucher(ctx, c, "GIFT", bootstraptest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":900}}`))
 			return err
 		},
 		"multi": func() error {
-			_, err := e.vouchers.CreateVoucher(ctx, c, "MULTI", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":12}}`))
+			_, err := e.vouchers.CreateVoucher(ctx, c, "MULTI", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":12}}`))
 			return err
 		},
 	} {
@@ -160,7 +160,7 @@ func loadFailing(t *testing.T, e *Engine, was *claims, rng *rand.Rand, x *exits)
 		if e.core.Host.Failed() {
 			<-x.ch // a failed node answers so a moment before it asks for its end
 		}
-		k, known := wire.Lookup(basetest.KeyOf(err))
+		k, known := wire.Lookup(bootstraptest.KeyOf(err))
 		if !known || k.Family == wire.FamilyRequest || k.Key == wire.KeyInternalError {
 			t.Errorf("%+v: %v", d, err)
 		}
@@ -174,7 +174,7 @@ func loadFailing(t *testing.T, e *Engine, was *claims, rng *rand.Rand, x *exits)
 // that embeds the engine and lives on.
 func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		x := newExits()
 		toggle := &errorfs.Toggle{Injector: errorfs.InjectorFunc(func(op errorfs.Op) error {
 			if strings.HasSuffix(op.Path, ".log") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
@@ -202,11 +202,11 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 		for name, ask := range map[string]func() error{
 			"redemption": func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
 			"campaign": func() error {
-				_, err := w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, deadCampaign))
+				_, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, deadCampaign))
 				return err
 			},
 		} {
-			k, _ := wire.Lookup(basetest.KeyOf(ask()))
+			k, _ := wire.Lookup(bootstraptest.KeyOf(ask()))
 			if k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
 				t.Errorf("%d shards: a dead node answers a %s with %q", shards, name, k.Key)
 			}
@@ -221,12 +221,12 @@ func TestADeadNodeAcknowledgesNothing(t *testing.T) {
 				return err
 			},
 			"validation": func() error {
-				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "USED", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", ""), new(wire.ValidationResponse))
 			},
 			"events":  func() error { return w.events.FollowEvents(ctx, w.c, "", func(wire.Event) error { return nil }) },
-			"project": func() error { _, err := w.people.Project(ctx, w.c); return err },
+			"project": func() error { _, err := w.access.Project(ctx, w.c); return err },
 		} {
-			if err := ask(); basetest.KeyOf(err) != wire.KeyUnavailable {
+			if err := ask(); bootstraptest.KeyOf(err) != wire.KeyUnavailable {
 				t.Errorf("%d shards: a dead node answers a %s with %v", shards, name, err)
 			}
 		}
@@ -250,8 +250,8 @@ func TestContextsThatEnd(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	var out wire.RedeemResponse
-	err := w.Redeem(ctx, w.shop().Keyed("k"), basetest.Request(t, "CTX", ""), &out)
-	if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
+	err := w.Redeem(ctx, w.shop().Keyed("k"), bootstraptest.Request(t, "CTX", ""), &out)
+	if k, _ := wire.Lookup(bootstraptest.KeyOf(err)); k.Family != wire.FamilyRetry {
 		t.Errorf("before it was handed over: %v", err)
 	}
 	if used := w.shop().Voucher("CTX").Redemption.RedeemedQuantity; used != 0 {
@@ -266,7 +266,7 @@ func TestContextsThatEnd(t *testing.T) {
 			return err
 		},
 	} {
-		if k := basetest.KeyOf(ask()); k == wire.KeyInternalError {
+		if k := bootstraptest.KeyOf(ask()); k == wire.KeyInternalError {
 			t.Errorf("%s with a context that has ended: %s", name, k)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/wire"
@@ -159,7 +159,7 @@ func TestAnExportIsReadFromAnyNode(t *testing.T) {
 	for i := range 20 {
 		n.a.shop().Create(fmt.Sprint("CODE-", i), `{"discount":{"type":"AMOUNT","amount_off":100}}`)
 	}
-	x, err := n.a.bulk.CreateExport(n.ctx, n.a.c, basetest.Decode[wire.ExportCreate](t, `{"exported_object":"voucher","parameters":{"fields":["code"]}}`))
+	x, err := n.a.bulk.CreateExport(n.ctx, n.a.c, bootstraptest.Decode[wire.ExportCreate](t, `{"exported_object":"voucher","parameters":{"fields":["code"]}}`))
 	n.a.ok(err)
 	want := n.a.exported(x.ID)
 	if strings.Count(want, "CODE-") != 20 {

@@ -42,18 +42,18 @@ func OpenKeyring(cfg Config) (_ *Keyring, err error) {
 
 // Create creates an API key in the default project, like POST /v1/keys.
 func (k *Keyring) Create(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	return k.e.people.CreateKey(ctx, k.e.campaigns.Default(), req)
+	return k.e.access.CreateKey(ctx, k.e.campaigns.Default(), req)
 }
 
 // OperatorKey creates an API key in the default project. The ops port uses it to restore access to
 // a running server.
 func (e *Engine) OperatorKey(ctx context.Context, req *wire.APIKeyCreate) (*wire.APIKey, error) {
-	return e.people.CreateKey(ctx, e.campaigns.Default(), req)
+	return e.access.CreateKey(ctx, e.campaigns.Default(), req)
 }
 
 // Opens reports whether c is a valid API key.
 func (k *Keyring) Opens(c Credentials) bool {
-	_, ok := k.e.people.Authenticate([]byte(c.AppID), []byte(c.AppToken))
+	_, ok := k.e.access.Authenticate([]byte(c.AppID), []byte(c.AppToken))
 	return ok
 }
 

@@ -16,7 +16,7 @@ func TestAKeyIsMadeInARestoredDirectory(t *testing.T) {
 	_, err := w.node.Backup(ctx, "old")
 	w.ok(err)
 	lost := w.key(`{"role":"ADMIN"}`)
-	w.ok(w.people.RevokeKey(ctx, w.c, w.core.Catalog.View().Key(1).ID))
+	w.ok(w.access.RevokeKey(ctx, w.c, w.core.Catalog.View().Key(1).ID))
 	w.ok(w.Close())
 	_, err = Restore(w.fs, "old", "restored", "data")
 	w.ok(err)

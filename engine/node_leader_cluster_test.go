@@ -15,7 +15,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
@@ -61,7 +61,7 @@ func TestAnotherNodeRaisesFencesThatAreOwed(t *testing.T) {
 	a.shop().Add(camp.ID, "OLD", `{}`)
 	b.shop().Voucher("OLD") // is here
 	call := b.shop().Keyed("old")
-	r := b.redemption.NewRedemption(&call, basetest.Request(t, "OLD", ""))
+	r := b.redemption.NewRedemption(&call, bootstraptest.Request(t, "OLD", ""))
 	defer r.Release()
 	b.ok(r.Begin(c.ctx))
 	if v, err := r.Attempt(c.ctx); err != nil || v != redemption.ActionCommit {
@@ -94,7 +94,7 @@ func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
 	a.shop().Add(camp.ID, "OLD", `{}`)
 	late.shop().Voucher("OLD") // is here
 	call := late.shop().Keyed("old")
-	r := late.redemption.NewRedemption(&call, basetest.Request(t, "OLD", ""))
+	r := late.redemption.NewRedemption(&call, bootstraptest.Request(t, "OLD", ""))
 	defer r.Release()
 	late.ok(r.Begin(c.ctx))
 	if v, err := r.Attempt(c.ctx); err != nil || v != redemption.ActionCommit {
@@ -102,7 +102,7 @@ func TestNoResponseReliesOnUnfencedChange(t *testing.T) {
 	}
 	c.switchOffUnfenced(a, camp.ID)
 	var out wire.ValidationResponse
-	b.ok(b.redemption.Validate(c.ctx, b.c, basetest.Request(t, "OLD", ""), &out))
+	b.ok(b.redemption.Validate(c.ctx, b.c, bootstraptest.Request(t, "OLD", ""), &out))
 	if out.Valid {
 		t.Fatal("the switch is not seen: the test has lost its subject")
 	}
@@ -276,7 +276,7 @@ func TestANodeThatIsCutOffEvaluatesNothing(t *testing.T) {
 	}
 	cut.ok(ask())
 	c.net.Isolate("c", "a", "b")
-	c.until("it refuses", func() bool { return basetest.KeyOf(ask()) == wire.KeyUnavailable })
+	c.until("it refuses", func() bool { return bootstraptest.KeyOf(ask()) == wire.KeyUnavailable })
 	c.net.Heal()
 	c.until("it answers again", func() bool { return ask() == nil })
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +17,7 @@ func TestWorkForAllIsDoneOnceWhileLeadersMove(t *testing.T) {
 	many := a.shop().TenPercent("Many", "", "")
 	back := a.shop().TenPercent("Back", "", `,"redemption":{"quantity":null}`)
 	a.shop().Add(back.ID, "BACK", `{}`)
-	_, err := a.people.UpdateProject(c.ctx, a.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
+	_, err := a.access.UpdateProject(c.ctx, a.c, &wire.ProjectUpdate{CancelRollsBack: wire.Some(true)})
 	a.ok(err)
 	card := a.club(pointForEuro)
 	friend := a.referral("")
@@ -26,7 +26,7 @@ func TestWorkForAllIsDoneOnceWhileLeadersMove(t *testing.T) {
 	b.ok(b.core.CatLog.WaitReady(c.ctx))
 	_, err = b.bulk.Generate(c.ctx, b.c, many.ID, 3000, &wire.GenerateRequest{})
 	b.ok(err)
-	export, err := b.bulk.CreateExport(c.ctx, b.c, basetest.Decode[wire.ExportCreate](t, `{"exported_object":"voucher","parameters":{"fields":["code"]}}`))
+	export, err := b.bulk.CreateExport(c.ctx, b.c, bootstraptest.Decode[wire.ExportCreate](t, `{"exported_object":"voucher","parameters":{"fields":["code"]}}`))
 	b.ok(err)
 	b.ok(b.core.Gate.Close(c.ctx)) // the leader's own work stands still; requests come through another node
 	for i := range 20 {
@@ -42,7 +42,7 @@ func TestWorkForAllIsDoneOnceWhileLeadersMove(t *testing.T) {
 	done := func(w *world, points int64) bool {
 		campaign, _ := w.core.Catalog.View().CampaignByRef(w.c.Caller.Project, many.ID)
 		written, err1 := w.bulk.Export(c.ctx, w.c, export.ID)
-		held, err2 := w.handout.Redeemables(c.ctx, w.c, "ann", WalletQuery{Campaign: "Thanks"})
+		held, err2 := w.publications.Redeemables(c.ctx, w.c, "ann", WalletQuery{Campaign: "Thanks"})
 		club, err3 := w.vouchers.Voucher(c.ctx, w.c, card)
 		used, err4 := w.vouchers.Voucher(c.ctx, w.c, "BACK")
 		return errors.Join(err1, err2, err3, err4) == nil && // leaders move: asked again

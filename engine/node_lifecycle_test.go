@@ -16,7 +16,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/internal/clock"
@@ -30,16 +30,16 @@ import (
 // unknown; what was acknowledged is there afterwards; nothing is left running
 // (TestMain looks for goroutines).
 func TestCloseUnderLoad(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		w := newWorld(t, shards)
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Close", "", `,"redemption":{"quantity":null}`).ID, "CLOSE", `{}`)
 		asks := []func(key string) error{
 			func(key string) error {
-				return w.Redeem(ctx, w.shop().Keyed(key), basetest.Request(t, "CLOSE", ""), new(wire.RedeemResponse))
+				return w.Redeem(ctx, w.shop().Keyed(key), bootstraptest.Request(t, "CLOSE", ""), new(wire.RedeemResponse))
 			},
 			func(string) error {
-				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "CLOSE", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "CLOSE", ""), new(wire.ValidationResponse))
 			},
 			func(string) error { _, err := w.vouchers.Voucher(ctx, w.c, "CLOSE"); return err },
 			func(string) error {
@@ -55,7 +55,7 @@ func TestCloseUnderLoad(t *testing.T) {
 				return err
 			},
 			func(key string) error {
-				_, err := w.vouchers.CreateVoucher(ctx, w.c, key, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+				_, err := w.vouchers.CreateVoucher(ctx, w.c, key, bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 				return err
 			},
 			func(string) error {
@@ -84,7 +84,7 @@ func TestCloseUnderLoad(t *testing.T) {
 						}
 						continue
 					}
-					k, known := wire.Lookup(basetest.KeyOf(err))
+					k, known := wire.Lookup(bootstraptest.KeyOf(err))
 					if !known || k.Family != wire.FamilyRetry && k.Family != wire.FamilyUnknown {
 						t.Errorf("ask %d: %v", i, err)
 					}
@@ -173,7 +173,7 @@ func TestDirectoriesAreNotMistaken(t *testing.T) {
 //test:norace
 func TestBootstrapIsFinished(t *testing.T) {
 	suite.Parallel(t)
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	for range 12 {
 		mem := vfs.NewCrashableMem()
 		c := &crasher{mem: mem, was: &claims{acked: map[deed]string{}}, rng: rand.New(rand.NewPCG(rng.Uint64(), 4)), left: 1}
@@ -182,7 +182,7 @@ func TestBootstrapIsFinished(t *testing.T) {
 		open(t, errorfs.Wrap(mem, c), fixed)
 		for _, next := range c.taken {
 			e := open(t, next.fs, fixed)
-			caller, ok := e.people.Authenticate([]byte("till"), []byte("token-of-the-till"))
+			caller, ok := e.access.Authenticate([]byte("till"), []byte("token-of-the-till"))
 			if !ok || caller.Role != RoleAdmin {
 				t.Errorf("the first key opens nothing: %+v", caller)
 			}
@@ -210,7 +210,7 @@ func (d *lowDisk) GetDiskUsage(string) (vfs.DiskUsage, error) {
 // on; above it everything does again.
 func TestDiskWatermark(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		disk := &lowDisk{FS: vfs.NewMem()}
 		disk.free.Store(1 << 30)
 		e := open(t, disk, func(c *Config) { c.node.Logs, c.DiskLowBytes = shards, 1<<20 })
@@ -236,7 +236,7 @@ func TestDiskWatermark(t *testing.T) {
 			"redeem":   func() error { _, err := w.shop().Try("", "LEFT", ""); return err },
 			"rollback": func() error { _, err := w.orders.Rollback(ctx, w.c, first.ID, &wire.RollbackRequest{}); return err },
 			"campaign": func() error {
-				_, err := w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, deadCampaign))
+				_, err := w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, deadCampaign))
 				return err
 			},
 			"code": func() error {
@@ -246,7 +246,7 @@ func TestDiskWatermark(t *testing.T) {
 			"switch":   func() error { _, err := w.campaigns.SetCampaignEnabled(ctx, w.c, camp, false); return err },
 			"customer": func() error { _, err := w.customers.PutCustomer(ctx, w.c, &wire.Customer{SourceID: "x"}); return err },
 			"update": func() error {
-				_, err := w.vouchers.UpdateVoucher(ctx, w.c, "LEFT", basetest.Decode[wire.VoucherUpdate](t, `{"category":"x"}`))
+				_, err := w.vouchers.UpdateVoucher(ctx, w.c, "LEFT", bootstraptest.Decode[wire.VoucherUpdate](t, `{"category":"x"}`))
 				return err
 			},
 			"delete": func() error { return w.vouchers.DeleteVoucher(ctx, w.c, "LEFT") },
@@ -289,7 +289,7 @@ func TestMemoryBudget(t *testing.T) {
 		}
 	}
 	w.wants(err, wire.KeyCapacity)
-	_, err = w.vouchers.CreateVoucher(ctx, w.c, "MORE", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+	_, err = w.vouchers.CreateVoucher(ctx, w.c, "MORE", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyCapacity)
 	_, err = w.orders.Rollback(ctx, w.c, last.ID, &wire.RollbackRequest{})
 	w.ok(err)
@@ -407,7 +407,7 @@ func TestRequestsOutliveClose(t *testing.T) {
 	ctx := context.Background()
 	w.shop().Create("OUT", `{"discount":{"type":"AMOUNT","amount_off":1},"metadata":{"a":"b"}}`)
 	c := w.shop().Keyed("k")
-	r := w.redemption.NewRedemption(&c, basetest.Request(t, "OUT", ""))
+	r := w.redemption.NewRedemption(&c, bootstraptest.Request(t, "OUT", ""))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
 	if v, err := r.Attempt(ctx); err != nil || v != redemption.ActionCommit {
@@ -419,11 +419,11 @@ func TestRequestsOutliveClose(t *testing.T) {
 		t.Errorf("the shard forgot: %+v", r.Codes[0].Look.View)
 	}
 	_, err := r.Propose(ctx)
-	if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
+	if k, _ := wire.Lookup(bootstraptest.KeyOf(err)); k.Family != wire.FamilyRetry {
 		t.Errorf("a proposal after Close: %v", err)
 	}
 	_, err = r.Run(ctx)
-	if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRetry {
+	if k, _ := wire.Lookup(bootstraptest.KeyOf(err)); k.Family != wire.FamilyRetry {
 		t.Errorf("a redemption after Close: %v", err)
 	}
 }
@@ -431,7 +431,7 @@ func TestRequestsOutliveClose(t *testing.T) {
 // An engine that has closed cannot know what happened since, so it refuses nothing
 // from memory: a refusal needs a read index that began after the request (P1).
 func TestAClosedEngineRejectsNothing(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		w := newWorld(t, shards)
 		ctx := context.Background()
 		w.shop().Add(w.shop().TenPercent("Closed", "", "").ID, "USED", `{}`)
@@ -443,10 +443,10 @@ func TestAClosedEngineRejectsNothing(t *testing.T) {
 			"not found": func() error { _, err := w.shop().Try("", "NONE", ""); return err },
 			"order":     func() error { _, err := w.tryStack("", "USED \ue000", ""); return err },
 			"reserving": func() error {
-				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "USED", lock("x", 9)), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", lock("x", 9)), new(wire.ValidationResponse))
 			},
 			"validation": func() error {
-				return w.redemption.Validate(ctx, w.c, basetest.Request(t, "USED", ""), new(wire.ValidationResponse))
+				return w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "USED", ""), new(wire.ValidationResponse))
 			},
 			"voucher":  func() error { _, err := w.vouchers.Voucher(ctx, w.c, "NONE"); return err },
 			"customer": func() error { _, err := w.customers.Customer(ctx, w.c, "nobody"); return err },
@@ -456,7 +456,7 @@ func TestAClosedEngineRejectsNothing(t *testing.T) {
 			},
 			"campaign": func() error { _, err := w.campaigns.Campaign(ctx, w.c, "none"); return err },
 		} {
-			if k, _ := wire.Lookup(basetest.KeyOf(ask())); k.Family != wire.FamilyRetry {
+			if k, _ := wire.Lookup(bootstraptest.KeyOf(ask())); k.Family != wire.FamilyRetry {
 				t.Errorf("%d shards, %s: answered with %q after Close", shards, name, k.Key)
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
@@ -33,7 +33,7 @@ func TestACrowdedNodeGrowsNoMore(t *testing.T) {
 		_, err := w.shop().Try(fmt.Sprint("k", n), "KEPT", "")
 		w.wants(err, wire.KeyCapacity)
 	}
-	_, err := w.vouchers.CreateVoucher(ctx, w.c, "MORE", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+	_, err := w.vouchers.CreateVoucher(ctx, w.c, "MORE", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyCapacity)
 	if after := g.Log.Applied(); after != before {
 		t.Errorf("%d entries were applied by a crowded node", after-before)

@@ -8,14 +8,14 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // gathered returns the values of a family's series by their labels' values.
 func gathered(t *testing.T, reg prometheus.Gatherer, name string) map[string]float64 {
 	t.Helper()
-	return basetest.Gathered(t, reg, name)
+	return bootstraptest.Gathered(t, reg, name)
 }
 
 // Without this an operator sees nothing of memory, filters and stages, or a

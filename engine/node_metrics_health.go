@@ -8,9 +8,9 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/node"
-	"github.com/scrip-engine/scrip/engine/internal/people"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -123,7 +123,7 @@ func (d *healthDescs) collect(ch chan<- prometheus.Metric, gauge gaugeFunc, e *E
 	for _, c := range e.campaignsNearLimit(v) {
 		gauge(d.used, c.used, c.id)
 	}
-	for key, n := range e.people.Attempts.Keys.Top() {
+	for key, n := range e.access.Attempts.Keys.Top() {
 		ch <- prometheus.MustNewConstMetric(d.guesses, prometheus.CounterValue, float64(n), key)
 	}
 }
@@ -145,7 +145,7 @@ func (e *Engine) campaignsNearLimit(v catalog.View) []campaignUsage {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b campaignUsage) int { return cmp.Compare(b.used, a.used) })
-	return all[:min(len(all), people.TopSeriesMax)]
+	return all[:min(len(all), access.TopSeriesMax)]
 }
 
 // limitedCampaignsMax keeps a scrape to a few milliseconds.

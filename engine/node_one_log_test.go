@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -81,7 +81,7 @@ func (w *twoDays) day(name string, nth int) {
 			w.ok(err)
 		}
 		w.returned = append(w.returned, id)
-		_, err = w.UpdateVoucher(ctx, w.c, own+"-OFTEN", basetest.Decode[wire.VoucherUpdate](w.t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+		_, err = w.UpdateVoucher(ctx, w.c, own+"-OFTEN", bootstraptest.Decode[wire.VoucherUpdate](w.t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 		w.ok(err)
 		w.sold(own+"-later", own+"-OFTEN", `,"amount":300`)
 		w.asksAgain(name, i)

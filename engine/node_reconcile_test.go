@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,7 +39,7 @@ func TestReconcileRestoresSpending(t *testing.T) {
 		t.Helper()
 		for _, apply := range []bool{false, true} {
 			got, err := r.Reconcile(ctx, &k, apply)
-			if basetest.KeyOf(err) != errKey || got != exists {
+			if bootstraptest.KeyOf(err) != errKey || got != exists {
 				t.Errorf("%+v: %t, %v", k, got, err)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -140,7 +140,7 @@ func (w *world) catalogIDs(name string) (ids []string) {
 		ids = append(ids, w.shop().TenPercent(fmt.Sprint(name, "-", i), "", "").ID)
 	}
 	for range many {
-		key, err := w.people.CreateKey(ctx, w.c, &wire.APIKeyCreate{Name: name})
+		key, err := w.access.CreateKey(ctx, w.c, &wire.APIKeyCreate{Name: name})
 		w.ok(err)
 		ids = append(ids, key.ID)
 	}
@@ -169,7 +169,7 @@ func TestTheGateKeepsDeadlines(t *testing.T) {
 		ctx, cancel := context.WithCancel(context.Background())
 		cancel()
 		var out wire.RedeemResponse
-		w.wants(w.Redeem(ctx, w.shop().Keyed("k"), basetest.Request(t, "A", ""), &out), wire.KeyUnavailable)
+		w.wants(w.Redeem(ctx, w.shop().Keyed("k"), bootstraptest.Request(t, "A", ""), &out), wire.KeyUnavailable)
 	})
 	if r, err := w.shop().Try("k", "A", ""); err != nil || r.Replayed {
 		t.Errorf("what was told as not done: %v %+v", err, r)
@@ -180,7 +180,7 @@ func TestTheGateKeepsDeadlines(t *testing.T) {
 func TestAnIDOfAnotherProjectShowsNothing(t *testing.T) {
 	w := newWorld(t, 1)
 	v := w.shop().Create("SECRET-CODE", `{"type":"GIFT_VOUCHER","gift":{"amount":5000},"metadata":{"vip":true}}`)
-	out, err := w.redemption.ValidateVoucher(context.Background(), w.second(RoleViewer), v.ID, basetest.Request(t, v.ID, ""))
+	out, err := w.redemption.ValidateVoucher(context.Background(), w.second(RoleViewer), v.ID, bootstraptest.Request(t, v.ID, ""))
 	w.ok(err)
 	if out.Valid || out.Code == "SECRET-CODE" || out.Gift != nil || len(out.Metadata) > 0 {
 		t.Errorf("shown: %+v", out)
@@ -207,7 +207,7 @@ func TestResponsesOwnTheirMemory(t *testing.T) {
 func TestRollbackWindow(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("A", tenPercentManyTimes)
-	_, err := w.people.UpdateProject(context.Background(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":1}`))
+	_, err := w.access.UpdateProject(context.Background(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":1}`))
 	w.ok(err)
 	back := func(key, id string) error {
 		_, err := w.orders.Rollback(context.Background(), w.shop().Keyed(key), id, &wire.RollbackRequest{})

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -84,8 +84,8 @@ func BenchmarkPublish(b *testing.B) {
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
 			identity := n.Add(1)
-			req := basetest.Decode[wire.PublicationCreate](b, fmt.Sprintf(`{"customer":{"source_id":"c-%d"},"campaign":{"name":"Personal"},"source_id":"p-%d"}`, identity, identity))
-			if _, err := e.handout.Publish(context.Background(), call, req); err != nil {
+			req := bootstraptest.Decode[wire.PublicationCreate](b, fmt.Sprintf(`{"customer":{"source_id":"c-%d"},"campaign":{"name":"Personal"},"source_id":"p-%d"}`, identity, identity))
+			if _, err := e.publications.Publish(context.Background(), call, req); err != nil {
 				b.Error(err)
 				return
 			}

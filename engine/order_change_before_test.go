@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func (w *world) sold(number, codes, order string) (id string, out *wire.RedeemRe
 }
 
 func (w *world) sendsBack(key, id, body string) (*wire.Return, error) {
-	return w.orders.Return(w.t.Context(), w.shop().Keyed(key), id, basetest.Decode[wire.ReturnRequest](w.t, body))
+	return w.orders.Return(w.t.Context(), w.shop().Keyed(key), id, bootstraptest.Decode[wire.ReturnRequest](w.t, body))
 }
 
 const (
@@ -68,7 +68,7 @@ func TestARollbackAfterAChangeGivesPointsBack(t *testing.T) {
 	for _, by := range []string{"old", "new"} {
 		w.shop().Create(by, `{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}`)
 		var out wire.RedeemResponse
-		w.ok(w.Redeem(t.Context(), w.c, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"`+by+`","reward":{"points":100}},
+		w.ok(w.Redeem(t.Context(), w.c, bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"`+by+`","reward":{"points":100}},
 			{"object":"voucher","id":"P20"}],"order":{"source_id":"`+by+`","items":[`+coatInM+`]}}`), &out))
 		ids := map[string]string{"old": out.Parent.ID, "new": w.changes(by, `{"order":`+items(coatInL)+`}`, "0 0").Parent.ID}
 		w.shop().Ledger(by, 0)

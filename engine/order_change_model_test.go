@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -161,7 +161,7 @@ func (b *bought) change(codes []string) {
 	out, err := b.reorder("", b.number, body)
 	b.says("%s: %v", body, err)
 	if err != nil {
-		if b.lines = was; basetest.KeyOf(refusal) != basetest.KeyOf(err) {
+		if b.lines = was; bootstraptest.KeyOf(refusal) != bootstraptest.KeyOf(err) {
 			b.fail(fmt.Errorf("%w, and in a dry run %w", err, refusal))
 		}
 		return
@@ -227,7 +227,7 @@ func (b *bought) bringBack(all bool) {
 // Orders that live: bought by several requests in two currencies, changed, returned in parts. What a shop has by the answers
 // is what the customer and her cards have paid, and once everything came back they have got all of it.
 func TestBooksOfChangedOrdersAreEven(t *testing.T) {
-	w, rng := newWorld(t, 1), basetest.Seeded(t)
+	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
 	w.shop().TenPercent("Sale", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "TEN", `{}`)
 	const many = `"redemption":{"quantity":null},`

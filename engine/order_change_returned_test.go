@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +15,7 @@ func TestAChangeAfterAReturnCostsWhatChanges(t *testing.T) {
 	const many = `,"redemption":{"quantity":null}}`
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20}`+many)
 	w.shop().Create("HALF", `{"discount":{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST","aggregated_quantity_limit":1}`+many)
-	_, err := w.PutProduct(t.Context(), w.c, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
+	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
 	w.ok(err)
 	w.shop().Create("MUG", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`+many)
 	w.shop().Create("SHIP", `{"discount":{"type":"UNIT","unit_off":1,"unit_type":"prod_5h1pp1ng","effect":"ADD_MISSING_ITEMS"}`+many)
@@ -38,7 +38,7 @@ func TestAChangeAfterAReturnCostsWhatChanges(t *testing.T) {
 		number := fmt.Sprint("o-", i)
 		sold, err := w.tryStack("", c.code, `,"order":{"source_id":"`+number+`","items":[`+c.lines+`]}`)
 		w.ok(err)
-		back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":`+c.back+`}],"policy":"`+c.policy+`"}`))
+		back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":`+c.back+`}],"policy":"`+c.policy+`"}`))
 		if w.ok(err); back.Amount != c.refund {
 			t.Errorf("%s, %s: %d goes back, want %d", number, c.code, back.Amount, c.refund)
 		}
@@ -56,7 +56,7 @@ func TestItemsOfAnOrderWithoutCodesComeBack(t *testing.T) {
 	w.ok(err)
 	none := w.changes("bare", `{"redeemables":[]}`, "9000 -3000")
 	for i, want := range []int64{10000, 20000, 0} {
-		req := basetest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":0,"quantity":%d}]}`, min(i+1, 2)))
+		req := bootstraptest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":0,"quantity":%d}]}`, min(i+1, 2)))
 		for _, req.Dry = range []bool{true, false} {
 			back, err := w.Return(t.Context(), w.shop().Keyed(fmt.Sprint("back", i)), sold.Redemptions[0].ID, req)
 			if want == 0 {
@@ -77,7 +77,7 @@ func TestItemsOfAnOrderWithoutCodesComeBack(t *testing.T) {
 	w.ok(err)
 	w.changes("later", `{"redeemables":[]}`, "4000 0")
 	w.shop().Redeem("CARD", `,"order":{"source_id":"later","items":[`+goodsLine("shirt", 2, 10000)+`]}`)
-	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":2}]}`))
+	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":2}]}`))
 	if w.ok(err); back.Amount != 17000 || w.shop().Voucher("CARD").Gift.Balance.Value != 3000 {
 		t.Errorf("%s", jsonOf(t, back))
 	}
@@ -90,7 +90,7 @@ func TestARollbackAndAChangeCostWhatAChangeAloneDoes(t *testing.T) {
 	const look = `{"reason":"a look"}`
 	back := func(id, body string, want int64) {
 		t.Helper()
-		got, err := w.Return(t.Context(), w.c, id, basetest.Decode[wire.ReturnRequest](t, body))
+		got, err := w.Return(t.Context(), w.c, id, bootstraptest.Decode[wire.ReturnRequest](t, body))
 		if w.ok(err); got.Amount != want {
 			t.Errorf("%s: %d goes back, want %d", body, got.Amount, want)
 		}
@@ -126,7 +126,7 @@ func TestARollbackAndAChangeCostWhatAChangeAloneDoes(t *testing.T) {
 				}
 				back(sold.Parent.ID, one, 6500)
 			}
-			_, err = w.orders.Rollback(t.Context(), w.c, sold.Redemptions[c.gone].ID, basetest.Decode[wire.RollbackRequest](t, c.amount))
+			_, err = w.orders.Rollback(t.Context(), w.c, sold.Redemptions[c.gone].ID, bootstraptest.Decode[wire.RollbackRequest](t, c.amount))
 			w.ok(err)
 			if c.change != "" {
 				w.changes(number, strings.ReplaceAll(c.change, "%d", fmt.Sprint(2*i)), c.due)
@@ -170,7 +170,7 @@ func TestAnOrderIsJoinedLineByLine(t *testing.T) {
 			_, err = w.tryStack("", "SHIP", `,"order":{"source_id":"`+number+`","items":[`+goodsLine("shirt", 2, 10000)+`,{"product_id":"prod_5h1pp1ng","price":1490}]}`)
 			w.ok(err)
 			for k, want := range []int64{8000, 8000, 0} {
-				back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":%d}],"policy":%q}`, k/2, policy)))
+				back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":%d}],"policy":%q}`, k/2, policy)))
 				if w.ok(err); back.Amount != want {
 					t.Errorf("%s, return %d: %d goes back, want %d", number, k, back.Amount, want)
 				}
@@ -191,7 +191,7 @@ func TestACodeStaysWithTheLineThatItWasFor(t *testing.T) {
 	w.ok(err)
 	w.changes("1", `{"order":`+items(cheap, dear)+`}`, "5000 0")
 	for line, want := range []int64{5000, 8000} {
-		back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":%d}]}`, line)))
+		back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":%d}]}`, line)))
 		if w.ok(err); back.Amount != want {
 			t.Errorf("%d goes back for line %d, want %d", back.Amount, line, want)
 		}
@@ -212,7 +212,7 @@ func TestShippingWithoutAQuantityIsRefundedOnce(t *testing.T) {
 				sold, err = w.tryStack("", code, fmt.Sprintf(order, policy+codes[0]))
 				w.ok(err)
 			}
-			back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":2},{"line":1}],"rest":true,"policy":"`+policy+`"}`))
+			back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":2},{"line":1}],"rest":true,"policy":"`+policy+`"}`))
 			if w.ok(err); sold.Order.TotalAmount != 16000 || back.Amount != 16000 {
 				t.Errorf("%s, %v: %d was paid, and %d goes back", policy, codes, sold.Order.TotalAmount, back.Amount)
 			}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +19,7 @@ func (w *world) reorder(key, ref, body string) (*wire.RedeemResponse, error) {
 	w.t.Helper()
 	c, out := w.c, new(wire.RedeemResponse)
 	c.Key = key
-	return out, w.ChangeOrder(w.t.Context(), c, ref, basetest.Decode[wire.OrderChange](w.t, body), out)
+	return out, w.ChangeOrder(w.t.Context(), c, ref, bootstraptest.Decode[wire.OrderChange](w.t, body), out)
 }
 
 // changes asks for a change in a dry run, then makes it, and compares what is due of the customer and her cards. want may
@@ -192,7 +192,7 @@ func TestAChangeOfAnOrderIsWholeOrNothing(t *testing.T) {
 		t.Errorf("%s", changed.AppendJSON(nil))
 	}
 	// The redemptions that the shop has stored lead to those of now.
-	back, err := w.orders.Return(t.Context(), w.c, paid.Parent.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"x","quantity":1}]}`))
+	back, err := w.orders.Return(t.Context(), w.c, paid.Parent.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"x","quantity":1}]}`))
 	w.ok(err)
 	if back.Amount != 1033 || back.RefundableAmount != 3100-1033 {
 		t.Errorf("%+v", back)
@@ -273,7 +273,7 @@ func TestOrderKeepsUsageDuringChange(t *testing.T) {
 					return
 				default:
 				}
-				if err := w.Redeem(t.Context(), w.c, basetest.Request(t, "LAST", `,"order":{"amount":5000}`), new(wire.RedeemResponse)); basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+				if err := w.Redeem(t.Context(), w.c, bootstraptest.Request(t, "LAST", `,"order":{"amount":5000}`), new(wire.RedeemResponse)); bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded {
 					t.Errorf("somebody else was told %v", err)
 					return
 				}
@@ -323,7 +323,7 @@ func TestReturnedItemsStayOutOfAChangedOrder(t *testing.T) {
 	w.ok(err)
 	bring := func(body string, want int64) {
 		t.Helper()
-		back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, body))
+		back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, body))
 		if w.ok(err); back.Amount != want {
 			t.Errorf("%s: %d goes back, want %d", body, back.Amount, want)
 		}
@@ -363,7 +363,7 @@ func TestItemsAddedAfterASaleCameAtTheFullPrice(t *testing.T) {
 	_, err = w.SetVoucherEnabled(t.Context(), w.c, "JANUARY", false)
 	w.ok(err)
 	w.changes("1", `{"order":`+items(append(first, goodsLine("polo", 1, 5000))...)+`}`, "5000 0")
-	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"polo"}]}`))
+	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"polo"}]}`))
 	if w.ok(err); back.Amount != 5000 {
 		t.Errorf("%d goes back for the polo, want 5000", back.Amount)
 	}
@@ -373,7 +373,7 @@ func TestItemsAddedAfterASaleCameAtTheFullPrice(t *testing.T) {
 func TestReportsHaveAChangedOrderOnce(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Campaign(`{"name":"sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}}`)
-	_, err := w.CreateVoucher(t.Context(), w.c, "S20", basetest.Decode[wire.VoucherCreate](t, `{"campaign":"sale"}`))
+	_, err := w.CreateVoucher(t.Context(), w.c, "S20", bootstraptest.Decode[wire.VoucherCreate](t, `{"campaign":"sale"}`))
 	w.ok(err)
 	_, err = w.tryStack("", "S20", `,"order":{"source_id":"1","items":[`+goodsLine("S", 1, 10000)+`]}`)
 	w.ok(err)

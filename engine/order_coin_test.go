@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func TestAnOrderInForintsCostsWholeOnes(t *testing.T) {
 	if w.ok(err); sold.Order.TotalAmount != 879700 {
 		t.Errorf("%d is left to pay", sold.Order.TotalAmount)
 	}
-	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"socks"}]}`))
+	back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"socks"}]}`))
 	if w.ok(err); back.Amount != 79900 {
 		t.Errorf("%d goes back", back.Amount)
 	}
@@ -30,7 +30,7 @@ func TestAnOrderInForintsCostsWholeOnes(t *testing.T) {
 	w.ok(err)
 	wholeForints(t, jsonOf(t, sold))
 	for _, body := range []string{`{"items":[{"line":1}]}`, `{"items":[{"line":1}],"policy":"RECOMPUTE"}`, `{"items":[{"line":0}]}`, `{"items":[{"line":1}],"rest":true}`} {
-		back, err := w.Return(t.Context(), w.c, sold.Parent.ID, basetest.Decode[wire.ReturnRequest](t, body))
+		back, err := w.Return(t.Context(), w.c, sold.Parent.ID, bootstraptest.Decode[wire.ReturnRequest](t, body))
 		w.ok(err)
 		wholeForints(t, jsonOf(t, back))
 	}
@@ -56,7 +56,7 @@ func TestAnOrderInForintsCostsWholeOnes(t *testing.T) {
 		w.ok(err)
 		wholeForints(t, jsonOf(t, changed))
 		for _, body := range []string{`{"items":[{"line":1}]}`, `{"items":[{"line":1},{"line":0}],"rest":true}`} {
-			back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, body))
+			back, err := w.Return(t.Context(), w.c, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, body))
 			w.ok(err)
 			wholeForints(t, jsonOf(t, back))
 			wholeForints(t, jsonOf(t, w.order(number)))

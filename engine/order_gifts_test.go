@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +13,7 @@ import (
 // back if another request than the first has added it.
 func TestAddedItemsAreFree(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.PutProduct(t.Context(), w.c, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
+	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":1500}`))
 	w.ok(err)
 	w.shop().Create("FIFTH", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	for code, effect := range map[string]string{"NEW": "ADD_NEW_ITEMS", "MISSING": "ADD_MISSING_ITEMS"} {

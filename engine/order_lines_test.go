@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +14,7 @@ func fashion(t *testing.T) *world {
 	w.shop().Product(`{"source_id":"tee","price":2000}`)
 	w.shop().Product(`{"source_id":"clog","price":5000,"metadata":{"sale":true}}`)
 	for sku, product := range map[string]string{"tee-M": "tee", "tee-L": "tee", "clog-M": "clog"} {
-		_, err := w.PutSKU(t.Context(), w.c, product, "", basetest.Decode[wire.SKUPut](t, `{"source_id":"`+sku+`"}`))
+		_, err := w.PutSKU(t.Context(), w.c, product, "", bootstraptest.Decode[wire.SKUPut](t, `{"source_id":"`+sku+`"}`))
 		w.ok(err)
 	}
 	_, err := w.shop().Collection(`{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`)
@@ -88,7 +88,7 @@ func TestAChangeWithoutAPriceIsRejected(t *testing.T) {
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":3000}}`)
 	w.shop().Redeem("CARD", `,"order":{"source_id":"17","items":[{"product_id":"clog","quantity":1}]}`)
 	for _, more := range []string{"", `,"redeemables":[{"object":"voucher","id":"CARD"}]`} {
-		w.wants(w.ChangeOrder(t.Context(), w.c, "17", basetest.Decode[wire.OrderChange](t, `{"order":{"items":[{"product_id":"unknown"}]}`+more+`}`), new(wire.RedeemResponse)), wire.KeyMissingAmount)
+		w.wants(w.ChangeOrder(t.Context(), w.c, "17", bootstraptest.Decode[wire.OrderChange](t, `{"order":{"items":[{"product_id":"unknown"}]}`+more+`}`), new(wire.RedeemResponse)), wire.KeyMissingAmount)
 	}
 	w.shop().Ledger("CARD", 0)
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -79,9 +79,9 @@ func (o *shirtOrder) back(policy string) string {
 		before := got
 		back, err := o.Return(o.t.Context(), o.c, o.ids["NAMED"], &wire.ReturnRequest{Items: []wire.ReturnItem{{Line: wire.Some[int64](0)}}, Policy: policy, Dry: dry})
 		if err != nil {
-			got = basetest.KeyOf(err)
+			got = bootstraptest.KeyOf(err)
 		} else if got = fmt.Sprint(back.Amount); !dry {
-			if read := basetest.Decode[wire.Return](o.t, o.readReturn(back.ID)); read.Amount != back.Amount || read.RefundableAmount != back.RefundableAmount {
+			if read := bootstraptest.Decode[wire.Return](o.t, o.readReturn(back.ID)); read.Amount != back.Amount || read.RefundableAmount != back.RefundableAmount {
 				o.t.Errorf("%s: a return was %+v and is %+v", o.number, back, read)
 			}
 		}
@@ -97,7 +97,7 @@ func (o *shirtOrder) looks(want string) {
 	o.t.Helper()
 	for _, body := range []string{`{"dry":true}`, `{"reason":"a look"}`} {
 		out, err := o.reorder("", o.number, body)
-		got := basetest.KeyOf(err)
+		got := bootstraptest.KeyOf(err)
 		if err == nil {
 			got = fmt.Sprint(out.DifferenceDue.Value, " ", out.RolledBackDue.Value)
 		}
@@ -278,8 +278,8 @@ func TestPaidAmountAfterReturnAndCancellation(t *testing.T) {
 // Orders of several requests that are paid at some moment, with rollbacks before and after: all goods together bring back what
 // was left to pay at that moment, and the cards have theirs; or a change settles the difference first.
 func TestRefundsAddUpToWhatWasPaid(t *testing.T) {
-	w, rng := newWorld(t, 1), basetest.Seeded(t)
-	_, err := w.PutProduct(t.Context(), w.c, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":700}`))
+	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
+	_, err := w.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug","price":700}`))
 	w.ok(err)
 	for code, discount := range map[string]string{"TEN": `{"type":"PERCENT","percent_off":10}`, "OFF": `{"type":"AMOUNT","amount_off":700}`,
 		"CHEAP": `{"type":"PERCENT","percent_off":50,"effect":"APPLY_TO_CHEAPEST"}`, "MUG": `{"type":"UNIT","unit_off":1,"unit_type":"mug","effect":"ADD_NEW_ITEMS"}`} {

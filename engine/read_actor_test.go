@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -35,9 +35,9 @@ func TestCodeChangesRecordActor(t *testing.T) {
 	w := newWorld(t, 1)
 	owner := w.member("olga@shop.example", staff.Owner)
 	ida, sam := w.member("ida@shop.example", staff.Admin), w.member("sam@shop.example", staff.Support)
-	key, err := w.people.CreateKey(t.Context(), w.c, &wire.APIKeyCreate{Name: "shop", Role: RoleUser})
+	key, err := w.access.CreateKey(t.Context(), w.c, &wire.APIKeyCreate{Name: "shop", Role: RoleUser})
 	w.ok(err)
-	caller, ok := w.people.Authenticate([]byte(key.AppID), []byte(key.Secret))
+	caller, ok := w.access.Authenticate([]byte(key.AppID), []byte(key.Secret))
 	if !ok {
 		t.Fatal("the key does not open")
 	}
@@ -49,22 +49,22 @@ func TestCodeChangesRecordActor(t *testing.T) {
 		}
 	}
 
-	_, err = w.vouchers.CreateVoucher(t.Context(), ida, "RICH", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":90000}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), ida, "RICH", bootstraptest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":90000}}`))
 	w.ok(err)
 	_, err = w.vouchers.ChangeBalance(t.Context(), ida, "RICH", &wire.BalanceChange{Amount: wire.Some[int64](100)})
 	w.ok(err)
-	_, err = w.vouchers.CreateVoucher(t.Context(), program, "ONE", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":50}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), program, "ONE", bootstraptest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":50}}`))
 	w.ok(err)
-	_, err = w.vouchers.UpdateVoucher(t.Context(), ida, "ONE", basetest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":1000}}`))
+	_, err = w.vouchers.UpdateVoucher(t.Context(), ida, "ONE", bootstraptest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":1000}}`))
 	w.ok(err)
 	_, err = w.vouchers.SetVoucherEnabled(t.Context(), ida, "ONE", false)
 	w.ok(err)
 	_, err = w.vouchers.SetVoucherEnabled(t.Context(), program, "ONE", true)
 	w.ok(err)
-	_, err = w.handout.Publish(t.Context(), ida, basetest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"},"voucher":{"code":"ONE"}}`))
+	_, err = w.publications.Publish(t.Context(), ida, bootstraptest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"},"voucher":{"code":"ONE"}}`))
 	w.ok(err)
 	var out wire.RedeemResponse
-	w.ok(w.Redeem(t.Context(), ida, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"ONE"}],"customer":{"source_id":"ann"}}`), &out))
+	w.ok(w.Redeem(t.Context(), ida, bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"ONE"}],"customer":{"source_id":"ann"}}`), &out))
 	_, err = w.orders.Rollback(t.Context(), sam, out.Redemptions[0].ID, &wire.RollbackRequest{})
 	w.ok(err)
 
@@ -95,7 +95,7 @@ func TestCodeChangesRecordActor(t *testing.T) {
 	}
 
 	// She leaves, the server starts anew, and what she has done is still hers.
-	w.ok(w.people.DeleteStaff(t.Context(), owner, her.Member.ID))
+	w.ok(w.access.DeleteStaff(t.Context(), owner, her.Member.ID))
 	w.reopen()
 	wants(w.c, "ONE", all...)
 	wants(owner, "RICH", "staff ida@shop.example: voucher.created", "staff ida@shop.example: voucher.gift.transaction.created")
@@ -108,9 +108,9 @@ func TestCampaignChangesAndDeletionsRecordActor(t *testing.T) {
 	owner, ida := w.member("olga@shop.example", staff.Owner), w.member("ida@shop.example", staff.Admin)
 	w.shop().Create("GONE", `{"discount":{"type":"PERCENT","percent_off":50}}`)
 	w.ok(w.vouchers.DeleteVoucher(ctx, ida, "GONE"))
-	_, err := w.CreateCampaign(ctx, ida, basetest.Decode[wire.CampaignCreate](t, `{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`))
+	_, err := w.CreateCampaign(ctx, ida, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Sale","voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":5}}}`))
 	w.ok(err)
-	_, err = w.UpdateCampaign(ctx, ida, "Sale", basetest.Decode[wire.CampaignUpdate](t, `{"description":"of the summer"}`))
+	_, err = w.UpdateCampaign(ctx, ida, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, `{"description":"of the summer"}`))
 	w.ok(err)
 	_, err = w.campaigns.SetCampaignEnabled(ctx, ida, "Sale", false)
 	w.ok(err)
@@ -135,7 +135,7 @@ func TestJobsRecordActor(t *testing.T) {
 	_, err := w.bulk.Import(t.Context(), ida, "", FormatJSON, strings.NewReader(`[{"code":"FILE-1","type":"GIFT_VOUCHER","gift":{"amount":900}}]`))
 	w.ok(err)
 	w.awaitJobs()
-	_, err = w.bulk.ChangeMatching(t.Context(), ida, basetest.Decode[wire.MatchingChange](t, `{"all":true,"change":{"active":false}}`))
+	_, err = w.bulk.ChangeMatching(t.Context(), ida, bootstraptest.Decode[wire.MatchingChange](t, `{"all":true,"change":{"active":false}}`))
 	w.ok(err)
 	w.awaitJobs()
 	for code, want := range map[string][]string{
@@ -165,9 +165,9 @@ func TestFullExportsAndAccessGrantsAreAudited(t *testing.T) {
 	w.ok(w.bulk.ExportCSV(t.Context(), ida, "", io.Discard))
 	w.ok(w.bulk.ExportCSV(t.Context(), w.c, "", io.Discard))
 	for _, c := range []Call{ida, w.c} { // a shop's programs ask for a link whenever she comes
-		_, err = w.people.PortalLink(t.Context(), c, "ann", &wire.PortalLinkCreate{})
+		_, err = w.access.PortalLink(t.Context(), c, "ann", &wire.PortalLinkCreate{})
 		w.ok(err)
-		_, err = w.people.CustomerToken(t.Context(), c, "ann", &wire.CustomerTokenCreate{})
+		_, err = w.access.CustomerToken(t.Context(), c, "ann", &wire.CustomerTokenCreate{})
 		w.ok(err)
 	}
 	list, err := w.Audit(t.Context(), owner, AuditQuery{Limit: 100})

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,17 +17,17 @@ func TestCardIssuanceIsAudited(t *testing.T) {
 	owner := w.member("olga@shop.example", staff.Owner)
 	ann, err := w.customers.PutCustomer(t.Context(), owner, &wire.Customer{SourceID: "ann"})
 	w.ok(err)
-	made, err := w.vouchers.CreateVoucher(t.Context(), owner, "CHEF", basetest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":5000000,"currency":"HUF"}}`))
+	made, err := w.vouchers.CreateVoucher(t.Context(), owner, "CHEF", bootstraptest.Decode[wire.VoucherCreate](t, `{"type":"GIFT_VOUCHER","gift":{"amount":5000000,"currency":"HUF"}}`))
 	w.ok(err)
-	_, err = w.vouchers.CreateVoucher(t.Context(), owner, "PLAIN", basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), owner, "PLAIN", bootstraptest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`))
 	w.ok(err)
 	w.shop().Create("SOLD", `{"type":"GIFT_VOUCHER","gift":{"amount":500}}`) // by a program
-	give := basetest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"},"voucher":"CHEF"}`)
+	give := bootstraptest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"},"voucher":"CHEF"}`)
 	for range 2 { // the second time she has it already
-		_, err = w.handout.Publish(t.Context(), owner, give)
+		_, err = w.publications.Publish(t.Context(), owner, give)
 		w.ok(err)
 	}
-	camp, err := w.campaigns.CreateCampaign(t.Context(), owner, basetest.Decode[wire.CampaignCreate](t, `{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":700,"currency":"EUR"}}}`))
+	camp, err := w.campaigns.CreateCampaign(t.Context(), owner, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":700,"currency":"EUR"}}}`))
 	w.ok(err)
 	_, err = w.bulk.Generate(t.Context(), owner, camp.ID, 3, &wire.GenerateRequest{})
 	w.ok(err)
@@ -36,7 +36,7 @@ func TestCardIssuanceIsAudited(t *testing.T) {
 	w.ok(w.noteAgain()) // who leads finds nothing that is missing
 
 	told := func(event, object string) (lines []string) {
-		list, err := w.people.Audit(t.Context(), owner, AuditQuery{Event: event, Resource: object, Limit: 100})
+		list, err := w.access.Audit(t.Context(), owner, AuditQuery{Event: event, Resource: object, Limit: 100})
 		w.ok(err)
 		for _, a := range list.Data {
 			line := a.By + " " + a.Event

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -38,7 +38,7 @@ func textsAreGone(t *testing.T, w *world) {
 		p.redemptions = append(p.redemptions, w.shop().Redeem("MANY", ","+order(identity)).ID)
 		_, err = w.putOrder(fmt.Sprintf(`{"source_id":"s-%s","customer":{"source_id":%q},"amount":700,"metadata":%s}`, identity, identity, told))
 		w.ok(err)
-		_, err = w.events.TrackEvent(ctx, w.c, basetest.Decode[wire.CustomEvent](t, fmt.Sprintf(`{"event":"called","customer":{"source_id":%q},"metadata":%s}`, identity, told)))
+		_, err = w.events.TrackEvent(ctx, w.c, bootstraptest.Decode[wire.CustomEvent](t, fmt.Sprintf(`{"event":"called","customer":{"source_id":%q},"metadata":%s}`, identity, told)))
 		w.ok(err)
 	}
 	p.give(p.redemptions[0], `{"metadata":`+told+`}`)

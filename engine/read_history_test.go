@@ -12,7 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/history"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
@@ -118,7 +118,7 @@ func TestAnArchivedOrderIsRolledBack(t *testing.T) {
 
 func (p *past) give(id, body string) *wire.Rollback {
 	p.t.Helper()
-	out, err := p.orders.Rollback(context.Background(), p.c, id, basetest.Decode[wire.RollbackRequest](p.t, body))
+	out, err := p.orders.Rollback(context.Background(), p.c, id, bootstraptest.Decode[wire.RollbackRequest](p.t, body))
 	p.ok(err)
 	p.rollbacks = append(p.rollbacks, out.ID)
 	return out
@@ -152,7 +152,7 @@ func (p *past) answers() string {
 		say(code+" timeline", line, err)
 		v, err := p.vouchers.Voucher(ctx, p.c, code)
 		say(code, v, err)
-		ex, err := p.redemption.Explain(ctx, p.c, basetest.Request(p.t, code, `,"order":{"amount":1000},"now":"`+wire.Time(epoch).String()+`"`))
+		ex, err := p.redemption.Explain(ctx, p.c, bootstraptest.Request(p.t, code, `,"order":{"amount":1000},"now":"`+wire.Time(epoch).String()+`"`))
 		say(code+" explained", ex, err)
 	}
 	ledger, err := p.vouchers.Transactions(ctx, p.c, "CARD", Page{Limit: 100, Number: 1})
@@ -189,7 +189,7 @@ func (p *past) same(want, when string) {
 //test:norace
 func TestResponsesAreTheSameBeforeAndAfterArchiving(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
 			p := newPast(t, shards)
 			p.archiveAll()
@@ -243,7 +243,7 @@ func TestABackupHoldsTheHistory(t *testing.T) {
 		r.c = r.campaigns.Default()
 		r.same(want, "restored")
 		if end {
-			_, err := r.orders.Rollback(ctx, r.c, r.redemptions[1], basetest.Decode[wire.RollbackRequest](t, `{}`))
+			_, err := r.orders.Rollback(ctx, r.c, r.redemptions[1], bootstraptest.Decode[wire.RollbackRequest](t, `{}`))
 			r.ok(err)
 			r.archiveAll()
 		}
@@ -304,7 +304,7 @@ func TestOldRedemptionsAreRolledBackOnce(t *testing.T) {
 	p.advance(day)
 	p.archiveAll()
 	roll := func(id, body string) error {
-		_, err := p.orders.Rollback(context.Background(), p.c, id, basetest.Decode[wire.RollbackRequest](t, body))
+		_, err := p.orders.Rollback(context.Background(), p.c, id, bootstraptest.Decode[wire.RollbackRequest](t, body))
 		return err
 	}
 	for range 2 {

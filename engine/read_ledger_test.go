@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -19,7 +19,7 @@ import (
 // one afterwards.
 func TestLedgersAddUpBesideConcurrentOrders(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
-		ctx, rng := context.Background(), basetest.Seeded(t)
+		ctx, rng := context.Background(), bootstraptest.Seeded(t)
 		w.shop().Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)
 		w.shop().Create("L0", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		w.shop().Add("Cards", "L1", `{}`)
@@ -118,7 +118,7 @@ func (k *till) serve(n int) error {
 		change := &wire.BalanceChange{Amount: wire.Some(amount), SourceID: fmt.Sprint(k.name, "/", n)}
 		for try := range 2 {
 			_, err := k.vouchers.ChangeBalance(ctx, k.shop().Keyed(fmt.Sprint(k.name, n, "-", try)), code, change)
-			if basetest.KeyOf(err) == wire.KeyInvalidAmount {
+			if bootstraptest.KeyOf(err) == wire.KeyInvalidAmount {
 				continue // more than the card has now; the next try may find more
 			}
 			if err == nil {
@@ -130,7 +130,7 @@ func (k *till) serve(n int) error {
 		return nil
 	default:
 		r, err := k.shop().TryAs(k.c, code, fmt.Sprintf(`,"order":{"amount":%d}`, amount))
-		if basetest.KeyOf(err) == wire.KeyGiftAmountExceeded {
+		if bootstraptest.KeyOf(err) == wire.KeyGiftAmountExceeded {
 			return nil
 		}
 		if err != nil {

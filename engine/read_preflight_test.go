@@ -5,14 +5,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) preflight(campaign, body string) *wire.Preflight {
 	w.t.Helper()
 	w.ok(w.customers.AwaitViews(w.t.Context()))
-	out, err := w.reports.Preflight(w.t.Context(), w.c, campaign, basetest.Decode[wire.PreflightRequest](w.t, body))
+	out, err := w.reports.Preflight(w.t.Context(), w.c, campaign, bootstraptest.Decode[wire.PreflightRequest](w.t, body))
 	w.ok(err)
 	return out
 }
@@ -85,7 +85,7 @@ func TestPreflightFindsWhatACampaignMeets(t *testing.T) {
 	f(`{`+one+`}`, "10000 1000, Letter 1000 1900, Always 300 1300")
 	f(`{"changes":{"start_date":null},`+one+`}`, "10000 1000, Letter 1000 1900, January 600 1600, Always 300 1300")
 	f(`{"changes":{"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":50}}},"orders":[{"amount":100}]}`, "100 50, Always 100 100, Letter 10 55")
-	_, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"exclusive_categories":["letter"]}}`))
+	_, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":{"exclusive_categories":["letter"]}}`))
 	w.ok(err)
 	f(`{`+one+`}`, "10000 1000, Letter 1000 -1, Always 300 -1")
 	f(`{}`, "2000 200, Always 300 -1, Letter 200 -1; 5000 500, Letter 500 -1, Always 300 -1; 10000 1000, Letter 1000 -1, Always 300 -1; "+
@@ -112,7 +112,7 @@ func TestPreflightFindsWhatACampaignMeets(t *testing.T) {
 // Without this "first orders only" cannot be checked before the start.
 func TestPreflightTriesNewAndReturningCustomers(t *testing.T) {
 	w := newWorld(t, 1)
-	rule, err := w.campaigns.CreateValidationRule(t.Context(), w.c, basetest.Decode[wire.ValidationRuleCreate](t,
+	rule, err := w.campaigns.CreateValidationRule(t.Context(), w.c, bootstraptest.Decode[wire.ValidationRuleCreate](t,
 		`{"name":"New","rules":{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}}`))
 	w.ok(err)
 	w.shop().TenPercent("Welcome", `,"draft":true,"validation_rules":["`+rule.ID+`"]`, "")
@@ -135,8 +135,8 @@ func TestADraftWithoutCodesChangesWhole(t *testing.T) {
 	w.shop().TenPercent("Winter", "", "")
 	f := func(name, body, want string) {
 		t.Helper()
-		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, name, basetest.Decode[wire.CampaignUpdate](t, body))
-		if basetest.KeyOf(err) != want {
+		_, err := w.campaigns.UpdateCampaign(t.Context(), w.c, name, bootstraptest.Decode[wire.CampaignUpdate](t, body))
+		if bootstraptest.KeyOf(err) != want {
 			t.Errorf("%s %s: %v, want %q", name, body, err, want)
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -14,7 +14,7 @@ import (
 // midnight stands on the day before.
 func TestAReportIsTheExportByDay(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"time_zone":"Europe/Berlin"}`))
+	_, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"time_zone":"Europe/Berlin"}`))
 	w.ok(err)
 	zone, err := time.LoadLocation("Europe/Berlin")
 	w.ok(err)
@@ -83,7 +83,7 @@ func TestDaysOfAReport(t *testing.T) {
 		t.Helper()
 		got, err := w.reports.CampaignReport(t.Context(), w.c, "Sale", ReportQuery{From: from, To: to})
 		if err != nil {
-			if basetest.KeyOf(err) != want {
+			if bootstraptest.KeyOf(err) != want {
 				t.Errorf("%s to %s: %v, want %s", from, to, err, want)
 			}
 			return

@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -91,9 +91,9 @@ const (
 //test:norace
 func TestWhatIsShownIsWhatTheLedgerHas(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
-			s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), shards), rnd: basetest.Seeded(t),
+			s := &shown{world: newWorldOn(t, vfs.NewCrashableMem(), shards), rnd: bootstraptest.Seeded(t),
 				now: shownState{redeemed: map[string]int64{}, last: map[string]int64{}, in: map[string]shownCampaign{}}}
 			s.open()
 			for i := range 150 / (1 + shards/4) { // several shards take longer

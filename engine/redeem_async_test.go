@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -48,7 +48,7 @@ func TestOnlySuccessesAreLater(t *testing.T) {
 	ask := func(key, code string) (later bool, out wire.RedeemResponse, err error) {
 		t.Helper()
 		to := make(promise, 2)
-		later, err = w.redemption.RedeemLater(ctx, w.shop().Keyed(key), basetest.Request(t, code, ""), &out, to)
+		later, err = w.redemption.RedeemLater(ctx, w.shop().Keyed(key), bootstraptest.Request(t, code, ""), &out, to)
 		if later {
 			err = <-to
 		}
@@ -82,7 +82,7 @@ func TestPanicAfterTheLogIsAResponse(t *testing.T) {
 	var call Call
 	var out wire.RedeemResponse
 	to := make(promise, 2)
-	r := w.redemption.NewRedemption(&call, basetest.Request(t, "ANY", ""))
+	r := w.redemption.NewRedemption(&call, bootstraptest.Request(t, "ANY", ""))
 	r.Async.Ctx, r.Async.Out, r.Async.To = context.Background(), &out, to
 	if err := w.core.Gate.Enter(context.Background()); err != nil {
 		t.Fatal(err)

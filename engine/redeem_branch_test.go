@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
@@ -17,13 +17,13 @@ import (
 // branch writes the branch with a source id.
 func (w *world) branch(source, more string) *wire.Branch {
 	w.t.Helper()
-	b, err := w.PutBranch(w.t.Context(), w.c, "", basetest.Decode[wire.BranchPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
+	b, err := w.PutBranch(w.t.Context(), w.c, "", bootstraptest.Decode[wire.BranchPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
 	w.ok(err)
 	return b
 }
 
 func (w *world) putTill(source, more string) (*wire.Till, error) {
-	return w.PutTill(w.t.Context(), w.c, "", basetest.Decode[wire.TillPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
+	return w.PutTill(w.t.Context(), w.c, "", bootstraptest.Decode[wire.TillPut](w.t, fmt.Sprintf(`{"source_id":%q,%s}`, source, more)))
 }
 
 // till makes one with a key of its own, and returns the call of that.
@@ -67,7 +67,7 @@ func TestTheServerKnowsWhereACallerIs(t *testing.T) {
 	f := func(c Call, want string) {
 		t.Helper()
 		r, err := w.saleAs(c)
-		got := basetest.KeyOf(err)
+		got := bootstraptest.KeyOf(err)
 		if err == nil {
 			b, _ := w.Branch(t.Context(), w.c, r.BranchID)
 			till, _ := w.Till(t.Context(), w.c, r.TillID)
@@ -142,7 +142,7 @@ func TestEachBranchHasItsBudget(t *testing.T) {
 	rush(w.c, 0)
 	rush(north, 1)
 
-	_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", basetest.Decode[wire.CampaignUpdate](t,
+	_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t,
 		`{"limits":[{"scope":"per_branch","period":"day","discount_amount":300},{"scope":"per_branch","branch_id":"s","period":"day","discount_amount":500}]}`))
 	w.ok(err)
 	w.reopen()
@@ -171,7 +171,7 @@ func TestCodesAreRestrictedToStores(t *testing.T) {
 	e := w.shop().Declined("SALE", `,"order":{"amount":1000}`, wire.KeyRedemptionRulesViolated)
 	same(t, "the refusal", e.Field+": "+e.Details, "branch: This code is only valid at these stores: North")
 	change := func(body string) error {
-		_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", basetest.Decode[wire.CampaignUpdate](t, body))
+		_, err := w.UpdateCampaign(t.Context(), w.c, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 		return err
 	}
 	w.wants(change(`{"branch_ids":["x"]}`), wire.KeyResourceNotFound)
@@ -184,7 +184,7 @@ func TestCodesAreRestrictedToStores(t *testing.T) {
 // Without this a node that is not upgraded yet gets a limit that it cannot count.
 func TestALimitForEachBranchNeedsABranch(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.CreateCampaign(t.Context(), w.c, basetest.Decode[wire.CampaignCreate](t,
+	_, err := w.CreateCampaign(t.Context(), w.c, bootstraptest.Decode[wire.CampaignCreate](t,
 		`{"name":"x","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}},"limits":[{"scope":"per_branch","redemptions":1}]}`))
 	w.wants(err, wire.KeyInvalidCampaignParams)
 }
@@ -217,9 +217,9 @@ func TestADayIsSummedByBranchAndTill(t *testing.T) {
 		return out
 	}
 	var both wire.RedeemResponse
-	w.ok(w.Redeem(t.Context(), one, basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"SALE"},{"object":"voucher","id":"CARD"}],
+	w.ok(w.Redeem(t.Context(), one, bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"SALE"},{"object":"voucher","id":"CARD"}],
 		"order":{"source_id":"both","items":[{"product_id":"sock","quantity":2,"price":500}]}}`), &both))
-	back, err := w.Return(t.Context(), south, both.Parent.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"sock"}]}`))
+	back, err := w.Return(t.Context(), south, both.Parent.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"sock"}]}`))
 	w.ok(err)
 	same(t, "the branch of the return", back.BranchID, w.branch("s", `"name":"South"`).ID)
 	_, err = w.shop().TryAs(south, "YEN", `,"order":{"amount":700,"currency":"JPY"}`)
@@ -264,7 +264,7 @@ func TestAChangedOrderCountsAsItIsNow(t *testing.T) {
 	one := w.till("One", "n")
 	_, err := w.shop().TryAs(one, "SALE", `,"order":{"source_id":"o","items":[`+goodsLine("sock", 2, 500)+`]}`)
 	w.ok(err)
-	w.ok(w.ChangeOrder(t.Context(), one, "o", basetest.Decode[wire.OrderChange](t, `{"order":`+items(goodsLine("sock", 1, 60))+`}`), new(wire.RedeemResponse)))
+	w.ok(w.ChangeOrder(t.Context(), one, "o", bootstraptest.Decode[wire.OrderChange](t, `{"order":`+items(goodsLine("sock", 1, 60))+`}`), new(wire.RedeemResponse)))
 	sums, err := w.DaySums(t.Context(), w.c, "")
 	w.ok(err)
 	const now = "USD,1,0.60,0.00,0,0.00,0,0.00,0.00,0,0.00"
@@ -297,7 +297,7 @@ func TestCashierWithoutRegisterHasOwnTotals(t *testing.T) {
 		w.ok(err)
 	}
 	both := new(wire.RedeemResponse)
-	w.ok(w.Redeem(t.Context(), kim, basetest.Decode[wire.RedeemRequest](t,
+	w.ok(w.Redeem(t.Context(), kim, bootstraptest.Decode[wire.RedeemRequest](t,
 		`{"redeemables":[{"object":"voucher","id":"SALE"},{"object":"voucher","id":"CARD"}],"order":{"amount":1000,"status":"PAID"}}`), both))
 	_, err := w.Rollback(t.Context(), kim, both.Redemptions[1].ID, new(wire.RollbackRequest))
 	w.ok(err)
@@ -331,7 +331,7 @@ func TestTheWebShopHasABudgetOfItsOwn(t *testing.T) {
 		_, err := w.saleAs(inBranch(w.c, branch))
 		last, failed := w.Refusals(t.Context(), w.c, RefusalQuery{Limit: 1})
 		w.ok(failed)
-		if basetest.KeyOf(err) != wire.KeyBudgetExceeded || last.Data[0].BranchID != place {
+		if bootstraptest.KeyOf(err) != wire.KeyBudgetExceeded || last.Data[0].BranchID != place {
 			t.Errorf("in %q: %v, %+v", branch, err, last.Data)
 		}
 	}

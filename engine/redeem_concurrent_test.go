@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,7 +26,7 @@ func TestTwoCheckoutsAtOnce(t *testing.T) {
 			var wg sync.WaitGroup
 			start := make(chan struct{})
 			for i := range 4 {
-				req := basetest.Request(t, code, fmt.Sprintf(`,"customer":{"source_id":"new-%d"}`, n))
+				req := bootstraptest.Request(t, code, fmt.Sprintf(`,"customer":{"source_id":"new-%d"}`, n))
 				wg.Go(func() {
 					<-start
 					errs[i] = w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(n, "-", i)), req, &outs[i])
@@ -42,7 +42,7 @@ func TestTwoCheckoutsAtOnce(t *testing.T) {
 					if c, err := w.customers.Customer(ctx, w.c, fmt.Sprint("new-", n)); err != nil || c.ID != outs[i].Redemptions[0].Customer.ID {
 						t.Errorf("%s: the customer is %+v, %v", code, c, err)
 					}
-				case basetest.KeyOf(err) != wire.KeyQuantityExceeded:
+				case bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded:
 					t.Errorf("%s: %v", code, err)
 				}
 			}
@@ -68,12 +68,12 @@ func TestSalesPastTheLimit(t *testing.T) {
 				for i := range each {
 					var out wire.RedeemResponse
 					for range 2 { // every request twice, as a client does that heard nothing
-						err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(g, "-", i)), basetest.Request(t, "SALE", ""), &out)
+						err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(g, "-", i)), bootstraptest.Request(t, "SALE", ""), &out)
 						if err == nil {
 							mu.Lock()
 							sold[out.Redemptions[0].ID] = true
 							mu.Unlock()
-						} else if basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+						} else if bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded {
 							t.Errorf("%v", err)
 						}
 					}
@@ -106,12 +106,12 @@ func TestTwoLimitsInOneStep(t *testing.T) {
 				wg.Go(func() {
 					var out wire.RedeemResponse
 					identity := fmt.Sprint("c", c)
-					err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(c, "-", i)), basetest.Request(t, "BOTH", fmt.Sprintf(`,"customer":{"source_id":%q}`, identity)), &out)
+					err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(c, "-", i)), bootstraptest.Request(t, "BOTH", fmt.Sprintf(`,"customer":{"source_id":%q}`, identity)), &out)
 					if err == nil {
 						mu.Lock()
 						uses[identity]++
 						mu.Unlock()
-					} else if basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+					} else if bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded {
 						t.Errorf("%v", err)
 					}
 				})
@@ -170,7 +170,7 @@ func TestEventsAreComplete(t *testing.T) {
 		if cursor[at:at+1] == other {
 			other = "B"
 		}
-		if _, err := w.events.Events(ctx, w.c, cursor[:at]+other+cursor[at+1:], 5); basetest.KeyOf(err) != wire.KeyInvalidQueryParams {
+		if _, err := w.events.Events(ctx, w.c, cursor[:at]+other+cursor[at+1:], 5); bootstraptest.KeyOf(err) != wire.KeyInvalidQueryParams {
 			t.Errorf("a cursor that we never gave: %v", err)
 		}
 	})

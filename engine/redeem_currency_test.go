@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -66,7 +66,7 @@ func TestDiscountsInSeveralCurrencies(t *testing.T) {
 		"discount.amounts[0].currency":     `{"type":"AMOUNT","amount_off":5,"currency":"EUR","amounts":[{"currency":"EUR","amount_off":5}]}`,
 		"discount.amounts[0].fixed_amount": `{"type":"FIXED","fixed_amount":5,"currency":"EUR","amounts":[{"currency":"USD"}]}`,
 	} {
-		_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "BAD", basetest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
+		_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "BAD", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":`+discount+`}`))
 		if e, ok := err.(*wire.Error); !ok || e.Field != field {
 			t.Errorf("%s: %v, want %s", discount, err, field)
 		}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -40,7 +40,7 @@ func TestDeclinedItemsCreateNoCustomer(t *testing.T) {
 			before := people()
 			req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 			for range 10 {
-				req.Redemptions = append(req.Redemptions, wire.BatchItem{RedeemRequest: *basetest.Request(t, code, `,"order":{"amount":1000},"customer":{"name":"x"}`)})
+				req.Redemptions = append(req.Redemptions, wire.BatchItem{RedeemRequest: *bootstraptest.Request(t, code, `,"order":{"amount":1000},"customer":{"name":"x"}`)})
 			}
 			w.ok(w.redemption.RedeemBatch(context.Background(), w.c, req, out))
 			if n := people() - before; n != 2 {

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -86,7 +86,7 @@ func TestTaggedAddresses(t *testing.T) {
 		w.shop().Redeem("A", customer(`"email":"ann+1@gmail.com"`))
 		w.shop().Declined("A", customer(`"email":"ANN+1@gmail.com","name":"Ann"`), wire.KeyQuantityExceeded)
 		w.shop().Redeem("A", customer(`"email":"ann+2@gmail.com"`))
-		p, err := w.people.UpdateProject(context.Background(), w.c, &wire.ProjectUpdate{EmailIdentity: "mailbox"})
+		p, err := w.access.UpdateProject(context.Background(), w.c, &wire.ProjectUpdate{EmailIdentity: "mailbox"})
 		if w.ok(err); p.EmailIdentity != "mailbox" {
 			t.Fatalf("%+v", p)
 		}
@@ -109,14 +109,14 @@ func TestMissingCustomerOnEveryPath(t *testing.T) {
 		for _, identity := range []string{"", customer(""), customer(`"name":"Ann"`), customer(`"email":"n/a","phone":"0000000000"`), customer(`"metadata":{"vip":true}`)} {
 			for _, code := range []string{"PER", "ANNS"} {
 				w.shop().Declined(code, order+identity, wire.KeyMissingCustomer) // by a validation too
-				v, err := w.redemption.ValidateVoucher(ctx, w.c, code, basetest.Request(t, code, order+identity))
+				v, err := w.redemption.ValidateVoucher(ctx, w.c, code, bootstraptest.Request(t, code, order+identity))
 				if w.ok(err); v.Error == nil || v.Error.Key != wire.KeyMissingCustomer {
 					t.Errorf("%s %s: validated %+v", code, identity, v.Error)
 				}
-				if x, err := w.redemption.Explain(ctx, w.c, basetest.Request(t, code, order+identity)); err != nil || x.Key != wire.KeyMissingCustomer {
+				if x, err := w.redemption.Explain(ctx, w.c, bootstraptest.Request(t, code, order+identity)); err != nil || x.Key != wire.KeyMissingCustomer {
 					t.Errorf("%s %s: explained %+v %v", code, identity, x, err)
 				}
-				batch, out := &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: *basetest.Request(t, code, order+identity)}}}, new(wire.BatchResponse)
+				batch, out := &wire.BatchRequest{Redemptions: []wire.BatchItem{{RedeemRequest: *bootstraptest.Request(t, code, order+identity)}}}, new(wire.BatchResponse)
 				if w.ok(w.redemption.RedeemBatch(ctx, w.c, batch, out)); out.Results[0].Error == nil || out.Results[0].Error.Key != wire.KeyMissingCustomer {
 					t.Errorf("%s %s: in a batch %+v", code, identity, out.Results[0])
 				}
@@ -129,7 +129,7 @@ func TestMissingCustomerOnEveryPath(t *testing.T) {
 // Two checkouts of somebody who was never seen, one as a guest and one with an account,
 // must not both find that they are the first.
 func TestCreationsByDifferentNamesRace(t *testing.T) {
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	w := newWorld(t, 1)
 	codes := make([]string, 40)
 	for i := range codes {
@@ -148,7 +148,7 @@ func TestCreationsByDifferentNamesRace(t *testing.T) {
 				switch {
 				case err == nil:
 					passed.Add(1)
-				case basetest.KeyOf(err) != wire.KeyQuantityExceeded:
+				case bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded:
 					t.Errorf("%s: %v", body, err)
 				}
 			})
@@ -161,7 +161,7 @@ func TestCreationsByDifferentNamesRace(t *testing.T) {
 
 // From the answer to a merge on, the two are one to every limit, whatever is under way.
 func TestMergeUnderLoad(t *testing.T) {
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	w := newWorld(t, 1)
 	w.once(20, "LOAD")
 	for round := range 8 {
@@ -180,7 +180,7 @@ func TestMergeUnderLoad(t *testing.T) {
 					after := merged.Load()
 					_, err := w.shop().Try("", "LOAD", customer(`"source_id":"`+names[i%2]+`"`))
 					switch {
-					case err != nil && basetest.KeyOf(err) != wire.KeyQuantityExceeded:
+					case err != nil && bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded:
 						t.Errorf("%v", err)
 					case err == nil && after:
 						late.Add(1)
@@ -210,7 +210,7 @@ func TestCrashBetweenNamesAndRedemption(t *testing.T) {
 	guest := w.shop().Redeem("A", customer(`"email":"ann@x.de"`)).Customer
 	const identity = `"source_id":"ann","email":"ann@x.de"`
 	c := w.shop().Keyed("k")
-	r := w.redemption.NewRedemption(&c, basetest.Request(t, "A", customer(identity)))
+	r := w.redemption.NewRedemption(&c, bootstraptest.Request(t, "A", customer(identity)))
 	w.ok(r.Begin(context.Background()))
 	_, known, err := r.Decide(context.Background())
 	if w.ok(err); known {

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,11 +58,11 @@ func TestLimitsPerCustomerCountWhatRemains(t *testing.T) {
 		for i := range 8 {
 			wg.Go(func() {
 				var out wire.RedeemResponse
-				err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("p", i)), basetest.Request(t, "PER", identity), &out)
+				err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("p", i)), bootstraptest.Request(t, "PER", identity), &out)
 				switch {
 				case err == nil:
 					passed.Add(1)
-				case basetest.KeyOf(err) != wire.KeyQuantityExceeded:
+				case bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded:
 					t.Errorf("%v", err)
 				}
 			})
@@ -102,7 +102,7 @@ func TestHolderOnlyCodes(t *testing.T) {
 		w.shop().Redeem("ANNS", ann)
 		edit := func(body string) {
 			t.Helper()
-			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, body))
+			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "ANNS", bootstraptest.Decode[wire.VoucherUpdate](t, body))
 			w.ok(err)
 		}
 		edit(`{"holder_id":"bob"}`)
@@ -121,7 +121,7 @@ func TestHolderLostBetweenEvaluationAndLaw(t *testing.T) {
 	ctx := context.Background()
 	w.shop().Add(w.shop().TenPercent("Held", "", `,"holder_only":true,"redemption":{"quantity":null}`).ID, "ANNS", `{"holder_id":"ann"}`)
 	c := w.shop().Keyed("race")
-	r := w.redemption.NewRedemption(&c, basetest.Request(t, "ANNS", `,"customer":{"source_id":"ann"}`))
+	r := w.redemption.NewRedemption(&c, bootstraptest.Request(t, "ANNS", `,"customer":{"source_id":"ann"}`))
 	defer r.Release()
 	w.ok(r.Begin(ctx))
 	verdict, err := r.Attempt(ctx)
@@ -129,7 +129,7 @@ func TestHolderLostBetweenEvaluationAndLaw(t *testing.T) {
 	if verdict != redemption.ActionCommit {
 		t.Fatalf("verdict %d", verdict)
 	}
-	_, err = w.vouchers.UpdateVoucher(ctx, w.c, "ANNS", basetest.Decode[wire.VoucherUpdate](t, `{"holder_id":null}`))
+	_, err = w.vouchers.UpdateVoucher(ctx, w.c, "ANNS", bootstraptest.Decode[wire.VoucherUpdate](t, `{"holder_id":null}`))
 	w.ok(err)
 	reply, err := r.Propose(ctx)
 	w.ok(err)

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,11 +27,11 @@ func TestGiftCardsAreNotOverspent(t *testing.T) {
 					more = `,"order":{"amount":300},"customer":{"source_id":"x"}`
 				}
 				var out wire.RedeemResponse
-				err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("g", i)), basetest.Request(t, "CARD", more), &out)
+				err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint("g", i)), bootstraptest.Request(t, "CARD", more), &out)
 				switch {
 				case err == nil:
 					spent.Add(out.Redemptions[0].Gift.Amount)
-				case basetest.KeyOf(err) != wire.KeyGiftAmountExceeded:
+				case bootstraptest.KeyOf(err) != wire.KeyGiftAmountExceeded:
 					t.Errorf("%v", err)
 				}
 			})
@@ -98,7 +98,7 @@ func TestRefundToExpiredCard(t *testing.T) {
 		code := fmt.Sprint("G", w.keys.Add(1))
 		w.shop().Create(code, `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
 		id := w.shop().Redeem(code, goods).ID
-		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, code, basetest.Decode[wire.VoucherUpdate](t, change))
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, code, bootstraptest.Decode[wire.VoucherUpdate](t, change))
 		w.ok(err)
 		one := []wire.ReturnItem{{ProductID: "x"}}
 		foretold, err := w.orders.Return(t.Context(), w.c, id, &wire.ReturnRequest{Items: one, Dry: true})
@@ -123,7 +123,7 @@ func TestGiftCredits(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("G", `{"type":"GIFT_VOUCHER","gift":{"amount":100}}`)
 	gift := func(credits int64) *wire.RedeemRequest {
-		r := basetest.Request(t, "G", `,"order":{"amount":1000}`)
+		r := bootstraptest.Request(t, "G", `,"order":{"amount":1000}`)
 		r.Redeemables[0].Gift.Credits = wire.Some(credits)
 		return r
 	}
@@ -151,8 +151,8 @@ func TestRedeemBesideRollback(t *testing.T) {
 			wg.Go(func() {
 				for i := range 12 {
 					var out wire.RedeemResponse
-					err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(g, "-", i)), basetest.Request(t, "BOTH", `,"order":{"amount":100}`), &out)
-					if basetest.KeyOf(err) == wire.KeyGiftAmountExceeded {
+					err := w.Redeem(ctx, w.shop().Keyed(fmt.Sprint(g, "-", i)), bootstraptest.Request(t, "BOTH", `,"order":{"amount":100}`), &out)
+					if bootstraptest.KeyOf(err) == wire.KeyGiftAmountExceeded {
 						continue
 					}
 					if err != nil {

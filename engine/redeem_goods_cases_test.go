@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -204,7 +204,7 @@ func (w *world) returnedWhole(sold *wire.RedeemResponse) string {
 		lines = append(lines, fmt.Sprintf(`{"line":%d,"quantity":%d}`, i, line.Quantity.Value))
 	}
 	back, err := w.orders.Return(w.t.Context(), w.shop().Keyed("whole-"+id), id,
-		basetest.Decode[wire.ReturnRequest](w.t, `{"policy":"RECOMPUTE","rest":true,"items":[`+strings.Join(lines, ",")+`]}`))
+		bootstraptest.Decode[wire.ReturnRequest](w.t, `{"policy":"RECOMPUTE","rest":true,"items":[`+strings.Join(lines, ",")+`]}`))
 	w.ok(err)
 	return fmt.Sprint(back.Amount)
 }

@@ -7,14 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // set changes the settings of the project.
 func (w *world) set(body string) {
 	w.t.Helper()
-	_, err := w.people.UpdateProject(w.t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](w.t, body))
+	_, err := w.access.UpdateProject(w.t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](w.t, body))
 	w.ok(err)
 }
 
@@ -101,7 +101,7 @@ func TestOffersKeepHowTheyAreComputed(t *testing.T) {
 	w.set(`{"evaluation":1,"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
 	const old = `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`
 	w.shop().Create("OLD", old)
-	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "NEW", basetest.Decode[wire.VoucherCreate](t, strings.Replace(old, `10}`, `10,"evaluation":2}`, 1)))
+	_, err := w.vouchers.CreateVoucher(t.Context(), w.c, "NEW", bootstraptest.Decode[wire.VoucherCreate](t, strings.Replace(old, `10}`, `10,"evaluation":2}`, 1)))
 	if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Field != "discount.evaluation" {
 		t.Errorf("a project that does not know it makes one: %v", err)
 	}
@@ -127,7 +127,7 @@ func TestOffersKeepHowTheyAreComputed(t *testing.T) {
 // Without this "not on sale" would be for shops alone that write their products down here.
 func TestALineReportsWhatItIs(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.campaigns.CreateProductCollection(t.Context(), w.c, basetest.Decode[wire.ProductCollectionCreate](t, `{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`))
+	_, err := w.campaigns.CreateProductCollection(t.Context(), w.c, bootstraptest.Decode[wire.ProductCollectionCreate](t, `{"name":"Not on sale","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is_not":[true]}}}}`))
 	w.ok(err)
 	w.shop().Create("REST", `{"discount":{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Not on sale"}]}}`)
 	const order = `,"order":{"items":[{"product_id":"shirt","price":2000},{"product_id":"clog","price":3000,"metadata":{"sale":true}}]}`
@@ -154,11 +154,11 @@ func TestALineReportsWhatItIs(t *testing.T) {
 // Without this the record of an order with many lines of a collection could not be read again: no answer, no return.
 func TestAnOrderOfManyLinesIsReadAgain(t *testing.T) {
 	w := newWorld(t, 1)
-	_, err := w.campaigns.CreateProductCollection(t.Context(), w.c, basetest.Decode[wire.ProductCollectionCreate](t, `{"name":"Books","type":"AUTO_UPDATE","filter":{"metadata.kind":{"conditions":{"$is":["book"]}}}}`))
+	_, err := w.campaigns.CreateProductCollection(t.Context(), w.c, bootstraptest.Decode[wire.ProductCollectionCreate](t, `{"name":"Books","type":"AUTO_UPDATE","filter":{"metadata.kind":{"conditions":{"$is":["book"]}}}}`))
 	w.ok(err)
 	var items []string
 	for i := range 100 {
-		p, err := w.campaigns.PutProduct(t.Context(), w.c, "", basetest.Decode[wire.ProductPut](t, fmt.Sprintf(`{"source_id":"book-%d","name":"Book","price":1000,"metadata":{"kind":"book"}}`, i)))
+		p, err := w.campaigns.PutProduct(t.Context(), w.c, "", bootstraptest.Decode[wire.ProductPut](t, fmt.Sprintf(`{"source_id":"book-%d","name":"Book","price":1000,"metadata":{"kind":"book"}}`, i)))
 		w.ok(err)
 		items = append(items, `{"product_id":"`+p.ID+`"}`)
 	}
@@ -167,7 +167,7 @@ func TestAnOrderOfManyLinesIsReadAgain(t *testing.T) {
 		w.shop().Create(code, `{"discount":{"type":"PERCENT","percent_off":10,"applicable_to":[{"object":"products_collection","id":"Books"}],"evaluation":`+evaluation+`}}`)
 		r := w.shop().Redeem(code, `,"order":{"items":[`+strings.Join(items, ",")+`]}`)
 		for range 2 {
-			back, err := w.orders.Return(t.Context(), w.shop().Keyed(fmt.Sprint("back", i)), r.ID, basetest.Decode[wire.ReturnRequest](t, `{"policy":"RECOMPUTE","items":[{"line":7}]}`))
+			back, err := w.orders.Return(t.Context(), w.shop().Keyed(fmt.Sprint("back", i)), r.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"policy":"RECOMPUTE","items":[{"line":7}]}`))
 			if w.ok(err); back.Amount != 900 {
 				t.Errorf("a book for 9.00 gives %d back", back.Amount)
 			}
@@ -189,7 +189,7 @@ func TestReturnReevaluatesRules(t *testing.T) {
 		n++
 		r, err := w.shop().Try(fmt.Sprint("sold", n), code, `,"customer":{"source_id":"ann","email":"ann@shop.example"},"order":`+order)
 		w.ok(err)
-		out, err := w.orders.Return(t.Context(), w.shop().Keyed(fmt.Sprint("back", n)), r.ID, basetest.Decode[wire.ReturnRequest](t, body))
+		out, err := w.orders.Return(t.Context(), w.shop().Keyed(fmt.Sprint("back", n)), r.ID, bootstraptest.Decode[wire.ReturnRequest](t, body))
 		if w.ok(err); out.Amount != want {
 			t.Errorf("%s: %s gives %d back, want %d", code, body, out.Amount, want)
 		}
@@ -218,7 +218,7 @@ func TestReturnReevaluatesRules(t *testing.T) {
 		w.clock.Advance(time.Second)
 		w.changeRule(from300.ID, `{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[`+least+`]}}}`)
 	}
-	out, err := w.orders.Return(t.Context(), w.shop().Keyed("later"), r.ID, basetest.Decode[wire.ReturnRequest](t, five))
+	out, err := w.orders.Return(t.Context(), w.shop().Keyed("later"), r.ID, bootstraptest.Decode[wire.ReturnRequest](t, five))
 	if w.ok(err); out.Amount != 22000 {
 		t.Errorf("the rule of the day is not asked: %d", out.Amount)
 	}
@@ -231,7 +231,7 @@ func TestAnOrderReportsWhatCameBack(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	r := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","items":[{"product_id":"coat","price":20000},{"product_id":"scarf","price":10000}]}`)
-	out, err := w.orders.Return(t.Context(), w.shop().Keyed("back"), r.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"coat"}]}`))
+	out, err := w.orders.Return(t.Context(), w.shop().Keyed("back"), r.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"coat"}]}`))
 	w.ok(err)
 	shown, err := w.orders.Order(t.Context(), w.c, "o-1")
 	w.ok(err)
@@ -249,7 +249,7 @@ func TestAReturnReportsWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
 	_, err := w.changeOrder("o-1", both)
 	w.ok(err)
 	const cup = `{"items":[{"product_id":"cup"}]}`
-	_, err = w.orders.Return(t.Context(), w.c, sold.ID, basetest.Decode[wire.ReturnRequest](t, cup))
+	_, err = w.orders.Return(t.Context(), w.c, sold.ID, bootstraptest.Decode[wire.ReturnRequest](t, cup))
 	w.wants(err, wire.KeyInvalidRollbackParams)
 	if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Field != "items[0]" || !strings.Contains(e.Details, "does not match any item that the order had at redemption") {
 		t.Errorf("%v", err)

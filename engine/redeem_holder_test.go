@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,7 +22,7 @@ func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
 		w.shop().Add(camp, "GIVEN", `{"holder_only":true}`)
 		_, err := w.bulk.Import(ctx, w.c, camp, FormatJSON, strings.NewReader(`[{"code":"IMPORTED","holder_only":true}]`))
 		w.ok(err)
-		_, err = w.bulk.Generate(ctx, w.c, camp, 2, basetest.Decode[wire.GenerateRequest](t, `{"holder_only":true,"code_config":{"pattern":"G-########"}}`))
+		_, err = w.bulk.Generate(ctx, w.c, camp, 2, bootstraptest.Decode[wire.GenerateRequest](t, `{"holder_only":true,"code_config":{"pattern":"G-########"}}`))
 		w.ok(err)
 		w.awaitJobs()
 		for i, g := range w.core.Shards {
@@ -61,7 +61,7 @@ func TestCodesThatOnlyTheirHolderMayRedeem(t *testing.T) {
 func TestHolderOnlyInUpdates(t *testing.T) {
 	w := newWorld(t, 1)
 	put := func(code, body string) (*wire.Voucher, error) {
-		return w.vouchers.UpdateVoucher(context.Background(), w.c, code, basetest.Decode[wire.VoucherUpdate](t, body))
+		return w.vouchers.UpdateVoucher(context.Background(), w.c, code, bootstraptest.Decode[wire.VoucherUpdate](t, body))
 	}
 	only := func(code, body string, want bool) {
 		t.Helper()

@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -96,7 +96,7 @@ func TestKeysOfOtherChanges(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		create := func() *wire.Campaign {
-			out, err := w.campaigns.CreateCampaign(ctx, w.shop().Keyed("camp"), basetest.Decode[wire.CampaignCreate](t,
+			out, err := w.campaigns.CreateCampaign(ctx, w.shop().Keyed("camp"), bootstraptest.Decode[wire.CampaignCreate](t,
 				`{"name":"Keyed","vouchers_count":1,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`))
 			w.ok(err)
 			return out
@@ -105,10 +105,10 @@ func TestKeysOfOtherChanges(t *testing.T) {
 		if again := create(); again.ID != camp.ID || again.VouchersCount != 1 {
 			t.Fatalf("campaign: %+v, then %+v", camp, again)
 		}
-		_, err := w.campaigns.CreateCampaign(ctx, w.shop().Keyed("other"), basetest.Decode[wire.CampaignCreate](t,
+		_, err := w.campaigns.CreateCampaign(ctx, w.shop().Keyed("other"), bootstraptest.Decode[wire.CampaignCreate](t,
 			`{"name":"Keyed","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":500}}}`))
 		w.wants(err, wire.KeyDuplicateFound)
-		_, err = w.campaigns.CreateCampaign(ctx, w.shop().Keyed("camp"), basetest.Decode[wire.CampaignCreate](t,
+		_, err = w.campaigns.CreateCampaign(ctx, w.shop().Keyed("camp"), bootstraptest.Decode[wire.CampaignCreate](t,
 			`{"name":"Keyed","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":501}}}`))
 		w.wants(err, wire.KeyIdempotencyKeyConflict)
 
@@ -125,7 +125,7 @@ func TestKeysOfOtherChanges(t *testing.T) {
 			t.Fatalf("another draw: %v %v", v, err)
 		}
 		named := func(campaign, body string) error {
-			_, err := w.vouchers.AddVoucher(ctx, w.shop().Keyed("named"), campaign, "NAMED", basetest.Decode[wire.VoucherCreate](t, body))
+			_, err := w.vouchers.AddVoucher(ctx, w.shop().Keyed("named"), campaign, "NAMED", bootstraptest.Decode[wire.VoucherCreate](t, body))
 			return err
 		}
 		w.ok(named(camp.ID, `{}`))

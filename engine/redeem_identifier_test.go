@@ -37,7 +37,7 @@ func TestAnIdentifierIsComparedAsACustomerIs(t *testing.T) {
 	f(true, "+49 151 7654321", "+491517654321", "0049 151 7654321", "+49 (0)151 765-43-21", " +49 151/7654321")
 	f(true, "Ann@Home.example", "ann@home.example", " ANN@home.example ")
 	f(false, "0151 7654321", "+49 151 7654321", "+43 151 7654321", "ann@home.example", "ann+1@home.example", "a1b2", "A1B2", "00:1b:44:11:3a:b7")
-	_, err := w.people.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{EmailIdentity: "mailbox"})
+	_, err := w.access.UpdateProject(t.Context(), w.c, &wire.ProjectUpdate{EmailIdentity: "mailbox"})
 	w.ok(err)
 	f(true, "ann@home.example", "Ann+1@home.example")
 }

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -96,7 +96,7 @@ func TestStacksThatAreSentAgainPayOnce(t *testing.T) {
 			t.Fatalf("%s: %v, %s", when, err, again.AppendJSON(nil))
 		}
 		for _, codes := range []string{"CARD", "OFF", "CARD OFF", "TEN CARD", "TEN OFF CARD", "OFF"} {
-			if _, err := w.tryStack("", codes, paidOrder("o-1", "PAID", 3000)); basetest.KeyOf(err) != wire.KeyIdempotencyKeyConflict {
+			if _, err := w.tryStack("", codes, paidOrder("o-1", "PAID", 3000)); bootstraptest.KeyOf(err) != wire.KeyIdempotencyKeyConflict {
 				t.Errorf("%s, %s: %v", when, codes, err)
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -76,7 +76,7 @@ func TestUnitsOfKnownProducts(t *testing.T) {
 	if shipping.ID != "prod_5h1pp1ng" || shipping.Name != "Shipping" {
 		t.Errorf("%+v", shipping)
 	}
-	old, err := w.redemption.ValidateVoucher(context.Background(), w.c, "SHIP", basetest.Request(t, "SHIP", `,"order":{"items":[{"source_id":"5h1pp1ng","quantity":1,"price":499}]}`))
+	old, err := w.redemption.ValidateVoucher(context.Background(), w.c, "SHIP", bootstraptest.Request(t, "SHIP", `,"order":{"items":[{"source_id":"5h1pp1ng","quantity":1,"price":499}]}`))
 	w.ok(err)
 	if old.Order.TotalDiscountAmount != 499 || len(old.Order.Items) != 1 || old.Discount.Product.Name != "Shipping" || old.Discount.Product.SourceID != "5h1pp1ng" {
 		t.Errorf("%+v %+v", old.Order, old.Discount)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -117,7 +117,7 @@ func TestALineMayBeSomethingOfACollection(t *testing.T) {
 	if done.Order.TotalAmount != 10900 {
 		t.Fatalf("%d are left to pay, want 10900", done.Order.TotalAmount)
 	}
-	back, err := w.Return(t.Context(), w.c, done.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"source_id":"scrip:collection:Shoes","quantity":1}]}`))
+	back, err := w.Return(t.Context(), w.c, done.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"source_id":"scrip:collection:Shoes","quantity":1}]}`))
 	w.ok(err)
 	if back.Amount != 8000 {
 		t.Errorf("%+v, want 8000 back", back)

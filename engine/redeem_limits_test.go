@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -104,7 +104,7 @@ func TestLimitsGoOnCountingInAnotherZone(t *testing.T) {
 		w.shop().Add(period, period, `{}`)
 		sold := w.shop().Redeem(period, order)
 		for _, zone := range []string{"Asia/Tokyo", "America/New_York"} {
-			_, err := w.campaigns.UpdateCampaign(ctx, w.c, period, basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"time_zone":%q}`, zone)))
+			_, err := w.campaigns.UpdateCampaign(ctx, w.c, period, bootstraptest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"time_zone":%q}`, zone)))
 			w.ok(err)
 			w.shop().Declined(period, order, wire.KeyQuantityExceeded)
 			s, err := w.reports.CampaignSummary(ctx, w.c, period)
@@ -117,9 +117,9 @@ func TestLimitsGoOnCountingInAnotherZone(t *testing.T) {
 		w.ok(err)
 		w.shop().Redeem(period, order)
 	}
-	_, err := w.campaigns.UpdateCampaign(ctx, w.c, "month", basetest.Decode[wire.CampaignUpdate](t, `{"time_zone":null}`))
+	_, err := w.campaigns.UpdateCampaign(ctx, w.c, "month", bootstraptest.Decode[wire.CampaignUpdate](t, `{"time_zone":null}`))
 	w.ok(err)
-	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"time_zone":"Europe/Berlin"}`))
+	_, err = w.access.UpdateProject(ctx, w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"time_zone":"Europe/Berlin"}`))
 	w.ok(err)
 	w.shop().Declined("month", order, wire.KeyQuantityExceeded)
 }
@@ -142,7 +142,7 @@ func TestCampaignLimitsUnderLoad(t *testing.T) {
 				out := new(wire.RedeemResponse)
 				err := w.Redeem(context.Background(), w.shop().Keyed(fmt.Sprint(c, "-", i)),
 					stack(t, codes, fmt.Sprintf(`,"order":{"amount":1000},"customer":{"source_id":"c%d"}`, c)), out)
-				switch basetest.KeyOf(err) {
+				switch bootstraptest.KeyOf(err) {
 				case "":
 					sold[c] += len(out.Redemptions)
 				case wire.KeyQuantityExceeded, wire.KeyBudgetExceeded:

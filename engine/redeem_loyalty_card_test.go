@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -53,7 +53,7 @@ func (w *world) spend(codes, more string) *wire.RedeemResponse {
 // restart, too.
 func TestPointsAreNotOverspent(t *testing.T) {
 	suite.Parallel(t)
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {
 			w := newWorld(t, shards)
 			ctx := context.Background()
@@ -64,7 +64,7 @@ func TestPointsAreNotOverspent(t *testing.T) {
 				wg.Go(func() {
 					out, err := w.trySpend(fmt.Sprint("k", i), "CARD 300", "")
 					switch {
-					case basetest.KeyOf(err) == wire.KeyPointsExceeded:
+					case bootstraptest.KeyOf(err) == wire.KeyPointsExceeded:
 					case err != nil || out.Redemptions[0].Amount.Value != 300:
 						t.Errorf("%v: %s", err, out.AppendJSON(nil))
 					default:
@@ -85,7 +85,7 @@ func TestPointsAreNotOverspent(t *testing.T) {
 				})
 				wg.Go(func() {
 					out, err := w.trySpend(fmt.Sprint("back", i), "CARD 70", "")
-					if basetest.KeyOf(err) == wire.KeyPointsExceeded {
+					if bootstraptest.KeyOf(err) == wire.KeyPointsExceeded {
 						return
 					}
 					if err != nil {
@@ -286,7 +286,7 @@ func TestLoyaltyPrograms(t *testing.T) {
 	}
 	bad := func(body, key string) {
 		t.Helper()
-		_, err := w.vouchers.CreateVoucher(ctx, w.c, "BAD", basetest.Decode[wire.VoucherCreate](t, body))
+		_, err := w.vouchers.CreateVoucher(ctx, w.c, "BAD", bootstraptest.Decode[wire.VoucherCreate](t, body))
 		w.wants(err, key)
 	}
 	bad(`{"type":"LOYALTY_CARD"}`, wire.KeyInvalidVoucher)
@@ -300,7 +300,7 @@ func TestLoyaltyPrograms(t *testing.T) {
 		`{"name":"x","voucher":{"type":"LOYALTY_CARD"}}`,
 		`{"name":"x","voucher":{"loyalty_card":{"points":20}}}`,
 	} {
-		_, err = w.campaigns.CreateCampaign(ctx, w.c, basetest.Decode[wire.CampaignCreate](t, body))
+		_, err = w.campaigns.CreateCampaign(ctx, w.c, bootstraptest.Decode[wire.CampaignCreate](t, body))
 		w.wants(err, wire.KeyInvalidCampaignParams)
 	}
 }

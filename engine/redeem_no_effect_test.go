@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -56,7 +56,7 @@ func TestZeroDiscountIsNotConsumed(t *testing.T) {
 	if w.ok(w.Redeem(t.Context(), w.c, both, paid)); len(paid.Skipped) != 1 || paid.Skipped[0].ID != "SMALL" {
 		t.Errorf("%s", paid.AppendJSON(nil))
 	}
-	explained, err := w.redemption.Explain(t.Context(), w.c, basetest.Request(t, "MINE", `,"order":{"amount":0}`))
+	explained, err := w.redemption.Explain(t.Context(), w.c, bootstraptest.Request(t, "MINE", `,"order":{"amount":0}`))
 	w.ok(err)
 	if explained.Valid || explained.Key != wire.KeyNoEffect || len(explained.Checks) == 0 {
 		t.Errorf("explained as %+v", explained)
@@ -67,7 +67,7 @@ func TestZeroDiscountIsNotConsumed(t *testing.T) {
 	w.shop().Create("POINTS", `{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}`)
 	w.shop().Redeem("GIFT", order100)
 	out := new(wire.RedeemResponse)
-	req := basetest.Request(t, "POINTS", order100)
+	req := bootstraptest.Request(t, "POINTS", order100)
 	req.Redeemables[0].Reward.Points = wire.Some[int64](10)
 	w.ok(w.Redeem(t.Context(), w.c, req, out))
 }
@@ -94,7 +94,7 @@ func TestOlderProjectsConsumeZeroDiscounts(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := func(body string) string {
 		t.Helper()
-		p, err := w.people.UpdateProject(t.Context(), w.c, basetest.Decode[wire.ProjectUpdate](t, body))
+		p, err := w.access.UpdateProject(t.Context(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, body))
 		w.ok(err)
 		return p.StackingRules.NoEffectRule
 	}

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -89,7 +89,7 @@ func TestBudgetOverOrdersUnderLoad(t *testing.T) {
 			for i := range 6 {
 				codes := []string{"S0 S1", "S2", "S1 S2"}[(c+i)%3]
 				err := w.Redeem(context.Background(), w.shop().Keyed(fmt.Sprint(c, "-", i)), stack(t, codes, `,"order":{"amount":1000}`), new(wire.RedeemResponse))
-				if key := basetest.KeyOf(err); key != "" && key != wire.KeyBudgetExceeded {
+				if key := bootstraptest.KeyOf(err); key != "" && key != wire.KeyBudgetExceeded {
 					t.Errorf("%v", err)
 				}
 			}

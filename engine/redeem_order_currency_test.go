@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -25,7 +25,7 @@ func TestARequestHasTheCurrencyOfItsOrder(t *testing.T) {
 				if e := w.shop().Declined(code, order, wire.KeyCurrencyMismatch); !strings.Contains(e.Details, "EUR") || !strings.Contains(e.Details, "USD") {
 					t.Errorf("%s: %+v", code, e)
 				}
-				out, err := w.redemption.Explain(t.Context(), w.c, basetest.Request(t, code, order))
+				out, err := w.redemption.Explain(t.Context(), w.c, bootstraptest.Request(t, code, order))
 				if w.ok(err); out.Key != wire.KeyCurrencyMismatch {
 					t.Errorf("%s is explained as %q", code, out.Key)
 				}

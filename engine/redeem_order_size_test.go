@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -66,7 +66,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.shop().Create("EACH", `{"discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":900000000},"redemption":{"quantity":null}}`)
-	lines := usualLines(basetest.Seeded(t), coupon.OrderItemsMax)
+	lines := usualLines(bootstraptest.Seeded(t), coupon.OrderItemsMax)
 	order := `,"order":{"items":[` + lines + `]}`
 	want := linesSent(t, json.RawMessage("["+lines+"]"))
 
@@ -131,7 +131,7 @@ func TestOrdersOfFiveHundredLines(t *testing.T) {
 func TestFiveHundredLinesComeBack(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.shop().Create("EACH", `{"discount":{"type":"PERCENT","percent_off":5,"effect":"APPLY_TO_ITEMS"},"redemption":{"quantity":null}}`)
-	r := w.shop().Redeem("EACH", `,"order":{"items":[`+usualLines(basetest.Seeded(t), coupon.OrderItemsMax)+`]}`)
+	r := w.shop().Redeem("EACH", `,"order":{"items":[`+usualLines(bootstraptest.Seeded(t), coupon.OrderItemsMax)+`]}`)
 	req := new(wire.ReturnRequest)
 	for i := range int64(coupon.OrderItemsMax) {
 		req.Items = append(req.Items, wire.ReturnItem{Line: wire.Some(i), Quantity: wire.Some[int64](1)})
@@ -162,18 +162,18 @@ func TestValidationRejectsTheSameSizes(t *testing.T) {
 		return `,"order":{"amount":1000},"metadata":{"a":"` + strings.Repeat("x", n) + `"}`
 	}
 	size := func(n int) int {
-		req := basetest.Request(t, "TEN", order(n))
+		req := bootstraptest.Request(t, "TEN", order(n))
 		return len(req.Order.AppendJSON(nil)) + len(req.Metadata)
 	}
 	highest := coupon.KeptBytesMax - size(0)
 	w.shop().Redeem("TEN", order(highest))
-	ctx, over := context.Background(), basetest.Request(t, "TEN", order(highest+1))
+	ctx, over := context.Background(), bootstraptest.Request(t, "TEN", order(highest+1))
 	_, redeemed := w.shop().TryAs(w.c, "TEN", order(highest+1))
 	_, asPath := w.redemption.ValidateVoucher(ctx, w.c, "TEN", over)
 	_, explained := w.redemption.Explain(ctx, w.c, over)
-	over.Session = basetest.Request(t, "TEN", lockedCart).Session
+	over.Session = bootstraptest.Request(t, "TEN", lockedCart).Session
 	for what, err := range map[string]error{"redemption": redeemed, "older validation": asPath, "explanation": explained, // order: each for itself
-		"validation":            w.redemption.Validate(ctx, w.c, basetest.Request(t, "TEN", order(highest+1)), new(wire.ValidationResponse)),
+		"validation":            w.redemption.Validate(ctx, w.c, bootstraptest.Request(t, "TEN", order(highest+1)), new(wire.ValidationResponse)),
 		"session":               w.redemption.Validate(ctx, w.c, over, new(wire.ValidationResponse)),
 		"several":               w.redemption.Validate(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.ValidationResponse)),
 		"redemption of several": w.Redeem(ctx, w.c, stack(t, "TEN OTHER", order(highest+1)), new(wire.RedeemResponse)),
@@ -187,7 +187,7 @@ func TestValidationRejectsTheSameSizes(t *testing.T) {
 // Without it an order within every limit would be too large for the log: 30 codes that each
 // do something to every line, in the words that take most room. A dry run agrees.
 func TestTheLargestOrderFitsIntoOneEntry(t *testing.T) {
-	w, rng := newWorld(t, 1), basetest.Seeded(t)
+	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
 	noise := func(n int) string {
 		b := make([]byte, n)
 		for i := range b {
@@ -229,7 +229,7 @@ func TestTheLargestOrderFitsIntoOneEntry(t *testing.T) {
 // Without it a batch of large orders, asked of the engine itself, is more than the queue of a
 // shard takes, and is refused however often it is sent.
 func TestABatchOfTheLargestOrders(t *testing.T) {
-	w, rng := newWorld(t, 1), basetest.Seeded(t)
+	w, rng := newWorld(t, 1), bootstraptest.Seeded(t)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	b := make([]byte, 150<<10)
 	for i := range b {
@@ -238,7 +238,7 @@ func TestABatchOfTheLargestOrders(t *testing.T) {
 	noise := `,"order":{"amount":1000,"metadata":{"a":"` + base64.StdEncoding.EncodeToString(b) + `"}}`
 	req, out := new(wire.BatchRequest), new(wire.BatchResponse)
 	for i := range 60 { // 12 MB, and the queue holds 8
-		item := wire.BatchItem{RedeemRequest: *basetest.Request(t, "TEN", noise)}
+		item := wire.BatchItem{RedeemRequest: *bootstraptest.Request(t, "TEN", noise)}
 		item.IdempotencyKey = fmt.Sprint(i)
 		req.Redemptions = append(req.Redemptions, item)
 	}

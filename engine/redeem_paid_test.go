@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
@@ -142,7 +142,7 @@ func TestCardsPayOnceUnderConcurrency(t *testing.T) {
 			for _, code := range []string{"CARD", "TEN"} {
 				asking.Go(func() {
 					_, err := w.shop().Try(fmt.Sprint(code, order, key), code, shopOrderFor(fmt.Sprint("o-", order), 5000))
-					if err != nil && (code == "CARD" || basetest.KeyOf(err) != wire.KeyNoEffect) { // the card was first, and has paid all
+					if err != nil && (code == "CARD" || bootstraptest.KeyOf(err) != wire.KeyNoEffect) { // the card was first, and has paid all
 						t.Error(err)
 					}
 				})
@@ -159,7 +159,7 @@ func TestCardsPayOnceUnderConcurrency(t *testing.T) {
 // again under a new key.
 func TestACodeIsRedeemedOnceForAnOrderUnderWhateverKey(t *testing.T) {
 	w := newWorld(t, 1)
-	if p, err := w.people.Project(t.Context(), w.c); err != nil || p.IdempotencySource != core.SourceOrder {
+	if p, err := w.access.Project(t.Context(), w.c); err != nil || p.IdempotencySource != core.SourceOrder {
 		t.Fatalf("a new project: %+v, %v", p, err)
 	}
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)

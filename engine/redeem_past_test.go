@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -16,7 +16,7 @@ import (
 func (w *world) asking(code, more string) *redemption.Redemption {
 	w.t.Helper()
 	ctx := context.Background()
-	r := w.redemption.NewRedemption(&w.c, basetest.Request(w.t, code, more))
+	r := w.redemption.NewRedemption(&w.c, bootstraptest.Request(w.t, code, more))
 	w.ok(r.Begin(ctx))
 	r.Past()
 	w.look(r)

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +13,7 @@ func TestPooledRedemptionIsReset(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().TenPercent("spring", "", "")
 	w.shop().Add("spring", "A", `{"redemption":{"quantity":9}}`)
-	req := basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"A"}],"customer":{"source_id":"ann","email":"ann@x.example"},
+	req := bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"voucher","id":"A"}],"customer":{"source_id":"ann","email":"ann@x.example"},
 		"metadata":{"till":"7"},"session":{"type":"LOCK","key":"s"},"order":{"source_id":"o1","amount":1000,"items":[{"product_id":"mug","quantity":1,"price":1000}]}}`)
 	r := w.redemption.NewRedemption(&w.c, req)
 	w.ok(r.Begin(t.Context()))

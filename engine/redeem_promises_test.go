@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -29,7 +29,7 @@ func TestMoneyOnACardThatCannotBeSpent(t *testing.T) {
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"expiration_date":"2027-01-15T08:00:10Z"}`)
 	f := func(amount, says string) {
 		t.Helper()
-		out, err := w.vouchers.ChangeBalance(t.Context(), w.c, "CARD", basetest.Decode[wire.BalanceChange](t, `{"amount":`+amount+`}`))
+		out, err := w.vouchers.ChangeBalance(t.Context(), w.c, "CARD", bootstraptest.Decode[wire.BalanceChange](t, `{"amount":`+amount+`}`))
 		w.ok(err)
 		if got := out.Notice; (says == "") != (got == "") || !strings.Contains(got, says) {
 			t.Errorf("%s: %q, want %q", amount, got, says)

@@ -10,14 +10,14 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) stackingRules(rules string) {
 	w.t.Helper()
-	_, err := w.people.UpdateProject(context.Background(), w.c, basetest.Decode[wire.ProjectUpdate](w.t, `{"stacking_rules":`+rules+`}`))
+	_, err := w.access.UpdateProject(context.Background(), w.c, bootstraptest.Decode[wire.ProjectUpdate](w.t, `{"stacking_rules":`+rules+`}`))
 	w.ok(err)
 }
 
@@ -72,7 +72,7 @@ func (r *promotionRun) compare(a *answered) {
 
 func (r *promotionRun) compareWith(a *answered, want plainOutcome) {
 	r.t.Helper()
-	if key := basetest.KeyOf(a.err); key != want.refused {
+	if key := bootstraptest.KeyOf(a.err); key != want.refused {
 		r.t.Fatalf("want refusal %q: %v\nrules %+v\ntaken %+v", want.refused, a, r.s.rules, r.s.taken)
 	}
 	if want.refused != "" {
@@ -227,7 +227,7 @@ func (r *promotionRun) compareOffers() {
 // Without this promotions, stacks and codes in one order go above a limit or a budget, go together
 // though the project's rules say otherwise, or a crowd and its retries get more than is there.
 func TestModelOfPromotions(t *testing.T) {
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	redeemed := 0
 	for range 8 {
 		w := newWorld(t, 1)

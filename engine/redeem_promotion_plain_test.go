@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -240,7 +240,7 @@ func (w *world) anyScenario(rng *rand.Rand) *plainScenario {
 		for i := range 2 + rng.IntN(2) {
 			o, discount := anyOffer(rng)
 			own := anyLimits(rng, 2, "per_code", "per_customer_per_code")
-			tier, err := w.campaigns.CreatePromotionTier(w.t.Context(), w.c, name, basetest.Decode[wire.PromotionTierCreate](w.t,
+			tier, err := w.campaigns.CreatePromotionTier(w.t.Context(), w.c, name, bootstraptest.Decode[wire.PromotionTierCreate](w.t,
 				fmt.Sprintf(`{"name":"%s %d","category":%q,"action":{"discount":%s},%s}`, name, i, o.category, discount, limitsText(own))))
 			w.ok(err)
 			o.id, o.campaign, o.place, o.limits = tier.ID, name, i, append(own, whole...)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -136,7 +136,7 @@ func TestTiersAreNoVouchers(t *testing.T) {
 	_, err = w.vouchers.Voucher(t.Context(), w.c, tier)
 	w.wants(err, wire.KeyNotFound)
 	w.shop().Declined(tier, order100, wire.KeyNotFound) // named as a voucher
-	_, err = w.vouchers.CreateVoucher(t.Context(), w.c, tier, basetest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`))
+	_, err = w.vouchers.CreateVoucher(t.Context(), w.c, tier, bootstraptest.Decode[wire.VoucherCreate](t, `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1}}`))
 	w.wants(err, wire.KeyInvalidCode)
 	_, err = w.vouchers.AddVoucher(t.Context(), w.c, "Autumn", "X", &wire.VoucherCreate{})
 	w.wants(err, wire.KeyInvalidVoucher)
@@ -166,11 +166,11 @@ func (w *world) tierIsNobodys(tier string) {
 	for _, name := range []string{tier, w.domain.VoucherID(l.View.Slot, l.View.Ordinal)} {
 		_, err = w.publishAs(w.c, fmt.Sprintf(`{"customer":{"source_id":"ann"},"voucher":%q}`, name))
 		w.wants(err, wire.KeyNotFound)
-		_, err = w.vouchers.UpdateVoucher(w.t.Context(), w.c, name, basetest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"ann"}`))
+		_, err = w.vouchers.UpdateVoucher(w.t.Context(), w.c, name, bootstraptest.Decode[wire.VoucherUpdate](w.t, `{"holder_id":"ann"}`))
 		w.wants(err, wire.KeyNotFound)
 		_, err = w.vouchers.SetVoucherEnabled(w.t.Context(), w.c, name, false)
 		w.wants(err, wire.KeyNotFound)
-		_, err = w.vouchers.ChangeBalance(w.t.Context(), w.c, name, basetest.Decode[wire.BalanceChange](w.t, `{"amount":1}`))
+		_, err = w.vouchers.ChangeBalance(w.t.Context(), w.c, name, bootstraptest.Decode[wire.BalanceChange](w.t, `{"amount":1}`))
 		w.wants(err, wire.KeyNotFound)
 		w.wants(w.vouchers.DeleteVoucher(w.t.Context(), w.c, name), wire.KeyNotFound)
 		w.shop().Declined(name, order100, wire.KeyNotFound)
@@ -241,7 +241,7 @@ func TestACrowdKeepsTheLimitsOfPromotions(t *testing.T) {
 					defer mu.Unlock()
 					if err == nil {
 						passed++
-					} else if basetest.KeyOf(err) != wire.KeyQuantityExceeded && basetest.KeyOf(err) != wire.KeyBudgetExceeded {
+					} else if bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded && bootstraptest.KeyOf(err) != wire.KeyBudgetExceeded {
 						t.Errorf("refused with %v", err)
 					}
 				})
@@ -279,7 +279,7 @@ func TestTiersFollowTheirChanges(t *testing.T) {
 		}
 		change := func(body string) {
 			t.Helper()
-			_, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, basetest.Decode[wire.PromotionTierUpdate](t, body))
+			_, err := w.campaigns.UpdatePromotionTier(t.Context(), w.c, id, bootstraptest.Decode[wire.PromotionTierUpdate](t, body))
 			w.ok(err)
 		}
 		_, err := w.campaigns.SetPromotionTierEnabled(t.Context(), w.c, id, false)

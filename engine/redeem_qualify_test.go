@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -47,7 +47,7 @@ func TestQualificationFindsTheBestDeal(t *testing.T) {
 	w.shop().Add("Ten", "FOR-ANYBODY", `{}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)
 	ann := w.shop().Redeem("CARD", `,"gift":{"credits":100},"customer":{"source_id":"ann"},"order":{"amount":10000}`).CustomerID
-	_, err = w.vouchers.UpdateVoucher(t.Context(), w.c, "FOR-ANN", basetest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
+	_, err = w.vouchers.UpdateVoucher(t.Context(), w.c, "FOR-ANN", bootstraptest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
 	w.ok(err)
 	w.ok(w.customers.AwaitViews(t.Context()))
 	const forAnn = `{"order":{"amount":10000},"customer":{"source_id":"ann"}`
@@ -97,7 +97,7 @@ func TestAPageBehindAnOfferThatWasUsedUp(t *testing.T) {
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)
 	ann := w.shop().Redeem("CARD", `,"gift":{"credits":100},"customer":{"source_id":"ann"},"order":{"amount":10000}`).CustomerID
 	for i := range 6 {
-		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, fmt.Sprint("OFF-", i), basetest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
+		_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, fmt.Sprint("OFF-", i), bootstraptest.Decode[wire.VoucherUpdate](t, fmt.Sprintf(`{"holder_id":%q}`, ann)))
 		w.ok(err)
 	}
 	w.ok(w.customers.AwaitViews(t.Context()))
@@ -237,7 +237,7 @@ func TestQualificationNamesTheRulesOfOffers(t *testing.T) {
 	all, own := w.rule(rules).ID, w.rule(rules).ID
 	w.promotion("Autumn", `,"validation_rules":["`+all+`"]`, off(300, `,"validation_rules":["`+own+`"]`))
 	w.ruled("Shoes", "SHOES", all)
-	_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "SHOES", basetest.Decode[wire.VoucherUpdate](t, `{"validation_rules":["`+own+`"]}`))
+	_, err := w.vouchers.UpdateVoucher(t.Context(), w.c, "SHOES", bootstraptest.Decode[wire.VoucherUpdate](t, `{"validation_rules":["`+own+`"]}`))
 	w.ok(err)
 	w.publish(`{"customer":{"source_id":"ann"},"voucher":"SHOES"}`)
 	w.ok(w.customers.AwaitViews(t.Context()))

@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/shard"
@@ -161,9 +161,9 @@ func TestNoCodeIsTheIDOfAVoucher(t *testing.T) {
 	first, err := w.shop().Try("k", id, basket)
 	w.ok(err)
 	for _, text := range []string{id, " " + strings.ToUpper(id)} {
-		_, err = w.vouchers.CreateVoucher(context.Background(), w.c, text, basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+		_, err = w.vouchers.CreateVoucher(context.Background(), w.c, text, bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 		w.wants(err, wire.KeyInvalidCode)
-		_, err = w.bulk.Jobs.Spec(t.Context(), w.c.Caller.Project, nil, basetest.Decode[wire.VoucherImport](t, `{"code":"`+text+`","discount":{"type":"AMOUNT","amount_off":1}}`))
+		_, err = w.bulk.Jobs.Spec(t.Context(), w.c.Caller.Project, nil, bootstraptest.Decode[wire.VoucherImport](t, `{"code":"`+text+`","discount":{"type":"AMOUNT","amount_off":1}}`))
 		w.wants(err, wire.KeyInvalidCode)
 	}
 	if again, err := w.shop().Try("k", id, basket); err != nil || again.ID != first.ID {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -26,12 +26,12 @@ func TestDeclinesInOrderOfPrecedence(t *testing.T) {
 
 		edit := func(body string) {
 			t.Helper()
-			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "CODE", basetest.Decode[wire.VoucherUpdate](t, body))
+			_, err := w.vouchers.UpdateVoucher(ctx, w.c, "CODE", bootstraptest.Decode[wire.VoucherUpdate](t, body))
 			w.ok(err)
 		}
 		editCampaign := func(body string) {
 			t.Helper()
-			_, err := w.campaigns.UpdateCampaign(ctx, w.c, camp, basetest.Decode[wire.CampaignUpdate](t, body))
+			_, err := w.campaigns.UpdateCampaign(ctx, w.c, camp, bootstraptest.Decode[wire.CampaignUpdate](t, body))
 			w.ok(err)
 		}
 		switchCampaign := func(on bool) {
@@ -103,7 +103,7 @@ func TestTextsThatNoCodeHas(t *testing.T) {
 			continue // an empty text is drawn
 		}
 		_, err := w.vouchers.CreateVoucher(context.Background(), w.c, text, &wire.VoucherCreate{})
-		if k := basetest.KeyOf(err); k != wire.KeyInvalidCode && k != wire.KeyInvalidVoucher {
+		if k := bootstraptest.KeyOf(err); k != wire.KeyInvalidCode && k != wire.KeyInvalidVoucher {
 			t.Errorf("create %q: %v", text, err)
 		}
 	}
@@ -119,7 +119,7 @@ func TestCaseOfCodes(t *testing.T) {
 	const body = `{"discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`
 	fold.shop().Create("AbC10", body)
 	fold.shop().Redeem("abc10", `,"order":{"amount":10}`)
-	_, err := fold.vouchers.CreateVoucher(context.Background(), fold.c, "ABC10", basetest.Decode[wire.VoucherCreate](t, body))
+	_, err := fold.vouchers.CreateVoucher(context.Background(), fold.c, "ABC10", bootstraptest.Decode[wire.VoucherCreate](t, body))
 	fold.wants(err, wire.KeyDuplicateFound)
 	keep.shop().Create("AbC10", body)
 	keep.shop().Declined("abc10", "", wire.KeyNotFound)
@@ -158,7 +158,7 @@ func TestOrdersAtTheEdges(t *testing.T) {
 		fmt.Sprintf(`{"items":[{"amount":%d},{"amount":1}]}`, highest),
 	} {
 		_, err := w.shop().Try("", "EDGE", `,"order":`+order)
-		if k, _ := wire.Lookup(basetest.KeyOf(err)); k.Family != wire.FamilyRequest && k.Family != wire.FamilyRefusal {
+		if k, _ := wire.Lookup(bootstraptest.KeyOf(err)); k.Family != wire.FamilyRequest && k.Family != wire.FamilyRefusal {
 			t.Errorf("%s: %v", order, err)
 		}
 	}

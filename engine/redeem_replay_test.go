@@ -7,7 +7,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +28,7 @@ func TestARolledBackRedemptionIsNoSuccessAgain(t *testing.T) {
 		const order = `,"order":{"amount":1000}`
 		for _, code := range codes {
 			pay := func(key string) (*wire.Redemption, error) {
-				req := basetest.Request(t, code, order)
+				req := bootstraptest.Request(t, code, order)
 				if code == "POINTS" {
 					req = spending(t, code+" 100", order)
 				}
@@ -72,7 +72,7 @@ func TestRetriesOfWhatWasRolledBackInPart(t *testing.T) {
 	ctx := context.Background()
 	back := func(id, body string) {
 		t.Helper()
-		_, err := w.orders.Rollback(ctx, w.c, id, basetest.Decode[wire.RollbackRequest](t, body))
+		_, err := w.orders.Rollback(ctx, w.c, id, bootstraptest.Decode[wire.RollbackRequest](t, body))
 		w.ok(err)
 	}
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)
@@ -164,7 +164,7 @@ func TestRollbacksBesideRetries(t *testing.T) {
 		var wg sync.WaitGroup
 		for range 3 {
 			wg.Go(func() {
-				if _, err := w.tryStack(key, codes, ""); err != nil && basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
+				if _, err := w.tryStack(key, codes, ""); err != nil && bootstraptest.KeyOf(err) != wire.KeyAlreadyRolledBack {
 					t.Errorf("a retry: %v", err)
 				}
 			})
@@ -173,7 +173,7 @@ func TestRollbacksBesideRetries(t *testing.T) {
 			if _, err := w.orders.Rollback(ctx, w.c, id, &wire.RollbackRequest{}); err != nil {
 				t.Errorf("rollback: %v", err)
 			}
-			if _, err := w.tryStack(key, codes, ""); basetest.KeyOf(err) != wire.KeyAlreadyRolledBack {
+			if _, err := w.tryStack(key, codes, ""); bootstraptest.KeyOf(err) != wire.KeyAlreadyRolledBack {
 				t.Errorf("%s after the rollback: %v", codes, err)
 			}
 		})

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -75,7 +75,7 @@ func TestAKeyedOrderIsKnownWithoutItsKey(t *testing.T) {
 	}
 	for codes, customer := range map[string]string{"A": "ann", "B": "ann", "A C": "ann", "B A": "ann", "A B": "bob"} {
 		_, err := w.tryStack("", codes, order+`,"customer":{"source_id":"`+customer+`"}`)
-		if basetest.KeyOf(err) != wire.KeyIdempotencyKeyConflict {
+		if bootstraptest.KeyOf(err) != wire.KeyIdempotencyKeyConflict {
 			t.Errorf("%s by %s: %v", codes, customer, err)
 		}
 	}

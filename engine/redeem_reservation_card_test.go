@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -42,7 +42,7 @@ func TestAReservedCardPaysWhatItReserved(t *testing.T) {
 
 func (w *world) creditsRequest(code string, credits int64, more string) *wire.RedeemRequest {
 	w.t.Helper()
-	r := basetest.Request(w.t, code, more)
+	r := bootstraptest.Request(w.t, code, more)
 	r.Redeemables[0].Gift.Credits = wire.Some(credits)
 	return r
 }
@@ -73,7 +73,7 @@ type shopper struct {
 // from a card what was promised to a cart: whoever has reserved pays
 // with just as much, since the rest is charged elsewhere by then.
 func TestReservedCardsHoldWhateverOthersDo(t *testing.T) {
-	rnd := basetest.Seeded(t)
+	rnd := bootstraptest.Seeded(t)
 	for range 12 {
 		w := newWorld(t, 1)
 		w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
@@ -157,7 +157,7 @@ func (w *world) pays(name string, s *shopper) string {
 func (w *world) somethingElse(rnd *rand.Rand, paid []string) []string {
 	ctx := context.Background()
 	may := func(err error) {
-		if err != nil && basetest.KeyOf(err) == wire.KeyInternalError {
+		if err != nil && bootstraptest.KeyOf(err) == wire.KeyInternalError {
 			w.t.Fatal(err)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -109,8 +109,8 @@ func TestReadOnlyCallerCannotReserve(t *testing.T) {
 	f := func(more, key string) {
 		t.Helper()
 		var out wire.ValidationResponse
-		w.wants(w.redemption.Validate(context.Background(), viewer, basetest.Request(t, "LAST", more), &out), key)
-		_, err := w.redemption.ValidateVoucher(context.Background(), viewer, "LAST", basetest.Request(t, "LAST", more))
+		w.wants(w.redemption.Validate(context.Background(), viewer, bootstraptest.Request(t, "LAST", more), &out), key)
+		_, err := w.redemption.ValidateVoucher(context.Background(), viewer, "LAST", bootstraptest.Request(t, "LAST", more))
 		w.wants(err, key)
 	}
 	f(lock("x", 600)+`,"customer":{"source_id":"ann","email":"ann@example.com"}`, wire.KeyForbidden)

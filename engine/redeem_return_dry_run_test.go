@@ -6,7 +6,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,14 +41,14 @@ func TestReturnsAreTriedOut(t *testing.T) {
 	if n := metricOf(t, reg, "scrip_engine_returns_total"); n != 1 || w.shop().Voucher("CARD").Gift.Balance.Value != 3500 {
 		t.Errorf("%v returns, the card has %+v", n, w.shop().Voucher("CARD").Gift)
 	}
-	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":1}`))
+	_, err = w.access.UpdateProject(ctx, w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":1}`))
 	w.ok(err)
 	w.advance(5000)
 	for _, dry := range []bool{true, false} {
 		_, err = ask("late", dry)
 		w.wants(err, wire.KeyInvalidRollbackParams)
 	}
-	_, err = w.people.UpdateProject(ctx, w.c, basetest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":3600}`))
+	_, err = w.access.UpdateProject(ctx, w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"rollback_window_seconds":3600}`))
 	w.ok(err)
 	_, err = w.orders.Rollback(ctx, w.c, r.ID, &wire.RollbackRequest{})
 	w.ok(err)

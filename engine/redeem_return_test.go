@@ -9,7 +9,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -61,7 +61,7 @@ func TestReturnsWithoutLines(t *testing.T) {
 			t.Errorf("%+v", out)
 		}
 	}
-	pay := basetest.Request(t, "CARD", "")
+	pay := bootstraptest.Request(t, "CARD", "")
 	pay.Redeemables[0].Gift.Credits = wire.Some[int64](300)
 	var paid wire.RedeemResponse
 	w.ok(w.Redeem(ctx, w.c, pay, &paid))
@@ -103,7 +103,7 @@ func TestReturnsByEitherIDOfAProduct(t *testing.T) {
 	ctx := context.Background()
 	var ids []string
 	for _, name := range []string{"mug", "pan"} {
-		p, err := w.campaigns.PutProduct(ctx, w.c, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"`+name+`","price":700}`))
+		p, err := w.campaigns.PutProduct(ctx, w.c, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"`+name+`","price":700}`))
 		w.ok(err)
 		ids = append(ids, p.ID)
 	}
@@ -129,7 +129,7 @@ func TestReturnsAreRejected(t *testing.T) {
 	r := w.shop().Redeem("TEN", strings.Replace(wardrobe, `"jacket"`, `"shirt","source_id":"blue"`, 1))
 	f := func(body, key, field string) {
 		t.Helper()
-		_, err := w.orders.Return(ctx, w.c, r.ID, basetest.Decode[wire.ReturnRequest](t, body))
+		_, err := w.orders.Return(ctx, w.c, r.ID, bootstraptest.Decode[wire.ReturnRequest](t, body))
 		w.wants(err, key)
 		if e, ok := err.(*wire.Error); ok && e.Field != field {
 			t.Errorf("%s: %+v", body, e)
@@ -214,7 +214,7 @@ func TestReturnsMeetRollbacks(t *testing.T) {
 					switch {
 					case err == nil:
 						refunds[g] += out.Amount
-					case basetest.KeyOf(err) != wire.KeyAlreadyRolledBack:
+					case bootstraptest.KeyOf(err) != wire.KeyAlreadyRolledBack:
 						t.Errorf("%v", err)
 					}
 				}
@@ -222,7 +222,7 @@ func TestReturnsMeetRollbacks(t *testing.T) {
 		}
 		wg.Go(func() {
 			_, err := w.orders.Rollback(ctx, w.c, r.Redemptions[1].ID, &wire.RollbackRequest{Amount: wire.Some[int64](700)})
-			if key := basetest.KeyOf(err); err != nil && key != wire.KeyInvalidRollbackParams && key != wire.KeyAlreadyRolledBack {
+			if key := bootstraptest.KeyOf(err); err != nil && key != wire.KeyInvalidRollbackParams && key != wire.KeyAlreadyRolledBack {
 				t.Errorf("%v", err)
 			}
 		})
@@ -245,7 +245,7 @@ func TestReturnsMeetRollbacks(t *testing.T) {
 // Without it what was sold with one code is given back by another order than the answer
 // showed.
 func TestAnOrderOfOneCodeIsReadFromItsRecord(t *testing.T) {
-	s := openShop(newWorld(t, 1), basetest.Seeded(t), 1)
+	s := openShop(newWorld(t, 1), bootstraptest.Seeded(t), 1)
 	for n := range 120 {
 		s.sell(n)
 	}

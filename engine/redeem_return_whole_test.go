@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -37,7 +37,7 @@ func TestItemsAreReturnedOnceHoweverManyRequestsRedeemed(t *testing.T) {
 						if w.ok(err); out.Amount != want || tried.Amount != want || out.Replayed != replayed || len(out.Redemptions) != 2 {
 							t.Errorf("%s refunds %+v, want %d", key, out, want)
 						}
-						if read := basetest.Decode[wire.Return](t, w.readReturn(out.ID)); read.Amount != want || read.RefundableAmount != out.RefundableAmount {
+						if read := bootstraptest.Decode[wire.Return](t, w.readReturn(out.ID)); read.Amount != want || read.RefundableAmount != out.RefundableAmount {
 							t.Errorf("%s was %+v and is %+v", key, out, read)
 						}
 					}
@@ -82,7 +82,7 @@ func (w *world) readReturn(id string) string {
 // Orders of several requests, of codes, promotions of one discount, and cards, with rollbacks before and after: what
 // is refunded is what was paid in money, and the cards get theirs, whichever redemption a return names.
 func TestReturnsToSeveralRequestsAddUp(t *testing.T) {
-	w, rng, ctx := newWorld(t, 1), basetest.Seeded(t), context.Background()
+	w, rng, ctx := newWorld(t, 1), bootstraptest.Seeded(t), context.Background()
 	w.shop().TenPercent("Sale", "", `,"redemption":{"quantity":null}`)
 	w.shop().Add("Sale", "TEN", `{}`)
 	w.shop().Create("OFF", `{"redemption":{"quantity":null},"discount":{"type":"AMOUNT","amount_off":700}}`)

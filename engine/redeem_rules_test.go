@@ -7,21 +7,21 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) rule(rules string) *wire.ValidationRule {
 	w.t.Helper()
-	out, err := w.campaigns.CreateValidationRule(context.Background(), w.c, basetest.Decode[wire.ValidationRuleCreate](w.t, `{"name":"r","rules":`+rules+`}`))
+	out, err := w.campaigns.CreateValidationRule(context.Background(), w.c, bootstraptest.Decode[wire.ValidationRuleCreate](w.t, `{"name":"r","rules":`+rules+`}`))
 	w.ok(err)
 	return out
 }
 
 func (w *world) changeRule(id, rules string) {
 	w.t.Helper()
-	_, err := w.campaigns.UpdateValidationRule(context.Background(), w.c, id, basetest.Decode[wire.ValidationRuleUpdate](w.t, `{"rules":`+rules+`}`))
+	_, err := w.campaigns.UpdateValidationRule(context.Background(), w.c, id, bootstraptest.Decode[wire.ValidationRuleUpdate](w.t, `{"rules":`+rules+`}`))
 	w.ok(err)
 }
 
@@ -57,11 +57,11 @@ func TestCampaignsFollowTheirRules(t *testing.T) {
 		}
 		w.shop().Declined("SHOES", "", wire.KeyMissingOrder)
 		w.shop().Declined("SHOES", `,"order":{"amount":9000,"currency":"JPY"}`, wire.KeyCurrencyMismatch)
-		dry := basetest.Request(t, "SHOES", under50)
+		dry := bootstraptest.Request(t, "SHOES", under50)
 		dry.Dry = true
 		w.wants(w.Redeem(t.Context(), w.c, dry, new(wire.RedeemResponse)), wire.KeyOrderRulesViolated)
 
-		e, err := w.redemption.Explain(t.Context(), w.c, basetest.Request(t, "SHOES", under50))
+		e, err := w.redemption.Explain(t.Context(), w.c, bootstraptest.Request(t, "SHOES", under50))
 		w.ok(err)
 		text, err := json.Marshal(e.Checks)
 		w.ok(err)
@@ -167,7 +167,7 @@ func TestRetriesAboutRules(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(from50).ID
 	campaign := w.shop().TenPercent("Shoes", "", "")
-	body := basetest.Decode[wire.CampaignCreate](t, `{"name":"Other","validation_rules":["`+rule+`"],"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
+	body := bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"Other","validation_rules":["`+rule+`"],"voucher":{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}}`)
 	other, err := w.campaigns.CreateCampaign(t.Context(), w.shop().Keyed("other"), body)
 	w.ok(err)
 	first, err := w.assign("shoes", rule, "Shoes")
@@ -203,13 +203,13 @@ func TestCampaignsAreSentBackWithTheirRules(t *testing.T) {
 	if !strings.Contains(string(text), `"rule_id":"`+rule+`"`) {
 		t.Errorf("%s does not name its rule", text)
 	}
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, string(text)))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", bootstraptest.Decode[wire.CampaignUpdate](t, string(text)))
 	w.ok(err)
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"object":"list","data":[],"total":0}}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Shoes", bootstraptest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"object":"list","data":[],"total":0}}`))
 	w.wants(err, wire.KeyNotSupported)
 	w.shop().Declined("SHOES", under50, wire.KeyOrderRulesViolated)
 	w.shop().TenPercent("Plain", "", "")
-	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Plain", basetest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"data":[{"rule_id":"`+rule+`"}]}}`))
+	_, err = w.campaigns.UpdateCampaign(t.Context(), w.c, "Plain", bootstraptest.Decode[wire.CampaignUpdate](t, `{"validation_rules_assignments":{"data":[{"rule_id":"`+rule+`"}]}}`))
 	w.wants(err, wire.KeyNotSupported)
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +17,7 @@ func TestDeclineDoesNotRevealOwner(t *testing.T) {
 	const stranger = `,"order":{"amount":1000},"customer":{"source_id":"eve","email":"eve@home.example","phone":"+49 30 1","name":"Eve",
 		"metadata":{"member":"other"}}`
 	key := w.key(`{"name":"till","role":"CHECKOUT"}`)
-	till, _ := w.people.Authenticate([]byte(key.AppID), []byte(key.Secret))
+	till, _ := w.access.Authenticate([]byte(key.AppID), []byte(key.Secret))
 	f := func(condition string) {
 		t.Helper()
 		code := fmt.Sprint("C", w.keys.Add(1))
@@ -27,7 +27,7 @@ func TestDeclineDoesNotRevealOwner(t *testing.T) {
 			t.Errorf("%s: %q", condition, e.Details)
 		}
 		for _, caller := range []Caller{w.c.Caller, till} {
-			x, err := w.redemption.Explain(t.Context(), Call{Caller: caller}, basetest.Request(t, code, stranger))
+			x, err := w.redemption.Explain(t.Context(), Call{Caller: caller}, bootstraptest.Request(t, code, stranger))
 			w.ok(err)
 			for _, check := range x.Checks {
 				if hides := !strings.Contains(check.Wanted, "secret"); strings.HasPrefix(check.Name, "rule 1") && hides != (caller.Role == RoleCheckout) {
@@ -58,7 +58,7 @@ func TestADeclineReportsThatACodeIsForAnotherWayToSell(t *testing.T) {
 	w := newWorld(t, 1)
 	caller := func(name string) Call {
 		key := w.key(`{"name":"` + name + `","role":"CHECKOUT"}`)
-		identity, _ := w.people.Authenticate([]byte(key.AppID), []byte(key.Secret))
+		identity, _ := w.access.Authenticate([]byte(key.AppID), []byte(key.Secret))
 		return Call{Caller: identity}
 	}
 	web, till := caller("web"), caller("till")
@@ -67,11 +67,11 @@ func TestADeclineReportsThatACodeIsForAnotherWayToSell(t *testing.T) {
 		code := fmt.Sprint("C", w.keys.Add(1))
 		w.ruled(code, code, w.rule(`{"1":{"name":`+condition+`}}`).ID)
 		var e *wire.Error
-		err := w.Redeem(t.Context(), web, basetest.Request(t, code, order50), new(wire.RedeemResponse))
+		err := w.Redeem(t.Context(), web, bootstraptest.Request(t, code, order50), new(wire.RedeemResponse))
 		if !errors.As(err, &e) || e.Key != wire.KeyRedemptionRulesViolated || e.Details != "It is not valid for this sales channel" {
 			t.Errorf("%s: %v", condition, err)
 		}
-		w.ok(w.Redeem(t.Context(), till, basetest.Request(t, code, order50), new(wire.RedeemResponse)))
+		w.ok(w.Redeem(t.Context(), till, bootstraptest.Request(t, code, order50), new(wire.RedeemResponse)))
 	}
 	f(`"redemption.channel","conditions":{"$is_not":["web"]}`)
 	f(`"redemption.channel","conditions":{"$is":["till"]}`)

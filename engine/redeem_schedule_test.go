@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -70,7 +70,7 @@ func TestSchedulesOfCampaignsAreKept(t *testing.T) {
 		}
 	}
 	edit := func(body string) (*wire.Campaign, error) {
-		return w.campaigns.UpdateCampaign(t.Context(), w.c, "Days", basetest.Decode[wire.CampaignUpdate](t, body))
+		return w.campaigns.UpdateCampaign(t.Context(), w.c, "Days", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 	}
 	const hours = `"validity_hours":{"daily":[{"start_time":"08:00","expiration_time":"20:00"}]}`
 	made := w.shop().TenPercent("Days", `,"validity_day_of_week":[1,2],`+hours, "")
@@ -87,8 +87,8 @@ func TestSchedulesOfCampaignsAreKept(t *testing.T) {
 	out, err = edit(`{"validity_day_of_week":null,"validity_hours":null}`)
 	w.ok(err)
 	shown("cleared", out, `{}`)
-	if _, err := w.campaigns.CreateCampaign(t.Context(), w.c, basetest.Decode[wire.CampaignCreate](t,
-		`{"name":"Never","validity_timeframe":{"interval":"P1D","duration":"P2D"},`+limitedVoucher+`}`)); basetest.KeyOf(err) != wire.KeyInvalidCampaignParams {
+	if _, err := w.campaigns.CreateCampaign(t.Context(), w.c, bootstraptest.Decode[wire.CampaignCreate](t,
+		`{"name":"Never","validity_timeframe":{"interval":"P1D","duration":"P2D"},`+limitedVoucher+`}`)); bootstraptest.KeyOf(err) != wire.KeyInvalidCampaignParams {
 		t.Errorf("a day that lasts two: %v", err)
 	}
 }

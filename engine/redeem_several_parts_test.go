@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 )
 
 // Without this several codes on one order take off something else than the same codes one
@@ -13,7 +13,7 @@ import (
 func TestAStackIsItsParts(t *testing.T) {
 	w := newWorld(t, 1)
 	w.set(`{"stacking_rules":{"gift_cards":"REQUESTED_ORDER"}}`)
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	for round := range 40 {
 		var codes []string
 		for i := range 2 + rng.IntN(5) {

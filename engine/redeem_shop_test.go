@@ -9,7 +9,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -32,12 +32,12 @@ func TestAValidationIsNoPromise(t *testing.T) {
 		}
 		for i := range 6 {
 			wg.Go(func() {
-				err := w.Redeem(context.Background(), w.shop().Keyed(fmt.Sprint("b", i)), basetest.Request(t, "ONCE", anOrder), new(wire.RedeemResponse))
+				err := w.Redeem(context.Background(), w.shop().Keyed(fmt.Sprint("b", i)), bootstraptest.Request(t, "ONCE", anOrder), new(wire.RedeemResponse))
 				mu.Lock()
 				defer mu.Unlock()
 				if err == nil {
 					won++
-				} else if basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+				} else if bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded {
 					t.Errorf("%v", err)
 				}
 			})
@@ -184,7 +184,7 @@ func TestUntouchedFieldsStay(t *testing.T) {
 	w := newWorld(t, 1)
 	made := w.shop().Create("DATED", `{"discount":{"type":"AMOUNT","amount_off":1},"expiration_date":"2027-06-30T23:59:59.999+02:00"}`)
 	for range 3 {
-		got, err := w.vouchers.UpdateVoucher(context.Background(), w.c, "DATED", basetest.Decode[wire.VoucherUpdate](t, `{"additional_info":"x"}`))
+		got, err := w.vouchers.UpdateVoucher(context.Background(), w.c, "DATED", bootstraptest.Decode[wire.VoucherUpdate](t, `{"additional_info":"x"}`))
 		w.ok(err)
 		if got.ExpirationDate != made.ExpirationDate {
 			t.Fatalf("it ends at %v, and ended at %v", got.ExpirationDate, made.ExpirationDate)

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func TestStacksExpandToTiers(t *testing.T) {
 		}
 		return `"tiers":{"ids":[` + text[1:] + `]}`
 	}
-	stack, err := w.campaigns.CreatePromotionStack(t.Context(), w.c, "Autumn", basetest.Decode[wire.PromotionStackCreate](t, `{"name":"both",`+ids(0, 1)+`}`))
+	stack, err := w.campaigns.CreatePromotionStack(t.Context(), w.c, "Autumn", bootstraptest.Decode[wire.PromotionStackCreate](t, `{"name":"both",`+ids(0, 1)+`}`))
 	w.ok(err)
 	redeemed := func(out *wire.RedeemResponse, err error, off int64, at ...int) {
 		t.Helper()
@@ -36,7 +36,7 @@ func TestStacksExpandToTiers(t *testing.T) {
 	first, err := w.together("1", order100, stack.ID)
 	redeemed(first, err, 1500, 0, 1)
 
-	_, err = w.campaigns.UpdatePromotionStack(t.Context(), w.c, "Autumn", stack.ID, basetest.Decode[wire.PromotionStackUpdate](t, `{`+ids(2, 1)+`}`))
+	_, err = w.campaigns.UpdatePromotionStack(t.Context(), w.c, "Autumn", stack.ID, bootstraptest.Decode[wire.PromotionStackUpdate](t, `{`+ids(2, 1)+`}`))
 	w.ok(err)
 	out, err := w.together("2", order100, stack.ID)
 	redeemed(out, err, 700, 2, 1)

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -126,9 +126,9 @@ func TestStackingRulesSiftAndSort(t *testing.T) {
 	}
 	f := func(rules, codes, want string) {
 		t.Helper()
-		_, err := w.people.UpdateProject(context.Background(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":null}`))
+		_, err := w.access.UpdateProject(context.Background(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":null}`))
 		w.ok(err)
-		_, err = w.people.UpdateProject(context.Background(), w.c, basetest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":`+rules+`}`))
+		_, err = w.access.UpdateProject(context.Background(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t, `{"stacking_rules":`+rules+`}`))
 		w.ok(err)
 		v := w.validateStack(codes, anOrder)
 		if got := verdicts(v); got != want || !v.Valid {
@@ -148,7 +148,7 @@ func TestStackingRulesSiftAndSort(t *testing.T) {
 	f(`{"applicable_redeemables_limit":2}`, "MISC SALE CLUB", "MISC SALE CLUB:applicable_redeemables_limit_exceeded")
 	f(`{"applicable_redeemables_per_category_limit":1}`, "SALE SALE2 CLUB", "SALE SALE2:applicable_redeemables_per_category_limit_exceeded CLUB")
 
-	_, err := w.people.UpdateProject(context.Background(), w.c, basetest.Decode[wire.ProjectUpdate](t,
+	_, err := w.access.UpdateProject(context.Background(), w.c, bootstraptest.Decode[wire.ProjectUpdate](t,
 		`{"stacking_rules":{"redeemables_limit":2,"exclusive_categories":["sale"],"redeemables_application_mode":"PARTIAL"}}`))
 	w.ok(err)
 	_, err = w.tryStack("many", "MISC CLUB SHIP", anOrder)

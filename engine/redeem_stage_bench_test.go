@@ -18,14 +18,14 @@ const stageBody = `{"redeemables":[{"object":"voucher","id":"hot"}],"order":{"am
 
 func BenchmarkStageAuthenticate(b *testing.B) {
 	e, _ := benchEngine(b)
-	k, err := e.people.CreateKey(context.Background(), e.campaigns.Default(), &wire.APIKeyCreate{Role: RoleUser})
+	k, err := e.access.CreateKey(context.Background(), e.campaigns.Default(), &wire.APIKeyCreate{Role: RoleUser})
 	if err != nil {
 		b.Fatal(err)
 	}
 	id, token := []byte(k.AppID), []byte(k.Secret)
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, ok := e.people.Authenticate(id, token); !ok {
+		if _, ok := e.access.Authenticate(id, token); !ok {
 			b.Fatal("refused")
 		}
 	}

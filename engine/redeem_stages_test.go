@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -73,7 +73,7 @@ func TestPromotionStackWithPINCard(t *testing.T) {
 	stack, err := w.CreatePromotionStack(t.Context(), w.c, "Sale", &wire.PromotionStackCreate{Name: "both", Tiers: &wire.StackTiers{IDs: []string{tiers[0].ID, tiers[1].ID}}})
 	w.ok(err)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"pin":"482913"}`)
-	req := basetest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"promotion_stack","id":"`+stack.ID+`"},{"object":"voucher","id":"CARD","pin":"482913"}],"order":{"amount":1000}}`)
+	req := bootstraptest.Decode[wire.RedeemRequest](t, `{"redeemables":[{"object":"promotion_stack","id":"`+stack.ID+`"},{"object":"voucher","id":"CARD","pin":"482913"}],"order":{"amount":1000}}`)
 	var out wire.RedeemResponse
 	w.ok(w.Redeem(t.Context(), w.c, req, &out))
 	if out.Order.TotalAmount != 200 {

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -58,7 +58,7 @@ func TestExpiredStaysExpired(t *testing.T) {
 					t.Fatal("valid at its end")
 				}
 			case "explain":
-				out, err := w.redemption.Explain(context.Background(), w.c, basetest.Request(t, "ENDS", ""))
+				out, err := w.redemption.Explain(context.Background(), w.c, bootstraptest.Request(t, "ENDS", ""))
 				w.ok(err)
 				if out.Key != wire.KeyVoucherExpired {
 					t.Fatalf("explained as %q", out.Key)

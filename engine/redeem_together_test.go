@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -127,12 +127,12 @@ func (f *fair) act(key string) (what string, err error) {
 // Without it something of an order could be left when all of it was given back, where two
 // features meet that are each right alone: a use, a budget, points, a sum of a customer.
 func TestNothingIsLeftOfWhatWasRolledBack(t *testing.T) {
-	f := openFair(newWorld(t, 1), basetest.Seeded(t))
+	f := openFair(newWorld(t, 1), bootstraptest.Seeded(t))
 	ctx := context.Background()
 	for n := range 400 {
 		if what, err := f.act(fmt.Sprint("k", n)); err == nil {
 			f.done[what]++
-		} else if basetest.KeyOf(err) == wire.KeyInternalError || basetest.KeyOf(err) == wire.KeyUnavailable {
+		} else if bootstraptest.KeyOf(err) == wire.KeyInternalError || bootstraptest.KeyOf(err) == wire.KeyUnavailable {
 			t.Fatalf("%s: %v", what, err)
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/scrip-engine/scrip/internal/crew"
 	"github.com/scrip-engine/scrip/internal/uring"
+	"github.com/scrip-engine/scrip/internal/workerpool"
 )
 
 // eventLoop batches socket I/O across connections. With hundreds of clients, read and write system
@@ -26,9 +26,9 @@ type eventLoop struct {
 	ring    *uring.Ring               // used by read only
 	ready   [epollEventsMax]*fastConn // used by read only
 	writes  writeBatcher
-	batches sync.Pool    // *readBatch
-	workers crew.Pool    // serves batches
-	spread  atomic.Int32 // upcoming batches to serve with one goroutine per request
+	batches sync.Pool       // *readBatch
+	workers workerpool.Pool // serves batches
+	spread  atomic.Int32    // upcoming batches to serve with one goroutine per request
 	running sync.WaitGroup
 
 	mu    sync.Mutex

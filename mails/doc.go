@@ -1,5 +1,5 @@
 // Package mails renders email templates and sends them over SMTP. It is stateless; the queue is in
-// engine/internal/people.
+// engine/internal/access.
 //
 // # Invariants
 //

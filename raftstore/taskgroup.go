@@ -3,13 +3,13 @@ package raftstore
 import (
 	"sync"
 
-	"github.com/scrip-engine/scrip/internal/crew"
+	"github.com/scrip-engine/scrip/internal/workerpool"
 )
 
 // taskGroup tracks goroutines. Unlike sync.WaitGroup, it allows a task to start concurrently with a
 // wait at zero, as the FSM goroutine and the fail-stop require.
 type taskGroup struct {
-	crew    crew.Pool
+	crew    workerpool.Pool
 	mu      sync.Mutex
 	running int
 	none    chan struct{} // closed when running reaches 0; nil without waiters

@@ -41,7 +41,7 @@ classify_packages() {
 	dirs=$(go list -tags e2e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Dir}}{{end}}' ./...)
 	concurrent=() sequential=()
 	while read -r dir; do
-		if [ ! "$dir" -ef test ] && grep -qE '^\s*go [a-z]|\.Go\(|httptest\.|basetest\.|engine\.Open' "$dir"/*.go; then
+		if [ ! "$dir" -ef test ] && grep -qE '^\s*go [a-z]|\.Go\(|httptest\.|bootstraptest\.|engine\.Open' "$dir"/*.go; then
 			concurrent+=("$dir")
 		else
 			sequential+=("$dir")

@@ -1,5 +1,5 @@
 // Package staff defines roles, permissions and credentials for team members and API keys. It is
-// stateless: engine/internal/people stores members, and httpapi calls Role.May for every route.
+// stateless: engine/internal/access stores members, and httpapi calls Role.May for every route.
 //
 // # Invariants
 //

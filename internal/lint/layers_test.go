@@ -11,9 +11,9 @@ import (
 // layers lists the packages from the lowest layer to the highest, as docs/concepts/architecture.md
 // shows them. A package may import lower layers, and nothing of its own.
 var layers = [][]string{
-	{"internal/clock", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/crew", "internal/machine", "internal/binread", "internal/importer/spelling", "internal/messages", "internal/importer/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
+	{"internal/clock", "internal/loglimit", "internal/tracing", "internal/invariant", "internal/uring", "internal/workerpool", "internal/machine", "internal/binread", "internal/importer/spelling", "internal/messages", "internal/importer/vocabulary", "internal/crc32c", "internal/codeimage", "internal/certfiles", "monitoring", "docs"},
 	{"internal/importer/dialect", "internal/arena", "internal/durable", "internal/guardfs", "internal/diskspace", "internal/apidocs"},
-	{"internal/objects"},
+	{"internal/blobstore"},
 	{"coupon"},
 	{"internal/importer/csvrows"},
 	{"wire", "internal/importer/spreadsheet"},
@@ -35,9 +35,9 @@ var layers = [][]string{
 	{"engine/internal/vouchers"},
 	{"engine/internal/campaigns"},
 	{"engine/internal/reports"},
-	{"engine/internal/base"},
-	{"engine/internal/handout"},
-	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"},
+	{"engine/internal/bootstrap"},
+	{"engine/internal/publications"},
+	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"},
 	{"engine"},
 	{"httpapi", "client"},
 	{"bench", "internal/otlp", "internal/demo"},
@@ -51,7 +51,7 @@ var layers = [][]string{
 const users = 100
 
 // baseTest opens what the parts of the engine stand on, for their tests.
-const baseTest = "engine/internal/base/basetest"
+const baseTest = "engine/internal/bootstrap/bootstraptest"
 
 // separated are packages that could import each other by their layers and must not:
 // replication is tested without the state machines, and they without replication.

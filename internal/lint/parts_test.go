@@ -13,8 +13,8 @@ import (
 var parts = []string{"engine/internal/core", "engine/internal/node",
 	"engine/internal/domain", "engine/internal/render", "engine/internal/lists", "engine/internal/customers", "engine/internal/orderstate",
 	"engine/internal/redemption", "engine/internal/orders", "engine/internal/vouchers", "engine/internal/campaigns", "engine/internal/reports",
-	"engine/internal/base", "engine/internal/handout",
-	"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/people", "engine/internal/events", "engine/internal/due"}
+	"engine/internal/bootstrap", "engine/internal/publications",
+	"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"}
 
 // forTests are names that only tests of the whole engine use. With them a test stops between two steps of a redemption, or
 // has done now what else is done in the background.
@@ -31,8 +31,8 @@ var forTests = map[string]string{
 	"engine/internal/render":     "OrderOf",
 	"engine/internal/reports":    "BackfillAudit",
 	"engine/internal/vouchers":   "ErasureProgress",
-	"engine/internal/base":       "FinishProject",
-	"engine/internal/due":        "Round",
+	"engine/internal/bootstrap":  "FinishProject",
+	"engine/internal/automation": "Round",
 }
 
 // Without this a name is exported for a test of the whole engine, and next year another part stands on it.

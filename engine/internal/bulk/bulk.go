@@ -4,16 +4,16 @@ import (
 	"context"
 	"sync"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -23,20 +23,20 @@ import (
 
 // Bulk runs the imports, exports and bulk jobs of one engine.
 type Bulk struct {
-	core       *core.Core
-	node       *node.Node
-	domain     *domain.Service
-	render     *render.Service
-	lists      *lists.Service
-	customers  *customers.Service
-	orderState *orderstate.Service
-	redemption *redemption.Service
-	orders     *orders.Service
-	vouchers   *vouchers.Service
-	campaigns  *campaigns.Service
-	reports    *reports.Service
-	handout    *handout.Service
-	Jobs       *jobRunner
+	core         *core.Core
+	node         *node.Node
+	domain       *domain.Service
+	render       *render.Service
+	lists        *lists.Service
+	customers    *customers.Service
+	orderState   *orderstate.Service
+	redemption   *redemption.Service
+	orders       *orders.Service
+	vouchers     *vouchers.Service
+	campaigns    *campaigns.Service
+	reports      *reports.Service
+	publications *publications.Service
+	Jobs         *jobRunner
 
 	// Earns creates the earning rules of an imported loyalty program.
 	Earns func(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error)
@@ -48,9 +48,9 @@ type Bulk struct {
 }
 
 // New returns a Bulk. Call OpenJobs before starting a job.
-func New(b *base.Base, h *handout.Service) *Bulk {
+func New(b *bootstrap.Base, h *publications.Service) *Bulk {
 	return &Bulk{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
-		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, handout: h,
+		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h,
 		exportKick: make(chan struct{}, 1)}
 }

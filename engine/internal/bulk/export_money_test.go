@@ -6,14 +6,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it what costs 15,000 forints costs 15,000 euros on another server, and nobody is told.
 func TestExportedMoneyKeepsItsCurrency(t *testing.T) {
 	ctx := context.Background()
-	in := func(currency string) *world { return newWorld(t, 1, func(c *base.Config) { c.Currency = currency }) }
+	in := func(currency string) *world {
+		return newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = currency })
+	}
 	w, other := in("HUF"), in("EUR")
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price,currency\nboot,Boot,15000,huf\nlace,Lace,,\n")
 	w.rows(wire.AsyncSKUsImport, FormatCSV, "product_id,source_id,price\nboot,boot-44,16000\n")

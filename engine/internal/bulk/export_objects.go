@@ -12,8 +12,8 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/vouchers"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -109,9 +109,9 @@ func (b *Bulk) baseExportType(p *catalog.Project, req *wire.ExportCreate) *expor
 				return b.vouchers.EachBucket(ctx, c, p, campaign, visit)
 			}}
 	case "publication":
-		return &exportType{shape: handout.PublicationShape(), columns: publicationColumns, moneyless: true, defaultColumns: []string{"voucher_code", "customer_id", "date", "channel"},
+		return &exportType{shape: publications.PublicationShape(), columns: publicationColumns, moneyless: true, defaultColumns: []string{"voucher_code", "customer_id", "date", "channel"},
 			read: func(ctx context.Context, c core.Call, p lists.Page, visit func([]byte) error) (string, error) {
-				l, err := b.handout.Publications(ctx, c, handout.PublicationQuery{Page: p, Campaign: campaign})
+				l, err := b.publications.Publications(ctx, c, publications.PublicationQuery{Page: p, Campaign: campaign})
 				return eachObject(l, err, nil, visit)
 			}}
 	case "order":

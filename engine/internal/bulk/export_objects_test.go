@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // export asks for an export, and returns its file.
 func (w *world) export(object, parameters string) string {
 	w.Helper()
-	x, err := w.CreateExport(context.Background(), w.Call, basetest.Decode[wire.ExportCreate](w, fmt.Sprintf(`{"exported_object":%q,%s}`, object, parameters)))
+	x, err := w.CreateExport(context.Background(), w.Call, bootstraptest.Decode[wire.ExportCreate](w, fmt.Sprintf(`{"exported_object":%q,%s}`, object, parameters)))
 	w.OK(err)
 	return w.exported(x.ID)
 }
@@ -77,7 +77,7 @@ func TestExports(t *testing.T) {
 	w.TenPercent("Spring", "", "")
 	w.Add("Spring", "S1", `{"metadata":{"note":"a \"b\",c"}}`)
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":500},"holder_id":"=1+1"}`)
-	_, err := w.Customers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"ann","name":"=HYPERLINK(\"http://x\")","address":{"city":"Riga"},"phone":"+371 1"}`))
+	_, err := w.Customers.PutCustomer(ctx, w.Call, bootstraptest.Decode[wire.Customer](t, `{"source_id":"ann","name":"=HYPERLINK(\"http://x\")","address":{"city":"Riga"},"phone":"+371 1"}`))
 	w.OK(err)
 	w.Redeem("CARD", `,"customer":{"source_id":"=1+1"},"order":{"amount":200}`)
 	id := w.Redeem("S1", `,"customer":{"source_id":"ann"},"order":{"amount":1000,"source_id":"o1"}`).ID
@@ -112,7 +112,7 @@ func TestExports(t *testing.T) {
 	f("publication", `"parameters":{"fields":["voucher_code","customer_source_id"]}`, "voucher_code,customer_source_id\n")
 	f("product", `"parameters":{"fields":["name"]}`, "name\n")
 	f("sku", `"parameters":{"fields":["sku"]}`, "sku\n")
-	x, err := w.ExportTransactions(ctx, w.Call, "CARD", "", basetest.Decode[wire.ExportCreate](t, `{"parameters":{"fields":["type"],"filters":{"type":{"conditions":{"$is":"CREDITS_ADDITION"}}}}}`))
+	x, err := w.ExportTransactions(ctx, w.Call, "CARD", "", bootstraptest.Decode[wire.ExportCreate](t, `{"parameters":{"fields":["type"],"filters":{"type":{"conditions":{"$is":"CREDITS_ADDITION"}}}}}`))
 	w.OK(err)
 	if got := w.exported(x.ID); got != "type\nCREDITS_ADDITION\n" {
 		t.Errorf("the ledger of a card: %s", got)
@@ -120,7 +120,7 @@ func TestExports(t *testing.T) {
 
 	bad := func(body, field string) {
 		t.Helper()
-		_, err := w.CreateExport(ctx, w.Call, basetest.Decode[wire.ExportCreate](t, body))
+		_, err := w.CreateExport(ctx, w.Call, bootstraptest.Decode[wire.ExportCreate](t, body))
 		if e, ok := err.(*wire.Error); !ok || e.Field != field {
 			t.Errorf("%s: %v; want an error of %s", body, err, field)
 		}

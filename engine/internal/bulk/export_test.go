@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
@@ -21,7 +21,7 @@ func TestExportsSurviveCrashAndExpire(t *testing.T) {
 	for i := range 30 {
 		w.Create(fmt.Sprintf("C%02d", i), `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 	}
-	x, err := w.CreateExport(ctx, w.Call, basetest.Decode[wire.ExportCreate](t, `{"exported_object":"voucher","parameters":{"fields":["code"],"order":"created_at"}}`))
+	x, err := w.CreateExport(ctx, w.Call, bootstraptest.Decode[wire.ExportCreate](t, `{"exported_object":"voucher","parameters":{"fields":["code"],"order":"created_at"}}`))
 	w.OK(err)
 	whole := w.exported(x.ID)
 	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, exportKind.Kind, x.ID)

@@ -6,23 +6,23 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // world is a directory with this part alone on the node that leads.
 type world struct {
-	*basetest.World
+	*bootstraptest.World
 	*Bulk
 }
 
-func newWorld(t *testing.T, shards int, change ...func(*base.Config)) *world {
+func newWorld(t *testing.T, shards int, change ...func(*bootstrap.Config)) *world {
 	t.Helper()
-	w := &world{World: basetest.New(t, shards, change...)}
+	w := &world{World: bootstraptest.New(t, shards, change...)}
 	w.begin()
 	suite.Cleanup(t, func() { w.Jobs.Close() })
 	return w
@@ -30,7 +30,7 @@ func newWorld(t *testing.T, shards int, change ...func(*base.Config)) *world {
 
 func (w *world) begin() {
 	w.Helper()
-	w.Bulk = New(w.Base, handout.New(w.Base))
+	w.Bulk = New(w.Base, publications.New(w.Base))
 	w.OK(w.OpenJobs())
 	w.World.Lead(w.Bulk.Lead())
 }
@@ -71,14 +71,14 @@ func (w *world) importFile(c core.Call, campaign, csv string) (string, error) {
 
 func (w *world) update(code, body string) (*wire.Voucher, error) {
 	w.Helper()
-	return w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](w, body))
+	return w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, bootstraptest.Decode[wire.VoucherUpdate](w, body))
 }
 
 // eachShards runs a test on one shard and on four: what one command does on one
 // shard may take several on more.
 func eachShards(t *testing.T, f func(t *testing.T, w *world)) {
 	t.Helper()
-	basetest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
+	bootstraptest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
 }
 
 func jsonOf(t testing.TB, v any) string {
@@ -97,4 +97,4 @@ const (
 )
 
 // seeded is a source of chance that a failed run can be repeated with.
-func seeded(t *testing.T) *rand.Rand { t.Helper(); return basetest.Seeded(t) }
+func seeded(t *testing.T) *rand.Rand { t.Helper(); return bootstraptest.Seeded(t) }

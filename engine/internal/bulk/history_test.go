@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -48,7 +48,7 @@ func (w *world) pastOrder(number string) *wire.OrderCalculated {
 func (w *world) refund(number, goods string) (int64, error) {
 	w.Helper()
 	id := slices.Min(slices.Collect(maps.Keys(w.pastOrder(number).Redemptions)))
-	out, err := w.Orders.Return(w.Context(), w.Call, id, basetest.Decode[wire.ReturnRequest](w, goods))
+	out, err := w.Orders.Return(w.Context(), w.Call, id, bootstraptest.Decode[wire.ReturnRequest](w, goods))
 	if err != nil {
 		return 0, err
 	}
@@ -59,7 +59,7 @@ func (w *world) refund(number, goods string) (int64, error) {
 func TestImportedHistoryCountsForItsCustomers(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.Create("ONCE", oncePerOne)
-		rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"first","rules":{"1":{"name":"customer.orders.count","conditions":{"$is":[0]}}}}`))
+		rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](w, `{"name":"first","rules":{"1":{"name":"customer.orders.count","conditions":{"$is":[0]}}}}`))
 		w.OK(err)
 		w.Create("FIRST", `{"discount":{"type":"AMOUNT","amount_off":300},"redemption":{"quantity":null},"validation_rules":["`+rule.ID+`"]}`)
 		w.Customer(`{"source_id":"ann","email":"ann@x.example"}`)
@@ -183,7 +183,7 @@ func TestAnImportedOrderIsExchanged(t *testing.T) {
 	w.history("id,object,date,voucher_code,customer_source_id,order_amount,result\nr_1,redemption,2025-03-01T09:00:00.000Z,TEN,fay,1000,SUCCESS\n")
 	change := func(number, order string) (*wire.RedeemResponse, error) {
 		out := new(wire.RedeemResponse)
-		return out, w.Redemption.ChangeOrder(t.Context(), w.Call, number, basetest.Decode[wire.OrderChange](w, `{"order":`+order+`}`), out)
+		return out, w.Redemption.ChangeOrder(t.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, `{"order":`+order+`}`), out)
 	}
 	f := func(number, order string, money, credits int64) {
 		t.Helper()

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/importer/mapping"
@@ -228,7 +228,7 @@ func TestAPINOfAListIsAskedFor(t *testing.T) {
 
 // Without this an older node takes over a job whose parameters it cannot read, and fails it.
 func TestQuestionsWaitForOlderNodes(t *testing.T) {
-	w := newWorld(t, 1, func(c *base.Config) { c.Config.Supports = 2 })
+	w := newWorld(t, 1, func(c *bootstrap.Config) { c.Config.Supports = 2 })
 	const file = "Code,Discount,Done,PIN\nO-1,10%,x,7788\nO-2,10%,,1234\n"
 	accepted := w.importJob(w.Call, &ImportRequest{Format: FormatCSV, ByJob: true}, file)
 	job, _ := w.Core.Catalog.View().JobByID(w.Call.Caller.Project, accepted.AsyncActionID)

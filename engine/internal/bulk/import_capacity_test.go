@@ -7,7 +7,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -17,7 +17,7 @@ import (
 //test:norace
 func TestImportMemoryEstimate(t *testing.T) {
 	const rows = 3000
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		w := newWorld(t, shards)
 		w.TenPercent("Spring", "", "")
 		w.Campaign(`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5000}}}`)

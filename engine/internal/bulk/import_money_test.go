@@ -3,7 +3,7 @@ package bulk
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -12,7 +12,7 @@ import (
 func TestStripesAmountsHaveStripesDigits(t *testing.T) {
 	f := func(currency, off string, opts string, want int64) {
 		t.Helper()
-		w := newWorld(t, 1, func(c *base.Config) { c.Currency = currency })
+		w := newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = currency })
 		got := w.importedAs("", FormatCSV, "id,amount_off,percent_off,currency,times_redeemed,max_redemptions,valid\nTEN,"+off+",,"+currency+",0,5,true\n", wire.ImportHints{Amounts: opts})
 		if got != "1 created\n"+wire.RejectsHeader+"\n" {
 			t.Errorf("%s %s: %s", currency, off, got)
@@ -35,7 +35,7 @@ func TestStripesAmountsHaveStripesDigits(t *testing.T) {
 // that somebody chose or those of the first release.
 func TestExportedBalancesAreReadAsTheyWere(t *testing.T) {
 	for _, currency := range []string{"EUR", "HUF", "JPY", "KWD"} {
-		in := func(c *base.Config) { c.Currency = currency }
+		in := func(c *bootstrap.Config) { c.Currency = currency }
 		w := newWorld(t, 1, in)
 		w.Create("CARD-1", `{"type":"GIFT_VOUCHER","gift":{"amount":500000}}`)
 		f := func(file string) {

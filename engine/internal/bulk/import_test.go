@@ -4,17 +4,17 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without it an import that nobody had begun when the directory was closed is lost, or makes its codes twice.
 func TestImportResumesAfterRestart(t *testing.T) {
-	w := basetest.New(t, 4)
+	w := bootstraptest.New(t, 4)
 	begin := func() *Bulk {
-		part := New(w.Base, handout.New(w.Base))
+		part := New(w.Base, publications.New(w.Base))
 		w.OK(part.OpenJobs())
 		return part
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -107,7 +107,7 @@ func TestCampaignDatesInVoucher(t *testing.T) {
 			`"expiration_date":"` + end + `","discount":{"type":"PERCENT","percent_off":10}}}`
 	}
 	w.Campaign(body("2199-01-31T00:00:00Z"))
-	_, err := w.Campaigns.CreateCampaign(context.Background(), w.Call, basetest.Decode[wire.CampaignCreate](t, body("2198-01-31T00:00:00Z")))
+	_, err := w.Campaigns.CreateCampaign(context.Background(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t, body("2198-01-31T00:00:00Z")))
 	w.Wants(err, wire.KeyNotSupported)
 }
 

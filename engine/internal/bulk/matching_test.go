@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/jobs"
@@ -26,7 +26,7 @@ func (w *world) many() *world {
 
 func (w *world) matching(change string) (*wire.MatchingPreview, *wire.MatchingChange) {
 	w.Helper()
-	req := basetest.Decode[wire.MatchingChange](w, change)
+	req := bootstraptest.Decode[wire.MatchingChange](w, change)
 	reads := w.Call
 	reads.Caller.Role = core.RoleViewer
 	found, err := w.PreviewMatching(w.Context(), reads, req)
@@ -106,7 +106,7 @@ func TestDeletionOfAllThatMatch(t *testing.T) {
 	w := newWorld(t, 1).many()
 	refuses := func(change, key string) {
 		t.Helper()
-		_, err := w.PreviewMatching(t.Context(), w.Call, basetest.Decode[wire.MatchingChange](t, change))
+		_, err := w.PreviewMatching(t.Context(), w.Call, bootstraptest.Decode[wire.MatchingChange](t, change))
 		w.Wants(err, key)
 	}
 	refuses(`{"delete":true}`, wire.KeyInvalidPayload)

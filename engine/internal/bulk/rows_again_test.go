@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +18,7 @@ func TestExportsComeBackOnAnotherServer(t *testing.T) {
 		`{"source_id":"ann","name":"=Ann, \"A\"","email":"ann@example.com","phone":"+49 151 7654321","birthdate":"1990-02-28","address":{"line_1":"1 Quay\nrear","city":"Köln"},"metadata":{"level":3,"tags":["a"]}}`,
 		`{"email":"bob@example.com"}`, `{"name":"Nobody"}`, `{"source_id":"cy","email":"none"}`,
 	} {
-		_, err := here.Customers.PutCustomer(ctx, here.Call, basetest.Decode[wire.Customer](t, customer))
+		_, err := here.Customers.PutCustomer(ctx, here.Call, bootstraptest.Decode[wire.Customer](t, customer))
 		here.OK(err)
 	}
 	file := here.export("customer", fields)
@@ -36,7 +36,7 @@ func TestExportsComeBackOnAnotherServer(t *testing.T) {
 		t.Errorf("after its own import the export is\n%s\nbefore\n%s", again, file)
 	}
 
-	_, err = here.Campaigns.PutProduct(ctx, here.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"boot","name":"Boot","price":9050,"attributes":["color","size"]}`))
+	_, err = here.Campaigns.PutProduct(ctx, here.Call, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"boot","name":"Boot","price":9050,"attributes":["color","size"]}`))
 	here.OK(err)
 	exists.rows(wire.AsyncProductsImport, FormatCSV, here.export("product", `"parameters":{}`))
 	boot, err := exists.Campaigns.Product(ctx, exists.Call, "boot")

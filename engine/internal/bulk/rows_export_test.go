@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +15,7 @@ import (
 // them in a spreadsheet, and imported the file. Columns that programs read stay where they are.
 func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 	for _, currency := range []string{"EUR", "HUF", "JPY", "KWD"} {
-		w, ctx := newWorld(t, 1, func(c *base.Config) { c.Currency = currency }), context.Background()
+		w, ctx := newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = currency }), context.Background()
 		w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,name,price,attributes\nboot,Boot,90,\"size,colour\"\n")
 		boot, err := w.Campaigns.Product(ctx, w.Call, "boot")
 		w.OK(err)

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // Without this a scarf for 12.50 euros is sold for 12.50 forints, and one for 1.290 Ft is not imported.
 func TestPricesAreInTheCurrencyThatAListNames(t *testing.T) {
-	w, ctx := newWorld(t, 1, func(c *base.Config) { c.Currency = "HUF" }), t.Context()
+	w, ctx := newWorld(t, 1, func(c *bootstrap.Config) { c.Currency = "HUF" }), t.Context()
 	for i, header := range []string{"Pénznem", "penznem", "Währung", "Devise", "Currency code", "currency"} {
 		r, err := w.TryRows(ctx, w.Call, wire.AsyncProductsImport, FormatCSV, strings.NewReader("source_id;Megnevezés;Ár;"+header+"\nk2;Sál;12,50;EUR\nk3;Sapka;1.290;Ft\n"))
 		w.OK(err)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -18,7 +18,7 @@ func TestTermsOfCampaigns(t *testing.T) {
 	const terms = `"limits":[{"scope":"per_customer_per_campaign","redemptions":2},
 		{"scope":"per_identifier","identifier":"device","period":"day","redemptions":3},
 		{"scope":"per_campaign","period":"month","discount_amount":500000}],"time_zone":"America/New_York","session_ttl_max":600`
-	want := basetest.Decode[wire.CampaignCreate](t, `{`+terms+`}`).CampaignTerms
+	want := bootstraptest.Decode[wire.CampaignCreate](t, `{`+terms+`}`).CampaignTerms
 	is := func(got *wire.Campaign, what string) {
 		t.Helper()
 		if !reflect.DeepEqual(got.CampaignTerms, want) {
@@ -27,7 +27,7 @@ func TestTermsOfCampaigns(t *testing.T) {
 	}
 	edit := func(body string) *wire.Campaign {
 		t.Helper()
-		out, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Limited", basetest.Decode[wire.CampaignUpdate](t, body))
+		out, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Limited", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 		w.OK(err)
 		return out
 	}
@@ -54,8 +54,8 @@ func TestInvalidTermsAreRejected(t *testing.T) {
 		w.Campaign(`{"name":"Plain",` + limitedVoucher + `}`)
 		bad := func(terms, key, field string) {
 			t.Helper()
-			_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, basetest.Decode[wire.CampaignCreate](t, `{"name":"New",`+limitedVoucher+`,`+terms+`}`))
-			_, again := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Plain", basetest.Decode[wire.CampaignUpdate](t, `{`+terms+`}`))
+			_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"New",`+limitedVoucher+`,`+terms+`}`))
+			_, again := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Plain", bootstraptest.Decode[wire.CampaignUpdate](t, `{`+terms+`}`))
 			for _, err := range []error{err, again} {
 				if w.Wants(err, key); err.(*wire.Error).Field != field {
 					t.Errorf("%s: field %q, want %q", terms, err.(*wire.Error).Field, field)
@@ -86,10 +86,10 @@ func TestInvalidTermsAreRejected(t *testing.T) {
 			across = `{"scope":"per_customer_per_code","period":"day","redemptions":1}`
 		}
 		w.Campaign(`{"name":"Counted",` + limitedVoucher + `,"limits":[` + across + `]}`)
-		_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, basetest.Decode[wire.CampaignCreate](t,
+		_, err := w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t,
 			`{"name":"Cards","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":5}},"limits":[{"scope":"per_code","discount_amount":5}]}`))
 		w.Wants(err, params)
-		_, err = w.Campaigns.CreateCampaign(t.Context(), w.Call, basetest.Decode[wire.CampaignCreate](t,
+		_, err = w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t,
 			`{"name":"Club","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":5}},"limits":[{"scope":"per_code","order_amount":5}]}`))
 		w.Wants(err, params)
 	})

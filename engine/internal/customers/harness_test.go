@@ -3,7 +3,7 @@ package customers_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -13,11 +13,11 @@ func TestMain(m *testing.M) {
 }
 
 // world is a base: offers are a part of it.
-type world struct{ *basetest.World }
+type world struct{ *bootstraptest.World }
 
 func newWorld(t testing.TB, shards int) *world {
 	t.Helper()
-	return &world{basetest.New(t, shards)}
+	return &world{bootstraptest.New(t, shards)}
 }
 
 // reopen closes the directory and opens it again.

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,21 +21,21 @@ func whatIsEdited() []putTarget {
 	ctx := context.Background()
 	return []putTarget{
 		{"voucher", func(w *world, c core.Call, body string) (wire.Raw, error) {
-			v, err := w.Vouchers.UpdateVoucher(ctx, c, "A", basetest.Decode[wire.VoucherUpdate](w, body))
+			v, err := w.Vouchers.UpdateVoucher(ctx, c, "A", bootstraptest.Decode[wire.VoucherUpdate](w, body))
 			if err != nil {
 				return nil, err
 			}
 			return v.Metadata, nil
 		}},
 		{"campaign", func(w *world, c core.Call, body string) (wire.Raw, error) {
-			v, err := w.Campaigns.UpdateCampaign(ctx, c, "spring", basetest.Decode[wire.CampaignUpdate](w, body))
+			v, err := w.Campaigns.UpdateCampaign(ctx, c, "spring", bootstraptest.Decode[wire.CampaignUpdate](w, body))
 			if err != nil {
 				return nil, err
 			}
 			return v.Metadata, nil
 		}},
 		{"customer", func(w *world, c core.Call, body string) (wire.Raw, error) {
-			v, err := w.Customers.UpdateCustomer(ctx, c, "ann", basetest.Decode[wire.CustomerUpdate](w, body))
+			v, err := w.Customers.UpdateCustomer(ctx, c, "ann", bootstraptest.Decode[wire.CustomerUpdate](w, body))
 			if err != nil {
 				return nil, err
 			}
@@ -48,7 +48,7 @@ func newEditedWorld(t *testing.T) *world {
 	w := newWorld(t, 1)
 	w.Create("A", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	w.TenPercent("spring", "", "")
-	_, err := w.Customers.PutCustomer(context.Background(), w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"ann","name":"Ann","phone":"+4930123456"}`))
+	_, err := w.Customers.PutCustomer(context.Background(), w.Call, bootstraptest.Decode[wire.Customer](t, `{"source_id":"ann","name":"Ann","phone":"+4930123456"}`))
 	w.OK(err)
 	return w
 }
@@ -99,7 +99,7 @@ func TestNullInAPostIsAbsent(t *testing.T) {
 	w := newEditedWorld(t)
 	post := func(body string) *wire.CustomerAnswer {
 		t.Helper()
-		out, err := w.Customers.PutCustomer(context.Background(), w.Call, basetest.Decode[wire.Customer](t, body))
+		out, err := w.Customers.PutCustomer(context.Background(), w.Call, bootstraptest.Decode[wire.Customer](t, body))
 		w.OK(err)
 		return out
 	}

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
@@ -56,7 +56,7 @@ type Events struct {
 }
 
 // New returns the event service. A nil sender disables webhooks.
-func New(b *base.Base, to WebhookSender) *Events {
+func New(b *bootstrap.Base, to WebhookSender) *Events {
 	e := &Events{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, redemption: b.Redemption, orders: b.Orders, vouchers: b.Vouchers,
 		campaigns: b.Campaigns, reports: b.Reports,

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,7 +15,7 @@ import (
 func TestLagSurvivesARestartAndClears(t *testing.T) {
 	t.Parallel()
 	q, endpoint := &queue{away: true}, &receiver{deaf: true}
-	w := &world{World: basetest.New(t, 1), queues: q}
+	w := &world{World: bootstraptest.New(t, 1), queues: q}
 	w.begin(endpoint)
 	_, err := w.events.CreateSink(t.Context(), w.Call, &wire.SinkPut{Address: "nats://queue.internal"})
 	w.OK(err)
@@ -39,7 +39,7 @@ func TestLagSurvivesARestartAndClears(t *testing.T) {
 
 func TestFailingSinkEmailsAdminsDaily(t *testing.T) {
 	t.Parallel()
-	w := &world{World: basetest.New(t, 1), queues: new(queue)}
+	w := &world{World: bootstraptest.New(t, 1), queues: new(queue)}
 	w.begin(nil)
 	l := manualSink(w.World, w.events, &wire.SinkPut{Address: "nats://queue.internal", Active: wire.Some(false)})
 	for _, step := range []struct {

@@ -11,7 +11,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 	amqp "github.com/rabbitmq/amqp091-go"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/natstest"
 	"github.com/scrip-engine/scrip/internal/dev/rabbittest"
 	"github.com/scrip-engine/scrip/sinks"
@@ -23,7 +23,7 @@ const hotEvents = 10 * sinkBatch
 // BenchmarkHotCode compares a sink, including reading and encoding the journal, with a bare client
 // that publishes the same messages from memory. Each iteration runs both, in alternating order.
 func BenchmarkHotCode(b *testing.B) {
-	w := basetest.New(b, 1)
+	w := bootstraptest.New(b, 1)
 	e := New(w.Base, nil)
 	e.Queues = sinks.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }}
 	sellHotCode(w, hotEvents)

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -35,7 +35,7 @@ func (p *partialBroker) Publish(_ context.Context, m *sinks.Message) error {
 func (*partialBroker) Close() {}
 
 // manualSink creates a sink and returns a sender for the caller to drive.
-func manualSink(w *basetest.World, e *Events, put *wire.SinkPut) *sinkWorker {
+func manualSink(w *bootstraptest.World, e *Events, put *wire.SinkPut) *sinkWorker {
 	made, err := e.CreateSink(w.Context(), w.Call, put)
 	w.OK(err)
 	d, _ := w.Core.Catalog.View().DocumentByRef(w.Call.Caller.Project, catalog.DocumentSink, made.ID)
@@ -45,7 +45,7 @@ func manualSink(w *basetest.World, e *Events, put *wire.SinkPut) *sinkWorker {
 
 func TestUnconfirmedEventsFollowThePipeline(t *testing.T) {
 	t.Parallel()
-	w := basetest.New(t, 1)
+	w := bootstraptest.New(t, 1)
 	e := New(w.Base, nil)
 	e.Queues = new(queue)
 	var batch []*sinks.Message
@@ -78,7 +78,7 @@ func TestUnconfirmedEventsFollowThePipeline(t *testing.T) {
 }
 
 // sellHotCode creates a code and redeems it n times. n must be a multiple of 64.
-func sellHotCode(w *basetest.World, n int) {
+func sellHotCode(w *bootstraptest.World, n int) {
 	w.Create("SALE", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":1000000}}`)
 	var shoppers sync.WaitGroup
 	for range 64 {
@@ -93,7 +93,7 @@ func sellHotCode(w *basetest.World, n int) {
 
 func TestPrefetchDoesNotMoveThePosition(t *testing.T) {
 	t.Parallel()
-	w := basetest.New(t, 1)
+	w := bootstraptest.New(t, 1)
 	e := New(w.Base, nil)
 	e.Queues = &queue{away: true}
 	sellHotCode(w, sinkBatch)

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/sinks"
@@ -96,7 +96,7 @@ func (q *queue) count() int {
 // newSink is a world with a sink for all events.
 func newSink(t *testing.T, q *queue, shards int, put *wire.SinkPut) (w *world, state func() *wire.Sink) {
 	t.Helper()
-	w = &world{World: basetest.New(t, shards), queues: q}
+	w = &world{World: bootstraptest.New(t, shards), queues: q}
 	w.begin(nil)
 	put.Address = "nats://queue.internal"
 	made, err := w.events.CreateSink(t.Context(), w.Call, put)
@@ -112,8 +112,8 @@ func newSink(t *testing.T, q *queue, shards int, put *wire.SinkPut) (w *world, s
 // Without it a warehouse that reads the queue has a code that was deleted before it was made, or lacks one: whatever the
 // queue loses, and while another node begins to lead.
 func TestAQueueGetsEveryEventInTheOrderOfItsCode(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
-		rng := basetest.Seeded(t)
+	for _, shards := range bootstraptest.LogCounts() {
+		rng := bootstraptest.Seeded(t)
 		q := &queue{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w, _ := newSink(t, q, shards, &wire.SinkPut{})
 		const codes = 40

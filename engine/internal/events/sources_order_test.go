@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -18,7 +18,7 @@ func TestMessageOrderingResolvesAliases(t *testing.T) {
 	w.Create("OTHER", plainCode)
 	red := w.Redeem("CARD", `,"order":{"source_id":"17","amount":100}`)
 	alone := w.Redeem("OTHER", "")
-	_, err := w.Orders.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](t, `{"source_id":"ann's","customer":{"source_id":"ann","email":"ann@customer.example"}}`))
+	_, err := w.Orders.PutOrder(t.Context(), w.Call, bootstraptest.Decode[wire.OrderPut](t, `{"source_id":"ann's","customer":{"source_id":"ann","email":"ann@customer.example"}}`))
 	w.OK(err)
 	f := func(waits bool, bodies ...string) {
 		t.Helper()

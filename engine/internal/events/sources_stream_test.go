@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/sinks"
@@ -68,7 +68,7 @@ func TestSourcePausesWhenStreamIdentityChanges(t *testing.T) {
 			if n := w.used("TEA"); n != 2 || q.isDone() {
 				t.Fatalf("%d uses, want 2 and a paused source", n)
 			}
-			_, err := w.events.UpdateSource(t.Context(), w.Call, state().ID, basetest.Decode[wire.SourcePut](t, `{"resume_as":"`+tc.resumeAs+`"}`))
+			_, err := w.events.UpdateSource(t.Context(), w.Call, state().ID, bootstraptest.Decode[wire.SourcePut](t, `{"resume_as":"`+tc.resumeAs+`"}`))
 			w.OK(err)
 			await.Until(t, "the second stream", q.isDone)
 			w.restartWith(q, tc.after, "TEA", "TEA", "TEA")

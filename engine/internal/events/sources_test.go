@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/mails"
@@ -77,7 +77,7 @@ func (*inboxReader) Close() {}
 // newInbox is a world that takes commands from a queue.
 func newInbox(t *testing.T, q *inbox, shards int) (w *world, state func() *wire.Source) {
 	t.Helper()
-	w = &world{World: basetest.New(t, shards), queues: q}
+	w = &world{World: bootstraptest.New(t, shards), queues: q}
 	w.begin(nil)
 	w.takes()
 	made, err := w.events.CreateSource(t.Context(), w.Call, &wire.SourcePut{Address: "nats://queue.internal", KeyID: "key"})
@@ -122,8 +122,8 @@ func redeems(code string) string {
 
 // Without it a shop that has its queue read from the beginning, in the next minute or after years, redeems everything once more.
 func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
-		rng := basetest.Seeded(t)
+	for _, shards := range bootstraptest.LogCounts() {
+		rng := bootstraptest.Seeded(t)
 		q := &inbox{lost: rand.New(rand.NewPCG(rng.Uint64(), 1))}
 		w, state := newLegacyInbox(t, q, shards)
 		const codes = 30
@@ -167,7 +167,7 @@ func TestAQueueThatIsReadAgainRedeemsNothingTwice(t *testing.T) {
 				t.Fatal("nothing was archived")
 			}
 		}
-		_, err := w.Vouchers.UpdateVoucher(t.Context(), w.Call, "ONCE", basetest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":5}}`))
+		_, err := w.Vouchers.UpdateVoucher(t.Context(), w.Call, "ONCE", bootstraptest.Decode[wire.VoucherUpdate](t, `{"redemption":{"quantity":5}}`))
 		w.OK(err)
 		again()
 		check("days later")

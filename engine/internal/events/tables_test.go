@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/sinks"
@@ -156,10 +156,10 @@ func (w *warehouse) differs(of *world) string {
 // Without it a report in SQL says something else than Scrip: after a lost answer, a change of the leader, an order that was
 // changed or came back, and for a database that is new.
 func TestTablesReflectCurrentState(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
-		rng := basetest.Seeded(t)
+	for _, shards := range bootstraptest.LogCounts() {
+		rng := bootstraptest.Seeded(t)
 		db := &warehouse{flaky: rand.New(rand.NewPCG(rng.Uint64(), 1))}
-		w := &world{World: basetest.New(t, shards), queues: db}
+		w := &world{World: bootstraptest.New(t, shards), queues: db}
 		w.begin(nil)
 		_, err := w.events.CreateSink(t.Context(), w.Call, &wire.SinkPut{Address: "postgres://db.internal/warehouse?sslmode=disable"})
 		w.OK(err)
@@ -196,7 +196,7 @@ func TestTablesReflectCurrentState(t *testing.T) {
 			case 0:
 				_, err = w.Orders.Rollback(t.Context(), w.Call, id, &wire.RollbackRequest{})
 			case 1:
-				_, err = w.Orders.Return(t.Context(), w.Call, id, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0}]}`))
+				_, err = w.Orders.Return(t.Context(), w.Call, id, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0}]}`))
 			case 2:
 				_, err = w.Vouchers.SetVoucherEnabled(t.Context(), w.Call, fmt.Sprint("CARD", i), false)
 			}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/sinks"
 	"github.com/scrip-engine/scrip/wire"
@@ -15,7 +15,7 @@ import (
 // Without it a test event is booked as a real one, goes to who does not want it, or leaves something behind that counts.
 func TestTestEvents(t *testing.T) {
 	shop, queue := &receiver{}, new(trialQueue)
-	w := &world{World: basetest.New(t, 1), queues: queue}
+	w := &world{World: bootstraptest.New(t, 1), queues: queue}
 	w.begin(shop)
 	hook := func(types ...string) string {
 		t.Helper()

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -21,14 +21,14 @@ func TestOldSecretsSignForADay(t *testing.T) {
 			t.Errorf("%q sign, want %q", got, want)
 		}
 	}
-	f(basetest.Epoch)
-	b.rotateSecret("two", basetest.Epoch)
-	b.rotateSecret("three", basetest.Epoch+1)
-	f(basetest.Epoch+day-1, "two", "one")
-	f(basetest.Epoch+day, "two")
-	f(basetest.Epoch + day + 1)
+	f(bootstraptest.Epoch)
+	b.rotateSecret("two", bootstraptest.Epoch)
+	b.rotateSecret("three", bootstraptest.Epoch+1)
+	f(bootstraptest.Epoch+day-1, "two", "one")
+	f(bootstraptest.Epoch+day, "two")
+	f(bootstraptest.Epoch + day + 1)
 	for i := range 10 {
-		b.rotateSecret(fmt.Sprint(i), basetest.Epoch)
+		b.rotateSecret(fmt.Sprint(i), bootstraptest.Epoch)
 	}
 	if len(b.Former) != formerSecretsMax {
 		t.Errorf("%d are kept", len(b.Former))

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/webhooks"
 	"github.com/scrip-engine/scrip/wire"
@@ -81,7 +81,7 @@ func (r *receiver) types() (all []string) {
 
 // world is a base with events, and nothing else.
 type world struct {
-	*basetest.World
+	*bootstraptest.World
 	events *Events
 	queues SinkOpener
 
@@ -91,7 +91,7 @@ type world struct {
 
 func newWorld(t *testing.T, shards int, to WebhookSender) *world {
 	t.Helper()
-	w := &world{World: basetest.New(t, shards)}
+	w := &world{World: bootstraptest.New(t, shards)}
 	w.begin(to)
 	return w
 }

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/mails"
 	"github.com/scrip-engine/scrip/webhooks"
@@ -61,7 +61,7 @@ func (w *world) createSome(name string, n int) {
 
 // Without it one event that its receiver cannot take holds up all others, here and after a restart.
 func TestFailedEventBlocksNoOther(t *testing.T) {
-	for _, shards := range basetest.LogCounts() {
+	for _, shards := range bootstraptest.LogCounts() {
 		shop := &receiver{refuses: "BAD"}
 		w, state := newHook(t, shop, shards)
 		w.Create("BAD", plainCode)
@@ -182,10 +182,10 @@ func TestOlderLeaderRetriesFailedEvents(t *testing.T) {
 func TestWebhookStateFitsDocument(t *testing.T) {
 	s := &webhookState{From: strings.Repeat("f", 200), Read: strings.Repeat("r", 200), Cursor: strings.Repeat("c", 200), Error: strings.Repeat("e", 500)}
 	for i := range uint64(webhookPendingMax) {
-		s.Open = appendPending(s.Open, &pendingEvent{journal: 255, seq: 1<<40 + i, since: basetest.Epoch, next: basetest.Epoch + time.Hour.Milliseconds(), tries: 80})
+		s.Open = appendPending(s.Open, &pendingEvent{journal: 255, seq: 1<<40 + i, since: bootstraptest.Epoch, next: bootstraptest.Epoch + time.Hour.Milliseconds(), tries: 80})
 	}
 	for i := range 2 * webhookHistoryMax {
-		s.addDelivery(webhookAttempt{ID: fmt.Sprint("ev_", i), Type: wire.EventVoucherCreated, Before: strings.Repeat("b", 200), At: basetest.Epoch, Error: strings.Repeat("e", 500)})
+		s.addDelivery(webhookAttempt{ID: fmt.Sprint("ev_", i), Type: wire.EventVoucherCreated, Before: strings.Repeat("b", 200), At: bootstraptest.Epoch, Error: strings.Repeat("e", 500)})
 	}
 	text, err := s.encode()
 	var read webhookState
@@ -217,8 +217,8 @@ func TestBusyReceiverCausesBackoff(t *testing.T) {
 		w.createSome("ONE-", many)
 		await.Until(t, "the webhook", func() bool { return state().Waiting > 0 })
 		before := shop.requests()
-		if next, rest := state().NextAt, max(busy.After, 5*time.Second); before > webhookConcurrency || int64(next) != basetest.Epoch+rest.Milliseconds() {
-			t.Errorf("%d: %d requests, and the next one at %d", busy.Status, before, int64(next)-basetest.Epoch)
+		if next, rest := state().NextAt, max(busy.After, 5*time.Second); before > webhookConcurrency || int64(next) != bootstraptest.Epoch+rest.Milliseconds() {
+			t.Errorf("%d: %d requests, and the next one at %d", busy.Status, before, int64(next)-bootstraptest.Epoch)
 		}
 		w.Advance(max(busy.After, 5*time.Second))
 		await.Until(t, "the webhook", func() bool { return int64(state().NextAt) > w.Clock.UnixMilli() })
@@ -250,7 +250,7 @@ func TestBodiesHaveNoEscapesThatOthersDoNotWrite(t *testing.T) {
 	shop := &receiver{}
 	w, _ := newHook(t, shop, 1)
 	w.Create("TEA&CAKE", plainCode)
-	_, err := w.events.TrackEvent(t.Context(), w.Call, basetest.Decode[wire.CustomEvent](t, `{"event":"said","customer":{"source_id":"a<b"},"metadata":{"text":"<i>\u2028 & \u00e9"}}`))
+	_, err := w.events.TrackEvent(t.Context(), w.Call, bootstraptest.Decode[wire.CustomEvent](t, `{"event":"said","customer":{"source_id":"a<b"},"metadata":{"text":"<i>\u2028 & \u00e9"}}`))
 	w.OK(err)
 	await.Until(t, "the webhook", func() bool { return shop.heard("TEA&CAKE") && slices.Contains(shop.types(), wire.EventCustom) })
 	shop.mu.Lock()

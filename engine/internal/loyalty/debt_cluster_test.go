@@ -3,8 +3,8 @@ package loyalty
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 )
 
 func TestDebtIsRecordedOnlyInAFinalizedCluster(t *testing.T) {
@@ -15,7 +15,7 @@ func TestDebtIsRecordedOnlyInAFinalizedCluster(t *testing.T) {
 	}{"mixed versions": {3, 0}, "finalized": {4, 70}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := basetest.NewCluster(t, 2, func(cfg *base.Config) {
+			c := bootstraptest.NewCluster(t, 2, func(cfg *bootstrap.Config) {
 				if cfg.Membership.Node == "a" {
 					cfg.Supports = tc.followerFormat
 				}

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -195,7 +195,7 @@ func TestDebtForARewardThatWasUsedBeforeItsRollback(t *testing.T) {
 // worker runs.
 func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 	t.Parallel()
-	r, w := basetest.Seeded(t), newWorld(t, 1)
+	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
 	cards := []string{w.club(pointForEuro), w.publish(`{"customer":{"source_id":"other"},"campaign":"club"}`).Voucher.Code}
 	w.Create("TEN", tenPercent)
 	type order struct {

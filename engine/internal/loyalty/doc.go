@@ -1,6 +1,6 @@
 // Package loyalty implements points, tiers, rewards and referrals. The leader does most of the work
 // asynchronously, after the redemption. It builds on offers, which spends points like gift card
-// credits, and on handout.
+// credits, and on publications.
 //
 //   - L1 An order's points track the order through returns and reordering, regardless of when the
 //     worker runs.

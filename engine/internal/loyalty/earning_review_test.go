@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -21,9 +21,9 @@ func TestDefectiveEarningRulesAreRejectedOrReported(t *testing.T) {
 			"validity_day_of_week": `"start_date":"2091-01-01T00:00:00Z","expiration_date":"2091-01-05T00:00:00Z","validity_day_of_week":[0]`,
 		} {
 			id := w.earningRules("club", `[{`+points+`}]`)[0].ID
-			list := basetest.Decode[[]wire.EarningRuleCreate](t, `[{`+points+`},{`+points+`,`+defect+`}]`)
+			list := bootstraptest.Decode[[]wire.EarningRuleCreate](t, `[{`+points+`},{`+points+`,`+defect+`}]`)
 			created, createErr := w.loyalty.CreateEarningRules(t.Context(), w.Call, "club", *list)
-			updated, updateErr := w.loyalty.UpdateEarningRule(t.Context(), w.Call, "club", id, basetest.Decode[wire.EarningRuleUpdate](t, `{`+defect+`}`))
+			updated, updateErr := w.loyalty.UpdateEarningRule(t.Context(), w.Call, "club", id, bootstraptest.Decode[wire.EarningRuleUpdate](t, `{`+defect+`}`))
 			if format == catalog.Format4 {
 				for path, err := range map[string]error{"[1]." + field: createErr, field: updateErr} {
 					if e, ok := errors.AsType[*wire.Error](err); !ok || e.Field != path {

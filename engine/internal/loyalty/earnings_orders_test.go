@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -22,7 +22,7 @@ func (w *world) club(rules string) (card string) {
 func (w *world) earningRules(program, rules string) []wire.EarningRule {
 	w.Helper()
 	w.Advance(time.Millisecond) // what was paid in the same millisecond would earn by them
-	made, err := w.loyalty.CreateEarningRules(w.Context(), w.Call, program, *basetest.Decode[[]wire.EarningRuleCreate](w, rules))
+	made, err := w.loyalty.CreateEarningRules(w.Context(), w.Call, program, *bootstraptest.Decode[[]wire.EarningRuleCreate](w, rules))
 	w.OK(err)
 	return made
 }
@@ -35,7 +35,7 @@ func (w *world) points(want int64) {
 		w.OK(w.loyalty.settleOrders(w.Context(), &run))
 	}
 	w.OK(w.Customers.AwaitViews(w.Context()))
-	held, err := w.handout.Redeemables(w.Context(), w.Call, "ann", handout.WalletQuery{Campaign: "club"})
+	held, err := w.publications.Redeemables(w.Context(), w.Call, "ann", publications.WalletQuery{Campaign: "club"})
 	w.OK(err)
 	if got := held.Data[0].Redeemable.Voucher.LoyaltyCard.Balance.Value; got != want {
 		ledger, err := w.Vouchers.Transactions(w.Context(), w.Call, held.Data[0].RedeemableID, lists.Page{Limit: 100})
@@ -145,9 +145,9 @@ func TestWhatEarningRulesCount(t *testing.T) {
 	w.sell("before", `,"status":"PAID","amount":10000`)
 	w.club(`[{"loyalty":{"type":"FIXED","points":1000000},"active":false}]`)
 	w.sell("before", `,"metadata":{"a":1}`)
-	_, err := w.Campaigns.PutProduct(t.Context(), w.Call, "", basetest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug"}`))
+	_, err := w.Campaigns.PutProduct(t.Context(), w.Call, "", bootstraptest.Decode[wire.ProductPut](t, `{"source_id":"mug","name":"Mug"}`))
 	w.OK(err)
-	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[5000]}}}}`))
+	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t, `{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[5000]}}}}`))
 	w.OK(err)
 	total := int64(0)
 	f := func(rule string, want int64) {
@@ -173,7 +173,7 @@ func TestWhatEarningRulesCount(t *testing.T) {
 
 	bad := func(rule, field string) {
 		t.Helper()
-		_, err := w.loyalty.CreateEarningRules(t.Context(), w.Call, "club", *basetest.Decode[[]wire.EarningRuleCreate](t, `[`+rule+`]`))
+		_, err := w.loyalty.CreateEarningRules(t.Context(), w.Call, "club", *bootstraptest.Decode[[]wire.EarningRuleCreate](t, `[`+rule+`]`))
 		if w.Wants(err, wire.KeyInvalidPayload); err.(*wire.Error).Field != field {
 			t.Errorf("%s: %v", rule, err)
 		}

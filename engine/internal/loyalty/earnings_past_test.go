@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -45,7 +45,7 @@ func TestHistoricalOrdersEarnNothing(t *testing.T) {
 
 	checkID := func(order, past string) {
 		t.Helper()
-		_, err := w.Orders.PutOrder(t.Context(), w.Call, basetest.Decode[wire.OrderPut](w, `{"source_id":"`+order+`","past":`+past+`}`))
+		_, err := w.Orders.PutOrder(t.Context(), w.Call, bootstraptest.Decode[wire.OrderPut](w, `{"source_id":"`+order+`","past":`+past+`}`))
 		if e := (*wire.Error)(nil); !errors.As(err, &e) || e.Key != wire.KeyInvalidOrder || e.Field != "past" {
 			t.Errorf("%s: %v", order, err)
 		}

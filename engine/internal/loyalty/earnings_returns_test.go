@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -23,7 +23,7 @@ var pointsForPots = itemsRule("QUANTITY", "quantity", `"every":1,"points":500,"o
 
 // worldOfFormat returns a project with the evaluation that a log format gives new projects.
 func worldOfFormat(t *testing.T, format uint32) *world {
-	return begin(basetest.New(t, 1, basetest.Older(format)))
+	return begin(bootstraptest.New(t, 1, bootstraptest.Older(format)))
 }
 
 func (w *world) returnOne(redemption, product string) *wire.Return {
@@ -61,8 +61,8 @@ func TestReturnReevaluatesEarningRules(t *testing.T) {
 // After any returns, an order has the points that its remaining goods would earn.
 func TestReturnLeavesThePointsOfTheKeptGoods(t *testing.T) {
 	t.Parallel()
-	r, w := basetest.Seeded(t), newWorld(t, 1)
-	large, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t,
+	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
+	large, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t,
 		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[10000]}}}}`))
 	w.OK(err)
 	card := w.club(`[` + pointsForPots + `,` + itemsRule("AMOUNT", "amount", `"every":700,"points":1`) + `,` +

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +44,7 @@ func TestReturnIgnoresPaymentsOfLaterRequests(t *testing.T) {
 func TestChangeKeepsTheEarningTermsOfThePurchase(t *testing.T) {
 	t.Parallel()
 	update := func(w *world, id, body string) {
-		_, err := w.loyalty.UpdateEarningRule(w.Context(), w.Call, "club", id, basetest.Decode[wire.EarningRuleUpdate](w, body))
+		_, err := w.loyalty.UpdateEarningRule(w.Context(), w.Call, "club", id, bootstraptest.Decode[wire.EarningRuleUpdate](w, body))
 		w.OK(err)
 	}
 	for name, edit := range map[string]func(*world, []wire.EarningRule){

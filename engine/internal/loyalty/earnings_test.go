@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/internal/dev/await"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,9 +15,9 @@ import (
 // Without it points of an order stay when its goods come back, or depend on where the worker was when the
 // directory was closed.
 func TestPointsFollowAnOrderAcrossARestart(t *testing.T) {
-	w := basetest.New(t, 1)
+	w := bootstraptest.New(t, 1)
 	begin := func(works bool) *Loyalty {
-		part := New(w.Base, handout.New(w.Base))
+		part := New(w.Base, publications.New(w.Base))
 		if works {
 			w.Lead(part.Lead())
 		}
@@ -25,10 +25,10 @@ func TestPointsFollowAnOrderAcrossARestart(t *testing.T) {
 	}
 	part := begin(false)
 	w.Campaign(`{"name":"club","type":"AUTO_UPDATE","join_once":true,"voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":0}}}`)
-	_, err := part.CreateEarningRules(t.Context(), w.Call, "club", *basetest.Decode[[]wire.EarningRuleCreate](t,
+	_, err := part.CreateEarningRules(t.Context(), w.Call, "club", *bootstraptest.Decode[[]wire.EarningRuleCreate](t,
 		`[{"loyalty":{"type":"PROPORTIONAL","calculation_type":"ORDER_AMOUNT","order":{"amount":{"every":100,"points":1}}}}]`))
 	w.OK(err)
-	card, err := part.AddMember(t.Context(), w.Call, "club", basetest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"}}`))
+	card, err := part.AddMember(t.Context(), w.Call, "club", bootstraptest.Decode[wire.PublicationCreate](t, `{"customer":{"source_id":"ann"}}`))
 	w.OK(err)
 	w.Advance(time.Second) // rules are for orders after them
 

@@ -6,7 +6,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -17,7 +17,7 @@ const joinChannel = "AUTO_JOIN"
 // orders are not blocked.
 func (ly *Loyalty) join(ctx context.Context, program *catalog.Campaign, customer coupon.ID) (*shard.CodeView, error) {
 	c := core.SystemCall(program.Project)
-	given, err := ly.handout.PublishTo(ctx, &handout.Request{Call: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
+	given, err := ly.publications.PublishTo(ctx, &publications.Request{Call: &c, Req: &wire.PublicationCreate{JoinOnce: true, Channel: joinChannel,
 		Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: program.ID}}})
 	var card *shard.Look
 	if err == nil {

@@ -4,14 +4,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) updateClub(body string) *wire.Campaign {
 	w.Helper()
-	out, err := w.loyalty.UpdateLoyaltyProgram(w.Context(), w.Call, "club", basetest.Decode[wire.CampaignUpdate](w, body))
+	out, err := w.loyalty.UpdateLoyaltyProgram(w.Context(), w.Call, "club", bootstraptest.Decode[wire.CampaignUpdate](w, body))
 	w.OK(err)
 	return out
 }
@@ -50,7 +50,7 @@ func TestAutoJoinOnEarning(t *testing.T) {
 	w.PutOrder(`{"source_id":"o-3","customer":{"source_id":"bob"},"status":"PAID","amount":3000}`)
 	w.members(1)
 
-	_, err := w.Campaigns.CreateCampaign(w.Context(), w.Call, basetest.Decode[wire.CampaignCreate](w, `{"name":"x","auto_join":true,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
+	_, err := w.Campaigns.CreateCampaign(w.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](w, `{"name":"x","auto_join":true,"voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
 	w.Wants(err, wire.KeyNotSupported)
 }
 
@@ -66,7 +66,7 @@ func TestProgramWithoutCardsDoesNotBlock(t *testing.T) {
 
 func (w *world) estimate(body string) *wire.PointsEstimate {
 	w.Helper()
-	out, err := w.loyalty.EstimatePoints(w.Context(), w.Call, "club", basetest.Decode[wire.PointsEstimateRequest](w, body))
+	out, err := w.loyalty.EstimatePoints(w.Context(), w.Call, "club", bootstraptest.Decode[wire.PointsEstimateRequest](w, body))
 	w.OK(err)
 	return out
 }
@@ -75,7 +75,7 @@ func (w *world) estimate(body string) *wire.PointsEstimate {
 func TestAnEstimateIsWhatTheOrderEarns(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Product(`{"source_id":"pot","price":1900}`)
-	large, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w,
+	large, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](w,
 		`{"rules":{"1":{"name":"order.amount","conditions":{"$more_than":[3000]}}}}`))
 	w.OK(err)
 	w.club(pointForEuro)

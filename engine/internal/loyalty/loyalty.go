@@ -5,16 +5,16 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/engine/internal/base"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/customers"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/node"
 	"github.com/scrip-engine/scrip/engine/internal/orders"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
@@ -23,19 +23,19 @@ import (
 
 // Loyalty is the loyalty service of one engine.
 type Loyalty struct {
-	core       *core.Core
-	node       *node.Node
-	domain     *domain.Service
-	render     *render.Service
-	lists      *lists.Service
-	customers  *customers.Service
-	orderState *orderstate.Service
-	redemption *redemption.Service
-	orders     *orders.Service
-	vouchers   *vouchers.Service
-	campaigns  *campaigns.Service
-	reports    *reports.Service
-	handout    *handout.Service
+	core         *core.Core
+	node         *node.Node
+	domain       *domain.Service
+	render       *render.Service
+	lists        *lists.Service
+	customers    *customers.Service
+	orderState   *orderstate.Service
+	redemption   *redemption.Service
+	orders       *orders.Service
+	vouchers     *vouchers.Service
+	campaigns    *campaigns.Service
+	reports      *reports.Service
+	publications *publications.Service
 
 	referrals    sync.Mutex // held while rewards are given
 	ordersEarned prometheus.Counter
@@ -47,9 +47,9 @@ type Loyalty struct {
 }
 
 // New returns the loyalty service.
-func New(b *base.Base, h *handout.Service) *Loyalty {
+func New(b *bootstrap.Base, h *publications.Service) *Loyalty {
 	return &Loyalty{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
-		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, handout: h,
+		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h,
 		ordersEarned: newOrdersEarned(b.Core.Registerer)}
 }

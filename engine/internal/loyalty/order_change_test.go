@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -99,7 +99,7 @@ func TestPointsFollowAChangeOfCodes(t *testing.T) {
 		code string
 		want int64
 	}{{"P50", 50}, {"P10", 90}} {
-		change := basetest.Decode[wire.OrderChange](t, `{"redeemables":[{"object":"voucher","id":"`+step.code+`"}]}`)
+		change := bootstraptest.Decode[wire.OrderChange](t, `{"redeemables":[{"object":"voucher","id":"`+step.code+`"}]}`)
 		w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o-1", change, new(wire.RedeemResponse)))
 		w.points(step.want)
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -119,7 +119,7 @@ func TestOrdersEarnWhenTheRuleIsOpen(t *testing.T) {
 		}
 		w.points(want)
 	}
-	changed, err := w.loyalty.UpdateEarningRule(t.Context(), w.Call, "club", rules.Data[0].ID, basetest.Decode[wire.EarningRuleUpdate](t, `{"validity_day_of_week":null,"validity_hours":{"daily":[{"start_time":"09:00","expiration_time":"17:00"}]}}`))
+	changed, err := w.loyalty.UpdateEarningRule(t.Context(), w.Call, "club", rules.Data[0].ID, bootstraptest.Decode[wire.EarningRuleUpdate](t, `{"validity_day_of_week":null,"validity_hours":{"daily":[{"start_time":"09:00","expiration_time":"17:00"}]}}`))
 	w.OK(err)
 	if len(changed.ValidityDayOfWeek) != 0 || len(changed.ValidityHours.Daily) != 1 {
 		t.Errorf("%+v", changed.Schedule)

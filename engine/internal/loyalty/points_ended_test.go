@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -22,7 +22,7 @@ func TestPointsExpire(t *testing.T) {
 		w.earningRules("club", `[{"loyalty":{"type":"FIXED","points":40},"expiration_rules":{"period_type":"MONTH","period_value":3}}]`)
 		card := w.publish(`{"customer":{"source_id":"ann"},"campaign":"club"}`).Voucher.Code
 		change := func(body string) (*wire.PointsChanged, error) {
-			return w.loyalty.ChangePoints(ctx, w.Call, "club", card, basetest.Decode[wire.PointsChange](t, body))
+			return w.loyalty.ChangePoints(ctx, w.Call, "club", card, bootstraptest.Decode[wire.PointsChange](t, body))
 		}
 		_, err := change(`{"points":100}`)
 		w.OK(err)

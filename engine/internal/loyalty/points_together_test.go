@@ -6,7 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -40,9 +40,9 @@ func TestPointsOfMergedCustomersCountTogether(t *testing.T) {
 		w.Ledger(first, a)
 		w.Ledger(second, b)
 	}
-	reward, err := w.loyalty.CreateReward(ctx, w.Call, basetest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "").ID+`"}}}`))
+	reward, err := w.loyalty.CreateReward(ctx, w.Call, bootstraptest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "").ID+`"}}}`))
 	w.OK(err)
-	_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, basetest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":250}}}`))
+	_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, bootstraptest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":250}}}`))
 	w.OK(err)
 	if can, err := w.loyalty.MemberRewards(ctx, w.Call, first, true, lists.Page{}); err != nil || len(can.Data) != 1 {
 		t.Errorf("what she can afford: %+v, %v", can, err)

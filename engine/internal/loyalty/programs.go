@@ -5,8 +5,8 @@ import (
 	"context"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -84,7 +84,7 @@ func (ly *Loyalty) AddMember(ctx context.Context, c core.Call, program string, r
 	} else {
 		join.Campaign = &wire.PublishedCampaign{ID: found.ID}
 	}
-	out, err := ly.handout.PublishTo(ctx, &handout.Request{Call: &c, Req: &join, Joins: found.Voucher.GiftAmount == 0 && found.Type == wire.CampaignAutoUpdate})
+	out, err := ly.publications.PublishTo(ctx, &publications.Request{Call: &c, Req: &join, Joins: found.Voucher.GiftAmount == 0 && found.Type == wire.CampaignAutoUpdate})
 	if err != nil {
 		return nil, err
 	}

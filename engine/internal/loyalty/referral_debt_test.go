@@ -5,9 +5,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -15,7 +15,7 @@ import (
 func (w *world) thanks(customer string) (codes []*wire.Voucher) {
 	w.Helper()
 	w.OK(w.Customers.AwaitViews(w.Context()))
-	held, err := w.handout.Redeemables(w.Context(), w.Call, customer, handout.WalletQuery{Page: lists.Page{Order: "created_at", Limit: 100}, Campaign: "Thanks"})
+	held, err := w.publications.Redeemables(w.Context(), w.Call, customer, publications.WalletQuery{Page: lists.Page{Order: "created_at", Limit: 100}, Campaign: "Thanks"})
 	w.OK(err)
 	for _, r := range held.Data {
 		codes = append(codes, w.Voucher(r.RedeemableID))
@@ -80,7 +80,7 @@ func TestDebtOfAReferrerIsRepaidFromTheNextCard(t *testing.T) {
 // Usable balances minus debts equal the rewards of valid referrals minus the money spent.
 func TestDebtKeepsRandomReferralsFromCreatingMoney(t *testing.T) {
 	t.Parallel()
-	r, w := basetest.Seeded(t), newWorld(t, 1)
+	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
 	code := w.referrers("")[0]
 	var paid []bool
 	var want int64
@@ -152,7 +152,7 @@ func TestDebtOfAFriendWhoSpentTheCredit(t *testing.T) {
 		w := newWorld(t, 1)
 		referred := w.Redeem(w.referral(""), order)
 		w.settleAll()
-		held, err := w.handout.Redeemables(t.Context(), w.Call, "bob", handout.WalletQuery{Campaign: "Wallet"})
+		held, err := w.publications.Redeemables(t.Context(), w.Call, "bob", publications.WalletQuery{Campaign: "Wallet"})
 		w.OK(err)
 		card := held.Data[0].Redeemable.Voucher.Code
 		spent := w.Redeem(card, `,"customer":"bob","order":{"source_id":"two","items":[{"product_id":"mug","quantity":5,"price":100}]}`)

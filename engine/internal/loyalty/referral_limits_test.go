@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -41,7 +41,7 @@ func TestOneReferralAcrossConcurrentRequestsAndChanges(t *testing.T) {
 		requests.Go(func() {
 			if _, err := w.Try(code, code, orderOf("bob", "o")); err == nil {
 				winner.Store(int64(i))
-			} else if basetest.KeyOf(err) != wire.KeyQuantityExceeded {
+			} else if bootstraptest.KeyOf(err) != wire.KeyQuantityExceeded {
 				t.Error(err)
 			}
 		})
@@ -61,7 +61,7 @@ func TestOneReferralAcrossConcurrentRequestsAndChanges(t *testing.T) {
 
 func TestOneReferralPerOrderAndFriendInRandomSequences(t *testing.T) {
 	t.Parallel()
-	r, w := basetest.Seeded(t), newWorld(t, 1)
+	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
 	codes := w.referrers(`,"per_customer":1`)
 	type use struct{ id, code, friend, order string }
 	var active []use

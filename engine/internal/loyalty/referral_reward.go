@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
@@ -138,7 +138,7 @@ func (ly *Loyalty) rewardReferrer(ctx context.Context, c *core.Call, program *wi
 	if l.View.Holder == (coupon.ID{}) {
 		return nil
 	}
-	_, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(l.View.Holder)},
+	_, err := ly.publications.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(l.View.Holder)},
 		Campaign: &wire.PublishedCampaign{ID: program.ReferrerReward.Campaign}, SourceID: name, Channel: referralChannel})
 	if err != nil {
 		return err
@@ -180,7 +180,7 @@ func (ly *Loyalty) cardOfReferee(ctx context.Context, c *core.Call, reward *wire
 			}
 		}
 	}
-	given, err := ly.handout.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: campaign.ID},
+	given, err := ly.publications.Publish(ctx, *c, &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(customer)}, Campaign: &wire.PublishedCampaign{ID: campaign.ID},
 		JoinOnce: true, Channel: referralChannel})
 	if err != nil {
 		return nil, err
@@ -270,7 +270,7 @@ func (ly *Loyalty) setReferrerRewardEnabled(ctx context.Context, c *core.Call, p
 // setRewardEnabled enables or disables the reward published for a redemption, if any.
 func (ly *Loyalty) setRewardEnabled(ctx context.Context, c *core.Call, campaign, redemption string, on bool) error {
 	for _, g := range ly.core.Shards { // source IDs are per shard
-		n := handout.Request{Service: ly.handout, Call: c, Project: domain.ProjectOf(c, ly.core.Catalog.View()), Group: g}
+		n := publications.Request{Service: ly.publications, Call: c, Project: domain.ProjectOf(c, ly.core.Catalog.View()), Group: g}
 		id, ok := g.State.PublicationNamed(n.Source(campaign, redemption))
 		if !ok {
 			continue

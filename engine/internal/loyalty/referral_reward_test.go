@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -37,13 +37,13 @@ func (w *world) rewards(friend, referrer string, credits ...int64) {
 	w.Helper()
 	w.settleAll()
 	have := []string{}
-	held, err := w.handout.Redeemables(w.Context(), w.Call, "ann", handout.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
+	held, err := w.publications.Redeemables(w.Context(), w.Call, "ann", publications.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
 	w.OK(err)
 	for _, r := range held.Data {
 		have = append(have, r.Redeemable.Status)
 	}
 	balances := []int64(nil)
-	cards, err := w.handout.Redeemables(w.Context(), w.Call, friend, handout.WalletQuery{Campaign: "Wallet"})
+	cards, err := w.publications.Redeemables(w.Context(), w.Call, friend, publications.WalletQuery{Campaign: "Wallet"})
 	w.OK(err)
 	for _, r := range cards.Data {
 		balances = append(balances, r.Redeemable.Voucher.Gift.Balance.Value)
@@ -125,7 +125,7 @@ func TestReferralHolders(t *testing.T) {
 	w.Advance(time.Millisecond)
 	holders(lists.Page{Order: "created_at"}, "[REFERRER ann REFEREE bob]")
 	add := func(body string) (*wire.ReferralHoldersAdded, error) {
-		return w.loyalty.AddReferees(ctx, w.Call, "", code, basetest.Decode[wire.ReferralHoldersAdd](t, body))
+		return w.loyalty.AddReferees(ctx, w.Call, "", code, bootstraptest.Decode[wire.ReferralHoldersAdd](t, body))
 	}
 	_, err := add(`{"holders":[{"source_id":"dan"},{"source_id":"ann"}]}`)
 	w.Wants(err, wire.KeyReferrerNotPermittedToRedeem)

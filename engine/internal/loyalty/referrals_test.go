@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -44,7 +44,7 @@ func TestReferrals(t *testing.T) {
 			w.OK(w.loyalty.settleReferrals(ctx, c))
 		}
 		w.OK(w.Domain.Views.WaitFor(ctx, 0, w.Core.Shards[0].State.LastSeq()))
-		got, err := w.handout.Redeemables(ctx, w.Call, "ann", handout.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
+		got, err := w.publications.Redeemables(ctx, w.Call, "ann", publications.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
 		w.OK(err)
 		var have []string
 		for _, r := range got.Data {
@@ -74,7 +74,7 @@ func TestInvalidReferralPrograms(t *testing.T) {
 	w.TenPercent("Fixed", "", "")
 	f := func(more, voucher, key string) {
 		t.Helper()
-		_, err := w.Campaigns.CreateCampaign(context.Background(), w.Call, basetest.Decode[wire.CampaignCreate](t, `{"name":"R"`+more+`,"voucher":`+voucher+`}`))
+		_, err := w.Campaigns.CreateCampaign(context.Background(), w.Call, bootstraptest.Decode[wire.CampaignCreate](t, `{"name":"R"`+more+`,"voucher":`+voucher+`}`))
 		w.Wants(err, key)
 	}
 	const discount = `{"type":"DISCOUNT_VOUCHER","discount":{"type":"PERCENT","percent_off":10}}`

@@ -9,7 +9,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Coin rewards let members pay with points. Package offers redeems them.
+// Coin rewards let members pay with points. Package redemption redeems them.
 
 // coinSince is the first log version that supports paying with points.
 const coinSince = 3

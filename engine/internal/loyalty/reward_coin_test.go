@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -24,7 +24,7 @@ func newPayer(t *testing.T) *payer {
 
 // pay redeems her card with so many points, 0 for no number, and other codes behind it.
 func (p *payer) pay(points int64, order string, others ...string) (*wire.RedeemResponse, error) {
-	req, out := basetest.Request(p, p.card, `,"customer":"ann"`+order), new(wire.RedeemResponse)
+	req, out := bootstraptest.Request(p, p.card, `,"customer":"ann"`+order), new(wire.RedeemResponse)
 	req.Redeemables[0].Reward = wire.RewardUse{ID: p.reward, Points: wire.Opt[int64]{Value: points, Set: points > 0}}
 	for _, code := range others {
 		req.Redeemables = append(req.Redeemables, wire.Redeemable{Object: wire.ObjectVoucher, ID: code})
@@ -130,9 +130,9 @@ func TestPointsPaymentIsRefundedInFull(t *testing.T) {
 	id := out.Redemptions[0].ID
 	_, err = p.Orders.Rollback(p.Context(), p.Call, id, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
 	p.Wants(err, wire.KeyNotSupported)
-	_, err = p.Orders.Return(p.Context(), p.Call, id, basetest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
+	_, err = p.Orders.Return(p.Context(), p.Call, id, bootstraptest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
 	p.Wants(err, wire.KeyNotSupported)
-	p.Wants(p.Redemption.ChangeOrder(p.Context(), p.Call, "o-1", basetest.Decode[wire.OrderChange](p, `{"order":{"amount":100}}`), new(wire.RedeemResponse)), wire.KeyNotSupported)
+	p.Wants(p.Redemption.ChangeOrder(p.Context(), p.Call, "o-1", bootstraptest.Decode[wire.OrderChange](p, `{"order":{"amount":100}}`), new(wire.RedeemResponse)), wire.KeyNotSupported)
 	p.reopen()
 	p.Ledger(p.card, 400)
 	p.rollBack(id)
@@ -141,7 +141,7 @@ func TestPointsPaymentIsRefundedInFull(t *testing.T) {
 	// What she keeps is sold anew, and is an order like any other.
 	p.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	anew := p.Redeem("TEN", `,"order":{"source_id":"o-1","items":[{"product_id":"mug","price":2500}]}`)
-	back, err := p.Orders.Return(p.Context(), p.Call, anew.ID, basetest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
+	back, err := p.Orders.Return(p.Context(), p.Call, anew.ID, bootstraptest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
 	if p.OK(err); back.Amount != 2250 {
 		t.Errorf("%+v", back)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -102,7 +102,7 @@ func (ly *Loyalty) issueReward(ctx context.Context, g *core.ShardGroup, red *sha
 		return err // already refunded
 	}
 	c := core.SystemCall(red.Project)
-	_, err := ly.handout.PublishTo(ctx, &handout.Request{Call: &c, Paid: true, Req: &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(holder)},
+	_, err := ly.publications.PublishTo(ctx, &publications.Request{Call: &c, Paid: true, Req: &wire.PublicationCreate{Customer: &wire.Customer{ID: ly.domain.CustomerID(holder)},
 		Campaign: &wire.PublishedCampaign{ID: campaign}, SourceID: id, Channel: rewardChannel}})
 	if !isCodeUnavailable(err) {
 		return err

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
-	"github.com/scrip-engine/scrip/engine/internal/handout"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -20,7 +20,7 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 		thanks := w.TenPercent("Thanks", `,"type":"AUTO_UPDATE"`, "")
 		w.Campaign(`{"name":"club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}}`)
 		card := w.publish(`{"customer":{"source_id":"ann"},"campaign":"club"}`).Voucher.Code
-		reward, err := w.loyalty.CreateReward(ctx, w.Call, basetest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+thanks.ID+`"}}}`))
+		reward, err := w.loyalty.CreateReward(ctx, w.Call, bootstraptest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+thanks.ID+`"}}}`))
 		w.OK(err)
 		body := `"customer":{"source_id":"ann"},"reward":{"id":"` + reward.ID + `"}`
 		for id, details := range map[string]string{reward.ID: "The reward is unavailable", "rew_x": "Cannot find reward with id rew_x"} {
@@ -29,7 +29,7 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 				t.Errorf("%s: %+v", id, e)
 			}
 		}
-		_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, basetest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":30}}}`))
+		_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, bootstraptest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":30}}}`))
 		w.OK(err)
 
 		rewards := func(want string) {
@@ -39,7 +39,7 @@ func TestRewardsAreIssuedOnceAndRevoked(t *testing.T) {
 				w.OK(w.loyalty.settleOrders(ctx, &run))
 			}
 			w.OK(w.Customers.AwaitViews(ctx))
-			held, err := w.handout.Redeemables(ctx, w.Call, "ann", handout.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
+			held, err := w.publications.Redeemables(ctx, w.Call, "ann", publications.WalletQuery{Page: lists.Page{Order: "created_at"}, Campaign: "Thanks"})
 			w.OK(err)
 			got := ""
 			for _, r := range held.Data {
@@ -86,9 +86,9 @@ func TestRewardsThatCannotBeGiven(t *testing.T) {
 	w.Campaign(`{"name":"club","type":"AUTO_UPDATE","voucher":{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}}`)
 	card := w.publish(`{"customer":{"source_id":"ann"},"campaign":"club"}`).Voucher.Code
 	few := w.TenPercent("Few", `,"type":"AUTO_UPDATE","join_once":true`, `,"code_config":{"pattern":"FEW-#","charset":"AB"}`)
-	reward, err := w.loyalty.CreateReward(ctx, w.Call, basetest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+few.ID+`"}}}`))
+	reward, err := w.loyalty.CreateReward(ctx, w.Call, bootstraptest.Decode[wire.RewardPut](t, `{"name":"a code","parameters":{"campaign":{"id":"`+few.ID+`"}}}`))
 	w.OK(err)
-	_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, basetest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":10}}}`))
+	_, err = w.loyalty.AssignReward(ctx, w.Call, "club", reward.ID, bootstraptest.Decode[wire.RewardAssign](t, `{"parameters":{"loyalty":{"points":10}}}`))
 	w.OK(err)
 	buy := func(key, want string) {
 		t.Helper()
@@ -119,7 +119,7 @@ func TestRewardsThatCannotBeGiven(t *testing.T) {
 
 	// Somebody disables the campaign behind a redemption, before the worker comes to it.
 	many := w.TenPercent("Many", `,"type":"AUTO_UPDATE"`, "")
-	_, err = w.loyalty.UpdateReward(ctx, w.Call, reward.ID, basetest.Decode[wire.RewardPut](t, `{"parameters":{"campaign":{"id":"`+many.ID+`"}}}`))
+	_, err = w.loyalty.UpdateReward(ctx, w.Call, reward.ID, bootstraptest.Decode[wire.RewardPut](t, `{"parameters":{"campaign":{"id":"`+many.ID+`"}}}`))
 	w.OK(err)
 	w.Redeem(card, `,"customer":{"source_id":"ann"},"reward":{"id":"`+reward.ID+`"}`)
 	_, err = w.Campaigns.SetCampaignEnabled(ctx, w.Call, "Many", false)

@@ -16,7 +16,7 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// Tiers are documents of their program. Package offers determines membership, since reward prices
+// Tiers are documents of their program. Package domain determines membership, since reward prices
 // depend on it.
 
 var tierKind = core.DocumentKind{Kind: catalog.DocumentLoyaltyTier, Name: "loyalty tier", Op: core.OpLoyaltyTier, Invalid: wire.KeyInvalidPayload, Fence: catalog.CampaignFence}

@@ -6,14 +6,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 func (w *world) tryTiers(key, body string) ([]wire.LoyaltyTier, error) {
 	w.Helper()
-	return w.loyalty.CreateLoyaltyTiers(w.Context(), w.Keyed(key), "club", *basetest.Decode[[]wire.LoyaltyTierCreate](w, body))
+	return w.loyalty.CreateLoyaltyTiers(w.Context(), w.Keyed(key), "club", *bootstraptest.Decode[[]wire.LoyaltyTierCreate](w, body))
 }
 
 // silverAndGold gives the club Silver from 100 points on, and Gold from 500. more are fields of Gold.
@@ -46,9 +46,9 @@ func (w *world) isIn(card, want string) {
 // priced assigns a reward to the club. more are the fields of the reward beside its name, and price those of the assignment.
 func (w *world) priced(more, price string) (id string) {
 	w.Helper()
-	reward, err := w.loyalty.CreateReward(w.Context(), w.Call, basetest.Decode[wire.RewardPut](w, `{"name":"reward",`+more+`}`))
+	reward, err := w.loyalty.CreateReward(w.Context(), w.Call, bootstraptest.Decode[wire.RewardPut](w, `{"name":"reward",`+more+`}`))
 	w.OK(err)
-	_, err = w.loyalty.AssignReward(w.Context(), w.Call, "club", reward.ID, basetest.Decode[wire.RewardAssign](w, `{`+price+`}`))
+	_, err = w.loyalty.AssignReward(w.Context(), w.Call, "club", reward.ID, bootstraptest.Decode[wire.RewardAssign](w, `{`+price+`}`))
 	w.OK(err)
 	return reward.ID
 }
@@ -101,7 +101,7 @@ func TestARewardCostsWhatItDoesInTheTier(t *testing.T) {
 	var at sync.WaitGroup
 	for range 4 {
 		at.Go(func() {
-			req := basetest.Request(t, card, `,"customer":"ann"`)
+			req := bootstraptest.Request(t, card, `,"customer":"ann"`)
 			req.Redeemables[0].Reward.ID = mug
 			if err := w.Redemption.Redeem(w.Context(), w.Call, req, new(wire.RedeemResponse)); err != nil {
 				t.Error(err)
@@ -181,7 +181,7 @@ func TestTierValidation(t *testing.T) {
 
 	ends := func(input string) {
 		t.Helper()
-		_, err := w.loyalty.UpdateLoyaltyProgram(w.Context(), w.Call, "club", basetest.Decode[wire.CampaignUpdate](w, `{"loyalty_tiers_expiration":`+input+`}`))
+		_, err := w.loyalty.UpdateLoyaltyProgram(w.Context(), w.Call, "club", bootstraptest.Decode[wire.CampaignUpdate](w, `{"loyalty_tiers_expiration":`+input+`}`))
 		w.Wants(err, wire.KeyInvalidCampaignParams)
 	}
 	ends(`{"qualification_type":"POINTS_IN_PERIOD","expiration_date":{"type":"END_OF_PERIOD"}}`)

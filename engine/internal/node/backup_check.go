@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -38,7 +38,7 @@ func (n *Node) CheckBackups(ctx context.Context) {
 
 func (e *Node) CheckBackup(ctx context.Context) {
 	store := e.BackupState.Store
-	if w, ok := store.(*objects.Watched); ok {
+	if w, ok := store.(*blobstore.Watched); ok {
 		store = w.Store // long reads must not count as an unresponsive destination
 	}
 	found, err := e.readBackup(ctx, store)
@@ -63,7 +63,7 @@ func (e *Node) CheckBackup(ctx context.Context) {
 	e.BackupState.recordCheck(until, trouble, gap, e.Clock.UnixMilli())
 }
 
-func (n *Node) readBackup(ctx context.Context, store objects.Store) (*backups.Report, error) {
+func (n *Node) readBackup(ctx context.Context, store blobstore.Store) (*backups.Report, error) {
 	known, err := backups.ReadKnown(ctx, store, n.Clock.UnixMilli())
 	if err != nil {
 		return nil, err

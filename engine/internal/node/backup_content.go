@@ -9,11 +9,11 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/objects"
 )
 
-func (n *Node) keeperConfig(store objects.Store) (cfg backups.Config, err error) {
+func (n *Node) keeperConfig(store blobstore.Store) (cfg backups.Config, err error) {
 	secret, err := durable.ReadFile(n.FS, n.FS.PathJoin(n.Settings.Dir, SecretFile))
 	if err != nil {
 		return cfg, err
@@ -21,7 +21,7 @@ func (n *Node) keeperConfig(store objects.Store) (cfg backups.Config, err error)
 	cfg = backups.Config{
 		Store: store, Host: n.Host, Secret: secret, Of: n.backupLabel, Folders: n.backupFolders, Erasures: n.newErasures(), Keep: n.backupRetention(), ListEvery: backupListEvery, Clock: n.Clock.UnixMilli, Log: n.Log,
 	}
-	if objects.IsBucket(store.String()) {
+	if blobstore.IsBucket(store.String()) {
 		cfg.ListEvery = backupListBucketEvery
 	}
 	cfg.Groups = []backups.Group{{ID: CatalogGroup, Name: "catalog", ReadIndex: n.CatLog.ReadIndex, LastStamp: n.CatLog.LastStamp}}

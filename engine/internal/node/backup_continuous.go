@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -54,8 +54,8 @@ const (
 	backupBackoffMax      = time.Minute
 )
 
-func OpenDestination(fsys vfs.FS, address string, b Bucket) (objects.Store, error) {
-	return objects.Open(fsys, address, objects.Options(b))
+func OpenDestination(fsys vfs.FS, address string, b Bucket) (blobstore.Store, error) {
+	return blobstore.Open(fsys, address, blobstore.Options(b))
 }
 
 // OpenBackup validates the backup settings and prepares the store, before any data is opened.
@@ -71,7 +71,7 @@ func (n *Node) OpenBackup() (err error) {
 	if err != nil {
 		return err
 	}
-	n.BackupState.Store, n.BackupState.state.To = objects.Watch(store), to
+	n.BackupState.Store, n.BackupState.state.To = blobstore.Watch(store), to
 	return nil
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 )
 
 // If a dedicated backup disk is not mounted, writes to its mount point silently go to the system
@@ -20,7 +20,7 @@ type destinationDisk struct {
 }
 
 func (n *Node) diskOf(to string) destinationDisk {
-	if to == "" || objects.IsBucket(to) {
+	if to == "" || blobstore.IsBucket(to) {
 		return destinationDisk{}
 	}
 	there, err := deviceOf(n.Settings.FS, to)

@@ -10,19 +10,19 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/clock"
-	"github.com/scrip-engine/scrip/internal/objects"
 )
 
 // away is a place that answers nothing at all.
-type away struct{ objects.Store }
+type away struct{ blobstore.Store }
 
-func (away) List(ctx context.Context, _ string) ([]objects.Object, error) {
+func (away) List(ctx context.Context, _ string) ([]blobstore.Object, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
 
-func (away) Each(ctx context.Context, _ string, _ func(objects.Object) error) error {
+func (away) Each(ctx context.Context, _ string, _ func(blobstore.Object) error) error {
 	<-ctx.Done()
 	return ctx.Err()
 }
@@ -31,7 +31,7 @@ func (away) Each(ctx context.Context, _ string, _ func(objects.Object) error) er
 func TestANewDirectoryDoesNotWaitForItsBackup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := New(core.New(vfs.NewMem(), slog.New(slog.DiscardHandler), clock.System{}, nil), Config{Dir: "data", FS: vfs.NewMem()}, nil)
-		e.BackupState.Store = objects.Watch(away{})
+		e.BackupState.Store = blobstore.Watch(away{})
 		began := time.Now()
 		if err := e.MayBegin(t.Context()); err != nil || time.Since(began) > 2*initProbeTimeout {
 			t.Errorf("after %s: %v", time.Since(began), err)

@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -39,7 +39,7 @@ func (n *Node) backupOnce(ctx context.Context, to string) (info BackupInfo, err 
 	return info, nil
 }
 
-func (n *Node) writeOnce(ctx context.Context, store objects.Store) (*backups.Keeper, error) {
+func (n *Node) writeOnce(ctx context.Context, store blobstore.Store) (*backups.Keeper, error) {
 	cfg, err := n.keeperConfig(store)
 	if err != nil {
 		return nil, err
@@ -53,4 +53,6 @@ func (n *Node) writeOnce(ctx context.Context, store objects.Store) (*backups.Kee
 	return k, k.Round(ctx)
 }
 
-func (n *Node) usesContinuousFormat(to string) bool { return objects.IsBucket(to) || !n.IsStandalone() }
+func (n *Node) usesContinuousFormat(to string) bool {
+	return blobstore.IsBucket(to) || !n.IsStandalone()
+}

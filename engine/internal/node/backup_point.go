@@ -11,9 +11,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/backups"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/internal/durable"
-	"github.com/scrip-engine/scrip/internal/objects"
 	"github.com/scrip-engine/scrip/raftstore"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -109,9 +109,9 @@ func (cfg RestoreConfig) withDefaults() RestoreConfig {
 	return cfg
 }
 
-func (cfg *RestoreConfig) openStore() (objects.Store, error) {
+func (cfg *RestoreConfig) openStore() (blobstore.Store, error) {
 	store, err := OpenDestination(cfg.FS, cfg.From, cfg.Bucket)
-	if err != nil || objects.IsBucket(cfg.From) {
+	if err != nil || blobstore.IsBucket(cfg.From) {
 		return store, err
 	}
 	info, err := cfg.FS.Stat(cfg.From)
@@ -126,7 +126,7 @@ func (cfg *RestoreConfig) openStore() (objects.Store, error) {
 
 // isSnapshotBackup reports whether From is a snapshot-only backup, with one restore point.
 func (cfg *RestoreConfig) isSnapshotBackup() bool {
-	if objects.IsBucket(cfg.From) {
+	if blobstore.IsBucket(cfg.From) {
 		return false
 	}
 	_, err := cfg.FS.Stat(cfg.FS.PathJoin(cfg.From, manifestFile))
@@ -184,7 +184,7 @@ func restorePoint(ctx context.Context, cfg *RestoreConfig, last LastStep) (info 
 	return info, err
 }
 
-func restoreAt(ctx context.Context, cfg *RestoreConfig, store objects.Store, point *backups.Point, last LastStep) (info BackupInfo, err error) {
+func restoreAt(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, point *backups.Point, last LastStep) (info BackupInfo, err error) {
 	undo, err := makeEmpty(cfg.FS, cfg.Dir)
 	if err != nil {
 		return info, err
@@ -280,7 +280,7 @@ const copyBytes = 64 << 10
 
 // restoreNewestErasures merges the destination's latest erasure list, which may postdate the
 // restore point, with cfg.Erasures.
-func restoreNewestErasures(ctx context.Context, cfg *RestoreConfig, store objects.Store, secret []byte) (int, error) {
+func restoreNewestErasures(ctx context.Context, cfg *RestoreConfig, store blobstore.Store, secret []byte) (int, error) {
 	list, err := backups.Erasures(ctx, store)
 	if err != nil {
 		return 0, err

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +51,7 @@ const silenceMax = 15 * time.Second
 
 // BackupTracker tracks the status of the continuous backup.
 type BackupTracker struct {
-	Store objects.Store // nil if disabled
+	Store blobstore.Store // nil if disabled
 
 	mu            sync.Mutex // guards what follows
 	state         KeptBackup
@@ -111,7 +111,7 @@ func (b *BackupTracker) failing() bool {
 
 // silent returns how long the destination has been unresponsive.
 func (b *BackupTracker) silent() time.Duration {
-	if w, ok := b.Store.(*objects.Watched); ok {
+	if w, ok := b.Store.(*blobstore.Watched); ok {
 		return w.StalledFor()
 	}
 	return 0

@@ -11,16 +11,16 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/backups"
-	"github.com/scrip-engine/scrip/internal/objects"
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/wire"
 )
 
 // hanging is a place that takes every call and answers none.
-type hanging struct{ objects.Store }
+type hanging struct{ blobstore.Store }
 
-func (hanging) Stat(ctx context.Context, _ string) (objects.Object, error) {
+func (hanging) Stat(ctx context.Context, _ string) (blobstore.Object, error) {
 	<-ctx.Done()
-	return objects.Object{}, ctx.Err()
+	return blobstore.Object{}, ctx.Err()
 }
 
 // Without it: while the store hangs, the status of a server that was restarted says that there is no backup, or that
@@ -28,7 +28,7 @@ func (hanging) Stat(ctx context.Context, _ string) (objects.Object, error) {
 func TestUnresponsiveDestination(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := &Node{}
-		e.BackupState.Store, e.BackupState.state.To = objects.Watch(hanging{}), "s3://shop"
+		e.BackupState.Store, e.BackupState.state.To = blobstore.Watch(hanging{}), "s3://shop"
 		e.BackupState.Begin(&continuousRecord{To: "s3://shop", Since: 1000, Until: 5000}, 60_000)
 		if s, _ := e.BackupState.Status(); s.Until != 5000 || s.Error != "" || e.BackupState.Behind(65_000) != 60_000 {
 			t.Errorf("at the start it is said to be %+v, %d ms behind", s, e.BackupState.Behind(65_000))

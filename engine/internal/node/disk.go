@@ -11,9 +11,9 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"github.com/scrip-engine/scrip/internal/blobstore"
 	"github.com/scrip-engine/scrip/internal/diskspace"
 	"github.com/scrip-engine/scrip/internal/loglimit"
-	"github.com/scrip-engine/scrip/internal/objects"
 	"github.com/scrip-engine/scrip/raftstore"
 )
 
@@ -214,7 +214,7 @@ func snapshotAndLog(s *raftstore.GroupStatus) int64 {
 
 // removePartialBackup removes a partial backup if err means that the disk is full.
 func (n *Node) removePartialBackup(dir string, err error) error {
-	if !diskspace.IsFull(err) || objects.IsBucket(dir) {
+	if !diskspace.IsFull(err) || blobstore.IsBucket(dir) {
 		return err
 	}
 	return errors.Join(err, n.Settings.FS.RemoveAll(dir))

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/wire"
@@ -14,7 +14,7 @@ import (
 // asked evaluates a request and hands it to ask.
 func (w *world) asked(more string, ask func(*redemption.Redemption)) {
 	w.Helper()
-	r := w.Redemption.NewRedemption(&w.Call, basetest.Request(w, "ANY", more))
+	r := w.Redemption.NewRedemption(&w.Call, bootstraptest.Request(w, "ANY", more))
 	defer r.Release()
 	w.OK(r.Begin(context.Background()))
 	_, _, err := r.Decide(context.Background())
@@ -103,7 +103,7 @@ func TestReturnAfterTheCollectionIsGone(t *testing.T) {
 	w.Create("SHOES", `{"discount":{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","applicable_to":[{"object":"products_collection","id":"shoes"}]}}`)
 	r := w.Redeem("SHOES", `,"order":{"items":[{"source_id":"shoe","quantity":2,"price":1000},{"source_id":"hat","quantity":1,"price":500}]}`)
 	w.OK(w.Campaigns.DeleteProductCollection(ctx, w.Call, shoes.ID))
-	back, err := w.Orders.Return(ctx, w.Call, r.ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}],"policy":"RECOMPUTE"}`))
+	back, err := w.Orders.Return(ctx, w.Call, r.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}],"policy":"RECOMPUTE"}`))
 	w.OK(err)
 	if back.Amount != 900 {
 		t.Errorf("%d came back of a shoe for 900", back.Amount)

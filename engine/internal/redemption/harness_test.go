@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,11 +15,11 @@ func TestMain(m *testing.M) {
 }
 
 // world is a base: offers are a part of it.
-type world struct{ *basetest.World }
+type world struct{ *bootstraptest.World }
 
 func newWorld(t testing.TB, shards int) *world {
 	t.Helper()
-	return &world{basetest.New(t, shards)}
+	return &world{bootstraptest.New(t, shards)}
 }
 
 // reopen closes the directory and opens it again.
@@ -33,12 +33,12 @@ func (w *world) reopen() {
 // shard may take several on more.
 func eachShards(t *testing.T, f func(t *testing.T, w *world)) {
 	t.Helper()
-	basetest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
+	bootstraptest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
 }
 
 func (w *world) update(code, body string) (*wire.Voucher, error) {
 	w.Helper()
-	return w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](w, body))
+	return w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, bootstraptest.Decode[wire.VoucherUpdate](w, body))
 }
 
 func jsonOf(t testing.TB, v any) string {

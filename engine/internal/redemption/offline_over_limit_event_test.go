@@ -7,7 +7,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -25,7 +25,7 @@ func TestSaleBeyondLimitIsPublishedAndCountedOnce(t *testing.T) {
 	sell()
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(w.Redemption.Metrics.SoldBeyondLimit)
-	if got := basetest.Gathered(t, registry, "scrip_engine_sold_beyond_limit_total")[""]; got != 2 {
+	if got := bootstraptest.Gathered(t, registry, "scrip_engine_sold_beyond_limit_total")[""]; got != 2 {
 		t.Errorf("counted %v entries, want 2", got)
 	}
 	w.reopen()

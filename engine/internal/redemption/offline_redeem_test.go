@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
@@ -82,7 +82,7 @@ func TestOfflineSaleStoresReportedAmount(t *testing.T) {
 	w.Call.Key = ""
 	w.uses("TEN", 1)
 
-	back, err := w.Orders.Return(t.Context(), w.Call, first.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](w, `{"items":[{"line":1},{"line":2}]}`))
+	back, err := w.Orders.Return(t.Context(), w.Call, first.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](w, `{"items":[{"line":1},{"line":2}]}`))
 	if w.OK(err); back.Amount != 1800+1482 {
 		t.Errorf("%s", jsonOf(t, back))
 	}
@@ -113,7 +113,7 @@ func TestOfflineSaleStoresReportedLines(t *testing.T) {
 	w.shares(out.Order, "0+0 995+0")
 	w.uses("GIFT", 1)
 	w.uses("SHIP", 1)
-	back, err := w.Orders.Return(t.Context(), w.Call, out.Parent.ID, basetest.Decode[wire.ReturnRequest](w, `{"items":[{"line":0},{"line":1}]}`))
+	back, err := w.Orders.Return(t.Context(), w.Call, out.Parent.ID, bootstraptest.Decode[wire.ReturnRequest](w, `{"items":[{"line":0},{"line":1}]}`))
 	if w.OK(err); back.Amount != 4000 {
 		t.Errorf("%s", jsonOf(t, back))
 	}
@@ -263,7 +263,7 @@ func TestOfflineChangeStoresReportedAmount(t *testing.T) {
 
 // Without this older nodes of a cluster stop at an entry that they cannot read.
 func TestSalesWaitForAllNodes(t *testing.T) {
-	w := basetest.New(t, 1, basetest.Older(2))
+	w := bootstraptest.New(t, 1, bootstraptest.Older(2))
 	w.Create("TEN", tenPercent+`}`)
 	req := new(wire.RedeemRequest)
 	w.OK(req.Decode([]byte("{" + isSold + "," + naming(gave("TEN", 5), gave("NONE", 5)) + "," + cartOf("1", 100) + "}")))
@@ -281,7 +281,7 @@ func TestOfflineSaleAfterCardPayment(t *testing.T) {
 	w.Redeem("CARD", ","+cartOf("1", 4000, 1000)+paidBy(3000))
 	told := w.sells("", naming(gave("TEN", 400, 1000)), cartOf("1", 4000, 1000))
 	w.shares(w.order("1"), "400+3000 1000+0")
-	back, err := w.Orders.Return(t.Context(), w.Call, told.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](w, `{"items":[{"line":1}],"dry":true}`))
+	back, err := w.Orders.Return(t.Context(), w.Call, told.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](w, `{"items":[{"line":1}],"dry":true}`))
 	if w.OK(err); back.Amount != 0 {
 		t.Errorf("%s", jsonOf(t, back))
 	}

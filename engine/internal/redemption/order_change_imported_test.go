@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -30,7 +30,7 @@ func (w *world) exchange(number, body string, money, credits int64) {
 	c := w.Call
 	c.Key = fmt.Sprint("exchange-", w.Core.Shards[0].State.LastSeq())
 	for _, dry := range [...]bool{true, false, false} {
-		req, out := basetest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)
+		req, out := bootstraptest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)
 		req.Dry = dry
 		if w.OK(w.Redemption.ChangeOrder(w.Context(), c, number, req, out)); out.DifferenceDue.Value != money || out.CreditsDue.Value != credits {
 			w.Errorf("%s, dry %v: %d and %d are due, want %d and %d", body, dry, out.DifferenceDue.Value, out.CreditsDue.Value, money, credits)
@@ -82,7 +82,7 @@ func TestImportedOrderExchange(t *testing.T) {
 	}
 
 	// The ids of then go on working, and when all has come back the card has what it paid.
-	back, err := w.Orders.Return(t.Context(), w.Call, code, basetest.Decode[wire.ReturnRequest](w, `{"items":[{"product_id":"scarf","quantity":1}]}`))
+	back, err := w.Orders.Return(t.Context(), w.Call, code, bootstraptest.Decode[wire.ReturnRequest](w, `{"items":[{"product_id":"scarf","quantity":1}]}`))
 	if w.OK(err); back.Amount != 0 {
 		t.Errorf("%s", jsonOf(t, back))
 	}

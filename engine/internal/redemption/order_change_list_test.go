@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +16,7 @@ func TestOrderChangesListItemsAndReason(t *testing.T) {
 	sold := w.mustRedeem(naming("TEN"), cartOf("1", 5000, 3000, 1000, 500))
 	for _, body := range []string{`{"items":[{"line":3}],"reason":"broken"}`, `{"items":[{"line":2}],"reason":"late"}`} {
 		w.Advance(time.Second)
-		_, err := w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](w, body))
+		_, err := w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](w, body))
 		w.OK(err)
 	}
 	w.Advance(time.Second)

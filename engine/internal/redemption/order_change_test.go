@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -27,7 +27,7 @@ func (w *world) due(want, number string, fields ...string) {
 
 func dueOf(out *wire.RedeemResponse, err error) string {
 	if err != nil {
-		return basetest.KeyOf(err)
+		return bootstraptest.KeyOf(err)
 	}
 	return fmt.Sprint(out.DifferenceDue.Value, " ", out.CreditsDue.Value)
 }
@@ -65,7 +65,7 @@ func TestStaleOrderChangeRetries(t *testing.T) {
 		number, code := fmt.Sprint("order-", n), fmt.Sprint("NEW", n)
 		w.Create(code, voucher)
 		w.mustRedeem(naming("TEN"), cartOf(number, 10000))
-		req := basetest.Decode[wire.OrderChange](t, "{"+naming("TEN", code)+more+"}")
+		req := bootstraptest.Decode[wire.OrderChange](t, "{"+naming("TEN", code)+more+"}")
 		finish, err := w.Redemption.BeginChange(t.Context(), w.Keyed(key), number, req)
 		w.OK(err)
 		first, out := *req, new(wire.RedeemResponse)
@@ -115,7 +115,7 @@ func TestCappedDiscountFollowsItsItems(t *testing.T) {
 			w.due("30000 0", code, wearing(code, coat, "jeans-M 2 10000", "top-M 1 5000"))
 			if returned > 0 {
 				_, err = w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID,
-					basetest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"sku_id":"jeans-M","quantity":%d}]}`, returned)))
+					bootstraptest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"sku_id":"jeans-M","quantity":%d}]}`, returned)))
 				w.OK(err)
 			}
 			out, err := w.changeOrder(code, wearing(code, append([]string{coat}, lines...)...))
@@ -138,7 +138,7 @@ func TestALineThatAChangeAddsDecidesByItsOwnMetadata(t *testing.T) {
 	full, err := w.Collection(`{"name":"Full","type":"AUTO_UPDATE","filter":{"metadata.sale":{"conditions":{"$is":["no"]}}}}`)
 	w.OK(err)
 	collection := `{"object":"products_collection","id":"` + full.ID + `"}`
-	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t, `{"applicable_to":{"included":[`+collection+`]}}`))
+	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t, `{"applicable_to":{"included":[`+collection+`]}}`))
 	w.OK(err)
 	const fifth, bought, onSale = `{"discount":{"type":"PERCENT","percent_off":20,"effect":"APPLY_TO_ITEMS"`, `jeans-M 1 10000 {"sale":"no"}`, `jeans-M 1 6000 {"sale":"yes"}`
 	f := func(code, voucher, want string, lines ...string) {
@@ -188,7 +188,7 @@ func TestASecondRequestLeavesTheFreeGiftInTheOrder(t *testing.T) {
 	w.mustRedeem(naming("CARD"), `"order":{"source_id":"1"}`)
 	f("3 11200 9900")
 	w.shares(w.order("1"), "0+60 0+40 1200+0")
-	_, err := w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
+	_, err := w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":1}]}`))
 	w.OK(err)
 	f("3 11200 5940")
 	w.due("1000 0", "1", cartOf("1", 6000, 1000))

@@ -3,7 +3,7 @@ package redemption_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -28,7 +28,7 @@ func TestChangeExcludesReturnedItems(t *testing.T) {
 	w.OK(err)
 	comesBack := func(key, id string) {
 		t.Helper()
-		_, err := w.Orders.Return(t.Context(), w.Keyed(key), id, basetest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}],"policy":"KEEP"}`))
+		_, err := w.Orders.Return(t.Context(), w.Keyed(key), id, bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"line":0,"quantity":1}],"policy":"KEEP"}`))
 		w.OK(err)
 	}
 	comesBack("first", code.Redemptions[0].ID)

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -51,7 +51,7 @@ func (w *world) validateAll(fields ...string) *wire.ValidationResponse {
 func (w *world) changeOrder(number string, fields ...string) (*wire.RedeemResponse, error) {
 	w.Helper()
 	out := new(wire.RedeemResponse)
-	return out, w.Redemption.ChangeOrder(w.Context(), w.Call, number, basetest.Decode[wire.OrderChange](w, "{"+strings.Join(fields, ",")+"}"), out)
+	return out, w.Redemption.ChangeOrder(w.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, "{"+strings.Join(fields, ",")+"}"), out)
 }
 
 func (w *world) order(number string) *wire.OrderCalculated {
@@ -117,7 +117,7 @@ func TestEachLineHasItsDiscountApartFromPayments(t *testing.T) {
 	w.shares(w.order("2"), "400+2400 100+600")
 
 	// Of a part that was given back the order knows the sums.
-	_, err = w.Orders.Rollback(t.Context(), w.Call, paid.Redemptions[0].ID, basetest.Decode[wire.RollbackRequest](w, `{"amount":1000}`))
+	_, err = w.Orders.Rollback(t.Context(), w.Call, paid.Redemptions[0].ID, bootstraptest.Decode[wire.RollbackRequest](w, `{"amount":1000}`))
 	w.OK(err)
 	if o := w.order("2"); o.TotalAppliedDiscountAmount != 2500 || o.AppliedPaymentAmount.Value != 2000 {
 		t.Errorf("%s", jsonOf(t, o))

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/staff"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,7 +30,7 @@ func waysToPay(w *world) map[string]func(req *wire.RedeemRequest) string {
 		return out.Redeemables[0].Result.Error.Key
 	}
 	redeem := func(req *wire.RedeemRequest) string {
-		return basetest.KeyOf(w.Redemption.Redeem(w.Context(), w.Call, req, new(wire.RedeemResponse)))
+		return bootstraptest.KeyOf(w.Redemption.Redeem(w.Context(), w.Call, req, new(wire.RedeemResponse)))
 	}
 	return map[string]func(*wire.RedeemRequest) string{
 		"redeem": redeem, "validate": validate,
@@ -80,7 +80,7 @@ func TestEveryOperationChecksPIN(t *testing.T) {
 		card := w.Create("", cardWithPIN).Code
 		f := func(more, want string) {
 			t.Helper()
-			if got := way(basetest.Request(t, card, forTen+more)); got != want {
+			if got := way(bootstraptest.Request(t, card, forTen+more)); got != want {
 				t.Errorf("%s with %s: %q, want %q", name, more, got, want)
 			}
 		}
@@ -108,7 +108,7 @@ func TestConcurrentPINGuessesAreLimited(t *testing.T) {
 	for i := range keys {
 		all.Go(func() {
 			_, err := w.TryAs(w.Call, "CARD", forTen+withPIN(1000+i))
-			keys[i] = basetest.KeyOf(err)
+			keys[i] = bootstraptest.KeyOf(err)
 		})
 	}
 	all.Wait()
@@ -118,7 +118,7 @@ func TestConcurrentPINGuessesAreLimited(t *testing.T) {
 	}
 	w.reopen()
 	w.Declined("CARD", forTen+withPIN(4711), wire.KeyPINAttemptsExceeded)
-	if until := w.Voucher("CARD").PINWaitUntil; until != wire.Time(basetest.Epoch+600_000) {
+	if until := w.Voucher("CARD").PINWaitUntil; until != wire.Time(bootstraptest.Epoch+600_000) {
 		t.Errorf("the card waits until %v", until)
 	}
 	freed, err := w.Vouchers.EndPINWait(t.Context(), w.Call, "CARD")
@@ -130,7 +130,7 @@ func TestConcurrentPINGuessesAreLimited(t *testing.T) {
 
 // Without it a guesser has three tries at each node, or a node that lags lets a card pay that has got a PIN.
 func TestPINsAreCountedAtAllNodes(t *testing.T) {
-	c := basetest.NewCluster(t, 3)
+	c := bootstraptest.NewCluster(t, 3)
 	first := c.Lead(0)
 	first.Create("CARD", `{"gift":{"amount":5000}}`)
 	_, err := (&world{first}).update("CARD", `{"pin":"4711"}`)
@@ -193,7 +193,7 @@ func TestPINIsNotRequiredAgainAfterPayment(t *testing.T) {
 	change := func(card, key string, balance int64) {
 		t.Helper()
 		body := `{"order":{"amount":2000},"redeemables":[{"object":"voucher","id":"CARD"` + card + `}]}`
-		w.Wants(w.Redemption.ChangeOrder(t.Context(), w.Keyed(card+"."), "17", basetest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)), key)
+		w.Wants(w.Redemption.ChangeOrder(t.Context(), w.Keyed(card+"."), "17", bootstraptest.Decode[wire.OrderChange](w, body), new(wire.RedeemResponse)), key)
 		w.Ledger("CARD", balance)
 	}
 	change("", "", 4000)
@@ -207,7 +207,7 @@ func TestPINGenerateChangeRemove(t *testing.T) {
 	w := newWorld(t, 1)
 	create := func(code string) *wire.Voucher {
 		t.Helper()
-		out, err := w.Vouchers.CreateVoucher(t.Context(), w.Keyed("new"), code, basetest.Decode[wire.VoucherCreate](w, `{"gift":{"amount":9000},"draw_pin":true}`))
+		out, err := w.Vouchers.CreateVoucher(t.Context(), w.Keyed("new"), code, bootstraptest.Decode[wire.VoucherCreate](w, `{"gift":{"amount":9000},"draw_pin":true}`))
 		w.OK(err)
 		return out
 	}
@@ -250,23 +250,23 @@ func TestPINGenerateChangeRemove(t *testing.T) {
 	marketer := w.Call
 	marketer.Caller.Staff = staff.Marketer
 	for _, body := range []string{`{"pin":null}`, `{"pin":"1234"}`, `{"draw_pin":true}`} {
-		_, err := w.Vouchers.UpdateVoucher(t.Context(), marketer, "CARD", basetest.Decode[wire.VoucherUpdate](w, body))
+		_, err := w.Vouchers.UpdateVoucher(t.Context(), marketer, "CARD", bootstraptest.Decode[wire.VoucherUpdate](w, body))
 		w.Wants(err, wire.KeyForbidden)
 	}
 	f(`{"pin":null}`, "")
 	w.Redeem("CARD", forTen)
-	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "COPY", basetest.Decode[wire.VoucherCreate](w, `{"gift":{"amount":1},"has_pin":true}`))
+	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "COPY", bootstraptest.Decode[wire.VoucherCreate](w, `{"gift":{"amount":1},"has_pin":true}`))
 	w.Wants(err, wire.KeyInvalidVoucher)
 }
 
 // Without it a PIN is committed while an older node is left, which stops.
 func TestPINsWaitForOlderNodes(t *testing.T) {
-	w := &world{basetest.New(t, 1, basetest.Older(2))}
+	w := &world{bootstraptest.New(t, 1, bootstraptest.Older(2))}
 	w.Create("PLAIN", `{"gift":{"amount":5000}}`)
-	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "CARD", basetest.Decode[wire.VoucherCreate](w, cardWithPIN))
+	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "CARD", bootstraptest.Decode[wire.VoucherCreate](w, cardWithPIN))
 	w.Wants(err, wire.KeyUnavailable)
 	_, err = w.update("PLAIN", `{"draw_pin":true}`)
 	w.Wants(err, wire.KeyUnavailable)
-	_, err = w.Campaigns.CreateCampaign(t.Context(), w.Call, basetest.Decode[wire.CampaignCreate](w, `{"name":"c","ask_pin":"NEVER","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
+	_, err = w.Campaigns.CreateCampaign(t.Context(), w.Call, bootstraptest.Decode[wire.CampaignCreate](w, `{"name":"c","ask_pin":"NEVER","voucher":{"type":"GIFT_VOUCHER","gift":{"amount":1}}}`))
 	w.Wants(err, wire.KeyUnavailable)
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -30,7 +30,7 @@ func (w *world) patchPricing(patch *catalog.UpdateProject) {
 func (w *world) reusableCode(code, discount, rule string) {
 	w.Helper()
 	if rule != "" {
-		req := basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"rule","rules":{"1":`+rule+`}}`)
+		req := bootstraptest.Decode[wire.ValidationRuleCreate](w, `{"name":"rule","rules":{"1":`+rule+`}}`)
 		made, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, req)
 		w.OK(err)
 		rule = `"` + made.ID + `"`
@@ -52,7 +52,7 @@ func basket(number string, lines ...string) string {
 func (w *world) wantTotal(want any, codes, order string) {
 	w.Helper()
 	out, err := w.redeemAll(naming(strings.Fields(codes)...), order)
-	got := basetest.KeyOf(err)
+	got := bootstraptest.KeyOf(err)
 	if err == nil {
 		got = fmt.Sprint(out.Order.TotalAmount)
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/staff"
@@ -36,7 +36,7 @@ func TestImportedRedemptionsCountForCustomer(t *testing.T) {
 	w.Add("each", "ONE", `{}`)
 	w.Add("each", "OTHER", `{}`)
 	w.Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":300},"redemption":{"quantity":1,"per_customer":1}}`)
-	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"first","rules":{"1":{"name":"customer.orders.count","conditions":{"$is":[0]}}}}`))
+	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](w, `{"name":"first","rules":{"1":{"name":"customer.orders.count","conditions":{"$is":[0]}}}}`))
 	w.OK(err)
 	w.Create("FIRST", `{"discount":{"type":"AMOUNT","amount_off":300},"redemption":{"quantity":null},"validation_rules":["`+rule.ID+`"]}`)
 
@@ -111,7 +111,7 @@ func TestRedemptionImportIsIdempotent(t *testing.T) {
 	// What the shop says that the card has paid goes back to it, and no more.
 	back := func(amount string, want int64) {
 		t.Helper()
-		_, err := w.Orders.Rollback(t.Context(), w.Call, first.ID, basetest.Decode[wire.RollbackRequest](w, amount))
+		_, err := w.Orders.Rollback(t.Context(), w.Call, first.ID, bootstraptest.Decode[wire.RollbackRequest](w, amount))
 		w.OK(err)
 		w.Ledger("CARD", want)
 	}
@@ -119,7 +119,7 @@ func TestRedemptionImportIsIdempotent(t *testing.T) {
 		t.Errorf("a card with 30.00 offers %s", jsonOf(t, v))
 	}
 	back(`{"amount":500}`, 3500)
-	_, err := w.Orders.Rollback(t.Context(), w.Call, first.ID, basetest.Decode[wire.RollbackRequest](w, `{"amount":1501}`))
+	_, err := w.Orders.Rollback(t.Context(), w.Call, first.ID, bootstraptest.Decode[wire.RollbackRequest](w, `{"amount":1501}`))
 	w.Wants(err, wire.KeyInvalidRollbackParams)
 	back(`{}`, 5000)
 	again(wire.StatusRolledBack)
@@ -258,7 +258,7 @@ func TestInvalidRedemptionImports(t *testing.T) {
 	if o := w.PutOrder(`{"source_id":"older","status":"PAID"}`); !o.Past || o.TotalDiscountAmount != 100 {
 		t.Errorf("%s", jsonOf(t, o))
 	}
-	if err := w.Redemption.Validate(t.Context(), w.Call, basetest.Request(w, "TEN", oldOrder("1", 1000, 0)+inThePast), new(wire.ValidationResponse)); basetest.KeyOf(err) != wire.KeyNotSupported {
+	if err := w.Redemption.Validate(t.Context(), w.Call, bootstraptest.Request(w, "TEN", oldOrder("1", 1000, 0)+inThePast), new(wire.ValidationResponse)); bootstraptest.KeyOf(err) != wire.KeyNotSupported {
 		t.Errorf("%v", err)
 	}
 }
@@ -273,7 +273,7 @@ func TestReturnOnImportedOrder(t *testing.T) {
 	w.Redeem("CARD", `,"order":{"source_id":"old",`+items+`}`+paidBy(1000)+inThePast)
 	back := func(policy, goods string, want, card int64) {
 		t.Helper()
-		out, err := w.Orders.Return(t.Context(), w.Call, off.ID, basetest.Decode[wire.ReturnRequest](w, `{"policy":"`+policy+`","items":[`+goods+`]}`))
+		out, err := w.Orders.Return(t.Context(), w.Call, off.ID, bootstraptest.Decode[wire.ReturnRequest](w, `{"policy":"`+policy+`","items":[`+goods+`]}`))
 		if w.OK(err); out.Amount != want {
 			t.Errorf("%s", jsonOf(t, out))
 		}
@@ -285,7 +285,7 @@ func TestReturnOnImportedOrder(t *testing.T) {
 
 // Without this a node that did not write history itself gives the customer her discount again.
 func TestRedemptionImportInCluster(t *testing.T) {
-	c := basetest.NewCluster(t, 3)
+	c := bootstraptest.NewCluster(t, 3)
 	w := c.Lead(0)
 	w.Create("ONCE", `{"discount":{"type":"AMOUNT","amount_off":300},"redemption":{"quantity":null,"per_customer":1}}`)
 	w.Redeem("ONCE", ofAnn+oldOrder("old-1", 5000, 300)+inThePast)
@@ -298,7 +298,7 @@ func TestChangedOrderStaysImported(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
 	change := func(number string) error {
-		return w.Redemption.ChangeOrder(t.Context(), w.Call, number, basetest.Decode[wire.OrderChange](w, `{"order":{"amount":3000}}`), new(wire.RedeemResponse))
+		return w.Redemption.ChangeOrder(t.Context(), w.Call, number, bootstraptest.Decode[wire.OrderChange](w, `{"order":{"amount":3000}}`), new(wire.RedeemResponse))
 	}
 	w.PutOrder(`{"source_id":"old","amount":2000,"past":true,"created_at":"2025-01-05T10:00:00Z"}`)
 	w.Redeem("TEN", `,"order":{"source_id":"old","amount":2000}`) // a courtesy of support, today

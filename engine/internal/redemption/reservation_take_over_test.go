@@ -5,7 +5,7 @@ import (
 
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -114,7 +114,7 @@ func TestEndSessionReleasesEverything(t *testing.T) {
 	w := newWorld(t, 1)
 	w.Create("ONCE", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	sale := w.Campaign(`{"name":"sale","campaign_type":"PROMOTION","limits":[{"scope":"per_campaign","redemptions":1}]}`)
-	tier, err := w.Campaigns.CreatePromotionTier(t.Context(), w.Call, sale.ID, basetest.Decode[wire.PromotionTierCreate](w, `{"name":"one","action":{"discount":{"type":"AMOUNT","amount_off":100}}}`))
+	tier, err := w.Campaigns.CreatePromotionTier(t.Context(), w.Call, sale.ID, bootstraptest.Decode[wire.PromotionTierCreate](w, `{"name":"one","action":{"discount":{"type":"AMOUNT","amount_off":100}}}`))
 	w.OK(err)
 	both := `"redeemables":[{"object":"voucher","id":"ONCE"},{"object":"promotion_tier","id":"` + tier.ID + `"}]`
 	if !w.validateAll(both, inCart("ann", "ann", paying)[1:]).Valid || w.validateAll(both, inCart("bob", "bob", "")[1:]).Valid {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -14,7 +14,9 @@ import (
 type jsonEndpoint func(body string) (any, error)
 
 func createEndpoint[In, Out any](w *world, call func(context.Context, core.Call, *In) (Out, error)) jsonEndpoint {
-	return func(body string) (any, error) { return call(w.Context(), w.Call, basetest.Decode[In](w, "{"+body+"}")) }
+	return func(body string) (any, error) {
+		return call(w.Context(), w.Call, bootstraptest.Decode[In](w, "{"+body+"}"))
+	}
 }
 
 func objectEndpoint[In, Out any](w *world, call func(context.Context, core.Call, string, *In) (Out, error), id string) jsonEndpoint {

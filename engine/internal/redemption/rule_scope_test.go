@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -15,11 +15,11 @@ const cheeseAndWine = `"items":[{"product_id":"cheese","price":2000,"quantity":2
 
 // Without it a discount forgets what its rule excludes: when the rule is saved, the collection changes, or the order does.
 func TestRuleScopeSelectsItems(t *testing.T) {
-	w := basetest.New(t, 1)
+	w := bootstraptest.New(t, 1)
 	w.Product(`{"source_id":"wine","metadata":{"kind":"drink"}}`)
 	drinks, err := w.Collection(`{"name":"Drinks","type":"AUTO_UPDATE","filter":{"metadata.kind":{"conditions":{"$is":["drink"]}}}}`)
 	w.OK(err)
-	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](t,
+	rule, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](t,
 		`{"type":"basic","applicable_to":{"excluded":[{"object":"products_collection","id":"`+drinks.ID+`"}]}}`))
 	w.OK(err)
 	if string(rule.Rules) != "{}" || rule.Type != "basic" || len(rule.ApplicableTo.Excluded) != 1 || !rule.ApplicableTo.IncludedAll {
@@ -34,7 +34,7 @@ func TestRuleScopeSelectsItems(t *testing.T) {
 	}
 	update := func(body string) {
 		t.Helper()
-		_, err := w.Campaigns.UpdateValidationRule(t.Context(), w.Call, rule.ID, basetest.Decode[wire.ValidationRuleUpdate](t, body))
+		_, err := w.Campaigns.UpdateValidationRule(t.Context(), w.Call, rule.ID, bootstraptest.Decode[wire.ValidationRuleUpdate](t, body))
 		w.OK(err)
 	}
 	off(400)
@@ -60,12 +60,12 @@ func TestRuleScopeSelectsItems(t *testing.T) {
 	w.Product(`{"source_id":"wine","metadata":{"kind":"food"}}`)
 	update(`{"applicable_to":{}}`)
 	off(1000)
-	back, err := w.Orders.Return(t.Context(), w.Call, sold.ID, basetest.Decode[wire.ReturnRequest](t, `{"policy":"RECOMPUTE","items":[{"product_id":"cheese"}]}`))
+	back, err := w.Orders.Return(t.Context(), w.Call, sold.ID, bootstraptest.Decode[wire.ReturnRequest](t, `{"policy":"RECOMPUTE","items":[{"product_id":"cheese"}]}`))
 	if w.OK(err); back.Amount != 1800 {
 		t.Errorf("for one cheese: %+v", back)
 	}
 	var changed wire.RedeemResponse
-	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o-2", basetest.Decode[wire.OrderChange](t,
+	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o-2", bootstraptest.Decode[wire.OrderChange](t,
 		`{"order":{"items":[{"product_id":"wine","price":6000},{"product_id":"cheese","price":2000}]}}`), &changed))
 	if changed.Order.TotalDiscountAmount != 200 {
 		t.Errorf("after the change: %+v", changed.Order)
@@ -74,7 +74,7 @@ func TestRuleScopeSelectsItems(t *testing.T) {
 
 // Without it a card that is meant for books pays for everything, or a limit that is not built is passed over.
 func TestUnsupportedRuleScopeIsRejected(t *testing.T) {
-	w := basetest.New(t, 1)
+	w := bootstraptest.New(t, 1)
 	create := func(targets string) (*wire.ValidationRule, error) {
 		var req wire.ValidationRuleCreate
 		if err := wire.Decode([]byte(`{"applicable_to":`+targets+`}`), &req); err != nil {
@@ -105,7 +105,7 @@ func TestUnsupportedRuleScopeIsRejected(t *testing.T) {
 
 // Without it a shop that marks the discounted lines of its cart by the answer marks none, or one that got nothing.
 func TestAValidationNamesTheDiscountedLines(t *testing.T) {
-	w := basetest.New(t, 1)
+	w := bootstraptest.New(t, 1)
 	const order = `,"order":{"items":[{"product_id":"wine","price":6000},{"product_id":"cheese","price":2000},{"product_id":"wine","price":900}]}`
 	for effect, want := range map[string]string{
 		"APPLY_TO_ITEMS":    `[{"object":"product","id":"wine","effect":"APPLY_TO_EVERY","order_item_indices":[0,2]},{"object":"product","id":"ham","effect":"APPLY_TO_EVERY"}]`,
@@ -117,7 +117,7 @@ func TestAValidationNamesTheDiscountedLines(t *testing.T) {
 			t.Errorf("%s: %s", effect, got)
 		}
 	}
-	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "OWN", basetest.Decode[wire.VoucherCreate](t,
+	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "OWN", bootstraptest.Decode[wire.VoucherCreate](t,
 		`{"discount":{"type":"PERCENT","percent_off":10,"effect":"APPLY_TO_ITEMS","applicable_to":[{"id":"wine","effect":"APPLY_TO_CHEAPEST"}]}}`))
 	w.Wants(err, wire.KeyInvalidVoucher)
 }

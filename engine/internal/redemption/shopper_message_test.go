@@ -3,7 +3,7 @@ package redemption_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -13,7 +13,7 @@ func TestDeclinesHaveShopperMessage(t *testing.T) {
 	const ten = `{"discount":{"type":"PERCENT","percent_off":10}`
 	ruled := func(code, rule string) {
 		t.Helper()
-		made, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"`+code+`","rules":{"1":`+rule+`}}`))
+		made, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](w, `{"name":"`+code+`","rules":{"1":`+rule+`}}`))
 		w.OK(err)
 		w.Create(code, ten+`,"validation_rules":["`+made.ID+`"]}`)
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/scrip-engine/scrip/catalog"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/views"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -60,7 +60,7 @@ func TestExclusiveCodeAcrossRequests(t *testing.T) {
 // codes that end up on the order must also be accepted together in a single request.
 func TestPropertyStackingRulesApplyToTheOrder(t *testing.T) {
 	t.Parallel()
-	rng := basetest.Seeded(t)
+	rng := bootstraptest.Seeded(t)
 	for _, evaluation := range []uint8{wire.EvaluationOfAll, wire.Evaluation3} {
 		w := newPricingWorld(t, evaluation)
 		codes := []string{"STAFF"}
@@ -100,7 +100,7 @@ func TestPropertyStackingRulesApplyToTheOrder(t *testing.T) {
 				requests.Go(func() {
 					var err error
 					responses[i], err = w.redeemAll(named, cartOf(number, amount))
-					if err != nil && basetest.KeyOf(err) != notStackable {
+					if err != nil && bootstraptest.KeyOf(err) != notStackable {
 						t.Error(err)
 					}
 				})

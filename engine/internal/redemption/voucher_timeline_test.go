@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -16,7 +16,7 @@ func TestTheTimelineNamesAReturnAndItsReason(t *testing.T) {
 	w.Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":20000}}`)
 	sold := w.mustRedeem(naming("TEN", "CARD"), cartOf("1", 5000, 3000))
 	for line, reason := range []string{"too small", "torn"} {
-		req := basetest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":%d}],"reason":%q}`, line, reason))
+		req := bootstraptest.Decode[wire.ReturnRequest](t, fmt.Sprintf(`{"items":[{"line":%d}],"reason":%q}`, line, reason))
 		back, err := w.Orders.Return(t.Context(), w.Call, sold.Redemptions[0].ID, req)
 		w.OK(err)
 		for _, code := range []string{"TEN", "CARD"} {

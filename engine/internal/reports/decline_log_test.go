@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
@@ -46,7 +46,7 @@ func TestDeclinesAreLogged(t *testing.T) {
 		w.Wants(err, wire.KeyResourceNotFound)
 
 		got := w.refusalList(reports.RefusalQuery{Campaign: "Summer"})
-		if got.Total != 1 || got.Kept.Dropped != 0 || got.Kept.Since != wire.Time(basetest.Epoch) {
+		if got.Total != 1 || got.Kept.Dropped != 0 || got.Kept.Since != wire.Time(bootstraptest.Epoch) {
 			t.Fatalf("%+v %+v", got, got.Kept)
 		}
 		r := got.Data[0]
@@ -55,7 +55,7 @@ func TestDeclinesAreLogged(t *testing.T) {
 		}
 		r.CustomerID = ""
 		want := wire.Refusal{Object: "refusal", Key: wire.KeyQuantityExceeded, LimitScope: wire.ScopePerCode, Cause: wire.ScopePerCode, CodeLastFour: "0001",
-			VoucherID: v.ID, CampaignID: camp.ID, OrderSourceID: "o-7", RequestID: "trace-1", CreatedAt: wire.Time(basetest.Epoch + 60_000)}
+			VoucherID: v.ID, CampaignID: camp.ID, OrderSourceID: "o-7", RequestID: "trace-1", CreatedAt: wire.Time(bootstraptest.Epoch + 60_000)}
 		if r != want {
 			t.Errorf("got  %+v\nwant %+v", r, want)
 		}
@@ -77,10 +77,10 @@ func TestDeclinesAreLogged(t *testing.T) {
 		counts := w.refusalCounts(reports.RefusalCountQuery{Operation: wire.OperationRedemption, Step: "minute"})
 		rows := fmt.Sprint(counts.Data)
 		wantRows := fmt.Sprint([]wire.RefusalCount{
-			{Time: wire.Time(basetest.Epoch + 60_000), Key: wire.KeyNotFound, Operation: wire.OperationRedemption, Count: 1},
-			{Time: wire.Time(basetest.Epoch + 60_000), Key: wire.KeyResourceNotFound, Operation: wire.OperationRedemption, Count: 1},
-			{Time: wire.Time(basetest.Epoch + 60_000), CampaignID: camp.ID, Key: wire.KeyQuantityExceeded, Operation: wire.OperationRedemption, Count: 1}})
-		if rows != wantRows || counts.Total != 3 || counts.MayMissSeconds != 0 || counts.AsOf != wire.Time(basetest.Epoch+60_000) {
+			{Time: wire.Time(bootstraptest.Epoch + 60_000), Key: wire.KeyNotFound, Operation: wire.OperationRedemption, Count: 1},
+			{Time: wire.Time(bootstraptest.Epoch + 60_000), Key: wire.KeyResourceNotFound, Operation: wire.OperationRedemption, Count: 1},
+			{Time: wire.Time(bootstraptest.Epoch + 60_000), CampaignID: camp.ID, Key: wire.KeyQuantityExceeded, Operation: wire.OperationRedemption, Count: 1}})
+		if rows != wantRows || counts.Total != 3 || counts.MayMissSeconds != 0 || counts.AsOf != wire.Time(bootstraptest.Epoch+60_000) {
 			t.Errorf("%+v", counts)
 		}
 		if n := w.refusalCounts(reports.RefusalCountQuery{Operation: wire.OperationValidation}); n.Total != 1 {
@@ -91,7 +91,7 @@ func TestDeclinesAreLogged(t *testing.T) {
 		if n := w.refusalCounts(reports.RefusalCountQuery{}); n.Total != 4 || n.MayMissSeconds != 0 {
 			t.Errorf("after a restart: %+v", n)
 		}
-		if n := w.refusalList(reports.RefusalQuery{}); n.Total != 0 || n.Kept.Since != wire.Time(basetest.Epoch+60_000) {
+		if n := w.refusalList(reports.RefusalQuery{}); n.Total != 0 || n.Kept.Since != wire.Time(bootstraptest.Epoch+60_000) {
 			t.Errorf("after a restart: %+v", n)
 		}
 	})

@@ -3,7 +3,7 @@ package reports_test
 import (
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/staff"
@@ -17,7 +17,7 @@ func TestCashierPromptIsNotADecline(t *testing.T) {
 	till := w.Call
 	till.Caller.Staff = staff.Till
 	ruled := func(code, rule string) {
-		made, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, basetest.Decode[wire.ValidationRuleCreate](w, `{"name":"`+code+`","rules":{"1":`+rule+`}}`))
+		made, err := w.Campaigns.CreateValidationRule(t.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](w, `{"name":"`+code+`","rules":{"1":`+rule+`}}`))
 		w.OK(err)
 		w.Create(code, `{"discount":{"type":"PERCENT","percent_off":10},"validation_rules":["`+made.ID+`"]}`)
 	}
@@ -29,7 +29,7 @@ func TestCashierPromptIsNotADecline(t *testing.T) {
 	f := func(c core.Call, code string, want int64) {
 		t.Helper()
 		out := new(wire.ValidationResponse)
-		w.OK(w.Redemption.Validate(t.Context(), c, basetest.Request(w, code, `,"order":{"amount":1000}`), out))
+		w.OK(w.Redemption.Validate(t.Context(), c, bootstraptest.Request(w, code, `,"order":{"amount":1000}`), out))
 		counts, err := w.Reports.RefusalCounts(t.Context(), w.Call, reports.RefusalCountQuery{})
 		w.OK(err)
 		got := int64(0)

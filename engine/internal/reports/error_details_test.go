@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +16,7 @@ func TestCommonErrorsNameTheFieldToChange(t *testing.T) {
 	w.Create("PERSONAL", discount+`,"redemption":{"quantity":9,"per_customer":1}}`)
 	w.Create("RESERVED", discount+`,"redemption":{"quantity":1}}`)
 	w.Validate("RESERVED", anOrder+inOpenCart)
-	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "PERSONAL", basetest.Decode[wire.VoucherCreate](t, discount+`}`))
+	_, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, "PERSONAL", bootstraptest.Decode[wire.VoucherCreate](t, discount+`}`))
 	duplicate, ok := errors.AsType[*wire.Error](err)
 	if !ok || duplicate.Key != wire.KeyDuplicateFound {
 		t.Fatalf("creating a duplicate: %v", err)

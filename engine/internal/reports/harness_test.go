@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/internal/dev/suite"
 )
 
@@ -14,11 +14,11 @@ func TestMain(m *testing.M) {
 }
 
 // world is a base: offers are a part of it.
-type world struct{ *basetest.World }
+type world struct{ *bootstraptest.World }
 
 func newWorld(t testing.TB, shards int) *world {
 	t.Helper()
-	return &world{basetest.New(t, shards)}
+	return &world{bootstraptest.New(t, shards)}
 }
 
 // reopen closes the directory and opens it again.
@@ -32,7 +32,7 @@ func (w *world) reopen() {
 // shard may take several on more.
 func eachShards(t *testing.T, f func(t *testing.T, w *world)) {
 	t.Helper()
-	basetest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
+	bootstraptest.EachShards(t, func(t *testing.T, shards int) { f(t, newWorld(t, shards)) })
 }
 
 func jsonOf(t testing.TB, v any) string {

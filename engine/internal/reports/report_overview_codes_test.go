@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -28,7 +28,7 @@ func (w *world) usesShown(name string) string {
 
 func (w *world) setUses(code, quantity string) {
 	w.Helper()
-	_, err := w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](w, `{"redemption":{"quantity":`+quantity+`}}`))
+	_, err := w.Vouchers.UpdateVoucher(w.Context(), w.Call, code, bootstraptest.Decode[wire.VoucherUpdate](w, `{"redemption":{"quantity":`+quantity+`}}`))
 	w.OK(err)
 }
 
@@ -62,7 +62,7 @@ func TestTotalUsesOfCodes(t *testing.T) {
 		w.Redeem("A", anOrder)
 		w.Redeem("B", anOrder)
 		f("4 of 4")
-		_, err = w.Campaigns.UpdateCampaign(t.Context(), w.Call, "sale", basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"redemption":{"quantity":2}}}`))
+		_, err = w.Campaigns.UpdateCampaign(t.Context(), w.Call, "sale", bootstraptest.Decode[wire.CampaignUpdate](t, `{"voucher":{"redemption":{"quantity":2}}}`))
 		w.OK(err)
 		f("4 of 6")
 		live, err := w.Reports.CampaignLive(t.Context(), w.Call, "sale")
@@ -96,7 +96,7 @@ func TestExpiredOrDisabledCodesHaveNoUses(t *testing.T) {
 	}
 	change := func(code, fields string) {
 		t.Helper()
-		_, err := w.Vouchers.UpdateVoucher(t.Context(), w.Call, code, basetest.Decode[wire.VoucherUpdate](t, `{`+fields+`}`))
+		_, err := w.Vouchers.UpdateVoucher(t.Context(), w.Call, code, bootstraptest.Decode[wire.VoucherUpdate](t, `{`+fields+`}`))
 		w.OK(err)
 	}
 	w.TenPercent("sale", "", isOncePerOrder)
@@ -172,7 +172,7 @@ func TestDecliningLimitNeedsAttention(t *testing.T) {
 	f(w, "sale running limit_refuses")
 	for i, later := range []time.Duration{time.Millisecond, 2 * time.Minute} {
 		w.Advance(time.Millisecond)
-		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "sale", basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"limits":[{"scope":"per_campaign","discount_amount":%d}]}`, 600+i)))
+		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "sale", bootstraptest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"limits":[{"scope":"per_campaign","discount_amount":%d}]}`, 600+i)))
 		w.OK(err)
 		f(w, "sale running")
 		w.Advance(later)
@@ -188,7 +188,7 @@ func TestDecliningLimitNeedsAttention(t *testing.T) {
 		w.Declined("daily", anOrder, wire.KeyQuantityExceeded)
 		f(w, "daily running limit_refuses")
 		w.Advance(time.Millisecond)
-		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "daily", basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"description":"%d"}`, w.Clock.UnixMilli())))
+		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "daily", bootstraptest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"description":"%d"}`, w.Clock.UnixMilli())))
 		w.OK(err)
 		f(w, "daily running limit_refuses") // a change that leaves it used up has mended nothing
 		w.Advance(aDay)

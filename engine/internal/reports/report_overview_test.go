@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/engine/internal/reports"
 	"github.com/scrip-engine/scrip/staff"
@@ -118,7 +118,7 @@ func TestAttentionUntilCampaignLastsToItsEnd(t *testing.T) {
 	}
 	f := func(budget int, want string, missing int64) {
 		t.Helper()
-		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "winter", basetest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"limits":[{"scope":"per_campaign","discount_amount":%d}]}`, budget)))
+		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "winter", bootstraptest.Decode[wire.CampaignUpdate](t, fmt.Sprintf(`{"limits":[{"scope":"per_campaign","discount_amount":%d}]}`, budget)))
 		w.OK(err)
 		got, rows := w.overview(reports.OverviewQuery{})
 		if a := got.Data[0].Budget; rows != want || a.Missing < missing-1 || a.Missing > missing+1 {
@@ -146,7 +146,7 @@ func TestABudgetIsUsedUpWhenNoUseFits(t *testing.T) {
 	}
 	f := func(limit, discount string, want bool) {
 		t.Helper()
-		change := basetest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign",`+limit+`}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":`+discount+`}}`)
+		change := bootstraptest.Decode[wire.CampaignUpdate](t, `{"limits":[{"scope":"per_campaign",`+limit+`}],"voucher":{"type":"DISCOUNT_VOUCHER","discount":`+discount+`}}`)
 		_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "help", change)
 		w.OK(err)
 		got, rows := w.overview(reports.OverviewQuery{})
@@ -179,7 +179,7 @@ func TestForecastFollowsChangedDiscount(t *testing.T) {
 	f := func(discount string, missing int64, former bool) {
 		t.Helper()
 		w.OK(w.Customers.AwaitViews(t.Context()))
-		changes := basetest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":`+discount+`}}`)
+		changes := bootstraptest.Decode[wire.CampaignUpdate](t, `{"voucher":{"discount":`+discount+`}}`)
 		before, err := w.Reports.Preflight(t.Context(), w.Call, "winter", &wire.PreflightRequest{Changes: changes})
 		w.OK(err)
 		_, err = w.Campaigns.UpdateCampaign(t.Context(), w.Call, "winter", changes)
@@ -214,7 +214,7 @@ func TestFixClearsAttentionUntilNextDecline(t *testing.T) {
 		}
 	}
 	f(20, "sale running refused")
-	_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "sale", basetest.Decode[wire.CampaignUpdate](t, `{"exclusive":true}`))
+	_, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "sale", bootstraptest.Decode[wire.CampaignUpdate](t, `{"exclusive":true}`))
 	w.OK(err)
 	f(0, "sale running")
 	f(1, "sale running refused")
@@ -222,7 +222,7 @@ func TestFixClearsAttentionUntilNextDecline(t *testing.T) {
 
 // Without it a half week stands beside a whole one, or the weeks part by an hour when the clocks change.
 func TestWeeksEndAtTheSameMinute(t *testing.T) {
-	w := &world{basetest.New(t, 1, basetest.InZone("Europe/Berlin"))}
+	w := &world{bootstraptest.New(t, 1, bootstraptest.InZone("Europe/Berlin"))}
 	berlin, err := time.LoadLocation("Europe/Berlin")
 	w.OK(err)
 	w.sale("sale", "")
@@ -303,7 +303,7 @@ func TestCodeSearchIgnoresSeparators(t *testing.T) {
 
 // Without it a code whose capitals are a part of its secret is guessed more quickly by who sees only its end.
 func TestCodeSearchKeepsCaseSecret(t *testing.T) {
-	w := &world{basetest.New(t, 1, basetest.CaseSensitive)}
+	w := &world{bootstraptest.New(t, 1, bootstraptest.CaseSensitive)}
 	w.TenPercent("rides", "", "")
 	w.Add("rides", "RIDE-DC28-36EK", `{}`)
 	w.Add("rides", "rIdE-Ab12-99xY", `{}`)

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -16,7 +16,7 @@ func TestACopiedCodeBeginsWithNoUse(t *testing.T) {
 	requested := strings.Replace(jsonOf(t, w.Voucher("FAIR25")), `"code":"FAIR25"`, `"code":""`, 1)
 	f := func(code, of string, uses int64, notice string) {
 		t.Helper()
-		req := basetest.Decode[wire.VoucherCreate](t, requested)
+		req := bootstraptest.Decode[wire.VoucherCreate](t, requested)
 		req.CopyOf = of
 		made, err := w.Vouchers.CreateVoucher(t.Context(), w.Call, code, req)
 		w.OK(err)

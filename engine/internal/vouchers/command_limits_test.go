@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -27,7 +27,7 @@ func TestOversizedInputIsRejected(t *testing.T) {
 			t.Helper()
 			if err == nil {
 				t.Errorf("%s: accepted", name)
-			} else if k, known := wire.Lookup(basetest.KeyOf(err)); !known || k.Family != wire.FamilyRequest {
+			} else if k, known := wire.Lookup(bootstraptest.KeyOf(err)); !known || k.Family != wire.FamilyRequest {
 				t.Errorf("%s: %v", name, err)
 			}
 			w.Redeem("ALIVE", `,"order":{"amount":100}`)
@@ -38,21 +38,21 @@ func TestOversizedInputIsRejected(t *testing.T) {
 			"discount": `{"discount":{"type":"UNIT","unit_off":1,"effect":"ADD_NEW_ITEMS","unit_type":"` + long(1024) +
 				`","product":{"id":"p","name":"` + long(1024) + `"},"sku":{"id":"s","sku":"` + long(1024) + `"}}}`,
 		} {
-			_, err := w.Vouchers.AddVoucher(ctx, w.Call, "Bounds", "NEW-"+name, basetest.Decode[wire.VoucherCreate](t, body))
+			_, err := w.Vouchers.AddVoucher(ctx, w.Call, "Bounds", "NEW-"+name, bootstraptest.Decode[wire.VoucherCreate](t, body))
 			alive("create "+name, err)
 			if name == "discount" {
 				continue
 			}
-			_, err = w.Vouchers.UpdateVoucher(ctx, w.Call, "ALIVE", basetest.Decode[wire.VoucherUpdate](t, body))
+			_, err = w.Vouchers.UpdateVoucher(ctx, w.Call, "ALIVE", bootstraptest.Decode[wire.VoucherUpdate](t, body))
 			alive("update "+name, err)
 		}
 		profile := `"name":"` + long(1024) + `","description":"` + long(1024) + `","email":"` + long(1024) + `","phone":"` + long(1024) +
 			`","address":{"city":"` + long(1024) + `","line_1":"` + long(1024) + `","line_2":"` + long(1024) + `","state":"` + long(1024) + `"}`
-		_, err := w.Customers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"fat",`+profile+`}`))
+		_, err := w.Customers.PutCustomer(ctx, w.Call, bootstraptest.Decode[wire.Customer](t, `{"source_id":"fat",`+profile+`}`))
 		alive("customer", err)
 		_, err = w.Try("fat", "ALIVE", `,"customer":{"source_id":"fat2",`+profile+`}`)
 		alive("customer of a redemption", err)
-		_, err = w.Customers.PutCustomer(ctx, w.Call, basetest.Decode[wire.Customer](t, `{"source_id":"meta","metadata":`+metadata+`}`))
+		_, err = w.Customers.PutCustomer(ctx, w.Call, bootstraptest.Decode[wire.Customer](t, `{"source_id":"meta","metadata":`+metadata+`}`))
 		if err != nil {
 			t.Errorf("6 KB of a customer's metadata: %v", err)
 		}
@@ -93,7 +93,7 @@ func TestDetailsAroundTheBound(t *testing.T) {
 		}
 		return `,"order":{"items":[` + b.String()[1:] + `]}`
 	}
-	size := func(more string) int { return len(basetest.Request(t, "FREE", more).Order.AppendJSON(nil)) }
+	size := func(more string) int { return len(bootstraptest.Request(t, "FREE", more).Order.AppendJSON(nil)) }
 	each := (coupon.KeptBytesMax - 1000 - size(order(0, 0))) / lines
 	rest := coupon.KeptBytesMax - size(order(each, 0))
 	for over := -12; over <= 12; over++ {

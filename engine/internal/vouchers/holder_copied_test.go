@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -19,7 +19,7 @@ func TestHoldersAreKnownOnOtherServers(t *testing.T) {
 		const gives = `"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":9}`
 		w.Create(code, `{`+gives+`,"holder":`+who+`}`)
 		read := w.Voucher(code)
-		_, err := other.Vouchers.CreateVoucher(ctx, other.Call, code, basetest.Decode[wire.VoucherCreate](t, jsonOf(t, read)))
+		_, err := other.Vouchers.CreateVoucher(ctx, other.Call, code, bootstraptest.Decode[wire.VoucherCreate](t, jsonOf(t, read)))
 		other.OK(err)
 		made := other.Voucher(code)
 		if made.HolderID == "" || made.HolderID == read.HolderID || jsonOf(t, made.Holder) != jsonOf(t, read.Holder) {

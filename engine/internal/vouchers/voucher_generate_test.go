@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -52,7 +52,7 @@ func TestKeyGeneratesOneCode(t *testing.T) {
 			_, err := w.issued(key, camp, "", other)
 			w.Wants(err, wire.KeyIdempotencyKeyConflict)
 		}
-		_, err = w.Vouchers.CreateVoucher(ctx, key, "", basetest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
+		_, err = w.Vouchers.CreateVoucher(ctx, key, "", bootstraptest.Decode[wire.VoucherCreate](t, `{"discount":{"type":"AMOUNT","amount_off":1}}`))
 		w.Wants(err, wire.KeyIdempotencyKeyConflict)
 		if n := w.Domain.CountCodes(w.Core.Catalog.View().Campaign(1)); n != 0 {
 			t.Errorf("%d codes more than were asked for", n)
@@ -63,7 +63,7 @@ func TestKeyGeneratesOneCode(t *testing.T) {
 // A node that dies between the claim and the code: the request finishes it, and no
 // other one does.
 func TestACrashBetweenClaimAndCode(t *testing.T) {
-	w := &world{basetest.New(t, 4)}
+	w := &world{bootstraptest.New(t, 4)}
 	ctx := context.Background()
 	camp := w.TenPercent("Crash", "", "").ID
 	c := w.Keyed("k")
@@ -83,7 +83,7 @@ func TestACrashBetweenClaimAndCode(t *testing.T) {
 }
 
 func (w *world) issued(c core.Call, campaign, code, body string) (string, error) {
-	v, err := w.Vouchers.AddVoucher(context.Background(), c, campaign, code, basetest.Decode[wire.VoucherCreate](w, body))
+	v, err := w.Vouchers.AddVoucher(context.Background(), c, campaign, code, bootstraptest.Decode[wire.VoucherCreate](w, body))
 	if err != nil {
 		return "", err
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/scrip-engine/scrip/engine/internal/base/basetest"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -31,7 +31,7 @@ func TestUnredeemableCodeNotices(t *testing.T) {
 	w.Add("Sale", "OF", `{}`)
 	change := func(body string) []string {
 		t.Helper()
-		out, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Sale", basetest.Decode[wire.CampaignUpdate](t, body))
+		out, err := w.Campaigns.UpdateCampaign(t.Context(), w.Call, "Sale", bootstraptest.Decode[wire.CampaignUpdate](t, body))
 		w.OK(err)
 		return out.Notices
 	}

@@ -1,0 +1,58 @@
+package access
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// If one user requests both to edit and to start a campaign, approving either makes the other
+// stale. The other is resubmitted as a new request, so that an approver viewing the old one cannot
+// approve an unseen change.
+
+// companionsOf returns the pending requests to resubmit once the approved one is applied.
+func (p *Service) companionsOf(project uint32, released *approvalRequest) (all []*approvalRequest) {
+	if !editsCampaign(released) {
+		return nil
+	}
+	p.eachRequest(project, func(_ *catalog.Document, other *approvalRequest) {
+		if other.Status == wire.RequestWaiting && other.Requester == released.Requester && editsCampaign(other) && startsCampaign(other) != startsCampaign(released) &&
+			other.Need.Campaign == released.Need.Campaign && other.Need.Version == released.Need.Version {
+			all = append(all, other)
+		}
+	})
+	return all
+}
+
+func editsCampaign(body *approvalRequest) bool {
+	return body.Need.Campaign != 0 && body.Need.Kind != wire.RequestFile && body.Call != nil &&
+		!slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "job" || c.Field == "conditions" })
+}
+
+func startsCampaign(body *approvalRequest) bool {
+	return slices.ContainsFunc(body.Need.Changes, func(c wire.RequestChange) bool { return c.Field == "active" && string(c.After) == "true" })
+}
+
+// resubmit resubmits companions against the current campaign. On failure they remain visibly stale.
+func (p *Service) resubmit(ctx context.Context, project uint32, done *approvalRequest, companions []*approvalRequest) {
+	for _, old := range companions {
+		v := p.core.Catalog.View()
+		if done.Status != wire.RequestDone || campaigns.VersionOf(v, v.Campaign(old.Need.Campaign)) == old.Need.Version {
+			return
+		}
+		c := core.SystemCall(project)
+		c.Key, c.Ask = old.Call.Key, &core.Ask{Reason: old.Reason, Again: old.Call.Repeat}
+		_, err := p.replayAsRequester(ctx, &c, old) // fails on the version mismatch, but records the new pending change
+		if need := core.PendingChangeOf(&c); need != nil && need.Kind != "" {
+			core.CallerState(&c.Caller).Approval = nil
+			_, err = p.addRequest(ctx, &c, &approvalRequest{Need: *need, Reason: old.Reason, Call: old.Call})
+		}
+		if err != nil {
+			p.core.Log.Info("failed to resubmit an outdated approval request", "campaign", old.Need.About.ID, "error", err)
+		}
+	}
+}

@@ -1,0 +1,147 @@
+package access
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/binary"
+	"strings"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Bearer tokens from /oauth/token are stateless and signed with a cluster key, so any node can
+// verify them. The signature also covers the SHA-256 of the issuing secret, which is not sent, so a
+// token is revoked with that secret but not with the key's other one.
+//
+//	key ordinal u32 | expiry i64 | HMAC-SHA-256 32 bytes
+//
+// v1.0.0 tokens were signed with the cluster secret and invalidated by any change to their key.
+// They are accepted for one token lifetime after the first start of a newer version:
+//
+//	key ordinal u32 | key version u64 | expiry i64 | HMAC-SHA-256 32 bytes
+
+const (
+	bearerPrefix = "sat_"
+
+	bearerPayloadBytes   = 4 + 8
+	bearerBytes          = bearerPayloadBytes + sha256.Size
+	bearerV1PayloadBytes = 4 + 8 + 8
+	bearerV1Bytes        = bearerV1PayloadBytes + sha256.Size
+)
+
+// OAuthToken exchanges an app id and token for a bearer token.
+func (p *Service) OAuthToken(appID, token []byte) (wire.OAuthToken, error) {
+	caller, ok := p.Authenticate(appID, token)
+	if !ok {
+		return wire.OAuthToken{}, core.Fail((&core.Call{}), wire.KeyUnauthorized, "The API key is invalid, expired or revoked. Use an active key")
+	}
+	if err := p.core.Allow(&core.Call{Caller: caller}, core.RoleViewer); err != nil {
+		return wire.OAuthToken{}, err
+	}
+	b := binary.LittleEndian.AppendUint32(nil, caller.Key)
+	until := p.core.Clock.UnixMilli() + core.BearerSeconds*1000
+	b = binary.LittleEndian.AppendUint64(b, uint64(until))
+	secret := sha256.Sum256(token)
+	b = append(b, computeMAC(&p.core.Catalog.View().Cluster().SigningKey, "scrip/2/bearer", b, secret[:])...)
+	return wire.OAuthToken{
+		AccessToken: bearerPrefix + base64.RawURLEncoding.EncodeToString(b),
+		TokenType:   "Bearer", ExpiresIn: core.BearerSeconds, ExpiresAt: until / 1000, ClientID: string(appID), Scope: "api",
+	}, nil
+}
+
+// AuthenticateBearer returns the Caller for a bearer token.
+func (p *Service) AuthenticateBearer(token []byte) (core.Caller, bool) {
+	b := decodeBearer(string(token))
+	if b == nil {
+		return core.Caller{}, false
+	}
+	v := p.core.Catalog.View()
+	caller, ok := p.bearerCaller(v, b)
+	if !ok && p.catchUp(v) {
+		return p.bearerCaller(p.core.Catalog.View(), b)
+	}
+	return caller, ok
+}
+
+// decodeBearer returns nil for a malformed token.
+func decodeBearer(token string) []byte {
+	text, ok := strings.CutPrefix(token, bearerPrefix)
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if !ok || err != nil {
+		return nil
+	}
+	return b
+}
+
+func (p *Service) bearerCaller(v catalog.View, b []byte) (core.Caller, bool) {
+	var k *catalog.Key
+	var secret *catalog.Digest256
+	switch len(b) {
+	case bearerBytes:
+		k, secret = p.verifyBearer(v, b)
+	case bearerV1Bytes:
+		k, secret = p.verifyBearerV1(v, b)
+	}
+	if k == nil || p.isRevoked(v, k.Project, b) {
+		return core.Caller{}, false
+	}
+	return p.caller(v, k, secret, catalog.ServerKey)
+}
+
+// verifyBearer returns a valid token's key and issuing secret, or nil.
+func (p *Service) verifyBearer(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
+	payload, sum := b[:bearerPayloadBytes], b[bearerPayloadBytes:]
+	k := v.Key(binary.LittleEndian.Uint32(payload))
+	if k == nil || p.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(payload[4:])) {
+		return nil, nil
+	}
+	for _, secret := range []*catalog.Digest256{&k.Token, &k.Previous} {
+		if k.Holds(secret.Mark(), p.core.ExpiryTime(v)) &&
+			hmac.Equal(sum, computeMAC(&v.Cluster().SigningKey, "scrip/2/bearer", payload, secret[:])) {
+			return k, secret
+		}
+	}
+	return nil, nil
+}
+
+// verifyBearerV1 is verifyBearer for v1.0.0 tokens.
+func (p *Service) verifyBearerV1(v catalog.View, b []byte) (*catalog.Key, *catalog.Digest256) {
+	payload, sum := b[:bearerV1PayloadBytes], b[bearerV1PayloadBytes:]
+	if p.core.ExpiryTime(v) >= v.Cluster().SecretSignsUntil || !hmac.Equal(sum, computeMAC(&v.Cluster().Secret, "scrip/1/bearer", payload)) {
+		return nil, nil
+	}
+	k := v.Key(binary.LittleEndian.Uint32(payload))
+	if k == nil || !k.Open(p.core.ExpiryTime(v)) || k.Version != binary.LittleEndian.Uint64(payload[4:]) ||
+		p.core.Clock.UnixMilli() >= int64(binary.LittleEndian.Uint64(payload[12:])) {
+		return nil, nil
+	}
+	return k, &k.Token
+}
+
+// computeMAC returns the MAC of parts, which must have fixed lengths.
+func computeMAC(key *catalog.Secret, use string, parts ...[]byte) []byte {
+	m := hmac.New(sha256.New, key[:])
+	m.Write([]byte(use))
+	for _, p := range parts {
+		m.Write(p)
+	}
+	return m.Sum(nil)
+}
+
+// ChangeSigningKey revokes all bearer tokens; API keys can obtain new ones. Use it after a leak of
+// the data directory, a backup or cluster.secret.
+func (p *Service) ChangeSigningKey(ctx context.Context) error {
+	c := core.Call{}
+	if err := p.core.CheckWritable(&c); err != nil {
+		return err
+	}
+	if err := p.core.RotateSigningKey(ctx, 0); err != nil {
+		return core.CatalogError(&c, err)
+	}
+	p.core.Log.Info("bearer token signing key rotated; earlier tokens are revoked")
+	return nil
+}

@@ -1,0 +1,175 @@
+package access
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"unicode"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Project reads the caller's project.
+func (p *Service) Project(ctx context.Context, c core.Call) (*wire.Project, error) {
+	if err := p.core.Admit(ctx, &c, core.RoleViewer); err != nil {
+		return nil, err
+	}
+	v := p.core.Catalog.View()
+	if err := core.StillAllowed(&c, v); err != nil {
+		return nil, err
+	}
+	return p.renderProject(domain.ProjectOf(&c, v)), nil
+}
+
+// UpdateProject updates the project's settings. They apply to redemptions once it returns.
+func (p *Service) UpdateProject(ctx context.Context, c core.Call, req *wire.ProjectUpdate) (*wire.Project, error) {
+	if err := p.campaigns.MayAdminister(ctx, &c); err != nil {
+		return nil, err
+	}
+	if err := checkFixed(&c, domain.ProjectOf(&c, p.core.Catalog.View()), req); err != nil {
+		return nil, err
+	}
+	body := &catalog.UpdateProject{Project: c.Caller.Project}
+	if req.IdempotencySource == core.SourceOrder {
+		if err := p.core.VersionFor(ctx, catalog.OrdersVersion); err != nil {
+			return nil, core.Replication(&c, err)
+		}
+	}
+	if req.IdempotencySource != "" {
+		body.IdempotencySource = catalog.Set(req.IdempotencySource)
+	}
+	if req.EmailIdentity != "" {
+		body.EmailIdentity = catalog.Set(req.EmailIdentity)
+	}
+	switch window := req.RollbackWindowSeconds; {
+	case window.Null:
+		body.RollbackWindow = catalog.Clear[int64]()
+	case window.Set && (window.Value < 1 || window.Value > rollbackWindowSecondsMax):
+		return nil, core.Field(&c, wire.KeyInvalidPayload, "rollback_window_seconds",
+			fmt.Sprintf("must be from 1 to %d, or null for no window", rollbackWindowSecondsMax))
+	case window.Set:
+		body.RollbackWindow = catalog.Set(window.Value * 1000)
+	}
+	if err := p.patchSettings(&c, req, body); err != nil {
+		return nil, err
+	}
+	if err := p.patchCompatibility(&c, req.Compatibility, body); err != nil {
+		return nil, err
+	}
+	if err := p.patchApprovals(&c, req.Releases, body); err != nil {
+		return nil, err
+	}
+	if err := p.patchEvaluation(ctx, &c, domain.ProjectOf(&c, p.core.Catalog.View()), req, body); err != nil {
+		return nil, err
+	}
+	reply, err := p.core.ChangeCatalog(ctx, &c, core.OpUpdate, req, body)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.core.RaiseFence(ctx, &c, reply.Fence); err != nil {
+		return nil, err
+	}
+	return p.renderProject(p.core.Catalog.View().Project(c.Caller.Project)), nil
+}
+
+// checkFixed rejects changes to settings that are fixed at creation.
+func checkFixed(c *core.Call, p *catalog.Project, req *wire.ProjectUpdate) error {
+	const fixed = "is fixed when a project is created: create a new one with scrip projects create"
+	switch {
+	case req.Currency != "" && !strings.EqualFold(req.Currency, p.Currency):
+		return core.Field(c, wire.KeyNotSupported, "currency", "is "+p.Currency+", and "+fixed)
+	case req.CaseSensitive.Or(p.CaseSensitive) != p.CaseSensitive:
+		return core.Field(c, wire.KeyNotSupported, "case_sensitive", fixed)
+	}
+	return nil
+}
+
+// patchSettings adds the requested limit, reservation and stacking settings to body.
+func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *catalog.UpdateProject) (err error) {
+	if err := e.domain.CheckZone(c, wire.KeyInvalidPayload, "time_zone", req.TimeZone.Value); err != nil {
+		return err
+	}
+	if n, ok := req.SessionsPerCustomer.Get(); ok && (n < 1 || n > coupon.SessionsPerCustomerMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "sessions_per_customer",
+			fmt.Sprintf("must be from 1 to %d", coupon.SessionsPerCustomerMax))
+	}
+	if n, ok := req.GoodwillADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "goodwill_a_day", "must be an amount above 0, or null for none")
+	}
+	if n, ok := req.CardSalesADay.Get(); ok && (n < 1 || n > coupon.AmountMax) {
+		return core.Field(c, wire.KeyInvalidPayload, "card_sales_a_day", "must be an amount above 0, or null for none")
+	}
+	if strings.ContainsFunc(req.DisplayName.Value, unicode.IsControl) { // used in email subjects
+		return core.Field(c, wire.KeyInvalidPayload, "display_name", "is too long, or has control characters")
+	}
+	body.DisplayName = domain.PatchOf(req.DisplayName)
+	body.CardSalesADay = domain.PatchOf(req.CardSalesADay)
+	body.GoodwillADay = domain.PatchOf(req.GoodwillADay)
+	body.TimeZone, body.SessionsPerCustomer = domain.PatchOf(req.TimeZone), domain.PatchOf(req.SessionsPerCustomer)
+	body.QuestionsStop = domain.PatchOf(req.QuestionsStopImports)
+	body.CancelRollsBack = domain.PatchOf(req.CancelRollsBack)
+	if on, _ := req.SessionsTakeOver.Get(); on || req.SessionsTakeOver != (wire.Opt[bool]{}) && domain.ProjectOf(c, e.core.Catalog.View()).SessionsTakeOver {
+		// omitted if still off: clients echo it, and older nodes cannot decode it
+		body.SessionsTakeOver = catalog.Set(on)
+	}
+	if body.PublicKeys, err = patchPublicKeys(c, req.PublicKeys); err != nil {
+		return err
+	}
+	p := *domain.ProjectOf(c, e.core.Catalog.View())
+	patchDefaults(&p, req.Defaults, body)
+	rules, err := campaigns.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
+	if _, set := rules.NoEffect.Get(); !set {
+		rules.NoEffect = body.Stacking.NoEffect
+	}
+	body.Stacking = rules
+	return err
+}
+
+// patchDefaults applies a change of defaults to body and p. An unchanged value is omitted: clients
+// echo it, and older nodes cannot decode it.
+func patchDefaults(p *catalog.Project, input string, body *catalog.UpdateProject) {
+	if input == "" || input == domain.DefaultsName(p) {
+		return
+	}
+	if p.Defaults, body.Defaults = domain.StoredDefaults(input), catalog.Set(input); p.Defaults == "" {
+		body.Defaults = catalog.Clear[string]()
+	}
+	body.Stacking.NoEffect = catalog.Set(domain.DefaultsOf(p).NoEffect)
+}
+
+// rollbackWindowSecondsMax is ten years.
+const rollbackWindowSecondsMax = 10 * 366 * 24 * 3600
+
+func sessionsPerCustomer(p *catalog.Project) int64 {
+	return cmp.Or(p.SessionsPerCustomer, coupon.SessionsPerCustomerDefault)
+}
+
+func (e *Service) renderProject(p *catalog.Project) *wire.Project {
+	out := &wire.Project{ID: p.ID, Name: p.Name, Currency: p.Currency, CaseSensitive: p.CaseSensitive, Defaults: domain.DefaultsName(p),
+		EmailIdentity:     cmp.Or(p.EmailIdentity, domain.EmailAddress),
+		IdempotencySource: p.IdempotencySource, RollbackWindowSeconds: wire.Cleared[int64](),
+		TimeZone: domain.ZoneName(p.TimeZone), SessionsPerCustomer: sessionsPerCustomer(p), StackingRules: domain.StackingRules(p),
+		CancelRollsBack: p.CancelRollsBack, GoodwillADay: wire.Cleared[int64](), CardSalesADay: wire.Cleared[int64](),
+		PublicKeys: renderPublicKeys(&p.PublicKeys), Evaluation: domain.EvaluationOf(p),
+		NotGoods:  wire.NotGoods{Shipping: orEmpty(p.Shipping), Fees: orEmpty(p.Fees)},
+		CreatedAt: wire.Time(p.Created), UpdatedAt: wire.Time(p.Updated), Object: "project"}
+	out.QuestionsStopImports, out.SessionsTakeOver = p.QuestionsStop, p.SessionsTakeOver
+	out.Releases, out.DisplayName = campaigns.RenderApprovalSettings(p.Releases), p.DisplayName
+	out.Compatibility = e.core.CompatibilityOf(p)
+	if p.GoodwillADay != 0 {
+		out.GoodwillADay = wire.Some(p.GoodwillADay)
+	}
+	if p.CardSalesADay != 0 {
+		out.CardSalesADay = wire.Some(p.CardSalesADay)
+	}
+	if p.RollbackWindow != 0 {
+		out.RollbackWindowSeconds = wire.Some(p.RollbackWindow / 1000)
+	}
+	return out
+}

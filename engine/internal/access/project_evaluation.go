@@ -1,0 +1,54 @@
+package access
+
+import (
+	"context"
+	"slices"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// patchEvaluation adds discount evaluation settings to body. Unchanged values are omitted: clients
+// echo them, and older nodes cannot decode them.
+func (e *Service) patchEvaluation(ctx context.Context, c *core.Call, p *catalog.Project, req *wire.ProjectUpdate, body *catalog.UpdateProject) error {
+	switch n, ok := req.Evaluation.Get(); {
+	case !ok || n == domain.EvaluationOf(p):
+	case n < wire.EvaluationOfAll || n > wire.Evaluation3:
+		return core.Field(c, wire.KeyInvalidPayload, "evaluation", "must be 1, 2 or 3")
+	case n == wire.Evaluation3:
+		if err := e.core.VersionFor(ctx, catalog.Format4); err != nil {
+			return core.Replication(c, err)
+		}
+		fallthrough
+	default:
+		body.Evaluation = catalog.Set(uint8(n))
+	}
+	shipping, fees := p.Shipping, p.Fees
+	w := &req.NotGoods.Value
+	if req.NotGoods.Null || w.Shipping.Set {
+		shipping = w.Shipping.Value
+	}
+	if req.NotGoods.Null || w.Fees.Set {
+		fees = w.Fees.Value
+	}
+	if !slices.Equal(shipping, p.Shipping) {
+		body.Shipping = catalog.Set(shipping)
+	}
+	if !slices.Equal(fees, p.Fees) {
+		body.Fees = catalog.Set(fees)
+	}
+	if err := (&campaigns.NameList{Field: "not_goods.shipping", Names: shipping, Max: catalog.NotGoodsMax}).Check(c); err != nil {
+		return err
+	}
+	return (&campaigns.NameList{Field: "not_goods.fees", Names: fees, Max: catalog.NotGoodsMax, Others: shipping, As: "shipping"}).Check(c)
+}
+
+func orEmpty(names []string) []string {
+	if names == nil {
+		return []string{}
+	}
+	return names
+}

@@ -1,0 +1,138 @@
+package access
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// PublicValidate is Validate for public keys.
+func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.ValidationResponse) error {
+	call, err := p.admitPublicRequest(&c, &s, req, reserveIf(req))
+	if err != nil {
+		return err
+	}
+	alone, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
+	if err != nil {
+		return err
+	}
+	if len(rest) == len(req.Redeemables) {
+		return p.redemption.ValidatePublic(ctx, call, req, out)
+	}
+	partial := domain.IsPartial(req, &alone[0].Rules)
+	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: alone[0].Rules}
+	if partial && len(rest) > 0 {
+		some := *req
+		some.Redeemables = rest
+		if err := p.redemption.ValidatePublic(ctx, call, &some, out); err != nil {
+			return err
+		}
+	}
+	for i := range alone {
+		object := cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)
+		switch item := &alone[i]; {
+		case item.Declined != nil:
+			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
+		case !partial:
+			out.Redeemables = append(out.Redeemables, p.redemption.Skipped(call, req.Redeemables[i].ID, wire.SkipAfterRefusal, object))
+		}
+	}
+	redemption.ListOmitted(out, domain.ProjectOf(call, p.core.Catalog.View()), partial)
+	return nil
+}
+
+// PublicValidateVoucher is ValidateVoucher for public keys.
+func (p *Service) PublicValidateVoucher(ctx context.Context, c core.Call, s Shopper, code string, req *wire.RedeemRequest) (*wire.VoucherValidation, error) {
+	call, err := p.admitPublicRequest(&c, &s, req, reserveIf(req))
+	if err != nil {
+		return nil, err
+	}
+	out, err := p.redemption.ValidateVoucher(ctx, *call, code, req)
+	if err != nil {
+		return nil, err
+	}
+	if out.Error != nil && out.Error.Key == wire.KeyNotApplicable {
+		out = &wire.VoucherValidation{Code: code, TrackingID: out.TrackingID, Reason: out.Reason, Error: out.Error}
+	}
+	return out, nil
+}
+
+// PublicValidatePromotions is ValidatePromotions for public keys. Promotions are not secret.
+func (p *Service) PublicValidatePromotions(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	call, err := p.admitPublicRequest(&c, &s, req, "")
+	if err != nil {
+		return nil, err
+	}
+	return p.redemption.ValidatePromotions(ctx, *call, req)
+}
+
+// PublicRedeem is Redeem for public keys.
+func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req *wire.RedeemRequest, out *wire.RedeemResponse) error {
+	call, err := p.admitPublicRequest(&c, &s, req, redemption.AllowRedeem)
+	if err != nil {
+		return err
+	}
+	alone, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
+	if err != nil {
+		return err
+	}
+	some := *req
+	if len(rest) < len(req.Redeemables) {
+		if len(rest) == 0 || !domain.IsPartial(req, &alone[0].Rules) {
+			return redemption.FirstDecline(alone)
+		}
+		some.Redeemables = rest
+	}
+	if err := p.redemption.Redeem(ctx, *call, &some, out); err != nil {
+		return err
+	}
+	for i := range alone {
+		if reason := alone[i].Declined; reason != nil {
+			out.Inapplicable = append(out.Inapplicable, wire.RefusedWith(req.Redeemables[i].ID, reason).Of(cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)))
+		}
+	}
+	redemption.RedactCustomer(call, out)
+	return nil
+}
+
+// admitPublicRequest authorizes a public key request and strips its unverifiable customer data.
+func (p *Service) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemRequest, act string) (*core.Call, error) {
+	call, err := p.asShopper(c, s, act)
+	switch {
+	case err != nil:
+		return nil, err
+	case req.Dry:
+		return nil, core.Field(c, wire.KeyForbidden, "dry", "Public keys cannot simulate: validate instead")
+	case req.Now != 0:
+		return nil, core.Field(c, wire.KeyForbidden, "now", "Public keys can only validate at the current time")
+	case req.Past:
+		return nil, core.Field(c, wire.KeyForbidden, "past", "Public keys cannot record past redemptions")
+	}
+	req.Customer = redemption.PublicCustomer(call, req.Customer)
+	if req.Customer != nil {
+		core.AsShopper(call).Named, _ = p.core.Secret.ParseID(coupon.PrefixCustomer, req.Customer.ID)
+	}
+	if act != "" {
+		customer, err := p.customers.IdentifyCustomer(call, domain.ProjectOf(call, p.core.Catalog.View()), req.Customer)
+		if err == nil {
+			err = p.publicActs.admit(call, customer.Mark(), p.core.Clock.UnixMilli())
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return call, nil
+}
+
+// reserveIf returns the permission that a validation requires.
+func reserveIf(req *wire.RedeemRequest) string {
+	if req.Session != nil {
+		return redemption.AllowReserve
+	}
+	return ""
+}

@@ -1,0 +1,90 @@
+package automation
+
+import (
+	"context"
+
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/lists"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// A refund goes to the card that paid, even if it was lost, and is then forwarded along its
+// replacements. Each step moves the whole balance, so it is idempotent without an action name.
+
+// followRefunds forwards refunds made to replaced cards.
+func (p *project) followRefunds(ctx context.Context) error {
+	return p.follow(ctx, refundsCursor, []shard.Kind{shard.KindRollback}, func(rec *shard.Record) error {
+		if rec.Money() <= 0 {
+			return nil
+		}
+		return p.forwardBalance(ctx, p.cardAt(rec.ID.Slot, rec.Ordinal))
+	})
+}
+
+// consolidateBalance forwards a sold card's refunds, so that a buyer cannot keep one that is in transit at
+// cancellation.
+func (p *project) consolidateBalance(ctx context.Context, k *card) error {
+	code, err := p.codeOf(k)
+	if err != nil {
+		return err
+	}
+	return p.forwardBalance(ctx, code)
+}
+
+// forwardBalance moves a replaced card's balance to its latest replacement, skipping deleted cards and
+// stopping at an enabled one.
+func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) error {
+	for at := from; at.Found && at.Disabled && !p.domain.IsDeleted(from); {
+		all, err := p.successorsOf(at)
+		if err != nil || len(all) == 0 {
+			return err
+		}
+		next := &all[len(all)-1]
+		if !next.Found || next.isEmpty() { // completing that replacement moves the balance
+			return nil
+		}
+		if at = next.CodeView; p.domain.IsDeleted(at) {
+			continue
+		}
+		if from.Balance > 0 {
+			if anew, err := p.wasReloaded(ctx, from); anew || err != nil {
+				return err
+			}
+			if err := p.vouchers.TransferBalance(ctx, &p.call, from, at, ""); err != nil {
+				return err
+			}
+		}
+		from = p.cardAt(at.Slot, at.Ordinal) // it may have been replaced while the money moved
+		at = from
+	}
+	return nil
+}
+
+// wasReloaded reports whether a card was sold or topped up after its replacement, in which case it
+// may have a new owner.
+func (p *project) wasReloaded(ctx context.Context, card *shard.CodeView) (bool, error) {
+	for page := (lists.Page{Limit: coupon.ListLimitMax}); ; {
+		ledger, err := p.vouchers.Transactions(ctx, p.call, p.domain.VoucherID(card.Slot, card.Ordinal), page)
+		if err != nil {
+			return false, err
+		}
+		for _, entry := range ledger.Data { // the newest first
+			switch d := &entry.Details; {
+			case entry.Type == wire.CreditsRemoval && d.Cause == wire.CauseReplacement:
+				return false, nil
+			case entry.Type == wire.CreditsAddition && d.Cause != wire.CauseGoodwill && d.Cause != wire.CauseReplacement:
+				return true, nil
+			}
+		}
+		if page.Cursor = ledger.NextCursor; page.Cursor == "" {
+			return false, nil
+		}
+	}
+}
+
+func (p *project) cardAt(slot uint16, ordinal uint32) *shard.CodeView {
+	var l shard.Look
+	p.core.ShardOf(slot).State.Look(&shard.Query{Project: p.ordinal, ByPlace: true, Slot: slot, Ordinal: ordinal}, &l)
+	return &l.View
+}

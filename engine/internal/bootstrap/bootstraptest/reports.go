@@ -1,0 +1,16 @@
+package bootstraptest
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Liability returns the gift card liability report of the whole project.
+func (w *World) Liability() (*wire.Liability, error) {
+	return w.Reports.Liability(w.Context(), w.Call, reports.LiabilityQuery{})
+}
+
+// DiscountCosts returns the discount cost report. Empty dates select the default period.
+func (w *World) DiscountCosts(from, to string) (*wire.DiscountCosts, error) {
+	return w.Reports.DiscountCosts(w.Context(), w.Call, reports.ReportQuery{From: from, To: to})
+}

@@ -1,0 +1,103 @@
+package bootstrap
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/raftstore"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// openCatalog waits for the catalog to catch up, since it determines the shards.
+func (b *Base) openCatalog() error {
+	b.Core.Catalog = catalog.New()
+	g, err := raftstore.OpenGroup(b.Core.Host,
+		raftstore.GroupConfig{ID: node.CatalogGroup, Name: "catalog", MaxBatchCommands: 1, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
+		raftstore.Machine[catalog.Reply](&node.CatalogMachine{Catalog: b.Core.Catalog, Notify: b.Node.CatalogChanged}))
+	if err != nil {
+		return fmt.Errorf("open the catalog: %w", err)
+	}
+	b.Core.CatLog = g
+	b.Node.Nodes.CatalogOpened()
+	if err := b.Node.AwaitGroup(g.Status(), g); err != nil {
+		return fmt.Errorf("wait for the catalog: %w", err)
+	}
+	if !b.Core.IsStandalone() {
+		b.Core.Freshness = &core.CatalogFreshness{Began: time.Now(), ReadIndex: g.ReadIndex}
+		b.Core.GoWork(b.Core.Freshness.Run)
+	}
+	ctx, cancel := b.Node.StartWait()
+	defer cancel()
+	if err := b.recordUpgrade(ctx); err != nil {
+		return fmt.Errorf("record which release last served the data: %w", err)
+	}
+	return b.bootstrap(ctx)
+}
+
+func (b *Base) openShards() error {
+	n := int(b.Core.Catalog.View().Cluster().Shards)
+	for i := range n {
+		f, err := core.NewBloomFilter()
+		if err != nil {
+			return err
+		}
+		g := &core.ShardGroup{Index: i, Bloom: f}
+		b.Core.Shards = append(b.Core.Shards, g)
+		if err := b.Domain.OpenHistory(g); err != nil {
+			return err
+		}
+	}
+	b.Core.Host.HandleFetch(core.RPCHistory, b.Node.SendHistory) // others may need it before this node serves
+	for i, g := range b.Core.Shards {
+		g.State = shard.New(shard.Config{
+			First: core.FirstSlot(i, n), Last: core.FirstSlot(i+1, n) - 1, Epoch: core.SlotMapEpoch,
+			BloomFilter: g.Bloom, // the budget comes through the log: see ProposeSettings
+			History:     g.History,
+			Shards:      b.cfg.MemoryShards,
+		})
+		notify := func() {
+			b.notifyViews(i)
+			b.Node.WatchPressure(g)
+		}
+		log, err := raftstore.OpenGroup(b.Core.Host,
+			raftstore.GroupConfig{ID: node.FirstShardGroup + uint32(i), Name: g.Name(), MaxCommandBytes: domain.CommandBytesMax, MaxQueueAge: b.cfg.QueueAge, Join: b.Core.Host.Joined()},
+			raftstore.Machine[shard.Reply](&node.ShardMachine{Shard: g.State, Group: g, Notify: notify,
+				Copy: func(ctx context.Context, node string) error { return b.Node.FetchHistory(ctx, g, node) }}))
+		if err != nil {
+			return fmt.Errorf("open shard %d: %w", i, err)
+		}
+		g.SetLog(log)
+	}
+	for _, g := range b.Core.Shards {
+		if err := b.Node.AwaitGroup(g.Log.Status(), g.Log); err != nil {
+			return fmt.Errorf("wait for shard %d: %w", g.Index, err)
+		}
+		g.BeginReading()
+		if err := domain.CheckHistory(g); err != nil {
+			return err
+		}
+		if err := g.ReindexRecent(); err != nil {
+			return fmt.Errorf("read the recent history of shard %d: %w", g.Index, err)
+		}
+	}
+	if err := b.Core.Host.Settled(); err != nil {
+		return err
+	}
+	inRecovery := b.Node.Recovery != nil && !b.cfg.EndRecovery
+	if !inRecovery {
+		ctx, cancel := b.Node.StartWait()
+		defer cancel()
+		if err := b.Node.ProposeSettings(ctx, b.Node.Recovery != nil); err != nil {
+			return err
+		}
+	}
+	if err := b.Node.OpenErasures(b.Core.Running); err != nil || inRecovery {
+		return err
+	}
+	return b.Node.EndRecovery()
+}

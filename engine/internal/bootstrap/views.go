@@ -1,0 +1,32 @@
+package bootstrap
+
+import (
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/views"
+)
+
+func (b *Base) openViews() error {
+	sources := make([]views.Source, len(b.Core.Shards))
+	for i, g := range b.Core.Shards {
+		sources[i] = &domain.WholeJournal{Shard: g.State, Group: g, Log: b.Core.Log}
+	}
+	v, err := views.Open(views.Config{FS: b.Core.Host.PebbleFS(), Dir: b.Core.FS.PathJoin(b.Node.Settings.Dir, "views"), Sources: sources, Scarce: b.Node.Disk.Scarce.Load,
+		Logger: b.Core.Log, Registerer: b.Core.Registerer, Exit: func(_ int, reason string) { b.Core.Host.Fail(reason) }})
+	if err != nil {
+		return err
+	}
+	b.Domain.Views = v
+	b.Domain.Follow.Store(v)
+	for i := range b.Core.Shards {
+		v.Notify(i)
+	}
+	return nil
+}
+
+// notifyViews wakes journal consumers after a shard applies an entry.
+func (b *Base) notifyViews(shard int) {
+	if v := b.Domain.Follow.Load(); v != nil {
+		v.Notify(shard)
+	}
+	b.Core.Applied.Notify()
+}

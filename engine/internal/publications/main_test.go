@@ -1,0 +1,12 @@
+package publications
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/internal/dev/suite"
+)
+
+func TestMain(m *testing.M) {
+	suite.Configure(m)
+	m.Run()
+}

@@ -1,0 +1,149 @@
+package blobstore
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"net/url"
+	"os"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+)
+
+// bucket is a Store backed by an S3-compatible service.
+type bucket struct {
+	client  *minio.Client
+	bucket  string
+	prefix  string
+	address string
+}
+
+const (
+	// partBytes is the upload buffer size. The 10,000-part limit caps objects at 160 GB.
+	partBytes = 16 << 20
+	// attemptsMax is low because callers report failures and retry later.
+	attemptsMax = 3
+
+	amazon = "https://s3.amazonaws.com"
+)
+
+func openBucket(address string, o Options) (Store, error) {
+	name, prefix, err := bucketOf(address)
+	if err != nil {
+		return nil, fmt.Errorf("%q: %w", address, err)
+	}
+	endpoint := cmp.Or(o.Endpoint, os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"), amazon)
+	u, err := url.Parse(endpoint)
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.Path != "" && u.Path != "/" || u.User != nil {
+		return nil, fmt.Errorf("the bucket endpoint must have the form https://HOST, not %q", endpoint)
+	}
+	// Use only configured credentials; never query a metadata service.
+	keys := credentials.NewChainCredentials([]credentials.Provider{&credentials.EnvAWS{}, &credentials.FileAWSCredentials{}})
+	lookup := minio.BucketLookupAuto
+	if o.PathStyle {
+		lookup = minio.BucketLookupPath
+	}
+	client, err := minio.New(u.Host, &minio.Options{
+		Creds: keys, Secure: u.Scheme == "https", BucketLookup: lookup, MaxRetries: attemptsMax,
+		Region: cmp.Or(o.Region, os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION")),
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", address, err)
+	}
+	if v, err := keys.GetWithContext(client.CredContext()); err != nil || v.AccessKeyID == "" {
+		return nil, errors.Join(fmt.Errorf("%s: no credentials: set AWS_ACCESS_KEY_ID and "+
+			"AWS_SECRET_ACCESS_KEY, or AWS_PROFILE with ~/.aws/credentials", address), err)
+	}
+	return &bucket{client: client, bucket: name, prefix: prefix, address: address}, nil
+}
+
+func (b *bucket) String() string { return b.address }
+
+func (b *bucket) Put(ctx context.Context, name string, r io.Reader) error {
+	if err := validateName(name); err != nil {
+		return err
+	}
+	size := int64(-1)
+	if whole, ok := r.(*bytes.Reader); ok {
+		size = int64(whole.Len())
+	}
+	// Content-MD5 detects corruption in transit and satisfies Object Lock. It is more widely
+	// supported than trailing checksums.
+	_, err := b.client.PutObject(ctx, b.bucket, b.prefix+name, r, size,
+		minio.PutObjectOptions{PartSize: partBytes, NumThreads: 1, SendContentMd5: true, ContentType: "application/octet-stream"})
+	return b.wrapError("write", name, err)
+}
+
+func (b *bucket) Get(ctx context.Context, name string) (io.ReadCloser, error) {
+	if err := validateName(name); err != nil {
+		return nil, err
+	}
+	o, err := b.client.GetObject(ctx, b.bucket, b.prefix+name, minio.GetObjectOptions{})
+	if err == nil {
+		if _, err = o.Stat(); err != nil { // GetObject is lazy
+			err = errors.Join(err, o.Close())
+		}
+	}
+	if err != nil {
+		return nil, b.wrapError("read", name, err)
+	}
+	return o, nil
+}
+
+func (b *bucket) Stat(ctx context.Context, name string) (Object, error) {
+	if err := validateName(name); err != nil {
+		return Object{}, err
+	}
+	o, err := b.client.StatObject(ctx, b.bucket, b.prefix+name, minio.StatObjectOptions{})
+	return Object{Name: name, Bytes: o.Size, At: o.LastModified, Sum: o.ETag}, b.wrapError("look for", name, err)
+}
+
+func (b *bucket) List(ctx context.Context, prefix string) (all []Object, err error) {
+	err = b.Each(ctx, prefix, func(o Object) error {
+		all = append(all, o)
+		return nil
+	})
+	return sorted(all), err
+}
+
+func (b *bucket) Each(ctx context.Context, prefix string, visit func(Object) error) error {
+	for o := range b.client.ListObjectsIter(ctx, b.bucket, minio.ListObjectsOptions{Prefix: b.prefix + prefix, Recursive: true}) {
+		if o.Err != nil {
+			return b.wrapError("list", prefix, o.Err)
+		}
+		if err := visit(Object{Name: o.Key[len(b.prefix):], Bytes: o.Size, At: o.LastModified, Sum: o.ETag}); err != nil {
+			return err
+		}
+	}
+	return b.wrapError("list", prefix, ctx.Err())
+}
+
+func (b *bucket) Remove(ctx context.Context, names ...string) error {
+	for _, name := range names {
+		if err := validateName(name); err != nil {
+			return err
+		}
+		if err := b.client.RemoveObject(ctx, b.bucket, b.prefix+name, minio.RemoveObjectOptions{}); err != nil {
+			return b.wrapError("remove", name, err)
+		}
+	}
+	return nil
+}
+
+// wrapError adds context to a client error, which contains no credentials.
+func (b *bucket) wrapError(what, name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	var r minio.ErrorResponse
+	if errors.As(err, &r) && r.StatusCode == http.StatusNotFound && r.Code != minio.NoSuchBucket {
+		err = fmt.Errorf("%w: %w", fs.ErrNotExist, err)
+	}
+	return fmt.Errorf("%s %s in %s: %w", what, name, b.address, err)
+}

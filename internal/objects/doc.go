@@ -1,8 +1,0 @@
-// Package objects stores named blobs in a directory or an S3-compatible bucket.
-//
-// # Invariants
-//
-//	O1  Put is atomic, and durable once it succeeds.
-//	O2  Names are slash-separated paths, and List sorts by name.
-//	O3  Messages never contain credentials.
-package objects
