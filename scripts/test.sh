@@ -59,7 +59,7 @@ norace=$(pattern <<<"$marked")
 
 case $pass in
 all)
-	plain ./test ./engine ./... # the longest start first
+	plain ./test ./engine/test ./... # the longest start first
 	;;
 race-core)
 	core=(raftstore httpapi jobs views)

@@ -26,13 +26,13 @@ type stage struct {
 func stages() []stage {
 	return []stage{
 		{"decode the request", "wire", "BenchmarkDecodeRedeem", 1.5},
-		{"authenticate", "engine", "BenchmarkStageAuthenticate", 0.3},
-		{"begin: code, customer, key, fingerprint", "engine", "BenchmarkStageBegin", 0.5},
-		{"evaluate: look-up, discount, checks", "engine", "BenchmarkStageEvaluate", 1.0},
-		{"propose: write the command", "engine", "BenchmarkStagePropose", 0.3},
+		{"authenticate", "engine/test", "BenchmarkStageAuthenticate", 0.3},
+		{"begin: code, customer, key, fingerprint", "engine/test", "BenchmarkStageBegin", 0.5},
+		{"evaluate: look-up, discount, checks", "engine/test", "BenchmarkStageEvaluate", 1.0},
+		{"propose: write the command", "engine/test", "BenchmarkStagePropose", 0.3},
 		{"log share, park and wake-up, 128 callers", "raftstore", "BenchmarkPropose/callers=128", 3.0},
 		{"apply", "shard", "BenchmarkApplyRedeem", 1.0},
-		{"render the response", "engine", "BenchmarkStageRender", 1.0},
+		{"render the response", "engine/test", "BenchmarkStageRender", 1.0},
 	}
 }
 

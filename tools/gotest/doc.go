@@ -1,7 +1,7 @@
 // Command gotest runs go test and retries each failed test once, on its own. A test that passes
 // then is reported as flaky, with the output of its failure, and the run succeeds.
 //
-//	gotest -race -timeout 20m ./engine ./shard
+//	gotest -race -timeout 20m ./engine/test ./shard
 //
 // Packages come last, as paths. Guarantees:
 //

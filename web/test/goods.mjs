@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { address, asks, expect, owner, test } from './browser.mjs'
 
-const table = JSON.parse(readFileSync(new URL('../../engine/testdata/goods.json', import.meta.url), 'utf8'))
+const table = JSON.parse(readFileSync(new URL('../../engine/test/testdata/goods.json', import.meta.url), 'utf8'))
 const isPlain = ({ items, ...more }) => Object.keys(more).length === 0 && items.every((it) => Object.keys(it).join() === 'product_id,quantity,price')
 const cases = table.cases.flatMap((c) => (isPlain(c.order) ? [{ ...c, lines: c.order.items, beside: 0 }] : 'sum' in c ? [c] : []))
 const typed = (sum) => (sum / 100).toFixed(2)

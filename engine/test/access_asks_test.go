@@ -1,0 +1,109 @@
+package test
+
+import (
+	"context"
+	"io"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// asksNobody are the methods that have a Call and are for everybody: the ways in, and what is no secret.
+var asksNobody = map[string]bool{"EnterStaff": true, "ResetStaffPassword": true, "SendPortalCode": true, "OwnProject": true, "Zone": true, "Defaults": true}
+
+// Without it a new method forgets to ask who calls, and whoever has any key of the project reads or changes what is not hers.
+func TestEveryMethodAuthorizesCaller(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().TenPercent("x", `,"type":"AUTO_UPDATE"`, "")
+	// Requests that are read first, and have to make sense.
+	consents := map[string]any{
+		"AssignValidationRule": bootstraptest.Decode[wire.ValidationRuleAssign](t, `{"campaign":"x"}`),
+		"CreateReward":         bootstraptest.Decode[wire.RewardPut](t, `{"name":"x","parameters":{"campaign":{"id":"x"}}}`),
+		"UpdateBeyondLimit":    &wire.BeyondLimitUpdate{Status: wire.BeyondDone},
+	}
+	engine := reflect.ValueOf(w.Engine)
+	for i := range engine.NumMethod() {
+		name, method := engine.Type().Method(i).Name, engine.Method(i)
+		if asksNobody[name] || !takes[Call](method.Type()) {
+			continue
+		}
+		refuses := func(filled bool) bool {
+			var args []reflect.Value
+			for j := range method.Type().NumIn() {
+				arg := reflect.New(method.Type().In(j)).Elem()
+				switch into := arg.Addr().Interface().(type) {
+				case *Call:
+					into.Caller.Project = w.c.Caller.Project // and no role in it
+				case *context.Context:
+					*into = t.Context()
+				case *io.Writer:
+					*into = io.Discard
+				case *io.Reader:
+					*into = strings.NewReader("")
+				default:
+					if own := reflect.ValueOf(consents[name]); own.IsValid() && own.Type() == arg.Type() {
+						arg.Set(own)
+					} else if filled {
+						fill(arg)
+					} else if arg.Kind() == reflect.Pointer {
+						arg.Set(reflect.New(arg.Type().Elem()))
+					}
+				}
+				args = append(args, arg)
+			}
+			out := method.Call(args)
+			err, _ := out[len(out)-1].Interface().(error)
+			if err == nil {
+				t.Errorf("%s answers nobody", name)
+			}
+			return core.IsKey(err, wire.KeyForbidden) || core.IsKey(err, wire.KeyUnauthorized)
+		}
+		if empty, filled := refuses(false), refuses(true); !empty && !filled {
+			t.Errorf("%s asks for other things than who calls: say in said what it wants", name)
+		}
+	}
+}
+
+func takes[T any](method reflect.Type) bool {
+	for arg := range method.Ins() {
+		if arg == reflect.TypeFor[T]() {
+			return true
+		}
+	}
+	return false
+}
+
+// fill gives a request something in each field, so that none is missing.
+func fill(v reflect.Value) {
+	switch v.Kind() {
+	case reflect.String:
+		v.SetString("x")
+	case reflect.Bool:
+		v.SetBool(true)
+	case reflect.Int64:
+		v.SetInt(1)
+	case reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		if v.Elem().Kind() == reflect.Struct {
+			for i := range v.Elem().NumField() {
+				if f := v.Elem().Field(i); f.CanSet() && f.Kind() != reflect.Pointer {
+					fill(f)
+				}
+			}
+		}
+	case reflect.Slice:
+		if v.Type().Elem().Kind() == reflect.String {
+			v.Set(reflect.ValueOf([]string{"x"}).Convert(v.Type()))
+		}
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if f := v.Field(i); f.CanSet() && f.Kind() != reflect.Pointer {
+				fill(f)
+			}
+		}
+	}
+}

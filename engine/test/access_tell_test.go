@@ -1,0 +1,20 @@
+package test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/mails"
+	"github.com/scrip-engine/scrip/staff"
+)
+
+// Without it nobody of the team hears that a shop's server takes no events any more.
+func TestAdminsAreNotified(t *testing.T) {
+	w := newWorld(t, 1, func(c *Config) { c.ShowMails = true })
+	owner := w.member("olga@shop.example", staff.Owner)
+	w.events.NotifyAdmins(t.Context(), mails.WebhookRefused, "/console/webhooks", map[string]string{"address": "https://shop.example", "error": "no"})
+	told, err := w.Mails(t.Context(), w.c)
+	w.ok(err)
+	if len(told.Data) != 1 || told.Data[0].Template != mails.WebhookRefused || told.Data[0].To == "" {
+		t.Errorf("%+v for %v", told.Data, owner)
+	}
+}

@@ -1,0 +1,92 @@
+package test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const twoMugs = `,"order":{"source_id":"o-1","items":[{"product_id":"mug","quantity":2,"price":500}]}`
+
+func TestDryRunsBeforeFinalize(t *testing.T) {
+	for _, format := range []uint32{catalog.AuditVersion, catalog.OrdersVersion} {
+		t.Run(fmt.Sprint("format ", format), func(t *testing.T) {
+			c := newCluster(t, 2, func(cfg *Config) {
+				if nodeConfig(cfg).Membership.Node == "a" {
+					nodeConfig(cfg).Supports = format
+				}
+			})
+			w := c.nodes[1]
+			w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+			w.shop().Redeem("TEN", twoMugs)
+			change, rejected := "450 0", int64(0)
+			if format < catalog.OrdersVersion {
+				change, rejected = wire.KeyUnavailable, 1
+			}
+			w.changes("o-1", `{"order":`+items(goodsLine("mug", 3, 500))+`}`, change)
+
+			report, err := w.TryRows(c.ctx, w.c, wire.AsyncOrdersImport, FormatJSON, strings.NewReader(`[{"source_id":"o-2","amount":100,"past":true}]`))
+			w.ok(err)
+			if report.Rejected != rejected {
+				t.Errorf("past order: %+v, want %d rejected", report, rejected)
+			}
+			const card = `[{"code":"CARD","type":"GIFT_VOUCHER","gift":{"amount":100},"pin":"482913"}]`
+			_, report, err = w.ImportFile(c.ctx, w.c, &ImportRequest{Format: FormatJSON, DryRun: true}, strings.NewReader(card))
+			w.ok(err)
+			if report.Rejected != rejected {
+				t.Errorf("card with a PIN: %+v, want %d rejected", report, rejected)
+			}
+		})
+	}
+}
+
+func TestDryRunsFailWhenWritesDo(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
+	id := w.shop().Redeem("TEN", twoMugs).ID
+	w.Drain()
+	w.changes("o-1", `{"order":`+items(goodsLine("mug", 3, 500))+`}`, wire.KeyDraining)
+	for _, dry := range []bool{true, false} {
+		_, err := w.shop().Try("", "TEN", fmt.Sprintf(`,"dry":%t,"order":{"amount":100}`, dry))
+		w.wants(err, wire.KeyDraining)
+		req := goodsOf("mug", 1, "")
+		req.Dry = dry
+		_, err = w.Return(t.Context(), w.c, id, req)
+		w.wants(err, wire.KeyDraining)
+	}
+}
+
+func TestDryReturnReplaysAfterAnOrderChange(t *testing.T) {
+	w := newWorld(t, 1)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	id := w.shop().Redeem("TEN", twoMugs).ID
+	req := bootstraptest.Decode[wire.ReturnRequest](t, `{"items":[{"product_id":"mug"}]}`)
+	first, err := w.Return(t.Context(), w.shop().Keyed("return"), id, req)
+	w.ok(err)
+	w.changes("o-1", `{"order":`+items(goodsLine("mug", 3, 500))+`}`, "900 0")
+	for _, req.Dry = range []bool{true, false} {
+		again, err := w.Return(t.Context(), w.shop().Keyed("return"), id, req)
+		w.ok(err)
+		if again.ID != first.ID || !again.Replayed {
+			t.Errorf("dry %t: %+v, want a replay of %s", req.Dry, again, first.ID)
+		}
+	}
+}
+
+func TestDryOrderChangeChecksTheCardSalesLimit(t *testing.T) {
+	w, _ := cardShop(t, 1)
+	w.setProject(`{"card_sales_a_day":3000}`)
+	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
+	w.shop().Redeem("TEN", twoMugs)
+	w.c = w.keyWith(`["redemptions"]`)
+	w.ok(w.orderAs(w.c, `{"source_id":"o-1","status":"PAID"}`))
+	mugs := goodsLine("mug", 2, 500)
+	w.changes("o-1", `{"order":`+items(mugs, present(1, 3001, ""))+`}`, wire.KeyForbidden)
+	_, err := w.reorder("", "o-1", `{"dry":true,"order":`+items(mugs, present(1, 2000, ""))+`}`)
+	w.ok(err) // and uses none of the limit
+	w.changes("o-1", `{"order":`+items(mugs, present(1, 3000, ""))+`}`, "3000 0")
+}

@@ -1,0 +1,92 @@
+package test
+
+import (
+	"reflect"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine"
+	"github.com/scrip-engine/scrip/engine/internal/access"
+	"github.com/scrip-engine/scrip/engine/internal/automation"
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
+	"github.com/scrip-engine/scrip/engine/internal/bulk"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/events"
+	"github.com/scrip-engine/scrip/engine/internal/loyalty"
+	"github.com/scrip-engine/scrip/engine/internal/node"
+	"github.com/scrip-engine/scrip/engine/internal/orders"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/publications"
+	"github.com/scrip-engine/scrip/engine/internal/redemption"
+	"github.com/scrip-engine/scrip/engine/internal/reports"
+	"github.com/scrip-engine/scrip/engine/internal/vouchers"
+)
+
+// Engine is an engine.Engine with its components exposed, so that tests can inspect state and
+// drive background work.
+type Engine struct {
+	*engine.Engine
+	cfg *Config
+
+	base         *bootstrap.Base
+	core         *core.Core
+	node         *node.Node
+	domain       *domain.Service
+	customers    *customers.Service
+	orderState   *orderstate.Service
+	redemption   *redemption.Service
+	orders       *orders.Service
+	vouchers     *vouchers.Service
+	campaigns    *campaigns.Service
+	reports      *reports.Service
+	publications *publications.Service
+	loyalty      *loyalty.Loyalty
+	bulk         *bulk.Bulk
+	access       *access.Service
+	events       *events.Events
+	automation   *automation.Service
+}
+
+// Open is engine.Open for an Engine.
+func Open(cfg Config) (*Engine, error) {
+	e, err := engine.Open(cfg)
+	if err != nil {
+		return nil, err
+	}
+	return &Engine{
+		Engine:       e,
+		cfg:          privateField[Config](e, "cfg"),
+		base:         *privateField[*bootstrap.Base](e, "base"),
+		core:         *privateField[*core.Core](e, "core"),
+		node:         *privateField[*node.Node](e, "node"),
+		domain:       *privateField[*domain.Service](e, "domain"),
+		customers:    *privateField[*customers.Service](e, "customers"),
+		orderState:   *privateField[*orderstate.Service](e, "orderState"),
+		redemption:   *privateField[*redemption.Service](e, "redemption"),
+		orders:       *privateField[*orders.Service](e, "orders"),
+		vouchers:     *privateField[*vouchers.Service](e, "vouchers"),
+		campaigns:    *privateField[*campaigns.Service](e, "campaigns"),
+		reports:      *privateField[*reports.Service](e, "reports"),
+		publications: *privateField[*publications.Service](e, "publications"),
+		loyalty:      *privateField[*loyalty.Loyalty](e, "loyalty"),
+		bulk:         *privateField[*bulk.Bulk](e, "bulk"),
+		access:       *privateField[*access.Service](e, "access"),
+		events:       *privateField[*events.Events](e, "events"),
+		automation:   *privateField[*automation.Service](e, "automation"),
+	}, nil
+}
+
+// nodeConfig returns the node settings, some of which only tests set.
+func nodeConfig(c *Config) *node.Config { return privateField[node.Config](c, "node") }
+
+// disableQueueTimeout keeps a busy machine from rejecting queued commands.
+func disableQueueTimeout(c *Config) { *privateField[time.Duration](c, "queueAge") = time.Hour }
+
+// privateField returns the address of an unexported field of *owner, and panics if its name or type
+// is wrong. It keeps test hooks out of the public API.
+func privateField[T any](owner any, name string) *T {
+	f := reflect.ValueOf(owner).Elem().FieldByName(name)
+	return reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Interface().(*T)
+}

@@ -1,0 +1,61 @@
+package test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/shard"
+)
+
+// Without it: what an upgraded node can do would stop those that are not upgraded yet, and a majority
+// with them.
+func TestNewFeaturesWaitForAllNodes(t *testing.T) {
+	supports := uint32(1)
+	c := newCluster(t, 3, func(cfg *Config) { nodeConfig(cfg).Supports = supports })
+	f := func(i int, want error) {
+		t.Helper()
+		if err := c.nodes[i].core.VersionFor(c.ctx, 3); !errors.Is(err, want) {
+			t.Errorf("node %d: %v, want %v", i, err, want)
+		}
+		// A kind that nobody knows yet: whoever adds it finds it refused until the upgrade is over.
+		next := shard.AppendHeader(nil, &shard.Header{Kind: shard.KindWithdraw + 1})
+		if want == nil {
+			want = core.ErrInvalidCommand
+		}
+		if _, err := c.nodes[i].core.Propose(c.ctx, c.nodes[i].core.Shards[0], next); !errors.Is(err, want) {
+			t.Errorf("node %d: a new kind: %v, want %v", i, err, want)
+		}
+	}
+	supports = 3
+	for i := range c.nodes {
+		c.stop(i)
+		c.start(i)
+		f(i, core.ErrOlderNodes)
+	}
+	for _, g := range c.leader().core.Groups() {
+		for g.RaiseVersion(c.ctx, 3) != nil && c.ctx.Err() == nil { // as finalize does, when all are there
+			c.leader()
+		}
+	}
+	for i, w := range c.nodes {
+		w.ok(w.core.CatLog.WaitApplied(c.ctx, c.leader().core.CatLog.Status().Applied))
+		f(i, nil)
+	}
+}
+
+// Without it: a server that is alone could not use what its new version brings.
+func TestStandaloneServerUpgradesImmediately(t *testing.T) {
+	w := newWorld(t, 4, func(cfg *Config) { nodeConfig(cfg).Supports = 1 })
+	w.reopen()
+	w.ok(w.core.VersionFor(t.Context(), 1))
+	if got := w.core.CatLog.Status().ActiveVersion; got != 1 {
+		t.Errorf("version %d: there is no way back, and nothing needed it", got)
+	}
+	w.ok(w.core.VersionFor(t.Context(), 2))
+	for _, g := range w.core.Groups() {
+		if got := g.Status(); got.ActiveVersion != 2 {
+			t.Errorf("%s: version %d", got.Name, got.ActiveVersion)
+		}
+	}
+}
