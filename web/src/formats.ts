@@ -1,3 +1,4 @@
+import { timeFormat, timeOfDay } from './clock'
 import { unusualDigits } from './currency-digits'
 import { endsDay, wallAt } from './zone'
 
@@ -24,10 +25,10 @@ export const zones = (chosen: string) => [...new Set(['UTC', chosen, ...Intl.sup
 export function formats(locale: string, project: { currency?: string | null; time_zone?: string } | undefined) {
   const currency = project?.currency ?? 'USD'
   const zone = project?.time_zone || 'UTC'
-  const time = new Intl.DateTimeFormat(locale, { timeZone: zone, day: 'numeric', month: 'short', year: 'numeric', hour: '2-digit', minute: '2-digit' })
+  const time = timeFormat(locale, zone, { day: 'numeric', month: 'short', year: 'numeric' })
   const day = new Intl.DateTimeFormat(locale, { timeZone: zone, day: 'numeric', month: 'short', year: 'numeric' })
-  const clock = new Intl.DateTimeFormat(locale, { timeZone: zone, hour: '2-digit', minute: '2-digit' })
-  const seconds = new Intl.DateTimeFormat(locale, { timeZone: zone, hour: '2-digit', minute: '2-digit', second: '2-digit' })
+  const clock = timeFormat(locale, zone)
+  const seconds = timeFormat(locale, zone, { second: '2-digit' })
   const tenths = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })
   const count = new Intl.NumberFormat(locale)
   const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 2 })
@@ -45,24 +46,25 @@ export function formats(locale: string, project: { currency?: string | null; tim
     money: (minor: number | undefined, in_: string = currency) => moneyFormat(locale, in_).format(decimal(minor ?? 0, in_)).replace('-', '−'),
     /** Without its cents, for a list in which they decide nothing. */
     wholeMoney: (minor: number) => new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: 0, maximumFractionDigits: 0, roundingMode: 'trunc' }).format(decimal(minor, currency)),
-    time: (at: string | undefined | null) => (at ? time.format(new Date(at)) : ''),
+    time: (at: string | undefined | null) => (at ? time(new Date(at)) : ''),
     /** A time as people say it: "today 09:53", and without the year if it is this one. */
     near: (at: string | number | undefined, now = Date.now()) => {
       if (!at) return ''
       const then = new Date(at)
       const [date, today] = [wallAt(then.getTime(), zone).date, wallAt(now, zone).date]
       const days = (Date.parse(date) - Date.parse(today)) / 86_400_000
-      if (Math.abs(days) <= 1) return `${new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).format(days, 'day')} ${clock.format(then)}`
-      return date.slice(0, 4) === today.slice(0, 4) ? new Intl.DateTimeFormat(locale, { timeZone: zone, day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' }).format(then) : time.format(then)
+      if (Math.abs(days) <= 1) return `${new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).format(days, 'day')} ${clock(then)}`
+      return date.slice(0, 4) === today.slice(0, 4) ? timeFormat(locale, zone, { day: 'numeric', month: 'short' })(then) : time(then)
     },
-    clock: (at: number) => clock.format(at),
-    seconds: (at: number | string | undefined) => (at ? seconds.format(new Date(at)) : ''),
+    clock,
+    timeOfDay: (wall: string) => timeOfDay(wall, locale),
+    seconds: (at: number | string | undefined) => (at ? seconds(new Date(at)) : ''),
     tenths: (n: number) => tenths.format(n),
     day: (at: string | undefined | null) => (at ? day.format(new Date(at)) : ''),
     /** The last day on which something holds that ends then: an end at midnight is the day before. */
     lastDay,
     /** Until when something holds: its last day, with the time if that day does not count whole. */
-    end: (end: string) => (endsDay(Date.parse(end), zone) ? lastDay(end) : time.format(new Date(end))),
+    end: (end: string) => (endsDay(Date.parse(end), zone) ? lastDay(end) : time(new Date(end))),
     /** An amount as the viewer types it into a field that shows the currency, and into one that does not. */
     field,
     typed: (minor: number, in_: string = currency) => `${field(minor, in_)} ${in_}`,

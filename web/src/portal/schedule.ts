@@ -1,4 +1,5 @@
 import type { components } from '../api/schema'
+import { timeOfDay } from '../clock'
 import type { en } from '../text/portal'
 
 type Schedule = components['schemas']['Schedule']
@@ -14,7 +15,7 @@ export function scheduleLabel(t: typeof en, locale: string, s: Schedule): string
   const hours = new Map<string, string[]>()
   for (const h of s.validity_hours?.daily ?? []) {
     const days = named(s.validity_day_of_week, h.days_of_week)
-    if (days !== undefined) hours.set(days, [...(hours.get(days) ?? []), `${h.start_time}–${h.expiration_time === '00:00' ? '24:00' : h.expiration_time}`])
+    if (days !== undefined) hours.set(days, [...(hours.get(days) ?? []), `${timeOfDay(h.start_time, locale)}–${timeOfDay(h.expiration_time === '00:00' ? '24:00' : h.expiration_time, locale)}`])
   }
   const when = hours.size > 0 ? [...hours].map(([days, spans]) => `${days} ${list.format(spans)}`.trim()).join('; ') : named(s.validity_day_of_week)
   return [...(when ? [t.only(when)] : []), ...(s.validity_timeframe ? [t.onlyAtTimes] : [])]

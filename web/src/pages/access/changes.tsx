@@ -94,10 +94,11 @@ function useValueLabel(event: string) {
     if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]
     if (field === 'status' && event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text]
     if (field === 'evaluation') return t.auditValues[`evaluation.${text}`]
+    if (/(start|expiration)_time$/.test(field)) return f.timeOfDay(text)
     if (/days?_of_week$/.test(field)) return text.split(', ').map(weekday).join(', ')
     if (typeof value === 'number') return currency ? f.money(value, currency) : f.count(value)
     if (typeof value === 'boolean') return value ? t.auditYes : t.auditNo
-    if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return field.endsWith('expiration_date') && endOf(text, f.zone).time === '24:00' ? `${f.lastDay(text)}, 24:00` : f.time(text)
+    if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return field.endsWith('expiration_date') && endOf(text, f.zone).time === '24:00' ? `${f.lastDay(text)}, ${f.timeOfDay('24:00')}` : f.time(text)
     if (/^P(?=.)(\d+[YMWD])*(T(\d+[HMS])+)?$/.test(text) && /(duration|interval|published_for)$/.test(field)) return span(text)
     if (/^\d+ bytes$/.test(text)) return t.auditLong
     const all = text.split(', ').map((one) => word(one, field))

@@ -95,7 +95,7 @@ export function RowPreview({ row }: { row: Row }) {
   const { quantity = 1, redeemed_quantity: used = 0, per_customer: each } = v.redemption ?? {}
   const only = [
     v.discount?.applicable_to?.map((target) => target.source_id ?? target.id), v.validity_day_of_week?.map((day) => weekday(language, day)),
-    v.validity_hours?.daily?.map((hours) => `${hours.start_time}–${hours.expiration_time}`), v.holder && [v.holder.email ?? v.holder.phone ?? v.holder.source_id],
+    v.validity_hours?.daily?.map((hours) => `${f.timeOfDay(hours.start_time)}–${f.timeOfDay(hours.expiration_time)}`), v.holder && [v.holder.email ?? v.holder.phone ?? v.holder.source_id],
   ]
   const terms = [
     v.discount?.unit_type !== shippingUnit && v.discount?.unit_type, ...only.map((some) => some && w.only(listed(some))),

@@ -1,3 +1,4 @@
+import { timeFormat } from '../../clock'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { dayAfter, endsDay, wallAt } from '../../zone'
@@ -9,14 +10,13 @@ export const day = 24 * hour
 /** Times as people say them: "today", by the weekday where it is near, without the year where nobody would ask for it. */
 export function useRelativeTime() {
   const { t, locale } = useText()
-  const { zone } = useFormat()
+  const { zone, clock } = useFormat()
   const g = t.going
   const write = (at: number, how: Intl.DateTimeFormatOptions) => new Intl.DateTimeFormat(locale, { timeZone: zone, ...how }).format(at)
   const dayOf = (at: number) => wallAt(at, zone).date
   const isFar = (at: number) => dayOf(at).slice(0, 4) !== dayOf(Date.now()).slice(0, 4) && Math.abs(at - Date.now()) > 90 * day
   const date = (at: number) => write(at, { day: 'numeric', month: 'short', ...(isFar(at) && { year: 'numeric' }) })
-  const clock = (at: number) => write(at, { hour: '2-digit', minute: '2-digit' })
-  const weekday = (at: number) => write(at, { weekday: 'long', hour: '2-digit', minute: '2-digit' })
+  const weekday = (at: number) => timeFormat(locale, zone, { weekday: 'long' })(at)
   const named = (at: number) => [g.yesterday, g.today, g.tomorrow].find((_, i) => dayAfter(dayOf(Date.now()), i - 1) === dayOf(at))
   const moment = (at: number) => named(at)?.(clock(at)) ?? (Math.abs(at - Date.now()) < 6 * day ? weekday(at) : date(at))
   const isMidnight = (end: string) => endsDay(Date.parse(end), zone)

@@ -37,17 +37,19 @@ export function useFocusInvalid(wrong: object) {
 /** A day and a time by the clocks of the shop. */
 export function DateTimeField({ day, clock, value, error, onChange }: { day: string; clock: string; value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
   const { t } = useText()
-  const { zone } = useFormat()
+  const { zone, timeOfDay } = useFormat()
   const [typed, setTyped] = useState<string>() // while the field has the focus
   const write = (text: string) => {
     setTyped(text)
     onChange({ ...value, time: readClock(text) })
   }
+  const localized = timeOfDay(value.time)
+  const editable = readClock(localized) === value.time ? localized : value.time
   const ofClock = value.date !== '' && !/^(([01]\d|2[0-3]):[0-5]\d|24:00)$/.test(value.time)
   return (
     <div className="when">
       <DayInput label={day} value={value.date} error={ofClock ? undefined : error} onDay={(date) => onChange({ ...value, date })} />
-      <TextInput label={t.o.clock} aria-label={clock} error={ofClock && error} value={typed ?? value.time} inputMode="numeric" maxLength={8} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
+      <TextInput label={t.o.clock} aria-label={clock} error={ofClock && error} value={typed ?? editable} inputMode="numeric" maxLength={8} autoComplete="off" onChange={(e) => write(e.currentTarget.value)} onBlur={() => setTyped(undefined)} />
       <p className="sub">{t.o.clockHelp(cityOf(zone))}</p>
     </div>
   )

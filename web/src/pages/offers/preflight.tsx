@@ -74,7 +74,7 @@ export function Zones({ start, end, begun }: { begun: boolean; start: string | u
   const f = useFormat()
   const own = Intl.DateTimeFormat().resolvedOptions().timeZone
   const day = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })
-  const shown = (w: { date: string; time: string }) => `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${w.time}`
+  const shown = (w: { date: string; time: string }) => `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${f.timeOfDay(w.time)}`
   const zones = [[f.zone, t.o.zoneProject], ...(own && own !== f.zone ? [[own, t.o.zoneYou]] : []), ...(f.zone === 'UTC' ? [] : [['UTC', t.o.zoneUTC]])] as [string, string][]
   return (
     <Section title={t.o.startEnd}>

@@ -7,9 +7,9 @@ import { useConditions, useDates, useProductNames } from './terms'
 /** A day and a time as the clocks of the shop show them; the end of a day as 24:00. */
 export function useDateTimeLabel() {
   const { locale } = useText()
-  const { zone } = useFormat()
+  const { zone, timeOfDay } = useFormat()
   const day = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })
-  return (w: Wall) => (instantOf(w, zone) ? `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${w.time}` : '')
+  return (w: Wall) => (instantOf(w, zone) ? `${day.format(new Date(`${w.date}T12:00:00Z`))}, ${timeOfDay(w.time)}` : '')
 }
 
 /** The parts of what a form says, each as somebody would say it. What is still open is left out. */

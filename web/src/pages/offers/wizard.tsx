@@ -60,7 +60,7 @@ function copyForm(c: Campaign, there: Form, name: string): Form {
 type Props = { first: Form; stored: Saved | undefined; offered: boolean }
 
 function Wizard({ first, stored, offered }: Props) {
-  const { t, locale } = useText()
+  const { t } = useText()
   const f = useFormat()
   const sentence = useSummary()
   const when = useDateTimeLabel()
@@ -153,7 +153,6 @@ function Wizard({ first, stored, offered }: Props) {
   }
   const Fields = forms[at - 1]
   const preflight = usePreflight(at === last && !behind ? saved?.id : undefined, { codes: codesOf(form) })
-  const time = new Intl.DateTimeFormat(locale, { timeZone: f.zone, hour: '2-digit', minute: '2-digit' })
   const begins = form.begins === 'at' && stateOf({ start_date: instantOf(form.start, f.zone) ?? '' }) === 'scheduled' && when(form.start)
   return (
     <>
@@ -178,7 +177,7 @@ function Wizard({ first, stored, offered }: Props) {
             })}
           </ol>
           <p className="stepnow" id="step" aria-live="polite">{t.o.stepOf(at, last)}: {t.o.stepNames[at - 1]}</p>
-          <p className="saved" role="status"><span>{saved ? t.o.savedAt(time.format(saved.at)) : form.name && t.o.keptHere}</span>{saved && unkept && form !== first && at < last && <span className="sub">{t.plan.notInDraft}</span>}</p>
+          <p className="saved" role="status"><span>{saved ? t.o.savedAt(f.clock(saved.at)) : form.name && t.o.keptHere}</span>{saved && unkept && form !== first && at < last && <span className="sub">{t.plan.notInDraft}</span>}</p>
         </nav>
         <form ref={body} tabIndex={-1} aria-labelledby="step" noValidate onSubmit={(e) => { e.preventDefault(); if (at < last) void go(at + 1) }}>
           {at === 1 && !saved && <Templates name={again ? '' : form.name} take={take} copy={(c) => { const there = formOf(c, f); take(copyForm(c, there, t.o.copyOf(there.name))) }} />}
