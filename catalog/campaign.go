@@ -37,6 +37,7 @@ type CreateCampaign struct {
 	DisplayName  string          `json:"display_name,omitempty" since:"3"`
 	DisplayNames json.RawMessage `json:"display_names,omitempty" since:"3"`
 	Exclusive    bool            `json:"exclusive,omitempty" since:"3"`
+	InStore      bool            `json:"in_store,omitempty" since:"4"`
 	// Draft marks the campaign as a draft, inactive until SetCampaignEnabled.
 	Draft bool `json:"draft,omitempty"`
 	// Rule is the ordinal of a validation rule to assign, or 0.
@@ -61,6 +62,8 @@ type DeleteCampaign struct {
 	Project  uint32  `json:"project"`
 	Campaign uint32  `json:"campaign"`
 	Job      *NewJob `json:"job,omitempty"`
+	// DraftOnly returns Reevaluate if the campaign has been launched.
+	DraftOnly bool `json:"draft_only,omitempty" since:"4"`
 }
 
 func (*CreateCampaign) kind() Kind     { return KindCreateCampaign }
@@ -164,7 +167,7 @@ func (x *txn) addCampaign(b *CreateCampaign, mint func(prefix string, campaign u
 		Category: b.Category, CategoryID: b.CategoryID, Start: b.Start, End: b.End, Active: !b.Inactive && !b.Draft, Draft: b.Draft,
 		Protected: b.Protected, Metadata: b.Metadata, Voucher: b.Voucher, VouchersCount: b.VouchersCount,
 		Limits: b.Limits, TimeZone: b.TimeZone, SessionSeconds: b.SessionSeconds, Schedule: b.Schedule, PublicCodes: b.PublicCodes,
-		Exclusive: b.Exclusive, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
+		Exclusive: b.Exclusive, InStore: b.InStore, AskPIN: b.AskPIN, Branches: b.Branches, Publishing: b.Publishing, Created: x.next.now, Updated: x.next.now, CreatedIndex: x.next.index, Version: x.next.index,
 	}
 	for _, rule := range b.rules() {
 		added := x.newAssignment(rule, m.Ordinal)
@@ -203,6 +206,7 @@ func (b *SetCampaignEnabled) apply(x *txn) Reply {
 	m := *old
 	m.Active, m.Updated, m.Version = b.Enabled, x.next.now, x.next.index
 	m.Draft = false
+	m.Archived = m.Archived && !b.Enabled
 	x.next.putCampaign(old, &m)
 	x.record(toggleEvent("campaign", b.Enabled), m.Project, m.ID, summary{Name: m.Name})
 	return x.done(m.ID, m.Ordinal)
@@ -212,6 +216,9 @@ func (b *DeleteCampaign) apply(x *txn) Reply {
 	old := x.campaign(b.Project, b.Campaign)
 	if old == nil {
 		return reject(coupon.ResourceNotFound)
+	}
+	if b.DraftOnly && !old.Draft {
+		return reject(coupon.Reevaluate)
 	}
 	m := *old
 	m.Description, m.Metadata, m.Limits, m.Rules, m.Active = "", nil, nil, nil, false

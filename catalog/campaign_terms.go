@@ -69,6 +69,6 @@ func (m *Campaign) affectsRedemptions(old *Campaign) bool {
 	same := func(a, b any) bool { return reflect.DeepEqual(a, b) }
 	return !same(m.Voucher, old.Voucher) || m.Start != old.Start || m.End != old.End || !same(m.Limits, old.Limits) ||
 		!bytes.Equal(m.Schedule, old.Schedule) || m.TimeZone != old.TimeZone || m.SessionSeconds != old.SessionSeconds ||
-		m.PublicCodes != old.PublicCodes || m.AskPIN != old.AskPIN || m.Exclusive != old.Exclusive ||
+		m.PublicCodes != old.PublicCodes || m.AskPIN != old.AskPIN || m.Exclusive != old.Exclusive || m.InStore != old.InStore ||
 		!same(m.Branches, old.Branches) || !same(m.Publishing, old.Publishing)
 }

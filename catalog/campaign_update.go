@@ -46,6 +46,8 @@ type UpdateCampaign struct {
 	DisplayName  Patch[string]          `json:"display_name,omitzero" since:"3"`
 	DisplayNames Patch[json.RawMessage] `json:"display_names,omitzero" since:"3"`
 	Exclusive    Patch[bool]            `json:"exclusive,omitzero" since:"3"`
+	InStore      Patch[bool]            `json:"in_store,omitzero" since:"4"`
+	Archived     Patch[bool]            `json:"archived,omitzero" since:"4"`
 	// Rules replaces the assigned validation rules, by ordinal.
 	Rules Patch[[]uint32] `json:"rules,omitzero"`
 }
@@ -173,6 +175,8 @@ func (b *UpdateCampaign) applyTo(m *Campaign) []string {
 	b.PublicCodes.applyTo(&m.PublicCodes, "public_codes", &changed)
 	b.AskPIN.applyTo(&m.AskPIN, "ask_pin", &changed)
 	b.Exclusive.applyTo(&m.Exclusive, "exclusive", &changed)
+	b.InStore.applyTo(&m.InStore, "in_store", &changed)
+	b.Archived.applyTo(&m.Archived, "archived", &changed)
 	b.Branches.applyTo(&m.Branches, "branch_ids", &changed)
 	b.JoinOnce.applyTo(&m.JoinOnce, "join_once", &changed)
 	b.AutoJoin.applyTo(&m.AutoJoin, "auto_join", &changed)

@@ -164,6 +164,10 @@ type Campaign struct {
 	DisplayNames json.RawMessage `json:"display_names,omitempty"`
 	// Exclusive prevents combination with other discounts.
 	Exclusive bool `json:"exclusive,omitempty"`
+	// InStore makes the point of sale apply the promotion automatically.
+	InStore bool `json:"in_store,omitempty"`
+	// Archived hides an ended or disabled campaign from the overview.
+	Archived bool `json:"archived,omitempty"`
 	Publishing
 	// VouchersCount is the count requested at creation. The shards hold the actual count.
 	VouchersCount int64 `json:"vouchers_count"`

@@ -74,6 +74,13 @@ func (c *Client) TillDay(ctx context.Context) (*wire.DaySums, error) {
 	return get[wire.DaySums](ctx, c, readCall("till", "day"))
 }
 
+// StorePromotions returns the promotion tiers that a point of sale redeems before the request's codes.
+func (c *Client) StorePromotions(ctx context.Context, req *wire.ValidateRequest) (*wire.PromotionValidation, error) {
+	q := queryCall(nil, "till", "promotions")
+	q.body = req.AppendJSON(nil)
+	return get[wire.PromotionValidation](ctx, c, q)
+}
+
 func onDate(date string) url.Values {
 	v := url.Values{}
 	set(v, "date", date)

@@ -951,6 +951,29 @@ paths:
             text/csv:
               schema: {type: string}
         default: {$ref: '#/components/responses/Error'}
+  /v1/till/promotions:
+    post:
+      operationId: selectStorePromotions
+      tags: [Stores and registers]
+      summary: Select automatic discounts for a store sale
+      description: 'Returns the tiers of `in_store` promotions to redeem, in this order, before the scanned codes. It selects at most one tier per campaign, and displaces a discount code only if that lowers the total. Each amount is for the tier alone: validate the combination to get the total. *Scrip extension.*'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                order: {$ref: '#/components/schemas/Order'}
+                customer: {$ref: '#/components/schemas/CustomerRequest'}
+                redeemables: {type: array, items: {$ref: '#/components/schemas/Redeemable'}, description: 'The scanned codes, if any.'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PromotionValidation'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/till/day:
     get:
       operationId: getTillDay
@@ -1191,6 +1214,7 @@ paths:
       summary: Delete a campaign and its vouchers
       parameters:
         - $ref: '#/components/parameters/CampaignId'
+        - {name: draft_only, in: query, schema: {type: boolean}, description: 'Fails with `invalid_campaign_params` if the campaign has been launched. *Scrip extension.*'}
         - $ref: '#/components/parameters/Force'
       responses:
         '202':
@@ -1280,7 +1304,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Page'
-        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open]}, description: '`open` matches every state except `ended`.'}
+        - {name: state, in: query, schema: {type: string, enum: [running, scheduled, paused, draft, ended, open, archived]}, description: '`open` matches every state except `ended`. Archived campaigns are listed only with `archived`, or by a `search` without a state.'}
         - {name: campaign_type, in: query, schema: {type: string, enum: [DISCOUNT_COUPONS, GIFT_VOUCHERS, LOYALTY_PROGRAM, PROMOTION, REFERRAL_PROGRAM]}}
         - {name: search, in: query, schema: {type: string}, description: 'Matches the ID, or part of the name, description or category. With permission to list codes, also matches a complete code.'}
       responses:
@@ -8831,6 +8855,8 @@ components:
         claimable: {type: boolean, description: 'Whether each customer can claim one code in the customer portal. *Scrip extension.*'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
+        archived: {type: boolean, description: 'Whether the campaign is hidden from the overview. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
@@ -8907,6 +8933,7 @@ components:
         claimable: {type: boolean, description: 'Whether each customer can claim one code in the customer portal. *Scrip extension.*'}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER], description: 'When a card''s PIN is required. The default, `TYPED`, requires it unless a server or register sends `scanned`. *Scrip extension.*'}
         exclusive: {type: boolean, description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        in_store: {type: boolean, description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: string, maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: object, additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
@@ -8938,6 +8965,9 @@ components:
         claimable: {type: [boolean, 'null']}
         ask_pin: {type: string, enum: [TYPED, ALWAYS, NEVER]}
         exclusive: {type: [boolean, 'null'], description: 'Prevents combining this campaign with other discounts in a request. Gift cards and points can still be used. *Scrip extension.*'}
+        in_store: {type: [boolean, 'null'], description: 'For a `PROMOTION`, whether the point of sale applies it automatically. Defaults to false. *Scrip extension.*'}
+        archived: {type: [boolean, 'null'], description: 'Hides an ended or disabled campaign from the overview. Reopening the campaign clears it. *Scrip extension.*'}
+        end_now: {type: boolean, description: 'Sets `expiration_date` to the current time, unless it has passed. The campaign must have started. *Scrip extension.*'}
         branch_ids: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The IDs or source IDs of the stores where the codes are valid. If empty, they are valid everywhere. *Scrip extension.*'}
         display_name: {type: [string, 'null'], maxLength: 100, description: 'The customer-facing name of the campaign. *Scrip extension.*'}
         display_names: {type: [object, 'null'], additionalProperties: {type: string, maxLength: 100}, maxProperties: 24, description: 'Translations of `display_name`, keyed by language tag, such as `de` or `pt-BR`. An update replaces all of them. *Scrip extension.*'}
@@ -8951,7 +8981,7 @@ components:
         activity_duration_after_publishing: {type: [string, 'null'], maxLength: 64, description: 'How long a code is valid after assignment, as an ISO 8601 duration such as `P7D`.'}
         referral_program: {$ref: '#/components/schemas/ReferralProgram', description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
         validation_rules: {type: [array, 'null'], items: {type: string, maxLength: 255}, description: 'The complete new list of validation rule IDs.'}
-        name: {type: string, description: 'Can be changed only on a draft without codes. Otherwise it must match the current name.'}
+        name: {type: string, description: 'Renames the campaign. Requests that use the previous name no longer find it.'}
         campaign_type: {type: string, description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
         active: {type: boolean, description: 'Immutable. You can send back all or part of the current value, but a different value is rejected.'}
         validation_rules_assignments: {type: object, description: 'Must match the current assignments. To change them, use the rule assignment endpoints.'}
@@ -9959,6 +9989,7 @@ components:
         paused: {type: integer}
         draft: {type: integer}
         ended: {type: integer}
+        archived: {type: integer, description: 'Archived campaigns, which the other counts exclude. Omitted if zero.'}
     CampaignProgress:
       description: 'The progress of a campaign. `uses` and `budget` are the usage and spending limits with the smallest share remaining.'
       type: object

@@ -74,6 +74,11 @@ func (e *Engine) DaySums(ctx context.Context, c Call, date string) (*wire.DaySum
 	return e.reports.DaySums(ctx, c, date)
 }
 
+// StorePromotions returns the promotion tiers that a point of sale redeems before the request's codes.
+func (e *Engine) StorePromotions(ctx context.Context, c Call, req *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	return e.redemption.StorePromotions(ctx, c, req)
+}
+
 // TillDay returns today's totals for the caller's register, even if it is closed. Without a
 // register, a team member gets their own totals and an API key gets no rows.
 func (e *Engine) TillDay(ctx context.Context, c Call) (*wire.DaySums, error) {

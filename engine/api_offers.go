@@ -155,6 +155,11 @@ func (e *Engine) DeleteCampaign(ctx context.Context, c Call, ref string) (*wire.
 	return e.campaigns.DeleteCampaign(ctx, c, ref)
 }
 
+// DeleteDraft is DeleteCampaign, but fails if the campaign has been launched.
+func (e *Engine) DeleteDraft(ctx context.Context, c Call, ref string) (*wire.Accepted, error) {
+	return e.campaigns.DeleteDraft(ctx, c, ref)
+}
+
 // DeletePromotionStack deletes a stack but not its tiers.
 func (e *Engine) DeletePromotionStack(ctx context.Context, c Call, campaign string, id string) error {
 	return e.campaigns.DeletePromotionStack(ctx, c, campaign, id)

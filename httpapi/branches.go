@@ -38,6 +38,7 @@ func branchRoutes() []route {
 		{method: get, path: "/v1/day-sums", name: "day_sums.get", access: accessRead, area: staff.Liability, body: bodyNone, handle: getDaySums},
 		{method: get, path: "/v1/day-sums.csv", name: "day_sums.export", access: accessRead, area: staff.Liability, body: bodyNone, handle: exportDaySums},
 		{method: get, path: "/v1/till/day", name: "till.day", access: accessRead, area: staff.Redeem, body: bodyNone, handle: getTillDay},
+		{method: post, path: "/v1/till/promotions", name: "till.promotions", access: accessRead, area: staff.Try, body: bodyJSON, handle: selectStorePromotions},
 	}
 }
 

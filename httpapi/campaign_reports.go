@@ -17,7 +17,7 @@ func campaignReport(x *exchange) error {
 func campaignOverview(x *exchange) error {
 	q := x.query()
 	filter := engine.OverviewQuery{
-		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen),
+		State:        q.oneOf("state", wire.StateRunning, wire.StateScheduled, wire.StatePaused, wire.StateDraft, wire.StateEnded, wire.StateOpen, wire.StateArchived),
 		CampaignType: q.campaignType(),
 		Search:       q.text("search"),
 		Limit:        int(q.number("limit", 1, coupon.ListLimitMax, coupon.ListLimitDefault)),

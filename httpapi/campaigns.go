@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"context"
 
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine"
@@ -18,7 +19,26 @@ func getCampaign(x *exchange) error { return readOne(x, x.server.engine.Campaign
 func updateCampaign(x *exchange) error { return putOne(x, x.server.engine.UpdateCampaign) }
 
 // deleteCampaign handles DELETE /v1/campaigns/{campaignId} with a job that also deletes the codes.
-func deleteCampaign(x *exchange) error { return readOne(x, x.server.engine.DeleteCampaign) }
+func deleteCampaign(x *exchange) error {
+	q := x.query()
+	draftOnly := q.oneOf("draft_only", "true", "false") == "true"
+	service, ok := x.server.engine.(draftService)
+	if !ok {
+		q.unsupported("draft_only")
+	}
+	if q.err != nil && q.args.Has("draft_only") {
+		return q.err
+	}
+	if draftOnly {
+		return readOne(x, service.DeleteDraft)
+	}
+	return readOne(x, x.server.engine.DeleteCampaign)
+}
+
+// draftService is optional because released interfaces cannot gain methods.
+type draftService interface {
+	DeleteDraft(ctx context.Context, c engine.Call, ref string) (*wire.Accepted, error)
+}
 
 // listCampaigns handles GET /v1/campaigns.
 func listCampaigns(x *exchange) error {

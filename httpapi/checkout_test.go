@@ -52,6 +52,7 @@ var checkoutCases = []givingCase{
 	{"branches.list", get, "/v1/branches", ``},
 	{"branches.get", get, "/v1/branches/north", ``},
 	{"till.day", get, "/v1/till/day", ``},
+	{"till.promotions", post, "/v1/till/promotions", `{"order":{"amount":2000},` + annSent + `}`},
 
 	{"redemptions.create", post, "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"}],"order":{"amount":2000},` + annSent + `}`},
 	{"redemptions.create", post, "/v1/redemptions", `{"redeemables":[{"object":"voucher","id":"SAVE"},{"object":"voucher","id":"SAVE-2"}],"order":{"amount":2000},` + annSent + `}`},

@@ -41,6 +41,10 @@ func (f *fake) DaySums(_ context.Context, c engine.Call, date string) (*wire.Day
 	return new(wire.DaySums), f.saw(c, "DaySums", date)
 }
 
+func (f *fake) StorePromotions(_ context.Context, c engine.Call, _ *wire.RedeemRequest) (*wire.PromotionValidation, error) {
+	return &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}}, f.saw(c, "StorePromotions")
+}
+
 func (f *fake) TillDay(_ context.Context, c engine.Call) (*wire.DaySums, error) {
 	return new(wire.DaySums), f.saw(c, "TillDay")
 }

@@ -98,6 +98,7 @@ var calls = map[string]struct {
 	"day_sums.get":       {"/v1/day-sums?date=2026-11-30", "", "DaySums 2026-11-30", 200},
 	"day_sums.export":    {"/v1/day-sums.csv?date=2026-11-30", "", "DaySums 2026-11-30", 200},
 	"till.day":           {"/v1/till/day", "", "TillDay", 200},
+	"till.promotions":    {"/v1/till/promotions", `{"order":{"amount":1000}}`, "StorePromotions", 200},
 
 	"campaigns.create":       {"/v1/campaigns", `{"name":"spring"}`, "CreateCampaign spring", 200},
 	"campaigns.list":         {"/v1/campaigns", "", "Campaigns {Page:{Limit:10 Number:1 Cursor: StartingAfter: Order: Filters:} CampaignType:}", 200},

@@ -37,6 +37,11 @@ func tellPromotions(s *surface) {
 		}
 	}
 	offered(first)
+	inStore, err := s.c.StorePromotions(s.ctx, &wire.ValidateRequest{Order: &wire.Order{Amount: wire.Some[int64](5000)}})
+	s.ok(err)
+	if len(inStore.Promotions) != 0 {
+		s.Errorf("online promotions apply in stores: %v", inStore.Promotions)
+	}
 	second, err := s.c.CreatePromotionTier(s.ctx, "autumn offers", &wire.PromotionTierCreate{Name: "5 off", Banner: "Save 5.00", Action: amountOff(500)})
 	s.ok(err)
 	offered(second.ID, first)

@@ -55,6 +55,8 @@ type Campaign struct {
 	ReferralProgram *ReferralProgram `json:"referral_program,omitempty"`
 	// TiersExpiration applies to loyalty programs. If nil, a member's tier follows their balance.
 	TiersExpiration *TiersExpiration `json:"loyalty_tiers_expiration,omitempty"`
+	// Archived hides the campaign from the overview. Scrip extension.
+	Archived bool `json:"archived,omitempty"`
 	// AsyncActionID identifies the code generation job. Scrip extension.
 	AsyncActionID string `json:"async_action_id,omitempty"`
 	CreatedAt     Time   `json:"created_at"`
@@ -143,6 +145,8 @@ type CampaignTerms struct {
 	DisplayNames Raw    `json:"display_names,omitempty"`
 	// Exclusive prevents stacking with other discounts. Gift cards and points still apply.
 	Exclusive Opt[bool] `json:"exclusive,omitzero"`
+	// InStore makes the point of sale apply a promotion automatically.
+	InStore Opt[bool] `json:"in_store,omitzero"`
 }
 
 // Values of CampaignTerms.AskPIN.
@@ -178,6 +182,10 @@ type CampaignUpdate struct {
 	DisplayName       Opt[string]            `json:"display_name,omitzero" null:"keep"`
 	DisplayNames      Opt[Raw]               `json:"display_names,omitzero" null:"keep"`
 	Exclusive         Opt[bool]              `json:"exclusive,omitzero" null:"keep"`
+	InStore           Opt[bool]              `json:"in_store,omitzero" null:"keep"`
+	Archived          Opt[bool]              `json:"archived,omitzero" null:"keep"`
+	// EndNow sets the expiration date to the server's current time.
+	EndNow bool `json:"end_now,omitempty"`
 
 	ActivityDurationAfterPublishing Opt[string] `json:"activity_duration_after_publishing,omitzero" null:"keep" max:"64"`
 	// ValidationRules replaces the campaign's validation rule IDs.
@@ -190,8 +198,9 @@ type CampaignUpdate struct {
 	// UpdatedAt and CreatedAt behave as in VoucherUpdate.
 	UpdatedAt Opt[Time] `json:"updated_at,omitzero" copied:"true"`
 	CreatedAt Opt[Time] `json:"created_at,omitzero" copied:"true"`
+	// Name renames the campaign.
+	Name string `json:"name,omitempty"`
 	// The fields below are immutable. They may be echoed back; a different value is rejected.
-	Name         string    `json:"name,omitempty"`
 	CampaignType string    `json:"campaign_type,omitempty"`
 	Active       Opt[bool] `json:"active,omitzero"`
 	// Promotion holds the tiers, which have their own endpoint.

@@ -9,6 +9,8 @@ const (
 	StateEnded     = "ended"
 	// StateOpen is a filter for all states except StateEnded.
 	StateOpen = "open"
+	// StateArchived is a filter for archived campaigns, whose state is paused or ended.
+	StateArchived = "archived"
 )
 
 // Reasons a running campaign needs attention, most urgent first.
@@ -44,6 +46,7 @@ type CampaignStates struct {
 	Paused    int64 `json:"paused"`
 	Draft     int64 `json:"draft"`
 	Ended     int64 `json:"ended"`
+	Archived  int64 `json:"archived,omitempty"`
 }
 
 // CampaignProgress summarizes a campaign's performance.

@@ -66,7 +66,7 @@ func TestCampaignsAreSentBack(t *testing.T) {
 		got.Description, got.UpdatedAt = made.Description, made.UpdatedAt
 		wantSame(t, got, made)
 		for field, more := range map[string]string{
-			"name": `{"name":"another"}`, "campaign_type": `{"campaign_type":"PROMOTION"}`, "active": `{"active":false}`,
+			"campaign_type": `{"campaign_type":"PROMOTION"}`, "active": `{"active":false}`,
 		} {
 			_, err := put(more)
 			if w.wants(err, wire.KeyNotSupported); err.(*wire.Error).Field != field {

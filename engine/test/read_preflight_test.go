@@ -142,13 +142,12 @@ func TestADraftWithoutCodesChangesWhole(t *testing.T) {
 	}
 	f("Sumer", `{"name":"Winter"}`, wire.KeyDuplicateFound)
 	f("Sumer", "{\"name\":\"a\\u0007\"}", wire.KeyInvalidCampaignParams)
-	f("Winter", `{"name":"Winter 2"}`, wire.KeyNotSupported)
+	f("Winter", `{"name":"Winter 2"}`, "")
 	f("Sumer", `{"name":"Summer","voucher":{"type":"DISCOUNT_VOUCHER","holder_only":true,"code_config":{"pattern":"SUN-########"}}}`, "")
 	f("Summer", `{"voucher":{"type":"DISCOUNT_VOUCHER","code_config":{"pattern":"SUN"}}}`, wire.KeyInvalidCodeConfig)
 	if code := w.shop().Add("Summer", "", `{}`).Code; !strings.HasPrefix(code, "SUN-") {
 		t.Errorf("the code is %s", code)
 	}
-	f("Summer", `{"name":"Autumn"}`, wire.KeyNotSupported)
 	f("Summer", `{"voucher":{"type":"DISCOUNT_VOUCHER","code_config":{"pattern":"MOON-########"}}}`, wire.KeyNotSupported)
 }
 

@@ -53,7 +53,7 @@ func (svc *Service) pendingCampaignCommand(v catalog.View, rules catalog.Release
 	case *catalog.CreateCampaign:
 		return svc.pendingCampaignChange(v, rules, nil, &catalog.Campaign{Project: b.Project, Name: b.Name, Type: b.Type, Start: b.Start, End: b.End,
 			Active: !b.Inactive && !b.Draft, Draft: b.Draft, Voucher: b.Voucher, VouchersCount: b.VouchersCount, Limits: b.Limits, Schedule: b.Schedule,
-			TimeZone: b.TimeZone, Branches: b.Branches, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
+			TimeZone: b.TimeZone, Branches: b.Branches, InStore: b.InStore, Publishing: b.Publishing, Rules: assignmentsOf(append([]uint32{b.Rule}, b.MoreRules...))})
 	case *catalog.UpdateCampaign:
 		return edited(b.Campaign, func(old *catalog.Campaign) *catalog.Campaign { return AfterUpdate(old, b) })
 	case *catalog.SetCampaignEnabled:
@@ -192,7 +192,7 @@ func increasesValue(v catalog.View, was, now *catalog.Campaign, butBudgets bool)
 	})
 	elsewhere := len(was.Branches) > 0 && (len(now.Branches) == 0 || slices.ContainsFunc(now.Branches, func(id string) bool { return !slices.Contains(was.Branches, id) }))
 	a, b := &was.Voucher, &now.Voucher
-	return own || elsewhere || gives(now).Exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
+	return own || elsewhere || now.InStore && !was.InStore || gives(now).Exceeds(gives(was)) || more(a.Quantity, b.Quantity, catalog.Unlimited) || more(a.PerCustomer, b.PerCustomer, 0) ||
 		a.HolderOnly && !b.HolderOnly || was.JoinOnce && !now.JoinOnce || was.Exclusive && !now.Exclusive || slices.ContainsFunc(was.Limits, func(l catalog.Limit) bool {
 		after := sameLimit(now.Limits, l)
 		return !(butBudgets && isBudget(&l)) && (after == nil || after.Most > l.Most)
@@ -217,6 +217,7 @@ func (svc *Service) campaignFields(v catalog.View, m *catalog.Campaign) map[stri
 		JoinOnce     bool                 `json:"join_once,omitempty"`
 		Claimable    bool                 `json:"claimable,omitempty"`
 		Exclusive    bool                 `json:"exclusive,omitempty"`
+		InStore      bool                 `json:"in_store,omitempty"`
 		PublishedFor string               `json:"activity_duration_after_publishing,omitempty"`
 		TimeZone     string               `json:"time_zone,omitempty"`
 		Schedule     json.RawMessage      `json:"schedule,omitempty"`
@@ -225,7 +226,7 @@ func (svc *Service) campaignFields(v catalog.View, m *catalog.Campaign) map[stri
 		Branches     []string             `json:"branches,omitempty"`
 	}{Name: m.Name, Active: m.Active, Type: m.Type, Start: wire.Time(m.Start), End: wire.Time(m.End), Discount: svc.render.CampaignVoucher(m).Discount,
 		Gift: m.Voucher.GiftAmount, Currency: m.Voucher.Currency, Quantity: max(0, m.Voucher.Quantity), PerCustomer: m.Voucher.PerCustomer, HolderOnly: m.Voucher.HolderOnly,
-		JoinOnce: m.JoinOnce, Exclusive: m.Exclusive, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
+		JoinOnce: m.JoinOnce, Exclusive: m.Exclusive, InStore: m.InStore, Claimable: m.Claimable, PublishedFor: m.PublishedFor, TimeZone: m.TimeZone, Schedule: m.Schedule}
 	for _, id := range m.Branches {
 		if d, ok := v.DocumentByRef(m.Project, catalog.DocumentBranch, id); ok {
 			var branch struct{ Name string }

@@ -108,11 +108,8 @@ func (svc *Service) CompileCampaignUpdate(c *core.Call, campaign *catalog.Campai
 	if err := svc.checkImmutableCampaign(c, campaign, req); err != nil {
 		return body, err
 	}
-	if req.Name != "" && req.Name != campaign.Name && campaign.Ordinal != noCampaign {
-		if err := checkCampaignName(c, req.Name); err != nil {
-			return body, err
-		}
-		body.Name = catalog.Set(req.Name)
+	if err := svc.patchLifecycle(c, campaign, req, body); err != nil {
+		return body, err
 	}
 	voucher, err := patchProgram(c, campaign, req, body)
 	if err == nil {

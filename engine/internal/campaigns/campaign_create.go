@@ -153,7 +153,7 @@ func (svc *Service) CompileCampaign(c *core.Call, p *catalog.Project, req *wire.
 		Category: category, Start: int64(req.StartDate), End: int64(req.ExpirationDate),
 		Inactive: !req.Active.Or(true), Draft: req.Draft.Or(false), Metadata: json.RawMessage(req.Metadata), Voucher: *voucher,
 		VouchersCount: req.VouchersCount.Or(0), TimeZone: req.TimeZone, SessionSeconds: req.SessionTTLMax.Or(0),
-		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN, DisplayName: req.DisplayName, Exclusive: req.Exclusive.Or(false),
+		PublicCodes: req.PublicCodes.Or(false), AskPIN: req.AskPIN, DisplayName: req.DisplayName, Exclusive: req.Exclusive.Or(false), InStore: req.InStore.Or(false),
 	}
 	if body.DisplayNames, err = domain.CompileDisplayNames(c, req.DisplayName, req.DisplayNames); err != nil {
 		return nil, err
@@ -195,6 +195,9 @@ var campaignTypes = map[string]string{wire.VoucherDiscount: wire.CampaignDiscoun
 
 // compileOffer compiles the campaign's voucher template or promotion.
 func (svc *Service) compileOffer(c *core.Call, p *catalog.Project, req *wire.CampaignCreate) (*catalog.VoucherSpec, error) {
+	if err := checkInStore(c, req.CampaignType, req.InStore); err != nil {
+		return nil, err
+	}
 	switch {
 	case req.CampaignType == wire.CampaignPromotion:
 		return svc.compilePromotion(c, req)

@@ -13,13 +13,38 @@ import (
 // DeleteCampaign deletes a campaign and its codes but not their redemptions. The returned job does
 // the work that remains after the fences are raised.
 func (svc *Service) DeleteCampaign(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
+	return svc.deleteCampaign(ctx, c, ref, false)
+}
+
+// DeleteDraft is DeleteCampaign for a campaign that has never been launched. From format 4, the
+// check is atomic with the deletion.
+func (svc *Service) DeleteDraft(ctx context.Context, c core.Call, ref string) (*wire.Accepted, error) {
+	return svc.deleteCampaign(ctx, c, ref, true)
+}
+
+func errLaunched(c *core.Call) error {
+	return core.Field(c, wire.KeyInvalidCampaignParams, "draft_only", "requires a draft, but the campaign has been launched: end or archive it instead")
+}
+
+func (svc *Service) deleteCampaign(ctx context.Context, c core.Call, ref string, draftOnly bool) (*wire.Accepted, error) {
 	campaign, err := svc.findCampaignForChange(ctx, &c, ref)
 	if err != nil {
 		return nil, err
 	}
+	if draftOnly && !campaign.Draft && campaign.Ordinal != noCampaign {
+		return nil, errLaunched(&c)
+	}
 	body := &catalog.DeleteCampaign{Project: campaign.Project, Campaign: campaign.Ordinal,
 		Job: &catalog.NewJob{Kind: wire.AsyncCampaignDelete}}
+	if draftOnly {
+		if body.DraftOnly, err = svc.core.HasVersion(ctx, &c, catalog.Format4); err != nil {
+			return nil, err
+		}
+	}
 	reply, err := svc.core.ChangeCatalog(ctx, &c, core.OpDelete, struct{ Delete string }{ref}, body)
+	if draftOnly && core.IsReevaluate(err) {
+		return nil, errLaunched(&c)
+	}
 	if core.IsKey(err, wire.KeyResourceNotFound) {
 		return nil, core.Missing(&c, "campaign", ref)
 	}

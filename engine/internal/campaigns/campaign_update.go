@@ -100,15 +100,15 @@ func (svc *Service) patchEmptyDraft(c *core.Call, now, w *wire.CampaignVoucher, 
 	return err
 }
 
-// campaignSnapshot returns the campaign fields that affect redemption.
+// campaignSnapshot returns the campaign fields that a stale copy must not revert.
 func (svc *Service) campaignSnapshot(m *catalog.Campaign) any {
 	return struct {
 		Voucher, Limits, Schedule, Publishing any
 		Start, End, Session                   int64
-		Zone, AskPIN                          string
-		Public, Exclusive                     bool
+		Name, Zone, AskPIN                    string
+		Public, Exclusive, InStore            bool
 		Branches                              []string
-	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.Branches}
+	}{svc.render.CampaignVoucher(m), m.Limits, m.Schedule, m.Publishing, m.Start, m.End, m.SessionSeconds, m.Name, m.TimeZone, m.AskPIN, m.PublicCodes, m.Exclusive, m.InStore, m.Branches}
 }
 
 func (svc *Service) beginCampaignEdit(m *catalog.Campaign) *domain.Edit {
@@ -121,7 +121,7 @@ func (svc *Service) beginCampaignEdit(m *catalog.Campaign) *domain.Edit {
 
 // guardCampaign rejects an update that would revert the campaign to a stale copy.
 func (svc *Service) guardCampaign(c *core.Call, campaign *catalog.Campaign, req *wire.CampaignUpdate, body *catalog.UpdateCampaign) error {
-	if !body.Decides(campaign) {
+	if !body.Decides(campaign) && body.Name.IsZero() {
 		return nil
 	}
 	copied := wire.Copied{UpdatedAt: req.UpdatedAt, CreatedAt: req.CreatedAt}

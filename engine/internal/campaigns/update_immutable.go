@@ -23,8 +23,6 @@ func (svc *Service) checkImmutableCampaign(c *core.Call, campaign *catalog.Campa
 	}
 	switch on, requested := req.Active.Get(); {
 	case campaign.Ordinal == noCampaign: // nothing to compare with
-	case req.Name != "" && req.Name != campaign.Name && !svc.isEmptyDraft(campaign):
-		return fixed("name", "only a draft campaign without codes can be renamed")
 	case req.CampaignType != "" && req.CampaignType != campaign.CampaignType:
 		return fixed("campaign_type", "the campaign type is fixed")
 	case requested && on != campaign.Active:

@@ -111,10 +111,15 @@ func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wi
 		return nil, err
 	}
 	defer q.Release()
-	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: req.TrackingID}
-	offers := svc.offers.of(svc, q.View, q.Project)
+	return q.applicableTiers(ctx, func(*catalog.Campaign) bool { return true })
+}
+
+// applicableTiers evaluates each tier of the included campaigns alone.
+func (q Qualifier) applicableTiers(ctx context.Context, include func(*catalog.Campaign) bool) (*wire.PromotionValidation, error) {
+	out := &wire.PromotionValidation{Promotions: []wire.PromotionOffer{}, TrackingID: q.req.TrackingID}
+	offers := q.Service.offers.of(q.Service, q.View, q.Project)
 	for i := range offers {
-		if offers[i].tier == nil {
+		if offers[i].tier == nil || !include(q.View.Campaign(offers[i].Campaign)) {
 			continue
 		}
 		ev, err := q.Try(ctx, &offers[i])
@@ -126,14 +131,14 @@ func (svc *Service) ValidatePromotions(ctx context.Context, c core.Call, req *wi
 		}
 		one, err := ev.promotionOffer()
 		if err != nil {
-			return nil, core.AsWire(&c, err)
+			return nil, core.AsWire(q.Call, err)
 		}
 		out.Promotions = append(out.Promotions, *one)
 	}
 	slices.SortStableFunc(out.Promotions, func(a, b wire.PromotionOffer) int {
 		return cmp.Or(cmp.Compare(b.AppliedDiscountAmount, a.AppliedDiscountAmount), cmp.Compare(a.Hierarchy, b.Hierarchy))
 	})
-	out.Valid, out.AsOf = len(out.Promotions) > 0, wire.Time(max(q.Now, svc.core.Clock.UnixMilli()))
+	out.Valid, out.AsOf = len(out.Promotions) > 0, wire.Time(max(q.Now, q.Service.core.Clock.UnixMilli()))
 	return out, nil
 }
 

@@ -14,12 +14,15 @@ import (
 func (svc *Service) Campaign(v catalog.View, c *catalog.Campaign) *wire.Campaign {
 	out := &wire.Campaign{
 		ID: c.ID, Name: c.Name, Description: c.Description, CampaignType: c.CampaignType, Type: c.Type,
-		Category: c.Category, CategoryID: wire.Nullable(domain.CategoryID(v, c.Project, c.Category)), StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Active: c.Active,
+		Category: c.Category, CategoryID: wire.Nullable(domain.CategoryID(v, c.Project, c.Category)), StartDate: wire.Time(c.Start), ExpirationDate: wire.Time(c.End), Active: c.Active, Archived: c.Archived,
 		Metadata: domain.MetadataOr(c.Metadata), Voucher: svc.CampaignVoucher(c), Protected: c.Protected, UseVoucherMetadataSchema: c.Voucher.SharesSchema,
 		CreationStatus: wire.GenerationDone, VouchersGenerationStatus: wire.GenerationDone,
 		ValidationAssignment: Assignments(v, c), CampaignTerms: renderTerms(c), Schedule: domain.RenderSchedule(c.Schedule),
 		AutoJoin: c.AutoJoin, TiersExpiration: domain.ReadTiersExpiration(c), JoinOnce: c.JoinOnce, ActivityDurationAfterPublishing: c.PublishedFor, ReferralProgram: domain.ReferralProgramOf(c),
 		Categories: domain.CategoriesOf(v, c.Project, c.Category), CreatedAt: wire.Time(c.Created), UpdatedAt: wire.Time(c.Updated), Object: "campaign",
+	}
+	if c.InStore {
+		out.InStore = wire.Some(true)
 	}
 	if c.Draft {
 		out.CreationStatus = wire.GenerationDraft

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/lists"
 	"github.com/scrip-engine/scrip/staff"
@@ -16,7 +17,7 @@ import (
 
 // OverviewQuery selects a page of the campaign overview. Empty fields match everything.
 type OverviewQuery struct {
-	State        string // one of wire's, or wire.StateOpen
+	State        string // one of wire's, wire.StateOpen or wire.StateArchived
 	CampaignType string
 	Search       string // an ID, a full code, or part of the name, description or category
 	Limit        int    // 1–100; 0 is coupon.ListLimitDefault
@@ -53,14 +54,14 @@ func (svc *Service) CampaignOverview(ctx context.Context, c core.Call, q Overvie
 		if !wants(m) {
 			continue
 		}
-		row := &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: stateOfCampaign(m, s.now)}}
+		row := &progress{campaign: m, CampaignProgress: wire.CampaignProgress{State: campaigns.StateOf(m, s.now)}}
 		if row.State == wire.StateRunning {
 			if err := s.setAttention(ctx, row); err != nil {
 				return nil, err
 			}
 		}
 		row.countIn(&out.Counts)
-		if q.State == "" || q.State == row.State || q.State == wire.StateOpen && row.State != wire.StateEnded {
+		if row.isListed(&q) {
 			row.sortKey = row.computeSortKey()
 			rows = append(rows, row)
 		}
@@ -99,20 +100,6 @@ func (svc *Service) overviewFilter(c *core.Call, v catalog.View, p *catalog.Proj
 	}, nil
 }
 
-func stateOfCampaign(m *catalog.Campaign, now int64) string {
-	switch {
-	case m.Draft:
-		return wire.StateDraft
-	case m.End != 0 && m.End <= now:
-		return wire.StateEnded
-	case !m.Active:
-		return wire.StatePaused
-	case m.Start > now:
-		return wire.StateScheduled
-	}
-	return wire.StateRunning
-}
-
 // computeSortKey sorts by state, urgency, the state's relevant date, and then newest first.
 func (r *progress) computeSortKey() [4]int64 {
 	var date int64
@@ -127,7 +114,19 @@ func (r *progress) computeSortKey() [4]int64 {
 	return [...]int64{int64(slices.Index(statesInOrder, r.State)), int64(slices.Index(attentionInOrder, r.Attention)), date, -int64(r.campaign.Ordinal)}
 }
 
+// isListed applies the state filter. Archived campaigns are listed only on request or by a search.
+func (r *progress) isListed(q *OverviewQuery) bool {
+	if r.campaign.Archived {
+		return q.State == wire.StateArchived || q.State == "" && q.Search != ""
+	}
+	return q.State == "" || q.State == r.State || q.State == wire.StateOpen && r.State != wire.StateEnded
+}
+
 func (r *progress) countIn(n *wire.CampaignStates) {
+	if r.campaign.Archived {
+		n.Archived++
+		return
+	}
 	*[...]*int64{&n.Running, &n.Scheduled, &n.Paused, &n.Draft, &n.Ended}[slices.Index(statesInOrder, r.State)]++
 	if r.Attention != "" {
 		n.Attention++

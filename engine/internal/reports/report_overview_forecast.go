@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/engine/internal/campaigns"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/redemption"
 	"github.com/scrip-engine/scrip/engine/internal/render"
@@ -127,7 +128,7 @@ func forecastLimit(a *wire.Allowance, taken float64, uses, from, until, end int6
 
 // forecastChange forecasts a running campaign's limits after a change.
 func (s *overviewBuilder) forecastChange(ctx context.Context, stored, changed *catalog.Campaign, counts *views.Counts, out *wire.Preflight) error {
-	if stateOfCampaign(stored, s.now) != wire.StateRunning {
+	if campaigns.StateOf(stored, s.now) != wire.StateRunning {
 		return nil
 	}
 	r := &progress{campaign: changed, codes: out.Codes.Count}

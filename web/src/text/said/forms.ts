@@ -1,5 +1,11 @@
 // What the server says of a form, a code, a job or who asks.
 export const forms: Record<string, string> = {
+  // Campaign lifecycle and store promotions.
+  'requires a campaign that has started: pause or delete it instead': 'setzt eine gestartete Kampagne voraus: Pausieren oder löschen Sie sie stattdessen',
+  'requires a campaign that has ended or is paused': 'setzt eine beendete oder pausierte Kampagne voraus',
+  'requires a draft, but the campaign has been launched: end or archive it instead': 'setzt einen Entwurf voraus, die Kampagne wurde aber gestartet: Beenden oder archivieren Sie sie stattdessen',
+  'cannot be changed while codes are being imported: retry when the import has finished': 'lässt sich während eines Code-Imports nicht ändern: Versuchen Sie es danach erneut',
+  'This server does not select promotions for stores': 'Dieser Server wählt keine Rabatte für Filialen aus',
   // Any field.
   'is required': 'fehlt',
   'is missing': 'fehlt',
