@@ -119,15 +119,13 @@ func (s *Sale) retainedOrder(sold *Result, returned *Refund) (order *Order, some
 		named += line.InitialAmount
 		left += amount
 	}
-	unitemized := max(0, sold.InitialAmount-named)
+	unitemized, _ := s.retainedUnitemized(sold, returned)
 	retained.HasAmount, retained.Amount = true, left
 	if named > sold.InitialAmount {
 		retained.Amount, _ = coupon.MulDivHalfUp(sold.InitialAmount, left, named)
 	}
-	if !returned.Rest {
-		retained.Amount += unitemized
-		some = some || unitemized > 0
-	}
+	retained.Amount += unitemized
+	some = some || unitemized > 0
 	if sold.InitialAmount > 0 { // prorate earlier discounts, whose details are unknown
 		retained.AlreadyDiscounted, _ = coupon.MulDivHalfUp(min(retained.AlreadyDiscounted, sold.InitialAmount), retained.Amount, sold.InitialAmount)
 	}

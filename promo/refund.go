@@ -28,6 +28,9 @@ type Sale struct {
 	Steps    []Step // in application order
 	Refunded Refund // the sum of all earlier refunds; zero for none
 
+	// Tax holds, per line, the part of the unitemized amount that is refunded with that line.
+	Tax []int64
+
 	// Meets reports whether the retained items, after earlier steps, meet a step's rules. Only
 	// Recompute uses it; nil skips the check.
 	Meets func(step int, retained *Goods) bool
@@ -119,6 +122,9 @@ func (s *Sale) Refund(units []int64, rest bool, policy Policy) (Refund, coupon.O
 	sold.coin, sold.rounds = s.coin(), true
 	paid := sold.amountsDue()
 	returned := Refund{Units: addSlices(s.Refunded.Units, f.Units), Rest: s.Refunded.Rest || rest}
+	if kept, all := s.retainedUnitemized(&sold, &returned); kept == 0 && all > 0 && !returned.Rest {
+		f.Rest, returned.Rest = true, true // it was all tax
+	}
 	var retained retainedAmounts
 	if policy == Recompute && s.Order != nil {
 		retained = s.recomputed(&sold, &returned)
@@ -187,9 +193,11 @@ func (s *Sale) prorateRetained(sold *Result, returned *Refund) retainedAmounts {
 		retained.lines[i] -= partOf(retained.lines[i], returned.Units[i], &sold.Lines[i])
 	}
 	last := len(sold.Lines)
+	kept, all := s.retainedUnitemized(sold, returned)
 	if returned.Rest {
-		retained.lines[last] = 0
+		all = max(all, 1) // a payment without an order is refunded too
 	}
+	retained.lines[last] = prorate(retained.lines[last], kept, all)
 	for i := range s.Steps {
 		step := &s.Steps[i]
 		rest := step.Taken()
@@ -197,11 +205,29 @@ func (s *Sale) prorateRetained(sold *Result, returned *Refund) retainedAmounts {
 			rest -= off
 			retained.steps[i] += off - partOf(off, returned.Units[j], &sold.Lines[j])
 		}
-		if !returned.Rest {
-			retained.steps[i] += rest
-		}
+		retained.steps[i] += prorate(rest, kept, all)
 	}
 	return retained
+}
+
+// retainedUnitemized returns the part of the unitemized amount that is not returned, and all of it.
+// Tax follows its line, and the remainder follows Rest.
+func (s *Sale) retainedUnitemized(sold *Result, returned *Refund) (kept, all int64) {
+	all = sold.InitialAmount
+	for i := range sold.Lines {
+		all -= sold.Lines[i].InitialAmount
+	}
+	all = max(all, 0)
+	other := all
+	for i := range sold.Lines {
+		tax := min(max(at(s.Tax, i), 0), other)
+		other -= tax
+		kept += tax - partOf(tax, returned.Units[i], &sold.Lines[i])
+	}
+	if !returned.Rest {
+		kept += other
+	}
+	return kept, all
 }
 
 // adjustForEarlierReturns corrects the Keep amounts if earlier returns diverged from them through Recompute or

@@ -150,6 +150,7 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 		s := Sale{Order: o, Steps: stack.Steps()}
 		paid := stack.Result().amountsDue()
 		lines := stack.Result().Lines
+		s.Tax = rapid.SliceOfN(rapid.Int64Range(0, 500), 0, len(lines)).Draw(t, "tax")
 		for done := false; !done; {
 			units := make([]int64, len(lines))
 			done = rapid.IntRange(0, 2).Draw(t, "all") == 0
@@ -160,7 +161,7 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 				}
 			}
 			policy := rapid.SampledFrom([]Policy{Keep, Recompute}).Draw(t, "policy")
-			f, outcome := s.Refund(units, done, policy)
+			f, outcome := s.Refund(units, done && !s.Refunded.Rest, policy)
 			if outcome != coupon.OK {
 				t.Fatalf("refused: %v", outcome)
 			}

@@ -20,6 +20,10 @@ func (s *Shard) examineAll(o *redemption, r *Reply) {
 		return
 	}
 	s.loadOwnReservation(o)
+	if o.own != nil && o.own.multiCapture && !o.MultiCapture { // reserved after the evaluation
+		r.Outcome = coupon.Reevaluate
+		return
+	}
 	if o.replaces != nil {
 		s.addRefundedUsage(o)
 	}

@@ -12,6 +12,9 @@ import (
 // reserve replaces the session's reservation with the order.
 func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	created := &reservation{name: o.Session, until: min(o.ReserveUntil, s.now+coupon.SessionSecondsMax*1000), customer: o.customer, paying: o.Paying}
+	if o.MultiCapture {
+		created.until, created.paying, created.multiCapture = o.ReserveUntil, true, true
+	}
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
 		part := reservedPart{slot: p.Slot, ordinal: p.Ordinal, campaign: v.Campaign, applied: p.counted(), gift: p.Gift, order: p.countedOrder(),
@@ -87,7 +90,7 @@ func (s *Shard) redeemAll(h *Header, o *redemption, r *Reply) {
 			c.addRedemption(o.Parts[i].counted(), o.Parts[i].Gift)
 		}
 	}
-	s.swapReservationLocked(o.own, nil)
+	s.swapReservationLocked(o.own, s.uncaptured(o))
 }
 
 func (s *Shard) stripesOf(h *Header, o *redemption) {
@@ -190,7 +193,7 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 		s.mutableExtra(p.Slot, p.Ordinal, c.row) // needed to index a redemption that consumes no use
 	} else if c.view.lots != nil {
 		var spent lots
-		left, spent = c.view.lots.take(rec.Gift, 0)
+		left, spent = s.spendLots(p, c.view.lots, rec.Gift)
 		o.details = appendLots(o.details, spent)
 	}
 	rec.Details = o.details

@@ -29,6 +29,35 @@ func (s *Shard) swapReservationLocked(old, h *reservation) {
 	}
 }
 
+// uncaptured returns what a redemption leaves of its session's reservation, or nil.
+func (s *Shard) uncaptured(o *redemption) *reservation {
+	if o.own == nil || !o.own.multiCapture {
+		return nil
+	}
+	rest := *o.own
+	rest.parts = slices.Clone(rest.parts)
+	for i := range o.Parts {
+		p := &o.Parts[i]
+		paid := p.Gift
+		for k := 0; o.replaces != nil && k < len(s.refunds); k++ { // an order change captures only the increase
+			if b := &s.refunds[k]; b.isOf(p.Slot, p.Ordinal) {
+				paid -= min(paid, b.credits())
+			}
+		}
+		for k := range rest.parts {
+			if held := &rest.parts[k]; held.slot == p.Slot && held.ordinal == p.Ordinal {
+				captured := min(paid, held.gift)
+				held.gift, paid = held.gift-captured, paid-captured
+			}
+		}
+	}
+	rest.parts = slices.DeleteFunc(rest.parts, func(p reservedPart) bool { return p.gift == 0 })
+	if len(rest.parts) == 0 {
+		return nil
+	}
+	return &rest
+}
+
 // expireReservations releases expired reservations. The cost is amortized over their creation and bounded by
 // reservedUnitsMax.
 func (s *Shard) expireReservations() {

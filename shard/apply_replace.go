@@ -61,7 +61,7 @@ func (s *Shard) findReplaced(h *Header, o *redemption) coupon.Outcome {
 			return coupon.LookAgain
 		case !known:
 			return coupon.NotFound
-		case b.red.Currency == coupon.Points.Numeric(): // points do not pay for orders
+		case b.red.Currency == coupon.Points.Numeric() && b.red.Gift > 0 && !b.red.PaysWithPoints(): // spent on a reward
 			return coupon.InvalidRollback
 		}
 		switch decline := s.refundable(h, q, b); {
@@ -238,6 +238,7 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 	s.retainHistoricalPayments(o)
 	ids := make([]coupon.ID, 0, len(s.refunds)+1+len(o.Parts))
 	for i := range s.refunds {
+		s.recordDuePointsFor(h, &s.refunds[i])
 		ids = append(ids, coupon.ID{Slot: s.refunds[i].red.ID.Slot})
 	}
 	ids = append(ids, coupon.ID{Slot: h.Slot})
@@ -266,7 +267,30 @@ func (s *Shard) rollBackReplaced(h *Header, o *redemption) {
 		if s.reservations.units != 0 {
 			s.fillReserved(&c.view, o.customer, o.own)
 		}
+		if v := &c.view; p.Keeps && v.InPoints() { // the refunded points pay again even if they have expired
+			v.Balance, v.Ended, v.ReservedBalance = v.Balance+v.Ended, 0, 0
+		}
 	}
+}
+
+// spendLots takes points from a card's lots. A retained payment takes those that it was just
+// refunded, so that an order change never extends an expiration.
+func (s *Shard) spendLots(p *Part, all lots, points int64) (left, spent lots) {
+	if !p.Keeps {
+		return all.take(points, 0)
+	}
+	var refunded lots
+	for i := range s.refunds {
+		if b := &s.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
+			refunded = refunded.merge(b.lots())
+		}
+	}
+	_, spent = refunded.take(points, 0)
+	left = slices.Clone(all)
+	for i := range spent.len() {
+		left, _ = left.take(spent.amount(i), spent.until(i))
+	}
+	return left, spent
 }
 
 // appendPredecessor appends the ID of the redemption that p replaces.

@@ -60,8 +60,8 @@ func (s *Shard) lookupOutcome(h *Header, known, missed bool) coupon.Outcome {
 	return coupon.OK
 }
 
-// refund is the part of a redemption that a rollback or return restores: credits for a card,
-// otherwise discount.
+// refund is the part of a redemption that a rollback or return restores: discount for a discount or
+// a payment with points, otherwise credits.
 type refund struct {
 	red       Record
 	amount    int64
@@ -72,10 +72,10 @@ type refund struct {
 }
 
 func (rf *refund) originalAmount() int64 {
-	if rf.isGift() {
-		return rf.red.Gift
+	if rf.red.IsDiscount() {
+		return rf.red.Applied
 	}
-	return rf.red.Applied
+	return rf.red.Gift
 }
 
 func (rf *refund) isGift() bool { return rf.red.Flags&RecordIsGift != 0 }
@@ -88,14 +88,19 @@ func (rf *refund) isNoop() bool { return rf.exhausted || rf.isReturn && rf.amoun
 
 func (rf *refund) credits() int64 {
 	if rf.isGift() {
-		return rf.amount - rf.retained
+		return rf.red.CreditsFor(rf.refunded+rf.amount) - rf.red.CreditsFor(rf.refunded) - rf.retained
 	}
 	return 0
 }
 
+// lots returns the expiring points that the refund restores.
+func (rf *refund) lots() lots {
+	return lotsOf(&rf.red).refunded(rf.red.Gift, rf.red.CreditsFor(rf.refunded), rf.credits())
+}
+
 func (rf *refund) discount() int64 {
 	switch {
-	case !rf.isGift():
+	case rf.red.IsDiscount():
 		return rf.amount
 	case rf.isFinal():
 		return rf.red.Applied
@@ -139,6 +144,9 @@ func (rf *refund) setAmount(amount int64) bool {
 		rf.amount = left
 	case rf.isReturn:
 		rf.amount = min(amount, left)
+	case rf.red.PaysWithPoints(): // a rollback's amount is in points
+		rf.amount = left
+		return amount == rf.credits()
 	default:
 		rf.amount = amount
 		return amount == left || amount < left && !rf.red.IsDiscount()
@@ -187,14 +195,13 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 	rec.Project, rec.Campaign, rec.Ordinal, rec.Customer = red.Project, red.Campaign, red.Ordinal, red.Customer
 	rec.Currency, rec.Order, rec.Gift, rec.Ref, rec.Details = red.Currency, red.Order, b.credits(), q.Redemption, q.Details
 	rec.Flags |= red.Flags&(RecordIsGift|RecordForeign) | statusFlags(rec.Flags, v)
-	rec.Uses, rec.Balance = v.Used, v.Balance+b.credits()
+	rec.Uses, rec.Balance = v.Used, v.Balance+v.Ended+b.credits() // an earlier refund may have restored expired points
 	if red.IsDiscount() {
 		rec.Discount = b.discount()
 	}
-	if b.isGift() || !end { // the final rollback of a discount omits the total
-		rec.Applied = b.refunded + b.amount // total refunded
-	}
+	rec.Applied = b.refunded + b.amount // total refunded
 	if end {
+		rec.Applied = red.Gift // the final rollback of a discount omits the total
 		rec.Flags |= RecordEnd
 	}
 	if red.IsPast() { // consumed no use of the code
@@ -203,7 +210,7 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 		rec.Uses--
 	}
 	invariant.Check(rec.Uses >= 0, "S5: more uses rolled back than redeemed")
-	back := lotsOf(red).refunded(red.Gift, b.refunded, b.credits())
+	back := b.lots()
 	rec.Details = appendLots(rec.Details[:len(rec.Details):len(rec.Details)], back)
 	rec.Details = appendDebt(rec.Details, 0, v.Debt)
 	s.commit(slot, rec)

@@ -43,6 +43,10 @@ type Order struct {
 	Shared bool
 	// Paying protects the reservation from TakeOver.
 	Paying bool
+	// MultiCapture lifts the cap on ReserveUntil, and makes a reservation from which redemptions
+	// deduct only what they pay. Every order that uses such a reservation must set it. It needs
+	// format 4.
+	MultiCapture bool
 }
 
 // NoCode is the ordinal of a nonexistent code.
@@ -79,19 +83,20 @@ type Part struct {
 }
 
 const (
-	orderCreates = 1 << 0
-	orderNamed   = 1 << 1
-	orderKept    = 1 << 2
-	orderShared  = 1 << 3
-	orderPaying  = 1 << 4
-	orderFlags   = orderCreates | orderNamed | orderKept | orderShared | orderPaying
+	orderCreates      = 1 << 0
+	orderNamed        = 1 << 1
+	orderKept         = 1 << 2
+	orderShared       = 1 << 3
+	orderPaying       = 1 << 4
+	orderMultiCapture = 1 << 7
+	orderFlags        = orderCreates | orderNamed | orderKept | orderShared | orderPaying | orderMultiCapture
 )
 
 // AppendOrder appends the body to dst.
 func AppendOrder(dst []byte, r *Order) []byte {
 	le := binary.LittleEndian
 	dst = append(dst, boolByte(r.NewCustomer != nil)*orderCreates|boolByte(r.Name != 0)*orderNamed|boolByte(r.Kept)*orderKept|
-		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying)
+		boolByte(r.Shared)*orderShared|boolByte(r.Paying)*orderPaying|boolByte(r.MultiCapture)*orderMultiCapture)
 	dst = le.AppendUint32(dst, r.Project)
 	dst = le.AppendUint16(dst, r.Currency)
 	dst = le.AppendUint32(dst, r.Anchor)
@@ -155,6 +160,7 @@ func decodeOrderOf(b []byte, r *Order, customer *Customer, minParts int) error {
 		r.Name = c.U64()
 	}
 	r.Kept, r.Shared, r.Paying = flags&orderKept != 0, flags&orderShared != 0, flags&orderPaying != 0
+	r.MultiCapture = flags&orderMultiCapture != 0
 	n := c.Count(coupon.RedeemablesMax)
 	for range n {
 		if len(parts) < cap(parts) {

@@ -77,6 +77,16 @@ func (s *Shard) OpenReservations(customer coupon.ID, session coupon.Hash) int64 
 	return s.reservationsOf(customer, s.reservations.byName[session])
 }
 
+// MultiCaptureUntil returns the expiration of a session's multi-capture reservation, or 0.
+func (s *Shard) MultiCaptureUntil(session coupon.Hash) int64 {
+	s.meta.RLock()
+	defer s.meta.RUnlock()
+	if res := s.reservations.byName[session]; res != nil && res.multiCapture {
+		return res.until
+	}
+	return 0
+}
+
 // ReservationView is a copy of a reservation.
 type ReservationView struct {
 	Until    int64 // replicated time

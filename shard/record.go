@@ -62,10 +62,21 @@ func added(offLines int64, details []byte) int64 {
 	return int64(cost)
 }
 
-// PaysWithPoints reports whether r spent points (Gift) for a discount (Applied). Such a redemption
-// can only be rolled back in full.
+// PaysWithPoints reports whether r spent points (Gift) for a discount (Applied). Its returns are
+// counted in money; see CreditsFor.
 func (r *Record) PaysWithPoints() bool {
 	return r.Kind == KindRedeem && r.Flags&RecordIsGift != 0 && r.Currency == coupon.Points.Numeric() && r.Applied > 0
+}
+
+// CreditsFor converts the refunded total of a card redemption, the Applied of its latest partial
+// rollback, to the card's unit. Points are rounded down, so those still spent always cover the
+// remaining discount.
+func (r *Record) CreditsFor(refunded int64) int64 {
+	if !r.PaysWithPoints() {
+		return refunded
+	}
+	points, _, _ := coupon.MulDiv(r.Gift, refunded, r.Applied) // at most Gift
+	return points
 }
 
 // IsDiscount reports whether r is a discount rather than a card payment.

@@ -41,8 +41,9 @@ func eachUsage(rec *Record, f func(meterUsage)) {
 func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n int64)) {
 	credits, discount := rec.Gift, rec.Applied
 	if rec.Flags&RecordIsGift != 0 {
-		credits -= back
-	} else {
+		credits -= rec.CreditsFor(back)
+	}
+	if rec.IsDiscount() {
 		discount -= back
 	}
 	show := func(meter coupon.Hash, m Measure) {

@@ -6,10 +6,11 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 )
 
-// Part flags. The reservation's paying flag is repeated in each part, and is 0 in older snapshots.
+// Part flags. The reservation's own flags are repeated in each part, and are 0 in older snapshots.
 const (
-	reservedByCustomer = 1 << 0
-	reservedPaying     = 1 << 1
+	reservedByCustomer   = 1 << 0
+	reservedPaying       = 1 << 1
+	reservedMultiCapture = 1 << 7
 )
 
 // writeReservations writes reservations in expiration order. They are immutable, so it needs no
@@ -26,7 +27,7 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 			p := &h.parts[i]
 			w.u32(p.place())
 			w.u32(p.campaign)
-			w.u8(boolByte(p.byCustomer)*reservedByCustomer | boolByte(h.paying)*reservedPaying)
+			w.u8(boolByte(p.byCustomer)*reservedByCustomer | boolByte(h.paying)*reservedPaying | boolByte(h.multiCapture)*reservedMultiCapture)
 			w.i64(p.applied)
 			w.i64(p.gift)
 			w.u8(byte(len(p.takes)))
@@ -70,6 +71,7 @@ func (s *Shard) readReservedPart(r *snapshotReader, of *reservation) reservedPar
 	p.campaign = r.u32()
 	switches := r.u8()
 	p.byCustomer, of.paying = switches&reservedByCustomer != 0, switches&reservedPaying != 0
+	of.multiCapture = switches&reservedMultiCapture != 0
 	p.applied, p.gift = r.i64(), r.i64()
 	n := r.u8()
 	if s.codeRow(p.slot, p.ordinal) == nil || p.campaign != 0 && s.campaignOf(p.campaign) == nil ||

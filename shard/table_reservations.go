@@ -12,12 +12,13 @@ import (
 // reservation holds a session's reserved codes. It is replaced rather than modified, so snapshots
 // can read it concurrently.
 type reservation struct {
-	name     coupon.Hash
-	until    int64
-	customer coupon.ID
-	paying   bool // see Order.Paying
-	parts    []reservedPart
-	at       int // heap index; owned by Apply
+	name         coupon.Hash
+	until        int64
+	customer     coupon.ID
+	paying       bool // see Order.Paying
+	multiCapture bool // see Order.MultiCapture
+	parts        []reservedPart
+	at           int // heap index; owned by Apply
 }
 
 // reservedPart is one reserved use of a code.
@@ -195,7 +196,7 @@ func (res *reservation) without(matches func(reservedPart) bool) (rest *reservat
 	if found = len(parts) < len(res.parts); !found || len(parts) == 0 {
 		return nil, found
 	}
-	return &reservation{name: res.name, until: res.until, customer: res.customer, paying: res.paying, parts: parts}, true
+	return &reservation{name: res.name, until: res.until, customer: res.customer, paying: res.paying, multiCapture: res.multiCapture, parts: parts}, true
 }
 
 // reservationQueue is a min-heap by expiration. The order is total, so all replicas break ties

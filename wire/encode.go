@@ -1657,6 +1657,9 @@ func (v *Session) append(w *writer) {
 	if v.Paying {
 		b = appendBool(append(b, `,"paying":`...), v.Paying)
 	}
+	if v.MultiCapture {
+		b = appendBool(append(b, `,"multi_capture":`...), v.MultiCapture)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1711,6 +1714,9 @@ func (v *OrderItem) append(w *writer) {
 	if len(v.Metadata) > 0 {
 		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
 	}
+	if v.ExclusiveTaxAmount.Set {
+		b = appendOptInt(append(b, `,"exclusive_tax_amount":`...), v.ExclusiveTaxAmount)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1764,6 +1770,9 @@ func (v *OrderItemCalculated) append(w *writer) {
 	}
 	if len(v.Metadata) > 0 {
 		b = appendRaw(append(b, `,"metadata":`...), v.Metadata)
+	}
+	if v.ExclusiveTaxAmount.Set {
+		b = appendOptInt(append(b, `,"exclusive_tax_amount":`...), v.ExclusiveTaxAmount)
 	}
 	if v.AppliedDiscountAmount.Set {
 		b = appendOptInt(append(b, `,"applied_discount_amount":`...), v.AppliedDiscountAmount)

@@ -50,6 +50,9 @@ type OrderItem struct {
 	// covers only the remaining units. Scrip extension.
 	ReturnedQuantity Opt[int64] `json:"returned_quantity,omitzero"`
 	Metadata         Raw        `json:"metadata,omitempty"`
+	// ExclusiveTaxAmount is the whole line's tax, charged on top of Amount and included in the
+	// order's. Returns refund it with the line. Scrip extension.
+	ExclusiveTaxAmount Opt[int64] `json:"exclusive_tax_amount,omitzero"`
 }
 
 // ItemProduct describes a line's product or SKU inline.
@@ -74,7 +77,8 @@ var (
 		"initial_amount", "discount_amount", "items", "metadata"}
 	itemFields = fieldNames{"source_id", "product_id", "sku_id", "related_object", "quantity",
 		"initial_quantity", "discount_quantity", "price", "amount", "initial_amount",
-		"discount_amount", "product", "sku", "metadata", "qty", "unit_price", "unitPrice", "returned_quantity"}
+		"discount_amount", "product", "sku", "metadata", "qty", "unit_price", "unitPrice", "returned_quantity",
+		"exclusive_tax_amount"}
 	productFields  = fieldNames{"id", "source_id", "name", "sku", "price", "override", "metadata"}
 	relatedObjects = []string{"product", "sku"}
 )
@@ -167,6 +171,8 @@ func (t *OrderItem) decode(r *reader, space *[]byte) *FieldError {
 			f.done(r.deferNumber(&units))
 		case 17:
 			f.done(r.deferNumber(&returned))
+		case 18:
+			f.done(r.lineAmount(&t.ExclusiveTaxAmount, lineTax))
 		default:
 			f.done(r.deferNumber(&price))
 		}

@@ -35,7 +35,7 @@ type lineAmount struct {
 	scaled int64
 }
 
-var lineAmountNames = [...]string{"price", "amount", "initial_amount", "discount_amount", "product.price", "sku.price"}
+var lineAmountNames = [...]string{"price", "amount", "initial_amount", "discount_amount", "product.price", "sku.price", "exclusive_tax_amount"}
 
 const (
 	linePrice = iota
@@ -44,10 +44,11 @@ const (
 	lineDiscount
 	lineProductPrice
 	lineSKUPrice
+	lineTax
 )
 
 func (t *OrderItem) amountOf(field int) *Opt[int64] {
-	return [...]*Opt[int64]{&t.Price, &t.Amount, &t.InitialAmount, &t.DiscountAmount, &t.Product.Price, &t.SKU.Price}[field]
+	return [...]*Opt[int64]{&t.Price, &t.Amount, &t.InitialAmount, &t.DiscountAmount, &t.Product.Price, &t.SKU.Price, &t.ExclusiveTaxAmount}[field]
 }
 
 // numeral reads a number or numeric string.

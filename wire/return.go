@@ -13,7 +13,8 @@ const (
 // order.
 type ReturnRequest struct {
 	Items []ReturnItem `json:"items,omitempty"`
-	// Rest also refunds the unitemized amount, such as shipping and fees.
+	// Rest also refunds the unitemized amount, such as shipping and fees. A line's
+	// ExclusiveTaxAmount is refunded with the line instead.
 	Rest       bool   `json:"rest,omitempty"`
 	Policy     string `json:"policy,omitempty" enum:"KEEP,RECOMPUTE"` // KEEP when absent
 	Reason     string `json:"reason,omitempty"`
@@ -93,6 +94,8 @@ type ReturnedUse struct {
 	// DiscountAmount is the reduction of the discount.
 	DiscountAmount Opt[int64] `json:"discount_amount,omitzero"`
 	Gift           *GiftTaken `json:"gift,omitempty"`
+	// LoyaltyCard has the points refunded for DiscountAmount.
+	LoyaltyCard *LoyaltyCard `json:"loyalty_card,omitempty"`
 	// Notice explains why the refunded value cannot currently be spent.
 	Notice string `json:"notice,omitempty"`
 }

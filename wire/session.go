@@ -17,6 +17,9 @@ type Session struct {
 	// Paying marks a payment in progress, so the customer's other carts cannot take over the
 	// reservation. Scrip extension.
 	Paying bool `json:"paying,omitempty"`
+	// MultiCapture reserves gift cards for up to 30 days. Each redemption with the key captures a
+	// part, and the rest stays reserved. Public keys may not set it. Scrip extension.
+	MultiCapture bool `json:"multi_capture,omitempty"`
 }
 
 // SessionGranted describes a reservation in a response.
@@ -41,7 +44,7 @@ const (
 )
 
 var (
-	sessionFields = fieldNames{"key", "type", "ttl", "ttl_unit", "paying"}
+	sessionFields = fieldNames{"key", "type", "ttl", "ttl_unit", "paying", "multi_capture"}
 	sessionTypes  = []string{SessionLock}
 	sessionUnits  = []string{unitDays, unitHours, unitMinutes, unitSeconds, unitMilliseconds,
 		unitMicroseconds, unitNanoseconds}
@@ -64,6 +67,8 @@ func (s *Session) decode(r *reader) *FieldError {
 			f.done(r.enum(&s.TTLUnit, sessionUnits))
 		case 4:
 			f.done(r.bool(&s.Paying))
+		case 5:
+			f.done(r.bool(&s.MultiCapture))
 		}
 	}
 	if f.err == nil && s.TTL.Value > 0 && s.TTLUnit == "" {

@@ -46,3 +46,21 @@ func TestAPageSeesOnlyOrdersOfItsCustomer(t *testing.T) {
 		}
 	}
 }
+
+func TestMultiCaptureExcludesPublicKeys(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	p := w.page(`"redeem","reserve"`)
+	w.Create("CARD", `{"gift":{"amount":1000}}`)
+	const session = `,"customer":"ann","order":{"source_id":"o","amount":1000},"session":{"key":"o"`
+	w.Validate("CARD", session+`,"multi_capture":true}`)
+	for more, key := range map[string]string{`,"multi_capture":true}`: wire.KeyForbidden, `}`: wire.KeyInvalidPayload} {
+		for _, code := range []string{"CARD", "UNKNOWN"} {
+			w.Wants(p.access.PublicValidate(t.Context(), p.call, p.who, bootstraptest.Request(p, code, session+more), new(wire.ValidationResponse)), key)
+			w.Wants(p.access.PublicRedeem(t.Context(), p.call, p.who, bootstraptest.Request(p, code, session+more), new(wire.RedeemResponse)), key)
+		}
+	}
+	if locked := w.Voucher("CARD").Gift.LockedBalance.Value; locked != 1000 {
+		t.Errorf("%d is reserved, want 1000", locked)
+	}
+}

@@ -112,6 +112,8 @@ func (p *Service) admitPublicRequest(c *core.Call, s *Shopper, req *wire.RedeemR
 		return nil, core.Field(c, wire.KeyForbidden, "now", "Public keys can only validate at the current time")
 	case req.Past:
 		return nil, core.Field(c, wire.KeyForbidden, "past", "Public keys cannot record past redemptions")
+	case req.Session != nil && req.Session.MultiCapture:
+		return nil, core.Field(c, wire.KeyForbidden, "session.multi_capture", "Public keys cannot use multi-capture reservations: use a server key")
 	}
 	req.Customer = redemption.PublicCustomer(call, req.Customer)
 	if req.Customer != nil {

@@ -168,7 +168,7 @@ func (r *rowReader) redemption(red *shard.Record) error {
 	var back shard.Record
 	found, err := domain.NewestRollback(r.e.core.ShardOf(red.ID.Slot), red, &back)
 	if found {
-		row.GivenBack = back.Applied
+		row.GivenBack = red.CreditsFor(back.Applied)
 		if row.RolledBack = back.Flags&shard.RecordEnd != 0; row.RolledBack {
 			row.GivenBack = taken
 		}

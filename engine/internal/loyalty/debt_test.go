@@ -192,27 +192,24 @@ func TestDebtForARewardThatWasUsedBeforeItsRollback(t *testing.T) {
 }
 
 // Balances minus debts equal the points of the goods kept minus the points spent, whenever the
-// worker runs.
+// worker runs. Cash and points always add up to the price of the goods kept.
 func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 	t.Parallel()
 	r, w := bootstraptest.Seeded(t), newWorld(t, 1)
 	cards := []string{w.club(pointForEuro), w.publish(`{"customer":{"source_id":"other"},"campaign":"club"}`).Voucher.Code}
 	w.Create("TEN", tenPercent)
-	type order struct {
-		name, redemption string
-		mugs             int64
-		canceled         bool
-	}
-	var orders []*order
+	reward := w.priced(`"parameters":{"coin":{"exchange_ratio":"0.7","points_ratio":"1"}}`, "")
+	var orders []*mugOrder
 	var spent []*wire.Redemption
 	var run earningsRun
 	for step := range 120 {
 		who := r.IntN(2)
 		customer := fmt.Sprintf(`,"customer":%q`, []string{"ann", "other"}[who])
-		o := &order{name: fmt.Sprint("o-", step), mugs: 1 + r.Int64N(4)}
-		op := r.IntN(8)
-		if op == 0 || len(orders) == 0 {
-			o.redemption = w.Redeem("TEN", customer+fmt.Sprintf(`,"order":{"source_id":%q,"items":[{"product_id":"mug","quantity":%d,"price":1000}]}`, o.name, o.mugs)).ID
+		o := &mugOrder{name: fmt.Sprint("o-", step), mugs: 1 + r.Int64N(4)}
+		op := r.IntN(12)
+		if op == 0 || op == 8 || len(orders) == 0 {
+			balance, _ := w.valueOf(cards[who])
+			o.place(w, customer, cards[who], reward, r.Int64N(balance+1))
 			orders = append(orders, o)
 		}
 		o = orders[r.IntN(len(orders))]
@@ -228,9 +225,10 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 		case op == 4 && len(spent) > 0:
 			w.rollBack(spent[0].ID)
 			spent = spent[1:]
-		case op == 5 && o.mugs > 0 && !o.canceled:
-			w.mugBack(o.redemption)
-			o.mugs--
+		case (op == 5 || op == 9) && o.mugs > 0 && !o.canceled:
+			o.returnMug(w, []string{wire.PolicyKeep, wire.PolicyRecompute}[r.IntN(2)])
+		case op >= 10 && o.mugs > 0 && !o.canceled:
+			o.change(w, 1+r.Int64N(4))
 		case op == 6:
 			w.cancel(o.name)
 			o.canceled = true
@@ -244,6 +242,7 @@ func TestDebtKeepsRandomSequencesFromCreatingPoints(t *testing.T) {
 		w.OK(w.loyalty.settleOrders(t.Context(), &run))
 		var want, balances, debts int64
 		for _, o := range orders {
+			want -= o.points
 			if !o.canceled {
 				want += 10 * o.mugs
 			}

@@ -122,17 +122,13 @@ func TestPointsPayAmongOtherCodes(t *testing.T) {
 	}
 }
 
-// Without it the money of a return would be given back as points.
-func TestPointsPaymentIsRefundedInFull(t *testing.T) {
+func TestPointsPaymentIsRolledBackInFull(t *testing.T) {
 	p := newPayer(t)
 	out, err := p.pay(100, `,"order":{"source_id":"o-1","items":[{"product_id":"mug","price":2500,"quantity":2}]}`)
 	p.OK(err)
 	id := out.Redemptions[0].ID
 	_, err = p.Orders.Rollback(p.Context(), p.Call, id, &wire.RollbackRequest{Amount: wire.Some[int64](99)})
 	p.Wants(err, wire.KeyNotSupported)
-	_, err = p.Orders.Return(p.Context(), p.Call, id, bootstraptest.Decode[wire.ReturnRequest](p, `{"items":[{"product_id":"mug"}]}`))
-	p.Wants(err, wire.KeyNotSupported)
-	p.Wants(p.Redemption.ChangeOrder(p.Context(), p.Call, "o-1", bootstraptest.Decode[wire.OrderChange](p, `{"order":{"amount":100}}`), new(wire.RedeemResponse)), wire.KeyNotSupported)
 	p.reopen()
 	p.Ledger(p.card, 400)
 	p.rollBack(id)

@@ -137,7 +137,7 @@ func (svc *Service) renderReturnEntries(c *core.Call, on *orderstate.RedeemedOn)
 }
 
 // linesLeft subtracts returned units, other than notYet, from lines. A reduced line loses its
-// amount.
+// amount and tax.
 func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderItem) {
 	at := func(units []int64, i int) int64 {
 		if i < len(units) {
@@ -148,6 +148,7 @@ func linesLeft(lines []wire.OrderItem, back, notYet []int64) (left []wire.OrderI
 	for i, line := range lines {
 		if gone := at(back, i) - at(notYet, i); gone > 0 {
 			line.Quantity, line.Amount = wire.Some(line.Quantity.Or(1)-gone), wire.Opt[int64]{}
+			line.ExclusiveTaxAmount = wire.Opt[int64]{}
 		}
 		if line.Quantity.Or(1) > 0 {
 			left = append(left, line)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
@@ -153,11 +154,22 @@ func (r *ItemReturn) propose(ctx context.Context, named coupon.ID, seen uint64) 
 	if err != nil {
 		return r.replayOr(err)
 	}
+	if err := r.Service.core.VersionFor(ctx, r.format()); err != nil {
+		return shard.Reply{}, core.Replication(r.Call, err)
+	}
 	cmd := reversal{kind: shard.KindReturn, id: r.id, redemption: q.Parent, seen: seen, body: shard.AppendReversal(nil, q)}
 	if r.Sold.IsJoined {
 		cmd.flags = shard.FlagWhole
 	}
 	return r.Service.proposeReversal(ctx, r.Call, r.Group, cmd)
+}
+
+// format returns the data format that the return needs, or 0 for any.
+func (r *ItemReturn) format() uint32 {
+	if r.Sold.IsPaidWithPoints() {
+		return catalog.Format4
+	}
+	return 0
 }
 
 // replayOr replays the key's receipt, if any, in place of an error that the first attempt may have
@@ -186,9 +198,6 @@ func (r *ItemReturn) coin() int64 {
 // Command computes the refund, taking earlier returns into account.
 func (r *ItemReturn) Command() (*shard.Reversal, error) {
 	s, c := r.Sold, r.Call
-	if s.IsPaidWithPoints() {
-		return nil, redemption.ErrPaidWithPoints(c)
-	}
 	before, sum, err := orderstate.ReturnedBefore(r.Group, s)
 	if err != nil {
 		return nil, domain.HistoryError(c, err)
@@ -205,7 +214,7 @@ func (r *ItemReturn) Command() (*shard.Reversal, error) {
 		return nil, err
 	}
 	s.Order.Coin = r.coin()
-	sale := promo.Sale{Order: s.OrderOrNil(), Steps: s.Steps, Refunded: sum, Meets: r.rules()}
+	sale := promo.Sale{Order: s.OrderOrNil(), Steps: s.Steps, Tax: orderstate.LineTaxes(s.Items), Refunded: sum, Meets: r.rules()}
 	back, decline := sale.Refund(units, r.Req.Rest, policy)
 	switch decline {
 	case coupon.OK:

@@ -7,6 +7,7 @@ import (
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
+	"github.com/scrip-engine/scrip/engine/internal/render"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,7 +37,7 @@ func (r *ItemReturn) dryRun(ctx context.Context, id string, named coupon.ID) (*w
 			return nil, err
 		}
 		header := r.Service.core.Command(c, shard.KindReturn, q.Parent.Slot, r.id, 0)
-		if err := r.Service.core.CheckWrite(c, shard.Since(header)); err != nil {
+		if err := r.Service.core.CheckWrite(c, max(shard.Since(header), r.format())); err != nil {
 			return nil, err
 		}
 		out, decline, err := r.simulate(q)
@@ -94,15 +95,16 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 		decline = coupon.OK
 	}
 	for i := range q.Children {
-		amount, over, err := orderstate.Refundable(r.Group, &r.Sold.Children[i], q.Children[i].Amount)
+		left, over, err := orderstate.Refundable(r.Group, &r.Sold.Children[i], coupon.AmountMax)
 		if err != nil {
 			return nil, 0, err
 		}
 		if over {
 			continue
 		}
-		if decline = coupon.OK; amount > 0 {
-			use := r.Service.returnedUse(r.Group, simulatedRollback(&r.Sold.Children[i], amount))
+		decline = coupon.OK
+		if amount := min(left, q.Children[i].Amount); amount > 0 {
+			use := r.Service.returnedUse(r.Group, simulatedRollback(&r.Sold.Children[i], amount, left))
 			use.Rollback = ""
 			out.Redemptions = append(out.Redemptions, use)
 		}
@@ -113,13 +115,16 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 	return out, decline, nil
 }
 
-// simulatedRollback returns one code's simulated rollback record, without an ID.
-func simulatedRollback(red *shard.Record, amount int64) *shard.Record {
+// simulatedRollback returns one code's simulated rollback record, without an ID. left is the
+// refundable amount before it.
+func simulatedRollback(red *shard.Record, amount, left int64) *shard.Record {
 	rec := &shard.Record{Kind: shard.KindRollback, ID: coupon.ID{Slot: red.ID.Slot}, Ref: red.ID, Project: red.Project, Campaign: red.Campaign, Ordinal: red.Ordinal,
-		Flags: red.Flags & shard.RecordIsGift}
+		Flags: red.Flags & shard.RecordIsGift, Currency: red.Currency}
 	if rec.Flags != 0 {
-		rec.Gift = amount
-	} else {
+		refunded := render.DeductionOf(red) - left
+		rec.Gift = red.CreditsFor(refunded+amount) - red.CreditsFor(refunded)
+	}
+	if red.IsDiscount() {
 		rec.Discount = amount
 	}
 	return rec

@@ -75,8 +75,10 @@ func (svc *Service) returnedUse(g *core.ShardGroup, rec *shard.Record) wire.Retu
 		out.VoucherID, out.Code = svc.render.VoucherOf(g, rec)
 	}
 	if rec.Flags&shard.RecordIsGift != 0 {
-		out.Gift, out.Notice = &wire.GiftTaken{Amount: rec.Gift}, svc.refundNotice(g, rec)
-	} else {
+		out.Gift, out.LoyaltyCard = domain.Credits(rec)
+		out.Notice = svc.refundNotice(g, rec)
+	}
+	if out.Gift == nil {
 		out.DiscountAmount = wire.Some(rec.Discount)
 	}
 	return out

@@ -24,7 +24,7 @@ func (r *ItemReturn) rules() func(step int, remaining *promo.Goods) bool {
 	parts := make([]*redemption.Part, len(s.Children))
 	some := false
 	for i := range s.Children {
-		if d := s.Steps[i].Discount; d != nil && d.OfGoods {
+		if d := s.Steps[i].Discount; d != nil && d.OfGoods && !s.Children[i].PaysWithPoints() {
 			parts[i] = &redemption.Part{Redeemable: *q.LoadCodeAsOf(&s.Children[i])}
 			some = some || len(parts[i].Rules) > 0
 		}

@@ -152,7 +152,7 @@ func (svc *Service) prepareRollback(ctx context.Context, c *core.Call, g *core.S
 		}
 	}
 	if rec.PaysWithPoints() && rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift {
-		return nil, redemption.ErrPaidWithPoints(c)
+		return nil, core.Field(c, wire.KeyNotSupported, "amount", "A payment with points is rolled back in full. Omit amount, or return items for a partial refund")
 	}
 	if rec.Project == c.Caller.Project && req.Amount.Or(rec.Gift) < rec.Gift && svc.isIndivisibleReward(c, rec) {
 		return nil, core.Field(c, wire.KeyInvalidRollbackParams, "amount", "must cover all points of a reward: omit it to roll back the whole purchase")

@@ -157,6 +157,9 @@ func (svc *Service) editOrder(c *core.Call, p *catalog.Project, now *wire.Order,
 	if coupon.CheckAmount(now.Amount.Value) != nil {
 		return core.Field(c, wire.KeyInvalidOrder, "amount", "exceeds the maximum order amount")
 	}
+	if HasTax(req.Items) {
+		return CheckTax(c, "amount", now)
+	}
 	return nil
 }
 

@@ -185,6 +185,8 @@ func lessUnits(line wire.OrderItem, gone int64) (wire.OrderItem, bool) {
 		return line, false
 	}
 	line.Quantity = wire.Some(it.Quantity - gone)
+	tax, _ := coupon.MulDivHalfUp(line.ExclusiveTaxAmount.Value, gone, it.Quantity) // rounded as in a return
+	line.ExclusiveTaxAmount.Value -= tax
 	if it.HasAmount {
 		rest, _ := coupon.MulDivHalfUp(it.Amount, it.Quantity-gone, it.Quantity)
 		line.Amount = wire.Some(rest)
@@ -229,6 +231,7 @@ func (on *ShopOrder) SubtractReturned(o *wire.Order, givenBack int64) error {
 	o.Items = slices.Clone(o.Items)
 	before, known := OrderAmount(&wire.Order{Items: o.Items}), len(o.Items) > 0
 	beside := max(o.Amount.Value-before, 0)
+	tax := totalTax(o.Items)
 	for i := range returned {
 		r := &returned[i]
 		k, ok := r.from(len(o.Items), func(i int) *wire.OrderItem { return &o.Items[i] })
@@ -248,7 +251,9 @@ func (on *ShopOrder) SubtractReturned(o *wire.Order, givenBack int64) error {
 			givenBack, _ = coupon.MulDivHalfUp(givenBack, o.Amount.Value, before)
 		}
 		if rest {
-			givenBack += beside
+			givenBack += max(beside-totalTax(o.Items), 0)
+		} else {
+			givenBack += min(tax-totalTax(o.Items), beside)
 		}
 	}
 	o.Amount.Value = max(o.Amount.Value-givenBack, 0)
@@ -264,7 +269,7 @@ func Refundable(g *core.ShardGroup, red *shard.Record, amount int64) (left int64
 		return 0, true, err
 	}
 	taken := red.Applied
-	if red.Flags&shard.RecordIsGift != 0 {
+	if !red.IsDiscount() {
 		taken = red.Gift
 	}
 	if found {

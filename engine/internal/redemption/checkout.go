@@ -10,6 +10,7 @@ import (
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/internal/tracing"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
@@ -127,12 +128,20 @@ func (co *Checkout) evaluateInput(ctx context.Context) error {
 		return err
 	}
 	co.setEvaluation(evaluate(&co.Input))
+	if o := co.req.Order; o != nil && orderstate.HasTax(o.Items) {
+		if err := orderstate.CheckTax(co.Call, "order.amount", co.Evaluation.Order); err != nil {
+			return err
+		}
+	}
 	return co.checkHistory()
 }
 
 // conclude maps the evaluation to an action. A result that bypasses the log must come from a single
 // state that is at least as recent as the request (P1).
 func (co *Checkout) conclude(ctx context.Context) (Action, error) {
+	if err := co.checkCapturable(); err != nil {
+		return 0, err
+	}
 	if err := co.takeOver(ctx); err != nil {
 		return 0, err
 	}

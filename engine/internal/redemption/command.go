@@ -47,6 +47,9 @@ func (co *Checkout) commandHeader(q *shard.Order) shard.Header {
 	if co.Evaluation.Cart.IsForeign() {
 		h.Flags |= shard.FlagForeign
 	}
+	if q.MultiCapture && co.session.reserves() { // a renewal excludes what was captured
+		h.Flags |= shard.FlagPaid
+	}
 	if co.paid.stack.checked {
 		h.Flags |= shard.FlagPaid
 	}
@@ -92,6 +95,7 @@ func (co *Checkout) commandBody() (*shard.Order, error) {
 func (ev *Evaluation) proposal() (*shard.Order, error) {
 	q := &ev.body
 	*q = shard.Order{Project: ev.Project.Ordinal, Customer: ev.Customer.ID, NewCustomer: ev.Customer.Create, Session: ev.session.name, Parts: q.Parts[:0]}
+	q.MultiCapture = ev.session.multiCapture
 	if ev.session.reserves() {
 		q.ReserveUntil, q.SessionsMax, q.Paying = ev.Now+ev.sessionTTL(), uint32(ev.session.maxOpen), ev.session.paying
 	}

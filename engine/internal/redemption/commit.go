@@ -4,8 +4,10 @@ import (
 	"context"
 	"time"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/orderstate"
 	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -25,6 +27,11 @@ func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
 	if err := co.Service.core.CheckWritable(co.Call); err != nil {
 		return nil, err
 	}
+	if need := co.format(); need != 0 {
+		if err := co.Service.core.VersionFor(ctx, need); err != nil {
+			return nil, core.Replication(co.Call, err)
+		}
+	}
 	if err := co.markPaying(ctx); err != nil {
 		return nil, err
 	}
@@ -40,6 +47,14 @@ func (co *Checkout) prepare(ctx context.Context, op operation) ([]byte, error) {
 	cmd, err := op.Command()
 	co.proposed = time.Now()
 	return cmd, err
+}
+
+// format returns the data format that the body of the command needs, or 0 for any.
+func (co *Checkout) format() uint32 {
+	if co.session.multiCapture || co.Evaluation.Order != nil && orderstate.HasTax(co.Evaluation.Order.Items) || co.replaces != nil && co.replaces.isPaidWithPoints() {
+		return catalog.Format4
+	}
+	return 0
 }
 
 // endCommit records the duration of a commit and converts its error.

@@ -51,9 +51,7 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
 			if err != nil {
 				return err
 			}
-			if active = active || !over; !over && red.PaysWithPoints() {
-				left = red.Applied // the money, not the points
-			}
+			active = active || !over
 			if !ld.isInOrderCurrency(red) || !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast ||
 				(ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil { // this request prices it again
 				continue

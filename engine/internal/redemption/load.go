@@ -163,6 +163,9 @@ func (ld *loader) checkLoaded(ctx context.Context) error {
 	if err := reloadIf(ld.raisePendingFences(ctx)); err != nil {
 		return err
 	}
+	if err := ld.loadMultiCapture(ctx); err != nil {
+		return err
+	}
 	return ld.checkCount()
 }
 

@@ -52,7 +52,7 @@ func (co *Checkout) excludeOwnUsage(ctx context.Context) (own bool, err error) {
 func (ld *loader) excludeRedemption(p *Redeemable, red *shard.Record, back int64) {
 	ld.excludeFromCode(&p.Look.View, red, back)
 	ld.excludeFromLimits(p, red, back, false)
-	p.own = ownUse{true, p.own.credits + max(red.Gift-back, 0)}
+	p.own = ownUse{true, p.own.credits + max(red.Gift-red.CreditsFor(back), 0)}
 }
 
 // ownUse is an order's existing usage of a code.
@@ -98,7 +98,7 @@ func (ld *loader) excludeFromCode(v *shard.CodeView, red *shard.Record, back int
 		return // imports consume nothing else
 	}
 	if v.Used--; v.IsGift {
-		v.Balance += red.Gift - back
+		v.Balance += red.Gift - red.CreditsFor(back)
 	}
 }
 

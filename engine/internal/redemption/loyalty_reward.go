@@ -53,6 +53,9 @@ func (ld *loader) loadReward(p *Redeemable) *pricedReward {
 
 // withReward appends the reward's assignment and campaign to details.
 func (p *Part) withReward(details []byte) []byte {
+	if p.previous != nil {
+		return shard.AppendDetail(details, shard.TagReward, shard.DetailOf(p.previous.rec.Details, shard.TagReward))
+	}
 	if p.reward == nil {
 		return details
 	}

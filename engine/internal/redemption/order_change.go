@@ -251,6 +251,9 @@ func (rep *replacement) mayChange(e *Service, c *core.Call) error {
 	if len(rep.previous) == 0 {
 		return core.Declined(c, coupon.OrderRules, noActiveRedemptions)
 	}
+	if rep.req.Sold && rep.isPaidWithPoints() {
+		return core.Field(c, wire.KeyNotSupported, "sold", "is not supported for an order paid with points: send the change without it")
+	}
 	rep.until = shard.AlwaysUntil
 	for i := range rep.previous {
 		until, err := e.orderState.RollbackUntil(c, rep.group, rep.previous[i].first)

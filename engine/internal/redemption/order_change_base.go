@@ -26,6 +26,7 @@ type activeRedemption struct {
 	since       int64           // time of first
 	discount    *promo.Discount // original terms; nil for cards or if not stored
 	remaining   int64           // credits or discount not rolled back
+	points      int64           // still spent for remaining, in a payment with points
 	lines       []lineDiscount
 	countsOrder bool // a limit counts the order amount, so budgets are checked again
 	capped      bool // the original terms are unknown, so the amount cannot grow
@@ -49,16 +50,25 @@ func lineDiscounts(s *render.StoredOrder, step int) (lines []lineDiscount) {
 
 func (w *activeRedemption) isCard() bool { return w.rec.Flags&shard.RecordIsGift != 0 }
 
-// loadActive loads the order's active redemptions, except those of points, which stay spent.
+func (w *activeRedemption) inPoints() bool { return w.rec.Currency == coupon.Points.Numeric() }
+
+// boughtReward reports whether points were spent on something other than the order. A payment that
+// a change reduced to zero still has its discount.
+func (w *activeRedemption) boughtReward() bool {
+	return w.inPoints() && !w.rec.PaysWithPoints() && w.discount == nil
+}
+
+func (rep *replacement) isPaidWithPoints() bool {
+	return slices.ContainsFunc(rep.previous, func(w activeRedemption) bool { return w.inPoints() })
+}
+
+// loadActive loads the order's active redemptions, except rewards, whose points stay spent.
 func (rep *replacement) loadActive(e *Service, c *core.Call) error {
 	for i := range rep.order.Redemptions {
 		on := &rep.order.Redemptions[i]
 		s, err := orderstate.SaleOf(on.Group, on.Rec.ID, rep.project.Ordinal)
 		if err != nil || s == nil {
 			return domain.HistoryError(c, err)
-		}
-		if s.IsPaidWithPoints() {
-			return ErrPaidWithPoints(c)
 		}
 		sold, err := orderstate.ReadOrderRequest(on.Group, s)
 		if err != nil {
@@ -70,7 +80,7 @@ func (rep *replacement) loadActive(e *Service, c *core.Call) error {
 		}
 		for k := range s.Children {
 			one := activeRedemption{rec: s.Children[k], discount: s.Steps[k].Discount, lines: lineDiscounts(s, k)}
-			if sold.RolledBackAt[k] != (domain.Moment{}) || one.rec.Currency == coupon.Points.Numeric() {
+			if sold.RolledBackAt[k] != (domain.Moment{}) || one.boughtReward() {
 				continue
 			}
 			if rep.group != on.Group {
@@ -81,9 +91,12 @@ func (rep *replacement) loadActive(e *Service, c *core.Call) error {
 			if one.first, one.since, err = OriginalRedemption(on.Group, &one.rec); err != nil {
 				return domain.HistoryError(c, err)
 			}
-			if rep.previous = append(rep.previous, one); one.isCard() {
+			if one.inPoints() {
+				one.points, one.discount = one.rec.Gift-one.rec.CreditsFor(one.rec.Applied-one.remaining), nil
+			} else if one.isCard() {
 				rep.cardsPaid += one.remaining
 			}
+			rep.previous = append(rep.previous, one)
 		}
 	}
 	if rep.group == nil {
@@ -294,7 +307,11 @@ func (rep *replacement) edit(e *Service, c *core.Call, requested *wire.Order) er
 		if len(o.Items) == 0 {
 			beside = 0
 		}
-		o.Items = e.domain.AtPricesOf(rep.project, orderstate.WithoutReturned(requested.Items), o.Items, true)
+		items := orderstate.WithoutReturned(requested.Items)
+		if orderstate.HasTax(requested.Items) {
+			beside = orderstate.Retaxed(beside, o.Items, items)
+		}
+		o.Items = e.domain.AtPricesOf(rep.project, items, o.Items, true)
 		priced := e.domain.PricedItems(rep.project, render.WithoutDiscounts(o.Items), cmp.Or(o.Currency, rep.project.Currency))
 		now := orderstate.OrderAmount(&wire.Order{Items: priced})
 		if beside < 0 && now < before { // prorate the shop's own discount

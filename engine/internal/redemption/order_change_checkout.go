@@ -24,7 +24,7 @@ func (rep *replacement) newCheckout(e *Service, c *core.Call) (changeCheckout, e
 	}
 	for i := range req.Redeemables {
 		if req.Redeemables[i].Reward != (wire.RewardUse{}) {
-			return changeCheckout{}, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "Points are spent in a separate redemption, which an order change does not affect")
+			return changeCheckout{}, core.Field(c, wire.KeyNotSupported, fmt.Sprintf("redeemables[%d].reward", i), "An order change cannot spend more points. To keep a payment with points, name its card without reward")
 		}
 	}
 	ch := changeCheckout{e.NewCheckout(c, req)}

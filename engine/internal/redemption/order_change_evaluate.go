@@ -43,6 +43,7 @@ func (ld *loader) excludeReplacedUsage() {
 func (p *Redeemable) retain(w *activeRedemption) {
 	if p.previous != nil {
 		p.previous.remaining += w.remaining
+		p.previous.points += w.points
 		p.previous.addLines(w.lines)
 		p.previous.countsOrder, p.previous.imported = p.previous.countsOrder || w.countsOrder, p.previous.imported && w.imported
 		return
@@ -74,9 +75,13 @@ func (ev *Evaluation) evaluateRetained(p *Part) {
 	ev.CaptureOrder(p)
 	p.violation = ruleViolation{}
 	steps := len(ev.Stack.Steps())
-	if p.use.Foreign = ev.Cart.IsForeign(); p.previous.isCard() {
+	p.use.Foreign = ev.Cart.IsForeign()
+	switch {
+	case p.previous.inPoints():
+		p.facts.Evaluated = ev.reapplyPoints(p)
+	case p.previous.isCard():
 		ev.reapplyGiftCard(p)
-	} else {
+	default:
 		ev.reapplyDiscount(p)
 	}
 	if o := p.facts.Evaluated; len(ev.Stack.Steps()) == steps && (dependsOnOrder(o) || ev.req.Sold && o == coupon.InvalidAmount || ev.priced != coupon.OK) {
@@ -179,6 +184,9 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 	}
 	p.use.Takes = takes
 	switch {
+	case p.previous.inPoints(): // never grows
+		p.keepUsageWithin(ofOrder, takes, found)
+		return
 	case !p.exists:
 		p.check = shard.Check{Outcome: coupon.NotFound, Refuses: true}
 	case p.closed && p.facts.Evaluated == coupon.OK:
@@ -207,7 +215,13 @@ func (ev *Evaluation) checkRetainedUsage(p *Part, steps int) {
 		}
 		p.fillStep(ev.lastStep())
 	}
-	if p.keepUsage(); ofOrder { // the new order amount must fit the budget
+	p.keepUsageWithin(ofOrder, takes, found)
+}
+
+// keepUsageWithin is keepUsage, except that with ofOrder the new order amount must fit the budget.
+func (p *Part) keepUsageWithin(ofOrder bool, takes []shard.Take, found []shard.MeterView) {
+	p.keepUsage()
+	if ofOrder {
 		p.use.Takes = takes
 		p.check, p.failedLimit = shard.ExamineTakes(&p.facts, &p.use, found)
 		p.failedLimit = p.limitIndex(takes, p.failedLimit)

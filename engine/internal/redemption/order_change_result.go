@@ -19,7 +19,9 @@ import (
 func (rep *replacement) due(ev *Evaluation) orderstate.AmountsDue {
 	d := orderstate.AmountsDue{Difference: ev.Stack.Result().TotalAmount - rep.paid, Credits: -rep.cardsPaid, Back: rep.rolledBackAmount, Spent: rep.spent}
 	for _, p := range ev.chosen {
-		d.Credits += p.use.Gift
+		if !p.paysWithPoints() {
+			d.Credits += p.use.Gift
+		}
 	}
 	return d
 }

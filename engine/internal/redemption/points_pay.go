@@ -2,7 +2,6 @@ package redemption
 
 import (
 	"github.com/scrip-engine/scrip/coupon"
-	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
 	"github.com/scrip-engine/scrip/shard"
@@ -10,11 +9,12 @@ import (
 )
 
 // A COIN reward converts points to a discount, and one record stores both amounts
-// (shard.Record.PaysWithPoints). A partial refund would not be a whole number of points, so only
-// full rollbacks are allowed.
+// (shard.Record.PaysWithPoints). Returns and order changes refund points at the ratio of the two.
 
-// paysWithPoints reports whether the reward has an exchange rate.
-func (p *Redeemable) paysWithPoints() bool { return p.reward != nil && p.reward.coin != nil }
+// paysWithPoints reports whether the reward has an exchange rate, or had one before an order change.
+func (p *Redeemable) paysWithPoints() bool {
+	return p.reward != nil && p.reward.coin != nil || p.previous != nil && p.previous.inPoints()
+}
 
 // payWithPoints deducts the value of the requested points, or of all available ones. It spends only
 // as many as the order needs, rounded up.
@@ -51,6 +51,25 @@ func (ev *Evaluation) payWithPoints(p *Part) coupon.Outcome {
 	return coupon.OK
 }
 
+// reapplyPoints repeats a payment with points on a changed order. It keeps the original rate and
+// never grows.
+func (ev *Evaluation) reapplyPoints(p *Part) coupon.Outcome {
+	if ev.priced != coupon.OK {
+		return ev.priced
+	}
+	was := p.previous
+	d := &promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: max(was.remaining, 1), OfGoods: true}
+	if was.remaining == 0 || ev.Stack.Discount(d) != coupon.OK {
+		ev.Stack.Nothing(d)
+		return coupon.OK
+	}
+	p.fillStep(ev.lastStep())
+	refunded, _ := domain.MulDiv(was.points, was.remaining-p.use.Applied, was.remaining)
+	p.use.Gift = was.points - refunded
+	p.use.GiftMax = p.use.Gift
+	return coupon.OK
+}
+
 // rateOf returns the exchange rate as minor units per points. ExchangeRatio is in hundredths of a
 // major unit.
 func rateOf(coin *wire.RewardCoin, currency coupon.Currency) (money, points int64) {
@@ -66,11 +85,6 @@ func PointsValue(coin *wire.RewardCoin, currency coupon.Currency, has int64) int
 	money, points := rateOf(coin, currency)
 	worth, _ := domain.MulDiv(has, money, points)
 	return worth
-}
-
-func ErrPaidWithPoints(c *core.Call) error {
-	return core.Fail(c, wire.KeyNotSupported, "This order was paid with points, which cannot be partially refunded. "+
-		"Roll back the redemption, then redeem again for the items the customer keeps")
 }
 
 // isInOrderCurrency reports whether red's amounts are in the request's currency. Points pay in the

@@ -121,10 +121,25 @@ func (r *Redemption) Attempt(ctx context.Context) (Action, error) {
 	}
 	r.receipt = r.Evaluation.duplicatePayment()
 	if r.hasReceipt() {
-		r.paid.repeated = true
-		return actionReplay, r.confirm(ctx)
+		return r.concludeDuplicate(ctx)
 	}
 	return r.conclude(ctx)
+}
+
+// concludeDuplicate handles a card payment that the order does not need. It replays the earlier
+// payment, except for a capture, whose caller would take that for a new charge.
+func (r *Redemption) concludeDuplicate(ctx context.Context) (Action, error) {
+	if r.Group.State.Paid(r.Project.Ordinal, r.orderSourceID()) > r.journalPos {
+		return 0, errReload // a concurrent retry may have stored this request's receipt
+	}
+	if err := r.confirm(ctx); err != nil {
+		return 0, err
+	}
+	if r.session.multiCapture {
+		return 0, core.Field(r.Call, wire.KeyInvalidAmount, "redeemables", "The capture exceeds what the card can still pay for this order: reduce gift.credits")
+	}
+	r.paid.repeated = true
+	return actionReplay, nil
 }
 
 func (r *Redemption) hasReceipt() bool { return r.receipt != nil && !r.isObsoleteReceipt(r.receipt) }

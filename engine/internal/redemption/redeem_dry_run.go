@@ -41,7 +41,7 @@ func (co *Checkout) renderDryRun(op operation, out *wire.RedeemResponse) error {
 	if err != nil {
 		return err
 	}
-	if err := co.Service.core.CheckWrite(co.Call, shard.Since(cmd)); err != nil {
+	if err := co.Service.core.CheckWrite(co.Call, max(shard.Since(cmd), co.format())); err != nil {
 		return err
 	}
 	q := &co.Evaluation.body

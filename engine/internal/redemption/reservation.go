@@ -24,6 +24,8 @@ type session struct {
 	until int64
 	// paying protects it from takeover. It is set only if every node supports that.
 	paying bool
+	// multiCapture is set if the request creates or captures a multi-capture reservation.
+	multiCapture bool
 	// tookOver has a bit for each code whose takeover was attempted.
 	tookOver uint32
 }
@@ -75,6 +77,9 @@ func (ev *Evaluation) sessionTTL() int64 {
 
 // sessionTTLMax is Evaluation.sessionTTL without the expiration cap.
 func (ev *Evaluation) sessionTTLMax() int64 {
+	if ev.session.multiCapture {
+		return cmp.Or(ev.session.requested.Millis(), multiCaptureTTLDefault.Milliseconds())
+	}
 	maximum := int64(coupon.SessionSecondsDefault)
 	for i, p := range ev.chosen {
 		own := int64(coupon.SessionSecondsDefault)

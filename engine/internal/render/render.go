@@ -100,13 +100,14 @@ func (svc *Service) RollbackStatus(g *core.ShardGroup, rec *shard.Record, out *w
 	if ok, err := domain.StoredReversal(g, shard.KindRollback, rec, &back); !ok {
 		return err
 	}
-	if rec.Flags&shard.RecordIsGift != 0 {
-		out.RolledBackAmount = wire.Some(back.Applied)
-	} else if back.Flags&shard.RecordEnd == 0 {
-		out.ReturnedDiscount = back.Applied
-	}
+	refunded := back.Applied
 	if back.Flags&shard.RecordEnd != 0 {
 		out.Status = wire.StatusRolledBack
+	} else if rec.IsDiscount() {
+		out.ReturnedDiscount, refunded = back.Applied, rec.CreditsFor(back.Applied)
+	}
+	if rec.Flags&shard.RecordIsGift != 0 {
+		out.RolledBackAmount = wire.Some(refunded)
 	}
 	if by, ok := back.Replaced(); ok { // totals should count the replacement instead
 		if by.Next == (coupon.ID{}) {

@@ -1,0 +1,120 @@
+package redemption_test
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+const (
+	parcelOrder = `,"customer":"ann","order":{"source_id":"o","amount":10000}`
+	parcelKey   = parcelOrder + `,"session":{"key":"o"}`
+	parcelHold  = parcelOrder + `,"session":{"key":"o","multi_capture":true}`
+)
+
+func (w *world) wantReserved(balance, locked int64) {
+	w.Helper()
+	if g := w.Voucher("CARD").Gift; g.Balance.Value != balance || g.LockedBalance.Value != locked {
+		w.Fatalf("the card has %d with %d reserved, want %d with %d", g.Balance.Value, g.LockedBalance.Value, balance, locked)
+	}
+}
+
+func TestMultiCaptureLifecycle(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":12000}}`)
+	w.reserves("CARD", parcelKey, "")
+	w.reserves("CARD", parcelHold, "")
+	w.Redeem("CARD", parcelKey+paidBy(4000))
+	w.wantReserved(8000, 6000)
+	w.reserves("CARD", parcelHold, "") // a late retry
+	w.reopen()
+	w.wantReserved(8000, 6000)
+	_, err := w.Try("too much", "CARD", parcelKey+paidBy(6001))
+	w.Wants(err, wire.KeyInvalidAmount)
+	w.reserves("CARD", inCart("ann", "phone", "")+paidBy(2001), wire.KeyLockedBySession)
+	w.OK(w.Redemption.ChangeOrder(t.Context(), w.Call, "o", bootstraptest.Decode[wire.OrderChange](w, `{"session":{"key":"o"}}`), new(wire.RedeemResponse)))
+	w.wantReserved(8000, 6000)
+
+	_, err = w.Core.Shards[0].Log.Snapshot(t.Context())
+	w.OK(err)
+	w.reopen()
+	w.Advance(7*24*time.Hour - time.Millisecond)
+	w.Redeem("CARD", parcelKey+paidBy(4000))
+	w.wantReserved(4000, 2000)
+	w.Advance(time.Millisecond)
+	w.wantReserved(4000, 0)
+
+	w.reserves("CARD", parcelHold, "")
+	w.OK(w.Redemption.EndSession(t.Context(), w.Call, "o"))
+	w.wantReserved(4000, 0)
+	w.reserves("CARD", parcelHold, "")
+	w.Redeem("CARD", parcelKey)
+	w.reserves("CARD", parcelHold, "")
+	w.wantReserved(2000, 0)
+}
+
+func TestMultiCaptureConcurrentRetries(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":30000}}`)
+	w.reserves("CARD", parcelHold, "")
+	var ids [5][2]string
+	var wg sync.WaitGroup
+	for parcel := range ids {
+		wg.Go(func() { w.reserves("CARD", parcelHold, "") })
+		for attempt := range 2 {
+			wg.Go(func() {
+				if red, err := w.Try(fmt.Sprint("parcel-", parcel), "CARD", parcelHold+paidBy(3000)); err == nil {
+					ids[parcel][attempt] = red.ID
+				} else if bootstraptest.KeyOf(err) != wire.KeyInvalidAmount {
+					t.Error(err)
+				}
+			})
+		}
+	}
+	wg.Wait()
+	results := map[string]int{}
+	for _, pair := range ids {
+		results[pair[0]]++
+		if pair[0] != pair[1] {
+			t.Errorf("a retry has another result: %q", pair)
+		}
+	}
+	if len(results) != 4 || results[""] != 2 {
+		t.Errorf("got %q, want three distinct captures", ids)
+	}
+	w.wantReserved(21000, 1000)
+}
+
+func TestMultiCaptureRejections(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, 1)
+	w.Create("CARD", `{"gift":{"amount":10000}}`)
+	w.Create("TWICE", `{"gift":{"amount":10000},"redemption":{"quantity":2}}`)
+	w.Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10},"redemption":{"quantity":null}}`)
+	const hours = parcelOrder + `,"session":{"key":"o","multi_capture":true,"ttl_unit":"HOURS","ttl":%d}`
+	w.reserves("CARD", fmt.Sprintf(hours, 720), "")
+	for _, tc := range []struct{ code, more, field string }{
+		{"CARD", fmt.Sprintf(hours, 721), "session.ttl"},
+		{"CARD", parcelKey, "session.key"},
+		{"CARD", inCart("ann", "o", `,"multi_capture":true`), "order.source_id"},
+		{"TWICE", parcelHold, "redeemables[0]"},
+		{"TEN", parcelHold, "redeemables[0]"},
+	} {
+		err := w.Redemption.Validate(t.Context(), w.Call, bootstraptest.Request(w, tc.code, tc.more), new(wire.ValidationResponse))
+		if e, ok := errors.AsType[*wire.Error](err); !ok || e.Field != tc.field {
+			t.Errorf("%s%s: got %v, want an error in %s", tc.code, tc.more, err, tc.field)
+		}
+	}
+	w.wantReserved(10000, 10000)
+
+	old := bootstraptest.New(t, 1, bootstraptest.Older(3))
+	old.Create("CARD", `{"gift":{"amount":10000}}`)
+	old.Wants(old.Redemption.Validate(t.Context(), old.Call, bootstraptest.Request(t, "CARD", parcelHold), new(wire.ValidationResponse)), wire.KeyUnavailable)
+}
