@@ -7628,6 +7628,7 @@ components:
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
         returned_quantity: {type: integer, minimum: 0, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
+        exclusive_tax_amount: {type: integer, minimum: 0, description: 'The tax of the whole line, if charged on top of its price. The order''s `amount` must include it. Returns refund it with the line. *Scrip extension.*'}
         metadata: {type: object}
     ItemProduct:
       description: The product or SKU of a line item at the time of purchase.
@@ -7679,6 +7680,7 @@ components:
         ttl: {type: integer, minimum: 0, description: 'The lifetime, in `ttl_unit`, capped at the campaign''s maximum. If 0 or omitted, the campaign''s default applies.'}
         ttl_unit: {type: string, enum: [DAYS, HOURS, MINUTES, SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS]}
         paying: {type: boolean, description: 'Marks payment as in progress, so the customer''s other carts cannot take over the reservation. *Scrip extension.*'}
+        multi_capture: {type: boolean, description: 'Reserves gift cards for `ttl` (default 7 days, at most 30), regardless of the campaign''s maximum. Each redemption with the key captures a part, and the rest stays reserved. Requires `order.source_id`. Not allowed for public keys. *Scrip extension.*'}
     SessionGranted:
       description: A granted reservation and its lifetime.
       type: object
@@ -8022,6 +8024,7 @@ components:
         product: {$ref: '#/components/schemas/ItemProduct'}
         sku: {$ref: '#/components/schemas/ItemProduct'}
         returned_quantity: {type: integer, description: 'The number of units in `quantity` that were returned. In an order change, a line with this field represents only the remaining units. *Scrip extension.*'}
+        exclusive_tax_amount: {type: integer, minimum: 0, description: 'The tax of the whole line, if charged on top of its price. The order''s `amount` must include it. Returns refund it with the line. *Scrip extension.*'}
         metadata: {type: object}
         applied_discount_amount: {type: integer}
         total_applied_discount_amount: {type: integer}
@@ -8073,7 +8076,7 @@ components:
       type: object
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnItem'}}
-        rest: {type: boolean, description: 'Also refunds amounts outside the line items, such as shipping and fees.'}
+        rest: {type: boolean, description: 'Also refunds amounts outside the line items, such as shipping and fees, except the `exclusive_tax_amount` of items that are kept.'}
         policy: {type: string, enum: [KEEP, RECOMPUTE], description: '`KEEP` (default) refunds the price paid for the returned units. `RECOMPUTE` refunds the amount paid, minus what the remaining units would have cost with the same codes.'}
         reason: {type: string}
         tracking_id: {type: string, maxLength: 255}
@@ -8101,7 +8104,7 @@ components:
         currency: {type: string}
         amount: {type: integer, description: 'The amount to refund in minor units, excluding gift card credits. Equals the sum of `items` and `rest_amount`.'}
         items: {type: array, items: {$ref: '#/components/schemas/ReturnedItem'}}
-        rest_amount: {type: integer, description: 'The part of `amount` outside the line items.'}
+        rest_amount: {type: integer, description: 'The part of `amount` outside the line items, including their `exclusive_tax_amount`.'}
         redemptions: {type: array, items: {$ref: '#/components/schemas/ReturnedUse'}, description: 'The redemptions whose credits were refunded to a card or whose discount was reduced.'}
         refundable_amount: {type: integer, description: 'The amount paid and not yet refunded by a return.'}
         spent_of_cards: {type: integer, description: 'The amount already spent from returned gift cards. Not deducted from `amount`. Included only when the return is created.'}
@@ -8138,7 +8141,8 @@ components:
         voucher_id: {type: string}
         code: {type: string}
         promotion_tier_id: {type: string, description: 'Set instead of the voucher for a promotion without a code.'}
-        discount_amount: {type: integer, description: 'The reduction in the discount.'}
+        discount_amount: {type: integer, description: 'The reduction in the discount, or in the amount paid with points.'}
+        loyalty_card: {$ref: '#/components/schemas/LoyaltyCard'}
         gift: {$ref: '#/components/schemas/GiftTaken'}
         notice: {type: string, description: 'Explains why the refunded balance cannot currently be spent.'}
     ValidationResponse:
