@@ -218,17 +218,6 @@ func TestWordRule(t *testing.T) {
 	expect(t, checkWords(tr, rules), `README.md:2: "colour": say hue`)
 }
 
-func TestReleasedCommentRule(t *testing.T) {
-	part := "package core\n// T is one.\ntype T int\n// Ask asks.\nfunc (e *Core) Ask() {}\nfunc (e *Other) Ask() {}\n"
-	f := func(front string, want ...string) {
-		t.Helper()
-		expect(t, checkReleased(sources(t, map[string]string{releasedFiles + ".go": "package engine\n" + front, "engine/internal/core/a.go": part})), want...)
-	}
-	f("type (\n// T is one.\nT = core.T\n)\n// Ask asks.\nfunc (e *Engine) Ask() {}\n")
-	f("// T is two.\ntype T = core.T\n", releasedFiles+".go: T has another comment")
-	f("// Ask asks twice.\nfunc (e *Engine) Ask() {}\n", releasedFiles+".go: method Ask has another comment")
-}
-
 func TestPartRule(t *testing.T) {
 	f := func(part, user string, want ...string) {
 		t.Helper()

@@ -28,12 +28,16 @@ type ClusterCopy struct {
 
 // The states of a node in its cluster.
 const (
-	NodeJoining  = "joining" // not yet a voter in every group
-	NodeMember   = "member"
-	NodeNoVote   = "no_vote"  // non-voting member; see ClusterNode.NoVote
-	NodeDraining = "draining" // still leads a group
-	NodeDrained  = "drained"  // votes, but neither leads nor serves
-	NodeLeaving  = "leaving"
+	// NodeJoining means that the node is not yet a voter in every group.
+	NodeJoining = "joining"
+	NodeMember  = "member"
+	// NodeNoVote means that the node is a non-voting member. See ClusterNode.NoVote.
+	NodeNoVote = "no_vote"
+	// NodeDraining means that a node being drained still leads a group.
+	NodeDraining = "draining"
+	// NodeDrained means that the node votes, but neither leads nor serves requests.
+	NodeDrained = "drained"
+	NodeLeaving = "leaving"
 )
 
 // ClusterNode describes a node. The fields after Reached are self-reported and valid only if it
@@ -116,12 +120,20 @@ type ClusterChange struct {
 
 // Values of ClusterChange.Do.
 const (
-	ClusterDrain    = "drain"         // stop Node from leading and serving
-	ClusterJoin     = "join"          // return Node to service
-	ClusterRemove   = "remove"        // remove Node
-	ClusterReplace  = "replace"       // add New, then remove Node
-	ClusterTransfer = "transfer"      // make Node lead every group
-	ClusterBudget   = "memory-budget" // set every node's memory budget to Bytes
-	ClusterCopyRate = "copy-rate"     // limit each node's transfers to Bytes per second
-	ClusterFinalize = "finalize"      // activate the newest formats that all nodes support
+	// ClusterDrain stops Node from leading groups and serving requests.
+	ClusterDrain = "drain"
+	// ClusterJoin returns a drained Node to service.
+	ClusterJoin = "join"
+	// ClusterRemove removes Node from the cluster.
+	ClusterRemove = "remove"
+	// ClusterReplace adds New and then removes Node.
+	ClusterReplace = "replace"
+	// ClusterTransfer makes Node the leader of every group.
+	ClusterTransfer = "transfer"
+	// ClusterBudget sets every node's memory budget to Bytes.
+	ClusterBudget = "memory-budget"
+	// ClusterCopyRate limits each node's transfers to Bytes per second.
+	ClusterCopyRate = "copy-rate"
+	// ClusterFinalize activates the newest formats that all nodes support.
+	ClusterFinalize = "finalize"
 )

@@ -1,0 +1,114 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io/fs"
+	"strings"
+)
+
+// decl is a declaration in a package of engine/internal.
+type decl struct {
+	name, pkg string
+	target    string // the package, or the Engine field that has the method
+	kind      token.Token
+	doc       *ast.CommentGroup
+	signature *ast.FuncType // nil unless kind is token.FUNC
+	file      *ast.File
+}
+
+// load returns the declarations that api.txt lists.
+func load(fsys fs.FS) ([]decl, error) {
+	list, err := fs.ReadFile(fsys, "api.txt")
+	if err != nil {
+		return nil, err
+	}
+	var listed []decl
+	packages := map[string]map[string]decl{}
+	for i, line := range strings.Split(string(list), "\n") {
+		words := strings.Fields(line)
+		if len(words) == 0 || words[0][0] == '#' {
+			continue
+		}
+		field, isMethod := strings.CutPrefix(words[0], "e.")
+		pkg := strings.ToLower(field)
+		if packages[pkg] == nil {
+			if packages[pkg], err = parsePackage(fsys, pkg); err != nil {
+				return nil, err
+			}
+		}
+		prefix := ""
+		if isMethod { // of the type that New returns
+			constructor := packages[pkg]["New"].signature
+			if constructor == nil || constructor.Results == nil {
+				return nil, fmt.Errorf("api.txt:%d: package %s has no constructor New", i+1, pkg)
+			}
+			prefix = types.ExprString(constructor.Results.List[0].Type) + "."
+		}
+		for _, name := range words[1:] {
+			d, ok := packages[pkg][prefix+name]
+			if !ok {
+				return nil, fmt.Errorf("api.txt:%d: package %s does not declare %s", i+1, pkg, prefix+name)
+			}
+			d.name, d.pkg, d.target = name, pkg, words[0]
+			listed = append(listed, d)
+		}
+	}
+	return listed, nil
+}
+
+// parsePackage indexes declarations by name, and methods by "*Type.Name".
+func parsePackage(fsys fs.FS, pkg string) (map[string]decl, error) {
+	paths, err := fs.Glob(fsys, "internal/"+pkg+"/*.go")
+	if err != nil {
+		return nil, err
+	}
+	index := map[string]decl{}
+	for _, path := range paths {
+		if strings.HasSuffix(path, "_test.go") {
+			continue
+		}
+		source, err := fs.ReadFile(fsys, path)
+		if err != nil {
+			return nil, err
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), path, source, parser.ParseComments|parser.SkipObjectResolution)
+		if err != nil {
+			return nil, err
+		}
+		indexFile(index, file)
+	}
+	return index, nil
+}
+
+func indexFile(index map[string]decl, file *ast.File) {
+	for _, d := range file.Decls {
+		switch d := d.(type) {
+		case *ast.FuncDecl:
+			name := d.Name.Name
+			if d.Recv != nil {
+				name = types.ExprString(d.Recv.List[0].Type) + "." + name
+			}
+			index[name] = decl{kind: token.FUNC, doc: d.Doc, signature: d.Type, file: file}
+		case *ast.GenDecl:
+			doc := d.Doc
+			if len(d.Specs) > 1 {
+				doc = nil // describes the group
+			}
+			for _, spec := range d.Specs {
+				switch s := spec.(type) {
+				case *ast.TypeSpec:
+					index[s.Name.Name] = decl{kind: d.Tok, doc: cmp.Or(s.Doc, doc)}
+				case *ast.ValueSpec:
+					for _, name := range s.Names {
+						index[name.Name] = decl{kind: d.Tok, doc: cmp.Or(s.Doc, doc, s.Comment)}
+					}
+				}
+			}
+		}
+	}
+}
