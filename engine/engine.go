@@ -143,28 +143,21 @@ func newEngine(cfg Config) *Engine {
 	e.domain, e.render, e.customers = b.Domain, b.Render, b.Customers
 	e.orderState, e.redemption, e.orders = b.OrderState, b.Redemption, b.Orders
 	e.vouchers, e.campaigns, e.reports = b.Vouchers, b.Campaigns, b.Reports
-	e.loyalty, e.bulk = loyalty.New(b, h), bulk.New(b, h)
-	e.access, e.events = access.New(b, h, cfg.Mail, cfg.ShowMails), events.New(b, cfg.Webhooks)
-	e.events.Queues, e.automation = cfg.Queues, automation.New(b, h)
+	e.loyalty = loyalty.New(b, h)
+	e.bulk = bulk.New(b, h, e.loyalty)
+	e.access = access.New(b, h, e.bulk, e.loyalty, cfg.Mail, cfg.ShowMails)
+	e.events = events.New(b, e.access, e.loyalty, cfg.Webhooks, cfg.Queues)
+	e.automation = automation.New(b, h, e.access)
 	e.connect()
 	e.collect = newCollector(e)
 	return e
 }
 
-// connect wires up callbacks between components that cannot import each other.
+// connect sets the dependencies that are cyclic, and so cannot be constructor arguments.
 func (e *Engine) connect() {
-	e.domain.Hooks = domain.Hooks{UnknownCode: e.access.UnknownCode, WrongGuess: e.access.WrongGuess, Goodwill: e.access.GiveGoodwill,
-		DropMailsTo: e.access.DropMailsTo, Generation: e.bulk.Generation, WakeJobs: e.bulk.WakeJobs,
-		Deciders: e.access.Deciders, SentAgain: e.access.MatchApprovedUpload, JobBegun: e.access.JobBegun,
-		SellsCards:          e.automation.SellsCards,
-		RefundsCanceledCard: e.automation.RefundsCanceledCard, Debts: e.loyalty.Debts}
-	e.orderState.Cards = orderstate.CardHooks{EndCards: e.automation.EndCards, SpentOfCards: e.automation.SpentOfCards}
-	e.automation.Post = automation.Post{Capacity: e.access.MailCapacity, Envelope: e.access.Envelope, Wording: e.access.LocalizedTemplate, Address: e.access.PublicAddress, Admins: e.access.Admins}
-	e.access.Track, e.access.Export, e.access.Program = e.events.TrackEvent, e.bulk.CreateExport, e.loyalty.WalletProgram
-	e.events.NotifyAdmins, e.events.Referral, e.events.EventCard = e.access.NotifyAdmins, e.loyalty.ReferredBy, e.loyalty.CardNamed
-	e.events.ActsAs = e.access.ActsAs
-	e.automation.Post.CardErrors, e.access.CardRecipient = e.access.CardMailErrors, e.automation.CardRecipient
-	e.bulk.Earns = e.loyalty.CreateEarningRules
+	e.domain.Hooks = domain.Hooks{Guesses: e.access, Team: e.access, Mail: e.access, Jobs: e.bulk, Loyalty: e.loyalty}
+	e.orderState.Cards = e.automation
+	e.access.Events, e.access.Cards = e.events, e.automation
 }
 
 // Close shuts down in reverse order of Open. In-flight requests complete as done, not done or

@@ -48,7 +48,7 @@ func checkParts(tr *tree, exports map[string]string) (found []finding) {
 		part := c.check(dir)
 		satisfied, listed := satisfies(part.pkg), strings.Fields(forTests[dir])
 		for id, o := range part.info.Defs {
-			if o != nil && id.IsExported() && !used[o] && isShown(o) && !satisfied(o) && !slices.Contains(listed, id.Name) {
+			if o != nil && id.IsExported() && !used[o] && isShown(o) && !satisfied(o) && !calledThroughInterface(o, used) && !slices.Contains(listed, id.Name) {
 				found = append(found, finding{tr.at(id.Pos()), fmt.Sprintf("%s is used by no other package: begin it with a small letter. "+
 					"A test that needs it belongs beside it; %s opens what it stands on. If only a test of the whole engine will do, enter it in forTests", id.Name, path.Base(baseTest))})
 			}
@@ -73,7 +73,7 @@ func usedByOthers(tr *tree, c *checker) map[types.Object]bool {
 			if f, ok := o.(*types.Func); ok {
 				o = f.Origin()
 			}
-			if o.Pkg() != user.pkg {
+			if o.Pkg() != user.pkg || interfaceOf(o) != nil {
 				used[o] = true
 			}
 		}
@@ -94,6 +94,30 @@ func usedByOthers(tr *tree, c *checker) map[types.Object]bool {
 		}
 	}
 	return used
+}
+
+// interfaceOf returns the interface that declares o, or nil if o is not an interface method.
+func interfaceOf(o types.Object) *types.Interface {
+	f, ok := o.(*types.Func)
+	if !ok || f.Signature().Recv() == nil {
+		return nil
+	}
+	i, _ := f.Signature().Recv().Type().Underlying().(*types.Interface)
+	return i
+}
+
+// calledThroughInterface reports whether o implements a used method of another package's interface.
+func calledThroughInterface(o types.Object, used map[types.Object]bool) bool {
+	f, ok := o.(*types.Func)
+	if !ok || f.Signature().Recv() == nil {
+		return false
+	}
+	for called := range used {
+		if i := interfaceOf(called); i != nil && called.Name() == f.Name() && called.Pkg() != f.Pkg() && types.Implements(f.Signature().Recv().Type(), i) {
+			return true
+		}
+	}
+	return false
 }
 
 // namedOf is the type that a type, or what it points to, is declared as; nil if it has no name.

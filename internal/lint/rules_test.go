@@ -226,6 +226,8 @@ func TestPartRule(t *testing.T) {
 		expect(t, checkParts(tr, exportData(t, tr, []string{"engine"})), want...)
 	}
 	f("func (Bulk) Undo() {}", "func f() { b.Undo() }")
+	f("func (*Bulk) Undo() {}", "func f(u interface{ Undo() }) { u.Undo() }")
+	f("func (*Bulk) Undo() {}", "func f(u interface{ Undo(int) }) { u.Undo(1) }", "engine/internal/bulk/a.go:4: Undo is used by no other package")
 	f("func (Bulk) undo() {}\nfunc (row) Row() {}", "")
 	f("func (*Bulk) Undo() {}", "", "engine/internal/bulk/a.go:4: Undo is used by no other package")
 	f("const Most = 1\nfunc Each() { _ = Most }", "var _ = bulk.Most", "engine/internal/bulk/a.go:5: Each is used")

@@ -187,7 +187,7 @@ func (p *Service) executeApproved(ctx context.Context, d *catalog.Document, body
 	c.Key = cmp.Or(body.Call.Key, d.ID)
 	if file := body.Call.File; file != nil {
 		core.CallerState(&c.Caller).Actor = body.Decider
-		export, err := p.Export(ctx, c, file)
+		export, err := p.exports.CreateExport(ctx, c, file)
 		if err != nil {
 			return "", err
 		}

@@ -69,17 +69,10 @@ func newCluster(t testing.TB, nodes int, change ...func(*config)) *cluster {
 
 // begin makes the part anew for a directory that was opened.
 func (w *world) begin() {
-	w.access = New(w.Base, publications.New(w.Base), w.cfg.Mail, w.cfg.ShowMails)
-	above := &w.Domain.Hooks
-	above.UnknownCode, above.WrongGuess, above.Goodwill, above.DropMailsTo = w.access.UnknownCode, w.access.WrongGuess, w.access.GiveGoodwill, w.access.DropMailsTo
-	w.access.Program = func(context.Context, *core.Call, *shard.CodeView) (*wire.WalletProgram, error) { return nil, nil }
-	w.access.Track = func(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
-		who, err := w.Customers.Customer(ctx, w.Call, req.Customer.ID)
-		if err != nil {
-			return nil, err
-		}
-		return &wire.CustomEventAnswer{Type: req.Event, Customer: wire.CustomEventPerson{ID: who.ID, SourceID: who.SourceID}}, nil
-	}
+	w.access = New(w.Base, publications.New(w.Base), nil, fixedProgram{}, w.cfg.Mail, w.cfg.ShowMails)
+	hooks := &w.Domain.Hooks
+	hooks.Guesses, hooks.Team, hooks.Mail = w.access, w.access, w.access
+	w.access.Events = echoTracker{w.World}
 	w.Core.Host.Handle(core.RPCGossip, w.access.HandleGossip)
 	w.Lead(w.access.Lead())
 	w.access.Begin()
@@ -97,4 +90,22 @@ func (w *world) reopen() {
 	w.Close()
 	w.Open()
 	w.begin()
+}
+
+// fixedProgram returns the same loyalty program for every card.
+type fixedProgram struct{ program *wire.WalletProgram }
+
+func (f fixedProgram) WalletProgram(context.Context, *core.Call, *shard.CodeView) (*wire.WalletProgram, error) {
+	return f.program, nil
+}
+
+// echoTracker resolves an event's customer without storing the event.
+type echoTracker struct{ *bootstraptest.World }
+
+func (w echoTracker) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEvent) (*wire.CustomEventAnswer, error) {
+	who, err := w.Customers.Customer(ctx, w.Call, req.Customer.ID)
+	if err != nil {
+		return nil, err
+	}
+	return &wire.CustomEventAnswer{Type: req.Event, Customer: wire.CustomEventPerson{ID: who.ID, SourceID: who.SourceID}}, nil
 }

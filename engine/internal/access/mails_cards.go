@@ -36,7 +36,7 @@ func (p *Service) checkCardMail(ctx context.Context, project uint32, body *mailB
 	if card == "" {
 		return nil
 	}
-	recipient, err := p.CardRecipient(ctx, project, card)
+	recipient, err := p.Cards.CardRecipient(ctx, project, card)
 	if err == nil && foldEmail(recipient) != foldEmail(body.To) {
 		return errCardChanged
 	}

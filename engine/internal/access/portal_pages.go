@@ -111,7 +111,7 @@ func (p *Service) walletCode(ctx context.Context, ev *redemption.Evaluation, o *
 			pending = append(pending, wire.WalletPending{Points: p.Amount, ComesAt: wire.Time(p.From)})
 			out.Pending = &pending
 		})
-		out.Program, err = p.Program(ctx, ev.Call, &l.View)
+		out.Program, err = p.loyalty.WalletProgram(ctx, ev.Call, &l.View)
 	} else { // rules do not expire a loyalty card
 		out.Voucher.ExpirationDate = ev.ExpiryForShopper(out.Voucher.ExpirationDate)
 		out.ReplacedBy, err = p.replacedBy(ctx, ev.Call, out.Voucher)

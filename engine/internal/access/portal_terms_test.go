@@ -1,14 +1,11 @@
 package access
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
 
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
-	"github.com/scrip-engine/scrip/engine/internal/core"
-	"github.com/scrip-engine/scrip/shard"
 	"github.com/scrip-engine/scrip/wire"
 )
 
@@ -62,9 +59,7 @@ func TestRewardShowsCodeTerms(t *testing.T) {
 	w.Add("Club", "POINTS", `{"holder_id":"ann"}`)
 	f := func(campaign, key, unmet string) wire.WalletReward {
 		t.Helper()
-		w.access.Program = func(context.Context, *core.Call, *shard.CodeView) (*wire.WalletProgram, error) {
-			return &wire.WalletProgram{Rewards: []wire.WalletReward{{Name: "A mug"}, {CampaignID: campaign}}}, nil
-		}
+		w.access.loyalty = fixedProgram{&wire.WalletProgram{Rewards: []wire.WalletReward{{Name: "A mug"}, {CampaignID: campaign}}}}
 		seen, refused := w.enters("ann").sees("POINTS").Program.Rewards[1], ""
 		if seen.Refusal != nil {
 			refused = seen.Refusal.Key

@@ -165,5 +165,5 @@ func (p *Service) PublicTrack(ctx context.Context, c core.Call, s Shopper, req *
 	}
 	own := *req
 	own.Customer = &wire.Customer{ID: core.AsShopper(call).ID}
-	return p.Track(ctx, *call, &own)
+	return p.Events.TrackEvent(ctx, *call, &own)
 }

@@ -165,7 +165,8 @@ func (p *project) transitionAll(ctx context.Context, cards []*card, ends bool) e
 	return nil
 }
 
-// EndCards implements offers.Hooks. It retries on races with the leader or with spending.
+// EndCards cancels the cards that an order no longer pays for. It retries on races with the leader
+// or with spending.
 func (s *Service) EndCards(ctx context.Context, o *orderstate.ShopOrder) (err error) {
 	p := s.project(o.Sale.Project)
 	for range core.EditAttemptsMax {
@@ -254,7 +255,8 @@ func (p *project) unspent(k *card, code *shard.CodeView) int64 {
 	return max(0, min(k.Amount-spent, code.Balance))
 }
 
-// SpentOfCards implements offers.Hooks. For a canceled card it counts the amount that could not be
+// SpentOfCards returns the amount spent from the given cards.
+// For a canceled card it counts the amount that could not be
 // recovered.
 func (s *Service) SpentOfCards(o *orderstate.ShopOrder, cards []shard.SoldCard, which []int) (spent int64, err error) {
 	p := s.project(o.Sale.Project)

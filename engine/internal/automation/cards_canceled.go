@@ -19,7 +19,7 @@ import (
 // no more than that. A later refund onto the card therefore stays spendable. Scrip cannot see what
 // the shop really paid back, so it reports such a refund.
 
-// RefundsCanceledCard satisfies offers.Hooks.
+// RefundsCanceledCard reports whether a rollback put money on a card whose sale was canceled.
 func (s *Service) RefundsCanceledCard(rollback *shard.Record) (bool, error) {
 	if _, sells := s.core.Catalog.View().DocumentByRef(rollback.Project, catalog.DocumentDueState, ordersCursor); !sells {
 		return false, nil

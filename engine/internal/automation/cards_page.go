@@ -28,7 +28,7 @@ type filledTemplate struct {
 
 // codeTemplate selects a template and fills in the shop, code and expiration date.
 func (p *project) codeTemplate(template, languages string, code *shard.CodeView) (*filledTemplate, error) {
-	text, language, shop, err := p.Post.Wording(p.ordinal, template, languages)
+	text, language, shop, err := p.mail.LocalizedTemplate(p.ordinal, template, languages)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (p *project) cardMail(d *recordedAction) ([]*core.Email, error) {
 	if err != nil {
 		return nil, err
 	}
-	w.values["link"] = p.Post.Address(reports.CardPagePrefix + p.reports.CardPageName(sale.OrderID(), d.Card))
+	w.values["link"] = p.mail.PublicAddress(reports.CardPagePrefix + p.reports.CardPageName(sale.OrderID(), d.Card))
 	return []*core.Email{{To: options.Email, Template: mails.GiftCard, Language: w.language, Values: w.values, Customer: sale.Customer}}, nil
 }
 

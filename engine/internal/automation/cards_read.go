@@ -21,7 +21,7 @@ func (s *Service) SoldCards(ctx context.Context, c core.Call, order string) (*wi
 		return nil, err
 	}
 	out := lists.EmptyList[wire.SoldCard](wire.ListData)
-	mailErrors := s.Post.CardErrors(p.ordinal)
+	mailErrors := s.mail.CardMailErrors(p.ordinal)
 	for _, k := range cards {
 		shown, err := p.renderCard(&c, k)
 		if err != nil {

@@ -32,7 +32,7 @@ func (p *project) customerMail(d *recordedAction) ([]*core.Email, error) {
 	if err != nil {
 		return nil, err
 	}
-	w.values["name"], w.values["stop"] = cust.Name, p.Post.Address(reports.UnsubscribePagePrefix+p.reports.UnsubscribePageName(cust.id))
+	w.values["name"], w.values["stop"] = cust.Name, p.mail.PublicAddress(reports.UnsubscribePagePrefix+p.reports.UnsubscribePageName(cust.id))
 	if d.At != 0 {
 		w.values["ends"] = p.lastDay(w.language, code, d.At)
 	}
@@ -90,14 +90,14 @@ func (p *project) budgetMails(d *recordedAction) (letters []*core.Email, err err
 		}
 		return p.core.Languages.Forms(language).Money(in, n)
 	}
-	m, admins := p.core.Catalog.View().Campaign(d.Campaign), p.Post.Admins()
+	m, admins := p.core.Catalog.View().Campaign(d.Campaign), p.mail.Admins()
 	for _, admin := range admins[:min(len(admins), adminsMax)] {
-		_, language, _, err := p.Post.Wording(p.ordinal, wire.AutomationBudget, admin.Language+","+p.loadAutomations(p.ordinal).Language)
+		_, language, _, err := p.mail.LocalizedTemplate(p.ordinal, wire.AutomationBudget, admin.Language+","+p.loadAutomations(p.ordinal).Language)
 		if err != nil {
 			return nil, err
 		}
 		values := map[string]string{"campaign": m.Name, "percent": strconv.FormatInt(reports.BudgetStep(d.Amount, d.Most), 10),
-			"used": number(language, d.Amount), "limit": number(language, d.Most), "link": p.Post.Address("/console/campaigns/" + m.ID)}
+			"used": number(language, d.Amount), "limit": number(language, d.Most), "link": p.mail.PublicAddress("/console/campaigns/" + m.ID)}
 		letters = append(letters, &core.Email{To: admin.Email, Template: wire.AutomationBudget, Language: language, Values: values})
 	}
 	return letters, nil

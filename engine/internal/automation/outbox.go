@@ -44,7 +44,7 @@ func (p *project) nextMails(at *cursor) (letters []catalog.DocumentEntry, err er
 			return nil
 		}
 		if capacity < 0 {
-			capacity = max(0, min(p.Post.Capacity(p.ordinal), mailBatchSize))
+			capacity = max(0, min(p.mail.MailCapacity(p.ordinal), mailBatchSize))
 		}
 		if len(letters) >= capacity {
 			return errLater
@@ -55,7 +55,7 @@ func (p *project) nextMails(at *cursor) (letters []catalog.DocumentEntry, err er
 		}
 		all := letters // all of an action's emails, or none
 		for _, l := range written {
-			entry, err := p.Post.Envelope(l)
+			entry, err := p.mail.Envelope(l)
 			if err != nil {
 				return err
 			}

@@ -41,7 +41,7 @@ func (s *Service) StopPage(ctx context.Context, name, languages string, stops bo
 			return "", err
 		}
 	}
-	text, language, shop, err := s.Post.Wording(project, template, languages)
+	text, language, shop, err := s.mail.LocalizedTemplate(project, template, languages)
 	if template == mails.StopPage {
 		return text.Question(language, map[string]string{mails.Shop: shop}), domain.WireError(&c, err)
 	}

@@ -86,10 +86,12 @@ func New(cfg Config) *Base {
 	b.Customers = customers.New(c, n, b.Domain, b.Render, b.Lists)
 	b.OrderState = orderstate.New(c, n, b.Domain, b.Render, b.Customers)
 	b.Redemption = redemption.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState)
-	b.Orders = orders.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption)
+	b.Orders = orders.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption)
 	b.Vouchers = vouchers.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders)
-	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.Redemption, b.Orders, b.Vouchers)
+	b.Campaigns = campaigns.New(c, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers)
 	b.Reports = reports.New(c, n, b.Domain, b.Render, b.Lists, b.Customers, b.OrderState, b.Redemption, b.Orders, b.Vouchers, b.Campaigns)
+	c.Policy = b.Campaigns
+	n.Rollbacks, n.Encryption = &b.Orders.GiveBacks, b.Domain
 	return b
 }
 

@@ -37,9 +37,7 @@ type Bulk struct {
 	reports      *reports.Service
 	publications *publications.Service
 	Jobs         *jobRunner
-
-	// Earns creates the earning rules of an imported loyalty program.
-	Earns func(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error)
+	loyalty      earningRules
 
 	exportKick chan struct{} // wakes the export writer
 	exporting  sync.Mutex    // held while writing or removing export files
@@ -47,10 +45,16 @@ type Bulk struct {
 	reconciled reconciledRows
 }
 
+// earningRules is the part of the loyalty service that imports need.
+type earningRules interface {
+	// CreateEarningRules creates the earning rules of an imported loyalty program.
+	CreateEarningRules(ctx context.Context, c core.Call, program string, req []wire.EarningRuleCreate) ([]wire.EarningRule, error)
+}
+
 // New returns a Bulk. Call OpenJobs before starting a job.
-func New(b *bootstrap.Base, h *publications.Service) *Bulk {
+func New(b *bootstrap.Base, h *publications.Service, loyalty earningRules) *Bulk {
 	return &Bulk{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, orderState: b.OrderState, redemption: b.Redemption, orders: b.Orders,
 		vouchers: b.Vouchers, campaigns: b.Campaigns, reports: b.Reports, publications: h,
-		exportKick: make(chan struct{}, 1)}
+		loyalty: loyalty, exportKick: make(chan struct{}, 1)}
 }

@@ -30,7 +30,7 @@ func newWorld(t *testing.T, shards int, change ...func(*bootstrap.Config)) *worl
 
 func (w *world) begin() {
 	w.Helper()
-	w.Bulk = New(w.Base, publications.New(w.Base))
+	w.Bulk = New(w.Base, publications.New(w.Base), nil)
 	w.OK(w.OpenJobs())
 	w.World.Lead(w.Bulk.Lead())
 }

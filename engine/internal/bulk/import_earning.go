@@ -72,6 +72,6 @@ func (b *Bulk) makeEarningRulesOf(ctx context.Context, c *core.Call, program str
 	}
 	own := *c
 	own.Key = "earning rules of " + program
-	_, err := b.Earns(ctx, own, program, request)
+	_, err := b.loyalty.CreateEarningRules(ctx, own, program, request)
 	return err
 }

@@ -14,7 +14,7 @@ import (
 func TestImportResumesAfterRestart(t *testing.T) {
 	w := bootstraptest.New(t, 4)
 	begin := func() *Bulk {
-		part := New(w.Base, publications.New(w.Base))
+		part := New(w.Base, publications.New(w.Base), nil)
 		w.OK(part.OpenJobs())
 		return part
 	}

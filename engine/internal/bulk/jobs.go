@@ -301,7 +301,7 @@ func (b *Bulk) putJob(ctx context.Context, c *core.Call, rejection error, req an
 	b.enableReserve(ctx)
 	reply, err := b.core.ChangeCatalog(ctx, c, core.OpJob, req, body)
 	if err == nil {
-		b.domain.Hooks.JobBegun(ctx, c, reply.ID)
+		b.domain.Hooks.Team.JobBegun(ctx, c, reply.ID)
 	}
 	if campaign != nil && core.IsKey(err, wire.KeyResourceNotFound) {
 		return reply, core.Missing(c, "campaign", campaign.ID) // deleted concurrently

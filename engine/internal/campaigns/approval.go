@@ -15,9 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// checkCatalogApproval is CheckApproval for a catalog command. It runs for every command
+// CheckCatalogApproval is CheckApproval for a catalog command. It runs for every command
 // proposed for a caller.
-func (svc *Service) checkCatalogApproval(c *core.Call, body catalog.Body) error {
+func (svc *Service) CheckCatalogApproval(c *core.Call, body catalog.Body) error {
 	v := svc.core.Catalog.View()
 	rules, applies := svc.vouchers.ApprovalSettings(c)
 	if !applies {
@@ -52,7 +52,7 @@ func (svc *Service) pendingSettingsChange(p *catalog.Project, b *catalog.UpdateP
 	n.Changes = append(fieldChanges(approvalFields(was), approvalFields(now)), fieldChanges(before, requested)...)
 	looser := func(was, now int64) bool { return was != 0 && (now == 0 || now > was) }
 	if (was.Campaigns && !now.Campaigns || looser(was.BudgetFrom, now.BudgetFrom) || looser(was.CardFrom, now.CardFrom) || looser(was.CodesFrom, now.CodesFrom)) &&
-		svc.domain.Hooks.Deciders() > 1 {
+		svc.domain.Hooks.Team.Deciders() > 1 {
 		n.Kind = wire.RequestSetting
 	}
 	return n

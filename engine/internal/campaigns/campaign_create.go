@@ -85,7 +85,7 @@ func (svc *Service) finishCampaignCreate(ctx context.Context, c *core.Call, camp
 			return err
 		}
 	}
-	svc.domain.Hooks.WakeJobs()
+	svc.domain.Hooks.Jobs.WakeJobs()
 	// The catalog retains keys an hour longer than the shards. A retry in that hour must not
 	// generate a second code.
 	if reply.Replayed && svc.core.Catalog.View().Time() >= reply.Stamp+coupon.KeyMemoryMillis-coupon.StampJumpMillisMax {
@@ -325,7 +325,7 @@ func (svc *Service) addGeneration(c *core.Call, p *catalog.Project, req *wire.Ca
 		return nil
 	}
 	template := &catalog.Campaign{Ordinal: math.MaxUint32, Voucher: body.Voucher}
-	job, err := svc.domain.Hooks.Generation(c, p, template, count, &wire.GenerateRequest{})
+	job, err := svc.domain.Hooks.Jobs.Generation(c, p, template, count, &wire.GenerateRequest{})
 	body.Job = job
 	return err
 }

@@ -90,7 +90,7 @@ func (svc *Service) finishCampaignDelete(ctx context.Context, c *core.Call, ordi
 	return nil
 }
 
-func (svc *Service) resumeCampaignDeletes(ctx context.Context) {
+func (svc *Service) ResumeCampaignDeletes(ctx context.Context) {
 	for _, j := range svc.core.Catalog.View().ActiveJobs() {
 		if j.Kind != wire.AsyncCampaignDelete {
 			continue

@@ -50,7 +50,7 @@ func (svc *Service) cardOfProduct(ctx context.Context, c *core.Call, requested *
 	if core.CallerState(&c.Caller).DryRun {
 		return &card, nil
 	}
-	return &card, domain.WireError(c, svc.domain.Hooks.SellsCards(ctx, c.Caller.Project))
+	return &card, domain.WireError(c, svc.orderState.Cards.SellsCards(ctx, c.Caller.Project))
 }
 
 // ProductOfCard returns a product that sells the campaign's cards, preferring one that allows

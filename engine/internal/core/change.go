@@ -66,10 +66,10 @@ func (co *Core) ChangeCatalog(ctx context.Context, c *Call, op Operation, req an
 	if err := co.CheckWritable(c); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := co.AuthorizeChange(c, body); err != nil {
+	if err := co.Policy.AuthorizeCatalogGrant(c, body); err != nil {
 		return catalog.Reply{}, err
 	}
-	if err := co.RequireApproval(c, body); err != nil { // an earlier attempt may have succeeded
+	if err := co.Policy.CheckCatalogApproval(c, body); err != nil { // an earlier attempt may have succeeded
 		reply, err := co.ReplayOrReject(ctx, err, c, op, req, body)
 		if err == nil {
 			CallerState(&c.Caller).Approval = &Approval{Matched: true}

@@ -46,12 +46,7 @@ type Core struct {
 	// ArchiveAboveBytes overrides the threshold of early archiving in tests; see UnderPressure.
 	ArchiveAboveBytes int64
 
-	// AuthorizeChange checks a catalog change's permissions beyond the role.
-	AuthorizeChange func(c *Call, b catalog.Body) error
-	// RequireApproval rejects a change that requires approval.
-	RequireApproval func(c *Call, b catalog.Body) error
-	// FollowUps are called repeatedly to finish the follow-up work of catalog changes.
-	FollowUps []func(ctx context.Context)
+	Policy catalogPolicy // set by package bootstrap
 
 	Running context.Context // cancelled when the engine closes
 	Stop    context.CancelFunc
@@ -67,4 +62,14 @@ type Core struct {
 func New(fs vfs.FS, log *slog.Logger, c clock.Clock, reg prometheus.Registerer) *Core {
 	running, stop := context.WithCancel(context.Background())
 	return &Core{FS: fs, Log: log, Clock: c, Registerer: reg, Running: running, Stop: stop, kick: make(chan struct{}, 1)}
+}
+
+// catalogPolicy applies business rules to catalog changes.
+type catalogPolicy interface {
+	// AuthorizeCatalogGrant checks a change's permissions beyond the role.
+	AuthorizeCatalogGrant(c *Call, b catalog.Body) error
+	// CheckCatalogApproval rejects a change that requires approval.
+	CheckCatalogApproval(c *Call, b catalog.Body) error
+	// ResumeCampaignDeletes is called repeatedly to finish interrupted deletions.
+	ResumeCampaignDeletes(ctx context.Context)
 }

@@ -98,9 +98,7 @@ func (co *Core) DriveFences(ctx context.Context) {
 				co.Log.Warn("fence not raised yet", "scope", f.Scope, "ordinal", f.Ordinal, "error", err)
 			}
 		}
-		for _, finish := range co.FollowUps {
-			finish(ctx)
-		}
+		co.Policy.ResumeCampaignDeletes(ctx)
 		select {
 		case <-ctx.Done():
 			return

@@ -264,7 +264,7 @@ func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string)
 		return nobody, err
 	}
 	defer svc.node.EraseSoon() // even if the outcome is unknown
-	svc.domain.Hooks.DropMailsTo(c.Caller.Project, customer)
+	svc.domain.Hooks.Mail.DropMailsTo(c.Caller.Project, customer)
 	cmd := svc.core.Command(c, shard.KindForget, name.Slot(), id, svc.core.Catalog.View().Index())
 	reply, err := svc.core.Propose(ctx, g, shard.AppendForget(cmd, &shard.Forget{Project: c.Caller.Project, ID: customer}))
 	if err != nil {

@@ -40,9 +40,9 @@ func (svc *Service) EncryptsMetadata() bool {
 	return svc.core.CatLog.Status().ActiveVersion >= metadataEncryptionVersion
 }
 
-// enableMetadataEncryption activates encryption on a single node after an upgrade. A cluster activates it when
+// EnableMetadataEncryption activates encryption on a single node after an upgrade. A cluster activates it when
 // finalized.
-func (svc *Service) enableMetadataEncryption(ctx context.Context) {
+func (svc *Service) EnableMetadataEncryption(ctx context.Context) {
 	if svc.EncryptsMetadata() || svc.node.WaitsForOperator() {
 		return
 	}

@@ -22,7 +22,7 @@ const debtReportTimeout = 2 * time.Second
 func (svc *Service) DebtsAfter(ctx context.Context, g *core.ShardGroup, seq uint64) []wire.Debt {
 	ctx, cancel := context.WithTimeout(ctx, debtReportTimeout)
 	defer cancel()
-	debts, err := svc.Hooks.Debts(ctx, g, seq)
+	debts, err := svc.Hooks.Loyalty.Debts(ctx, g, seq)
 	if err != nil {
 		svc.core.WarnThrottled("debts", "cannot list debts in a response", "record", seq, "error", err)
 	}

@@ -46,7 +46,7 @@ func (svc *Service) FindToChange(ctx context.Context, c *core.Call, ref string, 
 		}
 	}
 	if !l.View.Found || l.View.Project != c.Caller.Project || svc.IsDeleted(&l.View) && !l.HasReceipt {
-		svc.Hooks.UnknownCode(c)
+		svc.Hooks.Guesses.UnknownCode(c)
 		return r, l, core.Missing(c, "voucher", ref)
 	}
 	return r, l, nil

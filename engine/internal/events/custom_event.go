@@ -45,14 +45,14 @@ func (e *Events) TrackEvent(ctx context.Context, c core.Call, req *wire.CustomEv
 	}
 	q := shard.Happening{Project: c.Caller.Project, Customer: customer.ID,
 		Details: shard.AppendDetail(shard.AppendDetail(nil, shard.TagMetadata, req.Metadata), shard.TagEvent, []byte(req.Event))}
-	by, err := e.Referral(ctx, &c, req, customer.ID)
+	by, err := e.loyalty.ReferredBy(ctx, &c, req, customer.ID)
 	if err != nil {
 		return nil, err
 	}
 	if by != nil {
 		q.Details = shard.AppendReferred(q.Details, by)
 	}
-	card, err := e.EventCard(ctx, &c, req, customer.ID)
+	card, err := e.loyalty.CardNamed(ctx, &c, req, customer.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -205,7 +205,7 @@ func (e *Events) RetryDeadLetter(ctx context.Context, c core.Call, source, id st
 	if !ok || json.Unmarshal(d.Body, &l) != nil {
 		return core.Fail(&c, wire.KeyNotSupported, "The dead letter was written by a newer version and cannot be read")
 	}
-	caller, ok := e.ActsAs(c.Caller.Project, body.KeyID)
+	caller, ok := e.access.ActsAs(c.Caller.Project, body.KeyID)
 	if !ok || e.carrier() == nil {
 		return core.Fail(&c, wire.KeyUnavailable, "The source's API key is expired or revoked: assign another key")
 	}

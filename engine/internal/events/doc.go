@@ -1,6 +1,6 @@
 // Package events delivers events in order through the list and stream APIs, webhooks and sinks, and
 // executes commands from queue sources. Events are read directly from the shard and catalog
-// journals. It builds on offers.
+// journals.
 //
 //   - E1 Reading from a cursor yields no gaps or duplicates.
 //   - E2 A webhook gets each event at least once. A failed event is retried independently and

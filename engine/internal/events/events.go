@@ -33,19 +33,11 @@ type Events struct {
 	vouchers   *vouchers.Service
 	campaigns  *campaigns.Service
 	reports    *reports.Service
+	access     accessService
+	loyalty    loyaltyService
 
-	// NotifyAdmins emails the admins a link to a console page. The default does nothing.
-	NotifyAdmins func(ctx context.Context, template, page string, values map[string]string)
-	// Referral and EventCard resolve a custom event's referral and loyalty card. The defaults
-	// return nil.
-	Referral  func(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.Referred, error)
-	EventCard func(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.CodePlace, error)
-
-	// ActsAs returns a caller with the permissions of an active API key. The default finds none.
-	ActsAs func(project uint32, key string) (core.Caller, bool)
-
-	// Queues opens sinks, and sources if it implements SourceOpener. Nil disables both.
-	Queues SinkOpener
+	// queues opens sinks, and sources if it implements SourceOpener. Nil disables both.
+	queues SinkOpener
 
 	webhookQueue webhookQueue
 	sinks        sinkQueue
@@ -55,19 +47,26 @@ type Events struct {
 	listeners    listeners
 }
 
+// accessService resolves API keys and notifies administrators.
+type accessService interface {
+	// NotifyAdmins emails the admins a link to a console page.
+	NotifyAdmins(ctx context.Context, template, page string, values map[string]string)
+	// ActsAs returns a caller with the permissions of an active API key.
+	ActsAs(project uint32, key string) (core.Caller, bool)
+}
+
+// loyaltyService links custom events to loyalty programs.
+type loyaltyService interface {
+	// ReferredBy and CardNamed resolve a custom event's referral and loyalty card.
+	ReferredBy(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.Referred, error)
+	CardNamed(ctx context.Context, c *core.Call, req *wire.CustomEvent, customer coupon.ID) (*shard.CodePlace, error)
+}
+
 // New returns the event service. A nil sender disables webhooks.
-func New(b *bootstrap.Base, to WebhookSender) *Events {
+func New(b *bootstrap.Base, access accessService, loyalty loyaltyService, to WebhookSender, queues SinkOpener) *Events {
 	e := &Events{core: b.Core, node: b.Node, domain: b.Domain, render: b.Render, lists: b.Lists,
 		customers: b.Customers, redemption: b.Redemption, orders: b.Orders, vouchers: b.Vouchers,
-		campaigns: b.Campaigns, reports: b.Reports,
-		NotifyAdmins: func(context.Context, string, string, map[string]string) {},
-		Referral: func(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*shard.Referred, error) {
-			return nil, nil
-		},
-		EventCard: func(context.Context, *core.Call, *wire.CustomEvent, coupon.ID) (*shard.CodePlace, error) {
-			return nil, nil
-		},
-		ActsAs: func(uint32, string) (core.Caller, bool) { return core.Caller{}, false }}
+		campaigns: b.Campaigns, reports: b.Reports, access: access, loyalty: loyalty, queues: queues}
 	e.webhookQueue.total, e.webhookQueue.sender = newWebhooksTotal(b.Core.Registerer), to
 	e.sinks.total, e.sources.total = newSinksTotal(b.Core.Registerer), newSourcesTotal(b.Core.Registerer)
 	e.lag = newLagGauges(b.Core.Registerer)

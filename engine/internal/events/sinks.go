@@ -146,7 +146,7 @@ func (e *Events) editSink(ctx context.Context, c core.Call, id string, input any
 }
 
 func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, req *wire.SinkPut) error {
-	if e.Queues == nil {
+	if e.queues == nil {
 		return core.Fail(c, wire.KeyNotSupported, "Sinks are disabled on this server")
 	}
 	// Renaming and disabling give no access.
@@ -168,7 +168,7 @@ func (e *Events) changeSink(ctx context.Context, c *core.Call, body *sinkBody, r
 		body.Name = req.Name
 	}
 	body.User, body.Secret = req.User.Or(body.User), req.Secret.Or(body.Secret)
-	if err := e.Queues.CheckSink(&body.Settings); err != nil {
+	if err := e.queues.CheckSink(&body.Settings); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "address", err.Error())
 	}
 	if err := sinks.CheckSubject(body.Subject); err != nil {

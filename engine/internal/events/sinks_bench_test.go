@@ -24,8 +24,7 @@ const hotEvents = 10 * sinkBatch
 // that publishes the same messages from memory. Each iteration runs both, in alternating order.
 func BenchmarkHotCode(b *testing.B) {
 	w := bootstraptest.New(b, 1)
-	e := New(w.Base, nil)
-	e.Queues = sinks.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }}
+	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, sinks.Opener{Dial: func(bool) *net.Dialer { return new(net.Dialer) }})
 	sellHotCode(w, hotEvents)
 	sink := func(address, subject string, pipeline bool) *sinkWorker {
 		return manualSink(w, e, &wire.SinkPut{Address: address, Subject: subject, Pipeline: wire.Some(pipeline), Events: []string{"redemption.succeeded"}})

@@ -26,7 +26,7 @@ func (l *sinkWorker) publish(ctx context.Context, batch []*sinks.Message) (left 
 	if l.to == nil {
 		connecting, cancel := context.WithTimeout(ctx, sinkTimeout)
 		defer cancel()
-		if l.to, err = l.e.Queues.OpenSink(connecting, &l.body.Settings); err != nil {
+		if l.to, err = l.e.queues.OpenSink(connecting, &l.body.Settings); err != nil {
 			l.to = nil
 			return batch, err
 		}

@@ -46,8 +46,7 @@ func manualSink(w *bootstraptest.World, e *Events, put *wire.SinkPut) *sinkWorke
 func TestUnconfirmedEventsFollowThePipeline(t *testing.T) {
 	t.Parallel()
 	w := bootstraptest.New(t, 1)
-	e := New(w.Base, nil)
-	e.Queues = new(queue)
+	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, new(queue))
 	var batch []*sinks.Message
 	var ids []string
 	for i := range pipelineMin {
@@ -94,8 +93,7 @@ func sellHotCode(w *bootstraptest.World, n int) {
 func TestPrefetchDoesNotMoveThePosition(t *testing.T) {
 	t.Parallel()
 	w := bootstraptest.New(t, 1)
-	e := New(w.Base, nil)
-	e.Queues = &queue{away: true}
+	e := New(w.Base, new(fakeAccess), noLoyalty{}, nil, &queue{away: true})
 	sellHotCode(w, sinkBatch)
 	l := manualSink(w, e, &wire.SinkPut{Address: "amqp://queue.internal", Events: []string{wire.EventVoucherCreated, "redemption.succeeded"}})
 	if !l.open(t.Context()) || l.step(t.Context()) || l.ahead == nil || l.state.Read != "" {

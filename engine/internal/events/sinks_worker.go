@@ -37,7 +37,7 @@ type sinkQueue struct {
 }
 
 func (e *Events) runSinks(ctx context.Context) {
-	if e.Queues != nil {
+	if e.queues != nil {
 		e.serveAll(ctx, catalog.DocumentSink, func(d *catalog.Document) func() {
 			body, ok := e.sinks.bodies.Of(d)
 			switch {
@@ -258,7 +258,7 @@ func (l *sinkWorker) fail(ctx context.Context, err error) {
 	l.e.core.WarnThrottled("sink-failed", "sink failed; retrying", "sink", l.d.ID, "tries", l.state.Tries, "error", l.state.Error)
 	if now-l.state.Failing >= sinkNotifyAfter.Milliseconds() && now-l.state.Notified >= notifyInterval.Milliseconds() {
 		l.state.Notified = now
-		l.e.NotifyAdmins(ctx, mails.SinkFailing, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
+		l.e.access.NotifyAdmins(ctx, mails.SinkFailing, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
 	}
 }
 

@@ -129,7 +129,7 @@ func (e *Events) UpdateSource(ctx context.Context, c core.Call, id string, req *
 }
 
 func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePut) error {
-	opener, ok := e.Queues.(SourceOpener)
+	opener, ok := e.queues.(SourceOpener)
 	if !ok {
 		return core.Fail(c, wire.KeyNotSupported, "Sources are disabled on this server")
 	}
@@ -154,7 +154,7 @@ func (e *Events) changeSource(c *core.Call, body *sourceBody, req *wire.SourcePu
 	if err := sinks.CheckSubject(body.Subject); err != nil {
 		return core.Field(c, wire.KeyInvalidPayload, "subject", err.Error())
 	}
-	if _, ok := e.ActsAs(c.Caller.Project, body.KeyID); !ok {
+	if _, ok := e.access.ActsAs(c.Caller.Project, body.KeyID); !ok {
 		return core.Field(c, wire.KeyInvalidPayload, "key_id", "must be the ID of an active API key of this project: commands run with its permissions")
 	}
 	return nil

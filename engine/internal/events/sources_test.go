@@ -92,7 +92,7 @@ func newInbox(t *testing.T, q *inbox, shards int) (w *world, state func() *wire.
 
 // takes has commands carried out, as the server does.
 func (w *world) takes() {
-	w.events.ActsAs = func(uint32, string) (core.Caller, bool) { return w.Call.Caller, true }
+	w.access.actsAs = func(uint32, string) (core.Caller, bool) { return w.Call.Caller, true }
 	w.events.CarryOut(func(ctx context.Context, caller core.Caller, key string, cmd *wire.Command) error {
 		c := core.Call{Caller: caller, Key: key}
 		switch cmd.Type {
@@ -376,9 +376,9 @@ func TestStoppedSourceNotifiesAdmins(t *testing.T) {
 	w.Open()
 	w.begin(nil)
 	var open atomic.Bool
-	w.events.ActsAs = func(uint32, string) (core.Caller, bool) { return w.Call.Caller, open.Load() }
+	w.access.actsAs = func(uint32, string) (core.Caller, bool) { return w.Call.Caller, open.Load() }
 	input := make(chan string, 1)
-	w.events.NotifyAdmins = func(_ context.Context, template, page string, values map[string]string) {
+	w.access.notify = func(_ context.Context, template, page string, values map[string]string) {
 		input <- template + " " + page + " " + values["error"]
 	}
 	w.events.CarryOut(func(context.Context, core.Caller, string, *wire.Command) error { return nil })

@@ -52,7 +52,7 @@ func (e *Events) carrier() Carrier {
 }
 
 func (e *Events) runSources(ctx context.Context) {
-	opener, ok := e.Queues.(SourceOpener)
+	opener, ok := e.queues.(SourceOpener)
 	if !ok {
 		return
 	}
@@ -112,7 +112,7 @@ func (e *Events) serveSource(ctx context.Context, opener SourceOpener, d *catalo
 // ready returns why commands cannot be applied now. The source does not connect until they can:
 // a RabbitMQ quorum queue drops messages that are delivered too often without an acknowledgment.
 func (l *sourceWorker) ready() error {
-	caller, ok := l.e.ActsAs(l.d.Project, l.body.KeyID)
+	caller, ok := l.e.access.ActsAs(l.d.Project, l.body.KeyID)
 	if !ok {
 		return errKeyInactive
 	}
@@ -178,7 +178,7 @@ func (l *sourceWorker) step(ctx context.Context) error {
 
 // processBatch executes a batch. It returns the messages to retry and the error of one of them.
 func (l *sourceWorker) processBatch(ctx context.Context, batch []*inMessage) (left []*inMessage, err error) {
-	caller, ok := l.e.ActsAs(l.d.Project, l.body.KeyID)
+	caller, ok := l.e.access.ActsAs(l.d.Project, l.body.KeyID)
 	if !ok {
 		return batch, errKeyInactive
 	}
@@ -269,7 +269,7 @@ func (l *sourceWorker) notifyAdmins(ctx context.Context) {
 		return
 	}
 	l.state.NotifiedAt = now
-	l.e.NotifyAdmins(ctx, mails.SourceStopped, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
+	l.e.access.NotifyAdmins(ctx, mails.SourceStopped, "/console/queues", map[string]string{"address": l.body.Address, "error": l.state.Error})
 }
 
 // close disconnects and drops unprocessed messages, which are redelivered.

@@ -59,7 +59,7 @@ func (l *tableWorker) disconnect() {
 func (l *tableWorker) connect(ctx context.Context) (err error) {
 	connecting, cancel := context.WithTimeout(ctx, sinkTimeout)
 	defer cancel()
-	if l.tables, err = l.e.Queues.OpenTables(connecting, &l.body.Settings, l.d.ID); err != nil {
+	if l.tables, err = l.e.queues.OpenTables(connecting, &l.body.Settings, l.d.ID); err != nil {
 		l.tables = nil
 		return err
 	}

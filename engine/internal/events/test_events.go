@@ -77,7 +77,7 @@ func (e *Events) testSender(ctx context.Context, d *catalog.Document, event wire
 		}
 	}
 	body, ok := e.sinks.bodies.Of(d)
-	if !ok || e.Queues == nil || body.IsTables() || !chosen && !(body.Active && matchesTypes(body.Events, body.Past, &event)) {
+	if !ok || e.queues == nil || body.IsTables() || !chosen && !(body.Active && matchesTypes(body.Events, body.Past, &event)) {
 		return nil // tables hold state, not events
 	}
 	return func() wire.TestEventArrival {
@@ -110,7 +110,7 @@ func (e *Events) rebuildTestEvent(sent *webhookAttempt, project uint32) *wire.Ev
 func (e *Events) publishTestEvent(ctx context.Context, to *sinks.Settings, event *wire.Event) error {
 	ctx, cancel := context.WithTimeout(ctx, sinkTimeout)
 	defer cancel()
-	queue, err := e.Queues.OpenSink(ctx, to)
+	queue, err := e.queues.OpenSink(ctx, to)
 	if err != nil {
 		return err
 	}

@@ -83,6 +83,7 @@ func (r *receiver) types() (all []string) {
 type world struct {
 	*bootstraptest.World
 	events *Events
+	access *fakeAccess
 	queues SinkOpener
 
 	mu   sync.Mutex
@@ -97,9 +98,9 @@ func newWorld(t *testing.T, shards int, to WebhookSender) *world {
 }
 
 func (w *world) begin(to WebhookSender) {
-	w.events = New(w.Base, to)
-	w.events.Queues = w.queues
-	w.events.NotifyAdmins = func(_ context.Context, template, _ string, _ map[string]string) {
+	w.access = new(fakeAccess)
+	w.events = New(w.Base, w.access, noLoyalty{}, to, w.queues)
+	w.access.notify = func(_ context.Context, template, _ string, _ map[string]string) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.told = append(w.told, template)

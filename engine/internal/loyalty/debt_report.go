@@ -29,7 +29,7 @@ func claimOn(card *shard.CodeView, amount int64) claim {
 	return claim{card: shard.CodePlace{Slot: card.Slot, Ordinal: card.Ordinal}, amount: amount}
 }
 
-// Debts satisfies offers.Hooks.
+// Debts lists the spent points and rewards that a journal record reverses.
 func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([]wire.Debt, error) {
 	var rec shard.Record
 	if ok, err := domain.Record(g, seq, &rec); !ok {

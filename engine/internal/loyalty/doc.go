@@ -1,6 +1,6 @@
 // Package loyalty implements points, tiers, rewards and referrals. The leader does most of the work
-// asynchronously, after the redemption. It builds on offers, which spends points like gift card
-// credits, and on publications.
+// asynchronously, after the redemption. Package redemption spends points like gift card
+// credits.
 //
 //   - L1 An order's points track the order through returns and reordering, regardless of when the
 //     worker runs.

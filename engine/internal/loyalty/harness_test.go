@@ -24,7 +24,7 @@ func newWorld(t testing.TB, shards int) *world {
 func begin(on *bootstraptest.World) *world {
 	h := publications.New(on.Base)
 	part := New(on.Base, h)
-	on.Domain.Hooks.Debts = part.Debts
+	on.Domain.Hooks.Loyalty = part
 	return &world{on, part, h}
 }
 

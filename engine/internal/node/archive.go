@@ -50,7 +50,7 @@ func (n *Node) RunArchiver(ctx context.Context) {
 
 // ArchiveDue archives the shards that are due. Failures are retried by the next call.
 func (n *Node) ArchiveDue(ctx context.Context) {
-	if n.KeepsJournal(time.Now()) {
+	if n.Rollbacks.BlocksArchiving(time.Now()) {
 		return
 	}
 	for _, g := range n.Shards {

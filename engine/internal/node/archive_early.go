@@ -70,7 +70,7 @@ func (n *Node) relievePressure(ctx context.Context) (persists bool) {
 }
 
 func (n *Node) relieve(ctx context.Context, g *core.ShardGroup) error {
-	if n.Disk.Low.Load() || n.InRecovery() != "" || n.KeepsJournal(time.Now().Add(-refundGrace)) {
+	if n.Disk.Low.Load() || n.InRecovery() != "" || n.Rollbacks.BlocksArchiving(time.Now().Add(-refundGrace)) {
 		return nil
 	}
 	archived, _ := g.State.Archived()

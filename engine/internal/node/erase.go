@@ -87,7 +87,7 @@ func (n *Node) DriveErasures(ctx context.Context) {
 			return
 		case <-time.After(eraseAfter):
 		}
-		n.BeforeErasing(ctx)
+		n.Encryption.EnableMetadataEncryption(ctx)
 		n.PurgeErased(ctx)
 	}
 }
@@ -266,7 +266,7 @@ func (n *Node) mailPurgePending() bool {
 			}
 		}
 	}
-	if n.SendsMail() {
+	if n.Mail.SendsMail() {
 		since = max(since, n.Clock.UnixMilli()-mailRetention.Milliseconds())
 	}
 	return since > 0 && reachesBack(n.CatLog.Status(), since)

@@ -27,12 +27,10 @@ type Node struct {
 	Recovery    *BackupInfo  // set in recovery mode
 	Uploads     *jobs.Runner // owns import files, which backups include
 
-	// KeepsJournal reports whether archiving must be postponed.
-	KeepsJournal func(now time.Time) bool
-	// BeforeErasing runs before each purge.
-	BeforeErasing func(ctx context.Context)
-	// SendsMail reports whether email is enabled, so that addresses need purging.
-	SendsMail func() bool
+	// Services of higher layers, set before the node opens.
+	Rollbacks  interface{ BlocksArchiving(now time.Time) bool }
+	Encryption interface{ EnableMetadataEncryption(context.Context) } // runs before each purge
+	Mail       interface{ SendsMail() bool }                          // if true, addresses need purging
 
 	archiveKick chan struct{} // wakes the archiver under memory pressure
 	eraseKick   chan struct{} // wakes the eraser

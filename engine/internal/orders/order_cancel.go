@@ -63,8 +63,8 @@ func (b *pendingRollbacks) List() (all []cancelledOrder) {
 	return all
 }
 
-// stuck reports whether archiving must pause.
-func (b *pendingRollbacks) stuck(now time.Time) bool {
+// BlocksArchiving reports whether archiving must pause.
+func (b *pendingRollbacks) BlocksArchiving(now time.Time) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, since := range b.open {

@@ -102,7 +102,7 @@ func (svc *Service) checkDelivery(delivery *wire.CardWish) *deliveryError {
 }
 
 // SendsMail reports whether email delivery is configured.
-func (svc *Service) SendsMail() bool { return svc.node.SendsMail != nil && svc.node.SendsMail() }
+func (svc *Service) SendsMail() bool { return svc.node.Mail != nil && svc.node.Mail.SendsMail() }
 
 // IsEmailAddress reports whether text is a single bare email address.
 func IsEmailAddress(text string) bool {

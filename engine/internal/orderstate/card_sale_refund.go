@@ -11,7 +11,7 @@ const refundOnCanceledCard = "The refund went to a gift card whose sale was canc
 
 // CanceledCardNotice reports a rollback that put money on a card whose sale was cancelled.
 func (svc *Service) CanceledCardNotice(rollback *shard.Record) string {
-	canceled, err := svc.domain.Hooks.RefundsCanceledCard(rollback)
+	canceled, err := svc.Cards.RefundsCanceledCard(rollback)
 	if err != nil { // the refund has taken effect, and the worker still emits its event
 		svc.core.WarnThrottled("canceled_card", "cannot check the sale of a refunded card", "record", rollback.Seq, "error", err)
 	}

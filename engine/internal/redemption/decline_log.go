@@ -33,7 +33,9 @@ func (co *Checkout) logDecline(op refusals.Operation, err error) {
 	if info, ok := wire.Lookup(e.Key); !ok || info.Family != wire.FamilyRefusal {
 		return
 	}
-	co.Service.domain.Hooks.ReportUnknownCode(co.Call, e)
+	if e.Key == wire.KeyNotFound && e.ResourceType == "voucher" {
+		co.Service.domain.Hooks.Guesses.UnknownCode(co.Call)
+	}
 	n := refusals.Refusal{Operation: op, Key: e.Key, Project: co.Call.Caller.Project, Customer: co.Customer.ID,
 		RequestID: co.Call.RequestID, Scope: e.LimitScope, Cause: causeOf(e), Branch: co.location.Branch}
 	p := co.blamedPart()

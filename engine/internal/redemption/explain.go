@@ -16,7 +16,7 @@ import (
 func (svc *Service) Explain(ctx context.Context, c core.Call, req *wire.ExplainRequest) (*wire.ExplainResponse, error) {
 	out, err := svc.explain(ctx, &c, req)
 	if err == nil && out.Key == wire.KeyNotFound {
-		svc.domain.Hooks.UnknownCode(&c)
+		svc.domain.Hooks.Guesses.UnknownCode(&c)
 	}
 	return out, err
 }

@@ -113,7 +113,7 @@ func (in *Input) mayRevealDecline(p *Part) bool {
 func (in *Input) redactDecline(p *Part, reason *wire.Error) *wire.Error {
 	reveal := in.mayRevealDecline(p)
 	if !reveal || reason.Key == wire.KeyWrongPIN && core.AsShopper(in.Call) != nil {
-		in.Service.domain.Hooks.WrongGuess(in.Call, in.Service.GuessKey(&p.Ref, p.requested.PIN))
+		in.Service.domain.Hooks.Guesses.WrongGuess(in.Call, in.Service.GuessKey(&p.Ref, p.requested.PIN))
 	}
 	if reveal {
 		return reason

@@ -30,7 +30,7 @@ func (svc *Service) CheckApproval(c *core.Call, n *core.PendingChange) error {
 	case r != nil:
 		r.Matched = true
 		return nil
-	case n.Kind == "" || n.ByJob && svc.domain.Hooks.SentAgain(c, n):
+	case n.Kind == "" || n.ByJob && svc.domain.Hooks.Team.MatchApprovedUpload(c, n):
 		return nil
 	}
 	core.SetPendingChange(c, n)

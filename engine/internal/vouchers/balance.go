@@ -60,7 +60,7 @@ func (svc *Service) changeBalance(ctx context.Context, c core.Call, ref string, 
 	if err != nil {
 		return nil, err
 	}
-	undoGoodwill, err := svc.domain.Hooks.Goodwill(ctx, &c, &l.View, amount, req.Reason, id)
+	undoGoodwill, err := svc.domain.Hooks.Team.GiveGoodwill(ctx, &c, &l.View, amount, req.Reason, id)
 	if err != nil {
 		return nil, err
 	}

@@ -58,7 +58,7 @@ func (svc *Service) resolveTypedCode(c *core.Call, text string) (string, error) 
 // as typed, because merging two spellings would reveal that the card exists.
 func (svc *Service) DeclineCardAdd(c *core.Call, req *wire.PortalCardAdd) error {
 	typed := svc.domain.ResolveText(domain.ProjectOf(c, svc.core.Catalog.View()), strings.TrimSpace(req.Code), nil)
-	svc.domain.Hooks.WrongGuess(c, svc.redemption.GuessKey(&typed, req.PIN))
+	svc.domain.Hooks.Guesses.WrongGuess(c, svc.redemption.GuessKey(&typed, req.PIN))
 	return core.Fail(c, wire.KeyNotApplicable, "")
 }
 

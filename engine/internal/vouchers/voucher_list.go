@@ -25,7 +25,7 @@ func (svc *Service) Vouchers(ctx context.Context, c core.Call, q lists.VoucherQu
 	if q.Code != "" {
 		out := svc.OneVoucher(v, p, q.Code)
 		if out.Total == 0 {
-			svc.domain.Hooks.UnknownCode(&c)
+			svc.domain.Hooks.Guesses.UnknownCode(&c)
 		}
 		return out, nil
 	}
@@ -77,7 +77,7 @@ func (svc *Service) listSpellings(c *core.Call, v catalog.View, p *catalog.Proje
 		return nil, err
 	}
 	if len(found) == 0 {
-		svc.domain.Hooks.UnknownCode(c)
+		svc.domain.Hooks.Guesses.UnknownCode(c)
 	}
 	out := lists.EmptyList[wire.Voucher](wire.ListVouchers)
 	for i := range found {
