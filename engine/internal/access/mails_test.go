@@ -279,7 +279,7 @@ func TestADemoShowsMails(t *testing.T) {
 
 func TestFullResetQueueRejectsUnknownAddresses(t *testing.T) {
 	w := newCrew(t, new(post).config)
-	full := &Service{core: w.access.core, domain: w.access.domain, customers: w.access.customers, signIns: w.access.signIns} // a nil queue is always full
+	full := &Service{core: w.access.core, domain: w.access.domain, campaigns: w.access.campaigns, signIns: w.access.signIns} // a nil queue is always full
 	full.mailQueue.shown = true
 	w.Wants(full.ResetStaffPassword(w.ctx, core.Call{}, w.from, &wire.StaffReset{Email: "nobody@shop.example"}), wire.KeyTooManyRequests)
 }
