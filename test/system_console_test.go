@@ -27,6 +27,7 @@ func TestSystemConsoleJobs(t *testing.T)      { usePages(t, "jobs.mjs") }
 func TestSystemConsoleKeyboard(t *testing.T)  { usePages(t, "keyboard.mjs") }
 func TestSystemConsoleLanguages(t *testing.T) { usePages(t, "languages.mjs") }
 func TestSystemConsoleLive(t *testing.T)      { usePages(t, "live.mjs") }
+func TestSystemConsoleMenu(t *testing.T)      { usePages(t, "navigation.mjs") }
 func TestSystemConsoleMoney(t *testing.T)     { usePages(t, "money.mjs") }
 func TestSystemConsoleOffers(t *testing.T)    { usePages(t, "offers.mjs") }
 func TestSystemConsoleOverview(t *testing.T)  { usePages(t, "overview.mjs") }

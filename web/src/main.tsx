@@ -74,6 +74,7 @@ const routes = top.addChildren([
     createRoute({ getParentRoute: () => inside, path: '/webhooks', component: lazyRouteComponent(() => import('./pages/admin/webhooks'), 'Webhooks'), validateSearch: texts('hook') }),
     createRoute({ getParentRoute: () => inside, path: '/guard', component: lazyRouteComponent(() => import('./pages/admin/blocked-attempts'), 'BlockedAttempts') }),
     createRoute({ getParentRoute: () => inside, path: '/settings', component: lazyRouteComponent(() => import('./pages/admin/settings'), 'Settings') }),
+    createRoute({ getParentRoute: () => inside, path: '/combinations', component: lazyRouteComponent(() => import('./pages/promotions/stacking'), 'Stacking') }),
     createRoute({ getParentRoute: () => inside, path: '/team', component: Team }),
     createRoute({ getParentRoute: () => inside, path: '/keys', component: lazyRouteComponent(() => import('./pages/access/keys'), 'Keys'), validateSearch: texts('show') }),
     createRoute({ getParentRoute: () => inside, path: '/projects', component: lazyRouteComponent(() => import('./pages/access/projects'), 'Projects') }),

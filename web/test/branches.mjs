@@ -1,6 +1,6 @@
 // An owner sets up branches and tills and keeps a campaign to one; a cashier is told where a code holds and sees her day; the file has the page's sums.
 import { readFile } from 'node:fs/promises'
-import { address, asks, examine, expect, opened, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, owner, person, test } from './browser.mjs'
 
 /** Chooses from a list by keys. */
 async function choose(box, label, name) {
@@ -19,7 +19,7 @@ await test(async () => {
     await box.getByRole('button', { name: 'Save' }).press('Enter')
     await box.waitFor({ state: 'detached' })
   }
-  await olga.getByRole('link', { name: 'Stores' }).click()
+  await go(olga, 'Stores')
   for (const name of ['Harbour', 'Market']) {
     await fill('New store', async () => {
       await olga.keyboard.type(name)
@@ -129,7 +129,7 @@ await test(async () => {
   await kim.keyboard.press('Escape')
   await kim.getByRole('dialog').waitFor({ state: 'detached' })
 
-  await olga.getByRole('link', { name: 'Stores' }).click()
+  await go(olga, 'Stores')
   await olga.getByRole('row', { name: /^Harbour, Door.*15\.50.*Refunded to cards US\$3\.00/ }).waitFor()
   await olga.getByRole('row', { name: /^Market.*55\.00/ }).waitFor()
   await examine(olga, 'the sums of a day')

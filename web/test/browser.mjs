@@ -43,6 +43,17 @@ export async function asks(page, method, path, body, project) {
   return answer.status() === 204 ? undefined : answer.json()
 }
 
+/** Opens a page from the sidebar, through its section if that is collapsed. */
+export async function go(page, name) {
+  const link = page.locator('aside nav').getByRole('link', { name, exact: true, includeHidden: true })
+  await link.waitFor({ state: 'attached' })
+  if (!(await link.isVisible())) await sectionOf(link).click()
+  await link.click()
+}
+
+/** The top-level menu entry above a nested link. */
+export const sectionOf = (link) => link.locator('xpath=ancestor::li[last()]/a')
+
 /** Opens "Try a code" with an empty form: a reload keeps what was typed. */
 export async function nextCaller(page) {
   await page.goto('about:blank')

@@ -1,5 +1,5 @@
 // Carts: at the till, on "Try a code" and in the check of a campaign.
-import { address, asks, examine, expect, nextCaller, owner, person, provoked, scan, test } from './browser.mjs'
+import { address, asks, examine, expect, go, nextCaller, owner, person, provoked, scan, test } from './browser.mjs'
 
 async function stock(olga) {
   const post = (path, body) => asks(olga, 'POST', `/v1/${path}`, body)
@@ -263,7 +263,7 @@ async function put(page, text, name) {
 }
 
 async function tryACode(olga) {
-  await olga.getByRole('link', { name: 'Try a code' }).click()
+  await go(olga, 'Try a code')
   await olga.getByRole('textbox', { name: /^Code/ }).fill('warm-4lxp')
   await olga.getByRole('textbox', { name: 'Customer' }).fill('Juniper')
   await put(olga, 'size 31', 'Kids’ wellies, size 31')

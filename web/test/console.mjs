@@ -1,5 +1,5 @@
 // The console, as its people use it.
-import { address, examine, expect, link, opened, person, test } from './browser.mjs'
+import { address, examine, expect, go, link, opened, person, test } from './browser.mjs'
 
 await test(async () => {
   // The first owner takes the link that the server printed.
@@ -33,7 +33,7 @@ await test(async () => {
   await olga.goBack()
   expect('back forgets the search', (await olga.getByRole('searchbox').inputValue()) === 'EARLYBIRD')
 
-  await olga.getByRole('link', { name: 'Try a code' }).click()
+  await go(olga, 'Try a code')
   await olga.getByRole('textbox', { name: /^Code/ }).fill('earlybird-2025')
   await olga.getByLabel('Order amount').fill('1.500')
   await olga.getByRole('button', { name: 'Check code' }).click()
@@ -56,7 +56,7 @@ await test(async () => {
   await olga.getByText('Active', { exact: true }).waitFor()
 
   // She invites a marketer, who sees the ends of codes, and no team.
-  await olga.getByRole('link', { name: 'Team' }).click()
+  await go(olga, 'Team')
   await olga.getByRole('button', { name: 'Invite' }).click()
   const box = olga.getByRole('dialog')
   await box.getByLabel('Email address').fill('mia@shop.example')
@@ -78,7 +78,7 @@ await test(async () => {
   await mia.getByRole('link', { name: 'Codes', exact: true }).click()
   await mia.getByText('Sie sehen die letzten vier Zeichen.').waitFor()
   await mia.getByRole('link', { name: /^….{4}$/ }).first().waitFor()
-  expect('a marketer sees the team', (await mia.getByRole('link', { name: 'Team' }).count()) === 0)
+  expect('a marketer sees the team', (await mia.getByRole('link', { name: 'Team', includeHidden: true }).count()) === 0)
 
   // Who is disabled is out at her next step.
   await olga.getByRole('row', { name: /mia@shop.example/ }).getByRole('button', { name: 'Disable' }).click()

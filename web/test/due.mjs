@@ -43,7 +43,7 @@ await test(async () => {
 
   await olga.goto(`${address}/console/automations`)
   await pick('Marketing consent', 'offers')
-  await olga.getByRole('checkbox', { name: 'Post-purchase code' }).check()
+  await olga.getByRole('switch', { name: 'Post-purchase code' }).check()
   await pick('Source campaign', 'Treats')
   await olga.getByLabel('Days after payment').fill('3')
   await examine(olga, 'automations')

@@ -1,7 +1,7 @@
 // The till and "Try a code" say what the API says: of the cases that a sum can express, and of those that have plain lines.
 // `sum` is what the goods cost, and the cashier adds what stands `beside` them.
 import { readFileSync } from 'node:fs'
-import { address, asks, expect, owner, test } from './browser.mjs'
+import { address, asks, expect, go, owner, test } from './browser.mjs'
 
 const table = JSON.parse(readFileSync(new URL('../../engine/test/testdata/goods.json', import.meta.url), 'utf8'))
 const isPlain = ({ items, ...more }) => Object.keys(more).length === 0 && items.every((it) => Object.keys(it).join() === 'product_id,quantity,price')
@@ -17,7 +17,7 @@ const lacking = 'order_rules_violated'
 async function tried(page, c, [code, ...others]) {
   await page.getByRole('link', { name: 'Home' }).first().click()
   await page.locator('.try').waitFor({ state: 'detached' })
-  await page.getByRole('link', { name: 'Try a code' }).first().click()
+  await go(page, 'Try a code')
   await page.getByRole('textbox', { name: /^Code/ }).fill(code)
   if (!c.lines) await page.getByLabel('Order amount').fill(typed(c.sum))
   for (const { product_id: id, price, quantity } of c.lines ?? []) {

@@ -1,6 +1,6 @@
 // A shop moves in with the list of its old system: nothing is created before somebody has seen what it would be.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, opened, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, owner, test } from './browser.mjs'
 
 const list = [
   'code,voucher_type,value,gift_balance,expiration_date',
@@ -18,7 +18,7 @@ async function anotherFile(page) {
 
 await test(async () => {
   const olga = await owner({ acceptDownloads: true })
-  await olga.getByRole('link', { name: 'Imports and exports' }).click()
+  await go(olga, 'Imports and exports')
   await olga.getByRole('link', { name: 'Import', exact: true }).click()
   await olga.getByRole('heading', { name: 'Import', exact: true }).waitFor()
   await examine(olga, 'moving in')

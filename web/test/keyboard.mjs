@@ -31,6 +31,8 @@ function hands(page) {
 
 async function invites(olga) {
   const { press, write, focused } = hands(olga)
+  await press('link', 'Settings')
+  await focused('heading', /^Settings$/)
   await press('link', 'Team')
   await focused('heading', 'Team')
   await press('button', 'Invite')

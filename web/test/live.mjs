@@ -1,5 +1,5 @@
 // Home and the screen of a live sale.
-import { address, asks, examine, expect, opened, nextCaller, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, nextCaller, owner, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
@@ -8,7 +8,7 @@ await test(async () => {
   const redeem = () => asks(olga, 'POST', '/v1/redemptions', { redeemables: [{ object: 'voucher', id: 'SLEDGE' }], order: { amount: 2000 } })
   for (let i = 0; i < 9; i++) await redeem()
   await olga.goto(`${address}/console/home`)
-  await olga.getByRole('link', { name: 'Live', exact: true }).click()
+  await go(olga, 'Live')
   await olga.getByRole('link', { name: 'Sledge hour' }).click()
   const free = olga.locator('.huge b').first()
   await free.and(olga.getByText('1', { exact: true })).waitFor()

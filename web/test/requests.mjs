@@ -1,6 +1,6 @@
 // Work goes from hand to hand: a file of codes that is asked for and kept, changes that a second person releases, and what support hands out.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, opened, owner, person, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, owner, person, provoked, test } from './browser.mjs'
 
 const shot = async (page, name) => {
   if (!process.env.PICTURES) return
@@ -54,16 +54,17 @@ await test(async () => {
   await asks(olga, 'POST', '/staff/v1/members', { email: 'jens@shop.example', name: 'Jens', role: 'admin' })
   await olga.reload()
   await olga.getByText('Jens must accept their invitation first.').waitFor()
+  await olga.locator('#approvals').getByRole('button', { name: 'Help' }).click()
   await olga.getByText('unless you set a budget threshold below').waitFor()
   const [ravi, ivo, sam] = [await colleague(olga, 'Ravi', 'admin', { locale: 'de-DE' }), await colleague(olga, 'Ivo', 'marketer'), await colleague(olga, 'Sam', 'support')]
   await olga.reload()
   await olga.getByText('Another owner or admin').waitFor()
-  await olga.getByRole('checkbox', { name: 'Starting or resuming a campaign' }).press('Space')
-  await olga.getByRole('checkbox', { name: 'Large or removed budgets' }).press('Space')
+  await olga.getByRole('switch', { name: 'Starting or resuming a campaign' }).press('Space')
+  await olga.getByRole('switch', { name: 'Large or removed budgets' }).press('Space')
   await olga.getByRole('textbox', { name: 'Budgets above' }).fill('10000')
-  await olga.getByRole('checkbox', { name: 'High-value gift cards' }).press('Space')
-  await olga.getByRole('radio', { name: 'Allowed up to a daily limit' }).check() // one Save is for the whole page
-  await olga.locator('.fields input[inputmode=decimal]').last().fill('75')
+  await olga.getByRole('switch', { name: 'High-value gift cards' }).press('Space')
+  await olga.getByRole('switch', { name: 'Gift card sales by registers' }).check() // one Save is for the whole page
+  await olga.getByLabel('Daily limit per register or key').fill('75')
   await olga.getByRole('link', { name: 'Home' }).click()
   await olga.getByText('If you leave now, your settings changes will be lost.').waitFor()
   await olga.getByRole('dialog').getByRole('button').last().click()
@@ -190,7 +191,7 @@ await test(async () => {
   await ivo.getByText('including shared codes, are masked for your role').waitFor()
   expect('a file of one shared code is offered', (await ivo.getByRole('button', { name: 'Request export' }).count()) === 0)
   await shot(ivo, 'shared')
-  await ivo.getByRole('link', { name: 'Try a code' }).click()
+  await go(ivo, 'Try a code')
   await ivo.getByRole('textbox', { name: /^Code/ }).fill('KNIVES10')
   await ivo.getByLabel('Order amount').fill('50')
   await ivo.keyboard.press('Enter')

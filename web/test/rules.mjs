@@ -1,5 +1,5 @@
 // What a marketer sets up beside campaigns: rules, the order of promotions, products, segments; and who has changed what.
-import { address, asks, examine, expect, owner, provoked, test } from './browser.mjs'
+import { address, asks, examine, expect, go, owner, provoked, test } from './browser.mjs'
 
 const discount = { type: 'PERCENT', percent_off: 5 }
 const tier = (name) => ({ name, action: { discount } })
@@ -23,7 +23,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Rain jacket' }).waitFor()
   await examine(olga, 'products')
 
-  await olga.getByRole('link', { name: 'Rules' }).click()
+  await go(olga, 'Rules')
   await olga.getByText('Order amount at least US$150.00').waitFor()
   await examine(olga, 'rules')
   await olga.getByRole('link', { name: 'New rule' }).click()
@@ -74,12 +74,14 @@ await test(async () => {
 
   // The order of promotions changes by keyboard, and the server has it.
   const { id: campaign } = await asks(olga, 'POST', '/v1/campaigns', { name: 'Steps', campaign_type: 'PROMOTION', promotion: { tiers: [tier('Small'), tier('Large')] } })
-  await olga.getByRole('link', { name: 'Automatic discounts', exact: true }).click()
+  await go(olga, 'Automatic discounts')
   await olga.getByRole('button', { name: 'Move Large up' }).focus()
   await olga.keyboard.press('Enter')
   await olga.getByText('Large moved to position 1.').waitFor()
   const { tiers } = await asks(olga, 'GET', `/v1/promotions/${campaign}/tiers`)
   expect(`the order is ${tiers.map((one) => one.name)}`, tiers[0].name === 'Large')
+  await examine(olga, 'promotions')
+  await olga.getByRole('link', { name: 'Combinations' }).click()
   await olga.getByLabel('Maximum codes per order').fill('0')
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Enter a whole number from 1 to 30.').waitFor()
@@ -87,7 +89,7 @@ await test(async () => {
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Saved.').waitFor()
   expect('the order of codes is not saved', (await asks(olga, 'GET', '/v1/project')).stacking_rules.applicable_redeemables_limit === 3)
-  await examine(olga, 'promotions')
+  await examine(olga, 'combinations')
 
   // The month of a campaign, and who has changed it.
   await olga.goto(`${address}/console/campaigns/calendar?month=2030-01`)

@@ -1,16 +1,10 @@
 // Who runs a shop's Scrip: settings, wrong guesses, servers.
 import { createServer } from 'node:http'
 import { createServer as createTCPServer } from 'node:net'
-import { address, asks, examine, expect, owner, test } from './browser.mjs'
+import { address, asks, examine, expect, go, owner, test } from './browser.mjs'
 
 await test(async () => {
   const olga = await owner()
-  /** Goes to a page of the group that is folded unless one of its pages is shown. */
-  const technical = async (name) => {
-    const link = olga.getByRole('navigation', { name: 'Pages' }).getByRole('link', { name })
-    if (!(await link.isVisible())) await olga.getByText('Developers').click()
-    await link.click()
-  }
 
   // A setting changes alone: what a colleague has changed meanwhile stays.
   await olga.getByRole('link', { name: 'Settings' }).click()
@@ -36,7 +30,7 @@ await test(async () => {
 
   // A page of the shop tries a code that does not exist.
   const key = await asks(olga, 'POST', '/v1/keys', { name: 'shop page', role: 'CLIENT' })
-  await technical('Blocked attempts')
+  await go(olga, 'Blocked attempts')
   await olga.getByRole('heading', { name: 'No failed attempts' }).waitFor()
   const headers = { Origin: 'https://shop.example', 'X-Client-Application-Id': key.app_id, 'X-Client-Token': key.app_token }
   await olga.request.get(`${address}/client/v1/validate?code=NOBODY-HAS-IT&amount=2000`, { headers })
@@ -79,7 +73,7 @@ await test(async () => {
   })
   await new Promise((done) => shop.listen(0, '127.0.0.1', done))
   shop.unref() // a failure ends the test
-  await technical('Webhooks')
+  await go(olga, 'Webhooks')
   await olga.getByRole('heading', { name: 'No webhooks yet' }).waitFor()
   await olga.getByRole('button', { name: 'New webhook' }).click()
   const box = olga.getByRole('dialog')
@@ -121,7 +115,7 @@ await test(async () => {
   const deaf = createTCPServer((line) => line.destroy())
   await new Promise((done) => deaf.listen(0, '127.0.0.1', done))
   deaf.unref()
-  await technical('Queues')
+  await go(olga, 'Queues')
   await olga.getByRole('heading', { name: 'No queues yet' }).waitFor()
   await olga.getByRole('button', { name: 'New queue' }).click()
   await box.getByRole('textbox', { name: /^Name/ }).fill('Warehouse')
@@ -147,7 +141,7 @@ await test(async () => {
   deaf.close()
 
   // One server is well, and may not be stopped.
-  await technical('Servers')
+  await go(olga, 'Servers')
   await olga.getByText('All systems operational').waitFor()
   await olga.getByText('No, redemptions depend on this single server').waitFor()
   await examine(olga, 'servers')

@@ -1,6 +1,6 @@
 // A customer is on the phone, and it is the end of a month: what support and finance do in the console.
 import { readFileSync } from 'node:fs'
-import { address, asks, examine, expect, opened, nextCaller, owner, person, test } from './browser.mjs'
+import { address, asks, examine, expect, go, opened, nextCaller, owner, person, test } from './browser.mjs'
 
 /** Finds something by keyboard alone, from whatever page is open. */
 async function find(page, text, what) {
@@ -135,7 +135,7 @@ await test(async () => {
   await find(sam, 'b 20101', /Order B-20101/)
   await sam.getByRole('heading', { name: 'B-20101' }).waitFor()
   await examine(sam, 'order')
-  await sam.getByRole('link', { name: 'Redemptions', exact: true }).click()
+  await go(sam, 'Redemptions')
   await sam.getByRole('row').nth(1).waitFor()
   await examine(sam, 'redemptions')
 
@@ -207,7 +207,7 @@ await test(async () => {
   await sam.goto(`${address}/console/codes/${cards.vouchers[0].id}`)
   await sam.getByText('To add store credit, ask an owner or admin to set a daily limit').waitFor()
   await olga.getByRole('link', { name: 'Settings' }).click()
-  await olga.getByRole('radio', { name: 'Allowed up to a limit' }).check()
+  await olga.getByRole('switch', { name: 'Store credit from support staff' }).check()
   await olga.getByRole('button', { name: 'Save' }).click()
   await olga.getByText('Enter a valid amount').waitFor()
   await olga.getByLabel('Daily limit per team member').fill('5')

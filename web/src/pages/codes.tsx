@@ -3,6 +3,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { Link, useNavigate, useSearch } from '@tanstack/react-router'
 import { lazy, useState } from 'react'
 import * as codes from '../api/codes'
+import { Filters } from '../filters'
 import { useFormat } from '../format'
 import { useBenefitLabel } from '../benefit'
 import { useCodeState } from '../code-state'
@@ -48,11 +49,10 @@ export function Codes() {
         <NewCode filled />
       </PageHead>
       {changing && <LazyBoundary><BulkEdit which={which} onClose={() => setChanging(false)} /></LazyBoundary>}
-      <div className="filters">
-        <Search value={q} label={t.searchCodes} onSearch={(text) => void navigate({ search: { ...place, q: text, cursor: '' } })} />
+      <Filters values={[campaign, only]} search={<Search value={q} label={t.searchCodes} onSearch={(text) => void navigate({ search: { ...place, q: text, cursor: '' } })} />}>
         {may('offers') && <CampaignPick label={t.campaign} placeholder={t.allCampaigns} value={campaign} onPick={(id) => void navigate({ search: { ...place, campaign: id, cursor: '' } })} />}
         <SegmentedControl aria-label={t.state} value={only} onChange={(next) => void navigate({ search: { ...place, state: next, cursor: '' } })} data={[{ value: '', label: t.j.many.which.all }, { value: 'on', label: t.j.many.which.on }, { value: 'off', label: t.j.many.which.off }]} />
-      </div>
+      </Filters>
       {campaign && may('offers') && <LazyBoundary><Files campaign={campaign} /></LazyBoundary>}
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.vouchers.length === 0 ? (

@@ -2,6 +2,7 @@ export const en = {
   automations: 'Automations',
   auto: {
     lead: 'Send codes and reminders automatically. Each automation covers events due after you enable it.',
+    sections: { delivery: 'Delivery', codes: 'Codes', reminders: 'Reminders and alerts' },
     kinds: {
       birthday: 'Birthday code', after_order: 'Post-purchase code', absence: 'Win-back code', balance_ends: 'Gift card expiration reminder',
       points_end: 'Points expiration reminder', code_ends: 'Code expiration reminder', budget: 'Budget alerts to owners and admins at 50%, 80% and 100%',
@@ -15,7 +16,7 @@ export const en = {
     consentHelp: 'Birthday and win-back codes require this consent. The unsubscribe link in each message withdraws it and stops all messages.',
     noConsents: 'Customer messages require consent. Ask your developers to add a boolean field to the customer metadata.',
     anHour: 'Maximum messages per hour',
-    hour: 'Send hour (0–23)',
+    hour: 'Send time',
     language: 'Default email language',
     badNumber: 'Enter a whole number.',
     saved: 'Saved.',
@@ -49,6 +50,7 @@ export const de: typeof en = {
   automations: 'Automatisierungen',
   auto: {
     lead: 'Versenden Sie Codes und Erinnerungen automatisch. Jede Automatisierung gilt ab ihrer Aktivierung.',
+    sections: { delivery: 'Versand', codes: 'Codes', reminders: 'Erinnerungen und Warnungen' },
     kinds: {
       birthday: 'Geburtstagscode', after_order: 'Code nach dem Kauf', absence: 'Code zur Rückgewinnung', balance_ends: 'Ablauferinnerung für Geschenkkarten',
       points_end: 'Ablauferinnerung für Punkte', code_ends: 'Ablauferinnerung für Codes', budget: 'Budgetwarnung an Inhaber und Admins bei 50, 80 und 100 %',
@@ -62,7 +64,7 @@ export const de: typeof en = {
     consentHelp: 'Geburtstags- und Rückgewinnungscodes erfordern diese Einwilligung. Der Abmeldelink in jeder Nachricht widerruft sie und beendet alle Nachrichten.',
     noConsents: 'Nachrichten an Kunden brauchen eine Einwilligung. Ihre Entwickler legen sie als Ja-Nein-Feld in den Metadaten der Kunden an.',
     anHour: 'Maximale Nachrichten pro Stunde',
-    hour: 'Versandstunde (0–23)',
+    hour: 'Versandzeit',
     language: 'Standardsprache für E-Mails',
     badNumber: 'Geben Sie eine ganze Zahl ein.',
     saved: 'Gespeichert.',

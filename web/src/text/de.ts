@@ -3,6 +3,8 @@ import { de as people } from './access'
 import { de as offersText } from './offers'
 import { de as jobs } from './jobs'
 import { de as rules } from './rules'
+import { de as navigation } from './navigation'
+import { de as report } from './report'
 import { de as cart } from './cart'
 import { de as tried } from './try'
 import { de as errors } from './errors'
@@ -31,6 +33,8 @@ export const de: Text = {
   ...live,
   going,
   ...people,
+  navigation,
+  report,
   ...jobs,
   ...rules,
   ...running,

@@ -3,6 +3,8 @@ import { en as people } from './access'
 import { en as offersText } from './offers'
 import { en as jobs } from './jobs'
 import { en as rules } from './rules'
+import { en as navigation } from './navigation'
+import { en as report } from './report'
 import { en as cart } from './cart'
 import { en as tried } from './try'
 import { en as errors } from './errors'
@@ -30,6 +32,8 @@ export const en = {
   ...live,
   going,
   ...people,
+  navigation,
+  report,
   ...jobs,
   ...rules,
   ...running,

@@ -6,7 +6,7 @@ const m = (one: string, other: string) => plural('de', { one, other })
 export const en = {
   promotions: 'Automatic discounts',
   p: {
-    lead: 'Manage discounts that apply without a code, and how discounts combine.',
+    lead: 'Discounts that apply without a code.',
     offers: 'Discounts',
     offersAside: 'Your checkout applies these to eligible carts',
     none: 'No automatic discounts yet',
@@ -20,6 +20,7 @@ export const en = {
     switchOffSure: (name: string) => `Disable “${name}”? It will stop applying to carts immediately.`,
     together: 'Combinations',
     readOnly: 'You have view-only access. Ask an admin to make changes.',
+    sections: { limits: 'Limits', conflicts: 'Conflicts', sequence: 'Sequence' },
     refused: 'If one code is declined',
     refusedAll: 'Decline all codes and show the reason',
     refusedSome: 'Apply the other codes',
@@ -61,7 +62,7 @@ export const en = {
 export const de: typeof en = {
   promotions: 'Automatische Rabatte',
   p: {
-    lead: 'Verwalten Sie Rabatte ohne Code und die Kombination von Rabatten.',
+    lead: 'Rabatte, die ohne Code gelten.',
     offers: 'Rabatte',
     offersAside: 'Ihr Shop wendet sie auf passende Warenkörbe an',
     none: 'Noch keine automatischen Rabatte',
@@ -75,6 +76,7 @@ export const de: typeof en = {
     switchOffSure: (name) => `„${name}“ deaktivieren? Der Rabatt wird ab sofort nicht mehr angewendet.`,
     together: 'Kombinationen',
     readOnly: 'Sie haben nur Lesezugriff. Änderungen kann ein Admin vornehmen.',
+    sections: { limits: 'Limits', conflicts: 'Konflikte', sequence: 'Abfolge' },
     refused: 'Wenn ein Code abgelehnt wird',
     refusedAll: 'Alle Codes ablehnen und den Grund anzeigen',
     refusedSome: 'Die übrigen Codes anwenden',

@@ -1,5 +1,5 @@
 // The walk through all pages that somebody's menu leads to, by keys alone.
-import { breaks, expect, kind, opened } from '../browser.mjs'
+import { breaks, expect, kind, opened, sectionOf } from '../browser.mjs'
 
 const rules = ['aria-command-name', 'aria-dialog-name', 'aria-input-field-name', 'aria-toggle-field-name', 'button-name', 'empty-table-header', 'label', 'link-name', 'scrollable-region-focusable', 'select-name', 'summary-name']
 
@@ -150,15 +150,14 @@ export async function walk(page, role, settled) {
   await page.locator('main:focus').waitFor()
   const side = page.locator('aside')
   expect(`${role}: the menu is longer than a laptop's screen`, await side.locator('> div').evaluate((e) => e.scrollHeight <= e.clientHeight))
-  const fold = side.locator('details:not([open]) > summary')
-  if (await fold.count()) await fold.press('Enter')
   await page.locator('.skip').focus()
   await tabThrough(page, side, `${role} menu`)
   const links = side.locator('nav a')
   who.menu = await links.evaluateAll((all) => all.map((a) => a.pathname))
   for (let i = 0; i < who.menu.length; i++) {
     while (!(await side.isVisible())) await page.goBack().then(settled) // a page for a wall has no menu
-    if (await fold.count()) await fold.press('Enter')
+    if (who.menu[i] === who.menu[i - 1]) continue // a section links to its first page
+    if (!(await links.nth(i).isVisible())) await sectionOf(links.nth(i)).press('Enter').then(settled)
     await visit(who, links.nth(i))
   }
   await page.unroute(changes)

@@ -6,6 +6,7 @@ import * as audit from '../../api/audit'
 import type { AuditEntry } from '../../api/client'
 import * as approvals from '../../api/approvals'
 import { Select } from '../../dropdowns'
+import { Filters } from '../../filters'
 import { useFormat } from '../../format'
 import { EmptyState, Failed, PageHead, Loading } from '../../parts'
 import { usePermission } from '../../session'
@@ -30,9 +31,10 @@ export function Audit() {
   const asked = useQuery({ ...approvals.all, enabled: may('offers') }).data?.data
   const nameOf = (a: AuditEntry) => {
     const request = asked?.find((r) => r.id === a.resource_id)
-    return request ? subjects(request) : named(a) || t.auditUnnamed
+    return request ? subjects(request) : named(a)
   }
   const show = (next: Partial<typeof search>) => void navigate({ search: { ...search, cursor: '', ...next } })
+  const history = (a: AuditEntry, label: string) => <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{label}</button>
   const submit = (e: FormEvent) => {
     e.preventDefault()
     show({ by })
@@ -40,11 +42,13 @@ export function Audit() {
   return (
     <>
       <PageHead title={t.audit} lead={may('audit') ? t.auditLead : t.auditOwn} />
-      <form className="filters" onSubmit={submit}>
-        {may('audit') && <TextInput label={t.auditBy} placeholder={t.auditByHelp} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
-        <button type="submit" hidden />{/* with two fields and no button, Enter would send nothing */}
-        <Select searchable label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
-        {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
+      <form onSubmit={submit}>
+        <Filters values={[search.by, search.event, search.resource]}>
+          {may('audit') && <TextInput label={t.auditBy} placeholder={t.auditByHelp} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
+          <button type="submit" hidden />{/* with two fields and no button, Enter would send nothing */}
+          <Select searchable label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
+          {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
+        </Filters>
       </form>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {list.data?.data.length === 0 ? <EmptyState title={t.auditNone}><p>{t.auditNoneHelp}</p></EmptyState> : (
@@ -55,7 +59,7 @@ export function Audit() {
             {list.data?.data.map((a) => (
               <tr key={a.id}>
                 <td className="a1">
-                  <EventLabel entry={a} /> <button type="button" className="link" onClick={() => show({ resource: a.resource_id })}>{nameOf(a)}</button>
+                  {nameOf(a) ? <EventLabel entry={a}>{history(a, nameOf(a))}</EventLabel> : <><EventLabel entry={a} /> {history(a, t.auditUnnamed)}</>}
                   <Changes entry={a} />
                 </td>
                 <td className="a3">{who(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : who(a) !== a.by && a.by}</span></td>

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import type { ReactNode } from 'react'
 import * as campaigns from '../../api/campaigns'
 import type { AuditEntry } from '../../api/client'
 import { useMemberName } from '../../member-name'
@@ -131,10 +132,11 @@ export function Changes({ entry }: { entry: AuditEntry }) {
   )
 }
 
-/** An event of the audit log in words. */
-export function EventLabel({ entry: { event, by, resource_name: whose } }: { entry: AuditEntry }) {
+/** Describes an audit event, followed by the name of its subject if children are given. */
+export function EventLabel({ entry: { event, by, resource_name: whose }, children }: { entry: AuditEntry; children?: ReactNode }) {
   const { t } = useText()
   const [area = '', deed = ''] = event.split('.')
   const did = event === 'staff_session.deleted' && by !== whose ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[deed])
-  return t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? t.auditOther, did ?? t.auditDeeds.updated ?? '')
+  const label = t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? t.auditOther, did ?? t.auditDeeds.updated ?? '')
+  return children ? <>{label} {children}</> : label.replace(/\s*:$/, '.')
 }

@@ -8,8 +8,9 @@ import { LeaveGuard } from '../../leave-guard'
 import { Select, TagsInput } from '../../dropdowns'
 import { useFormat } from '../../format'
 import { zones, type Formats } from '../../formats'
-import { Failed, Note, PageHead, Section } from '../../parts'
+import { Failed, Note, PageHead } from '../../parts'
 import { usePermission, useProject } from '../../session'
+import { SettingsSection, Toggle } from '../../settings-section'
 import { useText } from '../../text'
 import { UnitInput } from '../../unit-input'
 import { Choice, useFocusInvalid } from '../offers/fields'
@@ -28,11 +29,11 @@ const allowed: Allowed[] = ['redeem', 'reserve', 'publish', 'track', 'update_cus
 const formOf = (p: Project, f: Formats) => ({
   shop: p.display_name ?? '', defaults: p.defaults, zone: p.time_zone || 'UTC', email: p.email_identity, twice: p.idempotency_source, cancels: p.cancel_rolls_back ? 'back' : 'not',
   questions: p.questions_stop_imports ? 'stop' : 'go', carts: p.sessions_take_over ? 'newer' : 'older',
-  window: p.rollback_window_seconds === null ? 'ever' : 'days', days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
-  goodwill: p.goodwill_a_day ? 'some' : 'none', aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
-  sales: p.card_sales_a_day ? 'some' : 'none', sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
+  window: p.rollback_window_seconds !== null, days: p.rollback_window_seconds === null ? '' : String(p.rollback_window_seconds / daySeconds), sessions: String(p.sessions_per_customer),
+  goodwill: Boolean(p.goodwill_a_day), aDay: p.goodwill_a_day ? f.field(p.goodwill_a_day) : '',
+  sales: Boolean(p.card_sales_a_day), sold: p.card_sales_a_day ? f.field(p.card_sales_a_day) : '',
   origins: p.public_keys.origins, allow: p.public_keys.allow,
-  counts: p.evaluation >= 2 ? 'goods' : 'all', shipping: p.not_goods.shipping, fees: p.not_goods.fees,
+  evaluation: String(p.evaluation), shipping: p.not_goods.shipping, fees: p.not_goods.fees,
   releases: approvalsFormOf(p.releases, f),
 })
 type Form = ReturnType<typeof formOf>
@@ -52,13 +53,13 @@ function changesOf(was: Form, now: Form, amount: Amount): Update {
     ...(!same('twice') && { idempotency_source: now.twice }),
     ...(!same('questions') && { questions_stop_imports: now.questions === 'stop' }),
     ...(!same('cancels') && { cancel_rolls_back: now.cancels === 'back' }),
-    ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window === 'ever' ? null : (readCount(now.days) ?? 1) * daySeconds }),
+    ...((!same('window') || !same('days')) && { rollback_window_seconds: now.window ? (readCount(now.days) ?? 1) * daySeconds : null }),
     ...(!same('sessions') && { sessions_per_customer: readCount(now.sessions) ?? null }),
     ...(!same('carts') && { sessions_take_over: now.carts === 'newer' }),
-    ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill === 'some' ? (amount(now.aDay) ?? null) : null }),
-    ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales === 'some' ? (amount(now.sold) ?? null) : null }),
+    ...((!same('goodwill') || !same('aDay')) && { goodwill_a_day: now.goodwill ? (amount(now.aDay) ?? null) : null }),
+    ...((!same('sales') || !same('sold')) && { card_sales_a_day: now.sales ? (amount(now.sold) ?? null) : null }),
     ...(hasAny(keys) && { public_keys: keys }),
-    ...(!same('counts') && { evaluation: now.counts === 'goods' ? 2 : 1 }),
+    ...(!same('evaluation') && { evaluation: Number(now.evaluation) }),
     ...(hasAny(lines) && { not_goods: lines }),
   }
 }
@@ -114,8 +115,8 @@ function Edit({ project }: { project: Project }) {
     // A number that was there already is no whole number of days, perhaps: it stays as long as nobody touches it.
     const found = { ...(changes.rollback_window_seconds && !readCount(form.days) && { days: t.u.badDays }), ...((!sessions || sessions > 1000) && { sessions: t.u.badSessions }),
       ...(Object.values<unknown>(releases).includes(undefined) && { releases: true }),
-      ...(form.sales === 'some' && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
-      ...(form.goodwill === 'some' && !f.amount(form.aDay) && { aDay: f.notMoney(form.aDay, t.o.badMoney, t.otherMoney) }) }
+      ...(form.sales && !f.amount(form.sold) && { sold: f.notMoney(form.sold, t.o.badMoney, t.otherMoney) }),
+      ...(form.goodwill && !f.amount(form.aDay) && { aDay: f.notMoney(form.aDay, t.o.badMoney, t.otherMoney) }) }
     setWrong(found)
     if (hasAny(found)) return
     const onSuccess = () => hasAny(releases) && saveReleases.mutate({ releases })
@@ -124,42 +125,55 @@ function Edit({ project }: { project: Project }) {
   }
   return (
     <form ref={body} noValidate onSubmit={submit}>
-      <div className="cols">
-        <fieldset disabled={fixed} className="bare fields">
-          <TextInput label={t.u.shop} description={t.u.shopHelp} value={form.shop} maxLength={60} autoComplete="off" onChange={(e) => set({ shop: e.currentTarget.value })} />
-          <Select label={t.u.zone} description={t.u.zoneHelp} searchable allowDeselect={false} disabled={fixed} data={zones(form.zone)} value={form.zone} onChange={(zone) => zone && set({ zone })} nothingFoundMessage={t.nothingFound} />
-          {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
-          <Choice label={t.u.goodwill} value={form.goodwill} onChange={(goodwill) => set({ goodwill })}
-            options={[{ value: 'none', label: t.u.goodwillNone }, { value: 'some', label: t.u.goodwillSome, more: <UnitInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ aDay: e.currentTarget.value })} /> }]} />
-          <Choice label={t.sold.mayDay} value={form.sales} onChange={(sales) => set({ sales })}
-            options={[{ value: 'none', label: t.sold.mayDayNone }, { value: 'some', label: t.sold.mayDaySome, more: <UnitInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ sold: e.currentTarget.value })} /> }]} />
-          <DefaultsField value={form.defaults} onChange={(defaults) => set({ defaults })} />
-          {changes.defaults && <Note tone="warn">{t.u.defaultsSure[changes.defaults]}</Note>}
-          <Choice label={t.u.email} value={form.email} onChange={(email) => set({ email })} options={[{ value: 'address', label: t.u.emailAddress }, { value: 'mailbox', label: t.u.emailMailbox }]} />
-          <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
-          <Choice label={t.u.counts} value={form.counts} onChange={(counts) => set({ counts })}
-            options={[{ value: 'goods', label: t.u.countsGoods, help: t.u.countsGoodsHelp(whole('6'), whole('60'), whole('10')) }, { value: 'all', label: t.u.countsAll, help: t.u.countsAllHelp(whole('7')) }]} />
-          {changes.evaluation === 2 && <Note tone="warn">{t.u.countsNew}</Note>}
-          <TagsInput label={t.u.shipping} description={t.u.shippingHelp} disabled={fixed} value={form.shipping} onChange={(shipping) => set({ shipping })} acceptValueOnBlur />
-          <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
-          <Choice label={t.u.cancels} value={form.cancels} onChange={(cancels) => set({ cancels })} options={[{ value: 'back', label: t.u.cancelsBack }, { value: 'not', label: t.u.cancelsNot }]} />
-          <Choice label={t.u.questions} value={form.questions} onChange={(questions) => set({ questions })} options={[{ value: 'go', label: t.u.questionsGo }, { value: 'stop', label: t.u.questionsStop }]} />
-          <Choice label={t.u.window} value={form.window} onChange={(window) => set({ window })}
-            options={[{ value: 'ever', label: t.u.windowEver }, { value: 'days', label: t.u.windowDays, more: <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} /> }]} />
-          <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
-          <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
-          <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
-          {form.origins.length > 0 && (
-            <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>
-              {allowed.map((value) => <Checkbox key={value} value={value} label={t.u.allows[value]} mt={10} />)}
-            </Checkbox.Group>
-          )}
-        </fieldset>
-        <div>
-          <ApprovalSettings was={project.releases} form={form.releases} checked={Boolean(wrong.releases)} onChange={(typed) => set({ releases: typed })} />
-          <Fixed project={project} />
-        </div>
-      </div>
+      <SettingsSection id="general" title={t.navigation.settings.general} disabled={fixed}>
+        <TextInput label={t.u.shop} description={t.u.shopHelp} value={form.shop} maxLength={60} autoComplete="off" onChange={(e) => set({ shop: e.currentTarget.value })} />
+        <Select label={t.u.zone} description={t.u.zoneHelp} searchable allowDeselect={false} disabled={fixed} data={zones(form.zone)} value={form.zone} onChange={(zone) => zone && set({ zone })} nothingFoundMessage={t.nothingFound} />
+        {changes.time_zone !== undefined && <Note tone="warn">{t.u.zoneSure}</Note>}
+      </SettingsSection>
+      <SettingsSection id="discounts" title={t.navigation.settings.discounts} disabled={fixed}>
+        <Choice label={t.u.counts} value={form.evaluation} onChange={(evaluation) => set({ evaluation })}
+          options={[
+            { value: '3', label: t.u.countsProducts, help: t.u.countsProductsHelp },
+            { value: '2', label: t.u.countsGoods, help: t.u.countsGoodsHelp(whole('6'), whole('60'), whole('10')) },
+            { value: '1', label: t.u.countsAll, help: t.u.countsAllHelp(whole('7')) },
+          ]} />
+        {changes.evaluation !== undefined && changes.evaluation > project.evaluation && <Note tone="warn">{t.u.countsNew}</Note>}
+        <TagsInput label={t.u.shipping} description={t.u.shippingHelp} disabled={fixed} value={form.shipping} onChange={(shipping) => set({ shipping })} acceptValueOnBlur />
+        <TagsInput label={t.u.fees} description={t.u.feesHelp} disabled={fixed} value={form.fees} onChange={(fees) => set({ fees })} acceptValueOnBlur />
+      </SettingsSection>
+      <SettingsSection id="checkout" title={t.navigation.settings.checkout} disabled={fixed}>
+        <Choice label={t.u.email} value={form.email} onChange={(email) => set({ email })} options={[{ value: 'address', label: t.u.emailAddress }, { value: 'mailbox', label: t.u.emailMailbox }]} />
+        <TextInput label={t.u.sessions} value={form.sessions} error={wrong.sessions} inputMode="numeric" onChange={(e) => set({ sessions: e.currentTarget.value })} />
+        <Choice label={t.u.carts} value={form.carts} onChange={(carts) => set({ carts })} options={[{ value: 'newer', label: t.u.cartsNewer }, { value: 'older', label: t.u.cartsOlder }]} />
+      </SettingsSection>
+      <SettingsSection id="refunds" title={t.navigation.settings.refunds} disabled={fixed}>
+        <Choice label={t.u.cancels} value={form.cancels} onChange={(cancels) => set({ cancels })} options={[{ value: 'back', label: t.u.cancelsBack }, { value: 'not', label: t.u.cancelsNot }]} />
+        <Toggle label={t.u.window} checked={form.window} onChange={(window) => set({ window })}>
+          <TextInput label={t.u.days} value={form.days} error={wrong.days} inputMode="numeric" onChange={(e) => set({ days: e.currentTarget.value })} />
+        </Toggle>
+      </SettingsSection>
+      <SettingsSection id="credit" title={t.navigation.settings.credit} disabled={fixed}>
+        <Toggle label={t.u.goodwill} checked={form.goodwill} onChange={(goodwill) => set({ goodwill })}>
+          <UnitInput label={t.u.goodwillADay} description={t.u.goodwillHelp} value={form.aDay} error={wrong.aDay} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ aDay: e.currentTarget.value })} />
+        </Toggle>
+        <Toggle label={t.sold.mayDay} checked={form.sales} onChange={(sales) => set({ sales })}>
+          <UnitInput label={t.sold.aDay} description={t.sold.aDayHelp} value={form.sold} error={wrong.sold} inputMode="decimal" autoComplete="off" unit={f.currency} onChange={(e) => set({ sold: e.currentTarget.value })} />
+        </Toggle>
+      </SettingsSection>
+      <ApprovalSettings was={project.releases} form={form.releases} checked={Boolean(wrong.releases)} onChange={(typed) => set({ releases: typed })} />
+      <SettingsSection id="integrations" title={t.navigation.settings.integrations} disabled={fixed}>
+        <DefaultsField value={form.defaults} onChange={(defaults) => set({ defaults })} />
+        {changes.defaults && <Note tone="warn">{t.u.defaultsSure[changes.defaults]}</Note>}
+        <Choice label={t.u.twice} value={form.twice} onChange={(twice) => set({ twice })} options={[{ value: 'order', label: t.u.twiceOrderAlways }, { value: 'order.source_id', label: t.u.twiceOrder }, { value: 'tracking_id', label: t.u.twiceTracking }, { value: 'header', label: t.u.twiceHeader }]} />
+        <Choice label={t.u.questions} value={form.questions} onChange={(questions) => set({ questions })} options={[{ value: 'go', label: t.u.questionsGo }, { value: 'stop', label: t.u.questionsStop }]} />
+        <TagsInput label={t.u.origins} description={t.u.originsHelp} disabled={fixed} value={form.origins} onChange={(origins) => set({ origins })} acceptValueOnBlur />
+        {form.origins.length > 0 && (
+          <Checkbox.Group label={t.u.allow} value={form.allow} onChange={(allow) => set({ allow: allow as Allowed[] })}>
+            {allowed.map((value) => <Checkbox key={value} value={value} label={t.u.allows[value]} mt={10} />)}
+          </Checkbox.Group>
+        )}
+      </SettingsSection>
+      <Fixed project={project} />
       {fixed ? <p className="dim pad">{t.u.readOnly}</p> : (
         <footer className="saving">
           {save.error && <Failed error={save.error} />}
@@ -168,7 +182,7 @@ function Edit({ project }: { project: Project }) {
           <Button type="submit" loading={save.isPending || saveReleases.isPending} aria-disabled={!unsaved} data-disabled={!unsaved} /* it keeps the focus */>{t.save}</Button>
         </footer>
       )}
-      {unsaved && !saveReleases.error && <LeaveGuard>{t.u.unsavedLost}</LeaveGuard>}
+      {unsaved && !saveReleases.error && <LeaveGuard wholePage>{t.u.unsavedLost}</LeaveGuard>}
     </form>
   )
 }
@@ -176,12 +190,12 @@ function Edit({ project }: { project: Project }) {
 function Fixed({ project }: { project: Project }) {
   const { t } = useText()
   return (
-    <Section title={t.u.fixed}>
+    <SettingsSection id="permanent" title={t.u.fixed}>
       <dl className="sums">
         <div><dt>{t.name}</dt><dd>{project.name}</dd></div>
         <div><dt>{t.u.currency}</dt><dd>{project.currency}</dd></div>
         <div><dt>{t.u.letterCase}</dt><dd>{project.case_sensitive ? t.u.caseDiffer : t.u.caseSame}</dd></div>
       </dl>
-    </Section>
+    </SettingsSection>
   )
 }

@@ -1,14 +1,14 @@
-import { Checkbox } from '@mantine/core'
+import { Switch } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import type { Project } from '../../api/client'
 import * as approvals from '../../api/approvals'
 import * as team from '../../api/team'
 import { useFormat } from '../../format'
 import { readInteger, type Formats } from '../../formats'
-import { Failed, Section } from '../../parts'
+import { Failed } from '../../parts'
 import { usePermission } from '../../session'
+import { SettingsSection, Toggle } from '../../settings-section'
 import { useText } from '../../text'
-import './approvals.css'
 import { usePeople } from './describe'
 import { UnitInput } from '../../unit-input'
 
@@ -45,24 +45,17 @@ export function ApprovalSettings({ was, form, checked, onChange }: { was: Rules;
   const any = was.campaigns || thresholds.some((name) => was[name] !== null)
   const set = (name: Threshold, text: string | null) => onChange({ ...form, [name]: text })
   return (
-    <Section title={t.rq.settings}>
-      <div className="pad">
-        <fieldset className="bare releases" disabled={fixed || (alone && !any)} aria-label={t.rq.settings}>
-          {alone ? <SoleApproverWarning releases={any} /> : <p className="dim">{t.rq.settingsHelp}</p>}
-          <Checkbox label={t.rq.campaigns} description={t.rq.campaignsHelp} checked={form.campaigns} onChange={(e) => onChange({ ...form, campaigns: e.currentTarget.checked })} />
-          {thresholds.map((name) => (
-            <div key={name}>
-              <Checkbox label={t.rq.bounds[name]} checked={form[name] !== null} onChange={(e) => set(name, e.currentTarget.checked ? '' : null)} />
-              {form[name] !== null && (
-                <UnitInput className="bound" label={t.rq.above[name]} value={form[name]} inputMode="decimal" autoComplete="off" onChange={(e) => set(name, e.currentTarget.value)}
-                  error={checked && read(form, name, f) === undefined && (name === 'codes_above' ? t.rq.badCount : f.notMoney(form[name], t.o.badMoney, t.otherMoney))}
-                  unit={name === 'codes_above' ? undefined : f.currency} />
-              )}
-            </div>
-          ))}
-        </fieldset>
-      </div>
-    </Section>
+    <SettingsSection id="approvals" title={t.rq.settings} disabled={fixed || (alone && !any)}>
+      {alone ? <SoleApproverWarning releases={any} /> : <p className="dim">{t.rq.settingsHelp}</p>}
+      <Switch label={t.rq.campaigns} description={t.rq.campaignsHelp} checked={form.campaigns} withThumbIndicator={false} onChange={(e) => onChange({ ...form, campaigns: e.currentTarget.checked })} />
+      {thresholds.map((name) => (
+        <Toggle key={name} label={t.rq.bounds[name]} checked={form[name] !== null} onChange={(on) => set(name, on ? '' : null)}>
+          <UnitInput label={t.rq.above[name]} value={form[name] ?? ''} inputMode="decimal" autoComplete="off" onChange={(e) => set(name, e.currentTarget.value)}
+            error={checked && read(form, name, f) === undefined && (name === 'codes_above' ? t.rq.badCount : f.notMoney(form[name] ?? '', t.o.badMoney, t.otherMoney))}
+            unit={name === 'codes_above' ? undefined : f.currency} />
+        </Toggle>
+      ))}
+    </SettingsSection>
   )
 }
 

@@ -1,4 +1,4 @@
-import { Button, Checkbox, TextInput } from '@mantine/core'
+import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState, type FormEvent } from 'react'
 import * as automations from '../../api/automations'
@@ -10,6 +10,7 @@ import { readInteger } from '../../formats'
 import { Failed, Note, PageHead } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { usePermission } from '../../session'
+import { SettingsSection, Toggle } from '../../settings-section'
 import { useText } from '../../text'
 import { CampaignPick } from '../support/parts'
 import { Choice } from './fields'
@@ -93,45 +94,45 @@ function Edit({ all }: { all: All }) {
   }
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if ([form.anHour, form.hour, ...Object.values(form.kinds).flatMap((one) => (one.on ? [one.days] : []))].every(isNumber)) save.mutate(changes)
+    if ([form.anHour, ...Object.values(form.kinds).flatMap((one) => (one.on ? [one.days] : []))].every(isNumber)) save.mutate(changes)
   }
   const number = (label: string, value: string, change: (text: string) => void) =>
     <TextInput label={label} value={value} error={!isNumber(value) && t.auto.badNumber} inputMode="numeric" onChange={(e) => change(e.currentTarget.value)} />
   const known = consents.data?.consents.data.map((consent) => consent.id)
+  const hours = Array.from({ length: 24 }, (_, hour) => ({ value: String(hour), label: f.timeOfDay(`${String(hour).padStart(2, '0')}:00`) }))
+  const automation = (kind: Kind) => {
+    const [one, now] = [form.kinds[kind.name], all[kind.name]]
+    const change = (next: Partial<One>) => set({ kinds: { ...form.kinds, [kind.name]: { ...one, ...next } } })
+    return (
+      <Toggle key={kind.name} label={t.auto.kinds[kind.name]} checked={one.on} onChange={(on) => change({ on })}>
+        {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), said(now.error))}</Note>}
+        {'gives' in kind && <CampaignPick label={t.auto.campaign} value={one.campaign} onPick={(campaign) => change({ campaign })} required />}
+        {'days' in kind && number(t.auto.days[kind.days], one.days, (days) => change({ days }))}
+        <Choice label={t.auto.channel} value={one.channel} onChange={(channel) => change({ channel })}
+          options={[{ value: 'mail', label: t.auto.channels.mail }, { value: 'event', label: t.auto.channels.event }]} />
+      </Toggle>
+    )
+  }
   return (
-    <div className="cols">
-      <form noValidate onSubmit={submit}>
-        <fieldset disabled={fixed} className="bare fields">
-          {known?.length === 0 && <Note tone="warn">{t.auto.noConsents}</Note>}
-          {known
-            ? <Select label={t.auto.consent} description={t.auto.consentHelp} allowDeselect={false} disabled={fixed} data={known} value={form.consent || null} onChange={(consent) => consent && set({ consent })} />
-            : <TextInput label={t.auto.consent} description={t.auto.consentHelp} value={form.consent} onChange={(e) => set({ consent: e.currentTarget.value })} />}
-          {kinds.map((kind) => {
-            const [one, now] = [form.kinds[kind.name], all[kind.name]]
-            const change = (next: Partial<One>) => set({ kinds: { ...form.kinds, [kind.name]: { ...one, ...next } } })
-            return (
-              <div key={kind.name} className="choice" role="group" aria-label={t.auto.kinds[kind.name]}>
-                <Checkbox label={t.auto.kinds[kind.name]} checked={one.on} onChange={(e) => change({ on: e.currentTarget.checked })} />
-                {one.on && (
-                  <div className="then fields">
-                    {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), said(now.error))}</Note>}
-                    {'gives' in kind && <CampaignPick label={t.auto.campaign} value={one.campaign} onPick={(campaign) => change({ campaign })} required />}
-                    {'days' in kind && number(t.auto.days[kind.days], one.days, (days) => change({ days }))}
-                    <Choice label={t.auto.channel} value={one.channel} onChange={(channel) => change({ channel })}
-                      options={[{ value: 'mail', label: t.auto.channels.mail }, { value: 'event', label: t.auto.channels.event }]} />
-                  </div>
-                )}
-              </div>
-            )
-          })}
-          {number(t.auto.hour, form.hour, (hour) => set({ hour }))}
-          {number(t.auto.anHour, form.anHour, (anHour) => set({ anHour }))}
-          <TextInput label={t.auto.language} value={form.language} maxLength={35} onChange={(e) => set({ language: e.currentTarget.value })} />
-        </fieldset>
-        {save.error && <Failed error={save.error} />}
-        {save.isSuccess && <Note tone="ok">{t.auto.saved}</Note>}
-        {!fixed && <footer className="finish"><Button type="submit" loading={save.isPending} disabled={Object.keys(changes).length === 0}>{t.save}</Button></footer>}
-      </form>
-    </div>
+    <form noValidate onSubmit={submit}>
+      {known?.length === 0 && <Note tone="warn">{t.auto.noConsents}</Note>}
+      <SettingsSection id="codes" title={t.auto.sections.codes} disabled={fixed}>
+        {kinds.filter((kind) => 'gives' in kind).map(automation)}
+      </SettingsSection>
+      <SettingsSection id="reminders" title={t.auto.sections.reminders} disabled={fixed}>
+        {kinds.filter((kind) => !('gives' in kind)).map(automation)}
+      </SettingsSection>
+      <SettingsSection id="delivery" title={t.auto.sections.delivery} disabled={fixed}>
+        {known
+          ? <Select label={t.auto.consent} description={t.auto.consentHelp} allowDeselect={false} disabled={fixed} data={known} value={form.consent || null} onChange={(consent) => consent && set({ consent })} />
+          : <TextInput label={t.auto.consent} description={t.auto.consentHelp} value={form.consent} onChange={(e) => set({ consent: e.currentTarget.value })} />}
+        <Select label={t.auto.hour} allowDeselect={false} disabled={fixed} data={hours} value={form.hour} onChange={(hour) => hour && set({ hour })} />
+        {number(t.auto.anHour, form.anHour, (anHour) => set({ anHour }))}
+        <TextInput label={t.auto.language} value={form.language} maxLength={35} onChange={(e) => set({ language: e.currentTarget.value })} />
+      </SettingsSection>
+      {save.error && <Failed error={save.error} />}
+      {save.isSuccess && <Note tone="ok">{t.auto.saved}</Note>}
+      {!fixed && <footer className="finish"><Button type="submit" loading={save.isPending} disabled={Object.keys(changes).length === 0}>{t.save}</Button></footer>}
+    </form>
   )
 }

@@ -1,3 +1,4 @@
+import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
 import { useState } from 'react'
@@ -11,18 +12,16 @@ import { EmptyState, Failed, PageHead, Section, stateOf, StatusBadge, Loading } 
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { Outdates, useOutdates } from '../approvals/outdates'
-import { Stacking } from './stacking'
 
 type Tier = components['schemas']['PromotionTier']
 
-/** Offers without a code in their order, and what happens when several meet. */
+/** Lists automatic discounts in priority order. */
 export function Promotions() {
   const { t } = useText()
   return (
     <>
-      <PageHead title={t.promotions} lead={t.p.lead} />
+      <PageHead title={t.promotions} lead={t.p.lead}><Button variant="default" component={Link} to="/combinations">{t.p.together}</Button></PageHead>
       <Tiers />
-      <Stacking />
     </>
   )
 }

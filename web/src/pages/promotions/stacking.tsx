@@ -6,8 +6,9 @@ import * as projects from '../../api/projects'
 import { LeaveGuard } from '../../leave-guard'
 import { TagsInput } from '../../dropdowns'
 import { moved, MoveButtons } from '../../reorder'
-import { Failed, Note, Section } from '../../parts'
+import { Failed, Note, PageHead } from '../../parts'
 import { usePermission, useProject } from '../../session'
+import { SettingsSection } from '../../settings-section'
 import { useText } from '../../text'
 import { Choice } from '../offers/fields'
 import { readCount } from '../offers/form'
@@ -27,7 +28,7 @@ const upTo30 = (typed: string) => { const n = readCount(typed); return n && n <=
 export function Stacking() {
   const { t } = useText()
   const project = useProject()
-  return <Section title={t.p.together}>{project && <Edit rules={project.stacking_rules} />}</Section>
+  return <><PageHead title={t.p.together} />{project && <Edit rules={project.stacking_rules} />}</>
 }
 
 function Edit({ rules }: { rules: Rules }) {
@@ -50,29 +51,31 @@ function Edit({ rules }: { rules: Rules }) {
       exclusive_categories: form.exclusive, joint_categories: form.joint, redeemables_no_effect_rule: form.effect, gift_cards: form.cards,
     } })
   }
-  const said = <Sentences form={form} most={most ?? rules.applicable_redeemables_limit} />
-  if (!may('project', 'change')) return <>{said}<p className="dim">{t.p.readOnly}</p></>
+  const summary = <Sentences form={form} most={most ?? rules.applicable_redeemables_limit} />
+  if (!may('project', 'change')) return <>{summary}<p className="dim pad">{t.p.readOnly}</p></>
   return (
-    <div className="cols stacking">
-      <form noValidate onSubmit={submit}>
-        <div className="fields">
-          <Choice label={t.p.refused} value={form.mode} onChange={(mode) => set({ mode })} options={[{ value: 'ALL', label: t.p.refusedAll }, { value: 'PARTIAL', label: t.p.refusedSome }]} />
-          <Choice label={t.p.order} value={form.sort} onChange={(sort) => set({ sort })}
-            options={[{ value: 'REQUESTED_ORDER', label: t.p.orderAsked, help: t.p.orderHelp }, { value: 'CATEGORY_HIERARCHY', label: t.p.orderCategory, more: <Order names={form.order} onChange={(order) => set({ order })} /> }]} />
-          <TextInput label={t.p.most} description={t.p.mostHelp} value={form.most} inputMode="numeric" error={checked && !most && t.p.badCount} onChange={(e) => set({ most: e.currentTarget.value })} />
-          <TextInput label={t.p.mostEach} description={t.p.mostHelp} value={form.each} inputMode="numeric" error={checked && !each && t.p.badCount} onChange={(e) => set({ each: e.currentTarget.value })} />
-          <TagsInput label={t.p.exclusive} description={t.p.separate} value={form.exclusive} onChange={(exclusive) => set({ exclusive })} acceptValueOnBlur />
-          {form.exclusive.length > 0 && <TagsInput label={t.p.joint} description={t.p.separate} value={form.joint} onChange={(joint) => set({ joint })} acceptValueOnBlur />}
-          <Choice label={t.p.cards} value={form.cards} onChange={(cards) => set({ cards })} options={[{ value: 'LAST', label: t.p.cardsLast, help: t.p.cardsLastHelp }, { value: 'REQUESTED_ORDER', label: t.p.cardsAsked }]} />
-          <Choice label={t.p.effect} value={form.effect} onChange={(effect) => set({ effect })} options={[{ value: 'SKIP', label: t.p.effectSkip }, { value: 'REDEEM_ANYWAY', label: t.p.effectUse }]} />
-        </div>
-        {save.error && <Failed error={save.error} />}
-        {save.isSuccess && <Note tone="ok">{t.p.saved}</Note>}
-        <footer className="finish"><Button type="submit" loading={save.isPending}>{t.save}</Button></footer>
-      </form>
+    <form noValidate onSubmit={submit}>
+      <SettingsSection id="summary" title={t.p.understood}>{summary}</SettingsSection>
+      <SettingsSection id="limits" title={t.p.sections.limits}>
+        <TextInput label={t.p.most} description={t.p.mostHelp} value={form.most} inputMode="numeric" error={checked && !most && t.p.badCount} onChange={(e) => set({ most: e.currentTarget.value })} />
+        <TextInput label={t.p.mostEach} description={t.p.mostHelp} value={form.each} inputMode="numeric" error={checked && !each && t.p.badCount} onChange={(e) => set({ each: e.currentTarget.value })} />
+        <TagsInput label={t.p.exclusive} description={t.p.separate} value={form.exclusive} onChange={(exclusive) => set({ exclusive })} acceptValueOnBlur />
+        {form.exclusive.length > 0 && <TagsInput label={t.p.joint} description={t.p.separate} value={form.joint} onChange={(joint) => set({ joint })} acceptValueOnBlur />}
+      </SettingsSection>
+      <SettingsSection id="conflicts" title={t.p.sections.conflicts}>
+        <Choice label={t.p.refused} value={form.mode} onChange={(mode) => set({ mode })} options={[{ value: 'ALL', label: t.p.refusedAll }, { value: 'PARTIAL', label: t.p.refusedSome }]} />
+        <Choice label={t.p.effect} value={form.effect} onChange={(effect) => set({ effect })} options={[{ value: 'SKIP', label: t.p.effectSkip }, { value: 'REDEEM_ANYWAY', label: t.p.effectUse }]} />
+      </SettingsSection>
+      <SettingsSection id="sequence" title={t.p.sections.sequence}>
+        <Choice label={t.p.order} value={form.sort} onChange={(sort) => set({ sort })}
+          options={[{ value: 'REQUESTED_ORDER', label: t.p.orderAsked, help: t.p.orderHelp }, { value: 'CATEGORY_HIERARCHY', label: t.p.orderCategory, more: <Order names={form.order} onChange={(order) => set({ order })} /> }]} />
+        <Choice label={t.p.cards} value={form.cards} onChange={(cards) => set({ cards })} options={[{ value: 'LAST', label: t.p.cardsLast, help: t.p.cardsLastHelp }, { value: 'REQUESTED_ORDER', label: t.p.cardsAsked }]} />
+      </SettingsSection>
+      {save.error && <Failed error={save.error} />}
+      {save.isSuccess && <Note tone="ok">{t.p.saved}</Note>}
+      <footer className="finish"><Button type="submit" loading={save.isPending}>{t.save}</Button></footer>
       {save.isIdle && JSON.stringify(form) !== JSON.stringify(formOf(rules)) && <LeaveGuard wholePage />}
-      <Section title={t.p.understood}>{said}</Section>
-    </div>
+    </form>
   )
 }
 
@@ -111,7 +114,7 @@ function Sentences({ form, most }: { form: Form; most: number }) {
   const s = t.p.s
   const exclusive = list.format(form.exclusive)
   return (
-    <ul className="plain pad">
+    <ul className="plain">
       <li>{s.most(most)}</li>
       <li>{form.mode === 'ALL' ? s.all : s.some}</li>
       <li>{form.sort === 'CATEGORY_HIERARCHY' && form.order.length > 0 ? s.category(form.order.join(', ')) : s.asked}</li>

@@ -5,7 +5,7 @@ import { useEffect, useId, useLayoutEffect, useState, type Dispatch, type Keyboa
 import { Failed } from '../../parts'
 import { useSession } from '../../session'
 import { useText } from '../../text'
-import { useSearchResults, type Choice, type Page } from './search-results'
+import { useSearchResults, type Choice } from './search-results'
 import './global-search.css'
 
 /** What somebody has typed. entered: Enter was pressed, and waits for what the text finds. */
@@ -40,7 +40,7 @@ function useEarlyKeys(open: boolean, setTyping: Dispatch<SetStateAction<Typing>>
 const typedMost = 120
 
 /** One box for everything that somebody has in hand: "/" or Ctrl+K opens it on every page. */
-export function GlobalSearch({ pages, small }: { pages: Page[]; small?: boolean }) {
+export function GlobalSearch({ small }: { small?: boolean }) {
   const { t } = useText()
   const [typing, setTyping] = useState<Typing>({ typed: '' })
   const [open, box] = useDisclosure(false, { onOpen: () => setTyping({ typed: '' }) })
@@ -54,13 +54,13 @@ export function GlobalSearch({ pages, small }: { pages: Page[]; small?: boolean 
       </button>
       <Modal.Root opened={open} onClose={box.close} size="lg" radius="md">
         <Modal.Overlay />
-        <Modal.Content aria-label={t.desk.find}>{open && <SearchDialog pages={pages} typing={typing} setTyping={setTyping} close={box.close} />}</Modal.Content>
+        <Modal.Content aria-label={t.desk.find}>{open && <SearchDialog typing={typing} setTyping={setTyping} close={box.close} />}</Modal.Content>
       </Modal.Root>
     </>
   )
 }
 
-function SearchDialog({ pages, typing: { typed, entered }, setTyping, close }: { pages: Page[]; typing: Typing; setTyping: (typing: Typing) => void; close: () => void }) {
+function SearchDialog({ typing: { typed, entered }, setTyping, close }: { typing: Typing; setTyping: (typing: Typing) => void; close: () => void }) {
   const { t } = useText()
   const { sees_codes } = useSession()
   const meant = typed.trim().replace(/(?<=\w)[.,;!?]+$/, '') // it may be copied from a sentence
@@ -68,8 +68,8 @@ function SearchDialog({ pages, typing: { typed, entered }, setTyping, close }: {
   const text = entered ? meant : rested
   const [at, setAt] = useState(0)
   const id = useId()
-  const { results, deeds, settled, failed } = useSearchResults(text, pages)
-  const groups = [...new Set([...results, ...deeds].map((c) => c.group))].map((group) => [group, [...results, ...deeds].filter((c) => c.group === group)] as const)
+  const { results, actions, settled, failed } = useSearchResults(text)
+  const groups = [...new Set([...results, ...actions].map((c) => c.group))].map((group) => [group, [...results, ...actions].filter((c) => c.group === group)] as const)
   const all = groups.flatMap(([, some]) => some)
   const current = Math.min(at, Math.max(all.length - 1, 0))
   useEffect(() => void document.getElementById(`${id}-${current}`)?.scrollIntoView({ block: 'nearest' }), [id, current])

@@ -7,6 +7,7 @@ import * as refusals from '../../api/refusals'
 import { startOfDay } from '../../days'
 import { DayInput, useShownDay } from '../../day-input'
 import { Select } from '../../dropdowns'
+import { Filters } from '../../filters'
 import { useFormat } from '../../format'
 import { EmptyState, Failed, PageHead, Loading } from '../../parts'
 import { SavedFilters } from '../../saved-filters'
@@ -33,11 +34,12 @@ export function Redemptions() {
   const places = useQuery(branches.all).data ?? []
   const backwards = asked.until !== '' && asked.from > asked.until
   const days = `${asked.from} ${asked.until} ${asked.branch}` // the rows of other days do not stay while these are read
-  const filtered = Object.values({ ...inAddress, cursor: '' }).some(Boolean)
+  const values = Object.values({ ...inAddress, cursor: '' })
+  const filtered = values.some(Boolean)
   return (
     <>
       <PageHead title={t.redemptions}><SavedFilters list="redemptions" /></PageHead>
-      <div className="filters">
+      <Filters values={values}>
         <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
         {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
@@ -49,7 +51,7 @@ export function Redemptions() {
         )}
         {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
-      </div>
+      </Filters>
       {backwards || first.midway || last.midway ? null : asked.result === 'refused' ? <Declines key={days} asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
     </>
   )

@@ -8,6 +8,7 @@ import * as find from '../../api/search'
 import * as orders from '../../api/orders'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
+import { matchPages, useSearchablePages } from '../../navigation/search'
 import { usePermission, useSession } from '../../session'
 import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
@@ -15,7 +16,6 @@ import { cardSuffix, useOrderName } from './names'
 
 type Match = components['schemas']['Found'] & { /** Why it is listed, where that cannot be seen. */ related?: string | undefined }
 export type Choice = { key: string; group: string; kind?: string | undefined; Sign: Icon; title: string; more?: string | undefined; go: () => unknown }
-export type Page = { name: string; to: string }
 
 /** Of so many codes the holder and the last order are looked up. */
 const relatedMost = 2
@@ -28,7 +28,8 @@ const isExactMatch = (o: Match) => o.by !== 'name' && o.by !== 'last_four'
 const isIn = (code: string, text: string) => code.toLowerCase().includes(text.replace(/\s+/g, '-').toLowerCase())
 
 /** What a text leads to, the most certain first, and what one can do next. settled: nothing more is looked for. */
-export function useSearchResults(text: string, pages: Page[]) {
+export function useSearchResults(text: string) {
+  const pages = useSearchablePages()
   const { t } = useText()
   const may = usePermission()
   const navigate = useNavigate()
@@ -52,25 +53,25 @@ export function useSearchResults(text: string, pages: Page[]) {
   const things = useOrderAmounts(once).map(useResultOf(text, holderOf)).map((one, i, all) => // two cards may end alike
     (once[i]?.object === 'voucher' && all.some((other) => other !== one && other.title === one.title) ? { ...one, title: `${one.title} #${once[i].id?.slice(-4)}` } : one))
   const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
-  const listed = [...things, ...pages.filter((p) => hits && has(p.name)).map((p): Choice => ({ key: p.to, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, go: () => navigate({ to: p.to }) }))]
+  const listed = [...things, ...(hits ? matchPages(pages, text) : []).map((p): Choice => ({ key: `${p.to}#${p.hash}`, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, more: p.section, go: () => navigate({ to: p.to, hash: p.hash }) }))]
   const isExact = (c: Choice, o: Match | undefined) => c.title.toLowerCase() === text.toLowerCase() || (o !== undefined && !o.related && isExactMatch(o))
   const exactly = listed.filter((c, i) => isExact(c, once[i]))
   const results = [...new Set([...exactly, ...listed])]
 
-  const deed = (Sign: Icon, title: string, go: () => unknown, more?: string): Choice => ({ key: title, group: t.desk.findDo, Sign, title, more, go })
+  const action = (Sign: Icon, title: string, go: () => unknown, more?: string): Choice => ({ key: title, group: t.desk.findDo, Sign, title, more, go })
   const code = found.find((o) => o.object === 'voucher' && !find.isDeleted(o) && (o.by === 'code' || o.by === 'last_four' || sees_codes))
   const always = [
-    may('offers', 'change') && deed(IconBolt, t.desk.findCreate, () => navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })),
-    may('redeem', 'change') && deed(IconBuildingStore, t.desk.findTill, () => location.assign(`${root}till/`)),
+    may('offers', 'change') && action(IconBolt, t.desk.findCreate, () => navigate({ to: '/campaigns/new', search: { step: 1, draft: '', from: '' } })),
+    may('redeem', 'change') && action(IconBuildingStore, t.desk.findTill, () => location.assign(`${root}till/`)),
   ]
-  const deeds = [
-    code && may('try') && deed(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : code.by === 'code' ? text : code.id } }), t.desk.findTryWhy),
-    named.data?.has_more && deed(IconSearch, t.desk.findByName(text), () => navigate({ to: '/customers', search: { q: text, cursor: '' } })),
-    inPart.data?.has_more && deed(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
+  const actions = [
+    code && may('try') && action(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : code.by === 'code' ? text : code.id } }), t.desk.findTryWhy),
+    named.data?.has_more && action(IconSearch, t.desk.findByName(text), () => navigate({ to: '/customers', search: { q: text, cursor: '' } })),
+    inPart.data?.has_more && action(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
     ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter after a miss leads nowhere
   ].flatMap((one) => one || [])
   const asked = [exact, named, inPart, numbered]
-  return { results, deeds, settled: hits !== undefined && !asked.some((q) => q.isFetching || q.error), failed: asked.find((q) => q.error) }
+  return { results, actions, settled: hits !== undefined && !asked.some((q) => q.isFetching || q.error), failed: asked.find((q) => q.error) }
 }
 
 /** Who has the first codes that were found, and the order that each was last used on. What cannot be read is left out: their pages say why. */
