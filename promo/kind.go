@@ -87,7 +87,7 @@ func (d *Discount) amountOff(r *Result, base int64) int64 {
 	case Amount:
 		return amountOnTotal(d, base)
 	case Percent:
-		return percentOnTotal(d, r, base)
+		return capPercent(d, r.percent(d.PercentOff, base), base)
 	case Fixed:
 		return fixedOnTotal(d, base)
 	}

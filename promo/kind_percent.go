@@ -30,9 +30,8 @@ func percentTraits(d *Discount) traits {
 	return t
 }
 
-// percentOnTotal rounds half up, caps and clamps. That sequence must never change (M4).
-func percentOnTotal(d *Discount, r *Result, base int64) int64 {
-	off := r.percent(d.PercentOff, base)
+// capPercent caps a rounded percentage of base. Rounding must come first (M4).
+func capPercent(d *Discount, off, base int64) int64 {
 	if d.AmountLimit > 0 {
 		off = min(off, d.AmountLimit)
 	}
