@@ -174,6 +174,10 @@ func discountBytes(d *wire.Discount) int {
 	if d.Buy != nil {
 		targets = slices.Concat(targets, d.Buy.Of)
 	}
+	for i := range d.Bundle {
+		n += partBytes
+		targets = append(slices.Clip(targets), d.Bundle[i].Of...)
+	}
 	for i := range targets {
 		n += partBytes + len(targets[i].ID) + len(targets[i].SourceID)
 	}

@@ -124,7 +124,10 @@ func (d *Discount) Demand() string {
 	if d.Buy.Quantity > 0 {
 		needs = append(needs, strconv.FormatInt(d.Buy.Quantity, 10)+" paid units of "+describeTargets(d.Buy.Of))
 	}
-	if d.Effect.onItems() && (len(d.ApplicableTo) > 0 || len(d.Scopes) == 0) {
+	for _, item := range d.bundle {
+		needs = append(needs, strconv.FormatInt(item.quantity, 10)+" paid units of "+describeTargets(item.of))
+	}
+	if d.Effect.onItems() && len(d.bundle) == 0 && (len(d.ApplicableTo) > 0 || len(d.Scopes) == 0) {
 		needs = append(needs, "an item of "+describeTargets(d.ApplicableTo))
 	}
 	for i := range d.Scopes {

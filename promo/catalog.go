@@ -43,11 +43,12 @@ func (d *Discount) forOrder(o *Order) *Discount {
 	if d.OfGoods {
 		roles = rolesOf(o)
 	}
-	if slices.Equal(to, d.ApplicableTo) && slices.Equal(of, d.Buy.Of) && slices.Equal(roles, d.Roles) && len(d.Scopes) == 0 {
+	if slices.Equal(to, d.ApplicableTo) && slices.Equal(of, d.Buy.Of) && slices.Equal(roles, d.Roles) && len(d.Scopes)+len(d.bundle) == 0 {
 		return d
 	}
 	clone := *d
 	clone.ApplicableTo, clone.Buy.Of, clone.Roles, clone.Scopes = to, of, roles, d.resolveScopes(o.Items)
+	clone.bundle = d.mapBundle(func(of []Target) []Target { return d.resolveTargets(of, o.Items) })
 	return &clone
 }
 
@@ -106,6 +107,9 @@ func targetOf(it *Item) Target {
 
 // AlsoFor extends a collection discount to a line, regardless of the collection's current contents.
 func (d *Discount) AlsoFor(it *Item) *Discount {
+	if len(d.bundle) > 0 {
+		return d.bundleAlsoFor(it)
+	}
 	if !slices.ContainsFunc(d.ApplicableTo, func(t Target) bool { return t.Collection }) || anyMatches(d.ApplicableTo, it) {
 		return d
 	}
@@ -124,6 +128,7 @@ func (d *Discount) ByLine(items []Item, today *Discount) *Discount {
 	}
 	clone := *d
 	clone.ApplicableTo, clone.Buy.Of, clone.Scopes = byLine(d.ApplicableTo, items, today), byLine(d.Buy.Of, items, today), slices.Clone(d.Scopes)
+	clone.bundle = d.mapBundle(func(of []Target) []Target { return byLine(of, items, today) })
 	for i := range clone.Scopes {
 		s := &clone.Scopes[i]
 		s.Included, s.Excluded = slices.Clone(s.Included), byLine(s.Excluded, items, today)
@@ -156,7 +161,8 @@ func byLine(targets []Target, items []Item, today *Discount) []Target {
 
 // hasTarget reports whether d or its scopes contain t.
 func (d *Discount) hasTarget(t Target) bool {
-	return slices.Contains(d.ApplicableTo, t) || slices.Contains(d.Buy.Of, t) || slices.ContainsFunc(d.Scopes, func(s Scope) bool {
+	inBundle := slices.ContainsFunc(d.bundle, func(item bundleItem) bool { return slices.Contains(item.of, t) })
+	return inBundle || slices.Contains(d.ApplicableTo, t) || slices.Contains(d.Buy.Of, t) || slices.ContainsFunc(d.Scopes, func(s Scope) bool {
 		return slices.Contains(s.Excluded, t) || slices.ContainsFunc(s.Included, func(one Selection) bool { return slices.Contains(one.Of, t) })
 	})
 }

@@ -11,6 +11,7 @@ package promo
 //	8  buy: quantity, repeat, targets as in applicable_to
 //	16 non-merchandise lines: count, then index, role u8
 //	32 validation rule scopes: see codec_scope.go
+//	64 bundle: count, then targets as in applicable_to, quantity, full_price u8
 const (
 	flagAmountLimit = 1 << iota
 	flagQuantityLimit
@@ -18,6 +19,7 @@ const (
 	flagBuy
 	flagRoles
 	flagScopes
+	flagBundle
 	flagsMore = 1<<iota - 1
 )
 
@@ -54,6 +56,9 @@ func (d *Discount) extendedFlags() (flags byte) {
 	if len(d.Scopes) != 0 {
 		flags |= flagScopes
 	}
+	if len(d.bundle) != 0 {
+		flags |= flagBundle
+	}
 	return flags
 }
 
@@ -88,6 +93,9 @@ func appendExtended(dst []byte, d *Discount) []byte {
 	}
 	if flags&flagScopes != 0 {
 		dst = appendScopes(dst, d.Scopes)
+	}
+	if flags&flagBundle != 0 {
+		dst = appendBundle(dst, d.bundle)
 	}
 	return dst
 }
@@ -133,6 +141,9 @@ func (r *reader) extended(d *Discount) {
 	}
 	if flags&flagScopes != 0 {
 		d.Scopes = r.scopes()
+	}
+	if flags&flagBundle != 0 {
+		d.bundle = r.bundle()
 	}
 	if d.extendedFlags() != flags {
 		r.Fail("flags differ from the fields")

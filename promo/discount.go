@@ -76,6 +76,9 @@ type Discount struct {
 	// Buy is the purchase requirement, if nonzero. Scrip extension.
 	Buy Buy
 
+	// bundle lists the components of a bundle, if any; see bundle.go.
+	bundle []bundleItem
+
 	// OfGoods restricts the discount to purchased merchandise; see goods.go. Roles lists the
 	// non-merchandise lines and is set only in a redemption's discount.
 	OfGoods bool

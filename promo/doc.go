@@ -17,7 +17,7 @@
 //   - M3 No line is discounted by more than its amount.
 //   - M4 Caps hold after rounding. The discount is rounded half up once, then allocated by largest
 //     remainder, with ties in line order. The order cap applies before allocation, the line cap
-//     after it, and the aggregate cap last.
+//     after it, and the aggregate cap last. Each bundle is rounded and capped like an order.
 //   - M5 Nothing overflows. Products use 128 bits, and an order above JSON's exact range (2^53−1)
 //     is rejected.
 //   - M6 The same discount and order give the same result, and AppendDiscount gives the same bytes

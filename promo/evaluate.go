@@ -7,7 +7,7 @@ import "github.com/scrip-engine/scrip/coupon"
 // After a decline r is empty.
 //
 // d must have passed Validate. Concurrent calls are safe with separate Results. Evaluate does not
-// allocate once r has held an order of this size.
+// allocate once r has held an order of this size, except for scopes and bundles.
 func (d *Discount) Evaluate(o *Order, r *Result) coupon.Outcome {
 	r.reset()
 	if o == nil {

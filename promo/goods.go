@@ -237,6 +237,9 @@ func (r *Result) capProportionally(limit int64) {
 
 // targets reports whether an item effect targets the line.
 func (d *Discount) targets(it *Item) bool {
+	if len(d.bundle) > 0 {
+		return d.bundleFits(it) != 0
+	}
 	if d.OfGoods && len(d.ApplicableTo) == 0 {
 		return it.role() == RoleGoods
 	}

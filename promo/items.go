@@ -12,6 +12,9 @@ func (d *Discount) discountItems(o *Order, r *Result) coupon.Outcome {
 	if outcome := d.collectParts(o, r); outcome != coupon.OK {
 		return outcome
 	}
+	if len(d.bundle) > 0 {
+		return d.discountBundles(o, r)
+	}
 	if !d.meetsBuy(o, r) {
 		return coupon.OrderRules
 	}

@@ -51,7 +51,7 @@ func (d *Discount) Default() {
 		d.Effect = AddManyItems
 	case d.Kind == Unit:
 		d.Effect = AddMissingItems
-	case len(d.ApplicableTo) > 0:
+	case len(d.ApplicableTo) > 0 || len(d.bundle) > 0:
 		d.Effect = ApplyToItems
 	default:
 		d.Effect = ApplyToOrder

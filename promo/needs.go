@@ -185,8 +185,8 @@ func (d *Discount) For() (of, except []wire.NamedGoods) {
 			included = append(included, namedTargets(s.Included[k].Of)...)
 		}
 	}
-	if len(d.ApplicableTo) > 0 {
-		return namedTargets(d.ApplicableTo), except
+	if targets := d.discountedTargets(); len(targets) > 0 {
+		return namedTargets(targets), except
 	}
 	return included, except
 }
@@ -194,6 +194,9 @@ func (d *Discount) For() (of, except []wire.NamedGoods) {
 // Needs returns the discount's own unmet requirements. With all, a met purchase requirement is
 // included.
 func (d *Discount) Needs(items []Item, all bool) (needs []wire.Need) {
+	if len(d.bundle) > 0 {
+		return d.bundleNeeds(items, all)
+	}
 	var bought int64
 	within := false
 	for i := range items {

@@ -56,7 +56,7 @@ func (o *Order) madeFree(steps []Step, line int) (given, waived int64) {
 			continue
 		case off >= left:
 			waived = it.Quantity
-		case step.Discount.waivesUnits():
+		case step.Discount.waivesUnits(left / max(it.Quantity-given, 1)):
 			waived += unitsCovered(off, left, max(it.Quantity-given, 0), max(o.Coin, 1))
 		}
 		left -= off
@@ -65,7 +65,11 @@ func (o *Order) madeFree(steps []Step, line int) (given, waived int64) {
 }
 
 // waivesUnits reports whether the discount can make some units of a line free and leave the others.
-func (d *Discount) waivesUnits() bool {
+// price is the line's unit price.
+func (d *Discount) waivesUnits(price int64) bool {
+	if len(d.bundle) > 0 {
+		return d.traits().waives && d.amountOff(new(Result), price) == price
+	}
 	selects := d.AggregatedQuantityLimit > 0
 	for i := range d.Scopes {
 		for _, s := range d.Scopes[i].Included {

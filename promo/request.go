@@ -59,6 +59,9 @@ func fromRequest(w *wire.Discount) (d Discount, err error) {
 	if err = d.readMoney(w); err != nil {
 		return d, err
 	}
+	if err = d.readBundle(w.Bundle); err != nil {
+		return d, err
+	}
 	buy := w.Buy
 	if d.ApplicableTo, err = readTargets("discount.applicable_to", w.ApplicableTo); err != nil || buy == nil || buy.Nothing() {
 		return d, err
@@ -105,6 +108,7 @@ func (d *Discount) Wire() *wire.Discount {
 		AmountLimit: renderLimit(d.AmountLimit), AggregatedAmountLimit: renderLimit(d.AggregatedAmountLimit),
 		AggregatedQuantityLimit: renderLimit(d.AggregatedQuantityLimit), ApplicableTo: ShownTargets(d.ApplicableTo)}
 	d.renderValue(out)
+	d.renderBundle(out)
 	if d.Buy.Quantity > 0 {
 		out.Buy = &wire.DiscountBuy{Quantity: wire.Some(d.Buy.Quantity), Repeat: wire.Some(d.Buy.Repeat), Of: ShownTargets(d.Buy.Of)}
 	}

@@ -102,7 +102,7 @@ func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.Discou
 	case ApplyToMostExpensive:
 		effect = SelectDearest
 	}
-	to = show(d.ApplicableTo, effect, took)
+	to = show(d.discountedTargets(), effect, took)
 	for i := range d.Scopes {
 		for _, one := range d.Scopes[i].Included {
 			to = append(to, show(one.Of, one.Order, took)...)

@@ -34,6 +34,9 @@ func (d *Discount) validate() error {
 	if err := d.validateUnits(); err != nil {
 		return err
 	}
+	if err := d.validateBundle(); err != nil {
+		return err
+	}
 	if err := d.validateScope(); err != nil {
 		return err
 	}
@@ -104,6 +107,8 @@ func (d *Discount) validateScope() error {
 func (d *Discount) validateSize() error {
 	var longest string
 	switch {
+	case len(d.bundle) > 0:
+		longest = "discount.bundle"
 	case len(d.ApplicableTo) > len(d.Buy.Of):
 		longest = "discount.applicable_to"
 	case len(d.Buy.Of) > 0:

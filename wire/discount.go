@@ -52,6 +52,8 @@ type Discount struct {
 	ApplicableTo []DiscountTarget `json:"applicable_to,omitzero" null:"keep"`
 	// Buy is the required purchase. Scrip extension.
 	Buy *DiscountBuy `json:"buy,omitempty" null:"keep"`
+	// Bundle makes the discount apply once to each complete set of these items. Scrip extension.
+	Bundle []BundleItem `json:"bundle,omitzero" null:"keep"`
 	// Currency applies to the amounts and defaults to the project's.
 	Currency string `json:"currency,omitempty" check:"currency"`
 	// Amounts defines the discount in other currencies. Scrip extension.
@@ -101,6 +103,14 @@ type DiscountTarget struct {
 	// the discounted or excluded order lines. The pointer keeps the type comparable.
 	Effect           string   `json:"effect,omitempty"`
 	OrderItemIndices *[]int64 `json:"order_item_indices,omitempty"`
+}
+
+// BundleItem is one component of a bundle: Quantity units of Of, or of any merchandise.
+type BundleItem struct {
+	Quantity int64            `json:"quantity"`
+	Of       []DiscountTarget `json:"of,omitempty"`
+	// FullPrice marks units that are required but not discounted.
+	FullPrice bool `json:"full_price,omitempty"`
 }
 
 // DiscountBuy requires Quantity units of Of, or of any product. Each such purchase earns the free

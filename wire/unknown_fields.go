@@ -100,6 +100,7 @@ var responseOnlyFields = map[string]fieldNames{
 	"LoyaltyCard":         {"object", "subtracted_points"},
 	"RedemptionLimit":     redemptionResponseFields,
 	"RedemptionLimitEdit": append(fieldNames{"redeemed_quantity", "redeemed_amount", "redeemed_points", "redeemed_by"}, redemptionResponseFields...),
+	"BundleItem":          nil,
 	"Discount":            {"object", "name"},
 }
 

@@ -202,6 +202,13 @@ func discountText(d *wire.Discount, currency string) string {
 		a := &d.Amounts[i]
 		text += ", or " + money(a.AmountOff.Or(0)+a.FixedAmount.Or(0)+a.AmountLimit.Or(0), a.Currency)
 	}
+	for i, item := range d.Bundle {
+		if i == 0 {
+			text += fmt.Sprintf(", per bundle of %d", item.Quantity)
+		} else {
+			text += fmt.Sprintf(" + %d", item.Quantity)
+		}
+	}
 	if buy := d.Buy; buy != nil {
 		text += fmt.Sprintf(", for %d paid units", buy.Quantity.Or(0))
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -152,6 +153,7 @@ func onOtherTerms(row, existing string) bool {
 	// otherwise the effect derives from products the row omits
 	alike := len(input.ApplicableTo) == len(stored.ApplicableTo)
 	return alike && input.Effect != stored.Effect || input.UnitOff != stored.UnitOff || input.UnitType != stored.UnitType ||
+		!reflect.DeepEqual(input.Wire().Bundle, stored.Wire().Bundle) ||
 		input.Buy.Quantity != 0 && input.Buy.Quantity != stored.Buy.Quantity ||
 		input.AggregatedQuantityLimit != 0 && input.AggregatedQuantityLimit != stored.AggregatedQuantityLimit ||
 		slices.ContainsFunc(input.ApplicableTo, func(item promo.Target) bool { return !mayHave(stored.ApplicableTo, item) })

@@ -47,7 +47,7 @@ func (p *Part) isScopedCard() bool {
 // renderTargets returns the lines that a discount includes and excludes.
 func (ev *Evaluation) renderTargets(p *Part, step *promo.Step) (to, notTo wire.DiscountTargets) {
 	var included, excluded []wire.DiscountTarget
-	if d, ok := ev.discountOf(p); ok && len(d.ApplicableTo)+len(d.Scopes) > 0 {
+	if d, ok := ev.discountOf(p); ok && d.NeedsOrder() {
 		included, excluded = d.ShownLines(ev.Cart.Order.Items, step)
 	}
 	return wire.TargetsOf(included), wire.TargetsOf(excluded)

@@ -29,7 +29,8 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 		return svc.domain.CompileDiscount(c, &other, field, key)
 	}
 	free := requested.Buy != nil && requested.Buy.Nothing()
-	if JSONContains(now, requested) && !(free && now.Buy != nil) {
+	sameBundle := requested.Bundle == nil || JSONContains(requested.Bundle, now.Bundle) // it is replaced whole
+	if JSONContains(now, requested) && sameBundle && !(free && now.Buy != nil) {
 		return nil, nil
 	}
 	if requested.Currency != "" && requested.Currency != now.Currency {
@@ -61,7 +62,7 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 
 // dropConflictingFields clears the fields that conflict with an update's products.
 func dropConflictingFields(stored, requested *wire.Discount) {
-	if len(requested.ApplicableTo) > 0 && stored.Effect == wire.EffectApplyToOrder {
+	if len(requested.ApplicableTo)+len(requested.Bundle) > 0 && stored.Effect == wire.EffectApplyToOrder {
 		stored.Effect = "" // derived from the products, as for a new discount
 	}
 	goods := wire.Discount{UnitType: requested.UnitType, Product: requested.Product, SKU: requested.SKU, Units: requested.Units}
