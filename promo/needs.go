@@ -90,13 +90,13 @@ func (c *condition) need(q *RuleRequest, want verdict) wire.Need {
 		n.Kind, shaped = wire.NeedFirstOrder, visible && c.wantsFirst() == (want == isMet)
 	case c.subject <= orderTotalAmount:
 		n.Kind = wire.NeedAmount
-		shaped = want == isMet && setBounds(&n, c.tests, c.amount(q), c.missingInput(q) == coupon.OK)
+		shaped = want == isMet && setBounds(&n, c.testsIn(q.Currency), c.amount(q), c.missingInput(q) == coupon.OK)
 	case c.subject == lineAmount || c.subject == lineCount:
 		if n.Kind = wire.NeedAmount; c.subject == lineCount {
 			n.Kind = wire.NeedQuantity
 		}
 		sum, known := c.sum(q)
-		shaped = want == isMet && c.lines.name(q, &n) && setBounds(&n, c.tests, sum, known && len(q.Items) > 0 && c.missingInput(q) == coupon.OK)
+		shaped = want == isMet && c.lines.name(q, &n) && setBounds(&n, c.testsIn(q.Currency), sum, known && len(q.Items) > 0 && c.missingInput(q) == coupon.OK)
 	case c.subject == linePresence && c.every:
 		n.Kind, shaped = wire.NeedOnlyItems, want == isMet && c.lines.name(q, &n)
 	case c.subject == linePresence:

@@ -15,6 +15,8 @@ type Rules struct {
 	logic      logic
 	logicText  string // source of the logic expression
 	scope      *Scope // nil: all lines
+
+	hasCurrencies bool
 }
 
 // RuleRequest is the input to rule evaluation.
@@ -28,6 +30,9 @@ type RuleRequest struct {
 	Metadata                           wire.Raw // of the redemption
 	Event                              wire.Raw // custom event metadata; nil without an event
 	AccessKey                          []string // names of the caller's API key
+	// Currency is the currency of a priced order. Conditions that list it apply despite a
+	// CurrencyMismatch.
+	Currency coupon.Currency
 	// Languages lists the message languages, preferred first.
 	Languages []string
 	// Now is the evaluation time in Unix milliseconds, interpreted in Zone.
@@ -108,8 +113,8 @@ func (c *condition) minAmount(q *RuleRequest) (least int64) {
 	if c.subject > orderTotalAmount || c.missingInput(q) != coupon.OK {
 		return 0
 	}
-	for i := range c.tests {
-		switch t := &c.tests[i]; t.operator {
+	for _, t := range c.testsIn(q.Currency) {
+		switch t.operator {
 		case opAtLeast:
 			least = max(least, t.numbers[0])
 		case opMore:
@@ -170,6 +175,8 @@ type condition struct {
 	except   bool    // the customer is in none of the segments
 	limit    int     // index into Rules.limits
 	message  Message // decline message
+
+	byCurrency map[coupon.Currency][]test // replaces tests; see testsIn
 }
 
 // subject is the value that a condition tests.
@@ -233,7 +240,7 @@ func (r *Rules) Check(q *RuleRequest) (outcome coupon.Outcome, details string) {
 	if message := c.genericMessage(q); message != "" {
 		return outcome, message
 	}
-	wanted := c.describeExpected()
+	wanted := c.describeExpected(q)
 	if want == isNotMet {
 		wanted = "not " + wanted
 	}
@@ -253,7 +260,7 @@ func (r *Rules) Explain(q *RuleRequest, visit func(RuleCheck)) {
 	for i := range r.conditions {
 		c := &r.conditions[i]
 		v := c.verdict(q)
-		wanted := c.describeExpected()
+		wanted := c.describeExpected(q)
 		if q.redacts(c.subject) {
 			wanted = hidden
 		}
@@ -283,6 +290,8 @@ func (c *condition) missingInput(q *RuleRequest) coupon.Outcome {
 		return coupon.OK
 	case c.subject.ofRedemption():
 		return coupon.OK
+	case q.Unpriced == coupon.CurrencyMismatch && c.byCurrency[q.Currency] != nil:
+		return coupon.OK
 	case c.subject <= orderTotalAmount:
 		return q.Unpriced
 	case q.Order == nil:
@@ -306,7 +315,7 @@ func (c *condition) verdict(q *RuleRequest) verdict {
 	case c.subject == orderMetadata:
 		return verdictOf(c.meetsMember(q, q.Order.Metadata))
 	case c.subject <= orderTotalAmount:
-		return verdictOf(meetsNumber(c.tests, c.amount(q)))
+		return verdictOf(meetsNumber(c.testsIn(q.Currency), c.amount(q)))
 	}
 	return c.evalLines(q)
 }

@@ -132,10 +132,10 @@ func (c *condition) describeRedemption(q *RuleRequest) string {
 }
 
 // describeExpected describes the expected value.
-func (c *condition) describeExpected() string {
+func (c *condition) describeExpected(q *RuleRequest) string {
 	var parts []string
-	for i := range c.tests {
-		parts = append(parts, c.tests[i].describe())
+	for _, t := range c.testsIn(q.Currency) {
+		parts = append(parts, t.describe())
 	}
 	for i := range c.dates {
 		parts = append(parts, c.dates[i].describe())

@@ -184,7 +184,7 @@ func (c *condition) evalLines(q *RuleRequest) verdict {
 		if !known {
 			return isUnknown
 		}
-		return verdictOf(meetsNumber(c.tests, sum))
+		return verdictOf(meetsNumber(c.testsIn(q.Currency), sum))
 	}
 	all, one, some := isMet, isNotMet, false
 	chosen := c.lines.of(q)
@@ -222,7 +222,7 @@ func (c *condition) evalLine(q *RuleRequest, i int) verdict {
 		if !ok {
 			return isUnknown
 		}
-		return verdictOf(meetsNumber(c.tests, price))
+		return verdictOf(meetsNumber(c.testsIn(q.Currency), price))
 	case lineQuantity:
 		return verdictOf(meetsNumber(c.tests, c.lines.units(&q.Items[i])))
 	case productMetadata:

@@ -56,9 +56,9 @@ func (r *Rules) Lacking(q *RuleRequest) (more int64, ok bool) {
 		if c.subject > orderTotalAmount || c.missingInput(q) != coupon.OK {
 			continue
 		}
-		for k := range c.tests {
-			for _, n := range c.tests[k].numbers {
-				if c.tests[k].operator == opMore {
+		for _, t := range c.testsIn(q.Currency) {
+			for _, n := range t.numbers {
+				if t.operator == opMore {
 					n++
 				}
 				if need := n - c.amount(q); need > 0 && need < more && r.metWith(q, need) {

@@ -18,6 +18,7 @@ type ruleText struct {
 	Name       string                     `json:"name"`
 	Property   string                     `json:"property"`
 	Conditions map[string]json.RawMessage `json:"conditions"`
+	Amounts    json.RawMessage            `json:"amounts"`
 	Rules      json.RawMessage            `json:"rules"`
 	Error      Message                    `json:"error"`
 }
@@ -106,7 +107,7 @@ func byNumber(a, b string) int {
 func (r *rulesReader) rule(field, key string, text []byte, message Message, outer *condition) (l logic, err error) {
 	var w ruleText
 	if err := decodeStrictly(text, &w); err != nil {
-		return l, badRule(field, "is not a valid rule: "+describeJSONError(err)+". A rule has name, property, conditions, rules and error")
+		return l, badRule(field, "is not a valid rule: "+describeJSONError(err)+". A rule has name, property, conditions, amounts, rules and error")
 	}
 	name, err := r.nameOf(field, &w, outer != nil)
 	if err != nil {
@@ -126,6 +127,9 @@ func (r *rulesReader) rule(field, key string, text []byte, message Message, oute
 		}
 	}
 	if err := r.conditions(field, &c, &w, name); err != nil {
+		return l, err
+	}
+	if err := r.amounts(field+".amounts", &c, w.Amounts); err != nil {
 		return l, err
 	}
 	at := len(r.rules.conditions)

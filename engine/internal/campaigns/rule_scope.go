@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 
+	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/engine/internal/domain"
 	"github.com/scrip-engine/scrip/promo"
@@ -28,8 +29,14 @@ func splitRules(stored wire.Raw) (rules wire.Raw, scope *wire.RuleTargetsAsked) 
 	return wire.Raw(domain.MustJSON(members)), scope
 }
 
-// joinRules reverses splitRules. A scope requires support on every node.
+// joinRules reverses splitRules. Scopes and currencies require support on every node.
 func (svc *Service) joinRules(ctx context.Context, c *core.Call, rules wire.Raw, scope *wire.RuleTargetsAsked) (wire.Raw, error) {
+	// EncodeRule reports malformed rules.
+	if compiled, err := promo.ReadRules(rules, promo.Message{}); err == nil && compiled.HasCurrencies() {
+		if err := svc.core.RequireVersion(ctx, c, catalog.Format4); err != nil {
+			return nil, core.Replication(c, err)
+		}
+	}
 	if scope == nil || len(wire.Elements(scope.Included))+len(wire.Elements(scope.Excluded)) == 0 {
 		return rules, nil
 	}

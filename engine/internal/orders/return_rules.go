@@ -58,7 +58,8 @@ func (r *ItemReturn) meets(p *redemption.Part, remaining *promo.Goods) bool {
 	}
 	for i := range p.Rules {
 		req := promo.RuleRequest{Order: q.Order, Items: remaining.Items, Amount: remaining.Amount, InitialAmount: remaining.Amount, TotalAmount: remaining.Left,
-			Now: q.Now, Zone: q.ZoneOf(p.Campaign), UTCBounds: r.Service.core.IsLegacy(q.Project), Context: &redemption.RuleContext{Ev: q, P: p}, OfGoods: true, OrderAlone: true}
+			Now: q.Now, Zone: q.ZoneOf(p.Campaign), UTCBounds: r.Service.core.IsLegacy(q.Project), Context: &redemption.RuleContext{Ev: q, P: p}, OfGoods: true, OrderAlone: true,
+			Currency: q.Cart.Currency}
 		if decline, _ := p.Rules[i].Rules.Check(&req); decline != coupon.OK {
 			return false
 		}

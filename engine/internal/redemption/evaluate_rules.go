@@ -135,6 +135,9 @@ func (ev *Evaluation) RuleRequest(p *Part, rule *PartRule) promo.RuleRequest {
 		Amount: p.before.amount, InitialAmount: p.before.initial, TotalAmount: p.before.total,
 		Languages: domain.Languages(ev.Call), Now: ev.Now, Zone: ev.ZoneOf(p.Campaign), Context: &RuleContext{ev, p}, Room: ev.ruleCapacity(p, rule), AnyOrder: ev.assume.AnyOrder, AnyCustomer: ev.assume.AnyCustomer,
 		UTCBounds: ev.Service.core.IsLegacy(ev.Project), AnySale: ev.assume.AnyChannel, FirstOrder: ev.assume.FirstOrder, HideCustomer: core.AsShopper(ev.Call) != nil || !ev.Call.Caller.May(staff.Customers, staff.Read)}
+	if ev.priced == coupon.OK {
+		q.Currency = ev.Cart.Currency
+	}
 	q.OfGoods = ev.isPurchasedOnly(p)
 	if q.OfGoods || len(ev.Stack.Steps()) > 0 && p.skip == "" { // earlier steps may have made units free
 		q.Items = ev.purchased.Items
