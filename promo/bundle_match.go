@@ -55,11 +55,11 @@ func (d *Discount) lots(o *Order, r *Result) (lots []lot) {
 		}
 		line, fits := &r.Lines[p.line], d.bundleFits(r.item(o, p.line))
 		_, waived := o.madeFree(r.earlier, p.line)
-		coin := int64(1)
-		if r.coin > 1 && line.TotalAmount()%r.coin == 0 {
+		charged, coin := line.Quantity-line.DiscountQuantity-waived, int64(1)
+		if r.coin > 1 && line.TotalAmount()%r.coin == 0 && line.TotalAmount()%charged != 0 {
 			coin = r.coin
 		}
-		coins, charged := line.TotalAmount()/coin, line.Quantity-line.DiscountQuantity-waived
+		coins := line.TotalAmount() / coin
 		price, roundedUp := coins/charged*coin, min(coins%charged, available)
 		lots = append(lots, lot{i, fits, price + coin, roundedUp}, lot{i, fits, price, available - roundedUp})
 	}

@@ -92,6 +92,9 @@ func anyDiscount(t *rapid.T) Discount {
 			d.Buy.Repeat = rapid.Int64Range(1, 4).Draw(t, "repeat")
 		}
 	}
+	if d.Kind != Unit && rapid.IntRange(0, 4).Draw(t, "bundled") == 0 {
+		d = withAnyBundle(t, d)
+	}
 	if d.Kind != Unit && d.HasMoney() && rapid.IntRange(0, 3).Draw(t, "currencies") == 0 {
 		d.Currency = 978
 		if other := d.money(); rapid.Bool().Draw(t, "another") {
@@ -249,8 +252,12 @@ func TestPropertyCapsOfItems(t *testing.T) {
 		var cost, units int64
 		for i := range r.Lines {
 			l := &r.Lines[i]
-			if d.AmountLimit > 0 && l.DiscountAmount > d.AmountLimit {
-				t.Fatalf("M4: line %d gets %d, the cap is %d", i, l.DiscountAmount, d.AmountLimit)
+			limit := d.AmountLimit
+			if len(d.bundle) > 0 {
+				limit *= l.Quantity // each unit may be in a different bundle
+			}
+			if d.AmountLimit > 0 && l.DiscountAmount > limit {
+				t.Fatalf("M4: line %d gets %d, the cap is %d", i, l.DiscountAmount, limit)
 			}
 			if !d.targets(&o.Items[i]) {
 				if l.DiscountAmount != 0 {
