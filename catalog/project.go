@@ -26,6 +26,7 @@ type CreateProject struct {
 	Defaults          string `json:"defaults,omitempty" since:"3"`   // see Project
 	SessionsTakeOver  bool   `json:"sessions_take_over,omitempty" since:"3"`
 	QuestionsStop     bool   `json:"questions_stop_imports,omitempty" since:"4"`
+	Conflict          string `json:"conflict_rule,omitempty" since:"4"` // see StackingRules
 }
 
 // UpdateProject patches a project's settings and raises its fence.
@@ -82,6 +83,7 @@ func (b *CreateProject) check() error {
 	c.atLeast("rollback_window", b.RollbackWindow, 0)
 	c.wordOrNone("redeemables_no_effect_rule", b.NoEffect)
 	c.wordOrNone("gift_cards", b.GiftCards)
+	c.wordOrNone("conflict_rule", b.Conflict)
 	c.wordOrNone("defaults", b.Defaults)
 	return c.err
 }
@@ -141,7 +143,7 @@ func (b *CreateProject) apply(x *txn) Reply {
 		ID: x.mint(coupon.PrefixProject), Ordinal: uint32(x.next.projects.size()) + 1, Name: b.Name,
 		Currency: b.Currency, CaseSensitive: b.CaseSensitive, CodeVersion: b.CodeVersion,
 		IdempotencySource: b.IdempotencySource, RollbackWindow: b.RollbackWindow, Active: true, WholeDays: b.WholeDays,
-		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards}, Evaluation: b.Evaluation, Defaults: b.Defaults, SessionsTakeOver: b.SessionsTakeOver,
+		Stacking: StackingRules{NoEffect: b.NoEffect, GiftCards: b.GiftCards, Conflict: b.Conflict}, Evaluation: b.Evaluation, Defaults: b.Defaults, SessionsTakeOver: b.SessionsTakeOver,
 		QuestionsStop: b.QuestionsStop,
 		Created:       x.next.now, Updated: x.next.now, Version: x.next.index,
 	}

@@ -17,6 +17,8 @@ type StackingRules struct {
 	NoEffect string `json:"redeemables_no_effect_rule,omitempty"`
 	// GiftCards selects when cards are charged; empty means request order.
 	GiftCards string `json:"gift_cards,omitempty" since:"3"`
+	// Conflict chooses among discounts that cannot be combined; empty means the first.
+	Conflict string `json:"conflict_rule,omitempty" since:"4"`
 }
 
 // StackingPatch updates StackingRules. Clearing a rule restores its default.
@@ -33,6 +35,7 @@ type StackingPatch struct {
 	Hierarchy            Patch[[]string] `json:"category_hierarchy,omitzero"`
 	NoEffect             Patch[string]   `json:"redeemables_no_effect_rule,omitzero"`
 	GiftCards            Patch[string]   `json:"gift_cards,omitzero" since:"3"`
+	Conflict             Patch[string]   `json:"conflict_rule,omitzero" since:"4"`
 }
 
 func (p *StackingPatch) check(c *checker) {
@@ -48,6 +51,7 @@ func (p *StackingPatch) check(c *checker) {
 	c.names("stacking_rules.category_hierarchy", p.Hierarchy.value, CategoriesMax)
 	c.wordOrNone("stacking_rules.redeemables_no_effect_rule", p.NoEffect.value)
 	c.wordOrNone("stacking_rules.gift_cards", p.GiftCards.value)
+	c.wordOrNone("stacking_rules.conflict_rule", p.Conflict.value)
 }
 
 func (c *checker) names(field string, names []string, limit int) {
@@ -70,4 +74,5 @@ func (p *StackingPatch) applyTo(s *StackingRules, changed *[]string) {
 	p.Hierarchy.applyTo(&s.Hierarchy, "stacking_rules.category_hierarchy", changed)
 	p.NoEffect.applyTo(&s.NoEffect, "stacking_rules.redeemables_no_effect_rule", changed)
 	p.GiftCards.applyTo(&s.GiftCards, "stacking_rules.gift_cards", changed)
+	p.Conflict.applyTo(&s.Conflict, "stacking_rules.conflict_rule", changed)
 }

@@ -697,6 +697,16 @@ func (v *Discount) append(w *writer) {
 		v.Buy.append(w)
 		b = w.buf
 	}
+	if len(v.Bundle) > 0 {
+		w.buf = append(b, `,"bundle":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Bundle {
+			w.comma()
+			v.Bundle[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
 	if v.Currency != "" {
 		b = appendString(append(b, `,"currency":`...), v.Currency)
 	}
@@ -1210,6 +1220,9 @@ func (v *StackingRules) append(w *writer) {
 	if v.GiftCards != "" {
 		b = appendString(append(b, `,"gift_cards":`...), v.GiftCards)
 	}
+	if v.ConflictRule != "" {
+		b = appendString(append(b, `,"conflict_rule":`...), v.ConflictRule)
+	}
 	w.buf = closeObject(b, start)
 }
 
@@ -1506,6 +1519,25 @@ func (v *DiscountTarget) append(w *writer) {
 	}
 	if v.OrderItemIndices != nil {
 		b = appendInts(append(b, `,"order_item_indices":`...), *v.OrderItemIndices)
+	}
+	w.buf = closeObject(b, start)
+}
+
+func (v *BundleItem) append(w *writer) {
+	b, start := w.buf, len(w.buf)
+	b = appendInt(append(b, `,"quantity":`...), v.Quantity)
+	if len(v.Of) > 0 {
+		w.buf = append(b, `,"of":`...)
+		w.buf = append(w.buf, '[')
+		for i := range v.Of {
+			w.comma()
+			v.Of[i].append(w)
+		}
+		w.closeList()
+		b = w.buf
+	}
+	if v.FullPrice {
+		b = appendBool(append(b, `,"full_price":`...), v.FullPrice)
 	}
 	w.buf = closeObject(b, start)
 }

@@ -19,6 +19,12 @@ const (
 	CardsRequested = "REQUESTED_ORDER" // cards apply in request order
 )
 
+// Values of StackingRules.ConflictRule.
+const (
+	ConflictBestDeal = "BEST_DEAL" // the combination that saves the most applies
+	ConflictFirst    = "FIRST"     // exclusive discounts win, then earlier ones
+)
+
 // Values of the rules that are not configurable.
 const (
 	ProductsStack     = "STACK"      // several discounts may apply to one product
@@ -52,6 +58,9 @@ type StackingRules struct {
 	CategoryHierarchy []string `json:"category_hierarchy,omitempty"`
 	// GiftCards sets when gift cards apply. It defaults to CardsRequested. Scrip extension.
 	GiftCards string `json:"gift_cards,omitempty"`
+	// ConflictRule chooses among discounts that cannot be combined. Empty means ConflictFirst. Scrip
+	// extension.
+	ConflictRule string `json:"conflict_rule,omitempty"`
 }
 
 // DefaultStackingRules returns rules that apply all redeemables in request order, all or nothing.
@@ -80,6 +89,7 @@ type StackingRulesUpdate struct {
 	CategoryHierarchy              Opt[[]string] `json:"category_hierarchy,omitzero" null:"keep"`
 	NoEffectRule                   Opt[string]   `json:"redeemables_no_effect_rule,omitzero" null:"keep" enum:"REDEEM_ANYWAY,SKIP"`
 	GiftCards                      Opt[string]   `json:"gift_cards,omitzero" null:"keep" enum:"LAST,REQUESTED_ORDER"`
+	ConflictRule                   Opt[string]   `json:"conflict_rule,omitzero" null:"keep" enum:"BEST_DEAL,FIRST"`
 	// These may be sent back as they were read.
 	ProductsMode      string `json:"redeemables_products_application_mode,omitempty" enum:"STACK" later:"ONCE"`
 	RollbackOrderMode string `json:"redeemables_rollback_order_mode,omitempty" enum:"WITH_ORDER" later:"WITHOUT_ORDER"`

@@ -17,7 +17,7 @@ func TestSettingsOfProjects(t *testing.T) {
 	want, err := w.access.Project(t.Context(), w.c)
 	w.ok(err)
 	rules := wire.DefaultStackingRules()
-	rules.GiftCards = wire.CardsLast
+	rules.GiftCards, rules.ConflictRule = wire.CardsLast, wire.ConflictBestDeal
 	if want.TimeZone != "UTC" || want.SessionsPerCustomer != 10 || want.Evaluation != wire.Evaluation3 || !reflect.DeepEqual(want.StackingRules, rules) {
 		t.Fatalf("by default %+v", want)
 	}

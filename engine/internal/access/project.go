@@ -122,10 +122,16 @@ func (e *Service) patchSettings(c *core.Call, req *wire.ProjectUpdate, body *cat
 		return err
 	}
 	p := *domain.ProjectOf(c, e.core.Catalog.View())
+	if req.Defaults == wire.DefaultsVoucherify && req.Defaults != p.Defaults && p.Stacking.Conflict != "" {
+		body.Stacking.Conflict = catalog.Clear[string]() // Voucherify has no such rule
+	}
 	patchDefaults(&p, req.Defaults, body)
 	rules, err := campaigns.PatchStacking(c, e.core.Catalog.View(), &p, req.StackingRules)
 	if _, set := rules.NoEffect.Get(); !set {
 		rules.NoEffect = body.Stacking.NoEffect
+	}
+	if !req.StackingRules.Value.ConflictRule.Set && !req.StackingRules.Null {
+		rules.Conflict = body.Stacking.Conflict
 	}
 	body.Stacking = rules
 	return err

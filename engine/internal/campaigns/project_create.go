@@ -40,6 +40,7 @@ func (svc *Service) NewProject(ctx context.Context, p *catalog.CreateProject) er
 	if active {
 		p.Evaluation = wire.Evaluation3
 		p.QuestionsStop = true
+		p.Conflict = defaultConflictRule(&catalog.Project{Defaults: p.Defaults, Evaluation: p.Evaluation})
 	}
 	return err
 }

@@ -55,8 +55,33 @@ func PatchStacking(c *core.Call, v catalog.View, p *catalog.Project, requested w
 		ExclusivePerCategory: domain.PatchOf(w.ApplicableExclusivePerCategory),
 		ExclusiveCategories:  domain.PatchOf(w.ExclusiveCategories), JointCategories: domain.PatchOf(w.JointCategories),
 		Mode: domain.PatchOf(w.ApplicationMode), Sorting: domain.PatchOf(w.SortingRule), Hierarchy: domain.PatchOf(w.CategoryHierarchy),
-		NoEffect: domain.PatchOf(w.NoEffectRule), GiftCards: domain.PatchOf(w.GiftCards),
+		NoEffect: domain.PatchOf(w.NoEffectRule), GiftCards: domain.PatchOf(w.GiftCards), Conflict: patchConflictRule(p, w.ConflictRule),
 	}, nil
+}
+
+// defaultConflictRule returns the stored rule of a new project, which null also restores.
+func defaultConflictRule(p *catalog.Project) string {
+	if domain.EvaluationOf(p) < wire.Evaluation3 || p.Defaults == wire.DefaultsVoucherify {
+		return ""
+	}
+	return wire.ConflictBestDeal
+}
+
+// patchConflictRule omits an unchanged rule, since older nodes cannot decode the field.
+func patchConflictRule(p *catalog.Project, requested wire.Opt[string]) catalog.Patch[string] {
+	rule := requested.Value
+	if requested.Null {
+		rule = defaultConflictRule(p)
+	} else if rule == wire.ConflictFirst {
+		rule = ""
+	}
+	switch {
+	case !requested.Set || rule == p.Stacking.Conflict:
+		return catalog.Patch[string]{}
+	case rule == "":
+		return catalog.Clear[string]()
+	}
+	return catalog.Set(rule)
 }
 
 // checkCategories rejects duplicate and contradictory categories.
@@ -87,6 +112,6 @@ func noStackingRules() wire.StackingRulesUpdate {
 		RedeemablesLimit: number, ApplicableLimit: number, ApplicablePerCategory: number,
 		ApplicableExclusive: number, ApplicableExclusivePerCategory: number,
 		ExclusiveCategories: names, JointCategories: names, ApplicationMode: word, SortingRule: word,
-		CategoryHierarchy: names, NoEffectRule: word, GiftCards: word,
+		CategoryHierarchy: names, NoEffectRule: word, GiftCards: word, ConflictRule: word,
 	}
 }

@@ -27,6 +27,7 @@ func StackingRules(p *catalog.Project) wire.StackingRules {
 	out.CategoryHierarchy = s.Hierarchy
 	out.NoEffectRule = cmp.Or(s.NoEffect, wire.NoEffectRedeem)
 	out.GiftCards = s.GiftCards
+	out.ConflictRule = s.Conflict
 	if s.Mode != "" {
 		out.ApplicationMode = s.Mode
 	}

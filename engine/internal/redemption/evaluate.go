@@ -14,7 +14,19 @@ import (
 // nothing; the shard repeats the limit checks when it applies the command. Rules read customer
 // profiles and segment totals on demand, and mark the input if they need the order history.
 func evaluate(in *Input) *Evaluation {
+	ev := evaluateWithout(in, nil)
+	if len(ev.Parts) > 1 && ev.needsBestDeal() {
+		return bestDeal(ev)
+	}
+	return ev
+}
+
+// evaluateWithout leaves out the codes that have a wire.Skip key in skips, which is in request order.
+func evaluateWithout(in *Input, skips []string) *Evaluation {
 	ev := NewEvaluation(in)
+	for i, key := range skips {
+		ev.Parts[i].skip, ev.Parts[i].displaced = key, key != ""
+	}
 	ev.Cart.Order.Expected = in.priorOrder.fixedCurrency
 	ev.normalizeFreeItemLines()
 	ev.AttachProducts()
@@ -81,7 +93,7 @@ func (ev *Evaluation) evaluatePass(stopAtDecline bool) (done bool) {
 }
 
 func (ev *Evaluation) isOmitted(p *Part) bool {
-	return p.check.Refuses && (ev.partial || p.check.Outcome == coupon.NoEffect)
+	return p.displaced || p.check.Refuses && (ev.partial || p.check.Outcome == coupon.NoEffect)
 }
 
 // evaluateCode computes the code's effect on the order and runs the shard's checks.

@@ -65,6 +65,7 @@ type Part struct {
 	failedLimit uint8         // the limit that check refers to, starting at 1
 	violation   ruleViolation // the first validation rule that is not met
 	skip        string        // a wire.Skip key if the code was not evaluated
+	displaced   bool          // skipped in favor of a better deal
 }
 
 // NewEvaluation returns an evaluation of the input's order to which no code has been applied.

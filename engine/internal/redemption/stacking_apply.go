@@ -106,15 +106,7 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 	if len(ev.Parts) == 1 && (len(ev.paid.stack.codes) == 0 || !ev.Parts[0].exists) {
 		return f
 	}
-	f = stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
-	for _, p := range ev.sorted {
-		if p.previous != nil && !ev.isOmitted(p) {
-			f.onOrder = append(f.onOrder, p.stackedCode())
-		}
-	}
-	for _, code := range f.onOrder {
-		f.count(code.category)
-	}
+	f = ev.orderFilter()
 	competes := func(p *Part) bool {
 		return !ev.isOmitted(p) && !ev.isOnOrder(p) && !f.conflictsWithOrder(p.stackedCode())
 	}
@@ -124,6 +116,20 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 	f.excludes = slices.ContainsFunc(ev.sorted, func(p *Part) bool {
 		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.yieldsToAlone(p)
 	})
+	return f
+}
+
+// orderFilter returns a filter that has counted the codes on the order.
+func (ev *Evaluation) orderFilter() stackingFilter {
+	f := stackingFilter{StackingRules: ev.rules, byCategory: map[string]int64{}, onOrder: slices.Clip(ev.paid.stack.codes)}
+	for _, p := range ev.sorted {
+		if p.previous != nil && !ev.isOmitted(p) {
+			f.onOrder = append(f.onOrder, p.stackedCode())
+		}
+	}
+	for _, code := range f.onOrder {
+		f.count(code.category)
+	}
 	return f
 }
 

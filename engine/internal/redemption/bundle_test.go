@@ -1,0 +1,58 @@
+package redemption_test
+
+import (
+	"testing"
+
+	"github.com/scrip-engine/scrip/engine/internal/bootstrap/bootstraptest"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// wantRefund returns one unit of a line with the RECOMPUTE policy.
+func (w *world) wantRefund(want int64, sale *wire.RedeemResponse, line string) {
+	w.Helper()
+	req := bootstraptest.Decode[wire.ReturnRequest](w, `{"items":[{"line":`+line+`,"quantity":1}],"policy":"RECOMPUTE"}`)
+	out, err := w.Orders.Return(w.Context(), w.Call, sale.Redemptions[0].ID, req)
+	w.OK(err)
+	if out.Amount != want {
+		w.Errorf("refund %d, want %d", out.Amount, want)
+	}
+}
+
+func TestBundleReturnsAndChanges(t *testing.T) {
+	t.Parallel()
+	w := newPricingWorld(t, wire.Evaluation3)
+	w.reusableCode("THREE", `"type":"FIXED","fixed_amount":1000,"bundle":[{"quantity":3,"of":[{"source_id":"crisps"}]}]`, "")
+	w.wantTotal(wire.KeyOrderRulesViolated, "THREE", basket("a", "crisps 2 450", "nuts 1 450"))
+	w.wantTotal(1450, "THREE", basket("a", "crisps 4 450"))
+	w.due("550 0", "a", basket("a", "crisps 6 450"))
+	w.due("-1100 0", "a", basket("a", "crisps 2 450"))
+
+	sale := w.mustRedeem(naming("THREE"), basket("b", "crisps 4 450"))
+	for _, refund := range []int64{450, 100, 450, 450} {
+		w.wantRefund(refund, sale, "0")
+	}
+
+	// Units that a bundle made free do not count toward another.
+	w.reusableCode("PAIR", `"type":"PERCENT","percent_off":100,"bundle":[{"quantity":1},{"quantity":2,"full_price":true}]`, "")
+	w.wantTotal(wire.KeyOrderRulesViolated, "PAIR THREE", basket("c", "crisps 3 450"))
+	w.wantTotal(1000, "PAIR THREE", basket("c", "crisps 4 450"))
+}
+
+func TestBundleUpdates(t *testing.T) {
+	t.Parallel()
+	w := newPricingWorld(t, wire.Evaluation3)
+	w.reusableCode("SET", `"type":"AMOUNT","amount_off":100`, "")
+	for _, tc := range []struct {
+		order, change string
+		total         int
+	}{
+		{"a", `"bundle":[{"quantity":2,"of":[{"id":"cup"}]}]`, 5800},
+		{"b", `"amount_off":200`, 5600},
+		{"c", `"bundle":[{"quantity":2}]`, 5400},
+		{"d", `"bundle":null,"effect":"APPLY_TO_ORDER"`, 5800},
+	} {
+		_, err := w.Vouchers.UpdateVoucher(w.Context(), w.Call, "SET", bootstraptest.Decode[wire.VoucherUpdate](w, `{"discount":{`+tc.change+`}}`))
+		w.OK(err)
+		w.wantTotal(tc.total, "SET", basket(tc.order, "cup 4 1000", "pot 2 1000"))
+	}
+}
