@@ -8224,6 +8224,7 @@ components:
         redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER]}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
+        conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
         gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
@@ -8313,6 +8314,7 @@ components:
         redeemables_sorting_rule: {type: string, enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER]}
         applicable_redeemables_category_limits: {type: object, additionalProperties: {type: integer}, description: 'Always empty.'}
         redeemables_no_effect_rule: {type: string, enum: [REDEEM_ANYWAY, SKIP], description: 'Whether to consume or skip a discount or gift card that has no effect on an order with an amount.'}
+        conflict_rule: {type: string, enum: [BEST_DEAL, FIRST], description: 'How to choose among discounts that cannot be combined. `BEST_DEAL` applies the combination that saves the most. If omitted, it is `FIRST`: exclusive discounts win, then earlier ones. *Scrip extension.*'}
         gift_cards: {type: string, enum: [LAST, REQUESTED_ORDER], description: 'When gift cards are applied. `LAST` applies them after all discounts, regardless of request order. Defaults to `REQUESTED_ORDER`. *Scrip extension.*'}
         no_effect_skip_categories: {type: array, items: {type: string}, description: 'Always empty.'}
         no_effect_redeem_anyway_categories: {type: array, items: {type: string}, description: 'Always empty.'}
@@ -8366,6 +8368,7 @@ components:
         redeemables_sorting_rule: {type: [string, 'null'], enum: [CATEGORY_HIERARCHY, REQUESTED_ORDER, null]}
         category_hierarchy: {type: [array, 'null'], items: {type: string}}
         redeemables_no_effect_rule: {type: [string, 'null'], enum: [REDEEM_ANYWAY, SKIP, null]}
+        conflict_rule: {type: [string, 'null'], enum: [BEST_DEAL, FIRST, null], description: '*Scrip extension.*'}
         gift_cards: {type: [string, 'null'], enum: [LAST, REQUESTED_ORDER, null], description: '*Scrip extension.*'}
         redeemables_products_application_mode: {type: string, enum: [STACK]}
         redeemables_rollback_order_mode: {type: string, enum: [WITH_ORDER]}
@@ -8439,6 +8442,7 @@ components:
         units: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/DiscountUnits'}, description: 'With `ADD_MANY_ITEMS`, the free units of each product. Replaces the single-product unit fields.'}
         aggregated_quantity_limit: {type: [integer, 'null'], minimum: 0, description: 'The maximum number of units that an item effect discounts across all lines. *Scrip extension.*'}
         applicable_to: {type: [array, 'null'], items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The products and SKUs that an item effect discounts. Defaults to all. An order with none of them is declined with `order_rules_violated`. *Scrip extension.*'}
+        bundle: {type: [array, 'null'], maxItems: 5, items: {$ref: '#/components/schemas/BundleItem'}, description: 'Applies `amount_off`, `percent_off`, `amount_limit` or `fixed_amount` to each complete set of these items. Requires `evaluation` 3, and excludes `applicable_to` and `buy`. An order without a set is declined with `order_rules_violated`. *Scrip extension.*'}
         buy: {oneOf: [{$ref: '#/components/schemas/DiscountBuy'}, {type: 'null'}]}
         currency: {type: string, pattern: '^[A-Z]{3}$', description: 'The currency of the amounts. Defaults to the project''s. An order in a currency for which the discount has no amount is declined with `currency_mismatch`. An uncapped `PERCENT` discount has no currency and applies to all.'}
         amounts: {type: [array, 'null'], maxItems: 16, items: {$ref: '#/components/schemas/DiscountAmounts'}, description: 'The discount''s amounts in additional currencies. *Scrip extension.*'}
@@ -8471,6 +8475,14 @@ components:
         source_id: {type: string, maxLength: 255}
         effect: {type: string, description: 'The effect, such as `APPLY_TO_EVERY`. Included only in validation responses.'}
         order_item_indices: {type: array, items: {type: integer}, description: 'The zero-based indices of the line items that share the discount or are excluded from it. Included only in validation responses.'}
+    BundleItem:
+      description: 'One component of a bundle. *Scrip extension.*'
+      type: object
+      required: [quantity]
+      properties:
+        quantity: {type: integer, minimum: 1, description: 'The number of units per bundle.'}
+        of: {type: array, items: {$ref: '#/components/schemas/DiscountTarget'}, description: 'The qualifying products. Defaults to all merchandise.'}
+        full_price: {type: boolean, description: 'Whether these units are required but not discounted.'}
     DiscountBuy:
       description: 'The purchase that a discount requires. Orders without it are declined with `order_rules_violated`. For "buy two, get one free", use type `UNIT` with `unit_off` 1, and set `quantity` to 2. Units that have a zero price or were made free by an earlier discount do not count. *Scrip extension.*'
       type: object
@@ -9363,7 +9375,7 @@ components:
       type: object
       properties:
         name: {type: string, maxLength: 255}
-        rules: {type: object, description: 'The conditions by key, and the `logic` expression that combines them. See `docs/concepts/rules.md`.'}
+        rules: {type: object, description: 'The conditions by key, and the `logic` expression that combines them. A condition on an amount can list `amounts` for other currencies, each with `currency` and `conditions`. See `docs/concepts/rules.md`.'}
         error: {$ref: '#/components/schemas/RuleError'}
         applicable_to: {$ref: '#/components/schemas/RuleTargetsAsked'}
         type: {type: string, enum: [expression, basic, advanced, complex], description: 'Has no effect.'}

@@ -36,7 +36,7 @@ func described() map[string]reflect.Type {
 		SimpleCustomer{}, RedeemResponse{}, OrderCalculated{}, OrderItemCalculated{}, Rollback{},
 		RollbacksResponse{}, ReturnRequest{}, ReturnItem{}, Return{}, ReturnedItem{}, ReturnedUse{}, ValidationResponse{}, RedeemableResult{}, ResultDetails{}, GiftOffer{}, ResultReason{}, OrderRedemption{},
 		StackingRules{}, StackingRulesUpdate{}, VoucherValidation{}, BatchResponse{}, BatchResult{}, Discount{}, DiscountUnits{}, DiscountTarget{}, DiscountTargets{},
-		DiscountBuy{}, Gift{}, LoyaltyCard{}, RewardUse{}, Voucher{},
+		DiscountBuy{}, BundleItem{}, Gift{}, LoyaltyCard{}, RewardUse{}, Voucher{},
 		RedemptionSummary{}, VoucherAssets{}, Asset{}, PublishSummary{}, Assignments{}, VoucherCreate{}, RedemptionLimit{},
 		CodeConfig{}, VoucherUpdate{}, RedemptionLimitEdit{}, GiftAmount{}, BalanceChange{},
 		BalanceResponse{}, PointsChange{}, PointsChanged{}, Reward{}, RewardAttributes{}, RewardParameters{}, RewardCampaign{}, RewardProduct{}, RewardPut{}, RewardAssignment{}, AssignmentParameters{}, RewardPrice{}, RewardAssign{}, MemberReward{}, RedeemedReward{}, EarningRule{}, EarningSource{}, EarnedPoints{}, EarnedByOrder{}, EarnedByItems{}, EarningRate{}, EarningTarget{}, EarningRuleCreate{}, EarningSourceAsked{}, EarningRuleUpdate{}, ObjectRef{}, Campaign{}, CampaignVoucher{}, CampaignLimit{}, LimitUsage{}, CampaignCreate{}, CampaignUpdate{}, ValidityTimeframe{}, ValidityHours{}, DailyHours{},
