@@ -89,14 +89,11 @@ func (c Currency) Decimal(minor int64) string {
 	return fmt.Sprintf("%s%d.%0*d", sign, amount/unit, digits, amount%unit)
 }
 
-// currencyByNumeric scans linearly, since the table is short and this is off the hot path.
 func currencyByNumeric(numeric uint16) (currencyRow, bool) {
-	for i := range currencyTable {
-		if currencyTable[i].numeric == numeric {
-			return currencyTable[i], true
-		}
+	if int(numeric) >= len(currencyIndex) || currencyIndex[numeric] == 0 {
+		return currencyRow{}, false
 	}
-	return currencyRow{}, false
+	return currencyTable[currencyIndex[numeric]-1], true
 }
 
 func upperASCII(c byte) byte {

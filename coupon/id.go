@@ -210,13 +210,12 @@ const base32Alphabet = "0123456789abcdefghjkmnpqrstvwxyz"
 // appendBase32 appends 80 bits, top first, as 16 characters.
 func appendBase32(dst []byte, top uint16, low uint64) []byte {
 	hi, lo := uint64(top)<<24|low>>40, low&(1<<40-1) // twice 40 bits = twice 8 characters
-	for shift := 35; shift >= 0; shift -= 5 {
-		dst = append(dst, base32Alphabet[hi>>shift&31])
+	var text [16]byte
+	for i := 7; i >= 0; i-- {
+		text[i], text[i+8] = base32Alphabet[hi&31], base32Alphabet[lo&31]
+		hi, lo = hi>>5, lo>>5
 	}
-	for shift := 35; shift >= 0; shift -= 5 {
-		dst = append(dst, base32Alphabet[lo>>shift&31])
-	}
-	return dst
+	return append(dst, text[:]...)
 }
 
 // parseBase32 accepts only the canonical form, so that each ID has one spelling.

@@ -74,14 +74,16 @@ func AppendInstant(dst []byte, instant int64) []byte {
 	days := floorDiv(instant, millisPerDay)
 	rest := instant - days*millisPerDay
 	year, month, day := civilFromDays(days)
-	dst = appendPadded(dst, year, 4)
-	dst = appendPadded(append(dst, '-'), month, 2)
-	dst = appendPadded(append(dst, '-'), day, 2)
-	dst = appendPadded(append(dst, 'T'), rest/millisPerHour, 2)
-	dst = appendPadded(append(dst, ':'), rest/millisPerMinute%60, 2)
-	dst = appendPadded(append(dst, ':'), rest/millisPerSecond%60, 2)
-	dst = appendPadded(append(dst, '.'), rest%millisPerSecond, 3)
-	return append(dst, 'Z')
+	dst = append(dst, instantTemplate...)
+	text := dst[len(dst)-len(instantTemplate):]
+	putDigits(text[:4], year)
+	putDigits(text[5:7], month)
+	putDigits(text[8:10], day)
+	putDigits(text[11:13], rest/millisPerHour)
+	putDigits(text[14:16], rest/millisPerMinute%60)
+	putDigits(text[17:19], rest/millisPerSecond%60)
+	putDigits(text[20:23], rest)
+	return dst
 }
 
 // FormatInstant is AppendInstant as a string.
@@ -227,11 +229,13 @@ func floorDiv(a, b int64) int64 {
 	return q
 }
 
-func appendPadded(dst []byte, value int64, width int) []byte {
-	for unit := pow10(width - 1); unit > 0; unit /= 10 {
-		dst = append(dst, byte('0'+value/unit%10))
+const instantTemplate = "0000-00-00T00:00:00.000Z"
+
+// putDigits fills dst with the last decimal digits of a non-negative value.
+func putDigits(dst []byte, value int64) {
+	for i, u := len(dst)-1, uint32(value); i >= 0; i, u = i-1, u/10 {
+		dst[i] = byte('0' + u%10)
 	}
-	return dst
 }
 
 func pow10(n int) int64 {

@@ -32,7 +32,17 @@ func currencySource() ([]byte, error) {
 	for _, row := range rows {
 		fmt.Fprintf(&b, "\t{%q, %d, %d},\n", row.code, row.numeric, row.digits)
 	}
-	b.WriteString("}\n")
+	b.WriteString("}\n\n// currencyIndex maps a numeric code to its first row in currencyTable, counting from 1.\n")
+	b.WriteString("var currencyIndex = [...]uint8{")
+	for i, row := range rows {
+		if i%10 == 0 {
+			b.WriteString("\n")
+		}
+		if !slices.ContainsFunc(rows[:i], func(r currencyRow) bool { return r.numeric == row.numeric }) {
+			fmt.Fprintf(&b, "%d: %d, ", row.numeric, i+1)
+		}
+	}
+	b.WriteString("\n}\n")
 	return format.Source(b.Bytes())
 }
 
