@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"reflect"
+	"strconv"
+	"strings"
 	"testing"
 )
 
@@ -137,7 +139,8 @@ func notPart(part, whole any) string {
 // no UTF-8, or a control character could break the document.
 func TestAppendStringIsAlwaysValid(t *testing.T) {
 	for b := range 256 {
-		for _, s := range []string{string([]byte{byte(b)}), "a" + string([]byte{byte(b)}) + "z"} {
+		for i := range 11 * 11 { // every position in and across words
+			s := strings.Repeat("a", i/11) + string([]byte{byte(b)}) + strings.Repeat("z", i%11)
 			got := appendString(nil, s)
 			if want := plain(t, s); !bytes.Equal(got, want) {
 				t.Errorf("%q: got %s, want %s", s, got, want)
@@ -219,5 +222,15 @@ func TestRedemptionEntriesKeepTheirKind(t *testing.T) {
 	}
 	if _, err := json.Marshal(RedemptionEntry{}); err == nil {
 		t.Fatal("an empty entry was written")
+	}
+}
+
+func TestAppendIntAtPowersOfTen(t *testing.T) {
+	for power, n := int64(1), 0; n <= 18; power, n = power*10, n+1 {
+		for _, v := range []int64{power - 1, power, -power, 1<<63 - 1} {
+			if got, want := string(appendInt([]byte("x"), v)), "x"+strconv.FormatInt(v, 10); got != want {
+				t.Errorf("got %s, want %s", got, want)
+			}
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"encoding/binary"
 	"slices"
 	"strconv"
 	"unicode/utf8"
@@ -13,15 +14,17 @@ func appendInt(dst []byte, v int64) []byte {
 		return strconv.AppendInt(dst, v, 10)
 	}
 	// Amounts have few digits; writing them in place avoids strconv's temporary buffer.
-	start := len(dst)
-	for u := uint64(v); ; u /= 10 {
-		dst = append(dst, byte('0'+u%10))
-		if u < 10 {
-			break
-		}
+	u, n := uint64(v), 1
+	for limit := uint64(10); u >= limit; limit *= 10 {
+		n++
 	}
-	slices.Reverse(dst[start:])
-	return dst
+	out := slices.Grow(dst, n)[:len(dst)+n]
+	digits := out[len(dst):]
+	for i := len(digits) - 1; i >= 0; i-- {
+		digits[i] = byte('0' + u%10)
+		u /= 10
+	}
+	return out
 }
 
 func appendOptInt(dst []byte, v Opt[int64]) []byte {
@@ -68,17 +71,38 @@ func appendNullable(dst []byte, v Nullable) []byte {
 
 // appendString appends s as encoding/json does without HTML escaping. Invalid UTF-8 becomes U+FFFD.
 func appendString(dst []byte, s string) []byte {
-	out := slices.Grow(dst, len(s)+2)[:len(dst)+len(s)+2]
-	text := out[len(dst)+1:][:len(s)]
-	for i := range len(s) {
-		c := s[i]
-		if c-' ' >= utf8.RuneSelf-' ' || c == '"' || c == '\\' {
-			return appendEscapedString(out[:len(dst)], s)
+	n := len(s)
+	out := slices.Grow(dst, n+2)[:len(dst)+n+2]
+	text := out[len(dst)+1:][:n]
+	if n < wordBytes {
+		for i := range n {
+			c := s[i]
+			if c-' ' >= utf8.RuneSelf-' ' || c == '"' || c == '\\' {
+				return appendEscapedString(out[:len(dst)], s)
+			}
+			text[i] = c
 		}
-		text[i] = c
+	} else {
+		for i := 0; i < n; i += wordBytes {
+			at := min(i, n-wordBytes) // the last word overlaps the previous one
+			w := binary.LittleEndian.Uint64([]byte(s[at : at+wordBytes]))
+			if specialBytes(w) != 0 {
+				return appendEscapedString(out[:len(dst)], s)
+			}
+			binary.LittleEndian.PutUint64(text[at:at+wordBytes], w)
+		}
 	}
 	out[len(dst)], out[len(out)-1] = '"', '"'
 	return out
+}
+
+const wordBytes = 8
+
+// specialBytes searches eight bytes of a JSON string for a quote, a backslash, a control character
+// or a non-ASCII byte. The lowest set bit of the result is in the first such byte.
+func specialBytes(w uint64) uint64 {
+	const each = 0x0101010101010101
+	return (w | (w - each*' ') | (w ^ each*'"' - each) | (w ^ each*'\\' - each)) & (each * 0x80)
 }
 
 const hexDigits = "0123456789abcdef"

@@ -1,8 +1,10 @@
 package wire
 
 import (
+	"encoding/binary"
 	"errors"
 	"io"
+	"math/bits"
 
 	"github.com/go-faster/jx"
 )
@@ -92,7 +94,15 @@ func (s *scanner) StrBytes() ([]byte, error) {
 		return nil, errSyntax
 	}
 	b := s.buf[s.pos+1:]
-	for i, c := range b {
+	i := 0
+	for ; i+wordBytes <= len(b); i += wordBytes {
+		if special := specialBytes(binary.LittleEndian.Uint64(b[i : i+wordBytes])); special != 0 {
+			i += bits.TrailingZeros64(special) / 8
+			break
+		}
+	}
+	for ; i < len(b); i++ {
+		c := b[i]
 		if c == '"' {
 			s.pos += i + 2
 			return b[:i], nil

@@ -54,7 +54,7 @@ func checkScanner(t *testing.T, body []byte) {
 	}
 }
 
-const scannerSample = `{"a":12,"b":[0, -1.5e2,{},[],null], "c\n":"é\u00e9\"","d":{"e":true,"f":30}}`
+const scannerSample = `{"a":12,"b":[0, -1.5e2,{},[],null], "c\n":"é\u00e9\"","d":{"e":true,"a name of several words":30}}`
 
 // Every truncation and single-byte edit of the sample is read as encoding/json reads it.
 func TestScannerMatchesEncodingJSON(t *testing.T) {

@@ -84,6 +84,10 @@ func (r *Reader) U64() uint64 {
 
 // Uvarint reads an unsigned varint.
 func (r *Reader) Uvarint() uint64 {
+	if b := r.left; len(b) > 0 && b[0] < 0x80 {
+		r.left = b[1:]
+		return uint64(b[0])
+	}
 	v, n := binary.Uvarint(r.left)
 	if n <= 0 {
 		r.Fail("varint")
@@ -95,13 +99,8 @@ func (r *Reader) Uvarint() uint64 {
 
 // Varint reads a signed varint.
 func (r *Reader) Varint() int64 {
-	v, n := binary.Varint(r.left)
-	if n <= 0 {
-		r.Fail("varint")
-		return 0
-	}
-	r.left = r.left[n:]
-	return v
+	zigzag := r.Uvarint()
+	return int64(zigzag>>1) ^ -int64(zigzag&1)
 }
 
 // Bytes reads a length, which is at most limit, and that many bytes.
