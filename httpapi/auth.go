@@ -126,7 +126,7 @@ const tokenPath = "/v1/oauth/token"
 // caller authenticates by API key, else bearer token, else session. The engine does not retain the
 // header bytes.
 func (s *Server) caller(h *fasthttp.RequestHeader) (engine.Caller, bool) {
-	appID, token := h.Peek("X-App-Id"), h.Peek("X-App-Token")
+	appID, token := canonicalHeader(h, "X-App-Id"), canonicalHeader(h, "X-App-Token")
 	if len(appID) > 0 || len(token) > 0 {
 		if !plausible(appID) || !plausible(token) {
 			return engine.Caller{}, false

@@ -49,11 +49,11 @@ func (w *writeBatcher) open() (err error) {
 // stop ends run. All responses must have been sent.
 func (w *writeBatcher) stop() { close(w.done) }
 
-// add enqueues a copy of out.
-func (w *writeBatcher) add(c *fastConn, out []byte, last bool) {
+// add enqueues a copy of a response.
+func (w *writeBatcher) add(c *fastConn, head, body []byte, last bool) {
 	w.mu.Lock()
 	b := w.next
-	b.data = append(b.data, out...)
+	b.data = append(append(b.data, head...), body...)
 	b.writes = append(b.writes, pendingWrite{c, len(b.data), last})
 	first := len(b.writes) == 1
 	w.mu.Unlock()

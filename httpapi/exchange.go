@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"runtime/debug"
 	"time"
+	"unsafe"
 
 	"github.com/valyala/fasthttp"
 
@@ -31,6 +32,7 @@ type exchange struct {
 	fastBody   []byte      // aliases the fast-path buffer; valid until the handler returns
 	bodyBuffer []byte      // holds the body of a redemption; reused by the next exchange
 	pair       *redeemPair // held until a redemption's response is written
+	result     chan error  // delivers a pending redemption's result off the fast path
 
 	body          []byte // a copy; may be kept and aliased (H1)
 	received      int    // body or upload bytes read
@@ -43,7 +45,7 @@ type exchange struct {
 	slots         int64  // concurrency limit, set once half is in use
 	slotsLeft     int64
 	declined      bool      // a public-key request was declined in a non-error response
-	redaction     redaction // what who asks does not see
+	redaction     redaction // fields hidden from the caller
 	minimal       bool      // Prefer: return=minimal
 	parsedQuery   *query    // tracks the query parameters the handler read
 	reachedEngine bool      // the engine counts the redemption's outcome
@@ -71,7 +73,7 @@ func (s *Server) serve(r *route) fasthttp.RequestHandler {
 func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 	x, _ := s.exchanges.Get().(*exchange)
 	if x == nil {
-		x = new(exchange)
+		x = &exchange{result: make(chan error, 1)}
 	}
 	x.server, x.route, x.http, x.started = s, r, ctx, time.Now()
 	if s.tracer != nil {
@@ -83,7 +85,7 @@ func (s *Server) begin(r *route, ctx *fasthttp.RequestCtx) *exchange {
 }
 
 func (s *Server) end(x *exchange) {
-	*x = exchange{bodyBuffer: x.bodyBuffer}
+	*x = exchange{bodyBuffer: x.bodyBuffer, result: x.result}
 	s.exchanges.Put(x)
 }
 
@@ -108,8 +110,8 @@ func (x *exchange) run() (err error) {
 	}
 	if x.fast == nil {
 		markServing(x.http.Conn())
+		setCommonHeaders(&x.http.Response.Header, x.call.RequestID) // the fast path does so in finish
 	}
-	setCommonHeaders(&x.http.Response.Header, x.call.RequestID)
 	return x.serveBounded()
 }
 
@@ -123,9 +125,16 @@ func (x *exchange) recoverPanic(err *error) {
 
 // setCommonHeaders sets the headers required by H2.
 func setCommonHeaders(h *fasthttp.ResponseHeader, requestID string) {
-	h.Set(headerRequestID, requestID)
-	h.Set(fasthttp.HeaderCacheControl, "no-store")
+	h.SetCanonical(readOnlyBytes(headerRequestID), readOnlyBytes(requestID))
+	h.SetCanonical(readOnlyBytes(fasthttp.HeaderCacheControl), readOnlyBytes("no-store"))
 }
+
+// canonicalHeader is h.Peek without the cost of normalizing name.
+func canonicalHeader(h *fasthttp.RequestHeader, name string) []byte {
+	return h.PeekCanonical(readOnlyBytes(name))
+}
+
+func readOnlyBytes(s string) []byte { return unsafe.Slice(unsafe.StringData(s), len(s)) }
 
 // serveBounded calls the handler under the concurrency limit (P10). The body has already arrived,
 // so slow senders hold no slot. Uploads have a separate limit.
@@ -153,8 +162,8 @@ func (x *exchange) headers() error {
 				return rejectField(wire.KeyInvalidIdempotencyKey, "Idempotency-Key", "Idempotency-Key was sent twice with different values")
 			}
 		}
-		if key := h.Peek("Idempotency-Key"); len(key) > 0 {
-			x.call.Key = string(key)
+		if len(all) > 0 && len(all[0]) > 0 {
+			x.call.Key = string(all[0])
 			if wire.Unkeyed(x.call.Key) {
 				x.call.Key = ""
 			} else if !wire.ValidKey(x.call.Key) {
@@ -164,11 +173,11 @@ func (x *exchange) headers() error {
 		}
 	}
 	if x.route.body == bodyJSON || x.route.access == accessCustomer {
-		if languages := h.Peek("Accept-Language"); len(languages) > 0 {
+		if languages := canonicalHeader(h, "Accept-Language"); len(languages) > 0 {
 			x.call.Languages = string(languages)
 		}
 	}
-	if branch := h.Peek(wire.HeaderBranch); len(branch) > 0 {
+	if branch := canonicalHeader(h, wire.HeaderBranch); len(branch) > 0 {
 		x.call.Branch = string(branch)
 	}
 	if x.route.stale {
@@ -177,7 +186,7 @@ func (x *exchange) headers() error {
 		}
 	}
 	if x.route.minimal {
-		if prefer := h.Peek("Prefer"); len(prefer) > 0 {
+		if prefer := canonicalHeader(h, "Prefer"); len(prefer) > 0 {
 			x.minimal = wire.PrefersMinimal(string(prefer))
 			x.call.Minimal = x.minimal
 		}

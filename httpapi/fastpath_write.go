@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"errors"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -32,8 +33,12 @@ func (c *fastConn) serveRequest(buf *requestBuffer, f *frame) {
 	c.finish(buf, x)
 }
 
-// Answered implements engine.Answered, completing an exchange that returned errPending.
+// Answered implements engine.Answered. It completes a pending redemption.
 func (x *exchange) Answered(err error) {
+	if x.fast == nil {
+		x.result <- x.runPending(err)
+		return
+	}
 	c, s := x.fast, x.server
 	defer c.recoverResponse()
 	buf := s.getBuffer()
@@ -55,7 +60,6 @@ func (x *exchange) runPending(result error) (err error) {
 	if errors.Is(result, engine.ErrPanic) {
 		panic(result)
 	}
-	setCommonHeaders(&x.http.Response.Header, x.call.RequestID)
 	return x.finishRedeem(result)
 }
 
@@ -65,19 +69,22 @@ func (c *fastConn) finish(buf *requestBuffer, x *exchange) {
 	if c.served >= requestsPerConnMax {
 		buf.ctx.SetConnectionClose()
 	}
+	if x.errorKey == "" {
+		setCommonHeaders(&buf.ctx.Response.Header, x.call.RequestID)
+	}
 	idle := x.finish().Add(c.server.limits.IdleTimeout)
 	last := buf.ctx.Response.ConnectionClose()
 	c.server.end(x)
-	buf.encode()
+	head, body := buf.encodeHeader(), buf.ctx.Response.Body()
 	if !c.writer.mu.TryLock() { // the previous response is still being written
-		out := append([]byte(nil), buf.out...)
+		out := slices.Concat(head, body)
 		go func() {
 			c.writer.mu.Lock()
-			c.send(out, idle, last)
+			c.send(out, nil, idle, last)
 		}()
 		return
 	}
-	c.send(buf.out, idle, last)
+	c.send(head, body, idle, last)
 }
 
 // send writes the pending response. The caller holds the write lock, which is released when the
@@ -85,7 +92,7 @@ func (c *fastConn) finish(buf *requestBuffer, x *exchange) {
 //
 // The reader may resume earlier, so the next request does not wait for a wakeup. The lock keeps
 // responses in order.
-func (c *fastConn) send(out []byte, idle time.Time, last bool) {
+func (c *fastConn) send(head, body []byte, idle time.Time, last bool) {
 	c.waitUntil(idle)
 	if last {
 		c.closing.Store(true) // before the reader may continue
@@ -94,10 +101,10 @@ func (c *fastConn) send(out []byte, idle time.Time, last bool) {
 	switch {
 	case c.writer.closed:
 		c.writer.mu.Unlock()
-	case c.loop != nil && len(out) <= batchedWriteBytes:
-		c.loop.writes.add(c, out, last)
+	case c.loop != nil && len(head)+len(body) <= batchedWriteBytes:
+		c.loop.writes.add(c, head, body, last)
 	default:
-		rest, err := c.write(out)
+		rest, err := c.write(append(head, body...))
 		c.afterWrite(rest, err, last)
 	}
 	if awaited {

@@ -21,11 +21,16 @@ func redeem(x *exchange) error {
 	x.reachedEngine = err == nil
 	switch {
 	case err != nil:
-	case x.fast == nil:
+	case x.onBehalfOf != nil: // a queue command
 		err = x.server.engine.Redeem(x.ctx, x.call, &x.pair.req, &x.pair.out)
 	default:
 		var pending bool
-		if pending, err = x.server.engine.RedeemLater(x.ctx, x.call, &x.pair.req, &x.pair.out, x); pending {
+		blocking := x.fast == nil // on the fast path, x may be reused as soon as it is submitted
+		pending, err = x.server.engine.RedeemLater(x.ctx, x.call, &x.pair.req, &x.pair.out, x)
+		if pending && blocking {
+			return <-x.result
+		}
+		if pending {
 			return errPending
 		}
 	}

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"bufio"
 	"bytes"
+	"slices"
 
 	"github.com/valyala/fasthttp"
 )
@@ -78,7 +79,7 @@ func (b *requestBuffer) parse(s *Server, n int) (f frame) {
 	f.end = f.head + length
 	// The length is -1 for chunks, and the sum overflows for the largest length.
 	f.bounded = f.end >= f.head && h.IsHTTP11() && !h.ConnectionClose() && !h.ConnectionUpgrade() &&
-		len(h.Peek(fasthttp.HeaderExpect)) == 0 && (length == 0 || !h.IsGet() && !h.IsHead())
+		len(canonicalHeader(h, fasthttp.HeaderExpect)) == 0 && (length == 0 || !h.IsGet() && !h.IsHead())
 	if f.bounded && length > 0 && h.IsPost() && f.end <= len(b.in) {
 		f.route = s.fastRoutes[string(h.RequestURI())]
 		if f.route != nil && !b.isValidHost(h.Host()) {
@@ -119,9 +120,14 @@ func headerEnds(b []byte) bool {
 	}
 }
 
-func (b *requestBuffer) encode() {
+// encode writes the whole response to b.out.
+func (b *requestBuffer) encode() { b.out = append(b.encodeHeader(), b.ctx.Response.Body()...) }
+
+// encodeHeader returns the response header, with spare capacity for the body.
+func (b *requestBuffer) encodeHeader() []byte {
 	r := &b.ctx.Response
-	body := r.Body()
-	r.Header.SetContentLength(len(body))
-	b.out = append(r.Header.AppendBytes(b.out[:0]), body...)
+	n := len(r.Body())
+	r.Header.SetContentLength(n)
+	b.out = slices.Grow(r.Header.AppendBytes(b.out[:0]), n)
+	return b.out
 }

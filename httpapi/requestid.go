@@ -11,7 +11,7 @@ const headerRequestID = "X-Request-Id"
 // requestID propagates the client's X-Request-Id if it is safe for logs and headers, or generates
 // one.
 func requestID(h *fasthttp.RequestHeader) string {
-	if given := h.Peek(headerRequestID); saneRequestID(given) {
+	if given := canonicalHeader(h, headerRequestID); saneRequestID(given) {
 		return string(given)
 	}
 	return newRequestID()
