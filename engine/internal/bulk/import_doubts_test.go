@@ -156,9 +156,13 @@ func TestTheOtherColumnsOfWorthAreAskedNext(t *testing.T) {
 func TestEachStrangeKindOfDiscountIsAskedAbout(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code;Gutscheinart;Betrag;Nutzungslimit\nALLE;Prozentualer Rabatt;25;1\nTIPP;Prozentaler Rabat;5;1\nSOCKE;Fester Produktrabatt;2,50;1\n"
-	r := w.dry("", file, w.answerAll(file, map[string]string{"Prozentaler Rabat": wire.MeansPercent, "Fester Produktrabatt": wire.MeansAmount}))
+	answers := w.answerAll(file, map[string]string{"Prozentaler Rabat": wire.MeansPercent, "Fester Produktrabatt": wire.MeansAmount})
+	r := w.dry("", file, answers)
 	w.hasAll(r.First, `"percent_off":5`, `"amount_off":250`)
 	w.hasAll(r.Review, "SOCKE", "applies to the whole order", "!ALLE")
+	accepted, _, err := w.ImportFile(w.Context(), w.Call, &ImportRequest{Format: FormatCSV, ImportHints: wire.ImportHints{Answers: answers}}, strings.NewReader(file))
+	w.OK(err)
+	w.hasAll(accepted.Notes, "Fester Produktrabatt", "applies to the whole order")
 }
 
 // Without this who sends the rows that were left out is asked about their reasons as if those were codes.
