@@ -18,7 +18,6 @@ const (
 	pageBytes    = 4096
 	entryBytes   = 12
 	pageEntries  = (pageBytes - 4) / entryBytes
-	offsetBytes  = 4
 	pageChecksum = pageBytes - 4
 )
 

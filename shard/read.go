@@ -2,6 +2,7 @@ package shard
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
 )
@@ -121,15 +122,10 @@ func (s *Shard) find(slot uint16, q *Query, l *Look) (uint32, bool) {
 func (l *Look) detach() {
 	l.buf = l.buf[:0]
 	v := &l.View
-	fields := [...]*[]byte{&v.Code, &v.Discount, &v.Metadata, &v.Info, &v.Category, (*[]byte)(&v.history), (*[]byte)(&v.lots), (*[]byte)(&v.pending)}
-	for _, f := range fields {
-		l.buf = append(l.buf, *f...)
-	}
-	off := 0
-	for _, f := range fields {
+	for _, f := range &[...]*[]byte{&v.Code, &v.Discount, &v.Metadata, &v.Info, &v.Category, (*[]byte)(&v.history), (*[]byte)(&v.lots), (*[]byte)(&v.pending)} {
 		if n := len(*f); n > 0 {
-			*f = l.buf[off : off+n : off+n]
-			off += n
+			l.buf = append(l.buf, *f...)
+			*f = slices.Clip(l.buf[len(l.buf)-n:])
 		}
 	}
 }

@@ -322,30 +322,45 @@ func (s *Shard) view(slot uint16, ordinal uint32, row codeRow, v *CodeView) {
 	}
 }
 
-func (v *CodeView) applyExtra(extra extraBlock) {
-	var sp Spec
-	extra.spec(&sp)
-	campaign := v.counted
-	v.Mask, v.Used, v.Updated = sp.Mask&^specHistory, extra.i64(extraUsed), extra.i64(extraUpdated)
-	if sp.has(SpecLimit) {
-		v.Limit = sp.Limit
+func (v *CodeView) applyExtra(b extraBlock) {
+	mask, campaign := b.mask(), v.counted
+	v.Mask, v.Used, v.Updated = mask&^specHistory, b.i64(extraUsed), b.i64(extraUpdated)
+	if mask&SpecLimit != 0 {
+		v.Limit = b.i64(extraLimit)
 	}
-	if sp.has(SpecPerCustomer) {
-		v.PerCustomer, v.counted = sp.PerCustomer, 0
+	if mask&SpecPerCustomer != 0 {
+		v.PerCustomer, v.counted = b.i64(extraPerCustomer), 0
 	}
-	if len(sp.history) > 0 {
-		v.applyHistory(sp.history, campaign)
+	if history := b.history(); len(history) > 0 {
+		v.applyHistory(history, campaign)
 	}
-	if sp.has(SpecGift) {
-		v.IsGift, v.Currency, v.Issued, v.Balance = true, sp.Currency, sp.Gift, extra.i64(extraBalance)
-		v.Debt = sp.debt
+	if mask&SpecGift != 0 {
+		v.IsGift, v.Currency, v.Issued, v.Balance = true, b.currency(), b.i64(extraIssued), b.i64(extraBalance)
+		if b.owes() {
+			v.Debt = b.debt()
+		}
 	}
-	if sp.has(SpecFrom) {
-		v.From = sp.From
+	if mask&SpecFrom != 0 {
+		v.From = b.i64(extraFrom)
 	}
-	if sp.has(SpecUntil) {
-		v.Until = sp.Until
+	if mask&SpecUntil != 0 {
+		v.Until = b.i64(extraUntil)
 	}
-	v.lots, v.pending, v.PIN, v.PINWait = sp.lots, sp.pending, sp.PIN, sp.tries.until
-	v.Holder, v.Discount, v.Metadata, v.Info, v.Category = sp.Holder, sp.Discount, sp.Metadata, sp.Info, sp.Category
+	if pin := b.pin(); pin != nil {
+		hash, tries := pin.read()
+		v.PIN, v.PINWait = hash, tries.until
+	}
+	v.lots, v.pending, v.Holder = b.lots(), b.pendings(), unpackID(uint64(b.i64(extraHolder)))
+	if mask&SpecDiscount != 0 {
+		v.Discount = b.blob(0)
+	}
+	if mask&SpecMetadata != 0 {
+		v.Metadata = b.blob(1)
+	}
+	if mask&SpecInfo != 0 {
+		v.Info = b.blob(2)
+	}
+	if mask&SpecCategory != 0 {
+		v.Category = b.blob(3)
+	}
 }
