@@ -23,6 +23,8 @@ type CustomerRef struct {
 	Group     *core.ShardGroup
 	Decrypted domain.DecryptedProfile // set by EnsureCustomer
 	Spare     *shard.Customer         // memory for Create, or nil
+	// unmatched is a lookup that found no customer, which the first attempt need not repeat.
+	unmatched domain.IdentityMatch
 	// Guests are duplicates that count as this customer before their merge is committed.
 	Guests []coupon.ID
 	// Anonymous is set for a profile without identifiers. Per-customer limits treat it as no
@@ -161,6 +163,9 @@ func (svc *Service) customerByNames(requested *wire.Customer, names []shard.Name
 	r.Group.State.PrefetchNames(names)
 	who := svc.domain.ResolveIdentity(coupon.ID{}, names)
 	r.ID, r.Guests = who.ID, who.Guests
+	if who.ID == (coupon.ID{}) {
+		r.unmatched = who
+	}
 	return r
 }
 
@@ -190,8 +195,12 @@ func (svc *Service) EnsureCustomer(ctx context.Context, c *core.Call, r *Custome
 	if r.Requested == nil {
 		return nil
 	}
-	var buf [domain.RequestIdentifiersMax]shard.Name
-	who := svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
+	who := r.unmatched
+	r.unmatched = domain.IdentityMatch{}
+	if len(who.Names()) == 0 || r.ID != (coupon.ID{}) {
+		var buf [domain.RequestIdentifiersMax]shard.Name
+		who = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
+	}
 	if r.ID = who.ID; r.ID == (coupon.ID{}) && r.Group == code {
 		return r.NewCustomer(c, who.Names()) // created in the redemption's own command
 	}

@@ -23,3 +23,15 @@ func (svc *Service) BeginChange(ctx context.Context, c core.Call, ref string, re
 		return svc.ChangeOrder(ctx, c, ref, req, out)
 	}, err
 }
+
+// ReloadsAfter reports whether a write between loading and confirming makes the loaded state stale.
+func (r *Redemption) ReloadsAfter(ctx context.Context, write func()) (bool, error) {
+	if err := r.load(ctx); err != nil {
+		return false, err
+	}
+	write()
+	if err := r.confirm(ctx); err != errReload {
+		return false, err
+	}
+	return true, nil
+}

@@ -38,6 +38,8 @@ type ResponseMemory struct {
 
 	discount      *promo.Discount // the last discount rendered
 	discountShown *wire.Discount
+	voucher       coupon.ID // the last voucher rendered
+	voucherShown  []byte
 }
 
 // voucherLists are the summaries that every full voucher points to.
@@ -151,6 +153,17 @@ func (b *Buffer) ID(e *Service, prefix string, id coupon.ID) string {
 	}
 	var stack [32]byte
 	return b.String(e.core.Secret.AppendID(stack[:0], prefix, id))
+}
+
+// voucherID is ID for a voucher. It caches the last one, since a sale repeats its code.
+func (b *Buffer) voucherID(svc *Service, id coupon.ID) string {
+	if b == nil || id.Seq == 0 {
+		return b.ID(svc, coupon.PrefixVoucher, id)
+	}
+	if b.voucher != id {
+		b.voucher, b.voucherShown = id, svc.core.Secret.AppendID(b.voucherShown[:0], coupon.PrefixVoucher, id)
+	}
+	return b.String(b.voucherShown)
 }
 
 // voucherURL returns the path of a list below a voucher.
