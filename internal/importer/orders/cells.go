@@ -27,6 +27,9 @@ func (r *row) money(o *Order, fld field, cell string) int64 {
 	if r.format.minor {
 		return r.count(o, fld, text)
 	}
+	if amount, ok := plainCents(text); ok && r.hasCents(o.Currency) && coupon.CheckAmount(amount) == nil {
+		return amount
+	}
 	amount, wrong := major(text, o.Currency)
 	if wrong == "" && coupon.CheckAmount(amount) != nil {
 		wrong = "is outside the allowed range for amounts"
@@ -36,6 +39,17 @@ func (r *row) money(o *Order, fld field, cell string) int64 {
 		return 0
 	}
 	return amount
+}
+
+// hasCents reports whether a currency has 100 minor units.
+func (f *File) hasCents(currency string) bool {
+	if currency != f.centsCurrency {
+		if unit, _ := wire.MajorAmount("1", currency); unit != 100 {
+			return false
+		}
+		f.centsCurrency = currency
+	}
+	return true
 }
 
 // major converts 12.50 to 1250, rounding half up.
@@ -73,6 +87,9 @@ const unitsMax = 9_000
 
 // units parses a quantity. Fractional or huge quantities return 1, false.
 func (r *row) units(o *Order, fld field, cell string) (n int64, whole bool) {
+	if n, ok := plainInteger(cell); ok && n <= unitsMax {
+		return n, true
+	}
 	if cell = strings.Replace(spelling.ASCII(cell), ",", ".", 1); !decimal.MatchString(cell) {
 		if _, err := strconv.ParseFloat(cell, 64); err != nil {
 			r.rejectCell(o, fld, cell, ", which is not a quantity")
@@ -102,6 +119,9 @@ func isUnambiguousDate(cell string) bool {
 
 func (r *row) date(o *Order) wire.Time {
 	cell := r.get(placed)
+	if at, ok := plainTime(cell, r.options.Zone); ok {
+		return at
+	}
 	if at, err := time.Parse("2006-01-02 15:04:05 -0700", cell); err == nil {
 		return wire.Time(at.UnixMilli())
 	}

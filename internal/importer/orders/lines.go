@@ -97,6 +97,9 @@ func (r *row) readLists(o *Order) {
 
 // entries splits list at its leading key, since values may contain semicolons.
 func entries(list, first string) (all []string) {
+	if list == "" {
+		return nil
+	}
 	for _, rest := range strings.Split(";"+list, ";"+first+":")[1:] {
 		all = append(all, first+":"+rest)
 	}

@@ -24,6 +24,8 @@ type Options struct {
 	Meanings []wire.ColumnMeaning
 	Generic  bool // do not detect export formats
 	SumLines bool // in a file without totals, an order's amount is the sum of its lines
+	// ReuseOrders lets Each overwrite an order and its items once yield has returned.
+	ReuseOrders bool
 }
 
 // File is an order file with resolved columns.
@@ -42,6 +44,8 @@ type File struct {
 	creditNotes int
 	notes       []string
 	ambiguities []wire.Doubt
+
+	centsCurrency string // the last currency for which hasCents was true
 }
 
 // IsHeader reports whether cells is a supported header.
@@ -123,8 +127,8 @@ func (r *row) cell(at int) string {
 	if at >= len(r.cells) {
 		return ""
 	}
-	cell := strings.Clone(strings.TrimSpace(headers.Cell(r.cells[at]))) // the reader reuses cells
-	if cell == "NULL" || cell == `\N` {                                 // SQL null
+	cell := strings.TrimSpace(headers.Cell(r.cells[at]))
+	if cell == "NULL" || cell == `\N` { // SQL null
 		return ""
 	}
 	return cell
@@ -137,18 +141,20 @@ func (f *File) eachRow(yield func(*row, *spreadsheet.RowError) error) (notes []s
 		return nil, err
 	}
 	t.Key(f.indexes[number][0])
+	r := &row{File: f}
 	for {
 		cells, err := t.Read()
-		var bad *spreadsheet.RowError
+		bad, isRowError := errors.AsType[*spreadsheet.RowError](err)
 		switch {
 		case errors.Is(err, io.EOF):
 			return t.Notes(), nil
-		case err != nil && !errors.As(err, &bad):
+		case err != nil && !isRowError:
 			return nil, err
 		case len(cells) > len(f.header):
 			bad = &spreadsheet.RowError{Line: t.Line(), Code: (&row{File: f, cells: cells}).get(number), Message: "has more cells than the header"}
 		}
-		if err := yield(&row{f, cells, t.Line()}, bad); err != nil {
+		r.cells, r.line = cells, t.Line()
+		if err := yield(r, bad); err != nil {
 			return nil, err
 		}
 	}
@@ -164,7 +170,7 @@ func (f *File) analyze() error {
 			return nil
 		}
 		switch cell := r.get(placed); {
-		case f.referenceDate != "":
+		case f.referenceDate != "", cell == "", isISODate(cell):
 		case isUnambiguousDate(cell):
 			f.referenceDate = cell
 		case unclear == "":
@@ -187,9 +193,10 @@ func (f *File) analyze() error {
 	return err
 }
 
-// Each visits the orders, which yield may retain. Call it only once.
+// Each visits the orders, which yield may retain unless Options.ReuseOrders is set.
+// Call it only once.
 func (f *File) Each(yield func(*Order) error) error {
-	var o *Order // an order's rows are adjacent
+	var o, spare *Order // an order's rows are adjacent
 	var skipped, anonymous int
 	flush := func() error {
 		if o == nil {
@@ -215,7 +222,11 @@ func (f *File) Each(yield func(*Order) error) error {
 			if err := flush(); err != nil {
 				return err
 			}
-			o = &Order{Number: name, Line: r.line}
+			if spare == nil || !f.options.ReuseOrders {
+				spare = new(Order)
+			}
+			o = spare
+			*o = Order{Number: name, Line: r.line, Items: o.Items[:0]}
 		}
 		switch {
 		case bad != nil:

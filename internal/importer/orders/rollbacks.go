@@ -21,14 +21,18 @@ type rollbacks struct {
 type rollbackKey struct{ code, customer, credits, points string }
 
 func (r *row) rolledBack() rollbackKey {
-	sum := func(fld field) string { return strings.TrimLeft(r.get(fld), "-0") }
-	return rollbackKey{r.get(code), r.get(sourceID), sum(credits), sum(points)}
+	own := func(fld field) string { return strings.Clone(r.get(fld)) } // a cell would retain its whole row
+	sum := func(fld field) string { return strings.TrimLeft(own(fld), "-0") }
+	return rollbackKey{own(code), own(sourceID), sum(credits), sum(points)}
 }
 
 func (r *row) isRollback() bool { return strings.Contains(r.get(object), "rollback") }
 
 func (b *rollbacks) record(r *row) error {
-	if is, _ := r.format.stateOf(r.get(status)); !r.isRollback() || is.status == "" || r.get(code) == "" {
+	if !r.isRollback() {
+		return nil
+	}
+	if is, _ := r.format.stateOf(r.get(status)); is.status == "" || r.get(code) == "" {
 		return nil
 	}
 	if b.count++; b.count > rollbacksMax {
