@@ -82,6 +82,9 @@ const (
 
 	DocumentBranch DocumentKind = 50 // a store
 	DocumentTill   DocumentKind = 51 // a register, with its keys and cashiers
+
+	DocumentBacktest       DocumentKind = 60 // a backtest's parameters and progress
+	DocumentBacktestReport DocumentKind = 61 // a chunk of its report
 )
 
 // documentKinds holds each kind's ID prefix and journal name. quiet, if nonzero, is the log version
@@ -136,6 +139,9 @@ var documentKinds = [...]struct {
 	DocumentKept:         {prefix: coupon.PrefixKept, name: "kept_codes"},
 	DocumentBranch:       {prefix: coupon.PrefixBranch, name: "branch"},
 	DocumentTill:         {prefix: coupon.PrefixTill, name: "till"},
+
+	DocumentBacktest:       {prefix: "bt_", name: "backtest", quiet: 1},
+	DocumentBacktestReport: {prefix: "btr_", name: "backtest_report", quiet: 1},
 }
 
 func (k DocumentKind) known() bool { return int(k) < len(documentKinds) && documentKinds[k].name != "" }

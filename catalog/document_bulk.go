@@ -79,7 +79,7 @@ func (b *PutDocuments) apply(x *txn) Reply {
 	}
 	first := put[0]
 	x.raiseForDocument(b.Fence, first)
-	if first.Kind != DocumentDueState { // written with emails, which are not journaled either
+	if first.Kind != DocumentDueState && first.Kind != DocumentBacktest { // their other writes are not journaled either
 		x.record(first.Kind.String()+".put", b.Project, first.ID, summary{Name: first.Key, Created: created})
 	}
 	return x.doneIfFits(first.ID, first.Ordinal)

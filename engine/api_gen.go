@@ -653,6 +653,32 @@ func (e *Engine) UpdateAutomations(ctx context.Context, c Call, req *wire.Automa
 	return e.automation.UpdateAutomations(ctx, c, req)
 }
 
+// Backtest returns a backtest with its report, if it has one.
+func (e *Engine) Backtest(ctx context.Context, c Call, id string) (*wire.Backtest, error) {
+	return e.backtest.Backtest(ctx, c, id)
+}
+
+// BacktestCSV returns a function that writes the per-order results as CSV.
+func (e *Engine) BacktestCSV(ctx context.Context, c Call, id string) (func(context.Context, io.Writer) error, error) {
+	return e.backtest.BacktestCSV(ctx, c, id)
+}
+
+// Backtests returns a campaign's backtests, without reports.
+func (e *Engine) Backtests(ctx context.Context, c Call, ref string, page Page) (*wire.List[wire.Backtest], error) {
+	return e.backtest.Backtests(ctx, c, ref, page)
+}
+
+// CancelBacktest stops a backtest. A finished one is returned unchanged.
+func (e *Engine) CancelBacktest(ctx context.Context, c Call, id string) (*wire.Backtest, error) {
+	return e.backtest.CancelBacktest(ctx, c, id)
+}
+
+// CreateBacktest queues a job that replays past orders against a campaign. The orders come from a
+// CSV or .xlsx file, or from the project if file is nil.
+func (e *Engine) CreateBacktest(ctx context.Context, c Call, ref string, req *wire.BacktestRequest, file io.Reader) (*wire.Backtest, error) {
+	return e.backtest.CreateBacktest(ctx, c, ref, req, file)
+}
+
 // Credentials are an app id and its token.
 type Credentials = bootstrap.Credentials
 

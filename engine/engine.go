@@ -8,6 +8,7 @@ import (
 	"github.com/scrip-engine/scrip/catalog"
 	"github.com/scrip-engine/scrip/engine/internal/access"
 	"github.com/scrip-engine/scrip/engine/internal/automation"
+	"github.com/scrip-engine/scrip/engine/internal/backtest"
 	"github.com/scrip-engine/scrip/engine/internal/bootstrap"
 	"github.com/scrip-engine/scrip/engine/internal/bulk"
 	"github.com/scrip-engine/scrip/engine/internal/campaigns"
@@ -51,6 +52,7 @@ type Engine struct {
 	access       *access.Service
 	events       *events.Events
 	automation   *automation.Service
+	backtest     *backtest.Service
 
 	collect *collector
 }
@@ -98,6 +100,7 @@ func Open(cfg Config) (_ *Engine, err error) {
 	e.core.GoWork(e.node.DriveErasures)
 	e.node.ShareHistory()
 	e.bulk.ShareExports()
+	e.backtest.Start()
 	e.core.GoWork(e.node.WatchDisk)
 	e.core.GoWork(e.core.RebuildBloomFilters)
 	e.node.FollowNodes()
@@ -148,6 +151,7 @@ func newEngine(cfg Config) *Engine {
 	e.access = access.New(b, h, e.bulk, e.loyalty, cfg.Mail, cfg.ShowMails)
 	e.events = events.New(b, e.access, e.loyalty, cfg.Webhooks, cfg.Queues)
 	e.automation = automation.New(b, h, e.access)
+	e.backtest = backtest.New(b)
 	e.connect()
 	e.collect = newCollector(e)
 	return e

@@ -13,7 +13,7 @@ func (e *Engine) beginLeaderWork() {
 	e.core.LeaderWork(e.core.DriveFences)
 	e.core.LeaderWork(e.node.RunArchiver)
 	upkeep := []func(context.Context){e.orders.RunPendingRollbacks, e.reports.RunAudit, e.vouchers.RunErasedOwners}
-	for _, part := range [][]func(context.Context){e.bulk.Lead(), e.loyalty.Lead(), upkeep, e.access.Lead(), e.events.Lead(), e.automation.Lead()} {
+	for _, part := range [][]func(context.Context){e.bulk.Lead(), e.backtest.Lead(), e.loyalty.Lead(), upkeep, e.access.Lead(), e.events.Lead(), e.automation.Lead()} {
 		for _, work := range part {
 			e.core.LeaderWork(work)
 		}

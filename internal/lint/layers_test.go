@@ -37,7 +37,7 @@ var layers = [][]string{
 	{"engine/internal/reports"},
 	{"engine/internal/bootstrap"},
 	{"engine/internal/publications"},
-	{"engine/internal/loyalty", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"},
+	{"engine/internal/loyalty", "engine/internal/backtest", "engine/internal/bulk", "engine/internal/access", "engine/internal/events", "engine/internal/automation"},
 	{"engine"},
 	{"httpapi", "client"},
 	{"bench", "internal/otlp", "internal/demo"},

@@ -23,4 +23,7 @@ const (
 	RPCLatency       = 42 // Ask: redemption latency, in JSON
 	RPCMarkDigest    = 60 // index of the entry at which all nodes compute a group's digest
 	RPCDigest        = 61 // the digest at that index
+
+	RPCBacktestStat = 70 // Ask: whether a backtest's file exists
+	RPCBacktestRead = 71 // Fetch: that file
 )

@@ -1,3 +1,4 @@
+import { backtests } from './backtests'
 import { branches } from './branches'
 import { columns } from './columns'
 import { counter } from './counter'
@@ -10,4 +11,4 @@ import { requests } from './requests'
 import { systems } from './systems'
 
 /** What the server says, in German. web/said_test.go says which sentences have none. */
-export const germanSentences: Record<string, string> = { ...branches, ...counter, ...office, ...refused, ...requests, ...rarely, ...forms, ...columns, ...files, ...systems }
+export const germanSentences: Record<string, string> = { ...backtests, ...branches, ...counter, ...office, ...refused, ...requests, ...rarely, ...forms, ...columns, ...files, ...systems }

@@ -1,0 +1,163 @@
+package redemption
+
+import (
+	"time"
+
+	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
+	"github.com/scrip-engine/scrip/engine/internal/core"
+	"github.com/scrip-engine/scrip/engine/internal/customers"
+	"github.com/scrip-engine/scrip/engine/internal/domain"
+	"github.com/scrip-engine/scrip/promo"
+	"github.com/scrip-engine/scrip/shard"
+	"github.com/scrip-engine/scrip/wire"
+)
+
+// Replayer evaluates past orders against a fixed catalog version and the counters of a private
+// shard. It reads live customer profiles and writes nothing. It is not safe for concurrent use.
+type Replayer struct {
+	co      Checkout
+	request wire.RedeemRequest
+	results []ReplayResult
+}
+
+// ReplayCode is a code or promotion tier in the private shard.
+type ReplayCode struct {
+	wire.Redeemable
+	Slot    uint16
+	Ordinal uint32
+}
+
+// ReplayResult is the outcome of one code. Applied is false and Outcome is OK if the stacking rules
+// skipped it.
+type ReplayResult struct {
+	Applied  bool
+	Discount int64
+	ReplayDecline
+}
+
+// ReplayDecline is the reason for a decline, with the limit or rule condition that caused it.
+type ReplayDecline struct {
+	Outcome                 coupon.Outcome
+	LimitScope, LimitPeriod string
+	Rule                    *catalog.ValidationRule
+	RuleKey                 string
+}
+
+// NewReplayer returns a Replayer for a project.
+func (svc *Service) NewReplayer(v catalog.View, project uint32, state *shard.Shard) (*Replayer, error) {
+	filter, err := core.NewBloomFilter()
+	if err != nil {
+		return nil, err
+	}
+	// A service of its own keeps replays out of the server's metrics.
+	private := &Service{core: svc.core, node: svc.node, domain: svc.domain, render: svc.render, lists: svc.lists,
+		customers: svc.customers, orderState: svc.orderState, Metrics: newMetrics(nil)}
+	call := core.SystemCall(project)
+	r := new(Replayer)
+	r.request.Options.ApplicationMode = wire.ModePartial
+	r.co.init(private, &call, &r.request)
+	r.co.readOnly = true // skips the tier counters that only reports read
+	r.co.Group = &core.ShardGroup{State: state, Bloom: filter}
+	r.co.UseView(v)
+	return r, nil
+}
+
+// SetOrder selects the order to evaluate. id is zero for a guest, and need not exist in any shard.
+func (r *Replayer) SetOrder(order *wire.Order, at int64, id coupon.ID, customer *wire.Customer, past promo.Past) {
+	r.request.Order, r.request.Now, r.request.Customer = order, wire.Time(at), nil
+	r.co.Customer = customers.CustomerRef{}
+	if id != (coupon.ID{}) {
+		r.request.Customer = customer
+		r.co.Customer = customers.CustomerRef{ID: id, Source: domain.CustomerName{ID: id}.Mark()}
+	}
+	r.co.orderHistory = customerHistory{loaded: true, Past: past}
+}
+
+// Evaluate applies codes to the order under the project's stacking rules, omitting declined ones.
+// It returns a result per code, valid until the next call.
+func (r *Replayer) Evaluate(codes []*ReplayCode) []ReplayResult {
+	co := &r.co
+	co.setEvaluation(nil)
+	co.Codes = co.buf.newCodes(len(codes))
+	for i, code := range codes {
+		p := &co.Codes[i]
+		p.index, p.requested = i, &code.Redeemable
+		p.Ref.Known, p.Ref.Group = true, co.Group
+		p.Ref.Query = shard.Query{Project: co.Project.Ordinal, ByPlace: true, Slot: code.Slot, Ordinal: code.Ordinal}
+	}
+	co.assume.AnyChannel = true // loads no per-store or per-identifier limits
+	co.loadCodes()
+	co.assume.AnyChannel = false
+	for i := range co.Codes {
+		co.Codes[i].assumeRunning(&co.Input)
+	}
+	co.setEvaluation(evaluate(&co.Input))
+
+	r.results = r.results[:0]
+	for i := range co.Evaluation.Parts {
+		r.results = append(r.results, ReplayResult{ReplayDecline: co.Evaluation.Parts[i].replayDecline()})
+	}
+	for _, p := range co.Evaluation.chosen {
+		r.results[p.index] = ReplayResult{Applied: true, Discount: p.use.Applied}
+	}
+	return r.results
+}
+
+// assumeRunning lifts the code's status, dates, stores and owner. Its schedules still apply.
+func (p *Redeemable) assumeRunning(in *Input) {
+	p.facts.CampaignOff, p.facts.CampaignFrom, p.facts.CampaignUntil = false, shard.AlwaysFrom, shard.AlwaysUntil
+	p.Look.View.Holder, p.wrongStore = coupon.ID{}, false
+	if !p.closed || len(p.windows) == 0 {
+		return
+	}
+	p.closed = false
+	zone := in.ZoneOf(p.Campaign)
+	for _, w := range p.windows {
+		open, _ := w.At(in.Now, originBefore(w.Every, w.start, in.Now, zone), zone)
+		p.closed = p.closed || !open
+	}
+}
+
+// originBefore moves the origin of a recurring window back by whole intervals until it precedes at.
+func originBefore(every promo.Span, origin, at int64, zone *time.Location) int64 {
+	if every == (promo.Span{}) {
+		return origin
+	}
+	start := time.UnixMilli(origin).In(zone)
+	for n := 48; origin > at; n *= 2 { // multiples of four years keep the day of the month
+		origin = every.After(start, -n).UnixMilli()
+	}
+	return origin
+}
+
+func (p *Part) replayDecline() ReplayDecline {
+	if !p.check.Refuses {
+		return ReplayDecline{}
+	}
+	d := ReplayDecline{Outcome: p.check.Outcome, LimitScope: limitScope(&p.check)}
+	if p.failedLimit > 0 {
+		l := p.limits[p.failedLimit-1]
+		d.LimitScope, d.LimitPeriod = l.Scope, l.Period
+	}
+	// A missing customer takes precedence over rules. The rule tells those guests apart who would not
+	// have qualified anyway.
+	if d.Outcome == p.violation.outcome || d.Outcome == coupon.MissingCustomer {
+		d.Rule, d.RuleKey = p.violation.rule, p.violation.key
+	}
+	return d
+}
+
+// Proposal returns the command body for the last evaluation, in which a code must have applied. It
+// omits the lines and details that only readers of the record need.
+func (r *Replayer) Proposal() *shard.Order {
+	ev := r.co.Evaluation
+	q := &ev.body
+	*q = shard.Order{Project: ev.Project.Ordinal, Currency: ev.Cart.Currency.Numeric(), Customer: ev.Customer.ID,
+		Anchor: ev.chosen[0].use.Ordinal, Parts: q.Parts[:0]}
+	for _, p := range ev.chosen {
+		q.Amount = max(q.Amount, p.use.Order)
+		q.Parts = append(q.Parts, p.proposed())
+	}
+	return q
+}

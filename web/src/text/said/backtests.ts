@@ -1,0 +1,21 @@
+// Server messages about backtests.
+export const backtests: Record<string, string> = {
+  'Too many backtests are queued. Cancel one, or wait for it to finish': 'Zu viele Backtests warten. Brechen Sie einen ab oder warten Sie, bis er fertig ist',
+  'Only discount campaigns and promotions can be backtested': 'Backtests gibt es nur für Rabattkampagnen und Aktionen',
+  'The period must end after it starts': 'Das Ende des Zeitraums muss nach dem Beginn liegen',
+  'The uptake must be above 0 and at most 100': 'Die Nutzungsquote muss über 0 liegen und darf höchstens 100 betragen',
+  'must list at most {} campaigns': 'darf höchstens {1} Kampagnen enthalten',
+  'is already part of the backtest': 'ist bereits Teil des Backtests',
+  'applies only to codes: a promotion is offered to every order': 'gilt nur für Codes: Eine Aktion wird jeder Bestellung angeboten',
+  'The backtest has no results: its status is {}': 'Der Backtest hat kein Ergebnis. Status: {1}',
+  'The server that ran the backtest is unreachable or no longer has the file. Run the backtest again': 'Der Server, der den Backtest ausgeführt hat, ist nicht erreichbar oder hat die Datei nicht mehr. Führen Sie den Backtest erneut aus',
+  'The server that received the file is unreachable or no longer has it. Upload it again': 'Der Server, der die Datei erhalten hat, ist nicht erreichbar oder hat sie nicht mehr. Laden Sie sie erneut hoch',
+  'Backtests read orders, which requires the scope {}': 'Backtests lesen Bestellungen und erfordern die Berechtigung {1}',
+  'The backtest needs more memory than checkouts can spare. Use fewer orders, or increase --memory-budget': 'Der Backtest braucht mehr Arbeitsspeicher, als neben dem Checkout frei ist. Verwenden Sie weniger Bestellungen oder erhöhen Sie --memory-budget',
+  'A campaign of the backtest was deleted. Run it again without that campaign': 'Eine Kampagne des Backtests wurde gelöscht. Führen Sie ihn ohne diese Kampagne erneut aus',
+  'A promotion of the backtest has no enabled tier. Add or enable one': 'Eine Aktion des Backtests hat keine aktive Stufe. Legen Sie eine an oder aktivieren Sie eine',
+  'The period is too large for one report. Choose a shorter one, of at most five years': 'Der Zeitraum ist zu groß für einen Bericht. Wählen Sie einen kürzeren von höchstens fünf Jahren',
+  'No order in the period is in the project\'s currency': 'Keine Bestellung im Zeitraum hat die Währung des Projekts',
+  'There are no orders in this period. Choose another period, or import your order history': 'In diesem Zeitraum gibt es keine Bestellungen. Wählen Sie einen anderen oder importieren Sie Ihre Bestellhistorie',
+  'This engine does not run backtests': 'Dieser Server führt keine Backtests aus',
+}
