@@ -64,6 +64,7 @@ type grammar struct {
 	Webhook   webhookCmds  `cmd:"" group:"reports" help:"Test a webhook receiver locally."`
 	Refusals  refusalsCmd  `cmd:"" aliases:"declines" group:"reports" help:"List or count recently declined redemptions."`
 	Liability liabilityCmd `cmd:"" group:"reports" help:"Report outstanding gift card liability and its changes."`
+	Backtest  backtestCmd  `cmd:"" group:"reports" help:"Estimate a campaign's cost by replaying past orders."`
 
 	Keys     keysCmd     `cmd:"" group:"access" help:"Manage API keys."`
 	Projects projectsCmd `cmd:"" group:"access" help:"Create and list projects."`

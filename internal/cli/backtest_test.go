@@ -1,0 +1,40 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestBacktest(t *testing.T) {
+	t.Parallel()
+	const finished = `{"id":"bt_1","status":"DONE","report":{"currency":"GBP","time_zone":"Europe/London","net_cost":1234,"exhausted_at":"2025-07-01T09:00:00Z"}}`
+	const failed = `{"id":"bt_1","status":"FAILED","error":{"code":400,"key":"invalid_payload","outcome":"not_done","field":"from"}}`
+	const defaults = `{"uptake_percent":100,"seed":1}`
+	for _, tc := range []struct {
+		args, job, body, output string
+		succeeds                bool
+	}{
+		{"--from 2025-06-01 --to 2025-08-01 --uptake 2.5% --seed 7 --with a,b --with c --codes 0", finished,
+			`{"from":"2025-06-01","to":"2025-08-01","uptake_percent":2.5,"seed":7,"with":["a,b","c"],"vouchers_count":0}`, "12.34 GBP", true},
+		{"", finished, defaults, "2025-07-01 10:00 BST", true},
+		{"-o json", finished, defaults, `"net_cost": 1234`, true},
+		{"--results -", finished, defaults, "order_id", true},
+		{"", failed, defaults, "invalid_payload", false},
+		{"--uptake half", "", "", "--uptake", false},
+		{"--orders missing.csv", "", "", "missing.csv", false},
+	} {
+		server := newFake(t, map[string]reply{
+			"POST /v1/campaigns/sale/backtests": done(`{"id":"bt_1","status":"ENQUEUED"}`),
+			"GET /v1/backtests/bt_1":            done(tc.job),
+			"GET /v1/backtests/bt_1/orders.csv": done("order_id\n"),
+		})
+		r := call(t, server.connected(t, strings.Fields("backtest sale "+tc.args)...)...)
+		var sent string
+		for _, request := range server.requests {
+			sent += request.body
+		}
+		if (r.code == exitOK) != tc.succeeds || sent != tc.body || !strings.Contains(r.out+r.err, tc.output) {
+			t.Errorf("%q sent %s and gave %v", tc.args, sent, r)
+		}
+	}
+}
