@@ -198,6 +198,10 @@ bench-headline: build bin/measure ## a checkout on Scrip, a Redis service and th
 bench-features: build bin/measure ## variations of the checkout, into docs/concepts/benchmarks.md; BENCH_FLAGS='-baseline BINARY' compares two builds (three minutes)
 	bin/measure features $(BENCH_FLAGS)
 
+.PHONY: bench-backtest
+bench-backtest: build bin/measure ## a backtest of a million orders and its effect on checkouts, into docs/concepts/benchmarks.md (one minute)
+	bin/measure backtest $(BENCH_FLAGS)
+
 .PHONY: bench-scale
 bench-scale: build bin/measure ## Scrip with up to 50 million codes, into docs/concepts/benchmarks.md (quarter of an hour, 10 GB of disk)
 	bin/measure scale $(BENCH_FLAGS)

@@ -42,6 +42,9 @@ func command(ctx context.Context, args []string) error {
 	if len(args) > 0 && args[0] == "features" {
 		return featuresCommand(ctx, args[1:])
 	}
+	if len(args) > 0 && args[0] == partBacktest {
+		return backtestCommand(ctx, args[1:])
+	}
 	if len(args) == 4 && args[0] == peerCommand {
 		return servePeer(ctx, args[1], args[2], args[3])
 	}
@@ -51,7 +54,7 @@ func command(ctx context.Context, args []string) error {
 	if len(args) == 2 && args[0] == "chart" {
 		return writeChart(args[1])
 	}
-	return errors.New("usage: measure chart PAGE, or measure headline|features|peers|scale [flags]; -h after one lists its flags")
+	return errors.New("usage: measure chart PAGE, or measure headline|features|backtest|peers|scale [flags]; -h after one lists its flags")
 }
 
 type commonFlags struct {
