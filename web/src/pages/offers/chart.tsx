@@ -6,7 +6,7 @@ import { useText } from '../../text'
 type Report = components['schemas']['CampaignReport']
 
 /** The next of 1, 2, 5, 10, 20 and so on. */
-function roundStep(least: number) {
+export function roundStep(least: number) {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, least)))
   return ([1, 2, 5].find((n) => n * power >= least) ?? 10) * power
 }
