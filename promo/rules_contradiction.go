@@ -16,7 +16,7 @@ func (r *Rules) Contradiction() (name string) {
 		if !c.boundsOrder() {
 			continue
 		}
-		for _, currency := range append(slices.Collect(maps.Keys(c.byCurrency)), coupon.NoCurrency) {
+		for _, currency := range append(slices.Sorted(maps.Keys(c.byCurrency)), coupon.NoCurrency) {
 			possible := func(n int64) bool { return r.assume(&r.logic, c.name, currency, n) != isNotMet }
 			if !slices.ContainsFunc(r.boundaries(c.name, currency), possible) {
 				return c.name
