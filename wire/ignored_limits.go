@@ -28,7 +28,7 @@ func isIgnoredLimit(typeName, name string, value []byte) bool {
 	case "VoucherCreate", "VoucherUpdate", "CampaignCreate", "CampaignUpdate", "CampaignVoucher",
 		"PromotionTierCreate", "PromotionTierUpdate", "PromotionAction", "GenerateRequest",
 		"EarningRuleCreate", "EarningRuleUpdate":
-		return mentions(offerLimitWords) && string(value) != `"forever"` || name == "customers" || name == "validation_rule_id"
+		return mentions(offerLimitWords) && string(value) != `"forever"` || name == "bundle" || name == "customers" || name == "validation_rule_id"
 	case "CampaignLimit": // clients may send a LimitUsage back
 		return !slices.Contains([]string{"used", "locked", "used_up", "all_reserved", "until"}, name)
 	case "DiscountBuy", "DiscountAmounts", "ValidityTimeframe", "ValidityHours", "DailyHours":
