@@ -4,7 +4,7 @@ import type { Voucher } from './api/client'
 import { stateOf, type State } from './parts'
 import { usePermission } from './session'
 
-/** The state of codes, as a checkout would find it: a paused campaign pauses its codes. */
+/** Returns the effective status of codes, including their campaign's status. */
 export function useCodeState(codes: Voucher[]): (v: Voucher) => State {
   const may = usePermission()
   const ids = [...new Set(codes.flatMap((v) => (v.campaign_id ? [v.campaign_id] : [])))]
@@ -14,7 +14,7 @@ export function useCodeState(codes: Voucher[]): (v: Voucher) => State {
   return (v) => {
     const own = stateOf(v)
     const limit = v.redemption?.quantity
-    if (own === 'running' && v.gift?.balance === 0) return 'noMoney' // spent, taken back, or not sold yet
+    if (own === 'running' && v.gift?.balance === 0) return 'noMoney' // spent, deducted or unsold
     if (own === 'running' && limit != null && (v.redemption?.redeemed_quantity ?? 0) >= limit) return 'usedUp'
     const campaign = found.find((c) => c.data?.id === v.campaign_id)?.data
     const its = campaign ? stateOf(campaign) : 'running'
@@ -22,7 +22,7 @@ export function useCodeState(codes: Voucher[]): (v: Voucher) => State {
   }
 }
 
-/** Whether money that is put on a gift card could be spent, now or when the card begins. */
+/** Reports whether credit added to a card could be spent, now or after its start date. */
 export function useCouldPay(cards: Voucher[]): (v: Voucher) => boolean {
   const state = useCodeState(cards)
   return (v) => v.gift !== undefined && ['running', 'scheduled'].includes(state({ ...v, gift: { ...v.gift, balance: 1 } }))

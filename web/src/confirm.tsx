@@ -6,9 +6,9 @@ import { Failed } from './parts'
 import { useText } from './text'
 import { asideButton } from './theme'
 
-type Action<Answer> = { label: string; /** Whom it is about, where a list has many such buttons. */ about?: string; question?: string; danger?: boolean; /** It is the main thing of its page. */ loud?: boolean; /** Few people need it. */ aside?: boolean; change: Mutation<void, Answer>; then?: (answer: Answer) => unknown }
+type Action<Answer> = { label: string; /** Distinguishes repeated buttons in a list. */ about?: string; question?: string; danger?: boolean; /** The page's primary action. */ loud?: boolean; /** A secondary action. */ aside?: boolean; change: Mutation<void, Answer>; then?: (answer: Answer) => unknown }
 
-/** A button for a change. With a question it asks first, and shows success only when the server said so. */
+/** Runs a mutation, after confirmation if question is set. Success is shown only after the server responds. */
 export function ActionButton<Answer>({ label, about, question, danger, loud, aside, change: asked, then }: Action<Answer>) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)

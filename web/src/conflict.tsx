@@ -4,9 +4,9 @@ import { useFormat } from './format'
 import { Section } from './parts'
 import { useText } from './text'
 
-type Props = { title: string; /** When the other one has changed it. */ at: string | undefined; theirs: ReactNode; mine: ReactNode; onTheirs: () => void; onMine: () => void }
+type Props = { title: string; /** The time of the other edit. */ at: string | undefined; theirs: ReactNode; mine: ReactNode; onTheirs: () => void; onMine: () => void }
 
-/** Two people have changed one thing: the second decides with both versions before her. */
+/** Shows both versions of a concurrent edit and lets the user choose. */
 export function Conflict({ title, at, theirs, mine, onTheirs, onMine }: Props) {
   const { t } = useText()
   const f = useFormat()

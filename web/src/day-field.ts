@@ -1,26 +1,29 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { firstOfDay, isDay } from './days'
 
-/** The keys that write in a field for a day. Others may open the browser's calendar, whose choice counts at once. */
+/** Keys that edit a date field. Others may open the date picker, whose selection applies immediately. */
 const writes = (e: KeyboardEvent) => !e.altKey && /^(\d|ArrowUp|ArrowDown|Backspace|Delete)$/.test(e.key)
 
-/** Whether a key leaves nothing to type: an arrow goes to the next day, and the fourth digit of the year is the last of the field. */
+/** Reports whether a key completes the date: an arrow key, or the year's fourth digit. */
 const finishes = (key: string, was: string, now: string) => isDay(now) && (key.startsWith('Arrow') || (was.startsWith('0') && firstOfDay() !== 'year'))
 
-/** Leaves a field, which takes its day, and goes to its first part: a day that is refused and typed again would go into the year. */
+/**
+ * Commits the field and focuses its first segment, so that retyping a rejected date does not start
+ * in the year.
+ */
 function refocus(field: HTMLInputElement) {
   field.blur()
   field.focus()
 }
 
 /**
- * What an <input type="date"> needs, and whether somebody has left half a date in it. While 2026 is
- * typed, a browser gives the years 2, 20 and 202, and a value that comes back in between begins the year
- * anew. So the day is taken with Tab or Enter, or when the field is left, and half a date is none.
+ * Returns props for an <input type="date"> and reports incomplete input. While 2026 is typed,
+ * browsers emit the years 2, 20 and 202, and setting the value restarts the year. The date is
+ * therefore committed on Tab, Enter or blur, and a partial date is empty.
  *
- * A field above figures has onMidway, which tells while a day is being typed: the 1st is on the way to the 15th, and
- * has no figures. Its day is taken with the key that finishes it, and not with Tab, which may lead to its next part.
- * again says that another day was taken since the field was entered.
+ * Report filters pass onMidway, which signals typing so that intermediate dates are not queried.
+ * They commit on the completing key rather than Tab, which may only move between segments. again is
+ * true for repeated commits during one focus.
  */
 export function useDayField(value: string, take: (day: string, again: boolean) => void, onMidway?: (midway: boolean) => void) {
   const [text, setText] = useState(value)
@@ -32,7 +35,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
   const writing = useRef('') // the key
   const again = useRef(false)
   const whole = (text: string) => (isDay(text) ? text : '')
-  if (value !== before) { // the page has another day; not if it is what was typed here
+  if (value !== before) { // an external change, not an echo of typed input
     setBefore(value)
     if (value !== whole(text) && !inside) {
       setText(value)
@@ -52,7 +55,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
     take(day, again.current)
     again.current ||= day !== ''
   }
-  // A reload leaves no field, and a form that keeps its answers would have the day before.
+  // A reload does not fire blur, so a persisted form would keep the previous date.
   useEffect(() => {
     if (!inside || onMidway || !isDay(text) || text === value) return
     const last = () => take(text, again.current)
@@ -74,7 +77,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       const typed = writing.current !== ''
       writing.current = writes(e) ? e.key : ''
       if (e.key === 'Enter' && typed) refocus(e.currentTarget)
-      else if (e.key === 'Enter' || (e.key === 'Tab' && !onMidway && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may lead to the calendar of the same field
+      else if (e.key === 'Enter' || (e.key === 'Tab' && !onMidway && isDay(e.currentTarget.value))) give(e.currentTarget) // Tab may move to the field's picker button
     },
     onFocus: () => setInside(true),
     onPointerDown: () => {
@@ -87,5 +90,5 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       again.current = false
     },
   } as const
-  return { field, half, midway, /** Something was typed into it, which the page has not got yet. */ rewritten: rewritten || (isDay(text) && text !== value) }
+  return { field, half, midway, /** The field has uncommitted input. */ rewritten: rewritten || (isDay(text) && text !== value) }
 }

@@ -8,8 +8,8 @@ type Take = (day: string, again: boolean) => void
 type Props = Omit<TextInputProps, 'type' | 'value' | 'onChange' | 'description'> & { value: string; description?: string; onDay: Take; /** As in useDayField. */ onMidway?: (midway: boolean) => void }
 
 /**
- * A field for a day, such as 2026-11-30, or '' for none. The day stands below it in words, since a browser makes another day of one that is
- * typed in another order: 14122026 is 12 December where the month is first. The keys do not tell that: 05122026 is right in both orders.
+ * A date field; the value is YYYY-MM-DD or ''. The date is spelled out below it, because input such
+ * as 05122026 is valid in both day-first and month-first order.
  */
 export function DayInput({ value, onDay, onMidway, error, description, ...rest }: Props) {
   const { t, locale } = useText()
@@ -26,9 +26,9 @@ export function DayInput({ value, onDay, onMidway, error, description, ...rest }
 }
 
 /**
- * The day that figures are of, and what its DayInput needs. It is '' while the field has none, or one is being typed: those of another day
- * must not stand below it. The address follows a moment after the field, so a chosen day stands in for it until then. A filter may be
- * left open, and then goes to ''.
+ * Returns a report's date and its DayInput props. The date is '' while the field is empty or being
+ * edited, so that stale figures are hidden. The selection is held locally until the URL catches up.
+ * mayBeOpen allows clearing the filter.
  */
 export function useShownDay(asked: string, go: Take, mayBeOpen = false) {
   const [chosen, choose] = useState<string>()
@@ -43,5 +43,5 @@ export function useShownDay(asked: string, go: Take, mayBeOpen = false) {
     choose(typed)
     if (typed || mayBeOpen) go(typed, again)
   }
-  return { day: midway ? '' : value, midway, field: { value, onDay, onMidway }, /** Puts a day in place of what was typed, before the page goes there by itself. */ choose }
+  return { day: midway ? '' : value, midway, field: { value, onDay, onMidway }, /** Overrides the input ahead of a navigation. */ choose }
 }

@@ -1,10 +1,10 @@
-// A field is left when the pointer goes down on something else. The page may answer with an error or a longer sentence, and these move
-// what is under the pointer: it then comes up elsewhere, and the browser makes no click of that.
+// Blur fires on pointer down. If it reveals an error, the layout shifts, the pointer is released
+// over another element, and the click is lost.
 
-/** What ends a press. The last ones are for a release that the page never hears of. */
+/** Events that end a press. The last ones cover releases that the page never receives. */
 const ends = ['pointerup', 'mouseup', 'pointercancel', 'dragstart', 'contextmenu', 'keydown', 'pointerdown']
 
-/** Tells the page that a field was left only when the press is over that has left it. That is still before its click, which needs what was typed. */
+/** Delays blur until the press ends, but before its click, which needs the committed value. */
 export function deferBlurDuringPress() {
   let pressed = false
   let left: { field: Element; relatedTarget: EventTarget | null }[] = []
@@ -15,7 +15,7 @@ export function deferBlurDuringPress() {
     for (const { field, relatedTarget } of all) if (field !== document.activeElement) field.dispatchEvent(new FocusEvent('focusout', { bubbles: true, relatedTarget }))
   }
   addEventListener('mousedown', (e) => {
-    pressed = e.button === 0 && !(e.target instanceof HTMLSelectElement) // its list takes the release
+    pressed = e.button === 0 && !(e.target instanceof HTMLSelectElement) // a native select swallows the release
   }, true)
   addEventListener('focusout', (e) => {
     if (!pressed || !(e.target instanceof Element) || !e.target.matches('input, textarea')) return
@@ -23,5 +23,5 @@ export function deferBlurDuringPress() {
     left.push({ field: e.target, relatedTarget: e.relatedTarget })
   }, true)
   for (const end of ends) addEventListener(end, release, true)
-  addEventListener('blur', release) // of the window
+  addEventListener('blur', release) // window blur
 }

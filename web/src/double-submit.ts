@@ -1,18 +1,17 @@
-// A second press comes before the page has drawn what the first one began, or lands on whatever has come under the pointer
-// since. So no button can guard itself: the presses of the whole console are looked at here, before they reach it.
+// A second press can arrive before the first has rendered, or land on a different element. Buttons
+// cannot guard against that themselves, so presses are filtered globally.
 
-/** A change that was sent to the server. */
 type Begun = { state: { status: 'idle' | 'pending' | 'success' | 'error' } }
 
-/** control is the button, field or form. again: the second click of a double click, or a key that is held down. */
-type Press = { control: object; again?: boolean; /** It sends the form of a dialog, which stays for a moment while it closes. */ sendsDialog?: boolean }
+/** control is a button, field or form. again marks the second click of a double click, or key repeat. */
+type Press = { control: object; again?: boolean; /** Submits a dialog, which stays mounted while closing. */ sendsDialog?: boolean }
 
-/** Tells presses that count from those that would do something twice. */
+/** Distinguishes intended presses from duplicates. */
 export function presses() {
   const begun = new WeakMap<object, Begun>()
   let first: { control: object; changes: boolean } | undefined
   let now: object | undefined
-  let sent: object | undefined // has begun a change, and nothing was entered since
+  let sent: object | undefined // started a mutation, with no input since
   return {
     counts({ control, again, sendsDialog }: Press): boolean {
       const status = begun.get(control)?.state.status
@@ -21,11 +20,11 @@ export function presses() {
       now = control
       return true
     },
-    /** A click or a key that may be followed by its double. */
+    /** Records a press that a duplicate may follow. */
     isFirst(control: object) {
       first = { control, changes: false }
     },
-    /** The press that has counted last begins a change. */
+    /** Attributes a mutation to the last accepted press. */
     begins(change: Begun) {
       if (now) begun.set(now, change)
       if (first) first.changes = true
@@ -37,7 +36,7 @@ export function presses() {
   }
 }
 
-/** Drops the presses that do not count. What it returns is to be told of each change when it begins. */
+/** Drops duplicate presses. Call the returned function whenever a mutation starts. */
 export function guardDoubleSubmit(): (change: Begun) => void {
   const all = presses()
   let under: Event | undefined
@@ -64,6 +63,6 @@ export function guardDoubleSubmit(): (change: Begun) => void {
   }, true)
   addEventListener('input', all.entered, true)
   return (change) => {
-    if (under && under.eventPhase !== Event.NONE) all.begins(change) // else no press has begun it
+    if (under && under.eventPhase !== Event.NONE) all.begins(change) // otherwise no press triggered it
   }
 }

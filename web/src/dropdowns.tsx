@@ -3,20 +3,19 @@ import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
 import { optionsOf, useOptionSearch } from './option-search'
 import { useText } from './text'
 
-// The library's dropdowns, with what those of a browser have: they follow typed letters, and say what is chosen.
+// Mantine dropdowns with native behavior added: type-ahead and selection announcements.
 
-/** Letters that follow each other within so many milliseconds are one word. */
+/** The type-ahead timeout. */
 const wordMillis = 1000
 
-/** One of several. */
 export function Select(props: SelectProps) {
   return props.searchable ? <Searched {...props} /> : <Listed {...props} />
 }
 
 function Searched(props: SelectProps) {
-  // Who types over a choice does not mean it any more. The library would put it back as she leaves, in time for the button that she presses.
+  // Typing over a selection discards it. Mantine would restore it on blur, just before a submit.
   const { said, ...keys } = useOptionSearch(props, (meant) => {
-    const mayBeNone = props.clearable || props.required // a form is not sent without what it requires
+    const mayBeNone = props.clearable || props.required // an empty required field blocks submission
     if (meant && meant.value !== props.value) props.onChange?.(meant.value, meant)
     else if (!meant && mayBeNone && props.value) props.onChange?.(null, { value: '', label: '' })
   })
@@ -24,11 +23,11 @@ function Searched(props: SelectProps) {
     keys.onOptionSubmit()
     props.onOptionSubmit?.(value)
   }
-  // The list scrolls itself: a box around it would be a part that no key reaches.
+  // The list itself scrolls, because a scroll wrapper is not keyboard accessible.
   return <One {...props} {...keys} onOptionSubmit={onOptionSubmit} withScrollArea={false} styles={{ options: { maxHeight: 220, overflowY: 'auto' } }} inputContainer={(field) => <>{field}<span className="hidden" aria-live="polite">{said}</span></>} />
 }
 
-/** Typed letters choose what begins with them. */
+/** A select with type-ahead. */
 function Listed(props: SelectProps) {
   const [opened, setOpened] = useState(false)
   const typed = useRef({ word: '', at: 0 })
@@ -40,10 +39,10 @@ function Listed(props: SelectProps) {
     typed.current = { word: isLetter ? before + e.key.toLowerCase() : '', at: e.timeStamp }
     if (!isLetter && !(e.key === 'Enter' && opened && last.word)) return
     e.preventDefault()
-    e.stopPropagation() // Enter would take what the arrows had reached
+    e.stopPropagation() // Enter would select the highlighted option
     if (!isLetter) return setOpened(false)
     const { word } = typed.current
-    const again = [...word].every((letter) => letter === word[0]) // the same letter again goes on to the next
+    const again = [...word].every((letter) => letter === word[0]) // repeating a letter cycles through matches
     const all = optionsOf(props.data).filter((o) => !o.disabled)
     const from = Math.max(0, all.findIndex((o) => o.value === props.value) + Number(again))
     const found = [...all.slice(from), ...all.slice(0, from)].find((o) => o.label.toLowerCase().startsWith(again ? word.charAt(0) : word))
@@ -52,18 +51,18 @@ function Listed(props: SelectProps) {
   return <One {...props} dropdownOpened={opened} onDropdownOpen={() => setOpened(true)} onDropdownClose={() => setOpened(false)} onKeyDownCapture={press} />
 }
 
-/** What a field of several values needs to be heard: all of them when it gets the focus, and each that goes. */
+/** Announces a multi-value field's values on focus, and each removal. */
 function useAnnounced({ value = [], description }: { value?: string[]; description?: ReactNode }, nameOf: (value: string) => string, found?: ReactNode) {
   const { t, locale } = useText()
   const [gone, setGone] = useState<{ value: string; name: string }>()
-  if (found && gone) setGone(undefined) // or it is said again when the search is over
+  if (found && gone) setGone(undefined) // avoids repeating the announcement after the search
   const chosen = value.length > 0 && t.chosen(new Intl.ListFormat(locale).format(value.map(nameOf)))
   return {
     description: (description || chosen) && <>{description} <span className="hidden">{chosen}</span></>,
     descriptionProps: description ? {} : { className: 'hidden' },
     inputContainer: (field: ReactNode) => <>{field}<span className="hidden" aria-live="polite">{found || (gone && !value.includes(gone.value) && t.removed(gone.name))}</span></>,
     onRemove: (one: string) => setGone({ value: one, name: nameOf(one) }),
-    // Who holds the key to clear what she has typed does not mean what is chosen.
+    // A key held down to clear the text must not remove selected values.
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => e.key === 'Backspace' && e.repeat && !e.currentTarget.value && e.preventDefault(),
   }
 }

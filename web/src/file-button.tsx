@@ -5,8 +5,8 @@ import { Failed } from './parts'
 import { useText } from './text'
 import { asideButton } from './theme'
 
-/** Saves a file whose content may have to be read first. It is there before the figures are, so that no press is lost. */
-export function FileButton({ label, save, quiet, aside }: { label: string; save: () => Promise<void>; quiet?: boolean; /** Few people need it. */ aside?: boolean }) {
+/** Downloads a file, loading its content first if needed. It renders before the data so that no click is lost. */
+export function FileButton({ label, save, quiet, aside }: { label: string; save: () => Promise<void>; quiet?: boolean; /** A secondary action. */ aside?: boolean }) {
   const { t } = useText()
   const saving = useMutation(readOnly((asPressed: typeof save) => asPressed()))
   return (

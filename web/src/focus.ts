@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react'
 const inDialog = (e: Element) => e.closest('[role=dialog]') !== null
 const isLost = () => document.activeElement === null || document.activeElement === document.body
 
-/** Gives the focus, also to what is no control, for as long as it keeps it. */
+/** Focuses an element, making it focusable until blur if necessary. */
 function rest(on: HTMLElement) {
   if (on.tabIndex < 0 && !on.hasAttribute('tabindex')) {
     on.tabIndex = -1
@@ -15,7 +15,7 @@ function rest(on: HTMLElement) {
 
 let titleAwaited = false
 
-/** To the title of the page, which a screen reader then says; to the page, until it has one. */
+/** Focuses the page title for screen readers, or the page until the title renders. */
 function focusTitle() {
   const page = document.getElementById('page')
   const title = page?.querySelector('h1')
@@ -23,23 +23,23 @@ function focusTitle() {
   if (page) rest(title ?? page)
 }
 
-/** What lies around an element inside the page, the nearest first. */
+/** Returns an element's ancestors within main, nearest first. */
 const around = (e: HTMLElement): HTMLElement[] => (e.parentElement?.matches('main *') ? [e.parentElement, ...around(e.parentElement)] : [])
 
 let signedIn = false
 
-/** The form has had the focus, and the page that takes its place has the same address. */
+/** Signing in replaces the focused form without changing the URL. */
 export function focusAfterSignIn() {
   signedIn = true
 }
 
-/** To the first field of a form that is wrong, unless the page has gone to one. */
+/** Focuses a form's first invalid field, unless one already has focus. */
 function focusInvalid(form: Element) {
   const wrong = '[aria-invalid=true]'
   if (form.contains(document.activeElement) && !document.activeElement?.matches(wrong)) form.querySelector<HTMLElement>(`:is(input, textarea, select)${wrong}`)?.focus()
 }
 
-/** Takes the focus along to another page, unless that has put it into a field of its own. */
+/** Moves focus on navigation, unless the new page has focused a field. */
 export function useFocusFollowsPage() {
   const path = useRouterState({ select: (s) => s.resolvedLocation?.pathname })
   const before = useRef(path)
@@ -49,15 +49,14 @@ export function useFocusFollowsPage() {
   useEffect(() => {
     const was = before.current
     before.current = path
-    if (was === undefined || was === '/' || was === path) return // the first page begins at its top, as any document does
+    if (was === undefined || was === '/' || was === path) return // the initial page keeps the default focus
     if (!document.activeElement?.matches('main :is(input, textarea, select)')) focusTitle()
   }, [path])
 }
 
 /**
- * A browser drops the focus when its element goes, and when a button is disabled while it waits for the server.
- * This gives it back: to the button when it works again, to the dialog in which it was or to what had opened that, and else
- * to the part of the page in which it was. A form that is sent with a mistake has it go there.
+ * Restores focus after its element is removed or disabled: to the re-enabled button, the dialog or
+ * its opener, or the nearest remaining ancestor. An invalid submit focuses the invalid field.
  */
 export function useFocusRecovery() {
   useEffect(() => {
@@ -65,7 +64,7 @@ export function useFocusRecovery() {
     let lastInDialog = false
     let opener: HTMLElement | undefined
     let waited = false
-    let parts: HTMLElement[] | undefined // around what has the focus, if that is in the page
+    let parts: HTMLElement[] | undefined // ancestors of the focused element within main
     const focused = ({ target }: FocusEvent) => {
       if (!(target instanceof HTMLElement)) return
       last = target

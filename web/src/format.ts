@@ -3,7 +3,7 @@ import { formats } from './formats'
 import { useProject } from './session'
 import { useText } from './text'
 
-/** Figures and times as the viewer reads them, in the project's currency and zone. */
+/** Returns formatters for the user's locale and the project's currency and time zone. */
 export function useFormat() {
   const { locale } = useText()
   const project = useProject()

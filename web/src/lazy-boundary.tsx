@@ -1,6 +1,6 @@
 import { Suspense, type ReactNode } from 'react'
 
-/** A part whose program is loaded when it is first needed. Until it is there, the page says that it is busy. */
+/** A Suspense boundary that marks the page busy while a chunk loads. */
 export function LazyBoundary({ children }: { children: ReactNode }) {
   return <Suspense fallback={<span className="hidden" aria-busy="true" />}>{children}</Suspense>
 }

@@ -2,9 +2,9 @@ import { Button, Modal } from '@mantine/core'
 import { useBlocker } from '@tanstack/react-router'
 import { useText } from './text'
 
-type Props = { title?: string; /** What would be lost. */ children?: string; leave?: string; /** It outlasts a change of the page's own filters. */ wholePage?: boolean }
+type Props = { title?: string; /** Describes the unsaved data. */ children?: string; leave?: string; /** Allows navigation within the same path. */ wholePage?: boolean }
 
-/** Asks before a link, Back or a reload takes away what is kept nowhere else. */
+/** Asks for confirmation before navigation or a reload discards unsaved changes. */
 export function LeaveGuard({ title, children, leave, wholePage = false }: Props) {
   const { t } = useText()
   const leaving = useBlocker({ shouldBlockFn: ({ current, next }) => !wholePage || current.pathname !== next.pathname, withResolver: true })

@@ -1,8 +1,8 @@
 import { useNavigate, useSearch } from '@tanstack/react-router'
 
 /**
- * The page of a list that is one part of a page of the console, and the way to another. It is in the address under a name of its own:
- * Back and a reload show it again, and the other lists stay where they are.
+ * Stores an embedded list's cursor in its own URL parameter, so it survives Back and reload without
+ * affecting other lists.
  */
 export function useListPage(name: 'cursor' | 'life' | 'statement') {
   const cursor = useSearch({ strict: false })[name] ?? ''

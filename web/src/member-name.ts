@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query'
 import * as team from './api/team'
 import { usePermission, useSession } from './session'
 
-/** The name of a member of the team by her id or address, as far as the viewer knows the team. */
+/** Resolves a team member's ID or email to a name, if the user may see it. */
 export function useMemberName() {
   const { member } = useSession()
   const others = useQuery({ ...team.all, enabled: usePermission()('access'), staleTime: 60_000 }).data?.data ?? []

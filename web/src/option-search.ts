@@ -1,4 +1,4 @@
-// A field in which a typed text finds what is chosen.
+// Search behavior for comboboxes.
 import { getOptionsLockup, getParsedComboboxData, type ComboboxData, type ComboboxParsedItem, type OptionsFilter, type SelectProps } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useState, type FocusEvent, type FormEvent, type KeyboardEvent } from 'react'
@@ -8,10 +8,10 @@ import { useText } from './text'
 export const optionsOf = (data: ComboboxData | undefined) => Object.values(getOptionsLockup(getParsedComboboxData(data))).map((o) => ({ ...o, value: String(o.value) }))
 type Option = ReturnType<typeof optionsOf>[number]
 
-/** A hand has paused for so many milliseconds before it hears what its text has found. */
+/** The typing pause, in milliseconds, before matches are announced. */
 const foundAfter = 500
 
-/** Nobody says what parts the words of America/New_York. */
+/** Normalizes separators, so that "new york" matches America/New_York. */
 const inWords = (text: string) => text.replace(/[\s_-]+/g, ' ').trim()
 const has = (label: string, text: string) => isInName(inWords(label), inWords(text))
 
@@ -19,7 +19,7 @@ const asHeard: OptionsFilter = ({ options, search }) => options.flatMap((o): Com
   'group' in o ? [{ ...o, items: o.items.filter((one) => has(one.label, search)) }] : has(o.label, search) ? [o] : []
 ))
 
-/** The press that has left a field sends no form: she has not read yet that her text was not taken. */
+/** Stops the blurring press from submitting, so the user sees that their text was not accepted. */
 function holdBack({ currentTarget: field, relatedTarget: next }: FocusEvent<HTMLInputElement>) {
   if (!next?.matches('[type=submit]')) return
   const hold = (e: Event) => {
@@ -31,15 +31,15 @@ function holdBack({ currentTarget: field, relatedTarget: next }: FocusEvent<HTML
 }
 
 /**
- * It says what the typed text has found, and Enter takes that. Who leaves the field means the option of that name, or the only one that has
- * the text; a field that a form requires takes the whole name alone. onLeft gets it, or nothing, and then the field says that.
+ * Announces matches and selects the first on Enter. On blur, onLeft receives the exact match or,
+ * for optional fields, a unique partial match. Without a match the field shows an error.
  */
 export function useOptionSearch({ data, filter = asHeard, nothingFoundMessage, required, error }: Pick<SelectProps, 'data' | 'filter' | 'nothingFoundMessage' | 'required' | 'error'>, onLeft: (meant: Option | undefined) => void) {
   const { t } = useText()
-  const [search, setSearch] = useState<string>() // none: nothing was typed since the last choice
+  const [search, setSearch] = useState<string>() // undefined until the user types after a selection
   const [dropped, setDropped] = useState('')
   const found = search ? optionsOf(filter({ options: getParsedComboboxData(data) as ComboboxParsedItem<string>[], search, limit: Infinity }) as ComboboxData).filter((o) => !o.disabled) : []
-  // A list that the server has not narrowed down yet has others, too. One alone may be found by its barcode.
+  // The server may not have filtered the list yet. A single result may be a barcode match.
   const having = found.filter((o) => has(o.label, search ?? ''))
   const named = having.filter((o) => has(search ?? '', o.label))
   const first = named[0] ?? having[0] ?? (found.length === 1 ? found[0] : undefined)
@@ -64,8 +64,8 @@ export function useOptionSearch({ data, filter = asHeard, nothingFoundMessage, r
     },
     onKeyDownCapture: (e: KeyboardEvent<HTMLInputElement>) => {
       const options = [...(document.getElementById(e.currentTarget.getAttribute('aria-controls') ?? '')?.querySelectorAll<HTMLElement>('[role="option"]') ?? [])]
-      if (e.key !== 'Enter' || !search || options.some((o) => o.hasAttribute('data-combobox-selected'))) return // the arrows have reached one
-      e.preventDefault() // half a text submits no form
+      if (e.key !== 'Enter' || !search || options.some((o) => o.hasAttribute('data-combobox-selected'))) return // an option is highlighted
+      e.preventDefault() // partial input must not submit the form
       options.find((o) => o.getAttribute('value') === first?.value)?.click()
     },
   }

@@ -1,10 +1,7 @@
-/** How long somebody waits without thinking of it. */
+/** The time budget for skipping empty pages, in milliseconds. */
 const patience = 700
 
-/**
- * Among millions of entries a page of a filter may have none although some come further down. So it looks on for a moment.
- * page asks from a cursor on.
- */
+/** A filtered page can be empty although later ones match, so this briefly follows cursors. */
 export async function skipEmptyPages<P extends { next_cursor?: string }>(cursor: string, page: (cursor: string) => Promise<P>, count: (found: P) => number): Promise<P> {
   const began = Date.now()
   for (;;) {
@@ -14,7 +11,7 @@ export async function skipEmptyPages<P extends { next_cursor?: string }>(cursor:
   }
 }
 
-/** Every page of a list that belongs to one thing, and so has an end. */
+/** Reads every page. Use it only for lists bounded by one resource. */
 export async function allPages<P extends { next_cursor?: string }>(page: (cursor: string) => Promise<P>): Promise<P[]> {
   const pages = [await page('')]
   for (let next = pages[0]?.next_cursor; next; next = pages.at(-1)?.next_cursor) pages.push(await page(next))

@@ -45,7 +45,7 @@ type Tone = 'plain' | 'ok' | 'warn' | 'bad'
 
 export function Note({ tone = 'plain', action, children }: { tone?: Tone; action?: ReactNode; children: ReactNode }) {
   const Icon = tone === 'ok' ? IconCheck : tone === 'plain' ? IconInfoCircle : IconAlertTriangle
-  // A screen reader says what comes into a status, and not a status that comes with its text.
+  // Screen readers announce changes to a status region, but not its initial content.
   const [heard, setHeard] = useState(false)
   useEffect(() => {
     const soon = setTimeout(() => setHeard(true), 100)
@@ -62,12 +62,15 @@ export function Note({ tone = 'plain', action, children }: { tone?: Tone; action
 
 const RequestApproval = lazy(() => import('./pages/approvals/request-approval'))
 
-/** An error says what happened, whether anything was done, and what to do. kept is what earlier steps have left, where "nothing was changed" would be untrue. readAnew is called if the question for a release meets a newer copy. */
+/**
+ * Shows an error, its outcome and a remedy. kept replaces "no changes were made" after a partial
+ * success. readAnew is called if an approval request hits a version conflict.
+ */
 export function Failed({ error, again, kept, readAnew }: { error: unknown; again?: () => void; kept?: ReactNode; readAnew?: () => Promise<void> }) {
   const { t } = useText()
   const said = useServerMessage()
   const answer = error instanceof RequestError ? error.answer : undefined
-  const details = isVersionConflict(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // those of a rule are the shop's words
+  const details = isVersionConflict(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // rule messages are user text
   if (error instanceof RequestError && answer?.key === 'release_required' && error.request) return <LazyBoundary><RequestApproval key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></LazyBoundary>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
@@ -78,12 +81,12 @@ export function Failed({ error, again, kept, readAnew }: { error: unknown; again
   )
 }
 
-/** The server's details may be a part of a sentence. */
+/** Server details may lack a final period. */
 const sentence = (text: string | undefined) => (text && !/[.!?]$/.test(text) ? `${text}.` : text)
 
 export type State = 'running' | 'scheduled' | 'paused' | 'usedUp' | 'noMoney' | 'ended'
 
-/** The state of something that has a switch, a beginning and an end. */
+/** Derives a status from the active flag and dates. */
 export function stateOf(o: { active?: boolean; start_date?: string; expiration_date?: string }): State {
   const now = Date.now()
   if (o.expiration_date && Date.parse(o.expiration_date) <= now) return 'ended'
@@ -106,7 +109,7 @@ export function StatusBadge({ state, word }: { state: State | 'draft'; word?: st
   return <span className={`state ${state}`}><svg width="10" height="10" aria-hidden="true">{shapes[state]}</svg>{word ?? (state === 'draft' ? t.o.draft : t[state])}</span>
 }
 
-/** Rows that keep the place of those to come, so that nothing jumps. */
+/** Skeleton rows that prevent layout shift. */
 export function Loading({ columns, rows = 8 }: { columns: number; rows?: number }) {
   return Array.from({ length: rows }, (_, i) => (
     <tr key={i} aria-hidden="true">{Array.from({ length: columns }, (_, j) => <td key={j}><Skeleton h={10} my={5} w={j ? 64 : 160} maw="100%" /></td>)}</tr>

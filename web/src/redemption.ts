@@ -1,10 +1,9 @@
 import type { Voucher } from './api/client'
 import { useText } from './text'
 
-/** What redemptions and rollbacks have in common. */
+/** The fields shared by redemptions and rollbacks. */
 type Entry = { object: string; status?: string; replaced_by?: string; result?: string; amount?: number; rest_discount_amount?: number; rolled_back_amount?: number; returned_discount_amount?: number; order?: { currency?: string | null; total_applied_discount_amount?: number } | null }
 
-/** What became of a redemption, in a word. */
 export function useOutcomeLabel() {
   const { t } = useText()
   return (r: Entry) => {
@@ -15,11 +14,10 @@ export function useOutcomeLabel() {
   }
 }
 
-/** The currency of what a redemption took off. */
 export const currencyOf = (r: Entry, v?: Pick<Voucher, 'gift' | 'discount'> | null) => r.order?.currency ?? v?.gift?.currency ?? v?.discount?.currency
 
-/** What a redemption took from a card or off the order. Of several codes each has its own part. */
+/** The amount charged to a card or discounted. Each stacked code has its own share. */
 export const redeemedAmount = (r: Entry) => r.amount ?? r.rest_discount_amount ?? r.order?.total_applied_discount_amount ?? 0
 
-/** What was given back of a redemption that still stands, in the unit of tookOff. */
+/** The refunded part of an active redemption, in the unit of redeemedAmount. */
 export const refundedAmount = (r: Entry) => (r.status === 'SUCCEEDED' ? (r.rolled_back_amount ?? r.returned_discount_amount ?? 0) : 0)

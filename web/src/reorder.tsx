@@ -4,7 +4,7 @@ import { useText } from './text'
 
 type Move = { name: string; first: boolean; last: boolean; busy?: boolean; move: (by: -1 | 1) => void }
 
-/** Moves something in an ordered list, by mouse and by keyboard alike. The buttons stay where they are reached, so that a keyboard keeps its place. */
+/** Reorders a list item. The buttons stay focusable so that keyboard users keep their position. */
 export function MoveButtons({ name, first, last, busy, move }: Move) {
   const { t } = useText()
   const button = (by: -1 | 1, label: string, off: boolean) => (

@@ -1,4 +1,4 @@
-/** Has the browser save a file. What a name of a file cannot have becomes a dash. */
+/** Downloads a file, replacing invalid file name characters with dashes. */
 export function saveFile(name: string, content: Blob): void {
   const link = document.createElement('a')
   link.href = URL.createObjectURL(content)

@@ -9,7 +9,7 @@ import * as filters from './api/filters'
 import { Failed, Note } from './parts'
 import { useText } from './text'
 
-/** The filters of a list that somebody has named, and those that colleagues share. What a list shows is in its address, and so is a filter. */
+/** Personal and shared saved filters. A filter is the list's query string. */
 export function SavedFilters({ list }: { list: string }) {
   const { t } = useText()
   const router = useRouter()
@@ -27,7 +27,7 @@ export function SavedFilters({ list }: { list: string }) {
     box.open()
   }
   const here = found.data?.data.filter((f) => f.list === list) ?? []
-  // The server keeps one of a name among hers, and one among those that are shared.
+  // Names are unique among personal filters, and among shared ones.
   const replaces = (save.isIdle || save.isError) && here.some((f) => f.mine && f.shared === shared && f.name === name.trim())
   const submit = (e: FormEvent) => {
     e.preventDefault()

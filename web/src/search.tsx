@@ -2,7 +2,7 @@ import { TextInput } from '@mantine/core'
 import { IconSearch } from '@tabler/icons-react'
 import { useEffect, useState } from 'react'
 
-/** A search box. It asks when somebody stops typing, and the address has what was asked. */
+/** A debounced search box whose value is stored in the URL. */
 export function Search({ value, label, onSearch }: { value: string; label: string; onSearch: (next: string) => void }) {
   const [typed, setTyped] = useState(value)
   useEffect(() => setTyped((now) => (now.trim() === value ? now : value)), [value])

@@ -10,17 +10,17 @@ import { useText } from './text'
 
 const SessionContext = createContext<Session | undefined>(undefined)
 
-/** Who has signed in. Pages are only shown to somebody. */
+/** Returns the session. It must be called inside SignedIn. */
 export function useSession(): Session {
   const who = useContext(SessionContext)
   if (!who) throw new Error('a page was shown to nobody')
   return who
 }
 
-/** How far somebody may go in an area; each contains the one before. */
+/** Permission levels; each includes the previous one. */
 const levels = ['none', 'own', 'read', 'change']
 
-/** Whether the viewer may read or change something in an area. */
+/** Returns a function that checks the user's permission in an area. */
 export function usePermission() {
   const { rights } = useSession()
   return (area: string, right: 'own' | 'read' | 'change' = 'read') => levels.indexOf(rights[area] ?? 'none') >= levels.indexOf(right)
@@ -31,7 +31,7 @@ export function useProject() {
   return useQuery({ ...projects.current, enabled: signedIn }).data
 }
 
-/** Shows the pages to who has signed in, and to everybody else the way in. */
+/** Renders children when signed in, and otherwise the sign-in form. */
 export function SignedIn({ children }: { children: ReactNode }) {
   const { data, error, refetch } = useQuery(session.current)
   if (error instanceof RequestError && error.status === 401) return <SignIn wasIn={data !== undefined} />
@@ -40,17 +40,20 @@ export function SignedIn({ children }: { children: ReactNode }) {
   return <SessionContext value={data}><SyncLanguage key={data.member.id} /><FollowsProject />{children}</SessionContext>
 }
 
-/** A colleague may change the time zone while the console is open. */
+/** Another user may change the time zone while the console is open. */
 function FollowsProject() {
   useQuery({ ...projects.current, refetchInterval: pollInterval, refetchOnWindowFocus: 'always' })
   return null
 }
 
-/** Tells the server in which language she uses the console. What another browser of hers tells later stands, until this one opens anew. */
+/**
+ * Saves the user's language on load and on change. A later choice in another browser is not
+ * overwritten until a reload.
+ */
 function SyncLanguage() {
   const { t, language } = useText()
   const told = useRef(useSession().member.language)
-  const { mutate, error } = useMutation({ ...session.saveLanguage, scope: { id: 'language' }, retry: 2 }) // one after the other: the last choice stands
+  const { mutate, error } = useMutation({ ...session.saveLanguage, scope: { id: 'language' }, retry: 2 }) // serialized, so the last choice wins
   useEffect(() => {
     if (told.current !== language) mutate(language)
     told.current = language

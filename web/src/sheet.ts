@@ -2,10 +2,10 @@ import { escapeFormula } from './csv'
 import { decimal } from './formats'
 import { saveFile } from './save'
 
-/** A text, or an amount that a spreadsheet is to sum up. */
+/** Text, or an amount formatted as a number. */
 export type SheetCell = string | { minor: number; currency: string } | { decimal: string }
 
-/** A table as the spreadsheets of a language open it: where a comma stands in numbers, semicolons part the cells. The first character says UTF-8. */
+/** Builds localized CSV with a UTF-8 BOM. Locales with a decimal comma use semicolons. */
 export function sheetOf(rows: SheetCell[][], locale: string): string {
   const point = new Intl.NumberFormat(locale).format(0.5).includes(',') ? ',' : '.'
   const written = (cell: SheetCell) => {
@@ -18,7 +18,7 @@ export function sheetOf(rows: SheetCell[][], locale: string): string {
 
 export const saveSheet = (name: string, rows: SheetCell[][], locale: string) => saveFile(name, new Blob([sheetOf(rows, locale)], { type: 'text/csv' }))
 
-/** The texts of a file that the server has written for programs, without the apostrophes that guard them. */
+/** Parses the server's CSV, removing formula escapes. */
 export function cellsOf(csv: string): string[][] {
   const rows: string[][] = [[]]
   for (const [, quoted, plain = '', end] of csv.matchAll(/(?:"((?:[^"]|"")*)"|([^,\r\n]*))(,|\r?\n)/g)) {

@@ -20,13 +20,13 @@ import { useText } from './text'
 import { languages } from './text/i18n'
 import { Announcer } from './announcer'
 
-/** Goes past the menu. To a browser #page is another address, below the page's <base>. */
+/** A plain #page link would resolve against <base> and navigate. */
 function skipToContent(e: MouseEvent) {
   e.preventDefault()
   document.getElementById('page')?.focus()
 }
 
-/** By whose clocks the pages go, and what they show. */
+/** The project's time zone and local time. */
 function Clock() {
   const { t } = useText()
   const { zone, clock } = useFormat()
@@ -41,7 +41,7 @@ function AccountMenu() {
   const { setColorScheme } = useMantineColorScheme()
   const dark = useComputedColorScheme('light') === 'dark'
   const leave = async () => {
-    await session.signOut().catch(() => undefined) // the next question says whether it goes on
+    await session.signOut().catch(() => undefined) // the reload shows whether the session survived
     clearTry()
     location.reload()
   }
@@ -60,7 +60,7 @@ function AccountMenu() {
   )
 }
 
-/** Says in which project somebody works. Where there are several, it lets her change. */
+/** The current project, with a switcher if there are several. */
 function Projects({ name, shown }: { name: string | undefined; shown: string | undefined }) {
   const { t } = useText()
   const may = usePermission()
@@ -70,7 +70,7 @@ function Projects({ name, shown }: { name: string | undefined; shown: string | u
   useEffect(() => {
     if (gone) chooseProject('')
   }, [gone])
-  if (all.length < 2) return <b>{shown ?? (name === 'default' ? 'Scrip' : name)}</b> // among several they go by the names that the list has
+  if (all.length < 2) return <b>{shown ?? (name === 'default' ? 'Scrip' : name)}</b> // the switcher uses project names instead
   return (
     <Menu position="bottom-start" width={220}>
       <Menu.Target><button type="button" aria-label={t.projectChoose(name ?? '')}><b>{name}</b><IconChevronDown size={15} stroke={1.8} aria-hidden="true" /></button></Menu.Target>
@@ -92,7 +92,7 @@ export function Shell() {
   const loads = useRouterState({ select: (s) => s.isLoading })
   useFocusFollowsPage()
   useFocusRecovery()
-  if (shown === '/live/$id' && canView(shown)) return <main className="wall" id="page" tabIndex={-1}><Outlet /></main> // a wall has no menu
+  if (shown === '/live/$id' && canView(shown)) return <main className="wall" id="page" tabIndex={-1}><Outlet /></main> // the wall display has no menu
   const title = <div className="project"><Logo /><Projects name={project?.name} shown={project?.display_name} /></div>
   return (
     <>

@@ -1,10 +1,10 @@
-/** A text without capitals and accents, and the same with ue for ü: as the server's search reads names. */
+/** Folds case and accents in two forms, ü as u and as ue, like the server's search. */
 function foldSpelling(text: string) {
   const parted = text.toLowerCase().normalize('NFD').replaceAll('ß', 'ss')
   return [parted, parted.replaceAll('\u0308', 'e')].map((one) => one.replace(/[\u0300-\u036f]/g, ''))
 }
 
-/** Reports a name that has the text in it, as that is heard. */
+/** Reports whether name contains text after folding. */
 export function isInName(name: string, text: string) {
   const has = foldSpelling(name)
   return foldSpelling(text).some((one, i) => has[i]?.includes(one))

@@ -1,6 +1,6 @@
 import { createTheme, type MantineColorsTuple } from '@mantine/core'
 
-// One accent, the blue-green of banknote ink. It means "you can act on this" or "this is measured", never a state.
+// The accent color marks actions and data, never status.
 const ink: MantineColorsTuple = ['#eaf4f7', '#d3e7ed', '#a6cfdb', '#74b5c8', '#4a9cb4', '#2a849f', '#146e8a', '#0b5c75', '#084a5f', '#053847']
 
 // Mantine's greys of the dark scheme, in the hue of our own surfaces.
@@ -18,10 +18,10 @@ export const theme = createTheme({
   cursorType: 'pointer',
   respectReducedMotion: true,
   components: {
-    InputError: { defaultProps: { role: 'alert' } }, // a screen reader says what is wrong in a field, wherever the focus is
-    Modal: { defaultProps: { closeOnClickOutside: false } }, // it may hold what was typed, or a secret that is shown once
+    InputError: { defaultProps: { role: 'alert' } }, // announce errors regardless of focus
+    Modal: { defaultProps: { closeOnClickOutside: false } }, // protects input and one-time secrets
   },
 })
 
-/** A button that reads like a link: it does not draw the eye from what a page is about. */
+/** A low-emphasis button styled as a link. */
 export const asideButton = { variant: 'transparent', size: 'compact-sm', c: 'var(--accent)', fw: 400, p: 0, flex: 'none' } as const

@@ -1,21 +1,24 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 
-/** Whether somebody is still typing a text: "7," is on the way to "7,50", so an error waits. The field gets ends, which tell when it is left or its form is sent. */
+/**
+ * Reports whether the user is still typing, to defer errors on input such as "7,". Spread ends on
+ * the field to detect blur and submit.
+ */
 export function useIsTyping(text: unknown) {
   const [ended, setEnded] = useState(text)
   const done = () => setEnded(text)
   const ends = {
-    // An error moves what stands below it, and a button that moves while it is held down is not pressed.
+    // An error shifts the layout, which would lose a click in progress.
     onBlur: () => (document.querySelector('button:active') ? addEventListener('mouseup', done, { once: true }) : done()),
     onKeyDown: (e: KeyboardEvent) => e.key === 'Enter' && done(),
   }
   return [ended !== text, ends] as const
 }
 
-/** Who presses no key for so many milliseconds has typed her amount: longer than between two digits, and short enough for a queue at a till. */
+/** The idle time in milliseconds that ends typing: longer than between digits, but short enough for a register. */
 const pause = 800
 
-/** Whether a text has stood for a pause. A hint waits for it: 5 is on the way to 5000, and nobody has asked what it is enough for. */
+/** Reports whether text has been unchanged for a pause, so that hints skip partial input. */
 export function useIsIdle(text: string) {
   const [rested, setRested] = useState(text)
   useEffect(() => {
@@ -25,7 +28,7 @@ export function useIsIdle(text: string) {
   return rested === text
 }
 
-/** Has a question wait until the typing is over: by a pause, or by end. Of several that wait only the last one goes on. */
+/** Delays a request until a pause or a call to end. Only the latest waiter proceeds. */
 export function useTyping() {
   const [typing, setTyping] = useState(false)
   const waiting = useRef<{ timer: number; goOn: () => void }>(undefined)

@@ -1,5 +1,2 @@
-/**
- * Ends a choice in which every case has its place: one that was forgotten does not compile. A newer server may send
- * another one all the same, which gets what is given here.
- */
+/** An exhaustiveness check that returns a fallback for values from a newer server. */
 export const unhandled = <T>(_: never, instead: T): T => instead

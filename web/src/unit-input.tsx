@@ -2,7 +2,7 @@ import { TextInput, type TextInputProps } from '@mantine/core'
 
 type Props = TextInputProps & { label?: string; unit: string | undefined }
 
-/** A field for a number. Its unit stands in it, and is part of its name for who hears that. */
+/** A number field that shows its unit and includes it in its accessible name. */
 export function UnitInput({ unit, ...rest }: Props) {
   if (!unit) return <TextInput {...rest} />
   return <TextInput {...rest} aria-label={`${rest['aria-label'] ?? rest.label} (${unit})`} rightSection={<span className="unit" aria-hidden="true">{unit}</span>} rightSectionWidth={unit.length > 3 ? 60 : 48} />

@@ -1,4 +1,4 @@
-// Dates and times as the clocks of a zone show them: never by the clock of the browser.
+// Wall-clock dates and times in an explicit time zone, never the browser's.
 
 import { isDay } from './days'
 
@@ -6,7 +6,7 @@ export type Wall = { date: string; time: string }
 
 const wallFormat = new Map<string, Intl.DateTimeFormat>()
 
-/** What the clocks of the zone show at an instant: 2027-01-31 and 18:00. */
+/** Returns the local date and time of an instant, such as 2027-01-31 and 18:00. */
 export function wallAt(at: number, zone: string): Wall {
   let format = wallFormat.get(zone)
   if (!format) {
@@ -17,7 +17,7 @@ export function wallAt(at: number, zone: string): Wall {
   return { date: `${part['year']}-${part['month']}-${part['day']}`, time: `${part['hour']}:${part['minute']}` }
 }
 
-/** Reads 1800, 930, 18.30, 9 and 9pm as times: 18:00, 09:30, 18:30, 09:00 and 21:00. What is none stays as it is. */
+/** Normalizes input such as 1800, 930, 18.30, 9 and 9pm to HH:MM. Other input is unchanged. */
 export function readClock(typed: string): string {
   const found = /^(\d{1,2})(?:[:.,]?(\d\d))?\s*(?:([ap])m)?$/.exec(typed.trim().toLowerCase())
   const [, hours = '', minutes = '00', half] = found ?? []
@@ -28,7 +28,7 @@ export function readClock(typed: string): string {
 
 const asUTC = (w: Wall) => Date.parse(`${w.date}T${w.time}:00Z`)
 
-/** The instant at which the clocks of the zone show that, where 24:00 is the end of the day. Nothing for no time. */
+/** Returns the instant of a local time, or undefined if it is invalid. 24:00 is the end of the day. */
 export function instantOf(w: Wall, zone: string): string | undefined {
   const whole = w.time === '24:00'
   const shown = asUTC(whole ? { date: w.date, time: '00:00' } : w) + (whole ? 86_400_000 : 0)
@@ -45,17 +45,20 @@ export function endOf(at: string, zone: string): Wall {
   return wall.time === '00:00' ? { date: wallAt(Date.parse(at) - 1000, zone).date, time: '24:00' } : wall
 }
 
-/** An end at midnight, or in the minute before it, leaves the whole day. */
+/** Reports whether an expiration at 23:59 or midnight covers the whole day. */
 export const endsDay = (at: number, zone: string) => ['00:00', '23:59'].includes(wallAt(at, zone).time)
 
 const nightEnds = 6
 
-/** The end that customers are told: one in the small hours is of no use on its day, and counts as the midnight before it while that is to come. */
+/**
+ * Returns the expiration shown to customers. An early-morning one becomes the preceding midnight
+ * until that has passed.
+ */
 export function usefulEnd(end: number, zone: string, now: number) {
   const [hour = 0, minute = 0] = wallAt(end, zone).time.split(':').map(Number)
   const midnight = end - (hour * 60 + minute) * 60_000 - (end % 60_000)
   return hour < nightEnds && midnight > now ? midnight : end
 }
 
-/** The day that is so many days before or behind another one. */
+/** Adds days to a YYYY-MM-DD date. */
 export const dayAfter = (date: string, days: number) => new Date(Date.parse(`${date}T12:00:00Z`) + days * 86_400_000).toISOString().slice(0, 10)

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 
-/** What to say of the last change that was asked for, once it is made: its own words, or the plain ones. */
+/** Returns the announcement for the latest mutation once it succeeds, defaulting to plain. */
 export function useAnnouncement(plain: string) {
   const changes = useQueryClient().getMutationCache()
   const [worked, setWorked] = useState('')

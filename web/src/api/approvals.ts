@@ -6,15 +6,17 @@ import type { components } from './schema'
 export type Approval = components['schemas']['Request']
 export type ApprovalList = components['schemas']['Requests']
 
-/** How often the pages look for what a colleague has asked or answered. */
 const pollInterval = 15_000
 
-/** The requests that somebody may see, the newest first. Those with may_decide wait for her. */
+/** Visible approval requests, newest first. The user can decide those with may_decide. */
 export const all = queryOptions({ queryKey: ['requests'], queryFn: ({ signal }) => unwrap(api.GET('/v1/requests', { signal })), refetchInterval: pollInterval })
 
 const path = (requestId: string) => ({ params: { path: { requestId } } })
 
-/** Sends a change that was refused once more, and asks for its release. waits is the request; if it needs none by now, it is done. */
+/**
+ * Resends a rejected change as an approval request (waits). If approval is no longer required, the
+ * change is applied.
+ */
 export const requestApproval = ({ request }: RequestError) => change(async (reason: string) => {
   if (!request) throw new Error('the change that was refused is not known')
   const again = request.clone()
@@ -33,5 +35,5 @@ export const approve = (id: string) => change(() => unwrap(api.POST('/v1/request
 export const reject = (id: string) => change((reason: string) => unwrap(api.POST('/v1/requests/{requestId}/decline', { ...path(id), body: { reason } })), 'requests')
 export const withdraw = (id: string) => change(() => unwrap(api.DELETE('/v1/requests/{requestId}', path(id))), 'requests')
 
-/** The file that somebody was given. */
+/** Downloads an approved export. */
 export const file = (requestId: string) => readOnly(() => unwrap(api.GET('/v1/requests/{requestId}/file', { params: { path: { requestId }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))

@@ -14,49 +14,49 @@ export type Voucher = Schemas['Voucher']
 export type Redemption = Schemas['Redemption']
 export type ApiError = Schemas['Error']
 
-/** The address of the server: the console lies one folder below it, whatever stands in front. */
+/** The server's base URL: the console's parent path, behind any proxy prefix. */
 export const root = new URL('..', document.baseURI).href
 
-// The header says that a page of this server asks: other sites cannot set it.
+// The header prevents CSRF, because other origins cannot set it.
 const client = createClient<paths>({ baseUrl: root.replace(/\/$/, ''), headers: { 'X-Scrip-Console': '1' } })
 
 const site = new URL(document.baseURI).pathname
 const remembered = 'scrip.project'
 
-// A page of the console lies below the project that it shows, so that a link opens the same for everybody.
+// The project is part of the URL, so links work for every user.
 let project = /^p\/([^/]+)/.exec(location.pathname.slice(site.length))?.[1] ?? ''
 
-/** The project that somebody works in; '' is the first one. */
+/** The current project's ID, or '' for the first project. */
 export const chosenProject = () => project
 
 /** Where the pages of the project lie. */
 export const projectPath = () => `${site}${project && `p/${project}/`}`
 
-/** Begins anew in another project: nothing of the one before may stay on the screen. */
+/** Switches project with a full page load, which discards the previous project's data. */
 export function chooseProject(id: string) {
   if (id) localStorage.setItem(remembered, id)
   else localStorage.removeItem(remembered)
   location.assign(`${site}${id && `p/${id}/`}`)
 }
 
-/** Who opens the console, and none of its pages, comes to the project that she has chosen last. True: the browser is on its way there. */
+/** Redirects the console's root URL to the last selected project, and reports whether it did. */
 export function toLastProject(): boolean {
   const last = location.pathname === site && localStorage.getItem(remembered)
   if (last) location.replace(`${site}p/${encodeURIComponent(last)}/`)
   return Boolean(last)
 }
 
-/** Has a page without projects in its addresses ask for one. */
+/** Sets the project for apps that do not have it in their URL. */
 export function setRequestProject(id: string) {
   project = id
 }
 
-// A change may turn out to need a second person. Then it is sent once more, as it was.
+// Request clones, for resending a change that turns out to require approval.
 const cachedCopies = new WeakMap<Request | Response, Request>()
 
 client.use({
   onRequest({ request }) {
-    // A customer's page may be in a frame that has no storage, and is of one project anyway.
+    // The portal belongs to one project, and may run in a frame without storage.
     const id = /\/(staff\/v1\/(?!audit)|management\/v1\/|portal\/v1\/)/.test(request.url) ? '' : chosenProject()
     if (id && !request.headers.has('X-Scrip-Project')) request.headers.set('X-Scrip-Project', id)
     if (request.method !== 'GET') cachedCopies.set(request, request.clone())
@@ -70,22 +70,21 @@ client.use({
 
 export const api = client
 
-/** What the server refused. The status 0 is a server that was not reached, and -1 an answer that is not its own. */
+/** A failed request. Status 0 means unreachable, and -1 a response that did not come from Scrip. */
 export class RequestError extends Error {
   constructor(readonly answer: ApiError | undefined, readonly status: number, readonly request?: Request) {
     super(answer?.details || answer?.message || '')
   }
 }
 
-/** Somebody else has changed it since the copy was read from which a change was made. */
+/** Reports whether the resource changed after it was read. */
 export const isVersionConflict = (e: unknown) => e instanceof RequestError && e.answer?.key === 'outdated_copy' && Boolean(e.answer.details?.startsWith('updated_at '))
 
-/** There is one with this code or name already. */
 export const isDuplicate = (e: unknown) => e instanceof RequestError && e.answer?.key === 'duplicate_found'
 
 type Result<T> = { data?: T; error?: unknown; response: Response }
 
-/** The data of an answer, or an error that a page can show. */
+/** Returns a response's data, or throws a RequestError. */
 export async function unwrap<T>(request: Promise<Result<T>>): Promise<T> {
   let answer: Result<T>
   try {
@@ -97,10 +96,9 @@ export async function unwrap<T>(request: Promise<Result<T>>): Promise<T> {
   return answer.data as T
 }
 
-/** A question without what was left open: the server would look for an empty text. */
+/** Drops empty parameters, which the server would match literally. */
 export const omitEmpty = <Query extends object>(query: Query): Query => Object.fromEntries(Object.entries(query).filter(([, value]) => value !== '')) as Query
 
-/** For the catch of a question about something that may not be there. */
 export function ignoreNotFound(e: unknown) {
   if (!(e instanceof RequestError && e.status === 404)) throw e
   return undefined

@@ -14,14 +14,14 @@ const keys = {
 }
 const at = (code: string) => ({ params: { path: { code } } })
 
-/** A page of codes. With readOut it has codes that were typed without their dashes, which the same filter does not find. */
+/** A page of codes. readOut marks matches found by ignoring dashes, which the same filter would not select. */
 export const list = (query: Query) => queryOptions({
   queryKey: keys.list(query),
   queryFn: async ({ signal }) => {
     const page = (asked: Query) => unwrap(api.GET('/v1/vouchers', { signal, params: { query: omitEmpty(asked) } }))
     const { search = '', ...others } = query
     const heard = search && !query.cursor ? await page({ ...others, read_out: search }) : undefined
-    // A search finds what has the very text in it, and other codes with that.
+    // Substring search can also return unrelated codes.
     if (heard?.vouchers.some((v) => !v.code.toLowerCase().includes(search.toLowerCase()))) return { ...heard, readOut: true }
     const matching = (text: string) => skipEmptyPages(query.cursor ?? '', (cursor) => page({ ...query, search: text, cursor }), (found) => found.vouchers.length)
     const found = await matching(search)
@@ -30,7 +30,7 @@ export const list = (query: Query) => queryOptions({
   },
 })
 export const one = (code: string) => queryOptions({ queryKey: keys.one(code), queryFn: ({ signal }) => unwrap(api.GET('/v1/vouchers/{code}', { signal, ...at(code) })) })
-/** Reads all of a code again and again, while the server is about to change it. */
+/** Polls all queries of a code while a server-side change is pending. */
 export function usePolling(code: string, changes: boolean) {
   const queries = useQueryClient()
   useEffect(() => {
@@ -45,17 +45,16 @@ export function usePolling(code: string, changes: boolean) {
 }
 /** The newest redemptions and rollbacks. */
 export const uses = (code: string) => queryOptions({ queryKey: keys.one(code, 'uses'), queryFn: ({ signal }) => unwrap(api.GET('/v1/vouchers/{code}/redemption', { signal, params: { path: { code }, query: { limit: 100 } } })) })
-/** All that happened to a code. */
 export const timeline = (code: string, cursor: string) => queryOptions({
   queryKey: keys.one(code, 'life', cursor),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/vouchers/{code}/timeline', { signal, params: { path: { code }, query: omitEmpty({ limit: 50, cursor }) } })),
 })
-/** What a code is for, and what it needs. */
+/** A code's scope and requirements. */
 export const terms = (id: string) => queryOptions({
   queryKey: keys.one(id, 'terms'),
   queryFn: async ({ signal }) => (await unwrap(api.POST('/v1/explain', { signal, body: { redeemables: [{ object: 'voucher', id, scanned: true }] } }))).terms ?? {},
 })
-/** What would refuse a code whatever is bought, and what it asks of a sale. The id is that of a code, or of a campaign for one that it could give. */
+/** Cart-independent decline reasons and requirements of a code, or of a code that a campaign could assign. */
 export const eligibility = (id: string, customer: string) => queryOptions({
   queryKey: keys.one(id, 'prospect', customer),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/prospects/{offerId}', { signal, params: { path: { offerId: id }, query: omitEmpty({ customer }) } })),
@@ -65,7 +64,7 @@ export const statement = (code: string, cursor: string) => queryOptions({
   queryKey: keys.one(code, 'statement', cursor),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/vouchers/{code}/transactions', { signal, params: { path: { code }, query: omitEmpty({ limit: 50, cursor }) } })),
 })
-/** All entries of a statement, the oldest first. withUses has the redemptions and rollbacks, too, which know the orders. */
+/** All statement entries, oldest first. withUses adds redemptions and rollbacks, which identify the orders. */
 export async function fullStatement(code: string, withUses: boolean) {
   const page = (cursor: string) => ({ params: { path: { code }, query: omitEmpty({ limit: 100, cursor }) } })
   const entries = await allPages((cursor) => unwrap(api.GET('/v1/vouchers/{code}/transactions', page(cursor))))
@@ -80,32 +79,32 @@ export const removePIN = (code: string) => change(() => unwrap(api.PUT('/v1/vouc
 export const unlockPIN = (code: string) => change(() => unwrap(api.DELETE('/v1/vouchers/{code}/pin-wait', at(code))), 'codes')
 type Credit = { key: string; amount: number; reason: string }
 const addBalance = (code: string, { key, ...body }: Credit) => unwrap(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { ...body, goodwill: true } }))
-/** Puts money on a gift card. The key is that of all attempts: the money is given once. */
+/** Credits a gift card. Retries share an idempotency key. */
 export const credit = (code: string) => change((goodwill: Credit) => addBalance(code, goodwill), 'codes', 'gift-cards', 'session')
-/** The same on a card that is made for a customer. All attempts make one. */
+/** Credits a new card for a customer. Retries create only one card. */
 export const creditNewCard = (holder: string) => change(async (goodwill: Credit) => {
   const body = { type: 'GIFT_VOUCHER' as const, gift: { amount: 0, origin: 'GOODWILL' as const }, holder_id: holder, redemption: { quantity: null } }
   return addBalance((await unwrap(api.POST('/v1/vouchers', { headers: { 'Idempotency-Key': `card-${goodwill.key}` }, body }))).id, goodwill)
 }, 'codes', 'gift-cards', 'session', 'customers')
-/** Takes money off it, once for a key. */
+/** Debits a card once per idempotency key. */
 export const deduct = (code: string) => change(({ key, amount, reason }: { key: string; amount: number; reason: string }) => unwrap(api.POST('/v1/vouchers/{code}/balance', { ...at(code), headers: { 'Idempotency-Key': key }, body: { amount: -amount, reason } })), 'codes', 'gift-cards')
-/** Blocks a lost card, and answers with the one that has its money. Asked again it makes no other. */
+/** Blocks a lost card and returns its replacement. Idempotent. */
 export const replaceCard = (code: string) => withoutWaiting((reason: string) => unwrap(api.POST('/v1/vouchers/{code}/replacement', { ...at(code), body: { reason } })), 'codes', 'gift-cards', 'campaigns')
 
-/** Counts the codes that a change would touch. */
+/** Counts the codes that a bulk edit would affect. */
 export const countMatching = readOnly((body: Schemas['MatchingChange']) => unwrap(api.POST('/v1/vouchers/bulk/preview', { body })))
 export const changeMatching = change(({ key, ...body }: Schemas['MatchingChange'] & { key: string }) => unwrap(api.POST('/v1/vouchers/bulk/matching', { headers: { 'Idempotency-Key': key }, body: body as Schemas['MatchingChange'] })), 'jobs')
 
 type NewCodes = { key: string; codes: string[] } | { key: string; count: number; pins: boolean }
 const rows = (codes: string[]) => codes.map((code) => ({ code }))
 
-/** What would come of a list of codes for a campaign. */
+/** Dry-runs an import of codes into a campaign. */
 export const previewList = (campaignId: string) => readOnly(async (codes: string[]) => {
   const report = await unwrap(api.POST('/v1/campaigns/{campaignId}/import', { params: { path: { campaignId }, query: { dry: true } }, body: rows(codes) }))
   if (!('rejects' in report)) throw new Error('a dry run has made a job')
   return report
 })
-/** Adds codes to a campaign: those of a list, or so many new ones. A single new one is there at once; all else is a job. */
+/** Imports or generates codes. A single generated code is synchronous; anything else starts a job. */
 export const add = (campaignId: string) => change(async (more: NewCodes) => {
   const path = { campaignId }
   const header = { 'Idempotency-Key': more.key }

@@ -1,16 +1,15 @@
 import { isInName } from '../spelling'
 import { api, unwrap } from './client'
 
-/** So many customers are looked through for the other words of a text. */
+/** The number of candidates scanned for the query's remaining words. */
 const scanLimit = 100
 
-/** A phone number as it is read out. */
 const isNumber = (text: string) => /^\+?[\d\s()./-]{6,}$/.test(text)
 const digitsOf = (text: string) => text.replace(/\D/g, '')
-/** A number is stored in groups of any length, so ever fewer of its last digits are looked for. */
+/** Stored numbers are grouped arbitrarily, so progressively shorter suffixes are tried. */
 const phoneEnds = [7, 4, 2]
 
-/** Customers as somebody says them: the words of a name in any order, a phone number with its blanks and with or without its country. */
+/** Finds customers by name words in any order, or by phone number regardless of spacing and country code. */
 export async function customersLike(text: string, signal: AbortSignal | null = null) {
   const list = (search: string) => unwrap(api.GET('/v1/customers', { signal, params: { query: { limit: scanLimit, search } } }))
   const whole = await list(text)

@@ -21,7 +21,6 @@ export const page = (search: string, from: string) => queryOptions({
   placeholderData: keepPreviousData,
 })
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/customers/{customerId}', { signal, ...at(id) })) })
-/** What customers can agree to. */
 export const consents = queryOptions({ queryKey: keys.consents, queryFn: ({ signal }) => unwrap(api.GET('/v1/consents', { signal })), staleTime: 60_000 })
 
 export const erase = (id: string) => change(() => unwrap(api.POST('/v1/customers/{customerId}/permanent-deletion', at(id))), 'customers', 'codes', 'orders', 'publications', 'redemptions', 'refusals')

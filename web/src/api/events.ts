@@ -7,19 +7,18 @@ export type Event = components['schemas']['Event']
 
 const keys = { since: (from: string | undefined, cursor: string): Key => ['events', from, cursor] }
 
-/** What has happened from an instant on. */
 export const since = (from: string | undefined, cursor: string) => queryOptions({
   queryKey: keys.since(from, cursor),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/events', { signal, params: { query: { limit: 100, ...(cursor ? { cursor } : from && { 'created_at[after]': from }) } } })),
-  placeholderData: (before, asked) => (asked?.queryKey[1] === from ? before : undefined), // the page before, and never another day
+  placeholderData: (before, asked) => (asked?.queryKey[1] === from ? before : undefined), // keep the previous page only within the same day
 })
 
-/** Sends an example of a type to a webhook or a queue. */
+/** Sends a sample event to a webhook or queue. */
 export const sendTest = (receiver: string) => change((type: string) => unwrap(api.POST('/v1/events/test', { body: { type, receiver } })), 'webhooks')
 
-const reconnectDelay = 2000 // milliseconds before a lost stream is asked for again
+const reconnectDelay = 2000 // milliseconds
 
-/** Follows the events of the project until the signal. A lost stream goes on behind the last event. */
+/** Streams the project's events until aborted, resuming after the last event on reconnect. */
 export async function follow(signal: AbortSignal, onEvent: (e: Event) => void, onLive: (live: boolean) => void): Promise<void> {
   let last = ''
   while (!signal.aborted) {
@@ -35,7 +34,7 @@ export async function follow(signal: AbortSignal, onEvent: (e: Event) => void, o
         }
       }
     } catch {
-      // The connection is lost, or the page is left: the loop asks which.
+      // Disconnected or aborted; the loop condition distinguishes them.
     }
     if (!signal.aborted) {
       onLive(false)

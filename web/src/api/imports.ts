@@ -3,28 +3,28 @@ import { change, type Key } from './mutation'
 import { api, unwrap } from './client'
 import type { components } from './schema'
 
-/** What somebody has said of a file beside its content. */
+/** The user's mappings and corrections for a file. */
 export type Hints = {
   map: string[]; drop: string[]; skip: string[]; fix: string[]
-  /** The codes that the question had named when a column was dropped. The server is not told. */
+  /** The codes listed when the user dropped a column. Not sent to the server. */
   named?: { column: string; lines: number[]; count: number }[]
 }
 
 export const lists = ['codes', 'customers', 'products', 'orders'] as const
 export type List = (typeof lists)[number]
 
-/** A file for a campaign, or for none. The id stands for it and what was said of it, and has a second press make no second import. */
+/** A file with an optional campaign. id identifies the file and its hints, and is the idempotency key. */
 export type Import = { file: File; id: string; list: List; campaign: string; hints: Hints }
 
 const keys = { trial: (i: Import | undefined, zone: string): Key => ['imports', i?.id, i?.list, i?.campaign, zone], remembered: ['imports', 'answers'] as Key }
 
-/** Sends the file. The server tells a table from a workbook and a list in JSON by itself. */
+/** Uploads the file. The server detects its format. */
 function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: true; signal: AbortSignal } | { key: string }) {
   const form = new FormData()
   form.append('file', file)
   const query = { ...(hints.map.length > 0 && { map: hints.map }), ...(hints.drop.length > 0 && { drop: hints.drop.join(',') }), ...(hints.skip.length > 0 && { skip: hints.skip.join(',') }), ...(hints.fix.length > 0 && { fix: hints.fix }), ...('dry' in more && { dry: true }) }
   const header = 'key' in more ? { 'Idempotency-Key': more.key } : {}
-  const body = form as unknown as { file: string } // what the description calls a binary text
+  const body = form as unknown as { file: string } // OpenAPI types binary content as a string
   const signal = 'dry' in more ? more.signal : null
   if (list === 'customers') return unwrap(api.POST('/v1/customers/importCSV', { signal, params: { query, header }, body }))
   if (list === 'products') return unwrap(api.POST('/v1/products/importCSV', { signal, params: { query, header }, body }))
@@ -34,7 +34,7 @@ function send({ file, list, campaign: campaignId, hints }: Import, more: { dry: 
     : unwrap(api.POST('/v1/vouchers/importCSV', { signal, params: { query, header }, body }))
 }
 
-/** What the file would become. Its days are those of the project's time zone, so another one has it read again. */
+/** Previews an import. Dates depend on the project's time zone, so it is part of the query key. */
 export const dryRun = (i: Import | undefined, zone: string) => queryOptions({
   queryKey: keys.trial(i, zone),
   queryFn: async ({ signal }) => {
@@ -45,14 +45,13 @@ export const dryRun = (i: Import | undefined, zone: string) => queryOptions({
   enabled: i !== undefined, staleTime: Infinity, retry: false, placeholderData: keepPreviousData,
 })
 
-/** Answers with the id of the job. */
+/** Returns the job ID. */
 export const start = change(async (i: Import) => {
   const job = await send(i, { key: `console-${i.id}-${i.list}-${i.campaign}` })
   if (!('async_action_id' in job)) throw new Error('an import has made no job')
   return job.async_action_id
 }, 'jobs', keys.remembered)
 
-/** What the project remembers of the answers about its lists. */
 export const savedAnswers = queryOptions({
   queryKey: keys.remembered,
   queryFn: async ({ signal }) => {

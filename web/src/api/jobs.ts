@@ -22,12 +22,11 @@ export const one = (id: string) => queryOptions({
 })
 
 export const cancel = (id: string) => replace(keys.one(id), () => unwrap(api.POST('/v1/async-actions/{asyncActionId}/cancel', at(id))))
-/** Answers with the job that undoes it. */
+/** Returns the undo job. */
 export const undo = (id: string) => change(() => unwrap(api.POST('/v1/async-actions/{asyncActionId}/undo', at(id))), 'jobs')
-/** The file of what a job has left out. */
 export const pins = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/pins.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
 export const rejects = (id: string) => readOnly(() => unwrap(api.GET('/v1/async-actions/{asyncActionId}/rejects.csv', { params: { path: { asyncActionId: id }, query: { for: 'spreadsheet' } }, parseAs: 'blob' })))
-/** Why each row was left out, in words, by its number. The file has a row, a code, a key and these words. */
+/** Rejection messages by row number. The file's columns are row, code, key and message. */
 export const reasons = (id: string, enabled: boolean) => queryOptions({
   queryKey: ['jobs', 'reasons', id] as Key,
   queryFn: async ({ signal }) => {

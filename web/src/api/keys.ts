@@ -6,7 +6,6 @@ import type { components } from './schema'
 const keys = { all: ['keys'] } as const
 const at = (keyId: string) => ({ params: { path: { keyId } } })
 
-/** The keys of programs. */
 export const all = queryOptions({ queryKey: keys.all, queryFn: ({ signal }) => unwrap(api.GET('/v1/keys', { signal })) })
 export const of = (project: string) => queryOptions({ queryKey: [...keys.all, project] as const, queryFn: ({ signal }) => unwrap(api.GET('/v1/keys', { signal, headers: { 'X-Scrip-Project': project } })) })
 

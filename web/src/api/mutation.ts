@@ -1,4 +1,4 @@
-/** What the server has. The key of a read begins with one of these, so that a change can say which reads it outdates. */
+/** The first element of every query key. Mutations invalidate queries by resource. */
 type Resource =
   | 'audit' | 'automations' | 'beyond-limit' | 'branches' | 'campaigns' | 'codes' | 'collections' | 'consents' | 'customers' | 'events' | 'exports' | 'filters' | 'found'
   | 'gift-cards' | 'guessers' | 'imports' | 'jobs' | 'keys' | 'links' | 'mail-texts' | 'mails' | 'nodes' | 'orders'
@@ -9,11 +9,11 @@ export type Key = readonly [Resource, ...unknown[]]
 
 type Effects = {
   outdates: Key[]
-  /** The read that would answer what the change has answered. */
+  /** The query whose data the response replaces. */
   becomes?: Key
-  /** Whether the page gets the answer before the outdated reads are done. */
+  /** Resolves without waiting for invalidated queries to refetch. */
   first?: true
-  /** What a screen reader says of the answer, where that it has worked is not enough. */
+  /** A custom screen reader announcement. */
   says?: (answer: unknown) => string
 }
 
@@ -27,23 +27,25 @@ declare module '@tanstack/react-query' {
 export type Mutation<Asked, Answer> = { mutationFn: (asked: Asked) => Promise<Answer>; meta: Effects }
 type Action<Asked, Answer> = (asked: Asked) => Promise<Answer>
 
-// The audit log has every change.
+// Every mutation also invalidates the audit log.
 const effects = (outdated: (Resource | Key)[]): Effects => ({ outdates: [['audit'], ...outdated.map((one): Key => (typeof one === 'string' ? [one] : one))] })
 
-/** Changes something, and has the pages read again what it outdates. */
+/** A mutation that refetches the queries it invalidates. */
 export const change = <Answer, Asked = void>(act: Action<Asked, Answer>, ...outdated: (Resource | Key)[]): Mutation<Asked, Answer> => ({ mutationFn: act, meta: effects(outdated) })
 
-/** A change whose answer the page gets whatever becomes of the reads: a secret that nobody can read again, or the id of what must not be made twice. */
+/**
+ * A mutation that resolves regardless of refetches, for one-time secrets and IDs of resources that
+ * must not be created twice.
+ */
 export const withoutWaiting = <Answer, Asked = void>(act: Action<Asked, Answer>, ...outdated: (Resource | Key)[]): Mutation<Asked, Answer> => ({ mutationFn: act, meta: { ...effects(outdated), first: true } })
 
-/** A change that answers with the new state of what is read by key. */
+/** A mutation whose response replaces the data at key. */
 export const replace = <Answer, Asked = void>(key: Key, act: Action<Asked, Answer>, ...outdated: (Resource | Key)[]): Mutation<Asked, Answer> => ({ mutationFn: act, meta: { ...effects(outdated), becomes: key } })
 
-/** A change with its own words for a screen reader. */
 export const withAnnouncement = <Answer, Asked>(made: Mutation<Asked, Answer>, says: (answer: Answer) => string): Mutation<Asked, Answer> => ({ ...made, meta: { ...made.meta, says: (answer) => says(answer as Answer) } })
 
-/** A change of which nothing is said: it is on the way to another one, or the page says it. */
+/** A mutation without an announcement: an intermediate step, or one that the page announces itself. */
 export const quiet = <Answer, Asked>(made: Mutation<Asked, Answer>) => withAnnouncement(made, () => '')
 
-/** Something to ask at the press of a button. It changes nothing. */
+/** A user-triggered request that invalidates nothing. */
 export const readOnly = <Answer, Asked = void>(act: Action<Asked, Answer>): Mutation<Asked, Answer> => ({ mutationFn: act, meta: { outdates: [] } })

@@ -15,17 +15,16 @@ const at = (orderId: string) => ({ params: { path: { orderId } } })
 
 export const changes = (id: string) => queryOptions({ queryKey: [...keys.one(id), 'changes'] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}/changes', { signal, ...at(id) })) })
 
-/** Says what a change of a redeemed order would cost. */
 export const previewChange = (id: string) => readOnly((body: Change) => unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), body: { ...body, dry: true } })))
-/** Changes the order, and what its codes and cards take off it. The key is that of all attempts. */
+/** Updates an order and recalculates its redemptions. Retries share an idempotency key. */
 export const applyChange = (id: string) => change(({ key, ...body }: Change & { key: string }) => unwrap(api.POST('/v1/orders/{orderId}/changes', { ...at(id), headers: { 'Idempotency-Key': key }, body })), 'orders', 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'promotions')
 
-/** The gift cards that an order has sold. It asks again while the server is about to do something. */
+/** Gift cards sold in an order. Polls while server-side work is pending. */
 export const cards = (id: string) => queryOptions({
   queryKey: keys.cards(id),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/orders/{orderId}/gift-cards', { signal, ...at(id) })),
   refetchInterval: ({ state }) => (state.data?.data.some((card) => card.status === 'PENDING') ? 1000 : false),
 })
 export const sendCard = (orderId: string, cardNumber: number) => change(() => unwrap(api.POST('/v1/orders/{orderId}/gift-cards/{cardNumber}/send', { params: { path: { orderId, cardNumber } } })), 'orders', 'mails')
-/** Ends the gift cards that the order has sold, too. */
+/** Also cancels gift cards sold in the order. */
 export const cancel = (id: string) => change(() => unwrap(api.PUT('/v1/orders/{orderId}', { ...at(id), body: { status: 'CANCELED' } })), 'orders', 'codes', 'gift-cards', 'customers')

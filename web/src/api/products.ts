@@ -20,7 +20,6 @@ export const page = (search: string, cursor: string) => queryOptions({
 
 export const one = (id: string) => queryOptions({ queryKey: ['products', 'one', id] as Key, queryFn: ({ signal }) => unwrap(api.GET('/v1/products/{productId}', { signal, ...at(id) })) })
 
-/** Products to choose from, by a part of their names. */
 export const found = (search: string) => queryOptions({
   queryKey: keys.found(search),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/products', { signal, params: { query: { limit: 100, ...(search && { search }) } } })),
@@ -33,14 +32,14 @@ export const inCollection = (productCollectionId: string) => queryOptions({
   queryFn: ({ signal }) => unwrap(api.GET('/v1/product-collections/{productCollectionId}/products', { signal, params: { path: { productCollectionId }, query: { limit: 3 } } })),
 })
 
-/** The id of a new product is that of the one which is called so. */
+/** A new product's ID is already used by the named product. */
 export class Taken extends Error {
   constructor(readonly by: string) {
     super(by)
   }
 }
 
-/** Makes one, unless its id is taken: the route would change the product that has it. */
+/** Creates a product. Checks the ID first, because the route upserts. */
 export const create = change(async (body: { source_id: string; name: string; price: number | null } & Card) => {
   const there = await unwrap(api.GET('/v1/products/{productId}', at(body.source_id))).catch(ignoreNotFound)
   if (there) throw new Taken(there.name || body.source_id)

@@ -11,7 +11,7 @@ const at = (promotionTierId: string) => ({ params: { path: { promotionTierId } }
 export const tiers = queryOptions({ queryKey: keys.tiers, queryFn: ({ signal }) => unwrap(api.GET('/v1/promotions/tiers', { signal, params: { query: { limit: 100 } } })) })
 export const tier = (id: string) => queryOptions({ queryKey: keys.tier(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/promotions/tiers/{promotionTierId}', { signal, ...at(id) })) })
 
-/** Puts the tiers of a campaign into an order. Only those whose place is another one are changed. */
+/** Reorders a campaign's tiers, updating only those that moved. */
 export const order = change(async (tiers: Tier[]) => {
   for (const [i, tier] of tiers.entries()) {
     if (tier.hierarchy !== i + 1) await unwrap(api.PUT('/v1/promotions/tiers/{promotionTierId}', { ...at(tier.id), body: { hierarchy: i + 1 } }))

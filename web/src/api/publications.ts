@@ -7,13 +7,15 @@ type Query = NonNullable<operations['listPublications']['parameters']['query']>
 
 const keys = { list: (query: Query): Key => ['publications', query] }
 
-/** The codes that customers were given. */
 export const list = (query: Query) => queryOptions({ queryKey: keys.list(query), queryFn: ({ signal }) => unwrap(api.GET('/v1/publications', { signal, params: { query: omitEmpty(query) } })) })
 
-/** Gives a customer a code of a campaign. The key is that of all attempts in one dialog: she gets one code. */
+/** Assigns a code to a customer. Retries within a dialog share an idempotency key. */
 export const assign = (customer: string, key: string) => change((campaign: string) => unwrap(api.POST('/v1/publications', { headers: { 'Idempotency-Key': `${key}-${campaign}` }, body: { customer: { id: customer }, campaign: { id: campaign, count: 1 } } })), 'publications', 'codes', 'campaigns', 'customers')
 
-/** The campaigns of discount codes that are switched on, and run or will. The server chooses them: there may be thousands that are over. */
+/**
+ * Enabled discount campaigns that are active or scheduled. Filtered on the server, because
+ * thousands may have expired.
+ */
 export const sources = (search: string) => queryOptions({
   queryKey: ['campaigns', 'list', 'sources', search] as Key,
   queryFn: async ({ signal }) => {

@@ -3,7 +3,7 @@ import { RequestError } from './client'
 import * as projects from './projects'
 import * as session from './session'
 
-/** What the pages have read. A refusal stays one; only a server that does not answer is asked again. */
+/** The query cache. Requests are retried only if the server is unavailable. */
 export const queries: QueryClient = new QueryClient({
   queryCache: new QueryCache({ onError: ended }),
   mutationCache: new MutationCache({
@@ -21,7 +21,10 @@ export const queries: QueryClient = new QueryClient({
 
 const hasDate = (asked: unknown) => /"\d{4}-\d\d-\d\d["T]/.test(JSON.stringify(asked ?? null))
 
-/** A date is typed by the clocks of the project. If a colleague has just set other ones, the pages show them, and nothing is stored. */
+/**
+ * Dates are entered in the project's time zone. If that has just changed, this refreshes the page
+ * and aborts the save.
+ */
 async function inPresentZone() {
   const shown = queries.getQueryData(projects.current.queryKey)
   if (!shown) return
@@ -29,7 +32,7 @@ async function inPresentZone() {
   if (present.time_zone !== shown.time_zone) throw new RequestError({ code: 409, key: 'time_zone_changed', message: '', outcome: 'not_done' }, 409)
 }
 
-/** Whose session has ended sees the way in, whatever she was doing. */
+/** Shows the sign-in page when the session has expired. */
 function ended(error: unknown) {
   const { queryKey } = session.current
   if (error instanceof RequestError && error.status === 401 && queries.getQueryState(queryKey)?.status === 'success') void queries.invalidateQueries({ queryKey })

@@ -17,7 +17,7 @@ export const ofOrder = (number: string) => queryOptions({
 })
 export const one = (id: string) => queryOptions({ queryKey: keys.one(id), queryFn: ({ signal }) => unwrap(api.GET('/v1/redemptions/{redemptionId}', { signal, ...at(id) })) })
 
-/** Takes a redemption back: the use, the money and what they were counted in. */
+/** Rolls back a redemption's usage, amounts and counters. */
 export const rollBack = (id: string, several = false) => change(async (reason: string) => void await (several ? unwrap(api.POST('/v1/redemptions/{redemptionId}/rollbacks', { ...at(id), body: { reason } })) : unwrap(api.POST('/v1/redemptions/{redemptionId}/rollback', { ...at(id), body: { reason } }))), 'redemptions', 'campaigns', 'codes', 'customers', 'gift-cards', 'orders', 'promotions')
 
 /** What discounts have cost from one day to another, by campaign. */

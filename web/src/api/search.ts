@@ -5,25 +5,24 @@ import { customersLike } from './customer-search'
 
 const keys = { found: (text: string, ...by: string[]): Key => ['found', text, ...by] }
 
-/** Whatever a text may stand for. Nothing of it is kept. */
+/** Looks up any identifier. Results are not cached. */
 export const lookup = (text: string) => queryOptions({ queryKey: keys.found(text), queryFn: ({ signal }) => unwrap(api.POST('/v1/find', { signal, body: { text } })), enabled: text !== '', placeholderData: keepPreviousData, gcTime: 0 })
 
-/** A gift card of which only the statement is left. */
+/** A deleted gift card retains only its statement. */
 export const isDeleted = (o: { object: string; status?: string }) => o.object === 'voucher' && o.status === 'DELETED'
 
-/** So many of a kind are shown. The server looks at a bounded number, and says whether there are more. */
+/** Results per type. The server bounds its scan and reports whether there are more. */
 const few = 5
 
-/** Customers with the text in their names. */
 export const customersByName = (text: string) => queryOptions({ queryKey: keys.found(text, 'name'), gcTime: 0, queryFn: async ({ signal }) => {
   const { customers, has_more } = await customersLike(text, signal)
   return { customers: customers.slice(0, few), has_more: has_more || customers.length > few }
 } })
-/** Orders with the text in their numbers, as it is typed or in capitals. */
+/** Matches a substring of the order number, as typed or in upper case. */
 export const ordersByNumber = (text: string) => queryOptions({ queryKey: keys.found(text, 'order'), gcTime: 0, queryFn: ({ signal }) => {
   const part = text.replace(/^#/, '').replace(/\s+/g, '-')
   const query = { limit: few, 'filters[source_id][conditions][$contains][]': [...new Set([part, part.toUpperCase()])] }
   return unwrap(api.GET('/v1/orders', { signal, params: { query } }))
 } })
-/** Codes with the text in them, for who sees them whole. Blanks stand for dashes. */
+/** Matches a substring of the code, treating spaces as dashes. Requires access to full codes. */
 export const codesContaining = (text: string) => queryOptions({ queryKey: keys.found(text, 'part'), queryFn: ({ signal }) => unwrap(api.GET('/v1/vouchers', { signal, params: { query: { limit: few, search: text.replace(/\s+/g, '-') } } })), gcTime: 0 })

@@ -6,6 +6,6 @@ const keys = { all: ['segments'] } as const
 
 export const all = queryOptions({ queryKey: keys.all, queryFn: ({ signal }) => unwrap(api.GET('/v1/segments', { signal, params: { query: { limit: 100 } } })) })
 
-/** Makes one whose customers follow from a filter. */
+/** Creates a filter-based segment. */
 export const create = change((body: { name: string; filter: object }) => unwrap(api.POST('/v1/segments', { body: { type: 'auto-update', ...body } })), 'segments')
 export const remove = (segmentId: string) => change(() => unwrap(api.DELETE('/v1/segments/{segmentId}', { params: { path: { segmentId } } })), 'segments')

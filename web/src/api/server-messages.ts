@@ -3,7 +3,7 @@ import { languages } from '../text/i18n'
 
 const keys = { said: (language: string) => ['words', language] as const }
 
-/** What the server says in English, in a language of the console. */
+/** Loads the translator of server messages for a language. */
 export const translatorFor = (language: string) => queryOptions({
   queryKey: keys.said(language),
   queryFn: async () => {

@@ -10,16 +10,15 @@ const keys = {
   entered: (code: string): Key => ['provider', code],
 }
 
-/** Who has signed in. */
 export const current = queryOptions({ queryKey: keys.current, queryFn: ({ signal }) => unwrap(api.GET('/staff/v1/session', { signal })), staleTime: 60_000 })
 
-/** Where somebody has signed in. */
+/** The user's active sessions. */
 export const all = queryOptions({ queryKey: keys.all, queryFn: ({ signal }) => unwrap(api.GET('/staff/v1/sessions', { signal })) })
 
-/** For whom a link is that sets a password. */
+/** The recipient of a password link. */
 export const link = (token: string) => queryOptions({ queryKey: keys.link(token), queryFn: ({ signal }) => unwrap(api.POST('/staff/v1/links', { signal, body: { token } })), retry: false, staleTime: Infinity })
 
-/** Signs in with what an identity provider has said, which opens once: who leaves the page does not end it. */
+/** Redeems a single-use authorization code. Leaving the page does not cancel the request. */
 export function useSSOCallback(code: string, state: string) {
   const queries = useQueryClient()
   const { data, error } = useQuery({ queryKey: keys.entered(code), queryFn: () => unwrap(api.POST('/staff/v1/provider/session', { body: { code, state } })), enabled: code !== '', retry: false, staleTime: Infinity })
@@ -32,17 +31,17 @@ export function useSSOCallback(code: string, state: string) {
 }
 
 export const toProvider = readOnly(() => unwrap(api.POST('/staff/v1/provider')))
-// The answer to a sign-in lacks what is left of the day's goodwill, so the session is read anew.
+// The sign-in response lacks the remaining store credit allowance, so the session is refetched.
 export const signIn = replace(keys.current, (body: { email: string; password: string; code: string }) => unwrap(api.POST('/staff/v1/session', { body })), 'session')
 export const signInByLink = replace(keys.current, (body: { token: string; email: string; name: string; password: string; code: string }) => unwrap(api.POST('/staff/v1/links', { body })), 'session')
 export const requestPasswordReset = readOnly((email: string) => unwrap(api.POST('/staff/v1/resets', { body: { email } })))
 export const signOut = () => unwrap(api.DELETE('/staff/v1/session'))
 export const revoke = (sessionId: string) => change(() => unwrap(api.DELETE('/staff/v1/sessions/{sessionId}', { params: { path: { sessionId } } })), 'sessions')
 
-/** The server keeps it for her mails. */
+/** Sets the language of the user's emails. */
 export const saveLanguage = readOnly((language: string) => unwrap(api.PUT('/staff/v1/language', { body: { language } })))
 
 export const changePassword = change((body: { current: string; password: string }) => unwrap(api.PUT('/staff/v1/password', { body })))
 export const beginSecondFactor = change((body: { password: string; remove: boolean }) => unwrap(api.POST('/staff/v1/second-factor', { body })), 'session')
-/** Answers with the codes for who loses the device. */
+/** Returns the backup codes. */
 export const confirmSecondFactor = withoutWaiting((body: { secret: string; code: string; password: string }) => unwrap(api.PUT('/staff/v1/second-factor', { body })), 'session')

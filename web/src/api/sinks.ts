@@ -11,5 +11,4 @@ export const of = (projectId: string) => queryOptions({ queryKey: keys.of(projec
 export const create = (projectId: string) => withoutWaiting((body: components['schemas']['SinkPut']) => unwrap(api.POST('/management/v1/projects/{projectId}/sinks', { params: { path: { projectId } }, body })), 'sinks')
 export const setEnabled = (project: string, id: string, active: boolean) => change(() => unwrap(api.PUT('/management/v1/projects/{projectId}/sinks/{sinkId}', { ...at(project, id), body: { active } })), 'sinks')
 export const remove = (project: string, id: string) => change(() => unwrap(api.DELETE('/management/v1/projects/{projectId}/sinks/{sinkId}', at(project, id))), 'sinks')
-/** Sends what has happened since then once more. */
 export const replay = (project: string, id: string) => change((from: string) => unwrap(api.POST('/management/v1/projects/{projectId}/sinks/{sinkId}/replay', { ...at(project, id), body: { from } })), 'sinks')

@@ -7,7 +7,7 @@ const at = (staffId: string) => ({ params: { path: { staffId } } })
 
 export const all = queryOptions({ queryKey: keys.all, queryFn: ({ signal }) => unwrap(api.GET('/staff/v1/members', { signal })) })
 
-/** Answers with the link that opens once. */
+/** Returns a one-time link. */
 export const invite = withoutWaiting((body: { email: string; name: string; role: Member['role'] }) => unwrap(api.POST('/staff/v1/members', { body })), 'team')
 export const newLink = (id: string) => withoutWaiting(() => unwrap(api.POST('/staff/v1/members/{staffId}/link', at(id))))
 export const disable = (id: string, disabled: boolean) => change(() => unwrap(api.PUT('/staff/v1/members/{staffId}', { ...at(id), body: { disabled } })), 'team', 'requests')

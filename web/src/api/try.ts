@@ -8,14 +8,14 @@ export type Explanation = Schemas['ExplainResponse']
 export type Explained = Schemas['ExplainedRedeemable']
 export type Caller = { id: string; name: string }
 export type Person = { id?: string; name?: string | null; email?: string | null; source_id?: string | null }
-/** A code that was found by a text which a checkout refuses. Who sees no codes does not learn how it is written. */
+/** A code found by a spelling that checkout rejects. written is hidden from users without access to full codes. */
 export type Misspelt = { typed: string; written: string | undefined }
-type TryRequest = { codes: string[]; pin: string; customer: string; order: Schemas['Order'] | undefined; now: string | undefined; branch: string; /** The viewer may look for customers. */ finds: boolean }
-export type TryResult = { is: 'answer'; whole: Explanation; codes: Explained[]; misspelt: Misspelt[]; caller: Caller | undefined; /** The id of the first code, if there is such a code. */ voucher: string | undefined; /** It was tried with a cart, and not a sum alone. */ withLines: boolean; withOrder: boolean; /** It was tried for another time. */ now: string | undefined; /** A customer was typed. */ named: boolean; /** What was typed for a customer, where nobody is known by it. */ stranger: string | undefined } | { is: 'several customers'; people: Person[] }
+type TryRequest = { codes: string[]; pin: string; customer: string; order: Schemas['Order'] | undefined; now: string | undefined; branch: string; /** The user may search customers. */ finds: boolean }
+export type TryResult = { is: 'answer'; whole: Explanation; codes: Explained[]; misspelt: Misspelt[]; caller: Caller | undefined; /** The id of the first code, if there is such a code. */ voucher: string | undefined; /** The order had line items. */ withLines: boolean; withOrder: boolean; /** The simulated time. */ now: string | undefined; /** A customer was entered. */ named: boolean; /** Customer input that matched nobody. */ stranger: string | undefined } | { is: 'several customers'; people: Person[] }
 
 const find = async (text: string) => (await unwrap(api.POST('/v1/find', { body: { text } }))).data
 
-/** Who has this address or number; else who is called just so; else who has it in her name. */
+/** Matches by email or number, then by exact name, then by partial name. */
 async function customersOf(text: string): Promise<Person[]> {
   const found = (await find(text)).filter((f) => f.object === 'customer')
   if (found.length > 0) return found
@@ -25,8 +25,8 @@ async function customersOf(text: string): Promise<Person[]> {
 }
 
 /**
- * The id of the code that is read out so, or the text if there is none. Answers do not show codes whole to everybody, so they cannot tell it.
- * Whether a checkout takes the text is asked, too: it forgives less than the search, and how much depends on the project.
+ * Resolves input to a code ID, since responses may mask codes; unknown input is returned as is.
+ * Also checks whether checkout, which is stricter than search, accepts the spelling.
  */
 async function resolveInput(typed: string): Promise<{ id: string; misspelt?: Misspelt }> {
   const { id = typed, code = typed } = (await find(typed)).find((f) => f.object === 'voucher' && f.by === 'code') ?? {}
@@ -35,7 +35,7 @@ async function resolveInput(typed: string): Promise<{ id: string; misspelt?: Mis
   return key === 'not_found' ? { id, misspelt: { typed, written: code.startsWith('…') ? undefined : code } } : { id }
 }
 
-/** What a customer would get, whose code and name are typed as she says them. */
+/** Validates codes for a customer, accepting loosely typed codes and names. */
 export const tryCodes = readOnly(async ({ codes, pin, customer, order, now, branch, finds }: TryRequest): Promise<TryResult> => {
   const [people, found] = await Promise.all([customer && finds ? customersOf(customer) : [], Promise.all(codes.map(resolveInput))])
   const ids = found.map((one) => one.id)

@@ -9,12 +9,12 @@ const keys = {
 const at = (projectId: string, webhookId: string) => ({ params: { path: { projectId, webhookId } } })
 
 export const of = (projectId: string) => queryOptions({ queryKey: keys.of(projectId), queryFn: ({ signal }) => unwrap(api.GET('/management/v1/projects/{projectId}/webhooks', { signal, params: { path: { projectId } } })), refetchInterval: 5000 })
-/** What was sent last, and what came back. */
+/** Recent deliveries and their responses. */
 export const deliveries = (project: string, id: string) => queryOptions({ queryKey: keys.sent(project, id), queryFn: ({ signal }) => unwrap(api.GET('/management/v1/projects/{projectId}/webhooks/{webhookId}/deliveries', { signal, ...at(project, id) })), refetchInterval: 5000 })
 
-/** Answers with the secret that signs what is sent. */
+/** Returns the signing secret. */
 export const create = (projectId: string) => withoutWaiting((body: { target_url: string; events: string[] }) => unwrap(api.POST('/management/v1/projects/{projectId}/webhooks', { params: { path: { projectId } }, body })), 'webhooks')
-/** Answers with the new secret. The old one signs beside it for so many hours. */
+/** Returns the new secret. The old one also signs for the given number of hours. */
 export const newSecret = (project: string, id: string) => withoutWaiting((hours: number) => unwrap(api.PUT('/management/v1/projects/{projectId}/webhooks/{webhookId}', { ...at(project, id), body: { new_secret: true, old_secret_hours: hours } })), 'webhooks')
 export const setEnabled = (project: string, id: string, active: boolean) => change(() => unwrap(api.PUT('/management/v1/projects/{projectId}/webhooks/{webhookId}', { ...at(project, id), body: { active } })), 'webhooks')
 export const remove = (project: string, id: string) => change(() => unwrap(api.DELETE('/management/v1/projects/{projectId}/webhooks/{webhookId}', at(project, id))), 'webhooks')

@@ -15,11 +15,11 @@ import './cart.css'
 import { cartItemsOf, change, keyOf, named, ofCollection, other, totalOf, type CartItem, type Line } from './lines'
 
 type Priced = CartItem & { price: number }
-/** finish adds what was chosen and not added yet, and returns the lines; nothing while that has no price. */
+/** finish adds the pending item and returns the lines, or undefined if that item has no price. */
 export type Editor = { finish: () => Line[] | undefined }
 type Adder = { take: () => Priced[] | undefined }
 
-/** A cart in the console. It may stand in a form of others, and submits none. children are further rows. */
+/** A cart editor that can be nested in a form without submitting it. children are extra rows. */
 export function CartEditor({ lines, onChange, currency, children, ref }: { lines: Line[]; onChange: (lines: Line[]) => void; currency: string; children?: ReactNode; ref?: Ref<Editor> }) {
   const { t } = useText()
   const f = useFormat()
@@ -43,7 +43,7 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
       return put(taken[0], 1)
     },
   }))
-  /** Who has chosen something, and asks to add, wants that and one more. */
+  /** With an item pending, Add commits it and starts another. */
   const toggle = () => {
     const taken = adder.current ? adder.current.take() : []
     if (taken?.length === 0) setAdding(!adding)
@@ -52,7 +52,7 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
     setRound(round + 1)
   }
   const step = (l: Line, by: number) => {
-    if (l.quantity + by === 0) opener.current?.focus() // its buttons go
+    if (l.quantity + by === 0) opener.current?.focus() // the line's buttons are removed
     put(l, by)
   }
   return (
@@ -97,7 +97,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   const sets = useQuery(collections.all)
   const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
   const all = named([...cartItemsOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
-  // A code may name a product that only the shop knows.
+  // A code may reference a product that is not in the catalog.
   const unknown = text && text === asked && found.data && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
   const offered = new Map<string, CartItem>([...all, ...unknown, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
@@ -115,7 +115,7 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
     if (article) priceField.current?.focus()
   }
   useLayoutEffect(() => {
-    if (document.activeElement === priceField.current) priceField.current?.select() // what she types takes the place of the list price
+    if (document.activeElement === priceField.current) priceField.current?.select() // typing replaces the list price
   }, [chosen])
   const onEnter = (e: KeyboardEvent) => {
     if (e.key !== 'Enter') return

@@ -50,10 +50,10 @@ function CodeDetails({ v }: { v: Voucher }) {
   const warnings = prospect ? warningsOf(prospect) : []
   const newest = useQuery({ ...codes.statement(v.id, ''), enabled: state === 'noMoney' && may('balances') }).data?.data[0]
   const canceled = state === 'noMoney' && newest?.details.cause === 'SALE_CANCELED'
-  const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // as .cols
+  const oneColumn = useMediaQuery('(max-width: 1100px)', false, { getInitialValueInEffect: false }) // matches .cols
   const [further, more] = useDisclosure(false)
   const replaced = useReplacement(v)
-  codes.usePolling(v.id, Boolean(replaced && v.gift?.balance)) // what comes back onto a lost card goes on to the new one
+  codes.usePolling(v.id, Boolean(replaced && v.gift?.balance)) // refunds to a lost card move to its replacement
   const isCard = Boolean(v.gift ?? v.loyalty_card)
   const givesGoodwill = v.gift && v.active !== false && may('goodwill', 'change')
   const couldPay = useCouldPay([v])(v)
@@ -98,7 +98,7 @@ function CodeDetails({ v }: { v: Voucher }) {
   )
 }
 
-/** gift.amount falls with what is taken off and rises with top-ups, so the card may never have had it. It is told if money came once. */
+/** gift.amount changes with deductions and top-ups, so it is shown only if the card was loaded once. */
 function Balance({ v: { id, gift, loyalty_card } }: { v: Voucher }) {
   const { t } = useText()
   const ledger = useQuery({ ...codes.statement(id, ''), enabled: usePermission()('balances') }).data
@@ -112,7 +112,7 @@ function Balance({ v: { id, gift, loyalty_card } }: { v: Voucher }) {
   )
 }
 
-/** What it gives and for what, whose it is, and until when. */
+/** Summarizes the benefit, scope, owner and expiration. */
 function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -135,7 +135,6 @@ function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
   )
 }
 
-/** The code to read out or to scan. */
 function FullCode({ v }: { v: Voucher }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
@@ -150,7 +149,7 @@ function FullCode({ v }: { v: Voucher }) {
   )
 }
 
-/** Only what bounds the code: the uses of a card without a limit are in its statement. */
+/** Shows only actual limits. An unlimited card's uses are in its statement. */
 function Limits({ v }: { v: Voucher }) {
   const { t } = useText()
   const f = useFormat()

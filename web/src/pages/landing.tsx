@@ -4,8 +4,8 @@ import { root } from '../api/client'
 import { usePermission } from '../session'
 
 /**
- * The first page of somebody is one that her role shows. Shop staff work at the till, which is a page of its own.
- * She is led there once: the router's Navigate does it at each render, also when she has chosen another page meanwhile.
+ * Redirects to the role's start page, or the POS for cashiers. Avoids <Navigate>, which redirects
+ * on every render, even after the user has moved on.
  */
 export function Landing() {
   const may = usePermission()

@@ -56,14 +56,14 @@ export function Team() {
   )
 }
 
-/** Whether releases are on, and somebody is the only one who can release what the viewer asks for. */
+/** Reports whether approvals are enabled and a member is the user's only approver. */
 function useIsLastApprover() {
   const on = Object.values(useProject()?.releases ?? {}).some((bound) => bound !== null && bound !== false)
   const others = useQuery(approvals.all).data?.deciders
   return (m: Member) => on && others?.length === 1 && others[0]?.id === m.id
 }
 
-/** What becomes of releases, requests and keys when somebody can sign in no more. */
+/** Describes the effect of removing a member's access on approvals and keys. */
 function useConsequences() {
   const { t } = useText()
   const isLast = useIsLastApprover()
@@ -75,7 +75,7 @@ function useConsequences() {
   }
 }
 
-/** The roles that somebody may give, with what the chosen one may do. */
+/** Selects an assignable role and describes its permissions. */
 function RolePick({ role, onPick }: { role: Role | undefined; onPick: (role: Role) => void }) {
   const { t } = useText()
   const me = useSession().member
@@ -115,7 +115,7 @@ function Invite({ open, close, made }: { open: boolean; close: () => void; made:
   return <Modal opened={open} onClose={close} title={t.inviteSomebody} centered closeButtonProps={{ 'aria-label': t.close }}><Invitation made={made} /></Modal>
 }
 
-/** It begins anew with each dialog, so that nobody gets the role of who was invited before. */
+/** Remounted for each invitation, so the previous role is not reused. */
 function Invitation({ made }: { made: (link: AccessLink) => void }) {
   const { t } = useText()
   const [email, setEmail] = useState('')
@@ -137,7 +137,7 @@ function Invitation({ made }: { made: (link: AccessLink) => void }) {
   )
 }
 
-/** A demo keeps its mails for the page Mail. */
+/** The demo shows emails on the Email page instead of sending them. */
 function Mailed({ to }: { to: string }) {
   const { t } = useText()
   const queue = useQuery({ ...mails.queue, refetchInterval: false })
@@ -145,7 +145,6 @@ function Mailed({ to }: { to: string }) {
   return queue.data?.data.some((m) => m.state === 'shown') ? <Note>{t.onlyShown}</Note> : <Note tone="ok">{t.wasMailed(to)}</Note>
 }
 
-/** The link that opens once, to be handed on. */
 function OneTimeLink({ way, close }: { way: AccessLink | undefined; close: () => void }) {
   const { t } = useText()
   const f = useFormat()

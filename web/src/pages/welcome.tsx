@@ -9,7 +9,7 @@ import { PasswordInput } from '../password-input'
 import { useText } from '../text'
 import { AuthLayout } from '../auth-layout'
 
-/** Sets a password by a link. Its token is behind the #, which browsers keep to themselves. */
+/** Sets a password from a link. The token is in the URL fragment, which browsers do not send. */
 export function Welcome() {
   const { t } = useText()
   const navigate = useNavigate()

@@ -4,7 +4,7 @@ import { Chevron } from './chevron'
 import { go } from './router'
 import { useText } from './text'
 
-/** A gift card that she was given becomes hers by its code and its PIN. */
+/** Claims a gift card by its code and PIN. */
 export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
   const { t } = useText()
   const [code, setCode] = useState('')

@@ -1,8 +1,8 @@
 import type { Code, Unmet } from './session'
 
 /**
- * How a code stands, from the best to the worst. Unsure: it may depend on the order or on where she pays, and the page knows
- * neither. Waiting: a till refuses it now, and takes it later. Barred: until the shop does something.
+ * Ordered from best to worst. unsure depends on the order or location; waiting becomes valid later;
+ * barred needs action from the shop.
  */
 const availabilities = ['fine', 'unsure', 'for friends', 'waiting', 'barred', 'ended'] as const
 type Availability = (typeof availabilities)[number]
@@ -17,7 +17,7 @@ const byKey: Record<string, Availability> = {
 
 const byKind: Partial<Record<Unmet['kind'], Availability>> = { first_order: 'ended', ended: 'ended', customer: 'barred', no_order: 'barred', channel: 'unsure', other: 'unsure' }
 
-/** What is counted of her only grows: she is too early, or too late. */
+/** Customer counters only grow, so a condition is either not met yet or never will be. */
 function availabilityOfCondition(u: Unmet): Availability {
   if (u.kind === 'limit') return u.limit_period ? 'waiting' : 'ended'
   return byKind[u.kind] ?? (u.most === undefined ? 'waiting' : 'ended')
@@ -25,28 +25,28 @@ function availabilityOfCondition(u: Unmet): Availability {
 
 const worst = (all: Availability[]) => availabilities.findLast((one) => all.includes(one)) ?? 'fine'
 
-/** A reason that the page does not know counts as barred. */
+/** Unknown reasons count as barred. */
 export function availability({ refusal, unmet = [] }: Refused): Availability {
   if (!refusal) return 'fine'
   if (unmet.length > 0) return worst([...unmet.map(availabilityOfCondition), refusal.key.startsWith('voucher_not_active') ? 'waiting' : 'fine'])
   return refusal.limit_period ? 'waiting' : (byKey[refusal.key] ?? 'barred')
 }
 
-/** The conditions that decide how it stands: she need not hear of Mondays where it is too late. */
+/** Returns only the conditions that determine the availability. */
 export const decisive = (c: Refused) => (c.unmet ?? []).filter((u) => availabilityOfCondition(u) === availability(c))
 
-/** Nothing but its first day is waited for. */
+/** Reports whether the start date is the only obstacle. */
 export const isEarly = (c: Refused) => c.refusal?.key === 'voucher_not_active' && decisive(c).length === 0
 
-/** No waiting and no order would make a till take the code of this reward or offer. */
+/** Reports whether a reward's or offer's code could never be redeemed. */
 export const isUseless = (r: Refused & Pick<Code, 'times'>) =>
   ['barred', 'ended'].includes(availability(r)) || (r.refusal?.key === 'voucher_not_active_now' && !r.times?.opens_at) || decisive(r).some((u) => u.kind === 'limit' && !u.until)
 
-/** The rewards that the page may urge on her. */
+/** Returns the rewards worth promoting. */
 export const offered = (program: Code['program']) => program?.rewards.filter((r) => !isUseless(r)) ?? []
 
-/** What is wrong with the card itself. */
+/** Declines that concern the card itself. */
 const stopsCollecting = ['voucher_disabled', 'campaign_disabled', 'voucher_not_active', 'voucher_expired']
 
-/** Rules, limits and hours bound only what a loyalty card spends: she goes on showing it. */
+/** Reports whether a card still earns points. Rules, limits and schedules restrict only spending. */
 export const collects = (c: Code) => Boolean(c.voucher.loyalty_card) && !stopsCollecting.includes(c.refusal?.key ?? '')

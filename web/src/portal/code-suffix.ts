@@ -1,9 +1,9 @@
 import type { Code } from './session'
 
-/** So many characters of a code are shown at least: the rest of a card's is covered until she pays. */
+/** The minimum visible length of a masked code. */
 const charactersMin = 4
 
-/** The end of a code, as long as it has to be to tell it from her others. */
+/** Returns the shortest suffix that is unique among the customer's codes. */
 export function suffixOf({ voucher: { code } }: Code, all: Code[]): string {
   const others = all.map((c) => c.voucher.code).filter((other) => other !== code)
   let n = charactersMin

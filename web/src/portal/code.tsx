@@ -10,12 +10,12 @@ import { useText } from './text'
 import { reasons, sentences } from './decline-reason'
 import { useLabels, type Format } from './labels'
 
-/** A drawing of the server's, which is there without network. */
+/** Inlines a server-rendered SVG so that it works offline. */
 export const picture = (svg: string) => `data:image/svg+xml,${encodeURIComponent(svg)}`
 
 type ViewProps = { code: Code; among: Code[]; format: Format }
 
-/** What a code is worth and what it asks, then the code itself. That of a gift card is money, and stays covered until she pays. */
+/** A code's value, conditions and barcode. Gift card codes stay hidden until the customer pays. */
 export function CodePage({ code, among, format }: ViewProps) {
   const { t } = useText()
   const words = useLabels(format, true)
@@ -29,7 +29,7 @@ export function CodePage({ code, among, format }: ViewProps) {
     : refusal?.key === 'voucher_expired' && v.expiration_date ? t.endedAt(words.lastDay(v.expiration_date))
     : stuck ? sentences(...reasons(t, format.money, code)) : words.whyNotSpent(code)
   const [added] = useState(history.state === 'added')
-  useEffect(() => history.replaceState(null, ''), []) // it is said once
+  useEffect(() => history.replaceState(null, ''), []) // show the notice only once
   return (
     <>
       {added && <p className="added" role="status">{t.added}</p>}
@@ -55,12 +55,12 @@ export function CodePage({ code, among, format }: ViewProps) {
   )
 }
 
-/** A code as a till reads it: black on white with its margin, in the dark scheme, too. */
+/** A scannable code: black on white with a quiet zone, also in dark mode. */
 function Ticket({ code }: { code: Code }) {
   const { voucher: v, refusal, qr, barcode, program } = code
   const { t } = useText()
   const [copied, setCopied] = useState(false)
-  const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code is there to read
+  const copy = () => void navigator.clipboard.writeText(v.code).then(() => setCopied(true), () => undefined) // the code remains readable if copying fails
   return (
     <>
       {(refusal ? collects(code) : !offered(program).some((r) => !r.missing)) && <p className="dim">{isFreeShipping(v.discount) ? t.typeIt : t.showIt}</p>}
@@ -74,10 +74,10 @@ function Ticket({ code }: { code: Code }) {
   )
 }
 
-/** The button that she has pressed is gone. */
+/** Takes focus from the removed button. */
 export const takeFocus = (element: HTMLElement | null) => element?.focus()
 
-/** The server names so many goods of a list. */
+/** The server's limit on named products per list. */
 const productsNamedMax = 20
 
 function CodeTerms({ code: { voucher: v, terms, uses_left: usesLeft } }: { code: Code }) {

@@ -2,7 +2,7 @@ import { endsDay, usefulEnd, wallAt } from '../zone'
 
 const day = 86_400_000
 
-/** Days as a customer says them, by the clocks of a zone. */
+/** Calendar helpers for customer-facing dates in a time zone. */
 export function days(locale: string, timeZone: string, now: number) {
   const written = (options: Intl.DateTimeFormatOptions, in_ = locale) => new Intl.DateTimeFormat(in_, { timeZone, ...options })
   const numbers = written({ year: 'numeric', month: 'numeric', day: 'numeric' }, 'en')
@@ -14,7 +14,7 @@ export function days(locale: string, timeZone: string, now: number) {
   return {
     /** 0 is today, 1 tomorrow. */
     until: (at: number) => Math.round((dateOf(at).getTime() - dateOf(now).getTime()) / day),
-    /** This year is not named. A date does not break at the end of a line. */
+    /** Omits the current year, and does not wrap. */
     date: (at: number) => (dateOf(at).getUTCFullYear() === dateOf(now).getUTCFullYear() ? short : long).format(at).replaceAll(' ', '\u00a0'),
     endsDay: (at: number) => endsDay(at, timeZone),
     useful: (end: number) => usefulEnd(end, timeZone, now),

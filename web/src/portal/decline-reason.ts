@@ -7,16 +7,16 @@ import { decisive, availability, type Refused } from './availability'
 type Text = typeof en
 type Money = (minor: number) => string
 
-/** Why something is refused, in her language. The message and the details of a refusal are English, and for the staff. */
+/** Returns a localized decline reason. The error's own texts are English and meant for staff. */
 export function reason(t: Text, error: ApiError): string {
-  // Both are the same where whoever made the rule has written a message.
+  // The two are equal when the rule has a custom message.
   if (error.validation_rule_id && error.details && error.details === error.shopper_message) return error.details
   if (isRestReserved(error.key, error.limit_scope)) return t.reasons['rest_reserved'] ?? t.notNow
   if (error.key === 'quantity_exceeded' || (error.limit_period && error.key !== 'locked_by_session')) return usedUp(t, error)
   return t.reasons[error.key] ?? (availability({ refusal: error }) === 'unsure' ? t.hasCondition : t.notNow)
 }
 
-/** By her, or by all customers together. */
+/** Distinguishes per-customer limits from shared ones. */
 function usedUp(t: Text, { limit_scope: scope, limit_period: period }: Pick<Unmet, 'limit_scope' | 'limit_period'>): string {
   if (scope === 'per_customer_per_campaign' && !period) return t.offerUsedByYou // perhaps with other codes
   const byHer = !scope || scope === 'per_code' || scope.startsWith('per_customer')
@@ -41,22 +41,22 @@ function condition(t: Text, money: Money, u: Unmet): string {
   }
 }
 
-/** All that stands in the way of a code or an offer, each thing once. */
+/** Returns the distinct reasons why a code or offer is unavailable. */
 export function reasons(t: Text, money: Money, c: Refused): string[] {
   const told = decisive(c).map((u) => u.message ?? condition(t, money, u))
   return told.length > 0 ? [...new Set(told)] : c.refusal ? [reason(t, c.refusal)] : []
 }
 
-/** When all of it has passed, if the clock alone decides that. */
+/** Returns when all obstacles end, if that depends only on time. */
 export function passesAt(c: Refused, opens: string | undefined): number | undefined {
   const ends = [...decisive(c).map((u) => u.until), ...(c.refusal?.key === 'voucher_not_active_now' ? [opens] : [])].map((at) => Date.parse(at ?? ''))
   return availability(c) === 'waiting' && ends.length > 0 ? Math.max(...ends) || undefined : undefined
 }
 
-/** Reports a refusal about which only the shop can say more. */
+/** Reports whether the customer must contact the shop. */
 export const needsSupport = (c: Refused) => availability(c) === 'barred' || availability(c) === 'unsure'
 
-/** One after the other, each with its full stop if there are several. */
+/** Joins phrases, adding periods if there are several. */
 export function sentences(...all: (string | false | undefined)[]): string {
   const said = all.filter((one): one is string => Boolean(one))
   return said.map((one) => (said.length > 1 && !/[.!?。]$/.test(one) ? `${one}.` : one)).join(' ')

@@ -18,11 +18,11 @@ type When = { text: string; urgent?: boolean }
 type Benefit = Pick<Voucher, 'discount' | 'gift' | 'loyalty_card'>
 type Dates = { start_date?: string; expiration_date?: string }
 
-/** From so many days before its end a code is marked. A card is as soon as it counts as ending soon. */
+/** Days before expiration at which a code is highlighted. Cards use their expiring-soon period. */
 const urgentDays = 3
 const week = 7
 
-/** What a customer reads of a code or an offer. In full, no list of goods or branches is cut short. */
+/** Customer-facing labels for codes and offers. inFull disables list truncation. */
 export function useLabels(f: Format, inFull = false) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
@@ -30,22 +30,22 @@ export function useLabels(f: Format, inFull = false) {
   const [asked, balances] = [useConditions(f, inFull), useBalances(f)]
   const begins = (o: Dates) => Boolean(o.start_date && Date.parse(o.start_date) > f.now)
 
-  /** In a figure and in words. */
+  /** The value as a figure and as a phrase. */
   const worth = ({ discount: d, gift, loyalty_card: card }: Benefit): { figure: string; words: string } => {
     if (gift) {
       const figure = f.money(gift.balance ?? gift.amount, gift.currency)
       return { figure, words: `${t.card}, ${figure}` }
     }
     if (card) return { figure: f.count(card.balance ?? card.points), words: t.points(card.balance ?? card.points ?? 0) }
-    if (d?.percent_off === 100 && d.buy && !capOf(d)) return { figure: t.free, words: capital(t.cart.free) } // three for two is not all off
+    if (d?.percent_off === 100 && d.buy && !capOf(d)) return { figure: t.free, words: capital(t.cart.free) } // three for two is not "100% off"
     const words = capital(cart.gives(d)) || t.code
     if (d?.type === 'PERCENT') return { figure: f.percent(d.percent_off ?? 0), words }
     if (d?.type === 'AMOUNT') return { figure: f.money(d.amount_off, d.currency), words }
-    if (d?.type === 'FIXED') return { figure: words, words } // a bare amount would be what she saves
+    if (d?.type === 'FIXED') return { figure: words, words } // a bare amount would read as the saving
     return { figure: !d ? '' : isFreeShipping(d) ? t.free : t.gift, words }
   }
 
-  /** A day, with the time of an end that leaves only a part of it. */
+  /** Adds the time if the last day is partial. */
   const upTo = (day: string, end: number) => (calendar.endsDay(end) ? day : t.dayAt(day, f.clock(end)))
   const lastDay = (at: string) => {
     const end = calendar.useful(Date.parse(at))
@@ -62,7 +62,7 @@ export function useLabels(f: Format, inFull = false) {
     return { text: `${t.until(upTo(left < week ? calendar.weekday(end - 1) : calendar.date(end - 1), end))}, ${t.daysLeft(left)}`, urgent }
   }
 
-  /** When it begins and ends. */
+  /** Describes the start and expiration. */
   const when = (o: Dates, card = false): When => {
     if (!begins(o)) return o.expiration_date ? ends(o.expiration_date, card) : { text: t.noEnd }
     const start = Date.parse(o.start_date ?? '')
@@ -70,7 +70,7 @@ export function useLabels(f: Format, inFull = false) {
     return { text: o.expiration_date ? `${from} · ${t.until(lastDay(o.expiration_date))}` : from }
   }
 
-  /** How long the code of an offer will last: its days may count from her tap. */
+  /** Describes an offer's validity, which may start when it is claimed. */
   const lasts = (o: Dates & Pick<Offer, 'activity_duration_after_publishing'>): string[] => {
     if (!o.activity_duration_after_publishing) return [when(o).text]
     const { expiration_date: end, ...open } = o
@@ -85,10 +85,10 @@ export function useLabels(f: Format, inFull = false) {
     return calendar.endsDay(end) ? t.pointsEnd(points, calendar.date(end - 1)) : t.pointsEndAt(points, upTo(calendar.date(end), end))
   }
 
-  /** What the figure of a discount leaves out. */
+  /** Describes a discount's cap. */
   const cap = ({ discount: d }: Benefit) => (isFreeShipping(d) || (d?.type === 'AMOUNT' && t.cart.per[perOf(d) ?? '']) ? [capital(cart.gives(d))] : capOf(d) ? [t.atMost(f.money(capOf(d), d?.currency))] : [])
 
-  /** All that the code of a reward would say, but why it is refused. */
+  /** Describes a reward's terms, without decline reasons. */
   const ofReward = (r: Reward): string[] => {
     const dated = begins(r) || r.expiration_date || r.activity_duration_after_publishing
     const gives = r.voucher ?? {}
@@ -98,22 +98,22 @@ export function useLabels(f: Format, inFull = false) {
   return {
     ...asked,
     ...balances,
-    /** Why it is refused, unless its dates say all. */
+    /** Decline reasons that the dates do not already explain. */
     whyBesideDates: (c: Refused & { times?: Times }, dates: Dates) => (isEarly(c) && begins(dates) ? '' : asked.why(c)),
     cap, ofReward, begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
-    /** A card without a name for customers is called by its day: that of its campaign would be the same on all. */
+    /** A card without a display name uses its date, since the campaign name would not distinguish it. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
       reward || shown || (v.gift ? t.cardOf(calendar.date(Date.parse(v.created_at))) : v.loyalty_card ? t.pointsCard : description || v.campaign || worth(v).words),
     sums: (sums: [string | undefined, number][]) => sums.map(([currency, sum]) => f.money(sum, currency)).join(' + '),
   }
 }
 
-/** What of a card she cannot spend now, or could lose. */
+/** Describes balances that are unavailable or at risk. */
 function useBalances(f: Format) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
   return {
-    /** What a checkout that is not finished holds of a card. */
+    /** The amount reserved by an open checkout. */
     reserved: ({ voucher: { gift, loyalty_card: card }, reserved_until: until }: Code) => {
       const { balance = 0, locked_balance: held } = gift ?? card ?? {}
       if (!held) return ''
@@ -129,9 +129,9 @@ function useBalances(f: Format) {
       const next = pending.filter((p) => dayOf(p.comes_at) === day).reduce((sum, p) => sum + p.points, 0)
       return next === all ? t.pendingOn(all, day) : t.pendingFirst(t.pending(all), f.count(next), day)
     },
-    /** A gift card with a last use loses its rest. */
+    /** A gift card forfeits its balance after its last use. */
     lastUses: ({ gift }: Benefit, left: number | null | undefined) => (gift && left ? t.restIsLost(left) : ''),
-    /** The new card is named if it is hers. */
+    /** Names the replacement if the customer owns it. */
     replaced: ({ replaced_by: id }: Code, all: Code[]) => {
       const next = all.find((c) => c.voucher.id === id)
       return next ? t.replacedBy(suffixOf(next, all)) : id ? t.replaced : ''
@@ -139,20 +139,20 @@ function useBalances(f: Format) {
   }
 }
 
-/** What a code asks of her, and why it is refused. */
+/** Describes a code's conditions and decline reasons. */
 function useConditions(f: Format, inFull: boolean) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
   const cart = cartLabels(t.cart, f, undefined, inFull ? Infinity : undefined)
 
-  /** Beside the worth of a code a bare amount could be anything. */
+  /** Qualifies a minimum amount so that it is not mistaken for the value. */
   const ofPurchase = (n: Requirement): Requirement => {
     if (n.kind !== 'amount' || n.of || n.except) return n
     const [least, most] = [f.money(n.least), f.money(n.most)]
     return { kind: 'other', message: n.most === undefined ? t.purchaseFrom(least) : n.least ? t.purchaseBetween(least, most) : t.purchaseUpTo(most) }
   }
 
-  /** They are by the clocks of the shop. */
+  /** Schedules use the shop's time zone. */
   const hours = ({ schedules, time_zone: zone }: Times) => {
     const differs = wallAt(f.now, zone).time !== wallAt(f.now, f.zone).time
     return [...new Set(schedules.flatMap((s) => scheduleLabel(t, locale, s)))].map((one) => (differs ? t.byShopClock(one) : one))
@@ -163,17 +163,17 @@ function useConditions(f: Format, inFull: boolean) {
     return (again ? t.opensAgain : t.from)(calendar.beginsDay(at) ? day : t.dayAt(day, f.clock(at)))
   }
 
-  /** The reasons, and what she can do: come again, or ask. */
+  /** The reasons, with advice to try later or contact the shop. */
   const why = (c: Refused & { times?: Times }) => {
     const at = passesAt(c, c.times?.opens_at)
     const staysClosed = c.refusal?.key === 'voucher_not_active_now' && !c.times?.opens_at
-    const again = Boolean(c.times ?? c.unmet?.some((u) => u.kind === 'limit')) // else a rule names its first day
+    const again = Boolean(c.times ?? c.unmet?.some((u) => u.kind === 'limit')) // otherwise a rule sets the start date
     return sentences(...reasons(t, f.money, c), at ? opens(at, again) : (staysClosed || needsSupport(c)) && t.askShop)
   }
 
   return {
     why,
-    /** The message of a rule that refuses is said once, as the reason. */
+    /** A failing rule's message appears only as the decline reason. */
     conditions: ({ terms, times, unmet, voucher }: { terms?: Terms; times?: Times; voucher?: Benefit } & Refused) => {
       const needs = (terms?.needs ?? []).filter((n) => n.kind !== 'other' || !n.message || !unmet?.some((u) => u.message === n.message))
       const limits = (terms?.limits ?? []).map((l) => limitLabel(t, (n) => f.money(n, l.measure === 'gift_amount' ? voucher?.gift?.currency : undefined), l))

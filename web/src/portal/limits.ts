@@ -3,7 +3,7 @@ import type { en } from '../text/portal'
 
 type Limit = components['schemas']['TermsLimit']
 
-/** A limit before it is reached. The server has no number for most of those that all customers share. */
+/** Describes a limit that is not reached yet. The server omits the number for most shared limits. */
 export function limitLabel(t: typeof en, money: (minor: number) => string, { scope, measure, period = 'ever', most, left }: Limit): string {
   const [per, shared] = [t.per[period], t.sharedLimit[period]]
   if (!per || !shared) return t.cart.otherCondition

@@ -9,10 +9,10 @@ const host = document.getElementById('root')
 if (!host) throw new Error('the page has no place')
 createRoot(host).render(<I18nProvider><Portal /></I18nProvider>)
 
-// A browser loads nothing for a link that differs only behind the #. It may be somebody else's.
+// A link that differs only in its fragment does not reload the page, but may be for another customer.
 addEventListener('hashchange', () => hasToken() && location.reload())
 
-// The page opens without network once it was open. In a frame of the shop it needs the shop anyway.
+// Enables offline use, except in a frame, which needs the shop's page anyway.
 if (!inFrame && 'serviceWorker' in navigator) {
   addEventListener('load', () => {
     void (async () => {
@@ -20,6 +20,6 @@ if (!inFrame && 'serviceWorker' in navigator) {
       const { active } = await navigator.serviceWorker.ready
       const files = performance.getEntriesByType('resource').map((r) => r.name)
       active?.postMessage(files.filter((name) => /\/(assets\/[^/]+|icon\.svg|my\.webmanifest)$/.test(name)))
-    })().catch(() => undefined) // a browser that keeps nothing shows the page all the same
+    })().catch(() => undefined) // the page also works without a cache
   })
 }

@@ -1,7 +1,7 @@
 import type { components } from '../api/schema'
 import type { en } from '../text/portal'
 
-/** What an entry of a card's statement is, in the words for its holder. */
+/** Labels a statement entry for the card's owner. */
 export function movement(t: typeof en, { type, details: { balance: change, reward, cause } }: components['schemas']['Transaction']) {
   if (type.endsWith('REDEMPTION')) return reward ?? t.paid
   if (type.endsWith('REFUND')) return t.givenBack

@@ -2,10 +2,13 @@ import { useEffect, useState } from 'react'
 import type { Snapshot } from './session'
 import { nextChange } from './sorted'
 
-/** A new day is noticed within so long. */
+/** The maximum delay in noticing a new day. */
 const longest = 60_000
 
-/** The server's time, which a phone may not have. The page is drawn anew when something begins or ends, also without network. */
+/**
+ * Returns server time, since the device's clock may be wrong. Rerenders at each start or
+ * expiration, even offline.
+ */
 export function useNow(known: Snapshot | undefined): number {
   const [, setTurn] = useState(0)
   const now = Date.now() + (known?.ahead ?? 0)

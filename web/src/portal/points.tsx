@@ -8,13 +8,13 @@ import { useLabels, type Format } from './labels'
 
 type ViewProps = { code: Code; format: Format }
 
-/** What she has yet to earn for a reward: on the way she may reach a tier with another price. */
+/** The points still needed for a reward, allowing for a tier change on the way. */
 const missingFor = (r: Reward) => r.in_tier?.missing ?? r.missing
 
-/** She has the points, but an open order holds some of them. */
+/** Reports whether the points suffice but some are reserved by an open order. */
 const waitsForReserved = ({ voucher }: Code, r: Reward) => r.missing <= (voucher.loyalty_card?.locked_balance ?? 0)
 
-/** A loyalty card on the first page: what its points are enough for, and how far it is to the next reward. One that a till would refuse promises nothing. */
+/** A loyalty card's available rewards and progress to the next one. An unusable card promises nothing. */
 export function Points({ code, format }: ViewProps) {
   const { t } = useText()
   const words = useLabels(format)
@@ -46,7 +46,7 @@ export function Points({ code, format }: ViewProps) {
   )
 }
 
-/** The rewards of a card that is open. While a till would refuse it they are a list of prices, and no more. */
+/** A card's rewards. For an unusable card they are only a price list. */
 export function Rewards({ code, format }: ViewProps) {
   const { t } = useText()
   const words = useLabels(format, true)

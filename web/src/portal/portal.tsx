@@ -38,7 +38,7 @@ export function Portal() {
     addEventListener('online', again)
     return () => removeEventListener('online', again)
   }, [refresh])
-  // What the shop has written comes in her language.
+  // Shop-provided text is localized by the server.
   const loadedIn = useRef(language)
   useEffect(() => {
     if (loadedIn.current !== language) void refresh()
@@ -51,13 +51,13 @@ export function Portal() {
     return () => clearInterval(timer)
   }, [door, refresh])
   useRefresh(place, door === 'in', refresh)
-  // Who does not see the page hears where she has come to.
+  // Moves focus so that screen readers announce the new page.
   useEffect(() => {
     document.title = [(place !== '' && document.querySelector('h1')?.textContent) || t.title, loaded?.session.shop].filter(Boolean).join(' · ')
   }, [t, loaded, place])
   useScrollAndFocus(place)
   const currency = loaded?.session.currency ?? null
-  // Days and times are those of her own clock, wherever the shop is.
+  // Times use the customer's time zone.
   const written = useMemo(() => formats(locale, { currency, time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone }), [locale, currency])
   const format = { ...written, now }
   if (!known) return door === 'opening' ? null : <SignedOut door={door} onIn={() => void refresh()} />
@@ -74,7 +74,6 @@ export function Portal() {
   )
 }
 
-/** What somebody sees who has not entered. */
 function SignedOut({ door, onIn }: { door: AuthLayout; onIn: () => void }) {
   const { t } = useText()
   const [title, why] = door === 'offline' ? [t.noNetwork, ''] : inFrame ? [t.linkGone, t.frameOver] : door === 'link gone' ? [t.linkGone, t.linkGoneWhy] : [t.noEntry, t.noEntryWhy]
@@ -87,7 +86,7 @@ function SignedOut({ door, onIn }: { door: AuthLayout; onIn: () => void }) {
   )
 }
 
-/** The server writes into the page whether it sends mails. */
+/** Set by the server if email is configured. */
 const sendsMail = document.querySelector<HTMLMetaElement>('meta[name=sends-mail]')?.content === 'yes'
 
 function ByMail({ onIn }: { onIn: () => void }) {
@@ -105,7 +104,7 @@ function ByMail({ onIn }: { onIn: () => void }) {
       onIn()
     } catch (e) {
       const answer = e instanceof RequestError ? e.answer : undefined
-      if (ticket && answer?.key === 'too_many_requests') { // this code opens no more, but another one does
+      if (ticket && answer?.key === 'too_many_requests') { // this code is locked, but a new one will work
         setTicket('')
         setCode('')
         return setWrong(t.anotherCode)

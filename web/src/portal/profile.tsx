@@ -53,7 +53,7 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
       await onChange()
     })
   }
-  // All of them are sent: a schema may ask for one that she has not seen before.
+  // Sends every consent, because the schema may require a new one.
   const agree = (one: Consent) => {
     const now = consents.map((c) => (c.id === one.id ? { ...c, given: !c.given } : c))
     void change(() => unwrap(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => {
@@ -116,7 +116,7 @@ function gone() {
   location.replace(document.baseURI)
 }
 
-/** Whoever has money on cards has to say that she gives it up. */
+/** A customer with a gift card balance must confirm forfeiting it. */
 function Delete({ known, format, onSure }: { known: Snapshot; format: Format; onSure: () => void }) {
   const { t } = useText()
   const [open, setOpen] = useState<boolean>()

@@ -1,12 +1,12 @@
 import { useEffect } from 'react'
 
-/** A code that is open may be paid with at any moment. */
+/** A displayed code may be redeemed at any moment. */
 const pollInterval = 3000
-/** Nobody stands at a till for longer. After that the server is asked less often. */
+/** Fast polling stops after this long. */
 const atTheTill = 300_000
 const later = 30_000
 
-/** Asks anew when she comes back to the page, now and then while it is open, and often while she shows a code. */
+/** Refreshes on return to the page, periodically, and frequently while a code is displayed. */
 export function useRefresh(place: string, entered: boolean, refresh: () => Promise<void>) {
   useEffect(() => {
     if (!entered || place === 'you') return undefined

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useSyncExternalStore } from 'react'
 
-// What is shown is in the address, behind the page's own folder. Codes are there by their ids.
+// The route is the path below the base URL. Codes appear by ID.
 const base = new URL(document.baseURI).pathname
 const moved = 'scrip-moved'
 const read = () => decodeURIComponent(location.pathname.slice(base.length))
@@ -16,10 +16,10 @@ export function useRoute(): string {
   }, read)
 }
 
-/** The first page as she left it. */
+/** The home page's saved view state. */
 export const left = { scrolled: 0, unfolded: false, unfold: (open: boolean) => { left.unfolded = open } }
 
-/** She comes back to where she was on the first page. Who does not see the page hears the link that she had followed, or else the heading. */
+/** Restores the home page's scroll position, and focuses the followed link or the heading. */
 export function useScrollAndFocus(place: string) {
   const was = useRef(place)
   useLayoutEffect(() => {
@@ -34,7 +34,7 @@ export function useScrollAndFocus(place: string) {
   }, [place])
 }
 
-/** The page to which she goes finds what is handed over in history.state. */
+/** Navigates, passing handed in history.state. */
 export function go(place: string, handed?: 'added') {
   if (read() === '') left.scrolled = scrollY
   history.pushState(handed ?? null, '', base + place)

@@ -5,7 +5,7 @@ import type { en } from '../text/portal'
 type Schedule = components['schemas']['Schedule']
 const week = [1, 2, 3, 4, 5, 6, 0]
 
-/** The days and hours at which something holds: "Only Mondays and Tuesdays". Hours count only on the days of their schedule. */
+/** Describes a schedule, such as "Only Mondays and Tuesdays". Hours apply only on the schedule's days. */
 export function scheduleLabel(t: typeof en, locale: string, s: Schedule): string[] {
   const list = new Intl.ListFormat(locale)
   const named = (...bounds: (number[] | undefined)[]) => {

@@ -5,16 +5,16 @@ import { acceptLanguage } from '../text/i18n'
 type Schemas = components['schemas']
 export type Session = Schemas['PortalSession']
 export type Wallet = Omit<Schemas['Wallet'], 'codes'> & { codes: Code[] }
-export type Code = Schemas['WalletCode'] & { /** The name of the reward for which she got it. */ reward?: string | undefined }
+export type Code = Schemas['WalletCode'] & { /** The reward that issued the code. */ reward?: string | undefined }
 export type Offer = Schemas['WalletOffer']
 export type Reward = Schemas['WalletReward']
 export type Times = Schemas['WalletTimes']
 export type Unmet = Schemas['UnmetCondition']
 export type Use = { voucher: string; at: string; order?: string }
-/** What the page shows, as it was when the server last answered. */
-export type Snapshot = { session: Session; wallet: Wallet; uses: Use[]; /** By how many milliseconds the clock of the server is ahead of hers. */ ahead?: number }
+/** The data from the last successful load. */
+export type Snapshot = { session: Session; wallet: Wallet; uses: Use[]; /** The server's clock minus the device's, in milliseconds. */ ahead?: number }
 
-/** A frame of another site gets no cookie. There the link's token is in memory, and with each request. */
+/** Cross-site frames get no cookie, so the token is held in memory and sent with each request. */
 export const inFrame = window.top !== window
 let frameToken = ''
 api.use({
@@ -28,10 +28,10 @@ api.use({
 const stored = 'scrip-my'
 const storedProject = 'scrip-my-project'
 
-/** Whose customer she is: the address says so, or she was here before. */
+/** The project, from the URL or a previous visit. */
 export const project = () => new URLSearchParams(location.search).get('project') ?? (inFrame ? null : localStorage.getItem(storedProject)) ?? undefined
 
-/** What was known when the page was last open: it is there without network. */
+/** Returns the stored snapshot, for offline use. */
 export function remembered(): Snapshot | undefined {
   if (inFrame) return undefined
   return JSON.parse(localStorage.getItem(stored) ?? 'null') ?? undefined
@@ -45,7 +45,7 @@ export function remember(known: Snapshot | undefined) {
 
 export const hasToken = () => location.hash.startsWith('#sce_')
 
-/** Takes the token that the address ends with, behind the #, and takes it out of the address. */
+/** Signs in with the token in the URL fragment, and removes it from the URL. */
 export async function signIn(): Promise<'link used' | undefined> {
   if (!hasToken()) return undefined
   const token = location.hash.slice(1)
@@ -56,10 +56,10 @@ export async function signIn(): Promise<'link used' | undefined> {
   }
   try {
     await unwrap(api.POST('/portal/v1/session', { body: { token } }))
-    remember(undefined) // perhaps it was somebody else's
+    remember(undefined) // it may belong to another customer
     return undefined
   } catch (e) {
-    if (e instanceof RequestError && e.status === 401) return 'link used' // she may be in already
+    if (e instanceof RequestError && e.status === 401) return 'link used' // a session may already exist
     throw e
   }
 }
@@ -74,5 +74,5 @@ export async function load(): Promise<Snapshot> {
   return known
 }
 
-/** Reports a failure after which what was asked for may be done all the same. */
+/** Reports whether a failed request's outcome is unknown. */
 export const isUnknown = (e: unknown) => !(e instanceof RequestError) || !e.answer || e.answer.outcome === 'unknown'

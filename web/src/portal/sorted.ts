@@ -3,9 +3,9 @@ import type { Code, Wallet } from './session'
 import { collects, availability } from './availability'
 
 const day = 86_400_000
-/** What ends within so many days stands before the rest. */
+/** Codes that expire within this many days are listed first. */
 export const soonDays = 14
-/** Money takes longer to spend, and more is lost with it. */
+/** Gift cards get more notice, because balances take longer to spend. */
 export const cardSoonDays = 30
 
 const endOf = (c: Code) => (c.voucher.expiration_date ? Date.parse(c.voucher.expiration_date) : Number.MAX_SAFE_INTEGER)
@@ -13,16 +13,16 @@ const balanceOf = (c: Code) => c.voucher.gift?.balance ?? 0
 export const isWaiting = (c: Code) => availability(c) === 'waiting'
 export const isOver = (c: Code) => (availability(c) === 'ended' && !collects(c)) || c.voucher.gift?.balance === 0
 
-/** There is no use in showing it until the shop does something: it is switched off, or not for her. */
+/** Reports whether a code is unusable until the shop acts. */
 export const isBlocked = (c: Code) => availability(c) === 'barred' && !collects(c)
 
-/** Nothing is known to stand in the way. Only then does the page promise something. */
+/** Reports whether a code has no known obstacle. */
 export const isUsable = (c: Code) => !c.refusal && !isOver(c)
 
-/** Its money is in the sum. */
+/** Reports whether a card counts toward the spendable total. */
 export const pays = (c: Code) => !isOver(c) && (!c.refusal || availability(c) === 'unsure')
 
-/** When the points end that end next. Their last day is one of the card's zone. */
+/** Returns the next points expiration, in the card's time zone. */
 export function pointsExpiryOf({ voucher: { loyalty_card: card }, time_zone: zone = 'UTC' }: Code): number | undefined {
   const end = card?.next_expiration_date && card.next_expiration_points ? instantOf({ date: card.next_expiration_date, time: '24:00' }, zone) : undefined
   return end ? Date.parse(end) : undefined
@@ -30,7 +30,7 @@ export function pointsExpiryOf({ voucher: { loyalty_card: card }, time_zone: zon
 
 const hasCome = (at: string | undefined, now: number) => Boolean(at && Date.parse(at) <= now)
 
-/** What the server has said, as it is now: something may have begun or ended since. */
+/** Applies starts and expirations that have occurred since the wallet was loaded. */
 export function aged(wallet: Wallet, now: number): Wallet {
   const codes = wallet.codes.map((c): Code => {
     const { refusal, unmet, ...free } = c
@@ -41,21 +41,21 @@ export function aged(wallet: Wallet, now: number): Wallet {
   return { ...wallet, codes, offers: wallet.offers.filter((o) => !hasCome(o.expiration_date, now)) }
 }
 
-/** The next moment at which something begins or ends. */
+/** Returns the next start or expiration. */
 export const nextChange = ({ codes, offers }: Wallet, now: number) =>
   Math.min(...[...codes.map((c) => c.voucher), ...offers].flatMap((o) => [o.start_date, o.expiration_date]).concat(codes.map((c) => c.times?.opens_at)).map((at) => Date.parse(at ?? '')).filter((at) => at > now))
 
-/** Reports points that are lost soon, by their own end or with their card. */
+/** Reports whether points expire soon, on their own or with their card. */
 export const pointsExpireSoon = (c: Code, now: number) => Boolean(c.voucher.loyalty_card?.balance) && nextEndOf(c) - now <= cardSoonDays * day
 const nextEndOf = (c: Code) => Math.min(endOf(c), pointsExpiryOf(c) ?? Infinity)
 
 export const expiresSoon = (c: Code, now: number) => endOf(c) - now <= (c.voucher.gift ? cardSoonDays : soonDays) * day
 
-/** What she can use stands first, then what she can use later. */
+/** Usable codes come first, then those usable later. */
 const rank = (c: Code) => (isUsable(c) ? 0 : pays(c) ? 1 : isBlocked(c) ? 3 : 2)
 const usableFirst = (codes: Code[]) => codes.toSorted((a, b) => rank(a) - rank(b))
 
-/** Her codes by what she comes for. A gift card stands once, with her money: first those that end soon, then those with the most, and last those that cannot pay. */
+/** Groups codes for display. Gift cards appear once: expiring first, then by balance, and unusable last. */
 export function sorted(codes: Code[], now: number) {
   const live = codes.filter((c) => !isOver(c)).sort((a, b) => endOf(a) - endOf(b))
   const [soon, lasting] = [live.filter((c) => !c.voucher.loyalty_card && expiresSoon(c, now)), live.filter((c) => !c.voucher.loyalty_card && !expiresSoon(c, now))]
@@ -70,13 +70,13 @@ export function sorted(codes: Code[], now: number) {
 
 type Sums = [currency: string | undefined, sum: number][]
 
-/** What she can spend of her cards, by currency. */
+/** Spendable balances by currency. */
 export const sumsOf = (codes: Code[]) => byCurrency(codes.filter(pays))
 
-/** What is on her cards that a till would refuse now. */
+/** Currently unusable balances by currency. */
 export const blockedSumsOf = (codes: Code[]) => byCurrency(codes.filter((c) => !pays(c)))
 
-/** What open orders hold of the sum. */
+/** Balances reserved by open orders. */
 export const reservedSumsOf = (codes: Code[]) => byCurrency(codes.filter(pays), (c) => c.voucher.gift?.locked_balance ?? 0)
 
 function byCurrency(codes: Code[], amountOf = balanceOf): Sums {

@@ -10,7 +10,7 @@ const pageOf = async (id: string, cursor?: string): Promise<Entries> => {
   return { entries: list.data, next: list.next_cursor }
 }
 
-/** What came onto a card and what it has paid for, the newest first. It is read anew when the balance is another. */
+/** A card's transactions, newest first. Reloads when the balance changes. */
 export function Statement({ card: { id, gift, loyalty_card: points }, format }: { card: Voucher; format: Format }) {
   const { t } = useText()
   const words = useLabels(format)

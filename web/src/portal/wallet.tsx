@@ -14,7 +14,7 @@ import { useLabels, type Format } from './labels'
 
 type Page = { known: Snapshot; format: Format; onChange: () => Promise<void> }
 
-/** Money first, then what ends soon. What is over is one line at the end. */
+/** Balances first, then expiring codes. Past codes are collapsed at the end. */
 export function WalletPage({ known, format, onChange }: Page) {
   const { t } = useText()
   const words = useLabels(format)
@@ -48,7 +48,7 @@ function Part({ title, beside, children }: { title: ReactNode; beside?: string; 
   return <section><h2>{title}{beside && <> <b>{beside}</b></>}</h2>{children}</section>
 }
 
-/** One tap claims. The code is shown when it is hers for good. */
+/** Claims an offer with one tap. The code appears once the claim is confirmed. */
 function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'known'>) {
   const { t } = useText()
   const words = useLabels(format)
@@ -64,7 +64,7 @@ function ToClaim({ offer, format, onChange }: { offer: Offer } & Omit<Page, 'kno
     } catch (e) {
       setError((e instanceof RequestError && !isUnknown(e) && e.answer) || true)
       setBusy(false)
-      if (isUnknown(e)) await onChange() // it may be hers
+      if (isUnknown(e)) await onChange() // the claim may have succeeded
     }
   }
   const later = offer.refusal && (!words.begins(offer) || isUseless(offer))
@@ -109,7 +109,7 @@ function OwnedCode({ code, among, format }: { code: Code; among: Code[]; format:
   )
 }
 
-/** The points that are lost next, or all of a card that ends before them. */
+/** The next points to expire, or all of them if the card expires first. */
 function ExpiringPoints({ code, among, format }: { code: Code; among: Code[]; format: Format }) {
   const { t } = useText()
   const words = useLabels(format)
@@ -128,14 +128,14 @@ function ExpiringPoints({ code, among, format }: { code: Code; among: Code[]; fo
   )
 }
 
-/** Tells a gift card from her others, and any code from another of the same name. */
+/** Distinguishes gift cards, and codes with the same name. */
 function CodeSuffix({ code, among, name }: { code: Code; among: Code[]; name: (c: Code) => string }) {
   const own = name(code)
   const needed = code.voucher.gift || among.some((other) => other !== code && name(other) === own)
   return needed && <>&nbsp;· <span className="tail">{suffixOf(code, among)}</span></>
 }
 
-/** What is over stays, with when and where. */
+/** A used or expired code, with its date and location. */
 function Past({ code, known: { uses, wallet }, format }: { code: Code } & Omit<Page, 'onChange'>) {
   const { t } = useText()
   const words = useLabels(format)

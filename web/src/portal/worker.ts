@@ -1,5 +1,4 @@
-// Keeps the page itself, so that it opens without network. What is known of the customer the page
-// keeps; nothing of the API is kept here.
+// Caches the app shell for offline use. API responses are never cached here; the page stores its own data.
 type LifecycleEvent = Event & { waitUntil: (done: Promise<unknown>) => void }
 type RequestEvent = LifecycleEvent & { request: Request; respondWith: (answer: Promise<Response>) => void }
 type PageMessage = LifecycleEvent & { data: string[] }
@@ -17,7 +16,7 @@ const cacheName = 'scrip-my'
 worker.addEventListener('install', (e) => e.waitUntil(worker.skipWaiting()))
 worker.addEventListener('activate', (e) => e.waitUntil(worker.clients.claim()))
 
-/** The page says what it consists of. Files of an earlier build go. */
+/** The page posts its file list. Files from older builds are evicted. */
 worker.addEventListener('message', (e) => e.waitUntil(cacheFiles(e.data)))
 
 async function cacheFiles(files: string[]) {
@@ -36,7 +35,7 @@ worker.addEventListener('fetch', (e) => {
   else e.respondWith(caches.match(request).then((known) => known ?? fetch(request)))
 })
 
-/** It finds its files from the address of a code, too, which lies a folder deeper. */
+/** The cached page must also resolve its assets from a code's URL, one level deeper. */
 async function cachedPage() {
   const known = await caches.match(page)
   return known ? new Response((await known.text()).replace(/<base href="[^"]*"/, () => `<base href="${page}"`), known) : Response.error()

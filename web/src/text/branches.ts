@@ -1,6 +1,6 @@
 import { plural } from './plural'
 
-/** The figures of a day: the till has them, too. */
+/** Daily totals, shared with the POS. */
 export const dayEn = {
   redemptions: 'Redemptions',
   discounts: 'Discounts',
@@ -17,7 +17,7 @@ export const dayEn = {
   withoutSum: 'Excludes percentage discounts redeemed without a sale total.',
   asOf: (time: string) => `As of ${time}`,
   back: 'Back to sale',
-  // As the server says them.
+  // These match the server's messages.
   onlyThere: (names: string) => `This code is only valid at these stores: ${names}`,
   tillClosed: (name: string) => `This register is closed: ${name}`,
   branchClosed: (name: string) => `This store is closed: ${name}`,

@@ -28,7 +28,7 @@ export const en = {
   endedAt: (day: string) => `This code expired after ${day}`,
   beginsAt: (when: string) => `This code isn’t valid until ${when}`,
 
-  /** What a code asks. */
+  /** Requirements. */
   of: (what: string, goods: string) => `${what} from ${goods}`,
   from: (what: string) => `Minimum purchase of ${what}`,
   upTo: (what: string) => `Up to ${what}`,
@@ -42,7 +42,7 @@ export const en = {
   withOrder: 'Purchase required',
   otherCondition: 'Additional conditions apply',
 
-  /** What a sale lacks. */
+  /** Shortfalls. */
   notYet: 'Not eligible yet',
   amountMore: (what: string) => `${what} more`,
   atLeast: (what: string) => `at least ${what}`,

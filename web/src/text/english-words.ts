@@ -4,7 +4,7 @@ import { germanSentences } from './said/german'
 import { en as till } from './till'
 import { wordsOf } from './translation'
 
-/** The texts of each page. */
+/** The texts of each app. */
 export const english = { customer, till, console: consoleTexts }
 
 function numbered(sentence: string) {
@@ -12,5 +12,5 @@ function numbered(sentence: string) {
   return sentence.replaceAll('{}', () => `{${++n}}`)
 }
 
-/** All that there is to translate. */
+/** Every translatable text. */
 export const englishWords = { ...(wordsOf(english) as object), server: Object.fromEntries(Object.keys(germanSentences).map((sentence) => [sentence, numbered(sentence)])) }

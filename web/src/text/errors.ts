@@ -1,4 +1,4 @@
-// What an error is about, by its key. Why a code was refused is in refusals.
+// Error titles by key. Decline reasons are in refusals.
 
 export const en: Record<string, string> = {
   already_rolled_back: 'This redemption has already been rolled back.',

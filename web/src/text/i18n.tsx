@@ -1,12 +1,12 @@
 import { createContext, useContext, useEffect, useMemo, useState, type ReactNode } from 'react'
 import { translated, type Words } from './translation'
 
-export type Language = { tag: string; /** What it calls itself. */ name: string; words?: Words; /** What the server says, by the English sentences. */ said?: Record<string, string> }
+export type Language = { tag: string; /** The native name. */ name: string; words?: Words; /** Server messages, keyed by their English text. */ said?: Record<string, string> }
 
 const builtIn: Language[] = [{ tag: 'en', name: 'English' }, { tag: 'de', name: 'Deutsch' }]
 let all: Language[] | undefined
 
-/** Ours, and those that the shop has added: the server writes them into the page. */
+/** Returns the built-in languages and those that the server embeds in the page. */
 export function languages(): Language[] {
   if (all) return all
   const added: Language[] = JSON.parse(document.getElementById('languages')?.textContent || '[]')
@@ -18,7 +18,7 @@ export const baseOf = (tag: string) => tag.split('-')[0] ?? tag
 export const byTag = (tag: string) => languages().find((l) => l.tag.toLowerCase() === tag.toLowerCase())
 const nearest = (tag: string) => byTag(tag) ?? byTag(baseOf(tag)) ?? languages().find((l) => baseOf(l.tag) === baseOf(tag))
 
-/** A frame of another site may have no storage: then a choice lasts as long as the page. */
+/** Cross-site frames may have no storage; the choice then lasts until a reload. */
 function storage(): Storage | undefined {
   try {
     return localStorage
@@ -31,12 +31,12 @@ let chosenNow = ''
 const chosen = () => chosenNow || storage()?.getItem(stored) || ''
 const preferred = () => [chosen(), ...navigator.languages].map(nearest).find(Boolean)?.tag ?? 'en'
 
-/** What the viewer reads, as Accept-Language: what the shop has written may be in a language of hers that the page has not. */
+/** The Accept-Language value. Shop-provided text may exist in languages that the app lacks. */
 export const acceptLanguage = () => [chosen(), ...navigator.languages, preferred()].filter(Boolean).join(',')
 
-type I18n<T> = { t: T; language: string; /** How dates and numbers are written. */ locale: string; speak: (language: string) => void }
+type I18n<T> = { t: T; language: string; /** The locale for dates and numbers. */ locale: string; speak: (language: string) => void }
 
-/** What the pages of an entry need to speak its viewer's language. */
+/** Creates an app's language provider and hook. */
 export function createI18n<T>(texts: { en: T; de: T }) {
   const Speech = createContext<I18n<T>>({ t: texts.en, language: 'en', locale: 'en', speak: () => undefined })
 
@@ -63,7 +63,7 @@ export function createI18n<T>(texts: { en: T; de: T }) {
   return { I18nProvider, useText: () => useContext(Speech) }
 }
 
-/** A button for each language but the one that is spoken. */
+/** Buttons that switch to each other language. */
 export function OtherLanguages({ language, speak, className }: Pick<I18n<unknown>, 'language' | 'speak'> & { className?: string }) {
   return languages().filter((l) => l.tag !== language).map((l) => <button key={l.tag} type="button" className={className} lang={l.tag} onClick={() => speak(l.tag)}>{l.name}</button>)
 }

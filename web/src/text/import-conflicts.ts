@@ -1,4 +1,4 @@
-// A later list that says something else than the codes that are there, and changing a code to what it says.
+// Texts for import rows that conflict with existing codes, and for editing those codes.
 import { plural } from './plural'
 
 type Both = (stays: string, row: string) => string

@@ -3,7 +3,7 @@ import { plural } from './plural'
 const n = (one: string, other: string) => plural('en', { one, other })
 const m = (one: string, other: string) => plural('de', { one, other })
 
-/** Moving in: the kinds of lists, what single rows leave open, and their corrections. */
+/** Texts for import types, row problems and corrections. */
 export const en = {
   what: 'Import type',
   lists: { codes: 'Codes and cards', customers: 'Customers', products: 'Products', orders: 'Past orders' },

@@ -2,5 +2,4 @@ import { de } from './de'
 import { en } from './en'
 import { createI18n } from './i18n'
 
-/** The texts of the language that the viewer reads. */
 export const { I18nProvider, useText } = createI18n({ en, de })

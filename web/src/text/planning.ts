@@ -1,4 +1,4 @@
-// Planning a campaign: the short way to one code, and what the wizard has beside its questions.
+// Texts for the quick code dialog and the wizard's supporting content.
 import { plural } from './plural'
 
 export const en = {

@@ -2,7 +2,7 @@ export type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: stri
 
 const known = new WeakMap<object, Forms>()
 
-/** A text with a number in it, at #, in the form that the language has for it. Further values stand at {2}, {3}, … */
+/** Returns a pluralized text. # is the count, and {2}, {3}, … are further values. */
 export function plural<More extends unknown[] = []>(language: string, forms: Forms): (n: number, ...more: More) => string {
   const rules = new Intl.PluralRules(language)
   const digits = new Intl.NumberFormat(language)
@@ -11,5 +11,5 @@ export function plural<More extends unknown[] = []>(language: string, forms: For
   return text
 }
 
-/** The forms of what plural has made. */
+/** Returns the forms of a text created by plural. */
 export const formsOf = (text: object) => known.get(text)

@@ -196,7 +196,7 @@ export const en = {
   frameOver: 'Your session has expired. Reload the store’s page.',
   noNetwork: 'No connection',
 
-  /** Why something cannot be used now, by the key of the error. */
+  /** Decline reasons by error key. */
   reasons: {
     voucher_disabled: 'Disabled by the store',
     campaign_disabled: 'Paused by the store',

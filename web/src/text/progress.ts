@@ -1,6 +1,6 @@
 import { plural } from './plural'
 
-// How campaigns are going: their list, the first page, and what a campaign says of itself.
+// Texts for campaign progress in the list, on Home and on the campaign page.
 export const en = {
   lead: plural('en', { one: '# active', other: '# active' }),
   leadNeed: plural('en', { one: ', # needs attention', other: ', # need attention' }),

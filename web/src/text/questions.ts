@@ -3,7 +3,7 @@ import { plural } from './plural'
 const n = (one: string, other: string) => plural('en', { one, other })
 const m = (one: string, other: string) => plural('de', { one, other })
 
-/** What is asked about a list. The server says which question it is, and what each answer means. */
+/** Texts for the import questions that the server defines. */
 export const en = {
   code: 'Which column contains the code?',
   worth: 'Which column contains the value? If there are several, choose one now and map the others next',

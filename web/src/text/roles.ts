@@ -1,4 +1,4 @@
-// What the roles of a team may do, as staff/role.go has it, and what a colleague is told who is shut out.
+// Role descriptions, matching staff/role.go, and texts about lost access.
 import { plural } from './plural'
 
 export const en = {

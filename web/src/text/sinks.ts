@@ -1,4 +1,4 @@
-/** What Scrip can send to, and how addresses begin there: without TLS, and with it. sinks/sink.go has the same table. */
+/** Sink types and their plain and TLS URL schemes. Must match sinks/sink.go. */
 export const kinds = [
   { name: 'NATS JetStream', schemes: ['nats://', 'tls://'], needs: 'stream' },
   { name: 'RabbitMQ', schemes: ['amqp://', 'amqps://'], needs: 'exchange' },

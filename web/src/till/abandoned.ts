@@ -3,7 +3,7 @@ import { retryDelay, codesOf, pendingOperations, settle, unsettledOperations } f
 
 const abandonedOperations = () => pendingOperations().filter((a) => a.left)
 
-/** What was left at a sale is looked after beside the next ones. free are the codes of which nothing stays taken. */
+/** Settles abandoned operations in the background. free lists the codes that were fully released. */
 export function useAbandoned() {
   const [left, setLeft] = useState(abandonedOperations)
   const [free, setFree] = useState<string[]>([])

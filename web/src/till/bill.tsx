@@ -2,7 +2,7 @@ import { Sign } from './sign'
 import type { Format } from './spent'
 import { useText } from './text'
 
-/** A line of a bill. A code that has one can be taken out of the sale there. */
+/** A bill line. drop removes its code from the sale. */
 type Row = { what: string; much: string; drop?: () => void }
 
 export function Rows({ rows }: { rows: Row[] }) {

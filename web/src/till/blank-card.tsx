@@ -13,20 +13,20 @@ import { readSum, amountError } from './amount'
 import { useText } from './text'
 import { isFinal, reasonOf, type Failure } from './failure'
 
-/** One sale of a card: its name is that of every attempt. If the page is closed meanwhile, the next scan shows what has become of it. */
+/** Retries share source_id. If the page closes meanwhile, the next scan shows the outcome. */
 type Sale = { amount: number; source_id: string }
 type Step = { at: 'amount'; refused?: Failure } | { at: 'asking' | 'unknown' | 'done'; sale: Sale }
 
 const requestTimeout = 15_000
 
-/** A blank gift card: it is sold for the amount that is typed. */
-export function BlankCard({ card, draft, format, goesOn, sells, next }: { card: Voucher; draft: Draft; format: Format; /** Other things are on the counter. */ goesOn: boolean; sells: (code: string | undefined) => void; next: () => void }) {
+/** Sells a blank gift card for an entered amount. */
+export function BlankCard({ card, draft, format, goesOn, sells, next }: { card: Voucher; draft: Draft; format: Format; /** The sale has other items. */ goesOn: boolean; sells: (code: string | undefined) => void; next: () => void }) {
   const { t } = useText()
   const { text } = draft
   const [midway, ends] = useIsTyping(text)
   const [step, setStep] = useState<Step>({ at: 'amount' })
   const [terms, setTerms] = useState<CardTerms | 'unknown'>()
-  useEffect(() => void cardTerms(card).then(setTerms, () => setTerms('unknown')), [card]) // then the answer to the sale says what is wrong
+  useEffect(() => void cardTerms(card).then(setTerms, () => setTerms('unknown')), [card]) // the sale request reports any error
   const { code } = card
   const currency = card.gift?.currency ?? format.currency
   const sum = readSum(text, (typed) => format.amount(typed, currency))

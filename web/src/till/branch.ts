@@ -1,7 +1,7 @@
 import type { ApiError } from '../api/client'
 import { dayEn } from '../text/branches'
 
-/** What the server says of a code that holds elsewhere, or of a till that is closed. Names stay as they are. */
+/** Translates wrong-store and closed-register messages, preserving names. */
 export function ofBranch(error: ApiError | undefined, words: typeof dayEn): string | undefined {
   const said = error?.field === 'branch' ? error.details : undefined
   const sentence = (['onlyThere', 'tillClosed', 'branchClosed'] as const).find((name) => said?.startsWith(dayEn[name]('')))

@@ -6,7 +6,7 @@ type Detectors = { new (options?: { formats: string[] }): Detector; getSupported
 const wanted = ['qr_code', 'code_128', 'code_39', 'ean_13', 'ean_8', 'data_matrix', 'pdf417', 'aztec', 'itf', 'codabar', 'upc_a']
 const lookEvery = 120
 
-/** The browser's own reader, which knows all kinds; else a small one for square codes. */
+/** Uses the browser's BarcodeDetector, falling back to a QR-only decoder. */
 async function reader(): Promise<{ detector: Detector; all: boolean }> {
   const own = (globalThis as { BarcodeDetector?: Detectors }).BarcodeDetector
   const formats = own ? (await own.getSupportedFormats()).filter((f) => wanted.includes(f)) : []

@@ -1,11 +1,11 @@
 import { api, unwrap, type Voucher } from '../api/client'
 
-/** Whether she who is signed in sells cards, and the amounts for which this one is sold: none if it is not for sale. */
+/** Whether the cashier may sell cards, and this card's allowed amounts (none if it is not for sale). */
 export type CardTerms = { maySell: boolean; spans: { least: number; most: number }[] }
 
 const requestTimeout = 10_000
 
-/** It is asked for each card: an owner may allow the sale while the customer waits. */
+/** Not cached, because an owner may allow sales while the customer waits. */
 export async function cardTerms({ campaign_id: campaign }: Voucher): Promise<CardTerms> {
   const signal = AbortSignal.timeout(requestTimeout)
   const [{ rights }, project, { products }] = await Promise.all([

@@ -6,8 +6,8 @@ import { Sign } from './sign'
 import { tail } from './spent'
 import { useText } from './text'
 
-/** Asks who the customer is. She need not be known: somebody new becomes a customer with the redemption. */
-export function CustomerPrompt({ draft, unusable, give, leave }: { draft: Draft; /** The server can tell nobody by what was said. */ unusable: boolean; give: (who: Customer) => void; leave: ReactNode }) {
+/** Prompts for the customer. An unknown one is created on redemption. */
+export function CustomerPrompt({ draft, unusable, give, leave }: { draft: Draft; /** The input cannot identify a customer. */ unusable: boolean; give: (who: Customer) => void; leave: ReactNode }) {
   const { t } = useText()
   const [wrong, setWrong] = useState(unusable)
   const field = useFocusSoon<HTMLInputElement>()
@@ -16,7 +16,7 @@ export function CustomerPrompt({ draft, unusable, give, leave }: { draft: Draft;
     const who = readCustomer(draft.text.replace(/^\s*00/, '+'))
     if (who) return give(who)
     setWrong(true)
-    field.current?.select() // what comes next is not joined to it
+    field.current?.select() // the next input replaces it
   }
   return (
     <form className="part" onSubmit={submit}>
@@ -27,7 +27,7 @@ export function CustomerPrompt({ draft, unusable, give, leave }: { draft: Draft;
   )
 }
 
-/** Whom the sale is for, as it was said at this till. */
+/** The sale's customer, as entered. */
 export function SaleCustomer({ who, forget }: { who: Customer; forget: (() => void) | undefined }) {
   const { t } = useText()
   return (

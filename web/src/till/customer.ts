@@ -1,12 +1,12 @@
-/** How a till names a customer. The server answers whether a code holds for her, and tells nothing else of her. */
+/** A customer identifier. The server reveals only eligibility, never customer data. */
 export type Customer = { id: string } | { email: string } | { phone: string }
 
 /** The longest phone number, by ITU-T E.164. */
 const figuresMax = 15
 
 /**
- * The id on her own page, an e-mail address, or a phone number with the code of its country: without that the server knows nobody by it.
- * Their ends are checked: with a code behind it, an address would be that of somebody new.
+ * Parses a portal ID, email address or international phone number. The ending is checked, because
+ * an appended scan would create a new customer.
  */
 export function readCustomer(said: string): Customer | undefined {
   const text = said.trim()

@@ -9,7 +9,7 @@ import { describeFailure, type Failure } from './failure'
 type Sums = components['schemas']['DaySums']
 type Line = [what: string, figure: string, kind: 'step' | 'net']
 
-/** What this till has taken today, or a cashier who is at none, as the server counts it. It lies above the sale, which stays as it is. */
+/** Today's totals for the register, or for a cashier without one. Overlays the sale without changing it. */
 export function Day({ format, onClose }: { format: Formats; onClose: () => void }) {
   const { t } = useText()
   const box = useRef<HTMLDialogElement>(null)
@@ -37,7 +37,7 @@ export function Day({ format, onClose }: { format: Formats; onClose: () => void 
 function Figures({ row: r, format }: { row: components['schemas']['DayRow']; format: Formats }) {
   const { t } = useText()
   const money = (minor: number) => format.money(minor, r.currency)
-  /** What was undone comes off, so that the bold figure is the one for the cash book. */
+  /** The bold figure is net of rollbacks, for the cash book. */
   const net = (what: string, sum: number, undone: string, back: number, rest: string): Line[] =>
     (back === 0 ? [[what, money(sum), 'net']] : [[what, money(sum), 'step'], [undone, `−${money(back)}`, 'step'], [rest, money(sum - back), 'net']])
   const lines: Line[] = [

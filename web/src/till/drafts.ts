@@ -1,10 +1,10 @@
-// A scan takes a question off the screen until its own answer has come. So what is typed and not yet entered belongs to the sale, not to a field.
+// A scan unmounts the current prompt until its result arrives, so unsubmitted input is stored with the sale.
 import { useRef, useState, type ChangeEvent } from 'react'
 
-/** What the field for the sum is called, like a draft. Its text is the basket's. */
+/** The total field's draft name. Its text is stored in the basket. */
 export const sumDraft = 'sum'
 
-/** Texts by the name of their question. They are stored nowhere: one may be a PIN. */
+/** Input by prompt name. Never persisted, because it may include a PIN. */
 export function useDrafts() {
   const [shown, setShown] = useState<Record<string, string>>({})
   const now = useRef(shown)
@@ -13,7 +13,7 @@ export function useDrafts() {
   const set = (name: string, text: string) => keep({ ...now.current, [name]: text })
   return {
     get, set,
-    /** Ends them with their sale. */
+    /** Clears the drafts when the sale ends. */
     forget: (except?: string) => keep(except === undefined ? {} : { [except]: get(except) }),
     of: (name: string) => ({
       text: shown[name] ?? '',

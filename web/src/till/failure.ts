@@ -5,10 +5,10 @@ import { ofBranch } from './branch'
 
 type Texts = typeof en
 
-/** What came instead of an answer: the status 0 is nothing, and one below it no answer of this server. */
+/** A failed request. Status 0 means no response; a negative one means a response not from Scrip. */
 export type Failure = { status: number; answer?: ApiError | undefined }
 
-/** The title and the sentence for it. Only a server that was not reached means that there is no network. */
+/** Returns a title and message. Only an unreachable server is reported as offline. */
 export function describeFailure(t: Texts, { status, answer }: Failure): [title: string, why: string] {
   if (status === 0) return [t.noNetwork, t.noNetworkWhy]
   if (status < 0) return [t.stranger, t.strangerWhy]
@@ -16,7 +16,6 @@ export function describeFailure(t: Texts, { status, answer }: Failure): [title: 
   return [reasonOf(t, answer) ?? t.serverTrouble, status >= 500 ? t.soonAgain : t.nothingTaken]
 }
 
-/** Why the server has refused. */
 export function reasonOf(t: Texts, error: ApiError | undefined): string | undefined {
   if (error?.key === 'resource_not_found' && error.resource_type === 'customer') return t.customerGone
   if (isRestReserved(error?.key, error?.limit_scope)) return t.reasons['rest_reserved']
@@ -29,5 +28,5 @@ export function reasonOf(t: Texts, error: ApiError | undefined): string | undefi
   return ofBranch(error, t.day) ?? t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message
 }
 
-/** A refusal that stays one when the same is asked again. What has no key is not of this server, but of something on the way. */
+/** Reports whether a retry would fail the same way. Errors without a key come from an intermediary. */
 export const isFinal = ({ status, answer }: Failure) => answer?.key !== undefined && status >= 400 && status < 500 && status !== 401 && status !== 429

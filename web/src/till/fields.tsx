@@ -9,10 +9,10 @@ export function MoneyInput({ currency, ...input }: { currency: string } & Compon
   return <span className="money"><span aria-hidden="true" data-sign={sign} /><input inputMode="decimal" autoComplete="off" {...input} /></span>
 }
 
-/** After so many milliseconds a scanner has certainly ended its line. */
+/** Milliseconds after which a scanner has certainly finished. */
 export const focusAfter = 400
 
-/** Takes the focus soon, unless somebody types or works in the cart. */
+/** Takes focus after a delay, unless the cashier is typing or editing the cart. */
 export function useFocusSoon<Element extends HTMLElement>() {
   const element = useRef<Element>(null)
   useEffect(() => {

@@ -1,48 +1,48 @@
-// Which of the keys before an Enter are a scanner's. A scan that stalls looks like a hand and then a scan, so:
+// Separates scanner input from typing. A stalled scan resembles typing followed by a scan, so:
 //
-//  1. Times say whether a scanner took part.
-//  2. The scan may begin at any pause. It is the longest such text that the shop knows.
-//  3. If the shop knows none, times say where it begins, and the cashier is told what is in doubt.
+// 1. Timing determines whether a scanner was involved.
+// 2. The scan may start at any pause. The longest known text wins.
+// 3. If none is known, timing determines the start and the cashier is warned.
 import { readCustomer } from './customer'
 
-/** How soon a key of a scanner follows, in milliseconds: wireless ones need some 30. What takes longer is a pause. */
+/** The longest scanner key interval, in milliseconds; wireless ones need about 30. Longer is a pause. */
 const quickMax = 60
-/** No hand types several keys so soon after each other. */
+/** Consecutive intervals this short cannot be typed. */
 const machineMax = 20
-/** A slow scanner is quicker than this, and few hands are. */
+/** Slow scanners are faster than this, and few typists are. */
 const slowMax = 100
-/** The longest pause inside a code, when the air or the tablet is busy. A longer one is a stall. */
+/** The longest pause within a scan from radio or CPU contention. Longer is a stall. */
 export const pauseMax = 200
-/** A hand mostly needs longer to get from a sum to the scanner. */
+/** Reaching from the keyboard to the scanner usually takes longer. */
 const reachMin = 1000
-/** Behind a longer stall, keys that a quick hand may have typed are a hand's. */
+/** After a longer stall, ambiguous keys count as typed. */
 const stallMax = 3000
-/** What is shorter was typed by a quick hand. */
+/** Shorter input counts as fast typing. */
 const charsMin = 4
-/** So many quick keys are a piece of a scan. Two may be a hand's. */
+/** The shortest run of fast keys that counts as part of a scan. */
 const pieceMin = 3
-/** More keys that come one by one are a hand's. */
+/** More isolated keys than this count as typed. */
 const singlesMax = 3
-/** The shortest barcode has so many figures. */
+/** The shortest barcode, in digits. */
 const barcodeMin = 8
-/** Each reading costs questions to the server. So the shop is asked about those behind the last pauses, and behind the longest ones. */
+/** Each reading costs requests, so only those after the latest and longest pauses are checked. */
 const [lastMax, longestMax] = [8, 3]
-/** With the likely one, and the one that begins a key later. */
+/** Includes the likely reading and the one starting a key later. */
 export const readingsMax = lastMax + longestMax + 2
 
 export type Key = { key: string; at: number; forMoney: boolean }
-/** The keys from one on, as a scan. Hands can be as quick as a slow scanner, so its text does not count as scanned. */
+/** A candidate scan starting at key from. Slow scans could be typing, so they do not count as scanned. */
 export type Reading = { from: number; text: string; scanned: boolean }
-/** What the cashier is told. cut: nothing is taken. address: it may lack its start, or have another. fields: the scan may have changed what she typed. */
+/** cut: the scan is discarded. address: its start is uncertain. fields: the scan may have altered typed input. */
 export type ScanWarning = { cut?: boolean; address?: string; fields?: boolean }
-/** All that the keys may be, the longest first. Their times speak for the likely one, with that doubt. */
+/** All candidates, longest first, and the one that timing favors with its warning. */
 export type Readings = { all: Reading[]; likely: Reading; doubt: ScanWarning }
-/** Reports the text of a slow scanner, which no hand would end like this. brisk: few hands type so. */
+/** Reports whether text came from a slow scanner. brisk means faster than most typing. */
 export type IsSlowScan = (text: string, brisk: boolean) => boolean
 
-/** Reads keys that end with an Enter at that time. It gives undefined for a hand's. */
+/** Interprets keys followed by Enter at time end. Returns undefined for typed input. */
 export function readKeys(keys: Key[], end: number, isSlowScan: IsSlowScan): Readings | undefined {
-  // How long each key, and the Enter, has come after the one before.
+  // The interval before each key and the Enter.
   const gaps = [...keys.map((k) => k.at), end].map((at, i) => at - (keys[i - 1]?.at ?? -Infinity))
   const before = (from: number) => gaps[from] ?? 0
   const readingAt = (from: number) => ({ from, text: keys.slice(from).map((k) => k.key).join(''), scanned: isMostly(gaps.slice(from + 1), quickMax, pieceMin) })
@@ -52,27 +52,27 @@ export function readKeys(keys: Key[], end: number, isSlowScan: IsSlowScan): Read
   const slow = possible.findLast((r) => before(r.from) > reachMin && isSlowScan(r.text, isMostly(gaps.slice(r.from + 1), slowMax, barcodeMin)))
   const byTimes = quick ? readingAt(startOf(gaps, pauses, quick.from)) : slow
   if (!byTimes) return undefined
-  // Letters are no part of a sum, and an address is one with any start: neither is left behind.
+  // Letters cannot belong to an amount, and an email address is valid with any start, so neither is split off.
   const behindSum = keys.findIndex((k) => !k.forMoney || /\p{L}/u.test(k.key))
   const goesBack = behindSum >= 0 && behindSum < byTimes.from && (keys[behindSum]?.forMoney || byTimes.text.includes('@'))
   const likely = goesBack ? readingAt(behindSum) : byTimes
   const longest = possible.toSorted((a, b) => Number(before(a.from) < before(b.from)) - Number(before(a.from) > before(b.from))).slice(0, longestMax)
-  const late = likely.from > 0 && likely.text.length > charsMin ? [readingAt(likely.from + 1)] : [] // the scan has followed a hand's last key at once
+  const late = likely.from > 0 && likely.text.length > charsMin ? [readingAt(likely.from + 1)] : [] // the scan immediately followed a typed key
   const all = new Map([...possible.slice(-lastMax), ...longest, ...late, likely].map((r) => [r.from, r]))
   return { all: [...all.values()].toSorted((a, b) => a.from - b.from), likely, doubt: warningOf(likely, gaps, keys, goesBack ? byTimes.text : likely.text) }
 }
 
-/** The longest reading that the shop knows, or else the likely one. */
+/** Returns the longest known reading, or else the likely one. */
 export async function resolveReading({ all, likely, doubt }: Readings, knows: (text: string) => Promise<boolean>): Promise<Reading & { doubt: ScanWarning }> {
   if (all.length === 1 && !doubt.cut) return { ...likely, doubt }
-  // An id or a phone number tells by itself where it begins, but not where it ends: behind a typed one may be a scan.
+  // An ID or phone number has a recognizable start but no clear end, so a scan may follow a typed one.
   const namesCustomer = (r: Reading) => r.from >= likely.from - singlesMax && r.scanned && readCustomer(r.text) !== undefined && !isAddress(r.text)
   const answers = await Promise.all(all.map((r) => namesCustomer(r) || knows(r.text)))
   const known = all[answers.indexOf(true)]
   return known ? { ...known, doubt: known.from > likely.from ? { fields: true } : {} } : { ...likely, doubt }
 }
 
-/** What is in doubt if the shop knows no reading. end is the part of the likely one that is surely a scanner's. */
+/** Returns the warning for when no reading is known. end is the part that was certainly scanned. */
 function warningOf({ from, text }: Reading, gaps: number[], keys: Key[], end: string): ScanWarning {
   const longest = Math.max(...gaps.slice(from + 1, -1))
   const fields = from > 0 || keys.some((k) => k.forMoney)
@@ -84,14 +84,14 @@ function warningOf({ from, text }: Reading, gaps: number[], keys: Key[], end: st
 const isAddress = (text: string) => 'email' in (readCustomer(text) ?? {})
 const upTo = (gaps: number[], most: number) => gaps.filter((gap) => gap <= most).length
 
-/** Reports that two thirds of the gaps are so short, and at least so many. */
+/** Reports whether two thirds of the gaps, and no fewer than least, are within most. */
 const isMostly = (gaps: number[], most: number, least: number) => upTo(gaps, most) >= Math.max(least, (gaps.length * 2) / 3)
 
-/** Reports gaps that no hand makes. Without a stall before them, a few quick keys may be the end of a word that it knows well. */
+/** Reports gaps too short for typing. Without a preceding stall, a few fast keys may end a familiar word. */
 const isScanners = (gaps: number[], before: number) =>
   upTo(gaps, machineMax) >= Math.max(pieceMin, gaps.length / 3) || isMostly(gaps, quickMax, before > pauseMax ? charsMin : barcodeMin)
 
-/** Where a scan begins by its times alone. From keys that are surely its own, it goes back over the pieces that are hardly a hand's. */
+/** Estimates a scan's start by extending backward from certain scanner keys over unlikely typing. */
 function startOf(gaps: number[], pauses: number[], sure: number) {
   let [from, end] = [sure, sure]
   for (const start of pauses.filter((i) => i < sure).toReversed()) {
@@ -100,6 +100,6 @@ function startOf(gaps: number[], pauses: number[], sure: number) {
     if (upTo(within, machineMax) > 0 || (end - start >= pieceMin && (gaps[end] ?? 0) <= stallMax)) from = start
     end = start
   }
-  // One key alone is a hand's if it follows others, or if the hand had time to reach for the scanner.
+  // An isolated key is typed if it follows others, or if there was time to reach for the scanner.
   return (gaps[from] ?? 0) <= reachMin && (gaps[from - 1] ?? 0) > reachMin ? from - 1 : from
 }

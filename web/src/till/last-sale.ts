@@ -5,23 +5,22 @@ import type { Basket } from './basket'
 
 export type Return = components['schemas']['Return']
 
-/** What was redeemed last, and can be undone for a minute. Its figures are those of the sale as it is now. */
+/** The last sale, which can be undone for a minute. Its amounts reflect returns. */
 export type LastSale = Pick<Operation, 'place' | 'code' | 'also' | 'off' | 'discount' | 'cards' | 'cost' | 'reward' | 'at'> & {
   redemption: string
   toPay?: number | undefined
-  /** The code that the points have bought. */
+  /** The code bought with points. */
   gives?: string
-  /** An earlier attempt had done it. */
+  /** An earlier attempt had succeeded. */
   already?: boolean
-  /** What was taken off each line. */
+  /** The discount per line. */
   lines?: number[] | undefined
-  /** What was sold. A line keeps its place when its last unit is back: the server knows it by that. */
+  /** Fully returned lines stay in place, because the server identifies lines by index. */
   goods?: Pick<Basket, 'lines' | 'sum' | 'parts'>
-  /** What was to pay before each article that came back. */
+  /** The amount due before each return. */
   asked?: number[]
 }
 
-/** The sale without what came back. */
 export function afterReturn(last: LastSale, back: Return): LastSale {
   const { goods = { lines: [], parts: [] }, toPay: before } = last
   const lines = goods.lines.map((l, i) => ({ ...l, quantity: back.items.find((it) => it.line === i)?.left_quantity ?? l.quantity }))
@@ -37,5 +36,5 @@ export function afterReturn(last: LastSale, back: Return): LastSale {
   return { ...last, goods: { ...goods, lines }, lines: offs, cards, cost, toPay, off: Math.max(0, cost - toPay), asked: [...(last.asked ?? []), before ?? toPay + back.amount] }
 }
 
-/** The till does not know when she has paid: at first, or before the newest article came back. */
+/** Returns both possible refunds: the customer may have paid initially or just before the latest return. */
 export const refundsOf = ({ asked = [], toPay = 0 }: LastSale) => [...new Set([...asked.slice(0, 1), ...asked.slice(-1)])].filter((paid) => paid > toPay).map((paid) => ({ paid, back: paid - toPay }))

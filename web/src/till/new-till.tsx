@@ -3,18 +3,16 @@ import { listenToScanner } from './scanner'
 import { play } from './sound'
 import { useText } from './text'
 
-// What the pictures in public/scanner-*.svg say: the characters that keyboards of other countries
-// have in other places, among those that codes consist of.
+// The content of public/scanner-*.svg: code characters whose position varies between keyboard layouts.
 const said = 'QAZWYM-_1890'
 const stored = 'scrip-till-scanner'
 
-/** Whether somebody has tried the scanner of this till, or said that there is none. */
+/** Reports whether the scanner test was completed or skipped. */
 export const scannerKnown = () => localStorage.getItem(stored) !== null
 
-/** What was scanned or typed. */
 export type Entered = { text: string; scanned: boolean }
 
-/** A scanner that is set to another keyboard sends other characters, and every code would be refused. */
+/** Tests the scanner. With the wrong keyboard layout, every code would be declined. */
 export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
   const { t } = useText()
   const [got, setGot] = useState<string>()

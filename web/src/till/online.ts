@@ -10,7 +10,7 @@ function onChange(changed: () => void) {
   }
 }
 
-/** Whether the device has a network. That the server answers, only a request shows. */
+/** Reports network connectivity, which does not imply that the server is reachable. */
 export const useOnline = () => useSyncExternalStore(onChange, () => navigator.onLine)
 
 /** Whether the last request was answered. */

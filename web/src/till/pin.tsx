@@ -3,7 +3,7 @@ import type { Draft } from './drafts'
 import { Result } from './result'
 import { useText } from './text'
 
-/** A card that was typed, and has a PIN. Nothing of it is shown before that. */
+/** Prompts for a typed card's PIN before revealing anything about it. */
 export function PIN({ code, wrong, draft, held, give, leave }: { code: string; wrong: boolean; draft: Draft; /** The rows of the sale's codes. */ held: ReactNode; give: (pin: string) => void; leave: ReactNode }) {
   const { t } = useText()
   const submit = (e: FormEvent) => {

@@ -5,7 +5,7 @@ import { tail } from './spent'
 type Tone = 'dark' | 'plain' | 'shown' | 'part' | 'done' | 'bad' | 'warn'
 
 /** The coloured part of a screen. */
-export function Result({ tone, sign, title, worth, words, code, also = [], whole, children }: { tone: Tone; sign?: SignName; title: string; worth?: string; words?: boolean; code?: string; also?: string[] | undefined; /** The text is no code, and she has to see what is wrong with it. */ whole?: boolean; children?: ReactNode }) {
+export function Result({ tone, sign, title, worth, words, code, also = [], whole, children }: { tone: Tone; sign?: SignName; title: string; worth?: string; words?: boolean; code?: string; also?: string[] | undefined; /** Shows unrecognized input in full, so the cashier can spot the mistake. */ whole?: boolean; children?: ReactNode }) {
   return (
     <div className={`result ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
       {sign && <Sign name={sign} size={88} />}

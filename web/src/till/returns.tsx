@@ -11,19 +11,19 @@ import { useSecondsLeft } from './undo'
 
 const requestTimeout = 10_000
 
-/** What she gets if she had paid before an article came back. */
+/** The refund due if the customer paid before a return. */
 export function Refunds({ last, format }: { last: LastSale; format: Format }) {
   const { t } = useText()
   return <div className="refunds" role="status">{refundsOf(last).map(({ paid, back }) => <dl key={paid} className="bill"><dt>{t.ifPaid(format.money(paid))}</dt><dd>{format.money(back)}</dd></dl>)}</div>
 }
 
-/** Takes single articles back from the sale that was just made. */
+/** Returns individual items from the last sale. */
 export function Returns({ last, lines, format, onBack }: { last: LastSale; lines: Line[]; format: Format; onBack: (of: LastSale, back: Return) => void }) {
   const { t } = useText()
-  const over = useSecondsLeft(last) <= 0 // what was said stays
+  const over = useSecondsLeft(last) <= 0 // messages stay visible afterward
   const [said, setSaid] = useState('')
   const [asking, setAsking] = useState(false)
-  const keys = useRef(new Map<number, string>()) // of all attempts for a line, until the server has answered
+  const keys = useRef(new Map<number, string>()) // idempotency keys by line, until a response arrives
   const take = async (line: number, name: string) => {
     const headers = { 'Idempotency-Key': keys.current.get(line) ?? newKey() }
     keys.current.set(line, headers['Idempotency-Key'])

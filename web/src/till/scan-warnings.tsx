@@ -1,10 +1,10 @@
-// What the till cannot tell of a scan that was not in one piece, it says.
+// Warnings about interrupted scans.
 import { useState } from 'react'
 import type { Customer } from './customer'
 import type { ScanWarning } from './keys'
 import { useText } from './text'
 
-/** The next scan mends one that was cut off. The other doubts last as long as the sale. */
+/** The next scan clears a truncation warning. Others last for the sale. */
 export function useScanWarnings() {
   const [doubt, setDoubt] = useState<ScanWarning>({})
   return {

@@ -1,23 +1,23 @@
-// A scanner is a keyboard that types a code and presses Enter. It works wherever the focus is, leaves nothing in
-// a field, and never presses a button. keys.ts says which keys are its.
+// A scanner is a keyboard that types a code and Enter. Scans work regardless of focus, leave
+// nothing in fields and never press buttons. keys.ts identifies their keys.
 import type { Drafts } from './drafts'
 import { resolveReading, pauseMax, readKeys, type ScanWarning, type Key, type Reading, type Readings } from './keys'
 
 /** Some scanners end with two keys. */
 const restMax = 300
-/** No field takes more. */
+/** The longest input of any field. */
 const keysMax = 200
 
-/** A field, or the name of its draft: that outlives the field. */
+/** A field, or the name of its draft, which outlives it. */
 type Field = HTMLInputElement | string
 
-/** A key, the field that it went into, and what that held. The answer to the scan before may move the focus meanwhile. */
+/** A key with its target field and that field's prior value. A previous scan's result may move focus midway. */
 type Typed = Key & { field: Field | undefined; before: string }
 
-/** Gives what was scanned, once knows has said which texts the shop knows, and leaves in the fields what a hand has typed before it. tell hears what stays in doubt. */
+/** Resolves the scan using knows, and leaves typed input in the fields. tell receives any warning. */
 export type Settle = (knows: (text: string) => Promise<boolean>, tell: (doubt: ScanWarning) => void) => Promise<Reading & { doubt: ScanWarning }>
 
-/** Calls onScan with what a scanner has likely typed. What hands type outside a field goes into the field for codes. */
+/** Calls onScan with likely scans. Typing outside a field goes to the code field. */
 export function listenToScanner(onScan: (text: string, scanned: boolean, settle: Settle) => void, codeField: () => HTMLInputElement | null, { isNoSum, drafts }: { isNoSum?: (text: string) => boolean; drafts?: Pick<Drafts, 'get' | 'set'> } = {}): () => void {
   let keys: Typed[] = []
   let ended = -Infinity
@@ -40,7 +40,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
       return known
     })
   }
-  /** Changes how a field begins, and reports whether it could. More may have come since, by hand or of the next scan. */
+  /** Replaces a field's prefix and reports success. More input may have arrived since. */
   const mend = (field: Field, was: string, is: string) => {
     if (was === is) return true
     if (!textOf(field).startsWith(was)) return false
@@ -52,7 +52,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
     const line = keys
     keys = []
     const last = line.at(-1)
-    // In the field for codes an Enter shows what was typed, and a Tab would not.
+    // In the code field, Enter submits typed input but Tab does not.
     const readings = readKeys(line, e.timeStamp, (text, brisk) => (last?.forMoney ? isNoSum?.(text) === true : brisk && e.key === 'Tab' && last?.field === codeField() && !text.includes(' ')))
     if (!readings && e.timeStamp - ended >= restMax) return
     e.preventDefault()
@@ -66,7 +66,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
     const since = e.timeStamp - (keys.at(-1)?.at ?? -Infinity)
     if (e.key === 'Backspace') {
       keys = []
-      if (!(e.target instanceof HTMLInputElement) && codeField()?.value) codeField()?.focus() // she mends a text that was refused
+      if (!(e.target instanceof HTMLInputElement) && codeField()?.value) codeField()?.focus() // the cashier is correcting declined input
     }
     if (e.key === 'Enter' || e.key === 'Tab') return onEnd(e)
     if (e.key.length !== 1) return
@@ -77,11 +77,11 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
     }
     keys = [...keys.slice(1 - keysMax), { key: e.key, at: e.timeStamp, field: field?.dataset['draft'] ?? field, before: field?.value ?? '', forMoney: field?.inputMode === 'decimal' }]
   }
-  // An Enter behind new text or a tap is not the second end of the last scan.
+  // An Enter after new input or a tap is not the last scan's second terminator.
   const onInput = (e: Event) => {
     if (e.isTrusted) ended = -Infinity
   }
-  // What was typed before a tap is no part of the next scan, however soon that comes.
+  // Input before a tap never belongs to the next scan.
   const onTap = (e: Event) => {
     keys = []
     onInput(e)
@@ -96,7 +96,7 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
   }
 }
 
-/** Puts text into a field of React's, as if it was typed. */
+/** Sets a React-controlled input as if the user had typed. */
 function write(field: HTMLInputElement, value: string) {
   if (field.value === value) return
   Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(field, value)

@@ -1,4 +1,4 @@
-// Each answer has a sound, for who looks at the customer.
+// Each result has a sound, so the cashier need not watch the screen.
 const sounds = {
   valid: [[660, 0, 0.09], [880, 0.1, 0.12]],
   done: [[660, 0, 0.09], [880, 0.1, 0.09], [1320, 0.2, 0.2]],
@@ -11,7 +11,7 @@ let audio: AudioContext | undefined
 
 export function play(sound: Sound) {
   audio ??= new AudioContext()
-  void audio.resume() // a browser lets it sound after the first key or press
+  void audio.resume() // browsers allow audio only after a user gesture
   const out = audio
   for (const [pitch, after, lasts] of sounds[sound]) {
     const tone = out.createOscillator()

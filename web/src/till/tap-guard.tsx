@@ -1,13 +1,13 @@
-// A hurried finger taps twice, and by then another button is where the first one was. So buttons take no
-// tap for a moment. Keys are not held back: no button that changes a sale takes the focus at once.
+// The second half of a double tap can hit a new button, so taps are briefly ignored. Keys are not,
+// since no button that changes a sale takes focus immediately.
 import { useEffect, useState, type MouseEvent, type ReactNode } from 'react'
 
 /** Double taps came up to 600 ms apart. */
 const afterTap = 700
-/** Who taps again because the answer is late needs as long to see that it has come. */
+/** The time needed to notice a late result. */
 const afterResult = 1000
 
-/** Its buttons rest after each tap on one of them. */
+/** Ignores taps briefly after each tap. */
 export function TapGuard({ className, children }: { className: string; children: ReactNode }) {
   const [resting, setResting] = useState(false)
   useEffect(() => {
@@ -19,7 +19,7 @@ export function TapGuard({ className, children }: { className: string; children:
   return <div className={resting ? `${className} resting` : className} onClickCapture={tapped}>{children}</div>
 }
 
-/** What has become of a press. Its buttons rest when it appears. */
+/** A result whose buttons ignore taps briefly after it appears. */
 export function Outcome({ children }: { children: ReactNode }) {
   const [resting, setResting] = useState(true)
   useEffect(() => {

@@ -16,7 +16,7 @@ import { Unsettled } from './unsettled'
 type Named = { id: string; name: string }
 type Who = { is: 'asking' } | { is: 'nobody' } | { is: 'failed'; trouble: Failure } | { is: 'in'; session: Session; project: Project; projects: Named[] }
 
-// This device sells for one project, until somebody chooses another.
+// The storage key of this device's project.
 const place = 'scrip.till.project'
 const choose = (id: string) => {
   if (id) localStorage.setItem(place, id)
@@ -24,7 +24,7 @@ const choose = (id: string) => {
   setRequestProject(id)
 }
 
-/** The till is for who may redeem. A new one first tries its scanner. */
+/** The POS app. It requires the redeem permission, and starts with a scanner test on a new device. */
 export function Till() {
   const { t, locale } = useText()
   const [who, setWho] = useState<Who>({ is: 'asking' })
@@ -68,12 +68,12 @@ export function Till() {
     )
   }
   const leave = async () => {
-    await unwrap(api.DELETE('/staff/v1/session')).catch(() => undefined) // the next question says whether it goes on
+    await unwrap(api.DELETE('/staff/v1/session')).catch(() => undefined) // the next request shows whether the session survived
     await find()
     clearBasket()
   }
   const sellFor = (id: string) => {
-    setWho({ is: 'asking' }) // nothing is sold in between, with the money of one and the codes of the other
+    setWho({ is: 'asking' }) // blocks sales that would mix two projects
     choose(id)
     void find()
   }

@@ -8,7 +8,7 @@ import { Sign } from './sign'
 import { tail, useSpent, type Format } from './spent'
 import { useText } from './text'
 
-/** The seconds for which a sale can still be taken back. */
+/** Returns the seconds left to undo a sale. */
 export function useSecondsLeft(last: LastSale) {
   const [now, setNow] = useState(Date.now)
   useEffect(() => {
@@ -18,7 +18,7 @@ export function useSecondsLeft(last: LastSale) {
   return Math.min(Math.ceil((last.at + undoFor - now) / 1000), undoFor / 1000)
 }
 
-/** For a minute the last sale can be taken back. It stands above the answer, far from the button that redeems. */
+/** Undoes the last sale within a minute. Placed away from the redeem button. */
 export function Undo({ last, format, undo, alone }: { last: LastSale; format: Format; undo: (last: LastSale) => void; /** The sale itself is on the screen. */ alone?: boolean }) {
   const { t } = useText()
   const seconds = useSecondsLeft(last)
@@ -32,7 +32,7 @@ export function Undo({ last, format, undo, alone }: { last: LastSale; format: Fo
   )
 }
 
-/** Says of each code what it has got back, and what the customer owes without them. */
+/** Shows each code's refund and the amount due without them. */
 export function Undone({ act, format }: { act: Operation; format: Format }) {
   const { t } = useText()
   const currency = act.place?.currency

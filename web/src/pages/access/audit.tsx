@@ -16,7 +16,7 @@ import { Changes, EventLabel, useName, useActorName } from './changes'
 
 const route = getRouteApi('/in/audit')
 
-/** Who has changed what. Some roles see what they have done themselves. */
+/** The audit log. Some roles see only their own changes. */
 export function Audit() {
   const { t } = useText()
   const f = useFormat()
@@ -45,7 +45,7 @@ export function Audit() {
       <form onSubmit={submit}>
         <Filters values={[search.by, search.event, search.resource]}>
           {may('audit') && <TextInput label={t.auditBy} placeholder={t.auditByHelp} value={by} onChange={(e) => setBy(e.currentTarget.value)} onBlur={() => by !== search.by && show({ by })} />}
-          <button type="submit" hidden />{/* with two fields and no button, Enter would send nothing */}
+          <button type="submit" hidden />{/* with two fields, Enter submits only if there is a button */}
           <Select searchable label={t.auditEvent} data={Object.entries(t.auditAreas).map(([value, label]) => ({ value, label }))} value={search.event || null} onChange={(event) => show({ event: event ?? '' })} placeholder={t.auditAll} clearable />
           {search.resource && <Button variant="default" onClick={() => show({ resource: '' })}>{t.auditAllObjects}</Button>}
         </Filters>

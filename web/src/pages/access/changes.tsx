@@ -12,19 +12,19 @@ import { useScopeLabel, webShop } from '../branches/limit-scope'
 
 type Change = AuditEntry['changes'][number]
 
-/** Fields whose values are words of the API, and nobody's own. */
+/** Reports whether a field holds an API enum rather than user text. */
 const isWord = (field: string) => !field.startsWith('metadata.') && /(type|effect|quantity|evaluation|defaults|idempotency_source|email_identity|object|channel|gift_cards|_rule|_mode|cause|consent|allow|category_hierarchy)$/.test(field)
 
-/** What the wizard notes at a draft, and what the server notes for itself. */
+/** Reports whether a field is internal to the wizard or server. */
 const isNote = ({ field }: Change, event: string) =>
   /^metadata\.draft\.|\.(logic|evaluation|related_object_parent\.(id|object))$|^assigned_at$|applicable_to\.(\d+\.)?object$/.test(field) || (field === 'key' && !/^(staff_member|branch|till|product|sku)\./.test(event))
 
-/** A step of the wizard that has changed nothing but its notes. */
+/** Reports whether an update changed only internal fields. */
 export const isEmptyChange = (a: AuditEntry) => a.event === 'campaign.updated' && a.changes.every((c) => isNote(c, a.event))
 
 const isId = (text: string) => /^([0-9a-f]{32}|[a-z]+_[0-9a-z]{16,})$/.test(text)
 
-/** The name of what an entry is about, unless the server has made it up of ids. */
+/** Returns the name of an entry's subject, omitting generated IDs. */
 export function useName() {
   const { t } = useText()
   const colleague = useMemberName()
@@ -39,14 +39,13 @@ function CampaignName({ id }: { id: string }) {
   return useQuery({ ...campaigns.one(id), enabled: usePermission()('offers') }).data?.name ?? (isId(id) ? '…' : id)
 }
 
-/** Who has made a change: a colleague by her name, as far as the viewer knows the team. */
 export function useActorName() {
   const { t } = useText()
   const colleague = useMemberName()
   return (a: AuditEntry) => (a.by_type === 'staff' && colleague(a.by)) || a.by || t.auditServer
 }
 
-/** What a field is called. One that only programs know has no name. */
+/** Returns a field's label, or undefined for technical fields. */
 function useLabel({ event, changes, resource_id: id }: AuditEntry) {
   const { t } = useText()
   const ofBranches = changes.some((c) => c.field.startsWith('limits.per_branch.'))
@@ -72,7 +71,7 @@ function useLabel({ event, changes, resource_id: id }: AuditEntry) {
 
 const units = { Y: 'year', M: 'month', W: 'week', D: 'day', TH: 'hour', TM: 'minute', TS: 'second' }
 
-/** A value in words; none for a word or an id that only programs know. */
+/** Returns a value's label, or undefined for unknown enums and IDs. */
 function useValueLabel(event: string) {
   const { t, locale } = useText()
   const f = useFormat()
@@ -90,7 +89,7 @@ function useValueLabel(event: string) {
     const text = String(value)
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
     if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
-    const [, order, what = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's, for a card that an order sells
+    const [, order, what = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's reason for a card sale
     if (order && t.auditSales[what]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[what]}</Link> : t.auditSales[what]
     if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]
     if (field === 'status' && event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text]
@@ -107,7 +106,7 @@ function useValueLabel(event: string) {
   }
 }
 
-/** What stood in each field before, and what stands there after. What has no words is summed up in one line. */
+/** Lists each field's old and new value. Unlabeled fields are summarized in one line. */
 export function Changes({ entry }: { entry: AuditEntry }) {
   const { t } = useText()
   const label = useLabel(entry)

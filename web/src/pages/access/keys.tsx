@@ -17,7 +17,7 @@ type Role = 'ADMIN' | 'USER' | 'VIEWER' | 'CHECKOUT' | 'SHOP' | 'CLIENT'
 
 const day = 86_400_000
 
-/** The keys of programs. A secret is shown once, by the answer that made it. */
+/** API keys. A secret is shown only once, on creation. */
 export function Keys() {
   const { t } = useText()
   const f = useFormat()

@@ -22,7 +22,7 @@ export function Mail() {
   )
 }
 
-/** Mails that wait or were given up; of a demo those that it would have sent. */
+/** Queued and failed emails. In demo mode, the emails that would have been sent. */
 function Queue() {
   const { t } = useText()
   const list = useQuery(mails.queue)
@@ -57,7 +57,7 @@ function Row({ mail }: { mail: OneMail }) {
   )
 }
 
-/** The text of a mail, whose links open as they would in a mailbox. */
+/** An email body with clickable links. */
 function MailPreview({ text }: { text: string }) {
   return text.split(/(https?:\/\/\S+)/).map((part, i) => (i % 2 ? <a key={i} href={part} target="_blank" rel="noreferrer">{part}</a> : part))
 }
@@ -96,16 +96,16 @@ function Texts() {
   )
 }
 
-/** The server takes only small letters in braces for a field: {Name} would go out as it stands. */
+/** Lowercases variables, because the server would send {Name} literally. */
 const withSmallFields = (text: string) => text.replace(/\{ *([a-z_]+) *\}/gi, (_, name: string) => `{${name.toLowerCase()}}`)
 
-/** The tag of a language, however its capitals are typed. */
+/** Canonicalizes a language tag. */
 function tagOf(text: string) {
   const [, language, script, region] = /^([a-z]{2,3})(?:[-_]([a-z]{4}))?(?:[-_]([a-z]{2}|\d{3}))?$/i.exec(text.trim()) ?? []
   return language && new Intl.Locale(language, { ...(script && { script }), ...(region && { region }) }).toString()
 }
 
-/** Changes a text; one without a language is a copy for another. */
+/** Edits a template. One without a language is a copy for a new translation. */
 function TemplateEditor({ text, close }: { text: MailText; close: () => void }) {
   const { t } = useText()
   const said = useServerMessage()

@@ -4,7 +4,10 @@ import * as keys from '../../api/keys'
 import * as projects from '../../api/projects'
 import { useText } from '../../text'
 
-/** Says which keys a member has made, in any project. They outlast her place in the team: the shop's checkout may have one. */
+/**
+ * Describes the API keys that a member created in any project. They outlive the membership, since a
+ * checkout may use them.
+ */
 export function useKeysOf() {
   const { t, locale } = useText()
   const all = useQuery(projects.all)

@@ -5,7 +5,6 @@ import { requestPasswordReset } from '../../api/session'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 
-/** Asks for a link to another password. */
 export function PasswordReset({ known, back }: { known: string; back: () => void }) {
   const { t } = useText()
   const [email, setEmail] = useState(known)

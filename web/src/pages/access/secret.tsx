@@ -2,7 +2,7 @@ import { Button, CopyButton, Modal, TextInput } from '@mantine/core'
 import { Note } from '../../parts'
 import { useText } from '../../text'
 
-/** The secret, which nobody can read again: the box closes by its own button only. */
+/** Shows a one-time secret. Only its own button closes the dialog. */
 export function SecretBox({ id, secret, close }: { id: string | undefined; secret: string | undefined; close: () => void }) {
   const { t } = useText()
   return (

@@ -7,10 +7,10 @@ import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 import { AuthLayout } from '../../auth-layout'
 
-// Read before the router tidies the address: it would take a code of digits for a number.
+// Read before the router normalizes the URL, which would parse a numeric code as a number.
 const callbackParams = new URLSearchParams(location.search)
 
-/** Where somebody arrives whom the identity provider has sent back. What it says opens once. */
+/** The identity provider's redirect target. Its code is single-use. */
 export function SSOCallback() {
   const { t } = useText()
   const navigate = useNavigate()
@@ -29,7 +29,7 @@ export function SSOCallback() {
   )
 }
 
-/** The way to the identity provider, if the server has one. */
+/** Shown only if single sign-on is configured. */
 export function SSOButton() {
   const { t } = useText()
   const name = document.querySelector<HTMLMetaElement>('meta[name=sign-in-provider]')?.content

@@ -10,7 +10,7 @@ import { CustomerLink } from '../support/parts'
 
 type BlockedClient = components['schemas']['Guesser']
 
-/** Who tries codes in the shop that do not work. */
+/** Lists clients that have tried invalid codes. */
 export function BlockedAttempts() {
   const { t } = useText()
   const f = useFormat()

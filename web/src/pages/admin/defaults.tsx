@@ -4,7 +4,7 @@ import { Choice } from '../offers/fields'
 
 type Defaults = Project['defaults']
 
-/** The question whose defaults hold, for a new project and in the settings. */
+/** Selects Scrip's or Voucherify's defaults. */
 export function DefaultsField({ value, onChange }: { value: Defaults; onChange: (v: Defaults) => void }) {
   const { t } = useText()
   return (

@@ -17,14 +17,14 @@ import './admin.css'
 
 const shownMax = 200
 
-/** What happens, as it happens, or what has happened since a day. The stream has codes and customers as they are: who may not export them reads the day. */
+/** Live or past events. The stream is unredacted, so users without export permission see only past events. */
 export function Events() {
   const { day } = useSearch({ from: '/in/events' })
   const may = usePermission()
   return day || !may('exports') ? <Past /> : <Live />
 }
 
-/** The day is in the address: a link shows the same events. */
+/** The date is in the URL, so the view can be shared. */
 function Past() {
   const { t } = useText()
   const f = useFormat()
@@ -46,7 +46,7 @@ function Past() {
   )
 }
 
-/** Leads from the stream to the past, and so takes a day only when it is typed to its end. */
+/** Switches from live to past events, so it commits only complete dates. */
 function FirstDay() {
   const { t } = useText()
   const f = useFormat()
@@ -54,7 +54,6 @@ function FirstDay() {
   return <DayInput label={t.u.eventsSince} description={t.timesIn(f.zone)} value="" onDay={(day) => void navigate({ search: { day, cursor: '' } })} />
 }
 
-/** The stream that programs of the shop follow. */
 function Live() {
   const { t } = useText()
   const [events, setEvents] = useState<Event[]>([])

@@ -7,9 +7,9 @@ import { useText } from '../../text'
 
 type Node = components['schemas']['Node']
 
-const soon = 30 * 86_400_000 // a certificate that ends within a month is work for this week
+const soon = 30 * 86_400_000 // warn a month before a certificate expires
 
-/** Whether all servers are well, why not, and which of them may be stopped. */
+/** Shows each server's health and whether it is safe to stop. */
 export function Nodes() {
   const { t } = useText()
   const list = useQuery(servers.all)

@@ -20,7 +20,7 @@ import { TestEvent } from './test-event'
 type Sink = components['schemas']['Sink']
 const all = '*'
 
-/** The queues that events go to, and whether they arrive. */
+/** Event sinks and their delivery status. */
 export function Sinks() {
   const { t } = useText()
   const project = useProject()?.id
@@ -76,7 +76,7 @@ function Row({ sink: s, project, change }: { sink: Sink; project: string; change
   )
 }
 
-/** Sends what has happened since a day once more. */
+/** Replays events from a date. */
 function Replay({ sink, name, project }: { sink: Sink; name: string; project: string }) {
   const { t } = useText()
   const { zone } = useFormat()
@@ -147,7 +147,7 @@ function NewSink({ open, close, project }: { open: boolean; close: () => void; p
     if (events.length > 0) create.mutate({ ...form, events, pipeline })
   }
   const field = (name: keyof typeof blank) => ({ value: form[name], onChange: (e: { currentTarget: { value: string } }) => { const { value } = e.currentTarget; setForm((now) => ({ ...now, [name]: value })) } })
-  // All events and some of them exclude each other: the later choice counts.
+  // "All events" and specific types are mutually exclusive; the latest selection wins.
   const choose = (next: string[]) => setEvents(next.at(-1) === all ? [all] : next.filter((type) => type !== all))
   const data = [{ value: all, label: t.w.every }, ...Object.entries(t.w.types).map(([value, label]) => ({ value, label }))]
   return (

@@ -9,7 +9,7 @@ import { useText } from '../../text'
 
 type Source = components['schemas']['Source']
 
-/** The queues that commands come from, and messages that are no commands. */
+/** Command sources and their dead letters. */
 export function Sources({ project, change }: { project: string; change: boolean }) {
   const { t } = useText()
   const list = useQuery(sources.of(project))

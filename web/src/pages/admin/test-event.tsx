@@ -8,7 +8,7 @@ import { Failed, Note } from '../../parts'
 import { useServerMessage } from '../../server-message'
 import { useText } from '../../text'
 
-/** Sends an example to one receiver, and shows what it answers. */
+/** Sends a sample event and shows the response. */
 export function TestEvent({ receiver, events }: { receiver: string; events: string[] }) {
   const { t } = useText()
   const f = useFormat()

@@ -16,7 +16,7 @@ import { TestEvent } from './test-event'
 type Hook = components['schemas']['Webhook']
 const all = '*'
 
-/** Where events are sent, whether they arrive, and what was sent last. */
+/** Webhooks, their status and recent deliveries. */
 export function Webhooks() {
   const { t } = useText()
   const project = useProject()?.id
@@ -75,7 +75,7 @@ function Row({ hook: h, project, change, told }: Actions & { told: (secret: stri
   )
 }
 
-/** Draws another secret, after asking for how long the old one signs beside it. */
+/** Rotates the secret with a selectable overlap period. */
 function NewSecret({ hook, project, told }: { hook: Hook; project: string; told: (secret: string | undefined) => void }) {
   const { t } = useText()
   const [open, setOpen] = useState(false)
@@ -141,7 +141,7 @@ function NewHook({ open, close, made, project }: { open: boolean; close: () => v
     e.preventDefault()
     if (events.length > 0) create.mutate({ target_url: url, events })
   }
-  // All events and some of them exclude each other: the later choice counts.
+  // "All events" and specific types are mutually exclusive; the latest selection wins.
   const choose = (next: string[]) => setEvents(next.at(-1) === all ? [all] : next.filter((type) => type !== all))
   const data = [{ value: all, label: t.w.every }, ...Object.entries(t.w.types).map(([value, label]) => ({ value, label }))]
   return (
@@ -156,7 +156,7 @@ function NewHook({ open, close, made, project }: { open: boolean; close: () => v
   )
 }
 
-/** The secret, which nobody can read again: the box closes by its own button only. */
+/** Shows a one-time secret. Only its own button closes the dialog. */
 function Secret({ value, close }: { value: string | undefined; close: () => void }) {
   const { t } = useText()
   return (

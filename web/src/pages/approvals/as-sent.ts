@@ -2,14 +2,14 @@ import { useEffect, useRef, useState } from 'react'
 
 const valueOfField = (field: HTMLInputElement) => `${field.checked} ${field.value}`
 
-/** The fields around a box, but for its own, each with what it says. */
+/** Returns the enclosing form's fields and values, excluding those in box. */
 const surroundingValues = (box: HTMLElement | null) => (
   [...(box?.closest('form, [role=dialog]')?.querySelectorAll<HTMLInputElement>('input, select, textarea') ?? [])].filter((field) => !box?.contains(field)).map((field) => ({ field, said: valueOfField(field) }))
 )
 
 /**
- * A release is asked for by sending the refused change again. That is hers only while the form around the box says what it said then.
- * check looks at once: a choice from a list is no input.
+ * An approval request resends the rejected change, which is valid only while the form is unchanged.
+ * Call check to compare immediately, because dropdowns fire no input event.
  */
 export function useAsSent() {
   const box = useRef<HTMLDivElement>(null)

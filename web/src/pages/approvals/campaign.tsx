@@ -10,10 +10,10 @@ import { useFulfilled } from './fulfilled'
 import { useOutdates } from './outdates'
 import { isResubmitted, nameOf, outdatedBy, useSubjects } from './describe'
 
-/** For so long the pages tell of what has happened, such as a request that has come to nothing. */
+/** How long notices, such as for a lapsed request, remain visible. */
 export const noticeMillis = 3 * 24 * 3600 * 1000
 
-/** The requests to change campaigns that have lately come to nothing, and that nobody has asked for again. */
+/** Returns recently lapsed campaign requests that were not resubmitted. */
 export function useLapsed(): Approval[] {
   const { data, dataUpdatedAt } = useQuery(approvals.all)
   const all = data?.data ?? []
@@ -21,34 +21,33 @@ export function useLapsed(): Approval[] {
     dataUpdatedAt - Date.parse(r.decided_at ?? r.created_at) < noticeMillis && !isResubmitted(r, all))
 }
 
-/** The requests to change a campaign, as far as the viewer sees them: those that wait, and her last one that has come to nothing. */
+/** Returns a campaign's visible pending requests and the user's latest lapsed one. */
 export function useCampaignApprovals(): (campaign: string) => { waiting: Approval[]; lost: Approval | undefined } {
   const all = useQuery(approvals.all).data?.data ?? []
   const lost = useLapsed()
   return (campaign) => ({ waiting: all.filter((r) => r.about.id === campaign && r.kind !== 'file' && r.status === 'waiting'), lost: lost.find((r) => r.mine && r.about.id === campaign) })
 }
 
-/** Why a request has come to nothing. */
 export function useLapseReason() {
   const { t } = useText()
   const said = useServerMessage()
   return (r: Approval) => (r.status === 'stale' ? t.rq.staleWhy : r.status !== 'declined' ? said(r.answer) : r.answer ? t.rq.says(nameOf(r.decided_by), r.answer) : '')
 }
 
-/** What a question before a pause has to add, and the question before a campaign goes on. Either may be empty. */
+/** Returns the confirmation texts for pausing and resuming. Either may be empty. */
 export function useToggleWarning(campaign: string) {
   const { t } = useText()
   const outdates = useOutdates()(campaign)
   return useProject()?.releases.campaigns ? { off: `${t.rq.goingOnWaits} ${outdates}`, on: '' } : { off: outdates, on: outdates }
 }
 
-/** What the buttons that start a campaign are called, if a second person has to release that. */
+/** Returns the start and resume labels used when approval is required. */
 export function useApprovalLabels() {
   const { t } = useText()
   return useProject()?.releases.campaigns ? t.rq.asking : undefined
 }
 
-/** Says on the pages of a campaign where its requests stand, but for one that the page tells of elsewhere. */
+/** Shows the status of a campaign's requests, except but, which the page shows elsewhere. */
 export function CampaignApprovals({ campaign, but }: { campaign: string; but?: Approval | undefined }) {
   const { t } = useText()
   const why = useLapseReason()

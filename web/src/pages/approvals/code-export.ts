@@ -3,12 +3,12 @@ import type { Campaign, Voucher } from '../../api/client'
 import * as exports from '../../api/exports'
 import { usePermission } from '../../session'
 
-/** The file for which a code of a campaign is kept, if it is. A file has free codes only. */
+/** Finds the export that reserves a code. Exports contain only available codes. */
 export function useExportOf({ id, expiration_date: end }: Campaign) {
   const { data: kept, dataUpdatedAt } = useQuery({ ...exports.reservations(id), enabled: usePermission()('offers'), staleTime: 10_000 })
   return (v: Voucher) => {
     const made = Date.parse(v.created_at)
-    const isOver = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // an end of its own
+    const isOver = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // the code's own expiration
     if (v.holder_id || v.redemption?.redeemed_quantity || v.active === false || isOver) return undefined
     const worksOnce = v.redemption?.quantity === 1
     return kept?.files.find((one) => (worksOnce || !one.single_use_only) && one.codes_made.some((s) => (!s.after || Date.parse(s.after) < made) && made <= Date.parse(s.until)))

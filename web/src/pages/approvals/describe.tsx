@@ -11,32 +11,31 @@ type Actor = components['schemas']['Actor']
 
 export const changeOf = (r: Approval, field: string) => r.changes.find((c) => c.field === field)
 export const nameOf = (who: Actor | undefined) => who?.name || who?.id || ''
-/** Reports who has asked, herself or by her key. */
+/** Reports whether who made the request, directly or through an API key. */
 export const isRequester = (who: Actor, r: Approval) => who.id === (r.asked_as ?? r.asked_by).id
 export const starts = (r: Approval) => r.about.type === 'campaign' && changeOf(r, 'active')?.after === true && !changeOf(r, 'job')
-/** It starts again after a pause. */
 export const resumes = (r: Approval) => starts(r) && changeOf(r, 'active')?.before === false
-/** It changes or deletes the codes of a list, whatever becomes of their campaigns meanwhile. */
+/** Reports whether r edits or deletes a list of codes, independently of their campaigns. */
 export const isBulkChange = (r: Approval) => String(changeOf(r, 'job')?.after).startsWith('VOUCHERS.MATCHING')
 
-/** By how much a request raises a budget, if it does nothing else. */
+/** Returns the budget increase if that is the request's only change. */
 export function raiseOf(r: Approval): number | undefined {
   const { before, after } = changeOf(r, 'budget') ?? {}
   return r.changes.length === 1 && typeof before === 'number' && typeof after === 'number' && after > before ? after - before : undefined
 }
 
-/** The waiting requests that a change of a campaign or a card outdates. */
+/** Returns the pending requests that changing a campaign or card would make stale. */
 export const outdatedBy = (campaign: string | undefined, all: Approval[]) =>
   all.filter((r) => campaign && r.about.id === campaign && r.status === 'waiting' && r.kind !== 'file' && !isBulkChange(r))
 
-/** A change and a start that one person has asked for: when one is released, the server asks for the other again. */
+/** An edit and a start by the same requester: approving one makes the server resubmit the other. */
 export const areLinked = (a: Approval, b: Approval) => a.asked_by.id === b.asked_by.id && starts(a) !== starts(b) && ![a, b].some((r) => changeOf(r, 'job'))
 
-/** Somebody has asked for the same since. all has the newest first. */
+/** all is sorted newest first. */
 export const isResubmitted = (r: Approval, all: Approval[]) =>
   all.slice(0, all.indexOf(r)).some((later) => later.about.id === r.about.id && starts(later) === starts(r) && r.changes.every((c) => starts(r) || changeOf(later, c.field)))
 
-/** People by their names, and what one of them has said. */
+/** Formats actors' names and comments. */
 export function usePeople() {
   const { t, locale } = useText()
   const list = (type: Intl.ListFormatType) => (people: Actor[]) => new Intl.ListFormat(locale, { type }).format(people.map(nameOf))
@@ -44,7 +43,7 @@ export function usePeople() {
   return { asker, all: list('conjunction'), oneOf: list('disjunction'), asked: (r: Approval) => (r.reason ? t.rq.says(asker(r), r.reason) : t.rq.asked(asker(r))) }
 }
 
-/** Says who was given a file, by its id as an export or as kept codes. Empty if the viewer sees no request for it. */
+/** Describes an export's recipient, by export or reservation ID. Empty if no request is visible. */
 export function useRecipient() {
   const { t } = useText()
   const all = useQuery(approvals.all).data?.data ?? []
@@ -54,7 +53,7 @@ export function useRecipient() {
   }
 }
 
-/** What becomes of the codes of a list. */
+/** Returns the action of a bulk change. */
 function actionOf(r: Approval) {
   const active = changeOf(r, 'active')?.after
   if (changeOf(r, 'job')?.after === 'VOUCHERS.MATCHING_DELETE') return 'delete'
@@ -62,7 +61,7 @@ function actionOf(r: Approval) {
   return changeOf(r, 'undoes') ? 'undo' : 'change'
 }
 
-/** What a request is for: the words before the name of what it is about. */
+/** Returns the phrase that precedes the name of a request's subject. */
 export function useSubject() {
   const { t } = useText()
   const f = useFormat()
@@ -85,7 +84,7 @@ export function Subject({ request: r }: { request: Approval }) {
   return <>{words} {name}</>
 }
 
-/** Some requests in one line. */
+/** Summarizes requests in one line. */
 export function useSubjects() {
   const subject = useSubject()
   return (...some: Approval[]) => some.map((r) => subject(r).join(' ').trim()).join('; ')

@@ -19,15 +19,15 @@ import { contentOf, useMultiUseWarning } from './multi-use'
 import './approvals.css'
 import { changeOf, nameOf, usePeople, useRecipient } from './describe'
 
-/** A file that the viewer was given, and can still load. */
+/** Reports whether the user's approved export can still be downloaded. */
 export const isReady = (r: Approval) => r.mine && r.kind === 'file' && r.status === 'done' && Date.parse(r.expires_at ?? '') > Date.now()
 
 const loadedName = 'scrip-loaded'
-/** So many files are remembered: they can be loaded for a day. */
+/** The number of remembered downloads. Exports expire after a day. */
 const loadedMax = 50
 const loaded = () => localStorage.getItem(loadedName)?.split(' ') ?? []
 
-/** This browser has loaded the file. */
+/** Reports whether this browser has downloaded the export. */
 export const isLoaded = (r: Approval) => loaded().includes(r.id)
 
 export function DownloadExport({ request: r }: { request: Approval }) {
@@ -39,7 +39,7 @@ export function DownloadExport({ request: r }: { request: Approval }) {
   return <ActionButton label={t.rq.load} change={approvals.file(r.id)} then={save} />
 }
 
-/** The files of a campaign, and for who sees only the ends of its codes the way to one. */
+/** Lists a campaign's exports. Users who see masked codes can request one. */
 export default function Files({ campaign }: { campaign: string }) {
   const may = usePermission()
   const c = useQuery(campaigns.one(campaign))
@@ -68,7 +68,7 @@ function RequestExport({ campaign, kept, deciders, waiting }: { campaign: string
   const [keep, setKeep] = useState(true)
   const [many, setMany] = useState(false)
   const box = useRef<HTMLDivElement>(null)
-  const stay = () => box.current?.focus() // the button that was pressed is gone
+  const stay = () => box.current?.focus() // the focused button is removed
   const ask = useMutation({ ...approvals.requestExport, onSuccess: stay })
   if (!waiting && kept.free_count === 0) return kept.taken_count > 0 && kept.files.length === 0 && <p className="dim pad">{t.rq.noneFree}</p>
   return (
@@ -101,7 +101,7 @@ export function ReserveHelp({ kept }: { kept: exports.Reservations }) {
   return <>{t.rq.keepHelp} {out && t.rq.leftOut(out)}</>
 }
 
-/** Where the codes of a campaign work once, others are in a file only if somebody ticks them in. */
+/** In a single-use campaign, exporting multi-use codes is opt-in. */
 export function WithManyUses({ kept, ticked, onTick }: { kept: exports.Reservations; ticked: boolean; onTick: (ticked: boolean) => void }) {
   const { t } = useText()
   const said = useMultiUseWarning()(kept)
@@ -109,7 +109,7 @@ export function WithManyUses({ kept, ticked, onTick }: { kept: exports.Reservati
   return <Checkbox checked={ticked} onChange={(e) => onTick(e.currentTarget.checked)} label={t.rq.withManyUses} description={said} />
 }
 
-/** The codes that a file had when it was made, and how many of them are gone since. */
+/** An export's original code count, and how many are no longer available. */
 function Count({ file, asked }: { file: exports.Reservations['files'][number] | undefined; asked?: number | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -124,7 +124,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.R
   const may = usePermission()
   const navigate = useNavigate()
   const recipient = useRecipient()
-  // A file that the viewer was given stands once, with the way to load it.
+  // The user's own exports are listed once, with their download button.
   const files = kept.files.filter((one) => !ready.some((r) => r.kept_id === one.id))
   if (files.length + ready.length === 0) return null
   return (

@@ -1,7 +1,7 @@
 import type { Reservations } from '../../api/exports'
 import { useText } from '../../text'
 
-/** What has to be said of a file that would have codes of many uses. Empty for one that has none. */
+/** Returns a warning if an export would contain multi-use codes, or ''. */
 export function useMultiUseWarning() {
   const { t } = useText()
   return ({ free_of_many_uses_count: count, of_many_uses: some = [] }: Reservations) => {
@@ -11,7 +11,7 @@ export function useMultiUseWarning() {
   }
 }
 
-/** Whether a file leaves out the codes of many uses, and how many codes it has then. ticked: somebody wants them in it. */
+/** Returns an export's code count and whether it omits multi-use codes. ticked opts them in. */
 export function contentOf(kept: Reservations, ticked: boolean) {
   const singleUse = Boolean(kept.single_use) && !ticked
   return { singleUse, count: kept.free_count - (singleUse ? kept.free_of_many_uses_count : 0) }

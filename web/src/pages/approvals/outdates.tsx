@@ -6,7 +6,7 @@ import { Note } from '../../parts'
 import { useText } from '../../text'
 import { nameOf, outdatedBy, useSubjects } from './describe'
 
-/** Which waiting requests a change of some campaigns would outdate, as far as the viewer sees them. Nothing, if none. */
+/** Describes the visible pending requests that editing the campaigns would make stale. */
 export function useOutdates() {
   const { t } = useText()
   const subjects = useSubjects()
@@ -15,7 +15,10 @@ export function useOutdates() {
     .map((r) => (r.mine ? t.rq.outdatesYours(subjects(r)) : t.rq.outdatesTheirs(nameOf(r.asked_by), subjects(r)))).join(' ')
 }
 
-/** Stands before the button of each form that changes campaigns. error is that of the form: the question for a release says it itself. */
+/**
+ * Precedes the submit button of campaign forms. Hidden if error prompts for approval, which has the
+ * same warning.
+ */
 export function Outdates({ campaigns, error }: { campaigns: string[]; error?: unknown }) {
   const { t } = useText()
   const said = useOutdates()(...campaigns)

@@ -6,8 +6,8 @@ import { Note } from '../../parts'
 import { useText } from '../../text'
 import { changeOf, useSubjects } from './describe'
 
-/** The money that waits to be put on a card, as far as the viewer sees it. */
-export function PendingCredit({ card, balance }: { card: string; /** What it has now. */ balance?: number | undefined }) {
+/** Shows credit for a card that is awaiting approval. */
+export function PendingCredit({ card, balance }: { card: string; /** The current balance. */ balance?: number | undefined }) {
   const { t } = useText()
   const f = useFormat()
   const subjects = useSubjects()

@@ -13,10 +13,10 @@ import './approvals.css'
 import { changeOf, outdatedBy, starts, useSubjects } from './describe'
 import { PendingCredit } from './pending-credit'
 
-/** By the address of a change, the reason that was typed for it: its form may be corrected, and sent once more. */
+/** Draft reasons by request URL, preserved while the form is corrected and resubmitted. */
 const unsent = new Map<string, string>()
 
-/** What every form shows for a change that needs a second person. It stands inside the form, so it is none itself. */
+/** Prompts for an approval request. It renders inside another form, so it is not a form itself. */
 export default function RequestApproval({ refused, kept, readAnew }: { refused: RequestError; kept?: ReactNode; readAnew?: (() => Promise<void>) | undefined }) {
   const { t } = useText()
   const said = useServerMessage()
@@ -35,7 +35,7 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
   const list = useQuery({ ...approvals.all, staleTime: 0 }).data
   const subjects = useSubjects()
   const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
-    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // her own change and start go together
+    .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // the user's own edit and start are linked
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
   if (ask.data) return ask.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Requested request={list?.data.find((r) => r.id === ask.data.waits)} />
   const card = /\/v1\/vouchers\/([^/?]+)/.exec(url)?.[1]

@@ -13,7 +13,10 @@ import { useUnavailableCodes, useWaitingForCodes } from './unavailable-codes'
 
 type Props = { list: exports.Create; onClose: () => void; onMade: () => unknown }
 
-/** Asks who makes a file of codes whether somebody else gives them out. list is the file that keeps none. */
+/**
+ * Asks whether exported codes should be reserved for external distribution. list is the export
+ * without reservation.
+ */
 export default function ReserveCodes({ list, onClose, onMade }: Props) {
   const { t } = useText()
   const campaign = list.parameters?.campaign_id ?? ''
@@ -23,7 +26,7 @@ export default function ReserveCodes({ list, onClose, onMade }: Props) {
   const [purpose, setPurpose] = useState('')
   const [open, setOpen] = useState(false)
   const [many, setMany] = useState(false)
-  const ofOne = shared ? undefined : found.data // codes that one customer gets alone
+  const ofOne = shared ? undefined : found.data // individual codes only
   const kept = ofOne && contentOf(ofOne, many).count > 0 ? ofOne : undefined
   const notFree = useUnavailableCodes()(ofOne)
   const waiting = useWaitingForCodes(campaign)

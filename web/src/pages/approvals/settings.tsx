@@ -16,7 +16,7 @@ const thresholds = ['budget_above', 'card_above', 'codes_above'] as const
 type Threshold = (typeof thresholds)[number]
 
 type Rules = Project['releases']
-/** As it is typed. A bound that is off is null. */
+/** Raw input. A disabled threshold is null. */
 export type ApprovalsForm = { campaigns: boolean } & Record<Threshold, string | null>
 
 export function approvalsFormOf(was: Rules, f: Formats): ApprovalsForm {
@@ -30,13 +30,13 @@ function read(form: ApprovalsForm, name: Threshold, f: Formats) {
   return name === 'codes_above' ? readInteger(text) : f.amount(text)
 }
 
-/** What was changed. A bound that cannot be read is undefined. */
+/** Returns the changed fields. An invalid threshold is undefined. */
 export const approvalChanges = (was: ApprovalsForm, now: ApprovalsForm, f: Formats): Partial<Rules> => ({
   ...(now.campaigns !== was.campaigns && { campaigns: now.campaigns }),
   ...Object.fromEntries(thresholds.filter((name) => read(now, name, f) !== read(was, name, f)).map((name) => [name, read(now, name, f)])),
 })
 
-/** What a second person releases. checked: somebody has tried to save it. */
+/** checked enables validation errors after a submit. */
 export function ApprovalSettings({ was, form, checked, onChange }: { was: Rules; form: ApprovalsForm; checked: boolean; onChange: (form: ApprovalsForm) => void }) {
   const { t } = useText()
   const f = useFormat()
@@ -59,7 +59,7 @@ export function ApprovalSettings({ was, form, checked, onChange }: { was: Rules;
   )
 }
 
-/** What has to happen before somebody else can release. */
+/** Explains what is needed to have a second approver. */
 function SoleApproverWarning({ releases }: { releases: boolean }) {
   const { t } = useText()
   const people = usePeople()

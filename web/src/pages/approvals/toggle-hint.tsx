@@ -4,7 +4,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { usePeople } from './describe'
 
-/** Stands in place of the switch of a code, for who may not use it. */
+/** Replaces the enable or disable button for users without permission. */
 export function ToggleHint({ off }: { off: boolean }) {
   const { t } = useText()
   const may = usePermission()

@@ -4,13 +4,13 @@ import * as approvals from '../../api/approvals'
 import { useText } from '../../text'
 import { usePeople } from './describe'
 
-/** Where the codes of a campaign are that are not free. Empty if all are. */
+/** Explains why some of a campaign's codes are unavailable, or returns ''. */
 export function useUnavailableCodes() {
   const { t } = useText()
   return (kept: Reservations | undefined) => (kept ? [kept.kept_count > 0 && t.rq.inFiles(kept.kept_count), kept.taken_count > 0 && t.rq.areTaken(kept.taken_count)].filter(Boolean).join(' ') : '')
 }
 
-/** A warning for who keeps the free codes of a campaign while others have asked for them. but is the request that she answers. */
+/** Warns that reserving codes affects other pending requests. but is the request being decided. */
 export function useWaitingForCodes(campaign: string, but?: string) {
   const { t } = useText()
   const people = usePeople()

@@ -21,7 +21,7 @@ import { webShop } from './limit-scope'
 
 type Schemas = components['schemas']
 
-/** The sums of a day by branch and by till, and the branches and tills themselves. */
+/** Daily totals and management of stores and registers. */
 export function Branches() {
   const { t, locale } = useText()
   const exportText = useExportText()
@@ -64,7 +64,7 @@ export function Branches() {
   )
 }
 
-/** One currency: each branch with its tills, and all together. */
+/** Totals in one currency by store and register. */
 function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'] }) {
   const { t } = useText()
   const f = useFormat()

@@ -4,7 +4,7 @@ import type { en } from '../../text/branches'
 
 type Schemas = components['schemas']
 
-/** The sums of a day in the words of who reads the page. Each till has one row and nothing else has, so that a column can be added up. */
+/** Localized daily totals, one row per register and no subtotals, so that columns can be summed. */
 export function dayRows(day: Schemas['DaySums'], t: (typeof en)['br'], covers: string): SheetCell[][] {
   const head = [t.day, t.branch, t.till, t.currency, t.redemptions, t.discounts, t.paid, t.howMany(t.sold), t.sold, t.howMany(t.undone), t.discountsBack, t.paidBack, t.howMany(t.soldBack), t.soldBack, t.covers]
   return [head, ...day.tills.map((r) => {

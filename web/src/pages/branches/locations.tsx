@@ -13,7 +13,7 @@ import { useText } from '../../text'
 type Edited = { branch: Branch | undefined } | { till: Till | undefined; inBranch: string }
 type Choice = { value: string; label: string }
 
-/** The branches with their tills. Who is at a till is for who may see keys and the team. */
+/** Stores and registers. Register assignments require access to keys and the team. */
 export function Locations() {
   const { t } = useText()
   const may = usePermission()
@@ -72,7 +72,7 @@ function EditTill({ till, inBranch, others, all, cashiers, keys: programs, close
   const still = (ids: string[] | undefined, there: Choice[]) => (ids ?? []).filter((id) => there.length === 0 || there.some((c) => c.value === id))
   const [more, setMore] = useState({ branch_id: inBranch, member_ids: still(till?.member_ids, cashiers), key_ids: still(till?.key_ids, programs) })
   const save = useMutation({ ...branches.saveTill(till?.id), onSuccess: close })
-  /** Each is at one till. The list opens upwards: below it is Save. */
+  /** Each belongs to one register. The list opens upward to keep Save visible. */
   const offering = (choices: Choice[]) => ({
     comboboxProps: { position: 'top' as const },
     data: choices.map((c) => {
@@ -90,17 +90,17 @@ function EditTill({ till, inBranch, others, all, cashiers, keys: programs, close
 }
 
 type Common = {
-  title: string; was: Branch | Till | undefined; others: (Branch | Till)[]; /** Those that it has to be told from by its name. */ beside: (Branch | Till)[]; close: () => void; children?: ReactNode
+  title: string; was: Branch | Till | undefined; others: (Branch | Till)[]; /** Siblings whose names must differ. */ beside: (Branch | Till)[]; close: () => void; children?: ReactNode
   saving: { error: unknown; isPending: boolean }; onSave: (said: { name: string; source_id?: string; active: boolean }) => void
 }
 
-/** What branches and tills have in common. */
+/** The form shared by stores and registers. */
 function Edit({ title, was, others, beside, close, saving, onSave, children }: Common) {
   const { t } = useText()
   const [name, setName] = useState(was?.name ?? '')
   const [number, setNumber] = useState(was?.source_id ?? '')
   const [active, setActive] = useState(was?.active ?? true)
-  // The server would take a new one with that number for a change of the other.
+  // The server would treat a duplicate number as an update.
   const taken = saving.isPending ? false : others.some((other) => other.id !== was?.id && other.source_id === number.trim())
   const named = !saving.isPending && name !== was?.name && beside.some((other) => other.id !== was?.id && other.name.toLowerCase() === name.trim().toLowerCase())
   const submit = (e: FormEvent) => {

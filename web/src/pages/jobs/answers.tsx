@@ -11,7 +11,7 @@ import { questionOf, usersColumn } from './questions'
 
 type Question = components['schemas']['ImportQuestion']
 
-/** Amounts of a report, which are written like 12.50 EUR, as the viewer reads money. */
+/** Localizes report amounts such as "12.50 EUR". */
 export function useReportAmount() {
   const { locale } = useText()
   return (amount: string | undefined) => {
@@ -20,7 +20,7 @@ export function useReportAmount() {
   }
 }
 
-/** What the server says of how it has read a file, with its amounts as the viewer reads money. Those that nobody can pay stay as they are. */
+/** Localizes the server's parsing notes. Unpayable amounts are left unchanged. */
 export function useHint() {
   const { t, locale } = useText()
   const { currency: own } = useFormat()
@@ -36,7 +36,7 @@ export function useHint() {
   }
 }
 
-/** Why a row is left out, in the viewer's language and without the words of the command line. */
+/** Localizes a rejection reason and removes CLI hints. */
 export function useReason() {
   const { t } = useText()
   const said = useServerMessage()
@@ -47,7 +47,6 @@ export function useReason() {
   }
 }
 
-/** What nobody had answered about the file of a job. */
 export function Unanswered({ questions }: { questions: Question[] }) {
   const { t } = useText()
   const columns = (q: Question) => q.column ?? [...new Set(q.answers.flatMap((a) => a.column ?? []))].join(', ')
@@ -61,7 +60,7 @@ export function Unanswered({ questions }: { questions: Question[] }) {
   )
 }
 
-/** What the project remembers, each with the way to be asked again. */
+/** Lists the project's saved import answers, each of which can be reset. */
 export function SavedAnswers() {
   const { t } = useText()
   const field = (means: string) => t.j.mapping.meanings[means] ?? t.j.q.means[means] ?? means

@@ -16,7 +16,7 @@ type Change = components['schemas']['MatchingChange']
 const actions = ['disable', 'enable', 'start', 'end', 'limit', 'delete'] as const
 type Action = (typeof actions)[number]
 
-/** Changes all codes that a list shows, on whatever page of it. It counts them before, and touches those that it has counted. */
+/** Edits all codes matching a filter. It counts them first and changes only those. */
 export default function BulkEdit({ which, onClose }: { which: Change; onClose: () => void }) {
   const { t, locale } = useText()
   const f = useFormat()
@@ -28,7 +28,7 @@ export default function BulkEdit({ which, onClose }: { which: Change; onClose: (
   const [none, setNone] = useState(false)
   const [typed, setTyped] = useState('')
   const [wrong, setWrong] = useState('')
-  const key = useRef(crypto.randomUUID()) // a second press makes no second job
+  const key = useRef(crypto.randomUUID()) // prevents a duplicate job
   const preview = useMutation(codes.countMatching)
   const begin = useMutation({
     ...codes.changeMatching,

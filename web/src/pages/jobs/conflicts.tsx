@@ -5,11 +5,11 @@ import { Note } from '../../parts'
 import { useText } from '../../text'
 import { useReportAmount } from './answers'
 
-/** The notes of a report that say the same in the server's words. */
+/** Matches server notes that duplicate this list. */
 export const isDifference = (note: string) => / in this row, but it remains |^rows that differ from /.test(note)
 
-/** Rows that say something else than their codes. The codes open beside the page, which would forget its file. */
-export function Conflicts({ rows, over }: { rows: components['schemas']['ImportDiffering']; /** Nothing can be corrected any more. */ over?: boolean }) {
+/** Rows that conflict with existing codes. Links open in a new tab to preserve the selected file. */
+export function Conflicts({ rows, over }: { rows: components['schemas']['ImportDiffering']; /** The import has finished. */ over?: boolean }) {
   const { t, locale } = useText()
   const f = useFormat()
   const written = useReportAmount()

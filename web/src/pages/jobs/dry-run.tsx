@@ -12,7 +12,7 @@ import { Review } from './review'
 
 type Report = components['schemas']['ImportReport']
 
-/** The figures that would hurt. open says that answers may still change them. */
+/** Key totals. open means that pending decisions may change them. */
 export function Figures({ list, report: r, open }: { list: List; report: Report; open: boolean }) {
   const { t } = useText()
   const f = useFormat()
@@ -40,7 +40,7 @@ export function DryRunResult({ list, report: r, hints, say, correct, correcting 
   const hint = useHint()
   const f = useFormat()
   const written = useReportAmount()
-  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('codes imported without ') && !note.startsWith('amounts are read in major units')) // as anybody expects, or as the questions say
+  const notes = r.notes.filter((note) => !isAsked(note) && !isDifference(note) && !note.startsWith('codes imported without ') && !note.startsWith('amounts are read in major units')) // expected, or covered by a question
   const help = r.rejects.every(isSkipped) && !differingOf(r) ? t.j.later.skipped : list === 'codes' ? t.j.rejectHelp : t.j.l.rejectHelp
   if (isUnread(r)) return null
   return (
@@ -76,7 +76,7 @@ export function DryRunResult({ list, report: r, hints, say, correct, correcting 
   )
 }
 
-/** What a dry run leaves out, and why. */
+/** Rejected rows and their reasons. */
 export function Rejects({ report, help }: { report: Report; help?: string }) {
   const { t } = useText()
   const reason = useReason()

@@ -7,7 +7,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import ReserveCodes from '../approvals/reserve-codes'
 
-/** Makes a file of all that a list shows, on whatever page of it. Of codes it asks first whether they are kept for it. */
+/** Exports every page of a list. For codes, it first asks whether to reserve them. */
 export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.Create['exported_object']>; filters: object[]; campaign?: string }) {
   const { t } = useText()
   const may = usePermission()

@@ -13,7 +13,6 @@ import { hasBlank } from '../offers/problems'
 import { Rejects } from './dry-run'
 import './jobs.css'
 
-/** What a new code of the campaign looks like. */
 function sampleCode(c: Campaign): string {
   const { pattern = '############', prefix = '', postfix = '' } = c.voucher?.code_config ?? {}
   const some = '7KQ2MPTF4WXA'
@@ -21,7 +20,7 @@ function sampleCode(c: Campaign): string {
   return prefix + pattern.replace(/#/g, () => some[at++ % some.length] ?? '') + postfix
 }
 
-/** More codes for a campaign that is there: so many new ones, or those of a list, which is tried before. */
+/** Adds codes to a campaign by generating them or importing a previewed list. */
 export default function GenerateCodes({ campaign: c, onClose }: { campaign: Campaign; onClose: () => void }) {
   const { t } = useText()
   const lists = usePermission()('codes', 'change')
@@ -31,7 +30,7 @@ export default function GenerateCodes({ campaign: c, onClose }: { campaign: Camp
   const [list, setList] = useState('')
   const [pins, setPINs] = useState(false)
   const [wrong, setWrong] = useState('')
-  const key = useRef(crypto.randomUUID()) // a second press makes no second lot
+  const key = useRef(crypto.randomUUID()) // prevents a duplicate batch
   const listed = [...new Set(list.split(/[\r\n\t,;]+/).map((code) => code.trim()).filter(Boolean))]
   const many = readCount(count)
   const mayHavePINs = c.voucher?.type !== 'DISCOUNT_VOUCHER' && (many ?? 0) > 1 // a single card gets one on its page

@@ -4,7 +4,6 @@ import type { List } from '../../api/imports'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 
-/** Leads from a list to its import. */
 export function ImportLink({ of }: { of: List }) {
   const { t } = useText()
   const may = usePermission()

@@ -25,14 +25,13 @@ import './jobs.css'
 
 const route = getRouteApi('/in/jobs/import')
 
-/** Nothing was said of the file yet. */
 const none: imports.Hints = { map: [], drop: [], skip: [], fix: [] }
 
 const drawn = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, '0')).join('')
 
 const firstOpen = () => document.querySelector<HTMLElement>('[data-open="true"] :is(button:enabled, input, select)')
 
-/** Lists of another system move in: drop the file, see what it would become, import it. */
+/** The import flow: upload, preview and confirm. */
 export function ImportPage() {
   const { t } = useText()
   const f = useFormat()
@@ -57,7 +56,7 @@ export function ImportPage() {
     correct(undefined)
     begin.reset()
   }
-  // While an answer is tried, the page keeps what it showed of the same file.
+  // Keep the file's previous report while a new dry run loads.
   const report = dropped && (tried.isPlaceholderData ? shown : tried.data)
   const count = report ? report.rows_count - report.rejected_count : 0
   const open = report ? openCount(report, hints) : 0
@@ -65,7 +64,7 @@ export function ImportPage() {
   const differing = report && !isUnread(report) ? differingOf(report) : undefined
   const doubted = open === 0 ? (report?.review ?? []).flatMap((row) => (row.as && row.doubt && row.code) || []) : []
   const owed = ready ? report.money.flatMap((m) => (m.sum ? [written(m.sum)] : [])).join(', ') : ''
-  // An answer that takes its question away takes the focus with it. The main button leads on.
+  // Answering removes the focused question, so focus moves to the primary button.
   useEffect(() => {
     if (shown && !tried.isFetching && document.activeElement === document.body) (firstOpen() ?? main.current)?.focus({ preventScroll: true })
   }, [shown, tried.isFetching])
@@ -107,7 +106,7 @@ export function ImportPage() {
   )
 }
 
-/** The old shop has said of each code with which others it goes. The rules open beside the page, which would forget its file. */
+/** Warns that per-code stacking rules are not imported. The link opens a new tab to preserve the selected file. */
 function StackingNotice({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
   const column = report.columns.find((c) => c.field?.includes('combinations are set by'))
@@ -115,7 +114,7 @@ function StackingNotice({ report }: { report: components['schemas']['ImportRepor
   return <Note tone="warn" action={<Button variant="default" renderRoot={(props) => <Link to="/promotions" target="_blank" {...props} />}>{t.j.later.toStacking}</Button>}>{t.j.later.addUp(column.name)}</Note>
 }
 
-/** Days would begin and end at other hours than in the shop. A new project has UTC until somebody chooses. The settings open beside the page, which would forget its file. */
+/** Warns that the project still uses UTC. The link opens a new tab to preserve the selected file. */
 function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
   const { t } = useText()
   const may = usePermission()
@@ -126,8 +125,8 @@ function InUTC({ report }: { report: components['schemas']['ImportReport'] }) {
 }
 
 /**
- * The place for a file. It is a field for files, so that a keyboard opens it, too. A file that misses it is taken as
- * well: a browser would show it in place of the page.
+ * A keyboard-accessible file input. Drops elsewhere are accepted too, since the browser would
+ * navigate to the file.
  */
 function DropZone({ onFile, help }: { onFile: (file: File | undefined) => void; help: string }) {
   const { t } = useText()

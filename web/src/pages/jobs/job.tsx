@@ -21,12 +21,12 @@ import './jobs.css'
 
 type Job = components['schemas']['AsyncAction']
 
-/** Of more rows the file with their reasons is too long to be read for a page. */
+/** Above this row count, the reasons file is too large to load. */
 const reasonsMax = 10_000
-/** A code of so many characters stays in one line, also on a phone. */
+/** Codes up to this length do not wrap. */
 const unbrokenMax = 24
 
-/** Reports an import that has left out no row that needs correcting, of the first ones that a job keeps. */
+/** Reports whether none of an import's retained rejections needs correcting. */
 const onlySkips = (j: Job) => j.type.includes('IMPORT') && j.result !== undefined && j.result.failed.length > 0 && j.result.failed.every(isSkipped)
 
 export function JobState({ job: j }: { job: Job }) {
@@ -48,14 +48,14 @@ export function JobState({ job: j }: { job: Job }) {
   }
 }
 
-/** The way back to the campaign of a job, while there is one of that name. */
+/** Links to the job's campaign if it still exists. */
 function ToCodes({ campaign }: { campaign: string }) {
   const { t } = useText()
   const id = useQuery(overview.campaigns({ search: campaign })).data?.data.find((p) => p.campaign.name === campaign)?.campaign.id
   return id && <p className="pad"><Link to="/campaigns/$id" params={{ id }} search={{ tab: 'codes', range: '30d', as: 'chart', cursor: '' }}>{t.j.toCodes(campaign)}</Link></p>
 }
 
-/** One job: how far it is, what came of it, what it left out, and the way back. */
+/** A job's progress, result, rejected rows and undo action. */
 export function JobPage() {
   const { t } = useText()
   const f = useFormat()
@@ -78,7 +78,7 @@ export function JobPage() {
   if (!j) return null
   const r = j.result
   const imported = j.type.includes('IMPORT')
-  // People find a row of a table by its line, which is not its number among the rows.
+  // Users locate rows by line number, which differs from the row index.
   const lines = r?.failed.some((one) => lineOf(reasons.data?.[one.row ?? 0]).line)
   const left = r?.failed.toSorted((a, b) => Number(a.reason === 'duplicate_found') - Number(b.reason === 'duplicate_found') || (a.row ?? 0) - (b.row ?? 0)).map((one) => {
     const { line, rest } = lineOf(reasons.data?.[one.row ?? 0])

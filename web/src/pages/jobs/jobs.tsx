@@ -22,7 +22,7 @@ type ExportType = NonNullable<components['schemas']['ExportCreate']['exported_ob
 
 const route = getRouteApi('/in/jobs')
 
-/** What runs or ran in the background, and the files that were asked for. */
+/** Background jobs and exports. */
 export function Jobs() {
   const { t } = useText()
   const f = useFormat()
@@ -59,10 +59,10 @@ export function Jobs() {
   )
 }
 
-/** Where a file for a spreadsheet is, seen from this page: a server behind another name may know itself by its own. */
+/** Builds the download URL relative to this page, since the server may not know its proxy's host name. */
 const addressOf = (file: File) => `${root}v1/exports/${file.id}${new URL(file.result?.url ?? '', root).search}&for=spreadsheet`
 
-/** What sets a file apart from the others: of what it is, what for and for whom, and whether its codes are kept. */
+/** Describes an export's content, purpose, recipient and reservation. */
 function ExportScope({ file: e }: { file: File }) {
   const { t } = useText()
   const recipient = useRecipient()

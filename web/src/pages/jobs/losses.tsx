@@ -12,11 +12,11 @@ import { accepting, importedRowsOf, isForWholeOrder, lossOf, correctionOfLoss, r
 
 type Row = components['schemas']['ImportRow']
 
-/** How many codes a question lists until somebody wants all, and how many its last answer spells out. */
+/** The number of codes listed before expanding, and the number named in the final option. */
 const listedMax = 10
 const spelledMax = 4
 
-/** What the code of a row gives once its losses are accepted. */
+/** Describes a row's benefit once its unsupported conditions are dropped. */
 export function useResultingBenefit() {
   const { t } = useText()
   const gives = useBenefitLabel()
@@ -27,7 +27,7 @@ export function useResultingBenefit() {
   }
 }
 
-/** The codes of a loss in a line. */
+/** Lists the affected codes in one line. */
 export function useNamed() {
   const { t } = useText()
   return (loss: Loss) => {
@@ -36,7 +36,7 @@ export function useNamed() {
   }
 }
 
-/** Whether codes come without what a column says. Its list, its count and its answers are all about the same rows. */
+/** Asks whether to import codes without a column's condition. The list, count and options cover the same rows. */
 export function LossDecision({ column, details, report, hints, say, correct }: ReportProps & { column: string; details: string }) {
   const { t, locale } = useText()
   const reason = useReason()
@@ -93,7 +93,6 @@ function Codes({ loss, rows, fresh }: { loss: Loss; rows: Row[]; fresh: Row[] })
   )
 }
 
-/** The conditions that the codes of a job came without. */
 export function DroppedConditions({ losses }: { losses: Loss[] }) {
   const { t } = useText()
   const f = useFormat()

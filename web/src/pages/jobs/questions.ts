@@ -13,7 +13,7 @@ const loss = /--drop ('(?:[^']|'\\'')*'|"(?:[^"\\]|\\.)*"|\w+)/
 
 const bare = (word: string) => (/^['"]/.test(word) ? word.slice(1, -1).replaceAll(`'\\''`, "'").replace(/\\(.)/g, '$1') : word)
 
-/** What stands before the sentence with the words of the command line. */
+/** Returns the text before the sentence containing the CLI hint. */
 const before = (text: string, at: number) => text.slice(0, Math.max(text.lastIndexOf('. ', at), 0)) || text.slice(0, at)
 
 export function questionOf(text: string): Question {
@@ -23,13 +23,10 @@ export function questionOf(text: string): Question {
   return lost ? { about: 'drop', column: bare(lost[1] ?? ''), details: before(text, lost.index) } : { about: 'file', details: text }
 }
 
-/** A note that asks for the unit of money, which was only supposed: the file can be imported as it is. */
+/** Matches a non-blocking note about an assumed monetary unit. */
 export const isAsked = (note: string) => questionOf(note).about === 'amounts'
 
-/**
- * What a dry run leaves to somebody to say. The server writes each reason with the words of the command
- * line that settle it. Rows may be refused alone, until somebody accepts what they would lose.
- */
+/** Extracts open decisions from the CLI hints in a dry run. Rows stay rejected until their losses are accepted. */
 export function questionsOf(report: Report, hints: Hints): Question[] {
   const all = report.refused.map(questionOf)
   for (const { details } of report.rejects) {
@@ -39,38 +36,37 @@ export function questionsOf(report: Report, hints: Hints): Question[] {
   return [...all, ...outgrown(report, hints).map(({ column, reason }) => ({ about: 'drop' as const, column, details: reason }))]
 }
 
-/** The rows of a loss that become codes. */
 export const importedRowsOf = (loss: Loss | undefined) => loss?.rows.filter((row) => row.as) ?? []
 
 const namedFor = (loss: Loss, hints: Hints) => hints.named?.find((one) => one.column === loss.column) ?? { lines: [], count: 0 }
 
-/** Those that its question had not named when it was answered. */
+/** Returns the rows that were not listed when the user decided. */
 export function unnamedOf(loss: Loss, hints: Hints) {
   const named = new Set<number>(namedFor(loss, hints).lines)
   return importedRowsOf(loss).filter((row) => !named.has(row.line))
 }
 
-/** An answer holds for the codes that its question named. A correction, or another answer that is taken back, can bring in more: then it is asked again. */
+/** A decision covers only the codes listed at the time. If later changes affect more, it is reopened. */
 export const outgrown = (report: Report, hints: Hints) => report.losses?.filter((loss) => loss.accepted && (unnamedOf(loss, hints).length > 0 || loss.codes_count > namedFor(loss, hints).count)) ?? []
 
-/** The hints without an answer about a column. */
+/** Returns hints without the decision about a column. */
 export const withdrawing = ({ drop, skip, named = [] }: Hints, column: string) => (
   { drop: drop.filter((c) => c !== column), skip: skip.filter((c) => c !== column), named: named.filter((one) => one.column !== column) }
 )
 
-/** The hints by which the codes of a loss come without it. */
+/** Returns hints that import the affected codes without the condition. */
 export function accepting(hints: Hints, column: string, loss: Loss | undefined) {
   const rest = withdrawing(hints, column)
   return { ...rest, drop: [...rest.drop, column], named: [...rest.named, { column, lines: importedRowsOf(loss).map((row) => row.line), count: loss?.codes_count ?? 0 }] }
 }
 
-/** And those by which they are left out. */
+/** Returns hints that skip the affected codes. */
 export function refusing(hints: Hints, column: string) {
   const rest = withdrawing(hints, column)
   return { ...rest, skip: [...rest.skip, column] }
 }
 
-/** Reports a row whose discount leaves out no product. */
+/** Reports whether a row's discount applies to every product. */
 export const isForWholeOrder = ({ as, except }: components['schemas']['ImportRow']) => as?.discount !== undefined && !as.discount.applicable_to && !except && !as.discount.buy && ['PERCENT', 'AMOUNT'].includes(as.discount.type)
 
 export const openRows = (report: Report) => report.mapping?.filter((row) => row.state === 'open') ?? []
@@ -78,33 +74,36 @@ export const openRows = (report: Report) => report.mapping?.filter((row) => row.
 /** The number of decisions that block an import. Losses come after the mapping, which may resolve them. */
 export const openCount = (report: Report, hints: Hints) => openRows(report).length || questionsOf(report, hints).filter((q) => q.about === 'drop').length
 
-/** Reports that no figure of a report can be trusted yet: the unit of its money is open, or where its codes or their worth stand. */
+/**
+ * Reports whether the totals are unreliable because the monetary unit or the code or value column
+ * is unresolved.
+ */
 export function isUnread(report: Report) {
   return report.questions?.some((q) => ['column', 'worth', 'amounts', 'dates'].includes(q.kind)) || [...report.refused, ...report.notes].some(isAsked)
 }
 
-/** The rows that differ from their codes. Of a code that stands twice a question tells, whose answer decides which row counts. */
+/** Returns rows that conflict with existing codes, except duplicates that a question covers. */
 export function differingOf({ differing, questions = [], answered = [] }: Report) {
   const asked = [...questions, ...answered].some((q) => q.kind === 'twice')
   return asked && differing?.first.every((d) => !d.voucher_id) ? undefined : differing
 }
 
-/** A row that nobody has to correct: its code is there, it is no code, or an answer has left it out. */
+/** Reports whether a row needs no correction: a duplicate, not a code, or skipped by choice. */
 export const isSkipped = ({ reason }: { reason: string }) => reason === 'duplicate_found' || reason === 'left_out'
 
-/** What a code would lose, without the column and the code with which the server begins. */
+/** Strips the column and code prefix from a loss message. */
 export const lossOf = (text: string) => text.replace(/^.+? cannot be carried over \(.+?\): /, '')
 
-/** What the server calls the customers who have used a code. No file needs to have such a column. */
+/** The server's name for past redeemers, whether or not the file has such a column. */
 export const usersColumn = 'Redeemed By'
 
-/** The line with which a reason begins, and the rest. */
+/** Splits a reason into its line number and message. */
 export function lineOf(reason: string | undefined) {
   const [, line, rest = reason] = /^line (\d+): (.*)$/s.exec(reason ?? '') ?? []
   return { line: line && Number(line), rest }
 }
 
-/** A file of left-out rows with the lines by which people and the page know them, in place of their numbers below the header. It stays as it is unless each has one. */
+/** Replaces row indexes in a rejects file with line numbers, if every row has one. */
 export function byLines(file: string) {
   const rows = file.match(/(?:"[^"]*"|[^"\n])+/g)?.slice(1) ?? []
   const lined = rows.flatMap((row) => {
@@ -121,28 +120,28 @@ const corrections: [RegExp, string][] = [
   [/^product_restriction |(some|the) products|no product has|several products/i, 'applicable_to'],
 ]
 
-/** The correction that says what a row lacks, by the reason that the server gives; none where no correction can. */
+/** Returns the correction that resolves a rejection reason, if any. */
 export const correctionOf = (reason: string) => corrections.find(([about]) => about.test(reason))?.[1]
 
 export const correctionOfLoss = ({ column, reason }: components['schemas']['ImportLost']) => correctionOf(`${column} ${reason}`)
 
-/** What a correction is about, as the server has it: of two about the same the later one holds. */
+/** Returns a correction's topic. On the server, the last correction of a topic wins. */
 function topicOf(what: string) {
   const [name = ''] = what.split('=')
   if (['on', 'off'].includes(name)) return 'on'
   return ['free_shipping', 'free_item', 'one_free_of', 'one_free_in_every'].includes(name) ? 'value' : name
 }
 
-/** The corrections with one more for some rows, each of which ends with its colon, and without those that it replaces. */
+/** Adds a correction for rows (prefixes ending in a colon), dropping those it supersedes. */
 export function fixesWith(fixes: string[], rows: string[], what: string) {
   const replaced = (fix: string) => rows.some((row) => fix.startsWith(row) && ['skip', topicOf(what)].includes(topicOf(fix.slice(row.length))))
   return [...fixes.filter((fix) => !replaced(fix)), ...rows.map((row) => row + what)]
 }
 
-/** A word that a shell leaves as it is. */
+/** Quotes a shell argument if needed. */
 const word = (text: string) => (/^[\w./:,@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`)
 
-/** The same import for a terminal. */
+/** Returns the equivalent CLI command. */
 export function commandOf({ file, list, campaign, hints }: Import) {
   const flag = (name: string, values: (string | undefined)[]) => values.flatMap((value) => (value ? [`--${name}=${word(value)}`] : []))
   return [

@@ -16,20 +16,20 @@ import { fixesWith, lineOf, correctionOf, correctionOfLoss, usersColumn } from '
 type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
 
-/** Corrections that say all by their name. The others take a cell. */
+/** Reports whether a correction takes no value. */
 const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
-/** Corrections whose cell is written as that of another. */
+/** Corrections that share a value format. */
 const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of', minimum_items: 'redeemed_quantity' }
 const ofLine = (row: Row) => `line ${row.line}:`
 const reasonOf = (row: Row) => lineOf(row.rejected).rest
 /** The correction that a row most likely needs. */
 const firstFor = (row: Row) => correctionOf(reasonOf(row) ?? '') ?? row.loses?.map(correctionOfLoss).find(Boolean) ?? correctionOf(row.doubt ?? '') ?? (row.as ? 'off' : 'other')
-/** Reports a free article for which nothing has to be bought. */
+/** Reports whether a free item requires no purchase. */
 const isGiveaway = ({ as, least, with: bought }: Row) => as?.discount?.type === 'UNIT' && as.discount.unit_type !== shippingUnit && !least && !bought
 /** One name with a comma must not look like two. */
 const listed = (names: (string | undefined)[]) => names.map((name) => (name?.includes(',') ? `"${name}"` : name)).join(', ')
 
-/** The rows that have a remark or would be left out, each with what it will be and the way to correct it. */
+/** Lists flagged and rejected rows, with a preview and a correction form. */
 export function Review({ report, fixes, say, open, setOpen }: { report: Report; fixes: string[]; say: (fixes: string[]) => void; open: Correcting; setOpen: (row: Correcting) => void }) {
   const { t } = useText()
   const w = t.j.l
@@ -44,12 +44,12 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
   const back = (fix: string, text: string) => (
     <Button key={fix} size="compact-sm" variant="light" rightSection={<IconX size={14} aria-hidden="true" />} aria-label={w.takeBack(text)} onClick={() => say(fixes.filter((other) => other !== fix))}>{text}</Button>
   )
-  // The server knows a line by its English word alone.
+  // The server accepts line references only in English.
   const line = Number(/\d+$/.exec(another.trim())?.[0])
   const named = another.trim().toLowerCase() === w.line(line).toLowerCase() ? `line ${line}` : another.trim()
   const take = (what: string[], rows: string[]) => {
     setAnother('')
-    document.getElementById(`correct-${open?.line}`)?.focus() // the form goes away
+    document.getElementById(`correct-${open?.line}`)?.focus() // the form is removed
     setOpen(undefined)
     say(what.reduce((all, one) => fixesWith(all, rows, one), fixes))
   }
@@ -79,7 +79,7 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
   )
 }
 
-/** The name of a day of the week, from 0 for Sunday. 1 January 2023 was one. */
+/** Names a weekday, with 0 for Sunday. 1 January 2023 was a Sunday. */
 const weekday = (language: string, day: number) => new Date(Date.UTC(2023, 0, 1 + day)).toLocaleDateString(language, { weekday: 'long', timeZone: 'UTC' })
 
 export function RowPreview({ row }: { row: Row }) {
@@ -108,7 +108,7 @@ export function RowPreview({ row }: { row: Row }) {
   return <div>{row.loses ? then(row) : gives(v as Parameters<typeof gives>[0])} {v.active === false && <span className="state warn">{w.off}</span>}<span className="sub">{terms.filter(Boolean).join(' · ')}</span>{isGiveaway(row) && <p className="loses">{w.nothingToBuy}</p>}</div>
 }
 
-function CorrectionForm({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** Each time it is another one, the form takes the focus. */ focused?: Correcting; others: number; take: (what: string[], all: boolean) => void }) {
+function CorrectionForm({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** The form takes focus whenever this changes. */ focused?: Correcting; others: number; take: (what: string[], all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
   const [what, setWhat] = useState(first)

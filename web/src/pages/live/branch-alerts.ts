@@ -4,10 +4,10 @@ import { useLowBudgets, type LowBudget } from '../branches/low-budget'
 import { useRelativeTime } from './relative-time'
 import { useCampaignEditors, type Alert } from './alerts'
 
-/** So many places stand in the title, with their figures. The others are only named. */
+/** The number of locations shown with figures. The rest are only named. */
 const listedMax = 3
 
-/** The campaigns whose limits of branches, or of the web shop, turn customers away: a line for the places that do now, and one for those that soon will. */
+/** Alerts for location limits: one for exhausted locations and one for nearly exhausted ones. */
 export function useBranchAlerts(running: Progress[]) {
   const g = useText().t.going
   const near = useRelativeTime()

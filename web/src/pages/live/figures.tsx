@@ -5,7 +5,6 @@ import { remainingOf, useChange } from './progress'
 import { Meter } from './meter'
 import './overview.css'
 
-/** So much of a limit is taken, as figures and as a bar. */
 export function LimitUsage({ of: a, write }: { of: Allowance; write: (n: number) => string }) {
   const { t } = useText()
   return (
@@ -16,7 +15,7 @@ export function LimitUsage({ of: a, write }: { of: Allowance; write: (n: number)
   )
 }
 
-/** The redemptions of this week, and below them how they stand to the last one. */
+/** This week's redemptions and the change from last week. */
 export function ThisWeek({ of: p }: { of: Progress }) {
   const { t } = useText()
   const f = useFormat()

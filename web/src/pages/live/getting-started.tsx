@@ -4,7 +4,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { NewCode } from '../offers/new-code'
 
-/** How a shop without campaigns begins, as far as the viewer may do it. */
+/** First steps for a project without campaigns, filtered by permission. */
 export function GettingStarted() {
   const { t } = useText()
   const may = usePermission()

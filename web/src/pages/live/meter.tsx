@@ -1,6 +1,6 @@
 import './overview.css'
 
-/** A part of nothing is no number. */
+/** Treats NaN (0/0) as 0. */
 const percent = (part: number) => Math.min(100, part * 100 || 0)
 
 /** How much of a budget is spent and reserved. */

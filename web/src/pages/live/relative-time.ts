@@ -7,7 +7,7 @@ const minute = 60_000
 export const hour = 60 * minute
 export const day = 24 * hour
 
-/** Times as people say them: "today", by the weekday where it is near, without the year where nobody would ask for it. */
+/** Formats times relative to now: "today", a nearby weekday, or a date without an obvious year. */
 export function useRelativeTime() {
   const { t, locale } = useText()
   const { zone, clock } = useFormat()
@@ -24,20 +24,20 @@ export function useRelativeTime() {
   return {
     date,
     weekday,
-    /** A day that is past: with its weekday in this year, else with its year. */
+    /** A past date: with the weekday this year, otherwise with the year. */
     past: (at: number, withWeekday = false) => write(at, { day: 'numeric', month: 'short', ...(dayOf(at).slice(0, 4) !== dayOf(Date.now()).slice(0, 4) ? { year: 'numeric' } : withWeekday && { weekday: 'short' }) }),
     moment,
-    /** What is foreseen is no sharper than it is known. */
+    /** A forecast time, rounded to reflect its uncertainty. */
     about: (at: number) => {
       const step = at - Date.now() < 2 * hour ? 5 * minute : hour
       return moment(Math.ceil(at / step) * step)
     },
-    /** A beginning, with its time unless the day begins with it. */
+    /** A start date, with the time unless it is midnight. */
     start: (start: string) => {
       const at = Date.parse(start)
       return wallAt(at, zone).time === '00:00' ? date(at) : `${date(at)} ${clock(at)}`
     },
-    /** An end: "tonight", "15:30", its last day. exact adds the time to a day that does not count whole. */
+    /** An expiration: "tonight", "15:30" or the last day. exact adds the time for a partial day. */
     end: (end: string, exact = false) => {
       const at = Date.parse(end)
       if (isToday(at - 1) && at > Date.now()) return isMidnight(end) ? g.tonight : clock(at)

@@ -16,7 +16,7 @@ function useDayName(weekday: 'long' | 'short') {
   return (date: string | undefined) => (date ? name.format(new Date(`${date}T12:00:00Z`)) : '')
 }
 
-/** Four figures of this week, each beside the one of the last week until the same minute. */
+/** Compares this week's totals with last week's up to the same minute. */
 export function Weeks({ week }: { week: Week }) {
   const { t } = useText()
   const f = useFormat()
@@ -38,7 +38,7 @@ export function Weeks({ week }: { week: Week }) {
   )
 }
 
-/** The redemptions of each day: a chart that is its own table. */
+/** Daily redemptions, as a table styled as a chart. */
 export function Days({ week }: { week: Week }) {
   const { t } = useText()
   const f = useFormat()

@@ -8,7 +8,7 @@ import { useText } from '../../text'
 
 const GenerateCodes = lazy(() => import('../jobs/generate-codes'))
 
-/** Who may make a campaign with codes may add codes to it. Who may make no cards reads who does. */
+/** Adds codes to a campaign. Users who cannot create cards see who can. */
 export function AddCodes({ campaign }: { campaign: string }) {
   const { t } = useText()
   const may = usePermission()

@@ -5,7 +5,7 @@ import { useFormat } from '../../format'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 
-/** The codes that a change is about, and those of them that are out: with customers, or in files. */
+/** Counts the codes that an edit affects, including assigned and exported ones. */
 export function AffectedCodes({ found: { campaign_id: id, codes, cost }, gone }: { found: components['schemas']['Preflight']; gone: boolean }) {
   const { t } = useText()
   const f = useFormat()

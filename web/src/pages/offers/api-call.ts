@@ -1,10 +1,10 @@
 import { root } from '../../api/client'
 import { codesOf, createOf, type Amount, type Form } from './form'
 
-// In a shell, a quote inside quotes is written so.
+// Quotes a shell argument.
 const quoted = (text: string) => `'${text.replaceAll("'", `'\\''`)}'`
 
-/** The campaign as commands that make it, its codes, and start it. */
+/** Returns the commands that create the campaign and its codes, and start it. */
 export function apiCall(form: Form, zone: string, amount: Amount): string {
   const body = createOf(form, zone, amount)
   const name = encodeURIComponent(body.name)

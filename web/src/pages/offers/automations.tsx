@@ -19,7 +19,7 @@ import './offers.css'
 type All = components['schemas']['Automations']
 type Update = components['schemas']['AutomationsUpdate']
 
-/** What each kind takes, and the days that it begins with. */
+/** Each automation's fields and default number of days. */
 const kinds = [
   { name: 'birthday', gives: true },
   { name: 'after_order', gives: true, days: 'after', usual: 14 },
@@ -43,7 +43,7 @@ const formOf = (all: All) => ({
 type Form = ReturnType<typeof formOf>
 const isNumber = (text: string) => readInteger(text) !== undefined
 
-/** Only what was changed is sent, so that nobody's other change is lost. */
+/** Returns only changed fields, to preserve concurrent edits. */
 function changesOf(was: Form, now: Form): Update {
   const changes: Update = {
     ...(was.consent !== now.consent && { consent: now.consent }),
@@ -58,7 +58,6 @@ function changesOf(was: Form, now: Form): Update {
   return changes
 }
 
-/** What happens by itself: codes on birthdays, reminders, budgets. */
 export function Automations() {
   const { t } = useText()
   const all = useQuery(automations.all)

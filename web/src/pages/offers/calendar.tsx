@@ -12,18 +12,18 @@ import { monthAfter, useMonth } from './month'
 import { cityOf } from './summary'
 import './offers.css'
 
-/** A filter of the list of campaigns, as JSON: what a date is, or that there is none. */
+/** Builds a JSON filter on start and expiration dates. */
 const filtersOf = (start: object, end: object) => JSON.stringify({ start_date: { conditions: start }, expiration_date: { conditions: end } })
 const none = { $is_unknown: true }
 
-/** Which campaigns run in a month, by the clocks of the shop. */
+/** A month's campaigns, in the project's time zone. */
 export function Calendar() {
   const { t } = useText()
   const f = useFormat()
   const { month, name } = useMonth(useSearch({ from: '/in/campaigns/calendar' }).month)
   const begin = startOfDay(`${month}-01`, f.zone) ?? ''
   const end = startOfDay(`${monthAfter(month, 1)}-01`, f.zone) ?? ''
-  // A campaign may have a start, an end, both or none: each kind is a question that the server counts.
+  // One query for each combination of present and absent dates.
   const found = useQueries({
     queries: [filtersOf({ $before: end }, { $after: begin }), filtersOf({ $before: end }, none), filtersOf(none, { $after: begin }), filtersOf(none, none)].map((filters, i) => matching(filters, i === 3 ? 1 : undefined)),
   })

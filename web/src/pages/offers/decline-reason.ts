@@ -6,7 +6,7 @@ import { rulesOf, termsOf, useConditions, useProductNames } from './terms'
 
 export type DeclineCause = { key: string; cause?: string | undefined }
 
-/** Refusals by their key and cause, the most frequent first. */
+/** Groups declines by key and cause, most frequent first. */
 export function byReason(counts: (DeclineCause & { count: number })[]) {
   const sums = new Map<string, DeclineCause & { id: string; count: number }>()
   for (const { key, cause, count } of counts) {
@@ -16,7 +16,7 @@ export function byReason(counts: (DeclineCause & { count: number })[]) {
   return [...sums.values()].sort((a, b) => b.count - a.count)
 }
 
-/** Why a code was refused, as the server noted it then. Without a cause it says no more than the key does. */
+/** Describes a decline from its recorded cause, falling back to its key. */
 export function useDeclineReason() {
   const { t } = useText()
   const b = t.going.because
@@ -24,7 +24,7 @@ export function useDeclineReason() {
   return ({ key, cause = '' }: DeclineCause) => (causes[key] ?? b.causes)[cause] ?? (key === 'quantity_exceeded' ? b.someLimit : (t.refusals[key] ?? t.errors[key] ?? t.going.otherReason))
 }
 
-/** The same with what its campaign says to that today, which may not be what it said then. */
+/** Adds the campaign's current terms, which may have changed since the decline. */
 export function useReason() {
   const { t } = useText()
   const f = useFormat()

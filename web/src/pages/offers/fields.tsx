@@ -8,7 +8,7 @@ import { cityOf } from './summary'
 
 type Option<V extends string> = { value: V; label: string; help?: string; more?: ReactNode; disabled?: boolean }
 
-/** A question with answers to choose from; an answer may ask for more. */
+/** A radio group whose options can reveal more fields. */
 export function Choice<V extends string>({ label, value, options, error, onChange }: { label: string; value: V | ''; options: Option<V>[]; error?: string | undefined; onChange: (v: V) => void }) {
   return (
     <Radio.Group label={label} value={value} error={error} onChange={(v) => onChange(v as V)} className="choice">
@@ -22,10 +22,10 @@ export function Choice<V extends string>({ label, value, options, error, onChang
   )
 }
 
-/** What hardly anybody means, below its field. It is there while it is empty, so that it is heard when it comes. */
+/** Warns about an unusual value. It stays mounted while empty so that screen readers announce it. */
 export const FieldWarning = ({ children }: { children: string }) => <p className={children ? 'sub doubt' : 'hidden'} aria-live="polite">{children}</p>
 
-/** The ref of a form whose first wrong field, or first open question, gets the focus. */
+/** Returns a form ref that focuses the first invalid or unanswered field. */
 export function useFocusInvalid(wrong: object) {
   const form = useRef<HTMLFormElement>(null)
   useEffect(() => {
@@ -34,7 +34,7 @@ export function useFocusInvalid(wrong: object) {
   return form
 }
 
-/** A day and a time by the clocks of the shop. */
+/** A date and time in the project's time zone. */
 export function DateTimeField({ day, clock, value, error, onChange }: { day: string; clock: string; value: Wall; error?: string | undefined; onChange: (v: Wall) => void }) {
   const { t } = useText()
   const { zone, timeOfDay } = useFormat()

@@ -5,7 +5,7 @@ import { useText } from '../../text'
 import { raiseOf, exhaustedLabelKey } from '../live/progress'
 import { useRelativeTime } from '../live/relative-time'
 
-/** Warns of a change after which the budget or the uses would be gone before the end. */
+/** Warns if a change would exhaust the budget or uses before the end date. */
 export function Forecast({ found }: { found: components['schemas']['Preflight'] }) {
   const { t } = useText()
   const f = useFormat()

@@ -10,7 +10,7 @@ import { useText } from '../../text'
 import { Changes, EventLabel, isEmptyChange, useActorName } from '../access/changes'
 import { useRelativeTime } from '../live/relative-time'
 
-/** Who has changed a campaign, with what stood before and after. */
+/** A campaign's audit log. */
 export function History({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
@@ -44,10 +44,9 @@ export function History({ campaign }: { campaign: string }) {
   )
 }
 
-/** So many changes stand beside the figures of a campaign. */
+/** The number of changes shown on the overview. */
 const lastMax = 3
 
-/** The newest changes, as far as the viewer may read them. */
 export function LastChanges({ campaign }: { campaign: string }) {
   const { t } = useText()
   const place = useSearch({ from: '/in/campaigns/$id' })

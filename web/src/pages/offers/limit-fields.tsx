@@ -9,7 +9,7 @@ import { useLimitLabels } from './limit-labels'
 import { Spent } from './spent'
 import type { StepProps } from './problems'
 
-/** The uses of all codes together. One code for everybody needs no second number, unless its campaign has one. */
+/** The total usage limit. Hidden for a shared code unless the campaign already has one. */
 export function TotalUses({ form, wrong, set }: StepProps) {
   const { t } = useText()
   const [had] = useState(form.inAll !== '')
@@ -17,7 +17,7 @@ export function TotalUses({ form, wrong, set }: StepProps) {
   return <TextInput label={t.o.inAll} description={t.o.inAllHelp} value={form.inAll} error={wrong.inAll} inputMode="numeric" autoComplete="off" onChange={(e) => set({ inAll: e.currentTarget.value })} />
 }
 
-/** How far the budget goes, where the most of one use is known. */
+/** Estimates the uses that a budget covers, if the discount is bounded. */
 export function BudgetCoverage({ form }: Pick<StepProps, 'form'>) {
   const { t } = useText()
   const f = useFormat()
@@ -27,11 +27,11 @@ export function BudgetCoverage({ form }: Pick<StepProps, 'form'>) {
   const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
   const said = !budget ? '' : budget <= spent ? t.plan.nothingLeft : doubt || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
   const whole = useIsIdle(`${form.budget} ${most}`)
-  // What waits has its room already: it may come while a pointer is down.
+  // Space is reserved, because the text may appear during a click.
   return <p className={doubt ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : said}>{whole && said}</p>
 }
 
-/** The limits that the form keeps and does not ask about. */
+/** Lists limits that the form preserves but cannot edit. */
 export function OtherLimits({ form }: Pick<StepProps, 'form'>) {
   const { t } = useText()
   const person = form.rest.voucher?.redemption?.per_customer

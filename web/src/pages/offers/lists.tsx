@@ -27,12 +27,12 @@ import { hasSharedCode, useConditions } from './terms'
 
 declare module '@tanstack/react-router' {
   interface HistoryState {
-    /** What the codes of a campaign are searched for. Back needs it, and a code does not belong into an address. */
+    /** The code search. It is in history state so that Back restores it without putting codes in URLs. */
     codeSearch?: string
   }
 }
 
-/** One page of a list of a campaign. The place in it is in the address. */
+/** Pagination of a campaign's lists, stored in the URL. */
 function usePage(campaign: string) {
   const { cursor } = useSearch({ from: '/in/campaigns/$id' })
   return { limit: 50, campaign, cursor }
@@ -81,7 +81,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   const whole = useOwnCode(c)
   const masked = !useSession().sees_codes && hasSharedCode(c) && found.data?.vouchers.some((v) => whole(v.code).includes('…'))
   const fileOf = useExportOf(c)
-  const beginsWithCampaign = (v: Voucher) => state(v) === 'scheduled' && (v.start_date ?? c.start_date) === c.start_date // the title says that
+  const beginsWithCampaign = (v: Voucher) => state(v) === 'scheduled' && (v.start_date ?? c.start_date) === c.start_date // already shown in the title
   const where = (v: Voucher) => (v.holder_id ? t.o.handedOut : fileOf(v) ? t.rq.inAFile : v.redemption?.redeemed_quantity ? t.o.inUse : hasSharedCode(c) ? t.rq.groups.shared : t.o.isFree)
   return (
     <>
@@ -109,7 +109,7 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
   )
 }
 
-/** If her name cannot be read, her page says why. */
+/** Errors are left to the customer's page. */
 function Holder({ id }: { id: string }) {
   const { t } = useText()
   const her = useQuery({ ...customers.one(id), staleTime: 60_000 }).data
@@ -149,7 +149,6 @@ export function Assignments({ campaign }: { campaign: string }) {
   )
 }
 
-/** The newest refusals, each with what it was about. */
 export function Declines({ campaign }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()
@@ -175,7 +174,7 @@ export function Declines({ campaign }: { campaign: Campaign }) {
   )
 }
 
-/** Why codes of a campaign were refused, the most frequent reason first. */
+/** Decline reasons, most frequent first. */
 export function DeclineReasons({ campaign, linked }: { campaign: Campaign; linked?: boolean }) {
   const { t } = useText()
   const f = useFormat()
@@ -199,7 +198,7 @@ export function DeclineReasons({ campaign, linked }: { campaign: Campaign; linke
   )
 }
 
-/** Tells whether a change has helped, where some of all refusals are older than it. They are counted by the minute, so that of the change is left out. */
+/** Counts declines since a change, if there were earlier ones. The minute of the change is excluded. */
 function SinceChange({ campaign, at, all }: { campaign: string; at: string; all: number }) {
   const { t } = useText()
   const f = useFormat()

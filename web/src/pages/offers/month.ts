@@ -2,13 +2,13 @@ import { dayOf } from '../../days'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 
-/** The month that is so many months behind or before another one: "2026-12". */
+/** Adds months to a month such as "2026-12". */
 export function monthAfter(month: string, months: number): string {
   const [year = 0, number = 1] = month.split('-').map(Number)
   return new Date(Date.UTC(year, number - 1 + months, 15)).toISOString().slice(0, 7)
 }
 
-/** The month that an address names, else this one by the clocks of the shop. */
+/** Returns the requested month, or the current one in the project's time zone. */
 export function useMonth(asked: string) {
   const { locale } = useText()
   const { zone } = useFormat()

@@ -6,7 +6,7 @@ import { useText } from '../../text'
 
 const Dialog = lazy(() => import('./new-code-dialog'))
 
-/** The short way to one code for everybody. */
+/** A shortcut for creating a shared code. */
 export function NewCode({ filled }: { filled?: boolean }) {
   const { t } = useText()
   const may = usePermission()

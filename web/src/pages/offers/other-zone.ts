@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useFormat } from '../../format'
 import type { Form } from './form'
 
-/** Tells an open form that the project has another time zone. A date that nobody has touched stays the instant that is stored. */
+/** Notifies a form when the project's time zone changes. Unedited dates keep their instant. */
 export function useOtherZone(stored: Form, onOther: (moved: (form: Form) => Form) => void) {
   const { zone } = useFormat()
   const now = { zone, start: stored.start, end: stored.end }

@@ -7,8 +7,8 @@ import { draftKey } from './form'
 import { hasSharedCode } from './terms'
 
 /**
- * Makes whole the code for everybody that the viewer has typed into the wizard. It is taken from her own
- * changes, which she reads anyway: so no setting of a campaign can show her a secret code.
+ * Unmasks a shared code that the user entered. It comes from their own audit entries, so no
+ * campaign setting can reveal a secret code.
  */
 export function useOwnCode(c: Campaign) {
   const may = usePermission()
@@ -19,7 +19,7 @@ export function useOwnCode(c: Campaign) {
   return (shown: string) => (hidden && typed && typed.toUpperCase().endsWith(shown.replace('…', '').toUpperCase()) ? typed : shown)
 }
 
-/** The code for everybody of a campaign, if the viewer may read all of it. */
+/** Returns the campaign's shared code if the user may see it in full. */
 export function useSharedCode(c: Campaign) {
   const whole = useOwnCode(c)
   const enabled = usePermission()('codes') && hasSharedCode(c)

@@ -8,7 +8,7 @@ import { linesOf, messageOf, type Line } from '../rules/conditions'
 export const isFirst = (l: Line) => l.subject === 'customer.first_order'
 export const isMinimumOrder = (l: Line) => l.subject === 'order.amount' && l.operator === '$more_than_or_equal'
 
-/** The project's rules. least is the amount of one that asks for a least order and nothing else. Those that the wizard has named are named in the viewer's language. */
+/** Returns the project's rules, with generated names localized. least is the amount of a minimum-only rule. */
 export function usePlainRules() {
   const { t } = useText()
   const f = useFormat()

@@ -15,11 +15,11 @@ import { Outdates } from '../approvals/outdates'
 import { readCount } from './form'
 import { versionOf, ReloadedNotice } from './reloaded'
 
-/** One question for the limit that ends a campaign first. It proposes what lasts until the end. */
+/** Raises the tightest limit, suggesting a value that lasts until the end date. */
 export function Raise({ of, read, close }: { of: Progress; read: () => Promise<Progress | undefined>; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
-  const [p, setP] = useState(of) // what she decides on does not change under her hands
+  const [p, setP] = useState(of) // frozen while the user decides
   const [anew, setAnew] = useState(false)
   const a = tightest(p)
   const enough = a?.missing ? a.limit + raiseOf(a.missing) : undefined
@@ -34,7 +34,7 @@ export function Raise({ of, read, close }: { of: Progress; read: () => Promise<P
   const readAnew = async (): Promise<void> => {
     const now = await read()
     if (!now) return
-    if (tightest(now)?.money !== a?.money) setTyped('') // a sum is no number of uses
+    if (tightest(now)?.money !== a?.money) setTyped('') // the unit changed
     setP(now)
     setAnew(true)
     put.reset()

@@ -4,10 +4,10 @@ import { Note } from '../../parts'
 import { useText } from '../../text'
 import { useLimitLabels } from './limit-labels'
 
-/** Says of which copy a change was made. By it the server knows whether somebody else has changed the campaign or the rule meanwhile. */
+/** Returns the version that the server uses to detect concurrent edits. */
 export const versionOf = (c: Pick<Campaign, 'created_at' | 'updated_at'>) => ({ created_at: c.created_at, ...(c.updated_at && { updated_at: c.updated_at }) })
 
-/** What a dialog for limits says when it has read its campaign anew. */
+/** Shown when a limits dialog has reloaded its campaign. */
 export function ReloadedNotice({ campaign: c }: { campaign: Campaign }) {
   const { t } = useText()
   const f = useFormat()

@@ -8,7 +8,7 @@ import { OtherLimits } from './limit-fields'
 import { useAnswers } from './summary'
 import { useLocationsLabel } from './terms'
 
-/** All that a start makes of the form, with a way back to each step. A copy brings terms along that no step asks about. */
+/** Summarizes the campaign with links to each step, including duplicated terms that no step edits. */
 export function Review({ form, go }: { form: Form; go: (step: number) => void }) {
   const { t } = useText()
   const answers = useAnswers()(form)
@@ -19,7 +19,7 @@ export function Review({ form, go }: { form: Form; go: (step: number) => void })
   const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', kept]
   const { start, budget, letters } = useFormWarnings(form)
   const code = form.kind === 'shared' ? form.text.trim() : ''
-  const taken = useQuery(find.lookup(code)).data?.data.some((o) => o.object === 'voucher' && o.by === 'code' && o.campaign !== form.name.trim()) // if that fails, the start tells
+  const taken = useQuery(find.lookup(code)).data?.data.some((o) => o.object === 'voucher' && o.by === 'code' && o.campaign !== form.name.trim()) // if this lookup fails, launch reports the conflict
   const doubts = ['', '', start, budget, taken ? t.plan.codeAlike : letters]
   return (
     <Section title={t.o.understood}>

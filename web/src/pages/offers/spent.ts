@@ -7,10 +7,10 @@ import { useText } from '../../text'
 import { usesOf } from '../live/budget'
 import { readBudget, readCount, readTotalUses, type Form } from './form'
 
-/** What the campaign of a form has given away so far. */
+/** The amount that the edited campaign has spent. */
 export const Spent = createContext(0)
 
-/** What a campaign has given away, and a warning if the form has a budget or a limit that leaves nothing. */
+/** Returns the spent amount, and a warning if the form's limits leave nothing. */
 export function useSpent(c: Campaign, form: Form) {
   const { t } = useText()
   const f = useFormat()

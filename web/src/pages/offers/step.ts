@@ -2,10 +2,9 @@ import { useNavigate, useSearch } from '@tanstack/react-router'
 import { useEffect, useState } from 'react'
 
 /**
- * The step that the wizard shows: that of the address, or furthest if that is an earlier one. This is decided once, when somebody comes to
- * the address. Answers must not decide it again: the first key of 3000 or of WINTER is a whole answer, and would end its step.
- *
- * The address is then made to name this step and the draft, so that a reload and a link lead to the same.
+ * Returns the step in the URL, capped at furthest. It is computed once per navigation; otherwise
+ * the first keystroke in a field could complete the step and advance. The URL is then updated with
+ * the step and draft, so reloads and links work.
  */
 export function useStep(furthest: number, draft: string | undefined): number {
   const asked = useSearch({ from: '/in/campaigns/new' })

@@ -3,7 +3,7 @@ import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { maxDiscountOf, readBudget, readPrefix, type Form } from './form'
 
-/** What a form allows, and hardly anybody means. It is said at its field, and again before the start. */
+/** Returns warnings for valid but unusual input, shown at the field and before launch. */
 export function useFormWarnings(form: Form) {
   const { t } = useText()
   const f = useFormat()

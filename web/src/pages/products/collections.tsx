@@ -61,7 +61,7 @@ export function NewCollection({ close, made }: { close: () => void; made?: (coll
   })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    e.stopPropagation() // the dialog may stand in the form of a campaign
+    e.stopPropagation() // the dialog may be nested in a campaign form
     setWrong(picked.size === 0)
     if (picked.size > 0) save.mutate({ name: name.trim(), products: [...picked.keys()] })
   }

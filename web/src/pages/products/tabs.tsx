@@ -8,7 +8,6 @@ import { Products } from './products'
 import { Segments } from '../segments/segments'
 import '../offers/offers.css'
 
-/** What offers and rules choose from. */
 export function Catalog() {
   const { t } = useText()
   const { tab } = useSearch({ from: '/in/products' })

@@ -26,7 +26,7 @@ export function Promotions() {
   )
 }
 
-/** The tiers of each campaign together, in the order of the campaign. */
+/** Groups tiers by campaign, in priority order. */
 function groupsOf(tiers: Tier[]): Tier[][] {
   const groups = new Map<string, Tier[]>()
   for (const tier of tiers) groups.set(tier.campaign_id, [...(groups.get(tier.campaign_id) ?? []), tier])

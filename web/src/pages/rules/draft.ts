@@ -4,14 +4,17 @@ import { useFormat } from '../../format'
 import { linesOf, messageOf, type Line, type Message } from './conditions'
 
 export type Stored = components['schemas']['ValidationRule']
-/** A rule as its form has it. One that was made by the API may have no lines. */
+/** A rule's form state. Rules created through the API may have no lines. */
 export type Draft = { name: string; lines: Line[] | undefined; said: Message }
 
 export const emptyLine: Line = { subject: 'order.amount', operator: '$more_than_or_equal', values: [] }
 
 const changedAt = (rule: Stored | undefined) => rule?.updated_at ?? ''
 
-/** What somebody makes of a rule. It follows the stored rule until she types; from then on a newer one is theirs, and takes nothing of hers away. */
+/**
+ * Tracks the stored rule until the user edits. After that, a newer version is returned as theirs
+ * and never overwrites the draft.
+ */
 export function useDraft(rule: Stored | undefined) {
   const f = useFormat()
   const [own, setOwn] = useState<{ was: Stored | undefined; draft: Draft }>()
@@ -20,12 +23,12 @@ export function useDraft(rule: Stored | undefined) {
   return {
     draft,
     draftOf,
-    /** The copy that the draft was made from. */
+    /** The version being edited. */
     was,
     theirs: changedAt(rule) > changedAt(was) ? rule : undefined,
     set: (changes: Partial<Draft>) => setOwn({ was, draft: { ...draft, ...changes } }),
     drop: () => setOwn(undefined),
-    /** What she has typed while it was on its way stays, as a change of what was saved. */
+    /** Edits made during the save are kept on top of the saved version. */
     saved: (sent: Draft, now: Stored) => setOwn((typed) => (!typed || typed.draft === sent ? undefined : { ...typed, was: now })),
   }
 }

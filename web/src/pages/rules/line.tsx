@@ -13,7 +13,7 @@ import { useProductLookup, useWeekdays } from './sentence'
 
 type LineProps = { line: Line; at: number; wrong: boolean; change: (next: Line) => void; remove: () => void }
 
-/** One condition: what is asked, how, and for which values. */
+/** One condition: subject, operator and values. */
 export function LineFields({ line, at, wrong, change, remove }: LineProps) {
   const { t } = useText()
   const operators = operatorsOf(line.subject)
@@ -58,7 +58,6 @@ function Values({ line, error, onChange }: Field) {
   }
 }
 
-/** Products and collections, found by a part of their names. */
 function ProductPicker({ line, error, onChange }: Field) {
   const { t } = useText()
   const [typed, setTyped] = useState('')
@@ -67,7 +66,7 @@ function ProductPicker({ line, error, onChange }: Field) {
   return <MultiSelect label={t.r.value} searchable searchValue={typed} onSearchChange={setTyped} value={line.values} error={error} onChange={onChange} data={[...names].map(([value, label]) => ({ value, label }))} maxDropdownHeight={240} nothingFoundMessage={t.nothingFound} />
 }
 
-/** Segments go by their names: one is changed by making another of the same name. */
+/** Segments are referenced by name, because they are edited by recreating them. */
 function Segments({ line, error, onChange }: Field) {
   const { t } = useText()
   const list = useQuery(segments.all)

@@ -22,7 +22,7 @@ import { LineFields } from './line'
 import { useLineSentence } from './sentence'
 import './rules.css'
 
-/** One rule, or the place for a new one. */
+/** Creates or edits a rule. */
 export function Rule() {
   const { id } = useParams({ from: '/in/rules/$id' })
   const rule = useQuery({ ...rules.one(id), enabled: id !== 'new' })
@@ -44,7 +44,7 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
   const { name, lines = [], said } = draft
   const [wrong, setWrong] = useState<number>()
   const make = useMutation({ ...rules.create, onSuccess: (now) => navigate({ to: '/rules/$id', params: { id: now.id } }) })
-  const put = useMutation({ ...quiet(rules.save(rule?.id ?? '')), onError: (e) => isVersionConflict(e) && readAnew() }) // a note says it
+  const put = useMutation({ ...quiet(rules.save(rule?.id ?? '')), onError: (e) => isVersionConflict(e) && readAnew() }) // a note announces it
   const save = rule ? put : make
   const fixed = !draft.lines || !may('offers', 'change')
   const saveOver = (copy: Stored | undefined) => {
@@ -61,7 +61,7 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
     if (!save.isPending) save.reset()
   }
   const change = (next: Line[]) => set({ lines: next })
-  const conflict = !put.isPending && theirs // her own change is read before its answer comes
+  const conflict = !put.isPending && theirs // a refetch can return the user's own edit before the save resolves
   return (
     <>
       <PageHead crumb={<Link to="/rules" search={{ q: '', page: 1 }}>{t.rules}</Link>} title={rule ? rule.name || rule.id : t.r.add} lead={rule && rule.assignments_count > 0 && t.r.touches(rule.assignments_count)}>
@@ -104,7 +104,7 @@ function Edit({ rule, readAnew }: { rule: Stored | undefined; readAnew: () => Pr
   )
 }
 
-/** What a refused customer is told, in the language that the shop speaks by itself, and in German. */
+/** The decline message in the default language and German. */
 function DeclineMessage({ said, change }: { said: Message; change: (next: Message) => void }) {
   const { t, locale } = useText()
   const language = new Intl.DisplayNames(locale, { type: 'language' })
@@ -123,7 +123,7 @@ function DeclineMessage({ said, change }: { said: Message; change: (next: Messag
   )
 }
 
-/** All that the form can change of a rule. */
+/** Summarizes a rule's editable fields. */
 function Version({ rule, draft: { name, lines, said } }: { rule?: Stored; draft: Draft }) {
   const told = [said.message, ...Object.values(said.messages ?? {})].filter(Boolean)
   return <><b>{name}</b>: <Raw rule={rule} lines={lines} />{told.map((text, i) => <span key={i} className="sub">{text}</span>)}</>
@@ -143,7 +143,7 @@ function Raw({ rule, lines }: { rule: Stored | undefined; lines: Line[] | undefi
   return <>{raw.lines.map((l) => <span key={l.key} className="raw"><b>{l.key}</b> {l.text}</span>)}{raw.logic && <span className="sub">{t.r.joined(raw.logic)}</span>}</>
 }
 
-/** Tries the lines as they stand, saved or not, on what customers have redeemed. */
+/** Tests the current lines, saved or not, against recent redemptions. */
 function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -158,13 +158,13 @@ function TryIt({ id, lines }: { id: string; lines: Line[] | undefined }) {
   )
 }
 
-/** A campaign changes with its rules. */
+/** Editing a rule also changes the campaigns that use it. */
 function OutdatesOfRule({ id, error }: { id: string; error: unknown }) {
   const followers = useQuery(rules.assignments(id)).data?.data ?? []
   return <Outdates campaigns={followers.filter((a) => a.related_object_type === 'campaign').map((a) => a.related_object_id)} error={error} />
 }
 
-/** The campaigns, codes and promotion tiers that follow a rule. */
+/** The campaigns, codes and promotion tiers that use a rule. */
 function Assignments({ id }: { id: string }) {
   const { t } = useText()
   const list = useQuery(rules.assignments(id))

@@ -9,7 +9,6 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useRuleSentence } from './sentence'
 
-/** The conditions that offers follow, each as a sentence. */
 export function Rules() {
   const { t } = useText()
   const f = useFormat()

@@ -5,7 +5,7 @@ import { useFormat } from '../../format'
 import { useText } from '../../text'
 import { kindOf, linesOf, rawOf, type Line } from './conditions'
 
-/** The names of products and collections by their ids. search has the server look for others. */
+/** Returns product and collection names by ID. search loads further matches. */
 export function useProductLookup(search = '') {
   const found = useQuery({ ...products.found(search), staleTime: 60_000 })
   const sets = useQuery({ ...collections.all, staleTime: 60_000 })
@@ -15,21 +15,20 @@ export function useProductLookup(search = '') {
   return names
 }
 
-/** Whether the names of goods are still on their way. */
 export function useProductsPending() {
   const found = useQuery({ ...products.found(''), staleTime: 60_000 })
   const sets = useQuery({ ...collections.all, staleTime: 60_000 })
   return found.isPending || sets.isPending
 }
 
-/** The days of the week by their numbers in the API, from Monday on. */
+/** Returns weekdays with their API numbers, starting on Monday. */
 export function useWeekdays(): [string, string][] {
   const { locale } = useText()
   const name = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', weekday: 'long' })
   return [1, 2, 3, 4, 5, 6, 0].map((day) => [String(day), name.format(Date.UTC(2023, 0, 1 + day))]) // the first of January 2023 was a Sunday
 }
 
-/** What lines say, as somebody would. */
+/** Describes lines as a sentence. */
 export function useLineSentence() {
   const { t } = useText()
   const f = useFormat()
@@ -46,7 +45,7 @@ export function useLineSentence() {
   }).join(t.r.and)
 }
 
-/** What stored rules say; those that only the API can write, in its words. */
+/** Describes stored rules, falling back to API terms. */
 export function useRuleSentence() {
   const f = useFormat()
   const sentence = useLineSentence()

@@ -1,6 +1,6 @@
 import { readCount, type Amount } from '../offers/form'
 
-/** What a segment can be asked for here: the field of a customer, the operator, and how the value is written. */
+/** The supported segment criteria: customer field, operator and value format. */
 export const criteria = {
   regulars: ['summary.orders.total_count', '$more_than_or_equal', 'count'],
   spenders: ['summary.orders.total_amount', '$more_than_or_equal', 'money'],
@@ -14,7 +14,7 @@ export const criteria = {
 export type Criterion = keyof typeof criteria
 export const criterionNames = Object.keys(criteria) as Criterion[]
 
-/** The filter of what was typed; the names of what does not fit. */
+/** Builds a filter from the input, and lists invalid criteria. */
 export function filterOf(typed: Partial<Record<Criterion, string>>, amount: Amount): { filter: Record<string, object>; wrong: Criterion[] } {
   const filter: Record<string, object> = {}
   const wrong: Criterion[] = []
@@ -29,7 +29,7 @@ export function filterOf(typed: Partial<Record<Criterion, string>>, amount: Amou
   return { filter, wrong }
 }
 
-/** The parts of a stored filter: those that can be asked here, and others in the words of the API. */
+/** Splits a stored filter into supported criteria and raw API conditions. */
 export function partsOf(filter: object | undefined): { ask?: Criterion; text: string }[] {
   return Object.entries(filter ?? {}).flatMap(([field, of]) => {
     const conditions = (of as { conditions?: Record<string, unknown> }).conditions

@@ -12,8 +12,8 @@ import { useOffer } from '../offers/terms'
 import { isAssignable, useOffers, type CustomerData, type Offer } from './eligible-offers'
 import { useEligibility, useWarnings, type Eligibility } from './eligibility'
 
-/** Gives a customer a code of a campaign, and shows it to who has to read it out. */
-export function AssignCode({ customer, offer, quiet }: { customer: CustomerData; /** It is chosen at first. */ offer?: Offer | undefined; quiet?: boolean }) {
+/** Assigns a campaign code to a customer and displays it. */
+export function AssignCode({ customer, offer, quiet }: { customer: CustomerData; /** The initial selection. */ offer?: Offer | undefined; quiet?: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   return (
@@ -33,8 +33,8 @@ function AssignForm({ customer, offer, close }: { customer: CustomerData; offer:
   const [text] = useDebouncedValue(typed, 200)
   const { offers, error, loads } = useOffers(customer, text === picked?.campaign.name ? '' : text)
   const give = useMutation(publications.assign(customer.id, key))
-  const fresh = give.isPending ? [] : offers // they soon tell of the very code that is being given
-  const chosen = typed === picked?.campaign.name ? (fresh.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only what the field says
+  const fresh = give.isPending ? [] : offers // refetched offers would include the code being assigned
+  const chosen = typed === picked?.campaign.name ? (fresh.find((o) => o.campaign.id === picked.campaign.id) ?? picked) : undefined // only the displayed selection
   const submit = (e: FormEvent) => {
     e.preventDefault()
     if (chosen && isAssignable(chosen)) give.mutate(chosen.campaign.id)
@@ -63,7 +63,7 @@ function AssignForm({ customer, offer, close }: { customer: CustomerData; offer:
   )
 }
 
-/** The code to read out, with what goes with it. It may have conditions of its own, so the server is asked again. */
+/** Shows the assigned code. Its eligibility is refetched, because it may have its own conditions. */
 function AssignedCode({ v, again, close }: { v: Voucher; again: boolean | undefined; close: () => void }) {
   const { t } = useText()
   const gives = useBenefitLabel()

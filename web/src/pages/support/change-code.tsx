@@ -16,7 +16,7 @@ import { ReasonInput } from './reason-input'
 
 type Props = { v: Voucher; onClose: () => void }
 
-/** Opens one of the forms, each time anew. */
+/** Opens a freshly mounted form. */
 function Opens({ label, title, form: Form, v }: { label: string; title: string; form: typeof Terms; v: Voucher }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
@@ -28,19 +28,19 @@ function Opens({ label, title, form: Form, v }: { label: string; title: string; 
   )
 }
 
-/** Changes what one code takes off, its end and its limit. */
+/** Edits a code's discount, expiration and limit. */
 export function ChangeCode({ v }: { v: Voucher }) {
   const w = useText().t.j.later
   return <Opens label={w.change} title={w.changeTitle} form={Terms} v={v} />
 }
 
-/** Takes money off a gift card that was spent elsewhere. */
+/** Debits a gift card that was spent elsewhere. */
 export function Deduct({ v }: { v: Voucher }) {
   const w = useText().t.j.later
   return <Opens label={w.deduct} title={w.deduct} form={Deduction} v={v} />
 }
 
-/** Sends only what was changed: the rest may be the campaign's, and an end may have a time. */
+/** Sends only changed fields: others may be inherited, and the expiration may include a time. */
 function Terms({ v, onClose }: Props) {
   const { t } = useText()
   const f = useFormat()
@@ -88,7 +88,7 @@ function Deduction({ v, onClose }: Props) {
   const f = useFormat()
   const w = t.j.later
   const { balance = 0, currency } = v.gift ?? {}
-  const [key] = useState(() => crypto.randomUUID()) // of all attempts: the money is taken once
+  const [key] = useState(() => crypto.randomUUID()) // the idempotency key
   const [sum, setSum] = useState('')
   const [reason, setReason] = useState('')
   const amount = f.amount(sum, currency)

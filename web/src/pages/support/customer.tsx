@@ -22,7 +22,7 @@ import { CodeName } from './parts'
 import { useEligibility } from './eligibility'
 import { CodeState } from './replaced'
 
-const some = 10 // of each kind; the rest is one step away
+const some = 10 // rows per list
 
 export function Customer() {
   const { t } = useText()
@@ -108,7 +108,7 @@ function OwnedCodes({ customer }: { customer: string }) {
   )
 }
 
-/** What a code gives, on which conditions, and whether she can use it. */
+/** A code's benefit, conditions and availability. */
 function CodeValue({ v, state }: { v: Voucher; state: State }) {
   const gives = useBenefitLabel()
   const { prospect, error } = useEligibility(v, state === 'running' || state === 'scheduled')
@@ -123,7 +123,7 @@ function CodeValue({ v, state }: { v: Voucher; state: State }) {
 
 const useOrders = (customer: string) => useQuery(orders.list({ limit: some, customer }))
 
-/** Why there are more orders below than count. */
+/** Explains listed orders that are not counted. */
 function Uncounted({ customer, counted }: { customer: string; counted: number }) {
   const { t } = useText()
   const f = useFormat()
@@ -131,7 +131,7 @@ function Uncounted({ customer, counted }: { customer: string; counted: number })
   return total > counted && <small>{t.desk.uncounted(f.count(total))}</small>
 }
 
-/** A return leaves an order what it was bought for. */
+/** Returns do not reduce an order's original amount. */
 function WithReturns({ customer }: { customer: string }) {
   const { t } = useText()
   return useOrders(customer).data?.orders.some((o) => o.returned_amount) && <small>{t.desk.beforeReturns}</small>

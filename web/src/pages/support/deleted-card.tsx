@@ -9,7 +9,7 @@ import { useText } from '../../text'
 import { cardSuffix, useActorLabel } from './names'
 import { Statement } from './statement'
 
-/** A gift card that is deleted, and stands in what was owed before. otherwise is for an id of which the server tells nothing. */
+/** A deleted gift card that still appears in past liability. otherwise renders for an unknown ID. */
 export function DeletedCard({ id, otherwise }: { id: string; otherwise: ReactNode }) {
   const { t } = useText()
   const f = useFormat()

@@ -1,9 +1,9 @@
-/** A line of a card's statement. at is '' where it is not known. */
+/** A statement line. at is '' if unknown. */
 export type Line = { key: string; at: string; amount: number; balance: number }
 
 /**
- * The lines of a deleted card, the oldest first, with those that take its money out of what is owed: all that it held when it was
- * deleted, and at once whatever is given back to it later. deletedAt is '' where it is not known. upToNow: no newer lines follow.
+ * Adds write-offs to a deleted card's lines, oldest first: the balance at deletion, and each later
+ * refund. deletedAt is '' if unknown. upToNow means that no newer lines exist.
  */
 export function withDeletion<T extends Line>(lines: T[], deletedAt: string, upToNow: boolean): (T | Line)[] {
   const isLater = (line: Line) => deletedAt !== '' && Date.parse(line.at) > Date.parse(deletedAt)

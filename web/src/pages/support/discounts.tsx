@@ -20,7 +20,7 @@ const dayMillis = 86_400_000
 
 const amountsOf = (r: Schemas['DiscountSums']) => [r.discount_amount, 0 - r.discount_returned_amount, r.cost_amount]
 
-/** What discounts have cost in a period, by campaign. */
+/** Discount costs by campaign. */
 export function Discounts() {
   const { t, locale } = useText()
   const exportText = useExportText()

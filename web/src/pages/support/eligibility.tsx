@@ -9,15 +9,15 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useDeclineExplanation } from '../try/decline-reason'
 
-/** What the server says of a code before there is a cart, in words. */
+/** Labels for a code's eligibility without a cart. */
 export type Eligibility = {
-  /** Why it is refused, whatever is bought. */
+  /** Decline reasons that apply to any cart. */
   refusals: string[]
-  /** That it works later, and not now. */
+  /** Reasons why it is valid only later. */
   waits: string[]
-  /** What it asks of a sale: "From €150.00". */
+  /** Cart requirements, such as "From €150.00". */
   conditions: string[]
-  /** How long it works, if not for ever. */
+  /** The validity period, if limited. */
   ends: string[]
 }
 
@@ -30,7 +30,7 @@ export function useEligibilityLabels() {
   const f = useFormat()
   const whyOf = useDeclineExplanation()
   const w = cartLabels(t.cart, f)
-  const weekday = (day: number) => new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' }).format(Date.UTC(2023, 0, 1 + day)) // which was a Sunday
+  const weekday = (day: number) => new Intl.DateTimeFormat(locale, { weekday: 'long', timeZone: 'UTC' }).format(Date.UTC(2023, 0, 1 + day)) // 1 January 2023 was a Sunday
   const times = ({ validity_day_of_week: days, validity_hours: hours, validity_timeframe: frame }: Schedule) => [
     ...(days?.length ? [t.rq.onlyOn(new Intl.ListFormat(locale).format(days.map(weekday)))] : []),
     ...(hours?.daily.length || frame ? [t.rq.onlyAtTimes] : []),
@@ -49,17 +49,16 @@ export function useEligibilityLabels() {
   }
 }
 
-/** That of a discount code, for its holder, as far as the viewer may ask. Nothing for a card. */
+/** Returns a discount code's eligibility for its owner, subject to permissions. Cards have none. */
 export function useEligibility(v: Voucher, wanted = true) {
   const may = usePermission()
   const words = useEligibilityLabels()
   const enabled = wanted && may('try') && may('offers') && !v.gift && !v.loyalty_card
-  const holder = may('customers') && !v.is_referral_code ? (v.holder_id ?? '') : '' // a code for referrals is for her friends
+  const holder = may('customers') && !v.is_referral_code ? (v.holder_id ?? '') : '' // a referral code is redeemed by others
   const { data, error, isLoading } = useQuery({ ...codes.eligibility(v.id, holder), enabled })
   return { prospect: enabled && data ? words(data, v) : undefined, error, loads: isLoading }
 }
 
-/** The sentences that warn of a code. */
 export function useWarnings() {
   const { t } = useText()
   return ({ refusals, waits }: Eligibility) => [...refusals.map(t.rq.wouldRefuse), ...waits]

@@ -12,13 +12,13 @@ import { useEligibilityLabels, useWarnings, type Eligibility } from './eligibili
 
 export type CustomerData = { id: string }
 
-/** A campaign that hands out codes, as it is for one customer. */
+/** An assignable campaign, evaluated for one customer. */
 export type Offer = {
   campaign: Campaign
   prospect: Eligibility
-  /** What support has to know of it, beside its conditions. */
+  /** Notes for support staff. */
   notes: string[]
-  /** again: she gets the one that she has. had: that one is of no use to her any more. shared: its codes are for many people. */
+  /** again: the existing code is returned. had: the existing code is unusable. shared: the codes are multi-use. */
   state: 'open' | 'again' | 'refused' | 'had' | 'shared'
 }
 
@@ -26,7 +26,7 @@ export const isAssignable = (o: Offer) => o.state !== 'had' && o.state !== 'shar
 
 const isUsedUp = (v: Voucher) => v.redemption?.quantity != null && (v.redemption.redeemed_quantity ?? 0) >= v.redemption.quantity
 
-/** When a customer has last used each of her codes that were used, by their ids. */
+/** Returns when the customer last used each code. */
 export function useUsedOn(customer: string, held: Voucher[]): (v: Voucher) => string | undefined {
   const used = [...new Set(held.flatMap((v) => (v.redemption?.redeemed_quantity && v.campaign_id ? [v.campaign_id] : [])))]
   const lists = useQueries({ queries: used.map((campaign) => redemptions.list({ limit: 100, customer, campaign })) })
@@ -34,13 +34,13 @@ export function useUsedOn(customer: string, held: Voucher[]): (v: Voucher) => st
   return (v) => all.find((r) => r.voucher?.id === v.id && 'status' in r && r.status === 'SUCCEEDED')?.date
 }
 
-/** Its codes are open to all who know them, until one is handed out: that is hers alone. */
+/** Reports whether assignment restricts an otherwise public code to its owner. */
 const bindsToCustomer = ({ type, voucher: v }: Campaign) => type === 'STATIC' && v?.type === 'DISCOUNT_VOUCHER' && !v.holder_only
 
-/** Its one code works many times. */
+/** Reports whether the campaign has a single multi-use code. */
 const isForEverybody = (c: Campaign) => bindsToCustomer(c) && c.vouchers_count === 1 && c.voucher?.redemption?.quantity !== 1
 
-/** Asks the server about the code that she would get of each campaign: the one that she has, the one for everybody, or a new one. */
+/** Queries the eligibility of the code that each campaign would assign: existing, shared or new. */
 function useEligibilities(customer: string, all: Campaign[], again: (c: Campaign) => Voucher | undefined) {
   const words = useEligibilityLabels()
   const shared = all.filter(hasSharedCode)
@@ -54,7 +54,7 @@ function useEligibilities(customer: string, all: Campaign[], again: (c: Campaign
   return { of, asked: [...lists, ...said] }
 }
 
-/** The campaigns that run or will, and have a code to give: no draft, nothing that is paused or over. */
+/** Returns active and scheduled campaigns with a code to assign. */
 export function useOffers(customer: CustomerData, search = '') {
   const { t } = useText()
   const f = useFormat()
@@ -80,7 +80,7 @@ export function useOffers(customer: CustomerData, search = '') {
     const free = again ? undefined : stock[counted.indexOf(campaign)]?.data
     if (free?.free_count === 0) return []
     const often = free && bindsToCustomer(campaign) ? free.free_of_many_uses_count : 0
-    // Among codes of one use, such a code was made for many people.
+    // A multi-use code in a single-use campaign is meant to be shared.
     if (free?.single_use && often === free.free_count) return offer('shared', ...warnings, t.trace.onlyOften)
     return offer(prospect.refusals.length > 0 ? 'refused' : again ? 'again' : 'open', ...warnings, hers && (again ? t.rq.has : t.rq.hasOne), often > 0 && t.trace.someOften(often))
   })

@@ -8,10 +8,10 @@ import { useText } from '../../text'
 import { useSearchResults, type Choice } from './search-results'
 import './global-search.css'
 
-/** What somebody has typed. entered: Enter was pressed, and waits for what the text finds. */
+/** entered means that Enter was pressed and awaits the results. */
 type Typing = { typed: string; entered?: boolean }
 
-/** The field gets the focus some frames after the box is opened. Keys that come sooner are meant for it. */
+/** Captures keys typed in the frames before the search field receives focus. */
 function useEarlyKeys(open: boolean, setTyping: Dispatch<SetStateAction<Typing>>) {
   useLayoutEffect(() => {
     if (!open) return
@@ -39,14 +39,14 @@ function useEarlyKeys(open: boolean, setTyping: Dispatch<SetStateAction<Typing>>
 
 const typedMost = 120
 
-/** One box for everything that somebody has in hand: "/" or Ctrl+K opens it on every page. */
+/** Searches records and pages. Opens with "/" or Ctrl+K. */
 export function GlobalSearch({ small }: { small?: boolean }) {
   const { t } = useText()
   const [typing, setTyping] = useState<Typing>({ typed: '' })
   const [open, box] = useDisclosure(false, { onOpen: () => setTyping({ typed: '' }) })
   useEarlyKeys(open, setTyping)
   useHotkeys(small ? [] : [['/', box.open]])
-  useHotkeys(small ? [] : [['mod+K', box.open]], []) // in a field, too
+  useHotkeys(small ? [] : [['mod+K', box.open]], []) // also inside inputs
   return (
     <>
       <button type="button" className={small ? 'find small' : 'find'} onClick={box.open} aria-label={t.desk.find}>
@@ -77,7 +77,7 @@ function SearchDialog({ typing: { typed, entered }, setTyping, close }: { typing
     close()
     c.go()
   }
-  // The best result may be the last to come.
+  // The best result may arrive last.
   const due = entered && (settled || !text || (failed && results.length > 0)) ? all[0] : undefined
   useEffect(() => {
     if (due) take(due)

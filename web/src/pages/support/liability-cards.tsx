@@ -12,8 +12,8 @@ import { CodeName, NextPage } from './parts'
 
 type Query = { to: string; campaign: string }
 
-/** The cards that had money at closing, below the server's sum of them all. */
-export function LiabilityCards({ asked, name, sums, final }: { asked: Query; /** Of the campaign, if there is one. */ name: string; sums: components['schemas']['CurrencyLiability'][]; final: boolean }) {
+/** Cards with a closing balance, below the server's total. */
+export function LiabilityCards({ asked, name, sums, final }: { asked: Query; /** The campaign's name, if any. */ name: string; sums: components['schemas']['CurrencyLiability'][]; final: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()

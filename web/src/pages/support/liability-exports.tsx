@@ -12,13 +12,13 @@ import { useExportText } from '../../text/exports'
 import { linesOf, issuedAsCredit, movementsOf, type Liability } from './movements'
 import type { Period } from './period'
 
-/** campaign is an id, and name what people call it. Both are '' for the whole project. */
+/** A campaign's ID and name, both '' for the whole project. */
 type Of = { period: Period; campaign: string; name: string }
 
-/** The read of the page. All its files are of the instant that this has answered for. */
+/** The page's query. All exports use the instant of its response. */
 export const liabilityIn = (period: Period | undefined, campaign: string) => giftCards.liability({ from: period?.begin ?? '', to: period?.end ?? '', campaign })
 
-/** What the page has read, and the days that it is of. */
+/** Returns the displayed report and its dates. */
 async function readOf({ period, campaign }: Of, zone: string) {
   const owed = await readCached(liabilityIn(period, campaign))
   return { owed, to: owed.to, days: daysSoFar(period, Date.parse(owed.to) - 1, zone) }
@@ -26,7 +26,7 @@ async function readOf({ period, campaign }: Of, zone: string) {
 
 const fileName = (...parts: string[]) => `${parts.filter(Boolean).join('-')}.csv`
 
-/** The numbers of the page, and all cards that had money at its end, for a spreadsheet in the reader's language. */
+/** Exports the totals and closing balances as localized spreadsheets. */
 export function LocalizedExports(asked: Of) {
   const { campaign, name } = asked
   const { t, locale } = useText()
@@ -65,7 +65,7 @@ export function LocalizedExports(asked: Of) {
   )
 }
 
-/** The same with the names of the API, which are alike in every language and in every release. */
+/** Exports with API column names, which are stable across languages and releases. */
 export function RawExports(of: Of) {
   const { t } = useText()
   const { zone } = useFormat()
@@ -87,7 +87,7 @@ async function saveCards(asked: Of, zone: string) {
   saveFile(fileName('gift-cards-by-card', name, days.until), await giftCards.file({ to, campaign }) as unknown as Blob)
 }
 
-/** The columns, and whether they add to what is owed. Those behind closing are parts of the others. */
+/** Columns and their sign in the liability. Those after closing are subsets of others. */
 const columns = [['opening', 1], ['issued', 1], ['added', 1], ['refunded', 1], ['redeemed', -1], ['removed', -1], ['deleted', -1], ['closing', 1],
   ['issued_sold', 1], ['added_sold', 1], ['added_goodwill', 1], ['added_replaced', 1], ['removed_canceled', -1], ['removed_replaced', -1]] as const
 

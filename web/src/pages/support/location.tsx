@@ -6,7 +6,10 @@ import { Failed } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 
-/** The branch and the till of a redemption or a rollback. Who closes days may not list tills: the sums of its day name them. */
+/**
+ * The store and register of an entry. Names come from the daily totals, since finance users cannot
+ * list registers.
+ */
 export function RedemptionLocation({ branch, till, at }: { branch: string; till: string | undefined; at: string }) {
   const { t } = useText()
   const f = useFormat()

@@ -13,7 +13,7 @@ import { ReasonInput } from './reason-input'
 
 type Props = { card: Voucher; close: () => void }
 
-/** The way on for a gift card that is lost or stolen. The dialog stays when the card has become empty. */
+/** Replaces a lost or stolen card. The dialog stays open after the balance moves. */
 export function LostCard({ card }: { card: Voucher }) {
   const { t } = useText()
   const may = usePermission()

@@ -2,7 +2,7 @@ import type { components } from '../../api/schema'
 
 export type Liability = components['schemas']['CurrencyLiability']
 
-/** What has changed the debt on gift cards, as an accountant books it. With the opening they add up to the closing. */
+/** Returns the accounting movements between the opening and closing liability. */
 export function movementsOf(r: Liability) {
   const { issued_sold = 0, added_sold = 0, added_goodwill = 0, added_replaced = 0, removed_canceled = 0, removed_replaced = 0 } = r
   return {
@@ -21,15 +21,15 @@ export function movementsOf(r: Liability) {
 }
 
 /**
- * What cards were made with as goodwill, in each currency. It stays in the line of other new cards, where closed periods have it:
- * their figures are final.
+ * Returns store credit issued on new cards, by currency. It stays within other new cards, because
+ * closed periods are final.
  */
 export const issuedAsCredit = (origins: components['schemas']['OriginLiability'][] = []) =>
   origins.filter((r) => r.origin === 'GOODWILL').map((r) => ({ amount: movementsOf(r).issued, currency: r.currency })).filter(({ amount }) => amount > 0)
 
 export type Movement = keyof ReturnType<typeof movementsOf>
 
-/** The lines of a table, in their order. Those of lost cards are there when there were some. */
+/** Returns the table's lines in order. Replacement lines appear only if nonzero. */
 export function linesOf(rows: Liability[]): Movement[] {
   const all = rows.map(movementsOf)
   return (Object.keys(all[0] ?? {}) as Movement[]).filter((line) => (line !== 'lost' && line !== 'replaced') || all.some((one) => one[line] !== 0))

@@ -6,12 +6,12 @@ import { useMemberName } from '../../member-name'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
 
-// What people call things that the server knows by ids.
+// Display names for resources.
 
-/** A card by its end: who looks over a shoulder could spend it. Of a short code that the viewer does not see, it is the end of the id. */
+/** Masks a card code against onlookers. A fully hidden code uses the end of its ID. */
 export const cardSuffix = (id: string, code: string) => (code === '…' ? `#${id.slice(-4)}` : `•••• ${code.slice(-4)}`)
 
-/** "by Sam", or "by a colleague" where the viewer may not know the name. The name of a key is no person's. */
+/** "by Sam", or a generic label if the name is hidden. API keys are not shown as people. */
 export function useActorLabel() {
   const { t } = useText()
   const colleague = useMemberName()
@@ -21,13 +21,13 @@ export function useActorLabel() {
   }
 }
 
-/** Why something was done. Nobody has typed "till": a till sends it. */
+/** Formats a reason. The POS sends "till" automatically. */
 export function useReason() {
   const { t } = useText()
   return (reason: string | null | undefined) => (reason === 'till' ? t.desk.atTill : (reason ?? undefined))
 }
 
-/** What a code is known by beside its text, of which most viewers see little or nothing: its campaign, or else what it takes off. */
+/** Identifies a masked code by its campaign, or else its benefit. */
 export function useCodeDescription() {
   const { t, locale } = useText()
   const f = useFormat()
@@ -38,14 +38,14 @@ export function useCodeDescription() {
   }
 }
 
-/** The shop's number of an order. That of a card which a till has sold is made of ids, and a sale without a number has only its id. */
+/** Returns an order's display name. POS card sales have generated numbers, and some orders have only an ID. */
 export function useOrderName() {
   const { t } = useText()
   return ({ id, source_id }: { id?: string | undefined; source_id?: string | null | undefined }) =>
     source_id && !/^v_\w+\//.test(source_id) ? source_id : (source_id ? t.desk.cardSale : t.desk.sale)((id ?? '').slice(-4))
 }
 
-/** Says where the codes of a campaign hold, if that is not everywhere. */
+/** Describes a campaign's store restriction, if any. */
 export function useValidLocations() {
   const { t, locale } = useText()
   const all = useQuery({ ...branches.all, staleTime: 60_000 })

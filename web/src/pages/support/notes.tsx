@@ -1,7 +1,7 @@
 import { Section } from '../../parts'
 import { useText } from '../../text'
 
-/** The metadata of a code or a customer, such as the columns that an import has kept. without are names that are shown elsewhere. */
+/** The metadata of a code or customer, except the keys in without. */
 export function Notes({ of, without = [] }: { of: object | null | undefined; without?: string[] }) {
   const { t } = useText()
   const notes = Object.entries(of ?? {}).filter(([name, value]) => value !== null && value !== '' && !without.includes(name))

@@ -9,7 +9,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { NextPage, OrderNumber } from './parts'
 
-/** What shops gave while they could not ask, and what could not be redeemed afterwards. */
+/** Discounts granted offline that could not be redeemed afterward. */
 export function OfflineRedemptions() {
   const { t } = useText()
   const { show, cursor } = useSearch({ from: '/in/sold-beyond-limit' })

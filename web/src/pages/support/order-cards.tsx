@@ -8,7 +8,7 @@ import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { CodeName } from './parts'
 
-/** The gift cards that an order has sold; nothing for most orders. */
+/** Gift cards sold in an order, if any. */
 export function SoldCards({ order }: { order: string }) {
   const { t } = useText()
   const f = useFormat()

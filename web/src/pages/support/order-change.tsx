@@ -16,8 +16,8 @@ type Added = { what: string; quantity: string; price: string }
 
 const blank: Added = { what: '', quantity: '1', price: '' }
 
-/** Exchanges what a customer has ordered. What that costs is asked first, and then nothing else may come of it. */
-export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalculated']; /** The dialog stays when the change has left no code. */ offered: boolean }) {
+/** Exchanges order items. The change must match its previewed cost. */
+export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalculated']; /** The dialog stays open if the change removes the last code. */ offered: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   return (
@@ -33,7 +33,7 @@ export function ChangeOrder({ order: o, offered }: { order: Schemas['OrderCalcul
 function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () => void }) {
   const { t } = useText()
   const f = useFormat()
-  const [o] = useState(order) // as it was when somebody began
+  const [o] = useState(order) // frozen when the form opens
   const lines = o.items ?? []
   const [keeps, setKeeps] = useState(lines.map((line) => String(retainedQuantity(line))))
   const [added, setAdded] = useState<Added[]>(lines.length > 0 ? [blank] : [])
@@ -125,8 +125,8 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   )
 }
 
-/** What somebody tells the customer. */
-function AmountDue({ answer, done, byCards }: { answer: Schemas['RedeemResponse']; done: boolean; /** Gift cards have paid of the order. */ byCards: boolean }) {
+/** The amount to charge or refund. */
+function AmountDue({ answer, done, byCards }: { answer: Schemas['RedeemResponse']; done: boolean; /** The order was partly paid by gift card. */ byCards: boolean }) {
   const { t } = useText()
   const f = useFormat()
   const { difference_due: due = 0, credits_due: credits = 0, spent_of_cards: spent = 0, order } = answer

@@ -6,7 +6,7 @@ import { Failed, Section } from '../../parts'
 import { useText } from '../../text'
 import { nameOf } from './order-lines'
 
-/** When an order was changed or goods came back, and who had to pay for that; nothing for most orders. */
+/** An order's changes and returns with their amounts, if any. */
 export function OrderChanges({ order, currency }: { order: string; currency: string | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -31,7 +31,7 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
   )
 }
 
-/** What a change has taken out of the order, and what it has put in. */
+/** The items that a change removed and added. */
 function ChangedItems({ change: { items_before: before, items = [] } }: { change: components['schemas']['OrderChanged'] }) {
   const { t } = useText()
   const f = useFormat()

@@ -82,7 +82,7 @@ export function Order() {
   )
 }
 
-/** Its line of codes and cards is the sum of the redemptions, but for those that a change has replaced. What was given back has lines of its own. */
+/** Order totals. Codes and cards exclude redemptions replaced by a change; refunds have separate lines. */
 function Sums({ order: o, used, changed }: { changed: boolean; order: components['schemas']['OrderCalculated']; used: components['schemas']['Redemption'][] }) {
   const { t } = useText()
   const f = useFormat()
@@ -106,7 +106,7 @@ function Sums({ order: o, used, changed }: { changed: boolean; order: components
   )
 }
 
-/** A line may name its product by the id alone, as that of a card which a till has sold. */
+/** A line may have only a product ID, as in a POS card sale. */
 function ItemName({ line }: { line: components['schemas']['OrderItemCalculated'] }) {
   const { t } = useText()
   const may = usePermission()

@@ -43,7 +43,7 @@ export function Orders() {
   )
 }
 
-/** The names of customers by their ids, for who may read them. */
+/** Resolves customer IDs to names, subject to permissions. */
 export function useNames(ids: (string | null | undefined)[]) {
   const may = usePermission()
   const all = [...new Set(ids.filter((id) => id != null))]

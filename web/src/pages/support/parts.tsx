@@ -8,12 +8,12 @@ import { Select } from '../../dropdowns'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 
-/** A code where it is one of many. Of one that the viewer does not see, or sees alike with another, the end of its id tells it from others. */
+/** A code in a list. Hidden or identically masked codes are distinguished by their ID suffix. */
 export function CodeName({ id, code, alike }: { id: string; code: string | undefined; alike?: boolean }) {
   return <span className="mono">{code || '…'}{(code === '…' || alike) && <span className="dim"> #{id.slice(-4)}</span>}</span>
 }
 
-/** The way to a customer, where the viewer may go. */
+/** Links to a customer if the user has access. */
 export function CustomerLink({ customer }: { customer: { id?: string; name?: string | null; source_id?: string | null } | null | undefined }) {
   const { t } = useText()
   const may = usePermission()
@@ -22,13 +22,13 @@ export function CustomerLink({ customer }: { customer: { id?: string; name?: str
   return may('customers') ? <Link to="/customers/$id" params={{ id: customer.id }}>{name}</Link> : <span className="dim">{name}</span>
 }
 
-/** The number of an order for which something was refused: there may be no such order. */
+/** A decline's order number. The order may not exist. */
 export function OrderNumber({ of }: { of: { order_source_id?: string; has_order?: boolean } }) {
   const id = of.order_source_id
   return id && of.has_order ? <Link to="/orders/$id" params={{ id }}>{id}</Link> : id
 }
 
-/** The end of a list that has more pages. Back is the browser's. */
+/** Forward pagination. The browser's Back returns to earlier pages. */
 export function NextPage({ cursor, next, go }: { cursor: string; next: string | undefined; go: (cursor: string) => void }) {
   const { t } = useText()
   if (!cursor && !next) return null
@@ -46,7 +46,7 @@ export function NextPage({ cursor, next, go }: { cursor: string; next: string | 
 
 type Pick = { value: string; onPick: (id: string) => void; label: string; placeholder?: string; type?: string; required?: boolean }
 
-/** Chooses a campaign by a part of its name. The server looks: there may be thousands. */
+/** A campaign picker with server-side search. */
 export function CampaignPick({ value, onPick, label, placeholder, type, required }: Pick) {
   const { t } = useText()
   const [typed, setTyped] = useState('')

@@ -6,14 +6,14 @@ import { useFormat } from '../../format'
 import { useText } from '../../text'
 
 type Days = { from: string; until: string }
-/** Days from the first to the last, the instants around them, and how people say them. */
+/** An inclusive date range with its bounding instants and label. */
 export type Period = Days & { begin: string; end: string; name: string }
 
 /**
- * The days that a page of figures is about, and the fields for them. They are this month unless the address says others. While the fields
- * say something that is no period there is none: the figures of another one must not stand below them.
+ * Returns a report's period, this month by default, and its fields. The period is undefined while
+ * the input is invalid, so that stale figures are hidden.
  */
-export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode; /** Why there is no period; nothing while a day is being typed. */ none: string } {
+export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode; /** The validation message; empty during typing. */ none: string } {
   const { t } = useText()
   const f = useFormat()
   const today = dayOf(Date.now(), f.zone)

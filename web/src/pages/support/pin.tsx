@@ -7,7 +7,7 @@ import { Note } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 
-/** The PIN of a card: whether it waits after wrong ones, and a new one, which is shown once. */
+/** Shows a PIN's lockout state, and generates a new PIN that is displayed once. */
 export function PIN({ card }: { card: Voucher }) {
   const { t } = useText()
   const f = useFormat()

@@ -20,7 +20,7 @@ import { RedemptionLocation } from './location'
 import { ReasonInput } from './reason-input'
 import { useReplacement } from './replaced'
 
-/** A redemption, a rollback, or goods that came back: each has some of the fields. */
+/** A redemption, rollback or return; each has a subset of the fields. */
 type RedemptionEntry = Partial<Omit<components['schemas']['Redemption'], 'object'>> & { id: string; object: string; date: string; reason?: string }
 
 export function Redemption() {
@@ -65,8 +65,8 @@ export function Redemption() {
 
 const everything = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
 
-/** Takes a redemption back, and asks why: colleagues read it later. */
-export function RollBack({ id, small, several }: { id: string; small?: boolean; /** It stands for the codes of an order. */ several?: boolean }) {
+/** Rolls back a redemption and records a reason. */
+export function RollBack({ id, small, several }: { id: string; small?: boolean; /** The redemption is the parent of several codes. */ several?: boolean }) {
   const { t } = useText()
   const [open, box] = useDisclosure(false)
   const [reason, setReason] = useState('')
@@ -98,7 +98,7 @@ export function RollBack({ id, small, several }: { id: string; small?: boolean; 
   )
 }
 
-/** The codes of a redemption that still stand, each with what is left of it. */
+/** A redemption's active codes with their remaining amounts. */
 function RollbackPreview({ id }: { id: string }) {
   const { t } = useText()
   const f = useFormat()
@@ -132,12 +132,12 @@ function RollbackPreview({ id }: { id: string }) {
   )
 }
 
-/** Warns of a code that a rollback does not make usable. */
+/** Warns if a code stays unusable after a rollback. */
 function UnusableWarning({ code }: { code: string }) {
   const { t } = useText()
   const v = useQuery(codes.one(code)).data
   const stateOf = useCodeState(v ? [v] : [])
-  const replaced = useReplacement(v) // its money goes on
+  const replaced = useReplacement(v) // refunds move to the replacement
   if (!v || replaced) return null
   const { redemption: _uses, gift: _money, ...unused } = v
   const state = stateOf(unused as typeof v)

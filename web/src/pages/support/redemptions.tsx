@@ -21,7 +21,7 @@ import { RedemptionRows, RefusalRows } from './rows'
 export type RedemptionFilters = { /** An id, or webShop. */ branch?: string | undefined; result: string; campaign: string; customer: string; from: string; until: string; request: string; cursor: string }
 const nothing: RedemptionFilters = { result: '', campaign: '', customer: '', from: '', until: '', request: '', cursor: '' }
 
-/** What was redeemed, rolled back or refused. What is asked for is in the address. */
+/** Lists redemptions, rollbacks and declines. Filters are stored in the URL. */
 export function Redemptions() {
   const { t } = useText()
   const may = usePermission()
@@ -33,7 +33,7 @@ export function Redemptions() {
   const asked = { ...inAddress, from: first.day, until: last.day }
   const places = useQuery(branches.all).data ?? []
   const backwards = asked.until !== '' && asked.from > asked.until
-  const days = `${asked.from} ${asked.until} ${asked.branch}` // the rows of other days do not stay while these are read
+  const days = `${asked.from} ${asked.until} ${asked.branch}` // remounts the list, hiding stale rows
   const values = Object.values({ ...inAddress, cursor: '' })
   const filtered = values.some(Boolean)
   return (
@@ -57,7 +57,7 @@ export function Redemptions() {
   )
 }
 
-/** The days of a question as instants: a day lasts from midnight to midnight in the project's zone. */
+/** Converts the date filters to instants in the project's time zone. */
 function useDays({ from, until }: RedemptionFilters) {
   const { zone } = useFormat()
   const after = from && startOfDay(from, zone)

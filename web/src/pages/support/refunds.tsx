@@ -11,8 +11,8 @@ import { RedemptionRows } from './rows'
 type Entry = components['schemas']['RedemptionList']['redemptions'][number]
 
 /**
- * The rollbacks on an order with their reasons, or those of one redemption. They are listed by the number of the order. One without a
- * number names those that left nothing, and its codes have the others.
+ * Rollbacks of an order or one redemption, listed by order number. Without a number, full rollbacks
+ * come from the order and partial ones from its codes.
  */
 export function Refunds({ order, codes: used, of }: { order: string | undefined; codes: string[]; of?: string }) {
   const { t } = useText()
@@ -26,7 +26,7 @@ export function Refunds({ order, codes: used, of }: { order: string | undefined;
   const all = [...(listed.data ?? []), ...named.flatMap((one) => (one.data ? [one.data as Entry] : [])), ...ofCodes.flatMap((one) => one.data?.redemption_entries ?? [])]
   const wanted = of ? [of] : onOrder.flatMap((r) => r.stacked ?? [r.related_object_id])
   const back = [...new Map(all.filter((r) => r.object === 'redemption_rollback' && wanted.includes(r.redemption)).map((r) => [r.id, r])).values()]
-  const failed = [whole, listed, ...named].find((q) => q.error) // a code may be gone
+  const failed = [whole, listed, ...named].find((q) => q.error) // ignores codes, which may be deleted
   if (failed) return <Failed error={failed.error} again={() => void failed.refetch()} />
   return back.length > 0 && <Section title={t.desk.givenBackWhy}><table className="stack"><RedemptionRows redemptions={back} /></table></Section>
 }

@@ -9,14 +9,14 @@ import { useText } from '../../text'
 import { cardSuffix } from './names'
 import type { Eligibility } from './eligibility'
 
-/** The entry by which the money of a lost card went to a new one; nothing for any other code. */
+/** Returns the transaction that moved a lost card's balance, if any. */
 export function useReplacement(v: Voucher | undefined) {
   const may = usePermission()
   const ledger = useQuery({ ...codes.statement(v?.id ?? '', ''), enabled: v?.active === false && v.gift !== undefined && may('balances') })
   return v?.active === false ? ledger.data?.data.findLast(({ details: d }) => d.cause === 'REPLACEMENT' && d.balance.amount < 0) : undefined
 }
 
-/** The state of one code. Paused is what its campaign may be: a code itself is switched off, or was replaced. */
+/** A code's status. Only campaigns are "paused"; codes are disabled or replaced. */
 export function CodeState({ v, state, word, prospect }: { v: Voucher; state: State; word?: string | undefined; prospect?: Eligibility | undefined }) {
   const { t } = useText()
   const replaced = useReplacement(v)
@@ -25,7 +25,7 @@ export function CodeState({ v, state, word, prospect }: { v: Voucher; state: Sta
   return <StatusBadge state={state} word={word ?? (replaced ? t.lost.replaced : state === 'paused' && v.active === false ? t.story.off : undefined)} />
 }
 
-/** Where the money of a lost card is now. */
+/** Links to a lost card's replacement. */
 export function Replaced({ voucher }: { voucher: string }) {
   const { t } = useText()
   const f = useFormat()

@@ -14,20 +14,19 @@ import { useText } from '../../text'
 import { unhandled } from '../../unhandled'
 import { cardSuffix, useOrderName } from './names'
 
-type Match = components['schemas']['Found'] & { /** Why it is listed, where that cannot be seen. */ related?: string | undefined }
+type Match = components['schemas']['Found'] & { /** Explains a match that is not obvious. */ related?: string | undefined }
 export type Choice = { key: string; group: string; kind?: string | undefined; Sign: Icon; title: string; more?: string | undefined; go: () => unknown }
 
-/** Of so many codes the holder and the last order are looked up. */
+/** The number of codes whose owner and last order are looked up. */
 const relatedMost = 2
-/** Fewer characters are in too many codes and names. */
+/** The minimum length for substring search. */
 const partLeast = 3
 
 const words = (...all: (string | null | undefined | false)[]) => all.filter(Boolean).join(' · ')
-/** It was found by all of its code, number or address. */
 const isExactMatch = (o: Match) => o.by !== 'name' && o.by !== 'last_four'
 const isIn = (code: string, text: string) => code.toLowerCase().includes(text.replace(/\s+/g, '-').toLowerCase())
 
-/** What a text leads to, the most certain first, and what one can do next. settled: nothing more is looked for. */
+/** Returns results, exact matches first, and suggested actions. settled means that all queries have finished. */
 export function useSearchResults(text: string) {
   const pages = useSearchablePages()
   const { t } = useText()
@@ -50,7 +49,7 @@ export function useSearchResults(text: string) {
   ]
   const { related, holderOf } = useRelated(found)
   const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i)
-  const things = useOrderAmounts(once).map(useResultOf(text, holderOf)).map((one, i, all) => // two cards may end alike
+  const things = useOrderAmounts(once).map(useResultOf(text, holderOf)).map((one, i, all) => // two cards may share a suffix
     (once[i]?.object === 'voucher' && all.some((other) => other !== one && other.title === one.title) ? { ...one, title: `${one.title} #${once[i].id?.slice(-4)}` } : one))
   const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
   const listed = [...things, ...(hits ? matchPages(pages, text) : []).map((p): Choice => ({ key: `${p.to}#${p.hash}`, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, more: p.section, go: () => navigate({ to: p.to, hash: p.hash }) }))]
@@ -68,13 +67,16 @@ export function useSearchResults(text: string) {
     code && may('try') && action(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : code.by === 'code' ? text : code.id } }), t.desk.findTryWhy),
     named.data?.has_more && action(IconSearch, t.desk.findByName(text), () => navigate({ to: '/customers', search: { q: text, cursor: '' } })),
     inPart.data?.has_more && action(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
-    ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter after a miss leads nowhere
+    ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter does nothing without a match
   ].flatMap((one) => one || [])
   const asked = [exact, named, inPart, numbered]
   return { results, actions, settled: hits !== undefined && !asked.some((q) => q.isFetching || q.error), failed: asked.find((q) => q.error) }
 }
 
-/** Who has the first codes that were found, and the order that each was last used on. What cannot be read is left out: their pages say why. */
+/**
+ * Returns the owner and last order of the first codes. Failed lookups are omitted; their own pages
+ * show the error.
+ */
 function useRelated(found: Match[]) {
   const { t } = useText()
   const may = usePermission()
@@ -95,7 +97,7 @@ function useRelated(found: Match[]) {
   return { related, holderOf: (code: string | undefined) => holderOf(code)?.name }
 }
 
-/** Gives each order the amount of its goods. What the server finds with it is what was left to pay, which is nothing where a card has paid. */
+/** Uses each order's gross amount. Search returns the amount due, which is zero if a card paid. */
 function useOrderAmounts(found: Match[]): Match[] {
   const whole = useQueries({ queries: found.filter((o) => o.object === 'order').map((o) => orders.one(o.id ?? '')) })
   return found.map((o) => {
@@ -104,7 +106,7 @@ function useOrderAmounts(found: Match[]): Match[] {
   })
 }
 
-/** How something that was found looks, and where it leads. */
+/** Converts a match to a result row. */
 function useResultOf(asked: string, holderOf: (code: string | undefined) => string | undefined) {
   const { t } = useText()
   const f = useFormat()

@@ -34,7 +34,7 @@ function entryName(t: Text, { type, created_at, details: d }: Schemas['Transacti
   return causeName(t, d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === made ? t.closing.made : (t.desk.entries[type] ?? type))
 }
 
-/** The way to an order, where the viewer may go. */
+/** Links to an order if the user has access. */
 export function useOrderLink() {
   const { t } = useText()
   const may = usePermission()
@@ -45,11 +45,11 @@ export function useOrderLink() {
   }
 }
 
-/** deleted is of a card that is gone: when, if that is known, and what else there is to say of it. */
+/** deleted holds the deletion time, if known, and a note. */
 type Card = { id: string; code: string; currency?: string | undefined; points: boolean; made?: string | undefined; deleted?: { at: string; who: string | undefined; why: string | undefined } }
 type Schemas = components['schemas']
 
-/** The lines of a statement as the page and the file say them, the oldest first, as entries are. uses know the orders. */
+/** Builds statement lines for the page and export, oldest first. uses identify the orders. */
 function useLines({ made, deleted }: Card) {
   const did = useActorLabel()
   const reason = useReason()
@@ -59,9 +59,9 @@ function useLines({ made, deleted }: Card) {
       const d = entry.details
       return {
         key: entry.id, at: entry.created_at, amount: d.balance.amount, balance: d.balance.balance, name: entryName(t, entry, made), who: did(entry.by),
-        pays: entry.type === 'CREDITS_REDEMPTION' && Boolean((d.order ?? orders.get(d.redemption?.id ?? ''))?.source_id), // the number says enough
-        byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // of the others the file and the steps beside it say who and why
-        order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // that of a sale is the server's
+        pays: entry.type === 'CREDITS_REDEMPTION' && Boolean((d.order ?? orders.get(d.redemption?.id ?? ''))?.source_id), // the order number suffices
+        byHand: entry.by?.type === 'staff' || d.cause === 'GOODWILL', // for other entries, the export and timeline show actor and reason
+        order: d.order ?? orders.get(d.redemption?.id ?? ''), why: d.cause && d.order ? undefined : reason(entry.reason), // a sale's reason is generated
       }
     })
     if (!deleted) return lines
@@ -69,7 +69,7 @@ function useLines({ made, deleted }: Card) {
   }
 }
 
-/** Every change of a card's balance, what it was for, who made it, and what the balance was afterwards. */
+/** A card's transactions with reason, actor and running balance. */
 export function Statement(card: Card) {
   const { id: code, currency, points } = card
   const { t } = useText()
@@ -106,7 +106,7 @@ export function Statement(card: Card) {
   )
 }
 
-/** The whole statement for a spreadsheet. It names the card by its id and its end: a file must not be able to pay. */
+/** Exports the statement. It contains only the card's ID and suffix, so the file cannot be used to pay. */
 function StatementFile(card: Card) {
   const { id, code, currency, points } = card
   const { t, locale } = useText()

@@ -32,7 +32,7 @@ const signs: Record<string, Icon> = {
   'voucher.created': IconPlus, 'campaign.vouchers.generation.completed': IconPlus, 'voucher.published': IconMail, 'publication.succeeded': IconMail,
 }
 
-/** All that happened to a code, and every time that it was refused, the newest first. */
+/** A code's events and declines, newest first. */
 export function Timeline({ code }: { code: Voucher }) {
   const { t } = useText()
   const f = useFormat()
@@ -70,7 +70,7 @@ export function Timeline({ code }: { code: Voucher }) {
   )
 }
 
-/** An event in words. uses are the redemptions and rollbacks of the code: they know the orders, and what still stands. */
+/** Describes an event. uses supply the orders and rollback status. */
 function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemptions'], customer: (id: string | undefined) => ReactNode) {
   const { t } = useText()
   const f = useFormat()
@@ -83,7 +83,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   const isCard = Boolean(code.gift ?? code.loyalty_card)
   const size = (n: number, currency: string | undefined) => (code.loyalty_card ? t.desk.points(Math.abs(n)) : f.money(Math.abs(n), currency ?? code.gift?.currency ?? code.discount?.currency))
   const ledger = useQuery({ ...codes.statement(code.id, ''), enabled: code.gift !== undefined && may('balances') }).data?.data ?? []
-  /** A changed order gives a card back what it had paid, and takes anew. */
+  /** An order change refunds the card and charges it again. */
   const moved = (at: string) => {
     const sum = ledger.reduce((n, entry) => n + (entry.created_at === at ? entry.details.balance.amount : 0), 0)
     return sum === 0 ? '' : `${sum < 0 ? '−' : '+'}${size(sum, undefined)}`
@@ -93,9 +93,9 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const use = uses.find((u) => u.id === (data.rollback_id ?? data.redemption_id))
     const byHand = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
     const changed = type === 'order.updated'
-    const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // in the word of the statement
+    const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // matches the statement's wording
     const told = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
-    const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id // the head of the page names her
+    const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id // the page header names the owner
     const given = signs[type] === IconMail && data.customer_id
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
@@ -103,7 +103,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
       title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <ReturnedItems id={why.return_id} lines={use?.order?.items} />,
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
-      why: given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // that of a sale is the server's
+      why: given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // a sale's reason is generated
       more: [
         use?.branch_id && placeOf(use), did(by), !isHolders && !given && customer(data.customer_id), order(use?.order ?? (why?.order_id ? { id: why.order_id, source_id: why.order_source_id } : { source_id: data.order_id })),
         why?.other_voucher_id && <Link to="/codes/$id" params={{ id: why.other_voucher_id }}>{(amount ?? 0) < 0 ? t.lost.newCard : t.lost.oldCard}</Link>,
@@ -115,7 +115,7 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
   }
 }
 
-/** What a return has brought back. lines are those of its order, which know the names. */
+/** A return's items, named from the order's lines. */
 function ReturnedItems({ id, lines }: { id: string; lines: Schemas['OrderItemCalculated'][] | undefined }) {
   const { t } = useText()
   const f = useFormat()
@@ -126,7 +126,7 @@ function ReturnedItems({ id, lines }: { id: string; lines: Schemas['OrderItemCal
   return said.length > 0 && <p>{t.desk.goodsBack(said.join(', '))}</p>
 }
 
-/** Refusals of one customer and order for one reason, with nothing else between them, are one step: the newest, and how many. */
+/** Merges consecutive declines with the same customer, order and reason into the newest, with a count. */
 function together(newestFirst: Schemas['Refusal'][], events: Schemas['Event'][]) {
   const runs: [Schemas['Refusal'], number][] = []
   for (const r of newestFirst) {

@@ -10,7 +10,7 @@ import { lacksRest } from './decline-reason'
 
 type Check = components['schemas']['ExplainCheck']
 
-/** Every check in its order, behind a click. */
+/** A collapsible list of checks in evaluation order. */
 export function Checks({ codes, currency }: { codes: Explained[]; currency: string }) {
   const { t } = useText()
   const words = useCheckLabels(currency)
@@ -36,13 +36,13 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
   )
 }
 
-/** The checks that say something: a discount has no balance, and a condition that fails is counted once, not again for its rule and its kind. */
+/** Omits irrelevant checks, such as a discount's balance, and reports each failed condition once. */
 function relevantChecks({ checks = [], terms }: Explained) {
   const failed = checks.filter((c) => c.need && c.passed === false)
   const isBounded = checks.some((c) => (c.unit === 'uses' && c.wanted_number !== undefined) || (c.key === 'missing_customer' && c.passed === false))
   return checks.filter((c) => {
-    if (c.unit === 'uses' && c.actual_number === undefined) return false // without a limit nobody counts a customer's uses
-    if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" is untrue beside a limit
+    if (c.unit === 'uses' && c.actual_number === undefined) return false // uses are not counted without a limit
+    if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" would mislead if another limit applies
     if (c.key === 'missing_customer' && c.passed) return !checks.some((one) => one.key === c.key && one.passed === false)
     if (c.key === 'gift_amount_exceeded') return !terms?.discount
     if (c.name.startsWith('validation_rule ')) return c.passed ? failed.length > 0 : failed.length === 0
@@ -50,7 +50,10 @@ function relevantChecks({ checks = [], terms }: Explained) {
   })
 }
 
-/** What is checked, what is wanted and what there is. The server's own words have names of fields and minor units, and are not shown. */
+/**
+ * Labels a check and its required and actual values. Server messages use field names and minor
+ * units, so they are not shown.
+ */
 function useCheckLabels(currency: string) {
   const { t } = useText()
   const f = useFormat()
@@ -74,7 +77,7 @@ function useCheckLabels(currency: string) {
         return unhandled(c.unit, '')
     }
   }
-  /** The name of a limit's check ends with its scope, and with its period if it has one. */
+  /** A limit check's name ends with its scope and optional period. */
   const within = (name: string) => {
     const [, scope = '', period = ''] = /_(per_\w+?)(?:_(day|week|month))?$/.exec(name) ?? []
     return [t.tried.scopes[scope], t.tried.periods[period]].filter(Boolean).join(', ')

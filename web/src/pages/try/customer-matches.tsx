@@ -1,10 +1,9 @@
 import type { Person } from '../../api/try'
 import { useText } from '../../text'
 
-/** With more, typing on is quicker than reading. */
+/** Beyond this, refining the search is faster than reading. */
 const shownMax = 6
 
-/** The customers whom a text may mean, to choose from. */
 export function CustomerMatches({ people, choose }: { people: Person[]; choose: (customer: string) => void }) {
   const { t } = useText()
   return (

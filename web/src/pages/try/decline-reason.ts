@@ -6,13 +6,13 @@ import { useDeclineReason } from '../offers/decline-reason'
 
 type Check = NonNullable<Explained['checks']>[number]
 
-/** Refusals that another cart would mend, or saying who buys. */
+/** Declines that a different cart or an identified customer could resolve. */
 const ofCart = ['order_rules_violated', 'no_effect', 'missing_order', 'missing_amount', 'missing_customer']
 
-/** The check that says most of a refusal: one that no cart can mend, and of its kind the one that names a condition or a limit. */
+/** Returns the most informative failed check, preferring cart-independent ones that name a condition or limit. */
 export function decisive({ key, checks = [] }: Explained, named: boolean): Check | undefined {
   const all = checks.filter((c) => c.passed === false)
-  // Without a customer nobody is its holder, which says nothing of the caller.
+  // A guest always fails the owner check, so treat that as a missing customer.
   const asGuest = !named && all.some((c) => c.name === 'not_the_holder')
   const failed = asGuest ? all.map((c) => (c.key === 'customer_rules_violated' ? { ...c, key: 'missing_customer', name: 'missing_customer' } : c)) : all
   const first = asGuest && key === 'customer_rules_violated' ? 'missing_customer' : key
@@ -21,13 +21,13 @@ export function decisive({ key, checks = [] }: Explained, named: boolean): Check
   return alike.find((c) => c.name === 'not_the_holder') ?? alike.find((c) => c.key === 'locked_by_session' && !lacksRest(c)) ?? alike.find((c) => c.need) ?? alike[0]
 }
 
-/** What is left of a budget that has refused: a smaller order may fit into it. */
+/** Returns the remainder of an exceeded budget, which a smaller order may fit. */
 export const restOfBudget = (c: Check | undefined) => (c?.key === 'budget_exceeded' && c.unit === 'amount' ? (c.wanted_number ?? 0) - (c.actual_number ?? 0) : 0)
 
-/** The period of a limit that refuses, and is free again with the next one. */
+/** Returns the period after which an exceeded limit resets. */
 export const periodOf = (c: Check | undefined) => (c?.key === 'budget_exceeded' || c?.key === 'quantity_exceeded' ? (['day', 'week', 'month'] as const).find((p) => c.name.endsWith(`_${p}`)) : undefined)
 
-/** Whose limit a check is about, as refusals name it. */
+/** Returns a check's limit scope, as used in decline causes. */
 function scopeOf({ name }: Check) {
   const named = /_(per_\w+?)(?:_(?:day|week|month))?$/.exec(name)?.[1]
   return named ?? (name.endsWith('_by_customer') ? 'per_customer_per_code' : '')
@@ -36,19 +36,19 @@ function scopeOf({ name }: Check) {
 /** Reports a check that fails because open carts have reserved the rest of a budget or limit. */
 export const lacksRest = (c: Check) => isRestReserved(c.key, scopeOf(c))
 
-/** Why a code is refused: to the viewer, and in tell as its customer is told. */
+/** Explains a decline to the user, and in tell to the customer. */
 export function useDeclineExplanation() {
   const { t } = useText()
   const f = useFormat()
   const causeOf = useDeclineReason()
-  // At midnight the day says enough.
+  // Omits the time at midnight.
   const when = (key: string, bound: number) => {
     const at = new Date(bound).toISOString()
     const isMidnight = f.day(at) !== f.lastDay(at)
     if (key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
     return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
   }
-  return (one: Explained, named: boolean, /** The code itself is switched on. */ isOn = false): { why: string; tell: string } => {
+  return (one: Explained, named: boolean, /** The code itself is enabled. */ isOn = false): { why: string; tell: string } => {
     const c = decisive(one, named)
     const key = c?.key ?? one.key ?? ''
     const both = (why: string) => ({ why, tell: why })

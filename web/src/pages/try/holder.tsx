@@ -5,12 +5,12 @@ import * as customers from '../../api/customers'
 import { Failed, Note } from '../../parts'
 import { useText } from '../../text'
 
-/** Offers the holder of a code as the customer, unless it was tried for her. */
+/** Offers to retry as the code's owner. */
 export function Holder({ voucher, caller, tryFor }: { voucher: string; caller: string | undefined; tryFor: (customer: string) => void }) {
   const { t } = useText()
   const code = useQuery(codes.one(voucher))
   const id = code.data?.holder_id ?? ''
-  const holder = useQuery({ ...customers.one(id), enabled: id !== '' }).data // none if she was erased
+  const holder = useQuery({ ...customers.one(id), enabled: id !== '' }).data // undefined if erased
   if (code.error) return <Failed error={code.error} again={() => void code.refetch()} />
   if (!holder || holder.id === caller) return null
   const name = holder.name || holder.email || holder.source_id || t.desk.someCustomer(holder.id.slice(-4))

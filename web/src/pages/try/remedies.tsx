@@ -15,9 +15,9 @@ import { AssignCode } from '../support/assign-code'
 import { useOffers, type Offer } from '../support/eligible-offers'
 import { cardSuffix } from '../support/names'
 
-type Props = { caller: Caller | undefined; sentence: string | undefined; /** For a code that is mistyped or replaced nothing is given. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
+type Props = { caller: Caller | undefined; sentence: string | undefined; /** False for a mistyped or replaced code, which needs no compensation. */ makesUp: boolean; /** The campaign that was tried. */ beside: string | undefined }
 
-/** What one can do for the caller, as far as the viewer's role may. */
+/** The remedies that the user's role can offer the customer. */
 export function Remedies({ caller, sentence, makesUp, beside }: Props) {
   const { t } = useText()
   const may = usePermission()
@@ -40,7 +40,7 @@ export function Remedies({ caller, sentence, makesUp, beside }: Props) {
 
 const Remedy = ({ title, text, children }: { title: string; text: ReactNode; children?: ReactNode }) => <li><div><b>{title}</b><p>{text}</p></div>{children}</li>
 
-/** Its code takes something off whatever is in the cart. */
+/** Reports whether an offer discounts any cart. */
 function fitsAnyCart({ campaign, prospect: { conditions, waits } }: Offer) {
   const d = campaign.voucher?.discount
   return conditions.length + waits.length === 0 && (d?.type === 'AMOUNT' || d?.type === 'PERCENT') && !d.buy
@@ -50,7 +50,7 @@ function AnotherCode({ caller, beside }: { caller: Caller; beside: string | unde
   const { t } = useText()
   const gives = useBenefitLabel()
   const all = useOffers(caller)
-  const earned = useQuery(rewards.campaigns) // others pay points for those
+  const earned = useQuery(rewards.campaigns) // these cost points
   const [loads, error] = [all.loads || earned.isLoading, all.error ?? earned.error]
   const offers = all.offers.filter((o) => earned.data?.includes(o.campaign.id) === false)
   const [fits] = offers.filter((o) => o.state === 'open' && o.campaign.name !== beside && fitsAnyCart(o)).toSorted((a, b) => a.notes.length - b.notes.length)
@@ -58,7 +58,7 @@ function AnotherCode({ caller, beside }: { caller: Caller; beside: string | unde
   return <Remedy title={t.tried.another} text={text}>{error && <Failed error={error} />}<AssignCode customer={caller} offer={loads ? undefined : fits} quiet /></Remedy>
 }
 
-/** The card with the most money is the one that she is likely to have still. */
+/** Prefers the card with the highest balance, which the customer most likely still has. */
 function OnCards({ caller }: { caller: Caller }) {
   const { t } = useText()
   const f = useFormat()

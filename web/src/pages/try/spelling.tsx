@@ -8,13 +8,13 @@ function Written({ misspelt }: Props) {
   return misspelt.map(({ typed, written }) => (written ? t.tried.writtenSo(typed, written) : t.tried.writtenOtherwise(typed))).join(' ')
 }
 
-/** Belongs to the verdict, which is about the codes as they are written, and not as they were typed. */
+/** Notes that the result applies to the corrected spelling. */
 export function Spelling({ misspelt }: Props) {
   const { t } = useText()
   return misspelt.length > 0 && <p className="misspelt"><b>{t.tried.misspelt}</b> <Written misspelt={misspelt} /></p>
 }
 
-/** The same as one of the things that are missing. */
+/** The spelling note as an unmet requirement. */
 export function MissingSpelling({ misspelt }: Props) {
   const { t } = useText()
   return misspelt.length > 0 && <li><b>{t.tried.rightSpelling}</b><div className="dim misspelt">{t.tried.misspelt} <Written misspelt={misspelt} /></div></li>

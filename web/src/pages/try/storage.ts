@@ -1,4 +1,4 @@
-// What a caller has read out outlives Back and a reload. It belongs to one visit of the page: the next one is for another caller.
+// The form survives Back and reload, but a new visit starts empty for the next customer.
 const stored = 'scrip-try'
 
 export function loadTry<Form>(visit: string): Partial<Form> {

@@ -24,7 +24,7 @@ import { Details, Headline } from './verdict'
 
 declare module '@tanstack/react-router' {
   interface HistoryState {
-    /** What the page Try a code begins with. A code is in no address. */
+    /** The initial code, passed in history state to keep it out of the URL. */
     tryCode?: string
   }
 }
@@ -53,7 +53,7 @@ function Form({ code: first }: { code: string }) {
   const open = useQuery(branches.all).data?.filter((b) => b.active) ?? []
   const tried = useMutation(tryCodes)
   const answer = tried.data?.is === 'answer' ? tried.data : undefined
-  // On a phone the answer is below the form.
+  // On a phone the result is below the form.
   useEffect(() => {
     if ((answer ?? tried.error) && matchMedia('(max-width: 900px)').matches) result.current?.scrollIntoView()
   }, [answer, tried.error])
@@ -62,7 +62,7 @@ function Form({ code: first }: { code: string }) {
   const amount = form.sum === '' ? undefined : f.amount(form.sum, currency)
   const bad = lines.length === 0 && form.sum !== '' && amount === undefined
   const sumAside = lines.length > 0 && amount !== undefined
-  /** An answer is about what was asked: whoever changes that has none yet. */
+  /** Any edit clears the result. */
   const set = (changed: Partial<typeof blank>) => {
     if (tried.data?.is !== 'several customers' || 'customer' in changed) tried.reset()
     setForm({ ...form, ...changed })
@@ -78,7 +78,7 @@ function Form({ code: first }: { code: string }) {
     if (!bad || all.length > 0) tried.mutate({ codes: [form.code, ...others].map((code) => code.trim()).filter(Boolean), pin: form.pin, customer: customer.trim(), order, now, branch: form.branch, finds: may('customers') })
   }
   const choose = (customer: string) => {
-    button.current?.focus() // the one that was pressed goes
+    button.current?.focus() // the pressed button is removed
     tryFor(customer)
   }
   const submit = (e: FormEvent) => {

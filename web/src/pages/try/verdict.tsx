@@ -17,13 +17,13 @@ import { decisive, lacksRest, periodOf, restOfBudget, useDeclineExplanation } fr
 
 type Props = { answer: TryResult & { is: 'answer' }; currency: string }
 
-/** So many characters of a code are shown to who may not see it whole. */
+/** The visible length of a masked code. */
 const endChars = 4
 
 const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) === true && !one.valid
 const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
 
-/** The code that stands in the way, if one does, and what is said of it: to the viewer, and in tell to the customer. */
+/** Returns the blocking code, if any, and its explanation for the user and (tell) the customer. */
 function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
   const { t } = useText()
   const f = useFormat()
@@ -35,7 +35,7 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   const first = useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data
   const replaced = useReplacement(first)
   const whyOf = (one: Explained) => reasonOf(one, named, one === codes[0] && first?.active === true)
-  // Without a sum nothing is held against a budget. The overview knows one whose rest is too little for a use.
+  // Budgets are not checked without an amount, so the overview is used to detect an exhausted one.
   const asksBudget = usePermission()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
   const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: asksBudget }).data?.data
   const spent = asksBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
@@ -51,7 +51,7 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
     return said('ok', title, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
   }
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
-  if (needs && !withLines && needs.some((n) => n.kind === 'item' || n.of || n.except)) { // nobody has said what she buys
+  if (needs && !withLines && needs.some((n) => n.kind === 'item' || n.of || n.except)) { // no items were entered
     return { ...said('warn', t.tried.dependsOnCart, [t.tried.addProducts]), needs: undefined, stops: undefined }
   }
   if (needs) {
@@ -76,7 +76,6 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   return said('bad', `${t.refusedAnswer}: ${why}`, [anew, about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : [t.tried.tellRefused(tell), anew].filter(Boolean).join(' '))
 }
 
-/** One sentence is the verdict. */
 export function Headline(props: Props) {
   const { t } = useText()
   const { tone, title, sentence, needs } = useVerdict(props)
@@ -84,7 +83,7 @@ export function Headline(props: Props) {
   return <div className={`answer ${(stranger || misspelt.length > 0) && tone === 'ok' ? 'warn' : tone}`}><div><h2>{title}</h2><p>{sentence} {caller && <span>{t.tried.triedFor(caller.name)}</span>}</p>{!caller && stranger && <p><b>{t.tried.stranger(stranger)}</b></p>}{!needs && <Spelling misspelt={misspelt} />}</div></div>
 }
 
-/** What is missing, then what one can do. */
+/** Unmet requirements, then remedies. */
 export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const { t } = useText()
   const f = useFormat()

@@ -1,12 +1,11 @@
-// A sentence of the server is its own key. {} stands for what the server has put into it, which is {1}, {2}, …
-// in ours.
+// A server message is its own key. Its {} placeholders are {1}, {2}, … in the translation.
 
 type Sentence = { form: RegExp; said: string; joins: boolean; loose: boolean }
 
-/** Words that also stand in names: they are ours only behind something that is. */
+/** Conjunctions also occur in names, so they are translated only after a recognized phrase. */
 const joins = (key: string) => /^\{\} (and|or) \{\}$/.test(key)
 
-/** What says more fits better, and what says all fits best. Short things are joined, and not long ones that have an "and". */
+/** More specific patterns match first, and exact ones best. Conjunctions rank above only short patterns. */
 const weight = (key: string) => (joins(key) ? 14 : key.includes('{}') ? key.replaceAll('{}', '').length : Number.MAX_SAFE_INTEGER)
 
 const literal = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
@@ -17,7 +16,7 @@ function sentencesOf(texts: Record<string, string>): Sentence[] {
     .map(([key, said]) => ({ joins: joins(key), loose: weight(key) < 16, form: new RegExp(`^${key.split('{}').map(literal).join('(.*?)')}$`, 's'), said }))
 }
 
-/** What goes on from the name of a field or of a column. */
+/** Verbs that follow a field or column name. */
 const predicate = /^(has|is|may|must|needs|can|cannot|was|gives|does|makes|repeats|occurs|are|would|conflicts|contains|differs|exceeds|indicates|refers|requires)\b/
 
 /** Text that ends in a conjunction is the start of a clause, not a name. */
@@ -26,7 +25,7 @@ const openClause = / (and|or|but|which)$/
 const ofSentences = /\b(is|are|was|has|have|not|which|what|that|it|may|must|be|does|cannot|says|gives)\b/g
 const alsoInNames = /\b(the|an?|of|to|for|with|and|or|in|one)\b/g
 
-/** How much a text reads as a part of an English sentence, and not as a name or a cell. */
+/** Scores how much text resembles English prose rather than a name or value. */
 function english(text: string) {
   const own = text.replace(/"[^"]*"/g, '')
   return 2 * (own.match(ofSentences)?.length ?? 0) + (/^\p{Ll}/u.test(own) ? (own.match(alsoInNames)?.length ?? 0) : 0)
@@ -41,14 +40,15 @@ function first<T>(list: Sentence[], use: (s: Sentence) => T | undefined): T | un
 }
 
 /**
- * Says what the server says in another language, sentence by sentence. A form fits only if what stands in its gaps is known too,
- * or is no English: else "is {}" would take any sentence, and leave most of it as it is. One that nothing fits stays whole.
+ * Translates server messages by sentence. A pattern matches only if its placeholders are
+ * translatable or not English; otherwise "is {}" would match almost anything. Unmatched text is
+ * unchanged.
  */
 export function translator(texts: Record<string, string>): (text: string) => string {
   const all = sentencesOf(texts)
   // 'contains {}' is a rule operator, and would match almost any sentence.
   const predicates = sentencesOf(Object.fromEntries(Object.entries(texts).filter(([key]) => predicate.test(key) && key !== 'contains {}')))
-  const tried = new Map<string, string | undefined>() // parts of the text that is being said
+  const tried = new Map<string, string | undefined>() // memoizes fragments of the current message
 
   function fill({ form, said, joins: both, loose }: Sentence, text: string): string | undefined {
     const raw = form.exec(text)?.slice(1)
@@ -73,7 +73,7 @@ export function translator(texts: Record<string, string>): (text: string) => str
     return tried.get(text)
   }
 
-  /** left is what stays as it was, and some says that not all does. */
+  /** left is the untranslated text; some reports whether anything was translated. */
   function inParts(text: string): { text: string; left: string; some: boolean } {
     if (!/\p{L}{2}/u.test(text)) return { text, left: '', some: false }
     const parts = known(text) === undefined ? text.split(/(?<=[.?]) (?=\p{Lu})/u) : [text]
