@@ -1,29 +1,29 @@
-# Everything that Scrip's people and its CI do is a target here; the recipes
-# longer than a few lines are in scripts/. `make` prints the list.
+# Every development and CI task is a target here; longer recipes are in scripts/. `make` lists the
+# targets.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-# The toolchain is the one that is installed: nothing is downloaded behind our back.
+# Use the installed toolchain; never download one.
 export GOTOOLCHAIN := local
 
-# One way of building for programs, tests and checks, so that packages are compiled once.
-# Binaries are linked without debug information, so the compiler need not generate it.
+# Binaries, tests and checks share build flags, so that packages are compiled once. Binaries are
+# linked without debug information, so the compiler need not generate it.
 export GOFLAGS := -trimpath -buildvcs=false -gcflags=github.com/scrip-engine/scrip/...=-dwarf=false
 export CGO_ENABLED := 0
 
-# With SHARDS=1 whatever a target builds has one shard of memory.
+# SHARDS=1 builds everything with a single in-memory shard.
 ifneq ($(SHARDS),)
 GOFLAGS += $(or $(shell scripts/shards.sh $(SHARDS)),$(error SHARDS=$(SHARDS) cannot be built))
 endif
 
-# The version is given to the linker, so git's own stamp is not needed; it would
-# also refuse a tree that belongs to another user, as in a container.
+# The linker sets the version, so VCS stamping is not needed. It would also fail in a tree owned by
+# another user, as in a container.
 VERSION ?= $(shell scripts/version.sh)
 BUILD_FLAGS := -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$(VERSION)"
 
-# A package that runs this long hangs.
+# A package that exceeds this timeout is assumed to hang.
 TEST_TIMEOUT ?= 20m
 CRASH_POINTS ?= 20000
 FUZZTIME ?= 30s
@@ -40,11 +40,11 @@ build: ## build bin/scrip
 ARCHS ?= amd64 arm64
 
 .PHONY: dist
-dist: ## make archives, Debian packages, checksums and the folder of a container image, in dist/ (ARCHS)
+dist: ## build archives, Debian packages, checksums and the container build context in dist/ (ARCHS)
 	@scripts/dist.sh '$(VERSION)' '$(BUILD_FLAGS)' $(ARCHS)
 
 .PHONY: connectors
-connectors: ## pack the plugins and libraries for shops into dist/; ONLY=vendure packs that one
+connectors: ## package the shop plugins and libraries into dist/; ONLY=vendure selects one
 	@scripts/connectors.sh pack $(ONLY)
 
 .PHONY: web
@@ -57,7 +57,7 @@ run: build ## build and serve a demo on HTTP_ADDR (127.0.0.1:8080) with its data
 	bin/scrip serve --demo --data ./data --http-addr $(HTTP_ADDR)
 
 .PHONY: run-events
-run-events: build ## run Scrip with a queue and a receiver of webhooks, and show a redemption arrive at both
+run-events: build ## run Scrip with a queue and a webhook receiver, and deliver a redemption event to both
 	@go run ./internal/dev/runevents
 
 CLUSTER_PORT ?= 8101
@@ -67,7 +67,7 @@ cluster: build ## run three nodes on this machine, and redeem while you kill one
 	@bin/scrip cluster demo --port $(CLUSTER_PORT)
 
 .PHONY: test-deps
-test-deps: ## install what the tests need: npm packages inside the repository, a C compiler
+test-deps: ## install test dependencies: npm packages inside the repository, a C compiler
 	@scripts/test-deps.sh
 
 # The test tiers are described in docs/contributing/testing.md.
@@ -96,20 +96,20 @@ test-norace: build test-deps ## run the tests that test-race leaves out, at full
 	@SCRIP_TEST_SIZE=$(SIZE) scripts/test.sh norace -timeout $(TEST_TIMEOUT)
 
 .PHONY: test-shards
-test-shards: ## run all tests with one shard of memory everywhere, and again with four
+test-shards: ## run all tests with one in-memory shard, then with four
 	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test SHARDS=1
 	SCRIP_TEST_SIZE=$(SIZE) $(MAKE) test SHARDS=4
 
 .PHONY: test-measure
-test-measure: build ## run the tests of what compares Scrip with other databases
+test-measure: build ## test the database comparison harness
 	cd bench/measure && CGO_ENABLED=1 ../../scripts/gotest.sh -vet=off -race -tags pebblegozstd -timeout $(TEST_TIMEOUT) ./...
 
 .PHONY: test-connectors
-test-connectors: build ## test the libraries for shops, and a whole Vendure shop, with a real Scrip
+test-connectors: build ## test the shop libraries and a Vendure shop against a real server
 	@scripts/connectors.sh test
 
 .PHONY: test-medusa
-test-medusa: build ## test a whole Medusa shop with a real Scrip
+test-medusa: build ## test a Medusa shop against a real server
 	@connectors/medusa/test/run.sh
 
 .PHONY: test-system
@@ -140,20 +140,20 @@ ifneq ($(filter system-deps test-system test-host test-browser,$(MAKECMDGOALS)),
 mutants mutants-changed test-connectors test-medusa test-measure: build system-deps
 endif
 
-# A release with a clock that tests can set wrong.
+# A release build whose clock tests can skew.
 BUILD_WRONGCLOCK = go build $(BUILD_FLAGS) -tags wrongclock -o bin/scrip-wrongclock ./cmd/scrip
 .PHONY: bin/scrip-wrongclock
 bin/scrip-wrongclock:
 	$(BUILD_WRONGCLOCK)
 
 .PHONY: nemesis-short
-nemesis-short: bin/scrip-wrongclock ## a cluster of three processes under load meets each fault once
+nemesis-short: bin/scrip-wrongclock ## inject each fault once into a three-node cluster under load
 	scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 1h -v -run '^TestNemesisShort' ./test
 
 TIME ?= 30m
 SEED ?=
 .PHONY: nemesis
-nemesis: bin/scrip-wrongclock ## clusters under load meet faults together, for TIME (30m); SEED repeats a round, SHARDS=1 has one shard of memory
+nemesis: bin/scrip-wrongclock ## inject combined faults into clusters under load for TIME (30m); SEED repeats a round, SHARDS=1 uses one shard
 	SCRIP_NEMESIS_TIME=$(TIME) SCRIP_SEED=$(SEED) scripts/nemesis.sh go test -vet=off -tags e2e,nemesis -count=1 -timeout 24h -v -run '^TestNemesis$$' ./test
 
 .PHONY: check
@@ -161,18 +161,18 @@ check: ## gofmt, vet, staticcheck, the rules of internal/lint, tidy, generated f
 	@scripts/check.sh
 
 .PHONY: compat
-compat: build ## hold the API, commands, settings, routes and metrics against what releases offered (compat/)
+compat: build ## check the API, commands, settings, routes and metrics against earlier releases (compat/)
 	go test -C tools ./compat ./gotest
 	go run -C tools -buildvcs=false ./compat
 
 .PHONY: compat-record
-compat-record: build ## record the release RELEASE: what it offers, and a data directory with a bit of everything
+compat-record: build ## record the public interface and a sample data directory of RELEASE
 	$(if $(RELEASE),,$(error give the name of the release: make compat-record RELEASE=v1.2.0))
 	go run -C tools -buildvcs=false ./compat -record $(RELEASE)
 	go test -count=1 ./test/released -run '^TestRecord$$' -record $(RELEASE)
 
 .PHONY: mutants
-mutants: ## break the code in known ways and require that a named test notices each
+mutants: ## apply known mutations and require a named test to catch each
 	go run ./internal/dev/mutants
 
 .PHONY: mutants-changed
@@ -184,8 +184,8 @@ bench-check: ## compare allocations and instructions with the recorded values (B
 	@scripts/bench-check-deps.sh
 	go run ./internal/dev/benchcheck $(BENCH_FLAGS)
 
-# BENCH_FLAGS is for all that bin/measure does: -quick, -dir DIR; `bin/measure peers -h` lists them all.
-# The machine should do nothing else meanwhile.
+# BENCH_FLAGS is passed to bin/measure: -quick, -dir DIR; see `bin/measure peers -h`. Run benchmarks
+# on an idle machine.
 .PHONY: bench-peers
 bench-peers: build bin/measure ## minimal redemptions on Scrip, PostgreSQL and a bare handler, into docs/concepts/benchmarks.md (quarter of an hour)
 	bin/measure peers $(BENCH_FLAGS)
@@ -207,10 +207,10 @@ bench-scale: build bin/measure ## Scrip with up to 50 million codes, into docs/c
 	bin/measure scale $(BENCH_FLAGS)
 
 .PHONY: bench-cluster
-bench-cluster: build bin/scrip-wrongclock ## a cluster: its silence when the leader fails, the processor time of a redemption and of a node that joins, into docs/concepts/benchmarks.md (PARTS; twenty minutes)
+bench-cluster: build bin/scrip-wrongclock ## failover time and the CPU cost of redemptions and joins, into docs/concepts/benchmarks.md (PARTS; twenty minutes)
 	scripts/bench-cluster.sh $(PARTS)
 
-# A module of its own, so that the drivers of other databases are none of the product's.
+# A separate module keeps other databases' drivers out of the product's dependencies.
 .PHONY: bin/measure
 bin/measure:
 	go build -C bench/measure -trimpath -buildvcs=false -o ../../$@ .
@@ -234,7 +234,7 @@ soak: build ## a million codes, 64 clients, kill and restart, audit; then 100,00
 	SCRIP_CANCELLATIONS=100000 go test -tags e2e,system -count=1 -timeout 2h -v -run '^TestSystemCancellations$$' ./test
 
 .PHONY: vuln
-vuln: bin/govulncheck ## look up known vulnerabilities of what we link (needs the network)
+vuln: bin/govulncheck ## check dependencies for known vulnerabilities (needs the network)
 	bin/govulncheck ./...
 
 .PHONY: tools
@@ -247,7 +247,7 @@ bin/govulncheck: tools/go.mod tools/go.sum
 	go build -C tools -buildvcs=false -o ../$@ golang.org/x/vuln/cmd/govulncheck
 
 .PHONY: clean
-clean: ## remove what was built; never touches ./data
+clean: ## remove build output; never touches ./data
 	rm -rf bin dist tmp
 	find . -name node_modules -type d -prune -exec rm -rf {} +
 	find . -name '*.test' -type f -delete

@@ -1,9 +1,10 @@
-# Makes the tables of bench-cluster.sh. A line has the connections to each node, the nodes that were asked (0 is alone, 1 leads
-# the others), redemptions a second, and the microseconds of processor time of one in the nodes 0 to 3, and the commands in an entry.
+# Formats the tables of bench-cluster.sh. Input columns: connections per node, target nodes (0 is
+# standalone, 1 is the leader), redemptions per second, CPU microseconds per redemption on nodes 0 to
+# 3, and commands per log entry.
 #
-# What follows for more machines is the time of one redemption in all of them, if each node is asked as often as keeps all equally
-# busy: in the node that is asked, in the leader, and in each that only follows. thread is what one shard does at most, in thousands
-# a second.
+# Estimates for larger clusters assume evenly loaded nodes and sum a redemption's CPU time on the
+# receiving node, the leader and each follower. thread is the maximum throughput of one shard, in
+# thousands per second.
 
 function middle(all, n,    i, j, swap) {
 	for (i = 2; i <= n; i++) for (j = i; j > 1 && all[j - 1] > all[j]; j--) {swap = all[j]; all[j] = all[j - 1]; all[j - 1] = swap}
@@ -15,8 +16,8 @@ function figure(of,    n, list, i) {
 	for (i = 1; i <= n; i++) list[i] = value[of, i]
 	return middle(list, n)
 }
-function row(who, nodes,    text) {
-	text = sprintf("| %d | %s | %.0f | %.0f", connections, who, figure(connections " " nodes " rate"), figure(connections " " nodes " entry"))
+function row(label, nodes,    text) {
+	text = sprintf("| %d | %s | %.0f | %.0f", connections, label, figure(connections " " nodes " rate"), figure(connections " " nodes " entry"))
 	text = text sprintf(" | %.2f | %.2f–%.2f", figure(connections " " nodes " lead"), least, most)
 	print text sprintf(" | %.2f | %.2f–%.2f |", figure(connections " " nodes " all"), least, most)
 }
@@ -47,8 +48,8 @@ END {
 	}
 	printf "\nWith requests spread evenly, three machines would redeem %.1f times as much as one with 64 connections to each, and %.1f times with 512.\n",
 		3 / figure("64 1+2+3 all"), 3 / figure("512 1+2+3 all")
-	lead = figure("512 2+3 leader"); follow = figure("512 1 other"); one = figure("512 0 time")
-	asked = 2 * (figure("512 2+3 other") - follow)
+	lead = figure("512 2+3 leader"); follow = figure("512 1 other"); standalone = figure("512 0 time")
+	receive = 2 * (figure("512 2+3 other") - follow)
 	print "\n**Estimated** thousands of minimal redemptions per second. Plan for half at most:\n"
 	print "| machines | 2 cores each | 4 | 8 |"
 	print "| ---: | ---: | ---: | ---: |"
@@ -56,7 +57,7 @@ END {
 		if (nodes == 7) continue
 		text = "| " nodes
 		for (cores = 2; cores <= 8; cores *= 2) {
-			each = nodes == 1 ? one : asked + lead + (nodes - 1) * follow
+			each = nodes == 1 ? standalone : receive + lead + (nodes - 1) * follow
 			rate = less(nodes * cores * 1e3 / each, nodes == 1 ? 1e9 : cores * 1e3 / lead)
 			text = text sprintf(" | %s", rate > thread ? "apply limit" : sprintf("%.0f", rate))
 		}

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# bench-cluster.sh [PART...]: measures a cluster on this machine, and writes each part into docs/concepts/benchmarks.md.
+# bench-cluster.sh [PART...]: benchmarks a local cluster and updates docs/concepts/benchmarks.md.
 #
-#   silence  how long it is silent when its leader fails, TIMES times
-#   cluster  what processor time a redemption takes in each of three nodes, by which of them clients ask, beside one
-#            node alone, and what follows for other numbers of machines: ROUNDS rounds of SECONDS_EACH for each case.
-#            With MORE=1 the rounds of the runs before count, too
-#   join     what processor time a node without a vote takes until it is ready with CODES codes, beside a restart: JOINS times
+#   silence  downtime after a leader failure, measured TIMES times
+#   cluster  CPU time per redemption on each of three nodes, by target node, compared with a
+#            standalone node and extrapolated to other cluster sizes. Runs ROUNDS rounds of
+#            SECONDS_EACH per case; MORE=1 includes the rounds of earlier runs
+#   join     CPU time for a non-voting node to join with CODES codes, compared with a restart,
+#            measured JOINS times
 #
-# It needs bin/scrip, bin/scrip-wrongclock, and 12 ports from PORT on. To try it:
+# Requires bin/scrip, bin/scrip-wrongclock and 12 ports starting at PORT. For a quick run:
 # TIMES=1 ROUNDS=1 SECONDS_EACH=2 CODES=100000 JOINS=1 scripts/bench-cluster.sh
 set -euo pipefail
 shopt -s inherit_errexit
@@ -19,8 +20,8 @@ mkdir -p tmp
 dir=$(mktemp -d tmp/cluster.XXXXXX)
 
 declare -A pids # by node
-# end stops some nodes.
-end() {
+# stop_nodes NODE...
+stop_nodes() {
 	local n
 	for n in "$@"; do kill "${pids[$n]}" || echo "node $n had ended" >&2; done
 	for n in "$@"; do
@@ -28,21 +29,21 @@ end() {
 		unset "pids[$n]"
 	done
 }
-trap 'end "${!pids[@]}"; rm -rf "$dir"' EXIT
+trap 'stop_nodes "${!pids[@]}"; rm -rf "$dir"' EXIT
 
 export SCRIP_APP_ID=bench SCRIP_APP_TOKEN=token-of-the-cluster-that-is-measured
 at() { echo "127.0.0.1:$((port + $1 * 4 + $2))"; }                       # kind 0 to 2, node 0 to 3
 client() { bin/scrip "${@:2}" --ops "http://$(at 1 "$1")"; }              # node, command
-processor() { awk '{print ($14 + $15) / 100}' "/proc/${pids[$1]}/stat"; } # seconds that a node has taken
+cpu_total() { awk '{print ($14 + $15) / 100}' "/proc/${pids[$1]}/stat"; } # CPU seconds used by a node
 
-# begin starts a node: its number, whom it joins, and more flags.
-begin() {
+# start_node NODE PEERS [FLAG...]
+start_node() {
 	bin/scrip serve --data "$dir/nodes/$1" --node-id "n$1" --cluster-addr "$(at 2 "$1")" --join "$2" \
 		--http-addr "$(at 0 "$1")" --ops-addr "$(at 1 "$1")" --log-level error "${@:3}" >/dev/null &
 	pids[$1]=$!
 }
 
-# ready waits until a node answers, or has ended.
+# ready waits until a node responds or exits.
 ready() {
 	until curl -sf -o /dev/null "http://$(at 1 "$1")/readyz"; do
 		kill -0 "${pids[$1]}"
@@ -50,7 +51,7 @@ ready() {
 	done
 }
 
-# members waits until the cluster of a node has so many.
+# members waits until a node's cluster has the given size.
 members() { until [ "$(client "$1" cluster status 2>/dev/null | grep -c ' member  *yes ')" = "$2" ]; do sleep 0.2; done; }
 
 silence() {
@@ -60,8 +61,8 @@ silence() {
 	sed -n 's/^ *nemesis_[a-z_]*\.go:[0-9]*: \(| .*\)/\1/p' "$dir/figures"
 }
 
-# count prints the time in nanoseconds, the redemptions of all nodes, the entries with commands that node 1 has proposed, and the
-# processor time of each node in microseconds.
+# count prints the time in nanoseconds, total redemptions, command entries proposed by node 1, and
+# each node's CPU time in microseconds.
 count() {
 	local n urls=()
 	for n in 0 1 2 3; do urls+=("http://$(at 1 "$n")/metrics" -o "$dir/metrics-$n"); done
@@ -74,12 +75,12 @@ count() {
 		END {printf "%s %d %d %.0f %.0f %.0f %.0f\n", now, done, entries, cpu[0], cpu[1], cpu[2], cpu[3]}' "$dir"/metrics-[0-3]
 }
 
-# ask has clients redeem one code at some nodes, with so many connections to each. It prints the rate, the processor time of a
-# redemption in each node, and the commands in an entry. Neither the start nor the audit of the clients counts.
-ask() {
+# run_load CONNECTIONS NODE...: redeems one code on the given nodes. Prints the rate, CPU time per
+# redemption on each node, and commands per entry. Excludes client startup and audit.
+run_load() {
 	local connections=$1 clients=() start before after n
 	shift
-	trap '[ ${#clients[@]} = 0 ] || kill "${clients[@]}"' TERM INT # it runs in a shell of its own
+	trap '[ ${#clients[@]} = 0 ] || kill "${clients[@]}"' TERM INT # runs in a subshell
 	start=$(count | cut -d' ' -f2)
 	for n in "$@"; do
 		bin/scrip bench hot --target "http://$(at 0 "$n")" --writes-to-this-server --runs 1 --warm-up 500ms -d "$((seconds + 1))s" -c "$connections" >/dev/null 2>"$dir/steps-$n" &
@@ -98,49 +99,49 @@ ask() {
 }
 
 cluster() {
-	local asked=tmp/bench-cluster.asked connections who n figures
-	[ -n "${MORE:-}" ] || : >"$asked"
+	local results=tmp/bench-cluster.asked connections target_nodes n figures
+	[ -n "${MORE:-}" ] || : >"$results"
 	for _ in $(seq "$rounds"); do
-		begin 0 "$(at 2 0)" --memory-budget 512MiB # it is alone
-		for n in 1 2 3; do begin "$n" "$(at 2 1),$(at 2 2),$(at 2 3)" --memory-budget 512MiB; done
+		start_node 0 "$(at 2 0)" --memory-budget 512MiB # standalone
+		for n in 1 2 3; do start_node "$n" "$(at 2 1),$(at 2 2),$(at 2 3)" --memory-budget 512MiB; done
 		members 0 1
 		members 1 3
 		client 1 cluster transfer n1 >/dev/null
 		for connections in 64 512; do
-			for who in 0 1 '2 3' '1 2 3'; do
+			for target_nodes in 0 1 '2 3' '1 2 3'; do
 				# shellcheck disable=SC2086 # several nodes
-				figures=$(ask "$connections" $who)
-				echo "$connections ${who// /+} $figures"
+				figures=$(run_load "$connections" $target_nodes)
+				echo "$connections ${target_nodes// /+} $figures"
 			done
 		done >"$dir/round"
-		tee -a "$asked" <"$dir/round" >&2
-		end 0 1 2 3
+		tee -a "$results" <"$dir/round" >&2
+		stop_nodes 0 1 2 3
 		rm -rf "$dir/nodes"
 	done
-	awk -v thread=380 -v seconds="$seconds" -f scripts/bench-cluster.awk "$asked"
+	awk -v thread=380 -v seconds="$seconds" -f scripts/bench-cluster.awk "$results"
 }
 
 join() {
 	local restarted led
-	begin 0 "$(at 2 0)"
+	start_node 0 "$(at 2 0)"
 	ready 0
 	echo '{"name": "many", "voucher": {"type": "DISCOUNT_VOUCHER", "discount": {"type": "PERCENT", "percent_off": 10}, "redemption": {"quantity": 1}}}' >"$dir/campaign"
 	bin/scrip generate --server "http://$(at 0 0)" --campaign many --create "$dir/campaign" --count "$codes" >/dev/null
 	echo "| CPU seconds until ready with $codes codes | restart | new non-voting node | ratio | leader during the join |"
 	echo '| --- | ---: | ---: | ---: | ---: |'
 	for round in $(seq "$joins"); do
-		end 0
-		begin 0 "$(at 2 0)"
+		stop_nodes 0
+		start_node 0 "$(at 2 0)"
 		ready 0
-		restarted=$(processor 0)
-		begin 1 "$(at 2 0)" --no-vote
+		restarted=$(cpu_total 0)
+		start_node 1 "$(at 2 0)" --no-vote
 		ready 1
-		led=$(processor 0)
-		echo "$round $restarted $(processor 1) $led" | awk '{printf "| round %d | %.1f | %.1f | %.2f | %.1f |\n", $1, $2, $3, $3 / $2, $4 - $2}'
-		end 1
+		led=$(cpu_total 0)
+		echo "$round $restarted $(cpu_total 1) $led" | awk '{printf "| round %d | %.1f | %.1f | %.2f | %.1f |\n", $1, $2, $3, $3 / $2, $4 - $2}'
+		stop_nodes 1
 		rm -rf "$dir/nodes/1"
 	done
-	end 0
+	stop_nodes 0
 	rm -rf "$dir/nodes"
 }
 

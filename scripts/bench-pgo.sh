@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
-# Makes a profile of the checkout scenario, builds with it, and measures that program
-# and the one without it in turn. The profile stays in tmp/: it belongs to cmd/scrip as
-# default.pgo only if it gains more than the rounds differ.
+# Profiles the checkout scenario, then benchmarks builds with and without PGO alternately. The profile
+# stays in tmp/; commit it as cmd/scrip/default.pgo only if the gain exceeds the noise.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 seconds=${PGO_SECONDS:-20}
-rounds=${PGO_ROUNDS:-5} # 0 makes the profile only
+rounds=${PGO_ROUNDS:-5} # 0 only records the profile
 connections=${PGO_CONNECTIONS:-256}
 profile=tmp/default.pgo
 mkdir -p tmp
@@ -21,17 +20,17 @@ end() {
 trap 'end; rm -rf "$dir"' EXIT
 
 build() { CGO_ENABLED=0 go build -trimpath -buildvcs=false -ldflags '-s -w' -pgo="$1" -o "$2" ./cmd/scrip; }
-said() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$dir/said" | head -1; }
+startup_field() { sed -n "s/.*\"$1\": *\"\([^\"]*\)\".*/\1/p" "$dir/startup" | head -1; }
 
-: >"$dir/said" && : >"$dir/steps" # read before the programs have written
+: >"$dir/startup" && : >"$dir/steps" # may be read before the first write
 build off "$dir/without"
-"$dir/without" serve -o json --data "$dir/data" --http-addr 127.0.0.1:0 --ops-addr 127.0.0.1:0 --log-level warn >"$dir/said" &
+"$dir/without" serve -o json --data "$dir/data" --http-addr 127.0.0.1:0 --ops-addr 127.0.0.1:0 --log-level warn >"$dir/startup" &
 server=$!
-until [ -n "$(said ops_url)" ]; do
+until [ -n "$(startup_field ops_url)" ]; do
 	kill -0 "$server"
 	sleep 0.1
 done
-"$dir/without" bench checkout --target "$(said url)" --writes-to-this-server --data "$dir/data" -c "$connections" --runs 1 --warm-up 2s \
+"$dir/without" bench checkout --target "$(startup_field url)" --writes-to-this-server --data "$dir/data" -c "$connections" --runs 1 --warm-up 2s \
 	-d "$((seconds + 4))s" --codes 900000 >"$dir/measured" 2>"$dir/steps" &
 load=$!
 until grep -q 'run 1 of 1: checkout' "$dir/steps"; do # before that, codes are imported
@@ -39,7 +38,7 @@ until grep -q 'run 1 of 1: checkout' "$dir/steps"; do # before that, codes are i
 	sleep 0.1
 done
 echo "profiling checkout for $seconds seconds"
-go tool pprof -proto -output "$profile" "$(said ops_url)/debug/pprof/profile?seconds=$seconds" >/dev/null 2>&1
+go tool pprof -proto -output "$profile" "$(startup_field ops_url)/debug/pprof/profile?seconds=$seconds" >/dev/null 2>&1
 wait "$load"
 end
 

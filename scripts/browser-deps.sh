@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the browser of the test of pages on another origin: Chromium of Debian. Needs root.
+# Installs Debian's Chromium for the browser tests. Requires root.
 set -euo pipefail
 command -v chromium >/dev/null && exit 0
 export DEBIAN_FRONTEND=noninteractive

@@ -1,21 +1,19 @@
 #!/usr/bin/env bash
-# make check: what can be said about the tree without running the product.
-# Stops at the first thing that is wrong and says what to do about it.
+# make check: static checks. Stops at the first failure and prints the remedy.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 fail() { echo "check: $1" >&2; exit 1; }
 
-# Files that git knows or would add: build products and data directories are
-# not ours to judge.
-ours() { git ls-files --cached --others --exclude-standard -- "$@" | while read -r f; do [ -f "$f" ] && echo "$f"; done; true; }
+# Lists tracked and unignored files, which excludes build output and data directories.
+source_files() { git ls-files --cached --others --exclude-standard -- "$@" | while read -r f; do [ -f "$f" ] && echo "$f"; done; true; }
 
-# One line per file with its digest, to see what a generator changed. Works on a
-# tree with uncommitted changes, where `git diff` could not tell ours from its.
-fingerprint() { ours | tr '\n' '\0' | xargs -0 sha256sum; }
+# Prints a digest per file to detect changes by generators. Unlike `git diff`, this works in a tree
+# with uncommitted changes.
+fingerprint() { source_files | tr '\n' '\0' | xargs -0 sha256sum; }
 
 echo "check: gofmt"
-unformatted=$(ours '*.go' | xargs -r gofmt -l)
+unformatted=$(source_files '*.go' | xargs -r gofmt -l)
 [ -z "$unformatted" ] || fail "not formatted, run 'gofmt -w' on: $unformatted"
 
 echo "check: go vet"
@@ -34,7 +32,7 @@ echo "check: files for Kubernetes and Compose"
 go test -C tools ./packaging
 
 echo "check: go.mod and go.sum of every module"
-for mod in $(ours 'go.mod' '*/go.mod'); do
+for mod in $(source_files 'go.mod' '*/go.mod'); do
 	go mod tidy -C "$(dirname "$mod")" -diff ||
 		fail "$mod is not tidy, run 'go mod tidy' in its folder"
 done

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Makes what is handed out of a version, in dist/: archives and Debian packages with their
-# checksums, the folder of the container image, and files that start a cluster of it. The same commit gives the same bytes.
-# Needs dpkg-deb and GNU tar. Used as: dist.sh VERSION "BUILD FLAGS" ARCHITECTURE...
+# Builds reproducible release artifacts in dist/: archives, Debian packages, checksums, the container
+# build context and cluster deployment files. Requires dpkg-deb and GNU tar.
+# Usage: dist.sh VERSION "BUILD FLAGS" ARCHITECTURE...
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -10,7 +10,7 @@ shift 2
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
 export SOURCE_DATE_EPOCH
 packed=(--sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH")
-# A Debian version begins with a digit; one that is no number of a release is older than every release.
+# A Debian version starts with a digit. Versions without a release number sort before all releases.
 debian=${version#v}
 [[ $debian =~ ^[0-9]+\. ]] || debian="0~$(git log -1 --format=%cd --date=format:%Y%m%d.%H%M%S).$version"
 debian=${debian//-/+}

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Builds the first program that could be a node of a cluster, as bin/first-cluster/scrip: tests upgrade
-# from it. It is taken from the history of this repository. A copy without history has today's program
-# in its place, which then stands for both.
+# Builds the first version with cluster support from git history, as bin/first-cluster/scrip, for
+# upgrade tests. Without history, the current version is used instead.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

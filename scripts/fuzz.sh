@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# make fuzz: every fuzz target for FUZZTIME, one after the other. What a target
-# finds is written to its package's testdata/fuzz: commit it with the fix.
+# make fuzz: runs each fuzz target for FUZZTIME. Failing inputs are written to the package's
+# testdata/fuzz; commit them with the fix.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# shards.sh N: prints the flag with which go builds programs and tests that have N shards of memory everywhere.
-# No answer may depend on that number (shard/doc.go, S14), so no setting offers it: the compiler gets other sources.
+# shards.sh N: prints the go flag that builds binaries and tests with N in-memory shards. Results must
+# not depend on N (shard/doc.go, S14), so it is a source overlay rather than a setting.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

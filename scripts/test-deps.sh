@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 
 fail() { echo "test-deps: $1" >&2; exit 1; }
 
-# Compiles and links something: a compiler without its libc headers is none.
+# Compiles and links a program, to detect missing libc headers too.
 compiles() {
 	local cc scratch result=0
 	cc=$(go env CC)
@@ -30,7 +30,7 @@ need_compiler() {
 	fail "the race detector needs a C compiler and its libc headers (Debian: gcc libc6-dev); tried '$(go env CC)'"
 }
 
-# A package-lock.json may name no registry host, so that any mirror serves it.
+# A package-lock.json must not name a registry host, so that any mirror works.
 need_packages() {
 	dir=$(dirname "$1")
 	command -v npm >/dev/null || fail "the tests in $dir need Node.js with npm: install nodejs"
@@ -50,7 +50,7 @@ need_packages() {
 }
 
 need_compiler
-# Every package.json outside the console, whose built files are committed, and outside the connectors, which have targets of their own.
+# Skip the console, whose build output is committed, and the connectors, which have their own targets.
 while read -r manifest; do
 	need_packages "$manifest"
 done < <(find . -name package.json -not -path '*/node_modules/*' -not -path './web/*' -not -path './connectors/*' -not -path './bin/*' | sort)

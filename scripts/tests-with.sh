@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# tests-with.sh PATTERN COMMAND...: run COMMAND with the packages whose test
-# files contain PATTERN appended. The long runs find their tests this way, so
-# that a new one takes part by being written.
+# tests-with.sh PATTERN COMMAND...: runs COMMAND on the packages whose test files contain PATTERN, so
+# that long-running targets discover new tests automatically.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The npm packages of the console, for whoever builds it or tests it in a browser.
+# Installs the console's npm packages, for builds and browser tests.
 set -euo pipefail
 cd "$(dirname "$0")/../web"
 [ node_modules/.package-lock.json -nt package-lock.json ] && exit 0
