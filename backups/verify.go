@@ -178,13 +178,13 @@ func (v *verifier) object(o blobstore.Object) error {
 		v.endChain()
 		v.at = &verifiedChain{chain: chain{name: name}}
 	}
-	one := chain{name: name}
-	one.add(o.Name, rest)
+	single := chain{name: name}
+	single.add(o.Name, rest)
 	switch {
-	case len(one.bases) == 1 && v.needs(name, one.bases[0].number, one.bases[0].folder):
-		return v.basePart(&o, &one.bases[0])
-	case len(one.segments) == 1 && v.needs(name, one.segments[0].number, ""):
-		return v.segment(&o, &one.segments[0])
+	case len(single.bases) == 1 && v.needs(name, single.bases[0].number, single.bases[0].folder):
+		return v.basePart(&o, &single.bases[0])
+	case len(single.segments) == 1 && v.needs(name, single.segments[0].number, ""):
+		return v.segment(&o, &single.segments[0])
 	}
 	return nil
 }

@@ -63,7 +63,7 @@ func (l *loop) connect(c *conn, now int64) {
 }
 
 // countError counts an error unrelated to a request.
-func (l *loop) countError(what string) { count(l.tally.Failures, []byte(what), 1) }
+func (l *loop) countError(reason string) { count(l.tally.Failures, []byte(reason), 1) }
 
 func (l *loop) disconnect(c *conn, now int64) {
 	if c.fd >= 0 {

@@ -36,7 +36,7 @@ type loop struct {
 	poll  int
 	conns []conn
 	free  []int32 // idle connections, LIFO
-	begun time.Time
+	start time.Time
 	down  int // connections that are not open
 	busy  int // requests in flight
 	swept int64
@@ -51,7 +51,7 @@ func newLoop(ctx context.Context, a *lane, addr *net.TCPAddr) (_ *loop, err erro
 	if l.poll, err = unix.EpollCreate1(unix.EPOLL_CLOEXEC); err != nil {
 		return nil, fmt.Errorf("epoll: %w", err)
 	}
-	l.begun = time.Now()
+	l.start = time.Now()
 	for i := range l.conns {
 		l.conns[i] = conn{fd: -1, slot: int32(i), in: make([]byte, 0, readBytes)}
 		l.down++
@@ -76,7 +76,7 @@ func sockaddr(a *net.TCPAddr) unix.Sockaddr {
 }
 
 // now is the time since the start.
-func (l *loop) now() int64 { return int64(time.Since(l.begun)) }
+func (l *loop) now() int64 { return int64(time.Since(l.start)) }
 
 // run drives the load until it ends or ctx is done.
 func (l *loop) run(ctx context.Context, start time.Time) {
@@ -86,7 +86,7 @@ func (l *loop) run(ctx context.Context, start time.Time) {
 		l.countError("timer slack: " + err.Error()) // sleeps last up to 50 µs longer
 	}
 	defer func() { _ = unix.Prctl(unix.PR_SET_TIMERSLACK, 0, 0, 0, 0) }() // 0: the thread's default again
-	l.begun, l.swept = start, 0
+	l.start, l.swept = start, 0
 	for {
 		now := l.now()
 		l.feed(now)
@@ -123,7 +123,7 @@ func (l *loop) feed(now int64) {
 
 func (l *loop) pollTimeout(now int64) time.Duration {
 	wait := int64(sweepEvery)
-	if l.pacer != nil && !l.pacer.over() {
+	if l.pacer != nil && !l.pacer.finished() {
 		wait = min(wait, max(0, l.pacer.next()-now))
 	}
 	return time.Duration(wait)

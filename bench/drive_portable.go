@@ -91,7 +91,7 @@ func (s *sharedLane) pace(ctx context.Context, start time.Time, stopped chan str
 		wait := int64(sweepEvery)
 		if s.pacer != nil {
 			s.arrive(now)
-			if !s.pacer.over() {
+			if !s.pacer.finished() {
 				wait = min(wait, max(0, s.pacer.next()-now))
 			}
 		}
@@ -102,9 +102,9 @@ func (s *sharedLane) pace(ctx context.Context, start time.Time, stopped chan str
 			}
 		}
 		s.publish(now, s.busy)
-		over := s.done(now)
+		finished := s.done(now)
 		s.mu.Unlock()
-		if over {
+		if finished {
 			close(s.wake)
 			return
 		}
@@ -120,13 +120,13 @@ func (s *sharedLane) serve(ctx context.Context, start time.Time, c caller) {
 		s.mu.Lock()
 		now := int64(time.Since(start))
 		due, ok := s.begin(&op, now)
-		over := s.done(now)
+		finished := s.done(now)
 		if ok {
 			s.busy++
 		}
 		s.mu.Unlock()
 		switch {
-		case !ok && over:
+		case !ok && finished:
 			return
 		case !ok:
 			if _, more := <-s.wake; !more && s.pacer == nil {

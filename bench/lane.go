@@ -31,7 +31,7 @@ func newLane(l *Load, lanes int, script Script, protocol Protocol, show *Live) *
 
 // arrive moves the arrivals that are due at now into the queue.
 func (a *lane) arrive(now int64) {
-	for !a.pacer.over() && a.pacer.next() <= now {
+	for !a.pacer.finished() && a.pacer.next() <= now {
 		due := a.pacer.take()
 		measured := a.tally.measured(due)
 		if measured {
@@ -118,7 +118,7 @@ func (a *lane) done(now int64) bool {
 	case a.ranOut:
 		return true
 	case a.pacer != nil:
-		return a.pacer.over() && a.waiting.count == 0
+		return a.pacer.finished() && a.waiting.count == 0
 	}
 	return a.left == 0 || now >= int64(a.load.WarmUp+a.load.Duration)
 }

@@ -13,14 +13,14 @@ func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 	if b.Target.Memory == nil {
 		return func() float64 { return 0 }
 	}
-	over, most := make(chan struct{}), make(chan int64)
+	done, most := make(chan struct{}), make(chan int64)
 	go func() {
 		ticker := time.NewTicker(memoryEvery)
 		defer ticker.Stop()
 		peak := int64(0)
 		for last := false; ; {
-			one, cancel := context.WithTimeout(ctx, memoryEvery)
-			if n, err := b.Target.Memory(one); err == nil { // may fail under overload
+			pollCtx, cancel := context.WithTimeout(ctx, memoryEvery)
+			if n, err := b.Target.Memory(pollCtx); err == nil { // may fail under overload
 				peak = max(peak, n)
 			}
 			cancel()
@@ -30,10 +30,10 @@ func (b *bench) watchMemory(ctx context.Context) (stop func() float64) {
 			}
 			select {
 			case <-ticker.C:
-			case <-over:
+			case <-done:
 				last = true
 			}
 		}
 	}()
-	return func() float64 { close(over); return float64(<-most) / (1 << 20) }
+	return func() float64 { close(done); return float64(<-most) / (1 << 20) }
 }

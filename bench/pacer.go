@@ -24,7 +24,7 @@ func newPacer(l *Load) *pacer {
 	return p
 }
 
-func (p *pacer) over() bool { return p.left == 0 || int64(p.exact) >= p.end }
+func (p *pacer) finished() bool { return p.left == 0 || int64(p.exact) >= p.end }
 
 func (p *pacer) next() int64 { return int64(p.exact) }
 

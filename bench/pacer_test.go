@@ -12,7 +12,7 @@ func openLoad(a Arrivals) *Load {
 
 // drain returns when all arrivals are due.
 func drain(l *Load) (due []int64) {
-	for p := newPacer(l); !p.over(); {
+	for p := newPacer(l); !p.finished(); {
 		if next := p.next(); next != p.take() {
 			panic("next and take differ")
 		} else {

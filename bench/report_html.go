@@ -64,8 +64,8 @@ func pageOf(p *Phase) pagePhase {
 	for _, kind := range p.kinds() {
 		for _, name := range latencyMetrics {
 			out.row(p, kind+" "+name+" ms", func(v float64) string { return fmt.Sprintf("%.3f", v) }, func(r *Result) float64 {
-				one := Phase{Runs: []*Result{r}}
-				return one.Latency(kind, name).Median
+				single := Phase{Runs: []*Result{r}}
+				return single.Latency(kind, name).Median
 			})
 		}
 		out.Charts = append(out.Charts, template.HTML(latencyChart(p, kind)))

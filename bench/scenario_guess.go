@@ -23,9 +23,9 @@ const (
 
 // The phases of guessing.
 const (
-	phaseCeiling = "ceiling of the mix"
-	phaseAlone   = "valid alone"
-	phaseFlood   = "valid under the flood"
+	phaseCeiling  = "ceiling of the mix"
+	phaseBaseline = "valid alone"
+	phaseFlood    = "valid under the flood"
 )
 
 func (s *guessing) prepare(ctx context.Context, b *bench) error {
@@ -43,7 +43,7 @@ func (s *guessing) run(ctx context.Context, b *bench, run int) error {
 	}
 	load := b.Load
 	load.Rate = s.ceiling / (1 + floodTimes)
-	if _, err := s.runPhase(ctx, b, phaseAlone, load, s.sets[1+2*run], 0, run); err != nil {
+	if _, err := s.runPhase(ctx, b, phaseBaseline, load, s.sets[1+2*run], 0, run); err != nil {
 		return err
 	}
 	load.Rate = s.ceiling
@@ -86,10 +86,10 @@ func (s *guessing) runPhase(ctx context.Context, b *bench, label string, load Lo
 }
 
 func (s *guessing) conclude(b *bench) {
-	alone, flood := b.report.phase(phaseAlone), b.report.phase(phaseFlood)
+	baseline, flood := b.report.phase(phaseBaseline), b.report.phase(phaseFlood)
 	var ratios []float64
-	for i := range alone.Runs {
-		k, f := alone.Runs[i].Kind(Redeem.String()), flood.Runs[i].Kind(Redeem.String())
+	for i := range baseline.Runs {
+		k, f := baseline.Runs[i].Kind(Redeem.String()), flood.Runs[i].Kind(Redeem.String())
 		if k != nil && f != nil && k.At["p99"] > 0 {
 			ratios = append(ratios, f.At["p99"]/k.At["p99"])
 		}

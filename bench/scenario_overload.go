@@ -18,11 +18,11 @@ type overload struct {
 
 // The phases of overload, in order.
 const (
-	phaseHighest = "highest load"
-	phaseBefore  = "half load before"
-	phaseOver    = "overload"
-	phaseAfter   = "half load after"
-	overPhases   = 4
+	phaseHighest  = "highest load"
+	phaseBefore   = "half load before"
+	phaseOverload = "overload"
+	phaseAfter    = "half load after"
+	overPhases    = 4
 )
 
 const (
@@ -111,13 +111,13 @@ func (s *overload) phases(b *bench, load func(label string, l Load) (*Result, er
 	if !b.Impatient {
 		crowd.RetryAfter = retryAfter
 	}
-	over, err := load(phaseOver, crowd)
+	overloaded, err := load(phaseOverload, crowd)
 	if err != nil {
 		return err
 	}
-	if over.Dropped > over.Scheduled/100 {
+	if overloaded.Dropped > overloaded.Scheduled/100 {
 		b.note("of %.0f requests per second (%s times the peak load), only %.0f were sent: no connection was free for the rest within %v",
-			crowd.Rate, number(s.times), float64(over.Sent)/over.Seconds, patience)
+			crowd.Rate, number(s.times), float64(overloaded.Sent)/overloaded.Seconds, patience)
 	}
 	_, err = load(phaseAfter, calm)
 	return err
@@ -167,15 +167,15 @@ func (s *overload) conclude(b *bench) {
 		return 0
 	}
 	figure("offered, to the highest load", "offered", "", func(run int) float64 {
-		r := at(phaseOver, run)
+		r := at(phaseOverload, run)
 		return ratio(ratio(float64(r.Sent), r.Seconds), at(phaseHighest, run).AnswerRate)
 	})
 	figure("redemptions a second under overload, to the highest load", "kept", "", func(run int) float64 {
-		return ratio(rate(phaseOver, run), rate(phaseHighest, run))
+		return ratio(rate(phaseOverload, run), rate(phaseHighest, run))
 	})
-	figure("p99 of what was accepted under overload", "accepted-p99", "ms", func(run int) float64 { return p99(phaseOver, run) })
+	figure("p99 of what was accepted under overload", "accepted-p99", "ms", func(run int) float64 { return p99(phaseOverload, run) })
 	figure("p99 until the others were told", "shed-p99", "ms", func(run int) float64 {
-		if k := at(phaseOver, run).Kind(kind); k != nil {
+		if k := at(phaseOverload, run).Kind(kind); k != nil {
 			return k.ShedAt["p99"]
 		}
 		return 0

@@ -146,7 +146,7 @@ func TestScenarios(t *testing.T) {
 		},
 		"overload": func(t *testing.T, r *Report) {
 			expect(t, r, "redeem", 300)
-			for _, label := range []string{phaseHighest, phaseBefore, phaseOver, phaseAfter} {
+			for _, label := range []string{phaseHighest, phaseBefore, phaseOverload, phaseAfter} {
 				p := r.phase(label)
 				if n := p.Sum(func(r *Result) int64 { return r.Sent + r.Dropped }); n != 300 || p.Open == (label == phaseHighest) {
 					t.Errorf("%s: %d of 300 came; %+v", label, n, p.Runs[0])

@@ -47,7 +47,7 @@ func TestNameIsReusedAfterDelete(t *testing.T) {
 }
 
 // Two people who edit different fields must both succeed, and null must clear.
-func TestUpdateTouchesOnlyWhatItNames(t *testing.T) {
+func TestUpdateChangesOnlyGivenFields(t *testing.T) {
 	m := newShop(t)
 	b := newCampaign("summer")
 	b.Description, b.Start, b.End, b.Category = "sale", 5, 9, "shoes"

@@ -145,9 +145,9 @@ func (b *PutJob) check() error {
 	c.ordinal("project", b.Project)
 	c.require(len(b.Campaigns) <= JobCampaignsMax, "campaigns", "too many")
 	for i := range b.Campaigns {
-		one := &b.Campaigns[i]
-		c.require(one.Project == b.Project && one.Job == nil, "campaigns["+strconv.Itoa(i)+"]", "belongs to another project or has its own job")
-		c.err = cmp.Or(c.err, one.check())
+		entry := &b.Campaigns[i]
+		c.require(entry.Project == b.Project && entry.Job == nil, "campaigns["+strconv.Itoa(i)+"]", "belongs to another project or has its own job")
+		c.err = cmp.Or(c.err, entry.check())
 	}
 	b.NewJob.check(&c)
 	return c.err
@@ -205,15 +205,15 @@ func (b *PutJob) apply(x *txn) Reply {
 	if b.Campaign != 0 && x.campaign(b.Project, b.Campaign) == nil {
 		return reject(coupon.ResourceNotFound)
 	}
-	var made []uint32
+	var created []uint32
 	for i := range b.Campaigns {
 		m, outcome := x.addCampaign(&b.Campaigns[i], x.mintFor)
 		if outcome != coupon.OK {
 			return reject(outcome)
 		}
-		made = append(made, m.Ordinal)
+		created = append(created, m.Ordinal)
 	}
-	if !x.addJobWith(b.Project, b.Campaign, &b.NewJob, made) {
+	if !x.addJobWith(b.Project, b.Campaign, &b.NewJob, created) {
 		return reject(coupon.CapacityExceeded)
 	}
 	x.freeKeyOf(b)
@@ -288,7 +288,7 @@ func (x *txn) addJob(project, campaign uint32, n *NewJob) bool {
 }
 
 // addJobWith is addJob for a job that comes with campaigns.
-func (x *txn) addJobWith(project, campaign uint32, n *NewJob, made []uint32) bool {
+func (x *txn) addJobWith(project, campaign uint32, n *NewJob, created []uint32) bool {
 	if n == nil {
 		return true
 	}
@@ -305,7 +305,7 @@ func (x *txn) addJobWith(project, campaign uint32, n *NewJob, made []uint32) boo
 	x.next.lastJob++
 	j := &Job{
 		ID: x.mint(coupon.PrefixAsyncAction), Ordinal: x.next.lastJob, Project: project, Campaign: campaign,
-		NewJob: *n, Status: JobEnqueued, EnqueuedAt: x.next.now, UpdatedAt: x.next.now, Version: x.next.index, Made: made,
+		NewJob: *n, Status: JobEnqueued, EnqueuedAt: x.next.now, UpdatedAt: x.next.now, Version: x.next.index, Made: created,
 	}
 	x.next.putJob(nil, j)
 	x.record("job.created", project, j.ID, summary{Name: j.Kind})

@@ -7,7 +7,7 @@ import (
 )
 
 // Without this an import leaves campaigns behind whose codes nobody makes, or a retry makes them twice.
-func TestCampaignsOfAJobAreMadeWithIt(t *testing.T) {
+func TestJobCreatesItsCampaigns(t *testing.T) {
 	m := newShop(t)
 	put := &PutJob{Project: 1, Campaigns: []CreateCampaign{*newCampaign("a"), *newCampaign("b")}, NewJob: newJob("IMPORT")}
 	first := m.as(keyed(1, 7), put)

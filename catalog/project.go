@@ -199,9 +199,9 @@ func (b *UpdateProject) apply(x *txn) Reply {
 	return x.done(p.ID, p.Ordinal)
 }
 
-func toggleEvent(what string, on bool) string {
+func toggleEvent(subject string, on bool) string {
 	if on {
-		return what + ".enabled"
+		return subject + ".enabled"
 	}
-	return what + ".disabled"
+	return subject + ".disabled"
 }

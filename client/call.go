@@ -137,7 +137,7 @@ func (c *Client) request(ctx context.Context, q *call) (*http.Request, error) {
 	if q.branch != "" {
 		r.Header.Set(wire.HeaderBranch, q.branch)
 	}
-	if reason, asks := ctx.Value(approvalKey{}).(string); asks && q.mutates {
+	if reason, wantsApproval := ctx.Value(approvalKey{}).(string); wantsApproval && q.mutates {
 		// an empty header would be ignored
 		r.Header.Set(wire.HeaderAsk, url.PathEscape(cmp.Or(reason, " ")))
 	}

@@ -34,8 +34,8 @@ func describeCluster(desc func(subsystem, name, help string, labels ...string) *
 }
 
 func (d *clusterDescs) describe(ch chan<- *prometheus.Desc) {
-	for _, one := range []*prometheus.Desc{d.leaders, d.elections, d.members, d.spare, d.silent, d.behind, d.age, d.clock, d.connections, d.certificate} {
-		ch <- one
+	for _, desc := range []*prometheus.Desc{d.leaders, d.elections, d.members, d.spare, d.silent, d.behind, d.age, d.clock, d.connections, d.certificate} {
+		ch <- desc
 	}
 }
 

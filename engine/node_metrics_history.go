@@ -23,8 +23,8 @@ func describeHistory(desc func(subsystem, name, help string, labels ...string) *
 }
 
 func (d *historyDescs) describe(ch chan<- *prometheus.Desc) {
-	for _, one := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory} {
-		ch <- one
+	for _, desc := range []*prometheus.Desc{d.archived, d.early, d.permanent, d.journal, d.segments, d.records, d.disk, d.memory} {
+		ch <- desc
 	}
 }
 

@@ -48,7 +48,7 @@ var (
 	ErrClosed   = errors.New("history: closed")
 )
 
-func damaged(what string) error { return fmt.Errorf("%w: %s", ErrDamaged, what) }
+func damaged(detail string) error { return fmt.Errorf("%w: %s", ErrDamaged, detail) }
 
 func appendHeader(dst []byte, first, chain uint64) []byte {
 	le := binary.LittleEndian

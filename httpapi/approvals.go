@@ -40,8 +40,8 @@ func approvalRoutes() []route {
 		{method: post, path: "/v1/requests/{requestId}/release", name: "requests.release", access: accessAdmin, area: staff.Project, body: bodyNone, handle: approveRequest},
 		{method: post, path: "/v1/requests/{requestId}/decline", name: "requests.decline", access: accessAdmin, area: staff.Project, body: bodyJSON, handle: declineRequest},
 		{method: get, path: "/v1/requests/{requestId}/file", name: "requests.download", access: accessRead, area: staff.Offers, body: bodyNone, handle: downloadRequested},
-		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, body: bodyNone, handle: getKeptCodes},
-		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, body: bodyNone, handle: freeKeptCodes},
+		{method: get, path: "/v1/campaigns/{campaignId}/kept-codes", name: "campaigns.kept_codes", access: accessRead, area: staff.Offers, body: bodyNone, handle: getReservedCodes},
+		{method: del, path: "/v1/campaigns/{campaignId}/kept-codes/{fileId}", name: "campaigns.free_codes", access: accessChange, area: staff.Exports, body: bodyNone, handle: releaseReservedCodes},
 	}
 }
 
@@ -131,11 +131,11 @@ func downloadRequested(x *exchange) error {
 	return downloadExport(x, id)
 }
 
-// getKeptCodes handles GET /v1/campaigns/{campaignId}/kept-codes.
-func getKeptCodes(x *exchange) error { return readOne(x, x.server.engine.KeptCodes) }
+// getReservedCodes handles GET /v1/campaigns/{campaignId}/kept-codes.
+func getReservedCodes(x *exchange) error { return readOne(x, x.server.engine.KeptCodes) }
 
-// freeKeptCodes handles DELETE /v1/campaigns/{campaignId}/kept-codes/{fileId}.
-func freeKeptCodes(x *exchange) error {
+// releaseReservedCodes handles DELETE /v1/campaigns/{campaignId}/kept-codes/{fileId}.
+func releaseReservedCodes(x *exchange) error {
 	file, err := x.pathParam("fileId")
 	if err != nil {
 		return err

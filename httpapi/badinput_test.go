@@ -130,7 +130,7 @@ func TestSlowClients(t *testing.T) {
 
 // Without this a client whose body is shorter than announced waits ten seconds and gets no
 // answer, because the deadline for the answer passes together with that for the request.
-func TestAShortBodyIsAnswered(t *testing.T) {
+func TestShortBodyGetsResponse(t *testing.T) {
 	n, serve := startLater(t, Limits{ReadTimeout: 100 * time.Millisecond, WriteTimeout: 100 * time.Millisecond})
 	const head = "Host: x\r\nContent-Type: application/json\r\nContent-Length: 100\r\n\r\n{"
 	conns := []net.Conn{n.send("POST /v1/vouchers HTTP/1.1\r\n" + head), n.send("POST /v1/redemptions HTTP/1.1\r\n" + head)}

@@ -41,7 +41,7 @@ func TestFewDownloadsWorkAtATime(t *testing.T) {
 }
 
 // Without it a client that does not read keeps all others from their downloads, or a key has all places.
-func TestADownloadThatNobodyReadsHoldsUpNoOther(t *testing.T) {
+func TestStalledDownloadDoesNotBlockOthers(t *testing.T) {
 	n := start(t, Limits{Downloads: downloadsWorkingAndMore, DownloadsPerKey: downloadsWorkingAndMore - 1})
 	stuck := make(chan struct{}, downloadsWorkingAndMore)
 	n.engine.onExport = func(_ context.Context, w io.Writer) error {

@@ -88,13 +88,13 @@ func converse(conn net.Conn, rng *rand.Rand, from, to int) error {
 }
 
 // Without this a client in the event loop gets another one's answer, or none.
-func TestEventLoopAnswersEveryClient(t *testing.T) {
+func TestEventLoopRespondsToEveryClient(t *testing.T) {
 	_, conns := startInLoop(t, Limits{}, 3*readBatchMax)
 	everyClientIsAnswered(t, conns)
 }
 
 // Without this requests are lost or served twice when several goroutines serve one batch.
-func TestSpreadBatchesAnswerEveryClient(t *testing.T) {
+func TestSpreadBatchesRespondToEveryClient(t *testing.T) {
 	_, conns := startInLoopWith(t, Limits{}, 3*readBatchMax, 0, 0)
 	everyClientIsAnswered(t, conns)
 }
@@ -273,17 +273,17 @@ const withoutIOUring = "TestWithoutIOUring/"
 // Without this the tests of connections hold only where the machine has io_uring.
 func TestWithoutIOUring(t *testing.T) {
 	for name, test := range map[string]func(*testing.T){
-		"answers": TestEventLoopAnswersEveryClient, "waiting": TestEventLoopGoesOnWhileOneRequestWaits,
+		"answers": TestEventLoopRespondsToEveryClient, "waiting": TestEventLoopGoesOnWhileOneRequestWaits,
 		"deadlines": TestEventLoopKeepsDeadlines, "ends": TestEndedConnectionsLeaveTheEventLoop,
 		"pipelined": TestPipelinedRequests, "full buffer": TestMoreThanOneBufferHolds, "pieces": TestRequestsInPieces,
-		"slow client": TestSlowReaderDelaysNobody, "end with first request": TestEndOfInputWithFirstRequest,
+		"slow client": TestSlowReaderDoesNotDelayOthers, "end with first request": TestEndOfInputWithFirstRequest,
 		"end with later request": TestEndOfInputWithLaterRequest, "last answer": TestNothingIsServedAfterLastResponse,
 		"reader answers": TestReaderSendsLastResponse, "reset": TestResetConnectionsAreClosed,
 		"requests of a connection": TestRequestsOfAConnectionAreBounded, "write deadline": TestFasthttpLeavesNoDeadlineBehind,
-		"continue": TestContinueHasADeadlineOfItsOwn, "odd headers": TestHeadersThatAreReadTwoWays, "same as fasthttp": TestFastPathSeesWhatFasthttpSees,
+		"continue": TestContinueHasADeadlineOfItsOwn, "odd headers": TestHeadersThatAreReadTwoWays, "same as fasthttp": TestFastPathParsesLikeFasthttp,
 		"half closed": TestHalfClosedConnections, "late": TestSlowClients, "malformed": TestMalformedRequests,
 		"one request too many": TestOneRequestTooMany, "refused and served": TestRejectedConnectionIsServedLater,
-		"stop": TestStopEndsWhatWaitsForARequest, "stop with held answers": TestStopFlushesBufferedResponses,
+		"stop": TestStopClosesIdleConnections, "stop with held answers": TestStopFlushesBufferedResponses,
 		"shutdown": TestShutdownEndsStreamsAndFinishesRequests, "shutdown gives up": TestShutdownGivesUp,
 		"shutdown gives up on a reader": TestShutdownGivesUpOnAReader, "panic": TestPanicEndsOneRequest,
 	} {

@@ -36,8 +36,8 @@ type pendingWrite struct {
 const (
 	// batchedWriteBytes is the largest response copied into a batch.
 	batchedWriteBytes = 16 << 10
-	// writeBatchBytesKept is the largest buffer retained between batches.
-	writeBatchBytesKept = 1 << 20
+	// writeBatchRetainedMax is the largest buffer retained between batches.
+	writeBatchRetainedMax = 1 << 20
 )
 
 func (w *writeBatcher) open() (err error) {
@@ -75,7 +75,7 @@ func (w *writeBatcher) run() {
 		w.next = next
 		w.mu.Unlock()
 		b.send(w.ring)
-		if next = b; cap(b.data) > writeBatchBytesKept {
+		if next = b; cap(b.data) > writeBatchRetainedMax {
 			next = new(writeBatch)
 		}
 	}

@@ -67,7 +67,7 @@ func spoil(rng *rand.Rand, raw string) string {
 
 // Without this a proxy sees other requests than the server does, because the fast path and
 // fasthttp do not agree where a request ends or whether it is one.
-func TestFastPathSeesWhatFasthttpSees(t *testing.T) {
+func TestFastPathParsesLikeFasthttp(t *testing.T) {
 	seed := uint64(1)
 	if s := os.Getenv("SCRIP_SEED"); s != "" {
 		var err error

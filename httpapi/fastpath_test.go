@@ -126,7 +126,7 @@ func (n *testServer) dialSmall() net.Conn {
 
 // Without this a client that sends and does not read blocks the goroutine that brings the
 // answers of other clients.
-func TestSlowReaderDelaysNobody(t *testing.T) {
+func TestSlowReaderDoesNotDelayOthers(t *testing.T) {
 	n := start(t, Limits{WriteTimeout: time.Hour})
 	n.engine.onRedeem = func(_ context.Context, _ *wire.RedeemRequest, out *wire.RedeemResponse) error {
 		out.Redemptions = append(out.Redemptions[:0], wire.Redemption{ID: strings.Repeat("x", largeAnswer)})

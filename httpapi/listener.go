@@ -94,9 +94,9 @@ func (l *listener) Close() error {
 
 // serveUntil serves ln until stop is done. It closes ln itself, since Serve would hang if Shutdown
 // ran before fasthttp registered the listener.
-func serveUntil(stop context.Context, server *fasthttp.Server, ln net.Listener, over func(net.Conn) net.Conn, log *slog.Logger) error {
+func serveUntil(stop context.Context, server *fasthttp.Server, ln net.Listener, wrap func(net.Conn) net.Conn, log *slog.Logger) error {
 	once := newListener(ln, log)
-	once.over = over
+	once.over = wrap
 	defer context.AfterFunc(stop, func() { _ = once.Close() })() // fasthttp's own close reports the error
 	return server.Serve(once)
 }

@@ -96,14 +96,14 @@ func completeSSO(x *exchange) error {
 		if p == nil || len(stored) != 3 || subtle.ConstantTimeCompare([]byte(stored[0]), []byte(req.State)) != 1 {
 			return nil, reject(wire.KeyUnauthorized, "The sign-in expired or was started in another browser: sign in again")
 		}
-		who, err := p.identify(ctx, req.Code, stored[1], stored[2])
+		identity, err := p.identify(ctx, req.Code, stored[1], stored[2])
 		if err != nil {
 			if _, known := toWireError(err); known {
 				return nil, err
 			}
 			return nil, x.providerFailed(p, err)
 		}
-		return x.server.engine.EnterStaff(ctx, c, from, who)
+		return x.server.engine.EnterStaff(ctx, c, from, identity)
 	})
 }
 
@@ -141,12 +141,12 @@ func (p *provider) identify(ctx context.Context, code, nonce, verifier string) (
 			return nil, err
 		}
 	}
-	who, err := p.read(claims)
+	identity, err := p.read(claims)
 	if err != nil {
 		return nil, err
 	}
-	who.Issuer, who.Subject = id.Issuer, id.Subject
-	return who, nil
+	identity.Issuer, identity.Subject = id.Issuer, id.Subject
+	return identity, nil
 }
 
 // addUserInfo fills in missing claims from the UserInfo endpoint (OpenID Connect Core, 5.4).
@@ -208,8 +208,8 @@ func (p *provider) read(claims map[string]any) (*engine.Identity, error) {
 	if !several {
 		groups = []any{claims[p.GroupsClaim]} // such as the domain of a company
 	}
-	for _, one := range groups {
-		group, _ := one.(string)
+	for _, group := range groups {
+		group, _ := group.(string)
 		if r := p.Roles[group]; r != 0 && (role == 0 || r < role) { // lower roles are more privileged
 			role = r
 		}

@@ -17,15 +17,15 @@ const clusterPath = "/cluster"
 // cluster handles GET /cluster, GET /cluster/safe-to-stop?node=NAME and POST
 // /cluster/CHANGE?node=NAME (see engine.ClusterChange).
 func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
-	what := strings.TrimPrefix(string(ctx.Path()), clusterPath)
+	action := strings.TrimPrefix(string(ctx.Path()), clusterPath)
 	node := string(ctx.QueryArgs().Peek("node"))
-	if what == "" || what == "/safe-to-stop" {
+	if action == "" || action == "/safe-to-stop" {
 		if !ctx.IsGet() && !ctx.IsHead() {
 			ctx.Response.Header.Set(fasthttp.HeaderAllow, "GET, HEAD")
 			o.fail(ctx, wire.KeyMethodNotAllowed, "")
 			return
 		}
-		if what == "" {
+		if action == "" {
 			status, err := o.engine.ClusterStatus(o.base)
 			o.respond(ctx, status, err)
 			return
@@ -41,7 +41,7 @@ func (o *Ops) cluster(ctx *fasthttp.RequestCtx) {
 		o.fail(ctx, wire.KeyInvalidQueryParams, "bytes must be a number")
 		return
 	}
-	change := engine.ClusterChange{Bytes: bytes, Do: strings.TrimPrefix(what, "/"), Node: node, New: string(ctx.QueryArgs().Peek("new"))}
+	change := engine.ClusterChange{Bytes: bytes, Do: strings.TrimPrefix(action, "/"), Node: node, New: string(ctx.QueryArgs().Peek("new"))}
 	err = o.engine.ChangeCluster(o.base, change)
 	if err == nil {
 		o.log.Info("an operator changed the cluster", "do", change.Do, "node", change.Node, "new", change.New, "bytes", change.Bytes)

@@ -61,8 +61,8 @@ func (o *Ops) accessKey(ctx *fasthttp.RequestCtx) {
 }
 
 func texts(all [][]byte) (out []string) {
-	for _, one := range all {
-		out = append(out, string(one))
+	for _, entry := range all {
+		out = append(out, string(entry))
 	}
 	return out
 }

@@ -110,7 +110,7 @@ func TestQueriesAreStrict(t *testing.T) {
 }
 
 // Without this who calls http as https waits for ten seconds, and does not learn why.
-func TestTLSIsAnsweredAtOnce(t *testing.T) {
+func TestTLSGetsImmediateResponse(t *testing.T) {
 	n := start(t, Limits{ReadTimeout: time.Hour})
 	n.wantError(n.readAnswer(readerOf(n.send("\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03"))), 400, wire.KeyInvalidPayload)
 }
@@ -166,7 +166,7 @@ func TestQueriesReachTheEngine(t *testing.T) {
 
 // Without this a caller who tries a request out redeems it. The first line goes
 // through the fast path, which takes no query, the others through fasthttp.
-func TestSimulationsAreAskedForInBodyOrQuery(t *testing.T) {
+func TestSimulationsAreRequestedInBodyOrQuery(t *testing.T) {
 	n := start(t, Limits{})
 	var got string
 	n.engine.onRedeem = func(_ context.Context, req *wire.RedeemRequest, out *wire.RedeemResponse) error {

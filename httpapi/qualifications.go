@@ -43,8 +43,8 @@ func runQualification(x *exchange, scenario string) (*wire.Qualification, error)
 		return nil, err
 	}
 	for i := range found.Redeemables.Data {
-		if one := &found.Redeemables.Data[i]; one.Object == wire.ObjectVoucher {
-			one.Metadata = x.redactMetadata(one.Metadata)
+		if redeemable := &found.Redeemables.Data[i]; redeemable.Object == wire.ObjectVoucher {
+			redeemable.Metadata = x.redactMetadata(redeemable.Metadata)
 		}
 	}
 	return found, nil

@@ -45,14 +45,14 @@ func (x *exchange) redactOrderChange(out *wire.RedeemResponse) {
 	if !x.echoesOnly() {
 		return
 	}
-	one := func(r *wire.Redemption) {
+	redactRedemption := func(r *wire.Redemption) {
 		r.Customer, r.Voucher = echoCustomer(r.Customer, nil), x.redactVoucher(r.Voucher)
 		stripMetadata(r.Order)
 	}
 	for i := range out.Redemptions {
-		one(&out.Redemptions[i])
+		redactRedemption(&out.Redemptions[i])
 	}
-	one(out.Parent)
+	redactRedemption(out.Parent)
 	stripMetadata(out.Order)
 }
 

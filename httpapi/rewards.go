@@ -37,11 +37,11 @@ func assignRewards(x *exchange) error {
 		if call.Key != "" {
 			call.Key += "\x00" + req.Reward
 		}
-		one, err := x.server.engine.AssignReward(x.ctx, call, program, req.Reward, req)
+		assignment, err := x.server.engine.AssignReward(x.ctx, call, program, req.Reward, req)
 		if err != nil {
 			return err
 		}
-		created = append(created, one)
+		created = append(created, assignment)
 	}
 	return x.json(created)
 }

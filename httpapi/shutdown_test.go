@@ -17,7 +17,7 @@ import (
 // nothing, or never send the rest of a request. No timer can end these
 // connections, and fasthttp's own shutdown, which closes some of them after
 // seconds, is not called.
-func TestStopEndsWhatWaitsForARequest(t *testing.T) {
+func TestStopClosesIdleConnections(t *testing.T) {
 	n := start(t, Limits{ReadTimeout: time.Hour, IdleTimeout: time.Hour})
 	entered, leave := make(chan struct{}), make(chan struct{})
 	n.engine.onRedeem = func(context.Context, *wire.RedeemRequest, *wire.RedeemResponse) error {
@@ -88,7 +88,7 @@ func TestStopFlushesBufferedResponses(t *testing.T) {
 }
 
 // Without this a scraper's open connection holds up the end of the process.
-func TestOperationsStopEndsWhatWaits(t *testing.T) {
+func TestOperationsStopEndsWaiters(t *testing.T) {
 	n, _, ops := startOps(t)
 	idle := n.send("GET /livez HTTP/1.1\r\nHost: x\r\n\r\n")
 	in := readerOf(idle)

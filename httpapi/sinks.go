@@ -19,14 +19,14 @@ type sinkService interface {
 
 func sinkRoutes() []route {
 	const all = "/management/v1/projects/{projectId}/sinks"
-	const one = all + "/{sinkId}"
+	const item = all + "/{sinkId}"
 	return []route{
 		{method: get, path: all, name: "sinks.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listSinks},
 		{method: post, path: all, name: "sinks.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createSink},
-		{method: get, path: one, name: "sinks.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getSink},
-		{method: put, path: one, name: "sinks.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateSink},
-		{method: del, path: one, name: "sinks.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteSink},
-		{method: post, path: one + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: replaySink},
+		{method: get, path: item, name: "sinks.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getSink},
+		{method: put, path: item, name: "sinks.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateSink},
+		{method: del, path: item, name: "sinks.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteSink},
+		{method: post, path: item + "/replay", name: "sinks.replay", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: replaySink},
 	}
 }
 

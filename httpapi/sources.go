@@ -22,14 +22,14 @@ type sourceService interface {
 
 func sourceRoutes() []route {
 	const all = "/management/v1/projects/{projectId}/sources"
-	const one = all + "/{sourceId}"
-	const letters = one + "/dead-letters"
+	const item = all + "/{sourceId}"
+	const letters = item + "/dead-letters"
 	return []route{
 		{method: get, path: all, name: "sources.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listSources},
 		{method: post, path: all, name: "sources.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createSource},
-		{method: get, path: one, name: "sources.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getSource},
-		{method: put, path: one, name: "sources.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateSource},
-		{method: del, path: one, name: "sources.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteSource},
+		{method: get, path: item, name: "sources.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getSource},
+		{method: put, path: item, name: "sources.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateSource},
+		{method: del, path: item, name: "sources.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteSource},
 		{method: get, path: letters, name: "sources.dead_letters", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listDeadLetters},
 		{method: post, path: letters + "/{deadLetterId}/retry", name: "sources.retry_dead_letter", access: accessAdmin, area: staff.Access, body: bodyNone, handle: retryDeadLetter},
 		{method: del, path: letters + "/{deadLetterId}", name: "sources.drop_dead_letter", access: accessAdmin, area: staff.Access, body: bodyNone, handle: dropDeadLetter},

@@ -80,7 +80,7 @@ func TestPOSRollbackWindow(t *testing.T) {
 }
 
 // Without it a till cannot redeem the codes of a sale together, or redeems for many sales at once.
-func TestTheTillTakesOneSaleAtATime(t *testing.T) {
+func TestPOSTakesOneSaleAtATime(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(role, path, body string, want int) {
 		t.Helper()

@@ -34,8 +34,8 @@ func (u unsupportedPost) reject(x *exchange) error {
 // notFound returns not_supported under Voucherify's prefixes, and not_found elsewhere.
 func notFound(x *exchange) error {
 	path := string(x.http.Request.URI().PathOriginal())
-	theirs := []string{"/v1/", "/client/v1/", "/management/v1/"}
-	if slices.ContainsFunc(theirs, func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
+	voucherifyPrefixes := []string{"/v1/", "/client/v1/", "/management/v1/"}
+	if slices.ContainsFunc(voucherifyPrefixes, func(prefix string) bool { return strings.HasPrefix(path, prefix) }) {
 		return notServed(firstSegments(path, 3))
 	}
 	return reject(wire.KeyNotFound, "There is no such path")

@@ -9,7 +9,7 @@ import (
 
 // Without this the older official clients create live codes named enable and
 // disable, or learn only that something is not there.
-func TestActionsOfOlderVersionsSayWhatToCall(t *testing.T) {
+func TestLegacyActionsNameTheirReplacement(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(path, call string) {
 		t.Helper()

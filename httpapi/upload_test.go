@@ -62,7 +62,7 @@ func TestUploads(t *testing.T) {
 }
 
 // Without this an import whose campaign has a mistake is told that it speaks no HTTP.
-func TestACampaignForAnImportIsRefusedWithItsReason(t *testing.T) {
+func TestImportCampaignIsRejectedWithReason(t *testing.T) {
 	n := start(t, Limits{})
 	f := func(campaign, field, text string) {
 		t.Helper()

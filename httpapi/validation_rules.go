@@ -75,8 +75,8 @@ func validateRule(x *exchange) error {
 		return err
 	}
 	out := &wire.RuleValidation{RuleID: id, ApplicableTo: wire.DiscountTargets{Data: []wire.DiscountTarget{}, DataRef: wire.ListData, Object: "list"}}
-	for _, one := range tested.Data {
-		out.Valid, out.Key, out.Details = one.Valid, one.Key, one.Details
+	for _, result := range tested.Data {
+		out.Valid, out.Key, out.Details = result.Valid, result.Key, result.Details
 	}
 	return x.json(out)
 }

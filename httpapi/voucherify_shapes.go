@@ -105,8 +105,8 @@ func voucherifyOrder(order object) {
 	omitUndiscounted(order)
 	omitEmpty(order, "total_discount_amount", "applied_discount_amount", "total_applied_discount_amount")
 	lines, _ := order["items"].([]any)
-	for _, one := range lines {
-		line, _ := one.(object)
+	for _, line := range lines {
+		line, _ := line.(object)
 		// otherwise 0 is a real amount
 		if omitEmpty(line, "applied_discount_amount"); line["price"] == nil {
 			omitEmpty(line, "amount", "subtotal_amount")

@@ -20,15 +20,15 @@ type webhookService interface {
 
 func webhookRoutes() []route {
 	const all = "/management/v1/projects/{projectId}/webhooks"
-	const one = all + "/{webhookId}"
+	const item = all + "/{webhookId}"
 	return []route{
 		{method: get, path: all, name: "webhooks.list", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listWebhooks},
 		{method: post, path: all, name: "webhooks.create", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: createWebhook},
-		{method: get, path: one, name: "webhooks.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getWebhook},
-		{method: put, path: one, name: "webhooks.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateWebhook},
-		{method: del, path: one, name: "webhooks.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteWebhook},
-		{method: get, path: one + "/deliveries", name: "webhooks.deliveries", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listDeliveries},
-		{method: post, path: one + "/deliveries/{eventId}", name: "webhooks.send_again", access: accessAdmin, area: staff.Access, body: bodyNone, handle: redeliverWebhook},
+		{method: get, path: item, name: "webhooks.get", access: accessAdmin, area: staff.Access, body: bodyNone, handle: getWebhook},
+		{method: put, path: item, name: "webhooks.update", access: accessAdmin, area: staff.Access, body: bodyJSON, handle: updateWebhook},
+		{method: del, path: item, name: "webhooks.delete", access: accessAdmin, area: staff.Access, body: bodyNone, handle: deleteWebhook},
+		{method: get, path: item + "/deliveries", name: "webhooks.deliveries", access: accessAdmin, area: staff.Access, body: bodyNone, handle: listDeliveries},
+		{method: post, path: item + "/deliveries/{eventId}", name: "webhooks.send_again", access: accessAdmin, area: staff.Access, body: bodyNone, handle: redeliverWebhook},
 	}
 }
 

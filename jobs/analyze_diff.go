@@ -76,7 +76,7 @@ func (t *tally) noteDifferences() {
 	}
 	r.Notes = append(r.Notes, fmt.Sprintf("rows that differ from an existing code or an earlier row: %d. Imports never update existing codes", r.Differing.Rows))
 	for _, d := range r.Differing.First {
-		what := strings.NewReplacer("_", " ", wire.DiffersLimit, "usage limit", wire.DiffersUsed, "times used", wire.DiffersPerCustomer, "uses per customer").Replace(d.What)
-		r.Notes = append(r.Notes, fmt.Sprintf("%s: %s: %s in this row, but it remains %s", d.Code, what, d.Row, d.Stays))
+		label := strings.NewReplacer("_", " ", wire.DiffersLimit, "usage limit", wire.DiffersUsed, "times used", wire.DiffersPerCustomer, "uses per customer").Replace(d.What)
+		r.Notes = append(r.Notes, fmt.Sprintf("%s: %s: %s in this row, but it remains %s", d.Code, label, d.Row, d.Stays))
 	}
 }

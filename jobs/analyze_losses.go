@@ -160,7 +160,7 @@ func (r *Runner) previewLosses(ctx context.Context, name string, request Asked, 
 }
 
 // lossesForJob returns the accepted losses, reducing rows to line and code.
-func lossesForJob(all []wire.ImportLoss) (kept []wire.ImportLoss) {
+func lossesForJob(all []wire.ImportLoss) (retained []wire.ImportLoss) {
 	for _, l := range all {
 		if !l.Accepted || l.Codes == 0 {
 			continue
@@ -172,9 +172,9 @@ func lossesForJob(all []wire.ImportLoss) (kept []wire.ImportLoss) {
 				l.Rows = append(l.Rows, wire.ImportRow{Line: row.Line, Code: row.Code})
 			}
 		}
-		kept = append(kept, l)
+		retained = append(retained, l)
 	}
-	return kept
+	return retained
 }
 
 // halveRows halves the longest list and returns false once all are empty.

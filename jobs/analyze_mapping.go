@@ -26,10 +26,10 @@ func (s *source) survey(q *Asked, pace func(record) error) (session *mapping.Tal
 		if err != nil {
 			return err
 		}
-		asks := !known && list.Needed()
+		needsMapping := !known && list.Needed()
 		if q.Check != nil || session.Mapped() {
 			rows.Rewrite(session.Observe)
-		} else if !asks {
+		} else if !needsMapping {
 			return nil
 		}
 		for row := int64(1); ; row++ {
@@ -39,14 +39,14 @@ func (s *source) survey(q *Asked, pace func(record) error) (session *mapping.Tal
 				break
 			} else if err != nil && !errors.As(err, &bad) {
 				return err
-			} else if err == nil && asks {
+			} else if err == nil && needsMapping {
 				list.Add(cells, rows.Line())
 			}
 			if err := pace(record{row: row}); err != nil {
 				return err
 			}
 		}
-		if asks {
+		if needsMapping {
 			list.Ask(session)
 		}
 		return nil

@@ -102,10 +102,10 @@ func (t *tally) add(rec record) error {
 		t.report.First = append(t.report.First, *redactPIN(rec.item))
 	}
 	t.review(&rec, "")
-	says := rec.item.Gift != nil || rec.item.Discount != nil
+	hasValue := rec.item.Gift != nil || rec.item.Discount != nil
 	// no value from any source
-	lacks := !says && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == ""
-	if t.sums != nil && (says || lacks || len(rec.losses) > 0 || !rec.bare && t.q.Exists != nil && t.q.Exists(rec.item.Code)) {
+	lacks := !hasValue && !rec.bare && rec.item.LoyaltyCard == nil && t.q.Reading.Type+rec.item.Campaign == ""
+	if t.sums != nil && (hasValue || lacks || len(rec.losses) > 0 || !rec.bare && t.q.Exists != nil && t.q.Exists(rec.item.Code)) {
 		if bad := t.checkRow(t.sums, rec.item); bad != nil {
 			t.markExisting(rec.row, rec.item.Code, bad.Key)
 			return nil

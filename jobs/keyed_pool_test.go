@@ -55,7 +55,7 @@ func TestKeyedPoolStopsAtFirstError(t *testing.T) {
 }
 
 // Without this an import that brings customers along waits for the disk once for each of them.
-func TestNewHoldersAreMadeAtTheSameTime(t *testing.T) {
+func TestNewOwnersAreCreatedInParallel(t *testing.T) {
 	c := newCity(t, 1)
 	both, arrived := make(chan struct{}), 0
 	var mu sync.Mutex

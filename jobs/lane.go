@@ -67,10 +67,10 @@ func (l *lane) send(ctx context.Context, p *preparedChunk) error {
 		return ctx.Err()
 	}
 	p.result = make(chan chunkResult, 1)
-	begun := time.Now()
+	start := time.Now()
 	l.w.r.cfg.Host.SendChunk(ctx, l.s, p.q, func(reply shard.Reply, err error) {
 		<-turn
-		l.w.r.met.chunkSeconds.Observe(time.Since(begun).Seconds())
+		l.w.r.met.chunkSeconds.Observe(time.Since(start).Seconds())
 		p.result <- chunkResult{reply, err}
 	})
 	return nil

@@ -12,9 +12,9 @@ import (
 
 // lanes runs one sender goroutine per shard.
 type lanes[C any] struct {
-	w    *jobRun
-	in   []chan C
-	over sync.WaitGroup
+	w  *jobRun
+	in []chan C
+	wg sync.WaitGroup
 }
 
 // openLanes starts the lanes. prepare runs sequentially per shard and returns nil to skip a chunk.
@@ -23,7 +23,7 @@ func openLanes[C any](ctx context.Context, w *jobRun, prepare func(s int, c C) (
 	l := &lanes[C]{w: w, in: make([]chan C, len(w.r.shardSlots))}
 	for s := range l.in {
 		l.in[s] = make(chan C, 1)
-		l.over.Go(func() {
+		l.wg.Go(func() {
 			out := lane{w: w, s: s}
 			for c := range l.in[s] {
 				if w.haltReason() != nil {
@@ -60,7 +60,7 @@ func (l *lanes[C]) close() error {
 	for _, in := range l.in {
 		close(in)
 	}
-	l.over.Wait()
+	l.wg.Wait()
 	return l.w.haltReason()
 }
 
@@ -89,9 +89,9 @@ func (w *jobRun) issueOnce(ctx context.Context, s int, q *shard.Import) (shard.R
 		return shard.Reply{}, ctx.Err()
 	}
 	defer func() { <-turn }()
-	begun := time.Now()
+	start := time.Now()
 	reply, err := w.r.cfg.Host.IssueChunk(ctx, s, q)
-	w.r.met.chunkSeconds.Observe(time.Since(begun).Seconds())
+	w.r.met.chunkSeconds.Observe(time.Since(start).Seconds())
 	return reply, err
 }
 

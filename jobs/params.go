@@ -99,8 +99,8 @@ func (p *ImportParams) Ask(open []wire.ImportQuestion) {
 // Fit trims File to the size limit, dropping trailing differences first, then loss rows.
 func (p *ImportParams) Fit() {
 	if p.File != nil && p.File.Differing != nil {
-		kept := *p.File.Differing
-		p.File.Differing = &kept
+		differing := *p.File.Differing
+		p.File.Differing = &differing
 	}
 	for _, err := p.Encode(); err != nil && p.File != nil; _, err = p.Encode() {
 		if d := p.File.Differing; d != nil && len(d.First) > 0 {

@@ -91,7 +91,7 @@ func (r *Runner) PruneRejects() {
 		if err != nil {
 			continue // pruned concurrently
 		}
-		if total += info.Size(); i > 0 && (i >= rejectFilesMax || total > r.rejectsKept) {
+		if total += info.Size(); i > 0 && (i >= rejectFilesMax || total > r.rejectsStored) {
 			r.remove(RejectsName(ordinal))
 		}
 	}

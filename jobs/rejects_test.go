@@ -107,7 +107,7 @@ func TestRejectsAreBounded(t *testing.T) {
 	fs := vfs.NewMem()
 	r := c.runner(fs, nil)
 	defer r.Close()
-	r.rejectsDetailed, r.rejectsKept = 10_000, 100_000
+	r.rejectsDetailed, r.rejectsStored = 10_000, 100_000
 	const rows, jobs = 20_000, 5
 	for job := uint32(1); job <= jobs; job++ {
 		x, err := r.openRejects(job, r.chunking, true)

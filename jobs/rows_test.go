@@ -65,7 +65,7 @@ func TestRowsResumeAfterRestart(t *testing.T) {
 }
 
 // Without this a file that nobody can read is a job without an end.
-func TestRowsOfWhatIsNoList(t *testing.T) {
+func TestRowsRejectNonArrayJSON(t *testing.T) {
 	c := newCity(t, 1)
 	r := c.runner(vfs.NewMem(), nil)
 	defer r.Close()

@@ -70,7 +70,7 @@ type Runner struct {
 	// chunking applies to new jobs.
 	chunking chunking
 	// Tests override these limits.
-	rejectsDetailed, rejectsKept int64
+	rejectsDetailed, rejectsStored int64
 	// backoffMin is overridden by tests.
 	backoffMin time.Duration
 }
@@ -103,7 +103,7 @@ func New(cfg Config) (*Runner, error) {
 		cfg: cfg, met: met, random: &lockedReader{in: cfg.Rand}, copies: make(map[string]*replicaState),
 		wake:       make(chan struct{}, 1),
 		chunking:   chunking{Version: chunkingVersion, Codes: coupon.ImportChunkCodesMax, Bytes: chunkBytesMax},
-		backoffMin: backoffMin, rejectsDetailed: rejectsDetailedBytesMax, rejectsKept: rejectsKeptBytesMax,
+		backoffMin: backoffMin, rejectsDetailed: rejectsDetailedBytesMax, rejectsStored: rejectsKeptBytesMax,
 	}
 	if r.inherited, err = openSpool(cfg.FS, cfg.Dir); err != nil {
 		return nil, fmt.Errorf("jobs: open spool: %w", err)

@@ -243,7 +243,7 @@ func (r *Runner) Waits(job string) string {
 }
 
 // retry calls do with backoff until it succeeds, fails the job or ctx is done (J6).
-func (w *jobRun) retry(ctx context.Context, what string, do func() error) error {
+func (w *jobRun) retry(ctx context.Context, operation string, do func() error) error {
 	waits := false
 	for wait := w.r.backoffMin; ; wait = min(2*wait, backoffMax) {
 		err := do()
@@ -262,8 +262,8 @@ func (w *jobRun) retry(ctx context.Context, what string, do func() error) error 
 			w.r.waits.Store(w.job.ID, err.Error())
 			waits = true
 		}
-		if left, due := w.r.logLimiter.Due(w.job.ID+what, time.Now()); due {
-			w.r.cfg.Logger.Warn("jobs: retrying", "job", w.job.ID, "what", what, "error", err, "tried_since_last_line", left)
+		if left, due := w.r.logLimiter.Due(w.job.ID+operation, time.Now()); due {
+			w.r.cfg.Logger.Warn("jobs: retrying", "job", w.job.ID, "what", operation, "error", err, "tried_since_last_line", left)
 		}
 		if err := pause(ctx, wait); err != nil {
 			return err

@@ -54,7 +54,7 @@ func (d *Discount) lots(o *Order, r *Result) (lots []lot) {
 			continue
 		}
 		line, fits := &r.Lines[p.line], d.bundleFits(r.item(o, p.line))
-		_, waived := o.madeFree(r.earlier, p.line)
+		_, waived := o.freeUnits(r.earlier, p.line)
 		charged, coin := line.Quantity-line.DiscountQuantity-waived, int64(1)
 		if r.coin > 1 && line.TotalAmount()%r.coin == 0 && line.TotalAmount()%charged != 0 {
 			coin = r.coin

@@ -163,6 +163,6 @@ func byLine(targets []Target, items []Item, today *Discount) []Target {
 func (d *Discount) hasTarget(t Target) bool {
 	inBundle := slices.ContainsFunc(d.bundle, func(item bundleItem) bool { return slices.Contains(item.of, t) })
 	return inBundle || slices.Contains(d.ApplicableTo, t) || slices.Contains(d.Buy.Of, t) || slices.ContainsFunc(d.Scopes, func(s Scope) bool {
-		return slices.Contains(s.Excluded, t) || slices.ContainsFunc(s.Included, func(one Selection) bool { return slices.Contains(one.Of, t) })
+		return slices.Contains(s.Excluded, t) || slices.ContainsFunc(s.Included, func(selection Selection) bool { return slices.Contains(selection.Of, t) })
 	})
 }

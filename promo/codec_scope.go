@@ -10,8 +10,8 @@ func appendScopes(dst []byte, scopes []Scope) []byte {
 	for i := range scopes {
 		s := &scopes[i]
 		dst = appendNumber(appendTargets(append(dst, flagOf(s.Others)), s.Excluded), int64(len(s.Included)))
-		for _, one := range s.Included {
-			dst = appendTargets(appendNumber(appendNumber(append(dst, byte(one.Order)), one.LineUnits), one.Units), one.Of)
+		for _, selection := range s.Included {
+			dst = appendTargets(appendNumber(appendNumber(append(dst, byte(selection.Order)), selection.LineUnits), selection.Units), selection.Of)
 		}
 	}
 	return dst
@@ -22,11 +22,11 @@ func (r *reader) scopes() (scopes []Scope) {
 		others := r.U8()
 		s := Scope{Others: others == 1, Excluded: r.targets()}
 		for k := r.count(); k > 0 && r.Ok(); k-- {
-			one := Selection{Order: SelectionOrder(r.U8()), LineUnits: r.number(), Units: r.number(), Of: r.targets()}
-			if one.Order > SelectDearestFirst || len(one.Of) == 0 {
+			selection := Selection{Order: SelectionOrder(r.U8()), LineUnits: r.number(), Units: r.number(), Of: r.targets()}
+			if selection.Order > SelectDearestFirst || len(selection.Of) == 0 {
 				r.Fail("no selection of lines")
 			}
-			s.Included = append(s.Included, one)
+			s.Included = append(s.Included, selection)
 		}
 		if others > 1 {
 			r.Fail("invalid boolean")

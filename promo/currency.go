@@ -61,10 +61,10 @@ func (d *Discount) money() Money {
 // withAmounts returns a copy of d with m's amounts and no currency. Records use this form, since the order
 // has the currency.
 func (d *Discount) withAmounts(m Money) *Discount {
-	one := *d
-	one.Currency, one.Amounts = coupon.NoCurrency, nil
-	one.AmountOff, one.FixedAmount, one.AmountLimit, one.AggregatedAmountLimit = m.AmountOff, m.FixedAmount, m.AmountLimit, m.AggregatedAmountLimit
-	return &one
+	single := *d
+	single.Currency, single.Amounts = coupon.NoCurrency, nil
+	single.AmountOff, single.FixedAmount, single.AmountLimit, single.AggregatedAmountLimit = m.AmountOff, m.FixedAmount, m.AmountLimit, m.AggregatedAmountLimit
+	return &single
 }
 
 // validateMoney checks Currency and that Amounts matches the discount's shape.

@@ -12,10 +12,10 @@ import (
 var unitSpec = kindSpec{name: wire.DiscountUnit, effects: 1<<AddNewItems | 1<<AddMissingItems | 1<<AddManyItems}
 
 func (d *Discount) validateUnits() error {
-	one := d.unit()
-	inPlace := one.UnitType != "" || one.UnitOff != 0 || !one.Product.Empty() || !one.SKU.Empty()
+	unit := d.unit()
+	inPlace := unit.UnitType != "" || unit.UnitOff != 0 || !unit.Product.Empty() || !unit.SKU.Empty()
 	switch {
-	case d.Kind != Unit && one.UnitOff != 0:
+	case d.Kind != Unit && unit.UnitOff != 0:
 		return foreignField("unit_off", d.Kind)
 	case d.Kind != Unit && inPlace:
 		return foreignField("unit_type", d.Kind)
@@ -26,7 +26,7 @@ func (d *Discount) validateUnits() error {
 	case d.Effect != AddManyItems && len(d.Units) != 0:
 		return foreignToEffect("units", d.Effect)
 	case d.Effect != AddManyItems:
-		return one.validate("discount")
+		return unit.validate("discount")
 	case inPlace:
 		return invalid("discount.unit_type", "must be set inside units with effect ADD_MANY_ITEMS")
 	case len(d.Units) == 0 || len(d.Units) > unitsMax:
@@ -69,8 +69,8 @@ const (
 )
 
 func encodeUnit(dst []byte, d *Discount) []byte {
-	one := d.unit()
-	return appendUnits(dst, &one)
+	unit := d.unit()
+	return appendUnits(dst, &unit)
 }
 
 func appendUnits(dst []byte, u *FreeUnits) []byte {

@@ -13,7 +13,7 @@ func (d *Discount) paidUnits(o *Order, r *Result, line int) int64 {
 	if line >= len(o.Items) || it.isFree() {
 		return 0
 	}
-	_, waived := o.madeFree(r.earlier, line)
+	_, waived := o.freeUnits(r.earlier, line)
 	return max(d.payable(it, &r.Lines[line])-waived, 0)
 }
 
@@ -33,13 +33,13 @@ func (it *Item) paidUnits() int64 {
 
 // UnitsMadeFree returns how many of the ordered units of a line the steps made free.
 func (o *Order) UnitsMadeFree(steps []Step, line int) int64 {
-	given, waived := o.madeFree(steps, line)
+	given, waived := o.freeUnits(steps, line)
 	return given + waived
 }
 
-// madeFree returns how many ordered units of a line UNIT discounts gave away, and how many of the
+// freeUnits returns how many ordered units of a line UNIT discounts gave away, and how many of the
 // others were discounted to zero.
-func (o *Order) madeFree(steps []Step, line int) (given, waived int64) {
+func (o *Order) freeUnits(steps []Step, line int) (given, waived int64) {
 	it := &o.Items[line]
 	left, _, _ := it.amount()
 	for i := range steps {
@@ -101,7 +101,7 @@ func (s *Stack) Purchase(g *Goods, given []int64, d *Discount) {
 	}
 	for i := range g.Items {
 		it := &g.Items[i]
-		freed, waived := o.madeFree(s.steps, i)
+		freed, waived := o.freeUnits(s.steps, i)
 		paid := max(min(it.Quantity, o.Items[i].Quantity-freed)-waived, 0)
 		if !d.mergesLines || paid == it.Quantity || !it.IsGoods() {
 			it.unpaid = it.Quantity - paid

@@ -190,7 +190,7 @@ func TestPropertyRefundsAddUpToWhatWasPaid(t *testing.T) {
 
 // Returns of one order by different policies would give more for the goods than they cost:
 // what is kept was paid for, by the customer and the cards together.
-func TestPropertyWhatIsKeptWasPaidFor(t *testing.T) {
+func TestPropertyRetainedItemsWerePaidFor(t *testing.T) {
 	var stack Stack
 	rapid.Check(t, func(t *rapid.T) {
 		var items []Item
@@ -225,7 +225,7 @@ func TestPropertyWhatIsKeptWasPaidFor(t *testing.T) {
 
 // Recompute leaves the customer with the price of what he keeps, unless that is
 // more than he paid. A discount for goods takes no more than it did.
-func TestPropertyRecomputeIsThePriceOfWhatIsKept(t *testing.T) {
+func TestPropertyRecomputePricesRetainedItems(t *testing.T) {
 	var stack, alone Stack
 	rapid.Check(t, func(t *rapid.T) {
 		count := func(name string) int64 { return rapid.Int64Range(1, 9).Draw(t, name) }

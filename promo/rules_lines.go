@@ -186,7 +186,7 @@ func (c *condition) evalLines(q *RuleRequest) verdict {
 		}
 		return verdictOf(meetsNumber(c.testsIn(q.Currency), sum))
 	}
-	all, one, some := isMet, isNotMet, false
+	all, anyMet, some := isMet, isNotMet, false
 	chosen := c.lines.of(q)
 	for i := range q.Items {
 		if !chosen.isCandidate(i) {
@@ -195,24 +195,24 @@ func (c *condition) evalLines(q *RuleRequest) verdict {
 		some = true
 		counts := chosen.counts(i)
 		if c.subject == linePresence {
-			all, one = min(all, counts), max(one, counts)
+			all, anyMet = min(all, counts), max(anyMet, counts)
 			continue
 		}
 		if counts == isNotMet {
 			continue
 		}
 		v := c.evalLine(q, i)
-		all, one = min(all, max(-counts, v)), max(one, min(counts, v))
+		all, anyMet = min(all, max(-counts, v)), max(anyMet, min(counts, v))
 	}
 	switch {
 	case !some:
 		return verdictOf(c.none)
 	case c.none:
-		return -one
+		return -anyMet
 	case c.every:
 		return all
 	}
-	return one
+	return anyMet
 }
 
 func (c *condition) evalLine(q *RuleRequest, i int) verdict {

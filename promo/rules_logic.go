@@ -102,11 +102,11 @@ func (r *logicReader) parseBinary(by join) (logic, error) {
 	}
 	l := logic{join: by}
 	for {
-		one, err := part()
+		operand, err := part()
 		if err != nil {
 			return l, err
 		}
-		l.parts = append(l.parts, one)
+		l.parts = append(l.parts, operand)
 		if !r.accept(word) {
 			break
 		}

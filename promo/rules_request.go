@@ -203,8 +203,8 @@ func (r *rulesReader) conditions(field string, c *condition, w *ruleText, name r
 	if len(w.Conditions) == 0 && (c.subject != linePresence || name.none || name.only != "") {
 		return badRule(field, "must have an operator")
 	}
-	one := c.subject == linePresence || c.subject == customerSegment || c.subject == customerIsHolder || c.subject == limitUsage
-	if _, from := w.Conditions["$from"]; one && len(w.Conditions) > 1 && !(from && len(w.Conditions) == 2) {
+	single := c.subject == linePresence || c.subject == customerSegment || c.subject == customerIsHolder || c.subject == limitUsage
+	if _, from := w.Conditions["$from"]; single && len(w.Conditions) > 1 && !(from && len(w.Conditions) == 2) {
 		return badRule(field, "must have one operator")
 	}
 	for _, spelling := range slices.Sorted(maps.Keys(w.Conditions)) {

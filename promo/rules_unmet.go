@@ -41,9 +41,9 @@ func (r *Rules) Unmet(q *RuleRequest) (all []wire.UnmetCondition) {
 		case v == want, v == isUnknown && r.references(l, subject.ofOrder):
 		case l.join == isCondition:
 			c := &r.conditions[l.leaf]
-			one := r.unmet(c, q, want)
-			one.Message = c.message.For(q.Languages)
-			all = append(all, one)
+			unmet := r.unmet(c, q, want)
+			unmet.Message = c.message.For(q.Languages)
+			all = append(all, unmet)
 		case r.references(l, func(s subject) bool { return !s.ofCustomer() }):
 			all = append(all, wire.UnmetCondition{Kind: wire.UnmetOther})
 		default:
@@ -153,13 +153,13 @@ func (c *condition) isDisclosedOrStable(q *RuleRequest, want verdict) bool {
 }
 
 // FirmLimits returns the indexes in Limits of those that apply unconditionally.
-func (r *Rules) FirmLimits() (places []int) {
+func (r *Rules) FirmLimits() (indexes []int) {
 	r.logic.eachRequired(isMet, func(l *logic, _ verdict) {
 		if l.join == isCondition && r.conditions[l.leaf].subject == limitUsage {
-			places = append(places, r.conditions[l.leaf].limit)
+			indexes = append(indexes, r.conditions[l.leaf].limit)
 		}
 	})
-	return places
+	return indexes
 }
 
 // eachClock visits the required time conditions.

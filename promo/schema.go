@@ -215,8 +215,8 @@ func (p *schemaProperty) checkNumber(path string, value []byte) error {
 func (p *schemaProperty) checkListed(path string, raw []byte) error {
 	v, ok := readValue(raw)
 	among := func(list []json.RawMessage) bool {
-		return slices.ContainsFunc(list, func(one json.RawMessage) bool {
-			w, known := readValue(one)
+		return slices.ContainsFunc(list, func(element json.RawMessage) bool {
+			w, known := readValue(element)
 			return ok && known && v.equals(&w)
 		})
 	}

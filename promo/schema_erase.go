@@ -56,9 +56,9 @@ func (p *schemaProperty) withoutTexts(value json.RawMessage, named func(string) 
 			return nil
 		}
 		left := []json.RawMessage{}
-		for _, one := range list {
-			if one = p.withoutTexts(one, named); one != nil {
-				left = append(left, one)
+		for _, element := range list {
+			if element = p.withoutTexts(element, named); element != nil {
+				left = append(left, element)
 			}
 		}
 		return encoded(left)

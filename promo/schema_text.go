@@ -22,7 +22,7 @@ func (s *Schema) FromText(name, text string) json.RawMessage {
 	if p == nil {
 		return quoted(text)
 	}
-	one := func(text string) json.RawMessage {
+	convert := func(text string) json.RawMessage {
 		text = strings.TrimSpace(text)
 		switch p.Type {
 		case "number", "boolean", "object":
@@ -33,11 +33,11 @@ func (s *Schema) FromText(name, text string) json.RawMessage {
 		return quoted(text)
 	}
 	if !p.Array {
-		return one(text)
+		return convert(text)
 	}
 	var list []json.RawMessage
 	for part := range strings.SplitSeq(text, ",") {
-		list = append(list, one(part))
+		list = append(list, convert(part))
 	}
 	value, err := json.Marshal(list)
 	if err != nil {

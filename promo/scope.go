@@ -39,7 +39,7 @@ const (
 
 // names reports whether any selection matches the line.
 func (s *Scope) names(it *Item) bool {
-	return slices.ContainsFunc(s.Included, func(one Selection) bool { return anyMatches(one.Of, it) })
+	return slices.ContainsFunc(s.Included, func(selection Selection) bool { return anyMatches(selection.Of, it) })
 }
 
 // has reports whether the line is in scope.
@@ -84,14 +84,14 @@ func (s *Scope) narrow(o *Order, r *Result) {
 
 // take raises each entry of units to the number that s selects.
 func (s *Selection) take(o *Order, r *Result, units []int64) {
-	var places []int
+	var indexes []int
 	for i, p := range r.parts {
 		if anyMatches(s.Of, r.item(o, p.line)) {
-			places = append(places, i)
+			indexes = append(indexes, i)
 		}
 	}
 	if s.Order != SelectEvery {
-		slices.SortStableFunc(places, func(a, b int) int {
+		slices.SortStableFunc(indexes, func(a, b int) int {
 			if s.Order == SelectDearest || s.Order == SelectDearestFirst {
 				a, b = b, a
 			}
@@ -99,10 +99,10 @@ func (s *Selection) take(o *Order, r *Result, units []int64) {
 		})
 	}
 	if s.Order == SelectCheapest || s.Order == SelectDearest {
-		places = places[:min(len(places), 1)]
+		indexes = indexes[:min(len(indexes), 1)]
 	}
 	left := s.Units
-	for _, i := range places {
+	for _, i := range indexes {
 		n := minLimit(r.parts[i].units, s.LineUnits)
 		if s.Units != 0 {
 			n = min(n, left)

@@ -34,22 +34,22 @@ func readScope(text []byte) (*Scope, error) {
 	}
 	s := &Scope{Others: w.IncludedAll.Or(false) || len(included) == 0}
 	for i := range included {
-		one, err := readSelection("applicable_to.included["+strconv.Itoa(i)+"]", &included[i])
+		selection, err := readSelection("applicable_to.included["+strconv.Itoa(i)+"]", &included[i])
 		if err != nil {
 			return nil, err
 		}
-		s.Included = append(s.Included, one)
+		s.Included = append(s.Included, selection)
 	}
 	for i := range excluded {
 		field := "applicable_to.excluded[" + strconv.Itoa(i) + "]"
-		one, err := readSelection(field, &excluded[i])
+		selection, err := readSelection(field, &excluded[i])
 		if err != nil {
 			return nil, err
 		}
-		if one.Order != SelectEvery || one.LineUnits != 0 || one.Units != 0 {
+		if selection.Order != SelectEvery || selection.LineUnits != 0 || selection.Units != 0 {
 			return nil, &wire.FieldError{Key: wire.KeyNotSupported, Field: field, Message: "cannot have an effect or a limit: exclusions apply to all units"}
 		}
-		s.Excluded = append(s.Excluded, one.Of...)
+		s.Excluded = append(s.Excluded, selection.Of...)
 	}
 	return s, nil
 }
@@ -104,8 +104,8 @@ func (d *Discount) ShownLines(items []Item, step *Step) (to, notTo []wire.Discou
 	}
 	to = show(d.discountedTargets(), effect, took)
 	for i := range d.Scopes {
-		for _, one := range d.Scopes[i].Included {
-			to = append(to, show(one.Of, one.Order, took)...)
+		for _, selection := range d.Scopes[i].Included {
+			to = append(to, show(selection.Of, selection.Order, took)...)
 		}
 		notTo = append(notTo, show(d.Scopes[i].Excluded, SelectEvery, func(int) bool { return true })...)
 	}

@@ -150,10 +150,10 @@ type pendingHeartbeats struct {
 }
 
 type pendingHeartbeat struct {
-	term   uint64
-	done   chan struct{}
-	answer raft.AppendEntriesResponse // set before done is closed, like err
-	err    error
+	term     uint64
+	done     chan struct{}
+	response raft.AppendEntriesResponse // set before done is closed, like err
+	err      error
 }
 
 // beat sends a heartbeat during backoff. raft's leader lease cannot be reconfigured, so it reports
@@ -175,7 +175,7 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 		body := encodeAppend(q)
 		go func() {
 			defer t.peers.requests.Done()
-			b.err = t.roundTrip(id, rpcAppend, body, &b.answer)
+			b.err = t.roundTrip(id, rpcAppend, body, &b.response)
 			close(b.done)
 		}()
 	}
@@ -189,7 +189,7 @@ func (t *peerTransport) beat(id raft.ServerID, q *raft.AppendEntriesRequest, a *
 			}
 			t.beats.mu.Unlock()
 			if b.err == nil {
-				*a = b.answer
+				*a = b.response
 				t.contacts.recordAppend(id, q, a)
 			}
 			return b.err

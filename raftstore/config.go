@@ -105,7 +105,7 @@ const (
 	defaultSnapshotLogBytes = 64 << 20
 	// 4 × 64 MiB replays in 3 to 5 s, half the restart budget for ten million codes.
 	snapshotLogFactorMax = 4
-	snapshotsKeptMin     = 2
+	snapshotsRetainedMin = 2
 	firstVersion         = 1
 )
 
@@ -128,10 +128,10 @@ func (c Config) withDefaults() (Config, error) {
 	setDefault(&c.SnapshotsKept, c.ImagesKept)
 	setDefault(&c.MarkInterval, defaultMarkInterval)
 	setDefault(&c.SnapshotLogBytes, defaultSnapshotLogBytes)
-	setDefault(&c.SnapshotsKept, snapshotsKeptMin)
+	setDefault(&c.SnapshotsKept, snapshotsRetainedMin)
 	setDefault(&c.SupportedVersion, firstVersion)
-	if c.SnapshotsKept < snapshotsKeptMin {
-		errs = append(errs, fmt.Errorf("SnapshotsKept is %d, at least %d", c.SnapshotsKept, snapshotsKeptMin))
+	if c.SnapshotsKept < snapshotsRetainedMin {
+		errs = append(errs, fmt.Errorf("SnapshotsKept is %d, at least %d", c.SnapshotsKept, snapshotsRetainedMin))
 	}
 	if c.HeartbeatTimeout < 5*time.Millisecond || c.StallLimit < 0 || c.MarkInterval < 0 || c.SnapshotLogBytes < 0 {
 		errs = append(errs, errors.New("a duration or size is out of range"))

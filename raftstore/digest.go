@@ -49,7 +49,7 @@ type digests struct {
 	running  sync.WaitGroup
 
 	mu      sync.Mutex    // guards the fields below
-	begun   uint64        // index of the latest digest started
+	started uint64        // index of the latest digest started
 	last    Digest        // latest completed
 	changed chan struct{} // closed and replaced when a digest finishes
 }
@@ -70,7 +70,7 @@ func (d *digests) begin(index uint64, cut func() (Snapshot, error)) {
 		return
 	}
 	d.mu.Lock()
-	d.begun = index
+	d.started = index
 	d.mu.Unlock()
 	d.running.Go(func() {
 		w := digestWriter{sum: xxhash.New(), stop: d.stop}
@@ -81,13 +81,13 @@ func (d *digests) begin(index uint64, cut func() (Snapshot, error)) {
 	})
 }
 
-func (d *digests) end(made Digest, err error) {
+func (d *digests) end(digest Digest, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err != nil {
-		d.begun = 0
+		d.started = 0
 	} else {
-		d.last = made
+		d.last = digest
 	}
 	close(d.changed)
 	d.changed = make(chan struct{})
@@ -96,12 +96,12 @@ func (d *digests) end(made Digest, err error) {
 func (d *digests) wait(ctx context.Context, index uint64) (Digest, error) {
 	for {
 		d.mu.Lock()
-		begun, last, changed := d.begun, d.last, d.changed
+		started, last, changed := d.started, d.last, d.changed
 		d.mu.Unlock()
 		switch {
 		case last.Index == index:
 			return last, nil
-		case begun != index:
+		case started != index:
 			return Digest{}, fmt.Errorf("%w: entry %d", ErrNoDigest, index)
 		}
 		select {

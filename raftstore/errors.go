@@ -74,9 +74,9 @@ var (
 
 // lockError distinguishes a held lock from a failure to create the lock file.
 func lockError(dir string, err error) error {
-	var made *fs.PathError
+	var pathErr *fs.PathError
 	held := errors.Is(err, syscall.EAGAIN) || errors.Is(err, syscall.EACCES) || err.Error() == heldByUs
-	if held && !errors.As(err, &made) {
+	if held && !errors.As(err, &pathErr) {
 		return fmt.Errorf("%w: %s: %w", ErrLocked, dir, err)
 	}
 	return fmt.Errorf("lock %s: %w", dir, err)

@@ -87,12 +87,12 @@ func (p *peers) expect(number uint64, f *download) {
 type download struct {
 	node string
 
-	mu    sync.Mutex // held while w is written to; guards the fields below
-	w     io.Writer  // nil when Fetch has returned
-	begun bool
-	bytes uint64
-	sum   uint32
-	err   error
+	mu      sync.Mutex // held while w is written to; guards the fields below
+	w       io.Writer  // nil when Fetch has returned
+	started bool
+	bytes   uint64
+	sum     uint32
+	err     error
 }
 
 var errNoPendingFetch = errors.New("no pending request for this file")
@@ -125,7 +125,7 @@ func (f *download) end(response []byte, err error) error {
 	}
 	r := binread.New(response)
 	length, sum := r.U64(), r.U32()
-	if all := r.Rest(); len(all) > 0 && !f.begun {
+	if all := r.Rest(); len(all) > 0 && !f.started {
 		if _, err := f.writeLocked(all); err != nil {
 			return err
 		}
@@ -152,8 +152,8 @@ func (p *peers) receiveFile(from string, q network.Frame, body io.Reader) networ
 
 func (f *download) take(r io.Reader) error {
 	f.mu.Lock()
-	again := f.begun
-	f.begun = true
+	again := f.started
+	f.started = true
 	f.mu.Unlock()
 	if again {
 		return errors.New("this file was already received")

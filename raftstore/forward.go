@@ -153,7 +153,7 @@ func (f *forwarder[R]) sendUntilResolved(b *batch[R], t *submission) {
 	defer f.p.notifiers.end()
 	pause := leaderPollInterval
 	for first := true; ; first = false {
-		response, err := f.askTraced(t)
+		response, err := f.sendTraced(t)
 		var h forwardResponse
 		if err == nil {
 			h, err = decodeForwardResponse(response)
@@ -178,12 +178,12 @@ func (f *forwarder[R]) sendUntilResolved(b *batch[R], t *submission) {
 }
 
 // pollLeader catches up with the current leader.
-func (f *forwarder[R]) pollLeader(over <-chan struct{}) {
+func (f *forwarder[R]) pollLeader(done <-chan struct{}) {
 	ctx, cancel := context.WithTimeout(context.Background(), outcomePollMax)
 	defer cancel()
 	go func() {
 		select {
-		case <-over:
+		case <-done:
 			cancel()
 		case <-ctx.Done():
 		}
@@ -200,11 +200,11 @@ func (f *forwarder[R]) awaitOutcome(t *submission) {
 }
 
 // sleep waits for d. It returns false if the channel is closed first.
-func sleep(over <-chan struct{}, d time.Duration) bool {
+func sleep(done <-chan struct{}, d time.Duration) bool {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
 	select {
-	case <-over:
+	case <-done:
 		return false
 	case <-timer.C:
 		return true

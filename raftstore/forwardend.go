@@ -39,9 +39,9 @@ func (f *forwarder[R]) dropOutstandingLocked() []*batch[R] {
 	return lost
 }
 
-// keepOwnLocked keeps local commands queued and returns the rest. Peers resubmit their own batches,
+// retainLocalLocked keeps local commands queued and returns the rest. Peers resubmit their own batches,
 // and control entries do not outlive their leader.
-func (f *forwarder[R]) keepOwnLocked() (dropped []*batch[R]) {
+func (f *forwarder[R]) retainLocalLocked() (dropped []*batch[R]) {
 	var own []*batch[R]
 	for _, b := range f.p.queue {
 		if b.kind == entryCommands && b.respond == nil {

@@ -17,10 +17,10 @@ type fsm[R any] struct {
 	prop     *proposer[R]
 	failStop *failStop
 	met      *groupMetrics
-	// supported is the highest version this binary supports. keepVersion persists a raised version
+	// supported is the highest version this binary supports. persistVersion persists a raised version
 	// so that startup can reject it before loading.
-	supported   uint32
-	keepVersion func(uint32) error
+	supported      uint32
+	persistVersion func(uint32) error
 	// appliedTerm is called after each entry is applied.
 	appliedTerm func(term uint64)
 	snapshotDue func()
@@ -153,7 +153,7 @@ func (f *fsm[R]) version(e *entry) error {
 	if raised > f.supported {
 		return fmt.Errorf("%w: active version %d, this binary supports %d", ErrBinaryTooOld, raised, f.supported)
 	}
-	if err := f.keepVersion(raised); err != nil {
+	if err := f.persistVersion(raised); err != nil {
 		return fmt.Errorf("keep version %d: %w", raised, err)
 	}
 	f.prog.version.Store(raised)

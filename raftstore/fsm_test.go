@@ -21,7 +21,7 @@ func newFSM(t testing.TB, x *exits) (*fsm[uint32], *ledger) {
 	return &fsm[uint32]{
 		group: 7, machine: l, prog: prog, prop: newProposer[uint32](cfg, prog, met), met: met,
 		failStop: newFailStop(slog.New(slog.DiscardHandler), x.exit), supported: 2,
-		keepVersion: func(uint32) error { return nil }, appliedTerm: func(uint64) {}, snapshotDue: func() {},
+		persistVersion: func(uint32) error { return nil }, appliedTerm: func(uint64) {}, snapshotDue: func() {},
 	}, l
 }
 
@@ -31,7 +31,7 @@ func command(index uint64, data []byte) *raft.Log {
 
 // Without it: an entry that raft hands out again, behind a snapshot, would count twice
 // (P2), or configurations and gaps would stop the index.
-func TestFSMSkipsWhatTheMachineHolds(t *testing.T) {
+func TestFSMSkipsAppliedEntries(t *testing.T) {
 	x := newExits()
 	f, l := newFSM(t, x)
 	entries := []*raft.Log{
@@ -57,7 +57,7 @@ func TestFSMSkipsWhatTheMachineHolds(t *testing.T) {
 
 // Without it: what cannot be understood would be skipped, or what follows it applied
 // (R6).
-func TestFSMStopsAtWhatItDoesNotUnderstand(t *testing.T) {
+func TestFSMStopsAtUnknownEntry(t *testing.T) {
 	good := appendCommands(nil, 1, 1, [][]byte{id(9)})
 	torn := append([]byte{}, good...)
 	torn[len(torn)-1] ^= 1

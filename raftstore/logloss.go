@@ -91,19 +91,19 @@ func (h *Host) truncateWAL(e *logEnd) error {
 	if err != nil {
 		return fmt.Errorf("truncate the log: %w", err)
 	}
-	kept := fs.PathJoin(h.cfg.Dir, damagedDir)
-	if err := durable.MakeDir(fs, kept); err != nil {
+	quarantine := fs.PathJoin(h.cfg.Dir, damagedDir)
+	if err := durable.MakeDir(fs, quarantine); err != nil {
 		return err
 	}
-	kept = fs.PathJoin(kept, fs.PathBase(e.path))
-	if err := durable.WriteFile(fs, kept, b); err != nil {
+	quarantine = fs.PathJoin(quarantine, fs.PathBase(e.path))
+	if err := durable.WriteFile(fs, quarantine, b); err != nil {
 		return fmt.Errorf("keep the damaged log: %w", err)
 	}
 	if err := durable.WriteFile(fs, e.path, b[:e.intact]); err != nil {
 		return fmt.Errorf("truncate the log: %w", err)
 	}
 	h.cfg.Logger.Warn("truncated the damaged log; later acknowledged writes are lost",
-		"file", e.path, "at_byte", e.intact, "whole_until", e.until(), "kept", kept)
+		"file", e.path, "at_byte", e.intact, "whole_until", e.until(), "kept", quarantine)
 	return nil
 }
 

@@ -191,18 +191,18 @@ func (s *logStore) newBatch() (b *pebble.Batch, file uint64) {
 }
 
 // commit syncs the batch or fail-stops.
-func (s *logStore) commit(b *pebble.Batch, file uint64, what string) {
+func (s *logStore) commit(b *pebble.Batch, file uint64, operation string) {
 	s.files.filled.Add(int64(b.Len()))
 	s.watch.begin()
 	err := b.Commit(pebble.Sync)
 	s.watch.end()
 	// Pebble returns nil after reporting a WAL failure through Fatalf, so check the fail-stop too.
 	if err != nil || s.failStop.failed.Load() {
-		s.failStop.halt("group %d: %s log: %v", s.group, what, err)
+		s.failStop.halt("group %d: %s log: %v", s.group, operation, err)
 	}
 	s.notes.synced(b, file)
 	if err := b.Close(); err != nil {
-		s.failStop.halt("group %d: %s log: close batch: %v", s.group, what, err)
+		s.failStop.halt("group %d: %s log: close batch: %v", s.group, operation, err)
 	}
 }
 

@@ -213,9 +213,9 @@ func (g *Group[R]) Transfer(ctx context.Context, node string) error {
 
 // change makes a membership change, which the callback validates and starts. If was is 0, it
 // retries after concurrent changes.
-func (g *Group[R]) change(ctx context.Context, what string, was uint64, validate func(Members) (raft.IndexFuture, error)) error {
+func (g *Group[R]) change(ctx context.Context, operation string, was uint64, validate func(Members) (raft.IndexFuture, error)) error {
 	for {
-		err := g.changeOnce(what, was, validate)
+		err := g.changeOnce(operation, was, validate)
 		if was != 0 || !errors.Is(err, ErrMembersChanged) {
 			return err
 		}
@@ -229,8 +229,8 @@ func (g *Group[R]) change(ctx context.Context, what string, was uint64, validate
 	}
 }
 
-func (g *Group[R]) changeOnce(what string, was uint64, validate func(Members) (raft.IndexFuture, error)) error {
-	fail := func(err error) error { return fmt.Errorf("%s: group %s: %w", what, g.cfg.Name, err) }
+func (g *Group[R]) changeOnce(operation string, was uint64, validate func(Members) (raft.IndexFuture, error)) error {
+	fail := func(err error) error { return fmt.Errorf("%s: group %s: %w", operation, g.cfg.Name, err) }
 	if err := g.host.failStop.err(); err != nil {
 		return fail(err)
 	}

@@ -64,7 +64,7 @@ func TestMessageFormatIsGolden(t *testing.T) {
 
 // Without it: a batch of large commands would be a frame that no node accepts, sent again for
 // ever; or its end would be taken for sent.
-func TestABatchOfEntriesIsCutToWhatAFrameMayHave(t *testing.T) {
+func TestEntryBatchIsTruncatedToFrameLimit(t *testing.T) {
 	q := &raft.AppendEntriesRequest{}
 	for i := range 10 {
 		q.Entries = append(q.Entries, &raft.Log{Index: uint64(i + 1), Data: make([]byte, commandBytesMax)})

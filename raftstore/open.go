@@ -129,8 +129,8 @@ func (g *Group[R]) checkVersion() error {
 	return nil
 }
 
-// keepVersion makes a raised version durable.
-func (g *Group[R]) keepVersion(v uint32) error {
+// persistVersion makes a raised version durable.
+func (g *Group[R]) persistVersion(v uint32) error {
 	key := makeKey(g.cfg.ID, kindVersion, 0)
 	if err := g.host.db.Set(key, encodeSummed(key, binary.LittleEndian.AppendUint32(nil, v), nil), pebble.Sync); err != nil {
 		return err
@@ -172,7 +172,7 @@ func (g *Group[R]) start(m Machine[R]) error {
 	g.digests = digests{slot: h.snapshotSlot, stop: g.stop, replayed: last, changed: make(chan struct{})}
 	f := &fsm[R]{
 		group: g.cfg.ID, machine: m, prog: g.prog, prop: g.prop, failStop: h.failStop, met: g.met,
-		supported: h.cfg.SupportedVersion, keepVersion: g.keepVersion,
+		supported: h.cfg.SupportedVersion, persistVersion: g.persistVersion,
 		appliedTerm: g.ready.applied, snapshotDue: g.maybeTriggerSnapshot, digests: &g.digests,
 	}
 	var transport raft.Transport = newStandaloneTransport(h.identity.NodeID)
@@ -187,7 +187,7 @@ func (g *Group[R]) start(m Machine[R]) error {
 		}
 		g.transport.backoff = &g.backoff
 		g.transport.currentLeader = func() (string, uint64) { return g.Leader(), g.raft.CurrentTerm() }
-		g.transport.overtake, g.transport.dropSilentLeader = g.overtake, g.dropSilentLeader
+		g.transport.onStaleCandidate, g.transport.dropSilentLeader = g.campaignAfterStaleCandidate, g.dropSilentLeader
 		transport = g.transport
 	}
 	r, err := raft.NewRaft(g.raftConfig(), f, g.log, g.stable, g.snapshots, transport)
@@ -213,7 +213,7 @@ func (g *Group[R]) start(m Machine[R]) error {
 	go g.prop.resultLoop()
 	if g.transport != nil {
 		h.peers.add(g.cfg.ID, g)
-		g.leadAlone()
+		g.campaignIfSoleVoter()
 		g.expediteElection()
 		g.loops.Add(1)
 		go g.monitorLeader()

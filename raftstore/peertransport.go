@@ -42,7 +42,7 @@ type peerTransport struct {
 	beats            pendingHeartbeats
 	heartbeats       heartbeats
 	currentLeader    func() (leader string, term uint64)
-	overtake         func(candidate, leader string, term uint64)
+	onStaleCandidate func(candidate, leader string, term uint64)
 	preVotes         preVoteArbiter
 	dropSilentLeader func(candidate string)
 }
@@ -87,12 +87,12 @@ func (t *peerTransport) roundTrip(node raft.ServerID, kind uint8, body []byte, r
 	if by := t.backoff.multiplier(); by > 1 {
 		f.Patience = by * (t.peers.rpcTimeout + time.Duration(len(body)/bytesPerMilli)*time.Millisecond)
 	}
-	asked := time.Now()
+	sentAt := time.Now()
 	got, err := t.peers.roundTrip(t.stop, string(node), f)
 	if err != nil {
 		return err
 	}
-	t.backoff.recordResponse(node, time.Since(asked))
+	t.backoff.recordResponse(node, time.Since(sentAt))
 	return decodeResponse(got, response)
 }
 
@@ -222,7 +222,7 @@ func (t *peerTransport) handle(in inbound, q any) (any, error) {
 	a, err := t.toRaft(raft.RPC{Command: q}, in.deadline)
 	// In a new term, a vote is denied only if the candidate's log is behind.
 	if v, ok := a.(*raft.RequestVoteResponse); ok && !v.Granted && term < vote.Term && v.Term == vote.Term {
-		t.overtake(in.from, leader, vote.Term)
+		t.onStaleCandidate(in.from, leader, vote.Term)
 	}
 	return a, err
 }

@@ -120,16 +120,16 @@ func (l *probeQueue) run(p *peers, node string) {
 		if r == nil {
 			return
 		}
-		answered := make(chan struct{})
+		responded := make(chan struct{})
 		p.requests.Add(1) // safe: this goroutine keeps the counter above zero
 		go func() {
 			defer p.requests.Done()
-			defer close(answered)
+			defer close(responded)
 			r.states, r.err = p.terms(node, r.groups)
 			close(r.done)
 		}()
 		select {
-		case <-answered:
+		case <-responded:
 		case <-time.After(probeStep):
 		}
 	}

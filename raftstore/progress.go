@@ -41,16 +41,16 @@ func (p *progress) publish(index uint64) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	kept := p.waiters[:0]
+	remaining := p.waiters[:0]
 	for _, w := range p.waiters {
 		if w.index <= index {
 			close(w.done)
 			p.waiting.Add(-1)
 			continue
 		}
-		kept = append(kept, w)
+		remaining = append(remaining, w)
 	}
-	p.waiters = kept
+	p.waiters = remaining
 }
 
 // wait returns when index is applied. stop ends the wait with ErrClosed.

@@ -17,16 +17,16 @@ func (g *Group[R]) followerReadIndex(ctx context.Context) (uint64, error) {
 	if leader == "" || leader == g.host.NodeID() {
 		return 0, ErrNotLeader
 	}
-	asked, cancel := context.WithCancel(ctx)
+	rpcCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	g.followerReads.rounds.Go(func() { // cancel on a leader change; the old leader may never respond
-		for sleep(asked.Done(), leaderPollInterval) {
+		for sleep(rpcCtx.Done(), leaderPollInterval) {
 			if g.Leader() != leader {
 				cancel()
 			}
 		}
 	})
-	index, term, err := g.host.peers.requestReadIndex(asked, leader, g.cfg.ID)
+	index, term, err := g.host.peers.requestReadIndex(rpcCtx, leader, g.cfg.ID)
 	if err != nil {
 		return 0, fmt.Errorf("%w: query node %s: %w", ErrNotLeader, leader, err)
 	}

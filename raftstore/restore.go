@@ -119,14 +119,14 @@ func (r *Restoring) AddSnapshot(src io.Reader) error {
 	header.Config = raft.EncodeConfiguration(singleVoter(r.host.identity.NodeID))
 	r.groups[header.Group] = &restoredGroup{header: header, logPosition: logPosition{header.Index, header.Term, header.Stamp}, first: header.Index + 1}
 	r.order = append(r.order, header.Group)
-	return r.keepSnapshot(&header, bufio.NewReader(body))
+	return r.writeSnapshot(&header, bufio.NewReader(body))
 }
 
 func (r *Restoring) snapshotsOf(group uint32) string {
 	return r.host.cfg.FS.PathJoin(r.host.cfg.Dir, snapshotsDir, fmt.Sprintf("%08x", group))
 }
 
-func (r *Restoring) keepSnapshot(h *snapshotHeader, body io.WriterTo) error {
+func (r *Restoring) writeSnapshot(h *snapshotHeader, body io.WriterTo) error {
 	fs, dir := r.host.cfg.FS, r.snapshotsOf(h.Group)
 	if err := durable.MakeDir(fs, dir); err != nil {
 		return err

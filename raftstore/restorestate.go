@@ -35,7 +35,7 @@ func Replay[R any](r *Restoring, group uint32, m Machine[R], supported uint32) e
 	if err = errors.Join(err, file.Close()); err != nil {
 		return err
 	}
-	f := &fsm[R]{group: group, machine: m, prog: new(progress), prop: new(proposer[R]), supported: supported, keepVersion: func(uint32) error { return nil }}
+	f := &fsm[R]{group: group, machine: m, prog: new(progress), prop: new(proposer[R]), supported: supported, persistVersion: func(uint32) error { return nil }}
 	f.prog.version.Store(g.header.Version)
 	for index := g.first; index <= g.Index; index++ {
 		var l raft.Log
@@ -66,7 +66,7 @@ func (r *Restoring) Replace(group uint32, state io.WriterTo, stamp int64, versio
 	}
 	g.Stamp = stamp
 	g.header.Index, g.header.Term, g.header.Stamp, g.header.Version, g.first = g.Index, g.Term, stamp, version, g.Index+1
-	return r.keepSnapshot(&g.header, state)
+	return r.writeSnapshot(&g.header, state)
 }
 
 // Drop takes a group out of the directory.

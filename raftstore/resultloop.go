@@ -126,7 +126,7 @@ func (p *proposer[R]) lead(term uint64, version uint32) {
 	p.leading, p.term = true, term
 	var dropped []*batch[R]
 	if p.forward != nil {
-		dropped = p.forward.keepOwnLocked()
+		dropped = p.forward.retainLocalLocked()
 		p.forward.paused = false
 		if slices.Contains(p.forward.outstanding, p.inFlight) {
 			p.inFlight = nil
@@ -147,7 +147,7 @@ func (p *proposer[R]) follow() {
 	p.leading = false
 	var dropped []*batch[R]
 	if p.forward != nil {
-		dropped = p.forward.keepOwnLocked()
+		dropped = p.forward.retainLocalLocked()
 		p.startLocked() // returns nil on a follower
 	} else {
 		dropped = p.dropQueueLocked()

@@ -105,11 +105,11 @@ func (h *Host) checkRPC(ctx context.Context, node string, request []byte) error 
 	return nil
 }
 
-func timeoutOf(ctx context.Context, otherwise time.Duration) time.Duration {
+func timeoutOf(ctx context.Context, fallback time.Duration) time.Duration {
 	if until, ok := ctx.Deadline(); ok {
 		return max(time.Until(until), time.Millisecond) // 0 would select the default
 	}
-	return otherwise
+	return fallback
 }
 
 // classifyRPCError wraps an error from peers.ask in ErrNoAnswer if the handler may have run.

@@ -104,11 +104,11 @@ func readSnapshotHeader(r io.Reader) (h snapshotHeader, crc uint32, err error) {
 }
 
 // corruptSnapshot maps EOF to ErrCorrupt and wraps other read errors.
-func corruptSnapshot(what string, err error) error {
+func corruptSnapshot(detail string, err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return fmt.Errorf("%w: snapshot %s is truncated", ErrCorrupt, what)
+		return fmt.Errorf("%w: snapshot %s is truncated", ErrCorrupt, detail)
 	}
-	return fmt.Errorf("read snapshot %s: %w", what, err)
+	return fmt.Errorf("read snapshot %s: %w", detail, err)
 }
 
 // snapshotWriter frames what a Machine writes. After every block it yields.

@@ -19,7 +19,7 @@ import (
 
 // SnapshotFiles is the number of snapshots needed to purge older state from disk: those retained by
 // default, plus the spare.
-const SnapshotFiles = snapshotsKeptMin + 1
+const SnapshotFiles = snapshotsRetainedMin + 1
 
 const snapshotSpareName = "spare" + snapshotTmpSuffix // removed at startup
 

@@ -45,7 +45,7 @@ func TestSnapshotsAreWrittenOverOldOnes(t *testing.T) {
 
 // Without it: where a file can be renamed and not opened, no snapshot would be made until
 // the next start, and what a forgotten customer left would stay in it.
-func TestAnSnapshotIsMadeWithoutItsSpare(t *testing.T) {
+func TestSnapshotIsWrittenWithoutItsSpare(t *testing.T) {
 	mem := vfs.NewCrashableMem()
 	fs := &halfReuse{FS: mem}
 	n := start(t, testConfig(t, fs, nil))

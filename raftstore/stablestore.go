@@ -113,12 +113,12 @@ func (s *stableStore) Set(key, candidate []byte) error {
 }
 
 // writeLocked durably stores number | checksum | rest, or fail-stops.
-func (s *stableStore) writeLocked(what string, key, number, rest []byte) {
+func (s *stableStore) writeLocked(operation string, key, number, rest []byte) {
 	s.watch.begin()
 	err := s.write(key, encodeSummed(key, number, rest))
 	s.watch.end()
 	if err != nil || s.failStop.failed.Load() {
-		s.failStop.halt("group %d: write %s: %v", s.group, what, err)
+		s.failStop.halt("group %d: write %s: %v", s.group, operation, err)
 	}
 }
 

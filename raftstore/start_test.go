@@ -99,7 +99,7 @@ func TestRestartFromSnapshots(t *testing.T) {
 }
 
 // Without it: a third snapshot would stay for ever, or the log be truncated to the newest.
-func TestTwoSnapshotsAreKept(t *testing.T) {
+func TestTwoSnapshotsAreRetained(t *testing.T) {
 	fs, older, newer := withSnapshots(t)
 	n := start(t, testConfig(t, fs, nil))
 	mustPropose(t, n, 10)
@@ -336,7 +336,7 @@ func TestOldBinaryIsRejected(t *testing.T) {
 }
 
 // Without it: a node could take over another node's or cluster's data.
-func TestIdentityIsKept(t *testing.T) {
+func TestIdentityPersists(t *testing.T) {
 	fs := vfs.NewMem()
 	cfg := testConfig(t, fs, nil)
 	cfg.NodeID, cfg.ClusterID = "", ""

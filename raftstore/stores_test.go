@@ -122,7 +122,7 @@ func (s *stores) prog(applied, snapshot uint64) {
 
 // Without it: a gap or an overwrite would be stored and met much later, as entries
 // that nobody can find or that differ between nodes.
-func TestLogStoreRejectsWhatDoesNotFollow(t *testing.T) {
+func TestLogStoreRejectsNonContiguousEntries(t *testing.T) {
 	try := func(from, to uint64) {
 		t.Helper()
 		s := openStores(t, vfs.NewMem(), 1)

@@ -47,15 +47,15 @@ func (g *Group[R]) electionRank(gone ...string) (turn int, voter bool) {
 	return turn, voter
 }
 
-func (g *Group[R]) campaign(otherwise string) {
+func (g *Group[R]) campaign(failureMessage string) {
 	if err := g.transport.elect(); err != nil {
-		g.host.cfg.Logger.Warn(otherwise, "group", g.cfg.Name, "error", err)
+		g.host.cfg.Logger.Warn(failureMessage, "group", g.cfg.Name, "error", err)
 	}
 }
 
-// overtake campaigns after denying a vote to a candidate whose log is behind. That candidate has
+// campaignAfterStaleCandidate campaigns after denying a vote to a candidate whose log is behind. That candidate has
 // deposed the leader but cannot win, so all nodes would otherwise wait for a timeout.
-func (g *Group[R]) overtake(candidate, leader string, term uint64) {
+func (g *Group[R]) campaignAfterStaleCandidate(candidate, leader string, term uint64) {
 	if !g.host.peers.begin() {
 		return
 	}
@@ -69,7 +69,7 @@ func (g *Group[R]) overtake(candidate, leader string, term uint64) {
 }
 
 // monitorLeader triggers an election as soon as the leader has been silent too long; raft's periodic
-// check can take three timeouts. See also giveWay.
+// check can take three timeouts. See also preVoteArbiter.
 func (g *Group[R]) monitorLeader() {
 	defer g.loops.Done()
 	for wait := g.backoff.silence(); sleep(g.stop, wait); {
@@ -87,8 +87,8 @@ func (g *Group[R]) monitorLeader() {
 	}
 }
 
-// leadAlone makes a single voter elect itself immediately.
-func (g *Group[R]) leadAlone() {
+// campaignIfSoleVoter makes a single voter elect itself immediately.
+func (g *Group[R]) campaignIfSoleVoter() {
 	others, self := g.reads.view.others()
 	if !self || len(others) > 0 || !g.host.peers.begin() {
 		return

@@ -59,14 +59,14 @@ func (h *Host) Copies() (all []Copying) {
 }
 
 // Slowly wraps w with the transfer rate limit. Copies lists the transfer until done is called.
-func (h *Host) Slowly(ctx context.Context, node, what string, w io.Writer) (slow io.Writer, done func()) {
-	o, done := h.copies.begin(Copying{Node: node, What: what})
+func (h *Host) Slowly(ctx context.Context, node, subject string, w io.Writer) (slow io.Writer, done func()) {
+	o, done := h.copies.begin(Copying{Node: node, What: subject})
 	return &throttledWriter{ctx, &h.copies, o, w}, done
 }
 
-func (c *transferLimiter) begin(what Copying) (o *activeTransfer, done func()) {
-	o = &activeTransfer{Copying: what}
-	o.sent.Store(what.Sent)
+func (c *transferLimiter) begin(subject Copying) (o *activeTransfer, done func()) {
+	o = &activeTransfer{Copying: subject}
+	o.sent.Store(subject.Sent)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.open = append(c.open, o)

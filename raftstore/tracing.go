@@ -14,9 +14,9 @@ func (b *batch[R]) traceLocked(ctx context.Context) {
 	}
 }
 
-// askTraced sends a batch to the leader and records the round trip in each caller's trace. The
+// sendTraced sends a batch to the leader and records the round trip in each caller's trace. The
 // message has no trace context, so the leader may run any version.
-func (f *forwarder[R]) askTraced(t *submission) ([]byte, error) {
+func (f *forwarder[R]) sendTraced(t *submission) ([]byte, error) {
 	var spans []tracing.Span
 	for _, parent := range t.traces {
 		spans = append(spans, parent.Start(tracing.Forward))

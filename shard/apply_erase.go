@@ -40,7 +40,7 @@ func (s *Shard) applyForget(h *Header, body []byte, r *Reply) error {
 	persons := s.customerIDs(id)
 	for _, person := range persons {
 		stripes.add(person.Slot)
-		names = s.placesOf(names, person)
+		names = s.identifierLocations(names, person)
 	}
 	for _, place := range names {
 		slot, _ := unpackPlace(place)

@@ -65,13 +65,13 @@ func (s *Shard) applyTryPIN(h *Header, body []byte, r *Reply) error {
 		return nil
 	}
 	// ---- no declines below this line, but the PIN may be wrong ----
-	kept := s.mutableExtra(h.Slot, q.Ordinal, row).pin()
-	pin, tries := kept.read()
+	stored := s.mutableExtra(h.Slot, q.Ordinal, row).pin()
+	pin, tries := stored.read()
 	if pin == q.Typed {
-		kept.write(pin, pinTries{})
+		stored.write(pin, pinTries{})
 		return nil
 	}
-	kept.write(pin, tries.after(q.Typed, s.now))
+	stored.write(pin, tries.after(q.Typed, s.now))
 	r.Outcome = coupon.WrongPIN
 	return nil
 }

@@ -221,7 +221,7 @@ func (s *Shard) publishAll(h *Header, q *Publish, dead []foundCode, r *Reply) {
 	if q.Shared {
 		rec.Flags |= RecordShared
 	}
-	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagPublished, appendPlaces(nil, q.Codes))
+	rec.Details = AppendDetail(q.Details[:len(q.Details):len(q.Details)], TagPublished, appendLocations(nil, q.Codes))
 	id := s.commit(h.Slot, rec)
 	s.indexReceipt(h.Slot, s.journal.at(rec.Seq))
 	if !q.Source.IsZero() {

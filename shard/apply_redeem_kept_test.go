@@ -8,7 +8,7 @@ import (
 
 // What was taken in a period that is over may be forgotten. Were more taken there than the
 // session has reserved, a budget of yesterday would be overspent and nobody could tell.
-func TestKeptIsNoMoreThanWasReserved(t *testing.T) {
+func TestRetainedDoesNotExceedReserved(t *testing.T) {
 	w := newMeterWorld(t)
 	day := Take{w.secret.KeyHash([]byte("day")), MeasureDiscount, ScopeCampaign, false, 100, w.now + 60_000, false}
 	other := day

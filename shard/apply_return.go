@@ -46,8 +46,8 @@ func (s *Shard) applyReversal(h *Header, body []byte, r *Reply) error {
 
 // loadOrder is Shard.loadRedemption for a parent record.
 func (s *Shard) loadOrder(h *Header, q *Reversal, rec *Record) (known, missed bool) {
-	if one := q.parentAsChild(h); one != nil {
-		known, missed = s.loadRedemption(one, h.Seen, rec)
+	if child := q.parentAsChild(h); child != nil {
+		known, missed = s.loadRedemption(child, h.Seen, rec)
 		return known && rec.Flags&RecordChild == 0 && rec.Project == q.Project, missed
 	}
 	f := s.event(q.Parent)

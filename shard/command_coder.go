@@ -167,10 +167,10 @@ func length[T any](c *coder, list *[]T, limit int) {
 	clear(*list)
 }
 
-func (c *coder) places(places *[]CodePlace, limit int) {
-	length(c, places, limit)
-	for i := range *places {
-		p := &(*places)[i]
+func (c *coder) locations(locations *[]CodePlace, limit int) {
+	length(c, locations, limit)
+	for i := range *locations {
+		p := &(*locations)[i]
 		packed := p.pack()
 		if c.u32(&packed); !c.writes {
 			p.Slot, p.Ordinal = unpackPlace(packed)

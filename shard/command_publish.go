@@ -53,7 +53,7 @@ func (r *Publish) fields(c *coder) *coder {
 	if lasts {
 		c.natural(&r.Lasts)
 	}
-	c.places(&r.Codes, coupon.PublishedCodesMax)
+	c.locations(&r.Codes, coupon.PublishedCodesMax)
 	if issues {
 		c.rules(&r.Rules)
 		length(c, &r.New, coupon.PublishedCodesMax)
@@ -107,9 +107,9 @@ func (r *Publish) valid() bool {
 		(n <= 1 || !r.Once) && (!r.Named || n == 1) && (len(r.New) == 0 || !r.Named) && (r.Campaign != 0 || r.Named)
 }
 
-func appendPlaces(dst []byte, places []CodePlace) []byte {
+func appendLocations(dst []byte, locations []CodePlace) []byte {
 	c := newEncoder(dst)
-	c.places(&places, 0)
+	c.locations(&locations, 0)
 	return c.out
 }
 
@@ -118,8 +118,8 @@ func Published(dst []CodePlace, rec *Record) []CodePlace {
 	if rec.Kind != KindPublish {
 		return dst
 	}
-	var places []CodePlace
+	var locations []CodePlace
 	c := newDecoder(DetailOf(rec.Details, TagPublished))
-	c.places(&places, coupon.PublishedCodesMax)
-	return append(dst, places...)
+	c.locations(&locations, coupon.PublishedCodesMax)
+	return append(dst, locations...)
 }

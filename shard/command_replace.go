@@ -91,11 +91,11 @@ func decodeReplace(b []byte, r *Replace, order *Order, customer *Customer) error
 
 func (r *Replace) verifyWas() error {
 	for i := range r.Was {
-		one := &r.Was[i]
-		if err := one.verifyArchived(); err != nil {
+		rollback := &r.Was[i]
+		if err := rollback.verifyArchived(); err != nil {
 			return err
 		}
-		if one.Amount != RollbackAll || slices.ContainsFunc(r.Was[:i], func(other Rollback) bool { return other.Redemption == one.Redemption }) {
+		if rollback.Amount != RollbackAll || slices.ContainsFunc(r.Was[:i], func(other Rollback) bool { return other.Redemption == rollback.Redemption }) {
 			return fmt.Errorf("a redemption is replaced in part, or twice: %w", ErrFormat)
 		}
 	}

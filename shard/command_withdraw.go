@@ -18,7 +18,7 @@ type Withdraw struct {
 func (r *Withdraw) fields(c *coder) *coder {
 	c.u32(&r.Project)
 	c.bits(&r.Back, &r.Used)
-	c.places(&r.Codes, coupon.ImportChunkCodesMax)
+	c.locations(&r.Codes, coupon.ImportChunkCodesMax)
 	return c
 }
 

@@ -65,16 +65,16 @@ func (j *Joining) joinCampaigns(l *joinedLog) {
 		if c == nil {
 			continue
 		}
-		one := j.joined.campaigns[ordinal]
-		if one == nil {
-			one = &campaignState{Campaign: c.Campaign}
-			j.joined.campaigns[ordinal] = one
+		merged := j.joined.campaigns[ordinal]
+		if merged == nil {
+			merged = &campaignState{Campaign: c.Campaign}
+			j.joined.campaigns[ordinal] = merged
 		}
-		one.fence, one.endedAt, one.Ended = max(one.fence, c.fence), max(one.endedAt, c.endedAt), one.Ended || c.Ended
+		merged.fence, merged.endedAt, merged.Ended = max(merged.fence, c.fence), max(merged.endedAt, c.endedAt), merged.Ended || c.Ended
 		// The logs began counting at different times. Use the latest: it may leave a rolled-back
 		// use counted, but never refunds an uncounted one.
-		one.countedFrom = max(one.countedFrom, l.fromOn(c.countedFrom))
-		sums := one.Counters.list()
+		merged.countedFrom = max(merged.countedFrom, l.fromOn(c.countedFrom))
+		sums := merged.Counters.list()
 		for i, v := range c.Counters.list() {
 			addSaturating(sums[i], *v)
 		}
@@ -84,13 +84,13 @@ func (j *Joining) joinCampaigns(l *joinedLog) {
 // joinJobs sums job progress. No job is active.
 func (j *Joining) joinJobs(l *joinedLog) {
 	for _, id := range l.State.jobOrder {
-		job, one := l.State.jobs[id], j.joined.jobs[id]
-		if one == nil {
-			one = &jobState{}
-			j.joined.jobs[id] = one
+		job, merged := l.State.jobs[id], j.joined.jobs[id]
+		if merged == nil {
+			merged = &jobState{}
+			j.joined.jobs[id] = merged
 		}
-		one.chunk, one.created, one.failed = one.chunk+job.chunk, one.created+job.created, one.failed+job.failed
-		one.last = max(one.last, l.seqOf(job.last))
+		merged.chunk, merged.created, merged.failed = merged.chunk+job.chunk, merged.created+job.created, merged.failed+job.failed
+		merged.last = max(merged.last, l.seqOf(job.last))
 	}
 }
 
@@ -122,19 +122,19 @@ func (j *Joining) joinReservations() {
 }
 
 // renumber rewrites the record references and the lower bound in p.
-func (p termsHistory) renumber(one, fromOn func(uint64) uint64) {
+func (p termsHistory) renumber(exact, fromOn func(uint64) uint64) {
 	if len(p) == 0 {
 		return
 	}
 	le := binary.LittleEndian
-	le.PutUint64(p, one(p.changed()))
+	le.PutUint64(p, exact(p.changed()))
 	le.PutUint64(p[8:], fromOn(p.counted()))
 	for rest := p[historyFixedBytes:]; len(rest) > 0; {
 		e, next, ok := rest.entry()
 		if !ok {
 			return
 		}
-		le.PutUint64(rest, one(e.until))
+		le.PutUint64(rest, exact(e.until))
 		rest = next
 	}
 }

@@ -155,10 +155,10 @@ func (s *Shard) Place(ordinal uint32) (slot uint16, inSlot uint32, ok bool) {
 // EachCode yields the texts of n codes in creation order from first, including deleted ones. It
 // returns false if there are fewer. yield must not retain the text or call the shard.
 func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool) {
-	var places [prefetchMax]codePlace
+	var locations [prefetchMax]codePlace
 	for at := 0; at < n; at += prefetchMax {
-		some := places[:min(prefetchMax, n-at)]
-		if !s.readPlaces(first+uint32(at), some) {
+		some := locations[:min(prefetchMax, n-at)]
+		if !s.readLocations(first+uint32(at), some) {
 			return false
 		}
 		s.prefetchTexts(some)
@@ -171,14 +171,14 @@ func (s *Shard) EachCode(first uint32, n int, yield func(code []byte)) (ok bool)
 	return true
 }
 
-func (s *Shard) readPlaces(first uint32, places []codePlace) (ok bool) {
+func (s *Shard) readLocations(first uint32, locations []codePlace) (ok bool) {
 	s.meta.RLock()
 	defer s.meta.RUnlock()
-	if uint64(first)+uint64(len(places)) > uint64(s.order.n) {
+	if uint64(first)+uint64(len(locations)) > uint64(s.order.n) {
 		return false
 	}
-	for i := range places {
-		p := &places[i]
+	for i := range locations {
+		p := &locations[i]
 		p.slot, p.ordinal = unpackPlace(binary.LittleEndian.Uint32(s.order.at(s.common, first+uint32(i), orderRowBytes)))
 	}
 	return true

@@ -93,7 +93,7 @@ const useScanBatch = 4096
 // UsedBy returns the users of a code with a per-customer limit, in order of first use. used is the
 // code's total use count. whole is false if the users exceed the given maximum.
 func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (users []CustomerUses, whole bool) {
-	places := make(map[coupon.ID]int)
+	positions := make(map[coupon.ID]int)
 	for from, n := uint32(0), uint32(1); from < n && used > 0; from += useScanBatch {
 		p := s.rlock(slot)
 		t := &s.slots[slot]
@@ -104,10 +104,10 @@ func (s *Shard) UsedBy(slot uint16, ordinal uint32, used int64, limit int) (user
 				continue
 			}
 			id := s.canonicalID(unpackID(row.customer()))
-			at, known := places[id]
+			at, known := positions[id]
 			if !known {
 				at = len(users)
-				places[id], users = at, append(users, CustomerUses{Customer: id})
+				positions[id], users = at, append(users, CustomerUses{Customer: id})
 			}
 			users[at].Uses += int64(row.count())
 			used -= int64(row.count())

@@ -33,7 +33,7 @@ type Spans []Span
 
 // Has reports whether any span contains stamp.
 func (s Spans) Has(stamp int64) bool {
-	return slices.ContainsFunc(s, func(one Span) bool { return one.After < stamp && stamp <= one.Until })
+	return slices.ContainsFunc(s, func(span Span) bool { return span.After < stamp && stamp <= span.Until })
 }
 
 // Lacks reports whether no span contains stamp.
@@ -41,8 +41,8 @@ func (s Spans) Lacks(stamp int64) bool { return !s.Has(stamp) }
 
 // String returns a string that identifies the spans.
 func (s Spans) String() (text string) {
-	for _, one := range s {
-		text += strconv.FormatInt(one.After, 10) + "-" + strconv.FormatInt(one.Until, 10) + " "
+	for _, span := range s {
+		text += strconv.FormatInt(span.After, 10) + "-" + strconv.FormatInt(span.Until, 10) + " "
 	}
 	return text
 }

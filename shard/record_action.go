@@ -32,7 +32,7 @@ func (d *Deed) fields(c *coder) *coder {
 	c.text(&d.Channel, wordBytesMax)
 	c.id(&d.Customer)
 	c.u32(&d.Campaign)
-	c.places(&d.Code, 1)
+	c.locations(&d.Code, 1)
 	c.id(&d.Sale)
 	c.varint(&d.Card, &d.Amount, &d.Most, &d.At)
 	c.text(&d.Text, DeedTextBytesMax)

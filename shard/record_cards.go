@@ -30,7 +30,7 @@ func (s *SoldCard) fields(c *coder) {
 	c.u32(&s.Product, &s.Campaign)
 	c.varint(&s.Line, &s.Amount, &s.At, &s.Until)
 	c.text(&s.Channel, wordBytesMax)
-	c.places(&s.Blank, 1)
+	c.locations(&s.Blank, 1)
 	c.bool(&s.Ended)
 }
 

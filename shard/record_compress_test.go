@@ -44,7 +44,7 @@ func TestLongFieldsArePacked(t *testing.T) {
 
 // Without it the place of a long record that was archived would fit only another one of the
 // very same length: the memory of a node would grow with its age, until it is crowded.
-func TestPlacesOfLongRecordsAreUsedAgain(t *testing.T) {
+func TestLongRecordSpaceIsReused(t *testing.T) {
 	w := newWorld(t)
 	w.create("MANY", 0, Spec{Mask: SpecLimit, Limit: Unlimited})
 	seed := rand.Uint64()

@@ -63,10 +63,10 @@ func (s *Shard) noteIssued(h *Header, campaign uint32, sp *Spec) {
 	if sp.Opening != nil && sp.has(SpecGift) {
 		gift = sp.Opening.Balance
 	}
-	one := Issued{Currency: currency, Origin: sp.Mask.Origin()}
-	i, found := slices.BinarySearchFunc(s.issued, one.account(), func(s Issued, account int) int { return s.account() - account })
+	entry := Issued{Currency: currency, Origin: sp.Mask.Origin()}
+	i, found := slices.BinarySearchFunc(s.issued, entry.account(), func(s Issued, account int) int { return s.account() - account })
 	if !found {
-		s.issued = slices.Insert(s.issued, i, one)
+		s.issued = slices.Insert(s.issued, i, entry)
 	}
 	s.issued[i].Amount += gift
 }

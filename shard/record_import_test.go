@@ -56,7 +56,7 @@ func TestActiveJobIsNotEvicted(t *testing.T) {
 // A chunk that overtook the answer to the one before it would make the shard forget
 // which rows of that one failed, while nobody has read them: after a crash they would be
 // neither created nor told.
-func TestAChunkDoesNotOvertakeFailedRows(t *testing.T) {
+func TestChunkIsOrderedAfterFailedRows(t *testing.T) {
 	w := newWorld(t)
 	overtaking := func(chunk uint32, code string) Reply {
 		q := &Import{Project: 1, Rules: testRules, Job: 1, Chunk: chunk, Codes: []NewCode{{Hash: w.hash(code), Issued: []byte(code)}}}

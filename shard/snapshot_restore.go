@@ -25,9 +25,9 @@ type snapshotReader struct {
 	lastCustomer uint32
 }
 
-func (r *snapshotReader) fail(what string) {
+func (r *snapshotReader) fail(detail string) {
 	if r.err == nil {
-		r.err = fmt.Errorf("snapshot: %s: %w", what, ErrFormat)
+		r.err = fmt.Errorf("snapshot: %s: %w", detail, ErrFormat)
 	}
 }
 

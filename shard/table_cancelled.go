@@ -34,16 +34,16 @@ func (c *cancelledBuckets) reset() {
 }
 
 // list returns the set buckets in order.
-func (c *cancelledBuckets) list() (places []uint16) {
+func (c *cancelledBuckets) list() (indexes []uint16) {
 	if !c.some.Load() {
 		return nil
 	}
 	for i := range c.bits {
 		for word := c.bits[i].Load(); word != 0; word &= word - 1 {
-			places = append(places, uint16(i*32+bits.TrailingZeros32(word)))
+			indexes = append(indexes, uint16(i*32+bits.TrailingZeros32(word)))
 		}
 	}
-	return places
+	return indexes
 }
 
 func (snap *Snapshot) writeCancelled(w *snapshotWriter) {

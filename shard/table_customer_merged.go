@@ -60,9 +60,9 @@ func (k *mergedIDs) join(a *arena.Arena, from, into coupon.ID) {
 			break
 		}
 	}
-	one, other := k.at(a, f), k.at(a, i)
-	next := one.next() // swapping successors joins the rings
-	one.setNext(other.next())
+	entry, other := k.at(a, f), k.at(a, i)
+	next := entry.next() // swapping successors joins the rings
+	entry.setNext(other.next())
 	other.setNext(next)
 	k.count.Store(k.rows.n)
 }

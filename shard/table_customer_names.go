@@ -70,17 +70,17 @@ func (s *Shard) indexName(slot uint16, ordinal uint32, row nameRow) {
 	s.grow(nameBytes)
 }
 
-// placesOf appends the locations of a customer's additional identifiers. It requires the Apply
+// identifierLocations appends the locations of a customer's additional identifiers. It requires the Apply
 // goroutine.
-func (s *Shard) placesOf(places []uint32, owner coupon.ID) []uint32 {
+func (s *Shard) identifierLocations(locations []uint32, owner coupon.ID) []uint32 {
 	s.namesOf.find(s.common, seqHash(packID(owner)), func(v uint64) bool {
 		slot, ordinal := unpackPlace(uint32(v))
 		if nameRow(s.slots[slot].names.at(s.arenaOf(slot), ordinal, nameRowBytes)).owner() == owner {
-			places = append(places, uint32(v))
+			locations = append(locations, uint32(v))
 		}
 		return false
 	})
-	return places
+	return locations
 }
 
 // eraseName releases an identifier. The stripe must be held.

@@ -39,7 +39,7 @@ func (w *sized) resize(n, bytesWanted int) coupon.Outcome {
 
 // Without it: extra blocks that grow and shrink would leave behind blocks that nothing
 // fits, and the memory of a node grow with its age and not with its codes.
-func TestFreedBlocksTakeEachOthersPlaces(t *testing.T) {
+func TestFreedBlocksAreInterchangeable(t *testing.T) {
 	const codes, rounds = 500, 12
 	w := newSized(t, codes, DefaultBudgetBytes)
 	seed := rand.Uint64()

@@ -165,12 +165,12 @@ func (v *CodeView) advanceTo(now int64) {
 	for e, rest, ok := v.pending.first(); ok && e.From <= now; e, rest, ok = rest.first() {
 		v.pending = rest
 		repaid := min(e.Amount, v.Debt)
-		kept := e.Amount - repaid
+		remaining := e.Amount - repaid
 		v.Debt -= repaid
-		v.Balance, v.Issued, v.Come = v.Balance+kept, v.Issued+kept, v.Come+e.Amount
+		v.Balance, v.Issued, v.Come = v.Balance+remaining, v.Issued+remaining, v.Come+e.Amount
 		v.Updated = max(v.Updated, e.From)
-		if e.Until != 0 && kept > 0 {
-			v.lots = v.lots.with(e.Until, kept)
+		if e.Until != 0 && remaining > 0 {
+			v.lots = v.lots.with(e.Until, remaining)
 		}
 	}
 	n, ended := v.lots.expired(now)

@@ -56,12 +56,12 @@ func (t *paidTable) note(rec *Record, number []byte) {
 	at, mark := paidPlace(rec.Project, number)
 	b, oldest := &t[at], 0
 	for i := range b {
-		one := b[i].Load()
-		if one != 0 && one&paidMark == mark {
+		entry := b[i].Load()
+		if entry != 0 && entry&paidMark == mark {
 			oldest = i
 			break
 		}
-		if one < b[oldest].Load() {
+		if entry < b[oldest].Load() {
 			oldest = i
 		}
 	}
@@ -84,11 +84,11 @@ func (t *paidTable) find(project uint32, number []byte) (seq uint64) {
 	at, mark := paidPlace(project, number)
 	b, oldest := &t[at], ^uint64(0)
 	for i := range b {
-		one := b[i].Load()
-		if one != 0 && one&paidMark == mark {
-			return one >> 16
+		entry := b[i].Load()
+		if entry != 0 && entry&paidMark == mark {
+			return entry >> 16
 		}
-		oldest = min(oldest, one)
+		oldest = min(oldest, entry)
 	}
 	return oldest >> 16
 }

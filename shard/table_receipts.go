@@ -104,7 +104,8 @@ func (f encodedRecord) anchoredAt(anchor uint64) bool {
 // receiptHash includes the anchor, so that one key reused for many codes does not cause collisions.
 func receiptHash(key coupon.Hash, anchor uint64) uint64 { return key.Hi ^ seqHash(anchor) }
 
-// replayReceipt replays a receipt, or replies KeyConflict if the request differs.
+// replayReceipt makes a retry idempotent: it replies with the stored receipt, or with KeyConflict if
+// the request differs.
 func (s *Shard) replayReceipt(f encodedRecord, h *Header, r *Reply) error {
 	v, fp := f.fingerprint()
 	if v == h.FingerprintVersion && fp != h.Fingerprint {

@@ -56,10 +56,10 @@ func (p termsHistory) with(was *Spec, seq, counted uint64) termsHistory {
 	if len(p) > 0 {
 		for rest := p[historyFixedBytes:]; len(rest) > 0; {
 			_, next, ok := rest.entry()
-			if one := rest[:len(rest)-len(next)]; !ok || len(out)+len(one) > historyBytesMax {
+			if entry := rest[:len(rest)-len(next)]; !ok || len(out)+len(entry) > historyBytesMax {
 				break
 			} else {
-				out = append(out, one...)
+				out = append(out, entry...)
 			}
 			rest = next
 		}

@@ -85,10 +85,10 @@ func (k *kafkaSink) findTopic(ctx context.Context) error {
 
 // describeTopic requests metadata directly, avoiding the client's retries for a missing topic.
 func describeTopic(ctx context.Context, client *kgo.Client, name string) (topic *kmsg.MetadataResponseTopic, cluster string, err error) {
-	one := kmsg.NewMetadataRequestTopic()
-	one.Topic = &name
+	topicRequest := kmsg.NewMetadataRequestTopic()
+	topicRequest.Topic = &name
 	request := kmsg.NewPtrMetadataRequest()
-	request.Topics = []kmsg.MetadataRequestTopic{one}
+	request.Topics = []kmsg.MetadataRequestTopic{topicRequest}
 	response, err := request.RequestWith(ctx, client)
 	if err == nil && len(response.Topics) != 1 {
 		err = kerr.UnknownTopicOrPartition

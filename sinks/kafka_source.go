@@ -93,8 +93,8 @@ func (k *kafkaSource) restorePosition(position string) {
 	if id != k.id {
 		return
 	}
-	for one := range strings.SplitSeq(offsets, ",") {
-		partition, offset, _ := strings.Cut(one, ":")
+	for entry := range strings.SplitSeq(offsets, ",") {
+		partition, offset, _ := strings.Cut(entry, ":")
 		p, err := strconv.ParseInt(partition, 10, 32)
 		at, err2 := strconv.ParseInt(offset, 10, 64)
 		if err == nil && err2 == nil {

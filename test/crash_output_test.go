@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-func TestFatalErrorsAreKeptInTheDataDirectory(t *testing.T) {
+func TestFatalErrorsAreSavedInTheDataDirectory(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "data"))
 	for range 2 {

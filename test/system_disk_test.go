@@ -105,7 +105,7 @@ func TestSystemLeftoversOnAFullDisk(t *testing.T) {
 
 // Without it: an image takes what is left of the disk, and then the log finds no room
 // and the process ends; a backup or an upload does the same.
-func TestSystemWhoWritesMuchLeavesTheWatermark(t *testing.T) {
+func TestSystemBulkWritersRespectWatermark(t *testing.T) {
 	t.Parallel()
 	const mark = 48 << 20
 	disk, other := smallDisk(t, 320<<20), smallDisk(t, 320<<20)
@@ -161,7 +161,7 @@ func (s *server) upload(body io.Reader) (status int, answer string) {
 }
 
 // Without it: a full disk fills itself with one line for each request that it refuses.
-func TestSystemAFullDiskIsSaidOnce(t *testing.T) {
+func TestSystemFullDiskIsLoggedOnce(t *testing.T) {
 	t.Parallel()
 	s := start(t, smallDisk(t, 64<<20)+"/data")
 	for range 200 {

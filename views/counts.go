@@ -90,9 +90,9 @@ func (c *Counts) addRedemption(rec *shard.Record) {
 	c.Last = rec.Stamp
 }
 
-// addRollback counts a full or partial rollback. over means that the order has no redemptions left
+// addRollback counts a full or partial rollback. rolledBack means that the order has no redemptions left
 // in this scope.
-func (c *Counts) addRollback(back, redemption *shard.Record, over bool) {
+func (c *Counts) addRollback(back, redemption *shard.Record, rolledBack bool) {
 	// otherwise the code carries over to the updated order
 	if by, ok := back.Replaced(); !ok || by.Next == (coupon.ID{}) {
 		c.Rollbacks++
@@ -102,7 +102,7 @@ func (c *Counts) addRollback(back, redemption *shard.Record, over bool) {
 	}
 	c.GiftBack += back.Money()
 	c.DiscountBack += back.Summed(back.Discount)
-	if over && hasOrder(redemption) {
+	if rolledBack && hasOrder(redemption) {
 		c.OrdersBack++
 		c.ForeignBack += foreign(redemption)
 		c.OrderBack += redemption.SummedOrder()
@@ -111,7 +111,7 @@ func (c *Counts) addRollback(back, redemption *shard.Record, over bool) {
 
 // excludeReplaced undoes the counting of a redemption and its rollback when an order update replaced
 // it, so that only the current order counts.
-func (c *Counts) excludeReplaced(back, redemption *shard.Record, over bool) {
+func (c *Counts) excludeReplaced(back, redemption *shard.Record, rolledBack bool) {
 	by, ok := back.Replaced()
 	if !ok {
 		return
@@ -123,7 +123,7 @@ func (c *Counts) excludeReplaced(back, redemption *shard.Record, over bool) {
 		c.Discount -= off
 		c.DiscountBack -= off
 	}
-	if over && hasOrder(redemption) {
+	if rolledBack && hasOrder(redemption) {
 		amount := redemption.SummedOrder()
 		c.Orders--
 		c.OrdersBack--
@@ -159,11 +159,11 @@ func (v *Views) CampaignCounts(project, campaign uint32) (c Counts, asOf int64, 
 func (v *Views) counts(s scope) (c Counts, asOf int64, err error) {
 	err = v.read(func(sn *snapshot) error {
 		for i := range v.followers {
-			var one Counts
-			if err := sn.value(appendCounts(nil, i, s), &one); err != nil {
+			var delta Counts
+			if err := sn.value(appendCounts(nil, i, s), &delta); err != nil {
 				return err
 			}
-			c.add(&one)
+			c.add(&delta)
 		}
 		asOf = sn.asOf
 		return nil

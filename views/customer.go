@@ -164,11 +164,11 @@ func (c *Counts) excludeOrder(sn *snapshot, order scope, ids []coupon.ID) error 
 
 func (c *Counts) addCustomer(sn *snapshot, s scope) error {
 	for i := range sn.v.followers {
-		var one Counts
-		if err := sn.value(appendCounts(nil, i, s), &one); err != nil {
+		var delta Counts
+		if err := sn.value(appendCounts(nil, i, s), &delta); err != nil {
 			return err
 		}
-		c.add(&one)
+		c.add(&delta)
 	}
 	return nil
 }

@@ -35,14 +35,14 @@ func (c *CustomerSums) readGifts(sn *snapshot, project uint32, id coupon.ID) err
 			return err
 		}
 		for ok := it.First(); ok; ok = it.Next() {
-			var one Counts
-			if err := one.decode(it.Value()); err != nil {
+			var delta Counts
+			if err := delta.decode(it.Value()); err != nil {
 				return err
 			}
 			if c.Gifts == nil {
 				c.Gifts = map[uint16]int64{}
 			}
-			c.Gifts[binary.BigEndian.Uint16(it.Key()[len(prefix):])] += one.Gift
+			c.Gifts[binary.BigEndian.Uint16(it.Key()[len(prefix):])] += delta.Gift
 		}
 		if err := it.Error(); err != nil {
 			return err

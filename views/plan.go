@@ -144,8 +144,8 @@ func (p *listPlan) openScope(sn *snapshot, s scope) (streams []*stream, n int64,
 				return nil, 0, err
 			}
 			if l.head.n > 0 {
-				one := newStream(i, l, p.sel, false)
-				streams, n = append(streams, one), n+one.length()
+				source := newStream(i, l, p.sel, false)
+				streams, n = append(streams, source), n+source.length()
 			}
 		}
 	}

@@ -222,7 +222,7 @@ func (p *projector) rollback(rec *shard.Record) error {
 	p.scopes = countScopes(p.scopes[:0], &red)
 	past := red.IsPast()
 	for i, s := range p.scopes {
-		over, of := i == 1 && campaign || i != 1 && all && (i != 2 || !taken), rec
+		rolledBack, of := i == 1 && campaign || i != 1 && all && (i != 2 || !taken), rec
 		if past && i < 2 {
 			continue
 		} else if past {
@@ -232,11 +232,11 @@ func (p *projector) rollback(rec *shard.Record) error {
 			own := *rec
 			own.Gift, of = 0, &own
 		}
-		if err := p.count(s, func(c *Counts) { c.addRollback(of, &red, over); c.excludeReplaced(of, &red, over) }); err != nil {
+		if err := p.count(s, func(c *Counts) { c.addRollback(of, &red, rolledBack); c.excludeReplaced(of, &red, rolledBack) }); err != nil {
 			return err
 		}
 		if i < 2 {
-			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.addRollback(rec, &red, over) }); err != nil {
+			if err := p.minute(s, rec.Stamp, func(m *Bucket) { m.addRollback(rec, &red, rolledBack) }); err != nil {
 				return err
 			}
 		}

@@ -47,20 +47,20 @@ func startsBatch(rec *shard.Record) bool {
 // clearCodeStates clears up to deleteBatchSize code states. All are in the store; see startsBatch.
 func (p *projector) clearCodeStates(rec *shard.Record) (whole bool, err error) {
 	prefix := appendCampaignCodes(nil, p.shard, rec.Campaign)
-	var places []Place
+	var locations []Place
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return false, err
 	}
-	for ok := it.First(); ok && len(places) <= deleteBatchSize; ok = it.Next() {
+	for ok := it.First(); ok && len(locations) <= deleteBatchSize; ok = it.Next() {
 		at := it.Key()[len(prefix):]
-		places = append(places, Place{binary.BigEndian.Uint16(at), binary.BigEndian.Uint32(at[2:])})
+		locations = append(locations, Place{binary.BigEndian.Uint16(at), binary.BigEndian.Uint32(at[2:])})
 	}
 	if err := it.Close(); err != nil {
 		return false, err
 	}
-	whole = len(places) <= deleteBatchSize
-	for _, place := range places[:min(len(places), deleteBatchSize)] {
+	whole = len(locations) <= deleteBatchSize
+	for _, place := range locations[:min(len(locations), deleteBatchSize)] {
 		off, err := p.unassign(rec.Project, rec.Campaign, place)
 		if err != nil {
 			return false, err

@@ -106,11 +106,11 @@ func (p *projector) cardSold(rec *shard.Record) error {
 	if deed, ok := rec.Deed(); !ok || deed.Event != shard.DeedCardSold || len(deed.Code) > 0 || rec.Ref == (coupon.ID{}) {
 		return nil
 	}
-	var made shard.Record
-	if !p.src.Event(rec.Ref, &made) {
+	var creation shard.Record
+	if !p.src.Event(rec.Ref, &creation) {
 		return fmt.Errorf("views: record %d sells a card that the journal does not have", rec.Seq)
 	}
-	return p.move(&made, p.fundOf(&made), Moved{IssuedSold: made.Gift})
+	return p.move(&creation, p.fundOf(&creation), Moved{IssuedSold: creation.Gift})
 }
 
 // cardsIssued projects an imported chunk of cards. Old records lack the issued amounts, so the

@@ -55,14 +55,14 @@ func (p *projector) marked(rec *shard.Record, m shard.Marked) error {
 	if !ok {
 		return fmt.Errorf("position of code %d in record %d: %w", m.Offset, rec.Seq, errFormat)
 	}
-	one := *rec
-	one.ID.Slot, one.Ordinal = slot, ordinal
+	single := *rec
+	single.ID.Slot, single.Ordinal = slot, ordinal
 	if m.Off {
-		if err := p.toggle(&one, true); err != nil {
+		if err := p.toggle(&single, true); err != nil {
 			return err
 		}
 	}
-	return p.assign(&one, m.Holder)
+	return p.assign(&single, m.Holder)
 }
 
 func (p *projector) issued(rec *shard.Record, r run) error {

@@ -36,12 +36,12 @@ func (p *projector) publish(rec *shard.Record) error {
 		return nil // shared codes have no holder
 	}
 	for _, code := range codes {
-		one := *rec
-		one.ID.Slot, one.Ordinal = code.Slot, code.Ordinal
+		single := *rec
+		single.ID.Slot, single.Ordinal = code.Slot, code.Ordinal
 		if _, err := p.unassign(rec.Project, rec.Campaign, Place(code)); err != nil {
 			return err
 		}
-		if err := p.assign(&one, rec.Customer); err != nil {
+		if err := p.assign(&single, rec.Customer); err != nil {
 			return err
 		}
 	}

@@ -84,9 +84,9 @@ func (p *projector) countSale(project uint32, c shard.Counted, isForeign, sign i
 // settleOrder stops counting a settled order's redemptions as orders in customer sums.
 func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 	var rec shard.Record
-	begun := []coupon.ID{}
+	started := []coupon.ID{}
 	if sale.Ref != (coupon.ID{}) && p.src.Event(sale.Ref, &rec) && rec.Kind != shard.KindSale {
-		begun = append(begun, sale.Ref)
+		started = append(started, sale.Ref)
 	}
 	for _, c := range classesOf[Redemptions] {
 		l, err := p.open(order, c)
@@ -101,14 +101,14 @@ func (p *projector) settleOrder(sale *shard.Record, order scope) error {
 			if !p.src.Record(r.seq, &rec) {
 				return fmt.Errorf("views: an order was redeemed by record %d, which the journal does not have", r.seq)
 			}
-			begun = append(begun, rec.OrderID())
+			started = append(started, rec.OrderID())
 		}
 		if err := l.close(); err != nil {
 			return err
 		}
 	}
 	done, others := map[coupon.ID]bool{}, map[coupon.ID]bool{sale.Customer: true, {}: true}
-	for _, id := range begun {
+	for _, id := range started {
 		if done[id] {
 			continue
 		}

@@ -84,10 +84,10 @@ func (m *Bucket) addRedemption(rec *shard.Record) {
 
 // addRollback counts a rollback as Counts does. An order update's difference is booked at the time
 // of the update.
-func (m *Bucket) addRollback(back, redemption *shard.Record, over bool) {
+func (m *Bucket) addRollback(back, redemption *shard.Record, rolledBack bool) {
 	var c Counts
-	c.addRollback(back, redemption, over)
-	c.excludeReplaced(back, redemption, over)
+	c.addRollback(back, redemption, rolledBack)
+	c.excludeReplaced(back, redemption, rolledBack)
 	m.Order += c.Order
 	m.Discount += c.Discount
 	m.Gift += c.Gift

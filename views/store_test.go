@@ -218,7 +218,7 @@ func TestDamagedOrForeignDirectoryIsBuiltAgain(t *testing.T) {
 
 // Without this a permission that is missing or a full disk costs all lists and counts, which take
 // hours to build again.
-func TestWhatTheSystemRefusesIsNotBuiltAgain(t *testing.T) {
+func TestOSErrorDoesNotTriggerRebuild(t *testing.T) {
 	w := newWorld(t, 1, seeded(t))
 	defer w.close()
 	fs := vfs.NewMem()

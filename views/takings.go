@@ -169,8 +169,8 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 				return err
 			}
 			for ok := it.First(); ok; ok = it.Next() {
-				var one Takings
-				if err := one.decode(it.Value()); err != nil {
+				var delta Takings
+				if err := delta.decode(it.Value()); err != nil {
 					return err
 				}
 				key := it.Key()[len(prefix):]
@@ -179,7 +179,7 @@ func (v *Views) Takings(project uint32, from, until int64) (map[TakingsOf]*Takin
 					sums[of] = new(Takings)
 				}
 				for k, sum := range sums[of].list() {
-					*sum += *one.list()[k]
+					*sum += *delta.list()[k]
 				}
 			}
 			if err := it.Error(); err != nil {

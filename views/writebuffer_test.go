@@ -62,7 +62,7 @@ func checkStore(t *testing.T, db *pebble.DB, want map[string][]byte) {
 
 // Without this records are in no list until the next come, or a caller waits for a
 // second, or each redemption is written by itself while they are many.
-func TestWhatIsProjectedIsWrittenInTime(t *testing.T) {
+func TestProjectionsAreFlushedInTime(t *testing.T) {
 	f := func(what string, rate float64, behind, wanted uint64, age time.Duration, want bool) {
 		t.Helper()
 		v := &Views{cfg: Config{Sources: []Source{nil}}}

@@ -52,12 +52,12 @@ func TestTheBuiltFilesAreCurrent(t *testing.T) {
 }
 
 // Without it a new till shows its scanner something else than it waits for, and refuses every one.
-func TestWhatANewTillScans(t *testing.T) {
+func TestNewRegisterScannerCheck(t *testing.T) {
 	page, err := os.ReadFile("src/till/new-till.tsx")
 	if err != nil {
 		t.Fatal(err)
 	}
-	said := regexp.MustCompile(`const said = '(.+)'`).FindSubmatch(page)
+	said := regexp.MustCompile(`const expected = '(.+)'`).FindSubmatch(page)
 	if said == nil {
 		t.Fatal("new-till.tsx does not say what the pictures say")
 	}

@@ -40,7 +40,7 @@ type analyzer struct {
 type loss struct {
 	cellRef
 	rows   int
-	why    string
+	reason string
 	needed bool // dropping it would change the codes' value
 }
 
@@ -64,7 +64,7 @@ func (a *analyzer) losses() (problems []string) {
 		if l.rows > 1 {
 			rows = fmt.Sprintf("%d rows, first", l.rows)
 		}
-		text := fmt.Sprintf("%s (%s in line %d)", l.why, rows, l.line)
+		text := fmt.Sprintf("%s (%s in line %d)", l.reason, rows, l.line)
 		if !l.needed && FormOf(l.cell).Day != 0 {
 			text = text + ". If this is their expiration date, the codes will never expire without it"
 		}

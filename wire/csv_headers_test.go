@@ -29,7 +29,7 @@ func worthOf(t *testing.T, kind, file string) string {
 
 // Without this a shop's own list is refused for the names that people give to columns, or the way out takes the
 // money from its codes.
-func TestHeadersAsPeopleWriteThem(t *testing.T) {
+func TestInformalHeaders(t *testing.T) {
 	is := func(kind, file, want string) {
 		t.Helper()
 		if got := worthOf(t, kind, file); got != want && (!strings.HasSuffix(want, "…") || !strings.HasPrefix(got, strings.TrimSuffix(want, "…")) || strings.Contains(got, "--drop")) {

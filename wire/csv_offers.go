@@ -175,7 +175,7 @@ func withoutMinus(cell string) (rest string, minus bool) {
 	} else if number, cut := strings.CutSuffix(after, "-"); cut && unicode.IsDigit(rune(number[len(number)-1])) { // 8,- has no cents
 		after, minus = number, true
 	}
-	if number, what, found := strings.Cut(after, " off "); found && isUnrestricted(what) {
+	if number, target, found := strings.Cut(after, " off "); found && isUnrestricted(target) {
 		after = number + " off"
 	} else if !minus {
 		return cell, false

@@ -138,7 +138,7 @@ func (v *VoucherCSV) detach(row *csvRow) {
 		row.out.LoyaltyCard = &card
 	}
 	if row.out.Discount == row.discountBuf && row.discountBuf != nil {
-		made := *row.discountBuf
-		row.out.Discount = &made
+		discount := *row.discountBuf
+		row.out.Discount = &discount
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // Without this a code works on other days or at other hours than somebody has said.
-func TestDaysAndHoursAsPeopleWriteThem(t *testing.T) {
+func TestInformalDaysAndHours(t *testing.T) {
 	f := func(set func(*csvRow, string) *FieldError, cell, want string) {
 		t.Helper()
 		row := &csvRow{out: new(VoucherImport)}

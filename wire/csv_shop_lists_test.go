@@ -213,7 +213,7 @@ func TestUnitsAndLimitsInWords(t *testing.T) {
 }
 
 // Without this the 50 euros of a list that a person wrote are half of one, as they are for a program that counts cents.
-func TestWholeNumbersOfPeople(t *testing.T) {
+func TestInformalIntegers(t *testing.T) {
 	shopList(t, "Gift card code,Value\nA,50\nB,25\n", `refused: Value is "50" in line 2, and the unit of amounts is ambiguous…`)
 	shopList(t, "Code,Type,Value\nA,Fixed discount,5\n", `refused: Value is "5" in line 2, and the unit of amounts…`)
 	for _, code := range []string{"Code", "Coupon code", "promo_code", "card number"} { // as docs/reference/import-formats.md has it
@@ -225,7 +225,7 @@ func TestWholeNumbersOfPeople(t *testing.T) {
 }
 
 // Without this the headers that tills, agencies and programming interfaces write are refused, or a moment in UTC is one of the shop.
-func TestHeadersOfTillsAndInterfaces(t *testing.T) {
+func TestHeadersOfPOSAndAPIExports(t *testing.T) {
 	shopList(t, "Voucher #,Amount,Redeemed Amount,Outstanding\nA,€100.00,€40.00,€60.00\n", "A=6000/10000")
 	shopList(t, "Certificate Number,Face Value,Balance Due\nA,50.00,37.50\n", `A=3750{"Face Value":"50.00"}`)
 	shopList(t, "Gift Voucher No,Value\nA,€50\n", "A=5000/5000")
@@ -259,7 +259,7 @@ func TestDatesAndStatesInOtherLanguages(t *testing.T) {
 }
 
 // Without this a code for thirty days works for ever, and who means 10 per cent is asked in which unit money is.
-func TestWhatNobodySays(t *testing.T) {
+func TestUnderspecifiedColumns(t *testing.T) {
 	shopList(t, "Code,Discount,Start,Duration\nA,10%,2028-01-01,30 days\n", `refused: Duration is "30 days", which may affect the code's limits…`)
 	shopList(t, "Code,Discount,Limit,Period\nA,10%,1,per month\n", `refused: Period is "per month"…`)
 	const what = ", without a unit: write 10 % or 10 EUR, or rename the column to gift_amount for gift cards)"

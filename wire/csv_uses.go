@@ -152,7 +152,7 @@ func (row *csvRow) parseLimitPhrase(cell string) bool {
 	}
 	each := false
 	for _, by := range append(vocabulary.Each(vocabulary.PerWords, " ", " "), "/") {
-		if before, who, found := strings.Cut(text, by); found && hasWord(vocabulary.CustomerWords, who) {
+		if before, subject, found := strings.Cut(text, by); found && hasWord(vocabulary.CustomerWords, subject) {
 			text, each = strings.TrimSpace(before), true
 		}
 	}

@@ -121,7 +121,7 @@ func (d *reflectDecoder) value(v reflect.Value, opts tagOptions) *FieldError {
 		}
 	case byName:
 		if d.r.d.Next() == jx.String {
-			return d.r.text(into.nameAlone(), TextBytesMax)
+			return d.r.text(into.shorthand(), TextBytesMax)
 		}
 	case optional:
 		if opts.copied {

@@ -87,15 +87,15 @@ func (c *Conditions) Rules() (Raw, error) {
 			whole = append(whole, item)
 		}
 	}
-	var who []string
+	var customers []string
 	if whole != nil {
-		who = append(who, add("customer.email", "$is", values(whole)...))
+		customers = append(customers, add("customer.email", "$is", values(whole)...))
 	}
 	if ends != nil {
-		who = append(who, add("customer.email", "$ends_with", values(ends)...))
+		customers = append(customers, add("customer.email", "$ends_with", values(ends)...))
 	}
-	if who != nil {
-		all = append(all, "("+strings.Join(who, " or ")+")")
+	if customers != nil {
+		all = append(all, "("+strings.Join(customers, " or ")+")")
 	}
 	if all == nil && !c.Empty() {
 		return nil, nil
@@ -134,7 +134,7 @@ func ConditionsOf(rules []byte) *Conditions {
 }
 
 // read applies one condition. The round trip in ConditionsOf detects ignored ones.
-func (c *Conditions) read(what string, values []any) {
+func (c *Conditions) read(subject string, values []any) {
 	var texts []string
 	for _, v := range values {
 		if text, ok := v.(string); ok && !strings.Contains(text, "|") {
@@ -149,19 +149,19 @@ func (c *Conditions) read(what string, values []any) {
 	}
 	switch {
 	case len(values) == 0:
-	case what == "order.amount $more_than_or_equal":
+	case subject == "order.amount $more_than_or_equal":
 		c.MinimumAmount = amount()
-	case what == "order.amount $less_than_or_equal":
+	case subject == "order.amount $less_than_or_equal":
 		c.MaximumAmount = amount()
-	case what == "order.items.any $is":
+	case subject == "order.items.any $is":
 		c.WithProducts = texts
-	case what == "order.items.none $is":
+	case subject == "order.items.none $is":
 		c.WithoutProducts = texts
-	case what == "customer.first_order $is":
+	case subject == "customer.first_order $is":
 		c.FirstOrder = true
-	case what == "customer.email $is":
+	case subject == "customer.email $is":
 		c.Emails = append(texts, c.Emails...)
-	case what == "customer.email $ends_with":
+	case subject == "customer.email $ends_with":
 		for _, end := range texts {
 			c.Emails = append(c.Emails, "*"+end)
 		}

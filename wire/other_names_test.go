@@ -133,7 +133,7 @@ func TestLinesUnderOtherNames(t *testing.T) {
 }
 
 // Without this an export that was to have one campaign, or what a filter lets through, has everything.
-func TestWhatNarrowsAnExportIsNotIgnored(t *testing.T) {
+func TestExportFiltersAreNotIgnored(t *testing.T) {
 	create := into[ExportCreate]
 	refused(t, create, `{"exported_object":"voucher","filters":{"code":{"conditions":{"$is":["A"]}}}}`, "filters", KeyInvalidPayload, `did you mean "parameters.filters"?`)
 	refused(t, create, `{"exported_object":"voucher","fields":["code"]}`, "fields", KeyInvalidPayload, `did you mean "parameters.fields"?`)

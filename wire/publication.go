@@ -31,10 +31,10 @@ type PublishedCampaign struct {
 }
 
 // byName is an object that can be abbreviated to a JSON string.
-type byName interface{ nameAlone() *string }
+type byName interface{ shorthand() *string }
 
-func (v *PublishedVoucher) nameAlone() *string  { return &v.Code }
-func (c *PublishedCampaign) nameAlone() *string { return &c.Name }
+func (v *PublishedVoucher) shorthand() *string  { return &v.Code }
+func (c *PublishedCampaign) shorthand() *string { return &c.Name }
 
 // Publication records an assignment of codes to a customer.
 type Publication struct {

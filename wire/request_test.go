@@ -107,7 +107,7 @@ func TestRedeemRequestErrors(t *testing.T) {
 }
 
 // Without this a client that adds empty or unknown fields cannot redeem.
-func TestRedeemRequestTakesWhatClientsAdd(t *testing.T) {
+func TestRedeemRequestAcceptsExtraClientFields(t *testing.T) {
 	accepted(t, `{`+one+`,"session":null,"reward":{ },"unknown":{"reward":1}}`)
 }
 

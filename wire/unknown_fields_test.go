@@ -44,7 +44,7 @@ func TestRestrictionAliasesAreRejected(t *testing.T) {
 }
 
 // Without this a voucher or a campaign that was read cannot be sent back, or made again.
-func TestWhatRestrictsNothingPasses(t *testing.T) {
+func TestEmptyRestrictionsAreAccepted(t *testing.T) {
 	const asked = `"enabled":true,"is_active":null,"status":"active","expires_at":null,"usage_limit":null,"minimum_amount":0,
 		"validation_rules_assignments":{"object":"list","data_ref":"data","data":[],"total":0},"object":"voucher","id":"v_1","publish":{"count":0},
 		"assets":{"qr":{"id":"x"}},"created_at":"2026-01-01T00:00:00Z","updated_at":null,"is_referral_code":false,"channel":"web","campaign_name":"x",

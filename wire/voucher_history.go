@@ -24,7 +24,7 @@ type Person struct {
 	Phone    string `json:"phone,omitempty"`
 }
 
-func (p *Person) nameAlone() *string { return &p.SourceID }
+func (p *Person) shorthand() *string { return &p.SourceID }
 
 // Customer converts p to a request Customer.
 func (p *Person) Customer() *Customer {

@@ -22,9 +22,9 @@ type goal struct {
 	Missing bool `json:"missing,omitempty"`
 }
 
-func newGoal(name, what string, want float64, most bool, unit string, values []float64) goal {
+func newGoal(name, description string, want float64, most bool, unit string, values []float64) goal {
 	s := bench.SpreadOf(values)
-	return goal{Name: name, What: what, Goal: want, Most: most, Unit: unit, Value: s.Median, Low: s.Min, High: s.Max, Missing: len(values) == 0}
+	return goal{Name: name, What: description, Goal: want, Most: most, Unit: unit, Value: s.Median, Low: s.Min, High: s.Max, Missing: len(values) == 0}
 }
 
 func (g *goal) reached() bool {

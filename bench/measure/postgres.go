@@ -54,9 +54,9 @@ func startPostgres(ctx context.Context, bin, dir string) (_ *postgres, err error
 		return nil, err
 	}
 	data := filepath.Join(dir, "data")
-	made := exec.CommandContext(ctx, filepath.Join(bin, "initdb"), "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C")
-	made.SysProcAttr, made.Dir = attr, dir
-	if out, err := made.CombinedOutput(); err != nil {
+	initdb := exec.CommandContext(ctx, filepath.Join(bin, "initdb"), "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C")
+	initdb.SysProcAttr, initdb.Dir = attr, dir
+	if out, err := initdb.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("initdb: %w: %s", err, out)
 	}
 	sockets, err := os.MkdirTemp("", "scrip-pg-") // the path of a socket has 107 bytes at most
@@ -193,11 +193,11 @@ func (c *postgresCaller) Close() {
 const idField = `{"id":"`
 
 // classifyResponse classifies the result of the redeem function.
-func classifyResponse(answered bool, body []byte, v *bench.Verdict) {
+func classifyResponse(responded bool, body []byte, v *bench.Verdict) {
 	rest, success := bytes.CutPrefix(body, []byte(idField))
 	end := bytes.IndexByte(rest, '"')
 	switch {
-	case !answered:
+	case !responded:
 		v.Class, v.Name = bench.Unknown, body
 	case success && end > 0:
 		v.ID = rest[:end]

@@ -127,10 +127,10 @@ type scaleRun struct {
 
 func (r *scaleRun) nextSeed() uint64 { r.seed++; return r.seed }
 
-func (r *scaleRun) goal(name, what string, want float64, unit string, values ...float64) {
-	g := newGoal(name, what, want, true, unit, values)
+func (r *scaleRun) goal(name, description string, want float64, unit string, values ...float64) {
+	g := newGoal(name, description, want, true, unit, values)
 	r.report.Goals = append(r.report.Goals, g)
-	logf("%s, %s: %s%s (%s–%s)", name, what, short(g.Value), unit, short(g.Low), short(g.High))
+	logf("%s, %s: %s%s (%s–%s)", name, description, short(g.Value), unit, short(g.Low), short(g.High))
 }
 
 func (r *scaleRun) note(format string, args ...any) {

@@ -255,14 +255,14 @@ func (r *scaleRun) memory(ctx context.Context, s *scrip, when string) error {
 	if codes == 0 {
 		return errors.New("the server says that it has no codes")
 	}
-	what := fmt.Sprintf("of %s single-use codes, %s", thousands(float64(codes)), when)
-	r.goal("N7", "table memory for each "+what, goalTables, " B", float64(tables)/float64(codes))
-	r.goal("N7", "process memory for each "+what, goalProcess, " B", float64(resident)/float64(codes))
+	description := fmt.Sprintf("of %s single-use codes, %s", thousands(float64(codes)), when)
+	r.goal("N7", "table memory for each "+description, goalTables, " B", float64(tables)/float64(codes))
+	r.goal("N7", "process memory for each "+description, goalProcess, " B", float64(resident)/float64(codes))
 	return nil
 }
 
 // restart measures startup time after a signal, and fails if redemptions were lost.
-func (r *scaleRun) restart(ctx context.Context, s *scrip, p *population, what string, by syscall.Signal) (*scrip, error) {
+func (r *scaleRun) restart(ctx context.Context, s *scrip, p *population, description string, by syscall.Signal) (*scrip, error) {
 	had, err := s.admin.Count(ctx, p.name)
 	if err != nil {
 		return s, err
@@ -276,11 +276,11 @@ func (r *scaleRun) restart(ctx context.Context, s *scrip, p *population, what st
 	if err != nil {
 		return nil, err
 	}
-	r.goal("N8", fmt.Sprintf("restart with %s codes until ready, %s", thousands(float64(r.Codes)), what), goalRestart, " s", time.Since(start).Seconds())
+	r.goal("N8", fmt.Sprintf("restart with %s codes until ready, %s", thousands(float64(r.Codes)), description), goalRestart, " s", time.Since(start).Seconds())
 	return again, again.await(ctx, viewsWait, func(ctx context.Context) error {
 		n, err := again.admin.Count(ctx, p.name)
 		if err == nil && n < had {
-			err = fmt.Errorf("%s the lists know %d of %d redemptions", what, n, had)
+			err = fmt.Errorf("%s the lists know %d of %d redemptions", description, n, had)
 		}
 		return err
 	})

@@ -35,12 +35,12 @@ func (r *scaleRun) pauses(ctx context.Context, _ string) error {
 		return err
 	}
 	var first, grown pause
-	for f.made < r.Codes {
+	for f.created < r.Codes {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 		p := &grown
-		if f.made < min(pausesWarm, r.Codes/2) {
+		if f.created < min(pausesWarm, r.Codes/2) {
 			p = &first
 		}
 		if err := f.add(p); err != nil {
@@ -75,13 +75,13 @@ func (p *pause) of(f func() error) error {
 
 // filler issues codes in a shard, a chunk an entry.
 type filler struct {
-	s      *shard.Shard
-	secret *coupon.Secret
-	codes  bench.Codes
-	made   uint64
-	header shard.Header
-	chunk  shard.Import
-	cmd    []byte
+	s       *shard.Shard
+	secret  *coupon.Secret
+	codes   bench.Codes
+	created uint64
+	header  shard.Header
+	chunk   shard.Import
+	cmd     []byte
 }
 
 func newFiller(seed uint64) *filler {
@@ -117,9 +117,9 @@ func (f *filler) apply() error {
 func (f *filler) add(p *pause) error {
 	f.chunk.Chunk++
 	for i := range f.chunk.Codes {
-		text := f.codes.Append(nil, f.made)
+		text := f.codes.Append(nil, f.created)
 		f.chunk.Codes[i] = shard.NewCode{Hash: f.secret.Hash("project", coupon.DomainCode, text), Issued: text}
-		f.made++
+		f.created++
 	}
 	f.cmd = shard.AppendImport(shard.AppendHeader(f.cmd[:0], &f.header), &f.chunk)
 	return p.of(f.apply)

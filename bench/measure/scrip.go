@@ -59,14 +59,14 @@ func startScrip(ctx context.Context, binary, data string, flags ...string) (_ *s
 
 // parseStartup parses the startup line and connects the admin client.
 func (s *scrip) parseStartup(first []byte) (err error) {
-	var say struct {
+	var startup struct {
 		URL    string `json:"url"`
 		OpsURL string `json:"ops_url"`
 	}
-	if err := json.Unmarshal(first, &say); err != nil {
+	if err := json.Unmarshal(first, &startup); err != nil {
 		return fmt.Errorf("announcement: %w", err)
 	}
-	s.url, s.opsURL = say.URL, say.OpsURL
+	s.url, s.opsURL = startup.URL, startup.OpsURL
 	s.key = bench.Credentials{AppID: appID, AppToken: appToken}
 	s.admin, s.release, err = bench.NewHTTPAdmin(s.url, s.key)
 	return err

@@ -89,7 +89,7 @@ func TestAReplacementContinuesWhereItStopped(t *testing.T) {
 }
 
 // Without it support makes itself a card, or a code is blocked for a replacement that cannot be.
-func TestWhatCannotBeReplacedStaysAsItIs(t *testing.T) {
+func TestIrreplaceableCardIsUnchanged(t *testing.T) {
 	f := func(w *world, c Call, body, key string) {
 		t.Helper()
 		made, err := w.CreateVoucher(t.Context(), w.c, "", bootstraptest.Decode[wire.VoucherCreate](t, body))

@@ -125,7 +125,7 @@ func TestCodesAreListedByEnabledState(t *testing.T) {
 
 // Without this a shop that reads everything from one server and writes it to another loses its customers, its
 // promotions and the codes of its campaigns: the ids are those of the first server.
-func TestWhatIsReadCanBeSentToAnotherServer(t *testing.T) {
+func TestResponsesCanBeSentToAnotherServer(t *testing.T) {
 	from, to := newWorld(t, 1), newWorld(t, 1)
 	ctx := t.Context()
 	from.shop().TenPercent("Sale", "", "")

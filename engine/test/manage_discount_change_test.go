@@ -9,7 +9,7 @@ import (
 
 // Without this who changes the percentage of a code, a campaign or a tier takes away its cap or
 // its condition, and nobody says so.
-func TestADiscountKeepsWhatAChangeDoesNotName(t *testing.T) {
+func TestDiscountUpdatePreservesOmittedFields(t *testing.T) {
 	w := newWorld(t, 1)
 	f := func(now, change, want string) {
 		t.Helper()

@@ -183,7 +183,7 @@ func TestAProgramComesWithItsRules(t *testing.T) {
 
 // Without this somebody draws another code of a campaign that came with its codes, and it takes 5 euros off anything, in
 // every category and at any hour.
-func TestAMadeCampaignHasWhatAllItsCodesHaveInCommon(t *testing.T) {
+func TestCreatedCampaignHasCommonCodeFields(t *testing.T) {
 	w := newWorld(t, 1)
 	w.importJob(w.c, &ImportRequest{Format: FormatCSV}, "Code,Discount Type,Value,Redemption Quantity,Minimum Order Amount,Category,Campaign\n"+
 		"A-1,AMOUNT,500,1,5000,c,Spring\nA-2,AMOUNT,500,1,5000,c,Spring\nB-1,AMOUNT,500,1,5000,c,Mixed\nB-2,AMOUNT,500,1,,d,Mixed\n")

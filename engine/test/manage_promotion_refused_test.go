@@ -94,7 +94,7 @@ func TestAnUpdateNamesWhatIsMissing(t *testing.T) {
 }
 
 // Without this a tier whose rule is deleted while it is made can never be redeemed, and stays.
-func TestATierWhoseRuleGoesWhileItIsMadeIsNotMade(t *testing.T) {
+func TestTierCreationFailsIfRuleIsDeletedMeanwhile(t *testing.T) {
 	w := newWorld(t, 1)
 	id := w.promotion("Autumn", "", off(100, `,"active":false`))[0].ID
 	d, ok := w.core.Catalog.View().DocumentByRef(w.c.Caller.Project, catalog.DocumentTier, id)

@@ -93,7 +93,7 @@ func TestAnOlderCopyUndoesNothing(t *testing.T) {
 
 // Without this who deletes a new code with a mistake cannot make it again for a day; or a retry of
 // the first creation makes a second code.
-func TestADeletedCodeIsMadeAgain(t *testing.T) {
+func TestDeletedCodeIsRecreated(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		make := func(key string) *wire.Voucher {
 			t.Helper()
@@ -118,7 +118,7 @@ func TestADeletedCodeIsMadeAgain(t *testing.T) {
 }
 
 // Without this a code that is made again, by a request or a file, is for any order.
-func TestACodeThatIsMadeAgainHasItsConditions(t *testing.T) {
+func TestRecreatedCodeHasItsConditions(t *testing.T) {
 	w := newWorld(t, 1)
 	file := "Code,Discount,Min Order\nMINIMUM,15%,$41\n"
 	for range 2 {

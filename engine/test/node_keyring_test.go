@@ -10,7 +10,7 @@ import (
 
 // A restore revokes again what was revoked since, which may be every ADMIN key that the
 // backup has: then nobody could even look at what was restored.
-func TestAKeyIsMadeInARestoredDirectory(t *testing.T) {
+func TestCreateKeyInRestoredDirectory(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	_, err := w.node.Backup(ctx, "old")

@@ -73,7 +73,7 @@ func TestReconcileRestoresSpending(t *testing.T) {
 }
 
 // Without it a shop that had to restore twice cannot refund what the first restored server has redeemed.
-func TestWhatARestoredServerRedeemedIsKnownAfterTheNextRestore(t *testing.T) {
+func TestRedemptionsAfterRestoreAreFoundAfterNextRestore(t *testing.T) {
 	ctx := t.Context()
 	plain := newWorld(t, 1)
 	w := plain.keepIn(plain.place("kept"))

@@ -7,7 +7,7 @@ import (
 )
 
 // Without this a shop that takes the money before it changes an order cannot reserve: the order is in its own way.
-func TestASessionReservesWhatAnOrderTakesMore(t *testing.T) {
+func TestSessionReservesOrderIncrease(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, code := range []string{"TEN", "NEW"} {
 		w.shop().Create(code, `{"discount":{"type":"AMOUNT","amount_off":1000}}`)

@@ -114,7 +114,7 @@ func redeemedBy(w *world, redemption string) string {
 }
 
 // Without it two requests that make the same customer known encrypt what they say with two keys, and one of these is lost.
-func TestTextsOfACustomerWhoIsNew(t *testing.T) {
+func TestNewCustomerStrings(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.shop().Create("MANY", `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`)
 	var going sync.WaitGroup

@@ -60,7 +60,7 @@ func TestTimelineCursorsResumeTheStream(t *testing.T) {
 
 // Without this a consumer that wants what happens from now on reads years of
 // events first, or misses the first ones after it asked.
-func TestEventsNowIsBehindWhatWasAcknowledged(t *testing.T) {
+func TestEventsNowFollowsAcknowledgedWrites(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		w.shop().Create("BEFORE", `{"discount":{"type":"AMOUNT","amount_off":1}}`)
 		now, err := w.reports.EventsNow(context.Background(), w.c)

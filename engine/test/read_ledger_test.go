@@ -72,7 +72,7 @@ func TestLedgersAddUpBesideConcurrentOrders(t *testing.T) {
 }
 
 // Without this a card is topped up, and the liability that is asked for next lacks it.
-func TestLiabilityHasWhatWasAcknowledged(t *testing.T) {
+func TestLiabilityIncludesAcknowledgedWrites(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		w.shop().Create("L0", `{"type":"GIFT_VOUCHER","gift":{"amount":5000}}`)

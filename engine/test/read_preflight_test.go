@@ -57,7 +57,7 @@ func TestPreflightReportsMaximumCost(t *testing.T) {
 
 // Without this a marketer learns from customers that two of her offers add up. The carts are decided on
 // at the start of the campaign, by the rules of a redemption.
-func TestPreflightFindsWhatACampaignMeets(t *testing.T) {
+func TestPreflightFindsOverlaps(t *testing.T) {
 	w := newWorld(t, 1)
 	w.promotion("Always", "", off(300, ""))
 	w.promotion("January", `,"expiration_date":"2027-02-01T00:00:00Z"`, off(600, ""))

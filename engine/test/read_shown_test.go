@@ -89,7 +89,7 @@ const (
 // moments.
 //
 //test:norace
-func TestWhatIsShownIsWhatTheLedgerHas(t *testing.T) {
+func TestDisplayedValuesMatchLedger(t *testing.T) {
 	suite.Parallel(t)
 	for _, shards := range bootstraptest.LogCounts() {
 		t.Run(fmt.Sprintf("shards=%d", shards), func(t *testing.T) {

@@ -203,7 +203,7 @@ func (w *world) dayIs(sums *wire.DaySums, want ...string) {
 }
 
 // Without this the drawer of a till does not agree with its day, or a day that was booked changes when a till moves.
-func TestADayIsSummedByBranchAndTill(t *testing.T) {
+func TestDailyTotalsByStoreAndRegister(t *testing.T) {
 	w := twoBranches(t, "")
 	w.setProject(`{"time_zone":"Asia/Kathmandu"}`) // 13:45 there, and midnight is at a quarter past
 	w.sellsPresents()

@@ -8,7 +8,7 @@ import (
 
 // Without this a customer who copied a code out of a mail is told that there is none, or gets
 // another one than that which has her very text.
-func TestCodesAsPeoplePasteThem(t *testing.T) {
+func TestPastedCodes(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		const many = `{"discount":{"type":"AMOUNT","amount_off":100},"redemption":{"quantity":null}}`
 		w.shop().Create("Spring-26", many)

@@ -227,7 +227,7 @@ func TestReturnReevaluatesRules(t *testing.T) {
 }
 
 // Without this an order asks for money again once a part of it came back.
-func TestAnOrderReportsWhatCameBack(t *testing.T) {
+func TestOrderReportsReturns(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("TEN", `{"discount":{"type":"PERCENT","percent_off":10}}`)
 	r := w.shop().Redeem("TEN", `,"order":{"source_id":"o-1","items":[{"product_id":"coat","price":20000},{"product_id":"scarf","price":10000}]}`)
@@ -259,7 +259,7 @@ func TestAReturnReportsWhyItDoesNotKnowWhatWasAddedLater(t *testing.T) {
 }
 
 // Without this a budget gets money back that the shop never got, and the order says that more came back than did.
-func TestADiscountThatNobodyPaysBackStaysTaken(t *testing.T) {
+func TestUnrepaidDiscountStaysUsed(t *testing.T) {
 	w := newWorld(t, 1)
 	from100 := w.rule(`{"1":{"name":"order.amount","conditions":{"$more_than_or_equal":[10000]}}}`).ID
 	w.shop().Create("OFF", `{"discount":{"type":"AMOUNT","amount_off":1500},"redemption":{"quantity":null},"validation_rules":["`+from100+`"]}`)

@@ -42,7 +42,7 @@ func (w *world) shoeShop() {
 const offShoes = `{"type":"PERCENT","percent_off":20,"applicable_to":[{"object":"products_collection","id":"Shoes"}]}`
 
 // Without this a customer is sent to fetch more for a code that she will not get, or is refused one that needs a pair of socks.
-func TestADeclineReportsWhatIsLacking(t *testing.T) {
+func TestDeclineReportsShortfall(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shoeShop()
 	const (

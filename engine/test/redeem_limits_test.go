@@ -69,7 +69,7 @@ func TestLimitsAreNamedByWhatTheyCount(t *testing.T) {
 
 // A day ends at midnight where the campaign is, and what is given back
 // returns to the day on which it was taken.
-func TestPeriodsGetBackWhatWasTheirs(t *testing.T) {
+func TestUsageIsRestoredToItsPeriod(t *testing.T) {
 	eachShards(t, func(t *testing.T, w *world) {
 		ctx := context.Background()
 		midnight := time.Date(2027, 1, 16, 0, 0, 0, 0, time.FixedZone("", 9*3600)).UnixMilli()

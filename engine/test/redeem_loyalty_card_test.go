@@ -190,7 +190,7 @@ func TestPointsAreNoMoney(t *testing.T) {
 
 // Without it a card would be used for nothing, money be taken where points were asked for,
 // or the caller not know which of the two it was.
-func TestPointsAreAskedForByNumber(t *testing.T) {
+func TestPointsAreRequestedByNumber(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("P", `{"type":"LOYALTY_CARD","loyalty_card":{"points":100}}`)
 	w.shop().Create("GIFT", `{"type":"GIFT_VOUCHER","gift":{"amount":300}}`)

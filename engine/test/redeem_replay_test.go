@@ -67,7 +67,7 @@ func TestARolledBackRedemptionIsNoSuccessAgain(t *testing.T) {
 
 // What is rolled back in part: credits of a card leave the redemption standing; of several
 // codes one that is free again is enough for the discount to be untrue.
-func TestRetriesOfWhatWasRolledBackInPart(t *testing.T) {
+func TestRetriesAfterPartialRollback(t *testing.T) {
 	w := newWorld(t, 1)
 	ctx := context.Background()
 	back := func(id, body string) {

@@ -132,7 +132,7 @@ func TestChangedRulesAreFollowedAtOnce(t *testing.T) {
 
 // Without this a retry is refused by a rule that came after the success (P3), or a restart
 // forgets what campaigns follow.
-func TestRulesAreKept(t *testing.T) {
+func TestRulesPersist(t *testing.T) {
 	w := newWorld(t, 1)
 	rule := w.rule(from50)
 	campaign := w.ruled("Shoes", "SHOES", rule.ID)

@@ -76,7 +76,7 @@ func TestTwoCardsPayTheRestOfOneOrder(t *testing.T) {
 }
 
 // Without this what an order has beside its lines, or more than when a code was redeemed, is lost.
-func TestADearerOrderKeepsWhatWasTakenOff(t *testing.T) {
+func TestIncreasedOrderRetainsDiscount(t *testing.T) {
 	w := newWorld(t, 1)
 	w.shop().Create("SALE20", `{"discount":{"type":"PERCENT","percent_off":20},"redemption":{"quantity":null}}`)
 	w.shop().Create("CARD", `{"type":"GIFT_VOUCHER","gift":{"amount":100000}}`)

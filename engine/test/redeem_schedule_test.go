@@ -60,7 +60,7 @@ func TestAScheduleHoldsInTheLog(t *testing.T) {
 }
 
 // Without this an edit of one part of a schedule opens the others, or a restart does.
-func TestSchedulesOfCampaignsAreKept(t *testing.T) {
+func TestCampaignSchedulesPersist(t *testing.T) {
 	w := newWorld(t, 1)
 	shown := func(what string, c *wire.Campaign, want string) {
 		t.Helper()

@@ -89,7 +89,7 @@ func TestSizeClass(t *testing.T) {
 
 // Without it: whoever allocates would wait for the kernel to find and clear memory, with
 // locks in its hands that every redemption needs.
-func TestTheNextRegionIsMadeAhead(t *testing.T) {
+func TestNextRegionIsPreallocated(t *testing.T) {
 	a := New()
 	defer a.Close()
 	for a.ahead == nil {

@@ -13,7 +13,7 @@ import (
 // wait for memory.
 //
 //test:norace
-func TestRegionMadeAheadIsInMemory(t *testing.T) {
+func TestPreallocatedRegionIsResident(t *testing.T) {
 	a := New()
 	defer a.Close()
 	first := a.At(a.Alloc(1), 1)

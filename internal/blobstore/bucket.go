@@ -137,7 +137,7 @@ func (b *bucket) Remove(ctx context.Context, names ...string) error {
 }
 
 // wrapError adds context to a client error, which contains no credentials.
-func (b *bucket) wrapError(what, name string, err error) error {
+func (b *bucket) wrapError(operation, name string, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -145,5 +145,5 @@ func (b *bucket) wrapError(what, name string, err error) error {
 	if errors.As(err, &r) && r.StatusCode == http.StatusNotFound && r.Code != minio.NoSuchBucket {
 		err = fmt.Errorf("%w: %w", fs.ErrNotExist, err)
 	}
-	return fmt.Errorf("%s %s in %s: %w", what, name, b.address, err)
+	return fmt.Errorf("%s %s in %s: %w", operation, name, b.address, err)
 }

@@ -52,14 +52,14 @@ func (p *Pair) Server() *tls.Config {
 // End returns the expiry time.
 func (p *Pair) End() time.Time { return p.Newest().Leaf.NotAfter }
 
-func (p *Pair) logValidity(what string, c *tls.Certificate) {
+func (p *Pair) logValidity(message string, c *tls.Certificate) {
 	now, of := p.now(), c.Leaf
 	switch {
 	case now.After(of.NotAfter):
-		p.log.Warn(what+", but it has expired: clients will reject it", "file", p.file, "ended", of.NotAfter)
+		p.log.Warn(message+", but it has expired: clients will reject it", "file", p.file, "ended", of.NotAfter)
 	case now.Before(of.NotBefore):
-		p.log.Warn(what+", but it is not valid yet: clients will reject it", "file", p.file, "begins", of.NotBefore)
+		p.log.Warn(message+", but it is not valid yet: clients will reject it", "file", p.file, "begins", of.NotBefore)
 	default:
-		p.log.Info(what, "file", p.file, "ends", of.NotAfter)
+		p.log.Info(message, "file", p.file, "ends", of.NotAfter)
 	}
 }

@@ -106,7 +106,7 @@ func TestBenchReportsAndDeletesLeftovers(t *testing.T) {
 
 // Without this whoever sits at the terminal has to type what a question could do, or loses
 // what was measured by a slip.
-func TestBenchAsksWhetherToDelete(t *testing.T) {
+func TestBenchConfirmsDeletion(t *testing.T) {
 	b := newBenched(t)
 	f := func(resp, want string) {
 		t.Helper()

@@ -51,9 +51,9 @@ func showExplanation(t *table, e *wire.ExplainResponse) {
 	t.row("CHECK", "", "DECLINED WITH", "FOUND", "WANTED")
 	showChecks(t, e.Checks)
 	for i := range e.Redeemables {
-		one := &e.Redeemables[i]
-		t.row(one.Code, "", one.Key, "", "")
-		showChecks(t, one.Checks)
+		redeemable := &e.Redeemables[i]
+		t.row(redeemable.Code, "", redeemable.Key, "", "")
+		showChecks(t, redeemable.Checks)
 	}
 }
 

@@ -24,25 +24,25 @@ func closedTerminal(in *os.File) func() bool {
 // SIGHUPs, coalesced. end removes the handler.
 func (a *app) onHangup() (ctx context.Context, again <-chan struct{}, end func()) {
 	ctx, stop := context.WithCancel(a.ctx)
-	signals, asked, over := make(chan os.Signal, 1), make(chan struct{}, 1), make(chan struct{})
+	signals, requested, done := make(chan os.Signal, 1), make(chan struct{}, 1), make(chan struct{})
 	signal.Notify(signals, syscall.SIGHUP)
 	go func() {
-		defer close(over)
+		defer close(done)
 		for range signals {
 			if a.hungUp != nil && a.hungUp() {
 				stop()
 				continue
 			}
 			select {
-			case asked <- struct{}{}:
+			case requested <- struct{}{}:
 			default: // a reload is already pending
 			}
 		}
 	}()
-	return ctx, asked, func() {
+	return ctx, requested, func() {
 		signal.Stop(signals)
 		close(signals)
-		<-over
+		<-done
 		stop()
 	}
 }

@@ -247,9 +247,9 @@ func (c *importCmd) upload(a *app, cl *client.Client, create *wire.CampaignCreat
 }
 
 // waitForJob waits for a job with a progress bar. The job continues if the wait is abandoned.
-func waitForJob(a *app, cl *client.Client, id, what string) (*wire.AsyncAction, error) {
+func waitForJob(a *app, cl *client.Client, id, operation string) (*wire.AsyncAction, error) {
 	drawn := a.bars()
-	bar := drawn.percent(what)
+	bar := drawn.percent(operation)
 	waits := ""
 	ctx, cancel := a.waitContext()
 	defer cancel()
@@ -279,11 +279,11 @@ func (a *app) waitContext() (context.Context, context.CancelFunc) {
 }
 
 // wrapWaitError notes in err that the work continues on the server, if ctx is done.
-func wrapWaitError(ctx context.Context, what, id string, err error) error {
+func wrapWaitError(ctx context.Context, operation, id string, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	return fmt.Errorf("stopped waiting; the %s %s continues on the server: %w", what, id, ctx.Err())
+	return fmt.Errorf("stopped waiting; the %s %s continues on the server: %w", operation, id, ctx.Err())
 }
 
 type importReport struct {

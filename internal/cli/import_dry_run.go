@@ -46,7 +46,7 @@ func (c *importCmd) showDryRun(a *app, try dryRunFunc) error {
 
 // printResolution prints commands that resolve the report's open issues.
 func (c *importCmd) printResolution(a *app, r *wire.ImportReport) {
-	if !a.sayUnresolved(r, c.command()) {
+	if !a.printUnresolved(r, c.command()) {
 		c.printCommands(a, strings.Join(r.Refused, " "))
 	}
 }
@@ -159,38 +159,38 @@ var (
 
 // printCommands prints the command with the flags suggested in text, once per combination.
 func (c *importCmd) printCommands(a *app, text string) {
-	ways := []string{""}
+	options := []string{""}
 	for _, flag := range [...]string{"--amounts", "--dates"} {
 		var more []string
 		for _, choice := range choices.FindAllString(text, -1) {
-			for _, way := range ways {
-				if with := way + " " + choice; strings.HasPrefix(choice, flag) && !slices.Contains(more, with) {
+			for _, option := range options {
+				if with := option + " " + choice; strings.HasPrefix(choice, flag) && !slices.Contains(more, with) {
 					more = append(more, with)
 				}
 			}
 		}
 		if more != nil {
-			ways = more
+			options = more
 		}
 	}
 	drop := ""
 	for _, found := range losses.FindAllStringSubmatch(text, -1) {
 		drop += " --drop " + quoted(unquoted(found[1]))
 	}
-	if ways[0]+drop == "" {
+	if options[0]+drop == "" {
 		return
 	}
 	intro := "To resolve this, run "
 	if strings.Contains(text, "rename the column") {
 		intro = "To resolve the rest, rename the columns and run "
 	}
-	if len(ways) == 1 {
+	if len(options) == 1 {
 		a.notef("%sthis:", intro)
 	} else {
 		a.notef("%sone of these:", intro)
 	}
-	for _, way := range ways {
-		a.notef("  %s%s%s", c.command(), way, drop)
+	for _, option := range options {
+		a.notef("  %s%s%s", c.command(), option, drop)
 	}
 }
 

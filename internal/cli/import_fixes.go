@@ -104,9 +104,9 @@ func (a *app) correct(rows []wire.ImportRow) (fixes []string, err error) {
 				these, rows = append(these, alike...), slices.DeleteFunc(rows, isAlike)
 			}
 		}
-		for _, one := range these {
-			for _, what := range values {
-				fixes = append(fixes, wire.FixOfLine(one.Line)+what)
+		for _, entry := range these {
+			for _, value := range values {
+				fixes = append(fixes, wire.FixOfLine(entry.Line)+value)
 			}
 		}
 	}
@@ -122,8 +122,8 @@ func rejectedFirst(rows []wire.ImportRow) []wire.ImportRow {
 func (a *app) correctOne(which string) (fixes []string, err error) {
 	a.printCorrections()
 	values, _, err := a.promptCorrections(server.OneLine(which))
-	for _, what := range values {
-		fixes = append(fixes, which+":"+what)
+	for _, value := range values {
+		fixes = append(fixes, which+":"+value)
 	}
 	return fixes, err
 }
@@ -141,40 +141,40 @@ func (a *app) promptCorrections(which string) (values []string, last bool, err e
 		}
 	}
 	for _, letter := range letters {
-		one, ok := a.promptSubmenu(corrections[letter-'a'])
+		entry, ok := a.promptSubmenu(corrections[letter-'a'])
 		if !ok {
 			return nil, true, errUnanswered
 		}
-		if one.prompt != "" {
-			cell, ok := a.promptAsTyped("  " + one.prompt + ": ")
+		if entry.prompt != "" {
+			cell, ok := a.promptAsTyped("  " + entry.prompt + ": ")
 			if !ok {
 				return nil, true, errUnanswered
 			}
-			one.fix = strings.TrimPrefix(one.fix+"="+cell, "=")
+			entry.fix = strings.TrimPrefix(entry.fix+"="+cell, "=")
 		}
-		if one.fix != "" {
-			values = append(values, one.fix)
+		if entry.fix != "" {
+			values = append(values, entry.fix)
 		}
 	}
 	return values, false, nil
 }
 
 // promptSubmenu prompts with the entry's submenu, if any.
-func (a *app) promptSubmenu(one correction) (_ correction, ok bool) {
-	ways := correctionSubmenus[one.text]
-	if ways == nil {
-		return one, true
+func (a *app) promptSubmenu(entry correction) (_ correction, ok bool) {
+	options := correctionSubmenus[entry.text]
+	if options == nil {
+		return entry, true
 	}
-	for i, way := range ways {
-		a.notef("      %c  %s", 'a'+i, way.text)
+	for i, option := range options {
+		a.notef("      %c  %s", 'a'+i, option.text)
 	}
 	for {
-		line, ok := a.prompt(fmt.Sprintf("  Which (a to %c): ", 'a'+len(ways)-1))
+		line, ok := a.prompt(fmt.Sprintf("  Which (a to %c): ", 'a'+len(options)-1))
 		if !ok {
-			return one, false
+			return entry, false
 		}
-		if len(line) == 1 && int(line[0]-'a') < len(ways) {
-			return ways[line[0]-'a'], true
+		if len(line) == 1 && int(line[0]-'a') < len(options) {
+			return options[line[0]-'a'], true
 		}
 	}
 }
@@ -188,8 +188,8 @@ func (a *app) printCorrections() {
 	const perLine = 4
 	for i := 0; i < len(corrections); i += perLine {
 		text := ""
-		for n, one := range corrections[i:min(i+perLine, len(corrections))] {
-			text += fmt.Sprintf("  %c  %-24s", 'a'+i+n, one.text)
+		for n, entry := range corrections[i:min(i+perLine, len(corrections))] {
+			text += fmt.Sprintf("  %c  %-24s", 'a'+i+n, entry.text)
 		}
 		a.notef("  %s", strings.TrimRight(text, " "))
 	}
@@ -243,8 +243,8 @@ func formatTerms(row *wire.ImportRow) string {
 		add(d.UnitType != promo.ShippingUnit && d.UnitOff.Set, "%d free of the product %q", d.UnitOff.Value, d.UnitType)
 		add(d.ApplicableTo != nil, "for %s", formatTargets(d.ApplicableTo))
 	}
-	if who := v.Holder; who != nil {
-		add(true, "only by %s", cmp.Or(who.Email, who.Phone, who.SourceID))
+	if holder := v.Holder; holder != nil {
+		add(true, "only by %s", cmp.Or(holder.Email, holder.Phone, holder.SourceID))
 	}
 	for _, day := range v.ValidityDayOfWeek {
 		add(true, "on %ss", time.Weekday(day))
@@ -276,11 +276,11 @@ func formatTerms(row *wire.ImportRow) string {
 
 func formatTargets(targets []wire.DiscountTarget) string {
 	var names []string
-	for _, one := range targets {
-		if one.SourceID != "" {
-			names = append(names, "the product "+one.SourceID)
+	for _, entry := range targets {
+		if entry.SourceID != "" {
+			names = append(names, "the product "+entry.SourceID)
 		} else {
-			names = append(names, fmt.Sprintf("the category %q", one.ID))
+			names = append(names, fmt.Sprintf("the category %q", entry.ID))
 		}
 	}
 	return strings.Join(names, " and ")
@@ -330,12 +330,12 @@ func (a *app) printReview(rows []wire.ImportRow) {
 	code := cmp.Or(rows[max(0, slices.IndexFunc(rows, func(row wire.ImportRow) bool { return row.As != nil && row.As.Discount != nil }))].Code, "CODE")
 	a.notef("To correct a row without changing the file, add flags like --fix %s or --fix %s.", quoted(code+":minimum_order_amount=20.00"), quoted(wire.FixOfLine(rows[0].Line)+wire.FixOff))
 	var known []string
-	for _, one := range slices.Concat(corrections, correctionSubmenus[forProducts], correctionSubmenus[forOneFree], correctionSubmenus[forCustomers]) {
-		if one.prompt != "" && one.fix != "" {
-			one.fix += "=…"
+	for _, entry := range slices.Concat(corrections, correctionSubmenus[forProducts], correctionSubmenus[forOneFree], correctionSubmenus[forCustomers]) {
+		if entry.prompt != "" && entry.fix != "" {
+			entry.fix += "=…"
 		}
-		if one.fix != "" {
-			known = append(known, one.fix)
+		if entry.fix != "" {
+			known = append(known, entry.fix)
 		}
 	}
 	a.notef("After the colon, use column=value or one of: %s", strings.Join(known, ", "))

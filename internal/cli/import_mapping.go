@@ -145,8 +145,8 @@ func showMapping(t *table, r *wire.ImportReport) {
 	t.blank()
 }
 
-// sayUnresolved prints a command with a placeholder for each open row, and reports whether there is any.
-func (a *app) sayUnresolved(r *wire.ImportReport, command string) bool {
+// printUnresolved prints a command with a placeholder for each open row, and reports whether there is any.
+func (a *app) printUnresolved(r *wire.ImportReport, command string) bool {
 	open := unresolved(r)
 	switch {
 	case a.json:
@@ -166,8 +166,8 @@ func (a *app) sayUnresolved(r *wire.ImportReport, command string) bool {
 func (a *app) printQuestions(open []wire.ImportQuestion) {
 	for _, q := range open {
 		a.notef("%s", server.OneLine(q.Text))
-		for _, one := range q.Answers {
-			a.notef("    --answers %s%s  %s", q.ID, one.ID, server.OneLine(one.Text))
+		for _, choice := range q.Answers {
+			a.notef("    --answers %s%s  %s", q.ID, choice.ID, server.OneLine(choice.Text))
 		}
 	}
 }

@@ -69,7 +69,7 @@ func TestATerminalGoesThroughRows(t *testing.T) {
 }
 
 // Without this a correction that stands for several reaches the import as none of them, or all rows are listed after each.
-func TestATerminalAsksWhichCorrectionIsMeant(t *testing.T) {
+func TestTerminalPromptsForCorrection(t *testing.T) {
 	const rows = `{"rows_count":2,"review":[{"line":2,"code":"TEN","remark":"no wine","as":{}%s},{"line":3,"code":"OTHER","remark":"flyer","as":{}}]}`
 	const fix = "fix=ten%3Aexcept%3DWine"
 	server := newFake(t, map[string]reply{
@@ -85,7 +85,7 @@ func TestATerminalAsksWhichCorrectionIsMeant(t *testing.T) {
 
 // Without this a meaning that the rule has not guessed, or a row that it has not listed, cannot be reached; no loses all that
 // was typed; or a row that somebody has left out fails the command.
-func TestWhatWasTypedIsNotLost(t *testing.T) {
+func TestTypedInputIsNotLost(t *testing.T) {
 	mapped := reply{200, `{"rows_count":2,"mapping":[{"key":"Off","state":"mapped"}]}`}
 	const sent = "POST /v1/vouchers/importCSV?fix=post%3Afree_shipping&map=Off%3Dpercent_off"
 	server := newFake(t, map[string]reply{

@@ -51,7 +51,7 @@ func (c *listFlags) importRows(a *app, cl *client.Client, try dryRunFunc, comman
 	job, err := send()
 	if isRejectedFile(err) && !a.json {
 		if r, also := try(); also == nil { // err is reported in any case
-			a.sayUnresolved(r, command+c.flags())
+			a.printUnresolved(r, command+c.flags())
 		}
 	}
 	if err != nil {
@@ -105,13 +105,13 @@ func dryRunRows(a *app, try dryRunFunc, command string) error {
 	if err != nil {
 		return err
 	}
-	defer a.sayUnresolved(r, command)
+	defer a.printUnresolved(r, command)
 	return showDryRunReport(a, r, func(t *table) {
 		t.field("Changes", importedRows(r))
 		t.field("Rejected", r.Rows-importedRows(r))
-		for _, one := range r.Objects {
+		for _, object := range r.Objects {
 			if r.Preview == nil {
-				t.row("as", string(one))
+				t.row("as", string(object))
 			}
 		}
 		showRejects(t, r)

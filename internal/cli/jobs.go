@@ -68,16 +68,16 @@ func (c *jobsCancelCmd) Run(a *app) error {
 	}
 	ctx, cancel := a.waitContext()
 	defer cancel()
-	over, err := cl.Wait(ctx, c.Job, nil)
-	if over == nil {
+	finished, err := cl.Wait(ctx, c.Job, nil)
+	if finished == nil {
 		return wrapWaitError(ctx, "job", c.Job, err)
 	}
-	result := over.Result
+	result := finished.Result
 	if result == nil {
 		result = &wire.AsyncResult{}
 	}
-	return a.show(over, func(t *table) {
-		t.field("Status", jobStatus(over))
+	return a.show(finished, func(t *table) {
+		t.field("Status", jobStatus(finished))
 		t.field("Done", result.DoneCount)
 		t.field("Unchanged", result.FailedCount)
 	})

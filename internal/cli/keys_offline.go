@@ -44,11 +44,11 @@ func (c *keysCreateCmd) byOps(a *app) error {
 	defer cancel()
 	key := new(wire.APIKey)
 	ops := opsConnection{Ops: c.Ops, Data: c.Data, opsAuth: c.opsAuth}
-	asked := url.Values{"name": {c.Name}, "role": {c.Role}, "scope": c.Scope, "network": c.Network}
+	params := url.Values{"name": {c.Name}, "role": {c.Role}, "scope": c.Scope, "network": c.Network}
 	if c.Expires != 0 {
-		asked.Set("expires", wire.Time(c.Expires).String())
+		params.Set("expires", wire.Time(c.Expires).String())
 	}
-	if err := ops.call(ctx, http.MethodPost, "/access-key", asked, key); err != nil {
+	if err := ops.call(ctx, http.MethodPost, "/access-key", params, key); err != nil {
 		return err
 	}
 	opens := func(server.Credentials) bool {

@@ -10,7 +10,7 @@ import (
 )
 
 // Without this who owns a data directory and has lost its keys is shut out of it for good.
-func TestAKeyIsMadeInAStoppedDirectory(t *testing.T) {
+func TestCreateKeyInStoppedDirectory(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	create := func(role string) result {

@@ -27,11 +27,11 @@ func (c *keysShopCmd) Run(a *app) error {
 	if u, err := url.Parse(c.URL); c.URL != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" || strings.ContainsAny(c.URL, " '\"`$;&|<>()\\#?")) {
 		return usage(fmt.Errorf("--url %q is not a URL such as https://scrip.example.com", c.URL))
 	}
-	asked, err := c.credentials(a)
+	credentials, err := c.credentials(a)
 	if err != nil {
 		return err
 	}
-	cl, err := c.clientOf(a, asked)
+	cl, err := c.clientOf(a, credentials)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (c *keysShopCmd) Run(a *app) error {
 	if !project.CancelRollsBack {
 		a.notef("scrip: connectors roll back the redemptions of cancelled orders. In a custom checkout, roll them back yourself or enable cancel_rolls_back in the project settings")
 	}
-	first, _, _ := strings.Cut(asked.URL, ",")
+	first, _, _ := strings.Cut(credentials.URL, ",")
 	env := shopEnvironment{strings.TrimSuffix(cmp.Or(c.URL, first), "/"), key.AppID, key.Secret}
 	return a.show(env, func(t *table) {
 		t.row("SCRIP_SERVER=" + env.Server)

@@ -34,16 +34,16 @@ func (c *offersCmd) Run(a *app) error {
 func showOffers(t *table, q *wire.Qualification) {
 	t.row("OFF", "OFFER", "KIND", "ID")
 	for i := range q.Redeemables.Data {
-		one := &q.Redeemables.Data[i]
+		offer := &q.Redeemables.Data[i]
 		off := ""
-		if one.Order != nil {
-			off = money(one.Order.TotalAppliedDiscountAmount, one.Order.Currency)
+		if offer.Order != nil {
+			off = money(offer.Order.TotalAppliedDiscountAmount, offer.Order.Currency)
 		}
-		name := one.Name
+		name := offer.Name
 		if name == "" {
-			name = one.CampaignName
+			name = offer.CampaignName
 		}
-		t.row(off, name, one.Object, one.ID)
+		t.row(off, name, offer.Object, offer.ID)
 	}
 	if left := q.Redeemables.Total - int64(len(q.Redeemables.Data)); left > 0 {
 		t.row("…", "and more; see --limit")
@@ -54,7 +54,7 @@ func showOffers(t *table, q *wire.Qualification) {
 	t.blank()
 	t.row("NEEDS", "OFFER", "KIND", "ID")
 	for i := range q.Near {
-		one := &q.Near[i]
-		t.row(one.Message, one.Name, one.Object, one.ID)
+		offer := &q.Near[i]
+		t.row(offer.Message, offer.Name, offer.Object, offer.ID)
 	}
 }

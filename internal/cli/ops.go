@@ -159,12 +159,12 @@ func (c *opsConnection) eachAudit(ctx context.Context, after uint64, visit func(
 }
 
 // setSize changes a cluster-wide size setting.
-func (c *opsConnection) setSize(a *app, what string, size server.ByteSize, done string) error {
+func (c *opsConnection) setSize(a *app, setting string, size server.ByteSize, done string) error {
 	ctx, cancel := context.WithTimeout(a.ctx, opsTimeout)
 	defer cancel()
 	var change engine.ClusterChange
 	query := url.Values{"bytes": {strconv.FormatUint(uint64(size), 10)}}
-	if err := c.call(ctx, http.MethodPost, "/cluster/"+what, query, &change); err != nil {
+	if err := c.call(ctx, http.MethodPost, "/cluster/"+setting, query, &change); err != nil {
 		return err
 	}
 	return a.show(change, func(t *table) { t.row(done) })

@@ -152,12 +152,12 @@ func customerLabel(c *wire.Customer) string {
 func (c *publishCmd) batches(ctx context.Context, cl *client.Client) iter.Seq2[[]wire.Customer, error] {
 	return func(yield func([]wire.Customer, error) bool) {
 		some := make([]wire.Customer, 0, publishConcurrency)
-		for who, err := range c.allCustomers(ctx, cl) {
+		for customer, err := range c.allCustomers(ctx, cl) {
 			if err != nil {
 				yield(nil, err)
 				return
 			}
-			if some = append(some, who); len(some) == publishConcurrency {
+			if some = append(some, customer); len(some) == publishConcurrency {
 				if !yield(some, nil) {
 					return
 				}
@@ -230,11 +230,11 @@ func (c *publishCmd) eachInFile(yield func(wire.Customer, error) bool) (more boo
 		if err != nil {
 			return yield(wire.Customer{}, usage(fmt.Errorf("--from %s: %w", c.From, err)))
 		}
-		who, err := customerOf(columns, row)
+		customer, err := customerOf(columns, row)
 		if err != nil {
 			return yield(wire.Customer{}, usage(fmt.Errorf("--from %s: line %d: %w", c.From, rows.Line(), err)))
 		}
-		if !yield(who, nil) {
+		if !yield(customer, nil) {
 			return false
 		}
 	}
@@ -255,11 +255,11 @@ func customerOf(columns []headers.Column, row []string) (wire.Customer, error) {
 		cell, _ := values[member].(string)
 		return cell
 	}
-	who := wire.Customer{SourceID: text("source_id"), Email: text("email"), Phone: text("phone"), Name: text("name")}
-	if who.SourceID+who.Email+who.Phone == "" {
-		who.ID = text("id")
+	customer := wire.Customer{SourceID: text("source_id"), Email: text("email"), Phone: text("phone"), Name: text("name")}
+	if customer.SourceID+customer.Email+customer.Phone == "" {
+		customer.ID = text("id")
 	}
-	return who, nil
+	return customer, nil
 }
 
 // customersIn opens a customer list. Piped input is buffered in memory.

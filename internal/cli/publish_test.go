@@ -37,7 +37,7 @@ func TestPublishReadsListsAsImportsDo(t *testing.T) {
 }
 
 // Without this a list whose only number is called ID publishes nothing, or takes the ids of an export for the shop's.
-func TestTheIDOfAListSaysWhoGetsACode(t *testing.T) {
+func TestFileIDSelectsCodeRecipient(t *testing.T) {
 	columns := headers.Customers.Of([]string{"ID", "Név"})
 	for cell, want := range map[string]wire.Customer{"901": {SourceID: "901", Name: "Juli"}, "cust_1": {ID: "cust_1", Name: "Juli"}} {
 		if got, err := customerOf(columns, []string{cell, "Juli"}); err != nil || got.ID != want.ID || got.SourceID != want.SourceID || got.Name != want.Name {

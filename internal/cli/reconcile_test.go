@@ -246,7 +246,7 @@ func TestCardsThatWereSoldOrEndedSince(t *testing.T) {
 
 // Without it a list that ends with 0 leaves wrong balances: a changed order is charged twice, a return of before stands for a
 // later refund, and a top-up is made again when its key is forgotten.
-func TestAListThatLeavesSomethingOutIsToldSo(t *testing.T) {
+func TestListReportsOmissions(t *testing.T) {
 	t.Parallel()
 	tmp := t.TempDir()
 	in := func(name string) string { return filepath.Join(tmp, name) }

@@ -113,7 +113,7 @@ func noSuchCampaign(ctx context.Context, cl *client.Client, campaign string) err
 func campaignNames(ctx context.Context, cl *client.Client) func(id string) string {
 	known := map[string]string{"": ""}
 	return func(id string) string {
-		if _, asked := known[id]; !asked {
+		if _, cached := known[id]; !cached {
 			known[id] = id
 			if c, err := cl.Campaign(ctx, id); err == nil && c.Name != "" { // else it was deleted, or the key may not read it
 				known[id] = c.Name

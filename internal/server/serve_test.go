@@ -12,7 +12,7 @@ import (
 )
 
 // Without this a load balancer sends customers to a port that nobody answers yet.
-func TestReadyOnceTheAPIAnswers(t *testing.T) {
+func TestReadyOnceTheAPIResponds(t *testing.T) {
 	s := &server{log: slog.New(slog.DiscardHandler), failed: make(chan error, 2),
 		settings: &Settings{Data: t.TempDir() + "/data", Currency: "USD", HTTPAddr: "127.0.0.1:0", OpsAddr: "127.0.0.1:0", ShutdownTimeout: time.Minute}}
 	defer func() {

@@ -17,14 +17,14 @@ type addressList []string
 // UnmarshalText parses the list, which may be empty.
 func (l *addressList) UnmarshalText(text []byte) error {
 	*l = nil
-	for _, one := range strings.Split(string(text), ",") {
-		if one = strings.TrimSpace(one); one == "" {
+	for _, entry := range strings.Split(string(text), ",") {
+		if entry = strings.TrimSpace(entry); entry == "" {
 			continue
 		}
-		if _, _, err := net.SplitHostPort(one); err != nil {
-			return fmt.Errorf("%q is not of the form host:port", one)
+		if _, _, err := net.SplitHostPort(entry); err != nil {
+			return fmt.Errorf("%q is not of the form host:port", entry)
 		}
-		*l = append(*l, one)
+		*l = append(*l, entry)
 	}
 	return nil
 }

@@ -12,16 +12,16 @@ type proxyList []netip.Prefix
 // UnmarshalText parses the list, which may be empty.
 func (l *proxyList) UnmarshalText(text []byte) error {
 	*l = nil
-	for _, one := range strings.Split(string(text), ",") {
-		if one = strings.TrimSpace(one); one == "" {
+	for _, entry := range strings.Split(string(text), ",") {
+		if entry = strings.TrimSpace(entry); entry == "" {
 			continue
 		}
-		network, err := netip.ParsePrefix(one)
-		if addr, isAddr := netip.ParseAddr(one); isAddr == nil {
+		network, err := netip.ParsePrefix(entry)
+		if addr, isAddr := netip.ParseAddr(entry); isAddr == nil {
 			network, err = addr.Prefix(addr.BitLen())
 		}
 		if err != nil {
-			return fmt.Errorf("%q is not an IP address or a network such as 10.0.0.0/8", one)
+			return fmt.Errorf("%q is not an IP address or a network such as 10.0.0.0/8", entry)
 		}
 		*l = append(*l, network.Masked())
 	}

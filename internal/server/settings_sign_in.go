@@ -27,19 +27,19 @@ type groupRoles map[string]staff.Role
 // UnmarshalText parses GROUP=ROLE pairs, if any.
 func (g *groupRoles) UnmarshalText(text []byte) error {
 	*g = groupRoles{}
-	for one := range strings.SplitSeq(string(text), ",") {
-		if one = strings.TrimSpace(one); one == "" {
+	for entry := range strings.SplitSeq(string(text), ",") {
+		if entry = strings.TrimSpace(entry); entry == "" {
 			continue
 		}
-		at := strings.LastIndexByte(one, '=') // group names may contain '='
+		at := strings.LastIndexByte(entry, '=') // group names may contain '='
 		if at < 1 {
-			return fmt.Errorf("%q is not of the form GROUP=ROLE", one)
+			return fmt.Errorf("%q is not of the form GROUP=ROLE", entry)
 		}
-		role, err := staff.ParseRole(one[at+1:])
+		role, err := staff.ParseRole(entry[at+1:])
 		if err != nil {
 			return err
 		}
-		(*g)[one[:at]] = role
+		(*g)[entry[:at]] = role
 	}
 	return nil
 }

@@ -72,7 +72,7 @@ const (
 type startupServer struct {
 	http  *http.Server
 	ln    borrowedListener
-	over  chan struct{} // closed by stop
+	done  chan struct{} // closed by stop
 	ended chan struct{}
 }
 
@@ -84,7 +84,7 @@ func (l borrowedListener) Close() error { return l.SetDeadline(time.Unix(1, 0)) 
 
 // serveDuringStartup starts serving after a delay, with TLS if secure is non-nil.
 func serveDuringStartup(ln net.Listener, secure *tls.Config, after time.Duration) *startupServer {
-	e := &startupServer{ln: borrowedListener{ln.(*net.TCPListener)}, over: make(chan struct{}), ended: make(chan struct{})}
+	e := &startupServer{ln: borrowedListener{ln.(*net.TCPListener)}, done: make(chan struct{}), ended: make(chan struct{})}
 	e.http = &http.Server{
 		Handler: http.HandlerFunc(respondStarting), ReadTimeout: earlyTimeout, WriteTimeout: earlyTimeout,
 		ConnState: limitConns(earlyConnections), ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug),
@@ -101,7 +101,7 @@ func serveDuringStartup(ln net.Listener, secure *tls.Config, after time.Duration
 		select {
 		case <-wait.C:
 			_ = e.http.Serve(from) // returns only on stop
-		case <-e.over:
+		case <-e.done:
 		}
 	}()
 	return e
@@ -132,7 +132,7 @@ func limitConns(limit int64) func(net.Conn, http.ConnState) {
 
 // stop releases the listener for the API.
 func (e *startupServer) stop() error {
-	close(e.over)
+	close(e.done)
 	ctx, cancel := context.WithTimeout(context.Background(), earlyEnd)
 	defer cancel()
 	if err := e.http.Shutdown(ctx); err != nil {
@@ -144,11 +144,11 @@ func (e *startupServer) stop() error {
 
 func (s *server) stopEarly() error {
 	errs := make([]error, len(s.early))
-	var over sync.WaitGroup
+	var wg sync.WaitGroup
 	for i, e := range s.early {
-		over.Go(func() { errs[i] = e.stop() })
+		wg.Go(func() { errs[i] = e.stop() })
 	}
-	over.Wait()
+	wg.Wait()
 	s.early = nil
 	return errors.Join(errs...)
 }

@@ -135,19 +135,19 @@ func (r *Ring) enter(opcode uint8, ops []Op) {
 		}
 	}
 	atomic.StoreUint32(r.sqTail, tail+uint32(len(ops)))
-	for begun, done := 0, 0; done < len(ops); done += r.collect(ops) {
+	for submitted, done := 0, 0; done < len(ops); done += r.collect(ops) {
 		// The call takes microseconds, so bypassing the scheduler is safe.
-		n, _, errno := unix.RawSyscall6(unix.SYS_IO_URING_ENTER, uintptr(r.fd), uintptr(len(ops)-begun), uintptr(len(ops)-done), enterGetEvents, 0, 0)
+		n, _, errno := unix.RawSyscall6(unix.SYS_IO_URING_ENTER, uintptr(r.fd), uintptr(len(ops)-submitted), uintptr(len(ops)-done), enterGetEvents, 0, 0)
 		switch errno {
 		case 0:
-			begun += int(n)
+			submitted += int(n)
 		case unix.EINTR:
 		default: // usually ENOMEM; the remaining operations were not started
-			for i := range ops[begun:] {
-				ops[begun+i].Err = unix.EAGAIN
+			for i := range ops[submitted:] {
+				ops[submitted+i].Err = unix.EAGAIN
 			}
-			ops = ops[:begun]
-			atomic.StoreUint32(r.sqTail, tail+uint32(begun))
+			ops = ops[:submitted]
+			atomic.StoreUint32(r.sqTail, tail+uint32(submitted))
 		}
 	}
 }

@@ -64,13 +64,13 @@ func (t *TCP) serveStream(c net.Conn, node string) {
 
 // lazyBody requests the body on the first read.
 type lazyBody struct {
-	c     net.Conn
-	asked bool
+	c         net.Conn
+	requested bool
 }
 
 func (b *lazyBody) Read(p []byte) (int, error) {
-	if !b.asked {
-		b.asked = true
+	if !b.requested {
+		b.requested = true
 		if _, err := b.c.Write(AppendFrame(nil, Frame{State: sendBody})); err != nil {
 			return 0, err
 		}

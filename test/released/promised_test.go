@@ -9,7 +9,7 @@ import (
 
 // Without this who reads the redemptions of a deleted code takes it for one that can be used again, which the first
 // release told him.
-func TestRedemptionsSayThatTheirCodeWasDeleted(t *testing.T) {
+func TestRedemptionsReportDeletedCode(t *testing.T) {
 	s := newStory(t)
 	n := open(t, filepath.Join(t.TempDir(), "data"), time.Now(), nil)
 	do := func(line string) string {

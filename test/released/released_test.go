@@ -40,7 +40,7 @@ func TestBackups(t *testing.T) {
 }
 
 // Without this nobody dares to let a server keep its backup all the time and to upgrade it.
-func TestBackupsThatAreKept(t *testing.T) {
+func TestBackupRetentionPolicy(t *testing.T) {
 	eachRelease(t, "", func(t *testing.T, r *release) {
 		if _, err := os.Stat(filepath.Join(r.folder, "kept.tar.gz")); errors.Is(err, fs.ErrNotExist) {
 			return // this release had none

@@ -115,19 +115,19 @@ func addHidden(p *program, was, now facts) error {
 		if _, ok := now[key]; ok || kind != "flag" && kind != "command" {
 			continue
 		}
-		words, what := strings.Fields(rest), "unexpected argument"
+		words, message := strings.Fields(rest), "unexpected argument"
 		if kind == "flag" {
 			at := len(words) - 1
 			if !strings.HasPrefix(words[at], "-") {
 				continue // a fact about a flag
 			}
-			what = "unknown flag " + words[at]
+			message = "unknown flag " + words[at]
 		}
 		_, stderr, _, err := p.call(append(words, wrong)...)
 		if err != nil {
 			return err
 		}
-		if strings.Contains(stderr, what) {
+		if strings.Contains(stderr, message) {
 			continue
 		}
 		now.add("%s", key)

@@ -333,7 +333,7 @@ func TestExceptions(t *testing.T) {
 }
 
 // Without this what was recorded is not what is compared.
-func TestFactsAreKept(t *testing.T) {
+func TestFactsArePreserved(t *testing.T) {
 	f := facts{"a b": "", "c = d": "", "limit e: f": "1", "g": "h = i"}
 	delete(f, "c = d") // a key has no such sign
 	file := filepath.Join(t.TempDir(), "facts.txt")

@@ -23,8 +23,8 @@ const limit = "limit "
 func (f facts) add(format string, args ...any) { f[fmt.Sprintf(format, args...)] = "" }
 
 // addConstraint records a constraint on the fact with key subject.
-func (f facts) addConstraint(subject, what string, value any) {
-	f[limit+subject+": "+what] = fmt.Sprint(value)
+func (f facts) addConstraint(subject, constraint string, value any) {
+	f[limit+subject+": "+constraint] = fmt.Sprint(value)
 }
 
 // finding is a breaking change. Its key identifies it in allowed.txt.
@@ -77,7 +77,7 @@ func isCompatible(key, was, is string) bool {
 }
 
 func containsAll(all, some []string) bool {
-	return !slices.ContainsFunc(some, func(one string) bool { return !slices.Contains(all, one) })
+	return !slices.ContainsFunc(some, func(element string) bool { return !slices.Contains(all, element) })
 }
 
 // tighter reports whether a limit allows less than it did.

@@ -129,7 +129,7 @@ func session(path string, routes facts) (_, _ facts, err error) {
 }
 
 func awaitReady(ops string) error {
-	for over := time.Now().Add(readyMax); ; time.Sleep(pollInterval) {
+	for deadline := time.Now().Add(readyMax); ; time.Sleep(pollInterval) {
 		res, err := http.Get(ops + "/readyz")
 		if err == nil {
 			_ = res.Body.Close()
@@ -137,7 +137,7 @@ func awaitReady(ops string) error {
 				return nil
 			}
 		}
-		if time.Now().After(over) {
+		if time.Now().After(deadline) {
 			return fmt.Errorf("the server is not ready after %s: %w", readyMax, err)
 		}
 	}

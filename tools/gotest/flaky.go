@@ -31,17 +31,17 @@ func readFlaky(file string) (all []flaky, err error) {
 		return nil, err
 	}
 	for line := range bytes.Lines(text) {
-		var one flaky
-		if err := json.Unmarshal(line, &one); err != nil {
+		var entry flaky
+		if err := json.Unmarshal(line, &entry); err != nil {
 			return nil, err
 		}
-		all = append(all, one)
+		all = append(all, entry)
 	}
 	return all, nil
 }
 
 // appendFlaky adds one line to file, which concurrent runs may share.
-func appendFlaky(file string, one flaky) error {
+func appendFlaky(file string, entry flaky) error {
 	if file == "" {
 		return nil
 	}
@@ -49,5 +49,5 @@ func appendFlaky(file string, one flaky) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(json.NewEncoder(f).Encode(one), f.Close())
+	return errors.Join(json.NewEncoder(f).Encode(entry), f.Close())
 }

@@ -72,22 +72,22 @@ func (r *runner) run(args []string) (int, error) {
 				return code, p.fail()
 			}
 			began := time.Now()
-			alone := &printer{out: r.out, verbose: p.verbose}
+			retryPrinter := &printer{out: r.out, verbose: p.verbose}
 			// Later flags override earlier ones.
 			only := append(slices.Clone(flags), "-count=1", "-skip=", "-run=^"+t.Name+"$", "-timeout="+left.String())
-			failed, err := r.once(alone, only, []string{t.Package})
+			failed, err := r.once(retryPrinter, only, []string{t.Package})
 			if err != nil {
 				return 1, err
 			}
-			if failed != 0 || !alone.passed[t] {
-				return max(failed, 1), alone.fail()
+			if failed != 0 || !retryPrinter.passed[t] {
+				return max(failed, 1), retryPrinter.fail()
 			}
 			retried := flaky{t, time.Since(began)}
 			if err := appendFlaky(r.flakyFile, retried); err != nil {
 				return 1, err
 			}
 			known = append(known, retried)
-			p.held = alone.held
+			p.held = retryPrinter.held
 		}
 	}
 	return 0, p.pass(known)

@@ -42,14 +42,14 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       setHalf(false)
     }
   }
-  const tell = (now: boolean) => {
+  const notify = (now: boolean) => {
     setMidway(now)
     onMidway?.(now)
   }
   const give = (field: HTMLInputElement) => {
     const day = whole(field.value)
     setHalf(!day && (field.value !== '' || field.validity.badInput))
-    tell(false)
+    notify(false)
     setRewritten(false)
     if (day === value) return
     take(day, again.current)
@@ -71,7 +71,7 @@ export function useDayField(value: string, take: (day: string, again: boolean) =
       setRewritten(true)
       if (isDay(now)) setHalf(false)
       if (!writing.current || (onMidway && finishes(writing.current, text, now))) give(e.currentTarget)
-      else if (onMidway) tell(true)
+      else if (onMidway) notify(true)
     },
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => {
       const typed = writing.current !== ''

@@ -30,15 +30,15 @@ export function DayInput({ value, onDay, onMidway, error, description, ...rest }
  * edited, so that stale figures are hidden. The selection is held locally until the URL catches up.
  * mayBeOpen allows clearing the filter.
  */
-export function useShownDay(asked: string, go: Take, mayBeOpen = false) {
+export function useShownDay(requested: string, go: Take, mayBeOpen = false) {
   const [chosen, choose] = useState<string>()
   const [midway, onMidway] = useState(false)
-  const [before, setBefore] = useState(asked)
-  if (asked !== before) {
-    setBefore(asked)
+  const [before, setBefore] = useState(requested)
+  if (requested !== before) {
+    setBefore(requested)
     if (chosen || mayBeOpen) choose(undefined)
   }
-  const value = chosen ?? (isDay(asked) ? asked : '')
+  const value = chosen ?? (isDay(requested) ? requested : '')
   const onDay: Take = (typed, again) => {
     choose(typed)
     if (typed || mayBeOpen) go(typed, again)

@@ -61,7 +61,7 @@ function useAnnounced({ value = [], description }: { value?: string[]; descripti
     description: (description || chosen) && <>{description} <span className="hidden">{chosen}</span></>,
     descriptionProps: description ? {} : { className: 'hidden' },
     inputContainer: (field: ReactNode) => <>{field}<span className="hidden" aria-live="polite">{found || (gone && !value.includes(gone.value) && t.removed(gone.name))}</span></>,
-    onRemove: (one: string) => setGone({ value: one, name: nameOf(one) }),
+    onRemove: (option: string) => setGone({ value: option, name: nameOf(option) }),
     // A key held down to clear the text must not remove selected values.
     onKeyDown: (e: KeyboardEvent<HTMLInputElement>) => e.key === 'Backspace' && e.repeat && !e.currentTarget.value && e.preventDefault(),
   }

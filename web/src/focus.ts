@@ -85,7 +85,7 @@ export function useFocusRecovery() {
         else if (opener?.isConnected) rest(opener)
         else focusTitle()
       } else if (parts) {
-        const part = last.localName !== 'h1' && parts.find((one) => one.isConnected && one.checkVisibility())
+        const part = last.localName !== 'h1' && parts.find((part) => part.isConnected && part.checkVisibility())
         if (part) rest(part)
         else focusTitle()
       }

@@ -16,7 +16,7 @@ const inWords = (text: string) => text.replace(/[\s_-]+/g, ' ').trim()
 const has = (label: string, text: string) => isInName(inWords(label), inWords(text))
 
 const asHeard: OptionsFilter = ({ options, search }) => options.flatMap((o): ComboboxParsedItem[] => (
-  'group' in o ? [{ ...o, items: o.items.filter((one) => has(one.label, search)) }] : has(o.label, search) ? [o] : []
+  'group' in o ? [{ ...o, items: o.items.filter((item) => has(item.label, search)) }] : has(o.label, search) ? [o] : []
 ))
 
 /** Stops the blurring press from submitting, so the user sees that their text was not accepted. */
@@ -43,13 +43,13 @@ export function useOptionSearch({ data, filter = asHeard, nothingFoundMessage, r
   const having = found.filter((o) => has(o.label, search ?? ''))
   const named = having.filter((o) => has(search ?? '', o.label))
   const first = named[0] ?? having[0] ?? (found.length === 1 ? found[0] : undefined)
-  const [said] = useDebouncedValue(!search ? '' : first ? t.matches(found.length, first.label) : found.length > 0 ? t.matchesMany(found.length) : (nothingFoundMessage ?? t.nothingFound), foundAfter)
+  const [announcement] = useDebouncedValue(!search ? '' : first ? t.matches(found.length, first.label) : found.length > 0 ? t.matchesMany(found.length) : (nothingFoundMessage ?? t.nothingFound), foundAfter)
   const type = (text: string | undefined) => {
     setSearch(text)
     setDropped('')
   }
   return {
-    said, filter, error: dropped ? t.notChosen(dropped) : error,
+    said: announcement, filter, error: dropped ? t.notChosen(dropped) : error,
     onInput: (e: FormEvent<HTMLInputElement>) => type(e.currentTarget.value.trim()),
     onOptionSubmit: () => type(undefined),
     onBlur: (e: FocusEvent<HTMLInputElement>) => {

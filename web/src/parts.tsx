@@ -68,15 +68,15 @@ const RequestApproval = lazy(() => import('./pages/approvals/request-approval'))
  */
 export function Failed({ error, again, kept, readAnew }: { error: unknown; again?: () => void; kept?: ReactNode; readAnew?: () => Promise<void> }) {
   const { t } = useText()
-  const said = useServerMessage()
-  const answer = error instanceof RequestError ? error.answer : undefined
-  const details = isVersionConflict(error) ? t.olderCopy : answer?.validation_rule_id ? answer.details : said(answer?.details) // rule messages are user text
-  if (error instanceof RequestError && answer?.key === 'release_required' && error.request) return <LazyBoundary><RequestApproval key={answer.request_id} refused={error} kept={kept} readAnew={readAnew} /></LazyBoundary>
+  const serverMessage = useServerMessage()
+  const apiError = error instanceof RequestError ? error.answer : undefined
+  const details = isVersionConflict(error) ? t.olderCopy : apiError?.validation_rule_id ? apiError.details : serverMessage(apiError?.details) // rule messages are user text
+  if (error instanceof RequestError && apiError?.key === 'release_required' && error.request) return <LazyBoundary><RequestApproval key={apiError.request_id} refused={error} kept={kept} readAnew={readAnew} /></LazyBoundary>
   return (
     <Note tone="bad" action={again && <Button variant="default" onClick={again}>{t.again}</Button>}>
-      <b>{answer ? sentence(t.errors[answer.key] ?? t.refusals[answer.key] ?? answer.message) : t.failed}</b> {answer ? sentence(details) : error instanceof RequestError ? t.noAnswer : t.pageBroke}{' '}
-      {answer && (answer.outcome === 'not_done' ? (kept ?? t.nothingChanged) : t.unknownChanged)}
-      {answer?.request_id && <span className="sub">{t.request} <span className="mono">{answer.request_id}</span></span>}
+      <b>{apiError ? sentence(t.errors[apiError.key] ?? t.refusals[apiError.key] ?? apiError.message) : t.failed}</b> {apiError ? sentence(details) : error instanceof RequestError ? t.noAnswer : t.pageBroke}{' '}
+      {apiError && (apiError.outcome === 'not_done' ? (kept ?? t.nothingChanged) : t.unknownChanged)}
+      {apiError?.request_id && <span className="sub">{t.request} <span className="mono">{apiError.request_id}</span></span>}
     </Note>
   )
 }

@@ -15,9 +15,9 @@ export function MoveButtons({ name, first, last, busy, move }: Move) {
   return <span className="moves">{button(-1, t.p.moveUp(name), first)}{button(1, t.p.moveDown(name), last)}</span>
 }
 
-/** A list with one of its elements moved by a place. */
+/** Returns the list with an element moved by one position. */
 export function moved<T>(all: readonly T[], at: number, by: -1 | 1): T[] {
   const next = [...all]
-  const [one] = next.splice(at, 1)
-  return one === undefined ? next : next.toSpliced(at + by, 0, one)
+  const [item] = next.splice(at, 1)
+  return item === undefined ? next : next.toSpliced(at + by, 0, item)
 }

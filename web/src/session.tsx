@@ -12,9 +12,9 @@ const SessionContext = createContext<Session | undefined>(undefined)
 
 /** Returns the session. It must be called inside SignedIn. */
 export function useSession(): Session {
-  const who = useContext(SessionContext)
-  if (!who) throw new Error('a page was shown to nobody')
-  return who
+  const session = useContext(SessionContext)
+  if (!session) throw new Error('a page was shown to nobody')
+  return session
 }
 
 /** Permission levels; each includes the previous one. */
@@ -52,11 +52,11 @@ function FollowsProject() {
  */
 function SyncLanguage() {
   const { t, language } = useText()
-  const told = useRef(useSession().member.language)
+  const savedLanguage = useRef(useSession().member.language)
   const { mutate, error } = useMutation({ ...session.saveLanguage, scope: { id: 'language' }, retry: 2 }) // serialized, so the last choice wins
   useEffect(() => {
-    if (told.current !== language) mutate(language)
-    told.current = language
+    if (savedLanguage.current !== language) mutate(language)
+    savedLanguage.current = language
   }, [language, mutate])
   return error && <Failed error={error} kept={t.mailsStay} again={() => mutate(language)} />
 }

@@ -162,11 +162,11 @@ func (p *Service) addRequest(ctx context.Context, c *core.Call, body *approvalRe
 
 // keyOfRequest hashes the requester and the change, ignoring the reason.
 func keyOfRequest(body *approvalRequest) (string, error) {
-	what := []any{body.Requester, &body.Need}
+	identity := []any{body.Requester, &body.Need}
 	if body.Call != nil {
-		what = append(what, &body.Call.Repeat, body.Call.Key)
+		identity = append(identity, &body.Call.Repeat, body.Call.Key)
 	}
-	text, err := json.Marshal(what)
+	text, err := json.Marshal(identity)
 	return fmt.Sprintf("%x", sha256.Sum256(text))[:32], err
 }
 
@@ -247,7 +247,7 @@ func (p *Service) roleOf(member *catalog.Document) staff.Role {
 }
 
 // sendApprovalMail notifies a member of a request, if email is available.
-func (p *Service) sendApprovalMail(ctx context.Context, c *core.Call, to *catalog.Document, template, who string, r *wire.Request) {
+func (p *Service) sendApprovalMail(ctx context.Context, c *core.Call, to *catalog.Document, template, actorName string, r *wire.Request) {
 	if !p.SendsMail() || p.roleOf(to) == 0 {
 		return
 	}
@@ -255,7 +255,7 @@ func (p *Service) sendApprovalMail(ctx context.Context, c *core.Call, to *catalo
 	if c.Caller.Project != own.Caller.Project {
 		page = "/console/p/" + domain.ProjectOf(c, p.core.Catalog.View()).ID + "/requests"
 	}
-	values := map[string]string{"who": who, "about": r.About.Name, "link": p.PublicAddress(page)}
+	values := map[string]string{"who": actorName, "about": r.About.Name, "link": p.PublicAddress(page)}
 	member := p.renderMember(to)
 	if err := p.mailMember(ctx, &own, &member, Mail{Template: template, Values: values}); err != nil {
 		p.core.WarnThrottled("mails-request", "failed to queue an approval email", "member", to.ID, "error", err)

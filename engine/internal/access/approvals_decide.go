@@ -79,7 +79,7 @@ func (p *Service) WithdrawRequest(ctx context.Context, c core.Call, id string) e
 }
 
 // decide resolves a pending request. It is idempotent for the same actor and decision.
-func (p *Service) decide(ctx context.Context, c *core.Call, id, status, answer string) (*catalog.Document, error) {
+func (p *Service) decide(ctx context.Context, c *core.Call, id, status, comment string) (*catalog.Document, error) {
 	for range core.EditAttemptsMax {
 		d, body, err := p.findRequest(ctx, c, id, core.RoleViewer)
 		actor := p.core.Actor(c)
@@ -103,7 +103,7 @@ func (p *Service) decide(ctx context.Context, c *core.Call, id, status, answer s
 		case now != wire.RequestWaiting:
 			return nil, core.Fail(c, wire.KeyOutdatedCopy, "The request is no longer pending")
 		}
-		body.Status, body.Answer, body.Decider, body.DecidedAt = status, answer, actor, p.core.ExpiryTime(p.core.Catalog.View())
+		body.Status, body.Answer, body.Decider, body.DecidedAt = status, comment, actor, p.core.ExpiryTime(p.core.Catalog.View())
 		if status == wire.RequestReleased && body.Need.Kind == wire.RequestFile {
 			if err := p.recountFreeCodes(c, body); err != nil {
 				return nil, err
@@ -170,15 +170,15 @@ func (p *Service) applyApproved(ctx context.Context, d *catalog.Document) (*cata
 		}
 	}
 	own := core.SystemCall(d.Project)
-	over, err := p.putRequest(ctx, &own, d, &body)
+	updated, err := p.putRequest(ctx, &own, d, &body)
 	if now := p.core.Catalog.View().Document(d.Ordinal); core.IsWriteConflict(err) && now != nil {
 		return now, nil
 	}
 	if err == nil {
-		p.notifyRequester(ctx, &own, over, &body)
+		p.notifyRequester(ctx, &own, updated, &body)
 		p.resubmit(ctx, d.Project, &body, companions)
 	}
-	return over, err
+	return updated, err
 }
 
 // executeApproved runs the call with the requester's current permissions. Exports run as the approver.
@@ -276,7 +276,7 @@ func (e *Service) runRequests(ctx context.Context) {
 func (p *Service) pruneRequests(ctx context.Context, project uint32, room int) error {
 	var failed []error
 	c, v := core.SystemCall(project), p.core.Catalog.View()
-	over := v.CountDocuments(project, requestKind.Kind) + room - requestsMax
+	excess := v.CountDocuments(project, requestKind.Kind) + room - requestsMax
 	p.eachRequest(project, func(d *catalog.Document, stored *approvalRequest) {
 		body := *stored
 		if body.Status = p.statusOf(d, stored); body.Status != stored.Status {
@@ -284,8 +284,8 @@ func (p *Service) pruneRequests(ctx context.Context, project uint32, room int) e
 			if _, err := p.putRequest(ctx, &c, d, &body); !core.IsWriteConflict(err) {
 				failed = append(failed, err)
 			}
-		} else if d.Key == "" && (over > 0 || p.core.ExpiryTime(v) >= d.Updated+requestRetention.Milliseconds()) {
-			over--
+		} else if d.Key == "" && (excess > 0 || p.core.ExpiryTime(v) >= d.Updated+requestRetention.Milliseconds()) {
+			excess--
 			if err := p.core.DeleteDocument(ctx, &c, requestKind, d.ID); !core.IsKey(err, wire.KeyNotFound) {
 				failed = append(failed, err)
 			}

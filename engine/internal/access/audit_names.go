@@ -67,7 +67,7 @@ func sessionOwner(v catalog.View, r *catalog.Record) (address string) {
 }
 
 // balanceChangeReason returns the cause and reason of a balance change.
-func (p *Service) balanceChangeReason(r *catalog.Record) (why []wire.AuditChange) {
+func (p *Service) balanceChangeReason(r *catalog.Record) (reasons []wire.AuditChange) {
 	var input struct{ Of string }
 	if r.Kind != "voucher.balance_changed" || json.Unmarshal(r.Summary, &input) != nil {
 		return nil
@@ -78,10 +78,10 @@ func (p *Service) balanceChangeReason(r *catalog.Record) (why []wire.AuditChange
 	}
 	for _, item := range [...][2]string{{"cause", cause}, {"reason", reason}} {
 		if text, err := json.Marshal(item[1]); err == nil && item[1] != "" {
-			why = append(why, wire.AuditChange{Field: item[0], After: text})
+			reasons = append(reasons, wire.AuditChange{Field: item[0], After: text})
 		}
 	}
-	return why
+	return reasons
 }
 
 // codeOfRecord returns an empty view if the record is not about a code.

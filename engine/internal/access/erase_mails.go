@@ -17,14 +17,14 @@ import (
 // with gift cards they bought.
 func (p *Service) DropMailsTo(project uint32, id coupon.ID) {
 	var v shard.CustomerView
-	var who wire.Customer
-	if !p.core.ShardOf(id.Slot).State.Customer(project, id, &v) || domain.DecryptProfile(&v, &who) != nil {
+	var customer wire.Customer
+	if !p.core.ShardOf(id.Slot).State.Customer(project, id, &v) || domain.DecryptProfile(&v, &customer) != nil {
 		return
 	}
 	persons := p.core.ShardOf(id.Slot).State.Persons(id)
 	var owned []*catalog.Document
 	p.core.Catalog.View().EachDocument(project, catalog.DocumentMail, func(d *catalog.Document) {
-		if body, ok := p.mailQueue.bodies.Of(d); ok && (foldEmail(body.To) == foldEmail(who.Email) || slices.Contains(persons, body.Customer)) {
+		if body, ok := p.mailQueue.bodies.Of(d); ok && (foldEmail(body.To) == foldEmail(customer.Email) || slices.Contains(persons, body.Customer)) {
 			owned = append(owned, d)
 		}
 	})

@@ -86,18 +86,18 @@ func (p *Service) sendGossip(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, gossipTimeout)
 	defer cancel()
-	var asked sync.WaitGroup
+	var pending sync.WaitGroup
 	for _, node := range p.core.Host.Nodes() {
 		if node == p.core.Host.NodeID() {
 			continue
 		}
-		asked.Go(func() {
+		pending.Go(func() {
 			if _, err := p.core.Host.Ask(ctx, node, core.RPCGossip, append([]byte(nil), text...)); err != nil {
 				p.core.Log.Debug("failed to send brute-force state to a node", "node", node, "error", err)
 			}
 		})
 	}
-	asked.Wait()
+	pending.Wait()
 }
 
 // HandleGossip applies the counts sent by another node.
@@ -111,11 +111,11 @@ func (p *Service) HandleGossip(_ context.Context, _ string, text []byte) ([]byte
 	}
 	now := p.core.Clock.UnixMilli()
 	for _, t := range all[:min(len(all), gossipMax)] {
-		switch who := p.signIns.attempt(t.Member, t.Network, t.Device); {
+		switch key := p.signIns.attempt(t.Member, t.Network, t.Device); {
 		case t.Passed:
-			who.reset()
+			key.reset()
 		case t.Member != "":
-			who.count()
+			key.count()
 		case t.Forget != "":
 			p.guesses.reset(p, p.core.Catalog.View(), t.Project, t.Forget)
 		case !t.Actor.IsZero():

@@ -87,8 +87,8 @@ func (g *guesses) blockedCount() float64 {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	n, now := 0.0, g.now()
-	for _, who := range g.guessers {
-		if now < who.blockedUntil {
+	for _, client := range g.guessers {
+		if now < client.blockedUntil {
 			n++
 		}
 	}
@@ -103,8 +103,8 @@ func (g *guesses) admit(c *core.Call) error {
 	}
 	left := int64(0)
 	g.mu.Lock()
-	if who := g.guessers[key]; who != nil {
-		left = who.blockedUntil - g.now()
+	if client := g.guessers[key]; client != nil {
+		left = client.blockedUntil - g.now()
 	}
 	g.mu.Unlock()
 	if left <= 0 {
@@ -131,11 +131,11 @@ func (g *guesses) record(c *core.Call, keyID string, code uint64) {
 	now := g.now()
 	g.mu.Lock()
 	alarm := g.recordKey(c.Caller.Key, now)
-	who := core.AsShopper(c).BruteForceKey
-	stops := who.Known() && g.recordGuesser(who, code, now)
+	client := core.AsShopper(c).BruteForceKey
+	stops := client.Known() && g.recordGuesser(client, code, now)
 	g.mu.Unlock()
-	if who.Known() {
-		g.gossip.add(gossipEvent{Project: who.Project, Customer: who.Customer, Network: who.Network, Guess: code})
+	if client.Known() {
+		g.gossip.add(gossipEvent{Project: client.Project, Customer: client.Customer, Network: client.Network, Guess: code})
 	}
 	if alarm {
 		g.alarms.Inc()
@@ -147,11 +147,11 @@ func (g *guesses) record(c *core.Call, keyID string, code uint64) {
 }
 
 // recordRemote counts a wrong guess made on another node.
-func (g *guesses) recordRemote(who core.BruteForceKey, code uint64, now int64) {
+func (g *guesses) recordRemote(client core.BruteForceKey, code uint64, now int64) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if who.Known() {
-		g.recordGuesser(who, code, now)
+	if client.Known() {
+		g.recordGuesser(client, code, now)
 	}
 }
 
@@ -171,24 +171,24 @@ func (g *guesses) recordKey(key uint32, now int64) (alarm bool) {
 
 // recordGuesser reports whether this guess triggers a block. The caller holds mu.
 func (g *guesses) recordGuesser(key core.BruteForceKey, code uint64, now int64) (stops bool) {
-	who := g.guessers[key]
+	client := g.guessers[key]
 	switch {
-	case who == nil:
+	case client == nil:
 		g.evict(now)
-		who = &guesser{since: now}
-		g.guessers[key] = who
-	case who.expired(now):
-		*who = guesser{since: now}
+		client = &guesser{since: now}
+		g.guessers[key] = client
+	case client.expired(now):
+		*client = guesser{since: now}
 	}
-	if who.count == domain.WrongGuessesMax || slices.Contains(who.codes[:who.count], code) {
+	if client.count == domain.WrongGuessesMax || slices.Contains(client.codes[:client.count], code) {
 		return false
 	}
-	who.codes[who.count] = code
-	who.count++
-	if who.count == domain.WrongGuessesMax {
-		who.blockedUntil = now + guesserBlockDuration.Milliseconds()
+	client.codes[client.count] = code
+	client.count++
+	if client.count == domain.WrongGuessesMax {
+		client.blockedUntil = now + guesserBlockDuration.Milliseconds()
 	}
-	return who.blockedUntil != 0
+	return client.blockedUntil != 0
 }
 
 // expired reports whether the block or counting window has expired.
@@ -207,13 +207,13 @@ func (g *guesses) evict(now int64) {
 	}
 	var least core.BruteForceKey
 	fewest, looked := domain.WrongGuessesMax+1, 0
-	for key, who := range g.guessers { // random sample
-		if who.expired(now) {
+	for key, client := range g.guessers { // random sample
+		if client.expired(now) {
 			least = key
 			break
 		}
-		if who.count < fewest {
-			least, fewest = key, who.count
+		if client.count < fewest {
+			least, fewest = key, client.count
 		}
 		if looked++; looked == evictionSampleSize {
 			break
@@ -253,11 +253,11 @@ func (g *guesses) list(e *Service, v catalog.View, project uint32) []wire.Guesse
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	now, out := g.now(), []wire.Guesser{}
-	for key, who := range g.guessers {
-		if key.Project != project || who.expired(now) {
+	for key, client := range g.guessers {
+		if key.Project != project || client.expired(now) {
 			continue
 		}
-		item := wire.Guesser{WrongGuesses: int64(who.count), Since: wire.Time(who.since), StoppedUntil: wire.Time(who.blockedUntil), Object: "guesser"}
+		item := wire.Guesser{WrongGuesses: int64(client.count), Since: wire.Time(client.since), StoppedUntil: wire.Time(client.blockedUntil), Object: "guesser"}
 		if key.Network.IsValid() {
 			item.ID, item.Network = key.Network.Addr().String(), key.Network.String()
 		} else {

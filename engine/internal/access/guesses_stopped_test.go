@@ -15,7 +15,7 @@ import (
 
 // Without this somebody tries codes through a shop's page until one fits; or stops everybody
 // else by doing so.
-func TestOnlyGuesserIsBlocked(t *testing.T) {
+func TestOnlyBruteForceClientIsBlocked(t *testing.T) {
 	reg := prometheus.NewRegistry()
 	w := newWorld(t, 1, func(c *config) { c.Registerer = reg })
 	ctx := context.Background()

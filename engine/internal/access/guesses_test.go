@@ -11,7 +11,7 @@ import (
 )
 
 // Without this somebody with many addresses takes the server's memory.
-func TestGuessersAreBounded(t *testing.T) {
+func TestBruteForceTrackingIsBounded(t *testing.T) {
 	now := int64(1)
 	var input strings.Builder
 	g := newGuesses(nil, slog.New(slog.NewTextHandler(&input, nil)), func() int64 { return now })

@@ -97,8 +97,8 @@ func (p *Service) SendMail(ctx context.Context, c *core.Call, m *Mail) error {
 	if v.CountDocuments(c.Caller.Project, catalog.DocumentMail) >= mailsMax {
 		return core.Fail(c, wire.KeyCapacity, "The email queue is full: check the mail server")
 	}
-	asked := core.Call{Languages: m.Languages}
-	body := mailBody{To: m.To, Template: m.Template, Language: p.mailLanguage(v, c.Caller.Project, kind, domain.Languages(&asked)),
+	call := core.Call{Languages: m.Languages}
+	body := mailBody{To: m.To, Template: m.Template, Language: p.mailLanguage(v, c.Caller.Project, kind, domain.Languages(&call)),
 		Values: map[string]string{}, Until: m.Until}
 	if body.Until == 0 {
 		body.Until = now + mailTTL.Milliseconds()

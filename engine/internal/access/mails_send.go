@@ -147,13 +147,13 @@ func (e *Service) sendDue(ctx context.Context, p *catalog.Project, free chan str
 		}
 		claimed := *body
 		claimed.Next, claimed.Tries = now+mailLease.Milliseconds(), body.Tries+1
-		mine, ok := e.putMail(ctx, d, &claimed)
+		current, ok := e.putMail(ctx, d, &claimed)
 		if !ok { // leased by another node, or the write failed
 			<-free
 			continue
 		}
 		sending.Go(func() {
-			e.sendMail(ctx, by, mine, claimed)
+			e.sendMail(ctx, by, current, claimed)
 			<-free
 			e.mailQueue.wake()
 		})
@@ -227,8 +227,8 @@ func (p *Service) putMail(ctx context.Context, d *catalog.Document, body *mailBo
 		p.core.WarnThrottled("mails-write", "failed to update a queued email", "mail", d.ID, "error", err)
 		return nil, false
 	}
-	mine := p.core.Catalog.View().Document(d.Ordinal)
-	return mine, mine != nil
+	current := p.core.Catalog.View().Document(d.Ordinal)
+	return current, current != nil
 }
 
 // removeMail deletes an email. The next pass retries failures.

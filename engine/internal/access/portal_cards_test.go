@@ -63,7 +63,7 @@ func TestPortalAddsGiftedCard(t *testing.T) {
 }
 
 // Without it the right code and PIN are refused for a blank, or a PIN is tried on a card that was not meant.
-func TestACardIsAddedAsPeopleTypeIt(t *testing.T) {
+func TestAddCardNormalizesInput(t *testing.T) {
 	w := newPortal(t)
 	for _, code := range []string{"OMA-5521-XKPD", "OPA-7788-QRST", "AB-CDEFGH", "ABC-DEFGH"} {
 		w.Create(code, `{"gift":{"amount":1000},"pin":"482913"}`)
@@ -93,7 +93,7 @@ func TestPortalClampsDatesToCampaign(t *testing.T) {
 }
 
 // Without it a customer tries numbers and PINs until one fits.
-func TestCardGuesserIsBlocked(t *testing.T) {
+func TestCardBruteForceIsBlocked(t *testing.T) {
 	w := newPortal(t)
 	w.Create("PIN", `{"gift":{"amount":1000},"pin":"4711"}`)
 	w.Create("GIVEN", `{"gift":{"amount":1000},"pin":"1234"}`)

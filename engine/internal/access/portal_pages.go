@@ -267,25 +267,25 @@ func (e *Service) PortalExport(ctx context.Context, c core.Call, s Shopper) (*wi
 	}
 	out := &wire.PortalExport{Codes: []wire.Voucher{}, Redemptions: []wire.RedemptionEntry{}, Orders: []wire.OrderCalculated{},
 		ExportedAt: wire.Time(e.core.Clock.UnixMilli()), Object: "customer_export"}
-	who := core.AsShopper(call).ID
+	customerID := core.AsShopper(call).ID
 	if err := e.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(&c, err)
 	}
-	if out.Customer, err = e.customers.Customer(ctx, *call, who); err != nil {
+	if out.Customer, err = e.customers.Customer(ctx, *call, customerID); err != nil {
 		return nil, err
 	}
 	if err = collectPages(&out.Codes, func(p lists.Page) (*wire.List[wire.Voucher], error) {
-		return e.vouchers.Vouchers(ctx, *call, lists.VoucherQuery{Page: p, Customer: who})
+		return e.vouchers.Vouchers(ctx, *call, lists.VoucherQuery{Page: p, Customer: customerID})
 	}); err != nil {
 		return nil, err
 	}
 	if err = collectPages(&out.Redemptions, func(p lists.Page) (*wire.List[wire.RedemptionEntry], error) {
-		return e.reports.Redemptions(ctx, *call, lists.RedemptionQuery{Page: p, Customer: who})
+		return e.reports.Redemptions(ctx, *call, lists.RedemptionQuery{Page: p, Customer: customerID})
 	}); err != nil {
 		return nil, err
 	}
 	return out, collectPages(&out.Orders, func(p lists.Page) (*wire.List[wire.OrderCalculated], error) {
-		return e.orders.Orders(ctx, *call, lists.OrderQuery{Page: p, Customer: who})
+		return e.orders.Orders(ctx, *call, lists.OrderQuery{Page: p, Customer: customerID})
 	})
 }
 

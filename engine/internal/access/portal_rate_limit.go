@@ -71,11 +71,11 @@ func (p *Service) admitCodeMail(c *core.Call, email string, s *Shopper) (late, s
 		return false, true, nil
 	}
 	p.core.WarnThrottled("mails-crowd", "high rate of sign-in code requests; sending only to known customers")
-	who, err := p.customers.IdentifyCustomer(c, domain.ProjectOf(c, p.core.Catalog.View()), &wire.Customer{Email: email})
+	customer, err := p.customers.IdentifyCustomer(c, domain.ProjectOf(c, p.core.Catalog.View()), &wire.Customer{Email: email})
 	if err != nil {
 		return false, false, err
 	}
-	isCustomer := who.ID != (coupon.ID{})
+	isCustomer := customer.ID != (coupon.ID{})
 	if !isCustomer && p.core.Secret.KeyHash([]byte("scrip/1/refused "+mailbox(email))).Lo&1 == 0 {
 		return false, false, rateLimitError(c, left, "Too many sign-in code requests; try again shortly")
 	}

@@ -92,7 +92,7 @@ func TestUsageLimitFollowsDefaults(t *testing.T) {
 }
 
 // Without it a gift card cannot be given away, or one that is for its holder only can.
-func TestWhoMayRedeemAPublishedCode(t *testing.T) {
+func TestAssignedCodeEligibility(t *testing.T) {
 	w := newWorld(t, 1)
 	rule, err := w.Campaigns.CreateValidationRule(w.Context(), w.Call, bootstraptest.Decode[wire.ValidationRuleCreate](w,
 		`{"rules":{"1":{"name":"publication.redeemable_by_linked_customer","conditions":{"$is":[true]}}}}`))

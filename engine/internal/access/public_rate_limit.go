@@ -45,13 +45,13 @@ func (a *actionLimiter) admit(c *core.Call, customer coupon.Hash, now int64) err
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.beginLocked(now)
-	who := actor{project: c.Caller.Project, customer: customer}
-	where := actor{project: c.Caller.Project, network: core.AsShopper(c).Network}
-	if a.done[who] >= customerActsMax || where.network.IsValid() && a.done[where] >= networkActsMax {
+	byCustomer := actor{project: c.Caller.Project, customer: customer}
+	byNetwork := actor{project: c.Caller.Project, network: core.AsShopper(c).Network}
+	if a.done[byCustomer] >= customerActsMax || byNetwork.network.IsValid() && a.done[byNetwork] >= networkActsMax {
 		return rateLimitError(c, a.since+publicActionWindow.Milliseconds()-now, "This customer or network has reached the hourly limit for changes with public keys")
 	}
-	a.recordLocked(who, where)
-	a.gossip.add(gossipEvent{Project: who.project, Actor: customer, Network: where.network})
+	a.recordLocked(byCustomer, byNetwork)
+	a.gossip.add(gossipEvent{Project: byCustomer.project, Actor: customer, Network: byNetwork.network})
 	return nil
 }
 
@@ -69,9 +69,9 @@ func (a *actionLimiter) beginLocked(now int64) {
 	}
 }
 
-func (a *actionLimiter) recordLocked(who, where actor) {
-	a.done[who]++
-	if where.network.IsValid() {
-		a.done[where]++
+func (a *actionLimiter) recordLocked(byCustomer, byNetwork actor) {
+	a.done[byCustomer]++
+	if byNetwork.network.IsValid() {
+		a.done[byNetwork]++
 	}
 }

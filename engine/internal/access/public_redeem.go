@@ -17,15 +17,15 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 	if err != nil {
 		return err
 	}
-	alone, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
+	results, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
 	if err != nil {
 		return err
 	}
 	if len(rest) == len(req.Redeemables) {
 		return p.redemption.ValidatePublic(ctx, call, req, out)
 	}
-	partial := domain.IsPartial(req, &alone[0].Rules)
-	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: alone[0].Rules}
+	partial := domain.IsPartial(req, &results[0].Rules)
+	*out = wire.ValidationResponse{TrackingID: req.TrackingID, AsOf: wire.Time(p.core.Clock.UnixMilli()), StackingRules: results[0].Rules}
 	if partial && len(rest) > 0 {
 		some := *req
 		some.Redeemables = rest
@@ -33,9 +33,9 @@ func (p *Service) PublicValidate(ctx context.Context, c core.Call, s Shopper, re
 			return err
 		}
 	}
-	for i := range alone {
+	for i := range results {
 		object := cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)
-		switch item := &alone[i]; {
+		switch item := &results[i]; {
 		case item.Declined != nil:
 			out.Redeemables = append(out.Redeemables, wire.RefusedWith(req.Redeemables[i].ID, item.Declined).Of(object))
 		case !partial:
@@ -77,22 +77,22 @@ func (p *Service) PublicRedeem(ctx context.Context, c core.Call, s Shopper, req 
 	if err != nil {
 		return err
 	}
-	alone, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
+	results, rest, err := redemption.ValidateEach(call, ctx, p.redemption, req)
 	if err != nil {
 		return err
 	}
 	some := *req
 	if len(rest) < len(req.Redeemables) {
-		if len(rest) == 0 || !domain.IsPartial(req, &alone[0].Rules) {
-			return redemption.FirstDecline(alone)
+		if len(rest) == 0 || !domain.IsPartial(req, &results[0].Rules) {
+			return redemption.FirstDecline(results)
 		}
 		some.Redeemables = rest
 	}
 	if err := p.redemption.Redeem(ctx, *call, &some, out); err != nil {
 		return err
 	}
-	for i := range alone {
-		if reason := alone[i].Declined; reason != nil {
+	for i := range results {
+		if reason := results[i].Declined; reason != nil {
 			out.Inapplicable = append(out.Inapplicable, wire.RefusedWith(req.Redeemables[i].ID, reason).Of(cmp.Or(req.Redeemables[i].Object, wire.ObjectVoucher)))
 		}
 	}

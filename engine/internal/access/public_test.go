@@ -190,7 +190,7 @@ func TestEntitledCallerSeesDeclineReason(t *testing.T) {
 
 // Without this a page's key, which everybody can read, uses codes up in a shop that redeems on
 // its server, or one program uses up all that there is.
-func TestWhatAPublicKeyChanges(t *testing.T) {
+func TestPublicKeyWriteAccess(t *testing.T) {
 	w := newWorld(t, 1)
 	const order, session = `,"order":{"amount":1000},"customer":{"source_id":"bob"}`, `,"session":{"type":"LOCK"}`
 	w.Create("MANY", `{"type":"DISCOUNT_VOUCHER","discount":{"type":"AMOUNT","amount_off":1},"redemption":{"quantity":null}}`)

@@ -102,8 +102,8 @@ func (s *signInAttempt) lockoutMillis() int64 {
 }
 
 // lockoutMillis returns the remaining lockout in milliseconds. The caller holds mu.
-func (g *signInGuard) lockoutMillis(who attemptKey, limit int) int64 {
-	n, ok := g.counts[who]
+func (g *signInGuard) lockoutMillis(key attemptKey, limit int) int64 {
+	n, ok := g.counts[key]
 	if !ok || n.wrong < limit {
 		return 0
 	}
@@ -126,9 +126,9 @@ func (s *signInAttempt) count() {
 }
 
 // add counts a failure. The caller holds mu.
-func (g *signInGuard) add(who attemptKey) {
+func (g *signInGuard) add(key attemptKey) {
 	now := g.now()
-	n, ok := g.counts[who]
+	n, ok := g.counts[key]
 	if !ok && len(g.counts) >= attemptCountersMax {
 		// If every entry is locked out, evict the lockout that expires first.
 		var evict attemptKey
@@ -148,7 +148,7 @@ func (g *signInGuard) add(who attemptKey) {
 		n = failureCount{since: now}
 	}
 	n.wrong++
-	g.counts[who] = n
+	g.counts[key] = n
 }
 
 // passed resets the member's counter on all nodes.

@@ -34,9 +34,9 @@ func (e *Service) goodwillDay(p *catalog.Project) string {
 
 // on returns the credits, without days that have ended in every time zone, and the total for day.
 func (b *goodwillBody) on(day string, now time.Time) (given map[string]int64, sum int64) {
-	given, over := map[string]int64{}, now.AddDate(0, 0, -2).UTC().Format(time.DateOnly)
+	given, cutoff := map[string]int64{}, now.AddDate(0, 0, -2).UTC().Format(time.DateOnly)
 	for key, amount := range b.Given {
-		if key > over {
+		if key > cutoff {
 			given[key] = amount
 		}
 		if strings.HasPrefix(key, day) {

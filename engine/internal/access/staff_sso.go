@@ -38,7 +38,7 @@ func (p *Service) staffByAccount(c *core.Call, account ssoAccount, email string)
 
 // EnterStaff starts a session for an identity that the caller has verified, creating the member if
 // needed. The provider's role applies, except that the last owner is never demoted.
-func (p *Service) EnterStaff(ctx context.Context, c core.Call, from Visitor, who *Identity) (*Entry, error) {
+func (p *Service) EnterStaff(ctx context.Context, c core.Call, from Visitor, identity *Identity) (*Entry, error) {
 	if p.core.Host.Failed() {
 		return nil, core.Fail(&c, wire.KeyUnavailable, "This node has failed and must be restarted")
 	}
@@ -47,14 +47,14 @@ func (p *Service) EnterStaff(ctx context.Context, c core.Call, from Visitor, who
 	if err := p.core.Admit(ctx, &c, core.RoleAdmin); err != nil {
 		return nil, err
 	}
-	email := foldEmail(who.Email)
-	if err := checkMember(&c, email, who.Name); err != nil {
+	email := foldEmail(identity.Email)
+	if err := checkMember(&c, email, identity.Name); err != nil {
 		return nil, err
 	}
-	account := ssoAccount{who.Issuer, who.Subject}
+	account := ssoAccount{identity.Issuer, identity.Subject}
 	d, ok := p.staffByAccount(&c, account, email)
 	if !ok {
-		d, err := p.putMember(ctx, &c, nil, email, &staffBody{Name: who.Name, Role: who.Role.String(), Provided: true, Account: account})
+		d, err := p.putMember(ctx, &c, nil, email, &staffBody{Name: identity.Name, Role: identity.Role.String(), Provided: true, Account: account})
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +71,7 @@ func (p *Service) EnterStaff(ctx context.Context, c core.Call, from Visitor, who
 		if body.Account.Issuer == account.Issuer && body.Account.Subject != "" && body.Account != account {
 			return core.Fail(&c, wire.KeyForbidden, "This email address is linked to a different single sign-on account. If both are yours, ask an owner to remove the existing member, then sign in again")
 		}
-		role := who.Role.String()
+		role := identity.Role.String()
 		if body.Role == staff.Owner.String() && p.requireOtherOwner(&c, d) != nil {
 			role = body.Role
 		}

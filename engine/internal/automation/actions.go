@@ -47,9 +47,9 @@ func (p *project) recordAction(ctx context.Context, name string, action *shard.D
 	if err := p.core.CheckLeaderTerm(ctx); err != nil {
 		return err
 	}
-	var answer []byte
+	var response []byte
 	if action != nil {
-		answer = shard.AppendDeed(nil, action)
+		response = shard.AppendDeed(nil, action)
 	}
-	return p.redemption.RecordMessage(ctx, &p.call, p.core.SystemMessage(p.ordinal, name), answer)
+	return p.redemption.RecordMessage(ctx, &p.call, p.core.SystemMessage(p.ordinal, name), response)
 }

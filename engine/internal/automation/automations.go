@@ -107,9 +107,9 @@ func (s *Service) UpdateAutomations(ctx context.Context, c core.Call, req *wire.
 		if err := domain.ReadContent(body, a); err != nil {
 			return nil, err
 		}
-		begun, err := p.editAutomations(ctx, &c, a, req)
+		started, err := p.editAutomations(ctx, &c, a, req)
 		if err == nil {
-			err = p.prepare(ctx, begun)
+			err = p.prepare(ctx, started)
 		}
 		if err != nil {
 			return nil, err
@@ -123,7 +123,7 @@ func (s *Service) UpdateAutomations(ctx context.Context, c core.Call, req *wire.
 }
 
 // editAutomations applies req to a and returns the newly enabled kinds.
-func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automations, req *wire.AutomationsUpdate) (begun []string, err error) {
+func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automations, req *wire.AutomationsUpdate) (started []string, err error) {
 	a.Consent, a.Language = cmp.Or(req.Consent, a.Consent), cmp.Or(req.Language, a.Language)
 	a.PerHour, a.Hour = req.MessagesAnHour.Or(a.PerHour), req.Hour.Or(a.Hour)
 	if a.PerHour < 1 || a.PerHour > messagesPerHourMax {
@@ -135,7 +135,7 @@ func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automati
 	if _, err := language.Parse(a.Language); err != nil {
 		return nil, core.Field(c, wire.KeyInvalidPayload, "language", "must be a language tag such as de or pt-BR")
 	}
-	asksConsent := req.Consent != ""
+	needsConsent := req.Consent != ""
 	for _, k := range kindsOf(req, new(wire.Automations)) {
 		input, ok := k.requested.Get()
 		if k.requested.Null {
@@ -150,14 +150,14 @@ func (p *project) editAutomations(ctx context.Context, c *core.Call, a *automati
 		}
 		was, wasOn := a.Kinds[k.name]
 		if on.Since = was.Since; !wasOn {
-			on.Since, begun = wire.Time(p.now()), append(begun, k.name)
+			on.Since, started = wire.Time(p.now()), append(started, k.name)
 		}
-		a.Kinds[k.name], asksConsent = on, asksConsent || k.name != wire.AutomationBudget
+		a.Kinds[k.name], needsConsent = on, needsConsent || k.name != wire.AutomationBudget
 	}
-	if asksConsent {
+	if needsConsent {
 		err = p.checkConsent(ctx, c, a.Consent)
 	}
-	return begun, err
+	return started, err
 }
 
 func (p *project) checkKind(c *core.Call, k *kind, input *wire.AutomationPut) (wire.Automation, error) {
@@ -196,27 +196,27 @@ func (p *project) checkConsent(ctx context.Context, c *core.Call, name string) e
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(known.Consents.Data, func(one wire.Consent) bool { return one.ID == name }) {
+	if !slices.ContainsFunc(known.Consents.Data, func(consent wire.Consent) bool { return consent.ID == name }) {
 		return core.Field(c, wire.KeyInvalidPayload, "consent", "must specify the consent that customers use to subscribe and unsubscribe: a boolean in the customer metadata schema")
 	}
 	return nil
 }
 
 // prepare makes newly enabled automations skip everything up to now.
-func (p *project) prepare(ctx context.Context, begun []string) error {
+func (p *project) prepare(ctx context.Context, started []string) error {
 	if err := p.redemption.SyncMessages(ctx, &p.call); err != nil {
 		return err
 	}
 	if err := p.ensureCursors(ctx, p.ordinal, mailsCursor); err != nil {
 		return err
 	}
-	if slices.Contains(begun, wire.AutomationAfterOrder) {
+	if slices.Contains(started, wire.AutomationAfterOrder) {
 		old, _ := p.core.Catalog.View().DocumentByRef(p.ordinal, catalog.DocumentDueState, paidCursor)
 		if err := p.core.PutSystemDocument(ctx, p.ordinal, catalog.DocumentDueState, paidCursor, old, p.journalEnd()); err != nil && !core.IsWriteConflict(err) {
 			return err
 		}
 	}
-	if !slices.Contains(begun, wire.AutomationBudget) {
+	if !slices.Contains(started, wire.AutomationBudget) {
 		return nil
 	}
 	return p.eachBudget(ctx, func(name string, _ *catalog.Campaign, _ *wire.LimitUsage) error {

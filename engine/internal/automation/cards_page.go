@@ -87,8 +87,8 @@ func (p *project) cardMail(d *recordedAction) ([]*core.Email, error) {
 // CardPage renders a printable page for the sold gift card identified by name, from its URL. The
 // reader's languages apply if the buyer chose none.
 func (s *Service) CardPage(ctx context.Context, name, languages string) (html string, err error) {
-	var nobody core.Call
-	missing := core.Missing(&nobody, "gift card", name)
+	var anonymous core.Call
+	missing := core.Missing(&anonymous, "gift card", name)
 	order, rest, _ := strings.Cut(name, "_")
 	number, _, _ := strings.Cut(rest, "_")
 	id, ok := s.core.Secret.ParseID(coupon.PrefixOrder, coupon.PrefixOrder+order)
@@ -96,14 +96,14 @@ func (s *Service) CardPage(ctx context.Context, name, languages string) (html st
 	if !ok || err != nil || subtle.ConstantTimeCompare([]byte(name), []byte(s.reports.CardPageName(id, n-1))) == 0 {
 		return "", missing
 	}
-	if err := s.redemption.SyncMessages(ctx, &nobody); err != nil {
+	if err := s.redemption.SyncMessages(ctx, &anonymous); err != nil {
 		return "", err
 	}
-	var begun shard.Record
-	if ok, err := domain.Event(s.core.ShardOf(id.Slot), id, &begun); !ok {
-		return "", cmp.Or(domain.WireError(&nobody, err), error(missing))
+	var first shard.Record
+	if ok, err := domain.Event(s.core.ShardOf(id.Slot), id, &first); !ok {
+		return "", cmp.Or(domain.WireError(&anonymous, err), error(missing))
 	}
-	c := core.SystemCall(begun.Project)
+	c := core.SystemCall(first.Project)
 	p, cards, err := s.cardsFor(ctx, &c, coupon.PrefixOrder+order, core.RoleViewer)
 	if err != nil {
 		return "", err

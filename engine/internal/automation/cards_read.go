@@ -111,18 +111,18 @@ func (s *Service) SendCard(ctx context.Context, c core.Call, order, number strin
 		return nil, core.Fail(&c, wire.KeyInvalidOrder, "The address was erased with the buyer")
 	}
 	p.call = c // attribute the event to the caller
-	asked := k.actionName("asked " + strconv.Quote(cmp.Or(c.Key, rand.Text())))
-	if before, err := p.findAction(asked); before != nil || err != nil {
+	requestName := k.actionName("asked " + strconv.Quote(cmp.Or(c.Key, rand.Text())))
+	if before, err := p.findAction(requestName); before != nil || err != nil {
 		if err != nil {
 			return nil, err
 		}
 		return p.renderCard(&c, k)
 	}
 	if k.sent != nil {
-		err = p.deliver(ctx, k, asked, k.Channel)
+		err = p.deliver(ctx, k, requestName, k.Channel)
 	} else if err = p.deliver(ctx, k, k.actionName(delivery), k.Channel); err == nil {
 		// replaces the scheduled delivery
-		err = p.recordAction(ctx, asked, nil)
+		err = p.recordAction(ctx, requestName, nil)
 	}
 	if err == nil {
 		err = p.loadActions(k)

@@ -48,7 +48,7 @@ func (p *project) forwardBalance(ctx context.Context, from *shard.CodeView) erro
 			continue
 		}
 		if from.Balance > 0 {
-			if anew, err := p.wasReloaded(ctx, from); anew || err != nil {
+			if reloaded, err := p.wasReloaded(ctx, from); reloaded || err != nil {
 				return err
 			}
 			if err := p.vouchers.TransferBalance(ctx, &p.call, from, at, ""); err != nil {

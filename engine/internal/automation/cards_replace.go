@@ -127,19 +127,19 @@ func (p *project) makeSuccessor(ctx context.Context, lost *shard.CodeView, numbe
 	if err != nil {
 		return nil, nil, domain.HistoryError(&p.call, err)
 	}
-	var made *wire.Voucher
+	var replacement *wire.Voucher
 	err = p.applyAction(p.successorName(lost, number), nil, shard.KindCreate, func(c core.Call) (err error) {
-		made, err = p.vouchers.CreateVoucher(ctx, c, "", empty)
+		replacement, err = p.vouchers.CreateVoucher(ctx, c, "", empty)
 		return err
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	_, l, err := p.domain.FindCode(ctx, &p.call, made.ID)
+	_, l, err := p.domain.FindCode(ctx, &p.call, replacement.ID)
 	if err != nil {
 		return nil, nil, err
 	}
-	return &successor{CodeView: &l.View}, made.PIN, nil
+	return &successor{CodeView: &l.View}, replacement.PIN, nil
 }
 
 func (p *project) successorName(lost *shard.CodeView, number int) string {

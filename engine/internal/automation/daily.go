@@ -71,11 +71,11 @@ func (p *project) scanCustomers(ctx context.Context, a *automations) error {
 		return err
 	}
 	for _, ref := range page.Refs {
-		var made shard.Record
-		if ok, err := domain.Record(p.core.Shards[ref.Shard], ref.Seq, &made); !ok {
+		var creation shard.Record
+		if ok, err := domain.Record(p.core.Shards[ref.Shard], ref.Seq, &creation); !ok {
 			return errors.Join(node.ErrHistory, err)
 		}
-		if err := d.checkCustomer(ctx, made.ID); err != nil {
+		if err := d.checkCustomer(ctx, creation.ID); err != nil {
 			return err
 		}
 	}

@@ -76,15 +76,15 @@ func (b *Bulk) findExport(ctx context.Context, id string) (s exportState, node s
 	ctx, cancel := context.WithTimeout(ctx, exportRPCTimeout)
 	defer cancel()
 	nodes := b.node.Others()
-	answers := make(chan peerResponse, len(nodes))
+	responses := make(chan peerResponse, len(nodes))
 	for _, node := range nodes {
 		go func() {
 			body, err := b.core.Host.Ask(ctx, node, core.RPCExport, []byte(id))
-			answers <- peerResponse{node, body, err}
+			responses <- peerResponse{node, body, err}
 		}()
 	}
 	for range nodes {
-		a := <-answers
+		a := <-responses
 		if a.err == nil && len(a.body) > 0 {
 			if err := json.Unmarshal(a.body, &s); err == nil && s.Done {
 				return s, a.node, nil

@@ -179,8 +179,8 @@ func (b *Bulk) writeChunks(ctx context.Context, c core.Call, d *catalog.Document
 	if len(s.Pieces) == 0 {
 		rows.writeHeader()
 	}
-	ask := x.Request.Parameters
-	page := lists.Page{Limit: lists.ExportPage, Order: ask.Order, Filters: string(ask.Filters)}
+	params := x.Request.Parameters
+	page := lists.Page{Limit: lists.ExportPage, Order: params.Order, Filters: string(params.Filters)}
 	if x.Only != "" {
 		page.AddFilter(x.Only)
 	}

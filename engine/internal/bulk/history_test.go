@@ -251,7 +251,7 @@ func TestInvalidHistoryIsRejected(t *testing.T) {
 }
 
 // Without this a list of orders with names of its own is refused, or its orders count for nobody.
-func TestListOfOrdersIsAskedAbout(t *testing.T) {
+func TestOrderFilePrompts(t *testing.T) {
 	w := newWorld(t, 1)
 	try := func(file, answers string) *wire.ImportReport {
 		r, err := w.TryHistory(t.Context(), w.Call, wire.ImportHints{Answers: answers}, strings.NewReader(file))

@@ -211,7 +211,7 @@ func TestAPINIsNoMetadata(t *testing.T) {
 }
 
 // Without this a card whose list has a PIN pays with its number alone, whatever somebody has answered.
-func TestAPINOfAListIsAskedFor(t *testing.T) {
+func TestImportedPINIsRequired(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card No,PIN,Balance\n88001,0778,30.50\n88002,,10.00\n"
 	answers := w.answersTo("", file, "yes: require it to use the card")
@@ -245,7 +245,7 @@ func TestQuestionsWaitForOlderNodes(t *testing.T) {
 }
 
 // Without this a list of customers in a language that has no names here is all metadata, and its days are refused one by one.
-func TestListsOfCustomersAndProductsAreAsked(t *testing.T) {
+func TestCustomerAndProductFilesPrompt(t *testing.T) {
 	w := newWorld(t, 1)
 	customer := func(id string) *wire.CustomerAnswer {
 		t.Helper()

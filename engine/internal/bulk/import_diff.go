@@ -97,9 +97,9 @@ func (s codeTerms) inherit(m *catalog.Campaign) codeTerms {
 
 // differences compares the terms that a row specifies with those of the existing code.
 func (row codeTerms) differences(existing codeTerms, w termsFormatter, id string) (all []wire.ImportDifference) {
-	compare := func(what string, stated bool, input, stored any) {
+	compare := func(field string, stated bool, input, stored any) {
 		if stated && input != stored {
-			all = append(all, wire.ImportDifference{What: what, Row: fmt.Sprint(input), Stays: fmt.Sprint(stored), VoucherID: id})
+			all = append(all, wire.ImportDifference{What: field, Row: fmt.Sprint(input), Stays: fmt.Sprint(stored), VoucherID: id})
 		}
 	}
 	if row.card && existing.card {
@@ -146,8 +146,8 @@ func another(has bool) string {
 // omits.
 func onOtherTerms(row, existing string) bool {
 	input, _, err := promo.DecodeDiscount([]byte(row))
-	stored, _, keptErr := promo.DecodeDiscount([]byte(existing))
-	if err != nil || keptErr != nil {
+	stored, _, storedErr := promo.DecodeDiscount([]byte(existing))
+	if err != nil || storedErr != nil {
 		return true // the encodings differ
 	}
 	// otherwise the effect derives from products the row omits

@@ -49,7 +49,7 @@ func TestAnswerShowsSpendableBalance(t *testing.T) {
 }
 
 // Without this codes never end, since their last day was one column among many in the common question.
-func TestDaysOfTheFutureAreAlwaysAskedAbout(t *testing.T) {
+func TestFutureDatesAlwaysPrompt(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, second := range [...]string{"2099-02-28", "12 meses"} {
 		r := w.dry("", "Code,Discount,Vendido,Pagado,Enviado,Marca,Vigente hasta\nA-1,5%,yes,no,yes,x,2099-01-31\nA-2,5%,no,yes,no,,"+second+"\n", "")
@@ -58,7 +58,7 @@ func TestDaysOfTheFutureAreAlwaysAskedAbout(t *testing.T) {
 }
 
 // Without this a card with a limit of uses pays its whole amount at each of them, or the answer about other rows makes a discount a card.
-func TestMoneyBesideALimitIsAskedAbout(t *testing.T) {
+func TestAmountWithLimitPrompts(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Value,Max uses\nMANY-1,$25.00,10\nONCE-1,$5.00,1\nOPEN-1,$30.00,\n"
 	w.hasAll(w.question(w.dry("", file, ""), wire.QuestionLimited), `"rows":1,`, "MANY-1", "!ONCE-1")
@@ -73,7 +73,7 @@ func TestMoneyBesideALimitIsAskedAbout(t *testing.T) {
 }
 
 // Without this what a list says was spent of a card is paid once more, and nobody is told.
-func TestWhatWasUsedOfACardIsTakenOffOrShown(t *testing.T) {
+func TestSpentCardAmountIsDeductedOrReported(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Type,Value,Balance,Used?\nU-1,Gift card,$60.00,,$22.00\nU-2,Gift card,$60.00,,$22 used 3/10\nU-3,Gift card,$25.00,$25.00,refunded\n" +
 		"U-4,Gift card,$50.00,$17.50,part\nDISCOUNT CODES,,,,\nU-5,Discount,10%,,2\n,TOTAL OWED,,$80.50,\n"
@@ -141,7 +141,7 @@ func TestCorrectionsSupplyMissingTerms(t *testing.T) {
 }
 
 // Without this the coupons of a till are rejected, since their columns are notes once that of the balance is chosen.
-func TestTheOtherColumnsOfWorthAreAskedNext(t *testing.T) {
+func TestRemainingValueColumnsPromptNext(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code,Type,CURR_BAL,DISC_PCT,DISC_AMT,Max uses,CUST_NO,Expires\nT-1,GC,12.37,0.00,0.00,0,10442,\nT-2,GC,.75,0.00,0.00,0,0,\n" +
 		"T-3,CPN,0.00,12.50,0.00,9,,\nT-4,CPN,0.00,0.00,5.00,9,,\nT-5,GC,35.00,0.00,0.00,0,,01/01/1900\nRECORD COUNT: 5\n"
@@ -153,7 +153,7 @@ func TestTheOtherColumnsOfWorthAreAskedNext(t *testing.T) {
 }
 
 // Without this one answer makes per cent of two kinds that nobody knows, and a discount for some products is one for all.
-func TestEachStrangeKindOfDiscountIsAskedAbout(t *testing.T) {
+func TestEachUnknownDiscountTypePrompts(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Code;Gutscheinart;Betrag;Nutzungslimit\nALLE;Prozentualer Rabatt;25;1\nTIPP;Prozentaler Rabat;5;1\nSOCKE;Fester Produktrabatt;2,50;1\n"
 	answers := w.answerAll(file, map[string]string{"Prozentaler Rabat": wire.MeansPercent, "Fester Produktrabatt": wire.MeansAmount})

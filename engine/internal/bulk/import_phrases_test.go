@@ -128,7 +128,7 @@ func TestAListOfCardsAndOffersSharesItsColumns(t *testing.T) {
 }
 
 // Without this what a shop owes is refused for its brackets, an overdrawn card has its debt to spend, or a till's empty day refuses a card.
-func TestABalanceBelowZeroIsAskedAbout(t *testing.T) {
+func TestNegativeBalancePrompts(t *testing.T) {
 	w := newWorld(t, 1)
 	const file = "Card number,Description,Gift amount,Balance,Expires\nCN-1,Credit,($129.00),($39.50),  /  /    \nCN-2,Credit,$20.00,-3.20,30/12/1899\n,Subtotal CN (2),,($42.70),\n"
 	w.hasAll(w.dry("", file, ""), `"kind":"minus"`, `"codes_count":0`)

@@ -49,7 +49,7 @@ func (j *jobRunner) proposeChunk(ctx context.Context, c *core.Call, g *core.Shar
 }
 
 // SendChunk satisfies jobs.Host.
-func (j *jobRunner) SendChunk(ctx context.Context, index int, q *shard.Import, answer func(shard.Reply, error)) {
+func (j *jobRunner) SendChunk(ctx context.Context, index int, q *shard.Import, onReply func(shard.Reply, error)) {
 	e, g := j.e, j.e.core.Shards[index]
 	c := j.callOf(q.Project, uint32(q.Job))
 	err := e.core.CheckWritable(&c)
@@ -59,11 +59,11 @@ func (j *jobRunner) SendChunk(ctx context.Context, index int, q *shard.Import, a
 	if err == nil {
 		cmd := j.chunkCommand(&c, g, q, e.core.Catalog.View().Index(), shard.FlagIssued|shard.FlagUnread)
 		if err = e.core.CheckLeaderTerm(ctx); err == nil {
-			err = e.core.Submit(ctx, g, cmd, &chunkWaiter{e, answer})
+			err = e.core.Submit(ctx, g, cmd, &chunkWaiter{e, onReply})
 		}
 	}
 	if err != nil {
-		answer(shard.Reply{}, err)
+		onReply(shard.Reply{}, err)
 	}
 }
 

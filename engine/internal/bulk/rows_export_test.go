@@ -63,7 +63,7 @@ func TestExportedPricesAreReadAsTheyWere(t *testing.T) {
 }
 
 // Without this a list that has such a column for something else loses it.
-func TestAPriceUnitOfPeopleIsMetadata(t *testing.T) {
+func TestFreeFormPriceUnitIsMetadata(t *testing.T) {
 	w, ctx := newWorld(t, 1), context.Background()
 	w.rows(wire.AsyncProductsImport, FormatCSV, "source_id,price,price_unit\ntea,4.50,kg\nrice,450,minor\noat,450,major\n")
 	f := func(id string, price int64, metadata string) {

@@ -109,26 +109,26 @@ type peerResponse struct {
 // broadcast calls all peers and returns the number of results that the channel will deliver.
 func (b *Bulk) broadcast(wait time.Duration, kind uint8, request []byte) (int, <-chan peerResponse) {
 	nodes := b.node.Others()
-	answers := make(chan peerResponse, len(nodes))
-	asks, cancel := context.WithTimeout(b.core.Running, wait)
+	responses := make(chan peerResponse, len(nodes))
+	rpcCtx, cancel := context.WithTimeout(b.core.Running, wait)
 	var open sync.WaitGroup
 	for _, node := range nodes {
 		open.Go(func() {
-			body, err := b.core.Host.Ask(asks, node, kind, slices.Clone(request))
-			answers <- peerResponse{node, body, err}
+			body, err := b.core.Host.Ask(rpcCtx, node, kind, slices.Clone(request))
+			responses <- peerResponse{node, body, err}
 		})
 	}
 	go func() {
 		open.Wait()
 		cancel()
 	}()
-	return len(nodes), answers
+	return len(nodes), responses
 }
 
 // callMajority calls all peers and returns once a majority of catalog voters, counting this node,
 // has succeeded. It never waits for non-voters. Remaining calls continue in the background.
 func (b *Bulk) callMajority(ctx context.Context, wait time.Duration, kind uint8, request []byte) ([]peerResponse, error) {
-	nodes, answers := b.broadcast(wait, kind, request)
+	nodes, responses := b.broadcast(wait, kind, request)
 	missing := node.NewMajority(b.core.CatLog.Members().All)
 	missing.Has(b.core.Host.NodeID())
 	var good []peerResponse
@@ -138,7 +138,7 @@ func (b *Bulk) callMajority(ctx context.Context, wait time.Duration, kind uint8,
 			return good, nil
 		}
 		select {
-		case a := <-answers:
+		case a := <-responses:
 			if a.err == nil {
 				good = append(good, a)
 				missing.Has(a.node)
@@ -170,20 +170,20 @@ func (s *spoolCopies) Begin(ctx context.Context, name string) (run uint64, err e
 // syncSpooled fetches the newest copy among a majority. A nonzero run fences writes from earlier
 // runs.
 func (b *Bulk) syncSpooled(ctx context.Context, name string, run uint64) error {
-	answers, err := b.callMajority(ctx, spoolRPCTimeout, core.RPCSpoolStatus, append(binary.LittleEndian.AppendUint64(nil, run), name...))
+	responses, err := b.callMajority(ctx, spoolRPCTimeout, core.RPCSpoolStatus, append(binary.LittleEndian.AppendUint64(nil, run), name...))
 	if err != nil {
 		return err
 	}
-	return b.fetchNewest(ctx, name, answers)
+	return b.fetchNewest(ctx, name, responses)
 }
 
-func (b *Bulk) fetchNewest(ctx context.Context, name string, answers []peerResponse) error {
+func (b *Bulk) fetchNewest(ctx context.Context, name string, responses []peerResponse) error {
 	newest, err := b.Jobs.Runner.Standing(name, 0)
 	if err != nil {
 		return err
 	}
 	at := ""
-	for _, a := range answers {
+	for _, a := range responses {
 		q := binread.New(a.body)
 		if other := readFileVersion(&q); q.Ok() && newest.Less(other) {
 			newest, at = other, a.node

@@ -16,12 +16,12 @@ import (
 // fetchFromAnyPeer fetches a file that only a minority may have; see backfillSpool. Absence is
 // confirmed only if all peers respond.
 func (b *Bulk) fetchFromAnyPeer(ctx context.Context, name string) error {
-	nodes, answers := b.broadcast(spoolRPCTimeout, core.RPCSpoolStatus, append(binary.LittleEndian.AppendUint64(nil, 0), name...))
+	nodes, responses := b.broadcast(spoolRPCTimeout, core.RPCSpoolStatus, append(binary.LittleEndian.AppendUint64(nil, 0), name...))
 	var all []peerResponse
 	var reason []error
 	for range nodes {
 		select {
-		case a := <-answers:
+		case a := <-responses:
 			all = append(all, a)
 			reason = append(reason, a.err)
 		case <-ctx.Done():
@@ -50,13 +50,13 @@ func (b *Bulk) backfillSpool(ctx context.Context) {
 		others := b.node.Others()
 		maps.DeleteFunc(given, func(node string, _ bool) bool { return !slices.Contains(others, node) })
 		done := make([]bool, len(others))
-		var over sync.WaitGroup
+		var wg sync.WaitGroup
 		for i, node := range others {
 			if !given[node] {
-				over.Go(func() { done[i] = b.backfillNode(ctx, node) == nil }) // retried on the next tick
+				wg.Go(func() { done[i] = b.backfillNode(ctx, node) == nil }) // retried on the next tick
 			}
 		}
-		over.Wait()
+		wg.Wait()
 		for i, node := range others {
 			given[node] = given[node] || done[i]
 		}
@@ -78,13 +78,13 @@ func (b *Bulk) backfillNode(ctx context.Context, node string) error {
 		if err != nil {
 			return err
 		}
-		ask, cancel := context.WithTimeout(ctx, spoolRPCTimeout)
-		body, err := b.core.Host.Ask(ask, node, core.RPCSpoolStatus, append(binary.LittleEndian.AppendUint64(nil, 0), name...))
+		rpcCtx, cancel := context.WithTimeout(ctx, spoolRPCTimeout)
+		body, err := b.core.Host.Ask(rpcCtx, node, core.RPCSpoolStatus, append(binary.LittleEndian.AppendUint64(nil, 0), name...))
 		cancel()
 		q := binread.New(body)
 		if other := readFileVersion(&q); err == nil && q.Ok() && other.Less(here) {
-			ask, cancel = context.WithTimeout(ctx, copyTimeout(here))
-			_, err = b.core.Host.Ask(ask, node, core.RPCSpoolCopy, append(appendFileVersion(nil, here), name...))
+			rpcCtx, cancel = context.WithTimeout(ctx, copyTimeout(here))
+			_, err = b.core.Host.Ask(rpcCtx, node, core.RPCSpoolCopy, append(appendFileVersion(nil, here), name...))
 			cancel()
 		}
 		if err != nil {

@@ -112,9 +112,9 @@ func (b *Bulk) writeCreated(to io.Writer, of *jobs.Maker) (n int64, err error) {
 // eachCreated visits a job's remaining codes by chunk. The callback must not retain them.
 func (b *Bulk) eachCreated(of *jobs.Maker, visit func(*core.ShardGroup, []shard.CodeView) error) error {
 	created, looks := make([]shard.CodeView, 0, coupon.ImportChunkCodesMax), make([]shard.Look, coupon.ImportChunkCodesMax)
-	return b.eachChunk(of, func(g *core.ShardGroup, project uint32, places []shard.CodePlace) error {
+	return b.eachChunk(of, func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error {
 		created = created[:0]
-		for i, at := range places {
+		for i, at := range locations {
 			l := &looks[i]
 			g.State.Look(&shard.Query{Project: project, ByPlace: true, Slot: at.Slot, Ordinal: at.Ordinal}, l)
 			if l.View.Found && !l.View.Deleted {
@@ -127,7 +127,7 @@ func (b *Bulk) eachCreated(of *jobs.Maker, visit func(*core.ShardGroup, []shard.
 
 // eachChunk visits the locations of a job's codes by chunk, including deleted ones. The callback
 // may retain them.
-func (b *Bulk) eachChunk(of *jobs.Maker, visit func(g *core.ShardGroup, project uint32, places []shard.CodePlace) error) error {
+func (b *Bulk) eachChunk(of *jobs.Maker, visit func(g *core.ShardGroup, project uint32, locations []shard.CodePlace) error) error {
 	var rec shard.Record
 	for _, g := range b.core.Shards {
 		for _, seq := range g.State.IssuedWithin(func(campaign uint32) bool { return campaign == of.Campaign || of.Campaign == 0 && of.Named }, of.From, of.Until) {
@@ -138,11 +138,11 @@ func (b *Bulk) eachChunk(of *jobs.Maker, visit func(g *core.ShardGroup, project 
 			if rec.Kind != shard.KindImport || len(by) != 8 || binary.LittleEndian.Uint64(by) != uint64(of.Job) {
 				continue
 			}
-			places := make([]shard.CodePlace, rec.Uses)
-			for i := range places {
-				places[i].Slot, places[i].Ordinal, _ = g.State.Place(rec.Ordinal + uint32(i))
+			locations := make([]shard.CodePlace, rec.Uses)
+			for i := range locations {
+				locations[i].Slot, locations[i].Ordinal, _ = g.State.Place(rec.Ordinal + uint32(i))
 			}
-			if err := visit(g, rec.Project, places); err != nil {
+			if err := visit(g, rec.Project, locations); err != nil {
 				return err
 			}
 		}

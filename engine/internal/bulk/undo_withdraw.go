@@ -192,15 +192,15 @@ func (b *Bulk) withdrawAll(ctx context.Context, project uint32, out *withdrawal,
 		return err
 	}
 	var sent sync.WaitGroup
-	places, failed := make(chan struct{}, withdrawConcurrency), make(chan error, 1)
+	slots, failed := make(chan struct{}, withdrawConcurrency), make(chan error, 1)
 	err := out.each(func(g *core.ShardGroup, codes []shard.CodePlace) error {
 		if len(failed) > 0 {
 			return nil
 		}
 		q := &shard.Withdraw{Project: project, Back: back, Used: out.used, Codes: codes}
-		places <- struct{}{}
+		slots <- struct{}{}
 		sent.Go(func() {
-			defer func() { <-places }()
+			defer func() { <-slots }()
 			if err := b.withdrawCodes(ctx, c, g, q); err != nil {
 				select {
 				case failed <- err:

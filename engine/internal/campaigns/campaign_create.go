@@ -71,8 +71,8 @@ func (svc *Service) CreateCampaign(ctx context.Context, c core.Call, req *wire.C
 	}
 	out := svc.render.Campaign(svc.core.Catalog.View(), campaign)
 	out.AsyncActionID = cmp.Or(out.AsyncActionID, reply.JobID) // even if the job has finished
-	if over := vouchers.CampaignEndedNotice(campaign, wire.Time(svc.core.Clock.UnixMilli())); over != "" {
-		out.Notices = []string{over}
+	if endedNotice := vouchers.CampaignEndedNotice(campaign, wire.Time(svc.core.Clock.UnixMilli())); endedNotice != "" {
+		out.Notices = []string{endedNotice}
 	}
 	out.Notices = append(out.Notices, review.Notices...)
 	return out, nil
@@ -108,9 +108,9 @@ func (svc *Service) issueSoleCode(ctx context.Context, c *core.Call, campaign *c
 	if req.VouchersCount.Or(0) != 1 {
 		return nil
 	}
-	one := *c
-	one.Key = "\x00sole\x00" + campaign.ID // distinct from the caller's keys
-	_, err := svc.vouchers.Issue(ctx, &one, campaign.ID, "", &wire.VoucherCreate{})
+	call := *c
+	call.Key = "\x00sole\x00" + campaign.ID // distinct from the caller's keys
+	_, err := svc.vouchers.Issue(ctx, &call, campaign.ID, "", &wire.VoucherCreate{})
 	return err
 }
 

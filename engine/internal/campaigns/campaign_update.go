@@ -135,8 +135,8 @@ func (svc *Service) campaignNotices(ctx context.Context, c *core.Call, was *cata
 	if now == nil || now.Deleted != 0 {
 		return nil
 	}
-	if over := vouchers.CampaignEndedNotice(now, wire.Time(svc.core.Clock.UnixMilli())); over != "" && !body.End.IsZero() {
-		out = append(out, over)
+	if endedNotice := vouchers.CampaignEndedNotice(now, wire.Time(svc.core.Clock.UnixMilli())); endedNotice != "" && !body.End.IsZero() {
+		out = append(out, endedNotice)
 	}
 	used := int64(0)
 	for _, g := range svc.core.Shards {

@@ -138,8 +138,8 @@ func (svc *Service) checkProduct(c *core.Call, object string, before wire.Raw, g
 func (svc *Service) Product(ctx context.Context, c core.Call, ref string) (*wire.Product, error) {
 	d, err := svc.core.FindDocument(ctx, &c, productKind, ref, core.RoleViewer)
 	if core.IsKey(err, wire.KeyNotFound) && (ref == promo.ShippingUnit || ref == promo.ShippingSource) {
-		made := domain.ProjectOf(&c, svc.core.Catalog.View()).Created
-		return svc.renderProduct(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: made, Updated: made,
+		createdAt := domain.ProjectOf(&c, svc.core.Catalog.View()).Created
+		return svc.renderProduct(svc.core.Catalog.View(), &catalog.Document{ID: promo.ShippingUnit, Key: promo.ShippingSource, Created: createdAt, Updated: createdAt,
 			Kind: catalog.DocumentProduct, Body: []byte(`{"name":"` + promo.ShippingName + `"}`)}, true), nil
 	}
 	if err != nil {

@@ -93,13 +93,13 @@ func (svc *Service) createInitialTiers(ctx context.Context, c *core.Call, campai
 		return nil
 	}
 	for i := range req.Promotion.Tiers {
-		one := *c
-		one.Key = "\x00tier\x00" + strconv.Itoa(i) + "\x00" + campaign.ID
+		call := *c
+		call.Key = "\x00tier\x00" + strconv.Itoa(i) + "\x00" + campaign.ID
 		tier := req.Promotion.Tiers[i]
 		if !tier.Hierarchy.Set {
 			tier.Hierarchy = wire.Some(int64(i + 1))
 		}
-		if _, err := svc.createTier(ctx, &one, campaign, &tier); err != nil {
+		if _, err := svc.createTier(ctx, &call, campaign, &tier); err != nil {
 			return err
 		}
 	}

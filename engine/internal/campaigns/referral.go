@@ -47,12 +47,12 @@ func (svc *Service) compileReferral(c *core.Call, p *catalog.Project, req *wire.
 
 // IsReferrer reports whether a customer, or a new one with that email address, owns the referral
 // code.
-func (svc *Service) IsReferrer(v *shard.CodeView, who coupon.ID, email string) bool {
-	if svc.domain.IsSameCustomer(who, v.Holder) {
+func (svc *Service) IsReferrer(v *shard.CodeView, customer coupon.ID, email string) bool {
+	if svc.domain.IsSameCustomer(customer, v.Holder) {
 		return true
 	}
 	var known wire.Customer
-	if email == "" && who != (coupon.ID{}) && who.Slot < coupon.Slots && svc.domain.ProfileOf(v.Project, who, new(shard.CustomerView), &known) {
+	if email == "" && customer != (coupon.ID{}) && customer.Slot < coupon.Slots && svc.domain.ProfileOf(v.Project, customer, new(shard.CustomerView), &known) {
 		email = known.Email
 	}
 	return svc.redemption.HasMailbox(svc.core.Catalog.View().Campaign(v.Campaign), v.Holder, email)

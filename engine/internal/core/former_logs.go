@@ -31,13 +31,13 @@ func (co *Core) FormerSlots(of uint64) (slots []uint16) {
 	return slots
 }
 
-// FormerSlot returns the first former slot that satisfies has, or otherwise.
-func (co *Core) FormerSlot(of uint64, has func(slot uint16) bool, otherwise uint16) uint16 {
+// FormerSlot returns the first former slot that satisfies has, or fallback.
+func (co *Core) FormerSlot(of uint64, has func(slot uint16) bool, fallback uint16) uint16 {
 	slots := co.FormerSlots(of)
 	if i := slices.IndexFunc(slots, has); i >= 0 {
 		return slots[i]
 	}
-	return otherwise
+	return fallback
 }
 
 // ReceiptSlot returns the former slot that holds the receipt of k, or else k.Slot.

@@ -240,41 +240,41 @@ func (svc *Service) DeleteCustomerPermanently(ctx context.Context, c core.Call, 
 
 // eraseCustomer erases a customer and returns their ID.
 func (svc *Service) eraseCustomer(ctx context.Context, c *core.Call, ref string) (coupon.ID, error) {
-	var nobody coupon.ID
+	var noID coupon.ID
 	if err := svc.domain.MayEdit(ctx, c); err != nil {
-		return nobody, err
+		return noID, err
 	}
 	name := svc.domain.CustomerName(domain.ProjectOf(c, svc.core.Catalog.View()), ref)
 	id := svc.identifyCustomerChange(c, core.OpErase, name)
 	g := svc.core.ShardOf(name.Slot())
 	if _, err := g.Log.ReadIndex(ctx); err != nil {
-		return nobody, core.Replication(c, err)
+		return noID, core.Replication(c, err)
 	}
-	if who, done, err := svc.replayCustomerChange(c, name, shard.KindForget, id); done {
+	if customer, done, err := svc.replayCustomerChange(c, name, shard.KindForget, id); done {
 		if err != nil {
-			return nobody, err
+			return noID, err
 		}
-		return who, svc.recordErasure(c)
+		return customer, svc.recordErasure(c)
 	}
 	customer, ok := name.Find(g.State, c.Caller.Project)
 	if !ok {
-		return nobody, core.Missing(c, "customer", ref)
+		return noID, core.Missing(c, "customer", ref)
 	}
 	if err := svc.checkErasable(c); err != nil {
-		return nobody, err
+		return noID, err
 	}
 	defer svc.node.EraseSoon() // even if the outcome is unknown
 	svc.domain.Hooks.Mail.DropMailsTo(c.Caller.Project, customer)
 	cmd := svc.core.Command(c, shard.KindForget, name.Slot(), id, svc.core.Catalog.View().Index())
 	reply, err := svc.core.Propose(ctx, g, shard.AppendForget(cmd, &shard.Forget{Project: c.Caller.Project, ID: customer}))
 	if err != nil {
-		return nobody, core.Replication(c, err)
+		return noID, core.Replication(c, err)
 	}
 	if reply.Outcome == coupon.NotFound {
-		return nobody, core.Missing(c, "customer", ref)
+		return noID, core.Missing(c, "customer", ref)
 	}
 	if reply.Outcome != coupon.OK {
-		return nobody, core.Declined(c, reply.Outcome, "")
+		return noID, core.Declined(c, reply.Outcome, "")
 	}
 	return customer, svc.recordErasure(c)
 }

@@ -48,12 +48,12 @@ func (ch *customerChange) run(ctx context.Context) (coupon.ID, error) {
 		if id, done, err := ch.e.replayCustomerChange(ch.c, ch.name, shard.KindCustomer, ch.id); done {
 			return id, err
 		}
-		who, err := ch.resolveIdentity()
-		id := who.ID
+		match, err := ch.resolveIdentity()
+		id := match.ID
 		if err != nil {
 			return id, err
 		}
-		q, basis, err := ch.compose(&who)
+		q, basis, err := ch.compose(&match)
 		if err != nil || q == nil {
 			return id, err
 		}
@@ -86,12 +86,12 @@ func (svc *Service) replayCustomerChange(c *core.Call, name domain.CustomerName,
 }
 
 // resolveIdentity finds the customer and any duplicates to merge.
-func (ch *customerChange) resolveIdentity() (who domain.IdentityMatch, err error) {
+func (ch *customerChange) resolveIdentity() (match domain.IdentityMatch, err error) {
 	id := coupon.ID{}
 	if ch.create == nil {
 		known := false
 		if id, known = ch.name.Find(ch.group().State, ch.c.Caller.Project); !known {
-			return who, core.Missing(ch.c, "customer", ch.e.domain.CustomerID(ch.name.ID))
+			return match, core.Missing(ch.c, "customer", ch.e.domain.CustomerID(ch.name.ID))
 		}
 	}
 	var names []shard.Name
@@ -106,21 +106,21 @@ func (ch *customerChange) resolveIdentity() (who domain.IdentityMatch, err error
 
 // compose returns the updated customer and its base version, or nil for a no-op without an
 // idempotency key.
-func (ch *customerChange) compose(who *domain.IdentityMatch) (q *shard.Customer, basis uint32, err error) {
-	if who.ID == (coupon.ID{}) {
+func (ch *customerChange) compose(match *domain.IdentityMatch) (q *shard.Customer, basis uint32, err error) {
+	if match.ID == (coupon.ID{}) {
 		if err := ch.e.domain.CheckMetadata(ch.c, domain.SchemaCustomer, "metadata", ch.create.Metadata); err != nil {
 			return nil, 0, err
 		}
 		r := CustomerRef{Source: ch.name.Source, Requested: ch.create}
-		if err = r.NewCustomer(ch.c, who.Names()); err == nil {
+		if err = r.NewCustomer(ch.c, match.Names()); err == nil {
 			r.Create.Fresh = true // do not overwrite a concurrent creation
 		}
 		return r.Create, 0, err
 	}
 	var v shard.CustomerView
 	var now wire.Customer
-	if !ch.group().State.Customer(ch.c.Caller.Project, who.ID, &v) {
-		return nil, 0, core.Missing(ch.c, "customer", ch.e.domain.CustomerID(who.ID)) // erased concurrently
+	if !ch.group().State.Customer(ch.c.Caller.Project, match.ID, &v) {
+		return nil, 0, core.Missing(ch.c, "customer", ch.e.domain.CustomerID(match.ID)) // erased concurrently
 	}
 	if ch.former, err = domain.DecryptProfileAndKeys(&v, &now); err != nil {
 		return nil, 0, core.AsWire(ch.c, err)
@@ -131,7 +131,7 @@ func (ch *customerChange) compose(who *domain.IdentityMatch) (q *shard.Customer,
 		return nil, 0, err
 	}
 	q = &shard.Customer{Project: ch.c.Caller.Project, ID: v.ID, DataKey: v.DataKey}
-	if err := ch.addMerges(q, who, &v, &now); err != nil {
+	if err := ch.addMerges(q, match, &v, &now); err != nil {
 		return nil, 0, err
 	}
 	if len(q.Names)+len(q.Merged) == 0 && string(now.AppendProfile(nil)) == before && (ch.c.Key == "" || ch.id.Key.IsZero()) {

@@ -80,7 +80,7 @@ func (svc *Service) UpdateConsents(ctx context.Context, c core.Call, customer st
 		return err
 	}
 	for _, id := range slices.Sorted(maps.Keys(requested)) {
-		if !slices.ContainsFunc(known.Consents.Data, func(one wire.Consent) bool { return one.ID == id }) {
+		if !slices.ContainsFunc(known.Consents.Data, func(consent wire.Consent) bool { return consent.ID == id }) {
 			return core.Field(&c, wire.KeyInvalidPayload, id, "is not a consent: define it as a boolean in the customer metadata schema")
 		}
 	}

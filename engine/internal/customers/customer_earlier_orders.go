@@ -28,14 +28,14 @@ func (svc *Service) SetEarlierOrders(ctx context.Context, c core.Call, ref strin
 	if err := domain.CheckCurrency(&c, wire.KeyInvalidCustomer, "currency", req.Currency, own.Numeric()); err != nil {
 		return nil, err
 	}
-	who := svc.domain.CanonicalCustomerID(v.ID)
+	customerID := svc.domain.CanonicalCustomerID(v.ID)
 	for range core.EditAttemptsMax {
-		err := svc.setEarlierOrders(ctx, &c, who, req)
+		err := svc.setEarlierOrders(ctx, &c, customerID, req)
 		if err == nil {
 			if err := svc.AwaitViews(ctx); err != nil {
 				return nil, domain.ViewError(&c, err)
 			}
-			return svc.customerWithSummary(ctx, &c, who)
+			return svc.customerWithSummary(ctx, &c, customerID)
 		}
 		if !core.IsReevaluate(err) {
 			return nil, err
@@ -47,9 +47,9 @@ func (svc *Service) SetEarlierOrders(ctx context.Context, c core.Call, ref strin
 // earlierOrdersMax is ten a day for a hundred years.
 const earlierOrdersMax = 365_000
 
-func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, who coupon.ID, req *wire.EarlierOrders) error {
-	p, g := domain.ProjectOf(c, svc.core.Catalog.View()), svc.core.ShardOf(who.Slot)
-	seen, name := g.State.LastSeq(), shard.NameOfEarlierOrders(who)
+func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, customerID coupon.ID, req *wire.EarlierOrders) error {
+	p, g := domain.ProjectOf(c, svc.core.Catalog.View()), svc.core.ShardOf(customerID.Slot)
+	seen, name := g.State.LastSeq(), shard.NameOfEarlierOrders(customerID)
 	if err := svc.AwaitViews(ctx); err != nil {
 		return domain.ViewError(c, err)
 	}
@@ -57,7 +57,7 @@ func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, who coup
 	if err != nil {
 		return domain.ViewError(c, err)
 	}
-	q := shard.Sale{Project: p.Ordinal, Customer: who, Currency: new(domain.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
+	q := shard.Sale{Project: p.Ordinal, Customer: customerID, Currency: new(domain.Cart).ProjectCurrency(p).Numeric(), Amount: req.Amount, Count: req.Count,
 		Details: shard.AppendDetail(nil, shard.TagOrderName, name)}
 	if found.Sale != (views.Ref{}) {
 		var was shard.Record
@@ -70,7 +70,7 @@ func (svc *Service) setEarlierOrders(ctx context.Context, c *core.Call, who coup
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err
 	}
-	h := svc.core.Header(c, shard.KindSale, who.Slot, core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}, svc.core.Catalog.View().Index())
+	h := svc.core.Header(c, shard.KindSale, customerID.Slot, core.Identity{Key: core.GenerateKey(), Flags: shard.FlagMinted}, svc.core.Catalog.View().Index())
 	h.Seen = seen
 	reply, err := svc.domain.ProposeOnce(ctx, c, g, shard.AppendSale(core.StartCommand(&h), &q))
 	switch {

@@ -44,9 +44,9 @@ func (svc *Service) MergeCustomers(ctx context.Context, c core.Call, ref string,
 
 // addMerges adds new identifiers and merged customers to q. Those beyond the shard's limits are
 // skipped, so that a redemption does not fail. An explicit merge returns an error instead.
-func (ch *customerChange) addMerges(q *shard.Customer, who *domain.IdentityMatch, v *shard.CustomerView, now *wire.Customer) error {
-	if v.Names+len(who.Names()) <= shard.NamesMax {
-		q.Names = who.Names()
+func (ch *customerChange) addMerges(q *shard.Customer, match *domain.IdentityMatch, v *shard.CustomerView, now *wire.Customer) error {
+	if v.Names+len(match.Names()) <= shard.NamesMax {
+		q.Names = match.Names()
 	}
 	for _, n := range q.Names {
 		if n.Kind == shard.NameSource && now.SourceID == "" {
@@ -56,7 +56,7 @@ func (ch *customerChange) addMerges(q *shard.Customer, who *domain.IdentityMatch
 	state := ch.group().State
 	persons := len(state.Persons(v.ID))
 	var other shard.CustomerView
-	for _, guest := range who.Guests {
+	for _, guest := range match.Guests {
 		if persons += len(state.Persons(guest)); persons > shard.PersonsMax {
 			return nil
 		}

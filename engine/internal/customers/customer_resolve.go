@@ -161,10 +161,10 @@ func (svc *Service) customerByNames(requested *wire.Customer, names []shard.Name
 		r.Profile = svc.profileMark(requested) // the email hash depends on settings, but the fingerprint must not
 	}
 	r.Group.State.PrefetchNames(names)
-	who := svc.domain.ResolveIdentity(coupon.ID{}, names)
-	r.ID, r.Guests = who.ID, who.Guests
-	if who.ID == (coupon.ID{}) {
-		r.unmatched = who
+	match := svc.domain.ResolveIdentity(coupon.ID{}, names)
+	r.ID, r.Guests = match.ID, match.Guests
+	if match.ID == (coupon.ID{}) {
+		r.unmatched = match
 	}
 	return r
 }
@@ -195,14 +195,14 @@ func (svc *Service) EnsureCustomer(ctx context.Context, c *core.Call, r *Custome
 	if r.Requested == nil {
 		return nil
 	}
-	who := r.unmatched
+	match := r.unmatched
 	r.unmatched = domain.IdentityMatch{}
-	if len(who.Names()) == 0 || r.ID != (coupon.ID{}) {
+	if len(match.Names()) == 0 || r.ID != (coupon.ID{}) {
 		var buf [domain.RequestIdentifiersMax]shard.Name
-		who = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
+		match = svc.domain.ResolveIdentity(r.name.ID, r.Names(buf[:0], c, svc))
 	}
-	if r.ID = who.ID; r.ID == (coupon.ID{}) && r.Group == code {
-		return r.NewCustomer(c, who.Names()) // created in the redemption's own command
+	if r.ID = match.ID; r.ID == (coupon.ID{}) && r.Group == code {
+		return r.NewCustomer(c, match.Names()) // created in the redemption's own command
 	}
 	if r.ID == (coupon.ID{}) || r.Requested.HasProfile() {
 		id, err := svc.recordCustomer(ctx, c, r)

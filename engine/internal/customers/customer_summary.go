@@ -91,11 +91,11 @@ func (svc *Service) addProgram(c *core.Call, v catalog.View, card *shard.CodeVie
 		return nil
 	}
 	tier, err := svc.domain.TierOfCard(c, v, card, nil)
-	one := programs[program.Name]
-	if one.Points += card.Balance; tier != nil && one.LoyaltyTier == "" {
-		one.LoyaltyTier = tier.ID
+	entry := programs[program.Name]
+	if entry.Points += card.Balance; tier != nil && entry.LoyaltyTier == "" {
+		entry.LoyaltyTier = tier.ID
 	}
-	programs[program.Name] = one
+	programs[program.Name] = entry
 	return err
 }
 

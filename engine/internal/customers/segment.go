@@ -83,12 +83,12 @@ func (svc *Service) DeleteSegment(ctx context.Context, c core.Call, ref string) 
 
 // CustomerSegments lists the segments that a customer is in.
 func (svc *Service) CustomerSegments(ctx context.Context, c core.Call, ref string) (*wire.List[wire.SegmentName], error) {
-	who, err := svc.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
+	customer, err := svc.CurrentCustomer(ctx, &c, ref, core.RoleViewer)
 	if err != nil {
 		return nil, err
 	}
-	p := domain.Profile{ID: who.ID, Created: who.Created, Updated: who.Updated, Now: svc.core.Clock.UnixMilli()}
-	if err := domain.DecryptProfile(who, &p.Customer); err != nil {
+	p := domain.Profile{ID: customer.ID, Created: customer.Created, Updated: customer.Updated, Now: svc.core.Clock.UnixMilli()}
+	if err := domain.DecryptProfile(customer, &p.Customer); err != nil {
 		return nil, core.AsWire(&c, err)
 	}
 	v := svc.core.Catalog.View()
@@ -105,12 +105,12 @@ func (svc *Service) CustomerSegments(ctx context.Context, c core.Call, ref strin
 
 // isInSegment tests a customer by ID. An erased customer is in no segment.
 func (svc *Service) isInSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, id coupon.ID) bool {
-	var who shard.CustomerView
-	if !svc.core.ShardOf(id.Slot).State.Customer(p.Ordinal, id, &who) {
+	var customer shard.CustomerView
+	if !svc.core.ShardOf(id.Slot).State.Customer(p.Ordinal, id, &customer) {
 		return false
 	}
-	facts := domain.Profile{ID: who.ID, Created: who.Created, Updated: who.Updated, Now: svc.core.Clock.UnixMilli()}
-	if domain.DecryptProfile(&who, &facts.Customer) != nil {
+	facts := domain.Profile{ID: customer.ID, Created: customer.Created, Updated: customer.Updated, Now: svc.core.Clock.UnixMilli()}
+	if domain.DecryptProfile(&customer, &facts.Customer) != nil {
 		return false
 	}
 	in, _ := svc.InSegment(v, p, segment, &facts, nil)

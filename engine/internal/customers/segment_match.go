@@ -12,7 +12,7 @@ import (
 )
 
 // InSegment tests one customer, including guests about to be merged.
-func (svc *Service) InSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, who *domain.Profile, guests []coupon.ID) (in, known bool) {
+func (svc *Service) InSegment(v catalog.View, p *catalog.Project, segment *catalog.Document, profile *domain.Profile, guests []coupon.ID) (in, known bool) {
 	set, ok := svc.domain.Sets.Of(v, segment)
 	if !ok {
 		return false, false
@@ -21,15 +21,15 @@ func (svc *Service) InSegment(v catalog.View, p *catalog.Project, segment *catal
 		for _, guest := range guests {
 			in = in || set.Members.Has(domain.CustomerNumber(guest))
 		}
-		return in || who.ID != (coupon.ID{}) && svc.isMember(set.Members, who.ID), true
+		return in || profile.ID != (coupon.ID{}) && svc.isMember(set.Members, profile.ID), true
 	}
-	facts := domain.CustomerFacts{Profile: who}
+	facts := domain.CustomerFacts{Profile: profile}
 	if set.NeedsSummary() {
-		if facts.Summary, known = svc.summaryOf(p, who.ID); !known {
+		if facts.Summary, known = svc.summaryOf(p, profile.ID); !known {
 			return false, false
 		}
 	}
-	return svc.MeetsFilter(p, set.Filter, who.Now, facts.Field), true
+	return svc.MeetsFilter(p, set.Filter, profile.Now, facts.Field), true
 }
 
 // isMember tests all of a customer's merged IDs.

@@ -68,11 +68,11 @@ func (p *IdentityMatch) Names() []shard.Name { return p.unclaimed[:p.count] }
 // ResolveIdentity applies the rules above to names. id may be zero. It writes nothing; the shard
 // rejects a result that has become stale.
 func (svc *Service) ResolveIdentity(id coupon.ID, names []shard.Name) IdentityMatch {
-	var who IdentityMatch
+	var match IdentityMatch
 	guest, email := false, false // properties of the match so far
 	if id != (coupon.ID{}) {
 		state := svc.core.ShardOf(id.Slot).State
-		who.ID, email = state.Lead(id), state.Known(id).Email
+		match.ID, email = state.Lead(id), state.Known(id).Email
 	}
 	// An ID or source ID rules out other accounts.
 	settled := id != (coupon.ID{}) || len(names) > 0 && names[0].Kind == shard.NameSource
@@ -81,22 +81,22 @@ func (svc *Service) ResolveIdentity(id coupon.ID, names []shard.Name) IdentityMa
 		email = email || n.Kind == shard.NameEmail
 		switch {
 		case k.ID == (coupon.ID{}):
-			who.unclaimed[who.count] = n
-			who.count++
-		case k.ID == who.ID || slices.Contains(who.Guests, k.ID):
+			match.unclaimed[match.count] = n
+			match.count++
+		case k.ID == match.ID || slices.Contains(match.Guests, k.ID):
 		case n.Kind == shard.NamePhone && k.Email && email: // a shared phone
-		case n.Kind == shard.NameSource, k.Guest && who.ID == (coupon.ID{}):
-			who.ID, guest, email = k.ID, k.Guest, email || k.Email
+		case n.Kind == shard.NameSource, k.Guest && match.ID == (coupon.ID{}):
+			match.ID, guest, email = k.ID, k.Guest, email || k.Email
 		case k.Guest:
-			who.Guests = append(who.Guests, k.ID)
-		case !settled && who.ID == (coupon.ID{}):
-			who.ID = k.ID
+			match.Guests = append(match.Guests, k.ID)
+		case !settled && match.ID == (coupon.ID{}):
+			match.ID = k.ID
 		case !settled && guest: // the guest has an account
-			who.Guests = append(who.Guests, who.ID)
-			who.ID, guest = k.ID, false
+			match.Guests = append(match.Guests, match.ID)
+			match.ID, guest = k.ID, false
 		}
 	}
-	return who
+	return match
 }
 
 func (svc *Service) CanonicalCustomerID(id coupon.ID) coupon.ID {

@@ -169,11 +169,11 @@ func (t *MetadataCipher) Encrypt(details []byte, key *[shard.DataKeyBytes]byte, 
 func metadataOfItems(requested []byte) []byte {
 	var all [][]byte
 	changeItems(requested, func(_ int, it *wire.OrderItem) {
-		one := []byte(it.Metadata)
-		if len(one) == 0 {
-			one = []byte("null")
+		itemMetadata := []byte(it.Metadata)
+		if len(itemMetadata) == 0 {
+			itemMetadata = []byte("null")
 		}
-		all = append(all, one)
+		all = append(all, itemMetadata)
 	})
 	return slices.Concat([]byte("["), bytes.Join(all, []byte(",")), []byte("]")) // json.Marshal would escape <
 }

@@ -45,11 +45,11 @@ func RecordCurrency(rec *shard.Record) string {
 }
 
 // HappenedAt returns the original time of an imported record, or else its stamp.
-func HappenedAt(begun *shard.Record) int64 {
-	if at, ok := begun.PastSince(); ok {
+func HappenedAt(rec *shard.Record) int64 {
+	if at, ok := rec.PastSince(); ok {
 		return at
 	}
-	return begun.Stamp
+	return rec.Stamp
 }
 
 // MetadataOr returns a copy of raw, or {} if empty, so that responses never alias the journal.

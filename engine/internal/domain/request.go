@@ -25,15 +25,15 @@ func Languages(c *core.Call) []string {
 	var prefs []delivery
 	for part := range strings.SplitSeq(c.Languages, ",") {
 		tag, parameter, weighed := strings.Cut(strings.TrimSpace(part), ";")
-		one := delivery{strings.TrimSpace(tag), 1}
+		entry := delivery{strings.TrimSpace(tag), 1}
 		if weighed {
 			weight, err := strconv.ParseFloat(strings.TrimPrefix(strings.TrimSpace(parameter), "q="), 64)
 			if err != nil || weight <= 0 {
 				continue
 			}
-			one.weight = weight
+			entry.weight = weight
 		}
-		if prefs = append(prefs, one); len(prefs) == languagesMax {
+		if prefs = append(prefs, entry); len(prefs) == languagesMax {
 			break
 		}
 	}

@@ -135,17 +135,17 @@ func (e *Events) DeadLetters(ctx context.Context, c core.Call, source string) (*
 	}
 	out := lists.EmptyList[wire.DeadLetter](wire.ListData)
 	readsData := e.readsData(&c)
-	e.core.Catalog.View().EachDocument(d.Project, catalog.DocumentDeadLetter, func(one *catalog.Document) {
+	e.core.Catalog.View().EachDocument(d.Project, catalog.DocumentDeadLetter, func(letter *catalog.Document) {
 		var l deadLetter
-		if one.Parent != d.Ordinal || json.Unmarshal(one.Body, &l) != nil {
+		if letter.Parent != d.Ordinal || json.Unmarshal(letter.Body, &l) != nil {
 			return
 		}
 		body, _ := l.body(deadLetterPreviewBytes) // show as much as decompresses
 		if !readsData {                           // all three may quote codes and customers
 			body, l.MessageID, l.Reason = nil, "", ""
 		}
-		out.Data = append(out.Data, wire.DeadLetter{ID: one.ID, SourceID: d.ID, MessageID: l.MessageID, Type: l.Type, Reason: l.Reason,
-			Body: strings.ToValidUTF8(redactPINs(string(body)), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(one.Created), Object: "dead_letter"})
+		out.Data = append(out.Data, wire.DeadLetter{ID: letter.ID, SourceID: d.ID, MessageID: l.MessageID, Type: l.Type, Reason: l.Reason,
+			Body: strings.ToValidUTF8(redactPINs(string(body)), "\uFFFD"), Truncated: l.Truncated, CreatedAt: wire.Time(letter.Created), Object: "dead_letter"})
 	})
 	out.Total = int64(len(out.Data))
 	return out, nil

@@ -46,8 +46,8 @@ func (e *Events) SendTestEvent(ctx context.Context, c core.Call, req *wire.TestE
 	}
 	v.EachDocument(c.Caller.Project, catalog.DocumentWebhook, each)
 	v.EachDocument(c.Caller.Project, catalog.DocumentSink, each)
-	one := req.Receiver != "" && req.Receiver != wire.TestEventToAll
-	if one && len(tries) == 0 {
+	singleReceiver := req.Receiver != "" && req.Receiver != wire.TestEventToAll
+	if singleReceiver && len(tries) == 0 {
 		return nil, core.Missing(&c, "receiver of events", req.Receiver)
 	}
 	out := &wire.TestEventSent{Event: event, Receivers: make([]wire.TestEventArrival, len(tries)), Object: "test_event"}
@@ -55,7 +55,7 @@ func (e *Events) SendTestEvent(ctx context.Context, c core.Call, req *wire.TestE
 	for i, try := range tries {
 		wg.Go(func() { out.Receivers[i] = try() })
 	}
-	if !one {
+	if !singleReceiver {
 		out.Listeners = e.listeners.broadcast(c.Caller.Project, event)
 	}
 	wg.Wait()
@@ -141,12 +141,12 @@ type listener struct {
 func (l *listeners) broadcast(project uint32, event wire.Event) (notified int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, one := range l.all {
-		if one.project != project {
+	for _, subscriber := range l.all {
+		if subscriber.project != project {
 			continue
 		}
 		select {
-		case one.events <- event:
+		case subscriber.events <- event:
 			notified++
 		default:
 		}
@@ -157,15 +157,15 @@ func (l *listeners) broadcast(project uint32, event wire.Event) (notified int64)
 func (l *listeners) add(project uint32) *listener {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	one := &listener{project, make(chan wire.Event, listenerBuffer)}
-	l.all = append(l.all, one)
-	return one
+	subscriber := &listener{project, make(chan wire.Event, listenerBuffer)}
+	l.all = append(l.all, subscriber)
+	return subscriber
 }
 
-func (l *listeners) remove(one *listener) {
+func (l *listeners) remove(subscriber *listener) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.all = slices.DeleteFunc(l.all, func(other *listener) bool { return other == one })
+	l.all = slices.DeleteFunc(l.all, func(other *listener) bool { return other == subscriber })
 }
 
 // FollowTestEvents delivers the test events requested on this node until ctx ends or deliver fails.

@@ -83,8 +83,8 @@ func (e *Events) CreateWebhook(ctx context.Context, c core.Call, req *wire.Webho
 	if err != nil {
 		return nil, err
 	}
-	made, _ := e.webhookQueue.bodies.Of(d) // a retry returns the original secret
-	return e.renderWebhook(d, made.Secret), nil
+	stored, _ := e.webhookQueue.bodies.Of(d) // a retry returns the original secret
+	return e.renderWebhook(d, stored.Secret), nil
 }
 
 // UpdateWebhook updates the fields set in req. A re-enabled webhook skips the events it missed.
@@ -112,8 +112,8 @@ func (e *Events) UpdateWebhook(ctx context.Context, c core.Call, id string, req 
 	if err != nil {
 		return nil, err
 	}
-	if made, ok := e.webhookQueue.bodies.Of(d); ok && secret != "" {
-		secret = made.Secret // a retry returns the original secret
+	if stored, ok := e.webhookQueue.bodies.Of(d); ok && secret != "" {
+		secret = stored.Secret // a retry returns the original secret
 	}
 	return e.renderWebhook(d, secret), nil
 }

@@ -55,9 +55,9 @@ func selectCatalog[O, T any](e *Service, c *core.Call, project *catalog.Project,
 		q.After, q.Limit, q.Descending = binary.BigEndian.Uint32(after[:]), limit, descending
 		page := l.List(q)
 		for _, item := range page.Items {
-			one := Entry[T]{Object: l.Render(item)}
-			binary.BigEndian.PutUint32(one.At[:], l.Ordinal(item))
-			found, info.Next = append(found, one), one.At
+			entry := Entry[T]{Object: l.Render(item)}
+			binary.BigEndian.PutUint32(entry.At[:], l.Ordinal(item))
+			found, info.Next = append(found, entry), entry.At
 		}
 		info.Total, info.More = int64(page.Total), page.More
 		return found, info, nil

@@ -72,12 +72,12 @@ func ListWithExactMatches[T any](e *Service, c *core.Call, q *views.ListQuery, p
 			if ok, err := domain.Record(g, ref.Seq, &rec); !ok {
 				return nil, info, domain.HistoryError(c, err)
 			}
-			one, err := show(g, &rec)
+			item, err := show(g, &rec)
 			if err != nil {
 				return nil, info, err
 			}
-			if one != nil {
-				found = append(found, Entry[T]{page.At[i], *one})
+			if item != nil {
+				found = append(found, Entry[T]{page.At[i], *item})
 			}
 		}
 		return found, page.PageInfo, nil

@@ -231,13 +231,13 @@ func (s *selection[T]) scan(batch []Entry[T], whole bool) (done bool, err error)
 		if !whole && (len(s.out.Data) == s.limit || s.seen == SelectMax) {
 			return true, nil
 		}
-		one := &batch[i]
+		entry := &batch[i]
 		s.seen++
 		if !whole {
-			s.next = one.At
+			s.next = entry.At
 		}
 		if s.Filter != nil || s.order != "" {
-			if s.encoded, err = s.Encode(s.encoded[:0], &one.Object); err != nil {
+			if s.encoded, err = s.Encode(s.encoded[:0], &entry.Object); err != nil {
 				return false, err
 			}
 			if !s.Filter.Matches(s.encoded) || s.isExactMatch(s.encoded) {
@@ -245,22 +245,22 @@ func (s *selection[T]) scan(batch []Entry[T], whole bool) (done bool, err error)
 			}
 		}
 		s.found++
-		order := one.At.Compare(s.after)
+		order := entry.At.Compare(s.after)
 		follows := s.after.IsZero() || order != 0 && order > 0 != s.descending
 		switch {
 		case s.order != "":
 			var members wire.Members
 			members.Read(s.encoded)
 			s.keys = append(s.keys, bytes.Clone(s.at(&members, s.order)))
-			s.out.Data = append(s.out.Data, one.Object)
+			s.out.Data = append(s.out.Data, entry.Object)
 		case !follows:
 		case s.offset > 0:
 			s.offset--
 		case len(s.out.Data) == s.limit:
 			s.more = true
 		default:
-			s.out.Data = append(s.out.Data, one.Object)
-			s.next = one.At
+			s.out.Data = append(s.out.Data, entry.Object)
+			s.next = entry.At
 		}
 	}
 	return false, nil
@@ -283,24 +283,24 @@ func (s *selection[T]) finish(e *Service, whole, more bool) {
 
 // sort sorts all matches and cuts out the page.
 func (s *selection[T]) sort(e *Service) {
-	places := make([]int, len(s.keys))
-	for i := range places {
-		places[i] = i
+	positions := make([]int, len(s.keys))
+	for i := range positions {
+		positions[i] = i
 	}
-	slices.SortStableFunc(places, func(a, b int) int {
+	slices.SortStableFunc(positions, func(a, b int) int {
 		order := compareValues(s.keys[a], s.keys[b])
 		if s.descending {
 			return -order
 		}
 		return order
 	})
-	places = places[min(s.offset, int64(len(places))):]
-	page := make([]T, 0, min(s.limit, len(places)))
-	for _, at := range places[:cap(page)] {
+	positions = positions[min(s.offset, int64(len(positions))):]
+	page := make([]T, 0, min(s.limit, len(positions)))
+	for _, at := range positions[:cap(page)] {
 		page = append(page, s.out.Data[at])
 	}
 	s.out.Data = page
-	if s.out.HasMore = len(places) > len(page); s.out.HasMore {
+	if s.out.HasMore = len(positions) > len(page); s.out.HasMore {
 		s.out.NextCursor = e.SignCursor(s.Cursor, binary.BigEndian.AppendUint64(nil, uint64(s.offset)+uint64(len(page))))
 	}
 }

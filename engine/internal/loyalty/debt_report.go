@@ -65,14 +65,14 @@ func (ly *Loyalty) Debts(ctx context.Context, g *core.ShardGroup, seq uint64) ([
 // debtsOf returns the debts that remain after the claims, and the versions of the cards it read.
 func (ly *Loyalty) debtsOf(ctx context.Context, c *core.Call, claims []claim) (debts []wire.Debt, versions []uint32, err error) {
 	owed := map[shard.CodePlace]int64{}
-	var places []shard.CodePlace
+	var locations []shard.CodePlace
 	for _, item := range claims {
 		if _, listed := owed[item.card]; !listed {
-			places = append(places, item.card)
+			locations = append(locations, item.card)
 		}
 		owed[item.card] += item.amount - item.expired
 	}
-	for _, place := range places {
+	for _, place := range locations {
 		card := ly.codeAt(c.Caller.Project, place.Slot, place.Ordinal)
 		free, err := ly.redemption.PooledPoints(ctx, c, card)
 		if err != nil {

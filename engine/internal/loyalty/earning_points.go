@@ -71,7 +71,7 @@ func (ly *Loyalty) earn(ctx context.Context, c *core.Call, o, then *earningOrder
 		entry := &shard.Earned{Rule: d.Ordinal, Cause: rec.ID, First: points, Of: then.amount}
 		entry.Stands = o.due(entry)
 		if ly.reevaluates(c, o, entry) {
-			if entry.Stands, _, err = ly.pointsKept(ctx, c, o, entry, rec); err != nil {
+			if entry.Stands, _, err = ly.pointsAfterReturns(ctx, c, o, entry, rec); err != nil {
 				return err
 			}
 		}

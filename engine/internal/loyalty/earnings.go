@@ -111,18 +111,18 @@ func (by *ruleEarnings) hasSettled(id coupon.ID) bool {
 
 // readEarning loads a record's order. It returns nil if there is no order or no customer.
 func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardGroup, rec *shard.Record) (*earningOrder, error) {
-	begun := orderstate.RedeemedOn{Group: g, Rec: *rec}
-	for begun.Rec.Kind == shard.KindRollback || begun.Rec.Kind == shard.KindOrderRollback || begun.Rec.Kind == shard.KindReturn ||
-		begun.Rec.Kind == shard.KindRedeem && begun.Rec.Flags&shard.RecordChild != 0 {
-		of := begun.Rec.Ref
-		if ok, err := domain.Event(g, of, &begun.Rec); !ok {
+	first := orderstate.RedeemedOn{Group: g, Rec: *rec}
+	for first.Rec.Kind == shard.KindRollback || first.Rec.Kind == shard.KindOrderRollback || first.Rec.Kind == shard.KindReturn ||
+		first.Rec.Kind == shard.KindRedeem && first.Rec.Flags&shard.RecordChild != 0 {
+		of := first.Rec.Ref
+		if ok, err := domain.Event(g, of, &first.Rec); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
 	}
-	if begun.Rec.Kind != shard.KindSale && !shard.HasField(begun.Rec.Details, shard.TagOrderStatus) {
+	if first.Rec.Kind != shard.KindSale && !shard.HasField(first.Rec.Details, shard.TagOrderStatus) {
 		return nil, nil // redeemed without an order
 	}
-	o := &earningOrder{ShopOrder: &orderstate.ShopOrder{Name: begun.Rec.OrderName()}}
+	o := &earningOrder{ShopOrder: &orderstate.ShopOrder{Name: first.Rec.OrderName()}}
 	// Read the earnings first, so that the order is at least as new as they are.
 	if err := ly.readEarned(rec.Project, o); err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ func (ly *Loyalty) readEarning(ctx context.Context, c *core.Call, g *core.ShardG
 			return nil, err
 		}
 	}
-	if err := ly.orderState.ReadRecords(c, ly.core.Catalog.View().Project(rec.Project), o.ShopOrder, &begun); err != nil {
+	if err := ly.orderState.ReadRecords(c, ly.core.Catalog.View().Project(rec.Project), o.ShopOrder, &first); err != nil {
 		return nil, err
 	}
 	if err := ly.summarizeOrder(c, o); err != nil || o.customer == (coupon.ID{}) {

@@ -140,7 +140,7 @@ func TestSpentPointsAreTakenFromLaterOnes(t *testing.T) {
 }
 
 // Without it a rule gives points for the wrong goods, amounts or orders, or for orders of before.
-func TestWhatEarningRulesCount(t *testing.T) {
+func TestEarningRuleBasis(t *testing.T) {
 	w := newWorld(t, 1)
 	w.sell("before", `,"status":"PAID","amount":10000`)
 	w.club(`[{"loyalty":{"type":"FIXED","points":1000000},"active":false}]`)

@@ -27,7 +27,7 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 	if err != nil {
 		return 0, err
 	}
-	points, exact, err := ly.pointsKept(ctx, c, o, &by.newest, basis)
+	points, exact, err := ly.pointsAfterReturns(ctx, c, o, &by.newest, basis)
 	if err != nil || exact || by.recalculated || by.canceled {
 		return points, err
 	}
@@ -38,10 +38,10 @@ func (ly *Loyalty) pointsDue(ctx context.Context, c *core.Call, o *earningOrder,
 	return min(points, by.newest.Stands), nil
 }
 
-// pointsKept evaluates a rule for the goods that the customer keeps. It scales the points earned at
+// pointsAfterReturns evaluates a rule for the goods that the customer keeps. It scales the points earned at
 // basis by the ratio of the rule's results with and without the returns, which preserves the tier
 // and rate of the purchase. exact is false if the original evaluation cannot be reproduced.
-func (ly *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
+func (ly *Loyalty) pointsAfterReturns(ctx context.Context, c *core.Call, o *earningOrder, entry *shard.Earned, basis *shard.Record) (points int64, exact bool, err error) {
 	d := ly.core.Catalog.View().Document(entry.Rule)
 	rule, ok := ly.domain.Earnings.Of(d)
 	if !ok || o.amount != entry.Of {
@@ -55,8 +55,8 @@ func (ly *Loyalty) pointsKept(ctx context.Context, c *core.Call, o *earningOrder
 	if err != nil {
 		return 0, false, err
 	}
-	kept, err := ly.pointsOfOrder(ctx, c, rule, o.withoutReturns(sold, total), basis)
-	points = rescale(entry.First, min(kept, whole), whole)
+	retained, err := ly.pointsOfOrder(ctx, c, rule, o.withoutReturns(sold, total), basis)
+	points = rescale(entry.First, min(retained, whole), whole)
 	switch {
 	case rule.Loyalty.Type == wire.EarnFixed && o.emptied: // shipping alone earns no bonus
 		points = 0
@@ -95,13 +95,13 @@ func (ly *Loyalty) earningTotal(c *core.Call, o *earningOrder, basis *shard.Reco
 // withoutReturns returns the order without its returns. sold is the order at the time of purchase, and total
 // is the result of earningTotal.
 func (o *earningOrder) withoutReturns(sold *earningOrder, total int64) *earningOrder {
-	kept, shown := *o, *o.shown
-	kept.amount, kept.shown = o.amount-o.returned, &shown
-	shown.Amount, shown.InitialAmount = kept.amount, wire.Some(kept.amount)
+	retained, shown := *o, *o.shown
+	retained.amount, retained.shown = o.amount-o.returned, &shown
+	shown.Amount, shown.InitialAmount = retained.amount, wire.Some(retained.amount)
 	shown.TotalAmount = max(total-shown.ReturnedAmount.Or(0), 0)
 	shown.Items = orderstate.UnreturnedLines(shown.Items, sold.shown.Items)
 	shown.Status, shown.Metadata = sold.shown.Status, sold.shown.Metadata
-	return &kept
+	return &retained
 }
 
 // allGoodsReturned reports whether an order had goods and only shipping or fees remain.

@@ -58,7 +58,7 @@ func TestAReferralIsRewardedOnceForAnOrderThatIsChanged(t *testing.T) {
 }
 
 // Without this goods that came back before a change are taken from the points of what the customer has bought by it.
-func TestPointsOfAChangedOrderForgetWhatCameBackBefore(t *testing.T) {
+func TestChangedOrderPointsIgnoreEarlierReturns(t *testing.T) {
 	for _, status := range []string{"", "PAID"} {
 		t.Run("status "+status, func(t *testing.T) {
 			w := newWorld(t, 1)

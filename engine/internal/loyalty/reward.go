@@ -166,11 +166,11 @@ func (ly *Loyalty) AssignReward(ctx context.Context, c core.Call, program, rewar
 		Program, Reward string
 		*wire.RewardAssign
 	}{of.ID, d.ID, req}
-	made, err := ly.core.CreateDocument(ctx, &c, assignKind, input, &catalog.PutDocument{Key: domain.AssignmentKey(d.ID, of.ID), Parent: d.Ordinal, Campaign: of.Ordinal, Body: text})
+	created, err := ly.core.CreateDocument(ctx, &c, assignKind, input, &catalog.PutDocument{Key: domain.AssignmentKey(d.ID, of.ID), Parent: d.Ordinal, Campaign: of.Ordinal, Body: text})
 	if err != nil {
 		return nil, err
 	}
-	return ly.renderAssignment(ly.core.Catalog.View(), made), nil
+	return ly.renderAssignment(ly.core.Catalog.View(), created), nil
 }
 
 func (ly *Loyalty) priceOf(c *core.Call, reward *catalog.Document, req *wire.RewardAssign) (json.RawMessage, error) {

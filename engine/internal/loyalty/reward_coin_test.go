@@ -43,7 +43,7 @@ func (p *payer) discounts(want int64) {
 }
 
 // Without it points are spent for more than the order needs, or the order gets more off than they are worth.
-func TestWhatPointsPay(t *testing.T) {
+func TestPayWithPoints(t *testing.T) {
 	p := newPayer(t)
 	f := func(points int64, order string, spent, left int64) {
 		t.Helper()

@@ -113,7 +113,7 @@ func TestARewardCostsWhatItDoesInTheTier(t *testing.T) {
 }
 
 // Without it a member loses her tier with her first reward, or keeps it for ever.
-func TestForHowLongATierIsKept(t *testing.T) {
+func TestTierRetentionPeriod(t *testing.T) {
 	begin := func(expiration string) (w *world, card string, on func(month time.Month, day int)) {
 		w = newWorld(t, 1)
 		card = w.club(pointForEuro)

@@ -63,10 +63,10 @@ func (n *Node) ArchiveDue(ctx context.Context) {
 	}
 }
 
-func (n *Node) recordArchiveFailure(what string, g *core.ShardGroup, err error) {
+func (n *Node) recordArchiveFailure(operation string, g *core.ShardGroup, err error) {
 	n.Counters.archiveFailures.Inc()
 	if _, due := n.LogLimiter.Due("archive", time.Now()); due {
-		n.Log.Warn(what, "shard", g.Index, "error", err)
+		n.Log.Warn(operation, "shard", g.Index, "error", err)
 	}
 }
 

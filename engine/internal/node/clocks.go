@@ -114,8 +114,8 @@ func (n *Node) sampleClock(ctx context.Context, node string) clockSample {
 	}
 	now := int64(binary.LittleEndian.Uint64(response)) // read between began and ended
 	// older versions omit these flags
-	says := func(at int) bool { return len(response) > at && response[at] != 0 }
-	return clockSample{node: node, ahead: max(now-ended, 0) + min(now-began, 0), low: says(8), lowForJobs: says(9)}
+	flagAt := func(at int) bool { return len(response) > at && response[at] != 0 }
+	return clockSample{node: node, ahead: max(now-ended, 0) + min(now-began, 0), low: flagAt(8), lowForJobs: flagAt(9)}
 }
 
 // wrongClock returns a warning if node's clock is skewed, or "".

@@ -195,15 +195,15 @@ func (n *Nodes) queryAll(ctx context.Context, addresses []string, q *discoveryRe
 	for _, address := range addresses {
 		go func() { responses <- n.query(ctx, address, q) }()
 	}
-	var over <-chan time.Time
+	var timeout <-chan time.Time
 	for len(replies) < len(addresses) {
 		select {
 		case r := <-responses:
-			if replies = append(replies, r); over == nil && enough(&r) {
-				over = time.After(grace)
+			if replies = append(replies, r); timeout == nil && enough(&r) {
+				timeout = time.After(grace)
 			}
 			continue
-		case <-over:
+		case <-timeout:
 		}
 		break
 	}
@@ -298,8 +298,8 @@ func (n *Nodes) checkIdentity(ctx context.Context, self network.Self) error {
 	slices.Sort(addresses)
 	addresses = slices.Compact(addresses)
 	for began := time.Now(); ; {
-		ask, cancel := context.WithTimeout(ctx, foreignWait)
-		replies := n.queryAll(ask, addresses, &discoveryRequest{Node: self.Node}, foreignWait, func(*discoveryReply) bool { return false })
+		rpcCtx, cancel := context.WithTimeout(ctx, foreignWait)
+		replies := n.queryAll(rpcCtx, addresses, &discoveryRequest{Node: self.Node}, foreignWait, func(*discoveryReply) bool { return false })
 		cancel()
 		twin := ""
 		for _, r := range replies {

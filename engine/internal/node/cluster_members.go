@@ -316,12 +316,12 @@ func isBeingReplaced(records []MemberRecord, node string) bool {
 // mayVote checks that a learner may be promoted, retrying while it is still starting.
 func (n *Nodes) mayVote(ctx context.Context, g core.RaftGroup, o MemberRecord) error {
 	if o.NoVote {
-		return whyNoVote(o, "", nil)
+		return checkPromotion(o, "", nil)
 	}
 	for {
 		r, err := n.node.reportOf(ctx, o.Node)
 		if err == nil {
-			return whyNoVote(o, r.Lacks, g.Members().All)
+			return checkPromotion(o, r.Lacks, g.Members().All)
 		}
 		select {
 		case <-time.After(PollInterval):

@@ -38,8 +38,8 @@ const (
 // errNoVote means that a node intentionally remains a non-voter.
 var errNoVote = errors.New("it gets all data and no vote")
 
-// whyNoVote returns the reason a learner should not be promoted, or nil.
-func whyNoVote(o MemberRecord, lacks string, members []raftstore.Member) error {
+// checkPromotion returns the reason a learner should not be promoted, or nil.
+func checkPromotion(o MemberRecord, lacks string, members []raftstore.Member) error {
 	voters := 0
 	for _, m := range members {
 		if m.Voter {
@@ -76,9 +76,9 @@ func (n *Nodes) hasJoined(o MemberRecord) bool {
 // isSilent reports whether a node is unreachable. It is valid only on the catalog leader.
 func (n *Nodes) isSilent(node string) bool {
 	n.mu.Lock()
-	asked := time.Since(n.joinRequests[node]) < silentTime // still joining
+	requested := time.Since(n.joinRequests[node]) < silentTime // still joining
 	n.mu.Unlock()
-	return !asked && !slices.ContainsFunc(n.node.CatLog.Status().Members, func(m raftstore.MemberStatus) bool {
+	return !requested && !slices.ContainsFunc(n.node.CatLog.Status().Members, func(m raftstore.MemberStatus) bool {
 		return m.Node == node && m.Silent < silentTime
 	})
 }
@@ -182,7 +182,7 @@ func withoutVote(o MemberRecord, lacks string, groups []core.RaftGroup) string {
 			return ""
 		}
 	}
-	if err := whyNoVote(o, lacks, groups[0].Members().All); err != nil {
+	if err := checkPromotion(o, lacks, groups[0].Members().All); err != nil {
 		return strings.TrimPrefix(err.Error(), errNoVote.Error()+": ")
 	}
 	return ""

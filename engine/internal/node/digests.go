@@ -144,9 +144,9 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 	}
 	nodes := e.Host.Nodes()
 	d.Nodes = make([]NodeDigest, len(nodes))
-	var over sync.WaitGroup
+	var wg sync.WaitGroup
 	for i, node := range nodes {
-		over.Go(func() {
+		wg.Go(func() {
 			n := &d.Nodes[i]
 			n.Node = node
 			if err := e.callJSON(ctx, node, core.RPCDigest, digestRequest{Group: group, Index: d.Index}, &n.Digest); err != nil {
@@ -154,7 +154,7 @@ func (e *Node) digestsOf(ctx context.Context, group int) (d GroupDigests, err er
 			}
 		})
 	}
-	over.Wait()
+	wg.Wait()
 	compareDigests(&d)
 	return d, nil
 }
@@ -170,11 +170,11 @@ func compareDigests(d *GroupDigests) {
 }
 
 func (n *Node) callJSON(ctx context.Context, node string, kind uint8, request, response any) error {
-	asked, err := json.Marshal(request)
+	payload, err := json.Marshal(request)
 	if err != nil {
 		return err
 	}
-	value, err := n.Host.Ask(ctx, node, kind, asked)
+	value, err := n.Host.Ask(ctx, node, kind, payload)
 	if err != nil {
 		return err
 	}

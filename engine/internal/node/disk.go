@@ -193,11 +193,11 @@ func (n *Node) requestBackupSpace(dir string) (*diskspace.Use, error) {
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := n.Settings.FS.Stat(dir)
+	dirInfo, err := n.Settings.FS.Stat(dir)
 	if err != nil {
 		return nil, err
 	}
-	if ours.DeviceID() == theirs.DeviceID() {
+	if ours.DeviceID() == dirInfo.DeviceID() {
 		return n.Disk.Space.Ask(bytes)
 	}
 	return diskspace.New(n.Settings.FS, dir, 0, "").Ask(bytes)

@@ -68,8 +68,8 @@ func (n *Node) CatchUpHistory(ctx context.Context, g *core.ShardGroup) error {
 			return nil
 		}
 		old, _ := g.State.Archivable(n.Clock.UnixMilli())
-		asked := min(g.HistoryAsked.Load(), g.State.LastSeq())
-		if err := n.WriteHistory(ctx, g, max(archived, old, asked)); err != nil {
+		requested := min(g.HistoryAsked.Load(), g.State.LastSeq())
+		if err := n.WriteHistory(ctx, g, max(archived, old, requested)); err != nil {
 			return fmt.Errorf("write archived records: %w", err)
 		}
 	}

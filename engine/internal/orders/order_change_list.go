@@ -69,7 +69,7 @@ func salesOf(o *orderstate.ShopOrder) (all []orderstate.RedeemedOn, replaced map
 			continue
 		}
 		replaced[next.ID] = on
-		if !slices.ContainsFunc(all, func(one orderstate.RedeemedOn) bool { return one.Rec.ID == next.ID }) {
+		if !slices.ContainsFunc(all, func(entry orderstate.RedeemedOn) bool { return entry.Rec.ID == next.ID }) {
 			all = append(all, orderstate.RedeemedOn{Group: on.Group, Rec: *next})
 		}
 	}
@@ -119,14 +119,14 @@ func (svc *Service) renderReturnEntries(c *core.Call, on *orderstate.RedeemedOn)
 		if err != nil {
 			return nil, err
 		}
-		one := wire.OrderChanged{Date: shown.Date, RedemptionID: shown.ID, DifferenceDue: -shown.Amount, Reason: string(shown.Reason),
+		entry := wire.OrderChanged{Date: shown.Date, RedemptionID: shown.ID, DifferenceDue: -shown.Amount, Reason: string(shown.Reason),
 			ItemsBefore: linesLeft(sale.PurchasedLines(), done.Sum.Units, back.Units), Items: linesLeft(sale.PurchasedLines(), done.Sum.Units, nil), Object: "order_return"}
 		for _, use := range shown.Redemptions {
 			if use.Gift != nil {
-				one.CreditsDue -= use.Gift.Amount
+				entry.CreditsDue -= use.Gift.Amount
 			}
 		}
-		if out = append(out, one); done.Before == 0 {
+		if out = append(out, entry); done.Before == 0 {
 			break
 		}
 		if found, err = domain.Record(on.Group, done.Before, &rec); !found {

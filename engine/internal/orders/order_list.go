@@ -41,11 +41,11 @@ func (svc *Service) Orders(ctx context.Context, c core.Call, q lists.OrderQuery)
 // listedOrder renders an order from its list record.
 func (svc *Service) listedOrder(c *core.Call, p *catalog.Project, g *core.ShardGroup, rec *shard.Record) (*wire.OrderCalculated, error) {
 	o := &orderstate.ShopOrder{Name: rec.OrderName()}
-	begun := orderstate.RedeemedOn{Group: g}
-	if ok, err := domain.Event(g, rec.OrderID(), &begun.Rec); !ok {
+	first := orderstate.RedeemedOn{Group: g}
+	if ok, err := domain.Event(g, rec.OrderID(), &first.Rec); !ok {
 		return nil, domain.HistoryError(c, err)
 	}
-	if err := svc.orderState.ReadRecords(c, p, o, &begun); err != nil {
+	if err := svc.orderState.ReadRecords(c, p, o, &first); err != nil {
 		return nil, err
 	}
 	shown, err := svc.orderState.RenderOrder(o)

@@ -19,11 +19,11 @@ func (svc *Service) guardOrder(c *core.Call, p *catalog.Project, was *orderstate
 	if !req.CreatedAt.Set || was.Sale == nil || was.Sale.ID == was.ID {
 		return nil
 	}
-	var begun shard.Record
-	if ok, err := domain.Event(svc.core.ShardOf(was.ID.Slot), was.ID, &begun); !ok {
+	var first shard.Record
+	if ok, err := domain.Event(svc.core.ShardOf(was.ID.Slot), was.ID, &first); !ok {
 		return domain.HistoryError(c, err)
 	}
-	if _, dated := begun.PastSince(); int64(req.CreatedAt.Value) != domain.HappenedAt(&begun) || dated && !req.UpdatedAt.Set {
+	if _, dated := first.PastSince(); int64(req.CreatedAt.Value) != domain.HappenedAt(&first) || dated && !req.UpdatedAt.Set {
 		return nil // imports send created_at with every write
 	}
 	now, err := was.TermsOf(was.Sale)

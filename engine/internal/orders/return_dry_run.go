@@ -95,11 +95,11 @@ func (r *ItemReturn) simulate(q *shard.Reversal) (*wire.Return, coupon.Outcome, 
 		decline = coupon.OK
 	}
 	for i := range q.Children {
-		left, over, err := orderstate.Refundable(r.Group, &r.Sold.Children[i], coupon.AmountMax)
+		left, rolledBack, err := orderstate.Refundable(r.Group, &r.Sold.Children[i], coupon.AmountMax)
 		if err != nil {
 			return nil, 0, err
 		}
-		if over {
+		if rolledBack {
 			continue
 		}
 		decline = coupon.OK

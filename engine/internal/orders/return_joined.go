@@ -83,11 +83,11 @@ func (r *ItemReturn) orderOf(ctx context.Context) (*orderstate.ShopOrder, error)
 		return nil, domain.WireError(r.Call, err)
 	}
 	if len(number) == 0 { // no other request can redeem on it
-		alone, err := orderstate.ReadOrderRequest(r.Group, r.named)
+		single, err := orderstate.ReadOrderRequest(r.Group, r.named)
 		if err != nil {
 			return nil, domain.HistoryError(r.Call, err)
 		}
-		if !alone.IsReversed() {
+		if !single.IsReversed() {
 			return nil, nil
 		}
 	}
@@ -113,19 +113,19 @@ func (r *ItemReturn) requestsOn(o *orderstate.ShopOrder) (all []*orderstate.Orde
 		redemptions = append(redemptions[:len(redemptions):len(redemptions)], orderstate.RedeemedOn{Group: r.Group, Rec: *r.named.Parent})
 	}
 	for i := range redemptions {
-		on, one := &redemptions[i], r.named
+		on, sale := &redemptions[i], r.named
 		if on.Group != r.Group {
 			continue
 		}
 		if on.Rec.ID != r.named.Parent.ID {
-			if one, err = orderstate.SaleOf(r.Group, on.Rec.ID, on.Rec.Project); err != nil {
+			if sale, err = orderstate.SaleOf(r.Group, on.Rec.ID, on.Rec.Project); err != nil {
 				return nil, err
 			}
 		}
-		if one == nil || !one.HasOrder || one.Head.Currency != r.named.Head.Currency {
+		if sale == nil || !sale.HasOrder || sale.Head.Currency != r.named.Head.Currency {
 			continue
 		}
-		s, err := orderstate.ReadOrderRequest(r.Group, one)
+		s, err := orderstate.ReadOrderRequest(r.Group, sale)
 		if err != nil {
 			return nil, err
 		}

@@ -64,14 +64,14 @@ func (svc *Service) rollbackEach(ctx context.Context, c *core.Call, again []shar
 		if i == len(again)-1 { // only the last step completes a queue message
 			of = c
 		}
-		one, err := svc.rollback(ctx, of, svc.domain.RedemptionID(again[i].ID), again[i].ID, req)
+		result, err := svc.rollback(ctx, of, svc.domain.RedemptionID(again[i].ID), again[i].ID, req)
 		switch {
 		case core.IsKey(err, wire.KeyAlreadyRolledBack):
 			before = err
 		case err != nil:
 			return nil, err // a retry replays the finished ones and continues
 		default:
-			all.Rollbacks, all.Order = append(all.Rollbacks, one.Rollbacks...), one.Order
+			all.Rollbacks, all.Order = append(all.Rollbacks, result.Rollbacks...), result.Order
 		}
 	}
 	if len(all.Rollbacks) == 0 {

@@ -108,13 +108,13 @@ func (svc *Service) rollbackPoints(ctx context.Context, c *core.Call, g *core.Sh
 		return nil, err
 	}
 	for _, id := range spent {
-		one, err := svc.rollback(ctx, core.WithoutMessage(c), svc.domain.RedemptionID(id), id, req)
+		result, err := svc.rollback(ctx, core.WithoutMessage(c), svc.domain.RedemptionID(id), id, req)
 		switch {
 		case core.IsKey(err, wire.KeyAlreadyRolledBack):
 		case err != nil:
 			return nil, err
 		default:
-			back = append(back, one.Rollbacks...)
+			back = append(back, result.Rollbacks...)
 		}
 	}
 	return back, nil

@@ -25,11 +25,11 @@ func (svc *Service) proposeOrderRollback(ctx context.Context, c *core.Call, g *c
 		q.Archived = shard.AppendArchived(nil, order)
 	}
 	for _, child := range shard.Children(nil, order) {
-		one := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
-		if err := orderstate.AttachArchived(g, &one); err != nil {
+		childRollback := shard.Rollback{Redemption: child, Project: c.Caller.Project, Amount: shard.RollbackAll}
+		if err := orderstate.AttachArchived(g, &childRollback); err != nil {
 			return shard.Reply{}, domain.HistoryError(c, err)
 		}
-		q.Children = append(q.Children, one)
+		q.Children = append(q.Children, childRollback)
 	}
 	return svc.proposeReversal(ctx, c, g, reversal{kind: shard.KindOrderRollback, id: id, redemption: order.ID, seen: seen, body: shard.AppendReversal(nil, &q)})
 }
@@ -58,13 +58,13 @@ func (svc *Service) renderRollbacks(ctx context.Context, c *core.Call, g *core.S
 		if ok, err := domain.Event(g, id, &child); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
-		one, err := svc.renderRollback(c, g, &child)
+		childRollback, err := svc.renderRollback(c, g, &child)
 		if err != nil {
 			return nil, err
 		}
-		one.Replayed = reply.Replayed
-		out.Rollbacks = append(out.Rollbacks, *one)
-		stacked = append(stacked, one.ID)
+		childRollback.Replayed = reply.Replayed
+		out.Rollbacks = append(out.Rollbacks, *childRollback)
+		stacked = append(stacked, childRollback.ID)
 	}
 	if whole.Order != nil {
 		var order shard.Record

@@ -46,11 +46,11 @@ func (svc *Service) ComposeSale(c *core.Call, p *catalog.Project, ch *OrderWrite
 	if err := svc.domain.CheckOrderSchemas(svc.core.Catalog.View(), c, &wire.Order{Items: newMetadata(ch.Req.Items, lines)}, ""); err != nil {
 		return nil, err
 	}
-	if who := ch.Customer.ID; who != (coupon.ID{}) {
-		if customer != (coupon.ID{}) && svc.domain.CanonicalCustomerID(customer) != svc.domain.CanonicalCustomerID(who) {
+	if customerID := ch.Customer.ID; customerID != (coupon.ID{}) {
+		if customer != (coupon.ID{}) && svc.domain.CanonicalCustomerID(customer) != svc.domain.CanonicalCustomerID(customerID) {
 			return nil, core.Field(c, wire.KeyInvalidOrder, "customer", "The order belongs to another customer, "+svc.domain.CustomerID(svc.domain.CanonicalCustomerID(customer)))
 		}
-		customer = who
+		customer = customerID
 	}
 	currency := new(domain.Cart).ProjectCurrency(p)
 	if now.Currency != "" {

@@ -34,9 +34,9 @@ func (o *ShopOrder) renderAddedUnits(out *wire.OrderCalculated, shown *RedeemedO
 			if err != nil || then == nil {
 				return errors.Join(node.ErrHistory, err)
 			}
-			for _, one := range s.AddedBy(k) {
-				if one.IsUnlisted(own) && one.Line < len(then.Items) {
-					one.AddTo(out, then.Items[one.Line])
+			for _, units := range s.AddedBy(k) {
+				if units.IsUnlisted(own) && units.Line < len(then.Items) {
+					units.AddTo(out, then.Items[units.Line])
 				}
 			}
 		}
@@ -57,11 +57,11 @@ func (o *ShopOrder) unlistedDiscount(lines []wire.OrderItemCalculated) (sum int6
 			if cost == 0 {
 				continue
 			}
-			left, over, err := Refundable(on.Group, &s.Children[k], coupon.AmountMax)
+			left, rolledBack, err := Refundable(on.Group, &s.Children[k], coupon.AmountMax)
 			if err != nil {
 				return 0, err
 			}
-			if !over {
+			if !rolledBack {
 				sum += min(left, cost)
 			}
 		}
@@ -83,19 +83,19 @@ func (o *ShopOrder) UnlistedReturns(lines []wire.OrderItemCalculated) (sum int64
 				lapsed = done.Sum.Steps[k]
 			}
 			var remaining []render.AddedUnits
-			for _, one := range s.AddedBy(k) {
-				if one.Line < len(done.Sum.Units) && one.IsUnlisted(lines) {
-					gone := min(done.Sum.Units[one.Line], one.Units)
-					part, _ := coupon.MulDivHalfUp(one.Cost, gone, one.Units)
-					one.Units, one.Cost = one.Units-gone, one.Cost-part
-					sum, lapsed, remaining = sum+part, lapsed-part, append(remaining, one)
+			for _, units := range s.AddedBy(k) {
+				if units.Line < len(done.Sum.Units) && units.IsUnlisted(lines) {
+					gone := min(done.Sum.Units[units.Line], units.Units)
+					part, _ := coupon.MulDivHalfUp(units.Cost, gone, units.Units)
+					units.Units, units.Cost = units.Units-gone, units.Cost-part
+					sum, lapsed, remaining = sum+part, lapsed-part, append(remaining, units)
 				}
 			}
-			for _, one := range remaining {
-				if pays := min(lapsed, one.Cost); pays > 0 {
+			for _, units := range remaining {
+				if pays := min(lapsed, units.Cost); pays > 0 {
 					lapsed -= pays
-					charged = append(charged, wire.OrderItem{SourceID: one.Of.SourceID, ProductID: one.Of.ProductID, SKUID: one.Of.SKUID,
-						Quantity: wire.Some(one.Units), Amount: wire.Some(pays)})
+					charged = append(charged, wire.OrderItem{SourceID: units.Of.SourceID, ProductID: units.Of.ProductID, SKUID: units.Of.SKUID,
+						Quantity: wire.Some(units.Units), Amount: wire.Some(pays)})
 				}
 			}
 		}

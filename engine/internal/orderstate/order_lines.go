@@ -45,8 +45,8 @@ func (svc *Service) readNewerCart(p *catalog.Project, o *ShopOrder) error {
 	was, err := render.StoredItems(o.Sale)
 	now := s.PurchasedLines()
 	isSame := slices.EqualFunc(was, now, func(a, b wire.OrderItem) bool {
-		one, other := domain.ToItem(&a), domain.ToItem(&b)
-		return one.Quantity == other.Quantity && (LacksPrice([]wire.OrderItem{a, b}) || CostOf(&one) == CostOf(&other))
+		itemA, itemB := domain.ToItem(&a), domain.ToItem(&b)
+		return itemA.Quantity == itemB.Quantity && (LacksPrice([]wire.OrderItem{a, b}) || CostOf(&itemA) == CostOf(&itemB))
 	})
 	if err != nil || len(was) == 0 || len(now) == 0 || isSame || svc.CostOfCards(p, was) > 0 {
 		return err

@@ -40,7 +40,9 @@ func (s *OrderRequest) At() domain.Moment { return domain.MomentOf(s.Parent) }
 
 // wasActiveAt reports whether any of s was redeemed and not yet rolled back at a moment.
 func (s *OrderRequest) wasActiveAt(at domain.Moment) bool {
-	return s.At().Compare(at) <= 0 && slices.ContainsFunc(s.RolledBackAt, func(over domain.Moment) bool { return over == domain.Moment{} || over.Compare(at) > 0 })
+	return s.At().Compare(at) <= 0 && slices.ContainsFunc(s.RolledBackAt, func(rolledBackAt domain.Moment) bool {
+		return rolledBackAt == domain.Moment{} || rolledBackAt.Compare(at) > 0
+	})
 }
 
 // Has reports whether any of uses belongs to s.
@@ -64,9 +66,9 @@ func (s *OrderRequest) Continues(all []*OrderRequest) bool {
 	if s.IsActive() || len(s.Children) == 0 {
 		return true
 	}
-	over := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
+	rolledBackAt := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
 	return slices.ContainsFunc(all, func(next *OrderRequest) bool {
-		return (next.Parent.ID == s.replacedBy || next != s && next.wasActiveAt(over)) && next.Continues(all)
+		return (next.Parent.ID == s.replacedBy || next != s && next.wasActiveAt(rolledBackAt)) && next.Continues(all)
 	})
 }
 
@@ -76,7 +78,9 @@ func (s *OrderRequest) IsReplaced() bool { return s.replacedBy != coupon.ID{} }
 // even when inactive.
 func LastReturn(all []*OrderRequest, named *OrderRequest) (last *OrderRequest) {
 	for _, s := range all {
-		counts := func(one *OrderRequest) bool { return (one == named || one.IsActive()) && one.Has(s.ReturnBasis) }
+		counts := func(request *OrderRequest) bool {
+			return (request == named || request.IsActive()) && request.Has(s.ReturnBasis)
+		}
 		if s.LastReturn != nil && (last == nil || s.LastReturn.Seq > last.LastReturn.Seq) && slices.ContainsFunc(all, counts) {
 			last = s
 		}
@@ -89,11 +93,11 @@ func (s *OrderRequest) hasPaidStatus() bool { return isPaid(s.Head.Status) }
 func isPaid(status string) bool { return status == wire.OrderPaid || status == wire.OrderFulfilled }
 
 // ReadOrderRequest loads the rollbacks and returns of a request.
-func ReadOrderRequest(g *core.ShardGroup, one *render.StoredOrder) (*OrderRequest, error) {
-	s := &OrderRequest{StoredOrder: one}
-	for k := range one.Children {
+func ReadOrderRequest(g *core.ShardGroup, stored *render.StoredOrder) (*OrderRequest, error) {
+	s := &OrderRequest{StoredOrder: stored}
+	for k := range stored.Children {
 		var back shard.Record
-		red, over := &one.Children[k], domain.Moment{}
+		red, rolledBackAt := &stored.Children[k], domain.Moment{}
 		left := render.DeductionOf(red)
 		found, err := domain.NewestRollback(g, red, &back)
 		if err != nil {
@@ -106,9 +110,9 @@ func ReadOrderRequest(g *core.ShardGroup, one *render.StoredOrder) (*OrderReques
 			if by, ok := back.Replaced(); ok {
 				s.replacedBy = by.By
 			}
-			over, left = domain.MomentOf(&back), 0
+			rolledBackAt, left = domain.MomentOf(&back), 0
 		}
-		s.RolledBackAt, s.Remaining = append(s.RolledBackAt, over), append(s.Remaining, left)
+		s.RolledBackAt, s.Remaining = append(s.RolledBackAt, rolledBackAt), append(s.Remaining, left)
 	}
 	if s.IsReplaced() { // spent points outlive a change, but the request no longer describes the order
 		replaced := slices.MaxFunc(s.RolledBackAt, domain.Moment.Compare)
@@ -117,14 +121,14 @@ func ReadOrderRequest(g *core.ShardGroup, one *render.StoredOrder) (*OrderReques
 		}
 	}
 	back := new(shard.Record)
-	found, err := domain.NewestReversal(g, shard.KindReturn, one.Parent, back)
+	found, err := domain.NewestReversal(g, shard.KindReturn, stored.Parent, back)
 	if err != nil || !found {
 		return s, err
 	}
 	s.LastReturn = back
 	s.ReturnBasis, err = returnedWith(back)
 	if s.ReturnBasis == nil {
-		s.ReturnBasis = one.Uses()
+		s.ReturnBasis = stored.Uses()
 	}
 	return s, err
 }

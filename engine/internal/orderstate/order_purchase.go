@@ -70,7 +70,7 @@ func (o *ShopOrder) Purchase() (b PurchasedOrder, err error) {
 // deduction returns a redemption's remaining deduction, excluding free items it added, and the part
 // paid by cards.
 func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err error) {
-	ended, over := 0, domain.Moment{}
+	ended, endedAt := 0, domain.Moment{}
 	for k := range s.Children {
 		var rec shard.Record
 		red := &s.Children[k]
@@ -80,19 +80,19 @@ func (r *RedeemedOn) deduction(s *render.StoredOrder) (off, ofCards int64, err e
 		if rec.Flags&shard.RecordEnd != 0 {
 			_, replaced := rec.Replaced()
 			r.Replaced = r.Replaced || replaced
-			ended, over = ended+1, domain.Latest(over, domain.MomentOf(&rec))
+			ended, endedAt = ended+1, domain.Latest(endedAt, domain.MomentOf(&rec))
 			continue
 		}
-		one := red.Applied + red.Money() - rec.Applied
+		amount := red.Applied + red.Money() - rec.Applied
 		for _, u := range s.Steps[k].Units {
-			one -= u.Cost
+			amount -= u.Cost
 		}
-		if off += max(one, 0); !red.IsDiscount() {
-			ofCards += max(one, 0)
+		if off += max(amount, 0); !red.IsDiscount() {
+			ofCards += max(amount, 0)
 		}
 	}
 	if r.read = true; ended == len(s.Children) && ended > 0 || r.Replaced {
-		r.EndedAt = over
+		r.EndedAt = endedAt
 	}
 	return off, ofCards, nil
 }
@@ -132,8 +132,8 @@ func (b *PurchasedOrder) Intended(requested *wire.Order) (as *wire.Order, isLess
 // areSameItems compares products and quantities, ignoring prices.
 func areSameItems(a, b []wire.OrderItem) bool {
 	return slices.EqualFunc(a, b, func(a, b wire.OrderItem) bool {
-		one, other := domain.ToItem(&a), domain.ToItem(&b)
-		return one.IsSame(&other) && one.Quantity == other.Quantity
+		itemA, itemB := domain.ToItem(&a), domain.ToItem(&b)
+		return itemA.IsSame(&itemB) && itemA.Quantity == itemB.Quantity
 	})
 }
 

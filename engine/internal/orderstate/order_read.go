@@ -64,26 +64,26 @@ func (svc *Service) HasOrder(c *core.Call, number string) bool {
 // has a zero ID.
 func (svc *Service) FindOrder(ctx context.Context, c *core.Call, p *catalog.Project, ref string) (*ShopOrder, error) {
 	o := &ShopOrder{Name: []byte(ref)}
-	var begun RedeemedOn
+	var first RedeemedOn
 	if id, ok := svc.core.Secret.ParseID(coupon.PrefixOrder, ref); ok {
-		begun.Group = svc.core.ShardOf(id.Slot)
-		switch ok, err := domain.Event(begun.Group, id, &begun.Rec); {
+		first.Group = svc.core.ShardOf(id.Slot)
+		switch ok, err := domain.Event(first.Group, id, &first.Rec); {
 		case err != nil:
 			return nil, domain.HistoryError(c, err)
-		case !ok || begun.Rec.Project != p.Ordinal || begun.Rec.OrderID() != id:
+		case !ok || first.Rec.Project != p.Ordinal || first.Rec.OrderID() != id:
 			return &ShopOrder{}, nil
 		}
-		o.Name = begun.Rec.OrderName()
+		o.Name = first.Rec.OrderName()
 	}
 	if err := svc.customers.AwaitViews(ctx); err != nil {
 		return nil, domain.ViewError(c, err)
 	}
-	return o, svc.ReadRecords(c, p, o, &begun)
+	return o, svc.ReadRecords(c, p, o, &first)
 }
 
-// ReadRecords loads an order's records, redemptions oldest first. begun is a record that is already
+// ReadRecords loads an order's records, redemptions oldest first. known is a record that is already
 // known.
-func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, begun *RedeemedOn) error {
+func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, known *RedeemedOn) error {
 	found, err := svc.domain.Views.Order(p.Ordinal, o.Name)
 	if err != nil {
 		return domain.ViewError(c, err)
@@ -96,8 +96,8 @@ func (svc *Service) ReadRecords(c *core.Call, p *catalog.Project, o *ShopOrder, 
 		o.ID = o.Sale.OrderID()
 	}
 	seen := map[coupon.ID]bool{}
-	if k := begun.Rec.Kind; k == shard.KindRedeem || k == shard.KindOrder {
-		o.Redemptions, seen[begun.Rec.ID] = append(o.Redemptions, *begun), true
+	if k := known.Rec.Kind; k == shard.KindRedeem || k == shard.KindOrder {
+		o.Redemptions, seen[known.Rec.ID] = append(o.Redemptions, *known), true
 	} else if o.Sale != nil && !o.saleHasSourceID() {
 		if err := svc.addFirstRedemption(o, seen); err != nil {
 			return core.AsWire(c, err)
@@ -281,12 +281,12 @@ func undiscount(out *wire.OrderCalculated, noneActive bool) {
 
 func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated) error {
 	out.ID = svc.core.Secret.FormatID(coupon.PrefixOrder, o.ID)
-	var begun shard.Record
-	if ok, err := domain.Event(svc.core.ShardOf(o.ID.Slot), o.ID, &begun); !ok {
+	var first shard.Record
+	if ok, err := domain.Event(svc.core.ShardOf(o.ID.Slot), o.ID, &first); !ok {
 		return errors.Join(node.ErrHistory, err)
 	}
 	// a change's record does not carry the import mark
-	out.CreatedAt, out.Past = wire.Time(domain.HappenedAt(&begun)), o.IsPast()
+	out.CreatedAt, out.Past = wire.Time(domain.HappenedAt(&first)), o.IsPast()
 	customer := coupon.ID{}
 	for i := range o.Redemptions {
 		if customer == (coupon.ID{}) {
@@ -297,7 +297,7 @@ func (svc *Service) renderOrderIdentity(o *ShopOrder, out *wire.OrderCalculated)
 		if o.Sale.Customer != (coupon.ID{}) {
 			customer = o.Sale.Customer
 		}
-		if o.Sale.ID != begun.ID {
+		if o.Sale.ID != first.ID {
 			out.UpdatedAt = wire.Time(o.Sale.Stamp)
 		}
 	}
@@ -315,16 +315,16 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 		codes = shard.Children(nil, &r.Rec)
 	}
 	r.read, r.paid = true, 0
-	back, ended, over := shard.Record{}, 0, domain.Moment{}
+	back, ended, endedAt := shard.Record{}, 0, domain.Moment{}
 	for _, id := range codes {
-		var one shard.Record
-		if ok, err := domain.Event(r.Group, id, &one); !ok {
+		var record shard.Record
+		if ok, err := domain.Event(r.Group, id, &record); !ok {
 			return out, 0, errors.Join(node.ErrHistory, err)
 		}
-		took := one.Applied + one.Money()
-		returned, err := domain.NewestRollback(r.Group, &one, &back)
+		took := record.Applied + record.Money()
+		returned, err := domain.NewestRollback(r.Group, &record, &back)
 		if returned && r.Until.IsBefore(&back) {
-			returned, err = svc.domain.RollbackAsOf(&one, r.Until, &back)
+			returned, err = svc.domain.RollbackAsOf(&record, r.Until, &back)
 		}
 		if err != nil {
 			return out, 0, err
@@ -337,10 +337,10 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 				r.Replaced = r.Replaced || replaced
 				took = 0
 				out.RollbackDate = wire.Time(back.Stamp)
-				ended, over = ended+1, domain.Latest(over, domain.MomentOf(&back))
+				ended, endedAt = ended+1, domain.Latest(endedAt, domain.MomentOf(&back))
 			}
 		}
-		if left += took; one.Flags&shard.RecordIsGift != 0 {
+		if left += took; record.Flags&shard.RecordIsGift != 0 {
 			r.paid += took
 		}
 		if r.Rec.Kind != shard.KindOrder {
@@ -355,7 +355,7 @@ func (svc *Service) RedeemedOnOrder(r *RedeemedOn) (out wire.OrderRedemption, le
 		}
 	}
 	if ended == len(codes) || r.Replaced {
-		r.EndedAt = over
+		r.EndedAt = endedAt
 	}
 	return out, left, nil
 }

@@ -262,7 +262,7 @@ func (on *ShopOrder) SubtractReturned(o *wire.Order, givenBack int64) error {
 
 // Refundable returns how much of amount a redemption can still refund, and whether it is fully rolled
 // back.
-func Refundable(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, over bool, err error) {
+func Refundable(g *core.ShardGroup, red *shard.Record, amount int64) (left int64, rolledBack bool, err error) {
 	var last shard.Record
 	found, err := domain.NewestRollback(g, red, &last)
 	if err != nil || found && last.Flags&shard.RecordEnd != 0 {

@@ -31,8 +31,8 @@ func (o *ShopOrder) asRedeemed() (*wire.OrderCalculated, error) {
 		if err != nil || s == nil || !s.HasOrder || on.Reversed || on.Group != active[0].Group {
 			return nil, err
 		}
-		if one := (&OrderRequest{StoredOrder: s}); base == nil || CompareSales(one, base) > 0 {
-			base = one
+		if request := (&OrderRequest{StoredOrder: s}); base == nil || CompareSales(request, base) > 0 {
+			base = request
 		}
 		for k, use := range s.Uses() {
 			if s.Children[k].IsDiscount() {

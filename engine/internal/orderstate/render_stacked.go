@@ -48,14 +48,14 @@ func (svc *Service) RenderParent(b *render.Buffer, c *core.Call, g *core.ShardGr
 	}
 	for _, i := range s.ResponseOrder() {
 		stacked = append(stacked, svc.domain.RedemptionID(s.Children[i].ID))
-		var one wire.Redemption
-		if err := svc.render.RollbackStatus(g, &s.Children[i], &one); err != nil {
+		var rendered wire.Redemption
+		if err := svc.render.RollbackStatus(g, &s.Children[i], &rendered); err != nil {
 			return nil, err
 		}
-		if one.Status != wire.StatusRolledBack {
+		if rendered.Status != wire.StatusRolledBack {
 			out.Status = wire.StatusSucceeded
 		}
-		if one.ReplacedBy != "" {
+		if rendered.ReplacedBy != "" {
 			by, err := replacedBy(g, &s.Children[i], new(shard.Record))
 			if err != nil {
 				return nil, err

@@ -33,11 +33,11 @@ func JoinSales(g *core.ShardGroup, base *render.StoredOrder, with []render.PaidU
 	for i, use := range with {
 		k := slices.IndexFunc(sales, func(s *render.StoredOrder) bool { return s.IndexOf(use.ID) >= 0 })
 		if k < 0 {
-			one, err := SaleOf(g, use.ID, base.Parent.Project)
-			if err != nil || one == nil || one.IndexOf(use.ID) < 0 {
+			sale, err := SaleOf(g, use.ID, base.Parent.Project)
+			if err != nil || sale == nil || sale.IndexOf(use.ID) < 0 {
 				return nil, errors.Join(node.ErrHistory, err)
 			}
-			k, sales = len(sales), append(sales, one)
+			k, sales = len(sales), append(sales, sale)
 		}
 		of[i], at[i] = sales[k], sales[k].IndexOf(use.ID)
 		out.Order.Amount = max(out.Order.Amount, of[i].Order.Amount)

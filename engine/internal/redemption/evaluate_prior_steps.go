@@ -47,24 +47,24 @@ func (ld *loader) loadPriorSteps(o *orderstate.ShopOrder) error {
 		active := false
 		for k := range s.Children {
 			red := &s.Children[k]
-			left, over, err := orderstate.Refundable(on.Group, red, coupon.AmountMax)
+			left, rolledBack, err := orderstate.Refundable(on.Group, red, coupon.AmountMax)
 			if err != nil {
 				return err
 			}
-			active = active || !over
+			active = active || !rolledBack
 			if !ld.isInOrderCurrency(red) || !red.IsDiscount() && ld.rules.GiftCards == wire.CardsLast ||
 				(ld.quote || ld.hasGiftCard()) && ld.codeFor(red) != nil { // this request prices it again
 				continue
 			}
-			one := priorStep{Step: s.Steps[k], off: left}
-			if left == one.Taken() {
-				one.items = s.Order.Items
+			prior := priorStep{Step: s.Steps[k], off: left}
+			if left == prior.Taken() {
+				prior.items = s.Order.Items
 			}
-			for _, u := range one.Units {
-				one.off -= u.Cost
+			for _, u := range prior.Units {
+				prior.off -= u.Cost
 			}
-			if one.off > 0 || one.items != nil && left > 0 {
-				ld.paid.steps = append(ld.paid.steps, one)
+			if prior.off > 0 || prior.items != nil && left > 0 {
+				ld.paid.steps = append(ld.paid.steps, prior)
 			}
 		}
 		if active { // otherwise its amount is obsolete
@@ -83,14 +83,14 @@ func (ev *Evaluation) replayPriorSteps() {
 	}
 	deducted := max(ev.paid.initial-ev.Stack.Result().InitialAmount, 0)
 	for i := range ev.paid.steps {
-		one := &ev.paid.steps[i]
-		less := min(deducted, one.off)
+		prior := &ev.paid.steps[i]
+		less := min(deducted, prior.off)
 		deducted -= less
-		switch off := one.off - less; {
-		case less == 0 && orderstate.AddsNothing(&one.Step) && ev.sameLines(one.items):
-			ev.Stack.Repeat(&one.Step, true)
+		switch off := prior.off - less; {
+		case less == 0 && orderstate.AddsNothing(&prior.Step) && ev.sameLines(prior.items):
+			ev.Stack.Repeat(&prior.Step, true)
 		case off <= 0:
-		case one.Discount == nil || ev.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
+		case prior.Discount == nil || ev.Stack.Discount(&promo.Discount{Kind: promo.Amount, Effect: promo.ApplyToOrder, AmountOff: off, OfGoods: true}) != coupon.OK:
 			ev.Stack.Repeat(&promo.Step{Order: off}, false)
 		}
 	}
@@ -103,12 +103,12 @@ func (ev *Evaluation) replayPriorSteps() {
 // countPriorFreeUnits adds the units that earlier requests made free.
 func (ev *Evaluation) countPriorFreeUnits(lines int) {
 	for i := range ev.paid.steps {
-		one := &ev.paid.steps[i]
-		if len(one.Units) == 0 || !orderstate.AddsNothing(&one.Step) || !ev.sameLines(one.items) {
+		prior := &ev.paid.steps[i]
+		if len(prior.Units) == 0 || !orderstate.AddsNothing(&prior.Step) || !ev.sameLines(prior.items) {
 			continue
 		}
 		ev.freeUnits = append(ev.freeUnits, make([]int64, lines-len(ev.freeUnits))...)
-		for _, u := range one.Units {
+		for _, u := range prior.Units {
 			ev.freeUnits[u.Line] += u.Free
 		}
 	}
@@ -120,15 +120,15 @@ func (ev *Evaluation) countPriorFreeUnits(lines int) {
 func (ev *Evaluation) carryFreeUnits(lines int) {
 	var run []promo.Step // consecutive steps on the same lines
 	for i := range ev.paid.steps {
-		one := &ev.paid.steps[i]
-		if i > 0 && !orderstate.AreSameLines(one.items, ev.paid.steps[i-1].items) {
+		prior := &ev.paid.steps[i]
+		if i > 0 && !orderstate.AreSameLines(prior.items, ev.paid.steps[i-1].items) {
 			run = nil
 		}
-		run = append(run, one.Step)
-		if orderstate.AddsNothing(&one.Step) && ev.sameLines(one.items) {
+		run = append(run, prior.Step)
+		if orderstate.AddsNothing(&prior.Step) && ev.sameLines(prior.items) {
 			continue
 		}
-		then := promo.Order{Items: one.items, Coin: ev.Cart.Order.Coin}
+		then := promo.Order{Items: prior.items, Coin: ev.Cart.Order.Coin}
 		ev.freeUnits = append(ev.freeUnits, make([]int64, lines-len(ev.freeUnits))...)
 		for line := range then.Items {
 			free := then.UnitsMadeFree(run, line) - then.UnitsMadeFree(run[:len(run)-1], line)

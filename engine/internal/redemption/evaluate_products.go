@@ -86,8 +86,8 @@ func (k *resolvedLine) In(collection string) promo.Answer {
 	if !ok {
 		return promo.Unknown
 	}
-	if of, says := strings.CutPrefix(k.item.SourceID, wire.SourceOfCollection); says || of == wire.SourceOther {
-		return promo.AnswerOf(says && (of == d.ID || of == d.Key))
+	if of, hasPrefix := strings.CutPrefix(k.item.SourceID, wire.SourceOfCollection); hasPrefix || of == wire.SourceOther {
+		return promo.AnswerOf(hasPrefix && (of == d.ID || of == d.Key))
 	}
 	set, ok := k.ev.Service.domain.Sets.Of(v, d)
 	if !ok {
@@ -216,11 +216,11 @@ func (in *Input) inSegment(segment string) (member, known bool) {
 	if !ok {
 		return false, false
 	}
-	who := in.customerProfile()
-	if who == nil {
+	profile := in.customerProfile()
+	if profile == nil {
 		return false, false
 	}
-	return in.Service.customers.InSegment(in.View, in.Project, d, who, in.Customer.Guests)
+	return in.Service.customers.InSegment(in.View, in.Project, d, profile, in.Customer.Guests)
 }
 
 // catalogEvaluation returns an evaluation without a request, for matching lines against the catalog.

@@ -70,9 +70,9 @@ func (ld *loader) loadRules(p *Redeemable) {
 }
 
 func (ld *loader) addRule(p *Redeemable, rule *catalog.ValidationRule) {
-	one := PartRule{ValidationRule: rule}
-	one.Rules, _ = ld.Service.Rules.Of(rule)
-	p.Rules = append(p.Rules, one)
+	partRule := PartRule{ValidationRule: rule}
+	partRule.Rules, _ = ld.Service.Rules.Of(rule)
+	p.Rules = append(p.Rules, partRule)
 }
 
 // CaptureOrder captures the order before the code, so that its own free items cannot satisfy its
@@ -101,30 +101,30 @@ func (ev *Evaluation) evaluateRules(p *Part) {
 		p.usages[i].Limit = p.limits[i].Most
 	}
 	for i := range p.Rules {
-		one := &p.Rules[i]
-		if one.Rules == nil { // written by a newer version; fail closed
-			p.violation = ruleViolation{outcome: coupon.OrderRules, details: "This version cannot read a validation rule of the voucher", rule: one.ValidationRule}
+		partRule := &p.Rules[i]
+		if partRule.Rules == nil { // written by a newer version; fail closed
+			p.violation = ruleViolation{outcome: coupon.OrderRules, details: "This version cannot read a validation rule of the voucher", rule: partRule.ValidationRule}
 			ev.Service.Metrics.RulesUnanswered.Inc()
 			return
 		}
-		if p.violation = p.checkCardScope(one); p.violation.outcome != coupon.OK {
+		if p.violation = p.checkCardScope(partRule); p.violation.outcome != coupon.OK {
 			return
 		}
-		q := ev.RuleRequest(p, one)
-		decline, details := one.Rules.Check(&q)
+		q := ev.RuleRequest(p, partRule)
+		decline, details := partRule.Rules.Check(&q)
 		same := q.Same()
 		p.from, p.until = max(p.from, same.From), min(p.until, same.Until)
 		if decline != coupon.OK {
-			if p.violation = (ruleViolation{decline, details, one.ValidationRule, q.Broken(), q.Demand()}); q.Unanswered() {
+			if p.violation = (ruleViolation{decline, details, partRule.ValidationRule, q.Broken(), q.Demand()}); q.Unanswered() {
 				ev.Service.Metrics.RulesUnanswered.Inc()
 			}
 			return
 		}
-		one.Rules.Rely(&q)
+		partRule.Rules.Rely(&q)
 		for k, room := range q.Room {
 			if room.Free {
-				take := &p.usages[one.LimitIndexes[k]]
-				take.Limit = min(take.Limit, one.Rules.Limits()[k].Most)
+				take := &p.usages[partRule.LimitIndexes[k]]
+				take.Limit = min(take.Limit, partRule.Rules.Limits()[k].Most)
 			}
 		}
 	}
@@ -162,11 +162,11 @@ type RuleContext struct {
 
 // Customer returns the request's customer. A new one has the current time as its creation time.
 func (k *RuleContext) Customer() (c *wire.Customer, created int64) {
-	who := k.Ev.customerProfile()
-	if who == nil {
+	profile := k.Ev.customerProfile()
+	if profile == nil {
 		return nil, 0
 	}
-	return &who.Customer, cmp.Or(who.Created, k.Ev.Now)
+	return &profile.Customer, cmp.Or(profile.Created, k.Ev.Now)
 }
 
 // IsHolder reports whether the customer owns the code.
@@ -203,18 +203,18 @@ const ruleCheckPrefix = "validation_rule "
 // explainRules appends a check for each validation rule, followed by its conditions.
 func (ev *Evaluation) explainRules(p *Part, checks []wire.ExplainCheck) []wire.ExplainCheck {
 	for i := range p.Rules {
-		one := &p.Rules[i]
-		if one.Rules == nil {
+		partRule := &p.Rules[i]
+		if partRule.Rules == nil {
 			continue
 		}
-		q := ev.RuleRequest(p, one)
-		decline, _ := one.Rules.Check(&q)
-		whole := wire.ExplainCheck{Name: ruleCheckPrefix + one.ID, Key: decline.Key(), Passed: wire.Some(decline == coupon.OK), Wanted: one.Rules.Logic()}
+		q := ev.RuleRequest(p, partRule)
+		decline, _ := partRule.Rules.Check(&q)
+		whole := wire.ExplainCheck{Name: ruleCheckPrefix + partRule.ID, Key: decline.Key(), Passed: wire.Some(decline == coupon.OK), Wanted: partRule.Rules.Logic()}
 		if decline == coupon.OK {
 			whole.Key = coupon.OrderRules.Key()
 		}
 		checks = append(checks, whole)
-		one.Rules.Explain(&q, func(c promo.RuleCheck) {
+		partRule.Rules.Explain(&q, func(c promo.RuleCheck) {
 			shown := RenderRuleCheck(c, decline)
 			shown.Need = &ev.nameRequirements([]wire.Need{c.Need})[0]
 			checks = append(checks, shown)

@@ -37,8 +37,8 @@ func (svc *Service) FindMessage(c *core.Call, m *core.Message, rec *shard.Record
 			return false, domain.HistoryError(c, err)
 		}
 		b, err := past.Newest(nil, shard.MessageTrace(slot, m.Key), 0, func(b []byte) bool {
-			var one shard.Record
-			return shard.DecodeRecord(b, &one) == nil && one.Kind == shard.KindMessage && one.Key == m.Key
+			var record shard.Record
+			return shard.DecodeRecord(b, &record) == nil && record.Kind == shard.KindMessage && record.Key == m.Key
 		})
 		if found, err := domain.DecodeArchived(b, err, rec); found || err != nil {
 			return found, domain.WireError(c, err)
@@ -57,7 +57,7 @@ func (svc *Service) slotsOf(m *core.Message) []uint16 {
 }
 
 // RecordMessage stores a message's result, unless the change that it caused already did.
-func (svc *Service) RecordMessage(ctx context.Context, c *core.Call, m *core.Message, answer []byte) error {
+func (svc *Service) RecordMessage(ctx context.Context, c *core.Call, m *core.Message, response []byte) error {
 	var rec shard.Record
 	for _, slot := range svc.slotsOf(m) {
 		if svc.core.ShardOf(slot).State.Message(slot, m.Key, &rec) {
@@ -66,7 +66,7 @@ func (svc *Service) RecordMessage(ctx context.Context, c *core.Call, m *core.Mes
 	}
 	g := svc.core.Shards[0]
 	requested := m.For(svc.core, g, c.Caller.Project)
-	requested.Answer = answer
+	requested.Answer = response
 	if err := svc.core.CheckWritable(c); err != nil {
 		return err
 	}

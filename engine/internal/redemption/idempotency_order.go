@@ -158,16 +158,16 @@ func (ld *loader) loadArchivedReceipt(ref *domain.CodeRef, l *shard.Look) error 
 // redemption matches even if it was rolled back.
 func archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, key coupon.Hash, source []byte, past bool, rec *shard.Record) (bool, error) {
 	trace := shard.ReceiptTrace(shard.KindRedeem, v.Slot, uint64(v.Ordinal), key)
-	over := map[uint64]bool{} // rolled back
+	rolledBack := map[uint64]bool{} // rolled back
 	history, err := node.CaughtUpHistory(g)
 	if err != nil {
 		return false, err
 	}
 	for {
 		b, err := history.Newest(nil, trace, v.IssueSeq, func(b []byte) bool {
-			var one shard.Record
-			return shard.DecodeRecord(b, &one) == nil && one.ID.Slot == v.Slot && one.Ordinal == v.Ordinal &&
-				bytes.Equal(one.OrderNumber(), source) && !over[one.Seq]
+			var record shard.Record
+			return shard.DecodeRecord(b, &record) == nil && record.ID.Slot == v.Slot && record.Ordinal == v.Ordinal &&
+				bytes.Equal(record.OrderNumber(), source) && !rolledBack[record.Seq]
 		})
 		if found, err := domain.DecodeArchived(b, err, rec); !found {
 			return false, err
@@ -179,7 +179,7 @@ func archivedOrderRedemption(g *core.ShardGroup, v *shard.CodeView, key coupon.H
 		if err != nil || back == 0 {
 			return err == nil, err
 		}
-		over[rec.Seq] = true
+		rolledBack[rec.Seq] = true
 	}
 }
 

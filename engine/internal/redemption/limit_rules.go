@@ -21,12 +21,12 @@ const countOnly = coupon.AmountMax
 // loadRuleLimits adds the rules' limits after the campaign's, sharing equivalent counters.
 func (ld *loader) loadRuleLimits(p *Redeemable) {
 	for i := range p.Rules {
-		one := &p.Rules[i]
-		if one.Rules == nil {
+		rule := &p.Rules[i]
+		if rule.Rules == nil {
 			continue
 		}
-		for _, l := range one.Rules.Limits() {
-			one.LimitIndexes = append(one.LimitIndexes, ld.addRuleLimit(p, &l))
+		for _, l := range rule.Rules.Limits() {
+			rule.LimitIndexes = append(rule.LimitIndexes, ld.addRuleLimit(p, &l))
 		}
 	}
 }

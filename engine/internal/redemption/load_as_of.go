@@ -19,16 +19,16 @@ func (ld *loader) LoadCodeAsOf(rec *shard.Record) *Redeemable {
 	for i := range p.Rules {
 		p.Rules[i].Rules = p.ruleAsOf(ld.Service, &p.Rules[i], rec.Stamp)
 	}
-	p.Rules = slices.DeleteFunc(p.Rules, func(one PartRule) bool { return one.Rules == nil })
+	p.Rules = slices.DeleteFunc(p.Rules, func(partRule PartRule) bool { return partRule.Rules == nil })
 	return p
 }
 
 // ruleAsOf returns a rule as of the sale, or nil if it was not assigned then or is unknown.
-func (p *Redeemable) ruleAsOf(e *Service, one *PartRule, sold int64) *promo.Rules {
-	if one.ValidationRule == nil || p.assignedAt(one.ValidationRule) > sold {
+func (p *Redeemable) ruleAsOf(e *Service, partRule *PartRule, sold int64) *promo.Rules {
+	if partRule.ValidationRule == nil || p.assignedAt(partRule.ValidationRule) > sold {
 		return nil
 	}
-	rules, _ := e.Rules.Of(one.AsOf(sold))
+	rules, _ := e.Rules.Of(partRule.AsOf(sold))
 	return rules
 }
 

@@ -36,15 +36,15 @@ func (ld *loader) LoadOrderHistory(ctx context.Context) error {
 	}
 	ld.orderHistory = customerHistory{needed: true, loaded: true}
 	past := &ld.orderHistory.Past
-	who := ld.customerIDs()
-	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(who) == 0 {
+	ids := ld.customerIDs()
+	if past.Nobody = ld.Customer.EffectiveID() == (coupon.ID{}); past.Nobody || ld.Group == nil || len(ids) == 0 {
 		return nil
 	}
-	if err := ld.Service.domain.Views.WaitFor(ctx, ld.Group.Index, ld.newestOf(who)); err != nil {
+	if err := ld.Service.domain.Views.WaitFor(ctx, ld.Group.Index, ld.newestOf(ids)); err != nil {
 		return domain.ViewError(ld.Call, err)
 	}
 	var persons []coupon.ID
-	for _, id := range who {
+	for _, id := range ids {
 		persons = append(persons, ld.Group.State.Persons(id)...)
 	}
 	order, err := ld.orderName()
@@ -66,7 +66,7 @@ func (ld *loader) orderName() ([]byte, error) {
 }
 
 // resolveOrderName is orderName plus the order's first record, if the request names it by ID.
-func (ld *loader) resolveOrderName() (name []byte, begun *orderstate.RedeemedOn, err error) {
+func (ld *loader) resolveOrderName() (name []byte, first *orderstate.RedeemedOn, err error) {
 	o := ld.req.Order
 	switch {
 	case o == nil:
@@ -78,35 +78,35 @@ func (ld *loader) resolveOrderName() (name []byte, begun *orderstate.RedeemedOn,
 	if !ok {
 		return nil, nil, nil
 	}
-	begun = &orderstate.RedeemedOn{Group: ld.Service.core.ShardOf(id.Slot)}
-	ok, err = domain.Event(begun.Group, id, &begun.Rec)
+	first = &orderstate.RedeemedOn{Group: ld.Service.core.ShardOf(id.Slot)}
+	ok, err = domain.Event(first.Group, id, &first.Rec)
 	switch {
 	case err != nil:
 		return nil, nil, domain.HistoryError(ld.Call, err)
-	case !ok || begun.Rec.Project != ld.Project.Ordinal:
+	case !ok || first.Rec.Project != ld.Project.Ordinal:
 		return nil, nil, nil
 	}
-	return begun.Rec.OrderName(), begun, nil
+	return first.Rec.OrderName(), first, nil
 }
 
 // customerIDs returns the customer, who may have just been created, and the guests to be merged.
-func (ld *loader) customerIDs() (who []coupon.ID) {
+func (ld *loader) customerIDs() (ids []coupon.ID) {
 	c, state := &ld.Customer, ld.Customer.Group
 	id := c.ID
 	if id == (coupon.ID{}) && !c.Source.IsZero() && state != nil {
 		id, _ = state.State.CustomerBySource(c.Source)
 	}
 	if id != (coupon.ID{}) {
-		who = append(who, id)
+		ids = append(ids, id)
 	}
 	if ld.Group != nil {
-		who = append(who, ld.Group.State.Apart(id, c.Guests)...)
+		ids = append(ids, ld.Group.State.Apart(id, c.Guests)...)
 	}
-	return who
+	return ids
 }
 
-func (ld *loader) newestOf(who []coupon.ID) (seq uint64) {
-	for _, id := range who {
+func (ld *loader) newestOf(ids []coupon.ID) (seq uint64) {
+	for _, id := range ids {
 		seq = max(seq, ld.Group.State.Newest(id))
 	}
 	return seq

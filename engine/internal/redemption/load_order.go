@@ -57,8 +57,8 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 	if ld.req.Order == nil {
 		return nil
 	}
-	name, begun, err := ld.resolveOrderName()
-	if len(name) == 0 || err != nil || begun == nil && wire.Unnamed(ld.req.Order.SourceID) {
+	name, first, err := ld.resolveOrderName()
+	if len(name) == 0 || err != nil || first == nil && wire.Unnamed(ld.req.Order.SourceID) {
 		return err
 	}
 	if !ld.readOnly && !ld.quote {
@@ -66,7 +66,7 @@ func (ld *loader) loadStoredOrder(ctx context.Context) error {
 			return domain.WireError(ld.Call, err)
 		}
 	}
-	o, err := ld.Service.loadOrderByName(ctx, ld.Call, ld.Project, name, begun)
+	o, err := ld.Service.loadOrderByName(ctx, ld.Call, ld.Project, name, first)
 	if o == nil || err != nil {
 		return domain.WireError(ld.Call, err)
 	}
@@ -107,7 +107,7 @@ func (ld *loader) pinHiddenOrderCurrency(o *orderstate.ShopOrder) error {
 }
 
 // loadOrderByName returns an order, or nil if it is not stored. That common case is cheap.
-func (svc *Service) loadOrderByName(ctx context.Context, c *core.Call, p *catalog.Project, name []byte, begun *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
+func (svc *Service) loadOrderByName(ctx context.Context, c *core.Call, p *catalog.Project, name []byte, first *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
 	some, err := svc.domain.Views.HasOrder(p.Ordinal, name)
 	for i, g := range svc.core.Shards {
 		seq := max(g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name))
@@ -117,25 +117,25 @@ func (svc *Service) loadOrderByName(ctx context.Context, c *core.Call, p *catalo
 			}
 		}
 	}
-	if err == nil && !some && begun == nil {
+	if err == nil && !some && first == nil {
 		return nil, nil
 	}
-	if begun == nil {
-		begun = new(orderstate.RedeemedOn)
+	if first == nil {
+		first = new(orderstate.RedeemedOn)
 	}
 	o := &orderstate.ShopOrder{Name: name}
 	if err == nil {
-		err = svc.orderState.ReadRecords(c, p, o, begun)
+		err = svc.orderState.ReadRecords(c, p, o, first)
 	}
 	if errors.Is(err, views.ErrNotReady) || errors.Is(err, context.DeadlineExceeded) || core.IsKey(err, wire.KeyUnavailable) {
-		return svc.orderFromMemory(p, name, begun)
+		return svc.orderFromMemory(p, name, first)
 	}
 	return o, err
 }
 
 // orderFromMemory is an order as far as the shard indexes it, for the time in which the lists are built. Orders are redeemed on soon
 // after they were written down.
-func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, begun *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
+func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, first *orderstate.RedeemedOn) (*orderstate.ShopOrder, error) {
 	o := &orderstate.ShopOrder{Name: name}
 	add := func(on orderstate.RedeemedOn) {
 		switch on.Rec.Kind {
@@ -145,7 +145,7 @@ func (svc *Service) orderFromMemory(p *catalog.Project, name []byte, begun *orde
 			o.Redemptions = append(o.Redemptions, on)
 		}
 	}
-	add(*begun)
+	add(*first)
 	for _, g := range svc.core.Shards {
 		for _, seq := range [...]uint64{g.State.Written(p.Ordinal, name), g.State.Paid(p.Ordinal, name)} {
 			on := orderstate.RedeemedOn{Group: g}

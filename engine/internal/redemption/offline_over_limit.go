@@ -101,16 +101,16 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 	}
 	p := domain.ProjectOf(c, svc.core.Catalog.View())
 	for i := 0; i < len(sale.redeemables) && err == nil; i++ {
-		one, isNew := &sale.redeemables[i], false
-		red := svc.redemptionFor(p, one, out)
-		if want := sale.overLimit(p, one, red, out); want != nil {
-			isNew, err = svc.putOverLimit(ctx, c, p, one, want, out.Replayed())
+		redeemable, isNew := &sale.redeemables[i], false
+		red := svc.redemptionFor(p, redeemable, out)
+		if want := sale.overLimit(p, redeemable, red, out); want != nil {
+			isNew, err = svc.putOverLimit(ctx, c, p, redeemable, want, out.Replayed())
 			if err == nil {
-				err = svc.publishOverLimit(ctx, c, p, one, &want.BeyondLimit)
+				err = svc.publishOverLimit(ctx, c, p, redeemable, &want.BeyondLimit)
 			}
 			added, out.BeyondLimit = added || isNew, append(out.BeyondLimit, want.BeyondLimit)
 		} else if red != nil && red.ReplacedBy == "" {
-			err = svc.dropOverLimit(ctx, p, sale.sourceID, one)
+			err = svc.dropOverLimit(ctx, p, sale.sourceID, redeemable)
 		}
 	}
 	if err != nil && (len(out.Redemptions) > 0 || sale.isChange || added) {
@@ -120,11 +120,11 @@ func (svc *Service) recordOverLimit(ctx context.Context, c *core.Call, sale *off
 }
 
 // redemptionFor returns a code's redemption in out, or nil.
-func (svc *Service) redemptionFor(p *catalog.Project, one *wire.Redeemable, out *wire.RedeemResponse) *wire.Redemption {
-	id := one.ID
-	if one.Object == wire.ObjectVoucher {
+func (svc *Service) redemptionFor(p *catalog.Project, redeemable *wire.Redeemable, out *wire.RedeemResponse) *wire.Redemption {
+	id := redeemable.ID
+	if redeemable.Object == wire.ObjectVoucher {
 		var l shard.Look
-		ref := svc.refOf(p, one, nil)
+		ref := svc.refOf(p, redeemable, nil)
 		if ref.Lookup(&l); !l.View.Found {
 			return nil
 		}
@@ -137,16 +137,16 @@ func (svc *Service) redemptionFor(p *catalog.Project, one *wire.Redeemable, out 
 }
 
 // overLimit returns the entry for one code, or nil if it was fully redeemed. red may be nil.
-func (s *offlineSale) overLimit(p *catalog.Project, one *wire.Redeemable, red *wire.Redemption, out *wire.RedeemResponse) *overLimitEntry {
-	given := reportedAmount(one)
-	entry := &overLimitEntry{InPart: red != nil, BeyondLimit: wire.BeyondLimit{OrderSourceID: s.sourceID, Code: one.ID, RelatedObjectType: one.Object,
+func (s *offlineSale) overLimit(p *catalog.Project, redeemable *wire.Redeemable, red *wire.Redemption, out *wire.RedeemResponse) *overLimitEntry {
+	given := reportedAmount(redeemable)
+	entry := &overLimitEntry{InPart: red != nil, BeyondLimit: wire.BeyondLimit{OrderSourceID: s.sourceID, Code: redeemable.ID, RelatedObjectType: redeemable.Object,
 		Currency: cmp.Or(s.currency, p.Currency), GivenAmount: given, Amount: given, Status: wire.BeyondOpen, SoldAt: s.at}}
 	if out.Order != nil {
 		entry.Currency = cmp.Or(out.Order.Currency, entry.Currency)
 	}
 	if red == nil {
 		for _, left := range slices.Concat(out.Inapplicable, out.Skipped) {
-			if foldedCode(p, left.ID) != foldedCode(p, one.ID) {
+			if foldedCode(p, left.ID) != foldedCode(p, redeemable.ID) {
 				continue
 			}
 			entry.Key, entry.Message = left.Result.Details.Key, left.Result.Details.Message
@@ -173,20 +173,20 @@ func (s *offlineSale) overLimit(p *catalog.Project, one *wire.Redeemable, red *w
 }
 
 // overLimitKey returns the document key for an order and code.
-func (svc *Service) overLimitKey(p *catalog.Project, number string, one *wire.Redeemable) string {
-	h := svc.core.KeyHash(p.Ordinal, core.OpBeyondLimit, fmt.Sprintf("%q %q", number, foldedCode(p, one.ID)))
+func (svc *Service) overLimitKey(p *catalog.Project, number string, redeemable *wire.Redeemable) string {
+	h := svc.core.KeyHash(p.Ordinal, core.OpBeyondLimit, fmt.Sprintf("%q %q", number, foldedCode(p, redeemable.ID)))
 	return fmt.Sprintf("%016x%016x", h.Hi, h.Lo)
 }
 
-func (svc *Service) findOverLimit(v catalog.View, p *catalog.Project, number string, one *wire.Redeemable) (*catalog.Document, bool) {
-	return v.DocumentByRef(p.Ordinal, overLimitKind.Kind, svc.overLimitKey(p, number, one))
+func (svc *Service) findOverLimit(v catalog.View, p *catalog.Project, number string, redeemable *wire.Redeemable) (*catalog.Document, bool) {
+	return v.DocumentByRef(p.Ordinal, overLimitKind.Kind, svc.overLimitKey(p, number, redeemable))
 }
 
 // putOverLimit stores want and updates it to the stored value. An existing entry changes, and is
 // reopened, only if the order has changed.
-func (svc *Service) putOverLimit(ctx context.Context, c *core.Call, p *catalog.Project, one *wire.Redeemable, want *overLimitEntry, replayed bool) (isNew bool, err error) {
+func (svc *Service) putOverLimit(ctx context.Context, c *core.Call, p *catalog.Project, redeemable *wire.Redeemable, want *overLimitEntry, replayed bool) (isNew bool, err error) {
 	for range core.EditAttemptsMax {
-		d, exists := svc.findOverLimit(svc.core.Catalog.View(), p, want.OrderSourceID, one)
+		d, exists := svc.findOverLimit(svc.core.Catalog.View(), p, want.OrderSourceID, redeemable)
 		if exists {
 			was, err := decodeOverLimit(d)
 			if err != nil || replayed || was.Amount == want.Amount && was.GivenAmount == want.GivenAmount && was.InPart == want.InPart {
@@ -197,7 +197,7 @@ func (svc *Service) putOverLimit(ctx context.Context, c *core.Call, p *catalog.P
 		} else if err := svc.evictOverLimit(ctx, c, p); err != nil {
 			return false, err
 		}
-		err := svc.core.PutSystemDocument(ctx, p.Ordinal, overLimitKind.Kind, svc.overLimitKey(p, want.OrderSourceID, one), d, want)
+		err := svc.core.PutSystemDocument(ctx, p.Ordinal, overLimitKind.Kind, svc.overLimitKey(p, want.OrderSourceID, redeemable), d, want)
 		if err != nil && !core.IsWriteConflict(err) {
 			return false, err
 		}
@@ -211,8 +211,8 @@ func (svc *Service) putOverLimit(ctx context.Context, c *core.Call, p *catalog.P
 }
 
 // dropOverLimit removes the entry of a code that a concurrent request did redeem.
-func (svc *Service) dropOverLimit(ctx context.Context, p *catalog.Project, number string, one *wire.Redeemable) error {
-	d, exists := svc.findOverLimit(svc.core.Catalog.View(), p, number, one)
+func (svc *Service) dropOverLimit(ctx context.Context, p *catalog.Project, number string, redeemable *wire.Redeemable) error {
+	d, exists := svc.findOverLimit(svc.core.Catalog.View(), p, number, redeemable)
 	if !exists {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 
 // publishOverLimit records the event for an open entry, once per entry and amount. It also runs when
 // a sale is retried, so a crash between storing the entry and recording the event loses nothing.
-func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catalog.Project, one *wire.Redeemable, entry *wire.BeyondLimit) error {
+func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catalog.Project, redeemable *wire.Redeemable, entry *wire.BeyondLimit) error {
 	if entry.Status != wire.BeyondOpen {
 		return nil
 	}
@@ -26,9 +26,9 @@ func (svc *Service) publishOverLimit(ctx context.Context, c *core.Call, p *catal
 	}
 
 	deed := shard.Deed{Event: wire.EventSoldBeyondLimit, Amount: entry.Amount, Text: entry.Currency}
-	if one.Object == wire.ObjectVoucher {
+	if redeemable.Object == wire.ObjectVoucher {
 		var look shard.Look
-		ref := svc.refOf(p, one, nil)
+		ref := svc.refOf(p, redeemable, nil)
 		ref.Lookup(&look)
 		if look.View.Found {
 			deed.Campaign = look.View.Campaign

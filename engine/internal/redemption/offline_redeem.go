@@ -120,7 +120,7 @@ func errOfflineDryRun(c *core.Call) error {
 func (ld *loader) checkOfflineSale() error {
 	c, req := ld.Call, ld.req
 	if !req.Sold {
-		if i := slices.IndexFunc(req.Redeemables, func(one wire.Redeemable) bool { return one.Given != nil }); i >= 0 {
+		if i := slices.IndexFunc(req.Redeemables, func(redeemable wire.Redeemable) bool { return redeemable.Given != nil }); i >= 0 {
 			return core.Field(c, wire.KeyInvalidPayload, fmt.Sprintf("redeemables[%d].given", i), "is only allowed with sold: otherwise Scrip calculates the discount")
 		}
 		return nil
@@ -145,20 +145,20 @@ func (ld *loader) checkOfflineSale() error {
 }
 
 // checkReportedAmount validates the reported amounts of one code. field is its path.
-func checkReportedAmount(c *core.Call, field string, one *wire.Redeemable, lines int) error {
-	given := one.Given
+func checkReportedAmount(c *core.Call, field string, redeemable *wire.Redeemable, lines int) error {
+	given := redeemable.Given
 	switch {
-	case one.Object == wire.ObjectPromotionStack:
+	case redeemable.Object == wire.ObjectPromotionStack:
 		return core.Field(c, wire.KeyNotSupported, field+"object", "A completed sale must list each tier of a stack with its discount")
-	case one.Reward != (wire.RewardUse{}):
+	case redeemable.Reward != (wire.RewardUse{}):
 		return core.Field(c, wire.KeyNotSupported, field+"reward", "Points must be spent in a separate redemption, without sold")
-	case given == nil && !one.Gift.Credits.Set:
+	case given == nil && !redeemable.Gift.Credits.Set:
 		return core.Field(c, wire.KeyInvalidPayload, field+"given", "must specify the discount; for a card payment, use gift.credits")
-	case coupon.CheckAmount(reportedAmount(one)) != nil || one.Gift.Credits == wire.Some[int64](0):
+	case coupon.CheckAmount(reportedAmount(redeemable)) != nil || redeemable.Gift.Credits == wire.Some[int64](0):
 		return core.Field(c, wire.KeyInvalidPayload, field+"given", "is outside the allowed range for amounts; omit cards that paid nothing")
 	case given == nil:
 		return nil
-	case given.Amount != reportedAmount(one):
+	case given.Amount != reportedAmount(redeemable):
 		return core.Field(c, wire.KeyInvalidPayload, field+"given.amount", "does not match gift.credits")
 	case len(given.Items) != 0 && len(given.Items) != lines:
 		return core.Field(c, wire.KeyInvalidPayload, field+"given.items", fmt.Sprintf("must have a number for each of the %d items of the order", lines))
@@ -173,11 +173,11 @@ func checkReportedAmount(c *core.Call, field string, one *wire.Redeemable, lines
 }
 
 // reportedAmount returns the reported discount or card payment.
-func reportedAmount(one *wire.Redeemable) int64 {
-	if credits, ok := one.Gift.Credits.Get(); ok {
+func reportedAmount(redeemable *wire.Redeemable) int64 {
+	if credits, ok := redeemable.Gift.Credits.Get(); ok {
 		return credits
 	}
-	return one.Given.Amount
+	return redeemable.Given.Amount
 }
 
 // applyReportedAmount replaces the computed discount with the reported one.

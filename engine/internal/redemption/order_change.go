@@ -134,10 +134,10 @@ func (rep *replacement) runFresh(ctx context.Context, e *Service, c *core.Call, 
 	if done, err = rep.attempt(ctx, e, c, out); rep.proposed {
 		return done, err
 	}
-	switch overtaken, failed := rep.isStale(ctx, e, c); {
+	switch stale, failed := rep.isStale(ctx, e, c); {
 	case failed != nil:
 		return true, failed
-	case overtaken:
+	case stale:
 		*out = wire.RedeemResponse{}
 		return false, nil
 	}

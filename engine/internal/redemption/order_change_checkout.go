@@ -19,8 +19,8 @@ type changeCheckout struct{ *Checkout }
 // newCheckout builds the redemption request for the changed order. The caller must release it.
 func (rep *replacement) newCheckout(e *Service, c *core.Call) (changeCheckout, error) {
 	req := &wire.RedeemRequest{Order: rep.target, Redeemables: rep.redeemables(e), Session: rep.req.Session, TrackingID: rep.req.TrackingID, Metadata: rep.req.Metadata, Sold: rep.req.Sold}
-	if who := rep.customer(e); who != (coupon.ID{}) {
-		req.Customer = &wire.Customer{ID: e.domain.CustomerID(who)}
+	if customerID := rep.customer(e); customerID != (coupon.ID{}) {
+		req.Customer = &wire.Customer{ID: e.domain.CustomerID(customerID)}
 	}
 	for i := range req.Redeemables {
 		if req.Redeemables[i].Reward != (wire.RewardUse{}) {
@@ -115,12 +115,12 @@ func (ch changeCheckout) Command() ([]byte, error) {
 func (rep *replacement) command(c *core.Call, q *shard.Order) (*shard.Replace, error) {
 	out := &shard.Replace{Order: *q, BackUntil: rep.until, Sale: rep.sale, SaleSlot: rep.slot}
 	for i := range rep.previous {
-		one := shard.Rollback{Redemption: rep.previous[i].rec.ID, Project: rep.project.Ordinal, Amount: shard.RollbackAll,
+		rollback := shard.Rollback{Redemption: rep.previous[i].rec.ID, Project: rep.project.Ordinal, Amount: shard.RollbackAll,
 			Details: shard.AppendDetail(nil, shard.TagReason, []byte("order changed"))}
-		if err := orderstate.AttachArchived(rep.group, &one); err != nil {
+		if err := orderstate.AttachArchived(rep.group, &rollback); err != nil {
 			return nil, domain.HistoryError(c, err)
 		}
-		out.Was = append(out.Was, one)
+		out.Was = append(out.Was, rollback)
 	}
 	return out, nil
 }

@@ -33,12 +33,12 @@ func (rep *replacement) importedOrder(e *Service, c *core.Call) (recorded *rende
 	if recorded == nil || sale == nil || recorded.Order.Amount >= sale.Order {
 		return nil, 0, nil
 	}
-	var begun shard.Record
-	if ok, err := domain.Event(e.core.ShardOf(rep.order.ID.Slot), rep.order.ID, &begun); !ok {
+	var first shard.Record
+	if ok, err := domain.Event(e.core.ShardOf(rep.order.ID.Slot), rep.order.ID, &first); !ok {
 		return nil, 0, domain.HistoryError(c, err)
 	}
 	switch {
-	case begun.Kind == shard.KindSale && begun.Order != sale.Order: // the shop has since set another amount
+	case first.Kind == shard.KindSale && first.Order != sale.Order: // the shop has since set another amount
 		return nil, 0, nil
 	case recorded.Order.Amount == 0:
 		return nil, 0, core.Declined(c, coupon.OrderRules, "The imported order has no paid amount. Set its amount with PUT /v1/orders/{id}, then change it")

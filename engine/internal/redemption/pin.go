@@ -42,18 +42,18 @@ func (ld *loader) checkPINs(ctx context.Context) (changed bool, err error) {
 }
 
 func (ld *loader) needsPIN(p *Redeemable) bool {
-	ask := wire.AskPINTyped
+	prompt := wire.AskPINTyped
 	if p.Campaign != nil && p.Campaign.AskPIN != "" {
-		ask = p.Campaign.AskPIN
+		prompt = p.Campaign.AskPIN
 	}
 	switch {
 	case ld.reconciled() != nil: // reconciliation has no PIN
 		return false
-	case ask == wire.AskPINTyped:
+	case prompt == wire.AskPINTyped:
 		// a browser's claim to have scanned is not trusted
 		return !p.requested.Scanned && !ld.req.Sold || core.AsShopper(ld.Call) != nil
 	}
-	return ask == wire.AskPINAlways
+	return prompt == wire.AskPINAlways
 }
 
 // localPINResult returns the PIN result if it needs no log entry.

@@ -36,12 +36,12 @@ func (q Qualifier) FindOverlaps(ctx context.Context, own *Offer, out *wire.Prefl
 		}
 	}
 	slices.SortStableFunc(others, func(a, b found) int { return cmp.Compare(b.gain, a.gain) })
-	for _, one := range others[:min(len(others), preflightOverlaps)] {
-		m := wire.PreflightMeeting{DiscountAmount: one.gain}
-		if c := q.View.Campaign(one.of.Campaign); c != nil {
+	for _, other := range others[:min(len(others), preflightOverlaps)] {
+		m := wire.PreflightMeeting{DiscountAmount: other.gain}
+		if c := q.View.Campaign(other.of.Campaign); c != nil {
 			m.CampaignID, m.Name = c.ID, c.Name
 		}
-		both, fit, err := q.tryBoth(ctx, own, one.of)
+		both, fit, err := q.tryBoth(ctx, own, other.of)
 		if err != nil {
 			return err
 		}

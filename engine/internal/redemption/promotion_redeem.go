@@ -85,7 +85,7 @@ func (svc *Service) refOf(p *catalog.Project, requested *wire.Redeemable, folded
 }
 
 // ensureTierCodes creates missing tier codes and reports whether there were any.
-func (ld *loader) ensureTierCodes(ctx context.Context) (made bool, err error) {
+func (ld *loader) ensureTierCodes(ctx context.Context) (created bool, err error) {
 	for i := range ld.Codes {
 		p := &ld.Codes[i]
 		if !p.isTier() || !p.Ref.Known || p.Look.View.Found {
@@ -96,11 +96,11 @@ func (ld *loader) ensureTierCodes(ctx context.Context) (made bool, err error) {
 			continue
 		}
 		if err := ld.Service.MakeTierCode(ctx, ld.Call, ld.Project, d); err != nil {
-			return made, err
+			return created, err
 		}
-		made = true
+		created = true
 	}
-	return made, nil
+	return created, nil
 }
 
 // MakeTierCode creates a tier's hidden code. Nodes may race, so a duplicate is not an error.

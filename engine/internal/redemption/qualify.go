@@ -86,25 +86,25 @@ func (svc *Service) Qualify(ctx context.Context, c core.Call, req *wire.Qualific
 	}
 	q.found = make([]qualified, 0, len(offers))
 	for i := range offers {
-		one := qualified{Offer: &offers[i]}
-		ev, err := q.Try(ctx, one.Offer)
-		if one.Stack != nil && isStackingError(err) {
-			q.found = append(q.found, one)
+		candidate := qualified{Offer: &offers[i]}
+		ev, err := q.Try(ctx, candidate.Offer)
+		if candidate.Stack != nil && isStackingError(err) {
+			q.found = append(q.found, candidate)
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		one.discount, one.fits = ev.TotalDiscount(), ev.Applies() && q.matchesScenario()
+		candidate.discount, candidate.fits = ev.TotalDiscount(), ev.Applies() && q.matchesScenario()
 		switch {
-		case !one.fits:
-			one.missingAmount = ev.missingAmount()
+		case !candidate.fits:
+			candidate.missingAmount = ev.missingAmount()
 		case len(offers) <= wire.QualificationsDefault:
-			if one.shown, err = q.render(one.Offer); err != nil {
+			if candidate.shown, err = q.render(candidate.Offer); err != nil {
 				return nil, core.AsWire(&c, err)
 			}
 		}
-		q.found = append(q.found, one)
+		q.found = append(q.found, candidate)
 	}
 	q.sort(req.Options.SortingRule)
 	return q.respond(ctx, &req.Options)
@@ -120,7 +120,7 @@ func (q *Qualification) matchesScenario() bool {
 			return true
 		}
 	}
-	return q.aboutLines && slices.ContainsFunc(q.Evaluation.Parts[0].Rules, func(one PartRule) bool { return one.Rules != nil && one.Rules.AboutLines() })
+	return q.aboutLines && slices.ContainsFunc(q.Evaluation.Parts[0].Rules, func(rule PartRule) bool { return rule.Rules != nil && rule.Rules.AboutLines() })
 }
 
 // TotalDiscount returns the total discount, excluding gift card payments.
@@ -148,11 +148,11 @@ func (ev *Evaluation) missingAmount() (more int64) {
 			return 0
 		}
 		q := ev.RuleRequest(p, &p.Rules[i])
-		one, ok := p.Rules[i].Rules.Lacking(&q)
+		unmet, ok := p.Rules[i].Rules.Lacking(&q)
 		if !ok {
 			return 0
 		}
-		more = max(more, one)
+		more = max(more, unmet)
 	}
 	return more
 }
@@ -182,8 +182,8 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 		return nil, err
 	}
 	for i := range q.found {
-		one := &q.found[i]
-		if !one.fits {
+		candidate := &q.found[i]
+		if !candidate.fits {
 			continue
 		}
 		if list.Total++; i < from {
@@ -193,8 +193,8 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 			list.HasMore = true
 			continue
 		}
-		if one.shown == nil {
-			ev, err := q.Try(ctx, one.Offer)
+		if candidate.shown == nil {
+			ev, err := q.Try(ctx, candidate.Offer)
 			if err != nil && !isStackingError(err) {
 				return nil, err
 			}
@@ -202,12 +202,12 @@ func (q *Qualification) respond(ctx context.Context, o *wire.QualificationOption
 				list.Total--
 				continue // exhausted since its evaluation
 			}
-			if one.shown, err = q.render(one.Offer); err != nil {
+			if candidate.shown, err = q.render(candidate.Offer); err != nil {
 				return nil, core.AsWire(q.Call, err)
 			}
 		}
-		list.Data = append(list.Data, *one.shown)
-		list.MoreStartingAfter = one.cursor()
+		list.Data = append(list.Data, *candidate.shown)
+		list.MoreStartingAfter = candidate.cursor()
 	}
 	if !list.HasMore {
 		list.MoreStartingAfter = ""
@@ -246,10 +246,10 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 	if err != nil {
 		return 0, core.Field(q.Call, wire.KeyInvalidPayload, "options.starting_after", "must be the more_starting_after value of the previous page")
 	}
-	alone := at.Nanosecond()%int(time.Millisecond) == 0
+	timeOnly := at.Nanosecond()%int(time.Millisecond) == 0
 	for i := range q.found {
-		if one := &q.found[i]; one.created == at.UnixMilli() && (alone || one.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
-			if one.fits || o.SortingRule == wire.SortNewest {
+		if candidate := &q.found[i]; candidate.created == at.UnixMilli() && (timeOnly || candidate.cursor() == at.UTC().Format("2006-01-02T15:04:05.000000000Z07:00")) {
+			if candidate.fits || o.SortingRule == wire.SortNewest {
 				return i + 1, nil
 			}
 			break
@@ -261,21 +261,21 @@ func (q *Qualification) after(o *wire.QualificationOptions) (int, error) {
 // nearMisses lists the offers that a larger order would get.
 func (q *Qualification) nearMisses() (out []wire.NearRedeemable) {
 	var nearest []qualified
-	for _, one := range q.found {
-		if one.missingAmount > 0 {
-			nearest = append(nearest, one)
+	for _, candidate := range q.found {
+		if candidate.missingAmount > 0 {
+			nearest = append(nearest, candidate)
 		}
 	}
 	slices.SortStableFunc(nearest, func(a, b qualified) int { return cmp.Compare(a.missingAmount, b.missingAmount) })
-	for _, one := range nearest[:min(len(nearest), nearMax)] {
-		shown := q.describe(one.Offer)
+	for _, candidate := range nearest[:min(len(nearest), nearMax)] {
+		shown := q.describe(candidate.Offer)
 		near := wire.NearRedeemable{ID: shown.ID, Object: shown.Object, Name: shown.Name, Banner: shown.Banner, CampaignID: shown.CampaignID,
-			MissingAmount: one.missingAmount, Message: q.Evaluation.Cart.Currency.Decimal(one.missingAmount) + " more"}
-		if one.tier != nil {
-			if t, ok := q.Service.domain.Tiers.Of(one.tier); ok {
+			MissingAmount: candidate.missingAmount, Message: q.Evaluation.Cart.Currency.Decimal(candidate.missingAmount) + " more"}
+		if candidate.tier != nil {
+			if t, ok := q.Service.domain.Tiers.Of(candidate.tier); ok {
 				near.Discount = t.CompiledDiscount.Shown()
 			}
-		} else if d, ok := q.Service.domain.Discounts.Of(q.View.Campaign(one.Campaign), new(shard.CodeView)); ok {
+		} else if d, ok := q.Service.domain.Discounts.Of(q.View.Campaign(candidate.Campaign), new(shard.CodeView)); ok {
 			near.Discount = d.Shown()
 		}
 		out = append(out, near)

@@ -67,8 +67,8 @@ func (k *offerCache) of(e *Service, v catalog.View, p *catalog.Project) []Offer 
 }
 
 func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Project, c *catalog.Campaign) []Offer {
-	over := func(end int64) bool { return end != 0 && end <= v.Time() }
-	if !c.Active || over(c.End) {
+	expired := func(end int64) bool { return end != 0 && end <= v.Time() }
+	if !c.Active || expired(c.End) {
 		return offers
 	}
 	if !domain.IsPromotion(c) {
@@ -79,7 +79,7 @@ func (svc *Service) AppendOffers(offers []Offer, v catalog.View, p *catalog.Proj
 		return append(offers, svc.offerOf(c))
 	}
 	for _, d := range svc.domain.TiersOf(v, c.Ordinal) {
-		if t, ok := svc.domain.Tiers.Of(d); ok && !t.Off && !over(t.End) {
+		if t, ok := svc.domain.Tiers.Of(d); ok && !t.Off && !expired(t.End) {
 			offers = append(offers, Offer{requested: [1]wire.Redeemable{{Object: wire.ObjectPromotionTier, ID: d.ID}}, Ref: svc.domain.RefByText(p, []byte(d.ID)),
 				Campaign: c.Ordinal, tier: d, created: d.Created})
 		}
@@ -129,11 +129,11 @@ func (q Qualifier) applicableTiers(ctx context.Context, include func(*catalog.Ca
 		if !ev.Applies() {
 			continue
 		}
-		one, err := ev.promotionOffer()
+		offer, err := ev.promotionOffer()
 		if err != nil {
 			return nil, core.AsWire(q.Call, err)
 		}
-		out.Promotions = append(out.Promotions, *one)
+		out.Promotions = append(out.Promotions, *offer)
 	}
 	slices.SortStableFunc(out.Promotions, func(a, b wire.PromotionOffer) int {
 		return cmp.Or(cmp.Compare(b.AppliedDiscountAmount, a.AppliedDiscountAmount), cmp.Compare(a.Hierarchy, b.Hierarchy))

@@ -91,8 +91,8 @@ func (q Qualifier) Try(ctx context.Context, o *Offer) (*Evaluation, error) {
 
 // TryCampaign evaluates a code that a campaign could issue.
 func (q Qualifier) TryCampaign(ctx context.Context, c *catalog.Campaign) (*Evaluation, error) {
-	one := q.Service.offerOf(c)
-	return q.Try(ctx, &one)
+	offer := q.Service.offerOf(c)
+	return q.Try(ctx, &offer)
 }
 
 // setOffers selects the offers to evaluate. It fails if they are on different shards.

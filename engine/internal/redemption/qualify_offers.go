@@ -84,15 +84,15 @@ func (q *Qualification) Candidates(o *wire.QualificationOptions) ([]Offer, error
 		return nil, err
 	}
 	out := slices.Concat(wallet, open)
-	for _, one := range q.Service.offers.of(q.Service, q.View, q.Project) {
-		object := one.Object()
-		if object == wire.ObjectCampaign && q.canIssue(one.Campaign) || object == wire.ObjectPromotionTier && q.tiers || object == wire.ObjectPromotionStack && q.stacks {
-			out = append(out, one)
+	for _, offer := range q.Service.offers.of(q.Service, q.View, q.Project) {
+		object := offer.Object()
+		if object == wire.ObjectCampaign && q.canIssue(offer.Campaign) || object == wire.ObjectPromotionTier && q.tiers || object == wire.ObjectPromotionStack && q.stacks {
+			out = append(out, offer)
 		}
 	}
 	if filter != nil {
-		out = slices.DeleteFunc(out, func(one Offer) bool {
-			return !filter.Meets(q.Now, time.UTC, func(name string) []byte { return q.field(&one, name) })
+		out = slices.DeleteFunc(out, func(offer Offer) bool {
+			return !filter.Meets(q.Now, time.UTC, func(name string) []byte { return q.field(&offer, name) })
 		})
 	}
 	return out, nil
@@ -105,7 +105,7 @@ func (q *Qualification) canIssue(campaign uint32) bool {
 	if !q.Campaigns || c == nil || !MayJoin(q.Call, q.Project, c) {
 		return false
 	}
-	if who := core.AsShopper(q.Call); c.Voucher.Type != wire.VoucherDiscount && (who == nil || !who.InPortal) {
+	if shopper := core.AsShopper(q.Call); c.Voucher.Type != wire.VoucherDiscount && (shopper == nil || !shopper.InPortal) {
 		return false // cards are claimed only in the customer portal
 	}
 	home := q.Customer.Shard(q.Service.customers)
@@ -172,7 +172,7 @@ func (q *Qualification) ownedCodes() ([]Offer, error) {
 	if q.Customer.ID == (coupon.ID{}) || IsAnonymous(q.Call) {
 		return nil, nil
 	}
-	if who := core.AsShopper(q.Call); who == nil || !who.InPortal {
+	if shopper := core.AsShopper(q.Call); shopper == nil || !shopper.InPortal {
 		return q.newest(views.CodeQuery{Holder: q.Customer.ID, Limit: walletMax}, func(*shard.CodeView) bool { return true })
 	}
 	taken := 0

@@ -30,14 +30,14 @@ func (svc *Service) Prospect(ctx context.Context, c core.Call, id, customer stri
 			return nil, core.Fail(&c, wire.KeyForbidden, "The API key requires the scope "+area.String())
 		}
 	}
-	one, ok := q.offerByID(id)
+	offer, ok := q.offerByID(id)
 	if ok {
-		if _, err := q.Try(ctx, &one); err != nil {
+		if _, err := q.Try(ctx, &offer); err != nil {
 			return nil, err
 		}
 	}
 	if !ok || !q.Evaluation.Parts[0].exists {
-		return nil, core.Missing(&c, one.Object(), id)
+		return nil, core.Missing(&c, offer.Object(), id)
 	}
 	all := q.Evaluation.explainCode(&q.Evaluation.Parts[0])
 	out := &wire.ExplainedRedeemable{Code: id, Checks: q.obstacles(all.Checks), Terms: all.Terms}

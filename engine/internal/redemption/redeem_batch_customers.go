@@ -48,8 +48,8 @@ func (b *batch) createCustomers(ctx context.Context) {
 // createCommand returns the command that creates the item's customer, or nil.
 func (it *batchItem) createCommand() []byte {
 	r := it.r
-	who := r.Service.domain.ResolveIdentity(coupon.ID{}, r.Customer.Names(nil, r.Call, r.Service.customers))
-	if who.ID != (coupon.ID{}) || r.Service.core.CheckWritable(r.Call) != nil || r.Customer.NewCustomer(r.Call, who.Names()) != nil {
+	match := r.Service.domain.ResolveIdentity(coupon.ID{}, r.Customer.Names(nil, r.Call, r.Service.customers))
+	if match.ID != (coupon.ID{}) || r.Service.core.CheckWritable(r.Call) != nil || r.Customer.NewCustomer(r.Call, match.Names()) != nil {
 		return nil
 	}
 	r.Customer.Create.Fresh = true

@@ -18,10 +18,10 @@ import (
 // With several codes, even the set of skipped ones would leak information. Each is therefore
 // validated alone first, and declined ones are dropped.
 
-func FirstDecline(alone []singleResult) error {
-	for i := range alone {
-		if alone[i].Declined != nil {
-			return alone[i].Declined
+func FirstDecline(results []singleResult) error {
+	for i := range results {
+		if results[i].Declined != nil {
+			return results[i].Declined
 		}
 	}
 	return nil
@@ -63,10 +63,10 @@ func ValidateEach(c *core.Call, ctx context.Context, e *Service, req *wire.Redee
 	var rest []wire.Redeemable
 	tried := make([]singleResult, len(req.Redeemables))
 	for i := range req.Redeemables {
-		one := *req
-		one.Redeemables, one.Session = req.Redeemables[i:i+1], nil
+		single := *req
+		single.Redeemables, single.Session = req.Redeemables[i:i+1], nil
 		var out wire.ValidationResponse
-		if err := e.ValidatePublic(ctx, c, &one, &out); err != nil {
+		if err := e.ValidatePublic(ctx, c, &single, &out); err != nil {
 			return nil, nil, err
 		}
 		tried[i].Rules = out.StackingRules

@@ -81,8 +81,8 @@ func (ev *Evaluation) isSelfReferral(p *Part) bool {
 	if !v.Referral || v.Holder == (coupon.ID{}) {
 		return false
 	}
-	who := ev.customerProfile()
-	return who != nil && ev.Service.HasMailbox(p.Campaign, v.Holder, who.Customer.Email)
+	profile := ev.customerProfile()
+	return profile != nil && ev.Service.HasMailbox(p.Campaign, v.Holder, profile.Customer.Email)
 }
 
 // HasMailbox reports whether email belongs to the referrer's mailbox.

@@ -34,12 +34,12 @@ func (ev *Evaluation) UnmetRequirements(p *Part, decline coupon.Outcome) *wire.L
 		}
 	}
 	for i := range p.Rules {
-		one := &p.Rules[i]
-		if one.Rules == nil || p.checkCardScope(one).outcome != coupon.OK {
+		rule := &p.Rules[i]
+		if rule.Rules == nil || p.checkCardScope(rule).outcome != coupon.OK {
 			return nil
 		}
-		q := ev.RuleRequest(p, one)
-		needs, mendable := one.Rules.Lacks(&q)
+		q := ev.RuleRequest(p, rule)
+		needs, mendable := rule.Rules.Lacks(&q)
 		out.Needs, out.NotYet = append(out.Needs, needs...), out.NotYet && mendable
 	}
 	facts := p.facts
@@ -90,12 +90,12 @@ func (ev *Evaluation) renderTerms(p *Part) *wire.Terms {
 		}
 	}
 	for i := range p.Rules {
-		if one := &p.Rules[i]; one.Rules != nil {
-			q := ev.RuleRequest(p, one)
-			if who := core.AsShopper(ev.Call); who != nil && who.InPortal {
+		if rule := &p.Rules[i]; rule.Rules != nil {
+			q := ev.RuleRequest(p, rule)
+			if shopper := core.AsShopper(ev.Call); shopper != nil && shopper.InPortal {
 				q.HideCustomer = false // a signed-in shopper may see conditions on themselves
 			}
-			out.Needs = append(out.Needs, one.Rules.Needs(&q)...)
+			out.Needs = append(out.Needs, rule.Rules.Needs(&q)...)
 		}
 	}
 	out.Needs = ev.nameRequirements(out.Needs)

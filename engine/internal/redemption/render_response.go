@@ -63,7 +63,7 @@ func orEmptyResults(list []wire.RedeemableResult) []wire.RedeemableResult {
 // restoreOriginalResponse makes a replay match the original response, even if the code was deleted or the order
 // changed since.
 func restoreOriginalResponse(out *wire.RedeemResponse) {
-	one := func(r *wire.Redemption) {
+	visit := func(r *wire.Redemption) {
 		if r.Voucher != nil {
 			r.Voucher.Deleted = false
 		}
@@ -72,10 +72,10 @@ func restoreOriginalResponse(out *wire.RedeemResponse) {
 		}
 	}
 	for i := range out.Redemptions {
-		one(&out.Redemptions[i])
+		visit(&out.Redemptions[i])
 	}
 	if out.Parent != nil {
-		one(out.Parent)
+		visit(out.Parent)
 	}
 }
 

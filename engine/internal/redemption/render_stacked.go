@@ -12,14 +12,14 @@ import (
 // withResponseOrder stores the response order of the redemptions if it differs from the order of
 // application.
 func (ev *Evaluation) withResponseOrder(details []byte) []byte {
-	places := make([]byte, len(ev.chosen))
-	for i := range places {
-		places[i] = byte(i)
+	positions := make([]byte, len(ev.chosen))
+	for i := range positions {
+		positions[i] = byte(i)
 	}
-	if places = inResponseOrder(places, ev.chosen); slices.IsSorted(places) {
+	if positions = inResponseOrder(positions, ev.chosen); slices.IsSorted(positions) {
 		return details
 	}
-	ev.buf.details = shard.AppendDetail(details, shard.TagPlaces, places)
+	ev.buf.details = shard.AppendDetail(details, shard.TagPlaces, positions)
 	return ev.buf.details
 }
 
@@ -42,21 +42,21 @@ func (svc *Service) renderStackedRedemption(b *render.Buffer, out *wire.RedeemRe
 	out.Redemptions = slices.Grow(out.Redemptions[:0], len(s.Children))[:len(s.Children)]
 	look := new(shard.Look)
 	for at, i := range s.ResponseOrder() {
-		one := &out.Redemptions[at]
+		rendered := &out.Redemptions[at]
 		order, err := s.RenderAfter(i + 1)
 		switch {
 		case err != nil:
 		case c.Minimal:
 			rec := &s.Children[i]
 			g.State.Look(&shard.Query{Project: rec.Project, ByPlace: true, Slot: rec.ID.Slot, Ordinal: rec.Ordinal}, look)
-			err = svc.orderState.RenderMinimal(b, one, c, g, rec, order, &look.View, replayed)
+			err = svc.orderState.RenderMinimal(b, rendered, c, g, rec, order, &look.View, replayed)
 		default:
-			err = svc.render.Full(b, one, c, g, &s.Children[i], s.Parent.Details, order, look)
+			err = svc.render.Full(b, rendered, c, g, &s.Children[i], s.Parent.Details, order, look)
 		}
 		if err != nil {
 			return err
 		}
-		one.Replayed = replayed
+		rendered.Replayed = replayed
 	}
 	parent, err := svc.orderState.RenderParent(b, c, g, s, replayed)
 	if err != nil {

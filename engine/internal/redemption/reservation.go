@@ -40,11 +40,11 @@ func (svc *Service) SessionName(project uint32, key string) coupon.Hash {
 }
 
 func (ld *loader) requestedSession() session {
-	ask := ld.req.Session
-	if ask == nil || ask.Key == "" {
-		return session{requested: ask}
+	requested := ld.req.Session
+	if requested == nil || requested.Key == "" {
+		return session{requested: requested}
 	}
-	return session{key: ask.Key, name: ld.Service.SessionName(ld.Call.Caller.Project, ask.Key), requested: ask}
+	return session{key: requested.Key, name: ld.Service.SessionName(ld.Call.Caller.Project, requested.Key), requested: requested}
 }
 
 // reserve marks the session for creation, generating a key if necessary.

@@ -24,24 +24,24 @@ func (p *Redeemable) scoped(d *promo.Discount) *promo.Discount {
 	return &within
 }
 
-func (one *PartRule) scope() *promo.Scope {
-	if one.Rules == nil {
+func (r *PartRule) scope() *promo.Scope {
+	if r.Rules == nil {
 		return nil
 	}
-	return one.Rules.Scope()
+	return r.Rules.Scope()
 }
 
 // checkCardScope declines a card whose rule has a scope, since a card pays for all items.
-func (p *Part) checkCardScope(one *PartRule) (broken ruleViolation) {
-	if !p.Look.View.IsGift || one.scope() == nil {
+func (p *Part) checkCardScope(rule *PartRule) (broken ruleViolation) {
+	if !p.Look.View.IsGift || rule.scope() == nil {
 		return broken
 	}
-	return ruleViolation{outcome: coupon.OrderRules, rule: one.ValidationRule,
+	return ruleViolation{outcome: coupon.OrderRules, rule: rule.ValidationRule,
 		details: "The validation rule has applicable_to, which cards do not support: they pay for the whole order"}
 }
 
 func (p *Part) isScopedCard() bool {
-	return slices.ContainsFunc(p.Rules, func(one PartRule) bool { return p.checkCardScope(&one).outcome != coupon.OK })
+	return slices.ContainsFunc(p.Rules, func(rule PartRule) bool { return p.checkCardScope(&rule).outcome != coupon.OK })
 }
 
 // renderTargets returns the lines that a discount includes and excludes.

@@ -16,8 +16,8 @@ func (in *Input) checkSchemas() error {
 		return err
 	}
 	if requested := in.req.Customer; requested != nil && len(requested.Metadata) > 0 {
-		if who := in.customerProfile(); who != nil {
-			if err := check(domain.SchemaCustomer, "customer.metadata", who.Customer.Metadata); err != nil {
+		if profile := in.customerProfile(); profile != nil {
+			if err := check(domain.SchemaCustomer, "customer.metadata", profile.Customer.Metadata); err != nil {
 				return err
 			}
 		}

@@ -149,12 +149,12 @@ func mergeLanguages(added languages.Set) map[string]*shopperLanguage {
 		}
 		tag := strings.ToLower(l.Tag)
 		base, _, _ := strings.Cut(tag, "-")
-		one := &shopperLanguage{added.Forms(l.Tag), cmp.Or(builtinLanguages[base], english).messages}
+		lang := &shopperLanguage{added.Forms(l.Tag), cmp.Or(builtinLanguages[base], english).messages}
 		for id, text := range english.messages {
-			one.messages[id] = cmp.Or(l.Shoppers[text], one.messages[id])
+			lang.messages[id] = cmp.Or(l.Shoppers[text], lang.messages[id])
 		}
-		all[base] = cmp.Or(all[base], one) // pt-BR also serves pt
-		all[tag] = one
+		all[base] = cmp.Or(all[base], lang) // pt-BR also serves pt
+		all[tag] = lang
 	}
 	return all
 }

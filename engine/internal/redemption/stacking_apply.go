@@ -114,7 +114,7 @@ func (ev *Evaluation) newFilter() (f stackingFilter) {
 		f.alone = ev.sorted[i]
 	}
 	f.excludes = slices.ContainsFunc(ev.sorted, func(p *Part) bool {
-		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.yieldsToAlone(p)
+		return slices.Contains(f.ExclusiveCategories, p.category()) && competes(p) && !f.isDisplacedByExclusive(p)
 	})
 	return f
 }
@@ -133,8 +133,8 @@ func (ev *Evaluation) orderFilter() stackingFilter {
 	return f
 }
 
-// yieldsToAlone reports whether an exclusive campaign in the same request displaces the code.
-func (f *stackingFilter) yieldsToAlone(p *Part) bool {
+// isDisplacedByExclusive reports whether an exclusive campaign in the same request displaces the code.
+func (f *stackingFilter) isDisplacedByExclusive(p *Part) bool {
 	return f.alone != nil && p != f.alone && p.paymentRank() == 0
 }
 
@@ -157,7 +157,7 @@ func (f *stackingFilter) skip(p *Part) string {
 	exclusive := slices.Contains(f.ExclusiveCategories, category)
 	same := f.byCategory[category]
 	switch {
-	case f.yieldsToAlone(p), f.conflictsWithOrder(code):
+	case f.isDisplacedByExclusive(p), f.conflictsWithOrder(code):
 		return wire.SkipExclusion
 	case f.excludes && !exclusive && !slices.Contains(f.JointCategories, category):
 		return wire.SkipExclusion

@@ -88,11 +88,11 @@ func (ev *Evaluation) rankDiscounts() (ranked []contender) {
 			continue
 		}
 		skips[p.index] = ""
-		alone := evaluateWithout(ev.Input, skips)
-		if slices.Contains(alone.chosen, &alone.Parts[p.index]) {
-			ranked = append(ranked, contender{p, alone.saving()})
+		single := evaluateWithout(ev.Input, skips)
+		if slices.Contains(single.chosen, &single.Parts[p.index]) {
+			ranked = append(ranked, contender{p, single.saving()})
 		}
-		alone.Release()
+		single.Release()
 		skips[p.index] = wire.SkipExclusion
 	}
 	slices.SortStableFunc(ranked, func(a, b contender) int { return cmp.Compare(b.saving, a.saving) })

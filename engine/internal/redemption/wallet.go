@@ -83,15 +83,15 @@ func (ev *Evaluation) unmet(decline *wire.Error) (all []wire.UnmetCondition) {
 		all = slices.DeleteFunc(all, func(u wire.UnmetCondition) bool { return u.Kind == wire.UnmetTime || u.LimitPeriod != "" })
 	}
 	for i := range all {
-		switch one := &all[i]; {
-		case one.LimitPeriod != "":
-			within, _ := promo.Period(one.LimitPeriod).At(ev.Now, ev.ZoneOf(p.Campaign)) // the period is always valid
+		switch entry := &all[i]; {
+		case entry.LimitPeriod != "":
+			within, _ := promo.Period(entry.LimitPeriod).At(ev.Now, ev.ZoneOf(p.Campaign)) // the period is always valid
 			at, _ := ev.opensByRules(p, within.Until)
-			one.Until = wire.Time(at)
-		case one.Kind == wire.UnmetTime:
+			entry.Until = wire.Time(at)
+		case entry.Kind == wire.UnmetTime:
 			at, never := ev.opensByRules(p, ev.Now)
-			if one.Until = wire.Time(at); never {
-				one.Kind = wire.UnmetEnded
+			if entry.Until = wire.Time(at); never {
+				entry.Kind = wire.UnmetEnded
 			}
 		}
 	}
@@ -102,8 +102,8 @@ func (ev *Evaluation) unmet(decline *wire.Error) (all []wire.UnmetCondition) {
 func (ev *Evaluation) readableRules(p *Part) iter.Seq2[*promo.RuleRequest, *promo.Rules] {
 	return func(yield func(*promo.RuleRequest, *promo.Rules) bool) {
 		for i := range p.Rules {
-			if one := &p.Rules[i]; one.Rules != nil {
-				if q := ev.RuleRequest(p, one); !yield(&q, one.Rules) {
+			if rule := &p.Rules[i]; rule.Rules != nil {
+				if q := ev.RuleRequest(p, rule); !yield(&q, rule.Rules) {
 					return
 				}
 			}
@@ -201,10 +201,10 @@ func (svc *Service) ReservedUntil(code *shard.CodeView) (until int64) {
 		return 0
 	}
 	state := svc.core.ShardOf(code.Slot).State
-	var one shard.ReservationView
+	var reservation shard.ReservationView
 	for _, held := range state.ReservedCodes(nil, 0, code.Slot, code.Ordinal) {
-		if state.Reservation(held.Session, &one) {
-			until = max(until, one.Until)
+		if state.Reservation(held.Session, &reservation) {
+			until = max(until, reservation.Until)
 		}
 	}
 	return until

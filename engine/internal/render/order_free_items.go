@@ -24,16 +24,16 @@ func (s *StoredOrder) AddedBy(step int) (all []AddedUnits) {
 		if u.Added == 0 {
 			continue
 		}
-		one := AddedUnits{Of: u.New, Line: u.Line, Units: u.Added, Cost: u.Cost}
+		units := AddedUnits{Of: u.New, Line: u.Line, Units: u.Added, Cost: u.Cost}
 		if u.Line < len(s.Order.Items) {
-			one.Of = s.Order.Items[u.Line]
+			units.Of = s.Order.Items[u.Line]
 		}
 		for i := range s.Order.Items {
-			if s.Order.Items[i].IsSame(&one.Of) {
-				one.ordered += s.Order.Items[i].Quantity
+			if s.Order.Items[i].IsSame(&units.Of) {
+				units.ordered += s.Order.Items[i].Quantity
 			}
 		}
-		all = append(all, one)
+		all = append(all, units)
 	}
 	return all
 }
@@ -52,9 +52,9 @@ func (a *AddedUnits) IsUnlisted(lines []wire.OrderItemCalculated) bool {
 // CostOfAdded returns the cost of a step's added units; if beside is set, only of those that lines
 // lack.
 func (s *StoredOrder) CostOfAdded(step int, lines []wire.OrderItemCalculated, beside bool) (cost int64) {
-	for _, one := range s.AddedBy(step) {
-		if !beside || one.IsUnlisted(lines) {
-			cost += one.Cost
+	for _, units := range s.AddedBy(step) {
+		if !beside || units.IsUnlisted(lines) {
+			cost += units.Cost
 		}
 	}
 	return cost

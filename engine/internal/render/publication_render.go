@@ -12,9 +12,9 @@ import (
 func (svc *Service) EventPublished(rec *shard.Record, d *wire.EventData) {
 	d.PublicationID = svc.core.Secret.FormatID(coupon.PrefixPublication, rec.ID)
 	for _, place := range shard.Published(nil, rec) {
-		one := *rec
-		one.ID.Slot, one.Ordinal = place.Slot, place.Ordinal
-		id, code := svc.VoucherOf(svc.core.ShardOf(place.Slot), &one)
+		single := *rec
+		single.ID.Slot, single.Ordinal = place.Slot, place.Ordinal
+		id, code := svc.VoucherOf(svc.core.ShardOf(place.Slot), &single)
 		if rec.Uses == 1 {
 			d.VoucherID, d.Code = id, code
 			return

@@ -194,8 +194,8 @@ const usersShownMax = 100
 // it.
 func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maximum int) {
 	if code.Holder != (coupon.ID{}) && code.Holder.Slot < coupon.Slots {
-		if who := svc.domain.PersonOf(code.Project, code.Holder); who != (wire.Person{}) {
-			out.Holder = &who
+		if person := svc.domain.PersonOf(code.Project, code.Holder); person != (wire.Person{}) {
+			out.Holder = &person
 		}
 	}
 	if code.PerCustomer == 0 || code.Used == 0 || code.Used > int64(maximum)*code.PerCustomer {
@@ -207,8 +207,8 @@ func (svc *Service) PortableUsage(out *wire.Voucher, code *shard.CodeView, maxim
 	}
 	users := make(wire.Users, 0, len(found))
 	for _, u := range found {
-		if who := svc.domain.PersonOf(code.Project, u.Customer); who != (wire.Person{}) {
-			users = append(users, wire.UsedBy{ID: who.ID, SourceID: who.SourceID, Email: who.Email, Phone: who.Phone, Quantity: u.Uses})
+		if person := svc.domain.PersonOf(code.Project, u.Customer); person != (wire.Person{}) {
+			users = append(users, wire.UsedBy{ID: person.ID, SourceID: person.SourceID, Email: person.Email, Phone: person.Phone, Quantity: u.Uses})
 		}
 	}
 	out.Redemption.RedeemedBy = &users

@@ -33,8 +33,8 @@ func (s *StoredOrder) ResponseOrder() []int {
 	for i := range order {
 		order[i] = i
 	}
-	if places := shard.DetailOf(s.Parent.Details, shard.TagPlaces); len(places) == len(order) && !s.IsJoined {
-		for i, at := range places {
+	if positions := shard.DetailOf(s.Parent.Details, shard.TagPlaces); len(positions) == len(order) && !s.IsJoined {
+		for i, at := range positions {
 			order[i] = int(at)
 		}
 	}

@@ -72,7 +72,7 @@ func (a *Activity) Narrow(p *catalog.Project, page lists.Page) lists.Page {
 // ActivityRenderer returns the renderer of an activity list. It yields nil for omitted records.
 func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.ShardGroup, *shard.Record) (*wire.Event, error) {
 	v := svc.core.Catalog.View()
-	theirs := domain.DefaultsOf(domain.ProjectOf(c, v)).VoucherifyFormat
+	voucherifyShape := domain.DefaultsOf(domain.ProjectOf(c, v)).VoucherifyFormat
 	return func(g *core.ShardGroup, rec *shard.Record) (*wire.Event, error) {
 		ev, ok := svc.EventOf(c, g, rec)
 		name, campaign := activityOf(ev.Type, rec), v.Campaign(rec.Campaign)
@@ -80,9 +80,9 @@ func (svc *Service) ActivityRenderer(c *core.Call, a *Activity) func(*core.Shard
 		case !ok, a.Category != "" && name.action != (a.Category == wire.ActivityAction),
 			a.CampaignType != "" && (campaign == nil || campaign.CampaignType != a.CampaignType):
 			return nil, nil
-		case theirs && a.ofMember:
+		case voucherifyShape && a.ofMember:
 			ev.Type = name.member
-		case theirs:
+		case voucherifyShape:
 			ev.Type = name.customer
 		}
 		if ev.Type == "" {

@@ -22,15 +22,15 @@ func (svc *Service) Nodes(ctx context.Context, c core.Call) (*wire.List[wire.Nod
 	out := &wire.List[wire.Node]{DataRef: wire.ListData, Data: make([]wire.Node, 0, len(s.Nodes)), Total: int64(len(s.Nodes))}
 	for i := range s.Nodes {
 		n := &s.Nodes[i]
-		one := wire.Node{Name: n.Name, State: n.State, Reached: n.Reached, Ready: n.Ready, Reasons: append([]string{}, n.Reasons...), Version: n.Version, DiskFreeBytes: int64(n.DiskFreeBytes), DiskLow: n.DiskLow, Refuses: n.Refuses,
+		entry := wire.Node{Name: n.Name, State: n.State, Reached: n.Reached, Ready: n.Ready, Reasons: append([]string{}, n.Reasons...), Version: n.Version, DiskFreeBytes: int64(n.DiskFreeBytes), DiskLow: n.DiskLow, Refuses: n.Refuses,
 			BackupFails: n.BackupFails, Leads: slices.ContainsFunc(s.Groups, func(g node.ClusterGroup) bool { return g.Leader == n.Name }), Object: "node"}
 		if n.CertificateEnds != nil {
-			one.CertificateEnds = wire.Time(n.CertificateEnds.UnixMilli())
+			entry.CertificateEnds = wire.Time(n.CertificateEnds.UnixMilli())
 		}
 		if err := node.CheckQuorumWithout(&s, n.Name, false); err != nil {
-			one.Needed = core.AsWire(&c, err).Details
+			entry.Needed = core.AsWire(&c, err).Details
 		}
-		out.Data = append(out.Data, one)
+		out.Data = append(out.Data, entry)
 	}
 	return out, nil
 }

@@ -61,12 +61,12 @@ func (svc *Service) Preflight(ctx context.Context, c core.Call, ref string, req 
 	if len(orders) > wire.PreflightOrdersMax {
 		return nil, core.Field(&c, wire.KeyInvalidPayload, "orders", "has more than five entries")
 	}
-	begun := *campaign
-	begun.Active, begun.Draft, begun.Schedule, begun.Voucher.HolderOnly = true, false, nil, false
+	started := *campaign
+	started.Active, started.Draft, started.Schedule, started.Voucher.HolderOnly = true, false, nil, false
 	for i := range orders {
-		cart, err := svc.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
+		cart, err := svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
 		if err == nil && cart != nil && len(req.Orders) == 0 && (i > 0 || len(orders) == 1) && svc.addRequiredItems(p, &orders[i], cart.Lacks, i) {
-			cart, err = svc.tryCart(ctx, &c, &begun, &orders[i], req.FirstOrder)
+			cart, err = svc.tryCart(ctx, &c, &started, &orders[i], req.FirstOrder)
 		}
 		if err != nil {
 			return nil, err

@@ -80,11 +80,11 @@ func (svc *Service) addRequiredItems(p *catalog.Project, o *wire.Order, lacks *w
 
 func (svc *Service) isOneOf(p *catalog.Project, g *domain.CatalogItem, named []wire.NamedGoods) bool {
 	v := svc.core.Catalog.View()
-	return slices.ContainsFunc(named, func(one wire.NamedGoods) bool {
-		if one.Object != redemption.ObjectCollection {
-			return g.Product != nil && g.Product.ID == one.ID || g.Sku != nil && g.Sku.ID == one.ID
+	return slices.ContainsFunc(named, func(goods wire.NamedGoods) bool {
+		if goods.Object != redemption.ObjectCollection {
+			return g.Product != nil && g.Product.ID == goods.ID || g.Sku != nil && g.Sku.ID == goods.ID
 		}
-		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, one.ID)
+		d, ok := v.DocumentByRef(p.Ordinal, catalog.DocumentCollection, goods.ID)
 		if !ok {
 			return false
 		}

@@ -93,11 +93,11 @@ func (svc *Service) redemptionRecords(ctx context.Context, c *core.Call, id coup
 		return []shard.Record{rec}, nil
 	}
 	for _, child := range shard.Children(nil, &rec) {
-		var one shard.Record
-		if ok, err := domain.Event(g, child, &one); !ok {
+		var record shard.Record
+		if ok, err := domain.Event(g, child, &record); !ok {
 			return nil, domain.HistoryError(c, err)
 		}
-		again = append(again, one)
+		again = append(again, record)
 	}
 	return again, nil
 }
@@ -113,9 +113,9 @@ func (svc *Service) firstMatch(c *core.Call, among []shard.Record, code string, 
 		if err != nil {
 			return nil, err
 		}
-		one := &RedemptionMatch{Redemption: r, CurrentID: svc.domain.RedemptionID(rec.ID), IsReconciled: rec.FPVersion == coupon.ListedFingerprintVersion}
-		if r.Voucher != nil && r.Voucher.Code == code && fits(one) {
-			return one, nil
+		match := &RedemptionMatch{Redemption: r, CurrentID: svc.domain.RedemptionID(rec.ID), IsReconciled: rec.FPVersion == coupon.ListedFingerprintVersion}
+		if r.Voucher != nil && r.Voucher.Code == code && fits(match) {
+			return match, nil
 		}
 	}
 	return nil, nil

@@ -23,13 +23,13 @@ func (svc *Service) CodeOfAction(rec *shard.Record, d *shard.Deed) (*shard.CodeV
 	var l shard.Look
 	codes := d.Code
 	if len(codes) == 0 && rec.Ref != (coupon.ID{}) {
-		var made shard.Record
-		if ok, err := domain.Event(svc.core.ShardOf(rec.Ref.Slot), rec.Ref, &made); !ok {
+		var creation shard.Record
+		if ok, err := domain.Event(svc.core.ShardOf(rec.Ref.Slot), rec.Ref, &creation); !ok {
 			return nil, errors.Join(node.ErrHistory, err)
 		}
-		codes = []shard.CodePlace{{Slot: made.ID.Slot, Ordinal: made.Ordinal}}
-		if made.Kind == shard.KindPublish {
-			codes = shard.Published(nil, &made)
+		codes = []shard.CodePlace{{Slot: creation.ID.Slot, Ordinal: creation.Ordinal}}
+		if creation.Kind == shard.KindPublish {
+			codes = shard.Published(nil, &creation)
 		}
 	}
 	if len(codes) > 0 {

@@ -70,11 +70,11 @@ func (svc *Service) EventData(v catalog.View, p *catalog.Project, g *core.ShardG
 		d.RollbackID, d.RedemptionID = svc.core.Secret.FormatID(coupon.PrefixRollback, rec.ID), svc.domain.ReversedID(rec)
 		d.Amount = amountOfEvent(rec, rec.Discount)
 	case shard.KindCustomer:
-		who := rec.Customer
+		customerID := rec.Customer
 		if rec.Flags&shard.RecordCreated != 0 {
-			who = rec.ID
+			customerID = rec.ID
 		}
-		d.CustomerID, d.SourceID = svc.domain.CustomerID(who), svc.render.SimpleCustomer(rec.Project, who).SourceID
+		d.CustomerID, d.SourceID = svc.domain.CustomerID(customerID), svc.render.SimpleCustomer(rec.Project, customerID).SourceID
 		for _, id := range shard.MergedInto(nil, rec) {
 			d.MergedIDs = append(d.MergedIDs, svc.domain.CustomerID(id))
 		}

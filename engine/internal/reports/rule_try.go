@@ -46,14 +46,14 @@ func (svc *Service) TestValidationRule(ctx context.Context, c core.Call, id stri
 	}
 	out := &wire.ValidationRuleTested{Object: "validation_rule_test", Total: int64(len(samples)), Data: []wire.RuleTestResult{}}
 	for i := range samples {
-		one, err := svc.TryRule(ctx, c, rule, rules, &samples[i])
+		result, err := svc.TryRule(ctx, c, rule, rules, &samples[i])
 		if err != nil {
 			return nil, err
 		}
-		if one.Valid {
+		if result.Valid {
 			out.Passed++
 		}
-		out.Data = append(out.Data, *one)
+		out.Data = append(out.Data, *result)
 	}
 	return out, nil
 }
@@ -129,26 +129,26 @@ func (svc *Service) TryRule(ctx context.Context, c core.Call, rule *catalog.Vali
 	defer ev.Release()
 	ev.AttachProducts()
 	ev.Price()
-	p, one := new(redemption.Part), redemption.PartRule{ValidationRule: rule, Rules: rules}
-	p.Look, p.Rules = new(shard.Look), []redemption.PartRule{one}
+	p, partRule := new(redemption.Part), redemption.PartRule{ValidationRule: rule, Rules: rules}
+	p.Look, p.Rules = new(shard.Look), []redemption.PartRule{partRule}
 	ev.CaptureOrder(p)
 	for range rules.Limits() {
-		one.LimitIndexes = append(one.LimitIndexes, -1)
+		partRule.LimitIndexes = append(partRule.LimitIndexes, -1)
 	}
-	ask := func() promo.RuleRequest {
-		q := ev.RuleRequest(p, &one)
+	newRequest := func() promo.RuleRequest {
+		q := ev.RuleRequest(p, &partRule)
 		q.Event, q.HideMetadata = s.Event, s.redemption != "" && q.HideCustomer
 		for i := range q.Room {
 			q.Room[i].Free = !q.Room[i].Nobody
 		}
 		return q
 	}
-	q := ask()
+	q := newRequest()
 	rules.Explain(&q, func(promo.RuleCheck) {})
 	if err := r.LoadOrderHistory(ctx); err != nil { // the pass above determined whether it is needed
 		return nil, err
 	}
-	q = ask()
+	q = newRequest()
 	decline, details := rules.Check(&q)
 	out := &wire.RuleTestResult{RedemptionID: s.redemption, Valid: decline == coupon.OK, Details: details, RuleKey: q.Broken(), Checks: []wire.ExplainCheck{}}
 	if decline != coupon.OK {

@@ -90,11 +90,11 @@ func (f *finder) addCode(v *wire.Voucher, by string) {
 	if slices.ContainsFunc(f.out, func(o wire.Found) bool { return o.ID == v.ID }) {
 		return
 	}
-	one := wire.Found{Object: "voucher", ID: v.ID, By: by, Code: v.Code, Campaign: v.Campaign, Type: v.Type, CreatedAt: v.CreatedAt}
+	result := wire.Found{Object: "voucher", ID: v.ID, By: by, Code: v.Code, Campaign: v.Campaign, Type: v.Type, CreatedAt: v.CreatedAt}
 	if v.Gift != nil {
-		one.Amount, one.Currency = v.Gift.Balance, v.Gift.Currency
+		result.Amount, result.Currency = v.Gift.Balance, v.Gift.Currency
 	}
-	f.out = append(f.out, one)
+	f.out = append(f.out, result)
 }
 
 // addDeleted adds a deleted card, which has no outstanding balance.

@@ -69,9 +69,9 @@ func (svc *Service) RenderSaleCause(c *core.Call, g *core.ShardGroup, rec *shard
 
 // issuingSale returns a record of the order that sold a new card, or zero. It is named only by the
 // action record that the same command writes right after the card's (S15).
-func issuingSale(g *core.ShardGroup, made *shard.Record) (coupon.ID, error) {
+func issuingSale(g *core.ShardGroup, creation *shard.Record) (coupon.ID, error) {
 	var next shard.Record
-	if ok, err := domain.Record(g, made.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != made.ID {
+	if ok, err := domain.Record(g, creation.Seq+1, &next); !ok || next.Kind != shard.KindMessage || next.Ref != creation.ID {
 		return coupon.ID{}, err
 	}
 	if deed, ok := next.Deed(); ok && deed.Event == shard.DeedCardSold {

@@ -121,10 +121,10 @@ func (svc *Service) OpeningTransaction(c *core.Call, rec *shard.Record, card *sh
 		}
 		first = after.Balance - domain.CreditsOf(&after)
 	}
-	one := shard.Record{Kind: shard.KindCreate, Stamp: rec.Stamp, Campaign: rec.Campaign, Gift: first, Balance: first,
+	creation := shard.Record{Kind: shard.KindCreate, Stamp: rec.Stamp, Campaign: rec.Campaign, Gift: first, Balance: first,
 		ID: g.State.CodeID(card.Slot, card.Ordinal), Ordinal: card.Ordinal, Currency: card.Currency}
-	one.ID.Seq |= ImportedEntry
-	t, _ := svc.TransactionOf(g, &one)
+	creation.ID.Seq |= ImportedEntry
+	t, _ := svc.TransactionOf(g, &creation)
 	return t, nil
 }
 

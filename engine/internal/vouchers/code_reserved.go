@@ -192,12 +192,12 @@ func (svc *Service) KeptCodes(ctx context.Context, c core.Call, campaign string)
 	}
 	_, files := svc.domain.ReservedExports(v, m)
 	for _, f := range slices.Backward(files) {
-		one := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, First: f.Codes, SingleUse: f.SingleUse,
+		file := wire.KeptFile{ID: f.ID, Purpose: f.Purpose, First: f.Codes, SingleUse: f.SingleUse,
 			Codes: svc.CountForExport(v, m, f.Issued, f.SingleUse), By: svc.domain.RenderActor(&c, v, f.By), CreatedAt: wire.Time(f.At)}
 		for _, s := range f.Issued {
-			one.Made = append(one.Made, wire.KeptSpan{After: wire.Time(s.After), Until: wire.Time(s.Until)})
+			file.Made = append(file.Made, wire.KeptSpan{After: wire.Time(s.After), Until: wire.Time(s.Until)})
 		}
-		out.Kept, out.Files = out.Kept+one.Codes, append(out.Files, one)
+		out.Kept, out.Files = out.Kept+file.Codes, append(out.Files, file)
 	}
 	out.Taken = max(0, svc.domain.CountCodes(m)-out.Free-out.Kept)
 	return out, nil

@@ -19,14 +19,14 @@ func (svc *Service) PatchDiscount(c *core.Call, now, requested *wire.Discount, f
 	if now == nil {
 		return svc.domain.CompileDiscount(c, requested, field, key)
 	}
-	one, other := *now, *requested
-	one.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see OmitImplicitEffect
-	one.Evaluation = wire.Some(now.Evaluation.Or(wire.EvaluationOfAll)) // not the project's, which may be newer
-	if now = &one; requested.Type != "" && requested.Type != now.Type {
+	current, updated := *now, *requested
+	current.Effect = cmp.Or(now.Effect, wire.EffectApplyToOrder)            // see OmitImplicitEffect
+	current.Evaluation = wire.Some(now.Evaluation.Or(wire.EvaluationOfAll)) // not the project's, which may be newer
+	if now = &current; requested.Type != "" && requested.Type != now.Type {
 		if !requested.Evaluation.Set {
-			other.Evaluation = one.Evaluation
+			updated.Evaluation = current.Evaluation
 		}
-		return svc.domain.CompileDiscount(c, &other, field, key)
+		return svc.domain.CompileDiscount(c, &updated, field, key)
 	}
 	free := requested.Buy != nil && requested.Buy.Nothing()
 	sameBundle := requested.Bundle == nil || JSONContains(requested.Bundle, now.Bundle) // it is replaced whole

@@ -67,8 +67,8 @@ func (svc *Service) EachBucket(ctx context.Context, c core.Call, p lists.Page, c
 	if only := w.Only("campaign_id"); only != "" {
 		cards.Campaign = only
 	}
-	if one := w.Only("voucher_id"); one != "" {
-		cards.Code = one
+	if voucherID := w.Only("voucher_id"); voucherID != "" {
+		cards.Code = voucherID
 	}
 	l, err := svc.Vouchers(ctx, c, cards)
 	if err != nil {
@@ -119,9 +119,9 @@ func (svc *Service) expiredBuckets(c *core.Call, v catalog.View, card *shard.Cod
 			}
 			if rec.Kind == shard.KindExpire {
 				shard.EachLot(&rec, func(until, points int64) {
-					one := svc.bucketOf(v, card, until, points)
-					one.Status = wire.BucketExpired
-					out = append(out, one)
+					bucket := svc.bucketOf(v, card, until, points)
+					bucket.Status = wire.BucketExpired
+					out = append(out, bucket)
 				})
 			}
 		}

@@ -40,9 +40,9 @@ func checkImmutableVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Vouch
 		points = now.LoyaltyCard.Points
 	}
 	const balance = "adjust a balance with POST /v1/vouchers/{code}/balance"
-	forHolder, saysHolder := req.HolderOnly.Get()
+	forHolder, hasHolderOnly := req.HolderOnly.Get()
 	switch {
-	case saysHolder && !forHolder && now.HolderOnly && code.Mask&shard.SpecHolderOnly == 0:
+	case hasHolderOnly && !forHolder && now.HolderOnly && code.Mask&shard.SpecHolderOnly == 0:
 		return fixed("holder_only", "it is inherited from the campaign")
 	case req.Code != "" && !sameCode(rules, req.Code, now.Code):
 		return fixed("code", "a code cannot be renamed")
@@ -70,9 +70,9 @@ func checkImmutableVoucher(c *core.Call, rules coupon.CodeRules, now *wire.Vouch
 
 // sameCode compares two codes after normalization.
 func sameCode(rules coupon.CodeRules, a, b string) bool {
-	one, err := rules.AppendFolded(nil, []byte(a))
-	other, err2 := rules.AppendFolded(nil, []byte(b))
-	return errors.Join(err, err2) == nil && bytes.Equal(one, other)
+	foldedA, err := rules.AppendFolded(nil, []byte(a))
+	foldedB, err2 := rules.AppendFolded(nil, []byte(b))
+	return errors.Join(err, err2) == nil && bytes.Equal(foldedA, foldedB)
 }
 
 // withoutInherited drops echoed values that the code inherits, so that it keeps following its

@@ -85,7 +85,7 @@ func (vc *voucherCreation) replayGenerated(ctx context.Context) (*wire.Voucher, 
 	if err := domain.SameRequest(vc.c, &rec, vc.claimFingerprint(campaign)); err != nil {
 		return nil, err
 	}
-	var made *wire.Voucher
+	var created *wire.Voucher
 	_, err := vc.eachCandidate(campaign, func(t *codeText) (bool, error) {
 		var l shard.Look
 		if err := t.ref.LookWithReceipt(&l); err != nil {
@@ -95,10 +95,10 @@ func (vc *voucherCreation) replayGenerated(ctx context.Context) (*wire.Voucher, 
 			return !l.View.Found, nil // no attempt got past an unused candidate
 		}
 		var err error
-		made, err = vc.e.replayVoucher(vc.c, t.ref.Group, &l.Receipt, vc.id.Fingerprint)
+		created, err = vc.e.replayVoucher(vc.c, t.ref.Group, &l.Receipt, vc.id.Fingerprint)
 		return true, err
 	})
-	return made, err
+	return created, err
 }
 
 // generate issues the first unused candidate.

@@ -18,11 +18,11 @@ import (
 
 // HolderOf resolves a new code's owner, creating the customer if necessary.
 func (svc *Service) HolderOf(ctx context.Context, c *core.Call, p *catalog.Project, w *wire.VoucherCreate) (coupon.ID, error) {
-	who, err := svc.FindOwner(c, p, w.HolderID, w.Holder)
-	if err == nil && who.ID == (coupon.ID{}) {
-		err = svc.customers.EnsureCustomer(ctx, c, &who, nil)
+	owner, err := svc.FindOwner(c, p, w.HolderID, w.Holder)
+	if err == nil && owner.ID == (coupon.ID{}) {
+		err = svc.customers.EnsureCustomer(ctx, c, &owner, nil)
 	}
-	return who.ID, err
+	return owner.ID, err
 }
 
 // FindOwner resolves an owner without creating one. For another server's ID, it uses the other
@@ -30,23 +30,23 @@ func (svc *Service) HolderOf(ctx context.Context, c *core.Call, p *catalog.Proje
 func (svc *Service) FindOwner(c *core.Call, p *catalog.Project, id string, person *wire.Person) (customers.CustomerRef, error) {
 	_, ours := svc.core.Secret.ParseID(coupon.PrefixCustomer, id)
 	if foreign := !ours && strings.HasPrefix(id, coupon.PrefixCustomer); id != "" && !foreign || person == nil {
-		who, err := svc.findHolder(c, p, id)
+		owner, err := svc.findHolder(c, p, id)
 		if person == nil || !core.IsKey(err, wire.KeyResourceNotFound) {
-			return who, err
+			return owner, err
 		}
 	}
 	return svc.findPerson(c, p, *person, "holder")
 }
 
 // findPerson resolves a customer by portable identifiers, ignoring another server's ID.
-func (svc *Service) findPerson(c *core.Call, p *catalog.Project, who wire.Person, field string) (found customers.CustomerRef, err error) {
-	if _, ours := svc.core.Secret.ParseID(coupon.PrefixCustomer, who.ID); !ours {
-		who.ID = ""
+func (svc *Service) findPerson(c *core.Call, p *catalog.Project, owner wire.Person, field string) (found customers.CustomerRef, err error) {
+	if _, ours := svc.core.Secret.ParseID(coupon.PrefixCustomer, owner.ID); !ours {
+		owner.ID = ""
 	}
-	if who == (wire.Person{}) {
+	if owner == (wire.Person{}) {
 		return found, core.Field(c, wire.KeyInvalidCustomer, field, "does not identify a customer: provide a source_id, email or phone")
 	}
-	found, err = svc.customers.IdentifyCustomer(c, p, who.Customer())
+	found, err = svc.customers.IdentifyCustomer(c, p, owner.Customer())
 	switch {
 	case err != nil:
 		return found, err
@@ -61,8 +61,8 @@ func (svc *Service) findPerson(c *core.Call, p *catalog.Project, who wire.Person
 }
 
 // resolvePerson is findPerson that creates a missing customer.
-func (svc *Service) resolvePerson(ctx context.Context, c *core.Call, p *catalog.Project, who wire.Person, field string) (coupon.ID, error) {
-	found, err := svc.findPerson(c, p, who, field)
+func (svc *Service) resolvePerson(ctx context.Context, c *core.Call, p *catalog.Project, owner wire.Person, field string) (coupon.ID, error) {
+	found, err := svc.findPerson(c, p, owner, field)
 	if err == nil && found.ID == (coupon.ID{}) {
 		err = svc.customers.EnsureCustomer(ctx, c, &found, nil)
 	}

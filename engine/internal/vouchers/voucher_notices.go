@@ -22,8 +22,8 @@ func (svc *Service) unredeemableNotices(v *wire.Voucher, campaign *catalog.Campa
 	now, end := wire.Time(svc.core.Clock.UnixMilli()), wire.Time(0)
 	if campaign != nil {
 		end = wire.Time(campaign.End)
-		if over := CampaignEndedNotice(campaign, now); over != "" {
-			out = append(out, over)
+		if endedNotice := CampaignEndedNotice(campaign, now); endedNotice != "" {
+			out = append(out, endedNotice)
 		}
 		if enabled && !campaign.Active {
 			out = append(out, "The campaign is disabled: its codes cannot be redeemed until it is enabled.")

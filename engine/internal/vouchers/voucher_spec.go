@@ -175,14 +175,14 @@ func (svc *Service) findHolder(c *core.Call, p *catalog.Project, ref string) (cu
 	} else if coupon.HasIDForm(coupon.PrefixCustomer, ref) {
 		return customers.CustomerRef{}, foreignHolder(c, ref)
 	}
-	who, err := svc.customers.IdentifyCustomer(c, p, requested)
-	if err == nil && who.Missing != nil {
-		err = who.Missing
+	owner, err := svc.customers.IdentifyCustomer(c, p, requested)
+	if err == nil && owner.Missing != nil {
+		err = owner.Missing
 	}
-	if err == nil && who.ID == (coupon.ID{}) && requested.SourceID != "" && strings.HasPrefix(ref, coupon.PrefixCustomer) {
+	if err == nil && owner.ID == (coupon.ID{}) && requested.SourceID != "" && strings.HasPrefix(ref, coupon.PrefixCustomer) {
 		return customers.CustomerRef{}, foreignHolder(c, ref) // includes Voucherify's longer IDs
 	}
-	return who, err
+	return owner, err
 }
 
 func foreignHolder(c *core.Call, ref string) error {

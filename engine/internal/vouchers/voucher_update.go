@@ -194,12 +194,12 @@ func (svc *Service) compileUpdate(c *core.Call, w *wire.VoucherUpdate, q *shard.
 	case w.HolderID.Null || w.HolderID.Set && w.HolderID.Value == "":
 		q.Clear |= shard.SpecHolder
 	case w.HolderID.Set || w.Holder != nil && *w.Holder != wire.Person{}:
-		who, err := svc.FindOwner(c, domain.ProjectOf(c, svc.core.Catalog.View()), w.HolderID.Value, w.Holder)
+		owner, err := svc.FindOwner(c, domain.ProjectOf(c, svc.core.Catalog.View()), w.HolderID.Value, w.Holder)
 		if err != nil {
 			return nil, err
 		}
 		q.Set.Mask |= shard.SpecHolder
-		q.Set.Holder, holder = who.EffectiveID(), &who
+		q.Set.Holder, holder = owner.EffectiveID(), &owner
 	}
 	if err := svc.domain.CheckMetadata(c, domain.SchemaVoucher, "metadata", q.Set.Metadata); err != nil {
 		return nil, err

@@ -21,7 +21,7 @@ func Max() time.Duration {
 }
 
 // Until polls until the condition is true. It must be called from the test's goroutine.
-func Until(t testing.TB, what string, cond func() bool) {
+func Until(t testing.TB, description string, cond func() bool) {
 	t.Helper()
 	deadline, tick := time.After(Max()), time.NewTicker(pollInterval)
 	defer tick.Stop()
@@ -29,7 +29,7 @@ func Until(t testing.TB, what string, cond func() bool) {
 		select {
 		case <-tick.C:
 		case <-deadline:
-			t.Fatalf("waited in vain for %s", what)
+			t.Fatalf("waited in vain for %s", description)
 		}
 	}
 }

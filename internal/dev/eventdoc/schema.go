@@ -80,7 +80,7 @@ func eventSchemas(descriptions comments) (*schema, error) {
 	all := &schema{Schema: draft, Title: "Scrip events", Defs: properties{},
 		Description: "An event of any type. Each type has its own schema in $defs. Ignore unknown fields and types, which later versions may add."}
 	for _, t := range eventtypes.All() {
-		one, err := descriptions.object(reflect.TypeFor[wire.Event](), nil)
+		envelope, err := descriptions.object(reflect.TypeFor[wire.Event](), nil)
 		if err != nil {
 			return nil, err
 		}
@@ -90,12 +90,12 @@ func eventSchemas(descriptions comments) (*schema, error) {
 		}
 		slices.Sort(t.Always)
 		data.Required = t.Always
-		one.Title, one.Description = t.Name, sentence(t.When)
-		one.Properties["data"] = data
-		one.Properties["type"] = &schema{Const: t.Name}
-		one.Properties["object"] = &schema{Const: "event"}
-		one.Properties["by"].Properties["type"].Enum = []string{wire.AuditByStaff, wire.AuditByKey, wire.ActorCustomer, wire.ActorProgram, wire.AuditByServer}
-		all.Defs[t.Name] = one
+		envelope.Title, envelope.Description = t.Name, sentence(t.When)
+		envelope.Properties["data"] = data
+		envelope.Properties["type"] = &schema{Const: t.Name}
+		envelope.Properties["object"] = &schema{Const: "event"}
+		envelope.Properties["by"].Properties["type"].Enum = []string{wire.AuditByStaff, wire.AuditByKey, wire.ActorCustomer, wire.ActorProgram, wire.AuditByServer}
+		all.Defs[t.Name] = envelope
 		all.OneOf = append(all.OneOf, &schema{Ref: "#/$defs/" + t.Name})
 	}
 	return all, nil

@@ -101,11 +101,11 @@ func runList(ctx context.Context, out io.Writer, root, listName string, s select
 }
 
 func printVerdict(out io.Writer, m mutant, v verdict, took time.Duration) {
-	what := "caught by " + strings.Join(v.tests, ", ")
+	outcome := "caught by " + strings.Join(v.tests, ", ")
 	if !v.caught {
-		what = "NOT CAUGHT: " + v.reason
+		outcome = "NOT CAUGHT: " + v.reason
 	}
-	fmt.Fprintf(out, "%-3s %-40s %s (%.1fs)\n", m.invariant(), m.name, what, took.Seconds())
+	fmt.Fprintf(out, "%-3s %-40s %s (%.1fs)\n", m.invariant(), m.name, outcome, took.Seconds())
 	if v.caught {
 		return
 	}

@@ -85,7 +85,7 @@ func (r runner) runAtSize(ctx context.Context, m mutant, built *binaries, size s
 			"-test.v=test2json", "-test.failfast", "-test.timeout=" + testTimeout}, binaryFlags(m.test[1:])...)
 		return r.judge(ctx, test.Dir, append(env, mutantEnv+"="+m.name), args)
 	}
-	return r.runAlone(ctx, m, env)
+	return r.runIsolated(ctx, m, env)
 }
 
 // binaryFlags converts go test flags to test binary flags.
@@ -100,8 +100,8 @@ func binaryFlags(args []string) []string {
 	return flags
 }
 
-// runAlone builds the test with this mutant only.
-func (r runner) runAlone(ctx context.Context, m mutant, env []string) (verdict, error) {
+// runIsolated builds the test with this mutant only.
+func (r runner) runIsolated(ctx context.Context, m mutant, env []string) (verdict, error) {
 	content, err := os.ReadFile(filepath.Join(r.root, filepath.FromSlash(m.file)))
 	if err != nil {
 		return verdict{}, err

@@ -167,9 +167,9 @@ func parseUnixTime(cell string) string {
 
 // subtract returns a - b with the greater precision of the two.
 func subtract(a, b string) (rest, bad string) {
-	for _, one := range []*string{&a, &b} {
-		if !plainNumber.MatchString(*one) {
-			*one, _ = parseDecimal(*one)
+	for _, cell := range []*string{&a, &b} {
+		if !plainNumber.MatchString(*cell) {
+			*cell, _ = parseDecimal(*cell)
 		}
 	}
 	x, okX := new(big.Rat).SetString(a)

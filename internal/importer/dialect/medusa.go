@@ -45,15 +45,15 @@ func finishMedusa(r *row) (rejection string) {
 			r.out[active] = enabled
 		}
 	}
-	switch what, target := r.cell("promotion_type"), r.cell("target_type"); {
+	switch kind, target := r.cell("promotion_type"), r.cell("target_type"); {
 	case isYes(r.cell("is_automatic")):
 		return "is an automatic discount: create a promotion for it"
 	case r.cell("usage_limit") == "0":
 		return "has a usage limit of 0 and cannot be used"
-	case what == "buyget":
+	case kind == "buyget":
 		return r.setBuyXGetY()
-	case what != "" && what != "standard":
-		return "has the unsupported type " + truncate(what)
+	case kind != "" && kind != "standard":
+		return "has the unsupported type " + truncate(kind)
 	case target != "order" && target != "items":
 		return "has the unsupported type " + truncate(target)
 	}

@@ -110,7 +110,7 @@ func (r *row) addLoss(name, reason string) {
 }
 
 func (r *row) addLossAt(i int, reason string) {
-	if !slices.ContainsFunc(r.losses, func(one loss) bool { return one.column == i }) {
+	if !slices.ContainsFunc(r.losses, func(entry loss) bool { return entry.column == i }) {
 		r.losses = append(r.losses, loss{i, reason})
 	}
 }
@@ -136,33 +136,33 @@ const (
 func (o *Origin) Corrected(has func(code, columns string) bool) { o.corrected = has }
 
 func (r *row) applyCorrections() {
-	r.losses = slices.DeleteFunc(r.losses, func(one loss) bool {
-		return r.o.corrected != nil && r.o.corrected(r.code(), correctedBy[fold(r.o.header[one.column])])
+	r.losses = slices.DeleteFunc(r.losses, func(entry loss) bool {
+		return r.o.corrected != nil && r.o.corrected(r.code(), correctedBy[fold(r.o.header[entry.column])])
 	})
 }
 
 // RowLosses returns the last row's losses, including accepted ones. It may be incomplete for a
 // rejected row.
 func (o *Origin) RowLosses() (all []Loss) {
-	for _, one := range o.row.losses {
-		all = append(all, o.row.named(one))
+	for _, entry := range o.row.losses {
+		all = append(all, o.row.named(entry))
 	}
 	return all
 }
 
-func (r *row) named(one loss) Loss {
-	return Loss{Column: strings.TrimSpace(r.o.header[one.column]), Reason: stripMarkdown(one.reason), Code: r.code()}
+func (r *row) named(entry loss) Loss {
+	return Loss{Column: strings.TrimSpace(r.o.header[entry.column]), Reason: stripMarkdown(entry.reason), Code: r.code()}
 }
 
-func (r *row) lossMessage(one loss) string {
-	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[one.column]), r.code(), stripMarkdown(one.reason))
+func (r *row) lossMessage(entry loss) string {
+	return fmt.Sprintf("%s cannot be carried over (%s): %s", strings.TrimSpace(r.o.header[entry.column]), r.code(), stripMarkdown(entry.reason))
 }
 
 // skipped returns why Skip excludes the row, or "".
 func (r *row) skipped() string {
-	for _, one := range r.losses {
-		if r.o.skipped[one.column] {
-			return r.lossMessage(one)
+	for _, entry := range r.losses {
+		if r.o.skipped[entry.column] {
+			return r.lossMessage(entry)
 		}
 	}
 	return ""
@@ -170,13 +170,13 @@ func (r *row) skipped() string {
 
 // countLosses tallies the row's unaccepted losses.
 func (r *row) countLosses() {
-	for _, one := range r.losses {
-		if r.o.dropped[one.column] {
+	for _, entry := range r.losses {
+		if r.o.dropped[entry.column] {
 			continue
 		}
-		l := &r.o.lost[one.column]
+		l := &r.o.lost[entry.column]
 		if l.Rows == 0 {
-			*l = r.named(one)
+			*l = r.named(entry)
 		}
 		l.Rows++
 	}

@@ -70,14 +70,14 @@ func finishShopify(r *row) (rejection string) {
 	default:
 		r.out[status] = state
 	}
-	switch what := fold(r.cell("Value Type")); {
+	switch valueType := fold(r.cell("Value Type")); {
 	case gives == "freeshipping":
 		return r.setFreeShipping()
 	case gives == "buyxgety":
 		return r.setBuyXGetY()
-	case what == "percentage":
+	case valueType == "percentage":
 		return r.setDiscount(percentOff, r.cell("Value"))
-	case what == "fixedamount":
+	case valueType == "fixedamount":
 		return r.setDiscount(amountOff, r.cell("Value"))
 	default:
 		return "has the value type " + truncate(r.cell("Value Type")) + ", whose discount is not in the file"

@@ -104,7 +104,7 @@ var bigcommerceCoupons = system{
 		if to := r.cell("applies_to"); !isNeutral(to) && !everyProduct(to) {
 			r.addLoss("applies_to", "the products it applies to")
 		}
-		switch what := r.cell("type"); what {
+		switch kind := r.cell("type"); kind {
 		case "percentage_discount":
 			return r.setDiscount(percentOff, r.cell("amount"))
 		case "per_total_discount":
@@ -113,15 +113,15 @@ var bigcommerceCoupons = system{
 			r.out[effect] = ofEveryUnit
 			return r.setDiscount(amountOff, r.cell("amount"))
 		default:
-			return "has the unsupported type " + truncate(what)
+			return "has the unsupported type " + truncate(kind)
 		}
 	},
 }
 
 // everyProduct recognizes {"entity":"categories","ids":[0]} in any serialization.
 func everyProduct(appliesTo string) bool {
-	says := fold(appliesTo)
-	return says == "entitycategoriesids0" || says == "ids0entitycategories"
+	folded := fold(appliesTo)
+	return folded == "entitycategoriesids0" || folded == "ids0entitycategories"
 }
 
 var bigcommerceCodes = system{

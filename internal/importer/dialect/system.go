@@ -73,8 +73,8 @@ func (c *column) key() string {
 // column finds a column by folded name and returns the alias index.
 func (s *system) column(name string) (c *column, nth int) {
 	for i := range s.columns {
-		for n, one := range strings.Split(s.columns[i].name, "|") {
-			if prefix, ok := strings.CutSuffix(one, "*"); ok && strings.HasPrefix(name, fold(prefix)) || fold(one) == name {
+		for n, alias := range strings.Split(s.columns[i].name, "|") {
+			if prefix, ok := strings.CutSuffix(alias, "*"); ok && strings.HasPrefix(name, fold(prefix)) || fold(alias) == name {
 				return &s.columns[i], n
 			}
 		}

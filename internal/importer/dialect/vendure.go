@@ -60,7 +60,7 @@ func finishVendure(r *row) (rejection string) {
 	case len(actions) != 1:
 		return "must have exactly one action, because a code has one discount"
 	}
-	asksMore := false
+	hasOtherConditions := false
 	for i := range conditions {
 		c := &conditions[i]
 		isLeast := c.Code == "minimum_order_amount" && r.out[minimumAmount] == ""
@@ -70,10 +70,10 @@ func finishVendure(r *row) (rejection string) {
 			}
 		}
 		if !isLeast || c.arg("taxInclusive") != "true" {
-			asksMore = true
+			hasOtherConditions = true
 		}
 	}
-	if asksMore {
+	if hasOtherConditions {
 		r.addLoss("conditions", r.o.sys.describe("conditions"))
 	}
 	switch a := &actions[0]; a.Code {

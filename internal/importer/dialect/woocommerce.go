@@ -159,15 +159,15 @@ func usersOf(list string) string {
 	}
 	var users []*user
 	known := map[string]*user{}
-	for one := range strings.FieldsFuncSeq(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }) {
-		if known[one] == nil {
-			known[one] = &user{SourceID: one}
-			if strings.Contains(one, "@") {
-				known[one] = &user{Email: one}
+	for entry := range strings.FieldsFuncSeq(list, func(c rune) bool { return strings.ContainsRune("|,; []'\"", c) }) {
+		if known[entry] == nil {
+			known[entry] = &user{SourceID: entry}
+			if strings.Contains(entry, "@") {
+				known[entry] = &user{Email: entry}
 			}
-			users = append(users, known[one])
+			users = append(users, known[entry])
 		}
-		known[one].Quantity++
+		known[entry].Quantity++
 	}
 	if users == nil {
 		return ""

@@ -40,9 +40,9 @@ func (t *Talk) Doubts(doubts []wire.Doubt, how *wire.ImportReading) (again bool)
 			continue
 		}
 		q := &question{id: t.ambiguityIDs[d.Kind], kind: d.Kind, ambiguity: &d}
-		for _, way := range d.Ways {
-			opt := q.add(way.Means)
-			opt.ID, opt.Value = ambiguityLetters[way.Means], way.Value
+		for _, option := range d.Ways {
+			opt := q.add(option.Means)
+			opt.ID, opt.Value = ambiguityLetters[option.Means], option.Value
 		}
 		t.raised = append(t.raised, q)
 		key := t.key(fmt.Sprintf("%s %s %t", d.Kind, t.header, wire.FormOf(d.Cell).Fraction), "")

@@ -30,20 +30,20 @@ func (t *Talk) raiseKind(d *wire.Doubt, how *wire.ImportReading) (again bool) {
 	}
 	sum := crc32.ChecksumIEEE([]byte(d.Kind + "\x00" + nameOf(d.Column) + "\x00" + word))
 	q := &question{id: t.newID(sum), kind: d.Kind, ambiguity: d}
-	for _, way := range d.Ways {
-		q.add(way.Means).Value = way.Value
+	for _, option := range d.Ways {
+		q.add(option.Means).Value = option.Value
 	}
 	t.raised = append(t.raised, q)
 	key := t.key(fmt.Sprintf("%s %08x", d.Kind, sum), d.Column)
-	heard := t.takeAnswer(q)
-	if at := slices.IndexFunc(q.choices, func(opt *choice) bool { return opt.Means == t.saved[key].Means }); !heard && at >= 0 {
+	answered := t.takeAnswer(q)
+	if at := slices.IndexFunc(q.choices, func(opt *choice) bool { return opt.Means == t.saved[key].Means }); !answered && at >= 0 {
 		q.chosen, q.remembered = q.choices[at:at+1], true
 	}
 	if q.chosen == nil {
 		return false
 	}
 	m := wire.ColumnMeaning{Column: d.Column, Means: q.chosen[0].Means, Works: []string{word}}
-	if heard {
+	if answered {
 		t.saveAnswer(key, q.kind, m)
 	}
 	if m.Means == wire.MeansFixedPrice { // the reader's default

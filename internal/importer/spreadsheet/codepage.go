@@ -184,11 +184,11 @@ func (t triples) cost(page *charmap.Charmap) (cost, signs, letters int) {
 		}
 	}
 	minCost := -1
-	for _, one := range costs {
+	for _, candidate := range costs {
 		for _, two := range costs {
 			cost := 0
-			for letter := range one {
-				cost += min(one[letter], two[letter]+costSecond*counts[letter])
+			for letter := range candidate {
+				cost += min(candidate[letter], two[letter]+costSecond*counts[letter])
 			}
 			if minCost < 0 || cost < minCost {
 				minCost = cost

@@ -14,12 +14,12 @@ import (
 type cellFormat struct {
 	date, clock, elapsed, percent bool
 
-	digits   int // minimum integer digits
-	decimals int // minimum fraction digits
-	before   string
-	after    string
-	mask     bool   // has literals between digits
-	places   string // digit placeholders and those literals
+	digits       int // minimum integer digits
+	decimals     int // minimum fraction digits
+	before       string
+	after        string
+	mask         bool   // has literals between digits
+	placeholders string // digit placeholders and those literals
 }
 
 // numberFormat returns a built-in format, without locale-dependent currency symbols.
@@ -147,10 +147,10 @@ func (p *formatParser) placeOf(c rune) bool {
 			p.f.before, p.literal, p.digits = p.literal, "", true
 		}
 		if p.literal != "" {
-			p.f.places += p.literal
+			p.f.placeholders += p.literal
 			p.literal = ""
 		}
-		if p.f.places += string(c); c == '0' && p.point {
+		if p.f.placeholders += string(c); c == '0' && p.point {
 			p.f.decimals++
 		} else if c == '0' {
 			p.f.digits++
@@ -219,10 +219,10 @@ func (f *cellFormat) masked(digits string) string {
 	if !f.mask {
 		return digits
 	}
-	places, out := []rune(f.places), ""
-	for i := len(places) - 1; i >= 0 && digits != ""; i-- {
-		if !strings.ContainsRune("0#?", places[i]) {
-			out = string(places[i]) + out
+	placeholders, out := []rune(f.placeholders), ""
+	for i := len(placeholders) - 1; i >= 0 && digits != ""; i-- {
+		if !strings.ContainsRune("0#?", placeholders[i]) {
+			out = string(placeholders[i]) + out
 			continue
 		}
 		out, digits = digits[len(digits)-1:]+out, digits[:len(digits)-1]

@@ -92,11 +92,11 @@ func (t *Table) Notes() []string {
 	return notes
 }
 
-func pluralize(n int, one, more string) string {
+func pluralize(n int, singular, plural string) string {
 	if n == 1 {
-		return "1 " + one
+		return "1 " + singular
 	}
-	return fmt.Sprintf("%d %s", n, more)
+	return fmt.Sprintf("%d %s", n, plural)
 }
 
 // Read returns the next non-empty row, valid until the next call, or io.EOF. Rows may be shorter

@@ -4,10 +4,10 @@ import { api, unwrap } from './client'
 
 type Query = { by?: string; event?: string; resource?: string; cursor?: string }
 
-const keys = { page: (asked: Query): Key => ['audit', asked] }
+const keys = { page: (filter: Query): Key => ['audit', filter] }
 
-export const page = (asked: Query) => {
-  const { by, event, resource, cursor } = asked
+export const page = (filter: Query) => {
+  const { by, event, resource, cursor } = filter
   const query = { limit: 50, view: 'readable' as const, ...(by && { by }), ...(event && { event }), ...(resource && { resource }), ...(cursor && { cursor }) }
-  return queryOptions({ queryKey: keys.page(asked), queryFn: ({ signal }) => unwrap(api.GET('/staff/v1/audit', { signal, params: { query } })) })
+  return queryOptions({ queryKey: keys.page(filter), queryFn: ({ signal }) => unwrap(api.GET('/staff/v1/audit', { signal, params: { query } })) })
 }

@@ -86,14 +86,14 @@ type Result<T> = { data?: T; error?: unknown; response: Response }
 
 /** Returns a response's data, or throws a RequestError. */
 export async function unwrap<T>(request: Promise<Result<T>>): Promise<T> {
-  let answer: Result<T>
+  let response: Result<T>
   try {
-    answer = await request
+    response = await request
   } catch (e) {
     throw new RequestError(undefined, e instanceof SyntaxError ? -1 : 0)
   }
-  if (!answer.response.ok) throw new RequestError(answer.error as ApiError | undefined, answer.response.status, cachedCopies.get(answer.response))
-  return answer.data as T
+  if (!response.response.ok) throw new RequestError(response.error as ApiError | undefined, response.response.status, cachedCopies.get(response.response))
+  return response.data as T
 }
 
 /** Drops empty parameters, which the server would match literally. */

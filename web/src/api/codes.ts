@@ -18,7 +18,7 @@ const at = (code: string) => ({ params: { path: { code } } })
 export const list = (query: Query) => queryOptions({
   queryKey: keys.list(query),
   queryFn: async ({ signal }) => {
-    const page = (asked: Query) => unwrap(api.GET('/v1/vouchers', { signal, params: { query: omitEmpty(asked) } }))
+    const page = (query: Query) => unwrap(api.GET('/v1/vouchers', { signal, params: { query: omitEmpty(query) } }))
     const { search = '', ...others } = query
     const heard = search && !query.cursor ? await page({ ...others, read_out: search }) : undefined
     // Substring search can also return unrelated codes.

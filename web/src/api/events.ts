@@ -10,7 +10,7 @@ const keys = { since: (from: string | undefined, cursor: string): Key => ['event
 export const since = (from: string | undefined, cursor: string) => queryOptions({
   queryKey: keys.since(from, cursor),
   queryFn: ({ signal }) => unwrap(api.GET('/v1/events', { signal, params: { query: { limit: 100, ...(cursor ? { cursor } : from && { 'created_at[after]': from }) } } })),
-  placeholderData: (before, asked) => (asked?.queryKey[1] === from ? before : undefined), // keep the previous page only within the same day
+  placeholderData: (before, query) => (query?.queryKey[1] === from ? before : undefined), // keep the previous page only within the same day
 })
 
 /** Sends a sample event to a webhook or queue. */

@@ -28,7 +28,7 @@ export type Mutation<Asked, Answer> = { mutationFn: (asked: Asked) => Promise<An
 type Action<Asked, Answer> = (asked: Asked) => Promise<Answer>
 
 // Every mutation also invalidates the audit log.
-const effects = (outdated: (Resource | Key)[]): Effects => ({ outdates: [['audit'], ...outdated.map((one): Key => (typeof one === 'string' ? [one] : one))] })
+const effects = (outdated: (Resource | Key)[]): Effects => ({ outdates: [['audit'], ...outdated.map((prefix): Key => (typeof prefix === 'string' ? [prefix] : prefix))] })
 
 /** A mutation that refetches the queries it invalidates. */
 export const change = <Answer, Asked = void>(act: Action<Asked, Answer>, ...outdated: (Resource | Key)[]): Mutation<Asked, Answer> => ({ mutationFn: act, meta: effects(outdated) })
@@ -42,10 +42,10 @@ export const withoutWaiting = <Answer, Asked = void>(act: Action<Asked, Answer>,
 /** A mutation whose response replaces the data at key. */
 export const replace = <Answer, Asked = void>(key: Key, act: Action<Asked, Answer>, ...outdated: (Resource | Key)[]): Mutation<Asked, Answer> => ({ mutationFn: act, meta: { ...effects(outdated), becomes: key } })
 
-export const withAnnouncement = <Answer, Asked>(made: Mutation<Asked, Answer>, says: (answer: Answer) => string): Mutation<Asked, Answer> => ({ ...made, meta: { ...made.meta, says: (answer) => says(answer as Answer) } })
+export const withAnnouncement = <Answer, Asked>(definition: Mutation<Asked, Answer>, announcement: (answer: Answer) => string): Mutation<Asked, Answer> => ({ ...definition, meta: { ...definition.meta, says: (response) => announcement(response as Answer) } })
 
 /** A mutation without an announcement: an intermediate step, or one that the page announces itself. */
-export const quiet = <Answer, Asked>(made: Mutation<Asked, Answer>) => withAnnouncement(made, () => '')
+export const quiet = <Answer, Asked>(definition: Mutation<Asked, Answer>) => withAnnouncement(definition, () => '')
 
 /** A user-triggered request that invalidates nothing. */
 export const readOnly = <Answer, Asked = void>(act: Action<Asked, Answer>): Mutation<Asked, Answer> => ({ mutationFn: act, meta: { outdates: [] } })

@@ -7,11 +7,11 @@ import * as session from './session'
 export const queries: QueryClient = new QueryClient({
   queryCache: new QueryCache({ onError: ended }),
   mutationCache: new MutationCache({
-    onMutate: (asked, { meta }) => (meta?.outdates.length && hasDate(asked) ? inPresentZone() : undefined),
+    onMutate: (variables, { meta }) => (meta?.outdates.length && hasDate(variables) ? inPresentZone() : undefined),
     onError: ended,
-    onSuccess: async (answer, _asked, _result, { meta }) => {
+    onSuccess: async (response, _asked, _result, { meta }) => {
       if (!meta) return
-      if (meta.becomes) queries.setQueryData(meta.becomes, answer)
+      if (meta.becomes) queries.setQueryData(meta.becomes, response)
       const read = Promise.all(meta.outdates.map((queryKey) => queries.invalidateQueries({ queryKey })))
       if (!meta.first) await read
     },
@@ -19,7 +19,7 @@ export const queries: QueryClient = new QueryClient({
   defaultOptions: { queries: { retry: (n, e) => n < 2 && (!(e instanceof RequestError) || e.status === 0 || e.status === 503) } },
 })
 
-const hasDate = (asked: unknown) => /"\d{4}-\d\d-\d\d["T]/.test(JSON.stringify(asked ?? null))
+const hasDate = (variables: unknown) => /"\d{4}-\d\d-\d\d["T]/.test(JSON.stringify(variables ?? null))
 
 /**
  * Dates are entered in the project's time zone. If that has just changed, this refreshes the page

@@ -8,7 +8,7 @@ type Schemas = components['schemas']
 type With<Body> = Omit<Body, 'rules'> & { rules: object }
 
 const keys = {
-  lists: (...asked: unknown[]): Key => ['rules', 'list', ...asked],
+  lists: (...inputs: unknown[]): Key => ['rules', 'list', ...inputs],
   one: (id: string): Key => ['rules', 'one', id],
   followers: (id: string): Key => ['rules', 'one', id, 'followers'],
 }

@@ -38,7 +38,7 @@ async function resolveInput(typed: string): Promise<{ id: string; misspelt?: Mis
 /** Validates codes for a customer, accepting loosely typed codes and names. */
 export const tryCodes = readOnly(async ({ codes, pin, customer, order, now, branch, finds }: TryRequest): Promise<TryResult> => {
   const [people, found] = await Promise.all([customer && finds ? customersOf(customer) : [], Promise.all(codes.map(resolveInput))])
-  const ids = found.map((one) => one.id)
+  const ids = found.map((result) => result.id)
   if (people.length > 1) return { is: 'several customers', people }
   const caller = people[0]?.id ? { id: people[0].id, name: people[0].name ?? customer } : undefined
   const redeemables = ids.map((id, i) => ({ object: 'voucher' as const, id, ...(pin && i === 0 ? { pin } : { scanned: true }) }))
@@ -47,5 +47,5 @@ export const tryCodes = readOnly(async ({ codes, pin, customer, order, now, bran
     body: { redeemables, ...(customer && { customer: caller ? { id: caller.id } : { source_id: customer } }), ...(order && { order }), ...(now && { now }), ...(ids.length > 1 && { options: { application_mode: 'ALL' } }) },
   }))
   const asTyped = (shown: string) => codes[ids.findIndex((id) => id === shown || (shown === '…' ? !id.startsWith('v_') : shown.startsWith('…') && id.endsWith(shown.slice(1))))] ?? shown
-  return { is: 'answer', whole, misspelt: found.flatMap((one) => one.misspelt ?? []), caller, now, named: customer !== '', stranger: finds && customer && !caller ? customer : undefined, withOrder: order !== undefined, withLines: Boolean(order?.items?.length), voucher: ids.slice(0, 1).find((id) => id.startsWith('v_')), codes: (whole.redeemables ?? [whole]).map((one) => ({ ...one, code: asTyped(one.code) })) }
+  return { is: 'answer', whole, misspelt: found.flatMap((result) => result.misspelt ?? []), caller, now, named: customer !== '', stranger: finds && customer && !caller ? customer : undefined, withOrder: order !== undefined, withLines: Boolean(order?.items?.length), voucher: ids.slice(0, 1).find((id) => id.startsWith('v_')), codes: (whole.redeemables ?? [whole]).map((result) => ({ ...result, code: asTyped(result.code) })) }
 })

@@ -25,13 +25,13 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
   const f = useFormat()
   const [adding, setAdding] = useState(false)
   const [round, setRound] = useState(0)
-  const [said, setSaid] = useState('')
+  const [announcement, setAnnouncement] = useState('')
   const opener = useRef<HTMLButtonElement>(null)
   const adder = useRef<Adder>(null)
-  const put = (what: Priced, by: number) => {
-    const all = change(lines, what, by)
-    const now = all.find((l) => keyOf(l) === keyOf(what))
-    setSaid(now ? t.tried.inCart(what.name, f.count(now.quantity)) : t.tried.outOfCart(what.name))
+  const put = (item: Priced, by: number) => {
+    const all = change(lines, item, by)
+    const now = all.find((l) => keyOf(l) === keyOf(item))
+    setAnnouncement(now ? t.tried.inCart(item.name, f.count(now.quantity)) : t.tried.outOfCart(item.name))
     onChange(all)
     return all
   }
@@ -69,7 +69,7 @@ export function CartEditor({ lines, onChange, currency, children, ref }: { lines
         ))}
         {children}
       </ul>
-      <p className="hidden" aria-live="polite">{said}</p>
+      <p className="hidden" aria-live="polite">{announcement}</p>
       <div className="foot">
         <Button ref={opener} variant="subtle" size="compact-sm" leftSection={<IconPlus size={16} />} aria-expanded={adding} onClick={toggle}>{t.tried.add}</Button>
         {lines.length > 0 && <b className="num"><span className="dim">{t.desk.sum}</span> {f.money(totalOf(lines), currency)}</b>}
@@ -92,13 +92,13 @@ function Add({ currency, onAdd, ref }: { currency: string; onAdd: (article: Pric
   const [pressed, setPressed] = useState(false)
   const priceField = useRef<HTMLInputElement>(null)
   const text = search === chosen?.name ? '' : search.trim()
-  const [asked] = useDebouncedValue(text, 200)
-  const found = useQuery(products.found(asked))
+  const [debounced] = useDebouncedValue(text, 200)
+  const found = useQuery(products.found(debounced))
   const sets = useQuery(collections.all)
   const sums = [...(sets.data?.data ?? []).map((c) => ({ ...ofCollection(c), name: t.tried.something(c.name) })), other(t.tried.somethingElse)]
   const all = named([...cartItemsOf(found.data?.products ?? [], sets.data?.data ?? [], currency), ...sums.map((a) => ({ ...a, marks: [] }))], text)
   // A code may reference a product that is not in the catalog.
-  const unknown = text && text === asked && found.data && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
+  const unknown = text && text === debounced && found.data && all.length === 0 ? [{ name: t.tried.byNumber(text), item: { product_id: text } }] : []
   const offered = new Map<string, CartItem>([...all, ...unknown, ...(chosen ? [chosen] : [])].map((a) => [keyOf(a), a]))
   const price = f.amount(typed, currency)
   const priced = () => {

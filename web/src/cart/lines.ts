@@ -21,9 +21,9 @@ export const other = (name: string): CartItem => ({ name, item: { source_id: 'sc
 export const keyOf = ({ item, price }: CartItem) => JSON.stringify([item, price])
 
 /** Adjusts a line's quantity, removing the line at zero. */
-export function change(lines: Line[], what: CartItem & { price: number }, by: number): Line[] {
-  const all = lines.some((l) => keyOf(l) === keyOf(what)) ? lines : [...lines, { ...what, quantity: 0 }]
-  return all.map((l) => (keyOf(l) === keyOf(what) ? { ...l, quantity: l.quantity + by } : l)).filter((l) => l.quantity > 0)
+export function change(lines: Line[], item: CartItem & { price: number }, by: number): Line[] {
+  const all = lines.some((l) => keyOf(l) === keyOf(item)) ? lines : [...lines, { ...item, quantity: 0 }]
+  return all.map((l) => (keyOf(l) === keyOf(item) ? { ...l, quantity: l.quantity + by } : l)).filter((l) => l.quantity > 0)
 }
 
 export const totalOf = (lines: Line[]) => lines.reduce((sum, l) => sum + l.price * l.quantity, 0)
@@ -62,7 +62,7 @@ export const exactly = (found: SearchableItem[], text: string) => found.find((a)
 
 /** Narrows the server's full-text matches to names and numbers. Duplicate names get their number appended. */
 export function named(found: SearchableItem[], text: string): SearchableItem[] {
-  const meant = found.filter((a) => isInName(a.name, text) || a.marks.slice(1).some((said) => said.includes(text.toLowerCase())))
+  const meant = found.filter((a) => isInName(a.name, text) || a.marks.slice(1).some((mark) => mark.includes(text.toLowerCase())))
   const once = meant.filter((a) => !repeatsProduct(a, meant))
   return once.map((a) => (a.number && once.some((b) => b !== a && b.name === a.name) ? { ...a, name: `${a.name} (${a.number})` } : a))
 }

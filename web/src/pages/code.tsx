@@ -123,14 +123,14 @@ function Lead({ v, campaign }: { v: Voucher; campaign: Campaign | undefined }) {
   const terms = useQuery({ ...codes.terms(v.id), enabled: may('try') && !v.gift && !v.loyalty_card })
   const conditions = [...cartLabels(t.cart, f).conditions({ ...terms.data, branches: undefined }), where(campaign)]
   const [end] = [v.expiration_date, campaign?.expiration_date].filter(Boolean).sort()
-  const told = end ? usefulEnd(Date.parse(end), f.zone, Date.now()) : 0
-  const said = (...all: (string | false | undefined)[]) => all.filter(Boolean).map((one) => `${one}. `).join('')
+  const displayedEnd = end ? usefulEnd(Date.parse(end), f.zone, Date.now()) : 0
+  const paragraphs = (...all: (string | false | undefined)[]) => all.filter(Boolean).map((part) => `${part}. `).join('')
   return (
     <>
-      {said(!v.gift && gives(v), ...conditions)}
+      {paragraphs(!v.gift && gives(v), ...conditions)}
       {v.holder_id && <>{t.closing.belongsTo} <CustomerLink customer={holder(v.holder_id)} />. </>}
       {end ? (Date.parse(end) > Date.now() ? t.story.until : t.story.wasUntil)(f.end(end)) : (campaign || !v.campaign_id) && t.story.noEnd}
-      {end && told !== Date.parse(end) && ` ${t.story.toldUntil(f.lastDay(new Date(told).toISOString()))}`}
+      {end && displayedEnd !== Date.parse(end) && ` ${t.story.toldUntil(f.lastDay(new Date(displayedEnd).toISOString()))}`}
     </>
   )
 }

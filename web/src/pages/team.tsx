@@ -68,9 +68,9 @@ function useConsequences() {
   const { t } = useText()
   const isLast = useIsLastApprover()
   const keysOf = useKeysOf()
-  const asked = useQuery(approvals.all).data?.data ?? []
+  const requests = useQuery(approvals.all).data?.data ?? []
   return (m: Member) => {
-    const theirs = asked.filter((r) => r.status === 'waiting' && r.asked_by.id === m.id).length
+    const theirs = requests.filter((r) => r.status === 'waiting' && r.asked_by.id === m.id).length
     return [theirs > 0 && t.rq.theirsEnd(theirs), isLast(m) && t.rq.lastDecider, keysOf(m)].filter(Boolean)
   }
 }

@@ -20,8 +20,8 @@ export function AddCard({ onChange }: { onChange: () => Promise<void> }) {
       await onChange()
       go(`codes/${id}`, 'added')
     } catch (failure) {
-      const answer = failure instanceof RequestError ? failure.answer : undefined
-      setWrong(!answer ? t.unknown : answer.key === 'not_applicable' ? t.notAdded : (t.reasons[answer.key] ?? answer.message))
+      const apiError = failure instanceof RequestError ? failure.answer : undefined
+      setWrong(!apiError ? t.unknown : apiError.key === 'not_applicable' ? t.notAdded : (t.reasons[apiError.key] ?? apiError.message))
       setBusy(false)
     }
   }

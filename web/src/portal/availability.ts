@@ -23,7 +23,7 @@ function availabilityOfCondition(u: Unmet): Availability {
   return byKind[u.kind] ?? (u.most === undefined ? 'waiting' : 'ended')
 }
 
-const worst = (all: Availability[]) => availabilities.findLast((one) => all.includes(one)) ?? 'fine'
+const worst = (all: Availability[]) => availabilities.findLast((availability) => all.includes(availability)) ?? 'fine'
 
 /** Unknown reasons count as barred. */
 export function availability({ refusal, unmet = [] }: Refused): Availability {

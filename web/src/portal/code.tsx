@@ -38,7 +38,7 @@ export function CodePage({ code, among, format }: ViewProps) {
         {[...new Set([name, code.description])].map((line) => line && line !== (card ? name : worth.words) && <p key={line}>{line}</p>)}
         <ul className="terms">
           {words.tier(code) && <li><b>{words.tier(code)}</b></li>}
-          {words.conditions(code).map((one) => <li key={one}><b>{v.loyalty_card ? t.toSpend(one) : one}</b></li>)}
+          {words.conditions(code).map((text) => <li key={text}><b>{v.loyalty_card ? t.toSpend(text) : text}</b></li>)}
           {!over && words.pending(code) && <li className="dim">{words.pending(code)}</li>}
           {words.reserved(code) && <li className="soon">{words.reserved(code)}</li>}
           {!over && (dated || !v.loyalty_card) && <li className={when.urgent ? 'soon' : 'dim'}>{when.text}</li>}

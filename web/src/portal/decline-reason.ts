@@ -43,8 +43,8 @@ function condition(t: Text, money: Money, u: Unmet): string {
 
 /** Returns the distinct reasons why a code or offer is unavailable. */
 export function reasons(t: Text, money: Money, c: Refused): string[] {
-  const told = decisive(c).map((u) => u.message ?? condition(t, money, u))
-  return told.length > 0 ? [...new Set(told)] : c.refusal ? [reason(t, c.refusal)] : []
+  const messages = decisive(c).map((u) => u.message ?? condition(t, money, u))
+  return messages.length > 0 ? [...new Set(messages)] : c.refusal ? [reason(t, c.refusal)] : []
 }
 
 /** Returns when all obstacles end, if that depends only on time. */
@@ -58,6 +58,6 @@ export const needsSupport = (c: Refused) => availability(c) === 'barred' || avai
 
 /** Joins phrases, adding periods if there are several. */
 export function sentences(...all: (string | false | undefined)[]): string {
-  const said = all.filter((one): one is string => Boolean(one))
-  return said.map((one) => (said.length > 1 && !/[.!?。]$/.test(one) ? `${one}.` : one)).join(' ')
+  const messages = all.filter((text): text is string => Boolean(text))
+  return messages.map((text) => (messages.length > 1 && !/[.!?。]$/.test(text) ? `${text}.` : text)).join(' ')
 }

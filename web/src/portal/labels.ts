@@ -27,7 +27,7 @@ export function useLabels(f: Format, inFull = false) {
   const { t, locale } = useText()
   const calendar = days(locale, f.zone, f.now)
   const cart = cartLabels(t.cart, f)
-  const [asked, balances] = [useConditions(f, inFull), useBalances(f)]
+  const [conditionLabels, balances] = [useConditions(f, inFull), useBalances(f)]
   const begins = (o: Dates) => Boolean(o.start_date && Date.parse(o.start_date) > f.now)
 
   /** The value as a figure and as a phrase. */
@@ -92,14 +92,14 @@ export function useLabels(f: Format, inFull = false) {
   const ofReward = (r: Reward): string[] => {
     const dated = begins(r) || r.expiration_date || r.activity_duration_after_publishing
     const gives = r.voucher ?? {}
-    return [...cap(gives), ...asked.conditions(r), ...(dated ? lasts(r) : []), balances.lastUses(gives, r.voucher?.redemption?.quantity)].filter(Boolean)
+    return [...cap(gives), ...conditionLabels.conditions(r), ...(dated ? lasts(r) : []), balances.lastUses(gives, r.voucher?.redemption?.quantity)].filter(Boolean)
   }
 
   return {
-    ...asked,
+    ...conditionLabels,
     ...balances,
     /** Decline reasons that the dates do not already explain. */
-    whyBesideDates: (c: Refused & { times?: Times }, dates: Dates) => (isEarly(c) && begins(dates) ? '' : asked.why(c)),
+    whyBesideDates: (c: Refused & { times?: Times }, dates: Dates) => (isEarly(c) && begins(dates) ? '' : conditionLabels.why(c)),
     cap, ofReward, begins, worth, when, lasts, lastDay, pointsEnd, date: calendar.date, names: cart.names,
     /** A card without a display name uses its date, since the campaign name would not distinguish it. */
     name: ({ voucher: v, display_name: shown, description, reward }: Code) =>
@@ -155,7 +155,7 @@ function useConditions(f: Format, inFull: boolean) {
   /** Schedules use the shop's time zone. */
   const hours = ({ schedules, time_zone: zone }: Times) => {
     const differs = wallAt(f.now, zone).time !== wallAt(f.now, f.zone).time
-    return [...new Set(schedules.flatMap((s) => scheduleLabel(t, locale, s)))].map((one) => (differs ? t.byShopClock(one) : one))
+    return [...new Set(schedules.flatMap((s) => scheduleLabel(t, locale, s)))].map((text) => (differs ? t.byShopClock(text) : text))
   }
   const opens = (at: number, again: boolean) => {
     const left = calendar.until(at)

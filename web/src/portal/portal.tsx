@@ -21,7 +21,7 @@ export function Portal() {
   const now = useNow(loaded)
   const known = loaded && { ...loaded, wallet: aged(loaded.wallet, now) }
   const [door, setDoor] = useState<AuthLayout>('opening')
-  const refresh = useCallback(async (otherwise: AuthLayout = 'nobody') => {
+  const refresh = useCallback(async (fallback: AuthLayout = 'nobody') => {
     try {
       setKnown(await load())
       setDoor('in')
@@ -29,7 +29,7 @@ export function Portal() {
       if (!(e instanceof RequestError) || e.status !== 401) return setDoor('offline')
       remember(undefined)
       setKnown(undefined)
-      setDoor(otherwise)
+      setDoor(fallback)
     }
   }, [])
   useEffect(() => {
@@ -103,13 +103,13 @@ function ByMail({ onIn }: { onIn: () => void }) {
       await unwrap(api.POST('/portal/v1/session', { body: { ticket, code } }))
       onIn()
     } catch (e) {
-      const answer = e instanceof RequestError ? e.answer : undefined
-      if (ticket && answer?.key === 'too_many_requests') { // this code is locked, but a new one will work
+      const apiError = e instanceof RequestError ? e.answer : undefined
+      if (ticket && apiError?.key === 'too_many_requests') { // this code is locked, but a new one will work
         setTicket('')
         setCode('')
         return setWrong(t.anotherCode)
       }
-      setWrong(!answer ? t.noNetwork : answer.key === 'unauthorized' ? t.wrongCode : (t.reasons[answer.key] ?? answer.message))
+      setWrong(!apiError ? t.noNetwork : apiError.key === 'unauthorized' ? t.wrongCode : (t.reasons[apiError.key] ?? apiError.message))
     }
   }
   return (

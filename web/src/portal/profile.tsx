@@ -16,7 +16,7 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
   const { t, language, locale, speak } = useText()
   const [profile, setProfile] = useState<Profile>()
   const [consents, setConsents] = useState<Consent[]>([])
-  const [said, setSaid] = useState('')
+  const [announcement, setAnnouncement] = useState('')
   const [unsaved, setUnsaved] = useState(false)
   const [agreed, setAgreed] = useState('')
   useEffect(() => {
@@ -24,23 +24,23 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
       const { line_1 = '', postal_code = '', city = '' } = c.address ?? {}
       setProfile((typed) => typed ?? { name: c.name ?? '', email: c.email ?? '', phone: c.phone ?? '', birthdate: c.birthdate ?? '', line_1: line_1 ?? '', postal_code: postal_code ?? '', city: city ?? '' })
       const metadata = c.metadata as Record<string, unknown>
-      setConsents(all.consents.data.map((one) => ({ id: one.id, name: one.display_name || one.name, given: metadata[one.id] === true })))
-    }, () => setSaid(t.noNetwork))
+      setConsents(all.consents.data.map((consent) => ({ id: consent.id, name: consent.display_name || consent.name, given: metadata[consent.id] === true })))
+    }, () => setAnnouncement(t.noNetwork))
   }, [t])
   const change = async (act: () => Promise<unknown>, then: () => unknown) => {
-    setSaid('')
+    setAnnouncement('')
     setAgreed('')
     try {
       await act()
       await then()
     } catch (e) {
-      setSaid(isUnknown(e) ? t.unknown : t.failed)
+      setAnnouncement(isUnknown(e) ? t.unknown : t.failed)
     }
   }
   const set = (field: keyof Profile) => (e: { currentTarget: { value: string } }) => {
     if (profile) setProfile({ ...profile, [field]: e.currentTarget.value })
     setUnsaved(true)
-    setSaid('')
+    setAnnouncement('')
   }
   const birthdate = useDayField(profile?.birthdate ?? '', (day) => set('birthdate')({ currentTarget: { value: day } }))
   const save = (e: FormEvent) => {
@@ -49,13 +49,13 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
     const { name, birthdate, line_1, postal_code, city } = profile
     void change(() => unwrap(api.PUT('/portal/v1/profile', { body: { name, ...(birthdate && { birthdate }), address: { line_1, postal_code, city } } })), async () => {
       setUnsaved(false)
-      setSaid(t.saved)
+      setAnnouncement(t.saved)
       await onChange()
     })
   }
   // Sends every consent, because the schema may require a new one.
-  const agree = (one: Consent) => {
-    const now = consents.map((c) => (c.id === one.id ? { ...c, given: !c.given } : c))
+  const agree = (consent: Consent) => {
+    const now = consents.map((c) => (c.id === consent.id ? { ...c, given: !c.given } : c))
     void change(() => unwrap(api.PUT('/portal/v1/consents', { body: Object.fromEntries(now.map((c) => [c.id, c.given])) })), () => {
       setConsents(now)
       setAgreed(unsaved ? `${t.choiceKept} ${t.detailsUnsaved}` : t.choiceKept)
@@ -89,14 +89,14 @@ export function You({ known, format, onChange }: { known: Snapshot; format: Form
             <label>{t.city}<input value={profile.city} onChange={set('city')} autoComplete="address-level2" /></label>
             <button type="submit" className="big">{t.save}</button>
             {unsaved && <p className="wrong">{t.detailsUnsaved}</p>}
-            <p role="status" className="said">{said}</p>
+            <p role="status" className="said">{announcement}</p>
           </form>
           <dl className="fixed"><dt>{t.email}</dt><dd>{profile.email || '–'}</dd><dt>{t.phone}</dt><dd>{profile.phone || '–'}</dd></dl>
           <p className="dim">{t.fixedWhy}</p>
         </section>
       )}
-      {!profile && <p role="status" className="said">{said}</p>}
-      {consents.length > 0 && <section><h2>{t.consents}</h2>{consents.map((one) => <label key={one.id} className="consent"><input type="checkbox" checked={one.given} onChange={() => agree(one)} />{one.name}</label>)}<p role="status" className="said">{agreed}</p></section>}
+      {!profile && <p role="status" className="said">{announcement}</p>}
+      {consents.length > 0 && <section><h2>{t.consents}</h2>{consents.map((consent) => <label key={consent.id} className="consent"><input type="checkbox" checked={consent.given} onChange={() => agree(consent)} />{consent.name}</label>)}<p role="status" className="said">{agreed}</p></section>}
       <section className="thumb">
         <h2>{t.data}</h2>
         <button type="button" className="big plain" onClick={download}>{t.exportIt}</button>

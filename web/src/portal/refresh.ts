@@ -10,16 +10,16 @@ const later = 30_000
 export function useRefresh(place: string, entered: boolean, refresh: () => Promise<void>) {
   useEffect(() => {
     if (!entered || place === 'you') return undefined
-    let [since, over, asking, soon] = [Date.now(), false, false, 0]
+    let [since, over, fetching, soon] = [Date.now(), false, false, 0]
     const wait = () => {
       if (!over) soon = setTimeout(() => void look(), place !== '' && Date.now() - since < atTheTill ? pollInterval : later)
     }
     const look = async () => {
       clearTimeout(soon)
-      if (document.hidden || asking) return
-      asking = true
+      if (document.hidden || fetching) return
+      fetching = true
       await refresh()
-      asking = false
+      fetching = false
       wait()
     }
     const back = () => {

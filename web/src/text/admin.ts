@@ -1,7 +1,7 @@
 import { plural } from './plural'
 
-const n = (one: string, other: string) => plural('en', { one, other })
-const m = (one: string, other: string) => plural('de', { one, other })
+const n = (singular: string, other: string) => plural('en', { one: singular, other })
+const m = (singular: string, other: string) => plural('de', { one: singular, other })
 
 export const en = {
   guard: 'Blocked attempts',

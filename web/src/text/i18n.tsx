@@ -10,7 +10,7 @@ let all: Language[] | undefined
 export function languages(): Language[] {
   if (all) return all
   const added: Language[] = JSON.parse(document.getElementById('languages')?.textContent || '[]')
-  return (all = [...builtIn.filter((one) => !added.some((l) => l.tag === one.tag)), ...added])
+  return (all = [...builtIn.filter((language) => !added.some((l) => l.tag === language.tag)), ...added])
 }
 
 const stored = 'scrip-language'

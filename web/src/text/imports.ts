@@ -1,7 +1,7 @@
 import { plural } from './plural'
 
-const n = (one: string, other: string) => plural('en', { one, other })
-const m = (one: string, other: string) => plural('de', { one, other })
+const n = (singular: string, other: string) => plural('en', { one: singular, other })
+const m = (singular: string, other: string) => plural('de', { one: singular, other })
 
 /** Texts for import types, row problems and corrections. */
 export const en = {
@@ -107,7 +107,7 @@ export const en = {
   nothingToBuy: 'No purchase is required. To change this, apply “Requires a product” or a minimum purchase amount.',
   unlessPercent: 'Except rows marked as a percentage',
   apply: 'Apply',
-  takeBack: (what: string) => `Remove: ${what}`,
+  takeBack: (subject: string) => `Remove: ${subject}`,
   off: 'Disabled',
   usesLeft: n('# use left', '# uses left'),
   noLimit: 'No total limit',
@@ -129,13 +129,13 @@ export const en = {
     one_free_of: 'Number of items, including the cheapest one that’s free: 2 for buy one get one, 6 for buy five get one. For half off the second item: 2 50%', segments: 'The segment name. It will be created if it doesn’t exist', validity_day_of_week: 'For example, Tuesday, Mon-Fri or weekends', validity_hours: 'For example, 15:00-17:30',
     holder: 'Email, phone number starting with +, or customer ID as used in orders',
   } as Record<string, string>,
-  only: (what: string) => `Only: ${what}`,
-  except: (what: string) => `Excludes: ${what}`,
-  nothingBut: (what: string) => `Order must contain only: ${what}`,
+  only: (subject: string) => `Only: ${subject}`,
+  except: (subject: string) => `Excludes: ${subject}`,
+  nothingBut: (subject: string) => `Order must contain only: ${subject}`,
   cheapest: (items: number) => `Applies to the cheapest of ${items} items`,
   leastItems: (items: number) => `Minimum of ${items} items`,
-  with: (what: string) => `Order must contain: ${what}`,
-  without: (what: string) => `Order must not contain: ${what}`,
+  with: (subject: string) => `Order must contain: ${subject}`,
+  without: (subject: string) => `Order must not contain: ${subject}`,
   fields: {
     source_id: 'External ID', name: 'Name', 'name.first': 'First name', 'name.last': 'Last name', email: 'Email address', phone: 'Phone', birthdate: 'Date of birth', price: 'Price', status: 'Status', unit: 'Type',
     'address.line_1': 'Street', 'address.line_2': 'Address line 2', 'address.postal_code': 'Postal code', 'address.city': 'City', 'address.state': 'Region', 'address.country': 'Country',
@@ -248,7 +248,7 @@ export const de: typeof en = {
   nothingToBuy: 'Es ist kein Kauf erforderlich. Ergänzen Sie bei Bedarf per Korrektur ein Produkt oder einen Mindestbestellwert.',
   unlessPercent: 'Außer in Zeilen mit Prozentangabe',
   apply: 'Übernehmen',
-  takeBack: (what) => `Entfernen: ${what}`,
+  takeBack: (subject) => `Entfernen: ${subject}`,
   off: 'Deaktiviert',
   usesLeft: m('Noch # Einlösung', 'Noch # Einlösungen'),
   noLimit: 'Insgesamt unbegrenzt',
@@ -270,13 +270,13 @@ export const de: typeof en = {
     one_free_of: 'Von wie vielen Artikeln einer Bestellung der günstigste gratis ist: 2 für „2 für 1“. Für den zweiten zum halben Preis: 2 50%', segments: 'Name des Segments. Es wird bei Bedarf angelegt', validity_day_of_week: 'Etwa Dienstag, Mo-Fr oder Wochenende', validity_hours: 'Etwa 15:00-17:30',
     holder: 'E-Mail-Adresse, Telefonnummer mit + oder Kunden-ID aus Ihren Bestellungen',
   },
-  only: (what) => `Nur: ${what}`,
-  except: (what) => `Nicht für: ${what}`,
-  nothingBut: (what) => `Bestellung darf nur enthalten: ${what}`,
+  only: (subject) => `Nur: ${subject}`,
+  except: (subject) => `Nicht für: ${subject}`,
+  nothingBut: (subject) => `Bestellung darf nur enthalten: ${subject}`,
   cheapest: (items) => `Auf den günstigsten von ${items} Artikeln`,
   leastItems: (items) => `Ab ${items} Artikeln`,
-  with: (what) => `In einer Bestellung mit: ${what}`,
-  without: (what) => `In einer Bestellung ohne: ${what}`,
+  with: (subject) => `In einer Bestellung mit: ${subject}`,
+  without: (subject) => `In einer Bestellung ohne: ${subject}`,
   fields: {
     source_id: 'Externe ID', name: 'Name', 'name.first': 'Vorname', 'name.last': 'Nachname', email: 'E-Mail-Adresse', phone: 'Telefon', birthdate: 'Geburtsdatum', price: 'Preis', status: 'Status', unit: 'Art',
     'address.line_1': 'Straße', 'address.line_2': 'Adresszusatz', 'address.postal_code': 'Postleitzahl', 'address.city': 'Ort', 'address.state': 'Region', 'address.country': 'Land',

@@ -4,8 +4,8 @@ import * as mapping from './mapping'
 import { plural } from './plural'
 import * as questions from './questions'
 
-const n = (one: string, other: string) => plural('en', { one, other })
-const m = (one: string, other: string) => plural('de', { one, other })
+const n = (singular: string, other: string) => plural('en', { one: singular, other })
+const m = (singular: string, other: string) => plural('de', { one: singular, other })
 
 export const en = {
   jobs: 'Imports and exports',
@@ -55,7 +55,7 @@ export const en = {
     loseIt: 'Import the codes without it',
     skipThem: 'Skip these codes',
     answered: { drop: 'Codes are imported without it', skip: 'Affected codes are skipped' },
-    takeBack: (what: string) => `Change answer for ${what}`,
+    takeBack: (subject: string) => `Change answer for ${subject}`,
     columns: 'Column mapping',
     inFile: 'File column',
     becomes: 'Imported as',
@@ -163,7 +163,7 @@ export const en = {
     endsSoon: 'The job will stop in a moment.',
     progress: 'Progress',
     doneCount: 'Processed',
-    waitsFor: (what: string) => `The job is waiting and will resume automatically: ${what}`,
+    waitsFor: (subject: string) => `The job is waiting and will resume automatically: ${subject}`,
     mayLeave: 'You can leave this page. The job will keep running.',
     allDone: 'All items were processed.',
     why: 'Reason',
@@ -235,7 +235,7 @@ export const de: typeof en = {
     loseIt: 'Codes ohne diese Angabe importieren',
     skipThem: 'Diese Codes überspringen',
     answered: { drop: 'Codes werden ohne diese Angabe importiert', skip: 'Betroffene Codes werden übersprungen' },
-    takeBack: (what) => `Antwort zu ${what} ändern`,
+    takeBack: (subject) => `Antwort zu ${subject} ändern`,
     columns: 'Spaltenzuordnung',
     inFile: 'Spalte der Datei',
     becomes: 'Importiert als',
@@ -343,7 +343,7 @@ export const de: typeof en = {
     endsSoon: 'Die Aufgabe wird in Kürze gestoppt.',
     progress: 'Fortschritt',
     doneCount: 'Verarbeitet',
-    waitsFor: (what) => `Die Aufgabe wartet und wird automatisch fortgesetzt: ${what}`,
+    waitsFor: (subject) => `Die Aufgabe wartet und wird automatisch fortgesetzt: ${subject}`,
     mayLeave: 'Sie können die Seite verlassen. Die Aufgabe läuft weiter.',
     allDone: 'Alle Einträge wurden verarbeitet.',
     why: 'Grund',

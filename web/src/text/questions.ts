@@ -1,7 +1,7 @@
 import { plural } from './plural'
 
-const n = (one: string, other: string) => plural('en', { one, other })
-const m = (one: string, other: string) => plural('de', { one, other })
+const n = (singular: string, other: string) => plural('en', { one: singular, other })
+const m = (singular: string, other: string) => plural('de', { one: singular, other })
 
 /** Texts for the import questions that the server defines. */
 export const en = {
@@ -37,7 +37,7 @@ export const en = {
   onlyWith: plural<[value: string]>('en', { one: 'Only the one marked “{2}”', other: 'Only the # marked “{2}”' }),
   inAll: (money: string) => `${money} spendable in total`,
   pay: (money: string) => `All gift cards: ${money} spendable`,
-  payEither: (one: string, other: string) => `All gift cards: ${one} or ${other} spendable, depending on the unit`,
+  payEither: (first: string, other: string) => `All gift cards: ${first} or ${other} spendable, depending on the unit`,
   payNothing: 'No balance on active gift cards',
   oweNothing: 'No gift card liability',
   lookAt: 'Import these codes as disabled for review',
@@ -109,7 +109,7 @@ export const de: typeof en = {
   onlyWith: plural<[value: string]>('de', { one: 'Nur die eine Zeile mit „{2}“', other: 'Nur die # mit „{2}“' }),
   inAll: (money) => `Insgesamt ${money} einlösbar`,
   pay: (money) => `Alle Geschenkkarten: ${money} einlösbar`,
-  payEither: (one, other) => `Alle Geschenkkarten: ${one} oder ${other} einlösbar, je nach Einheit`,
+  payEither: (first, other) => `Alle Geschenkkarten: ${first} oder ${other} einlösbar, je nach Einheit`,
   payNothing: 'Kein Guthaben auf aktiven Geschenkkarten',
   oweNothing: 'Keine Verbindlichkeiten',
   lookAt: 'Diese Codes zur Prüfung deaktiviert importieren',

@@ -1,7 +1,7 @@
 import { plural } from './plural'
 
-const en_ = (one: string, other: string) => plural('en', { one, other })
-const de_ = (one: string, other: string) => plural('de', { one, other })
+const en_ = (singular: string, other: string) => plural('en', { one: singular, other })
+const de_ = (singular: string, other: string) => plural('de', { one: singular, other })
 
 /** Texts of the pages for support and finance. */
 export const en = {
@@ -196,7 +196,7 @@ export const en = {
     sinceChange: 'After the edit',
     inItsPlace: 'Replacement redemption',
     rollBackDone: 'Rolled back',
-    redeemedOn: (what: string) => `Redeemed: ${what}`,
+    redeemedOn: (subject: string) => `Redeemed: ${subject}`,
     noCode: 'No code',
     requestId: 'Request ID',
     redemptionId: 'Redemption ID',
@@ -396,7 +396,7 @@ export const de: typeof en = {
     sinceChange: 'Seit der Änderung',
     inItsPlace: 'Neue Einlösung',
     rollBackDone: 'Zurückgenommen',
-    redeemedOn: (what) => `Eingelöst: ${what}`,
+    redeemedOn: (subject) => `Eingelöst: ${subject}`,
     noCode: 'Ohne Code',
     requestId: 'Anfrage-ID',
     redemptionId: 'Einlösungs-ID',

@@ -26,6 +26,6 @@ function merged(ours: unknown, words: unknown, language: string): unknown {
   if (words === undefined) return ours
   if (typeof ours === 'function') return typeof words === 'string' ? (...values: unknown[]) => filled(words, values) : plural(language, words as Forms)
   if (!isWords(ours) || !isWords(words)) return words
-  if (Array.isArray(ours)) return ours.map((one, i) => merged(one, words[i], language))
+  if (Array.isArray(ours)) return ours.map((entry, i) => merged(entry, words[i], language))
   return Object.fromEntries(Object.entries(ours).map(([name, value]) => [name, merged(value, words[name], language)]))
 }

@@ -38,7 +38,7 @@ export const withUnread = (b: Basket, text: string, scanned: boolean, now: numbe
 
 /** Removes only one scan, since an item may have been scanned twice. */
 export function withoutUnread(b: Basket, text: string): Basket {
-  const at = b.unread?.findIndex((one) => one.text === text) ?? -1
+  const at = b.unread?.findIndex((entry) => entry.text === text) ?? -1
   return b.unread && at >= 0 ? { ...b, unread: b.unread.toSpliced(at, 1) } : b
 }
 

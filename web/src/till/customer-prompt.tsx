@@ -13,8 +13,8 @@ export function CustomerPrompt({ draft, unusable, give, leave }: { draft: Draft;
   const field = useFocusSoon<HTMLInputElement>()
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    const who = readCustomer(draft.text.replace(/^\s*00/, '+'))
-    if (who) return give(who)
+    const customer = readCustomer(draft.text.replace(/^\s*00/, '+'))
+    if (customer) return give(customer)
     setWrong(true)
     field.current?.select() // the next input replaces it
   }

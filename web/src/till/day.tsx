@@ -38,13 +38,13 @@ function Figures({ row: r, format }: { row: components['schemas']['DayRow']; for
   const { t } = useText()
   const money = (minor: number) => format.money(minor, r.currency)
   /** The bold figure is net of rollbacks, for the cash book. */
-  const net = (what: string, sum: number, undone: string, back: number, rest: string): Line[] =>
-    (back === 0 ? [[what, money(sum), 'net']] : [[what, money(sum), 'step'], [undone, `−${money(back)}`, 'step'], [rest, money(sum - back), 'net']])
+  const net = (label: string, sum: number, undone: string, back: number, rest: string): Line[] =>
+    (back === 0 ? [[label, money(sum), 'net']] : [[label, money(sum), 'step'], [undone, `−${money(back)}`, 'step'], [rest, money(sum - back), 'net']])
   const lines: Line[] = [
     ...net(t.day.discounts, r.discount_amount, t.day.discountsBack, r.discount_back_amount, t.discountsNet),
     ...net(t.day.paid, r.gift_amount, t.day.paidBack, r.gift_back_amount, t.paidNet),
     ...net(`${t.day.sold} (${format.count(r.cards_sold)})`, r.sold_amount, t.day.canceled, r.canceled_amount, t.soldNet),
     [t.day.redemptions, format.count(r.redemptions), 'step'], [t.day.undone, format.count(r.rollbacks + r.cards_canceled), 'step'],
   ]
-  return <dl>{lines.map(([what, figure, kind]) => <div key={what} className={`day-${kind}`}><dt>{what}</dt><dd>{figure}</dd></div>)}</dl>
+  return <dl>{lines.map(([label, figure, kind]) => <div key={label} className={`day-${kind}`}><dt>{label}</dt><dd>{figure}</dd></div>)}</dl>
 }

@@ -21,8 +21,8 @@ export function reasonOf(t: Texts, error: ApiError | undefined): string | undefi
   if (isRestReserved(error?.key, error?.limit_scope)) return t.reasons['rest_reserved']
   if (error?.limit_scope === 'per_branch') return t.reasons['branch_spent']
   if (error?.limit_scope && ['quantity_exceeded', 'budget_exceeded'].includes(error.key)) {
-    const hers = error.limit_scope.startsWith('per_customer') || error.limit_scope === 'per_identifier'
-    if (hers || error.limit_period) return (hers ? t.herLimit : t.itsLimit)(t.limitPer[error.limit_period ?? ''] ?? '')
+    const isPerCustomer = error.limit_scope.startsWith('per_customer') || error.limit_scope === 'per_identifier'
+    if (isPerCustomer || error.limit_period) return (isPerCustomer ? t.herLimit : t.itsLimit)(t.limitPer[error.limit_period ?? ''] ?? '')
     if (error.limit_scope === 'per_campaign') return t.reasons['budget_exceeded']
   }
   return ofBranch(error, t.day) ?? t.reasons[error?.key ?? ''] ?? t.errors[error?.key ?? ''] ?? error?.message

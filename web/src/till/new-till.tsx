@@ -4,7 +4,7 @@ import { play } from './sound'
 import { useText } from './text'
 
 // The content of public/scanner-*.svg: code characters whose position varies between keyboard layouts.
-const said = 'QAZWYM-_1890'
+const expected = 'QAZWYM-_1890'
 const stored = 'scrip-till-scanner'
 
 /** Reports whether the scanner test was completed or skipped. */
@@ -16,7 +16,7 @@ export type Entered = { text: string; scanned: boolean }
 export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
   const { t } = useText()
   const [got, setGot] = useState<string>()
-  const good = got?.toUpperCase() === said
+  const good = got?.toUpperCase() === expected
   const done = (how: string, first?: Entered) => {
     localStorage.setItem(stored, how)
     onDone(first)
@@ -27,7 +27,7 @@ export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
   const typed = (e: FormEvent) => {
     e.preventDefault()
     const text = field.current?.value.trim() ?? ''
-    if (text.toUpperCase() !== said) return done(good ? 'right' : 'none', text ? { text, scanned: false } : undefined)
+    if (text.toUpperCase() !== expected) return done(good ? 'right' : 'none', text ? { text, scanned: false } : undefined)
     if (field.current) field.current.value = '' // a slow scanner has typed it
     wasRight.current = true
     setGot(text)
@@ -35,7 +35,7 @@ export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
   useEffect(
     () =>
       listenToScanner((text) => {
-        const right = text.toUpperCase() === said
+        const right = text.toUpperCase() === expected
         if (wasRight.current && !right) return done('right', { text, scanned: true }) // the first sale has begun
         wasRight.current = right
         setGot(text)
@@ -48,7 +48,7 @@ export function NewTill({ onDone }: { onDone: (first?: Entered) => void }) {
       <div className={got === undefined ? 'result plain' : good ? 'result done' : 'result bad'} role="status">
         <h1 ref={title} tabIndex={-1}>{good ? t.newTillGood : t.newTill}</h1>
         <p>{got === undefined ? t.newTillWhy : good ? '' : t.newTillOther(got)}</p>
-        {!good && <div className="paper"><img src="./scanner-barcode.svg" alt={said} width="300" /><img src="./scanner-qr.svg" alt={said} width="140" /></div>}
+        {!good && <div className="paper"><img src="./scanner-barcode.svg" alt={expected} width="300" /><img src="./scanner-qr.svg" alt={expected} width="140" /></div>}
       </div>
       <form className="code" onSubmit={typed}>
         <input ref={field} aria-label={t.newTillTyped} placeholder={t.newTillTyped} autoCapitalize="characters" autoComplete="off" autoCorrect="off" spellCheck={false} enterKeyHint="go" maxLength={200} />

@@ -13,12 +13,12 @@ function onChange(changed: () => void) {
 /** Reports network connectivity, which does not imply that the server is reachable. */
 export const useOnline = () => useSyncExternalStore(onChange, () => navigator.onLine)
 
-/** Whether the last request was answered. */
+/** Whether the last request reached the server. */
 export function useAnswered() {
-  const [answered, setAnswered] = useState(true)
+  const [reachable, setReachable] = useState(true)
   useEffect(() => {
-    const hope = () => setAnswered(true)
-    const watch = { onResponse: hope, onError: ({ error }: { error: unknown }) => setAnswered((was) => was && error instanceof DOMException && error.name === 'AbortError') }
+    const hope = () => setReachable(true)
+    const watch = { onResponse: hope, onError: ({ error }: { error: unknown }) => setReachable((was) => was && error instanceof DOMException && error.name === 'AbortError') }
     api.use(watch)
     addEventListener('online', hope)
     return () => {
@@ -26,5 +26,5 @@ export function useAnswered() {
       removeEventListener('online', hope)
     }
   }, [])
-  return answered
+  return reachable
 }

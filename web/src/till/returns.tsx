@@ -21,13 +21,13 @@ export function Refunds({ last, format }: { last: LastSale; format: Format }) {
 export function Returns({ last, lines, format, onBack }: { last: LastSale; lines: Line[]; format: Format; onBack: (of: LastSale, back: Return) => void }) {
   const { t } = useText()
   const over = useSecondsLeft(last) <= 0 // messages stay visible afterward
-  const [said, setSaid] = useState('')
-  const [asking, setAsking] = useState(false)
+  const [announcement, setAnnouncement] = useState('')
+  const [confirming, setConfirming] = useState(false)
   const keys = useRef(new Map<number, string>()) // idempotency keys by line, until a response arrives
   const take = async (line: number, name: string) => {
     const headers = { 'Idempotency-Key': keys.current.get(line) ?? newKey() }
     keys.current.set(line, headers['Idempotency-Key'])
-    setAsking(true)
+    setConfirming(true)
     try {
       const done = await unwrap(api.POST('/v1/redemptions/{redemptionId}/returns', { params: { path: { redemptionId: last.redemption }, header: headers }, headers, body: { items: [{ line, quantity: 1 }], reason: 'till' }, signal: AbortSignal.timeout(requestTimeout) }))
       keys.current.delete(line)
@@ -35,20 +35,20 @@ export function Returns({ last, lines, format, onBack }: { last: LastSale; lines
       const onCards = done.redemptions.reduce((sum, r) => sum + Math.abs(r.gift?.amount ?? 0), 0)
       const worth = done.redemptions.reduce((sum, r) => sum + Math.abs(r.discount_amount ?? 0), done.amount + onCards)
       const isRounded = onCards > 0 && Math.abs(worth - (lines[line]?.price ?? 0)) === 1
-      setSaid([t.isBack(name), onCards > 0 && t.returnedToCard(format.money(onCards)), isRounded && t.centRounded].filter(Boolean).join(' '))
+      setAnnouncement([t.isBack(name), onCards > 0 && t.returnedToCard(format.money(onCards)), isRounded && t.centRounded].filter(Boolean).join(' '))
     } catch (e) {
       const refused = e instanceof RequestError && isFinal(e)
       if (refused) keys.current.delete(line)
-      setSaid(refused ? (reasonOf(t, e.answer) ?? t.giveBackRefused) : t.giveBackUnknown)
+      setAnnouncement(refused ? (reasonOf(t, e.answer) ?? t.giveBackRefused) : t.giveBackUnknown)
     }
-    setAsking(false)
+    setConfirming(false)
   }
-  if (over) return said && <p>{said}</p>
+  if (over) return announcement && <p>{announcement}</p>
   return (
     <details className="returns">
       <summary>{t.takeBack}<Sign name="down" size={18} /></summary>
-      {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={asking || l.quantity === 0} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
-      <p role="status">{said}</p>
+      {lines.map((l, i) => <button key={keyOf(l)} type="button" className="big plain" disabled={confirming || l.quantity === 0} onClick={() => void take(i, l.name)}>{t.takeBackOne(l.name)}</button>)}
+      <p role="status">{announcement}</p>
     </details>
   )
 }

@@ -17,6 +17,6 @@ export function useScanWarnings() {
 export function ScanWarnings({ doubt: { cut, address, fields }, customer }: { doubt: ScanWarning; customer: Customer | undefined }) {
   const { t } = useText()
   const email = customer && 'email' in customer ? customer.email : undefined
-  const said = [cut && t.scanCut, email && email === address?.trim().toLowerCase() && t.checkAddress(email), fields && t.checkFields].filter(Boolean)
-  return said.length > 0 && <p className="aside" role="alert">{said.join(' ')}</p>
+  const warnings = [cut && t.scanCut, email && email === address?.trim().toLowerCase() && t.checkAddress(email), fields && t.checkFields].filter(Boolean)
+  return warnings.length > 0 && <p className="aside" role="alert">{warnings.join(' ')}</p>
 }

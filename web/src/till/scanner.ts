@@ -30,13 +30,13 @@ export function listenToScanner(onScan: (text: string, scanned: boolean, settle:
       return { field, without: ({ from }: Reading) => line.slice(from).find((k) => k.field === field)?.before ?? full }
     })
     for (const { field, without } of fields) put(field, without(likely))
-    onScan(likely.text, likely.scanned, async (knows, tell) => {
+    onScan(likely.text, likely.scanned, async (knows, listener) => {
       const known = await resolveReading(readings, knows).catch((e: unknown) => {
-        tell({ fields: readings.doubt.fields })
+        listener({ fields: readings.doubt.fields })
         throw e
       })
       const mended = fields.map(({ field, without }) => mend(field, without(likely), without(known)))
-      tell(mended.every(Boolean) ? known.doubt : { ...known.doubt, fields: true })
+      listener(mended.every(Boolean) ? known.doubt : { ...known.doubt, fields: true })
       return known
     })
   }

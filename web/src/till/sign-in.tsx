@@ -20,10 +20,10 @@ export function SignIn({ onIn }: { onIn: () => void }) {
       onIn()
     } catch (e) {
       const trouble: Failure = e instanceof RequestError ? e : { status: 0 }
-      const asksForCode = trouble.answer?.field === 'code'
-      if (asksForCode) setFactor(true)
+      const needsCode = trouble.answer?.field === 'code'
+      if (needsCode) setFactor(true)
       if (trouble.answer?.key === 'too_many_requests') setWrong(t.tooOften)
-      else if (trouble.status === 400 || trouble.status === 401) setWrong(factor || !asksForCode ? t.wrong : '')
+      else if (trouble.status === 400 || trouble.status === 401) setWrong(factor || !needsCode ? t.wrong : '')
       else setWrong(describeFailure(t, trouble)[0])
       setBusy(false)
     }

@@ -6,9 +6,9 @@ import { canValidate } from './amount'
 const stored = 'scrip-till-basket'
 
 export function loadBasket(project: string): Basket {
-  const kept = JSON.parse(sessionStorage.getItem(stored) ?? 'null') as { project: string; basket: Basket } | null
-  if (kept?.project !== project) return empty
-  return canValidate(kept.basket.sum) ? kept.basket : { ...kept.basket, sum: undefined } // a partial total cannot be validated
+  const saved = JSON.parse(sessionStorage.getItem(stored) ?? 'null') as { project: string; basket: Basket } | null
+  if (saved?.project !== project) return empty
+  return canValidate(saved.basket.sum) ? saved.basket : { ...saved.basket, sum: undefined } // a partial total cannot be validated
 }
 
 export const saveBasket = (project: string, basket: Basket) => sessionStorage.setItem(stored, JSON.stringify({ project, basket }, withoutPINs))

@@ -27,7 +27,7 @@ const choose = (id: string) => {
 /** The POS app. It requires the redeem permission, and starts with a scanner test on a new device. */
 export function Till() {
   const { t, locale } = useText()
-  const [who, setWho] = useState<Who>({ is: 'asking' })
+  const [auth, setAuth] = useState<Who>({ is: 'asking' })
   const [trying, setTrying] = useState(!scannerKnown())
   const [showsDay, showDay] = useState(false)
   const entered = useRef<Entered>(undefined) // at the end of the scanner's test
@@ -43,23 +43,23 @@ export function Till() {
       const chosen = localStorage.getItem(place) ?? ''
       choose(projects.some((p) => p.id === chosen) ? chosen : '')
       const project = await unwrap(api.GET('/v1/project'))
-      setWho({ is: 'in', session, project, projects })
+      setAuth({ is: 'in', session, project, projects })
     } catch (e) {
       const trouble = e instanceof RequestError ? e : { status: 0 }
-      setWho(trouble.status === 401 ? { is: 'nobody' } : { is: 'failed', trouble })
+      setAuth(trouble.status === 401 ? { is: 'nobody' } : { is: 'failed', trouble })
     }
   }, [])
   useEffect(() => {
     document.title = t.till
   }, [t])
   useEffect(() => void find(), [find])
-  const project = who.is === 'in' ? who.project : undefined
+  const project = auth.is === 'in' ? auth.project : undefined
   const format = useMemo(() => formats(locale, project), [locale, project])
-  const signedOut = useCallback(() => setWho({ is: 'nobody' }), [])
-  if (who.is === 'asking') return null
-  if (who.is === 'nobody') return <SignIn onIn={() => void find()} />
-  if (who.is === 'failed') {
-    const [title, why] = describeFailure(t, who.trouble)
+  const signedOut = useCallback(() => setAuth({ is: 'nobody' }), [])
+  if (auth.is === 'asking') return null
+  if (auth.is === 'nobody') return <SignIn onIn={() => void find()} />
+  if (auth.is === 'failed') {
+    const [title, why] = describeFailure(t, auth.trouble)
     return (
       <main className="hand">
         <div className="result plain" role="alert"><h1>{title}</h1><p>{why}</p></div>
@@ -73,15 +73,15 @@ export function Till() {
     clearBasket()
   }
   const sellFor = (id: string) => {
-    setWho({ is: 'asking' }) // blocks sales that would mix two projects
+    setAuth({ is: 'asking' }) // blocks sales that would mix two projects
     choose(id)
     void find()
   }
-  const { member, rights } = who.session
-  const nameOf = (id: string | undefined) => (who.projects.length > 1 ? who.projects.find((p) => p.id === id)?.name : undefined)
+  const { member, rights } = auth.session
+  const nameOf = (id: string | undefined) => (auth.projects.length > 1 ? auth.projects.find((p) => p.id === id)?.name : undefined)
   return (
     <main className="hand">
-      <Top name={who.project.name === 'default' ? t.till : who.project.name} member={member.name || member.email} onLeave={() => void leave()} onTry={() => setTrying(true)} onDay={rights['redeem'] === 'change' ? () => showDay(true) : undefined} projects={who.projects} here={who.project.id} onProject={sellFor} />
+      <Top name={auth.project.name === 'default' ? t.till : auth.project.name} member={member.name || member.email} onLeave={() => void leave()} onTry={() => setTrying(true)} onDay={rights['redeem'] === 'change' ? () => showDay(true) : undefined} projects={auth.projects} here={auth.project.id} onProject={sellFor} />
       {showsDay && <Day format={format} onClose={() => showDay(false)} />}
       <Unsettled format={format} nameOf={nameOf} mayGiveBack={rights['roll_back'] === 'change' && member.role !== 'till'} />
       {rights['redeem'] !== 'change' ? (
@@ -92,7 +92,7 @@ export function Till() {
           setTrying(false)
         }} />
       ) : (
-        <Sale key={who.project.id} place={{ project: who.project.id, currency: format.currency }} format={format} first={takeEntered} onSignedOut={signedOut} />
+        <Sale key={auth.project.id} place={{ project: auth.project.id, currency: format.currency }} format={format} first={takeEntered} onSignedOut={signedOut} />
       )}
     </main>
   )
@@ -102,11 +102,11 @@ type Bar = { name: string; member: string; projects: Named[]; here: string; onPr
 
 function Top({ name, member, projects, here, onProject, onLeave, onTry, onDay }: Bar) {
   const { t, language, speak } = useText()
-  const [online, answered] = [useOnline(), useAnswered()]
+  const [online, reachable] = [useOnline(), useAnswered()]
   return (
     <header className="top">
       <b>{name}</b>
-      <span className={online && answered ? 'net' : 'net down'} role="status">{!online ? t.noNetwork : answered ? t.connected : t.serverAway}</span>
+      <span className={online && reachable ? 'net' : 'net down'} role="status">{!online ? t.noNetwork : reachable ? t.connected : t.serverAway}</span>
       <details>
         <summary>{member}<Sign name="down" size={16} /></summary>
         <div className="menu" onClick={(e) => e.currentTarget.closest('details')?.removeAttribute('open')}>

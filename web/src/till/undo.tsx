@@ -36,13 +36,13 @@ export function Undo({ last, format, undo, alone }: { last: LastSale; format: Fo
 export function Undone({ act, format }: { act: Operation; format: Format }) {
   const { t } = useText()
   const currency = act.place?.currency
-  const said = (code: string) => {
+  const describe = (code: string) => {
     const card = act.cards?.find((c) => c.code.toUpperCase() === code.toUpperCase())
     return act.reward ? t.pointsBack(format.count(act.reward.points), tail(code)) : card ? t.backOnCard(format.money(card.amount, currency), tail(code)) : t.usableAgain(tail(code))
   }
   return (
     <>
-      <Result tone="plain" sign="back" title={t.undone}>{codesOf(act).map((code) => <span key={code}>{said(code)}<br /></span>)}</Result>
+      <Result tone="plain" sign="back" title={t.undone}>{codesOf(act).map((code) => <span key={code}>{describe(code)}<br /></span>)}</Result>
       <Bill toPay={act.cost} label={t.toPayNow} currency={currency} format={format} />
       {act.cost !== undefined && <p className="small">{t.lessPaid}</p>}
     </>

@@ -185,10 +185,10 @@ func (w *World) Customer(body string) *wire.CustomerAnswer {
 // Project creates a project and returns a call with the role in it.
 func (w *World) Project(name, role string) core.Call {
 	w.Helper()
-	made, err := w.Core.Change(w.Context(), catalog.Header{NotAfter: w.Core.NotAfter()}, &catalog.CreateProject{
+	created, err := w.Core.Change(w.Context(), catalog.Header{NotAfter: w.Core.NotAfter()}, &catalog.CreateProject{
 		Name: name, Currency: "USD", CodeVersion: coupon.CodeRulesVersion, IdempotencySource: "header"})
 	w.OK(err)
-	return core.Call{Caller: core.Caller{Project: made.Ordinal, Role: role}}
+	return core.Call{Caller: core.Caller{Project: created.Ordinal, Role: role}}
 }
 
 // Redeem redeems a code under a unique key. more holds extra JSON fields with a leading comma.

@@ -25,12 +25,12 @@ export function Audit() {
   const navigate = route.useNavigate()
   const [by, setBy] = useState(search.by)
   const list = useQuery(audit.page(search))
-  const who = useActorName()
+  const actorName = useActorName()
   const named = useName()
   const subjects = useSubjects()
-  const asked = useQuery({ ...approvals.all, enabled: may('offers') }).data?.data
+  const requests = useQuery({ ...approvals.all, enabled: may('offers') }).data?.data
   const nameOf = (a: AuditEntry) => {
-    const request = asked?.find((r) => r.id === a.resource_id)
+    const request = requests?.find((r) => r.id === a.resource_id)
     return request ? subjects(request) : named(a)
   }
   const show = (next: Partial<typeof search>) => void navigate({ search: { ...search, cursor: '', ...next } })
@@ -62,7 +62,7 @@ export function Audit() {
                   {nameOf(a) ? <EventLabel entry={a}>{history(a, nameOf(a))}</EventLabel> : <><EventLabel entry={a} /> {history(a, t.auditUnnamed)}</>}
                   <Changes entry={a} />
                 </td>
-                <td className="a3">{who(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : who(a) !== a.by && a.by}</span></td>
+                <td className="a3">{actorName(a)}<span className="sub">{a.by_type === 'key' ? t.auditKey : actorName(a) !== a.by && a.by}</span></td>
                 <td className="a5 nowrap">{f.time(a.created_at)}</td>
               </tr>
             ))}

@@ -49,7 +49,7 @@ export function useActorName() {
 function useLabel({ event, changes, resource_id: id }: AuditEntry) {
   const { t } = useText()
   const ofBranches = changes.some((c) => c.field.startsWith('limits.per_branch.'))
-  const whose = useScopeLabel(ofBranches)
+  const scopeLabel = useScopeLabel(ofBranches)
   const today = useQuery({ ...campaigns.one(id), enabled: usePermission()('offers') && ofBranches && event === 'campaign.updated' }).data
   const withWebShop = !today?.branch_ids?.length && !today?.limits?.some((l) => l.branch_id === webShop) && !changes.some((c) => c.field.includes(webShop) && c.after !== undefined)
   const known = (word: string) => t.auditFields[word] ?? t.r.operators[word]
@@ -65,7 +65,7 @@ function useLabel({ event, changes, resource_id: id }: AuditEntry) {
     if (first === 'releases') return known(field)
     if (first !== 'limits' || !scope) return known(last)
     const branch = more.find((word) => word.startsWith('brn_'))
-    return [known(`limit.${last}`), whose({ scope, branch_id: branch }, scope === 'per_branch' && withWebShop), ...more.map((word) => (t.o.periods as Record<string, string>)[word])].filter(Boolean).join(' ')
+    return [known(`limit.${last}`), scopeLabel({ scope, branch_id: branch }, scope === 'per_branch' && withWebShop), ...more.map((word) => (t.o.periods as Record<string, string>)[word])].filter(Boolean).join(' ')
   }
 }
 
@@ -89,8 +89,8 @@ function useValueLabel(event: string) {
     const text = String(value)
     if (/(^|\.)campaign$/.test(field)) return <CampaignName id={text} />
     if (field === 'holder_id') return may('customers') ? <Link to="/customers/$id" params={{ id: text }}>{t.auditCustomer}</Link> : t.auditSomeCustomer
-    const [, order, what = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's reason for a card sale
-    if (order && t.auditSales[what]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[what]}</Link> : t.auditSales[what]
+    const [, order, detail = ''] = (field === 'reason' && /^order (ord_\w+) (.+)$/.exec(text)) || [] // the server's reason for a card sale
+    if (order && t.auditSales[detail]) return may('redemptions') ? <Link to="/orders/$id" params={{ id: order }}>{t.auditSales[detail]}</Link> : t.auditSales[detail]
     if (field === 'role') return (t.roles as Record<string, string>)[text] ?? t.keyRoles[text]
     if (field === 'status' && event.startsWith('request.')) return (t.rq.states as Record<string, string>)[text]
     if (field === 'evaluation') return t.auditValues[`evaluation.${text}`]
@@ -101,7 +101,7 @@ function useValueLabel(event: string) {
     if (/^\d{4}-\d\d-\d\dT[\d:.]+Z$/.test(text)) return field.endsWith('expiration_date') && endOf(text, f.zone).time === '24:00' ? `${f.lastDay(text)}, ${f.timeOfDay('24:00')}` : f.time(text)
     if (/^P(?=.)(\d+[YMWD])*(T(\d+[HMS])+)?$/.test(text) && /(duration|interval|published_for)$/.test(field)) return span(text)
     if (/^\d+ bytes$/.test(text)) return t.auditLong
-    const all = text.split(', ').map((one) => word(one, field))
+    const all = text.split(', ').map((part) => word(part, field))
     return all.includes(undefined) ? undefined : all.join(', ')
   }
 }
@@ -110,11 +110,11 @@ function useValueLabel(event: string) {
 export function Changes({ entry }: { entry: AuditEntry }) {
   const { t } = useText()
   const label = useLabel(entry)
-  const said = useValueLabel(entry.event)
+  const valueLabel = useValueLabel(entry.event)
   const lines = entry.changes.filter((c) => !isNote(c, entry.event)).map((c) => {
-    const [before, after] = [c.before, c.after].map((value) => (value === undefined ? undefined : said(value, c)))
-    const isSaid = (before !== undefined) === (c.before !== undefined) && (after !== undefined) === (c.after !== undefined)
-    return { key: c.field + (c.currency ?? ''), name: label(c.field), isSaid, before, after, whole: c.currency ? 'nowrap' : undefined }
+    const [before, after] = [c.before, c.after].map((value) => (value === undefined ? undefined : valueLabel(value, c)))
+    const isLabelled = (before !== undefined) === (c.before !== undefined) && (after !== undefined) === (c.after !== undefined)
+    return { key: c.field + (c.currency ?? ''), name: label(c.field), isSaid: isLabelled, before, after, whole: c.currency ? 'nowrap' : undefined }
   })
   const named = lines.filter((l) => l.name && (l.isSaid || entry.event.endsWith('.updated')))
   return (
@@ -132,10 +132,10 @@ export function Changes({ entry }: { entry: AuditEntry }) {
 }
 
 /** Describes an audit event, followed by the name of its subject if children are given. */
-export function EventLabel({ entry: { event, by, resource_name: whose }, children }: { entry: AuditEntry; children?: ReactNode }) {
+export function EventLabel({ entry: { event, by, resource_name: resourceName }, children }: { entry: AuditEntry; children?: ReactNode }) {
   const { t } = useText()
   const [area = '', deed = ''] = event.split('.')
-  const did = event === 'staff_session.deleted' && by !== whose ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[deed])
+  const did = event === 'staff_session.deleted' && by !== resourceName ? t.auditDeeds['staff_session.ended'] : (t.auditDeeds[event] ?? t.auditDeeds[deed])
   const label = t.auditHappened(t.auditAreas[area] ?? t.auditOthers[area] ?? t.auditOther, did ?? t.auditDeeds.updated ?? '')
   return children ? <>{label} {children}</> : label.replace(/\s*:$/, '.')
 }

@@ -25,7 +25,7 @@ export function Keys() {
   const all = useSearch({ from: '/in/keys' }).show === 'all'
   const did = useActorLabel()
   const [making, setMaking] = useState(false)
-  const [made, setMade] = useState<Key>()
+  const [created, setCreated] = useState<Key>()
   const list = useQuery(keys.all)
   const shown = list.data?.data.filter((k) => all || !keys.isExpired(k)).sort((a, b) => Number(keys.isExpired(a)) - Number(keys.isExpired(b)) || b.created_at.localeCompare(a.created_at))
   return (
@@ -52,7 +52,7 @@ export function Keys() {
               <td className="a5">
                 {may && !keys.isExpired(k) && (
                   <div className="acts end">
-                    <ActionButton label={t.keyRotate} question={t.keyRotateSure(k.name || k.app_id)} change={keys.rotate(k.id)} then={setMade} />
+                    <ActionButton label={t.keyRotate} question={t.keyRotateSure(k.name || k.app_id)} change={keys.rotate(k.id)} then={setCreated} />
                     <ActionButton danger label={t.keyRevoke} question={t.keyRevokeSure(k.name || k.app_id)} change={keys.revoke(k.id)} />
                   </div>
                 )}
@@ -62,8 +62,8 @@ export function Keys() {
         </tbody>
       </table>
       {list.data?.data.some(keys.isExpired) && <p><Link to="/keys" search={{ show: all ? '' : 'all' }}>{all ? t.keysCurrent : t.keysAll}</Link></p>}
-      <NewKey open={making} close={() => setMaking(false)} made={(k) => { setMaking(false); setMade(k) }} />
-      <SecretBox id={made?.app_id} secret={made?.app_token} close={() => setMade(undefined)} />
+      <NewKey open={making} close={() => setMaking(false)} made={(k) => { setMaking(false); setCreated(k) }} />
+      <SecretBox id={created?.app_id} secret={created?.app_token} close={() => setCreated(undefined)} />
     </>
   )
 }

@@ -41,7 +41,7 @@ function Row({ mail }: { mail: OneMail }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const waits = mail.state === 'waiting'
   return (
     <li>
@@ -50,7 +50,7 @@ function Row({ mail }: { mail: OneMail }) {
         <span className="sub">{mail.to} · {f.time(mail.created_at)}</span>
         {mail.text && <p className="letter"><MailPreview text={mail.text} /></p>}
         {mail.state !== 'shown' && <span className="sub">{waits ? t.triedAgain(f.time(mail.next_at)) : t.mailGivenUp} · {mail.tries} {t.tries(mail.tries)}</span>}
-        {mail.error && <span className="sub">{said(mail.error)}</span>}
+        {mail.error && <span className="sub">{serverMessage(mail.error)}</span>}
       </div>
       {may('access', 'change') && <ActionButton label={waits ? t.doNotSend : t.forgetMail} question={waits ? t.doNotSendSure(mail.to) : undefined} change={mails.remove(mail.id)} />}
     </li>
@@ -108,7 +108,7 @@ function tagOf(text: string) {
 /** Edits a template. One without a language is a copy for a new translation. */
 function TemplateEditor({ text, close }: { text: MailText; close: () => void }) {
   const { t } = useText()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const [noTag, setNoTag] = useState(false)
   const [tag, setTag] = useState(text.language)
   const [subject, setSubject] = useState(text.subject)
@@ -125,8 +125,8 @@ function TemplateEditor({ text, close }: { text: MailText; close: () => void }) 
     <Modal opened onClose={close} size="lg" title={t.mailKinds[text.template] ?? text.template} centered closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form wide" onSubmit={submit}>
         {text.id === '' && <TextInput label={t.languageTag} value={tag} onChange={(e) => setTag(e.currentTarget.value)} error={noTag && t.noLanguageTag} required data-autofocus />}
-        <TextInput label={t.subject} value={subject} onChange={(e) => setSubject(e.currentTarget.value)} error={part === 'subject' && t.wrongSubject(said(why ?? ''))} maxLength={200} required />
-        <Textarea label={t.mailBody} description={t.mailFields(text.fields.map((name) => `{${name}}`).join(', '))} value={body} onChange={(e) => setBody(e.currentTarget.value)} error={part === 'body' && t.wrongBody(said(why ?? ''))} autosize minRows={10} maxRows={20} required />
+        <TextInput label={t.subject} value={subject} onChange={(e) => setSubject(e.currentTarget.value)} error={part === 'subject' && t.wrongSubject(serverMessage(why ?? ''))} maxLength={200} required />
+        <Textarea label={t.mailBody} description={t.mailFields(text.fields.map((name) => `{${name}}`).join(', '))} value={body} onChange={(e) => setBody(e.currentTarget.value)} error={part === 'body' && t.wrongBody(serverMessage(why ?? ''))} autosize minRows={10} maxRows={20} required />
         {save.error && !part && <Failed error={save.error} />}
         <Button type="submit" loading={save.isPending}>{t.save}</Button>
       </form>

@@ -11,11 +11,11 @@ import { useText } from '../../text'
 export function useKeysOf() {
   const { t, locale } = useText()
   const all = useQuery(projects.all)
-  const places = all.data?.data ?? []
-  const lists = useQueries({ queries: places.map((p) => keys.of(p.id)) })
+  const locations = all.data?.data ?? []
+  const lists = useQueries({ queries: locations.map((p) => keys.of(p.id)) })
   return (m: Member) => {
     if (!all.data || lists.some((list) => !list.data)) return t.keysMayStay
-    const names = places.flatMap((p, i) => (lists[i]?.data?.data ?? []).filter((k) => k.maker_id === m.id && !keys.isExpired(k)).map((k) => `${t.going.quoted(k.name || k.app_id)}${places.length > 1 ? ` (${p.name})` : ''}`))
+    const names = locations.flatMap((p, i) => (lists[i]?.data?.data ?? []).filter((k) => k.maker_id === m.id && !keys.isExpired(k)).map((k) => `${t.going.quoted(k.name || k.app_id)}${locations.length > 1 ? ` (${p.name})` : ''}`))
     return names.length > 0 ? t.keysStay(names.length, new Intl.ListFormat(locale).format(names)) : ''
   }
 }

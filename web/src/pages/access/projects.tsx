@@ -53,8 +53,8 @@ function NewProject({ open, close, made }: { open: boolean; close: () => void; m
   const [currency, setCurrency] = useState<string>()
   const [zone, setZone] = useState(() => Intl.DateTimeFormat().resolvedOptions().timeZone || 'UTC')
   const [sensitive, setSensitive] = useState(false)
-  const [said, setDefaults] = useState<Project['defaults']>()
-  const defaults = said ?? here?.defaults ?? 'scrip'
+  const [chosen, setDefaults] = useState<Project['defaults']>()
+  const defaults = chosen ?? here?.defaults ?? 'scrip'
   const create = useMutation({
     ...projects.create,
     onSuccess: (p) => {

@@ -29,9 +29,9 @@ function Past() {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const { day: asked, cursor } = useSearch({ from: '/in/events' })
+  const { day: requested, cursor } = useSearch({ from: '/in/events' })
   const navigate = useNavigate({ from: '/events' })
-  const { day, field } = useShownDay(asked || dayOf(Date.now(), f.zone), (other, replace) => void navigate({ search: { day: other, cursor: '' }, replace }))
+  const { day, field } = useShownDay(requested || dayOf(Date.now(), f.zone), (other, replace) => void navigate({ search: { day: other, cursor: '' }, replace }))
   const from = startOfDay(day, f.zone)
   const list = useQuery({ ...since(from, cursor), enabled: day !== '' })
   const events = list.data?.data

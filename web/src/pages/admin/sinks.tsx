@@ -51,7 +51,7 @@ export function Sinks() {
 function Row({ sink: s, project, change }: { sink: Sink; project: string; change: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const name = s.name || s.address
   return (
     <tr>
@@ -60,7 +60,7 @@ function Row({ sink: s, project, change }: { sink: Sink; project: string; change
       <td className="num a2">{f.count(s.sent)}{s.sent_until && <span className="sub">{t.q.upTo(f.time(s.sent_until))}</span>}</td>
       <td className="wide">
         <span className={s.failing_since ? 'state bad' : s.active ? 'state running' : 'state paused'}>{s.failing_since ? t.q.waits(f.time(s.failing_since)) : s.active ? t.q.on : t.q.off}</span>
-        {s.error && <span className="sub">{said(s.error)}{s.next_at && `. ${t.w.next(f.time(s.next_at))}`}</span>}
+        {s.error && <span className="sub">{serverMessage(s.error)}{s.next_at && `. ${t.w.next(f.time(s.next_at))}`}</span>}
       </td>
       <td className="wide">
         {change && (
@@ -106,7 +106,7 @@ function Replay({ sink, name, project }: { sink: Sink; name: string; project: st
 function Rejected({ sink }: { sink: Sink }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   return (
     <Section title={t.q.refused} aside={<>{sink.name || sink.address}. {t.q.refusedHelp}</>}>
       <table className="stack">
@@ -116,7 +116,7 @@ function Rejected({ sink }: { sink: Sink }) {
             <tr key={r.id}>
               <td className="nowrap a2">{f.time(r.refused_at)}</td>
               <td className="a1">{t.w.types[r.type] ?? r.type}<span className="sub mono">{r.id}</span></td>
-              <td className="wide">{said(r.reason)}</td>
+              <td className="wide">{serverMessage(r.reason)}</td>
             </tr>
           ))}
         </tbody>

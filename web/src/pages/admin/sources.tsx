@@ -31,7 +31,7 @@ export function Sources({ project, change }: { project: string; change: boolean 
 function Row({ source: s, project, change }: { source: Source; project: string; change: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const name = s.name || s.address
   return (
     <tr>
@@ -40,7 +40,7 @@ function Row({ source: s, project, change }: { source: Source; project: string; 
       <td className="num a1">{f.count(s.refused)}</td>
       <td className="wide">
         <span className={s.failing_since ? 'state bad' : s.active ? 'state running' : 'state paused'}>{s.failing_since ? t.q.readsNothing(f.time(s.failing_since)) : s.active ? t.q.reads : t.q.off}</span>
-        {s.error && <span className="sub">{said(s.error)}{s.next_at && `. ${t.w.next(f.time(s.next_at))}`}</span>}
+        {s.error && <span className="sub">{serverMessage(s.error)}{s.next_at && `. ${t.w.next(f.time(s.next_at))}`}</span>}
       </td>
       <td className="wide">
         {change && (
@@ -57,7 +57,7 @@ function Row({ source: s, project, change }: { source: Source; project: string; 
 function DeadLetters({ source: s, project, change }: { source: Source; project: string; change: boolean }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const list = useQuery(sources.deadLetters(project, s.id))
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
   return (
@@ -70,7 +70,7 @@ function DeadLetters({ source: s, project, change }: { source: Source; project: 
             <tr key={l.id}>
               <td className="nowrap a2">{f.time(l.created_at)}</td>
               <td className="wide mono">{l.body.slice(0, 300)}</td>
-              <td className="wide">{said(l.reason)}</td>
+              <td className="wide">{serverMessage(l.reason)}</td>
               <td className="wide">
                 {change && (
                   <div className="acts end">

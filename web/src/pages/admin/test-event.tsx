@@ -12,12 +12,12 @@ import { useText } from '../../text'
 export function TestEvent({ receiver, events }: { receiver: string; events: string[] }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const [open, setOpen] = useState(false)
   const wanted = events.find((type) => type in t.w.types) ?? 'redemption.succeeded'
   const [type, setType] = useState(wanted)
   const send = useMutation(sendTest(receiver))
-  const answer = send.data?.receivers[0]
+  const result = send.data?.receivers[0]
   const submit = (e: FormEvent) => {
     e.preventDefault()
     send.mutate(type)
@@ -30,7 +30,7 @@ export function TestEvent({ receiver, events }: { receiver: string; events: stri
           <p>{t.w.testHelp}</p>
           <Select label={t.w.events} data={Object.entries(t.w.types).map(([value, label]) => ({ value, label }))} value={type} onChange={(next) => next && setType(next)} allowDeselect={false} data-autofocus />
           {send.error && <Failed error={send.error} />}
-          {answer && (answer.error ? <Note tone="bad">{said(answer.error)}</Note> : <Note tone="ok">{t.w.tested(f.count(answer.duration_ms))}</Note>)}
+          {result && (result.error ? <Note tone="bad">{serverMessage(result.error)}</Note> : <Note tone="ok">{t.w.tested(f.count(result.duration_ms))}</Note>)}
           <Button type="submit" loading={send.isPending}>{t.w.testSend}</Button>
         </form>
       </Modal>

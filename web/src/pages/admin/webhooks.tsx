@@ -25,7 +25,7 @@ export function Webhooks() {
   const [adds, setAdds] = useState(false)
   const [secret, setSecret] = useState<string>()
   const list = useQuery({ ...webhooks.of(project ?? ''), enabled: project !== undefined })
-  const one = list.data?.data.find((h) => h.id === shown)
+  const selected = list.data?.data.find((h) => h.id === shown)
   return (
     <>
       <PageHead title={t.webhooks} lead={t.w.lead}>{change && <Button onClick={() => setAdds(true)}>{t.w.add}</Button>}</PageHead>
@@ -39,7 +39,7 @@ export function Webhooks() {
           </tbody>
         </table>
       )}
-      {one && project && <Deliveries hook={one} project={project} change={change} />}
+      {selected && project && <Deliveries hook={selected} project={project} change={change} />}
       {project && <NewHook open={adds} project={project} close={() => setAdds(false)} made={(h) => { setAdds(false); setSecret(h.secret) }} />}
       <Secret value={secret} close={() => setSecret(undefined)} />
     </>
@@ -51,14 +51,14 @@ type Actions = { hook: Hook; project: string; change: boolean }
 function Row({ hook: h, project, change, told }: Actions & { told: (secret: string | undefined) => void }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   return (
     <tr>
       <td className="wide"><Link to="/webhooks" search={{ hook: h.id }} className="row">{h.target_url}</Link></td>
       <td className="wide">{h.events.includes(all) ? t.w.every : h.events.length === 1 ? (t.w.types[h.events[0] ?? ''] ?? h.events[0]) : t.w.count(h.events.length)}</td>
       <td className="wide">
         <span className={h.failing_since ? 'state bad' : h.active ? 'state running' : 'state paused'}>{h.failing_since ? `${t.w.waits(h.waiting ?? 1)} ${t.w.since(f.time(h.failing_since))}` : h.active ? t.w.on : t.w.off}</span>
-        {h.error && <span className="sub">{said(h.error)}{h.next_at && `. ${t.w.next(f.time(h.next_at))}`}</span>}
+        {h.error && <span className="sub">{serverMessage(h.error)}{h.next_at && `. ${t.w.next(f.time(h.next_at))}`}</span>}
         {h.old_secret_until && <span className="sub">{t.w.oldSecretUntil(f.time(h.old_secret_until))}</span>}
       </td>
       <td className="wide">
@@ -102,7 +102,7 @@ function NewSecret({ hook, project, told }: { hook: Hook; project: string; told:
 function Deliveries({ hook, project, change }: Actions) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const list = useQuery(webhooks.deliveries(project, hook.id))
   return (
     <Section title={t.w.sent} aside={<>{hook.target_url}. {t.w.sentLast}</>}>
@@ -115,7 +115,7 @@ function Deliveries({ hook, project, change }: Actions) {
             <tr key={`${d.id} ${d.sent_at}`}>
               <td className="nowrap a2">{f.time(d.sent_at)}</td>
               <td className="a1">{t.w.types[d.type] ?? d.type}<span className="sub mono">{d.id}</span></td>
-              <td className="a5"><span className={d.error ? 'state bad' : 'state running'}>{d.status || t.w.noAnswer}</span><span className="sub">{d.error ? said(d.error) : t.w.took(f.count(d.duration_ms))}</span></td>
+              <td className="a5"><span className={d.error ? 'state bad' : 'state running'}>{d.status || t.w.noAnswer}</span><span className="sub">{d.error ? serverMessage(d.error) : t.w.took(f.count(d.duration_ms))}</span></td>
               <td className="wide">{change && <div className="acts end"><ActionButton label={t.w.again} change={webhooks.redeliver(project, hook.id, d.id)} /></div>}</td>
             </tr>
           ))}

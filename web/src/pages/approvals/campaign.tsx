@@ -30,8 +30,8 @@ export function useCampaignApprovals(): (campaign: string) => { waiting: Approva
 
 export function useLapseReason() {
   const { t } = useText()
-  const said = useServerMessage()
-  return (r: Approval) => (r.status === 'stale' ? t.rq.staleWhy : r.status !== 'declined' ? said(r.answer) : r.answer ? t.rq.says(nameOf(r.decided_by), r.answer) : '')
+  const serverMessage = useServerMessage()
+  return (r: Approval) => (r.status === 'stale' ? t.rq.staleWhy : r.status !== 'declined' ? serverMessage(r.answer) : r.answer ? t.rq.says(nameOf(r.decided_by), r.answer) : '')
 }
 
 /** Returns the confirmation texts for pausing and resuming. Either may be empty. */

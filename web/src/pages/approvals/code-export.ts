@@ -5,12 +5,12 @@ import { usePermission } from '../../session'
 
 /** Finds the export that reserves a code. Exports contain only available codes. */
 export function useExportOf({ id, expiration_date: end }: Campaign) {
-  const { data: kept, dataUpdatedAt } = useQuery({ ...exports.reservations(id), enabled: usePermission()('offers'), staleTime: 10_000 })
+  const { data: reservations, dataUpdatedAt } = useQuery({ ...exports.reservations(id), enabled: usePermission()('offers'), staleTime: 10_000 })
   return (v: Voucher) => {
-    const made = Date.parse(v.created_at)
-    const isOver = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // the code's own expiration
-    if (v.holder_id || v.redemption?.redeemed_quantity || v.active === false || isOver) return undefined
+    const createdAt = Date.parse(v.created_at)
+    const isExpired = v.expiration_date != null && Date.parse(v.expiration_date) <= dataUpdatedAt && v.expiration_date !== end // the code's own expiration
+    if (v.holder_id || v.redemption?.redeemed_quantity || v.active === false || isExpired) return undefined
     const worksOnce = v.redemption?.quantity === 1
-    return kept?.files.find((one) => (worksOnce || !one.single_use_only) && one.codes_made.some((s) => (!s.after || Date.parse(s.after) < made) && made <= Date.parse(s.until)))
+    return reservations?.files.find((file) => (worksOnce || !file.single_use_only) && file.codes_made.some((s) => (!s.after || Date.parse(s.after) < createdAt) && createdAt <= Date.parse(s.until)))
   }
 }

@@ -10,9 +10,9 @@ import { useText } from '../../text'
 type Actor = components['schemas']['Actor']
 
 export const changeOf = (r: Approval, field: string) => r.changes.find((c) => c.field === field)
-export const nameOf = (who: Actor | undefined) => who?.name || who?.id || ''
-/** Reports whether who made the request, directly or through an API key. */
-export const isRequester = (who: Actor, r: Approval) => who.id === (r.asked_as ?? r.asked_by).id
+export const nameOf = (actor: Actor | undefined) => actor?.name || actor?.id || ''
+/** Reports whether actor made the request, directly or through an API key. */
+export const isRequester = (actor: Actor, r: Approval) => actor.id === (r.asked_as ?? r.asked_by).id
 export const starts = (r: Approval) => r.about.type === 'campaign' && changeOf(r, 'active')?.after === true && !changeOf(r, 'job')
 export const resumes = (r: Approval) => starts(r) && changeOf(r, 'active')?.before === false
 /** Reports whether r edits or deletes a list of codes, independently of their campaigns. */

@@ -5,7 +5,7 @@ import { contentOf } from './multi-use'
 import { changeOf } from './describe'
 
 /** Counts the codes that the export would contain if approved now. */
-export const countNow = (r: Approval, kept: exports.Reservations) => contentOf(kept, !changeOf(r, 'single_use_only')).count
+export const countNow = (r: Approval, reservations: exports.Reservations) => contentOf(reservations, !changeOf(r, 'single_use_only')).count
 
 /** Returns current code counts, for export requests only. */
 export function useExportCodes(r: Approval) {

@@ -43,19 +43,19 @@ export function DownloadExport({ request: r }: { request: Approval }) {
 export default function Files({ campaign }: { campaign: string }) {
   const may = usePermission()
   const c = useQuery(campaigns.one(campaign))
-  const kept = useQuery(exports.reservations(campaign))
+  const reservations = useQuery(exports.reservations(campaign))
   const list = useQuery(approvals.all).data
   const mine = (list?.data ?? []).filter((r) => r.mine && r.kind === 'file' && r.about.id === campaign)
-  if (kept.error) return <Failed error={kept.error} again={() => void kept.refetch()} />
+  if (reservations.error) return <Failed error={reservations.error} again={() => void reservations.refetch()} />
   if (c.error) return <Failed error={c.error} again={() => void c.refetch()} />
-  if (!c.data || !kept.data || !list) return null
+  if (!c.data || !reservations.data || !list) return null
   const shared = hasSharedCode(c.data)
   const waiting = mine.find((r) => r.status === 'waiting')
-  const asks = may('offers', 'change') && !may('exports', 'change') && list.deciders.length > 0 && (!shared || waiting !== undefined)
+  const needsApproval = may('offers', 'change') && !may('exports', 'change') && list.deciders.length > 0 && (!shared || waiting !== undefined)
   return (
     <>
-      {asks && <RequestExport campaign={campaign} kept={kept.data} deciders={list.deciders} waiting={waiting} />}
-      <FileList campaign={campaign} kept={kept.data} ready={mine.filter(isReady)} />
+      {needsApproval && <RequestExport campaign={campaign} kept={reservations.data} deciders={list.deciders} waiting={waiting} />}
+      <FileList campaign={campaign} kept={reservations.data} ready={mine.filter(isReady)} />
     </>
   )
 }
@@ -69,7 +69,7 @@ function RequestExport({ campaign, kept, deciders, waiting }: { campaign: string
   const [many, setMany] = useState(false)
   const box = useRef<HTMLDivElement>(null)
   const stay = () => box.current?.focus() // the focused button is removed
-  const ask = useMutation({ ...approvals.requestExport, onSuccess: stay })
+  const request = useMutation({ ...approvals.requestExport, onSuccess: stay })
   if (!waiting && kept.free_count === 0) return kept.taken_count > 0 && kept.files.length === 0 && <p className="dim pad">{t.rq.noneFree}</p>
   return (
     <div ref={box} tabIndex={-1}>
@@ -81,14 +81,14 @@ function RequestExport({ campaign, kept, deciders, waiting }: { campaign: string
           <ActionButton label={t.rq.takeBack} change={approvals.withdraw(waiting.id)} then={stay} />
         </div>
       ) : (
-        <form className="handover" onSubmit={(e) => { e.preventDefault(); ask.mutate({ campaign_id: campaign, reason, keep_codes: keep, with_many_uses: many }) }}>
+        <form className="handover" onSubmit={(e) => { e.preventDefault(); request.mutate({ campaign_id: campaign, reason, keep_codes: keep, with_many_uses: many }) }}>
           <h2><IconFileText size={18} stroke={1.6} aria-hidden="true" />{t.rq.askFile}</h2>
           <p className="dim">{t.rq.askFileLead(people.oneOf(deciders))}</p>
           <TextInput label={t.rq.purpose} value={reason} maxLength={100} autoComplete="off" onChange={(e) => setReason(e.currentTarget.value)} />
           <Checkbox checked={keep} onChange={(e) => setKeep(e.currentTarget.checked)} label={t.rq.keep(contentOf(kept, many).count)} description={<ReserveHelp kept={kept} />} />
           {kept.free_of_many_uses_count > 0 && <WithManyUses kept={kept} ticked={many} onTick={setMany} />}
-          {ask.error && <Failed error={ask.error} />}
-          <Button type="submit" loading={ask.isPending}>{t.rq.askFileButton}</Button>
+          {request.error && <Failed error={request.error} />}
+          <Button type="submit" loading={request.isPending}>{t.rq.askFileButton}</Button>
         </form>
       )}
     </div>
@@ -104,9 +104,9 @@ export function ReserveHelp({ kept }: { kept: exports.Reservations }) {
 /** In a single-use campaign, exporting multi-use codes is opt-in. */
 export function WithManyUses({ kept, ticked, onTick }: { kept: exports.Reservations; ticked: boolean; onTick: (ticked: boolean) => void }) {
   const { t } = useText()
-  const said = useMultiUseWarning()(kept)
-  if (!kept.single_use) return said && <p className="sub">{said}</p>
-  return <Checkbox checked={ticked} onChange={(e) => onTick(e.currentTarget.checked)} label={t.rq.withManyUses} description={said} />
+  const warning = useMultiUseWarning()(kept)
+  if (!kept.single_use) return warning && <p className="sub">{warning}</p>
+  return <Checkbox checked={ticked} onChange={(e) => onTick(e.currentTarget.checked)} label={t.rq.withManyUses} description={warning} />
 }
 
 /** An export's original code count, and how many are no longer available. */
@@ -125,7 +125,7 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.R
   const navigate = useNavigate()
   const recipient = useRecipient()
   // The user's own exports are listed once, with their download button.
-  const files = kept.files.filter((one) => !ready.some((r) => r.kept_id === one.id))
+  const files = kept.files.filter((file) => !ready.some((r) => r.kept_id === file.id))
   if (files.length + ready.length === 0) return null
   return (
     <div className="files">
@@ -136,21 +136,21 @@ function FileList({ campaign, kept, ready }: { campaign: string; kept: exports.R
             {ready.map((r) => (
               <tr key={r.id}>
                 <td className="a1">{r.reason || t.rq.unnamed}{!changeOf(r, 'keep_codes')?.after && <span className="sub">{t.rq.notKept}</span>}</td>
-                <Count file={kept.files.find((one) => one.id === r.kept_id)} asked={r.codes_count} />
+                <Count file={kept.files.find((file) => file.id === r.kept_id)} asked={r.codes_count} />
                 <td className="wide">{t.rq.by(nameOf(r.decided_by), f.near(r.decided_at))}<span className="sub">{t.rq.readyUntil(f.near(r.expires_at))}</span></td>
                 <td className="wide"><div className="acts"><DownloadExport request={r} /></div></td>
               </tr>
             ))}
-            {files.map((one) => (
-              <tr key={one.id}>
-                <td className="a1">{one.purpose || t.rq.unnamed}<span className="sub">{recipient(one.id)}</span></td>
-                <Count file={one} />
-                <td className="wide">{one.by?.name ? t.rq.by(one.by.name, f.near(one.created_at)) : f.near(one.created_at)}</td>
+            {files.map((file) => (
+              <tr key={file.id}>
+                <td className="a1">{file.purpose || t.rq.unnamed}<span className="sub">{recipient(file.id)}</span></td>
+                <Count file={file} />
+                <td className="wide">{file.by?.name ? t.rq.by(file.by.name, f.near(file.created_at)) : f.near(file.created_at)}</td>
                 <td className="wide">
                   {may('exports', 'change') && (
                     <div className="acts">
-                      <ActionButton label={t.rq.again} change={exports.create({ exported_object: 'voucher', kept_id: one.id, parameters: { campaign_id: campaign } })} then={() => navigate({ to: '/jobs', search: { cursor: '' } })} />
-                      <ActionButton danger label={t.rq.letGo} question={t.rq.letGoSure(f.count(one.codes_count))} change={exports.releaseCodes(campaign, one.id)} />
+                      <ActionButton label={t.rq.again} change={exports.create({ exported_object: 'voucher', kept_id: file.id, parameters: { campaign_id: campaign } })} then={() => navigate({ to: '/jobs', search: { cursor: '' } })} />
+                      <ActionButton danger label={t.rq.letGo} question={t.rq.letGoSure(f.count(file.codes_count))} change={exports.releaseCodes(campaign, file.id)} />
                     </div>
                   )}
                 </td>

@@ -12,7 +12,7 @@ export function useMultiUseWarning() {
 }
 
 /** Returns an export's code count and whether it omits multi-use codes. ticked opts them in. */
-export function contentOf(kept: Reservations, ticked: boolean) {
-  const singleUse = Boolean(kept.single_use) && !ticked
-  return { singleUse, count: kept.free_count - (singleUse ? kept.free_of_many_uses_count : 0) }
+export function contentOf(reservations: Reservations, ticked: boolean) {
+  const singleUse = Boolean(reservations.single_use) && !ticked
+  return { singleUse, count: reservations.free_count - (singleUse ? reservations.free_of_many_uses_count : 0) }
 }

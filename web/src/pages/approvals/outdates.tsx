@@ -21,7 +21,7 @@ export function useOutdates() {
  */
 export function Outdates({ campaigns, error }: { campaigns: string[]; error?: unknown }) {
   const { t } = useText()
-  const said = useOutdates()(...campaigns)
-  if (!said || (error instanceof RequestError && error.answer?.key === 'release_required')) return null
-  return <Note tone="warn"><b>{said}</b> {t.rq.answerFirst} <Link to="/requests">{t.rq.toRequests}</Link></Note>
+  const warning = useOutdates()(...campaigns)
+  if (!warning || (error instanceof RequestError && error.answer?.key === 'release_required')) return null
+  return <Note tone="warn"><b>{warning}</b> {t.rq.answerFirst} <Link to="/requests">{t.rq.toRequests}</Link></Note>
 }

@@ -19,7 +19,7 @@ const unsent = new Map<string, string>()
 /** Prompts for an approval request. It renders inside another form, so it is not a form itself. */
 export default function RequestApproval({ refused, kept, readAnew }: { refused: RequestError; kept?: ReactNode; readAnew?: (() => Promise<void>) | undefined }) {
   const { t } = useText()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const url = refused.request?.url ?? ''
   const [reason, setReason] = useState(unsent.get(url) ?? '')
   const { box, changed, check } = useAsSent()
@@ -27,7 +27,7 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
     unsent.set(url, text)
     setReason(text)
   }
-  const ask = useMutation({
+  const request = useMutation({
     ...approvals.requestApproval(refused),
     onSuccess: () => unsent.delete(url),
     onError: (e) => isVersionConflict(e) && readAnew?.(),
@@ -37,14 +37,14 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
   const rivals = outdatedBy(/\/v1\/campaigns\/([^/?]+)/.exec(url)?.[1], list?.data ?? [])
     .filter((r) => !r.mine || changeOf(r, 'job') || starts(r) === url.endsWith('/enable')) // the user's own edit and start are linked
   if (list?.deciders.length === 0) return <Note tone="bad"><b>{t.rq.askTitle}</b> {t.rq.alone} {kept ?? t.nothingChanged}</Note>
-  if (ask.data) return ask.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Requested request={list?.data.find((r) => r.id === ask.data.waits)} />
+  if (request.data) return request.data.waits === undefined ? <Note tone="ok">{t.worked}</Note> : <Requested request={list?.data.find((r) => r.id === request.data.waits)} />
   const card = /\/v1\/vouchers\/([^/?]+)/.exec(url)?.[1]
-  const send = () => check() && ask.mutate(reason)
+  const send = () => check() && request.mutate(reason)
   return (
     <div ref={box} className="asking">
       {card && <PendingCredit card={card} />}
       <Note tone="warn">
-        <b>{t.rq.askTitle}</b> {said(refused.answer?.details)}. {kept ?? t.nothingChanged}
+        <b>{t.rq.askTitle}</b> {serverMessage(refused.answer?.details)}. {kept ?? t.nothingChanged}
         {rivals.length > 0 && <p>{t.rq.alreadyWaits(subjects(...rivals))}</p>}
         <div className="ask-release">
           <TextInput label={t.rq.askWhy} value={reason} maxLength={500} autoComplete="off" ref={focus} onChange={(e) => type(e.currentTarget.value)}
@@ -53,11 +53,11 @@ export default function RequestApproval({ refused, kept, readAnew }: { refused: 
               e.preventDefault()
               send()
             }} />
-          <Button loading={ask.isPending} disabled={changed} onClick={send}>{t.rq.ask}</Button>
+          <Button loading={request.isPending} disabled={changed} onClick={send}>{t.rq.ask}</Button>
         </div>
         <p aria-live="polite">{changed && <b>{t.rq.formChanged}</b>}</p>
       </Note>
-      {ask.error && <Failed error={ask.error} />}
+      {request.error && <Failed error={request.error} />}
     </div>
   )
 }

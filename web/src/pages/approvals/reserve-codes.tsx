@@ -27,26 +27,26 @@ export default function ReserveCodes({ list, onClose, onMade }: Props) {
   const [open, setOpen] = useState(false)
   const [many, setMany] = useState(false)
   const ofOne = shared ? undefined : found.data // individual codes only
-  const kept = ofOne && contentOf(ofOne, many).count > 0 ? ofOne : undefined
+  const reservations = ofOne && contentOf(ofOne, many).count > 0 ? ofOne : undefined
   const notFree = useUnavailableCodes()(ofOne)
   const waiting = useWaitingForCodes(campaign)
-  const file: exports.Create = kept && answer === 'yes' ? { exported_object: 'voucher', keep_codes: true, purpose, parameters: { campaign_id: campaign } } : list
+  const file: exports.Create = reservations && answer === 'yes' ? { exported_object: 'voucher', keep_codes: true, purpose, parameters: { campaign_id: campaign } } : list
   const make = useMutation({ ...exports.create({ ...file, ...(found.data && contentOf(found.data, many).singleUse && { single_use_only: true }) }), onSuccess: onMade })
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if (kept && !answer) setOpen(true)
+    if (reservations && !answer) setOpen(true)
     else make.mutate()
   }
   return (
     <Modal opened onClose={onClose} title={t.rq.makeFile} centered closeButtonProps={{ 'aria-label': t.close }}>
       <form className="form" onSubmit={submit}>
         {!campaign && <p>{t.rq.keepNeedsCampaign}</p>}
-        {found.data && !kept && (notFree ? <Note tone="warn"><b>{t.rq.noneFree}</b> {notFree} {t.rq.listHasThem}</Note> : <p>{t.rq.keepNoHelp}</p>)}
-        {kept && (
-          <Choice label={t.rq.keepQuestion(contentOf(kept, many).count)} value={answer} onChange={setAnswer} error={open && !answer ? t.rq.keepChoose : undefined} options={[
+        {found.data && !reservations && (notFree ? <Note tone="warn"><b>{t.rq.noneFree}</b> {notFree} {t.rq.listHasThem}</Note> : <p>{t.rq.keepNoHelp}</p>)}
+        {reservations && (
+          <Choice label={t.rq.keepQuestion(contentOf(reservations, many).count)} value={answer} onChange={setAnswer} error={open && !answer ? t.rq.keepChoose : undefined} options={[
             { value: 'yes', label: t.rq.keepYes, more: (
               <>
-                <p className="sub"><ReserveHelp kept={kept} /> {list.parameters?.filters && t.rq.keepAll}</p>
+                <p className="sub"><ReserveHelp kept={reservations} /> {list.parameters?.filters && t.rq.keepAll}</p>
                 {waiting && <Note tone="warn">{waiting}</Note>}
                 <TextInput mt={8} label={t.rq.purpose} value={purpose} maxLength={100} autoComplete="off" onChange={(e) => setPurpose(e.currentTarget.value)} />
               </>
@@ -58,7 +58,7 @@ export default function ReserveCodes({ list, onClose, onMade }: Props) {
         {(found.error ?? make.error) && <Failed error={found.error ?? make.error} />}
         <div className="acts end">
           <Button variant="default" onClick={onClose}>{t.cancel}</Button>
-          <Button type="submit" loading={make.isPending} disabled={found.isLoading}>{notFree && !kept ? t.rq.makeList : t.rq.make}</Button>
+          <Button type="submit" loading={make.isPending} disabled={found.isLoading}>{notFree && !reservations ? t.rq.makeList : t.rq.make}</Button>
         </div>
       </form>
     </Modal>

@@ -9,6 +9,6 @@ export function ToggleHint({ off }: { off: boolean }) {
   const { t } = useText()
   const may = usePermission()
   const people = usePeople()
-  const named = useQuery({ ...approvals.all, enabled: may('offers') }).data?.deciders.filter((one) => one.name) ?? []
+  const named = useQuery({ ...approvals.all, enabled: may('offers') }).data?.deciders.filter((approver) => approver.name) ?? []
   return <span className="dim">{off ? t.rq.adminsSwitchOn : t.rq.adminsSwitchOff} {named.length > 0 && t.rq.askThem(people.oneOf(named))}</span>
 }

@@ -7,7 +7,7 @@ import { usePeople } from './describe'
 /** Explains why some of a campaign's codes are unavailable, or returns ''. */
 export function useUnavailableCodes() {
   const { t } = useText()
-  return (kept: Reservations | undefined) => (kept ? [kept.kept_count > 0 && t.rq.inFiles(kept.kept_count), kept.taken_count > 0 && t.rq.areTaken(kept.taken_count)].filter(Boolean).join(' ') : '')
+  return (reservations: Reservations | undefined) => (reservations ? [reservations.kept_count > 0 && t.rq.inFiles(reservations.kept_count), reservations.taken_count > 0 && t.rq.areTaken(reservations.taken_count)].filter(Boolean).join(' ') : '')
 }
 
 /** Warns that reserving codes affects other pending requests. but is the request being decided. */

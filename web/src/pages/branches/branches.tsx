@@ -27,11 +27,11 @@ export function Branches() {
   const exportText = useExportText()
   const f = useFormat()
   const may = usePermission()
-  const asked = useSearch({ from: '/in/branches' })
+  const search = useSearch({ from: '/in/branches' })
   const navigate = useNavigate({ from: '/branches' })
   const today = dayOf(Date.now(), f.zone)
   const go = (other: string, replace: boolean) => void navigate({ search: { day: other }, replace })
-  const { day, field, choose } = useShownDay(isDay(asked.day) ? asked.day : today, go)
+  const { day, field, choose } = useShownDay(isDay(search.day) ? search.day : today, go)
   const show = (other: string) => {
     if (other === day) void sums.refetch()
     choose(other)
@@ -73,10 +73,10 @@ function Sums({ day, total }: { day: Schemas['DaySums']; total: Schemas['DayRow'
   const entriesOf = (b: Schemas['DayRow']) => ({ result: 'both', branch: b.branch_id ?? webShop, from: date, until: date, campaign: '', customer: '', request: '', cursor: '' })
   const final = branches.isFinal(day)
   const rows = day.branches.filter((b) => b.currency === total.currency).flatMap((b) => {
-    const tills = day.tills.filter((one) => one.currency === b.currency && one.branch_id === b.branch_id)
+    const tills = day.tills.filter((register) => register.currency === b.currency && register.branch_id === b.branch_id)
     return [
       <Row key={b.branch_id ?? ''} name={may('redemptions') ? <Link to="/redemptions" search={entriesOf(b)}>{b.branch ?? t.br.webShop}</Link> : (b.branch ?? t.br.webShop)} row={b} />,
-      ...(tills.some((one) => one.till_id) ? tills : []).map((one) => <Row key={`${b.branch_id} ${one.till_id}`} name={one.till ?? t.br.withoutTill} row={one} inBranch={b.branch} />),
+      ...(tills.some((register) => register.till_id) ? tills : []).map((register) => <Row key={`${b.branch_id} ${register.till_id}`} name={register.till ?? t.br.withoutTill} row={register} inBranch={b.branch} />),
     ]
   })
   return (
@@ -103,7 +103,7 @@ function Row({ name, row: r, inBranch }: { name: ReactNode; row: Schemas['DayRow
       <td className="num" data-l={t.br.discounts}>{money(r.discount_amount)}</td>
       <td className="num" data-l={t.br.paid}>{money(r.gift_amount)}</td>
       <td className="num" data-l={t.br.sold}>{money(r.sold_amount)}{r.cards_sold > 0 && <span className="sub">{t.br.cards(r.cards_sold)}</span>}</td>
-      <td className="num" data-l={t.br.undone}>{f.count(r.rollbacks)}{undone.map(([what, sum]) => sum !== 0 && <span key={what} className="sub">{what} {money(sum)}</span>)}</td>
+      <td className="num" data-l={t.br.undone}>{f.count(r.rollbacks)}{undone.map(([label, sum]) => sum !== 0 && <span key={label} className="sub">{label} {money(sum)}</span>)}</td>
       <td className="num" data-l={t.br.soldBack}>{money(r.canceled_amount)}{r.cards_canceled > 0 && <span className="sub">{t.br.cards(r.cards_canceled)}</span>}</td>
     </tr>
   )

@@ -81,7 +81,7 @@ function EditTill({ till, inBranch, others, all, cashiers, keys: programs, close
     }),
   })
   return (
-    <Edit title={t.br.addTill} was={till} others={others} beside={others.filter((other) => other.branch_id === more.branch_id)} close={close} saving={save} onSave={(said) => save.mutate({ ...said, ...more })}>
+    <Edit title={t.br.addTill} was={till} others={others} beside={others.filter((other) => other.branch_id === more.branch_id)} close={close} saving={save} onSave={(values) => save.mutate({ ...values, ...more })}>
       <NativeSelect label={t.br.branch} data={all.map((b) => ({ value: b.id, label: b.name }))} value={more.branch_id} onChange={(e) => setMore({ ...more, branch_id: e.currentTarget.value })} />
       <MultiSelect label={t.br.cashiers} description={t.br.cashiersHelp} searchable {...offering(cashiers)} value={more.member_ids} onChange={(ids) => setMore({ ...more, member_ids: ids })} nothingFoundMessage={t.nothingFound} />
       <MultiSelect label={t.br.keys} description={t.br.keysHelp} searchable {...offering(programs)} value={more.key_ids} onChange={(ids) => setMore({ ...more, key_ids: ids })} nothingFoundMessage={t.nothingFound} />

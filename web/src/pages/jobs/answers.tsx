@@ -24,26 +24,26 @@ export function useReportAmount() {
 export function useHint() {
   const { t, locale } = useText()
   const { currency: own } = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const written = useReportAmount()
   const amount = (all: string, decimals: string, currency: string) => (moneyFormat(locale, currency).resolvedOptions().maximumFractionDigits === decimals.length ? written(all) : all)
   return (text: string) => {
     const [, zone] = /^dates without a time cover the whole day in (\S+)$/.exec(text) ?? []
     if (zone) return t.j.l.wholeDay(zone)
     const [, is, currency = ''] = /^money: 1250 is ([\d.]+) ([A-Z]{3})$/.exec(text) ?? []
-    const told = !is ? said(text.replace(/(?<=follows a validation rule: .*\b(?:from|up to) \d+\.\d+)\b(?! [A-Z]{3})/g, ` ${own}`)) : Number(is) === 1250 ? t.j.l.asWritten(currency) : t.j.l.inSmallest(`${is} ${currency}`)
-    return told.replace(/\b\d+\.(\d+) ([A-Z]{3})\b/g, amount)
+    const label = !is ? serverMessage(text.replace(/(?<=follows a validation rule: .*\b(?:from|up to) \d+\.\d+)\b(?! [A-Z]{3})/g, ` ${own}`)) : Number(is) === 1250 ? t.j.l.asWritten(currency) : t.j.l.inSmallest(`${is} ${currency}`)
+    return label.replace(/\b\d+\.(\d+) ([A-Z]{3})\b/g, amount)
   }
 }
 
 /** Localizes a rejection reason and removes CLI hints. */
 export function useReason() {
   const { t } = useText()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   return (text: string | undefined) => {
     if (text?.endsWith('source_id is required')) return t.j.later.noNumber
     const q = questionOf(text ?? '')
-    return q.about === 'drop' && q.column === usersColumn ? `${t.j.l.users}.` : said(q.details)
+    return q.about === 'drop' && q.column === usersColumn ? `${t.j.l.users}.` : serverMessage(q.details)
   }
 }
 

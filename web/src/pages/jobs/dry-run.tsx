@@ -21,7 +21,7 @@ export function Figures({ list, report: r, open }: { list: List; report: Report;
   if (isUnread(r) || (open && count === 0)) return null
   return (
     <>
-      {count === 0 && r.refused.length === 0 && <Note tone="warn"><b>{list !== 'codes' ? t.j.l.none : r.rejects.some((one) => one.code) ? t.j.later.noneNew : t.j.empty}.</b> {t.j.emptyHelp}</Note>}
+      {count === 0 && r.refused.length === 0 && <Note tone="warn"><b>{list !== 'codes' ? t.j.l.none : r.rejects.some((rejection) => rejection.code) ? t.j.later.noneNew : t.j.empty}.</b> {t.j.emptyHelp}</Note>}
       <dl className="figs">
         <div><dt>{list === 'codes' ? t.j.codes : t.j.l.taken}</dt><dd>{f.count(count)}</dd></div>
         {r.money.filter((m) => m.of === 'gift_cards').map((m) => <div key={m.sum}><dt>{open ? t.j.l.oweSoFar : t.j.owe}</dt><dd>{written(m.sum)}{m.inactive && <small>{t.j.q.ofThat(written(m.inactive))}</small>}</dd></div>)}
@@ -51,7 +51,7 @@ export function DryRunResult({ list, report: r, hints, say, correct, correcting 
           <Preview report={r} />
         </div>
         <div>
-          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={r.rejects.every((one) => one.details.endsWith('The code already exists')) ? t.j.later.allThere : help} />}
+          {r.rejects.length > 0 && !r.questions && <Rejects report={r} help={r.rejects.every((rejection) => rejection.details.endsWith('The code already exists')) ? t.j.later.allThere : help} />}
           {r.money.length > 0 && (
             <Section title={t.j.money}>
               {r.money.map((m) => (

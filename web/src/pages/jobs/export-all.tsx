@@ -12,20 +12,20 @@ export function ExportAll({ of, filters, campaign }: { of: NonNullable<exports.C
   const { t } = useText()
   const may = usePermission()
   const navigate = useNavigate()
-  const [asks, setAsks] = useState(false)
+  const [confirming, setConfirming] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
   if (!may('exports', 'change')) return null
   const parameters = { ...(filters.length > 0 && { filters: (filters.length > 1 ? filters : filters[0]) as never }), ...(campaign && { campaign_id: campaign }) }
   const toFiles = () => navigate({ to: '/jobs', search: { cursor: '' } })
   if (of !== 'voucher') return <ActionButton label={t.j.exportAll} change={exports.create({ exported_object: of, parameters })} then={toFiles} />
   const close = () => {
-    setAsks(false)
+    setConfirming(false)
     button.current?.focus()
   }
   return (
     <>
-      <Button variant="default" ref={button} onClick={() => setAsks(true)}>{t.j.exportAll}</Button>
-      {asks && <ReserveCodes list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} />}
+      <Button variant="default" ref={button} onClick={() => setConfirming(true)}>{t.j.exportAll}</Button>
+      {confirming && <ReserveCodes list={{ exported_object: of, parameters }} onClose={close} onMade={toFiles} />}
     </>
   )
 }

@@ -37,7 +37,7 @@ export default function GenerateCodes({ campaign: c, onClose }: { campaign: Camp
   const tried = useMutation(codes.previewList(c.id))
   const make = useMutation({
     ...codes.add(c.id),
-    onSuccess: (made) => ('async_action_id' in made ? navigate({ to: '/jobs/$id', params: { id: made.async_action_id } }) : 'code' in made ? navigate({ to: '/codes/$id', params: { id: made.id } }) : undefined),
+    onSuccess: (created) => ('async_action_id' in created ? navigate({ to: '/jobs/$id', params: { id: created.async_action_id } }) : 'code' in created ? navigate({ to: '/codes/$id', params: { id: created.id } }) : undefined),
   })
   const anew = () => {
     setWrong('')

@@ -43,7 +43,7 @@ export function ImportPage() {
   const [dropped, setDropped] = useState<Pick<imports.Import, 'file' | 'id'>>()
   const [hints, setHints] = useState(none)
   const [correcting, correct] = useState<Correcting>()
-  const [list, setList] = useState(imports.lists.find((one) => one === of) ?? 'codes')
+  const [list, setList] = useState(imports.lists.find((listType) => listType === of) ?? 'codes')
   const whole = dropped && { ...dropped, list, campaign, hints }
   const [shown, setShown] = useState<components['schemas']['ImportReport']>()
   const tried = useQuery(imports.dryRun(whole, f.zone))
@@ -68,14 +68,14 @@ export function ImportPage() {
   useEffect(() => {
     if (shown && !tried.isFetching && document.activeElement === document.body) (firstOpen() ?? main.current)?.focus({ preventScroll: true })
   }, [shown, tried.isFetching])
-  const say = (more: Partial<imports.Hints>) => {
+  const updateHints = (more: Partial<imports.Hints>) => {
     setShown(report)
     setDropped(dropped && { ...dropped, id: drawn() })
     setHints({ ...hints, ...more })
     begin.reset()
   }
   // Accepting a loss depends on the current report. Mapping changes and corrections do not.
-  const told = report && { report, hints, correct, say: tried.isFetching ? () => undefined : say }
+  const reviewProps = report && { report, hints, correct, say: tried.isFetching ? () => undefined : updateHints }
   const size = `${f.count(Math.ceil((dropped?.file.size ?? 0) / 1000))} kB`
   return (
     <>
@@ -92,12 +92,12 @@ export function ImportPage() {
       {!dropped && <SegmentedControl className="kinds" aria-label={t.j.l.what} value={list} onChange={setList} data={imports.lists.map((value) => ({ value, label: t.j.l.lists[value] }))} />}
       {!dropped && <DropZone onFile={choose} help={list === 'codes' ? t.j.dropHelp : t.j.l.dropHelp} />}
       <p className="hidden" role="status">{report && !tried.isFetching && (ready ? (differing ? t.j.later.differ(differing.rows_count) : t.j.l.ready(count)) : open > 0 && t.j.mapping.review(open))}</p>
-      {told && <div className="tried" aria-busy={tried.isFetching}><Problems {...told} /><Mapping {...told} say={say} busy={tried.isFetching} /><Figures list={list} report={told.report} open={open > 0} /></div>}
+      {reviewProps && <div className="tried" aria-busy={tried.isFetching}><Problems {...reviewProps} /><Mapping {...reviewProps} say={updateHints} busy={tried.isFetching} /><Figures list={list} report={reviewProps.report} open={open > 0} /></div>}
       {report && open === 0 && <InUTC report={report} />}
       {report && <StackingNotice report={report} />}
       {tried.error && <Failed error={tried.error} again={() => void tried.refetch()} />}
       {dropped && !report && tried.isFetching && <p className="reading" role="status"><Loader size="sm" /> {t.j.reading(dropped.file.name)}</p>}
-      {told && <div className="tried" aria-busy={tried.isFetching}><DryRunResult list={list} {...told} say={say} correcting={correcting} /></div>}
+      {reviewProps && <div className="tried" aria-busy={tried.isFetching}><DryRunResult list={list} {...reviewProps} say={updateHints} correcting={correcting} /></div>}
       {list === 'codes' && <div className="into"><CampaignPick label={t.j.into} placeholder={t.j.intoNone} value={campaign} onPick={(id) => void navigate({ search: { campaign: id } })} /></div>}
       {dropped && hints.map.length > 0 && <p className="dim afterwards">{t.j.mapping.saved}</p>}
       {!dropped && <SavedAnswers />}

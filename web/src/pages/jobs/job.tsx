@@ -60,7 +60,7 @@ export function JobPage() {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const reason = useReason()
   const navigate = useNavigate()
   const { id } = useParams({ from: '/in/jobs/$id' })
@@ -79,17 +79,17 @@ export function JobPage() {
   const r = j.result
   const imported = j.type.includes('IMPORT')
   // Users locate rows by line number, which differs from the row index.
-  const lines = r?.failed.some((one) => lineOf(reasons.data?.[one.row ?? 0]).line)
-  const left = r?.failed.toSorted((a, b) => Number(a.reason === 'duplicate_found') - Number(b.reason === 'duplicate_found') || (a.row ?? 0) - (b.row ?? 0)).map((one) => {
-    const { line, rest } = lineOf(reasons.data?.[one.row ?? 0])
-    const told = imported && one.reason === 'duplicate_found' && j.type.includes('VOUCHERS') ? t.j.l.thereOrTwice : reason(rest)
-    return { code: one.code, at: lines ? line : one.row, why: told || (t.refusals[one.reason] ?? t.errors[one.reason] ?? (one.reason === 'left_out' ? t.j.leftOut : one.reason)) }
+  const lines = r?.failed.some((failure) => lineOf(reasons.data?.[failure.row ?? 0]).line)
+  const left = r?.failed.toSorted((a, b) => Number(a.reason === 'duplicate_found') - Number(b.reason === 'duplicate_found') || (a.row ?? 0) - (b.row ?? 0)).map((failure) => {
+    const { line, rest } = lineOf(reasons.data?.[failure.row ?? 0])
+    const message = imported && failure.reason === 'duplicate_found' && j.type.includes('VOUCHERS') ? t.j.l.thereOrTwice : reason(rest)
+    return { code: failure.code, at: lines ? line : failure.row, why: message || (t.refusals[failure.reason] ?? t.errors[failure.reason] ?? (failure.reason === 'left_out' ? t.j.leftOut : failure.reason)) }
   })
   return (
     <>
       <PageHead crumb={<Link to="/jobs" search={{ cursor: '' }}>{t.jobs}</Link>} title={t.j.types[j.type] ?? j.type} state={<JobState job={j} />} lead={[j.file?.name, f.time(j.created_at)].filter(Boolean).join(', ')}>
         {!jobs.isFinished(j) && !j.cancelled_at && may('offers', 'change') && <ActionButton key={id} label={t.j.cancel} question={t.j.cancelSure} change={jobs.cancel(id)} />}
-        {j.can_undo && may('codes', 'change') && <ActionButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(made) => navigate({ to: '/jobs/$id', params: { id: made.async_action_id }, search: { undoes: id } })} />}
+        {j.can_undo && may('codes', 'change') && <ActionButton key={id} label={t.j.undo} question={j.type === 'VOUCHERS.BULK_UPDATE' ? t.j.undoChange : `${t.j.undoSure(r?.done_count ?? 0)} ${t.j.undoStays}`} danger={j.type !== 'VOUCHERS.BULK_UPDATE'} change={jobs.undo(id)} then={(created) => navigate({ to: '/jobs/$id', params: { id: created.async_action_id }, search: { undoes: id } })} />}
       </PageHead>
       {j.campaign && may('offers') && may('codes') && <ToCodes campaign={j.campaign} />}
       {j.file?.differing && <Conflicts rows={j.file.differing} over />}
@@ -98,10 +98,10 @@ export function JobPage() {
       {!jobs.isFinished(j) && (
         <>
           <Progress.Root size="lg" className="job-bar"><Progress.Section value={j.progress} aria-label={t.j.progress} /></Progress.Root>
-          <Note>{j.cancelled_at ? t.j.endsSoon : j.waits_for ? t.j.waitsFor(said(j.waits_for)) : t.j.mayLeave}</Note>
+          <Note>{j.cancelled_at ? t.j.endsSoon : j.waits_for ? t.j.waitsFor(serverMessage(j.waits_for)) : t.j.mayLeave}</Note>
         </>
       )}
-      {r?.message && (j.cancelled_at ? <Note>{t.j.cancelledNote}</Note> : <Note tone={j.status === 'FAILED' ? 'bad' : 'plain'}>{said(r.message)}</Note>)}
+      {r?.message && (j.cancelled_at ? <Note>{t.j.cancelledNote}</Note> : <Note tone={j.status === 'FAILED' ? 'bad' : 'plain'}>{serverMessage(r.message)}</Note>)}
       <dl className="figs">
         <div><dt>{t.j.doneCount}</dt><dd>{f.count(r?.done_count)}{r?.requested_count != null && <small>/ {f.count(r.requested_count)}</small>}</dd></div>
         <div><dt>{t.j.leftOut}</dt><dd>{f.count(r?.failed_count)}</dd></div>
@@ -121,7 +121,7 @@ export function JobPage() {
         <Section title={t.j.notDone} aside={r.failed_truncated && t.j.notDoneFirst}>
           <table className="stack">
             <thead><tr><th className="num">{lines ? t.j.l.lineOfFile : t.j.row}</th><th>{t.code}</th><th>{t.j.why}</th></tr></thead>
-            <tbody>{left?.map((one, i) => <tr key={i}><td className="num a2">{one.at ? f.count(one.at) : ''}</td><td className={(one.code?.length ?? 0) <= unbrokenMax ? 'mono a1 nowrap' : 'mono a1'}>{one.code}</td><td className="a5">{one.why}</td></tr>)}</tbody>
+            <tbody>{left?.map((failure, i) => <tr key={i}><td className="num a2">{failure.at ? f.count(failure.at) : ''}</td><td className={(failure.code?.length ?? 0) <= unbrokenMax ? 'mono a1 nowrap' : 'mono a1'}>{failure.code}</td><td className="a5">{failure.why}</td></tr>)}</tbody>
           </table>
           {imported && !j.undone_at && !onlySkips(j) && j.type.includes('VOUCHERS') && <Note action={<ImportLink of="codes" />}>{t.j.later.bringRest}</Note>}
           {may('exports') && <footer className="more"><Button variant="default" loading={rejects.isPending} onClick={() => rejects.mutate()}>{t.j.rejects}</Button></footer>}

@@ -66,8 +66,8 @@ const addressOf = (file: File) => `${root}v1/exports/${file.id}${new URL(file.re
 function ExportScope({ file: e }: { file: File }) {
   const { t } = useText()
   const recipient = useRecipient()
-  const kept = e.kept ? t.rq.areKept : e.kept_id ? t.rq.keptNoMore : e.exported_object === 'voucher' && t.rq.notKept
-  const more = [recipient(e.kept_id ?? e.id), kept].filter(Boolean).join(' · ')
+  const reservationLabel = e.kept ? t.rq.areKept : e.kept_id ? t.rq.keptNoMore : e.exported_object === 'voucher' && t.rq.notKept
+  const more = [recipient(e.kept_id ?? e.id), reservationLabel].filter(Boolean).join(' · ')
   return <>{[t.j.objects[e.exported_object] ?? e.exported_object, e.campaign, e.purpose].filter(Boolean).join(' · ')}{more && <span className="sub">{more}</span>}</>
 }
 

@@ -42,11 +42,11 @@ export function LossDecision({ column, details, report, hints, say, correct }: R
   const reason = useReason()
   const then = useResultingBenefit()
   const w = t.j.l
-  const loss = report.losses?.find((one) => one.column === column)
+  const loss = report.losses?.find((loss) => loss.column === column)
   const fresh = loss?.accepted ? unnamedOf(loss, hints) : []
   const rows = [...new Set([...fresh, ...importedRowsOf(loss), ...(loss?.rows ?? [])])]
   const coming = rows.filter((row) => row.as)
-  const next = coming.find((row) => report.review?.some((one) => one.line === row.line))
+  const next = coming.find((row) => report.review?.some((entry) => entry.line === row.line))
   const mend = loss && correctionOfLoss(loss)
   const title = column === usersColumn ? w.users : details.includes('free shipping may be limited by country') ? t.j.later.noCountries : t.j.lose(column)
   const spelled = coming.slice(0, spelledMax).map((row) => w.codeGives(row.code ?? '', then(row, loss?.reason)))
@@ -96,7 +96,7 @@ function Codes({ loss, rows, fresh }: { loss: Loss; rows: Row[]; fresh: Row[] })
 export function DroppedConditions({ losses }: { losses: Loss[] }) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const named = useNamed()
   return (
     <Section title={t.j.l.cameWithout}>
@@ -104,7 +104,7 @@ export function DroppedConditions({ losses }: { losses: Loss[] }) {
         {losses.map((loss) => (
           <li key={loss.column}>
             <b>{loss.column === usersColumn ? t.j.l.whoUsed : loss.column}</b> <span className="dim">{f.count(loss.codes_count)}</span>
-            <span className="sub sentence">{said(loss.reason)}</span>
+            <span className="sub sentence">{serverMessage(loss.reason)}</span>
             <span className="mono">{named(loss)}</span>
           </li>
         ))}

@@ -47,11 +47,11 @@ export function Mapping({ report, hints, say, busy }: ReportProps & { busy: bool
 
 function useMeaningLabel({ kind }: Row) {
   const { t } = useText()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const w = t.j.mapping
   return (means: string) => {
     const specific = { column: undefined, value: means === 'skip' ? w.skipRows : t.j.l.kinds[means], setting: t.j.l.gaps[means]?.[0] }[kind]
-    return specific ?? w.meanings[means] ?? t.j.q.means[means] ?? t.j.fields[means] ?? t.j.l.fields[means] ?? said(means)
+    return specific ?? w.meanings[means] ?? t.j.q.means[means] ?? t.j.fields[means] ?? t.j.l.fields[means] ?? serverMessage(means)
   }
 }
 

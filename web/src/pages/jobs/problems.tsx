@@ -10,7 +10,7 @@ import type { ReportProps } from './props'
 /** Errors in a file, and decisions about conditions that cannot be imported. */
 export function Problems({ report, hints, say, correct }: ReportProps) {
   const { t } = useText()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const named = useNamed()
   const all = openRows(report).length > 0 ? [] : questionsOf(report, hints)
   const open = all.filter((q) => q.about === 'drop')
@@ -18,14 +18,14 @@ export function Problems({ report, hints, say, correct }: ReportProps) {
   const settled = (['drop', 'skip'] as const).flatMap((how) => hints[how].filter((column) => !open.some((q) => q.column === column)).map((column) => ({
     what: column === usersColumn ? t.j.l.users : column,
     is: column === usersColumn && how === 'drop' ? t.j.later.usersUnknown : t.j.answered[how],
-    loss: report.losses?.find((one) => one.accepted && one.column === column),
+    loss: report.losses?.find((loss) => loss.accepted && loss.column === column),
     back: () => say(withdrawing(hints, column)),
   })))
   if (errors.length + open.length + settled.length === 0) return null
   const title = errors.every((text) => text.startsWith('the correction ')) ? t.j.l.wrongFix : report.mapping ? t.j.mapping.cannotImport : t.j.mustChange
   return (
     <section className="questions" aria-label={t.j.questions}>
-      {errors.length > 0 && <Note tone="bad"><b>{title}</b>{errors.map((text) => <p key={text}>{said(text)}</p>)}</Note>}
+      {errors.length > 0 && <Note tone="bad"><b>{title}</b>{errors.map((text) => <p key={text}>{serverMessage(text)}</p>)}</Note>}
       <ul className="asked">
         {open.map((q) => <LossDecision key={`drop ${q.column}`} column={q.column} details={q.details} report={report} hints={hints} say={say} correct={correct} />)}
         {settled.map(({ what, is, loss, back }) => (

@@ -38,7 +38,7 @@ export function questionsOf(report: Report, hints: Hints): Question[] {
 
 export const importedRowsOf = (loss: Loss | undefined) => loss?.rows.filter((row) => row.as) ?? []
 
-const namedFor = (loss: Loss, hints: Hints) => hints.named?.find((one) => one.column === loss.column) ?? { lines: [], count: 0 }
+const namedFor = (loss: Loss, hints: Hints) => hints.named?.find((entry) => entry.column === loss.column) ?? { lines: [], count: 0 }
 
 /** Returns the rows that were not listed when the user decided. */
 export function unnamedOf(loss: Loss, hints: Hints) {
@@ -51,7 +51,7 @@ export const outgrown = (report: Report, hints: Hints) => report.losses?.filter(
 
 /** Returns hints without the decision about a column. */
 export const withdrawing = ({ drop, skip, named = [] }: Hints, column: string) => (
-  { drop: drop.filter((c) => c !== column), skip: skip.filter((c) => c !== column), named: named.filter((one) => one.column !== column) }
+  { drop: drop.filter((c) => c !== column), skip: skip.filter((c) => c !== column), named: named.filter((entry) => entry.column !== column) }
 )
 
 /** Returns hints that import the affected codes without the condition. */
@@ -84,8 +84,8 @@ export function isUnread(report: Report) {
 
 /** Returns rows that conflict with existing codes, except duplicates that a question covers. */
 export function differingOf({ differing, questions = [], answered = [] }: Report) {
-  const asked = [...questions, ...answered].some((q) => q.kind === 'twice')
-  return asked && differing?.first.every((d) => !d.voucher_id) ? undefined : differing
+  const hasDuplicateQuestion = [...questions, ...answered].some((q) => q.kind === 'twice')
+  return hasDuplicateQuestion && differing?.first.every((d) => !d.voucher_id) ? undefined : differing
 }
 
 /** Reports whether a row needs no correction: a duplicate, not a code, or skipped by choice. */
@@ -126,16 +126,16 @@ export const correctionOf = (reason: string) => corrections.find(([about]) => ab
 export const correctionOfLoss = ({ column, reason }: components['schemas']['ImportLost']) => correctionOf(`${column} ${reason}`)
 
 /** Returns a correction's topic. On the server, the last correction of a topic wins. */
-function topicOf(what: string) {
-  const [name = ''] = what.split('=')
+function topicOf(correction: string) {
+  const [name = ''] = correction.split('=')
   if (['on', 'off'].includes(name)) return 'on'
   return ['free_shipping', 'free_item', 'one_free_of', 'one_free_in_every'].includes(name) ? 'value' : name
 }
 
 /** Adds a correction for rows (prefixes ending in a colon), dropping those it supersedes. */
-export function fixesWith(fixes: string[], rows: string[], what: string) {
-  const replaced = (fix: string) => rows.some((row) => fix.startsWith(row) && ['skip', topicOf(what)].includes(topicOf(fix.slice(row.length))))
-  return [...fixes.filter((fix) => !replaced(fix)), ...rows.map((row) => row + what)]
+export function fixesWith(fixes: string[], rows: string[], correction: string) {
+  const replaced = (fix: string) => rows.some((row) => fix.startsWith(row) && ['skip', topicOf(correction)].includes(topicOf(fix.slice(row.length))))
+  return [...fixes.filter((fix) => !replaced(fix)), ...rows.map((row) => row + correction)]
 }
 
 /** Quotes a shell argument if needed. */

@@ -17,7 +17,7 @@ type Report = components['schemas']['ImportReport']
 type Row = components['schemas']['ImportRow']
 
 /** Reports whether a correction takes no value. */
-const isWhole = (what: string) => ['off', 'on', 'skip', 'free_shipping'].includes(what) || what.includes('=')
+const isWhole = (correction: string) => ['off', 'on', 'skip', 'free_shipping'].includes(correction) || correction.includes('=')
 /** Corrections that share a value format. */
 const formOf: Record<string, string> = { start_date: 'day', expiration_date: 'day', except: 'applicable_to', except_collections: 'collections', one_free_in_every: 'one_free_of', minimum_items: 'redeemed_quantity' }
 const ofLine = (row: Row) => `line ${row.line}:`
@@ -33,12 +33,12 @@ const listed = (names: (string | undefined)[]) => names.map((name) => (name?.inc
 export function Review({ report, fixes, say, open, setOpen }: { report: Report; fixes: string[]; say: (fixes: string[]) => void; open: Correcting; setOpen: (row: Correcting) => void }) {
   const { t } = useText()
   const w = t.j.l
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const [another, setAnother] = useState('')
   const worded = (fix: string) => {
-    const what = fix.slice(fix.indexOf(':') + 1)
-    const [column = '', ...cell] = what.split('=')
-    return w.fixes[what] ?? `${w.fixes[column] ?? column}: ${cell.join('=')}`
+    const correction = fix.slice(fix.indexOf(':') + 1)
+    const [column = '', ...cell] = correction.split('=')
+    return w.fixes[correction] ?? `${w.fixes[column] ?? column}: ${cell.join('=')}`
   }
   const alike = (row: Row) => report.review?.filter((other) => other !== row && (row.remark || row.rejected) && other.remark === row.remark && reasonOf(other) === reasonOf(row)) ?? []
   const back = (fix: string, text: string) => (
@@ -47,11 +47,11 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
   // The server accepts line references only in English.
   const line = Number(/\d+$/.exec(another.trim())?.[0])
   const named = another.trim().toLowerCase() === w.line(line).toLowerCase() ? `line ${line}` : another.trim()
-  const take = (what: string[], rows: string[]) => {
+  const take = (corrections: string[], rows: string[]) => {
     setAnother('')
     document.getElementById(`correct-${open?.line}`)?.focus() // the form is removed
     setOpen(undefined)
-    say(what.reduce((all, one) => fixesWith(all, rows, one), fixes))
+    say(corrections.reduce((all, correction) => fixesWith(all, rows, correction), fixes))
   }
   return (
     <Section title={report.review ? w.review : w.single} aside={report.review && t.j.rows(report.review.length)}>
@@ -60,19 +60,19 @@ export function Review({ report, fixes, say, open, setOpen }: { report: Report; 
         {report.review?.map((row) => (
           <li key={row.line}>
             <div><span className="mono">{row.code}</span><span className="sub">{w.line(row.line)}</span></div>
-            <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{said(row.doubt)}</p>}{row.loses?.map((l) => <p key={l.column} className="loses sentence">{l.column === usersColumn ? said(l.reason) : `${t.j.lose(l.column)}: ${said(l.reason)}`}</p>)}</div>
+            <div>{row.remark && <q>{row.remark}</q>}{row.doubt && <p className="loses">{serverMessage(row.doubt)}</p>}{row.loses?.map((l) => <p key={l.column} className="loses sentence">{l.column === usersColumn ? serverMessage(l.reason) : `${t.j.lose(l.column)}: ${serverMessage(l.reason)}`}</p>)}</div>
             <div>
               {!row.as && report.questions?.some((q) => q.rows) ? <span className="dim">{t.j.later.waits}</span> : <RowPreview row={row} />}
               {fixes.filter((fix) => fix.startsWith(ofLine(row))).map((fix) => back(fix, worded(fix)))}
             </div>
             <Button id={`correct-${row.line}`} variant="subtle" aria-label={w.correctOf(row.code || w.line(row.line))} aria-expanded={open?.line === row.line} onClick={() => setOpen(open?.line === row.line ? undefined : { line: row.line })}>{w.correct}</Button>
-            {open?.line === row.line && <CorrectionForm key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} `))?.name} report={report} others={alike(row).length} take={(what, all) => take(what, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
+            {open?.line === row.line && <CorrectionForm key={open.first} focused={open} first={open.first ?? firstFor(row)} wrong={report.columns.find((c) => reasonOf(row)?.startsWith(`${c.name} `))?.name} report={report} others={alike(row).length} take={(corrections, all) => take(corrections, (all ? [row, ...alike(row)] : [row]).map(ofLine))} />}
           </li>
         ))}
       </ul>
       <div className="another">
         <TextInput label={w.another} placeholder={w.anotherHelp} value={another} onChange={(e) => setAnother(e.currentTarget.value)} />
-        {another.trim() && <CorrectionForm first="off" report={report} others={0} take={(what) => take(what, [`${named}:`])} />}
+        {another.trim() && <CorrectionForm first="off" report={report} others={0} take={(corrections) => take(corrections, [`${named}:`])} />}
         <div>{fixes.filter((fix) => !report.review?.some((row) => fix.startsWith(ofLine(row)))).map((fix) => back(fix, `${fix.slice(0, fix.indexOf(':'))}: ${worded(fix)}`))}</div>
       </div>
     </Section>
@@ -111,7 +111,7 @@ export function RowPreview({ row }: { row: Row }) {
 function CorrectionForm({ report, first, wrong, focused, others, take }: { report: Report; first: string; /** The column whose cell cannot be read. */ wrong?: string | undefined; /** The form takes focus whenever this changes. */ focused?: Correcting; others: number; take: (what: string[], all: boolean) => void }) {
   const { t } = useText()
   const w = t.j.l
-  const [what, setWhat] = useState(first)
+  const [correction, setCorrection] = useState(first)
   const [column, setColumn] = useState(wrong ?? '')
   const [cell, setCell] = useState('')
   const [bought, setBought] = useState('')
@@ -120,13 +120,13 @@ function CorrectionForm({ report, first, wrong, focused, others, take }: { repor
   useEffect(() => {
     if (focused) how.current?.focus()
   }, [focused])
-  const fix = isWhole(what) ? what : `${what === 'other' ? column.replace(/[:=]/g, ' ') : what}=${cell}`
+  const fix = isWhole(correction) ? correction : `${correction === 'other' ? column.replace(/[:=]/g, ' ') : correction}=${cell}`
   return (
-    <form className="correct" onSubmit={(e) => { e.preventDefault(); take([fix, ...(what === 'free_item' && bought.trim() ? [`with_products=${bought}`] : [])], all) }}>
-      <NativeSelect ref={how} label={w.how} value={what} onChange={(e) => { setWhat(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
-      {what === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} required data={[...new Set(['', ...report.columns.map((c) => c.name)])]} />}
-      {!isWhole(what) && <TextInput label={w.cell} description={w.forms[formOf[what] ?? what] ?? w.forms['money']} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
-      {what === 'free_item' && <TextInput label={w.bought} description={w.boughtHelp} value={bought} onChange={(e) => setBought(e.currentTarget.value)} />}
+    <form className="correct" onSubmit={(e) => { e.preventDefault(); take([fix, ...(correction === 'free_item' && bought.trim() ? [`with_products=${bought}`] : [])], all) }}>
+      <NativeSelect ref={how} label={w.how} value={correction} onChange={(e) => { setCorrection(e.currentTarget.value); setCell('') }} data={Object.entries(w.fixes).map(([value, label]) => ({ value, label }))} />
+      {correction === 'other' && <NativeSelect label={w.column} value={column} onChange={(e) => setColumn(e.currentTarget.value)} required data={[...new Set(['', ...report.columns.map((c) => c.name)])]} />}
+      {!isWhole(correction) && <TextInput label={w.cell} description={w.forms[formOf[correction] ?? correction] ?? w.forms['money']} value={cell} onChange={(e) => setCell(e.currentTarget.value)} />}
+      {correction === 'free_item' && <TextInput label={w.bought} description={w.boughtHelp} value={bought} onChange={(e) => setBought(e.currentTarget.value)} />}
       {others > 0 && <Checkbox mb={8} label={w.alike(others)} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />}
       <Button type="submit" variant="default">{w.apply}</Button>
     </form>

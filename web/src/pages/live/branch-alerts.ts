@@ -11,18 +11,18 @@ const listedMax = 3
 export function useBranchAlerts(running: Progress[]) {
   const g = useText().t.going
   const near = useRelativeTime()
-  const who = useCampaignEditors()
+  const editors = useCampaignEditors()
   const { all, loading, failed } = useLowBudgets(running.map((p) => p.campaign))
   const figures = ({ name, taken, left, limit: l }: LowBudget) => [`${name}: ${taken}`, left, l.until && g.anew(near.moment(Date.parse(l.until)))].filter(Boolean).join(' ')
-  const way = (id: string) => ({ who, label: g.see, to: `/campaigns/${id}`, search: { tab: 'branches' } })
+  const way = (id: string) => ({ who: editors, label: g.see, to: `/campaigns/${id}`, search: { tab: 'branches' } })
   const needs = all.flatMap(({ campaign: c, places }) => [true, false].flatMap((gone): Alert[] => {
-    const some = places.filter((one) => one.gone === gone)
+    const some = places.filter((store) => store.gone === gone)
     if (some.length === 0) return []
-    const [told, others] = [some.slice(0, listedMax), some.slice(listedMax).map((one) => one.name)]
-    const names = [...told.map((one) => one.name), ...(others.length > 0 ? [g.morePlaces(others.length)] : [])].join(', ')
+    const [listed, others] = [some.slice(0, listedMax), some.slice(listedMax).map((store) => store.name)]
+    const names = [...listed.map((store) => store.name), ...(others.length > 0 ? [g.morePlaces(others.length)] : [])].join(', ')
     return [{
       key: `branches ${gone ? 'gone' : 'low'} ${c.id}`, when: g.now, urgent: true, refuses: gone, what: (gone ? g.placesGone : g.placesLow)(names, c.name),
-      why: [...told.map(figures), ...(others.length > 0 ? [g.alsoPlaces(others.join(', '))] : [])].join(' '), ...way(c.id),
+      why: [...listed.map(figures), ...(others.length > 0 ? [g.alsoPlaces(others.join(', '))] : [])].join(' '), ...way(c.id),
     }]
   }))
   const unexplained = all.flatMap(({ campaign: c, unplaced, emptiest }): Alert[] => (unplaced > 0 && emptiest ? [{

@@ -72,7 +72,7 @@ export function Automations() {
 
 function Edit({ all }: { all: All }) {
   const { t } = useText()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const f = useFormat()
   const may = usePermission()
   const consents = useQuery({ ...customers.consents, enabled: may('customers', 'read') })
@@ -93,21 +93,21 @@ function Edit({ all }: { all: All }) {
   }
   const submit = (e: FormEvent) => {
     e.preventDefault()
-    if ([form.anHour, ...Object.values(form.kinds).flatMap((one) => (one.on ? [one.days] : []))].every(isNumber)) save.mutate(changes)
+    if ([form.anHour, ...Object.values(form.kinds).flatMap((automation) => (automation.on ? [automation.days] : []))].every(isNumber)) save.mutate(changes)
   }
   const number = (label: string, value: string, change: (text: string) => void) =>
     <TextInput label={label} value={value} error={!isNumber(value) && t.auto.badNumber} inputMode="numeric" onChange={(e) => change(e.currentTarget.value)} />
   const known = consents.data?.consents.data.map((consent) => consent.id)
   const hours = Array.from({ length: 24 }, (_, hour) => ({ value: String(hour), label: f.timeOfDay(`${String(hour).padStart(2, '0')}:00`) }))
   const automation = (kind: Kind) => {
-    const [one, now] = [form.kinds[kind.name], all[kind.name]]
-    const change = (next: Partial<One>) => set({ kinds: { ...form.kinds, [kind.name]: { ...one, ...next } } })
+    const [automation, now] = [form.kinds[kind.name], all[kind.name]]
+    const change = (next: Partial<One>) => set({ kinds: { ...form.kinds, [kind.name]: { ...automation, ...next } } })
     return (
-      <Toggle key={kind.name} label={t.auto.kinds[kind.name]} checked={one.on} onChange={(on) => change({ on })}>
-        {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), said(now.error))}</Note>}
-        {'gives' in kind && <CampaignPick label={t.auto.campaign} value={one.campaign} onPick={(campaign) => change({ campaign })} required />}
-        {'days' in kind && number(t.auto.days[kind.days], one.days, (days) => change({ days }))}
-        <Choice label={t.auto.channel} value={one.channel} onChange={(channel) => change({ channel })}
+      <Toggle key={kind.name} label={t.auto.kinds[kind.name]} checked={automation.on} onChange={(on) => change({ on })}>
+        {now?.error && <Note tone="warn">{t.auto.failed(f.time(now.error_at), serverMessage(now.error))}</Note>}
+        {'gives' in kind && <CampaignPick label={t.auto.campaign} value={automation.campaign} onPick={(campaign) => change({ campaign })} required />}
+        {'days' in kind && number(t.auto.days[kind.days], automation.days, (days) => change({ days }))}
+        <Choice label={t.auto.channel} value={automation.channel} onChange={(channel) => change({ channel })}
           options={[{ value: 'mail', label: t.auto.channels.mail }, { value: 'event', label: t.auto.channels.event }]} />
       </Toggle>
     )

@@ -19,7 +19,7 @@ export function Forecast({ found }: { found: components['schemas']['Preflight'] 
     const empty = Date.parse(a.empty_at ?? '')
     const head = a.used_up ? g[exhaustedLabelKey(a, money)] : empty < end && (money ? g.budgetEnds : g.usesEnd)(near.about(empty)) + g.early(near.span(end - empty))
     const lasts = a.missing ? (money ? g.lastsWith(f.money(raiseOf(a.missing))) : g.lastsWithUses(f.count(raiseOf(a.missing)))) : ''
-    if (!head && a.too_early) return a === all.find((one) => one?.too_early) && <Note key={i}>{g.tooEarly}</Note>
+    if (!head && a.too_early) return a === all.find((entry) => entry?.too_early) && <Note key={i}>{g.tooEarly}</Note>
     return (head || a.former_discount) && <Note key={i} tone="warn">{head && <b>{head}.</b>} {lasts} {a.former_discount && g.formerPace}</Note>
   })
 }

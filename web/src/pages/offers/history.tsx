@@ -15,7 +15,7 @@ export function History({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const who = useActorName()
+  const actorName = useActorName()
   const [cursor, setCursor] = useListPage('cursor')
   const list = useQuery({ ...audit.page({ resource: campaign, cursor }), placeholderData: keepPreviousData })
   const next = list.data?.next_cursor
@@ -29,7 +29,7 @@ export function History({ campaign }: { campaign: string }) {
           <tbody aria-busy={!list.data}>
             {!list.data && <Loading columns={3} />}
             {list.data?.data.filter((a) => !isEmptyChange(a)).map((a) => (
-              <tr key={a.id}><td className="a5"><EventLabel entry={a} /><Changes entry={a} /></td><td className="a1">{who(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
+              <tr key={a.id}><td className="a5"><EventLabel entry={a} /><Changes entry={a} /></td><td className="a1">{actorName(a)}<span className="sub">{a.by_type === 'key' && t.auditKey}</span></td><td className="nowrap a2">{f.time(a.created_at)}</td></tr>
             ))}
           </tbody>
         </table>
@@ -51,7 +51,7 @@ export function LastChanges({ campaign }: { campaign: string }) {
   const { t } = useText()
   const place = useSearch({ from: '/in/campaigns/$id' })
   const near = useRelativeTime()
-  const who = useActorName()
+  const actorName = useActorName()
   const list = useQuery(audit.page({ resource: campaign, cursor: '' }))
   if (list.error) return <Failed error={list.error} again={() => void list.refetch()} />
   const byPeople = list.data?.data.filter((a) => a.by && !isEmptyChange(a)) ?? []
@@ -62,7 +62,7 @@ export function LastChanges({ campaign }: { campaign: string }) {
         {byPeople.slice(0, lastMax).map((a) => (
           <li key={a.id}>
             <time dateTime={a.created_at}>{near.date(Date.parse(a.created_at))}</time>
-            <div className="grow">{who(a)} {t.going.changed[a.event.replace(/^campaign\./, '')] ?? t.going.changedElse}<Changes entry={a.event === 'campaign.updated' ? a : { ...a, changes: a.changes.filter((c) => c.field === 'released_by') }} /></div>
+            <div className="grow">{actorName(a)} {t.going.changed[a.event.replace(/^campaign\./, '')] ?? t.going.changedElse}<Changes entry={a.event === 'campaign.updated' ? a : { ...a, changes: a.changes.filter((c) => c.field === 'released_by') }} /></div>
           </li>
         ))}
       </ul>

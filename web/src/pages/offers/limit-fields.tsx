@@ -25,10 +25,10 @@ export function BudgetCoverage({ form }: Pick<StepProps, 'form'>) {
   const spent = use(Spent)
   const doubt = useFormWarnings(form).budget
   const covers = spent > 0 ? t.plan.leftCovers : t.o.covers
-  const said = !budget ? '' : budget <= spent ? t.plan.nothingLeft : doubt || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
+  const message = !budget ? '' : budget <= spent ? t.plan.nothingLeft : doubt || (most ? covers(Math.floor((budget - spent) / most), f.money(most)) : '')
   const whole = useIsIdle(`${form.budget} ${most}`)
   // Space is reserved, because the text may appear during a click.
-  return <p className={doubt ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : said}>{whole && said}</p>
+  return <p className={doubt ? 'sub doubt' : 'sub'} aria-live="polite" data-room={whole ? undefined : message}>{whole && message}</p>
 }
 
 /** Lists limits that the form preserves but cannot edit. */

@@ -112,21 +112,21 @@ export function Codes({ campaign: c }: { campaign: Campaign }) {
 /** Errors are left to the customer's page. */
 function Holder({ id }: { id: string }) {
   const { t } = useText()
-  const her = useQuery({ ...customers.one(id), staleTime: 60_000 }).data
-  return <Link to="/customers/$id" params={{ id }}>{her?.name || her?.source_id || t.o.withCustomer}</Link>
+  const customer = useQuery({ ...customers.one(id), staleTime: 60_000 }).data
+  return <Link to="/customers/$id" params={{ id }}>{customer?.name || customer?.source_id || t.o.withCustomer}</Link>
 }
 
 export function Redemptions({ campaign }: { campaign: string }) {
   const { t } = useText()
   const f = useFormat()
-  const what = useOutcomeLabel()
+  const outcomeLabel = useOutcomeLabel()
   const found = useQuery({ ...redemptions.list(usePage(campaign)), placeholderData: keepPreviousData })
   return (
     <List found={found} empty={t.noRedemptions} head={<tr><th>{t.when}</th><th>{t.code}</th><th>{t.result}</th><th className="num">{t.amount}</th></tr>} rows={found.data?.redemptions.map((r) => (
       <tr key={r.id}>
         <td className="nowrap a3">{f.time(r.date)}</td>
         <td className="a1 mono">{r.voucher ? <Link to="/codes/$id" params={{ id: r.voucher.id }}>{r.voucher.code}</Link> : r.promotion_tier?.name}</td>
-        <td className="a2">{what(r)}</td>
+        <td className="a2">{outcomeLabel(r)}</td>
         <td className="num a4">{f.money(redeemedAmount(r), currencyOf(r, r.voucher))}</td>
       </tr>
     ))} />

@@ -9,9 +9,9 @@ export function monthAfter(month: string, months: number): string {
 }
 
 /** Returns the requested month, or the current one in the project's time zone. */
-export function useMonth(asked: string) {
+export function useMonth(requested: string) {
   const { locale } = useText()
   const { zone } = useFormat()
-  const month = /^\d{4}-(0[1-9]|1[0-2])$/.test(asked) ? asked : dayOf(Date.now(), zone).slice(0, 7)
+  const month = /^\d{4}-(0[1-9]|1[0-2])$/.test(requested) ? requested : dayOf(Date.now(), zone).slice(0, 7)
   return { month, name: new Intl.DateTimeFormat(locale, { timeZone: 'UTC', month: 'long', year: 'numeric' }).format(new Date(`${month}-15T12:00:00Z`)) }
 }

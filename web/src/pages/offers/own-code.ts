@@ -14,7 +14,7 @@ export function useOwnCode(c: Campaign) {
   const may = usePermission()
   const hidden = !useSession().sees_codes && c.vouchers_count === 1 && may('offers', 'change') && may('audit', 'own')
   const changes = useQuery({ ...audit.page({ resource: c.id, cursor: '' }), enabled: hidden }).data?.data.flatMap((a) => a.changes)
-  const last = changes?.find((one) => one.field === `metadata.${draftKey}.text`)
+  const last = changes?.find((edit) => edit.field === `metadata.${draftKey}.text`)
   const typed = String(last?.after ?? last?.before ?? '').trim()
   return (shown: string) => (hidden && typed && typed.toUpperCase().endsWith(shown.replace('…', '').toUpperCase()) ? typed : shown)
 }
@@ -24,6 +24,6 @@ export function useSharedCode(c: Campaign) {
   const whole = useOwnCode(c)
   const enabled = usePermission()('codes') && hasSharedCode(c)
   const found = useQuery({ ...codes.list({ limit: 1, campaign_id: c.id }), enabled })
-  const one = enabled ? found.data?.vouchers[0] : undefined
-  return { error: found.error, shared: one && !whole(one.code).includes('…') ? { id: one.id, code: whole(one.code) } : undefined }
+  const existing = enabled ? found.data?.vouchers[0] : undefined
+  return { error: found.error, shared: existing && !whole(existing.code).includes('…') ? { id: existing.id, code: whole(existing.code) } : undefined }
 }

@@ -13,10 +13,10 @@ export function Review({ form, go }: { form: Form; go: (step: number) => void })
   const { t } = useText()
   const answers = useAnswers()(form)
   const { rest } = form
-  const places = useLocationsLabel(rest)
+  const locations = useLocationsLabel(rest)
   const names = [...new Set([form.shownAs, ...Object.values(form.shownIn)].map((name) => name.trim()).filter(Boolean))]
-  const kept = [places, (rest.validity_timeframe ?? rest.validity_day_of_week ?? rest.validity_hours) && t.plan.someTimes, rest.voucher?.holder_only && t.plan.holderOnly].filter(Boolean).join(', ')
-  const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', kept]
+  const retained = [locations, (rest.validity_timeframe ?? rest.validity_day_of_week ?? rest.validity_hours) && t.plan.someTimes, rest.voucher?.holder_only && t.plan.holderOnly].filter(Boolean).join(', ')
+  const below = [names.length > 0 && t.plan.customersRead(names.map(t.going.quoted).join(', ')), '', retained]
   const { start, budget, letters } = useFormWarnings(form)
   const code = form.kind === 'shared' ? form.text.trim() : ''
   const taken = useQuery(find.lookup(code)).data?.data.some((o) => o.object === 'voucher' && o.by === 'code' && o.campaign !== form.name.trim()) // if this lookup fails, launch reports the conflict
@@ -24,11 +24,11 @@ export function Review({ form, go }: { form: Form; go: (step: number) => void })
   return (
     <Section title={t.o.understood}>
       <dl className="planned">
-        {answers.map((answer, i) => answer && (
+        {answers.map((response, i) => response && (
           <div key={i}>
             <dt>{t.o.stepNames[i]}</dt>
             <dd>
-              {form.kind === 'shared' && i === answers.length - 1 ? <b className="mono">{answer}</b> : <p>{answer}</p>}
+              {form.kind === 'shared' && i === answers.length - 1 ? <b className="mono">{response}</b> : <p>{response}</p>}
               {below[i] && <p className="dim">{below[i]}</p>}
               {i === 3 && <OtherLimits form={form} />}
               {doubts[i] && <p className="doubt">{doubts[i]}</p>}

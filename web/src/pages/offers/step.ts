@@ -7,15 +7,15 @@ import { useEffect, useState } from 'react'
  * the step and draft, so reloads and links work.
  */
 export function useStep(furthest: number, draft: string | undefined): number {
-  const asked = useSearch({ from: '/in/campaigns/new' })
+  const params = useSearch({ from: '/in/campaigns/new' })
   const navigate = useNavigate({ from: '/campaigns/new' })
   const arrive = () => {
-    const at = Math.min(asked.step, furthest)
-    const search = draft ? { step: at, draft, from: '' } : { ...asked, step: at }
-    return { asked: asked.step, at, better: search.step !== asked.step || search.draft !== asked.draft ? search : undefined }
+    const at = Math.min(params.step, furthest)
+    const search = draft ? { step: at, draft, from: '' } : { ...params, step: at }
+    return { asked: params.step, at, better: search.step !== params.step || search.draft !== params.draft ? search : undefined }
   }
   const [came, setCame] = useState(arrive)
-  if (came.asked !== asked.step) setCame(arrive())
+  if (came.asked !== params.step) setCame(arrive())
   useEffect(() => {
     if (came.better) void navigate({ search: came.better, replace: true, resetScroll: false })
   }, [came, navigate])

@@ -36,12 +36,12 @@ function groupsOf(tiers: Tier[]): Tier[][] {
 function Tiers() {
   const { t } = useText()
   const may = usePermission()
-  const [said, setSaid] = useState('')
+  const [announcement, setAnnouncement] = useState('')
   const list = useQuery(promotions.tiers)
   const put = useMutation({ ...promotions.order, onError: () => list.refetch() }) // some may have moved
   const groups = groupsOf(list.data?.tiers ?? [])
   const move = (group: Tier[], at: number) => (by: -1 | 1) =>
-    put.mutate(moved(group, at, by), { onSuccess: () => setSaid(t.p.place(group[at]?.name ?? '', at + by + 1)) })
+    put.mutate(moved(group, at, by), { onSuccess: () => setAnnouncement(t.p.place(group[at]?.name ?? '', at + by + 1)) })
   return (
     <Section title={t.p.offers} aside={t.p.offersAside}>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
@@ -57,7 +57,7 @@ function Tiers() {
           </tbody>
         </table>
       )}
-      <p className="hidden" role="status">{said}</p>
+      <p className="hidden" role="status">{announcement}</p>
     </Section>
   )
 }

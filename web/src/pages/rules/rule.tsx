@@ -125,8 +125,8 @@ function DeclineMessage({ said, change }: { said: Message; change: (next: Messag
 
 /** Summarizes a rule's editable fields. */
 function Version({ rule, draft: { name, lines, said } }: { rule?: Stored; draft: Draft }) {
-  const told = [said.message, ...Object.values(said.messages ?? {})].filter(Boolean)
-  return <><b>{name}</b>: <Raw rule={rule} lines={lines} />{told.map((text, i) => <span key={i} className="sub">{text}</span>)}</>
+  const messages = [said.message, ...Object.values(said.messages ?? {})].filter(Boolean)
+  return <><b>{name}</b>: <Raw rule={rule} lines={lines} />{messages.map((text, i) => <span key={i} className="sub">{text}</span>)}</>
 }
 
 function Fixed({ rule, lines }: { rule: Stored | undefined; lines: Line[] | undefined }) {

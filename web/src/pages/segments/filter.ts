@@ -35,9 +35,9 @@ export function partsOf(filter: object | undefined): { ask?: Criterion; text: st
     const conditions = (of as { conditions?: Record<string, unknown> }).conditions
     if (!conditions) return field === 'junction' ? [] : [{ text: `${field} ${JSON.stringify(of)}` }]
     return Object.entries(conditions).map(([operator, value]) => {
-      const ask = criterionNames.find((name) => criteria[name][0] === field && criteria[name][1] === operator)
+      const criterion = criterionNames.find((name) => criteria[name][0] === field && criteria[name][1] === operator)
       const text = Array.isArray(value) ? value.join(', ') : String(value)
-      return ask ? { ask, text } : { text: `${field} ${operator.slice(1).replaceAll('_', ' ')} ${text}` }
+      return criterion ? { ask: criterion, text } : { text: `${field} ${operator.slice(1).replaceAll('_', ' ')} ${text}` }
     })
   })
 }

@@ -33,10 +33,10 @@ function SegmentRow({ segment: s }: { segment: Segment }) {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const said = partsOf(s.filter).map((p) => (p.ask ? `${t.g.conditions[p.ask]}: ${criteria[p.ask][2] === 'money' ? f.money(Number(p.text)) : p.text}` : p.text)).join('; ')
+  const labels = partsOf(s.filter).map((p) => (p.ask ? `${t.g.conditions[p.ask]}: ${criteria[p.ask][2] === 'money' ? f.money(Number(p.text)) : p.text}` : p.text)).join('; ')
   return (
     <li>
-      <div className="grow">{s.name}<span className="sub">{s.type === 'static' ? t.g.customersIn(s.customers_count ?? 0) : said}</span></div>
+      <div className="grow">{s.name}<span className="sub">{s.type === 'static' ? t.g.customersIn(s.customers_count ?? 0) : labels}</span></div>
       {may('offers', 'change') && <ActionButton label={t.remove} danger question={t.g.removeSegment(s.name)} change={segments.remove(s.id)} />}
     </li>
   )
@@ -63,9 +63,9 @@ function Add({ close }: { close: () => void }) {
       <form className="form" onSubmit={submit}>
         <TextInput label={t.name} value={name} onChange={(e) => setName(e.currentTarget.value)} maxLength={255} required data-autofocus />
         <p><b>{t.g.who}</b><span className="sub">{t.g.allOf}</span></p>
-        {criterionNames.map((one) => (
-          <TextInput key={one} label={t.g.conditions[one]} value={typed[one] ?? ''} error={wrong.includes(one) && (criteria[one][2] === 'money' ? f.notMoney(typed[one] ?? '', t.g.badValue, t.otherMoney) : t.g.badValue)} onChange={(e) => setTyped({ ...typed, [one]: e.currentTarget.value })}
-            {...(criteria[one][2] === 'money' && { rightSection: <span className="unit">{f.currency}</span>, rightSectionWidth: 48 })} />
+        {criterionNames.map((criterion) => (
+          <TextInput key={criterion} label={t.g.conditions[criterion]} value={typed[criterion] ?? ''} error={wrong.includes(criterion) && (criteria[criterion][2] === 'money' ? f.notMoney(typed[criterion] ?? '', t.g.badValue, t.otherMoney) : t.g.badValue)} onChange={(e) => setTyped({ ...typed, [criterion]: e.currentTarget.value })}
+            {...(criteria[criterion][2] === 'money' && { rightSection: <span className="unit">{f.currency}</span>, rightSectionWidth: 48 })} />
         ))}
         {none && <p role="alert" className="state bad">{t.g.needsLine}</p>}
         {save.error && <Failed error={save.error} />}

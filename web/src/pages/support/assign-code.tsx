@@ -43,9 +43,9 @@ function AssignForm({ customer, offer, close }: { customer: CustomerData; offer:
   const shown = [...(loads ? [] : offers.filter((o) => o.campaign.id !== chosen?.campaign.id)), ...(chosen ? [chosen] : [])]
   const options = (...states: Offer['state'][]) => shown.filter((o) => states.includes(o.state)).map(({ campaign: c }) => ({ value: c.id, label: c.name })).sort((a, b) => a.label.localeCompare(b.label))
   const pick = (id: string | null) => {
-    const one = shown.find((o) => o.campaign.id === id)
-    setPicked(one)
-    setTyped(one?.campaign.name ?? '')
+    const selected = shown.find((o) => o.campaign.id === id)
+    setPicked(selected)
+    setTyped(selected?.campaign.name ?? '')
   }
   const groups = (['refused', 'shared', 'had'] as const).map((state) => ({ group: t.rq.groups[state], items: options(state) }))
   return (
@@ -82,6 +82,6 @@ function AssignedCode({ v, again, close }: { v: Voucher; again: boolean | undefi
   )
 }
 
-const AssignedDetails = ({ prospect, notes }: { prospect: Eligibility | undefined; notes: string[] }) => [prospect?.conditions.join(' · '), prospect?.ends.join(' '), ...notes].filter(Boolean).map((one) => <p key={one}>{one}</p>)
+const AssignedDetails = ({ prospect, notes }: { prospect: Eligibility | undefined; notes: string[] }) => [prospect?.conditions.join(' · '), prospect?.ends.join(' '), ...notes].filter(Boolean).map((part) => <p key={part}>{part}</p>)
 
 const focus = (at: HTMLElement | null) => at?.focus()

@@ -92,7 +92,7 @@ function Deduction({ v, onClose }: Props) {
   const [sum, setSum] = useState('')
   const [reason, setReason] = useState('')
   const amount = f.amount(sum, currency)
-  const take = useMutation({ ...withAnnouncement(codes.deduct(v.id), (answer) => w.deducted(f.money(Math.abs(answer.amount ?? 0), currency), f.money(answer.balance, currency))), onSuccess: onClose })
+  const take = useMutation({ ...withAnnouncement(codes.deduct(v.id), (response) => w.deducted(f.money(Math.abs(response.amount ?? 0), currency), f.money(response.balance, currency))), onSuccess: onClose })
   const wrong = sum !== '' && !amount ? f.notMoney(sum, t.desk.sumUnclear, t.otherMoney, currency) : take.isIdle && (amount ?? 0) > balance ? w.deductTooMuch : undefined
   return (
     <form className="form" onSubmit={(e) => { e.preventDefault(); if (amount && !wrong) take.mutate({ key, amount, reason }) }}>

@@ -68,7 +68,7 @@ type CustomerData = { source_id?: string; email?: string; phone?: string; addres
 function Profile({ c }: { c: CustomerData }) {
   const { t } = useText()
   const consents = useQuery(customers.consents)
-  const said = (id: string) => ({ true: t.desk.yes, false: t.desk.no })[String(c.metadata?.[id])] ?? t.desk.unsaid
+  const consentLabel = (id: string) => ({ true: t.desk.yes, false: t.desk.no })[String(c.metadata?.[id])] ?? t.desk.unsaid
   const a = c.address
   const facts = [[t.desk.number, c.source_id], [t.email, c.email], [t.desk.phone, c.phone], [t.desk.address, [a?.line_1, a?.line_2, [a?.postal_code, a?.city].filter(Boolean).join(' '), a?.country].filter(Boolean).join(', ')]]
   return (
@@ -78,10 +78,10 @@ function Profile({ c }: { c: CustomerData }) {
       </Section>
       {(consents.data?.consents.data.length ?? 0) > 0 && (
         <Section title={t.desk.consents}>
-          <dl className="sums">{consents.data?.consents.data.map((one) => <div key={one.id}><dt>{one.name}</dt><dd>{said(one.id)}</dd></div>)}</dl>
+          <dl className="sums">{consents.data?.consents.data.map((consent) => <div key={consent.id}><dt>{consent.name}</dt><dd>{consentLabel(consent.id)}</dd></div>)}</dl>
         </Section>
       )}
-      {consents.data && <Notes of={c.metadata} without={consents.data.consents.data.map((one) => one.id)} />}
+      {consents.data && <Notes of={c.metadata} without={consents.data.consents.data.map((consent) => consent.id)} />}
     </div>
   )
 }
@@ -112,10 +112,10 @@ function OwnedCodes({ customer }: { customer: string }) {
 function CodeValue({ v, state }: { v: Voucher; state: State }) {
   const gives = useBenefitLabel()
   const { prospect, error } = useEligibility(v, state === 'running' || state === 'scheduled')
-  const said = [...(prospect?.refusals ?? []), ...(prospect?.conditions ?? [])]
+  const reasons = [...(prospect?.refusals ?? []), ...(prospect?.conditions ?? [])]
   return (
     <>
-      <td className="a3">{gives(v)}{said.length > 0 && <span className="sub">{said.join(' · ')}</span>}{error && <Failed error={error} />}</td>
+      <td className="a3">{gives(v)}{reasons.length > 0 && <span className="sub">{reasons.join(' · ')}</span>}{error && <Failed error={error} />}</td>
       <td className="a2 num"><CodeState v={v} state={state} prospect={prospect} /></td>
     </>
   )

@@ -26,8 +26,8 @@ export function Discounts() {
   const exportText = useExportText()
   const f = useFormat()
   const navigate = useNavigate({ from: '/discounts' })
-  const { period: asked, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
-  const period = asked && Date.parse(asked.until) - Date.parse(asked.from) < reportDaysMax * dayMillis ? asked : undefined
+  const { period: requested, fields, none } = usePeriod(useSearch({ from: '/in/discounts' }), (search, replace) => void navigate({ search, replace }))
+  const period = requested && Date.parse(requested.until) - Date.parse(requested.from) < reportDaysMax * dayMillis ? requested : undefined
   const read = redemptions.costs(period?.from ?? '', period?.until ?? '')
   const costs = useQuery({ ...read, enabled: period !== undefined })
   const data = period && costs.data
@@ -45,7 +45,7 @@ export function Discounts() {
     <>
       <PageHead title={t.discountCosts} lead={t.costs.lead}>{period && !costs.error && <FileButton label={t.costs.file} save={save} />}</PageHead>
       {fields}
-      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : asked ? t.costs.tooLong(f.count(reportDaysMax)) : none}</p>
+      <p className="in-short" role="status">{period ? data && t.costs.inShort(period.name, f.money(data.total.cost_amount, data.currency)) : requested ? t.costs.tooLong(f.count(reportDaysMax)) : none}</p>
       {costs.error && <Failed error={costs.error} again={() => void costs.refetch()} />}
       {period && data && data.data.length > 0 && (
         <Section title={t.costs.byCampaign} aside={t.asOf(f.time(data.as_of))}>

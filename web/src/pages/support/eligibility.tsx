@@ -35,15 +35,15 @@ export function useEligibilityLabels() {
     ...(days?.length ? [t.rq.onlyOn(new Intl.ListFormat(locale).format(days.map(weekday)))] : []),
     ...(hours?.daily.length || frame ? [t.rq.onlyAtTimes] : []),
   ]
-  return (said: Explained, schedule: Schedule): Eligibility => {
-    const checks = said.checks ?? []
+  return (explanation: Explained, schedule: Schedule): Eligibility => {
+    const checks = explanation.checks ?? []
     const reasons = [...new Set(checks.map((c) => c.key))].filter((key) => key !== notBegun && key !== closed)
     const begins = checks.find((c) => c.key === notBegun)?.wanted_number
-    const [span, end] = [schedule.activity_duration_after_publishing, said.terms?.expiration_date]
+    const [span, end] = [schedule.activity_duration_after_publishing, explanation.terms?.expiration_date]
     return {
-      refusals: reasons.map((key) => whyOf({ ...said, key, checks: checks.filter((c) => c.key === key) }, true).why),
+      refusals: reasons.map((key) => whyOf({ ...explanation, key, checks: checks.filter((c) => c.key === key) }, true).why),
       waits: begins ? [t.rq.begins(f.time(new Date(begins).toISOString()))] : checks.some((c) => c.key === closed) ? [t.rq.notNow] : [],
-      conditions: [...w.conditions(said.terms ?? {}), ...times(schedule)],
+      conditions: [...w.conditions(explanation.terms ?? {}), ...times(schedule)],
       ends: span ? [t.rq.lastsFor(duration(locale, span)), ...(end ? [t.rq.atTheLatest(f.end(end))] : [])] : end && Date.parse(end) > Date.now() ? [t.tried.until(f.end(end))] : [],
     }
   }

@@ -46,12 +46,12 @@ function useEligibilities(customer: string, all: Campaign[], again: (c: Campaign
   const shared = all.filter(hasSharedCode)
   const lists = useQueries({ queries: shared.map((c) => codes.list({ limit: 1, campaign_id: c.id })) })
   const codeOf = (c: Campaign) => again(c) ?? lists[shared.indexOf(c)]?.data?.vouchers[0]
-  const said = useQueries({ queries: all.map((c) => ({ ...codes.eligibility(codeOf(c)?.id ?? c.id, customer), enabled: !lists[shared.indexOf(c)]?.isPending })) })
+  const results = useQueries({ queries: all.map((c) => ({ ...codes.eligibility(codeOf(c)?.id ?? c.id, customer), enabled: !lists[shared.indexOf(c)]?.isPending })) })
   const of = (c: Campaign) => {
-    const one = said[all.indexOf(c)]?.data
-    return one && words(one, codeOf(c) ?? c)
+    const result = results[all.indexOf(c)]?.data
+    return result && words(result, codeOf(c) ?? c)
   }
-  return { of, asked: [...lists, ...said] }
+  return { of, asked: [...lists, ...results] }
 }
 
 /** Returns active and scheduled campaigns with a code to assign. */
@@ -71,21 +71,21 @@ export function useOffers(customer: CustomerData, search = '') {
     const prospect = prospects.of(campaign)
     if (!prospect) return []
     const offer = (state: Offer['state'], ...notes: (string | false | undefined)[]) => [{ campaign, prospect, state, notes: notes.flatMap((n) => n || []) }]
-    const hers = hersOf(campaign)
-    const again = hers && campaign.join_once
+    const owned = hersOf(campaign)
+    const again = owned && campaign.join_once
     const warnings = warningsOf(prospect)
-    if (again && isUsedUp(hers)) return offer('had', usedOn(hers) ? t.rq.hadUsed(f.day(usedOn(hers))) : t.rq.hadOver)
-    if (again && ['ended', 'paused'].includes(stateOf(hers))) return offer('had', t.rq.hadOver)
+    if (again && isUsedUp(owned)) return offer('had', usedOn(owned) ? t.rq.hadUsed(f.day(usedOn(owned))) : t.rq.hadOver)
+    if (again && ['ended', 'paused'].includes(stateOf(owned))) return offer('had', t.rq.hadOver)
     if (isForEverybody(campaign)) return offer('shared', ...warnings, t.trace.forEverybody, warnings.length === 0 && t.rq.mayUseIt)
     const free = again ? undefined : stock[counted.indexOf(campaign)]?.data
     if (free?.free_count === 0) return []
     const often = free && bindsToCustomer(campaign) ? free.free_of_many_uses_count : 0
     // A multi-use code in a single-use campaign is meant to be shared.
     if (free?.single_use && often === free.free_count) return offer('shared', ...warnings, t.trace.onlyOften)
-    return offer(prospect.refusals.length > 0 ? 'refused' : again ? 'again' : 'open', ...warnings, hers && (again ? t.rq.has : t.rq.hasOne), often > 0 && t.trace.someOften(often))
+    return offer(prospect.refusals.length > 0 ? 'refused' : again ? 'again' : 'open', ...warnings, owned && (again ? t.rq.has : t.rq.hasOne), often > 0 && t.trace.someOften(often))
   })
-  const asked = [found, held, ...stock, ...prospects.asked]
-  return { offers, error: asked.find((q) => q.error)?.error, loads: asked.some((q) => q.isLoading) }
+  const queries = [found, held, ...stock, ...prospects.asked]
+  return { offers, error: queries.find((q) => q.error)?.error, loads: queries.some((q) => q.isLoading) }
 }
 
 const shownMax = 6

@@ -27,14 +27,14 @@ async function readOf({ period, campaign }: Of, zone: string) {
 const fileName = (...parts: string[]) => `${parts.filter(Boolean).join('-')}.csv`
 
 /** Exports the totals and closing balances as localized spreadsheets. */
-export function LocalizedExports(asked: Of) {
-  const { campaign, name } = asked
+export function LocalizedExports(query: Of) {
+  const { campaign, name } = query
   const { t, locale } = useText()
   const exportText = useExportText()
   const f = useFormat()
   const sums = async () => {
     const labels = exportText()
-    const { owed, days } = await readOf(asked, f.zone)
+    const { owed, days } = await readOf(query, f.zone)
     const all = name ? labels.closing.togetherOf(name) : labels.closing.together
     const columns = [...owed.data.map((r) => [all, r] as const), ...(owed.origins ?? []).map((r) => [labels.desk.origins[r.origin] ?? r.origin, r] as const)]
     const line = (title: string, of: (r: Liability) => number) => [title, ...columns.map(([, r]) => ({ minor: of(r), currency: r.currency }))]
@@ -47,13 +47,13 @@ export function LocalizedExports(asked: Of) {
   }
   const cards = async () => {
     const labels = exportText()
-    const { to, days } = await readOf(asked, f.zone)
+    const { to, days } = await readOf(query, f.zone)
     const at = f.time(new Date(Date.parse(to) - 1).toISOString())
     saveSheet(fileName(labels.closing.cardsFile, name, days.until), [
       [labels.closing.card, labels.closing.cardId, labels.campaign, labels.closing.origin, labels.closing.made, labels.closing.lastDay, labels.closing.owedAt, labels.currency, labels.closing.owed],
-      ...cellsOf(await giftCards.table({ to, campaign })).slice(1).map(([code = '', id = '', of = '', origin = '', made = '', ends = '', currency = '', sum = '']) => [
+      ...cellsOf(await giftCards.table({ to, campaign })).slice(1).map(([code = '', id = '', of = '', origin = '', createdAt = '', ends = '', currency = '', sum = '']) => [
         /^\d+$/.test(code) ? `${code}\t` : code, // a spreadsheet would round it
-        id, of, labels.desk.origins[origin] ?? origin, dayOf(Date.parse(made), f.zone), ends && dayOf(Date.parse(ends) - 1, f.zone), at, currency, { decimal: sum },
+        id, of, labels.desk.origins[origin] ?? origin, dayOf(Date.parse(createdAt), f.zone), ends && dayOf(Date.parse(ends) - 1, f.zone), at, currency, { decimal: sum },
       ]),
     ], locale)
   }
@@ -81,9 +81,9 @@ export function RawExports(of: Of) {
   )
 }
 
-async function saveCards(asked: Of, zone: string) {
-  const { campaign, name } = asked
-  const { to, days } = await readOf(asked, zone)
+async function saveCards(query: Of, zone: string) {
+  const { campaign, name } = query
+  const { to, days } = await readOf(query, zone)
   saveFile(fileName('gift-cards-by-card', name, days.until), await giftCards.file({ to, campaign }) as unknown as Blob)
 }
 
@@ -91,9 +91,9 @@ async function saveCards(asked: Of, zone: string) {
 const columns = [['opening', 1], ['issued', 1], ['added', 1], ['refunded', 1], ['redeemed', -1], ['removed', -1], ['deleted', -1], ['closing', 1],
   ['issued_sold', 1], ['added_sold', 1], ['added_goodwill', 1], ['added_replaced', 1], ['removed_canceled', -1], ['removed_replaced', -1]] as const
 
-async function saveSums(asked: Of, zone: string) {
-  const { period, name: of } = asked
-  const { owed, days } = await readOf(asked, zone)
+async function saveSums(query: Of, zone: string) {
+  const { period, name: of } = query
+  const { owed, days } = await readOf(query, zone)
   const line = (kind: string, r: Liability) => [kind, r.currency, ...columns.map(([name, sign]) => decimal(sign * (r[name] ?? 0), r.currency))]
   saveTable(fileName('gift-cards', of, days.from, days.until), [['origin', 'currency', ...columns.map(([name]) => name)], ...owed.data.map((r) => line('all', r)), ...(owed.origins ?? []).map((r) => line(r.origin, r)),
     [], ['from', owed.from ?? period.begin], ['to, of which nothing is in it', owed.to], ['as of', owed.as_of], ['campaign', owed.campaign_id ?? 'all']])

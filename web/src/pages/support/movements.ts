@@ -32,5 +32,5 @@ export type Movement = keyof ReturnType<typeof movementsOf>
 /** Returns the table's lines in order. Replacement lines appear only if nonzero. */
 export function linesOf(rows: Liability[]): Movement[] {
   const all = rows.map(movementsOf)
-  return (Object.keys(all[0] ?? {}) as Movement[]).filter((line) => (line !== 'lost' && line !== 'replaced') || all.some((one) => one[line] !== 0))
+  return (Object.keys(all[0] ?? {}) as Movement[]).filter((line) => (line !== 'lost' && line !== 'replaced') || all.some((entry) => entry[line] !== 0))
 }

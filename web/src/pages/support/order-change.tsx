@@ -42,7 +42,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   const [frees, setFrees] = useState(true)
   const [tried, setTried] = useState(false)
   const key = useRef('')
-  const ask = useMutation({
+  const preview = useMutation({
     ...orders.previewChange(o.id ?? ''),
     onSuccess: () => {
       key.current = crypto.randomUUID()
@@ -50,7 +50,7 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
   })
   const act = useMutation(orders.applyChange(o.id ?? ''))
   const edit = () => {
-    ask.reset()
+    preview.reset()
     act.reset()
   }
   const money = (typed: string) => f.amount(typed, o.currency)
@@ -72,15 +72,15 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
     e.preventDefault()
     setTried(true)
     if (wrong || act.data) return
-    if (ask.data) act.mutate({ key: key.current, ...body(), difference_due: ask.data.difference_due ?? 0 })
-    else ask.mutate(body())
+    if (preview.data) act.mutate({ key: key.current, ...body(), difference_due: preview.data.difference_due ?? 0 })
+    else preview.mutate(body())
   }
   const write = (n: number, part: Partial<Added>) => {
     edit()
     setAdded(added.map((a, i) => (i === n ? { ...a, ...part } : a)))
   }
   const done = act.data !== undefined
-  const answer = act.data ?? ask.data
+  const result = act.data ?? preview.data
   return (
     <form className="form wide" onSubmit={submit}>
       <p>{t.desk.changeLead}</p>
@@ -115,11 +115,11 @@ function Form({ order, close }: { order: Schemas['OrderCalculated']; close: () =
       {lines.length > 0 && !done && <p><button type="button" className="link" onClick={() => setAdded([...added, blank])}>{t.desk.takesMore}</button></p>}
       {keepsNothing && <Checkbox label={t.desk.freeCodes} description={t.desk.freeCodesHelp} checked={frees} disabled={done} onChange={(e) => { edit(); setFrees(e.currentTarget.checked) }} />}
       <ReasonInput description={t.desk.reasonHelp} value={reason} disabled={done} onChange={(e) => { edit(); setReason(e.currentTarget.value) }} />
-      {answer && <AmountDue answer={answer} done={done} byCards={Boolean(o.applied_payment_amount)} />}
-      {(act.error ?? ask.error) && <Failed error={act.error ?? ask.error} />}
+      {result && <AmountDue answer={result} done={done} byCards={Boolean(o.applied_payment_amount)} />}
+      {(act.error ?? preview.error) && <Failed error={act.error ?? preview.error} />}
       <div className="acts end">
         <Button variant="default" onClick={close}>{done ? t.close : t.cancel}</Button>
-        {!done && <Button type="submit" loading={ask.isPending || act.isPending}>{ask.data ? t.desk.changeOrder : t.desk.seeCost}</Button>}
+        {!done && <Button type="submit" loading={preview.isPending || act.isPending}>{preview.data ? t.desk.changeOrder : t.desk.seeCost}</Button>}
       </div>
     </form>
   )

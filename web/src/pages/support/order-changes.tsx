@@ -15,7 +15,7 @@ export function OrderChanges({ order, currency }: { order: string; currency: str
   if (!changes.data?.data.length) return null
   const due = (amount: number, pays: (sum: string) => string, gets: (sum: string) => string) => amount !== 0 && (amount > 0 ? pays : gets)(f.money(Math.abs(amount), currency))
   const worded = (money: number, credits: number) => [due(money, t.desk.hadToPay, t.desk.wasOwed), due(credits, t.desk.cardsPaid, t.desk.cardsGot)].filter(Boolean).join(' ') || t.desk.wasEven
-  const sum = (what: 'difference_due' | 'credits_due') => changes.data.data.reduce((n, c) => n + c[what], 0)
+  const sum = (field: 'difference_due' | 'credits_due') => changes.data.data.reduce((n, c) => n + c[field], 0)
   return (
     <Section title={t.desk.changes}>
       <table className="stack"><tbody>

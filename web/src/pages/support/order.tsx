@@ -28,7 +28,7 @@ export function Order() {
   const o = order.data
   const changed = Boolean(useQuery(orders.changes(orderId)).data?.total)
   const orderName = useOrderName()
-  const who = useNames([o?.customer_id])
+  const customerName = useNames([o?.customer_id])
   const uses = useQueries({
     queries: Object.values(o?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).map(redemptions.one),
   })
@@ -40,7 +40,7 @@ export function Order() {
   return (
     <>
       <PageHead crumb={<Link to="/orders" search={{ customer: '', status: '', cursor: '' }}>{t.orders}</Link>} title={orderName(o)}
-        lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={who(o.customer_id)} /></>}</>}>
+        lead={<>{[t.desk.orderStatus[o.status ?? ''] ?? o.status, f.time(o.created_at)].filter(Boolean).join(' · ')} {o.customer_id && <>· <CustomerLink customer={customerName(o.customer_id)} /></>}</>}>
         {may('roll_back', 'change') && o.status !== 'CANCELED' && <ChangeOrder order={o} offered={standing.length > 0} />}
       </PageHead>
       {o.status === 'CANCELED' && standing.length > 0 && (

@@ -18,14 +18,14 @@ export function Orders() {
   const navigate = useNavigate({ from: '/orders' })
   const list = useQuery({ ...orders.list({ limit: 25, cursor, customer, status: status as 'PAID' }), placeholderData: keepPreviousData })
   const data = list.data
-  const who = useNames((data?.orders ?? []).map((o) => o.customer_id))
+  const customerName = useNames((data?.orders ?? []).map((o) => o.customer_id))
   return (
     <>
       <PageHead title={t.orders} lead={data && <>{customer || status ? t.matching(data.total) : t.total(data.total)}. {t.asOf(f.time(data.as_of))}</>}><SavedFilters list="orders" /></PageHead>
       <div className="filters">
         <Select label={t.state} value={status} onChange={(next) => void navigate({ search: { customer, status: next ?? '', cursor: '' } })} allowDeselect={false}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.orderStatus).map(([value, label]) => ({ value, label }))]} />
-        {customer && <p><CustomerLink customer={who(customer)} /></p>}
+        {customer && <p><CustomerLink customer={customerName(customer)} /></p>}
       </div>
       {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
       {data?.orders.length === 0 && !data.has_more ? (
@@ -34,7 +34,7 @@ export function Orders() {
         !list.error && (
           <table className="stack">
             <thead><tr><th>{t.desk.order}</th><th>{t.when}</th><th>{t.state}</th><th className="num">{t.desk.toBePaid}</th></tr></thead>
-            {data ? <OrderRows orders={data.orders} who={(o) => <CustomerLink customer={who(o.customer_id)} />} /> : <tbody aria-busy><Loading columns={4} /></tbody>}
+            {data ? <OrderRows orders={data.orders} who={(o) => <CustomerLink customer={customerName(o.customer_id)} />} /> : <tbody aria-busy><Loading columns={4} /></tbody>}
           </table>
         )
       )}

@@ -13,13 +13,13 @@ export type Period = Days & { begin: string; end: string; name: string }
  * Returns a report's period, this month by default, and its fields. The period is undefined while
  * the input is invalid, so that stale figures are hidden.
  */
-export function usePeriod(asked: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode; /** The validation message; empty during typing. */ none: string } {
+export function usePeriod(requested: Days, go: (days: Days, replace: boolean) => void, more?: ReactNode): { period: Period | undefined; fields: ReactNode; /** The validation message; empty during typing. */ none: string } {
   const { t } = useText()
   const f = useFormat()
   const today = dayOf(Date.now(), f.zone)
   const firstOf = (day: string) => `${day.slice(0, 8)}01`
   const lastMonth = dayOf(Date.parse(startOfDay(firstOf(today), f.zone) ?? '') - 1, f.zone)
-  const days = { from: asked.from || firstOf(today), until: asked.until || today }
+  const days = { from: requested.from || firstOf(today), until: requested.until || today }
   const first = useShownDay(days.from, (day, again) => go({ ...days, from: day }, again))
   const last = useShownDay(days.until, (day, again) => go({ ...days, until: day }, again))
   const [from, until] = [first.day, last.day]

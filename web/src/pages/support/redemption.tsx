@@ -27,20 +27,20 @@ export function Redemption() {
   const { t } = useText()
   const f = useFormat()
   const may = usePermission()
-  const what = useOutcomeLabel()
+  const outcomeLabel = useOutcomeLabel()
   const knownBy = useCodeDescription()
   const reason = useReason()
   const nameOf = useOrderName()
   const { id: redemptionId } = useParams({ from: '/in/redemptions/$id' })
-  const one = useQuery(redemptions.one(redemptionId))
-  const r = one.data as RedemptionEntry | undefined
-  if (one.error) return <Failed error={one.error} again={() => void one.refetch()} />
+  const query = useQuery(redemptions.one(redemptionId))
+  const r = query.data as RedemptionEntry | undefined
+  if (query.error) return <Failed error={query.error} again={() => void query.refetch()} />
   if (!r) return null
   const back = r.object !== 'redemption'
   const worth = (n: number) => (r.voucher?.type === 'LOYALTY_CARD' ? t.desk.points(n) : f.money(n, currencyOf(r, r.voucher)))
   return (
     <>
-      <PageHead crumb={<Link to="/redemptions" search={everything}>{t.redemptions}</Link>} title={`${what(r)}: ${worth(redeemedAmount(r))}`} lead={f.time(r.date)}>
+      <PageHead crumb={<Link to="/redemptions" search={everything}>{t.redemptions}</Link>} title={`${outcomeLabel(r)}: ${worth(redeemedAmount(r))}`} lead={f.time(r.date)}>
         {may('roll_back', 'change') && r.object === 'redemption' && r.status === 'SUCCEEDED' && <RollBack id={r.id} />}
       </PageHead>
       <Section title={t.desk.redemption}>
@@ -110,7 +110,7 @@ function RollbackPreview({ id }: { id: string }) {
   const failed = [named, order, ...parts].find((q) => q.error)
   if (failed) return <Failed error={failed.error} again={() => void failed.refetch()} />
   const standing = (isOfSeveral ? parts.map((p) => p.data as RedemptionEntry | undefined) : [whole]).flatMap((r) => (r?.status === 'SUCCEEDED' ? [r] : []))
-  const others = !isOfSeveral && Object.values(order.data?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).some((one) => one !== id)
+  const others = !isOfSeveral && Object.values(order.data?.redemptions ?? {}).flatMap((r) => r.stacked ?? [r.related_object_id]).some((relatedId) => relatedId !== id)
   return (
     <>
       <p className="dim">{[whole?.customer?.name, whole?.order?.source_id && t.closing.order(whole.order.source_id), whole && f.time(whole.date)].filter(Boolean).join(' · ')}</p>

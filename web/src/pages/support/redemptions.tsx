@@ -30,29 +30,29 @@ export function Redemptions() {
   const set = (change: Partial<RedemptionFilters>, replace = false) => void navigate({ search: { ...inAddress, cursor: '', ...change }, replace })
   const first = useShownDay(inAddress.from, (from, again) => set({ from }, again), true)
   const last = useShownDay(inAddress.until, (until, again) => set({ until }, again), true)
-  const asked = { ...inAddress, from: first.day, until: last.day }
-  const places = useQuery(branches.all).data ?? []
-  const backwards = asked.until !== '' && asked.from > asked.until
-  const days = `${asked.from} ${asked.until} ${asked.branch}` // remounts the list, hiding stale rows
+  const query = { ...inAddress, from: first.day, until: last.day }
+  const locations = useQuery(branches.all).data ?? []
+  const backwards = query.until !== '' && query.from > query.until
+  const days = `${query.from} ${query.until} ${query.branch}` // remounts the list, hiding stale rows
   const values = Object.values({ ...inAddress, cursor: '' })
   const filtered = values.some(Boolean)
   return (
     <>
       <PageHead title={t.redemptions}><SavedFilters list="redemptions" /></PageHead>
       <Filters values={values}>
-        <Select label={t.result} value={asked.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
+        <Select label={t.result} value={query.result} allowDeselect={false} onChange={(result) => set({ result: result ?? '', request: '' })}
           data={[{ value: '', label: t.desk.anyResult }, ...Object.entries(t.desk.results).map(([value, label]) => ({ value, label }))]} />
-        {may('offers') && <CampaignPick value={asked.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
+        {may('offers') && <CampaignPick value={query.campaign} onPick={(campaign) => set({ campaign })} label={t.campaign} placeholder={t.allCampaigns} />}
         <DayInput label={t.desk.from} {...first.field} max="9999-12-31" />
         <DayInput label={t.desk.until} {...last.field} max="9999-12-31" error={backwards && t.desk.wrongDays} />
-        {places.length > 0 && (
-          <Select label={t.trace.branch} value={asked.branch ?? ''} allowDeselect={false} onChange={(branch) => set({ branch: branch || undefined })} disabled={asked.result === 'refused'}
-            data={[{ value: '', label: t.desk.anyResult }, ...places.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.webShop }]} />
+        {locations.length > 0 && (
+          <Select label={t.trace.branch} value={query.branch ?? ''} allowDeselect={false} onChange={(branch) => set({ branch: branch || undefined })} disabled={query.result === 'refused'}
+            data={[{ value: '', label: t.desk.anyResult }, ...locations.map((b) => ({ value: b.id, label: b.name })), { value: webShop, label: t.br.webShop }]} />
         )}
-        {may('customers') && <Search value={asked.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
+        {may('customers') && <Search value={query.customer} label={t.desk.customerNumber} onSearch={(customer) => set({ customer })} />}
         {filtered && <Button variant="subtle" onClick={() => void navigate({ search: nothing })}>{t.desk.clear}</Button>}
       </Filters>
-      {backwards || first.midway || last.midway ? null : asked.result === 'refused' ? <Declines key={days} asked={asked} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={asked} filtered={filtered} go={(cursor) => set({ cursor })} />}
+      {backwards || first.midway || last.midway ? null : query.result === 'refused' ? <Declines key={days} asked={query} go={(cursor) => set({ cursor })} /> : <Redeemed key={days} asked={query} filtered={filtered} go={(cursor) => set({ cursor })} />}
     </>
   )
 }

@@ -23,7 +23,7 @@ export function Refunds({ order, codes: used, of }: { order: string | undefined;
   const listed = useQuery({ ...redemptions.ofOrder(number), enabled: number !== '' })
   const named = useQueries({ queries: (number ? [] : onOrder).flatMap((r) => r.rollback_stacked ?? r.rollback_id ?? []).map(redemptions.one) })
   const ofCodes = useQueries({ queries: (may('code') && (!order || (whole.data && !number)) ? [...new Set(used)] : []).map(codes.uses) })
-  const all = [...(listed.data ?? []), ...named.flatMap((one) => (one.data ? [one.data as Entry] : [])), ...ofCodes.flatMap((one) => one.data?.redemption_entries ?? [])]
+  const all = [...(listed.data ?? []), ...named.flatMap((entry) => (entry.data ? [entry.data as Entry] : [])), ...ofCodes.flatMap((entry) => entry.data?.redemption_entries ?? [])]
   const wanted = of ? [of] : onOrder.flatMap((r) => r.stacked ?? [r.related_object_id])
   const back = [...new Map(all.filter((r) => r.object === 'redemption_rollback' && wanted.includes(r.redemption)).map((r) => [r.id, r])).values()]
   const failed = [whole, listed, ...named].find((q) => q.error) // ignores codes, which may be deleted

@@ -48,9 +48,9 @@ export function useSearchResults(text: string) {
     ...(numbered.data?.orders ?? []).map((o) => ({ object: 'order' as const, by: 'name' as const, id: o.id, source_id: o.source_id, status: o.status, created_at: o.created_at })),
   ]
   const { related, holderOf } = useRelated(found)
-  const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((one) => one.id === o.id) === i)
-  const things = useOrderAmounts(once).map(useResultOf(text, holderOf)).map((one, i, all) => // two cards may share a suffix
-    (once[i]?.object === 'voucher' && all.some((other) => other !== one && other.title === one.title) ? { ...one, title: `${one.title} #${once[i].id?.slice(-4)}` } : one))
+  const once = [...found, ...related].filter((o, i, all) => o.object === 'refusal' || all.findIndex((result) => result.id === o.id) === i)
+  const things = useOrderAmounts(once).map(useResultOf(text, holderOf)).map((result, i, all) => // two cards may share a suffix
+    (once[i]?.object === 'voucher' && all.some((other) => other !== result && other.title === result.title) ? { ...result, title: `${result.title} #${once[i].id?.slice(-4)}` } : result))
   const has = (name: string) => name.toLowerCase().includes(text.toLowerCase())
   const listed = [...things, ...(hits ? matchPages(pages, text) : []).map((p): Choice => ({ key: `${p.to}#${p.hash}`, group: t.desk.findPages, Sign: IconArrowRight, title: p.name, more: p.section, go: () => navigate({ to: p.to, hash: p.hash }) }))]
   const isExact = (c: Choice, o: Match | undefined) => c.title.toLowerCase() === text.toLowerCase() || (o !== undefined && !o.related && isExactMatch(o))
@@ -67,10 +67,10 @@ export function useSearchResults(text: string) {
     code && may('try') && action(IconFlask, t.desk.findTry, () => navigate({ to: '/try', state: { tryCode: sees_codes ? code.code : code.by === 'code' ? text : code.id } }), t.desk.findTryWhy),
     named.data?.has_more && action(IconSearch, t.desk.findByName(text), () => navigate({ to: '/customers', search: { q: text, cursor: '' } })),
     inPart.data?.has_more && action(IconSearch, t.desk.findInCodes(text), () => navigate({ to: '/codes', search: { q: text.replace(/\s+/g, '-'), campaign: '', state: '', cursor: '' } })),
-    ...always.filter((one) => one && (results.length > 0 || has(one.title))), // Enter does nothing without a match
-  ].flatMap((one) => one || [])
-  const asked = [exact, named, inPart, numbered]
-  return { results, actions, settled: hits !== undefined && !asked.some((q) => q.isFetching || q.error), failed: asked.find((q) => q.error) }
+    ...always.filter((result) => result && (results.length > 0 || has(result.title))), // Enter does nothing without a match
+  ].flatMap((result) => result || [])
+  const queries = [exact, named, inPart, numbered]
+  return { results, actions, settled: hits !== undefined && !queries.some((q) => q.isFetching || q.error), failed: queries.find((q) => q.error) }
 }
 
 /**
@@ -107,31 +107,31 @@ function useOrderAmounts(found: Match[]): Match[] {
 }
 
 /** Converts a match to a result row. */
-function useResultOf(asked: string, holderOf: (code: string | undefined) => string | undefined) {
+function useResultOf(query: string, holderOf: (code: string | undefined) => string | undefined) {
   const { t } = useText()
   const f = useFormat()
   const navigate = useNavigate()
   const nameOf = useOrderName()
   return (o: Match, i: number): Choice => {
     const id = o.id ?? ''
-    const one = { key: `${o.object} ${id} ${i}`, kind: t.desk.foundKinds[o.object] ?? o.object }
+    const result = { key: `${o.object} ${id} ${i}`, kind: t.desk.foundKinds[o.object] ?? o.object }
     const money = o.amount !== undefined && f.money(o.amount, o.currency)
     switch (o.object) {
       case 'voucher':
-        return { ...one, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' || o.type === 'GIFT_VOUCHER' || find.isDeleted(o) ? cardSuffix(id, o.code ?? '') : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id), o.related), go: () => navigate({ to: '/codes/$id', params: { id } }) }
+        return { ...result, group: t.codes, Sign: money ? IconGift : IconTicket, title: o.code === '…' || o.type === 'GIFT_VOUCHER' || find.isDeleted(o) ? cardSuffix(id, o.code ?? '') : (o.code ?? ''), more: words(find.isDeleted(o) && t.closing.deleted, money ? t.desk.findCard(money) : o.campaign, holderOf(id), o.related), go: () => navigate({ to: '/codes/$id', params: { id } }) }
       case 'customer':
-        return { ...one, group: t.customers, Sign: IconAddressBook, title: o.name || o.source_id || t.desk.nameless, more: o.related ?? words(o.email, o.source_id), go: () => navigate({ to: '/customers/$id', params: { id } }) }
+        return { ...result, group: t.customers, Sign: IconAddressBook, title: o.name || o.source_id || t.desk.nameless, more: o.related ?? words(o.email, o.source_id), go: () => navigate({ to: '/customers/$id', params: { id } }) }
       case 'order':
-        return { ...one, group: t.orders, Sign: IconReceipt, ...(nameOf(o) === o.source_id ? { kind: undefined, title: t.closing.order(nameOf(o)) } : { title: nameOf(o) }), more: words(money, o.related, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
+        return { ...result, group: t.orders, Sign: IconReceipt, ...(nameOf(o) === o.source_id ? { kind: undefined, title: t.closing.order(nameOf(o)) } : { title: nameOf(o) }), more: words(money, o.related, t.desk.orderStatus[o.status ?? ''], f.time(o.created_at)), go: () => navigate({ to: '/orders/$id', params: { id } }) }
       case 'campaign':
-        return { ...one, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
+        return { ...result, group: t.campaigns, Sign: IconSpeakerphone, title: o.name ?? id, go: () => navigate({ to: '/campaigns/$id', params: { id } }) }
       case 'refusal':
-        return { ...one, group: t.redemptions, Sign: IconX, title: t.refusals[o.key ?? ''] ?? t.going.otherReason, more: words(o.source_id, f.time(o.created_at)), go: () => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: asked, cursor: '' } }) }
+        return { ...result, group: t.redemptions, Sign: IconX, title: t.refusals[o.key ?? ''] ?? t.going.otherReason, more: words(o.source_id, f.time(o.created_at)), go: () => navigate({ to: '/redemptions', search: { result: 'refused', campaign: '', customer: '', from: '', until: '', request: query, cursor: '' } }) }
       case 'redemption':
       case 'redemption_rollback':
-        return { ...one, group: t.redemptions, Sign: IconArrowsExchange, title: f.time(o.created_at), more: id, go: () => navigate({ to: '/redemptions/$id', params: { id } }) }
+        return { ...result, group: t.redemptions, Sign: IconArrowsExchange, title: f.time(o.created_at), more: id, go: () => navigate({ to: '/redemptions/$id', params: { id } }) }
       default:
-        return unhandled(o.object, { ...one, group: one.kind, Sign: IconSearch, title: id, go: () => undefined })
+        return unhandled(o.object, { ...result, group: result.kind, Sign: IconSearch, title: id, go: () => undefined })
     }
   }
 }

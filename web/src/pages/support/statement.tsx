@@ -29,9 +29,9 @@ export function useCause() {
 }
 
 /** Returns the label of a transaction. A card created for later sale starts with a zero balance. */
-function entryName(t: Text, { type, created_at, details: d }: Schemas['Transaction'], made: string | undefined): string {
+function entryName(t: Text, { type, created_at, details: d }: Schemas['Transaction'], createdAt: string | undefined): string {
   const opens = type.endsWith('_ADDITION') && d.balance.amount === d.balance.balance
-  return causeName(t, d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === made ? t.closing.made : (t.desk.entries[type] ?? type))
+  return causeName(t, d.cause, d.balance.amount) ?? (opens && d.balance.amount === 0 ? t.closing.madeEmpty : opens && created_at === createdAt ? t.closing.made : (t.desk.entries[type] ?? type))
 }
 
 /** Links to an order if the user has access. */
@@ -92,7 +92,7 @@ export function Statement(card: Card) {
               <td className="nowrap">{at && near.past(Date.parse(at))}</td>
               <td>
                 {pays && orderLink(order) ? <><span className="hidden">{name} </span>{orderLink(order)}</> : name}
-                {byHand && <span className="sub links">{[why, who].filter(Boolean).map((one, i) => <span key={i}>{one}</span>)}</span>}
+                {byHand && <span className="sub links">{[why, who].filter(Boolean).map((part, i) => <span key={i}>{part}</span>)}</span>}
               </td>
               <td className="num">{amount > 0 && '+'}{worth(amount)}</td>
               <td className="num">{worth(balance)}</td>

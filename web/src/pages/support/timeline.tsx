@@ -42,8 +42,8 @@ export function Timeline({ code }: { code: Voucher }) {
   const uses = useQuery(codes.uses(code.id))
   const refused = useQuery({ ...refusals.list({ code: code.id, limit: 50 }), enabled: may('redemptions') })
   const events = life.data?.data ?? []
-  const who = useNames([...events.map((e) => e.data.customer_id), ...(refused.data?.data ?? []).map((r) => r.customer_id)])
-  const customer = (id: string | undefined) => id && <CustomerLink customer={who(id)} />
+  const customerName = useNames([...events.map((e) => e.data.customer_id), ...(refused.data?.data ?? []).map((r) => r.customer_id)])
+  const customer = (id: string | undefined) => id && <CustomerLink customer={customerName(id)} />
   const order = useOrderLink()
   const event = useEventStep(code, uses.data?.redemption_entries ?? [], customer)
   const whyRefused = useDeclineReason()
@@ -94,13 +94,13 @@ function useEventStep(code: Voucher, uses: Schemas['RedemptionList']['redemption
     const byHand = type === 'voucher.gift.transaction.created' && ((amount ?? 0) < 0 ? 'removed' : 'added')
     const changed = type === 'order.updated'
     const cameBack = isCard && (type === 'redemption.rollback.succeeded' || type === 'redemption.returned') // matches the statement's wording
-    const told = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
+    const label = cameBack ? t.desk.entries.CREDITS_REFUND : cause(why?.cause, amount ?? 0)
     const isHolders = type.startsWith('redemption.') && code.holder_id && data.customer_id === code.holder_id // the page header names the owner
     const given = signs[type] === IconMail && data.customer_id
     const stands = use?.object === 'redemption' && use.status === 'SUCCEEDED'
     return {
       key: id, at: created_at, Sign: byHand ? { added: IconPlus, removed: IconMinus }[byHand] : (signs[type] ?? IconPencil),
-      title: told ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
+      title: label ?? (byHand ? t.closing[byHand] : (t.desk.events[type] ?? t.events[type] ?? t.w.types[type] ?? t.closing.somethingElse)),
       goods: why?.return_id && <ReturnedItems id={why.return_id} lines={use?.order?.items} />,
       amount: changed ? moved(created_at) : amount === undefined ? '' : `${!isCard ? '' : amount < 0 || type === 'redemption.succeeded' ? '−' : '+'}${size(amount, data.currency)}`,
       why: given ? <>{t.closing.givenTo} {customer(data.customer_id)}</> : changed ? (isCard ? t.story.paysNow : t.story.takesNow)(size(amount ?? 0, data.currency)) : why?.order_id ? undefined : reason(why?.reason), // a sale's reason is generated
@@ -122,8 +122,8 @@ function ReturnedItems({ id, lines }: { id: string; lines: Schemas['OrderItemCal
   const back = useQuery(redemptions.one(id))
   if (back.error) return <Failed error={back.error} again={() => void back.refetch()} />
   const items = back.data?.object === 'return' ? back.data.items.filter((it) => it.quantity > 0) : []
-  const said = items.map((it) => `${f.count(it.quantity)} × ${nameOf(lines?.[it.line] ?? it, t.desk.shipping) ?? t.desk.item}`)
-  return said.length > 0 && <p>{t.desk.goodsBack(said.join(', '))}</p>
+  const labels = items.map((it) => `${f.count(it.quantity)} × ${nameOf(lines?.[it.line] ?? it, t.desk.shipping) ?? t.desk.item}`)
+  return labels.length > 0 && <p>{t.desk.goodsBack(labels.join(', '))}</p>
 }
 
 /** Merges consecutive declines with the same customer, order and reason into the newest, with a count. */
@@ -149,7 +149,7 @@ function TimelineEntry({ step: s }: { step: Step }) {
         <b>{s.title}</b>
         {s.goods}
         {s.why && <p>{s.why}</p>}
-        <span className="sub links">{[...s.more, s.action].map((one, i) => one && <span key={i}>{one}</span>)}</span>
+        <span className="sub links">{[...s.more, s.action].map((entry, i) => entry && <span key={i}>{entry}</span>)}</span>
       </div>
       <b className="num">{s.amount}</b>
     </li>

@@ -18,12 +18,12 @@ export function Checks({ codes, currency }: { codes: Explained[]; currency: stri
   return (
     <details className="all-checks">
       <summary>{t.tried.allChecks} <span>{t.tried.tally(all.filter((c) => c.passed).length, all.filter((c) => c.passed === false).length)}</span></summary>
-      {codes.map((one) => one.checks && (
-        <table key={one.code} className="checks">
-          {codes.length > 1 && <caption>{one.code}</caption>}
+      {codes.map((result) => result.checks && (
+        <table key={result.code} className="checks">
+          {codes.length > 1 && <caption>{result.code}</caption>}
           <thead><tr><th><span className="hidden">{t.result}</span></th><th>{t.check}</th><th>{t.wanted}</th><th>{t.actual}</th></tr></thead>
           <tbody>
-            {relevantChecks(one).map((c, i) => (
+            {relevantChecks(result).map((c, i) => (
               <tr key={i} className={c.passed === false ? 'fail' : undefined}>
                 <td>{c.passed === undefined ? <IconMinus size={16} aria-label={t.tried.notKnown} /> : c.passed ? <IconCheck size={16} aria-label={t.passed} /> : <IconX size={16} aria-label={t.notPassed} />}</td>
                 {words(c).map((cell, k) => <td key={k}>{cell}</td>)}
@@ -43,10 +43,10 @@ function relevantChecks({ checks = [], terms }: Explained) {
   return checks.filter((c) => {
     if (c.unit === 'uses' && c.actual_number === undefined) return false // uses are not counted without a limit
     if (c.unit === 'uses' && c.wanted_number === undefined) return !isBounded // "unlimited" would mislead if another limit applies
-    if (c.key === 'missing_customer' && c.passed) return !checks.some((one) => one.key === c.key && one.passed === false)
+    if (c.key === 'missing_customer' && c.passed) return !checks.some((check) => check.key === c.key && check.passed === false)
     if (c.key === 'gift_amount_exceeded') return !terms?.discount
     if (c.name.startsWith('validation_rule ')) return c.passed ? failed.length > 0 : failed.length === 0
-    return c.need || c.passed !== false || c.name !== c.key || !failed.some((one) => one.key === c.key)
+    return c.need || c.passed !== false || c.name !== c.key || !failed.some((check) => check.key === c.key)
   })
 }
 
@@ -57,7 +57,7 @@ function relevantChecks({ checks = [], terms }: Explained) {
 function useCheckLabels(currency: string) {
   const { t } = useText()
   const f = useFormat()
-  const said = useServerMessage()
+  const serverMessage = useServerMessage()
   const w = cartLabels(t.cart, f, currency)
   const fact = (c: Check, side: 'wanted' | 'actual') => {
     const n = side === 'wanted' ? c.wanted_number : c.actual_number
@@ -72,7 +72,7 @@ function useCheckLabels(currency: string) {
       case 'points':
         return n !== undefined && t.desk.points(n)
       case undefined:
-        return !c.passed && said(c[side])
+        return !c.passed && serverMessage(c[side])
       default:
         return unhandled(c.unit, '')
     }
@@ -85,7 +85,7 @@ function useCheckLabels(currency: string) {
   return (c: Check) => {
     if (c.name.startsWith('validation_rule ')) return [t.tried.rulesHold, '', '']
     if (c.key === 'missing_customer' && within(c.name)) return [t.tried.needsCustomer, '', '']
-    if (c.name === 'branch') return [t.tried.holdsHere, said(c.wanted), '']
+    if (c.name === 'branch') return [t.tried.holdsHere, serverMessage(c.wanted), '']
     if (lacksRest(c)) return [`${t.tried.cartsLeaveEnough}: ${within(c.name)}`, fact(c, 'wanted'), c.unit === 'amount' && t.tried.usedOrReserved(f.money(c.actual_number, currency))]
     const paysPart = c.key === 'gift_amount_exceeded' && (c.wanted_number ?? 0) > (c.actual_number ?? 0)
     const asPassed = c.passed ? (paysPart ? t.tried.paysPart : t.tried.asPassed[c.name]) : undefined

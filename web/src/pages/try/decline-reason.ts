@@ -48,9 +48,9 @@ export function useDeclineExplanation() {
     if (key === 'voucher_not_active') return t.cart.beginsAt(isMidnight ? f.day(at) : f.time(at))
     return isMidnight ? t.cart.endedAt(f.lastDay(at)) : t.tried.endedOn(f.time(at))
   }
-  return (one: Explained, named: boolean, /** The code itself is enabled. */ isOn = false): { why: string; tell: string } => {
-    const c = decisive(one, named)
-    const key = c?.key ?? one.key ?? ''
+  return (result: Explained, named: boolean, /** The code itself is enabled. */ isOn = false): { why: string; tell: string } => {
+    const c = decisive(result, named)
+    const key = c?.key ?? result.key ?? ''
     const both = (why: string) => ({ why, tell: why })
     if (c?.unit === 'time' && c.wanted_number !== undefined) return both(when(key, c.wanted_number))
     if (key === 'voucher_disabled' && isOn) return { why: t.tried.campaignPaused, tell: t.refusals[key] ?? '' }
@@ -59,8 +59,8 @@ export function useDeclineExplanation() {
     if (c?.need?.kind === 'first_order') return both(t.tried.firstOnly)
     if (c?.need?.message) return both(c.need.message.replace(/\.$/, ''))
     if (c && lacksRest(c)) {
-      const whose = t.tried.scopes[scopeOf(c)] ?? ''
-      return { why: (c.unit === 'amount' ? t.tried.budgetReserved : t.tried.usesReserved)(whose), tell: scopeOf(c).startsWith('per_customer') ? t.tried.tellOwnCart : t.tried.tellReserved }
+      const scopeLabel = t.tried.scopes[scopeOf(c)] ?? ''
+      return { why: (c.unit === 'amount' ? t.tried.budgetReserved : t.tried.usesReserved)(scopeLabel), tell: scopeOf(c).startsWith('per_customer') ? t.tried.tellOwnCart : t.tried.tellReserved }
     }
     if (c && (key === 'quantity_exceeded' || key === 'budget_exceeded')) {
       const cause = scopeOf(c)

@@ -2,8 +2,8 @@
 const stored = 'scrip-try'
 
 export function loadTry<Form>(visit: string): Partial<Form> {
-  const kept = JSON.parse(sessionStorage.getItem(stored) ?? 'null') as { visit: string; form: Form } | null
-  return kept?.visit === visit ? kept.form : {}
+  const saved = JSON.parse(sessionStorage.getItem(stored) ?? 'null') as { visit: string; form: Form } | null
+  return saved?.visit === visit ? saved.form : {}
 }
 
 export const saveTry = (visit: string, form: { pin: string }) => sessionStorage.setItem(stored, JSON.stringify({ visit, form: { ...form, pin: '' } }))

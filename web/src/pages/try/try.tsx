@@ -52,11 +52,11 @@ function Form({ code: first }: { code: string }) {
   const button = useRef<HTMLButtonElement>(null)
   const open = useQuery(branches.all).data?.filter((b) => b.active) ?? []
   const tried = useMutation(tryCodes)
-  const answer = tried.data?.is === 'answer' ? tried.data : undefined
+  const outcome = tried.data?.is === 'answer' ? tried.data : undefined
   // On a phone the result is below the form.
   useEffect(() => {
-    if ((answer ?? tried.error) && matchMedia('(max-width: 900px)').matches) result.current?.scrollIntoView()
-  }, [answer, tried.error])
+    if ((outcome ?? tried.error) && matchMedia('(max-width: 900px)').matches) result.current?.scrollIntoView()
+  }, [outcome, tried.error])
   const { others, lines } = form
   const currency = /^[A-Z]{3}$/.test(form.currency) ? form.currency : f.currency
   const amount = form.sum === '' ? undefined : f.amount(form.sum, currency)
@@ -121,10 +121,10 @@ function Form({ code: first }: { code: string }) {
         </form>
         <div ref={result} className="tried">
           {tried.error && <Failed error={tried.error} />}
-          <div role="status">{answer && <Headline answer={answer} currency={currency} />}</div>
-          {answer?.voucher && <Replaced voucher={answer.voucher} />}
-          {answer?.voucher && may('customers') && <Holder voucher={answer.voucher} caller={answer.caller?.id} tryFor={choose} />}
-          {answer ? <Details answer={answer} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}
+          <div role="status">{outcome && <Headline answer={outcome} currency={currency} />}</div>
+          {outcome?.voucher && <Replaced voucher={outcome.voucher} />}
+          {outcome?.voucher && may('customers') && <Holder voucher={outcome.voucher} caller={outcome.caller?.id} tryFor={choose} />}
+          {outcome ? <Details answer={outcome} lines={lines} currency={currency} /> : !tried.error && <p className="to-come">{t.tried.toCome}</p>}
         </div>
       </div>
     </>

@@ -20,8 +20,8 @@ type Props = { answer: TryResult & { is: 'answer' }; currency: string }
 /** The visible length of a masked code. */
 const endChars = 4
 
-const refuses = (one: Explained) => one.checks?.some((c) => c.passed === false) === true && !one.valid
-const failed = (one: Explained, check: string) => one.checks?.find((c) => c.name === check && c.passed === false)
+const refuses = (result: Explained) => result.checks?.some((c) => c.passed === false) === true && !result.valid
+const failed = (result: Explained, check: string) => result.checks?.find((c) => c.name === check && c.passed === false)
 
 /** Returns the blocking code, if any, and its explanation for the user and (tell) the customer. */
 function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines, withOrder, named, now }, currency }: Props) {
@@ -29,51 +29,51 @@ function useVerdict({ answer: { whole: { order }, codes, voucher = '', withLines
   const f = useFormat()
   const inWords = useServerMessage()
   const w = cartLabels(t.cart, f, currency)
-  const stops = codes.find((one) => refuses(one) && !one.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((one) => !one.valid)
+  const stops = codes.find((result) => refuses(result) && !result.lacks?.not_yet) ?? codes.find(refuses) ?? codes.find((result) => !result.valid)
   const { terms, gift } = stops ?? codes[0] ?? {}
   const reasonOf = useDeclineExplanation()
   const first = useQuery({ ...codeOf(voucher), enabled: voucher !== '' }).data
   const replaced = useReplacement(first)
-  const whyOf = (one: Explained) => reasonOf(one, named, one === codes[0] && first?.active === true)
+  const whyOf = (result: Explained) => reasonOf(result, named, result === codes[0] && first?.active === true)
   // Budgets are not checked without an amount, so the overview is used to detect an exhausted one.
-  const asksBudget = usePermission()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
-  const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: asksBudget }).data?.data
-  const spent = asksBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
+  const needsBudget = usePermission()('offers') && !withOrder && !now && Boolean(first?.campaign_id)
+  const going = useQuery({ ...overview.campaigns({ search: first?.campaign_id ?? '' }), enabled: needsBudget }).data?.data
+  const spent = needsBudget && going?.find((p) => p.campaign.id === first?.campaign_id)?.budget?.used_up
   const several = codes.length > 1
   const gives = gift ? t.giftCard(f.money(gift.balance, currency)) : w.gives(terms?.discount)
   const until = terms?.expiration_date && t.tried.until(f.end(terms.expiration_date))
   const needs = stops?.lacks?.not_yet ? stops.lacks.needs : undefined
-  const said = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], tell?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: [...more, now && t.tried.triedAt(f.time(now))].filter(Boolean).join(' '), tell })
-  if (spent && (!stops || needs)) return { ...said('bad', `${t.refusedAnswer}: ${t.going.budgetGone}`, [t.tried.withoutCart], t.tried.tellGone), needs: undefined }
+  const verdict = (tone: 'ok' | 'warn' | 'bad', title: string, more: (string | false | undefined)[], customerMessage?: string) => ({ stops, terms, needs, replaced, tone, title, sentence: [...more, now && t.tried.triedAt(f.time(now))].filter(Boolean).join(' '), tell: customerMessage })
+  if (spent && (!stops || needs)) return { ...verdict('bad', `${t.refusedAnswer}: ${t.going.budgetGone}`, [t.tried.withoutCart], t.tried.tellGone), needs: undefined }
   if (!stops) {
     const off = order ? (order.initial_amount ?? order.amount) - order.total_amount : 0
     const title = off > 0 ? (several ? t.tried.takeOff : t.tried.takesOff)(f.money(off, currency)) : gives ? t.tried.gives(gives) : t.validAnswer
-    return said('ok', title, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
+    return verdict('ok', title, [order ? t.toPay(f.money(order.total_amount, currency), f.money(order.total_amount + off, currency)) : t.tried.withoutCart, until])
   }
   const name = terms?.campaign ? `“${terms.campaign}”` : t.tried.theCode
   if (needs && !withLines && needs.some((n) => n.kind === 'item' || n.of || n.except)) { // no items were entered
-    return { ...said('warn', t.tried.dependsOnCart, [t.tried.addProducts]), needs: undefined, stops: undefined }
+    return { ...verdict('warn', t.tried.dependsOnCart, [t.tried.addProducts]), needs: undefined, stops: undefined }
   }
   if (needs) {
     const lacks = w.lacks(needs)
     const ofCart = needs.filter((n) => n.kind !== 'customer')
-    const tell = [t.tried.tellGood, ofCart.length > 0 && t.tried.tellNeeds(w.lacks(ofCart)), ofCart.length < needs.length && t.tried.tellSignIn, gives && t.tried.tellGives(gives)]
-    return said('warn', several ? t.tried.notYetOf(stops.code, lacks) : t.tried.notYet(lacks), [gives && t.tried.after(name, gives), until], tell.filter(Boolean).join(' '))
+    const customerMessage = [t.tried.tellGood, ofCart.length > 0 && t.tried.tellNeeds(w.lacks(ofCart)), ofCart.length < needs.length && t.tried.tellSignIn, gives && t.tried.tellGives(gives)]
+    return verdict('warn', several ? t.tried.notYetOf(stops.code, lacks) : t.tried.notYet(lacks), [gives && t.tried.after(name, gives), until], customerMessage.filter(Boolean).join(' '))
   }
   const about = [several && t.tried.codeLine(stops.code), terms?.campaign && name, gives].filter(Boolean).join(' · ')
   const where = inWords(failed(stops, 'branch')?.wanted)
-  if (where && (stops.key === 'redemption_rules_violated' || stops.lacks)) return said('warn', where, [about], t.tried.tellRefusedHere(where))
-  if (several && stops.key === 'no_effect') return said('warn', t.tried.takesNothing(stops.code), [])
-  if (several && !refuses(stops)) return said('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
-  if (stops.key === 'not_found' && stops.code.length === endChars) return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [t.tried.onlyItsEnd])
-  if (stops.key === 'not_found') return said('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
+  if (where && (stops.key === 'redemption_rules_violated' || stops.lacks)) return verdict('warn', where, [about], t.tried.tellRefusedHere(where))
+  if (several && stops.key === 'no_effect') return verdict('warn', t.tried.takesNothing(stops.code), [])
+  if (several && !refuses(stops)) return verdict('warn', t.tried.notTogether(stops.code), [t.tried.notTogetherWhy])
+  if (stops.key === 'not_found' && stops.code.length === endChars) return verdict('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [t.tried.onlyItsEnd])
+  if (stops.key === 'not_found') return verdict('bad', `${t.refusedAnswer}: ${t.refusals['not_found']}`, [about, t.tried.readAgain], t.tried.tellUnknown)
   const check = decisive(stops, named)
-  if (check && lacksRest(check)) return said('warn', `${t.refusedAnswer}: ${whyOf(stops).why}`, [t.tried.codeIsFree, about], whyOf(stops).tell)
+  if (check && lacksRest(check)) return verdict('warn', `${t.refusedAnswer}: ${whyOf(stops).why}`, [t.tried.codeIsFree, about], whyOf(stops).tell)
   const rest = restOfBudget(check)
   const { why, tell } = replaced && stops === codes[0] ? { why: t.lost.wasLost, tell: t.lost.tell } : rest > 0 ? { why: t.tried.tooLittleLeft(f.money(rest, currency)), tell: t.tried.tellTooLittle } : whyOf(stops)
   const period = periodOf(check)
   const anew = period && t.going.beginsAnew[period]
-  return said('bad', `${t.refusedAnswer}: ${why}`, [anew, about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : [t.tried.tellRefused(tell), anew].filter(Boolean).join(' '))
+  return verdict('bad', `${t.refusedAnswer}: ${why}`, [anew, about], (check?.key ?? stops.key) === 'missing_customer' ? `${t.tried.tellGuest} ${t.tried.tellSignIn}` : [t.tried.tellRefused(tell), anew].filter(Boolean).join(' '))
 }
 
 export function Headline(props: Props) {
@@ -93,7 +93,7 @@ export function Details({ lines, ...props }: Props & { lines: Line[] }) {
   const conditions = terms ? cartLabels(t.cart, f, currency).conditions(terms) : []
   const taken = [
     ...lines.flatMap((l, i) => (order?.items?.[i]?.discount_amount ? [[l.name, order.items[i].discount_amount] as const] : [])),
-    ...(codes.length > 1 ? codes.map((one) => [t.tried.codeLine(one.code), one.amount ?? 0] as const) : []),
+    ...(codes.length > 1 ? codes.map((result) => [t.tried.codeLine(result.code), result.amount ?? 0] as const) : []),
   ]
   return (
     <>

@@ -13,7 +13,7 @@ const literal = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 function sentencesOf(texts: Record<string, string>): Sentence[] {
   return Object.entries(texts)
     .sort(([a], [b]) => weight(b) - weight(a))
-    .map(([key, said]) => ({ joins: joins(key), loose: weight(key) < 16, form: new RegExp(`^${key.split('{}').map(literal).join('(.*?)')}$`, 's'), said }))
+    .map(([key, translated]) => ({ joins: joins(key), loose: weight(key) < 16, form: new RegExp(`^${key.split('{}').map(literal).join('(.*?)')}$`, 's'), said: translated }))
 }
 
 /** Verbs that follow a field or column name. */
@@ -77,9 +77,9 @@ export function translator(texts: Record<string, string>): (text: string) => str
   function inParts(text: string): { text: string; left: string; some: boolean } {
     if (!/\p{L}{2}/u.test(text)) return { text, left: '', some: false }
     const parts = known(text) === undefined ? text.split(/(?<=[.?]) (?=\p{Lu})/u) : [text]
-    const ours = parts.map((one) => known(one) ?? (one.endsWith('.') ? known(one.slice(0, -1))?.concat('.') : undefined))
-    const said = parts.map((one, i) => ours[i] ?? one).join(' ')
-    return { text: said, left: parts.filter((_, i) => ours[i] === undefined).join(' '), some: said !== text }
+    const ours = parts.map((part) => known(part) ?? (part.endsWith('.') ? known(part.slice(0, -1))?.concat('.') : undefined))
+    const translated = parts.map((part, i) => ours[i] ?? part).join(' ')
+    return { text: translated, left: parts.filter((_, i) => ours[i] === undefined).join(' '), some: translated !== text }
   }
 
   return (text) => {
