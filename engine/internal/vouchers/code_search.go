@@ -15,6 +15,9 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
+// CodeTailChars is the length of the code suffix that declines show and can be searched by.
+const CodeTailChars = 4
+
 // SearchSpellings returns the codes that text may refer to, exact match first.
 func (svc *Service) SearchSpellings(c *core.Call, v catalog.View, p *catalog.Project, text string) ([]wire.Voucher, error) {
 	found := svc.OneVoucher(v, p, text).Data
