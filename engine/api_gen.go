@@ -194,8 +194,8 @@ func (e *Engine) EnterPortal(ctx context.Context, c Call, s Shopper, req *wire.P
 
 // EnterStaff starts a session for an identity that the caller has verified, creating the member if
 // needed. The provider's role applies, except that the last owner is never demoted.
-func (e *Engine) EnterStaff(ctx context.Context, c Call, from Visitor, who *Identity) (*Entry, error) {
-	return e.access.EnterStaff(ctx, c, from, who)
+func (e *Engine) EnterStaff(ctx context.Context, c Call, from Visitor, identity *Identity) (*Entry, error) {
+	return e.access.EnterStaff(ctx, c, from, identity)
 }
 
 // FilteredKeys lists the keys that match filters, which has the syntax used in Page.
