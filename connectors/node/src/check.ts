@@ -1,7 +1,7 @@
-// What a page for staff says about the connection. Each finding says what to do.
+// The connection check for admin pages. Each finding includes its remedy.
 
 import type { Address, Transport } from './http'
-import { type Answer, type Body, explain, succeeded } from './wire'
+import { type ApiResponse, type Body, explain, succeeded } from './wire'
 
 export interface Finding {
   level: 'error' | 'warning'
@@ -10,19 +10,19 @@ export interface Finding {
 }
 
 export interface Connection {
-  /** No finding is an error. */
+  /** True if none of the findings is an error. */
   ok: boolean
   url: string
   consoleUrl: string
-  /** How long Scrip took to answer. */
+  /** The response time. */
   millis?: number
   project?: { name: string; currency: string }
   findings: Finding[]
 }
 
 const checkMillisMax = 3000
-// Campaigns begin and end by Scrip's clock. The header Date has whole seconds.
-const clocksApartMillisMax = 60_000
+// Campaigns start and end by Scrip's clock. The Date header has a resolution of one second.
+const clockSkewMillisMax = 60_000
 const makeKey = 'Run `scrip keys shop` on the Scrip server, add the three variables to the shop environment, and restart the shop.'
 
 export async function checkConnection(
@@ -37,29 +37,29 @@ export async function checkConnection(
   if (!/^https?:\/\/./i.test(url)) return result([error('not_configured', 'SCRIP_SERVER must begin with http:// or https://.')], { consoleUrl: '' })
 
   const began = performance.now()
-  const answer = await send({ method: 'GET', path: '/v1/project' }, checkMillisMax)
+  const response = await send({ method: 'GET', path: '/v1/project' }, checkMillisMax)
   const millis = Math.round(performance.now() - began)
-  const { name, currency } = answer.body
-  if (!succeeded(answer) || typeof name !== 'string' || typeof currency !== 'string') return result([failure(answer, url)])
+  const { name, currency } = response.body
+  if (!succeeded(response) || typeof name !== 'string' || typeof currency !== 'string') return result([failure(response, url)])
 
-  const findings = [...await rights(send), ...projectFindings(answer.body, currency, shop.currencies)]
+  const findings = [...await rights(send), ...projectFindings(response.body, currency, shop.currencies)]
   if (millis > settings.timeoutMs) {
     findings.push(warning('slow', `Scrip took ${millis} ms, but the checkout timeout is ${settings.timeoutMs} ms. Run Scrip closer to the shop or increase timeoutMs.`))
   }
-  const apart = Math.abs((answer.date ?? settings.now()) - settings.now())
-  if (apart > clocksApartMillisMax) {
+  const apart = Math.abs((response.date ?? settings.now()) - settings.now())
+  if (apart > clockSkewMillisMax) {
     findings.push(warning('clocks', `The shop and Scrip clocks are ${Math.round(apart / 1000)} s apart. Synchronize both with NTP.`))
   }
   return result(findings, { millis, project: { name, currency } })
 }
 
-function failure(answer: Answer, url: string): Finding {
-  if (answer.status === 401) return error('unauthorized', `The API key is invalid. ${makeKey}`)
-  if (answer.status === 403) return error('forbidden', `${explain(answer)} ${makeKey}`)
-  return error('away', `${url}: ${explain(answer)} Check that Scrip is running and reachable. The shop keeps selling and sends orders later.`)
+function failure(response: ApiResponse, url: string): Finding {
+  if (response.status === 401) return error('unauthorized', `The API key is invalid. ${makeKey}`)
+  if (response.status === 403) return error('forbidden', `${explain(response)} ${makeKey}`)
+  return error('away', `${url}: ${explain(response)} Check that Scrip is running and reachable. The shop keeps selling and sends orders later.`)
 }
 
-/** Both requests lack what they need, so they write nothing. Scrip looks at the rights first. */
+/** Both requests are invalid, so they write nothing. Scrip checks permissions before validating. */
 async function rights(send: Transport): Promise<Finding[]> {
   const [sale, list] = await Promise.all([
     send({ method: 'POST', path: '/v1/redemptions', body: { sold: true } }, checkMillisMax),

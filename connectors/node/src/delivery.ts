@@ -1,16 +1,16 @@
-// One order is brought up to date in Scrip. The process may be killed between any two lines:
+// Delivers one order to Scrip. The process may crash at any point:
 //
-//  D1  A request is stored before it is sent, and is sent again as it is until it has an answer. Only then is the next one computed.
-//  D2  Each write of the row names the version before it. Of two processes one goes on.
+//   D1  A request is stored before it is sent, and retried unchanged until it gets a response. Only then is the next one computed.
+//   D2  Each write compares the row's version, so only one of several processes continues.
 
-import { newNote, type Note, noted, type Said, type Step } from './note'
+import { newNote, type Note, noted, type Reported, type Step } from './note'
 import type { Scrip } from './scrip'
 import { nameOf, nextStep, type Policy } from './settle'
 import type { BeyondLimit, Order } from './shapes'
 import type { Row, Store } from './store'
-import { type Answer, type Body, explain, messageOf, refused, succeeded, withCode } from './wire'
+import { type ApiResponse, type Body, explain, messageOf, refused, succeeded, withCode } from './wire'
 
-/** `away`: Scrip gave no answer, so other orders need not try now. `taken`: another process has the row. */
+/** `away`: Scrip is unavailable, so other orders can wait. `taken`: another process has leased the row. */
 export type Outcome = 'settled' | 'refused' | 'waiting' | 'away' | 'taken'
 
 export interface Settings extends Policy {
@@ -19,12 +19,12 @@ export interface Settings extends Policy {
   onBeyondLimit?: (sale: BeyondLimit) => unknown
 }
 
-// No order needs so many: thirty codes and cards are given back in some sixty.
+// Ample: rolling back thirty codes and cards takes about sixty steps.
 const stepsMax = 200
-// Scrip remembers an idempotency key for 24 hours at least.
+// Scrip retains an idempotency key for at least 24 hours.
 const keyMillisMax = 23 * 3600_000
 const requestMillisMax = 10_000
-// With the usual first wait of a second, an order follows a minute after Scrip is back.
+// With the default initial delay, an order is delivered within a minute of recovery.
 const backOffMax = 60
 
 class RowTaken extends Error {}
@@ -43,13 +43,13 @@ export class Delivery {
       if (error instanceof RowTaken) return 'taken'
       const problem = `The order could not be sent: ${messageOf(error)}.`
       this.scrip.log('error', `Scrip: order ${this.row.ref}: ${problem}`)
-      // The note as it was stored last: D1 holds for it, wherever the error came from.
+      // Use the last stored note, which satisfies D1 wherever the error occurred.
       return await this.store.save({ ...this.row, ...this.later(problem) }) ? 'waiting' : 'taken'
     }
   }
 
   private async deliver(readOrder: (ref: string) => Promise<Order | undefined>): Promise<Outcome> {
-    // The row is taken before the order is read. Otherwise a slow process could send an older state after a newer one.
+    // Lease the row before reading the order, or a slow process could send a stale state after a newer one.
     await this.save({})
     const resumed = this.note.pending && await this.resume(this.note.pending)
     if (resumed) return resumed
@@ -69,7 +69,7 @@ export class Delivery {
     throw new Error(`it is still not synchronized after ${stepsMax} requests`)
   }
 
-  /** Waiting would not mend an order whose figures cannot be true. The next mark has it read again. */
+  /** Inconsistent amounts are not retried until the order is marked again. */
   private next(order: Order | undefined): ReturnType<typeof nextStep> {
     try {
       return nextStep(order, this.note, this.settings)
@@ -82,8 +82,8 @@ export class Delivery {
 
   private async begin(step: Step): Promise<Outcome | undefined> {
     let before: string | undefined
-    if (countsTwice(step)) {
-      const order = await this.look()
+    if (needsIdempotencyKey(step)) {
+      const order = await this.fetchOrder()
       if (!succeeded(order) && !refused(order)) return this.wait(order)
       before = sumsOf(order)
     }
@@ -93,9 +93,9 @@ export class Delivery {
   }
 
   private async resume(pending: NonNullable<Note['pending']>): Promise<Outcome | undefined> {
-    if (countsTwice(pending) && this.scrip.now() - pending.since > keyMillisMax) {
-      // Scrip may have forgotten the key. The sums of the order tell whether the request came through.
-      const order = await this.look()
+    if (needsIdempotencyKey(pending) && this.scrip.now() - pending.since > keyMillisMax) {
+      // The idempotency key may have expired. The order's totals show whether the request was applied.
+      const order = await this.fetchOrder()
       if (!succeeded(order) && !refused(order)) return this.wait(order)
       if (sumsOf(order) !== pending.before) {
         this.note = noted(this.note, pending.effect, {})
@@ -105,26 +105,26 @@ export class Delivery {
     return this.send(pending, false)
   }
 
-  /** Undefined: the step has its answer, and the next one may follow. */
+  /** Returns undefined if the step is complete. */
   private async send({ request, effect }: Step, first: boolean): Promise<Outcome | undefined> {
-    const answer = await this.scrip.send(request, this.timeout())
-    // A cancellation in Scrip, or its staff, may have given it back before.
-    const givenBack = answer.body.key === 'already_rolled_back' && ['roll back', 'refund', 'return'].includes(effect.kind)
-    if (succeeded(answer) || givenBack) {
-      this.note = noted(this.note, effect, answer.body)
-      if ('cards' in effect) await this.reportBeyondLimit(answer.body, effect.cards)
+    const response = await this.scrip.send(request, this.timeout())
+    // A cancellation or a user in Scrip may already have rolled it back.
+    const rolledBack = response.body.key === 'already_rolled_back' && ['roll back', 'refund', 'return'].includes(effect.kind)
+    if (succeeded(response) || rolledBack) {
+      this.note = noted(this.note, effect, response.body)
+      if ('cards' in effect) await this.reportBeyondLimit(response.body, effect.cards)
       return undefined
     }
-    if (refused(answer)) {
-      const problem = `Scrip rejected the request to ${verbs[effect.kind]}: ${explain(answer)}`
+    if (refused(response)) {
+      const problem = `Scrip rejected the request to ${verbs[effect.kind]}: ${explain(response)}`
       this.scrip.log('error', `Scrip: order ${this.note.orderId}: ${problem}`)
       this.note = { ...this.note, pending: undefined, refusals: { ...this.note.refusals, [nameOf(request)]: problem } }
       return undefined
     }
-    // What is known not to be done need not be insisted on: the order may be cancelled by the next attempt.
-    // A 423 is a decision, so no earlier attempt has come through either.
-    if (answer.status === 423 || (first && answer.body.outcome === 'not_done')) this.note = { ...this.note, pending: undefined }
-    return this.wait(answer)
+    // Drop a request that was certainly not applied, since the order may be cancelled before the retry. A 423 is definitive, so no
+    // earlier attempt was applied either.
+    if (response.status === 423 || (first && response.body.outcome === 'not_done')) this.note = { ...this.note, pending: undefined }
+    return this.wait(response)
   }
 
   private warnOnce(warning: string): void {
@@ -134,7 +134,7 @@ export class Delivery {
     this.note = { ...this.note, beyond: [...beyond, warning], warned: [...warned, warning] }
   }
 
-  private async reportBeyondLimit(body: Body, cards: Said[]): Promise<void> {
+  private async reportBeyondLimit(body: Body, cards: Reported[]): Promise<void> {
     const { orderId = '' } = this.note
     for (const { code: full, amount, key = '' } of body.beyond_limit ?? []) {
       const code = withCode(cards, full) ? `…${full.slice(-4)}` : full
@@ -147,15 +147,15 @@ export class Delivery {
     }
   }
 
-  private look(): Promise<Answer> {
+  private fetchOrder(): Promise<ApiResponse> {
     return this.scrip.send({ method: 'GET', path: `/v1/orders/${encodeURIComponent(this.note.orderId ?? '')}` }, this.timeout())
   }
 
-  private async wait(answer: Answer): Promise<Outcome> {
-    const problem = `Will be retried. ${explain(answer)}`
+  private async wait(response: ApiResponse): Promise<Outcome> {
+    const problem = `Will be retried. ${explain(response)}`
     if (this.row.attempts === 0) this.scrip.log('warn', `Scrip: order ${this.note.orderId}: ${problem}`)
     await this.save(this.later(problem))
-    return answer.status === 423 || answer.status === 403 ? 'waiting' : 'away'
+    return response.status === 423 || response.status === 403 ? 'waiting' : 'away'
   }
 
   private later(problem: string): Partial<Row> {
@@ -185,11 +185,11 @@ const verbs = {
   'release': 'release a reservation',
 }
 
-/** Only their keys keep these from being done twice. The others say what is to be true. */
-function countsTwice({ effect }: Step): boolean {
+/** These steps rely on their idempotency key. The others are naturally idempotent. */
+function needsIdempotencyKey({ effect }: Step): boolean {
   return effect.kind === 'refund' || effect.kind === 'return'
 }
 
-function sumsOf({ body }: Answer): string {
+function sumsOf({ body }: ApiResponse): string {
   return `${Number(body.total_discount_amount ?? 0)}/${Number(body.returned_amount ?? 0)}`
 }

@@ -1,44 +1,44 @@
-// Brings along what the shop had before Scrip. Sending a page twice does no harm, so the work may stop anywhere.
+// Imports the shop's existing data. Pages are idempotent, so the import can stop at any point.
 
 import type { Scrip } from './scrip'
 import { plainOrder } from './settle'
 import type { Customer, Order, Product } from './shapes'
 import { historyBefore, type Page, type Store } from './store'
-import { type Answer, type Body, customerOf, explain, messageOf, refused, succeeded } from './wire'
+import { type ApiResponse, type Body, customerOf, explain, messageOf, refused, succeeded } from './wire'
 
-/** Pages of some hundred, in the order of their ids. */
+/** Pages of a few hundred items, ordered by ID. */
 export interface History {
   customers?(cursor: string | undefined): Promise<Page<Customer>>
   products?(cursor: string | undefined): Promise<Page<Product>>
-  /** Those that were placed in this time, with `placedAt` and without discounts. */
+  /** Orders placed in this period, with `placedAt` and without discounts. */
   orders?(cursor: string | undefined, placed: { from: Date; before: Date }): Promise<Page<Order>>
 }
 
 export interface Count {
   sent: number
-  /** Of those that were sent. */
+  /** The number of sent items that were rejected. */
   failed: number
   done: boolean
 }
 
 export interface Progress {
   done: boolean
-  /** Why the work has stopped, or else the last thing that Scrip refused. */
+  /** Why the import stopped, or else the latest rejection. */
   problem?: string
   customers: Count
   products: Count
   orders: Count
 }
 
-// Customers come before their orders, so that these find them.
+// Customers are imported before the orders that refer to them.
 const parts = ['customers', 'products', 'orders'] as const
 type Part = typeof parts[number]
 
 interface State extends Record<Part, Count> {
   cursor?: string
-  /** The job of the page before the cursor. The next page waits for it, so that Scrip's queue of jobs stays short. */
+  /** The previous page's job. The next page waits for it, to keep Scrip's job queue short. */
   job?: string
-  /** The cursor is behind the last page. */
+  /** The last page has been sent. */
   last?: boolean
   refusal?: string
   stopped?: string
@@ -48,7 +48,7 @@ const historyMillis = 2 * 366 * 24 * 3600_000
 const requestMillisMax = 10_000
 const jobPollMillis = 100
 
-/** Works for about `forMs`, or to the end. The next call goes on from there, and one with `again` from the beginning. Never rejects. */
+/** Imports for about `forMs`. The next call resumes, or restarts if `again` is set. Never rejects. */
 export async function bringAlong(scrip: Scrip, store: Store, history: History, options: { forMs?: number; again?: boolean } = {}): Promise<Progress> {
   const until = performance.now() + (options.forMs ?? 20_000)
   let state = newState()
@@ -79,9 +79,9 @@ export async function broughtAlong(store: Store): Promise<Progress> {
 async function advance(scrip: Scrip, history: History, part: Part, state: State, before: number): Promise<State> {
   const count = (sent: number, failed: number) => ({ sent: state[part].sent + sent, failed: state[part].failed + failed, done: false })
   if (state.job) {
-    const answer = await scrip.send({ method: 'GET', path: `/v1/async-actions/${state.job}` }, requestMillisMax)
-    // Scrip forgets a job some time after its end.
-    const job = refused(answer) && answer.status === 404 ? { status: 'DONE', result: undefined } : bodyOf(answer)
+    const response = await scrip.send({ method: 'GET', path: `/v1/async-actions/${state.job}` }, requestMillisMax)
+    // Finished jobs expire.
+    const job = refused(response) && response.status === 404 ? { status: 'DONE', result: undefined } : bodyOf(response)
     if (job.status !== 'DONE' && job.status !== 'FAILED') return new Promise((resolve) => setTimeout(resolve, jobPollMillis, state))
     const result = job.result as { failed_count?: number; failed?: { code?: string; reason?: string }[] } | undefined
     const failed = result?.failed_count ?? 0
@@ -113,7 +113,7 @@ async function sendCustomers(scrip: Scrip, page: Page<Customer> = { items: [] })
   return { count: customers.length, refusals: [], next: page.next, job: await startJob(scrip, '/v1/customers/bulk/async', customers) }
 }
 
-/** One by one, since SKUs have no bulk in JSON. */
+/** Sent individually, because SKUs have no JSON bulk endpoint. */
 async function sendProducts(scrip: Scrip, page: Page<Product> = { items: [] }): Promise<Sent> {
   const refusals: string[] = []
   for (const { id, name, metadata, skus = [] } of page.items) {
@@ -122,10 +122,10 @@ async function sendProducts(scrip: Scrip, page: Page<Product> = { items: [] }): 
       ...skus.map((sku) => ({ path: `/v1/products/${encodeURIComponent(id)}/skus`, body: { source_id: sku.id, sku: sku.name, price: sku.price } })),
     ]
     for (const request of requests) {
-      const answer = await scrip.send({ method: 'POST', ...request }, requestMillisMax)
-      if (succeeded(answer)) continue
-      if (!refused(answer)) throw new Error(explain(answer))
-      refusals.push(`Product ${id}: ${explain(answer)}`)
+      const response = await scrip.send({ method: 'POST', ...request }, requestMillisMax)
+      if (succeeded(response)) continue
+      if (!refused(response)) throw new Error(explain(response))
+      refusals.push(`Product ${id}: ${explain(response)}`)
       break
     }
   }
@@ -152,9 +152,9 @@ async function startJob(scrip: Scrip, path: string, list: readonly object[]): Pr
   return id
 }
 
-function bodyOf(answer: Answer): Body {
-  if (!succeeded(answer)) throw new Error(explain(answer))
-  return answer.body
+function bodyOf(response: ApiResponse): Body {
+  if (!succeeded(response)) throw new Error(explain(response))
+  return response.body
 }
 
 function newState(): State {

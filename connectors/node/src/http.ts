@@ -1,8 +1,8 @@
-// One request, with a deadline. node:http and not fetch, whose first call loads for longer than a checkout waits.
+// The HTTP transport. It uses node:http because the first call to fetch takes longer than a checkout's timeout.
 
 import * as http from 'node:http'
 import * as https from 'node:https'
-import { type Answer, type Body, messageOf, type Request } from './wire'
+import { type ApiResponse, type Body, messageOf, type Request } from './wire'
 
 export interface Address {
   url: string
@@ -11,11 +11,11 @@ export interface Address {
 }
 
 /** Never rejects. */
-export type Transport = (request: Request, timeoutMs: number) => Promise<Answer>
+export type Transport = (request: Request, timeoutMs: number) => Promise<ApiResponse>
 
-// Thirty codes on 500 lines are some 5 MB.
-const answerBytesMax = 16 << 20
-// Errors that come before a byte of the request has left.
+// Thirty codes on 500 lines take about 5 MB.
+const responseBytesMax = 16 << 20
+// Errors that occur before any byte is sent.
 const neverSent = ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN']
 
 export function httpTransport(address: Address): Transport {
@@ -24,23 +24,23 @@ export function httpTransport(address: Address): Transport {
   return (request, timeoutMs) => new Promise((resolve) => {
     let outgoing: http.ClientRequest | undefined
     let over = false
-    const finish = (answer: Answer) => {
+    const finish = (response: ApiResponse) => {
       if (over) return
       over = true
       clearTimeout(timer)
-      if (answer.status === 0) outgoing?.destroy()
-      resolve(answer)
+      if (response.status === 0) outgoing?.destroy()
+      resolve(response)
     }
-    // If the shop itself was busy until now, the answer may be there already. setImmediate lets it be read first.
-    const timer = setTimeout(() => setImmediate(finish, silence(`No response within ${Math.round(timeoutMs)} ms.`)), timeoutMs)
+    // If the event loop was blocked, the response may have arrived. setImmediate lets it be read first.
+    const timer = setTimeout(() => setImmediate(finish, noResponse(`No response within ${Math.round(timeoutMs)} ms.`)), timeoutMs)
     const send = (first: boolean) => {
       const body = request.body === undefined ? undefined : JSON.stringify(request.body)
       const options = { method: request.method, agent, headers: headersOf(address, request, body) }
       const attempt = (secure ? https : http).request(address.url.replace(/\/+$/, '') + request.path, options, (incoming) => read(incoming, finish))
       attempt.on('error', (error: NodeJS.ErrnoException) => {
-        // The server has closed a connection that lay idle. Each request of this library may be sent twice.
+        // The server closed an idle connection. All of the library's requests are safe to retry.
         if (!over && attempt.reusedSocket && error.code === 'ECONNRESET') return send(false)
-        finish(silence(`No response: ${error.message || error.code}.`, first && neverSent.includes(error.code ?? '')))
+        finish(noResponse(`No response: ${error.message || error.code}.`, first && neverSent.includes(error.code ?? '')))
       })
       attempt.end(body)
       outgoing = attempt
@@ -48,12 +48,12 @@ export function httpTransport(address: Address): Transport {
     try {
       send(true)
     } catch (error) {
-      finish(silence(`The request could not be sent: ${messageOf(error)}.`, true))
+      finish(noResponse(`The request could not be sent: ${messageOf(error)}.`, true))
     }
   })
 }
 
-export function silence(message: string, notDone = false): Answer {
+export function noResponse(message: string, notDone = false): ApiResponse {
   return { status: 0, body: { message, outcome: notDone ? 'not_done' : 'unknown' } }
 }
 
@@ -65,20 +65,20 @@ function headersOf(address: Address, request: Request, body: string | undefined)
   return headers
 }
 
-function read(incoming: http.IncomingMessage, finish: (answer: Answer) => void): void {
+function read(incoming: http.IncomingMessage, finish: (response: ApiResponse) => void): void {
   const chunks: Buffer[] = []
   let bytes = 0
   incoming.on('data', (chunk: Buffer) => {
     bytes += chunk.length
-    if (bytes > answerBytesMax) finish(silence('The response is too large.'))
+    if (bytes > responseBytesMax) finish(noResponse('The response is too large.'))
     else chunks.push(chunk)
   })
-  incoming.on('error', (error) => finish(silence(`The response was interrupted: ${error.message}.`)))
+  incoming.on('error', (error) => finish(noResponse(`The response was interrupted: ${error.message}.`)))
   incoming.on('end', () => {
     const status = incoming.statusCode ?? 0
     const body = status === 204 ? {} : parsed(Buffer.concat(chunks).toString())
     const date = Date.parse(incoming.headers.date ?? '') || undefined
-    finish(body ? { status, body, date } : silence(`The response did not come from Scrip (HTTP ${status}).`))
+    finish(body ? { status, body, date } : noResponse(`The response did not come from Scrip (HTTP ${status}).`))
   })
 }
 

@@ -1,20 +1,20 @@
-// What a shop's checkout needs to take the codes and gift cards of Scrip. connectors/DEVELOPING.md says how the parts go together.
+// Scrip's codes and gift cards for a shop's checkout. See connectors/DEVELOPING.md for the design.
 //
-//   shapes    a cart and an order, as every shop can describe them
-//   money     minor units, one rounding, shares that add up
-//   scrip     what a checkout asks; quote reads the answer, kept stands in for it, patience bounds the wait
-//   reasons   sentences for shoppers
-//   outbox    which orders are sent, and when; store is its table, delivery sends one order
-//   settle    the next request for an order, from sale (the order in Scrip's terms) and note (what Scrip knows)
-//   history   customers, products and orders from before
-//   check     the connection, for staff
-//   wire      requests and answers; http carries them
+//   shapes    platform-independent carts and orders
+//   money     minor units, rounding and proration
+//   scrip     the checkout API; quote parses responses, fallback covers outages, circuit-breaker bounds the wait
+//   reasons   decline messages for shoppers
+//   outbox    order scheduling; store is its table, and delivery sends one order
+//   settle    an order's next request, from sale (its current state) and note (its acknowledged state)
+//   history   import of existing customers, products and orders
+//   check     the connection check
+//   wire      request and response types; http is the transport
 
 export type * from './shapes'
 export type { Connection, Finding } from './check'
 export { bringAlong, broughtAlong, type Count, type History, type Progress } from './history'
 export type { Transport } from './http'
-export { keptQuote, totals } from './kept'
+export { keptQuote, totals } from './fallback'
 export { cardShares, digitsOf, rescale, split, toMajor, toMinor } from './money'
 export { type Drained, Outbox, type OutboxOptions, type Shop } from './outbox'
 export { reason } from './reasons'

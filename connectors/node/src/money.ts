@@ -1,8 +1,8 @@
-// Amounts are whole numbers, and each is rounded once.
+// Amounts are integers, and each is rounded once.
 
 import type { Minor, Order } from './shapes'
 
-// As the server counts them. Intl has fewer digits for some, such as HUF.
+// The server's decimal places. Intl has fewer for some currencies, such as HUF.
 const unusualDigits: Readonly<Record<string, number>> = {
   BHD: 3, BIF: 0, CLF: 4, CLP: 0, DJF: 0, GNF: 0, IQD: 3, ISK: 0, JOD: 3, JPY: 0, KMF: 0, KRW: 0, KWD: 3,
   LYD: 3, OMR: 3, PYG: 0, RWF: 0, TND: 3, UGX: 0, UYI: 0, UYW: 4, VND: 0, VUV: 0, XAF: 0, XOF: 0, XPF: 0,
@@ -21,14 +21,14 @@ export function toMajor(amount: Minor, currency: string): number {
   return Number(`${whole(amount)}e-${digitsOf(currency)}`)
 }
 
-/** For a shop that counts in other units than Scrip, such as hundredths of a yen. Rounds like `toMinor`. */
+/** Converts from other units, such as hundredths of a yen. Rounds like `toMinor`. */
 export function rescale(amount: number, fromDigits: number, toDigits: number): number {
   return shifted(amount, toDigits - fromDigits)
 }
 
 /**
- * Shares in proportion to the weights, which add up to the amount. What remains goes to the largest remainders, and among
- * equals to the first, as in Scrip. Weights that are all 0 count as equal.
+ * Splits an amount by weight, using the largest remainder method. As in Scrip, ties go to the first. Weights that are all 0 count as
+ * equal.
  */
 export function split(amount: Minor, weights: readonly number[]): Minor[] {
   if (weights.some((weight) => whole(weight) < 0)) throw new RangeError(`a weight is negative: ${weights.join(', ')}`)
@@ -43,14 +43,14 @@ export function split(amount: Minor, weights: readonly number[]): Minor[] {
   return shares.map(({ share }) => share)
 }
 
-/** What `some` of `all` units are worth, if all are worth `amount`. Never more than the amount. */
+/** Prorates `amount` to `some` of `all` units, capped at `amount`. */
 export function portion(amount: Minor, some: number, all: number): Minor {
   return some >= all ? amount : split(amount, [some, all - some])[0] ?? 0
 }
 
 /**
- * What each card is to get of a refund, by `CardPayment.id`: in proportion to what cards and money have paid and not got back.
- * When everything is refunded, each has exactly what it paid.
+ * Each card's share of a refund, by `CardPayment.id`, in proportion to the unrefunded payments. A full refund returns exactly what
+ * each card paid.
  */
 export function cardShares(order: Pick<Order, 'total' | 'cards'>, refund: Minor, refundedInMoney: Minor = 0): Record<string, Minor> {
   const cards = order.cards ?? []
@@ -64,7 +64,7 @@ export function sum(amounts: readonly number[]): number {
   return amounts.reduce((a, b) => a + b, 0)
 }
 
-/** JSON would turn NaN into null, which Scrip reads as "not said". */
+/** JSON would turn NaN into null, which Scrip treats as omitted. */
 export function whole(amount: number, what = 'an amount'): number {
   if (!Number.isSafeInteger(amount)) throw new RangeError(`${what} must be a whole number, but is ${amount}`)
   return amount

@@ -1,67 +1,67 @@
-// What Scrip knows of an order, by the answers that it gave. The shop stores the note with the order's row.
+// The order state that Scrip has acknowledged, stored in the order's outbox row.
 
 import type { Minor } from './shapes'
 import { type Body, type Request, sameCode } from './wire'
 
 export interface Note {
   orderId?: string
-  /** Counts the steps that were done, and so gives each its own idempotency key. */
+  /** The number of completed steps, which makes each idempotency key unique. */
   steps: number
   /** The order has been placed at some time. */
   placed?: boolean
-  /** Scrip knows its customer, and would refuse another. */
+  /** Scrip has recorded the customer and would reject a different one. */
   named?: boolean
   cancelled?: boolean
-  /** The digest of the order as it was written down last. */
+  /** The digest of the order as last recorded. */
   written?: string
-  /** The order that the redemptions are on. */
+  /** The order as redeemed. */
   basket?: Basket
-  /** The digest of what the codes were said to take off. */
+  /** The digest of the reported discounts. */
   given?: string
   codes: Taken[]
   cards: Taken[]
-  /** Reservations that were used or ended. */
+  /** Reservations that were redeemed or released. */
   sessions: string[]
   /** Messages that staff have not dismissed: sales beyond a limit, and the order's warnings. */
   beyond: string[]
   /** The order's warnings that have been reported. */
   warned?: string[]
-  /** Why Scrip refused a request, by its digest. It is not sent again. */
+  /** Rejection messages by request digest. These requests are not retried. */
   refusals: Record<string, string>
-  /** Stored before it is sent. Until it has an answer, nothing else is sent for this order. */
+  /** Stored before it is sent. It blocks the order's other requests until it gets a response. */
   pending?: Step & { since: number; before?: string }
 }
 
 export interface Basket {
-  /** Of lines and amount as sold. */
+  /** The digest of the lines and amount as sold. */
   digest: string
-  /** The ids of the shop's lines, at their places in Scrip. */
+  /** The shop's line IDs, by item index in Scrip. */
   lineIds: string[]
-  /** The places of all lines, shipping too. */
+  /** The number of items, including shipping. */
   places: number
   returned: Record<string, number>
   restReturned: boolean
-  /** Some of that was told by a return. A change leaves the goods out instead. */
+  /** Some units were reported by a return, rather than omitted by an order change. */
   hasReturns?: boolean
 }
 
 export interface Taken {
   code: string
-  /** What the shop has said. */
+  /** The amount that the shop reported. */
   said: Minor
-  /** What Scrip has taken and not given back. Less, if the rest went beyond a limit. */
+  /** The amount redeemed, net of refunds and of any part over the limit. */
   amount: Minor
-  /** Absent if all of it went beyond a limit, or was given back. */
+  /** Absent if the whole amount was over the limit or refunded. */
   redemption?: string
 }
 
-export interface Said {
+export interface Reported {
   code: string
   amount: Minor
 }
 
 export type Effect =
-  | { kind: 'redeem' | 'change'; basket: Basket; given?: string; codes: Said[]; cards: Said[]; session?: string; named: boolean }
+  | { kind: 'redeem' | 'change'; basket: Basket; given?: string; codes: Reported[]; cards: Reported[]; session?: string; named: boolean }
   | { kind: 'refund'; code: string; left: Minor }
   | { kind: 'roll back'; redemption: string }
   | { kind: 'return'; returned: Record<string, number>; restReturned: boolean }
@@ -78,7 +78,7 @@ export function newNote(): Note {
   return { steps: 0, codes: [], cards: [], sessions: [], beyond: [], refusals: {} }
 }
 
-/** The note after a step was done. Throws if the answer is not that of the step. */
+/** Returns the note after a completed step. Throws if the response does not match the step. */
 export function noted(before: Note, effect: Effect, body: Body): Note {
   const note: Note = { ...before, steps: before.steps + 1, pending: undefined }
   switch (effect.kind) {
@@ -106,20 +106,20 @@ export function noted(before: Note, effect: Effect, body: Body): Note {
 function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, body: Body): Note {
   const { redemptions, beyond_limit: beyond = [] } = body
   if (!Array.isArray(redemptions)) throw new Error('the response has no redemptions field')
-  // A voucher that was named by its id comes back with its code. Answers have the order of the request.
-  const unnamed = redemptions.filter((r) => ![...effect.codes, ...effect.cards].some((said) => sameCode(r.voucher?.code ?? '', said.code)))
-  const taken = (said: Said): Taken => {
-    const isBeyond = beyond.some((entry) => sameCode(entry.code, said.code))
-    const redemption = redemptions.find((r) => sameCode(r.voucher?.code ?? '', said.code)) ?? (isBeyond ? undefined : unnamed.shift())
-    return { code: said.code, said: said.amount, amount: redemption ? redemption.gift?.amount ?? said.amount : 0, redemption: redemption?.id }
+  // A voucher requested by ID is returned with its code. Results are in request order.
+  const unnamed = redemptions.filter((r) => ![...effect.codes, ...effect.cards].some((reported) => sameCode(r.voucher?.code ?? '', reported.code)))
+  const taken = (reported: Reported): Taken => {
+    const isBeyond = beyond.some((entry) => sameCode(entry.code, reported.code))
+    const redemption = redemptions.find((r) => sameCode(r.voucher?.code ?? '', reported.code)) ?? (isBeyond ? undefined : unnamed.shift())
+    return { code: reported.code, said: reported.amount, amount: redemption ? redemption.gift?.amount ?? reported.amount : 0, redemption: redemption?.id }
   }
-  const merged = (old: Taken[], said: Said[]) => (
-    [...old.filter((t) => !(effect.kind === 'change' && t.redemption) && !said.some((s) => sameCode(s.code, t.code))), ...said.map(taken)])
-  const sentences = beyond.map((entry) => {
+  const merged = (old: Taken[], reported: Reported[]) => (
+    [...old.filter((t) => !(effect.kind === 'change' && t.redemption) && !reported.some((s) => sameCode(s.code, t.code))), ...reported.map(taken)])
+  const messages = beyond.map((entry) => {
     const what = effect.cards.some((card) => sameCode(card.code, entry.code)) ? `The gift card …${entry.code.slice(-4)}` : `The code ${entry.code}`
     return `${what} was sold beyond its limit: ${entry.message ?? entry.key}`
   })
-  // If all went beyond, Scrip has not written the order, and the reservation is not used.
+  // If everything was over the limit, Scrip has neither recorded the order nor used the reservation.
   const done = redemptions.length > 0
   return {
     ...note,
@@ -129,6 +129,6 @@ function redeemed(note: Note, effect: Effect & { kind: 'redeem' | 'change' }, bo
     codes: merged(note.codes, effect.codes),
     cards: merged(note.cards, effect.cards),
     sessions: done && effect.session ? [...new Set([...note.sessions, effect.session])] : note.sessions,
-    beyond: [...new Set([...note.beyond, ...sentences])],
+    beyond: [...new Set([...note.beyond, ...messages])],
   }
 }

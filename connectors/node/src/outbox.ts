@@ -1,4 +1,4 @@
-// Orders go to Scrip from here, and from nowhere else. An event of the shop only marks an order; what is sent follows from its state.
+// All orders reach Scrip through the outbox. A shop event only marks an order; requests are derived from its state.
 
 import { Delivery, type Outcome } from './delivery'
 import type { Note } from './note'
@@ -8,20 +8,20 @@ import type { BeyondLimit, Order } from './shapes'
 import { historyBefore, overlapMillis, type Page, type Store } from './store'
 import { messageOf } from './wire'
 
-/** Each method may throw, and is then called again later. */
+/** A method that throws is retried later. */
 export interface Shop {
-  /** The order as it is committed now. Undefined if there is none: if it was never placed, its cards get their money back. */
+  /** Returns the committed order, or undefined. If a missing order was never placed, its cards are refunded. */
   readOrder(ref: string): Promise<Order | undefined>
-  /** The orders that have changed since then: placed and cancelled ones, and open ones with cards. */
+  /** Lists changed orders that are placed, cancelled, or open with gift cards. */
   changedSince(since: Date, cursor: string | undefined): Promise<Page<string>>
 }
 
 export interface OutboxOptions {
-  /** A cancellation gives back what cards paid, and leaves codes used. */
+  /** Cancellation refunds gift cards but does not roll back codes. */
   keepCodesOfCancelled?: boolean
-  /** The wait after the first failure: 1,000. It doubles, up to sixty times that. */
+  /** The initial retry delay. It doubles, up to a factor of sixty. Default: 1,000. */
   retryMs?: number
-  /** How long the row of a process that was killed rests: 30,000. */
+  /** How long a crashed process keeps its lease on a row. Default: 30,000. */
   leaseMs?: number
   /** Called when Scrip reports a sale beyond a limit. A crash or an order edit can repeat the call. Errors are logged. */
   onBeyondLimit?: (sale: BeyondLimit) => unknown
@@ -34,11 +34,11 @@ export interface Drained {
 }
 
 const batchRows = 50
-// One call ends at some time, also while orders keep coming.
+// Bounds one drain while orders keep arriving.
 const batchesMax = 200
 const reconcileMillis = 60_000
 
-/** Several processes may run one at the same time. No method rejects. */
+/** Safe to run in several processes. No method rejects. */
 export class Outbox {
   private timers: NodeJS.Timeout[] = []
   private draining: Promise<unknown> = Promise.resolve()
@@ -48,28 +48,28 @@ export class Outbox {
 
   constructor(private readonly scrip: Scrip, private readonly store: Store, private readonly shop: Shop, private readonly options: OutboxOptions = {}) {}
 
-  /** Drains and reconciles by timers of its own. A shop with a scheduler may call the two from there. */
+  /** Drains and reconciles periodically. A shop with a scheduler can call both methods itself. */
   start(everyMs = 5000): void {
     this.timers.forEach(clearInterval)
     this.stopped = false
-    const look = () => void this.reconcile().then(() => this.wake())
-    this.timers = [setInterval(() => this.wake(), everyMs).unref(), setInterval(look, reconcileMillis).unref()]
-    look()
+    const fetchOrder = () => void this.reconcile().then(() => this.wake())
+    this.timers = [setInterval(() => this.wake(), everyMs).unref(), setInterval(fetchOrder, reconcileMillis).unref()]
+    fetchOrder()
   }
 
-  /** Returns when the order that is being sent is through. */
+  /** Waits for the delivery in progress. */
   async stop(): Promise<void> {
     this.timers.forEach(clearInterval)
     this.stopped = true
     await Promise.all([this.draining, this.reconciling])
   }
 
-  /** Drains soon. Call it after the commit of a mark. */
+  /** Schedules a drain. Call it after committing a mark. */
   wake(): void {
     void this.drain()
   }
 
-  /** Sends what is due, with all that was marked before the call. */
+  /** Delivers due orders, including all marked before the call. */
   drain(): Promise<Drained> {
     if (!this.queued) {
       this.queued = this.draining.then(() => {
@@ -87,13 +87,13 @@ export class Outbox {
     return this.reconciling
   }
 
-  /** For a button of the staff: sends again what Scrip refused, and takes what was sold beyond a limit as seen. */
+  /** Admin action: retries rejected requests and dismisses over-limit messages. */
   async retry(ref: string): Promise<void> {
     try {
       const row = await this.store.get(ref)
       if (row) {
         const note = row.note && JSON.stringify({ ...JSON.parse(row.note) as Note, refusals: {}, beyond: [] })
-        // If this fails, a process is sending the order just now.
+        // This fails if another process is delivering the order.
         await this.store.save({ ...row, note, notBefore: 0, attempts: 0 })
       }
       await this.store.mark(ref)
@@ -105,16 +105,16 @@ export class Outbox {
 
   private async drainNow(): Promise<Drained> {
     const outcomes: Outcome[] = []
-    const goOn = () => !this.stopped && outcomes[outcomes.length - 1] !== 'away'
+    const resumeImport = () => !this.stopped && outcomes[outcomes.length - 1] !== 'away'
     try {
       const began = this.scrip.now()
-      for (let batch = 0; batch < batchesMax && goOn(); batch++) {
+      for (let batch = 0; batch < batchesMax && resumeImport(); batch++) {
         const rows = await this.store.due(began, batchRows)
         if (rows.length === 0) break
         const { retryMs = 1000, leaseMs = 30_000 } = this.options
         const settings = { ...this.options, retryMs: Math.max(retryMs, 1), leaseMs, historyBefore: await historyBefore(this.store, began) }
         for (const row of rows) {
-          if (goOn()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
+          if (resumeImport()) outcomes.push(await new Delivery(this.scrip, this.store, row, settings).run((ref) => this.shop.readOrder(ref)))
         }
       }
     } catch (error) {
@@ -140,7 +140,7 @@ export class Outbox {
         if (page.next !== undefined && page.next === cursor) throw new Error('changedSince returned the same cursor twice')
         cursor = page.next
       } while (cursor !== undefined)
-      // Only now: a look that broke off is repeated as a whole.
+      // Advance last, so an interrupted scan is repeated in full.
       await this.store.writeValue('reconciled', String(began))
     } catch (error) {
       this.scrip.log('error', `Scrip: could not scan for changed orders: ${messageOf(error)}.`)

@@ -1,28 +1,28 @@
-// A cart becomes a question, and Scrip's answer becomes discounts by line.
+// Builds a cart's validation request, and converts the response to discounts per line.
 
-import { basisOf, withGifts } from './kept'
+import { basisOf, withGifts } from './fallback'
 import { whole } from './money'
 import { refusal, tagOf } from './reasons'
 import type { Cart, Discount, Gift, Line, Quote, Refusal } from './shapes'
 import {
-  type Body, customerOf, type Item, itemOf, type Request, sameCode, session, shippingItem, shippingProduct, type Terms, type Verdict, voucher,
+  type Body, customerOf, type Item, itemOf, type Request, sameCode, session, shippingItem, shippingProduct, type Terms, type CodeResult, voucher,
 } from './wire'
 
-// The server's bounds. With more codes it refuses the whole request, and with it the good ones.
+// The server's limits. More codes would fail the whole request, including the valid ones.
 const codesMax = 30
 const codePointsMax = 128
 
-/** The codes that are worth asking about, and the refusals of the others. */
-export function sortOut(codes: readonly string[], language: string | undefined): { asked: string[]; refused: Refusal[] } {
-  const asked: string[] = []
+/** Separates the codes to validate from those declined locally. */
+export function partitionCodes(codes: readonly string[], language: string | undefined): { asked: string[]; refused: Refusal[] } {
+  const requested: string[] = []
   const refused: Refusal[] = []
   for (const code of codes) {
     if (!mayBeCode(code)) refused.push(refusal(code, { key: 'not_found' }, language))
-    else if (asked.some((other) => sameCode(other, code))) refused.push(refusal(code, { key: 'duplicate' }, language))
-    else if (asked.length === codesMax) refused.push(refusal(code, { key: 'not_applicable' }, language))
-    else asked.push(code)
+    else if (requested.some((other) => sameCode(other, code))) refused.push(refusal(code, { key: 'duplicate' }, language))
+    else if (requested.length === codesMax) refused.push(refusal(code, { key: 'not_applicable' }, language))
+    else requested.push(code)
   }
-  return { asked, refused }
+  return { asked: requested, refused }
 }
 
 export function mayBeCode(code: string): boolean {
@@ -44,7 +44,7 @@ export function validation(cart: Cart, codes: readonly string[], language: strin
   }
 }
 
-/** What a change of a placed order would give. Unlike a validation it knows the terms of the day of the sale. */
+/** Previews a change to a placed order. Unlike a validation, it uses the terms at the time of sale. */
 export function dryChange(cart: Cart, orderId: string, codes: readonly string[], language: string | undefined): Request {
   return {
     method: 'POST',
@@ -54,19 +54,19 @@ export function dryChange(cart: Cart, orderId: string, codes: readonly string[],
   }
 }
 
-/** Throws if the answer does not fit the cart. */
+/** Throws if the response does not match the cart. */
 export function readQuote(cart: Cart, codes: readonly string[], body: Body, language: string | undefined, now: number): Quote {
   const quote: Quote = { source: 'scrip', discounts: [], gifts: [], refused: [], basis: basisOf(cart, now) }
-  const verdicts = verdictsOf(body)
+  const codeResults = codeResultsOf(body)
   const added: number[] = []
   const open = [...codes]
-  // In the order in which Scrip has applied them: each order in the answer has the lines that the codes before it added.
-  for (const verdict of verdicts) {
-    const at = open.findIndex((code) => sameCode(code, verdict.id))
+  // Iterate in application order: each result includes the lines added by earlier codes.
+  for (const codeResult of codeResults) {
+    const at = open.findIndex((code) => sameCode(code, codeResult.id))
     const [code] = at < 0 ? [] : open.splice(at, 1)
     if (code === undefined) continue
-    const { result } = verdict
-    if (verdict.status !== 'APPLICABLE') {
+    const { result } = codeResult
+    if (codeResult.status !== 'APPLICABLE') {
       quote.refused.push(refusal(code, result?.error ?? result?.details ?? {}, language))
       continue
     }
@@ -75,7 +75,7 @@ export function readQuote(cart: Cart, codes: readonly string[], body: Body, lang
       quote.refused.push(refusal(code, { key: result?.gift ? 'gift_card' : 'not_supported' }, language))
       continue
     }
-    const items = verdict.order?.items ?? []
+    const items = codeResult.order?.items ?? []
     const gifts = giftsOf(code, items.slice(itemsOf(cart).length), added)
     quote.gifts.push(...gifts)
     quote.discounts.push(withGifts(cart, discountOf(cart, code, result.discount, items), gifts))
@@ -84,8 +84,8 @@ export function readQuote(cart: Cart, codes: readonly string[], body: Body, lang
   return quote
 }
 
-export function verdictsOf(body: Body): Verdict[] {
-  const redeemed = (body.redemptions ?? []).map((r): Verdict => (
+export function codeResultsOf(body: Body): CodeResult[] {
+  const redeemed = (body.redemptions ?? []).map((r): CodeResult => (
     { id: r.voucher?.code ?? '', status: 'APPLICABLE', order: r.order, result: { discount: r.voucher?.discount } }))
   return [...redeemed, ...body.redeemables ?? [], ...body.inapplicable_redeemables ?? [], ...body.skipped_redeemables ?? []]
 }
@@ -98,7 +98,7 @@ function itemsOf(cart: Omit<Cart, 'codes'>): Item[] {
   return [...boughtLines(cart).map(itemOf), ...cart.shipping ? [shippingItem(cart.shipping)] : []]
 }
 
-/** Gifts stay here. A code that adds a new item each time would add another beside the one that it was sent. */
+/** Gift lines are omitted, or a code that always adds an item would add a duplicate. */
 function boughtLines(cart: Omit<Cart, 'codes'>): Line[] {
   return cart.lines.filter((line) => !line.giftOf && line.quantity > 0)
 }
@@ -121,7 +121,7 @@ function discountOf(cart: Cart, code: string, terms: Terms, items: readonly Item
   }
 }
 
-/** `added` has the free units of each added line so far, and is brought up to date. */
+/** Updates `added`, the free units of each added line so far. */
 function giftsOf(code: string, items: readonly Item[], added: number[]): Gift[] {
   return items.flatMap((item, at) => {
     const quantity = (item.discount_quantity ?? 0) - (added[at] ?? 0)

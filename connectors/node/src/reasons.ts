@@ -1,4 +1,4 @@
-// What a shopper reads when a code is refused. Scrip sends a sentence with most refusals, and that one is more exact.
+// Fallback decline messages for shoppers. Scrip sends a more specific one with most declines.
 
 import type { Refusal } from './shapes'
 import type { Fault } from './wire'
@@ -9,13 +9,13 @@ const other = { en: 'This code cannot be used for this order.', de: 'Dieser Code
 const unknown = { en: 'This code is not valid.', de: 'Dieser Code ist nicht gültig.' }
 const usedUp = { en: 'This code has reached its usage limit.', de: 'Dieser Code ist aufgebraucht.' }
 
-const sentences = new Map<string, Record<Language, string>>([
+const messages = new Map<string, Record<Language, string>>([
   ['unchecked', { en: 'This code cannot be checked at the moment. Please try again shortly.', de: 'Dieser Code kann gerade nicht geprüft werden. Bitte versuchen Sie es gleich noch einmal.' }],
   ['gift_card', { en: 'This is a gift card. Please enter it when you pay.', de: 'Das ist eine Geschenkkarte. Bitte geben Sie sie beim Bezahlen ein.' }],
   ['no_gift_card', { en: 'This code is not a gift card.', de: 'Dieser Code ist keine Geschenkkarte.' }],
   ['duplicate', { en: 'You have already entered this code.', de: 'Sie haben diesen Code schon eingegeben.' }],
   ['not_found', unknown],
-  // Nobody is to learn that a guessed code is somebody's.
+  // Do not reveal that a guessed code belongs to another customer.
   ['customer_rules_violated', unknown],
   ['voucher_disabled', unknown],
   ['voucher_expired', { en: 'This code has expired.', de: 'Dieser Code ist abgelaufen.' }],
@@ -34,22 +34,22 @@ const sentences = new Map<string, Record<Language, string>>([
   ['pin_attempts_exceeded', { en: 'Too many incorrect PIN attempts. Please try again later.', de: 'Die PIN wurde zu oft falsch eingegeben. Bitte versuchen Sie es später noch einmal.' }],
 ])
 
-const passingKeys = [
+const temporaryKeys = [
   'unchecked', 'locked_by_session', 'missing_customer', 'missing_order', 'missing_amount', 'missing_order_items', 'currency_mismatch',
   'order_rules_violated', 'redemption_rules_violated', 'no_effect', 'voucher_not_active_now',
 ]
 
-/** `language` is a tag such as `de-AT`, or an Accept-Language header. Other languages than German get English. */
+/** `language` is a tag such as `de-AT`, or an Accept-Language header. Languages other than German get English. */
 export function reason(key: string, language?: string): string {
-  return (sentences.get(key) ?? other)[/^de\b/i.test(tagOf(language)) ? 'de' : 'en']
+  return (messages.get(key) ?? other)[/^de\b/i.test(tagOf(language)) ? 'de' : 'en']
 }
 
 export function refusal(code: string, fault: Fault, language: string | undefined): Refusal {
   const key = fault.key ?? 'not_applicable'
-  return { code, key, message: fault.shopper_message ?? reason(key, language), passing: passingKeys.includes(key) }
+  return { code, key, message: fault.shopper_message ?? reason(key, language), passing: temporaryKeys.includes(key) }
 }
 
-/** The first language, and nothing that a header could not carry. */
+/** Returns the first language tag, sanitized for use in a header. */
 export function tagOf(language: string | undefined): string {
   return /^\s*([a-z]{2,3}(?:[-_][a-z0-9]{2,8})?)(?![a-z])/i.exec(language ?? '')?.[1]?.replace('_', '-') ?? 'en'
 }

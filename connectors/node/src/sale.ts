@@ -1,38 +1,38 @@
-// An order in Scrip's terms: lines at their full price, and beside them what each code took off.
+// An order in Scrip's format: undiscounted lines, and each code's discount.
 
 import { portion, sum, whole } from './money'
 import type { Minor, Order, OrderLine } from './shapes'
 import { type Item, itemOf, shippingItem } from './wire'
 
 export interface Sale {
-  /** The lines that `items` begins with. Shipping follows them. */
+  /** The IDs of the leading `items`. Shipping follows them. */
   lineIds: string[]
   items: Item[]
-  /** Before codes and cards. It has what no line names, such as fees. */
+  /** The total before codes and cards, including charges without a line, such as fees. */
   amount: Minor
   given: { code: string; amount: Minor; items: Minor[] }[]
 }
 
-/** The order as it was sold, whatever came back. */
+/** The order as sold, ignoring returns. */
 export function soldOf(order: Order): Sale {
   return saleOf({ ...order, restReturned: false, lines: order.lines.map((line) => ({ ...line, returned: 0 })) })
 }
 
-/** What the customer still has. Throws if a figure of the order cannot be true. */
+/** The order net of returns. Throws if its amounts are inconsistent. */
 export function saleOf(order: Order): Sale {
   checkFigures(order)
-  // Databases return lines in any order, and another order would look like an edit.
+  // Sort the lines, or a different database order would look like an edit.
   const all = [...order.lines].sort((a, b) => (a.id < b.id ? -1 : 1)).filter((line) => line.quantity > 0)
   const lines = all.filter((line) => keptOf(line) > 0)
   const kept = (line: OrderLine, amount: Minor) => portion(amount, keptOf(line), line.quantity)
   const shipping = order.restReturned ? 0 : order.shipping ?? 0
-  // Scrip takes an order without lines to mean that they stay as they are.
+  // Scrip treats an empty item list as unchanged.
   const shippingItems = shipping > 0 || lines.length === 0 ? [shippingItem(shipping)] : []
   const given = order.discounts.map((discount) => {
     const items = [...lines.map((line) => kept(line, discount.lines[line.id] ?? 0)), ...shippingItems.map(() => Math.min(discount.shipping, shipping))]
     return { code: discount.code, amount: sum(items), items }
   })
-  // What she paid is rounded, and the shares are added to it. Rounded by themselves, they could be more than the line.
+  // Round the paid amount, then add the discounts. Rounded independently, they could exceed the line.
   const paid = (line: OrderLine) => line.amount + (line.tax ?? 0) - sum(order.discounts.map((d) => d.lines[line.id] ?? 0))
   const items = lines.map((line, at) => itemOf({
     ...line, quantity: keptOf(line), amount: kept(line, paid(line)) + sum(given.map((g) => g.items[at] ?? 0)),
@@ -51,7 +51,7 @@ export function keptOf(line: OrderLine): number {
   return line.quantity - (line.returned ?? 0)
 }
 
-/** Whether the worth of what came back of a line is a matter of rounding: its units differ by a cent, or the order costs less than its lines. */
+/** Whether the value of returned units depends on rounding: unit amounts differ by a cent, or the order costs less than its lines. */
 export function needsRounding(order: Order, line: OrderLine): boolean {
   const { amount, items } = soldOf(order)
   const figures = [line.amount + (line.tax ?? 0), ...order.discounts.map((d) => d.lines[line.id] ?? 0)]

@@ -1,27 +1,27 @@
-// From an order as it is now, and the note of what Scrip knows, follows the next request. Nothing here waits, sends or stores.
+// Pure functions that derive the next request from an order's current and acknowledged states.
 
 import { sum } from './money'
-import type { Basket, Note, Said, Step, Taken } from './note'
+import type { Basket, Note, Reported, Step, Taken } from './note'
 import { checkFigures, keptOf, needsRounding, type Sale, saleOf, soldOf } from './sale'
 import type { Minor, Order } from './shapes'
 import { customerOf, digest, endSession, type Request, sameCode, session, voucher, withCode } from './wire'
 
 export interface Policy {
-  /** A cancellation gives back what cards paid, and leaves codes used. */
+  /** Cancellation refunds gift cards but does not roll back codes. */
   keepCodesOfCancelled?: boolean
-  /** Orders that were placed before it, in milliseconds since 1970, are history. */
+  /** Orders placed before this time, in Unix milliseconds, are historical. */
   historyBefore?: number
 }
 
-interface CardDue extends Said {
+interface CardDue extends Reported {
   session?: string
 }
 
 const statuses = { open: undefined, placed: 'CREATED', paid: 'PAID', fulfilled: 'FULFILLED', cancelled: 'CANCELED' }
 
 /**
- * The first step that Scrip has not refused before. Without a step the order is settled, as far as `problems` let it.
- * `order` is undefined if the shop has deleted it. Throws if a figure of the order cannot be true.
+ * Returns the first step that Scrip has not rejected. No step means that the order is settled, apart from `problems`. `order` is
+ * undefined if it was deleted. Throws if its amounts are inconsistent.
  */
 export function nextStep(order: Order | undefined, note: Note, policy: Policy = {}): { step?: Step; problems: string[] } {
   const problems: string[] = []
@@ -33,12 +33,12 @@ export function nextStep(order: Order | undefined, note: Note, policy: Policy = 
   return { problems }
 }
 
-/** Without the key, which changes with each step that was done in between. */
+/** Excludes the idempotency key, which changes with every completed step. */
 export function nameOf({ path, body }: Request): string {
   return digest(path + JSON.stringify(body ?? null))
 }
 
-/** An order without codes, or one of the past, as `POST /v1/orders` takes it. */
+/** The `POST /v1/orders` body of a historical order or one without codes. */
 export function plainOrder(order: Order, past: boolean): Record<string, unknown> {
   const sale = saleOf(order)
   return {
@@ -62,7 +62,7 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
   checkFigures(order)
   const cards = cardsOf(order)
   const placed = order.status !== 'open' || note.placed === true
-  // Money goes back first: what a card no longer pays must not be in the way of what takes its place.
+  // Refund first, so that an old card payment does not block its replacement.
   yield* refunds(cards, note)
   if (!note.basket?.hasReturns) yield* leaving(order, note).map((code) => rollBack(code, note))
   // A redemption does not change the lines of an order that is paid.
@@ -76,23 +76,23 @@ function* stepsOf(order: Order | undefined, note: Note, policy: Policy): Generat
 }
 
 function* cancellation(order: Order, note: Note, policy: Policy): Generator<Step> {
-  // First, so that Scrip refuses a redemption that is still on its way.
+  // Cancel first, so that Scrip declines any redemption still in flight.
   if (!note.cancelled) {
     const past = isPast(order, note, policy) ? { past: true, created_at: order.placedAt } : {}
     const unknown = note.written === undefined && !note.basket ? unknownOrder(order) : {}
     yield { request: post('/v1/orders', { source_id: order.id, status: 'CANCELED', ...unknown, ...past }), effect: { kind: 'cancel' } }
   }
-  // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
+  // Safe even if the project rolls back cancelled orders automatically: Scrip never refunds twice.
   yield* live([...note.cards, ...policy.keepCodesOfCancelled ? [] : note.codes]).map((taken) => rollBack(taken, note))
   yield* releases([isPast(order, note, policy) ? undefined : order.cartId, ...(order.cards ?? []).map((card) => card.session)], note)
 }
 
-/** What was ordered, and by whom, for an order that is cancelled before Scrip has heard of it. */
+/** The lines and customer of an order that was cancelled before it reached Scrip. */
 function unknownOrder(order: Order): object {
   try {
     return { ...orderBody(order, saleOf(order)), customer: customerOf(order.customer) }
   } catch (error) {
-    // A cancellation holds, whatever the figures are.
+    // A cancellation applies even if the amounts are invalid.
     if (error instanceof RangeError) return {}
     throw error
   }
@@ -117,7 +117,7 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
   const more = cards.filter((card) => card.amount > (withCode(note.cards, card.code)?.said ?? 0))
   const amount = sale.amount + overpaid(order, sale)
 
-  const tell = (kind: 'redeem' | 'change', discounts: Sale['given'], payments: readonly Said[], key: string | undefined): Step => {
+  const report = (kind: 'redeem' | 'change', discounts: Sale['given'], payments: readonly Reported[], key: string | undefined): Step => {
     const redeemables = [
       ...discounts.map((d) => voucher(d.code, { given: { amount: d.amount, items: d.items } })),
       ...payments.map((card) => voucher(card.code, { gift: { credits: card.amount } })),
@@ -126,35 +126,33 @@ function* redemptions(order: Order, placed: boolean, cards: readonly CardDue[], 
     const customer = kind === 'redeem' ? customerOf(order.customer) : undefined
     const request = kind === 'redeem' ? post('/v1/redemptions', { ...body, customer, created_at: order.placedAt })
       : post(`/v1/orders/${encodeURIComponent(order.id)}/changes`, body, note)
-    const said = (list: readonly Said[]) => list.map((entry) => ({ code: entry.code, amount: entry.amount }))
-    const tellsCodes = discounts.length > 0 || (kind === 'change' && live(note.codes).length > 0)
-    return { request, effect: { kind, basket, given: tellsCodes ? given : undefined, codes: said(discounts), cards: said(payments), session: key, named: customer !== undefined } }
+    const reported = (list: readonly Reported[]) => list.map((entry) => ({ code: entry.code, amount: entry.amount }))
+    const reportsCodes = discounts.length > 0 || (kind === 'change' && live(note.codes).length > 0)
+    return { request, effect: { kind, basket, given: reportsCodes ? given : undefined, codes: reported(discounts), cards: reported(payments), session: key, named: customer !== undefined } }
   }
 
   const topUp = more.find((card) => withCode(note.cards, card.code)?.redemption)
   const hasCodes = live(note.codes).length > 0
   if (hasRedemptions(note) && (needsChange(order, note, cards.length > 0) || topUp || (hasCodes && given !== note.given))) {
     const paying = live(note.cards).map((card) => (topUp && sameCode(topUp.code, card.code) ? topUp : card))
-    // Returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which that code takes nothing.
+    // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code discounts
+    // nothing.
     const idle = leaving(order, note).map(({ code }) => ({ code, amount: 0, items: sale.items.map(() => 0) }))
     // An order that had no codes gets them below, with their reservation.
-    yield tell('change', hasCodes ? [...codes, ...idle] : [], paying, topUp?.session)
+    yield report('change', hasCodes ? [...codes, ...idle] : [], paying, topUp?.session)
     return
   }
-  // Cards first: while a code waits for the reservations of others, that of a card would end.
-  for (const card of more) yield tell('redeem', [], [card], card.session)
-  // A code that went beyond its limit stays so for this order, whatever becomes of its lines.
+  // Cards first: their reservations could expire while a code is locked by other sessions.
+  for (const card of more) yield report('redeem', [], [card], card.session)
+  // An over-limit code remains so for this order, even if the lines change.
   const fresh = codes.filter(({ code }) => !withCode(note.codes, code))
-  if (fresh.length > 0) yield tell('redeem', fresh, [], order.cartId)
+  if (fresh.length > 0) yield report('redeem', fresh, [], order.cartId)
 }
 
-/**
- * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that came back
- * leave the order by a change. So do goods whose worth Scrip would round by itself.
- */
+/** A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid or rounding matters. */
 function needsChange(order: Order, note: Note, withCards: boolean): boolean {
   const [basket, known] = [basketOf(order), note.basket]
-  // After a return Scrip has the order with all that was sold, and a card is to pay for what she has kept.
+  // After a return, Scrip's order still has all sold items, but a card must pay only for the remaining ones.
   if (known?.digest !== basket.digest || (withCards && known.hasReturns)) return true
   if (order.lines.some((line) => (line.returned ?? 0) > (known.returned[line.id] ?? 0) && needsRounding(order, line))) return true
   const ids = [...Object.keys(basket.returned), ...Object.keys(known.returned)]
@@ -179,11 +177,11 @@ function* returns(order: Order, note: Note): Generator<Step> {
 
 function* write(order: Order, note: Note, policy: Policy): Generator<Step> {
   const { customer, ...all } = plainOrder(order, isPast(order, note, policy))
-  // Lines and amounts of an order with redemptions are those that the redemptions have said, unless these had to say too much.
+  // The redemptions have already recorded the lines and amounts, unless they had to overstate the total.
   const sale = saleOf(order)
   const corrects = hasRedemptions(note) && overpaid(order, sale) > 0
   const body = hasRedemptions(note) ? { source_id: order.id, status: all.status, ...corrects ? orderBody(order, sale) : {} } : all
-  // Each change says too much again, and gives the redemptions new ids.
+  // Each change overstates the total again and assigns new redemption IDs.
   const written = digest(JSON.stringify(body) + (corrects ? live([...note.codes, ...note.cards]).map((taken) => taken.redemption).join() : ''))
   if (written === note.written) return
   const request = post('/v1/orders', { ...body, customer: note.named ? undefined : customer })
@@ -201,7 +199,7 @@ function rollBack(taken: Taken & { redemption: string }, note: Note): Step {
   return { request, effect: { kind: 'roll back', redemption: taken.redemption } }
 }
 
-/** What each card is to have paid by now. Scrip takes two payments of one card for the same, so they are added up. */
+/** The net amount due from each card. Payments by one card are summed, since Scrip would treat them as duplicates. */
 function cardsOf(order: Order): CardDue[] {
   const cards: CardDue[] = []
   for (const payment of order.cards ?? []) {
@@ -213,11 +211,14 @@ function cardsOf(order: Order): CardDue[] {
   return cards
 }
 
-/** Goods may come back before the card has its refund. No card pays more than an order costs, so a redemption adds this, and `write` takes it off. */
+/**
+ * Items may be returned before the card is refunded. A card cannot pay more than the total, so redemptions add this excess and
+ * `write` removes it.
+ */
 function overpaid(order: Order, sale: Sale): Minor {
   const codes = sum(sale.given.map((given) => given.amount))
   const over = Math.max(0, codes + sum(cardsOf(order).map((card) => card.amount)) - sale.amount)
-  // Scrip ignores an amount that is written down if it is exactly what the codes have left to pay.
+  // Scrip ignores a recorded amount that equals the total after discounts.
   return over > 0 && over === codes ? over + 1 : over
 }
 
@@ -241,7 +242,7 @@ function isPast(order: Order, note: Note, { historyBefore = -Infinity }: Policy)
   return Date.parse(order.placedAt ?? '') < historyBefore && !note.basket && order.discounts.length === 0 && !order.cards?.length
 }
 
-/** They leave by a rollback. After a change that took one off, Scrip would answer its next sale with that of the first. */
+/** Removed codes are rolled back. If a change removed one, redeeming it again would replay the first response. */
 function leaving(order: Order, note: Note): (Taken & { redemption: string })[] {
   return live(note.codes).filter(({ code }) => !withCode(order.discounts, code))
 }
@@ -254,7 +255,7 @@ function live(list: readonly Taken[]): (Taken & { redemption: string })[] {
   return list.filter((taken): taken is Taken & { redemption: string } => taken.redemption !== undefined)
 }
 
-/** With a note the request gets a key. Sales and orders need none: the order's number is their key, for good. */
+/** Passing a note adds an idempotency key. Sales and orders need none: the order ID is their permanent key. */
 function post(path: string, body: object, note?: Note): Request {
   return { method: 'POST', path, body, key: note && `shop-${digest(note.orderId ?? '')}-${note.steps}` }
 }

@@ -1,13 +1,13 @@
-// A cart and an order as every shop can describe them, and what comes back. All of it is plain JSON.
+// Platform-independent carts, orders and results. All are plain JSON.
 
-/** A whole number of a currency's smallest unit, as Scrip counts it. See `toMinor`. */
+/** An integer amount in Scrip's minor units for the currency. See `toMinor`. */
 export type Minor = number
 
 export interface Customer {
-  /** The id of her account in the shop. A guest has none. */
+  /** The customer's account ID in the shop. Absent for guests. */
   id?: string
   email?: string
-  /** With the code of the country. */
+  /** Includes the country code. */
   phone?: string
   name?: string
   metadata?: Record<string, unknown>
@@ -16,15 +16,15 @@ export interface Customer {
 export interface Line {
   /** Unique in its cart. It need not stay the same when the cart becomes an order. */
   id: string
-  /** The name by which discounts mean the product. */
+  /** The product ID that discounts refer to. */
   productId: string
-  /** The name by which they mean the variant, such as its SKU. */
+  /** The variant ID that discounts refer to, such as its SKU. */
   skuId?: string
   name?: string
   quantity: number
   /**
-   * What the whole line costs after the shop's own promotions and before Scrip's. It has tax in it if the shop's prices do.
-   * Give the shop's figure, not price × quantity.
+   * The line total after the shop's promotions and before Scrip's, including tax if prices do. Use the shop's total, not price ×
+   * quantity.
    */
   amount: Minor
   /** The code for which the shop has added this line as a gift. See `Quote.gifts`. */
@@ -32,46 +32,49 @@ export interface Line {
   metadata?: Record<string, unknown>
 }
 
-/** What carts and orders have in common. */
+/** The fields shared by carts and orders. */
 export interface Basket {
-  /** ISO 4217, in either case. */
+  /** ISO 4217, case-insensitive. */
   currency: string
   lines: Line[]
-  /** All shipping together, counted like a line. Absent while none is chosen. `split` spreads its discount over several methods. */
+  /**
+   * The shipping total, calculated like a line. Absent until a method is chosen. Use `split` to spread its discount over several
+   * methods.
+   */
   shipping?: Minor
   customer?: Customer
-  /** What rules may ask about, such as the country. */
+  /** Input for validation rules, such as the country. */
   metadata?: Record<string, unknown>
 }
 
 export interface Cart extends Basket {
-  /** Names the reservation. Unique among all shops of the project. */
+  /** Identifies the reservation. Unique across the project's shops. */
   id: string
-  /** As typed, in the order of typing. */
+  /** As entered, in entry order. */
   codes: string[]
-  /** The `Order.id` that the cart has or will get, if the shop knows it. What that order took is then not in its way. */
+  /** The cart's current or future `Order.id`, if known. That order's redemptions then do not count against the cart. */
   orderId?: string
-  /** The customer is paying: no other cart of hers takes the reservation over. */
+  /** Payment is in progress, so the customer's other carts cannot take over the reservation. */
   paying?: boolean
-  /** Staff edit the placed order `orderId`. Its codes keep the terms of the day of the sale, and nothing is reserved. */
+  /** The cart is an edit of the placed order `orderId`. Codes keep their terms at the time of sale, and nothing is reserved. */
   placed?: boolean
 }
 
-/** What one code takes off. `amount` is `shipping` and all `lines` together. */
+/** One code's discount. `amount` is the sum of `shipping` and `lines`. */
 export interface Discount {
   code: string
   amount: Minor
-  /** By `Line.id`. Lines that get nothing are absent. */
+  /** By `Line.id`. Undiscounted lines are omitted. */
   lines: Record<string, Minor>
   shipping: Minor
-  /** The code makes shipping free, also if there is none yet. */
+  /** The code grants free shipping, even if no method is chosen yet. */
   freeShipping?: boolean
 }
 
-/** Something that a code gives, and that the cart is to have in a line with `giftOf`. That line is then free. */
+/** A free item. Add it to the cart as a line with `giftOf`, which is then discounted in full. */
 export interface Gift {
   code: string
-  /** A `skuId` or a `productId`, as the merchant wrote it into the discount. */
+  /** A `skuId` or `productId`, as specified in the discount. */
   id: string
   quantity: number
 }
@@ -80,32 +83,32 @@ export interface Refusal {
   code: string
   /**
    * One of Scrip's error keys, or
-   * - `unchecked`: Scrip gave no answer. Never tell the customer that the code is not valid;
-   * - `gift_card`: it is a gift card, which pays through `holdCard`.
+   * - `unchecked`: Scrip did not respond. Do not present the code as invalid;
+   * - `gift_card`: the code is a gift card; use `holdCard`.
    */
   key: string
-  /** A sentence for the shopper. */
+  /** A message for the shopper. */
   message: string
-  /** The same code may pass later, or with another cart or customer. */
+  /** The decline is temporary: the code may apply later, or to another cart or customer. */
   passing: boolean
 }
 
-/** Each code of the cart is in `discounts` or in `refused`, spelled as in the cart. Store the quote, and hand it back as `last`. */
+/** Each code is in `discounts` or `refused`, spelled as in the cart. Store the quote and pass it back as `last`. */
 export interface Quote {
-  /** `scrip`: Scrip has answered, or there was nothing to ask. `last`: it has not, and lines keep what they had. */
+  /** `scrip`: Scrip responded, or no request was needed. `last`: a fallback based on the previous quote. */
   source: 'scrip' | 'last'
-  /** Scrip has not answered about a placed order. Staff can wait: an edit that adds goods would give them nothing off. */
+  /** Scrip did not respond for a placed order. Postpone the edit, or added items get no discount. */
   unanswered?: true
   discounts: Discount[]
   gifts: Gift[]
   refused: Refusal[]
-  /** What the next quote needs of this one. Not for plugins to read. */
+  /** Opaque state for the next quote. */
   basis: QuoteBasis
 }
 
 export interface QuoteBasis {
   currency: string
-  /** When Scrip answered, in milliseconds since 1970. */
+  /** The response time, in Unix milliseconds. */
   at: number
   /** Quantity and amount of each line. */
   lines: Record<string, [number, Minor]>
@@ -113,51 +116,51 @@ export interface QuoteBasis {
   reserved: string[]
   /** When the reservation of the accepted codes expires, by the shop's clock. */
   reservedUntil?: number
-  /** The discounts as Scrip gave them, once they are kept for another cart. */
+  /** The original discounts, set in a fallback quote. */
   given?: Discount[]
 }
 
 /** A payment by gift card, as `holdCard` returns it. The shop stores it where shoppers cannot read the code. */
 export interface CardPayment {
-  /** Unique in the order, and the same for good. */
+  /** Stable, and unique within the order. */
   id: string
   code: string
-  /** What the card pays. It does not change once the payment is part of an `Order`. */
+  /** The amount paid. Immutable once the payment is part of an `Order`. */
   amount: Minor
   /** The reservation. */
   session?: string
   /** When the reservation expires, in Unix milliseconds by the shop's clock. After that, the card needs a new hold to pay. */
   reservedUntil?: number
-  /** All that the shop has refunded to the card so far. A payment that was cancelled has `amount` here, or is left out. */
+  /** The total refunded to the card. For a cancelled payment, set it to `amount` or omit the payment. */
   refunded?: Minor
 }
 
 export interface OrderLine extends Line {
-  /** How many of `quantity` have come back so far. `quantity`, `amount` and the discounts stay as sold. */
+  /** The units returned so far. `quantity`, `amount` and the discounts stay as sold. */
   returned?: number
-  /** The tax that comes on top of the line, where prices have none in them. It goes back with the goods. */
+  /** The line's tax, if prices exclude it. It is refunded with the items. */
   tax?: Minor
 }
 
-/** An order as it is now. Nobody has to say what has changed. */
+/** An order's current state. The library detects the changes. */
 export interface Order extends Basket {
   /** The order's number, its `source_id` in Scrip. Unique among all shops of the project. */
   id: string
-  /** `Cart.id` of the cart that it was. */
+  /** The `Cart.id` that the order was created from. */
   cartId?: string
   /**
-   * - `open`: not placed yet, or no longer. Only its cards are charged.
-   * - `placed`: sold, and the money is not there yet.
+   * - `open`: not placed. Only its cards are charged.
+   * - `placed`: sold, awaiting payment.
    * - `paid`, `fulfilled`.
-   * - `cancelled`: for good. Codes and cards are given back, whatever else the order says.
+   * - `cancelled`: final. Codes and cards are rolled back, regardless of other fields.
    */
   status: 'open' | 'placed' | 'paid' | 'fulfilled' | 'cancelled'
-  /** ISO 8601. An order from before the connector was installed is written down as history. */
+  /** ISO 8601. Orders that predate the connector are recorded as historical. */
   placedAt?: string
   lines: OrderLine[]
-  /** What the shop has really taken off for each of Scrip's codes, by the ids of `lines`. Also codes that took nothing, such as gifts. */
+  /** The discount that the shop applied for each Scrip code, by line ID. Include codes without an amount, such as gifts. */
   discounts: Discount[]
-  /** What the order costs after all discounts, with shipping, fees and tax. Gift cards and returns do not lower it. */
+  /** The total after discounts, including shipping, fees and tax. Gift cards and returns do not reduce it. */
   total: Minor
   cards?: CardPayment[]
   /** Shipping and fees were refunded. */

@@ -1,33 +1,33 @@
-// What the shop stores for the outbox: one row for each order, and a few named texts.
+// The outbox's storage: one row per order, and a small key-value table.
 
 import type { Note } from './note'
 import type { Minor } from './shapes'
 
 export interface Row {
-  /** The primary key: whatever `Shop.readOrder` finds the order by. */
+  /** The primary key, passed to `Shop.readOrder`. */
   ref: string
-  /** Only `mark` writes this, and only `save` the others. So a mark that comes while the order is being sent is not lost. */
+  /** Only `mark` writes this field and only `save` writes the others, so a mark during delivery is not lost. */
   marks: number
-  /** The marks that are dealt with. 0 in a new row, like the next three. */
+  /** The number of processed marks. This and the next three fields start at 0. */
   done: number
   version: number
-  /** Milliseconds since 1970. Until then another process works on the row, or it waits for its next attempt. */
+  /** The lease expiry or next retry time, in Unix milliseconds. */
   notBefore: number
   attempts: number
-  /** For staff: what Scrip refused, what was sold beyond a limit, or why the order still waits. */
+  /** A message for staff: a rejection, an over-limit sale or the reason for a delay. */
   problem: string | null
-  /** What Scrip knows, and the request that is under way. It has the codes of gift cards: show it to nobody. */
+  /** The acknowledged state and pending request. It contains gift card codes, so never display it. */
   note: string | null
 }
 
-/** Several processes may call it at once. Each method may throw. */
+/** Must be safe for concurrent processes. Methods may throw. */
 export interface Store {
-  /** Inserts the row with `marks` 1, or adds 1, in one step. */
+  /** Atomically increments `marks`, inserting the row if necessary. */
   mark(ref: string): Promise<void>
   /** Rows with `marks` > `done` and `notBefore` <= `now`, by `notBefore`. */
   due(now: number, limit: number): Promise<Row[]>
   get(ref: string): Promise<Row | undefined>
-  /** If the stored row has `row.version`: writes all but `marks`, with `version` + 1, and commits. Says whether it did. */
+  /** If the stored version is `row.version`, increments it, commits all fields but `marks`, and returns true. */
   save(row: Row): Promise<boolean>
   /** Returns rows that have a `problem`. Without this method, over-limit messages remain until `Outbox.retry`. */
   problems?(limit: number): Promise<Row[]>
@@ -49,7 +49,7 @@ export interface Description {
   cards: { id: string; last4: string; charged: Minor }[]
 }
 
-/** A row for a page of the staff. Codes and cards that were given back are not in it. */
+/** Describes a row for an admin page, omitting rolled-back codes and cards. */
 export function describe(row: Row): Description {
   const note = row.note ? JSON.parse(row.note) as Note : undefined
   return {
@@ -61,10 +61,10 @@ export function describe(row: Row): Description {
   }
 }
 
-/** A clock of the database, and a transaction that commits late, may be this far behind the process. */
+/** Allows for database clock skew and late commits. */
 export const overlapMillis = 5 * 60_000
 
-/** Orders from before this time are history, and later ones are the outbox's. The first call fixes it. */
+/** The cutoff between historical orders and those that the outbox delivers. The first call sets it. */
 export async function historyBefore(store: Store, now: number): Promise<number> {
   const stored = await store.readValue('history-before')
   if (stored) return Number(stored)
@@ -72,7 +72,7 @@ export async function historyBefore(store: Store, now: number): Promise<number> 
   return now - overlapMillis
 }
 
-/** For tests, and the model of what a table has to do. */
+/** The reference implementation, for tests. */
 export class MemoryStore implements Store {
   private readonly rows = new Map<string, Row>()
   private readonly values = new Map<string, string>()

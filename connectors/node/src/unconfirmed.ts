@@ -2,7 +2,7 @@
 // background, so that a cart that never received a code does not keep it from other customers.
 
 import type { Transport } from './http'
-import type { Log } from './patience'
+import type { Log } from './circuit-breaker'
 import { endReservation, folded, messageOf, refused, sameCode, succeeded } from './wire'
 
 export interface Reservation {

@@ -1,4 +1,4 @@
-// What goes to Scrip and what comes back, as far as the library reads it. docs/openapi.yaml has all of it.
+// The subset of the API that the library uses. See docs/openapi.yaml.
 
 import { createHash } from 'node:crypto'
 import { inspect } from 'node:util'
@@ -14,11 +14,11 @@ export interface Request {
   language?: string
 }
 
-/** Status 0: there was no answer, and `body.message` says why. */
-export interface Answer {
+/** Status 0 means no response, with the cause in `body.message`. */
+export interface ApiResponse {
   status: number
   body: Body
-  /** The server's clock, in milliseconds since 1970. */
+  /** The server's time, in Unix milliseconds. */
   date?: number
 }
 
@@ -33,9 +33,9 @@ export interface Fault {
 }
 
 export interface Body extends Fault {
-  redeemables?: Verdict[]
-  inapplicable_redeemables?: Verdict[]
-  skipped_redeemables?: Verdict[]
+  redeemables?: CodeResult[]
+  inapplicable_redeemables?: CodeResult[]
+  skipped_redeemables?: CodeResult[]
   redemptions?: Redemption[]
   session?: { ttl: number; ttl_unit: string }
   beyond_limit?: (Fault & { code: string; amount: Minor })[]
@@ -48,7 +48,7 @@ export interface Terms {
   units?: { unit_type?: string }[]
 }
 
-export interface Verdict {
+export interface CodeResult {
   id: string
   status: string
   order?: { items?: Item[] }
@@ -75,12 +75,12 @@ export interface Item {
   total_applied_discount_amount?: Minor
 }
 
-/** The product that every project knows as shipping. */
+/** The built-in shipping product. */
 export const shippingProduct = 'prod_5h1pp1ng'
 
 const fullWidth = '！'.charCodeAt(0) - '!'.charCodeAt(0)
 
-/** The line's own id stays here: as a `source_id` Scrip would take it for a product's. */
+/** The line ID is omitted, because Scrip would read `source_id` as a product ID. */
 export function itemOf(line: Line): Item {
   return {
     product_id: line.productId,
@@ -96,7 +96,7 @@ export function shippingItem(amount: Minor): Item {
   return { product_id: shippingProduct, quantity: 1, amount: whole(amount, 'shipping') }
 }
 
-/** A name alone says nothing about who it is. */
+/** A name alone does not identify a customer. */
 export function customerOf(customer: Customer | undefined): object | undefined {
   if (!customer || !(customer.id || customer.email || customer.phone)) return undefined
   return {
@@ -126,11 +126,11 @@ export function endReservation(key: string, code: string): Request {
 
 /** When the granted reservation expires. Counting from `sentAt` makes it independent of Scrip's clock. */
 export function reservationEnd({ session: granted }: Body, sentAt: number): number {
-  // A request without a unit is answered in seconds or milliseconds.
+  // If the request has no unit, the response uses seconds or milliseconds.
   return sentAt + (granted?.ttl ?? 0) * (granted?.ttl_unit === 'SECONDS' ? 1000 : 1)
 }
 
-/** Scrip answers with its own spelling of a code. Shoppers type capitals, and blanks around it, as they like. */
+/** Scrip returns a code's canonical spelling, while shoppers vary case and whitespace. */
 export function sameCode(a: string, b: string): boolean {
   return folded(a) === folded(b)
 }
@@ -139,7 +139,7 @@ export function withCode<T extends { code: string }>(list: readonly T[] | undefi
   return list?.find((entry) => sameCode(entry.code, code))
 }
 
-/** Reads a code as the server does (coupon/typed.go): people paste it in full-width letters, with other blanks and dashes, and in groups. */
+/** Normalizes a code like the server: full-width letters, Unicode spaces and dashes, and grouping. */
 export function folded(code: string): string {
   const typed = code
     .replace(/[！-～]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - fullWidth))
@@ -154,22 +154,22 @@ export function digest(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 24)
 }
 
-export function succeeded(answer: Answer): boolean {
-  return answer.status >= 200 && answer.status < 300
+export function succeeded(response: ApiResponse): boolean {
+  return response.status >= 200 && response.status < 300
 }
 
-/** Scrip has understood the request and decided against it. A wrong key, or the page of a proxy, is no decision. */
-export function refused(answer: Answer): boolean {
-  return [400, 404, 409, 413].includes(answer.status) && typeof answer.body.key === 'string'
+/** Whether Scrip definitively rejected the request. Authentication and proxy errors do not count. */
+export function refused(response: ApiResponse): boolean {
+  return [400, 404, 409, 413].includes(response.status) && typeof response.body.key === 'string'
 }
 
-/** For staff and logs. */
-export function explain({ status, body }: Answer): string {
+/** Describes a response for staff and logs. */
+export function explain({ status, body }: ApiResponse): string {
   const text = [body.message, body.details].filter(Boolean).join(' ')
   return status === 0 ? text : `${text || 'The response did not come from Scrip.'} (${body.key ?? `HTTP ${status}`})`
 }
 
-/** Not all that is thrown is an Error: workflows and GraphQL throw plain objects. */
+/** Workflows and GraphQL also throw plain objects. */
 export function messageOf(error: unknown): string {
   if (typeof error === 'string') return error
   const message = (error as { message?: unknown } | null | undefined)?.message

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
 import { type CardPayment, cardShares, type Cart, keptQuote, type Order, type Quote, rescale, split, toMajor, toMinor, totals } from '../src'
-import { basisOf } from '../src/kept'
+import { basisOf } from '../src/fallback'
 import { sum } from '../src/money'
 import { saleOf, soldOf } from '../src/sale'
 

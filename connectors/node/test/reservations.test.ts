@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { type BeyondLimit, type Cart, MemoryStore, type Options, type Order, Outbox, type OutboxOptions, Scrip } from '../src'
-import { httpTransport, silence } from '../src/http'
+import { httpTransport, noResponse } from '../src/http'
 import { patientMs, Server, until } from './server'
 
 let server: Server
@@ -27,9 +27,9 @@ function shop(options: Partial<Options> = {}) {
     log: (_, text) => state.logged.push(text),
     transport: async (request) => {
       state.requests++
-      if (state.fault === 'down') return silence('Down.', true)
+      if (state.fault === 'down') return noResponse('Down.', true)
       const response = await send(request, patientMs)
-      return state.fault === 'lost' ? silence('Lost.') : response
+      return state.fault === 'lost' ? noResponse('Lost.') : response
     },
     ...options,
   })

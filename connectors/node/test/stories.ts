@@ -4,14 +4,14 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Card, type Cart, describe, MemoryStore, type Order, Outbox, type Quote, Scrip } from '../src'
-import { httpTransport, silence, type Transport } from '../src/http'
-import type { Answer, Request } from '../src/wire'
+import { httpTransport, noResponse, type Transport } from '../src/http'
+import type { ApiResponse, Request } from '../src/wire'
 import { patientMs, root, type Server } from './server'
 
 export interface Exchange {
   request: Request
   /** Null: none came. */
-  answer: Answer | null
+  answer: ApiResponse | null
 }
 
 export interface Step {
@@ -54,7 +54,7 @@ export async function replay(story: Story): Promise<void> {
   const play = player()
   for (const step of story.steps.filter((s) => !s.merchant)) {
     const sent: Request[] = []
-    const got = await play(step, async (request) => step.exchanges?.[sent.push(request) - 1]?.answer ?? silence('No answer.'))
+    const got = await play(step, async (request) => step.exchanges?.[sent.push(request) - 1]?.answer ?? noResponse('No answer.'))
     assert.deepEqual(plain(sent), step.exchanges?.map((exchange) => exchange.request))
     assert.deepEqual(got, step.want)
   }
@@ -79,8 +79,8 @@ export async function live(story: Story, server: Server): Promise<Story> {
       const answer = step.fault === 'away' ? null : await send(request, patientMs)
       const heard = step.fault === 'lost' && request.method !== 'GET' ? null : answer
       const sold = typeof request.body === 'object' && request.body !== null && 'sold' in request.body
-      exchanges.push({ request, answer: heard && { status: heard.status, body: essential(heard.body, !sold) as Answer['body'] } })
-      return heard ?? silence('No answer.')
+      exchanges.push({ request, answer: heard && { status: heard.status, body: essential(heard.body, !sold) as ApiResponse['body'] } })
+      return heard ?? noResponse('No answer.')
     })
     assert.deepEqual(withoutWording(got), withoutWording(step.want), `${story.name}, step ${steps.length + 1}: ${JSON.stringify(got)}\n${JSON.stringify(exchanges)}`)
     const numbered = JSON.stringify(exchanges).replace(/\br_[0-9a-z]{16}\b/g, (id) => `r_${ids.indexOf(id) + 1 || ids.push(id)}`)

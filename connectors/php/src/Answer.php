@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** What Scrip said. Status 0: nothing, and "message" of the body says why. */
+/** A response. Status 0 means no response, with the cause in the body's "message". */
 final class Answer
 {
     /** @param array<string, mixed> $body */
@@ -23,13 +23,13 @@ final class Answer
         return $this->status >= 200 && $this->status < 300;
     }
 
-    /** Scrip has understood the request and decided against it. A wrong key, or the page of a proxy, is no decision. */
+    /** Whether Scrip definitively rejected the request. Authentication and proxy errors do not count. */
     public function refused(): bool
     {
         return in_array($this->status, [400, 404, 409, 413], true) && is_string($this->body['key'] ?? null);
     }
 
-    /** For staff and logs. */
+    /** Describes a response for staff and logs. */
     public function explain(): string
     {
         $text = implode(' ', array_filter([$this->body['message'] ?? null, $this->body['details'] ?? null], 'is_string'));

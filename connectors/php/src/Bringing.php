@@ -8,16 +8,16 @@ use RangeException;
 use RuntimeException;
 use Throwable;
 
-/** Brings along what the shop had before Scrip. Sending a page twice does no harm, so the work may stop anywhere. */
+/** Imports the shop's existing data. Pages are idempotent, so the import can stop at any point. */
 final class Bringing
 {
-    /** Customers come before their orders, so that these find them. */
+    /** Customers are imported before the orders that refer to them. */
     private const PARTS = ['customers', 'products', 'orders'];
     private const HISTORY_MILLIS = 2 * 366 * 24 * 3_600_000;
     private const REQUEST_MILLIS_MAX = 10_000;
     private const JOB_POLL_MICROS = 100_000;
     private const NOTHING = ['sent' => 0, 'failed' => 0];
-    /** "job" is that of the page before the cursor. The next page waits for it. "last": the cursor is behind the last page. */
+    /** "job" is the previous page's job, which the next page waits for. "last" is set once the last page is sent. */
     private const BEGINNING = [
         'part' => 0, 'cursor' => null, 'job' => null, 'last' => false, 'refusal' => null,
         'customers' => self::NOTHING, 'products' => self::NOTHING, 'orders' => self::NOTHING,
@@ -30,7 +30,7 @@ final class Bringing
     }
 
     /**
-     * Works for about $forMs, or to the end. The next call goes on from there, and one with $again from the beginning. Never throws.
+     * Imports for about $forMs. The next call resumes, or restarts if $again is set. Never throws.
      *
      * @return array{done: bool, problem: ?string, customers: array{sent: int, failed: int}, products: array, orders: array}
      */
@@ -70,9 +70,9 @@ final class Bringing
     private function awaitJob(string $part): void
     {
         $id = $this->state['job'];
-        $answer = $this->send(['method' => 'GET', 'path' => "/v1/async-actions/$id"]);
-        // Scrip forgets a job some time after its end.
-        $job = $answer->refused() && $answer->status === 404 ? ['status' => 'DONE'] : self::bodyOf($answer);
+        $response = $this->send(['method' => 'GET', 'path' => "/v1/async-actions/$id"]);
+        // Finished jobs expire.
+        $job = $response->refused() && $response->status === 404 ? ['status' => 'DONE'] : self::bodyOf($response);
         if (!in_array($job['status'], ['DONE', 'FAILED'], true)) {
             usleep(self::JOB_POLL_MICROS);
             return;
@@ -113,7 +113,7 @@ final class Bringing
         $this->state = ['cursor' => $next, 'last' => $next === null, 'job' => $job, 'refusal' => end($refusals) ?: $this->state['refusal'], $part => $count] + $this->state;
     }
 
-    /** One by one, since SKUs have no bulk in JSON. */
+    /** Sent individually, because SKUs have no JSON bulk endpoint. */
     private function sendProduct(array $product): array
     {
         $requests = [Wire::post('/v1/products', ['source_id' => $product['id'], 'name' => $product['name'], 'metadata' => Wire::metadata($product)])];
@@ -122,9 +122,9 @@ final class Bringing
             $requests[] = Wire::post('/v1/products/' . rawurlencode($product['id']) . '/skus', $body);
         }
         foreach ($requests as $request) {
-            $answer = $this->send($request);
-            if (!$answer->succeeded()) {
-                throw $answer->refused() ? new RangeException($answer->explain()) : new RuntimeException($answer->explain());
+            $response = $this->send($request);
+            if (!$response->succeeded()) {
+                throw $response->refused() ? new RangeException($response->explain()) : new RuntimeException($response->explain());
             }
         }
         return $product;
@@ -140,8 +140,8 @@ final class Bringing
         return $this->scrip->transport->send($request, self::REQUEST_MILLIS_MAX);
     }
 
-    private static function bodyOf(Answer $answer): array
+    private static function bodyOf(Answer $response): array
     {
-        return $answer->succeeded() ? $answer->body : throw new RuntimeException($answer->explain());
+        return $response->succeeded() ? $response->body : throw new RuntimeException($response->explain());
     }
 }

@@ -4,15 +4,15 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** What a page for staff says about the connection. Each finding says what to do. */
+/** The connection check for admin pages. Each finding includes its remedy. */
 final class Connection
 {
     private const CHECK_MILLIS_MAX = 3000;
     private const MAKE_KEY = 'Run `scrip keys shop` on the Scrip server and add the three variables to the shop environment.';
 
     /**
-     * @param list<string> $currencies those that the shop sells in
-     * @param int $timeoutMs how long a checkout waits
+     * @param list<string> $currencies the currencies of the shop
+     * @param int $timeoutMs the checkout timeout
      * @return array{ok: bool, findings: list<array{level: 'error'|'warning', key: string, text: string}>} ok: no finding is an error
      */
     public static function check(Transport $transport, array $currencies, int $timeoutMs = 300): array
@@ -30,16 +30,16 @@ final class Connection
         return ['ok' => !in_array('error', array_column($findings, 'level'), true), 'findings' => $findings];
     }
 
-    private static function failure(Answer $answer): array
+    private static function failure(Answer $response): array
     {
-        return match ($answer->status) {
+        return match ($response->status) {
             401 => self::finding('error', 'unauthorized', 'The API key is invalid. ' . self::MAKE_KEY),
-            403 => self::finding('error', 'forbidden', "{$answer->explain()} " . self::MAKE_KEY),
-            default => self::finding('error', 'away', "{$answer->explain()} Check that Scrip is running and reachable. The shop keeps selling and sends orders later."),
+            403 => self::finding('error', 'forbidden', "{$response->explain()} " . self::MAKE_KEY),
+            default => self::finding('error', 'away', "{$response->explain()} Check that Scrip is running and reachable. The shop keeps selling and sends orders later."),
         };
     }
 
-    /** Both requests lack what they need, so they write nothing. Scrip looks at the rights first. */
+    /** Both requests are invalid, so they write nothing. Scrip checks permissions before validating. */
     private static function rights(Transport $transport): array
     {
         $sale = $transport->send(Wire::post('/v1/redemptions', ['sold' => true]), self::CHECK_MILLIS_MAX);

@@ -6,7 +6,7 @@ namespace Scrip\Connector;
 
 use CurlHandle;
 
-/** One connection, which stays open for the next request. */
+/** A transport with one keep-alive connection. */
 final class Curl implements Transport
 {
     private ?CurlHandle $handle = null;
@@ -15,7 +15,7 @@ final class Curl implements Transport
     {
     }
 
-    /** Reads what `scrip keys shop` prints. If something is missing, Scrip counts as away. */
+    /** Reads the variables that `scrip keys shop` prints. If one is missing, Scrip counts as unavailable. */
     public static function fromEnv(): self
     {
         $read = static fn (string $name): string => trim((string) getenv($name));
@@ -39,7 +39,7 @@ final class Curl implements Transport
             CURLOPT_HTTPHEADER => $this->headers($request),
             CURLOPT_RETURNTRANSFER => true,
             CURLOPT_TIMEOUT_MS => max(1, $timeoutMs),
-            // With signals, some builds of curl give up at once when the timeout is less than a second.
+            // With signals, some curl builds fail immediately on sub-second timeouts.
             CURLOPT_NOSIGNAL => true,
         ]);
         $text = curl_exec($this->handle);
@@ -49,14 +49,14 @@ final class Curl implements Transport
             return Answer::silence('No response: ' . curl_error($this->handle) . '.', $neverSent ? 'not_done' : 'unknown');
         }
         $status = curl_getinfo($this->handle, CURLINFO_RESPONSE_CODE);
-        $answer = $status === 204 ? [] : json_decode($text, true);
-        return is_array($answer) ? new Answer($status, $answer) : Answer::silence("The response did not come from Scrip (HTTP $status).");
+        $response = $status === 204 ? [] : json_decode($text, true);
+        return is_array($response) ? new Answer($status, $response) : Answer::silence("The response did not come from Scrip (HTTP $status).");
     }
 
     /** @return list<string> */
     private function headers(array $request): array
     {
-        // Without the empty Expect, curl waits for a word of the server before it sends a large body.
+        // The empty Expect header keeps curl from waiting for 100 Continue.
         $headers = ["X-App-Id: $this->appId", "X-App-Token: $this->token", 'User-Agent: scrip-connector-php', 'Expect:'];
         return array_merge(
             $headers,

@@ -9,19 +9,19 @@ use RuntimeException;
 use Throwable;
 
 /**
- * One order is brought up to date in Scrip. The process may be killed between any two lines:
+ * Delivers one order to Scrip. The process may crash at any point:
  *
- *  D1  A request is stored before it is sent, and is sent again as it is until it has an answer. Only then is the next one computed.
- *  D2  Each write of the row names the version before it. Of two processes one goes on.
+ *   D1  A request is stored before it is sent, and retried unchanged until it gets a response. Only then is the next one computed.
+ *   D2  Each write compares the row's version, so only one of several processes continues.
  */
 final class Delivery
 {
-    /** No order needs so many: thirty codes and cards are given back in some sixty. */
+    /** Ample: rolling back thirty codes and cards takes about sixty steps. */
     private const STEPS_MAX = 200;
-    /** Scrip remembers an idempotency key for 24 hours at least. */
+    /** Scrip retains an idempotency key for at least 24 hours. */
     private const KEY_MILLIS_MAX = 23 * 3_600_000;
     private const REQUEST_MILLIS_MAX = 10_000;
-    /** Longer than a request and the look before it. So long the row of a process that was killed rests. */
+    /** Exceeds a request plus its preceding lookup. A crashed process blocks its row for this long. */
     private const LEASE_MILLIS = 30_000;
     private const BACK_OFF_SECONDS_MAX = 60;
     private const VERBS = [
@@ -38,18 +38,18 @@ final class Delivery
     /**
      * Throws only if the store does.
      *
-     * @return 'settled'|'refused'|'waiting'|'away'|'taken' away: other orders need not try now. taken: another process has the row
+     * @return 'settled'|'refused'|'waiting'|'away'|'taken' away: Scrip is unavailable. taken: another process has leased the row
      */
     public function run(Shop $shop): string
     {
         try {
             $this->note = Note::read($this->row->note);
-            // The row is taken before the order is read. Otherwise a slow process could send an older state after a newer one.
+            // Lease the row before reading the order, or a slow process could send a stale state after a newer one.
             return $this->save() ?? $this->resume() ?? $this->deliver($shop->readOrder($this->row->ref));
         } catch (Throwable $error) {
             $problem = "The order could not be sent: {$error->getMessage()}.";
             ($this->scrip->log)('error', "Scrip: order {$this->row->ref}: $problem");
-            // The note as it was stored last: D1 holds for it, wherever the error came from.
+            // Use the last stored note, which satisfies D1 wherever the error occurred.
             return $this->store->save($this->row->with($this->later($problem))) ? 'waiting' : 'taken';
         }
     }
@@ -59,7 +59,7 @@ final class Delivery
         try {
             return $this->settled($order === null ? null : Input::order($order));
         } catch (RangeException $error) {
-            // Waiting would not mend it. The next mark has the order read again.
+            // Not retried until the order is marked again.
             $problem = "The order data is invalid: {$error->getMessage()}.";
             ($this->scrip->log)('error', "Scrip: order {$this->row->ref}: $problem");
             return $this->finish([$problem, ...$this->note->beyond]);
@@ -102,7 +102,7 @@ final class Delivery
     {
         $pending = $this->note->pending;
         if ($pending !== null && self::countsTwice($pending) && ($this->scrip->now)() - $pending['since'] > self::KEY_MILLIS_MAX) {
-            // Scrip may have forgotten the key. The sums of the order tell whether the request came through.
+            // The idempotency key may have expired. The order's totals show whether the request was applied.
             $sums = $this->sums();
             if ($sums instanceof Answer) {
                 return $this->wait($sums);
@@ -115,56 +115,56 @@ final class Delivery
         return $pending === null ? null : $this->send($pending, false);
     }
 
-    /** Null: the step has its answer, and the next one may follow. */
+    /** Returns null if the step is complete. */
     private function send(array $step, bool $first): ?string
     {
         $kind = $step['effect']['kind'];
-        $answer = $this->scrip->transport->send($step['request'], self::REQUEST_MILLIS_MAX);
-        // A cancellation in Scrip, or its staff, may have given it back before.
-        $givenBack = ($answer->body['key'] ?? null) === 'already_rolled_back' && in_array($kind, ['roll back', 'refund', 'return'], true);
-        if ($answer->succeeded() || $givenBack) {
+        $response = $this->scrip->transport->send($step['request'], self::REQUEST_MILLIS_MAX);
+        // A cancellation or a user in Scrip may already have rolled it back.
+        $rolledBack = ($response->body['key'] ?? null) === 'already_rolled_back' && in_array($kind, ['roll back', 'refund', 'return'], true);
+        if ($response->succeeded() || $rolledBack) {
             $reported = $this->note->beyond;
-            $this->note->done($step['effect'], $answer->body);
+            $this->note->done($step['effect'], $response->body);
             foreach (array_diff($this->note->beyond, $reported) as $warning) {
                 ($this->scrip->log)('warning', "Scrip: order {$this->note->orderId}: $warning");
             }
             return null;
         }
-        if ($answer->refused()) {
-            $problem = 'Scrip rejected the request to ' . self::VERBS[$kind] . ": {$answer->explain()}";
+        if ($response->refused()) {
+            $problem = 'Scrip rejected the request to ' . self::VERBS[$kind] . ": {$response->explain()}";
             ($this->scrip->log)('error', "Scrip: order {$this->note->orderId}: $problem");
             $this->note->refusals[Settle::nameOf($step['request'])] = $problem;
             $this->note->pending = null;
             return null;
         }
-        // What is known not to be done need not be insisted on: the order may be cancelled by the next attempt.
-        // A 423 is a decision, so no earlier attempt has come through either.
-        if ($answer->status === 423 || ($first && ($answer->body['outcome'] ?? null) === 'not_done')) {
+        // Drop a request that was certainly not applied, since the order may be cancelled before the retry. A 423 is definitive, so
+        // no earlier attempt was applied either.
+        if ($response->status === 423 || ($first && ($response->body['outcome'] ?? null) === 'not_done')) {
             $this->note->pending = null;
         }
-        return $this->wait($answer);
+        return $this->wait($response);
     }
 
-    /** Only their keys keep these from being done twice. The others say what is to be true. */
+    /** These steps rely on their idempotency key. The others are naturally idempotent. */
     private static function countsTwice(array $step): bool
     {
         return in_array($step['effect']['kind'], ['refund', 'return'], true);
     }
 
-    /** What Scrip has taken off the order and what came back, or why that is not known. */
+    /** Returns the order's discount and refund totals in Scrip, or the failed response. */
     private function sums(): string|Answer
     {
         $order = $this->scrip->transport->send(['method' => 'GET', 'path' => '/v1/orders/' . rawurlencode($this->note->orderId)], self::REQUEST_MILLIS_MAX);
         return $order->succeeded() || $order->refused() ? ($order->body['total_discount_amount'] ?? 0) . '/' . ($order->body['returned_amount'] ?? 0) : $order;
     }
 
-    private function wait(Answer $answer): string
+    private function wait(Answer $response): string
     {
-        $problem = "Will be retried. {$answer->explain()}";
+        $problem = "Will be retried. {$response->explain()}";
         if ($this->row->attempts === 0) {
             ($this->scrip->log)('warning', "Scrip: order {$this->note->orderId}: $problem");
         }
-        return $this->save($this->later($problem)) ?? (in_array($answer->status, [403, 423], true) ? 'waiting' : 'away');
+        return $this->save($this->later($problem)) ?? (in_array($response->status, [403, 423], true) ? 'waiting' : 'away');
     }
 
     private function later(string $problem): array

@@ -7,12 +7,12 @@ namespace Scrip\Connector;
 use RangeException;
 
 /**
- * The arrays of a shop, with the types that the rest of the library counts on. Databases give numbers as texts, and round()
- * gives floats: both are taken. What cannot be meant throws a RangeException that names the field.
+ * Validates and normalizes the shop's arrays. Numeric strings and whole floats are accepted. Invalid input throws a RangeException
+ * that names the field.
  */
 final class Input
 {
-    /** What each field is. With "?" it may be absent, and with "[]" it is a list. */
+    /** Field types. "?" marks an optional field, and "[]" a list. */
     private const BASKET = ['id' => 'name', 'currency' => 'currency', 'lines' => 'line[]', 'shipping' => '?count', 'customer' => '?customer', 'metadata' => '?map'];
     private const CART = ['orderId' => '?name', 'paying' => '?flag', 'placed' => '?flag'];
     private const ORDER = ['total' => 'count', 'cards' => '?payment[]', 'discounts' => '?discount[]', 'restReturned' => '?flag'];
@@ -40,14 +40,14 @@ final class Input
         return self::fields($card, ['code' => 'text', 'due' => 'whole', 'pin' => '?text', 'id' => '?name'], 'card');
     }
 
-    /** A cancelled order gives all back, whatever its figures are. */
+    /** A cancelled order is rolled back in full, regardless of its amounts. */
     public static function order(array $order): array
     {
         $order = self::fields($order, self::ANY_ORDER, 'order') + ['discounts' => []];
         return $order['status'] === 'cancelled' ? $order : self::sale($order);
     }
 
-    /** An order with all its figures. */
+    /** Validates an order including its amounts. */
     public static function sale(array $order): array
     {
         return self::withOwnLineIds(self::fields($order, self::BASKET + self::ORDER, 'order'), 'order');
@@ -67,7 +67,7 @@ final class Input
 
     private static function fields(mixed $value, array $kinds, string $path): array
     {
-        $fields = Wire::said(self::read($value, 'map', $path));
+        $fields = Wire::omitNulls(self::read($value, 'map', $path));
         foreach ($kinds as $field => $kind) {
             if (isset($fields[$field])) {
                 $fields[$field] = self::read($fields[$field], ltrim($kind, '?'), "$path.$field");

@@ -4,22 +4,22 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** What a cart gets while Scrip gives no answer, and the parts of a quote that need none. */
+/** The fallback quote for outages, and the quote calculations that need no server. */
 final class Kept
 {
-    /** A cart that was left for longer does not get the discount of a code that may have ended since. */
-    private const LAST_ANSWER_MILLIS_MAX = 24 * 3_600_000;
+    /** Older quotes are not reused, because their codes may have expired. */
+    private const QUOTE_AGE_MILLIS_MAX = 24 * 3_600_000;
 
     /**
-     * Lines keep what they had, or a part of it if they have shrunk. New lines get nothing, and new codes are "unchecked".
-     * With $now, an answer from more than a day before no longer holds, unless the order is placed.
+     * Lines keep their discounts, prorated if they have shrunk. New lines get none, and new codes are "unchecked". With $now, a
+     * quote expires after a day unless the order is placed.
      */
     public static function quote(array $cart, ?array $last, string $language = 'en', ?int $now = null): array
     {
-        $known = $last !== null && self::holds($last['basis'], $cart, $now)
+        $known = $last !== null && self::isReusable($last['basis'], $cart, $now)
             ? $last
             : ['discounts' => [], 'gifts' => [], 'basis' => ['reserved' => $last['basis']['reserved'] ?? []] + self::basis($cart, 0)];
-        // The basis stays that of Scrip's answer. So a line that shrinks and grows again has what it had.
+        // Keep the original basis, so a line that shrinks and grows again regains its discount.
         $basis = $known['basis'] + ['given' => $known['discounts']];
         $quote = ['source' => 'last', 'discounts' => [], 'gifts' => [], 'refused' => [], 'basis' => $basis];
         foreach ($cart['codes'] as $code) {
@@ -37,7 +37,7 @@ final class Kept
     }
 
     /**
-     * What all codes together take off.
+     * Sums the discounts of all codes.
      *
      * @return array{amount: int, lines: array<string, int>, shipping: int}
      */
@@ -59,7 +59,7 @@ final class Kept
         return ['currency' => strtoupper($cart['currency']), 'at' => $at, 'lines' => $lines, 'reserved' => []];
     }
 
-    /** Makes the lines free that the shop has added for the gifts of a code, for as many units as it gives, and adds up. */
+    /** Discounts a code's gift lines in full, up to the granted quantity, and totals the discount. */
     public static function withGifts(array $cart, array $discount, array $gifts): array
     {
         $units = array_sum(array_column($gifts, 'quantity'));
@@ -72,9 +72,9 @@ final class Kept
         return ['lines' => array_filter($discount['lines']), 'amount' => array_sum($discount['lines']) + $discount['shipping']] + $discount;
     }
 
-    private static function holds(array $basis, array $cart, ?int $now): bool
+    private static function isReusable(array $basis, array $cart, ?int $now): bool
     {
-        $fresh = $now === null || ($cart['placed'] ?? false) || $now - $basis['at'] <= self::LAST_ANSWER_MILLIS_MAX;
+        $fresh = $now === null || ($cart['placed'] ?? false) || $now - $basis['at'] <= self::QUOTE_AGE_MILLIS_MAX;
         return $fresh && $basis['currency'] === strtoupper($cart['currency']);
     }
 

@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** For tests, and the model of what a table has to do. */
+/** The reference implementation, for tests. */
 final class MemoryStore implements Store
 {
     /** @var array<string, Row> */

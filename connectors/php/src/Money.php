@@ -6,13 +6,13 @@ namespace Scrip\Connector;
 
 use RangeException;
 
-/** Amounts are whole numbers of a currency's smallest unit, and each is rounded once. */
+/** Amounts are integers in minor units, and each is rounded once. */
 final class Money
 {
-    /** The largest number that every reader of JSON takes as it is. */
+    /** The largest integer that all JSON parsers represent exactly. */
     public const MAX = 9007199254740991;
 
-    /** As the server counts them. */
+    /** The server's decimal places. */
     private const UNUSUAL_DIGITS = [
         'BHD' => 3, 'BIF' => 0, 'CLF' => 4, 'CLP' => 0, 'DJF' => 0, 'GNF' => 0, 'IQD' => 3, 'ISK' => 0, 'JOD' => 3,
         'JPY' => 0, 'KMF' => 0, 'KRW' => 0, 'KWD' => 3, 'LYD' => 3, 'OMR' => 3, 'PYG' => 0, 'RWF' => 0, 'TND' => 3,
@@ -27,7 +27,7 @@ final class Money
     /** Rounds half away from zero, by the decimal digits: 1.005 is 101 cents. */
     public static function toMinor(int|float|string $major, string $currency): int
     {
-        // A float has 15 sure digits. This way no setting and no locale has a say.
+        // A float has 15 reliable digits. This format is independent of settings and locale.
         $text = is_float($major) ? sprintf('%.14e', $major) : trim((string) $major);
         if (!preg_match('/^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,3}))?$/iD', $text, $parts)) {
             throw new RangeException("\"$text\" is not a valid amount");
@@ -45,7 +45,7 @@ final class Money
         return $parts[1] === '-' ? -$rounded : $rounded;
     }
 
-    /** As a decimal text, such as "28.98". */
+    /** Returns a decimal string, such as "28.98". */
     public static function toMajor(int $amount, string $currency): string
     {
         $digits = self::digitsOf($currency);
@@ -54,8 +54,8 @@ final class Money
     }
 
     /**
-     * Shares in proportion to the weights, which add up to the amount. What remains goes to the largest remainders, and
-     * among equals to the first, as in Scrip. Weights that are all 0 count as equal.
+     * Splits an amount by weight, using the largest remainder method. As in Scrip, ties go to the first. Weights that are all 0
+     * count as equal.
      *
      * @param list<int> $weights
      * @return list<int>
@@ -81,15 +81,14 @@ final class Money
         return $shares;
     }
 
-    /** What $some of $all units are worth, if all are worth $amount. Never more than the amount. */
+    /** Prorates $amount to $some of $all units, capped at $amount. */
     public static function portion(int $amount, int $some, int $all): int
     {
         return $some >= $all ? $amount : self::split($amount, [$some, $all - $some])[0];
     }
 
     /**
-     * What each card is to get of a refund, by the id of its payment, or else by its place: in proportion to what cards
-     * and money have paid and not got back.
+     * Each card's share of a refund, by payment ID or else by index, in proportion to the unrefunded payments.
      *
      * @param array{total: int, cards?: list<array{id?: string, amount: int, refunded?: int}>} $order
      * @return array<string, int>
@@ -107,7 +106,7 @@ final class Money
         return array_combine(array_keys($paid), array_slice(self::split(max(0, min($refund, array_sum($weights))), $weights), 0, -1));
     }
 
-    /** Also 1999.0 and "1999". Not "20.00", which is more likely a price than cents. */
+    /** Accepts 1999.0 and "1999", but not "20.00", which is probably in major units. */
     public static function whole(mixed $amount, string $what): int
     {
         $whole = is_int($amount) || (is_float($amount) && floor($amount) === $amount) || (is_string($amount) && preg_match('/^-?\d+$/D', $amount));

@@ -6,7 +6,7 @@ namespace Scrip\Connector;
 
 use UnexpectedValueException;
 
-/** What Scrip knows of an order, by the answers that it gave. connectors/node/src/note.ts explains the fields. */
+/** The order state that Scrip has acknowledged. connectors/node/src/note.ts documents the fields. */
 final class Note
 {
     public string $orderId = '';
@@ -45,7 +45,7 @@ final class Note
         return Wire::json(get_object_vars($this));
     }
 
-    /** Of codes or cards, those that have a redemption. */
+    /** Returns the codes or cards that have a redemption. */
     public static function live(array $list): array
     {
         return array_values(array_filter($list, static fn (array $taken): bool => isset($taken['redemption'])));
@@ -56,7 +56,7 @@ final class Note
         return self::live([...$this->codes, ...$this->cards]) !== [];
     }
 
-    /** Takes in that a step was done. Throws if the answer is not that of the step. */
+    /** Records a completed step. Throws if the response does not match it. */
     public function done(array $effect, array $body): void
     {
         match ($effect['kind']) {
@@ -101,7 +101,7 @@ final class Note
             $what = Wire::withCode($effect['cards'], $entry['code']) ? 'The gift card …' . mb_substr($entry['code'], -4) : "The code {$entry['code']}";
             $this->beyond = array_values(array_unique([...$this->beyond, "$what was sold beyond its limit: {$entry['message']}"]));
         }
-        // If all went beyond, Scrip has not written the order, and the reservation is not used.
+        // If everything was over the limit, Scrip has neither recorded the order nor used the reservation.
         if ($redemptions !== []) {
             $this->basket = $effect['basket'];
             $this->named = $this->named || $effect['named'];
@@ -112,7 +112,7 @@ final class Note
     private static function taken(array $said, array $redemptions, array $beyond): array
     {
         $redemptions = array_map(static fn (array $redemption): array => ['code' => $redemption['voucher']['code'] ?? ''] + $redemption, $redemptions);
-        // A voucher that was named by its id comes back with its code. Answers have the order of the request.
+        // A voucher requested by ID is returned with its code. Results are in request order.
         $unnamed = array_filter($redemptions, static fn (array $redemption): bool => !Wire::withCode($said, $redemption['code']));
         $taken = [];
         foreach ($said as ['code' => $code, 'amount' => $amount]) {

@@ -7,15 +7,15 @@ namespace Scrip\Connector;
 use Throwable;
 
 /**
- * Orders go to Scrip from here, and from nowhere else. An event of the shop only marks an order; what is sent follows from
- * its state. Call reconcile and drain every minute, from any number of processes. No method throws.
+ * All orders reach Scrip through the outbox. A shop event only marks an order; requests are derived from its state. Call reconcile
+ * and drain every minute, from any number of processes. No method throws.
  */
 final class Outbox
 {
-    /** A clock of the database, and a transaction that commits late, may be this far behind the process. */
+    /** Allows for database clock skew and late commits. */
     private const OVERLAP_MILLIS = 5 * 60_000;
 
-    /** @param bool $keepCodesOfCancelled a cancellation gives back what cards paid, and leaves codes used */
+    /** @param bool $keepCodesOfCancelled cancellation refunds gift cards but does not roll back codes */
     public function __construct(
         private readonly Scrip $scrip,
         private readonly Store $store,
@@ -48,7 +48,7 @@ final class Outbox
         return $count;
     }
 
-    /** Marks the orders that have changed since the last look, for events that were lost. Says how many. */
+    /** Marks and counts the orders changed since the last call, in case events were lost. */
     public function reconcile(): int
     {
         $marked = 0;
@@ -59,7 +59,7 @@ final class Outbox
                 $this->store->mark((string) $ref);
                 $marked++;
             }
-            // Only now: a look that broke off is repeated as a whole.
+            // Advance last, so an interrupted scan is repeated in full.
             $this->store->writeValue('reconciled', (string) $began);
         } catch (Throwable $error) {
             ($this->scrip->log)('error', "Scrip: could not scan for changed orders: {$error->getMessage()}.");
@@ -67,7 +67,7 @@ final class Outbox
         return $marked;
     }
 
-    /** For a button of the staff: the next drain sends again what Scrip refused. What was sold beyond a limit counts as seen. */
+    /** Admin action: dismisses over-limit messages, and lets the next drain retry rejected requests. */
     public function retry(string $ref): void
     {
         try {
@@ -75,7 +75,7 @@ final class Outbox
             if ($row !== null) {
                 $note = Note::read($row->note);
                 [$note->refusals, $note->beyond] = [[], []];
-                // If this fails, a process is sending the order just now.
+                // This fails if another process is delivering the order.
                 $this->store->save($row->with(['note' => $note->text(), 'notBefore' => 0, 'attempts' => 0]));
             }
             $this->store->mark($ref);
@@ -84,7 +84,7 @@ final class Outbox
         }
     }
 
-    /** Orders from before this time are history. The first call fixes it. */
+    /** Orders before this time are historical. The first call sets it. */
     public static function historyBefore(Values $values, int $now): int
     {
         $before = $values->readValue('history-before');

@@ -4,12 +4,12 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** What a shopper reads when a code is refused. Scrip sends a sentence with most refusals, and that one is more exact. */
+/** Fallback decline messages for shoppers. Scrip sends a more specific one with most declines. */
 final class Reasons
 {
     private const OTHER = ['This code cannot be used for this order.', 'Dieser Code kann für diese Bestellung nicht verwendet werden.'];
 
-    /** English and German. Nobody is to learn that a guessed code belongs to somebody else. */
+    /** English and German. They must not reveal that a guessed code belongs to another customer. */
     private const SENTENCES = [
         'unchecked' => [
             'This code cannot be checked at the moment. Please try again shortly.',
@@ -54,7 +54,7 @@ final class Reasons
         'currency_mismatch', 'order_rules_violated', 'redemption_rules_violated', 'no_effect', 'voucher_not_active_now',
     ];
 
-    /** $language is a tag such as "de_AT", or an Accept-Language header. Other languages than German get English. */
+    /** $language is a tag such as "de_AT", or an Accept-Language header. Languages other than German get English. */
     public static function reason(string $key, string $language = 'en'): string
     {
         return (self::SENTENCES[$key] ?? self::OTHER)[preg_match('/^de\b/i', self::tagOf($language))];
@@ -71,7 +71,7 @@ final class Reasons
         return ['code' => $code, 'key' => $key, 'message' => $message, 'passing' => in_array($key, self::PASSING, true)];
     }
 
-    /** The first language, and nothing that a header could not carry. */
+    /** Returns the first language tag, sanitized for use in a header. */
     public static function tagOf(string $language): string
     {
         return preg_match('/^\s*([a-z]{2,3}(?:[-_][a-z0-9]{2,8})?)(?![a-z])/i', $language, $tag) ? strtr($tag[1], '_', '-') : 'en';

@@ -4,16 +4,16 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** The steps that make the redemptions of an order those that the shop has given. */
+/** The steps that synchronize an order's redemptions with the shop's discounts and payments. */
 final class Redemptions
 {
     public readonly Sale $sale;
     private readonly Steps $steps;
-    /** @var list<array{code: string, amount: int, session: ?string}> what each card is to have paid by now */
+    /** @var list<array{code: string, amount: int, session: ?string}> the net amount due from each card */
     private readonly array $cards;
     private readonly int $amount;
     private readonly array $basket;
-    /** The digest of what the codes take off. */
+    /** The digest of the discounts. */
     private readonly string $given;
 
     public function __construct(private readonly array $order, private readonly Note $note)
@@ -21,9 +21,9 @@ final class Redemptions
         $this->steps = new Steps($note);
         $this->sale = Sale::kept($order);
         $this->cards = self::cardsOf($order);
-        // Goods may come back before the card has its refund. No card pays more than an order costs, so a redemption says too much.
+        // Items may be returned before the card is refunded. A card cannot pay more than the total, so the redemption overstates it.
         $over = max(0, $this->sale->discount() + array_sum(array_column($this->cards, 'amount')) - $this->sale->amount);
-        // Scrip ignores an amount that is written down if it is exactly what the codes have left to pay.
+        // Scrip ignores a recorded amount that equals the total after discounts.
         $this->amount = $this->sale->amount + ($over > 0 && $over === $this->sale->discount() ? $over + 1 : $over);
         $sold = Sale::sold($order);
         $lines = array_map(static fn (array $item): array => array_diff_key($item, ['product' => 0, 'metadata' => 0]), $sold->items);
@@ -62,14 +62,14 @@ final class Redemptions
             yield $this->change($codes, $topUp);
             return;
         }
-        // Cards first: while a code waits for the reservations of others, that of a card would end.
+        // Cards first: their reservations could expire while a code is locked by other sessions.
         foreach ($more as $card) {
-            yield $this->tell('redeem', [], [$card], $card['session']);
+            yield $this->report('redeem', [], [$card], $card['session']);
         }
-        // A code that went beyond its limit stays so for this order, whatever becomes of its lines.
+        // An over-limit code remains so for this order, even if the lines change.
         $fresh = array_values(array_filter($codes, fn (array $given): bool => !Wire::withCode($this->note->codes, $given['code'])));
         if ($fresh !== []) {
-            yield $this->tell('redeem', $fresh, [], $this->order['cartId'] ?? null);
+            yield $this->report('redeem', $fresh, [], $this->order['cartId'] ?? null);
         }
     }
 
@@ -90,20 +90,20 @@ final class Redemptions
         }
     }
 
-    /** They leave by a rollback. After a change that took one off, Scrip would answer its next sale with that of the first. */
+    /** Removed codes are rolled back. If a change removed one, redeeming it again would replay the first response. */
     public function leaving(): array
     {
         return Note::live(array_filter($this->note->codes, fn (array $taken): bool => !Wire::withCode($this->sale->given, $taken['code'])));
     }
 
-    public function saysTooMuch(): bool
+    public function overstatesTotal(): bool
     {
         return $this->note->hasRedemptions() && $this->amount > $this->sale->amount;
     }
 
     public function orderBody(): array
     {
-        return Wire::said([
+        return Wire::omitNulls([
             'source_id' => $this->note->orderId,
             'currency' => strtoupper($this->order['currency']),
             'amount' => $this->sale->amount,
@@ -119,13 +119,14 @@ final class Redemptions
             static fn (array $card): array => $topUp && Wire::sameCode($topUp['code'], $card['code']) ? $topUp : $card,
             Note::live($this->note->cards),
         );
-        // Returns would stay with an order whose last code is rolled back. So they leave it first, by a change in which that code takes nothing.
+        // Returns would remain on an order whose last code is rolled back. Clear them first, with a change in which that code
+        // discounts nothing.
         $nothing = ['amount' => 0, 'items' => array_fill(0, count($this->sale->items), 0)];
         $idle = array_map(static fn (array $taken): array => ['code' => $taken['code']] + $nothing, $this->leaving());
-        return $this->tell('change', Note::live($this->note->codes) === [] ? [] : [...$codes, ...$idle], $paying, $topUp['session'] ?? null);
+        return $this->report('change', Note::live($this->note->codes) === [] ? [] : [...$codes, ...$idle], $paying, $topUp['session'] ?? null);
     }
 
-    private function tell(string $kind, array $discounts, array $payments, ?string $session): array
+    private function report(string $kind, array $discounts, array $payments, ?string $session): array
     {
         $discount = static fn (array $given): array => Wire::voucher($given['code'], ['given' => ['amount' => $given['amount'], 'items' => $given['items']]]);
         $payment = static fn (array $card): array => Wire::voucher($card['code'], ['gift' => ['credits' => $card['amount']]]);
@@ -139,14 +140,14 @@ final class Redemptions
         $request = $kind === 'redeem'
             ? Wire::post('/v1/redemptions', $body + ['customer' => $customer, 'created_at' => $this->order['placedAt'] ?? null])
             : $this->steps->keyed('/v1/orders/' . rawurlencode($this->note->orderId) . '/changes', $body);
-        $tellsCodes = $discounts !== [] || ($kind === 'change' && Note::live($this->note->codes) !== []);
-        $effect = ['kind' => $kind, 'basket' => $this->basket, 'given' => $tellsCodes ? $this->given : null, 'named' => $customer !== null];
+        $reportsCodes = $discounts !== [] || ($kind === 'change' && Note::live($this->note->codes) !== []);
+        $effect = ['kind' => $kind, 'basket' => $this->basket, 'given' => $reportsCodes ? $this->given : null, 'named' => $customer !== null];
         return ['request' => $request, 'effect' => $effect + ['codes' => $discounts, 'cards' => $payments, 'session' => $session]];
     }
 
     /**
-     * A return would credit a gift card by Scrip's own split, and the shop has its own. So where a card has paid, goods that
-     * came back leave the order by a change. So do goods whose worth Scrip would round by itself.
+     * A return uses Scrip's proration and rounding instead of the shop's. Use an order change if a gift card paid or rounding
+     * matters.
      */
     private function needsChange(bool $withCards): bool
     {
@@ -167,7 +168,7 @@ final class Redemptions
         return ($this->basket['returned'][$lineId] ?? 0) - ($this->note->basket['returned'][$lineId] ?? 0);
     }
 
-    /** Scrip takes two payments of one card for the same, so they are added up. */
+    /** Payments by one card are summed, since Scrip would treat them as duplicates. */
     private static function cardsOf(array $order): array
     {
         $cards = [];

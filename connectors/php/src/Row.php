@@ -4,16 +4,16 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** What the shop stores for each order. A new row has 0 and null in all but "ref" and "marks". */
+/** An order's outbox row. All fields but "ref" and "marks" start at 0 or null. */
 final class Row
 {
     /**
-     * @param string $ref the primary key: whatever Shop::readOrder finds the order by
-     * @param int $marks only Store::mark writes it, so that a mark which comes while the order is being sent is not lost
-     * @param int $done the marks that are dealt with
-     * @param int $notBefore milliseconds since 1970: until then another process has the row, or it waits for its next attempt
-     * @param ?string $problem for staff: what Scrip refused, what was sold beyond a limit, or why the order still waits
-     * @param ?string $note what Scrip knows, and the request that is under way. It has the codes of gift cards: show it to nobody
+     * @param string $ref the primary key, passed to Shop::readOrder
+     * @param int $marks only Store::mark writes it, so that a mark during delivery is not lost
+     * @param int $done the number of processed marks
+     * @param int $notBefore the lease expiry or next retry time, in Unix milliseconds
+     * @param ?string $problem for staff: a rejection, an over-limit sale or the reason for a delay
+     * @param ?string $note the acknowledged state and pending request. It contains gift card codes, so never display it
      */
     public function __construct(
         public readonly string $ref,
@@ -32,7 +32,7 @@ final class Row
         return new self(...$fields + get_object_vars($this));
     }
 
-    /** For a page of the staff. Codes and cards that were given back are not in it. */
+    /** Describes the row for an admin page, omitting rolled-back codes and cards. */
     public function describe(): array
     {
         $note = Note::read($this->note);

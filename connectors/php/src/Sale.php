@@ -6,12 +6,12 @@ namespace Scrip\Connector;
 
 use RangeException;
 
-/** An order in Scrip's terms: lines at their full price, and beside them what each code took off. */
+/** An order in Scrip's format: undiscounted lines, and each code's discount. */
 final class Sale
 {
     /**
      * @param list<string> $lineIds the lines that $items begins with. Shipping follows them
-     * @param int $amount before codes and cards. It has what no line names, such as fees
+     * @param int $amount before codes and cards, including charges without a line, such as fees
      * @param list<array{code: string, amount: int, items: list<int>}> $given
      */
     private function __construct(
@@ -22,26 +22,26 @@ final class Sale
     ) {
     }
 
-    /** The order as it was sold, whatever came back. */
+    /** The order as sold, ignoring returns. */
     public static function sold(array $order): self
     {
         $lines = array_map(static fn (array $line): array => ['returned' => 0] + $line, $order['lines']);
         return self::kept(['restReturned' => false, 'lines' => $lines] + $order);
     }
 
-    /** What the customer still has. Throws if a figure of the order cannot be true. */
+    /** The order net of returns. Throws if its amounts are inconsistent. */
     public static function kept(array $order): self
     {
         $off = Kept::totals($order['discounts']);
         $all = array_filter($order['lines'], static fn (array $line): bool => $line['quantity'] !== 0);
         self::checkFigures($order, $all, $off);
-        // Databases return lines in any order, and another order would look like an edit.
+        // Sort the lines, or a different database order would look like an edit.
         usort($all, static fn (array $one, array $other): int => strcmp((string) $one['id'], (string) $other['id']));
         $units = static fn (array $line): int => $line['quantity'] - ($line['returned'] ?? 0);
         $lines = array_values(array_filter($all, $units));
         $kept = static fn (array $line, int $amount): int => Money::portion($amount, $units($line), $line['quantity']);
         $restReturned = $order['restReturned'] ?? false;
-        // Scrip takes an order without lines to mean that they stay as they are.
+        // Scrip treats an empty item list as unchanged.
         $shipping = Wire::shipping($restReturned ? 0 : $order['shipping'] ?? 0) ?: ($lines === [] ? [Wire::NO_SHIPPING] : []);
         $given = [];
         foreach ($order['discounts'] as $discount) {
@@ -49,7 +49,7 @@ final class Sale
             $shares = $shipping ? [...$shares, min($discount['shipping'], $shipping[0]['amount'])] : $shares;
             $given[] = ['code' => $discount['code'], 'amount' => array_sum($shares), 'items' => $shares];
         }
-        // What she paid is rounded, and the shares are added to it. Rounded by themselves, they could be more than the line.
+        // Round the paid amount, then add the discounts. Rounded independently, they could exceed the line.
         $paid = static fn (array $line): int => $line['amount'] + ($line['tax'] ?? 0) - ($off['lines'][$line['id']] ?? 0);
         $rest = $order['total'] - array_sum(array_map($paid, $all));
         $total = $restReturned ? min($rest, 0) : $rest;
@@ -63,7 +63,10 @@ final class Sale
         return new self($lineIds, [...$items, ...$shipping], max($total, 0) + array_sum(array_column($given, 'amount')), $given);
     }
 
-    /** Whether the worth of what came back of a line is a matter of rounding: its units differ by a cent, or the order costs less than its lines. */
+    /**
+     * Whether the value of returned units depends on rounding: unit amounts differ by a cent, or the order costs less than its
+     * lines.
+     */
     public static function needsRounding(array $order, array $line): bool
     {
         $sold = self::sold($order);

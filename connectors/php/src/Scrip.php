@@ -9,21 +9,19 @@ use Throwable;
 use UnexpectedValueException;
 
 /**
- * What a checkout asks. Make one for each request of the shop: it asks the same question once, and all its questions share
- * one timeout. No method throws: whatever goes wrong, the sale goes on.
- *
- * README.md has the fields of carts, quotes and orders.
+ * The checkout API. Create one per shop request: its calls are deduplicated and share one timeout. No method throws, so a failure
+ * never blocks a sale. README.md documents carts, quotes and orders.
  */
 final class Scrip
 {
     /** Bounds a stored quote while a customer tries one code after another during an outage. */
     private const RESERVED_MAX = 60;
 
-    /** @var Closure(string, string): void gets a level of PSR-3 and a text */
+    /** @var Closure(string, string): void receives a PSR-3 level and a message */
     public readonly Closure $log;
-    /** @var Closure(): int milliseconds since 1970 */
+    /** @var Closure(): int Unix milliseconds */
     public readonly Closure $now;
-    private readonly Patience $patience;
+    private readonly CircuitBreaker $breaker;
 
     /**
      * @param Values $values shares the circuit breaker between requests
@@ -41,146 +39,146 @@ final class Scrip
     ) {
         $this->log = $log ?? static fn (string $level, string $text): bool => error_log("$level: $text");
         $this->now = $now ?? static fn (): int => (int) (microtime(true) * 1000);
-        $this->patience = new Patience($transport, $values, $timeoutMs, $pauseMs, $this->log, $this->now);
+        $this->breaker = new CircuitBreaker($transport, $values, $timeoutMs, $pauseMs, $this->log, $this->now);
     }
 
-    /** Says what the codes take off, and reserves them. Store the quote, and hand it back as $last. */
+    /** Calculates the discounts and reserves the codes. Store the quote and pass it back as $last. */
     public function quote(array $cart, ?array $last = null, string $language = 'en'): array
     {
-        $question = new Question($cart, $language);
-        if ($this->wrong($question)) {
-            $none = ['refused' => $question->unasked] + $this->kept($question, null);
+        $query = new QuoteRequest($cart, $language);
+        if ($this->wrong($query)) {
+            $none = ['refused' => $query->declinedLocally] + $this->fallback($query, null);
             return ['basis' => $last['basis'] ?? $none['basis']] + $none;
         }
-        $quote = $this->guarded('a cart', fn (): ?array => $this->answered($question, $last)) ?? $this->kept($question, $last);
-        array_push($quote['refused'], ...$question->unasked);
+        $quote = $this->guarded('a cart', fn (): ?array => $this->freshQuote($query, $last)) ?? $this->fallback($query, $last);
+        array_push($quote['refused'], ...$query->declinedLocally);
         return $quote;
     }
 
-    /** Ends the reservations of a cart that was merged, deleted or given up, or the "session" of a card's payment. */
+    /** Releases the reservations of a merged, deleted or abandoned cart, or a card payment's "session". */
     public function release(string $id): void
     {
-        $this->guarded('a cart', fn (): array => $this->patience->ask(Wire::endSession($id), $id)->body);
+        $this->guarded('a cart', fn (): array => $this->breaker->request(Wire::endSession($id), $id)->body);
     }
 
     /**
-     * Reserves what the card can pay of what is due. The outbox charges it once an order has the payment, so that a shop
-     * which stops in between has taken nothing. Again with the same id it replaces the hold.
+     * Reserves up to the balance due on a gift card. The outbox charges it once an order has the payment, so a crash in between
+     * charges nothing. Reusing an ID replaces the hold.
      *
      * @param array{code: string, due: int, pin?: string, id?: string} $card
      * @return array{ok: true, payment: array<string, mixed>, balance: int}|array{ok: false, refusal: array<string, mixed>}
      */
     public function holdCard(array $cart, array $card, string $language = 'en'): array
     {
-        $question = new Question($cart, $language, $card);
-        if ($this->wrong($question)) {
-            return ['ok' => false, 'refusal' => $question->unasked[0]];
+        $query = new QuoteRequest($cart, $language, $card);
+        if ($this->wrong($query)) {
+            return ['ok' => false, 'refusal' => $query->declinedLocally[0]];
         }
-        $hold = $this->guarded('a gift card', fn (): array|string => $this->held($question, $question->card)) ?? 'unchecked';
-        return is_array($hold) ? $hold : ['ok' => false, 'refusal' => Reasons::refusal($question->card['code'], ['key' => $hold], $language)];
+        $hold = $this->guarded('a gift card', fn (): array|string => $this->held($query, $query->card)) ?? 'unchecked';
+        return is_array($hold) ? $hold : ['ok' => false, 'refusal' => Reasons::refusal($query->card['code'], ['key' => $hold], $language)];
     }
 
-    private function wrong(Question $question): bool
+    private function wrong(QuoteRequest $query): bool
     {
-        if ($question->mistake !== null) {
-            ($this->log)('error', "Scrip: invalid input: $question->mistake.");
+        if ($query->inputError !== null) {
+            ($this->log)('error', "Scrip: invalid input: $query->inputError.");
         }
-        return $question->mistake !== null;
+        return $query->inputError !== null;
     }
 
-    private function answered(Question $question, ?array $last): ?array
+    private function freshQuote(QuoteRequest $query, ?array $last): ?array
     {
         $sentAt = ($this->now)();
-        $body = $question->codes === [] ? [] : $this->usable($this->answerTo($question));
+        $body = $query->codes === [] ? [] : $this->usable($this->responseTo($query));
         if ($body === null) {
             return null;
         }
-        $quote = $question->read($body, ($this->now)());
+        $quote = $query->read($body, ($this->now)());
         $quote['basis']['reservedUntil'] = Wire::reservationEnd($body, $sentAt);
-        return $question->placed() ? $this->asSold($question, $quote, $last) : $this->released($question, $quote, $last['basis']['reserved'] ?? []);
+        return $query->placed() ? $this->asSold($query, $quote, $last) : $this->released($query, $quote, $last['basis']['reserved'] ?? []);
     }
 
-    private function answerTo(Question $question): Answer
+    private function responseTo(QuoteRequest $query): Answer
     {
-        $id = $question->cart['id'];
-        $answer = $question->placed() && isset($question->cart['orderId']) ? $this->patience->ask($question->dryChange(), "$id:change") : null;
-        // An order without redemptions cannot be changed, and a change names one refused code only.
-        return $answer === null || $answer->refused() || $answer->status === 423 ? $this->patience->ask($question->validation(), $id) : $answer;
+        $id = $query->cart['id'];
+        $response = $query->placed() && isset($query->cart['orderId']) ? $this->breaker->request($query->dryChange(), "$id:change") : null;
+        // An order without redemptions cannot be changed, and a change reports only one declined code.
+        return $response === null || $response->refused() || $response->status === 423 ? $this->breaker->request($query->validation(), $id) : $response;
     }
 
-    /** A validation that passes replaces the reservation. Otherwise the old one would stay. */
-    private function released(Question $question, array $quote, array $before): array
+    /** Only a successful validation replaces the reservation; otherwise it must be released. */
+    private function released(QuoteRequest $query, array $quote, array $before): array
     {
-        $id = $question->cart['id'];
+        $id = $query->cart['id'];
         $reserved = array_values(array_unique([...$before, ...$quote['basis']['reserved']]));
         if ($quote['discounts'] === [] && $reserved !== []) {
-            $ended = $this->patience->ask(Wire::endSession($id), $question->codes === [] ? $id : "$id:end")->succeeded();
+            $ended = $this->breaker->request(Wire::endSession($id), $query->codes === [] ? $id : "$id:end")->succeeded();
             $quote['basis']['reserved'] = $ended ? [] : $reserved;
             return $quote;
         }
         foreach (array_intersect($quote['basis']['reserved'], array_column($quote['refused'], 'code')) as $code) {
             $path = '/v1/vouchers/' . rawurlencode($code) . '/sessions/' . rawurlencode($id);
-            $this->patience->ask(['method' => 'DELETE', 'path' => $path], "$id:end:$code");
+            $this->breaker->request(['method' => 'DELETE', 'path' => $path], "$id:end:$code");
         }
         return $quote;
     }
 
-    /** A placed order never loses a code that it was sold with, such as one that went beyond its limit. */
-    private function asSold(Question $question, array $quote, ?array $last): array
+    /** A placed order keeps the codes that it was sold with, even those over their limit. */
+    private function asSold(QuoteRequest $query, array $quote, ?array $last): array
     {
         if (!array_filter($quote['refused'], static fn (array $refusal): bool => Wire::withCode($last['discounts'] ?? [], $refusal['code']) !== null)) {
             return $quote;
         }
-        $kept = $this->kept($question, $last);
+        $kept = $this->fallback($query, $last);
         $said = static fn (array $refusal): array => Wire::withCode($quote['refused'], $refusal['code']) ?? $refusal;
         return ['refused' => array_map($said, $kept['refused'])] + $kept;
     }
 
-    private function kept(Question $question, ?array $last): array
+    private function fallback(QuoteRequest $query, ?array $last): array
     {
-        return $this->guarded('the last quote', fn (): array => $this->fromLastQuote($question, $last))
-            ?? Kept::quote(['codes' => $question->codes, 'lines' => [], 'currency' => ''], null, $question->language);
+        return $this->guarded('the last quote', fn (): array => $this->fromLastQuote($query, $last))
+            ?? Kept::quote(['codes' => $query->codes, 'lines' => [], 'currency' => ''], null, $query->language);
     }
 
-    private function fromLastQuote(Question $question, ?array $last): array
+    private function fromLastQuote(QuoteRequest $query, ?array $last): array
     {
         $now = ($this->now)();
-        if ($last !== null && !$question->placed() && $now >= ($last['basis']['reservedUntil'] ?? 0)) {
+        if ($last !== null && !$query->placed() && $now >= ($last['basis']['reservedUntil'] ?? 0)) {
             $required = $this->requireReservation;
             $survives = static fn (array $discount): bool => !(is_bool($required) ? $required : $required($discount['code']));
             $last['discounts'] = array_values(array_filter($last['discounts'], $survives));
         }
-        $quote = Kept::quote(['codes' => $question->codes] + $question->cart, $last, $question->language, $now);
-        if (!$question->placed()) {
+        $quote = Kept::quote(['codes' => $query->codes] + $query->cart, $last, $query->language, $now);
+        if (!$query->placed()) {
             // The request may have arrived. The next quote releases what the cart no longer has.
-            $quote['basis']['reserved'] = array_slice(array_unique([...$quote['basis']['reserved'], ...$question->codes]), -self::RESERVED_MAX);
+            $quote['basis']['reserved'] = array_slice(array_unique([...$quote['basis']['reserved'], ...$query->codes]), -self::RESERVED_MAX);
         }
         return $quote;
     }
 
-    /** The hold, or the key of a refusal of the library's own. */
-    private function held(Question $question, array $card): array|string
+    /** Returns the hold, or the key of a local decline. */
+    private function held(QuoteRequest $query, array $card): array|string
     {
-        if (!Question::mayBeCode($card['code']) || $card['due'] <= 0) {
-            return Question::mayBeCode($card['code']) ? 'no_effect' : 'not_found';
+        if (!QuoteRequest::mayBeCode($card['code']) || $card['due'] <= 0) {
+            return QuoteRequest::mayBeCode($card['code']) ? 'no_effect' : 'not_found';
         }
-        $id = $card['id'] ?? Wire::digest($question->cart['id'] . ':' . Wire::folded($card['code']));
-        $session = "{$question->cart['id']}:card:$id";
+        $id = $card['id'] ?? Wire::digest($query->cart['id'] . ':' . Wire::folded($card['code']));
+        $session = "{$query->cart['id']}:card:$id";
         $sentAt = ($this->now)();
-        $answer = $this->patience->ask($question->hold($card, $session), $session);
-        if ($answer->refused() && str_ends_with($answer->body['field'] ?? '', 'pin')) {
+        $response = $this->breaker->request($query->hold($card, $session), $session);
+        if ($response->refused() && str_ends_with($response->body['field'] ?? '', 'pin')) {
             return 'wrong_pin';
         }
-        $body = $this->usable($answer);
+        $body = $this->usable($response);
         $payment = ['id' => $id, 'code' => $card['code'], 'amount' => $card['due'], 'session' => $session];
-        return $body === null ? 'unchecked' : $this->holdOf($question, $body, $payment + ['reservedUntil' => Wire::reservationEnd($body, $sentAt)]);
+        return $body === null ? 'unchecked' : $this->holdOf($query, $body, $payment + ['reservedUntil' => Wire::reservationEnd($body, $sentAt)]);
     }
 
-    private function holdOf(Question $question, array $body, array $payment): array|string
+    private function holdOf(QuoteRequest $query, array $body, array $payment): array|string
     {
-        $verdict = Question::verdicts($body)[0] ?? throw new UnexpectedValueException('the response has no result for the gift card');
+        $verdict = QuoteRequest::verdicts($body)[0] ?? throw new UnexpectedValueException('the response has no result for the gift card');
         if ($verdict['status'] !== 'APPLICABLE') {
-            return ['ok' => false, 'refusal' => $question->refusal($payment['code'], $verdict)];
+            return ['ok' => false, 'refusal' => $query->refusal($payment['code'], $verdict)];
         }
         $gift = $verdict['result']['gift'] ?? null;
         if ($gift !== null && Money::whole($gift['credits'], 'gift.credits') > 0) {
@@ -190,12 +188,12 @@ final class Scrip
         return $gift === null ? 'no_gift_card' : 'gift_amount_exceeded';
     }
 
-    private function usable(Answer $answer): ?array
+    private function usable(Answer $response): ?array
     {
-        if ($answer->refused()) {
-            ($this->log)('error', "Scrip rejected a request: {$answer->explain()}");
+        if ($response->refused()) {
+            ($this->log)('error', "Scrip rejected a request: {$response->explain()}");
         }
-        return $answer->succeeded() ? $answer->body : null;
+        return $response->succeeded() ? $response->body : null;
     }
 
     private function guarded(string $what, Closure $work): array|string|null

@@ -6,21 +6,21 @@ namespace Scrip\Connector;
 
 use RangeException;
 
-/** From an order as it is now, and the note of what Scrip knows, follows the next request. Nothing here waits, sends or stores. */
+/** Pure functions that derive the next request from an order's current and acknowledged states. */
 final class Settle
 {
     private const STATUSES = ['open' => null, 'placed' => 'CREATED', 'paid' => 'PAID', 'fulfilled' => 'FULFILLED'];
 
     /**
-     * @param int $historyBefore orders that were placed before it, in milliseconds since 1970, are history
-     * @param bool $keepCodesOfCancelled a cancellation gives back what cards paid, and leaves codes used
+     * @param int $historyBefore orders that were placed before it, in Unix milliseconds, are history
+     * @param bool $keepCodesOfCancelled cancellation refunds gift cards but does not roll back codes
      */
     public function __construct(private readonly int $historyBefore, private readonly bool $keepCodesOfCancelled)
     {
     }
 
     /**
-     * The first step that Scrip has not refused before. Without a step the order is settled, as far as the problems let it.
+     * Returns the first step that Scrip has not rejected. No step means that the order is settled, apart from its problems.
      *
      * @param ?array $order null if the shop has deleted it
      * @return array{?array{request: array<string, mixed>, effect: array<string, mixed>}, list<string>}
@@ -43,13 +43,13 @@ final class Settle
         return [null, $problems];
     }
 
-    /** Without the key, which changes with each step that was done in between. */
+    /** Excludes the idempotency key, which changes with every completed step. */
     public static function nameOf(array $request): string
     {
         return Wire::digest([$request['path'], $request['body'] ?? null]);
     }
 
-    /** As POST /v1/orders/import takes it. Null if it was no sale. */
+    /** Returns an entry for POST /v1/orders/import, or null if the order was not a sale. */
     public static function pastOrder(array $order): ?array
     {
         if (in_array($order['status'], ['open', 'cancelled'], true)) {
@@ -58,7 +58,7 @@ final class Settle
         $note = new Note();
         $note->orderId = $order['id'];
         $sold = new Redemptions($order, $note);
-        return $sold->orderBody() + Wire::said([
+        return $sold->orderBody() + Wire::omitNulls([
             'status' => self::STATUSES[$order['status']],
             'discount_amount' => $sold->sale->discount(),
             'customer' => Wire::customer($order),
@@ -71,7 +71,7 @@ final class Settle
     {
         $steps = new Steps($note);
         $redemptions = new Redemptions($order, $note);
-        // Money goes back first: what a card no longer pays must not be in the way of what takes its place.
+        // Refund first, so that an old card payment does not block its replacement.
         yield from $redemptions->refunds();
         if (!($note->basket['hasReturns'] ?? false)) {
             yield from $steps->rollBacks($redemptions->leaving());
@@ -94,38 +94,38 @@ final class Settle
     private function cancellation(array $order, Note $note): iterable
     {
         $steps = new Steps($note);
-        // First, so that Scrip refuses a redemption that is still on its way.
+        // Cancel first, so that Scrip declines any redemption still in flight.
         if (!$note->cancelled) {
             $body = ['source_id' => $note->orderId, 'status' => 'CANCELED'] + $this->past($order, $note)
                 + ($note->written === null && $note->basket === null ? self::unknownOrder($order, $note) : []);
             yield ['request' => Wire::post('/v1/orders', $body), 'effect' => ['kind' => 'cancel']];
         }
-        // Whether or not the project rolls cancelled orders back by itself: Scrip gives nothing back twice.
+        // Safe even if the project rolls back cancelled orders automatically: Scrip never refunds twice.
         yield from $steps->rollBacks([...$note->cards, ...($this->keepCodesOfCancelled ? [] : $note->codes)]);
         yield from $steps->releases([$this->past($order, $note) === [] ? $order['cartId'] ?? null : null, ...array_column($order['cards'] ?? [], 'session')]);
     }
 
-    /** What was ordered, and by whom, for an order that is cancelled before Scrip has heard of it. */
+    /** The lines and customer of an order that was cancelled before it reached Scrip. */
     private static function unknownOrder(array $order, Note $note): array
     {
         try {
             $order = Input::sale($order);
             return (new Redemptions($order, $note))->orderBody() + ['customer' => Wire::customer($order)];
         } catch (RangeException) {
-            // A cancellation holds, whatever the figures are.
+            // A cancellation applies even if the amounts are invalid.
             return [];
         }
     }
 
     private function write(array $order, Redemptions $redemptions, Note $note): iterable
     {
-        // Lines and amounts of an order with redemptions are those that the redemptions have said, unless these had to say too much.
+        // The redemptions have already recorded the lines and amounts, unless they had to overstate the total.
         $body = ['source_id' => $note->orderId, 'status' => self::STATUSES[$order['status']]]
             + ($note->hasRedemptions() ? [] : $redemptions->orderBody() + ['discount_amount' => $redemptions->sale->discount()] + $this->past($order, $note));
         $digest = Wire::digest($body);
-        if ($redemptions->saysTooMuch()) {
+        if ($redemptions->overstatesTotal()) {
             $body += $redemptions->orderBody();
-            // Each change says too much again, and gives the redemptions new ids.
+            // Each change overstates the total again and assigns new redemption IDs.
             $digest = Wire::digest([$body, array_column([...$note->codes, ...$note->cards], 'redemption')]);
         }
         $customer = Wire::customer($order);
@@ -135,7 +135,7 @@ final class Settle
         }
     }
 
-    /** The fields that make an order one of the past, if it is. */
+    /** Returns the additional fields of a historical order. */
     private function past(array $order, Note $note): array
     {
         $placed = strtotime($order['placedAt'] ?? '');

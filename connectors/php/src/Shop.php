@@ -4,14 +4,14 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** What the outbox reads of the shop. Each method may throw, and is then called again later. */
+/** The outbox's view of the shop. A method that throws is retried later. */
 interface Shop
 {
-    /** The order as it is committed now. Null if there is none: if it was never placed, its cards get their money back. */
+    /** Returns the committed order, or null. If a missing order was never placed, its cards are refunded. */
     public function readOrder(string $ref): ?array;
 
     /**
-     * @param int $since milliseconds since 1970
+     * @param int $since Unix milliseconds
      * @return iterable<string> the orders that have changed since then: placed and cancelled ones, and open ones with cards
      */
     public function changedSince(int $since): iterable;

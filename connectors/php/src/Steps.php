@@ -4,14 +4,14 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** Requests that more than one state of an order needs. A step is a request with its effect on the note. */
+/** Steps shared by several order states. A step is a request and its effect on the note. */
 final class Steps
 {
     public function __construct(private readonly Note $note)
     {
     }
 
-    /** With a key of its own. Sales and orders need none: the order's number is their key, for good. */
+    /** Adds an idempotency key. Sales and orders need none: the order ID is their permanent key. */
     public function keyed(string $path, array $body): array
     {
         return Wire::post($path, $body, ['key' => 'shop-' . Wire::digest($this->note->orderId) . "-{$this->note->steps}"]);

@@ -4,10 +4,10 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** The table of the outbox. Several processes may call it at once. Each method may throw. */
+/** The outbox table. Must be safe for concurrent processes. Methods may throw. */
 interface Store extends Values
 {
-    /** Inserts the row with "marks" 1, or adds 1, in one step. Call it whenever something happens to an order. */
+    /** Atomically increments "marks", inserting the row if necessary. Call it on every order change. */
     public function mark(string $ref): void;
 
     /** @return list<Row> those with marks > done and notBefore <= $now, by notBefore */
@@ -15,6 +15,6 @@ interface Store extends Values
 
     public function get(string $ref): ?Row;
 
-    /** If the stored row has this version: writes all but "marks", with version + 1, and commits. Says whether it did. */
+    /** If the stored version matches, increments it, commits all fields but "marks", and returns true. */
     public function save(Row $row): bool;
 }

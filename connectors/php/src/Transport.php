@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** Carries one request. A shop may put its own HTTP client here. */
+/** Sends a request. Implement it to use the shop's HTTP client. */
 interface Transport
 {
     /**

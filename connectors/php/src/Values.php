@@ -4,7 +4,7 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** A few named texts that all processes of the shop share, such as the options of WordPress. Each method may throw. */
+/** A key-value store shared by all of the shop's processes, such as WordPress options. Methods may throw. */
 interface Values
 {
     public function readValue(string $name): ?string;

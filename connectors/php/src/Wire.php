@@ -4,10 +4,10 @@ declare(strict_types=1);
 
 namespace Scrip\Connector;
 
-/** The parts of requests. docs/openapi.yaml has all of the API. */
+/** Request builders. See docs/openapi.yaml. */
 final class Wire
 {
-    /** The product that every project knows as shipping. */
+    /** The built-in shipping product. */
     public const SHIPPING = 'prod_5h1pp1ng';
     public const NO_SHIPPING = ['product_id' => self::SHIPPING, 'quantity' => 1, 'amount' => 0];
     private const AS_TYPED = [
@@ -16,13 +16,13 @@ final class Wire
         '/[\p{Cc}\p{Cf}\x{34f}\x{180b}-\x{180f}\x{fe00}-\x{fe0f}\x{e0100}-\x{e01ef}]/u' => '',
     ];
 
-    /** The line's own id stays here: as a source_id Scrip would take it for a product's. */
+    /** The line ID is omitted, because Scrip would read source_id as a product ID. */
     public static function item(array $line): array
     {
-        return self::said([
+        return self::omitNulls([
             'product_id' => (string) $line['productId'],
             'sku_id' => self::text($line['skuId'] ?? null),
-            'product' => self::said(['name' => self::text($line['name'] ?? null)]) ?: null,
+            'product' => self::omitNulls(['name' => self::text($line['name'] ?? null)]) ?: null,
             'quantity' => $line['quantity'],
             'amount' => $line['amount'],
             'metadata' => self::metadata($line),
@@ -35,16 +35,16 @@ final class Wire
         return $amount ? [['amount' => $amount] + self::NO_SHIPPING] : [];
     }
 
-    /** A name alone says nothing about who it is. */
+    /** A name alone does not identify a customer. */
     public static function customer(array $basket): ?array
     {
         $customer = $basket['customer'] ?? [];
-        $names = self::said([
+        $names = self::omitNulls([
             'source_id' => self::text($customer['id'] ?? null),
             'email' => self::text($customer['email'] ?? null),
             'phone' => self::text($customer['phone'] ?? null),
         ]);
-        return $names ? $names + self::said(['name' => self::text($customer['name'] ?? null), 'metadata' => self::metadata($customer)]) : null;
+        return $names ? $names + self::omitNulls(['name' => self::text($customer['name'] ?? null), 'metadata' => self::metadata($customer)]) : null;
     }
 
     /** An empty array would become a list in JSON. */
@@ -55,23 +55,23 @@ final class Wire
 
     public static function voucher(string $code, array $more = []): array
     {
-        return ['object' => 'voucher', 'id' => $code] + self::said($more);
+        return ['object' => 'voucher', 'id' => $code] + self::omitNulls($more);
     }
 
     public static function session(?string $key, ?bool $paying = null): ?array
     {
-        return self::text($key) === null ? null : self::said(['type' => 'LOCK', 'key' => $key, 'paying' => $paying ?: null]);
+        return self::text($key) === null ? null : self::omitNulls(['type' => 'LOCK', 'key' => $key, 'paying' => $paying ?: null]);
     }
 
     public static function post(string $path, array $body, array $more = []): array
     {
-        return ['method' => 'POST', 'path' => $path, 'body' => self::said($body)] + $more;
+        return ['method' => 'POST', 'path' => $path, 'body' => self::omitNulls($body)] + $more;
     }
 
     /** When the granted reservation expires. Counting from $sentAt makes it independent of Scrip's clock. */
     public static function reservationEnd(array $body, int $sentAt): int
     {
-        // A request without a unit is answered in seconds or milliseconds.
+        // If the request has no unit, the response uses seconds or milliseconds.
         return $sentAt + ($body['session']['ttl'] ?? 0) * (($body['session']['ttl_unit'] ?? '') === 'SECONDS' ? 1000 : 1);
     }
 
@@ -80,13 +80,13 @@ final class Wire
         return ['method' => 'DELETE', 'path' => '/v1/sessions/' . rawurlencode($key)];
     }
 
-    /** Scrip answers with its own spelling of a code. Shoppers type capitals, and blanks around it, as they like. */
+    /** Scrip returns a code's canonical spelling, while shoppers vary case and whitespace. */
     public static function sameCode(string $one, string $other): bool
     {
         return self::folded($one) === self::folded($other);
     }
 
-    /** Reads a code as the server does (coupon/typed.go): people paste it in full-width letters, with other blanks and dashes, and in groups. */
+    /** Normalizes a code like the server: full-width letters, Unicode spaces and dashes, and grouping. */
     public static function folded(string $code): string
     {
         $narrow = static fn (array $wide): string => chr(mb_ord($wide[0], 'UTF-8') - mb_ord('！', 'UTF-8') + ord('!'));
@@ -116,14 +116,14 @@ final class Wire
         return json_encode($value, JSON_THROW_ON_ERROR | JSON_INVALID_UTF8_SUBSTITUTE);
     }
 
-    /** For the text of an error. */
+    /** Formats a value for an error message. */
     public static function shown(mixed $value): string
     {
         return is_scalar($value) ? var_export($value, true) : get_debug_type($value);
     }
 
-    /** Without the fields that are null, which Scrip would read as "remove it". */
-    public static function said(array $fields): array
+    /** Omits null fields, which Scrip would treat as deletions. */
+    public static function omitNulls(array $fields): array
     {
         return array_filter($fields, static fn (mixed $field): bool => $field !== null);
     }

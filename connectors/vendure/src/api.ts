@@ -1,4 +1,4 @@
-// What the plugin adds to the GraphQL APIs: all that the page for staff shows, and for storefronts why a code takes nothing off.
+// GraphQL extensions: the admin page's data, and decline notices for storefronts.
 import { Args, Mutation, Parent, Query, ResolveField, Resolver } from '@nestjs/graphql'
 import { DEFAULT_CHANNEL_CODE } from '@vendure/common/lib/shared-constants'
 import {
@@ -133,7 +133,7 @@ export class AdminResolver {
     return this.history.start()
   }
 
-  /** The lists are about all channels, so the permission counts in the default one only. */
+  /** The lists cover all channels, so they require the permission in the default channel. */
   private admit(ctx: RequestContext): void {
     if (ctx.channel.code !== DEFAULT_CHANNEL_CODE) throw new ForbiddenError()
     if (this.link.off) throw new UserInputError('The plugin is disabled. {why}', { why: this.link.off })

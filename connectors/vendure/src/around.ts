@@ -1,5 +1,5 @@
-// Vendure has no hook for a code that is in none of its tables, or for a discount that needs the whole order. So the plugin
-// wraps methods of its services, and therefore runs only on versions that it was tried with.
+// Vendure has no hook for external codes or for discounts that depend on the whole order. The plugin wraps service methods instead,
+// and so runs only on tested versions.
 import { AsyncLocalStorage } from 'node:async_hooks'
 
 type Method = (...args: never[]) => unknown
@@ -13,17 +13,17 @@ export function around<K extends string, T extends Record<K, Method>>(
   service[name] = ((...args: Parameters<T[K]>) => wrapper(original, ...args)) as T[K]
 }
 
-/** What an outer wrapper tells those that Vendure calls inside it. */
+/** The context that an outer wrapper passes to nested ones. */
 export interface Step {
-  /** Codes that Scrip decides on, and that Vendure's own check must let pass. */
+  /** Scrip's codes, which bypass Vendure's validation. */
   vouched?: readonly string[]
-  /** The customer is on her way to pay. */
+  /** Payment is in progress. */
   paying?: boolean
-  /** The order keeps its discounts, and Scrip is not asked. */
+  /** The order keeps its discounts without a new quote. */
   frozen?: boolean
-  /** Codes that staff add to a placed order. If one is refused, the edit ends. */
+  /** Codes added to a placed order. A decline aborts the edit. */
   added?: readonly string[]
-  /** Staff edit a placed order. If Scrip is asked and gives no answer, the edit ends: nothing would correct the discount later. */
+  /** A placed order is being edited. An outage aborts the edit, since nothing would correct the discount later. */
   editing?: boolean
 }
 
@@ -36,7 +36,7 @@ export async function within<T>(more: Step, work: () => Promise<T>): Promise<T> 
   try {
     return await steps.run(current, work)
   } finally {
-    // Subscribers of events inherit the store, and run after the commit. What they do is no part of this step.
+    // Event subscribers inherit the store but run after the commit, outside this step.
     current.step = undefined
   }
 }

@@ -1,4 +1,4 @@
-// Between Vendure's order and the library's: lines and amounts one way, discounts both ways.
+// Converts Vendure's lines and amounts for the library, and discounts in both directions.
 import { Inject, Injectable } from '@nestjs/common'
 import { type Adjustment, AdjustmentType } from '@vendure/common/lib/generated-types'
 import { ConfigService, type Customer as ShopCustomer, type Order, type OrderLine, type ProductVariant, type ShippingLine } from '@vendure/core'
@@ -17,7 +17,7 @@ export const codesOf = (order: Order, state?: CartState): string[] => order.coup
 
 export const skuOf = (variant: ProductVariant): string => variant.sku || `variant-${variant.id}`
 
-/** A guest has an id, too: Vendure keeps one customer for each address, and she stays the same when she opens an account. */
+/** Guests have an ID too: Vendure keeps one customer per email address, even after registration. */
 export function customerOf(customer: ShopCustomer): Customer {
   return { id: String(customer.id), email: customer.emailAddress, name: `${customer.firstName} ${customer.lastName}`.trim() }
 }
@@ -29,7 +29,7 @@ export class Baskets {
     @Inject(OPTIONS) private readonly options: ScripPluginOptions,
   ) {}
 
-  /** Vendure counts the same fraction of every currency, also of yen. */
+  /** Vendure uses the same precision for every currency, including yen. */
   toScrip(amount: number, currency: string): number {
     return rescale(amount, this.config.entityOptions.moneyStrategy.precision ?? 2, digitsOf(currency))
   }
@@ -51,11 +51,11 @@ export class Baskets {
     }
   }
 
-  /** What the order's prices really have off for each code. Vendure scales adjustments when a part of a line is cancelled. */
+  /** The discount actually applied for each code. Vendure scales adjustments when a line is partly cancelled. */
   discounts(order: Order, state?: CartState): Discount[] {
     const discounts = codesOf(order, state).map((code): Discount => ({ code, amount: 0, lines: {}, shipping: 0 }))
     const shares = (line: OrderLine | ShippingLine, off: number) => {
-      // An adjustment that was stretched may have a fraction.
+      // A scaled adjustment may be fractional.
       const weights = discounts.map(({ code }) => Math.ceil(-sum(line.adjustments.filter((a) => a.adjustmentSource === SOURCE + code).map((a) => a.amount))))
       return sum(weights) > 0 ? split(this.toScrip(off, order.currencyCode), weights) : weights.map(() => 0)
     }
@@ -81,7 +81,7 @@ export class Baskets {
     return discounts
   }
 
-  /** Replaces Scrip's adjustments. Vendure then takes the tax from what is left of each line. */
+  /** Replaces Scrip's adjustments. Vendure then calculates tax on the discounted lines. */
   write(order: Order, discounts: readonly Discount[]): void {
     for (const line of [...order.lines, ...order.shippingLines]) line.adjustments = withoutScrip(line).adjustments
     for (const { code, lines, shipping } of discounts) {
@@ -91,7 +91,7 @@ export class Baskets {
       for (const line of order.lines) {
         const off = sum(Object.entries(lines).filter(([id]) => id.split('/')[0] === String(line.id)).map(([, share]) => share))
         const most = Math.min(this.toShop(off, order.currencyCode), linePrice(line))
-        if (most > 0) line.adjustments.push(adjustment(most * stretchOf(line)))
+        if (most > 0) line.adjustments.push(adjustment(most * scaleOf(line)))
       }
       const prices = order.shippingLines.map(shippingPrice)
       const off = Math.min(this.toShop(shipping, order.currencyCode), sum(prices))
@@ -99,7 +99,7 @@ export class Baskets {
     }
   }
 
-  /** Vendure has one line for a variant. For Scrip the units that are gifts are lines of their own, with the ids `7/0`, `7/1`. */
+  /** Vendure has one line per variant. For Scrip, gift units are separate lines with IDs such as `7/0` and `7/1`. */
   private parts(order: Order, state?: CartState): { line: OrderLine; parts: Line[] }[] {
     const codes = codesOf(order, state)
     const open = new Map((state?.gifts ?? []).filter((gift) => codes.includes(gift.code)).map((gift) => [gift, gift.quantity]))
@@ -113,13 +113,13 @@ export class Baskets {
     })
   }
 
-  /** In one language whoever asks: it is for the staff. */
+  /** The name is for staff, so it ignores the request's language. */
   private nameOf({ translations = [] }: ProductVariant): string | undefined {
     return (translations.find(({ languageCode }) => languageCode === this.config.defaultLanguageCode) ?? translations[0])?.name
   }
 }
 
-/** Takes from `open` the gifts that the line holds. */
+/** Removes the line's gifts from `open`. */
 function unitsOf(line: OrderLine, open: Map<AddedGift, number>): Pick<Line, 'id' | 'quantity' | 'giftOf'>[] {
   const gifts = []
   let bought = line.quantity
@@ -133,12 +133,12 @@ function unitsOf(line: OrderLine, open: Map<AddedGift, number>): Pick<Line, 'id'
   return bought > 0 ? [{ id: String(line.id), quantity: bought }, ...gifts] : gifts
 }
 
-// Adjustments are in the terms of the list price: with tax if that has it.
+// Adjustments include tax if the list price does.
 const linePrice = (line: OrderLine) => (line.listPriceIncludesTax ? line.proratedLinePriceWithTax : line.proratedLinePrice)
 const shippingPrice = (line: ShippingLine) => Math.max(0, line.listPriceIncludesTax ? line.discountedPriceWithTax : line.discountedPrice)
 
-/** Vendure 3.7 spreads an adjustment over the units that were placed, also if fewer are left. 3.8 takes those that are left. */
-function stretchOf(line: OrderLine): number {
+/** Vendure 3.7 spreads an adjustment over the quantity placed, and 3.8 over the remaining quantity. */
+function scaleOf(line: OrderLine): number {
   if (!(line.orderPlacedQuantity > line.quantity)) return 1
   const amount = line.orderPlacedQuantity * 100
   const probe = copyOf(line, { listPrice: 0, adjustments: [{ type: AdjustmentType.PROMOTION, amount }] })
@@ -150,7 +150,7 @@ function withoutScrip<T extends OrderLine | ShippingLine>(line: T): T {
   return copyOf(line, { adjustments })
 }
 
-/** Vendure's own getters compute the prices of the copy. Those of a line that was loaded are bound to it, and stay behind. */
+/** The copy uses the class's price getters. Those of a loaded line are bound to it and are not copied. */
 function copyOf<T extends OrderLine | ShippingLine>(line: T, changes: object): T {
   const fields = Object.entries(Object.getOwnPropertyDescriptors(line)).filter(([, field]) => !field.get)
   return Object.assign(Object.create(Object.getPrototypeOf(line), Object.fromEntries(fields)), changes) as T

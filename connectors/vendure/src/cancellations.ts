@@ -1,5 +1,5 @@
-// Items that staff cancel leave the order with their share of each code, in whole cents. Vendure 3.7 would keep fractions, so that an
-// order's discounts do not add up to its total, and would leave all of a discount on a line whose units were added after the sale.
+// Prorates discounts in whole cents when items are cancelled. Vendure 3.7 would keep fractions that do not add up to the total, and
+// would keep the full discount of a line whose units were added after the sale.
 import { Injectable } from '@nestjs/common'
 import { Order, OrderCalculator, OrderLine, OrderModifier, type RequestContext, TransactionalConnection } from '@vendure/core'
 import { around } from './around'
@@ -33,7 +33,7 @@ export class Cancellations {
     const order = discounts.length > 0 && (await this.pricing.load(ctx, before.id))
     if (!order) return
     for (const { lines } of discounts) {
-      // Half a cent goes down, as in Vendure 3.8.
+      // Round half down, like Vendure 3.8.
       for (const [part, off] of Object.entries(lines)) lines[part] = Math.ceil((off * quantityOf(order, part)) / quantityOf(before, part) - 0.5)
     }
     this.baskets.write(order, discounts)

@@ -1,5 +1,5 @@
-// The last look at codes and cards before money moves. A shopper is told what no longer holds, and decides. Where a payment
-// provider or staff report money that is taken already, the order stays as it was shown, and Scrip learns of it afterwards.
+// Revalidates codes and cards before payment, and notifies the shopper of changes. If a provider or staff report a payment that is
+// already collected, the order stays as displayed and is reported to Scrip afterwards.
 import { Injectable } from '@nestjs/common'
 import {
   type ID, Logger, type Order, OrderService, OrderStateTransitionError, type RequestContext, TransactionalConnection, UserInputError,
@@ -14,7 +14,7 @@ import { LOG } from './options'
 import { Pricing } from './pricing'
 import { ScripStore } from './store'
 
-const sentence = (refused: Refusal[]) => refused.map(({ code, message }) => `${code}: ${message}`).join(' ')
+const messageFor = (refused: Refusal[]) => refused.map(({ code, message }) => `${code}: ${message}`).join(' ')
 
 export function totalChanged(ctx: RequestContext): string {
   return /^de(_|$)/.test(ctx.languageCode)
@@ -22,7 +22,7 @@ export function totalChanged(ctx: RequestContext): string {
     : 'Your total has changed. Please review it before you pay.'
 }
 
-/** Two sets of discounts have the same text if they take the same off each line. */
+/** Returns a key that is equal for equal discounts per line. */
 function textOf(discounts: readonly Discount[]): string {
   const { lines, shipping } = totals(discounts)
   return JSON.stringify([shipping, Object.entries(lines).filter(([, off]) => off > 0).map(String).sort()])
@@ -48,7 +48,7 @@ export class Checkout {
     around(this.orders, 'addManualPaymentToOrder', async (original, ctx, input) => {
       const ours = await this.pricing.loadLocked(ctx, input.orderId)
       if (!ours) return original(ctx, input)
-      // A manual payment is for all that is open. Without the card that would be more than staff have seen.
+      // A manual payment covers the balance due, which without the card would exceed what staff saw.
       const [lost] = await this.cards.renew(ctx, ours.order, ours.state, { cancel: false })
       if (lost) throw new UserInputError('A gift card on this order can no longer be charged. Cancel its payment first.')
       return within({ vouched: ours.state.codes, frozen: true }, () => original(ctx, input))
@@ -67,7 +67,7 @@ export class Checkout {
       const refused = await this.review(ctx, ours.order, ours.state)
       const order = (await this.pricing.load(ctx, id)) ?? ours.order
       const lost = [...refused, ...await this.cards.renew(ctx, order, ours.state, { cancel: true })]
-      if (lost.length > 0) return { problem: sentence(lost) }
+      if (lost.length > 0) return { problem: messageFor(lost) }
       if (order.totalWithTax > shown) return { problem: totalChanged(ctx) }
       return order.totalWithTax < shown ? { repriced: await this.orders.findOne(ctx, id) } : {}
     }))
@@ -80,7 +80,7 @@ export class Checkout {
     if (to === 'AddingItems') {
       const result = await original(ctx, id, to)
       if ('errorCode' in result) return result
-      // The cart may become cheaper than a card's payment. And another cart of hers may take the reservations over again.
+      // The total may drop below a card's payment, and the customer's other carts may take over the reservations again.
       await this.cards.cancelAll(ctx, order, state)
       await this.pricing.quote(ctx, this.pricing.cart(Object.assign(order, { state: to }), state), state)
       return result
@@ -90,7 +90,7 @@ export class Checkout {
     return within({ paying: true }, async () => {
       const refused = await this.review(ctx, order, state)
       if (refused.length === 0) return original(ctx, id, to)
-      return new OrderStateTransitionError({ fromState: order.state, toState: to, transitionError: sentence(refused) })
+      return new OrderStateTransitionError({ fromState: order.state, toState: to, transitionError: messageFor(refused) })
     })
   }
 
@@ -99,8 +99,8 @@ export class Checkout {
     if (!ours) return original(ctx, id, input)
     const { state } = ours
     let { order } = ours
-    const asks = ctx.apiType === 'shop' && order.state !== 'AddingItems' && !order.orderPlacedAt
-    if (asks) {
+    const needsQuote = ctx.apiType === 'shop' && order.state !== 'AddingItems' && !order.orderPlacedAt
+    if (needsQuote) {
       const previousTotalWithTax = order.totalWithTax
       const refused = await within({ paying: true }, () => this.review(ctx, order, state))
       order = (await this.pricing.load(ctx, id)) ?? order
@@ -109,12 +109,12 @@ export class Checkout {
         const error = new CouponRemovedDuringCheckoutError({
           removedCouponCodes, previousTotalWithTax, newTotalWithTax: order.totalWithTax, currencyCode: order.currencyCode,
         })
-        return refused.length > 0 ? Object.assign({}, error, { message: sentence(refused) }) : error
+        return refused.length > 0 ? Object.assign({}, error, { message: messageFor(refused) }) : error
       }
     }
     const lost = await this.cards.renew(ctx, order, state, { cancel: true })
-    if (asks && lost.length > 0) return new PaymentDeclinedError({ paymentErrorMessage: sentence(lost) })
-    if (lost.length > 0) Logger.warn(`Order ${order.code} lost a gift card during payment and may be only partly paid. ${sentence(lost)}`, LOG)
+    if (needsQuote && lost.length > 0) return new PaymentDeclinedError({ paymentErrorMessage: messageFor(lost) })
+    if (lost.length > 0) Logger.warn(`Order ${order.code} lost a gift card during payment and may be only partly paid. ${messageFor(lost)}`, LOG)
     return within({ vouched: state.codes, frozen: true }, async () => {
       const result = await original(ctx, id, input)
       if (order.orderPlacedAt || 'errorCode' in result || !(await this.cards.dropExcess(ctx, result, state))) return result
@@ -122,7 +122,7 @@ export class Checkout {
     })
   }
 
-  /** Reserves anew, and brings the order up to the answer. Codes that are refused leave it. */
+  /** Renews the reservation and reprices the order, removing declined codes. */
   private async review(ctx: RequestContext, order: Order, state: CartState): Promise<Refusal[]> {
     if (codesOf(order, state).length === 0) return []
     const quote = await this.pricing.quote(ctx, this.pricing.cart(order, state), state)

@@ -1,4 +1,4 @@
-// How Scrip's codes come into an order and stay there: typed, carried over at the sign-in, changed by staff.
+// Adds and retains Scrip's codes when they are entered, merged at sign-in or edited by staff.
 import { Injectable } from '@nestjs/common'
 import { CouponCodeInvalidError, type ID, isGraphQlErrorResult, Order, OrderService, Promotion, PromotionService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
@@ -10,7 +10,7 @@ import { ScripStore } from './store'
 
 type Apply = OrderService['applyCouponCode']
 
-/** A plain object: of an instance of its own class Vendure would take the message for the key of a translation. */
+/** A plain object, because Vendure treats the message of its own error class as a translation key. */
 function errorOf({ code, message }: RefusedInEdit['refusal']): CouponCodeInvalidError {
   return Object.assign({}, new CouponCodeInvalidError({ couponCode: code }), { message })
 }
@@ -35,7 +35,7 @@ export class Codes {
     around(this.orders, 'addCustomerToOrder', (original, ...args) => this.addCustomer(original, ...args))
     around(this.orders, 'mergeOrders', (original, ...args) => this.merge(original, ...args))
     around(this.orders, 'modifyOrder', (original, ...args) => this.modify(original, ...args))
-    // While a request waits for Scrip, the next click of the same shopper must not begin with the cart as it was before.
+    // While a request waits for Scrip, the shopper's next request must not read a stale cart.
     for (const name of ['addItemsToOrder', 'adjustOrderLines', 'removeItemsFromOrder', 'removeCouponCode'] as const) {
       const service = this.orders as unknown as Record<typeof name, (ctx: RequestContext, id: ID, ...rest: unknown[]) => Promise<unknown>>
       around(service, name, async (original, ctx, id, ...rest) => {
@@ -45,7 +45,7 @@ export class Codes {
     }
   }
 
-  /** The shop looks at its own codes first. */
+  /** The shop's own codes take precedence. */
   private async apply(original: Apply, ctx: RequestContext, id: ID, typed: string): ReturnType<Apply> {
     await this.store.lockIfOurs(ctx, id)
     const own = await original(ctx, id, typed)
@@ -64,28 +64,28 @@ export class Codes {
     return within({ vouched: [code] }, () => original(ctx, id, code))
   }
 
-  /** Vendure would drop every code that it does not know. Scrip is asked again, since limits and rules may be about her. */
+  /** Vendure would drop unknown codes. Requote, since limits and rules may depend on the customer. */
   private async addCustomer(original: OrderService['addCustomerToOrder'], ...[ctx, given, customer]: Parameters<typeof original>): Promise<Order> {
     const ours = await this.pricing.loadLocked(ctx, given instanceof Order ? given.id : given)
     const vouched = ours ? codesOf(ours.order, ours.state) : []
     const order = await within({ vouched }, () => original(ctx, given, customer))
-    // At the payment page the total stays: the check before the payment tells her.
+    // Keep the total on the payment page; revalidation before payment reports any change.
     const open = order.state === 'AddingItems' || order.state === 'Draft'
     return (vouched.length > 0 && open && (await this.pricing.reprice(ctx, order.id))) || order
   }
 
-  /** Vendure deletes the guest's cart with its codes if she has an older one. Here they move to the cart that stays. */
+  /** Vendure deletes the guest cart if the customer has an older one. Move its codes to the surviving cart. */
   private async merge(original: OrderService['mergeOrders'], ...[ctx, user, guest, existing]: Parameters<typeof original>) {
     const ours = guest && !guest.customer ? await this.pricing.loadLocked(ctx, guest.id) : undefined
     const codes = ours ? codesOf(ours.order, ours.state) : []
     if (!guest || codes.length === 0) return original(ctx, user, guest, existing)
     if (existing?.lines.length || guest.lines.length === 0) {
-      // This ends the reservations, and takes the gifts out, which would otherwise be merged as goods to pay for.
+      // Releases the reservations and removes the gifts, which would otherwise be merged as paid items.
       for (const code of codes) await this.orders.removeCouponCode(ctx, guest.id, code)
     }
     const merged = await original(ctx, user, guest, existing)
     if (!merged) return merged
-    // She is not asked: a code that does not hold now stays without effect, and says why.
+    // A code that no longer applies stays in the cart without effect, with a notice.
     const missing = codes.filter((code) => !hasCode(merged.couponCodes, code))
     for (const code of missing) {
       await this.store.changeCart(ctx, merged, (state) => state.codes.push(code))
@@ -108,11 +108,11 @@ export class Codes {
     if (added.length) {
       await this.store.changeCart(ctx, order, (state) => {
         state.codes.push(...added)
-        // A code that comes back finds its gift anew: the order may have other goods by now.
+        // A re-added code selects its gift again, since the items may have changed.
         state.gifts = state.gifts.filter(({ code }) => !hasCode(added, code))
       })
     }
-    // A new address or a surcharge must not move a discount.
+    // A new address or surcharge must not change a discount.
     const sameCodes = wanted.length === order.couponCodes.length && wanted.every((code) => hasCode(order.couponCodes, code))
     const frozen = sameCodes && !input.addItems?.length && !input.adjustOrderLines?.length && !input.shippingMethodIds?.length
     try {

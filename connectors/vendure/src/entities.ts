@@ -3,28 +3,28 @@ import type { RequestContext } from '@vendure/core'
 import { Column, Entity, Index, PrimaryColumn } from 'typeorm'
 import type { CardPayment, Quote, Row } from './connector'
 
-/** Units of a variant that are the gift of a code. The plugin has put them into the cart, or staff into the order. */
+/** Units of a variant that a code grants, added by the plugin or by staff. */
 export interface AddedGift {
   code: string
-  /** As the discount names it. */
+  /** The ID used in the discount. */
   id: string
   variantId: string
   quantity: number
 }
 
 export interface HeldCard extends CardPayment {
-  /** Only of a card with a PIN: when it was typed, in milliseconds since 1970. The PIN itself is not kept. */
+  /** When the PIN was entered, in Unix milliseconds. The PIN itself is not stored. */
   pinAt?: number
 }
 
 export interface CartState {
-  /** Those of the order's coupon codes that are Scrip's. The others belong to promotions of the shop. */
+  /** The order's coupon codes that belong to Scrip rather than the shop's promotions. */
   codes: string[]
-  /** The code of the channel in which she typed them. */
+  /** The code of the channel in which they were entered. */
   channel: string
   quote?: Quote
   gifts: AddedGift[]
-  /** By `transactionId` of the payment. They stand here since staff can read the metadata of a payment, and shoppers may write it. */
+  /** By the payment's `transactionId`. Not stored in payment metadata, which staff can read and shoppers can write. */
   cards: Record<string, HeldCard>
   /** Shown to staff once the order is placed. */
   warnings?: string[]
@@ -32,7 +32,7 @@ export interface CartState {
 
 export const emptyCart = (ctx: RequestContext): CartState => ({ codes: [], channel: ctx.channel.code, gifts: [], cards: {} })
 
-/** What the plugin knows of a cart with a code or a card. It stays when the cart becomes an order. */
+/** The plugin's state for a cart with a code or card. It is retained for the order. */
 @Entity('scrip_cart')
 export class ScripCart {
   @PrimaryColumn('varchar', { length: 191 })
@@ -57,7 +57,7 @@ export class ScripOutboxRow implements Row {
   @Column('int')
   done!: number
 
-  /** `marks > done`, as a column: rows stay for good, and the few that wait must be found by an index. */
+  /** Materializes `marks > done` for an index, since rows are never deleted and few are pending. */
   @Index('scrip_outbox_waiting')
   @Column('int')
   waiting!: number

@@ -1,4 +1,4 @@
-// Whatever happens to a placed order marks it in the outbox, in the same transaction. Every process of the shop sends what is marked.
+// Every change to a placed order marks it in the outbox, in the same transaction. All processes drain the outbox.
 import { Inject, Injectable } from '@nestjs/common'
 import { OrderType } from '@vendure/common/lib/generated-types'
 import {
@@ -8,12 +8,12 @@ import {
 import { type BeyondLimit, Outbox } from './connector'
 import { ScripBeyondLimitEvent } from './events'
 import { Link } from './link'
-import { askingOf, OPTIONS, type ScripPluginOptions } from './options'
+import { callOptionsOf, OPTIONS, type ScripPluginOptions } from './options'
 import { ShopReader } from './reader'
 import { ScripStore } from './store'
 
 const EVENTS = [OrderPlacedEvent, OrderStateTransitionEvent, OrderEvent, OrderLineEvent, PaymentStateTransitionEvent, RefundStateTransitionEvent]
-type Happening = InstanceType<(typeof EVENTS)[number]>
+type OrderChangeEvent = InstanceType<(typeof EVENTS)[number]>
 
 const isPlaced = (order: Order) => Boolean(order.orderPlacedAt) && order.type !== OrderType.Seller
 
@@ -34,28 +34,28 @@ export class Follower {
 
   install(): void {
     // A blocking handler runs in the publisher's transaction, a subscriber after its commit.
-    this.events.registerBlockingEventHandler<Happening>({ event: EVENTS, id: 'scrip-outbox', handler: (event) => this.note(event) })
-    this.events.filter<Happening>((event) => EVENTS.some((type) => event instanceof type) && isPlaced((event as Happening).order))
+    this.events.registerBlockingEventHandler<OrderChangeEvent>({ event: EVENTS, id: 'scrip-outbox', handler: (event) => this.note(event) })
+    this.events.filter<OrderChangeEvent>((event) => EVENTS.some((type) => event instanceof type) && isPlaced((event as OrderChangeEvent).order))
       .subscribe(() => this.outbox.wake())
     this.outbox.start()
   }
 
-  private async note(event: Happening): Promise<void> {
+  private async note(event: OrderChangeEvent): Promise<void> {
     const { ctx, order } = event
     if (isPlaced(order)) {
       await this.store.lock(ctx, order)
       return this.store.mark(order.code, ctx)
     }
     const deleted = event instanceof OrderEvent && event.type === 'deleted'
-    if (deleted || (event instanceof OrderStateTransitionEvent && event.toState === 'Cancelled')) await this.giveUp(ctx, order)
+    if (deleted || (event instanceof OrderStateTransitionEvent && event.toState === 'Cancelled')) await this.releaseCart(ctx, order)
     if (deleted) await this.store.deleteCart(ctx, order)
   }
 
-  /** Nothing was taken for a cart. Its reservations would only be in the way of others. */
-  private async giveUp(ctx: RequestContext, order: Order): Promise<void> {
+  /** A cart has redeemed nothing, so release its reservations. */
+  private async releaseCart(ctx: RequestContext, order: Order): Promise<void> {
     const state = await this.store.cart(ctx, order)
     if (!state) return
-    await this.link.scrip.release({ id: order.code, codes: state.codes }, askingOf(ctx))
-    for (const card of Object.values(state.cards)) await this.link.scrip.releaseCard(card, askingOf(ctx))
+    await this.link.scrip.release({ id: order.code, codes: state.codes }, callOptionsOf(ctx))
+    for (const card of Object.values(state.cards)) await this.link.scrip.releaseCard(card, callOptionsOf(ctx))
   }
 }

@@ -20,6 +20,6 @@ export const giftCardHandler = new PaymentMethodHandler({
     await cards.release(ctx, order, payment)
     return { success: true }
   },
-  // The refund is owed from now on. The outbox credits the card, also if Scrip is away at the moment.
+  // The outbox credits the card, so the refund succeeds even during an outage.
   createRefund: (_ctx, _input, _amount, _order, payment) => ({ state: 'Settled', transactionId: payment.transactionId }),
 })

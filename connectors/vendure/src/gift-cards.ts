@@ -1,5 +1,5 @@
-// A gift card as a payment. At the checkout its amount is only reserved. The outbox charges it once the order is placed, so a
-// payment that fails or a process that dies in between takes nothing from the card.
+// Gift card payments. Checkout only reserves the amount. The outbox charges it once the order is placed, so a failed payment or a
+// crash charges nothing.
 import { Injectable } from '@nestjs/common'
 import {
   type CreatePaymentErrorResult, type CreatePaymentResult, type Order, OrderService, Payment, type RequestContext, TransactionalConnection,
@@ -9,7 +9,7 @@ import { Baskets } from './basket'
 import { reason, type Refusal } from './connector'
 import type { CartState, HeldCard } from './entities'
 import { Link } from './link'
-import { askingOf } from './options'
+import { callOptionsOf } from './options'
 import { Pricing } from './pricing'
 import { ScripStore } from './store'
 
@@ -37,7 +37,7 @@ export class GiftCards {
     private readonly link: Link,
   ) {}
 
-  /** The card pays what it can of `amount`. */
+  /** Pays up to `amount` from the card. */
   async pay(ctx: RequestContext, order: Order, amount: number, typed: Record<string, unknown>): Promise<CreatePaymentResult | CreatePaymentErrorResult> {
     const declined = (errorMessage: string) => ({ state: 'Declined' as const, amount, errorMessage, metadata: {} })
     if (this.link.off) return declined(reason('unchecked', ctx.languageCode))
@@ -45,28 +45,28 @@ export class GiftCards {
     if (!code) return { state: 'Error', amount, errorMessage: 'A payment by gift card needs metadata.code.' }
     const pin = typeof typed.pin === 'string' && typed.pin ? typed.pin : undefined
     const state = await this.store.changeCart(ctx, order, () => undefined)
-    // After a request that was rolled back the next has the same id, and so replaces a reservation that would be in its way.
+    // A retry after a rollback gets the same ID, and so replaces the earlier reservation.
     const id = `${order.code}-card-${Object.keys(state.cards).length + 1}`
     const due = this.baskets.toScrip(amount, order.currencyCode)
-    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id, code, pin, due }, askingOf(ctx))
+    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id, code, pin, due }, callOptionsOf(ctx))
     if (!held.ok) return declined(held.refusal.message)
     await this.store.changeCart(ctx, order, (newest) => (newest.cards[id] = { ...held.payment, pinAt: pin ? Date.now() : undefined }))
-    // Vendure's total may have a fraction of a yen, which nobody else could pay.
+    // Vendure's total may include a fraction of a yen, which no other method could pay.
     const paid = held.payment.amount === due ? amount : this.baskets.toShop(held.payment.amount, order.currencyCode)
     return { state: 'Settled', amount: paid, transactionId: id, metadata: { public: { card: masked(code) } } }
   }
 
-  /** A card that is charged already gets its money back through the outbox. */
+  /** The outbox refunds a card that was already charged. */
   async release(ctx: RequestContext, order: Order, payment: Payment): Promise<void> {
     const card = this.link.off ? undefined : (await this.store.cart(ctx, order))?.cards[payment.transactionId]
-    if (card) await this.link.scrip.releaseCard(card, askingOf(ctx))
+    if (card) await this.link.scrip.releaseCard(card, callOptionsOf(ctx))
   }
 
   async cancelAll(ctx: RequestContext, order: Order, state: CartState): Promise<void> {
     for (const { payment } of cardsOf(await this.orders.getOrderPayments(ctx, order.id), state)) await this.orders.cancelPayment(ctx, payment.id)
   }
 
-  /** Reservations end, and a card may have been spent since. Returns those that can no longer pay their part. */
+  /** Renews reservations, and returns the cards that no longer cover their payment. */
   async renew(ctx: RequestContext, order: Order, state: CartState, { cancel }: { cancel: boolean }): Promise<Refusal[]> {
     if (order.orderPlacedAt) return []
     const lost = []
@@ -114,7 +114,7 @@ export class GiftCards {
     const isReserved = () => Date.now() < (card.reservedUntil ?? (card.pinAt ?? 0) + RESERVATION_MILLIS)
     // The PIN is not stored, so the reservation cannot be renewed. Once it expires, the customer enters the card again.
     if (card.pinAt) return isReserved() ? undefined : { key: 'pin_required' }
-    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id: card.id, code: card.code, due: card.amount }, askingOf(ctx))
+    const held = await this.link.scrip.holdCard(this.pricing.cart(order, state), { id: card.id, code: card.code, due: card.amount }, callOptionsOf(ctx))
     if (!held.ok) return held.refusal.key === 'unchecked' && isReserved() ? undefined : held.refusal
     if (held.payment.amount < card.amount) return { key: 'gift_amount_exceeded' }
     await this.store.changeCart(ctx, order, (newest) => (newest.cards[card.id] = held.payment))

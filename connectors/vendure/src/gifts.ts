@@ -1,5 +1,5 @@
-// Puts into the cart what codes give, and takes it out when they no longer do. A gift that the shopper removes stays away.
-// Into a placed order staff put the goods themselves: it may be packed already.
+// Adds and removes gifts in carts. A gift that the shopper removes is not added again. Staff add gifts to placed orders manually,
+// since these may be packed already.
 import { Injectable } from '@nestjs/common'
 import {
   idsAreEqual, Logger, type Order, OrderLine, OrderModifier, OrderService, ProductVariant, type RequestContext, TransactionalConnection,
@@ -15,7 +15,7 @@ import { ScripStore } from './store'
 const same = (a: Gift, b: Gift) => a.code === b.code && a.id === b.id && a.quantity === b.quantity
 const isOf = (line: Line, gift: Gift) => line.skuId === gift.id || line.productId === gift.id
 
-/** Those of the gifts that are not yet in `had`, and for which the order has bought units. */
+/** Returns the gifts not in `had` for which the order has purchased units. */
 export function giftsAmongBought(order: Order, cart: Cart, gifts: readonly Gift[], had: readonly AddedGift[]): AddedGift[] {
   return gifts.filter(({ code, id }) => !had.some((has) => has.code === code && has.id === id)).flatMap((gift) => {
     const bought = cart.lines.filter((line) => !line.giftOf && isOf(line, gift))
@@ -60,7 +60,7 @@ export class Gifts {
     })
   }
 
-  // Both change the very object that the caller has given: some of Vendure's methods save it afterwards.
+  // Both mutate the caller's order, which some Vendure methods save afterwards.
   private async add(ctx: RequestContext, order: Order, gift: Gift): Promise<OrderLine | undefined> {
     const variant = await this.variantOf(ctx, gift.id)
     const inCart = order.lines.filter((line) => idsAreEqual(line.productVariant.id, variant?.id)).reduce((n, line) => n + line.quantity, 0)
@@ -88,7 +88,7 @@ export class Gifts {
     const variants = this.connection.getRepository(ctx, ProductVariant)
     const sold = { enabled: true, deletedAt: IsNull(), channels: { id: ctx.channelId } }
     const bySku = await variants.findOne({ where: { ...sold, sku: id }, order: { id: 'ASC' } })
-    // PostgreSQL ends the transaction if a text is compared with an id of another kind.
+    // PostgreSQL aborts the transaction if a string is compared with an ID of another type.
     const kind = typeof ctx.channelId === 'number' ? /^\d{1,9}$/ : /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/
     if (bySku || !kind.test(id)) return bySku
     return variants.findOne({ where: { ...sold, productId: id }, order: { id: 'ASC' } })

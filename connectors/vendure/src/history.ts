@@ -6,7 +6,7 @@ import { Link } from './link'
 import { ShopReader } from './reader'
 import { ScripStore } from './store'
 
-/** Brings customers, products and old orders to Scrip, as a job of the worker. Started again, it goes on where it has stopped. */
+/** Imports existing customers, products and orders in a resumable worker job. */
 @Injectable()
 export class History {
   private queue?: JobQueue<{ again: boolean }>
@@ -32,7 +32,7 @@ export class History {
     })
   }
 
-  /** After a run that came to its end, another sends what is new. */
+  /** After a finished import, another run sends the new data. */
   async start(): Promise<Progress> {
     const progress = await this.progress()
     await this.queue?.add({ again: progress.done })

@@ -4,7 +4,7 @@ import { optionsFromEnv, Scrip } from './connector'
 import { LOG, OPTIONS, type ScripPluginOptions } from './options'
 import { ScripStore } from './store'
 
-/** The minor versions whose inner methods the tests have run against. */
+/** The minor versions whose internal methods have been tested. */
 const KNOWN_VERSIONS = ['3.7', '3.8']
 
 export function whyNotFor(version: string): string | undefined {
@@ -12,11 +12,11 @@ export function whyNotFor(version: string): string | undefined {
   return `This plugin supports Vendure ${KNOWN_VERSIONS.join(' and ')}, but the shop runs ${version}. Install a newer plugin.`
 }
 
-/** The process's one client of Scrip, and whether the plugin works. */
+/** The process's Scrip client, and whether the plugin is enabled. */
 @Injectable()
 export class Link {
   readonly scrip: Scrip
-  /** Why the plugin is switched off, if it is. */
+  /** Why the plugin is disabled, if it is. */
   off: string | undefined = 'The shop has not finished starting.'
 
   constructor(@Inject(OPTIONS) { url, appId, token, timeoutMs, pauseMs, requireReservation }: ScripPluginOptions, store: ScripStore) {

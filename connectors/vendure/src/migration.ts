@@ -1,6 +1,6 @@
 import { type ColumnType, type MigrationInterface, type QueryRunner, Table } from 'typeorm'
 
-/** Makes the tables of entities.ts, in each database's own types. It leaves alone those that a generated migration has made. */
+/** Creates the tables of entities.ts with each database's types, skipping any that exist. */
 export class ScripTables1798243200000 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     const column = (name: string, type: ColumnType) => ({ name, type: runner.connection.driver.normalizeType({ type }) })

@@ -7,26 +7,26 @@ export interface ScripPluginOptions {
   appId?: string
   /** By default `SCRIP_APP_TOKEN`. */
   token?: string
-  /** How long one request of a shopper waits for Scrip, in sum. By default 300. */
+  /** The total timeout per shop request. By default 300. */
   timeoutMs?: number
   /** The circuit breaker's longest pause. By default 30,000. */
   pauseMs?: number
   /** During an outage, these codes apply only while they are reserved. Recommended for limited codes. By default none. */
   requireReservation?: boolean | ((code: string) => boolean)
-  /** The first wait before an order is sent again. It grows with each attempt. By default 1,000. */
+  /** The initial retry delay, which grows with each attempt. By default 1,000. */
   retryMs?: number
-  /** How long an order rests if the process that was sending it has died. By default 30,000. */
+  /** How long a crashed process keeps its lease on an order. By default 30,000. */
   leaseMs?: number
-  /** Codes of cancelled orders stay used. Gift cards get their money back in any case. */
+  /** Do not roll back the codes of cancelled orders. Gift cards are always refunded. */
   keepCodesOfCancelled?: boolean
-  /** More for validation rules about `order.metadata`, beside `channel`, `country` and `postal_code`. */
+  /** Adds to `channel`, `country` and `postal_code` in `order.metadata`, for validation rules. */
   orderMetadata?: (order: Order) => Record<string, unknown>
 }
 
 export const OPTIONS = Symbol('ScripPluginOptions')
 export const LOG = 'ScripPlugin'
 
-/** Questions of one request share their answers and their time. Each transaction copies the context, and keeps its `req`. */
-export function askingOf(ctx: RequestContext): { scope: object; language: string } {
+/** Calls during one request share a cache and a timeout. Transactions copy the context but keep its `req`. */
+export function callOptionsOf(ctx: RequestContext): { scope: object; language: string } {
   return { scope: ctx.req ?? ctx, language: ctx.languageCode }
 }

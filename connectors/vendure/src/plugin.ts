@@ -35,7 +35,7 @@ import { ScripStore } from './store'
   adminApiExtensions: { schema: adminSchema, resolvers: [AdminResolver, NoticeResolver] },
   shopApiExtensions: { schema: shopSchema, resolvers: [NoticeResolver] },
   dashboard: './dashboard/index.tsx',
-  // Outside this range Vendure refuses to start. On a version that the plugin does not know, the shop is to go on without it.
+  // Vendure does not start outside this range. On an untested version, the shop should run with the plugin disabled.
   compatibility: '>=3.0.0',
   configuration(config) {
     const { paymentOptions, authOptions, dbConnectionOptions } = config

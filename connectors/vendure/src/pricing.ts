@@ -1,4 +1,4 @@
-// Scrip's discounts in every calculation of an order. They come after the shop's own promotions, and take off what those left.
+// Applies Scrip's discounts in every order calculation, after the shop's own promotions.
 import { Injectable } from '@nestjs/common'
 import { type ID, type Order, OrderCalculator, OrderService, type RequestContext } from '@vendure/core'
 import { around, step, within } from './around'
@@ -7,32 +7,32 @@ import type { Cart, Discount, Gift, Quote, Refusal } from './connector'
 import type { CartState } from './entities'
 import { giftsAmongBought, lacks } from './gifts'
 import { Link } from './link'
-import { askingOf } from './options'
+import { callOptionsOf } from './options'
 import { ScripStore } from './store'
 
-/** A private method. It runs before tax is taken anew and before shipping is priced, which may depend on the discounted sum. */
+/** A private method. It runs before tax is recalculated and shipping is priced, which may depend on the discounted total. */
 interface Promoting {
   applyPromotions: (ctx: RequestContext, order: Order, ...rest: unknown[]) => Promise<void>
 }
 
-/** Ends an edit before Vendure refunds anything. */
+/** Aborts an edit before Vendure refunds anything. */
 export class RefusedInEdit extends Error {
   constructor(readonly refusal: Pick<Refusal, 'code' | 'message'>) {
     super(refusal.message)
   }
 }
 
-const UNANSWERED = 'Scrip is unavailable, so the discount cannot be recalculated. Nothing was changed. Try again later.'
+const NO_RESPONSE = 'Scrip is unavailable, so the discount cannot be recalculated. Nothing was changed. Try again later.'
 const withoutGift = ({ code, id, quantity }: Gift) => (
   `${code} gives ${quantity} × "${id}", which is not in the order. Nothing was changed. Add the gift in the same edit as the code to make it free.`
 )
 
-/** What Vendure's calculation needs of an order. */
+/** The relations that Vendure's calculation needs. */
 const PRICED = ['lines', 'lines.productVariant', 'lines.productVariant.productVariantPrices', 'shippingLines', 'surcharges', 'customer'] as const
 
 @Injectable()
 export class Pricing {
-  /** For each order that is being calculated, what adds Scrip's discounts to it. */
+  /** The callback that applies Scrip's discounts, for each order being calculated. */
   private readonly calculating = new WeakMap<Order, () => Promise<unknown>>()
 
   constructor(
@@ -49,14 +49,14 @@ export class Pricing {
       await this.calculating.get(order)?.()
     })
     around(this.calculator, 'applyPriceAdjustments', async (original, ctx, order, ...rest) => {
-      // The orders with which staff try shipping methods have no code.
+      // Test orders for shipping methods have no code.
       const state = order.code ? await this.store.cart(ctx, order) : undefined
       if (!state) return original(ctx, order, ...rest)
       const frozen = step().frozen ? this.baskets.discounts(order, state) : undefined
       const discount = () => this.discount(ctx, order, state, frozen)
       this.calculating.set(order, discount)
       await original(ctx, order, ...rest).finally(() => this.calculating.delete(order))
-      // Only now is the price of shipping known. If it is the same, this is the same question, and Scrip is not asked again.
+      // The shipping price is now known. If it is unchanged, the cached quote is reused.
       const quote = await discount()
       const gifts = step().editing ? { gifts: state.gifts } : {}
       if (quote) await this.store.changeCart(ctx, order, (newest) => Object.assign(newest, { quote, codes: codesOf(order, newest) }, gifts))
@@ -68,7 +68,7 @@ export class Pricing {
     return this.orders.findOne(ctx, id, [...PRICED])
   }
 
-  /** The order, if the plugin has a part in it. Other requests for it then wait, so none overwrites the totals with older ones. */
+  /** Loads and locks an order that uses the plugin, so concurrent requests cannot write stale totals. */
   async loadLocked(ctx: RequestContext, id: ID): Promise<{ order: Order; state: CartState } | undefined> {
     if (!(await this.store.lockIfOurs(ctx, id))) return undefined
     const order = await this.load(ctx, id)
@@ -88,7 +88,7 @@ export class Pricing {
   }
 
   quote(ctx: RequestContext, cart: Cart, state?: CartState): Promise<Quote> {
-    return this.link.scrip.quote(cart, { ...askingOf(ctx), last: state?.quote })
+    return this.link.scrip.quote(cart, { ...callOptionsOf(ctx), last: state?.quote })
   }
 
   private async discount(ctx: RequestContext, order: Order, state: CartState, frozen?: Discount[]): Promise<Quote | undefined> {
@@ -99,19 +99,19 @@ export class Pricing {
     return quote
   }
 
-  /** Throws what staff must know. Units of the order that a new code gives are added to the gifts of `state`. */
+  /** Throws errors meant for staff. Existing units that a new code grants are added to the gifts in `state`. */
   private async quoteEdit(ctx: RequestContext, order: Order, state: CartState): Promise<Quote> {
     const isNew = ({ code }: { code: string }) => hasCode(step().added ?? [], code)
     const cart = this.cart(order, state)
     const quote = await this.quote(ctx, cart, state)
     const refusal = quote.refused.find(isNew)
     if (refusal) throw new RefusedInEdit(refusal)
-    if (quote.unanswered && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: UNANSWERED })
+    if (quote.unanswered && cart.codes.length > 0) throw new RefusedInEdit({ code: cart.codes[0], message: NO_RESPONSE })
     const gifts = quote.gifts.filter(isNew)
     const found = giftsAmongBought(order, cart, gifts, state.gifts)
     if (found.length > 0) {
       state.gifts.push(...found)
-      // A gift counts for no minimum and gets no share of other codes, so the question is now another.
+      // Requote, because gifts count toward no minimum and get no share of other discounts.
       return this.quoteEdit(ctx, order, state)
     }
     const missing = gifts.find((gift) => lacks(cart, gift))

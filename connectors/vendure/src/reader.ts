@@ -1,5 +1,5 @@
-// The shop as the library reads it: an order as it is now, what has changed, and the history to bring along.
-// As in Vendure, goods leave an order when they are cancelled. A refund moves money, whatever items it names.
+// Reads orders, changes and history for the library. As in Vendure, only cancellation removes items from an order; a refund just
+// moves money.
 import { Injectable } from '@nestjs/common'
 import { HistoryEntryType, OrderType } from '@vendure/common/lib/generated-types'
 import { Customer, type ID, Order, OrderCalculator, type OrderHistoryEntry, Product, TransactionalConnection } from '@vendure/core'
@@ -11,15 +11,15 @@ import { ScripStore } from './store'
 
 const PAGE = 100
 
-/** The parts of a marketplace's order would count it twice. */
+/** Seller orders would count a marketplace order twice. */
 const WHOLE = { type: Not(OrderType.Seller) }
 
 const after = (cursor?: string) => (cursor ? { id: MoreThan<ID>(cursor) } : {})
 const nextOf = (rows: { id: ID }[]) => (rows.length === PAGE ? String(rows[PAGE - 1].id) : undefined)
 
 /**
- * Vendure calls an order cancelled when its last item has come back, also if the shop keeps the shipping. That may have been free.
- * A surcharge says nothing of what staff mean: Vendure leaves it in every order that it cancels.
+ * Vendure cancels an order when its last item is returned, even if shipping, which may be free, is not refunded. Surcharges are
+ * ignored, since they remain in every cancelled order.
  */
 function keepsShipping(order: Order): boolean {
   const sent = order.fulfillments.some(({ state }) => state === 'Shipped' || state === 'Delivered')
@@ -52,7 +52,7 @@ export class ShopReader implements library.Shop, library.History {
     if (status === 'cancelled') await this.uncancel(order)
     const basket = this.baskets.read(order, state)
     const cards = cardsOf(order.payments, state).map(({ payment, card }) => {
-      // A refund with a destination, such as store credit, is drawn on the payment and goes elsewhere.
+      // A refund with a destination, such as store credit, does not return to the card.
       const refunds = payment.refunds.filter((refund) => refund.state === 'Settled' && !refund.destination)
       return { ...card, refunded: this.baskets.toScrip(sum(refunds.map((refund) => refund.total)), order.currencyCode) }
     })
@@ -78,7 +78,7 @@ export class ShopReader implements library.Shop, library.History {
     return { items: rows.map(customerOf), next: nextOf(rows) }
   }
 
-  /** Without prices: they differ by channel and currency, and each cart says its own. */
+  /** Prices are omitted: they vary by channel and currency, and each cart sends its own. */
   async products(cursor?: string): Promise<library.Page<library.Product>> {
     const rows = await this.connection.rawConnection.getRepository(Product).find({
       where: { ...after(cursor), deletedAt: IsNull() }, relations: { variants: true, facetValues: { facet: true } }, order: { id: 'ASC' }, take: PAGE,
@@ -93,20 +93,20 @@ export class ShopReader implements library.Shop, library.History {
   }
 
   private sold(order: Order): Pick<library.Order, 'id' | 'status' | 'placedAt' | 'total'> {
-    // A surcharge below zero stays when the items are cancelled.
+    // A negative surcharge remains when the items are cancelled.
     const total = this.baskets.toScrip(Math.max(order.totalWithTax, 0), order.currencyCode)
     return { id: order.code, status: statusOf(order), placedAt: order.orderPlacedAt?.toISOString(), total }
   }
 
-  /** What is added to a net price. */
+  /** The tax added to a net price. */
   private taxOf(order: Order, { id }: library.Line): number {
     const line = order.lines.find((one) => String(one.id) === id)
     return line && !line.listPriceIncludesTax ? this.baskets.toScrip(line.proratedLineTax, order.currencyCode) : 0
   }
 
-  /** Vendure empties a cancelled order. This puts back, in memory, what its last cancellation took out. */
+  /** Vendure empties a cancelled order. This reverts its last cancellation in memory. */
   private async uncancel(order: Order): Promise<void> {
-    // By its name: Vendure 3.7 does not export the class.
+    // By name, because Vendure 3.7 does not export the class.
     const last = await this.connection.rawConnection.getRepository<OrderHistoryEntry>('OrderHistoryEntry').findOne({
       where: { order: { id: order.id }, type: HistoryEntryType.ORDER_CANCELLATION }, order: { createdAt: 'DESC' },
     })
@@ -123,7 +123,7 @@ export class ShopReader implements library.Shop, library.History {
     })
   }
 
-  /** By one statement, so that lines, totals and refunds are of the same moment. */
+  /** One statement, so that lines, totals and refunds are consistent. */
   private find(where: FindOptionsWhere<Order>): Promise<Order[]> {
     return this.connection.rawConnection.getRepository(Order).find({
       where: { ...WHOLE, ...where },

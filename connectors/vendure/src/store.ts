@@ -4,7 +4,7 @@ import { IsNull, LessThanOrEqual, Not } from 'typeorm'
 import type { Row, Store } from './connector'
 import { type CartState, emptyCart, ScripCart, ScripOutboxRow, ScripValue } from './entities'
 
-/** The plugin's tables. What takes a context writes in its transaction; the rest is committed on return. */
+/** The plugin's tables. Methods with a context use its transaction; the others commit before returning. */
 @Injectable()
 export class ScripStore implements Store {
   constructor(private readonly connection: TransactionalConnection) {}
@@ -31,7 +31,7 @@ export class ScripStore implements Store {
     return state ? [...state.codes, ...Object.values(state.cards).map(({ code }) => code)] : []
   }
 
-  /** Changes the newest state of the cart. Other requests for this order wait until the transaction ends. */
+  /** Updates the cart's latest state, locking the order until the transaction ends. */
   async changeCart(ctx: RequestContext, order: Order, change: (state: CartState) => void): Promise<CartState> {
     await this.lock(ctx, order)
     const state = (await this.cart(ctx, order)) ?? emptyCart(ctx)
@@ -45,7 +45,7 @@ export class ScripStore implements Store {
     await this.connection.getRepository(ctx, ScripCart).delete({ orderCode: order.code })
   }
 
-  /** Says whether the order has had a code or a card, and locks it if so. */
+  /** Returns whether the order has had a code or card, and locks it if so. */
   async lockIfOurs(ctx: RequestContext, id: ID): Promise<boolean> {
     const ours = await this.connection.getRepository(ctx, ScripCart).createQueryBuilder('cart')
       .innerJoin(Order, 'o', 'o.code = cart.orderCode').where('o.id = :id', { id }).getExists()
@@ -53,9 +53,9 @@ export class ScripStore implements Store {
     return ours
   }
 
-  /** Comes before each write of the plugin. Vendure writes the order's row, too, and two locks could be taken in either order. */
+  /** Must precede every write. Vendure also writes the order's row, so another lock order could deadlock. */
   async lock(ctx: RequestContext, { id }: Pick<Order, 'id'>): Promise<void> {
-    // An update that changes nothing locks in every database, and does not keep others from adding lines.
+    // A no-op update locks the row in every database without blocking line inserts.
     const updatedAt = () => this.connection.rawConnection.driver.escape('updatedAt')
     await this.connection.getRepository(ctx, Order).update({ id }, { updatedAt })
   }
@@ -68,7 +68,7 @@ export class ScripStore implements Store {
   }
 
   async due(now: number, limit: number): Promise<Row[]> {
-    // SQLite has one connection for all. Inside another's transaction the outbox would send what may yet be rolled back.
+    // SQLite shares one connection. Inside another transaction, the outbox could send uncommitted data.
     const runner = this.connection.rawConnection.createQueryRunner()
     const shared = runner.isTransactionActive
     await runner.release()

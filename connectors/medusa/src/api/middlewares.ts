@@ -1,7 +1,7 @@
 import { defineMiddlewares, type MedusaNextFunction, type MedusaRequest, type MedusaResponse } from '@medusajs/framework/http'
 import { request } from '../lib/plugin'
 
-/** All questions of one request share one timeout, and are answered in its language. */
+/** All calls during a request share its timeout and language. */
 function scope(req: MedusaRequest, _res: MedusaResponse, next: MedusaNextFunction): void {
   request.run({ language: req.locale ?? req.get('accept-language') }, next)
 }

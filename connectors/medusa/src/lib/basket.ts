@@ -1,4 +1,4 @@
-// Medusa's lines and adjustments in the library's terms, and back. Medusa counts in units with any fraction, Scrip in cents.
+// Converts lines and adjustments between Medusa's fractional major units and the library's minor units.
 
 import type { BigNumberInput } from '@medusajs/framework/types'
 import { MathBN } from '@medusajs/framework/utils'
@@ -57,7 +57,7 @@ export const pricedFields = [
   'items.*', 'items.tax_lines.*', 'items.adjustments.*', 'shipping_methods.*', 'shipping_methods.tax_lines.*', 'shipping_methods.adjustments.*',
 ]
 
-/** What Medusa's step prepare-adjustments-from-promotion-actions returns. */
+/** The output of Medusa's step prepare-adjustments-from-promotion-actions. */
 export interface Prepared {
   lineItemAdjustmentsToCreate: (Adjustment & { item_id: string })[]
   shippingMethodAdjustmentsToCreate: (Adjustment & { shipping_method_id: string })[]
@@ -80,7 +80,7 @@ export function count(quantity: BigNumberInput | undefined): number {
   return MathBN.convert(quantity ?? 0).toNumber()
 }
 
-/** With the adjustments that Medusa is about to write for its own promotions, in place of those that it has. */
+/** Replaces the stored adjustments with those that Medusa is about to write for its own promotions. */
 export function asPrepared<T extends Priced>(priced: T, prepared: Prepared): T {
   return {
     ...priced,
@@ -95,7 +95,7 @@ export function without<T extends Priced>(priced: T, codes: string[]): T {
   return { ...priced, items: priced.items.map(own), shipping_methods: priced.shipping_methods.map(own) }
 }
 
-/** The lines that codes may make cheaper. `priced` is without the adjustments of Scrip's codes. */
+/** Returns the discountable lines. `priced` excludes Scrip's adjustments. */
 export function basketOf(priced: Priced): Basket {
   const { currency_code: currency, customer, email, shipping_methods: methods } = priced
   const account = customer?.has_account ? customer.id : undefined
@@ -123,7 +123,7 @@ export function lineOf(item: Item, currency: string): Line {
   }
 }
 
-/** What the adjustments of these codes take off. */
+/** Converts the adjustments of these codes to discounts. */
 export function discountsIn(priced: Priced, codes: string[]): Discount[] {
   return codes.map((code) => {
     const off = (charge: Charge) => minor(adjusted(charge, charge.adjustments?.filter((a) => a.code === code)), priced.currency_code)
@@ -133,7 +133,7 @@ export function discountsIn(priced: Priced, codes: string[]): Discount[] {
   })
 }
 
-/** Adds the adjustments for the discounts. `priced` is without them. */
+/** Adds the discounts' adjustments, which `priced` must not include. */
 export function prepare(prepared: Prepared, priced: Priced, discounts: Discount[], promotionIds: Map<string, string>): void {
   const currency = priced.currency_code
   const rest = new Map([...priced.items, ...priced.shipping_methods].map((charge) => [charge.id, left(charge)]))
@@ -153,25 +153,25 @@ export function prepare(prepared: Prepared, priced: Priced, discounts: Discount[
     const shares = split(shipping, priced.shipping_methods.map((method) => minor(restOf(method), currency)))
     priced.shipping_methods.forEach((method, at) => {
       const amount = take(method, shares[at] ?? 0)
-      // An adjustment of shipping is always without tax.
+      // Shipping adjustments always exclude tax.
       const net = method.is_tax_inclusive ? amount.div(taxFactor(method)) : amount
       if (net.gt(0)) prepared.shippingMethodAdjustmentsToCreate.push({ ...named, shipping_method_id: method.id, amount: net.toFixed() })
     })
   }
 }
 
-/** `amount` in units. If that is all of `whole` in cents, it is all of it in fractions too: no hundredth of a cent is left, or owed. */
+/** Converts `amount` to major units. If it covers the rounded `whole`, returns `whole` exactly, so no fraction of a cent remains. */
 export function upTo(whole: Exact, amount: Minor, currency: string): Exact {
   return amount >= minor(whole, currency) ? whole : MathBN.convert(toMajor(amount, currency))
 }
 
-/** What a charge costs after its adjustments: with tax if its price has it. */
+/** A charge's amount after adjustments, including tax if its price does. */
 export function left(charge: Item | Shipping): Exact {
   const price = 'unit_price' in charge ? MathBN.mult(charge.unit_price, charge.quantity) : MathBN.convert(charge.amount)
   return MathBN.max(price.minus(adjusted(charge, charge.adjustments)), 0)
 }
 
-/** The same, always with tax. */
+/** A charge's amount after adjustments, including tax. */
 export function payable(charge: Item | Shipping): Exact {
   return charge.is_tax_inclusive ? left(charge) : left(charge).times(taxFactor(charge))
 }

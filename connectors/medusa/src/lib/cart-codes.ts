@@ -1,17 +1,17 @@
-// Each change of a cart runs Medusa's workflow update-cart-promotions. The plugin visits it three times:
-// it takes its codes out of the input, adds their adjustments to Medusa's own, and then sees to cards and gifts.
+// Every cart change runs Medusa's workflow update-cart-promotions. The plugin extends it at three points: to remove Scrip's codes
+// from the input, to add their adjustments, and to update cards and gifts.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { ContainerRegistrationKeys, Modules, PromotionActions } from '@medusajs/framework/utils'
 import { type Gift, type Refusal, sameCode } from '../connector'
 import type { Held, HeldCard } from '../modules/scrip/tables'
 import { asPrepared, minor, prepare, type Prepared } from './basket'
-import { type CreditLine, type Notice, noticesOf, offerFor, readCart, tell } from './cart'
+import { type CreditLine, type Notice, noticesOf, offerFor, readCart, report } from './cart'
 import { cardLines, holdCards, replaceCardLines, totalBeforeCards, writeCards } from './cart-cards'
 import { addGifts } from './cart-gifts'
-import { askingOf, find, refuse, scripOf } from './plugin'
-import { sentence } from './sentences'
-import { cardLabel, isStandIn, type Promotion, promotions, sortCodes, standIns } from './stand-ins'
+import { callOptionsOf, find, refuse, scripOf } from './plugin'
+import { messageFor } from './messages'
+import { cardLabel, isPlaceholder, type Promotion, promotions, classifyCodes, placeholders } from './placeholders'
 import type { Extension, Step } from './steps'
 
 interface Input {
@@ -24,7 +24,7 @@ interface Input {
 interface Visit {
   before: Held
   held: Held
-  /** New in this request. If one of them is refused, the request fails and changes nothing. */
+  /** Codes entered in this request. If one is declined, the request fails without changes. */
   typed: string[]
   notices: Notice[]
   missing: Gift[]
@@ -33,14 +33,14 @@ interface Visit {
 interface Undo {
   held: Held
   lines: CreditLine[]
-  /** What may stand in for the codes that were typed. */
+  /** Possible placeholder promotions of the entered codes. */
   typed: string[]
 }
 
 // By the cart's id. Medusa's lock lets one workflow at a time change a cart.
 const visits = new Map<string, Visit>()
 
-// A storefront has one field. The PIN of a gift card is typed behind its code.
+// Storefronts have a single field, so a gift card's PIN follows its code.
 const withPin = /^(\S+)\s+(\d{4,})$/
 
 const workflow = 'update-cart-promotions'
@@ -56,20 +56,20 @@ async function takeCodes({ container, input }: Step<Input>): Promise<void> {
   const id = cartIdOf(input)
   visits.delete(id)
   const before = await scripOf(container).tables.held(id) ?? { codes: [], cards: [] }
-  const { own, foreign } = await sortCodes(container, input.promo_codes ?? [], [...before.codes, ...before.cards.map(({ code }) => cardLabel(code))])
+  const { own, foreign } = await classifyCodes(container, input.promo_codes ?? [], [...before.codes, ...before.cards.map(({ code }) => cardLabel(code))])
   input.promo_codes &&= own
   if (foreign.length + before.codes.length + before.cards.length === 0) return
-  // The shop may have got a promotion of that name since.
+  // The shop may have created a promotion with that code since.
   const codes = before.codes.filter((code) => !own.some((other) => sameCode(code, other)))
   const { held, typed } = wanted({ ...before, codes }, foreign, input.action)
-  // A promotion that ended while it was in the cart comes here with the next change, which must not fail for it.
+  // A promotion that expired while in the cart reaches this point on the next change, which must not fail.
   const listed = typed.length > 0 ? await ownInCart(container, id) : []
   visits.set(id, { before, held, typed: typed.filter((code) => !listed.some((other) => sameCode(code, other))), notices: [], missing: [] })
 }
 
 async function ownInCart(container: MedusaContainer, id: string): Promise<string[]> {
   const [cart] = await find<{ promotions?: (Promotion | null)[] }>(container, 'cart', ['promotions.code', 'promotions.metadata'], { id })
-  return (cart?.promotions ?? []).flatMap((promotion) => (promotion && !isStandIn(promotion) ? [promotion.code] : []))
+  return (cart?.promotions ?? []).flatMap((promotion) => (promotion && !isPlaceholder(promotion) ? [promotion.code] : []))
 }
 
 function wanted(before: Held, named: string[], action: string = PromotionActions.ADD): Pick<Visit, 'held' | 'typed'> {
@@ -102,12 +102,12 @@ async function remember({ container, input }: Step<Input>): Promise<Undo | undef
   return { held: visit.before, lines, typed: visit.typed.flatMap((code) => [code, cardLabel(code)]).filter((shown) => !had.includes(shown)) }
 }
 
-/** Medusa takes back the adjustments. Version 2.21 leaves new promotions in the cart, where they would count as typed again. */
+/** Medusa reverts the adjustments. Version 2.21 leaves new promotions in the cart, where they would count as newly entered. */
 async function restore(step: Step<Input>, { held, lines, typed }: Undo): Promise<void> {
   const { container } = step
   const id = cartIdOf(step.input)
   await unlist(step, id, typed)
-  // A visit that has not come to its end has written nothing else.
+  // An unfinished run has written nothing else.
   if (visits.delete(id)) return
   await scripOf(container).tables.hold(id, held)
   await replaceCardLines(container, await readCart(container, id), lines)
@@ -127,9 +127,9 @@ async function addAdjustments({ container, input, output }: Step<Input>): Promis
 
   if (stale.length > 0) await container.resolve(Modules.CART).softDeleteLineItems(stale.map(({ id }) => id))
   prepared.lineItemAdjustmentsToCreate = prepared.lineItemAdjustmentsToCreate.filter((a) => !stale.some(({ id }) => id === a.item_id))
-  // Also codes that take nothing off yet, such as free shipping before there is any.
+  // Include codes without a discount yet, such as free shipping before a method is chosen.
   const shown = [...visit.held.codes, ...cards.map(({ code }) => cardLabel(code))]
-  prepare(prepared, cart, discounts, await standIns(container, shown))
+  prepare(prepared, cart, discounts, await placeholders(container, shown))
   prepared.computedPromotionCodes.push(...shown)
 }
 
@@ -140,9 +140,9 @@ async function finish(step: Step<Input>): Promise<void> {
   if (!visit) return
   const { client, tables } = scripOf(container)
   const cart = await readCart(container, id)
-  const asking = askingOf(container, cart.locale)
+  const callOptions = callOptionsOf(container, cart.locale)
   for (const { code, payment } of visit.before.cards) {
-    if (payment && !visit.held.cards.some((card) => card.code === code)) await client.releaseCard(payment, asking)
+    if (payment && !visit.held.cards.some((card) => card.code === code)) await client.releaseCard(payment, callOptions)
   }
   const { cards, refused } = await holdCards(container, cart, visit.held, { typed: visit.typed })
   note(visit, refused, cardLabel)
@@ -152,9 +152,9 @@ async function finish(step: Step<Input>): Promise<void> {
   await unlist(step, id, refused.map(({ code }) => cardLabel(code)).filter((label) => !cards.some(({ code }) => cardLabel(code) === label)))
 
   const unavailable = await addGifts(step, id, visit.missing)
-  visit.notices.push(...unavailable.map(({ code }) => ({ code, ...sentence('gift_unavailable', asking.language) })))
-  // A notice stays until she types a code: a storefront may change the cart several times before it shows it.
-  if (visit.notices.length + visit.typed.length > 0) await tell(container, cart, [...visit.typed.length > 0 ? [] : noticesOf(cart), ...visit.notices])
+  visit.notices.push(...unavailable.map(({ code }) => ({ code, ...messageFor('gift_unavailable', callOptions.language) })))
+  // Keep a notice until the next code is entered: a storefront may change the cart several times before showing it.
+  if (visit.notices.length + visit.typed.length > 0) await report(container, cart, [...visit.typed.length > 0 ? [] : noticesOf(cart), ...visit.notices])
 }
 
 function note(visit: Visit, refused: Refusal[], shown = (code: string) => code): void {

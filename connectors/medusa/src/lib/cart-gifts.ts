@@ -1,4 +1,4 @@
-// A gift is a line at its usual price, with an adjustment for all of it. So stock, tax and budgets count it.
+// A gift is a full-price line with a 100% adjustment, so it counts toward stock, tax and budgets.
 
 import { addToCartWorkflow } from '@medusajs/medusa/core-flows'
 import type { MedusaContainer } from '@medusajs/framework/types'
@@ -7,10 +7,10 @@ import { giftKey } from './basket'
 import { find, scripOf } from './plugin'
 import type { Step } from './steps'
 
-// Adding a line computes the cart anew, which would add the other gifts a second time.
+// Adding a line recalculates the cart, which would add the other gifts twice.
 const adding = new Set<string>()
 
-/** Returns those that could not be added, such as one that is out of stock. */
+/** Returns the gifts that could not be added, for example because they are out of stock. */
 export async function addGifts({ container, nested }: Step<unknown>, cartId: string, gifts: Gift[]): Promise<Gift[]> {
   if (adding.has(cartId)) return []
   adding.add(cartId)

@@ -1,11 +1,11 @@
-// A cart as the plugin reads it, what its codes give, and what the shopper is told.
+// Loads and quotes a cart, and stores notices for the shopper.
 
 import type { BigNumberInput, MedusaContainer } from '@medusajs/framework/types'
 import { MedusaError, Modules } from '@medusajs/framework/utils'
 import type { Discount, Gift, Quote } from '../connector'
 import type { Held } from '../modules/scrip/tables'
 import { basketOf, count, giftCodeOf, type Item, lineOf, type Priced, pricedFields, sum } from './basket'
-import { askingOf, find, scripOf } from './plugin'
+import { callOptionsOf, find, scripOf } from './plugin'
 
 export interface CreditLine {
   id: string
@@ -28,11 +28,11 @@ export interface Notice {
 
 export interface Offer {
   quote: Quote
-  /** Those of the quote, and the lines of gifts for nothing. */
+  /** The quote's discounts, including free gift lines. */
   discounts: Discount[]
   /** Gifts that have no line yet. */
   missing: Gift[]
-  /** Lines that say that they are gifts, and are none. Shoppers can write the metadata of a line. */
+  /** Lines wrongly marked as gifts. Shoppers can write line metadata. */
   stale: Item[]
 }
 
@@ -42,10 +42,10 @@ export async function readCart(container: MedusaContainer, id: string): Promise<
   return cart
 }
 
-/** Asks Scrip, which reserves the codes. `cart` is without their adjustments. */
+/** Quotes and reserves the codes. `cart` excludes their adjustments. */
 export async function offerFor(container: MedusaContainer, cart: Priced, held: Held, paying = false): Promise<Offer> {
-  const question = { ...basketOf(cart), id: cart.id, codes: held.codes, paying }
-  const quote = await scripOf(container).client.quote(question, { ...askingOf(container, cart.locale), last: held.quote })
+  const query = { ...basketOf(cart), id: cart.id, codes: held.codes, paying }
+  const quote = await scripOf(container).client.quote(query, { ...callOptionsOf(container, cart.locale), last: held.quote })
   const discounts = quote.discounts.map((discount) => ({ ...discount, lines: { ...discount.lines } }))
   const missing = [...quote.gifts]
   const stale: Item[] = []
@@ -69,8 +69,8 @@ export function noticesOf(cart: Cart): Notice[] {
   return Array.isArray(notices) ? (notices as Notice[]).filter((notice) => typeof notice?.message === 'string') : []
 }
 
-/** Into the cart's metadata, which each answer to a storefront has. */
-export async function tell(container: MedusaContainer, cart: Cart, notices: Notice[]): Promise<void> {
+/** Writes notices to the cart's metadata, which every storefront response includes. */
+export async function report(container: MedusaContainer, cart: Cart, notices: Notice[]): Promise<void> {
   const latest = [...new Map(notices.map(({ code, key, message }) => [code, { code, key, message }])).values()]
   if (latest.length === 0 && noticesOf(cart).length === 0) return
   await container.resolve(Modules.CART).updateCarts(cart.id, { metadata: { ...cart.metadata, scrip_notices: latest } })

@@ -8,8 +8,8 @@ import { discountsIn, minor, without } from './basket'
 import { offerFor, readCart } from './cart'
 import { cardLines, holdCards } from './cart-cards'
 import { isPaid, isPaidAtProvider, type Session } from './payment-status'
-import { askingOf, find, refuse, scripOf } from './plugin'
-import { sentence } from './sentences'
+import { callOptionsOf, find, refuse, scripOf } from './plugin'
+import { messageFor } from './messages'
 import type { Extension, Step } from './steps'
 
 interface Completing {
@@ -60,7 +60,7 @@ async function revalidate(container: MedusaContainer, id: string, fits: (offered
   const sameCards = isDeepStrictEqual(Object.fromEntries(reserved), Object.fromEntries(credited))
   const holds = (given: Discount) => discounts.some((offered) => offered.code === given.code && fits(offered, given))
   if (!sameCards || !discountsIn(cart, held.codes).every(holds)) {
-    return { id, language: askingOf(container, cart.locale).language, refused: [...quote.refused, ...refused] }
+    return { id, language: callOptionsOf(container, cart.locale).language, refused: [...quote.refused, ...refused] }
   }
   // The renewed expiry times decide what stays valid during an outage.
   await tables.replaceHeld(id, held, { ...held, quote, cards })
@@ -69,7 +69,7 @@ async function revalidate(container: MedusaContainer, id: string, fits: (offered
 
 async function repriceAndReject(container: MedusaContainer, { id, language, refused }: Outdated, nested?: object): Promise<never> {
   await updateCartPromotionsWorkflow(container).run({ input: { cart_id: id, force_refresh_payment_collection: true }, context: nested })
-  const changed = sentence('total_changed', language)
+  const changed = messageFor('total_changed', language)
   throw refuse({ ...changed, message: [...refused, changed].map(({ message }) => message).join(' ') })
 }
 
@@ -77,7 +77,7 @@ function same(offered: Discount, given: Discount): boolean {
   return offered.shipping === given.shipping && isDeepStrictEqual(offered.lines, given.lines)
 }
 
-/** She has agreed to the total. That Scrip is back, and would give more, is no reason to throw her payment away. */
+/** The customer accepted the total. A larger discount after an outage does not justify discarding the payment. */
 function atLeast(offered: Discount, given: Discount): boolean {
   return offered.amount >= given.amount
 }

@@ -1,4 +1,4 @@
-// Orders that staff write down for a customer. A draft reserves its codes as a cart does, under its own id.
+// Draft orders reserve their codes like carts, under their own ID.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { Modules } from '@medusajs/framework/utils'
@@ -7,7 +7,7 @@ import { asPrepared, prepare, type Prepared, type Priced, without } from './bask
 import { type Offer, offerFor } from './cart'
 import { nothingHeld, readOrder, type ShopOrder } from './order'
 import { refuse, scripOf } from './plugin'
-import { isStandIn, sortCodes, standIns } from './stand-ins'
+import { isPlaceholder, classifyCodes, placeholders } from './placeholders'
 import type { Extension, Step } from './steps'
 
 export const drafts: Extension[] = [
@@ -17,7 +17,7 @@ export const drafts: Extension[] = [
 ]
 
 async function acceptCodes({ container, input }: Step<{ order_id: string; promo_codes: string[] }>): Promise<void> {
-  const { own, foreign: typed } = await sortCodes(container, input.promo_codes, [])
+  const { own, foreign: typed } = await classifyCodes(container, input.promo_codes, [])
   input.promo_codes = [...own, ...typed]
   const read = typed.length > 0 ? await readOrder(container, input.order_id) : undefined
   if (!read) return
@@ -27,7 +27,7 @@ async function acceptCodes({ container, input }: Step<{ order_id: string; promo_
   const { quote } = await offer(container, without({ ...read.order, items: preview.items, shipping_methods: preview.shipping_methods }, codes), codes)
   const refusal = quote.refused.find(({ code }) => typed.some((other) => sameCode(code, other)))
   if (refusal) throw refuse(refusal)
-  await standIns(container, typed)
+  await placeholders(container, typed)
 }
 
 async function addAdjustments({ container, input, output }: Step<{ order_id: string }>): Promise<void> {
@@ -37,7 +37,7 @@ async function addAdjustments({ container, input, output }: Step<{ order_id: str
   const { items, shipping_methods } = output<Priced>('preview-order-change')
   const prepared = output<Prepared>()
   const draft = asPrepared({ ...read.order, items, shipping_methods }, prepared)
-  prepare(prepared, draft, (await offer(container, draft, codes)).discounts, await standIns(container, codes))
+  prepare(prepared, draft, (await offer(container, draft, codes)).discounts, await placeholders(container, codes))
 }
 
 /** A draft may have waited for days. During an outage it is still sold, unless its code requires a reservation. */
@@ -52,11 +52,11 @@ async function confirm({ container, input }: Step<{ id: string }>): Promise<void
 async function offer(container: MedusaContainer, draft: Priced, codes: string[], paying = false): Promise<Offer> {
   const { tables } = scripOf(container)
   const held = await tables.held(draft.id) ?? nothingHeld
-  const made = await offerFor(container, draft, { ...held, codes }, paying)
-  await tables.hold(draft.id, { ...held, quote: made.quote, codes: [...new Set([...held.codes, ...made.discounts.map(({ code }) => code)])] })
-  return made
+  const created = await offerFor(container, draft, { ...held, codes }, paying)
+  await tables.hold(draft.id, { ...held, quote: created.quote, codes: [...new Set([...held.codes, ...created.discounts.map(({ code }) => code)])] })
+  return created
 }
 
 function codesOf(order: ShopOrder): string[] {
-  return (order.promotions ?? []).flatMap((promotion) => (promotion && isStandIn(promotion) ? [promotion.code] : []))
+  return (order.promotions ?? []).flatMap((promotion) => (promotion && isPlaceholder(promotion) ? [promotion.code] : []))
 }

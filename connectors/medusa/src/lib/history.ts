@@ -1,4 +1,4 @@
-// Customers, products and old orders come along. Staff begin it, and the scheduled job goes on with it, also after a restart.
+// Imports existing customers, products and orders. Staff start the import, and the scheduled job resumes it, even after a restart.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { Modules } from '@medusajs/framework/utils'
@@ -26,7 +26,7 @@ interface ShopProduct {
 const pageRows = 100
 const begun = 'bring-along-begun'
 const lock = 'scrip-bring-along'
-// A page that is under way when the time is over may take as long again.
+// Allows for a page that is still in flight at the time limit.
 const lockSeconds = 120
 
 export async function progressOf(container: MedusaContainer): Promise<Progress | undefined> {
@@ -34,14 +34,14 @@ export async function progressOf(container: MedusaContainer): Promise<Progress |
   return await tables.readValue(begun) ? broughtAlong(tables) : undefined
 }
 
-/** From the beginning if it was done before. */
-export async function beginBringing(container: MedusaContainer, forMs: number): Promise<void> {
+/** Starts the import, or restarts a finished one. */
+export async function startImport(container: MedusaContainer, forMs: number): Promise<void> {
   const again = (await progressOf(container))?.done
   await scripOf(container).tables.writeValue(begun, 'yes')
   await work(container, forMs, again)
 }
 
-export async function goOnBringing(container: MedusaContainer, forMs: number): Promise<void> {
+export async function resumeImport(container: MedusaContainer, forMs: number): Promise<void> {
   if ((await progressOf(container))?.done === false) await work(container, forMs)
 }
 

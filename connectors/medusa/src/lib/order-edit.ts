@@ -1,4 +1,4 @@
-// Edits, exchanges and claims of a placed order. Its codes are never refused: the order keeps what it was sold with.
+// Edits, exchanges and claims of a placed order. The codes that it was sold with are never declined.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { ChangeActionType, Modules } from '@medusajs/framework/utils'
@@ -6,8 +6,8 @@ import type { Discount } from '../connector'
 import { portion } from '../connector/money'
 import { asPrepared, basketOf, count, discountsIn, lineOf, prepare, type Prepared, type Priced, without } from './basket'
 import { numberOf, readOrder, returnedOf, type ShopOrder } from './order'
-import { askingOf, scripOf } from './plugin'
-import { standIns } from './stand-ins'
+import { callOptionsOf, scripOf } from './plugin'
+import { placeholders } from './placeholders'
 import type { Extension, Step } from './steps'
 
 interface Input {
@@ -22,18 +22,18 @@ export const orderEdits: Extension<Input>[] = [
   { workflows, step: 'delete-order-change-actions', after: shrink },
 ]
 
-/** Staff have asked to carry promotions over. Scrip computes the codes anew, by the terms of the day of the sale. */
+/** Carries promotions over. Scrip recalculates the codes with their terms at the time of sale. */
 async function carryOver(step: Step<Input>): Promise<void> {
   const { container } = step
   const edit = await editOf(step)
   if (!edit) return
   const prepared = step.output<Prepared>()
   const preview = asPrepared(edit.preview, prepared)
-  const kept = keptDiscounts(edit.order, preview, edit.codes)
-  prepare(prepared, preview, await computedAnew(container, edit.order, preview, kept), await standIns(container, edit.codes))
+  const kept = proratedDiscounts(edit.order, preview, edit.codes)
+  prepare(prepared, preview, await recalculate(container, edit.order, preview, kept), await placeholders(container, edit.codes))
 }
 
-/** Without carrying over Medusa leaves a line its whole adjustment, even if one of ten is left. It gets its part. */
+/** Prorates adjustments. Without carry-over, Medusa keeps a line's full adjustment when its quantity drops. */
 async function shrink(step: Step<Input>): Promise<void> {
   const edit = await editOf(step)
   if (!edit) return
@@ -47,7 +47,7 @@ async function shrink(step: Step<Input>): Promise<void> {
   if (items.length === 0) return
   const shrunk = { ...order, items, shipping_methods: [] }
   const prepared: Prepared = { lineItemAdjustmentsToCreate: [], shippingMethodAdjustmentsToCreate: [], computedPromotionCodes: [] }
-  prepare(prepared, shrunk, keptDiscounts(order, shrunk, codes), await standIns(step.container, codes))
+  prepare(prepared, shrunk, proratedDiscounts(order, shrunk, codes), await placeholders(step.container, codes))
   await step.container.resolve(Modules.ORDER).addOrderAction(items.map(({ id, adjustments = [] }) => ({
     order_id: order.id,
     order_change_id: step.input.orderChange.id,
@@ -64,8 +64,8 @@ async function editOf({ container, input, output }: Step<Input>): Promise<{ orde
   return { order: read.order, preview: { ...read.order, items, shipping_methods }, codes: read.held.codes }
 }
 
-/** Lines keep what they had, or a part of it if they have become cheaper. New ones get nothing. */
-function keptDiscounts(order: ShopOrder, preview: Priced, codes: string[]): Discount[] {
+/** Lines keep their discounts, prorated if they have shrunk. New lines get none. */
+function proratedDiscounts(order: ShopOrder, preview: Priced, codes: string[]): Discount[] {
   const amounts = (priced: Priced) => new Map(priced.items.map((item) => [item.id, lineOf(item, order.currency_code).amount]))
   const [before, after] = [amounts(without(order, codes)), amounts(preview)]
   return discountsIn(order, codes).map((discount) => ({
@@ -75,19 +75,19 @@ function keptDiscounts(order: ShopOrder, preview: Priced, codes: string[]): Disc
   }))
 }
 
-/** Scrip is asked about what she keeps. Medusa spreads an adjustment over all units of a line, also over those that come back. */
-async function computedAnew(container: MedusaContainer, order: ShopOrder, preview: Priced, kept: Discount[]): Promise<Discount[]> {
+/** Quotes only the unreturned units. Medusa spreads an adjustment over all units, including returned ones. */
+async function recalculate(container: MedusaContainer, order: ShopOrder, preview: Priced, kept: Discount[]): Promise<Discount[]> {
   const basket = basketOf(preview)
   const leaving = new Map(preview.items.map((item) => [item.id, returnedOf(item) + count(item.detail?.return_requested_quantity)]))
   const lines = basket.lines.flatMap((line) => {
     const quantity = line.quantity - (leaving.get(line.id) ?? 0)
     return quantity > 0 ? [{ ...line, quantity, amount: portion(line.amount, quantity, line.quantity), units: line.quantity }] : []
   })
-  const question = { ...basket, lines, id: order.id, orderId: numberOf(container, order), placed: true, codes: kept.map(({ code }) => code) }
-  const quote = await scripOf(container).client.quote(question, askingOf(container))
+  const query = { ...basket, lines, id: order.id, orderId: numberOf(container, order), placed: true, codes: kept.map(({ code }) => code) }
+  const quote = await scripOf(container).client.quote(query, callOptionsOf(container))
   if (quote.refused.length > 0) return kept
   return quote.discounts.map((discount) => {
-    const anew = lines.map(({ id, quantity, units }) => [id, Math.round((discount.lines[id] ?? 0) * units / quantity)] as const)
-    return { ...discount, lines: { ...kept.find(({ code }) => code === discount.code)?.lines, ...Object.fromEntries(anew) } }
+    const recalculated = lines.map(({ id, quantity, units }) => [id, Math.round((discount.lines[id] ?? 0) * units / quantity)] as const)
+    return { ...discount, lines: { ...kept.find(({ code }) => code === discount.code)?.lines, ...Object.fromEntries(recalculated) } }
   })
 }

@@ -1,5 +1,5 @@
-// Medusa can refund only to payments. When an order has become cheaper, its gift cards get their part here: as a credit line below
-// zero, which the outbox then gives back. What the order still shows as outstanding is the customer's part, for staff to refund.
+// Medusa refunds only to payments. When an order's total drops, its gift cards get their share as a negative credit line, which the
+// outbox refunds. Staff refund the remaining outstanding amount.
 
 import { createOrderCreditLinesWorkflow } from '@medusajs/medusa/core-flows'
 import type { MedusaContainer } from '@medusajs/framework/types'
@@ -9,13 +9,13 @@ import { type Exact, minor, upTo } from './basket'
 import { cardReference } from './cart-cards'
 import type { ShopOrder } from './order'
 
-/** Says whether it has changed the order. `soldFor` is what the order cost at the checkout, before its cards paid. */
+/** Returns whether the order changed. `soldFor` is the checkout total before gift cards. */
 export async function refundCards(container: MedusaContainer, order: ShopOrder, cards: CardPayment[], soldFor: Minor): Promise<boolean> {
   const currency = order.currency_code
   const costsNow = minor(MathBN.sum(order.total, ...order.credit_lines.map((line) => line.amount)), currency)
   if (costsNow >= soldFor) return false
   const shares = cardShares({ total: soldFor, cards: cards.map((card) => ({ ...card, refunded: 0 })) }, soldFor - costsNow)
-  // Never more than she is owed: staff may have refunded all of it in money.
+  // Cap at the amount owed: staff may already have refunded it to another payment.
   let owed = owedBy(order)
   const lines = cards.flatMap(({ id, refunded = 0 }) => {
     const due = (shares[id] ?? 0) - refunded
@@ -30,8 +30,8 @@ export async function refundCards(container: MedusaContainer, order: ShopOrder, 
 }
 
 /**
- * With tax in the prices Medusa counts 19.990000000000000001, but its workflow reads 19.99, and refuses a line that is larger.
- * So this is read as a number too, and cut well above the last digit of one.
+ * With tax-inclusive prices Medusa computes 19.990000000000000001, but its workflow reads 19.99 and rejects a larger line. So
+ * convert to a number too, and truncate well within its precision.
  */
 function owedBy(order: ShopOrder): Exact {
   const owed = MathBN.convert(MathBN.mult(order.summary.pending_difference, -1).toNumber())

@@ -1,4 +1,4 @@
-// An order as it is now, for the library. Its adjustments and credit lines are the truth for each cent.
+// Converts an order for the library. Its adjustments and credit lines are authoritative.
 
 import type { BigNumberInput, MedusaContainer } from '@medusajs/framework/types'
 import { MathBN, OrderStatus } from '@medusajs/framework/utils'
@@ -31,12 +31,12 @@ export async function readOrder(container: MedusaContainer, id: string): Promise
   const [order] = await find<ShopOrder>(container, 'order', orderFields, { id })
   if (!order) return undefined
   const held = await scripOf(container).tables.held(heldIdOf(order)) ?? nothingHeld
-  // A draft remembers each code that it ever had, since the edit that removed one may be cancelled.
+  // A draft retains every code that it had, since the edit that removed one may be cancelled.
   const named = [...order.promotions ?? [], ...[...order.items, ...order.shipping_methods].flatMap((charge) => charge.adjustments ?? [])]
   return { order, held: { ...held, codes: held.codes.filter((code) => named.some((one) => one?.code === code)) } }
 }
 
-/** An order that never was a cart has reserved under its own id. */
+/** An order without a cart reserves under its own ID. */
 export function heldIdOf(order: ShopOrder): string {
   return order.cart?.id ?? order.id
 }
@@ -68,8 +68,8 @@ export function orderOf(number: string, order: ShopOrder, held: Held): Order {
 }
 
 /**
- * As sold. Medusa's own total is less what came back, what cards paid and what was refunded.
- * What she keeps is rounded once, as Medusa shows it. What came back is rounded by line, as the library takes it off again.
+ * The total as sold; Medusa's is net of returns, gift cards and refunds. The unreturned part is rounded once, as Medusa displays it.
+ * Returns are rounded per line, as the library deducts them.
  */
 function totalOf({ items, shipping_methods: methods, currency_code: currency }: ShopOrder): Minor {
   const lines = items.filter((item) => count(item.quantity) > 0).map((item) => {
@@ -84,7 +84,7 @@ export function returnedOf({ detail }: Item): number {
   return count(detail?.return_received_quantity) + count(detail?.return_dismissed_quantity)
 }
 
-/** A credit line above zero is what a card paid, one below zero what it got back. */
+/** A positive credit line is a card payment, and a negative one a refund. */
 function cardsOf(order: ShopOrder, held: Held): CardPayment[] {
   return held.cards.flatMap(({ payment }) => {
     const amounts = cardLines(order.credit_lines).filter((line) => line.reference_id === payment?.id).map((line) => MathBN.convert(line.amount))

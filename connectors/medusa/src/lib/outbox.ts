@@ -1,4 +1,4 @@
-// The outbox of the library, and how it reads this shop. Events only hurry: changed orders are looked through every minute.
+// Connects the library's outbox to Medusa. Events only reduce latency: changed orders are also scanned every minute.
 
 import { container } from '@medusajs/framework'
 import { Modules, OrderStatus } from '@medusajs/framework/utils'
@@ -8,7 +8,7 @@ import { refundCards } from './order-refund'
 import { find, scripOf } from './plugin'
 
 const pageRows = 200
-// Medusa makes the order first, and deletes it again if the payment fails. Its lock of the cart lasts this long.
+// Medusa creates the order first and deletes it if payment fails. This is the duration of its cart lock.
 const completingMillisMax = 120_000
 
 let outbox: Outbox | undefined
@@ -35,7 +35,7 @@ async function read(id: string, refunded = false): Promise<Order | undefined> {
   return await refundCards(container, found.order, order.cards, held.total ?? order.total) ? read(id, true) : order
 }
 
-/** First the orders that changed, then those that got or refunded money, which does not change an order. */
+/** Lists changed orders, then those with captures or refunds, which do not update the order. */
 async function changedSince(since: Date, cursor = 'orders:'): Promise<Page<string>> {
   const [part, after = ''] = cursor.split(':')
   const changed = { id: { $gt: after }, updated_at: { $gte: since.toISOString() } }
@@ -46,7 +46,7 @@ async function changedSince(since: Date, cursor = 'orders:'): Promise<Page<strin
   return { items: await placed([...new Set(rows.map((row) => row.order_id ?? row.id))]), next }
 }
 
-/** One that is too young to be sure of is found by a later look, since looks overlap. */
+/** An order that may still be completing is found by a later scan, since scans overlap. */
 async function placed(ids: string[]): Promise<string[]> {
   if (ids.length === 0) return []
   const known = await scripOf(container).tables.known(ids)

@@ -1,4 +1,4 @@
-// What all parts of the plugin share: the module, and whether the plugin is on.
+// Shared helpers: access to the module, and whether the plugin is enabled.
 
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { MedusaContainer } from '@medusajs/framework/types'
@@ -7,38 +7,38 @@ import type { Asking, Refusal } from '../connector'
 import { SCRIP_MODULE } from '../modules/scrip'
 import type ScripService from '../modules/scrip/service'
 
-let unfit: string | undefined
+let invalid: string | undefined
 let migrated = false
 
-/** The HTTP request that is being answered. Workflows are not told about it. */
+/** The current HTTP request, which Medusa does not pass to workflows. */
 export const request = new AsyncLocalStorage<{ language?: string }>()
 
 export function scripOf(container: MedusaContainer): ScripService {
   return container.resolve<ScripService>(SCRIP_MODULE)
 }
 
-export function switchOff(reason: string): void {
-  unfit = reason
+export function disable(reason: string): void {
+  invalid = reason
 }
 
-/** Why the plugin does nothing, or undefined if it works. */
-export async function whyOff(container: MedusaContainer): Promise<string | undefined> {
-  if (unfit) return unfit
+/** Returns why the plugin is disabled, or undefined. */
+export async function disabledReason(container: MedusaContainer): Promise<string | undefined> {
+  if (invalid) return invalid
   migrated ||= await scripOf(container).tables.exist()
   return migrated ? undefined : 'Its tables are missing. Run npx medusa db:migrate.'
 }
 
-export function askingOf(container: MedusaContainer, locale?: string | null): Asking {
+export function callOptionsOf(container: MedusaContainer, locale?: string | null): Asking {
   const scope = request.getStore()
   return { scope, language: locale ?? scripOf(container).settings.language ?? scope?.language }
 }
 
-/** Medusa answers it with 400, and storefronts show its message. */
+/** Medusa responds with 400, and storefronts display the message. */
 export function refuse({ key, message }: Pick<Refusal, 'key' | 'message'>): MedusaError {
   return new MedusaError(MedusaError.Types.NOT_ALLOWED, message, `scrip_${key}`)
 }
 
-/** Medusa's types do not know which fields a query names, so the caller says what it gets. */
+/** Medusa's types do not reflect the selected fields, so the caller supplies the result type. */
 export async function find<T>(container: MedusaContainer, entity: string, fields: string[], filters: Record<string, unknown>, pagination?: object): Promise<T[]> {
   const { data } = await container.resolve(ContainerRegistrationKeys.QUERY).graph({ entity, fields, filters, pagination })
   return data as T[]

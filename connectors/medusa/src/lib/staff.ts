@@ -1,4 +1,4 @@
-// What the routes for staff answer.
+// Builds the responses of the admin routes.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { MedusaError, Modules } from '@medusajs/framework/utils'
@@ -6,14 +6,14 @@ import { describe, toMajor } from '../connector'
 import { type Body, explain, type Request, succeeded } from '../connector/wire'
 import { progressOf } from './history'
 import { numberOf } from './order'
-import { find, scripOf, whyOff } from './plugin'
+import { find, scripOf, disabledReason } from './plugin'
 import type { BeyondLimit, OrderView, Overview } from './views'
 
 const listRows = 50
 const requestMillisMax = 5000
 
 export async function overview(container: MedusaContainer): Promise<Overview> {
-  const off = await whyOff(container)
+  const off = await disabledReason(container)
   if (off) return { off }
   const { client, tables } = scripOf(container)
   const regions = await find<{ currency_code: string }>(container, 'region', ['currency_code'], {})
@@ -54,25 +54,25 @@ interface Entry {
 }
 
 export async function beyondLimit(container: MedusaContainer): Promise<BeyondLimit> {
-  const { data, total } = await ask(container, { method: 'GET', path: `/v1/sold-beyond-limit?status=OPEN&limit=${listRows}` }) as { data: Entry[]; total: number }
+  const { data, total } = await request(container, { method: 'GET', path: `/v1/sold-beyond-limit?status=OPEN&limit=${listRows}` }) as { data: Entry[]; total: number }
   const entries = data.map(({ id, order_source_id, code, currency, amount, message, sold_at }) => (
-    // The code may be that of a gift card, which is money.
+    // The code may be a gift card's, which is secret.
     { id, order: order_source_id, code: code.length > 4 ? `…${code.slice(-4)}` : code, currency, amount: toMajor(amount, currency), message, soldAt: sold_at }))
   return { total, entries }
 }
 
 export async function closeBeyondLimit(container: MedusaContainer, id: string): Promise<void> {
-  await ask(container, { method: 'PUT' as Request['method'], path: `/v1/sold-beyond-limit/${encodeURIComponent(id)}`, body: { status: 'DONE' } })
+  await request(container, { method: 'PUT' as Request['method'], path: `/v1/sold-beyond-limit/${encodeURIComponent(id)}`, body: { status: 'DONE' } })
 }
 
 export async function demandOn(container: MedusaContainer): Promise<void> {
-  const off = await whyOff(container)
+  const off = await disabledReason(container)
   if (off) throw new MedusaError(MedusaError.Types.NOT_ALLOWED, `The Scrip plugin is disabled. ${off}`)
 }
 
-async function ask(container: MedusaContainer, request: Request): Promise<Body> {
+async function request(container: MedusaContainer, request: Request): Promise<Body> {
   await demandOn(container)
-  const answer = await scripOf(container).client.send(request, requestMillisMax)
-  if (succeeded(answer)) return answer.body
-  throw new MedusaError(answer.status === 404 ? MedusaError.Types.NOT_FOUND : MedusaError.Types.UNEXPECTED_STATE, explain(answer))
+  const response = await scripOf(container).client.send(request, requestMillisMax)
+  if (succeeded(response)) return response.body
+  throw new MedusaError(response.status === 404 ? MedusaError.Types.NOT_FOUND : MedusaError.Types.UNEXPECTED_STATE, explain(response))
 }

@@ -1,34 +1,32 @@
-// Adds work to steps of Medusa's own workflows.
-//
-// Hooks cannot do that. None of them gives a discount, and each takes one handler: a shop that had its own would no longer start.
-// So the plugin rests on the names of steps, and runs only with versions of Medusa that its tests have passed with.
+// Extends steps of Medusa's workflows. Hooks are unsuitable: none applies a discount, and each allows one handler, so a shop with
+// its own would not start. The plugin therefore depends on step names and runs only on tested Medusa versions.
 
 import { SkipStepResponse, WorkflowManager } from '@medusajs/framework/orchestration'
 import type { MedusaContainer } from '@medusajs/framework/types'
-import { whyOff } from './plugin'
+import { disabledReason } from './plugin'
 
 export const knownVersions = ['2.21', '2.23']
 
 export interface Step<Input> {
   container: MedusaContainer
-  /** That of the workflow. Later steps see what is changed in it. */
+  /** The workflow's input. Later steps see mutations. */
   input: Input
-  /** What a step has returned: an earlier one, or in `after` this one. Later steps see what is changed in it. */
+  /** The output of an earlier step or, in `after`, of this one. Later steps see mutations. */
   output<T>(step?: string): T
-  /** A workflow that is run with this context does not wait for the locks that this one has. */
+  /** A nested workflow with this context does not wait for its parent's locks. */
   nested: { parentStepIdempotencyKey: string }
 }
 
 export interface Extension<Input = never> {
-  /** The first of them that has the step is meant: steps move between versions. */
+  /** The first workflow that has the step is used, since steps move between versions. */
   workflows: string[]
-  /** Not the step of a hook: a handler that the shop registers later would take its place. */
+  /** Must not be a hook, because a handler that the shop registers later would replace it. */
   step: string
   /** Also runs if a condition skips the step. */
   before?(step: Step<Input>): Promise<void>
-  /** What it returns is kept as JSON for `undo`. */
+  /** The result is stored as JSON for `undo`. */
   after?(step: Step<Input>): Promise<unknown>
-  /** The workflow has failed. Only for steps that Medusa compensates. */
+  /** Runs if the workflow fails, for steps that Medusa compensates. */
   undo?(step: Step<Input>, kept: never): Promise<void>
 }
 
@@ -49,7 +47,7 @@ interface Handler {
   compensate?(args: Arguments): Promise<unknown>
 }
 
-/** Extends all steps or none. Returns why none. */
+/** Extends all steps, or none and returns the reason. */
 export function extend(version: string, extensions: Extension[]): string | undefined {
   if (!knownVersions.some((known) => version.startsWith(`${known}.`))) {
     return `It supports Medusa ${knownVersions.join(' and ')}, but the shop runs ${version}. Install a compatible version of the plugin.`
@@ -64,7 +62,7 @@ export function extend(version: string, extensions: Extension[]): string | undef
   return undefined
 }
 
-/** In place: workflows that were set up before share the handler. */
+/** Mutates the handler, which existing workflows share. */
 function wrap(handler: Handler, { step, before, after, undo }: Extension): void {
   const { invoke, compensate } = handler
   const stepOf = (args: Arguments, own?: Response): Step<never> => ({
@@ -74,7 +72,7 @@ function wrap(handler: Handler, { step, before, after, undo }: Extension): void 
     nested: { parentStepIdempotencyKey: args.metadata.idempotency_key },
   })
   handler.invoke = async (args) => {
-    if (await whyOff(args.container)) return invoke(args)
+    if (await disabledReason(args.container)) return invoke(args)
     await before?.(stepOf(args))
     const response = await invoke(args)
     if (after && !(response instanceof SkipStepResponse)) response.scrip = await after(stepOf(args, response))

@@ -1,4 +1,4 @@
-// The answers of /admin/scrip, as the pages for staff read them. Amounts are in units, as everywhere in Medusa.
+// The responses of /admin/scrip. Amounts are in major units, as elsewhere in Medusa.
 
 import type { Connection, Description, Progress } from '../connector'
 
@@ -6,7 +6,7 @@ export type Overview = { off: string } | {
   off?: undefined
   connection: Connection
   outbox: { waiting: number; problems: number; orders: { id: string; number: string; state: Description['state']; problem: string }[] }
-  /** Absent until staff have begun to bring the history along. */
+  /** Absent until the history import starts. */
   history?: Progress
 }
 

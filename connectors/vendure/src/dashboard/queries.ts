@@ -7,7 +7,7 @@ interface Count { sent: number; failed: number; done: boolean }
 
 const REFRESH_MILLIS = 5000
 
-function useAnswer<T>(query: string, refetchInterval: number | false = REFRESH_MILLIS) {
+function useApiQuery<T>(query: string, refetchInterval: number | false = REFRESH_MILLIS) {
   const queryFn = async () => (await api.query<{ answer: T }>(`{ answer: ${query} }`)).answer
   return useQuery({ queryKey: ['scrip', query], queryFn, refetchInterval, retry: false })
 }
@@ -17,7 +17,7 @@ function useAction<V extends Record<string, string>>(mutation: string) {
   return useMutation({ mutationFn: (variables: V) => api.mutate(mutation, variables), onSettled: () => queries.invalidateQueries({ queryKey: ['scrip'] }) })
 }
 
-export const useConnection = () => useAnswer<{
+export const useConnection = () => useApiQuery<{
   ok: boolean
   url: string | null
   consoleUrl: string | null
@@ -26,18 +26,18 @@ export const useConnection = () => useAnswer<{
   findings: { level: string; key: string; text: string }[]
 }>('scripConnection { ok url consoleUrl millis project { name currency } findings { level key text } }', false)
 
-export const useOutbox = (skip: number) => useAnswer<{
+export const useOutbox = (skip: number) => useApiQuery<{
   waiting: number
   totalProblems: number
   problems: (OfOrder & { waiting: boolean; problem: string })[]
 }>(`scripOutbox(skip: ${skip}) { waiting totalProblems problems { orderId orderCode waiting problem } }`)
 
-export const useSales = () => useAnswer<{
+export const useSales = () => useApiQuery<{
   totalItems: number
   items: (OfOrder & { id: string; code: string; amount: number; currency: string; message: string })[]
 }>('scripSoldBeyondLimit { totalItems items { id orderId orderCode code amount currency message } }')
 
-export const useProgress = () => useAnswer<{ done: boolean; problem: string | null; customers: Count; products: Count; orders: Count }>(
+export const useProgress = () => useApiQuery<{ done: boolean; problem: string | null; customers: Count; products: Count; orders: Count }>(
   'scripBroughtAlong { done problem customers { sent failed done } products { sent failed done } orders { sent failed done } }',
 )
 

@@ -2,7 +2,7 @@ import Medusa from '@medusajs/js-sdk'
 import { toast } from '@medusajs/ui'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 
-// The shop's build of its admin defines these.
+// Defined by the shop's admin build.
 declare const __BACKEND_URL__: string | undefined
 declare const __AUTH_TYPE__: 'session' | 'jwt' | undefined
 declare const __JWT_TOKEN_STORAGE_KEY__: string | undefined

@@ -1,4 +1,4 @@
-// Medusa's own form for the promotions of a draft offers only those that it knows.
+// Medusa's draft order form offers only its own promotions.
 
 import { defineWidgetConfig } from '@medusajs/admin-sdk'
 import { Button, Input, toast } from '@medusajs/ui'

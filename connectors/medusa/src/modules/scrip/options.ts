@@ -6,7 +6,7 @@ const schema = z.object({
   url: z.string().optional(),
   appId: z.string().optional(),
   token: z.string().optional(),
-  // Medusa's lock of a cart lasts ten seconds.
+  // Medusa's cart lock lasts ten seconds.
   timeoutMs: z.number().positive().max(5000).optional(),
   pauseMs: z.number().nonnegative().optional(),
   requireReservation: z.custom<boolean | ((code: string) => boolean)>((value) => ['boolean', 'function'].includes(typeof value), 'must be a boolean or a function').optional(),
@@ -16,7 +16,7 @@ const schema = z.object({
   keepCodesOfCancelled: z.boolean().optional(),
 })
 
-/** What a shop may say in its configuration. README.md explains each. */
+/** The plugin's options, documented in README.md. */
 export type ScripOptions = z.input<typeof schema>
 export type Settings = z.output<typeof schema>
 

@@ -1,14 +1,14 @@
-// The module's tables. They are written in SQL, because the generated methods can neither count up nor compare and set in one step.
+// The module's tables. They use SQL because the generated methods lack atomic increment and compare-and-set.
 
 import type { Knex } from '@medusajs/framework/mikro-orm/knex'
 import type { CardPayment, Minor, Quote, Row, Store } from '../../connector'
 
-/** What a cart or a draft order has of Scrip. */
+/** Scrip's state for a cart or draft order. */
 export interface Held {
   codes: string[]
   cards: HeldCard[]
   quote?: Quote
-  /** What the cart cost when its cards were reserved, before they paid. */
+  /** The cart's total before gift cards, when they were reserved. */
   total?: Minor
 }
 
@@ -82,12 +82,12 @@ export class Tables implements Store {
     return (await this.db('scrip_outbox').where({ id: ref, version }).update(change)) === 1
   }
 
-  /** Those of the orders that have a row. */
+  /** Returns the orders that have an outbox row. */
   known(refs: string[]): Promise<string[]> {
     return this.outbox().whereIn('id', refs).pluck('id')
   }
 
-  /** For staff: how many orders wait, and the newest of those with a problem. */
+  /** The number of pending orders, and the latest ones with a problem. */
   async overview(limit: number): Promise<{ waiting: number; problems: number; rows: Row[] }> {
     const problems = () => this.outbox().whereNotNull('problem').whereNull('deleted_at')
     const count = async (rows: Knex.QueryBuilder) => Number((await rows.count().first() as { count: string }).count)

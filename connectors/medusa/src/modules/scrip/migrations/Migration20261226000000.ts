@@ -17,7 +17,7 @@ export class Migration20261226000000 extends Migration {
     }
     this.addSql('create index if not exists "IDX_scrip_outbox_due" on "scrip_outbox" ("not_before") where marks > done and deleted_at is null;')
     this.addSql('create index if not exists "IDX_scrip_outbox_problem" on "scrip_outbox" ("id") where problem is not null and deleted_at is null;')
-    // Orders from before the installation are history. The library would count from five minutes before its first look.
+    // Orders before the installation are historical. The library's default cutoff is five minutes before its first scan.
     this.addSql(`insert into "scrip_value" ("id", "value") values ('history-before', '${Date.now()}') on conflict do nothing;`)
   }
 

@@ -1,6 +1,6 @@
 import { model } from '@medusajs/framework/utils'
 
-/** What a cart or a draft order has of Scrip. It is not in the cart's metadata, since shoppers can write there. */
+/** Scrip's state for a cart or draft order. It is not cart metadata, which shoppers can write. */
 export const ScripCart = model.define('scrip_cart', {
   id: model.id().primaryKey(),
   held: model.json(),

@@ -1,6 +1,6 @@
 import { model } from '@medusajs/framework/utils'
 
-/** Named texts, such as how far bringing along has come. */
+/** Key-value storage, for example for import progress. */
 export const ScripValue = model.define('scrip_value', {
   id: model.id().primaryKey(),
   value: model.text(),

@@ -2,7 +2,7 @@ import type { MedusaRequest, MedusaResponse } from '@medusajs/framework/http'
 import { theOutbox } from '../../../../lib/outbox'
 import { demandOn } from '../../../../lib/staff'
 
-/** Does now what the scheduled job does every minute. */
+/** Runs the scheduled job immediately. */
 export async function POST(req: MedusaRequest, res: MedusaResponse): Promise<void> {
   await demandOn(req.scope)
   await theOutbox().reconcile()

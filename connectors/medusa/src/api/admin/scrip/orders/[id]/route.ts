@@ -6,10 +6,10 @@ export async function GET(req: MedusaRequest, res: MedusaResponse): Promise<void
   res.json(await orderView(req.scope, String(req.params.id)))
 }
 
-/** Sends the order now, also what Scrip has refused before. */
+/** Delivers the order now, retrying rejected requests. */
 export async function POST(req: MedusaRequest, res: MedusaResponse): Promise<void> {
   const id = String(req.params.id)
-  // Refuses an order that does not exist, before it gets a row.
+  // Rejects an unknown order before it gets an outbox row.
   await orderView(req.scope, id)
   await theOutbox().retry(id)
   res.json(await orderView(req.scope, id))

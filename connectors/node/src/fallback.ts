@@ -1,21 +1,21 @@
-// What a cart gets while Scrip gives no answer, and the parts of a quote that need none.
+// The fallback quote for outages, and the quote calculations that need no server.
 
 import { portion, sum } from './money'
 import { refusal } from './reasons'
 import type { Cart, Discount, Gift, Minor, Quote, QuoteBasis } from './shapes'
 import { sameCode, withCode } from './wire'
 
-// A cart that was left for longer does not get the discount of a code that may have ended since.
-const lastAnswerMillisMax = 24 * 3600_000
+// Older quotes are not reused, because their codes may have expired.
+const quoteAgeMillisMax = 24 * 3600_000
 
 /**
- * Lines keep what they had, or a part of it if they have shrunk. New lines get nothing, and new codes are `unchecked`.
- * With `now`, an answer from more than a day before no longer holds, unless the order is placed.
+ * Lines keep their discounts, prorated if they have shrunk. New lines get none, and new codes are `unchecked`. With `now`, a quote
+ * expires after a day unless the order is placed.
  */
 export function keptQuote(cart: Cart, last: Quote | null | undefined, language?: string, now?: number): Quote {
-  const fresh = last && (now === undefined || cart.placed || now - last.basis.at <= lastAnswerMillisMax)
+  const fresh = last && (now === undefined || cart.placed || now - last.basis.at <= quoteAgeMillisMax)
   const known = fresh && last.basis.currency === cart.currency.toUpperCase() ? last : undefined
-  // The basis stays that of Scrip's answer. So a line that shrinks and grows again has what it had.
+  // Keep the original basis, so a line that shrinks and grows again regains its discount.
   const basis = known ? { ...known.basis, reserved: [...known.basis.reserved], given: known.basis.given ?? known.discounts } : { ...basisOf(cart, 0), reserved: last?.basis.reserved ?? [] }
   const quote: Quote = { source: 'last', discounts: [], gifts: [], refused: [], basis }
   for (const code of cart.codes) {
@@ -25,7 +25,7 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
     } else if (known && had) {
       const gifts = known.gifts.filter((gift) => sameCode(gift.code, code)).map((gift) => ({ ...gift, code }))
       quote.gifts.push(...gifts)
-      quote.discounts.push(withGifts(cart, keptDiscount(cart, { ...had, code }, basis, quote.discounts), gifts))
+      quote.discounts.push(withGifts(cart, fallbackDiscount(cart, { ...had, code }, basis, quote.discounts), gifts))
     } else {
       quote.refused.push(refusal(code, { key: 'unchecked' }, language))
     }
@@ -33,7 +33,7 @@ export function keptQuote(cart: Cart, last: Quote | null | undefined, language?:
   return quote
 }
 
-/** What all codes together take off. */
+/** Sums the discounts of all codes. */
 export function totals(discounts: readonly Discount[]): { amount: Minor; lines: Record<string, Minor>; shipping: Minor } {
   const lines: Record<string, Minor> = {}
   for (const discount of discounts) {
@@ -47,7 +47,7 @@ export function basisOf(cart: Cart, at: number): QuoteBasis {
   return { currency: cart.currency.toUpperCase(), at, lines, reserved: [] }
 }
 
-/** Makes the lines free that the shop has added for the gifts of a code, for as many units as it gives, and adds up. */
+/** Discounts a code's gift lines in full, up to the granted quantity, and totals the discount. */
 export function withGifts(cart: Cart, discount: Omit<Discount, 'amount'>, gifts: readonly Gift[]): Discount {
   const lines = { ...discount.lines }
   let units = sum(gifts.map((gift) => gift.quantity))
@@ -59,7 +59,7 @@ export function withGifts(cart: Cart, discount: Omit<Discount, 'amount'>, gifts:
   return { ...discount, lines, amount: sum(Object.values(lines)) + discount.shipping }
 }
 
-function keptDiscount(cart: Cart, had: Discount, basis: QuoteBasis, earlier: readonly Discount[]): Omit<Discount, 'amount'> {
+function fallbackDiscount(cart: Cart, had: Discount, basis: QuoteBasis, earlier: readonly Discount[]): Omit<Discount, 'amount'> {
   const taken = totals(earlier)
   const lines: Record<string, Minor> = {}
   for (const line of cart.lines) {

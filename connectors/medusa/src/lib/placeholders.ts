@@ -1,5 +1,5 @@
-// Medusa lists and removes only codes that are promotions. So each code that Scrip has accepted gets one that stands in for it.
-// It takes nothing off, also when the plugin is gone.
+// Medusa lists and removes only codes that are promotions, so each accepted code gets a placeholder promotion. It discounts nothing,
+// even after the plugin is removed.
 
 import type { MedusaContainer } from '@medusajs/framework/types'
 import { Modules, PromotionStatus } from '@medusajs/framework/utils'
@@ -16,45 +16,45 @@ export interface Promotion {
 export interface Sorted {
   /** As the shop's promotions spell them. */
   own: string[]
-  /** For Scrip, spelled so that no promotion of the shop has the name of their stand-in. */
+  /** Scrip's codes, spelled so that their placeholders do not collide with the shop's promotions. */
   foreign: string[]
 }
 
 /**
- * A code that was moved is in both systems, and must count in one. While the shop's promotion is active it is the shop's, in
- * whatever capitals, since Scrip would take any. Afterwards it is Scrip's. The codes in `had` were sorted before.
+ * A migrated code exists in both systems but must count in one. It belongs to the shop while its promotion is active, ignoring case
+ * as Scrip does, and to Scrip afterwards. Codes in `had` are already classified.
  */
-export async function sortCodes(container: MedusaContainer, texts: string[], had: string[]): Promise<Sorted> {
-  const named = (await promotions(container, [...texts, ...texts.map((text) => text.trim())])).filter((promotion) => !isStandIn(promotion))
+export async function classifyCodes(container: MedusaContainer, texts: string[], had: string[]): Promise<Sorted> {
+  const named = (await promotions(container, [...texts, ...texts.map((text) => text.trim())])).filter((promotion) => !isPlaceholder(promotion))
   const sorted: Sorted = { own: [], foreign: [] }
   for (const text of texts) {
     const code = text.trim()
     const exact = named.find((promotion) => promotion.code === text && isOwn(promotion))
     const own = exact ?? (had.includes(text) ? undefined : await ownLike(container, code))
     if (own) sorted.own.push(own.code)
-    // Medusa has each name once, and Scrip reads past blanks.
+    // Medusa requires unique codes, and Scrip ignores spaces.
     else sorted.foreign.push(named.some((promotion) => promotion.code === code) ? `${code} ` : code)
   }
   return sorted
 }
 
 async function ownLike(container: MedusaContainer, code: string): Promise<Promotion | undefined> {
-  // In some databases ILIKE knows the capitals of English only.
+  // In some databases, ILIKE folds only ASCII letters.
   const alike = [{ code: { $ilike: code.replace(/[\\%_]/g, '\\$&') } }, { code: [code.toUpperCase(), code.toLowerCase()] }]
   return (await list(container, { $or: alike })).find((promotion) => isOwn(promotion) && sameCode(promotion.code, code))
 }
 
-/** Carts list the promotions that apply by themselves, too. Those do not move. */
+/** Carts also list automatic promotions, which are not migrated. */
 function isOwn(promotion: Promotion): boolean {
-  return !isStandIn(promotion) && (promotion.status === PromotionStatus.ACTIVE || promotion.is_automatic)
+  return !isPlaceholder(promotion) && (promotion.status === PromotionStatus.ACTIVE || promotion.is_automatic)
 }
 
-export function isStandIn(promotion: Pick<Promotion, 'metadata'>): boolean {
+export function isPlaceholder(promotion: Pick<Promotion, 'metadata'>): boolean {
   return promotion.metadata?.scrip === true
 }
 
-/** Their ids by code. Makes those that are missing. */
-export async function standIns(container: MedusaContainer, codes: string[]): Promise<Map<string, string>> {
+/** Returns placeholder IDs by code, creating any that are missing. */
+export async function placeholders(container: MedusaContainer, codes: string[]): Promise<Map<string, string>> {
   const ids = new Map((await promotions(container, codes)).map(({ code, id }) => [code, id]))
   for (const code of codes) {
     if (!ids.has(code)) ids.set(code, await create(container, code))
@@ -62,19 +62,19 @@ export async function standIns(container: MedusaContainer, codes: string[]): Pro
   return ids
 }
 
-/** What stands in for a gift card. Its code is money, and all staff can read promotions. */
+/** A gift card's placeholder is masked, because all staff can read promotions. */
 export function cardLabel(code: string): string {
   return `****${code.slice(-Math.min(4, Math.ceil(code.length / 2))).toUpperCase()}`
 }
 
 async function create(container: MedusaContainer, code: string): Promise<string> {
-  // A percentage cannot be 0, and of fixed amounts only those for each item can be carried over to an edited order.
+  // A percentage cannot be 0, and only per-item fixed amounts carry over to an edited order.
   const nothing = { type: 'fixed', value: 0, target_type: 'items', allocation: 'each', max_quantity: 1 } as const
-  const standIn = { code, type: 'standard', status: 'active', application_method: nothing, metadata: { scrip: true } } as const
+  const placeholder = { code, type: 'standard', status: 'active', application_method: nothing, metadata: { scrip: true } } as const
   try {
-    return (await container.resolve(Modules.PROMOTION).createPromotions(standIn)).id
+    return (await container.resolve(Modules.PROMOTION).createPromotions(placeholder)).id
   } catch (error) {
-    // Another cart may have made it at the same moment.
+    // Another cart may have created it concurrently.
     const [made] = await promotions(container, [code])
     if (!made) throw error
     return made.id

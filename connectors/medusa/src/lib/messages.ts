@@ -1,6 +1,6 @@
-// What shoppers are told of things that Scrip and the library have no sentence for.
+// Shopper messages that are specific to this plugin.
 
-const sentences = {
+const messages = {
   total_changed: {
     en: 'Your total has changed. Please review it before you pay.',
     de: 'Ihr Gesamtbetrag hat sich geändert. Bitte prüfen Sie ihn, bevor Sie bezahlen.',
@@ -11,6 +11,6 @@ const sentences = {
   },
 }
 
-export function sentence(key: keyof typeof sentences, language = ''): { key: string; message: string } {
-  return { key, message: sentences[key][/^de\b/i.test(language) ? 'de' : 'en'] }
+export function messageFor(key: keyof typeof messages, language = ''): { key: string; message: string } {
+  return { key, message: messages[key][/^de\b/i.test(language) ? 'de' : 'en'] }
 }

@@ -7,13 +7,13 @@ namespace Scrip\Connector;
 use Closure;
 
 /** The timeout budget of a shop request, and the circuit breaker. */
-final class Patience
+final class CircuitBreaker
 {
     private const FAILURES_BEFORE_PAUSE = 3;
     private const FIRST_PAUSE_MILLIS = 1000;
 
     private float $millisLeft;
-    /** @var array<string, array{array<string, mixed>, Answer}> the newest question of each subject */
+    /** @var array<string, array{array<string, mixed>, Answer}> the latest request per subject */
     private array $newest = [];
 
     public function __construct(
@@ -28,10 +28,10 @@ final class Patience
     }
 
     /**
-     * $subject is the reservation that the request is about. Only its newest answer is used again, since each question
-     * replaces what the one before has reserved. Subjects that go on with ":end" end this reservation, and are asked again after it.
+     * $subject identifies the reservation. Only its latest response is cached, because each request replaces the reservation.
+     * Subjects with the suffix ":end" release it, and are sent again after it is renewed.
      */
-    public function ask(array $request, string $subject): Answer
+    public function request(array $request, string $subject): Answer
     {
         if (($this->newest[$subject][0] ?? null) !== $request) {
             $stays = static fn (int|string $older): bool => !str_starts_with((string) $older, "$subject:end");
@@ -52,20 +52,20 @@ final class Patience
             return Answer::silence('Request skipped after repeated failures.', 'not_done');
         }
         if ($failures >= self::FAILURES_BEFORE_PAUSE) {
-            // After a pause one question finds out whether Scrip is back. The others do not wait beside it.
+            // After a pause, one request probes Scrip while the others keep failing fast.
             $this->count($failures);
         }
         $began = hrtime(true);
-        $answer = $this->transport->send($request, (int) $this->millisLeft);
+        $response = $this->transport->send($request, (int) $this->millisLeft);
         $this->millisLeft -= (hrtime(true) - $began) / 1e6;
-        if (!$answer->succeeded() && !$answer->refused() && $answer->status !== 423) {
+        if (!$response->succeeded() && !$response->refused() && $response->status !== 423) {
             $this->millisLeft = 0;
             $this->count($failures + 1);
-            ($this->log)('warning', "Scrip: {$answer->explain()} Carts use their last quote.");
+            ($this->log)('warning', "Scrip: {$response->explain()} Carts use their last quote.");
         } elseif ($failures > 0) {
             $this->count(0);
         }
-        return $answer;
+        return $response;
     }
 
     private function count(int $failures): void

@@ -7,36 +7,36 @@ namespace Scrip\Connector;
 use RangeException;
 use UnexpectedValueException;
 
-/** A cart becomes a question, and Scrip's answer becomes discounts by line. */
-final class Question
+/** Builds a cart's validation request, and converts the response to discounts per line. */
+final class QuoteRequest
 {
-    /** The server's bounds. With more codes it refuses the whole request, and with it the good ones. */
+    /** The server's limits. More codes would fail the whole request, including the valid ones. */
     private const CODES_MAX = 30;
     private const CODE_POINTS_MAX = 128;
 
-    /** @var list<string> the codes that are worth asking about */
+    /** @var list<string> the codes to validate */
     public readonly array $codes;
-    /** @var list<array<string, mixed>> the refusals of the others */
-    public readonly array $unasked;
+    /** @var list<array<string, mixed>> the declines of the other codes */
+    public readonly array $declinedLocally;
     public readonly array $cart;
-    /** The gift card that is to pay. */
+    /** The gift card to reserve. */
     public readonly ?array $card;
-    /** What is wrong with the shop's arrays. Trying again would not help the shopper, so each code is refused. */
-    public readonly ?string $mistake;
+    /** The validation error in the shop's input. A retry would not help, so every code is declined. */
+    public readonly ?string $inputError;
 
     public function __construct(array $cart, public readonly string $language, ?array $card = null)
     {
         try {
-            [$this->cart, $this->card, $this->mistake] = [Input::cart($cart), $card === null ? null : Input::card($card), null];
+            [$this->cart, $this->card, $this->inputError] = [Input::cart($cart), $card === null ? null : Input::card($card), null];
         } catch (RangeException $error) {
-            [$this->cart, $this->card, $this->mistake] = [['currency' => '', 'lines' => []], null, $error->getMessage()];
+            [$this->cart, $this->card, $this->inputError] = [['currency' => '', 'lines' => []], null, $error->getMessage()];
         }
         $typed = $card === null ? (array) ($cart['codes'] ?? []) : [is_scalar($card['code'] ?? null) ? $card['code'] : ''];
         $codes = [];
-        $unasked = [];
+        $declinedLocally = [];
         foreach (array_map('strval', array_filter($typed, 'is_scalar')) as $code) {
             $key = match (true) {
-                $this->mistake !== null => 'wrong_input',
+                $this->inputError !== null => 'wrong_input',
                 !self::mayBeCode($code) => 'not_found',
                 in_array(Wire::folded($code), array_map(Wire::folded(...), $codes), true) => 'duplicate',
                 count($codes) === self::CODES_MAX => 'not_applicable',
@@ -45,11 +45,11 @@ final class Question
             if ($key === null) {
                 $codes[] = $code;
             } else {
-                $unasked[] = Reasons::refusal($code, ['key' => $key], $language) + Wire::said(['cause' => $this->mistake]);
+                $declinedLocally[] = Reasons::refusal($code, ['key' => $key], $language) + Wire::omitNulls(['cause' => $this->inputError]);
             }
         }
         $this->codes = $codes;
-        $this->unasked = $unasked;
+        $this->declinedLocally = $declinedLocally;
     }
 
     public static function mayBeCode(string $code): bool
@@ -69,18 +69,18 @@ final class Question
             'redeemables' => array_map(Wire::voucher(...), $this->codes),
             'customer' => Wire::customer($this->cart),
             'session' => $this->placed() ? null : Wire::session($this->cart['id'], $this->cart['paying'] ?? null),
-            'order' => Wire::said(['source_id' => $this->cart['orderId'] ?? null]) + $this->order(),
+            'order' => Wire::omitNulls(['source_id' => $this->cart['orderId'] ?? null]) + $this->order(),
         ]);
     }
 
-    /** What a change of a placed order would give. Unlike a validation it knows the terms of the day of the sale. */
+    /** Previews a change to a placed order. Unlike a validation, it uses the terms at the time of sale. */
     public function dryChange(): array
     {
         $body = ['dry' => true, 'redeemables' => array_map(Wire::voucher(...), $this->codes), 'order' => $this->order()];
         return $this->post('/v1/orders/' . rawurlencode($this->cart['orderId']) . '/changes', $body);
     }
 
-    /** Without the order's number, and with what is due as its amount: the shop knows best what is left to pay. */
+    /** Omits the order ID and uses the shop's balance due, which is authoritative, as the amount. */
     public function hold(array $card, string $session): array
     {
         return $this->post('/v1/validations', [
@@ -91,13 +91,13 @@ final class Question
         ]);
     }
 
-    /** Throws if the answer does not fit the cart. */
+    /** Throws if the response does not match the cart. */
     public function read(array $body, int $now): array
     {
         $quote = ['source' => 'scrip', 'discounts' => [], 'gifts' => [], 'refused' => [], 'basis' => Kept::basis($this->cart, $now)];
         $open = array_combine(array_map(Wire::folded(...), $this->codes), $this->codes);
         $added = [];
-        // In the order in which Scrip has applied them: each order in the answer has the lines that the codes before it added.
+        // Iterate in application order: each result includes the lines added by earlier codes.
         foreach (self::verdicts($body) as $verdict) {
             $code = $open[Wire::folded($verdict['id'])] ?? null;
             unset($open[Wire::folded($verdict['id'])]);
@@ -181,10 +181,10 @@ final class Question
     private function order(): array
     {
         $items = [...array_map(Wire::item(...), $this->bought()), ...Wire::shipping($this->cart['shipping'] ?? 0)];
-        return Wire::said(['currency' => strtoupper($this->cart['currency']), 'items' => $items, 'metadata' => Wire::metadata($this->cart)]);
+        return Wire::omitNulls(['currency' => strtoupper($this->cart['currency']), 'items' => $items, 'metadata' => Wire::metadata($this->cart)]);
     }
 
-    /** Gifts stay here. A code that adds a new item each time would add another beside the one that it was sent. */
+    /** Gift lines are omitted, or a code that always adds an item would add a duplicate. */
     private function bought(): array
     {
         return array_values(array_filter($this->cart['lines'], static fn (array $line): bool => !isset($line['giftOf']) && $line['quantity'] > 0));
