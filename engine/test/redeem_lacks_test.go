@@ -82,8 +82,8 @@ func TestDeclineReportsShortfall(t *testing.T) {
 	}
 	w.shop().Create("ONCE", `{"redemption":{"quantity":1},"discount":`+offShoes+`}`)
 	w.shop().Redeem("ONCE", boots)
-	if got := lacksInWords(w.validateStack("ONCE", socks).Redeemables[0].Result.Error.Lacks); got != "refused; item of Shoes" {
-		t.Errorf("a code that is used up: %s", got)
+	if got := w.validateStack("ONCE", socks).Redeemables[0].Result.Error; got.Key != wire.KeyQuantityExceeded || got.Lacks != nil {
+		t.Errorf("a code that is used up: %+v", got)
 	}
 	w.shop().Create("FIRST", `{"discount":`+offShoes+`,"validation_rules":["`+w.rule(`{"1":{"name":"customer.first_order","conditions":{"$is":[true]}}}`).ID+`"]}`)
 	out, err := w.redemption.Explain(t.Context(), w.c, stack(t, "FIRST", boots))

@@ -147,6 +147,7 @@ func (ev *Evaluation) evaluateCode(p *Part) {
 		}
 	}
 	p.check, p.failedLimit = shard.ExaminePart(v, f, &p.use, p.adjustedCounters, nil)
+	ev.preferExhaustedLimit(p)
 	if idle && len(ev.Parts) > 1 {
 		// This overrides other declines: an omitted code never reaches the log, so the shard cannot
 		// recheck them.
