@@ -19,6 +19,8 @@ type RefusalQuery struct {
 	RequestID     string
 	// After and Before bound the time: After inclusive, Before not.
 	After, Before wire.Time
+	// WithValidations includes the failed validations of known customers.
+	WithValidations bool
 }
 
 func (q RefusalQuery) values() url.Values {
@@ -29,6 +31,9 @@ func (q RefusalQuery) values() url.Values {
 	set(v, "customer", q.Customer)
 	set(v, "order_source_id", q.OrderSourceID)
 	set(v, "request_id", q.RequestID)
+	if q.WithValidations {
+		v.Set("with_validations", "true")
+	}
 	return between(v, q.After, q.Before)
 }
 

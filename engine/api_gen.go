@@ -2244,7 +2244,7 @@ func (e *Engine) RefusalCounts(ctx context.Context, c Call, q RefusalCountQuery)
 	return e.reports.RefusalCounts(ctx, c, q)
 }
 
-// Refusals lists recent declines of all nodes, newest first. They are held only in memory; Kept
+// Refusals lists recent declines of all nodes, newest first. Each stores a bounded number; Kept
 // reports since when, how many were dropped and which nodes did not respond.
 func (e *Engine) Refusals(ctx context.Context, c Call, q RefusalQuery) (*wire.List[wire.Refusal], error) {
 	return e.reports.Refusals(ctx, c, q)

@@ -20,6 +20,7 @@ func listRefusals(x *exchange) error {
 		RequestID: q.text("request_id"),
 	}
 	filter.After, filter.Before = q.created()
+	filter.WithValidations = q.oneOf("with_validations", "true", "false") == "true"
 	q.byCursor()
 	return handleQuery(x, q, filter, x.server.engine.Refusals)
 }

@@ -3,6 +3,7 @@ package refusals
 import (
 	"encoding/binary"
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -178,6 +179,7 @@ func TestADamagedFileIsKeptAsFarAsItReads(t *testing.T) {
 		}
 		b.close()
 		names, err := b.fs.List("refusals")
+		names = slices.DeleteFunc(names, func(name string) bool { return name == ringLogName })
 		if err != nil || len(names) < 2 {
 			t.Fatalf("%v: %v", names, err)
 		}

@@ -3,9 +3,10 @@
 // log writes.
 //
 // Counters by minute, project, campaign, operation, error key and cause are stored on disk for
-// RetentionDays. The latest Config.Records declined redemptions are held in an in-memory ring
-// buffer. Unknown codes use a separate ring, so that brute-force attempts cannot evict other
-// records.
+// RetentionDays. Ring buffers hold the latest Config.Records declined redemptions, and as many
+// failed validations of known customers. Unknown codes use a third ring, so that brute-force
+// attempts cannot evict other records. The rings are written to disk in the background and expire
+// with the counters.
 //
 // # Invariants
 //
@@ -18,7 +19,7 @@
 //	F4 Files are extended by whole checksummed blocks or replaced by rename. After a failed
 //	   write, the file is rewritten from memory.
 //	F5 Only a code's last four characters are stored, and only if it has at least eight.
-//	   Customers are stored by ID only.
+//	   Customers are stored by ID only, and Erase removes their records from memory and disk.
 //
 // # Limits (P10)
 //

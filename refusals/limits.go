@@ -18,6 +18,12 @@ const (
 	// recordsMax keeps a scan of the ring in the tens of milliseconds.
 	recordsMax = 1_000_000
 
+	// ringLogGrowthMax is the growth of the ring's file that triggers compaction. Full rings take
+	// about 3 MB, and at most 12 MB.
+	ringLogGrowthMax = 16 << 20
+	// expiryIntervalMillis is how often records beyond the retention period are removed.
+	expiryIntervalMillis = 60 * minuteMillis
+
 	// stripes keeps contention low even with every core recording.
 	stripes = 16
 	// stripeCountersMax limits a stripe's counters between flushes: 500 campaigns with four reasons
@@ -54,5 +60,6 @@ const (
 const (
 	minuteMillis     = 60_000
 	retentionMinutes = RetentionDays * 24 * 60
+	retentionMillis  = retentionMinutes * minuteMillis
 	flushSeconds     = int64(FlushInterval / time.Second)
 )

@@ -19,6 +19,7 @@ type metrics struct {
 }
 
 func newMetrics(r *Recorder) *metrics {
+	before := r.rings.dropped() // by earlier runs
 	opts := func(name, help string) prometheus.Opts {
 		return prometheus.Opts{Namespace: "scrip", Subsystem: "refusals", Name: name, Help: help}
 	}
@@ -38,7 +39,7 @@ func newMetrics(r *Recorder) *metrics {
 		diskBytes: prometheus.NewGauge(prometheus.GaugeOpts(opts("disk_bytes", "Bytes of the counters' files."))),
 		overwritten: prometheus.NewCounterFunc(prometheus.CounterOpts(
 			opts("overwritten_records_total", "Records overwritten in the ring by newer ones.")),
-			func() float64 { return float64(r.rings.dropped()) }),
+			func() float64 { return float64(r.rings.dropped() - before) }),
 	}
 	m.redemptions = m.recordedTotal.WithLabelValues(Redemption.String())
 	m.validates = m.recordedTotal.WithLabelValues(Validation.String())

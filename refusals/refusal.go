@@ -12,7 +12,7 @@ import (
 // Operation is the kind of request declined. The values are persisted; never renumber them.
 type Operation uint8
 
-// The operations. Only redemptions are kept in the ring.
+// The operations.
 const (
 	Redemption Operation = 1
 	Validation Operation = 2
@@ -58,7 +58,7 @@ type Refusal struct {
 
 // Record is a decline read from the ring.
 type Record struct {
-	Ticket    uint64 // sequence number since Open, from 1
+	Ticket    uint64 // sequence number, from 1
 	Time      int64  // unix ms
 	Key       string
 	Project   uint32
@@ -72,6 +72,8 @@ type Record struct {
 	Cause     string
 	Rule      uint32
 	Branch    uint32
+	// Validation distinguishes a failed validation from a declined redemption.
+	Validation bool
 }
 
 // scopes maps the ring's scope numbers to wire values.

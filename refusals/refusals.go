@@ -2,6 +2,7 @@ package refusals
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/internal/clock"
 	"github.com/scrip-engine/scrip/wire"
 )
@@ -36,6 +38,7 @@ type Recorder struct {
 	names    *names
 	counters *counters
 	rings    *rings
+	ringLog  *ringLog
 	store    *store
 	opened   int64
 
@@ -75,6 +78,10 @@ func newRecorder(cfg Config) (*Recorder, error) {
 	r := &Recorder{clock: cfg.Clock, log: cfg.Logger, names: newNames(), counters: newCounters(),
 		opened: cfg.Clock.UnixMilli(), stop: func() {}}
 	r.rings = newRings(cfg.Records, r.names.number(wire.KeyNotFound))
+	r.ringLog = &ringLog{fs: cfg.FS, path: cfg.FS.PathJoin(cfg.Dir, ringLogName), rings: r.rings, names: r.names, since: r.opened}
+	if err := r.ringLog.load(r.opened); err != nil {
+		r.log.Warn("some recent declines could not be loaded", "error", err)
+	}
 	m := newMetrics(r)
 	r.store = &store{fs: cfg.FS, dir: cfg.Dir, log: cfg.Logger, names: r.names, metrics: m, counters: r.counters,
 		current: countMap{}, unsaved: countMap{}}
@@ -87,19 +94,23 @@ func newRecorder(cfg Config) (*Recorder, error) {
 	return r, nil
 }
 
-// Note counts a decline and, for a redemption, adds it to the ring. It never blocks on I/O.
+// Note counts a decline and stores it, unless it is an anonymous validation. It never blocks on I/O.
 func (r *Recorder) Note(n Refusal) {
 	if n.Time == 0 {
 		n.Time = r.clock.UnixMilli()
 	}
 	key := r.names.number(n.Key)
 	r.counters.add(newCounterKey(minuteOf(n.Time), n.Project, n.Campaign, key, n.Operation).withCause(causeNumber(n.Cause)))
-	if n.Operation == Redemption {
+	if n.Operation == Redemption || n.Operation == Validation && n.Customer != (coupon.ID{}) {
 		r.rings.put(&n, key)
 	}
 }
 
-// Opened returns when recording began, in Unix ms. Tickets are valid only within one run.
+// Erase durably removes the records of the customers for which erased returns true. After an error
+// they may remain on disk until a retry or flush succeeds.
+func (r *Recorder) Erase(erased func(customer coupon.ID) bool) error { return r.ringLog.erase(erased) }
+
+// Opened returns when this run began, in Unix ms. Tickets are valid only within one run.
 func (r *Recorder) Opened() int64 { return r.opened }
 
 func (r *Recorder) flushEvery(ctx context.Context, every time.Duration) {
@@ -115,10 +126,11 @@ func (r *Recorder) flushEvery(ctx context.Context, every time.Duration) {
 	}
 }
 
-// flush persists the counters. Failures are retried on every tick.
+// flush persists the counters and records. Failures are retried on every tick.
 func (r *Recorder) flush() {
 	began := time.Now()
-	err := r.store.flush(r.clock.UnixMilli())
+	now := r.clock.UnixMilli()
+	err := errors.Join(r.store.flush(now), r.ringLog.flush(now))
 	r.store.metrics.flushed(time.Since(began), err)
 	switch {
 	case err != nil && !r.failing.Swap(true):
@@ -133,7 +145,8 @@ func (r *Recorder) Close() error {
 	r.closing.Do(func() {
 		r.stop()
 		r.work.Wait()
-		r.err = r.store.close(r.clock.UnixMilli())
+		now := r.clock.UnixMilli()
+		r.err = errors.Join(r.store.close(now), r.ringLog.close(now))
 	})
 	return r.err
 }

@@ -16,58 +16,74 @@ import (
 type ring struct {
 	next  atomic.Uint64 // turns claimed
 	slots []slot
+	saved uint64 // last turn written to disk; guarded by ringLog.mu
 }
 
-// rings separates unknown codes, so that brute-force attempts cannot evict other declines.
+// rings separates unknown codes and validations, so that neither can evict declined redemptions.
 type rings struct {
-	tickets atomic.Uint64 // orders records across both rings
-	unknown uint16        // the key of a code that does not exist
-	guessed *ring
-	others  *ring
+	tickets     atomic.Uint64 // orders records across the rings
+	unknown     uint16        // the key of a code that does not exist
+	guessed     *ring
+	others      *ring
+	validations *ring
 }
 
 func newRings(records int, unknown uint16) *rings {
-	return &rings{unknown: unknown, guessed: newRing(max(records/guessedShare, 1)), others: newRing(records)}
+	return &rings{unknown: unknown, guessed: newRing(max(records/guessedShare, 1)), others: newRing(records),
+		validations: newRing(records)}
 }
+
+// all returns the rings. Their order is persisted.
+func (r *rings) all() [3]*ring { return [...]*ring{r.others, r.guessed, r.validations} }
 
 func (r *rings) put(n *Refusal, key uint16) {
 	to := r.others
 	if key == r.unknown {
 		to = r.guessed
+	} else if n.Operation == Validation {
+		to = r.validations
 	}
 	to.put(n, key, r.tickets.Add(1))
 }
 
-// dropped counts what was overwritten.
+// dropped counts the overwritten records, except in the ring of validations.
 func (r *rings) dropped() uint64 { return r.guessed.dropped() + r.others.dropped() }
 
 type slot struct {
-	mu     sync.Mutex
-	turn   uint64 // guarded by mu, like all that follows; 0 is an empty slot
-	ticket uint64
+	mu   sync.Mutex
+	turn uint64 // guarded by mu, like entry
+	entry
+}
 
-	time     int64
-	code     uint64 // CodeHash
-	voucher  coupon.ID
-	customer coupon.ID
-	project  uint32
-	campaign uint32
-	rule     uint32
-	branch   uint32
-	key      uint16
-	scope    uint8
-	cause    uint8
-	tail     uint8 // lengths of the strings packed in text
-	order    uint8
-	request  uint8
-	text     [tailBytesMax + orderBytesMax + requestIDBytesMax]byte
+// entry is a stored decline.
+type entry struct {
+	ticket uint64 // 0 if the slot is empty
+
+	time      int64
+	code      uint64 // CodeHash
+	voucher   coupon.ID
+	customer  coupon.ID
+	project   uint32
+	campaign  uint32
+	rule      uint32
+	branch    uint32
+	key       uint16
+	operation Operation
+	scope     uint8
+	cause     uint8
+	tail      uint8 // lengths of the strings packed in text
+	order     uint8
+	request   uint8
+	text      [tailBytesMax + orderBytesMax + requestIDBytesMax]byte
 }
 
 func newRing(records int) *ring { return &ring{slots: make([]slot, records)} }
 
+func (r *ring) slotOf(turn uint64) *slot { return &r.slots[(turn-1)%uint64(len(r.slots))] }
+
 func (r *ring) put(n *Refusal, key uint16, ticket uint64) {
 	turn := r.next.Add(1)
-	s := &r.slots[(turn-1)%uint64(len(r.slots))]
+	s := r.slotOf(turn)
 	s.mu.Lock()
 	if turn > s.turn { // otherwise a later writer got here first
 		s.turn, s.ticket = turn, ticket
@@ -80,11 +96,16 @@ func (s *slot) fill(n *Refusal, key uint16) {
 	s.time, s.code, s.voucher, s.customer = n.Time, n.CodeHash, n.Voucher, n.Customer
 	s.project, s.campaign, s.rule, s.branch = n.Project, n.Campaign, n.Rule, n.Branch
 	s.key, s.scope, s.cause = key, scopeNumber(n.Scope), causeNumber(n.Cause)
-	at := copy(s.text[:tailBytesMax], TailOf(n.Code))
+	s.operation = n.Operation
+	s.setText(TailOf(n.Code), n.Order, n.RequestID)
+}
+
+func (s *entry) setText(tail, order, request string) {
+	at := copy(s.text[:tailBytesMax], tail)
 	s.tail = uint8(at)
-	s.order = uint8(copy(s.text[at:at+orderBytesMax], n.Order))
+	s.order = uint8(copy(s.text[at:at+orderBytesMax], order))
 	at += int(s.order)
-	s.request = uint8(copy(s.text[at:at+requestIDBytesMax], n.RequestID))
+	s.request = uint8(copy(s.text[at:at+requestIDBytesMax], request))
 }
 
 // read copies the record with a ticket; false when it was overwritten.
@@ -99,7 +120,7 @@ func (s *slot) read(ticket uint64, names *names) (rec Record, ok bool) {
 		Ticket: ticket, Time: s.time, Key: names.texts[s.key], Project: s.project, Campaign: s.campaign,
 		Voucher: s.voucher, Customer: s.customer, Scope: scopes[s.scope], Cause: causes[s.cause], Rule: s.rule, Branch: s.branch,
 		CodeTail: string(s.text[:tail]), Order: string(s.text[tail:order]),
-		RequestID: string(s.text[order : order+int(s.request)]),
+		RequestID: string(s.text[order : order+int(s.request)]), Validation: s.operation == Validation,
 	}, true
 }
 
@@ -110,15 +131,31 @@ type ringMatch struct {
 
 // find appends matching records, locking one slot at a time.
 func (r *ring) find(matches func(*slot) bool, to []ringMatch) []ringMatch {
-	for i := range r.slots {
+	for i := range r.used() {
 		s := &r.slots[i]
 		s.mu.Lock()
-		if s.turn != 0 && matches(s) {
+		if s.ticket != 0 && matches(s) {
 			to = append(to, ringMatch{s.ticket, s})
 		}
 		s.mu.Unlock()
 	}
 	return to
+}
+
+// used returns the number of slots that were ever claimed.
+func (r *ring) used() uint64 { return min(r.next.Load(), uint64(len(r.slots))) }
+
+// remove clears the matching records and reports whether there were any.
+func (r *ring) remove(matches func(*entry) bool) (removed bool) {
+	for i := range r.used() {
+		s := &r.slots[i]
+		s.mu.Lock()
+		if s.ticket != 0 && matches(&s.entry) {
+			s.entry, removed = entry{}, true
+		}
+		s.mu.Unlock()
+	}
+	return removed
 }
 
 func (r *ring) dropped() uint64 {
@@ -144,6 +181,8 @@ type RecentQuery struct {
 	// Before is a cursor that selects lower tickets. 0 starts at the newest.
 	Before uint64
 	Limit  int
+	// WithValidations includes failed validations. Nodes up to v1.2.0 ignore it.
+	WithValidations bool `json:",omitempty"`
 }
 
 // Recent is a page of declines, newest first.
@@ -152,13 +191,15 @@ type Recent struct {
 	// Total counts all matches seen during the scan.
 	Total int
 	More  bool
-	// Dropped counts records overwritten since Open, across all projects.
+	// Dropped counts records overwritten, across all projects.
 	Dropped uint64
+	// Since is the start of recording or of the retention period, in Unix ms.
+	Since int64
 }
 
 // Recent queries recent declines, locking one slot at a time.
 func (r *Recorder) Recent(q *RecentQuery) Recent {
-	out := Recent{Dropped: r.rings.dropped()}
+	out := Recent{Dropped: r.rings.dropped(), Since: max(r.ringLog.since, r.clock.UnixMilli()-retentionMillis)}
 	key := r.names.number(q.Key)
 	if q.Key != "" && key == 0 && q.Key != other {
 		return out
@@ -172,6 +213,10 @@ func (r *Recorder) Recent(q *RecentQuery) Recent {
 	}
 	match := func(s *slot) bool { return q.matches(s, key, tail) }
 	all := r.rings.guessed.find(match, r.rings.others.find(match, nil))
+	if q.WithValidations {
+		all = r.rings.validations.find(match, all)
+		out.Dropped += r.rings.validations.dropped()
+	}
 	slices.SortFunc(all, func(a, b ringMatch) int { return cmp.Compare(b.ticket, a.ticket) })
 	out.Total = len(all)
 	for _, f := range all {
@@ -193,6 +238,7 @@ func (r *Recorder) Recent(q *RecentQuery) Recent {
 func (q *RecentQuery) matches(s *slot, key uint16, code string) bool {
 	tail, order := int(s.tail), int(s.tail)+int(s.order)
 	return s.project == q.Project &&
+		(q.WithValidations || s.operation != Validation) &&
 		(!q.ByCampaign || s.campaign == q.Campaign) &&
 		(q.Key == "" || s.key == key) &&
 		(q.Customer == coupon.ID{} || s.customer == q.Customer) &&

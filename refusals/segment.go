@@ -27,6 +27,7 @@ const (
 	kindHead   blockKind = 1 // file header
 	kindCounts blockKind = 2 // counter increments
 	kindClosed blockKind = 3 // clean shutdown marker
+	kindRecord blockKind = 4 // one decline; see ringLog
 )
 
 var errDamaged = errors.New("refusals: damaged block")

@@ -6,10 +6,12 @@ const (
 	OperationValidation = "validation"
 )
 
-// Refusal is a declined redemption, held in the memory of the node that declined it. Declines
+// Refusal is a declined redemption or validation, stored by the node that declined it. Declines
 // change no state and do not appear in redemption lists.
 type Refusal struct {
 	Object string `json:"object"` // refusal
+	// Operation is OperationRedemption or OperationValidation.
+	Operation string `json:"operation,omitempty"`
 	// Key and LimitScope are from the returned error.
 	Key        string `json:"key"`
 	LimitScope string `json:"limit_scope,omitempty"`
@@ -33,7 +35,7 @@ type Refusal struct {
 
 // RefusalsKept describes the coverage of a list of declines.
 type RefusalsKept struct {
-	// Since is when the most recently started node began recording.
+	// Since is the time since which all nodes have records.
 	Since Time `json:"since"`
 	// Dropped counts the entries evicted since then.
 	Dropped int64 `json:"dropped"`

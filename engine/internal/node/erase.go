@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/scrip-engine/scrip/catalog"
+	"github.com/scrip-engine/scrip/coupon"
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/internal/binread"
 	"github.com/scrip-engine/scrip/raftstore"
@@ -114,6 +115,11 @@ func (n *Node) PurgeErased(ctx context.Context) {
 		n.Log.Error("an erased customer or revoked key is not on the erasure list yet", "error", err)
 	}
 	erased, failed := n.erasedCount(), false
+	if err := n.eraseDeclines(); err != nil {
+		n.Log.Warn("an erased customer's declines are not purged yet", "error", err)
+		n.EraseSoon()
+		failed = true
+	}
 	for _, g := range n.Shards {
 		if !NeedsPurge(g) {
 			continue
@@ -142,6 +148,22 @@ func (n *Node) PurgeErased(ctx context.Context) {
 		return
 	}
 	n.logErased.Store(erased)
+}
+
+// eraseDeclines removes erased customers from this node's decline log.
+func (n *Node) eraseDeclines() error {
+	if n.logErased.Load() == n.erasedCount() {
+		return nil
+	}
+	erased := map[coupon.ID]bool{}
+	for _, g := range n.Shards {
+		for i := range g.State.ForgottenCount() {
+			if f, ok := g.State.Forgotten(i); ok {
+				erased[f.ID] = true
+			}
+		}
+	}
+	return n.Declines.Erase(func(id coupon.ID) bool { return erased[id] })
 }
 
 // logEraseWait is far longer than rewriting the log takes.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/scrip-engine/scrip/engine/internal/core"
 	"github.com/scrip-engine/scrip/jobs"
+	"github.com/scrip-engine/scrip/refusals"
 )
 
 // Node extends a Core with disk, clock, cluster and backup management.
@@ -26,6 +27,9 @@ type Node struct {
 	Erasures    *erasureList
 	Recovery    *BackupInfo  // set in recovery mode
 	Uploads     *jobs.Runner // owns import files, which backups include
+
+	// Declines is the decline log, from which erased customers are purged.
+	Declines *refusals.Recorder
 
 	// Services of higher layers, set before the node opens.
 	Rollbacks  interface{ BlocksArchiving(now time.Time) bool }

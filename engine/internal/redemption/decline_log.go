@@ -14,8 +14,14 @@ import (
 func (svc *Service) OpenDeclineLog() error {
 	r, err := refusals.Open(refusals.Config{FS: svc.core.FS, Dir: svc.core.FS.PathJoin(svc.node.Settings.Dir, "refusals"),
 		Clock: svc.core.Clock, Logger: svc.core.Log, Registerer: svc.core.Registerer})
-	svc.RefusalLog = r
-	return err
+	if err != nil {
+		return err
+	}
+	svc.RefusalLog, svc.node.Declines = r, r
+	if svc.node.Settings.AcceptDataLoss { // lost IDs will be assigned to other customers
+		return r.Erase(func(coupon.ID) bool { return true })
+	}
+	return nil
 }
 
 // failed records a failed redemption and returns the error that the caller may see.
@@ -38,6 +44,9 @@ func (co *Checkout) logDecline(op refusals.Operation, err error) {
 	}
 	n := refusals.Refusal{Operation: op, Key: e.Key, Project: co.Call.Caller.Project, Customer: co.Customer.ID,
 		RequestID: co.Call.RequestID, Scope: e.LimitScope, Cause: causeOf(e), Branch: co.location.Branch}
+	if co.Customer.Create != nil { // a decline does not create the customer
+		n.Customer = coupon.ID{}
+	}
 	p := co.blamedPart()
 	if p == nil && len(co.req.Redeemables) > 0 { // declined before the code was resolved
 		n.Code = co.req.Redeemables[0].ID

@@ -31,9 +31,11 @@ type RefusalQuery struct {
 	RequestID string
 	// After and Before bound the time: [After, Before).
 	After, Before wire.Time
+	// WithValidations includes the failed validations of known customers.
+	WithValidations bool
 }
 
-// Refusals lists recent declines of all nodes, newest first. They are held only in memory; Kept
+// Refusals lists recent declines of all nodes, newest first. Each stores a bounded number; Kept
 // reports since when, how many were dropped and which nodes did not respond.
 func (svc *Service) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (*wire.List[wire.Refusal], error) {
 	c.Stale = true // available without a leader
@@ -41,7 +43,7 @@ func (svc *Service) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (
 	if err != nil {
 		return nil, err
 	}
-	rq := refusals.RecentQuery{Project: p.Ordinal, Key: q.Key, Order: q.Order, RequestID: q.RequestID,
+	rq := refusals.RecentQuery{Project: p.Ordinal, Key: q.Key, Order: q.Order, RequestID: q.RequestID, WithValidations: q.WithValidations,
 		From: int64(q.After), Until: int64(q.Before), Limit: lists.SizeOf(lists.Page{Limit: q.Limit})}
 	places, err := svc.declineCursor(&c, q.Cursor)
 	if err != nil {
@@ -54,7 +56,7 @@ func (svc *Service) Refusals(ctx context.Context, c core.Call, q RefusalQuery) (
 		return nil, err
 	}
 	out.AsOf = wire.Time(svc.core.Clock.UnixMilli())
-	out.Kept = &wire.RefusalsKept{Since: wire.Time(found.Opened), Dropped: int64(found.Dropped)}
+	out.Kept = &wire.RefusalsKept{Since: wire.Time(found.Since), Dropped: int64(found.Dropped)}
 	if len(missing) > 0 {
 		out.Kept.MissingNodes = &missing
 	}
@@ -134,6 +136,10 @@ func (svc *Service) renderLoggedDecline(v catalog.View, r *refusals.Record) wire
 	out := wire.Refusal{ValidationRuleID: rule, Object: "refusal", Key: r.Key, LimitScope: r.Scope, Cause: r.Cause, CodeLastFour: r.CodeTail,
 		CampaignID: vouchers.CampaignID(v, r.Campaign), OrderSourceID: r.Order, RequestID: r.RequestID, CreatedAt: wire.Time(r.Time)}
 	out.BranchID, _ = domain.LocationIDs(v, shard.Spot{Branch: r.Branch})
+	out.Operation = wire.OperationRedemption
+	if r.Validation {
+		out.Operation = wire.OperationValidation
+	}
 	if r.Voucher.Seq != 0 {
 		out.VoucherID = svc.core.Secret.FormatID(coupon.PrefixVoucher, r.Voucher)
 	}

@@ -54,7 +54,7 @@ func TestDeclinesAreLogged(t *testing.T) {
 			t.Error("no customer")
 		}
 		r.CustomerID = ""
-		want := wire.Refusal{Object: "refusal", Key: wire.KeyQuantityExceeded, LimitScope: wire.ScopePerCode, Cause: wire.ScopePerCode, CodeLastFour: "0001",
+		want := wire.Refusal{Object: "refusal", Operation: wire.OperationRedemption, Key: wire.KeyQuantityExceeded, LimitScope: wire.ScopePerCode, Cause: wire.ScopePerCode, CodeLastFour: "0001",
 			VoucherID: v.ID, CampaignID: camp.ID, OrderSourceID: "o-7", RequestID: "trace-1", CreatedAt: wire.Time(bootstraptest.Epoch + 60_000)}
 		if r != want {
 			t.Errorf("got  %+v\nwant %+v", r, want)
@@ -91,7 +91,7 @@ func TestDeclinesAreLogged(t *testing.T) {
 		if n := w.refusalCounts(reports.RefusalCountQuery{}); n.Total != 4 || n.MayMissSeconds != 0 {
 			t.Errorf("after a restart: %+v", n)
 		}
-		if n := w.refusalList(reports.RefusalQuery{}); n.Total != 0 || n.Kept.Since != wire.Time(bootstraptest.Epoch+60_000) {
+		if n := w.refusalList(reports.RefusalQuery{}); n.Total != 3 || n.Kept.Since != wire.Time(bootstraptest.Epoch) {
 			t.Errorf("after a restart: %+v", n)
 		}
 	})

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"encoding/json"
@@ -135,7 +136,7 @@ func (svc *Service) clusterDeclines(ctx context.Context, c *core.Call, rq *refus
 		}
 		p.opened = a.response.Opened
 		next, lists = append(next, p), append(lists, a.response)
-		found.Opened = max(found.Opened, a.response.Opened)
+		found.Since = max(found.Since, cmp.Or(a.response.Since, a.response.Opened)) // v1.2.0 sends only Opened
 		found.Total += a.response.Total
 		found.Dropped += a.response.Dropped
 	}
