@@ -1314,6 +1314,32 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/CampaignOverview'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/demo:
+    get:
+      operationId: getDemo
+      tags: [Campaigns]
+      summary: Retrieve the demo status
+      description: 'Reports whether the project is the sample shop of `scrip serve --demo`. *Scrip extension.*'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Demo'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/demo/flash-sale:
+    post:
+      operationId: startDemoSale
+      tags: [Campaigns]
+      summary: Run the sample flash sale
+      description: 'Raises the limit of the sample campaign to leave 200 uses, then attempts 400 redemptions over 16 seconds in the background. Has no effect during a sale. Requires a signed-in owner, the sample shop, and no sink, webhook or mail server. *Scrip extension.*'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Demo'}
+        default: {$ref: '#/components/responses/Error'}
   /v1/overview/week:
     get:
       operationId: getWeekOverview
@@ -3878,13 +3904,14 @@ paths:
       operationId: listRefusals
       tags: [Reports]
       summary: List recent declines
-      description: 'Returns declined redemptions, newest first. Each node keeps a limited number in memory until it restarts. *Scrip extension.*'
+      description: 'Returns declined redemptions, newest first. Each node stores its latest 10,000 for up to 35 days. *Scrip extension.*'
       parameters:
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/CampaignFilter'
         - $ref: '#/components/parameters/CustomerFilter'
         - $ref: '#/components/parameters/ErrorKeyFilter'
+        - {name: with_validations, in: query, schema: {type: boolean}, description: 'Also lists the failed validations of known customers.'}
         - {name: code, in: query, schema: {type: string}, description: 'The code, or its last four characters.'}
         - {name: order_source_id, in: query, schema: {type: string}}
         - {name: request_id, in: query, schema: {type: string}}
@@ -10043,6 +10070,17 @@ components:
         missing: {type: integer, description: 'The increase needed to last until the campaign expires at the current rate. Omitted if the limit is sufficient or the expiration date is too distant.'}
         too_early: {type: boolean, description: 'Whether there is too little usage data for a forecast. If so, `empty_at` and `missing` are omitted.'}
         former_discount: {type: boolean, description: 'Whether the rate reflects a previous discount that cannot predict the cost of the current one. Forecasts do adjust for a changed percentage or amount.'}
+    Demo:
+      description: The status of the sample shop.
+      type: object
+      required: [object, seeded, running]
+      properties:
+        object: {type: string, const: demo}
+        seeded: {type: boolean, description: 'Whether the project is the sample shop and the server runs with `--demo`.'}
+        campaign_id: {type: string, description: 'The campaign of the sample flash sale.'}
+        customer: {type: string, description: 'The source ID of a sample customer.'}
+        running: {type: boolean, description: 'Whether the sale is in progress.'}
+        disabled_by: {type: string, enum: [sink, webhook, mail_server], description: 'The integration that disables the sale, if any.'}
     WeekOverview:
       description: Precomputed project totals for this week and last week.
       type: object
@@ -13035,11 +13073,12 @@ components:
         total: {type: integer, minimum: 0}
         has_more: {type: boolean}
     Refusal:
-      description: A declined redemption, kept in the memory of the node that declined it. Declines change no data and do not appear in redemption lists.
+      description: A declined redemption or validation, stored by the node that declined it. Declines change no data and do not appear in redemption lists.
       type: object
       required: [object, key, created_at]
       properties:
         object: {type: string, const: refusal}
+        operation: {type: string, enum: [redemption, validation]}
         key: {type: string, description: 'The error key that was returned.'}
         limit_scope: {$ref: '#/components/schemas/LimitScope'}
         cause: {$ref: '#/components/schemas/RefusalCause'}
@@ -13087,7 +13126,7 @@ components:
         next_cursor: {type: string, description: 'An opaque value to pass as `cursor` for the next page.'}
         more_starting_after: {type: string, description: 'For transaction lists, the value to pass as `starting_after_id` for the next page.'}
         as_of: {type: string, format: date-time, description: 'The time that the response reflects.'}
-        since: {type: string, format: date-time, description: 'When the most recently started node began recording.'}
+        since: {type: string, format: date-time, description: 'The time since which all nodes have records.'}
         dropped: {type: integer, minimum: 0, description: 'The number of declines evicted since then.'}
         missing_nodes: {type: array, items: {type: string}, description: 'Nodes that did not respond. Their declines are not included.'}
     RefusalCounts:

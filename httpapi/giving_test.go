@@ -110,7 +110,7 @@ var givesNothing = map[string]string{
 	"events.track": "they earn what the rules say", "events.test": "nothing has happened", "exports": "files", "keys": "no key gets more than its maker has", "guessers": "who guesses codes",
 	"projects": "a new project has nothing, and its other settings are no offers", "team": "people", "mails": "texts", "mail_texts": "texts", "webhooks": "events", "sinks": "events", "sources": "commands have the rights of a key",
 	"promotions": "discounts, which pay no card", "referrals": "who has brought whom", "redemptions": "money is spent, or comes back",
-	"branches": "where something is done", "tills": "who is where",
+	"demo": "discounts in the sample shop", "branches": "where something is done", "tills": "who is where",
 	"vouchers.replace": "money that was there moves, by the right of a balance",
 	"vouchers.balance": "goodwill, which has a limit of its own", "vouchers.redeem": "money is spent", "vouchers.end_pin_wait": "the card still needs its PIN", "vouchers.release_session": "money that was held", "sessions": "money that was held", "members.redeem": "points are spent",
 	"members.of_program.redeem": "points are spent", "members.pending_points": "needs the right of a balance by its area",

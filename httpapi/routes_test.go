@@ -109,6 +109,8 @@ var calls = map[string]struct {
 	"campaigns.disable":      {"/v1/campaigns/spring/disable", "", "SetCampaignEnabled spring false", 200},
 	"campaigns.live":         {"/v1/campaigns/spring/live", "", "CampaignLive spring", 200},
 	"overview.campaigns":     {"/v1/overview/campaigns?state=open&search=boots&page=2", "", "CampaignOverview {State:open CampaignType: Search:boots Limit:10 Number:2}", 200},
+	"demo.get":               {"/v1/demo", "", "", 200},
+	"demo.flash_sale":        {"/v1/demo/flash-sale", "", "", 404},
 	"overview.week":          {"/v1/overview/week", "", "WeekOverview", 200},
 	"campaigns.report":       {"/v1/campaigns/spring/report?from=2027-01-01&to=2027-01-31", "", "CampaignReport spring 2027-01-01 2027-01-31", 200},
 	"campaigns.preflight":    {"/v1/campaigns/spring/preflight", `{"vouchers_count":30}`, "Preflight spring 30", 200},
@@ -303,8 +305,8 @@ var calls = map[string]struct {
 	"events.test":           {"/v1/events/test", `{"type":"voucher.created","receiver":"webh_1"}`, "SendTestEvent voucher.created webh_1", 200},
 	"events.list":           {"/v1/events?cursor=c&limit=5", "", "Events c 5", 200},
 
-	"refusals.list": {"/v1/refusals?limit=5&cursor=c&campaign=spring&key=not_found&code=1234&customer=ann&order_source_id=o&request_id=r&created_at[after]=1970-01-01T00:00:00.001Z", "",
-		"Refusals {Limit:5 Cursor:c Campaign:spring Key:not_found Code:1234 Customer:ann Order:o RequestID:r After:1970-01-01T00:00:00.001Z Before:}", 200},
+	"refusals.list": {"/v1/refusals?limit=5&cursor=c&campaign=spring&key=not_found&code=1234&customer=ann&order_source_id=o&request_id=r&with_validations=true&created_at[after]=1970-01-01T00:00:00.001Z", "",
+		"Refusals {Limit:5 Cursor:c Campaign:spring Key:not_found Code:1234 Customer:ann Order:o RequestID:r After:1970-01-01T00:00:00.001Z Before: WithValidations:true}", 200},
 	"refusals.counts": {"/v1/refusals/counts?campaign=spring&key=not_found&operation=validation&step=hour&created_at[before]=1970-01-01T00:00:00.002Z", "",
 		"RefusalCounts {Campaign:spring Key:not_found Operation:validation ByCause:false Step:hour After: Before:1970-01-01T00:00:00.002Z}", 200},
 

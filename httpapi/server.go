@@ -50,6 +50,8 @@ type Config struct {
 	Languages languages.Set
 	// Tracer is set by scrip serve when tracing is enabled. Other programs leave it nil.
 	Tracer tracing.Tracer
+	// Demo is set by scrip serve --demo. Other programs leave it nil.
+	Demo demoService
 }
 
 // Server serves the public API. Create one with New.
@@ -61,6 +63,7 @@ type Server struct {
 	proxies  atomic.Pointer[[]netip.Prefix]
 	provider atomic.Pointer[provider] // nil without single sign-on
 	metrics  *metrics
+	demo     demoService    // nil unless the server is a demo
 	tracer   tracing.Tracer // nil if tracing is off
 	http     *fasthttp.Server
 	help     map[string]string // error key to Link header
@@ -119,7 +122,7 @@ func New(c Config) (*Server, error) {
 	}
 	limits := c.Limits.withDefaults()
 	s := &Server{
-		engine: c.Engine, log: c.Logger, tracer: c.Tracer, limits: limits, help: helpLinks(c.DocsURL),
+		engine: c.Engine, log: c.Logger, tracer: c.Tracer, demo: c.Demo, limits: limits, help: helpLinks(c.DocsURL),
 		concurrency:   newConcurrencyLimit(limits.Requests),
 		memory:        memoryLimit{max: limits.LargeBytes, waitMax: limits.LargeWaitMax},
 		streams:       streams{perKey: map[uint32]int{}},

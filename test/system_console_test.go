@@ -21,6 +21,7 @@ func TestSystemConsoleBranches(t *testing.T)  { usePages(t, "branches.mjs") }
 func TestSystemConsoleCart(t *testing.T)      { usePages(t, "cart.mjs") }
 func TestSystemConsoleClosing(t *testing.T)   { usePages(t, "closing.mjs") }
 func TestSystemConsoleBasics(t *testing.T)    { usePages(t, "console.mjs") }
+func TestSystemConsoleDemo(t *testing.T)      { usePages(t, "demo.mjs") }
 func TestSystemConsoleDue(t *testing.T)       { usePages(t, "due.mjs") }
 func TestSystemConsoleGoods(t *testing.T)     { usePages(t, "goods.mjs") }
 func TestSystemConsoleJobs(t *testing.T)      { usePages(t, "jobs.mjs") }

@@ -52,7 +52,7 @@ func (s *demoShop) plan() {
 			s.at(date.Add(s.hour()), s.order)
 		}
 		for range 1 + day%3 {
-			s.at(date.Add(s.hour()), s.sellCard)
+			s.at(date.Add(s.hour()), s.issueCard)
 		}
 	}
 	ago := func(days int, hour time.Duration) time.Time {
@@ -63,6 +63,10 @@ func (s *demoShop) plan() {
 		return err
 	})
 	s.at(ago(3, 10), s.goodwill)
+	s.at(ago(1, 12), func(ctx context.Context) error { // an expired code in the cart
+		order := &wire.Order{Amount: wire.Some[int64](demoAmount)}
+		return s.e.Validate(ctx, s.call, client.ForCode("BELLWEEK", Visitor, order), new(wire.ValidationResponse))
+	})
 }
 
 // hour returns a random time of day, biased toward the evening.
@@ -209,7 +213,7 @@ func (s *demoShop) earn(ctx context.Context, p *demoPerson, order string, amount
 	return s.e.Redeem(ctx, s.call, spend, new(wire.RedeemResponse))
 }
 
-func (s *demoShop) sellCard(ctx context.Context) error {
+func (s *demoShop) issueCard(ctx context.Context) error {
 	buyer, err := s.visitor(ctx)
 	if err != nil {
 		return err

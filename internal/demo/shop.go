@@ -92,6 +92,7 @@ func (s *demoShop) simulate(ctx context.Context) error {
 	}
 	s.plan()
 	s.planProductSales()
+	s.planCardSales()
 	for len(s.steps) > 0 {
 		next := s.steps[0]
 		s.steps = s.steps[1:]
@@ -102,7 +103,7 @@ func (s *demoShop) simulate(ctx context.Context) error {
 	}
 	s.clock.Set(s.now)
 	// Write once at the current time, or startup would warn of a clock gap.
-	if err := s.sellCard(ctx); err != nil {
+	if err := s.issueCard(ctx); err != nil {
 		return err
 	}
 	// Add earning rules last; simulated points were awarded explicitly.
@@ -131,6 +132,11 @@ func (s *demoShop) open(ctx context.Context) error {
 	if err := LoadExample(ctx, s.e); err != nil {
 		return err
 	}
+	season := &wire.CampaignUpdate{DisplayName: wire.Some("Summer sale"), DisplayNames: wire.Some(wire.Raw(`{"de":"Sommeraktion"}`)),
+		ExpirationDate: wire.Some(wire.Time(s.now.AddDate(0, 0, 90).Truncate(24 * time.Hour).UnixMilli()))}
+	if _, err := s.e.UpdateCampaign(ctx, s.call, "summer-sale", season); err != nil {
+		return err
+	}
 	if _, err := s.e.PutMetadataSchema(ctx, s.call, "", &wire.MetadataSchemaPut{RelatedObject: "customer", Properties: wire.Raw(s.Consents)}); err != nil {
 		return err
 	}
@@ -152,7 +158,7 @@ func (s *demoShop) open(ctx context.Context) error {
 	if err := s.createCampaigns(ctx, strings.NewReplacer(ids...)); err != nil {
 		return err
 	}
-	return s.createReward(ctx)
+	return errors.Join(s.createReward(ctx), s.createCardProduct(ctx), createFlashSale(ctx, s.e))
 }
 
 func (s *demoShop) createReward(ctx context.Context) error {

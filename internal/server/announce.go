@@ -15,9 +15,6 @@ import (
 	"github.com/scrip-engine/scrip/wire"
 )
 
-// demoVisitor is the demo customer whose portal link is printed.
-const demoVisitor = "C-1001"
-
 // Announcement is the startup banner.
 type Announcement struct {
 	URL         string `json:"url"`
@@ -58,7 +55,7 @@ func (s *server) announce(ctx context.Context, p Process, sample *demo.Code) err
 	if sample != nil && key.AppToken != "" {
 		banner.AppToken = key.AppToken
 		banner.Try = CurlCommand(sample, banner.URL, key)
-		link, err := s.engine.PortalLink(ctx, s.engine.Default(), demoVisitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
+		link, err := s.engine.PortalLink(ctx, s.engine.Default(), demo.Visitor, &wire.PortalLinkCreate{TTL: wire.Some[int64](3600)})
 		switch {
 		case err == nil:
 			banner.Customer = banner.URL + link.Path

@@ -101,8 +101,12 @@ func TestNewDirectoryHasAShop(t *testing.T) {
 	if err != nil || len(owed.Data) != 1 {
 		t.Fatalf("%+v, %v", owed, err)
 	}
-	if l := owed.Data[0]; l.Issued == 0 || l.Redeemed == 0 || l.Closing != l.Opening+l.Issued+l.Added-l.Removed-l.Redeemed+l.Refunded-l.Deleted {
+	if l := owed.Data[0]; l.IssuedSold != 160000 || l.Redeemed == 0 || l.Closing != l.Opening+l.Issued+l.Added-l.Removed-l.Redeemed+l.Refunded-l.Deleted {
 		t.Errorf("%+v", l)
+	}
+	declines, err := e.Refusals(ctx, c, engine.RefusalQuery{Customer: demo.Visitor, Key: wire.KeyVoucherExpired, WithValidations: true})
+	if err != nil || declines.Total == 0 || declines.Data[0].Operation != wire.OperationValidation {
+		t.Errorf("the visitor's failed validation is missing: %+v, %v", declines, err)
 	}
 	var jacket wire.ValidationResponse
 	cart := &wire.Order{Items: []wire.OrderItem{{SKUID: "2001000000128", Quantity: wire.Some[int64](1)}, {ProductID: "bell", Quantity: wire.Some[int64](1)}}}

@@ -100,6 +100,7 @@ func (s *server) applySettings() error {
 		return err
 	}
 	s.level.Set(s.settings.logLevel())
+	s.hasMailServer.Store(mailer != nil)
 	s.engine.UseMailer(mailer)
 	s.api.UseProvider(provider)
 	s.api.UseProxies(s.settings.TrustedProxies)

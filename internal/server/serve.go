@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/alecthomas/kong"
@@ -65,6 +66,9 @@ type server struct {
 	serving  bool
 	key      Credentials
 	memory   machine.Memory // available to this process
+
+	flashSale     *demo.FlashSale // nil without --demo
+	hasMailServer atomic.Bool     // follows reloads
 
 	stopTracing func() // nil if tracing is off
 }
@@ -155,8 +159,14 @@ func (s *server) open(ctx context.Context) (err error) {
 	if taken != nil {
 		return taken
 	}
-	if s.api, err = httpapi.New(httpapi.Config{Engine: s.engine, Logger: s.log, Registerer: reg, Proxies: s.settings.TrustedProxies, Provider: provider,
-		NoIOUring: s.settings.NoIOUring, Languages: added, Tracer: s.startTracing(ctx)}); err != nil {
+	api := httpapi.Config{Engine: s.engine, Logger: s.log, Registerer: reg, Proxies: s.settings.TrustedProxies, Provider: provider,
+		NoIOUring: s.settings.NoIOUring, Languages: added, Tracer: s.startTracing(ctx)}
+	if s.settings.Demo {
+		s.hasMailServer.Store(s.settings.MailServer != "")
+		s.flashSale = demo.NewFlashSale(s.engine, s.hasMailServer.Load, s.log)
+		api.Demo = s.flashSale
+	}
+	if s.api, err = httpapi.New(api); err != nil {
 		return err
 	}
 	return s.recordAddresses()
@@ -290,6 +300,9 @@ func (s *server) close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), s.settings.ShutdownTimeout)
 	defer cancel()
 	errs := []error{s.stopEarly()}
+	if s.flashSale != nil {
+		s.flashSale.Close()
+	}
 	if s.engine != nil {
 		s.engine.Drain()
 	}

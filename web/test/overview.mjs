@@ -21,7 +21,7 @@ await test(async () => {
   await olga.getByText(/^15% off Safety, for first orders\./).waitFor()
   await olga.getByText('Currently valid only for first orders.').waitFor()
   await olga.getByText('Valid on first orders only').first().waitFor()
-  await olga.getByRole('heading', { name: 'No recent declines' }).waitFor()
+  await olga.getByRole('link', { name: '…TART' }).first().waitFor()
   await olga.getByRole('tab', { name: 'Overview' }).click()
   await olga.getByText(/^Declined \d+ times in 7 days/).waitFor()
   await olga.locator('.plot').getByText('Today').waitFor()

@@ -41,6 +41,23 @@ export const en = {
   pauseSaleSure: 'New redemptions will be declined immediately.',
   goOnSelling: 'Resume sale',
   pausedSince: (when: string) => `No redemptions accepted since ${when}`,
+  untilStart: (when: string) => `until the start on ${when}`,
+  saleStarts: (when: string) => `Starts ${when}`,
+  failedValidation: 'During validation',
+
+  demo: {
+    title: 'Sample data',
+    intro: 'Bicicleta is a fictional bike shop with three weeks of orders. You can change anything.',
+    watch: 'Watch a flash sale',
+    pos: 'Open the POS',
+    portal: 'Open the customer portal',
+    docs: 'API reference',
+    run: 'Run sample sale',
+    runHelp: '400 simulated shoppers compete for 200 discounts. The redemptions are real and appear in reports.',
+    running: 'The sample sale is running.',
+    ownerOnly: 'Only an owner can run the sample sale.',
+    disabled: 'Disabled because a queue, webhook or mail server is configured.',
+  },
 }
 
 export const de: typeof en = {
@@ -84,4 +101,21 @@ export const de: typeof en = {
   pauseSaleSure: 'Neue Einlösungen werden sofort abgelehnt.',
   goOnSelling: 'Aktion fortsetzen',
   pausedSince: (when) => `Keine Einlösungen seit ${when}`,
+  untilStart: (when) => `bis zum Start am ${when}`,
+  saleStarts: (when) => `Startet am ${when}`,
+  failedValidation: 'Bei der Prüfung',
+
+  demo: {
+    title: 'Beispieldaten',
+    intro: 'Bicicleta ist ein fiktiver Fahrradladen mit Bestellungen aus drei Wochen. Sie können alles ändern.',
+    watch: 'Blitzaktion ansehen',
+    pos: 'Kasse öffnen',
+    portal: 'Kundenportal öffnen',
+    docs: 'API-Referenz',
+    run: 'Beispielaktion starten',
+    runHelp: '400 simulierte Kunden konkurrieren um 200 Rabatte. Die Einlösungen sind echt und erscheinen in Berichten.',
+    running: 'Die Beispielaktion läuft.',
+    ownerOnly: 'Nur Inhaber können die Beispielaktion starten.',
+    disabled: 'Deaktiviert, weil eine Warteschlange, ein Webhook oder ein Mailserver eingerichtet ist.',
+  },
 }

@@ -27,7 +27,7 @@ export function useLowBudgets(campaigns: Campaign[]) {
   const may = usePermission()
   const limited = campaigns.filter((c) => c.limits?.some((l) => l.scope === 'per_branch'))
   const budgets = useQueries({ queries: limited.map((c) => ({ ...branches.budgets(c.id), refetchInterval: pollInterval })) })
-  const refused = useQueries({ queries: limited.map((c) => ({ ...refusals.list({ campaign: c.id, key: 'budget_exceeded', limit: 100 }), enabled: may('redemptions'), refetchInterval: pollInterval })) })
+  const refused = useQueries({ queries: limited.map((c) => ({ ...refusals.list({ campaign: c.id, key: 'budget_exceeded', with_validations: false, limit: 100 }), enabled: may('redemptions'), refetchInterval: pollInterval })) })
   // A till asks first. What it is refused is counted without its place, and is in no list.
   const checked = useQueries({ queries: limited.map((c, i) => {
     const from = Math.max(Date.parse(c.updated_at ?? '') || 0, ...(budgets[i]?.data?.data ?? []).flatMap((b) => b.limits.map(periodBegin)))

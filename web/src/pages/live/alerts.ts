@@ -18,6 +18,7 @@ import { noticeMillis, useLapsed, useCampaignApprovals, useLapseReason } from '.
 import { changeOf, isRequester, isResubmitted, nameOf, starts, usePeople, useSubject, useSubjects } from '../approvals/describe'
 import { remainingOf, raiseOf, tightest, useProgressSummary, useRemedy } from './progress'
 import { useRelativeTime } from './relative-time'
+import { useCampaignTitle } from './title'
 
 /** Something that needs somebody. Where it is urgent, customers feel it now or soon. */
 export type Alert = { key: string; when: string; urgent?: boolean; /** Customers are refused now. */ refuses?: boolean; what: string; why: string; who: string; label: string; to: string; search?: Record<string, string> }
@@ -123,6 +124,7 @@ export function useCampaignEditors() {
 
 /** What a campaign needs, as a line of the first page. Where somebody has asked for that already, the line is her request's. */
 export function useCampaignAlert() {
+  const title = useCampaignTitle()
   const { t } = useText()
   const may = usePermission()
   const who = useCampaignEditors()
@@ -142,7 +144,7 @@ export function useCampaignAlert() {
     }
     const { label, tab } = may('offers', 'change') || p.attention === 'refused' ? remedy(p) : { label: g.see, tab: 'overview' }
     const why = [p.attention !== 'refused' && head, more, declined && g.declined(nameOf(declined.decided_by))].filter(Boolean).join(' ')
-    return [{ ...when, why, key: p.campaign.id, what: (p.attention === 'used_up' && tightest(p)?.codes_closed ? g.noCodeWorks : g.titles[p.attention])(p.campaign.name), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
+    return [{ ...when, why, key: p.campaign.id, what: (p.attention === 'used_up' && tightest(p)?.codes_closed ? g.noCodeWorks : g.titles[p.attention])(title(p.campaign)), who, label, to: `/campaigns/${p.campaign.id}`, search: { tab } }]
   }
 }
 

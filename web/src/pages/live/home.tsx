@@ -1,15 +1,18 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { Link } from '@tanstack/react-router'
+import * as demo from '../../api/demo'
 import * as overview from '../../api/overview'
 import { EmptyState, Failed, PageHead, Section } from '../../parts'
 import { usePermission } from '../../session'
 import { useText } from '../../text'
 import { useBranchAlerts } from './branch-alerts'
+import { DemoBanner } from './demo'
 import { ThisWeek } from './figures'
 import { useProgressSummary } from './progress'
 import { useCampaignAlert, useOtherAlerts, type Alert } from './alerts'
 import { GettingStarted } from './getting-started'
+import { useCampaignTitle } from './title'
 import { Days, Weeks } from './week'
 
 /** So many running campaigns stand beside the days of a week. */
@@ -25,6 +28,7 @@ export function Home() {
   const may = usePermission()
   const list = useQuery(overview.campaigns({ state: 'running', limit: asked }))
   const week = useQuery(overview.week)
+  const sample = useQuery(demo.status)
   const ofCampaign = useCampaignAlert()
   const others = useOtherAlerts()
   const rows = list.data?.data ?? []
@@ -32,13 +36,14 @@ export function Home() {
   const campaigns = rows.slice(0, shown).flatMap(ofCampaign)
   const more = (list.data?.counts.attention ?? 0) - campaigns.length
   const needs = [...others.needs.filter((n) => !campaigns.some((of) => of.key === n.key)), ...places.needs, ...campaigns].sort((a, b) => weight(b) - weight(a))
-  const failed = [list, week, others.failed, places.failed].find((q) => q?.error)
-  if (!failed && (list.isPending || week.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
+  const failed = [list, week, sample, others.failed, places.failed].find((q) => q?.error)
+  if (!failed && (list.isPending || week.isPending || sample.isPending || others.loading || places.loading)) return <div aria-busy="true"><PageHead title={t.home} /></div>
   const isNew = list.data !== undefined && Object.values(list.data.counts).every((n) => n === 0)
   const isIdle = isNew && week.data?.this_week.redeemed_count === 0 && week.data.days.every((d) => d.last_week === 0)
   const title = needs.length > 0 ? t.going.need(needs.length + more) : failed ? t.home : isIdle && may('offers', 'change') ? t.going.ways.title : t.going.needNobody
   return (
     <>
+      <DemoBanner />
       <PageHead title={title} lead={isNew ? t.going.ways.lead : !failed && needs.length > 0 && t.restRuns} />
       {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
       {needs.length > 0 && (
@@ -75,6 +80,7 @@ function Alerts({ need: n, first }: { need: Alert; first: boolean }) {
 function Running({ all, count }: { all: overview.Progress[]; count: number }) {
   const { t } = useText()
   const rows = [...all.filter((p) => p.attention), ...all.filter((p) => !p.attention).sort((a, b) => b.this_week - a.this_week)].slice(0, shown)
+  const title = useCampaignTitle()
   const going = useProgressSummary()
   return (
     <Section title={t.runningNow} aside={<Link to="/campaigns" search={{ q: '', page: 1 }}>{t.allCampaigns}</Link>}>
@@ -84,7 +90,7 @@ function Running({ all, count }: { all: overview.Progress[]; count: number }) {
           <tbody>
             {rows.map((p) => (
               <tr key={p.campaign.id}>
-                <td><Link className="row" to="/campaigns/$id" params={{ id: p.campaign.id }}>{p.campaign.name}</Link><span className={p.attention ? 'sub urgent' : 'sub'}>{going(p)}</span></td>
+                <td><Link className="row" to="/campaigns/$id" params={{ id: p.campaign.id }}>{title(p.campaign)}</Link><span className={p.attention ? 'sub urgent' : 'sub'}>{going(p)}</span></td>
                 <td className="num"><ThisWeek of={p} /></td>
               </tr>
             ))}

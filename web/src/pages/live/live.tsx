@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { Link, useParams } from '@tanstack/react-router'
 import { useEffect, useRef, useState, type CSSProperties } from 'react'
 import * as campaigns from '../../api/campaigns'
+import * as overview from '../../api/overview'
 import { ActionButton } from '../../confirm'
 import { useFormat } from '../../format'
 import { EmptyState, Failed, PageHead, stateOf } from '../../parts'
@@ -14,14 +15,16 @@ import { useDates, useOffer } from '../offers/terms'
 import { useToggleCampaign } from '../offers/toggle'
 import { useApprovalLabels, useToggleWarning } from '../approvals/campaign'
 import { budgetOf, useBudgetFigure, usesOf, type Budget } from './budget'
+import { DemoSale } from './demo'
 import { Meter } from './meter'
-import { useRelativeTime } from './relative-time'
+import { rateSeconds } from './rate'
+import { day, useRelativeTime } from './relative-time'
 import { Bars, Rate, SecondsTable } from './seconds'
+import { useCampaignTitle } from './title'
 import './live.css'
 
-/** The pace is that of the last ten seconds. */
-const paceOver = 10_000
-/** Two questions without an answer. */
+const paceOver = rateSeconds * 1000
+/** Seconds without a response before the view reports a delay. */
 const late = 3
 
 type Sample = { at: number; used: number }
@@ -32,6 +35,7 @@ export function Live() {
   const f = useFormat()
   const may = usePermission()
   const offer = useOffer()
+  const title = useCampaignTitle()
   const dates = useDates()
   const near = useRelativeTime()
   const reason = useReason()
@@ -47,7 +51,7 @@ export function Live() {
   const budget = live.data && budgetOf(live.data)
   const pace = usePace(live.dataUpdatedAt, budget?.used)
   const c = campaign.data
-  useDocumentTitle(`${c?.name ?? t.live} · Scrip`)
+  useDocumentTitle(`${c ? title(c) : t.live} · Scrip`)
   const failed = [campaign, live].find((q) => q.error)
   if (!c || !s || !live.data) return <div><p className="pad"><Link to="/live">{t.leaveLive}</Link></p>{failed && <Failed error={failed.error} again={() => void failed.refetch()} />}</div>
   const paused = stateOf(c) === 'paused'
@@ -61,12 +65,15 @@ export function Live() {
   return (
     <div className="live">
       <header>
-        <div><Link to="/live">{t.leaveLive}</Link><h1>{c.name}</h1><p>{[offer(c), dates(undefined, c.expiration_date)].filter(Boolean).join(', ')}</p></div>
+        <div><Link to="/live">{t.leaveLive}</Link><h1>{title(c)}</h1><p>{[offer(c), dates(undefined, c.expiration_date)].filter(Boolean).join(', ')}</p></div>
         <p className="clock"><b>{f.seconds(now)}</b><span className={silent >= late ? 'state warn' : 'state running'}>{silent >= late ? t.liveLate(f.count(silent)) : t.liveNow}</span></p>
       </header>
+      <DemoSale campaign={c.id} />
       <section className="huge" style={{ '--digits': Math.max(3, (budget ? figure(budget, budget.whole) : f.count(usesOf(s))).length) } as CSSProperties}>
         {budget ? <div><b>{figure(budget, budget.free)}</b><span>{t.freeOf(figure(budget, budget.whole))}{budget.period && ` ${t.o.periods[budget.period]}`}</span></div> : <div><b>{f.count(usesOf(s))}</b><span>{t.usedSoFar}</span></div>}
-        {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div> : budget && <Empty budget={budget} pace={pace} refused={live.data.seconds.slice(-60).reduce((sum, one) => sum + one.refused, 0)} />}
+        {paused ? <div className="paused"><b>{t.paused}</b><span>{t.pausedSince(f.seconds(stopped))}</span></div>
+          : c.start_date && stateOf(c) === 'scheduled' ? <Countdown start={c.start_date} now={now} />
+          : budget && <Empty budget={budget} pace={pace} refused={live.data.seconds.slice(-60).reduce((sum, one) => sum + one.refused, 0)} />}
       </section>
       {budget && <Meter spent={budget.used / budget.whole} reserved={budget.reserved / budget.whole} label={`${t.used} ${figure(budget, budget.used)}, ${t.reserved} ${figure(budget, budget.reserved)}, ${t.free} ${figure(budget, budget.free)}`} />}
       <div className="below">
@@ -88,6 +95,18 @@ export function Live() {
       </footer>
     </div>
   )
+}
+
+const two = (n: number) => String(n).padStart(2, '0')
+
+function Countdown({ start, now }: { start: string; now: number }) {
+  const { t } = useText()
+  const f = useFormat()
+  const near = useRelativeTime()
+  const left = Math.max(0, Date.parse(start) - now)
+  const seconds = Math.ceil(left / 1000)
+  const clock = `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
+  return <div className="countdown"><b role="timer">{left < 2 * day ? clock : near.span(left)}</b><span>{t.untilStart(f.time(start))}</span></div>
 }
 
 function useNow() {
@@ -123,23 +142,32 @@ function Empty({ budget: { free, usedUp, allReserved, closed, period }, pace, re
   if (pace === 0) return <div><b>–</b><span>{refused > 0 ? t.steadyRefused(f.count(refused)) : t.steady}</span></div>
   const seconds = Math.round(free / pace)
   if (seconds < 60) return <div><b>{seconds}</b><span>{t.secondsToEmpty(seconds)}</span></div>
-  const two = (n: number) => String(n).padStart(2, '0')
   const [h, m] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60]
   return <div><b>{h > 99 ? '>99' : h > 0 ? `${h}:${two(m)}` : `${m}:${two(seconds % 60)}`}</b><span>{h > 0 ? t.hoursToEmpty : t.minutesToEmpty}</span></div>
 }
 
-/** The running campaigns, one of which goes on the wall. */
+/** Lists the active and scheduled campaigns. */
 export function LivePicker() {
   const { t } = useText()
   const offer = useOffer()
+  const title = useCampaignTitle()
   const list = useQuery(campaigns.running)
-  const running = list.data?.campaigns
+  const f = useFormat()
+  const scheduled = useQuery(overview.campaigns({ state: 'scheduled', limit: 100 }))
+  const active = list.data?.campaigns ?? []
+  const sales = [...active, ...(scheduled.data?.data ?? []).map((p) => p.campaign).filter((c) => !active.some(({ id }) => id === c.id))]
+  const failed = [list, scheduled].find((q) => q.error)
   return (
     <>
       <PageHead title={t.liveWhich} lead={t.liveWhichWhy} />
-      {list.error && <Failed error={list.error} again={() => void list.refetch()} />}
-      {running?.length === 0 && <EmptyState title={t.noneRuns}><p>{t.noneRunsWhy}</p></EmptyState>}
-      {running?.map((c) => <p key={c.id} className="which"><Button component={Link} to={`/live/${c.id}`} variant="default">{c.name}</Button> <span className="dim">{offer(c)}</span></p>)}
+      {failed && <Failed error={failed.error} again={() => void failed.refetch()} />}
+      {list.data && scheduled.data && sales.length === 0 && <EmptyState title={t.noneRuns}><p>{t.noneRunsWhy}</p></EmptyState>}
+      {sales.map((c) => (
+        <p key={c.id} className="which">
+          <Button component={Link} to={`/live/${c.id}`} variant="default">{title(c)}</Button>{' '}
+          <span className="dim">{[title(c) !== c.name && c.name, offer(c), stateOf(c) === 'scheduled' && t.saleStarts(f.time(c.start_date))].filter(Boolean).join(' · ')}</span>
+        </p>
+      ))}
     </>
   )
 }

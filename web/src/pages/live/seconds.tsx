@@ -2,6 +2,7 @@ import { useState } from 'react'
 import type { components } from '../../api/schema'
 import { useFormat } from '../../format'
 import { useText } from '../../text'
+import { currentRate } from './rate'
 
 type Live = components['schemas']['CampaignLive']
 
@@ -11,12 +12,11 @@ const [barMillis, bars] = [5000, 24]
 /** The server counts by second only from when somebody looks. This is when it began, if it has fewer seconds than are wanted. */
 const begunAt = (seconds: Live['seconds'], wanted: number) => (seconds.length < wanted ? seconds[0]?.time : undefined)
 
-/** How many are used in a second: in the last minute, or in as much of it as was counted. */
 export function Rate({ seconds }: { seconds: Live['seconds'] }) {
   const { t } = useText()
   const f = useFormat()
-  const whole = seconds.slice(-61, -1) // the newest one still goes on
-  return <div><dt>{t.aSecond}</dt><dd>{whole.length > 0 ? f.tenths(whole.reduce((sum, one) => sum + one.redeemed, 0) / whole.length) : '–'}</dd></div>
+  const rate = currentRate(seconds)
+  return <div><dt>{t.aSecond}</dt><dd>{rate === undefined ? '–' : f.tenths(rate)}</dd></div>
 }
 
 /** What was used lately, as plain bars that can be read from across the room. */

@@ -72,6 +72,7 @@ export function RedemptionRows({ redemptions, who }: { redemptions: Entry[]; who
 }
 
 export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
+  const { t } = useText()
   const why = useDeclineReason()
   const place = useLocationName()
   const f = useFormat()
@@ -84,7 +85,7 @@ export function RefusalRows({ refusals }: { refusals: Schemas['Refusal'][] }) {
           <tr key={`${r.created_at} ${r.request_id} ${i}`}>
             <td className="nowrap a3">{f.time(r.created_at)}</td>
             <td className="a1">{r.voucher_id && may('code') ? <Link to="/codes/$id" params={{ id: r.voucher_id }}><CodeName id={r.voucher_id} code={code} /></Link> : <span className="mono">{code}</span>}
-              <span className="sub">{[why(r), place(r)].filter(Boolean).join(' · ')}</span></td>
+              <span className="sub">{[why(r), place(r), r.operation === 'validation' && t.failedValidation].filter(Boolean).join(' · ')}</span></td>
             <td className="a2"><OrderNumber of={r} /></td>
             <td className="a5 mono small dim">{r.request_id}</td>
           </tr>
