@@ -3,6 +3,7 @@ package backtest
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/scrip-engine/scrip/engine/internal/orderstate"
@@ -27,6 +28,22 @@ type batch struct {
 	items  []wire.OrderItem
 }
 
+func (b *batch) each(consume func(*order) error) (err error) {
+	defer recoverAs(&err)
+	for i := 0; i < len(b.orders) && err == nil; i++ {
+		err = consume(&b.orders[i])
+	}
+	return err
+}
+
+// recoverAs turns a panic into an error. Every new leader restarts an unfinished job, so an order
+// that crashed one node would crash them all.
+func recoverAs(err *error) {
+	if cause := recover(); cause != nil {
+		*err = fmt.Errorf("the backtest panicked: %v", cause)
+	}
+}
+
 // pipeline reads a source in another goroutine while consume runs in the caller's.
 func pipeline(ctx context.Context, orders source, consume func(*order) error) error {
 	ctx, stop := context.WithCancel(ctx)
@@ -38,6 +55,7 @@ func pipeline(ctx context.Context, orders source, consume func(*order) error) er
 	var readErr, consumeErr error
 	go func() {
 		defer close(full)
+		defer recoverAs(&readErr)
 		b := <-free
 		readErr = orders(ctx, func(o *order) error {
 			b.orders, b.items = append(b.orders, *o), append(b.items, o.Items...)
@@ -51,8 +69,8 @@ func pipeline(ctx context.Context, orders source, consume func(*order) error) er
 		full <- b
 	}()
 	for b := range full {
-		for i := 0; i < len(b.orders) && consumeErr == nil; i++ {
-			consumeErr = consume(&b.orders[i])
+		if consumeErr == nil {
+			consumeErr = b.each(consume)
 		}
 		if consumeErr != nil {
 			stop()

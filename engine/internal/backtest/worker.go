@@ -112,6 +112,7 @@ func (s *Service) supervise(ctx context.Context, r *run) (report *wire.BacktestR
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
+		defer recoverAs(&err)
 		report, err = r.execute(running)
 	}()
 	ticker := time.NewTicker(pollInterval)
