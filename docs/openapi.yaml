@@ -1390,6 +1390,124 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Preflight'}
         default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/backtests:
+    post:
+      operationId: createBacktest
+      tags: [Campaigns]
+      summary: Backtest a campaign
+      description: 'Queues a job that replays the orders of the project against a discount campaign or promotion. Nothing is redeemed. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BacktestRequest'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backtest'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      operationId: listBacktests
+      tags: [Campaigns]
+      summary: List backtests
+      description: 'Returns the backtests of a campaign, without reports. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Page'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Order'
+        - $ref: '#/components/parameters/Filters'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/UpdatedAfter'
+        - $ref: '#/components/parameters/UpdatedBefore'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BacktestList'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/campaigns/{campaignId}/backtests/upload:
+    post:
+      operationId: uploadBacktest
+      tags: [Campaigns]
+      summary: Backtest a campaign on a file
+      description: 'Queues a backtest on a CSV or .xlsx order history, which is not imported. An unreadable file fails the job. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - $ref: '#/components/parameters/CampaignId'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - {name: from, in: query, schema: {type: string}, description: 'Start of the period: a timestamp, or a date in the time zone of the project. Earlier orders count as customer history.'}
+        - {name: to, in: query, schema: {type: string}, description: 'End of the period, exclusive.'}
+        - {name: uptake_percent, in: query, schema: {type: number, exclusiveMinimum: 0, maximum: 100}, description: 'The share of orders that enter a code. Defaults to 100.'}
+        - {name: seed, in: query, schema: {type: integer, minimum: 0}, description: 'Selects the orders that enter a code. Defaults to 1.'}
+        - {name: with, in: query, schema: {type: array, maxItems: 10, items: {type: string}}, description: 'Names or IDs of competing campaigns.'}
+        - {name: vouchers_count, in: query, schema: {type: integer, minimum: 0}, description: 'The planned number of codes, or 0 for no limit. Defaults to that of the campaign.'}
+        - {name: dates, in: query, schema: {type: string, enum: [dmy, mdy]}, description: 'The order of day and month, if an uploaded file is ambiguous.'}
+      requestBody:
+        required: true
+        content:
+          multipart/form-data:
+            schema: {$ref: '#/components/schemas/CSVUpload'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backtest'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/backtests/{backtestId}:
+    get:
+      operationId: getBacktest
+      tags: [Campaigns]
+      summary: Retrieve a backtest
+      description: 'Returns its progress, report or error. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - {name: backtestId, in: path, required: true, schema: {type: string}, description: 'The ID of the backtest.'}
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backtest'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/backtests/{backtestId}/cancel:
+    post:
+      operationId: cancelBacktest
+      tags: [Campaigns]
+      summary: Cancel a backtest
+      description: 'A finished backtest is returned unchanged. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - {name: backtestId, in: path, required: true, schema: {type: string}, description: 'The ID of the backtest.'}
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200':
+          description: Success.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Backtest'}
+        default: {$ref: '#/components/responses/Error'}
+  /v1/backtests/{backtestId}/orders.csv:
+    get:
+      operationId: exportBacktest
+      tags: [Campaigns]
+      summary: Download the results of a backtest
+      description: 'Streams a row per order, with amounts in minor units. `result` is `applied`, `not_entered` or the key of a decline. Requires the `offers` and `redemptions` scopes. *Scrip extension.*'
+      parameters:
+        - {name: backtestId, in: path, required: true, schema: {type: string}, description: 'The ID of the backtest.'}
+        - $ref: '#/components/parameters/ForSpreadsheet'
+      responses:
+        '200':
+          description: Success.
+          content:
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Error'}
   /v1/codes.csv:
     get:
       operationId: exportCodes
@@ -10165,6 +10283,132 @@ components:
         gift_returned_amount: {type: integer}
         order_amount: {type: integer, description: 'The total order amount before discounts.'}
         order_returned_amount: {type: integer, description: 'The total amount of orders whose redemptions in this campaign were all reversed.'}
+    BacktestRequest:
+      description: 'Parameters of a backtest.'
+      type: object
+      properties:
+        from: {type: string, description: 'Start of the period: a timestamp, or a date in the time zone of the project. Earlier orders count as customer history.'}
+        to: {type: string, description: 'End of the period, exclusive.'}
+        uptake_percent: {type: number, exclusiveMinimum: 0, maximum: 100, description: 'The share of orders that enter a code. Defaults to 100.'}
+        seed: {type: integer, minimum: 0, description: 'Selects the orders that enter a code. Defaults to 1.'}
+        with: {type: array, maxItems: 10, items: {type: string}, description: 'Names or IDs of competing campaigns.'}
+        vouchers_count: {type: integer, minimum: 0, description: 'The planned number of codes, or 0 for no limit. Defaults to that of the campaign.'}
+        dates: {type: string, enum: [dmy, mdy], description: 'The order of day and month, if an uploaded file is ambiguous.'}
+    Backtest:
+      description: 'A job that replays past orders against a campaign.'
+      type: object
+      required: [campaign_id, created_at, id, object, outdated, parameters, progress, source, status]
+      properties:
+        id: {type: string}
+        object: {type: string, const: backtest}
+        campaign_id: {type: string}
+        created_at: {type: string, format: date-time}
+        source: {type: string, enum: [project, file]}
+        parameters: {$ref: '#/components/schemas/BacktestRequest'}
+        status: {type: string, enum: [ENQUEUED, IN_PROGRESS, DONE, FAILED, CANCELLED]}
+        progress: {type: integer, description: 'A percentage.'}
+        outdated: {type: boolean, description: 'Whether the terms of a campaign involved have changed since the run.'}
+        error: {$ref: '#/components/schemas/Error'}
+        report: {$ref: '#/components/schemas/BacktestReport'}
+    BacktestList:
+      description: 'A page of backtests.'
+      type: object
+      required: [data, data_ref, has_more, object, total]
+      properties:
+        object: {type: string, const: list}
+        data_ref: {type: string, const: data}
+        total: {type: integer}
+        total_is_estimate: {type: boolean}
+        has_more: {type: boolean}
+        next_cursor: {type: string}
+        data: {type: array, items: {$ref: '#/components/schemas/Backtest'}}
+    BacktestReport:
+      description: 'What a campaign would have cost. Amounts are in minor units.'
+      type: object
+      required: [assumption, caveats, competitors, coverage, currency, customers, days, declines, gross_cost, largest, net_cost, time_zone, uses]
+      properties:
+        currency: {type: string}
+        time_zone: {type: string}
+        assumption: {type: string}
+        coverage: {$ref: '#/components/schemas/BacktestCoverage'}
+        uses: {type: integer, description: 'Orders that got the discount.'}
+        customers: {type: integer, description: 'Their customers, excluding guests.'}
+        gross_cost: {type: integer}
+        net_cost: {type: integer, description: 'The gross cost less displaced discounts of competing campaigns.'}
+        budget: {type: integer, description: 'The lifetime discount budget.'}
+        exhausted_at: {type: string, format: date-time, description: 'The first decline by a lifetime budget or usage limit.'}
+        last_use_at: {type: string, format: date-time}
+        days: {type: array, items: {$ref: '#/components/schemas/BacktestDay'}, description: 'Days with orders.'}
+        declines: {type: array, items: {$ref: '#/components/schemas/BacktestDecline'}}
+        largest: {type: array, items: {$ref: '#/components/schemas/BacktestDiscount'}, description: 'The ten largest discounts.'}
+        competitors: {type: array, items: {$ref: '#/components/schemas/BacktestCompetitor'}}
+        caveats: {type: array, items: {$ref: '#/components/schemas/BacktestCaveat'}}
+    BacktestCoverage:
+      description: 'The orders behind a report. Cancelled, other-currency and invalid orders were skipped.'
+      type: object
+      required: [amount, cancelled_orders, first_order_at, guest_orders, history_orders, invalid_orders, last_order_at, offered_orders, orders, orders_without_items, other_currency_orders, redeemed_orders]
+      properties:
+        orders: {type: integer, description: 'Replayed orders.'}
+        amount: {type: integer}
+        guest_orders: {type: integer}
+        redeemed_orders: {type: integer, description: 'Orders that had a code or promotion at the time.'}
+        orders_without_items: {type: integer}
+        offered_orders: {type: integer, description: 'Orders that entered the code or were offered the promotion.'}
+        first_order_at: {type: string, format: date-time}
+        last_order_at: {type: string, format: date-time}
+        history_orders: {type: integer, description: 'Orders before the period.'}
+        cancelled_orders: {type: integer}
+        other_currency_orders: {type: integer}
+        invalid_orders: {type: integer}
+        errors: {type: array, items: {type: string}, description: 'The first five problems in the file.'}
+    BacktestDay:
+      description: 'The totals of one day.'
+      type: object
+      required: [date, gross_cost, net_cost, uses]
+      properties:
+        date: {type: string, format: date}
+        uses: {type: integer}
+        gross_cost: {type: integer}
+        net_cost: {type: integer}
+    BacktestDecline:
+      description: 'The orders that were declined for one reason.'
+      type: object
+      required: [first_at, key, orders]
+      properties:
+        key: {type: string, description: 'An error key, or `not_combinable` if the order went to a competing campaign.'}
+        limit_scope: {type: string}
+        limit_period: {type: string, enum: [day, week, month]}
+        condition: {type: string, description: 'The rule condition that was not met.'}
+        orders: {type: integer}
+        first_at: {type: string, format: date-time}
+    BacktestDiscount:
+      description: 'The discount on one order.'
+      type: object
+      required: [amount, created_at, discount_amount, order_id]
+      properties:
+        order_id: {type: string, description: 'The source ID, if the order has one.'}
+        created_at: {type: string, format: date-time}
+        amount: {type: integer}
+        discount_amount: {type: integer}
+    BacktestCompetitor:
+      description: 'The cost of another campaign without and with the tested one.'
+      type: object
+      required: [campaign_id, cost_with, cost_without, name]
+      properties:
+        campaign_id: {type: string}
+        name: {type: string}
+        cost_without: {type: integer}
+        cost_with: {type: integer}
+    BacktestCaveat:
+      description: 'A term that cannot be evaluated exactly for past orders.'
+      type: object
+      required: [campaign, condition, kind, orders]
+      properties:
+        kind: {type: string, enum: [current_data, missing_data, ignored]}
+        campaign: {type: string}
+        rule: {type: string}
+        condition: {type: string, description: 'A rule condition or campaign field.'}
+        orders: {type: integer, description: 'Affected orders.'}
     PreflightRequest:
       description: 'Request body of `POST /v1/campaigns/{id}/preflight`.'
       type: object

@@ -107,7 +107,7 @@ func referral(name, rewards string) string {
 var givesNothing = map[string]string{
 	"customers": "who customers are", "consents": "what they agree to", "products": "goods", "skus": "goods", "product_collections": "goods",
 	"segments": "a segment is never changed", "categories": "words", "import_answers": "how lists are read", "beyond_limit": "a note for the merchant", "metadata_schemas": "words", "orders": "they earn what the rules say",
-	"events.track": "they earn what the rules say", "events.test": "nothing has happened", "exports": "files", "keys": "no key gets more than its maker has", "guessers": "who guesses codes",
+	"events.track": "they earn what the rules say", "events.test": "nothing has happened", "exports": "files", "backtests": "simulations", "keys": "no key gets more than its maker has", "guessers": "who guesses codes",
 	"projects": "a new project has nothing, and its other settings are no offers", "team": "people", "mails": "texts", "mail_texts": "texts", "webhooks": "events", "sinks": "events", "sources": "commands have the rights of a key",
 	"promotions": "discounts, which pay no card", "referrals": "who has brought whom", "redemptions": "money is spent, or comes back",
 	"demo": "discounts in the sample shop", "branches": "where something is done", "tills": "who is where",

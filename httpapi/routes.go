@@ -66,7 +66,7 @@ const (
 // routes returns the route table (H4). A new endpoint needs an entry here, a handler in its
 // resource's file, and a description in docs/openapi.yaml.
 func routes() []route {
-	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), demoRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), automationRoutes(), pinRoutes(), approvalRoutes(), liabilityRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
+	return slices.Concat(keyRoutes(), memberRoutes(), managementRoutes(), demoRoutes(), webhookRoutes(), sinkRoutes(), sourceRoutes(), automationRoutes(), pinRoutes(), approvalRoutes(), liabilityRoutes(), backtestRoutes(), branchRoutes(), staffRoutes(), portalRoutes())
 }
 
 // keyRoutes returns the main routes, for API keys and for users whose role permits.

@@ -65,6 +65,7 @@ func TestGoClient(t *testing.T) {
 		{"publications", tellPublications},
 		{"referrals", tellReferrals},
 		{"exports", tellExports},
+		{"backtests", tellBacktests},
 		{"loyalty", tellLoyalty},
 		{"orders", tellOrders},
 		{"gift cards that are sold", tellSoldCards},
