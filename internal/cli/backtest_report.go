@@ -62,7 +62,7 @@ func (p backtestPrinter) details() {
 		return []any{p.money(d.DiscountAmount), d.OrderID, p.money(d.Amount), p.time(d.CreatedAt)}
 	})
 	printSection(p.table, p.Declines, []any{"DECLINED", "CAUSE", "ORDERS", "FIRST"}, func(d wire.BacktestDecline) []any {
-		return []any{d.Key, cmp.Or(d.Condition, strings.TrimSpace(d.LimitScope+" "+d.LimitPeriod)), d.Orders, p.time(d.FirstAt)}
+		return []any{d.Key, strings.Join(strings.Fields(d.LimitScope+" "+d.LimitPeriod+" "+d.Condition), ", "), d.Orders, p.time(d.FirstAt)}
 	})
 	printSection(p.table, p.Competitors, []any{"OTHER CAMPAIGN", "COST WITHOUT", "COST WITH"}, func(c wire.BacktestCompetitor) []any {
 		return []any{c.Name, p.money(c.CostWithout), p.money(c.CostWith)}

@@ -111,7 +111,7 @@ func (t *tally) addReason(at wire.Time, result *outcome) int {
 		}
 	}
 	wholeCampaign := reason.LimitScope == wire.ScopePerCampaign || reason.LimitScope == wire.ScopePerCode
-	if wholeCampaign && reason.LimitPeriod == "" || slices.Contains(lifetimeConditions, reason.Condition) {
+	if wholeCampaign && reason.LimitPeriod == "" && reason.Condition == "" || slices.Contains(lifetimeConditions, reason.Condition) {
 		r.ExhaustedAt = cmp.Or(r.ExhaustedAt, at)
 	}
 	r.Declines = append(r.Declines, reason)

@@ -53,6 +53,9 @@ func TestReport(t *testing.T) {
 	}
 	w.equal("declines", declines, "[not_combinable::1 budget_exceeded:per_campaign:1 order_rules_violated:order.amount:1]")
 
+	r = w.backtest(w.draft(tenPercent, w.minimum(6000)+budget(1000)), `{}`, fiveOrders).Report
+	w.equal("the first eligible order over budget", r.ExhaustedAt, "2025-03-04T15:00:00.000Z")
+
 	r = w.backtest(w.draft(tenPercent, w.minimum(40000)+oncePerCustomer), `{}`, fiveOrders).Report
 	w.equal("a guest below the minimum", []string{r.Declines[1].Key, r.Declines[1].Condition}, "[missing_customer order.amount]")
 

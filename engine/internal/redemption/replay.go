@@ -140,9 +140,9 @@ func (p *Part) replayDecline() ReplayDecline {
 		l := p.limits[p.failedLimit-1]
 		d.LimitScope, d.LimitPeriod = l.Scope, l.Period
 	}
-	// A missing customer takes precedence over rules. The rule tells those guests apart who would not
-	// have qualified anyway.
-	if d.Outcome == p.violation.outcome || d.Outcome == coupon.MissingCustomer {
+	// A missing customer or an exhausted limit can take precedence over an unmet rule. Reporting both
+	// separates the orders that would not have qualified anyway.
+	if d.Outcome == p.violation.outcome || d.Outcome == coupon.MissingCustomer || d.LimitScope != "" {
 		d.Rule, d.RuleKey = p.violation.rule, p.violation.key
 	}
 	return d
