@@ -31,7 +31,7 @@ func decodePast(b []byte, r *Order, customer *Customer) error {
 	ok := len(r.Parts) == 1 && r.Name == 0 && r.Session.IsZero() && r.Parts[0].isHistorical()
 	for i := range r.Parts[0].Takes {
 		t := &r.Parts[0].Takes[i]
-		ok = ok && t.Measure == MeasureUses && !t.Meter.IsZero()
+		ok = ok && t.Measure.ignoresAmounts() && !t.Meter.IsZero()
 	}
 	if !ok {
 		return fmt.Errorf("historical redemption: %w", ErrFormat)

@@ -67,6 +67,9 @@ func (s *Shard) redeem(h *Header, o *redemption, size int, r *Reply) error {
 	for i := range o.Parts {
 		p := &o.Parts[i]
 		p.Foreign, p.Order = h.Flags&FlagForeign != 0, o.Amount-added(p.Applied-p.Discount, p.Details)
+		if len(p.Takes) > 0 || p.Keeps {
+			p.Units, _ = unitsOf(p.Details)
+		}
 	}
 	if !s.ownsOrder(o) {
 		r.Outcome = coupon.Moved

@@ -127,14 +127,17 @@ func (s *Shard) loadOwnReservation(o *redemption) {
 
 // meterView returns a meter's state, including the usage of earlier parts.
 func (s *Shard) meterView(o *redemption, p *Part, t *Take) (v MeterView) {
+	if s.hasPlace(t, o.customer) {
+		return v
+	}
 	for _, person := range s.customerIDs(o.customer) {
 		name := t.meterOf(p.Campaign, person)
 		m := o.meters[name]
-		v.Used += s.usedOf(p.Campaign, t, name) + m.requested - m.freed
-		v.Reserved += s.reservations.meter(name) - m.own
+		one := MeterView{s.usedOf(p.Campaign, t, name) + m.requested - m.freed, s.reservations.meter(name) - m.own}
 		if !t.ByCustomer {
-			break
+			return one
 		}
+		v = t.Combine(v, one)
 	}
 	return v
 }
@@ -200,7 +203,7 @@ func (s *Shard) addsPermanentState(o *redemption) bool {
 		}
 		for k := range p.Takes {
 			if t := &p.Takes[k]; !t.Meter.IsZero() {
-				if row, _ := s.meter(t.meterOf(p.Campaign, o.customer)); row == nil {
+				if row, _ := s.meter(t.meterOf(p.Campaign, o.customer)); row == nil || t.Measure == MeasureCustomers && !s.hasPlace(t, o.customer) {
 					return true
 				}
 			}

@@ -18,8 +18,8 @@ func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 	for i := range o.Parts {
 		p, v := &o.Parts[i], &o.codes[i].view
 		part := reservedPart{slot: p.Slot, ordinal: p.Ordinal, campaign: v.Campaign, applied: p.counted(), gift: p.Gift, order: p.countedOrder(),
-			byCustomer: v.PerCustomer > 0 && o.customer != (coupon.ID{})}
-		part.takes = o.appendUsage(part.takes, i)
+			units: p.Units, byCustomer: v.PerCustomer > 0 && o.customer != (coupon.ID{})}
+		part.takes = s.appendUsage(part.takes, o, i)
 		created.parts = append(created.parts, part)
 	}
 	if o.createsCustomer {
@@ -35,16 +35,19 @@ func (s *Shard) reserve(h *Header, o *redemption, r *Reply) {
 
 // appendUsage appends the resolved meters that a part uses. Campaign counters are omitted, because a
 // rollback always refunds them.
-func (o *redemption) appendUsage(all []meterUsage, part int) []meterUsage {
+func (s *Shard) appendUsage(all []meterUsage, o *redemption, part int) []meterUsage {
 	p := &o.Parts[part]
 	for i := range p.Takes {
 		t := &p.Takes[i]
 		switch name := t.meterOf(p.Campaign, o.customer); {
 		case t.Meter.IsZero():
+		case t.Measure.enrolls() && o.ReserveUntil == 0:
+			all = append(all, s.enrollment(t, p.Campaign, o.customer))
+		case t.Measure == MeasureDuration, s.hasPlace(t, o.customer): // nothing to reserve
 		case o.isShared(part, i):
-			all = append(all, meterUsage{name, measureShared})
-		case !t.Again:
-			all = append(all, meterUsage{name, t.Measure})
+			all = append(all, meterUsage{meter: name, measure: measureShared})
+		case !t.Again, t.Measure == MeasureCustomers:
+			all = append(all, meterUsage{meter: name, measure: t.Measure})
 		}
 	}
 	return all
@@ -176,7 +179,7 @@ func (s *Shard) redeemPart(h *Header, o *redemption, i int, parent coupon.ID, r 
 		rec.Key = coupon.Hash{}
 	}
 	o.startDetails(p.Details, alone && o.own != nil)
-	o.takes = o.appendUsage(o.takes[:0], i)
+	o.takes = s.appendUsage(o.takes[:0], o, i)
 	if o.replaces != nil {
 		o.takes = o.replaces.appendCarried(o.takes, i)
 	}
@@ -222,6 +225,10 @@ func (s *Shard) chargeAll(o *redemption, part int, parent coupon.ID) {
 			until = campaignLifetime(p.Campaign)
 		}
 		if t.Meter.IsZero() {
+			continue
+		}
+		if t.Measure.enrolls() {
+			s.enroll(s.enrollment(t, p.Campaign, o.customer), s.usedAt(p), until)
 			continue
 		}
 		name := t.meterOf(p.Campaign, o.customer)

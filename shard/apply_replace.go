@@ -25,7 +25,7 @@ type replacement struct {
 type carriedTake struct {
 	part int
 	meterUsage
-	until int64
+	used, until int64 // of the meter
 }
 
 func (s *Shard) applyReplace(h *Header, body []byte, r *Reply) error {
@@ -162,16 +162,17 @@ func (s *Shard) excludeRefunded(v *CodeView, customer coupon.ID) {
 
 // takesNoMore reports whether a retained code needs no more value or uses than before.
 func (s *Shard) takesNoMore(p *Part) bool {
-	var discount, credits int64
+	var discount, credits, units int64
 	stays, used := false, false
 	for i := range s.refunds {
 		if b := &s.refunds[i]; b.isOf(p.Slot, p.Ordinal) {
 			stays, used = true, used || !b.red.IsPast()
 			discount += b.discount()
 			credits += b.credits()
+			units += b.units
 		}
 	}
-	return stays && used != p.isHistorical() && p.Applied <= discount && p.Gift <= credits
+	return stays && used != p.isHistorical() && p.Applied <= discount && p.Gift <= credits && p.Units <= units
 }
 
 // carry collects the usage of retained codes before it is refunded.
@@ -186,11 +187,11 @@ func (s *Shard) carry(o *redemption) {
 			}
 			carries := p.Keeps && len(p.Takes) == 0 && !b.red.CountsOrder()
 			eachUsage(&b.red, func(t meterUsage) {
-				if t.measure != MeasureUses && !carries {
+				if !t.measure.ignoresAmounts() && !carries {
 					return
 				}
 				if row, _ := s.meter(t.meter); row != nil {
-					x.carried = append(x.carried, carriedTake{i, t, row.until()})
+					x.carried = append(x.carried, carriedTake{i, t, row.used(), row.until()})
 				}
 			})
 			break // only one use carries over
@@ -210,7 +211,11 @@ func (x *replacement) appendCarried(all []meterUsage, part int) []meterUsage {
 // chargeCarried charges the carried meters at the part's new amounts.
 func (s *Shard) chargeCarried(o *redemption, part int) {
 	for _, t := range o.replaces.carried {
-		if t.part == part {
+		switch {
+		case t.part != part:
+		case t.measure.enrolls():
+			s.enroll(t.meterUsage, t.used, t.until)
+		default:
 			take := Take{Measure: t.measure}
 			s.charge(t.meter, take.cost(&o.Parts[part]), t.until)
 		}

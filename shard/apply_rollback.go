@@ -65,6 +65,7 @@ func (s *Shard) lookupOutcome(h *Header, known, missed bool) coupon.Outcome {
 type refund struct {
 	red       Record
 	amount    int64
+	units     int64 // released to unit limits
 	refunded  int64 // by earlier rollbacks
 	retained  int64 // historical credits that remain paid; see retainHistoricalPayments
 	isReturn  bool  // the code remains used
@@ -84,7 +85,9 @@ func (rf *refund) isGift() bool { return rf.red.Flags&RecordIsGift != 0 }
 func (rf *refund) isFinal() bool { return !rf.isReturn && rf.refunded+rf.amount == rf.originalAmount() }
 
 // isNoop reports whether the refund has no effect and needs no record.
-func (rf *refund) isNoop() bool { return rf.exhausted || rf.isReturn && rf.amount == 0 }
+func (rf *refund) isNoop() bool {
+	return rf.exhausted || rf.isReturn && rf.amount == 0 && rf.units == 0
+}
 
 func (rf *refund) credits() int64 {
 	if rf.isGift() {
@@ -118,7 +121,7 @@ func (rf *refund) stripesOf(stripes *stripeSet) {
 
 // refundable computes the amounts of b and checks that the refund is allowed.
 func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
-	b.refunded, b.retained, b.exhausted = 0, 0, false
+	b.refunded, b.retained, b.units, b.exhausted = 0, 0, 0, false
 	f := s.newestReversal(KindRollback, q.Redemption)
 	if f == nil && len(q.Back) > 0 {
 		f = encodedRecord(q.Back)
@@ -129,6 +132,7 @@ func (s *Shard) refundable(h *Header, q *Rollback, b *refund) coupon.Outcome {
 		}
 		b.refunded = f.applied()
 	}
+	b.setUnits(q, f)
 	if !b.setAmount(q.Amount) || s.now >= h.ValidUntil || s.refundOverflows(b) {
 		return coupon.InvalidRollback // exceeds the remainder, or the rollback window has closed
 	}
@@ -222,7 +226,9 @@ func (s *Shard) writeRollback(b *refund, q *Rollback, rec *Record) codeRow {
 		s.addUse(slot, red.Ordinal, red.Customer, -1)
 	}
 	eachUsage(red, func(t meterUsage) {
-		if t.measure != measureShared || b.isFinal() && s.releaseShare(t.meter, red.Ref) {
+		if t.measure.enrolls() && end {
+			s.unenroll(t)
+		} else if t.measure != measureShared || b.isFinal() && s.releaseShare(t.meter, red.Ref) {
 			s.charge(t.meter, -b.amountIn(t.measure), 0)
 		}
 	})
@@ -262,7 +268,9 @@ func (rf *refund) amountIn(m Measure) int64 {
 		return rf.credits()
 	case m == MeasureDiscount:
 		return rf.red.Summed(rf.discount())
-	case !rf.isFinal():
+	case m == MeasureUnits:
+		return rf.units
+	case !rf.isFinal(), m.enrolls():
 	case m == MeasureOrder || m == measureShared:
 		return rf.red.SummedOrder()
 	default:

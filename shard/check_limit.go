@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/scrip-engine/scrip/coupon"
@@ -33,6 +34,14 @@ const (
 	// measureShared replaces MeasureOrder in records and reservations when several codes of an
 	// order share a meter. It never appears in a Take.
 	measureShared Measure = 5
+
+	// The following measures need format 4.
+
+	MeasureUnits     Measure = 6 // discounted units; see TagUnits
+	MeasureCustomers Measure = 7 // distinct customers
+	// MeasureDuration limits the time since a customer's first use. Its meter holds the time of that
+	// use, and Take.Limit is in milliseconds.
+	MeasureDuration Measure = 8
 )
 
 // Take charges a redemption against a limit other than the code's own. Usage accumulates in a
@@ -51,8 +60,8 @@ type Take struct {
 	// Until is the end of the period, or AlwaysUntil. The meter is garbage collected some time
 	// later.
 	Until int64
-	// Again is set if an earlier take already charged the order amount to this meter. It is
-	// derived, not logged.
+	// Again is set if an earlier take already charged the order amount or customer to this meter.
+	// It is derived, not logged.
 	Again bool
 }
 
@@ -67,6 +76,14 @@ func (t *Take) cost(p *Part) int64 {
 			return 0
 		}
 		return p.countedOrder()
+	case MeasureUnits:
+		return p.Units
+	case MeasureCustomers:
+		if t.Again {
+			return 0
+		}
+	case MeasureDuration:
+		return 0
 	}
 	return 1
 }
@@ -92,7 +109,7 @@ func countOrders(parts []Part) {
 	for i := range parts {
 		for k := range parts[i].Takes {
 			t := &parts[i].Takes[k]
-			t.Again = t.Measure == MeasureOrder && (t.IsAmong(parts[i].Takes[:k]) ||
+			t.Again = (t.Measure == MeasureOrder || t.Measure == MeasureCustomers) && (t.IsAmong(parts[i].Takes[:k]) ||
 				slices.ContainsFunc(parts[:i], func(before Part) bool { return t.IsAmong(before.Takes) }))
 		}
 	}
@@ -110,6 +127,17 @@ func (t *Take) Cost(p *Part) int64 { return t.cost(p) }
 type MeterView struct {
 	Used     int64
 	Reserved int64 // by other sessions
+}
+
+// Combine returns the view of t for a customer with two IDs, given the view for each.
+func (t *Take) Combine(a, b MeterView) MeterView {
+	switch {
+	case t.Measure == MeasureDuration && a.Used != 0 && b.Used != 0, t.Measure == MeasureCustomers:
+		return MeterView{min(a.Used, b.Used), min(a.Reserved, b.Reserved)}
+	case t.ByCustomer:
+		return MeterView{a.Used + b.Used, a.Reserved + b.Reserved}
+	}
+	return a
 }
 
 // ExaminePart runs Examine and the limit checks on one code of an order. meters holds a view per
@@ -141,12 +169,16 @@ func examineTakes(first Check, f *Facts, p *Part, meters []MeterView, trace func
 // examineTake checks one limit. A zero cost passes even if the limit is already exceeded.
 func examineTake(t *Take, p *Part, f *Facts, m MeterView) Check {
 	c := Check{Outcome: coupon.QuantityExceeded, Scope: t.Scope, Actual: m.Used, Wanted: t.Limit}
-	if t.Measure != MeasureUses {
+	switch t.Measure {
+	case MeasureDiscount, MeasureCredits, MeasureOrder:
 		c.Outcome = coupon.BudgetExceeded
+	case MeasureDuration:
+		c.Outcome, c.Actual, c.Wanted = coupon.VoucherExpired, f.Now, cmp.Or(m.Used, f.Now)+t.Limit
+		c.Refuses = c.Actual >= c.Wanted
 	}
 	cost := t.cost(p)
 	switch {
-	case t.ByCustomer && f.Customer == (coupon.ID{}):
+	case (t.ByCustomer || t.Measure == MeasureCustomers) && f.Customer == (coupon.ID{}):
 		c.Outcome, c.Refuses = coupon.MissingCustomer, true
 	case cost == 0:
 	case m.Used > t.Limit-cost:

@@ -78,6 +78,8 @@ type Part struct {
 	Foreign bool
 	// Order is the Amount of the order, for the checks.
 	Order int64
+	// Units is TagUnits of Details, for the checks.
+	Units int64
 	// Keeps marks a retained code; it is encoded by Replace.
 	Keeps bool
 }
@@ -221,8 +223,8 @@ func (c *cursor) takeOf() Take {
 	t := Take{Meter: c.hash(), Measure: Measure(c.U8()), Scope: Scope(c.U8())}
 	byCustomer := c.U8()
 	t.ByCustomer, t.Limit, t.Until = byCustomer != 0, c.Varint(), c.i64()
-	if t.Measure < MeasureUses || t.Measure > MeasureOrder || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
-		byCustomer > 1 || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure == MeasureOrder) {
+	if t.Measure < MeasureUses || t.Measure > MeasureDuration || t.Measure == measureShared || t.Scope == ScopeNone || t.Scope > ScopeIdentifier ||
+		byCustomer > 1 || t.Limit < 0 || t.Limit > coupon.AmountMax || t.Meter.IsZero() && (t.ByCustomer || t.Until != AlwaysUntil || t.Measure >= MeasureOrder) {
 		c.Fail("take")
 	}
 	return t

@@ -92,7 +92,7 @@ func formatOrder(customer coupon.ID, creation *Customer, details []byte) *comman
 	return &command{formatHeader(KindOrder), &Order{1, 978, 2, 1000, customer, creation, coupon.Hash{Hi: 5, Lo: 6}, 5_000, 10, []Part{
 		{0x123, 2, 3, 4, 5, 90, 100, 50, 77, 50, []int64{60, 40}, []Take{
 			{Measure: MeasureDiscount, Scope: ScopeCampaign, Limit: 10_000, Until: AlwaysUntil},
-			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false}}, details, false, 0, false},
+			{meter, MeasureUses, ScopeCustomerCampaign, true, 3, 9_000, false}}, details, false, 0, 0, false},
 		{Slot: 0x124, Lines: []int64{1}, Takes: []Take{{meter, MeasureCredits, ScopeIdentifier, false, 5, 9_000, false}}, Details: details}}, details, 0, false, false, false, false}}
 }
 
@@ -102,7 +102,7 @@ func formatReversal(kind Kind, details []byte) *command {
 	q := &Reversal{parent.ID, 2, details, AppendArchived(nil, &parent), nil, false, 0}
 	for i, id := range children {
 		child := Record{Kind: KindRedeem, Flags: RecordChild | RecordTakes, Seq: 5 + uint64(i), ID: id, Project: 2, Ref: parent.ID,
-			Details: appendUsageDetail(details, []meterUsage{{coupon.Hash{Hi: 7, Lo: 8}, MeasureUses}})}
+			Details: appendUsageDetail(details, []meterUsage{{meter: coupon.Hash{Hi: 7, Lo: 8}, measure: MeasureUses}})}
 		back := Record{Kind: KindRollback, Seq: 9, ID: coupon.ID{Slot: id.Slot, Seq: 20}, Project: 2, Applied: 20, Ref: id}
 		q.Children = append(q.Children, Rollback{id, 2, RollbackAll, details, AppendArchived(nil, &child), AppendArchived(nil, &back)})
 		if kind == KindReturn {

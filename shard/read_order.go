@@ -27,22 +27,25 @@ func (s *Shard) LookTakes(dst []MeterView, campaign uint32, takes []Take, custom
 		t := &takes[i]
 		var v MeterView
 		for _, person := range s.customerIDs(customer) {
-			name := t.meterOf(campaign, person)
-			m := s.lookMeter(campaign, t, name, session)
-			v.Used += m.Used
-			v.Reserved += m.Reserved
+			one := s.lookMeter(campaign, t, person, session)
 			if !t.ByCustomer {
+				v = one
 				break
 			}
+			v = t.Combine(v, one)
 		}
 		dst = append(dst, v)
 	}
 	return dst
 }
 
-func (s *Shard) lookMeter(campaign uint32, t *Take, name, session coupon.Hash) MeterView {
+func (s *Shard) lookMeter(campaign uint32, t *Take, customer coupon.ID, session coupon.Hash) MeterView {
+	name := t.meterOf(campaign, customer)
 	p := s.rlock(name.Slot())
 	defer p.mu.RUnlock()
+	if s.hasPlace(t, customer) {
+		return MeterView{}
+	}
 	s.meta.RLock()
 	defer s.meta.RUnlock()
 	v := MeterView{Used: s.usedOf(campaign, t, name), Reserved: s.reservations.meter(name)}

@@ -308,6 +308,7 @@ const (
 	TagCause         Tag = 75 // balance change: see Cause
 	TagDebt          Tag = 83 // of a ledger entry of a card with debt, see Debt
 	TagRepays        Tag = 84 // of a transfer of money that repays a debt and replaces no card
+	TagUnits         Tag = 90 // redemption: units that limits count; partial rollback: those that remain
 )
 
 // A record's details are tag-length-value fields in ascending tag order. They are limited to

@@ -14,7 +14,7 @@ const archivedBytesMax = 256 + TakesMax*usageBytes + coupon.RedeemablesMax*child
 func AppendArchived(dst []byte, rec *Record) []byte {
 	short := *rec
 	short.Lines, short.Details = nil, nil
-	for _, tag := range [...]Tag{TagTakes, TagChildren, TagLots, TagPast} {
+	for _, tag := range [...]Tag{TagTakes, TagChildren, TagLots, TagPast, TagUnits} {
 		short.Details = AppendDetail(short.Details, tag, DetailOf(rec.Details, tag))
 	}
 	return appendRecord(dst, &short)

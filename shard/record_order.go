@@ -12,17 +12,30 @@ import (
 type meterUsage struct {
 	meter   coupon.Hash
 	measure Measure
+	// customer is the packed ID that holds the place of a MeasureCustomers meter. It can differ from
+	// the record's customer after a merge or erasure, and is zero in a reservation.
+	customer uint64
 }
 
-const usageBytes = 17
+// An encoded meterUsage has usageBytes, followed by the customer for MeasureCustomers.
+const usageBytes, usageCustomerBytes = 17, 8
 
 func appendUsageDetail(details []byte, all []meterUsage) []byte {
 	if len(all) == 0 {
 		return details
 	}
-	details = binary.AppendUvarint(append(details, byte(TagTakes)), uint64(len(all)*usageBytes))
+	size := len(all) * usageBytes
+	for _, t := range all {
+		if t.measure == MeasureCustomers {
+			size += usageCustomerBytes
+		}
+	}
+	details = binary.AppendUvarint(append(details, byte(TagTakes)), uint64(size))
 	for _, t := range all {
 		details = append(appendHash(details, t.meter), byte(t.measure))
+		if t.measure == MeasureCustomers {
+			details = binary.LittleEndian.AppendUint64(details, t.customer)
+		}
 	}
 	return details
 }
@@ -31,13 +44,18 @@ func eachUsage(rec *Record, f func(meterUsage)) {
 	if rec.Flags&RecordTakes == 0 {
 		return
 	}
-	for b := DetailOf(rec.Details, TagTakes); len(b) >= usageBytes; b = b[usageBytes:] {
-		f(meterUsage{hashAt(b), Measure(b[16])})
+	for b := DetailOf(rec.Details, TagTakes); len(b) >= usageBytes; {
+		u := meterUsage{meter: hashAt(b), measure: Measure(b[16])}
+		b = b[usageBytes:]
+		if u.measure == MeasureCustomers && len(b) >= usageCustomerBytes {
+			u.customer, b = binary.LittleEndian.Uint64(b), b[usageCustomerBytes:]
+		}
+		f(u)
 	}
 }
 
 // EachTake calls see with a redemption's usage of each meter, including campaign counters. back is
-// the amount already refunded.
+// the amount already refunded. Units are reported as redeemed, and enrollments are omitted.
 func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n int64)) {
 	credits, discount := rec.Gift, rec.Applied
 	if rec.Flags&RecordIsGift != 0 {
@@ -54,6 +72,10 @@ func EachTake(rec *Record, back int64, see func(meter coupon.Hash, m Measure, n 
 			see(meter, m, rec.Summed(discount))
 		case MeasureOrder, measureShared:
 			see(meter, MeasureOrder, rec.SummedOrder())
+		case MeasureUnits:
+			units, _ := rec.Units()
+			see(meter, m, units)
+		case MeasureCustomers, MeasureDuration:
 		default:
 			see(meter, m, 1)
 		}

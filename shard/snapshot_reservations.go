@@ -37,6 +37,9 @@ func (snap *Snapshot) writeReservations(w *snapshotWriter) {
 			if p.countsOrder() {
 				w.i64(p.order)
 			}
+			if p.countsUnits() {
+				w.i64(p.units)
+			}
 		}
 		w.flush(false)
 	}
@@ -81,14 +84,25 @@ func (s *Shard) readReservedPart(r *snapshotReader, of *reservation) reservedPar
 	}
 	for range n {
 		b := r.raw(usageBytes)
-		p.takes = append(p.takes, meterUsage{hashAt(b), Measure(b[16])})
+		p.takes = append(p.takes, meterUsage{meter: hashAt(b), measure: Measure(b[16])})
 	}
 	if p.countsOrder() {
 		if p.order = r.i64(); coupon.CheckAmount(p.order) != nil {
 			r.fail("order of a reservation")
 		}
 	}
+	if p.countsUnits() {
+		p.units = r.i64()
+	}
+	if coupon.CheckAmount(p.units) != nil {
+		r.fail("units of a reservation")
+	}
 	return p
+}
+
+// countsUnits reports whether the part's units are in a snapshot.
+func (p *reservedPart) countsUnits() bool {
+	return slices.ContainsFunc(p.takes, func(t meterUsage) bool { return t.measure == MeasureUnits })
 }
 
 // countsOrder reports whether the amount of the order is in a snapshot.

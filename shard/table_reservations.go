@@ -28,6 +28,7 @@ type reservedPart struct {
 	byCustomer        bool // counts toward a per-customer limit
 	applied, gift     int64
 	order             int64 // order amount
+	units             int64 // discounted units
 	takes             []meterUsage
 }
 
@@ -41,6 +42,8 @@ func (p *reservedPart) cost(m Measure) int64 {
 		return p.gift
 	case MeasureOrder, measureShared:
 		return p.order
+	case MeasureUnits:
+		return p.units
 	}
 	return 1
 }
@@ -160,7 +163,7 @@ func (res *reservation) eachMeter(p *reservedPart, f func(name coupon.Hash, amou
 		}
 	}
 	for _, t := range p.takes {
-		if t.measure != measureShared || res.isFirstOf(p, t) {
+		if t.measure != measureShared && t.measure != MeasureCustomers || res.isFirstOf(p, t) {
 			f(t.meter, p.cost(t.measure))
 		}
 	}
@@ -173,8 +176,8 @@ func (res *reservation) reserved(p *Part, t *Take, customer coupon.ID) int64 {
 	}
 	for i := range res.parts {
 		own, name := &res.parts[i], t.meterOf(p.Campaign, customer)
-		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, meterUsage{name, t.Measure}) ||
-			t.Measure == MeasureOrder && slices.Contains(own.takes, meterUsage{name, measureShared})) {
+		if own.slot == p.Slot && own.ordinal == p.Ordinal && (slices.Contains(own.takes, meterUsage{meter: name, measure: t.Measure}) ||
+			t.Measure == MeasureOrder && slices.Contains(own.takes, meterUsage{meter: name, measure: measureShared})) {
 			return own.cost(t.Measure)
 		}
 	}
